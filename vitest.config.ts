@@ -20,8 +20,8 @@ const SEED = 'test/seed.ts';
 const shared = { isolate: false, setupFiles: [SEED, 'test/leaves-nothing.ts'] };
 
 /**
- * Unit and end-to-end tests share their workers. Many tests wait, so there is one worker more than there are processors.
- * test/e2e/cluster.ts has port ranges for nine workers.
+ * Unit and end-to-end tests share their workers. Many tests wait, so there is one worker more than there are
+ * processors. test/e2e/cluster.ts has port ranges for nine workers.
  */
 const quick = { ...shared, maxWorkers: Math.min(availableParallelism() + 1, 9), sequence: { groupOrder: 1 } };
 

@@ -1,6 +1,7 @@
 /**
- * The processor time that three controllers need for a commit while three example brokers follow them: `quorate dev`, and one client that
- * creates topics of one partition. `QUORATE_BENCH_CLONES` names built clones of other releases to compare with, separated by commas.
+ * The processor time that three controllers need for a commit while three example brokers follow them: `quorate dev`,
+ * and one client that creates topics of one partition. `QUORATE_BENCH_CLONES` names built clones of other releases to
+ * compare with, separated by commas.
  */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';

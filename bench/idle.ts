@@ -1,6 +1,6 @@
 /**
- * The processor time of three idle controllers with 1,000 brokers. Each broker has its own connection, sends heartbeats, and
- * advertises a port that accepts the controllers' connections. The brokers do not follow the log.
+ * The processor time of three idle controllers with 1,000 brokers. Each broker has its own connection, sends
+ * heartbeats, and advertises a port that accepts the controllers' connections. The brokers do not follow the log.
  */
 import { once } from 'node:events';
 import { type AddressInfo, createServer } from 'node:net';

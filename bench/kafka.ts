@@ -1,6 +1,6 @@
 /**
- * Measures real Kafka brokers with Quorate's controllers and with Kafka's own, one after the other on this machine. Brokers, client
- * and configuration files are the same.
+ * Measures real Kafka brokers with Quorate's controllers and with Kafka's own, one after the other on this machine.
+ * Brokers, client and configuration files are the same.
  */
 import type { Admin } from '@platformatic/kafka';
 import { kafkaProblem } from '../src/cli/storage/kafka-release.ts';

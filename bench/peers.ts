@@ -1,7 +1,7 @@
 /**
- * `npm run bench:peers`: Quorate and etcd in one run, on the same machine, one after the other and several times. A write is a topic of ten
- * partitions, or a value as large as its records. Prints medians, ranges and ratios, and warns if the machine was too busy.
- * Needs Go, which builds etcd the first time (some minutes).
+ * `npm run bench:peers`: Quorate and etcd in one run, on the same machine, one after the other and several times. A
+ * write is a topic of ten partitions, or a value as large as its records. Prints medians, ranges and ratios, and warns
+ * if the machine was too busy. Needs Go, which builds etcd the first time (some minutes).
  */
 import { type ChildProcess, execFile, execFileSync, spawn } from 'node:child_process';
 import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
@@ -75,7 +75,10 @@ async function othersLoad(): Promise<number> {
   return (usedMs() - before) / 1_000;
 }
 
-/** Processor time of this machine since its start, in ticks: what it has used, and what its host has given to other virtual machines. */
+/**
+ * Processor time of this machine since its start, in ticks: what it has used, and what its host has given to other
+ * virtual machines.
+ */
 function ticks(): { readonly used: number; readonly stolen: number } {
   const [user = 0, nice = 0, system = 0, , , , , stolen = 0] = readFileSync('/proc/stat', 'utf8')
     .split(/\s+/)

@@ -1,4 +1,7 @@
-/** Measures snapshots of a large cluster: taking them under load, sending one to an empty controller, and starting from one. */
+/**
+ * Measures snapshots of a large cluster: taking them under load, sending one to an empty controller, and starting from
+ * one.
+ */
 import type { AdminClient } from '../src/client/admin-client.ts';
 import type { Cluster } from '../test/e2e/cluster.ts';
 import { until } from '../test/e2e/until.ts';

@@ -1,7 +1,7 @@
 /**
  * Quorate's library: ask and change a cluster ({@link AdminClient}), or attach a broker of your own to it
- * ({@link BrokerClient}), or run a
- * controller inside your own program ({@link Controller}). All that is exported here is public and follows semantic versioning; nothing else is.
+ * ({@link BrokerClient}), or run a controller inside your own program ({@link Controller}). All that is exported here
+ * is public and follows semantic versioning; nothing else is.
  */
 
 export { ERROR_NUMBERS, type ErrorCode, type Failure, QuorateError } from './base/error.ts';

@@ -1,6 +1,6 @@
 /**
- * Test files share a process (`isolate: false` in vitest.config.ts): no file may change what the next one finds. This fails
- * the file that does, instead of another one later. vitest restores mocks by itself.
+ * Test files share a process (`isolate: false` in vitest.config.ts): no file may change what the next one finds. This
+ * fails the file that does, instead of another one later. vitest restores mocks by itself.
  */
 import { afterAll, expect } from 'vitest';
 import { until } from './e2e/until.ts';

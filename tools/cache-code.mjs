@@ -1,5 +1,6 @@
-// Runs the bundled program, so that it writes V8's code cache beside its files (src/cli/program-loader.ts). The cache has only the
-// functions that have run. So a small cluster does what has to be fast the first time: it starts, serves a broker, and changes its leader.
+// Runs the bundled program, so that it writes V8's code cache beside its files (src/cli/program-loader.ts). The cache
+// has only the functions that have run. So a small cluster does what has to be fast the first time: it starts, serves a
+// broker, and changes its leader.
 import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
@@ -21,7 +22,10 @@ function run(...args) {
   return stdout.trim();
 }
 
-/** Starts a controller, and returns the function that stops it. A controller writes the cache when it ends. @param {number} id */
+/**
+ * Starts a controller, and returns the function that stops it. A controller writes the cache when it ends. @param
+ * {number} id
+ */
 function start(id) {
   const args = [PROGRAM, 'controller', '--node-id', `${id}`];
   const child = spawn(process.execPath, args, { ...options, stdio: ['ignore', 'ignore', 'inherit'] });

@@ -8,7 +8,11 @@ import { readFileSync } from 'node:fs';
  * @property {string} comment On one line; '': there is no comment.
  */
 
-/** @param {string} file A declaration file, or a source whose members are on lines of their own. @param {string} type @returns {Member[]} */
+/**
+ * @param {string} file A declaration file, or a source whose members are on lines of their own.
+ * @param {string} type
+ * @returns {Member[]}
+ */
 export function membersOf(file, type) {
   const text = readFileSync(file, 'utf8');
   const begin = new RegExp(`^export (?:declare )?(?:class|interface|const) ${type}\\b.*\\{$`, 'm').exec(text);

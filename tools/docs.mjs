@@ -150,7 +150,10 @@ function errorsTable() {
   return table(['code', 'number', 'exit code', 'meaning', 'what to do'], rows);
 }
 
-/** The members of several types. For the same member, the last comment counts. @param {string} kind @param {readonly [string, string][]} types */
+/**
+ * The members of several types. For the same member, the last comment counts. @param {string} kind @param {readonly
+ * [string, string][]} types
+ */
 function membersTable(kind, ...types) {
   /** @type {Map<string, string>} */
   const rows = new Map();

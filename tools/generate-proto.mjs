@@ -1,5 +1,6 @@
-// Generates the messages of the example log broker from its .proto file, with protobufjs. The code is beside that file, as it would be
-// in a separate project. `node tools/generate-proto.mjs --check` fails if the committed output is not current.
+// Generates the messages of the example log broker from its .proto file, with protobufjs. The code is beside that file,
+// as it would be in a separate project. `node tools/generate-proto.mjs --check` fails if the committed output is not
+// current.
 import { execFileSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';

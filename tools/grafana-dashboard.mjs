@@ -18,7 +18,8 @@ const CHOSEN = `${CLUSTER}, instance=~"$instance"`;
  * @property {number} width
  * @property {string} unit
  * @property {readonly (readonly [expr: string, legend: string])[]} queries
- * @property {readonly (readonly [from: number, color: string])[]} [steps] The colour from each value on. The first one also applies to lower values.
+ * @property {readonly (readonly [from: number, color: string])[]} [steps]
+ *   The colour from each value on. The first one also applies to lower values.
  */
 
 /** @type {readonly { readonly title: string, readonly height: number, readonly panels: readonly Panel[] }[]} */

@@ -1,6 +1,6 @@
 // Builds a copy of the project with a bug planted in it: `node tools/planted-build.mjs PATCH OUTDIR`. The copy shares
-// only node_modules, so it runs its own code. A patch that does not apply or compile is an error. Otherwise, a run that crashes
-// for another reason would count as having found the bug.
+// only node_modules, so it runs its own code. A patch that does not apply or compile is an error. Otherwise, a run that
+// crashes for another reason would count as having found the bug.
 import { execFileSync } from 'node:child_process';
 import { cpSync, existsSync, mkdirSync, symlinkSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';

@@ -15,8 +15,8 @@ if (has('node_modules/typescript/bin/tsc')) {
   const flags = isPacking ? ['--clean', '--code-cache'] : [];
   execFileSync(process.execPath, ['tools/build.mjs', ...flags], { cwd, stdio: 'inherit' });
 } else if (isGlobal && !has('dist')) {
-  // With `npm install -g git+URL`, npm installs no compiler, and leaves a link to a temporary clone that it then deletes.
-  // It would report success.
+  // With `npm install -g git+URL`, npm installs no compiler, and leaves a link to a temporary clone that it then
+  // deletes. It would report success.
   console.error(
     'error: npm cannot build Quorate during a global install. Build a tarball first, with `npm pack git+URL` or with ' +
       '`npm ci && npm pack` in a clone. Then run `npm install -g ./quorate-*.tgz`',

@@ -1,6 +1,6 @@
-// Bundles the program behind bin/quorate, and the thread with which a controller asks Kafka's brokers: a few files replace the
-// hundreds of modules that Node would find, read and compile one by one. Dynamic imports stay separate files, which only the
-// commands that need them load.
+// Bundles the program behind bin/quorate, and the thread with which a controller asks Kafka's brokers: a few files
+// replace the hundreds of modules that Node would find, read and compile one by one. Dynamic imports stay separate
+// files, which only the commands that need them load.
 import { fileURLToPath } from 'node:url';
 import { defineConfig } from 'vite';
 
@@ -40,7 +40,8 @@ export default defineConfig({
         format: 'cjs',
         entryFileNames: '[name].js',
         chunkFileNames: '[name].js',
-        // What every command needs, and what it needs to ask a controller: one file each, with all that these modules import.
+        // What every command needs, and what it needs to ask a controller: one file each, with all that these modules
+        // import.
         codeSplitting: {
           groups: [
             { name: 'base', test: /src\/base\//, priority: 3 },

@@ -1,5 +1,5 @@
-// Runs named commands one after the other, and groups of them in parallel. Stops everything after the first failure. At the
-// end, prints how long each took.
+// Runs named commands one after the other, and groups of them in parallel. Stops everything after the first failure. At
+// the end, prints how long each took.
 import { spawn } from 'node:child_process';
 import { delimiter, resolve } from 'node:path';
 

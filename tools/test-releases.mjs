@@ -1,6 +1,6 @@
-// Runs the tests that may depend on the release of Node, on every supported one: those of files, sockets, TLS, HTTP/2, timers and
-// processes, and an end-to-end test with a real cluster. `npm test` runs the others on one release. Arguments: only these
-// releases.
+// Runs the tests that may depend on the release of Node, on every supported one: those of files, sockets, TLS, HTTP/2,
+// timers and processes, and an end-to-end test with a real cluster. `npm test` runs the others on one release.
+// Arguments: only these releases.
 import { execFileSync } from 'node:child_process';
 import { existsSync, mkdirSync, mkdtempSync, readdirSync, renameSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';

@@ -8,7 +8,7 @@ import { deadLinks } from './tidy/dead-links.mjs';
 import { importCircles } from './tidy/import-circles.mjs';
 import { forbiddenImports } from './tidy/layers.mjs';
 import { impureCode, nodeDependencies } from './tidy/portability.mjs';
-import { crowdedFolders, GO_BROKER, largeGoBroker, longFile } from './tidy/sizes.mjs';
+import { crowdedFolders, GO_BROKER, largeGoBroker, longFile, wideComments } from './tidy/sizes.mjs';
 import { isInside, parseSource } from './tidy/source.mjs';
 import {
   bannedWords,
@@ -27,6 +27,7 @@ const SOURCE_RULES = [
   moduleMocks,
   unfinishedWork,
   longFile,
+  wideComments,
   bannedWords,
   decisionNumbers,
   fragmentedTestNames,

@@ -27,7 +27,10 @@ interface Responses {
   readonly start: unknown;
   /** Java only: elects the preferred leaders once all replicas and controllers have caught up. */
   readonly balance: { readonly isBalanced: boolean; readonly activeController: number };
-  /** Waits for the results of all messages so far and of the next half second. Returns the waits since the last `settle`. */
+  /**
+   * Waits for the results of all messages so far and of the next half second. Returns the waits since the last
+   * `settle`.
+   */
   readonly settle: Waits;
   /** Reads the topic from its beginning, and looks for every acknowledged message. */
   readonly verify: { readonly acknowledged: number; readonly lost: number; readonly failed: number };

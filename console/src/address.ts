@@ -45,8 +45,8 @@ export function withQuery(changes: QueryChanges): string {
 }
 
 /**
- * Sets filters. Typing replaces the current entry of the browser's history, so that the back button leaves the view instead of removing a
- * letter.
+ * Sets filters. Typing replaces the current entry of the browser's history, so that the back button leaves the view
+ * instead of removing a letter.
  */
 export function setQuery(changes: QueryChanges, how: 'new entry' | 'same entry'): void {
   if (how === 'new entry') history.pushState(null, '', withQuery(changes));

@@ -1,7 +1,7 @@
 #!/usr/bin/env node
-// The smallest broker: it registers, follows the metadata and prints what it leads and follows. It keeps no data, so any
-// replica that is alive counts as caught up: a moment after one has come back, the leader adds it to the ISR. A real
-// broker does that when the replica has fetched up to the log end.
+// The smallest broker: it registers, follows the metadata and prints what it leads and follows. It keeps no data, so
+// any replica that is alive counts as caught up: a moment after one has come back, the leader adds it to the ISR. A
+// real broker does that when the replica has fetched up to the log end.
 import { createInterface } from 'node:readline';
 import { parseArgs } from 'node:util';
 import { BrokerClient } from 'quorate';

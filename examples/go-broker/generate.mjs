@@ -1,5 +1,6 @@
-// Generates gen/ beside this file from proto/, with the plugins that go.mod pins: `node examples/go-broker/generate.mjs`.
-// With --check it fails when the committed output is not what the .proto files give. Needs Go; `go build` needs only gen/.
+// Generates gen/ beside this file from proto/, with the plugins that go.mod pins:
+// `node examples/go-broker/generate.mjs`. With --check it fails when the committed output is not what the .proto files
+// give. Needs Go; `go build` needs only gen/.
 import { execFileSync } from 'node:child_process';
 import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';

@@ -8,7 +8,10 @@ export class InvariantError extends Error {
   override readonly name = 'InvariantError';
 }
 
-/** Throws {@link InvariantError} unless `condition` holds. Cite the invariant in `message`, as in "standby invariant 1: …". */
+/**
+ * Throws {@link InvariantError} unless `condition` holds. Cite the invariant in `message`, as in "standby invariant 1:
+ * …".
+ */
 export function assert(condition: boolean, message: string): asserts condition {
   if (!condition) throw new InvariantError(message);
 }
@@ -18,7 +21,9 @@ export function broken(message: string): never {
   throw new InvariantError(message);
 }
 
-/** Ends a `switch` over a tagged union: the compiler rejects a missing case, and an unknown value throws at run time. */
+/**
+ * Ends a `switch` over a tagged union: the compiler rejects a missing case, and an unknown value throws at run time.
+ */
 export function assertNever(value: never): never {
   throw new InvariantError(`unhandled case: ${JSON.stringify(value)}`);
 }

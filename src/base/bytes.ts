@@ -21,8 +21,9 @@ const SLAB_BYTES = 32 * 1024;
 const MAX_SHARED_BYTES = 2 * 1024;
 
 /**
- * Cuts small, zeroed arrays from larger buffers. An array with its own buffer costs a call of malloc, and later work for the garbage collector.
- * A buffer lives as long as any of its arrays, so all arrays of one pool should live about equally long.
+ * Cuts small, zeroed arrays from larger buffers. An array with its own buffer costs a call of malloc, and later work
+ * for the garbage collector. A buffer lives as long as any of its arrays, so all arrays of one pool should live about
+ * equally long.
  */
 export class ArrayPool {
   #slab = new ArrayBuffer(0);

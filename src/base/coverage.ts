@@ -1,7 +1,7 @@
 /**
  * Marks in rare branches show that these were reached. Tests of whole systems count them, because a branch that no test
- * reaches is dead code or a gap in the tests. In production nobody listens and a mark costs one comparison. So use marks only
- * in rare branches, never on a hot path.
+ * reaches is dead code or a gap in the tests. In production nobody listens and a mark costs one comparison. So use
+ * marks only in rare branches, never on a hot path.
  */
 type Listener = (mark: string) => void;
 

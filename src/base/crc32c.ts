@@ -1,6 +1,6 @@
 /**
- * CRC-32C (Castagnoli), eight bytes per step. Node's zlib has only the other polynomial, and this code must also run without
- * Node. It takes 40 ns for 64 bytes, and reaches 2 GB/s on large inputs.
+ * CRC-32C (Castagnoli), eight bytes per step. Node's zlib has only the other polynomial, and this code must also run
+ * without Node. It takes 40 ns for 64 bytes, and reaches 2 GB/s on large inputs.
  */
 const POLYNOMIAL = 0x82f63b78;
 

@@ -1,6 +1,6 @@
 /**
- * The errors that users, operators and clients can act on. The list of codes is closed. Codes have Kafka's names and numbers
- * where Kafka has them; Quorate's own begin at 1000. Bugs are not here: they are {@link InvariantError}.
+ * The errors that users, operators and clients can act on. The list of codes is closed. Codes have Kafka's names and
+ * numbers where Kafka has them; Quorate's own begin at 1000. Bugs are not here: they are {@link InvariantError}.
  *
  * The comment above each code becomes its row in docs/errors.md (`npm run generate`): the cause, then what to do.
  */

@@ -1,6 +1,6 @@
 /**
- * Offsets, epochs and node ids. Offsets and epochs are branded numbers, so that one cannot be passed for the other. Both are
- * rejected beyond 2^53, where JavaScript numbers are no longer exact.
+ * Offsets, epochs and node ids. Offsets and epochs are branded numbers, so that one cannot be passed for the other.
+ * Both are rejected beyond 2^53, where JavaScript numbers are no longer exact.
  */
 import { broken } from './assert.ts';
 

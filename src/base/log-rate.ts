@@ -1,4 +1,7 @@
-/** Limits how many log lines of one kind are written per second, so that a client that retries forever does not fill the disk. */
+/**
+ * Limits how many log lines of one kind are written per second, so that a client that retries forever does not fill the
+ * disk.
+ */
 export class LogRate {
   readonly #perSecond: number;
   #secondMs = Number.NEGATIVE_INFINITY;

@@ -1,4 +1,7 @@
-/** Compares names as people read them: `t2` comes before `t10`. Everything but numbers is compared by its characters' codes. */
+/**
+ * Compares names as people read them: `t2` comes before `t10`. Everything but numbers is compared by its characters'
+ * codes.
+ */
 export function naturalOrder(a: string, b: string): number {
   const shorter = Math.min(a.length, b.length);
   let at = 0;

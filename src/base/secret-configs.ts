@@ -4,8 +4,8 @@
 export const HIDDEN = '(hidden)';
 
 /**
- * Names of keys, certificates and other secrets, also with a listener's prefix. Brokers and their plugins have settings of
- * their own, of which only the names are known here.
+ * Names of keys, certificates and other secrets, also with a listener's prefix. Brokers and their plugins have settings
+ * of their own, of which only the names are known here.
  */
 const SECRET =
   /password|passphrase|secret|jaas|token|credential|(api|access|private|signing|encryption)[._-]?key|keystore\.key$|certificate\.chain$|truststore\.certificates$/i;

@@ -25,8 +25,8 @@ export function readUtf8(bytes: Uint8Array, start: number, end: number): string 
 }
 
 /**
- * Writes `text` to `out` at `start`, where three bytes must be free for each character. Returns the end of the written bytes,
- * or -1 if the text contains half of a surrogate pair, which has no UTF-8.
+ * Writes `text` to `out` at `start`, where three bytes must be free for each character. Returns the end of the written
+ * bytes, or -1 if the text contains half of a surrogate pair, which has no UTF-8.
  */
 export function writeUtf8(text: string, out: Uint8Array, start: number): number {
   let position = start;

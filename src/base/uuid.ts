@@ -21,7 +21,10 @@ export const ONE_UUID: Uuid = 'AAAAAAAAAAAAAAAAAAAAAQ' as Uuid;
 /** (0, 2): as a directory id, Kafka's LOST. */
 export const TWO_UUID: Uuid = 'AAAAAAAAAAAAAAAAAAAAAg' as Uuid;
 
-/** The text of 16 bytes. It is created in one call: a text that is built letter by letter costs several times as much when used as a key. */
+/**
+ * The text of 16 bytes. It is created in one call: a text that is built letter by letter costs several times as much
+ * when used as a key.
+ */
 export function uuidFromBytes(bytes: Uint8Array, at = 0): Uuid {
   assert(bytes.length - at >= 16, 'a uuid has 16 bytes');
   const a = wordAt(bytes, at);
@@ -88,7 +91,9 @@ export function parseUuid(text: string): Uuid | null {
   return uuidProblem(text) === null ? (text as Uuid) : null;
 }
 
-/** A version 4 uuid. It is never a reserved one, and its text never starts with '-', so that it can be a CLI argument. */
+/**
+ * A version 4 uuid. It is never a reserved one, and its text never starts with '-', so that it can be a CLI argument.
+ */
 export function randomUuid(random: Random): Uuid {
   for (;;) {
     const bytes = random.bytes(16);

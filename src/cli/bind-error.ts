@@ -1,8 +1,13 @@
-/** Checks whether a process could listen at an address: one clear line at the start is better than a server that fails. */
+/**
+ * Checks whether a process could listen at an address: one clear line at the start is better than a server that fails.
+ */
 import { once } from 'node:events';
 import { type AddressInfo, createServer } from 'node:net';
 
-/** Opens and closes a listener. Returns its port, or the error. `host` empty: every interface; `port` 0: any that is free. */
+/**
+ * Opens and closes a listener. Returns its port, or the error. `host` empty: every interface; `port` 0: any that is
+ * free.
+ */
 export async function tryPort(host: string, port: number): Promise<number | NodeJS.ErrnoException> {
   const server = createServer().listen({ ...(host === '' ? {} : { host }), port, exclusive: true });
   try {

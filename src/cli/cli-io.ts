@@ -1,4 +1,7 @@
-/** The interface between commands and the system. Tests replace it, to run any command in their own process and see its output. */
+/**
+ * The interface between commands and the system. Tests replace it, to run any command in their own process and see its
+ * output.
+ */
 import type { LogLevel } from '../base/log.ts';
 import type { Random } from '../base/random.ts';
 import type { ServingProbe } from '../client/is-serving.ts';
@@ -39,10 +42,16 @@ export interface CliIo {
   isServing(prompt: ServingProbe): Promise<boolean>;
   /** A logger for a node that runs in this process. */
   openLogger(node: { readonly nodeId: number; readonly log: { readonly level: LogLevel } }): Promise<NodeLogger>;
-  /** Reads messages of the parent process from standard input: `onLine` gets each line, `gone` is called once when the parent has ended. */
+  /**
+   * Reads messages of the parent process from standard input: `onLine` gets each line, `gone` is called once when the
+   * parent has ended.
+   */
   onParent(parent: { gone(): void; onLine(line: string): void }): void;
   startController(options: StartOptions): Promise<RunningController>;
-  /** Aborted when the user stops the program (Ctrl-C, SIGTERM, SIGHUP without nohup). A second signal ends the process at once. */
+  /**
+   * Aborted when the user stops the program (Ctrl-C, SIGTERM, SIGHUP without nohup). A second signal ends the process
+   * at once.
+   */
   readonly interrupted: AbortSignal;
 }
 

@@ -60,7 +60,9 @@ export function named(name: string, what: string, definition: Definition): Defin
   return (parent, context) => definition(parent.command(name).description(what), context);
 }
 
-/** Adds the common options, and then `parts`. An option in `parts` takes the place of a common one with the same flag. */
+/**
+ * Adds the common options, and then `parts`. An option in `parts` takes the place of a common one with the same flag.
+ */
 export function addParts(target: CommandUnknownOpts, parts: Parts): void {
   const own = parts.filter((part) => 'flags' in part);
   const common = COMMON_OPTIONS.map(

@@ -1,6 +1,6 @@
 /**
- * The commands of `quorate`, in the order of its help. The module of a command is loaded only if the command line names it:
- * loading all of them would take longer than most commands run.
+ * The commands of `quorate`, in the order of its help. The module of a command is loaded only if the command line names
+ * it: loading all of them would take longer than most commands run.
  */
 import type { CommandUnknownOpts } from '@commander-js/extra-typings';
 import type { CliContext } from './cli-context.ts';

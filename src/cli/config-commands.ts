@@ -70,8 +70,8 @@ async function validate({ io, print, exitWith }: CliContext, given: ConfigOption
 }
 
 /**
- * Makes the checks of a start. Files are also validated on other machines, which lack the node's stores and addresses. So
- * unless the node's directory is here, only settings that Kafka rejects are problems, and the rest are warnings.
+ * Makes the checks of a start. Files are also validated on other machines, which lack the node's stores and addresses.
+ * So unless the node's directory is here, only settings that Kafka rejects are problems, and the rest are warnings.
  */
 async function checkHere(
   io: CliIo,

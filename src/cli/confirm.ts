@@ -1,6 +1,6 @@
 /**
- * Asks for confirmation before changes that cannot be undone. Without a terminal, it prints the consequences on standard error instead. If
- * QUORATE_CONFIRM is `always`, scripts must use `--yes`.
+ * Asks for confirmation before changes that cannot be undone. Without a terminal, it prints the consequences on
+ * standard error instead. If QUORATE_CONFIRM is `always`, scripts must use `--yes`.
  */
 import { createInterface } from 'node:readline/promises';
 import { isatty } from 'node:tty';
@@ -12,8 +12,9 @@ import { option, outputFormat } from './options.ts';
 export const YES = option('--yes', 'do not ask for confirmation');
 
 /**
- * Shows `what` will happen, and asks whether to continue. Throws INVALID_ARGUMENT if the answer is no, or if a confirmation is required and
- * there is no terminal. `isNamed`: the user typed the exact name, so only QUORATE_CONFIRM requires a confirmation.
+ * Shows `what` will happen, and asks whether to continue. Throws INVALID_ARGUMENT if the answer is no, or if a
+ * confirmation is required and there is no terminal. `isNamed`: the user typed the exact name, so only QUORATE_CONFIRM
+ * requires a confirmation.
  */
 export async function confirm(
   io: CliIo,

@@ -28,7 +28,10 @@ export function argument<Usage extends string>(usage: Usage, what?: string): Arg
   return new Argument(usage, what);
 }
 
-/** Stores the value of an option under `name`, not under the name that commander takes from its flag. The type says the same. */
+/**
+ * Stores the value of an option under `name`, not under the name that commander takes from its flag. The type says the
+ * same.
+ */
 export function storedAs<Name extends string, T>(
   name: Name,
   given: Option<string, undefined, undefined, T>,

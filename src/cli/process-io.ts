@@ -73,8 +73,8 @@ async function openBrokers(): ReturnType<CliIo['openBrokers']> {
 }
 
 /**
- * The reader of a pipe may close it early, for example `| head`. Without a reader for the data, the program ends successfully. Without one
- * for standard error, it continues, because the data and the exit code still have a reader.
+ * The reader of a pipe may close it early, for example `| head`. Without a reader for the data, the program ends
+ * successfully. Without one for standard error, it continues, because the data and the exit code still have a reader.
  */
 function print(fd: number, text: string): void {
   try {
@@ -97,17 +97,23 @@ function isGone(thrown: unknown): boolean {
   return ['EPIPE', 'EIO'].includes(systemCodeOf(thrown) ?? '');
 }
 
-/** Programs such as timeout(1) forward a signal that the process group has already received. Two signals within this time count as one. */
+/**
+ * Programs such as timeout(1) forward a signal that the process group has already received. Two signals within this
+ * time count as one.
+ */
 const SAME_SIGNAL_MS = 250;
 
-/** Node resets signals that it should ignore, for example after nohup. So bin/quorate checks this before it starts Node. */
+/**
+ * Node resets signals that it should ignore, for example after nohup. So bin/quorate checks this before it starts Node.
+ */
 function survivesHangUp(): boolean {
   return process.env.QUORATE_SIGHUP === 'ignored';
 }
 
 /**
- * The first SIGINT or SIGTERM requests a normal stop, the second ends the process at once. SIGHUP, sent when the terminal or ssh session
- * ends, also requests a normal stop. It may arrive twice, from the shell and from the system, so it never counts as the second signal.
+ * The first SIGINT or SIGTERM requests a normal stop, the second ends the process at once. SIGHUP, sent when the
+ * terminal or ssh session ends, also requests a normal stop. It may arrive twice, from the shell and from the system,
+ * so it never counts as the second signal.
  */
 function interruptSignal(): AbortSignal {
   const controller = new AbortController();

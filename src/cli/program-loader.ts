@@ -1,6 +1,6 @@
 /**
- * The entry of the bundled program. It loads the other files together with V8's code cache, so that V8 does not compile the
- * same functions at each start. `tools/cache-code.mjs` writes the cache when the package is packed.
+ * The entry of the bundled program. It loads the other files together with V8's code cache, so that V8 does not compile
+ * the same functions at each start. `tools/cache-code.mjs` writes the cache when the package is packed.
  */
 import { createHash } from 'node:crypto';
 import { existsSync, readFileSync, statSync, writeFileSync } from 'node:fs';
@@ -50,8 +50,8 @@ function load(id: string): unknown {
 }
 
 /**
- * Only the build of Node that wrote a cache may read it: another one with the same V8 would crash. The size of its program
- * distinguishes builds of the same version.
+ * Only the build of Node that wrote a cache may read it: another one with the same V8 would crash. The size of its
+ * program distinguishes builds of the same version.
  */
 const BUILD: string | null = buildOfNode();
 
@@ -90,16 +90,17 @@ function checksumOf(data: Buffer): Buffer {
 }
 
 /**
- * Makes V8 optimise functions earlier. V8 of Node 20 has no fast compiler between its baseline and its optimising one. A controller then runs
- * slow code for its first thousands of commits. Later releases have such a compiler, and other flags.
+ * Makes V8 optimise functions earlier. V8 of Node 20 has no fast compiler between its baseline and its optimising one.
+ * A controller then runs slow code for its first thousands of commits. Later releases have such a compiler, and other
+ * flags.
  */
 function compileEarly(): void {
   if (process.versions.v8.startsWith('11.')) setFlagsFromString('--interrupt-budget=30000');
 }
 
 /**
- * Lets the heap double between two full garbage collections. After a quiet time V8 allows it to grow by only a fifth, and a burst of
- * commands then causes one collection after the other.
+ * Lets the heap double between two full garbage collections. After a quiet time V8 allows it to grow by only a fifth,
+ * and a burst of commands then causes one collection after the other.
  */
 function reduceGarbageCollection(): void {
   setFlagsFromString('--heap-growing-percent=100');

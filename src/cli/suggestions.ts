@@ -44,7 +44,10 @@ const MS = { ms: 1, s: 1000, m: 60_000, min: 60_000, h: 3_600_000, d: 86_400_000
 const [KIB, MIB, GIB] = [2 ** 10, 2 ** 20, 2 ** 30];
 const BYTES = { k: KIB, kb: KIB, kib: KIB, m: MIB, mb: MIB, mib: MIB, g: GIB, gb: GIB, gib: GIB };
 
-/** Settings are plain numbers, as in Kafka. Converts values such as `7d` or `1GB` to the unit of the setting; null: not such a value. */
+/**
+ * Settings are plain numbers, as in Kafka. Converts values such as `7d` or `1GB` to the unit of the setting; null: not
+ * such a value.
+ */
 export function plainNumber(setting: string, value: string): number | null {
   const [, number = '', unit = ''] = /^(\d+)\s*([a-z]+)$/i.exec(value) ?? [];
   const units = setting.endsWith('.ms') ? MS : setting.endsWith('.bytes') ? BYTES : {};

@@ -134,8 +134,8 @@ export class AdminClient {
   #lastNumber = 0;
 
   /**
-   * A client for the cluster that these controllers belong to. Connects with the first command. Throws INVALID_ARGUMENT for
-   * an option, or a file of `tls`, that cannot be used.
+   * A client for the cluster that these controllers belong to. Connects with the first command. Throws INVALID_ARGUMENT
+   * for an option, or a file of `tls`, that cannot be used.
    */
   static connect(options: AdminClientOptions): AdminClient {
     return new AdminClient(options);
@@ -216,7 +216,10 @@ export class AdminClient {
     return this.execute({ kind: 'CreatePartitions', topics, validateOnly: options.validateOnly ?? false }, options);
   }
 
-  /** Elects partition leaders; null: wherever one is needed. UNCLEAN and DESIGNATED may lose data, which {@link explain} shows. */
+  /**
+   * Elects partition leaders; null: wherever one is needed. UNCLEAN and DESIGNATED may lose data, which {@link explain}
+   * shows.
+   */
   electLeaders(
     electionType: ElectionType,
     partitions: readonly ElectedPartition[] | null = null,
@@ -247,7 +250,10 @@ export class AdminClient {
     );
   }
 
-  /** Moves partitions to other brokers; replicas null: cancels a running reassignment. Resolves when the reassignment has begun. */
+  /**
+   * Moves partitions to other brokers; replicas null: cancels a running reassignment. Resolves when the reassignment
+   * has begun.
+   */
   alterPartitionReassignments(
     topics: AlterPartitionReassignmentsCommand['topics'],
     options: ExecuteOptions & { readonly allowReplicationFactorChange?: boolean } = {},
@@ -269,7 +275,10 @@ export class AdminClient {
     await this.execute({ kind: 'UnregisterBroker', brokerId }, options);
   }
 
-  /** Changes single settings of topics, brokers and other resources. With `validateOnly`, only checks whether that would work. */
+  /**
+   * Changes single settings of topics, brokers and other resources. With `validateOnly`, only checks whether that would
+   * work.
+   */
   incrementalAlterConfigs(
     resources: IncrementalAlterConfigsCommand['resources'],
     options: ChangeOptions = {},
@@ -308,7 +317,8 @@ export class AdminClient {
 
   /**
    * Changes the finalized levels of features: all of them, or none. With `validateOnly`, only checks whether that is
-   * possible. Rejects with INVALID_UPDATE_VERSION, which names every broker and controller that does not support a level.
+   * possible. Rejects with INVALID_UPDATE_VERSION, which names every broker and controller that does not support a
+   * level.
    */
   async updateFeatures(updates: readonly FeatureUpdate[], options: ChangeOptions = {}): Promise<void> {
     await this.execute({ kind: 'UpdateFeatures', updates, validateOnly: options.validateOnly ?? false }, options);
@@ -421,7 +431,10 @@ export class AdminClient {
     return [this.#core.limitUse()];
   }
 
-  /** All metadata at one offset, for backups: with every change that was acknowledged before, or (`local`) as one controller has it. */
+  /**
+   * All metadata at one offset, for backups: with every change that was acknowledged before, or (`local`) as one
+   * controller has it.
+   */
   async snapshot(options: ReadOptions = {}): Promise<MetadataSnapshot> {
     const timeoutMs = Math.ceil(options.timeoutMs ?? this.#core.options.timeoutMs);
     const signal = AbortSignal.timeout(Math.min(timeoutMs, LONGEST_TIMER_MS));
@@ -437,7 +450,8 @@ export class AdminClient {
   async #provenEnd(options: ExecuteOptions, signal: AbortSignal): Promise<Offset> {
     while (!signal.aborted) {
       const { leaderEpoch, highWatermark } = await this.describeQuorum(options);
-      // Only a confirmed leader answers a read. If the epoch has not changed, it was the leader when it returned its high watermark.
+      // Only a confirmed leader answers a read. If the epoch has not changed, it was the leader when it returned its
+      // high watermark.
       const { readFrom } = await this.describeBrokers([], options);
       if (readFrom !== undefined) return offset(readFrom.endOffset);
       const after = await this.describeQuorum(options);

@@ -1,7 +1,7 @@
 /**
- * An AdminClient's connection to one controller. Commands travel as frames. Everything else goes by gRPC: single calls, all
- * requests to a controller of a release without frames, and the attempt that finds out why connecting fails. gRPC is loaded
- * when it is first needed, because that takes longer than most commands.
+ * An AdminClient's connection to one controller. Commands travel as frames. Everything else goes by gRPC: single calls,
+ * all requests to a controller of a release without frames, and the attempt that finds out why connecting fails. gRPC
+ * is loaded when it is first needed, because that takes longer than most commands.
  */
 import { ERROR_NUMBERS, type ErrorCode, type Failure, failure } from '../base/error.ts';
 import { type ChannelTls, LOGIN_REFUSED } from '../net/channel/channel-tls.ts';

@@ -1,6 +1,7 @@
 /**
- * Attaches a broker to a cluster: registers it, keeps its session alive, follows the metadata, and reports which partitions
- * it leads and follows. BrokerCore makes all decisions; this class has the gRPC connection, the timer and the promises.
+ * Attaches a broker to a cluster: registers it, keeps its session alive, follows the metadata, and reports which
+ * partitions it leads and follows. BrokerCore makes all decisions; this class has the gRPC connection, the timer and
+ * the promises.
  *
  * @example
  * const broker = new BrokerClient({
@@ -43,8 +44,9 @@ export interface StoppedReplica {
   /** True: the topic was deleted. False: the replica has moved to other brokers. */
   readonly deleted: boolean;
   /**
-   * True: this broker has seen the record that removed the replica. False: the replica is missing in metadata that replaced the
-   * old one as a whole, such as after a long absence. The cluster may also have been formatted again by mistake: keep the data.
+   * True: this broker has seen the record that removed the replica. False: the replica is missing in metadata that
+   * replaced the old one as a whole, such as after a long absence. The cluster may also have been formatted again by
+   * mistake: keep the data.
    */
   readonly seen: boolean;
 }
@@ -95,7 +97,9 @@ interface Pending<T> {
   readonly reject: (error: QuorateError) => void;
 }
 
-/** Attaches a broker of your own to a cluster: it registers, sends heartbeats, and reports changes of its partitions. */
+/**
+ * Attaches a broker of your own to a cluster: it registers, sends heartbeats, and reports changes of its partitions.
+ */
 export class BrokerClient {
   readonly #options: BrokerClientOptions;
   readonly #security: ClientSecurity;

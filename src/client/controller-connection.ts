@@ -43,8 +43,8 @@ export class ControllerConnection {
   #isLeft = false;
 
   /**
-   * `eager`: connects at once, and the stream with this name shows why connecting fails. null: connects with the first call,
-   * which gets the failure, and there are no events.
+   * `eager`: connects at once, and the stream with this name shows why connecting fails. null: connects with the first
+   * call, which gets the failure, and there are no events.
    */
   constructor(
     address: string,

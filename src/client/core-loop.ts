@@ -9,7 +9,10 @@ interface Tick {
   readonly kind: 'tick';
 }
 
-/** Gives a core its events one after another, runs the effects, and ticks at its deadlines. Until there is a core, events wait. */
+/**
+ * Gives a core its events one after another, runs the effects, and ticks at its deadlines. Until there is a core,
+ * events wait.
+ */
 export class CoreLoop<Event, Effect> {
   readonly #core: () => Core<Event, Effect> | null;
   readonly #run: (effect: Effect) => void;

@@ -2,7 +2,10 @@
 import { type Failure, failure, messageOf, QuorateError } from '../base/error.ts';
 import { failureOf, readBytes, readResponse } from '../schema/refuse.ts';
 
-/** Encodes what a caller has passed. `what` is the name in the failure. JavaScript callers may omit fields that the types require. */
+/**
+ * Encodes what a caller has passed. `what` is the name in the failure. JavaScript callers may omit fields that the
+ * types require.
+ */
 export function encodedOrFailure<T>(what: string, encode: () => T): T | Failure {
   try {
     return encode();

@@ -66,7 +66,10 @@ export interface FollowedMessage {
   readonly from: number;
 }
 
-/** Whole messages, from one connection after another. A snapshot may begin again; batches continue where the last ones ended. */
+/**
+ * Whole messages, from one connection after another. A snapshot may begin again; batches continue where the last ones
+ * ended.
+ */
 export async function* followMessages(
   source: FollowSource,
   options: FollowOptions,

@@ -1,4 +1,7 @@
-/** Recognises ports that a client cannot use: of another program, with TLS if the client has plain text, or the other way round. */
+/**
+ * Recognises ports that a client cannot use: of another program, with TLS if the client has plain text, or the other
+ * way round.
+ */
 import { get } from 'node:http';
 import { connect as connectPlain } from 'node:net';
 import { connect } from 'node:tls';

@@ -1,4 +1,6 @@
-/** Checks whether one controller is serving, by gRPC's standard health check, which needs no certificate and no role. */
+/**
+ * Checks whether one controller is serving, by gRPC's standard health check, which needs no certificate and no role.
+ */
 import { QuorateError } from '../base/error.ts';
 import { ClientChannel } from '../net/channel/client-channel.ts';
 import { HEALTH_SERVICE } from '../net/channel/service-definitions.ts';

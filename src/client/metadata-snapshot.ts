@@ -25,7 +25,9 @@ export interface MetadataSnapshot {
   readonly bytes: Iterable<Uint8Array>;
 }
 
-/** Applies messages from the beginning until everything below `end` is included; null: everything that the sender has. */
+/**
+ * Applies messages from the beginning until everything below `end` is included; null: everything that the sender has.
+ */
 export async function replayMetadata(
   messages: AsyncIterable<FollowedMessage>,
   end: Offset | null,

@@ -19,9 +19,10 @@ export interface ConnectionEvents {
   /** The connection is established. */
   open(): void;
   /**
-   * The connection broke, or could not be opened. Called at most once, and nothing follows. CLUSTER_AUTHORIZATION_FAILED:
-   * the client was refused, and nothing that was sent has been read. `isForeign`: this client's settings cannot work there,
-   * because another program listens, a certificate is invalid, or the login was refused.
+   * The connection broke, or could not be opened. Called at most once, and nothing follows.
+   * CLUSTER_AUTHORIZATION_FAILED: the client was refused, and nothing that was sent has been read. `isForeign`: this
+   * client's settings cannot work there, because another program listens, a certificate is invalid, or the login was
+   * refused.
    */
   lost(why: Failure, isForeign: boolean): void;
   onResult(number: number, result: CommandResult): void;
@@ -39,7 +40,9 @@ export class Pipelines {
   readonly #maxRequestBytes: number;
   #isClosed = false;
 
-  /** Larger commands than `maxRequestBytes` are refused here, because they would break the connection for all others. */
+  /**
+   * Larger commands than `maxRequestBytes` are refused here, because they would break the connection for all others.
+   */
   constructor(
     write: (name: CommandStreamName, frame: Buffer) => void,
     events: PipelineEvents,

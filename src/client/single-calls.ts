@@ -73,7 +73,10 @@ export function quorumCall(request: QuorumRequest): SingleCall<AdminReplies[Quor
   }
 }
 
-/** The failure of a call. If the connection failed, the request may have been carried out (invariant 5 of `admin-core.ts`), unless the other side does not know the method. */
+/**
+ * The failure of a call. If the connection failed, the request may have been carried out (invariant 5 of
+ * `admin-core.ts`), unless the other side does not know the method.
+ */
 export function lostOrRefused(
   request: QuorumRequest,
   { failure: why, leader, fromController }: CallFailure,

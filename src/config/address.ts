@@ -29,7 +29,10 @@ export function endpointText(endpoint: Address & { readonly name: string }): str
   return `${endpoint.name}://${addressText(endpoint)}`;
 }
 
-/** Whether the host means all interfaces of the machine, however its zeros are written. Such an address can be bound, but not advertised. */
+/**
+ * Whether the host means all interfaces of the machine, however its zeros are written. Such an address can be bound,
+ * but not advertised.
+ */
 export function isWildcardHost(host: string): boolean {
   return /^[0:.]*$/.test(host);
 }
@@ -39,7 +42,10 @@ export function isLoopbackHost(host: string): boolean {
   return /^(localhost|127\..*|::1)$/i.test(host);
 }
 
-/** Reads `host:port,host:port,…`, the format of --bootstrap-server. If the text is invalid, returns the reason as a string. */
+/**
+ * Reads `host:port,host:port,…`, the format of --bootstrap-server. If the text is invalid, returns the reason as a
+ * string.
+ */
 export function parseAddressList(text: string): readonly Address[] | string {
   const addresses: Address[] = [];
   for (const part of text.split(',').map((piece) => piece.trim())) {

@@ -52,11 +52,17 @@ export interface ConfigSource {
   pathText(path: ConfigPath): string;
   /** Whether the configuration contains a value for the path. */
   defines(path: ConfigPath): boolean;
-  /** The environment variable that sets the path, followed by the part of the path that its name does not cover; null: none does. */
+  /**
+   * The environment variable that sets the path, followed by the part of the path that its name does not cover; null:
+   * none does.
+   */
   variableAt(path: ConfigPath): string | null;
 }
 
-/** A configuration before it is checked: plain data in the shape of cluster.yaml, and the problems found while it was read. */
+/**
+ * A configuration before it is checked: plain data in the shape of cluster.yaml, and the problems found while it was
+ * read.
+ */
 export interface WrittenConfig {
   readonly data: unknown;
   readonly source: ConfigSource;

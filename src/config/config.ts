@@ -82,8 +82,8 @@ export interface MetricsConfig {
 }
 
 /**
- * The listener that other controllers, native brokers and the command line use. Every controller has an endpoint with this name. The names
- * of other endpoints can be chosen freely; Kafka brokers use them to find a controller.
+ * The listener that other controllers, native brokers and the command line use. Every controller has an endpoint with
+ * this name. The names of other endpoints can be chosen freely; Kafka brokers use them to find a controller.
  */
 export const QUORATE = 'QUORATE';
 
@@ -145,8 +145,8 @@ export interface SecurityConfig {
   /** For command-line tools that use this configuration. */
   readonly client: ClientSecurityConfig;
   /**
-   * The principals with each role, as `User:name`. `*` stands for any text. For brokers, `{brokerId}` stands for the id of the only broker
-   * that the principal may act for.
+   * The principals with each role, as `User:name`. `*` stands for any text. For brokers, `{brokerId}` stands for the id
+   * of the only broker that the principal may act for.
    */
   readonly roles: Readonly<Record<Role, readonly string[]>>;
   /** The first matching rule gives the name. Without any rules, the common name is used. */
@@ -157,8 +157,8 @@ export interface SecurityConfig {
   readonly superUsers: readonly string[];
   readonly authorizer: Authorizer;
   /**
-   * The key for signing delegation tokens, the same for all brokers and controllers. Secret: never logged or printed. null: there are no
-   * tokens.
+   * The key for signing delegation tokens, the same for all brokers and controllers. Secret: never logged or printed.
+   * null: there are no tokens.
    */
   readonly tokenSecretKey: string | null;
   /** With `acls`: every client may do everything to a resource without ACLs. */
@@ -168,7 +168,10 @@ export interface SecurityConfig {
 /** Keys whose values are secret, at any depth of a configuration or a log line. */
 export const SECRET_KEYS: readonly string[] = ['keyPassword', 'password', 'tokenSecretKey', 'overrides'];
 
-/** An address that a node binds. The port of QUORATE speaks gRPC and Kafka's protocol. Others are only for Kafka brokers. */
+/**
+ * An address that a node binds. The port of QUORATE speaks gRPC and Kafka's protocol. Others are only for Kafka
+ * brokers.
+ */
 export interface PortConfig extends Address {
   /** The listeners with this address. */
   readonly names: readonly string[];
@@ -186,7 +189,9 @@ export interface NodeConfig extends Sections {
   readonly ports: readonly PortConfig[];
   /** The address of the console, metrics and probes, with the protection of QUORATE; null: they are not served. */
   readonly http: Address | null;
-  /** The names and addresses under which others reach this node. It publishes them in the log. QUORATE is among them. */
+  /**
+   * The names and addresses under which others reach this node. It publishes them in the log. QUORATE is among them.
+   */
   readonly endpoints: readonly Endpoint[];
   /** The endpoint that Kafka brokers use: the first one of `controller.listener.names` in their files. */
   readonly kafkaListenerName: string;

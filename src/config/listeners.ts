@@ -18,8 +18,8 @@ export interface Listener {
 }
 
 /**
- * QUORATE is first, then the others as written. If the file has no listener QUORATE, the first listener also serves as QUORATE, because
- * Kafka's files have only one address for each controller.
+ * QUORATE is first, then the others as written. If the file has no listener QUORATE, the first listener also serves as
+ * QUORATE, because Kafka's files have only one address for each controller.
  */
 export function listenersOf(listeners: ListenerAddresses, advertised: ListenerAddresses): readonly Listener[] {
   const written = Object.entries(listeners).flatMap(([name, text]) => {

@@ -43,7 +43,9 @@ export function loadConfigOrDefault(named: string | undefined, host: HostEnviron
   return loadConfig(file ?? DEFAULT_CONFIG_FILE, host);
 }
 
-/** The file that counts if none is named: ./cluster.yaml, or else the one that is mounted for Kafka's container image. */
+/**
+ * The file that counts if none is named: ./cluster.yaml, or else the one that is mounted for Kafka's container image.
+ */
 export function defaultFile(host: HostEnvironment): string | null {
   if (existsSync(DEFAULT_CONFIG_FILE)) return DEFAULT_CONFIG_FILE;
   return !hasControllers(host.environment) && existsSync(mountedFile(host)) ? mountedFile(host) : null;
@@ -65,7 +67,10 @@ export function configOfEnvironment(host: HostEnvironment = thisMachine): Loaded
   return finishOwn({ data: {}, source: environmentSource, problems: [] }, '', host);
 }
 
-/** Reads a cluster.yaml, or a Kafka file (recognized by `.properties` or by its keys). Throws QuorateError INVALID_ARGUMENT. */
+/**
+ * Reads a cluster.yaml, or a Kafka file (recognized by `.properties` or by its keys). Throws QuorateError
+ * INVALID_ARGUMENT.
+ */
 export function loadConfig(file: string, host: HostEnvironment = thisMachine): LoadedConfig {
   const { text, bytes } = readConfigFile(file);
   return isKafkaFile(file, text) ? finishKafka({ name: file, text, bytes }, host) : parseConfig(file, text, host);

@@ -16,7 +16,10 @@ import { NODE_ID } from './environment/environment-names.ts';
 import { kafkaListenerName, mapFiles, mapListeners } from './listeners.ts';
 import { deepFreeze } from './plain-data.ts';
 
-/** The configuration of controller `nodeId`; null: the one that the configuration names, or its only one. Throws INVALID_ARGUMENT. */
+/**
+ * The configuration of controller `nodeId`; null: the one that the configuration names, or its only one. Throws
+ * INVALID_ARGUMENT.
+ */
 export function nodeConfig(config: Config, nodeId: number | null): NodeConfig {
   const [first, ...others] = config.controllers;
   const id = nodeId ?? ownIdOf(config) ?? (others.length === 0 ? (first?.id ?? null) : null);
@@ -83,7 +86,10 @@ function portsOf({ listeners }: ControllerConfig, security: SecurityConfig): rea
   return [...ports.values()];
 }
 
-/** The extended key usages that the certificate of a port needs. With mtls, controllers also use it as a client certificate. */
+/**
+ * The extended key usages that the certificate of a port needs. With mtls, controllers also use it as a client
+ * certificate.
+ */
 export function certificatePurposes(
   { controllers, bootstrapServers }: Pick<NodeConfig, 'controllers' | 'bootstrapServers'>,
   { names, security }: Pick<PortConfig, 'names' | 'security'>,

@@ -1,6 +1,6 @@
 /**
- * The schema of cluster.yaml. The error text of each value says what is allowed; `shapeProblems` puts the problem in front of it. Checks
- * that involve several values are in `check-config.ts`.
+ * The schema of cluster.yaml. The error text of each value says what is allowed; `shapeProblems` puts the problem in
+ * front of it. Checks that involve several values are in `check-config.ts`.
  */
 
 import { z } from 'zod';
@@ -88,7 +88,8 @@ function section<S extends z.core.$ZodLooseShape>(shape: S): z.ZodObject<S, z.co
 
 /** An optional section. Without it, every key has its default. */
 function optionalSection<S extends z.core.$ZodLooseShape>(shape: S): z.ZodPrefault<z.ZodObject<S, z.core.$strict>> {
-  // The compiler does not know that every key of these shapes has a default. If one had none, the schema would fail at once.
+  // The compiler does not know that every key of these shapes has a default. If one had none, the schema would fail at
+  // once.
   return section(shape).prefault({} as never);
 }
 
@@ -237,7 +238,10 @@ function schemaOf(kind: FileKind): ReturnType<typeof clusterFile> {
 /** Compiling a schema takes longer than reading one file without compilation. */
 const ONE_PARSE = { reportInput: false, jitless: true } as const;
 
-/** Checks the shape of plain data. A key without a value counts as missing, for example a section whose keys are all commented out. */
+/**
+ * Checks the shape of plain data. A key without a value counts as missing, for example a section whose keys are all
+ * commented out.
+ */
 export function checkShape(data: unknown, kind: FileKind): ClusterFile | readonly ConfigProblem[] {
   const result = schemaOf(kind).safeParse(emptyAsLeftOut(data), ONE_PARSE);
   if (!result.success) return shapeProblems(data, result.error.issues);

@@ -1,6 +1,7 @@
 /**
- * All settings that are numbers or switches, each with its default, range, meaning and Kafka's name for it, if any. Their types, their
- * schema, their environment variables and the tables in docs/settings.md follow from these declarations.
+ * All settings that are numbers or switches, each with its default, range, meaning and Kafka's name for it, if any.
+ * Their types, their schema, their environment variables and the tables in docs/settings.md follow from these
+ * declarations.
  */
 
 const KIB = 1024;

@@ -86,8 +86,8 @@ export class BatchBuilder {
   }
 
   /**
-   * Adds one row to the columns without creating an object. The new ISR consists of those in `replicas[at … at + count)`
-   * whose bits are set in `isrMask`. A mask of 0 leaves the ISR unchanged.
+   * Adds one row to the columns without creating an object. The new ISR consists of those in
+   * `replicas[at … at + count)` whose bits are set in `isrMask`. A mask of 0 leaves the ISR unchanged.
    */
   addRow(
     topicId: Uuid,

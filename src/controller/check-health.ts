@@ -1,7 +1,7 @@
 /**
- * Checks the health of the cluster. A no-op record goes through the quorum, so the response proves that the disks of a majority
- * work. It also counts partitions with problems. In a large table it counts in steps within a transaction, so that all counts
- * are from the same moment.
+ * Checks the health of the cluster. A no-op record goes through the quorum, so the response proves that the disks of a
+ * majority work. It also counts partitions with problems. In a large table it counts in steps within a transaction, so
+ * that all counts are from the same moment.
  */
 import { maskSize } from '../metadata/partitions/isr-mask.ts';
 import type { CheckHealthReply } from '../schema/commands/commands.ts';

@@ -1,6 +1,6 @@
 /**
- * The controller: commands and time in, records and replies out. It reads the newest metadata state and never changes it. Its
- * caller applies and appends the records, and sends the reply once they are stable.
+ * The controller: commands and time in, records and replies out. It reads the newest metadata state and never changes
+ * it. Its caller applies and appends the records, and sends the reply once they are stable.
  *
  * It has the soft state of one active controller: sessions and timers.
  *
@@ -121,12 +121,14 @@ export class ControllerCore {
   }
 
   /**
-   * Makes this node the active controller, and starts a full session for every unfenced broker. Returns the batches to write
-   * first: the end of a transaction that the previous controller left open, and the bootstrap records if the log is empty.
+   * Makes this node the active controller, and starts a full session for every unfenced broker. Returns the batches to
+   * write first: the end of a transaction that the previous controller left open, and the bootstrap records if the log
+   * is empty.
    */
   activate(now: Now, openTransaction: boolean): readonly (readonly MetadataRecord[])[] {
     const { state, sessions, options } = this.#context;
-    // A fenced broker that is alive will send a heartbeat. A session for a cleanly stopped one would block its successor.
+    // A fenced broker that is alive will send a heartbeat. A session for a cleanly stopped one would block its
+    // successor.
     const alive = state.brokers.all().filter((broker) => !broker.fenced);
     sessions.restart(
       alive.map((broker) => broker.brokerId),
@@ -167,8 +169,8 @@ export class ControllerCore {
   }
 
   /**
-   * Decides one command with the newest state. `nextOffset` is the offset of its first record, which is the begin marker if
-   * the outcome is a transaction. It does no harm if the result is not written.
+   * Decides one command with the newest state. `nextOffset` is the offset of its first record, which is the begin
+   * marker if the outcome is a transaction. It does no harm if the result is not written.
    */
   execute(command: Command, now: Now, nextOffset: number): Outcome {
     if (isRead(command)) {
@@ -187,8 +189,8 @@ export class ControllerCore {
   }
 
   /**
-   * Answers a query in steps, on any controller. `state`: the newest one, or a later frozen one. Queries that have short
-   * responses and need more than the state are answered in one step.
+   * Answers a query in steps, on any controller. `state`: the newest one, or a later frozen one. Queries that have
+   * short responses and need more than the state are answered in one step.
    */
   ask(command: ReadCommand, now: Now, state: StateView = this.#context.state): QuerySteps {
     const context = { ...this.#context, state };
@@ -244,7 +246,10 @@ export class ControllerCore {
     this.#logEndElections?.noteChange(nowMs);
   }
 
-  /** Requests the log ends that an unclean election needs. The result reports when they have arrived; null: no log end is needed. */
+  /**
+   * Requests the log ends that an unclean election needs. The result reports when they have arrived; null: no log end
+   * is needed.
+   */
   refreshLogEnds(nowMs: number): (() => boolean) | null {
     if (this.#context.state.partitions.leaderless === 0 || !canRequestLogEnds(this.#context)) return null;
     return this.#logEndElections?.refresh(nowMs) ?? null;
@@ -256,7 +261,10 @@ export class ControllerCore {
     return Math.min(this.#periodic?.nextDeadlineMs() ?? never, this.#logEndElections?.nextDeadlineMs ?? never);
   }
 
-  /** Does one unit of periodic work that is due, or returns null. Call it again until the next deadline is in the future. */
+  /**
+   * Does one unit of periodic work that is due, or returns null. Call it again until the next deadline is in the
+   * future.
+   */
   tick(now: Now, nextOffset: number): TickOutcome | null {
     const periodic = must(this.#periodic, 'only the active controller runs periodic work');
     const decision = this.#decision(now, nextOffset);

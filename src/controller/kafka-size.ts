@@ -1,6 +1,6 @@
 /**
- * Upper bounds for the size of records in Kafka's encoding. They limit a batch, rather than its size in our encoding, because
- * the same batch is sent on the Kafka listener.
+ * Upper bounds for the size of records in Kafka's encoding. They limit a batch, rather than its size in our encoding,
+ * because the same batch is sent on the Kafka listener.
  */
 import { type Failure, failure } from '../base/error.ts';
 import { utf8Length } from '../base/utf8.ts';

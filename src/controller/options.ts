@@ -9,7 +9,9 @@ const MAX_BATCH_OFFSETS = 10_000;
 const HOUR_MS = 3_600_000;
 
 const TOKEN_DEFAULTS = {
-  /** Computes the secret of a delegation token [an HMAC with delegation.token.secret.key]. null: there are no tokens. */
+  /**
+   * Computes the secret of a delegation token [an HMAC with delegation.token.secret.key]. null: there are no tokens.
+   */
   signToken: null as SignToken | null,
   /** The maximum lifetime of a token, even if it is renewed, in milliseconds [delegation.token.max.lifetime.ms]. */
   tokenMaxLifetimeMs: 7 * 24 * HOUR_MS,
@@ -61,7 +63,10 @@ const DEFAULTS = {
    * controller.quota.window.size.seconds].
    */
   quotaBurstSeconds: 11,
-  /** The allowed ranges for settings of groups, by name [group.*.min.*, group.*.max.*]. Others have those of GROUP_CONFIGS. */
+  /**
+   * The allowed ranges for settings of groups, by name [group.*.min.*, group.*.max.*]. Others have those of
+   * GROUP_CONFIGS.
+   */
   groupRanges: new Map() as ReadonlyMap<string, readonly [min: number, max: number]>,
   /** The maximum size of a response on the wire, in bytes. A response that cannot fit is not collected. */
   maxResponseBytes: 16 * 1024 * 1024,

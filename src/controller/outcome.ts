@@ -1,6 +1,6 @@
 /**
- * The result of a decision. The records of a unit are atomic: they are one batch, or a metadata transaction if they do not
- * fit into one batch or finding them takes longer than one step.
+ * The result of a decision. The records of a unit are atomic: they are one batch, or a metadata transaction if they do
+ * not fit into one batch or finding them takes longer than one step.
  */
 import type { Failure } from '../base/error.ts';
 import type { MetadataRecord } from '../metadata/records.ts';
@@ -16,8 +16,8 @@ export interface Now {
 }
 
 /**
- * Yields one batch at a time. Each must be applied and appended before the next is requested. An empty array is a pause. A
- * step takes about 5 ms at most.
+ * Yields one batch at a time. Each must be applied and appended before the next is requested. An empty array is a
+ * pause. A step takes about 5 ms at most.
  */
 export type Steps = Generator<readonly MetadataRecord[], void, void>;
 
@@ -55,12 +55,15 @@ export function failed(failure: Failure): FailedOutcome {
   return { kind: 'failed', failure };
 }
 
-/** How many steps a unit may take before it becomes a transaction: a pause, a batch, and the check whether there is more. */
+/**
+ * How many steps a unit may take before it becomes a transaction: a pause, a batch, and the check whether there is
+ * more.
+ */
 const FIRST_STEPS = 3;
 
 /**
- * Takes the first steps. If the unit is then complete and has at most one batch, it is that batch. Otherwise it becomes a
- * transaction that continues from there. So `steps` must not depend on its own earlier records being applied.
+ * Takes the first steps. If the unit is then complete and has at most one batch, it is that batch. Otherwise it becomes
+ * a transaction that continues from there. So `steps` must not depend on its own earlier records being applied.
  */
 export function unit<R>(name: string, steps: Steps, reply: () => R): RecordsOutcome<R> | TransactionOutcome<R> {
   const batches: (readonly MetadataRecord[])[] = [];

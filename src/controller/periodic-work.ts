@@ -1,7 +1,7 @@
 /**
- * The active controller's periodic work. It fences crashed and silent brokers, returns leadership to preferred leaders, elects leaders
- * uncleanly where topics allow it, removes expired delegation tokens, and writes no-op records. It does one unit at a time,
- * so that commands can run in between.
+ * The active controller's periodic work. It fences crashed and silent brokers, returns leadership to preferred leaders,
+ * elects leaders uncleanly where topics allow it, removes expired delegation tokens, and writes no-op records. It does
+ * one unit at a time, so that commands can run in between.
  *
  * Invariants:
  * 1. When `tick` returns null, the next deadline is in the future.

@@ -4,7 +4,8 @@
  *
  * Invariants:
  * 1. The parts of a response, joined, are the complete response.
- * 2. All steps read the same state, which must not change meanwhile. A caller that does other work in between freezes it first.
+ * 2. All steps read the same state, which must not change meanwhile. A caller that does other work in between freezes
+ *    it first.
  */
 import { type Failure, isFailure } from '../base/error.ts';
 import type { StateView } from '../metadata/state-view.ts';
@@ -94,7 +95,10 @@ export function joinReplies(parts: readonly ReadReply[]): ReadReply {
   return whole.kind === 'DescribeTopics' ? { ...whole, topics: withWholeTopics(whole.topics) } : whole;
 }
 
-/** Whether the first topic of this part continues the last one of the previous part. Each of the two is alone in its part. */
+/**
+ * Whether the first topic of this part continues the last one of the previous part. Each of the two is alone in its
+ * part.
+ */
 export function isContinued(part: Reply): boolean {
   if (part.kind !== 'DescribeTopics') return false;
   const [topic] = part.topics;

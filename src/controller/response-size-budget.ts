@@ -28,7 +28,10 @@ export class ResponseSizeBudget {
     this.#maxBytes = maxBytes;
   }
 
-  /** Reserves space for a topic with its configs, but without its partitions. Returns the failure if it does not fit, or null. */
+  /**
+   * Reserves space for a topic with its configs, but without its partitions. Returns the failure if it does not fit, or
+   * null.
+   */
   reserveTopic({ name }: Topic, configs: Iterable<readonly [string, string]>): Failure | null {
     let bytes = name.length;
     for (const [key, value] of configs) bytes += PART_BYTES + key.length + value.length;

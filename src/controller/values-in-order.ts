@@ -16,7 +16,8 @@ interface Keyed<V> {
 }
 
 /**
- * The values that `tryAdmit` accepts, sorted by key in code units. If `tryAdmit` returns a failure (there are too many), this returns it.
+ * The values that `tryAdmit` accepts, sorted by key in code units. If `tryAdmit` returns a failure (there are too
+ * many), this returns it.
  */
 export function* valuesInOrder<V>(
   values: Iterable<V>,

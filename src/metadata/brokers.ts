@@ -61,7 +61,10 @@ export class BrokerTable {
     return registration !== undefined && !registration.fenced && !registration.inControlledShutdown;
   }
 
-  /** Brokers for new replicas, by id: not in controlled shutdown, and not with all directories cordoned. Fenced ones are included. */
+  /**
+   * Brokers for new replicas, by id: not in controlled shutdown, and not with all directories cordoned. Fenced ones are
+   * included.
+   */
   usable(): readonly BrokerRegistration[] {
     this.#usable ??= this.all().filter((broker) => !broker.inControlledShutdown && acceptsNewReplicas(broker));
     return this.#usable;

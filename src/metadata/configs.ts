@@ -1,6 +1,6 @@
 /**
- * Dynamic configs: (resource type, resource name) → key → value. The keys of a resource are an immutable map, which a write
- * replaces, so frozen views and the undo log may keep the old one. No resource has an empty map.
+ * Dynamic configs: (resource type, resource name) → key → value. The keys of a resource are an immutable map, which a
+ * write replaces, so frozen views and the undo log may keep the old one. No resource has an empty map.
  */
 import { CowMap, type MapView } from './cow-map.ts';
 import { NO_VALUES, withValue } from './entity-tables.ts';

@@ -1,11 +1,12 @@
 /**
- * A map in shards, for maps with an entry per topic. With a million entries, an ordinary map cannot do three things within a
- * step of 5 ms: be frozen (copy on write, one shard at a time), grow (each shard grows alone) and be iterated in steps.
+ * A map in shards, for maps with an entry per topic. With a million entries, an ordinary map cannot do three things
+ * within a step of 5 ms: be frozen (copy on write, one shard at a time), grow (each shard grows alone) and be iterated
+ * in steps.
  *
  * Invariants:
  * 1. A shard that a frozen view holds is never written. The first write after a freeze copies it.
- * 2. `used` has the numbers of all shards that were ever written, in order. Iteration visits only these, so a small map costs
- *    only what it holds.
+ * 2. `used` has the numbers of all shards that were ever written, in order. Iteration visits only these, so a small map
+ *    costs only what it holds.
  */
 const SHARD_BITS = 10;
 const SHARDS = 1 << SHARD_BITS;

@@ -1,4 +1,7 @@
-/** The state as plain JSON in canonical order: two dumps differ exactly where the states differ. For failing tests and tools. */
+/**
+ * The state as plain JSON in canonical order: two dumps differ exactly where the states differ. For failing tests and
+ * tools.
+ */
 import { compareText, sortedByKey } from '../base/text-order.ts';
 import type { BrokerRegistration } from './brokers.ts';
 import type { MapView } from './cow-map.ts';

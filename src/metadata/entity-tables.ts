@@ -1,6 +1,6 @@
 /**
- * The tables of small entities: quotas, SCRAM credentials and delegation tokens. ACLs and configs have files of their own.
- * An entity is an immutable value, which a write replaces. So frozen views and the undo log may keep the old one.
+ * The tables of small entities: quotas, SCRAM credentials and delegation tokens. ACLs and configs have files of their
+ * own. An entity is an immutable value, which a write replaces. So frozen views and the undo log may keep the old one.
  */
 import { CowMap } from './cow-map.ts';
 import type { DelegationToken, QuotaEntity, ScramCredential, ScramMechanism } from './security/security-records.ts';

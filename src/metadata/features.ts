@@ -19,10 +19,15 @@ export const ADDRESS_RANGES = 32;
 /** The feature that enables eligible leader replicas. */
 export const ELR_FEATURE = 'eligible.leader.replicas.version';
 
-/** The feature of consensus' own log. Its level is not in the metadata records, and always means voters with directories. */
+/**
+ * The feature of consensus' own log. Its level is not in the metadata records, and always means voters with
+ * directories.
+ */
 export const KRAFT_VERSION = 'kraft.version';
 
-/** The feature that enables the records which Kafka does not have. Kafka's brokers, tools and controllers never see it. */
+/**
+ * The feature that enables the records which Kafka does not have. Kafka's brokers, tools and controllers never see it.
+ */
 export const QUORATE_VERSION = 'quorate.version';
 
 /** The newest level of quorate.version that this release can read. At level 0, the log has only Kafka's records. */
@@ -36,8 +41,8 @@ interface FeatureLevels {
 }
 
 /**
- * The levels that these controllers can finalise. Except for metadata.version and quorate.version, the features concern only
- * Kafka's brokers. quorate.version is listed only if it has a level above 0.
+ * The levels that these controllers can finalise. Except for metadata.version and quorate.version, the features concern
+ * only Kafka's brokers. quorate.version is listed only if it has a level above 0.
  */
 export const SUPPORTED_FEATURES: ReadonlyMap<string, FeatureLevels> = new Map<string, FeatureLevels>([
   [ELR_FEATURE, { min: 0, max: 1, since: [26] }],
@@ -52,7 +57,10 @@ export const SUPPORTED_FEATURES: ReadonlyMap<string, FeatureLevels> = new Map<st
   ['transaction.version', { min: 0, max: 2, since: [24, 24] }],
 ]);
 
-/** The levels that a Kafka release gives to a new cluster, besides its metadata.version; 0 if it does not have the feature. */
+/**
+ * The levels that a Kafka release gives to a new cluster, besides its metadata.version; 0 if it does not have the
+ * feature.
+ */
 export function levelsOfRelease(metadataVersion: number): ReadonlyMap<string, number> {
   const levels = [...SUPPORTED_FEATURES].filter(([, { since }]) => since.length > 0);
   return new Map(levels.map(([name, { since }]) => [name, since.filter((level) => level <= metadataVersion).length]));

@@ -1,7 +1,7 @@
 /**
  * Checks the invariants that depend on earlier states: M4 and M5 (epochs), and the part of M14 that a topic id is never
- * reused. It follows the records with its own rules, written independently of the code that applies them, and compares after
- * each batch. For the simulator and tests.
+ * reused. It follows the records with its own rules, written independently of the code that applies them, and compares
+ * after each batch. For the simulator and tests.
  */
 import type { Uuid } from '../base/uuid.ts';
 import { expandRecord } from './expand-record.ts';
@@ -22,7 +22,10 @@ export class HistoryWatch {
   readonly #everUsedIds = new Set<string>();
   readonly #idsByName = new Map<string, string>();
 
-  /** Checks a batch that `view` has applied, and returns what is wrong. Do not call it for batches that may be rolled back. */
+  /**
+   * Checks a batch that `view` has applied, and returns what is wrong. Do not call it for batches that may be rolled
+   * back.
+   */
   afterBatch(records: readonly MetadataRecord[], view: StateView): string[] {
     const touched = new Set<string>();
     const found = records.flatMap((record) => expandRecord(record)).flatMap((record) => this.#follow(record, touched));

@@ -1,9 +1,10 @@
 /**
- * A hash of the whole state. Equal states have equal hashes, however they came about: each entity is hashed by its own content
- * and the hashes are added up. So row numbers, masks and the order of insertion do not matter. Not secure against forgery.
+ * A hash of the whole state. Equal states have equal hashes, however they came about: each entity is hashed by its own
+ * content and the hashes are added up. So row numbers, masks and the order of insertion do not matter. Not secure
+ * against forgery.
  *
- * It omits the applied offset (compare it first), and two things that snapshots do not contain: offsets of registration records,
- * and the broker of the last producer id block.
+ * It omits the applied offset (compare it first), and two things that snapshots do not contain: offsets of registration
+ * records, and the broker of the last producer id block.
  */
 
 import type { BrokerRegistration } from './brokers.ts';
@@ -26,7 +27,10 @@ export interface ImageHash {
   readonly low: number;
 }
 
-/** Increase this whenever a state gets another hash than in an earlier release. Hashes of different versions are not compared. */
+/**
+ * Increase this whenever a state gets another hash than in an earlier release. Hashes of different versions are not
+ * compared.
+ */
 export const STATE_HASH_VERSION = 1;
 
 /** The first word of a hash: the kind of entity. */
@@ -60,7 +64,9 @@ export function imageHash(view: StateView): ImageHash {
 type Steps = Generator<void, void, undefined>;
 type AddTable = (sum: HashSum, view: StateView, ofTopic: (topic: Topic) => TopicHashes) => Iterable<void>;
 
-/** Adds each table to the hash. An empty table adds nothing, so a new table does not change the hashes of older states. */
+/**
+ * Adds each table to the hash. An empty table adds nothing, so a new table does not change the hashes of older states.
+ */
 const HASH_STEPS: Readonly<Record<TableName, AddTable>> = {
   features: addFeatures,
   brokers: addBrokers,

@@ -51,7 +51,9 @@ export function locate(state: StateParts, row: number): { readonly topic: Topic;
   return { topic, partition: partitionOf(topic, row) };
 }
 
-/** The topic's own value of a config, else the default of all brokers, else null: the caller then uses its own default. */
+/**
+ * The topic's own value of a config, else the default of all brokers, else null: the caller then uses its own default.
+ */
 export function effectiveTopicConfig(view: StateView, topicName: string, name: string): string | null {
   return (
     view.configs.valueOf('TOPIC', topicName, name) ?? view.configs.valueOf('BROKER', DEFAULT_BROKER_RESOURCE, name)

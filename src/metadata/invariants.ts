@@ -1,4 +1,6 @@
-/** Checks the numbered invariants of a state, independently of the code that changes it. For the simulator and tests. */
+/**
+ * Checks the numbered invariants of a state, independently of the code that changes it. For the simulator and tests.
+ */
 import { isReservedDirectoryId } from '../base/uuid.ts';
 import { NATIVE_BROKER_FEATURE } from './brokers.ts';
 import { ELR_FEATURE, KRAFT_VERSION } from './features.ts';
@@ -85,8 +87,8 @@ export function membersAreActive(state: CheckedState, partitions: Checked = part
 }
 
 /**
- * M3: ISR and ELR are disjoint sets of replicas. An ELR exists only below min ISR. Without the feature there is no ELR and no
- * empty ISR, except in a restored partition.
+ * M3: ISR and ELR are disjoint sets of replicas. An ELR exists only below min ISR. Without the feature there is no ELR
+ * and no empty ISR, except in a restored partition.
  */
 export function setsAreDisjoint(state: CheckedState, partitions: Checked = partitionsOf(state)): string[] {
   const found: string[] = [];
@@ -163,7 +165,9 @@ export function reassignmentIsWithinReplicas(state: CheckedState, partitions: Ch
   return found;
 }
 
-/** M14: names and ids are one-to-one, no two names collide, partitions are 0 … n − 1, and no row belongs to two of them. */
+/**
+ * M14: names and ids are one-to-one, no two names collide, partitions are 0 … n − 1, and no row belongs to two of them.
+ */
 export function topicsAreOneToOne(state: CheckedState): string[] {
   const found: string[] = [];
   const names = new Map<string, string>();
@@ -204,7 +208,9 @@ export function configsHaveTheirTopic(state: CheckedState): string[] {
   return found;
 }
 
-/** M19: the levels of features are within the ranges of all registered brokers. kraft.version is not in the metadata. */
+/**
+ * M19: the levels of features are within the ranges of all registered brokers. kraft.version is not in the metadata.
+ */
 export function featuresFitBrokers(state: CheckedState): string[] {
   const found: string[] = [];
   for (const { brokerId, features } of state.brokers.all()) {

@@ -30,8 +30,8 @@ export class MetadataState extends StateParts implements StateView {
   }
 
   /**
-   * Applies one record whose (first) offset is `offset`. For a bulk record, applies all records that it contains. Throws
-   * {@link ReplayError}, without changing anything, if the record is not valid in this state.
+   * Applies one record whose (first) offset is `offset`. For a bulk record, applies all records that it contains.
+   * Throws {@link ReplayError}, without changing anything, if the record is not valid in this state.
    */
   apply(record: MetadataRecord, offset: number): void {
     if (offset < this.#appliedEndOffset) {
@@ -52,8 +52,8 @@ export class MetadataState extends StateParts implements StateView {
   }
 
   /**
-   * Applies a record of a snapshot that ends at `endOffset`. After the last one, call {@link advanceTo} with the end. Brokers
-   * count as registered by the last record of the snapshot, which is a safe bound for unfencing.
+   * Applies a record of a snapshot that ends at `endOffset`. After the last one, call {@link advanceTo} with the end.
+   * Brokers count as registered by the last record of the snapshot, which is a safe bound for unfencing.
    */
   applySnapshotRecord(record: MetadataRecord, endOffset: number): void {
     assert(
@@ -83,8 +83,8 @@ export class MetadataState extends StateParts implements StateView {
   }
 
   /**
-   * Everything below `stableOffset` is final: drops its undo entries, and frees the rows of topics that were removed there.
-   * An open transaction is not stable, whatever the caller passes.
+   * Everything below `stableOffset` is final: drops its undo entries, and frees the rows of topics that were removed
+   * there. An open transaction is not stable, whatever the caller passes.
    */
   releaseStable(stableOffset: number): void {
     const stable = Math.min(stableOffset, this.openTransactionOffset ?? stableOffset);

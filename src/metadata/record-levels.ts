@@ -1,7 +1,7 @@
 /**
- * The feature level that each new kind of record requires. A reader stops at a kind that it does not know. So the active
- * controller writes a new kind only at a level that no earlier release supports, and UpdateFeatures raises a level only when
- * all controllers and brokers support it.
+ * The feature level that each new kind of record requires. A reader stops at a kind that it does not know. So the
+ * active controller writes a new kind only at a level that no earlier release supports, and UpdateFeatures raises a
+ * level only when all controllers and brokers support it.
  */
 import { type Failure, failure } from '../base/error.ts';
 import { type FeaturesView, type METADATA_VERSION, QUORATE_VERSION } from './features.ts';

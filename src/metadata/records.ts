@@ -1,6 +1,6 @@
 /**
- * Metadata records, as the domain sees the log. Names and meaning are Kafka's. Two kinds have a bulk form: it contains n
- * records of one kind in columns, spans n offsets, and can be expanded without other data.
+ * Metadata records, as the domain sees the log. Names and meaning are Kafka's. Two kinds have a bulk form: it contains
+ * n records of one kind in columns, spans n offsets, and can be expanded without other data.
  */
 import { assertNever } from '../base/assert.ts';
 import type { Offset } from '../base/ids.ts';
@@ -59,8 +59,8 @@ export function totalOffsetSpan(records: readonly MetadataRecord[]): number {
 }
 
 /**
- * The length of the variable data in a record. It limits the size of batches in the log and in snapshots. It is 0 for records
- * that are always small, and for those that `kafkaBytes` and the snapshot's `costOf` measure themselves.
+ * The length of the variable data in a record. It limits the size of batches in the log and in snapshots. It is 0 for
+ * records that are always small, and for those that `kafkaBytes` and the snapshot's `costOf` measure themselves.
  */
 export function lengthOf(record: MetadataRecord): number {
   switch (record.kind) {

@@ -1,6 +1,6 @@
 /**
- * Sorts in steps: each run is sorted when it is added, then the runs are merged. No step depends on the total, so a million
- * topics can be sorted without a pause.
+ * Sorts in steps: each run is sorted when it is added, then the runs are merged. No step depends on the total, so a
+ * million topics can be sorted without a pause.
  */
 
 interface Run<T> {

@@ -22,8 +22,8 @@ const BYTES_PER_DIRECTORY = 18;
 const BYTES_PER_ITEM = 16;
 
 /**
- * The records of a snapshot, in slices. A slice may be empty if the step only sorted. The columns of its bulk records are
- * valid until the next slice is requested.
+ * The records of a snapshot, in slices. A slice may be empty if the step only sorted. The columns of its bulk records
+ * are valid until the next slice is requested.
  */
 export function* snapshotContent(view: StateView): Generator<readonly MetadataRecord[], void, undefined> {
   const space = new ColumnSpace();
@@ -43,7 +43,10 @@ export function* snapshotContent(view: StateView): Generator<readonly MetadataRe
   if (slice.length > 0) yield slice;
 }
 
-/** The cost in offsets. A slice becomes one batch of the file, whose size is limited, so even a few large texts must count. */
+/**
+ * The cost in offsets. A slice becomes one batch of the file, whose size is limited, so even a few large texts must
+ * count.
+ */
 function costOf(record: MetadataRecord): number {
   const common = RECORD_COST + offsetSpan(record);
   if (record.kind === 'Config') {
@@ -61,7 +64,9 @@ function costOf(record: MetadataRecord): number {
 /** One record at a time; null after a step of work without a record. */
 type Steps = Generator<MetadataRecord | null, void, undefined>;
 
-/** The records that restore each table, in the order of the snapshot. A record may only refer to tables above its own. */
+/**
+ * The records that restore each table, in the order of the snapshot. A record may only refer to tables above its own.
+ */
 const SNAPSHOT_STEPS: Readonly<Record<TableName, (view: StateView, space: ColumnSpace) => Steps>> = {
   features: featureSteps,
   brokers: brokerSteps,

@@ -18,14 +18,17 @@ export interface PendingRemoval {
 export interface StateOptions {
   /** Whether to keep undo entries, so that the state can be rolled back. Default false. */
   readonly undo?: boolean;
-  /** Rows per chunk of the partition table, as a power of two. Default 16. Tests use less, to reach the borders of chunks. */
+  /**
+   * Rows per chunk of the partition table, as a power of two. Default 16. Tests use less, to reach the borders of
+   * chunks.
+   */
   readonly chunkBits?: number;
 }
 
 /**
- * The tables of the state. Every member of {@link StateParts} is one, unless it is excluded here. Each list of tables is typed by
- * these names, so a new table does not compile until the view, the snapshot, the hash and the dumps have it. The rows in
- * `partitions` belong to the table `topics`.
+ * The tables of the state. Every member of {@link StateParts} is one, unless it is excluded here. Each list of tables
+ * is typed by these names, so a new table does not compile until the view, the snapshot, the hash and the dumps have
+ * it. The rows in `partitions` belong to the table `topics`.
  */
 export type TableName = Exclude<
   keyof StateParts,

@@ -1,6 +1,6 @@
 /**
- * Builds a state from a snapshot and the batches after it, in one go. For tools. Only complete transactions are applied; one
- * that is still open at the end is left out.
+ * Builds a state from a snapshot and the batches after it, in one go. For tools. Only complete transactions are
+ * applied; one that is still open at the end is left out.
  */
 import { type Offset, ZERO_OFFSET } from '../base/ids.ts';
 import { MetadataState } from './metadata-state.ts';

@@ -1,6 +1,6 @@
 /**
- * Topics by name, id and number. A topic is a value: growth replaces it, so frozen views and the undo log may keep the old
- * one. Its partitions 0 … n − 1 are in extents of rows in the partition table.
+ * Topics by name, id and number. A topic is a value: growth replaces it, so frozen views and the undo log may keep the
+ * old one. Its partitions 0 … n − 1 are in extents of rows in the partition table.
  *
  * Invariants:
  * 1. A name, an id or a number identifies one topic.
@@ -18,7 +18,10 @@ export interface RowExtent {
   readonly count: number;
 }
 
-/** A topic as a value. Most topics have one extent, which is stored without an object, because there may be a million topics. */
+/**
+ * A topic as a value. Most topics have one extent, which is stored without an object, because there may be a million
+ * topics.
+ */
 export class Topic {
   readonly name: string;
   readonly id: Uuid;

@@ -1,6 +1,6 @@
 /**
- * Decides which committed batches may be applied. Outside a transaction they are released at once. Those of a transaction are
- * released together at its end, or never if it is aborted. Standby controllers and brokers use this.
+ * Decides which committed batches may be applied. Outside a transaction they are released at once. Those of a
+ * transaction are released together at its end, or never if it is aborted. Standby controllers and brokers use this.
  *
  * Invariants:
  * 1. Batches come out in log order, and those of a transaction all or none.

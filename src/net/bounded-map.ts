@@ -1,4 +1,7 @@
-/** A map with a maximum size, for keys that clients choose. When it is full, it drops the entry that was set longest ago. */
+/**
+ * A map with a maximum size, for keys that clients choose. When it is full, it drops the entry that was set longest
+ * ago.
+ */
 export class BoundedMap<K, V> extends Map<K, V> {
   readonly #maxSize: number;
 

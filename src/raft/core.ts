@@ -1,6 +1,6 @@
 /**
- * The state that all parts of consensus share: the durable quorum state (epoch, vote, leader), the role, the shape of the log, and
- * the outbox. Roles change only through this class.
+ * The state that all parts of consensus share: the durable quorum state (epoch, vote, leader), the role, the shape of
+ * the log, and the outbox. Roles change only through this class.
  *
  * Invariants:
  * 1. The epoch never decreases. Within an epoch, neither the vote nor the leader is ever replaced by another.
@@ -237,7 +237,10 @@ export class Core {
     if (isWaited) this.outbox.emit({ kind: 'readOffset', offset: null });
   }
 
-  /** The fields that all our responses begin with. Only a leader and its followers name a leader; other nodes know at best a former one. */
+  /**
+   * The fields that all our responses begin with. Only a leader and its followers name a leader; other nodes know at
+   * best a former one.
+   */
   responseHead(error: ErrorCode): ResponseHead {
     const role = this.#role;
     const { self, endpoints } = this.options;

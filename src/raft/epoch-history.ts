@@ -81,7 +81,10 @@ export class EpochHistory {
     return this.#baseEpoch;
   }
 
-  /** The highest epoch of this log that is not above `epoch`, with its end offset; null if all known epochs are above it. */
+  /**
+   * The highest epoch of this log that is not above `epoch`, with its end offset; null if all known epochs are above
+   * it.
+   */
   endOffsetFor(epoch: Epoch, logEndOffset: Offset): OffsetAndEpoch | null {
     let next: Offset = logEndOffset;
     for (let i = this.#entries.length - 1; i >= 0; i--) {

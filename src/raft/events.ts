@@ -1,7 +1,7 @@
 /**
- * The inputs and outputs of consensus. Events contain everything that the core knows about the outside. The driver carries
- * out effects in the given order. The core itself holds messages back until the state behind them is durable. So a driver
- * that runs effects in order and reports completions truthfully cannot break safety.
+ * The inputs and outputs of consensus. Events contain everything that the core knows about the outside. The driver
+ * carries out effects in the given order. The core itself holds messages back until the state behind them is durable.
+ * So a driver that runs effects in order and reports completions truthfully cannot break safety.
  */
 import type { Epoch, NodeId, Offset, OffsetAndEpoch } from '../base/ids.ts';
 import type { Uuid } from '../base/uuid.ts';
@@ -34,7 +34,9 @@ export type RaftEvent =
   | { readonly kind: 'responseInTransit'; readonly fetch: RequestHead }
   /** One of our requests got no response: the connection was lost or could not be made, or the transport timed out. */
   | { readonly kind: 'requestFailed'; readonly to: NodeId; readonly correlationId: CorrelationId }
-  /** The connection to a node broke and one quick reconnect failed. This is a hint that the node is dead, not a proof. */
+  /**
+   * The connection to a node broke and one quick reconnect failed. This is a hint that the node is dead, not a proof.
+   */
   | { readonly kind: 'connectionLost'; readonly to: NodeId }
   /** The state of `persistState` with this version is durable. */
   | { readonly kind: 'statePersisted'; readonly version: number }
@@ -81,7 +83,9 @@ export interface BatchDraft {
 }
 
 export type RaftEffect =
-  /** Write, flush and rename the quorum-state file, then report `statePersisted`. Later versions replace earlier ones. */
+  /**
+   * Write, flush and rename the quorum-state file, then report `statePersisted`. Later versions replace earlier ones.
+   */
   | { readonly kind: 'persistState'; readonly version: number; readonly state: QuorumState }
   /** Append to the log in memory and on disk; report `persisted` after the flush. */
   | { readonly kind: 'append'; readonly batch: BatchToAppend }
@@ -95,7 +99,10 @@ export type RaftEffect =
       readonly request: RaftRequest;
     }
   | { readonly kind: 'respond'; readonly replyTo: ReplyTo; readonly response: RaftResponse }
-  /** The role, epoch or known leader changed. Epoch and leader are those after this change, because one event may cause several. */
+  /**
+   * The role, epoch or known leader changed. Epoch and leader are those after this change, because one event may cause
+   * several.
+   */
   | {
       readonly kind: 'roleChanged';
       readonly from: RoleName;
@@ -106,7 +113,10 @@ export type RaftEffect =
     }
   /** After this round began, a majority still knew of no newer leader. This confirms all earlier rounds too. */
   | { readonly kind: 'readsConfirmed'; readonly round: number }
-  /** The response to {@link Raft.askReadOffset}: earlier reads may be answered from this offset on. null: there is no response. */
+  /**
+   * The response to {@link Raft.askReadOffset}: earlier reads may be answered from this offset on. null: there is no
+   * response.
+   */
   | { readonly kind: 'readOffset'; readonly offset: Offset | null }
   /** Everything before this offset is committed. Never decreases. */
   | { readonly kind: 'highWatermark'; readonly offset: Offset }
@@ -134,9 +144,14 @@ export type RaftEffect =
     }
   /** No leader can be elected, and this will not change by itself. To be logged once. */
   | { readonly kind: 'standstill'; readonly why: string }
-  /** Leaders have refused this process for this long, because another process runs as the same replica. This one must stop. */
+  /**
+   * Leaders have refused this process for this long, because another process runs as the same replica. This one must
+   * stop.
+   */
   | { readonly kind: 'anotherProcess'; readonly leaderId: NodeId; readonly refusedForMs: number }
   | { readonly kind: 'shutdownComplete' };
 
-/** A node's role in the quorum, as in KRaft. `prospective`: it asks for pre-votes. `resigned`: it has stopped leading. */
+/**
+ * A node's role in the quorum, as in KRaft. `prospective`: it asks for pre-votes. `resigned`: it has stopped leading.
+ */
 export type RoleName = 'unattached' | 'prospective' | 'candidate' | 'follower' | 'leader' | 'resigned';

@@ -2,7 +2,8 @@
  * Resigning, and stopping gracefully.
  *
  * Invariants:
- * 1. A stopping leader accepts no more records. It hands over when everything it accepted is committed, or its time is up.
+ * 1. A stopping leader accepts no more records. It hands over when everything it accepted is committed, or its time is
+ *    up.
  * 2. A node that has stopped does not campaign.
  */
 import { sometimes } from '../base/coverage.ts';

@@ -4,7 +4,8 @@
  * Invariants:
  * 1. The first batch of an epoch is its LeaderChange. A leader appends only in its own epoch.
  * 2. The leader's own end counts only as far as it is flushed, and only if the leader is a voter.
- * 3. The voter set changes one step at a time: only when the previous change is committed and the high watermark is known.
+ * 3. The voter set changes one step at a time: only when the previous change is committed and the high watermark is
+ *    known.
  * 4. Nothing follows the first records of an epoch before they are committed. So the log itself shows that they are.
  */
 
@@ -69,7 +70,9 @@ export function beginLeadership(core: Core, candidate: Candidate): void {
   appendControl(core, [change, ...ownVoterRecords(core)]);
 }
 
-/** Writes the voter set into the log if it came from the bootstrap snapshot, or no longer describes this node correctly. */
+/**
+ * Writes the voter set into the log if it came from the bootstrap snapshot, or no longer describes this node correctly.
+ */
 function ownVoterRecords(core: Core): ControlRecord[] {
   const { history } = core.log;
   const { self, endpoints } = core.options;

@@ -20,15 +20,20 @@ export interface RestoredLog {
   readonly logStartOffset: Offset;
   readonly logEndOffset: Offset;
   /**
-   * Every epoch of the log with its start offset, in order. If the log starts after 0 and no snapshot ends exactly there,
-   * include the epoch of the record before the start. Otherwise followers at that offset are sent a snapshot.
+   * Every epoch of the log with its start offset, in order. If the log starts after 0 and no snapshot ends exactly
+   * there, include the epoch of the record before the start. Otherwise followers at that offset are sent a snapshot.
    */
   readonly epochs: readonly EpochStart[];
   /** The newest snapshot that can be served, or null. The bootstrap snapshot is never served. */
   readonly latestSnapshotId: OffsetAndEpoch | null;
-  /** Everything before this is known to be committed, because a snapshot holds only committed records. null: not known. */
+  /**
+   * Everything before this is known to be committed, because a snapshot holds only committed records. null: not known.
+   */
   readonly committedOffset: Offset | null;
-  /** KRaftVersion and Voters records of the snapshot and the log, in log order. Those of the bootstrap snapshot have offset -1. */
+  /**
+   * KRaftVersion and Voters records of the snapshot and the log, in log order. Those of the bootstrap snapshot have
+   * offset -1.
+   */
   readonly controlRecords: readonly PlacedControlRecord[];
 }
 
@@ -94,8 +99,9 @@ export class LogView {
   }
 
   /**
-   * Everything before this offset is committed, as the log itself shows: a leader appends nothing after its first records
-   * until they are committed (invariant 4 of `leadership.ts`). For nodes that do not know the high watermark yet.
+   * Everything before this offset is committed, as the log itself shows: a leader appends nothing after its first
+   * records until they are committed (invariant 4 of `leadership.ts`). For nodes that do not know the high watermark
+   * yet.
    */
   get minCommittedOffset(): Offset {
     const start = this.#epochs.startOfLonger(MAX_FIRST_RECORDS, this.#end);
@@ -174,7 +180,9 @@ export class LogView {
     this.#start = logStartOffset;
   }
 
-  /** The response for a replica that wants the records from `offset` on, and whose last record has `lastFetchedEpoch`. */
+  /**
+   * The response for a replica that wants the records from `offset` on, and whose last record has `lastFetchedEpoch`.
+   */
   validateFetch(offset: Offset, lastFetchedEpoch: Epoch): FetchVerdict {
     if (offset === 0 && this.#snapshotId !== null) return { kind: 'snapshot', snapshotId: this.#snapshotId };
     if (offset === 0 && this.#start === 0) return { kind: 'valid' };
@@ -189,7 +197,8 @@ export class LogView {
   }
 
   /**
-   * Where a follower has to truncate its log if the leader's log has `leaderEnd` as the end of that epoch; null: before its start.
+   * Where a follower has to truncate its log if the leader's log has `leaderEnd` as the end of that epoch; null: before
+   * its start.
    */
   cutFor(leaderEnd: OffsetAndEpoch): Offset | null {
     const own = this.#epochs.endOffsetFor(leaderEnd.epoch, this.#end);

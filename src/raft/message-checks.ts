@@ -10,7 +10,9 @@ import type { RaftRequest, RaftResponse } from './messages.ts';
 import { because } from './role-change-reason.ts';
 import { blankQuorumState, enterUnattached, learnLeader } from './transitions.ts';
 
-/** Rejects nodes of another cluster, and a node that uses our id. Returns true if the request was rejected and answered. */
+/**
+ * Rejects nodes of another cluster, and a node that uses our id. Returns true if the request was rejected and answered.
+ */
 export function rejectIfUnknownReplica(core: Core, replyTo: ReplyTo, request: RaftRequest): boolean {
   const { clusterId, self } = core.options;
   if (request.clusterId !== clusterId) {
@@ -30,7 +32,10 @@ export function rejectIfUnknownReplica(core: Core, replyTo: ReplyTo, request: Ra
   return false;
 }
 
-/** Rejects a request of an older epoch, or one meant for another voter (another disk). Returns true if it was rejected and answered. */
+/**
+ * Rejects a request of an older epoch, or one meant for another voter (another disk). Returns true if it was rejected
+ * and answered.
+ */
 export function rejectIfStaleOrMisdirected(
   core: Core,
   replyTo: ReplyTo,
@@ -65,8 +70,8 @@ export function noteLocations(core: Core, request: RaftRequest): void {
 const IGNORED_ERRORS: ReadonlySet<ErrorCode> = new Set<ErrorCode>(['INCONSISTENT_CLUSTER_ID', 'INVALID_VOTER_KEY']);
 
 /**
- * Adopts a newer epoch or a newly learned leader from a response. Returns true if the rest of the response may be used, because
- * it is of our epoch and nothing changed.
+ * Adopts a newer epoch or a newly learned leader from a response. Returns true if the rest of the response may be used,
+ * because it is of our epoch and nothing changed.
  */
 export function processResponseHead(core: Core, response: RaftResponse): boolean {
   if (IGNORED_ERRORS.has(response.error)) return true;

@@ -1,7 +1,7 @@
 /**
  * The messages between controllers. Requests and responses are unions tagged by `kind`; a response has the kind of its
- * request. At the leader they do not contain the bytes of the log or of snapshots. Such a response names a range, and the
- * driver adds the stored bytes. The driver also checks and decodes them when they arrive.
+ * request. At the leader they do not contain the bytes of the log or of snapshots. Such a response names a range, and
+ * the driver adds the stored bytes. The driver also checks and decodes them when they arrive.
  */
 import type { ErrorCode } from '../base/error.ts';
 import type { Epoch, NodeId, Offset, OffsetAndEpoch } from '../base/ids.ts';
@@ -24,7 +24,10 @@ export type RaftResponse =
   | FetchSnapshotResponse
   | ReadOffsetResponse;
 
-/** The sender and the intended receiver of every request. Nodes of other clusters are rejected before the core changes anything. */
+/**
+ * The sender and the intended receiver of every request. Nodes of other clusters are rejected before the core changes
+ * anything.
+ */
 export interface RequestHead {
   readonly clusterId: string;
   /** The sender. */
@@ -44,7 +47,10 @@ export interface VoteRequest extends RequestHead {
   /** The end of the candidate's log and the epoch of its last record. */
   readonly lastOffset: Offset;
   readonly lastOffsetEpoch: Epoch;
-  /** The sender's own endpoints: a voter that does not vote for it may need its vote. Empty: a former release does not send them. */
+  /**
+   * The sender's own endpoints: a voter that does not vote for it may need its vote. Empty: a former release does not
+   * send them.
+   */
   readonly endpoints: readonly Endpoint[];
 }
 
@@ -62,8 +68,8 @@ export interface EndQuorumEpochRequest extends RequestHead {
 }
 
 /**
- * Pulls from the leader. `fetchOffset` is the next offset that the replica wants. For a voter it also acknowledges everything
- * before: it is the end of what the voter has flushed.
+ * Pulls from the leader. `fetchOffset` is the next offset that the replica wants. For a voter it also acknowledges
+ * everything before: it is the end of what the voter has flushed.
  */
 export interface FetchRequest extends RequestHead {
   readonly kind: 'Fetch';
@@ -83,8 +89,8 @@ export interface FetchRequest extends RequestHead {
   /** Opaque to consensus: hashes of the sender's state, which the leader compares. Usually empty. */
   readonly stateHashes: readonly StateHash[];
   /**
-   * Voters with their directories, from a committed record in the sender's log. If the leader has never heard of one of them,
-   * it has another log. Empty: there are none, or they were sent before.
+   * Voters with their directories, from a committed record in the sender's log. If the leader has never heard of one of
+   * them, it has another log. Empty: there are none, or they were sent before.
    */
   readonly committedVoters: readonly ReplicaKey[];
   /** Opaque to consensus: the highest metadata.version that the sender can read; 0: not sent. */
@@ -110,7 +116,9 @@ export interface FetchSnapshotRequest extends RequestHead {
   readonly maxBytes: number;
 }
 
-/** Asks the leader up to which offset the sender must have applied the log to answer the reads it has received so far. */
+/**
+ * Asks the leader up to which offset the sender must have applied the log to answer the reads it has received so far.
+ */
 export interface ReadOffsetRequest extends RequestHead {
   readonly kind: 'ReadOffset';
 }
@@ -159,14 +167,19 @@ export const NOTHING = { kind: 'none' } as const;
 export type FetchContent =
   | { readonly kind: 'none' }
   | {
-      /** At the leader: the driver sends stored batches from `fetchOffset` to `endOffset`, whole batches, about maxBytes. */
+      /**
+       * At the leader: the driver sends stored batches from `fetchOffset` to `endOffset`, whole batches, about
+       * maxBytes.
+       */
       readonly kind: 'records';
       readonly fetchOffset: Offset;
       readonly endOffset: Offset;
       readonly maxBytes: number;
     }
   | {
-      /** The same at the follower: batches that the driver has checked (length, checksums) and decoded as far as needed. */
+      /**
+       * The same at the follower: batches that the driver has checked (length, checksums) and decoded as far as needed.
+       */
       readonly kind: 'batches';
       readonly batches: readonly StoredBatch[];
     }
@@ -182,7 +195,10 @@ export interface FetchSnapshotResponse extends ResponseHead {
 export type SnapshotContent =
   | { readonly kind: 'none' }
   | {
-      /** At the leader: the driver sends bytes of the file from `position` on, about maxBytes, or says that it has no such file. */
+      /**
+       * At the leader: the driver sends bytes of the file from `position` on, about maxBytes, or says that it has no
+       * such file.
+       */
       readonly kind: 'slice';
       readonly snapshotId: OffsetAndEpoch;
       readonly position: number;

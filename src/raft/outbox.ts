@@ -2,8 +2,9 @@
  * Holds effects in order until they leave. Messages wait here while the quorum state is being written.
  *
  * Invariants:
- * 1. No message leaves before the epoch and vote under which it was written are durable. So the epoch that it carries, and
- *    the vote that it grants, survive a crash of this node. The leader's id is only a hint for the next start: nothing waits for it.
+ * 1. No message leaves before the epoch and vote under which it was written are durable. So the epoch that it carries,
+ *    and the vote that it grants, survive a crash of this node. The leader's id is only a hint for the next start:
+ *    nothing waits for it.
  * 2. Messages leave in the order in which they were written.
  */
 import { sometimes } from '../base/coverage.ts';

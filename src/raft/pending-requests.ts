@@ -1,6 +1,7 @@
 /**
- * Our requests that have no response yet. A change of role or epoch cancels them all, so that a response can never be taken for
- * that to a later request. Of a late response only a newer epoch still counts, if the request was of the present one.
+ * Our requests that have no response yet. A change of role or epoch cancels them all, so that a response can never be
+ * taken for that to a later request. Of a late response only a newer epoch still counts, if the request was of the
+ * present one.
  */
 import type { Epoch, NodeId } from '../base/ids.ts';
 import type { CorrelationId } from './events.ts';
@@ -25,7 +26,10 @@ export class PendingRequests {
   readonly #givenUp = new Map<CorrelationId, PendingRequest>();
   #pending = new Map<CorrelationId, PendingRequest>();
 
-  /** `first` differs after each restart, so that a response to the previous process is not taken for one to this process. */
+  /**
+   * `first` differs after each restart, so that a response to the previous process is not taken for one to this
+   * process.
+   */
   constructor(first: number) {
     this.#next = first;
   }

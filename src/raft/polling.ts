@@ -1,4 +1,7 @@
-/** Does what is due in the present role: expired timers and messages to send. Runs after every event until nothing changes. */
+/**
+ * Does what is due in the present role: expired timers and messages to send. Runs after every event until nothing
+ * changes.
+ */
 import { assertNever, broken } from '../base/assert.ts';
 import type { Core } from './core.ts';
 import {

@@ -91,7 +91,10 @@ export class Raft {
     return result;
   }
 
-  /** At the leader: hands leadership to `to`, or (null) to the voter with the longest log. With `dryRun`, only says whether it would. */
+  /**
+   * At the leader: hands leadership to `to`, or (null) to the voter with the longest log. With `dryRun`, only says
+   * whether it would.
+   */
   transferLeadership(to: NodeId | null, dryRun: boolean, nowMs: number): TransferResult {
     this.#advance(nowMs);
     const result = transferLeadership(this.#core, to, dryRun);
@@ -120,7 +123,10 @@ export class Raft {
     return role.kind === 'leader' || (role.kind === 'follower' && !role.leaderLost);
   }
 
-  /** Whole milliseconds since a leader last answered this node or it led itself; 0: it leads. null: never since it started. */
+  /**
+   * Whole milliseconds since a leader last answered this node or it led itself; 0: it leads. null: never since it
+   * started.
+   */
   msSinceLeader(nowMs: number): number | null {
     const { role, leaderRespondedMs } = this.#core;
     if (role.kind === 'leader') return 0;
@@ -165,7 +171,10 @@ export class Raft {
     return describeQuorum(this.#core, nowMs);
   }
 
-  /** At a follower: requests the bytes of the snapshot from `position` on. No effect if the snapshot is no longer wanted. */
+  /**
+   * At a follower: requests the bytes of the snapshot from `position` on. No effect if the snapshot is no longer
+   * wanted.
+   */
   fetchSnapshotFrom(snapshotId: OffsetAndEpoch, position: number, nowMs: number): void {
     this.#advance(nowMs);
     receiveFrom(this.#core, snapshotId, position);
@@ -180,8 +189,8 @@ export class Raft {
   }
 
   /**
-   * Notes that a received snapshot is durable. Returns the new generation of the log, which must be replaced by the snapshot
-   * at once; or null if the log now has everything in it, and stays as it is.
+   * Notes that a received snapshot is durable. Returns the new generation of the log, which must be replaced by the
+   * snapshot at once; or null if the log now has everything in it, and stays as it is.
    */
   snapshotReceived(id: OffsetAndEpoch, controlRecords: readonly PlacedControlRecord[], nowMs: number): number | null {
     this.#advance(nowMs);

@@ -7,7 +7,9 @@ export type ControlRecord = LeaderChangeRecord | KRaftVersionRecord | VotersReco
 /** The most records that a leader writes before one of its epoch is committed: LeaderChange, KRaftVersion, Voters. */
 export const MAX_FIRST_RECORDS = 3;
 
-/** The first record of every epoch. Older records are committed only together with this one, never by counting replicas. */
+/**
+ * The first record of every epoch. Older records are committed only together with this one, never by counting replicas.
+ */
 export interface LeaderChangeRecord {
   readonly kind: 'LeaderChange';
   readonly leaderId: NodeId;
@@ -25,6 +27,9 @@ export interface KRaftVersionRecord {
 export interface VotersRecord {
   readonly kind: 'Voters';
   readonly voters: VoterSet;
-  /** Voters that an operator removed, oldest first. They cannot rejoin by themselves. Without a directory: any with that id. */
+  /**
+   * Voters that an operator removed, oldest first. They cannot rejoin by themselves. Without a directory: any with that
+   * id.
+   */
   readonly removed: readonly ReplicaKey[];
 }

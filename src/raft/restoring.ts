@@ -2,8 +2,8 @@
  * The role of a node that starts.
  *
  * Invariants:
- * 1. After a restart, no node continues as leader or candidate. Records that it had not flushed are lost, and appending again
- *    in the same epoch would put two records at one offset of one epoch.
+ * 1. After a restart, no node continues as leader or candidate. Records that it had not flushed are lost, and appending
+ *    again in the same epoch would put two records at one offset of one epoch.
  * 2. The vote and the leader of the stored epoch stay known, so that the node does not vote twice in it.
  */
 import { sometimes } from '../base/coverage.ts';

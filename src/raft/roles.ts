@@ -1,6 +1,6 @@
 /**
- * The six roles, each with only the data it needs, and the legal transitions between them. Epoch, vote and known leader are
- * not here, because they are durable and outlive a role.
+ * The six roles, each with only the data it needs, and the legal transitions between them. Epoch, vote and known leader
+ * are not here, because they are durable and outlive a role.
  *
  * Invariants:
  * 1. Roles change only as LEGAL_TRANSITIONS says. An observer is always unattached or a follower.
@@ -41,7 +41,9 @@ export interface Candidate {
   readonly tally: VoteTally;
   /** Infinite until its own vote is durable, so that a slow disk does not make it begin one epoch after the other. */
   deadlineMs: number;
-  /** The version of the quorum state with its own vote. Once that is durable, the vote counts and the others are asked. */
+  /**
+   * The version of the quorum state with its own vote. Once that is durable, the vote counts and the others are asked.
+   */
   readonly ownVoteVersion: number;
   /** It can no longer win, and its deadline was moved forward because of that. */
   noticedLoss: boolean;
@@ -56,7 +58,9 @@ export interface Follower {
   fetchDeadlineMs: number;
   /** How long after that it campaigns. Random, so that the followers of one leader do not campaign together. */
   readonly electionJitterMs: number;
-  /** When to campaign for another reason: a broken connection, the end of the epoch or a lost round. Infinite: never. */
+  /**
+   * When to campaign for another reason: a broken connection, the end of the epoch or a lost round. Infinite: never.
+   */
   electionDeadlineMs: number;
   /** This other reason, or null. */
   campaignReason: RoleChangeReason | null;
@@ -103,7 +107,10 @@ export interface Leader {
   handOver: HandOver | null;
 }
 
-/** To a voter, or (null) to the one with the longest log. At the deadline it happens even if not everything is committed. */
+/**
+ * To a voter, or (null) to the one with the longest log. At the deadline it happens even if not everything is
+ * committed.
+ */
 export interface HandOver {
   readonly deadlineMs: number;
   readonly to: NodeId | null;

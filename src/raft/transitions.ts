@@ -49,7 +49,10 @@ export function enterProspective(core: Core, reason: RoleChangeReason): void {
   enter(core, { kind: 'prospective', tally, asksAgainUntilMs, deadlineMs }, core.quorumState, reason);
 }
 
-/** How long the others may need to learn that the leader is gone. A broken connection proves less than the leader's resignation. */
+/**
+ * How long the others may need to learn that the leader is gone. A broken connection proves less than the leader's
+ * resignation.
+ */
 function lossNoticeMs({ role, options }: Core, { cause }: RoleChangeReason): number {
   if (role.kind === 'follower' && role.epochEnded) return NEVER;
   return cause === 'connection-lost' ? options.lostLeaderDelayMs : 0;

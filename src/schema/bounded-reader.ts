@@ -1,8 +1,14 @@
-/** Reads untrusted messages. Decoding a field of two bytes can take hundreds of bytes of memory, so the number of fields is limited too. */
+/**
+ * Reads untrusted messages. Decoding a field of two bytes can take hundreds of bytes of memory, so the number of fields
+ * is limited too.
+ */
 import protobuf from 'protobufjs/minimal.js';
 import { QuorateError } from '../base/error.ts';
 
-/** Limit for everything that can occur many times in one message: decoding a tiny item takes far more memory than its bytes. */
+/**
+ * Limit for everything that can occur many times in one message: decoding a tiny item takes far more memory than its
+ * bytes.
+ */
 export const MAX_ITEMS = 200_000;
 
 /** Limit for all fields of a message, nested ones included: ten for each item of the longest possible list. */

@@ -57,7 +57,9 @@ export function decodeCommandFrame(stream: CommandStreamName, bytes: Uint8Array)
   return itemsOf(boundedReader(bytes), commandReader(stream));
 }
 
-/** Like {@link decodeCommandFrame}, in steps: each call of the result reads one command, and returns null at the end. */
+/**
+ * Like {@link decodeCommandFrame}, in steps: each call of the result reads one command, and returns null at the end.
+ */
 export function commandCursor(stream: CommandStreamName, bytes: Uint8Array): () => NumberedCommand | null {
   const reader = boundedReader(bytes);
   const readItem = commandReader(stream);

@@ -245,7 +245,9 @@ export function pick<T>(values: readonly T[], random: Random): T {
 
 // --- optional and repeated fields ------------------------------------------------------------------------------------
 
-/** A field that may be absent. The value `none` is encoded by omitting the field; all others are written, even 0 or ''. */
+/**
+ * A field that may be absent. The value `none` is encoded by omitting the field; all others are written, even 0 or ''.
+ */
 export function absentAs<T, None>(none: None, inner: ValueCodec<T>): FieldType<T | None> {
   return {
     proto: { kind: 'absentAs', inner: inner.proto, none },

@@ -19,7 +19,9 @@ import { LENGTH_DELIMITED } from './wire-types.ts';
 
 /** The approximate size of frames with single records. */
 const EXPANDED_FRAME_BYTES = 64 * 1024;
-/** Field numbers of broker.proto that are written by hand below, because the codec has already encoded their records. */
+/**
+ * Field numbers of broker.proto that are written by hand below, because the codec has already encoded their records.
+ */
 const FOLLOW_SNAPSHOT_RECORDS = 3;
 const FOLLOW_RECORDS = 6;
 

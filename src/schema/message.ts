@@ -16,11 +16,11 @@
  * The compiler compares the declaration with `Example`. Without a type argument, the type follows from the declaration:
  * `ValueOf<typeof example>`. A test compares each declaration with `proto/`.
  *
- * Values are checked when they are written and read, so nothing is truncated silently. Invalid content causes a QuorateError with
- * the code INVALID_REQUEST and the name of the property.
+ * Values are checked when they are written and read, so nothing is truncated silently. Invalid content causes a
+ * QuorateError with the code INVALID_REQUEST and the name of the property.
  *
- * `fields.ts`, `oneof.ts` and `failures.ts` have the types of fields. The records of the log are declared in the same way, but have a
- * codec of their own (`bytes/compile-record.ts`).
+ * `fields.ts`, `oneof.ts` and `failures.ts` have the types of fields. The records of the log are declared in the same
+ * way, but have a codec of their own (`bytes/compile-record.ts`).
  */
 import protobuf from 'protobufjs/minimal.js';
 import type { Random } from '../base/random.ts';
@@ -242,7 +242,8 @@ export function inWords(name: string): string {
 
 /**
  * Returns a function that creates an object from its properties, without undefined ones. A separate object literal for
- * each message takes half the time of a loop over the names. If `kind` is given, each object has it as its first property.
+ * each message takes half the time of a loop over the names. If `kind` is given, each object has it as its first
+ * property.
  */
 export function creatorOf(names: readonly string[], kind?: string): (found: Found) => object {
   const fields = names.map((name, i) => `${JSON.stringify(name)}: found[${i}]`);

@@ -31,8 +31,8 @@ type Cases<T extends { readonly kind: string }> = {
 type AnyCase<T> = readonly [field: number, type: ValueCodec<T>];
 
 /**
- * A oneof for a union whose members differ in `kind`. A kind with the field number 0 is not encoded. `none` is the value if
- * the field is absent, or belongs to a later release.
+ * A oneof for a union whose members differ in `kind`. A kind with the field number 0 is not encoded. `none` is the
+ * value if the field is absent, or belongs to a later release.
  */
 export function oneofKind<T extends { readonly kind: string }>(
   choices: Cases<T>,
@@ -65,7 +65,9 @@ export function oneofKind<T extends { readonly kind: string }>(
 type KeyOf<T> = T extends unknown ? keyof T & string : never;
 type ValueAt<T, K extends string> = T extends Readonly<Record<K, infer V>> ? V : never;
 
-/** A message with one oneof, for an object that has exactly one of these properties. `problem` is the error for none. */
+/**
+ * A message with one oneof, for an object that has exactly one of these properties. `problem` is the error for none.
+ */
 export function oneofProperty<T extends object>(
   choices: { readonly [K in KeyOf<T>]: readonly [field: number, type: ValueCodec<ValueAt<T, K>>] },
   problem: string,

@@ -1,6 +1,6 @@
 /**
- * A declared type as plain data. The codec of log records (`bytes/compile-record.ts`) is built from it, and tests use it to
- * generate records and to compare them with `records.proto`.
+ * A declared type as plain data. The codec of log records (`bytes/compile-record.ts`) is built from it, and tests use
+ * it to generate records and to compare them with `records.proto`.
  */
 import { assert } from '../base/assert.ts';
 

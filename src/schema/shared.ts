@@ -7,7 +7,10 @@ import { toFailure, toWireError, WIRE_ERROR } from './failures.ts';
 import { epoch, limitedString, nodeId, offset, optional, port, repeated } from './fields.ts';
 import { message } from './message.ts';
 
-/** A node has only a few listeners. They are stored in the log with the voters, and sent with every hint about the leader. */
+/**
+ * A node has only a few listeners. They are stored in the log with the voters, and sent with every hint about the
+ * leader.
+ */
 const MAX_ENDPOINTS = 16;
 /** The maximum length of a host name. */
 const endpointText = limitedString(255);

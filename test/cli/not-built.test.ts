@@ -1,4 +1,7 @@
-/** Programs that were installed without being built: as npm does with --ignore-scripts, and in a checkout with --omit=dev. */
+/**
+ * Programs that were installed without being built: as npm does with --ignore-scripts, and in a checkout with
+ * --omit=dev.
+ */
 
 import { spawnSync } from 'node:child_process';
 import { copyFileSync, mkdirSync } from 'node:fs';

@@ -1,4 +1,7 @@
-/** What `files` in package.json puts into the package. It does not run `npm pack`, which would build dist/ under other tests. */
+/**
+ * What `files` in package.json puts into the package. It does not run `npm pack`, which would build dist/ under other
+ * tests.
+ */
 import { spawnSync } from 'node:child_process';
 import { copyFileSync, mkdirSync, readdirSync, readFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';

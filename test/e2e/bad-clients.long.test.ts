@@ -11,7 +11,9 @@ const MIB = 1024 * 1024;
 const MEMORY_BYTES = 512 * MIB;
 const OPEN_FILES = 4096;
 const IDLE_CONNECTIONS = 4500;
-/** Kafka's fetch timeout, so that a busy machine causes no election. Segments are small, so that writes need new files. */
+/**
+ * Kafka's fetch timeout, so that a busy machine causes no election. Segments are small, so that writes need new files.
+ */
 const YAML = `  fetchTimeoutMs: 2000
   flushBoundMs: 30000
 log:

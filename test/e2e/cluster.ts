@@ -1,6 +1,6 @@
 /**
- * A cluster of real processes for end-to-end tests and benchmarks: controllers that bin/quorate runs on free ports under
- * one directory. Tests can kill and restart them. Their logs are kept, and printed if a test fails.
+ * A cluster of real processes for end-to-end tests and benchmarks: controllers that bin/quorate runs on free ports
+ * under one directory. Tests can kill and restart them. Their logs are kept, and printed if a test fails.
  */
 import { type ChildProcess, execFile, spawn } from 'node:child_process';
 import { closeSync, mkdirSync, mkdtempSync, openSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -34,7 +34,9 @@ export interface ClusterOptions {
   readonly yaml?: string;
   /** Flags of node for the controllers, such as --cpu-prof, instead of those that bin/quorate sets. */
   readonly nodeFlags?: readonly string[];
-  /** Prepares a controller's directory, and returns the program and flags to run its processes under, such as nsenter. */
+  /**
+   * Prepares a controller's directory, and returns the program and flags to run its processes under, such as nsenter.
+   */
   readonly prepare?: (id: number, dir: string) => Promise<readonly string[]>;
 }
 
@@ -161,7 +163,9 @@ export class Cluster {
     this.#processes.get(id)?.kill(signal);
   }
 
-  /** Waits for controllers that are still starting, which takes many seconds on a busy machine. Closed with the cluster. */
+  /**
+   * Waits for controllers that are still starting, which takes many seconds on a busy machine. Closed with the cluster.
+   */
   admin(timeoutMs = 60_000): AdminClient {
     const admin = AdminClient.connect({ bootstrap: this.bootstrap, timeoutMs, unreachableAfterMs: timeoutMs });
     this.#clients.push(admin);
@@ -195,8 +199,8 @@ export class Cluster {
 }
 
 /**
- * Tests use ports below those of outgoing connections. Otherwise another program could take the port of a process that is
- * down. Each process of a test run has its own range, and does not return the same port twice in a row.
+ * Tests use ports below those of outgoing connections. Otherwise another program could take the port of a process that
+ * is down. Each process of a test run has its own range, and does not return the same port twice in a row.
  */
 const STRETCH = 2_000;
 const FIRST_PORT = 10_000 + STRETCH * (Number(process.env.VITEST_POOL_ID ?? 0) % 10);
@@ -204,7 +208,9 @@ const FIRST_PORT = 10_000 + STRETCH * (Number(process.env.VITEST_POOL_ID ?? 0) %
 const WINDOW = 100;
 let handedOut = Math.floor(Math.random() * (STRETCH / 2));
 
-/** The first of `count` consecutive free ports. The ports 100 above them are free too, because `quorate dev` needs both. */
+/**
+ * The first of `count` consecutive free ports. The ports 100 above them are free too, because `quorate dev` needs both.
+ */
 export async function freePortBlock(count: number): Promise<number> {
   for (let attempt = 0; attempt < 50; attempt++) {
     if ((handedOut % WINDOW) + count > WINDOW) handedOut += WINDOW - (handedOut % WINDOW);

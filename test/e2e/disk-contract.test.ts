@@ -1,6 +1,6 @@
 /**
- * The real disk keeps the contract of `Disk` by its system calls. A process runs sequences of operations on top of the shim
- * (test/faults/shim). Then a power loss undoes every change that no system call has made durable.
+ * The real disk keeps the contract of `Disk` by its system calls. A process runs sequences of operations on top of the
+ * shim (test/faults/shim). Then a power loss undoes every change that no system call has made durable.
  */
 import { execFileSync } from 'node:child_process';
 import { mkdirSync, readdirSync, readFileSync } from 'node:fs';

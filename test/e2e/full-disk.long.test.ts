@@ -14,7 +14,9 @@ const scratch = mkdtempSync(join(tmpdir(), 'quorate-full-'));
 const shim = buildShim(scratch);
 afterAll(() => rmSync(scratch, { recursive: true, force: true }));
 
-/** On some disks, reserved space is no guarantee (btrfs, ZFS, thin volumes, quotas over NFS). There, every write fails. */
+/**
+ * On some disks, reserved space is no guarantee (btrfs, ZFS, thin volumes, quotas over NFS). There, every write fails.
+ */
 describe.skipIf('reason' in shim).each([false, true])('a full disk (overwriting needs space: %s)', (overwriting) => {
   /** The log reserves small pieces, so that it needs space often. The test is not about slow flushes. */
   const yaml = '  flushBoundMs: 20000\nlog:\n  preallocateBytes: 64 KiB\n';

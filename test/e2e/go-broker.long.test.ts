@@ -1,6 +1,6 @@
 /**
- * Runs the broker in Go, which was written from proto/ and docs/ alone, in one cluster with a broker that uses the TypeScript
- * client. The tests are skipped, with a message, if `go` is not on the PATH.
+ * Runs the broker in Go, which was written from proto/ and docs/ alone, in one cluster with a broker that uses the
+ * TypeScript client. The tests are skipped, with a message, if `go` is not on the PATH.
  */
 
 import { execFile, spawnSync } from 'node:child_process';

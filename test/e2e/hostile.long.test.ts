@@ -18,7 +18,10 @@ import { startCluster } from './start-cluster.ts';
 import { pause, until } from './until.ts';
 
 const MIB = 1024 * 1024;
-/** Time limit for a command of a well-behaved client. It must not wait until the connections of others are closed (20 s). */
+/**
+ * Time limit for a command of a well-behaved client. It must not wait until the connections of others are closed (20
+ * s).
+ */
 const TIMEOUT_MS = 10_000;
 
 let cluster: Cluster;

@@ -1,4 +1,7 @@
-/** Checks what the command line, the console and the metadata shell report with three controllers, with two, and with one. */
+/**
+ * Checks what the command line, the console and the metadata shell report with three controllers, with two, and with
+ * one.
+ */
 import { type ChildProcessWithoutNullStreams, spawn } from 'node:child_process';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { AdminClient } from '../../src/client/admin-client.ts';

@@ -49,7 +49,10 @@ export async function createTopicOnce(
   if (isFailure(result)) throw new QuorateError(result.code, result.message);
 }
 
-/** Like {@link createTopicOnce}, but if the leader may change: before another attempt, it checks whether the topic exists. */
+/**
+ * Like {@link createTopicOnce}, but if the leader may change: before another attempt, it checks whether the topic
+ * exists.
+ */
 export async function createTopic(...wanted: Parameters<typeof createTopicOnce>): Promise<void> {
   const [admin, name] = wanted;
   for (;;) {

@@ -1,4 +1,7 @@
-/** Rejected command lines: one line says what is wrong and where, there is an exit code, and other processes are not disturbed. */
+/**
+ * Rejected command lines: one line says what is wrong and where, there is an exit code, and other processes are not
+ * disturbed.
+ */
 import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

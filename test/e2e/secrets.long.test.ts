@@ -1,4 +1,7 @@
-/** Checks on real controllers that no interface shows secrets to clients with the role readOnly, and that others get them. */
+/**
+ * Checks on real controllers that no interface shows secrets to clients with the role readOnly, and that others get
+ * them.
+ */
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { connect } from 'node:tls';

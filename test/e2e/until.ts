@@ -5,8 +5,8 @@ const POLL_MS = 10;
 export const TIMEOUT_MS = 90_000;
 
 /**
- * Waits until the condition is true, and throws if that takes too long. A condition that throws counts as false. Its last
- * error is then part of the message.
+ * Waits until the condition is true, and throws if that takes too long. A condition that throws counts as false. Its
+ * last error is then part of the message.
  */
 export async function until(
   condition: () => boolean | Promise<boolean>,

@@ -1,4 +1,7 @@
-/** The cluster under test: controllers and brokers as processes of one build. All of their files are under one directory. */
+/**
+ * The cluster under test: controllers and brokers as processes of one build. All of their files are under one
+ * directory.
+ */
 import { execFile } from 'node:child_process';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -50,7 +53,9 @@ export class FaultCluster {
   readonly ends: ProcessEnd[] = [];
   /** Controllers with a simulated failure of a flush. They may end by themselves if they log the reason. */
   readonly flushFailures = new Set<string>();
-  /** Controllers whose disk was full for a while. If they start then, they cannot lock their directory, and log that. */
+  /**
+   * Controllers whose disk was full for a while. If they start then, they cannot lock their directory, and log that.
+   */
   readonly spaceTaken = new Set<string>();
   readonly #run: RunOptions;
   readonly #network: ProxyNetwork | null;
@@ -188,7 +193,9 @@ export class FaultCluster {
 const programOf = ({ build }: RunOptions): string => join(build, 'bin', 'quorate');
 const configOf = ({ dir }: RunOptions): string => join(dir, 'cluster.yaml');
 
-/** Formats the controllers, and returns the cluster id. It must not block: other runs in this process have deadlines. */
+/**
+ * Formats the controllers, and returns the cluster id. It must not block: other runs in this process have deadlines.
+ */
 async function format(
   run: RunOptions,
   { timers, log = {} }: ClusterOptions,

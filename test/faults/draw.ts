@@ -38,7 +38,9 @@ export class Draw {
     return Math.round(low * (high / low) ** this.#fraction());
   }
 
-  /** From a tenth of the timeout that detects a pause to ten times as long. Short pauses are as frequent as long ones. */
+  /**
+   * From a tenth of the timeout that detects a pause to ten times as long. Short pauses are as frequent as long ones.
+   */
   pauseMs(timeoutMs: number): number {
     return this.spread(timeoutMs / 10, timeoutMs * 10);
   }

@@ -1,6 +1,7 @@
 /**
- * Tests what a suspended machine does to a cluster: a process is paused for 15 to 36 s while it works, and then continues. Others
- * have closed its connections by then, and it learns of that all at once. Afterwards, everything must work as before.
+ * Tests what a suspended machine does to a cluster: a process is paused for 15 to 36 s while it works, and then
+ * continues. Others have closed its connections by then, and it learns of that all at once. Afterwards, everything must
+ * work as before.
  */
 import { readFileSync } from 'node:fs';
 import { AdminClient } from '../../src/client/admin-client.ts';

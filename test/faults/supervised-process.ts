@@ -1,6 +1,6 @@
 /**
- * Runs one process of the cluster, and restarts it like an init system a moment after it ends by itself. Faults kill, stop, pause
- * and resume it only through this class, which knows whether it should run.
+ * Runs one process of the cluster, and restarts it like an init system a moment after it ends by itself. Faults kill,
+ * stop, pause and resume it only through this class, which knows whether it should run.
  */
 import { type ChildProcess, spawn } from 'node:child_process';
 import { appendFileSync, readFileSync } from 'node:fs';

@@ -1,6 +1,6 @@
 /**
- * `npm run generate -- golden-data`: uses real processes to make the directory of this release that later releases must open, and
- * records its contents. Run it once for each release. It never overwrites existing data.
+ * `npm run generate -- golden-data`: uses real processes to make the directory of this release that later releases must
+ * open, and records its contents. Run it once for each release. It never overwrites existing data.
  */
 import { cpSync, existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';

@@ -1,4 +1,7 @@
-/** The compiler demands an entry for each table and each kind of record. These tests check that the entries do their job. */
+/**
+ * The compiler demands an entry for each table and each kind of record. These tests check that the entries do their
+ * job.
+ */
 import { describe, expect, test } from 'vitest';
 import { describeState } from '../../src/metadata/describe-state.ts';
 import { imageHash } from '../../src/metadata/image-hash.ts';

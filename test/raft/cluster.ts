@@ -1,6 +1,6 @@
 /**
- * An in-memory cluster of Raft nodes. The test decides when a message arrives, when a write becomes durable, when a node
- * crashes, and what time it is. Nothing happens by itself.
+ * An in-memory cluster of Raft nodes. The test decides when a message arrives, when a write becomes durable, when a
+ * node crashes, and what time it is. Nothing happens by itself.
  */
 
 import { type Epoch, type NodeId, type Offset, offset } from '../../src/base/ids.ts';
@@ -362,7 +362,9 @@ function logBatchOf(batch: BatchToAppend): LogBatch {
   return { ...place, control, text: new TextDecoder().decode(bytes), bytes };
 }
 
-/** Replaces a range by the stored batches, as the driver does. Sends at most three, so that several rounds are needed. */
+/**
+ * Replaces a range by the stored batches, as the driver does. Sends at most three, so that several rounds are needed.
+ */
 function withBatches(node: TestNode, response: RaftResponse): RaftResponse {
   if (response.kind !== 'Fetch' || response.content.kind !== 'records') return response;
   const { fetchOffset, endOffset } = response.content;

@@ -1,6 +1,7 @@
 /**
- * The operator's client. It runs the scenario's operations, several at a time. Each is retried until the outcome is known or the time limit
- * ends, and the ledger gets the result. "Certainly not applied" and "unknown" are different results.
+ * The operator's client. It runs the scenario's operations, several at a time. Each is retried until the outcome is
+ * known or the time limit ends, and the ledger gets the result. "Certainly not applied" and "unknown" are different
+ * results.
  */
 
 import { type Failure, failure, isFailure } from '../../src/base/error.ts';
@@ -24,7 +25,10 @@ import { isRecovering, type WrongIsr, wrongIsrCommand } from './wrong-requests.t
 /** Time limit for an attempt. After it, the outcome is unknown. */
 const ATTEMPT_MS = 6_000;
 const RETRY_MS = 60;
-/** The pause before a retry doubles at most this often. Otherwise, most of a run would be requests to controllers that cannot answer. */
+/**
+ * The pause before a retry doubles at most this often. Otherwise, most of a run would be requests to controllers that
+ * cannot answer.
+ */
 const MAX_DOUBLINGS = 4;
 
 /** The result of an attempt. */
@@ -56,7 +60,9 @@ export class AdminClient extends Client {
     : null;
   readonly #connections = new Map<number, RpcConnection>();
   readonly #lost = new Map<number, Set<(reason: string) => void>>();
-  /** Invalid ISR changes for recovering partitions. They wait because no partition was recovering when they were due. */
+  /**
+   * Invalid ISR changes for recovering partitions. They wait because no partition was recovering when they were due.
+   */
   readonly #forRecovering: WrongIsr[] = [];
   #leader: number | null = null;
   #knowsLeader = false;

@@ -1,6 +1,6 @@
 /**
- * Operations besides creating and deleting topics, as data: changes of settings, feature levels, replicas, leaders, ACLs, quotas and users.
- * Each is tried once, and oracles check its effect.
+ * Operations besides creating and deleting topics, as data: changes of settings, feature levels, replicas, leaders,
+ * ACLs, quotas and users. Each is tried once, and oracles check its effect.
  */
 import { z } from 'zod';
 import { ACL_OPERATIONS, QUOTA_ENTITY_TYPES, SCRAM_MECHANISMS } from '../../src/metadata/security/security-records.ts';
@@ -53,7 +53,9 @@ export const adminOpSchemas = [
     host: z.string().default('*'),
     /** null: READ and WRITE. */
     operation: z.enum(namesOf(ACL_OPERATIONS)).nullable().default(null),
-    /** Which ACLs to remove: all that apply to the topic, those with exactly its name and pattern, or all of the host. */
+    /**
+     * Which ACLs to remove: all that apply to the topic, those with exactly its name and pattern, or all of the host.
+     */
     means: z.enum(['applying', 'named', 'ofHost']).default('applying'),
     isTried: z.boolean().default(false),
   }),
@@ -95,8 +97,8 @@ export const adminOpSchemas = [
   /** Moves the partition at `place` among all to other replicas, or cancels such a move. */
   timed('movePartition', { place, replicas: z.array(node).min(1), isCancelled: z.boolean() }),
   /**
-   * Makes the replica at `leader` the leader of a partition, even if records are lost. The partition is the one at `place` among those
-   * without a leader, or among all if each has a leader.
+   * Makes the replica at `leader` the leader of a partition, even if records are lost. The partition is the one at
+   * `place` among those without a leader, or among all if each has a leader.
    */
   timed('designateLeader', { place, leader: place }),
   timed('ask', { about: z.enum(ASKED) }),

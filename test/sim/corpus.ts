@@ -1,4 +1,6 @@
-/** The corpus: scenarios that once broke an invariant, each with the reason for keeping it. Every change must pass them. */
+/**
+ * The corpus: scenarios that once broke an invariant, each with the reason for keeping it. Every change must pass them.
+ */
 import { readdirSync, readFileSync } from 'node:fs';
 import { parseScenarioFile, type ScenarioFile } from './scenario-file.ts';
 

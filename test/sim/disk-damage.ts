@@ -23,7 +23,9 @@ interface Stored {
   readonly durableEndOffset: number;
 }
 
-/** Whether the file disappears. This must happen while the node is down, because a running node would write it again. */
+/**
+ * Whether the file disappears. This must happen while the node is down, because a running node would write it again.
+ */
 export function isLost({ file, how }: Corruption): boolean {
   return file === 'ballot' && how === 'misdirect';
 }
@@ -43,8 +45,8 @@ export function corrupt(names: SimDirectory, fault: Corruption): Damage | null {
 }
 
 /**
- * Flips a bit of the newest snapshot. null: there is no snapshot, or the rest of the disk does not determine what must happen. 'spare': no
- * node has to stop, because older files contain the same metadata.
+ * Flips a bit of the newest snapshot. null: there is no snapshot, or the rest of the disk does not determine what must
+ * happen. 'spare': no node has to stop, because older files contain the same metadata.
  */
 export function corruptSnapshot(names: SimDirectory, place: number): Damage | 'spare' | null {
   const files = names.files();

@@ -1,6 +1,6 @@
 /**
- * The faults of a scenario, as data. The fields decide the effect of a fault: no random numbers are used when it happens. A field that is
- * added later has a default with the previous behaviour.
+ * The faults of a scenario, as data. The fields decide the effect of a fault: no random numbers are used when it
+ * happens. A field that is added later has a default with the previous behaviour.
  */
 import { z } from 'zod';
 import { ms, node, place, timed, whole } from './schema-parts.ts';
@@ -49,8 +49,8 @@ export const faultSchema = z.discriminatedUnion('kind', [
     links: z.array(z.tuple([node, node])),
   }),
   /**
-   * Disconnects the present leader, or the next controller that is elected or becomes the active controller, from the other controllers.
-   * `brokersToo` also disconnects it from the brokers. The client can still reach it.
+   * Disconnects the present leader, or the next controller that is elected or becomes the active controller, from the
+   * other controllers. `brokersToo` also disconnects it from the brokers. The client can still reach it.
    */
   timed('cutLeader', {
     durationMs: ms,
@@ -61,8 +61,8 @@ export const faultSchema = z.discriminatedUnion('kind', [
   }),
   timed('slowLink', { durationMs: ms, from: node, to: node, factor: z.number().positive() }),
   /**
-   * Delays the next message on a link, and those behind it on the connection. null: the message and its connection are lost. Not generated:
-   * coarser faults are shrunk to this one.
+   * Delays the next message on a link, and those behind it on the connection. null: the message and its connection are
+   * lost. Not generated: coarser faults are shrunk to this one.
    */
   timed('message', { from: node, to: node, delayMs: ms.nullable() }),
   timed('reset', { a: node, b: node }),
@@ -70,8 +70,8 @@ export const faultSchema = z.discriminatedUnion('kind', [
   timed('diskHang', { durationMs: ms, node }),
   timed('diskFull', { durationMs: ms, node, freeBytes: whole }),
   /**
-   * `reboots`: the whole machine restarts, not only the process. `code` NO_SPACE: thin volumes and network file systems report this only at
-   * a flush.
+   * `reboots`: the whole machine restarts, not only the process. `code` NO_SPACE: thin volumes and network file systems
+   * report this only at a flush.
    */
   timed('flushError', {
     node,
@@ -83,8 +83,8 @@ export const faultSchema = z.discriminatedUnion('kind', [
   /** The wall clock jumps back and forth. */
   timed('clockStrobe', { node, byMs: z.number(), everyMs: z.number().positive(), times: whole }),
   /**
-   * DNS does not answer for this controller: there are no new connections to it, but existing ones continue. This may last longer than all
-   * other faults. Progress is still required, because this controller is not needed.
+   * DNS does not answer for this controller: there are no new connections to it, but existing ones continue. This may
+   * last longer than all other faults. Progress is still required, because this controller is not needed.
    */
   timed('nameHang', { durationMs: ms, node }),
   /** Everything that these hosts send or receive during this time arrives after it. No connection breaks. */
@@ -109,9 +109,10 @@ export const faultSchema = z.discriminatedUnion('kind', [
   /** Turns of the node's driver take up to `turnMs`. */
   timed('slowCpu', { durationMs: ms, node, turnMs: ms }),
   /**
-   * Durable data changes unnoticed, in a way that the node must detect: a bit flips, a sector is zeroed, or a misdirected write lands
-   * there. In the log, only data that is provably durable is damaged (see fault-tolerance.ts). The quorum state and the properties are zeroed
-   * completely. In a snapshot, a bit flips while the node is down. If the quorum state is written elsewhere (`misdirect`), it is missing.
+   * Durable data changes unnoticed, in a way that the node must detect: a bit flips, a sector is zeroed, or a
+   * misdirected write lands there. In the log, only data that is provably durable is damaged (see fault-tolerance.ts).
+   * The quorum state and the properties are zeroed completely. In a snapshot, a bit flips while the node is down. If
+   * the quorum state is written elsewhere (`misdirect`), it is missing.
    */
   timed('rot', {
     node,
@@ -129,8 +130,9 @@ export const faultSchema = z.discriminatedUnion('kind', [
   /** Kills the node, and each time again after a number of disk operations, mostly during recovery. */
   timed('restartStorm', { node, lives: z.array(whole.min(1)), power: crashMode.nullable(), downMs: ms }),
   /**
-   * Copies the durable data of a controller, and starts a second process with the same ids on the copy after `startsAfterMs`. Others cannot
-   * reach that process, because it reports the first one's address. fault-tolerance.ts says how long it runs.
+   * Copies the durable data of a controller, and starts a second process with the same ids on the copy after
+   * `startsAfterMs`. Others cannot reach that process, because it reports the first one's address. fault-tolerance.ts
+   * says how long it runs.
    */
   timed('copyDirectory', {
     /** 0: the present leader. */
@@ -140,12 +142,16 @@ export const faultSchema = z.discriminatedUnion('kind', [
     downMs: ms.nullable(),
   }),
   /**
-   * Stops controllers, which have other addresses when they return. null: all controllers, with correct configurations everywhere.
-   * Otherwise one controller, and only its own configuration is correct. `vanishes`: the old addresses do not answer at all.
+   * Stops controllers, which have other addresses when they return. null: all controllers, with correct configurations
+   * everywhere. Otherwise one controller, and only its own configuration is correct. `vanishes`: the old addresses do
+   * not answer at all.
    */
   timed('move', { mover: node.nullable(), vanishes: z.boolean(), downMs: ms }),
   /** Moves the cluster to Kafka's own controllers and back (migration.ts). Each controller restarts after `downMs`. */
   timed('migrate', { downMs: ms }),
-  /** A broker's first or second log directory is offline until the broker restarts. If there is no second one, the first. */
+  /**
+   * A broker's first or second log directory is offline until the broker restarts. If there is no second one, the
+   * first.
+   */
   timed('loseDirectory', { node, directory: whole.max(1) }),
 ]);

@@ -1,19 +1,20 @@
 /**
- * What the system must survive. A damaged disk counts as lost, because nothing can restore it yet. Damage to fewer than a majority of the
- * voters must cost neither data nor progress. With more damage, only safety is required. In any case, a node that starts on a damaged disk,
- * or reads damaged data, must stop with an error that names the file.
+ * What the system must survive. A damaged disk counts as lost, because nothing can restore it yet. Damage to fewer than
+ * a majority of the voters must cost neither data nor progress. With more damage, only safety is required. In any case,
+ * a node that starts on a damaged disk, or reads damaged data, must stop with an error that names the file.
  *
- * Damage is generated only where the product can notice it. It cannot if the end of a log looks like a write that a crash interrupted: each
- * batch records what was durable before it, so nothing proves that the last ones were.
+ * Damage is generated only where the product can notice it. It cannot if the end of a log looks like a write that a
+ * crash interrupted: each batch records what was durable before it, so nothing proves that the last ones were.
  *
- * A directory may be copied, and a second process run on the copy, as long as the copy has no influence: leaders reject it, or it is one of
- * several candidates. Then it claims nothing that the original could not claim, whose disk has everything that is on the copy. Before it
- * could claim more, the simulator ends it (see {@link COPY_ENDS}), and the original continues as the replica. That a copy may win, and the
- * original must stop, is tested in test/raft/scripts/23-copied-directory.txt, and with real processes in test/e2e/copied-directory.test.ts.
+ * A directory may be copied, and a second process run on the copy, as long as the copy has no influence: leaders reject
+ * it, or it is one of several candidates. Then it claims nothing that the original could not claim, whose disk has
+ * everything that is on the copy. Before it could claim more, the simulator ends it (see {@link COPY_ENDS}), and the
+ * original continues as the replica. That a copy may win, and the original must stop, is tested in
+ * test/raft/scripts/23-copied-directory.txt, and with real processes in test/e2e/copied-directory.test.ts.
  *
- * Two faults are not generated, because a node that forgets its vote can vote twice: an older state of a whole disk (a backup, or a flush
- * that was reported but not done), and a wiped voter that is formatted again before its old directory id is recorded. The second has its
- * own simulation, `formation/`.
+ * Two faults are not generated, because a node that forgets its vote can vote twice: an older state of a whole disk (a
+ * backup, or a flush that was reported but not done), and a wiped voter that is formatted again before its old
+ * directory id is recorded. The second has its own simulation, `formation/`.
  */
 import { QuorateError } from '../../src/base/error.ts';
 import type { NodeId } from '../../src/base/ids.ts';
@@ -30,7 +31,10 @@ export interface Damage {
   isProvable(): boolean;
 }
 
-/** When the simulator ends a second process on a copied directory that does not stop by itself, and what could go wrong otherwise. */
+/**
+ * When the simulator ends a second process on a copied directory that does not stop by itself, and what could go wrong
+ * otherwise.
+ */
 export const COPY_ENDS = {
   served: 'a leader has taken it for the replica: what the original had vouched for before would be on a disk less',
   elected: 'it has come to lead: an epoch could have two leaders, or one without what the original had vouched for',
@@ -73,7 +77,10 @@ export class FaultTolerance {
     return this.#misdirected.has(node);
   }
 
-  /** 'never': the disk no longer proves the damage, so the node could not notice it. The simulator does not start such a node. */
+  /**
+   * 'never': the disk no longer proves the damage, so the node could not notice it. The simulator does not start such a
+   * node.
+   */
   atStart(node: NodeId): Start {
     if (this.#misdirected.has(node)) return 'must stop';
     if (!this.isDamaged(node)) return 'go';

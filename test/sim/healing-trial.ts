@@ -1,6 +1,6 @@
 /**
- * One more test after the first healing. Either a voter is disconnected and reconnected: a follower, or the leader, possibly together with
- * followers that are too few for a majority. Or the leader is stopped normally, and restarted.
+ * One more test after the first healing. Either a voter is disconnected and reconnected: a follower, or the leader,
+ * possibly together with followers that are too few for a majority. Or the leader is stopped normally, and restarted.
  */
 import { CLOCK_MARGIN, TURN_SLACK_MS } from './oracles/oracle.ts';
 import { brokerIds } from './scenario.ts';
@@ -137,7 +137,9 @@ export class HealingTrial {
     }
   }
 
-  /** The leader may not have heard from its followers for long before the healing, and may still resign because of that. */
+  /**
+   * The leader may not have heard from its followers for long before the healing, and may still resign because of that.
+   */
   #isLeaderInDoubt(): boolean {
     const { world, healedMs } = this.#host;
     return world.timeline.nowMs - healedMs < 2 * world.scenario.config.timers.fetchTimeoutMs * CLOCK_MARGIN;

@@ -1,8 +1,9 @@
 /**
- * The second phase of a run. Faults have stopped, a majority is healed, and the other nodes stay as they are. Now progress is required: L1
- * a leader, L2 an answer to every request, L3 equal high watermarks and images everywhere, L5 no node that waits forever, L6 living brokers
- * unfenced, dead ones fenced, leaders and full ISRs wherever possible. Then comes one more trial, with the same checks. Then L9: preferred
- * leaders after a request. At last, if there are observers, the same checks once more without the leader.
+ * The second phase of a run. Faults have stopped, a majority is healed, and the other nodes stay as they are. Now
+ * progress is required: L1 a leader, L2 an answer to every request, L3 equal high watermarks and images everywhere, L5
+ * no node that waits forever, L6 living brokers unfenced, dead ones fenced, leaders and full ISRs wherever possible.
+ * Then comes one more trial, with the same checks. Then L9: preferred leaders after a request. At last, if there are
+ * observers, the same checks once more without the leader.
  */
 
 import { hasExpired } from '../../src/metadata/entity-tables.ts';
@@ -123,7 +124,8 @@ export class Healing implements TrialHost {
     }
     if (this.#excuse !== null) return nowMs > this.healedMs + SAFETY_MS;
     const missing = this.#missing();
-    // On a network that is slower than followers wait, a leader may be lost without a fault. Then another one is required.
+    // On a network that is slower than followers wait, a leader may be lost without a fault. Then another one is
+    // required.
     if (missing?.[0] !== 'L1') this.#leaderDueMs = nowMs + leaderTimeoutMs(this.world);
     if (missing === null) return !this.#trial.beginNext() && this.#havePreferredLeaders() && !this.#loseLeader();
     const [invariant, what] = missing;
@@ -155,7 +157,10 @@ export class Healing implements TrialHost {
     this.expectProgress();
   }
 
-  /** Stops the leader for good, if there are observers: nobody notifies them, but they must find the next one. Returns whether it did. */
+  /**
+   * Stops the leader for good, if there are observers: nobody notifies them, but they must find the next one. Returns
+   * whether it did.
+   */
   #loseLeader(): boolean {
     if (!this.#mayLoseLeader) return false;
     this.#mayLoseLeader = false;

@@ -1,6 +1,6 @@
 /**
- * The logic of AdminClient over simulated connections. Each submitted command ends once: with a reply, or with a failure that says whether
- * it may have been applied.
+ * The logic of AdminClient over simulated connections. Each submitted command ends once: with a reply, or with a
+ * failure that says whether it may have been applied.
  */
 
 import type { Failure } from '../../src/base/error.ts';

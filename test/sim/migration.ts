@@ -1,7 +1,7 @@
 /**
- * Moves the cluster to one of Kafka's controllers and back, as an operator would. All controllers stop. `snapshot export` writes the newest
- * metadata for Kafka, `snapshot import` reads the result from Kafka's controller, and `snapshot restore` formats each voter with it.
- * Brokers continue to run, and keep offsets of the old log.
+ * Moves the cluster to one of Kafka's controllers and back, as an operator would. All controllers stop.
+ * `snapshot export` writes the newest metadata for Kafka, `snapshot import` reads the result from Kafka's controller,
+ * and `snapshot restore` formats each voter with it. Brokers continue to run, and keep offsets of the old log.
  */
 
 import { writeForKafka } from '../../src/cli/migration/kafka-controller.ts';

@@ -96,7 +96,10 @@ function play(world: World, options: RunOptions, isOver: () => boolean): boolean
 const ONE_IN = 100;
 const CANARY_AT_MS = 1000;
 
-/** An invariant that fails on purpose for one seed in a hundred, if requested. If the simulator does not report it, the simulator is broken. */
+/**
+ * An invariant that fails on purpose for one seed in a hundred, if requested. If the simulator does not report it, the
+ * simulator is broken.
+ */
 export function isCanarySeed(seed: number): boolean {
   return seed % ONE_IN === 0;
 }

@@ -71,7 +71,10 @@ function parseJson(text: string): unknown {
   }
 }
 
-/** Formats JSON like this repository's formatter, which uses one line wherever possible. `taken`: columns used before and after the value. */
+/**
+ * Formats JSON like this repository's formatter, which uses one line wherever possible. `taken`: columns used before
+ * and after the value.
+ */
 function pretty(value: unknown, indent: string, taken: number): string {
   const line = onOneLine(value);
   if (typeof value !== 'object' || value === null) return line;

@@ -1,9 +1,9 @@
 /**
- * A scenario: everything that is decided before a run begins. It is plain data. Without one fault or operation, all others stay the same,
- * so a failing scenario can be shrunk, saved as JSON and repeated.
+ * A scenario: everything that is decided before a run begins. It is plain data. Without one fault or operation, all
+ * others stay the same, so a failing scenario can be shrunk, saved as JSON and repeated.
  *
- * The schemas define the types. Each setting has a default. Fields that are added later also need a default, with the previous behaviour,
- * so that saved scenarios do not change.
+ * The schemas define the types. Each setting has a default. Fields that are added later also need a default, with the
+ * previous behaviour, so that saved scenarios do not change.
  */
 import { z } from 'zod';
 import { ASKED, adminOpSchemas } from './admin-op-schema.ts';
@@ -21,7 +21,9 @@ export const OUTSIDER_ID = 99;
 export const KAFKA_OBSERVER_ID = 222;
 /** Hosts of processes on copied directories, one per copy. */
 export const FIRST_COPY_ID = 301;
-/** Prefix of topics that several operations create and delete. Other topics are created once and deleted at most once. */
+/**
+ * Prefix of topics that several operations create and delete. Other topics are created once and deleted at most once.
+ */
 export const SHARED_NAME = 'shared-';
 /** In faults, this stands for the leader at that time. */
 export const LEADER = 0;
@@ -48,8 +50,8 @@ const configSchema = z.strictObject({
   /** Controllers that start later. */
   lateStarts: z.array(z.strictObject({ node, afterMs: ms })).default([]),
   /**
-   * Brokers have a second log directory from their second start on; older replicas are in the first. With two from the beginning, no
-   * replica's directory would be known: that needs a broker with a single one when the replica is placed.
+   * Brokers have a second log directory from their second start on; older replicas are in the first. With two from the
+   * beginning, no replica's directory would be known: that needs a broker with a single one when the replica is placed.
    */
   secondDirectories: z.boolean().default(false),
   /** Brokers request producer ids, and report the directories of their replicas. */
@@ -152,7 +154,10 @@ const opSchema = z.discriminatedUnion('kind', [
     anywhere: z.boolean().default(false),
     also: z.array(z.strictObject({ name: z.string(), count: whole })).default([]),
   }),
-  /** `anywhere`: ask any controller; it may believe that it still leads. `local`: accept the state that the controller has applied. */
+  /**
+   * `anywhere`: ask any controller; it may believe that it still leads. `local`: accept the state that the controller
+   * has applied.
+   */
   timed('listTopics', { anywhere: z.boolean(), local: z.boolean().default(false) }),
   /** Asks every controller once for the topics. A former leader must not answer from its old state. */
   timed('listEverywhere', {}),
@@ -197,21 +202,24 @@ const opSchema = z.discriminatedUnion('kind', [
     epochsAhead: whole,
   }),
   /**
-   * A process with the id of a voter, but on another disk, asks for the vote that this voter already has. It asks the first controller,
-   * from `node` on, that has granted a vote.
+   * A process with the id of a voter, but on another disk, asks for the vote that this voter already has. It asks the
+   * first controller, from `node` on, that has granted a vote.
    */
   timed('twin', { node }),
   /**
-   * A heartbeat from the previous incarnation of a broker: the first broker, from `brokerId` on, that has registered again. If there is
-   * none, the next one that does.
+   * A heartbeat from the previous incarnation of a broker: the first broker, from `brokerId` on, that has registered
+   * again. If there is none, the next one that does.
    */
   timed('lateHeartbeat', { brokerId: node, wantFence: z.boolean(), wantShutDown: z.boolean() }),
   /**
-   * Creates two topics, the second with a setting of `settingBytes`. If that exceeds the limit of a batch, and the first topic has enough
-   * partitions, the error occurs only within the transaction, and the leader must abort it.
+   * Creates two topics, the second with a setting of `settingBytes`. If that exceeds the limit of a batch, and the
+   * first topic has enough partitions, the error occurs only within the transaction, and the leader must abort it.
    */
   timed('largeTopics', { partitions: whole, settingBytes: whole }),
-  /** The observer connects to a controller with a false position: its own offset, or the start of that controller's log, with another epoch. */
+  /**
+   * The observer connects to a controller with a false position: its own offset, or the start of that controller's log,
+   * with another epoch.
+   */
   timed('strayFollow', { node, epochsOff: z.number().int(), fromLogStart: z.boolean().default(false) }),
 ]);
 

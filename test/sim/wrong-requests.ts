@@ -9,7 +9,8 @@ import { heartbeatCommand } from '../fixtures/records.ts';
 import { allPartitions } from './oracles/oracle.ts';
 import type { ClientOp } from './scenario.ts';
 
-// Creates AlterPartition requests with one error, in the name of a broker. They must have no effect, whatever else is happening.
+// Creates AlterPartition requests with one error, in the name of a broker. They must have no effect, whatever else is
+// happening.
 
 export type WrongIsr = Extract<ClientOp, { kind: 'wrongIsr' }>;
 type IsrRequest = AlterPartitionCommand['topics'][number]['partitions'][number];

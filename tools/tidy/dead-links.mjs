@@ -1,12 +1,16 @@
-// Finds dead links between pages, including those to headings, and dead references to docs/ in comments and messages of the
-// code.
+// Finds dead links between pages, including those to headings, and dead references to docs/ in comments and messages of
+// the code.
 import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join, normalize } from 'node:path';
 
 /** @type {Map<string, readonly string[]>} */
 const headings = new Map();
 
-/** @param {readonly string[]} pages Markdown. @param {readonly string[]} sources @returns {string[]} One line for each dead link. */
+/**
+ * @param {readonly string[]} pages Markdown.
+ * @param {readonly string[]} sources
+ * @returns {string[]} One line for each dead link.
+ */
 export function deadLinks(pages, sources) {
   return [...pages.flatMap(deadInPage), ...sources.flatMap(deadInSource)];
 }
@@ -24,7 +28,10 @@ function deadInPage(page) {
   );
 }
 
-/** Such as docs/disaster.md, or with the beginning of a heading: docs/disaster.md, "A majority was emptied". @param {string} source */
+/**
+ * Such as docs/disaster.md, or with the beginning of a heading: docs/disaster.md, "A majority was emptied". @param
+ * {string} source
+ */
 function deadInSource(source) {
   const text = readFileSync(source, 'utf8').replace(/\s*\n\s*(\*|\/\/|#)?\s*/g, ' ');
   return [...text.matchAll(/\b(docs\/[\w.-]+\.md)((?:(?:,| and) \\?"[^"\\]+\\?")*)/g)].flatMap(

@@ -1,7 +1,9 @@
-// Limits on the size of files, of folders, and of the example broker in Go.
+// Limits on the size of files, comments, folders, and of the example broker in Go.
 import { dirname } from 'node:path';
 
 const MAX_FILE_LINES = 600;
+/** Biome wraps code at this width, but leaves comments as they are. */
+const MAX_COMMENT_COLUMNS = 120;
 const MAX_FOLDER_FILES = 30;
 /** The broker in Go shows how little code a broker needs. */
 const MAX_GO_BROKER_LINES = 300;
@@ -11,6 +13,14 @@ export const GO_BROKER = 'examples/go-broker';
 export function longFile({ file, text }) {
   const lines = lineCount(text);
   return lines > MAX_FILE_LINES ? [`${file}:1: ${lines} lines, at most ${MAX_FILE_LINES} are allowed; split it`] : [];
+}
+
+/** @param {Pick<import('./source.mjs').Source, 'file' | 'text'>} source */
+export function wideComments({ file, text }) {
+  return text.split('\n').flatMap((line, index) => {
+    const isTooWide = line.length > MAX_COMMENT_COLUMNS && /^ *(\/\/|\/?\*+) (?!biome-ignore)/.test(line);
+    return isTooWide ? [`${file}:${index + 1}: wrap this comment at ${MAX_COMMENT_COLUMNS} columns`] : [];
+  });
 }
 
 /**

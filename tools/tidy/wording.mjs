@@ -11,7 +11,10 @@ const EXEMPT = ['tools/tidy/words.mjs', 'test/tools/tidy/wording.test.ts'];
 const IN_PROSE = compile(BANNED_EVERYWHERE);
 const IN_NAMES = compile([...BANNED_EVERYWHERE, ...BANNED_IN_NAMES]);
 
-/** A string without a space is a key or a path, which may be stored somewhere, so it is not checked. @param {Source} source */
+/**
+ * A string without a space is a key or a path, which may be stored somewhere, so it is not checked. @param {Source}
+ * source
+ */
 export function bannedWords(source) {
   const messages = source.strings.filter(({ text }) => text.includes(' '));
   // One finding for each name is enough.

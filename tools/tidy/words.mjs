@@ -1,6 +1,8 @@
 // The words that tidy rejects, each with the terms that an engineer would search for.
 
-/** @typedef {readonly (readonly [pattern: string, replacement: string])[]} WordList Patterns have no capturing groups. */
+/**
+ * @typedef {readonly (readonly [pattern: string, replacement: string])[]} WordList Patterns have no capturing groups.
+ */
 
 /** Rejected in names, messages, comments and pages. @type {WordList} */
 export const BANNED_EVERYWHERE = [

@@ -1,6 +1,6 @@
 /**
- * The stream of events from the controller that serves the page. It always reconnects. A browser alone would give up after an error
- * response, and would not notice a process that hangs.
+ * The stream of events from the controller that serves the page. It always reconnects. A browser alone would give up
+ * after an error response, and would not notice a process that hangs.
  */
 import type { Tick } from '../../../src/server/console/api.ts';
 

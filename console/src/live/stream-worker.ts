@@ -1,6 +1,6 @@
 /**
- * Shares one stream between all tabs of a console. Browsers open at most six connections to an address, and each stream needs one. The
- * stream is open while any tab is visible.
+ * Shares one stream between all tabs of a console. Browsers open at most six connections to an address, and each stream
+ * needs one. The stream is open while any tab is visible.
  */
 import type { Tick } from '../../../src/server/console/api.ts';
 import { openEventStream } from './event-stream.ts';

@@ -1,6 +1,7 @@
 /**
- * The symbols of the console, the same on all pages. A controller has a shape, which depends on its id, and a short name. A crown marks
- * leaders, a fence marks fenced brokers. The symbols differ in shape, so that nobody depends on colours.
+ * The symbols of the console, the same on all pages. A controller has a shape, which depends on its id, and a short
+ * name. A crown marks leaders, a fence marks fenced brokers. The symbols differ in shape, so that nobody depends on
+ * colours.
  */
 import type { JSX } from 'preact';
 

@@ -1,4 +1,7 @@
-/** Dialogs for changes. Each change starts with a dry run, which shows its effect and its command before anything happens. */
+/**
+ * Dialogs for changes. Each change starts with a dry run, which shows its effect and its command before anything
+ * happens.
+ */
 import type { ComponentChildren, InputHTMLAttributes, JSX } from 'preact';
 import { useRef, useState } from 'preact/hooks';
 import type { ApiFailure, ChangeRequest, ChangeResult } from '../../../src/server/console/api.ts';

@@ -1,4 +1,6 @@
-/** The newest messages of a partition. Text is never interpreted as HTML; other bytes are shown as hexadecimal numbers. */
+/**
+ * The newest messages of a partition. Text is never interpreted as HTML; other bytes are shown as hexadecimal numbers.
+ */
 import type { JSX } from 'preact';
 import type { Content, Message, MessagePage } from '../../../src/server/console/kafka/kafka-api.ts';
 import { setQuery } from '../address.ts';

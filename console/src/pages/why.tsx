@@ -1,4 +1,7 @@
-/** Explains the state of a broker or a partition, how to fix it, and what elections would do. The texts come from the active controller. */
+/**
+ * Explains the state of a broker or a partition, how to fix it, and what elections would do. The texts come from the
+ * active controller.
+ */
 import type { JSX } from 'preact';
 import { logEndText } from '../../../src/metadata/partitions/log-end.ts';
 import type { Explained, ExplainedBroker, ExplainedPartition } from '../../../src/server/console/api.ts';

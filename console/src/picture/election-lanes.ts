@@ -7,7 +7,9 @@ const LOSSES: ReadonlySet<string> = new Set([
   ...['leadership-transferred', 'shutdown', 'no-voter', 'not-writable'],
 ]);
 
-/** Adds what other controllers know. A controller that does not answer cannot report when it led, but its followers can. */
+/**
+ * Adds what other controllers know. A controller that does not answer cannot report when it led, but its followers can.
+ */
 export function withWhatOthersKnow(lanes: readonly ElectionLane[]): readonly ElectionLane[] {
   const all = allChanges(lanes);
   return lanes.map((lane) => {
@@ -41,7 +43,10 @@ export function stretchesOf(lane: ElectionLane, lanes: readonly ElectionLane[], 
   });
 }
 
-/** Ends a leader's period when the others lose it. A killed process records nothing, but the others note the loss and a newer epoch. */
+/**
+ * Ends a leader's period when the others lose it. A killed process records nothing, but the others note the loss and a
+ * newer epoch.
+ */
 function cut(stretch: Stretch, lane: ElectionLane, lanes: readonly ElectionLane[]): readonly Stretch[] {
   const others = lanes.filter(({ nodeId }) => nodeId !== lane.nodeId).flatMap(({ changes }) => changes);
   const missedAt = Math.min(

@@ -1,6 +1,7 @@
 /**
- * The quorum in one picture: the log is a line that ends at the right with the end of the leader's log. Voters are above the line and
- * observers below it, as far to the left as they are behind. Silent replicas are shown separately, left of the line.
+ * The quorum in one picture: the log is a line that ends at the right with the end of the leader's log. Voters are
+ * above the line and observers below it, as far to the left as they are behind. Silent replicas are shown separately,
+ * left of the line.
  */
 import type { ComponentChildren, JSX } from 'preact';
 import type { Quorum, QuorumReplica } from '../../../src/server/console/api.ts';

@@ -1,6 +1,6 @@
 /**
- * Computes positions along the line of the log. The end of the leader's log is at the right, and each step to the left is ten times as far
- * behind. So a lag of one record is as visible as one of a million. Pure.
+ * Computes positions along the line of the log. The end of the leader's log is at the right, and each step to the left
+ * is ten times as far behind. So a lag of one record is as visible as one of a million. Pure.
  */
 
 /** Minimum length of the line. Otherwise a lag of one record would look serious. */
@@ -24,7 +24,10 @@ export function stepsOf(span: number): readonly number[] {
   return steps;
 }
 
-/** Assigns labels to rows so that none covers another. `width` is the width of a label, on the scale of `places`. The first row is the lowest. */
+/**
+ * Assigns labels to rows so that none covers another. `width` is the width of a label, on the scale of `places`. The
+ * first row is the lowest.
+ */
 export function rowsOf(places: readonly number[], width: number): readonly number[] {
   const rows: number[][] = [];
   return places.map((place) => {

@@ -1,4 +1,6 @@
-/** The partitions of a topic as a matrix, with a row for each partition and a column for each broker that has a replica. */
+/**
+ * The partitions of a topic as a matrix, with a row for each partition and a column for each broker that has a replica.
+ */
 import type { JSX } from 'preact';
 import type { PartitionRow, TopicDetail } from '../../../src/server/console/api.ts';
 import type { TopicSize } from '../../../src/server/console/kafka/kafka-api.ts';

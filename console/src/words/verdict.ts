@@ -22,7 +22,9 @@ export const LOGGED_OUT: Headline = {
 /** The beginning of a message that the headline already says. */
 const NO_LEADER = /^no leader \(.*?\): (?=\d+ of the )/;
 
-/** The last tick and the counts are newer than the verdict, so they win: a lost leader or a fenced broker shows at once. */
+/**
+ * The last tick and the counts are newer than the verdict, so they win: a lost leader or a fenced broker shows at once.
+ */
 export function headlineOf(overview: Overview | null, tick: Tick | null, goneMs: number | null): Headline {
   const alerts = overview === null ? [] : alertsOf(overview);
   if (goneMs !== null) return { ...gone(tick, goneMs), alerts };

@@ -1,4 +1,6 @@
-/** `quorate completion bash` prints the completion script of a shell. The script calls the hidden command `complete`. */
+/**
+ * `quorate completion bash` prints the completion script of a shell. The script calls the hidden command `complete`.
+ */
 import type { Command } from '@commander-js/extra-typings';
 import type { CliContext } from '../cli-context.ts';
 import { argument } from '../options.ts';

@@ -11,8 +11,8 @@ import { FILES } from './completion-scripts.ts';
 const TOPICS_TIMEOUT_SECONDS = 1;
 
 /**
- * The lines for the script of a shell: suggestions, each with a tab and its description, or only {@link FILES}. `words` are the
- * arguments of the program. The last one is being typed, and may be empty.
+ * The lines for the script of a shell: suggestions, each with a tab and its description, or only {@link FILES}. `words`
+ * are the arguments of the program. The last one is being typed, and may be empty.
  */
 export async function complete(io: CliIo, program: Command, words: readonly string[]): Promise<readonly string[]> {
   const typed = words.at(-1) ?? '';

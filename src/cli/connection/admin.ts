@@ -1,4 +1,7 @@
-/** The interface that commands use for the cluster. AdminClient of the client library implements it; tests use a fake one. */
+/**
+ * The interface that commands use for the cluster. AdminClient of the client library implements it; tests use a fake
+ * one.
+ */
 import type { SaslUser } from '../../base/sasl.ts';
 import type { AdminClient } from '../../client/admin-client.ts';
 import type { ClientTls } from '../../client/client-tls.ts';

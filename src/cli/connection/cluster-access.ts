@@ -15,7 +15,9 @@ import { clientCredentials } from './tls-options.ts';
 /** Longer than an election takes. */
 const TIMEOUT_MS = 1500;
 
-/** Runs `work` with a connection to the cluster that the options name. `bootstrap`: the addresses that it connects to. */
+/**
+ * Runs `work` with a connection to the cluster that the options name. `bootstrap`: the addresses that it connects to.
+ */
 export async function withAdmin<T>(
   io: CliIo,
   options: GlobalOptions,
@@ -75,7 +77,10 @@ interface Cluster {
   readonly config: Config | null;
 }
 
-/** The controllers named on the command line, or else those in the configuration. That is only loaded if it is needed, because it takes long. */
+/**
+ * The controllers named on the command line, or else those in the configuration. That is only loaded if it is needed,
+ * because it takes long.
+ */
 export async function whereToAsk(options: GlobalOptions): Promise<Cluster> {
   const named = namedServers(options);
   if (named !== undefined && options.config === undefined) return { bootstrap: named, config: null };
@@ -95,7 +100,10 @@ export async function whereToAsk(options: GlobalOptions): Promise<Cluster> {
   };
 }
 
-/** Controllers named without a configuration. A configuration file on the command line overrides the environment variable. */
+/**
+ * Controllers named without a configuration. A configuration file on the command line overrides the environment
+ * variable.
+ */
 export function namedServers(options: GlobalOptions): readonly string[] | undefined {
   const named = options.bootstrapServer ?? options.bootstrapController;
   const text = thisMachine.environment[BOOTSTRAP_SERVER] ?? '';

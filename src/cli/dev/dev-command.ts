@@ -1,4 +1,6 @@
-/** `quorate dev`: a whole cluster on this machine, controllers and example log brokers as child processes of this one. */
+/**
+ * `quorate dev`: a whole cluster on this machine, controllers and example log brokers as child processes of this one.
+ */
 import { once } from 'node:events';
 import { existsSync } from 'node:fs';
 import { relative } from 'node:path';

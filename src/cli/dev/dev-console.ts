@@ -1,6 +1,6 @@
 /**
- * Serves the console of `quorate dev` at an address that does not depend on any controller. It forwards the page's requests to a controller
- * that answers, and handles requests for the lab itself.
+ * Serves the console of `quorate dev` at an address that does not depend on any controller. It forwards the page's
+ * requests to a controller that answers, and handles requests for the lab itself.
  */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { QuorateError } from '../../base/error.ts';

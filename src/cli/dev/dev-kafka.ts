@@ -13,8 +13,8 @@ const HEAP = '-Xmx256m';
 const JVM = ['-XX:+UseSerialGC', '-XX:TieredStopAtLevel=1', '-Dorg.slf4j.simpleLogger.showDateTime=true'];
 
 /**
- * Kills the broker when its standard input ends. That happens when the parent process ends, for whatever reason. The broker keeps
- * the process id.
+ * Kills the broker when its standard input ends. That happens when the parent process ends, for whatever reason. The
+ * broker keeps the process id.
  */
 const WITH_PARENT = 'exec 3<&0; (cat <&3; kill -9 $$) >/dev/null 2>&1 & exec "$@" </dev/null 3<&-';
 

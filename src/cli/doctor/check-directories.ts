@@ -19,7 +19,10 @@ import { checkIdentity, checkWritable, formatCommand, readIdentity } from '../st
 import { type Finding, ok, orProblem, problem, warning } from './doctor-finding.ts';
 import type { CheckRules } from './purposes.ts';
 
-/** The folders that a broker accepts in log.dirs: those of partitions, also while they are moved or deleted, and a cache. */
+/**
+ * The folders that a broker accepts in log.dirs: those of partitions, also while they are moved or deleted, and a
+ * cache.
+ */
 const BROKER_FOLDER = /^(.+-\d+(\.\S+-(delete|future|stray))?|remote-log-index-cache)$/;
 
 export function checkDirectories(node: ConfiguredNode, rules: CheckRules): readonly Finding[] {

@@ -1,6 +1,6 @@
 /**
- * `quorate doctor`: checks one node, running or not. Beyond the checks of a start it measures the disk, with a temporary
- * file, and asks the other controllers. It changes nothing. Exit code 0, or 10 if there are problems.
+ * `quorate doctor`: checks one node, running or not. Beyond the checks of a start it measures the disk, with a
+ * temporary file, and asks the other controllers. It changes nothing. Exit code 0, or 10 if there are problems.
  */
 
 import { orWhy } from '../../client/health/survey.ts';

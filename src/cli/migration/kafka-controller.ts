@@ -1,6 +1,6 @@
 /**
- * Writes metadata for a controller of Apache Kafka: a snapshot, into a directory that Kafka's own tool has formatted and no
- * controller has used. Kafka's controllers begin their log after it.
+ * Writes metadata for a controller of Apache Kafka: a snapshot, into a directory that Kafka's own tool has formatted
+ * and no controller has used. Kafka's controllers begin their log after it.
  */
 import { type Epoch, epoch, type OffsetAndEpoch, offset } from '../../base/ids.ts';
 import { replaceFileOps } from '../../engine/storage/atomic-file.ts';
@@ -55,7 +55,9 @@ export function newKafkaDirectory(disk: Disk): MetaProperties {
   return properties;
 }
 
-/** Writes the snapshot, and gives it its name once it is complete and durable. Returns what Kafka's format cannot hold. */
+/**
+ * Writes the snapshot, and gives it its name once it is complete and durable. Returns what Kafka's format cannot hold.
+ */
 export function writeForKafka(
   disk: Disk,
   { id, state, lastContainedLogTimestampMs, voters = votersIn(disk) }: MetadataForKafka,
@@ -93,9 +95,9 @@ export function writeForKafka(
 }
 
 /**
- * Converts the log of a stopped controller for Kafka: its newest snapshot, and the log after it with the same offsets. Controllers that
- * move one by one then agree like any voters. `disk`: an empty directory. `voters`: the voters for Kafka's log; null: it has none.
- * `current`: the voters now. Returns what Kafka's format cannot hold.
+ * Converts the log of a stopped controller for Kafka: its newest snapshot, and the log after it with the same offsets.
+ * Controllers that move one by one then agree like any voters. `disk`: an empty directory. `voters`: the voters for
+ * Kafka's log; null: it has none. `current`: the voters now. Returns what Kafka's format cannot hold.
  */
 export function writeLogForKafka(
   disk: Disk,

@@ -39,8 +39,8 @@ export function* logBatches(disk: DiskReader): Generator<DecodedKafkaBatch> {
 }
 
 /**
- * The batches of one file. `mayBeTorn`: the file is the end of the log, where the last write may be incomplete. Then the rest after
- * the last complete batch is ignored. Throws CORRUPT with file and position.
+ * The batches of one file. `mayBeTorn`: the file is the end of the log, where the last write may be incomplete. Then
+ * the rest after the last complete batch is ignored. Throws CORRUPT with file and position.
  */
 export function* batchesOf(disk: DiskReader, path: string, mayBeTorn: boolean): Generator<DecodedKafkaBatch> {
   const file = new ChunkedFile(disk, path, CHUNK_BYTES);

@@ -1,6 +1,7 @@
 /**
- * Reads the metadata in the directory of a Kafka controller into a state: its newest snapshot, and the log after it. Records in the
- * log count even if they are not committed, as they would for the next leader. A transaction that is open at the end does not count.
+ * Reads the metadata in the directory of a Kafka controller into a state: its newest snapshot, and the log after it.
+ * Records in the log count even if they are not committed, as they would for the next leader. A transaction that is
+ * open at the end does not count.
  */
 import { QuorateError } from '../../base/error.ts';
 import { type Epoch, epoch, type OffsetAndEpoch, offset } from '../../base/ids.ts';

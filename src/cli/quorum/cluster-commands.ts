@@ -1,6 +1,6 @@
 /**
- * `quorate cluster …`. `health` commits a no-op record through the quorum, as any change would be, and lists all problems. Exit code 0:
- * healthy, 10: not healthy, 3: no controller can be reached.
+ * `quorate cluster …`. `health` commits a no-op record through the quorum, as any change would be, and lists all
+ * problems. Exit code 0: healthy, 10: not healthy, 3: no controller can be reached.
  */
 import { findHealth, proposed } from '../../client/health/find-health.ts';
 import { evaluateHealth, type HealthFindings, type HealthReport } from '../../client/health/health-verdict.ts';

@@ -1,7 +1,8 @@
 /**
- * Eligible leader replicas need one min.insync.replicas for all brokers. When they are turned on, the controllers store their own
- * value unless a cluster-wide one is set, and remove the values of single brokers. That could weaken acks=all, because Kafka's
- * brokers may have a higher value in their own files. So this finds the value that the brokers use.
+ * Eligible leader replicas need one min.insync.replicas for all brokers. When they are turned on, the controllers store
+ * their own value unless a cluster-wide one is set, and remove the values of single brokers. That could weaken
+ * acks=all, because Kafka's brokers may have a higher value in their own files. So this finds the value that the
+ * brokers use.
  */
 import { isFailure, QuorateError, throwFailure } from '../../base/error.ts';
 import { ELR_FEATURE } from '../../metadata/features.ts';
@@ -26,8 +27,8 @@ export interface CommonMinimum {
 type BrokerValue = readonly [brokerId: number, value: number | string];
 
 /**
- * The value that all brokers get; null: the controllers do not show it. Prints a warning for brokers that cannot be asked.
- * Throws INVALID_UPDATE_VERSION if the brokers have different values.
+ * The value that all brokers get; null: the controllers do not show it. Prints a warning for brokers that cannot be
+ * asked. Throws INVALID_UPDATE_VERSION if the brokers have different values.
  */
 export async function findCommonMinimum(
   io: CliIo,

@@ -1,4 +1,7 @@
-/** Keeps commands from creating a second quorum beside a working one. The voters of the working one would follow the newer epoch. */
+/**
+ * Keeps commands from creating a second quorum beside a working one. The voters of the working one would follow the
+ * newer epoch.
+ */
 import { type ErrorCode, QuorateError } from '../../base/error.ts';
 import { addressText } from '../../config/address.ts';
 import type { NodeConfig } from '../../config/config.ts';
@@ -23,7 +26,10 @@ interface NewQuorum {
   readonly expects?: (quorum: QuorumDescription) => boolean;
 }
 
-/** Throws STORAGE_STATE if another configured controller knows a leader of this cluster. True: it does, but expects this one. */
+/**
+ * Throws STORAGE_STATE if another configured controller knows a leader of this cluster. True: it does, but expects this
+ * one.
+ */
 export async function refuseIfLed(
   io: CliIo,
   options: GlobalOptions,

@@ -73,7 +73,10 @@ async function remove(context: CliContext, options: OptionsOf<typeof REMOVE>): P
   });
 }
 
-/** A replacement with another id is added before the old voter is removed. With the same id, the old voter must be removed first. */
+/**
+ * A replacement with another id is added before the old voter is removed. With the same id, the old voter must be
+ * removed first.
+ */
 async function replace(context: CliContext, options: OptionsOf<typeof REPLACE>): Promise<void> {
   const { controllerId, newControllerId = controllerId } = options;
   await withAdmin(context.io, options, async (admin) => {
@@ -95,8 +98,8 @@ async function replace(context: CliContext, options: OptionsOf<typeof REPLACE>):
 }
 
 /**
- * The leader reports observers for minutes after they have stopped. So the observer may be the directory that was replaced earlier. Then
- * the running voter would be removed without a replacement.
+ * The leader reports observers for minutes after they have stopped. So the observer may be the directory that was
+ * replaced earlier. Then the running voter would be removed without a replacement.
  */
 function refuseIfGone(voter: ReplicaDescription, observer: ReplicaDescription): void {
   const silentMs = (voter.lastFetchTimestampMs ?? 0) - (observer.lastFetchTimestampMs ?? 0);
@@ -197,7 +200,9 @@ function addition({ id, directoryId, endpoints }: ReplicaDescription): VoterChan
   return { kind: 'add', voter: { id, directoryId, endpoints, kraftVersion: SUPPORTED_KRAFT_VERSIONS } };
 }
 
-/** The leader compares directories only if it knows the voter's. A voter that never contacted it has no known directory. */
+/**
+ * The leader compares directories only if it knows the voter's. A voter that never contacted it has no known directory.
+ */
 function removal({ id, directoryId: directory }: ReplicaDescription): VoterChange {
   return { kind: 'remove', id, directoryId: directory ?? ZERO_UUID };
 }

@@ -1,4 +1,7 @@
-/** `quorate quorum describe`, with the text of Kafka's metadata-quorum tool. Commands that change the quorum are in other files. */
+/**
+ * `quorate quorum describe`, with the text of Kafka's metadata-quorum tool. Commands that change the quorum are in
+ * other files.
+ */
 
 import { ZERO_UUID } from '../../base/uuid.ts';
 import { endpointText } from '../../config/address.ts';

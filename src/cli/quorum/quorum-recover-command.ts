@@ -1,4 +1,7 @@
-/** `quorate quorum recover`: creates a new quorum from one surviving directory after a majority is lost for good. Works offline. */
+/**
+ * `quorate quorum recover`: creates a new quorum from one surviving directory after a majority is lost for good. Works
+ * offline.
+ */
 
 import { timeText } from '../../base/time-text.ts';
 import type { NodeConfig } from '../../config/config.ts';

@@ -1,4 +1,6 @@
-/** `storage format --add-scram`, as in Kafka's tool: the first users of a new cluster. No message contains a password. */
+/**
+ * `storage format --add-scram`, as in Kafka's tool: the first users of a new cluster. No message contains a password.
+ */
 import type { QuorateError } from '../../base/error.ts';
 import type { RecordOf } from '../../metadata/records.ts';
 import { SCRAM_MECHANISMS, type ScramMechanism } from '../../metadata/security/security-records.ts';

@@ -1,4 +1,7 @@
-/** `quorate users …`: manages users who log in with SASL/SCRAM. Passwords come from a file or from standard input, and are never printed. */
+/**
+ * `quorate users …`: manages users who log in with SASL/SCRAM. Passwords come from a file or from standard input, and
+ * are never printed.
+ */
 
 import { readFileSync } from 'node:fs';
 import { isFailure, QuorateError, throwFailure } from '../../base/error.ts';

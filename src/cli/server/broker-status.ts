@@ -30,7 +30,9 @@ export function readBrokerStatus({ dirs: [dir] }: KafkaBroker): BrokerStatus | n
   return isAlive(writer) ? { problem: line === READY ? null : line } : null;
 }
 
-/** `status` null: removes the file. Does not block, because a controller shares this thread and the disk may be busy. */
+/**
+ * `status` null: removes the file. Does not block, because a controller shares this thread and the disk may be busy.
+ */
 export async function writeBrokerStatus({ dirs: [dir] }: KafkaBroker, status: BrokerStatus | null): Promise<void> {
   const file = join(dir, STATUS_FILE);
   if (status === null) return rm(file, { force: true });

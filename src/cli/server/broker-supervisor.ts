@@ -1,6 +1,6 @@
 /**
- * Runs an unmodified Kafka broker as a child process, watches whether it is ready, and restarts it if it ends by itself.
- * `broker-process-state.ts` makes the decisions. The broker's output goes to the log of this process.
+ * Runs an unmodified Kafka broker as a child process, watches whether it is ready, and restarts it if it ends by
+ * itself. `broker-process-state.ts` makes the decisions. The broker's output goes to the log of this process.
  */
 import { renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -18,7 +18,10 @@ import type { BrokerCommand } from './kafka-program.ts';
 import { BROKER_PROPERTIES } from './node-layout.ts';
 
 const CHECK_INTERVAL_MS = 200;
-/** A stopping broker asks the controllers to move its leaders away. Without a majority of them, it would wait for minutes. */
+/**
+ * A stopping broker asks the controllers to move its leaders away. Without a majority of them, it would wait for
+ * minutes.
+ */
 const STOP_TIMEOUT_MS = 60_000;
 
 export interface SupervisorOptions {

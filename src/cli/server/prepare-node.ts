@@ -64,7 +64,10 @@ function chooseClusterId(io: CliIo, { clusterId, file, around, broker }: Configu
   throw stateError(`${what}. \`quorate storage random-uuid\` creates one; use the same for all nodes`);
 }
 
-/** Without options, the controllers of the configuration are the first voters. If a quorum already works, this one follows it. */
+/**
+ * Without options, the controllers of the configuration are the first voters. If a quorum already works, this one
+ * follows it.
+ */
 async function formatController(
   io: CliIo,
   options: FirstStartOptions,

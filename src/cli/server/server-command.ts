@@ -1,4 +1,7 @@
-/** `quorate server`: runs the node that Kafka's server.properties describes: a controller, an unmodified Kafka broker, or both. */
+/**
+ * `quorate server`: runs the node that Kafka's server.properties describes: a controller, an unmodified Kafka broker,
+ * or both.
+ */
 import { once } from 'node:events';
 import { must } from '../../base/assert.ts';
 import { QuorateError } from '../../base/error.ts';
@@ -110,7 +113,9 @@ async function runBroker(io: CliIo, broker: NodeBroker, command: BrokerCommand):
   if (failure !== null) throw failure;
 }
 
-/** Two brokers must not use the same directory. A broker whose supervisor was killed ends in a moment, so wait for it. */
+/**
+ * Two brokers must not use the same directory. A broker whose supervisor was killed ends in a moment, so wait for it.
+ */
 async function untilUnused(io: CliIo, broker: NodeBroker): Promise<void> {
   const end = io.monotonicMs() + FORMER_BROKER_MS;
   for (;;) {

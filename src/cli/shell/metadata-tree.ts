@@ -1,6 +1,6 @@
 /**
- * The metadata as directories and files, with the names of Kafka's metadata shell: `image` contains the cluster's metadata, `local`
- * information about this program.
+ * The metadata as directories and files, with the names of Kafka's metadata shell: `image` contains the cluster's
+ * metadata, `local` information about this program.
  */
 import { timeText } from '../../base/time-text.ts';
 import type { Uuid } from '../../base/uuid.ts';
@@ -83,7 +83,7 @@ function fields(fieldsOf: () => Record<string, unknown>): TreeFile {
   return { kind: 'file', text: () => fieldsText(data()), data };
 }
 
-// --- topics -----------------------------------------------------------------------------------------------------------
+// --- topics ----------------------------------------------------------------------------------------------------------
 
 /** Caches sorted names: sorting a million of them takes a second, and each completion with Tab needs them. */
 const SORTED_NAMES = new WeakMap<MetadataState, { readonly additions: number; readonly names: readonly string[] }>();
@@ -133,7 +133,7 @@ function topicNode(state: MetadataState, topic: Topic | undefined): TreeDirector
   };
 }
 
-// --- the rest ---------------------------------------------------------------------------------------------------------
+// --- the rest --------------------------------------------------------------------------------------------------------
 
 function brokersOf({ brokers }: MetadataState): TreeDirectory {
   return {

@@ -179,7 +179,10 @@ export class MetadataShell {
     }
   }
 
-  /** Yields the nodes that the paths match, and a problem for each path without a match. Without paths, it uses the current directory. */
+  /**
+   * Yields the nodes that the paths match, and a problem for each path without a match. Without paths, it uses the
+   * current directory.
+   */
   *#found(command: string, paths: readonly string[]): Generator<FoundNode | Problem, void> {
     const root = this.#options.root();
     for (const path of paths.length === 0 ? ['.'] : paths) {

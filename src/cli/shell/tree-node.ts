@@ -43,7 +43,10 @@ export function directoryOfMap<V>(entries: ReadonlyMap<string, V>, nodeOf: (valu
   };
 }
 
-/** Converts text from users into a node name. Characters that would split a path or move the cursor are written as %2F and the like. */
+/**
+ * Converts text from users into a node name. Characters that would split a path or move the cursor are written as %2F
+ * and the like.
+ */
 export function nodeName(text: string): string {
   return text.replace(/[%/\p{Cc}]/gu, (one) => `%${one.charCodeAt(0).toString(16).toUpperCase().padStart(2, '0')}`);
 }

@@ -1,6 +1,6 @@
 /**
- * Splits a line into words as shells do: at blanks, except in quotes or after a backslash. Pattern characters that were quoted keep a
- * backslash in the returned word, so that they lose their special meaning.
+ * Splits a line into words as shells do: at blanks, except in quotes or after a backslash. Pattern characters that were
+ * quoted keep a backslash in the returned word, so that they lose their special meaning.
  */
 
 /** Characters with a special meaning in patterns. */

@@ -44,7 +44,9 @@ export function fileSource(file: string): RestoreSource {
   };
 }
 
-/** `withoutBrokers`: the brokers whose copies are known to be missing. Throws STORAGE_STATE if others are missing too. */
+/**
+ * `withoutBrokers`: the brokers whose copies are known to be missing. Throws STORAGE_STATE if others are missing too.
+ */
 export function brokersSource(
   dirs: readonly string[],
   withoutBrokers: readonly number[],

@@ -1,4 +1,7 @@
-/** `quorate snapshot …`: saves all metadata to a file, starts a new quorum from it, and exchanges it with Kafka's controllers. */
+/**
+ * `quorate snapshot …`: saves all metadata to a file, starts a new quorum from it, and exchanges it with Kafka's
+ * controllers.
+ */
 
 import { command, group } from '../command.ts';
 import { argument } from '../options.ts';

@@ -17,7 +17,10 @@ import { checkIdentity, checkWritable } from './format-node.ts';
 import { newDirectoryId } from './format-plan.ts';
 import { inspectKafkaIdentity, type KafkaIdentity } from './kafka-identity.ts';
 
-/** One of a broker's directories, as Kafka sees it at its start. It starts without a failed one, but not with an empty one. */
+/**
+ * One of a broker's directories, as Kafka sees it at its start. It starts without a failed one, but not with an empty
+ * one.
+ */
 export type BrokerDirectory = { readonly dir: string } & (
   | { readonly kind: 'formatted'; readonly identity: KafkaIdentity }
   | { readonly kind: 'empty' }
@@ -103,8 +106,8 @@ export function formattedDirs(broker: KafkaBroker, clusterId: string | null): re
 }
 
 /**
- * Rejects a directory that has metadata of Kafka's own controller: a new controller would begin without it. `dir`: the directory of
- * this node's controller, `file`: the configuration.
+ * Rejects a directory that has metadata of Kafka's own controller: a new controller would begin without it. `dir`: the
+ * directory of this node's controller, `file`: the configuration.
  */
 export function refuseKafkaMetadata({ dirs: [first] }: KafkaBroker, dir: string, file: string): void {
   const layout = { files: new LocalFiles(), home: first, dir };

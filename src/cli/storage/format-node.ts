@@ -14,7 +14,10 @@ import type { RecordOf } from '../../metadata/records.ts';
 import { caught, stateError } from '../errors.ts';
 import type { FormatPlan } from './format-plan.ts';
 
-/** The cluster and node of a directory; null: it is not formatted, or does not exist. Throws STORAGE_STATE if its file cannot be read. */
+/**
+ * The cluster and node of a directory; null: it is not formatted, or does not exist. Throws STORAGE_STATE if its file
+ * cannot be read.
+ */
 export function readIdentity(dir: string): MetaProperties | null {
   return isDirectory(dir) ? inDirectory(dir, loadMetaProperties) : null;
 }
@@ -112,7 +115,9 @@ function isDirectory(path: string): boolean {
   }
 }
 
-/** Works on the files in a directory. Adds the directory to errors: those of `engine/storage` only name files within it. */
+/**
+ * Works on the files in a directory. Adds the directory to errors: those of `engine/storage` only name files within it.
+ */
 export function inDirectory<T>(dir: string, work: (disk: NodeDisk) => T): T {
   const result = caught(() => work(new NodeDisk(dir)));
   if (result instanceof QuorateError)

@@ -144,7 +144,10 @@ function unknownVoters(file: string, other: Address): QuorateError {
   return usageError(`the first voters are not known: ${what}. Give one of ${flags}`);
 }
 
-/** Parses `id@host:port:directoryId,…`, and sorts by id. Kafka brokers find the address of a voter by `kafkaListenerName`. */
+/**
+ * Parses `id@host:port:directoryId,…`, and sorts by id. Kafka brokers find the address of a voter by
+ * `kafkaListenerName`.
+ */
 export function parseInitialControllers(text: string, kafkaListenerName: string): readonly Voter[] {
   const voters = listItems(text).map((item) => parseInitialController(item, kafkaListenerName));
   if (voters.length === 0) throw usageError('No initial controllers specified: write id@host:port:directoryId,…');

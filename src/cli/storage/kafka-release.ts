@@ -64,8 +64,9 @@ export function mavenProblem(version: string = KAFKA_VERSION): string | null {
 const BROKER_AND_TOOLS = ['kafka_2.13', 'kafka-tools'];
 
 /**
- * The class path of a release, for `java -cp`. If the release is not in the cache, calls `fetching` and fetches it (about 55 MB).
- * Rejects with UNREACHABLE if Maven cannot fetch it. `artifacts`: parts of the release, if not broker and tools.
+ * The class path of a release, for `java -cp`. If the release is not in the cache, calls `fetching` and fetches it
+ * (about 55 MB). Rejects with UNREACHABLE if Maven cannot fetch it. `artifacts`: parts of the release, if not broker
+ * and tools.
  */
 export function kafkaClassPath(
   version: string,
@@ -85,7 +86,10 @@ export function log4jClassPath(version: string): Promise<string> {
   return mavenClassPath(`log4j-${version}`, projectOf(dependencies));
 }
 
-/** The class path of a Maven project's dependencies, which are cached as `name`. Calls `fetching` before it fetches them. */
+/**
+ * The class path of a Maven project's dependencies, which are cached as `name`. Calls `fetching` before it fetches
+ * them.
+ */
 export async function mavenClassPath(name: string, project: string, fetching: () => void = () => {}): Promise<string> {
   const cache = cacheFolder();
   const folder = join(cache, name);

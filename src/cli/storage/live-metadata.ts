@@ -1,6 +1,6 @@
 /**
- * Keeps a copy of the running cluster's metadata: loads all of it once, and then applies every change. Readers see only complete
- * transactions.
+ * Keeps a copy of the running cluster's metadata: loads all of it once, and then applies every change. Readers see only
+ * complete transactions.
  */
 import { QuorateError } from '../../base/error.ts';
 import { epoch, offset } from '../../base/ids.ts';

@@ -1,6 +1,6 @@
 /**
- * `quorate log …`: prints and checks the files of a controller on this machine. It only reads and takes no lock, so it may be
- * used while a controller runs on the directory.
+ * `quorate log …`: prints and checks the files of a controller on this machine. It only reads and takes no lock, so it
+ * may be used while a controller runs on the directory.
  */
 import { accessSync, constants, existsSync, readdirSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';

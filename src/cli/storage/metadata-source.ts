@@ -1,4 +1,7 @@
-/** Reads metadata for `quorate metadata shell` from a file or a controller's directory. live-metadata.ts reads the running cluster. */
+/**
+ * Reads metadata for `quorate metadata shell` from a file or a controller's directory. live-metadata.ts reads the
+ * running cluster.
+ */
 import { basename, dirname, join, resolve } from 'node:path';
 import { LOG_DIRECTORY, segmentBaseOffset } from '../../engine/storage/layout.ts';
 import { NodeDisk, statIfThere } from '../../engine/storage/node-disk.ts';
@@ -33,7 +36,10 @@ export function snapshotMetadata(file: string): MetadataSource {
   return still({ state, end: id, lastAppendMs: lastContainedLogTimestampMs, voters });
 }
 
-/** Reads all metadata in the directory of a controller, Quorate's or Kafka's, committed or not. Throws CORRUPT, STORAGE_STATE. */
+/**
+ * Reads all metadata in the directory of a controller, Quorate's or Kafka's, committed or not. Throws CORRUPT,
+ * STORAGE_STATE.
+ */
 export function directoryMetadata(dir: string): MetadataSource {
   const files = new NodeDisk(dir).list(LOG_DIRECTORY).filter((name) => /\.(log|checkpoint)$/.test(name));
   if (!files.some((name) => isOfKafka(join(dir, LOG_DIRECTORY, name)))) return still(inDirectory(dir, replayDirectory));

@@ -16,7 +16,9 @@ export function roleOf({ nodeId, directoryId }: MetaProperties, quorum: QuorumDe
   return quorum.voters.some((voter) => voter.id === nodeId && voter.directoryId === directoryId) ? 'voter' : 'no-voter';
 }
 
-/** Why it may not be repaired, and what to do instead; null: it may. `ownVoters`: the voters according to the directory. */
+/**
+ * Why it may not be repaired, and what to do instead; null: it may. `ownVoters`: the voters according to the directory.
+ */
 export function repairRefusal(
   identity: MetaProperties,
   quorum: QuorumDescription,

@@ -1,6 +1,7 @@
 /**
- * `quorate storage repair`: moves a follower's damaged or wrong files aside, and formats its directory with a new directory id, so that
- * it copies the leader's data. The follower must be stopped, and the quorum must have a leader that can commit without it.
+ * `quorate storage repair`: moves a follower's damaged or wrong files aside, and formats its directory with a new
+ * directory id, so that it copies the leader's data. The follower must be stopped, and the quorum must have a leader
+ * that can commit without it.
  */
 
 import { QuorateError } from '../../base/error.ts';
@@ -81,8 +82,8 @@ function plannedFor(dir: string, newDirectoryId: Uuid): RepairPlan {
 }
 
 /**
- * Throws if there is no leader: then the quorum may have to be recovered from this directory. What the leader commits now, while this
- * controller is stopped, is on a majority without it, and so is everything before.
+ * Throws if there is no leader: then the quorum may have to be recovered from this directory. What the leader commits
+ * now, while this controller is stopped, is on a majority without it, and so is everything before.
  */
 async function askLeader(io: CliIo, node: NodeConfig, options: RepairOptions): Promise<QuorumDescription> {
   const bootstrap = options.bootstrapServer ?? options.bootstrapController ?? otherControllers(node);

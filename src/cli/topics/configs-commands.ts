@@ -1,4 +1,6 @@
-/** `quorate configs …`: settings of topics, brokers, groups and client metrics, with the flags and text of Kafka's tool. */
+/**
+ * `quorate configs …`: settings of topics, brokers, groups and client metrics, with the flags and text of Kafka's tool.
+ */
 
 import { succeeded, throwFailure } from '../../base/error.ts';
 import { isSecretConfig } from '../../base/secret-configs.ts';

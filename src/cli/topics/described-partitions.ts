@@ -17,7 +17,10 @@ export function nameOf({ topic, partition }: TopicPartition): string {
 
 export type NamedPartition = PartitionDescription & { readonly topic: string };
 
-/** All partitions of these topics, by `topic-partition`. Throws UNKNOWN_TOPIC_OR_PARTITION, unless topics `mayBeMissing`. */
+/**
+ * All partitions of these topics, by `topic-partition`. Throws UNKNOWN_TOPIC_OR_PARTITION, unless topics
+ * `mayBeMissing`.
+ */
 export async function describedPartitions(
   admin: Admin,
   topics: Iterable<string>,

@@ -1,4 +1,7 @@
-/** `quorate partitions elect`, with the flags and text of Kafka's leader-election tool. Before an unclean election it says what may be lost. */
+/**
+ * `quorate partitions elect`, with the flags and text of Kafka's leader-election tool. Before an unclean election it
+ * says what may be lost.
+ */
 
 import { isFailure, succeeded } from '../../base/error.ts';
 import { orWhy } from '../../client/health/survey.ts';

@@ -52,7 +52,9 @@ export async function checkMoves(
   }
 }
 
-/** Why the controller would reject a cancellation, by `topic-partition`. Prints warnings about those that lose records. */
+/**
+ * Why the controller would reject a cancellation, by `topic-partition`. Prints warnings about those that lose records.
+ */
 export async function checkCancellations(
   io: CliIo,
   admin: Admin,

@@ -1,4 +1,6 @@
-/** `quorate partitions reassign …`: moves partitions to other brokers, with the files, flags and text of Kafka's tool. */
+/**
+ * `quorate partitions reassign …`: moves partitions to other brokers, with the files, flags and text of Kafka's tool.
+ */
 
 import { QuorateError, succeeded } from '../../base/error.ts';
 import { type BrokerPlace, planReassignment } from '../../client/reassignment/plan-reassignment.ts';

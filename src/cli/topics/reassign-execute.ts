@@ -1,4 +1,7 @@
-/** `quorate partitions reassign execute`: shows the changes, saves a plan that undoes them, then starts the reassignment. */
+/**
+ * `quorate partitions reassign execute`: shows the changes, saves a plan that undoes them, then starts the
+ * reassignment.
+ */
 import { existsSync } from 'node:fs';
 import { extname } from 'node:path';
 import { QuorateError } from '../../base/error.ts';
@@ -107,7 +110,10 @@ async function begin(admin: Admin, differences: readonly Difference[], options: 
   throw new QuorateError(first.failure.code, [`Error reassigning partition(s); ${rest}:`, ...lines].join('\n'));
 }
 
-/** `plan.json` → `plan.rollback.json`. Adds a number if that exists, so that the files of earlier changes are never overwritten. */
+/**
+ * `plan.json` → `plan.rollback.json`. Adds a number if that exists, so that the files of earlier changes are never
+ * overwritten.
+ */
 function unusedFile(file: string): string {
   const extension = extname(file);
   const stem = file.slice(0, file.length - extension.length);

@@ -16,7 +16,9 @@ export function topicPattern(text: string): RegExp {
   }
 }
 
-/** The topics that --topic selects. A plain name is returned unchecked, because the controller checks whether it exists. */
+/**
+ * The topics that --topic selects. A plain name is returned unchecked, because the controller checks whether it exists.
+ */
 export async function matchingTopics(
   admin: Admin,
   text: string,

@@ -21,7 +21,10 @@ import { keptPartitions, PARTITION_FILTERS, type PartitionFilter, topicData, top
 
 const INTERNAL_TOPICS: readonly string[] = ['__consumer_offsets', '__transaction_state', '__share_group_state'];
 
-/** In all commands, --config is the configuration file. Here, a value with '=' is a setting of the topic, as in Kafka's tool. */
+/**
+ * In all commands, --config is the configuration file. Here, a value with '=' is a setting of the topic, as in Kafka's
+ * tool.
+ */
 const TOPIC_CONFIG = storedAs(
   'configs',
   option('-c, --config <file|name=value>', 'configuration file; with =, a setting of the topic; repeatable', gather),
@@ -253,7 +256,10 @@ async function matchingOrNone(admin: Admin, options: OptionsOf<typeof REMOVE>): 
   }
 }
 
-/** Sorts the results for `names` into the topics that were changed, and an error that lists the others with their reasons. */
+/**
+ * Sorts the results for `names` into the topics that were changed, and an error that lists the others with their
+ * reasons.
+ */
 function sortOut(
   names: readonly string[],
   results: readonly { readonly name: string | null; readonly failure: Failure | null }[],

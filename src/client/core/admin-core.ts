@@ -1,6 +1,7 @@
 /**
- * AdminClient's logic as a state machine. Commands are sent to the active controller in a pipeline, over one link. A command that another
- * controller refuses is sent to the one that the refusal names. A command that may have been applied is sent again only if that is harmless.
+ * AdminClient's logic as a state machine. Commands are sent to the active controller in a pipeline, over one link. A
+ * command that another controller refuses is sent to the one that the refusal names. A command that may have been
+ * applied is sent again only if that is harmless.
  *
  * Invariants:
  * 1. Every command is settled exactly once, at the latest at its deadline.
@@ -57,7 +58,10 @@ export class AdminCore {
   #notBeforeMs = 0;
   #nextDeadlineMs = Number.POSITIVE_INFINITY;
   #lastError = '';
-  /** Addresses where connecting cannot work with this client's settings, with the reasons. Cleared when the client is idle. */
+  /**
+   * Addresses where connecting cannot work with this client's settings, with the reasons. Cleared when the client is
+   * idle.
+   */
   readonly #foreign = new Map<string, Failure>();
   #closed = false;
 
@@ -232,7 +236,10 @@ export class AdminCore {
     }
   }
 
-  /** Starts a pause before asking the same node again, although it knows no active controller. Returns false if it is time to leave. */
+  /**
+   * Starts a pause before asking the same node again, although it knows no active controller. Returns false if it is
+   * time to leave.
+   */
   #tryStay(link: LinkNumber, nowMs: number): boolean {
     if (this.#leaving !== null) return false;
     // Rejections of commands that were sent before the pause do not count again.
@@ -375,7 +382,10 @@ export class AdminCore {
     out.push({ kind: 'settle', number, result });
   }
 
-  /** The client is idle: stops looking for a controller. An attempt that was planned stays the first one of the next command. */
+  /**
+   * The client is idle: stops looking for a controller. An attempt that was planned stays the first one of the next
+   * command.
+   */
   #rest(out: AdminEffect[]): void {
     if (this.#link.open !== null) this.#link.close(out);
     this.#connected = false;

@@ -82,7 +82,9 @@ export type LeadershipEffect =
       /** −1: the partition has no leader now. */
       readonly leader: number;
     } & LocalPartition)
-  /** The ISR or the replica list of a partition has changed, and this broker still leads it in the same leader epoch. */
+  /**
+   * The ISR or the replica list of a partition has changed, and this broker still leads it in the same leader epoch.
+   */
   | ({ readonly kind: 'leaderUpdated' } & LocalPartition)
   | {
       readonly kind: 'stopReplica';

@@ -19,7 +19,9 @@ export interface BrokerCoreOptions extends BrokerOptions {
   readonly incarnationId: Uuid;
   /** null: none. Replicas are spread over racks. */
   readonly rack: string | null;
-  /** The ids of its online log directories, the same after each start. Without any, all its replicas count as online. */
+  /**
+   * The ids of its online log directories, the same after each start. Without any, all its replicas count as online.
+   */
   readonly logDirs: readonly Uuid[];
 }
 
@@ -29,7 +31,9 @@ export interface BrokerOptions {
   readonly brokerId: number;
   /** The addresses for clients and other brokers. */
   readonly listeners: readonly BrokerListener[];
-  /** Features and levels that it supports. `quorate.native`, metadata.version and kraft.version are added unless given. */
+  /**
+   * Features and levels that it supports. `quorate.native`, metadata.version and kraft.version are added unless given.
+   */
   readonly features?: readonly FeatureRange[];
   /** The broker epoch of the last incarnation, if that shut down cleanly. Default null: unknown or unclean. */
   readonly previousBrokerEpoch?: number | null;
@@ -66,7 +70,10 @@ export type ResolvedBrokerCoreOptions = Readonly<Required<BrokerCoreOptions>>;
 /** The oldest and newest metadata.version that this client supports. */
 const METADATA_VERSIONS: FeatureRange = { name: METADATA_VERSION, minVersion: 1, maxVersion: NEWEST_METADATA_VERSION };
 
-/** Brokers are not part of the raft quorum, but a broker that does not support the finalized kraft.version cannot register. */
+/**
+ * Brokers are not part of the raft quorum, but a broker that does not support the finalized kraft.version cannot
+ * register.
+ */
 const KRAFT_VERSIONS: FeatureRange = { name: KRAFT_VERSION, minVersion: 0, maxVersion: 1 };
 
 const MAX_BACKOFF_MS = 86_400_000;

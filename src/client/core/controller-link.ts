@@ -165,7 +165,10 @@ export class ControllerLink {
     return true;
   }
 
-  /** The node on the open link knows no active controller. Returns the pause before it is asked again; null: ask another node. */
+  /**
+   * The node on the open link knows no active controller. Returns the pause before it is asked again; null: ask another
+   * node.
+   */
   stay(link: LinkNumber): number | null {
     if (this.#state.kind !== 'open' || this.#state.link !== link || this.#stays >= STAYS) return null;
     sometimes('client: waits where no active controller is known');
@@ -236,7 +239,9 @@ export class ControllerLink {
     return randomBackoffMs(this.#times, rounds, this.#random);
   }
 
-  /** A random address that was not tried in this round. The one that failed last is chosen only if there is no other. */
+  /**
+   * A random address that was not tried in this round. The one that failed last is chosen only if there is no other.
+   */
   #pick(failed: string | null): string {
     if (this.#round.length === 0) this.#round = [...this.addresses];
     const others = this.#round.filter((address) => address !== failed);

@@ -116,8 +116,9 @@ export class IsrChanges {
   }
 
   /**
-   * Takes a change. It replaces an older one for the same partition that is still waiting. A change that cannot be encoded is
-   * refused here: otherwise it would make the whole request fail each time, together with the changes of other partitions.
+   * Takes a change. It replaces an older one for the same partition that is still waiting. A change that cannot be
+   * encoded is refused here: otherwise it would make the whole request fail each time, together with the changes of
+   * other partitions.
    */
   submit(event: AlterIsrEvent, out: BrokerEffect[]): void {
     const impossible = event.isr.find((member) => !isSendable(member));
@@ -306,7 +307,10 @@ export class IsrChanges {
     }
   }
 
-  /** Settles a change whose epochs are outdated (invariant 2). One that may have been applied has succeeded if the metadata shows it. */
+  /**
+   * Settles a change whose epochs are outdated (invariant 2). One that may have been applied has succeeded if the
+   * metadata shows it.
+   */
   #settleByMetadata(key: PartitionKey, entry: Entry, state: PartitionState | null, out: BrokerEffect[]): void {
     const { request } = entry;
     if (state === null) {

@@ -83,7 +83,10 @@ export class MetadataFollower {
     if (this.#snapshotId !== null) this.#startOver();
   }
 
-  /** Processes a message of the stream. `brokerEpoch`: the registration that the image must contain before the user sees it. */
+  /**
+   * Processes a message of the stream. `brokerEpoch`: the registration that the image must contain before the user sees
+   * it.
+   */
   take(event: StreamEvent, brokerEpoch: number, out: EffectSink<LeadershipEffect>): Followed {
     if (event.stream !== this.#stream) return NOTHING;
     switch (event.kind) {

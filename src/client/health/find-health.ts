@@ -40,7 +40,10 @@ function loadingLeader(leaderId: number, controllers: Survey['controllers']): st
   return `controller ${leaderId} leads, but has loaded only ${share} % of its metadata; it accepts commands once it has loaded the rest`;
 }
 
-/** Commits a record with the command for this purpose. Throws if the client is not authorized. `nowMs`: a monotonic clock. */
+/**
+ * Commits a record with the command for this purpose. Throws if the client is not authorized. `nowMs`: a monotonic
+ * clock.
+ */
 export async function proposed(admin: HealthAdmin, nowMs: () => number): Promise<NonNullable<Proposal>> {
   const startMs = nowMs();
   const counts = await orWhy(() => admin.execute({ kind: 'CheckHealth' }), refusedCaller);

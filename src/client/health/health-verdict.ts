@@ -37,7 +37,10 @@ export interface HealthFindings {
   readonly histories: readonly ElectionHistory[];
 }
 
-/** All problems, the most harmful first, which is the order of the output. The names are stable, because scripts use them. */
+/**
+ * All problems, the most harmful first, which is the order of the output. The names are stable, because scripts use
+ * them.
+ */
 const PROBLEMS_BY_SEVERITY = [
   // Nothing can be changed, or changes cannot be trusted.
   'no-leader',

@@ -93,7 +93,9 @@ async function ask(
   return { address, id: typeof status === 'string' ? expected : status.nodeId, status };
 }
 
-/** Removes duplicates: a controller may have several addresses, and the id of a silent one may become known only later. */
+/**
+ * Removes duplicates: a controller may have several addresses, and the id of a silent one may become known only later.
+ */
 function eachOnce(found: readonly SurveyedController[]): SurveyedController[] {
   const reachable = new Map<number | null, SurveyedController>();
   const silent = new Map<string, SurveyedController>();

@@ -42,7 +42,10 @@ export function lagOf(replica: ReplicaDescription, quorum: QuorumDescription): n
   return Math.max(0, (leaderOf(quorum)?.logEndOffset ?? 0) - (replica.logEndOffset ?? 0));
 }
 
-/** One message for each address that several voters advertise: brokers and other controllers can reach at most one of them there. */
+/**
+ * One message for each address that several voters advertise: brokers and other controllers can reach at most one of
+ * them there.
+ */
 export function sharedAddresses(voters: readonly Pick<ReplicaDescription, 'id' | 'endpoints'>[]): readonly string[] {
   const byAddress = new Map<string, Set<number>>();
   for (const { id, endpoints } of voters) {

@@ -1,4 +1,7 @@
-/** Plans which brokers get which partitions: an equal share for each broker, replicas in different racks, and as little copying as possible. */
+/**
+ * Plans which brokers get which partitions: an equal share for each broker, replicas in different racks, and as little
+ * copying as possible.
+ */
 import { QuorateError } from '../../base/error.ts';
 import { Spread } from './spread.ts';
 

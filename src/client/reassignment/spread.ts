@@ -10,7 +10,10 @@
  * minimum-cost flow, with the brokers as nodes). They are carried out until there is none.
  */
 
-/** Limit for the search for cycles: number of items and pairs of brokers that are examined, some seconds. Only very large plans reach it. */
+/**
+ * Limit for the search for cycles: number of items and pairs of brokers that are examined, some seconds. Only very
+ * large plans reach it.
+ */
 const MAX_WORK = 400_000_000;
 
 export interface SpreadOptions {
@@ -112,7 +115,10 @@ export class Spread {
     return !this.has(item, broker) && this.#allows(item, broker);
   }
 
-  /** The best new broker for the item: in the rack with the fewest of its places, the broker with the fewest items; −1: none. */
+  /**
+   * The best new broker for the item: in the rack with the fewest of its places, the broker with the fewest items; −1:
+   * none.
+   */
   #emptiest(item: number): number {
     let best = -1;
     for (let broker = 0; broker < this.#brokers; broker++) {
@@ -176,8 +182,9 @@ export class Spread {
   }
 
   /**
-   * Finds moves that together are an improvement, or null. The nodes are the brokers, and a last one for the outside: an edge from
-   * there removes an item from a broker's load, an edge to there adds one. Loads count squared, and more than all homes together.
+   * Finds moves that together are an improvement, or null. The nodes are the brokers, and a last one for the outside:
+   * an edge from there removes an item from a broker's load, an edge to there adds one. Loads count squared, and more
+   * than all homes together.
    */
   #cheapCycle(): { readonly cycle: readonly Move[] | null; readonly cost: number } {
     const { items, costs } = this.#cheapestMoves();

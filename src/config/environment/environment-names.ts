@@ -1,6 +1,7 @@
 /**
- * Names of environment variables for settings: `QUORATE_` and the path in cluster.yaml, in capital letters, with `_` between words. For
- * controllers, the id of one may precede the key. Without an id, the variable applies to all controllers.
+ * Names of environment variables for settings: `QUORATE_` and the path in cluster.yaml, in capital letters, with `_`
+ * between words. For controllers, the id of one may precede the key. Without an id, the variable applies to all
+ * controllers.
  */
 import { BOOTSTRAP_SERVER } from '../config.ts';
 import type { ConfigPath } from '../config-problem.ts';

@@ -1,4 +1,7 @@
-/** Converts the text of a variable into a value for the schema. Lists and maps have the syntax of cluster.yaml; other values stay strings. */
+/**
+ * Converts the text of a variable into a value for the schema. Lists and maps have the syntax of cluster.yaml; other
+ * values stay strings.
+ */
 
 import { parseDocument } from 'yaml';
 import { addressText, isLoopbackHost, parseAddress } from '../address.ts';
@@ -24,7 +27,10 @@ export function readVariable(key: string, kind: SettingKind, text: string): Read
   return { problem: `${what}; allowed: as in cluster.yaml, or JSON` };
 }
 
-/** Reads `id@host:port`. Each controller binds its port on all interfaces, or only on the loopback interface if the address is local. */
+/**
+ * Reads `id@host:port`. Each controller binds its port on all interfaces, or only on the loopback interface if the
+ * address is local.
+ */
 function controllersAt(list: readonly string[]): ReadValue {
   const controllers: unknown[] = [];
   for (const item of list) {

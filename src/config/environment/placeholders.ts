@@ -1,6 +1,7 @@
 /**
- * Replaces `${NAME}` in a configuration by an environment variable, as docker compose does. `${NAME:-otherwise}` has a default for
- * variables that are unset or empty, and `$${` is a literal `${`. `${env:NAME}`, from Kafka's files, also works.
+ * Replaces `${NAME}` in a configuration by an environment variable, as docker compose does. `${NAME:-otherwise}` has a
+ * default for variables that are unset or empty, and `$${` is a literal `${`. `${env:NAME}`, from Kafka's files, also
+ * works.
  */
 
 /** The value of a placeholder, or why there is none. */

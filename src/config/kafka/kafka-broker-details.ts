@@ -1,4 +1,7 @@
-/** Reads from a Kafka file what is needed to check and to watch its broker. Values that cannot be read are left to Kafka. */
+/**
+ * Reads from a Kafka file what is needed to check and to watch its broker. Values that cannot be read are left to
+ * Kafka.
+ */
 import { type Address, parseAddress } from '../address.ts';
 import type { CertificateFiles } from '../config.ts';
 import { configError, problem, problemLines } from '../config-problem.ts';

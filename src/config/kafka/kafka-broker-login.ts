@@ -46,7 +46,9 @@ export function readInterBrokerLogin(
   return login;
 }
 
-/** How the broker connects to a listener. `mechanismKey` names its SASL mechanism, and relative paths start at `base`. */
+/**
+ * How the broker connects to a listener. `mechanismKey` names its SASL mechanism, and relative paths start at `base`.
+ */
 export function readListenerLogin(
   file: KafkaFile,
   listener: string,

@@ -1,6 +1,6 @@
 /**
- * Reads the broker in a Kafka server's .properties file, alone or beside a controller, and creates the file with which an unmodified
- * Kafka process runs only this broker.
+ * Reads the broker in a Kafka server's .properties file, alone or beside a controller, and creates the file with which
+ * an unmodified Kafka process runs only this broker.
  */
 import { relative } from 'node:path';
 import { type Address, addressText } from '../address.ts';
@@ -40,8 +40,8 @@ const BOOTSTRAP_SERVERS = 'controller.quorum.bootstrap.servers';
 const AUTO_JOIN = 'controller.quorum.auto.join.enable';
 
 /**
- * The broker in the named file, or else in the variables of Kafka's container images; null: the configuration has no broker.
- * Throws INVALID_ARGUMENT.
+ * The broker in the named file, or else in the variables of Kafka's container images; null: the configuration has no
+ * broker. Throws INVALID_ARGUMENT.
  */
 export function loadKafkaBroker(named: string | undefined, host: HostEnvironment = thisMachine): KafkaBroker | null {
   const file = named ?? defaultFile(host);
@@ -138,7 +138,9 @@ function directoryChanges(file: KafkaFile, directories: NodeDirectories, working
   ];
 }
 
-/** More changes for a Kafka process without a controller. For example, it rejects a list of voters that has its own id. */
+/**
+ * More changes for a Kafka process without a controller. For example, it rejects a list of voters that has its own id.
+ */
 function besideController(file: KafkaFile): readonly Change[] {
   const servers = file.list(BOOTSTRAP_SERVERS);
   const known = servers.length > 0 ? servers : readVoters(file).map(({ address }) => addressText(address));

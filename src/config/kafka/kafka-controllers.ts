@@ -1,6 +1,6 @@
 /**
- * Reads the controllers in a Kafka file: the one that the file belongs to, and the voters. The file has one address for each
- * controller. Other controllers use it, and so do Kafka brokers, for the first of controller.listener.names.
+ * Reads the controllers in a Kafka file: the one that the file belongs to, and the voters. The file has one address for
+ * each controller. Other controllers use it, and so do Kafka brokers, for the first of controller.listener.names.
  */
 import { join } from 'node:path';
 import {
@@ -136,9 +136,9 @@ function readAdvertised(file: KafkaFile, listenerNames: readonly string[], hostn
 }
 
 /**
- * The addresses at which others reach the listeners, if they are not the bound ones. For the listener that other controllers use,
- * the list of voters counts, as in Kafka, whatever the file advertises. For other listeners, it is the advertised address, or else
- * the name of this machine.
+ * The addresses at which others reach the listeners, if they are not the bound ones. For the listener that other
+ * controllers use, the list of voters counts, as in Kafka, whatever the file advertises. For other listeners, it is the
+ * advertised address, or else the name of this machine.
  */
 function whereReached(
   file: KafkaFile,

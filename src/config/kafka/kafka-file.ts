@@ -1,6 +1,6 @@
 /**
- * Holds the properties of one Kafka file. Collects its problems, and knows the line of each key. If a key appears several times,
- * the last one counts, as in Kafka.
+ * Holds the properties of one Kafka file. Collects its problems, and knows the line of each key. If a key appears
+ * several times, the last one counts, as in Kafka.
  */
 
 import {
@@ -55,7 +55,9 @@ export class KafkaFile {
     return [...this.#properties.values()];
   }
 
-  /** The values for a Kafka process. Where Quorate has read a placeholder that Kafka would not replace, it is replaced. */
+  /**
+   * The values for a Kafka process. Where Quorate has read a placeholder that Kafka would not replace, it is replaced.
+   */
   forKafka(): Map<string, string> {
     return new Map(this.written().map(({ key, value }) => [key, this.#filled.get(key)?.forKafka ?? value]));
   }

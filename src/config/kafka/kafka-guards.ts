@@ -1,7 +1,7 @@
 /**
- * Rejects keys of a Kafka file by which Kafka's controllers protect something, and Quorate cannot: most name a Java class. If the
- * key were ignored, the controller would start without the protection. So the operator has to write something else, or to name the
- * key in `quorate.ignored.keys`.
+ * Rejects keys of a Kafka file by which Kafka's controllers protect something, and Quorate cannot: most name a Java
+ * class. If the key were ignored, the controller would start without the protection. So the operator has to write
+ * something else, or to name the key in `quorate.ignored.keys`.
  */
 import { shown } from '../config-problem.ts';
 import type { KafkaFile } from './kafka-file.ts';

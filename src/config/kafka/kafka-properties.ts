@@ -1,6 +1,6 @@
 /**
- * Converts a Kafka server's .properties file to the configuration of one Quorate controller. One warning lists the keys that are
- * not used.
+ * Converts a Kafka server's .properties file to the configuration of one Quorate controller. One warning lists the keys
+ * that are not used.
  */
 
 import { closestName } from '../../base/closest-name.ts';
@@ -74,7 +74,10 @@ export function readClusterId(file: KafkaFile): string | null {
   return file.value(CLUSTER_ID_KEY);
 }
 
-/** Reports invalid roles, and returns whether the file has a controller. If it has only a broker, no other problems are reported. */
+/**
+ * Reports invalid roles, and returns whether the file has a controller. If it has only a broker, no other problems are
+ * reported.
+ */
 function checkRoles(file: KafkaFile): boolean {
   const key = 'process.roles';
   const roles = file.list(key);

@@ -1,6 +1,6 @@
 /**
- * Reads from a Kafka .properties file how the listeners of its controller are protected, in the shape of cluster.yaml. Names and
- * rules are Kafka's.
+ * Reads from a Kafka .properties file how the listeners of its controller are protected, in the shape of cluster.yaml.
+ * Names and rules are Kafka's.
  */
 
 import { type ListenerSecurity, type PrincipalRule, QUORATE } from '../config.ts';
@@ -26,7 +26,10 @@ const ALL_USERS = ['User:*'];
 /** The principal of clients that have not authenticated. */
 const ANONYMOUS = 'User:ANONYMOUS';
 
-/** The section `security`; null: all listeners are open. `listenerNames`: the controller's. Without a QUORATE, the first one becomes it. */
+/**
+ * The section `security`; null: all listeners are open. `listenerNames`: the controller's. Without a QUORATE, the first
+ * one becomes it.
+ */
 export function readKafkaSecurity(file: KafkaFile, listenerNames: readonly string[]): object | null {
   const protocols = readProtocols(file, listenerNames);
   refuseGuards(file, protocols);
@@ -115,7 +118,10 @@ function written(file: KafkaFile, name: string, key: SslKey): string {
   return file.isSet(own) ? own : key;
 }
 
-/** `as`: its name in the configuration. `hasSasl`: clients use passwords. Then only the listener's own key can require certificates. */
+/**
+ * `as`: its name in the configuration. `hasSasl`: clients use passwords. Then only the listener's own key can require
+ * certificates.
+ */
 function listenerSecurity(file: KafkaFile, name: string, as: string, hasSasl: boolean): ListenerSecurity {
   const keyOf = (key: SslKey): string => written(file, name, key);
   const clientAuthKey = keyOf('ssl.client.auth');

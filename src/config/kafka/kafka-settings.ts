@@ -1,6 +1,6 @@
 /**
- * Reads the numbers and switches of a Kafka file. Every value that Kafka accepts is accepted. If Quorate does not support it, the
- * nearest supported value is used, with a warning.
+ * Reads the numbers and switches of a Kafka file. Every value that Kafka accepts is accepted. If Quorate does not
+ * support it, the nearest supported value is used, with a warning.
  */
 import { shown } from '../config-problem.ts';
 import { HEADROOM_BYTES, KAFKA_SYNONYMS, type NumberSetting, SETTINGS } from '../settings.ts';

@@ -9,7 +9,9 @@ import type { SslKey } from './kafka-keys.ts';
 const TYPES = ['PEM', 'PKCS12', 'JKS'];
 const HOST_CHECK: SslKey = 'ssl.endpoint.identification.algorithm';
 
-/** `keyOf`: returns the key that counts for the listener. The result has in `keys` the key that each file comes from. */
+/**
+ * `keyOf`: returns the key that counts for the listener. The result has in `keys` the key that each file comes from.
+ */
 export function readStores(
   file: KafkaFile,
   keyOf: (key: SslKey) => string = (key) => key,

@@ -1,6 +1,6 @@
 /**
- * Environment variables for the keys of a Kafka file: `QUORATE_` and the key in capital letters, with `_` for dots. `log.dirs` is
- * QUORATE_LOG_DIRS.
+ * Environment variables for the keys of a Kafka file: `QUORATE_` and the key in capital letters, with `_` for dots.
+ * `log.dirs` is QUORATE_LOG_DIRS.
  */
 import { NODE_ID, PREFIX, variableName } from '../environment/environment-names.ts';
 import { ourVariables } from '../environment/environment-settings.ts';

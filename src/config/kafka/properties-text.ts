@@ -1,4 +1,7 @@
-/** Parses Java's .properties syntax: comments with # or !, `key=value`, `key:value`, `key value`, continued lines, escapes. */
+/**
+ * Parses Java's .properties syntax: comments with # or !, `key=value`, `key:value`, `key value`, continued lines,
+ * escapes.
+ */
 import type { Place } from '../config-problem.ts';
 
 export interface Property {

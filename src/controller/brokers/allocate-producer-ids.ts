@@ -1,6 +1,6 @@
 /**
- * AllocateProducerIds: the next block of producer ids for a broker. The block is recorded before it is returned, so no id is
- * ever in two blocks, whichever controller leads. If the reply is lost, the block stays unused.
+ * AllocateProducerIds: the next block of producer ids for a broker. The block is recorded before it is returned, so no
+ * id is ever in two blocks, whichever controller leads. If the reply is lost, the block stays unused.
  */
 import { failure, isFailure } from '../../base/error.ts';
 import type { AllocateProducerIdsCommand } from '../../schema/commands/commands.ts';

@@ -1,6 +1,6 @@
 /**
- * BrokerHeartbeat: keeps the session alive, and moves the broker between fenced, unfenced, controlled shutdown and shut down.
- * A move changes all affected partitions in the same atomic unit. Nearly all heartbeats change nothing.
+ * BrokerHeartbeat: keeps the session alive, and moves the broker between fenced, unfenced, controlled shutdown and shut
+ * down. A move changes all affected partitions in the same atomic unit. Nearly all heartbeats change nothing.
  */
 
 import { assertNever } from '../../base/assert.ts';
@@ -52,8 +52,8 @@ export function brokerHeartbeat(decision: Decision, command: BrokerHeartbeatComm
   noteMove(decision, session, state, next, hasDirectory);
   if (state === 'FENCED' && next === 'UNFENCED')
     decision.returns.noteArrival(broker.brokerId, decision.now.monotonicMs);
-  // The last directory stays registered. A broker without an online directory is fenced anyway, and an empty list would mean
-  // "all online".
+  // The last directory stays registered. A broker without an online directory is fenced anyway, and an empty list would
+  // mean "all online".
   const logDirs = lost.size > 0 && hasDirectory ? broker.logDirs.filter((directory) => !lost.has(directory)) : null;
   if (state === 'CONTROLLED_SHUTDOWN' && next === state) sometimes('controller: controlled shutdown delayed');
   if (state === 'CONTROLLED_SHUTDOWN' && next === 'SHUTDOWN_NOW')

@@ -2,8 +2,9 @@
  * Changes partitions when a broker leaves (fenced, shut down, unregistered, restarted, lost directories) or arrives
  * (unfenced). All its partitions change together with the broker's own record, in one atomic unit.
  *
- * Partitions come before the record of a leaving broker and after that of an arriving one. So even between the batches of a
- * transaction, no fenced broker leads. (KRaft writes a controlled shutdown first, which makes no difference within a unit.)
+ * Partitions come before the record of a leaving broker and after that of an arriving one. So even between the batches
+ * of a transaction, no fenced broker leads. (KRaft writes a controlled shutdown first, which makes no difference within
+ * a unit.)
  */
 import type { BrokerRegistration } from '../../metadata/brokers.ts';
 import { isDirectoryOnline } from '../../metadata/partitions/directory-table.ts';
@@ -32,7 +33,8 @@ export function* departureSteps(context: ControllerContext, departure: Departure
   const { partitions, brokers } = context.state;
   const brokerId = departure.broker.brokerId;
   const builder = new BatchBuilder(context.options);
-  // A broker that is not active is in an ISR only as the last member, without leading. So there is nothing to look for (M2).
+  // A broker that is not active is in an ISR only as the last member, without leading. So there is nothing to look for
+  // (M2).
   const withElr = elrEnabled(context);
   if (brokers.isActive(brokerId) || (withElr && departure.unclean)) {
     const changed = { brokerId, registration: null };
@@ -50,7 +52,10 @@ export function* departureSteps(context: ControllerContext, departure: Departure
   yield* lastBatch(builder);
 }
 
-/** Removes replicas from their ISRs if `broker` has their directory online and `after` does not. `last` is the record of that change. */
+/**
+ * Removes replicas from their ISRs if `broker` has their directory online and `after` does not. `last` is the record of
+ * that change.
+ */
 export function* directoryLossSteps(
   context: ControllerContext,
   broker: BrokerRegistration,

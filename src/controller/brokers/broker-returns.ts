@@ -65,7 +65,9 @@ export class BrokerReturns {
     if (this.#readyMs.size > 0) this.#dueMs = Math.min(this.#dueMs, nowMs + GATHER_MS);
   }
 
-  /** Notes that a search for the partitions of ready brokers begins. Later returns are left to the regular balancing. */
+  /**
+   * Notes that a search for the partitions of ready brokers begins. Later returns are left to the regular balancing.
+   */
   beginSearch(nowMs: number): void {
     this.#dueMs = NEVER;
     for (const [brokerId, readyMs] of this.#readyMs) {

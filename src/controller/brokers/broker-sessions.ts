@@ -1,6 +1,6 @@
 /**
- * What the active controller knows from brokers' heartbeats: contact times, and the progress of controlled shutdowns. This is
- * soft state: it is never in the log, and each active controller starts with none.
+ * What the active controller knows from brokers' heartbeats: contact times, and the progress of controlled shutdowns.
+ * This is soft state: it is never in the log, and each active controller starts with none.
  *
  * Invariants:
  * 1. The map is in the order of contact times, oldest first.
@@ -23,7 +23,10 @@ export interface FencingDecision {
 /** One broker's heartbeats. */
 export interface BrokerSession {
   lastContactMs: number;
-  /** False until this controller receives a heartbeat. Until then, the contact time is only when this controller took over. */
+  /**
+   * False until this controller receives a heartbeat. Until then, the contact time is only when this controller took
+   * over.
+   */
   heard: boolean;
   /** The end offset of the metadata that it has applied; 0 until it reports one. */
   metadataEndOffset: number;
@@ -31,7 +34,10 @@ export interface BrokerSession {
   wantFence: boolean;
   /** Its last heartbeat reported all its log directories as offline. */
   lacksDirectory: boolean;
-  /** The broker was told to shut down, or its registration was never written. So its id can be used again before the session expires. */
+  /**
+   * The broker was told to shut down, or its registration was never written. So its id can be used again before the
+   * session expires.
+   */
   ended: boolean;
   /** The epoch that its registration replaced; null: there was none, or it was heard from since. */
   begunOver: number | null;
@@ -72,8 +78,8 @@ export class BrokerSessions {
   }
 
   /**
-   * Prepares for deciding a registration. If the broker still has the epoch from before its last registration, that one was
-   * never written.
+   * Prepares for deciding a registration. If the broker still has the epoch from before its last registration, that one
+   * was never written.
    */
   decideOver(brokerId: number, registeredEpoch: number | null): void {
     const session = this.#sessions.get(brokerId);

@@ -176,7 +176,9 @@ export class CrashDetector {
     return crash?.brokerEpoch === brokerEpoch ? crash : null;
   }
 
-  /** Examines the suspects, and returns the crash of one that must be fenced now. After null, `dueMs` is in the future. */
+  /**
+   * Examines the suspects, and returns the crash of one that must be fenced now. After null, `dueMs` is in the future.
+   */
   takeCrash(nowMs: number): Crash | null {
     const brokers = this.#brokers;
     if (brokers === null) return null;

@@ -1,7 +1,7 @@
 /**
- * Counts the replicas in failed log directories, by broker. A broker's registration lists only its online directories, so
- * a directory has failed if a replica is assigned to one that is not listed. Fenced brokers are left out: one that starts
- * with a new disk assigns its replicas again.
+ * Counts the replicas in failed log directories, by broker. A broker's registration lists only its online directories,
+ * so a directory has failed if a replica is assigned to one that is not listed. Fenced brokers are left out: one that
+ * starts with a new disk assigns its replicas again.
  */
 
 import { isDirectoryOnline } from '../../metadata/partitions/directory-table.ts';

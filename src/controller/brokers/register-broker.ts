@@ -14,8 +14,8 @@ import { firstRegistrationSteps } from './restored-replicas.ts';
 const MAX_BROKER_ID = 2 ** 31 - 1;
 
 /**
- * A new incarnation starts fenced, and gets a new epoch: the offset of the unit's first record. The same incarnation updates
- * its registration, and keeps its epoch and state.
+ * A new incarnation starts fenced, and gets a new epoch: the offset of the unit's first record. The same incarnation
+ * updates its registration, and keeps its epoch and state.
  */
 export function registerBroker(decision: Decision, command: RegisterBrokerCommand): Outcome {
   const existing = decision.state.brokers.get(command.brokerId);
@@ -110,7 +110,10 @@ function registrationProblem(
   );
 }
 
-/** Another process with this id may be running, unless the metadata, the new process or other evidence shows that it is not. */
+/**
+ * Another process with this id may be running, unless the metadata, the new process or other evidence shows that it is
+ * not.
+ */
 function duplicateProblem(
   decision: Decision,
   command: RegisterBrokerCommand,

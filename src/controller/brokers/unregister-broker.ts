@@ -1,4 +1,6 @@
-/** UnregisterBroker: removes a broker's registration, whether it is running or not. Its replicas stay assigned to it. */
+/**
+ * UnregisterBroker: removes a broker's registration, whether it is running or not. Its replicas stay assigned to it.
+ */
 import { sometimes } from '../../base/coverage.ts';
 import { failure } from '../../base/error.ts';
 import type { UnregisterBrokerCommand } from '../../schema/commands/commands.ts';

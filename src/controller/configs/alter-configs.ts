@@ -1,6 +1,7 @@
 /**
- * AlterConfigs and IncrementalAlterConfigs: configs of topics, brokers, groups and client metrics. The first replaces all
- * configs of a resource, the second changes some. All changes are one atomic unit. A rejected resource adds nothing to it.
+ * AlterConfigs and IncrementalAlterConfigs: configs of topics, brokers, groups and client metrics. The first replaces
+ * all configs of a resource, the second changes some. All changes are one atomic unit. A rejected resource adds nothing
+ * to it.
  *
  * Invariants:
  * 1. Every stored value was checked.

@@ -1,6 +1,6 @@
 /**
- * Configs that Kafka's brokers can change while they run, except the defaults for topics. Names, types, ranges and defaults
- * are those of Kafka 4.4. Other brokers may have others.
+ * Configs that Kafka's brokers can change while they run, except the defaults for topics. Names, types, ranges and
+ * defaults are those of Kafka 4.4. Other brokers may have others.
  */
 import { sortedByKey } from '../../base/text-order.ts';
 import {

@@ -1,6 +1,7 @@
 /**
- * Configs of brokers. Like Kafka's controller, this one accepts any name, because only the broker knows its configs. It checks values
- * that are also defaults for topics, because the controller uses some of them. For Kafka's brokers, it checks all known configs.
+ * Configs of brokers. Like Kafka's controller, this one accepts any name, because only the broker knows its configs. It
+ * checks values that are also defaults for topics, because the controller uses some of them. For Kafka's brokers, it
+ * checks all known configs.
  */
 import { type Failure, failure } from '../../base/error.ts';
 import { isSecretConfig } from '../../base/secret-configs.ts';
@@ -58,8 +59,8 @@ const KAFKA_VALUES: ReadonlyMap<string, ConfigValues> = new Map([
 ]);
 
 /**
- * Returns why this value cannot be stored for brokers of this kind, or null. `isForAll`: it is set for all brokers at once.
- * The brokers' own files are not known here, so only values that no broker could accept are rejected.
+ * Returns why this value cannot be stored for brokers of this kind, or null. `isForAll`: it is set for all brokers at
+ * once. The brokers' own files are not known here, so only values that no broker could accept are rejected.
  */
 export function brokerConfigProblem(
   kind: BrokerKind | null,
@@ -78,7 +79,10 @@ export function brokerConfigProblem(
   return isSecretConfig(name) ? null : valueProblem(name, value, values);
 }
 
-/** Returns why Kafka's brokers would ignore a config at this place, or null. `base`: its name without the prefix of a listener. */
+/**
+ * Returns why Kafka's brokers would ignore a config at this place, or null. `base`: its name without the prefix of a
+ * listener.
+ */
 function placeProblem(name: string, base: string, isForAll: boolean): Failure | null {
   const inMs = IN_MILLISECONDS.get(name);
   if (inMs !== undefined) {

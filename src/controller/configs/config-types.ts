@@ -1,6 +1,6 @@
 /**
- * Configs and the types of their values, with Kafka's rules for reading them from text: spaces around a value are ignored.
- * For an invalid value, each type says what is allowed.
+ * Configs and the types of their values, with Kafka's rules for reading them from text: spaces around a value are
+ * ignored. For an invalid value, each type says what is allowed.
  */
 import { type Failure, failure } from '../../base/error.ts';
 import { sortedByKey } from '../../base/text-order.ts';

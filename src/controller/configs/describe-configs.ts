@@ -1,4 +1,7 @@
-/** DescribeConfigs: configs with their effective value and its source. ListConfigResources: the resources that have configs. */
+/**
+ * DescribeConfigs: configs with their effective value and its source. ListConfigResources: the resources that have
+ * configs.
+ */
 import { assertNever } from '../../base/assert.ts';
 import { isSecretConfig } from '../../base/secret-configs.ts';
 import { sortedByKey } from '../../base/text-order.ts';

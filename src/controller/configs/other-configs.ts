@@ -1,6 +1,6 @@
 /**
- * Configs of consumer groups and client metrics, which brokers use. Names, ranges and defaults are those of Kafka 4.4. The
- * ranges are those with the defaults of its `group.*.min.*` and `group.*.max.*`.
+ * Configs of consumer groups and client metrics, which brokers use. Names, ranges and defaults are those of Kafka 4.4.
+ * The ranges are those with the defaults of its `group.*.min.*` and `group.*.max.*`.
  */
 import { didYouMean } from '../../base/closest-name.ts';
 import { type Failure, failure } from '../../base/error.ts';
@@ -156,7 +156,9 @@ export const CLIENT_METRICS_CONFIGS = definitionsOf({
   }),
 });
 
-/** Why this value cannot be stored, or null. `what` names the kind of `configs` in messages. `range`: the cluster's own. */
+/**
+ * Why this value cannot be stored, or null. `what` names the kind of `configs` in messages. `range`: the cluster's own.
+ */
 export function otherConfigProblem(
   configs: ConfigDefinitions,
   what: string,

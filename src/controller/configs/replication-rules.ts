@@ -1,4 +1,7 @@
-/** The effective value of topic configs that the controller uses: the topic's own, the brokers' default, or the static one. */
+/**
+ * The effective value of topic configs that the controller uses: the topic's own, the brokers' default, or the static
+ * one.
+ */
 import type { BrokersView } from '../../metadata/brokers.ts';
 import { type ConfigsView, DEFAULT_BROKER_RESOURCE } from '../../metadata/configs.ts';
 import { ELR_FEATURE } from '../../metadata/features.ts';
@@ -28,8 +31,8 @@ export function minInsyncReplicas(context: ReplicationContext, topicName: string
 }
 
 /**
- * How many replicas must be in sync so that brokers take writes with acks=all. Kafka's brokers never ask for more than the partition
- * has; native ones may.
+ * How many replicas must be in sync so that brokers take writes with acks=all. Kafka's brokers never ask for more than
+ * the partition has; native ones may.
  */
 export function neededInSync(brokers: Pick<BrokersView, 'clusterKind'>, minIsr: number, replicas: number): number {
   return replicas < minIsr && brokers.clusterKind() === 'kafka' ? replicas : minIsr;

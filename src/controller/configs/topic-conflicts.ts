@@ -1,6 +1,7 @@
 /**
- * Checks whether the configs of a topic, each valid by itself, are valid together. The rules are those of Kafka 4.4, and some
- * also hold for the brokers' defaults. If a broker finds a conflict, it applies no changes to the topic until that is resolved.
+ * Checks whether the configs of a topic, each valid by itself, are valid together. The rules are those of Kafka 4.4,
+ * and some also hold for the brokers' defaults. If a broker finds a conflict, it applies no changes to the topic until
+ * that is resolved.
  */
 import { type Failure, failure } from '../../base/error.ts';
 import { DEFAULT_BROKER_RESOURCE } from '../../metadata/configs.ts';

@@ -8,7 +8,9 @@ import type { ReadonlyState } from '../../metadata/readonly-state.ts';
 import type { FeatureRange } from '../../metadata/records.ts';
 import type { BrokerKind } from '../../schema/commands/commands.ts';
 
-/** The features to register: those that the broker sent, and for a native broker the feature that marks it as native. */
+/**
+ * The features to register: those that the broker sent, and for a native broker the feature that marks it as native.
+ */
 export function registeredFeatures(kind: BrokerKind, sent: readonly FeatureRange[]): readonly FeatureRange[] {
   if (kind === 'kafka' || sent.some((feature) => feature.name === NATIVE_BROKER_FEATURE)) return sent;
   return [...sent, { name: NATIVE_BROKER_FEATURE, minVersion: 0, maxVersion: 1 }];
@@ -50,8 +52,9 @@ function asItReads(features: readonly FeatureRange[], range: FeatureRange): Feat
 }
 
 /**
- * Why the broker cannot join with the finalised levels, or null. As in KRaft, a Kafka broker does not have the features that
- * it does not send. A native broker reads our own record encoding, so only quorate.version and the features that it names are checked.
+ * Why the broker cannot join with the finalised levels, or null. As in KRaft, a Kafka broker does not have the features
+ * that it does not send. A native broker reads our own record encoding, so only quorate.version and the features that
+ * it names are checked.
  */
 export function featureProblem(
   state: ReadonlyState,

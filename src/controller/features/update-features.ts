@@ -1,9 +1,10 @@
 /**
- * UpdateFeatures: changes the levels of features. Either all updates of a request are made or none. A level that a registered broker
- * or a controller does not support is rejected, because it could not read the records. The message names all that do not support it.
+ * UpdateFeatures: changes the levels of features. Either all updates of a request are made or none. A level that a
+ * registered broker or a controller does not support is rejected, because it could not read the records. The message
+ * names all that do not support it.
  *
- * Metadata that a lower level cannot express is removed in the same unit: first with records of the higher level, which brokers still
- * read, then the new levels follow.
+ * Metadata that a lower level cannot express is removed in the same unit: first with records of the higher level, which
+ * brokers still read, then the new levels follow.
  */
 import { type Failure, failure } from '../../base/error.ts';
 import { DEFAULT_BROKER_RESOURCE } from '../../metadata/configs.ts';

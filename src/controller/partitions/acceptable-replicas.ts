@@ -1,6 +1,6 @@
 /**
- * Decides which replicas could lead: those on active brokers with an online directory. If a unit makes a broker leave or
- * arrive, this uses the broker's future state, because the records of the unit are not applied yet.
+ * Decides which replicas could lead: those on active brokers with an online directory. If a unit makes a broker leave
+ * or arrive, this uses the broker's future state, because the records of the unit are not applied yet.
  */
 
 import type { Uuid } from '../../base/uuid.ts';

@@ -1,6 +1,6 @@
 /**
- * AlterPartition: a leader shrinks or expands the ISR of its partitions. This is a compare-and-set: the leader must know the
- * newest leader and partition epochs. The checks and their order are KRaft's.
+ * AlterPartition: a leader shrinks or expands the ISR of its partitions. This is a compare-and-set: the leader must
+ * know the newest leader and partition epochs. The checks and their order are KRaft's.
  */
 import { sometimes } from '../../base/coverage.ts';
 import { type Failure, failure, isFailure } from '../../base/error.ts';
@@ -23,8 +23,8 @@ type AlteredTopic = AlterPartitionReply['topics'][number];
 const PARTITIONS_PER_STEP = 2000;
 
 /**
- * Partition epochs are 32-bit integers, as in Kafka, where they wrap around to negative numbers. Here, the last 1/128 of them
- * are reserved for changes that must not fail, such as those after the loss of a broker.
+ * Partition epochs are 32-bit integers, as in Kafka, where they wrap around to negative numbers. Here, the last 1/128
+ * of them are reserved for changes that must not fail, such as those after the loss of a broker.
  */
 const MAX_REQUESTED_EPOCH = 2 ** 31 - 2 ** 24;
 

@@ -1,6 +1,6 @@
 /**
- * Explains why a partition has no leader or too few in-sync replicas, which replicas could lead it, and what an election
- * would do. The latter comes from the code that decides elections.
+ * Explains why a partition has no leader or too few in-sync replicas, which replicas could lead it, and what an
+ * election would do. The latter comes from the code that decides elections.
  */
 
 import { counted } from '../../base/sentences.ts';
@@ -24,7 +24,10 @@ import { AcceptableReplicas } from './acceptable-replicas.ts';
 import { replicaLogs, restoreVerdict, uncleanLeader } from './log-end-choice.ts';
 import { buildPartitionChange, type ElectionRules, goalOf } from './partition-change.ts';
 
-/** Why a replica cannot lead (part of a sentence); null: its broker serves and its directory is online. `inFull`: include the cause. */
+/**
+ * Why a replica cannot lead (part of a sentence); null: its broker serves and its directory is online. `inFull`:
+ * include the cause.
+ */
 type WhyAway = (brokerId: number, inFull?: true) => string | null;
 
 const LOST_DIRECTORY = 'has lost the log directory of this replica';

@@ -1,6 +1,6 @@
 /**
- * Updates eligible leader replicas after changes of configs. If an ISR is large enough for a new min.insync.replicas, its
- * partition has no ELR. While the feature is off, no partition has one.
+ * Updates eligible leader replicas after changes of configs. If an ISR is large enough for a new min.insync.replicas,
+ * its partition has no ELR. While the feature is off, no partition has one.
  */
 
 import type { ConfigsView } from '../../metadata/configs.ts';
@@ -33,8 +33,8 @@ export function clearFilledElrs(decision: Decision, after: Pick<ConfigsView, 'va
 }
 
 /**
- * Removes all ELRs before the feature is turned off. Without it an ISR is never empty, so an empty ISR gets the last leader,
- * or another replica that is known to have every committed record.
+ * Removes all ELRs before the feature is turned off. Without it an ISR is never empty, so an empty ISR gets the last
+ * leader, or another replica that is known to have every committed record.
  */
 export function* dropElrs(decision: Decision, builder: BatchBuilder): Steps {
   yield* changeElrs(decision, builder, (before) => {
@@ -78,7 +78,10 @@ function changeElrs(
   });
 }
 
-/** A partition without any replica that is known to have every committed record, which an ISR alone cannot express. null: none. */
+/**
+ * A partition without any replica that is known to have every committed record, which an ISR alone cannot express.
+ * null: none.
+ */
 export function partitionWithoutEligibleLeader({ partitions, topics }: ReadonlyState): string | null {
   if (partitions.leaderless === 0) return null;
   for (let row = 0; row < partitions.rowEnd; row++) {

@@ -13,7 +13,9 @@ import type { TickOutcome } from '../outcome.ts';
 import { AcceptableReplicas } from './acceptable-replicas.ts';
 import { designateLeader, replicaLogs, restoreVerdict, uncleanLeader } from './log-end-choice.ts';
 
-/** How long an unclean election waits for a replica that does not report. A restored partition waits without a limit. */
+/**
+ * How long an unclean election waits for a replica that does not report. A restored partition waits without a limit.
+ */
 export const LOG_END_TIMEOUT_MS = 3_000;
 const ROWS_PER_UNIT = 500;
 /** The pause between two units of a scan. */

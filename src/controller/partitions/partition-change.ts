@@ -1,6 +1,6 @@
 /**
- * Computes the change record for a partition when its ISR, its replicas or the usable brokers change. Pure functions over values;
- * {@link ./row-elections.ts} has the same rules in columns, for many partitions.
+ * Computes the change record for a partition when its ISR, its replicas or the usable brokers change. Pure functions
+ * over values; {@link ./row-elections.ts} has the same rules in columns, for many partitions.
  *
  * Invariants:
  * 1. The leader is −1 or in the ISR.
@@ -10,7 +10,8 @@
  * 5. ISR and ELR are disjoint. An ISR of the minimum size empties the ELR.
  * 6. A restored partition has an empty ISR, also without ELR, and only a DESIGNATED election gives it a leader.
  *
- * Below metadata.version 12, KRaft increases the leader epoch when an ISR shrinks. Versions here start at 17, so this never happens.
+ * Below metadata.version 12, KRaft increases the leader epoch when an ISR shrinks. Versions here start at 17, so this
+ * never happens.
  */
 import { sometimes } from '../../base/coverage.ts';
 import type { Uuid } from '../../base/uuid.ts';
@@ -18,8 +19,9 @@ import { isRestored } from '../../metadata/partitions/restored-partitions.ts';
 import type { LeaderRecoveryState, PartitionChangeRecord, PartitionRecord } from '../../metadata/records.ts';
 
 /**
- * ONLINE keeps the leader if possible. PREFERRED returns to the first replica. UNCLEAN takes a replica outside the ISR if
- * there is no other. DESIGNATED is an unclean election whose rules accept only the replica that the caller has chosen.
+ * ONLINE keeps the leader if possible. PREFERRED returns to the first replica. UNCLEAN takes a replica outside the ISR
+ * if there is no other. DESIGNATED is an unclean election whose rules accept only the replica that the caller has
+ * chosen.
  */
 export type Election = 'ONLINE' | 'PREFERRED' | 'UNCLEAN' | 'DESIGNATED';
 
@@ -75,7 +77,8 @@ export function buildPartitionChange(
   const outside = elected.leader >= 0 && !goal.isr.includes(elected.leader);
   if (outside) sometimes(elected.unclean ? 'controller: leader from outside' : 'controller: leader from the ELR');
   const isr = outside ? [elected.leader] : isrAfter(partition, goal, rules);
-  // If a leader from the ELR is the only remaining replica, no later ISR change might complete the reassignment. So complete it now.
+  // If a leader from the ELR is the only remaining replica, no later ISR change might complete the reassignment. So
+  // complete it now.
   const reached = outside && !elected.unclean ? completeReassignment({ ...goal, isr }) : goal;
   const enough = isr.length >= Math.min(rules.minIsr, reached.replicas.length);
   return changeBetween(partition, {
@@ -109,8 +112,8 @@ export function changedPartition(partition: PartitionRecord, change: PartitionCh
 }
 
 /**
- * Completes a reassignment when all remaining replicas are in the ISR. The replicas to remove then leave the replica list and
- * the ISR together.
+ * Completes a reassignment when all remaining replicas are in the ISR. The replicas to remove then leave the replica
+ * list and the ISR together.
  */
 export function completeReassignment(goal: PartitionGoal): PartitionGoal {
   if (goal.addingReplicas.length === 0 && goal.removingReplicas.length === 0) return goal;
@@ -161,7 +164,10 @@ function isrAfter(partition: PartitionRecord, goal: PartitionGoal, rules: Electi
   return goal.isr.length === 0 && !rules.elrEnabled ? partition.isr : goal.isr;
 }
 
-/** The replicas outside the ISR that are known to have every committed record. They are kept while the ISR is below its minimum. */
+/**
+ * The replicas outside the ISR that are known to have every committed record. They are kept while the ISR is below its
+ * minimum.
+ */
 function eligibleAfter(partition: PartitionRecord, goal: PartitionGoal, rules: ElectionRules): readonly number[] {
   if (!rules.elrEnabled) return [];
   if (goal.isr.length >= Math.min(rules.minIsr, goal.replicas.length)) return [];

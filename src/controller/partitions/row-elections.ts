@@ -1,6 +1,7 @@
 /**
- * The rules of {@link ./partition-change.ts} in columns: decides many rows when a broker leaves or arrives, or leadership is
- * balanced, without an object per row. Rows with a reassignment, and all rows while ELR is on, are decided by value.
+ * The rules of {@link ./partition-change.ts} in columns: decides many rows when a broker leaves or arrives, or
+ * leadership is balanced, without an object per row. Rows with a reassignment, and all rows while ELR is on, are
+ * decided by value.
  *
  * Invariants:
  * 1. Both ways give the same change (a property test compares them).

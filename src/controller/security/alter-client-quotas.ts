@@ -1,4 +1,6 @@
-/** AlterClientQuotas: changes quotas of clients, by Kafka's rules. An error in one entity does not affect the others. */
+/**
+ * AlterClientQuotas: changes quotas of clients, by Kafka's rules. An error in one entity does not affect the others.
+ */
 import { type Failure, failure } from '../../base/error.ts';
 import { entityKey } from '../../metadata/entity-tables.ts';
 import { bytesOfAddress } from '../../metadata/security/host-pattern.ts';
@@ -75,7 +77,9 @@ function entityProblem(entity: QuotaEntity): Failure | null {
   return null;
 }
 
-/** Kafka's brokers resolve host names themselves. One that they cannot resolve prevents them from applying other quotas. */
+/**
+ * Kafka's brokers resolve host names themselves. One that they cannot resolve prevents them from applying other quotas.
+ */
 function hostProblem(entity: QuotaEntity, changes: Changes, unknownHosts: readonly string[]): Failure | null {
   const host = entity[0]?.type === 'ip' ? entity[0].name : null;
   if (host === null || bytesOfAddress(host) !== null || changes.every(({ value }) => value === null)) return null;

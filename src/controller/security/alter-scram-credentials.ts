@@ -1,4 +1,7 @@
-/** AlterUserScramCredentials, by Kafka's rules. An error in one credential rejects all credentials of that user, but not those of others. */
+/**
+ * AlterUserScramCredentials, by Kafka's rules. An error in one credential rejects all credentials of that user, but not
+ * those of others.
+ */
 import { type Failure, failure } from '../../base/error.ts';
 import { credentialKey } from '../../metadata/entity-tables.ts';
 import type { ScramCredential, ScramMechanism } from '../../metadata/security/security-records.ts';

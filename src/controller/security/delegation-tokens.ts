@@ -1,5 +1,6 @@
 /**
- * Delegation tokens, by Kafka's rules. Users create them for themselves, or for others if allowed. Owner and renewers can renew and expire them.
+ * Delegation tokens, by Kafka's rules. Users create them for themselves, or for others if allowed. Owner and renewers
+ * can renew and expire them.
  *
  * Invariants:
  * 1. No token expires later than its maximum.

@@ -1,5 +1,6 @@
 /**
- * Finds tokens by their secrets, which no record contains. Each token is signed once, and its secret is cached while the token exists.
+ * Finds tokens by their secrets, which no record contains. Each token is signed once, and its secret is cached while
+ * the token exists.
  *
  * Invariants:
  * 1. The number of tokens signed between two pauses is limited.

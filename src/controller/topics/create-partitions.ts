@@ -19,7 +19,10 @@ type Growth = CreatePartitionsCommand['topics'][number];
 /** How many topics one step checks and places. */
 const TOPICS_PER_STEP = 500;
 
-/** Decides the creation of partitions. A validate-only request writes no records, except for an empty transaction if it is very long. */
+/**
+ * Decides the creation of partitions. A validate-only request writes no records, except for an empty transaction if it
+ * is very long.
+ */
 export function createPartitions(decision: Decision, command: CreatePartitionsCommand): Outcome {
   const { topics } = decision.state;
   const requested = command.topics.map(({ name, count }) => count - (topics.byName(name)?.partitionCount ?? count));

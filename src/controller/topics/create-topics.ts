@@ -25,7 +25,10 @@ const TOPICS_PER_STEP = 500;
 
 const NO_CONFIGS: ReadonlyMap<string, string> = new Map();
 
-/** Decides the creation of topics. A validate-only request writes no records, except for an empty transaction if it is very long. */
+/**
+ * Decides the creation of topics. A validate-only request writes no records, except for an empty transaction if it is
+ * very long.
+ */
 export function createTopics(decision: Decision, command: CreateTopicsCommand): Outcome {
   const requested = command.topics.map(({ partitions, assignments }) =>
     assignments === null ? (partitions === -1 ? decision.options.defaultPartitions : partitions) : assignments.length,

@@ -1,10 +1,11 @@
 /**
  * Limits how many partitions a client may create and delete (`controller_mutation_rate`), like Kafka: a token bucket is
- * refilled at the rate of the quota, and each partition takes one token. The buckets are soft state: they are never in the
- * log, and each active controller starts with none.
+ * refilled at the rate of the quota, and each partition takes one token. The buckets are soft state: they are never in
+ * the log, and each active controller starts with none.
  *
  * 1. A client is throttled only while its bucket is overdrawn. So one large request always succeeds.
- * 2. A strict request then takes nothing. One of an older version takes its tokens anyway, and its client is asked to wait.
+ * 2. A strict request then takes nothing. One of an older version takes its tokens anyway, and its client is asked to
+ *    wait.
  * 3. A full bucket is the same as no bucket, so it may be forgotten.
  */
 

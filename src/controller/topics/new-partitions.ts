@@ -1,4 +1,7 @@
-/** The records of new partitions. Replicas are placed or assigned. Those on active brokers are in the ISR, and all epochs are 0. */
+/**
+ * The records of new partitions. Replicas are placed or assigned. Those on active brokers are in the ISR, and all
+ * epochs are 0.
+ */
 
 import { SHORT_LIVED } from '../../base/bytes.ts';
 import type { Uuid } from '../../base/uuid.ts';

@@ -1,5 +1,6 @@
 /**
- * Kafka's striped replica placement. An object places the partitions of one topic, one after the other, straight into columns.
+ * Kafka's striped replica placement. An object places the partitions of one topic, one after the other, straight into
+ * columns.
  *
  * Invariants:
  * 1. The replicas of a partition are distinct.
@@ -11,7 +12,10 @@ import { assert } from '../../base/assert.ts';
 import { type Failure, failure } from '../../base/error.ts';
 import type { Random } from '../../base/random.ts';
 
-/** A registered broker that can get replicas. Brokers that are shutting down or have only cordoned directories are excluded. */
+/**
+ * A registered broker that can get replicas. Brokers that are shutting down or have only cordoned directories are
+ * excluded.
+ */
 export interface UsableBroker {
   readonly brokerId: number;
   readonly rack: string | null;
@@ -113,7 +117,10 @@ export class StripedReplicaPlacer {
     this.#rackOffset = (this.#rackOffset + 1) % rackCount;
   }
 
-  /** Changes the order after each unfenced broker has had its turn. Otherwise, neighbours would share all their partitions. */
+  /**
+   * Changes the order after each unfenced broker has had its turn. Otherwise, neighbours would share all their
+   * partitions.
+   */
   #shuffle(): void {
     shuffle(this.#order, this.#random);
     for (const rack of this.#racks) rack.shuffle(this.#random);

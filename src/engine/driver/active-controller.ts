@@ -234,8 +234,9 @@ export class ActiveController {
   }
 
   /**
-   * Consensus has appended a control batch, which ends at `endOffset`. A state that was rolled back to the start of a transaction stays
-   * there until the abort is in the log: a reader that started in between would see the abort of a transaction that never began.
+   * Consensus has appended a control batch, which ends at `endOffset`. A state that was rolled back to the start of a
+   * transaction stays there until the abort is in the log: a reader that started in between would see the abort of a
+   * transaction that never began.
    */
   passOver(endOffset: Offset): void {
     if (this.#active && (this.#transaction?.aborting ?? null) === null) this.#state.advanceTo(endOffset);
@@ -315,13 +316,16 @@ export class ActiveController {
   /** Answers a command once the whole present log is committed, and this node's leadership is confirmed. */
   #respond({ command, deadlineMs, done }: WaitingCommand, reply: Reply | Failure, wrote = false): void {
     const { raft, clock } = this.#context;
-    // The commit proves what was written. A broker that gets an outdated response to a heartbeat soon sends the next one.
+    // The commit proves what was written. A broker that gets an outdated response to a heartbeat soon sends the next
+    // one.
     const readRound = wrote || command.kind === 'BrokerHeartbeat' ? 0 : raft.beginRead(clock.monotonicMs());
     const waits = { endOffset: raft.logEndOffset, readRound, wrote, deadlineMs };
     this.#pending.add(waits, isFailure(reply) ? failed(reply) : { kind: 'reply', reply }, done);
   }
 
-  /** Heartbeats that change nothing are answered even between the steps of a transaction; the others wait for its end. */
+  /**
+   * Heartbeats that change nothing are answered even between the steps of a transaction; the others wait for its end.
+   */
   #heartbeatStep(): boolean {
     const held = this.#transaction === null ? this.#heldHeartbeats.take() : undefined;
     const next = held ?? this.#heartbeats.take();
@@ -417,14 +421,18 @@ export class ActiveController {
     return true;
   }
 
-  /** Rolls the transaction back and writes the abort marker. False: the marker must wait, like a batch, and so must everything after it. */
+  /**
+   * Rolls the transaction back and writes the abort marker. False: the marker must wait, like a batch, and so must
+   * everything after it.
+   */
   #abort(transaction: RunningTransaction, why: Failure): boolean {
     if (transaction.aborting === null) sometimes('driver: own transaction aborted');
     transaction.aborting = why;
     this.#state.rollbackTo(transaction.startOffset);
     const refusal = this.#write([{ kind: 'AbortTransaction', reason: why.message }], true);
     if (refusal?.code === 'UNCOMMITTED_TAIL_FULL') sometimes('driver: abort waits for the tail to commit');
-    // A leader that hands over or stops does so once everything before is committed. The next leader then writes the marker.
+    // A leader that hands over or stops does so once everything before is committed. The next leader then writes the
+    // marker.
     if (refusal !== null && (WAITS.has(refusal.code) || refusal.code === 'SHUTTING_DOWN')) return false;
     this.#transaction = null;
     if (refusal !== null) this.#resign(`a transaction could not be aborted: ${refusal.message}`);
@@ -464,7 +472,10 @@ export class ActiveController {
     this.#context.resign(because('not-writable', reason));
   }
 
-  /** Invariant 1: applies and encodes, then appends; all of the records or none. Returns why they were refused; null: they were written. */
+  /**
+   * Invariant 1: applies and encodes, then appends; all of the records or none. Returns why they were refused; null:
+   * they were written.
+   */
   #write(records: readonly MetadataRecord[], transactional: boolean): Failure | null {
     const baseOffset = this.#context.raft.logEndOffset;
     if (records.length === 0) return null;

@@ -1,6 +1,7 @@
 /**
  * What the driver offers to its parts: its ports and options, the log, and the ways to call back into it. No part takes
- * all of it. Each declares its dependencies: the members that it uses, and the methods of raft and the machine that it calls.
+ * all of it. Each declares its dependencies: the members that it uses, and the methods of raft and the machine that it
+ * calls.
  */
 
 import type { Failure } from '../../base/error.ts';
@@ -18,9 +19,9 @@ import type { RecoveredNode } from './recover-node.ts';
 export interface DriverContext extends Omit<DriverPorts, 'scheduler'>, RecoveredNode {
   readonly options: DriverOptions;
   /**
-   * The limits of the active controller, which is recreated with the state while the count of refusals continues. Heartbeats
-   * have their own limit, so that neither kind of command blocks the other. Consensus checks the limit of uncommitted
-   * bytes, but the active controller counts the refusals, because a transaction waits for space instead.
+   * The limits of the active controller, which is recreated with the state while the count of refusals continues.
+   * Heartbeats have their own limit, so that neither kind of command blocks the other. Consensus checks the limit of
+   * uncommitted bytes, but the active controller counts the refusals, because a transaction waits for space instead.
    */
   readonly limiters: Readonly<Record<'commands' | 'heartbeats' | 'uncommittedBytes', Limiter>>;
   /** The evidence about brokers' processes, which outlives the state. */

@@ -1,7 +1,7 @@
 /**
- * The levels of metadata.version and quorate.version that the other controllers support. They report them in their fetches, and the
- * leader raises a level only if all of them support it. Values from an earlier epoch are dropped, since a controller may run another
- * release by now.
+ * The levels of metadata.version and quorate.version that the other controllers support. They report them in their
+ * fetches, and the leader raises a level only if all of them support it. Values from an earlier epoch are dropped,
+ * since a controller may run another release by now.
  */
 
 import type { OtherController } from '../../controller/context.ts';

@@ -1,6 +1,7 @@
 /**
- * The imperative shell of one controller: events come in through its ports, raft and the controller decide, and their effects go
- * to the disk, the transport and the clients. The simulator runs this same class with a simulated disk, network and clock.
+ * The imperative shell of one controller: events come in through its ports, raft and the controller decide, and their
+ * effects go to the disk, the transport and the clients. The simulator runs this same class with a simulated disk,
+ * network and clock.
  *
  * The driver works in turns. Each event is posted to raft at once. The turn that follows does the bulk: it applies
  * committed batches, runs commands, answers parked fetches with everything that was appended, starts one flush for it,
@@ -94,8 +95,8 @@ export class Driver implements ControllerService {
   #ended = false;
 
   /**
-   * Recovers the node from its directory and starts it. Throws QuorateError when the directory is not formatted, belongs
-   * to another node or cluster, or is corrupt.
+   * Recovers the node from its directory and starts it. Throws QuorateError when the directory is not formatted,
+   * belongs to another node or cluster, or is corrupt.
    */
   static start(ports: DriverPorts, options: DriverOptions): Driver {
     return new Driver(ports, options);
@@ -463,7 +464,10 @@ export class Driver implements ControllerService {
     if (this.#machine.active.active) this.#machine.active.committedTo(highWatermark);
   }
 
-  /** Makes this node the active controller once it leads, a record of its own epoch is committed, and everything before it is applied. */
+  /**
+   * Makes this node the active controller once it leads, a record of its own epoch is committed, and everything before
+   * it is applied.
+   */
   #activateIfReady(): void {
     if (this.#machine.active.active || this.#role !== 'leader' || this.#stopping) return;
     const { epochStartOffset, highWatermark, logEndOffset } = this.#raft.status();

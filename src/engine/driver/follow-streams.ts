@@ -1,6 +1,7 @@
 /**
- * Sends the stable log to its followers: brokers, tools, Kafka listeners. Stored batches are sent as they are, and are read once from
- * the log's cache for all followers at the same position. A follower that does not read costs only the memory of its position.
+ * Sends the stable log to its followers: brokers, tools, Kafka listeners. Stored batches are sent as they are, and are
+ * read once from the log's cache for all followers at the same position. A follower that does not read costs only the
+ * memory of its position.
  *
  * Invariants:
  * 1. A follower gets contiguous batches, each once, and nothing at or above the stable offset; the first batch begins

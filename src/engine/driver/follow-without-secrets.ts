@@ -1,4 +1,6 @@
-/** Lets clients that may only read follow the metadata: whatever protocol they use, they get records without secrets. */
+/**
+ * Lets clients that may only read follow the metadata: whatever protocol they use, they get records without secrets.
+ */
 import { type Failure, failure, QuorateError } from '../../base/error.ts';
 import type { Offset, OffsetAndEpoch } from '../../base/ids.ts';
 import { WithoutSecrets } from '../../schema/bytes/without-secrets.ts';

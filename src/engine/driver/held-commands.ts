@@ -1,4 +1,7 @@
-/** Commands that reach a controller during an election. They wait for its end, so that clients need not poll for the leader. */
+/**
+ * Commands that reach a controller during an election. They wait for its end, so that clients need not poll for the
+ * leader.
+ */
 import type { Clock } from '../../base/clock.ts';
 import { sometimes } from '../../base/coverage.ts';
 import type { Command } from '../../schema/commands/commands.ts';
@@ -27,7 +30,9 @@ export class HeldCommands {
     return this.#queue.offer({ command, deadlineMs: this.#clock.monotonicMs() + TIMEOUT_MS, done, parts });
   }
 
-  /** Submits all commands again when the election is over. Until then it refuses those that have waited for too long. */
+  /**
+   * Submits all commands again when the election is over. Until then it refuses those that have waited for too long.
+   */
   run(isOver: boolean, service: Pick<ControllerService, 'submit'>): void {
     for (let next = this.#queue.peek(); next !== undefined; next = this.#queue.peek()) {
       if (!isOver && next.deadlineMs > this.#clock.monotonicMs()) return;

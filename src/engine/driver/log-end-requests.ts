@@ -1,4 +1,6 @@
-/** Sends the controller's requests for log ends to the brokers, and holds unclean elections until they have responded. */
+/**
+ * Sends the controller's requests for log ends to the brokers, and holds unclean elections until they have responded.
+ */
 
 import { LOG_END_TIMEOUT_MS } from '../../controller/partitions/log-end-elections.ts';
 import type { Command } from '../../schema/commands/commands.ts';

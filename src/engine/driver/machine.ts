@@ -1,6 +1,6 @@
 /**
- * The parts of a node that depend on its metadata state: the state itself, the controller, and the active and the standby way
- * to apply records. All of them are recreated when a snapshot from another node replaces the state.
+ * The parts of a node that depend on its metadata state: the state itself, the controller, and the active and the
+ * standby way to apply records. All of them are recreated when a snapshot from another node replaces the state.
  */
 
 import { ControllerCore } from '../../controller/controller.ts';

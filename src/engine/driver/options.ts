@@ -23,10 +23,15 @@ export interface DriverPorts {
   readonly replicaLogs?: ReplicaLogs | undefined;
 }
 
-/** `commit`: from writing a command's records to its committed answer. `queue`: the time that a command waited in the queue. */
+/**
+ * `commit`: from writing a command's records to its committed answer. `queue`: the time that a command waited in the
+ * queue.
+ */
 export type Measured = 'commit' | 'queue';
 
-/** What the driver reports to its host: for logs, metrics and the simulator. These functions must not call the driver. */
+/**
+ * What the driver reports to its host: for logs, metrics and the simulator. These functions must not call the driver.
+ */
 export interface DriverObserver {
   readonly log: Log;
   /** The role, the epoch or the known leader changed. Repetitions within an epoch are left out. */
@@ -54,7 +59,9 @@ export const MIN_DISCONNECT_TIMEOUT_MS = 2_000;
 /** Settings of one node; see cluster.yaml for what each means. Times in milliseconds, sizes in bytes. */
 export interface DriverOptions {
   readonly nodeId: NodeId;
-  /** A new id at each start of the process: distinguishes it from another process that runs on a copy of the directory. */
+  /**
+   * A new id at each start of the process: distinguishes it from another process that runs on a copy of the directory.
+   */
   readonly incarnationId: Uuid;
   /** Where this node's listeners can be reached. */
   readonly endpoints: readonly Endpoint[];
@@ -83,7 +90,10 @@ export interface DriverOptions {
     readonly leaderImbalanceCheckIntervalMs: number;
     /** Default 1000. */
     readonly quotaWindowMs?: number;
-    /** A command without a response by then fails: with OUTCOME_UNKNOWN if it was accepted, with REQUEST_TIMED_OUT if it was waiting. */
+    /**
+     * A command without a response by then fails: with OUTCOME_UNKNOWN if it was accepted, with REQUEST_TIMED_OUT if it
+     * was waiting.
+     */
     readonly commandTimeoutMs: number;
   };
   /** If left out, there are no delegation tokens. */
@@ -98,9 +108,15 @@ export interface DriverOptions {
     readonly quotaWindows?: number;
     /** Default 10,000. */
     readonly maxPartitionsPerRequest?: number;
-    /** Size of one message to a follower of metadata: batches, or a chunk of a snapshot. Default {@link FOLLOW_MESSAGE_BYTES}. */
+    /**
+     * Size of one message to a follower of metadata: batches, or a chunk of a snapshot. Default
+     * {@link FOLLOW_MESSAGE_BYTES}.
+     */
     readonly followMessageBytes?: number;
-    /** A new follower reads this many offsets of log instead of waiting for a snapshot. Default {@link SNAPSHOT_LOG_OFFSETS}. */
+    /**
+     * A new follower reads this many offsets of log instead of waiting for a snapshot. Default
+     * {@link SNAPSHOT_LOG_OFFSETS}.
+     */
     readonly snapshotLogOffsets?: number;
   };
   /** Allowed ranges of group settings, by setting name. Default: Kafka's own. */
@@ -109,13 +125,19 @@ export interface DriverOptions {
     readonly segmentBytes: number;
     readonly preallocateBytes: number;
     readonly tailCacheBytes: number;
-    /** A snapshot is taken when the log has grown by this many bytes or records since the last one, or when the last one is this old. */
+    /**
+     * A snapshot is taken when the log has grown by this many bytes or records since the last one, or when the last one
+     * is this old.
+     */
     readonly snapshotIntervalBytes: number;
     readonly snapshotIntervalRecords: number;
     readonly snapshotIntervalMs: number;
     /** How much log is kept although a snapshot contains it: a follower that is behind by less needs no snapshot. */
     readonly retentionBytes: number;
-    /** Offsets between two state hashes: a power of two, so that all nodes have points in common. Default {@link STATE_HASH_INTERVAL}. */
+    /**
+     * Offsets between two state hashes: a power of two, so that all nodes have points in common. Default
+     * {@link STATE_HASH_INTERVAL}.
+     */
     readonly stateHashIntervalRecords?: number;
   };
   readonly defaults: {

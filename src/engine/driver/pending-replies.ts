@@ -96,7 +96,10 @@ export class PendingReplies {
   }
 }
 
-/** The response when the outcome of a command is not known here. `wrote`: records were written for it, and may be committed. */
+/**
+ * The response when the outcome of a command is not known here. `wrote`: records were written for it, and may be
+ * committed.
+ */
 export function lost(wrote: boolean, why: string, leader: LeaderAddress | null): CommandResult {
   sometimes(wrote ? 'driver: outcome unknown' : 'driver: answer not confirmed');
   if (wrote) {

@@ -124,8 +124,9 @@ export interface FollowSink {
   snapshotChunk(bytes: Uint8Array): boolean;
   snapshotEnd(): boolean;
   /**
-   * Whole stored batches, all stable. Each starts where the last one ended; the first may begin below the requested position if that is inside a
-   * batch. `stableEndOffset` is the stable offset now. When the follower has caught up without knowing it yet, there is one call without batches.
+   * Whole stored batches, all stable. Each starts where the last one ended; the first may begin below the requested
+   * position if that is inside a batch. `stableEndOffset` is the stable offset now. When the follower has caught up
+   * without knowing it yet, there is one call without batches.
    */
   batches(batches: readonly Uint8Array[], stableEndOffset: Offset, leader: LeaderAddress | null): boolean;
   /** The stream has ended: the position does not exist in this log, the node is stopping, or a read failed. */

@@ -137,7 +137,9 @@ export class QuorumService {
     };
   }
 
-  /** Calls back with `rejection` (null: none) once it is confirmed, or with the reason why it cannot be (invariant 3). */
+  /**
+   * Calls back with `rejection` (null: none) once it is confirmed, or with the reason why it cannot be (invariant 3).
+   */
   #confirm(rejection: Failure | null, respond: (problem: Failure | null) => void): void {
     if (rejection !== null && RETRIABLE.has(rejection.code)) respond(rejection);
     else this.#reads.add((problem) => respond(problem ?? rejection));
@@ -158,7 +160,10 @@ export class QuorumService {
     this.#respond((leader) => done(problem === null ? null : { ...problem, leader }));
   }
 
-  /** Answers within a turn. Once a change is committed or refused, the response stays true even if the node stops meanwhile. */
+  /**
+   * Answers within a turn. Once a change is committed or refused, the response stays true even if the node stops
+   * meanwhile.
+   */
   #respond(callback: (leader: LeaderAddress | null) => void): void {
     const leader = this.#context.leader();
     const respond = (): void => callback(leader);

@@ -1,4 +1,7 @@
-/** Logs controllers whose messages are refused, and why a quorum makes no progress: each problem once, and at most MAX_LOGGED of them. */
+/**
+ * Logs controllers whose messages are refused, and why a quorum makes no progress: each problem once, and at most
+ * MAX_LOGGED of them.
+ */
 import type { Log } from '../../base/log.ts';
 import type { RaftEffect } from '../../raft/events.ts';
 

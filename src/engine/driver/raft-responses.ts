@@ -1,4 +1,7 @@
-/** Passes the responses of consensus to the transport. Responses with parts of the log or of a snapshot are read from the disk first. */
+/**
+ * Passes the responses of consensus to the transport. Responses with parts of the log or of a snapshot are read from
+ * the disk first.
+ */
 
 import { sometimes } from '../../base/coverage.ts';
 import { type BoundUse, Limiter } from '../../base/limiter.ts';
@@ -20,7 +23,9 @@ type Dependencies = Pick<DriverContext, 'fatal' | 'isStopped' | 'log' | 'transpo
  * it in one go, and does nothing else meanwhile. There is always at least one batch.
  */
 const CHUNK_BYTES = 1024 * 1024;
-/** Number of snapshot chunks that are read for other controllers at once. A controller that is refused soon asks again. */
+/**
+ * Number of snapshot chunks that are read for other controllers at once. A controller that is refused soon asks again.
+ */
 const MAX_SNAPSHOT_PIECES = 64;
 
 export class RaftResponses {

@@ -1,4 +1,7 @@
-/** Opens a node's directory at its start: reads the node's identity, its vote, the end of its log and its newest snapshot. */
+/**
+ * Opens a node's directory at its start: reads the node's identity, its vote, the end of its log and its newest
+ * snapshot.
+ */
 
 import { QuorateError } from '../../base/error.ts';
 import { compareOffsetAndEpoch, type Epoch, type OffsetAndEpoch } from '../../base/ids.ts';
@@ -49,8 +52,8 @@ export interface RecoveredNode {
 }
 
 /**
- * Throws STORAGE_STATE for a directory that is not formatted or belongs to another node, CORRUPT for bad bytes. Loads the
- * state from the newest snapshot, if there is one.
+ * Throws STORAGE_STATE for a directory that is not formatted or belongs to another node, CORRUPT for bad bytes. Loads
+ * the state from the newest snapshot, if there is one.
  */
 export function recoverNode(
   ports: DriverPorts,
@@ -111,7 +114,8 @@ export function recoverNode(
       quotaBurstSeconds: Math.ceil(
         ((options.limits.quotaWindows ?? 11) * (options.timers.quotaWindowMs ?? 1000)) / 1000,
       ),
-      // Leaves space for the one record by which a batch may exceed the limit, and for the native encoding of the same records.
+      // Leaves space for the one record by which a batch may exceed the limit, and for the native encoding of the same
+      // records.
       maxBatchBytes: Math.floor((options.limits.maxBatchBytes * 3) / 4),
       defaultPartitions: options.defaults.partitions,
       defaultReplicationFactor: options.defaults.replicationFactor,

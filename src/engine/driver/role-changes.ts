@@ -1,4 +1,7 @@
-/** Reports changes of role to the host: all of them to its log, and those that are not repetitions to its observer as well. */
+/**
+ * Reports changes of role to the host: all of them to its log, and those that are not repetitions to its observer as
+ * well.
+ */
 import type { RaftEffect } from '../../raft/events.ts';
 import type { RoleChange } from '../../schema/descriptions.ts';
 import type { DriverPorts } from './options.ts';

@@ -65,7 +65,10 @@ export class Standby {
     return this.#scanned >= this.#highWatermark && this.#ready.size === 0;
   }
 
-  /** The committed log ends inside a transaction. Its writer has lost leadership, and the next active controller aborts it. */
+  /**
+   * The committed log ends inside a transaction. Its writer has lost leadership, and the next active controller aborts
+   * it.
+   */
   get inTransaction(): boolean {
     return this.#filter.inTransaction;
   }

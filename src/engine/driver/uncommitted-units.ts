@@ -1,5 +1,6 @@
 /**
- * Computes which part of the leader's own log is stable: committed, and not inside a transaction with an uncommitted end.
+ * Computes which part of the leader's own log is stable: committed, and not inside a transaction with an uncommitted
+ * end.
  *
  * Invariants:
  * 1. Transactions do not overlap and are in log order.

@@ -16,7 +16,10 @@ import { writeRestorePoint } from './restore-point.ts';
 
 /** Number of offsets that the lost part of the log may have had. */
 const OFFSET_MARGIN = 2 ** 20;
-/** Number of producer ids that the lost part may have allocated: a block of 1000 with each record. None of them may be allocated again. */
+/**
+ * Number of producer ids that the lost part may have allocated: a block of 1000 with each record. None of them may be
+ * allocated again.
+ */
 const PRODUCER_ID_MARGIN = OFFSET_MARGIN * 1000;
 /** Number of elections that this node may have missed. */
 const EPOCH_MARGIN = 1000;
@@ -41,7 +44,10 @@ export interface Restore {
   readonly trustIsr: boolean;
 }
 
-/** The state with which a quorum starts at `id` after a restore. Each election that it may have missed raises the epochs of partitions. */
+/**
+ * The state with which a quorum starts at `id` after a restore. Each election that it may have missed raises the epochs
+ * of partitions.
+ */
 export function stateAfterRestore(
   state: MetadataState,
   id: OffsetAndEpoch,

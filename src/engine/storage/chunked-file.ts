@@ -17,7 +17,10 @@ export class ChunkedFile {
     this.size = disk.size(path) ?? 0;
   }
 
-  /** The bytes of [position, position + length), fewer at the end of the file. The result is a view, which is void after the next call. */
+  /**
+   * The bytes of [position, position + length), fewer at the end of the file. The result is a view, which is void after
+   * the next call.
+   */
   at(position: number, length: number): Uint8Array {
     const end = Math.min(position + length, this.size);
     if (position < this.#start || end > this.#start + this.#window.length) {

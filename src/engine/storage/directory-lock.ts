@@ -4,9 +4,10 @@
  * - `flock(1)` (util-linux, busybox) locks a file that this process has open and the child inherits. The lock belongs
  *   to the open file, not to the child. It lasts until this process closes the file or dies in any way, and works
  *   between containers of one machine too. On NFS it is as reliable as the locks of that server.
- * - Without that program (macOS): a file with the pid and start time of the process that has the lock, created in one step. A process
- *   that dies leaves the file behind, so it is checked and replaced. Limits: it does not see processes of another container or machine,
- *   and if three processes start at the same moment after a crash, two might get the lock, in a window of microseconds.
+ * - Without that program (macOS): a file with the pid and start time of the process that has the lock, created in one
+ *   step. A process that dies leaves the file behind, so it is checked and replaced. Limits: it does not see processes
+ *   of another container or machine, and if three processes start at the same moment after a crash, two might get the
+ *   lock, in a window of microseconds.
  */
 import { spawnSync } from 'node:child_process';
 import fs from 'node:fs';
@@ -56,8 +57,9 @@ export function javaHolderOf(directory: string, proc: string = '/proc'): number 
 }
 
 /**
- * Whether the process may have this very file open. Files on other disks, such as those of a broker on this machine, can have the
- * same inode number. `descriptors` lists the open files of the process; if it cannot be read, the process may have any file open.
+ * Whether the process may have this very file open. Files on other disks, such as those of a broker on this machine,
+ * can have the same inode number. `descriptors` lists the open files of the process; if it cannot be read, the process
+ * may have any file open.
  */
 function mayHaveOpen(descriptors: string, file: string): boolean {
   const { dev, ino } = fs.statSync(file);
@@ -197,7 +199,9 @@ export function isAlive(holder: string): boolean {
   }
 }
 
-/** Clock ticks from boot to the start of the process; null: it does not exist or has ended, or there is no /proc here. */
+/**
+ * Clock ticks from boot to the start of the process; null: it does not exist or has ended, or there is no /proc here.
+ */
 function startTimeOf(pid: number): number | null {
   try {
     const stat = fs.readFileSync(`/proc/${pid}/stat`, 'utf8');

@@ -8,7 +8,9 @@
 export type DiskOp =
   /** Writes at a position; creates the file if it does not exist. */
   | { readonly kind: 'write'; readonly path: string; readonly position: number; readonly chunks: readonly Uint8Array[] }
-  /** Makes all earlier changes of the file durable: writes, reserved zeros and truncations, also those of other runs. */
+  /**
+   * Makes all earlier changes of the file durable: writes, reserved zeros and truncations, also those of other runs.
+   */
   | { readonly kind: 'flush'; readonly path: string }
   /** Reserves space by writing zeros to [from, to): a lack of space shows here, not in the middle of the log. */
   | { readonly kind: 'preallocate'; readonly path: string; readonly from: number; readonly to: number }

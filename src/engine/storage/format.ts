@@ -42,7 +42,10 @@ export interface FormatRequest {
   readonly wallMs: number;
   /** The initial metadata, from a saved snapshot. If left out, there are only the bootstrap records. */
   readonly base?: Omit<BaseSnapshot, 'voters'>;
-  /** All of `base` is of this epoch or earlier ones, and the node takes part in later ones only: it may have voted in this one. */
+  /**
+   * All of `base` is of this epoch or earlier ones, and the node takes part in later ones only: it may have voted in
+   * this one.
+   */
   readonly lastEpoch?: Epoch;
 }
 

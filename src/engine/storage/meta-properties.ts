@@ -1,7 +1,8 @@
 /**
- * `meta.properties`: the ids of the cluster, the node and the directory. Kafka's file: Java properties, version 1. It is read
- * strictly, because with a wrong id a node would vote as another one. For the same reason its last line is a checksum of the
- * lines before it, which Kafka's tools read as a comment. Kafka and earlier releases write no such line, and it is not required.
+ * `meta.properties`: the ids of the cluster, the node and the directory. Kafka's file: Java properties, version 1. It
+ * is read strictly, because with a wrong id a node would vote as another one. For the same reason its last line is a
+ * checksum of the lines before it, which Kafka's tools read as a comment. Kafka and earlier releases write no such
+ * line, and it is not required.
  */
 import { crc32c } from '../../base/crc32c.ts';
 import { QuorateError } from '../../base/error.ts';
@@ -31,7 +32,8 @@ export function loadMetaProperties(disk: DiskReader): MetaProperties | null {
   const size = disk.size(META_PROPERTIES);
   if (size === null) return null;
   const bytes = disk.readSync(META_PROPERTIES, 0, Math.min(size, 64 * 1024));
-  // Java reads such files as Latin-1, whatever encoding its tools used, and Kafka's brokers use that text as their cluster id.
+  // Java reads such files as Latin-1, whatever encoding its tools used, and Kafka's brokers use that text as their
+  // cluster id.
   const text = Array.from(bytes, (byte) => String.fromCharCode(byte)).join('');
   return parseMetaProperties(text.replace(UTF8_MARK, ''));
 }
@@ -48,7 +50,10 @@ export function formatMetaProperties(properties: MetaProperties): string {
   return `${text}${checksumLine(text)}`;
 }
 
-/** The text of the file in the directory of a Kafka process: Kafka writes it again, and would keep a checksum that is wrong. */
+/**
+ * The text of the file in the directory of a Kafka process: Kafka writes it again, and would keep a checksum that is
+ * wrong.
+ */
 export function kafkaMetaProperties({ clusterId, nodeId, directoryId }: MetaProperties): string {
   const lines = [`cluster.id=${escaped(clusterId)}`, `directory.id=${directoryId}`, `node.id=${nodeId}`, 'version=1'];
   return `${lines.join('\n')}\n`;

@@ -1,12 +1,12 @@
 /**
- * The disk of a real node, which uses Node's thread pool. Each lane does one operation at a time, and starts the next one
- * when the last has ended. Nothing blocks the main thread except for the `…Sync` functions, which are for start-up.
+ * The disk of a real node, which uses Node's thread pool. Each lane does one operation at a time, and starts the next
+ * one when the last has ended. Nothing blocks the main thread except for the `…Sync` functions, which are for start-up.
  *
  * Invariants:
  * 1. A path belongs to one lane, so a lane may close a file handle between two of its operations.
  * 2. A failed operation ends its run; the runs after it go on, as the Disk interface requires.
- * 3. A synchronous write makes only its own bytes durable. So it replaces a write and a flush only in a file that has no
- *    other unflushed changes.
+ * 3. A synchronous write makes only its own bytes durable. So it replaces a write and a flush only in a file that has
+ *    no other unflushed changes.
  */
 import fs from 'node:fs';
 import { join } from 'node:path';
@@ -21,8 +21,8 @@ const ZEROS: Uint8Array = new Uint8Array(1024 * 1024);
 const MAX_HANDLES = 6;
 const WRITE_FLAGS = fs.constants.O_RDWR | fs.constants.O_CREAT;
 /**
- * On Linux a write to such a file is durable when it returns. That takes one trip through the thread pool, where a write
- * and an fdatasync take two. Other systems may guarantee less than Node's fdatasync.
+ * On Linux a write to such a file is durable when it returns. That takes one trip through the thread pool, where a
+ * write and an fdatasync take two. Other systems may guarantee less than Node's fdatasync.
  */
 const DURABLE_FLAGS: number | null = process.platform === 'linux' ? WRITE_FLAGS | fs.constants.O_DSYNC : null;
 
@@ -170,7 +170,8 @@ class Lane {
 
   #complete(run: Run, error: DiskError | null): void {
     this.#runs.shift();
-    // The next run starts before this completion is reported, so that the disk does not wait for the work that follows from it.
+    // The next run starts before this completion is reported, so that the disk does not wait for the work that follows
+    // from it.
     this.#begin();
     run.done(error);
   }
@@ -228,9 +229,9 @@ class Lane {
   }
 
   /**
-   * Keeps a clean file clean, so that the next commit does not have to flush megabytes of zeros. Zeros after the end of a
-   * file need no flush once its new size is durable, because a hole reads as zeros too. A synchronous write of the last
-   * byte makes the size durable.
+   * Keeps a clean file clean, so that the next commit does not have to flush megabytes of zeros. Zeros after the end of
+   * a file need no flush once its new size is durable, because a hole reads as zeros too. A synchronous write of the
+   * last byte makes the size durable.
    */
   async #preallocate({ path, from, to }: DiskOp & { readonly kind: 'preallocate' }, wasClean: boolean): Promise<void> {
     const fd = await this.#handle(path);

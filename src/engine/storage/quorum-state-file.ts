@@ -38,7 +38,10 @@ export interface QuorumStateEvents {
   onSaved(version: number): void;
   /** The disk failed: a voter that cannot remember its vote must stop. */
   onError(error: DiskError): void;
-  /** There is no space for the file: nothing is saved, and so no vote is given, until {@link QuorumStateFile.retrySpace}. */
+  /**
+   * There is no space for the file: nothing is saved, and so no vote is given, until
+   * {@link QuorumStateFile.retrySpace}.
+   */
   onNoSpace(): void;
 }
 
@@ -97,7 +100,9 @@ export class QuorumStateFile {
   }
 }
 
-/** The state in the file; null: there is no file, although format has written one. Throws CORRUPT with the file's name. */
+/**
+ * The state in the file; null: there is no file, although format has written one. Throws CORRUPT with the file's name.
+ */
 export function loadQuorumState(disk: DiskReader): QuorumState | null {
   const text = textOf(disk);
   return text === null ? null : parseQuorumState(text);

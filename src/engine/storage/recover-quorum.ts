@@ -3,7 +3,8 @@
  * base snapshot, with that node as the only voter. Records that only the other nodes had are lost, even committed ones.
  *
  * Invariants:
- * 1. The directory is unchanged until the snapshot gets its name, which is one step; from then on its node starts there.
+ * 1. The directory is unchanged until the snapshot gets its name, which is one step; from then on its node starts
+ *    there.
  * 2. Nothing is deleted: the old log and snapshots are moved aside, and a report of the recovery is written first.
  */
 import type { OffsetAndEpoch } from '../../base/ids.ts';
@@ -42,7 +43,10 @@ export function planRecovery(found: ReplayedDirectory, endpoints: readonly Endpo
   };
 }
 
-/** Carries out the plan. After a crash the quorum is either unchanged or recovered; in the latter case some old files may not have been moved. */
+/**
+ * Carries out the plan. After a crash the quorum is either unchanged or recovered; in the latter case some old files
+ * may not have been moved.
+ */
 export function recoverQuorum(disk: Disk, plan: RecoveryPlan, wallMs: number, trustIsr = false): void {
   const { base, voter, found, asideDirectory } = plan;
   const names = disk.list(LOG_DIRECTORY);

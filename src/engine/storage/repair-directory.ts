@@ -41,7 +41,10 @@ interface Account extends MetaProperties {
   readonly moved: { readonly files: readonly string[] };
 }
 
-/** Plans the repair without changing anything. Throws STORAGE_STATE for a directory that is not formatted, CORRUPT for a damaged identity. */
+/**
+ * Plans the repair without changing anything. Throws STORAGE_STATE for a directory that is not formatted, CORRUPT for a
+ * damaged identity.
+ */
 export function planRepair(disk: Disk, newDirectoryId: Uuid): RepairPlan {
   const own = loadMetaProperties(disk);
   const begun = own === null ? brokenOffRepair(disk) : null;
@@ -90,7 +93,10 @@ function readAccount(disk: Disk, name: string): Account {
   }
 }
 
-/** Carries out the plan. `metadataVersion`: used for formatting if the old bootstrap records cannot be read; a follower does not need them. */
+/**
+ * Carries out the plan. `metadataVersion`: used for formatting if the old bootstrap records cannot be read; a follower
+ * does not need them.
+ */
 export function repairDirectory(
   disk: Disk,
   plan: RepairPlan,
@@ -112,7 +118,8 @@ export function repairDirectory(
   const bootstrapRecords = firstMetadata(disk, asideDirectory, metadataVersion);
   for (const path of plan.files) {
     const isInside = path.startsWith(`${LOG_DIRECTORY}/`);
-    // Each move is durable before the next one, so the identity is gone before the first other file is moved (invariant 1).
+    // Each move is durable before the next one, so the identity is gone before the first other file is moved (invariant
+    // 1).
     disk.runSync([
       { kind: 'rename', from: path, to: `${asideDirectory}/${path}` },
       { kind: 'flushDirectory', path: isInside ? inside : asideDirectory },

@@ -1,4 +1,7 @@
-/** Reads the metadata of a node's directory without a running node: in the same way as a start, but without changes on disk. */
+/**
+ * Reads the metadata of a node's directory without a running node: in the same way as a start, but without changes on
+ * disk.
+ */
 import { assert } from '../../base/assert.ts';
 import { type Epoch, epoch, type OffsetAndEpoch, offset } from '../../base/ids.ts';
 import type { MetadataState } from '../../metadata/metadata-state.ts';
@@ -73,8 +76,8 @@ export interface SplitLog {
 }
 
 /**
- * Splits the log of a stopped controller after its newest snapshot, but never right before a transaction: Kafka's controllers cannot read
- * one that directly follows a snapshot. Throws STORAGE_STATE or CORRUPT.
+ * Splits the log of a stopped controller after its newest snapshot, but never right before a transaction: Kafka's
+ * controllers cannot read one that directly follows a snapshot. Throws STORAGE_STATE or CORRUPT.
  */
 export function splitLog(writable: Disk): SplitLog {
   const disk = readOnly(writable);

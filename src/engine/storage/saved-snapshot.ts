@@ -1,4 +1,7 @@
-/** Reads snapshot files outside of a node's directory, as made by `snapshot save`, and makes them the base of a new quorum. */
+/**
+ * Reads snapshot files outside of a node's directory, as made by `snapshot save`, and makes them the base of a new
+ * quorum.
+ */
 import { QuorateError } from '../../base/error.ts';
 import { epoch, type OffsetAndEpoch, offset } from '../../base/ids.ts';
 import type { MetadataState } from '../../metadata/metadata-state.ts';
@@ -50,7 +53,10 @@ export function readAnySnapshot(disk: Disk, path: string): SavedSnapshot {
   };
 }
 
-/** The snapshot with which a new quorum starts. `seen`: the last known position of the old quorum, if it was used after the file was saved. */
+/**
+ * The snapshot with which a new quorum starts. `seen`: the last known position of the old quorum, if it was used after
+ * the file was saved.
+ */
 export function baseOf(
   saved: Pick<SavedSnapshot, 'id' | 'state' | 'lastContainedLogTimestampMs'>,
   seen: OffsetAndEpoch | null,
@@ -58,7 +64,8 @@ export function baseOf(
 ): Omit<BaseSnapshot, 'voters'> {
   const { id, state, lastContainedLogTimestampMs } = saved;
   const above = baseSnapshotId(id, seen ?? id);
-  // Snapshots with the same id must have the same bytes. If only some voters trust the ISRs, the others win the election.
+  // Snapshots with the same id must have the same bytes. If only some voters trust the ISRs, the others win the
+  // election.
   const baseId = trustIsr ? { offset: offset(above.offset - 1), epoch: epoch(above.epoch - 1) } : above;
   return { id: baseId, state, lastContainedLogTimestampMs, restore: { from: id, trustIsr } };
 }

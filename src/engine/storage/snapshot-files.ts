@@ -146,7 +146,10 @@ function decodeFile(
   return head;
 }
 
-/** The parts that the next bytes of a file complete; null: there are no more bytes, and the file is valid. Throws CORRUPT. */
+/**
+ * The parts that the next bytes of a file complete; null: there are no more bytes, and the file is valid. Throws
+ * CORRUPT.
+ */
 function partsOf(path: string, decoder: SnapshotDecoder, bytes: Uint8Array): SnapshotPart[] | null {
   if (bytes.length > 0) return asCorrupt(path, () => decoder.push(bytes));
   asCorrupt(path, () => decoder.end());
@@ -334,7 +337,10 @@ export class SnapshotReceiver extends PartFile {
     this.write(bytes.slice());
   }
 
-  /** Call this when all bytes are here: checks that the file is complete (throws MALFORMED_MESSAGE), makes it durable, and names it. */
+  /**
+   * Call this when all bytes are here: checks that the file is complete (throws MALFORMED_MESSAGE), makes it durable,
+   * and names it.
+   */
   finish(done: (result: SnapshotHead | DiskError) => void): void {
     this.#decoder.end();
     const head = this.#head;

@@ -1,8 +1,10 @@
 /**
- * Checks every file of a node's directory and whether they fit together, for tools. Works while a controller runs on it.
+ * Checks every file of a node's directory and whether they fit together, for tools. Works while a controller runs on
+ * it.
  *
  * Invariants:
- * 1. It finds everything that a start would refuse, and also what a start does not read: every record, every older snapshot.
+ * 1. It finds everything that a start would refuse, and also what a start does not read: every record, every older
+ *    snapshot.
  * 2. A running node replaces, removes and cuts files between two reads. So damage counts only if a second check finds
  *    it in the same place.
  */

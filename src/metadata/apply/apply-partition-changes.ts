@@ -1,6 +1,6 @@
 /**
- * Applies the bulk form of PartitionChange records. It first checks everything and finds the rows and masks, then writes the
- * columns in one pass.
+ * Applies the bulk form of PartitionChange records. It first checks everything and finds the rows and masks, then
+ * writes the columns in one pass.
  */
 import type { PartitionRows } from '../partitions/partition-rows.ts';
 import { NO_LEADER, NO_LEADER_CHANGE, type PartitionChangesRecord } from '../records.ts';

@@ -16,8 +16,8 @@ export function applyTopic(state: StateParts, record: RecordOf<'Topic'>, offset:
 }
 
 /**
- * The rows stay as they are until the removal is stable, so undo needs no copy of them. Scans and counts leave them out. The
- * configs of the topic are removed with it.
+ * The rows stay as they are until the removal is stable, so undo needs no copy of them. Scans and counts leave them
+ * out. The configs of the topic are removed with it.
  */
 export function applyRemoveTopic(state: StateParts, record: RecordOf<'RemoveTopic'>, offset: number): void {
   const topic = state.topics.byId(record.topicId);

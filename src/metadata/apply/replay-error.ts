@@ -1,6 +1,7 @@
 /**
- * Errors for records that cannot be applied to the present state: a wrong broker epoch, an unknown topic, or lists of different
- * lengths. At the leader this happens before it appends: the command fails and nothing is written. Any other node stops there.
+ * Errors for records that cannot be applied to the present state: a wrong broker epoch, an unknown topic, or lists of
+ * different lengths. At the leader this happens before it appends: the command fails and nothing is written. Any other
+ * node stops there.
  */
 import type { MetadataRecord } from '../records.ts';
 

@@ -1,4 +1,6 @@
-/** Checks that every list of replicas must pass before it becomes a row. Each returns a text, or null if all is well. */
+/**
+ * Checks that every list of replicas must pass before it becomes a row. Each returns a text, or null if all is well.
+ */
 import { bitOf, MAX_REPLICAS } from '../partitions/isr-mask.ts';
 import { NO_LEADER } from '../records.ts';
 

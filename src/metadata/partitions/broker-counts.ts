@@ -1,6 +1,6 @@
 /**
- * Counts per broker: the partitions that it leads, and those that have it in their ISR. Ids below 2^16 index an array, so
- * that counting adds almost nothing to the cost of a bulk record. Larger ids are in a map.
+ * Counts per broker: the partitions that it leads, and those that have it in their ISR. Ids below 2^16 index an array,
+ * so that counting adds almost nothing to the cost of a bulk record. Larger ids are in a map.
  */
 const DENSE_IDS = 1 << 16;
 

@@ -2,12 +2,16 @@
 import { bitOf } from './isr-mask.ts';
 import { INLINE_REPLICAS, type PartitionChunk, ROW_LIVE } from './partition-chunk.ts';
 
-/** Scans rows [from, to) of a chunk, and writes `base` + index of each match to `out`. Returns how many `out` then holds. */
+/**
+ * Scans rows [from, to) of a chunk, and writes `base` + index of each match to `out`. Returns how many `out` then
+ * holds.
+ */
 export type ChunkScan = (chunk: PartitionChunk, from: number, to: number, base: number, found: number) => number;
 
 /**
- * The fast loop that makes an index unnecessary: 2 to 3 ns per row. Free rows have an empty ISR, but rows of removed topics do not, so the
- * flag is checked too. Rows that do not match are skipped without reading their ISR, to save memory traffic.
+ * The fast loop that makes an index unnecessary: 2 to 3 ns per row. Free rows have an empty ISR, but rows of removed
+ * topics do not, so the flag is checked too. Rows that do not match are skipped without reading their ISR, to save
+ * memory traffic.
  */
 export function scanIsr(
   chunk: PartitionChunk,
@@ -36,7 +40,10 @@ export function scanIsr(
   return n;
 }
 
-/** The same if some lists are longer than the columns. It is separate because one more branch makes the other loop 50% slower. */
+/**
+ * The same if some lists are longer than the columns. It is separate because one more branch makes the other loop 50%
+ * slower.
+ */
 function scanIsrOfAnyLength(
   chunk: PartitionChunk,
   broker: number,

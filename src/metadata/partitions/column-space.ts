@@ -1,6 +1,6 @@
 /**
- * Reuses the memory for the columns of bulk records. Otherwise, writing a large state as a snapshot would create tens of
- * megabytes of short-lived arrays, and garbage collection would pause the process.
+ * Reuses the memory for the columns of bulk records. Otherwise, writing a large state as a snapshot would create tens
+ * of megabytes of short-lived arrays, and garbage collection would pause the process.
  *
  * Invariants:
  * 1. Arrays that were handed out since the last reset do not overlap. They are not zeroed.
@@ -33,7 +33,10 @@ export class ColumnSpace {
     return new Uint8Array(this.#memory, at, length);
   }
 
-  /** The position of `bytes` free bytes in `#memory`. If there is not enough space, this allocates new memory, and arrays in use keep the old one. */
+  /**
+   * The position of `bytes` free bytes in `#memory`. If there is not enough space, this allocates new memory, and
+   * arrays in use keep the old one.
+   */
   #take(bytes: number): number {
     if (this.#used + bytes > this.#memory.byteLength) {
       this.#memory = new ArrayBuffer(Math.max(2 * this.#memory.byteLength, bytes));

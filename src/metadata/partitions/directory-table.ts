@@ -1,7 +1,7 @@
 /**
- * Numbers for directory ids. A partition row stores one for each replica. The numbers are valid only in this process. Each is
- * assigned once, without a limit, because which records are valid must not depend on how long a process has been running. A
- * table that is loaded from a snapshot contains only the ids in use.
+ * Numbers for directory ids. A partition row stores one for each replica. The numbers are valid only in this process.
+ * Each is assigned once, without a limit, because which records are valid must not depend on how long a process has
+ * been running. A table that is loaded from a snapshot contains only the ids in use.
  */
 import { ONE_UUID, TWO_UUID, type Uuid, ZERO_UUID } from '../../base/uuid.ts';
 

@@ -1,6 +1,6 @@
 /**
- * Copies the columns of a bulk record into those of a chunk, one after the other. Each loop does one thing, which compilers
- * optimise well. The record was checked before.
+ * Copies the columns of a bulk record into those of a chunk, one after the other. Each loop does one thing, which
+ * compilers optimise well. The record was checked before.
  */
 
 import { NO_LEADER, type PartitionsRecord } from '../records.ts';
@@ -54,7 +54,10 @@ function fillLongLists(
   }
 }
 
-/** Writes ISR masks. `firstMember` is the position where the ISR of item `from` begins. Returns the position after the last one. */
+/**
+ * Writes ISR masks. `firstMember` is the position where the ISR of item `from` begins. Returns the position after the
+ * last one.
+ */
 export function fillIsr(
   chunk: PartitionChunk,
   index: number,
@@ -82,7 +85,9 @@ export function fillIsr(
   return member;
 }
 
-/** The default in a bulk record: each leader is the first member of its ISR. If the ISR is empty, there is no leader. */
+/**
+ * The default in a bulk record: each leader is the first member of its ISR. If the ISR is empty, there is no leader.
+ */
 export function fillFirstLeaders(chunk: PartitionChunk, index: number, count: number): void {
   for (let i = index; i < index + count; i++) {
     const isr = chunk.isr[i] as number;

@@ -1,9 +1,12 @@
 /**
- * A chunk of the partition table: one array buffer outside the JavaScript heap, divided into columns (58 bytes per row), and
- * maps for values that few partitions have. Copy on write copies whole chunks.
+ * A chunk of the partition table: one array buffer outside the JavaScript heap, divided into columns (58 bytes per
+ * row), and maps for values that few partitions have. Copy on write copies whole chunks.
  */
 
-/** The number of replicas, with their directories, that fit into the columns. Longer lists are in the chunk's overflow map. */
+/**
+ * The number of replicas, with their directories, that fit into the columns. Longer lists are in the chunk's overflow
+ * map.
+ */
 export const INLINE_REPLICAS = 4;
 const BYTES_PER_ROW = 58;
 

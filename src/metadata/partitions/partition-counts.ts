@@ -1,6 +1,6 @@
 /**
- * Counts over the live rows, updated with every write: the partitions that each broker leads, the ISRs that it is in, and the
- * partitions without a leader. They save a scan that would find nothing.
+ * Counts over the live rows, updated with every write: the partitions that each broker leads, the ISRs that it is in,
+ * and the partitions without a leader. They save a scan that would find nothing.
  */
 
 import { NO_LEADER } from '../records.ts';

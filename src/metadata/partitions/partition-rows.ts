@@ -1,6 +1,6 @@
 /**
- * Reads the partition table, live or frozen: one partition by its row, or scans over all rows. A scan can continue where it
- * stopped, so that callers can keep their steps short.
+ * Reads the partition table, live or frozen: one partition by its row, or scans over all rows. A scan can continue
+ * where it stopped, so that callers can keep their steps short.
  */
 import { assert } from '../../base/assert.ts';
 import type { Uuid } from '../../base/uuid.ts';
@@ -178,7 +178,10 @@ export class PartitionRows {
     return this.chunkOf(row).extras.has(this.indexOf(row));
   }
 
-  /** The rows for which {@link hasExtras} is true, also those of removed topics. There are few, and they are found without a scan. */
+  /**
+   * The rows for which {@link hasExtras} is true, also those of removed topics. There are few, and they are found
+   * without a scan.
+   */
   *rowsWithExtras(): Generator<number> {
     for (const [number, chunk] of this.chunks.entries()) {
       const firstRow = number * 2 ** this.chunkBits;
@@ -198,7 +201,10 @@ export class PartitionRows {
     return this.extrasOf(row).lastKnownElr;
   }
 
-  /** Finds rows that have `broker` in their ISR, and so perhaps as leader, in ascending order. Looks at `maxRows` at most. */
+  /**
+   * Finds rows that have `broker` in their ISR, and so perhaps as leader, in ascending order. Looks at `maxRows` at
+   * most.
+   */
   scanBroker(broker: number, fromRow: number, maxRows: number, out: Int32Array): ScanStep {
     return this.#scan(fromRow, maxRows, out, (chunk, from, to, base, found) => {
       return scanIsr(chunk, broker, from, to, base, out, found);

@@ -99,7 +99,10 @@ export class PartitionTable extends PartitionRows {
 
   // --- rows ----------------------------------------------------------------------------------------------------------
 
-  /** Allocates `count` consecutive free rows, starting at `preferred` if possible. They become live when they are written. */
+  /**
+   * Allocates `count` consecutive free rows, starting at `preferred` if possible. They become live when they are
+   * written.
+   */
   allocate(count: number, preferred: number = -1): number {
     const first = this.#allocator.take(count, preferred);
     this.end = this.#allocator.end;
@@ -217,8 +220,8 @@ export class PartitionTable extends PartitionRows {
   }
 
   /**
-   * Applies the equivalent of one change record to each row: leaders (−2: no change), masks of the new ISRs where `isrGiven`
-   * is not 0, and recovery (255: no change).
+   * Applies the equivalent of one change record to each row: leaders (−2: no change), masks of the new ISRs where
+   * `isrGiven` is not 0, and recovery (255: no change).
    */
   changeMany(
     rows: Int32Array,
@@ -260,7 +263,10 @@ export class PartitionTable extends PartitionRows {
 
   // --- inside --------------------------------------------------------------------------------------------------------
 
-  /** Creates chunks up to the end. The last one is only as large as necessary, so a small cluster does not pay for 65,536 partitions. */
+  /**
+   * Creates chunks up to the end. The last one is only as large as necessary, so a small cluster does not pay for
+   * 65,536 partitions.
+   */
   #ensureCapacity(): void {
     const max = 1 << this.chunkBits;
     for (let number = Math.max(0, this.chunks.length - 1); number < this.end / max; number++) {
@@ -281,7 +287,10 @@ export class PartitionTable extends PartitionRows {
     return copy;
   }
 
-  /** Fills rows [index, index + count) of a chunk from items [from, from + count) of the record. Returns where the next ISR begins. */
+  /**
+   * Fills rows [index, index + count) of a chunk from items [from, from + count) of the record. Returns where the next
+   * ISR begins.
+   */
   #createInChunk(
     chunk: PartitionChunk,
     index: number,

@@ -49,8 +49,8 @@ export function moveProblem(
 }
 
 /**
- * The old replicas that stay until the move is complete. Those that an earlier move was adding are dropped at once, unless
- * they are in the ISR or ELR.
+ * The old replicas that stay until the move is complete. Those that an earlier move was adding are dropped at once,
+ * unless they are in the ISR or ELR.
  */
 export function replicasToRemove(partition: Partition, target: readonly number[]): number[] {
   const { replicas, addingReplicas, isr, elr } = partition;

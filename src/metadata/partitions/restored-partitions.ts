@@ -4,8 +4,8 @@
  *
  * Invariants:
  * 1. Leader and partition epochs are above all that the lost quorum can have used.
- * 2. A restored partition has no leader and no ISR, so no replica truncates its log. Its last known ELR keeps the old ISR,
- *    with the old leader first.
+ * 2. A restored partition has no leader and no ISR, so no replica truncates its log. Its last known ELR keeps the old
+ *    ISR, with the old leader first.
  * 3. Within the limits below, every Kafka broker is a replica, so that a broker to which the partition was moved keeps
  *    its log. The added replicas are marked for removal.
  *

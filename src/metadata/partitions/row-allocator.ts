@@ -1,6 +1,7 @@
 /**
  * Keeps track of the free rows in the partition table. Adjacent free runs are merged at once (both ends of each run are
- * indexed), and runs are grouped by size class. So the cost of allocating and freeing does not depend on the number of runs.
+ * indexed), and runs are grouped by size class. So the cost of allocating and freeing does not depend on the number of
+ * runs.
  *
  * Invariants:
  * 1. Free runs do not overlap or touch, and none touches the end.
@@ -8,7 +9,10 @@
  */
 import { assert } from '../../base/assert.ts';
 
-/** How many runs of the same size class are tried before a larger class is used. This wastes a little space to limit the search. */
+/**
+ * How many runs of the same size class are tried before a larger class is used. This wastes a little space to limit the
+ * search.
+ */
 const TRIES = 8;
 
 export class RowAllocator {

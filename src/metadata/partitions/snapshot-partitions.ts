@@ -7,8 +7,8 @@ import { fullMask } from './isr-mask.ts';
 import type { PartitionRows } from './partition-rows.ts';
 
 /**
- * The longest run of partitions from `first` on that fits into a bulk record: all with the same number of replicas, and at
- * most `limit` of them. null: the first one needs a record of its own. The columns are allocated in `space`.
+ * The longest run of partitions from `first` on that fits into a bulk record: all with the same number of replicas, and
+ * at most `limit` of them. null: the first one needs a record of its own. The columns are allocated in `space`.
  */
 export function partitionRun(
   rows: PartitionRows,

@@ -49,7 +49,9 @@ export function verdictOn(acls: ReadonlyAclIndex, attempt: Attempt): AclPermissi
   return verdict;
 }
 
-/** Whether an ACL allows, or denies, the operation on any resource of the type. Another ACL may decide otherwise there. */
+/**
+ * Whether an ACL allows, or denies, the operation on any resource of the type. Another ACL may decide otherwise there.
+ */
 export function hasAclForAnyResource(
   acls: ReadonlyAclIndex,
   attempt: Omit<Attempt, 'resourceName'>,

@@ -19,7 +19,10 @@ export function rangeProblem(text: string): string | null {
   return rangeOf(text) === null ? `'${text}' is not an address range such as 10.0.0.0/8 or 2001:db8::/32` : null;
 }
 
-/** An IPv6 address in the only form that Kafka's brokers compare: eight groups without `::`. Other texts are returned unchanged. */
+/**
+ * An IPv6 address in the only form that Kafka's brokers compare: eight groups without `::`. Other texts are returned
+ * unchanged.
+ */
 export function canonicalHost(text: string): string {
   const bytes = text.includes(':') ? bytesOfAddress(text) : null;
   if (bytes === null) return text;

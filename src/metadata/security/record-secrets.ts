@@ -1,7 +1,7 @@
 /**
- * Finds the secrets in the metadata: values of configs that are passwords or keys, and the data to check users' passwords.
- * Clients with read access get everything else, and a mark for each secret: the text {@link HIDDEN} for a config, and empty
- * keys for a user, which no password matches.
+ * Finds the secrets in the metadata: values of configs that are passwords or keys, and the data to check users'
+ * passwords. Clients with read access get everything else, and a mark for each secret: the text {@link HIDDEN} for a
+ * config, and empty keys for a user, which no password matches.
  */
 import { HIDDEN, isSecretConfig } from '../../base/secret-configs.ts';
 import type { MetadataRecord } from '../records.ts';
@@ -24,7 +24,10 @@ export function withoutSecrets<R extends RecordWithSecrets>(record: R): R {
   return record.value === null || !isSecretConfig(record.name) ? record : { ...record, value: HIDDEN };
 }
 
-/** The secrets that are only marks in this state, because it was read by a client with read access. Empty: it is complete. */
+/**
+ * The secrets that are only marks in this state, because it was read by a client with read access. Empty: it is
+ * complete.
+ */
 export function missingSecrets({ configs, scramCredentials }: StateView): readonly RecordWithSecrets[] {
   const settings = [...configs.all()].flatMap(({ resourceType, resourceName, values }) =>
     [...values]

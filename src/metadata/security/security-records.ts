@@ -119,8 +119,8 @@ export interface ScramCredential {
 }
 
 /**
- * A token with which a client can act as its owner until it expires. Its secret is an HMAC of its id, with a key that brokers
- * and controllers have in their configuration. No record contains it.
+ * A token with which a client can act as its owner until it expires. Its secret is an HMAC of its id, with a key that
+ * brokers and controllers have in their configuration. No record contains it.
  */
 export interface DelegationToken {
   readonly tokenId: string;

@@ -1,4 +1,7 @@
-/** How outgoing connections are secured: with the present certificates of a {@link TlsSource}, or in plain text. Also logs in, if there is a user. */
+/**
+ * How outgoing connections are secured: with the present certificates of a {@link TlsSource}, or in plain text. Also
+ * logs in, if there is a user.
+ */
 import { once } from 'node:events';
 import { connect as connectPlain, isIP, type LookupFunction, type Socket } from 'node:net';
 import {
@@ -14,7 +17,10 @@ import type { SaslUser } from '../../base/sasl.ts';
 import type { TlsSource } from '../tls/tls-source.ts';
 import { isLookedUp, nameLookups } from './name-lookups.ts';
 
-/** Secures each new connection. If `source` is null, connections are in plain text. `channel-credentials.ts` does it for gRPC. */
+/**
+ * Secures each new connection. If `source` is null, connections are in plain text. `channel-credentials.ts` does it for
+ * gRPC.
+ */
 export class ChannelTls {
   readonly #source: TlsSource | null;
   /** The user of the login on each connection; null: there is no login. */
@@ -39,7 +45,10 @@ export class ChannelTls {
     return this.#made.context;
   }
 
-  /** Returns an error if the certificate does not name the host, unless that check is off. The authority is always checked. */
+  /**
+   * Returns an error if the certificate does not name the host, unless that check is off. The authority is always
+   * checked.
+   */
   checkHost(host: string, certificate: PeerCertificate): Error | undefined {
     return this.#source?.checkHostName === false ? undefined : checkServerIdentity(host, certificate);
   }

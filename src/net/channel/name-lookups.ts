@@ -2,7 +2,8 @@
  * Looks up the addresses of other machines with the system's resolver. A look-up cannot be cancelled, and if the name
  * server does not answer it blocks one of Node's few threads for many seconds. So:
  *
- * 1. There is one look-up at a time for each name, shared by all callers: one that hangs blocks one thread, not all of them.
+ * 1. There is one look-up at a time for each name, shared by all callers: one that hangs blocks one thread, not all of
+ *    them.
  * 2. If a response is late, or the name service fails, the last response is used.
  * 3. IP addresses need no look-up.
  */
@@ -37,7 +38,10 @@ export class NameLookups {
     this.#known = new BoundedMap(maxNames);
   }
 
-  /** Resolves with at least one address. Rejects with UNREACHABLE and the reason if there is none, with OVERLOADED if too many names wait. */
+  /**
+   * Resolves with at least one address. Rejects with UNREACHABLE and the reason if there is none, with OVERLOADED if
+   * too many names wait.
+   */
   addressesOf(host: string): Promise<readonly string[]> {
     if (isIP(host) !== 0) return Promise.resolve([host]);
     const addresses = this.#underWay.get(host) ?? this.#begin(host);

@@ -1,6 +1,7 @@
 /**
  * The methods of all services, each with the role that it requires. Messages pass through gRPC as bytes. Our own code
- * encodes and decodes them, so that bad bytes cause our typed errors, and stored batches are not copied through objects.
+ * encodes and decodes them, so that bad bytes cause our typed errors, and stored batches are not copied through
+ * objects.
  */
 import type { MethodDefinition } from '@grpc/grpc-js';
 import type { Role } from '../../base/roles.ts';
@@ -48,8 +49,8 @@ export const RAFT_SERVICE = service(SERVICE_NAMES.raft, {
 });
 
 /**
- * Each command is also a unary method, with the role in its declaration. A stream of commands requires the lowest of their
- * roles, and each command on it is checked again.
+ * Each command is also a unary method, with the role in its declaration. A stream of commands requires the lowest of
+ * their roles, and each command on it is checked again.
  */
 function callsOf<Kind extends Command['kind']>(stream: 'commands' | 'session'): Record<Kind, Row> {
   const all = Object.values(COMMANDS).filter((declaration) => declaration.stream === stream);

@@ -80,7 +80,10 @@ export function failedCall(problem: Failure, leader: LeaderAddress | null = null
   };
 }
 
-/** Makes a text valid for a header: replaces half surrogate pairs, which hostile text may contain, and limits the length. */
+/**
+ * Makes a text valid for a header: replaces half surrogate pairs, which hostile text may contain, and limits the
+ * length.
+ */
 export function presentable(message: string): string {
   const whole = message.replace(/\p{Surrogate}/gu, '\ufffd');
   return whole.length <= MAX_DETAIL_LENGTH
@@ -92,7 +95,9 @@ export function presentable(message: string): string {
 export interface CallFailure {
   readonly failure: Failure;
   readonly leader: LeaderAddress | null;
-  /** True if a controller sent the error. False if the connection failed: then it is not known whether the call arrived. */
+  /**
+   * True if a controller sent the error. False if the connection failed: then it is not known whether the call arrived.
+   */
   readonly fromController: boolean;
 }
 

@@ -19,7 +19,9 @@ export class StreamWriter {
   #full = false;
   #closed = false;
 
-  /** `onDrain` is called each time after {@link write} has returned false and most of the waiting bytes have been sent. */
+  /**
+   * `onDrain` is called each time after {@link write} has returned false and most of the waiting bytes have been sent.
+   */
   constructor(stream: FrameStream, maxPendingBytes: number, onDrain: () => void) {
     this.#stream = stream;
     this.#maxPendingBytes = maxPendingBytes;

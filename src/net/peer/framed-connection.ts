@@ -17,7 +17,9 @@ export interface PeerConnectionEvents {
   ready(): void;
   /** Throws if the frame is invalid: the connection ends. */
   frame(stream: FramedStreamName, bytes: Buffer): void;
-  /** The connection failed or broke. `wasAccepted`: the other side had accepted this node, and has not refused it since. */
+  /**
+   * The connection failed or broke. `wasAccepted`: the other side had accepted this node, and has not refused it since.
+   */
   ended(wasAccepted: boolean, reason: string): void;
 }
 
@@ -30,7 +32,10 @@ export interface FramedConnectionEvents extends PeerConnectionEvents {
 
 /** When a silent connection counts as broken. */
 export interface FramedTimes extends Pick<PeerOptions, 'keepaliveIntervalMs' | 'keepaliveTimeoutMs'> {
-  /** How long the other side may take to answer the greeting before it counts as `unknown`. Left out: as long as the whole attempt. */
+  /**
+   * How long the other side may take to answer the greeting before it counts as `unknown`. Left out: as long as the
+   * whole attempt.
+   */
   readonly greetingTimeoutMs?: number;
 }
 

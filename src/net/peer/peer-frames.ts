@@ -9,7 +9,10 @@ import { type Account, CHUNK_OVERHEAD_BYTES } from '../budget/connection-budget.
 import { MAX_PEER_MESSAGE_BYTES } from '../channel/options.ts';
 import { clientOf } from '../port/port.ts';
 
-/** `refused` says why the connection ends. All others except `ping` and `pong` have the same content as the gRPC streams of that name. */
+/**
+ * `refused` says why the connection ends. All others except `ping` and `pong` have the same content as the gRPC streams
+ * of that name.
+ */
 const KINDS = ['fetch', 'epoch', 'ping', 'pong', 'refused', 'commands', 'session'] as const;
 export type FrameKind = (typeof KINDS)[number];
 export type FramedStreamName = Exclude<FrameKind, 'ping' | 'pong' | 'refused'>;

@@ -1,11 +1,13 @@
 /**
- * The link to one other controller: at most one connection, the requests in flight on it, and requests that wait for it.
+ * The link to one other controller: at most one connection, the requests in flight on it, and requests that wait for
+ * it.
  *
  * 1. Every request ends with exactly one of `response` and `failed`, unless the link is closed.
  * 2. After a broken connection there is one reconnect at once. If that fails, `connectionLost` is called, once for each
  *    break. Connections that keep breaking before the other side accepts a stream count as failures under rule 3.
  * 3. After other failures there is a short, growing pause. Requests wait for its end.
- * 4. A controller of an earlier release may answer that it does not know a request. That request fails, and the connection stays.
+ * 4. A controller of an earlier release may answer that it does not know a request. That request fails, and the
+ *    connection stays.
  */
 import type { Limiter } from '../../base/limiter.ts';
 import type { CorrelationId } from '../../raft/events.ts';
@@ -131,7 +133,10 @@ export class PeerLink {
     if (state.kind === 'pausing') clearTimeout(state.timer);
   }
 
-  /** `byGrpc`: for a release without frames. Each new connection tries frames first, because the controller may have been upgraded. */
+  /**
+   * `byGrpc`: for a release without frames. Each new connection tries frames first, because the controller may have
+   * been upgraded.
+   */
   #connect(afterBreak: boolean, byGrpc = false): void {
     const timeoutMs = afterBreak ? this.#options.reconnectTimeoutMs : this.#options.connectTimeoutMs;
     const events: PeerConnectionEvents = {

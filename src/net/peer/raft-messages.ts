@@ -280,7 +280,9 @@ export function encodeRaftResponse(response: RaftResponse, batches: readonly Uin
   return raftResponse.encode(withBatches(response, batches));
 }
 
-/** Decodes a response. Records in a fetch response become content of kind `batches`, and their checksums are checked. */
+/**
+ * Decodes a response. Records in a fetch response become content of kind `batches`, and their checksums are checked.
+ */
 export function decodeRaftResponse(bytes: Uint8Array): RaftResponse {
   const response = readResponse('RaftResponse', () => raftResponse.decode(bytes));
   return response.kind === 'Unknown'

@@ -8,7 +8,10 @@ import type { Socket } from 'node:net';
 export const GREETINGS = { peer: 'QPR1', client: 'QPC1' } as const;
 export type Greeting = (typeof GREETINGS)[keyof typeof GREETINGS];
 
-/** `grpc`: HTTP/2, or one of {@link GREETINGS}; `http`: HTTP/1 of browsers and probes; `tls`: a handshake on a plain-text port. */
+/**
+ * `grpc`: HTTP/2, or one of {@link GREETINGS}; `http`: HTTP/1 of browsers and probes; `tls`: a handshake on a
+ * plain-text port.
+ */
 export type Protocol = 'grpc' | 'kafka' | 'http' | 'tls';
 
 /** Number of bytes that distinguish all protocols. */
@@ -18,7 +21,10 @@ const HTTP_METHODS = ['GET ', 'HEAD', 'POST', 'PUT ', 'PATC', 'DELE', 'OPTI', 'C
 const TLS_HANDSHAKE = 0x16;
 const TLS_MAJOR = 0x03;
 
-/** The protocol for the first bytes of a connection. A Kafka frame begins with its length, which is never as large as these texts. */
+/**
+ * The protocol for the first bytes of a connection. A Kafka frame begins with its length, which is never as large as
+ * these texts.
+ */
 export function protocolOf(first: Uint8Array): Protocol {
   const text = String.fromCharCode(...first.subarray(0, ENOUGH));
   if (text === 'PRI ' || isGreeting(text)) return 'grpc';

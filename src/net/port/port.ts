@@ -4,7 +4,8 @@
  *
  * 1. A client that sends nothing, or does not finish the TLS handshake, is disconnected after a timeout.
  * 2. A client without a valid certificate passes the handshake; the handler then refuses it with an error message.
- * 3. TLS sessions are not resumed: each connection's certificate is checked against the authorities that are trusted at that time.
+ * 3. TLS sessions are not resumed: each connection's certificate is checked against the authorities that are trusted at
+ *    that time.
  */
 
 import { lookup } from 'node:dns/promises';
@@ -20,7 +21,10 @@ import { certificateProblemOf, createTlsServer } from './tls-server.ts';
 /** A new connection. All bytes that the client has sent are still to be read. */
 export interface Arrival {
   readonly socket: Socket;
-  /** With mtls, why the client's certificate is not accepted, as the end of a sentence that begins with "it"; null: it is accepted. */
+  /**
+   * With mtls, why the client's certificate is not accepted, as the end of a sentence that begins with "it"; null: it
+   * is accepted.
+   */
   readonly certificateProblem: string | null;
   /** The user that logged in with a password, without `User:`; null: none. */
   readonly user: string | null;
@@ -31,7 +35,10 @@ export interface Arrival {
 /** Serves a connection, and owns its socket from then on. */
 export type ConnectionHandler = (arrival: Arrival) => void;
 
-/** The handlers for the connections of each protocol. Without one, the connection ends; an HTTP client gets an explanation. */
+/**
+ * The handlers for the connections of each protocol. Without one, the connection ends; an HTTP client gets an
+ * explanation.
+ */
 export type ConnectionHandlers = Partial<Record<'grpc' | 'kafka' | 'http', ConnectionHandler>>;
 
 export interface PortOptions {
@@ -52,7 +59,9 @@ export interface PortOptions {
 }
 
 const TIMEOUT_MS = 10_000;
-/** Connections that wait to be accepted. The system ignores further ones, and their clients retry only after seconds. */
+/**
+ * Connections that wait to be accepted. The system ignores further ones, and their clients retry only after seconds.
+ */
 const BACKLOG = 4096;
 
 export class Port {

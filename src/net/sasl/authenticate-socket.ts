@@ -13,7 +13,10 @@ const SIZE_BYTES = 4;
 const MAX_RESPONSE_BYTES = 64 * 1024;
 const CLIENT_ID = 'quorate';
 
-/** Resolves when the socket is ready for another protocol. Rejects with a QuorateError if the server refuses the user or disconnects. */
+/**
+ * Resolves when the socket is ready for another protocol. Rejects with a QuorateError if the server refuses the user or
+ * disconnects.
+ */
 export async function authenticateOn(socket: Socket, user: SaslUser): Promise<void> {
   let count = 0;
   const handshake = encodeRequest('SaslHandshake', 1, count, CLIENT_ID, { mechanism: user.mechanism });

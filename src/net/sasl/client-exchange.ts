@@ -11,7 +11,10 @@ import { keysOf, SCRAM_HASHES, salted } from './scram-keys.ts';
 /** Sends a message and returns the server's response. Rejects if the server refuses the client. */
 export type Ask = (message: Uint8Array) => Promise<Uint8Array>;
 
-/** Resolves after a successful login. Rejects with a QuorateError, also if the server cannot prove that it knows the user. */
+/**
+ * Resolves after a successful login. Rejects with a QuorateError, also if the server cannot prove that it knows the
+ * user.
+ */
 export async function authenticate({ mechanism, name, password }: SaslUser, ask: Ask): Promise<void> {
   if (mechanism === 'PLAIN') await ask(plainMessage(name, password));
   else await proveByScram(mechanism, name, password, ask);

@@ -16,7 +16,9 @@ export interface Identity {
   readonly validForMs: number | null;
   /** The client used a delegation token, and so cannot get further tokens. */
   readonly byToken?: true;
-  /** Whether the password is still valid: the user was not removed and has no new password. If left out, it stays valid. */
+  /**
+   * Whether the password is still valid: the user was not removed and has no new password. If left out, it stays valid.
+   */
   readonly isCurrent?: () => boolean;
 }
 

@@ -1,8 +1,10 @@
 /**
- * The passwords of the users on one listener. Users of PLAIN are in the configuration, those of SCRAM in the cluster's metadata.
+ * The passwords of the users on one listener. Users of PLAIN are in the configuration, those of SCRAM in the cluster's
+ * metadata.
  *
- * The user for connections between controllers is in the configuration for SCRAM too, and takes precedence over the metadata:
- * there is no metadata until the controllers have logged in, and nobody may break the quorum by changing that password.
+ * The user for connections between controllers is in the configuration for SCRAM too, and takes precedence over the
+ * metadata: there is no metadata until the controllers have logged in, and nobody may break the quorum by changing that
+ * password.
  */
 import type { NamedPassword, SaslMechanism } from '../../base/sasl.ts';
 import type { ScramCredential, ScramMechanism } from '../../metadata/security/security-records.ts';

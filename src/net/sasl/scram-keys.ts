@@ -41,7 +41,10 @@ export async function newKeys(
   return { salt, ...keysOf(mechanism, await salted(mechanism, password, salt, iterations)) };
 }
 
-/** The salted password, without normalising its letters, as in Kafka's clients. Takes some milliseconds, in another thread. */
+/**
+ * The salted password, without normalising its letters, as in Kafka's clients. Takes some milliseconds, in another
+ * thread.
+ */
 export function salted(
   mechanism: ScramHash,
   password: string,

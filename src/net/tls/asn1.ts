@@ -1,4 +1,7 @@
-/** Loads node-forge, and reads parts of the ASN.1 values that it parses. The functions throw if a value has another shape. */
+/**
+ * Loads node-forge, and reads parts of the ASN.1 values that it parses. The functions throw if a value has another
+ * shape.
+ */
 import { createRequire } from 'node:module';
 import type * as Forge from 'node-forge';
 

@@ -65,8 +65,9 @@ export class Authority {
   }
 
   /**
-   * Opens an existing authority. Throws INVALID_ARGUMENT if the certificate is not an authority's, does not belong to the key, is
-   * not an RSA one, or is not valid at `nowMs` (milliseconds since 1970). `names`: what to call the two in the error.
+   * Opens an existing authority. Throws INVALID_ARGUMENT if the certificate is not an authority's, does not belong to
+   * the key, is not an RSA one, or is not valid at `nowMs` (milliseconds since 1970). `names`: what to call the two in
+   * the error.
    */
   static open(
     own: CertificateAndKey,

@@ -1,6 +1,6 @@
 /**
- * Reads the files (PEM, JKS or PKCS12) of one listener or client, and checks them against each other before use, so that
- * errors are reported at once and not in a later handshake.
+ * Reads the files (PEM, JKS or PKCS12) of one listener or client, and checks them against each other before use, so
+ * that errors are reported at once and not in a later handshake.
  */
 import { createPrivateKey, type KeyObject, X509Certificate } from 'node:crypto';
 import { readFileSync } from 'node:fs';
@@ -50,7 +50,9 @@ const TRUST: SecureContextOptions = { minVersion: 'TLSv1.2', allowPartialTrustCh
 
 const PEM_CERTIFICATE = /-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----/g;
 
-/** Reads and checks the files at a time (milliseconds since 1970). Throws INVALID_ARGUMENT with the name of the file. */
+/**
+ * Reads and checks the files at a time (milliseconds since 1970). Throws INVALID_ARGUMENT with the name of the file.
+ */
 export function readTlsFiles(files: TlsFiles, nowMs: number): TlsMaterial {
   const { certificateFile, keyFile, keyPassword, caFile, purposes = [] } = files;
   if ((certificateFile === null) !== (keyFile === null)) {

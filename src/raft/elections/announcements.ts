@@ -33,7 +33,9 @@ export function handleEndQuorumEpoch(core: Core, replyTo: ReplyTo, request: EndQ
   core.respond(replyTo, { ...core.responseHead('NONE'), kind: 'EndQuorumEpoch' });
 }
 
-/** The first candidate in the list campaigns at once. Each later one waits longer, to give those before it time to win. */
+/**
+ * The first candidate in the list campaigns at once. Each later one waits longer, to give those before it time to win.
+ */
 function turnDelayMs(core: Core, request: EndQuorumEpochRequest): number {
   const self: NodeId = core.options.self.id;
   const { preferredCandidates: candidates } = request;

@@ -1,5 +1,6 @@
 /**
- * Finds the leader. A node that knows none asks the others, one at a time, with a fetch. Only a leader answers it with more than a hint.
+ * Finds the leader. A node that knows none asks the others, one at a time, with a fetch. Only a leader answers it with
+ * more than a hint.
  */
 import type { Core } from '../core.ts';
 import { committedVoters } from '../identity/formed-apart.ts';

@@ -1,16 +1,20 @@
 /**
- * Gives elections more time with each epoch that brings no leader, as Kafka's controllers do. If votes take longer than the
- * timeouts, voters would otherwise begin one epoch after the other, and no election would ever succeed.
+ * Gives elections more time with each epoch that brings no leader, as Kafka's controllers do. If votes take longer than
+ * the timeouts, voters would otherwise begin one epoch after the other, and no election would ever succeed.
  *
  * Invariants:
  * 1. The first two elections after a working leader have their usual times, so that fail-over does not become slower.
- * 2. The factor is bounded. It is 1 again as soon as a leader answers this node, or this node commits a record as leader.
+ * 2. The factor is bounded. It is 1 again as soon as a leader answers this node, or this node commits a record as
+ *    leader.
  */
 
 /** The number of elections with their usual times. */
 const USUAL = 2;
 const MAX_FACTOR = 8;
-/** This many lost elections within this time indicate a real problem: candidates that collide by chance rarely collide again. */
+/**
+ * This many lost elections within this time indicate a real problem: candidates that collide by chance rarely collide
+ * again.
+ */
 const OFTEN = 3;
 const OFTEN_WITHIN_MS = 60_000;
 
@@ -19,7 +23,10 @@ export class ElectionBackoff {
   /** When this node last lost elections, oldest first. */
   #lostMs: readonly number[] = [];
 
-  /** Notes the beginning of an epoch without a leader. An epoch that is far ahead counts as one, because others had leaders in between. */
+  /**
+   * Notes the beginning of an epoch without a leader. An epoch that is far ahead counts as one, because others had
+   * leaders in between.
+   */
   noteEpoch(): void {
     this.#failedEpochs++;
   }

@@ -21,7 +21,10 @@ import { enterCandidate, enterFollower, enterProspective, enterUnattached } from
 import { discover, nextDiscoveryMs } from './discovery.ts';
 import { reportElectionStall, reportSlowElections } from './election-stall.ts';
 
-/** When to ask a voter again that may not know yet that the leader is gone. By default, this is before the next candidate's turn. */
+/**
+ * When to ask a voter again that may not know yet that the leader is gone. By default, this is before the next
+ * candidate's turn.
+ */
 const IN_FLIGHT_GRACE_MS = 5;
 
 export function pollUnattached(core: Core, role: Unattached): void {

@@ -2,10 +2,11 @@
  * Grants votes.
  *
  * Invariants:
- * 1. A node grants at most one vote per epoch, after writing it down (invariant 1 of `outbox.ts`). No other process of the same replica gets that vote.
+ * 1. A node grants at most one vote per epoch, after writing it down (invariant 1 of `outbox.ts`). No other process of
+ *    the same replica gets that vote.
  * 2. It does not vote for a node whose log is behind its own.
- * 3. It grants a pre-vote only if it knows no living leader. A pre-vote changes no quorum state, except that a higher epoch is adopted.
- *    A second process with the living leader's identity gets an error that says so.
+ * 3. It grants a pre-vote only if it knows no living leader. A pre-vote changes no quorum state, except that a higher
+ *    epoch is adopted. A second process with the living leader's identity gets an error that says so.
  */
 
 import { sometimes } from '../../base/coverage.ts';
@@ -44,7 +45,10 @@ export function handleVote(core: Core, replyTo: ReplyTo, request: VoteRequest): 
   if (preVote && !voteGranted && core.role.kind === 'follower') notePreVoteDenied(core, core.role, replica.id);
 }
 
-/** This node has denied a pre-vote. If it has lost the leader too, and only waited for that candidate, it campaigns at once. */
+/**
+ * This node has denied a pre-vote. If it has lost the leader too, and only waited for that candidate, it campaigns at
+ * once.
+ */
 function notePreVoteDenied(core: Core, role: Follower, candidate: NodeId): void {
   if (role.campaignReason?.cause === 'connection-lost' && candidate === onlyOtherCandidate(core, role))
     role.electionDeadlineMs = core.nowMs;
@@ -98,7 +102,10 @@ function wouldVote(core: Core, request: VoteRequest): boolean {
   return !isBehind;
 }
 
-/** Whether the sender has the id of the living leader. A leader would not ask, so this is another process on a copy of its directory. */
+/**
+ * Whether the sender has the id of the living leader. A leader would not ask, so this is another process on a copy of
+ * its directory.
+ */
 function isSecondLeader(core: Core, id: NodeId): boolean {
   const role = core.role;
   return role.kind === 'follower' && role.leaderId === id && hasLiveLeader(core, role);

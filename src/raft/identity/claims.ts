@@ -1,13 +1,14 @@
 /**
- * Checks what other nodes claim before anything changes. A value that no controller of this quorum can have is rejected and reported
- * once; then this node continues as before.
+ * Checks what other nodes claim before anything changes. A value that no controller of this quorum can have is rejected
+ * and reported once; then this node continues as before.
  *
  * Invariants:
  * 1. An epoch close to the maximum is accepted only if it is slightly ahead of ours. So no single message can exhaust
  *    the epochs.
- * 2. While its leader is alive, a node accepts a higher epoch only in requests from voters (section 4.2.3 of the Raft dissertation).
- *    KRaft accepts it from any node. If this node's voter set is old, the sender may be a voter after all: then the others elect it,
- *    or it asks again when the leader has fallen silent. isolated-replicas.ts helps replicas that are stuck in such an epoch.
+ * 2. While its leader is alive, a node accepts a higher epoch only in requests from voters (section 4.2.3 of the Raft
+ *    dissertation). KRaft accepts it from any node. If this node's voter set is old, the sender may be a voter after
+ *    all: then the others elect it, or it asks again when the leader has fallen silent. isolated-replicas.ts helps
+ *    replicas that are stuck in such an epoch.
  */
 import { sometimes } from '../../base/coverage.ts';
 import { type Epoch, MAX_EPOCH, type NodeId } from '../../base/ids.ts';
@@ -29,7 +30,10 @@ export function isPlausibleEpoch(own: Epoch, epoch: Epoch): boolean {
   return epoch <= MAX_EPOCH - KEPT_EPOCHS || (epoch <= MAX_EPOCH && epoch - own <= MAX_MISSED);
 }
 
-/** Rejects a request with an impossible claim, or with a new epoch that its sender may not begin. Returns true if it was rejected and answered. */
+/**
+ * Rejects a request with an impossible claim, or with a new epoch that its sender may not begin. Returns true if it was
+ * rejected and answered.
+ */
 export function rejectIfImplausible(core: Core, replyTo: ReplyTo, request: RaftRequest): boolean {
   const { epoch, replica } = request;
   const report = (why: string): void => core.reportRefused(request, why);
@@ -61,7 +65,10 @@ export function validateResponse(core: Core, from: NodeId, response: RaftRespons
   return false;
 }
 
-/** Adopts a newer epoch from a response whose request was cancelled or has timed out. The rest of the response does not count. */
+/**
+ * Adopts a newer epoch from a response whose request was cancelled or has timed out. The rest of the response does not
+ * count.
+ */
 export function handleLateResponse(core: Core, from: NodeId, response: RaftResponse): void {
   if (response.epoch <= core.epoch || !validateResponse(core, from, response)) return;
   sometimes('raft: newer epoch in a late answer');

@@ -1,9 +1,10 @@
 /**
- * Elects the first leader of a cluster. An empty voter cannot tell a new cluster from a lost disk that was formatted again, and a
- * majority of empty voters would form the cluster again. So an empty voter asks the others first.
+ * Elects the first leader of a cluster. An empty voter cannot tell a new cluster from a lost disk that was formatted
+ * again, and a majority of empty voters would form the cluster again. So an empty voter asks the others first.
  *
  * Invariants:
- * 1. An empty voter begins an epoch only when each other voter has said that it is empty too, or has been silent for `firstLeaderWaitMs`.
+ * 1. An empty voter begins an epoch only when each other voter has said that it is empty too, or has been silent for
+ *    `firstLeaderWaitMs`.
  * 2. While it knows of a log with committed records, it begins no epoch, and does not vote for another empty voter.
  */
 import { sometimes } from '../../base/coverage.ts';
@@ -39,7 +40,8 @@ export function mayBegin(core: Core, role: Prospective): boolean {
   if (core.otherLogs.committed() !== null) return false;
   const unheard = votersUnheard(core, role);
   if (unheard.length === 0) return true;
-  // Elapsed time alone does not prove silence, because this process may have been paused. So each voter has this round to answer.
+  // Elapsed time alone does not prove silence, because this process may have been paused. So each voter has this round
+  // to answer.
   if (role.deadlineMs > core.nowMs) return false;
   const isOver = unheard.every((id) => core.nowMs - core.otherLogs.quietSinceMs(id) >= core.options.firstLeaderWaitMs);
   if (isOver) sometimes('raft: first leader without word of every voter');

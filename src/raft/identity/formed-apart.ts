@@ -1,7 +1,7 @@
 /**
- * Keeps two logs under one cluster id apart. When a majority of the voters has lost its directories and was formatted again,
- * it may form the cluster again. Then a controller with the old log may return. The two logs never mix: neither side truncates
- * the other's log, votes for it or counts it.
+ * Keeps two logs under one cluster id apart. When a majority of the voters has lost its directories and was formatted
+ * again, it may form the cluster again. Then a controller with the old log may return. The two logs never mix: neither
+ * side truncates the other's log, votes for it or counts it.
  *
  * Invariants:
  * 1. A leader's log names every directory that a committed record has ever named as a voter's, among the voters or the
@@ -31,7 +31,10 @@ export function committedVoters(core: Core): readonly ReplicaKey[] {
     .map(keyOf);
 }
 
-/** Whether this log has never named the directory as that voter's. Certain only if all committed records are here (invariant 1). */
+/**
+ * Whether this log has never named the directory as that voter's. Certain only if all committed records are here
+ * (invariant 1).
+ */
 export function isUnheardOf(core: Core, { id, directoryId }: ReplicaKey): boolean {
   const { voters, removed } = core.log.history;
   // The oldest removed voters are forgotten.
@@ -41,8 +44,9 @@ export function isUnheardOf(core: Core, { id, directoryId }: ReplicaKey): boolea
 }
 
 /**
- * Rejects a request from a cluster that was formed again, and returns true if it did: its sender has a voter's id but another directory, and does
- * not know the directory that votes here. Pre-votes of empty nodes are exempt; they are refused in the usual way.
+ * Rejects a request from a cluster that was formed again, and returns true if it did: its sender has a voter's id but
+ * another directory, and does not know the directory that votes here. Pre-votes of empty nodes are exempt; they are
+ * refused in the usual way.
  */
 export function rejectIfFromAnotherLog(
   core: Core,

@@ -1,20 +1,23 @@
 /**
- * Detects two processes that claim to be one replica: they have the same node id and directory id, as after a directory was
- * copied. Each process draws an incarnation id when it starts, and sends it with its requests. KRaft does this only for brokers.
+ * Detects two processes that claim to be one replica: they have the same node id and directory id, as after a directory
+ * was copied. Each process draws an incarnation id when it starts, and sends it with its requests. KRaft does this only
+ * for brokers.
  *
  * Invariants:
- * 1. A leader that heard from one process of a replica within the last fetch timeout serves no other process of that replica.
+ * 1. A leader that heard from one process of a replica within the last fetch timeout serves no other process of that
+ *    replica.
  * 2. The successor of a dead process is served once that process has been silent for a fetch timeout, or at once if the
  *    connection broke on which the process was waiting.
  * 3. A follower of a living leader gives no pre-vote to another process of that leader.
- * 4. A process concludes that the other one is alive only after it was refused for several fetch timeouts without a break. No
- *    message from a dead process arrives that late.
+ * 4. A process concludes that the other one is alive only after it was refused for several fetch timeouts without a
+ *    break. No message from a dead process arrives that late.
  *
  * What this does not prevent:
- * - The leader keeps the process that it served first, even if that one runs on the copy. Records that the original acknowledged
- *   may then be on fewer disks than the leader counts.
- * - Before there is a leader, nobody compares the two. In one epoch they may vote for different candidates, or campaign themselves,
- *   so two leaders of one epoch are possible while both run. (A voter does not give its own vote to both of them.)
+ * - The leader keeps the process that it served first, even if that one runs on the copy. Records that the original
+ *   acknowledged may then be on fewer disks than the leader counts.
+ * - Before there is a leader, nobody compares the two. In one epoch they may vote for different candidates, or campaign
+ *   themselves, so two leaders of one epoch are possible while both run. (A voter does not give its own vote to both of
+ *   them.)
  * - A release that sends no incarnation id is served beside the other process.
  */
 import { sometimes } from '../../base/coverage.ts';

@@ -1,4 +1,7 @@
-/** What the other voters have said about their logs and disks since this process started. Only notes; decisions are made elsewhere. */
+/**
+ * What the other voters have said about their logs and disks since this process started. Only notes; decisions are made
+ * elsewhere.
+ */
 import type { NodeId, OffsetAndEpoch } from '../../base/ids.ts';
 import { MAX_FIRST_RECORDS } from '../records.ts';
 
@@ -16,7 +19,10 @@ export class OtherLogs {
     this.startedMs = nowMs;
   }
 
-  /** Notes where a voter's log ends, and whether the voter knows that part of it is committed. Former releases do not send the latter. */
+  /**
+   * Notes where a voter's log ends, and whether the voter knows that part of it is committed. Former releases do not
+   * send the latter.
+   */
   noteEnd(id: NodeId, end: OffsetAndEpoch, isCommitted: boolean, nowMs: number): void {
     this.#ends.set(id, end);
     if (isCommitted) this.#committed.add(id);
@@ -38,7 +44,10 @@ export class OtherLogs {
     return this.#doubtedMs.get(id) ?? this.startedMs;
   }
 
-  /** A log with committed records: its owner reports that, or it is longer than leaders without a commit could have made it. */
+  /**
+   * A log with committed records: its owner reports that, or it is longer than leaders without a commit could have made
+   * it.
+   */
   committed(): { readonly id: NodeId; readonly end: OffsetAndEpoch } | null {
     for (const [id, end] of this.#ends)
       if (this.#committed.has(id) || end.offset > MAX_FIRST_RECORDS * end.epoch) return { id, end };

@@ -1,9 +1,11 @@
 /**
- * Finds the endpoints of other nodes. The log has those that a voter had when its record was written, the configuration has the intended
- * ones, and a node reports its own. After a move, some of them are out of date. Only a response shows which ones still work.
+ * Finds the endpoints of other nodes. The log has those that a voter had when its record was written, the configuration
+ * has the intended ones, and a node reports its own. After a move, some of them are out of date. Only a response shows
+ * which ones still work.
  *
  * Invariants:
- * 1. Endpoints that answer are kept. If they do not answer, the next ones are tried, and the former ones again when no others are left.
+ * 1. Endpoints that answer are kept. If they do not answer, the next ones are tried, and the former ones again when no
+ *    others are left.
  * 2. The endpoints that a node reports come last: a second process on a copy of its directory reports some too.
  */
 import type { NodeId } from '../../base/ids.ts';
@@ -31,12 +33,15 @@ export class Locations {
   constructor(options: RaftOptions) {
     const { bootstrapPeers, requestTimeoutMs, fetchTimeoutMs, electionTimeoutMs, electionJitterMs } = options;
     this.#timeoutMs = requestTimeoutMs;
-    // The longest pause between two requests of a search: an election round ends, and the next one asks again after a pause.
+    // The longest pause between two requests of a search: an election round ends, and the next one asks again after a
+    // pause.
     this.#longestPauseMs = fetchTimeoutMs + electionTimeoutMs + electionJitterMs;
     this.#configured = new Map(bootstrapPeers.map(({ id, endpoints }: BootstrapPeer) => [id, endpoints]));
   }
 
-  /** The likely endpoints of a node; empty if unknown. `known`: those from messages and from the log, likeliest first. */
+  /**
+   * The likely endpoints of a node; empty if unknown. `known`: those from messages and from the log, likeliest first.
+   */
   find(id: NodeId, known: readonly Place[]): Place {
     const places = this.#placesOf(id, known);
     const silent = this.#searches.get(id)?.silent ?? [];

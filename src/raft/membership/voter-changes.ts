@@ -4,8 +4,8 @@
  * Invariants:
  * 1. Only a leader that knows what is committed begins a change, and only when the previous one is committed.
  * 2. A change adds or removes one voter, so that any two majorities before and after it share a voter.
- * 3. A replica becomes a voter only after it has caught up. No change begins unless a majority of the voters after it could
- *    commit it, as far as the leader has heard from them.
+ * 3. A replica becomes a voter only after it has caught up. No change begins unless a majority of the voters after it
+ *    could commit it, as far as the leader has heard from them.
  * 4. A replica that an operator removed gets no vote until an operator adds it.
  * 5. A leader that removed itself leads until that is committed, does not count itself meanwhile, and then resigns.
  */
@@ -52,8 +52,8 @@ export function changeVoters(core: Core, change: VoterChange, dryRun: boolean): 
 }
 
 /**
- * A voter is removed with its directory in the log, whichever the operator named. While the log has none, no replica with that
- * id can rejoin by itself, because each may be the one that was meant (invariant 4).
+ * A voter is removed with its directory in the log, whichever the operator named. While the log has none, no replica
+ * with that id can rejoin by itself, because each may be the one that was meant (invariant 4).
  */
 function removedAfter({ voters, log }: Core, change: VoterChange): readonly ReplicaKey[] {
   const { removed } = log.history;
@@ -188,7 +188,10 @@ function isLive(core: Core, atMs: number): boolean {
 /** The next leader, or why there is none. With `dryRun`, nothing else happens. */
 export type TransferResult = { readonly kind: 'transfer'; readonly to: NodeId } | Refused;
 
-/** Transfers leadership to a voter (null: the one with the longest log), once it has all records and they are committed, or time is up. */
+/**
+ * Transfers leadership to a voter (null: the one with the longest log), once it has all records and they are committed,
+ * or time is up.
+ */
 export function transferLeadership(core: Core, to: NodeId | null, dryRun: boolean): TransferResult {
   const leader = core.role;
   const { self, fetchTimeoutMs } = core.options;

@@ -69,7 +69,10 @@ export class VoterHistory {
     );
   }
 
-  /** Whether a leader wrote the voters here, after its LeaderChange. Those of a snapshot all have the offset before its end. */
+  /**
+   * Whether a leader wrote the voters here, after its LeaderChange. Those of a snapshot all have the offset before its
+   * end.
+   */
   isWrittenOutAt(offset: number): boolean {
     const kindsAt = (at: number): string =>
       this.#entries

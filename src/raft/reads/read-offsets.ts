@@ -32,7 +32,9 @@ export function handleReadOffset(core: Core, replyTo: ReplyTo, request: ReadOffs
   if (older !== undefined) core.refuse(older.replyTo, older.request, 'REQUEST_TIMED_OUT');
 }
 
-/** At the leader: answers requests that are confirmed by now (invariants 1 and 2), and rejects those whose time is up. */
+/**
+ * At the leader: answers requests that are confirmed by now (invariants 1 and 2), and rejects those whose time is up.
+ */
 export function respondToReadOffsets(core: Core, leader: Leader): void {
   const { highWatermark, readOffsets } = leader;
   if (readOffsets.size === 0) return;

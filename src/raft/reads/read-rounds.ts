@@ -3,9 +3,11 @@
  * it back in its next fetch. When a majority has done so, no other node can have led before the round began.
  *
  * Invariants:
- * 1. A read joins a round only while no response has named the round. So every fetch that names it was sent after the read.
+ * 1. A read joins a round only while no response has named the round. So every fetch that names it was sent after the
+ *    read.
  * 2. Only fetches of this leader's epoch count.
- * 3. A read never joins a confirmed round. A sole voter confirms rounds without naming them, and may have added a voter since.
+ * 3. A read never joins a confirmed round. A sole voter confirms rounds without naming them, and may have added a voter
+ *    since.
  */
 import type { NodeId } from '../../base/ids.ts';
 import { majorityOf } from '../majority.ts';

@@ -3,9 +3,10 @@
  *
  * Invariants:
  * 1. What a voter acknowledges counts only after its position was found in our log.
- * 2. Every fetch gets one response: at once if it is rejected or the follower's log must change; otherwise when there is
- *    something to send, and at the latest at its deadline.
- * 3. Records wait only for a spare voter, and at most `lingerMs`. The voters that made the last commit get them at once.
+ * 2. Every fetch gets one response: at once if it is rejected or the follower's log must change; otherwise when there
+ *    is something to send, and at the latest at its deadline.
+ * 3. Records wait only for a spare voter, and at most `lingerMs`. The voters that made the last commit get them at
+ *    once.
  */
 
 import { sometimes } from '../../base/coverage.ts';
@@ -100,8 +101,8 @@ function serveFetch(core: Core, leader: Leader, replyTo: ReplyTo, request: Fetch
 }
 
 /**
- * Whether a voter keeps up, but acknowledges records that faster voters have already committed. It then gets the next records in one
- * response, which saves a round trip and a flush for each commit in between.
+ * Whether a voter keeps up, but acknowledges records that faster voters have already committed. It then gets the next
+ * records in one response, which saves a round trip and a flush for each commit in between.
  */
 function isSpare(leader: Leader, replica: ReplicaProgress, { fetchOffset }: FetchRequest): boolean {
   const { endOffset, leaderEndAtLastFetch } = replica;

@@ -3,10 +3,11 @@
  *
  * Invariants:
  * 1. Everything before the offset of a fetch is on disk here, because the leader counts it.
- * 2. A follower appends only batches that follow its log end, with epochs that do not decrease and are not above its own. It
- *    appends either all batches of a response or none.
+ * 2. A follower appends only batches that follow its log end, with epochs that do not decrease and are not above its
+ *    own. It appends either all batches of a response or none.
  * 3. Nothing below the high watermark is ever truncated.
- * 4. A follower adopts the leader's high watermark only from a response that confirms its log up to the offset of the fetch.
+ * 4. A follower adopts the leader's high watermark only from a response that confirms its log up to the offset of the
+ *    fetch.
  */
 
 import { assertNever, must } from '../../base/assert.ts';
@@ -66,7 +67,8 @@ export function onConnectionLost(core: Core, role: Follower): void {
   core.voidRequests();
   const { self, lostLeaderDelayMs } = core.options;
   const other = onlyOtherCandidate(core, role);
-  // Two candidates do not need random delays to avoid a collision. The first waits only until the other has noticed the loss too.
+  // Two candidates do not need random delays to avoid a collision. The first waits only until the other has noticed the
+  // loss too.
   const share = other !== null && self.id < other ? 0.1 : 1;
   const delayMs = other === null ? core.randomMs(0, lostLeaderDelayMs) : share * lostLeaderDelayMs;
   doubtLeader(core, role, because('connection-lost', `the connection to leader ${role.leaderId} broke`), delayMs);
@@ -140,7 +142,8 @@ export function refusedByLeader(core: Core, role: Follower, response: ResponseHe
   onFetchFailed(core, role);
   if (response.epoch !== core.epoch) return;
   if (response.error === 'DUPLICATE_INCARNATION') {
-    // It leads, so there is no need for an election. Most likely it has not noticed yet that our previous process is gone.
+    // It leads, so there is no need for an election. Most likely it has not noticed yet that our previous process is
+    // gone.
     noteLeaderResponded(core, role);
     noteServedAnother(core, role.leaderId);
   }

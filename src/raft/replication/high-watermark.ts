@@ -16,8 +16,9 @@ export function majorityEnd(flushedEnds: readonly Offset[]): Offset | null {
 }
 
 /**
- * The leader's high watermark when its voters have flushed up to `flushedEnds`. It stays unknown until a majority has a record of
- * the leader's own epoch, because a record of an older epoch can still be lost although a majority has it. It never decreases.
+ * The leader's high watermark when its voters have flushed up to `flushedEnds`. It stays unknown until a majority has a
+ * record of the leader's own epoch, because a record of an older epoch can still be lost although a majority has it. It
+ * never decreases.
  */
 export function nextHighWatermark(
   current: Offset | null,

@@ -1,5 +1,6 @@
 /**
- * Requests that wait at the leader: fetches until there is something to send, and requests for a read offset until it is confirmed.
+ * Requests that wait at the leader: fetches until there is something to send, and requests for a read offset until it
+ * is confirmed.
  *
  * Invariants:
  * 1. A table has at most one request per replica: a newer one replaces the older one.

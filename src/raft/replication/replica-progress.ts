@@ -2,8 +2,8 @@
  * How far each replica is, according to its fetches from this leader in this epoch.
  *
  * Invariants:
- * 1. A voter without a recorded directory id is bound to the first directory that fetches with its id. So two disks never
- *    count as one voter.
+ * 1. A voter without a recorded directory id is bound to the first directory that fetches with its id. So two disks
+ *    never count as one voter.
  */
 import type { NodeId, Offset } from '../../base/ids.ts';
 import type { Uuid } from '../../base/uuid.ts';
@@ -122,7 +122,10 @@ export class ReplicaTable {
     return [...this.#replicas.values()].filter((replica) => !voting.has(replica));
   }
 
-  /** Whether it was silent for the session time, or its node votes with another directory and no longer runs on this one. */
+  /**
+   * Whether it was silent for the session time, or its node votes with another directory and no longer runs on this
+   * one.
+   */
   #isGone({ id, lastFetchMs }: ReplicaProgress, voters: VoterSet, nowMs: number): boolean {
     const silentMs = nowMs - lastFetchMs;
     if (silentMs > this.#observerSessionMs) return true;

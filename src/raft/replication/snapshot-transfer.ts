@@ -1,6 +1,6 @@
 /**
- * Transfers a snapshot to a follower that needs records which the leader's log no longer has. The follower pulls the file in
- * parts, as it pulls the log. The drivers on both sides handle the bytes.
+ * Transfers a snapshot to a follower that needs records which the leader's log no longer has. The follower pulls the
+ * file in parts, as it pulls the log. The drivers on both sides handle the bytes.
  *
  * Invariants:
  * 1. A follower requests one part at a time, and the next one only when the driver has processed the previous one.
@@ -118,8 +118,9 @@ export function abandonReceiving(core: Core): void {
 }
 
 /**
- * Notes that the snapshot is complete and durable. Returns the new generation of the log, which the snapshot replaced: it is
- * empty and begins at the end of the snapshot. Returns null if the log has everything in the snapshot by now, and stays.
+ * Notes that the snapshot is complete and durable. Returns the new generation of the log, which the snapshot replaced:
+ * it is empty and begins at the end of the snapshot. Returns null if the log has everything in the snapshot by now, and
+ * stays.
  */
 export function takeSnapshot(
   core: Core,

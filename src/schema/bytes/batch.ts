@@ -19,7 +19,8 @@
  * ```
  *
  * Invariants:
- * 1. Everything from byte 20 on is the same on every node and covered by bodyCrc; each node writes the first 20 bytes itself.
+ * 1. Everything from byte 20 on is the same on every node and covered by bodyCrc; each node writes the first 20 bytes
+ *    itself.
  * 2. offsetSpan >= recordCount >= 1, and every number can be represented exactly in JavaScript.
  */
 
@@ -144,7 +145,10 @@ function foreignFlags(flags: number): string | null {
   return (flags & 0xff & ~(CONTROL | TRANSACTIONAL)) === 0 ? null : `batch flags ${flags & 0xff}`;
 }
 
-/** Like {@link readBatchHeader}, but returns the error instead of throwing it. For recovery, which often reads bad bytes. */
+/**
+ * Like {@link readBatchHeader}, but returns the error instead of throwing it. For recovery, which often reads bad
+ * bytes.
+ */
 export function tryReadBatchHeader(bytes: Uint8Array, at = 0): BatchHeader | string {
   if (bytes.length - at < BATCH_HEADER_BYTES) return 'a batch header is cut off';
   const length = getUint32(bytes, at + 4);
@@ -194,7 +198,10 @@ export function bodyIsIntact(bytes: Uint8Array, at: number, header: BatchHeader)
   return crc32c(bytes, at + 20, at + header.length) === header.bodyCrc;
 }
 
-/** Whether `next` may follow a batch with checksum `bodyCrc`: it must name that checksum, or one of the two is not known (0). */
+/**
+ * Whether `next` may follow a batch with checksum `bodyCrc`: it must name that checksum, or one of the two is not known
+ * (0).
+ */
 export function chains(bodyCrc: number, next: BatchHeader): boolean {
   return next.prevBodyCrc === bodyCrc || next.prevBodyCrc === 0 || bodyCrc === 0;
 }

@@ -1,14 +1,14 @@
 /**
- * Builds the codec of a log record from its declaration. Records use the notation of messages (`../message.ts`), but not their
- * codec, for two reasons:
+ * Builds the codec of a log record from its declaration. Records use the notation of messages (`../message.ts`), but
+ * not their codec, for two reasons:
  *
- * - Speed. Every commit encodes records, and every start decodes a snapshot of them. This codec writes a whole batch into one
- *   reused buffer.
- * - Strictness. A message may come from any client, so its codec skips a field with the wrong wire type. In the log, such a field
- *   means corruption: it causes a QuorateError with the code MALFORMED_MESSAGE and the position.
+ * - Speed. Every commit encodes records, and every start decodes a snapshot of them. This codec writes a whole batch
+ *   into one reused buffer.
+ * - Strictness. A message may come from any client, so its codec skips a field with the wrong wire type. In the log,
+ *   such a field means corruption: it causes a QuorateError with the code MALFORMED_MESSAGE and the position.
  *
- * A record cannot have a oneof, an inline object or a negative int32; such a declaration fails when its module is loaded. The limits
- * on the length of lists do not apply.
+ * A record cannot have a oneof, an inline object or a negative int32; such a declaration fails when its module is
+ * loaded. The limits on the length of lists do not apply.
  */
 import { assert, assertNever, broken } from '../../base/assert.ts';
 import type { Uuid } from '../../base/uuid.ts';

@@ -26,10 +26,16 @@ export interface SnapshotFooterRecord {
   readonly kind: 'SnapshotFooter';
 }
 
-/** All records that a control batch can contain. Header and footer occur only in snapshot files, LeaderChange only in the log. */
+/**
+ * All records that a control batch can contain. Header and footer occur only in snapshot files, LeaderChange only in
+ * the log.
+ */
 export type AnyControlRecord = ControlRecord | SnapshotHeaderRecord | SnapshotFooterRecord;
 
-/** Kafka writes an unknown directory as all zeros. Encoder and decoder both treat that as null, so that there is only one representation. */
+/**
+ * Kafka writes an unknown directory as all zeros. Encoder and decoder both treat that as null, so that there is only
+ * one representation.
+ */
 function normalized({ id, directoryId }: ReplicaKey): ReplicaKey {
   return { id, directoryId: directoryId === ZERO_UUID ? null : directoryId };
 }

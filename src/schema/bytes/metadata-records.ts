@@ -73,8 +73,8 @@ const quotaEntityPart = message<QuotaEntity[number]>({ type: [1, quotaEntityType
 type Content<Kind extends SingleKind> = Omit<RecordOf<Kind>, 'kind'>;
 
 /**
- * Each kind of record with its field number in the message `Record`. The numbers of Kafka's records are Kafka's plus 1. No number
- * may ever change, because it is in the log. The bulk forms are encoded by hand, in `bulk-records.ts`.
+ * Each kind of record with its field number in the message `Record`. The numbers of Kafka's records are Kafka's plus 1.
+ * No number may ever change, because it is in the log. The bulk forms are encoded by hand, in `bulk-records.ts`.
  */
 export const RECORDS: { readonly [Kind in SingleKind]: readonly [field: number, content: Message<Content<Kind>>] } = {
   RegisterBroker: [

@@ -17,7 +17,10 @@ export function fieldsText(data: Record<string, unknown>, maxValueLength: number
     .join(' ');
 }
 
-/** Converts a value for JSON: columns become lists. Lists are cut after `maxItems`, followed by the number of missing items. */
+/**
+ * Converts a value for JSON: columns become lists. Lists are cut after `maxItems`, followed by the number of missing
+ * items.
+ */
 export function plain(value: unknown, maxItems: number = Number.POSITIVE_INFINITY): unknown {
   if (Array.isArray(value) || ArrayBuffer.isView(value)) {
     const list = value as readonly unknown[];

@@ -11,7 +11,10 @@ interface Named {
   readonly kind: string;
 }
 
-/** Each kind with its field number in the message `Record`, and either its declaration or a codec that is written by hand. */
+/**
+ * Each kind with its field number in the message `Record`, and either its declaration or a codec that is written by
+ * hand.
+ */
 export type RecordTable<T extends Named> = {
   readonly [R in T as R['kind']]: readonly [field: number, content: Message<Omit<R, 'kind'>> | RecordCodec<R>];
 };

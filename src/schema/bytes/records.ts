@@ -1,6 +1,7 @@
 /**
  * Encodes and decodes metadata records: as the payload of a batch (message `Records` of records.proto), and single ones
- * in their own message (`Record`), for protocols that send records one by one. `metadata-records.ts` declares their fields.
+ * in their own message (`Record`), for protocols that send records one by one. `metadata-records.ts` declares their
+ * fields.
  */
 import type { MetadataRecord } from '../../metadata/records.ts';
 import { readPartitionChanges, readPartitions, writePartitionChanges, writePartitions } from './bulk-records.ts';
@@ -26,7 +27,10 @@ export function encodeRecords(records: readonly MetadataRecord[]): Uint8Array {
   return CODEC.encode(records, WRITER);
 }
 
-/** The records in a payload. Throws MALFORMED_MESSAGE, also for control records and for kinds that this release does not know. */
+/**
+ * The records in a payload. Throws MALFORMED_MESSAGE, also for control records and for kinds that this release does not
+ * know.
+ */
 export function decodeRecords(payload: Uint8Array): MetadataRecord[] {
   return CODEC.decode(payload);
 }

@@ -1,6 +1,7 @@
 /**
- * Encodes and decodes snapshot files: batches in the format of the log. First comes a control batch (header; kraft.version
- * and voters if the snapshot has them), then batches of metadata records, last a control batch with the footer.
+ * Encodes and decodes snapshot files: batches in the format of the log. First comes a control batch (header;
+ * kraft.version and voters if the snapshot has them), then batches of metadata records, last a control batch with the
+ * footer.
  *
  * Invariants:
  * 1. Offsets start at 0 within the file; every batch has the snapshot's epoch and the checksum of the batch before.
@@ -134,7 +135,9 @@ export class SnapshotDecoder {
 
   readonly #wanted: 'all' | 'head';
 
-  /** `epoch`: the epoch in the file's name; null: not known. `wanted`: with 'head', records are checked but not decoded. */
+  /**
+   * `epoch`: the epoch in the file's name; null: not known. `wanted`: with 'head', records are checked but not decoded.
+   */
   constructor(epoch: number | null, wanted: 'all' | 'head' = 'all') {
     this.#epoch = epoch;
     this.#wanted = wanted;

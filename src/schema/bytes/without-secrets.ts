@@ -1,6 +1,6 @@
 /**
- * Removes secrets from stored batches for clients that may only read: offsets and records are the same, with placeholders
- * instead of the secrets. Each stream needs its own instance.
+ * Removes secrets from stored batches for clients that may only read: offsets and records are the same, with
+ * placeholders instead of the secrets. Each stream needs its own instance.
  *
  * Invariants
  * 1. Nothing that is sent depends on a secret. The checksum of the previous batch in each header would reveal something
@@ -42,7 +42,10 @@ export class WithoutSecrets {
     return sent;
   }
 
-  /** Takes the next bytes of a snapshot file, cut anywhere. Returns the batches that they complete, if any. Throws MALFORMED_MESSAGE. */
+  /**
+   * Takes the next bytes of a snapshot file, cut anywhere. Returns the batches that they complete, if any. Throws
+   * MALFORMED_MESSAGE.
+   */
   snapshotBytes(bytes: Uint8Array): Uint8Array {
     const input = this.#rest.length === 0 ? bytes : concatenated([this.#rest, bytes]);
     const batches: Uint8Array[] = [];

@@ -26,7 +26,9 @@ export interface Declaration<Command extends Named, Reply extends Named> {
   readonly role: Role;
   /** The operations that ACLs must allow. */
   readonly needs: (command: Command, topics: KnownTopics) => readonly Need[];
-  /** Whether the result of two executions is the same as of one, including the reply, whatever others did in between. */
+  /**
+   * Whether the result of two executions is the same as of one, including the reply, whatever others did in between.
+   */
   readonly isRepeatable: boolean;
   /** The intended changes, for the log; null: the command is not logged. */
   readonly changes: ((reply: Reply, command: Command) => Changes) | null;

@@ -1,4 +1,7 @@
-/** The command Explain, and its answers from `explain-broker.ts` and `explain-partition.ts`: whole sentences for operators. */
+/**
+ * The command Explain, and its answers from `explain-broker.ts` and `explain-partition.ts`: whole sentences for
+ * operators.
+ */
 
 import type { Failure } from '../../base/error.ts';
 import type { LogEnd } from '../../metadata/partitions/log-end.ts';

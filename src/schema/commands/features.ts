@@ -6,7 +6,10 @@ import { change, done, query } from './declared.ts';
 import { onCluster } from './needs.ts';
 import { consistency, type Query, type QueryReply, readFrom } from './query.ts';
 
-/** Kafka's values 1, 2 and 3. A safe downgrade is refused if it might lose metadata; an unsafe one removes that metadata. */
+/**
+ * Kafka's values 1, 2 and 3. A safe downgrade is refused if it might lose metadata; an unsafe one removes that
+ * metadata.
+ */
 export type FeatureUpgradeType = 'UPGRADE' | 'SAFE_DOWNGRADE' | 'UNSAFE_DOWNGRADE';
 
 /** A new level for one feature. */

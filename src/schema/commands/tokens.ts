@@ -13,7 +13,10 @@ import { consistency, type Query, type QueryReply, readFrom } from './query.ts';
 /** The principal of clients that have not authenticated. */
 export const ANONYMOUS = 'User:ANONYMOUS';
 
-/** The client that sends a command. The server adds it, as known from the connection or the broker that forwards the request. */
+/**
+ * The client that sends a command. The server adds it, as known from the connection or the broker that forwards the
+ * request.
+ */
 export interface Requester {
   /** Such as `User:alice`. */
   readonly principal: string;

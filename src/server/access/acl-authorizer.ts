@@ -105,7 +105,9 @@ function refusalOf({ name, subject }: Principal, host: string, need: Need): stri
   return `${who} at ${host} is not allowed the operation ${operation} on ${what}: no ACL allows it, or one denies it (see quorate acls list)`;
 }
 
-/** The need for a role, if the request is not a command. null: it only contains commands, which are checked one by one. */
+/**
+ * The need for a role, if the request is not a command. null: it only contains commands, which are checked one by one.
+ */
 function needOfRole(what: string, role: Role): Need | null {
   if (what === 'Commands' || what === 'Session') return null;
   // Only members of the cluster may read the whole metadata.

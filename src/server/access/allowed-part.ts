@@ -40,7 +40,9 @@ type Divisible = Extract<Command, { readonly kind: keyof typeof LISTS }>;
 /** Replies with lists of topics for commands that name none. */
 type Listing = Extract<Reply, { readonly kind: 'ListTopics' | 'DescribeTopics' | 'ListPartitionReassignments' }>;
 
-/** The command without its topics and resources, and a separate command for each of them; null: it cannot be divided. */
+/**
+ * The command without its topics and resources, and a separate command for each of them; null: it cannot be divided.
+ */
 export function divided(command: Command): { readonly rest: Divisible; items(): readonly Divisible[] } | null {
   if (!(command.kind in LISTS)) return null;
   const divisible = command as Divisible;

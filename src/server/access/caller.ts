@@ -18,7 +18,10 @@ export interface Caller {
   readonly isSuper: boolean;
   /** Why a command is refused; null: it is allowed. `orRole`: a role that is sufficient too. */
   refusal(command: Command, orRole?: Role | undefined): Failure | null;
-  /** The part of a command that the client may execute, or why it may execute nothing. With ACLs, topics and resources are refused one by one. */
+  /**
+   * The part of a command that the client may execute, or why it may execute nothing. With ACLs, topics and resources
+   * are refused one by one.
+   */
   allowed(command: Command, orRole?: Role | undefined): AllowedPart | Failure;
   /**
    * Why a request that is not a command is refused; `what` names it in the message. `need`: what ACLs must allow; null:

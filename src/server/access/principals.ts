@@ -8,9 +8,15 @@ import { subjectRule } from './subject-pattern.ts';
 
 /** The principals with each role; the configuration's `security` has this form. */
 export interface AccessRules {
-  /** `User:name`; `*` matches any text. Under `broker`, `{brokerId}` matches the id of the only broker that the principal may act for. */
+  /**
+   * `User:name`; `*` matches any text. Under `broker`, `{brokerId}` matches the id of the only broker that the
+   * principal may act for.
+   */
   readonly roles: Readonly<Record<Role, readonly string[]>>;
-  /** The first rule whose `subject` (a regular expression) matches the whole subject names the principal. Without rules, it is the common name. */
+  /**
+   * The first rule whose `subject` (a regular expression) matches the whole subject names the principal. Without rules,
+   * it is the common name.
+   */
   readonly principalRules: readonly PrincipalRule[];
   /** Principals that have every role. */
   readonly superUsers: readonly string[];
@@ -92,7 +98,10 @@ function compileRule({ subject, name, letterCase }: PrincipalRule): (subject: st
   return (text) => (letterCase === 'lower' ? rule(text)?.toLowerCase() : rule(text)?.toUpperCase()) ?? null;
 }
 
-/** The subject with names for all attributes, such as `emailAddress=`, for which Java uses numbers. Empty if a character in it is escaped. */
+/**
+ * The subject with names for all attributes, such as `emailAddress=`, for which Java uses numbers. Empty if a character
+ * in it is escaped.
+ */
 function spelledOut({ raw }: PeerCertificate): readonly string[] {
   const line = nameLine(new X509Certificate(raw).subject);
   return line.includes('\\') ? [] : [line];

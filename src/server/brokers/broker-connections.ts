@@ -1,6 +1,6 @@
 /**
- * Connections to Kafka's brokers, for one request. Requests are sent to the brokers directly: the client library's own search for
- * leaders fails if any partition is offline.
+ * Connections to Kafka's brokers, for one request. Requests are sent to the brokers directly: the client library's own
+ * search for leaders fails if any partition is offline.
  */
 
 import { type API, type ConnectionOptions, ConnectionPool, ResponseError } from '@platformatic/kafka';
@@ -61,7 +61,10 @@ export class BrokerConnections {
     throw failure;
   }
 
-  /** The responses of all brokers, and the ids of brokers without one. Throws if none answers, or if any rejects the request. */
+  /**
+   * The responses of all brokers, and the ids of brokers without one. Throws if none answers, or if any rejects the
+   * request.
+   */
   async all<T>(
     ask: (broker: BrokerAddress) => Promise<T>,
   ): Promise<{ readonly responses: readonly T[]; readonly silent: readonly number[] }> {

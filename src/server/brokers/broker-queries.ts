@@ -1,6 +1,6 @@
 /**
- * Requests that only Kafka's brokers can answer, and the messages between the controller (`broker-thread.ts`) and the thread that asks
- * them (`broker-worker.ts`). Types only.
+ * Requests that only Kafka's brokers can answer, and the messages between the controller (`broker-thread.ts`) and the
+ * thread that asks them (`broker-worker.ts`). Types only.
  */
 
 import type { SecureContextOptions } from 'node:tls';

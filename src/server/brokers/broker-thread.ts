@@ -1,6 +1,6 @@
 /**
- * The thread that asks Kafka's brokers. It starts with the first request, and ends after a minute without one. Its requests
- * have a time limit, and its memory is limited. If it fails, the next request starts another one.
+ * The thread that asks Kafka's brokers. It starts with the first request, and ends after a minute without one. Its
+ * requests have a time limit, and its memory is limited. If it fails, the next request starts another one.
  */
 import { fileURLToPath } from 'node:url';
 import { Worker } from 'node:worker_threads';
@@ -33,7 +33,10 @@ export class BrokerThread {
     void stopped.finally(() => this.#end('the controller is stopping'));
   }
 
-  /** Rejects with errors of the brokers, by Kafka's name if Quorate has it too, and with REQUEST_TIMED_OUT, OVERLOADED or UNREACHABLE. */
+  /**
+   * Rejects with errors of the brokers, by Kafka's name if Quorate has it too, and with REQUEST_TIMED_OUT, OVERLOADED
+   * or UNREACHABLE.
+   */
   ask<K extends BrokerQuery>(login: BrokerLogin, query: K, args: Parameters<Readers[K]>[0]): ReturnType<Readers[K]> {
     const result = new Promise<unknown>((resolve, reject) => {
       if (this.#waiting.size >= MAX_QUERIES)

@@ -22,7 +22,9 @@ export interface Credentials extends KafkaClient {
 
 export const NO_CREDENTIALS: Credentials = { tls: null, sasl: null };
 
-/** null: the broker has no listener for these credentials. Throws INVALID_ARGUMENT for certificates that cannot be read. */
+/**
+ * null: the broker has no listener for these credentials. Throws INVALID_ARGUMENT for certificates that cannot be read.
+ */
 export function loginWith({ brokerId: id, listeners }: Broker, credentials: Credentials): BrokerLogin | null {
   const { tls, sasl, listener: wanted, checksHostName = true } = credentials;
   const transport = tls === null ? 'PLAINTEXT' : 'SSL';

@@ -52,7 +52,10 @@ export function effectiveConfigs(
   });
 }
 
-/** Kafka calls a value a default, and lists no synonyms, if the broker's file has it in another unit, as in log.retention.hours. */
+/**
+ * Kafka calls a value a default, and lists no synonyms, if the broker's file has it in another unit, as in
+ * log.retention.hours.
+ */
 function withTrueSource(reported: ConfigDescription, stored: ConfigDescription): ConfigDescription {
   const isFromFile =
     reported.source === 'DEFAULT_CONFIG' &&

@@ -1,4 +1,6 @@
-/** Asks one Kafka broker which replicas it has, and where their logs end. This works for partitions without a leader. */
+/**
+ * Asks one Kafka broker which replicas it has, and where their logs end. This works for partitions without a leader.
+ */
 import {
   type API,
   describeLogDirsV4,

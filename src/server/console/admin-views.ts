@@ -1,6 +1,6 @@
 /**
- * Answers of the active controller: partitions that are being moved, feature levels, settings, users and ACLs, and why a broker or a
- * partition is in its state. Also this controller's snapshot.
+ * Answers of the active controller: partitions that are being moved, feature levels, settings, users and ACLs, and why
+ * a broker or a partition is in its state. Also this controller's snapshot.
  */
 import { isFailure } from '../../base/error.ts';
 import { naturalOrder } from '../../base/natural-order.ts';

@@ -1,7 +1,7 @@
 /**
- * The JSON under /api, which the console's page reads. Types only; the page is compiled against this file. Times are wall clock in
- * milliseconds, offsets and counts are numbers, and text comes from users. The server divides lists into pages; totals count the whole
- * list.
+ * The JSON under /api, which the console's page reads. Types only; the page is compiled against this file. Times are
+ * wall clock in milliseconds, offsets and counts are numbers, and text comes from users. The server divides lists into
+ * pages; totals count the whole list.
  */
 
 import type {
@@ -12,7 +12,7 @@ import type {
 } from '../../schema/commands/explanations.ts';
 import type { PartitionProblem, RowCounts } from '../metrics/row-counts.ts';
 
-// --- every response ----------------------------------------------------------------------------------------------------
+// --- every response --------------------------------------------------------------------------------------------------
 
 /** Which controller answered, and how old its state is. Any controller answers from its own state. */
 export interface AsOf {
@@ -46,9 +46,12 @@ export interface ApiFailure {
   readonly message: string;
 }
 
-// --- GET /api/events: server-sent events --------------------------------------------------------------------------------
+// --- GET /api/events: server-sent events -----------------------------------------------------------------------------
 
-/** Event `tick`: sent once a second, and at once when leader, epoch, role or verdict change. Pages then reload what they show. */
+/**
+ * Event `tick`: sent once a second, and at once when leader, epoch, role or verdict change. Pages then reload what they
+ * show.
+ */
 export interface Tick extends AsOf {
   readonly role: string;
   /** End of the committed log. No-op records advance it, too. */
@@ -59,7 +62,7 @@ export interface Tick extends AsOf {
   readonly changes: number;
 }
 
-// --- GET /api/overview --------------------------------------------------------------------------------------------------
+// --- GET /api/overview -----------------------------------------------------------------------------------------------
 
 export interface Verdict {
   /** The same result as `quorate cluster health`. */
@@ -99,12 +102,15 @@ export interface Samples {
   readonly wallMs: readonly number[];
   /** Committed records per second. */
   readonly commitsPerSecond: readonly number[];
-  /** Time from a command to its committed reply, 99th percentile of the interval, milliseconds; null: no commands, or not the leader. */
+  /**
+   * Time from a command to its committed reply, 99th percentile of the interval, milliseconds; null: no commands, or
+   * not the leader.
+   */
   readonly commitP99Ms: readonly (number | null)[];
   readonly flushP99Ms: readonly (number | null)[];
 }
 
-// --- GET /api/quorum ----------------------------------------------------------------------------------------------------
+// --- GET /api/quorum -------------------------------------------------------------------------------------------------
 
 export interface Quorum extends WithCommandLine {
   readonly leaderId: number | null;
@@ -122,7 +128,10 @@ export interface QuorumReplica {
   readonly isVoter: boolean;
   /** Voters and observers have the same states. `unknown`: it answers, but there is no leader to compare it with. */
   readonly state: 'leader' | 'in-step' | 'behind' | 'silent' | 'unknown';
-  /** The role that it reports: leader, follower, candidate, prospective, observer, unattached, resigned; null: it does not answer. */
+  /**
+   * The role that it reports: leader, follower, candidate, prospective, observer, unattached, resigned; null: it does
+   * not answer.
+   */
   readonly role: string | null;
   readonly epoch: number | null;
   readonly logEndOffset: number | null;
@@ -136,13 +145,16 @@ export interface QuorumReplica {
   readonly endpoints: readonly string[];
 }
 
-// --- GET /api/elections?from=MS&to=MS -----------------------------------------------------------------------------------
+// --- GET /api/elections?from=MS&to=MS --------------------------------------------------------------------------------
 
 export interface Elections extends WithCommandLine {
   readonly lanes: readonly ElectionLane[];
 }
 
-/** Role changes of one controller, oldest first. The last change before `from` is included: it gives the role at that time. */
+/**
+ * Role changes of one controller, oldest first. The last change before `from` is included: it gives the role at that
+ * time.
+ */
 export interface ElectionLane {
   readonly nodeId: number;
   /** How far its clock is ahead of the clock of the node that answers, milliseconds. */
@@ -165,7 +177,7 @@ export interface ElectionChange {
   readonly reason: string;
 }
 
-// --- GET /api/brokers?state=unfenced|fenced|stopping&text=…&offset=0&limit=100; GET /api/brokers/:id ---------------------
+// --- GET /api/brokers?state=unfenced|fenced|stopping&text=…&offset=0&limit=100; GET /api/brokers/:id -----------------
 
 export interface BrokerList extends Page<BrokerRow> {
   /** Why last contacts and reasons for fencing are missing; null: the active controller answered. */
@@ -197,14 +209,15 @@ export interface BrokerDetail extends WithCommandLine {
   readonly problem: string | null;
 }
 
-// --- GET /api/explain/brokers/:id; GET /api/explain/partitions/:topic/:partition -------------------------------------------
+// --- GET /api/explain/brokers/:id; GET /api/explain/partitions/:topic/:partition -------------------------------------
 
 /** Full sentences, the same as in `quorate brokers explain`. */
 export type Explained = WithCommandLine & Explanation<string>;
 export type ExplainedBroker = WithCommandLine & BrokerExplanation;
 export type ExplainedPartition = WithCommandLine & PartitionExplanation;
 
-// --- GET /api/topics?text=…&only=offline|under-replicated|under-min-isr|not-preferred|with-overrides&order=name|trouble&offset=0&limit=100
+// --- GET /api/topics?text=…&only=offline|under-replicated|under-min-isr|not-preferred|with-overrides
+//     &order=name|trouble&offset=0&limit=100
 
 export interface TopicRow extends Readonly<RowCounts> {
   readonly name: string;
@@ -254,13 +267,13 @@ export interface PartitionMap extends WithCommandLine {
   }[];
 }
 
-// --- GET /api/moves?offset=0&limit=100: partitions that get other brokers --------------------------------------------------
+// --- GET /api/moves?offset=0&limit=100: partitions that get other brokers --------------------------------------------
 
 export interface Move extends PartitionRow {
   readonly topic: string;
 }
 
-// --- GET /api/features ------------------------------------------------------------------------------------------------
+// --- GET /api/features -----------------------------------------------------------------------------------------------
 
 export interface FeatureList extends WithCommandLine {
   readonly items: readonly {
@@ -271,9 +284,12 @@ export interface FeatureList extends WithCommandLine {
   }[];
 }
 
-// --- GET /api/snapshot ------------------------------------------------------------------------------------------------
+// --- GET /api/snapshot -----------------------------------------------------------------------------------------------
 
-/** The newest snapshot on the disk of the controller that answers, and the range of its log. `command` saves all metadata to a file. */
+/**
+ * The newest snapshot on the disk of the controller that answers, and the range of its log. `command` saves all
+ * metadata to a file.
+ */
 export interface SnapshotState extends WithCommandLine {
   /** null: there is no snapshot yet. */
   readonly snapshot: {
@@ -286,7 +302,7 @@ export interface SnapshotState extends WithCommandLine {
   readonly logEndOffset: number;
 }
 
-// --- GET /api/users?text=…&offset=0&limit=100; GET /api/acls?text=…&offset=0&limit=100 ---------------------------------------
+// --- GET /api/users?text=…&offset=0&limit=100; GET /api/acls?text=…&offset=0&limit=100 -------------------------------
 
 /** A user whose password is stored in the metadata. */
 export interface UserRow {
@@ -294,7 +310,7 @@ export interface UserRow {
   readonly mechanisms: readonly string[];
 }
 
-// --- GET /api/settings/topics/:name; GET /api/settings/brokers/:id --------------------------------------------------------
+// --- GET /api/settings/topics/:name; GET /api/settings/brokers/:id ---------------------------------------------------
 
 export interface SettingList extends WithCommandLine {
   readonly items: readonly Setting[];
@@ -320,11 +336,11 @@ export interface Setting {
   readonly documentation: string | null;
 }
 
-// --- GET /api/log?before=OFFSET|after=OFFSET&limit=200&type=…&text=…&noOps=true -------------------------------------------
+// --- GET /api/log?before=OFFSET|after=OFFSET&limit=200&type=…&text=…&noOps=true --------------------------------------
 
 /**
- * Committed records from `after` up to, but not including, `before`, newest first. A search that finds little stops after a time limit:
- * `startOffset` says how far it got.
+ * Committed records from `after` up to, but not including, `before`, newest first. A search that finds little stops
+ * after a time limit: `startOffset` says how far it got.
  */
 export interface LogPage extends WithCommandLine {
   readonly records: readonly LogRecord[];
@@ -348,7 +364,7 @@ export interface LogRecord {
   readonly data: Readonly<Record<string, unknown>>;
 }
 
-// --- POST /api/changes --------------------------------------------------------------------------------------------------
+// --- POST /api/changes -----------------------------------------------------------------------------------------------
 
 export type { ChangeRequest } from './change-request.ts';
 
@@ -359,7 +375,7 @@ export interface ChangeResult {
   readonly message: string;
 }
 
-// --- GET /api/lab, POST /api/lab: only in `quorate dev`; elsewhere null -------------------------------------------------------------------
+// --- GET /api/lab, POST /api/lab: only in `quorate dev`; elsewhere null ----------------------------------------------
 
 export interface Lab {
   readonly processes: readonly LabProcess[];

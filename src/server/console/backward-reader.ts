@@ -25,7 +25,10 @@ export class BackwardReader {
     return batch === undefined ? at + 1 : readBatchHeader(batch).endOffset;
   }
 
-  /** The last batches before `end`, at least one, in log order. `end` must be the end of a batch, after the start of the log. */
+  /**
+   * The last batches before `end`, at least one, in log order. `end` must be the end of a batch, after the start of the
+   * log.
+   */
   async before(end: number): Promise<readonly Uint8Array[]> {
     for (;;) {
       const batches = await this.#read(Math.max(this.#log.startOffset, end - this.#span), offset(end), READ_BYTES);

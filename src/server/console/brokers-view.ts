@@ -1,6 +1,6 @@
 /**
- * GET /api/brokers and /api/brokers/:id. Registrations come from this node's state. Only the active controller knows the last contact of
- * each broker, and why a broker is fenced.
+ * GET /api/brokers and /api/brokers/:id. Registrations come from this node's state. Only the active controller knows
+ * the last contact of each broker, and why a broker is fenced.
  */
 import { isFailure, QuorateError } from '../../base/error.ts';
 import { counted } from '../../base/sentences.ts';

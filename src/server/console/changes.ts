@@ -1,6 +1,6 @@
 /**
- * POST /api/changes: changes that people make in the console. The active controller makes them: this one, or another one that gets the
- * request from here. A dry run says what would happen.
+ * POST /api/changes: changes that people make in the console. The active controller makes them: this one, or another
+ * one that gets the request from here. A dry run says what would happen.
  */
 
 import { assertNever } from '../../base/assert.ts';

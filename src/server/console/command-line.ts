@@ -5,7 +5,10 @@ import { type NodeConfig, QUORATE } from '../../config/config.ts';
 import type { WithCommandLine } from './api.ts';
 import { asOf, type ConsoleNode } from './console-node.ts';
 
-/** `words` may contain text from users. With TLS, the command line names the configuration file, because that has the certificates. */
+/**
+ * `words` may contain text from users. With TLS, the command line names the configuration file, because that has the
+ * certificates.
+ */
 export function commandLine(config: NodeConfig, ...words: readonly string[]): string {
   const own = config.endpoints.find(({ name }) => name === QUORATE);
   const isOpen = config.security.listeners.QUORATE.protocol === 'plaintext' && own !== undefined;

@@ -1,6 +1,6 @@
 /**
- * Sends each query to a controller that can answer it: this one if possible, else others, through the client. If no leader is known,
- * queries for the leader fail at once.
+ * Sends each query to a controller that can answer it: this one if possible, else others, through the client. If no
+ * leader is known, queries for the leader fail at once.
  */
 
 import { errorOf, type Failure, QuorateError, succeeded } from '../../base/error.ts';

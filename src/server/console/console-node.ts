@@ -22,8 +22,8 @@ export interface ConsoleNode {
 }
 
 /**
- * The leader that this controller follows; null: none. Between failed elections, a controller follows the old leader again, so one that has
- * been silent for too long does not count.
+ * The leader that this controller follows; null: none. Between failed elections, a controller follows the old leader
+ * again, so one that has been silent for too long does not count.
  */
 export function leaderOf({ config, driver }: Pick<ConsoleNode, 'config' | 'driver'>): RaftStatus['leader'] {
   const { raft, msSinceLeader } = driver.inspect();

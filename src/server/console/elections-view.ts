@@ -1,6 +1,6 @@
 /**
- * GET /api/elections: the role changes of all controllers. Each controller records its own. The last answers are kept here, so that a
- * controller that is down still has its lane.
+ * GET /api/elections: the role changes of all controllers. Each controller records its own. The last answers are kept
+ * here, so that a controller that is down still has its lane.
  */
 
 import { orWhy } from '../../client/health/survey.ts';

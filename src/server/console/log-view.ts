@@ -1,6 +1,6 @@
 /**
- * GET /api/log: committed records from this node's own log, newest first. A search that finds little stops after a time limit, and says how
- * far it got.
+ * GET /api/log: committed records from this node's own log, newest first. A search that finds little stops after a time
+ * limit, and says how far it got.
  */
 
 import { readBatchHeader } from '../../schema/bytes/batch.ts';

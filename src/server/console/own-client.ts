@@ -1,6 +1,6 @@
 /**
- * The client with which this controller asks others. It uses the controller's own certificate. Its connections are closed some time after
- * the last request.
+ * The client with which this controller asks others. It uses the controller's own certificate. Its connections are
+ * closed some time after the last request.
  */
 
 import { AdminClient } from '../../client/admin-client.ts';

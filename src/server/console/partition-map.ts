@@ -1,6 +1,7 @@
 /**
- * GET /api/partitions/map: all partitions in the order of topic names, divided into cells of equal size. The cells follow from the topics
- * alone. Problems are counted in the order of the partition table, which is several times as fast.
+ * GET /api/partitions/map: all partitions in the order of topic names, divided into cells of equal size. The cells
+ * follow from the topics alone. Problems are counted in the order of the partition table, which is several times as
+ * fast.
  */
 import type { ReadonlyState } from '../../metadata/readonly-state.ts';
 import { partitionOf, type Topic } from '../../metadata/topics.ts';

@@ -1,4 +1,6 @@
-/** Finds partitions that the preferred replica does not lead, and those of them for which an election would change that. */
+/**
+ * Finds partitions that the preferred replica does not lead, and those of them for which an election would change that.
+ */
 
 import { AcceptableReplicas } from '../../controller/partitions/acceptable-replicas.ts';
 import type { ReadonlyState } from '../../metadata/readonly-state.ts';

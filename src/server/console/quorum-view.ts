@@ -1,6 +1,6 @@
 /**
- * GET /api/quorum: the progress of each controller, which the leader knows. Each controller reports its own role. Without a leader, the
- * page still shows every controller that answers.
+ * GET /api/quorum: the progress of each controller, which the leader knows. Each controller reports its own role.
+ * Without a leader, the page still shows every controller that answers.
  */
 
 import { orWhy } from '../../client/health/survey.ts';

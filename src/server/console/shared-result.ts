@@ -2,8 +2,8 @@
 import type { ConsoleNode } from './console-node.ts';
 
 /**
- * Returns a function that calls `ask` at most once until `freshMs` after its response. If `history` is given, a role change
- * discards the response too, because it may come from the old leader.
+ * Returns a function that calls `ask` at most once until `freshMs` after its response. If `history` is given, a role
+ * change discards the response too, because it may come from the old leader.
  */
 export function shared<T>(freshMs: number, ask: () => Promise<T>, history?: ConsoleNode['history']): () => Promise<T> {
   let last: { readonly response: Promise<T>; staleAtMs: number } | null = null;

@@ -1,6 +1,6 @@
 /**
- * Runs long scans in short slices, in turn, between the other work of this process. Other work waits for one slice at most, however many
- * scans are running.
+ * Runs long scans in short slices, in turn, between the other work of this process. Other work waits for one slice at
+ * most, however many scans are running.
  */
 const SLICE_MS = 2;
 

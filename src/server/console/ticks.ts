@@ -29,7 +29,10 @@ export class Ticks {
     };
   }
 
-  /** Sends an event soon. Role changes happen in the middle of a turn, sometimes several at once, so the event is sent after the turn. */
+  /**
+   * Sends an event soon. Role changes happen in the middle of a turn, sometimes several at once, so the event is sent
+   * after the turn.
+   */
   notifySoon(): void {
     if (this.#isDue) return;
     this.#isDue = true;

@@ -1,7 +1,7 @@
 /**
- * All topics sorted by name, for lists with pages. Numbers in names are compared by value. Topics are sorted in slices on the first request,
- * and again after topics were created or deleted. Sorting may take only a small part of the time. So among very many topics, a new one may
- * appear late.
+ * All topics sorted by name, for lists with pages. Numbers in names are compared by value. Topics are sorted in slices
+ * on the first request, and again after topics were created or deleted. Sorting may take only a small part of the time.
+ * So among very many topics, a new one may appear late.
  */
 
 import { naturalOrder } from '../../base/natural-order.ts';

@@ -134,7 +134,10 @@ export class TopicsView {
   }
 }
 
-/** A regular expression for `--topic` that matches names with this text. A comma is escaped, because it separates alternatives there. */
+/**
+ * A regular expression for `--topic` that matches names with this text. A comma is escaped, because it separates
+ * alternatives there.
+ */
 function patternOf(text: string, isLiteral: boolean): string {
   const letters = [...text].map((one) => {
     const [small, capital] = [one.toLowerCase(), one.toUpperCase()];

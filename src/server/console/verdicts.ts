@@ -1,6 +1,6 @@
 /**
- * Checks the cluster's health as `quorate cluster health` does. While a page is open, it does so every few seconds, and at once when
- * leader or epoch change.
+ * Checks the cluster's health as `quorate cluster health` does. While a page is open, it does so every few seconds, and
+ * at once when leader or epoch change.
  */
 import { setTimeout } from 'node:timers/promises';
 import { messageOf, QuorateError } from '../../base/error.ts';
@@ -84,9 +84,9 @@ export class Verdicts {
   }
 
   /**
-   * The command counts all partitions within one transaction. With very many partitions, other clients would wait for that every few
-   * seconds. With mtls, other controllers may reject the command from this one. In both cases, watch whether the leader commits its own
-   * records.
+   * The command counts all partitions within one transaction. With very many partitions, other clients would wait for
+   * that every few seconds. With mtls, other controllers may reject the command from this one. In both cases, watch
+   * whether the leader commits its own records.
    */
   async #propose(): Promise<NonNullable<Proposal>> {
     if (this.#client.node.driver.inspect().state.partitions.liveRows > MANY_PARTITIONS) return this.#watchCommit();

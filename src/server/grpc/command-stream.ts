@@ -4,13 +4,13 @@
  *
  * 1. Every received command is answered once, unless the stream has ended.
  * 2. At most `maxCommandsPerStream` are in flight; one more is answered OVERLOADED and not submitted.
- * 3. While responses wait for a slow client, nothing is read from it. If more than `maxWaitingResponseBytes` wait, further
- *    reads are answered OVERLOADED, which limits the memory for one client. Responses to writes are about as small as
- *    their requests, and are never replaced by a false error. A response that is too large to be sent at all, such as
- *    for elections in a whole cluster, is replaced by an error that says so.
+ * 3. While responses wait for a slow client, nothing is read from it. If more than `maxWaitingResponseBytes` wait,
+ *    further reads are answered OVERLOADED, which limits the memory for one client. Responses to writes are about as
+ *    small as their requests, and are never replaced by a false error. A response that is too large to be sent at all,
+ *    such as for elections in a whole cluster, is replaced by an error that says so.
  * 4. Commands are decoded one at a time, in turns with other connections. All that waits counts against the budget.
- * 5. At most `maxReadsPerStream` reads are in flight; the next one waits, and so do the commands behind it. A small read
- *    can have a large response, and this limits the work for a client that does not read, or has gone.
+ * 5. At most `maxReadsPerStream` reads are in flight; the next one waits, and so do the commands behind it. A small
+ *    read can have a large response, and this limits the work for a client that does not read, or has gone.
  */
 
 import { totalLength } from '../../base/bytes.ts';

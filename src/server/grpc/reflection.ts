@@ -61,7 +61,10 @@ interface DescribedFile {
   readonly bytes: Uint8Array;
 }
 
-/** Returns the handler of calls. `descriptors` returns an encoded FileDescriptorSet; it is called with the first request. */
+/**
+ * Returns the handler of calls. `descriptors` returns an encoded FileDescriptorSet; it is called with the first
+ * request.
+ */
 export function reflection(descriptors: () => Uint8Array): (call: ServerDuplexStream<Buffer, Buffer>) => void {
   let files: readonly DescribedFile[] | null = null;
   return (call) => {

@@ -1,4 +1,7 @@
-/** Encodes a long response part by part while it is made, so that no step encodes all of it. The bytes take less memory than the objects. */
+/**
+ * Encodes a long response part by part while it is made, so that no step encodes all of it. The bytes take less memory
+ * than the objects.
+ */
 
 import protobuf from 'protobufjs/minimal.js';
 import { concatenated, totalLength } from '../../base/bytes.ts';
@@ -66,7 +69,10 @@ function piecesOfReply(parts: readonly EncodedPart[]): readonly Uint8Array[] {
   return joined;
 }
 
-/** Joins an item that was split: a message with one field, which is the split message. Everything after the item is kept. */
+/**
+ * Joins an item that was split: a message with one field, which is the split message. Everything after the item is
+ * kept.
+ */
 function joinedItem(pieces: readonly Uint8Array[]): readonly Uint8Array[] {
   const items = pieces.map((bytes) => opened(bytes, 0));
   const bodies = items.map(({ body }) => opened(body, 0));
@@ -77,7 +83,10 @@ function joinedItem(pieces: readonly Uint8Array[]): readonly Uint8Array[] {
   return [...head, ...bodies.map(({ body }) => body), ...items.map(({ rest }) => rest)];
 }
 
-/** Joins the frames of one response that came in parts. The result stays in pieces: copying megabytes would block the event loop. */
+/**
+ * Joins the frames of one response that came in parts. The result stays in pieces: copying megabytes would block the
+ * event loop.
+ */
 export function joinedFrame(frames: readonly EncodedPart[]): readonly Uint8Array[] {
   const [first] = frames;
   if (first === undefined || frames.length === 1) return frames.map(({ bytes }) => bytes);
@@ -111,7 +120,10 @@ function varint(value: number): Uint8Array {
   return protobuf.Writer.create().uint32(value).finish();
 }
 
-/** The error that replaces a response which is too large to be sent. If the command was carried out, the text says so, so that it is not repeated. */
+/**
+ * The error that replaces a response which is too large to be sent. If the command was carried out, the text says so,
+ * so that it is not repeated.
+ */
 export function responseTooLarge(reply: Reply | null, bytes: number, limit: number): Failure {
   const what = `the response has ${bytes} bytes, but the limit is ${limit}; ask for less at a time`;
   if (reply === null || isRead(reply)) return failure('MESSAGE_TOO_LARGE', what);

@@ -1,6 +1,7 @@
 /**
- * The gRPC server of a controller: RaftService, BrokerService, AdminService, health and reflection. It owns the calls on the
- * connections that it gets, and passes requests to the driver through {@link ControllerService} and {@link RaftStreams}.
+ * The gRPC server of a controller: RaftService, BrokerService, AdminService, health and reflection. It owns the calls
+ * on the connections that it gets, and passes requests to the driver through {@link ControllerService} and
+ * {@link RaftStreams}.
  */
 
 import { readFileSync } from 'node:fs';
@@ -65,7 +66,10 @@ export interface GrpcServerOptions {
 
 /** A server that gets its connections from a port. */
 export interface GrpcServer {
-  /** Serves a client that speaks HTTP/2, or a client or controller that begins with a greeting. Its first bytes are still to be read. */
+  /**
+   * Serves a client that speaks HTTP/2, or a client or controller that begins with a greeting. Its first bytes are
+   * still to be read.
+   */
   take(arrival: Arrival): void;
   /** The limits of this listener and of the rest of the process. */
   bounds(): readonly BoundUse[];
@@ -230,8 +234,8 @@ function register(
       call.emit('error', failedCall(failureOf(error)));
     }
   };
-  // On the wire, a single response is a stream with one message. Served as a stream, it reports when the client has read
-  // the response, which gRPC does not do for unary calls.
+  // On the wire, a single response is a stream with one message. Served as a stream, it reports when the client has
+  // read the response, which gRPC does not do for unary calls.
   const definition = { serve: { ...method, responseStream: true } };
   for (const server of servers) server.addService(definition, { serve: serve as UntypedHandleCall });
 }

@@ -1,4 +1,7 @@
-/** The page of the console, as built by console/vite.config.mjs. Its views have their own addresses, which all return the same file. */
+/**
+ * The page of the console, as built by console/vite.config.mjs. Its views have their own addresses, which all return
+ * the same file.
+ */
 
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { extname, join, relative, sep } from 'node:path';
@@ -38,8 +41,8 @@ const FOR_PROGRAMS = /^(api|assets)\//;
 const FOR_GOOD = { 'Cache-Control': 'public, max-age=31536000, immutable' };
 
 /**
- * One route for each built file, which is read once, and `index.html` for `/` and all views. Other addresses get the same page with
- * status 404. If the files are missing, the page says how to build them.
+ * One route for each built file, which is read once, and `index.html` for `/` and all views. Other addresses get the
+ * same page with status 404. If the files are missing, the page says how to build them.
  */
 export function consolePage(): readonly Route[] {
   if (!existsSync(join(FOLDER, 'index.html'))) {

@@ -1,10 +1,13 @@
 /**
- * Serves HTTP: the console for browsers, metrics for Prometheus, probes. Gets its connections from a port that has ended TLS.
+ * Serves HTTP: the console for browsers, metrics for Prometheus, probes. Gets its connections from a port that has
+ * ended TLS.
  *
- * 1. Headers, bodies, connections, event streams and the time for each are limited, so that no client can cause much load.
+ * 1. Headers, bodies, connections, event streams and the time for each are limited, so that no client can cause much
+ *    load.
  * 2. Pages of other sites cannot change anything (same-site.ts).
  * 3. Errors of a route are answered; those that are not typed failures are also logged.
- * 4. If there are passwords, each request is authorized by the one that it contains (Basic, RFC 7617), not by an earlier one.
+ * 4. If there are passwords, each request is authorized by the one that it contains (Basic, RFC 7617), not by an
+ *    earlier one.
  */
 
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
@@ -42,7 +45,10 @@ interface Client {
   readonly login: Login | null;
   /** Number of requests whose responses are not sent yet. */
   requests: number;
-  /** The credentials of the last request, who sent it, and until when that counts: deriving keys takes time, and passwords change. */
+  /**
+   * The credentials of the last request, who sent it, and until when that counts: deriving keys takes time, and
+   * passwords change.
+   */
   last: (Known & { readonly credentials: string; readonly untilMs: number }) | null;
 }
 

@@ -49,7 +49,10 @@ export interface Route {
 /** The path of a route for every address that no other route has. */
 export const REST = '/*';
 
-/** The parameters of a path that matches the route; null: it does not match. Throws INVALID_ARGUMENT for an invalid escape. */
+/**
+ * The parameters of a path that matches the route; null: it does not match. Throws INVALID_ARGUMENT for an invalid
+ * escape.
+ */
 export function parametersOf({ path }: Route, requested: string): Readonly<Record<string, string>> | null {
   const [wanted, given] = [path.split('/'), requested.split('/')];
   const rest = wanted.at(-1) === '*';

@@ -1,7 +1,7 @@
 /**
- * Probes for process managers. `/livez`: the process runs. It does not depend on a quorum, or every controller of a cluster
- * without one would be killed. `/readyz`: it can serve clients; `?verbose` lists each check, and `?exclude=broker`
- * leaves out the Kafka broker of the node. `/health`: the same, as in etcd.
+ * Probes for process managers. `/livez`: the process runs. It does not depend on a quorum, or every controller of a
+ * cluster without one would be killed. `/readyz`: it can serve clients; `?verbose` lists each check, and
+ * `?exclude=broker` leaves out the Kafka broker of the node. `/health`: the same, as in etcd.
  */
 import type { HttpRequest, HttpResponse, Route } from './http-route.ts';
 import { json } from './json-response.ts';

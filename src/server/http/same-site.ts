@@ -11,7 +11,10 @@ export const CONSOLE_HEADER = 'x-quorate-console';
 
 type Headers = Readonly<Record<string, string | readonly string[] | undefined>>;
 
-/** Why the request is refused; null: it is allowed. `names`: host names of this machine, besides addresses and localhost. */
+/**
+ * Why the request is refused; null: it is allowed. `names`: host names of this machine, besides addresses and
+ * localhost.
+ */
 export function foreignChange(headers: Headers, names: ReadonlySet<string>): string | null {
   if (headers[CONSOLE_HEADER] === undefined) return `changes need the header ${CONSOLE_HEADER}`;
   if (!/^application\/json\b/i.test(String(headers['content-type']))) return 'changes must be sent as application/json';

@@ -63,7 +63,10 @@ export class BrokerFollower {
     });
   }
 
-  /** A snapshot instead of the records up to `end`, if the broker cannot read them. Calls back once there is one, like {@link next}. */
+  /**
+   * A snapshot instead of the records up to `end`, if the broker cannot read them. Calls back once there is one, like
+   * {@link next}.
+   */
   replace(end: Offset, maxBytes: number, done: (followed: Followed) => void): void {
     this.#follow(null, offset(end - 1));
     this.#stream?.ask({ maxBytes, done });

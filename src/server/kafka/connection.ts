@@ -14,7 +14,10 @@ import { protocolOf } from '../../net/port/detect-protocol.ts';
 
 const SIZE_BYTES = 4;
 
-/** Takes the response to a frame; null ends the connection. `isLast`: the connection ends once the client has the response. */
+/**
+ * Takes the response to a frame; null ends the connection. `isLast`: the connection ends once the client has the
+ * response.
+ */
 export type SendResponse = (frame: Uint8Array | null, isLast?: boolean) => void;
 
 export interface ConnectionOptions {

@@ -58,7 +58,8 @@ const envelope: Handler<'Envelope'> = ({ body }, context, respond) => {
         `${api} is not allowed in an Envelope, because brokers do not forward it`,
       );
     serveFrame(body.requestData, client, (frame) => {
-      // The broker finds the leader and sends the request again. It does not read the content of the response, and its client could do nothing with it.
+      // The broker finds the leader and sends the request again. It does not read the content of the response, and its
+      // client could do nothing with it.
       if (isElsewhere) respond({ errorCode: ERROR_NUMBERS.NOT_CONTROLLER });
       else if (frame === null) respond({ errorCode: ERROR_NUMBERS.UNSUPPORTED_VERSION });
       else respond({ errorCode: ERROR_NUMBERS.NONE, responseData: frame });

@@ -1,4 +1,7 @@
-/** Converts our errors to Kafka's. Codes below 1000 are Kafka's own; the others become errors that a Kafka broker or client can handle. */
+/**
+ * Converts our errors to Kafka's. Codes below 1000 are Kafka's own; the others become errors that a Kafka broker or
+ * client can handle.
+ */
 import { ERROR_NUMBERS, type ErrorCode, type Failure } from '../../base/error.ts';
 
 /** The first number that Kafka does not know. */

@@ -2,7 +2,8 @@
  * The role for each request that is not a command, and its response if the client lacks that role. Commands are checked
  * when they are run (`run` in serving.ts).
  *
- * No response here stops a broker: a broker that gets CLUSTER_AUTHORIZATION_FAILED from a Fetch or FetchSnapshot exits at once.
+ * No response here stops a broker: a broker that gets CLUSTER_AUTHORIZATION_FAILED from a Fetch or FetchSnapshot exits
+ * at once.
  */
 
 import { ERROR_NUMBERS, type Failure } from '../../base/error.ts';
@@ -37,7 +38,8 @@ export const GUARDS: { readonly [A in ApiName]?: Guard<A> } = {
   DescribeQuorum: { role: 'readOnly', refused: (_, failure) => ({ ...problemOf(failure), topics: [] }) },
   DescribeCluster: {
     role: 'readOnly',
-    // Kafka's brokers describe themselves to every client; its controllers do so only to clients that may alter the cluster.
+    // Kafka's brokers describe themselves to every client; its controllers do so only to clients that may alter the
+    // cluster.
     need: ({ endpointType }) => (endpointType === CONTROLLERS ? onCluster('ALTER') : null),
     refused: ({ endpointType }, failure) => ({ ...problemOf(failure), endpointType, clusterId: '', brokers: [] }),
   },

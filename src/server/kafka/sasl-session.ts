@@ -1,10 +1,12 @@
 /**
  * The login of a client on a connection with passwords (SASL).
  *
- * 1. Before the login, a client may only ask for the supported versions. Everything else is refused with an explanation.
- * 2. A refused client does not learn whether user, password or mechanism is wrong; only the log shows it. Its response is
- *    delayed, so that nobody can try many passwords. Only its own connection waits, and then ends.
- * 3. If sessions are limited, the client must log in again, as the same user with the same mechanism, or the connection ends.
+ * 1. Before the login, a client may only ask for the supported versions. Everything else is refused with an
+ *    explanation.
+ * 2. A refused client does not learn whether user, password or mechanism is wrong; only the log shows it. Its response
+ *    is delayed, so that nobody can try many passwords. Only its own connection waits, and then ends.
+ * 3. If sessions are limited, the client must log in again, as the same user with the same mechanism, or the connection
+ *    ends.
  * 4. When a user is removed or gets another password, the user's connections end.
  */
 
@@ -134,7 +136,10 @@ export class SaslSession {
     }
   }
 
-  /** Whether the next frame is a message of the mechanism without a request around it: clients before Kafka 1.0 log in this way. */
+  /**
+   * Whether the next frame is a message of the mechanism without a request around it: clients before Kafka 1.0 log in
+   * this way.
+   */
   get takesBareMessages(): boolean {
     return this.#exchange?.isBare === true;
   }

@@ -20,7 +20,10 @@ import type { OwnNode } from './own-node.ts';
 import type { SaslSession } from './sasl-session.ts';
 import type { Turns } from './turns.ts';
 
-/** What a broker's Fetch may get: what follows its position, nothing for now, or a snapshot that ends at `minOffset` or later. */
+/**
+ * What a broker's Fetch may get: what follows its position, nothing for now, or a snapshot that ends at `minOffset` or
+ * later.
+ */
 export type FetchAdmission =
   | { readonly kind: 'serve' }
   | { readonly kind: 'hold' }
@@ -78,8 +81,9 @@ export function run<C extends Command>(context: Context, command: C, done: Done<
 }
 
 /**
- * Runs a query whose response may be long, and passes each part to `add` as soon as it is made. So no step converts all of it.
- * `begin` creates what collects the parts. It is called again if the response starts again. After a failure, `done` gets an empty one.
+ * Runs a query whose response may be long, and passes each part to `add` as soon as it is made. So no step converts all
+ * of it. `begin` creates what collects the parts. It is called again if the response starts again. After a failure,
+ * `done` gets an empty one.
  */
 export function ask<C extends Command, T>(
   context: Context,

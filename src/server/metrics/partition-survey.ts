@@ -3,8 +3,8 @@
  * other work.
  *
  * Invariants
- *   1  a slice works for at most about SLICE_MS, and walks take at most one part in REST of the time
- *   2  a walk begins only if the metadata has changed since the last one began, and there was a request within the last minute
+ *   1 a slice works for at most about SLICE_MS, and walks take at most one part in REST of the time 2 a walk begins
+ *   only if the metadata has changed since the last one began, and there was a request within the last minute
  */
 
 import type { Clock } from '../../base/clock.ts';
@@ -76,13 +76,19 @@ export class PartitionSurvey {
     return this.#last?.failed.list() ?? [];
   }
 
-  /** Resolves when the counts are up to date: if the metadata has changed there is a walk first, unless walks must pause. */
+  /**
+   * Resolves when the counts are up to date: if the metadata has changed there is a walk first, unless walks must
+   * pause.
+   */
   counted(): Promise<void> {
     this.#ask();
     return this.#walk === null ? Promise.resolve() : new Promise((resolve) => this.#waiting.push(resolve));
   }
 
-  /** Whether any partition of the topic had the problem at the last walk. For the exact present state of one topic, use `countRows`. */
+  /**
+   * Whether any partition of the topic had the problem at the last walk. For the exact present state of one topic, use
+   * `countRows`.
+   */
   hasProblem(topic: Topic, problem: PartitionProblem): boolean {
     this.#ask();
     return ((this.#last?.problems[topic.number] ?? 0) & PROBLEMS[problem]) !== 0;

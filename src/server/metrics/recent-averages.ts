@@ -1,4 +1,7 @@
-/** Averages and rates over the last half minute, as in Kafka's metrics: for dashboards that cannot derive them from counters. */
+/**
+ * Averages and rates over the last half minute, as in Kafka's metrics: for dashboards that cannot derive them from
+ * counters.
+ */
 import type { Histogram } from './histogram.ts';
 
 const WINDOW_MS = 30_000;

@@ -16,7 +16,10 @@ import type { BrokerRow } from '../console/api.ts';
 export const PROBLEMS = { offline: 1, underReplicated: 2, underMinIsr: 4, notPreferred: 8 } as const;
 export type PartitionProblem = keyof typeof PROBLEMS;
 
-/** Number of partitions with each problem. A partition without a leader counts only as offline, not as led by another than the preferred replica. */
+/**
+ * Number of partitions with each problem. A partition without a leader counts only as offline, not as led by another
+ * than the preferred replica.
+ */
 export type RowCounts = Record<PartitionProblem, number>;
 
 /** Defaults for topics without settings of their own. */
@@ -31,7 +34,10 @@ export function brokerStateOf({ fenced, inControlledShutdown }: BrokerRegistrati
   return inControlledShutdown ? 'stopping' : 'unfenced';
 }
 
-/** Adds the rows [from, to) to `counts`. `note` is called for each row with a problem: the number of its topic, a mask, and the row. */
+/**
+ * Adds the rows [from, to) to `counts`. `note` is called for each row with a problem: the number of its topic, a mask,
+ * and the row.
+ */
 export function countRows(
   state: ReadonlyState,
   defaults: TopicDefaults,

@@ -1,6 +1,7 @@
 /**
- * Wraps the service of a controller to log changes: what was changed, by whom and from which address. Rejected changes are logged, too. The
- * first change of a kind is logged right after its reply. Further ones within a second share one line.
+ * Wraps the service of a controller to log changes: what was changed, by whom and from which address. Rejected changes
+ * are logged, too. The first change of a kind is logged right after its reply. Further ones within a second share one
+ * line.
  */
 
 import { type Failure, isFailure } from '../../base/error.ts';
@@ -18,7 +19,10 @@ const MAX_NAMES = 20;
 const SHARED_MS = 1000;
 const NO_CLIENT: Origin = { principal: null, address: null };
 
-/** Errors that are not logged: clients retry after them, or nothing had to be done. Missing rights are logged where they are checked. */
+/**
+ * Errors that are not logged: clients retry after them, or nothing had to be done. Missing rights are logged where they
+ * are checked.
+ */
 const PASSING: ReadonlySet<string> = new Set(['NOT_CONTROLLER', 'OVERLOADED', 'SHUTTING_DOWN', 'ELECTION_NOT_NEEDED']);
 
 export interface LoggedService extends ControllerService {

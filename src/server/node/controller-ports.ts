@@ -1,7 +1,7 @@
 /**
- * Opens the ports of a controller as configured. The first port, that of QUORATE, speaks gRPC and Kafka's protocol. The others are for
- * Kafka's brokers and speak only Kafka's protocol. Owns the ports and the certificates. At every start, it logs a warning for each port
- * that is open to everybody.
+ * Opens the ports of a controller as configured. The first port, that of QUORATE, speaks gRPC and Kafka's protocol. The
+ * others are for Kafka's brokers and speak only Kafka's protocol. Owns the ports and the certificates. At every start,
+ * it logs a warning for each port that is open to everybody.
  */
 
 import type { Socket } from 'node:net';
@@ -87,7 +87,10 @@ export class ControllerPorts {
     });
   }
 
-  /** Opens all ports and returns the address of the first. If a port cannot be opened, rejects with INVALID_ARGUMENT that names the address. */
+  /**
+   * Opens all ports and returns the address of the first. If a port cannot be opened, rejects with INVALID_ARGUMENT
+   * that names the address.
+   */
   async open({ grpc, kafka, http }: Servers, state: State): Promise<string> {
     const addresses: string[] = [];
     for (const listener of this.#listeners) {

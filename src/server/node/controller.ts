@@ -25,8 +25,8 @@ export class Controller {
   }
 
   /**
-   * Starts the controller. Rejects with QuorateError: INVALID_ARGUMENT (configuration, port in use), STORAGE_STATE (directory not
-   * formatted, of another node or cluster, or in use), CORRUPT (damaged files).
+   * Starts the controller. Rejects with QuorateError: INVALID_ARGUMENT (configuration, port in use), STORAGE_STATE
+   * (directory not formatted, of another node or cluster, or in use), CORRUPT (damaged files).
    */
   static async start({ config: file, nodeId, logger }: ControllerStart): Promise<Controller> {
     const { config } = loadConfig(file);

@@ -1,10 +1,12 @@
 /**
- * The role changes that this node has seen. The list has a limited length, and a small file keeps it for the next start.
+ * The role changes that this node has seen. The list has a limited length, and a small file keeps it for the next
+ * start.
  *
  * Invariants:
- * 1. Nothing waits for the file. If it cannot be read or written, this is logged once, and the list continues in memory.
- * 2. Only one write runs at a time; the next one contains what was added meanwhile. Nothing is flushed. After a power loss the end may be
- *    missing, or the file may be unreadable. Then it is renamed.
+ * 1. Nothing waits for the file. If it cannot be read or written, this is logged once, and the list continues in
+ *    memory.
+ * 2. Only one write runs at a time; the next one contains what was added meanwhile. Nothing is flushed. After a power
+ *    loss the end may be missing, or the file may be unreadable. Then it is renamed.
  */
 
 import { messageOf } from '../../base/error.ts';

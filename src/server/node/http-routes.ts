@@ -39,7 +39,10 @@ function metricsRoute(metrics: NodeMetrics): Route {
   return { method: 'GET', path: '/metrics', role: 'readOnly', handle: ({ query }) => respond(query.get('compat')) };
 }
 
-/** Host names under which browsers may request changes: the names of this machine, and those in this node's configuration. */
+/**
+ * Host names under which browsers may request changes: the names of this machine, and those in this node's
+ * configuration.
+ */
 export function namesOf({ endpoints, http, nodeId, controllers }: NodeConfig): ReadonlySet<string> {
   const own = controllers.filter(({ id }) => id === nodeId).flatMap((controller) => controller.endpoints);
   const hosts = [hostname(), http?.host ?? '', ...[...endpoints, ...own].map(({ host }) => host)];

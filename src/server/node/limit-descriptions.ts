@@ -1,6 +1,6 @@
 /**
- * The names of a controller's limits, and what each one counts (see docs/settings.md). Metrics and log lines use the same names. The names
- * are stable, and a test compares this list with a running controller.
+ * The names of a controller's limits, and what each one counts (see docs/settings.md). Metrics and log lines use the
+ * same names. The names are stable, and a test compares this list with a running controller.
  */
 export const LIMIT_DESCRIPTIONS = {
   waiting_commands: 'Commands that wait to be processed or committed (limits.maxWaitingCommands).',

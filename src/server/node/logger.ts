@@ -1,6 +1,6 @@
 /**
- * Log lines in JSON, one event per line, each with a stable event name, the node's id and its epoch. On a terminal the same lines are
- * formatted for people. Secrets are never logged.
+ * Log lines in JSON, one event per line, each with a stable event name, the node's id and its epoch. On a terminal the
+ * same lines are formatted for people. Secrets are never logged.
  */
 
 import { type DestinationStream, type Logger as PinoLogger, pino, stdTimeFunctions } from 'pino';
@@ -26,7 +26,9 @@ export interface LoggerOptions {
 export interface Logger {
   /** `event` is a stable name, such as `topics-created`. Later releases may add names. */
   log(level: LogLevel, event: string, detail?: LogDetail): void;
-  /** Lines below this level are dropped. Optional: without it, the level can neither be read nor changed at run time. */
+  /**
+   * Lines below this level are dropped. Optional: without it, the level can neither be read nor changed at run time.
+   */
   level?: LogLevel;
   /** Adds the epoch that `epoch` returns to all further lines; null: not known yet. */
   setEpochSource(epoch: () => number | null): void;
@@ -38,8 +40,8 @@ export interface NodeLogger extends Logger {
 }
 
 /**
- * Creates a logger that writes each line before it returns, so that a crash loses none. It never waits for a slow or missing reader of
- * standard output: lines are buffered up to a limit, then dropped and counted.
+ * Creates a logger that writes each line before it returns, so that a crash loses none. It never waits for a slow or
+ * missing reader of standard output: lines are buffered up to a limit, then dropped and counted.
  */
 export function createLogger(options: LoggerOptions): NodeLogger {
   let epochNow: () => number | null = () => null;

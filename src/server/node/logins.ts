@@ -12,8 +12,8 @@ import type { Caller } from '../access/caller.ts';
 import type { LoginOptions } from '../kafka/sasl-session.ts';
 
 /**
- * The login options for each connection (`peer`) of a port, with the users from the configuration and from the metadata.
- * null: the port has no password logins.
+ * The login options for each connection (`peer`) of a port, with the users from the configuration and from the
+ * metadata. null: the port has no password logins.
  */
 export function loginOptionsOf(
   { security: { sasl } }: PortConfig,
@@ -35,13 +35,16 @@ export function loginOptionsOf(
 }
 
 /**
- * Checks one login at a time. A check takes milliseconds on the threads that also write the log to disk. Clients that try many passwords
- * must not delay these writes.
+ * Checks one login at a time. A check takes milliseconds on the threads that also write the log to disk. Clients that
+ * try many passwords must not delay these writes.
  */
 export class Logins {
   #last: Promise<unknown> = Promise.resolve();
 
-  /** Tries all mechanisms of the listener. If none accepts the password, returns null after the usual delay for failed logins. */
+  /**
+   * Tries all mechanisms of the listener. If none accepts the password, returns null after the usual delay for failed
+   * logins.
+   */
   async login(
     login: LoginOptions,
     name: string,

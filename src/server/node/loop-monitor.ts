@@ -2,7 +2,10 @@
 import { createHistogram, type RecordableHistogram } from 'node:perf_hooks';
 import type { Histogram } from '../metrics/histogram.ts';
 
-/** The sampling intervals. A stall may be underestimated by up to one interval. Each sample wakes the process, so an idle one takes few. */
+/**
+ * The sampling intervals. A stall may be underestimated by up to one interval. Each sample wakes the process, so an
+ * idle one takes few.
+ */
 const BUSY_INTERVAL_MS = 10;
 const IDLE_INTERVAL_MS = 200;
 /** The process is busy if its event loop works for this share of the time, and for BUSY_FOR_MS afterwards. */

@@ -1,6 +1,6 @@
 /**
- * The metrics of a running controller. Values that need no counting are read on request. Owns the partition counts and the samples of the
- * last minutes, which the console shows, too.
+ * The metrics of a running controller. Values that need no counting are read on request. Owns the partition counts and
+ * the samples of the last minutes, which the console shows, too.
  */
 
 import { stat, statfs } from 'node:fs';

@@ -19,8 +19,9 @@ export class NodeScheduler implements Scheduler {
   }
 
   /**
-   * The driver asks for another time at the end of each turn, usually a later one. A new timer in each turn would cost too much, and so
-   * would a timer that wakes the process for nothing. So the old one is kept as long as it covers half of the wait.
+   * The driver asks for another time at the end of each turn, usually a later one. A new timer in each turn would cost
+   * too much, and so would a timer that wakes the process for nothing. So the old one is kept as long as it covers half
+   * of the wait.
    */
   wakeAt(atMs: number, callback: () => void): void {
     if (atMs === Number.POSITIVE_INFINITY) {

@@ -1,7 +1,7 @@
 /**
- * Writes lines to a reader that may be slow, blocked or gone, such as a log shipper, a pager or a suspended terminal. While the reader
- * keeps up, each line is written before `write` returns, so that a crash loses none. Otherwise lines are buffered. Beyond a limit they are
- * dropped and counted, and the count is reported when the reader has caught up.
+ * Writes lines to a reader that may be slow, blocked or gone, such as a log shipper, a pager or a suspended terminal.
+ * While the reader keeps up, each line is written before `write` returns, so that a crash loses none. Otherwise lines
+ * are buffered. Beyond a limit they are dropped and counted, and the count is reported when the reader has caught up.
  *
  * Invariants:
  * 1. `write` never blocks.

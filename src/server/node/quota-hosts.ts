@@ -1,6 +1,6 @@
 /**
- * Resolves the host names in new quotas before the controller checks them, because the controller does no I/O. One name at a time, because
- * look-ups run on the threads that write the log.
+ * Resolves the host names in new quotas before the controller checks them, because the controller does no I/O. One name
+ * at a time, because look-ups run on the threads that write the log.
  */
 import { lookup } from 'node:dns/promises';
 import { isHostName } from '../../controller/security/alter-client-quotas.ts';

@@ -1,6 +1,7 @@
 /**
- * Decides whether a controller can serve: it must know a leader and have caught up with it. Usually a few records are still on their way.
- * So the controller has caught up once it has applied what was committed at the previous check. This holds until it loses its leader.
+ * Decides whether a controller can serve: it must know a leader and have caught up with it. Usually a few records are
+ * still on their way. So the controller has caught up once it has applied what was committed at the previous check.
+ * This holds until it loses its leader.
  */
 import type { Offset } from '../../base/ids.ts';
 import type { NodeStatus } from '../../schema/descriptions.ts';

@@ -1,6 +1,6 @@
 /**
- * Notifies systemd that the node is ready, and then regularly that it is alive, if the unit requests that (`Type=notify`,
- * `WatchdogSec=`). Node does not support datagram Unix sockets, so `systemd-notify` sends the messages.
+ * Notifies systemd that the node is ready, and then regularly that it is alive, if the unit requests that
+ * (`Type=notify`, `WatchdogSec=`). Node does not support datagram Unix sockets, so `systemd-notify` sends the messages.
  */
 import { execFile } from 'node:child_process';
 import type { NodeLogger } from './logger.ts';

@@ -30,9 +30,9 @@ function withoutWaiting(fd: 1 | 2): WriteSome {
 }
 
 /**
- * Whether writes block is a property of the open file. This process shares that with its parent, and other programs can change it. So pipes
- * and terminals are opened again, for this process alone. Where that is impossible, rely on Node, which makes pipes and sockets
- * non-blocking.
+ * Whether writes block is a property of the open file. This process shares that with its parent, and other programs can
+ * change it. So pipes and terminals are opened again, for this process alone. Where that is impossible, rely on Node,
+ * which makes pipes and sockets non-blocking.
  */
 function ownDescription(fd: 1 | 2): number {
   const stream = fd === 1 ? process.stdout : process.stderr;

@@ -1,9 +1,11 @@
 /**
- * Builds a controller from its directory, ports, connections to other controllers, and the driver. Owns the order of start and stop.
+ * Builds a controller from its directory, ports, connections to other controllers, and the driver. Owns the order of
+ * start and stop.
  *
- * Start: the directory is locked before anything is read from it. The driver runs only after the ports are open, so a process whose port is
- * in use sends and writes nothing. If the disk is full, the start waits for space.
- * Stop: health turns NOT_SERVING, leadership is transferred, and the log is closed. Then open calls are cancelled and the lock is released.
+ * Start: the directory is locked before anything is read from it. The driver runs only after the ports are open, so a
+ * process whose port is in use sends and writes nothing. If the disk is full, the start waits for space. Stop: health
+ * turns NOT_SERVING, leadership is transferred, and the log is closed. Then open calls are cancelled and the lock is
+ * released.
  */
 
 import { randomBytes } from 'node:crypto';
@@ -100,8 +102,8 @@ export interface StartOptions {
 }
 
 /**
- * Starts a controller. Waits if the disk is full. Rejects with QuorateError: STORAGE_STATE (directory not formatted, of another node or
- * cluster, or in use), CORRUPT, INVALID_ARGUMENT (port in use).
+ * Starts a controller. Waits if the disk is full. Rejects with QuorateError: STORAGE_STATE (directory not formatted, of
+ * another node or cluster, or in use), CORRUPT, INVALID_ARGUMENT (port in use).
  */
 export async function startController(options: StartOptions): Promise<RunningController> {
   const { config, logger } = options;

@@ -6,7 +6,10 @@ import type { NodeLogger } from './logger.ts';
 /** Not shorter, because each attempt may read the whole log. */
 const RETRY_MS = 2_000;
 
-/** Repeats `attempt` as long as it fails with NO_SPACE, and returns its result. Rejects with SHUTTING_DOWN when interrupted. */
+/**
+ * Repeats `attempt` as long as it fails with NO_SPACE, and returns its result. Rejects with SHUTTING_DOWN when
+ * interrupted.
+ */
 export async function onceThereIsSpace<T>(
   attempt: () => T,
   logger: NodeLogger,

@@ -6,7 +6,10 @@ import { systemCodeOf } from '../../base/error.ts';
 const PAUSE = new Int32Array(new SharedArrayBuffer(4));
 const PAUSE_MS = 2;
 
-/** Writes all of `text`, and waits while a pipe is full. Throws errors of the system, such as EPIPE if the reader is gone. */
+/**
+ * Writes all of `text`, and waits while a pipe is full. Throws errors of the system, such as EPIPE if the reader is
+ * gone.
+ */
 export function writeWhole(fd: number, text: string): void {
   const bytes = Buffer.from(text);
   let at = 0;

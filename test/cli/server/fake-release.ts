@@ -10,7 +10,9 @@ echo 'Exception in thread "main" org.apache.kafka.common.config.ConfigException:
 	at kafka.server.KafkaConfig.<init>(KafkaConfig.scala:1)' >&2
 exit 1`;
 
-/** Sets JAVA_HOME and KAFKA_HOME to `dir` until the test ends. `broker`: the shell script that stands for the broker. */
+/**
+ * Sets JAVA_HOME and KAFKA_HOME to `dir` until the test ends. `broker`: the shell script that stands for the broker.
+ */
 export function useFakeRelease(dir: string, broker = 'exit 0', version = '4.0.0'): void {
   const files = { 'bin/java': JAVA, 'bin/kafka-server-start.sh': broker, [`libs/kafka_2.13-${version}.jar`]: '' };
   for (const [name, script] of Object.entries(files)) {

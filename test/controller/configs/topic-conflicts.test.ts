@@ -1,4 +1,7 @@
-/** Conflicts between topic configs that test/kafka/vectors does not cover: at creation, and in configs stored by an earlier release. */
+/**
+ * Conflicts between topic configs that test/kafka/vectors does not cover: at creation, and in configs stored by an
+ * earlier release.
+ */
 
 import { expect, test } from 'vitest';
 import { isFailure } from '../../../src/base/error.ts';

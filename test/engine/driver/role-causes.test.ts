@@ -6,7 +6,10 @@ import { SingleNode } from './single-node.ts';
 import { SmallCluster } from './small-cluster.ts';
 
 const SCRIPTS = join(import.meta.dirname, '..', '..', 'raft', 'scripts');
-/** Causes that only the driver can produce. They are tested below, except for a record that cannot be applied, which would be a bug. */
+/**
+ * Causes that only the driver can produce. They are tested below, except for a record that cannot be applied, which
+ * would be a bug.
+ */
 const OF_THE_DRIVER = ['no-space', 'not-writable'];
 
 function reported(node: SingleNode): string[] {

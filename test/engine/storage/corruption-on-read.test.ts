@@ -1,4 +1,7 @@
-/** Damage that appears only when a running node reads its log from disk for a lagging follower. It must be located, and never served. */
+/**
+ * Damage that appears only when a running node reads its log from disk for a lagging follower. It must be located, and
+ * never served.
+ */
 import { afterAll, expect, it } from 'vitest';
 import type { QuorateError } from '../../../src/base/error.ts';
 import { common, draft, LogHarness } from './log-harness.ts';

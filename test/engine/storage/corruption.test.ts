@@ -1,6 +1,7 @@
 /**
- * Damage at rest, case by case: bits flipped in every field of every batch and file, files cut at every byte, pages zeroed,
- * segments swapped, missing or overwritten by another. Data that was known to be durable is never lost or altered silently.
+ * Damage at rest, case by case: bits flipped in every field of every batch and file, files cut at every byte, pages
+ * zeroed, segments swapped, missing or overwritten by another. Data that was known to be durable is never lost or
+ * altered silently.
  */
 import { afterAll, describe, expect, it } from 'vitest';
 import {
@@ -70,7 +71,10 @@ function cut(disk: MemoryDisk, path: string, length: number): void {
   disk.put(path, disk.raw(path).slice(0, length));
 }
 
-/** A flipped bit in a batch must be detected, unless it is in the last group of a crashed node, which may not have been durable. */
+/**
+ * A flipped bit in a batch must be detected, unless it is in the last group of a crashed node, which may not have been
+ * durable.
+ */
 function expectNoticed(whole: WholeDirectory, batch: Stored, verdict: Verdict, what: string): void {
   expect(verdict, what).toBe(batch.isLastGroup && !whole.wasClosed ? 'cut' : 'refused');
 }

@@ -12,7 +12,9 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(dir, { recursive: true }));
 
-/** A process that locks a file with this inode number, and has the file `open` open; null: its open files are hidden. */
+/**
+ * A process that locks a file with this inode number, and has the file `open` open; null: its open files are hidden.
+ */
 function hasLock(pid: number, open: string | null): void {
   const { ino } = statSync(join(dir, '.lock'));
   writeFileSync(join(dir, 'locks'), `1: POSIX  ADVISORY  WRITE ${pid} fd:01:${ino} 0 EOF\n`);

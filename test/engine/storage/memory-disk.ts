@@ -1,6 +1,6 @@
 /**
- * A disk in memory for tests: operations wait until they are pumped, and a crash keeps what was flushed plus any part of
- * what was not.
+ * A disk in memory for tests: operations wait until they are pumped, and a crash keeps what was flushed plus any part
+ * of what was not.
  */
 import { QuorateError } from '../../../src/base/error.ts';
 import type { Random } from '../../../src/base/random.ts';
@@ -114,7 +114,10 @@ export class MemoryDisk implements Disk {
     while (this.pumpOne());
   }
 
-  /** Behaves like Linux after a failed flush: the written bytes can still be read, but no later flush makes them durable. */
+  /**
+   * Behaves like Linux after a failed flush: the written bytes can still be read, but no later flush makes them
+   * durable.
+   */
   forgetUnflushed(path: string): void {
     this.#inode(path).changes = [];
   }

@@ -1,4 +1,6 @@
-/** Runs `verifyDirectory` beside a working node. Nothing that the node does between two reads may be reported as damage. */
+/**
+ * Runs `verifyDirectory` beside a working node. Nothing that the node does between two reads may be reported as damage.
+ */
 
 import { describe, expect, it } from 'vitest';
 import type { Epoch, Offset, OffsetAndEpoch } from '../../../src/base/ids.ts';

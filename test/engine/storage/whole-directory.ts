@@ -1,6 +1,6 @@
 /**
- * A complete node directory for tests that damage it: formatted, with a vote, a snapshot, and a log of several segments, groups
- * and epochs. Also checks the allowed outcomes of a start on the damaged directory.
+ * A complete node directory for tests that damage it: formatted, with a vote, a snapshot, and a log of several
+ * segments, groups and epochs. Also checks the allowed outcomes of a start on the damaged directory.
  */
 import { expect } from 'vitest';
 import { QuorateError } from '../../../src/base/error.ts';
@@ -147,8 +147,8 @@ function storedOn(disk: MemoryDisk, segments: readonly string[]): Stored[] {
 }
 
 /**
- * The outcome of a start on a damaged directory: an error that names the file, a bad snapshot that is skipped and reported, a
- * torn tail that is cut off, or no harm at all.
+ * The outcome of a start on a damaged directory: an error that names the file, a bad snapshot that is skipped and
+ * reported, a torn tail that is cut off, or no harm at all.
  */
 export type Verdict = 'refused' | 'reported' | 'cut' | 'unharmed';
 

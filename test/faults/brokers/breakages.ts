@@ -4,7 +4,10 @@
 import type { Invariant } from '../invariants.ts';
 import type { FinalTopic, History, ProduceAttempt, Reading } from './history.ts';
 
-/** `at`: any whole number from 0, which selects the place. Returns undefined if this history cannot be broken in this way. */
+/**
+ * `at`: any whole number from 0, which selects the place. Returns undefined if this history cannot be broken in this
+ * way.
+ */
 type Breaking = (history: History, at: number) => History | undefined;
 type Columns = { offsets: number[]; ids: number[]; leaderEpochs: number[]; contents: number[] };
 type Acked = ProduceAttempt & { readonly base: number };

@@ -1,4 +1,6 @@
-/** Runs brokers and their clients while processes are killed, paused and stopped. No acknowledged message may be lost. */
+/**
+ * Runs brokers and their clients while processes are killed, paused and stopped. No acknowledged message may be lost.
+ */
 import { pause, until } from '../../e2e/until.ts';
 import { CONTROLLERS, FaultCluster } from '../cluster.ts';
 import type { RunOptions, RunOutcome, Scenario } from '../scenario.ts';

@@ -30,8 +30,9 @@ function checkOnce(log: Reading, sent: SentMessages, findings: Findings): void {
 }
 
 /**
- * Goes from the end of the log to its beginning: no message may have been acknowledged before the call that sent an earlier one.
- * This is true for every message in the log, whatever the reply was, because it was appended after its call.
+ * Goes from the end of the log to its beginning: no message may have been acknowledged before the call that sent an
+ * earlier one. This is true for every message in the log, whatever the reply was, because it was appended after its
+ * call.
  */
 function checkOrder(log: Reading, sent: SentMessages, findings: Findings): void {
   let earliest: { readonly ackedMs: number; readonly at: number } | null = null;

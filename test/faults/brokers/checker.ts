@@ -22,7 +22,9 @@ export interface Enough {
   readonly faults: number;
   /** How often each kind of fault must have been applied. */
   readonly faultsByKind: Readonly<Record<string, number>>;
-  /** Messages that were acknowledged with acks=all: in total, and between the first fault and the end of the last one. */
+  /**
+   * Messages that were acknowledged with acks=all: in total, and between the first fault and the end of the last one.
+   */
   readonly acked: number;
   readonly ackedUnderFaults: number;
   readonly topicsAckedUnderFaults: number;

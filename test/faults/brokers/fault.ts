@@ -1,4 +1,7 @@
-/** Faults as data. They are drawn before the run. If the target is a role, the process is determined when the fault is applied. */
+/**
+ * Faults as data. They are drawn before the run. If the target is a role, the process is determined when the fault is
+ * applied.
+ */
 
 /** One process, or all of one kind. Numbers that are too high wrap around. */
 export type Target =
@@ -22,13 +25,17 @@ export type Strike =
 export type Fault = {
   /** Time since the end of the fault before. */
   readonly afterMs: number;
-  /** Whether to wait, for a limited time, until all replicas are in sync. A cluster that is already down can lose little. */
+  /**
+   * Whether to wait, for a limited time, until all replicas are in sync. A cluster that is already down can lose
+   * little.
+   */
   readonly fromHealth: boolean;
 } & (
   | { readonly kind: 'strikes'; readonly name: string; readonly strikes: readonly Strike[] }
   /**
-   * The followers of a partition stop, and the ISR shrinks to the leader. It continues alone, and is then killed. The followers
-   * restart first. One that becomes the leader before the old one is back has lost what the old one wrote alone.
+   * The followers of a partition stop, and the ISR shrinks to the leader. It continues alone, and is then killed. The
+   * followers restart first. One that becomes the leader before the old one is back has lost what the old one wrote
+   * alone.
    */
   | {
       readonly kind: 'last one standing';
@@ -39,8 +46,8 @@ export type Fault = {
       readonly followersAheadMs: number;
     }
   /**
-   * The followers are paused, but still in the ISR, while their leader is killed. What the leader wrote in that time is on
-   * no other disk, so it must not have been acknowledged.
+   * The followers are paused, but still in the ISR, while their leader is killed. What the leader wrote in that time is
+   * on no other disk, so it must not have been acknowledged.
    */
   | {
       readonly kind: 'followers frozen';

@@ -1,4 +1,6 @@
-/** Restarts everything after the faults, and checks that the cluster recovers within a time limit. Then reads the logs. */
+/**
+ * Restarts everything after the faults, and checks that the cluster recovers within a time limit. Then reads the logs.
+ */
 import { pause, until } from '../../e2e/until.ts';
 import type { FaultCluster } from '../cluster.ts';
 import { type ClusterView, unhealthy } from './cluster-view.ts';
@@ -26,7 +28,10 @@ export class Healing {
     this.#recorder = recorder;
   }
 
-  /** Returns after how many milliseconds all replicas were in sync. If the cluster does not recover, records that and does not throw. */
+  /**
+   * Returns after how many milliseconds all replicas were in sync. If the cluster does not recover, records that and
+   * does not throw.
+   */
   async run(): Promise<number> {
     const startedMs = this.#recorder.nowMs();
     this.#cluster.startAll();

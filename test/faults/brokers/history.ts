@@ -1,7 +1,7 @@
 /**
- * What clients did and got during a run, as data. Message ids are whole numbers that are never sent twice: another attempt has new
- * ids, so that every id in a log belongs to one attempt. Times are milliseconds of one monotonic clock, because all clients run in
- * the same process.
+ * What clients did and got during a run, as data. Message ids are whole numbers that are never sent twice: another
+ * attempt has new ids, so that every id in a log belongs to one attempt. Times are milliseconds of one monotonic clock,
+ * because all clients run in the same process.
  */
 import type { ProcessEnd } from '../supervised-process.ts';
 

@@ -1,6 +1,6 @@
 /**
- * Draws the faults of a run from its seed before it begins, so that equal seeds give equal faults. They are drawn in shuffled decks.
- * Each deck has every kind of fault, so that they are spread over the whole run.
+ * Draws the faults of a run from its seed before it begins, so that equal seeds give equal faults. They are drawn in
+ * shuffled decks. Each deck has every kind of fault, so that they are spread over the whole run.
  */
 import { Draw } from '../draw.ts';
 import type { Fault, Stop, Strike, Target } from './fault.ts';

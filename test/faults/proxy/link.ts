@@ -3,7 +3,9 @@ import type { SeededRandom } from '../../../src/base/random.ts';
 
 export type LinkMode =
   | { readonly kind: 'pass' }
-  /** Nothing arrives, not even the end of a connection. As with TCP, what was sent arrives once the link works again. */
+  /**
+   * Nothing arrives, not even the end of a connection. As with TCP, what was sent arrives once the link works again.
+   */
   | { readonly kind: 'hold' }
   /** Everything arrives later by `ms` and a random part of the jitter, but in order. */
   | { readonly kind: 'delay'; readonly ms: number; readonly jitterMs: number }

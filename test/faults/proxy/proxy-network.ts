@@ -1,10 +1,10 @@
 /**
- * All connections to the controllers go through this proxy. It has one listener for each controller, at the advertised address, and
- * recognizes who connects by the source address (see source-address.mjs). There cannot be a listener for each pair, because
- * controllers pass on addresses in votes, in the log and in hints for clients.
+ * All connections to the controllers go through this proxy. It has one listener for each controller, at the advertised
+ * address, and recognizes who connects by the source address (see source-address.mjs). There cannot be a listener for
+ * each pair, because controllers pass on addresses in votes, in the log and in hints for clients.
  *
- * A link carries all bytes from one place to another: the requests of connections in this direction, and the replies of those in the
- * other. So it can be cut like a wire.
+ * A link carries all bytes from one place to another: the requests of connections in this direction, and the replies of
+ * those in the other. So it can be cut like a wire.
  */
 import { createServer, type Server, Socket } from 'node:net';
 import { SeededRandom } from '../../../src/base/random.ts';

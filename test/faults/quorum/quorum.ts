@@ -1,6 +1,6 @@
 /**
- * Runs clients and observers of the quorum, with three windows of faults: connections are cut, delayed, slowed down and reset,
- * processes are paused, or killed and lose what they had not flushed, flushes fail, and disks get full.
+ * Runs clients and observers of the quorum, with three windows of faults: connections are cut, delayed, slowed down and
+ * reset, processes are paused, or killed and lose what they had not flushed, flushes fail, and disks get full.
  */
 import { pause, until } from '../../e2e/until.ts';
 import { CONTROLLERS, FaultCluster } from '../cluster.ts';

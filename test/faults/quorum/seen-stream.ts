@@ -102,8 +102,8 @@ export class SeenStream {
 // Checks that all streams are parts of one log.
 
 /**
- * Returns the problems as text. `whole`: the log of each controller at the end, read from the beginning. It must have everything that
- * an observer ever received, byte for byte. The caller has to check how far each controller was read.
+ * Returns the problems as text. `whole`: the log of each controller at the end, read from the beginning. It must have
+ * everything that an observer ever received, byte for byte. The caller has to check how far each controller was read.
  */
 export function checkStreams(whole: readonly SeenStream[], observers: readonly SeenStream[]): readonly string[] {
   const problems = [...whole, ...observers].flatMap((stream) => stream.problems);

@@ -1,6 +1,6 @@
 /**
- * Simulates a power loss for the directory of a killed process. The notes of shim.c say what was not flushed, and the simulator's
- * file decides what is lost.
+ * Simulates a power loss for the directory of a killed process. The notes of shim.c say what was not flushed, and the
+ * simulator's file decides what is lost.
  */
 import { existsSync, linkSync, lstatSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';

@@ -1,4 +1,7 @@
-/** Builds the libraries between a process and its system, if there is a compiler, and has the environment that loads them. */
+/**
+ * Builds the libraries between a process and its system, if there is a compiler, and has the environment that loads
+ * them.
+ */
 import { spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';

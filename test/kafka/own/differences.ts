@@ -27,7 +27,10 @@ const OF_THE_TESTS: readonly (readonly [RegExp, string])[] = [
   [/Unsupported level \d+ of feature metadata\.version/, 'the test begins with a metadata.version below 17 (3.7-IV2)'],
 ];
 
-/** Tests of something that differs in Quorate: a pattern for their names, and the first cell of the row in docs/kafka.md. */
+/**
+ * Tests of something that differs in Quorate: a pattern for their names, and the first cell of the row in
+ * docs/kafka.md.
+ */
 const OF_QUORATE: readonly (readonly [RegExp, string])[] = [
   [
     /#testPutControllersInBootstrapBrokersConfig|#testAclCliWithMisusingBootstrapControllerToServer/,

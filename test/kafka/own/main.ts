@@ -1,9 +1,11 @@
 /**
- * `npm test -- kafka-own`: Apache Kafka's own integration tests, with a Quorate process in place of each controller. The exit code is 1 if
- * a test fails on Quorate's controllers but passes on Kafka's, and differences.ts has no reason for it.
+ * `npm test -- kafka-own`: Apache Kafka's own integration tests, with a Quorate process in place of each controller.
+ * The exit code is 1 if a test fails on Quorate's controllers but passes on Kafka's, and differences.ts has no reason
+ * for it.
  *
- * `-- CLASS` or `-- 'CLASS#METHODS'` (a regular expression) runs these tests only, `-- --short` those that CI runs. Without either it runs
- * every class that starts a cluster. `--both` runs all of them on Kafka's controllers too, not only those that fail on Quorate's.
+ * `-- CLASS` or `-- 'CLASS#METHODS'` (a regular expression) runs these tests only, `-- --short` those that CI runs.
+ * Without either it runs every class that starts a cluster. `--both` runs all of them on Kafka's controllers too, not
+ * only those that fail on Quorate's.
  */
 import { mkdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';

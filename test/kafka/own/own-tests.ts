@@ -1,4 +1,6 @@
-/** Prepares the published jars of Kafka's tests, and the agent that replaces their controllers by Quorate (outside/). */
+/**
+ * Prepares the published jars of Kafka's tests, and the agent that replaces their controllers by Quorate (outside/).
+ */
 import { execFileSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';

@@ -43,7 +43,9 @@ describe.skipIf(kafkaProblem() !== null)('ACLs and real brokers', () => {
   const acls = (...args: string[]): Promise<string> =>
     cluster.tool(ACLS, ['--bootstrap-server', cluster.bootstrap, ...args]);
 
-  /** Writes a message to each partition as alice, and so to each broker. Throws errors that are not about her rights. */
+  /**
+   * Writes a message to each partition as alice, and so to each broker. Throws errors that are not about her rights.
+   */
   async function mayProduce(): Promise<boolean> {
     const brokers = ports.map((port) => `127.0.0.1:${port}`);
     const producer = newProducer(brokers, { sasl: ALICE, retries: 0 });

@@ -1,4 +1,7 @@
-/** Three nodes that are broker and controller in one, each with Kafka's server.properties, run by Quorate or by Kafka alone. */
+/**
+ * Three nodes that are broker and controller in one, each with Kafka's server.properties, run by Quorate or by Kafka
+ * alone.
+ */
 import { type ChildProcess, execFile, spawn } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
 import { closeSync, mkdtempSync, openSync, readFileSync, rmSync, writeFileSync } from 'node:fs';

@@ -1,4 +1,7 @@
-/** Nodes as operators have them: with JKS stores and a JAAS file, from ZooKeeper, with a failed disk, or newly formatted. */
+/**
+ * Nodes as operators have them: with JKS stores and a JAAS file, from ZooKeeper, with a failed disk, or newly
+ * formatted.
+ */
 import { type ChildProcess, execFile, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { closeSync, existsSync, mkdirSync, openSync, readFileSync, rmSync, writeFileSync } from 'node:fs';

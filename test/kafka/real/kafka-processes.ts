@@ -1,6 +1,6 @@
 /**
- * Runs real Apache Kafka brokers and tools with a cluster of Quorate controllers, all as processes on this machine. Controllers use
- * Kafka's own controller.properties, like those of users.
+ * Runs real Apache Kafka brokers and tools with a cluster of Quorate controllers, all as processes on this machine.
+ * Controllers use Kafka's own controller.properties, like those of users.
  */
 import { type ChildProcess, execFile, spawn } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
@@ -79,7 +79,10 @@ export class KafkaProcesses {
     return cluster;
   }
 
-  /** Formats `count` controllers and starts them: Quorate's, or (`kafka`) Kafka's own, for comparison. `flags`: of `storage format`. */
+  /**
+   * Formats `count` controllers and starts them: Quorate's, or (`kafka`) Kafka's own, for comparison. `flags`: of
+   * `storage format`.
+   */
   static async start(
     count: number,
     properties: ControllerLines = [],
@@ -244,8 +247,8 @@ export class KafkaProcesses {
   }
 
   /**
-   * Replaces Kafka's own controllers by Quorate's with the same metadata, while the brokers run. Returns the output of the commands.
-   * `by`: each node adopts its own metadata, or all import the same file.
+   * Replaces Kafka's own controllers by Quorate's with the same metadata, while the brokers run. Returns the output of
+   * the commands. `by`: each node adopts its own metadata, or all import the same file.
    */
   async takeOver(by: 'adopt' | 'import'): Promise<string> {
     for (const id of this.controllerIds) await this.kill(`controller-${id}`, 'SIGTERM');

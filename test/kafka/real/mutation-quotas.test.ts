@@ -35,7 +35,8 @@ describe.skipIf(kafkaProblem() !== null)('mutation quotas with a real broker', (
     cluster.tool(mainClass, ['--bootstrap-server', cluster.bootstrap, ...args]);
 
   test('over its quota, a new client is rejected and an old client is throttled, and the log names them', async () => {
-    // Without authentication, the clients of a broker are ANONYMOUS. With this quota, each partition costs them 100 seconds.
+    // Without authentication, the clients of a broker are ANONYMOUS. With this quota, each partition costs them 100
+    // seconds.
     const quota = [
       '--entity-type',
       'users',

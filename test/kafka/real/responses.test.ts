@@ -1,4 +1,6 @@
-/** Compares what the command line and the console say with Kafka's own tools, where only the brokers know the answer. */
+/**
+ * Compares what the command line and the console say with Kafka's own tools, where only the brokers know the answer.
+ */
 import { renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { ProduceAcks } from '@platformatic/kafka';

@@ -49,7 +49,8 @@ describe.skipIf(problem !== null)('three nodes with the server.properties of Kaf
     await nodes.formatByKafka((await quorate('storage', 'random-uuid')).trim());
     for (const id of nodes.ids) nodes.startByKafka(id);
     await works('on-kafka');
-    // Stop one after the other, so that their logs end at different offsets. With SIGTERM, the last of Kafka's nodes would take minutes.
+    // Stop one after the other, so that their logs end at different offsets. With SIGTERM, the last of Kafka's nodes
+    // would take minutes.
     for (const id of nodes.ids) await nodes.stop(id, 'SIGKILL');
 
     for (const id of nodes.ids) expect(await nodes.adopt(id)).toContain('3 topics');

@@ -1,6 +1,6 @@
 /**
- * Certificates and settings like those of Strimzi for Kafka's controllers, with addresses of this machine. They have three forms:
- * PKCS12 stores, PEM files that a provider reads, and PEM text in the file itself.
+ * Certificates and settings like those of Strimzi for Kafka's controllers, with addresses of this machine. They have
+ * three forms: PKCS12 stores, PEM files that a provider reads, and PEM text in the file itself.
  */
 import { execFile } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';

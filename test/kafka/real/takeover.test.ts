@@ -117,7 +117,10 @@ describe.skipIf(problem !== null)('a cluster with the files of Strimzi', () => {
     expect(before.filter((line) => line.includes('permissionType=DENY'))).toHaveLength(1);
 
     const sent: string[] = [];
-    /** Checks that the client can send and read messages, has no access to the other topic, and that the ACLs are unchanged. */
+    /**
+     * Checks that the client can send and read messages, has no access to the other topic, and that the ACLs are
+     * unchanged.
+     */
     const works = async (stage: string): Promise<void> => {
       const producer = newProducer(cluster.brokers);
       await send(producer, 'orders', [stage]);

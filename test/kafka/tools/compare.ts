@@ -1,7 +1,7 @@
 /**
- * `npm run generate -- kafka-tools`: runs Kafka's own tools with Quorate's controllers, and with Kafka's, and writes the
- * differences to docs/kafka-tools.md. The exit code is 1 if an output differs and differences.ts has no reason for it.
- * `-- --again` only compares the outputs of the last run again. `-- --consoles` compares the calls of consoles and
+ * `npm run generate -- kafka-tools`: runs Kafka's own tools with Quorate's controllers, and with Kafka's, and writes
+ * the differences to docs/kafka-tools.md. The exit code is 1 if an output differs and differences.ts has no reason for
+ * it. `-- --again` only compares the outputs of the last run again. `-- --consoles` compares the calls of consoles and
  * exporters.
  */
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';

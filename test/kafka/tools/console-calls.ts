@@ -1,4 +1,7 @@
-/** Calls of Kafka's Admin that consoles and exporters make, according to their public sources. AdminCalls.java makes them. */
+/**
+ * Calls of Kafka's Admin that consoles and exporters make, according to their public sources. AdminCalls.java makes
+ * them.
+ */
 import type { Command } from './commands.ts';
 
 /** The release of Kafka's clients that each of them uses, or a similar one. */

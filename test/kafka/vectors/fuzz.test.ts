@@ -1,6 +1,7 @@
 /**
- * Reads Kafka's messages after changing, removing, adding and moving bytes. `KAFKA_FUZZ=2000000 npx vitest run --project unit
- * test/kafka/vectors/fuzz` runs longer; `KAFKA_FUZZ_SEED` chooses other bytes, and a failure names the seed of its run.
+ * Reads Kafka's messages after changing, removing, adding and moving bytes. `KAFKA_FUZZ=2000000 npx vitest run
+ * --project unit test/kafka/vectors/fuzz` runs longer; `KAFKA_FUZZ_SEED` chooses other bytes, and a failure names the
+ * seed of its run.
  */
 import { expect, it } from 'vitest';
 import { type Random, SeededRandom } from '../../../src/base/random.ts';

@@ -1,4 +1,6 @@
-/** The values of fields in "filled" messages of vectors.txt. They are derived from the names, as in MakeVectors.java. */
+/**
+ * The values of fields in "filled" messages of vectors.txt. They are derived from the names, as in MakeVectors.java.
+ */
 import { crc32 } from 'node:zlib';
 import { uuidFromBytes } from '../../../src/base/uuid.ts';
 import { attributesOf, type FieldSchema, type ScalarName, type Schema } from '../../../src/net/kafka/wire/schema.ts';

@@ -33,8 +33,8 @@ function byName(kind: string): [name: string, vectors: readonly Vector[]][] {
 }
 
 /**
- * Checks that `content` was read correctly. In an empty message, arrays have no elements, and values are null if they may be. That
- * differs between versions, so only fields with a value are compared there.
+ * Checks that `content` was read correctly. In an empty message, arrays have no elements, and values are null if they
+ * may be. That differs between versions, so only fields with a value are compared there.
  */
 function expectContent(content: object, schema: Schema, { version, isFilled }: Vector): void {
   const expected = filled(schema, version);

@@ -9,7 +9,10 @@ import { GREETINGS } from '../../../src/net/port/detect-protocol.ts';
 const greeting = GREETINGS.peer;
 const MESSAGE = Buffer.from('a message');
 
-/** Sends a greeting and a message of the stream `epoch` in one write. Returns what was served and what the client received. */
+/**
+ * Sends a greeting and a message of the stream `epoch` in one write. Returns what was served and what the client
+ * received.
+ */
 async function served(
   refusal: string | null,
   serves = true,

@@ -82,7 +82,10 @@ export function issued(
   return authority.issue({ commonName, hosts: ['127.0.0.1'], validFrom, validTo });
 }
 
-/** A certificate without a subject, as from issuers that identify clients only by alternative names. The key size is given in bits. */
+/**
+ * A certificate without a subject, as from issuers that identify clients only by alternative names. The key size is
+ * given in bits.
+ */
 export function namelessCertificate(authority: Authority, bits = 2048): Promise<CertificateAndKey> {
   return madeElsewhere(authority, [], [AT_THIS_MACHINE], bits);
 }
@@ -124,8 +127,8 @@ export async function madeElsewhere(
 }
 
 /**
- * An intermediate authority as Go tools create it: its name has non-ASCII characters, and its key identifier is a truncated hash
- * other than SHA-1.
+ * An intermediate authority as Go tools create it: its name has non-ASCII characters, and its key identifier is a
+ * truncated hash other than SHA-1.
  */
 export async function issuingAuthority(root: Authority): Promise<Authority> {
   const { asn1, util } = forge;

@@ -44,7 +44,10 @@ function fieldsOf(type: protobuf.Type): Numbers {
   return Object.fromEntries(numbers);
 }
 
-/** The declared properties whose fields have another name in the .proto file. `value` in a message of its own is a wrapped list. */
+/**
+ * The declared properties whose fields have another name in the .proto file. `value` in a message of its own is a
+ * wrapped list.
+ */
 function protoName(name: string, isOnlyField: boolean): string {
   if (name === 'leaderRecoveryState') return 'recovering';
   return name === 'value' && isOnlyField ? 'ids' : name;

@@ -1,4 +1,7 @@
-/** Fakes for tests of the gRPC server: a scripted ControllerService, a recording inbox, a listener for them, and sample requests. */
+/**
+ * Fakes for tests of the gRPC server: a scripted ControllerService, a recording inbox, a listener for them, and sample
+ * requests.
+ */
 
 import { failure } from '../../../src/base/error.ts';
 import { epoch, type NodeId, offset } from '../../../src/base/ids.ts';

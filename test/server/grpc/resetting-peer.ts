@@ -1,6 +1,6 @@
 /**
- * A server that resets the first stream of a connection while its client is blocked. It runs in its own thread, and ends the
- * process if the main event loop hangs, because a test could not time out then.
+ * A server that resets the first stream of a connection while its client is blocked. It runs in its own thread, and
+ * ends the process if the main event loop hangs, because a test could not time out then.
  */
 import { Worker } from 'node:worker_threads';
 

@@ -1,4 +1,6 @@
-/** Requests of every API with any content, and random bytes, at a real state machine. `QUORATE_FUZZ_RUNS` says how many. */
+/**
+ * Requests of every API with any content, and random bytes, at a real state machine. `QUORATE_FUZZ_RUNS` says how many.
+ */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { APIS, type ApiName } from '../../../src/net/kafka/wire/apis.ts';

@@ -1,4 +1,7 @@
-/** Which brokers may read the log after metadata.version has changed. An unknown record would crash a broker at every start. */
+/**
+ * Which brokers may read the log after metadata.version has changed. An unknown record would crash a broker at every
+ * start.
+ */
 import { expect, test } from 'vitest';
 import { ONE_UUID } from '../../../src/base/uuid.ts';
 import { decodeResponse, encodeRequest } from '../../../src/net/kafka/wire/frames.ts';

@@ -1,4 +1,7 @@
-/** A node's broker and controller share their id. A Kafka process stops when another one leads or votes under its own id. */
+/**
+ * A node's broker and controller share their id. A Kafka process stops when another one leads or votes under its own
+ * id.
+ */
 import { expect, test } from 'vitest';
 import type { Uuid } from '../../../src/base/uuid.ts';
 import { readBatches } from '../../../src/net/kafka/log/read-batches.ts';

@@ -1,6 +1,6 @@
 /**
- * `npm run sim:nightly`: runs large numbers of new seeds, in as many sessions as necessary. `sim-failures/nightly-<commit>.json` has the
- * progress for a commit. The same command continues after an interruption.
+ * `npm run sim:nightly`: runs large numbers of new seeds, in as many sessions as necessary.
+ * `sim-failures/nightly-<commit>.json` has the progress for a commit. The same command continues after an interruption.
  */
 import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
@@ -27,7 +27,9 @@ export interface Progress {
   readonly done: Readonly<Record<Profile, BatchResult>>;
 }
 
-/** Returns whether all seeds passed and the minimum coverage was reached. `share` is the part of the whole run to do. */
+/**
+ * Returns whether all seeds passed and the minimum coverage was reached. `share` is the part of the whole run to do.
+ */
 export async function nightly(args: Pick<Arguments, 'jobs' | 'withinMs' | 'share' | 'minutes'>): Promise<boolean> {
   const file = `sim-failures/nightly-${commit()}.json`;
   let progress = load(file);

@@ -1,6 +1,6 @@
 /**
- * Invariant X: equal seeds give equal runs, in any process. Some seeds run again in a process with another heap, time zone and language. The
- * hashes of the traces must agree. If they do not, the first different event is printed.
+ * Invariant X: equal seeds give equal runs, in any process. Some seeds run again in a process with another heap, time
+ * zone and language. The hashes of the traces must agree. If they do not, the first different event is printed.
  */
 import { spawnSync } from 'node:child_process';
 import { generate } from '../generate/generate.ts';
@@ -55,7 +55,10 @@ export function firstDifference(a: readonly string[], b: readonly string[]): num
   return null;
 }
 
-/** Answers {@link askSecondProcess}: prints the fingerprints of `profile:seed,seed`, or the events of `profile:seed:block`. */
+/**
+ * Answers {@link askSecondProcess}: prints the fingerprints of `profile:seed,seed`, or the events of
+ * `profile:seed:block`.
+ */
 export function printFingerprints(request: string): boolean {
   const [profile = '', seedList = '', block] = request.split(':');
   if (!isProfile(profile)) throw new TypeError(`there is no profile ${profile}`);

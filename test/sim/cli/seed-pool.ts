@@ -1,12 +1,14 @@
 /**
- * Runs seeds in several processes at once. Each gets a batch, returns the result, and gets the next one. A seed's run depends on nothing
- * else, so neither the order nor the number of processes changes a result.
+ * Runs seeds in several processes at once. Each gets a batch, returns the result, and gets the next one. A seed's run
+ * depends on nothing else, so neither the order nor the number of processes changes a result.
  */
 import { type ChildProcess, fork } from 'node:child_process';
 import type { Profile } from '../scenario.ts';
 import { type Batch, type BatchOptions, type BatchResult, runBatch } from './seed-batch.ts';
 
-/** Most objects of a run live for an event or two. More space means fewer garbage collections, each as short as before. */
+/**
+ * Most objects of a run live for an event or two. More space means fewer garbage collections, each as short as before.
+ */
 const LARGE_HEAP_FLAGS = ['--max-semi-space-size=32'];
 
 interface BatchOrder {

@@ -1,8 +1,8 @@
 import type { CoverageMinimum } from './minimums.ts';
 
 /**
- * Counts what really happened to the nodes, not what was planned. Rare faults cost the cluster its progress for most of a run.
- * `net.queueFull` occurs in few seeds, but there often.
+ * Counts what really happened to the nodes, not what was planned. Rare faults cost the cluster its progress for most of
+ * a run. `net.queueFull` occurs in few seeds, but there often.
  */
 const MINIMUMS: readonly (readonly [min: number, names: string])[] = [
   [10_000, 'net.held kafka.compared'],

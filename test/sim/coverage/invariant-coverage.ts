@@ -1,4 +1,7 @@
-/** How often each invariant must have something to check. Without that, it would prove nothing. The compiler requires a minimum for every case. */
+/**
+ * How often each invariant must have something to check. Without that, it would prove nothing. The compiler requires a
+ * minimum for every case.
+ */
 import type { CoverageMinimum } from './minimums.ts';
 
 /** The cases, and how often 10,000 lite seeds must contain each. */

@@ -26,7 +26,9 @@ export function marksOfSource(): string[] {
   });
 }
 
-/** Marks that the simulator does not reach, and why: limits of the simulator, and branches that only guard against bugs. */
+/**
+ * Marks that the simulator does not reach, and why: limits of the simulator, and branches that only guard against bugs.
+ */
 export const UNREACHED: Readonly<Record<string, string>> = {
   'raft: leader of another log left': 'only where disks are lost and formatted again: test/sim/formation',
   'raft: request of a cluster that was formed again refused': 'as for a leader of another log',

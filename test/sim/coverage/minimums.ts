@@ -1,6 +1,7 @@
 /**
- * How often marks and faults must be reached in 10,000 lite seeds. Otherwise the runs test less than they seem to. A mark that is never
- * reached is dead code, or something that the simulator cannot do. The table lists the known cases with their reasons.
+ * How often marks and faults must be reached in 10,000 lite seeds. Otherwise the runs test less than they seem to. A
+ * mark that is never reached is dead code, or something that the simulator cannot do. The table lists the known cases
+ * with their reasons.
  */
 import type { Counters } from '../counters.ts';
 
@@ -17,7 +18,9 @@ export interface Shortfall extends CoverageMinimum {
   readonly wanted: number;
 }
 
-/** The counters that are too low after a run of `seeds` seeds. In small runs, only those that chance does not explain. */
+/**
+ * The counters that are too low after a run of `seeds` seeds. In small runs, only those that chance does not explain.
+ */
 export function shortfalls(minimums: readonly CoverageMinimum[], counters: Counters, seeds: number): Shortfall[] {
   if (seeds < LEAST_SEEDS) return [];
   return minimums.flatMap((minimum) => {

@@ -1,6 +1,6 @@
 /**
- * Controllers that are formatted, stopped, emptied and formatted again. They run production code on simulated disks, clocks and network, as
- * in `test/sim/world`. The only client registers brokers.
+ * Controllers that are formatted, stopped, emptied and formatted again. They run production code on simulated disks,
+ * clocks and network, as in `test/sim/world`. The only client registers brokers.
  */
 
 import type { NodeId } from '../../../src/base/ids.ts';

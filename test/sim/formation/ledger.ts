@@ -1,6 +1,7 @@
 /**
- * The invariant that a cluster forgets nothing: every leader has everything that was acknowledged. Empty voters may start a new log only if a
- * majority of the voters lost their disks, and only if no controller with the old log could have told them.
+ * The invariant that a cluster forgets nothing: every leader has everything that was acknowledged. Empty voters may
+ * start a new log only if a majority of the voters lost their disks, and only if no controller with the old log could
+ * have told them.
  */
 import type { NodeId } from '../../../src/base/ids.ts';
 import { Violation } from '../oracles/oracle.ts';

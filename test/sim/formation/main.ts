@@ -1,4 +1,7 @@
-/** `node dist-test/test/sim/formation/main.js [seeds] [first]`: runs many plans, and counts how often each event occurred. */
+/**
+ * `node dist-test/test/sim/formation/main.js [seeds] [first]`: runs many plans, and counts how often each event
+ * occurred.
+ */
 import { Counters } from '../counters.ts';
 import { drawPlan } from './plan.ts';
 import { runFormation } from './run-formation.ts';

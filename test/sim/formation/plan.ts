@@ -1,6 +1,6 @@
 /**
- * Generates the events of a run in advance: the start of the cluster, a stop of all controllers, lost disks that are formatted again in the
- * same way, and the time at which each controller returns.
+ * Generates the events of a run in advance: the start of the cluster, a stop of all controllers, lost disks that are
+ * formatted again in the same way, and the time at which each controller returns.
  */
 import type { NodeId } from '../../../src/base/ids.ts';
 import { SeededRandom } from '../../../src/base/random.ts';
@@ -51,7 +51,8 @@ export function drawPlan(seed: number): Plan {
     firstStartsMs: ids.map((id) => (id === late ? uniform(random, 1, 3) * WAIT_MS : uniform(random, 0, 200))),
     leadersLost: between(random, 0, 2),
     emptied,
-    // With a majority of such directories, nothing would distinguish the new cluster from the old one, so nothing is guaranteed.
+    // With a majority of such directories, nothing would distinguish the new cluster from the old one, so nothing is
+    // guaranteed.
     sameDirectoryIds: knownDirectories && isMinority && chance(random, 0.5),
     startsMs,
   };

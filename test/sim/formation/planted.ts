@@ -1,4 +1,7 @@
-/** `node dist-test/test/sim/formation/planted.js [seeds]`: plants each bug of this folder, and prints which invariant finds it. */
+/**
+ * `node dist-test/test/sim/formation/planted.js [seeds]`: plants each bug of this folder, and prints which invariant
+ * finds it.
+ */
 import { spawnSync } from 'node:child_process';
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';

@@ -1,6 +1,6 @@
 /**
- * Generates combinations of disk faults that rarely occur by chance: a running node reads damaged data, or power is lost during a
- * truncation or within a group of batches.
+ * Generates combinations of disk faults that rarely occur by chance: a running node reads damaged data, or power is
+ * lost during a truncation or within a group of batches.
  */
 
 import type { Random } from '../../../src/base/random.ts';
@@ -55,7 +55,10 @@ function foundByRunning({ limits }: ScenarioConfig, atMs: number, random: Random
   return { ops: filling, faults: [corruption, ...newcomers] };
 }
 
-/** A disconnected leader continues to write. When it returns and truncates the records that no other controller has, it loses power. */
+/**
+ * A disconnected leader continues to write. When it returns and truncates the records that no other controller has, it
+ * loses power.
+ */
 function cutWithoutPower({ timers }: ScenarioConfig, atMs: number, random: Random): FaultSequence {
   const durationMs = uniform(random, 1.5, 3) * timers.fetchTimeoutMs;
   const trigger = { kind: 'cuts', count: 1 } as const;

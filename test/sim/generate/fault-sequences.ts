@@ -1,4 +1,7 @@
-/** Generates fault sequences: combinations of a few faults and operations that are dangerous only together, and rarely occur by chance. */
+/**
+ * Generates fault sequences: combinations of a few faults and operations that are dangerous only together, and rarely
+ * occur by chance.
+ */
 
 import type { Random } from '../../../src/base/random.ts';
 import { ASKED } from '../admin-op-schema.ts';
@@ -90,8 +93,8 @@ function isTrimmedOften({ limits }: ScenarioConfig): boolean {
 }
 
 /**
- * Generates failures of log directories, for brokers with two of them. Usually the broker has restarted shortly before, so that it has the
- * second directory, and older replicas are in the first.
+ * Generates failures of log directories, for brokers with two of them. Usually the broker has restarted shortly before,
+ * so that it has the second directory, and older replicas are in the first.
  */
 export function generateDirectoryLosses(config: ScenarioConfig, random: Random): Fault[] {
   const brokers = brokerIds(config).filter((id) => id !== LEADER);
@@ -107,8 +110,8 @@ export function generateDirectoryLosses(config: ScenarioConfig, random: Random):
 }
 
 /**
- * A disk is full and slow while the others elect a leader. The old leader restarts at once. The quorum state that contains the new leader
- * waits behind one for which there is no space.
+ * A disk is full and slow while the others elect a leader. The old leader restarts at once. The quorum state that
+ * contains the new leader waits behind one for which there is no space.
  */
 function fullDisk(config: ScenarioConfig, atMs: number, random: Random): FaultSequence {
   const node = pick(random, controllerIds(config));
@@ -138,8 +141,9 @@ function longTail(config: ScenarioConfig, atMs: number, random: Random): FaultSe
 }
 
 /**
- * A disconnected leader continues to write. Its successor is disconnected when it is elected. The first leader returns earlier, and leads
- * again with its records. When the successor returns, it has fewer records of the first epoch, followed by records of a newer epoch.
+ * A disconnected leader continues to write. Its successor is disconnected when it is elected. The first leader returns
+ * earlier, and leads again with its records. When the successor returns, it has fewer records of the first epoch,
+ * followed by records of a newer epoch.
  */
 function olderAndLonger(config: ScenarioConfig, atMs: number, random: Random): FaultSequence {
   const { fetchTimeoutMs } = config.timers;
@@ -160,8 +164,9 @@ function olderAndLonger(config: ScenarioConfig, atMs: number, random: Random): F
 }
 
 /**
- * A disconnected leader continues to write. Its successor writes less, and others have its records. The successor dies, the others restart
- * without a leader, and the first leader returns. It has the longer log of the older epoch, and must not lead.
+ * A disconnected leader continues to write. Its successor writes less, and others have its records. The successor dies,
+ * the others restart without a leader, and the first leader returns. It has the longer log of the older epoch, and must
+ * not lead.
  */
 function longLeftBehind(config: ScenarioConfig, atMs: number, random: Random): FaultSequence {
   const { fetchTimeoutMs } = config.timers;
@@ -178,8 +183,8 @@ function longLeftBehind(config: ScenarioConfig, atMs: number, random: Random): F
 }
 
 /**
- * A leader dies and restarts at once, while messages take as long as the election timeout. There are many candidates, and requests for
- * votes that are already decided.
+ * A leader dies and restarts at once, while messages take as long as the election timeout. There are many candidates,
+ * and requests for votes that are already decided.
  */
 function contest(config: ScenarioConfig, atMs: number, random: Random): FaultSequence {
   const { timers } = config;
@@ -189,15 +194,16 @@ function contest(config: ScenarioConfig, atMs: number, random: Random): FaultSeq
 }
 
 /**
- * A leader is disconnected from its voters, who soon elect another one. Clients and brokers reach all controllers. Until the old leader
- * notices that it has no majority, all controllers are asked what they know, while topics are created at the new leader. Observers still
- * follow the old one.
+ * A leader is disconnected from its voters, who soon elect another one. Clients and brokers reach all controllers.
+ * Until the old leader notices that it has no majority, all controllers are asked what they know, while topics are
+ * created at the new leader. Observers still follow the old one.
  */
 function deposed(config: ScenarioConfig, atMs: number, sequence: number, random: Random): FaultSequence {
   const { fetchTimeoutMs } = config.timers;
   const ids = firstVoters(config);
   const ops: ClientOp[] = [];
-  // The voters wait at most this long. Records that the old leader writes before it notices would delay all later reads.
+  // The voters wait at most this long. Records that the old leader writes before it notices would delay all later
+  // reads.
   const electedMs = atMs + 1.12 * fetchTimeoutMs;
   for (let opMs = atMs + 0.3 * fetchTimeoutMs; opMs < atMs + 1.6 * fetchTimeoutMs; opMs += uniform(random, 10, 50)) {
     ops.push({ kind: 'listEverywhere', atMs: opMs });
@@ -218,7 +224,10 @@ function deposed(config: ScenarioConfig, atMs: number, sequence: number, random:
   return { ops, faults: [cut, ...resets], quiet: { fromMs: atMs - 50, toMs: atMs + 1.6 * fetchTimeoutMs } };
 }
 
-/** A leader dies while voters are added and removed. The next leader gets such requests before it knows the high watermark. */
+/**
+ * A leader dies while voters are added and removed. The next leader gets such requests before it knows the high
+ * watermark.
+ */
 function changeDuringElection(config: ScenarioConfig, atMs: number, random: Random): FaultSequence {
   const ops: ClientOp[] = [];
   const endMs = atMs + 1.2 * config.timers.fetchTimeoutMs;
@@ -283,9 +292,10 @@ export function slowNetwork(
 }
 
 /**
- * Fault sequences for the transfer of snapshots. A voter is away while the beginning of the log is deleted. It then gets a snapshot in small pieces
- * over slow links, while new records are written, the leader changes, and the receiver dies. Or it is a disconnected leader that has
- * written more than its successor, whose log begins after the point where the two diverge.
+ * Fault sequences for the transfer of snapshots. A voter is away while the beginning of the log is deleted. It then
+ * gets a snapshot in small pieces over slow links, while new records are written, the leader changes, and the receiver
+ * dies. Or it is a disconnected leader that has written more than its successor, whose log begins after the point where
+ * the two diverge.
  */
 export function slowTransfer(config: ScenarioConfig, atMs: number, sequence: number, random: Random): FaultSequence {
   const node = pick(random, firstVoters(config));
@@ -377,8 +387,8 @@ const LOSES_LEADER = 0.08;
 const LOSES_LEADER_OF_SEVERAL = 0.3;
 
 /**
- * Generates partitions that lose their leader while the other replicas lack records. All brokers but one stop. Then the last one, now the
- * only leader, stops, and the others return. An operator designates the new leader.
+ * Generates partitions that lose their leader while the other replicas lack records. All brokers but one stop. Then the
+ * last one, now the only leader, stops, and the others return. An operator designates the new leader.
  */
 export function generateLostLeaders(config: ScenarioConfig, random: Random): FaultSequence {
   const brokers = brokerIds(config).filter((id) => id !== LEADER);

@@ -105,7 +105,10 @@ function firstLeaderCut({ timers }: ScenarioConfig, random: Random): Fault {
   return { kind: 'cutLeader', atMs: 0, durationMs, shape: 'isolate', brokersToo: chance(random, 0.5), moment };
 }
 
-/** A node that was stopped normally and has restarted loses power. Its new writes are not safe, in spite of the earlier clean stop. */
+/**
+ * A node that was stopped normally and has restarted loses power. Its new writes are not safe, in spite of the earlier
+ * clean stop.
+ */
 function powerLossAfter({ atMs, node, downMs }: Extract<Fault, { kind: 'shutdown' }>, random: Random): Fault {
   const diesMs = atMs + downMs + uniform(random, 20, 600);
   const trigger = { kind: 'diskOps', count: between(random, 1, 12) } as const;
@@ -150,8 +153,8 @@ function duringTransaction(
 }
 
 /**
- * A leader was disconnected, and may have continued to write. Its successor is disconnected when it is elected, so nobody gets its records.
- * Then the first leader returns with a longer log of an older epoch. Or the successor dies.
+ * A leader was disconnected, and may have continued to write. Its successor is disconnected when it is elected, so
+ * nobody gets its records. Then the first leader returns with a longer log of an older epoch. Or the successor dies.
  */
 function endOfSuccessor(first: Extract<Fault, { kind: 'cutLeader' }>, config: ScenarioConfig, random: Random): Fault {
   if (chance(random, 0.7)) return deathOfSuccessor(first, config, random);
@@ -161,8 +164,8 @@ function endOfSuccessor(first: Extract<Fault, { kind: 'cutLeader' }>, config: Sc
 }
 
 /**
- * A leader was disconnected, and may have continued to write. Its successor dies when the first leader returns, or soon after its election.
- * This tests who leads next, and whose log is truncated.
+ * A leader was disconnected, and may have continued to write. Its successor dies when the first leader returns, or soon
+ * after its election. This tests who leads next, and whose log is truncated.
  */
 function deathOfSuccessor(
   { atMs, durationMs }: Extract<Fault, { kind: 'cutLeader' }>,

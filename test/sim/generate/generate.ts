@@ -1,6 +1,7 @@
 /**
- * Generates a scenario from a seed: first the cluster, then the operations of clients, then the kinds of faults, then the faults. Each kind
- * is off in about half of the seeds, because a mix of everything hides what a few faults alone would show.
+ * Generates a scenario from a seed: first the cluster, then the operations of clients, then the kinds of faults, then
+ * the faults. Each kind is off in about half of the seeds, because a mix of everything hides what a few faults alone
+ * would show.
  */
 import { type Random, SeededRandom } from '../../../src/base/random.ts';
 import { DEFAULT_METADATA_VERSION } from '../../../src/config/metadata-versions.ts';

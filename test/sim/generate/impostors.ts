@@ -10,7 +10,9 @@ const FIRST_MS = 1_000;
 /** The number of records between snapshots in scenarios without snapshots. */
 const UNREACHABLE_RECORDS = 1_000_000;
 
-/** Generates clients with false or outdated claims: to be a voter, to be registered, or to have a position in the log. */
+/**
+ * Generates clients with false or outdated claims: to be a voter, to be registered, or to have a position in the log.
+ */
 export function generateImpostors(config: ScenarioConfig, random: Random): ClientOp[] {
   const ops: ClientOp[] = [];
   const brokers = brokerIds(config);
@@ -43,7 +45,9 @@ const FIRST_WRONG_EPOCH_MS = 300;
 /** Results of truncation to 32 bits, of an overflow, or of a missing value. */
 const IMPOSSIBLE = [MAX_EPOCH, MAX_EPOCH + 1, 2 ** 32 - 1, 2 ** 53 - 1];
 
-/** Generates false claims about epochs: messages with the largest epochs and beyond, and candidates that are not voters. */
+/**
+ * Generates false claims about epochs: messages with the largest epochs and beyond, and candidates that are not voters.
+ */
 export function generateWrongEpochs(config: ScenarioConfig, random: Random): { ops: ClientOp[]; faults: Fault[] } {
   const ops: ClientOp[] = [];
   const faults: Fault[] = [];

@@ -36,7 +36,10 @@ export function generateCopies(profile: MixedProfile, config: ScenarioConfig, ra
   return [{ ...beside, atMs, node: chance(random, 0.3) ? LEADER : node, startsAfterMs, downMs }];
 }
 
-/** The leader dies on a slow network. Then the original and its copy are candidates in the same epoch, and ask the same voters. */
+/**
+ * The leader dies on a slow network. Then the original and its copy are candidates in the same epoch, and ask the same
+ * voters.
+ */
 function deathOfLeader(config: ScenarioConfig, startsMs: number, random: Random): Fault[] {
   const { timers } = config;
   const diesMs = startsMs + uniform(random, 10, 300);
@@ -48,8 +51,8 @@ function deathOfLeader(config: ScenarioConfig, startsMs: number, random: Random)
   return [{ kind: 'crash', atMs: diesMs, node: LEADER, trigger, power: null, silent: false, downMs }, ...slow];
 }
 
-// Generates what follows a failed flush. Either the machine restarts, or only the process. The process may then read data that is not on
-// the disk, and lose power later.
+// Generates what follows a failed flush. Either the machine restarts, or only the process. The process may then read
+// data that is not on the disk, and lose power later.
 
 /** Probability, in addition to the flush errors among the other faults. */
 const HAS_FLUSH_ERROR = 0.05;
@@ -77,7 +80,10 @@ const HAS_HANGING_NAME = 0.05;
 /** Longer than the whole run. */
 const LASTING_MS = 600_000;
 
-/** Generates a controller that dies, and whose name DNS no longer resolves, while all others restart and have to find each other. */
+/**
+ * Generates a controller that dies, and whose name DNS no longer resolves, while all others restart and have to find
+ * each other.
+ */
 export function generateHangingNames(config: ScenarioConfig, random: Random): Fault[] {
   const ids = controllerIds(config);
   if (ids.length < 3 || !chance(random, HAS_HANGING_NAME)) return [];
@@ -98,8 +104,8 @@ const MOVES = { lite: 0.04, swarm: 0.12 } as const;
 const ALL_MOVE = 0.6;
 
 /**
- * Generates changes of controllers' addresses. Either all stop, and all configurations are updated, or one moves, and only its own
- * configuration is updated.
+ * Generates changes of controllers' addresses. Either all stop, and all configurations are updated, or one moves, and
+ * only its own configuration is updated.
  */
 export function generateMoves(profile: MixedProfile, config: ScenarioConfig, random: Random): Fault[] {
   if (!chance(random, MOVES[profile])) return [];

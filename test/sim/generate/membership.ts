@@ -44,8 +44,8 @@ export interface Removals {
 }
 
 /**
- * Generates a voter that is down from the beginning, is removed before anybody has heard from it, and then starts. For scenarios in which
- * controllers ask for a vote by themselves, and were formatted without each other's directory ids.
+ * Generates a voter that is down from the beginning, is removed before anybody has heard from it, and then starts. For
+ * scenarios in which controllers ask for a vote by themselves, and were formatted without each other's directory ids.
  */
 export function generateRemovals(config: ScenarioConfig, random: Random): Removals {
   const isApt = config.autoJoin && !config.knownDirectories && config.voters >= 3;

@@ -1,6 +1,7 @@
 /**
- * Generates the operations of clients. Most topics are created once and deleted at most once, so that each answer can be checked against
- * everything that follows. A few names are created and deleted by several operations at once, for the histories of oracle C1.
+ * Generates the operations of clients. Most topics are created once and deleted at most once, so that each answer can
+ * be checked against everything that follows. A few names are created and deleted by several operations at once, for
+ * the histories of oracle C1.
  */
 import type { Random } from '../../../src/base/random.ts';
 import { brokerIds, type ClientOp, controllerIds, type ScenarioConfig, SHARED_NAME } from '../scenario.ts';
@@ -165,8 +166,8 @@ const TOO_MANY_REPLICAS = 30;
 const NEAR = 3;
 
 /**
- * Varies generated operations: elections of a few partitions, and requests with several topics, of which one may have to be rejected. It
- * runs after everything else is generated, so that the operations themselves do not depend on it.
+ * Varies generated operations: elections of a few partitions, and requests with several topics, of which one may have
+ * to be rejected. It runs after everything else is generated, so that the operations themselves do not depend on it.
  */
 export function varyOps(ops: readonly ClientOp[], random: Random): ClientOp[] {
   const taken = new Set<ClientOp>();
@@ -204,7 +205,10 @@ function isOwnCreation(op: ClientOp): op is Creation {
   return op.kind === 'createTopic' && !op.name.startsWith(SHARED_NAME);
 }
 
-/** The topics to create in the same request: the next one, and before it perhaps one that is invalid or whose name may be taken. */
+/**
+ * The topics to create in the same request: the next one, and before it perhaps one that is invalid or whose name may
+ * be taken.
+ */
 function drawRelatedOps(op: Creation, next: Creation | undefined, refused: string, random: Random): Creation['also'] {
   if (!chance(random, 0.25)) return [];
   const also: Creation['also'][number][] = [];

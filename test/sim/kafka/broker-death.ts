@@ -1,4 +1,7 @@
-/** A condition that ends the process of a real Kafka broker, or gives it wrong metadata. Controllers must never cause it. */
+/**
+ * A condition that ends the process of a real Kafka broker, or gives it wrong metadata. Controllers must never cause
+ * it.
+ */
 export class BrokerDeath extends Error {
   override readonly name = 'BrokerDeath';
 }

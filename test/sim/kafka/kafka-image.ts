@@ -1,6 +1,7 @@
 /**
- * Builds the metadata image of a Kafka broker from Kafka's records. Kafka's rules are implemented here a second time, so that the product
- * is not checked with its own code. The result has the same form as the description of the native state.
+ * Builds the metadata image of a Kafka broker from Kafka's records. Kafka's rules are implemented here a second time,
+ * so that the product is not checked with its own code. The result has the same form as the description of the native
+ * state.
  *
  * A broker does not discard the records of an aborted transaction: every record that it receives has an effect.
  */

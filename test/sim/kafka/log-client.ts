@@ -1,6 +1,7 @@
 /**
- * Follows the metadata log like a Kafka broker, with the errors that end a broker. The rules were observed at brokers of 3.9 and 4.4. This
- * class only handles frames. The caller sends `nextRequest` to a controller and passes the answer to `handleResponse`.
+ * Follows the metadata log like a Kafka broker, with the errors that end a broker. The rules were observed at brokers
+ * of 3.9 and 4.4. This class only handles frames. The caller sends `nextRequest` to a controller and passes the answer
+ * to `handleResponse`.
  *
  * The log and the snapshot survive `restart`, like the files on a broker's disk.
  */
@@ -256,7 +257,8 @@ export class LogClient {
     if (known < this.#highWatermark)
       die(`Non-monotonic update of high watermark from ${this.#highWatermark} to ${known}`);
     this.#highWatermark = known;
-    // A broker applies only records below the high watermark. Our controllers send only stable records, so none may be held back.
+    // A broker applies only records below the high watermark. Our controllers send only stable records, so none may be
+    // held back.
     if (known < this.logEnd) die(`the high watermark ${known} keeps back records up to ${this.logEnd}`);
   }
 

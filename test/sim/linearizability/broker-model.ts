@@ -1,4 +1,7 @@
-/** The model of one broker id. Incarnations register in turn, and may be unregistered. Heartbeats show which one is current. */
+/**
+ * The model of one broker id. Incarnations register in turn, and may be unregistered. Heartbeats show which one is
+ * current.
+ */
 import type { Model } from './operation.ts';
 
 export type BrokerState =

@@ -1,4 +1,6 @@
-/** The definition of linearizability for small histories: tries every order. {@link ./check.ts} is tested against it. */
+/**
+ * The definition of linearizability for small histories: tries every order. {@link ./check.ts} is tested against it.
+ */
 import type { Model, Operation } from './operation.ts';
 
 export function isLinearizable<S, I, O>(model: Model<S, I, O>, history: readonly Operation<I, O>[]): boolean {

@@ -1,4 +1,6 @@
-/** Standard histories from the literature, valid and invalid ones, and comparisons with the definition by brute force. */
+/**
+ * Standard histories from the literature, valid and invalid ones, and comparisons with the definition by brute force.
+ */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { isLinearizable } from './brute-force.ts';

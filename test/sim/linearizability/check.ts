@@ -1,12 +1,12 @@
 /**
- * Checks whether a history is linearizable: each operation needs a point in time between its call and its return, so that the object gives
- * exactly these outputs if the operations run one at a time in that order.
+ * Checks whether a history is linearizable: each operation needs a point in time between its call and its return, so
+ * that the object gives exactly these outputs if the operations run one at a time in that order.
  *
- * The algorithm is Wing and Gong's search with Lowe's memory. It walks through the calls and returns. It takes an operation if its call
- * comes before all remaining returns, and its output fits. If it reaches the return of an operation that was not taken, it goes back. It
- * never enters a configuration (the taken operations, and the state) twice. An operation that only reads is taken for good at the first
- * place where it fits, because nothing depends on it. An operation without an output returns at infinity: it may be taken at any time, or
- * never.
+ * The algorithm is Wing and Gong's search with Lowe's memory. It walks through the calls and returns. It takes an
+ * operation if its call comes before all remaining returns, and its output fits. If it reaches the return of an
+ * operation that was not taken, it goes back. It never enters a configuration (the taken operations, and the state)
+ * twice. An operation that only reads is taken for good at the first place where it fits, because nothing depends on
+ * it. An operation without an output returns at infinity: it may be taken at any time, or never.
  */
 import type { Model, Operation } from './operation.ts';
 
@@ -86,7 +86,10 @@ export function check<S, I, O>(
   return { kind: 'linearizable' };
 }
 
-/** All calls and returns in order of time. At the same time, calls come first, so that adjacent operations count as concurrent. */
+/**
+ * All calls and returns in order of time. At the same time, calls come first, so that adjacent operations count as
+ * concurrent.
+ */
 function listOf<I, O>(history: readonly Operation<I, O>[]): Entry<I, O> {
   const entries: { readonly timeMs: number; readonly rank: number; readonly entry: Entry<I, O> }[] = [];
   for (const [number, operation] of history.entries()) {

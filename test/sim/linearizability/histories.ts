@@ -42,7 +42,10 @@ export class Histories<S, I, O> {
     history.push(operation);
   }
 
-  /** A description of the first violation; null: none. Also returns the number of histories that were too large to check. */
+  /**
+   * A description of the first violation; null: none. Also returns the number of histories that were too large to
+   * check.
+   */
   problem(): { readonly what: string | null; readonly undecided: number } {
     let undecided = 0;
     for (const [key, history] of this.#byKey) {

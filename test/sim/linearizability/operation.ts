@@ -11,14 +11,17 @@ export interface Operation<I, O> {
 }
 
 /**
- * The object, with one operation at a time. States are values: `step` never changes one. A model for single keys allows each key to be
- * checked alone, which is much faster (P-compositionality).
+ * The object, with one operation at a time. States are values: `step` never changes one. A model for single keys allows
+ * each key to be checked alone, which is much faster (P-compositionality).
  */
 export interface Model<S, I, O> {
   readonly initial: S;
   /** The state after the operation; null: this output is impossible in this state. */
   step(state: S, input: I, output: O | null): S | null;
-  /** Whether an operation with this output was only a read. A read changes nothing, but it may reveal unknown parts of the state. */
+  /**
+   * Whether an operation with this output was only a read. A read changes nothing, but it may reveal unknown parts of
+   * the state.
+   */
   onlyLooks(input: I, output: O): boolean;
   /** Equal only for equal states. */
   key(state: S): string;

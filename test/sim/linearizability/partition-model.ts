@@ -1,7 +1,7 @@
 /**
- * The model of one partition, whose epoch counts its states. The controller may change a partition at any time, so the epoch may always
- * have grown. It never falls, and a compare-and-set succeeds only with the newest epoch. Another oracle checks that equal epochs mean equal
- * contents.
+ * The model of one partition, whose epoch counts its states. The controller may change a partition at any time, so the
+ * epoch may always have grown. It never falls, and a compare-and-set succeeds only with the newest epoch. Another
+ * oracle checks that equal epochs mean equal contents.
  */
 import type { Model } from './operation.ts';
 

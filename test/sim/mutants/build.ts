@@ -1,6 +1,6 @@
 /**
- * Builds of the simulator outside of the checkout: one without bugs, and one into which bugs are planted in turn. Only the files that a
- * patch changes are compiled again. They are type-checked like all others.
+ * Builds of the simulator outside of the checkout: one without bugs, and one into which bugs are planted in turn. Only
+ * the files that a patch changes are compiled again. They are type-checked like all others.
  */
 import { spawnSync } from 'node:child_process';
 import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';

@@ -1,4 +1,7 @@
-/** `npm test -- mutants`: plants every bug of this folder in turn, and prints which oracle finds it, and after how many seeds. */
+/**
+ * `npm test -- mutants`: plants every bug of this folder in turn, and prints which oracle finds it, and after how many
+ * seeds.
+ */
 import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';

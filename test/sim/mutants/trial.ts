@@ -1,7 +1,7 @@
 /**
- * Runs inside a build that may have a planted bug. Each question has its own process. The first question: which oracle reports a violation?
- * The second: was the planted code reached? That one must count from the start of its process, because V8 does not count every block of
- * code that was compiled before.
+ * Runs inside a build that may have a planted bug. Each question has its own process. The first question: which oracle
+ * reports a violation? The second: was the planted code reached? That one must count from the start of its process,
+ * because V8 does not count every block of code that was compiled before.
  */
 import { generate } from '../generate/generate.ts';
 import { run } from '../run.ts';

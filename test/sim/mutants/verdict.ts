@@ -1,4 +1,7 @@
-/** Tests one mutant: plants it, runs seeds from several starting points until an oracle reports a violation, and evaluates the result. */
+/**
+ * Tests one mutant: plants it, runs seeds from several starting points until an oracle reports a violation, and
+ * evaluates the result.
+ */
 import { spawn } from 'node:child_process';
 import { join } from 'node:path';
 import type { Profile } from '../scenario.ts';
@@ -89,7 +92,8 @@ export class MutantTester {
     if (typeof reached === 'string') return { kind: 'error', why: reached };
     for (const oracle of reached.fired) fired.add(oracle);
     const { unreached } = reached;
-    // A violation that the sound build does not have proves that the code ran, even a declaration that V8 does not count.
+    // A violation that the sound build does not have proves that the code ran, even a declaration that V8 does not
+    // count.
     if (kill === null && unreached.length > 0)
       return { kind: 'error', why: `its code is not reached: ${unreached.join(', ')}` };
     for (const kill of kills) {

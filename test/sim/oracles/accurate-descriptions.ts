@@ -24,8 +24,8 @@ interface TopicContent {
 type LeaderOnlyField = 'msSinceLastContact' | 'fencedReason';
 
 /**
- * Compares every field of described objects. {@link ./client-histories.ts} checks that the epochs of partitions do not fall, and that
- * topics exist when they must.
+ * Compares every field of described objects. {@link ./client-histories.ts} checks that the epochs of partitions do not
+ * fall, and that topics exist when they must.
  */
 export class AccurateDescriptions extends RecordOracle<{
   readonly contents: PartitionContents;

@@ -42,7 +42,10 @@ interface FenceRequest {
 /** How much slower than true time a controller's clock may run. */
 const SLOWEST_CLOCK = 0.94;
 
-/** M10, and the part of M9 which says that a living incarnation is not replaced. Compares the committed log with the brokers' messages. */
+/**
+ * M10, and the part of M9 which says that a living incarnation is not replaced. Compares the committed log with the
+ * brokers' messages.
+ */
 export class BrokerLifecycleOrder extends RecordOracle<{
   readonly now: () => number;
   readonly sessionMs: number;
@@ -75,7 +78,10 @@ export class BrokerLifecycleOrder extends RecordOracle<{
   readonly #sentAway = new Set<number>();
   /** The offset at which an incarnation's shutdown was committed. */
   readonly #shutdowns = new Map<number, number>();
-  /** Incarnations that were fenced during their shutdown before the other brokers knew. This must not be the reason to tell them to stop. */
+  /**
+   * Incarnations that were fenced during their shutdown before the other brokers knew. This must not be the reason to
+   * tell them to stop.
+   */
   readonly #leftEarly = new Map<number, number>();
 
   readonly #dead = new Set<number>();
@@ -150,7 +156,10 @@ export class BrokerLifecycleOrder extends RecordOracle<{
     if (!this.#shutdowns.has(record.brokerEpoch)) this.#shutdowns.set(record.brokerEpoch, offset + 1);
   }
 
-  /** A simulated broker always reports the same data. If a change of features rewrites its registration, lost directories are left out. */
+  /**
+   * A simulated broker always reports the same data. If a change of features rewrites its registration, lost
+   * directories are left out.
+   */
   #checkContent(record: RegisterBrokerRecord): void {
     const asked = this.#registrations.get(record.incarnationId);
     if (asked === undefined) return;
@@ -218,7 +227,10 @@ export class BrokerLifecycleOrder extends RecordOracle<{
       );
   }
 
-  /** If the broker was fenced after this heartbeat arrived, the heartbeat caused that. Its session cannot have expired before. */
+  /**
+   * If the broker was fenced after this heartbeat arrived, the heartbeat caused that. Its session cannot have expired
+   * before.
+   */
   #checkShutdownReply(command: BrokerHeartbeatCommand, controller: number, receivedMs: number): void {
     this.#sentAway.add(command.brokerEpoch);
     const leftMs = this.#leftEarly.get(command.brokerEpoch);

@@ -8,8 +8,8 @@ import { type TopicInput, type TopicOutput, topicModel } from '../linearizabilit
 import { type CompletedCommand, Oracle, type ReceivedCommand } from './oracle.ts';
 
 /**
- * Collects all commands of clients by topic name, broker and partition. Each lasts from its arrival at a controller until the answer.
- * Commands with a "not applied" error are left out: the history must be valid without them (C3).
+ * Collects all commands of clients by topic name, broker and partition. Each lasts from its arrival at a controller
+ * until the answer. Commands with a "not applied" error are left out: the history must be valid without them (C3).
  */
 export class ClientHistories extends Oracle {
   readonly id = 'C1';
@@ -24,8 +24,9 @@ export class ClientHistories extends Oracle {
   #undecided = 0;
 
   /**
-   * `maxStalenessMs`: how much older than the question the state in a read's answer may be. `unawareMs`: the same for answers that are not
-   * confirmed by a quorum (heartbeats, rejections), for a controller that may not know that it was replaced.
+   * `maxStalenessMs`: how much older than the question the state in a read's answer may be. `unawareMs`: the same for
+   * answers that are not confirmed by a quorum (heartbeats, rejections), for a controller that may not know that it was
+   * replaced.
    */
   constructor(maxStalenessMs: number, unawareMs: (controller: NodeId) => number = () => 0) {
     super();

@@ -1,6 +1,7 @@
 /**
- * Records what the client was told, and what follows from it. Each topic name is created by one operation and deleted by at most one. So an
- * acknowledged topic must exist until a deletion is tried, and a topic whose creation was always rejected must never exist.
+ * Records what the client was told, and what follows from it. Each topic name is created by one operation and deleted
+ * by at most one. So an acknowledged topic must exist until a deletion is tried, and a topic whose creation was always
+ * rejected must never exist.
  */
 import type { MetadataState } from '../../../src/metadata/metadata-state.ts';
 import { SHARED_NAME } from '../scenario.ts';

@@ -1,6 +1,6 @@
 /**
- * Replays the committed log: applies each batch or transaction to its own state, and lets all invariants on records check it. {@link EqualImages}
- * compares the result with the states of nodes and brokers.
+ * Replays the committed log: applies each batch or transaction to its own state, and lets all invariants on records
+ * check it. {@link EqualImages} compares the result with the states of nodes and brokers.
  */
 import { messageOf } from '../../../src/base/error.ts';
 import type { NodeId, OffsetAndEpoch } from '../../../src/base/ids.ts';
@@ -61,7 +61,10 @@ export class CommittedReplay extends Oracle {
     }
   }
 
-  /** The log starts again with a snapshot of `begun`. That is the committed state, except that some producer ids are skipped. */
+  /**
+   * The log starts again with a snapshot of `begun`. That is the committed state, except that some producer ids are
+   * skipped.
+   */
   restarted({ offset: end, epoch }: OffsetAndEpoch, begun: MetadataState): void {
     this.#catchUp();
     this.#epoch = epoch;
@@ -161,7 +164,10 @@ export function invariantViolation(found: readonly string[], where: string): Vio
   );
 }
 
-/** Each epoch of the committed log begins with a LeaderChange of the node that led it. So no other node wrote its records. */
+/**
+ * Each epoch of the committed log begins with a LeaderChange of the node that led it. So no other node wrote its
+ * records.
+ */
 export class ControlRecordCheck {
   readonly id = 'M28';
   readonly invariant = 'each epoch of the log opens with the change of leader that began it, and has no other';
@@ -201,7 +207,10 @@ export class ControlRecordCheck {
   }
 }
 
-/** Standbys are checked at every fourth sampled offset. M22 compares their states with the replay, but not what they derive from them. */
+/**
+ * Standbys are checked at every fourth sampled offset. M22 compares their states with the replay, but not what they
+ * derive from them.
+ */
 const STANDBY_EVERY = 4;
 
 /** Checks states other than the replay of the committed log: uncommitted records, and data that nodes derive. */

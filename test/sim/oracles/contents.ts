@@ -84,7 +84,9 @@ export interface BrokersContent {
   readonly brokers: ReadonlyMap<number, BrokerContent>;
 }
 
-/** Keeps the state of the brokers after each committed batch or transaction. Other invariants compare answers with it. */
+/**
+ * Keeps the state of the brokers after each committed batch or transaction. Other invariants compare answers with it.
+ */
 export class BrokerContents {
   readonly #now: () => number;
   /** Oldest first. */

@@ -10,7 +10,10 @@ import type {
 import type { PartitionContents } from './contents.ts';
 import { type CompletedCommand, type PlacedRecord, RecordOracle, Violation } from './oracle.ts';
 
-/** A successful reply means that its records are committed at that time. Rejected commands and dry runs leave no records. */
+/**
+ * A successful reply means that its records are committed at that time. Rejected commands and dry runs leave no
+ * records.
+ */
 export class CorrectResults extends RecordOracle<PartitionContents> {
   readonly id = 'M27';
   readonly invariant = 'success means committed records, an error or a mere check means none';

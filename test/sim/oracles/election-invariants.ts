@@ -22,7 +22,10 @@ export class Elections extends RecordOracle {
     'a leader from outside the ISR only from the ELR, or where loss was permitted, and then it is recovering alone';
   /** Requests that may cause unclean elections, by question number. They have no answer yet, or an unknown outcome. */
   readonly #uncleanAsked = new Map<number, ElectLeadersCommand>();
-  /** Partitions of this transaction that are led by the last known leader, because the replicas in the ELR have lost their data. */
+  /**
+   * Partitions of this transaction that are led by the last known leader, because the replicas in the ELR have lost
+   * their data.
+   */
   #withoutElr: { readonly name: string; readonly elr: readonly number[] }[] = [];
 
   override asked({ command, number }: ReceivedCommand): void {
@@ -63,7 +66,10 @@ export class Elections extends RecordOracle {
     }
   }
 
-  /** A broker that registers again without a clean shutdown may have lost data, and an unregistered broker is gone. Both leave the ELR. */
+  /**
+   * A broker that registers again without a clean shutdown may have lost data, and an unregistered broker is gone. Both
+   * leave the ELR.
+   */
   override unit(records: readonly MetadataRecord[]): void {
     const withoutElr = this.#withoutElr;
     this.#withoutElr = [];
@@ -142,7 +148,10 @@ function broken(id: keyof typeof INVARIANTS, what: string): never {
   throw new Violation(id, INVARIANTS[id], what);
 }
 
-/** Checks who must be in the ELR, and who must not. The election invariants check that no replica enters it from outside the ISR. */
+/**
+ * Checks who must be in the ELR, and who must not. The election invariants check that no replica enters it from outside
+ * the ISR.
+ */
 export class EligibleReplicas extends RecordOracle {
   readonly id = 'M3';
   readonly invariant = 'below the minimum, a replica that leaves the ISR stays eligible, unless it has lost its data';

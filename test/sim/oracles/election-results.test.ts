@@ -1,4 +1,7 @@
-/** Results of elections, compared with the state of partitions and brokers: the smallest history that breaks the invariant. */
+/**
+ * Results of elections, compared with the state of partitions and brokers: the smallest history that breaks the
+ * invariant.
+ */
 import { beforeEach, test } from 'vitest';
 import { type Failure, failure } from '../../../src/base/error.ts';
 import type { ElectionType, ElectLeadersReply } from '../../../src/schema/commands/commands.ts';

@@ -19,7 +19,9 @@ interface Span {
   readonly toMs: number;
 }
 
-/** Compares each result of ElectLeaders, and each missing result, with the state of partitions and brokers at that time. */
+/**
+ * Compares each result of ElectLeaders, and each missing result, with the state of partitions and brokers at that time.
+ */
 export class ElectionResults extends RecordOracle<{
   readonly contents: PartitionContents;
   readonly brokers: BrokerContents;

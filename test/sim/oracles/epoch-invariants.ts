@@ -3,7 +3,10 @@ import type { MetadataState } from '../../../src/metadata/metadata-state.ts';
 import type { MetadataRecord } from '../../../src/metadata/records.ts';
 import { type CompletedCommand, type PlacedRecord, RecordOracle, Violation } from './oracle.ts';
 
-/** M4, M5 and the history part of M14. It uses the rules of {@link HistoryWatch}, which does not depend on how records are applied. */
+/**
+ * M4, M5 and the history part of M14. It uses the rules of {@link HistoryWatch}, which does not depend on how records
+ * are applied.
+ */
 export class PartitionEpochs extends RecordOracle {
   readonly id = 'M5';
   readonly invariant =

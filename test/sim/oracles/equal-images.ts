@@ -10,8 +10,8 @@ const REPLAY = -1;
 const NOTHING = 'the beginning';
 
 /**
- * Includes M24: a leader's uncommitted state is recorded with the epoch in which it was written. So after a rollback, the state must equal
- * that of other nodes at the same offset and epoch.
+ * Includes M24: a leader's uncommitted state is recorded with the epoch in which it was written. So after a rollback,
+ * the state must equal that of other nodes at the same offset and epoch.
  */
 export class EqualImages extends Oracle {
   readonly id = 'M22';

@@ -12,7 +12,10 @@ interface Levels {
   readonly levels: ReadonlyMap<string, number>;
 }
 
-/** Checks who changes levels, in which direction, and what changes with them. An invariant checks that brokers support them. */
+/**
+ * Checks who changes levels, in which direction, and what changes with them. An invariant checks that brokers support
+ * them.
+ */
 export class FeatureLevels extends RecordOracle<{ readonly now: () => number; readonly maxStalenessMs: number }> {
   readonly id = 'M19';
   readonly invariant =

@@ -1,6 +1,6 @@
 /**
- * All batches that any node was ever told to write, by end offset and epoch, and the ledger of everything that was ever visible as
- * committed.
+ * All batches that any node was ever told to write, by end offset and epoch, and the ledger of everything that was ever
+ * visible as committed.
  */
 
 import type { OffsetAndEpoch } from '../../../src/base/ids.ts';
@@ -74,8 +74,8 @@ export class History {
   }
 
   /**
-   * A new log begins at `base`, with everything that the old log had up to `from`. One batch without bytes represents the offsets between
-   * the two. Returns false if the old log does not continue what was committed.
+   * A new log begins at `base`, with everything that the old log had up to `from`. One batch without bytes represents
+   * the offsets between the two. Returns false if the old log does not continue what was committed.
    */
   restart(from: OffsetAndEpoch, base: OffsetAndEpoch): boolean {
     const last = this.find(from.offset, from.epoch);

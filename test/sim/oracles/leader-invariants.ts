@@ -194,7 +194,10 @@ interface Term {
   readonly processes: Map<NodeId, Uuid | null>;
   /** The last end of the log that each voter acknowledged; null: unknown whether it counts. */
   readonly ends: Map<NodeId, number | null>;
-  /** Acknowledgements that arrived in the current event. After a pause, the leader may have resigned before processing them. */
+  /**
+   * Acknowledgements that arrived in the current event. After a pause, the leader may have resigned before processing
+   * them.
+   */
   readonly arriving: Map<NodeId, number | null>;
 }
 

@@ -126,7 +126,8 @@ export class HighWatermarkRises extends Oracle<Witness> {
     if (highWatermark === null) return;
     if (highWatermark > before) this.#seen.set(node.id, highWatermark);
     const { committedEnd, lastCommitted } = this.given.history;
-    // The leader of an older epoch may not know it yet. The leader of the newest one may have resigned in the same event.
+    // The leader of an older epoch may not know it yet. The leader of the newest one may have resigned in the same
+    // event.
     this.#newestEpoch = Math.max(this.#newestEpoch, lastCommitted?.epoch ?? 0);
     if (role !== 'leader' || epoch < this.#newestEpoch) return;
     this.#newestEpoch = epoch;

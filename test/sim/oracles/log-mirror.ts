@@ -1,6 +1,7 @@
 /**
- * The log of one node as its disk was told to write it. It is read from the writes themselves, and does not depend on what the node's own
- * code keeps. It knows where the bytes of each batch are, so durability can be looked up in the durable image.
+ * The log of one node as its disk was told to write it. It is read from the writes themselves, and does not depend on
+ * what the node's own code keeps. It knows where the bytes of each batch are, so durability can be looked up in the
+ * durable image.
  */
 
 import { compareOffsetAndEpoch, type OffsetAndEpoch } from '../../../src/base/ids.ts';
@@ -75,7 +76,10 @@ export class LogMirror {
     }
   }
 
-  /** Reads the log again from its files, up to the first gap: after a power loss, and after a restart up to the end that recovery found. */
+  /**
+   * Reads the log again from its files, up to the first gap: after a power loss, and after a restart up to the end that
+   * recovery found.
+   */
   rebuild(names: SimDirectory, logEndOffset: number): void {
     this.#batches = [];
     this.#durableCount = 0;
@@ -111,12 +115,18 @@ export class LogMirror {
     return batch !== undefined && batch.base <= offset ? batch.epoch : this.#snapshotEpoch(offset + 1);
   }
 
-  /** The epoch of a record that is no longer in the log, but in the snapshot before it; null: it was not the last of a batch. */
+  /**
+   * The epoch of a record that is no longer in the log, but in the snapshot before it; null: it was not the last of a
+   * batch.
+   */
   epochInSnapshot(offset: number): number | null {
     return this.#snapshotEpoch(offset + 1) ?? this.#committedBefore(offset + 1)?.epoch ?? null;
   }
 
-  /** The end of what would survive a power loss, whatever happens to unflushed bytes. A snapshot counts as everything before its end. */
+  /**
+   * The end of what would survive a power loss, whatever happens to unflushed bytes. A snapshot counts as everything
+   * before its end.
+   */
   durableEnd(names: SimDirectory): number {
     const end = this.#durableLogEnd(names);
     let newest: OffsetAndEpoch | null = null;

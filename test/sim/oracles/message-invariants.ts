@@ -79,7 +79,9 @@ export class StaleResponses extends VoidMessages {
   }
 }
 
-/** Within this time after an answer of its leader, a follower cannot have a reason to believe that the leader is gone. */
+/**
+ * Within this time after an answer of its leader, a follower cannot have a reason to believe that the leader is gone.
+ */
 const JUST_NOW_MS = 5;
 
 /** Checks what messages of other processes can make a node do. */
@@ -135,7 +137,10 @@ const IGNORED_ERRORS: readonly string[] = ['INCONSISTENT_CLUSTER_ID', 'INVALID_V
 /** The leader may have cancelled the request, so that the answer is too late. */
 const MAX_IGNORED = 5;
 
-/** Checks that answers of other controllers have an effect. Votes count when an election is won. Pre-votes are never visible in a log. */
+/**
+ * Checks that answers of other controllers have an effect. Votes count when an election is won. Pre-votes are never
+ * visible in a log.
+ */
 export class ProcessedResponses extends Oracle<{ readonly view: (node: NodeId) => NodeView | null }> {
   readonly id = 'R28';
   readonly invariant =

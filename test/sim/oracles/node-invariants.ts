@@ -58,7 +58,10 @@ export class LegalState extends Oracle {
 
 /** Check after every eighth event. That is enough to notice unlimited growth. */
 const ONCE_IN = 8;
-/** Limits for replies, and for messages that wait for a write of the quorum state. Far above what the clients of a run can cause. */
+/**
+ * Limits for replies, and for messages that wait for a write of the quorum state. Far above what the clients of a run
+ * can cause.
+ */
 const MAX_REPLIES = 2_000;
 const MAX_HELD = 500;
 /** Streams of one follower. It may have left some whose end is still delayed by the network. */
@@ -115,7 +118,10 @@ export class SameInstant extends Oracle<{ readonly now: () => number }> {
   }
 }
 
-/** With the shortest pause, a node sends a fifth of these requests in that time. Without a pause, it sends several times as many. */
+/**
+ * With the shortest pause, a node sends a fifth of these requests in that time. Without a pause, it sends several times
+ * as many.
+ */
 const MAX_FAILED_REQUESTS = 150;
 const WITHIN_MS = 200;
 
@@ -213,7 +219,10 @@ export class PendingResponses extends Oracle<{ readonly now: () => number; reado
 interface Contacts {
   readonly epoch: number;
   readonly incarnation: number;
-  /** The offset of the voters that it counts, and since when it counts them. Its time limit starts again when they change. */
+  /**
+   * The offset of the voters that it counts, and since when it counts them. Its time limit starts again when they
+   * change.
+   */
   readonly votersOffset: number | null;
   readonly sinceMs: number;
   /** The time of the last fetch of each replica, voter or not. */
@@ -221,8 +230,9 @@ interface Contacts {
 }
 
 /**
- * Checks leaders during the whole run. A leader considers a majority alive when every member has fetched since the last time. So with five
- * or more voters, an early fetch of one can restart the time limit, and the leader may take up to twice as long.
+ * Checks leaders during the whole run. A leader considers a majority alive when every member has fetched since the last
+ * time. So with five or more voters, an early fetch of one can restart the time limit, and the leader may take up to
+ * twice as long.
  */
 export class CutOffLeaders extends Oracle<{ readonly now: () => number; readonly fetchTimeoutMs: number }> {
   readonly id = 'L8';

@@ -145,7 +145,10 @@ class WatchedStream {
     this.#stable = stable;
   }
 
-  /** The stream continues without a snapshot from the requested position. Checked once, because later positions come from the stream itself. */
+  /**
+   * The stream continues without a snapshot from the requested position. Checked once, because later positions come
+   * from the stream itself.
+   */
   #checkPosition(): void {
     const position = this.#claimed;
     this.#claimed = null;

@@ -274,7 +274,10 @@ export class OracleSet implements Witness, NetworkTap, RpcTap {
     }
   }
 
-  /** An error within an oracle means that the node did something invalid, for example wrote a snapshot that cannot be decoded. */
+  /**
+   * An error within an oracle means that the node did something invalid, for example wrote a snapshot that cannot be
+   * decoded.
+   */
   #caught(error: unknown, oracle: Oracle<unknown> | null): void {
     if (error instanceof Violation) this.report(error);
     // In a run that continues, an oracle may meet a state that another one has already rejected.
@@ -296,7 +299,10 @@ export class OracleSet implements Witness, NetworkTap, RpcTap {
     mirror.rebuild(names, Number.POSITIVE_INFINITY);
   }
 
-  /** All controllers start again with the snapshot `base` of `state`. It contains everything up to the end `from` of their newest log. */
+  /**
+   * All controllers start again with the snapshot `base` of `state`. It contains everything up to the end `from` of
+   * their newest log.
+   */
   restored(from: OffsetAndEpoch, base: OffsetAndEpoch, state: MetadataState): void {
     this.guard(() => {
       if (!this.history.restart(from, base))

@@ -162,7 +162,10 @@ export interface PlacedRecord {
   readonly unitStart: number;
 }
 
-/** An invariant on each committed record, batch or transaction. The state is the replay of the committed log, not the state of a node. */
+/**
+ * An invariant on each committed record, batch or transaction. The state is the replay of the committed log, not the
+ * state of a node.
+ */
 export abstract class RecordOracle<Given = void> extends Oracle<Given> {
   /** Before the record is applied. */
   before(_placed: PlacedRecord, _state: MetadataState): void {}
@@ -187,8 +190,8 @@ export function allPartitions({ topics }: MetadataState): { topic: Topic; partit
 const CHEAP_TOPICS = 5;
 
 /**
- * Whether a state is checked completely. In larger states, fewer offsets are. The result depends only on the state, so all nodes are
- * checked at the same offsets.
+ * Whether a state is checked completely. In larger states, fewer offsets are. The result depends only on the state, so
+ * all nodes are checked at the same offsets.
  */
 export function isSampled(state: MetadataState): boolean {
   const oneIn = 1 + Math.floor(state.topics.size / CHEAP_TOPICS);

@@ -36,7 +36,8 @@ export class Placement extends RecordOracle {
 
   #checkSpread(name: string, { replicas }: PartitionRecord, state: MetadataState): void {
     const active = state.brokers.all().filter(({ brokerId }) => isActive(brokerId, state));
-    // As in KRaft, an even spread over racks comes first. If all active brokers of a rack are used already, a fenced one may be chosen.
+    // As in KRaft, an even spread over racks comes first. If all active brokers of a rack are used already, a fenced
+    // one may be chosen.
     for (const fenced of replicas.filter((broker) => !isActive(broker, state))) {
       const rack = state.brokers.get(fenced)?.rack;
       const better = active.find((broker) => broker.rack === rack && !replicas.includes(broker.brokerId));
@@ -49,7 +50,10 @@ export class Placement extends RecordOracle {
     if (racksOf(replicas) < racks) this.fail(`${name}: [${replicas.join(', ')}] are on fewer than ${racks} racks`);
   }
 
-  /** Checks the number of a new partition. It must be the next one. Also M14: no partition is lost, and there are no gaps. */
+  /**
+   * Checks the number of a new partition. It must be the next one. Also M14: no partition is lost, and there are no
+   * gaps.
+   */
   #checkNumber(name: string, { topicId, partition, replicas }: PartitionRecord, state: MetadataState): void {
     const topic = state.topics.byId(topicId);
     // All partitions of a bulk record are checked before any is applied.
@@ -93,13 +97,19 @@ export class ReplicaDirectories extends RecordOracle {
   }
 }
 
-/** Whether a replica in this directory can be used, according to the broker's registration. Without directories there, all count as online. */
+/**
+ * Whether a replica in this directory can be used, according to the broker's registration. Without directories there,
+ * all count as online.
+ */
 export function isOnline(directory: string, logDirs: readonly string[]): boolean {
   if (directory === DIRECTORY_UNASSIGNED || directory === DIRECTORY_MIGRATING) return true;
   return directory !== DIRECTORY_LOST && (logDirs.length === 0 || logDirs.includes(directory));
 }
 
-/** M11 for directories. As in KRaft, a leader may add a replica to the ISR whose directory was just lost, but that must never lead. */
+/**
+ * M11 for directories. As in KRaft, a leader may add a replica to the ISR whose directory was just lost, but that must
+ *     never lead.
+ */
 export class LostDirectories extends RecordOracle {
   readonly id = 'M11';
   readonly invariant =

@@ -14,14 +14,17 @@ import { type CompletedCommand, type NodeView, Oracle, RecordOracle } from './or
 export type Expectations = ReturnType<ClientLedger['expectations']>;
 
 /**
- * Applies only if reads are confirmed by a round of the quorum. Otherwise, a replaced leader that does not know it yet would answer
- * from its old state, and also reject writes based on it.
+ * Applies only if reads are confirmed by a round of the quorum. Otherwise, a replaced leader that does not know it yet
+ * would answer from its old state, and also reject writes based on it.
  */
 export class StrongReads extends Oracle<{ readonly ledger: ClientLedger; readonly readsAreProven: boolean }> {
   readonly id = 'C4';
   readonly invariant = 'an answer is never older than one that was given before it was asked for';
 
-  /** Compares a read's answer with the expectations at the time of the question. Topics deleted since then may be missing. */
+  /**
+   * Compares a read's answer with the expectations at the time of the question. Topics deleted since then may be
+   * missing.
+   */
   checkRead(expected: Expectations, names: ReadonlySet<string>): void {
     if (!this.given.readsAreProven) return;
     for (const name of expected.present) {

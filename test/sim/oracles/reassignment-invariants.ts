@@ -2,7 +2,10 @@ import type { MetadataState } from '../../../src/metadata/metadata-state.ts';
 import { during, type PartitionContents } from './contents.ts';
 import { type CompletedCommand, type PlacedRecord, RecordOracle } from './oracle.ts';
 
-/** Checks that reassignments were requested, and when they end. Invariants of the state ensure that added and removed brokers are replicas. */
+/**
+ * Checks that reassignments were requested, and when they end. Invariants of the state ensure that added and removed
+ * brokers are replicas.
+ */
 export class Reassignments extends RecordOracle<PartitionContents> {
   readonly id = 'M13';
   readonly invariant =
@@ -39,8 +42,8 @@ export class Reassignments extends RecordOracle<PartitionContents> {
     const topic = state.topics.byId(record.topicId);
     if (topic === undefined) return;
     const row = topic.rowOf(record.partition);
-    // An unclean election brings a replica into the ISR. If that completes a reassignment, it ends with the leader's next change, its
-    // recovery, as in KRaft.
+    // An unclean election brings a replica into the ISR. If that completes a reassignment, it ends with the leader's
+    // next change, its recovery, as in KRaft.
     if (state.partitions.isRecovering(row)) return;
     const removing = state.partitions.removingOf(row);
     if (removing.length + state.partitions.addingOf(row).length === 0) return;

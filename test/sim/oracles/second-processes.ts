@@ -55,7 +55,10 @@ function keyOf(leader: NodeId, { epoch, replica }: RaftRequest): string {
 
 /** The process must stop after this many fetch timeouts. */
 const STOPS_AFTER = 4;
-/** Refusals sent more often than this part of a fetch timeout arrive close together, as the process asks again only after each. */
+/**
+ * Refusals sent more often than this part of a fetch timeout arrive close together, as the process asks again only
+ * after each.
+ */
 const CLOSE = 1 / 5;
 
 interface Refusals {

@@ -1,6 +1,6 @@
 /**
- * ACLs, quotas and passwords as plain lists, with Kafka's rules applied by checking every entry. This is slow, but shares nothing with the
- * tables and indexes of the product.
+ * ACLs, quotas and passwords as plain lists, with Kafka's rules applied by checking every entry. This is slow, but
+ * shares nothing with the tables and indexes of the product.
  */
 import type { MetadataRecord } from '../../../src/metadata/records.ts';
 import type { Acl, AclOperation, QuotaEntity } from '../../../src/metadata/security/security-records.ts';

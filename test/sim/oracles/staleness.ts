@@ -12,9 +12,9 @@ export function maxStalenessMs(scenario: Scenario): number {
 }
 
 /**
- * A replaced leader that does not know it yet answers from its old state, except where a confirmation is required. This lasts until two
- * fetch timeouts have passed without a majority (L8). A fetch that seems to prove a majority may have been delayed, by a connection that
- * holds undelivered messages or by a pause of the leader.
+ * A replaced leader that does not know it yet answers from its old state, except where a confirmation is required. This
+ * lasts until two fetch timeouts have passed without a majority (L8). A fetch that seems to prove a majority may have
+ * been delayed, by a connection that holds undelivered messages or by a pause of the leader.
  */
 export function longestUnawareMs({ config, faults }: Scenario): number {
   const { network, timers } = config;

@@ -11,8 +11,8 @@ import type { History, KnownBatch } from './history.ts';
 import { CLOCK_MARGIN, type NodeView, Oracle, TURN_SLACK_MS } from './oracle.ts';
 
 /**
- * In the committed log, voters are added and removed one at a time, a missing directory id is filled in once, and endpoints may change.
- * Each node counts the voters of the newest record in its log, committed or not.
+ * In the committed log, voters are added and removed one at a time, a missing directory id is filled in once, and
+ * endpoints may change. Each node counts the voters of the newest record in its log, committed or not.
  */
 export class VoterChanges extends Oracle {
   readonly id = 'R11';
@@ -71,8 +71,8 @@ export class VoterChanges extends Oracle {
   }
 
   /**
-   * A voters' record is always the last of its batch. If it is not written yet, it is looked up again later. Voters from a snapshot have no
-   * offset in the log.
+   * A voters' record is always the last of its batch. If it is not written yet, it is looked up again later. Voters
+   * from a snapshot have no offset in the log.
    */
   #find(node: NodeView): void {
     const { voters, votersOffset } = node.raft;
@@ -90,7 +90,10 @@ export class VoterChanges extends Oracle {
   }
 }
 
-/** In fetch timeouts. After this time, a leader without a majority resigns, and a voter that was up to date may be behind. */
+/**
+ * In fetch timeouts. After this time, a leader without a majority resigns, and a voter that was up to date may be
+ * behind.
+ */
 const TIMEOUT_FACTOR = 1.5;
 
 /** A leader as last seen, and what it can know of its followers. */
@@ -98,7 +101,10 @@ interface Term {
   readonly epoch: number;
   readonly incarnation: number;
   raft: NodeView['raft'];
-  /** Ends of its log, with their times, newest last. The first is older than the time limit, or is the start of the term. */
+  /**
+   * Ends of its log, with their times, newest last. The first is older than the time limit, or is the start of the
+   * term.
+   */
   ends: { readonly sinceMs: number; readonly end: number }[];
   /** The largest fetch offset of each replica. */
   readonly asked: Map<string, number>;

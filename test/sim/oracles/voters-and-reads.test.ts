@@ -1,4 +1,6 @@
-/** Invariants on changes of voters and on confirmed reads: the smallest history that breaks each one, and a valid one. */
+/**
+ * Invariants on changes of voters and on confirmed reads: the smallest history that breaks each one, and a valid one.
+ */
 
 import { describe, test } from 'vitest';
 import { epoch, offset } from '../../../src/base/ids.ts';

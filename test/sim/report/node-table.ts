@@ -23,7 +23,10 @@ const HEAD = [
   'safe on disk',
 ];
 
-/** `vote`: the candidate and the epoch, as stored on disk. `safe on disk`: the part of the log that would survive a power loss. */
+/**
+ * `vote`: the candidate and the epoch, as stored on disk. `safe on disk`: the part of the log that would survive a
+ * power loss.
+ */
 export function nodeTable(world: World): string[] {
   return alignedRows([HEAD, ...[...world.nodes.values()].map((node) => rowOf(world, node))]);
 }

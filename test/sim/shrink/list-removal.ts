@@ -7,8 +7,8 @@ export interface Removal {
 }
 
 /**
- * Yields the list without one run, largest runs first. `resume` is the position for continuing with an accepted list, so that no failed
- * attempt is repeated.
+ * Yields the list without one run, largest runs first. `resume` is the position for continuing with an accepted list,
+ * so that no failed attempt is repeated.
  */
 export function* removals<T>(
   items: readonly T[],

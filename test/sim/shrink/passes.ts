@@ -1,6 +1,6 @@
 /**
- * Ways to make a scenario smaller. Each pass yields candidates in turn, each with the position at which to continue if it is accepted. A
- * candidate may no longer fail: the caller runs it to find out.
+ * Ways to make a scenario smaller. Each pass yields candidates in turn, each with the position at which to continue if
+ * it is accepted. A candidate may no longer fail: the caller runs it to find out.
  */
 import {
   type ClientOp,

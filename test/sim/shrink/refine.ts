@@ -1,6 +1,6 @@
 /**
- * The second stage of shrinking: makes faults more specific. A fault of the leader becomes one of a certain node. A crash after a number of
- * operations happens at a fixed time. A cut becomes the few messages that it delayed or lost.
+ * The second stage of shrinking: makes faults more specific. A fault of the leader becomes one of a certain node. A
+ * crash after a number of operations happens at a fixed time. A cut becomes the few messages that it delayed or lost.
  */
 import { type RunOutcome, run } from '../run.ts';
 import type { Fault, Scenario } from '../scenario.ts';

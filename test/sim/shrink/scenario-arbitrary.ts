@@ -1,6 +1,6 @@
 /**
- * Generates and shrinks scenarios for fast-check. Shrinking is a deterministic tree below each scenario. So a path of child numbers
- * identifies each smaller scenario.
+ * Generates and shrinks scenarios for fast-check. Shrinking is a deterministic tree below each scenario. So a path of
+ * child numbers identifies each smaller scenario.
  */
 import fc from 'fast-check';
 import { generate } from '../generate/generate.ts';

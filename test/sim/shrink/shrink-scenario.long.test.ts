@@ -25,7 +25,10 @@ function noOpAfterCrash(): Partial<RunOptions> {
   };
 }
 
-/** A scenario in which controller 1 crashes before an operation, no other controller crashes, and there are more faults and operations. */
+/**
+ * A scenario in which controller 1 crashes before an operation, no other controller crashes, and there are more faults
+ * and operations.
+ */
 function scenarioWithCrash(): Scenario {
   for (let seed = 1; ; seed++) {
     const scenario = generate('lite', seed);

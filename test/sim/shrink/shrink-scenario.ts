@@ -1,6 +1,6 @@
 /**
- * Makes a failing scenario smaller. First whole faults, operations, nodes and settings are removed (by fast-check, with {@link
- * ScenarioArbitrary}), then single messages and crash points are singled out.
+ * Makes a failing scenario smaller. First whole faults, operations, nodes and settings are removed (by fast-check, with
+ * {@link ScenarioArbitrary}), then single messages and crash points are singled out.
  */
 import fc from 'fast-check';
 import type { Violation } from '../oracles/oracle.ts';

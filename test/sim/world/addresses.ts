@@ -1,6 +1,6 @@
 /**
- * Where controllers listen, and which addresses each one's configuration has. Changes take effect at a node's next start: a move is a
- * restart on another port.
+ * Where controllers listen, and which addresses each one's configuration has. Changes take effect at a node's next
+ * start: a move is a restart on another port.
  */
 import type { NodeId } from '../../../src/base/ids.ts';
 import type { DriverOptions } from '../../../src/engine/driver/options.ts';

@@ -1,6 +1,6 @@
 /**
- * A simulated broker. It runs the client library's own state machine on simulated connections. Its data plane only requests ISR changes: a
- * leader adds every active replica after a while, and sometimes drops one.
+ * A simulated broker. It runs the client library's own state machine on simulated connections. Its data plane only
+ * requests ISR changes: a leader adds every active replica after a while, and sometimes drops one.
  */
 
 import { assertNever } from '../../../src/base/assert.ts';

@@ -1,4 +1,7 @@
-/** The clocks of a node: true time with a rate and an offset. The monotonic clock never goes backwards; the wall clock may. */
+/**
+ * The clocks of a node: true time with a rate and an offset. The monotonic clock never goes backwards; the wall clock
+ * may.
+ */
 import type { Clock } from '../../../src/base/clock.ts';
 import type { Timeline } from './timeline.ts';
 

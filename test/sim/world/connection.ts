@@ -1,7 +1,7 @@
 /**
- * A connection between two controllers, with both ends. Requests go in one direction and answers in the other, as bytes from the real
- * codecs. When it breaks, requests without an answer fail at the client and are cancelled at the server. Some messages on their way may
- * still arrive.
+ * A connection between two controllers, with both ends. Requests go in one direction and answers in the other, as bytes
+ * from the real codecs. When it breaks, requests without an answer fail at the client and are cancelled at the server.
+ * Some messages on their way may still arrive.
  */
 
 import { crc32c } from '../../../src/base/crc32c.ts';
@@ -266,8 +266,8 @@ export class Connection {
   }
 
   /**
-   * Handles a message that was changed on its way. Bad records must be detected by their own checksums, everything else by the transport.
-   * In both cases the connection is reset, and nothing reaches the receiver.
+   * Handles a message that was changed on its way. Bad records must be detected by their own checksums, everything else
+   * by the transport. In both cases the connection is reset, and nothing reaches the receiver.
    */
   #refuse(
     receiver: Peer,

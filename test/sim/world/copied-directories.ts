@@ -1,6 +1,7 @@
 /**
- * Second processes on copies of controllers' directories. They run the production driver with the ids of the originals. Each runs until it
- * stops by itself, as it must, or until it would be accepted as the replica (see fault-tolerance.ts).
+ * Second processes on copies of controllers' directories. They run the production driver with the ids of the originals.
+ * Each runs until it stops by itself, as it must, or until it would be accepted as the replica (see
+ * fault-tolerance.ts).
  */
 
 import { QuorateError } from '../../../src/base/error.ts';

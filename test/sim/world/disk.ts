@@ -1,6 +1,6 @@
 /**
- * The Disk port of one process. It queues operations by lane, and runs each as a separate event, so that a crash can happen between any
- * two. Results go through the process, which may be paused or dead by then.
+ * The Disk port of one process. It queues operations by lane, and runs each as a separate event, so that a crash can
+ * happen between any two. Results go through the process, which may be paused or dead by then.
  */
 import { QuorateError } from '../../../src/base/error.ts';
 import type { Disk, DiskDone, DiskError, DiskLane, DiskOp } from '../../../src/engine/storage/disk.ts';

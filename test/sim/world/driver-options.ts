@@ -27,7 +27,8 @@ export function driverOptions(scenario: Scenario, nodeId: NodeId): Omit<DriverOp
       fetchMaxWaitMs: timers.fetchTimeoutMs / 4,
       electionTimeoutMs: timers.electionTimeoutMs,
       electionJitterMs: timers.electionTimeoutMs,
-      // Short, because no disk is lost and formatted again here (see test/sim/formation). Silent voters have no log that must be kept.
+      // Short, because no disk is lost and formatted again here (see test/sim/formation). Silent voters have no log
+      // that must be kept.
       firstLeaderWaitMs: timers.electionTimeoutMs,
       brokerSessionTimeoutMs: timers.brokerSessionTimeoutMs,
       brokerHeartbeatIntervalMs: Math.floor(timers.brokerSessionTimeoutMs / 4),

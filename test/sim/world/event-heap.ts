@@ -1,4 +1,7 @@
-/** The queue of future events: a binary heap ordered by (time, sequence), so that simultaneous events have a fixed order. */
+/**
+ * The queue of future events: a binary heap ordered by (time, sequence), so that simultaneous events have a fixed
+ * order.
+ */
 
 /** An event at a certain simulated time. */
 export interface SimEvent {

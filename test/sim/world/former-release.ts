@@ -1,6 +1,6 @@
 /**
- * Controllers of two consecutive releases in one cluster, as during a rolling upgrade. A node of the former release runs this code without
- * what that release does not know. Messages to it contain fields of a later release.
+ * Controllers of two consecutive releases in one cluster, as during a rolling upgrade. A node of the former release
+ * runs this code without what that release does not know. Messages to it contain fields of a later release.
  */
 import type { RaftRequest } from '../../../src/raft/messages.ts';
 

@@ -6,8 +6,8 @@ import type { Mangling } from './links.ts';
 type Message = RaftRequest | RaftResponse;
 
 /**
- * Passes the changed bytes to the decoder, and returns who detected the error. Rethrows errors of the decoder that are not typed failures.
- * Throws if it accepts records other than those that were sent.
+ * Passes the changed bytes to the decoder, and returns who detected the error. Rethrows errors of the decoder that are
+ * not typed failures. Throws if it accepts records other than those that were sent.
  */
 export function mangled(
   sent: Uint8Array,

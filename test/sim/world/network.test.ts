@@ -1,4 +1,6 @@
-/** The network's guarantees: order within a connection, exactly one outcome for each request, no answer after a failure. */
+/**
+ * The network's guarantees: order within a connection, exactly one outcome for each request, no answer after a failure.
+ */
 
 import { expect, test } from 'vitest';
 import { ONE_UUID } from '../../../src/base/uuid.ts';

@@ -1,6 +1,7 @@
 /**
- * The Transport port over simulated TCP. Each pair of controllers has two connections (for fetches, and for votes with epoch messages),
- * which are opened when needed. When one breaks, its open requests fail. It is opened once more before `connectionLost` is reported.
+ * The Transport port over simulated TCP. Each pair of controllers has two connections (for fetches, and for votes with
+ * epoch messages), which are opened when needed. When one breaks, its open requests fail. It is opened once more before
+ * `connectionLost` is reported.
  */
 import type { NodeId } from '../../../src/base/ids.ts';
 import type { RaftInbox, Transport } from '../../../src/engine/driver/ports.ts';

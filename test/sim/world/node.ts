@@ -1,6 +1,6 @@
 /**
- * A controller node. Its disk and clock last for the whole run. Its processes start, crash, restart and stop. They run the production
- * driver; everything around it is simulated.
+ * A controller node. Its disk and clock last for the whole run. Its processes start, crash, restart and stop. They run
+ * the production driver; everything around it is simulated.
  */
 
 import { offset } from '../../../src/base/ids.ts';
@@ -268,7 +268,10 @@ export class SimNode {
     };
   }
 
-  /** At the right moment, disconnects the process at once: the rest of its present step has no effect. The crash itself is a separate event. */
+  /**
+   * At the right moment, disconnects the process at once: the rest of its present step has no effect. The crash itself
+   * is a separate event.
+   */
   #count(what: CrashTrigger['kind']): void {
     const armed = this.#armed;
     if (armed === null || armed.trigger !== what || --armed.left > 0) return;
@@ -279,7 +282,10 @@ export class SimNode {
   }
 }
 
-/** A running controller as oracles see it: the present state of its driver, and the mirror of the disk's log for data that is no longer in memory. */
+/**
+ * A running controller as oracles see it: the present state of its driver, and the mirror of the disk's log for data
+ * that is no longer in memory.
+ */
 export function driverView(process: SimProcess, driver: Driver, mirror: LogMirror, nowMs: number): NodeView {
   const { raft, state, stableOffset, active, log } = driver.inspect();
   return {

@@ -1,6 +1,6 @@
 /**
- * Follows the log at any controller, active or not. Sometimes it continues at another one from its present position, or starts from the
- * beginning. Oracle C2 checks what it receives.
+ * Follows the log at any controller, active or not. Sometimes it continues at another one from its present position, or
+ * starts from the beginning. Oracle C2 checks what it receives.
  */
 
 import { epoch, type Offset, type OffsetAndEpoch, offset } from '../../../src/base/ids.ts';
@@ -27,7 +27,10 @@ export class Observer extends Client {
     this.#go(pick(this.random, this.world.controllers), this.#position);
   }
 
-  /** Connects with a false position: its own offset or `before`, with another epoch. Returns false if it has no position yet. */
+  /**
+   * Connects with a false position: its own offset or `before`, with another epoch. Returns false if it has no position
+   * yet.
+   */
   stray(controller: number, epochsOff: number, before: Offset | null): boolean {
     const position = this.#position;
     if (position === null || position.offset === 0 || position.epoch + epochsOff < 0) return false;

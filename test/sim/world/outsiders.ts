@@ -28,9 +28,9 @@ abstract class Outsider extends Client {
 }
 
 /**
- * A client that does not belong to the cluster: a controller of another cluster, a controller that takes a node for another voter (with
- * another disk), or a broker of another cluster. Or an observer of this cluster that starts an epoch. It sends one message when told to,
- * and ignores all answers.
+ * A client that does not belong to the cluster: a controller of another cluster, a controller that takes a node for
+ * another voter (with another disk), or a broker of another cluster. Or an observer of this cluster that starts an
+ * epoch. It sends one message when told to, and ignores all answers.
  */
 export class UnknownNode extends Outsider {
   readonly #foreignClusterId = randomUuid(this.random);
@@ -97,8 +97,8 @@ export class UnknownNode extends Outsider {
 }
 
 /**
- * A process with the id of a voter, but on another disk. It asks for a vote that the real voter has already received, and ignores all
- * answers.
+ * A process with the id of a voter, but on another disk. It asks for a vote that the real voter has already received,
+ * and ignores all answers.
  */
 export class Twin extends Outsider {
   /** Asks the first of `nodes` that voted for another node for the same vote. Returns false if there is none. */

@@ -1,6 +1,6 @@
 /**
- * One direction of a TCP-like connection over a wire. Nothing is reordered, duplicated or lost within it. A message that meets a cut is
- * held. It is retransmitted after the cut is healed, unless the connection is closed before.
+ * One direction of a TCP-like connection over a wire. Nothing is reordered, duplicated or lost within it. A message
+ * that meets a cut is held. It is retransmitted after the cut is healed, unless the connection is closed before.
  */
 
 import { PROGRESS_INTERVAL_MS } from '../../../src/net/channel/options.ts';
@@ -74,7 +74,9 @@ export class Pipe {
       this.#reportProgress(message, message.arrival.timeMs - passingMs + PROGRESS_INTERVAL_MS);
   }
 
-  /** Reports the bytes of a message from `atMs` on, until all of them have arrived. None arrive during a cut or a clog. */
+  /**
+   * Reports the bytes of a message from `atMs` on, until all of them have arrived. None arrive during a cut or a clog.
+   */
   #reportProgress(message: InFlight, atMs: number): void {
     this.#timeline.at(atMs, 'net.progress', this.to, () => {
       if (this.#closed || message.arrival === null) return;

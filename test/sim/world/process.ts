@@ -1,6 +1,6 @@
 /**
- * One process of a node. All calls of the node's code go through `run`. After the process has died, nothing reaches the code. While it is
- * paused (by a signal, or a long garbage collection), everything waits in order.
+ * One process of a node. All calls of the node's code go through `run`. After the process has died, nothing reaches the
+ * code. While it is paused (by a signal, or a long garbage collection), everything waits in order.
  */
 import type { Timeline } from './timeline.ts';
 

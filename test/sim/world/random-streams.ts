@@ -53,8 +53,8 @@ export function shuffled<T>(random: Random, items: readonly T[]): T[] {
 }
 
 /**
- * At least `min`, median 1.4 × least, one in a hundred above 10 × least, at most `max`. It uses only square roots, which are exact in
- * every engine, so that the same seed always gives the same run.
+ * At least `min`, median 1.4 × least, one in a hundred above 10 × least, at most `max`. It uses only square roots,
+ * which are exact in every engine, so that the same seed always gives the same run.
  */
 export function heavyTail(random: Random, min: number, max: number): number {
   return Math.min(max, min / Math.sqrt((random.nextUint32() + 1) / 0x1_0000_0000));
@@ -66,8 +66,8 @@ const PARTS = 4;
 const MIN_LIMIT = 32;
 
 /**
- * Random whole numbers from a large range are always low, or always high, so that some timers always fire first, or last. Other random
- * numbers are fair. Otherwise a node would always choose the same peers, and never find the others.
+ * Random whole numbers from a large range are always low, or always high, so that some timers always fire first, or
+ * last. Other random numbers are fair. Otherwise a node would always choose the same peers, and never find the others.
  */
 export function luckyRandom(fair: Random, isGood: boolean): Random {
   return {

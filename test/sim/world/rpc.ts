@@ -1,6 +1,7 @@
 /**
- * Connections of clients (admin client, brokers) to controllers. Commands go in one direction, results and metadata in the other, in order,
- * as bytes from the real codecs. When a connection breaks, commands without an answer have an unknown outcome.
+ * Connections of clients (admin client, brokers) to controllers. Commands go in one direction, results and metadata in
+ * the other, in order, as bytes from the real codecs. When a connection breaks, commands without an answer have an
+ * unknown outcome.
  */
 import { must } from '../../../src/base/assert.ts';
 import { crc32c } from '../../../src/base/crc32c.ts';
@@ -46,7 +47,9 @@ export interface Served {
 
 /** Watches messages between clients and controllers. */
 export interface RpcTap {
-  /** A command has reached a controller. The returned function is called with the controller's answer, if there is one. */
+  /**
+   * A command has reached a controller. The returned function is called with the controller's answer, if there is one.
+   */
   submitted(client: number, controller: number, command: Command): (result: CommandResult) => void;
   /** A broker's connection to a controller has opened or closed. */
   evidenceSeen(controller: number, evidence: BrokerEvidence): void;
@@ -85,7 +88,10 @@ export class RpcLinks {
     this.#tap = tap;
   }
 
-  /** Starts to connect. `onOpen` is called when the connection is open. `onLost` is called once, unless the client closes it first. */
+  /**
+   * Starts to connect. `onOpen` is called when the connection is open. `onLost` is called once, unless the client
+   * closes it first.
+   */
   connect(
     client: SimProcess,
     to: number,
@@ -195,7 +201,10 @@ export class RpcConnection {
     for (const send of queue) send();
   }
 
-  /** `done` is called at most once, and never after the connection was lost or closed. `who` is the authenticated client. */
+  /**
+   * `done` is called at most once, and never after the connection was lost or closed. `who` is the authenticated
+   * client.
+   */
   call(command: Command, done: (result: CommandResult) => void, who: CallerIdentity = SOME_CALLER): void {
     const stream = isBrokerCommand(command) ? 'session' : 'commands';
     this.#hasSentForBroker ||= stream === 'session';
@@ -338,7 +347,8 @@ export class RpcConnection {
     this.#up.close();
     this.#down.close();
     const served = this.#served;
-    // A paused controller may process a request to follow only after this. So check whether one was sent, not whether it is being served.
+    // A paused controller may process a request to follow only after this. So check whether one was sent, not whether
+    // it is being served.
     if (served !== null && (this.#hasAskedToFollow || this.#hasSentForBroker)) {
       this.#timeline.after(0, 'rpc.followsEnd', this.#to, () =>
         served.process.run(() => {
@@ -386,7 +396,9 @@ const CACHE_BYTES = 10_000;
 /** The duration of a turn of the event loop. */
 const TURN_MS = 0.001;
 
-/** The controller's end of a connection that uses Kafka's protocol, in simulated time. `release` is that of the broker. */
+/**
+ * The controller's end of a connection that uses Kafka's protocol, in simulated time. `release` is that of the broker.
+ */
 export function kafkaConnection(timeline: Timeline, { process, service }: Served, release: string): ServedConnection {
   const turns: Turns = {
     nowMs: () => timeline.nowMs,

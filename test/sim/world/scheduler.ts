@@ -7,7 +7,10 @@ import type { SimProcess } from './process.ts';
 import { uniform } from './random-streams.ts';
 import type { Timeline } from './timeline.ts';
 
-/** Converting to true time and back may lose the last bit. A timer that fires too early because of that would be set again forever. */
+/**
+ * Converting to true time and back may lose the last bit. A timer that fires too early because of that would be set
+ * again forever.
+ */
 const GRACE_MS = 0.001;
 
 export class SimScheduler implements Scheduler {

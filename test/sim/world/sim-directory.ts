@@ -1,6 +1,7 @@
 /**
- * The file names on a node's disk: the file of each path, for the running process and after a power loss. A rename is one change: it
- * survives completely or not at all. A name is durable only after its directory was flushed, whatever was flushed of the file.
+ * The file names on a node's disk: the file of each path, for the running process and after a power loss. A rename is
+ * one change: it survives completely or not at all. A name is durable only after its directory was flushed, whatever
+ * was flushed of the file.
  */
 import type { Random } from '../../../src/base/random.ts';
 import { chance } from './random-streams.ts';

@@ -1,6 +1,6 @@
 /**
- * A node's disk, which lasts longer than the node's processes. It has the names and bytes, carries out single operations, and applies the
- * active faults. {@link SimDiskPort} gives one process access to it.
+ * A node's disk, which lasts longer than the node's processes. It has the names and bytes, carries out single
+ * operations, and applies the active faults. {@link SimDiskPort} gives one process access to it.
  */
 import type { Random } from '../../../src/base/random.ts';
 import type { DiskError, DiskOp } from '../../../src/engine/storage/disk.ts';
@@ -117,7 +117,10 @@ export class SimDisk {
     return this.#rebootWanted;
   }
 
-  /** After a failed flush, data that can be read may not be on the disk, and no later flush writes it. A power loss ends this. */
+  /**
+   * After a failed flush, data that can be read may not be on the disk, and no later flush writes it. A power loss ends
+   * this.
+   */
   get cacheIsAhead(): boolean {
     return this.#cacheIsAhead;
   }
@@ -165,7 +168,10 @@ export class SimDisk {
     return hangs > 0 ? hangs + ms : ms;
   }
 
-  /** Begins an operation. Changes are visible at once. The data that a flush covers is fixed now, and durable when `complete` is called. */
+  /**
+   * Begins an operation. Changes are visible at once. The data that a flush covers is fixed now, and durable when
+   * `complete` is called.
+   */
   begin(op: DiskOp): Begun {
     this.beforeOp(op);
     switch (op.kind) {

@@ -1,9 +1,10 @@
 /**
- * A file as the process sees it (volatile) and as it would be after a power loss (durable), with the changes between the two. Invariants:
+ * A file as the process sees it (volatile) and as it would be after a power loss (durable), with the changes between
+ * the two. Invariants:
  * 1. volatile = durable with all pending changes applied in order (until a flush has failed).
  * 2. Only a flush, a synchronous write, or chance in a crash, makes a change durable.
- * 3. After a lost truncation, a crash keeps no later change by chance: journaling file systems order changes of the size, and the truncation was to
- *    remove the bytes after it.
+ * 3. After a lost truncation, a crash keeps no later change by chance: journaling file systems order changes of the
+ *    size, and the truncation was to remove the bytes after it.
  */
 import type { Random } from '../../../src/base/random.ts';
 import { ByteImage } from './byte-image.ts';
@@ -83,8 +84,8 @@ export class SimFile {
   }
 
   /**
-   * A flush failed. As on Linux, each page may or may not have been written, but all count as clean. No later flush writes the missing
-   * ones, although the running machine can still read them.
+   * A flush failed. As on Linux, each page may or may not have been written, but all count as clean. No later flush
+   * writes the missing ones, although the running machine can still read them.
    */
   flushFailed(random: Random): void {
     for (const change of this.#pending) {
@@ -94,7 +95,9 @@ export class SimFile {
     this.#pending.length = 0;
   }
 
-  /** Decides what survives a power loss. After that, all data is durable. Returns how many changes were lost and torn. */
+  /**
+   * Decides what survives a power loss. After that, all data is durable. Returns how many changes were lost and torn.
+   */
   crash(random: Random, mode: CrashMode): { readonly lost: number; readonly torn: number } {
     let lost = 0;
     let torn = 0;

@@ -59,7 +59,9 @@ export class Trace {
     return causes.reverse();
   }
 
-  /** Hashes of the first 256, 512, … events, and of all. The first difference between two runs shows where they diverge. */
+  /**
+   * Hashes of the first 256, 512, … events, and of all. The first difference between two runs shows where they diverge.
+   */
   checkpoints(): string[] {
     return [...this.#checkpoints, this.hash()];
   }

@@ -1,6 +1,6 @@
 /**
- * A simulated cluster: controllers on simulated disks, clocks and network, with brokers, a client, and oracles that watch. It is built from
- * a scenario. Faults and the end of the run are decided elsewhere (fault-injector, run).
+ * A simulated cluster: controllers on simulated disks, clocks and network, with brokers, a client, and oracles that
+ * watch. It is built from a scenario. Faults and the end of the run are decided elsewhere (fault-injector, run).
  */
 
 import type { NodeId } from '../../../src/base/ids.ts';
@@ -221,7 +221,10 @@ export class World {
     return Math.max(0, ...[...this.nodes.values()].map((node) => node.view()?.raft.epoch ?? 0));
   }
 
-  /** Calls `call` once, when a node has been elected or has become the active controller, before any other node can answer it. */
+  /**
+   * Calls `call` once, when a node has been elected or has become the active controller, before any other node can
+   * answer it.
+   */
   onceLed(moment: LeaderMoment, call: () => void): void {
     this.#waiting[moment].push(call);
   }

@@ -39,8 +39,8 @@ export class Follower {
   }
 
   /**
-   * Truncates a diverging log to what both logs can have in common (invariant 2). The next response shows whether that was
-   * enough. Returns the new end, and whether committed entries were removed, which happens only after an unclean
+   * Truncates a diverging log to what both logs can have in common (invariant 2). The next response shows whether that
+   * was enough. Returns the new end, and whether committed entries were removed, which happens only after an unclean
    * election.
    */
   cut(leaderEnd: EpochEnd): { readonly endOffset: number; readonly lostCommitted: boolean } {

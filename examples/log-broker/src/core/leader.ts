@@ -55,7 +55,10 @@ export interface LeaderPorts {
   readonly brokerId: number;
   /** Name of the partition, for messages. */
   readonly name: string;
-  /** Asks the controller for another ISR, and says that the leader has recovered. Answered by `isrAltered` or `isrRefused`. */
+  /**
+   * Asks the controller for another ISR, and says that the leader has recovered. Answered by `isrAltered` or
+   * `isrRefused`.
+   */
   alterIsr(members: readonly IsrMember[]): void;
   /** Whether the metadata shows this registration of the broker as unfenced and not shutting down. */
   isAlive(brokerId: number, brokerEpoch: number): boolean;

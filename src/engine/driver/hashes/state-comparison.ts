@@ -87,7 +87,8 @@ export class StateComparison {
         const right = rightOf(this.#groups(at, members), members);
         return right?.members.some((holder) => matches(member, holder)) ?? false;
       });
-    // A disk that has lost its vote stays a member for a while without sending hashes. The present voter with its id counts instead.
+    // A disk that has lost its vote stays a member for a while without sending hashes. The present voter with its id
+    // counts instead.
     const membersOf = (id: NodeId): ComparedMember[] => {
       const all = remaining.filter((member) => member.id === id);
       const voting = all.filter(({ isVoter }) => isVoter);

@@ -33,7 +33,10 @@ export class StateHashes {
   #kept: readonly StateHash[] = [];
   #version = 0;
 
-  /** `interval` is a number of offsets. Nodes whose intervals are powers of two have the points of the longer one in common. */
+  /**
+   * `interval` is a number of offsets. Nodes whose intervals are powers of two have the points of the longer one in
+   * common.
+   */
   constructor(clock: Clock, interval: number) {
     this.#clock = clock;
     this.#interval = interval;

@@ -1,4 +1,7 @@
-/** Queries to the active controller whose responses take more than one step. They are answered one at a time, between other work. */
+/**
+ * Queries to the active controller whose responses take more than one step. They are answered one at a time, between
+ * other work.
+ */
 import type { Failure } from '../../../base/error.ts';
 import type { ReadReply } from '../../../controller/query-steps.ts';
 import type { ReadCommand } from '../../../schema/commands/commands.ts';

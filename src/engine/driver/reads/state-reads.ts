@@ -3,8 +3,8 @@
  * follower, once it has applied as much as the leader requires.
  *
  * Invariants:
- * 1. A response shows committed records only: a response that the active controller made from newer ones waits for their
- *    commit, and is made again if they are undone.
+ * 1. A response shows committed records only: a response that the active controller made from newer ones waits for
+ *    their commit, and is made again if they are undone.
  * 2. A response shows transactions as a whole or not at all.
  * 3. Each read is answered exactly once.
  * 4. The leader is asked after the read has arrived: a read does not join a request that is already under way.
@@ -54,7 +54,10 @@ interface WaitingRead {
   readonly parts: ReplyParts | null;
   /** The response takes more than one step. */
   isLong: boolean;
-  /** The offset up to which this node must have applied the log. 'unknown': the leader must be asked; 'asked': it has been. */
+  /**
+   * The offset up to which this node must have applied the log. 'unknown': the leader must be asked; 'asked': it has
+   * been.
+   */
   from: Offset | 'unknown' | 'asked';
   /** null: there is no response yet. */
   result: { readonly stateEndOffset: number; readonly result: CommandResult } | null;
@@ -108,7 +111,10 @@ export class StateReads {
     this.#waiting.push({ command, deadlineMs, done, parts, isLong: false, from, result: null });
   }
 
-  /** Asks the leader if need be, then makes responses until `untilMs`, at least one. Returns whether there may be more to make now. */
+  /**
+   * Asks the leader if need be, then makes responses until `untilMs`, at least one. Returns whether there may be more
+   * to make now.
+   */
   run(untilMs: number): boolean {
     if (this.#waiting.length === 0) return false;
     this.#ask();

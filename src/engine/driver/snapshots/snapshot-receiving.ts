@@ -1,6 +1,6 @@
 /**
- * Receives the snapshot that the leader has named: chunk by chunk into a file, checked on the way. If the transfer is requested
- * again, it continues where it was, even with another leader: snapshots with equal ids have equal bytes.
+ * Receives the snapshot that the leader has named: chunk by chunk into a file, checked on the way. If the transfer is
+ * requested again, it continues where it was, even with another leader: snapshots with equal ids have equal bytes.
  *
  * Invariants:
  * 1. The file has bytes of one snapshot only; if a chunk does not fit, the file is dropped and the transfer starts

@@ -111,7 +111,10 @@ export class SnapshotStore {
     });
   }
 
-  /** Removes what is no longer needed (invariants 1 to 4), if it is time to check. `neededFrom`: the offset of this node's state. */
+  /**
+   * Removes what is no longer needed (invariants 1 to 4), if it is time to check. `neededFrom`: the offset of this
+   * node's state.
+   */
   tidy(neededFrom: Offset): void {
     const { latest } = this;
     const { clock, options } = this.#context;

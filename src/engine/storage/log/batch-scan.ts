@@ -62,7 +62,10 @@ export function proofOfDamage(
   return mark > endOffset ? `, although the log was durable up to offset ${mark}` : null;
 }
 
-/** The highest `durableEndOffset` in the intact headers from `position` on. Headers of batches below `endOffset` do not count. */
+/**
+ * The highest `durableEndOffset` in the intact headers from `position` on. Headers of batches below `endOffset` do not
+ * count.
+ */
 function highestMark(file: ChunkedFile, position: number, endOffset: Offset): number {
   let highest = 0;
   for (const { header } of intactHeaders(file, position)) {

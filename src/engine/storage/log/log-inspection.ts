@@ -38,7 +38,10 @@ export interface Damage {
   readonly what: string;
 }
 
-/** The end of the log if it is incomplete and was never known to be durable: after a crash, or because it is being written just now. */
+/**
+ * The end of the log if it is incomplete and was never known to be durable: after a crash, or because it is being
+ * written just now.
+ */
 export interface TornTail {
   readonly path: string;
   readonly position: number;

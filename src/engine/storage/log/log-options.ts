@@ -7,7 +7,10 @@ const DEFAULTS = {
   segmentBytes: 64 * 1024 * 1024,
   /** Space is reserved in steps of this size. The default takes about 2 ms of writing zeros. */
   preallocateBytes: 4 * 1024 * 1024,
-  /** Limit for durable batches that are kept in memory for followers, in addition to those that are not durable yet; 0: none. */
+  /**
+   * Limit for durable batches that are kept in memory for followers, in addition to those that are not durable yet; 0:
+   * none.
+   */
   tailCacheBytes: 32 * 1024 * 1024,
   /** There is one index entry for this many bytes of log. A read may have to skip so much. */
   indexIntervalBytes: 32 * 1024,

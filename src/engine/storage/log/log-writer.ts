@@ -5,9 +5,10 @@
  * Invariants:
  * 1. At most one job runs at a time. Requests that come meanwhile wait, and are done in an order that keeps the files
  *    valid: removals and truncations before any write.
- * 2. A batch is written only into space that was reserved before, so that a lack of space shows there. Some file systems do not
- *    keep this promise (those that never overwrite, thin volumes, quotas over a network). If a group fails for lack of space, its
- *    part on disk is cut off and it is written again as a whole, since the system forgets data whose flush has failed.
+ * 2. A batch is written only into space that was reserved before, so that a lack of space shows there. Some file
+ *    systems do not keep this promise (those that never overwrite, thin volumes, quotas over a network). If a group
+ *    fails for lack of space, its part on disk is cut off and it is written again as a whole, since the system forgets
+ *    data whose flush has failed.
  * 3. A segment is used only after its directory entry and everything before it are durable.
  * 4. Completions are reported with the generation in which their group was begun.
  * 5. The marker of a clean stop is durably removed before anything is written.
@@ -144,7 +145,9 @@ export class LogWriter {
     this.#due.report = true;
   }
 
-  /** Cuts the files to `endOffset`, which is at `position` of the segment with that index. A report follows at the end. */
+  /**
+   * Cuts the files to `endOffset`, which is at `position` of the segment with that index. A report follows at the end.
+   */
   cutDisk(endOffset: Offset, segmentIndex: number, position: number): void {
     for (const segment of this.segments.splice(segmentIndex + 1).reverse()) this.#due.removals.push(segment.path);
     this.segments[segmentIndex]?.cut(endOffset, position);
@@ -173,7 +176,10 @@ export class LogWriter {
     this.#advance();
   }
 
-  /** Flushes the waiting batches, writes the marker of a clean stop, then calls `done`. Without space, the waiting batches are dropped. */
+  /**
+   * Flushes the waiting batches, writes the marker of a clean stop, then calls `done`. Without space, the waiting
+   * batches are dropped.
+   */
   close(done: () => void): void {
     assert(this.#closing === null, 'the log is already closed');
     this.#closing = done;
@@ -205,7 +211,9 @@ export class LogWriter {
     );
   }
 
-  /** Removes and cuts files. Each removal is durable before the next, so that no crash leaves a gap between segments. */
+  /**
+   * Removes and cuts files. Each removal is durable before the next, so that no crash leaves a gap between segments.
+   */
   #changeFiles(): void {
     const ops: DiskOp[] = [];
     for (const path of this.#due.removals) ops.push({ kind: 'remove', path }, FLUSH_LOG_DIRECTORY);

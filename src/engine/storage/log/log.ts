@@ -105,8 +105,9 @@ export class MetadataLog {
   }
 
   /**
-   * Appends a batch and returns its bytes as stored. They can be read at once; {@link flush} makes them durable. Fetched
-   * batches must have passed `splitBatches`. Until the batch is durable, the local part of its header may still change.
+   * Appends a batch and returns its bytes as stored. They can be read at once; {@link flush} makes them durable.
+   * Fetched batches must have passed `splitBatches`. Until the batch is durable, the local part of its header may still
+   * change.
    */
   append(batch: BatchToAppend, wallMs: number, metadataVersion: number): Uint8Array {
     const { baseOffset: base, endOffset: end, epoch } = batch;
@@ -155,7 +156,10 @@ export class MetadataLog {
     this.#writer.settle();
   }
 
-  /** Replaces the log by the snapshot with that id, which must be durable already. The log is empty then and continues there. */
+  /**
+   * Replaces the log by the snapshot with that id, which must be durable already. The log is empty then and continues
+   * there.
+   */
   restartAt(snapshotId: OffsetAndEpoch, generation: number): void {
     this.#nextGeneration(generation);
     this.#cache.clear();

@@ -6,14 +6,17 @@
  * was written.
  *
  * Invariants:
- * 1. Bad bytes below the highest such mark, before another segment, or after a clean stop are corruption: the error names file
- *    and position, and nothing is changed on disk. The same holds for a bad snapshot of records that are not in the log.
- * 2. Other bad bytes are an incomplete end that was never reported durable. It is cut off, durably, before the log is used.
+ * 1. Bad bytes below the highest such mark, before another segment, or after a clean stop are corruption: the error
+ *    names file and position, and nothing is changed on disk. The same holds for a bad snapshot of records that are not
+ *    in the log.
+ * 2. Other bad bytes are an incomplete end that was never reported durable. It is cut off, durably, before the log is
+ *    used.
  * 3. Zeros up to the end of a file are reserved space, not bad bytes.
  * 4. A snapshot that ends after the log, or contradicts it, replaces the log.
  * 5. Data of a later release is refused before anything is cut.
- * 6. Everything is made durable before it is used. Bytes that can be read may still not be on disk: after a failed flush they are
- *    only in the system's cache. So the part that nothing proves to be durable is written again (unproven-tail.ts).
+ * 6. Everything is made durable before it is used. Bytes that can be read may still not be on disk: after a failed
+ *    flush they are only in the system's cache. So the part that nothing proves to be durable is written again
+ *    (unproven-tail.ts).
  */
 import { sometimes } from '../../../base/coverage.ts';
 import { QuorateError } from '../../../base/error.ts';
@@ -136,10 +139,10 @@ function checkNothingLost(scan: Scan, bad: readonly BadSnapshot[], logEndOffset:
 }
 
 /**
- * Makes everything that was found durable before this node relies on it (invariant 6). After a killed process, a restart
- * reads writes, renames and removals from the system's cache, and a power failure could still undo them. For names a
- * flush is enough: a file system that cannot write its own journal takes no more changes until it is mounted again.
- * Snapshots and the quorum state need nothing, since they get their names only after a successful flush.
+ * Makes everything that was found durable before this node relies on it (invariant 6). After a killed process, a
+ * restart reads writes, renames and removals from the system's cache, and a power failure could still undo them. For
+ * names a flush is enough: a file system that cannot write its own journal takes no more changes until it is mounted
+ * again. Snapshots and the quorum state need nothing, since they get their names only after a successful flush.
  */
 function makeDurable(disk: Disk, scan: Scan): void {
   const last = scan.segments.at(-1);

@@ -1,5 +1,6 @@
 /**
- * Keeps the newest batches in memory: all that are not durable yet, and as many durable ones before them as the limit allows.
+ * Keeps the newest batches in memory: all that are not durable yet, and as many durable ones before them as the limit
+ * allows.
  *
  * Invariants:
  * 1. Batches are contiguous and end at the log end.

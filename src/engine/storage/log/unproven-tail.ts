@@ -29,7 +29,9 @@ export class UnprovenTail {
     this.#batches.push({ endOffset, position, bytes });
   }
 
-  /** Writes the checked bytes to the same place again. They are not read again, because a second read may return others. */
+  /**
+   * Writes the checked bytes to the same place again. They are not read again, because a second read may return others.
+   */
   writeAgain(): DiskOp[] {
     const [first] = this.#batches;
     if (first === undefined) return [];

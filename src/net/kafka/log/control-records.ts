@@ -8,9 +8,9 @@ import type { BatchWriter } from './batch.ts';
 const VERSION = 0;
 
 /**
- * The id by which a Kafka broker knows a controller. The broker and the controller of one node share an id, but a Kafka process
- * stops when a leader or voter that is not itself has its own id. So this one broker is given another id, counted from the end as
- * Kafka's clients count those of group coordinators.
+ * The id by which a Kafka broker knows a controller. The broker and the controller of one node share an id, but a Kafka
+ * process stops when a leader or voter that is not itself has its own id. So this one broker is given another id,
+ * counted from the end as Kafka's clients count those of group coordinators.
  */
 export function idForBroker(controllerId: number, brokerId: number): number {
   return controllerId === brokerId ? 2_147_483_647 - controllerId : controllerId;

@@ -1,6 +1,7 @@
 /**
- * Converts metadata records to Kafka's and back. Kafka has a record for each `KafkaKind`, such as `TopicRecord` for Topic. Kinds
- * whose fields have the same names and types there need no entry in the table; the compiler demands one for all others.
+ * Converts metadata records to Kafka's and back. Kafka has a record for each `KafkaKind`, such as `TopicRecord` for
+ * Topic. Kinds whose fields have the same names and types there need no entry in the table; the compiler demands one
+ * for all others.
  */
 
 import { ZERO_UUID } from '../../../base/uuid.ts';
@@ -44,7 +45,8 @@ const NO_LEADER_CHANGE = -2;
 const NO_RECOVERY_CHANGE = -1;
 
 const CONVERSIONS: { readonly [Kind in Different]: Conversion<Kind> } = {
-  // There can be hundreds of thousands of partitions, and spreading with `...` would make reading each one ten times slower.
+  // There can be hundreds of thousands of partitions, and spreading with `...` would make reading each one ten times
+  // slower.
   Partition: {
     to: (record) => ({
       partitionId: record.partition,
@@ -222,7 +224,10 @@ export function toKafka(kind: KafkaKind): (record: SingleRecord) => object {
   return to as (record: SingleRecord) => object;
 }
 
-/** The equivalent of Kafka's record in any version that its controllers have written. Throws a WireError for unknown numbers. */
+/**
+ * The equivalent of Kafka's record in any version that its controllers have written. Throws a WireError for unknown
+ * numbers.
+ */
 export function metadataRecordOf(record: KafkaRecord): SingleRecord {
   const { name, fields } = record;
   switch (name) {

@@ -1,4 +1,7 @@
-/** Reads the batches that `batch.ts` writes, as strictly as Kafka's brokers do. For followers of a Kafka listener, and for tests. */
+/**
+ * Reads the batches that `batch.ts` writes, as strictly as Kafka's brokers do. For followers of a Kafka listener, and
+ * for tests.
+ */
 import { crc32c } from '../../../base/crc32c.ts';
 import { WireReader } from '../wire/reader.ts';
 import { type KafkaControlRecord, type KafkaRecord, readControl, readRecord } from '../wire/records.ts';

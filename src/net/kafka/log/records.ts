@@ -1,7 +1,7 @@
 /**
- * Writes metadata records as the values of Kafka's records, in the versions that belong to a metadata.version. A Kafka broker
- * that reads another version crashes, and cannot start again. A record that Kafka does not have becomes a no-op, so that
- * no offset is missing.
+ * Writes metadata records as the values of Kafka's records, in the versions that belong to a metadata.version. A Kafka
+ * broker that reads another version crashes, and cannot start again. A record that Kafka does not have becomes a no-op,
+ * so that no offset is missing.
  */
 
 import { must } from '../../../base/assert.ts';
@@ -42,7 +42,9 @@ export function recordEncoder(metadataVersion: number): RecordEncoder {
 
 const NO_OP: SingleRecord = { kind: 'NoOp' };
 
-/** The level of quorate.version is left out too: Kafka's controllers would reject every broker that does not support it. */
+/**
+ * The level of quorate.version is left out too: Kafka's controllers would reject every broker that does not support it.
+ */
 function isForKafka(record: SingleRecord): boolean {
   return record.kind === 'FeatureLevel' ? record.name !== QUORATE_VERSION : isKafkaKind(record.kind);
 }

@@ -7,7 +7,10 @@ import { BatchWriter } from './batch.ts';
 import { addControlRecord } from './control-records.ts';
 import { addRecord, recordEncoder } from './records.ts';
 
-/** Number of records that are encoded in one step: a fraction of a millisecond, or a few milliseconds in a process that has just started. */
+/**
+ * Number of records that are encoded in one step: a fraction of a millisecond, or a few milliseconds in a process that
+ * has just started.
+ */
 const RECORDS_PER_STEP = 200;
 
 /** A batch of Kafka's log. */
@@ -19,15 +22,18 @@ export interface KafkaBatch {
   readonly bytes: Uint8Array;
   /** The metadata.version of its records. */
   readonly metadataVersion: number;
-  /** Records that became no-ops because Kafka's format cannot contain them, with the reasons. Mostly empty; worth a warning. */
+  /**
+   * Records that became no-ops because Kafka's format cannot contain them, with the reasons. Mostly empty; worth a
+   * warning.
+   */
   readonly leftOut: readonly string[];
 }
 
 /**
  * Converts a stored batch whose checksums have been checked. Four kilobytes of columns can contain thousands of
  * partitions, which are hundreds of kilobytes in Kafka's format, so other work can be done between the steps. The last
- * step returns the batch. `asNoOps`: the records have no effect, as after an aborted transaction. `brokerId`: the broker that reads the
- * batch; -1: any.
+ * step returns the batch. `asNoOps`: the records have no effect, as after an aborted transaction. `brokerId`: the
+ * broker that reads the batch; -1: any.
  */
 export function* convertBatch(
   stored: Uint8Array,

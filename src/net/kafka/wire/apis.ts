@@ -42,8 +42,8 @@ export const API_NAMES: ReadonlyMap<number, ApiName> = new Map(
 );
 
 /**
- * APIs of Kafka's controllers that are not served, by key, so that their refusal can name them. Kafka's controllers cannot be
- * voters here, and brokers answer DescribeDelegationToken themselves.
+ * APIs of Kafka's controllers that are not served, by key, so that their refusal can name them. Kafka's controllers
+ * cannot be voters here, and brokers answer DescribeDelegationToken themselves.
  */
 export const NOT_SERVED: ReadonlyMap<number, string> = new Map([
   [41, 'DescribeDelegationToken'],

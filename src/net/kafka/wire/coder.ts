@@ -60,7 +60,10 @@ export function scalarCoder(type: ScalarName, flexible: boolean, nullable: boole
   return { ...fixed, isZero: (value) => value === fixed.zero };
 }
 
-/** An array whose elements are written a few at a time, ahead of its message. Their bytes take far less memory than the objects. */
+/**
+ * An array whose elements are written a few at a time, ahead of its message. Their bytes take far less memory than the
+ * objects.
+ */
 export class EncodedList<T> {
   readonly #element: Coder;
   readonly #writer = new WireWriter();

@@ -131,7 +131,9 @@ export class WireReader {
     return text ?? this.fail('a string is not valid UTF-8', at);
   }
 
-  /** Checks that an array can have `count` elements of at least `minBytes` each, before memory is allocated for them. */
+  /**
+   * Checks that an array can have `count` elements of at least `minBytes` each, before memory is allocated for them.
+   */
   expectElements(count: number, minBytes: number): void {
     if (count > this.left / minBytes) this.fail(`${count} elements do not fit into the ${this.left} remaining bytes`);
     this.#elementsLeft -= count;

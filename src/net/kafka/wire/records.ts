@@ -77,7 +77,9 @@ export function readRecord(reader: WireReader): KafkaRecord {
   return { name, version, fields } as KafkaRecord;
 }
 
-/** The key of such control records, and the function that writes their values. Kafka writes all of them in version 0. */
+/**
+ * The key of such control records, and the function that writes their values. Kafka writes all of them in version 0.
+ */
 export function controlWriter<N extends ControlName>(
   name: N,
 ): { readonly key: Uint8Array; readonly write: (writer: WireWriter, fields: ControlFields<N>) => void } {

@@ -20,7 +20,9 @@ type Values = Record<string, unknown>;
 
 const MADE = new WeakMap<Schema, Map<number, Coder>>();
 
-/** The coder of `schema` in `version`. From version `flexibleFrom` on, lengths are compact and there are tagged fields. */
+/**
+ * The coder of `schema` in `version`. From version `flexibleFrom` on, lengths are compact and there are tagged fields.
+ */
 export function coderOf(schema: Schema, version: number, flexibleFrom: number): Coder {
   const made = MADE.get(schema) ?? new Map<number, Coder>();
   MADE.set(schema, made);

@@ -15,7 +15,9 @@ export class WireError extends QuorateError {
   }
 }
 
-/** Thrown by readers and writers inside this folder. Each level on the way out adds its field to the front of the path. */
+/**
+ * Thrown by readers and writers inside this folder. Each level on the way out adds its field to the front of the path.
+ */
 export class FieldError extends Error {
   override readonly name = 'FieldError';
   #path = '';

@@ -138,7 +138,10 @@ export class WireWriter {
     this.#close(start, size, kept, signed ? 2 * size : size);
   }
 
-  /** Writes `prefix` before the `size` bytes at `start`, which have `kept` free bytes before them, and moves them if need be. */
+  /**
+   * Writes `prefix` before the `size` bytes at `start`, which have `kept` free bytes before them, and moves them if
+   * need be.
+   */
   #close(start: number, size: number, kept: number, prefix: number): void {
     const first = start - kept + varintSize(prefix);
     if (first !== start) this.bytes.copyWithin(first, start, start + size);

@@ -1,6 +1,7 @@
 /**
- * Chooses how the console connects to Kafka's brokers for its user: with the name and password that the user gave to the console,
- * never with those of the controller. Without a login, it connects only to brokers that ask no client for one.
+ * Chooses how the console connects to Kafka's brokers for its user: with the name and password that the user gave to
+ * the console, never with those of the controller. Without a login, it connects only to brokers that ask no client for
+ * one.
  */
 import { QuorateError } from '../../../base/error.ts';
 import type { SaslMechanism } from '../../../base/sasl.ts';

@@ -213,7 +213,9 @@ export class BrokerReader {
     };
   }
 
-  /** Offsets by {@link keyOf}. Partitions without a leader are missing. By default, the latest is the high watermark. */
+  /**
+   * Offsets by {@link keyOf}. Partitions without a leader are missing. By default, the latest is the high watermark.
+   */
   async #offsets(
     places: readonly Place[],
     timestamp: bigint,

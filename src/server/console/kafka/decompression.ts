@@ -1,8 +1,9 @@
 /**
- * Adds what the client library lacks for decompressing messages. The library takes its algorithms from a table, which is changed here.
+ * Adds what the client library lacks for decompressing messages. The library takes its algorithms from a table, which
+ * is changed here.
  *
- * 1. A megabyte of gzip or zstd can contain a gigabyte, so the size of the result is limited. LZ4 and Snappy grow to 255 times their size
- *    at most.
+ * 1. A megabyte of gzip or zstd can contain a gigabyte, so the size of the result is limited. LZ4 and Snappy grow to
+ *    255 times their size at most.
  * 2. Java's clients write Snappy in blocks with a header, which the library does not know.
  */
 import zlib from 'node:zlib';

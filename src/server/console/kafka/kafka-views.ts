@@ -1,4 +1,7 @@
-/** GET /api/kafka/…: consumer groups, sizes, messages and settings. This controller asks the brokers, with the login of the console's user. */
+/**
+ * GET /api/kafka/…: consumer groups, sizes, messages and settings. This controller asks the brokers, with the login of
+ * the console's user.
+ */
 import { QuorateError } from '../../../base/error.ts';
 import { shellWord } from '../../../base/shell-word.ts';
 import { orWhy } from '../../../client/health/survey.ts';
@@ -81,7 +84,9 @@ export class KafkaViews {
     return { asOf: asOf(this.#node), ...found, command };
   }
 
-  /** What the brokers report about one resource. A string explains why they do not; null: they are not Kafka brokers. */
+  /**
+   * What the brokers report about one resource. A string explains why they do not; null: they are not Kafka brokers.
+   */
   async configs(resource: ConfigResource, request: SessionRequest): Promise<readonly ConfigReport[] | string | null> {
     if (this.#node.driver.inspect().state.brokers.clusterKind() !== 'kafka') return null;
     return orWhy(async () => {

@@ -1,7 +1,7 @@
 /**
- * Finds the newest messages of a partition. Kafka reads only forwards, and offsets say little about messages: compaction
- * leaves gaps, and transactions leave markers and aborted messages. So this reads ranges of offsets from the end towards
- * the start. The ranges grow until one has too many bytes, which is then halved.
+ * Finds the newest messages of a partition. Kafka reads only forwards, and offsets say little about messages:
+ * compaction leaves gaps, and transactions leave markers and aborted messages. So this reads ranges of offsets from the
+ * end towards the start. The ranges grow until one has too many bytes, which is then halved.
  */
 import type { RecordsBatch } from '@platformatic/kafka';
 import type { Message, MessagePage } from './kafka-api.ts';

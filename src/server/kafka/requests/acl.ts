@@ -84,7 +84,10 @@ export const describeAcls: Handler<'DescribeAcls'> = (request, context, respond)
 
 type Described = ResponseFields<'DescribeAcls'>['resources'][number];
 
-/** Groups ACLs by resource. They are already in this order. A resource at the end of one part may appear again in the next. */
+/**
+ * Groups ACLs by resource. They are already in this order. A resource at the end of one part may appear again in the
+ * next.
+ */
 function resourcesOf(acls: readonly Acl[]): readonly Described[] {
   const resources: (Omit<Described, 'acls'> & { readonly acls: Described['acls'][number][] })[] = [];
   for (const acl of acls) {

@@ -106,7 +106,10 @@ export const describeConfigs: Handler<'DescribeConfigs'> = (request, context, re
 type Result = ResponseFields<'DescribeConfigs'>['results'][number];
 type Described = Result['configs'][number];
 
-/** `isForAllBrokers`: as in Kafka, built-in defaults are listed for a single broker or topic, but not for the default of all brokers. */
+/**
+ * `isForAllBrokers`: as in Kafka, built-in defaults are listed for a single broker or topic, but not for the default of
+ * all brokers.
+ */
 function described(
   config: ConfigDescription,
   { includeSynonyms }: RequestBody<'DescribeConfigs'>,

@@ -49,7 +49,10 @@ export function reportedFeatures({ service }: Context, apiVersion: number): Part
   };
 }
 
-/** The highest metadata.version of each Kafka release whose brokers could connect. Later releases can read everything that is written. */
+/**
+ * The highest metadata.version of each Kafka release whose brokers could connect. Later releases can read everything
+ * that is written.
+ */
 const HIGHEST_METADATA_VERSIONS: Readonly<Record<string, number>> = {
   '3.3': 7,
   '3.4': 8,

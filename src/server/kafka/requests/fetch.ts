@@ -1,7 +1,8 @@
 /**
  * Fetch: a Kafka broker follows the metadata log as with Kafka's own controllers. No response may make it exit:
  *
- * 1. The high watermark is the end of the sent batches. All of them are stable, so it never decreases, even if the leader changes.
+ * 1. The high watermark is the end of the sent batches. All of them are stable, so it never decreases, even if the
+ *    leader changes.
  * 2. A response never has a diverging epoch, INVALID_REQUEST for the partition, or CLUSTER_AUTHORIZATION_FAILED.
  * 3. A response never names a leader without its endpoint.
  */
@@ -122,7 +123,10 @@ function serve(context: Context, fetch: PendingFetch): void {
   else follower.next(position, maxBytes, take);
 }
 
-/** The last batch that the broker cannot read although it may join: after a downgrade, a snapshot must replace it. null: none. */
+/**
+ * The last batch that the broker cannot read although it may join: after a downgrade, a snapshot must replace it. null:
+ * none.
+ */
 function lastUnreadable(context: Context, batches: readonly KafkaBatch[]): KafkaBatch | null {
   if (tooOldFor(context, finalizedVersion(context)) !== null) return null;
   return batches.findLast(({ metadataVersion }) => rejectIfTooOld(context, metadataVersion)) ?? null;
@@ -147,7 +151,8 @@ function sendToLeader(context: Context, fetch: PendingFetch, status: NodeStatus)
   const { turns } = context;
   const { currentLeaderEpoch } = fetch.partition;
   const isLeaving = status.leader?.id === status.nodeId && status.role !== 'leader';
-  // A broker that is sent back to a node which has just lost its leadership would repeat the request at once, again and again.
+  // A broker that is sent back to a node which has just lost its leadership would repeat the request at once, again and
+  // again.
   if (isLeaving && turns.nowMs() < fetch.untilMs) turns.after(LEAVING_RETRY_MS, () => serve(context, fetch));
   else if (currentLeaderEpoch < status.epoch) fetch.respond(ERROR_NUMBERS.FENCED_LEADER_EPOCH);
   else if (currentLeaderEpoch > status.epoch) fetch.respond(ERROR_NUMBERS.UNKNOWN_LEADER_EPOCH);

@@ -2,8 +2,8 @@
  * Metadata: clients may bootstrap from a controller, even if no broker is running. The
  * response shows what this node has applied, like a broker's.
  *
- * Clients send their next requests to the nodes in this response, and many of those can only be served by brokers. So it
- * lists only brokers, except in two cases: a client that requests everything wants to see the leader, and without
+ * Clients send their next requests to the nodes in this response, and many of those can only be served by brokers. So
+ * it lists only brokers, except in two cases: a client that requests everything wants to see the leader, and without
  * running brokers there is only a controller.
  */
 
@@ -152,7 +152,10 @@ export interface KafkaNode {
   readonly isFenced: boolean;
 }
 
-/** A broker has several listeners. The client gets the one with the security protocol of its own connection, or else the first. */
+/**
+ * A broker has several listeners. The client gets the one with the security protocol of its own connection, or else the
+ * first.
+ */
 export function brokerNodes({ brokers }: DescribeBrokersReply, { isSecure, sasl }: Context): readonly KafkaNode[] {
   const protocol: SecurityProtocol = `${sasl === null ? '' : 'SASL_'}${isSecure ? 'SSL' : 'PLAINTEXT'}`;
   return brokers.flatMap((broker) => {

@@ -20,7 +20,10 @@ const OTHER_LEVELS: Readonly<Record<string, string>> = { trace: 'debug', fatal: 
 type Changes = RequestBody<'IncrementalAlterConfigs'>['resources'][number]['configs'];
 type Described = ResponseFields<'DescribeConfigs'>['results'][number]['configs'];
 
-/** Adds the settings in this controller's configuration to those of a node. Dynamic settings take precedence. `names`: only these; null: all. */
+/**
+ * Adds the settings in this controller's configuration to those of a node. Dynamic settings take precedence. `names`:
+ * only these; null: all.
+ */
 export function withOwnConfigs(
   configs: Described,
   { configs: ownConfigs }: OwnNode,

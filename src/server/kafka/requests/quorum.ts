@@ -87,7 +87,8 @@ export const unregisterBroker: Handler<'UnregisterBroker'> = ({ body }, context,
   run(context, { kind: 'UnregisterBroker', brokerId: body.brokerId }, (_reply, failure) => respond(problemOf(failure)));
 };
 
-// Changes of the voters by Kafka's tools. Only Quorate's controllers can become voters, and each advertises its own addresses.
+// Changes of the voters by Kafka's tools. Only Quorate's controllers can become voters, and each advertises its own
+// addresses.
 
 export const addRaftVoter: Handler<'AddRaftVoter'> = ({ body }, context, respond) => {
   const { clusterId, voterId: id, voterDirectoryId: directoryId, listeners } = body;

@@ -7,7 +7,10 @@ import { type Context, type Handler, run } from '../serving.ts';
 /** Kafka's value for a missing time. */
 const NO_TIME = -1;
 
-/** The requester; null: the client has not authenticated, or has used a token. By Kafka's rules, not even super users may do everything here. */
+/**
+ * The requester; null: the client has not authenticated, or has used a token. By Kafka's rules, not even super users
+ * may do everything here.
+ */
 function requesterOf({ caller, origin, isTokenAuthenticated }: Context): Requester | null {
   const { principal } = origin;
   if (principal === null || principal === ANONYMOUS || caller?.isAnonymous === true || isTokenAuthenticated)

@@ -1,6 +1,6 @@
 /**
- * Disks on which reserved space guarantees nothing: btrfs and ZFS never overwrite, and thin volumes and network file systems
- * run out of space only at the flush. The data of a failed flush is lost.
+ * Disks on which reserved space guarantees nothing: btrfs and ZFS never overwrite, and thin volumes and network file
+ * systems run out of space only at the flush. The data of a failed flush is lost.
  */
 import { expect, it } from 'vitest';
 import { SeededRandom } from '../../../../src/base/random.ts';

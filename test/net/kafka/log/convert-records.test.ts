@@ -7,7 +7,10 @@ import { VECTORS } from '../../../kafka/vectors/read-vectors.ts';
 
 type Fields = Readonly<Record<string, unknown>>;
 
-/** The fields that have other names or types in Kafka's records, and what takes the place of the recorded random numbers. */
+/**
+ * The fields that have other names or types in Kafka's records, and what takes the place of the recorded random
+ * numbers.
+ */
 const DIFFERENT: readonly (readonly [kind: string, known: Fields, read: (theirs: Fields) => Fields])[] = [
   [
     'RegisterBroker',

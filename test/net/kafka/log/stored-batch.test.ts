@@ -26,8 +26,9 @@ function partitions(count: number): PartitionsRecord {
 }
 
 /**
- * Normalizes a record to what Kafka's can express: they cannot distinguish an empty list of directories from no change, and level 21 has no ELR. The parts
- * of a quota's entity are read in one order, and directories that are missing as unknown ones.
+ * Normalizes a record to what Kafka's can express: they cannot distinguish an empty list of directories from no change,
+ * and level 21 has no ELR. The parts of a quota's entity are read in one order, and directories that are missing as
+ * unknown ones.
  */
 function asKafkaHasIt(record: SingleRecord, metadataVersion: number): SingleRecord {
   if (!isKafkaKind(record.kind)) return { kind: 'NoOp' };

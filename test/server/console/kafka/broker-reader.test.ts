@@ -18,7 +18,10 @@ import { consumerGroupDescribe } from '../../../../src/server/console/kafka/grou
 const MEMBER = { id: 'm', clientId: 'c', host: '10.0.0.1', assigned: [] };
 const orders = (...partitions: object[]): object[] => [{ name: 'orders', partitions }];
 
-/** Broker 1 coordinates the group `old`, broker 2 the group `new`. Broker n leads partition n − 1, and partition 2 has no leader. */
+/**
+ * Broker 1 coordinates the group `old`, broker 2 the group `new`. Broker n leads partition n − 1, and partition 2 has
+ * no leader.
+ */
 function resultOf(id: number, api: unknown, asked: readonly unknown[]): unknown {
   const groupId = id === 1 ? 'old' : 'new';
   switch (api) {

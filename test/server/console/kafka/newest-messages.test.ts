@@ -20,7 +20,10 @@ function batch(offset: number, count: number, fields: Partial<RecordsBatch> = {}
   return { ...header, firstTimestamp: 1_000n, maxTimestamp: 5_000n, records, ...fields } as unknown as RecordsBatch;
 }
 
-/** Like a broker, returns whole batches up to the limit of bytes. `aborted`: first and last offset of producer 7's transactions. */
+/**
+ * Like a broker, returns whole batches up to the limit of bytes. `aborted`: first and last offset of producer 7's
+ * transactions.
+ */
 function fetchFrom(log: readonly RecordsBatch[], aborted: readonly (readonly [number, number])[] = []): Fetch {
   return async (offset, isStable) => {
     let bytes = 0;

@@ -128,7 +128,10 @@ export const ProducerIdsRecord = {
   fields: { brokerId: 'int32', brokerEpoch: 'int64', nextProducerId: 'int64' },
 } as const;
 
-/** `fenced` and `inControlledShutdown`: 1 sets it, -1 clears it, 0 changes nothing. Empty `logDirs` change nothing either. */
+/**
+ * `fenced` and `inControlledShutdown`: 1 sets it, -1 clears it, 0 changes nothing. Empty `logDirs` change nothing
+ * either.
+ */
 export const BrokerRegistrationChangeRecord = {
   key: 17,
   versions: [0, 3],

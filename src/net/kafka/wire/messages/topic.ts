@@ -8,7 +8,9 @@ export const CreateTopics = {
     topics: [
       {
         name: 'string',
-        /** -1: the cluster's default; the same holds for `replicationFactor`. Both are -1 if there are `assignments`. */
+        /**
+         * -1: the cluster's default; the same holds for `replicationFactor`. Both are -1 if there are `assignments`.
+         */
         numPartitions: 'int32',
         replicationFactor: 'int16',
         assignments: [{ partitionIndex: 'int32', brokerIds: '[]int32' }],
@@ -44,7 +46,10 @@ export const CreatePartitions = {
   versions: [0, 3],
   flexible: 2,
   request: {
-    /** `count` is the new total number of partitions. `assignments` are those of the added ones; null: the controller chooses. */
+    /**
+     * `count` is the new total number of partitions. `assignments` are those of the added ones; null: the controller
+     * chooses.
+     */
     topics: [{ name: 'string', count: 'int32', assignments: ['?', [{ brokerIds: '[]int32' }]] }],
     timeoutMs: 'int32',
     validateOnly: 'bool',
