@@ -1,11 +1,14 @@
 import { describe, expect, test } from 'vitest';
 import { epoch, offset } from '../../../src/base/ids.ts';
-import { newKafkaDirectory, writeForKafka } from '../../../src/cli/migration/kafka-controller.ts';
+import { newKafkaDirectory, writeForKafka, writeLogForKafka } from '../../../src/cli/migration/kafka-controller.ts';
 import { readKafkaMetadata } from '../../../src/cli/migration/kafka-metadata.ts';
+import { LOG_DIRECTORY } from '../../../src/engine/storage/layout.ts';
 import { QUORATE_VERSION } from '../../../src/metadata/features.ts';
 import { imageHash } from '../../../src/metadata/image-hash.ts';
 import { MetadataState } from '../../../src/metadata/metadata-state.ts';
 import { isKafkaKind } from '../../../src/metadata/record-levels.ts';
+import { encodeRecords } from '../../../src/schema/bytes/records.ts';
+import { LogHarness } from '../../engine/storage/log-harness.ts';
 import { MemoryDisk } from '../../engine/storage/memory-disk.ts';
 import { RecordSource } from '../../metadata/random-records.ts';
 import { formattedOnly } from './kafka-files.ts';
@@ -40,6 +43,18 @@ describe("metadata for Kafka's controllers", () => {
     const leftOut = writeForKafka(disk, { id: ID, state, lastContainedLogTimestampMs: 0 });
     expect(leftOut).toEqual(['the feature quorate.version and its records, which Kafka does not have']);
     expect(readKafkaMetadata(disk).state.features.all()).toEqual([['metadata.version', 33]]);
+  });
+
+  test('says that quorate.version is left out if it was raised after the last snapshot', () => {
+    const quorate = new MemoryDisk();
+    quorate.runSync([{ kind: 'makeDirectory', path: LOG_DIRECTORY }]);
+    const { log } = new LogHarness(quorate);
+    const payload = encodeRecords([{ kind: 'FeatureLevel', name: QUORATE_VERSION, level: 1 }]);
+    const draft = { payload, offsetSpan: 1, recordCount: 1, transactional: false };
+    log.append({ kind: 'draft', baseOffset: offset(0), endOffset: offset(1), epoch: epoch(1), draft }, 0, 33);
+    log.flush();
+    quorate.pump();
+    expect(writeLogForKafka(new MemoryDisk(), quorate, null, [])).toEqual([expect.stringContaining(QUORATE_VERSION)]);
   });
 
   test('rejects a target directory that is unformatted or that a controller has used', () => {
