@@ -31,13 +31,13 @@ describe('the filters for min.insync.replicas', () => {
     return { partitions: [...out.matchAll(/Partition: (\d+)/g)].map(([, number]) => Number(number)), err };
   }
 
-  test("use the minimum in the brokers' files", async () => {
+  test("the filters use the minimum in the brokers' files", async () => {
     cluster.settingsOf = () => ({ 'min.insync.replicas': '2' });
     expect(await listed('under')).toEqual({ partitions: [0], err: '' });
     expect(await listed('at')).toEqual({ partitions: [1], err: '' });
   });
 
-  test("use the minimum of a partition's leader if the files differ", async () => {
+  test("the filters use the minimum of a partition's leader if the files differ", async () => {
     cluster.settingsOf = (id) => ({ 'min.insync.replicas': id === 2 ? '3' : '1' });
     expect((await listed('under')).partitions).toEqual([1]);
   });
@@ -48,7 +48,7 @@ describe('the filters for min.insync.replicas', () => {
     expect(cluster.logins).toEqual([]);
   });
 
-  test("use the controllers' minimum, with a warning, if no broker answers", async () => {
+  test("the filters use the controllers' minimum, with a warning, if no broker answers", async () => {
     start({ minInsyncReplicas: 2 });
     cluster.failure = TIMEOUT;
     const { partitions, err } = await listed('under');
@@ -56,13 +56,13 @@ describe('the filters for min.insync.replicas', () => {
     expect(err).toContain("is not known, so the controllers' value 2 is used: the brokers did not answer");
   });
 
-  test('need no warning if the minimum is set for all brokers', async () => {
+  test('the filters print no warning if the minimum is set for all brokers', async () => {
     changeSettings(cluster.world, { resourceType: 'BROKER', resourceName: '' }, { 'min.insync.replicas': '2' });
     cluster.failure = TIMEOUT;
     expect(await listed('under')).toEqual({ partitions: [0], err: '' });
   });
 
-  test('count a partition without a leader as under the minimum, and ask no fenced broker', async () => {
+  test('the filters count a partition without a leader as under the minimum, and ask no fenced broker', async () => {
     cluster.settingsOf = () => ({ 'min.insync.replicas': '1' });
     cluster.world.run(heartbeat(cluster.world, 1, { wantFence: true }));
     expect((await listed('under')).partitions).toEqual([0]);

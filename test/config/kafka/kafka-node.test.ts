@@ -170,7 +170,7 @@ describe('encodings', () => {
 describe('relative paths', () => {
   const identity = (id: number): string => `version=1\nnode.id=${id}\n`;
 
-  test('start at the working directory', () => {
+  test('relative paths start at the working directory', () => {
     const { node, dirs, values } = read([
       'log.dirs=a,b',
       'cordoned.log.dirs=b',
@@ -183,7 +183,7 @@ describe('relative paths', () => {
     expect(node.security.listeners.QUORATE.keyFile).toBe(join(root, 'work/node.pem'));
   });
 
-  test('all start beside the file if the node has data there', () => {
+  test('all relative paths start beside the file if the node has data there', () => {
     put('etc/b/meta.properties', identity(1));
     const { node, dirs, warnings } = read(['log.dirs=a,b']);
     expect(dirs).toEqual([join(root, 'etc/a'), join(root, 'etc/b')]);
@@ -191,31 +191,31 @@ describe('relative paths', () => {
     expect(warnings).toContain(`Kafka would use ${join(root, 'work/b')}`);
   });
 
-  test('do not lead to the data of another node', () => {
+  test('relative paths do not lead to the data of another node', () => {
     put('etc/a/meta.properties', identity(2));
     expect(read(['log.dirs=a']).dirs).toEqual([join(root, 'work/a')]);
   });
 
-  test("lead to Quorate's own data if both places have some, and otherwise to Kafka's", () => {
+  test("relative paths lead to Quorate's own data if both places have some, and otherwise to Kafka's", () => {
     for (const place of ['etc', 'work']) put(`${place}/a/meta.properties`, identity(1));
     expect(read(['log.dirs=a']).dirs).toEqual([join(root, 'work/a')]);
     put('etc/a/__cluster_metadata-1/meta.properties', identity(1));
     expect(read(['log.dirs=a']).dirs).toEqual([join(root, 'etc/a')]);
   });
 
-  test('lead broker and controller to a key store that exists only beside the file', () => {
+  test('relative paths lead broker and controller to a key store that exists only beside the file', () => {
     const store = put('etc/node.pem', '');
     const { node, values } = read([`${MAP}:SSL`, 'ssl.keystore.location=node.pem']);
     expect([node.security.listeners.QUORATE.keyFile, values['ssl.keystore.location']]).toEqual([store, store]);
   });
 
-  test('are read as Latin-1, unless the node has data under the name in UTF-8', () => {
+  test('relative paths are read as Latin-1, unless the node has data under the name in UTF-8', () => {
     expect(read([`log.dirs=${root}/città`]).dirs).toEqual([`${root}/cittÃ\u00a0`]);
     put('città/meta.properties', identity(1));
     expect(read([`log.dirs=${root}/città`]).values['log.dirs']).toBe(`${root}/città`);
   });
 
-  test('may begin with ~ only if Kafka has already made such a directory', () => {
+  test('a path may begin with ~ only if Kafka has already made such a directory', () => {
     expect(() => read(['log.dirs=~/data'])).toThrow('log.dirs: has ~, which is not expanded here');
     put('work/~/data/meta.properties', identity(1));
     expect(read(['log.dirs=~/data']).dirs).toEqual([join(root, 'work/~/data')]);
@@ -223,7 +223,7 @@ describe('relative paths', () => {
 });
 
 describe('placeholders', () => {
-  test('stay text without a provider, and are not shown', () => {
+  test('placeholders stay text without a provider, and are not shown', () => {
     const { node, values, warnings } = read(login('pa${hidden}word'));
     expect(node.security.listeners.QUORATE.sasl?.controller?.password).toBe('pa${hidden}word');
     expect(values[JAAS]).toContain('pa${hidden}word');
@@ -231,12 +231,12 @@ describe('placeholders', () => {
     expect(warnings).not.toContain('hidden');
   });
 
-  test("for a variable that is set are replaced for broker and controller, but only in the controller's keys", () => {
+  test("a variable that is set is replaced for broker and controller, but only in the controller's keys", () => {
     const { node, values } = read(['num.partitions=${COUNT}', 'broker.rack=${COUNT}'], { environment: { COUNT: '4' } });
     expect([node.defaults.partitions, values['num.partitions'], values['broker.rack']]).toEqual([4, '4', '${COUNT}']);
   });
 
-  test('of a provider that Kafka does not find are replaced for broker and controller', () => {
+  test('replaces the placeholders of a provider that Kafka does not find, for broker and controller', () => {
     const provider = ['config.providers=file, env', 'config.providers.env.class=EnvVarConfigProvider'];
     const { node, values } = read([...provider, 'delegation.token.secret.key=${env:KEY}'], {
       environment: { KEY: 'k' },
@@ -244,7 +244,7 @@ describe('placeholders', () => {
     expect([node.security.tokenSecretKey, values['delegation.token.secret.key']]).toEqual(['k', 'k']);
   });
 
-  test("of a provider stay in the broker's file, so that the secret is not written", () => {
+  test("a provider's placeholders stay in the broker's file, so that the secret is not written", () => {
     const provider = [
       'config.providers=env',
       'config.providers.env.class=org.apache.kafka.common.config.provider.EnvVarConfigProvider',
