@@ -25,7 +25,10 @@ test('accepts a value without a unit unchanged for any setting', () => {
   expect(plainNumber('cleanup.policy', '7d')).toBeNull();
 });
 
-test('a command that waits for a leader says so, and suggests what to do', async () => {
+test.each([
+  { name: 'a command that waits for a leader says so', flags: [], saysSo: true },
+  { name: 'a slow local read does not claim to wait for a leader', flags: ['--consistency', 'local'], saysSo: false },
+])('$name', async ({ flags, saysSo }) => {
   const admin = new FakeAdmin();
   const { describeCluster } = admin;
   admin.describeCluster = async (options) => ({ ...(await describeCluster.call(admin, options)), leader: null });
@@ -33,9 +36,9 @@ test('a command that waits for a leader says so, and suggests what to do', async
     await new Promise((resolve) => setImmediate(resolve));
     throw new Error('no leader');
   };
-  const { err } = await run(['quorum', 'describe', '--bootstrap-server', 'c:1'], {
+  const { err } = await run(['quorum', 'describe', '--bootstrap-server', 'c:1', ...flags], {
     isSlow: true,
     openAdmin: async () => admin,
   });
-  expect(err).toContain('waiting for a leader; controller 1 knows none');
+  expect(err.includes('waiting for a leader; controller 1 knows none')).toBe(saysSo);
 });

@@ -5,7 +5,7 @@ import { addressText, parseAddressList } from '../../config/address.ts';
 import { BOOTSTRAP_SERVER, type Config, DEFAULT_CONFIG_FILE } from '../../config/config.ts';
 import { thisMachine } from '../../config/host-environment.ts';
 import { quorateAddresses } from '../../config/listeners.ts';
-import type { Command, Replies } from '../../schema/commands/commands.ts';
+import type { Command, Query, Replies } from '../../schema/commands/commands.ts';
 import type { CliIo } from '../cli-io.ts';
 import { usageError } from '../errors.ts';
 import { DEFAULT_TIMEOUT_SECONDS, type GlobalOptions } from '../options.ts';
@@ -20,7 +20,7 @@ const TIMEOUT_MS = 1500;
  */
 export async function withAdmin<T>(
   io: CliIo,
-  options: GlobalOptions,
+  options: GlobalOptions & Query,
   work: (admin: Admin, bootstrap: readonly string[]) => Promise<T>,
 ): Promise<T> {
   const timeoutMs = (options.timeout ?? DEFAULT_TIMEOUT_SECONDS) * 1000;
@@ -28,7 +28,8 @@ export async function withAdmin<T>(
   const shown = await clientCredentials(options, config);
   return withConnection(io, { bootstrap, timeoutMs, ...shown }, async (admin) => {
     const done = new AbortController();
-    void explainWait(io, admin, done.signal);
+    // A local read needs no leader, however long it takes.
+    if (options.consistency !== 'local') void explainWait(io, admin, done.signal);
     try {
       return await work(admin, bootstrap);
     } finally {
