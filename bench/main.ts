@@ -23,6 +23,7 @@ import { idle } from './idle.ts';
 import { kafka } from './kafka.ts';
 import { metrics } from './metrics.ts';
 import { OUTAGE_USAGE, outage, parseOutageOptions } from './outage/outage.ts';
+import { rebalance } from './rebalance.ts';
 import { SNAPSHOT_YAML, snapshots } from './snapshots.ts';
 import { type Figure, ms, perSecond, printTable, quantile } from './table.ts';
 import { topics } from './topics.ts';
@@ -45,6 +46,7 @@ const BENCHMARKS: Readonly<Record<string, () => Promise<void>>> = {
   kafka: () => kafka(note),
   metrics: () => withCluster((cluster, admin) => metrics(cluster, admin, note)),
   outage: () => outage(outageOptions, note),
+  rebalance: () => withCluster((cluster, admin) => rebalance(cluster, admin, note)),
   snapshots: () => withCluster((cluster, admin) => snapshots(cluster, admin, note), SNAPSHOT_YAML),
   topics: () => withCluster((cluster, admin) => topics(cluster, admin, note)),
 };

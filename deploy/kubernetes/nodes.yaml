@@ -50,8 +50,8 @@ spec:
       automountServiceAccountToken: false
       # A service called kafka would add variables that look like settings of the broker.
       enableServiceLinks: false
-      # The broker has a minute to give its partitions other leaders. Then the controller stops.
-      terminationGracePeriodSeconds: 90
+      # The preStop hook waits up to five minutes. The broker has a minute to hand over its partitions. Then the controller stops.
+      terminationGracePeriodSeconds: 400
       topologySpreadConstraints:
         # One node on each machine. Without minDomains, a cluster of one or two machines would put a majority on one.
         # To try it on a single machine, remove that line.
@@ -118,6 +118,14 @@ spec:
             httpGet: { path: /readyz, port: http }
             periodSeconds: 5
             timeoutSeconds: 5
+          lifecycle:
+            preStop:
+              # Delays the stop until all partitions and the quorum can do without this node.
+              exec:
+                command:
+                  - sh
+                  - -c
+                  - node /app/dist/program/main.js cluster ok-to-stop --id $((${POD##*-} + QUORATE_NODE_ID_BASE)) --wait 300
           resources:
             # The broker's heap is 1 GiB, unless KAFKA_HEAP_OPTS says otherwise.
             requests: { cpu: '1', memory: 2Gi }

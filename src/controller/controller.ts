@@ -38,6 +38,7 @@ import type { ControllerOptions } from './options.ts';
 import { failed, type Now, type Outcome, replyOnly, type TickOutcome } from './outcome.ts';
 import { alterPartition } from './partitions/alter-partition.ts';
 import { alterPartitionReassignments } from './partitions/alter-partition-reassignments.ts';
+import { describeStopImpact } from './partitions/describe-stop-impact.ts';
 import { electLeaders } from './partitions/elect-leaders.ts';
 import { listPartitionReassignments } from './partitions/list-partition-reassignments.ts';
 import { LogEndElections } from './partitions/log-end-elections.ts';
@@ -207,6 +208,8 @@ export class ControllerCore {
         return listConfigResources(context, command);
       case 'ListPartitionReassignments':
         return listPartitionReassignments(context, command);
+      case 'DescribeStopImpact':
+        return describeStopImpact(asked, command);
       case 'DescribeClientQuotas':
         return describeClientQuotas(context, command);
       case 'DescribeUserScramCredentials':

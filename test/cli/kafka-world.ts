@@ -15,6 +15,8 @@ export class KafkaWorld {
   settingsOf: (brokerId: number) => Readonly<Record<string, string | readonly [string, ConfigSource]>> = () => ({});
   /** If set, requests to the brokers fail with it. */
   failure: QuorateError | null = null;
+  /** If set, it replaces the fixed description of the quorum. */
+  describeQuorum: WorldAdmin['describeQuorum'] | null = null;
   readonly logins: BrokerLogin[] = [];
 
   constructor(options: Parameters<typeof activeWorld>[0] = {}, listeners?: RegisterBrokerCommand['listeners']) {
@@ -47,6 +49,7 @@ export class KafkaWorld {
     };
     const admin = new WorldAdmin(this.world);
     admin.nodes = new Map([['controller:1', { id: 2, leader: 2, changes: [] }]]);
+    if (this.describeQuorum !== null) admin.describeQuorum = this.describeQuorum;
     return run([...line.split(' '), '--bootstrap-server', 'controller:1'], {
       openAdmin: async () => admin,
       openBrokers: async () => ({ ask }) as Awaited<ReturnType<CliIo['openBrokers']>>,

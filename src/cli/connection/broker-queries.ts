@@ -1,11 +1,13 @@
 /** Asks Kafka's brokers for what the controllers do not know, with the user's own login. */
 import { messageOf, QuorateError, succeeded } from '../../base/error.ts';
+import type { BrokerMinimum } from '../../client/health/stop-verdict.ts';
 import { thisMachine } from '../../config/host-environment.ts';
 import { brokerKindOf } from '../../metadata/brokers.ts';
 import type { BrokerDescription } from '../../schema/commands/commands.ts';
 import type { BrokerLogin } from '../../server/brokers/broker-queries.ts';
 import type { Credentials } from '../../server/brokers/choose-login.ts';
 import type { ConfigQuery, ConfigReport } from '../../server/brokers/config-reader.ts';
+import { findMinimums, MIN_INSYNC_REPLICAS } from '../../server/brokers/min-insync-replicas.ts';
 import type { CliIo } from '../cli-io.ts';
 import type { OptionsOf } from '../command.ts';
 import { option } from '../options.ts';
@@ -52,6 +54,18 @@ export async function requestConfigs(
     const isRefused = thrown.code.endsWith('_AUTHORIZATION_FAILED');
     return isRefused ? 'the brokers reject the login, or it lacks the right DescribeConfigs' : messageOf(thrown);
   }
+}
+
+/** The min.insync.replicas that each of these brokers uses. */
+export function requestMinimums(
+  io: CliIo,
+  admin: Admin,
+  options: BrokerQueryOptions,
+  brokers: readonly BrokerDescription[],
+): Promise<readonly BrokerMinimum[]> {
+  return findMinimums(admin, brokers, (resource, broker) =>
+    requestConfigs(io, options, [broker], { resources: [resource], names: [MIN_INSYNC_REPLICAS] }),
+  );
 }
 
 /**

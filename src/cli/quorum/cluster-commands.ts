@@ -7,17 +7,20 @@ import { evaluateHealth, type HealthFindings, type HealthReport } from '../../cl
 import { surveyControllers } from '../../client/health/survey.ts';
 import type { BrokerDescription } from '../../schema/commands/commands.ts';
 import type { CliContext } from '../cli-context.ts';
-import { command, group } from '../command.ts';
+import { command, group, type OptionsOf } from '../command.ts';
 import { withAdmin } from '../connection/cluster-access.ts';
 import { EXIT_CODES } from '../exit-codes.ts';
 import type { GlobalOptions } from '../options.ts';
+import { OK_TO_STOP_COMMAND } from './ok-to-stop-command.ts';
+import { repeatCheck, WAIT } from './wait-option.ts';
 
 /** Short, so that a failed cluster is reported soon. */
 const DEFAULT_TIMEOUT_SECONDS = 10;
 
 export const CLUSTER_COMMANDS = group(
   command('id', "print the cluster's id", [], printId),
-  command('health', 'check that the cluster can commit a record, and list all problems', [], health),
+  command('health', 'check that the cluster can commit a record, and list all problems', [WAIT], health),
+  OK_TO_STOP_COMMAND,
 );
 
 async function printId({ io, print }: CliContext, options: GlobalOptions): Promise<void> {
@@ -25,13 +28,15 @@ async function printId({ io, print }: CliContext, options: GlobalOptions): Promi
   print({ clusterId }, () => [`Cluster ID: ${clusterId}`]);
 }
 
-async function health(context: CliContext, given: GlobalOptions): Promise<void> {
+async function health(context: CliContext, given: OptionsOf<[typeof WAIT]>): Promise<void> {
   const { io, print } = context;
   const options = { ...given, timeout: given.timeout ?? DEFAULT_TIMEOUT_SECONDS };
-  const findings = await withAdmin(io, options, async (admin, bootstrap) => {
-    const survey = await surveyControllers(admin, bootstrap);
-    return findHealth(admin, survey, () => proposed(admin, () => io.monotonicMs()));
-  });
+  const check = (): Promise<HealthFindings> =>
+    withAdmin(io, options, async (admin, bootstrap) => {
+      const survey = await surveyControllers(admin, bootstrap);
+      return findHealth(admin, survey, () => proposed(admin, () => io.monotonicMs()));
+    });
+  const findings = await repeatCheck(io, options.wait, check, (found) => evaluateHealth(found).problems[0]?.message);
   const report = evaluateHealth(findings);
   print(healthData(findings, report), () => healthLines(findings, report));
   if (!report.healthy) context.exitWith(EXIT_CODES.unhealthy);

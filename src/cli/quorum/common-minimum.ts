@@ -5,26 +5,20 @@
  * brokers use.
  */
 import { isFailure, QuorateError, throwFailure } from '../../base/error.ts';
+import type { BrokerMinimum } from '../../client/health/stop-verdict.ts';
 import { ELR_FEATURE } from '../../metadata/features.ts';
-import type { BrokerDescription, ConfigDescription } from '../../schema/commands/commands.ts';
-import { isDynamic } from '../../server/brokers/effective-configs.ts';
+import { MIN_INSYNC_REPLICAS } from '../../server/brokers/min-insync-replicas.ts';
 import type { CliIo } from '../cli-io.ts';
 import type { Admin } from '../connection/admin.ts';
-import { type BrokerQueryOptions, kafkaBrokers, requestConfigs } from '../connection/broker-queries.ts';
+import { type BrokerQueryOptions, kafkaBrokers, requestMinimums } from '../connection/broker-queries.ts';
 
-const NAME = 'min.insync.replicas';
 const ALL_BROKERS = { resourceType: 'BROKER', resourceName: '' } as const;
-/** Each broker describes only itself, and the broker thread accepts a limited number of queries at a time. */
-const MAX_PARALLEL_QUERIES = 10;
 
 export interface CommonMinimum {
   readonly value: number;
   /** Whether it must be set first, because the controllers would store another value. */
   readonly mustBeSet: boolean;
 }
-
-/** A broker's value, or the reason why it is not known. */
-type BrokerValue = readonly [brokerId: number, value: number | string];
 
 /**
  * The value that all brokers get; null: the controllers do not show it. Prints a warning for brokers that cannot be
@@ -35,7 +29,7 @@ export async function findCommonMinimum(
   admin: Admin,
   options: BrokerQueryOptions,
 ): Promise<CommonMinimum | null> {
-  const resources = [{ ...ALL_BROKERS, names: [NAME] }];
+  const resources = [{ ...ALL_BROKERS, names: [MIN_INSYNC_REPLICAS] }];
   const result = (await admin.execute({ kind: 'DescribeConfigs', resources })).resources[0]?.result;
   if (result === undefined || isFailure(result)) {
     warn(io, 'the brokers', "the controllers' value", result?.message ?? 'the controllers did not describe it');
@@ -47,13 +41,13 @@ export async function findCommonMinimum(
     warn(io, 'the brokers', String(ofControllers), brokers);
     return { value: ofControllers, mustBeSet: false };
   }
-  const values = await valuesOfBrokers(io, admin, options, brokers);
+  const values = await requestMinimums(io, admin, options, brokers);
   const known = brokersByValue(values.filter(([, value]) => typeof value === 'number'));
   if (known.size > 1) {
     const each = [...known].map(([value, ids]) => `${value} on ${brokersText(ids)}`).join('; ');
     throw new QuorateError(
       'INVALID_UPDATE_VERSION',
-      `${ELR_FEATURE} needs the same ${NAME} on all brokers, but it is ${each}. Choose one with --min-insync-replicas`,
+      `${ELR_FEATURE} needs the same ${MIN_INSYNC_REPLICAS} on all brokers, but it is ${each}. Choose one with --min-insync-replicas`,
     );
   }
   const value = Number([...known.keys()][0] ?? ofControllers);
@@ -64,37 +58,13 @@ export async function findCommonMinimum(
 
 /** Sets the cluster-wide value. */
 export async function setCommonMinimum(admin: Admin, minimum: number, validateOnly: boolean): Promise<void> {
-  const configs = [{ name: NAME, operation: 'SET', value: String(minimum) }] as const;
+  const configs = [{ name: MIN_INSYNC_REPLICAS, operation: 'SET', value: String(minimum) }] as const;
   const resources = [{ ...ALL_BROKERS, configs }];
   const reply = await admin.execute({ kind: 'IncrementalAlterConfigs', resources, validateOnly });
   throwFailure(reply.resources[0]?.failure);
 }
 
-async function valuesOfBrokers(
-  io: CliIo,
-  admin: Admin,
-  options: BrokerQueryOptions,
-  brokers: readonly BrokerDescription[],
-): Promise<readonly BrokerValue[]> {
-  const valueOfBroker = async (broker: BrokerDescription): Promise<BrokerValue> => {
-    const { brokerId } = broker;
-    const resource = { resourceType: 'BROKER', resourceName: String(brokerId) } as const;
-    const reply = await admin.execute({ kind: 'DescribeConfigs', resources: [{ ...resource, names: [NAME] }] });
-    const stored = reply.resources.flatMap(({ result }) => (isFailure(result) ? [] : result.configs))[0];
-    // A value that is set in the cluster overrides the broker's file, and the broker may not have applied it yet.
-    if (stored !== undefined && isDynamic(stored)) return [brokerId, Number(stored.value)];
-    const reports = await requestConfigs(io, options, [broker], { resources: [resource], names: [NAME] });
-    if (typeof reports === 'string') return [brokerId, reports];
-    const reported: ConfigDescription | undefined = reports[0]?.resources[0]?.find(({ name }) => name === NAME);
-    return [brokerId, reported?.value ? Number(reported.value) : 'the response did not contain it'];
-  };
-  const values: BrokerValue[] = [];
-  for (let from = 0; from < brokers.length; from += MAX_PARALLEL_QUERIES)
-    values.push(...(await Promise.all(brokers.slice(from, from + MAX_PARALLEL_QUERIES).map(valueOfBroker))));
-  return values;
-}
-
-function brokersByValue(values: readonly BrokerValue[]): ReadonlyMap<number | string, readonly number[]> {
+function brokersByValue(values: readonly BrokerMinimum[]): ReadonlyMap<number | string, readonly number[]> {
   const groups = new Map<number | string, readonly number[]>();
   for (const [brokerId, value] of values) groups.set(value, [...(groups.get(value) ?? []), brokerId]);
   return groups;
@@ -105,6 +75,6 @@ function brokersText(ids: readonly number[]): string {
 }
 
 function warn(io: CliIo, brokers: string, replacement: string, reason: string): void {
-  io.err(`warning: ${NAME} of ${brokers} is not known, and is replaced by ${replacement}: ${reason}
+  io.err(`warning: ${MIN_INSYNC_REPLICAS} of ${brokers} is not known, and is replaced by ${replacement}: ${reason}
 `);
 }

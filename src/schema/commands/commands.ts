@@ -83,6 +83,7 @@ import {
   type DescribeClientQuotasReply,
   describeClientQuotas,
 } from './quotas.ts';
+import { type DescribeStopImpactCommand, type DescribeStopImpactReply, describeStopImpact } from './stop-impact.ts';
 import {
   type CreateDelegationTokenCommand,
   type CreateDelegationTokenReply,
@@ -131,6 +132,7 @@ export type * from './features.ts';
 export type * from './partitions.ts';
 export type * from './query.ts';
 export type * from './quotas.ts';
+export type * from './stop-impact.ts';
 export type * from './tokens.ts';
 export type * from './topics.ts';
 export type * from './users.ts';
@@ -145,6 +147,7 @@ export type ReadCommand =
   | DescribeConfigsCommand
   | ListConfigResourcesCommand
   | ExplainCommand
+  | DescribeStopImpactCommand
   | DescribeFeaturesCommand
   | ListPartitionReassignmentsCommand
   | DescribeClientQuotasCommand
@@ -201,6 +204,7 @@ export interface Replies {
   readonly IncrementalAlterConfigs: IncrementalAlterConfigsReply;
   readonly ListConfigResources: ListConfigResourcesReply;
   readonly Explain: ExplainReply;
+  readonly DescribeStopImpact: DescribeStopImpactReply;
   readonly DescribeFeatures: DescribeFeaturesReply;
   readonly UpdateFeatures: UpdateFeaturesReply;
   readonly AlterPartition: AlterPartitionReply;
@@ -246,6 +250,7 @@ export const COMMANDS: Declarations = {
   IncrementalAlterConfigs: incrementalAlterConfigs,
   ListConfigResources: listConfigResources,
   Explain: explain,
+  DescribeStopImpact: describeStopImpact,
   DescribeFeatures: describeFeatures,
   UpdateFeatures: updateFeatures,
   AlterPartition: alterPartition,

@@ -38,7 +38,10 @@ const LISTS = {
 type Divisible = Extract<Command, { readonly kind: keyof typeof LISTS }>;
 
 /** Replies with lists of topics for commands that name none. */
-type Listing = Extract<Reply, { readonly kind: 'ListTopics' | 'DescribeTopics' | 'ListPartitionReassignments' }>;
+type Listing = Extract<
+  Reply,
+  { readonly kind: 'ListTopics' | 'DescribeTopics' | 'ListPartitionReassignments' | 'DescribeStopImpact' }
+>;
 
 /**
  * The command without its topics and resources, and a separate command for each of them; null: it cannot be divided.
@@ -66,6 +69,7 @@ export function withoutHidden<R extends Reply>(reply: R, maySee: (topic: string)
   switch (reply.kind) {
     case 'ListTopics':
     case 'DescribeTopics':
+    case 'DescribeStopImpact':
     case 'ListPartitionReassignments': {
       const topics: readonly Listing['topics'][number][] = reply.topics;
       return { ...reply, topics: topics.filter((topic) => !('name' in topic) || maySee(topic.name)) };

@@ -11,6 +11,7 @@ import type { ConsoleNode } from './console-node.ts';
 import { electionsView } from './elections-view.ts';
 import { KafkaViews } from './kafka/kafka-views.ts';
 import { logPage } from './log-view.ts';
+import { okToStopRoute } from './ok-to-stop.ts';
 import { overviewOf } from './overview.ts';
 import { OwnClient } from './own-client.ts';
 import { partitionMap } from './partition-map.ts';
@@ -37,6 +38,7 @@ export function consoleRoutes(node: ConsoleNode): readonly Route[] {
   return [
     { method: 'GET', path: '/api/events', role: 'readOnly', handle: () => ({ events: (send) => ticks.listen(send) }) },
     reading('/api/overview', [], () => overviewOf(node, verdicts.get())),
+    okToStopRoute(client, kafka),
     reading('/api/quorum', [], quorumView(client)),
     reading('/api/elections', ['from', 'to'], electionsView(client)),
     reading('/api/brokers', ['state', 'text', ...PAGE], (query) => brokers.list(query)),

@@ -42,6 +42,14 @@ export class Query {
     return number;
   }
 
+  /** Node ids, separated by commas; null: the parameter is missing. */
+  ids(name: string): readonly number[] | null {
+    if (!this.#search.has(name)) return null;
+    const text = this.text(name);
+    if (!/^\d{1,10}(,\d{1,10})*$/.test(text)) throw wrong(`${name} is a list of ids such as 1,2, not '${text}'`);
+    return [...new Set(text.split(',').map(Number))];
+  }
+
   /** The requested page of a list: `offset` and `limit`. */
   page(): { readonly offset: number; readonly limit: number } {
     return { offset: this.number('offset') ?? 0, limit: this.number('limit', 1, MAX_PAGE) ?? DEFAULT_PAGE };

@@ -47,6 +47,7 @@ const (
 	AdminService_ExpireDelegationToken_FullMethodName        = "/quorate.v1.AdminService/ExpireDelegationToken"
 	AdminService_DescribeDelegationToken_FullMethodName      = "/quorate.v1.AdminService/DescribeDelegationToken"
 	AdminService_Explain_FullMethodName                      = "/quorate.v1.AdminService/Explain"
+	AdminService_DescribeStopImpact_FullMethodName           = "/quorate.v1.AdminService/DescribeStopImpact"
 	AdminService_DescribeFeatures_FullMethodName             = "/quorate.v1.AdminService/DescribeFeatures"
 	AdminService_UpdateFeatures_FullMethodName               = "/quorate.v1.AdminService/UpdateFeatures"
 	AdminService_DescribeQuorum_FullMethodName               = "/quorate.v1.AdminService/DescribeQuorum"
@@ -107,6 +108,8 @@ type AdminServiceClient interface {
 	DescribeDelegationToken(ctx context.Context, in *DescribeDelegationTokenRequest, opts ...grpc.CallOption) (*DescribeDelegationTokenResponse, error)
 	// Why brokers and partitions are as they are, in words, and what would change that.
 	Explain(ctx context.Context, in *ExplainRequest, opts ...grpc.CallOption) (*ExplainResponse, error)
+	// Which partitions would go offline or refuse writes if some brokers stopped now.
+	DescribeStopImpact(ctx context.Context, in *DescribeStopImpactRequest, opts ...grpc.CallOption) (*DescribeStopImpactResponse, error)
 	// Which features there are, and at which levels.
 	DescribeFeatures(ctx context.Context, in *DescribeFeaturesRequest, opts ...grpc.CallOption) (*DescribeFeaturesResponse, error)
 	// Finalises features, metadata.version among them, at other levels.
@@ -395,6 +398,16 @@ func (c *adminServiceClient) Explain(ctx context.Context, in *ExplainRequest, op
 	return out, nil
 }
 
+func (c *adminServiceClient) DescribeStopImpact(ctx context.Context, in *DescribeStopImpactRequest, opts ...grpc.CallOption) (*DescribeStopImpactResponse, error) {
+	cOpts := append([]grpc.CallOption{grpc.StaticMethod()}, opts...)
+	out := new(DescribeStopImpactResponse)
+	err := c.cc.Invoke(ctx, AdminService_DescribeStopImpact_FullMethodName, in, out, cOpts...)
+	if err != nil {
+		return nil, err
+	}
+	return out, nil
+}
+
 func (c *adminServiceClient) DescribeFeatures(ctx context.Context, in *DescribeFeaturesRequest, opts ...grpc.CallOption) (*DescribeFeaturesResponse, error) {
 	cOpts := append([]grpc.CallOption{grpc.StaticMethod()}, opts...)
 	out := new(DescribeFeaturesResponse)
@@ -537,6 +550,8 @@ type AdminServiceServer interface {
 	DescribeDelegationToken(context.Context, *DescribeDelegationTokenRequest) (*DescribeDelegationTokenResponse, error)
 	// Why brokers and partitions are as they are, in words, and what would change that.
 	Explain(context.Context, *ExplainRequest) (*ExplainResponse, error)
+	// Which partitions would go offline or refuse writes if some brokers stopped now.
+	DescribeStopImpact(context.Context, *DescribeStopImpactRequest) (*DescribeStopImpactResponse, error)
 	// Which features there are, and at which levels.
 	DescribeFeatures(context.Context, *DescribeFeaturesRequest) (*DescribeFeaturesResponse, error)
 	// Finalises features, metadata.version among them, at other levels.
@@ -642,6 +657,9 @@ func (UnimplementedAdminServiceServer) DescribeDelegationToken(context.Context, 
 }
 func (UnimplementedAdminServiceServer) Explain(context.Context, *ExplainRequest) (*ExplainResponse, error) {
 	return nil, status.Error(codes.Unimplemented, "method Explain not implemented")
+}
+func (UnimplementedAdminServiceServer) DescribeStopImpact(context.Context, *DescribeStopImpactRequest) (*DescribeStopImpactResponse, error) {
+	return nil, status.Error(codes.Unimplemented, "method DescribeStopImpact not implemented")
 }
 func (UnimplementedAdminServiceServer) DescribeFeatures(context.Context, *DescribeFeaturesRequest) (*DescribeFeaturesResponse, error) {
 	return nil, status.Error(codes.Unimplemented, "method DescribeFeatures not implemented")
@@ -1159,6 +1177,24 @@ func _AdminService_Explain_Handler(srv interface{}, ctx context.Context, dec fun
 	return interceptor(ctx, in, info, handler)
 }
 
+func _AdminService_DescribeStopImpact_Handler(srv interface{}, ctx context.Context, dec func(interface{}) error, interceptor grpc.UnaryServerInterceptor) (interface{}, error) {
+	in := new(DescribeStopImpactRequest)
+	if err := dec(in); err != nil {
+		return nil, err
+	}
+	if interceptor == nil {
+		return srv.(AdminServiceServer).DescribeStopImpact(ctx, in)
+	}
+	info := &grpc.UnaryServerInfo{
+		Server:     srv,
+		FullMethod: AdminService_DescribeStopImpact_FullMethodName,
+	}
+	handler := func(ctx context.Context, req interface{}) (interface{}, error) {
+		return srv.(AdminServiceServer).DescribeStopImpact(ctx, req.(*DescribeStopImpactRequest))
+	}
+	return interceptor(ctx, in, info, handler)
+}
+
 func _AdminService_DescribeFeatures_Handler(srv interface{}, ctx context.Context, dec func(interface{}) error, interceptor grpc.UnaryServerInterceptor) (interface{}, error) {
 	in := new(DescribeFeaturesRequest)
 	if err := dec(in); err != nil {
@@ -1420,6 +1456,10 @@ var AdminService_ServiceDesc = grpc.ServiceDesc{
 		{
 			MethodName: "Explain",
 			Handler:    _AdminService_Explain_Handler,
+		},
+		{
+			MethodName: "DescribeStopImpact",
+			Handler:    _AdminService_DescribeStopImpact_Handler,
 		},
 		{
 			MethodName: "DescribeFeatures",

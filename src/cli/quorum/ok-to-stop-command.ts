@@ -1,0 +1,69 @@
+/** `quorate cluster ok-to-stop`: says whether nodes can stop now without harm. Exit code 0: yes, 10: no. */
+import { checkStop } from '../../client/health/check-stop.ts';
+import { partitionsText, type StopVerdict } from '../../client/health/stop-verdict.ts';
+import type { CliContext } from '../cli-context.ts';
+import { command, type OptionsOf } from '../command.ts';
+import { BROKER_COMMAND_CONFIG, requestMinimums } from '../connection/broker-queries.ts';
+import { withAdmin } from '../connection/cluster-access.ts';
+import { EXIT_CODES } from '../exit-codes.ts';
+import { idNumber, MAX_INT32, option, wholeNumber } from '../options.ts';
+import { repeatCheck, WAIT } from './wait-option.ts';
+
+const OPTIONS = [
+  option('--id <ids...>', 'the brokers and controllers that would stop together', gatherIds).makeOptionMandatory(),
+  WAIT,
+  option(
+    '--min-insync-replicas <n>',
+    "the value in the brokers' files (default: ask the brokers)",
+    wholeNumber(1, MAX_INT32),
+  ),
+  BROKER_COMMAND_CONFIG,
+] as const;
+
+export const OK_TO_STOP_COMMAND = command(
+  'ok-to-stop',
+  'check that all partitions and the quorum keep working if these nodes stop',
+  OPTIONS,
+  okToStop,
+);
+
+function gatherIds(text: string, before: readonly number[] | undefined): readonly number[] {
+  return [...new Set([...(before ?? []), ...text.split(',').map((id) => idNumber(id.trim()))])];
+}
+
+async function okToStop({ io, print, exitWith }: CliContext, options: OptionsOf<typeof OPTIONS>): Promise<void> {
+  const check = (): Promise<StopVerdict> =>
+    withAdmin(io, options, (admin) =>
+      checkStop(
+        {
+          admin,
+          requestMinimums: (brokers) => requestMinimums(io, admin, options, brokers),
+          pause: (ms) => io.pause(ms),
+        },
+        options.id,
+        options.minInsyncReplicas,
+      ),
+    );
+  const verdict = await repeatCheck(io, options.wait, check, ({ problems }) => problems[0]?.message);
+  print(verdict, () => verdictLines(verdict));
+  if (!verdict.okToStop) exitWith(EXIT_CODES.unhealthy);
+}
+
+function verdictLines({ okToStop: isOk, problems, remarks, voters, topics }: StopVerdict): string[] {
+  const lines: [label: string, text: string][] = [['OK to stop:', isOk ? 'yes' : 'no']];
+  for (const { message } of problems) lines.push(['Problem:', message]);
+  for (const remark of remarks) lines.push(['Remark:', remark]);
+  lines.push([
+    'Voters left:',
+    `${voters.remaining.join(', ') || 'none'} (${voters.majority} of ${voters.all.length} needed)`,
+  ]);
+  for (const { name, minInsyncReplicas, offline, underMinIsr } of topics) {
+    if (offline.count > 0) lines.push(['Offline:', `topic ${name}, partition ${partitionsText(offline)}`]);
+    if (underMinIsr.count > 0)
+      lines.push([
+        'No writes:',
+        `topic ${name} (min.insync.replicas=${minInsyncReplicas}), partition ${partitionsText(underMinIsr)}`,
+      ]);
+  }
+  return lines.map(([label, text]) => `${label.padEnd(13)}${text}`);
+}

@@ -1,0 +1,103 @@
+/** Collects the facts that decide whether nodes may be stopped, for `quorate cluster ok-to-stop` and its HTTP route. */
+import { QuorateError, succeeded } from '../../base/error.ts';
+import { brokerKindOf } from '../../metadata/brokers.ts';
+import type { BrokerDescription } from '../../schema/commands/commands.ts';
+import type { QuorumDescription } from '../../schema/descriptions.ts';
+import type { HealthAdmin } from './health-admin.ts';
+import { type BrokerMinimum, evaluateStop, type StopVerdict } from './stop-verdict.ts';
+import { msSince, replicaState } from './voter-states.ts';
+
+/** Two of Kafka's default heartbeat intervals, and some slack. */
+const BROKER_SILENT_MS = 4_500;
+const FETCH_POLL_MS = 25;
+
+export interface StopCheckPorts {
+  readonly admin: Pick<HealthAdmin, 'execute' | 'describeQuorum'>;
+  /** Asks these Kafka brokers for their min.insync.replicas. */
+  requestMinimums(brokers: readonly BrokerDescription[]): Promise<readonly BrokerMinimum[]>;
+  pause(ms: number): Promise<void>;
+}
+
+/**
+ * With `givenMinimum`, the brokers are not asked for their min.insync.replicas. Throws INVALID_ARGUMENT for an id that no
+ * broker or controller has, and the client's error if no leader responds.
+ */
+export async function checkStop(
+  ports: StopCheckPorts,
+  nodeIds: readonly number[],
+  givenMinimum?: number,
+): Promise<StopVerdict> {
+  const { admin } = ports;
+  const quorum = await admin.describeQuorum();
+  const known = await describeBrokers(admin);
+  rejectUnknownIds(nodeIds, quorum, known);
+  const stopsBroker = known.some(({ brokerId }) => nodeIds.includes(brokerId));
+  // The brokers that keep running will lead, so their values decide.
+  const staying = known.filter((broker) => !nodeIds.includes(broker.brokerId) && !broker.fenced && !isSilent(broker));
+  const toAsk = stopsBroker ? staying.filter((broker) => brokerKindOf(broker) === 'kafka') : [];
+  const minimums = givenMinimum === undefined ? await ports.requestMinimums(toAsk) : [];
+  const remainingVoterIds = await remainingVoters(ports, quorum, nodeIds);
+  // A broker may have fallen silent while the requests above waited.
+  const silent = (await describeBrokers(admin)).filter(isSilent).map(({ brokerId }) => brokerId);
+  const silentBrokerIds = silent.filter((id) => stopsBroker && !nodeIds.includes(id));
+  const impact = await admin.execute({
+    kind: 'DescribeStopImpact',
+    brokerIds: [...nodeIds, ...silentBrokerIds],
+    brokerMinInsyncReplicas: Math.max(
+      givenMinimum ?? 0,
+      ...minimums.map(([, value]) => (typeof value === 'number' ? value : 0)),
+    ),
+  });
+  const voterIds = quorum.voters.map(({ id }) => id);
+  return evaluateStop({ nodeIds, voterIds, remainingVoterIds, silentBrokerIds, minimums, impact });
+}
+
+async function describeBrokers(admin: StopCheckPorts['admin']): Promise<readonly BrokerDescription[]> {
+  return (await admin.execute({ kind: 'DescribeBrokers', brokerIds: null })).brokers.map(succeeded);
+}
+
+/** A frozen broker stays in its ISRs until its session expires. A new active controller may not have heard from it at all. */
+function isSilent({ fenced, msSinceLastContact }: BrokerDescription): boolean {
+  return !fenced && (msSinceLastContact === null || msSinceLastContact > BROKER_SILENT_MS);
+}
+
+function rejectUnknownIds(
+  nodeIds: readonly number[],
+  quorum: QuorumDescription,
+  brokers: readonly BrokerDescription[],
+): void {
+  const controllerIds = [...quorum.voters, ...quorum.observers].map(({ id }) => id);
+  const known = new Set([...controllerIds, ...brokers.map(({ brokerId }) => brokerId)]);
+  const unknown = nodeIds.find((id) => !known.has(id));
+  if (unknown === undefined) return;
+  throw new QuorateError(
+    'INVALID_ARGUMENT',
+    `no broker or controller has the id ${unknown}; see 'quorate brokers list' and 'quorate quorum describe'`,
+  );
+}
+
+/**
+ * A voter that died a moment ago still looks healthy. So this waits until each one has fetched again or counts as silent,
+ * which takes at most two seconds.
+ */
+async function remainingVoters(
+  ports: StopCheckPorts,
+  first: QuorumDescription,
+  nodeIds: readonly number[],
+): Promise<readonly number[]> {
+  const beganAtMs = first.voters.find(({ id }) => id === first.leaderId)?.lastFetchTimestampMs ?? null;
+  for (;;) {
+    const quorum = await ports.admin.describeQuorum();
+    if (quorum.leaderEpoch !== first.leaderEpoch)
+      throw new QuorateError('NOT_CONTROLLER', 'the leader changed during the check; try again');
+    const candidates = quorum.voters.filter(
+      (voter) => !nodeIds.includes(voter.id) && ['leader', 'in-step'].includes(replicaState(voter, quorum)),
+    );
+    const checkAgeMs = msSince(beganAtMs, quorum) ?? 0;
+    const haveFetched = candidates.every(
+      ({ lastFetchTimestampMs }) => (msSince(lastFetchTimestampMs, quorum) ?? 0) <= checkAgeMs,
+    );
+    if (haveFetched) return candidates.map(({ id }) => id);
+    await ports.pause(FETCH_POLL_MS);
+  }
+}

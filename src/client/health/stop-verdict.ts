@@ -1,0 +1,101 @@
+/** Decides from the collected facts whether nodes may be stopped now. Pure. */
+import { counted } from '../../base/sentences.ts';
+import { majorityOf } from '../../raft/majority.ts';
+import type { AffectedPartitions, DescribeStopImpactReply, TopicStopImpact } from '../../schema/commands/commands.ts';
+
+/** The min.insync.replicas that a broker uses, or the reason why it is not known. */
+export type BrokerMinimum = readonly [brokerId: number, value: number | string];
+
+export interface StopFindings {
+  readonly nodeIds: readonly number[];
+  readonly voterIds: readonly number[];
+  /** The voters that keep running, are in step with the leader, and have fetched since the check began. */
+  readonly remainingVoterIds: readonly number[];
+  /** Unfenced brokers whose heartbeats are overdue. `impact` counts them as stopped. */
+  readonly silentBrokerIds: readonly number[];
+  readonly minimums: readonly BrokerMinimum[];
+  readonly impact: DescribeStopImpactReply;
+}
+
+export interface StopVerdict {
+  readonly okToStop: boolean;
+  readonly nodeIds: readonly number[];
+  /** The codes are stable, because scripts use them. */
+  readonly problems: readonly StopProblem[];
+  readonly remarks: readonly string[];
+  readonly voters: {
+    readonly all: readonly number[];
+    readonly remaining: readonly number[];
+    readonly majority: number;
+  };
+  readonly offlinePartitions: number;
+  readonly underMinIsrPartitions: number;
+  readonly topics: readonly TopicStopImpact[];
+}
+
+interface StopProblem {
+  readonly code: 'no-majority' | 'offline-partitions' | 'under-min-isr-partitions' | 'min-isr-unknown';
+  readonly message: string;
+}
+
+export function evaluateStop(findings: StopFindings): StopVerdict {
+  const { offlinePartitions, underMinIsrPartitions, topics } = findings.impact;
+  const voters = {
+    all: findings.voterIds,
+    remaining: findings.remainingVoterIds,
+    majority: majorityOf(findings.voterIds.length),
+  };
+  const problems: StopProblem[] = [];
+  if (voters.remaining.length < voters.majority) {
+    const left = `${voters.remaining.length} of ${counted(voters.all.length, 'voter')} would be left`;
+    problems.push({ code: 'no-majority', message: `${left}, and the quorum needs ${voters.majority}` });
+  }
+  if (offlinePartitions > 0) {
+    problems.push({
+      code: 'offline-partitions',
+      message: `${counted(offlinePartitions, 'partition')} would be offline`,
+    });
+  }
+  if (underMinIsrPartitions > 0) {
+    const message = `${counted(underMinIsrPartitions, 'partition')} would refuse writes with acks=all`;
+    problems.push({ code: 'under-min-isr-partitions', message });
+  }
+  problems.push(...unknownMinimums(findings.minimums));
+  const okToStop = problems.length === 0;
+  return {
+    okToStop,
+    nodeIds: findings.nodeIds,
+    problems,
+    remarks: remarksOn(findings),
+    voters,
+    offlinePartitions,
+    underMinIsrPartitions,
+    topics,
+  };
+}
+
+/** For example "0, 3, 4 and 12 more". */
+export function partitionsText({ count, examples }: AffectedPartitions): string {
+  return examples.join(', ') + (count > examples.length ? ` and ${count - examples.length} more` : '');
+}
+
+/** A broker's file may have a higher value than the controllers, so a yes would be a guess. */
+function unknownMinimums(minimums: readonly BrokerMinimum[]): readonly StopProblem[] {
+  const reasons = new Set(minimums.flatMap(([, value]) => (typeof value === 'string' ? [value] : [])));
+  return [...reasons].map((reason) => {
+    const ids = minimums.flatMap(([id, value]) => (value === reason ? [id] : []));
+    const remedy = 'If the brokers cannot be asked, give the value with --min-insync-replicas';
+    return {
+      code: 'min-isr-unknown',
+      message: `min.insync.replicas of broker ${ids.join(', ')} is not known: ${reason}. ${remedy}`,
+    };
+  });
+}
+
+function remarksOn({ silentBrokerIds, impact }: StopFindings): readonly string[] {
+  const remarks = silentBrokerIds.map((id) => `broker ${id} has missed its heartbeats, so it counts as stopped`);
+  const listed = impact.topics.reduce((sum, { offline, underMinIsr }) => sum + offline.count + underMinIsr.count, 0);
+  const unlisted = impact.offlinePartitions + impact.underMinIsrPartitions - listed;
+  if (unlisted > 0) remarks.push(`the list leaves out ${counted(unlisted, 'partition')}`);
+  return remarks;
+}

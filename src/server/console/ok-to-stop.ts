@@ -1,0 +1,29 @@
+/** GET /api/ok-to-stop: the check of `quorate cluster ok-to-stop`, for probes. Status 200: yes; 503: no. */
+import { setTimeout as pause } from 'node:timers/promises';
+import { checkStop } from '../../client/health/check-stop.ts';
+import type { BrokerMinimum } from '../../client/health/stop-verdict.ts';
+import { MAX_REPLICAS } from '../../metadata/partitions/isr-mask.ts';
+import type { BrokerDescription } from '../../schema/commands/commands.ts';
+import { findMinimums } from '../brokers/min-insync-replicas.ts';
+import type { HttpRequest, HttpResponse, Route } from '../http/http-route.ts';
+import { json } from '../http/json-response.ts';
+import type { ConsoleClient } from './console-client.ts';
+import type { KafkaViews } from './kafka/kafka-views.ts';
+import { Query } from './query.ts';
+
+/** The parameters are named like the options of the command. Without `id`, the route asks about this node. */
+export function okToStopRoute(client: ConsoleClient, kafka: Pick<KafkaViews, 'configs'>): Route {
+  const handle = async (request: HttpRequest): Promise<HttpResponse> => {
+    const query = new Query(request.query, ['id', 'min-insync-replicas']);
+    const nodeIds = query.ids('id') ?? [client.node.config.nodeId];
+    const requestMinimums = (brokers: readonly BrokerDescription[]): Promise<readonly BrokerMinimum[]> =>
+      findMinimums(client, brokers, async (resource) => (await kafka.configs(resource, request)) ?? []);
+    const verdict = await checkStop(
+      { admin: client, requestMinimums, pause },
+      nodeIds,
+      query.number('min-insync-replicas', 1, MAX_REPLICAS) ?? undefined,
+    );
+    return json(verdict, verdict.okToStop ? 200 : 503);
+  };
+  return { method: 'GET', path: '/api/ok-to-stop', role: 'readOnly', handle };
+}

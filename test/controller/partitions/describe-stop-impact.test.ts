@@ -1,0 +1,93 @@
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { rowOf } from '../../../src/metadata/topics.ts';
+import type { DescribeStopImpactReply } from '../../../src/schema/commands/commands.ts';
+import { createTopic, worldWith } from '../../cli/world-admin.ts';
+import { changeSettings, createTopics, heartbeat, newIsr, startBroker, startKafkaBroker, topic } from '../requests.ts';
+import { activeWorld, type World } from '../world.ts';
+
+const BROKERS = [1, 2, 3, 4];
+const NAME = 'min.insync.replicas';
+
+function impactOf(world: World, brokerIds: readonly number[], brokerMinInsyncReplicas = 0): DescribeStopImpactReply {
+  return world.run({ kind: 'DescribeStopImpact', brokerIds, brokerMinInsyncReplicas }).reply as DescribeStopImpactReply;
+}
+
+function setMinimum(world: World, name: string, minimum: number): void {
+  expect(changeSettings(world, { resourceType: 'TOPIC', resourceName: name }, { [NAME]: `${minimum}` })).toBeNull();
+}
+
+function setIsr(world: World, name: string, isr: readonly number[]): void {
+  world.run(newIsr(world, isr[0] ?? -1, name, 0, { isr: isr.map((brokerId) => ({ brokerId, brokerEpoch: -1 })) }));
+}
+
+const randomTopic = fc.record({
+  replicas: fc.shuffledSubarray(BROKERS, { minLength: 1 }),
+  inSync: fc.integer({ min: 1, max: 4 }),
+  minimum: fc.integer({ min: 1, max: 3 }),
+});
+
+test('predicts what happens to each partition when the brokers are really fenced', () => {
+  const seen = new Set<string>();
+  const topics = fc.array(randomTopic, { minLength: 1, maxLength: 6 });
+  fc.assert(
+    fc.property(topics, fc.subarray(BROKERS, { minLength: 1 }), (wanted, stopping) => {
+      const world = activeWorld({ maxScanRowsPerStep: 32 });
+      for (const id of BROKERS) startKafkaBroker(world, id);
+      for (const [index, { replicas, inSync, minimum }] of wanted.entries()) {
+        createTopic(world, `t${index}`, [replicas]);
+        setMinimum(world, `t${index}`, minimum);
+        setIsr(world, `t${index}`, replicas.slice(0, inSync));
+      }
+      const impact = impactOf(world, stopping);
+      for (const id of stopping) world.run(heartbeat(world, id, { wantFence: true }));
+
+      const { partitions } = world.state;
+      const actual = wanted.flatMap(({ replicas, minimum }, index) => {
+        const found = world.state.topics.byName(`t${index}`);
+        if (found === undefined || !replicas.some((id) => stopping.includes(id))) return [];
+        const row = rowOf(found, 0);
+        if (partitions.leaderOf(row) < 0) return [[found.name, 'offline']];
+        return partitions.isrOf(row).length < Math.min(minimum, replicas.length) ? [[found.name, 'underMinIsr']] : [];
+      });
+      expect(impact.topics.map(({ name, offline }) => [name, offline.count > 0 ? 'offline' : 'underMinIsr'])).toEqual(
+        actual,
+      );
+      expect(impact.offlinePartitions + impact.underMinIsrPartitions).toBe(actual.length);
+      for (const [, harm = ''] of actual) seen.add(harm);
+    }),
+  );
+  expect([...seen].sort()).toEqual(['offline', 'underMinIsr']);
+});
+
+test("uses the brokers' min.insync.replicas only for topics without a value of their own", () => {
+  const world = worldWith([null, null]);
+  createTopic(world, 'default', [[1, 2]]);
+  createTopic(world, 'own', [[1, 2]]);
+  setMinimum(world, 'own', 1);
+  expect(impactOf(world, [1]).topics).toEqual([]);
+  expect(impactOf(world, [1], 2).topics).toMatchObject([{ name: 'default', minInsyncReplicas: 2 }]);
+});
+
+test('counts a replica that is catching up, but not one whose broker is already fenced', () => {
+  const world = worldWith([null, null]);
+  createTopic(world, 'orders', [[1, 2]]);
+  setMinimum(world, 'orders', 2);
+  world.run(heartbeat(world, 2, { wantFence: true }));
+  expect(impactOf(world, [2]).underMinIsrPartitions).toBe(0);
+  world.run(heartbeat(world, 2));
+  expect(impactOf(world, [2]).underMinIsrPartitions).toBe(1);
+});
+
+test('lists at most 1,000 topics and ten partitions of each, and counts all of them', () => {
+  const world = activeWorld();
+  startBroker(world, 1);
+  createTopics(world, [topic('a', { partitions: 12, replicationFactor: 1 })]);
+  createTopics(
+    world,
+    Array.from({ length: 1_000 }, (_, index) => topic(`t${index}`, { partitions: 1, replicationFactor: 1 })),
+  );
+  const { offlinePartitions, topics } = impactOf(world, [1]);
+  expect([offlinePartitions, topics.length]).toEqual([1_012, 1_000]);
+  expect(topics[0]?.offline).toEqual({ count: 12, examples: [0, 1, 2, 3, 4, 5, 6, 7, 8, 9] });
+});
