@@ -6,15 +6,16 @@ import { finding, isInside } from './source.mjs';
 const LAYERS = {
   base: [],
   raft: ['base'],
+  planner: ['base'],
   metadata: ['base'],
   schema: ['metadata', 'raft', 'base'],
-  controller: ['schema', 'metadata', 'base'],
+  controller: ['schema', 'metadata', 'planner', 'base'],
   engine: ['controller', 'schema', 'metadata', 'raft', 'base'],
   net: ['engine', 'schema', 'metadata', 'raft', 'base'],
   config: ['raft', 'base'],
   client: ['net', 'config', 'schema', 'metadata', 'raft', 'base'],
-  server: ['client', 'net', 'config', 'engine', 'controller', 'schema', 'metadata', 'raft', 'base'],
-  cli: ['server', 'client', 'net', 'config', 'engine', 'schema', 'metadata', 'raft', 'base'],
+  server: ['client', 'net', 'config', 'engine', 'controller', 'schema', 'metadata', 'planner', 'raft', 'base'],
+  cli: ['server', 'client', 'net', 'config', 'engine', 'schema', 'metadata', 'planner', 'raft', 'base'],
   'index.ts': ['server', 'client', 'net', 'config', 'engine', 'controller', 'schema', 'metadata', 'raft', 'base'],
 };
 

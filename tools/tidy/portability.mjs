@@ -8,7 +8,7 @@ const PURE = [
   'src/raft',
   'src/metadata',
   'src/controller',
-  'src/client/reassignment',
+  'src/planner',
   'src/client/core',
   'src/net/kafka/wire',
   'src/net/kafka/log',

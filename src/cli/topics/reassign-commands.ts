@@ -3,8 +3,8 @@
  */
 
 import { QuorateError, succeeded } from '../../base/error.ts';
-import { type BrokerPlace, planReassignment } from '../../client/reassignment/plan-reassignment.ts';
 import { acceptsNewReplicas } from '../../metadata/brokers.ts';
+import { type BrokerPlace, planReassignment } from '../../planner/plan-reassignment.ts';
 import type { CliContext } from '../cli-context.ts';
 import type { CliIo } from '../cli-io.ts';
 import { command, group, type OptionsOf } from '../command.ts';

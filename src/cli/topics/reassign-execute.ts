@@ -5,7 +5,7 @@
 import { existsSync } from 'node:fs';
 import { extname } from 'node:path';
 import { QuorateError } from '../../base/error.ts';
-import type { PartitionReplicas } from '../../client/reassignment/plan-reassignment.ts';
+import type { PartitionReplicas } from '../../planner/plan-reassignment.ts';
 import type { CliContext } from '../cli-context.ts';
 import type { CliIo } from '../cli-io.ts';
 import type { OptionsOf } from '../command.ts';

@@ -1,7 +1,7 @@
 /** The JSON files of Kafka's tools: topics to move, the new brokers of partitions, and partitions for an election. */
 
 import { z } from 'zod';
-import type { PartitionReplicas } from '../../client/reassignment/plan-reassignment.ts';
+import type { PartitionReplicas } from '../../planner/plan-reassignment.ts';
 import type { CliIo } from '../cli-io.ts';
 import { usageError } from '../errors.ts';
 import { readJsonFile } from '../json-file.ts';

@@ -4,11 +4,7 @@
  */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import {
-  type BrokerPlace,
-  type PartitionReplicas,
-  planReassignment,
-} from '../../../src/client/reassignment/plan-reassignment.ts';
+import { type BrokerPlace, type PartitionReplicas, planReassignment } from '../../src/planner/plan-reassignment.ts';
 
 function brokersOf(racks: readonly (string | null)[]): readonly BrokerPlace[] {
   return racks.map((rack, index) => ({ brokerId: 101 + index, rack }));

@@ -2,7 +2,7 @@
  * Plans which brokers get which partitions: an equal share for each broker, replicas in different racks, and as little
  * copying as possible.
  */
-import { QuorateError } from '../../base/error.ts';
+import { QuorateError } from '../base/error.ts';
 import { Spread } from './spread.ts';
 
 export interface PartitionReplicas {

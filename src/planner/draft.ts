@@ -1,0 +1,186 @@
+/**
+ * A plan in the making: the replicas of each partition, and the load that they put on each broker. Brokers are known by
+ * their number, partitions by their index in the layout.
+ */
+import { EMPTY, type Layout } from './layout.ts';
+import { Loads } from './loads.ts';
+
+export interface PlanBroker {
+  readonly brokerId: number;
+  /** null: none. Racks count only if every target has one. */
+  readonly rack: string | null;
+  /** A `target` may get and lose replicas. `keep` gets none, and keeps its own. `drain` loses all. */
+  readonly role: 'target' | 'keep' | 'drain';
+}
+
+/** Long work. It yields where the caller may pause. */
+export type Steps<Result = void> = Generator<null, Result, void>;
+
+/** Small partitions are spread by number, large ones by bytes. So both are even in the end. */
+export type SizeClass = 'small' | 'large';
+
+/** A partition is small below this size, and below this part of the mean size. */
+const SMALL_BYTES = 1024 * 1024;
+const SMALL_PART_OF_MEAN = 0.1;
+const PARTITIONS_PER_STEP = 1_000;
+
+export class Draft {
+  readonly layout: Layout;
+  readonly brokers: readonly PlanBroker[];
+  readonly targets: readonly number[];
+  /** The rack of each broker, numbered from 0. */
+  readonly racks: Int32Array;
+  readonly loads: Readonly<Record<SizeClass, Loads>>;
+  readonly #slots: Int32Array;
+  readonly #isTarget: Uint8Array;
+  readonly #fixed: Uint8Array;
+  readonly #touched: Uint8Array;
+  readonly #smallBytes: number;
+
+  /** A broker that has replicas but is not listed keeps them. */
+  static *of(layout: Layout, listed: readonly PlanBroker[]): Steps<Draft> {
+    const byId = new Map(listed.map((broker) => [broker.brokerId, broker]));
+    const ids = [...new Set([...layout.brokerIds, ...byId.keys()])];
+    const brokers = ids.map((brokerId): PlanBroker => byId.get(brokerId) ?? { brokerId, rack: null, role: 'keep' });
+    const sums = { small: new Float64Array(ids.length), large: new Float64Array(ids.length) };
+    const smallBytes = Math.max(SMALL_BYTES, SMALL_PART_OF_MEAN * layout.meanBytes);
+    yield* eachPartition(layout, (index) => {
+      const bytes = layout.bytesOf(index);
+      const [loads, weight] = bytes < smallBytes ? [sums.small, 1] : [sums.large, bytes];
+      for (let slot = layout.startOf(index); slot < layout.endOf(index); slot++) {
+        const broker = layout.brokerAt(slot);
+        if (broker !== EMPTY) loads[broker] = (loads[broker] as number) + weight;
+      }
+    });
+    return new Draft(layout, brokers, sums, smallBytes);
+  }
+
+  private constructor(
+    layout: Layout,
+    brokers: readonly PlanBroker[],
+    sums: Record<SizeClass, Float64Array>,
+    smallBytes: number,
+  ) {
+    this.layout = layout;
+    this.brokers = brokers;
+    this.targets = brokers.flatMap(({ role }, broker) => (role === 'target' ? [broker] : []));
+    this.racks = rackNumbers(brokers);
+    this.loads = { small: new Loads(sums.small, this.targets), large: new Loads(sums.large, this.targets) };
+    this.#slots = layout.copySlots();
+    this.#isTarget = Uint8Array.from(brokers, ({ role }) => Number(role === 'target'));
+    this.#fixed = new Uint8Array(layout.size);
+    this.#touched = new Uint8Array(layout.size);
+    this.#smallBytes = smallBytes;
+  }
+
+  classOf(index: number): SizeClass {
+    return this.layout.bytesOf(index) < this.#smallBytes ? 'small' : 'large';
+  }
+
+  weightOf(index: number): number {
+    return this.classOf(index) === 'small' ? 1 : this.layout.bytesOf(index);
+  }
+
+  loadsOf(index: number): Loads {
+    return this.classOf(index) === 'small' ? this.loads.small : this.loads.large;
+  }
+
+  brokerAt(slot: number): number {
+    return this.#slots[slot] as number;
+  }
+
+  isTarget(broker: number): boolean {
+    return broker !== EMPTY && this.#isTarget[broker] === 1;
+  }
+
+  isFixed(index: number): boolean {
+    return this.#fixed[index] === 1 || this.layout.isFixed(index);
+  }
+
+  /** Whether a slot of the partition was written. It may have its old replicas again. */
+  isTouched(index: number): boolean {
+    return this.#touched[index] === 1;
+  }
+
+  fix(index: number): void {
+    this.#fixed[index] = 1;
+  }
+
+  put(index: number, slot: number, broker: number): void {
+    const before = this.brokerAt(slot);
+    if (before !== EMPTY) this.loadsOf(index).add(before, -this.weightOf(index));
+    if (broker !== EMPTY) this.loadsOf(index).add(broker, this.weightOf(index));
+    this.#slots[slot] = broker;
+    this.#touched[index] = 1;
+  }
+
+  /** Writes the same replicas in another order. */
+  reorder(index: number, brokers: readonly number[]): void {
+    const start = this.layout.startOf(index);
+    for (let slot = start; slot < this.layout.endOf(index); slot++) this.#slots[slot] = brokers[slot - start] ?? EMPTY;
+    this.#touched[index] = 1;
+  }
+
+  /** The brokers of the partition now. */
+  replicasOf(index: number): number[] {
+    return brokersIn(this, this.layout, index);
+  }
+
+  /** The brokers of the partition before the plan. */
+  formerReplicasOf(index: number): number[] {
+    return brokersIn(this.layout, this.layout, index);
+  }
+
+  /** Whether the broker had a replica of the partition before the plan. */
+  isHome(index: number, broker: number): boolean {
+    for (let slot = this.layout.startOf(index); slot < this.layout.endOf(index); slot++)
+      if (this.layout.brokerAt(slot) === broker) return true;
+    return false;
+  }
+
+  /** Whether the broker has no replica of the partition, and has not lost one. */
+  isFree(index: number, broker: number): boolean {
+    const { layout } = this;
+    for (let slot = layout.startOf(index), end = layout.endOf(index); slot < end; slot++)
+      if (this.#slots[slot] === broker || (layout.brokerAt(slot) === broker && layout.isLost(slot))) return false;
+    return true;
+  }
+
+  /** The number of the partition's replicas in the rack of this broker. */
+  inRackOf(index: number, broker: number): number {
+    const rack = this.racks[broker];
+    let count = 0;
+    for (let slot = this.layout.startOf(index), end = this.layout.endOf(index); slot < end; slot++) {
+      const other = this.#slots[slot] as number;
+      if (other !== EMPTY && this.racks[other] === rack) count++;
+    }
+    return count;
+  }
+
+  /** Whether the partition is in fewer racks than before, and than its factor allows. */
+  hasFewerRacks(index: number): boolean {
+    const count = (brokers: readonly number[]): number => new Set(brokers.map((broker) => this.racks[broker])).size;
+    return count(this.replicasOf(index)) < Math.min(count(this.formerReplicasOf(index)), this.layout.factorOf(index));
+  }
+}
+
+export function* eachPartition(layout: Layout, visit: (index: number) => void): Steps {
+  for (let start = 0; start < layout.size; start += PARTITIONS_PER_STEP) {
+    const end = Math.min(layout.size, start + PARTITIONS_PER_STEP);
+    for (let index = start; index < end; index++) visit(index);
+    yield null;
+  }
+}
+
+function brokersIn(slots: Pick<Layout, 'brokerAt'>, layout: Layout, index: number): number[] {
+  const brokers: number[] = [];
+  for (let slot = layout.startOf(index); slot < layout.endOf(index); slot++)
+    if (slots.brokerAt(slot) !== EMPTY) brokers.push(slots.brokerAt(slot));
+  return brokers;
+}
+
+function rackNumbers(brokers: readonly PlanBroker[]): Int32Array {
+  if (brokers.some(({ role, rack }) => role === 'target' && rack === null)) return new Int32Array(brokers.length);
+  const names = [...new Set(brokers.map(({ rack }) => rack))];
+  return Int32Array.from(brokers, ({ rack }) => names.indexOf(rack));
+}

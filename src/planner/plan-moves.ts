@@ -1,0 +1,80 @@
+/**
+ * Plans the moves of a job: it empties brokers, changes replication factors, and balances the load.
+ *
+ * Invariants:
+ * 1. A partition that changes ends with as many replicas as its factor says, each on another broker. None of them is lost
+ *    or on a drained broker.
+ * 2. Only targets get new replicas. A new replica goes to a rack that has the fewest of its partition.
+ * 3. Without `balance`, a replica is copied only to replace one, to raise the factor, or to keep the number of racks.
+ * 4. The same input gives the same plan.
+ */
+import { balanceLeaders, restoreOrder } from './balance-leaders.ts';
+import { balanceNewReplicas, balanceReplicas } from './balance-replicas.ts';
+import { Draft, eachPartition, type PlanBroker, type Steps } from './draft.ts';
+import type { Layout } from './layout.ts';
+import { makeRequiredMoves, spreadOverRacks } from './required-moves.ts';
+
+export type { PlanBroker };
+
+export interface PlanOptions {
+  /** Also even out racks, load and preferred leaders. */
+  readonly balance: boolean;
+}
+
+/** The lists contain indexes of the layout, in ascending order. */
+export interface Plan {
+  readonly changed: readonly number[];
+  /** Partitions that need more brokers than there are. They do not change. */
+  readonly unplaced: readonly number[];
+  /** Changed partitions that end in fewer racks than before, although their factor allows more. */
+  readonly fewerRacks: readonly number[];
+  /** The broker ids of a partition after the plan. */
+  replicasOf(index: number): number[];
+}
+
+export function* planMoves(layout: Layout, brokers: readonly PlanBroker[], { balance }: PlanOptions): Steps<Plan> {
+  const draft = yield* Draft.of(layout, brokers);
+  const unplaced: number[] = [];
+  yield* eachPartition(layout, (index) => {
+    if (draft.isFixed(index)) return;
+    if (!makeRequiredMoves(draft, index)) {
+      draft.fix(index);
+      unplaced.push(index);
+    } else if (balance || (draft.isTouched(index) && draft.hasFewerRacks(index))) spreadOverRacks(draft, index);
+  });
+  for (const sizeClass of ['large', 'small'] as const) {
+    yield* balanceNewReplicas(draft, sizeClass);
+    if (balance) yield* balanceReplicas(draft, sizeClass);
+  }
+  yield* eachPartition(layout, (index) => {
+    if (draft.isTouched(index)) restoreOrder(draft, index);
+  });
+  yield* balanceLeaders(draft, balance);
+
+  const changed: number[] = [];
+  const fewerRacks: number[] = [];
+  yield* eachPartition(layout, (index) => {
+    if (!isChanged(draft, index)) return;
+    changed.push(index);
+    if (draft.hasFewerRacks(index)) fewerRacks.push(index);
+  });
+  const replicasOf = (index: number): number[] =>
+    draft.replicasOf(index).map((broker) => (draft.brokers[broker] as PlanBroker).brokerId);
+  return { changed, unplaced, fewerRacks, replicasOf };
+}
+
+/** Plans without pauses. */
+export function planAtOnce(layout: Layout, brokers: readonly PlanBroker[], options: PlanOptions): Plan {
+  const steps = planMoves(layout, brokers, options);
+  for (;;) {
+    const next = steps.next();
+    if (next.done === true) return next.value;
+  }
+}
+
+function isChanged(draft: Draft, index: number): boolean {
+  const { layout } = draft;
+  for (let slot = layout.startOf(index); slot < layout.endOf(index); slot++)
+    if (draft.brokerAt(slot) !== layout.brokerAt(slot)) return true;
+  return false;
+}

@@ -1,0 +1,77 @@
+/** The changes that a partition needs whatever the load is: replicas that must leave, another factor, more racks. */
+import type { Draft } from './draft.ts';
+import { EMPTY } from './layout.ts';
+
+/** Returns false, and leaves the partition as it was, if there are too few brokers for it. */
+export function makeRequiredMoves(draft: Draft, index: number): boolean {
+  const { layout } = draft;
+  const [start, end, factor] = [layout.startOf(index), layout.endOf(index), layout.factorOf(index)];
+  let count = 0;
+  for (let slot = start; slot < end; slot++) {
+    const broker = draft.brokerAt(slot);
+    if (broker === EMPTY) continue;
+    if (layout.isLost(slot) || draft.brokers[broker]?.role === 'drain') draft.put(index, slot, EMPTY);
+    else count++;
+  }
+  for (; count > factor; count--) draft.put(index, leastNeededSlot(draft, index), EMPTY);
+  for (let slot = start; count < factor; slot++) {
+    if (draft.brokerAt(slot) !== EMPTY) continue;
+    const broker = bestNewBroker(draft, index);
+    if (broker === EMPTY) {
+      for (let undone = start; undone < end; undone++) draft.put(index, undone, layout.brokerAt(undone));
+      return false;
+    }
+    draft.put(index, slot, broker);
+    count++;
+  }
+  return true;
+}
+
+/** Moves replicas until no rack has two more of them than another rack that could take one. */
+export function spreadOverRacks(draft: Draft, index: number): void {
+  const loads = draft.loadsOf(index);
+  for (;;) {
+    let [from, most] = [-1, 1];
+    for (let slot = draft.layout.startOf(index); slot < draft.layout.endOf(index); slot++) {
+      const broker = draft.brokerAt(slot);
+      if (!draft.isTarget(broker)) continue;
+      const count = draft.inRackOf(index, broker);
+      if (count > most || (count === most && from !== -1 && loads.of(broker) > loads.of(draft.brokerAt(from))))
+        [from, most] = [slot, count];
+    }
+    const to = from === -1 ? EMPTY : bestNewBroker(draft, index);
+    if (to === EMPTY || most < draft.inRackOf(index, to) + 2) return;
+    draft.put(index, from, to);
+  }
+}
+
+/** The lightest free broker in the racks that have the fewest replicas of the partition. */
+function bestNewBroker(draft: Draft, index: number): number {
+  const { order } = draft.loadsOf(index);
+  let [best, fewest] = [EMPTY, Number.POSITIVE_INFINITY];
+  for (let at = 0; at < order.length && fewest > 0; at++) {
+    const broker = order[at] as number;
+    const count = draft.inRackOf(index, broker);
+    if (count < fewest && draft.isFree(index, broker)) [best, fewest] = [broker, count];
+  }
+  return best;
+}
+
+/** The replica to drop: one that lags, else one in a crowded rack. Among those, a follower on a heavy broker. */
+function leastNeededSlot(draft: Draft, index: number): number {
+  const { layout } = draft;
+  let [best, highest] = [-1, [] as readonly number[]];
+  for (let slot = layout.startOf(index); slot < layout.endOf(index); slot++) {
+    const broker = draft.brokerAt(slot);
+    if (broker === EMPTY) continue;
+    const reasons = [
+      Number(layout.isLagging(slot)),
+      draft.inRackOf(index, broker),
+      Number(slot !== layout.startOf(index)),
+      draft.loadsOf(index).of(broker),
+    ];
+    const differs = reasons.findIndex((reason, at) => reason !== highest[at]);
+    if (best === -1 || (reasons[differs] ?? 0) > (highest[differs] ?? 0)) [best, highest] = [slot, reasons];
+  }
+  return best;
+}
