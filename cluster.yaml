@@ -69,6 +69,8 @@ timers:
   fastFencing: true # default
   # How often partitions get their preferred leaders back. 0: never. [leader.imbalance.check.interval.seconds]
   leaderImbalanceCheckIntervalMs: 300000 # default
+  # A move job gives up a partition that has waited this long for a broker or a leader.
+  moveWaitTimeoutMs: 300000 # default
   # Length of a window for the quota controller_mutation_rate. See limits.quotaWindows. [controller.quota.window.size.seconds]
   quotaWindowMs: 1000 # default
   # A command that takes longer fails with REQUEST_TIMED_OUT (had no effect) or OUTCOME_UNKNOWN (may have been applied).
@@ -101,6 +103,8 @@ limits:
   # After a pause, a client may use up the quota of this many windows (timers.quotaWindowMs) at once.
   # [controller.quota.window.num]
   quotaWindows: 11 # default
+  # Partitions that a broker sends or receives at a time in a move job.
+  maxMovesPerBroker: 5 # default
   # New partitions that one request may create in a cluster of Kafka brokers.
   maxPartitionsPerRequest: 10000 # default
 

@@ -96,6 +96,8 @@ export const ERROR_NUMBERS = {
   DELEGATION_TOKEN_EXPIRED: 66,
   /** The owner or a renewer of a delegation token is not a user. To do: write `User:name`. */
   INVALID_PRINCIPAL_TYPE: 67,
+  /** Another move job is still running. To do: wait until it ends, or cancel it. */
+  REASSIGNMENT_IN_PROGRESS: 60,
   /** `defaults.deleteTopicEnable` is false. To do: set it to true on all controllers. */
   TOPIC_DELETION_DISABLED: 73,
   /** The sender's leader epoch is older than the current one. To do: wait for newer metadata. */

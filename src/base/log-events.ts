@@ -13,6 +13,7 @@ export const LOG_EVENTS = {
     'A request was rejected because a limit was reached (docs/settings.md). At most once a minute for each limit.',
   'authentication-failed':
     'A client sent a wrong password, or none in time: which user, why, and from where. Logged once for each address, user and reason, and at most ten times a second.',
+  'broker-decommissioned': 'A broker was marked as decommissioned. It gets no new replicas.',
   'broker-directory-failed':
     'A running broker has reported a failed log directory: the ids of those that are still online, and how many partitions have a new leader or none.',
   'broker-fenced': 'A broker was fenced: why, how long that took, and how many partitions have a new leader or none.',
@@ -20,6 +21,7 @@ export const LOG_EVENTS = {
     "After a restore, a broker's copy of the metadata is newer than the restored one: both offsets. Later changes are lost, and the broker sets the logs of later topics aside.",
   'broker-held-back':
     'After a restore, a running broker gets no metadata, because it may delete logs that the metadata lacks: why, and what to do.',
+  'broker-recommissioned': 'A broker is no longer marked as decommissioned: it was recommissioned or unregistered.',
   'broker-registered': 'A broker has registered after a start, with a new incarnation id.',
   'broker-registration-rejected':
     'A broker could not register: its id, the error code and the reason. At most ten lines a second; `untold` counts the others.',
@@ -76,6 +78,10 @@ export const LOG_EVENTS = {
   'log-trimmed': 'Old log that a snapshot covers was deleted: where the log begins now.',
   'log-truncated': 'The end of the log was removed because the leader has other records there.',
   'loop-stalled': 'The event loop was blocked for too long: the longest time.',
+  'move-job-ended':
+    'A move job has ended: its outcome, how many moves were completed or skipped, and which partitions were left and why.',
+  'move-job-started':
+    'The controller has begun to move replicas: why, how many partitions and bytes, and with which throttle.',
   'no-space':
     'The disk is full. The controller rejects writes and hands over leadership until there is space. At the start, it waits for space.',
   'notify-failed': 'systemd could not be told that the controller is ready or alive: why.',

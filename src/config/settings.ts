@@ -132,6 +132,9 @@ const timers = {
     what: 'How often partitions get their preferred leaders back. 0: never.',
     kafka: { key: 'leader.imbalance.check.interval.seconds', factor: 1000, min: 1 },
   }),
+  moveWaitTimeoutMs: milliseconds(300_000, 100, 24 * HOUR_MS, {
+    what: 'A move job gives up a partition that has waited this long for a broker or a leader.',
+  }),
   quotaWindowMs: milliseconds(1000, 1000, HOUR_MS, {
     what: 'Length of a window for the quota controller_mutation_rate. See limits.quotaWindows.',
     kafka: { key: 'controller.quota.window.size.seconds', factor: 1000, min: 1 },
@@ -184,6 +187,9 @@ const limits = {
   quotaWindows: count(11, 1, 100_000, {
     what: 'After a pause, a client may use up the quota of this many windows (timers.quotaWindowMs) at once.',
     kafka: { key: 'controller.quota.window.num', min: 1 },
+  }),
+  maxMovesPerBroker: count(5, 1, 200, {
+    what: 'Partitions that a broker sends or receives at a time in a move job.',
   }),
   maxPartitionsPerRequest: count(10_000, 1, MAX_PARTITIONS, {
     what: 'New partitions that one request may create in a cluster of Kafka brokers.',

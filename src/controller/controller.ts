@@ -34,6 +34,9 @@ import { canRequestLogEnds } from './configs/replication-rules.ts';
 import type { ControllerContext, Decision, QueryContext } from './context.ts';
 import { explain } from './explain.ts';
 import { commonMinimum, describeFeatures, updateFeatures } from './features/update-features.ts';
+import { cancelMoveJob, recommissionBroker } from './moves/cancel-move-job.ts';
+import { describeMoveJobs } from './moves/describe-move-jobs.ts';
+import { startMoveJob } from './moves/start-move-job.ts';
 import type { ControllerOptions } from './options.ts';
 import { failed, type Now, type Outcome, replyOnly, type TickOutcome } from './outcome.ts';
 import { alterPartition } from './partitions/alter-partition.ts';
@@ -74,6 +77,7 @@ const DECIDERS: { readonly [C in WriteCommand as C['kind']]: Decide<C> } = {
   AlterUserScramCredentials: alterScramCredentials,
   AssignReplicasToDirs: assignReplicasToDirs,
   BrokerHeartbeat: brokerHeartbeat,
+  CancelMoveJob: cancelMoveJob,
   CheckHealth: checkHealth,
   CreateAcls: createAcls,
   CreateDelegationToken: createDelegationToken,
@@ -84,8 +88,10 @@ const DECIDERS: { readonly [C in WriteCommand as C['kind']]: Decide<C> } = {
   ElectLeaders: electLeaders,
   ExpireDelegationToken: expireDelegationToken,
   IncrementalAlterConfigs: alterConfigs,
+  RecommissionBroker: recommissionBroker,
   RegisterBroker: registerBroker,
   RenewDelegationToken: renewDelegationToken,
+  StartMoveJob: startMoveJob,
   UnregisterBroker: unregisterBroker,
   UpdateFeatures: updateFeatures,
 };
@@ -208,8 +214,10 @@ export class ControllerCore {
         return listConfigResources(context, command);
       case 'ListPartitionReassignments':
         return listPartitionReassignments(context, command);
+      case 'DescribeMoveJobs':
+        return inOnePart(describeMoveJobs(state));
       case 'DescribeStopImpact':
-        return describeStopImpact(asked, command);
+        return describeStopImpact(context, command);
       case 'DescribeClientQuotas':
         return describeClientQuotas(context, command);
       case 'DescribeUserScramCredentials':

@@ -82,6 +82,10 @@ const DEFAULTS = {
   requestsLogEnds: false,
   /** The most elections in one periodic unit, so that commands can run in between. */
   maxElectionsPerTick: 1000,
+  /** How many partitions a broker sends or receives at a time in a move job. */
+  maxMovesPerBroker: 5,
+  /** Milliseconds for which a move waits for a broker or a leader, before it is given up. */
+  moveWaitTimeoutMs: 300_000,
   ...TOKEN_DEFAULTS,
 };
 

@@ -1,6 +1,6 @@
 /**
  * The active controller's periodic work. It fences crashed and silent brokers, returns leadership to preferred leaders,
- * elects leaders uncleanly where topics allow it, removes expired delegation tokens, and writes no-op records. It does
+ * elects leaders uncleanly where topics allow it, carries out move jobs, removes expired delegation tokens, and writes no-op records. It does
  * one unit at a time, so that commands can run in between.
  *
  * Invariants:
@@ -11,6 +11,7 @@ import { BatchBuilder } from './batch-builder.ts';
 import { fenceCrashed, fenceSilent } from './brokers/broker-fencing.ts';
 import { electsUncleanly } from './configs/replication-rules.ts';
 import type { ControllerContext, Decision } from './context.ts';
+import { MoveExecutor } from './moves/move-executor.ts';
 import type { TickOutcome } from './outcome.ts';
 import type { Election } from './partitions/partition-change.ts';
 import { RowElections } from './partitions/row-elections.ts';
@@ -36,6 +37,7 @@ export class PeriodicWork {
   /** Runs only when brokers have returned, and only for their partitions. */
   readonly #handBack: Sweep = { dueMs: NEVER, nextRow: 0, intervalMs: NEVER };
   readonly #unclean: Sweep;
+  readonly #moves: MoveExecutor;
   #lastAppendMs: number;
   /** Immediately for a new controller, because the previous one may not have done it. */
   #tokensDueMs: number;
@@ -45,6 +47,7 @@ export class PeriodicWork {
     this.#context = context;
     this.#balance = sweep(options.autoLeaderRebalance ? options.leaderImbalanceCheckIntervalMs : 0, nowMs);
     this.#unclean = sweep(options.uncleanElectionIntervalMs, nowMs);
+    this.#moves = new MoveExecutor(context, nowMs);
     this.#lastAppendMs = nowMs;
     this.#tokensDueMs = nowMs;
     // The previous controller may have been waiting to hand partitions back to these.
@@ -73,6 +76,7 @@ export class PeriodicWork {
       this.#balance.dueMs,
       this.#handBackDueMs(),
       this.#unclean.dueMs,
+      this.#moves.dueMs,
       this.#sweepOfTokensDueMs(),
       this.#noOpDueMs(),
     );
@@ -97,6 +101,10 @@ export class PeriodicWork {
     }
     if (this.#unclean.dueMs <= nowMs) {
       const outcome = this.#sweepOn(this.#unclean, decision, 'ONLINE');
+      if (outcome !== null) return outcome;
+    }
+    if (this.#moves.dueMs <= nowMs) {
+      const outcome = this.#moves.tick(decision);
       if (outcome !== null) return outcome;
     }
     if (this.#sweepOfTokensDueMs() <= nowMs) {

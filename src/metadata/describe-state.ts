@@ -6,6 +6,8 @@ import { compareText, sortedByKey } from '../base/text-order.ts';
 import type { BrokerRegistration } from './brokers.ts';
 import type { MapView } from './cow-map.ts';
 import { type PartitionView, partitionsOf } from './image-readers.ts';
+import type { MoveJob, PlannedMove } from './moves/move-records.ts';
+import { decommissionedBrokerIds, jobsNewestFirst } from './moves/move-tables.ts';
 import type { StoredAcl } from './security/acls.ts';
 import type { DelegationToken, ScramCredential } from './security/security-records.ts';
 import type { TableName } from './state-parts.ts';
@@ -30,6 +32,12 @@ export interface StateDescription {
   readonly scram?: Readonly<Record<string, ScramCredential>>;
   /** By id; omitted like `acls`. */
   readonly tokens?: readonly DelegationToken[];
+  /** Newest first; omitted like `acls`. */
+  readonly moveJobs?: readonly MoveJob[];
+  /** By topic id and partition, as text; omitted like `acls`. */
+  readonly plannedMoves?: readonly PlannedMove[];
+  /** Ascending; omitted like `acls`. */
+  readonly decommissionedBrokers?: readonly number[];
 }
 
 /** Dumps everything in one step, so not for large clusters. */
@@ -54,6 +62,11 @@ export function describeState(view: StateView): StateDescription {
     delegationTokens:
       delegationTokens.size === 0 ? {} : { tokens: entriesOf(delegationTokens).map(([, token]) => token) },
     acls: acls.size === 0 ? {} : { acls: entriesOf(acls).map(([, acl]) => acl) },
+    moveJobs: view.moveJobs.size === 0 ? {} : { moveJobs: jobsNewestFirst(view) },
+    plannedMoves:
+      view.plannedMoves.size === 0 ? {} : { plannedMoves: entriesOf(view.plannedMoves).map(([, move]) => move) },
+    decommissionedBrokers:
+      view.decommissionedBrokers.size === 0 ? {} : { decommissionedBrokers: decommissionedBrokerIds(view) },
   };
   return Object.assign({}, ...Object.values(tables));
 }

@@ -31,7 +31,10 @@ export const KRAFT_VERSION = 'kraft.version';
 export const QUORATE_VERSION = 'quorate.version';
 
 /** The newest level of quorate.version that this release can read. At level 0, the log has only Kafka's records. */
-export const NEWEST_QUORATE_VERSION: number = 0;
+export const NEWEST_QUORATE_VERSION: number = 1;
+
+/** The level of quorate.version that introduced move jobs and decommissioned brokers. */
+export const MOVE_JOBS = 1;
 
 interface FeatureLevels {
   readonly min: number;
@@ -42,16 +45,14 @@ interface FeatureLevels {
 
 /**
  * The levels that these controllers can finalise. Except for metadata.version and quorate.version, the features concern
- * only Kafka's brokers. quorate.version is listed only if it has a level above 0.
+ * only Kafka's brokers.
  */
 export const SUPPORTED_FEATURES: ReadonlyMap<string, FeatureLevels> = new Map<string, FeatureLevels>([
   [ELR_FEATURE, { min: 0, max: 1, since: [26] }],
   ['group.version', { min: 0, max: 1, since: [22] }],
   [KRAFT_VERSION, { min: 1, max: 1, since: [] }],
   [METADATA_VERSION, { min: OLDEST_METADATA_VERSION, max: NEWEST_METADATA_VERSION, since: [] }],
-  ...(NEWEST_QUORATE_VERSION > 0
-    ? [[QUORATE_VERSION, { min: 0, max: NEWEST_QUORATE_VERSION, since: [] }] as const]
-    : []),
+  [QUORATE_VERSION, { min: 0, max: NEWEST_QUORATE_VERSION, since: [] }],
   ['share.version', { min: 0, max: 2, since: [28, 31] }],
   ['streams.version', { min: 0, max: 1, since: [29] }],
   ['transaction.version', { min: 0, max: 2, since: [24, 24] }],

@@ -8,6 +8,8 @@
  */
 
 import type { BrokerRegistration } from './brokers.ts';
+import type { MapView } from './cow-map.ts';
+import { valuesOfJob, valuesOfMove } from './moves/move-values.ts';
 import type { ReadonlyDirectories } from './partitions/directory-table.ts';
 import type { PartitionRows } from './partitions/partition-rows.ts';
 import { CONFIG_RESOURCE_TYPES } from './records.ts';
@@ -45,6 +47,9 @@ const TAG = {
   quota: 8,
   scram: 9,
   token: 10,
+  moveJob: 11,
+  plannedMove: 12,
+  decommissionedBroker: 13,
 } as const;
 /** The number of partitions or other entities between two points where the work may pause. */
 const STEP = 1_024;
@@ -77,6 +82,10 @@ const HASH_STEPS: Readonly<Record<TableName, AddTable>> = {
   clientQuotas: addClientQuotas,
   scramCredentials: addScramCredentials,
   delegationTokens: addTokens,
+  moveJobs: (sum, view) => addEntities(sum, TAG.moveJob, view.moveJobs, valuesOfJob),
+  plannedMoves: (sum, view) => addEntities(sum, TAG.plannedMove, view.plannedMoves, valuesOfMove),
+  decommissionedBrokers: (sum, view) =>
+    addEntities(sum, TAG.decommissionedBroker, view.decommissionedBrokers, ({ brokerId }) => [brokerId]),
 };
 
 /** The result for a table that is too small to need a pause. */
@@ -315,6 +324,22 @@ function* addTokens(sum: HashSum, { delegationTokens }: StateView): Steps {
       sum.end();
     }
     yield;
+  }
+}
+
+/** Hashes each entity by the JSON text of its values. */
+function* addEntities<T>(
+  sum: HashSum,
+  tag: number,
+  table: MapView<T>,
+  valuesOf: (entity: T) => readonly unknown[],
+): Steps {
+  let count = 0;
+  for (const entity of table.values()) {
+    sum.begin(tag);
+    sum.text(JSON.stringify(valuesOf(entity)));
+    sum.end();
+    if (++count % STEP === 0) yield;
   }
 }
 

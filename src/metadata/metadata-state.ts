@@ -115,6 +115,9 @@ export class MetadataState extends StateParts implements StateView {
       clientQuotas: this.clientQuotas.freeze(),
       scramCredentials: this.scramCredentials.freeze(),
       delegationTokens: this.delegationTokens.freeze(),
+      moveJobs: this.moveJobs.freeze(),
+      plannedMoves: this.plannedMoves.freeze(),
+      decommissionedBrokers: this.decommissionedBrokers.freeze(),
       release: frozen.release,
     };
   }

@@ -1,6 +1,12 @@
 /** The types of all metadata records. Names and meaning are Kafka's. They are part of the public API. */
 import type { Uuid } from '../base/uuid.ts';
 import type {
+  BrokerDecommissionRecord,
+  MoveJobRecord,
+  PlannedMoveRecord,
+  RemovePlannedMoveRecord,
+} from './moves/move-records.ts';
+import type {
   Acl,
   DelegationToken,
   QuotaEntity,
@@ -31,6 +37,10 @@ export type SingleRecord =
   | RemoveUserScramCredentialRecord
   | DelegationTokenRecord
   | RemoveDelegationTokenRecord
+  | MoveJobRecord
+  | PlannedMoveRecord
+  | RemovePlannedMoveRecord
+  | BrokerDecommissionRecord
   | BeginTransactionRecord
   | EndTransactionRecord
   | AbortTransactionRecord

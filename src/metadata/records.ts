@@ -4,6 +4,7 @@
  */
 import { assertNever } from '../base/assert.ts';
 import type { Offset } from '../base/ids.ts';
+import type { MoveJob, PlannedMove } from './moves/move-records.ts';
 import type { ConfigResourceType, MetadataRecord, SecurityProtocol } from './record-types.ts';
 
 export type * from './record-types.ts';
@@ -75,6 +76,12 @@ export function lengthOf(record: MetadataRecord): number {
         (sum, each) => sum + each.length + 1,
         record.owner.length + record.requester.length,
       );
+    case 'PlannedMove':
+      return lengthOfMove(record);
+    case 'MoveJob':
+      return lengthOfJob(record);
+    case 'RemovePlannedMove':
+    case 'BrokerDecommission':
     case 'RegisterBroker':
     case 'UnregisterBroker':
     case 'BrokerRegistrationChange':
@@ -99,4 +106,18 @@ export function lengthOf(record: MetadataRecord): number {
     default:
       return assertNever(record);
   }
+}
+
+/** For the numbers and ids of one entry in the lists of a move job. */
+const ENTRY_LENGTH = 32;
+
+function lengthOfMove({ topic, from, to }: PlannedMove): number {
+  return ENTRY_LENGTH + topic.length + 4 * (from.length + to.length);
+}
+
+function lengthOfJob({ reason, brokerIds, problems, activeMoves, earlierRates }: MoveJob): number {
+  let length = reason.length + 4 * brokerIds.length + ENTRY_LENGTH * earlierRates.length;
+  for (const problem of problems) length += ENTRY_LENGTH + problem.topic.length + problem.reason.length;
+  for (const move of activeMoves) length += lengthOfMove(move);
+  return length;
 }

@@ -81,6 +81,13 @@ const SNAPSHOT_STEPS: Readonly<Record<TableName, (view: StateView, space: Column
   scramCredentials: (view) =>
     entitySteps(view.scramCredentials, (credential) => [{ kind: 'UserScramCredential', ...credential }]),
   delegationTokens: (view) => entitySteps(view.delegationTokens, (token) => [{ kind: 'DelegationToken', ...token }]),
+  // The running job has the last key, as it must: no other job may follow it.
+  moveJobs: (view) => entitySteps(view.moveJobs, (job) => [{ kind: 'MoveJob', ...job }]),
+  plannedMoves: (view) => entitySteps(view.plannedMoves, (move) => [{ kind: 'PlannedMove', ...move }]),
+  decommissionedBrokers: (view) =>
+    entitySteps(view.decommissionedBrokers, ({ brokerId }) => [
+      { kind: 'BrokerDecommission', brokerId, decommissioned: true },
+    ]),
 };
 
 function* snapshotSteps(view: StateView, space: ColumnSpace): Steps {

@@ -5,6 +5,7 @@ import { BrokerTable } from './brokers.ts';
 import { ConfigTable } from './configs.ts';
 import { ClientQuotaTable, DelegationTokenTable, ScramCredentialTable } from './entity-tables.ts';
 import { FeatureTable } from './features.ts';
+import { DecommissionedBrokerTable, MoveJobTable, PlannedMoveTable } from './moves/move-tables.ts';
 import { PartitionTable } from './partitions/partition-table.ts';
 import { AclTable } from './security/acls.ts';
 import { type Topic, TopicTable } from './topics.ts';
@@ -47,6 +48,10 @@ export class StateParts {
   readonly clientQuotas = new ClientQuotaTable();
   readonly scramCredentials = new ScramCredentialTable();
   readonly delegationTokens = new DelegationTokenTable();
+  readonly moveJobs = new MoveJobTable();
+  /** The moves of the running job that are not active yet. */
+  readonly plannedMoves = new PlannedMoveTable();
+  readonly decommissionedBrokers = new DecommissionedBrokerTable();
   readonly undo: UndoLog;
   /** Oldest first. */
   readonly pendingRemovals: PendingRemoval[] = [];

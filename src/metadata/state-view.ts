@@ -5,6 +5,8 @@ import type { ConfigsView } from './configs.ts';
 import type { MapView } from './cow-map.ts';
 import type { EntityQuotas } from './entity-tables.ts';
 import type { FeaturesView } from './features.ts';
+import type { MoveJob, PlannedMove } from './moves/move-records.ts';
+import type { DecommissionedBroker } from './moves/move-tables.ts';
 import type { PartitionRows } from './partitions/partition-rows.ts';
 import type { StoredAcl } from './security/acls.ts';
 import type { DelegationToken, ScramCredential } from './security/security-records.ts';
@@ -21,6 +23,9 @@ interface TableViews {
   readonly clientQuotas: MapView<EntityQuotas>;
   readonly scramCredentials: MapView<ScramCredential>;
   readonly delegationTokens: MapView<DelegationToken>;
+  readonly moveJobs: MapView<MoveJob>;
+  readonly plannedMoves: MapView<PlannedMove>;
+  readonly decommissionedBrokers: MapView<DecommissionedBroker>;
 }
 
 export interface StateView extends Pick<TableViews, TableName> {

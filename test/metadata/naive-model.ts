@@ -5,6 +5,7 @@ import type { BrokerRegistration } from '../../src/metadata/brokers.ts';
 import type { StateDescription } from '../../src/metadata/describe-state.ts';
 import { expandRecord } from '../../src/metadata/expand-record.ts';
 import type { PartitionView } from '../../src/metadata/image-readers.ts';
+import type { MoveJob, PlannedMove } from '../../src/metadata/moves/move-records.ts';
 import { DIRECTORY_UNASSIGNED } from '../../src/metadata/partitions/directory-table.ts';
 import type { MetadataRecord, SingleRecord } from '../../src/metadata/records.ts';
 import type { StoredAcl } from '../../src/metadata/security/acls.ts';
@@ -25,6 +26,9 @@ export interface NaiveState {
   acls: StoredAcl[];
   quotas: Record<string, Record<string, number>>;
   scram: Record<string, ScramCredential>;
+  moveJobs: MoveJob[];
+  plannedMoves: Record<string, PlannedMove>;
+  decommissioned: number[];
   tokens: DelegationToken[];
 }
 
@@ -38,6 +42,9 @@ export class NaiveModel {
     acls: [],
     quotas: {},
     scram: {},
+    moveJobs: [],
+    plannedMoves: {},
+    decommissioned: [],
     tokens: [],
   };
   /** The state at the begin marker of the open transaction. */
@@ -55,6 +62,7 @@ export class NaiveModel {
 
   describe(): StateDescription {
     const byText = (a: string, b: string): number => (a < b ? -1 : 1);
+    const moves = Object.entries(this.state.plannedMoves).sort(([a], [b]) => byText(a, b));
     const configs = Object.keys(this.state.configs).sort(byText);
     return structuredClone({
       features: this.state.features,
@@ -67,6 +75,11 @@ export class NaiveModel {
       ...(this.state.tokens.length === 0
         ? {}
         : { tokens: [...this.state.tokens].sort((a, b) => byText(a.tokenId, b.tokenId)) }),
+      ...(this.state.moveJobs.length === 0 ? {} : { moveJobs: this.state.moveJobs }),
+      ...(moves.length === 0 ? {} : { plannedMoves: moves.map(([, move]) => move) }),
+      ...(this.state.decommissioned.length === 0
+        ? {}
+        : { decommissionedBrokers: this.state.decommissioned.toSorted((a, b) => a - b) }),
       ...(this.state.acls.length === 0 ? {} : { acls: [...this.state.acls].sort((a, b) => byText(a.id, b.id)) }),
     });
   }
@@ -175,6 +188,26 @@ export class NaiveModel {
       }
       case 'RemoveDelegationToken':
         state.tokens = state.tokens.filter(({ tokenId }) => tokenId !== record.tokenId);
+        break;
+      case 'MoveJob': {
+        const { kind: _, ...job } = record;
+        const hasEnded = !['RUNNING', 'CANCELLING'].includes(job.state);
+        const isReplaced = ({ jobId }: MoveJob): boolean =>
+          hasEnded ? (job.jobId - jobId) % 20 === 0 : jobId === job.jobId;
+        state.moveJobs = [job, ...state.moveJobs.filter((each) => !isReplaced(each))];
+        break;
+      }
+      case 'PlannedMove': {
+        const { kind: _, ...move } = record;
+        state.plannedMoves[`${move.topicId} ${move.partition}`] = move;
+        break;
+      }
+      case 'RemovePlannedMove':
+        delete state.plannedMoves[`${record.topicId} ${record.partition}`];
+        break;
+      case 'BrokerDecommission':
+        state.decommissioned = state.decommissioned.filter((brokerId) => brokerId !== record.brokerId);
+        if (record.decommissioned) state.decommissioned.push(record.brokerId);
         break;
       case 'BeginTransaction':
         this.atBegin = structuredClone(state);

@@ -67,6 +67,7 @@ export class RecordSource {
       () => this.#acl(),
       () => this.#user(),
       () => this.#token(),
+      () => this.#moves(),
       () => this.#other(),
     ];
     return this.#one(kinds)() ?? { kind: 'NoOp' };
@@ -285,6 +286,42 @@ export class RecordSource {
       issueTimestampMs: this.random.nextInt(1_000),
       expiryTimestampMs: this.random.nextInt(maxTimestampMs),
       maxTimestampMs,
+    };
+  }
+
+  #moves(): MetadataRecord {
+    const [newest] = this.model.state.moveJobs;
+    const [topicId, partition] = [randomUuid(this.random), this.random.nextInt(3)];
+    const move = { topicId, topic: 't', partition, from: [1], to: [this.#one(BROKERS)], bytes: this.random.nextInt(9) };
+    if (this.#chance(4))
+      return { kind: 'BrokerDecommission', brokerId: this.#one(BROKERS), decommissioned: !this.#chance(3) };
+    if (this.#chance(2)) {
+      const [known] = Object.values(this.model.state.plannedMoves);
+      if (known === undefined || this.#chance(2)) return { kind: 'PlannedMove', ...move };
+      return { kind: 'RemovePlannedMove', topicId: known.topicId, partition: known.partition };
+    }
+    const isRunning = newest !== undefined && ['RUNNING', 'CANCELLING'].includes(newest.state);
+    return {
+      kind: 'MoveJob',
+      // Ids that differ by 20 replace each other.
+      jobId: (newest?.jobId ?? 0) + (isRunning ? 0 : this.#one([1, 20])),
+      type: this.#one(['DECOMMISSION', 'REBALANCE'] as const),
+      reason: 'why',
+      brokerIds: [this.#one(BROKERS)],
+      throttleBytesPerSecond: this.random.nextInt(9),
+      state: this.#one(['RUNNING', 'CANCELLING', 'COMPLETED', 'CANCELLED'] as const),
+      startTimestampMs: 1,
+      endTimestampMs: 2,
+      plannedMoves: 9,
+      completedMoves: this.random.nextInt(5),
+      skippedMoves: 1,
+      plannedBytes: 90,
+      completedBytes: 40,
+      skippedBytes: 10,
+      replicasLeft: 3,
+      problems: [{ topic: 't', partition, reason: 'it has no leader' }],
+      activeMoves: [{ ...move, isStarted: this.#chance(2), throttledLeaders: [1], throttledFollowers: [] }],
+      earlierRates: [{ brokerId: 1, name: 'rate', value: this.#chance(2) ? null : '7' }],
     };
   }
 

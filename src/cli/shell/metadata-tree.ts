@@ -5,9 +5,10 @@
 import { timeText } from '../../base/time-text.ts';
 import type { Uuid } from '../../base/uuid.ts';
 import { metadataVersionName } from '../../config/metadata-versions.ts';
-import { METADATA_VERSION } from '../../metadata/features.ts';
+import { METADATA_VERSION, QUORATE_VERSION } from '../../metadata/features.ts';
 import { partitionView } from '../../metadata/image-readers.ts';
 import type { MetadataState } from '../../metadata/metadata-state.ts';
+import { decommissionedBrokerIds, jobsNewestFirst } from '../../metadata/moves/move-tables.ts';
 import { CONFIG_RESOURCE_TYPES, type ConfigResourceType } from '../../metadata/records.ts';
 import { withoutSecrets } from '../../metadata/security/record-secrets.ts';
 import { type QuotaEntity, SCRAM_MECHANISMS, type ScramMechanism } from '../../metadata/security/security-records.ts';
@@ -25,6 +26,8 @@ import {
   type TreeNode,
   textOfName,
 } from './tree-node.ts';
+
+const OWN_TABLES: readonly TableName[] = ['decommissionedBrokers', 'moveJobs', 'plannedMoves'];
 
 /** A voter of the quorum. */
 export type ShownVoter = Pick<Voter, 'id' | 'directoryId' | 'endpoints'>;
@@ -60,7 +63,10 @@ function imageOf({ state, voters, ...position }: ShownMetadata): TreeDirectory {
     clientQuotas: ['clientQuotas', () => quotasOf(state)],
     configs: ['configs', () => configsOf(state)],
     delegationTokens: ['delegationToken', () => tokensOf(state)],
+    decommissionedBrokers: ['decommissionedBrokers', () => file(decommissionedBrokerIds(state).join(', '))],
     features: ['features', () => featuresOf(state)],
+    moveJobs: ['moveJobs', () => moveJobsOf(state)],
+    plannedMoves: ['plannedMoves', () => plannedMovesOf(state)],
     producerIds: [
       'producerIds',
       () => directoryOf({ nextProducerId: () => file(state.producerIds.nextProducerId ?? -1) }),
@@ -68,7 +74,13 @@ function imageOf({ state, voters, ...position }: ShownMetadata): TreeDirectory {
     scramCredentials: ['scram', () => usersOf(state)],
     topics: ['topics', () => directoryOf({ byId: () => topicsById(state), byName: () => topicsByName(state) })],
   };
-  return directoryOf({ ...Object.fromEntries(Object.values(tables)), provenance: () => provenanceOf(position) });
+  // Until they are used, the tables that Kafka does not have are left out.
+  const isShown = ([table]: readonly [string, unknown]): boolean =>
+    state.features.levelOf(QUORATE_VERSION) > 0 || !OWN_TABLES.includes(table as TableName);
+  const shown = Object.entries(tables)
+    .filter(isShown)
+    .map(([, entry]) => entry);
+  return directoryOf({ ...Object.fromEntries(shown), provenance: () => provenanceOf(position) });
 }
 
 function provenanceOf({ offset, epoch, appendTimeMs }: Omit<ShownMetadata, 'state' | 'voters'>): TreeFile {
@@ -230,4 +242,14 @@ function usersOf({ scramCredentials }: MetadataState): TreeDirectory {
 function tokensOf({ delegationTokens }: MetadataState): TreeDirectory {
   const tokens = [...delegationTokens.values()].map((token) => [nodeName(token.tokenId), token] as const);
   return directoryOfMap(new Map(tokens), ({ tokenId: _, ...token }) => fields(() => token));
+}
+
+function moveJobsOf(state: MetadataState): TreeDirectory {
+  const jobs = jobsNewestFirst(state).map((job) => [String(job.jobId), job] as const);
+  return directoryOfMap(new Map(jobs), ({ jobId: _, ...job }) => fields(() => job));
+}
+
+function plannedMovesOf({ plannedMoves }: MetadataState): TreeDirectory {
+  const moves = [...plannedMoves.values()].map((move) => [nodeName(`${move.topic}-${move.partition}`), move] as const);
+  return directoryOfMap(new Map(moves), (move) => fields(() => ({ ...move })));
 }

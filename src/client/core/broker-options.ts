@@ -116,8 +116,7 @@ export function resolveBrokerCoreOptions(given: BrokerCoreOptions): ResolvedBrok
 function withOwnFeatures(given: readonly FeatureRange[]): FeatureRange[] {
   const own = [{ name: NATIVE_BROKER_FEATURE, minVersion: 1, maxVersion: 1 }, METADATA_VERSIONS, KRAFT_VERSIONS];
   // A broker that does not name quorate.version supports level 0.
-  if (NEWEST_QUORATE_VERSION > 0)
-    own.push({ name: QUORATE_VERSION, minVersion: 0, maxVersion: NEWEST_QUORATE_VERSION });
+  own.push({ name: QUORATE_VERSION, minVersion: 0, maxVersion: NEWEST_QUORATE_VERSION });
   const names = new Set(given.map(({ name }) => name));
   return [...given, ...own.filter(({ name }) => !names.has(name))];
 }

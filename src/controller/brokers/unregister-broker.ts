@@ -3,9 +3,10 @@
  */
 import { sometimes } from '../../base/coverage.ts';
 import { failure } from '../../base/error.ts';
+import { isDecommissioned } from '../../metadata/moves/move-tables.ts';
 import type { UnregisterBrokerCommand } from '../../schema/commands/commands.ts';
 import type { Decision } from '../context.ts';
-import { failed, type Outcome, unit } from '../outcome.ts';
+import { failed, type Outcome, type Steps, unit } from '../outcome.ts';
 import { departureSteps } from './broker-moves.ts';
 
 /** Decides an unregistration. */
@@ -20,5 +21,12 @@ export function unregisterBroker(decision: Decision, command: UnregisterBrokerCo
   const { brokerId, brokerEpoch } = broker;
   const last = { kind: 'UnregisterBroker', brokerId, brokerEpoch } as const;
   const steps = departureSteps(decision, { broker, unclean: true, last });
-  return unit(`unregistration of broker ${brokerId}`, steps, () => ({ kind: 'UnregisterBroker' }));
+  const all = isDecommissioned(decision.state, brokerId) ? thenUnmark(steps, brokerId) : steps;
+  return unit(`unregistration of broker ${brokerId}`, all, () => ({ kind: 'UnregisterBroker' }));
+}
+
+/** A later broker with the same id is a new one, and gets replicas. */
+function* thenUnmark(steps: Steps, brokerId: number): Steps {
+  yield* steps;
+  yield [{ kind: 'BrokerDecommission', brokerId, decommissioned: false }];
 }

@@ -7,6 +7,7 @@
  */
 import { type Failure, failure, isFailure } from '../../base/error.ts';
 import type { Uuid } from '../../base/uuid.ts';
+import { decommissionProblem } from '../../metadata/moves/move-tables.ts';
 import {
   cancelLosesRecords,
   cancelProblem,
@@ -90,9 +91,10 @@ class Reassignment {
     const problem =
       replicas === null
         ? cancelProblem(name, partition, brokers, electsUncleanly(this.#decision, topic.name))
-        : moveProblem(name, partition, replicas, brokers, this.#allowsOtherFactor);
+        : (moveProblem(name, partition, replicas, brokers, this.#allowsOtherFactor) ??
+          decommissionedTargetProblem(this.#decision, name, partition, replicas));
     if (problem !== null) return problem;
-    const goal = replicas === null ? cancelled(partition) : this.#begun(partition, replicas);
+    const goal = replicas === null ? cancelledGoal(partition) : reassignedGoal(partition, replicas, this.#newReplicas);
     const change = buildPartitionChange(
       partition,
       goal,
@@ -101,29 +103,45 @@ class Reassignment {
     if (change !== null) this.#builder.addChange(change);
     return null;
   }
+}
 
-  /** The state during the reassignment: both new and old replicas, the new ones first. */
-  #begun(partition: PartitionRecord, target: readonly number[]): PartitionGoal {
-    const { addingReplicas } = partition;
-    const removing = replicasToRemove(partition, target);
-    const replicas = [...target, ...removing];
-    const isNew = (broker: number): boolean => !partition.replicas.includes(broker) || addingReplicas.includes(broker);
-    return {
-      ...goalOf(partition, 'ONLINE'),
-      replicas,
-      directories: replicas.map((broker) => this.#directoryOf(partition, broker)),
-      removingReplicas: removing,
-      addingReplicas: target.filter(isNew).sort((a, b) => a - b),
-    };
-  }
+/** Why the partition cannot get a new replica on one of these brokers; or null. It may keep those that it has. */
+function decommissionedTargetProblem(
+  { state }: Decision,
+  name: string,
+  partition: PartitionRecord,
+  target: readonly number[],
+): Failure | null {
+  const problem = decommissionProblem(
+    state,
+    target.filter((broker) => !partition.replicas.includes(broker)),
+  );
+  return problem === null ? null : failure('INVALID_REPLICA_ASSIGNMENT', `partition ${name}: ${problem}`);
+}
 
-  #directoryOf({ replicas, directories }: PartitionRecord, broker: number): Uuid {
-    return directories[replicas.indexOf(broker)] ?? this.#newReplicas.of(broker).directory;
-  }
+/** The state during the reassignment: both new and old replicas, the new ones first. */
+export function reassignedGoal(
+  partition: PartitionRecord,
+  target: readonly number[],
+  newReplicas: NewReplicas,
+): PartitionGoal {
+  const { addingReplicas } = partition;
+  const removing = replicasToRemove(partition, target);
+  const replicas = [...target, ...removing];
+  const isNew = (broker: number): boolean => !partition.replicas.includes(broker) || addingReplicas.includes(broker);
+  const directoryOf = (broker: number): Uuid =>
+    partition.directories[partition.replicas.indexOf(broker)] ?? newReplicas.of(broker).directory;
+  return {
+    ...goalOf(partition, 'ONLINE'),
+    replicas,
+    directories: replicas.map(directoryOf),
+    removingReplicas: removing,
+    addingReplicas: target.filter(isNew).sort((a, b) => a - b),
+  };
 }
 
 /** Without the replicas that were being added, and with those that were being removed. */
-function cancelled(partition: PartitionRecord): PartitionGoal {
+export function cancelledGoal(partition: PartitionRecord): PartitionGoal {
   const stays = (broker: number): boolean => !partition.addingReplicas.includes(broker);
   return {
     ...goalOf(partition, cancelLosesRecords(partition) ? 'UNCLEAN' : 'ONLINE'),

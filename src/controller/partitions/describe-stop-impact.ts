@@ -13,7 +13,7 @@ import type { StateView } from '../../metadata/state-view.ts';
 import { partitionOf, type Topic } from '../../metadata/topics.ts';
 import type { DescribeStopImpactCommand } from '../../schema/commands/commands.ts';
 import { MIN_INSYNC_REPLICAS, minInsyncReplicas, neededInSync } from '../configs/replication-rules.ts';
-import { type Asked, type QuerySteps, StepWork } from '../query-steps.ts';
+import { type QuerySteps, type ReadContext, StepWork } from '../query-steps.ts';
 
 const MAX_TOPICS = 1_000;
 const MAX_EXAMPLES = 10;
@@ -33,10 +33,10 @@ interface Stop {
   readonly staying: ReadonlySet<number>;
 }
 
-export function* describeStopImpact(asked: Asked, command: DescribeStopImpactCommand): QuerySteps {
-  const { partitions, topics } = asked.state;
-  const stop = stopOf(asked.state, command.brokerIds);
-  const work = new StepWork(asked.options);
+export function* describeStopImpact(context: ReadContext, command: DescribeStopImpactCommand): QuerySteps {
+  const { partitions, topics } = context.state;
+  const stop = stopOf(context.state, command.brokerIds);
+  const work = new StepWork(context.options);
   const totals = { offline: 0, underMinIsr: 0 };
   const listed = new Map<Topic, TopicImpact>();
   let topic: Topic | undefined;
@@ -44,14 +44,14 @@ export function* describeStopImpact(asked: Asked, command: DescribeStopImpactCom
   for (let row = 0; row < partitions.rowEnd; row++) {
     if (work.spend(ROW_COST)) yield null;
     if (!partitions.isLive(row)) continue;
-    const remaining = remainingReplicas(asked.state, row, stop);
+    const remaining = remainingReplicas(context.state, row, stop);
     if (remaining === null) continue;
     if (topic?.number !== partitions.topicNumberOf(row)) {
       topic = topics.byNumber(partitions.topicNumberOf(row));
       assert(topic !== undefined, 'a live row has no topic');
-      minIsr = minInsyncOf(asked, topic.name, command.brokerMinInsyncReplicas);
+      minIsr = minInsyncOf(context, topic.name, command.brokerMinInsyncReplicas);
     }
-    const harm = harmOf(asked.state, row, remaining, minIsr);
+    const harm = harmOf(context.state, row, remaining, minIsr);
     if (harm === null) continue;
     totals[harm]++;
     if (!listed.has(topic) && listed.size < MAX_TOPICS) listed.set(topic, noImpact(topic.name, minIsr));
@@ -99,9 +99,9 @@ function harmOf({ partitions, brokers }: StateView, row: number, remaining: numb
 }
 
 /** A topic's own value overrides the brokers' files. */
-function minInsyncOf(asked: Asked, topicName: string, ofBrokers: number): number {
-  const hasOwnValue = asked.state.configs.valueOf('TOPIC', topicName, MIN_INSYNC_REPLICAS) !== null;
-  return Math.max(minInsyncReplicas(asked, topicName), hasOwnValue ? 0 : ofBrokers);
+function minInsyncOf(context: ReadContext, topicName: string, ofBrokers: number): number {
+  const hasOwnValue = context.state.configs.valueOf('TOPIC', topicName, MIN_INSYNC_REPLICAS) !== null;
+  return Math.max(minInsyncReplicas(context, topicName), hasOwnValue ? 0 : ofBrokers);
 }
 
 function noImpact(name: string, minIsr: number): TopicImpact {

@@ -13,6 +13,7 @@ import { NewReplicas, newPartitionSteps, type PartitionRun } from './new-partiti
 import { partitionsPolicy } from './policies.ts';
 import { requestSizeProblem } from './request-size.ts';
 import { type BrokerLayout, layoutOf, placementProblem, StripedReplicaPlacer } from './striped-replica-placer.ts';
+import { usableBrokers } from './usable-brokers.ts';
 
 type Growth = CreatePartitionsCommand['topics'][number];
 
@@ -47,7 +48,7 @@ class TopicGrowth {
   constructor(decision: Decision, command: CreatePartitionsCommand) {
     this.#decision = decision;
     this.#command = command;
-    this.#layout = layoutOf(decision.state.brokers.usable());
+    this.#layout = layoutOf(usableBrokers(decision.state));
     this.allowance = allowanceOf(decision, command);
     this.#repeated = repeatedIn(command.topics.map(({ name }) => name));
   }
@@ -86,7 +87,7 @@ class TopicGrowth {
 
   #placed(topic: Topic, count: number): PartitionRun | Failure {
     const replicationFactor = this.#replicationFactorOf(topic);
-    const problem = placementProblem(this.#decision.state.brokers.usable(), replicationFactor);
+    const problem = placementProblem(usableBrokers(this.#decision.state), replicationFactor);
     if (problem !== null) return problem;
     const placer = new StripedReplicaPlacer(this.#layout, this.#decision.random);
     return {

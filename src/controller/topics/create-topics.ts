@@ -19,6 +19,7 @@ import { configPolicy, isTopicOfBrokers, partitionsPolicy, replicationPolicy, to
 import { requestSizeProblem } from './request-size.ts';
 import { type BrokerLayout, layoutOf, placementProblem, StripedReplicaPlacer } from './striped-replica-placer.ts';
 import { CLUSTER_METADATA_TOPIC, topicNameProblem } from './topic-name.ts';
+import { usableBrokers } from './usable-brokers.ts';
 
 /** How many topics one step checks and places. Each takes about ten microseconds. */
 const TOPICS_PER_STEP = 500;
@@ -65,7 +66,7 @@ class TopicCreation {
   constructor(decision: Decision, command: CreateTopicsCommand) {
     this.#decision = decision;
     this.#command = command;
-    this.#layout = layoutOf(decision.state.brokers.usable());
+    this.#layout = layoutOf(usableBrokers(decision.state));
     this.#definitions = topicConfigsFor(decision.state.brokers);
     this.#namePolicy = topicNamePolicy(decision.options.policies);
     this.allowance = allowanceOf(decision, command);
@@ -180,7 +181,7 @@ class TopicCreation {
     }
     const replicationFactor = factor === -1 ? options.defaultReplicationFactor : factor;
     const partitions = topic.partitions === -1 ? options.defaultPartitions : topic.partitions;
-    const problem = placementProblem(state.brokers.usable(), replicationFactor);
+    const problem = placementProblem(usableBrokers(state), replicationFactor);
     if (problem !== null) return problem;
     const placer = new StripedReplicaPlacer(this.#layout, random);
     return { partitions, replicationFactor, replicasOf: (_, out, at) => placer.place(replicationFactor, out, at) };

@@ -1,6 +1,7 @@
 /** Checks replica lists that a user gave instead of letting the controller place replicas. */
 
 import { type Failure, failure } from '../../base/error.ts';
+import { decommissionProblem } from '../../metadata/moves/move-tables.ts';
 import { replicaListProblem } from '../../metadata/partitions/reassignment-checks.ts';
 import type { ReadonlyState } from '../../metadata/readonly-state.ts';
 
@@ -45,7 +46,7 @@ export function assignmentProblem(
 function listProblem(state: ReadonlyState, replicas: readonly number[], wanted: number): string | null {
   if (replicas.length > 0 && replicas.length !== wanted)
     return `${replicas.length} replica(s) where the others have ${wanted}`;
-  const problem = replicaListProblem(state.brokers, replicas);
+  const problem = replicaListProblem(state.brokers, replicas) ?? decommissionProblem(state, replicas);
   if (problem !== null) return problem;
   if (!replicas.some((broker) => state.brokers.isActive(broker))) {
     return `all of its brokers (${replicas.join(', ')}) are fenced or shutting down, so none could lead`;

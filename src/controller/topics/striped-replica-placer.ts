@@ -28,7 +28,7 @@ export function placementProblem(brokers: readonly UsableBroker[], replicationFa
     return failure(
       'INVALID_REPLICATION_FACTOR',
       `the replication factor is ${replicationFactor}, but only ${brokers.length} broker(s) are registered and not ` +
-        'shutting down or cordoned; register more brokers or ask for fewer replicas',
+        'shutting down, cordoned or decommissioned; register more brokers or ask for fewer replicas',
     );
   }
   if (brokers.every((broker) => broker.fenced)) {

@@ -1,11 +1,13 @@
 /**
- * Logs what the active controller did to brokers and leaders, whatever caused it: one line for each decision, once it
+ * Logs what the active controller did to brokers, leaders and move jobs, whatever caused it: one line for each decision, once it
  * is committed. Decisions that are undone before that are not logged.
  */
 
 import type { Offset } from '../../base/ids.ts';
 import type { Log } from '../../base/log.ts';
 import type { FencingDecision } from '../../controller/brokers/broker-sessions.ts';
+import type { MoveJob } from '../../metadata/moves/move-records.ts';
+import { hasEnded } from '../../metadata/moves/move-tables.ts';
 import {
   type BrokerRegistrationChangeRecord,
   type MetadataRecord,
@@ -103,6 +105,17 @@ export class DecisionLog {
       case 'BrokerRegistrationChange':
         this.#noteChange(decision, record);
         return;
+      case 'BrokerDecommission': {
+        const { brokerId, decommissioned } = record;
+        decision.lines.push(() => {
+          if (decommissioned) this.#log('info', 'broker-decommissioned', { brokerId });
+          else this.#log('info', 'broker-recommissioned', { brokerId });
+        });
+        return;
+      }
+      case 'MoveJob':
+        this.#noteJob(decision, record);
+        return;
       case 'PartitionChange':
         if (record.leader !== null) count(decision, record.leader, record.leaderRecoveryState === 'RECOVERING');
         return;
@@ -111,6 +124,21 @@ export class DecisionLog {
           if (leader !== NO_LEADER_CHANGE) count(decision, leader, record.recovery?.[index] === 1);
         return;
       default:
+    }
+  }
+
+  #noteJob({ lines }: Decision, job: MoveJob): void {
+    const { jobId, type, reason, state, plannedMoves, completedMoves, skippedMoves, replicasLeft } = job;
+    const common = { jobId, type, reason, plannedMoves };
+    if (hasEnded(job)) {
+      const problems = job.problems.map((each) => `${each.topic}-${each.partition}: ${each.reason}`);
+      const tookMs = job.endTimestampMs - job.startTimestampMs;
+      const fields = { ...common, state, completedMoves, skippedMoves, replicasLeft, problems, tookMs };
+      lines.push(() => this.#log(state === 'INCOMPLETE' ? 'warn' : 'info', 'move-job-ended', fields));
+    } else if (state === 'RUNNING' && completedMoves + skippedMoves + job.activeMoves.length === 0) {
+      const { brokerIds, plannedBytes, throttleBytesPerSecond } = job;
+      const fields = { ...common, brokerIds, plannedBytes, throttleBytesPerSecond };
+      lines.push(() => this.#log('info', 'move-job-started', fields));
     }
   }
 

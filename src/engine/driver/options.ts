@@ -88,6 +88,8 @@ export interface DriverOptions {
     readonly noOpIntervalMs: number;
     /** 0: never. */
     readonly leaderImbalanceCheckIntervalMs: number;
+    /** Default 300,000. */
+    readonly moveWaitTimeoutMs?: number;
     /** Default 1000. */
     readonly quotaWindowMs?: number;
     /**
@@ -106,6 +108,8 @@ export interface DriverOptions {
     readonly maxFollowStreams: number;
     /** Default 11. */
     readonly quotaWindows?: number;
+    /** Default 5. */
+    readonly maxMovesPerBroker?: number;
     /** Default 10,000. */
     readonly maxPartitionsPerRequest?: number;
     /**

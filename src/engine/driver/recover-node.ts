@@ -110,6 +110,8 @@ export function recoverNode(
       noOpIntervalMs: options.timers.noOpIntervalMs,
       autoLeaderRebalance: options.timers.leaderImbalanceCheckIntervalMs > 0,
       leaderImbalanceCheckIntervalMs: Math.max(1, options.timers.leaderImbalanceCheckIntervalMs),
+      moveWaitTimeoutMs: options.timers.moveWaitTimeoutMs ?? 300_000,
+      maxMovesPerBroker: options.limits.maxMovesPerBroker ?? 5,
       groupRanges: options.groupRanges ?? new Map(),
       quotaBurstSeconds: Math.ceil(
         ((options.limits.quotaWindows ?? 11) * (options.timers.quotaWindowMs ?? 1000)) / 1000,

@@ -3,6 +3,7 @@ import type { MetadataRecord } from '../records.ts';
 import type { StateParts } from '../state-parts.ts';
 import { applyBrokerRegistrationChange, applyRegisterBroker, applyUnregisterBroker } from './apply-broker.ts';
 import { applyConfig, applyFeatureLevel, applyNoOp, applyProducerIds } from './apply-cluster.ts';
+import { applyBrokerDecommission, applyMoveJob, applyPlannedMove, applyRemovePlannedMove } from './apply-moves.ts';
 import { applyClearElr, applyPartition, applyPartitionChange } from './apply-partition.ts';
 import { applyPartitionChanges } from './apply-partition-changes.ts';
 import { applyPartitions } from './apply-partitions.ts';
@@ -42,6 +43,10 @@ const APPLIERS: { readonly [R in MetadataRecord as R['kind']]: Apply<R> } = {
   RemoveAccessControlEntry: applyRemoveAccessControlEntry,
   Topic: applyTopic,
   RemoveTopic: applyRemoveTopic,
+  MoveJob: applyMoveJob,
+  PlannedMove: applyPlannedMove,
+  RemovePlannedMove: applyRemovePlannedMove,
+  BrokerDecommission: applyBrokerDecommission,
   BeginTransaction: applyBeginTransaction,
   EndTransaction: applyEndTransaction,
   AbortTransaction: applyAbortTransaction,

@@ -1,4 +1,5 @@
 /** The fields of the metadata records, as in `records.proto`. Their types are in `metadata/record-types.ts`. */
+import type { ActiveMove, EarlierRate } from '../../metadata/moves/move-records.ts';
 import {
   type BrokerListener,
   CONFIG_RESOURCE_TYPES,
@@ -35,6 +36,7 @@ import {
   wrappedList,
 } from '../fields.ts';
 import { type Message, message } from '../message.ts';
+import { MOVE_JOB_SUMMARY, PARTITION_MOVE } from './move-fields.ts';
 
 const securityProtocol = enumOf(SECURITY_PROTOCOLS, { noun: 'security protocol' });
 const configResourceType = enumOf(CONFIG_RESOURCE_TYPES, { noun: 'config resource type' });
@@ -69,6 +71,15 @@ const featureRange = message<FeatureRange>({
   maxVersion: [3, nonNegativeInt32],
 });
 const quotaEntityPart = message<QuotaEntity[number]>({ type: [1, quotaEntityType], name: [2, optional(string)] });
+
+const activeMove = message<ActiveMove>({
+  ...PARTITION_MOVE,
+  topicId: [6, uuid],
+  isStarted: [7, bool],
+  throttledLeaders: [8, repeated(nodeId)],
+  throttledFollowers: [9, repeated(nodeId)],
+});
+const earlierRate = message<EarlierRate>({ brokerId: [1, nodeId], name: [2, string], value: [3, optional(string)] });
 
 type Content<Kind extends SingleKind> = Omit<RecordOf<Kind>, 'kind'>;
 
@@ -213,4 +224,21 @@ export const RECORDS: { readonly [Kind in SingleKind]: readonly [field: number, 
   AbortTransaction: [26, message<Content<'AbortTransaction'>>({ reason: [1, optional(string)] })],
   RemoveDelegationToken: [27, message<Content<'RemoveDelegationToken'>>({ tokenId: [1, string] })],
   ClearElr: [29, message<Content<'ClearElr'>>({ topicName: [1, string] })],
+  MoveJob: [
+    100,
+    message<Content<'MoveJob'>>({
+      ...MOVE_JOB_SUMMARY,
+      activeMoves: [17, repeated(activeMove)],
+      earlierRates: [18, repeated(earlierRate)],
+    }),
+  ],
+  PlannedMove: [101, message<Content<'PlannedMove'>>({ ...PARTITION_MOVE, topicId: [6, uuid] })],
+  RemovePlannedMove: [
+    102,
+    message<Content<'RemovePlannedMove'>>({ topicId: [1, uuid], partition: [2, nonNegativeInt32] }),
+  ],
+  BrokerDecommission: [
+    103,
+    message<Content<'BrokerDecommission'>>({ brokerId: [1, nodeId], decommissioned: [2, bool] }),
+  ],
 };

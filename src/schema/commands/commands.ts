@@ -59,6 +59,20 @@ import {
   updateFeatures,
 } from './features.ts';
 import {
+  type CancelMoveJobCommand,
+  type CancelMoveJobReply,
+  cancelMoveJob,
+  type DescribeMoveJobsCommand,
+  type DescribeMoveJobsReply,
+  describeMoveJobs,
+  type RecommissionBrokerCommand,
+  type RecommissionBrokerReply,
+  recommissionBroker,
+  type StartMoveJobCommand,
+  type StartMoveJobReply,
+  startMoveJob,
+} from './move-jobs.ts';
+import {
   type AlterPartitionCommand,
   type AlterPartitionReassignmentsCommand,
   type AlterPartitionReassignmentsReply,
@@ -129,6 +143,7 @@ export type * from './brokers.ts';
 export type * from './configs.ts';
 export type * from './explanations.ts';
 export type * from './features.ts';
+export type * from './move-jobs.ts';
 export type * from './partitions.ts';
 export type * from './query.ts';
 export type * from './quotas.ts';
@@ -150,6 +165,7 @@ export type ReadCommand =
   | DescribeStopImpactCommand
   | DescribeFeaturesCommand
   | ListPartitionReassignmentsCommand
+  | DescribeMoveJobsCommand
   | DescribeClientQuotasCommand
   | DescribeDelegationTokenCommand
   | DescribeTopicsCommand
@@ -167,6 +183,9 @@ export type WriteCommand =
   | UpdateFeaturesCommand
   | AlterPartitionReassignmentsCommand
   | ElectLeadersCommand
+  | StartMoveJobCommand
+  | CancelMoveJobCommand
+  | RecommissionBrokerCommand
   | AlterClientQuotasCommand
   | CreateDelegationTokenCommand
   | ExpireDelegationTokenCommand
@@ -212,6 +231,10 @@ export interface Replies {
   readonly AssignReplicasToDirs: AssignReplicasToDirsReply;
   readonly ElectLeaders: ElectLeadersReply;
   readonly ListPartitionReassignments: ListPartitionReassignmentsReply;
+  readonly StartMoveJob: StartMoveJobReply;
+  readonly CancelMoveJob: CancelMoveJobReply;
+  readonly RecommissionBroker: RecommissionBrokerReply;
+  readonly DescribeMoveJobs: DescribeMoveJobsReply;
   readonly AlterClientQuotas: AlterClientQuotasReply;
   readonly DescribeClientQuotas: DescribeClientQuotasReply;
   readonly CreateDelegationToken: CreateDelegationTokenReply;
@@ -258,6 +281,10 @@ export const COMMANDS: Declarations = {
   AssignReplicasToDirs: assignReplicasToDirs,
   ElectLeaders: electLeaders,
   ListPartitionReassignments: listPartitionReassignments,
+  StartMoveJob: startMoveJob,
+  CancelMoveJob: cancelMoveJob,
+  RecommissionBroker: recommissionBroker,
+  DescribeMoveJobs: describeMoveJobs,
   AlterClientQuotas: alterClientQuotas,
   DescribeClientQuotas: describeClientQuotas,
   CreateDelegationToken: createDelegationToken,

@@ -74,6 +74,14 @@ export function withoutHidden<R extends Reply>(reply: R, maySee: (topic: string)
       const topics: readonly Listing['topics'][number][] = reply.topics;
       return { ...reply, topics: topics.filter((topic) => !('name' in topic) || maySee(topic.name)) };
     }
+    case 'DescribeMoveJobs': {
+      const jobs = reply.jobs.map((job) => ({
+        ...job,
+        problems: job.problems.filter(({ topic }) => maySee(topic)),
+        movesInProgress: job.movesInProgress.filter(({ topic }) => maySee(topic)),
+      }));
+      return { ...reply, jobs };
+    }
     case 'ElectLeaders':
       return { ...reply, partitions: reply.partitions.filter(({ topic }) => maySee(topic)) };
     default:

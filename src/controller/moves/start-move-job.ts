@@ -1,0 +1,176 @@
+/**
+ * Starts a move job: checks the whole plan, and stores it with the marks of decommissioned brokers in one unit.
+ *
+ * The first job raises quorate.version. So nobody has to upgrade the feature by hand, and a cluster that has never run a job
+ * can still go back to an earlier release.
+ */
+import { type Failure, failure, isFailure } from '../../base/error.ts';
+import { MOVE_JOBS, QUORATE_VERSION } from '../../metadata/features.ts';
+import type { MoveJob } from '../../metadata/moves/move-records.ts';
+import { isDecommissioned, jobsNewestFirst, runningJob } from '../../metadata/moves/move-tables.ts';
+import type { MetadataRecord } from '../../metadata/records.ts';
+import { rowOf, type Topic } from '../../metadata/topics.ts';
+import type { StartMoveJobCommand, StartMoveJobReply } from '../../schema/commands/commands.ts';
+import type { Decision } from '../context.ts';
+import { blockersOf } from '../features/feature-blockers.ts';
+import { findTopic } from '../lookups.ts';
+import { failed, type Outcome, replyOnly, type Steps, type TickOutcome, unit } from '../outcome.ts';
+import { inMoveBatches } from './move-batches.ts';
+import { moveRuleProblem } from './move-checks.ts';
+
+/** The most moves in one job. */
+export const MAX_MOVES_PER_JOB = 100_000;
+const MAX_REASON_LENGTH = 1000;
+const MAX_BROKERS = 1000;
+
+export type MoveJobPlan = Omit<StartMoveJobCommand, 'kind' | 'validateOnly'>;
+
+interface CheckedPlan {
+  readonly job: MoveJob;
+  /** The topic of each move. */
+  readonly topics: readonly Topic[];
+  readonly raisesQuorateVersion: boolean;
+}
+
+/** Decides the start of a job for a client. */
+export function startMoveJob(decision: Decision, command: StartMoveJobCommand): Outcome {
+  const checked = checkPlan(decision, command);
+  if (isFailure(checked)) return failed(checked);
+  const { job, raisesQuorateVersion } = checked;
+  const reply: StartMoveJobReply = { kind: 'StartMoveJob', jobId: job.jobId, raisesQuorateVersion };
+  if (command.validateOnly) return replyOnly(reply);
+  return unit(`start of move job ${job.jobId}`, startSteps(decision, command, checked), () => reply);
+}
+
+/** Decides the start of a job for periodic work. */
+export function beginMoveJob(decision: Decision, plan: MoveJobPlan): TickOutcome | Failure {
+  const checked = checkPlan(decision, plan);
+  if (isFailure(checked)) return checked;
+  return unit(`start of move job ${checked.job.jobId}`, startSteps(decision, plan, checked), () => null);
+}
+
+function checkPlan(decision: Decision, plan: MoveJobPlan): CheckedPlan | Failure {
+  const raisesQuorateVersion = decision.state.features.levelOf(QUORATE_VERSION) < MOVE_JOBS;
+  const problem =
+    requestProblem(plan) ??
+    runningJobProblem(decision) ??
+    unknownBrokerProblem(decision, plan) ??
+    (raisesQuorateVersion ? levelProblem(decision) : null);
+  if (problem !== null) return problem;
+  const topics = checkMoves(decision, plan);
+  return isFailure(topics) ? topics : { job: newJob(decision, plan), topics, raisesQuorateVersion };
+}
+
+function requestProblem(plan: MoveJobPlan): Failure | null {
+  const { type, reason, brokerIds, moves } = plan;
+  const invalid = (message: string): Failure => failure('INVALID_REQUEST', message);
+  if (reason.length > MAX_REASON_LENGTH) return invalid(`the reason has more than ${MAX_REASON_LENGTH} characters`);
+  if (moves.length > MAX_MOVES_PER_JOB)
+    return invalid(`the plan has ${moves.length} moves, and a job can have ${MAX_MOVES_PER_JOB}; split it`);
+  if (!Number.isSafeInteger(bytesOf(plan))) return invalid('the bytes of the moves must add up to less than 2^53');
+  if (type !== 'DECOMMISSION') {
+    if (brokerIds.length > 0) return invalid('only a decommission names brokers');
+    return moves.length === 0 ? invalid('the plan has no moves') : null;
+  }
+  if (brokerIds.length === 0 || brokerIds.length > MAX_BROKERS)
+    return invalid(`a decommission must name 1 to ${MAX_BROKERS} brokers`);
+  return new Set(brokerIds).size < brokerIds.length ? invalid('the request names a broker twice') : null;
+}
+
+/** Each plan is based on the replicas of the whole cluster, which a running job is changing. */
+function runningJobProblem({ state }: Decision): Failure | null {
+  const job = runningJob(state);
+  if (job === null) return null;
+  const progress = `${job.completedMoves + job.skippedMoves} of ${job.plannedMoves} moves`;
+  const what = job.reason === '' ? progress : `${job.reason}, ${progress}`;
+  const message = `job ${job.jobId} is still moving replicas (${what}); wait until it ends, or cancel it`;
+  return failure('REASSIGNMENT_IN_PROGRESS', message);
+}
+
+/** A broker that was unregistered can still be emptied. */
+function unknownBrokerProblem({ state }: Decision, { brokerIds, moves }: MoveJobPlan): Failure | null {
+  const unknown = brokerIds.filter((brokerId) => state.brokers.get(brokerId) === undefined);
+  const sources = new Set(unknown.length === 0 ? [] : moves.flatMap(({ from }) => from));
+  const brokerId = unknown.find((each) => !sources.has(each));
+  if (brokerId === undefined) return null;
+  return failure('BROKER_ID_NOT_REGISTERED', `broker ${brokerId} is not registered; see the list of brokers`);
+}
+
+function levelProblem(decision: Decision): Failure | null {
+  const blockers = blockersOf(decision, new Map([[QUORATE_VERSION, MOVE_JOBS]]));
+  if (blockers.length === 0) return null;
+  const message = `the first move job raises ${QUORATE_VERSION} to ${MOVE_JOBS}, which all controllers and native brokers must support`;
+  return failure('UNSUPPORTED_VERSION', `${message}: ${blockers.join('; ')}`);
+}
+
+/** Returns the topic of each move. */
+function checkMoves(decision: Decision, { moves, brokerIds }: MoveJobPlan): readonly Topic[] | Failure {
+  const topics: Topic[] = [];
+  const isNamed = new Uint8Array(decision.state.partitions.rowEnd);
+  const leaving = new Set(brokerIds);
+  for (const move of moves) {
+    const previous = topics.at(-1);
+    const topic = previous?.name === move.topic ? previous : findTopic(decision.state, { name: move.topic });
+    if (isFailure(topic)) return topic;
+    const row = rowOf(topic, move.partition);
+    if (row < 0)
+      return failure('UNKNOWN_TOPIC_OR_PARTITION', `topic '${topic.name}' has no partition ${move.partition}`);
+    const target = move.to.find((brokerId) => leaving.has(brokerId) && !move.from.includes(brokerId));
+    const problem =
+      isNamed[row] === 1
+        ? failure('INVALID_REQUEST', 'the plan names it twice')
+        : target === undefined
+          ? moveRuleProblem(decision, move)
+          : failure('INVALID_REPLICA_ASSIGNMENT', `broker ${target} is being decommissioned`);
+    if (problem !== null) return failure(problem.code, `partition ${topic.name}-${move.partition}: ${problem.message}`);
+    isNamed[row] = 1;
+    topics.push(topic);
+  }
+  return topics;
+}
+
+function bytesOf({ moves }: MoveJobPlan): number {
+  return moves.reduce((sum, { bytes }) => sum + bytes, 0);
+}
+
+function newJob({ state, now }: Decision, plan: MoveJobPlan): MoveJob {
+  const { type, reason, brokerIds, throttleBytesPerSecond, moves } = plan;
+  return {
+    jobId: (jobsNewestFirst(state)[0]?.jobId ?? 0) + 1,
+    type,
+    reason,
+    brokerIds,
+    throttleBytesPerSecond,
+    state: 'RUNNING',
+    startTimestampMs: Math.floor(now.wallMs),
+    endTimestampMs: 0,
+    plannedMoves: moves.length,
+    completedMoves: 0,
+    skippedMoves: 0,
+    plannedBytes: bytesOf(plan),
+    completedBytes: 0,
+    skippedBytes: 0,
+    replicasLeft: 0,
+    problems: [],
+    activeMoves: [],
+    earlierRates: [],
+  };
+}
+
+function* startSteps(decision: Decision, plan: MoveJobPlan, checked: CheckedPlan): Steps {
+  // In a batch of its own, because a batch is checked against the levels from before it.
+  if (checked.raisesQuorateVersion) yield [{ kind: 'FeatureLevel', name: QUORATE_VERSION, level: MOVE_JOBS }];
+  yield* inMoveBatches(decision.options, startRecords(decision, plan, checked));
+}
+
+function* startRecords({ state }: Decision, plan: MoveJobPlan, checked: CheckedPlan): Generator<MetadataRecord> {
+  for (const brokerId of plan.brokerIds) {
+    if (state.brokers.get(brokerId) !== undefined && !isDecommissioned(state, brokerId))
+      yield { kind: 'BrokerDecommission', brokerId, decommissioned: true };
+  }
+  yield { kind: 'MoveJob', ...checked.job };
+  for (const [index, { partition, from, to, bytes }] of plan.moves.entries()) {
+    const { id: topicId, name: topic } = checked.topics[index] as Topic;
+    yield { kind: 'PlannedMove', topicId, topic, partition, from, to, bytes };
+  }
+}

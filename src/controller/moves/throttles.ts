@@ -1,0 +1,119 @@
+/**
+ * Sets and removes Kafka's replication throttles for a job. A topic lists its throttled replicas as `partition:broker`, and
+ * each broker has a rate for what it sends and for what it receives.
+ *
+ * Invariants:
+ * 1. The job notes each entry that it adds and each rate that it replaces, in the same unit as the change.
+ * 2. It removes only its own entries, and restores a rate only if that still has the job's value.
+ */
+import type { ConfigsView } from '../../metadata/configs.ts';
+import type { ActiveMove, EarlierRate, MoveJob, PlannedMove } from '../../metadata/moves/move-records.ts';
+import type { ConfigRecord, ConfigResourceType } from '../../metadata/records.ts';
+import { valueSizeProblem } from '../kafka-size.ts';
+import { gainedBy } from './move-checks.ts';
+
+const LEADER_REPLICAS = 'leader.replication.throttled.replicas';
+const FOLLOWER_REPLICAS = 'follower.replication.throttled.replicas';
+const RATES: readonly string[] = ['leader.replication.throttled.rate', 'follower.replication.throttled.rate'];
+
+type Throttled = Pick<ActiveMove, 'throttledLeaders' | 'throttledFollowers'>;
+
+const NOT_THROTTLED: Throttled = { throttledLeaders: [], throttledFollowers: [] };
+
+/** The changes of throttles in one unit. */
+export class Throttles {
+  readonly #configs: ConfigsView;
+  readonly #bytesPerSecond: number;
+  readonly #changes = new Map<string, ConfigRecord>();
+  #earlierRates: readonly EarlierRate[];
+
+  constructor(configs: ConfigsView, job: MoveJob) {
+    this.#configs = configs;
+    this.#bytesPerSecond = job.throttleBytesPerSecond;
+    this.#earlierRates = job.earlierRates;
+  }
+
+  get earlierRates(): readonly EarlierRate[] {
+    return this.#earlierRates;
+  }
+
+  /** Whether the move needs a throttle. */
+  appliesTo(move: PlannedMove): boolean {
+    return this.#bytesPerSecond > 0 && gainedBy(move).length > 0;
+  }
+
+  /** Throttles a move if it needs that. Returns the added entries; null: a list would get too long, and nothing was changed. */
+  add(move: PlannedMove): Throttled | null {
+    if (!this.appliesTo(move)) return NOT_THROTTLED;
+    const gained = gainedBy(move);
+    const leaders = this.#extended(move, LEADER_REPLICAS, move.from);
+    const followers = this.#extended(move, FOLLOWER_REPLICAS, gained);
+    if ([leaders, followers].some(({ name, value }) => valueSizeProblem(name, value) !== null)) return null;
+    for (const { name, value, added } of [leaders, followers])
+      if (added.length > 0) this.#set('TOPIC', move.topic, name, value);
+    for (const brokerId of [...move.from, ...gained]) for (const name of RATES) this.#setRate(brokerId, name);
+    return { throttledLeaders: leaders.added, throttledFollowers: followers.added };
+  }
+
+  /** Removes the entries of a move whose topic still exists. */
+  remove(move: ActiveMove): void {
+    this.#removeEntries(move, LEADER_REPLICAS, move.throttledLeaders);
+    this.#removeEntries(move, FOLLOWER_REPLICAS, move.throttledFollowers);
+  }
+
+  restoreRates(): void {
+    for (const { brokerId, name, value } of this.#earlierRates) {
+      if (this.#get('BROKER', String(brokerId), name) === String(this.#bytesPerSecond))
+        this.#set('BROKER', String(brokerId), name, value);
+    }
+    this.#earlierRates = [];
+  }
+
+  records(): ConfigRecord[] {
+    return [...this.#changes.values()].filter(
+      ({ resourceType, resourceName, name, value }) =>
+        value !== this.#configs.valueOf(resourceType, resourceName, name),
+    );
+  }
+
+  #extended(
+    { topic, partition }: PlannedMove,
+    name: string,
+    brokerIds: readonly number[],
+  ): { readonly name: string; readonly value: string; readonly added: readonly number[] } {
+    const entries = this.#entries(topic, name);
+    const isListed = (entry: string): boolean => entries.some((each) => [entry, '*'].includes(each.trim()));
+    const added = brokerIds.filter((brokerId) => !isListed(`${partition}:${brokerId}`));
+    return { name, value: [...entries, ...added.map((brokerId) => `${partition}:${brokerId}`)].join(','), added };
+  }
+
+  #removeEntries({ topic, partition }: ActiveMove, name: string, brokerIds: readonly number[]): void {
+    const own = brokerIds.map((brokerId) => `${partition}:${brokerId}`);
+    const entries = this.#entries(topic, name);
+    const kept = entries.filter((entry) => !own.includes(entry.trim()));
+    if (kept.length < entries.length) this.#set('TOPIC', topic, name, kept.length === 0 ? null : kept.join(','));
+  }
+
+  #entries(topic: string, name: string): readonly string[] {
+    const value = this.#get('TOPIC', topic, name) ?? '';
+    return value.trim() === '' ? [] : value.split(',');
+  }
+
+  /** A rate that somebody changes during the job is kept. One that somebody deletes is set again for the next move. */
+  #setRate(brokerId: number, name: string): void {
+    const value = this.#get('BROKER', String(brokerId), name);
+    const noted = this.#earlierRates.find((rate) => rate.brokerId === brokerId && rate.name === name);
+    if (noted !== undefined && value !== null) return;
+    this.#earlierRates = [...this.#earlierRates.filter((rate) => rate !== noted), { brokerId, name, value }];
+    this.#set('BROKER', String(brokerId), name, String(this.#bytesPerSecond));
+  }
+
+  #get(resourceType: ConfigResourceType, resourceName: string, name: string): string | null {
+    const changed = this.#changes.get(`${resourceName} ${name}`);
+    return changed === undefined ? this.#configs.valueOf(resourceType, resourceName, name) : changed.value;
+  }
+
+  #set(resourceType: ConfigResourceType, resourceName: string, name: string, value: string | null): void {
+    this.#changes.set(`${resourceName} ${name}`, { kind: 'Config', resourceType, resourceName, name, value });
+  }
+}

@@ -1,0 +1,116 @@
+/** The types of move jobs and their records, which Kafka does not have. They are part of the public API. */
+import type { Uuid } from '../../base/uuid.ts';
+
+/** The purpose of a move job. */
+export type MoveJobType = 'DECOMMISSION' | 'REBALANCE' | 'REPLICATION_FACTOR' | 'HEALING';
+
+/**
+ * A job that is RUNNING or CANCELLING has not ended. INCOMPLETE: a decommissioned broker still has replicas, or a job of
+ * another type has skipped a partition that still exists.
+ */
+export type MoveJobState = 'RUNNING' | 'CANCELLING' | 'COMPLETED' | 'INCOMPLETE' | 'CANCELLED';
+
+/** A partition that a job could not move. */
+export interface MoveProblem {
+  readonly topic: string;
+  readonly partition: number;
+  readonly reason: string;
+}
+
+/** The purpose and progress of a job in which the active controller moves replicas, a few partitions at a time. */
+export interface MoveJobSummary {
+  /** Jobs are numbered from 1. */
+  readonly jobId: number;
+  readonly type: MoveJobType;
+  /** Why the job was started, for people. */
+  readonly reason: string;
+  /** The brokers that a decommission empties. */
+  readonly brokerIds: readonly number[];
+  /** The limit for each broker, for sending and for receiving; 0: none. */
+  readonly throttleBytesPerSecond: number;
+  readonly state: MoveJobState;
+  /** Milliseconds since 1970. */
+  readonly startTimestampMs: number;
+  /** 0 until the job ends. */
+  readonly endTimestampMs: number;
+  readonly plannedMoves: number;
+  readonly completedMoves: number;
+  readonly skippedMoves: number;
+  /** The plan's estimate of the bytes to copy. */
+  readonly plannedBytes: number;
+  /** The same for the completed moves. */
+  readonly completedBytes: number;
+  /** The same for the skipped moves. */
+  readonly skippedBytes: number;
+  /** The number of replicas that were still on `brokerIds` when the job ended. */
+  readonly replicasLeft: number;
+  /** At most 20 of the partitions that were skipped or left. */
+  readonly problems: readonly MoveProblem[];
+}
+
+/** New replicas for one partition. */
+export interface PartitionMove {
+  readonly topic: string;
+  readonly partition: number;
+  /** The replicas that the plan is based on, in order. If the partition has others, the move is skipped. */
+  readonly from: readonly number[];
+  /** The new replicas, with the preferred leader first. */
+  readonly to: readonly number[];
+  /** An estimate of the bytes to copy; 0: not known. */
+  readonly bytes: number;
+}
+
+/** A move of the running job. */
+export interface PlannedMove extends PartitionMove {
+  readonly topicId: Uuid;
+}
+
+/** A move that the controller is working on. */
+export interface ActiveMove extends PlannedMove {
+  /** Whether its reassignment has begun. Its throttle is set before that. */
+  readonly isStarted: boolean;
+  /** The brokers that the job has added for this partition to the topic's leader.replication.throttled.replicas. */
+  readonly throttledLeaders: readonly number[];
+  /** The same for follower.replication.throttled.replicas. */
+  readonly throttledFollowers: readonly number[];
+}
+
+/** A broker's throttled rate from before a job replaced it. */
+export interface EarlierRate {
+  readonly brokerId: number;
+  /** The name of the setting. */
+  readonly name: string;
+  /** null: it was not set. */
+  readonly value: string | null;
+}
+
+/** What the cluster stores about a move job, besides the moves that are still waiting. */
+export interface MoveJob extends MoveJobSummary {
+  readonly activeMoves: readonly ActiveMove[];
+  /** The rates to restore when the job ends. */
+  readonly earlierRates: readonly EarlierRate[];
+}
+
+/** Starts a move job, or replaces what is stored about it. */
+export interface MoveJobRecord extends MoveJob {
+  readonly kind: 'MoveJob';
+}
+
+/** Adds a waiting move to the running job. */
+export interface PlannedMoveRecord extends PlannedMove {
+  readonly kind: 'PlannedMove';
+}
+
+/** Removes a waiting move, because it has become active or will not be made. */
+export interface RemovePlannedMoveRecord {
+  readonly kind: 'RemovePlannedMove';
+  readonly topicId: Uuid;
+  readonly partition: number;
+}
+
+/** Marks a broker as decommissioned, so that it gets no new replicas, or removes the mark. */
+export interface BrokerDecommissionRecord {
+  readonly kind: 'BrokerDecommission';
+  readonly brokerId: number;
+  readonly decommissioned: boolean;
+}
