@@ -119,6 +119,15 @@ policies:
   # Settings of topics, brokers, groups and client metrics that no client can change. Default: none.
   # fixedSettings: [min.insync.replicas, unclean.leader.election.enable]
 
+# Moves replicas without a command. See docs/partitions.md.
+healing:
+  # The controller replaces the replicas of lost brokers and log directories, and gives new brokers their share.
+  enabled: false # default
+  # How long a broker or log directory must be gone before its replicas are copied elsewhere.
+  delayMs: 1800000 # default
+  # How much each broker may send and receive for these copies. 0: no limit.
+  throttleBytesPerSecond: 0 # default
+
 # Limits for the settings of Kafka's groups. Set the same values in the brokers' own files.
 groups:
   # The shortest and the longest session timeout.

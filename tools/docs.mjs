@@ -24,6 +24,7 @@ const TABLES = {
   timers: () => settingsTable('timers'),
   limits: () => settingsTable('limits'),
   policies: () => settingsTable('policies'),
+  healing: () => settingsTable('healing'),
   'ranges of groups': () => settingsTable('groups'),
   log: () => settingsTable('log'),
   topics: () =>

@@ -50,6 +50,8 @@ export const LOG_EVENTS = {
   'flush-stalled':
     'A flush took longer than `flushBoundMs`. A leader then hands over leadership, if there are other voters.',
   'grpc-listening': 'The gRPC listener accepts connections at this address.',
+  'healing-waits':
+    'Healing has found missing replicas or a new broker, and does not act yet: why. Logged once each time the reason changes.',
   'http-failed': 'A request to the HTTP listener failed because of a bug: path and stack.',
   'http-listening': 'The console, metrics and probes are served at this address.',
   'kafka-broker-ended':

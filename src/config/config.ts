@@ -32,6 +32,8 @@ export interface Sections {
     /** Names of settings that no client may change. */
     readonly fixedSettings: readonly string[];
   };
+  /** Whether and when the controller moves replicas by itself. */
+  readonly healing: Values<'healing'>;
   readonly groups: GroupRanges;
   /** Sizes of the metadata log, when to take snapshots, and the level of the process's log lines. */
   readonly log: Values<'log'> & { readonly level: LogLevel };

@@ -196,6 +196,7 @@ function clusterFile(kind: FileKind) {
       topicNamePattern: text(PATTERN_ALLOWED).refine(isRegExp, PATTERN_ALLOWED).nullable().default(null),
       fixedSettings: z.array(text(SETTING_NAMES_ALLOWED), SETTING_NAMES_ALLOWED).default([]),
     }),
+    healing: optionalSection(declared('healing')),
     groups: optionalSection(declared('groups')),
     log: optionalSection({ ...declared('log'), level: oneOf(LOG_LEVELS).default('info') }),
     metrics: optionalSection({ compat: oneOf(METRICS_COMPAT).default('none') }),

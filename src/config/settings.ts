@@ -205,6 +205,18 @@ const policies = {
   }),
 };
 
+const healing = {
+  enabled: trueOrFalse(false, {
+    what: 'The controller replaces the replicas of lost brokers and log directories, and gives new brokers their share.',
+  }),
+  delayMs: milliseconds(30 * 60_000, 100, YEAR_MS, {
+    what: 'How long a broker or log directory must be gone before its replicas are copied elsewhere.',
+  }),
+  throttleBytesPerSecond: bytes(0, 0, 1024 * GIB, {
+    what: 'How much each broker may send and receive for these copies. 0: no limit.',
+  }),
+};
+
 const SESSION = 'session timeout that a group may have.';
 const HEARTBEAT = 'time between heartbeats that a group may have.';
 const SHARE = 'The same for share groups.';
@@ -261,7 +273,7 @@ const log = {
 };
 
 /** By section of cluster.yaml, and by name. */
-export const SETTINGS = { defaults, timers, limits, policies, groups, log };
+export const SETTINGS = { defaults, timers, limits, policies, healing, groups, log };
 export type SectionName = keyof typeof SETTINGS;
 
 /** The values of the settings in a section. */

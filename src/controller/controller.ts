@@ -164,6 +164,11 @@ export class ControllerCore {
     return this.#context.sessions.get(brokerId)?.fencing ?? null;
   }
 
+  /** Why healing waits, if the last {@link tick} has found a new reason. The caller logs it. */
+  takeHealingNotice(): string | null {
+    return this.#periodic?.takeHealingNotice() ?? null;
+  }
+
   /** Another node is the active controller: discards what was known from heartbeats. */
   deactivate(): void {
     this.#periodic = null;

@@ -86,6 +86,11 @@ const DEFAULTS = {
   maxMovesPerBroker: 5,
   /** Milliseconds for which a move waits for a broker or a leader, before it is given up. */
   moveWaitTimeoutMs: 300_000,
+  /**
+   * Whether the controller starts move jobs by itself, how long replicas must be missing first, and the throttle (0:
+   * none).
+   */
+  healing: { enabled: false, delayMs: 1_800_000, throttleBytesPerSecond: 0 },
   ...TOKEN_DEFAULTS,
 };
 

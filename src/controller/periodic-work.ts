@@ -1,7 +1,7 @@
 /**
  * The active controller's periodic work. It fences crashed and silent brokers, returns leadership to preferred leaders,
- * elects leaders uncleanly where topics allow it, carries out move jobs, removes expired delegation tokens, and writes no-op records. It does
- * one unit at a time, so that commands can run in between.
+ * elects leaders uncleanly where topics allow it, carries out move jobs, heals, removes expired delegation tokens, and
+ * writes no-op records. It does one unit at a time, so that commands can run in between.
  *
  * Invariants:
  * 1. When `tick` returns null, the next deadline is in the future.
@@ -11,6 +11,7 @@ import { BatchBuilder } from './batch-builder.ts';
 import { fenceCrashed, fenceSilent } from './brokers/broker-fencing.ts';
 import { electsUncleanly } from './configs/replication-rules.ts';
 import type { ControllerContext, Decision } from './context.ts';
+import { Healer } from './healing/healer.ts';
 import { MoveExecutor } from './moves/move-executor.ts';
 import type { TickOutcome } from './outcome.ts';
 import type { Election } from './partitions/partition-change.ts';
@@ -38,6 +39,7 @@ export class PeriodicWork {
   readonly #handBack: Sweep = { dueMs: NEVER, nextRow: 0, intervalMs: NEVER };
   readonly #unclean: Sweep;
   readonly #moves: MoveExecutor;
+  readonly #healer: Healer;
   #lastAppendMs: number;
   /** Immediately for a new controller, because the previous one may not have done it. */
   #tokensDueMs: number;
@@ -48,6 +50,7 @@ export class PeriodicWork {
     this.#balance = sweep(options.autoLeaderRebalance ? options.leaderImbalanceCheckIntervalMs : 0, nowMs);
     this.#unclean = sweep(options.uncleanElectionIntervalMs, nowMs);
     this.#moves = new MoveExecutor(context, nowMs);
+    this.#healer = new Healer(context, nowMs);
     this.#lastAppendMs = nowMs;
     this.#tokensDueMs = nowMs;
     // The previous controller may have been waiting to hand partitions back to these.
@@ -56,6 +59,10 @@ export class PeriodicWork {
       if (partitions.leadsOf(brokerId) === 0 && partitions.inIsrOf(brokerId) > 0)
         context.returns.noteArrival(brokerId, nowMs);
     }
+  }
+
+  takeHealingNotice(): string | null {
+    return this.#healer.takeNotice();
   }
 
   noteAppend(nowMs: number): void {
@@ -77,6 +84,7 @@ export class PeriodicWork {
       this.#handBackDueMs(),
       this.#unclean.dueMs,
       this.#moves.dueMs,
+      this.#healer.dueMs,
       this.#sweepOfTokensDueMs(),
       this.#noOpDueMs(),
     );
@@ -105,6 +113,10 @@ export class PeriodicWork {
     }
     if (this.#moves.dueMs <= nowMs) {
       const outcome = this.#moves.tick(decision);
+      if (outcome !== null) return outcome;
+    }
+    if (this.#healer.dueMs <= nowMs) {
+      const outcome = this.#healer.tick(decision);
       if (outcome !== null) return outcome;
     }
     if (this.#sweepOfTokensDueMs() <= nowMs) {

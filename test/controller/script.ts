@@ -21,6 +21,7 @@
 
 import { isFailure } from '../../src/base/error.ts';
 import type { Uuid } from '../../src/base/uuid.ts';
+import type { ControllerOptions } from '../../src/controller/options.ts';
 import { expandRecord } from '../../src/metadata/expand-record.ts';
 import { DIRECTORY_UNASSIGNED } from '../../src/metadata/partitions/directory-table.ts';
 import type { MetadataRecord } from '../../src/metadata/records.ts';
@@ -81,6 +82,7 @@ export class Script {
       case 'options':
         this.#world = new World({
           ...Object.fromEntries(OPTION_NAMES.flatMap((option) => optionOf(option, words))),
+          ...(words.text('healingDelayMs') === null ? {} : { healing: healingOf(words) }),
           ...(words.text('metadataVersion') === null ? {} : { bootstrapRecords: [levelOf(words)] }),
         });
         return [];
@@ -119,6 +121,8 @@ export class Script {
     while (world.controller.nextDeadlineMs() <= until) {
       world.nowMs = Math.max(world.nowMs, world.controller.nextDeadlineMs());
       const done = world.tick();
+      const notice = world.controller.takeHealingNotice();
+      if (notice !== null) lines.push(`at ${world.nowMs}: healing waits: ${notice}`);
       if (done !== null) lines.push(`at ${world.nowMs}:`, ...this.#outcome(done));
     }
     world.nowMs = until;
@@ -443,6 +447,10 @@ const OPTION_NAMES = [
 
 function optionOf(name: string, words: Words): [string, number][] {
   return words.text(name) === null ? [] : [[name, words.number(name, 0)]];
+}
+
+function healingOf(words: Words): ControllerOptions['healing'] {
+  return { enabled: true, delayMs: words.number('healingDelayMs', 0), throttleBytesPerSecond: 0 };
 }
 
 function levelOf(words: Words): MetadataRecord {

@@ -10,6 +10,7 @@ import type { BrokerKind } from '../../schema/commands/commands.ts';
 import { valueSizeProblem } from '../kafka-size.ts';
 import { OWN_BROKER_CONFIGS, SINGLE_BROKER_CONFIGS } from './broker-config-definitions.ts';
 import {
+  BOOLEAN,
   both,
   type ConfigDefinitions,
   type ConfigValues,
@@ -33,6 +34,9 @@ const TOPIC_DEFAULTS: ConfigDefinitions = new Map(
 
 /** All known configs. */
 export const BROKER_CONFIGS: ConfigDefinitions = new Map(sortedByKey([...OWN_BROKER_CONFIGS, ...TOPIC_DEFAULTS]));
+
+/** Pauses healing. It is stored as a config of all brokers, which they ignore. */
+export const HEALING_PAUSED = 'quorate.healing.paused';
 
 /** A config of one listener, such as listener.name.internal.max.connections. */
 const LISTENER_CONFIG = /^listener\.name\.[^.]*\.(.+)$/;
@@ -70,6 +74,10 @@ export function brokerConfigProblem(
 ): Failure | null {
   if (name === '') return failure('INVALID_REQUEST', 'the config name is empty');
   if (value === null) return missingValue(name, 'delete it');
+  if (name === HEALING_PAUSED) {
+    if (isForAll) return valueProblem(name, value, BOOLEAN);
+    return failure('INVALID_CONFIG', `'${name}' is for the whole cluster: set it as a default of all brokers`);
+  }
   const isKafka = kind === 'kafka';
   const base = (isKafka ? LISTENER_CONFIG.exec(name)?.[1] : undefined) ?? name;
   const unread = isKafka ? (valueSizeProblem(name, value) ?? placeProblem(name, base, isForAll)) : null;

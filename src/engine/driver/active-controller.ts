@@ -295,6 +295,8 @@ export class ActiveController {
     const now = this.#context.now();
     if (this.#controller.nextDeadlineMs() <= now.monotonicMs) {
       const outcome = this.#controller.tick(now, this.#context.raft.logEndOffset);
+      const reason = this.#controller.takeHealingNotice();
+      if (reason !== null) this.#context.report('info', 'healing-waits', { reason });
       if (outcome !== null) this.#performPeriodic(outcome);
       return true;
     }

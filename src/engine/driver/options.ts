@@ -155,6 +155,8 @@ export interface DriverOptions {
     /** Default false. */
     readonly remoteStorageEnable?: boolean;
   };
+  /** If left out, healing is off. */
+  readonly healing?: ControllerOptions['healing'];
   /** If left out, there are no policies. */
   readonly policies?: ControllerOptions['policies'];
 }

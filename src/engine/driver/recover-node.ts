@@ -126,6 +126,7 @@ export function recoverNode(
       deleteTopicEnable: options.defaults.deleteTopicEnable ?? true,
       remoteStorageEnable: options.defaults.remoteStorageEnable ?? false,
       policies: options.policies ?? NO_POLICIES,
+      ...(options.healing === undefined ? {} : { healing: options.healing }),
       maxKafkaPartitionsPerRequest: options.limits.maxPartitionsPerRequest ?? 10_000,
       requestsLogEnds: ports.replicaLogs !== undefined,
       ...options.tokens,

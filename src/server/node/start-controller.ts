@@ -358,6 +358,7 @@ function driverOptions(config: NodeConfig): DriverOptions {
     limits: config.limits,
     groupRanges: groupRanges(config.groups),
     policies: config.policies,
+    healing: config.healing,
     log: config.log,
     defaults: config.defaults,
     tokens: {

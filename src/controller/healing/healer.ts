@@ -1,0 +1,193 @@
+/**
+ * Healing: starts move jobs that replace the replicas of brokers and log directories that are gone, and that give new
+ * brokers their share. It checks the cluster regularly, in steps. Its timers are soft state, so each active controller
+ * starts them again.
+ *
+ * Invariants:
+ * 1. It starts no job while it is paused, while partitions are offline, or while many brokers are away.
+ * 2. It never changes another's job, and plans no move for a partition that is being reassigned.
+ * 3. A replica is replaced only after this controller has seen it missing in every check for the whole delay.
+ * 4. A move keeps the number of replicas.
+ * 5. After a job that did not complete, it waits for the delay. Each further healing job that fails doubles that time.
+ */
+import { sometimes } from '../../base/coverage.ts';
+import { isFailure } from '../../base/error.ts';
+import { MOVE_JOBS, QUORATE_VERSION } from '../../metadata/features.ts';
+import type { MoveJob } from '../../metadata/moves/move-records.ts';
+import { jobsNewestFirst, runningJob } from '../../metadata/moves/move-tables.ts';
+import type { Steps } from '../../planner/draft.ts';
+import { HEALING_PAUSED } from '../configs/broker-configs.ts';
+import type { ControllerContext, Decision } from '../context.ts';
+import { blockersOf } from '../features/feature-blockers.ts';
+import { inMoveBatches } from '../moves/move-batches.ts';
+import { beginMoveJob } from '../moves/start-move-job.ts';
+import { type TickOutcome, unit } from '../outcome.ts';
+import { describeGoal, HealingNeeds, listOf } from './healing-needs.ts';
+import { isPaused, outageOf, skipWaitingMoves } from './healing-obstacles.ts';
+import { type HealingGoal, type HealingPlan, planHealing } from './plan-healing.ts';
+import { type Survey, takeSurvey, targetIds } from './survey.ts';
+
+/** The time between two checks is a tenth of the delay, within these limits. */
+const MIN_INTERVAL_MS = 50;
+const MAX_INTERVAL_MS = 5000;
+/** A step of a survey or a plan takes up to a millisecond. */
+const STEPS_PER_TICK = 4;
+const STEP_PAUSE_MS = 1;
+const MAX_DOUBLINGS = 5;
+
+/** Long work, and what to decide with its result. */
+type Work = Steps<(decision: Decision) => TickOutcome | null>;
+
+export class Healer {
+  readonly #context: ControllerContext;
+  readonly #needs: HealingNeeds;
+  #dueMs: number;
+  #work: Work | null = null;
+  /** The newest job that has ended, and until when healing waits because of it (invariant 5). */
+  #lastJob = { jobId: 0, waitUntilMs: 0 };
+  /** The last plan without a job. It is not made again until its inputs change or the delay has passed. */
+  #futile = { inputs: '', untilMs: 0 };
+  /** Why healing does not do what it has found to do. The text stays the same while the reason does. */
+  #waitReason: string | null = null;
+  #noticedReason: string | null = null;
+
+  constructor(context: ControllerContext, nowMs: number) {
+    const { enabled, delayMs } = context.options.healing;
+    this.#context = context;
+    this.#needs = new HealingNeeds(delayMs);
+    this.#dueMs = enabled ? nowMs : Number.POSITIVE_INFINITY;
+  }
+
+  get dueMs(): number {
+    return this.#dueMs;
+  }
+
+  /** Returns each reason to wait once. */
+  takeNotice(): string | null {
+    const isNew = this.#waitReason !== this.#noticedReason;
+    this.#noticedReason = this.#waitReason;
+    return isNew ? this.#waitReason : null;
+  }
+
+  tick(decision: Decision): TickOutcome | null {
+    const nowMs = decision.now.monotonicMs;
+    const work = this.#work ?? this.#surveying();
+    let step = work.next();
+    for (let taken = 1; taken < STEPS_PER_TICK && step.done !== true; taken++) step = work.next();
+    this.#work = step.done === true ? null : work;
+    const outcome = step.done === true ? step.value(decision) : null;
+    const intervalMs = Math.min(Math.max(decision.options.healing.delayMs / 10, MIN_INTERVAL_MS), MAX_INTERVAL_MS);
+    this.#dueMs = nowMs + (this.#work === null ? Math.ceil(intervalMs) : STEP_PAUSE_MS);
+    return outcome;
+  }
+
+  *#surveying(): Work {
+    const survey = yield* takeSurvey(this.#context.state);
+    return (decision) => this.#afterSurvey(decision, survey);
+  }
+
+  #afterSurvey(decision: Decision, survey: Survey): TickOutcome | null {
+    const { state, now } = decision;
+    this.#needs.note(state, survey, now.monotonicMs);
+    const job = runningJob(state);
+    if (job?.type === 'HEALING') return this.#supervise(decision, job, survey);
+    if (job === null) this.#noteEndedJob(decision);
+    const goal = this.#needs.goalAt(now.monotonicMs);
+    const obstacle = goal === null ? this.#countdown() : this.#obstacleTo(decision, goal, survey);
+    if (goal === null || obstacle !== null) this.#waitReason = obstacle;
+    else if (this.#futile.inputs !== this.#inputsOf(goal) || now.monotonicMs >= this.#futile.untilMs)
+      this.#work = this.#planning(goal, survey);
+    return raiseLevelEarly(decision);
+  }
+
+  *#planning(goal: HealingGoal, survey: Survey): Work {
+    const inputs = this.#inputsOf(goal);
+    const plan = yield* planHealing(this.#context.state, goal);
+    return (decision) => {
+      const isCurrent = this.#inputsOf(goal) === inputs && this.#obstacleTo(decision, goal, survey) === null;
+      return isCurrent ? this.#startJob(decision, goal, plan) : null;
+    };
+  }
+
+  #startJob(decision: Decision, goal: HealingGoal, { moves, isCut, lacksBrokers }: HealingPlan): TickOutcome | null {
+    const { throttleBytesPerSecond, delayMs } = decision.options.healing;
+    const reason = describeGoal(goal);
+    const job = { type: 'HEALING', reason, brokerIds: [], throttleBytesPerSecond, moves } as const;
+    const outcome = moves.length === 0 ? null : beginMoveJob(decision, job);
+    if (outcome !== null && isFailure(outcome)) {
+      this.#waitReason = `cannot ${reason}: ${outcome.message}`;
+    } else {
+      if (!isCut) this.#needs.noteSharePlanned(goal.newBrokerIds);
+      const why = lacksBrokers
+        ? 'there are too few brokers; add one'
+        : 'their partitions are being reassigned, or wait for another broker';
+      this.#waitReason = outcome === null && goal.gone.length > 0 ? `cannot ${reason}: ${why}` : null;
+      if (outcome !== null) {
+        sometimes('controller: healing starts a job');
+        return outcome;
+      }
+    }
+    this.#futile = { inputs: this.#inputsOf(goal), untilMs: decision.now.monotonicMs + delayMs };
+    return null;
+  }
+
+  /** Stops healing's own job if it must not continue. */
+  #supervise({ state, options }: Decision, job: MoveJob, { holders }: Survey): TickOutcome | null {
+    if (job.state !== 'RUNNING') return null;
+    if (isPaused(state))
+      return { kind: 'records', records: [{ kind: 'MoveJob', ...job, state: 'CANCELLING' }], reply: null };
+    const outage = outageOf(state, holders);
+    if (outage === null || state.plannedMoves.size === 0) return null;
+    return unit(
+      `stop of move job ${job.jobId}`,
+      inMoveBatches(options, skipWaitingMoves(state, job, outage)),
+      () => null,
+    );
+  }
+
+  #noteEndedJob({ state, now, options }: Decision): void {
+    const jobs = jobsNewestFirst(state);
+    const [last] = jobs;
+    if (last === undefined) return;
+    // An operator who resumes healing wants it to continue at once.
+    if (last.state === 'COMPLETED' || isPaused(state)) this.#lastJob = { jobId: last.jobId, waitUntilMs: 0 };
+    if (last.jobId === this.#lastJob.jobId) return;
+    const other = jobs.findIndex(({ type, state: outcome }) => type !== 'HEALING' || outcome !== 'INCOMPLETE');
+    const doublings = Math.min(Math.max(0, (other < 0 ? jobs.length : other) - 1), MAX_DOUBLINGS);
+    this.#lastJob = { jobId: last.jobId, waitUntilMs: now.monotonicMs + options.healing.delayMs * 2 ** doublings };
+  }
+
+  #countdown(): string | null {
+    const { absences } = this.#needs;
+    if (absences.length === 0) return null;
+    return `replicas are missing on ${listOf(absences)}, but not yet for healing.delayMs`;
+  }
+
+  #obstacleTo({ state, now }: Decision, goal: HealingGoal, { holders }: Survey): string | null {
+    const because = (why: string): string => `cannot ${describeGoal(goal)}: ${why}`;
+    if (isPaused(state)) return because(`healing is paused by ${HEALING_PAUSED}`);
+    const outage = outageOf(state, holders);
+    if (outage !== null) return because(outage);
+    const job = runningJob(state);
+    if (job !== null) return because(`job ${job.jobId} is running`);
+    const { jobId, waitUntilMs } = this.#lastJob;
+    return now.monotonicMs < waitUntilMs ? because(`job ${jobId} did not complete; healing tries again later`) : null;
+  }
+
+  /** What a plan depends on, besides the partitions. */
+  #inputsOf(goal: HealingGoal): string {
+    const { state } = this.#context;
+    const active = state.brokers.active().map(({ brokerId, logDirs }) => [brokerId, logDirs]);
+    return JSON.stringify([goal, active, targetIds(state), jobsNewestFirst(state)[0]?.jobId]);
+  }
+}
+
+/**
+ * A job needs a level of quorate.version, which can be raised only while all controllers answer. The node whose loss
+ * calls for healing may be one of them.
+ */
+function raiseLevelEarly(decision: Decision): TickOutcome | null {
+  if (decision.state.features.levelOf(QUORATE_VERSION) >= MOVE_JOBS) return null;
+  if (blockersOf(decision, new Map([[QUORATE_VERSION, MOVE_JOBS]])).length > 0) return null;
+  return { kind: 'records', records: [{ kind: 'FeatureLevel', name: QUORATE_VERSION, level: MOVE_JOBS }], reply: null };
+}

@@ -1,0 +1,40 @@
+/** The conditions under which healing does nothing, and what becomes of its job when one arises. */
+import { DEFAULT_BROKER_RESOURCE } from '../../metadata/configs.ts';
+import type { MoveJob } from '../../metadata/moves/move-records.ts';
+import type { ReadonlyState } from '../../metadata/readonly-state.ts';
+import type { MetadataRecord } from '../../metadata/records.ts';
+import { HEALING_PAUSED } from '../configs/broker-configs.ts';
+import { MAX_PROBLEMS } from '../moves/move-round.ts';
+
+export function isPaused({ configs }: ReadonlyState): boolean {
+  return configs.valueOf('BROKER', DEFAULT_BROKER_RESOURCE, HEALING_PAUSED)?.trim().toLowerCase() === 'true';
+}
+
+/**
+ * Describes an outage in which copies could make things worse, or returns null. `holders`: the brokers that have
+ * replicas. A third of the brokers counts as many, so that the replicas of one rack in three are not crowded into the
+ * other two.
+ */
+export function outageOf({ brokers, partitions }: ReadonlyState, holders: ReadonlySet<number>): string | null {
+  if (partitions.leaderless > 0) return 'partitions are offline';
+  const away = [...holders].filter((brokerId) => !brokers.isActive(brokerId)).length;
+  const all = away + brokers.active().length;
+  return away > 1 && 3 * away >= all ? `${away} of ${all} brokers are away` : null;
+}
+
+/**
+ * Skips the moves that have not begun. Copies in progress continue, because an outage is no time to discard a replica.
+ */
+export function* skipWaitingMoves(state: ReadonlyState, job: MoveJob, outage: string): Generator<MetadataRecord> {
+  const waiting = [...state.plannedMoves.values()];
+  for (const { topicId, partition } of waiting) yield { kind: 'RemovePlannedMove', topicId, partition };
+  const reason = `healing stopped because ${outage}`;
+  const problems = waiting.slice(0, MAX_PROBLEMS).map(({ topic, partition }) => ({ topic, partition, reason }));
+  yield {
+    kind: 'MoveJob',
+    ...job,
+    skippedMoves: job.skippedMoves + waiting.length,
+    skippedBytes: waiting.reduce((sum, { bytes }) => sum + bytes, job.skippedBytes),
+    problems: [...job.problems, ...problems].slice(0, MAX_PROBLEMS),
+  };
+}

@@ -1,0 +1,84 @@
+/** Plans the moves of one healing job. The controller knows no sizes, so it balances the number of replicas. */
+import type { PartitionMove } from '../../metadata/moves/move-records.ts';
+import type { ReadonlyState } from '../../metadata/readonly-state.ts';
+import { partitionOf } from '../../metadata/topics.ts';
+import type { Steps } from '../../planner/draft.ts';
+import { Layout, type LayoutPartition } from '../../planner/layout.ts';
+import { type PlanBroker, planMoves } from '../../planner/plan-moves.ts';
+import { isSameList } from '../moves/move-checks.ts';
+import { absenceAt, eachRow, targetIds } from './survey.ts';
+
+/** A job is checked in one step. A larger plan takes several jobs. */
+const MAX_MOVES = 5000;
+const CHANGES_PER_STEP = 500;
+
+/** One of the lists is empty. */
+export interface HealingGoal {
+  /** The brokers and log directories whose replicas are copied elsewhere. */
+  readonly gone: readonly string[];
+  /** The brokers that get their share. */
+  readonly newBrokerIds: readonly number[];
+}
+
+export interface HealingPlan {
+  readonly moves: readonly PartitionMove[];
+  /** More moves are needed than fit into one job. */
+  readonly isCut: boolean;
+  /** Whether there are too few brokers for some partitions. */
+  readonly lacksBrokers: boolean;
+}
+
+export function* planHealing(state: ReadonlyState, goal: HealingGoal): Steps<HealingPlan> {
+  const targets = new Set(targetIds(state));
+  const brokers = state.brokers
+    .all()
+    .map(({ brokerId, rack }): PlanBroker => ({ brokerId, rack, role: targets.has(brokerId) ? 'target' : 'keep' }));
+  const gone = new Set(goal.gone);
+  const layout = new Layout();
+  const rows: number[] = [];
+  yield* eachRow(state, (row) => {
+    rows[layout.add(layoutOf(state, row, gone))] = row;
+  });
+  const balance = goal.newBrokerIds.length > 0;
+  const plan = yield* planMoves(layout, brokers, { balance });
+
+  const lacksBrokers = plan.unplaced.length > 0;
+  const moves: PartitionMove[] = [];
+  for (const [at, index] of plan.changed.entries()) {
+    if ((at + 1) % CHANGES_PER_STEP === 0) yield null;
+    const [from, to] = [layout.replicasOf(index), plan.replicasOf(index)];
+    // An uneven load among the other brokers may be what the operator wants.
+    if (balance && !goal.newBrokerIds.some((brokerId) => to.includes(brokerId) && !from.includes(brokerId))) continue;
+    if (moves.length === MAX_MOVES) return { moves, isCut: true, lacksBrokers };
+    const move = moveAt(state, rows[index] as number, from, to);
+    if (move !== null) moves.push(move);
+  }
+  return { moves, isCut: false, lacksBrokers };
+}
+
+function layoutOf(state: ReadonlyState, row: number, gone: ReadonlySet<string>): LayoutPartition {
+  const { partitions } = state;
+  const replicas = partitions.replicasOf(row);
+  const lost: number[] = [];
+  let fixed = partitions.addingOf(row).length + partitions.removingOf(row).length > 0;
+  for (const [position, brokerId] of replicas.entries()) {
+    const absence = absenceAt(state, row, position);
+    if (absence === null) continue;
+    if (gone.has(absence)) lost.push(brokerId);
+    // A reassignment completes only when all replicas that stay are in sync.
+    else fixed = true;
+  }
+  return { replicas, lost, fixed };
+}
+
+/** null: the partition has changed while the plan was made. */
+function moveAt(
+  { partitions, topics }: ReadonlyState,
+  row: number,
+  from: readonly number[],
+  to: readonly number[],
+): PartitionMove | null {
+  if (!partitions.isLive(row) || !isSameList(partitions.replicasOf(row), from)) return null;
+  const topic = topics.byNumber(partitions.topicNumberOf(row));
+  return topic === undefined ? null : { topic: topic.name, partition: partitionOf(topic, row), from, to, bytes: 0 };
+}

@@ -1,0 +1,50 @@
+/** Finds the replicas that are missing, and the brokers that have none. */
+import { isDirectoryOnline } from '../../metadata/partitions/directory-table.ts';
+import type { ReadonlyState } from '../../metadata/readonly-state.ts';
+import type { Steps } from '../../planner/draft.ts';
+import { usableBrokers } from '../topics/usable-brokers.ts';
+
+const ROWS_PER_STEP = 1000;
+
+export interface Survey {
+  /** What has missing replicas, as {@link absenceAt} names it. */
+  readonly absences: ReadonlySet<string>;
+  /** The brokers that have replicas or had them during the survey, registered or not. */
+  readonly holders: ReadonlySet<number>;
+}
+
+export function* takeSurvey(state: ReadonlyState): Steps<Survey> {
+  const { partitions } = state;
+  const absences = new Set<string>();
+  const holders = new Set<number>();
+  yield* eachRow(state, (row) => {
+    for (let position = 0; position < partitions.replicaCountOf(row); position++) {
+      holders.add(partitions.replicaAt(row, position));
+      const absence = absenceAt(state, row, position);
+      if (absence !== null) absences.add(absence);
+    }
+  });
+  return { absences, holders };
+}
+
+/** Names the broker or log directory because of which a replica is missing; null: it is not missing. */
+export function absenceAt({ brokers, partitions }: ReadonlyState, row: number, position: number): string | null {
+  const brokerId = partitions.replicaAt(row, position);
+  const broker = brokers.get(brokerId);
+  if (broker === undefined || broker.fenced || broker.inControlledShutdown) return `broker ${brokerId}`;
+  const directory = partitions.directoryAt(row, position);
+  return isDirectoryOnline(broker.logDirs, directory) ? null : `log directory ${directory} of broker ${brokerId}`;
+}
+
+/** The brokers to which healing may copy replicas, by id. */
+export function targetIds(state: ReadonlyState): number[] {
+  return usableBrokers(state).flatMap(({ brokerId, fenced }) => (fenced ? [] : [brokerId]));
+}
+
+/** Visits the partitions in steps, between which the state may change. */
+export function* eachRow({ partitions }: ReadonlyState, visit: (row: number) => void): Steps {
+  for (let row = 0; row < partitions.rowEnd; row++) {
+    if (partitions.isLive(row)) visit(row);
+    if ((row + 1) % ROWS_PER_STEP === 0) yield null;
+  }
+}
