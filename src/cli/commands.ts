@@ -112,6 +112,11 @@ const COMMANDS: Readonly<Record<string, TopCommand>> = {
     what: 'browse the metadata of a cluster',
     load: async () => (await import('./storage/metadata-commands.ts')).METADATA_COMMANDS,
   },
+  audit: {
+    isSingle: true,
+    what: 'show who changed what, and when',
+    load: async () => (await import('./quorum/audit-command.ts')).AUDIT_COMMAND,
+  },
   watch: {
     isSingle: true,
     what: 'print metadata records as they are committed',

@@ -21,6 +21,7 @@ import type { BoundUse } from '../base/limiter.ts';
 import type { Acl, ScramMechanism } from '../metadata/security/security-records.ts';
 import { newCredential } from '../net/sasl/scram-keys.ts';
 import type { VoterChange } from '../raft/membership/voter-changes.ts';
+import type { AuditFilter, AuditLogDescription } from '../schema/audit.ts';
 import {
   type AclFilter,
   type AlterClientQuotasReply,
@@ -82,6 +83,7 @@ import { encodedOrFailure, readOrFailure } from './encoded.ts';
 import type { FollowedRecord, FollowOptions, FollowSource } from './follow-records.ts';
 import type { MetadataSnapshot } from './metadata-snapshot.ts';
 import {
+  auditLogCall,
   DESCRIBE_CLUSTER,
   DESCRIBE_ELECTION_HISTORY,
   DESCRIBE_QUORUM_LOCALLY,
@@ -379,6 +381,21 @@ export class AdminClient {
    */
   describeElectionHistory(options: ExecuteOptions & { readonly address?: string } = {}): Promise<ElectionHistory> {
     return this.#askAny(DESCRIBE_ELECTION_HISTORY, options);
+  }
+
+  /**
+   * The changes that clients made while the controller at `address` was the active one. It responds even without a
+   * quorum. Throws UNSUPPORTED_VERSION if its release keeps no audit log.
+   */
+  async describeAuditLog(
+    address: string,
+    filter: Partial<AuditFilter> = {},
+    options: ExecuteOptions = {},
+  ): Promise<AuditLogDescription> {
+    readAddress(address);
+    const { topic = null, principal = null, sinceMs = 0, limit = 0 } = filter;
+    const call = auditLogCall({ topic, principal, sinceMs, limit });
+    return succeeded(await this.#ask(call, address, options.timeoutMs ?? this.#core.options.timeoutMs));
   }
 
   /** The reply has the kind of the command, which the type system cannot check. */

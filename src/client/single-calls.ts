@@ -3,6 +3,7 @@ import { assertNever } from '../base/assert.ts';
 import type { Failure } from '../base/error.ts';
 import { ADMIN_SERVICE } from '../net/channel/service-definitions.ts';
 import type { CallFailure } from '../net/channel/status.ts';
+import { type AuditFilter, type AuditLogDescription, auditFilter, auditLogDescription } from '../schema/audit.ts';
 import { declarationOf, type ReadCommand, type ReadKind, type Replies } from '../schema/commands/commands.ts';
 import {
   type ControllerDescription,
@@ -36,6 +37,15 @@ export const DESCRIBE_ELECTION_HISTORY: SingleCall<ElectionHistory> = {
   bytes: NOTHING,
   read: electionHistory.decode,
 };
+
+/** Throws QuorateError (INVALID_REQUEST) for a value that cannot be encoded. */
+export function auditLogCall(filter: AuditFilter): SingleCall<AuditLogDescription> {
+  return {
+    method: ADMIN_SERVICE.DescribeAuditLog,
+    bytes: auditFilter.encode(filter),
+    read: auditLogDescription.decode,
+  };
+}
 
 /** Asks one controller what it knows about the quorum, even without a leader. */
 export const DESCRIBE_QUORUM_LOCALLY: SingleCall<QuorumDescription> = {

@@ -9,6 +9,7 @@ import type { Admin } from '../../src/cli/connection/admin.ts';
 import type { FollowedRecord } from '../../src/client/follow-records.ts';
 import type { MetadataSnapshot } from '../../src/client/metadata-snapshot.ts';
 import type { VoterChange } from '../../src/raft/membership/voter-changes.ts';
+import type { AuditFilter, AuditLogDescription } from '../../src/schema/audit.ts';
 import type {
   Command,
   PartitionDescription,
@@ -90,6 +91,10 @@ export class FakeAdmin implements Admin {
   async describeElectionHistory({ address }: { readonly address: string }): Promise<ElectionHistory> {
     const { id, changes } = this.#nodeAt(address);
     return { nodeId: id, wallMs: 1_700_000_000_000, changes };
+  }
+
+  async describeAuditLog(address: string, _filter?: Partial<AuditFilter>): Promise<AuditLogDescription> {
+    return { nodeId: this.#nodeAt(address).id, sinceMs: 0, entries: [], omitted: 0 };
   }
 
   #nodeAt(address: string): FakeNode {

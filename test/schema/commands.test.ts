@@ -3,6 +3,7 @@ import fc from 'fast-check';
 import type { Type } from 'protobufjs';
 import { describe, expect, test } from 'vitest';
 import { SeededRandom } from '../../src/base/random.ts';
+import { auditFilter, auditLogDescription } from '../../src/schema/audit.ts';
 import { declarationOf } from '../../src/schema/commands/commands.ts';
 import {
   controllerDescription,
@@ -27,6 +28,8 @@ const MESSAGES: readonly (readonly [string, Message<unknown>])[] = [
   ['DescribeQuorumResponse', quorumDescription as Message<unknown>],
   ['DescribeClusterResponse', controllerDescription as Message<unknown>],
   ['DescribeElectionHistoryResponse', electionHistory as Message<unknown>],
+  ['DescribeAuditLogRequest', auditFilter as Message<unknown>],
+  ['DescribeAuditLogResponse', auditLogDescription as Message<unknown>],
   ['ChangeVotersRequest', changeVoters as Message<unknown>],
   ['TransferLeadershipRequest', transferLeadership as Message<unknown>],
   ['TransferLeadershipResponse', leadershipTransfer as Message<unknown>],

@@ -30,6 +30,7 @@ export type Admin = Pick<
   | 'snapshot'
   | 'describeCluster'
   | 'describeElectionHistory'
+  | 'describeAuditLog'
   | 'follow'
   | 'close'
 >;

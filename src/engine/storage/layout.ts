@@ -30,6 +30,11 @@ export const TEMPORARY_SUFFIX = '.tmp';
 const SEGMENT_NAME = /^(\d{20})\.log$/;
 const SNAPSHOT_NAME = /^(\d{20})-(\d{10})\.checkpoint$/;
 
+/** The two files of the audit log, which take turns. Consensus does not need them. */
+export function auditPath(sequence: number): string {
+  return `audit-${sequence % 2}.jsonl`;
+}
+
 export function segmentPath(baseOffset: Offset): string {
   return `${LOG_DIRECTORY}/${String(baseOffset).padStart(20, '0')}.log`;
 }

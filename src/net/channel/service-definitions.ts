@@ -71,6 +71,7 @@ export const ADMIN_SERVICE = service(SERVICE_NAMES.admin, {
   ChangeVoters: ['unary', 'admin'],
   TransferLeadership: ['unary', 'admin'],
   DescribeElectionHistory: ['unary', 'readOnly'],
+  DescribeAuditLog: ['unary', 'admin'],
   Commands: ['duplex', 'readOnly'],
 });
 

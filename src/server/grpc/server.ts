@@ -35,6 +35,7 @@ import { failedCall } from '../../net/channel/status.ts';
 import { FramedStreams } from '../../net/peer/framed-streams.ts';
 import { type RaftStreams, raftStreamLimiters } from '../../net/peer/raft-streams.ts';
 import { type Arrival, clientOf } from '../../net/port/port.ts';
+import type { AuditFilter, AuditLogDescription } from '../../schema/audit.ts';
 import type { ControllerDescription, ElectionHistory } from '../../schema/descriptions.ts';
 import { failureOf } from '../../schema/refuse.ts';
 import type { Authorizer } from '../access/authorizer.ts';
@@ -52,6 +53,8 @@ export interface GrpcServerOptions {
   readonly service: ControllerService;
   /** The elections that this node has seen. */
   readonly electionHistory: () => ElectionHistory;
+  /** The changes that clients have made through this node. */
+  readonly auditLog: (filter: AuditFilter) => AuditLogDescription;
   /** The limits of the rest of the process, for the controller's description. */
   readonly bounds: () => readonly BoundUse[];
   /** The duration of disk flushes; see {@link ControllerDescription}. */
@@ -116,7 +119,7 @@ export function createGrpcServer(options: GrpcServerOptions): GrpcServer {
     flushP99Ms: options.flushP99Ms(),
     brokersWithNewerMetadata: options.brokersWithNewerMetadata(),
   });
-  const calls = unary.handlers(options.electionHistory, describe);
+  const calls = unary.handlers(options.electionHistory, describe, options.auditLog);
   const callerOf = (call: Call): Caller | null => access?.callerOf(call) ?? null;
   /** The account of each connection, by `address:port`, which is all that a call knows of it. */
   const accounts = new Map<string, Account>();

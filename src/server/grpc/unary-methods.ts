@@ -8,6 +8,7 @@ import type { GrpcLimits } from '../../net/channel/options.ts';
 import type { ADMIN_SERVICE, BROKER_SERVICE } from '../../net/channel/service-definitions.ts';
 import { failedCall } from '../../net/channel/status.ts';
 import { asBuffer } from '../../net/channel/stream-writer.ts';
+import { type AuditFilter, type AuditLogDescription, auditFilter, auditLogDescription } from '../../schema/audit.ts';
 import { COMMANDS, type Command, declarationOf, isRead, type Reply } from '../../schema/commands/commands.ts';
 import type { Declaration } from '../../schema/commands/declared.ts';
 import {
@@ -62,10 +63,11 @@ export class UnaryMethods {
     return [this.#limiter.use(this.#inFlight), this.#responseBytes.use(this.#unreadBytes)];
   }
 
-  /** One handler for each method. `history` and `description` return what this controller knows about itself. */
+  /** One handler for each method. The arguments return what this controller knows about itself. */
   handlers(
     history: () => ElectionHistory,
     description: () => ControllerDescription,
+    audit: (filter: AuditFilter) => AuditLogDescription,
   ): Readonly<Record<UnaryName, UnaryHandler>> {
     const kinds = Object.keys(COMMANDS) as Command['kind'][];
     const ofCommands = kinds.map((kind) => [kind, this.#command(declarationOf(kind))]);
@@ -73,6 +75,9 @@ export class UnaryMethods {
       ...(Object.fromEntries(ofCommands) as Record<Command['kind'], UnaryHandler>),
       DescribeCluster: (call) => this.#send(call, controllerDescription.encode(description())),
       DescribeElectionHistory: (call) => this.#send(call, electionHistory.encode(history())),
+      DescribeAuditLog: this.#bounded((call) =>
+        this.#reply(call, auditLogDescription.encode(audit(auditFilter.decode(call.request)))),
+      ),
       DescribeQuorum: this.#bounded((call) => {
         const { consistency } = describeQuorum.decode(call.request);
         this.#service.describeQuorum((result) => this.#end(call, result, quorumDescription), consistency);

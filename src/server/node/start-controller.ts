@@ -29,6 +29,8 @@ import type { ReadonlyState } from '../../metadata/readonly-state.ts';
 import { ChannelTls } from '../../net/channel/channel-tls.ts';
 import { PeerTransport } from '../../net/peer/peer-transport.ts';
 import { tokenSigner } from '../../net/sasl/token-signer.ts';
+import { AuditLog } from '../audit/audit-log.ts';
+import { withAudit } from '../audit/audited-service.ts';
 import { BrokerAccess } from '../brokers/broker-access.ts';
 import { createGrpcServer, type GrpcServer } from '../grpc/server.ts';
 import { HttpListener } from '../http/http-listener.ts';
@@ -160,7 +162,14 @@ async function start(
   );
   logger.setEpochSource(() => driver.status().epoch);
   transport.attach(driver.inbox);
-  const logged = withCommandLog(driver, observer.log);
+  const audit = new AuditLog({
+    nodeId: config.nodeId,
+    disk: new NodeDisk(config.dir),
+    log,
+    wallMs: systemClock.wallMs,
+  });
+  const audited = withAudit(driver, audit, (topicId) => state().topics.byId(topicId)?.name);
+  const logged = withCommandLog(audited, observer.log);
   const service = withQuotaHosts(logged);
   const kafka = new KafkaListener({
     service,
@@ -173,6 +182,7 @@ async function start(
   const grpc: GrpcServer = createGrpcServer({
     service,
     electionHistory: () => ({ nodeId: config.nodeId, wallMs: Date.now(), changes: history.changes }),
+    auditLog: (filter) => audit.describe(filter),
     bounds: () => [
       ...driver.bounds(),
       ...transport.bounds(),
@@ -200,9 +210,10 @@ async function start(
   const { clusterId, directoryId } = driver.status();
   log('info', 'controller-started', { clusterId, directoryId, address });
   history.started(Date.now());
+  audit.start();
   scheduler.start();
   const listeners = config.timers.fastFencing ? new ListenerWatch((evidence) => driver.noteEvidence(evidence)) : null;
-  ending.watch({ listeners, driver, logged, grpc, kafka, http, readiness, ready, metrics });
+  ending.watch({ listeners, driver, logged, audit, grpc, kafka, http, readiness, ready, metrics });
   return {
     address,
     service: driver,
@@ -231,6 +242,7 @@ interface Serving extends Servers {
   /** null: fast fencing is off. */
   readonly listeners: ListenerWatch | null;
   readonly logged: LoggedService;
+  readonly audit: AuditLog;
   readonly readiness: Readiness;
   /** The controller together with the node's broker. */
   readonly ready: Ready;
@@ -307,6 +319,7 @@ class Ending {
     this.#serving?.http.close();
     const closed = this.#serving?.grpc.close() ?? Promise.resolve();
     closed
+      .finally(() => this.#serving?.audit.close())
       .catch((error: unknown) => log('error', 'process-failed', { during: 'stop', reason: messageOf(error) }))
       .finally(() => {
         lock.release();

@@ -229,6 +229,7 @@ export async function startListener({
   const server = createGrpcServer({
     service: new FakeService(),
     electionHistory: () => NO_HISTORY,
+    auditLog: () => ({ nodeId: 1, sinceMs: 0, entries: [], omitted: 0 }),
     bounds: () => [],
     flushP99Ms: () => null,
     brokersWithNewerMetadata: () => [],

@@ -1,0 +1,151 @@
+/** Names the resources that a command changed. It never reads credentials, or the values of settings. */
+import { type Failure, isFailure } from '../../base/error.ts';
+import type { Uuid } from '../../base/uuid.ts';
+import type { Acl } from '../../metadata/security/security-records.ts';
+import { type Command, declarationOf, type Replies, type Reply } from '../../schema/commands/commands.ts';
+
+export interface ChangedResource {
+  readonly resource: string;
+  readonly detail: string | null;
+}
+
+type Of<K extends Command['kind']> = Extract<Command, { readonly kind: K }>;
+type Resources = Iterable<ChangedResource>;
+type Describers = { readonly [K in Command['kind']]?: (command: Of<K>, reply: Replies[K]) => Resources };
+
+/** A detail names at most this many partitions. */
+const MAX_PARTITIONS = 10;
+
+export function topicResource(name: string): string {
+  return `topic ${name}`;
+}
+
+/** Commands that the audit log describes better than their log line does. */
+const DESCRIBERS: Describers = {
+  *CreateTopics(_command, { topics }) {
+    for (const { name, result } of topics) {
+      if (isFailure(result)) continue;
+      const detail = `partitions ${result.partitions}, replication factor ${result.replicationFactor}, id ${result.topicId}`;
+      yield { resource: topicResource(name), detail };
+    }
+  },
+  *DeleteTopics(_command, { topics }) {
+    for (const { name, topicId, failure } of topics)
+      if (failure === null && name !== null) yield { resource: topicResource(name), detail: `id ${topicId}` };
+  },
+  *CreatePartitions(command, { topics }) {
+    const counts = new Map(command.topics.map(({ name, count }) => [name, count]));
+    for (const { name, failure } of topics)
+      if (failure === null) yield { resource: topicResource(name), detail: `partitions ${counts.get(name)}` };
+  },
+  AlterConfigs: alteredConfigs,
+  IncrementalAlterConfigs: alteredConfigs,
+  *CreateAcls({ acls }, { results }) {
+    for (const [index, acl] of acls.entries()) if (results[index]?.failure === null) yield ofAcl(acl);
+  },
+  *DeleteAcls(_command, { results }) {
+    // Several filters may match the same ACL.
+    const seen = new Set<string>();
+    for (const acl of results.flatMap(({ acls }) => acls)) {
+      const key = JSON.stringify(acl);
+      if (!seen.has(key)) yield ofAcl(acl);
+      seen.add(key);
+    }
+  },
+  *ElectLeaders({ electionType }, { partitions }) {
+    const byTopic = new Map<string, number[]>();
+    for (const { topic, partition, failure } of partitions) {
+      if (failure !== null) continue;
+      const numbers = byTopic.get(topic) ?? [];
+      numbers.push(partition);
+      byTopic.set(topic, numbers);
+    }
+    for (const [topic, numbers] of byTopic)
+      yield { resource: topicResource(topic), detail: `${electionType.toLowerCase()}, ${partitionsText(numbers)}` };
+  },
+  *AlterPartitionReassignments(command, { topics }) {
+    for (const [index, { name, partitions }] of topics.entries()) {
+      const requested = command.topics[index]?.partitions ?? [];
+      const moves = partitions.flatMap(({ partition, failure }, at) =>
+        failure === null ? [`${partition} ${targetText(requested[at]?.replicas ?? null)}`] : [],
+      );
+      if (moves.length > 0) yield { resource: topicResource(name), detail: partitionsText(moves) };
+    }
+  },
+  *AlterUserScramCredentials({ upsertions }, { results }) {
+    const set = new Set(upsertions.map(({ name }) => name));
+    for (const { user, failure } of results)
+      if (failure === null)
+        yield { resource: `user ${user}`, detail: set.has(user) ? 'password set' : 'password removed' };
+  },
+  AlterClientQuotas: (command, reply) => asLogged(command, reply, 'quota '),
+  UpdateFeatures: (command, reply) => asLogged(command, reply, 'feature '),
+  CreateDelegationToken: (command, reply) => asLogged(command, reply, 'token '),
+  RenewDelegationToken: (command, reply) => asLogged(command, reply, 'token '),
+  ExpireDelegationToken: (command, reply) => asLogged(command, reply, 'token '),
+};
+
+/** The resources that were changed. The work is done when they are read. */
+export function changedResources(command: Command, reply: Reply): Resources {
+  const describe = (DESCRIBERS[command.kind] ?? asLogged) as (command: Command, reply: Reply) => Resources;
+  return describe(command, reply);
+}
+
+/** The resources that a command without a reply may have changed. `nameOf` returns the name of a topic. */
+export function* requestedResources(command: Command, nameOf: (topicId: Uuid) => string | undefined): Resources {
+  if ('topics' in command && command.topics !== null) {
+    for (const topic of command.topics) {
+      const name = 'name' in topic ? topic.name : (nameOf(topic.topicId) ?? topic.topicId);
+      yield { resource: topicResource(name), detail: null };
+    }
+  } else if (command.kind === 'AlterConfigs' || command.kind === 'IncrementalAlterConfigs') {
+    for (const each of command.resources) yield { resource: resourceOf(each), detail: null };
+  } else yield { resource: 'cluster', detail: null };
+}
+
+function* asLogged(command: Command, reply: Reply, prefix = ''): Resources {
+  const { items = [], more = {} } = declarationOf(command.kind).changes?.(reply, command) ?? {};
+  const detail = Object.entries(more).map(([key, value]) => `${key} ${value}`);
+  for (const { name, failure } of items)
+    if (failure === null && name !== null) yield { resource: `${prefix}${name}`, detail: detail.join(', ') || null };
+}
+
+interface Resource {
+  readonly resourceType: string;
+  readonly resourceName: string;
+}
+
+function resourceOf({ resourceType, resourceName }: Resource): string {
+  return `${resourceType.toLowerCase().replaceAll('_', '-')} ${resourceName || '(default)'}`;
+}
+
+function* alteredConfigs(
+  command: Of<'AlterConfigs' | 'IncrementalAlterConfigs'>,
+  reply: { readonly resources: readonly (Resource & { readonly failure: Failure | null })[] },
+): Resources {
+  const altered = new Set(reply.resources.filter(({ failure }) => failure === null).map(resourceOf));
+  for (const each of command.resources) {
+    const resource = resourceOf(each);
+    if (!altered.has(resource)) continue;
+    const keys = each.configs.map((config) =>
+      'operation' in config ? `${config.operation.toLowerCase()} ${config.name}` : config.name,
+    );
+    const list = keys.join(', ') || 'none';
+    yield { resource, detail: command.kind === 'AlterConfigs' ? `replace all settings with: ${list}` : list };
+  }
+}
+
+function ofAcl(acl: Acl): ChangedResource {
+  const prefixed = acl.patternType === 'PREFIXED' ? ', prefixed' : '';
+  const detail = `${acl.permissionType} ${acl.operation} for ${acl.principal} at ${acl.host}${prefixed}`;
+  return { resource: resourceOf(acl), detail };
+}
+
+function targetText(replicas: readonly number[] | null): string {
+  return replicas === null ? 'cancelled' : `to [${replicas.join(',')}]`;
+}
+
+function partitionsText(partitions: readonly (number | string)[]): string {
+  const more = partitions.length > MAX_PARTITIONS ? ` and ${partitions.length - MAX_PARTITIONS} more` : '';
+  return `partition${partitions.length === 1 ? '' : 's'} ${partitions.slice(0, MAX_PARTITIONS).join(', ')}${more}`;
+}

@@ -1,0 +1,146 @@
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import type { AuditFilter } from '../../../src/schema/audit.ts';
+import { MAX_FILE_BYTES, MAX_FILE_ENTRIES } from '../../../src/server/audit/audit-file.ts';
+import { AuditLog } from '../../../src/server/audit/audit-log.ts';
+import { MemoryDisk } from '../../engine/storage/memory-disk.ts';
+
+const ALL: AuditFilter = { topic: null, principal: null, sinceMs: 0, limit: 0 };
+const FIRST = 'audit-0.jsonl';
+let disk: MemoryDisk;
+let nowMs: number;
+let warnings: unknown[];
+
+beforeEach(() => {
+  vi.useFakeTimers();
+  [disk, nowMs, warnings] = [new MemoryDisk(), 1000, []];
+});
+afterEach(() => void vi.useRealTimers());
+
+function open(): AuditLog {
+  const audit = new AuditLog({
+    nodeId: 1,
+    disk,
+    log: (_level, _event, { reason }) => warnings.push(reason),
+    wallMs: () => nowMs,
+  });
+  audit.start();
+  return audit;
+}
+
+/** Each deletion takes a second. */
+function remove(audit: AuditLog, topic: string, principal = 'User:alice', detail: string | null = null): void {
+  nowMs += 1000;
+  audit.add('DeleteTopics', [{ resource: `topic ${topic}`, detail }], { principal, address: '10.0.0.7' });
+}
+
+function settle(): void {
+  for (let round = 0; round < 4; round++) {
+    vi.runAllTimers();
+    disk.pump();
+  }
+}
+
+function topicsIn(audit: AuditLog, filter: Partial<AuditFilter> = {}): string[] {
+  return audit.describe({ ...ALL, ...filter }).entries.map(({ resource }) => resource.slice('topic '.length));
+}
+
+function writeThree(): AuditLog {
+  const audit = open();
+  for (const topic of ['a', 'b', 'c']) remove(audit, topic, topic === 'b' ? 'User:bob' : 'User:alice');
+  settle();
+  return audit;
+}
+
+function edit(path: string, change: (text: string) => string): void {
+  disk.put(path, Buffer.from(change(Buffer.from(disk.raw(path)).toString())));
+}
+
+test('keeps its entries and the time of its beginning across a restart', () => {
+  const before = writeThree().describe(ALL);
+  expect(before).toMatchObject({ sinceMs: 1000, entries: [{ wallMs: 2000, principal: 'User:alice' }, {}, {}] });
+  expect(open().describe(ALL)).toEqual(before);
+  expect(warnings).toEqual([]);
+});
+
+test('filters by topic, user and time, and counts what exceeds the limit', () => {
+  const audit = writeThree();
+  expect(topicsIn(audit, { topic: 'c' })).toEqual(['c']);
+  expect(topicsIn(audit, { principal: 'User:alice' })).toEqual(['a', 'c']);
+  expect(topicsIn(audit, { sinceMs: 3000 })).toEqual(['b', 'c']);
+  expect(audit.describe({ ...ALL, limit: 1 })).toMatchObject({ entries: [{ resource: 'topic c' }], omitted: 2 });
+});
+
+test('reads the resources of a large command later and in steps, and never flushes', () => {
+  const run = vi.spyOn(disk, 'run');
+  const audit = open();
+  let read = 0;
+  function* resources() {
+    for (; read < 3000; read++) yield { resource: `topic t${read}`, detail: null };
+  }
+  audit.add('CreateTopics', resources(), undefined);
+  expect(read).toBe(0);
+  vi.advanceTimersToNextTimer();
+  expect(read).toBeGreaterThan(0);
+  expect(read).toBeLessThan(3000);
+  settle();
+  expect(topicsIn(open())).toHaveLength(3000);
+  expect(new Set(run.mock.calls.flatMap(([, ops]) => ops.map(({ kind }) => kind)))).toEqual(
+    new Set(['remove', 'write']),
+  );
+});
+
+test.each([
+  ['number', null],
+  ['size', 'é'.repeat(5000)],
+])('limits the %s of its entries, and says how far back the rest reach', (_what, detail) => {
+  const audit = open();
+  for (let n = 0; n < 2 * MAX_FILE_ENTRIES + 5; n++) remove(audit, `t${n}`, 'User:alice', detail);
+  settle();
+  const { entries, sinceMs } = open().describe(ALL);
+  expect(entries.length).toBeLessThan(2 * MAX_FILE_ENTRIES);
+  expect(entries).toHaveLength(audit.describe(ALL).entries.length);
+  expect(entries.at(-1)?.wallMs).toBe(nowMs);
+  expect(sinceMs).toBe((entries[0]?.wallMs ?? 0) + 1);
+  expect(disk.list('').map((path) => disk.raw(path).length <= MAX_FILE_BYTES)).toEqual([true, true]);
+});
+
+test('continues after half a line that a crash left', () => {
+  writeThree();
+  edit(FIRST, (text) => text.slice(0, -9));
+  remove(open(), 'd');
+  settle();
+  expect(topicsIn(open())).toEqual(['a', 'b', 'd']);
+});
+
+test('skips a damaged line, and no longer claims to reach back before it', () => {
+  writeThree();
+  edit(FIRST, (text) => text.replace('"topic b"', '?'));
+  const audit = open();
+  expect([topicsIn(audit), audit.describe(ALL).sinceMs]).toEqual([['a', 'c'], 4000]);
+  expect(warnings).toEqual(['damaged lines were skipped']);
+});
+
+test('renames a file without a header, and begins again', () => {
+  writeThree();
+  edit(FIRST, (text) => text.slice(5));
+  expect(open().describe(ALL)).toMatchObject({ entries: [], sinceMs: 4000 });
+  expect(disk.list('')).toContain(`${FIRST}.corrupt`);
+});
+
+test('logs a full disk once, and writes the entries when there is space again', () => {
+  disk.fault = () => ({ code: 'NO_SPACE', message: 'full' });
+  const audit = writeThree();
+  expect([topicsIn(audit), warnings]).toEqual([['a', 'b', 'c'], ['it is not written: full']]);
+  disk.fault = () => null;
+  settle();
+  expect(topicsIn(open())).toEqual(['a', 'b', 'c']);
+});
+
+test('writes the queued entries before it closes', async () => {
+  const audit = open();
+  remove(audit, 'a');
+  const closed = audit.close();
+  disk.pump();
+  await closed;
+  expect(topicsIn(open())).toEqual(['a']);
+});
