@@ -48,11 +48,16 @@ export class LoadProcess {
   readonly #lines: AsyncIterator<string>;
   #errors = '';
 
-  /** Kafka's own clients, on the topic `java`. `settings`: of the producer, as `key=value`. */
-  static async java(brokers: string, settings: readonly string[], isVerbose: boolean): Promise<LoadProcess> {
+  /** Kafka's own clients. `settings`: of the producer, as `key=value`. */
+  static async java(
+    brokers: string,
+    settings: readonly string[],
+    isVerbose: boolean,
+    topic = 'java',
+  ): Promise<LoadProcess> {
     const flags = ['-XX:+UseSerialGC', '-XX:TieredStopAtLevel=1', '-Dorg.slf4j.simpleLogger.showDateTime=true'];
     const program = ['-cp', await kafkaClassPath(KAFKA_VERSION), join(SOURCES, 'Load.java')];
-    return new LoadProcess('java', 'java', [...flags, ...program, brokers, 'java', ...settings], isVerbose);
+    return new LoadProcess('java', 'java', [...flags, ...program, brokers, topic, ...settings], isVerbose);
   }
 
   /** A producer on librdkafka, on the topic `librdkafka`. */

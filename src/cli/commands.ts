@@ -69,12 +69,16 @@ const COMMANDS: Readonly<Record<string, TopCommand>> = {
     load: async () => (await import('./topics/topics-commands.ts')).TOPICS_COMMANDS,
   },
   partitions: {
-    what: 'elect leaders, explain offline partitions, move partitions to other brokers',
+    what: 'elect leaders, explain offline partitions, rebalance and move partitions',
     load: async () => (await import('./topics/partitions-commands.ts')).PARTITIONS_COMMANDS,
   },
   brokers: {
-    what: 'list, describe, explain and unregister brokers',
+    what: 'list, describe, explain, decommission and unregister brokers',
     load: async () => (await import('./quorum/brokers-commands.ts')).BROKERS_COMMANDS,
+  },
+  jobs: {
+    what: 'list, follow and cancel the jobs that move replicas',
+    load: async () => (await import('./moves/jobs-commands.ts')).JOBS_COMMANDS,
   },
   configs: {
     what: 'show and change settings of topics, brokers, groups and client metrics',

@@ -13,7 +13,7 @@ const LAYERS = {
   engine: ['controller', 'schema', 'metadata', 'raft', 'base'],
   net: ['engine', 'schema', 'metadata', 'raft', 'base'],
   config: ['raft', 'base'],
-  client: ['net', 'config', 'schema', 'metadata', 'raft', 'base'],
+  client: ['net', 'config', 'schema', 'metadata', 'planner', 'raft', 'base'],
   server: ['client', 'net', 'config', 'engine', 'controller', 'schema', 'metadata', 'planner', 'raft', 'base'],
   cli: ['server', 'client', 'net', 'config', 'engine', 'schema', 'metadata', 'planner', 'raft', 'base'],
   'index.ts': ['server', 'client', 'net', 'config', 'engine', 'controller', 'schema', 'metadata', 'raft', 'base'],

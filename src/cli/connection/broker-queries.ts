@@ -1,10 +1,11 @@
 /** Asks Kafka's brokers for what the controllers do not know, with the user's own login. */
 import { messageOf, QuorateError, succeeded } from '../../base/error.ts';
 import type { BrokerMinimum } from '../../client/health/stop-verdict.ts';
+import type { SizesOf } from '../../client/moves/cluster-layout.ts';
 import { thisMachine } from '../../config/host-environment.ts';
 import { brokerKindOf } from '../../metadata/brokers.ts';
 import type { BrokerDescription } from '../../schema/commands/commands.ts';
-import type { BrokerLogin } from '../../server/brokers/broker-queries.ts';
+import type { BrokerLogin, BrokerQuery, Readers } from '../../server/brokers/broker-queries.ts';
 import type { Credentials } from '../../server/brokers/choose-login.ts';
 import type { ConfigQuery, ConfigReport } from '../../server/brokers/config-reader.ts';
 import { findMinimums, MIN_INSYNC_REPLICAS } from '../../server/brokers/min-insync-replicas.ts';
@@ -36,23 +37,46 @@ export async function kafkaBrokers(
 }
 
 /** The reports of those of `brokers` that serve and answer; a text: why there are none. */
-export async function requestConfigs(
+export function requestConfigs(
   io: CliIo,
   options: BrokerQueryOptions,
   brokers: readonly BrokerDescription[] | string,
   query: ConfigQuery,
 ): Promise<readonly ConfigReport[] | string> {
+  return request(io, options, brokers, 'DescribeConfigs', 'configs', query);
+}
+
+/** Requests the sizes of replicas from the brokers that are active at the first call. */
+export function sizeRequests(io: CliIo, admin: Admin, options: BrokerQueryOptions): SizesOf {
+  let known: ReturnType<typeof kafkaBrokers> | undefined;
+  return async (places) => {
+    known ??= kafkaBrokers(admin, options);
+    const brokers = await known;
+    if (brokers.length === 0) return "only Kafka's brokers report them";
+    return request(io, options, brokers, 'Describe on the cluster', 'replicaSizes', places);
+  };
+}
+
+/** `right`: what the login needs for this query. */
+async function request<K extends BrokerQuery>(
+  io: CliIo,
+  options: BrokerQueryOptions,
+  brokers: readonly BrokerDescription[] | string,
+  right: string,
+  query: K,
+  asked: Parameters<Readers[K]>[0],
+): Promise<Awaited<ReturnType<Readers[K]>> | string> {
   if (typeof brokers === 'string') return brokers;
   const serving = brokers.filter(({ fenced }) => !fenced);
   if (serving.length === 0) return brokers.length === 1 ? 'the broker is fenced' : 'no broker is active';
   try {
     const login = await chooseLogin(options, serving);
     if (login === null) return 'the brokers need a login: give a client file with --broker-command-config';
-    return await (await io.openBrokers()).ask(login, 'configs', query);
+    return await (await io.openBrokers()).ask(login, query, asked);
   } catch (thrown) {
     if (!(thrown instanceof QuorateError)) throw thrown;
     const isRefused = thrown.code.endsWith('_AUTHORIZATION_FAILED');
-    return isRefused ? 'the brokers reject the login, or it lacks the right DescribeConfigs' : messageOf(thrown);
+    return isRefused ? `the brokers reject the login, or it lacks the right ${right}` : messageOf(thrown);
   }
 }
 

@@ -1,6 +1,7 @@
-/** `quorate brokers …`: lists, describes and unregisters brokers. */
+/** `quorate brokers …`: lists, describes, decommissions and unregisters brokers. */
 
 import { QuorateError, succeeded } from '../../base/error.ts';
+import { type MarkedBroker, withMarks } from '../../client/moves/marked-brokers.ts';
 import { endpointText } from '../../config/address.ts';
 import type { BrokerDescription } from '../../schema/commands/commands.ts';
 import type { CliContext } from '../cli-context.ts';
@@ -8,8 +9,9 @@ import type { CliIo } from '../cli-io.ts';
 import { command, group, type OptionsOf } from '../command.ts';
 import { confirm, YES } from '../confirm.ts';
 import { execute, withAdmin } from '../connection/cluster-access.ts';
-import { ask, CONSISTENCY, type ReadOptions } from '../connection/consistency.ts';
+import { askOn, CONSISTENCY, queryOptionsOf, type ReadOptions } from '../connection/consistency.ts';
 import { usageError } from '../errors.ts';
+import { DECOMMISSION_COMMAND, RECOMMISSION_COMMAND } from '../moves/move-commands.ts';
 import { argument, idNumber, option, outputFormat } from '../options.ts';
 import { textTable } from '../text-table.ts';
 import { explainBroker } from '../topics/explain-commands.ts';
@@ -29,6 +31,8 @@ export const BROKERS_COMMANDS = group(
     DESCRIBE,
     (context, options, id) => explainBroker(context, options, chosenId(options, id)),
   ),
+  DECOMMISSION_COMMAND,
+  RECOMMISSION_COMMAND,
   command('unregister', 'remove a broker that will not come back', UNREGISTER, unregister),
 );
 
@@ -94,7 +98,7 @@ async function unregister(
     if (outputFormat(options) !== 'json') for (const line of warnings) io.err(`warning: ${line}\n`);
   };
   if (options.dryRun === true || options.yes !== true) {
-    const [broker] = await describedBrokers(io, options, [id]);
+    const [broker] = (await execute(io, options, { kind: 'DescribeBrokers', brokerIds: [id] })).brokers.map(succeeded);
     const isLive = broker?.fenced === false;
     const what = isLive
       ? `broker ${id} is active and leads ${broker.leaderCount} partitions: it will stop serving them until its process is restarted`
@@ -110,22 +114,25 @@ async function unregister(
   print(data, () => [`Broker ${id} is no longer registered.`]);
 }
 
-async function describedBrokers(
+function describedBrokers(
   io: CliIo,
   options: ReadOptions,
   brokerIds: readonly number[] | null,
-): Promise<readonly BrokerDescription[]> {
-  const reply = await ask(io, options, { kind: 'DescribeBrokers', brokerIds });
-  return reply.brokers.map(succeeded);
+): Promise<readonly MarkedBroker[]> {
+  return withAdmin(io, options, async (admin) => {
+    const { brokers } = await askOn(io, admin, options, { kind: 'DescribeBrokers', brokerIds });
+    return withMarks(admin, brokers.map(succeeded), queryOptionsOf(options));
+  });
 }
 
 function lastContact({ msSinceLastContact }: BrokerDescription): string {
   return msSinceLastContact === null ? '-' : `${msSinceLastContact} ms ago`;
 }
 
-function stateOf(broker: BrokerDescription): string {
-  if (broker.fenced) return 'fenced';
-  return broker.inControlledShutdown ? 'shutting-down' : 'unfenced';
+function stateOf(broker: MarkedBroker): string {
+  const mark = broker.decommissioned ? ',decommissioned' : '';
+  if (broker.fenced) return `fenced${mark}`;
+  return `${broker.inControlledShutdown ? 'shutting-down' : 'unfenced'}${mark}`;
 }
 
 function listenersText(broker: BrokerDescription): string {

@@ -35,7 +35,7 @@ export function hostedLines(brokerId: number, hosted: HostedReplicas | string): 
   if (replicas.length === 0) return [];
   return [
     `broker ${brokerId} still has ${replicas.length} replica(s): ${listed(replicas)}`,
-    'they stay assigned to it, and out of sync, until you move them with quorate partitions reassign',
+    `they stay assigned to it, and out of sync, until you move them with quorate brokers decommission ${brokerId}`,
     ...(lastInSync.length === 0
       ? []
       : [

@@ -15,6 +15,10 @@ const TRANSIENT: readonly ErrorCode[] = [
   'OVERLOADED',
 ];
 
+export function isTransient(thrown: unknown): thrown is QuorateError {
+  return thrown instanceof QuorateError && TRANSIENT.includes(thrown.code);
+}
+
 export const WAIT = option(
   '--wait [seconds]',
   `repeat the check until it passes, at most this long (default: ${DEFAULT_WAIT_SECONDS})`,
@@ -40,7 +44,7 @@ export async function repeatCheck<T>(
       problem = problemOf(result);
       if (problem === undefined || isOver()) return result;
     } catch (thrown) {
-      if (!(thrown instanceof QuorateError) || !TRANSIENT.includes(thrown.code) || isOver()) throw thrown;
+      if (!isTransient(thrown) || isOver()) throw thrown;
       problem = thrown.message;
     }
     if (problem !== printed) io.err(`waiting: ${problem}\n`);

@@ -1,5 +1,6 @@
 /** `quorate partitions …`: elect leaders, explain who can lead, and move partitions to other brokers. */
 import { command, group, named } from '../command.ts';
+import { REBALANCE_COMMAND } from '../moves/move-commands.ts';
 import { ELECT, elect } from './elect-command.ts';
 import { explainPartition, PARTITION } from './explain-commands.ts';
 import { REASSIGN_COMMANDS } from './reassign-commands.ts';
@@ -12,5 +13,6 @@ export const PARTITIONS_COMMANDS = group(
     PARTITION,
     explainPartition,
   ),
+  REBALANCE_COMMAND,
   named('reassign', 'move partitions to other brokers', REASSIGN_COMMANDS),
 );

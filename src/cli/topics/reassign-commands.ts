@@ -2,7 +2,8 @@
  * `quorate partitions reassign …`: moves partitions to other brokers, with the files, flags and text of Kafka's tool.
  */
 
-import { QuorateError, succeeded } from '../../base/error.ts';
+import { QuorateError } from '../../base/error.ts';
+import { markedBrokers } from '../../client/moves/marked-brokers.ts';
 import { acceptsNewReplicas } from '../../metadata/brokers.ts';
 import { type BrokerPlace, planReassignment } from '../../planner/plan-reassignment.ts';
 import type { CliContext } from '../cli-context.ts';
@@ -36,7 +37,7 @@ import { matchingTopics } from './topic-names.ts';
 const GENERATE = [
   option('--topics-to-move-json-file <file>', 'a file with {"topics": [{"topic": "t"}, …]}'),
   option('--topic <name>', 'topics that match this name or regular expression, instead of a file'),
-  option('--broker-list <1,2,…>', 'brokers to use (default: all active ones that are not cordoned)'),
+  option('--broker-list <1,2,…>', 'brokers to use (default: all active ones that are not cordoned or decommissioned)'),
   option('--disable-rack-aware', 'ignore racks'),
   option('--save <file>', 'save the plan to a new file, for execute'),
 ] as const;
@@ -95,10 +96,9 @@ function summary(differences: readonly Difference[], partitions: number): string
 /** The brokers in --broker-list, or else all active brokers that take replicas. */
 async function brokersFor(io: CliIo, admin: Admin, options: GenerateOptions): Promise<readonly BrokerPlace[]> {
   const ids = options.brokerList === undefined ? null : parseBrokerList(options.brokerList);
-  const { brokers } = await admin.execute({ kind: 'DescribeBrokers', brokerIds: ids });
-  const places = brokers.map(succeeded).flatMap((broker): readonly BrokerPlace[] => {
+  const places = (await markedBrokers(admin, ids)).flatMap((broker): readonly BrokerPlace[] => {
     const { brokerId, fenced, inControlledShutdown } = broker;
-    if (ids === null && (fenced || inControlledShutdown)) return [];
+    if (ids === null && (fenced || inControlledShutdown || broker.decommissioned)) return [];
     if (!acceptsNewReplicas(broker)) {
       const what = `all log directories of broker ${brokerId} are cordoned`;
       if (ids !== null) throw usageError(`${what}: leave it out of --broker-list`);

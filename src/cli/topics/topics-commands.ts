@@ -12,6 +12,8 @@ import { BROKER_COMMAND_CONFIG } from '../connection/broker-queries.ts';
 import { withAdmin } from '../connection/cluster-access.ts';
 import { ask, askOn, CONSISTENCY } from '../connection/consistency.ts';
 import { usageError } from '../errors.ts';
+import { JOB_OPTIONS } from '../moves/job-options.ts';
+import { changeReplicationFactor } from '../moves/move-commands.ts';
 import { DRY_RUN, gather, MAX_INT32, option, storedAs, wholeNumber } from '../options.ts';
 import { checkUnit } from './config-list.ts';
 import { findMinIsr } from './min-isr.ts';
@@ -70,10 +72,11 @@ const REMOVE = [
 
 const ALTER = [
   CHANGED,
-  option('--partitions <n>', 'new total number of partitions', wholeNumber(1, MAX_INT32)).makeOptionMandatory(),
+  option('--partitions <n>', 'new total number of partitions', wholeNumber(1, MAX_INT32)),
   option('--replica-assignment <1:2,2:3,…>', 'brokers of each partition, including existing ones'),
   IF_EXISTS,
-  DRY_RUN,
+  option('--replication-factor <n>', 'new number of replicas of each partition; starts a job', wholeNumber(1, 32_767)),
+  ...JOB_OPTIONS,
 ] as const;
 type AlterOptions = OptionsOf<typeof ALTER>;
 
@@ -82,7 +85,7 @@ export const TOPICS_COMMANDS = group(
   command('list', 'list the topics', LIST, list),
   command('describe', 'describe topics and their partitions', DESCRIBE, describe),
   command('delete', 'delete topics', REMOVE, remove),
-  command('alter', 'add partitions to topics', ALTER, alter),
+  command('alter', 'add partitions to topics, or change their replication factor', ALTER, alter),
 );
 
 async function create({ io, print }: CliContext, options: CreateOptions): Promise<void> {
@@ -212,10 +215,34 @@ async function remove({ io, print }: CliContext, options: OptionsOf<typeof REMOV
   });
 }
 
-async function alter({ io, print }: CliContext, options: AlterOptions): Promise<void> {
+function alter(context: CliContext, options: AlterOptions): Promise<void> {
+  const { partitions, replicationFactor, replicaAssignment } = options;
+  if (replicationFactor !== undefined) {
+    if (partitions === undefined && replicaAssignment === undefined)
+      return alterFactor(context, options, replicationFactor);
+    throw usageError('--replication-factor cannot be used with --partitions or --replica-assignment');
+  }
+  if (partitions === undefined) throw usageError('give --partitions or --replication-factor');
+  if (options.throttle !== undefined || options.disableRackAware === true || !options.follow)
+    throw usageError('--throttle, --disable-rack-aware and --no-follow need --replication-factor');
+  return addPartitions(context, options, partitions);
+}
+
+function alterFactor(context: CliContext, options: AlterOptions, factor: number): Promise<void> {
+  return withAdmin(context.io, options, async (admin) => {
+    const selectors = (await matchingOrNone(admin, options)).map((name) => ({ name }));
+    const { topics } = await admin.execute({ kind: 'DescribeTopics', topics: selectors });
+    const found = topics.filter(
+      (topic) => !(options.ifExists === true && isFailure(topic) && topic.code === 'UNKNOWN_TOPIC_OR_PARTITION'),
+    );
+    await changeReplicationFactor(context, admin, options, found.map(succeeded), factor);
+  });
+}
+
+async function addPartitions({ io, print }: CliContext, options: AlterOptions, count: number): Promise<void> {
   const lists = options.replicaAssignment === undefined ? null : parseReplicaLists(options.replicaAssignment);
-  if (lists !== null && lists.length !== options.partitions) {
-    throw usageError(`--replica-assignment has ${lists.length} partitions, --partitions says ${options.partitions}`);
+  if (lists !== null && lists.length !== count) {
+    throw usageError(`--replica-assignment has ${lists.length} partitions, --partitions says ${count}`);
   }
   await withAdmin(io, options, async (admin) => {
     const names = await matchingOrNone(admin, options);
@@ -229,13 +256,13 @@ async function alter({ io, print }: CliContext, options: AlterOptions): Promise<
       kind: 'CreatePartitions',
       topics: names.map((name) => ({
         name,
-        count: options.partitions,
+        count,
         assignments: lists?.slice(existing.get(name) ?? 0) ?? null,
       })),
       validateOnly: dryRun,
     });
     const { done, error } = sortOut(names, topics, options, dryRun ? 'could be altered' : 'altered');
-    const data = done.map((topic) => ({ topic, partitions: options.partitions, dryRun }));
+    const data = done.map((topic) => ({ topic, partitions: count, dryRun }));
     if (done.length > 0 || error === null) print(data, () => []);
     if (error !== null) throw error;
   });

@@ -11,6 +11,7 @@ import { isDecommissioned, jobsNewestFirst, runningJob } from '../../metadata/mo
 import type { MetadataRecord } from '../../metadata/records.ts';
 import { rowOf, type Topic } from '../../metadata/topics.ts';
 import type { StartMoveJobCommand, StartMoveJobReply } from '../../schema/commands/commands.ts';
+import { MAX_MOVES_PER_JOB } from '../../schema/commands/move-jobs.ts';
 import type { Decision } from '../context.ts';
 import { blockersOf } from '../features/feature-blockers.ts';
 import { findTopic } from '../lookups.ts';
@@ -18,8 +19,6 @@ import { failed, type Outcome, replyOnly, type Steps, type TickOutcome, unit } f
 import { inMoveBatches } from './move-batches.ts';
 import { moveRuleProblem } from './move-checks.ts';
 
-/** The most moves in one job. */
-export const MAX_MOVES_PER_JOB = 100_000;
 const MAX_REASON_LENGTH = 1000;
 const MAX_BROKERS = 1000;
 

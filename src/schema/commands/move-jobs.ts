@@ -15,6 +15,9 @@ export type {
   PartitionMove,
 } from '../../metadata/moves/move-records.ts';
 
+/** The most moves in one job. */
+export const MAX_MOVES_PER_JOB = 100_000;
+
 const partitionMove = message<PartitionMove>(PARTITION_MOVE);
 
 /**

@@ -9,6 +9,7 @@ import type { BrokerReader } from '../console/kafka/broker-reader.ts';
 import type { BrokerAddress } from './broker-connections.ts';
 import type { ConfigReader } from './config-reader.ts';
 import type { ReplicaReader } from './replica-reader.ts';
+import type { SizeReader } from './size-reader.ts';
 
 /** How to connect to the brokers. */
 export interface BrokerLogin {
@@ -23,7 +24,8 @@ export interface BrokerLogin {
 /** The requests are the public methods of the readers. */
 export type Readers = Pick<BrokerReader, keyof BrokerReader> &
   Pick<ReplicaReader, keyof ReplicaReader> &
-  Pick<ConfigReader, keyof ConfigReader>;
+  Pick<ConfigReader, keyof ConfigReader> &
+  Pick<SizeReader, keyof SizeReader>;
 export type BrokerQuery = keyof Readers;
 
 /** From the controller to the thread. */

@@ -8,6 +8,7 @@ import { BrokerConnections } from './broker-connections.ts';
 import type { BrokerLogin, BrokerQuery, WorkerRequest, WorkerResult } from './broker-queries.ts';
 import { ConfigReader } from './config-reader.ts';
 import { ReplicaReader } from './replica-reader.ts';
+import { SizeReader } from './size-reader.ts';
 
 improveDecompression();
 parentPort?.on('message', (request: WorkerRequest) => {
@@ -24,6 +25,7 @@ async function execute({ id, login, query, args }: WorkerRequest): Promise<Worke
 
 function read(connections: BrokerConnections, query: BrokerQuery, args: never): Promise<unknown> {
   if (query === 'configs') return new ConfigReader(connections).configs(args);
+  if (query === 'replicaSizes') return new SizeReader(connections).replicaSizes(args);
   return query === 'logEnds' || query === 'hostedReplicas'
     ? new ReplicaReader(connections)[query](args)
     : new BrokerReader(connections)[query](args);

@@ -16,6 +16,7 @@ describe('--consistency', () => {
       DescribeTopics: () => ({ kind: 'DescribeTopics', topics: [], readFrom: { ...readFrom, ...from } }),
       DescribeDelegationToken: () => ({ kind: 'DescribeDelegationToken', tokens: [], readFrom }),
       DescribeBrokers: () => ({ kind: 'DescribeBrokers', brokers: [BROKER], readFrom: { ...readFrom, ...from } }),
+      DescribeFeatures: () => ({ kind: 'DescribeFeatures', features: [], endOffset: 118, readFrom }),
     });
   const NOTE = 'note: state of controller 3 at offset 118; it last heard from the leader 40 ms ago\n';
 
@@ -29,7 +30,8 @@ describe('--consistency', () => {
     const admin = local();
     const { exitCode, err } = await runOn(admin, `${line} --consistency local`);
     expect([exitCode, err]).toEqual([0, NOTE]);
-    expect(admin.asked).toEqual([command]);
+    const forMarks = line.startsWith('brokers') ? [{ kind: 'DescribeFeatures', consistency: 'local' }] : [];
+    expect(admin.asked).toEqual([command, ...forMarks]);
   });
 
   test('with local, both reads for a topic pattern are local', async () => {

@@ -1,0 +1,85 @@
+/** Follows a move job to its end, also through a fail-over of the controller. The job does not depend on this. */
+import { QuorateError } from '../../base/error.ts';
+import type { SizesOf } from '../../client/moves/cluster-layout.ts';
+import type { MoveJobDescription } from '../../schema/commands/commands.ts';
+import type { CliContext } from '../cli-context.ts';
+import type { Admin } from '../connection/admin.ts';
+import { type BrokerQueryOptions, sizeRequests } from '../connection/broker-queries.ts';
+import { EXIT_CODES } from '../exit-codes.ts';
+import { isTransient } from '../quorum/wait-option.ts';
+import { type Progress, ProgressMeter } from './job-progress.ts';
+import { hasEnded } from './job-text.ts';
+
+const POLL_MS = 1_000;
+const REPORT_MS = 5_000;
+
+/** Without an id: the newest job. */
+export function jobWithId(jobs: readonly MoveJobDescription[], jobId: number | undefined): MoveJobDescription {
+  const job = jobs.find((one) => one.jobId === (jobId ?? one.jobId));
+  if (job !== undefined) return job;
+  const message = jobId === undefined ? 'there are no jobs' : `there is no job ${jobId}; quorate jobs list shows them`;
+  throw new QuorateError('RESOURCE_NOT_FOUND', message);
+}
+
+/** Returns the job after its end; null: the user has interrupted. Sets the exit code unless the job is complete. */
+export async function followJob(
+  context: CliContext,
+  admin: Admin,
+  options: BrokerQueryOptions,
+  jobId: number,
+  report: (progress: Progress) => void,
+): Promise<MoveJobDescription | null> {
+  const { io } = context;
+  const meter = new ProgressMeter();
+  let reportedMs = Number.NEGATIVE_INFINITY;
+  let problem: string | null = null;
+
+  const poll = async (): Promise<MoveJobDescription | null> => {
+    try {
+      const job = jobWithId((await admin.execute({ kind: 'DescribeMoveJobs' })).jobs, jobId);
+      problem = null;
+      if (hasEnded(job)) return job;
+      if (io.monotonicMs() - reportedMs >= REPORT_MS) {
+        const partial = await partialBytes(job, sizeRequests(io, admin, options));
+        reportedMs = io.monotonicMs();
+        if (!io.interrupted.aborted) report(meter.measure(job, partial, reportedMs));
+      }
+    } catch (thrown) {
+      if (!isTransient(thrown)) throw thrown;
+      if (thrown.message !== problem && !io.interrupted.aborted) io.err(`waiting: ${thrown.message}\n`);
+      problem = thrown.message;
+    }
+    await io.pause(POLL_MS);
+    return null;
+  };
+
+  let job: MoveJobDescription | null = null;
+  while (job === null && !io.interrupted.aborted) job = await unlessAborted(poll(), io.interrupted);
+  if (job === null) io.err(`note: ${stillRuns(jobId)}\n`);
+  if (job?.state !== 'COMPLETED') context.exitWith(EXIT_CODES.unhealthy);
+  return job;
+}
+
+export function stillRuns(jobId: number): string {
+  return `job ${jobId} keeps running. Follow it with 'quorate jobs follow ${jobId}', or stop it with 'quorate jobs cancel ${jobId}'`;
+}
+
+/** What the new replicas of the moves in progress have so far. A move counts with at most its planned bytes. */
+async function partialBytes({ movesInProgress }: MoveJobDescription, sizesOf: SizesOf): Promise<number> {
+  const copies = movesInProgress.flatMap(({ topic, partition, from, to, bytes }) => {
+    const added = bytes === 0 ? [] : to.filter((id) => !from.includes(id));
+    return added.map((brokerId) => ({ brokerId, topic, partition, planned: bytes / added.length }));
+  });
+  const sizes = copies.length === 0 ? [] : await sizesOf(copies);
+  if (typeof sizes === 'string') return 0;
+  return Math.round(copies.reduce((sum, { planned }, at) => sum + Math.min(planned, sizes[at] ?? 0), 0));
+}
+
+/** A request may wait long for a leader, and the user should not. */
+function unlessAborted<T>(work: Promise<T>, signal: AbortSignal): Promise<T | null> {
+  return new Promise((resolve, reject) => {
+    const onAbort = (): void => resolve(null);
+    signal.addEventListener('abort', onAbort);
+    work.then(resolve, reject).finally(() => signal.removeEventListener('abort', onAbort));
+  });
+}

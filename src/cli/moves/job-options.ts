@@ -1,0 +1,35 @@
+/** The options of all commands that start a move job. */
+import { InvalidArgumentError } from '@commander-js/extra-typings';
+import type { OptionsOf } from '../command.ts';
+import { YES } from '../confirm.ts';
+import { BROKER_COMMAND_CONFIG } from '../connection/broker-queries.ts';
+import { DRY_RUN, option } from '../options.ts';
+
+const UNIT_BYTES: Readonly<Record<string, number>> = {
+  '': 1,
+  KB: 1e3,
+  MB: 1e6,
+  GB: 1e9,
+  KiB: 2 ** 10,
+  MiB: 2 ** 20,
+  GiB: 2 ** 30,
+};
+
+export const JOB_OPTIONS = [
+  option('--throttle <rate>', 'bytes per second that each broker may copy, such as 50MiB (default: no limit)', rate),
+  option('--disable-rack-aware', 'ignore racks'),
+  option('--no-follow', 'start the job, and do not wait for its end'),
+  BROKER_COMMAND_CONFIG,
+  YES,
+  DRY_RUN,
+] as const;
+export type JobOptions = OptionsOf<typeof JOB_OPTIONS>;
+
+function rate(text: string): number {
+  const [, amount, unit = ''] = /^(\d+(?:\.\d+)?) ?([A-Za-z]*)(?:\/s)?$/.exec(text) ?? [];
+  const bytes = Math.round(Number(amount) * Number(UNIT_BYTES[unit]));
+  if (Number.isSafeInteger(bytes) && bytes >= 1024) return bytes;
+  throw new InvalidArgumentError(
+    'allowed: at least 1024 bytes per second, as a number or with KB, MB, GB, KiB, MiB or GiB',
+  );
+}

@@ -1,0 +1,89 @@
+/** Plans and move jobs as text. */
+import { bytesText, durationText } from '../../base/amount-text.ts';
+import { counted } from '../../base/sentences.ts';
+import { timeText } from '../../base/time-text.ts';
+import type { BrokerChange, BrokerLoad } from '../../client/moves/broker-changes.ts';
+import type { JobPlan } from '../../client/moves/plan-job.ts';
+import type { MoveJobDescription } from '../../schema/commands/commands.ts';
+import { textTable } from '../text-table.ts';
+import { nameOf } from '../topics/described-partitions.ts';
+
+export function planTable({ brokers, copiedBytes }: JobPlan): readonly string[] {
+  const change =
+    (text: (load: BrokerLoad) => string | number) =>
+    ({ before, after }: BrokerChange): string =>
+      text(before) === text(after) ? `${text(before)}` : `${text(before)} -> ${text(after)}`;
+  return textTable(brokers, {
+    Broker: ({ brokerId }) => brokerId,
+    Rack: ({ rack }) => rack,
+    Replicas: change(({ replicas }) => replicas),
+    PreferredLeaders: change(({ preferredLeaders }) => preferredLeaders),
+    Size: copiedBytes === null ? () => null : change(({ bytes }) => bytesText(bytes)),
+  });
+}
+
+/** One sentence without its full stop. `throttle`: bytes per second; 0: none. */
+export function planSummary({ moves, copiedReplicas, copiedBytes }: JobPlan, throttle: number): string {
+  const changes = `The plan changes ${counted(moves.length, 'partition')}`;
+  if (copiedReplicas === 0) return `${changes} and copies nothing`;
+  const size = copiedBytes === null ? '' : ` (${bytesText(copiedBytes)})`;
+  const limit = throttle === 0 ? 'without a throttle' : `at up to ${throttleText(throttle)}`;
+  return `${changes} and copies ${counted(copiedReplicas, 'replica')}${size} ${limit}`;
+}
+
+function throttleText(bytesPerSecond: number): string {
+  return `${bytesText(bytesPerSecond)}/s per broker`;
+}
+
+export function hasEnded({ state }: MoveJobDescription): boolean {
+  return state !== 'RUNNING' && state !== 'CANCELLING';
+}
+
+export function jobTable(jobs: readonly MoveJobDescription[]): readonly string[] {
+  return textTable(jobs, {
+    Id: ({ jobId }) => jobId,
+    State: ({ state }) => state.toLowerCase(),
+    Started: ({ startTimestampMs }) => timeText(startTimestampMs),
+    Moves: ({ completedMoves, plannedMoves }) => `${completedMoves}/${plannedMoves}`,
+    Copied: copiedText,
+    Reason: ({ reason }) => reason,
+  });
+}
+
+function copiedText({ completedBytes, plannedBytes }: MoveJobDescription): string | null {
+  return plannedBytes === 0 ? null : `${bytesText(completedBytes)} of ${bytesText(plannedBytes)}`;
+}
+
+export function jobLines(job: MoveJobDescription): readonly string[] {
+  return [
+    `Id:        ${job.jobId}`,
+    `Reason:    ${job.reason}`,
+    `State:     ${job.state.toLowerCase()}`,
+    `Started:   ${timeText(job.startTimestampMs)}`,
+    ...(hasEnded(job) ? [`Ended:     ${timeText(job.endTimestampMs)}`] : []),
+    `Throttle:  ${job.throttleBytesPerSecond === 0 ? 'none' : throttleText(job.throttleBytesPerSecond)}`,
+    `Moves:     ${job.completedMoves} of ${job.plannedMoves} done, ${job.skippedMoves} skipped`,
+    `Copied:    ${copiedText(job) ?? '-'}`,
+    ...job.movesInProgress.map((move) => `Moving:    ${nameOf(move)} from ${move.from.join()} to ${move.to.join()}`),
+    ...problemLines(job),
+  ];
+}
+
+function problemLines({ problems }: MoveJobDescription): readonly string[] {
+  return problems.map((problem) => `Problem:   ${nameOf(problem)}: ${problem.reason}`);
+}
+
+/** How a job has ended. */
+export function endLines(job: MoveJobDescription): readonly string[] {
+  const { jobId, state, completedMoves, plannedMoves, completedBytes, replicasLeft, brokerIds } = job;
+  const time = durationText(job.endTimestampMs - job.startTimestampMs);
+  const size = completedBytes === 0 ? '' : ` (${bytesText(completedBytes)})`;
+  const done = `${completedMoves} of ${counted(plannedMoves, 'move')}${size} in ${time}`;
+  const left = `Left on broker ${brokerIds.join(', ')}: ${counted(replicasLeft, 'replica')}. Run the command again.`;
+  if (state === 'CANCELLED') return [`Job ${jobId} was cancelled after ${done}.`];
+  if (state === 'COMPLETED') {
+    const emptied = brokerIds.map((id) => `Broker ${id} has no replicas, and can be stopped and unregistered.`);
+    return [`Job ${jobId} is complete: ${done}.`, ...emptied];
+  }
+  return [`Job ${jobId} is incomplete: ${done}.`, ...problemLines(job), ...(replicasLeft === 0 ? [] : [left])];
+}

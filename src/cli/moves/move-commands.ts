@@ -1,0 +1,97 @@
+/** `quorate brokers decommission` and `recommission`, `partitions rebalance`, and `topics alter --replication-factor`. */
+import { QuorateError } from '../../base/error.ts';
+import { counted } from '../../base/sentences.ts';
+import { NO_LEADER } from '../../metadata/records.ts';
+import type { TopicDescription } from '../../schema/commands/commands.ts';
+import type { CliContext } from '../cli-context.ts';
+import { command, type OptionsOf } from '../command.ts';
+import type { Admin } from '../connection/admin.ts';
+import { execute, withAdmin } from '../connection/cluster-access.ts';
+import { argument, DRY_RUN, idNumber } from '../options.ts';
+import { findMinIsr } from '../topics/min-isr.ts';
+import { JOB_OPTIONS, type JobOptions } from './job-options.ts';
+import { runJob } from './run-job.ts';
+
+const IDS = argument('<ids...>', 'the ids of the brokers').argParser(
+  (text, before: readonly number[] | undefined): readonly number[] => [...(before ?? []), idNumber(text)],
+);
+const RECOMMISSION = [DRY_RUN, argument('<id>', "the broker's id").argParser(idNumber)] as const;
+
+export const DECOMMISSION_COMMAND = command(
+  'decommission',
+  'move all replicas off brokers, and place no new ones there',
+  [...JOB_OPTIONS, IDS],
+  decommission,
+);
+export const RECOMMISSION_COMMAND = command(
+  'recommission',
+  'let a decommissioned broker take replicas again',
+  RECOMMISSION,
+  recommission,
+);
+export const REBALANCE_COMMAND = command(
+  'rebalance',
+  'spread all partitions evenly over brokers and racks, such as after adding a broker',
+  JOB_OPTIONS,
+  rebalance,
+);
+
+function decommission(context: CliContext, options: JobOptions, ids: readonly number[] | undefined): Promise<void> {
+  const brokerIds = [...new Set(ids)];
+  return withAdmin(context.io, options, (admin) =>
+    runJob(context, admin, options, {
+      request: { type: 'DECOMMISSION', brokerIds, ignoresRacks: options.disableRackAware === true },
+      reason: `decommission broker ${brokerIds.join(', ')}`,
+      ifNoMoves: null,
+    }),
+  );
+}
+
+async function recommission(
+  { io, print }: CliContext,
+  options: OptionsOf<typeof RECOMMISSION>,
+  brokerId: number,
+): Promise<void> {
+  const dryRun = options.dryRun === true;
+  const { cancelledJobId } = await execute(io, options, { kind: 'RecommissionBroker', brokerId, validateOnly: dryRun });
+  print({ id: brokerId, cancelledJobId: cancelledJobId === 0 ? null : cancelledJobId, dryRun }, () => [
+    ...(cancelledJobId === 0 ? [] : [`Job ${cancelledJobId} ${dryRun ? 'would be' : 'is being'} cancelled.`]),
+    dryRun
+      ? `Broker ${brokerId} can be recommissioned.`
+      : `Broker ${brokerId} takes replicas again. To give it its share, run: quorate partitions rebalance`,
+  ]);
+}
+
+function rebalance(context: CliContext, options: JobOptions): Promise<void> {
+  return withAdmin(context.io, options, (admin) =>
+    runJob(context, admin, options, {
+      request: { type: 'REBALANCE', ignoresRacks: options.disableRackAware === true },
+      reason: 'rebalance',
+      ifNoMoves: 'No move would make the brokers more even.',
+    }),
+  );
+}
+
+export async function changeReplicationFactor(
+  context: CliContext,
+  admin: Admin,
+  options: JobOptions,
+  topics: readonly TopicDescription[],
+  factor: number,
+): Promise<void> {
+  const changing = topics.filter(({ partitions }) => partitions.some(({ replicas }) => replicas.length !== factor));
+  const minIsrOf = await findMinIsr(context.io, admin, options, changing);
+  for (const topic of changing) {
+    // Any broker may lead later, so the highest value counts.
+    const minIsr = minIsrOf(topic, NO_LEADER);
+    if (factor >= minIsr) continue;
+    const message = `topic ${topic.name} has min.insync.replicas=${minIsr}, more than ${counted(factor, 'replica')}: lower that setting first`;
+    throw new QuorateError('INVALID_REPLICATION_FACTOR', message);
+  }
+  const names = topics.map(({ name }) => name);
+  await runJob(context, admin, options, {
+    request: { type: 'REPLICATION_FACTOR', topics: names, factor, ignoresRacks: options.disableRackAware === true },
+    reason: `replication factor ${factor} for ${names.length === 1 ? `topic ${names[0]}` : `${names.length} topics`}`,
+    ifNoMoves: `No partition needs a change to have ${counted(factor, 'replica')}.`,
+  });
+}

@@ -1,0 +1,212 @@
+/** Plans a move job for what the operator asks. Rejects a request that cannot be carried out completely. */
+import { setImmediate as nextTurn } from 'node:timers/promises';
+import { QuorateError } from '../../base/error.ts';
+import { counted } from '../../base/sentences.ts';
+import { acceptsNewReplicas } from '../../metadata/brokers.ts';
+import { isDirectoryOnline } from '../../metadata/partitions/directory-table.ts';
+import type { Steps } from '../../planner/draft.ts';
+import { type Plan, type PlanBroker, planMoves } from '../../planner/plan-moves.ts';
+import type { BrokerDescription, PartitionDescription, PartitionMove } from '../../schema/commands/commands.ts';
+import { MAX_MOVES_PER_JOB } from '../../schema/commands/move-jobs.ts';
+import type { AdminClient } from '../admin-client.ts';
+import { type BrokerChange, brokerChanges } from './broker-changes.ts';
+import { type Choose, ClusterLayout, type SizesOf } from './cluster-layout.ts';
+import { type MarkedBroker, markedBrokers } from './marked-brokers.ts';
+
+export type JobRequest = { readonly ignoresRacks: boolean } & (
+  | { readonly type: 'DECOMMISSION'; readonly brokerIds: readonly number[] }
+  | { readonly type: 'REBALANCE' }
+  | { readonly type: 'REPLICATION_FACTOR'; readonly topics: readonly string[]; readonly factor: number }
+);
+
+export interface JobPlan {
+  readonly moves: readonly PartitionMove[];
+  /** Moves that are needed too, but do not fit into one job. */
+  readonly movesLeftOut: number;
+  readonly copiedReplicas: number;
+  /** null: the brokers report no sizes. */
+  readonly copiedBytes: number | null;
+  readonly brokers: readonly BrokerChange[];
+  /** What the operator should know before the job starts. */
+  readonly notes: readonly string[];
+}
+
+type Brokers = ReadonlyMap<number, MarkedBroker>;
+
+/** Why a partition cannot move now. */
+type Obstacle = { readonly code: QuorateError['code']; readonly reason: string };
+
+export async function planJob(
+  admin: Pick<AdminClient, 'execute'>,
+  request: JobRequest,
+  sizesOf: SizesOf,
+): Promise<JobPlan> {
+  const described = await markedBrokers(admin, null);
+  const brokers: Brokers = new Map(described.map((broker) => [broker.brokerId, broker]));
+  const leaving = request.type === 'DECOMMISSION' ? request.brokerIds : [];
+  const roles = planBrokers(brokers, leaving, request.ignoresRacks);
+
+  const blocked = { count: 0, first: '' };
+  const choose = chooser(request, brokers, (name, { code, reason }) => {
+    if (request.type !== 'REBALANCE') throw new QuorateError(code, `partition ${name} cannot move: ${reason}`);
+    if (blocked.count++ === 0) blocked.first = `${name}: ${reason}`;
+  });
+  const { topics } = await admin.execute({ kind: 'ListTopics' });
+  const cluster = await ClusterLayout.read(admin, topics, sizesOf, choose);
+  const { layout } = cluster;
+  const unknown = leaving.find((id) => !brokers.has(id) && !layout.brokerIds.includes(id));
+  if (unknown !== undefined)
+    throw new QuorateError('BROKER_ID_NOT_REGISTERED', `broker ${unknown} is not registered, and has no replicas`);
+
+  const plan = await inTurns(planMoves(layout, roles, { balance: request.type === 'REBALANCE' }));
+  rejectIfIncomplete(cluster, plan, roles);
+  const targets = new Map(plan.changed.slice(0, MAX_MOVES_PER_JOB).map((index) => [index, plan.replicasOf(index)]));
+  let [copiedReplicas, copiedBytes] = [0, 0];
+  const moves = [...targets].map(([index, to]): PartitionMove => {
+    const from = layout.replicasOf(index);
+    const copies = to.filter((id) => !from.includes(id)).length;
+    const { topic, partition } = cluster.partitionAt(index);
+    copiedReplicas += copies;
+    copiedBytes += copies * layout.bytesOf(index);
+    return { topic, partition, from, to, bytes: copies * layout.bytesOf(index) };
+  });
+  const movesLeftOut = plan.changed.length - moves.length;
+  const notes = [
+    ...unusedBrokerNotes(brokers, roles),
+    ...sizeNotes(cluster),
+    ...(blocked.count === 0
+      ? []
+      : [`the plan leaves out ${counted(blocked.count, 'partition')}, such as ${blocked.first}`]),
+    ...(movesLeftOut === 0 ? [] : [`${counted(movesLeftOut, 'more move')} must wait for another job`]),
+  ];
+  return {
+    moves,
+    movesLeftOut,
+    copiedReplicas,
+    copiedBytes: cluster.unsized > 0 && cluster.unsized === layout.size ? null : copiedBytes,
+    brokers: await inTurns(brokerChanges(layout, described, targets)),
+    notes,
+  };
+}
+
+/** Why a broker gets no new replicas; null: it may. */
+function whyNoTarget(broker: MarkedBroker): string | null {
+  if (broker.decommissioned) return 'is decommissioned';
+  return whyInactive(broker) ?? (acceptsNewReplicas(broker) ? null : 'has only cordoned log directories');
+}
+
+function whyInactive(broker: BrokerDescription | undefined): string | null {
+  if (broker === undefined) return 'is not registered';
+  if (broker.fenced) return 'is fenced';
+  return broker.inControlledShutdown ? 'is shutting down' : null;
+}
+
+function planBrokers(brokers: Brokers, leaving: readonly number[], ignoresRacks: boolean): readonly PlanBroker[] {
+  const roles = [...new Set([...brokers.keys(), ...leaving])].map((brokerId): PlanBroker => {
+    const broker = brokers.get(brokerId);
+    const rack = ignoresRacks ? null : (broker?.rack ?? null);
+    if (broker === undefined || leaving.includes(brokerId)) return { brokerId, rack, role: 'drain' };
+    return { brokerId, rack, role: whyNoTarget(broker) === null ? 'target' : 'keep' };
+  });
+  const targets = roles.filter(({ role }) => role === 'target');
+  const without = targets.filter(({ rack }) => rack === null).map(({ brokerId }) => brokerId);
+  if (without.length === 0 || without.length === targets.length) return roles;
+  const message = `broker ${without.join(', ')} has no rack, but others do: set broker.rack, or ignore racks with --disable-rack-aware`;
+  throw new QuorateError('INVALID_REPLICA_ASSIGNMENT', message);
+}
+
+/** `onBlocked` is called for each partition that the request covers, but that cannot move. */
+function chooser(request: JobRequest, brokers: Brokers, onBlocked: (name: string, why: Obstacle) => void): Choose {
+  const leaving = request.type === 'DECOMMISSION' ? request.brokerIds : [];
+  const topics = new Set(request.type === 'REPLICATION_FACTOR' ? request.topics : []);
+  return ({ name }, partition) => {
+    const { isr, removingReplicas } = partition;
+    const replicas = partition.replicas.filter((id) => !removingReplicas.includes(id));
+    const factor = request.type === 'REPLICATION_FACTOR' && topics.has(name) ? request.factor : replicas.length;
+    const isCovered =
+      request.type === 'REBALANCE' ||
+      factor !== replicas.length ||
+      partition.replicas.some((id) => leaving.includes(id));
+    if (!isCovered) return { replicas, fixed: true };
+    const offline = offlineReplicas(partition, brokers).filter(({ brokerId }) => !leaving.includes(brokerId));
+    const obstacle = obstacleOf(partition, offline.slice(Math.max(0, replicas.length - factor)));
+    if (obstacle !== null) {
+      onBlocked(`${name}-${partition.partition}`, obstacle);
+      return { replicas, fixed: true };
+    }
+    // Offline replicas get here only if the factor falls, which drops them.
+    const lost = offline.map(({ brokerId }) => brokerId);
+    return { replicas, factor, lost, lagging: replicas.filter((id) => !isr.includes(id)) };
+  };
+}
+
+interface OfflineReplica {
+  readonly brokerId: number;
+  readonly why: string;
+}
+
+function offlineReplicas({ replicas, directories }: PartitionDescription, brokers: Brokers): readonly OfflineReplica[] {
+  const offline: OfflineReplica[] = [];
+  for (const [position, brokerId] of replicas.entries()) {
+    const [broker, directory] = [brokers.get(brokerId), directories[position]];
+    const isLost = broker !== undefined && directory !== undefined && !isDirectoryOnline(broker.logDirs, directory);
+    const why = whyInactive(broker) ?? (isLost ? 'has it in a failed log directory' : null);
+    if (why !== null) offline.push({ brokerId, why });
+  }
+  return offline;
+}
+
+/** A move ends only when all replicas that stay are in sync. `offline`: those of them that cannot catch up. */
+function obstacleOf(partition: PartitionDescription, [offline]: readonly OfflineReplica[]): Obstacle | null {
+  if (partition.addingReplicas.length + partition.removingReplicas.length > 0)
+    return { code: 'REASSIGNMENT_IN_PROGRESS', reason: 'it is being moved already; wait for that, or cancel it' };
+  if (partition.leader < 0)
+    return {
+      code: 'INVALID_REPLICA_ASSIGNMENT',
+      reason: 'it has no leader to copy from; see quorate partitions explain',
+    };
+  if (offline === undefined) return null;
+  const reason = `broker ${offline.brokerId} ${offline.why}; bring that broker back, or decommission it`;
+  return { code: 'INVALID_REPLICA_ASSIGNMENT', reason };
+}
+
+function rejectIfIncomplete(cluster: ClusterLayout, plan: Plan, roles: readonly PlanBroker[]): void {
+  const subject = (indexes: readonly number[]): string => {
+    const { topic, partition } = cluster.partitionAt(indexes[0] ?? 0);
+    return `partition ${topic}-${partition}${indexes.length > 1 ? ` (and ${indexes.length - 1} more)` : ''}`;
+  };
+  const targets = roles.filter(({ role }) => role === 'target');
+  const [unplaced] = plan.unplaced;
+  if (unplaced !== undefined) {
+    const needs = `${subject(plan.unplaced)} needs ${counted(cluster.layout.factorOf(unplaced), 'broker')}`;
+    const message = `too few brokers: ${needs}, but only ${targets.length} can take replicas; add a broker, or choose a lower replication factor`;
+    throw new QuorateError('INVALID_REPLICATION_FACTOR', message);
+  }
+  if (plan.fewerRacks.length === 0) return;
+  const racks = [...new Set(targets.map(({ rack }) => rack))].sort().join(', ');
+  const message = `too few racks: ${subject(plan.fewerRacks)} would be in fewer racks than now, because only rack ${racks} can take replicas; add a broker, or ignore racks with --disable-rack-aware`;
+  throw new QuorateError('INVALID_REPLICA_ASSIGNMENT', message);
+}
+
+function unusedBrokerNotes(brokers: Brokers, roles: readonly PlanBroker[]): readonly string[] {
+  return roles.flatMap(({ brokerId, role }) => {
+    const broker = brokers.get(brokerId);
+    if (role !== 'keep' || broker === undefined) return [];
+    return [`broker ${brokerId} ${whyNoTarget(broker)}, so it gets no replicas`];
+  });
+}
+
+function sizeNotes({ unsized, sizeProblem }: ClusterLayout): readonly string[] {
+  if (unsized === 0) return [];
+  const why = sizeProblem ?? 'their leaders do not report them';
+  return [`the plan counts ${counted(unsized, 'partition')} without sizes: ${why}`];
+}
+
+/** Lets other work of the process run between the steps. */
+async function inTurns<Result>(steps: Steps<Result>): Promise<Result> {
+  for (;;) {
+    const next = steps.next();
+    if (next.done === true) return next.value;
+    await nextTurn();
+  }
+}

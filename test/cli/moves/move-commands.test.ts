@@ -1,0 +1,291 @@
+/** Runs the commands for move jobs against the real controller logic. New replicas catch up while the command waits. */
+import { describe, expect, test } from 'vitest';
+import { must } from '../../../src/base/assert.ts';
+import { QuorateError } from '../../../src/base/error.ts';
+import type { CliIo } from '../../../src/cli/cli-io.ts';
+import type { ReplicaPlace } from '../../../src/client/moves/cluster-layout.ts';
+import { rowOf } from '../../../src/metadata/topics.ts';
+import type { Command, Replies } from '../../../src/schema/commands/commands.ts';
+import { heartbeat, newIsr, startBroker } from '../../controller/requests.ts';
+import { activeWorld, type World } from '../../controller/world.ts';
+import { KafkaWorld } from '../kafka-world.ts';
+import { jsonLines, type Outcome, type RunEnvironment, run } from '../run-in-process.ts';
+import { createTopic, WorldAdmin } from '../world-admin.ts';
+
+const GIB = 1024 ** 3;
+
+class Cluster extends WorldAdmin {
+  /** The next command of this kind fails with the error. `isApplied`: it takes effect all the same. */
+  fault: { kind: Command['kind']; error: QuorateError; isApplied?: true } | null = null;
+
+  override async execute<C extends Command>(command: C): Promise<Replies[C['kind']]> {
+    const { fault } = this;
+    if (fault?.kind !== command.kind || ('validateOnly' in command && command.validateOnly))
+      return super.execute(command);
+    this.fault = null;
+    if (fault.isApplied) await super.execute(command);
+    throw fault.error;
+  }
+
+  run(line: string, environment: RunEnvironment = {}): Promise<Outcome> {
+    const args = [...line.split(' '), '--bootstrap-server', 'controller:1'];
+    return run(args, { openAdmin: async () => this, onPause: () => this.advance(), ...environment });
+  }
+
+  /** Lets a second pass. */
+  advance(): void {
+    const { world } = this;
+    world.nowMs += 1_000;
+    if (world.nowMs > 60_000) throw new Error('the job does not end');
+    const active = world.state.brokers.active().map(({ brokerId }) => brokerId);
+    for (const brokerId of active) world.run(heartbeat(world, brokerId));
+    const { topics } = world.run({ kind: 'ListPartitionReassignments', topics: null })
+      .reply as Replies['ListPartitionReassignments'];
+    for (const { name, partitions } of topics) {
+      for (const { partition, replicas } of partitions) {
+        const isr = replicas.filter((id) => active.includes(id)).map((brokerId) => ({ brokerId, brokerEpoch: -1 }));
+        const leader = world.state.partitions.leaderOf(rowOf(must(world.state.topics.byName(name), name), partition));
+        world.run(newIsr(world, leader, name, partition, { isr }));
+      }
+    }
+    while (world.tick() !== null);
+  }
+
+  async replicas(name = 'orders'): Promise<readonly (readonly number[])[]> {
+    const { topics } = await this.execute({ kind: 'DescribeTopics', topics: [{ name }] });
+    return topics.flatMap((topic) => ('partitions' in topic ? topic.partitions.map(({ replicas }) => replicas) : []));
+  }
+}
+
+const ORDERS = [
+  [1, 2],
+  [2, 3],
+  [3, 1],
+  [1, 3],
+];
+
+/** Brokers 1, 2, … with these racks, of a release that knows move jobs. */
+function worldWith(racks: readonly (string | null)[]): World {
+  const world = activeWorld();
+  const features = [
+    { name: 'metadata.version', minVersion: 1, maxVersion: 30 },
+    { name: 'quorate.native', minVersion: 1, maxVersion: 1 },
+    { name: 'quorate.version', minVersion: 0, maxVersion: 1 },
+    { name: 'eligible.leader.replicas.version', minVersion: 0, maxVersion: 1 },
+    { name: 'kraft.version', minVersion: 0, maxVersion: 1 },
+  ];
+  for (const [index, rack] of racks.entries()) startBroker(world, index + 1, { rack, features });
+  return world;
+}
+
+function clusterOf(world: World = worldWith([null, null, null, null])): Cluster {
+  createTopic(world, 'orders', ORDERS);
+  return new Cluster(world);
+}
+
+const fence = ({ world }: Cluster, id: number): unknown => world.run({ ...heartbeat(world, id), wantFence: true });
+
+describe('brokers decommission', () => {
+  test('shows the plan, asks, empties the broker and marks it', async () => {
+    const cluster = clusterOf();
+    const { exitCode, out, err } = await cluster.run('brokers decommission 1', { inputs: 'y' });
+    expect(err).toMatch(/^1 +- +3 -> 0 +2 -> 0 +-$/m);
+    expect(err).toContain('The plan changes 3 partitions and copies 3 replicas without a throttle. Go on? [y/N]');
+    expect(err).toContain('note: the first job raises quorate.version');
+    expect(out).toMatch(/^Job 1 is complete: 3 of 3 moves in \d s.\nBroker 1 has no replicas, and can be stopped/);
+    expect(exitCode).toBe(0);
+    expect((await cluster.replicas()).flat()).not.toContain(1);
+    expect((await cluster.run('brokers list')).out).toMatch(/^1 .* unfenced,decommissioned .*\n2 .* unfenced {2}/m);
+    expect(JSON.parse((await cluster.run('brokers describe 1 -o json')).out).decommissioned).toBe(true);
+    const { proposed } = JSON.parse((await cluster.run('partitions reassign generate --topic orders -o json')).out);
+    expect(proposed.partitions.flatMap(({ replicas }: { replicas: number[] }) => replicas)).not.toContain(1);
+  });
+
+  test('changes nothing in a dry run, or if the answer is no', async () => {
+    const cluster = clusterOf();
+    const before = cluster.world.endOffset;
+    const { plan } = JSON.parse((await cluster.run('brokers decommission 1 --dry-run -o json')).out);
+    expect(plan.moves[0]).toEqual({ topic: 'orders', partition: 0, from: [1, 2], to: [4, 2], bytes: 0 });
+    expect((await cluster.run('brokers decommission 1', { inputs: 'n' })).exitCode).toBe(2);
+    expect(cluster.world.endOffset).toBe(before);
+  });
+
+  test('empties a broker that is gone', async () => {
+    const cluster = clusterOf();
+    fence(cluster, 1);
+    cluster.world.run({ kind: 'UnregisterBroker', brokerId: 1 });
+    expect((await cluster.run('brokers decommission 1')).exitCode).toBe(0);
+    expect((await cluster.replicas()).flat()).not.toContain(1);
+  });
+
+  test('is undone by recommission, which also cancels the job', async () => {
+    const cluster = clusterOf();
+    await cluster.run('brokers decommission 1 --no-follow');
+    expect((await cluster.run('brokers recommission 1 --dry-run')).out).toContain('Job 1 would be cancelled');
+    expect((await cluster.run('brokers recommission 1')).out).toContain('Job 1 is being cancelled');
+    expect(await cluster.run('jobs follow')).toMatchObject({
+      exitCode: 10,
+      out: expect.stringContaining('was cancelled'),
+    });
+    expect((await cluster.run('brokers list')).out).not.toContain('decommissioned');
+  });
+});
+
+describe('partitions rebalance', () => {
+  test('gives a new broker its share, and then has nothing to do', async () => {
+    const cluster = clusterOf();
+    const { exitCode, out, err } = await cluster.run('partitions rebalance -o json');
+    expect([exitCode, err, JSON.parse(out)]).toMatchObject([0, '', { jobId: 1, job: { state: 'COMPLETED' } }]);
+    expect((await cluster.replicas()).flat().sort()).toEqual([1, 1, 2, 2, 3, 3, 4, 4]);
+    expect((await cluster.run('partitions rebalance')).out).toBe('No move would make the brokers more even.\n');
+  });
+
+  test("weighs partitions by the sizes that Kafka's brokers report, and passes the throttle on", async () => {
+    const { world } = new KafkaWorld();
+    createTopic(world, 'orders', [[1], [1], [2], [2], [3], [3]]);
+    const ask = async (_login: unknown, query: string, places: readonly ReplicaPlace[]): Promise<number[]> =>
+      query === 'configs' ? [] : places.map(({ partition }) => ([6, 6, 1, 1, 2, 2][partition] ?? 0) * GIB);
+    const openBrokers = async () => ({ ask }) as Awaited<ReturnType<CliIo['openBrokers']>>;
+    const cluster = new Cluster(world);
+    const { err } = await cluster.run('partitions rebalance --throttle 1.5MiB/s', { openBrokers });
+    expect(err).toMatch(/^1 .* 12.0 GiB -> 6.0 GiB$/m);
+    expect(err).toMatch(/at up to 1.5 MiB\/s per broker\nJob 1: 0 of \d moves, 0 B of \d.0 GiB/);
+    expect((await cluster.run('jobs describe')).out).toContain('Throttle:  1.5 MiB/s per broker');
+  });
+
+  test('leaves out fenced brokers and their partitions, and says so', async () => {
+    const cluster = clusterOf();
+    fence(cluster, 2);
+    const { exitCode, err } = await cluster.run('partitions rebalance');
+    expect(err).toContain('note: broker 2 is fenced, so it gets no replicas');
+    expect(err).toContain('note: the plan leaves out 2 partitions, such as orders-0: broker 2 is fenced');
+    expect([exitCode, (await cluster.replicas()).slice(0, 2)]).toEqual([0, ORDERS.slice(0, 2)]);
+  });
+});
+
+describe('topics alter --replication-factor', () => {
+  test('raises and lowers the factor of the named topic, and keeps its preferred leaders', async () => {
+    const cluster = clusterOf();
+    createTopic(cluster.world, 'other', [[1, 2]]);
+    await cluster.run('topics alter --topic orders --replication-factor 3');
+    expect((await cluster.replicas()).map((ids) => [ids.length, ...ids.slice(0, 2)])).toEqual(
+      ORDERS.map((ids) => [3, ...ids]),
+    );
+    await cluster.run('topics alter --topic orders --replication-factor 1');
+    expect([await cluster.replicas(), await cluster.replicas('other')]).toEqual([[[1], [2], [3], [1]], [[1, 2]]]);
+    expect((await cluster.run('topics alter --topic none --replication-factor 1 --if-exists')).exitCode).toBe(0);
+  });
+
+  test('drops the replica on a fenced broker first', async () => {
+    const cluster = clusterOf();
+    fence(cluster, 1);
+    expect((await cluster.run('topics alter --topic orders --replication-factor 1')).exitCode).toBe(0);
+    expect(await cluster.replicas()).toEqual([[2], [2], [3], [3]]);
+  });
+
+  test('warns that a topic below its min.insync.replicas refuses writes while it is copied', async () => {
+    const cluster = clusterOf();
+    createTopic(cluster.world, 'single', [[1]]);
+    for (const topic of ['orders', 'single'])
+      await cluster.run(`configs alter --topic ${topic} --add-config min.insync.replicas=2`);
+    const { out } = await cluster.run('topics alter --topic orders,single --replication-factor 3 --dry-run');
+    expect(out).toContain('note: topic single has fewer replicas than min.insync.replicas');
+  });
+
+  test("rejects a factor below the min.insync.replicas in the brokers' files", async () => {
+    const cluster = new KafkaWorld();
+    cluster.settingsOf = (id) => ({ 'min.insync.replicas': id === 3 ? '2' : '1' });
+    createTopic(cluster.world, 'orders', [[1, 2]]);
+    const { exitCode, err } = await cluster.run('topics alter --topic orders --replication-factor 1');
+    expect([exitCode, err]).toEqual([1, expect.stringContaining('topic orders has min.insync.replicas=2')]);
+  });
+});
+
+describe('a command that starts a job', () => {
+  const moveByHand = ({ world }: Cluster): unknown =>
+    world.run({
+      kind: 'AlterPartitionReassignments',
+      topics: [{ name: 'orders', partitions: [{ partition: 1, replicas: [2, 1] }] }],
+      allowReplicationFactorChange: true,
+    });
+  type Case = [line: string, message: string, racks?: (string | null)[], prepare?: (cluster: Cluster) => unknown];
+  const NONE = [null, null, null, null];
+
+  test.each<Case>([
+    ['brokers decommission 9', 'broker 9 is not registered'],
+    ['brokers decommission 1 2 3', 'too few brokers: partition orders-0 (and 3 more) needs 2 brokers, but only 1'],
+    ['brokers decommission 1', 'too few racks: partition orders-0 (and 2 more)', ['a', 'b', 'b', 'b']],
+    ['brokers decommission 1', 'orders-0 cannot move: broker 2 is fenced', NONE, (cluster) => fence(cluster, 2)],
+    ['brokers decommission 1', 'orders-1 cannot move: it is being moved already', NONE, moveByHand],
+    ['brokers decommission 1', 'orders-0 cannot move: it has no leader', NONE, (one) => [fence(one, 2), fence(one, 1)]],
+    [
+      'brokers decommission 1',
+      'only one job runs at a time',
+      NONE,
+      (one) => one.run('partitions rebalance --no-follow'),
+    ],
+    ['partitions rebalance', 'broker 4 has no rack, but others do', ['a', 'b', 'c', null]],
+    ['partitions rebalance --throttle 5Mbit', 'allowed: at least 1024 bytes per second'],
+    ['topics alter --topic orders --replication-factor 5', 'needs 5 brokers, but only 4'],
+    ['topics alter --topic none --replication-factor 2', 'none'],
+    ['topics alter --topic orders --replication-factor 3 --partitions 9', 'cannot be used with --partitions'],
+    ['topics alter --topic orders --partitions 9 --throttle 1MB', 'need --replication-factor'],
+    ['topics alter --topic orders', 'give --partitions or --replication-factor'],
+  ])('rejects %s before anything moves, also in a dry run: %s', async (...[line, message, racks, prepare]) => {
+    const cluster = clusterOf(worldWith(racks ?? NONE));
+    await prepare?.(cluster);
+    const before = cluster.world.endOffset;
+    for (const flag of ['--dry-run', '--yes']) {
+      const { exitCode, err } = await cluster.run(`${line} ${flag}`);
+      expect(err).toContain(message);
+      expect(exitCode).not.toBe(0);
+    }
+    expect(cluster.world.endOffset).toBe(before);
+  });
+
+  test('accepts fewer racks with --disable-rack-aware', async () => {
+    const cluster = clusterOf(worldWith(['a', 'b', 'b', 'b']));
+    expect((await cluster.run('brokers decommission 1 --disable-rack-aware')).exitCode).toBe(0);
+  });
+
+  test('finds its job if the reply is lost, and follows it while no controller answers', async () => {
+    const cluster = clusterOf();
+    cluster.fault = { kind: 'StartMoveJob', error: new QuorateError('OUTCOME_UNKNOWN', 'lost'), isApplied: true };
+    const onPause = (): void => {
+      if (cluster.world.nowMs === 0)
+        cluster.fault = { kind: 'DescribeMoveJobs', error: new QuorateError('UNREACHABLE', 'no answer') };
+      cluster.advance();
+    };
+    const { exitCode, err } = await cluster.run('partitions rebalance', { onPause });
+    expect([exitCode, err]).toEqual([0, expect.stringContaining('waiting: no answer\n')]);
+  });
+
+  test('leaves the job running after Ctrl-C, and says so', async () => {
+    const cluster = clusterOf();
+    const user = new AbortController();
+    const { exitCode, err } = await cluster.run('partitions rebalance', {
+      interrupted: user.signal,
+      onPause: () => user.abort(),
+    });
+    expect([exitCode, err]).toEqual([
+      10,
+      expect.stringContaining("job 1 keeps running. Follow it with 'quorate jobs follow 1'"),
+    ]);
+    expect((await cluster.run('jobs list')).out).toMatch(/^1 +running .* rebalance$/m);
+    const lines = jsonLines((await cluster.run('jobs follow 1 -o json')).out);
+    expect([lines[0], lines.at(-1)]).toMatchObject([{ completedMoves: 0 }, { state: 'COMPLETED' }]);
+  });
+});
+
+test('jobs cancel undoes the moves in progress, and says that the broker stays decommissioned', async () => {
+  const cluster = clusterOf();
+  expect((await cluster.run('jobs cancel 1')).exitCode).toBe(4);
+  await cluster.run('brokers decommission 1 --no-follow');
+  cluster.advance();
+  await cluster.run('jobs cancel 1 --dry-run');
+  expect((await cluster.run('jobs describe 1')).out).toMatch(/State: +running\n.*Moving: +orders-0 from 1,2 to 4,2/s);
+  expect((await cluster.run('jobs cancel 1')).out).toContain('Broker 1 stays decommissioned');
+  cluster.world.nowMs += 1_000;
+  while (cluster.world.tick() !== null);
+  expect(await cluster.replicas()).toEqual(ORDERS);
+});
