@@ -17,6 +17,9 @@
  *   [validate] acls | remove-acls [topic:t…] [principal=p] [match|prefixed] [validate] elect preferred|unclean
  *   [topic-partition…] | elect designated <topic-partition>:<id>… explain [topic-partition…] [broker=id] topic <name> |
  *   topics | brokers [id…] | health
+ *
+ * Move jobs: `job <topic-partition>:<from>:<to>… [decommission=1,2] [throttle=n] [validate]`, `cancel-job <job>` and
+ * `recommission <id>`.
  */
 
 import { isFailure } from '../../src/base/error.ts';
@@ -43,6 +46,7 @@ import type {
   Reply,
 } from '../../src/schema/commands/commands.ts';
 import { Words } from '../fixtures/script-words.ts';
+import { jobLines, jobOf, moveText } from './moves/script-jobs.ts';
 import { brokerEpochOf, heartbeat, named, newIsr, registration, topic } from './requests.ts';
 import { type Done, World } from './world.ts';
 
@@ -210,6 +214,12 @@ export class Script {
         });
         return { kind: 'ListPartitionReassignments', topics: topics.length === 0 ? null : topics };
       }
+      case 'job':
+        return jobOf(words);
+      case 'cancel-job':
+        return { kind: 'CancelMoveJob', jobId: Number(first), validateOnly };
+      case 'recommission':
+        return { kind: 'RecommissionBroker', brokerId: Number(first), validateOnly };
       case 'features': {
         const upgradeType = words.flag('unsafe')
           ? 'UNSAFE_DOWNGRADE'
@@ -329,6 +339,8 @@ export class Script {
         .flatMap((one) => this.#record(one))
         .map((line) => `| ${line}`);
     }
+    if (record.kind === 'MoveJob') return jobLines(record);
+    if (record.kind === 'PlannedMove') return [`PlannedMove ${moveText(record)}`];
     const { kind, ...fields } = record;
     const { topicId, partition, ...others } = fields as Record<string, unknown>;
     const subject =
@@ -443,6 +455,8 @@ const OPTION_NAMES = [
   'quotaBurstSeconds',
   'defaultReplicationFactor',
   'defaultPartitions',
+  'maxMovesPerBroker',
+  'moveWaitTimeoutMs',
 ] as const;
 
 function optionOf(name: string, words: Words): [string, number][] {

@@ -26,7 +26,7 @@ export class World {
   readonly options: ControllerOptions;
   readonly controller: ControllerCore;
   readonly crashes: CrashDetector;
-  readonly watch = new HistoryWatch();
+  watch = new HistoryWatch();
   nowMs = 0;
   endOffset = 0;
   readonly #random: SeededRandom;

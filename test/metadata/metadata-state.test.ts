@@ -239,7 +239,7 @@ test('keeps snapshot slices similar in size when the state has large strings', (
 });
 
 test('the hash changes if one field of one partition changes', () => {
-  const state = replay(new RecordSource(5).take(60));
+  const state = replay(new RecordSource(5).take(200));
   const seen = new Set<string>([JSON.stringify(imageHash(state))]);
   const out = new Int32Array(1);
   const { found } = state.partitions.scanAll(0, state.partitions.rowEnd, out);

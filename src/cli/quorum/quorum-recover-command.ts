@@ -20,6 +20,7 @@ import { readNode } from '../read-config.ts';
 import { restoredPartitionsText, TRUST_ISR } from '../restored-partitions.ts';
 import { ALLOW_OLDER, checkLocalBroker } from '../snapshot/local-broker.ts';
 import { checkIdentity, inDirectory, readIdentity } from '../storage/format-node.ts';
+import { restoredJobText } from '../unfinished-moves.ts';
 import { refuseIfLed } from './live-quorum.ts';
 
 export const RECOVER = [
@@ -60,6 +61,7 @@ export async function recover({ io, print }: CliContext, options: OptionsOf<type
       ...lossText(plan),
       ...(done ? doneText(plan) : todoText(plan)),
       ...(done ? restoredPartitionsText(plan.found.state, options) : []),
+      ...(done ? restoredJobText(plan.found.state) : []),
     ]);
   } finally {
     lock.release();

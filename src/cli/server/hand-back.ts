@@ -14,6 +14,7 @@ import { refuseRestoredPartitions } from '../restored-partitions.ts';
 import { brokerHolder } from '../storage/broker-directories.ts';
 import { checkNotHeld, checkWritable, inDirectory } from '../storage/format-node.ts';
 import { nodeLines } from '../storage/state-text.ts';
+import { unfinishedMoveWarnings } from '../unfinished-moves.ts';
 import { handBackNode, isHandedBack, planHandBack, quorateFilesIn } from './hand-back-node.ts';
 import { refuseInterruptedMove } from './kafka-guard.ts';
 import { flushLayout, type NodeLayout, QUORATE_FOLDER } from './node-layout.ts';
@@ -56,6 +57,7 @@ export async function handBack(
   checkStopped(holderOf(dir));
   const { found, restoresKafkaLog } = inDirectory(source, () => planHandBack(layout, source));
   refuseRestoredPartitions(found.state);
+  for (const warning of unfinishedMoveWarnings(found.state)) io.err(warning);
   checkWritable(home, 'write to');
   const { end } = found;
   const { clusterId } = found.metaProperties;

@@ -18,6 +18,7 @@ import { argument } from '../options.ts';
 import { refuseRestoredPartitions } from '../restored-partitions.ts';
 import { checkNotHeld, checkWritable, inDirectory } from '../storage/format-node.ts';
 import { contentText } from '../storage/state-text.ts';
+import { unfinishedMoveWarnings } from '../unfinished-moves.ts';
 import { exportTarget, exportToDirectory } from './export-directory.ts';
 import { lackText, readSavedFile } from './saved-file.ts';
 
@@ -55,6 +56,7 @@ export async function exportToKafka(
     throw stateError(`${clusters}: format that with -t ${shellWord(source.clusterId)}`);
   }
   refuseRestoredPartitions(state);
+  for (const warning of unfinishedMoveWarnings(state)) io.err(warning);
   if (mayBeStale !== null) {
     const risk =
       "Kafka's controllers trust its ISRs, replicas and epochs: if these have changed since, messages can be lost";

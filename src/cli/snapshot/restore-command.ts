@@ -25,6 +25,7 @@ import { checkIdentity, checkWritable, formatRequest, inDirectory } from '../sto
 import { FIRST_VOTERS, type FormatPlan, planFormat } from '../storage/format-plan.ts';
 import { loadKafkaIdentity } from '../storage/kafka-identity.ts';
 import { contentText } from '../storage/state-text.ts';
+import { restoredJobText } from '../unfinished-moves.ts';
 import { ALLOW_OLDER, checkLocalBroker, positionText } from './local-broker.ts';
 import { brokersSource, fileSource, type RestoreSource } from './restore-source.ts';
 import { lackText } from './saved-file.ts';
@@ -113,6 +114,7 @@ export async function restore(
     `The log begins ${begins}`,
     ...source.nextSteps,
     ...restoredPartitionsText(state, options),
+    ...restoredJobText(state),
     ...toSet,
   ]);
 }

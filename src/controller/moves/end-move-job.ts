@@ -1,5 +1,6 @@
 /** Ends a job that has no active moves: drops its waiting moves, restores the rates, and stores the outcome. */
 import type { MoveJob, MoveJobState, MoveProblem } from '../../metadata/moves/move-records.ts';
+import { throttleRemovals } from '../../metadata/moves/throttles.ts';
 import type { MetadataRecord } from '../../metadata/records.ts';
 import { partitionOf } from '../../metadata/topics.ts';
 import type { Decision } from '../context.ts';
@@ -7,7 +8,6 @@ import { type TickOutcome, unit } from '../outcome.ts';
 import { inMoveBatches } from './move-batches.ts';
 import { MAX_PROBLEMS } from './move-round.ts';
 import { MOVED_BY_OTHERS } from './move-status.ts';
-import { Throttles } from './throttles.ts';
 
 /** The most rows that one scan finds. */
 const ROWS_PER_SCAN = 4096;
@@ -26,9 +26,7 @@ function* endRecords(decision: Decision, job: MoveJob): Generator<MetadataRecord
   const { count: replicasLeft, examples } = yield* findReplicasLeft(decision, job);
   for (const { topicId, partition } of state.plannedMoves.values())
     yield { kind: 'RemovePlannedMove', topicId, partition };
-  const throttles = new Throttles(state.configs, job);
-  throttles.restoreRates();
-  yield* throttles.records();
+  yield* throttleRemovals(state, job);
   yield {
     kind: 'MoveJob',
     ...job,

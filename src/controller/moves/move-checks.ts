@@ -1,7 +1,7 @@
 /** The rules for one move of a job. They are checked when the job starts, and again before the move begins. */
 import { type Failure, failure } from '../../base/error.ts';
 import type { PartitionMove } from '../../metadata/moves/move-records.ts';
-import { decommissionProblem } from '../../metadata/moves/move-tables.ts';
+import { decommissionProblem, gainedBy } from '../../metadata/moves/move-tables.ts';
 import { MAX_REPLICAS } from '../../metadata/partitions/isr-mask.ts';
 import { replicaListProblem } from '../../metadata/partitions/reassignment-checks.ts';
 import { minInsyncReplicas } from '../configs/replication-rules.ts';
@@ -9,16 +9,14 @@ import type { ControllerContext } from '../context.ts';
 
 type Context = Pick<ControllerContext, 'state' | 'options'>;
 
-/** The brokers that have to copy the partition. */
-export function gainedBy({ from, to }: PartitionMove): number[] {
-  return to.filter((brokerId) => !from.includes(brokerId));
-}
-
 export function isSameList(a: readonly number[], b: readonly number[]): boolean {
   return a.length === b.length && a.every((brokerId, at) => brokerId === b[at]);
 }
 
-/** Why the move is not allowed, without the name of its partition; or null. A broker that keeps its replica may be in any state. */
+/**
+ * Why the move is not allowed, without the name of its partition; or null. A broker that keeps its replica may be in
+ * any state.
+ */
 export function moveRuleProblem(context: Context, move: PartitionMove): Failure | null {
   const problem = listProblem(context, move);
   return problem === null ? factorProblem(context, move) : failure('INVALID_REPLICA_ASSIGNMENT', problem);

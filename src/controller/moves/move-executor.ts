@@ -1,12 +1,12 @@
 /**
- * Carries out the running move job, in rounds. All progress is in the metadata, so the next active controller continues the
- * job. Only the timers here are soft state.
+ * Carries out the running move job, in rounds. All progress is in the metadata, so the next active controller continues
+ * the job. Only the timers here are soft state.
  *
  * Invariants:
  * 1. A move is an ordinary reassignment, so its old replicas stay until all new ones are in sync.
  * 2. A move never leaves fewer replicas than min.insync.replicas, unless the partition had no more before.
  * 3. A move is undone only if that leaves as many replicas in sync as there are, or all old ones.
- * 4. A partition that somebody else has changed or is moving is skipped.
+ * 4. A partition that another client has changed or is moving is skipped.
  * 5. No move waits for a broker or a leader without a limit. A copy between available brokers may take any time.
  * 6. A job that has ended has no waiting moves, no active moves and no throttles.
  */
@@ -26,7 +26,10 @@ export class MoveExecutor {
   readonly #context: ControllerContext;
   #dueMs: number;
   #jobId = 0;
-  /** The position among the shards of the waiting moves. Their order is that of a hash, which spreads moves over brokers. */
+  /**
+   * The position among the shards of the waiting moves. Their order is that of a hash, which spreads moves over
+   * brokers.
+   */
   #nextShard = 0;
   /** Since when active moves have been blocked, by their keys. */
   #blockedSinceMs = new Map<string, number>();

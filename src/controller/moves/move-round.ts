@@ -2,21 +2,25 @@
 import { assertNever } from '../../base/assert.ts';
 import { sometimes } from '../../base/coverage.ts';
 import type { ActiveMove, MoveJob, MoveProblem, PlannedMove } from '../../metadata/moves/move-records.ts';
+import { gainedBy } from '../../metadata/moves/move-tables.ts';
+import { Throttles } from '../../metadata/moves/throttles.ts';
 import type { MetadataRecord, PartitionRecord } from '../../metadata/records.ts';
 import { rulesFor } from '../configs/replication-rules.ts';
 import type { Decision } from '../context.ts';
+import { valueSizeProblem } from '../kafka-size.ts';
 import { AcceptableReplicas } from '../partitions/acceptable-replicas.ts';
 import { cancelledGoal, reassignedGoal } from '../partitions/alter-partition-reassignments.ts';
 import { buildPartitionChange, goalOf, type PartitionGoal } from '../partitions/partition-change.ts';
 import { NewReplicas } from '../topics/new-partitions.ts';
-import { factorProblem, gainedBy, moveRuleProblem } from './move-checks.ts';
+import { factorProblem, moveRuleProblem } from './move-checks.ts';
 import { canUndo, type MoveStatus, obstacleOf, type SettledStatus, statusOf } from './move-status.ts';
-import { Throttles } from './throttles.ts';
 
 /** The most problems that a job keeps. Its record is written again in each round with progress. */
 export const MAX_PROBLEMS = 20;
 /** The most active moves in the whole cluster, for the same reason. */
 const MAX_ACTIVE_MOVES = 200;
+/** With small batches there are fewer, so that the job's record is only a small part of one. */
+const BATCH_BYTES_PER_MOVE = 2048;
 
 /** What a round did with a move. `blocked`: it waits for a broker or a leader. */
 export type MoveResult = 'ended' | 'active' | 'queued' | 'blocked';
@@ -43,7 +47,8 @@ export class MoveRound {
   }
 
   get isFull(): boolean {
-    return this.#active.length >= MAX_ACTIVE_MOVES;
+    const fitting = Math.ceil(this.#decision.options.maxBatchBytes / BATCH_BYTES_PER_MOVE);
+    return this.#active.length >= Math.min(MAX_ACTIVE_MOVES, fitting);
   }
 
   /** Continues an active move. `isOverdue`: it has been blocked for too long, and is given up if it still is. */
@@ -96,10 +101,11 @@ export class MoveRound {
     if (copyingBrokers(move, partition).some(isBusy)) return 'queued';
     const problem = moveRuleProblem(this.#decision, move);
     if (problem !== null) return this.#skip(move, problem.message);
-    const throttled = this.#throttles.add(move);
+    const throttled = this.#throttles.add(move, (name, value) => valueSizeProblem(name, value) === null);
     if (throttled === null) return this.#skip(move, "its topic's list of throttled replicas is full");
     const active = { ...move, ...throttled, isStarted: false };
-    // Within one update, Kafka's brokers apply partitions before settings. So a throttled move starts in the next round.
+    // Within one update, Kafka's brokers apply partitions before settings. So a throttled move starts in the next
+    // round.
     this.#keep(this.#throttles.appliesTo(move) ? active : this.#start(active, partition), partition);
     return 'active';
   }

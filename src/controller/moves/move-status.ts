@@ -1,16 +1,17 @@
 /** Compares a move with its partition, and says what can happen next. */
 import type { PlannedMove } from '../../metadata/moves/move-records.ts';
+import { gainedBy } from '../../metadata/moves/move-tables.ts';
 import { isDirectoryOnline } from '../../metadata/partitions/directory-table.ts';
 import type { ReadonlyState } from '../../metadata/readonly-state.ts';
 import type { PartitionRecord } from '../../metadata/records.ts';
 import { rowOf } from '../../metadata/topics.ts';
 import { partitionAt } from '../lookups.ts';
-import { gainedBy, isSameList } from './move-checks.ts';
+import { isSameList } from './move-checks.ts';
 
 /** The status of a move for which nothing is left to do. */
 export type SettledStatus =
   | { readonly kind: 'deleted' }
-  /** Somebody else has changed the replicas, or is changing them. */
+  /** Another client has changed the replicas, or is changing them. */
   | { readonly kind: 'foreign'; readonly reason: string }
   | { readonly kind: 'moved'; readonly partition: PartitionRecord };
 
@@ -19,7 +20,7 @@ export type MoveStatus = SettledStatus | { readonly kind: 'open'; readonly parti
 
 export const MOVED_BY_OTHERS = 'another reassignment is moving it';
 
-/** `isStarted`: whether the job has begun a reassignment. If not, an equal reassignment is somebody else's. */
+/** `isStarted`: whether the job has begun a reassignment. If not, an equal reassignment is another client's. */
 export function statusOf(state: ReadonlyState, move: PlannedMove, isStarted: boolean): MoveStatus {
   const topic = state.topics.byId(move.topicId);
   if (topic === undefined) return { kind: 'deleted' };
@@ -36,11 +37,13 @@ export function statusOf(state: ReadonlyState, move: PlannedMove, isStarted: boo
   }
   if (isSameList(replicas, move.to)) return { kind: 'moved', partition };
   if (!isStarted && isSameList(replicas, move.from)) return { kind: 'open', partition };
-  const what = isStarted ? 'somebody cancelled or replaced its move' : 'its replicas have changed since the plan';
+  const what = isStarted ? 'another client cancelled or replaced its move' : 'its replicas have changed since the plan';
   return { kind: 'foreign', reason: `${what}, and it is now on ${replicas.join(', ')}` };
 }
 
-/** Why the move cannot complete at present, or null. A reassignment completes only when all new replicas are in sync. */
+/**
+ * Why the move cannot complete at present, or null. A reassignment completes only when all new replicas are in sync.
+ */
 export function obstacleOf({ brokers }: ReadonlyState, move: PlannedMove, partition: PartitionRecord): string | null {
   if (partition.leader < 0) return 'it has no leader';
   for (const brokerId of move.to) {
@@ -54,8 +57,8 @@ export function obstacleOf({ brokers }: ReadonlyState, move: PlannedMove, partit
 }
 
 /**
- * Whether a reassignment can be cancelled without loss. That drops the new replicas. So none of them may be known to have all
- * records, unless all old replicas are in sync too. Without a leader, nobody knows which logs will be needed.
+ * Whether a reassignment can be cancelled without loss. That drops the new replicas. So none of them may be known to
+ * have all records, unless all old replicas are in sync too. Without a leader, nobody knows which logs will be needed.
  */
 export function canUndo({ replicas, addingReplicas, isr, elr, leader }: PartitionRecord): boolean {
   if (leader < 0) return false;

@@ -1,8 +1,8 @@
 /**
  * Starts a move job: checks the whole plan, and stores it with the marks of decommissioned brokers in one unit.
  *
- * The first job raises quorate.version. So nobody has to upgrade the feature by hand, and a cluster that has never run a job
- * can still go back to an earlier release.
+ * The first job raises quorate.version. So nobody has to upgrade the feature by hand, and a cluster that has never run
+ * a job can still go back to an earlier release.
  */
 import { type Failure, failure, isFailure } from '../../base/error.ts';
 import { MOVE_JOBS, QUORATE_VERSION } from '../../metadata/features.ts';

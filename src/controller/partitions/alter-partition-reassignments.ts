@@ -7,10 +7,10 @@
  */
 import { type Failure, failure, isFailure } from '../../base/error.ts';
 import type { Uuid } from '../../base/uuid.ts';
-import { decommissionProblem } from '../../metadata/moves/move-tables.ts';
 import {
   cancelLosesRecords,
   cancelProblem,
+  decommissionedTargetProblem,
   moveProblem,
   replicasToRemove,
 } from '../../metadata/partitions/reassignment-checks.ts';
@@ -92,7 +92,7 @@ class Reassignment {
       replicas === null
         ? cancelProblem(name, partition, brokers, electsUncleanly(this.#decision, topic.name))
         : (moveProblem(name, partition, replicas, brokers, this.#allowsOtherFactor) ??
-          decommissionedTargetProblem(this.#decision, name, partition, replicas));
+          decommissionedTargetProblem(this.#decision.state, name, partition, replicas));
     if (problem !== null) return problem;
     const goal = replicas === null ? cancelledGoal(partition) : reassignedGoal(partition, replicas, this.#newReplicas);
     const change = buildPartitionChange(
@@ -103,20 +103,6 @@ class Reassignment {
     if (change !== null) this.#builder.addChange(change);
     return null;
   }
-}
-
-/** Why the partition cannot get a new replica on one of these brokers; or null. It may keep those that it has. */
-function decommissionedTargetProblem(
-  { state }: Decision,
-  name: string,
-  partition: PartitionRecord,
-  target: readonly number[],
-): Failure | null {
-  const problem = decommissionProblem(
-    state,
-    target.filter((broker) => !partition.replicas.includes(broker)),
-  );
-  return problem === null ? null : failure('INVALID_REPLICA_ASSIGNMENT', `partition ${name}: ${problem}`);
 }
 
 /** The state during the reassignment: both new and old replicas, the new ones first. */

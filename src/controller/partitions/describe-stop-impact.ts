@@ -2,8 +2,8 @@
  * DescribeStopImpact: finds the partitions that would go offline or refuse writes if some brokers stopped now.
  *
  * Invariants:
- * 1. A partition counts only if the stop takes a replica from it: one in its ISR, or one on an unfenced broker, which may be
- *    catching up.
+ * 1. A partition counts only if the stop takes a replica from it: one in its ISR, or one on an unfenced broker, which
+ *    may be catching up.
  * 2. Only replicas on active brokers that keep running can lead or acknowledge writes afterwards.
  * 3. The totals are complete, also if the list of topics is cut.
  */

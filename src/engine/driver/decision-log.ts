@@ -1,6 +1,6 @@
 /**
- * Logs what the active controller did to brokers, leaders and move jobs, whatever caused it: one line for each decision, once it
- * is committed. Decisions that are undone before that are not logged.
+ * Logs what the active controller did to brokers, leaders and move jobs, whatever caused it: one line for each
+ * decision, once it is committed. Decisions that are undone before that are not logged.
  */
 
 import type { Offset } from '../../base/ids.ts';

@@ -5,8 +5,8 @@ import type { Uuid } from '../../base/uuid.ts';
 export type MoveJobType = 'DECOMMISSION' | 'REBALANCE' | 'REPLICATION_FACTOR' | 'HEALING';
 
 /**
- * A job that is RUNNING or CANCELLING has not ended. INCOMPLETE: a decommissioned broker still has replicas, or a job of
- * another type has skipped a partition that still exists.
+ * A job that is RUNNING or CANCELLING has not ended. INCOMPLETE: a decommissioned broker still has replicas, or a job
+ * of another type has skipped a partition that still exists.
  */
 export type MoveJobState = 'RUNNING' | 'CANCELLING' | 'COMPLETED' | 'INCOMPLETE' | 'CANCELLED';
 

@@ -1,7 +1,7 @@
 /** The tables of move jobs, their waiting moves, and decommissioned brokers. */
 import type { MapView } from '../cow-map.ts';
 import { EntityTable } from '../entity-tables.ts';
-import type { MoveJob, PlannedMove } from './move-records.ts';
+import type { MoveJob, PartitionMove, PlannedMove } from './move-records.ts';
 
 /** How many jobs are kept after they have ended. Readers of the log depend on this number, so it must not change. */
 const ENDED_JOBS = 20;
@@ -21,6 +21,11 @@ export function hasEnded({ state }: Pick<MoveJob, 'state'>): boolean {
 /** At most one job runs. One that has ended takes the place of an old one. */
 export class MoveJobTable extends EntityTable<MoveJob, JobId> {
   protected readonly keyOf = (job: JobId): string => (hasEnded(job) ? String(job.jobId % ENDED_JOBS) : RUNNING_KEY);
+}
+
+/** The brokers that have to copy the partition. */
+export function gainedBy({ from, to }: PartitionMove): number[] {
+  return to.filter((brokerId) => !from.includes(brokerId));
 }
 
 export function moveKey({ topicId, partition }: MoveId): string {
@@ -44,21 +49,21 @@ export function jobsNewestFirst({ moveJobs }: { readonly moveJobs: MapView<MoveJ
   return [...moveJobs.values()].sort((a, b) => b.jobId - a.jobId);
 }
 
-interface Marks {
+export interface DecommissionMarks {
   readonly decommissionedBrokers: MapView<DecommissionedBroker>;
 }
 
-export function isDecommissioned({ decommissionedBrokers }: Marks, brokerId: number): boolean {
+export function isDecommissioned({ decommissionedBrokers }: DecommissionMarks, brokerId: number): boolean {
   return decommissionedBrokers.size > 0 && decommissionedBrokers.has(String(brokerId));
 }
 
 /** In ascending order. */
-export function decommissionedBrokerIds({ decommissionedBrokers }: Marks): number[] {
+export function decommissionedBrokerIds({ decommissionedBrokers }: DecommissionMarks): number[] {
   return [...decommissionedBrokers.values()].map(({ brokerId }) => brokerId).sort((a, b) => a - b);
 }
 
 /** Why these brokers cannot all get a new replica, as text; null: none of them is decommissioned. */
-export function decommissionProblem(state: Marks, brokerIds: readonly number[]): string | null {
+export function decommissionProblem(state: DecommissionMarks, brokerIds: readonly number[]): string | null {
   const marked = brokerIds.find((brokerId) => isDecommissioned(state, brokerId));
   return marked === undefined ? null : `broker ${marked} is decommissioned; recommission it, or choose another`;
 }

@@ -1,6 +1,7 @@
 /** The rules for moving a partition. The controller applies them, and dry runs use them to predict its decision. */
 import { type Failure, failure } from '../../base/error.ts';
 import { acceptsNewReplicas, type BrokerRegistration } from '../brokers.ts';
+import { type DecommissionMarks, decommissionProblem } from '../moves/move-tables.ts';
 import type { PartitionRecord } from '../records.ts';
 import { isDirectoryOnline } from './directory-table.ts';
 import { MAX_REPLICAS } from './isr-mask.ts';
@@ -46,6 +47,18 @@ export function moveProblem(
   if (count <= MAX_REPLICAS) return null;
   const message = `partition ${name}: its ${count} old and new replicas exceed the maximum of ${MAX_REPLICAS}; reassign it in two steps`;
   return failure('INVALID_REPLICA_ASSIGNMENT', message);
+}
+
+/** Why the partition `name` cannot get a new replica on one of these brokers; or null. It may keep those it has. */
+export function decommissionedTargetProblem(
+  state: DecommissionMarks,
+  name: string,
+  { replicas }: Partition,
+  target: readonly number[],
+): Failure | null {
+  const gained = target.filter((broker) => !replicas.includes(broker));
+  const problem = decommissionProblem(state, gained);
+  return problem === null ? null : failure('INVALID_REPLICA_ASSIGNMENT', `partition ${name}: ${problem}`);
 }
 
 /**

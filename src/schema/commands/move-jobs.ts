@@ -21,8 +21,8 @@ export const MAX_MOVES_PER_JOB = 100_000;
 const partitionMove = message<PartitionMove>(PARTITION_MOVE);
 
 /**
- * Starts a job that moves replicas, a few partitions at a time. It fails with `REASSIGNMENT_IN_PROGRESS` while another job
- * runs. The first job raises the feature quorate.version to 1, or fails with `UNSUPPORTED_VERSION`.
+ * Starts a job that moves replicas, a few partitions at a time. It fails with `REASSIGNMENT_IN_PROGRESS` while another
+ * job runs. The first job raises the feature quorate.version to 1, or fails with `UNSUPPORTED_VERSION`.
  */
 export interface StartMoveJobCommand {
   readonly kind: 'StartMoveJob';
@@ -66,8 +66,8 @@ export const startMoveJob = change<StartMoveJobCommand, StartMoveJobReply>('Star
 });
 
 /**
- * Cancels the running job. It is CANCELLING until its moves in progress are undone and its throttles are removed. Completed
- * moves stay, and brokers stay decommissioned.
+ * Cancels the running job. It is CANCELLING until its moves in progress are undone and its throttles are removed.
+ * Completed moves stay, and brokers stay decommissioned.
  */
 export interface CancelMoveJobCommand {
   readonly kind: 'CancelMoveJob';

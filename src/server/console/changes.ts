@@ -18,6 +18,7 @@ import {
   CANCEL_LOSES_RECORDS,
   cancelLosesRecords,
   cancelProblem,
+  decommissionedTargetProblem,
   moveProblem,
 } from '../../metadata/partitions/reassignment-checks.ts';
 import type { ReadonlyState } from '../../metadata/readonly-state.ts';
@@ -221,7 +222,8 @@ async function movePartition(
   throwFailure(
     replicas === null
       ? cancelProblem(name, before, state.brokers, electsUncleanly(settings, topic))
-      : moveProblem(name, before, replicas, state.brokers, true),
+      : (moveProblem(name, before, replicas, state.brokers, true) ??
+          decommissionedTargetProblem(state, name, before, replicas)),
   );
   if (!dryRun) {
     const topics = [{ name: topic, partitions: [{ partition, replicas }] }];

@@ -3,6 +3,7 @@
  * A test compares them with a running controller.
  */
 import type { FencingCause } from '../../controller/brokers/broker-sessions.ts';
+import { runningJob } from '../../metadata/moves/move-tables.ts';
 import { NO_LEADER } from '../../metadata/records.ts';
 import type { RoleName } from '../../raft/events.ts';
 import type { Series } from './exposition.ts';
@@ -116,6 +117,14 @@ export const CONTROLLER_METRICS = {
   quorate_partitions_counted_timestamp_seconds: gauge(
     'When the partition problems were last counted. They are counted again when the metadata has changed.',
     ({ partitions }) => seconds(partitions.countedMs),
+  ),
+  quorate_moves_waiting: gauge(
+    'Partitions that the running move job has not begun to move.',
+    ({ state }) => state.plannedMoves.size,
+  ),
+  quorate_moves_in_progress: gauge(
+    'Partitions that the running move job is moving.',
+    ({ state }) => runningJob(state)?.activeMoves.length ?? 0,
   ),
   quorate_broker_fencings_total: counter(
     'How often this controller, as the active one, has fenced a broker.',

@@ -7,6 +7,8 @@ import type {
   MetadataRecord,
   PartitionChangeRecord,
 } from '../../../src/metadata/records.ts';
+import { jobOf, moveWorld } from '../../controller/moves/move-world.ts';
+import { createTopics, topic } from '../../controller/requests.ts';
 import { partitionChange, registrationChange } from '../../fixtures/records.ts';
 
 let lines: (readonly [string, unknown])[];
@@ -83,4 +85,20 @@ test('logs nothing if leadership is lost before the commit', () => {
   log.clear();
   log.stableTo(offset(9));
   expect(lines).toEqual([]);
+});
+
+test('logs the start and the end of a move job once, with what is left and why', () => {
+  const world = moveWorld();
+  createTopics(world, [topic('t', { assignments: [0, 1].map((partition) => ({ partition, replicas: [1, 2] })) })]);
+  const moves = [{ topic: 't', partition: 0, from: [1, 2], to: [2], bytes: 0 }];
+  const batches = [...world.run(jobOf(moves, { type: 'DECOMMISSION', brokerIds: [1] })).batches];
+  for (; world.nowMs < 500; world.nowMs += 100) batches.push(...(world.tick()?.batches ?? []));
+  for (const batch of batches) log.wrote(batch, offset(1));
+  log.stableTo(offset(1));
+  const problems = ['t-1: the plan did not move it; decommission the broker again'];
+  expect(lines.filter(([event]) => event !== 'leaders-moved')).toEqual([
+    ['broker-decommissioned', { brokerId: 1 }],
+    ['move-job-started', expect.objectContaining({ jobId: 1, type: 'DECOMMISSION', reason: 'a test' })],
+    ['move-job-ended', expect.objectContaining({ state: 'INCOMPLETE', completedMoves: 1, replicasLeft: 1, problems })],
+  ]);
 });

@@ -39,7 +39,7 @@ type Numbers = { readonly [name: string]: number | readonly [number, Numbers] };
 function fieldsOf(type: protobuf.Type): Numbers {
   const numbers = type.fieldsArray.map((field) => {
     const nested = field.resolve().resolvedType;
-    return [field.name, nested === null ? field.id : [field.id, fieldsOf(nested as protobuf.Type)]];
+    return [field.name, nested instanceof protobuf.Type ? [field.id, fieldsOf(nested)] : field.id];
   });
   return Object.fromEntries(numbers);
 }

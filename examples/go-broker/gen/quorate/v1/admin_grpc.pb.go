@@ -48,6 +48,10 @@ const (
 	AdminService_DescribeDelegationToken_FullMethodName      = "/quorate.v1.AdminService/DescribeDelegationToken"
 	AdminService_Explain_FullMethodName                      = "/quorate.v1.AdminService/Explain"
 	AdminService_DescribeStopImpact_FullMethodName           = "/quorate.v1.AdminService/DescribeStopImpact"
+	AdminService_StartMoveJob_FullMethodName                 = "/quorate.v1.AdminService/StartMoveJob"
+	AdminService_CancelMoveJob_FullMethodName                = "/quorate.v1.AdminService/CancelMoveJob"
+	AdminService_RecommissionBroker_FullMethodName           = "/quorate.v1.AdminService/RecommissionBroker"
+	AdminService_DescribeMoveJobs_FullMethodName             = "/quorate.v1.AdminService/DescribeMoveJobs"
 	AdminService_DescribeFeatures_FullMethodName             = "/quorate.v1.AdminService/DescribeFeatures"
 	AdminService_UpdateFeatures_FullMethodName               = "/quorate.v1.AdminService/UpdateFeatures"
 	AdminService_DescribeQuorum_FullMethodName               = "/quorate.v1.AdminService/DescribeQuorum"
@@ -110,6 +114,14 @@ type AdminServiceClient interface {
 	Explain(ctx context.Context, in *ExplainRequest, opts ...grpc.CallOption) (*ExplainResponse, error)
 	// Which partitions would go offline or refuse writes if some brokers stopped now.
 	DescribeStopImpact(ctx context.Context, in *DescribeStopImpactRequest, opts ...grpc.CallOption) (*DescribeStopImpactResponse, error)
+	// Starts a job in which the active controller moves replicas, a few partitions at a time.
+	StartMoveJob(ctx context.Context, in *StartMoveJobRequest, opts ...grpc.CallOption) (*StartMoveJobResponse, error)
+	// Cancels the running job. Completed moves stay, and brokers stay decommissioned.
+	CancelMoveJob(ctx context.Context, in *CancelMoveJobRequest, opts ...grpc.CallOption) (*CancelMoveJobResponse, error)
+	// Lets a decommissioned broker get replicas again, and cancels the job that is emptying it.
+	RecommissionBroker(ctx context.Context, in *RecommissionBrokerRequest, opts ...grpc.CallOption) (*RecommissionBrokerResponse, error)
+	// Lists the move jobs and the decommissioned brokers.
+	DescribeMoveJobs(ctx context.Context, in *DescribeMoveJobsRequest, opts ...grpc.CallOption) (*DescribeMoveJobsResponse, error)
 	// Which features there are, and at which levels.
 	DescribeFeatures(ctx context.Context, in *DescribeFeaturesRequest, opts ...grpc.CallOption) (*DescribeFeaturesResponse, error)
 	// Finalises features, metadata.version among them, at other levels.
@@ -408,6 +420,46 @@ func (c *adminServiceClient) DescribeStopImpact(ctx context.Context, in *Describ
 	return out, nil
 }
 
+func (c *adminServiceClient) StartMoveJob(ctx context.Context, in *StartMoveJobRequest, opts ...grpc.CallOption) (*StartMoveJobResponse, error) {
+	cOpts := append([]grpc.CallOption{grpc.StaticMethod()}, opts...)
+	out := new(StartMoveJobResponse)
+	err := c.cc.Invoke(ctx, AdminService_StartMoveJob_FullMethodName, in, out, cOpts...)
+	if err != nil {
+		return nil, err
+	}
+	return out, nil
+}
+
+func (c *adminServiceClient) CancelMoveJob(ctx context.Context, in *CancelMoveJobRequest, opts ...grpc.CallOption) (*CancelMoveJobResponse, error) {
+	cOpts := append([]grpc.CallOption{grpc.StaticMethod()}, opts...)
+	out := new(CancelMoveJobResponse)
+	err := c.cc.Invoke(ctx, AdminService_CancelMoveJob_FullMethodName, in, out, cOpts...)
+	if err != nil {
+		return nil, err
+	}
+	return out, nil
+}
+
+func (c *adminServiceClient) RecommissionBroker(ctx context.Context, in *RecommissionBrokerRequest, opts ...grpc.CallOption) (*RecommissionBrokerResponse, error) {
+	cOpts := append([]grpc.CallOption{grpc.StaticMethod()}, opts...)
+	out := new(RecommissionBrokerResponse)
+	err := c.cc.Invoke(ctx, AdminService_RecommissionBroker_FullMethodName, in, out, cOpts...)
+	if err != nil {
+		return nil, err
+	}
+	return out, nil
+}
+
+func (c *adminServiceClient) DescribeMoveJobs(ctx context.Context, in *DescribeMoveJobsRequest, opts ...grpc.CallOption) (*DescribeMoveJobsResponse, error) {
+	cOpts := append([]grpc.CallOption{grpc.StaticMethod()}, opts...)
+	out := new(DescribeMoveJobsResponse)
+	err := c.cc.Invoke(ctx, AdminService_DescribeMoveJobs_FullMethodName, in, out, cOpts...)
+	if err != nil {
+		return nil, err
+	}
+	return out, nil
+}
+
 func (c *adminServiceClient) DescribeFeatures(ctx context.Context, in *DescribeFeaturesRequest, opts ...grpc.CallOption) (*DescribeFeaturesResponse, error) {
 	cOpts := append([]grpc.CallOption{grpc.StaticMethod()}, opts...)
 	out := new(DescribeFeaturesResponse)
@@ -552,6 +604,14 @@ type AdminServiceServer interface {
 	Explain(context.Context, *ExplainRequest) (*ExplainResponse, error)
 	// Which partitions would go offline or refuse writes if some brokers stopped now.
 	DescribeStopImpact(context.Context, *DescribeStopImpactRequest) (*DescribeStopImpactResponse, error)
+	// Starts a job in which the active controller moves replicas, a few partitions at a time.
+	StartMoveJob(context.Context, *StartMoveJobRequest) (*StartMoveJobResponse, error)
+	// Cancels the running job. Completed moves stay, and brokers stay decommissioned.
+	CancelMoveJob(context.Context, *CancelMoveJobRequest) (*CancelMoveJobResponse, error)
+	// Lets a decommissioned broker get replicas again, and cancels the job that is emptying it.
+	RecommissionBroker(context.Context, *RecommissionBrokerRequest) (*RecommissionBrokerResponse, error)
+	// Lists the move jobs and the decommissioned brokers.
+	DescribeMoveJobs(context.Context, *DescribeMoveJobsRequest) (*DescribeMoveJobsResponse, error)
 	// Which features there are, and at which levels.
 	DescribeFeatures(context.Context, *DescribeFeaturesRequest) (*DescribeFeaturesResponse, error)
 	// Finalises features, metadata.version among them, at other levels.
@@ -660,6 +720,18 @@ func (UnimplementedAdminServiceServer) Explain(context.Context, *ExplainRequest)
 }
 func (UnimplementedAdminServiceServer) DescribeStopImpact(context.Context, *DescribeStopImpactRequest) (*DescribeStopImpactResponse, error) {
 	return nil, status.Error(codes.Unimplemented, "method DescribeStopImpact not implemented")
+}
+func (UnimplementedAdminServiceServer) StartMoveJob(context.Context, *StartMoveJobRequest) (*StartMoveJobResponse, error) {
+	return nil, status.Error(codes.Unimplemented, "method StartMoveJob not implemented")
+}
+func (UnimplementedAdminServiceServer) CancelMoveJob(context.Context, *CancelMoveJobRequest) (*CancelMoveJobResponse, error) {
+	return nil, status.Error(codes.Unimplemented, "method CancelMoveJob not implemented")
+}
+func (UnimplementedAdminServiceServer) RecommissionBroker(context.Context, *RecommissionBrokerRequest) (*RecommissionBrokerResponse, error) {
+	return nil, status.Error(codes.Unimplemented, "method RecommissionBroker not implemented")
+}
+func (UnimplementedAdminServiceServer) DescribeMoveJobs(context.Context, *DescribeMoveJobsRequest) (*DescribeMoveJobsResponse, error) {
+	return nil, status.Error(codes.Unimplemented, "method DescribeMoveJobs not implemented")
 }
 func (UnimplementedAdminServiceServer) DescribeFeatures(context.Context, *DescribeFeaturesRequest) (*DescribeFeaturesResponse, error) {
 	return nil, status.Error(codes.Unimplemented, "method DescribeFeatures not implemented")
@@ -1195,6 +1267,78 @@ func _AdminService_DescribeStopImpact_Handler(srv interface{}, ctx context.Conte
 	return interceptor(ctx, in, info, handler)
 }
 
+func _AdminService_StartMoveJob_Handler(srv interface{}, ctx context.Context, dec func(interface{}) error, interceptor grpc.UnaryServerInterceptor) (interface{}, error) {
+	in := new(StartMoveJobRequest)
+	if err := dec(in); err != nil {
+		return nil, err
+	}
+	if interceptor == nil {
+		return srv.(AdminServiceServer).StartMoveJob(ctx, in)
+	}
+	info := &grpc.UnaryServerInfo{
+		Server:     srv,
+		FullMethod: AdminService_StartMoveJob_FullMethodName,
+	}
+	handler := func(ctx context.Context, req interface{}) (interface{}, error) {
+		return srv.(AdminServiceServer).StartMoveJob(ctx, req.(*StartMoveJobRequest))
+	}
+	return interceptor(ctx, in, info, handler)
+}
+
+func _AdminService_CancelMoveJob_Handler(srv interface{}, ctx context.Context, dec func(interface{}) error, interceptor grpc.UnaryServerInterceptor) (interface{}, error) {
+	in := new(CancelMoveJobRequest)
+	if err := dec(in); err != nil {
+		return nil, err
+	}
+	if interceptor == nil {
+		return srv.(AdminServiceServer).CancelMoveJob(ctx, in)
+	}
+	info := &grpc.UnaryServerInfo{
+		Server:     srv,
+		FullMethod: AdminService_CancelMoveJob_FullMethodName,
+	}
+	handler := func(ctx context.Context, req interface{}) (interface{}, error) {
+		return srv.(AdminServiceServer).CancelMoveJob(ctx, req.(*CancelMoveJobRequest))
+	}
+	return interceptor(ctx, in, info, handler)
+}
+
+func _AdminService_RecommissionBroker_Handler(srv interface{}, ctx context.Context, dec func(interface{}) error, interceptor grpc.UnaryServerInterceptor) (interface{}, error) {
+	in := new(RecommissionBrokerRequest)
+	if err := dec(in); err != nil {
+		return nil, err
+	}
+	if interceptor == nil {
+		return srv.(AdminServiceServer).RecommissionBroker(ctx, in)
+	}
+	info := &grpc.UnaryServerInfo{
+		Server:     srv,
+		FullMethod: AdminService_RecommissionBroker_FullMethodName,
+	}
+	handler := func(ctx context.Context, req interface{}) (interface{}, error) {
+		return srv.(AdminServiceServer).RecommissionBroker(ctx, req.(*RecommissionBrokerRequest))
+	}
+	return interceptor(ctx, in, info, handler)
+}
+
+func _AdminService_DescribeMoveJobs_Handler(srv interface{}, ctx context.Context, dec func(interface{}) error, interceptor grpc.UnaryServerInterceptor) (interface{}, error) {
+	in := new(DescribeMoveJobsRequest)
+	if err := dec(in); err != nil {
+		return nil, err
+	}
+	if interceptor == nil {
+		return srv.(AdminServiceServer).DescribeMoveJobs(ctx, in)
+	}
+	info := &grpc.UnaryServerInfo{
+		Server:     srv,
+		FullMethod: AdminService_DescribeMoveJobs_FullMethodName,
+	}
+	handler := func(ctx context.Context, req interface{}) (interface{}, error) {
+		return srv.(AdminServiceServer).DescribeMoveJobs(ctx, req.(*DescribeMoveJobsRequest))
+	}
+	return interceptor(ctx, in, info, handler)
+}
+
 func _AdminService_DescribeFeatures_Handler(srv interface{}, ctx context.Context, dec func(interface{}) error, interceptor grpc.UnaryServerInterceptor) (interface{}, error) {
 	in := new(DescribeFeaturesRequest)
 	if err := dec(in); err != nil {
@@ -1460,6 +1604,22 @@ var AdminService_ServiceDesc = grpc.ServiceDesc{
 		{
 			MethodName: "DescribeStopImpact",
 			Handler:    _AdminService_DescribeStopImpact_Handler,
+		},
+		{
+			MethodName: "StartMoveJob",
+			Handler:    _AdminService_StartMoveJob_Handler,
+		},
+		{
+			MethodName: "CancelMoveJob",
+			Handler:    _AdminService_CancelMoveJob_Handler,
+		},
+		{
+			MethodName: "RecommissionBroker",
+			Handler:    _AdminService_RecommissionBroker_Handler,
+		},
+		{
+			MethodName: "DescribeMoveJobs",
+			Handler:    _AdminService_DescribeMoveJobs_Handler,
 		},
 		{
 			MethodName: "DescribeFeatures",

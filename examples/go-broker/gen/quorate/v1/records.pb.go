@@ -30,6 +30,121 @@ const (
 	_ = protoimpl.EnforceVersion(protoimpl.MaxVersion - 20)
 )
 
+type MoveJobType int32
+
+const (
+	MoveJobType_MOVE_JOB_TYPE_UNSPECIFIED        MoveJobType = 0
+	MoveJobType_MOVE_JOB_TYPE_DECOMMISSION       MoveJobType = 1
+	MoveJobType_MOVE_JOB_TYPE_REBALANCE          MoveJobType = 2
+	MoveJobType_MOVE_JOB_TYPE_REPLICATION_FACTOR MoveJobType = 3
+	MoveJobType_MOVE_JOB_TYPE_HEALING            MoveJobType = 4
+)
+
+// Enum value maps for MoveJobType.
+var (
+	MoveJobType_name = map[int32]string{
+		0: "MOVE_JOB_TYPE_UNSPECIFIED",
+		1: "MOVE_JOB_TYPE_DECOMMISSION",
+		2: "MOVE_JOB_TYPE_REBALANCE",
+		3: "MOVE_JOB_TYPE_REPLICATION_FACTOR",
+		4: "MOVE_JOB_TYPE_HEALING",
+	}
+	MoveJobType_value = map[string]int32{
+		"MOVE_JOB_TYPE_UNSPECIFIED":        0,
+		"MOVE_JOB_TYPE_DECOMMISSION":       1,
+		"MOVE_JOB_TYPE_REBALANCE":          2,
+		"MOVE_JOB_TYPE_REPLICATION_FACTOR": 3,
+		"MOVE_JOB_TYPE_HEALING":            4,
+	}
+)
+
+func (x MoveJobType) Enum() *MoveJobType {
+	p := new(MoveJobType)
+	*p = x
+	return p
+}
+
+func (x MoveJobType) String() string {
+	return protoimpl.X.EnumStringOf(x.Descriptor(), protoreflect.EnumNumber(x))
+}
+
+func (MoveJobType) Descriptor() protoreflect.EnumDescriptor {
+	return file_quorate_v1_records_proto_enumTypes[0].Descriptor()
+}
+
+func (MoveJobType) Type() protoreflect.EnumType {
+	return &file_quorate_v1_records_proto_enumTypes[0]
+}
+
+func (x MoveJobType) Number() protoreflect.EnumNumber {
+	return protoreflect.EnumNumber(x)
+}
+
+// Deprecated: Use MoveJobType.Descriptor instead.
+func (MoveJobType) EnumDescriptor() ([]byte, []int) {
+	return file_quorate_v1_records_proto_rawDescGZIP(), []int{0}
+}
+
+// A job that is running or cancelling has not ended.
+type MoveJobState int32
+
+const (
+	MoveJobState_MOVE_JOB_STATE_UNSPECIFIED MoveJobState = 0
+	MoveJobState_MOVE_JOB_STATE_RUNNING     MoveJobState = 1
+	MoveJobState_MOVE_JOB_STATE_CANCELLING  MoveJobState = 2
+	MoveJobState_MOVE_JOB_STATE_COMPLETED   MoveJobState = 3
+	// A decommissioned broker still has replicas, or a job of another type has skipped a partition that still exists.
+	MoveJobState_MOVE_JOB_STATE_INCOMPLETE MoveJobState = 4
+	MoveJobState_MOVE_JOB_STATE_CANCELLED  MoveJobState = 5
+)
+
+// Enum value maps for MoveJobState.
+var (
+	MoveJobState_name = map[int32]string{
+		0: "MOVE_JOB_STATE_UNSPECIFIED",
+		1: "MOVE_JOB_STATE_RUNNING",
+		2: "MOVE_JOB_STATE_CANCELLING",
+		3: "MOVE_JOB_STATE_COMPLETED",
+		4: "MOVE_JOB_STATE_INCOMPLETE",
+		5: "MOVE_JOB_STATE_CANCELLED",
+	}
+	MoveJobState_value = map[string]int32{
+		"MOVE_JOB_STATE_UNSPECIFIED": 0,
+		"MOVE_JOB_STATE_RUNNING":     1,
+		"MOVE_JOB_STATE_CANCELLING":  2,
+		"MOVE_JOB_STATE_COMPLETED":   3,
+		"MOVE_JOB_STATE_INCOMPLETE":  4,
+		"MOVE_JOB_STATE_CANCELLED":   5,
+	}
+)
+
+func (x MoveJobState) Enum() *MoveJobState {
+	p := new(MoveJobState)
+	*p = x
+	return p
+}
+
+func (x MoveJobState) String() string {
+	return protoimpl.X.EnumStringOf(x.Descriptor(), protoreflect.EnumNumber(x))
+}
+
+func (MoveJobState) Descriptor() protoreflect.EnumDescriptor {
+	return file_quorate_v1_records_proto_enumTypes[1].Descriptor()
+}
+
+func (MoveJobState) Type() protoreflect.EnumType {
+	return &file_quorate_v1_records_proto_enumTypes[1]
+}
+
+func (x MoveJobState) Number() protoreflect.EnumNumber {
+	return protoreflect.EnumNumber(x)
+}
+
+// Deprecated: Use MoveJobState.Descriptor instead.
+func (MoveJobState) EnumDescriptor() ([]byte, []int) {
+	return file_quorate_v1_records_proto_rawDescGZIP(), []int{1}
+}
+
 // The payload of one batch. A batch holds either metadata records or control records.
 type Records struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -114,6 +229,10 @@ type Record struct {
 	//	*Record_SnapshotFooter
 	//	*Record_KraftVersion
 	//	*Record_Voters
+	//	*Record_MoveJob
+	//	*Record_PlannedMove
+	//	*Record_RemovePlannedMove
+	//	*Record_BrokerDecommission
 	Kind          isRecord_Kind `protobuf_oneof:"kind"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -417,6 +536,42 @@ func (x *Record) GetVoters() *VotersRecord {
 	return nil
 }
 
+func (x *Record) GetMoveJob() *MoveJobRecord {
+	if x != nil {
+		if x, ok := x.Kind.(*Record_MoveJob); ok {
+			return x.MoveJob
+		}
+	}
+	return nil
+}
+
+func (x *Record) GetPlannedMove() *PlannedMoveRecord {
+	if x != nil {
+		if x, ok := x.Kind.(*Record_PlannedMove); ok {
+			return x.PlannedMove
+		}
+	}
+	return nil
+}
+
+func (x *Record) GetRemovePlannedMove() *RemovePlannedMoveRecord {
+	if x != nil {
+		if x, ok := x.Kind.(*Record_RemovePlannedMove); ok {
+			return x.RemovePlannedMove
+		}
+	}
+	return nil
+}
+
+func (x *Record) GetBrokerDecommission() *BrokerDecommissionRecord {
+	if x != nil {
+		if x, ok := x.Kind.(*Record_BrokerDecommission); ok {
+			return x.BrokerDecommission
+		}
+	}
+	return nil
+}
+
 type isRecord_Kind interface {
 	isRecord_Kind()
 }
@@ -537,6 +692,22 @@ type Record_Voters struct {
 	Voters *VotersRecord `protobuf:"bytes,54,opt,name=voters,proto3,oneof"`
 }
 
+type Record_MoveJob struct {
+	MoveJob *MoveJobRecord `protobuf:"bytes,100,opt,name=move_job,json=moveJob,proto3,oneof"`
+}
+
+type Record_PlannedMove struct {
+	PlannedMove *PlannedMoveRecord `protobuf:"bytes,101,opt,name=planned_move,json=plannedMove,proto3,oneof"`
+}
+
+type Record_RemovePlannedMove struct {
+	RemovePlannedMove *RemovePlannedMoveRecord `protobuf:"bytes,102,opt,name=remove_planned_move,json=removePlannedMove,proto3,oneof"`
+}
+
+type Record_BrokerDecommission struct {
+	BrokerDecommission *BrokerDecommissionRecord `protobuf:"bytes,103,opt,name=broker_decommission,json=brokerDecommission,proto3,oneof"`
+}
+
 func (*Record_RegisterBroker) isRecord_Kind() {}
 
 func (*Record_UnregisterBroker) isRecord_Kind() {}
@@ -594,6 +765,14 @@ func (*Record_SnapshotFooter) isRecord_Kind() {}
 func (*Record_KraftVersion) isRecord_Kind() {}
 
 func (*Record_Voters) isRecord_Kind() {}
+
+func (*Record_MoveJob) isRecord_Kind() {}
+
+func (*Record_PlannedMove) isRecord_Kind() {}
+
+func (*Record_RemovePlannedMove) isRecord_Kind() {}
+
+func (*Record_BrokerDecommission) isRecord_Kind() {}
 
 // A broker's registration; a later one of the same id replaces it.
 type RegisterBrokerRecord struct {
@@ -2780,6 +2959,452 @@ func (x *VotersRecord) GetRemoved() []*VoterKey {
 	return nil
 }
 
+// A partition that a job could not move.
+type MoveProblem struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Topic         string                 `protobuf:"bytes,1,opt,name=topic,proto3" json:"topic,omitempty"`
+	Partition     int32                  `protobuf:"varint,2,opt,name=partition,proto3" json:"partition,omitempty"`
+	Reason        string                 `protobuf:"bytes,3,opt,name=reason,proto3" json:"reason,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *MoveProblem) Reset() {
+	*x = MoveProblem{}
+	mi := &file_quorate_v1_records_proto_msgTypes[34]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *MoveProblem) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*MoveProblem) ProtoMessage() {}
+
+func (x *MoveProblem) ProtoReflect() protoreflect.Message {
+	mi := &file_quorate_v1_records_proto_msgTypes[34]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use MoveProblem.ProtoReflect.Descriptor instead.
+func (*MoveProblem) Descriptor() ([]byte, []int) {
+	return file_quorate_v1_records_proto_rawDescGZIP(), []int{34}
+}
+
+func (x *MoveProblem) GetTopic() string {
+	if x != nil {
+		return x.Topic
+	}
+	return ""
+}
+
+func (x *MoveProblem) GetPartition() int32 {
+	if x != nil {
+		return x.Partition
+	}
+	return 0
+}
+
+func (x *MoveProblem) GetReason() string {
+	if x != nil {
+		return x.Reason
+	}
+	return ""
+}
+
+// Starts a job in which the active controller moves replicas, or replaces what is stored about it. At most one job runs.
+// A job that has ended replaces the one whose id is lower by 20. Brokers need not act on any record of move jobs.
+type MoveJobRecord struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// Jobs are numbered from 1.
+	JobId uint32      `protobuf:"varint,1,opt,name=job_id,json=jobId,proto3" json:"job_id,omitempty"`
+	Type  MoveJobType `protobuf:"varint,2,opt,name=type,proto3,enum=quorate.v1.MoveJobType" json:"type,omitempty"`
+	// Why the job was started, for people.
+	Reason string `protobuf:"bytes,3,opt,name=reason,proto3" json:"reason,omitempty"`
+	// The brokers that a decommission empties.
+	BrokerIds []int32 `protobuf:"varint,4,rep,packed,name=broker_ids,json=brokerIds,proto3" json:"broker_ids,omitempty"`
+	// The limit for each broker, for sending and for receiving; 0: none.
+	ThrottleBytesPerSecond uint64       `protobuf:"varint,5,opt,name=throttle_bytes_per_second,json=throttleBytesPerSecond,proto3" json:"throttle_bytes_per_second,omitempty"`
+	State                  MoveJobState `protobuf:"varint,6,opt,name=state,proto3,enum=quorate.v1.MoveJobState" json:"state,omitempty"`
+	// Milliseconds since 1970. The end is 0 until the job ends.
+	StartTimestampMs uint64 `protobuf:"varint,7,opt,name=start_timestamp_ms,json=startTimestampMs,proto3" json:"start_timestamp_ms,omitempty"`
+	EndTimestampMs   uint64 `protobuf:"varint,8,opt,name=end_timestamp_ms,json=endTimestampMs,proto3" json:"end_timestamp_ms,omitempty"`
+	PlannedMoves     uint32 `protobuf:"varint,9,opt,name=planned_moves,json=plannedMoves,proto3" json:"planned_moves,omitempty"`
+	CompletedMoves   uint32 `protobuf:"varint,10,opt,name=completed_moves,json=completedMoves,proto3" json:"completed_moves,omitempty"`
+	SkippedMoves     uint32 `protobuf:"varint,11,opt,name=skipped_moves,json=skippedMoves,proto3" json:"skipped_moves,omitempty"`
+	// The plan's estimates of the bytes to copy for these moves.
+	PlannedBytes   uint64 `protobuf:"varint,12,opt,name=planned_bytes,json=plannedBytes,proto3" json:"planned_bytes,omitempty"`
+	CompletedBytes uint64 `protobuf:"varint,13,opt,name=completed_bytes,json=completedBytes,proto3" json:"completed_bytes,omitempty"`
+	SkippedBytes   uint64 `protobuf:"varint,14,opt,name=skipped_bytes,json=skippedBytes,proto3" json:"skipped_bytes,omitempty"`
+	// The number of replicas that were still on broker_ids when the job ended.
+	ReplicasLeft uint32 `protobuf:"varint,15,opt,name=replicas_left,json=replicasLeft,proto3" json:"replicas_left,omitempty"`
+	// At most 20 of the partitions that were skipped or left.
+	Problems    []*MoveProblem              `protobuf:"bytes,16,rep,name=problems,proto3" json:"problems,omitempty"`
+	ActiveMoves []*MoveJobRecord_ActiveMove `protobuf:"bytes,17,rep,name=active_moves,json=activeMoves,proto3" json:"active_moves,omitempty"`
+	// The brokers' throttled rates to restore when the job ends.
+	EarlierRates  []*MoveJobRecord_EarlierRate `protobuf:"bytes,18,rep,name=earlier_rates,json=earlierRates,proto3" json:"earlier_rates,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *MoveJobRecord) Reset() {
+	*x = MoveJobRecord{}
+	mi := &file_quorate_v1_records_proto_msgTypes[35]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *MoveJobRecord) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*MoveJobRecord) ProtoMessage() {}
+
+func (x *MoveJobRecord) ProtoReflect() protoreflect.Message {
+	mi := &file_quorate_v1_records_proto_msgTypes[35]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use MoveJobRecord.ProtoReflect.Descriptor instead.
+func (*MoveJobRecord) Descriptor() ([]byte, []int) {
+	return file_quorate_v1_records_proto_rawDescGZIP(), []int{35}
+}
+
+func (x *MoveJobRecord) GetJobId() uint32 {
+	if x != nil {
+		return x.JobId
+	}
+	return 0
+}
+
+func (x *MoveJobRecord) GetType() MoveJobType {
+	if x != nil {
+		return x.Type
+	}
+	return MoveJobType_MOVE_JOB_TYPE_UNSPECIFIED
+}
+
+func (x *MoveJobRecord) GetReason() string {
+	if x != nil {
+		return x.Reason
+	}
+	return ""
+}
+
+func (x *MoveJobRecord) GetBrokerIds() []int32 {
+	if x != nil {
+		return x.BrokerIds
+	}
+	return nil
+}
+
+func (x *MoveJobRecord) GetThrottleBytesPerSecond() uint64 {
+	if x != nil {
+		return x.ThrottleBytesPerSecond
+	}
+	return 0
+}
+
+func (x *MoveJobRecord) GetState() MoveJobState {
+	if x != nil {
+		return x.State
+	}
+	return MoveJobState_MOVE_JOB_STATE_UNSPECIFIED
+}
+
+func (x *MoveJobRecord) GetStartTimestampMs() uint64 {
+	if x != nil {
+		return x.StartTimestampMs
+	}
+	return 0
+}
+
+func (x *MoveJobRecord) GetEndTimestampMs() uint64 {
+	if x != nil {
+		return x.EndTimestampMs
+	}
+	return 0
+}
+
+func (x *MoveJobRecord) GetPlannedMoves() uint32 {
+	if x != nil {
+		return x.PlannedMoves
+	}
+	return 0
+}
+
+func (x *MoveJobRecord) GetCompletedMoves() uint32 {
+	if x != nil {
+		return x.CompletedMoves
+	}
+	return 0
+}
+
+func (x *MoveJobRecord) GetSkippedMoves() uint32 {
+	if x != nil {
+		return x.SkippedMoves
+	}
+	return 0
+}
+
+func (x *MoveJobRecord) GetPlannedBytes() uint64 {
+	if x != nil {
+		return x.PlannedBytes
+	}
+	return 0
+}
+
+func (x *MoveJobRecord) GetCompletedBytes() uint64 {
+	if x != nil {
+		return x.CompletedBytes
+	}
+	return 0
+}
+
+func (x *MoveJobRecord) GetSkippedBytes() uint64 {
+	if x != nil {
+		return x.SkippedBytes
+	}
+	return 0
+}
+
+func (x *MoveJobRecord) GetReplicasLeft() uint32 {
+	if x != nil {
+		return x.ReplicasLeft
+	}
+	return 0
+}
+
+func (x *MoveJobRecord) GetProblems() []*MoveProblem {
+	if x != nil {
+		return x.Problems
+	}
+	return nil
+}
+
+func (x *MoveJobRecord) GetActiveMoves() []*MoveJobRecord_ActiveMove {
+	if x != nil {
+		return x.ActiveMoves
+	}
+	return nil
+}
+
+func (x *MoveJobRecord) GetEarlierRates() []*MoveJobRecord_EarlierRate {
+	if x != nil {
+		return x.EarlierRates
+	}
+	return nil
+}
+
+// Adds a waiting move to the running job.
+type PlannedMoveRecord struct {
+	state     protoimpl.MessageState `protogen:"open.v1"`
+	Topic     string                 `protobuf:"bytes,1,opt,name=topic,proto3" json:"topic,omitempty"`
+	Partition int32                  `protobuf:"varint,2,opt,name=partition,proto3" json:"partition,omitempty"`
+	// The replicas that the plan is based on, in order. If the partition has others, the move is skipped.
+	From []int32 `protobuf:"varint,3,rep,packed,name=from,proto3" json:"from,omitempty"`
+	// The new replicas, with the preferred leader first.
+	To []int32 `protobuf:"varint,4,rep,packed,name=to,proto3" json:"to,omitempty"`
+	// An estimate of the bytes to copy; 0: not known.
+	Bytes         uint64 `protobuf:"varint,5,opt,name=bytes,proto3" json:"bytes,omitempty"`
+	TopicId       []byte `protobuf:"bytes,6,opt,name=topic_id,json=topicId,proto3" json:"topic_id,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *PlannedMoveRecord) Reset() {
+	*x = PlannedMoveRecord{}
+	mi := &file_quorate_v1_records_proto_msgTypes[36]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *PlannedMoveRecord) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*PlannedMoveRecord) ProtoMessage() {}
+
+func (x *PlannedMoveRecord) ProtoReflect() protoreflect.Message {
+	mi := &file_quorate_v1_records_proto_msgTypes[36]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use PlannedMoveRecord.ProtoReflect.Descriptor instead.
+func (*PlannedMoveRecord) Descriptor() ([]byte, []int) {
+	return file_quorate_v1_records_proto_rawDescGZIP(), []int{36}
+}
+
+func (x *PlannedMoveRecord) GetTopic() string {
+	if x != nil {
+		return x.Topic
+	}
+	return ""
+}
+
+func (x *PlannedMoveRecord) GetPartition() int32 {
+	if x != nil {
+		return x.Partition
+	}
+	return 0
+}
+
+func (x *PlannedMoveRecord) GetFrom() []int32 {
+	if x != nil {
+		return x.From
+	}
+	return nil
+}
+
+func (x *PlannedMoveRecord) GetTo() []int32 {
+	if x != nil {
+		return x.To
+	}
+	return nil
+}
+
+func (x *PlannedMoveRecord) GetBytes() uint64 {
+	if x != nil {
+		return x.Bytes
+	}
+	return 0
+}
+
+func (x *PlannedMoveRecord) GetTopicId() []byte {
+	if x != nil {
+		return x.TopicId
+	}
+	return nil
+}
+
+// Removes a waiting move, because it has become active or will not be made.
+type RemovePlannedMoveRecord struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	TopicId       []byte                 `protobuf:"bytes,1,opt,name=topic_id,json=topicId,proto3" json:"topic_id,omitempty"`
+	Partition     int32                  `protobuf:"varint,2,opt,name=partition,proto3" json:"partition,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *RemovePlannedMoveRecord) Reset() {
+	*x = RemovePlannedMoveRecord{}
+	mi := &file_quorate_v1_records_proto_msgTypes[37]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *RemovePlannedMoveRecord) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*RemovePlannedMoveRecord) ProtoMessage() {}
+
+func (x *RemovePlannedMoveRecord) ProtoReflect() protoreflect.Message {
+	mi := &file_quorate_v1_records_proto_msgTypes[37]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use RemovePlannedMoveRecord.ProtoReflect.Descriptor instead.
+func (*RemovePlannedMoveRecord) Descriptor() ([]byte, []int) {
+	return file_quorate_v1_records_proto_rawDescGZIP(), []int{37}
+}
+
+func (x *RemovePlannedMoveRecord) GetTopicId() []byte {
+	if x != nil {
+		return x.TopicId
+	}
+	return nil
+}
+
+func (x *RemovePlannedMoveRecord) GetPartition() int32 {
+	if x != nil {
+		return x.Partition
+	}
+	return 0
+}
+
+// Marks a broker as decommissioned, so that it gets no new replicas, or removes the mark.
+type BrokerDecommissionRecord struct {
+	state          protoimpl.MessageState `protogen:"open.v1"`
+	BrokerId       int32                  `protobuf:"varint,1,opt,name=broker_id,json=brokerId,proto3" json:"broker_id,omitempty"`
+	Decommissioned bool                   `protobuf:"varint,2,opt,name=decommissioned,proto3" json:"decommissioned,omitempty"`
+	unknownFields  protoimpl.UnknownFields
+	sizeCache      protoimpl.SizeCache
+}
+
+func (x *BrokerDecommissionRecord) Reset() {
+	*x = BrokerDecommissionRecord{}
+	mi := &file_quorate_v1_records_proto_msgTypes[38]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *BrokerDecommissionRecord) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*BrokerDecommissionRecord) ProtoMessage() {}
+
+func (x *BrokerDecommissionRecord) ProtoReflect() protoreflect.Message {
+	mi := &file_quorate_v1_records_proto_msgTypes[38]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use BrokerDecommissionRecord.ProtoReflect.Descriptor instead.
+func (*BrokerDecommissionRecord) Descriptor() ([]byte, []int) {
+	return file_quorate_v1_records_proto_rawDescGZIP(), []int{38}
+}
+
+func (x *BrokerDecommissionRecord) GetBrokerId() int32 {
+	if x != nil {
+		return x.BrokerId
+	}
+	return 0
+}
+
+func (x *BrokerDecommissionRecord) GetDecommissioned() bool {
+	if x != nil {
+		return x.Decommissioned
+	}
+	return false
+}
+
 // Where clients reach the broker.
 type RegisterBrokerRecord_Listener struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
@@ -2794,7 +3419,7 @@ type RegisterBrokerRecord_Listener struct {
 
 func (x *RegisterBrokerRecord_Listener) Reset() {
 	*x = RegisterBrokerRecord_Listener{}
-	mi := &file_quorate_v1_records_proto_msgTypes[34]
+	mi := &file_quorate_v1_records_proto_msgTypes[39]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2806,7 +3431,7 @@ func (x *RegisterBrokerRecord_Listener) String() string {
 func (*RegisterBrokerRecord_Listener) ProtoMessage() {}
 
 func (x *RegisterBrokerRecord_Listener) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_records_proto_msgTypes[34]
+	mi := &file_quorate_v1_records_proto_msgTypes[39]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2862,7 +3487,7 @@ type RegisterBrokerRecord_Feature struct {
 
 func (x *RegisterBrokerRecord_Feature) Reset() {
 	*x = RegisterBrokerRecord_Feature{}
-	mi := &file_quorate_v1_records_proto_msgTypes[35]
+	mi := &file_quorate_v1_records_proto_msgTypes[40]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2874,7 +3499,7 @@ func (x *RegisterBrokerRecord_Feature) String() string {
 func (*RegisterBrokerRecord_Feature) ProtoMessage() {}
 
 func (x *RegisterBrokerRecord_Feature) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_records_proto_msgTypes[35]
+	mi := &file_quorate_v1_records_proto_msgTypes[40]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2923,7 +3548,7 @@ type ClientQuotaRecord_EntityPart struct {
 
 func (x *ClientQuotaRecord_EntityPart) Reset() {
 	*x = ClientQuotaRecord_EntityPart{}
-	mi := &file_quorate_v1_records_proto_msgTypes[36]
+	mi := &file_quorate_v1_records_proto_msgTypes[41]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2935,7 +3560,7 @@ func (x *ClientQuotaRecord_EntityPart) String() string {
 func (*ClientQuotaRecord_EntityPart) ProtoMessage() {}
 
 func (x *ClientQuotaRecord_EntityPart) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_records_proto_msgTypes[36]
+	mi := &file_quorate_v1_records_proto_msgTypes[41]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2980,7 +3605,7 @@ type VotersRecord_Voter struct {
 
 func (x *VotersRecord_Voter) Reset() {
 	*x = VotersRecord_Voter{}
-	mi := &file_quorate_v1_records_proto_msgTypes[37]
+	mi := &file_quorate_v1_records_proto_msgTypes[42]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2992,7 +3617,7 @@ func (x *VotersRecord_Voter) String() string {
 func (*VotersRecord_Voter) ProtoMessage() {}
 
 func (x *VotersRecord_Voter) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_records_proto_msgTypes[37]
+	mi := &file_quorate_v1_records_proto_msgTypes[42]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3055,7 +3680,7 @@ type VotersRecord_Endpoint struct {
 
 func (x *VotersRecord_Endpoint) Reset() {
 	*x = VotersRecord_Endpoint{}
-	mi := &file_quorate_v1_records_proto_msgTypes[38]
+	mi := &file_quorate_v1_records_proto_msgTypes[43]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3067,7 +3692,7 @@ func (x *VotersRecord_Endpoint) String() string {
 func (*VotersRecord_Endpoint) ProtoMessage() {}
 
 func (x *VotersRecord_Endpoint) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_records_proto_msgTypes[38]
+	mi := &file_quorate_v1_records_proto_msgTypes[43]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3104,6 +3729,179 @@ func (x *VotersRecord_Endpoint) GetPort() uint32 {
 	return 0
 }
 
+// A move that the controller is working on. The first fields are those of PlannedMoveRecord.
+type MoveJobRecord_ActiveMove struct {
+	state     protoimpl.MessageState `protogen:"open.v1"`
+	Topic     string                 `protobuf:"bytes,1,opt,name=topic,proto3" json:"topic,omitempty"`
+	Partition int32                  `protobuf:"varint,2,opt,name=partition,proto3" json:"partition,omitempty"`
+	From      []int32                `protobuf:"varint,3,rep,packed,name=from,proto3" json:"from,omitempty"`
+	To        []int32                `protobuf:"varint,4,rep,packed,name=to,proto3" json:"to,omitempty"`
+	Bytes     uint64                 `protobuf:"varint,5,opt,name=bytes,proto3" json:"bytes,omitempty"`
+	TopicId   []byte                 `protobuf:"bytes,6,opt,name=topic_id,json=topicId,proto3" json:"topic_id,omitempty"`
+	// Whether its reassignment has begun. Its throttle is set before that.
+	IsStarted bool `protobuf:"varint,7,opt,name=is_started,json=isStarted,proto3" json:"is_started,omitempty"`
+	// The brokers that the job has added for this partition to the topic's lists of throttled replicas.
+	ThrottledLeaders   []int32 `protobuf:"varint,8,rep,packed,name=throttled_leaders,json=throttledLeaders,proto3" json:"throttled_leaders,omitempty"`
+	ThrottledFollowers []int32 `protobuf:"varint,9,rep,packed,name=throttled_followers,json=throttledFollowers,proto3" json:"throttled_followers,omitempty"`
+	unknownFields      protoimpl.UnknownFields
+	sizeCache          protoimpl.SizeCache
+}
+
+func (x *MoveJobRecord_ActiveMove) Reset() {
+	*x = MoveJobRecord_ActiveMove{}
+	mi := &file_quorate_v1_records_proto_msgTypes[44]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *MoveJobRecord_ActiveMove) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*MoveJobRecord_ActiveMove) ProtoMessage() {}
+
+func (x *MoveJobRecord_ActiveMove) ProtoReflect() protoreflect.Message {
+	mi := &file_quorate_v1_records_proto_msgTypes[44]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use MoveJobRecord_ActiveMove.ProtoReflect.Descriptor instead.
+func (*MoveJobRecord_ActiveMove) Descriptor() ([]byte, []int) {
+	return file_quorate_v1_records_proto_rawDescGZIP(), []int{35, 0}
+}
+
+func (x *MoveJobRecord_ActiveMove) GetTopic() string {
+	if x != nil {
+		return x.Topic
+	}
+	return ""
+}
+
+func (x *MoveJobRecord_ActiveMove) GetPartition() int32 {
+	if x != nil {
+		return x.Partition
+	}
+	return 0
+}
+
+func (x *MoveJobRecord_ActiveMove) GetFrom() []int32 {
+	if x != nil {
+		return x.From
+	}
+	return nil
+}
+
+func (x *MoveJobRecord_ActiveMove) GetTo() []int32 {
+	if x != nil {
+		return x.To
+	}
+	return nil
+}
+
+func (x *MoveJobRecord_ActiveMove) GetBytes() uint64 {
+	if x != nil {
+		return x.Bytes
+	}
+	return 0
+}
+
+func (x *MoveJobRecord_ActiveMove) GetTopicId() []byte {
+	if x != nil {
+		return x.TopicId
+	}
+	return nil
+}
+
+func (x *MoveJobRecord_ActiveMove) GetIsStarted() bool {
+	if x != nil {
+		return x.IsStarted
+	}
+	return false
+}
+
+func (x *MoveJobRecord_ActiveMove) GetThrottledLeaders() []int32 {
+	if x != nil {
+		return x.ThrottledLeaders
+	}
+	return nil
+}
+
+func (x *MoveJobRecord_ActiveMove) GetThrottledFollowers() []int32 {
+	if x != nil {
+		return x.ThrottledFollowers
+	}
+	return nil
+}
+
+type MoveJobRecord_EarlierRate struct {
+	state    protoimpl.MessageState `protogen:"open.v1"`
+	BrokerId int32                  `protobuf:"varint,1,opt,name=broker_id,json=brokerId,proto3" json:"broker_id,omitempty"`
+	// The name of the setting.
+	Name string `protobuf:"bytes,2,opt,name=name,proto3" json:"name,omitempty"`
+	// Left out: it was not set.
+	Value         *string `protobuf:"bytes,3,opt,name=value,proto3,oneof" json:"value,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *MoveJobRecord_EarlierRate) Reset() {
+	*x = MoveJobRecord_EarlierRate{}
+	mi := &file_quorate_v1_records_proto_msgTypes[45]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *MoveJobRecord_EarlierRate) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*MoveJobRecord_EarlierRate) ProtoMessage() {}
+
+func (x *MoveJobRecord_EarlierRate) ProtoReflect() protoreflect.Message {
+	mi := &file_quorate_v1_records_proto_msgTypes[45]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use MoveJobRecord_EarlierRate.ProtoReflect.Descriptor instead.
+func (*MoveJobRecord_EarlierRate) Descriptor() ([]byte, []int) {
+	return file_quorate_v1_records_proto_rawDescGZIP(), []int{35, 1}
+}
+
+func (x *MoveJobRecord_EarlierRate) GetBrokerId() int32 {
+	if x != nil {
+		return x.BrokerId
+	}
+	return 0
+}
+
+func (x *MoveJobRecord_EarlierRate) GetName() string {
+	if x != nil {
+		return x.Name
+	}
+	return ""
+}
+
+func (x *MoveJobRecord_EarlierRate) GetValue() string {
+	if x != nil && x.Value != nil {
+		return *x.Value
+	}
+	return ""
+}
+
 var File_quorate_v1_records_proto protoreflect.FileDescriptor
 
 const file_quorate_v1_records_proto_rawDesc = "" +
@@ -3111,7 +3909,7 @@ const file_quorate_v1_records_proto_rawDesc = "" +
 	"\x18quorate/v1/records.proto\x12\n" +
 	"quorate.v1\"7\n" +
 	"\aRecords\x12,\n" +
-	"\arecords\x18\x01 \x03(\v2\x12.quorate.v1.RecordR\arecords\"\xb4\x11\n" +
+	"\arecords\x18\x01 \x03(\v2\x12.quorate.v1.RecordR\arecords\"\xe0\x13\n" +
 	"\x06Record\x12K\n" +
 	"\x0fregister_broker\x18\x01 \x01(\v2 .quorate.v1.RegisterBrokerRecordH\x00R\x0eregisterBroker\x12Q\n" +
 	"\x11unregister_broker\x18\x02 \x01(\v2\".quorate.v1.UnregisterBrokerRecordH\x00R\x10unregisterBroker\x12/\n" +
@@ -3144,7 +3942,11 @@ const file_quorate_v1_records_proto_rawDesc = "" +
 	"\x0fsnapshot_header\x183 \x01(\v2 .quorate.v1.SnapshotHeaderRecordH\x00R\x0esnapshotHeader\x12K\n" +
 	"\x0fsnapshot_footer\x184 \x01(\v2 .quorate.v1.SnapshotFooterRecordH\x00R\x0esnapshotFooter\x12E\n" +
 	"\rkraft_version\x185 \x01(\v2\x1e.quorate.v1.KRaftVersionRecordH\x00R\fkraftVersion\x122\n" +
-	"\x06voters\x186 \x01(\v2\x18.quorate.v1.VotersRecordH\x00R\x06votersB\x06\n" +
+	"\x06voters\x186 \x01(\v2\x18.quorate.v1.VotersRecordH\x00R\x06voters\x126\n" +
+	"\bmove_job\x18d \x01(\v2\x19.quorate.v1.MoveJobRecordH\x00R\amoveJob\x12B\n" +
+	"\fplanned_move\x18e \x01(\v2\x1d.quorate.v1.PlannedMoveRecordH\x00R\vplannedMove\x12U\n" +
+	"\x13remove_planned_move\x18f \x01(\v2#.quorate.v1.RemovePlannedMoveRecordH\x00R\x11removePlannedMove\x12W\n" +
+	"\x13broker_decommission\x18g \x01(\v2$.quorate.v1.BrokerDecommissionRecordH\x00R\x12brokerDecommissionB\x06\n" +
 	"\x04kind\"\x99\x05\n" +
 	"\x14RegisterBrokerRecord\x12\x1b\n" +
 	"\tbroker_id\x18\x01 \x01(\x05R\bbrokerId\x12%\n" +
@@ -3357,7 +4159,75 @@ const file_quorate_v1_records_proto_rawDesc = "" +
 	"\bEndpoint\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12\x12\n" +
 	"\x04host\x18\x02 \x01(\tR\x04host\x12\x12\n" +
-	"\x04port\x18\x03 \x01(\rR\x04portB\x9f\x01\n" +
+	"\x04port\x18\x03 \x01(\rR\x04port\"Y\n" +
+	"\vMoveProblem\x12\x14\n" +
+	"\x05topic\x18\x01 \x01(\tR\x05topic\x12\x1c\n" +
+	"\tpartition\x18\x02 \x01(\x05R\tpartition\x12\x16\n" +
+	"\x06reason\x18\x03 \x01(\tR\x06reason\"\x9c\t\n" +
+	"\rMoveJobRecord\x12\x15\n" +
+	"\x06job_id\x18\x01 \x01(\rR\x05jobId\x12+\n" +
+	"\x04type\x18\x02 \x01(\x0e2\x17.quorate.v1.MoveJobTypeR\x04type\x12\x16\n" +
+	"\x06reason\x18\x03 \x01(\tR\x06reason\x12\x1d\n" +
+	"\n" +
+	"broker_ids\x18\x04 \x03(\x05R\tbrokerIds\x129\n" +
+	"\x19throttle_bytes_per_second\x18\x05 \x01(\x04R\x16throttleBytesPerSecond\x12.\n" +
+	"\x05state\x18\x06 \x01(\x0e2\x18.quorate.v1.MoveJobStateR\x05state\x12,\n" +
+	"\x12start_timestamp_ms\x18\a \x01(\x04R\x10startTimestampMs\x12(\n" +
+	"\x10end_timestamp_ms\x18\b \x01(\x04R\x0eendTimestampMs\x12#\n" +
+	"\rplanned_moves\x18\t \x01(\rR\fplannedMoves\x12'\n" +
+	"\x0fcompleted_moves\x18\n" +
+	" \x01(\rR\x0ecompletedMoves\x12#\n" +
+	"\rskipped_moves\x18\v \x01(\rR\fskippedMoves\x12#\n" +
+	"\rplanned_bytes\x18\f \x01(\x04R\fplannedBytes\x12'\n" +
+	"\x0fcompleted_bytes\x18\r \x01(\x04R\x0ecompletedBytes\x12#\n" +
+	"\rskipped_bytes\x18\x0e \x01(\x04R\fskippedBytes\x12#\n" +
+	"\rreplicas_left\x18\x0f \x01(\rR\freplicasLeft\x123\n" +
+	"\bproblems\x18\x10 \x03(\v2\x17.quorate.v1.MoveProblemR\bproblems\x12G\n" +
+	"\factive_moves\x18\x11 \x03(\v2$.quorate.v1.MoveJobRecord.ActiveMoveR\vactiveMoves\x12J\n" +
+	"\rearlier_rates\x18\x12 \x03(\v2%.quorate.v1.MoveJobRecord.EarlierRateR\fearlierRates\x1a\x92\x02\n" +
+	"\n" +
+	"ActiveMove\x12\x14\n" +
+	"\x05topic\x18\x01 \x01(\tR\x05topic\x12\x1c\n" +
+	"\tpartition\x18\x02 \x01(\x05R\tpartition\x12\x12\n" +
+	"\x04from\x18\x03 \x03(\x05R\x04from\x12\x0e\n" +
+	"\x02to\x18\x04 \x03(\x05R\x02to\x12\x14\n" +
+	"\x05bytes\x18\x05 \x01(\x04R\x05bytes\x12\x19\n" +
+	"\btopic_id\x18\x06 \x01(\fR\atopicId\x12\x1d\n" +
+	"\n" +
+	"is_started\x18\a \x01(\bR\tisStarted\x12+\n" +
+	"\x11throttled_leaders\x18\b \x03(\x05R\x10throttledLeaders\x12/\n" +
+	"\x13throttled_followers\x18\t \x03(\x05R\x12throttledFollowers\x1ac\n" +
+	"\vEarlierRate\x12\x1b\n" +
+	"\tbroker_id\x18\x01 \x01(\x05R\bbrokerId\x12\x12\n" +
+	"\x04name\x18\x02 \x01(\tR\x04name\x12\x19\n" +
+	"\x05value\x18\x03 \x01(\tH\x00R\x05value\x88\x01\x01B\b\n" +
+	"\x06_value\"\x9c\x01\n" +
+	"\x11PlannedMoveRecord\x12\x14\n" +
+	"\x05topic\x18\x01 \x01(\tR\x05topic\x12\x1c\n" +
+	"\tpartition\x18\x02 \x01(\x05R\tpartition\x12\x12\n" +
+	"\x04from\x18\x03 \x03(\x05R\x04from\x12\x0e\n" +
+	"\x02to\x18\x04 \x03(\x05R\x02to\x12\x14\n" +
+	"\x05bytes\x18\x05 \x01(\x04R\x05bytes\x12\x19\n" +
+	"\btopic_id\x18\x06 \x01(\fR\atopicId\"R\n" +
+	"\x17RemovePlannedMoveRecord\x12\x19\n" +
+	"\btopic_id\x18\x01 \x01(\fR\atopicId\x12\x1c\n" +
+	"\tpartition\x18\x02 \x01(\x05R\tpartition\"_\n" +
+	"\x18BrokerDecommissionRecord\x12\x1b\n" +
+	"\tbroker_id\x18\x01 \x01(\x05R\bbrokerId\x12&\n" +
+	"\x0edecommissioned\x18\x02 \x01(\bR\x0edecommissioned*\xaa\x01\n" +
+	"\vMoveJobType\x12\x1d\n" +
+	"\x19MOVE_JOB_TYPE_UNSPECIFIED\x10\x00\x12\x1e\n" +
+	"\x1aMOVE_JOB_TYPE_DECOMMISSION\x10\x01\x12\x1b\n" +
+	"\x17MOVE_JOB_TYPE_REBALANCE\x10\x02\x12$\n" +
+	" MOVE_JOB_TYPE_REPLICATION_FACTOR\x10\x03\x12\x19\n" +
+	"\x15MOVE_JOB_TYPE_HEALING\x10\x04*\xc4\x01\n" +
+	"\fMoveJobState\x12\x1e\n" +
+	"\x1aMOVE_JOB_STATE_UNSPECIFIED\x10\x00\x12\x1a\n" +
+	"\x16MOVE_JOB_STATE_RUNNING\x10\x01\x12\x1d\n" +
+	"\x19MOVE_JOB_STATE_CANCELLING\x10\x02\x12\x1c\n" +
+	"\x18MOVE_JOB_STATE_COMPLETED\x10\x03\x12\x1d\n" +
+	"\x19MOVE_JOB_STATE_INCOMPLETE\x10\x04\x12\x1c\n" +
+	"\x18MOVE_JOB_STATE_CANCELLED\x10\x05B\x9f\x01\n" +
 	"\x0ecom.quorate.v1B\fRecordsProtoP\x01Z6example.com/quorate/go-broker/gen/quorate/v1;quoratev1\xa2\x02\x03QXX\xaa\x02\n" +
 	"Quorate.V1\xca\x02\n" +
 	"Quorate\\V1\xe2\x02\x16Quorate\\V1\\GPBMetadata\xea\x02\vQuorate::V1b\x06proto3"
@@ -3374,101 +4244,120 @@ func file_quorate_v1_records_proto_rawDescGZIP() []byte {
 	return file_quorate_v1_records_proto_rawDescData
 }
 
-var file_quorate_v1_records_proto_msgTypes = make([]protoimpl.MessageInfo, 39)
+var file_quorate_v1_records_proto_enumTypes = make([]protoimpl.EnumInfo, 2)
+var file_quorate_v1_records_proto_msgTypes = make([]protoimpl.MessageInfo, 46)
 var file_quorate_v1_records_proto_goTypes = []any{
-	(*Records)(nil),                         // 0: quorate.v1.Records
-	(*Record)(nil),                          // 1: quorate.v1.Record
-	(*RegisterBrokerRecord)(nil),            // 2: quorate.v1.RegisterBrokerRecord
-	(*UnregisterBrokerRecord)(nil),          // 3: quorate.v1.UnregisterBrokerRecord
-	(*BrokerRegistrationChangeRecord)(nil),  // 4: quorate.v1.BrokerRegistrationChangeRecord
-	(*DirectoryIds)(nil),                    // 5: quorate.v1.DirectoryIds
-	(*TopicRecord)(nil),                     // 6: quorate.v1.TopicRecord
-	(*RemoveTopicRecord)(nil),               // 7: quorate.v1.RemoveTopicRecord
-	(*ClearElrRecord)(nil),                  // 8: quorate.v1.ClearElrRecord
-	(*PartitionRecord)(nil),                 // 9: quorate.v1.PartitionRecord
-	(*PartitionChangeRecord)(nil),           // 10: quorate.v1.PartitionChangeRecord
-	(*BrokerIds)(nil),                       // 11: quorate.v1.BrokerIds
-	(*PartitionsRecord)(nil),                // 12: quorate.v1.PartitionsRecord
-	(*PartitionChangesRecord)(nil),          // 13: quorate.v1.PartitionChangesRecord
-	(*ConfigRecord)(nil),                    // 14: quorate.v1.ConfigRecord
-	(*FeatureLevelRecord)(nil),              // 15: quorate.v1.FeatureLevelRecord
-	(*ProducerIdsRecord)(nil),               // 16: quorate.v1.ProducerIdsRecord
-	(*AccessControlEntryRecord)(nil),        // 17: quorate.v1.AccessControlEntryRecord
-	(*RemoveAccessControlEntryRecord)(nil),  // 18: quorate.v1.RemoveAccessControlEntryRecord
-	(*ClientQuotaRecord)(nil),               // 19: quorate.v1.ClientQuotaRecord
-	(*UserScramCredentialRecord)(nil),       // 20: quorate.v1.UserScramCredentialRecord
-	(*RemoveUserScramCredentialRecord)(nil), // 21: quorate.v1.RemoveUserScramCredentialRecord
-	(*DelegationTokenRecord)(nil),           // 22: quorate.v1.DelegationTokenRecord
-	(*RemoveDelegationTokenRecord)(nil),     // 23: quorate.v1.RemoveDelegationTokenRecord
-	(*NoOpRecord)(nil),                      // 24: quorate.v1.NoOpRecord
-	(*BeginTransactionRecord)(nil),          // 25: quorate.v1.BeginTransactionRecord
-	(*EndTransactionRecord)(nil),            // 26: quorate.v1.EndTransactionRecord
-	(*AbortTransactionRecord)(nil),          // 27: quorate.v1.AbortTransactionRecord
-	(*VoterKey)(nil),                        // 28: quorate.v1.VoterKey
-	(*LeaderChangeRecord)(nil),              // 29: quorate.v1.LeaderChangeRecord
-	(*SnapshotHeaderRecord)(nil),            // 30: quorate.v1.SnapshotHeaderRecord
-	(*SnapshotFooterRecord)(nil),            // 31: quorate.v1.SnapshotFooterRecord
-	(*KRaftVersionRecord)(nil),              // 32: quorate.v1.KRaftVersionRecord
-	(*VotersRecord)(nil),                    // 33: quorate.v1.VotersRecord
-	(*RegisterBrokerRecord_Listener)(nil),   // 34: quorate.v1.RegisterBrokerRecord.Listener
-	(*RegisterBrokerRecord_Feature)(nil),    // 35: quorate.v1.RegisterBrokerRecord.Feature
-	(*ClientQuotaRecord_EntityPart)(nil),    // 36: quorate.v1.ClientQuotaRecord.EntityPart
-	(*VotersRecord_Voter)(nil),              // 37: quorate.v1.VotersRecord.Voter
-	(*VotersRecord_Endpoint)(nil),           // 38: quorate.v1.VotersRecord.Endpoint
+	(MoveJobType)(0),                        // 0: quorate.v1.MoveJobType
+	(MoveJobState)(0),                       // 1: quorate.v1.MoveJobState
+	(*Records)(nil),                         // 2: quorate.v1.Records
+	(*Record)(nil),                          // 3: quorate.v1.Record
+	(*RegisterBrokerRecord)(nil),            // 4: quorate.v1.RegisterBrokerRecord
+	(*UnregisterBrokerRecord)(nil),          // 5: quorate.v1.UnregisterBrokerRecord
+	(*BrokerRegistrationChangeRecord)(nil),  // 6: quorate.v1.BrokerRegistrationChangeRecord
+	(*DirectoryIds)(nil),                    // 7: quorate.v1.DirectoryIds
+	(*TopicRecord)(nil),                     // 8: quorate.v1.TopicRecord
+	(*RemoveTopicRecord)(nil),               // 9: quorate.v1.RemoveTopicRecord
+	(*ClearElrRecord)(nil),                  // 10: quorate.v1.ClearElrRecord
+	(*PartitionRecord)(nil),                 // 11: quorate.v1.PartitionRecord
+	(*PartitionChangeRecord)(nil),           // 12: quorate.v1.PartitionChangeRecord
+	(*BrokerIds)(nil),                       // 13: quorate.v1.BrokerIds
+	(*PartitionsRecord)(nil),                // 14: quorate.v1.PartitionsRecord
+	(*PartitionChangesRecord)(nil),          // 15: quorate.v1.PartitionChangesRecord
+	(*ConfigRecord)(nil),                    // 16: quorate.v1.ConfigRecord
+	(*FeatureLevelRecord)(nil),              // 17: quorate.v1.FeatureLevelRecord
+	(*ProducerIdsRecord)(nil),               // 18: quorate.v1.ProducerIdsRecord
+	(*AccessControlEntryRecord)(nil),        // 19: quorate.v1.AccessControlEntryRecord
+	(*RemoveAccessControlEntryRecord)(nil),  // 20: quorate.v1.RemoveAccessControlEntryRecord
+	(*ClientQuotaRecord)(nil),               // 21: quorate.v1.ClientQuotaRecord
+	(*UserScramCredentialRecord)(nil),       // 22: quorate.v1.UserScramCredentialRecord
+	(*RemoveUserScramCredentialRecord)(nil), // 23: quorate.v1.RemoveUserScramCredentialRecord
+	(*DelegationTokenRecord)(nil),           // 24: quorate.v1.DelegationTokenRecord
+	(*RemoveDelegationTokenRecord)(nil),     // 25: quorate.v1.RemoveDelegationTokenRecord
+	(*NoOpRecord)(nil),                      // 26: quorate.v1.NoOpRecord
+	(*BeginTransactionRecord)(nil),          // 27: quorate.v1.BeginTransactionRecord
+	(*EndTransactionRecord)(nil),            // 28: quorate.v1.EndTransactionRecord
+	(*AbortTransactionRecord)(nil),          // 29: quorate.v1.AbortTransactionRecord
+	(*VoterKey)(nil),                        // 30: quorate.v1.VoterKey
+	(*LeaderChangeRecord)(nil),              // 31: quorate.v1.LeaderChangeRecord
+	(*SnapshotHeaderRecord)(nil),            // 32: quorate.v1.SnapshotHeaderRecord
+	(*SnapshotFooterRecord)(nil),            // 33: quorate.v1.SnapshotFooterRecord
+	(*KRaftVersionRecord)(nil),              // 34: quorate.v1.KRaftVersionRecord
+	(*VotersRecord)(nil),                    // 35: quorate.v1.VotersRecord
+	(*MoveProblem)(nil),                     // 36: quorate.v1.MoveProblem
+	(*MoveJobRecord)(nil),                   // 37: quorate.v1.MoveJobRecord
+	(*PlannedMoveRecord)(nil),               // 38: quorate.v1.PlannedMoveRecord
+	(*RemovePlannedMoveRecord)(nil),         // 39: quorate.v1.RemovePlannedMoveRecord
+	(*BrokerDecommissionRecord)(nil),        // 40: quorate.v1.BrokerDecommissionRecord
+	(*RegisterBrokerRecord_Listener)(nil),   // 41: quorate.v1.RegisterBrokerRecord.Listener
+	(*RegisterBrokerRecord_Feature)(nil),    // 42: quorate.v1.RegisterBrokerRecord.Feature
+	(*ClientQuotaRecord_EntityPart)(nil),    // 43: quorate.v1.ClientQuotaRecord.EntityPart
+	(*VotersRecord_Voter)(nil),              // 44: quorate.v1.VotersRecord.Voter
+	(*VotersRecord_Endpoint)(nil),           // 45: quorate.v1.VotersRecord.Endpoint
+	(*MoveJobRecord_ActiveMove)(nil),        // 46: quorate.v1.MoveJobRecord.ActiveMove
+	(*MoveJobRecord_EarlierRate)(nil),       // 47: quorate.v1.MoveJobRecord.EarlierRate
 }
 var file_quorate_v1_records_proto_depIdxs = []int32{
-	1,  // 0: quorate.v1.Records.records:type_name -> quorate.v1.Record
-	2,  // 1: quorate.v1.Record.register_broker:type_name -> quorate.v1.RegisterBrokerRecord
-	3,  // 2: quorate.v1.Record.unregister_broker:type_name -> quorate.v1.UnregisterBrokerRecord
-	6,  // 3: quorate.v1.Record.topic:type_name -> quorate.v1.TopicRecord
-	9,  // 4: quorate.v1.Record.partition:type_name -> quorate.v1.PartitionRecord
-	14, // 5: quorate.v1.Record.config:type_name -> quorate.v1.ConfigRecord
-	10, // 6: quorate.v1.Record.partition_change:type_name -> quorate.v1.PartitionChangeRecord
-	7,  // 7: quorate.v1.Record.remove_topic:type_name -> quorate.v1.RemoveTopicRecord
-	22, // 8: quorate.v1.Record.delegation_token:type_name -> quorate.v1.DelegationTokenRecord
-	20, // 9: quorate.v1.Record.user_scram_credential:type_name -> quorate.v1.UserScramCredentialRecord
-	15, // 10: quorate.v1.Record.feature_level:type_name -> quorate.v1.FeatureLevelRecord
-	19, // 11: quorate.v1.Record.client_quota:type_name -> quorate.v1.ClientQuotaRecord
-	16, // 12: quorate.v1.Record.producer_ids:type_name -> quorate.v1.ProducerIdsRecord
-	4,  // 13: quorate.v1.Record.broker_registration_change:type_name -> quorate.v1.BrokerRegistrationChangeRecord
-	17, // 14: quorate.v1.Record.access_control_entry:type_name -> quorate.v1.AccessControlEntryRecord
-	18, // 15: quorate.v1.Record.remove_access_control_entry:type_name -> quorate.v1.RemoveAccessControlEntryRecord
-	24, // 16: quorate.v1.Record.no_op:type_name -> quorate.v1.NoOpRecord
-	21, // 17: quorate.v1.Record.remove_user_scram_credential:type_name -> quorate.v1.RemoveUserScramCredentialRecord
-	25, // 18: quorate.v1.Record.begin_transaction:type_name -> quorate.v1.BeginTransactionRecord
-	26, // 19: quorate.v1.Record.end_transaction:type_name -> quorate.v1.EndTransactionRecord
-	27, // 20: quorate.v1.Record.abort_transaction:type_name -> quorate.v1.AbortTransactionRecord
-	23, // 21: quorate.v1.Record.remove_delegation_token:type_name -> quorate.v1.RemoveDelegationTokenRecord
-	8,  // 22: quorate.v1.Record.clear_elr:type_name -> quorate.v1.ClearElrRecord
-	12, // 23: quorate.v1.Record.partitions:type_name -> quorate.v1.PartitionsRecord
-	13, // 24: quorate.v1.Record.partition_changes:type_name -> quorate.v1.PartitionChangesRecord
-	29, // 25: quorate.v1.Record.leader_change:type_name -> quorate.v1.LeaderChangeRecord
-	30, // 26: quorate.v1.Record.snapshot_header:type_name -> quorate.v1.SnapshotHeaderRecord
-	31, // 27: quorate.v1.Record.snapshot_footer:type_name -> quorate.v1.SnapshotFooterRecord
-	32, // 28: quorate.v1.Record.kraft_version:type_name -> quorate.v1.KRaftVersionRecord
-	33, // 29: quorate.v1.Record.voters:type_name -> quorate.v1.VotersRecord
-	34, // 30: quorate.v1.RegisterBrokerRecord.listeners:type_name -> quorate.v1.RegisterBrokerRecord.Listener
-	35, // 31: quorate.v1.RegisterBrokerRecord.features:type_name -> quorate.v1.RegisterBrokerRecord.Feature
-	5,  // 32: quorate.v1.BrokerRegistrationChangeRecord.log_dirs:type_name -> quorate.v1.DirectoryIds
-	5,  // 33: quorate.v1.BrokerRegistrationChangeRecord.cordoned_log_dirs:type_name -> quorate.v1.DirectoryIds
-	11, // 34: quorate.v1.PartitionChangeRecord.isr:type_name -> quorate.v1.BrokerIds
-	11, // 35: quorate.v1.PartitionChangeRecord.replicas:type_name -> quorate.v1.BrokerIds
-	11, // 36: quorate.v1.PartitionChangeRecord.removing_replicas:type_name -> quorate.v1.BrokerIds
-	11, // 37: quorate.v1.PartitionChangeRecord.adding_replicas:type_name -> quorate.v1.BrokerIds
-	5,  // 38: quorate.v1.PartitionChangeRecord.directories:type_name -> quorate.v1.DirectoryIds
-	11, // 39: quorate.v1.PartitionChangeRecord.elr:type_name -> quorate.v1.BrokerIds
-	11, // 40: quorate.v1.PartitionChangeRecord.last_known_elr:type_name -> quorate.v1.BrokerIds
-	36, // 41: quorate.v1.ClientQuotaRecord.entity:type_name -> quorate.v1.ClientQuotaRecord.EntityPart
-	28, // 42: quorate.v1.LeaderChangeRecord.voters:type_name -> quorate.v1.VoterKey
-	28, // 43: quorate.v1.LeaderChangeRecord.granting_voters:type_name -> quorate.v1.VoterKey
-	37, // 44: quorate.v1.VotersRecord.voters:type_name -> quorate.v1.VotersRecord.Voter
-	28, // 45: quorate.v1.VotersRecord.removed:type_name -> quorate.v1.VoterKey
-	38, // 46: quorate.v1.VotersRecord.Voter.endpoints:type_name -> quorate.v1.VotersRecord.Endpoint
-	47, // [47:47] is the sub-list for method output_type
-	47, // [47:47] is the sub-list for method input_type
-	47, // [47:47] is the sub-list for extension type_name
-	47, // [47:47] is the sub-list for extension extendee
-	0,  // [0:47] is the sub-list for field type_name
+	3,  // 0: quorate.v1.Records.records:type_name -> quorate.v1.Record
+	4,  // 1: quorate.v1.Record.register_broker:type_name -> quorate.v1.RegisterBrokerRecord
+	5,  // 2: quorate.v1.Record.unregister_broker:type_name -> quorate.v1.UnregisterBrokerRecord
+	8,  // 3: quorate.v1.Record.topic:type_name -> quorate.v1.TopicRecord
+	11, // 4: quorate.v1.Record.partition:type_name -> quorate.v1.PartitionRecord
+	16, // 5: quorate.v1.Record.config:type_name -> quorate.v1.ConfigRecord
+	12, // 6: quorate.v1.Record.partition_change:type_name -> quorate.v1.PartitionChangeRecord
+	9,  // 7: quorate.v1.Record.remove_topic:type_name -> quorate.v1.RemoveTopicRecord
+	24, // 8: quorate.v1.Record.delegation_token:type_name -> quorate.v1.DelegationTokenRecord
+	22, // 9: quorate.v1.Record.user_scram_credential:type_name -> quorate.v1.UserScramCredentialRecord
+	17, // 10: quorate.v1.Record.feature_level:type_name -> quorate.v1.FeatureLevelRecord
+	21, // 11: quorate.v1.Record.client_quota:type_name -> quorate.v1.ClientQuotaRecord
+	18, // 12: quorate.v1.Record.producer_ids:type_name -> quorate.v1.ProducerIdsRecord
+	6,  // 13: quorate.v1.Record.broker_registration_change:type_name -> quorate.v1.BrokerRegistrationChangeRecord
+	19, // 14: quorate.v1.Record.access_control_entry:type_name -> quorate.v1.AccessControlEntryRecord
+	20, // 15: quorate.v1.Record.remove_access_control_entry:type_name -> quorate.v1.RemoveAccessControlEntryRecord
+	26, // 16: quorate.v1.Record.no_op:type_name -> quorate.v1.NoOpRecord
+	23, // 17: quorate.v1.Record.remove_user_scram_credential:type_name -> quorate.v1.RemoveUserScramCredentialRecord
+	27, // 18: quorate.v1.Record.begin_transaction:type_name -> quorate.v1.BeginTransactionRecord
+	28, // 19: quorate.v1.Record.end_transaction:type_name -> quorate.v1.EndTransactionRecord
+	29, // 20: quorate.v1.Record.abort_transaction:type_name -> quorate.v1.AbortTransactionRecord
+	25, // 21: quorate.v1.Record.remove_delegation_token:type_name -> quorate.v1.RemoveDelegationTokenRecord
+	10, // 22: quorate.v1.Record.clear_elr:type_name -> quorate.v1.ClearElrRecord
+	14, // 23: quorate.v1.Record.partitions:type_name -> quorate.v1.PartitionsRecord
+	15, // 24: quorate.v1.Record.partition_changes:type_name -> quorate.v1.PartitionChangesRecord
+	31, // 25: quorate.v1.Record.leader_change:type_name -> quorate.v1.LeaderChangeRecord
+	32, // 26: quorate.v1.Record.snapshot_header:type_name -> quorate.v1.SnapshotHeaderRecord
+	33, // 27: quorate.v1.Record.snapshot_footer:type_name -> quorate.v1.SnapshotFooterRecord
+	34, // 28: quorate.v1.Record.kraft_version:type_name -> quorate.v1.KRaftVersionRecord
+	35, // 29: quorate.v1.Record.voters:type_name -> quorate.v1.VotersRecord
+	37, // 30: quorate.v1.Record.move_job:type_name -> quorate.v1.MoveJobRecord
+	38, // 31: quorate.v1.Record.planned_move:type_name -> quorate.v1.PlannedMoveRecord
+	39, // 32: quorate.v1.Record.remove_planned_move:type_name -> quorate.v1.RemovePlannedMoveRecord
+	40, // 33: quorate.v1.Record.broker_decommission:type_name -> quorate.v1.BrokerDecommissionRecord
+	41, // 34: quorate.v1.RegisterBrokerRecord.listeners:type_name -> quorate.v1.RegisterBrokerRecord.Listener
+	42, // 35: quorate.v1.RegisterBrokerRecord.features:type_name -> quorate.v1.RegisterBrokerRecord.Feature
+	7,  // 36: quorate.v1.BrokerRegistrationChangeRecord.log_dirs:type_name -> quorate.v1.DirectoryIds
+	7,  // 37: quorate.v1.BrokerRegistrationChangeRecord.cordoned_log_dirs:type_name -> quorate.v1.DirectoryIds
+	13, // 38: quorate.v1.PartitionChangeRecord.isr:type_name -> quorate.v1.BrokerIds
+	13, // 39: quorate.v1.PartitionChangeRecord.replicas:type_name -> quorate.v1.BrokerIds
+	13, // 40: quorate.v1.PartitionChangeRecord.removing_replicas:type_name -> quorate.v1.BrokerIds
+	13, // 41: quorate.v1.PartitionChangeRecord.adding_replicas:type_name -> quorate.v1.BrokerIds
+	7,  // 42: quorate.v1.PartitionChangeRecord.directories:type_name -> quorate.v1.DirectoryIds
+	13, // 43: quorate.v1.PartitionChangeRecord.elr:type_name -> quorate.v1.BrokerIds
+	13, // 44: quorate.v1.PartitionChangeRecord.last_known_elr:type_name -> quorate.v1.BrokerIds
+	43, // 45: quorate.v1.ClientQuotaRecord.entity:type_name -> quorate.v1.ClientQuotaRecord.EntityPart
+	30, // 46: quorate.v1.LeaderChangeRecord.voters:type_name -> quorate.v1.VoterKey
+	30, // 47: quorate.v1.LeaderChangeRecord.granting_voters:type_name -> quorate.v1.VoterKey
+	44, // 48: quorate.v1.VotersRecord.voters:type_name -> quorate.v1.VotersRecord.Voter
+	30, // 49: quorate.v1.VotersRecord.removed:type_name -> quorate.v1.VoterKey
+	0,  // 50: quorate.v1.MoveJobRecord.type:type_name -> quorate.v1.MoveJobType
+	1,  // 51: quorate.v1.MoveJobRecord.state:type_name -> quorate.v1.MoveJobState
+	36, // 52: quorate.v1.MoveJobRecord.problems:type_name -> quorate.v1.MoveProblem
+	46, // 53: quorate.v1.MoveJobRecord.active_moves:type_name -> quorate.v1.MoveJobRecord.ActiveMove
+	47, // 54: quorate.v1.MoveJobRecord.earlier_rates:type_name -> quorate.v1.MoveJobRecord.EarlierRate
+	45, // 55: quorate.v1.VotersRecord.Voter.endpoints:type_name -> quorate.v1.VotersRecord.Endpoint
+	56, // [56:56] is the sub-list for method output_type
+	56, // [56:56] is the sub-list for method input_type
+	56, // [56:56] is the sub-list for extension type_name
+	56, // [56:56] is the sub-list for extension extendee
+	0,  // [0:56] is the sub-list for field type_name
 }
 
 func init() { file_quorate_v1_records_proto_init() }
@@ -3506,6 +4395,10 @@ func file_quorate_v1_records_proto_init() {
 		(*Record_SnapshotFooter)(nil),
 		(*Record_KraftVersion)(nil),
 		(*Record_Voters)(nil),
+		(*Record_MoveJob)(nil),
+		(*Record_PlannedMove)(nil),
+		(*Record_RemovePlannedMove)(nil),
+		(*Record_BrokerDecommission)(nil),
 	}
 	file_quorate_v1_records_proto_msgTypes[2].OneofWrappers = []any{}
 	file_quorate_v1_records_proto_msgTypes[4].OneofWrappers = []any{}
@@ -3517,20 +4410,22 @@ func file_quorate_v1_records_proto_init() {
 	file_quorate_v1_records_proto_msgTypes[27].OneofWrappers = []any{}
 	file_quorate_v1_records_proto_msgTypes[28].OneofWrappers = []any{}
 	file_quorate_v1_records_proto_msgTypes[30].OneofWrappers = []any{}
-	file_quorate_v1_records_proto_msgTypes[36].OneofWrappers = []any{}
-	file_quorate_v1_records_proto_msgTypes[37].OneofWrappers = []any{}
+	file_quorate_v1_records_proto_msgTypes[41].OneofWrappers = []any{}
+	file_quorate_v1_records_proto_msgTypes[42].OneofWrappers = []any{}
+	file_quorate_v1_records_proto_msgTypes[45].OneofWrappers = []any{}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
 		File: protoimpl.DescBuilder{
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_quorate_v1_records_proto_rawDesc), len(file_quorate_v1_records_proto_rawDesc)),
-			NumEnums:      0,
-			NumMessages:   39,
+			NumEnums:      2,
+			NumMessages:   46,
 			NumExtensions: 0,
 			NumServices:   0,
 		},
 		GoTypes:           file_quorate_v1_records_proto_goTypes,
 		DependencyIndexes: file_quorate_v1_records_proto_depIdxs,
+		EnumInfos:         file_quorate_v1_records_proto_enumTypes,
 		MessageInfos:      file_quorate_v1_records_proto_msgTypes,
 	}.Build()
 	File_quorate_v1_records_proto = out.File

@@ -1,16 +1,16 @@
 /**
- * Sets and removes Kafka's replication throttles for a job. A topic lists its throttled replicas as `partition:broker`, and
- * each broker has a rate for what it sends and for what it receives.
+ * Sets and removes Kafka's replication throttles for a job. A topic lists its throttled replicas as `partition:broker`,
+ * and each broker has a rate for what it sends and for what it receives.
  *
  * Invariants:
  * 1. The job notes each entry that it adds and each rate that it replaces, in the same unit as the change.
  * 2. It removes only its own entries, and restores a rate only if that still has the job's value.
  */
-import type { ConfigsView } from '../../metadata/configs.ts';
-import type { ActiveMove, EarlierRate, MoveJob, PlannedMove } from '../../metadata/moves/move-records.ts';
-import type { ConfigRecord, ConfigResourceType } from '../../metadata/records.ts';
-import { valueSizeProblem } from '../kafka-size.ts';
-import { gainedBy } from './move-checks.ts';
+import type { ConfigsView } from '../configs.ts';
+import type { ConfigRecord, ConfigResourceType } from '../records.ts';
+import type { StateView } from '../state-view.ts';
+import type { ActiveMove, EarlierRate, MoveJob, PlannedMove } from './move-records.ts';
+import { gainedBy } from './move-tables.ts';
 
 const LEADER_REPLICAS = 'leader.replication.throttled.replicas';
 const FOLLOWER_REPLICAS = 'follower.replication.throttled.replicas';
@@ -19,6 +19,14 @@ const RATES: readonly string[] = ['leader.replication.throttled.rate', 'follower
 type Throttled = Pick<ActiveMove, 'throttledLeaders' | 'throttledFollowers'>;
 
 const NOT_THROTTLED: Throttled = { throttledLeaders: [], throttledFollowers: [] };
+
+/** The changes of settings that would remove all throttles of a job now. */
+export function throttleRemovals({ configs, topics }: StateView, job: MoveJob): readonly ConfigRecord[] {
+  const throttles = new Throttles(configs, job);
+  for (const move of job.activeMoves) if (topics.byId(move.topicId) !== undefined) throttles.remove(move);
+  throttles.restoreRates();
+  return throttles.records();
+}
 
 /** The changes of throttles in one unit. */
 export class Throttles {
@@ -42,13 +50,15 @@ export class Throttles {
     return this.#bytesPerSecond > 0 && gainedBy(move).length > 0;
   }
 
-  /** Throttles a move if it needs that. Returns the added entries; null: a list would get too long, and nothing was changed. */
-  add(move: PlannedMove): Throttled | null {
+  /**
+   * Throttles a move if it needs that. Returns the added entries; null: a list would not fit, and nothing was changed.
+   */
+  add(move: PlannedMove, fits: (name: string, value: string) => boolean): Throttled | null {
     if (!this.appliesTo(move)) return NOT_THROTTLED;
     const gained = gainedBy(move);
     const leaders = this.#extended(move, LEADER_REPLICAS, move.from);
     const followers = this.#extended(move, FOLLOWER_REPLICAS, gained);
-    if ([leaders, followers].some(({ name, value }) => valueSizeProblem(name, value) !== null)) return null;
+    if (![leaders, followers].every(({ name, value }) => fits(name, value))) return null;
     for (const { name, value, added } of [leaders, followers])
       if (added.length > 0) this.#set('TOPIC', move.topic, name, value);
     for (const brokerId of [...move.from, ...gained]) for (const name of RATES) this.#setRate(brokerId, name);
@@ -99,7 +109,7 @@ export class Throttles {
     return value.trim() === '' ? [] : value.split(',');
   }
 
-  /** A rate that somebody changes during the job is kept. One that somebody deletes is set again for the next move. */
+  /** A rate that a client changes during the job is kept. One that a client deletes is set again for the next move. */
   #setRate(brokerId: number, name: string): void {
     const value = this.#get('BROKER', String(brokerId), name);
     const noted = this.#earlierRates.find((rate) => rate.brokerId === brokerId && rate.name === name);
