@@ -49,11 +49,12 @@ export async function collectAudit(
     const problem = isOlder ? 'it runs an older release, which keeps no audit log' : log.message;
     return { nodeId, address, sinceMs: null, problem };
   });
-  const warnings = controllers.flatMap(({ nodeId, address, problem }) =>
-    problem === null ? [] : [`the changes made by controller ${nodeId ?? `at ${address}`} are missing: ${problem}`],
-  );
+  const warnings = controllers.flatMap(({ nodeId, address, problem }) => {
+    const controller = nodeId === null ? `the controller at ${address}` : `controller ${nodeId}`;
+    return problem === null ? [] : [`the changes made by ${controller} are missing: ${problem}`];
+  });
   if (typeof survey.quorum === 'string')
-    warnings.push(`no leader lists the controllers, so there may be more than those asked: ${survey.quorum}`);
+    warnings.push(`there may be more controllers than those that were asked: ${survey.quorum}`);
   const all = mergedByTime(logs);
   const entries = filter.limit === 0 ? all : all.slice(-filter.limit);
   const omitted = logs.reduce((sum, log) => sum + log.omitted, all.length - entries.length);

@@ -10,6 +10,7 @@ import { type Column, numbers, Table } from '../look/table.tsx';
 import { List, View } from '../look/view.tsx';
 import { counted, duration } from '../words/amounts.ts';
 import { sentence } from '../words/verdict.ts';
+import { BrokerMaintenance } from './broker-maintenance.tsx';
 import { AllSettings } from './settings.tsx';
 import { WhyBroker } from './why.tsx';
 
@@ -115,6 +116,7 @@ function OneBroker({ id }: { readonly id: string }): JSX.Element {
       {(data) => (
         <>
           <WhyBroker id={id} />
+          <BrokerMaintenance id={data.broker.id} />
           <div class="filters">
             <Choices label="View" name="view" choices={VIEWS} />
           </div>

@@ -8,6 +8,7 @@ import { goneMs, tick } from '../live/ticks.ts';
 import { Title } from '../look/bits.tsx';
 import { headlineOf } from '../words/verdict.ts';
 import { AccessPage } from './access.tsx';
+import { AuditPage } from './audit.tsx';
 import { BrokersPage } from './brokers.tsx';
 import { ElectionsPage } from './elections.tsx';
 import { GroupsPage } from './groups.tsx';
@@ -34,6 +35,7 @@ const VIEWS: ReadonlyMap<string, View> = new Map([
   ['topics', { name: 'Topics', page: TopicsPage, parts: 2 }],
   ['groups', { name: 'Groups', page: GroupsPage, parts: 1 }],
   ['access', { name: 'Access', page: AccessPage }],
+  ['audit', { name: 'Audit', page: AuditPage }],
   ['log', { name: 'Log', page: LogPage }],
   ['lab', { name: 'Lab', page: LabPage }],
 ]);

@@ -10,6 +10,7 @@ import { List } from '../look/view.tsx';
 import { size } from '../words/amounts.ts';
 import { bytesIn, messagesIn } from '../words/contents.ts';
 import { CreateTopic, ElectLeaders } from './changes.tsx';
+import { JobsView } from './jobs.tsx';
 import { Moves } from './moves.tsx';
 import { PartitionMapView } from './partition-map.tsx';
 import { OneTopic } from './topic.tsx';
@@ -20,6 +21,7 @@ const VIEWS = [
   [null, 'List'],
   ['map', 'Map of all partitions'],
   ['moves', 'Moves'],
+  ['jobs', 'Move jobs'],
 ] as const;
 const ORDERS = [
   [null, 'by name'],
@@ -36,6 +38,7 @@ export function TopicsPage({ overview }: { readonly overview: Overview | null })
   if (name !== undefined) return <OneTopic name={name} hasKafka={hasKafka} />;
   const views = <Choices label="View" name="view" choices={VIEWS} />;
   if (query.get('view') === 'moves') return <Moves views={views} />;
+  if (query.get('view') === 'jobs') return <JobsView views={views} />;
   if (query.get('view') === 'map') return <PartitionMapView views={views} />;
   return <TopicsList views={views} hasKafka={hasKafka} />;
 }

@@ -68,6 +68,8 @@ export class PrincipalCaller implements Caller {
     const { isCurrent, aclAuthorizer, host, allowsAnonymous } = this.#options;
     const principal = this.#principal;
     if (!isCurrent()) return this.#maybeRefuse(what, OUTDATED);
+    // The console of one controller collects the logs of the others, after it has checked its own user.
+    if (what === 'DescribeAuditLog' && principal.roles.has('controller')) return null;
     if (aclAuthorizer === null) return this.#maybeRefuse(what, missingRole(principal, what, role));
     if (role !== 'controller')
       return this.#maybeRefuse(what, aclAuthorizer.refusalOf(principal, host, what, role, need));

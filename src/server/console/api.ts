@@ -4,6 +4,8 @@
  * pages; totals count the whole list.
  */
 
+import type { MoveJobSummary } from '../../metadata/moves/move-records.ts';
+import type { AuditEntry } from '../../schema/audit.ts';
 import type {
   BrokerExplanation,
   ExplainedBrokerState,
@@ -207,6 +209,35 @@ export interface BrokerDetail extends WithCommandLine {
   readonly directories: readonly string[];
   /** As in {@link BrokerList}. */
   readonly problem: string | null;
+}
+
+// --- GET /api/stop-check/:id; GET /api/jobs; GET /api/audit ----------------------------------------------------------
+
+/** Whether a node may be stopped now. */
+export interface StopCheck extends WithCommandLine {
+  readonly okToStop: boolean;
+  readonly reasons: readonly string[];
+  /** Topics that would be offline or refuse writes. The list may be incomplete. */
+  readonly topics: readonly string[];
+}
+
+export interface Job extends MoveJobSummary {
+  /** The number of moves in progress. */
+  readonly moving: number;
+}
+
+export interface Jobs extends WithCommandLine {
+  /** Newest first. */
+  readonly jobs: readonly Job[];
+  readonly decommissionedBrokerIds: readonly number[];
+}
+
+/** The properties are those of `quorate audit --json`. */
+export interface Audit extends WithCommandLine {
+  readonly entries: readonly AuditEntry[];
+  readonly omitted: number;
+  readonly sinceMs: number | null;
+  readonly warnings: readonly string[];
 }
 
 // --- GET /api/explain/brokers/:id; GET /api/explain/partitions/:topic/:partition -------------------------------------

@@ -6,6 +6,7 @@
 import { errorOf, type Failure, QuorateError, succeeded } from '../../base/error.ts';
 import type { HealthAdmin } from '../../client/health/health-admin.ts';
 import { quorateAddresses } from '../../config/listeners.ts';
+import type { AuditFilter, AuditLogDescription } from '../../schema/audit.ts';
 import type { Command, Replies } from '../../schema/commands/commands.ts';
 import type {
   CommandResult,
@@ -15,6 +16,8 @@ import type {
   Origin,
   QuorumDescription,
 } from '../../schema/descriptions.ts';
+import { isAudited } from '../audit/audited-service.ts';
+import { type ChangedResource, changedResources } from '../audit/changed-resources.ts';
 import { type ConsoleNode, leaderOf } from './console-node.ts';
 import type { OwnClient } from './own-client.ts';
 
@@ -39,10 +42,15 @@ export class ConsoleClient implements HealthAdmin {
 
   /** Runs a command on the active controller. `origin`: who asked for it. */
   async execute<C extends Command>(command: C, origin?: Origin): Promise<Replies[C['kind']]> {
-    if (!this.leads) {
-      this.#mustKnowLeader();
-      return this.client.get().execute(command, { timeoutMs: COMMAND_TIMEOUT_MS });
-    }
+    if (this.leads) return this.executeHere(command, origin);
+    this.#mustKnowLeader();
+    const reply = await this.client.get().execute(command, { timeoutMs: COMMAND_TIMEOUT_MS });
+    // The active controller sees only this controller as the client, so the user is recorded here.
+    if (isAudited(command)) this.node.audit.add(command.kind, forwarded(changedResources(command, reply)), origin);
+    return reply;
+  }
+
+  async executeHere<C extends Command>(command: C, origin?: Origin): Promise<Replies[C['kind']]> {
     const result = await new Promise<CommandResult>((done) => this.node.service.submit(command, done, origin));
     if (result.kind === 'failed') throw errorOf(result.failure);
     return result.reply as Replies[C['kind']];
@@ -80,6 +88,11 @@ export class ConsoleClient implements HealthAdmin {
     return { nodeId: this.node.config.nodeId, wallMs: Date.now(), changes: this.node.history.changes };
   }
 
+  async describeAuditLog(address: string, filter: AuditFilter): Promise<AuditLogDescription> {
+    if (this.#isOwn(address)) return this.node.audit.describe(filter);
+    return this.client.get().describeAuditLog(address, filter, { timeoutMs: TIMEOUT_MS });
+  }
+
   #isOwn(address: string): boolean {
     return quorateAddresses(this.node.config.endpoints).includes(address);
   }
@@ -87,6 +100,11 @@ export class ConsoleClient implements HealthAdmin {
   #mustKnowLeader(): void {
     if (leaderOf(this.node) === null) throw new QuorateError('UNREACHABLE', 'no leader is known here');
   }
+}
+
+function* forwarded(changed: Iterable<ChangedResource>): Iterable<ChangedResource> {
+  for (const { resource, detail } of changed)
+    yield { resource, detail: `forwarded by the console${detail === null ? '' : `: ${detail}`}` };
 }
 
 /** Waits for a call of the service, and throws its failure. */

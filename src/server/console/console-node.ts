@@ -5,6 +5,7 @@ import type { DriverInspection } from '../../engine/driver/inspection.ts';
 import type { ControllerService } from '../../engine/driver/ports.ts';
 import type { RaftStatus } from '../../raft/status.ts';
 import type { ControllerDescription } from '../../schema/descriptions.ts';
+import type { AuditLog } from '../audit/audit-log.ts';
 import type { ElectionHistory } from '../node/election-history.ts';
 import type { NodeMetrics } from '../node/node-metrics.ts';
 import type { AsOf } from './api.ts';
@@ -14,6 +15,7 @@ export interface ConsoleNode {
   readonly driver: { inspect(): DriverInspection };
   readonly service: ControllerService;
   readonly history: Pick<ElectionHistory, 'changes' | 'count' | 'watch'>;
+  readonly audit: Pick<AuditLog, 'add' | 'describe'>;
   readonly metrics: Pick<NodeMetrics, 'survey' | 'samples' | 'snapshotMs'>;
   readonly log: Log;
   describe(): ControllerDescription;

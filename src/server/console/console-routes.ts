@@ -4,14 +4,16 @@ import { QuorateError } from '../../base/error.ts';
 import type { HttpEvents, HttpRequest, HttpResponse, Route } from '../http/http-route.ts';
 import { json } from '../http/json-response.ts';
 import * as admin from './admin-views.ts';
+import { auditRoute } from './audit-view.ts';
 import { BrokersView } from './brokers-view.ts';
 import { makeChange } from './changes.ts';
 import { ConsoleClient } from './console-client.ts';
 import type { ConsoleNode } from './console-node.ts';
 import { electionsView } from './elections-view.ts';
+import { jobsView } from './jobs-view.ts';
 import { KafkaViews } from './kafka/kafka-views.ts';
 import { logPage } from './log-view.ts';
-import { okToStopRoute } from './ok-to-stop.ts';
+import { okToStopRoute, stopCheck } from './ok-to-stop.ts';
 import { overviewOf } from './overview.ts';
 import { OwnClient } from './own-client.ts';
 import { partitionMap } from './partition-map.ts';
@@ -39,6 +41,11 @@ export function consoleRoutes(node: ConsoleNode): readonly Route[] {
     { method: 'GET', path: '/api/events', role: 'readOnly', handle: () => ({ events: (send) => ticks.listen(send) }) },
     reading('/api/overview', [], () => overviewOf(node, verdicts.get())),
     okToStopRoute(client, kafka),
+    reading('/api/stop-check/:id', [], (_, { id = '' }, request) =>
+      stopCheck(client, kafka, request, wholeNumber(id, "a node's id")),
+    ),
+    reading('/api/jobs', [], () => jobsView(client)),
+    auditRoute(client),
     reading('/api/quorum', [], quorumView(client)),
     reading('/api/elections', ['from', 'to'], electionsView(client)),
     reading('/api/brokers', ['state', 'text', ...PAGE], (query) => brokers.list(query)),

@@ -1,12 +1,14 @@
 /** GET /api/ok-to-stop: the check of `quorate cluster ok-to-stop`, for probes. Status 200: yes; 503: no. */
 import { setTimeout as pause } from 'node:timers/promises';
 import { checkStop } from '../../client/health/check-stop.ts';
-import type { BrokerMinimum } from '../../client/health/stop-verdict.ts';
+import type { BrokerMinimum, StopVerdict } from '../../client/health/stop-verdict.ts';
 import { MAX_REPLICAS } from '../../metadata/partitions/isr-mask.ts';
 import type { BrokerDescription } from '../../schema/commands/commands.ts';
 import { findMinimums } from '../brokers/min-insync-replicas.ts';
 import type { HttpRequest, HttpResponse, Route } from '../http/http-route.ts';
 import { json } from '../http/json-response.ts';
+import type { StopCheck } from './api.ts';
+import { withCommandLine } from './command-line.ts';
 import type { ConsoleClient } from './console-client.ts';
 import type { KafkaViews } from './kafka/kafka-views.ts';
 import { Query } from './query.ts';
@@ -16,14 +18,37 @@ export function okToStopRoute(client: ConsoleClient, kafka: Pick<KafkaViews, 'co
   const handle = async (request: HttpRequest): Promise<HttpResponse> => {
     const query = new Query(request.query, ['id', 'min-insync-replicas']);
     const nodeIds = query.ids('id') ?? [client.node.config.nodeId];
-    const requestMinimums = (brokers: readonly BrokerDescription[]): Promise<readonly BrokerMinimum[]> =>
-      findMinimums(client, brokers, async (resource) => (await kafka.configs(resource, request)) ?? []);
-    const verdict = await checkStop(
-      { admin: client, requestMinimums, pause },
-      nodeIds,
-      query.number('min-insync-replicas', 1, MAX_REPLICAS) ?? undefined,
-    );
+    const minimum = query.number('min-insync-replicas', 1, MAX_REPLICAS) ?? undefined;
+    const verdict = await check(client, kafka, request, nodeIds, minimum);
     return json(verdict, verdict.okToStop ? 200 : 503);
   };
   return { method: 'GET', path: '/api/ok-to-stop', role: 'readOnly', handle };
+}
+
+/** GET /api/stop-check/:id: the same check for the page, to which a no is not an error. */
+export async function stopCheck(
+  client: ConsoleClient,
+  kafka: Pick<KafkaViews, 'configs'>,
+  request: HttpRequest,
+  nodeId: number,
+): Promise<StopCheck> {
+  const { okToStop, problems, remarks, topics } = await check(client, kafka, request, [nodeId]);
+  return {
+    okToStop,
+    reasons: [...problems.map(({ message }) => message), ...remarks],
+    topics: topics.map(({ name }) => name),
+    ...withCommandLine(client.node, 'cluster', 'ok-to-stop', '--id', String(nodeId)),
+  };
+}
+
+function check(
+  client: ConsoleClient,
+  kafka: Pick<KafkaViews, 'configs'>,
+  request: HttpRequest,
+  nodeIds: readonly number[],
+  givenMinimum?: number,
+): Promise<StopVerdict> {
+  const requestMinimums = (brokers: readonly BrokerDescription[]): Promise<readonly BrokerMinimum[]> =>
+    findMinimums(client, brokers, async (resource) => (await kafka.configs(resource, request)) ?? []);
+  return checkStop({ admin: client, requestMinimums, pause }, nodeIds, givenMinimum);
 }

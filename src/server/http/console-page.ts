@@ -14,6 +14,7 @@ const FOLDER = fileURLToPath(packageFile('dist/console/page'));
 const VIEWS = [
   '/quorum',
   '/elections',
+  '/audit',
   '/brokers',
   '/brokers/:id',
   '/topics',

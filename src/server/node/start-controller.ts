@@ -204,7 +204,19 @@ async function start(
   const ready = brokerProblem === undefined ? readiness : withBroker(readiness, brokerProblem);
   const { bounds, describe } = grpc;
   const metrics = new NodeMetrics({ config, driver, measures, transport, ports, bounds, clock: systemClock });
-  const routes = httpRoutes({ config, driver, service, history, readiness, ready, metrics, log, stopped, describe });
+  const routes = httpRoutes({
+    config,
+    driver,
+    service,
+    history,
+    audit,
+    readiness,
+    ready,
+    metrics,
+    log,
+    stopped,
+    describe,
+  });
   const http: HttpListener = new HttpListener({ routes, names: namesOf(config), log });
   const address = await ports.open({ grpc, kafka, http }, state);
   const { clusterId, directoryId } = driver.status();

@@ -2,6 +2,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { Acl } from '../../../src/metadata/security/security-records.ts';
 import type {
   ApiFailure,
+  Audit,
   BrokerDetail,
   BrokerList,
   ChangeResult,
@@ -9,6 +10,7 @@ import type {
   ExplainedBroker,
   ExplainedPartition,
   FeatureList,
+  Jobs,
   LogPage,
   Move,
   Overview,
@@ -18,6 +20,7 @@ import type {
   Setting,
   SettingList,
   SnapshotState,
+  StopCheck,
   Tick,
   TopicDetail,
   TopicRow,
@@ -62,6 +65,23 @@ async function get<T>(path: string): Promise<T> {
   expect(status, JSON.stringify(body)).toBe(200);
   return body;
 }
+
+describe('maintenance', () => {
+  test('says with status 200 that a broker may not be stopped, and names the topics', async () => {
+    const { okToStop, reasons, topics } = await get<StopCheck>('/api/stop-check/102');
+    expect([okToStop, topics.includes('orders.us')]).toEqual([false, true]);
+    expect(reasons).toContainEqual(expect.stringContaining('would be offline'));
+  });
+
+  test('lists no jobs and no decommissioned brokers in a new cluster', async () => {
+    expect(await get<Jobs>('/api/jobs')).toMatchObject({ jobs: [], decommissionedBrokerIds: [] });
+  });
+
+  test('finds no changes of an unknown topic, and says how far back the audit log reaches', async () => {
+    const expected = { entries: [], warnings: [], sinceMs: expect.any(Number) };
+    expect(await get<Audit>('/api/audit?topic=unknown')).toMatchObject(expected);
+  });
+});
 
 describe('overview, quorum and elections', () => {
   test('the event stream sends a status at once and then periodically', async () => {
@@ -384,7 +404,11 @@ test('sorting topics worst first puts those with problems at the top', async () 
   await shown.run({ kind: 'CreateTopics', validateOnly: false, topics: [zebra] });
   const byName = (await get<Page<TopicRow>>('/api/topics')).items.map(({ name }) => name);
   expect(byName.at(-1)).toBe('zebra');
-  const worstFirst = (await get<Page<TopicRow>>('/api/topics?order=trouble')).items.map(({ name }) => name);
-  expect(worstFirst.indexOf('zebra')).toBeLessThan(worstFirst.indexOf('payments'));
+  let worstFirst: string[] = [];
+  // The partitions are surveyed in the background, with pauses.
+  await until(async () => {
+    worstFirst = (await get<Page<TopicRow>>('/api/topics?order=trouble')).items.map(({ name }) => name);
+    return worstFirst.indexOf('zebra') < worstFirst.indexOf('payments');
+  }, 'the topic with a problem to come before the healthy one');
   expect(worstFirst.toSorted()).toEqual(byName.toSorted());
 });

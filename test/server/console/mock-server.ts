@@ -1,4 +1,5 @@
 /** Serves the built page with responses of a made-up cluster, through the listener that serves it in production. */
+
 import { createServer, type Server } from 'node:net';
 import type { ChangeRequest, LabRequest, PartitionMap, TopicRow } from '../../../src/server/console/api.ts';
 import { consolePage } from '../../../src/server/http/console-page.ts';
@@ -6,6 +7,7 @@ import { HttpListener } from '../../../src/server/http/http-listener.ts';
 import type { HttpRequest, Route } from '../../../src/server/http/http-route.ts';
 import { json, refusal } from '../../../src/server/http/json-response.ts';
 import { HOSTILE_NAMES, type MockCluster } from './mock-cluster.ts';
+import { maintenanceResponses } from './mock-maintenance.ts';
 
 const TICK_MS = 1_000;
 /** Enough to see how a page of the log looks. */
@@ -99,6 +101,7 @@ export class MockServer {
       ...this.#lists(get),
       ...brokerResponses(cluster, get),
       ...activeControllerResponses(cluster, get),
+      ...maintenanceResponses(cluster, get),
       ...this.#changing(),
       ...consolePage(),
     ];

@@ -39,6 +39,8 @@ describe('method roles', () => {
       (method) => !/\.(List|Describe|Explain|Follow|Commands|ServerRefl)/.test(method),
     );
     expect(changes).toEqual(['AdminService.ExpireDelegationToken', 'AdminService.RenewDelegationToken']);
-    expect(byRole('admin').some((method) => /\.(List|Describe)/.test(method))).toBe(false);
+    // The audit log shows what other users did, and from where.
+    const reads = byRole('admin').filter((method) => /\.(List|Describe)/.test(method));
+    expect(reads).toEqual(['AdminService.DescribeAuditLog']);
   });
 });

@@ -13,6 +13,7 @@ import type { BrokerDescription } from '../../../src/schema/commands/commands.ts
 import { AclAuthorizer } from '../../../src/server/access/acl-authorizer.ts';
 import { Authorizer } from '../../../src/server/access/authorizer.ts';
 import type { Caller } from '../../../src/server/access/caller.ts';
+import { withAudit } from '../../../src/server/audit/audited-service.ts';
 import { BrokerFollower } from '../../../src/server/kafka/broker-follower.ts';
 import { BrokerPositions } from '../../../src/server/kafka/broker-positions.ts';
 import { serveFrame } from '../../../src/server/kafka/dispatch.ts';
@@ -38,12 +39,15 @@ const RULES = {
 
 let service: FakeService;
 let lines: string[];
+/** The clients of the changes in the audit log. */
+let audited: unknown[];
 let authorizer: Authorizer;
 let isSecure: boolean;
 let sasl: Context['sasl'];
 
 beforeEach(() => {
   lines = [];
+  audited = [];
   [isSecure, sasl] = [true, null];
   authorizer = new Authorizer(RULES, (_level, _event, { message }) => void lines.push(String(message)));
   service = new FakeService();
@@ -66,7 +70,7 @@ function ask<A extends ApiName>(
   // A deferred response arrives in the next turn.
   const turns: Turns = { ...PROCESS_TURNS, after: (_ms, run) => PROCESS_TURNS.after(0, run) };
   const context: Context = {
-    service,
+    service: withAudit(service, { add: (_command, _resources, origin) => void audited.push(origin) }, () => undefined),
     node: ownNode(),
     caller,
     sasl,
@@ -151,6 +155,11 @@ describe('roles over the Kafka protocol', () => {
       expect.stringContaining('User:eve has no role, but CreateTopics needs admin'),
       expect.stringContaining('User:alice has the role admin, but Envelope needs broker'),
     ]);
+  });
+
+  test('the audit log names the client of a forwarded request, not the broker', async () => {
+    await passedOn('broker-7', 'alice', 'mine');
+    expect(audited).toEqual([{ principal: 'User:alice', address: '10.0.0.2' }]);
   });
 
   test('answers a forwarded UnregisterController like a direct one', async () => {

@@ -59,6 +59,7 @@ const (
 	AdminService_TransferLeadership_FullMethodName           = "/quorate.v1.AdminService/TransferLeadership"
 	AdminService_DescribeCluster_FullMethodName              = "/quorate.v1.AdminService/DescribeCluster"
 	AdminService_DescribeElectionHistory_FullMethodName      = "/quorate.v1.AdminService/DescribeElectionHistory"
+	AdminService_DescribeAuditLog_FullMethodName             = "/quorate.v1.AdminService/DescribeAuditLog"
 	AdminService_CheckHealth_FullMethodName                  = "/quorate.v1.AdminService/CheckHealth"
 	AdminService_Commands_FullMethodName                     = "/quorate.v1.AdminService/Commands"
 )
@@ -136,6 +137,8 @@ type AdminServiceClient interface {
 	DescribeCluster(ctx context.Context, in *DescribeClusterRequest, opts ...grpc.CallOption) (*DescribeClusterResponse, error)
 	// The changes of role and leader that the answering controller has seen. Any controller answers, at once.
 	DescribeElectionHistory(ctx context.Context, in *DescribeElectionHistoryRequest, opts ...grpc.CallOption) (*DescribeElectionHistoryResponse, error)
+	// The changes that clients made while this controller was the active one. Any controller responds, even without a leader.
+	DescribeAuditLog(ctx context.Context, in *DescribeAuditLogRequest, opts ...grpc.CallOption) (*DescribeAuditLogResponse, error)
 	// Commits a record, which proves the disks of a majority, and counts what is not as it should be.
 	CheckHealth(ctx context.Context, in *CheckHealthRequest, opts ...grpc.CallOption) (*CheckHealthResponse, error)
 	// Commands in a pipeline: many in flight, several in a frame. They are carried out in order; answers come in any order.
@@ -530,6 +533,16 @@ func (c *adminServiceClient) DescribeElectionHistory(ctx context.Context, in *De
 	return out, nil
 }
 
+func (c *adminServiceClient) DescribeAuditLog(ctx context.Context, in *DescribeAuditLogRequest, opts ...grpc.CallOption) (*DescribeAuditLogResponse, error) {
+	cOpts := append([]grpc.CallOption{grpc.StaticMethod()}, opts...)
+	out := new(DescribeAuditLogResponse)
+	err := c.cc.Invoke(ctx, AdminService_DescribeAuditLog_FullMethodName, in, out, cOpts...)
+	if err != nil {
+		return nil, err
+	}
+	return out, nil
+}
+
 func (c *adminServiceClient) CheckHealth(ctx context.Context, in *CheckHealthRequest, opts ...grpc.CallOption) (*CheckHealthResponse, error) {
 	cOpts := append([]grpc.CallOption{grpc.StaticMethod()}, opts...)
 	out := new(CheckHealthResponse)
@@ -626,6 +639,8 @@ type AdminServiceServer interface {
 	DescribeCluster(context.Context, *DescribeClusterRequest) (*DescribeClusterResponse, error)
 	// The changes of role and leader that the answering controller has seen. Any controller answers, at once.
 	DescribeElectionHistory(context.Context, *DescribeElectionHistoryRequest) (*DescribeElectionHistoryResponse, error)
+	// The changes that clients made while this controller was the active one. Any controller responds, even without a leader.
+	DescribeAuditLog(context.Context, *DescribeAuditLogRequest) (*DescribeAuditLogResponse, error)
 	// Commits a record, which proves the disks of a majority, and counts what is not as it should be.
 	CheckHealth(context.Context, *CheckHealthRequest) (*CheckHealthResponse, error)
 	// Commands in a pipeline: many in flight, several in a frame. They are carried out in order; answers come in any order.
@@ -753,6 +768,9 @@ func (UnimplementedAdminServiceServer) DescribeCluster(context.Context, *Describ
 }
 func (UnimplementedAdminServiceServer) DescribeElectionHistory(context.Context, *DescribeElectionHistoryRequest) (*DescribeElectionHistoryResponse, error) {
 	return nil, status.Error(codes.Unimplemented, "method DescribeElectionHistory not implemented")
+}
+func (UnimplementedAdminServiceServer) DescribeAuditLog(context.Context, *DescribeAuditLogRequest) (*DescribeAuditLogResponse, error) {
+	return nil, status.Error(codes.Unimplemented, "method DescribeAuditLog not implemented")
 }
 func (UnimplementedAdminServiceServer) CheckHealth(context.Context, *CheckHealthRequest) (*CheckHealthResponse, error) {
 	return nil, status.Error(codes.Unimplemented, "method CheckHealth not implemented")
@@ -1465,6 +1483,24 @@ func _AdminService_DescribeElectionHistory_Handler(srv interface{}, ctx context.
 	return interceptor(ctx, in, info, handler)
 }
 
+func _AdminService_DescribeAuditLog_Handler(srv interface{}, ctx context.Context, dec func(interface{}) error, interceptor grpc.UnaryServerInterceptor) (interface{}, error) {
+	in := new(DescribeAuditLogRequest)
+	if err := dec(in); err != nil {
+		return nil, err
+	}
+	if interceptor == nil {
+		return srv.(AdminServiceServer).DescribeAuditLog(ctx, in)
+	}
+	info := &grpc.UnaryServerInfo{
+		Server:     srv,
+		FullMethod: AdminService_DescribeAuditLog_FullMethodName,
+	}
+	handler := func(ctx context.Context, req interface{}) (interface{}, error) {
+		return srv.(AdminServiceServer).DescribeAuditLog(ctx, req.(*DescribeAuditLogRequest))
+	}
+	return interceptor(ctx, in, info, handler)
+}
+
 func _AdminService_CheckHealth_Handler(srv interface{}, ctx context.Context, dec func(interface{}) error, interceptor grpc.UnaryServerInterceptor) (interface{}, error) {
 	in := new(CheckHealthRequest)
 	if err := dec(in); err != nil {
@@ -1648,6 +1684,10 @@ var AdminService_ServiceDesc = grpc.ServiceDesc{
 		{
 			MethodName: "DescribeElectionHistory",
 			Handler:    _AdminService_DescribeElectionHistory_Handler,
+		},
+		{
+			MethodName: "DescribeAuditLog",
+			Handler:    _AdminService_DescribeAuditLog_Handler,
 		},
 		{
 			MethodName: "CheckHealth",

@@ -1,0 +1,57 @@
+/** Whether a broker may be stopped, and whether it is decommissioned. */
+import type { JSX } from 'preact';
+import type { Jobs, StopCheck } from '../../../src/server/console/api.ts';
+import { type ApiResponse, useResponse } from '../live/responses.ts';
+import { sentence } from '../words/verdict.ts';
+import { progressText } from './jobs.tsx';
+
+const MAX_TOPICS = 10;
+
+export function BrokerMaintenance({ id }: { readonly id: number }): JSX.Element {
+  const check = useResponse<StopCheck>(`/api/stop-check/${id}`);
+  const { data: jobs } = useResponse<Jobs>('/api/jobs');
+  return (
+    <dl class="facts">
+      <dt>OK to stop</dt>
+      <dd>
+        <Verdict check={check} />
+      </dd>
+      <dt>Decommissioned</dt>
+      <dd>{jobs === null ? 'Not known.' : <Decommission id={id} jobs={jobs} />}</dd>
+    </dl>
+  );
+}
+
+/** After a failure the last verdict is hidden, because an old yes would mislead. */
+function Verdict({ check: { data, failure } }: { readonly check: ApiResponse<StopCheck> }): JSX.Element {
+  if (failure !== null) return <>Not known. {sentence(failure.message)}</>;
+  if (data === null) return <>Checking…</>;
+  const { okToStop, reasons, topics } = data;
+  return (
+    <>
+      <b class="stop-verdict">{okToStop ? 'Yes.' : 'No.'}</b> {reasons.map(sentence).join(' ')}
+      {topics.slice(0, MAX_TOPICS).map((topic, index) => (
+        <span key={topic}>
+          {index === 0 ? ' Topics: ' : ', '}
+          <a href={`/topics/${encodeURIComponent(topic)}`}>{topic}</a>
+        </span>
+      ))}
+      {topics.length > MAX_TOPICS && ' and more'}
+    </>
+  );
+}
+
+function Decommission({ id, jobs }: { readonly id: number; readonly jobs: Jobs }): JSX.Element {
+  if (!jobs.decommissionedBrokerIds.includes(id)) return <b>No.</b>;
+  const job = jobs.jobs.find(({ brokerIds }) => brokerIds.includes(id));
+  return (
+    <>
+      <b>Yes.</b> It gets no new replicas.{' '}
+      {job !== undefined && (
+        <>
+          <a href="/topics?view=jobs">Job {job.jobId}</a> ({job.state.toLowerCase()}) has moved {progressText(job)}.
+        </>
+      )}
+    </>
+  );
+}
