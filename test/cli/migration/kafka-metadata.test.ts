@@ -9,6 +9,7 @@ import {
 import { allSingles } from '../../../src/metadata/expand-record.ts';
 import { imageHash } from '../../../src/metadata/image-hash.ts';
 import { MetadataState } from '../../../src/metadata/metadata-state.ts';
+import { isKafkaKind } from '../../../src/metadata/record-levels.ts';
 import type { MetadataRecord, SingleRecord } from '../../../src/metadata/records.ts';
 import { snapshotContent } from '../../../src/metadata/snapshot-content.ts';
 import { BatchWriter } from '../../../src/net/kafka/log/batch.ts';
@@ -64,7 +65,8 @@ describe("metadata in a Kafka controller's directory", () => {
         places,
         fc.boolean(),
         (seed, count, snapshotAt, splitAt, isTrimmed) => {
-          const records = [LEVEL, ...allSingles(new RecordSource(seed).take(count).map(({ record }) => record))];
+          const history = [...allSingles(new RecordSource(seed).take(count).map(({ record }) => record))];
+          const records = [LEVEL, ...history.filter(({ kind }) => isKafkaKind(kind))];
           const endOfBatch = (share: number): number => Math.floor((records.length * share) / 1000 / EACH) * EACH;
           const [snapshotEnd, split] = [endOfBatch(snapshotAt), endOfBatch(splitAt)];
           const disk = directory();
