@@ -101,5 +101,22 @@ export const adminOpSchemas = [
    * `place` among those without a leader, or among all if each has a leader.
    */
   timed('designateLeader', { place, leader: place }),
+  /**
+   * Plans and starts a move job. DECOMMISSION empties the broker. REPLICATION_FACTOR gives `factor` to every other
+   * topic; the broker's id decides to which.
+   */
+  timed('startMoveJob', {
+    type: z.enum(['DECOMMISSION', 'REBALANCE', 'REPLICATION_FACTOR']),
+    brokerId: node,
+    factor: whole.min(1),
+    throttleBytesPerSecond: whole,
+    isTried: z.boolean(),
+  }),
+  /** Cancels the newest job. */
+  timed('cancelMoveJob', {}),
+  timed('recommissionBroker', { brokerId: node }),
+  timed('pauseHealing', { isPaused: z.boolean() }),
+  timed('describeMoveJobs', {}),
+  timed('describeStopImpact', { brokerIds: z.array(node) }),
   timed('ask', { about: z.enum(ASKED) }),
 ] as const;

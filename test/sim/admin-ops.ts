@@ -5,6 +5,7 @@ import type { MetadataState } from '../../src/metadata/metadata-state.ts';
 import { partitionOf, type Topic } from '../../src/metadata/topics.ts';
 import type { Command } from '../../src/schema/commands/commands.ts';
 import { type ASKED, adminOpSchemas, TRIED } from './admin-op-schema.ts';
+import { cancelJobCommand, pauseCommand, startJobCommand } from './move-ops.ts';
 import { allPartitions } from './oracles/oracle.ts';
 import type { ClientOp } from './scenario.ts';
 import { TOKENS } from './world/driver-options.ts';
@@ -46,6 +47,18 @@ export function adminOpCommand(op: AdminOp, state: MetadataState): Command | nul
       return moveCommand(op, state);
     case 'designateLeader':
       return designation(op, state);
+    case 'startMoveJob':
+      return startJobCommand(op, state);
+    case 'cancelMoveJob':
+      return cancelJobCommand(state);
+    case 'recommissionBroker':
+      return { kind: 'RecommissionBroker', brokerId: op.brokerId, validateOnly: false };
+    case 'pauseHealing':
+      return pauseCommand(op);
+    case 'describeMoveJobs':
+      return { kind: 'DescribeMoveJobs' };
+    case 'describeStopImpact':
+      return { kind: 'DescribeStopImpact', brokerIds: op.brokerIds, brokerMinInsyncReplicas: 0 };
     case 'ask':
       return query(op.about);
   }

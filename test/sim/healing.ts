@@ -12,6 +12,7 @@ import type { MetadataState } from '../../src/metadata/metadata-state.ts';
 import { HealingTrial, type TrialHost } from './healing-trial.ts';
 import { allPartitions, CLOCK_MARGIN, Violation } from './oracles/oracle.ts';
 import { brokerIds, CLIENT_ID } from './scenario.ts';
+import { unfinishedJob, unhealedPartition } from './unfinished-moves.ts';
 import type { SimNode } from './world/node.ts';
 import type { World } from './world/world.ts';
 
@@ -247,6 +248,8 @@ export class Healing implements TrialHost {
     const states = this.core.flatMap((node) => node.view()?.state ?? []);
     const missing = states[0] === undefined ? 'nothing is known' : this.#missingForBrokers(states[0]);
     if (missing !== null) return ['L6', missing];
+    const unmoved = states[0] === undefined ? null : this.#missingMoves(states[0]);
+    if (unmoved !== null) return unmoved;
     const expired = this.#expiredToken(leader.nodeId);
     if (expired !== null) return ['L13', expired];
     const hashes = new Set(states.map((state) => formatImageHash(imageHash(state))));
@@ -274,6 +277,14 @@ export class Healing implements TrialHost {
     const tokens = [...(node?.view()?.state.delegationTokens.values() ?? [])];
     const expired = tokens.find((token) => hasExpired(token, nowMs));
     return expired === undefined ? null : `token ${expired.tokenId} has expired, and is there`;
+  }
+
+  #missingMoves(state: MetadataState): [Requirement, string] | null {
+    const job = unfinishedJob(state);
+    if (job !== null) return ['L16', job];
+    if (this.#deadBroker === null || this.world.scenario.config.moveJobs.healingDelayMs === null) return null;
+    const partition = unhealedPartition(state, this.#deadBroker);
+    return partition === null ? null : ['L17', partition];
   }
 
   #missingForBrokers(state: MetadataState): string | null {
@@ -321,6 +332,8 @@ const INVARIANTS = {
   L12: 'a Kafka broker that follows the log has all of it',
   L13: 'a delegation token that has expired is removed',
   L15: 'on a calm network, a fail-over takes only a few epochs',
+  L16: 'every move job ends',
+  L17: 'with healing on, the replicas of a dead broker are replaced wherever they can be',
   L9: 'when preferred leaders are asked for, each that is active and in the ISR leads',
 } as const;
 

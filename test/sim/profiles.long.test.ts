@@ -35,6 +35,15 @@ test('serves a Kafka broker at each boundary of the log, and through large snaps
   ]);
 });
 
+test('moves replicas safely, ends every job, and leaves no throttle behind', { timeout: TIMEOUT_MS }, () => {
+  expectSound('moves', 8, [
+    ...['StartMoveJob', 'CancelMoveJob', 'RecommissionBroker'].map((kind) => `command.${kind}`),
+    ...['DescribeMoveJobs', 'DescribeStopImpact'].map((kind) => `command.${kind}`),
+    'mark.controller: healing starts a job',
+    'mark.controller: move left as a reassignment',
+  ]);
+});
+
 test('makes progress over links that stay narrow', { timeout: TIMEOUT_MS }, () => {
   expectSound('narrow', 4, ['fault.permanentlyNarrowLink', 'fault.crash', 'mark.raft: response arrives slowly']);
 });

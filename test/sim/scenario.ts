@@ -103,6 +103,16 @@ const configSchema = z.strictObject({
       followMessageBytes: whole.min(1).default(256 * 1024),
     })
     .prefault({}),
+  moveJobs: z
+    .strictObject({
+      /** A move is given up when it has waited this long for a broker or a leader. */
+      waitTimeoutMs: whole.min(1).default(300_000),
+      maxMovesPerBroker: whole.min(1).default(5),
+      /** null: the controllers' healing is off. */
+      healingDelayMs: whole.min(1).nullable().default(null),
+      healingBytesPerSecond: whole.default(0),
+    })
+    .prefault({}),
   network: z
     .strictObject({
       delayMs: ms.default(0.2),
@@ -224,7 +234,7 @@ const opSchema = z.discriminatedUnion('kind', [
 ]);
 
 /** `lite` and `swarm` mix all kinds of faults. Each of the others has one subject. */
-export const PROFILES = ['lite', 'swarm', 'evidence', 'kafka', 'narrow'] as const;
+export const PROFILES = ['lite', 'swarm', 'evidence', 'kafka', 'narrow', 'moves'] as const;
 
 export const scenarioSchema = z.strictObject({
   profile: z.enum(PROFILES),

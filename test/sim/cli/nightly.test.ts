@@ -17,6 +17,7 @@ test('a nightly run continues after the finished seeds and alternates between th
     'evidence 5000-5009',
     'kafka 5000-5004',
     'narrow 5000-5004',
+    'moves 5000-5009',
     'swarm 5005-5009',
   ]);
 });

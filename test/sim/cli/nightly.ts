@@ -19,6 +19,7 @@ const PARTS = [
   { profile: 'evidence', seeds: 1_000, batch: 25 },
   { profile: 'kafka', seeds: 500, batch: 10 },
   { profile: 'narrow', seeds: 500, batch: 10 },
+  { profile: 'moves', seeds: 1_000, batch: 10 },
 ] as const;
 
 export interface Progress {

@@ -13,7 +13,14 @@ import { type BatchResult, merged, NO_SEEDS } from './seed-batch.ts';
 import { batchesOf, runBatches } from './seed-pool.ts';
 
 /** Long enough to make the start of the second process negligible, short enough to distribute. */
-const BATCH: Readonly<Record<Profile, number>> = { lite: 750, swarm: 1, evidence: 100, kafka: 50, narrow: 50 };
+const BATCH: Readonly<Record<Profile, number>> = {
+  lite: 750,
+  swarm: 1,
+  evidence: 100,
+  kafka: 50,
+  narrow: 50,
+  moves: 50,
+};
 
 /** Returns whether all seeds passed. */
 export async function runSeeds(args: Arguments): Promise<boolean> {

@@ -51,6 +51,8 @@ export const UNREACHED: Readonly<Record<string, string>> = {
   'driver: snapshot transfer dropped':
     'pieces come whole or not at all, and a disk that fails stops the node: unit tests of the driver',
   'controller: ISR change refused, OPERATION_NOT_ATTEMPTED': 'it takes two thousand million changes: unit tests',
+  'controller: healing starts a job': 'only in the profile moves',
+  'controller: move left as a reassignment': 'only in the profile moves',
   'controller: sweep elects, ONLINE': 'it comes every five minutes, later than any lite run ends',
 };
 

@@ -5,7 +5,14 @@
  */
 import { type Random, SeededRandom } from '../../../src/base/random.ts';
 import { DEFAULT_METADATA_VERSION } from '../../../src/config/metadata-versions.ts';
-import { controllerIds, type MixedProfile, type Profile, type Scenario, type ScenarioConfig } from '../scenario.ts';
+import {
+  controllerIds,
+  DEFAULT_CONFIG,
+  type MixedProfile,
+  type Profile,
+  type Scenario,
+  type ScenarioConfig,
+} from '../scenario.ts';
 import { between, chance, pick, shuffled, uniform } from '../world/random-streams.ts';
 import {
   generateAcls,
@@ -31,6 +38,7 @@ import {
 import { generateInterruptedElections, generateSettingsDuringOutages } from './interruptions.ts';
 import { generateKafkaScenario } from './kafka-profile.ts';
 import { generateMembership, generateReleases, generateRemovals } from './membership.ts';
+import { generateMovesScenario } from './moves-profile.ts';
 import { generateNarrowScenario } from './narrow-profile.ts';
 import { atRushHours, generateOps, longTransactions } from './ops.ts';
 
@@ -42,6 +50,8 @@ export function generate(profile: Profile, seed: number): Scenario {
       return generateKafkaScenario(seed);
     case 'narrow':
       return generateNarrowScenario(seed);
+    case 'moves':
+      return generateMovesScenario(seed);
     default:
       return generateMixed(profile, seed);
   }
@@ -192,6 +202,7 @@ function generateConfig(profile: MixedProfile, random: Random): ScenarioConfig {
     lateStarts: [],
     secondDirectories: chance(random, 0.08),
     zeroBroker: false,
+    moveJobs: DEFAULT_CONFIG.moveJobs,
   };
   const brokers = chance(random, MANY_BROKERS[profile]) ? (lite ? 6 : between(random, 5, 6)) : config.brokers;
   const zeroBroker = chance(random, 0.15);

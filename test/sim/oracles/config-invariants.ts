@@ -1,5 +1,6 @@
 import { topicConfigProblem } from '../../../src/controller/configs/topic-configs.ts';
 import type { MetadataState } from '../../../src/metadata/metadata-state.ts';
+import { runningJob } from '../../../src/metadata/moves/move-tables.ts';
 import type { ConfigRecord, MetadataRecord } from '../../../src/metadata/records.ts';
 import type { ConfigChange, ConfigResource } from '../../../src/schema/commands/commands.ts';
 import { TRIED } from '../admin-op-schema.ts';
@@ -21,6 +22,9 @@ const VALUES: Readonly<Record<string, (value: string) => boolean>> = {
   'BROKER min.insync.replicas': (value) => Number(value) >= 1,
   'BROKER unclean.leader.election.enable': (value) => value === 'true' || value === 'false',
   'BROKER log.cleanup.policy': (value) => ITEMS.test(value),
+  'BROKER leader.replication.throttled.rate': (value) => Number(value) >= 1,
+  'BROKER follower.replication.throttled.rate': (value) => Number(value) >= 1,
+  'BROKER quorate.healing.paused': (value) => value === 'true' || value === 'false',
   'GROUP consumer.session.timeout.ms': (value) => Number(value) >= 45_000 && Number(value) <= 60_000,
   'CLIENT_METRICS metrics': () => true,
   'CLIENT_METRICS interval.ms': (value) => Number(value) >= 100 && Number(value) <= 3_600_000,
@@ -85,6 +89,9 @@ export class Settled extends RecordOracle<{ readonly now: () => number }> {
     if (resourceType === 'TOPIC' || value === null) return;
     if (VALUES[`${resourceType} ${name}`]?.(value) !== true) this.fail(`${what} makes no sense`);
     if (resourceType !== 'BROKER' && resourceName === '') this.fail(`${what} is nobody's`);
+    // A move job also throttles an unregistered broker that has replicas, because it may return. M34 checks those
+    // rates.
+    if (runningJob(state) !== null && name.endsWith('.throttled.rate')) return;
     if (resourceType === 'BROKER' && resourceName !== '' && state.brokers.get(Number(resourceName)) === undefined)
       this.fail(`${what}, who is not registered`);
   }

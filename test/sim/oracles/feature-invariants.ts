@@ -16,7 +16,12 @@ interface Levels {
  * Checks who changes levels, in which direction, and what changes with them. An invariant checks that brokers support
  * them.
  */
-export class FeatureLevels extends RecordOracle<{ readonly now: () => number; readonly maxStalenessMs: number }> {
+export class FeatureLevels extends RecordOracle<{
+  readonly now: () => number;
+  readonly maxStalenessMs: number;
+  /** Healing is on, which raises quorate.version. */
+  readonly heals?: boolean;
+}> {
   readonly id = 'M19';
   readonly invariant =
     'feature levels change together, as a client has requested, up by an upgrade and down by a downgrade; nothing stays that a level lacks';
@@ -40,7 +45,10 @@ export class FeatureLevels extends RecordOracle<{ readonly now: () => number; re
     const levels = new Map(state.features.all());
     this.#past.push({ sinceMs: this.given.now(), levels });
     // The first batch of the log sets the levels of a new cluster.
-    if (before.size > 0) this.#checkAsked(before, levels);
+    const isForJobs =
+      (this.given.heals === true || records.some(({ kind }) => kind === 'MoveJob')) &&
+      records.every((each) => each.kind !== 'FeatureLevel' || (each.name === 'quorate.version' && each.level === 1));
+    if (before.size > 0 && !isForJobs) this.#checkAsked(before, levels);
     this.#checkContent(state);
   }
 

@@ -29,7 +29,7 @@ export class KafkaBrokers extends RecordOracle<{ readonly isPresent: boolean }> 
     this.#state = state;
     this.#units.push({
       end: state.appliedEndOffset,
-      image: isSampled(state) ? textOf(describeState(state)) : null,
+      image: isSampled(state) ? textOf(visibleToKafka(state)) : null,
     });
   }
 
@@ -50,7 +50,7 @@ export class KafkaBrokers extends RecordOracle<{ readonly isPresent: boolean }> 
   /** Called when everything is healed and quiet, and the broker has the whole log. */
   checkFully({ image, logEnd }: LogClient): void {
     if (this.#state === null) return;
-    this.#compare(textOf(image.describe()), textOf(describeState(this.#state)), logEnd);
+    this.#compare(textOf(image.describe()), textOf(visibleToKafka(this.#state)), logEnd);
   }
 
   #compare(shown: string, held: string, end: number): void {
@@ -60,6 +60,13 @@ export class KafkaBrokers extends RecordOracle<{ readonly isPresent: boolean }> 
     const part = (text: string): string => text.slice(Math.max(0, at - 60), at + 60);
     this.fail(`at ${end} the broker shows …${part(shown)}…; the controllers hold …${part(held)}…`);
   }
+}
+
+/** Kafka's brokers see neither move jobs nor quorate.version. */
+function visibleToKafka(state: MetadataState): StateDescription {
+  const { moveJobs: _jobs, plannedMoves: _moves, decommissionedBrokers: _marks, ...visible } = describeState(state);
+  const { 'quorate.version': _level, ...features } = visible.features;
+  return { ...visible, features };
 }
 
 /** Fields whose order has no meaning. */

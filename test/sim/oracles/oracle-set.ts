@@ -176,6 +176,7 @@ export class OracleSet implements Witness, NetworkTap, RpcTap {
       sessionMs,
       maxStalenessMs: staleMs,
       clusterId,
+      heals: scenario.config.moveJobs.healingDelayMs !== null,
     });
     const replayOracles = [...checks, this.kafkaBrokers];
     this.replay = new CommittedReplay(

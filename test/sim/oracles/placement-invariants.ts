@@ -1,6 +1,7 @@
 import { isReservedDirectoryId } from '../../../src/base/uuid.ts';
 import { expandRecord } from '../../../src/metadata/expand-record.ts';
 import type { MetadataState } from '../../../src/metadata/metadata-state.ts';
+import { isDecommissioned } from '../../../src/metadata/moves/move-tables.ts';
 import {
   DIRECTORY_LOST,
   DIRECTORY_MIGRATING,
@@ -35,7 +36,11 @@ export class Placement extends RecordOracle {
   }
 
   #checkSpread(name: string, { replicas }: PartitionRecord, state: MetadataState): void {
-    const active = state.brokers.all().filter(({ brokerId }) => isActive(brokerId, state));
+    const decommissioned = replicas.find((broker) => isDecommissioned(state, broker));
+    if (decommissioned !== undefined) this.fail(`${name}: ${decommissioned} is decommissioned`);
+    const active = state.brokers
+      .all()
+      .filter(({ brokerId: id }) => isActive(id, state) && !isDecommissioned(state, id));
     // As in KRaft, an even spread over racks comes first. If all active brokers of a rack are used already, a fenced
     // one may be chosen.
     for (const fenced of replicas.filter((broker) => !isActive(broker, state))) {

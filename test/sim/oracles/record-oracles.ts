@@ -8,6 +8,7 @@ import { Elections, EligibleReplicas } from './election-invariants.ts';
 import { ElectionResults } from './election-results.ts';
 import { BootstrapOnce, BrokerEpochs, PartitionEpochs, ProducerIdBlocks } from './epoch-invariants.ts';
 import { FeatureLevels } from './feature-invariants.ts';
+import { NoThrottleLeft, SafeMoves } from './move-invariants.ts';
 import type { RecordOracle } from './oracle.ts';
 import { LostDirectories, Placement, ReplicaDirectories } from './placement-invariants.ts';
 import { LocalReads } from './read-invariants.ts';
@@ -25,6 +26,7 @@ export function recordOracles(parts: {
   readonly sessionMs: number;
   readonly maxStalenessMs: number;
   readonly clusterId: string;
+  readonly heals: boolean;
 }): readonly RecordOracle<unknown>[] {
   const contents = new PartitionContents(parts);
   const brokers = new BrokerContents(parts.now);
@@ -52,5 +54,7 @@ export function recordOracles(parts: {
     new Settled(parts),
     new FeatureLevels(parts),
     new TokenInvariants(),
+    new SafeMoves(),
+    new NoThrottleLeft(),
   ];
 }

@@ -15,7 +15,7 @@ export const TOKENS: TokenOptions = {
 };
 
 export function driverOptions(scenario: Scenario, nodeId: NodeId): Omit<DriverOptions, 'incarnationId'> {
-  const { timers, limits } = scenario.config;
+  const { timers, limits, moveJobs } = scenario.config;
   const ids = controllerIds(scenario.config);
   return {
     nodeId,
@@ -36,6 +36,7 @@ export function driverOptions(scenario: Scenario, nodeId: NodeId): Omit<DriverOp
       flushBoundMs: 300,
       leaderImbalanceCheckIntervalMs: timers.leaderImbalanceMs,
       commandTimeoutMs: timers.commandTimeoutMs,
+      moveWaitTimeoutMs: moveJobs.waitTimeoutMs,
     },
     limits: {
       maxBatchBytes: limits.maxBatchBytes,
@@ -45,6 +46,7 @@ export function driverOptions(scenario: Scenario, nodeId: NodeId): Omit<DriverOp
       followMessageBytes: limits.followMessageBytes,
       maxWaitingCommands: limits.maxWaitingCommands,
       maxFollowStreams: 100,
+      maxMovesPerBroker: moveJobs.maxMovesPerBroker,
     },
     log: {
       segmentBytes: limits.segmentBytes,
@@ -55,6 +57,11 @@ export function driverOptions(scenario: Scenario, nodeId: NodeId): Omit<DriverOp
       snapshotIntervalMs: limits.snapshotMs,
       retentionBytes: limits.retentionBytes,
       stateHashIntervalRecords: limits.stateHashRecords,
+    },
+    healing: {
+      enabled: moveJobs.healingDelayMs !== null,
+      delayMs: moveJobs.healingDelayMs ?? 1,
+      throttleBytesPerSecond: moveJobs.healingBytesPerSecond,
     },
     tokens: TOKENS,
     defaults: { partitions: 1, replicationFactor: 1, minInsyncReplicas: 1 },
