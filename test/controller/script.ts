@@ -1,25 +1,38 @@
 /**
  * Runs the controller's golden scripts: commands, each followed by its records and its reply. `+` begins a batch. The
- * reply to a heartbeat of a broker that has caught up and keeps working is omitted. Commands (words in brackets are
- * optional):
- *   options name=value… first of all, if at all activate | failover | begin <id>… begin: activate; then these brokers
- *   register, and are unfenced time <ms> time continues, then everything due is done register <id> [rack=a] [dirs=x,y]
- *   [incarnation=x] [kind=kafka] [cluster=x] [previous=n|epoch] [feature=name:min:max] controllers <id>:<newest
- *   metadata.version>|<id>:silent… [observers] the other ones heartbeat <id>… [end=n] [epoch=n] [fence] [shutdown]
- *   [offline=x,y] [cordoned=x,y|none] unregister <id> create <name>… [partitions=n] [rf=n] [assign=1,2/2,3]
- *   [config=key:value] [validate] grow <name> <total> [assign=1,2/2,3] [validate] delete <name>… quota <rate>|none
- *   [user=u|*] [client=c|*] of mutations; create, grow, delete take [by=user/client-id] [lenient] isr <sender>
- *   <topic-partition> <1,2> [leader-epoch=n] [partition-epoch=n] [broker-epoch=n] [recovering] [epoch=n] producer-ids
- *   <id> [epoch=n] assign-dir <id> <directory> <topic-partition>… [epoch=n] alter topic:t|broker:1|broker:|group:g
- *   [set=name:value] [delete=name] [append=name:a,b] [subtract=…] [whole] [validate] configs topic:t… [name=…] reassign
- *   <topic-partition>:1,2|cancel… [same-factor] reassignments [topic-partition…] features name:level… [down|unsafe]
- *   [validate] acl allow|deny <principal> <operation> topic:t|group:g|cluster:kafka-cluster… [prefixed] [host=h]
- *   [validate] acls | remove-acls [topic:t…] [principal=p] [match|prefixed] [validate] elect preferred|unclean
- *   [topic-partition…] | elect designated <topic-partition>:<id>… explain [topic-partition…] [broker=id] topic <name> |
- *   topics | brokers [id…] | health
+ * reply to a heartbeat of a broker that has caught up and keeps working is omitted.
  *
- * Move jobs: `job <topic-partition>:<from>:<to>… [decommission=1,2] [throttle=n] [validate]`, `cancel-job <job>` and
- * `recommission <id>`.
+ * Commands (words in brackets are optional):
+ *   options name=value…           first of all, if at all
+ *   activate | failover | begin <id>…      begin: activate; then these brokers register, and are unfenced
+ *   time <ms>                     time continues, then everything due is done
+ *   register <id> [rack=a] [dirs=x,y] [incarnation=x] [kind=kafka] [cluster=x]
+ *     [previous=n|epoch] [feature=name:min:max]
+ *   controllers <id>:<newest metadata.version>|<id>:silent… [observers]    the other ones
+ *   heartbeat <id>… [end=n] [epoch=n] [fence] [shutdown] [offline=x,y] [cordoned=x,y|none]
+ *   unregister <id>
+ *   create <name>… [partitions=n] [rf=n] [assign=1,2/2,3] [config=key:value] [validate]
+ *   grow <name> <total> [assign=1,2/2,3] [validate]
+ *   delete <name>…
+ *   quota <rate>|none [user=u|*] [client=c|*]      of mutations; create, grow, delete take [by=user/client-id] [lenient]
+ *   isr <sender> <topic-partition> <1,2> [leader-epoch=n] [partition-epoch=n] [broker-epoch=n]
+ *     [recovering] [epoch=n]
+ *   producer-ids <id> [epoch=n]
+ *   assign-dir <id> <directory> <topic-partition>… [epoch=n]
+ *   alter topic:t|broker:1|broker:|group:g [set=name:value] [delete=name] [append=name:a,b]
+ *     [subtract=…] [whole] [validate]
+ *   configs topic:t… [name=…]
+ *   reassign <topic-partition>:1,2|cancel… [same-factor]
+ *   reassignments [topic-partition…]
+ *   features name:level… [down|unsafe] [validate]
+ *   acl allow|deny <principal> <operation> topic:t|group:g|cluster:kafka-cluster… [prefixed] [host=h]
+ *     [validate]
+ *   acls | remove-acls [topic:t…] [principal=p] [match|prefixed] [validate]
+ *   elect preferred|unclean [topic-partition…] | elect designated <topic-partition>:<id>…
+ *   explain [topic-partition…] [broker=id]
+ *   topic <name> | topics | brokers [id…] | health
+ *   job <topic-partition>:<from>:<to>… [decommission=1,2] [throttle=n] [validate]
+ *   cancel-job <job> | recommission <id>
  */
 
 import { isFailure } from '../../src/base/error.ts';

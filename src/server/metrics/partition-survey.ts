@@ -2,9 +2,10 @@
  * Keeps counts of partitions with problems, for frequent requests: walks this node's state in short slices between
  * other work.
  *
- * Invariants
- *   1 a slice works for at most about SLICE_MS, and walks take at most one part in REST of the time 2 a walk begins
- *   only if the metadata has changed since the last one began, and there was a request within the last minute
+ * Invariants:
+ * 1. A slice works for at most about SLICE_MS, and walks take at most one part in REST of the time.
+ * 2. A walk begins only if the metadata has changed since the last one began, and there was a request within the last
+ *    minute.
  */
 
 import type { Clock } from '../../base/clock.ts';

@@ -3,9 +3,10 @@
  * start and stop.
  *
  * Start: the directory is locked before anything is read from it. The driver runs only after the ports are open, so a
- * process whose port is in use sends and writes nothing. If the disk is full, the start waits for space. Stop: health
- * turns NOT_SERVING, leadership is transferred, and the log is closed. Then open calls are cancelled and the lock is
- * released.
+ * process whose port is in use sends and writes nothing. If the disk is full, the start waits for space.
+ *
+ * Stop: health turns NOT_SERVING, leadership is transferred, and the log is closed. Then open calls are cancelled and
+ * the lock is released.
  */
 
 import { randomBytes } from 'node:crypto';
