@@ -10,22 +10,22 @@ export function* fairShares(draft: Draft, sizeClass: SizeClass): Steps<Float64Ar
   const brokersIn = new Map<number | undefined, number>();
   for (const broker of targets) brokersIn.set(racks[broker], (brokersIn.get(racks[broker]) ?? 0) + 1);
 
-  // Every rack carries at least `least` and at most `most`, because each partition is spread evenly over the racks.
-  let [least, most, total] = [0, 0, 0];
+  // Every rack carries at least `min` and at most `max`, because each partition is spread evenly over the racks.
+  let [min, max, total] = [0, 0, 0];
   yield* eachPartition(layout, (index) => {
     if (draft.classOf(index) !== sizeClass) return;
     let count = 0;
     for (let slot = layout.startOf(index); slot < layout.endOf(index); slot++)
       if (draft.isTarget(draft.brokerAt(slot))) count++;
     const weight = draft.weightOf(index);
-    least += weight * Math.floor(count / brokersIn.size);
-    most += weight * Math.ceil(count / brokersIn.size);
+    min += weight * Math.floor(count / brokersIn.size);
+    max += weight * Math.ceil(count / brokersIn.size);
     total += weight * count;
   });
 
   const shareAt = (level: number, broker: number): number => {
     const brokers = brokersIn.get(racks[broker]) as number;
-    return Math.min(Math.max(level, least / brokers), most / brokers);
+    return Math.min(Math.max(level, min / brokers), max / brokers);
   };
   let [low, high] = [0, total];
   for (let step = 0; step < SEARCH_STEPS; step++) {

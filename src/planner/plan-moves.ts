@@ -2,8 +2,8 @@
  * Plans the moves of a job: it empties brokers, changes replication factors, and balances the load.
  *
  * Invariants:
- * 1. A partition that changes ends with as many replicas as its factor says, each on another broker. None of them is lost
- *    or on a drained broker.
+ * 1. A partition that changes ends with as many replicas as its factor says, each on another broker. None of them is
+ *    lost or on a drained broker.
  * 2. Only targets get new replicas. A new replica goes to a rack that has the fewest of its partition.
  * 3. Without `balance`, a replica is copied only to replace one, to raise the factor, or to keep the number of racks.
  * 4. The same input gives the same plan.

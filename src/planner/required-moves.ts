@@ -31,16 +31,16 @@ export function makeRequiredMoves(draft: Draft, index: number): boolean {
 export function spreadOverRacks(draft: Draft, index: number): void {
   const loads = draft.loadsOf(index);
   for (;;) {
-    let [from, most] = [-1, 1];
+    let [from, maxCount] = [-1, 1];
     for (let slot = draft.layout.startOf(index); slot < draft.layout.endOf(index); slot++) {
       const broker = draft.brokerAt(slot);
       if (!draft.isTarget(broker)) continue;
       const count = draft.inRackOf(index, broker);
-      if (count > most || (count === most && from !== -1 && loads.of(broker) > loads.of(draft.brokerAt(from))))
-        [from, most] = [slot, count];
+      if (count > maxCount || (count === maxCount && from !== -1 && loads.of(broker) > loads.of(draft.brokerAt(from))))
+        [from, maxCount] = [slot, count];
     }
     const to = from === -1 ? EMPTY : bestNewBroker(draft, index);
-    if (to === EMPTY || most < draft.inRackOf(index, to) + 2) return;
+    if (to === EMPTY || maxCount < draft.inRackOf(index, to) + 2) return;
     draft.put(index, from, to);
   }
 }

@@ -14,7 +14,7 @@
  *   create <name>… [partitions=n] [rf=n] [assign=1,2/2,3] [config=key:value] [validate]
  *   grow <name> <total> [assign=1,2/2,3] [validate]
  *   delete <name>…
- *   quota <rate>|none [user=u|*] [client=c|*]      of mutations; create, grow, delete take [by=user/client-id] [lenient]
+ *   quota <rate>|none [user=u|*] [client=c|*]  of mutations; create, grow, delete take [by=user/client-id] [lenient]
  *   isr <sender> <topic-partition> <1,2> [leader-epoch=n] [partition-epoch=n] [broker-epoch=n]
  *     [recovering] [epoch=n]
  *   producer-ids <id> [epoch=n]

@@ -1,4 +1,6 @@
-/** `quorate brokers decommission` and `recommission`, `partitions rebalance`, and `topics alter --replication-factor`. */
+/**
+ * `quorate brokers decommission` and `recommission`, `partitions rebalance`, and `topics alter --replication-factor`.
+ */
 import { QuorateError } from '../../base/error.ts';
 import { counted } from '../../base/sentences.ts';
 import { NO_LEADER } from '../../metadata/records.ts';

@@ -1,6 +1,6 @@
 /**
- * Finds the topics that refuse writes during a job. A broker caps min.insync.replicas at the number of replicas. A move adds a
- * replica that is not in sync yet, and so can raise the cap above what the partition has in sync.
+ * Finds the topics that refuse writes during a job. A broker caps min.insync.replicas at the number of replicas. A move
+ * adds a replica that is not in sync yet, and so can raise the cap above what the partition has in sync.
  */
 import { isFailure } from '../../base/error.ts';
 import { NO_LEADER } from '../../metadata/records.ts';

@@ -26,8 +26,8 @@ export const WAIT = option(
 );
 
 /**
- * Returns the first result without a problem, or the last one when the time is over or the user interrupts. Prints what it waits
- * for whenever that changes. `wait` is the value of the option; without it, the check runs once.
+ * Returns the first result without a problem, or the last one when the time is over or the user interrupts. Prints what
+ * it waits for whenever that changes. `wait` is the value of the option; without it, the check runs once.
  */
 export async function repeatCheck<T>(
   io: Pick<CliIo, 'err' | 'interrupted' | 'monotonicMs' | 'pause'>,

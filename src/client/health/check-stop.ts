@@ -19,8 +19,8 @@ export interface StopCheckPorts {
 }
 
 /**
- * With `givenMinimum`, the brokers are not asked for their min.insync.replicas. Throws INVALID_ARGUMENT for an id that no
- * broker or controller has, and the client's error if no leader responds.
+ * With `givenMinimum`, the brokers are not asked for their min.insync.replicas. Throws INVALID_ARGUMENT for an id that
+ * no broker or controller has, and the client's error if no leader responds.
  */
 export async function checkStop(
   ports: StopCheckPorts,
@@ -56,7 +56,10 @@ async function describeBrokers(admin: StopCheckPorts['admin']): Promise<readonly
   return (await admin.execute({ kind: 'DescribeBrokers', brokerIds: null })).brokers.map(succeeded);
 }
 
-/** A frozen broker stays in its ISRs until its session expires. A new active controller may not have heard from it at all. */
+/**
+ * A frozen broker stays in its ISRs until its session expires. A new active controller may not have heard from it at
+ * all.
+ */
 function isSilent({ fenced, msSinceLastContact }: BrokerDescription): boolean {
   return !fenced && (msSinceLastContact === null || msSinceLastContact > BROKER_SILENT_MS);
 }
@@ -77,8 +80,8 @@ function rejectUnknownIds(
 }
 
 /**
- * A voter that died a moment ago still looks healthy. So this waits until each one has fetched again or counts as silent,
- * which takes at most two seconds.
+ * A voter that died a moment ago still looks healthy. So this waits until each one has fetched again or counts as
+ * silent, which takes at most two seconds.
  */
 async function remainingVoters(
   ports: StopCheckPorts,

@@ -1,4 +1,7 @@
-/** Reads all partitions and their sizes into the input of the planner. Only a few topics are in memory as objects at a time. */
+/**
+ * Reads all partitions and their sizes into the input of the planner. Only a few topics are in memory as objects at a
+ * time.
+ */
 import { must } from '../../base/assert.ts';
 import { errorOf, isFailure } from '../../base/error.ts';
 import { Layout, type LayoutPartition } from '../../planner/layout.ts';

@@ -17,7 +17,7 @@ import { type QuerySteps, type ReadContext, StepWork } from '../query-steps.ts';
 
 const MAX_TOPICS = 1_000;
 const MAX_EXAMPLES = 10;
-/** The work to judge one row. */
+/** The work to check one row. */
 const ROW_COST = 16;
 
 type Harm = 'offline' | 'underMinIsr';

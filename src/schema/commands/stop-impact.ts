@@ -11,8 +11,8 @@ export interface DescribeStopImpactCommand extends Query {
   /** An id that is not registered has no impact. */
   readonly brokerIds: readonly number[];
   /**
-   * The min.insync.replicas in the brokers' own files, which controllers do not know; 0: it is not known. Topics without a
-   * value of their own need this many replicas, or the controllers' default if that is higher.
+   * The min.insync.replicas in the brokers' own files, which controllers do not know; 0: it is not known. Topics
+   * without a value of their own need this many replicas, or the controllers' default if that is higher.
    */
   readonly brokerMinInsyncReplicas: number;
 }

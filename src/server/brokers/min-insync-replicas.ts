@@ -1,4 +1,7 @@
-/** Finds the min.insync.replicas that each Kafka broker uses. It may come from the broker's own file, which controllers cannot read. */
+/**
+ * Finds the min.insync.replicas that each Kafka broker uses. It may come from the broker's own file, which controllers
+ * cannot read.
+ */
 import { isFailure } from '../../base/error.ts';
 import type { HealthAdmin } from '../../client/health/health-admin.ts';
 import type { BrokerMinimum } from '../../client/health/stop-verdict.ts';

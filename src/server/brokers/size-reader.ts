@@ -12,7 +12,10 @@ export class SizeReader {
     this.#brokers = brokers;
   }
 
-  /** The bytes of each replica, in order; null: its broker does not answer, or does not have it. Throws if no broker answers. */
+  /**
+   * The bytes of each replica, in order; null: its broker does not answer, or does not have it. Throws if no broker
+   * answers.
+   */
   async replicaSizes(places: readonly ReplicaPlace[]): Promise<readonly (number | null)[]> {
     const wanted = new Map<number, Map<string, number[]>>();
     for (const { brokerId, topic, partition } of places) {

@@ -8,7 +8,9 @@ import { createTopic } from '../world-admin.ts';
 
 const NOW_MS = 1_700_000_000_000;
 
-/** Node 2 leads. Its clock shows `elapsedMs`, and each voter has just fetched, but for the one that died at the start. */
+/**
+ * Node 2 leads. Its clock shows `elapsedMs`, and each voter has just fetched, but for the one that died at the start.
+ */
 function quorumAt(elapsedMs: number, deadId: number | null): QuorumDescription {
   const voters = QUORUM.voters.map((voter) => {
     const atMs = voter.id === deadId ? NOW_MS - 100 : NOW_MS + elapsedMs;
@@ -17,7 +19,9 @@ function quorumAt(elapsedMs: number, deadId: number | null): QuorumDescription {
   return { ...QUORUM, voters, observers: [] };
 }
 
-/** Three combined nodes whose brokers have min.insync.replicas=2 in their files. The controllers have the default of 1. */
+/**
+ * Three combined nodes whose brokers have min.insync.replicas=2 in their files. The controllers have the default of 1.
+ */
 function threeNodes(deadId: number | null = null): KafkaWorld {
   const cluster = new KafkaWorld();
   let elapsedMs = 0;
