@@ -1,6 +1,8 @@
 /** Checks moves and cancellations with the controller's rules before anything is changed, and for dry runs. */
 import { type Failure, QuorateError, succeeded } from '../../base/error.ts';
+import { type MarkedBroker, markedBrokers } from '../../client/moves/marked-brokers.ts';
 import { brokerKindOf } from '../../metadata/brokers.ts';
+import { decommissionedText } from '../../metadata/moves/move-tables.ts';
 import {
   belowMinIsrText,
   CANCEL_LOSES_RECORDS,
@@ -8,7 +10,6 @@ import {
   cancelProblem,
   moveProblem,
 } from '../../metadata/partitions/reassignment-checks.ts';
-import type { BrokerDescription } from '../../schema/commands/commands.ts';
 import type { CliIo } from '../cli-io.ts';
 import type { Admin } from '../connection/admin.ts';
 import type { BrokerQueryOptions } from '../connection/broker-queries.ts';
@@ -34,6 +35,8 @@ export async function checkMoves(
   if (first !== undefined) throw new QuorateError(first.code, problems.map(({ message }) => message).join('\n'));
 
   const added = new Set(moves.flatMap(({ now, to }) => to.filter((id) => !now.replicas.includes(id))));
+  const marked = [...added].find((id) => brokers.get(id)?.decommissioned);
+  if (marked !== undefined) throw new QuorateError('INVALID_REPLICA_ASSIGNMENT', decommissionedText(marked));
   for (const id of [...added].filter((one) => brokers.get(one)?.fenced))
     io.err(`warning: broker ${id} is fenced: moves to it do not finish until it is active again\n`);
 
@@ -74,9 +77,8 @@ export async function checkCancellations(
   return problems;
 }
 
-async function registeredBrokers(admin: Admin): Promise<ReadonlyMap<number, BrokerDescription>> {
-  const { brokers } = await admin.execute({ kind: 'DescribeBrokers', brokerIds: null });
-  return new Map(brokers.map(succeeded).map((broker) => [broker.brokerId, broker]));
+async function registeredBrokers(admin: Admin): Promise<ReadonlyMap<number, MarkedBroker>> {
+  return new Map((await markedBrokers(admin, null)).map((broker) => [broker.brokerId, broker]));
 }
 
 async function electsUncleanly(admin: Admin, resourceName: string): Promise<boolean> {

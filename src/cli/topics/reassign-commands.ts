@@ -5,6 +5,7 @@
 import { QuorateError } from '../../base/error.ts';
 import { markedBrokers } from '../../client/moves/marked-brokers.ts';
 import { acceptsNewReplicas } from '../../metadata/brokers.ts';
+import { decommissionedText } from '../../metadata/moves/move-tables.ts';
 import { type BrokerPlace, planReassignment } from '../../planner/plan-reassignment.ts';
 import type { CliContext } from '../cli-context.ts';
 import type { CliIo } from '../cli-io.ts';
@@ -99,6 +100,7 @@ async function brokersFor(io: CliIo, admin: Admin, options: GenerateOptions): Pr
   const places = (await markedBrokers(admin, ids)).flatMap((broker): readonly BrokerPlace[] => {
     const { brokerId, fenced, inControlledShutdown } = broker;
     if (ids === null && (fenced || inControlledShutdown || broker.decommissioned)) return [];
+    if (broker.decommissioned) throw usageError(decommissionedText(brokerId));
     if (!acceptsNewReplicas(broker)) {
       const what = `all log directories of broker ${brokerId} are cordoned`;
       if (ids !== null) throw usageError(`${what}: leave it out of --broker-list`);

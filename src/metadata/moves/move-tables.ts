@@ -65,5 +65,9 @@ export function decommissionedBrokerIds({ decommissionedBrokers }: DecommissionM
 /** Why these brokers cannot all get a new replica, as text; null: none of them is decommissioned. */
 export function decommissionProblem(state: DecommissionMarks, brokerIds: readonly number[]): string | null {
   const marked = brokerIds.find((brokerId) => isDecommissioned(state, brokerId));
-  return marked === undefined ? null : `broker ${marked} is decommissioned; recommission it, or choose another`;
+  return marked === undefined ? null : decommissionedText(marked);
+}
+
+export function decommissionedText(brokerId: number): string {
+  return `broker ${brokerId} is decommissioned; recommission it, or choose another`;
 }

@@ -1,4 +1,6 @@
 /** Runs the commands for move jobs against the real controller logic. New replicas catch up while the command waits. */
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { must } from '../../../src/base/assert.ts';
 import { QuorateError } from '../../../src/base/error.ts';
@@ -8,6 +10,7 @@ import { rowOf } from '../../../src/metadata/topics.ts';
 import type { Command, Replies } from '../../../src/schema/commands/commands.ts';
 import { heartbeat, newIsr, startBroker } from '../../controller/requests.ts';
 import { activeWorld, type World } from '../../controller/world.ts';
+import { scratchForAllTests } from '../../fixtures/scratch.ts';
 import { KafkaWorld } from '../kafka-world.ts';
 import { jsonLines, type Outcome, type RunEnvironment, run } from '../run-in-process.ts';
 import { createTopic, WorldAdmin } from '../world-admin.ts';
@@ -86,6 +89,8 @@ function clusterOf(world: World = worldWith([null, null, null, null])): Cluster 
 const fence = ({ world }: Cluster, id: number): unknown => world.run({ ...heartbeat(world, id), wantFence: true });
 
 describe('brokers decommission', () => {
+  const dir = scratchForAllTests();
+
   test('shows the plan, asks, empties the broker and marks it', async () => {
     const cluster = clusterOf();
     const { exitCode, out, err } = await cluster.run('brokers decommission 1', { inputs: 'y' });
@@ -108,6 +113,21 @@ describe('brokers decommission', () => {
     expect(plan.moves[0]).toEqual({ topic: 'orders', partition: 0, from: [1, 2], to: [4, 2], bytes: 0 });
     expect((await cluster.run('brokers decommission 1', { inputs: 'n' })).exitCode).toBe(2);
     expect(cluster.world.endOffset).toBe(before);
+  });
+
+  test('makes partitions reassign reject the broker, also in a dry run', async () => {
+    const cluster = clusterOf();
+    await cluster.run('brokers decommission 4');
+    const file = join(dir, 'plan.json');
+    writeFileSync(
+      file,
+      JSON.stringify({ version: 1, partitions: [{ topic: 'orders', partition: 0, replicas: [1, 4] }] }),
+    );
+    for (const line of [
+      'generate --topic orders --broker-list 1,4',
+      `execute --reassignment-json-file ${file} --dry-run`,
+    ])
+      expect((await cluster.run(`partitions reassign ${line}`)).err).toContain('broker 4 is decommissioned');
   });
 
   test('empties a broker that is gone', async () => {
