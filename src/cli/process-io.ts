@@ -31,7 +31,7 @@ export function processIo(): CliIo {
     version: ownVersion(),
     wallMs: () => Date.now(),
     monotonicMs: () => performance.now(),
-    pause: (ms, over) => sleep(ms, undefined, over && { signal: over, ref: false }).catch(() => undefined),
+    pause: (ms, over) => sleep(ms, undefined, over && { signal: over }).catch(() => undefined),
     // These load their modules only when they are called. Other commands start four times as fast without them.
     openAdmin,
     openBrokers: () => (brokers ??= openBrokers()),

@@ -98,6 +98,25 @@ test.each([
   expectOneLine(await run([...line.split(' '), '-c', cluster.config]), code, ...texts);
 });
 
+test.each(['health', 'ok-to-stop --id 1'])(
+  'cluster %s --wait exits with 3 if no controller ever responds',
+  async (line) => {
+    const [free] = await freePorts(1);
+    const address = `127.0.0.1:${free}`;
+    const outcome = await run([
+      'cluster',
+      ...line.split(' '),
+      '--wait',
+      '2',
+      '--timeout',
+      '1',
+      '--bootstrap-server',
+      address,
+    ]);
+    expectOneLine(outcome, 3, address);
+  },
+);
+
 test('names the address and exits with 3 if nothing listens there', async () => {
   const [free] = await freePorts(1);
   const outcome = await run(['topics', 'list', '--bootstrap-server', `127.0.0.1:${free}`, '--timeout', '3']);

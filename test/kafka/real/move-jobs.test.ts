@@ -1,4 +1,7 @@
-/** Grows, shrinks and heals a cluster of real brokers through fail-overs, while Kafka's own producer writes with acks=all. */
+/**
+ * Grows, shrinks and heals a cluster of real brokers through fail-overs, while Kafka's own producer writes with
+ * acks=all.
+ */
 import { randomBytes } from 'node:crypto';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { LoadProcess, LOAD_PARTITIONS as PARTITIONS } from '../../../bench/outage/load-process.ts';
@@ -45,7 +48,10 @@ describe.skipIf(kafkaProblem() !== null)('move jobs with real brokers', { timeou
     await cluster?.destroy();
   });
 
-  /** Runs the command to its end, and kills the active controller while it copies. Checks the rate of each of `receivers`. */
+  /**
+   * Runs the command to its end, and kills the active controller while it copies. Checks the rate of each of
+   * `receivers`.
+   */
   async function throughFailOver(line: string, throttle: number, receivers: number): Promise<void> {
     const command = Program.quorate(onCluster(`${line} --throttle ${throttle}`));
     onTestFinished(() => command.signal('SIGKILL'));
