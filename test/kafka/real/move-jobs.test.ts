@@ -91,6 +91,8 @@ describe.skipIf(kafkaProblem() !== null)('move jobs with real brokers', { timeou
     for (const id of cluster.controllerIds) await cluster.kill(`controller-${id}`, 'SIGTERM');
     for (const id of cluster.controllerIds) cluster.startController(id);
     await until(async () => (await replicasOn(101)) >= MIN_SHARE, 'the empty broker to get its share', 120_000);
+    // A move that needs a dead broker would wait for it for minutes, and healing runs one job at a time.
+    await quorate(...onCluster('jobs follow'));
 
     await cluster.kill('broker-103');
     const isWhole = async (): Promise<boolean> =>
