@@ -389,7 +389,7 @@ export class AdminClient {
    */
   async describeAuditLog(
     address: string,
-    filter: Partial<AuditFilter> = {},
+    filter: AuditFilter = {},
     options: ExecuteOptions = {},
   ): Promise<AuditLogDescription> {
     readAddress(address);

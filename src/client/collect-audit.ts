@@ -1,11 +1,11 @@
 /** Merges the audit logs of all controllers, and says what may be missing. */
 import { QuorateError } from '../base/error.ts';
-import type { AuditEntry, AuditFilter, AuditLogDescription } from '../schema/audit.ts';
+import type { AuditEntry, AuditLogDescription, AuditQuery } from '../schema/audit.ts';
 import type { HealthAdmin } from './health/health-admin.ts';
 import { refusedCaller, type SurveyedController, surveyControllers } from './health/survey.ts';
 
 export interface AuditAdmin extends HealthAdmin {
-  describeAuditLog(address: string, filter: AuditFilter): Promise<AuditLogDescription>;
+  describeAuditLog(address: string, filter: AuditQuery): Promise<AuditLogDescription>;
 }
 
 /** A controller that was asked. */
@@ -35,7 +35,7 @@ export interface MergedAudit {
 export async function collectAudit(
   admin: AuditAdmin,
   bootstrap: readonly string[],
-  filter: AuditFilter,
+  filter: AuditQuery,
 ): Promise<MergedAudit> {
   const survey = await surveyControllers(admin, bootstrap);
   const results = await Promise.all(
@@ -65,7 +65,7 @@ export async function collectAudit(
 async function logOf(
   admin: AuditAdmin,
   { address, status }: SurveyedController,
-  filter: AuditFilter,
+  filter: AuditQuery,
 ): Promise<AuditLogDescription | QuorateError> {
   if (typeof status === 'string') return new QuorateError('UNREACHABLE', `it does not respond (${status})`);
   try {

@@ -3,7 +3,7 @@ import { assertNever } from '../base/assert.ts';
 import type { Failure } from '../base/error.ts';
 import { ADMIN_SERVICE } from '../net/channel/service-definitions.ts';
 import type { CallFailure } from '../net/channel/status.ts';
-import { type AuditFilter, type AuditLogDescription, auditFilter, auditLogDescription } from '../schema/audit.ts';
+import { type AuditLogDescription, type AuditQuery, auditFilter, auditLogDescription } from '../schema/audit.ts';
 import { declarationOf, type ReadCommand, type ReadKind, type Replies } from '../schema/commands/commands.ts';
 import {
   type ControllerDescription,
@@ -39,7 +39,7 @@ export const DESCRIBE_ELECTION_HISTORY: SingleCall<ElectionHistory> = {
 };
 
 /** Throws QuorateError (INVALID_REQUEST) for a value that cannot be encoded. */
-export function auditLogCall(filter: AuditFilter): SingleCall<AuditLogDescription> {
+export function auditLogCall(filter: AuditQuery): SingleCall<AuditLogDescription> {
   return {
     method: ADMIN_SERVICE.DescribeAuditLog,
     bytes: auditFilter.encode(filter),

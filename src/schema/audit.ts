@@ -32,17 +32,20 @@ const auditEntry = message<AuditEntry>({
 
 /** Selects the entries that match all of its conditions. */
 export interface AuditFilter {
-  /** The name of a topic; null: any resource. */
-  readonly topic: string | null;
-  /** `User:name`; null: any client. */
-  readonly principal: string | null;
-  /** The earliest time, in milliseconds since 1970. */
-  readonly sinceMs: number;
-  /** Only this many of the newest entries; 0: all. */
-  readonly limit: number;
+  /** The name of a topic. Default null: any resource. */
+  readonly topic?: string | null;
+  /** `User:name`. Default null: any client. */
+  readonly principal?: string | null;
+  /** The earliest time, in milliseconds since 1970. Default: 0. */
+  readonly sinceMs?: number;
+  /** Only this many of the newest entries. Default 0: all. */
+  readonly limit?: number;
 }
 
-export const auditFilter = message<AuditFilter>({
+/** A filter with its defaults filled in. */
+export type AuditQuery = Required<AuditFilter>;
+
+export const auditFilter = message<AuditQuery>({
   topic: [1, optional(string)],
   principal: [2, optional(string)],
   sinceMs: [3, uint64],

@@ -93,7 +93,7 @@ export class FakeAdmin implements Admin {
     return { nodeId: id, wallMs: 1_700_000_000_000, changes };
   }
 
-  async describeAuditLog(address: string, _filter?: Partial<AuditFilter>): Promise<AuditLogDescription> {
+  async describeAuditLog(address: string, _filter?: AuditFilter): Promise<AuditLogDescription> {
     return { nodeId: this.#nodeAt(address).id, sinceMs: 0, entries: [], omitted: 0 };
   }
 

@@ -3,7 +3,7 @@ import { InvalidArgumentError } from '@commander-js/extra-typings';
 import { QuorateError } from '../../base/error.ts';
 import { timeText } from '../../base/time-text.ts';
 import { collectAudit, type MergedAudit } from '../../client/collect-audit.ts';
-import type { AuditFilter } from '../../schema/audit.ts';
+import type { AuditQuery } from '../../schema/audit.ts';
 import type { CliContext } from '../cli-context.ts';
 import { type Definition, type OptionsOf, runs } from '../command.ts';
 import { withAdmin } from '../connection/cluster-access.ts';
@@ -26,7 +26,7 @@ export const AUDIT_COMMAND: Definition = runs(AUDIT, audit);
 async function audit({ io, print }: CliContext, options: OptionsOf<typeof AUDIT>): Promise<void> {
   const { topic = null, user, since, limit = DEFAULT_LIMIT } = options;
   const principal = user === undefined || user.includes(':') ? (user ?? null) : `User:${user}`;
-  const filter: AuditFilter = { topic, principal, sinceMs: Math.max(0, since?.(io.wallMs()) ?? 0), limit };
+  const filter: AuditQuery = { topic, principal, sinceMs: Math.max(0, since?.(io.wallMs()) ?? 0), limit };
   const merged = await withAdmin(io, options, (admin, bootstrap) => collectAudit(admin, bootstrap, filter));
   const { sinceMs, warnings } = merged;
   if (sinceMs === null)

@@ -1,5 +1,6 @@
 /** One round of work on the running job: what happens to each move, and the records that result. */
 import { assertNever } from '../../base/assert.ts';
+import { sometimes } from '../../base/coverage.ts';
 import type { ActiveMove, MoveJob, MoveProblem, PlannedMove } from '../../metadata/moves/move-records.ts';
 import { gainedBy } from '../../metadata/moves/move-tables.ts';
 import { Throttles } from '../../metadata/moves/throttles.ts';
@@ -143,6 +144,7 @@ export class MoveRound {
   /** `reason` null: the job is cancelled. */
   #giveUp(move: ActiveMove, partition: PartitionRecord, reason: string | null): 'ended' {
     if (move.isStarted && !canUndo(partition)) {
+      sometimes('controller: move left as a reassignment');
       const left = 'its reassignment continues without the job, because the new replicas may be needed';
       return this.#skip(move, reason === null ? left : `${reason}; ${left}`);
     }

@@ -12,7 +12,7 @@ import { messageOf } from '../../base/error.ts';
 import type { Log } from '../../base/log.ts';
 import type { Disk } from '../../engine/storage/disk.ts';
 import { auditPath, CORRUPT_SUFFIX } from '../../engine/storage/layout.ts';
-import type { AuditEntry, AuditFilter, AuditLogDescription } from '../../schema/audit.ts';
+import type { AuditEntry, AuditLogDescription, AuditQuery } from '../../schema/audit.ts';
 import type { Origin } from '../../schema/descriptions.ts';
 import { AuditFile } from './audit-file.ts';
 import { type ChangedResource, topicResource } from './changed-resources.ts';
@@ -87,7 +87,7 @@ export class AuditLog {
     this.#scheduleStep();
   }
 
-  describe({ topic, principal, sinceMs, limit }: AuditFilter): AuditLogDescription {
+  describe({ topic, principal, sinceMs, limit }: AuditQuery): AuditLogDescription {
     this.#takeQueued(ENTRIES_PER_STEP);
     const resource = topic === null ? null : topicResource(topic);
     const matching = [...(this.#previous?.entries ?? []), ...this.#current.entries].filter(

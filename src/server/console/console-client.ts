@@ -6,7 +6,7 @@
 import { errorOf, type Failure, QuorateError, succeeded } from '../../base/error.ts';
 import type { HealthAdmin } from '../../client/health/health-admin.ts';
 import { quorateAddresses } from '../../config/listeners.ts';
-import type { AuditFilter, AuditLogDescription } from '../../schema/audit.ts';
+import type { AuditLogDescription, AuditQuery } from '../../schema/audit.ts';
 import type { Command, Replies } from '../../schema/commands/commands.ts';
 import type {
   CommandResult,
@@ -88,7 +88,7 @@ export class ConsoleClient implements HealthAdmin {
     return { nodeId: this.node.config.nodeId, wallMs: Date.now(), changes: this.node.history.changes };
   }
 
-  async describeAuditLog(address: string, filter: AuditFilter): Promise<AuditLogDescription> {
+  async describeAuditLog(address: string, filter: AuditQuery): Promise<AuditLogDescription> {
     if (this.#isOwn(address)) return this.node.audit.describe(filter);
     return this.client.get().describeAuditLog(address, filter, { timeoutMs: TIMEOUT_MS });
   }

@@ -35,7 +35,7 @@ import { failedCall } from '../../net/channel/status.ts';
 import { FramedStreams } from '../../net/peer/framed-streams.ts';
 import { type RaftStreams, raftStreamLimiters } from '../../net/peer/raft-streams.ts';
 import { type Arrival, clientOf } from '../../net/port/port.ts';
-import type { AuditFilter, AuditLogDescription } from '../../schema/audit.ts';
+import type { AuditLogDescription, AuditQuery } from '../../schema/audit.ts';
 import type { ControllerDescription, ElectionHistory } from '../../schema/descriptions.ts';
 import { failureOf } from '../../schema/refuse.ts';
 import type { Authorizer } from '../access/authorizer.ts';
@@ -54,7 +54,7 @@ export interface GrpcServerOptions {
   /** The elections that this node has seen. */
   readonly electionHistory: () => ElectionHistory;
   /** The changes that clients have made through this node. */
-  readonly auditLog: (filter: AuditFilter) => AuditLogDescription;
+  readonly auditLog: (filter: AuditQuery) => AuditLogDescription;
   /** The limits of the rest of the process, for the controller's description. */
   readonly bounds: () => readonly BoundUse[];
   /** The duration of disk flushes; see {@link ControllerDescription}. */

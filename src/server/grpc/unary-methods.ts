@@ -8,7 +8,7 @@ import type { GrpcLimits } from '../../net/channel/options.ts';
 import type { ADMIN_SERVICE, BROKER_SERVICE } from '../../net/channel/service-definitions.ts';
 import { failedCall } from '../../net/channel/status.ts';
 import { asBuffer } from '../../net/channel/stream-writer.ts';
-import { type AuditFilter, type AuditLogDescription, auditFilter, auditLogDescription } from '../../schema/audit.ts';
+import { type AuditLogDescription, type AuditQuery, auditFilter, auditLogDescription } from '../../schema/audit.ts';
 import { COMMANDS, type Command, declarationOf, isRead, type Reply } from '../../schema/commands/commands.ts';
 import type { Declaration } from '../../schema/commands/declared.ts';
 import {
@@ -67,7 +67,7 @@ export class UnaryMethods {
   handlers(
     history: () => ElectionHistory,
     description: () => ControllerDescription,
-    audit: (filter: AuditFilter) => AuditLogDescription,
+    audit: (filter: AuditQuery) => AuditLogDescription,
   ): Readonly<Record<UnaryName, UnaryHandler>> {
     const kinds = Object.keys(COMMANDS) as Command['kind'][];
     const ofCommands = kinds.map((kind) => [kind, this.#command(declarationOf(kind))]);

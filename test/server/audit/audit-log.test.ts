@@ -1,10 +1,10 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import type { AuditFilter } from '../../../src/schema/audit.ts';
+import type { AuditQuery } from '../../../src/schema/audit.ts';
 import { MAX_FILE_BYTES, MAX_FILE_ENTRIES } from '../../../src/server/audit/audit-file.ts';
 import { AuditLog } from '../../../src/server/audit/audit-log.ts';
 import { MemoryDisk } from '../../engine/storage/memory-disk.ts';
 
-const ALL: AuditFilter = { topic: null, principal: null, sinceMs: 0, limit: 0 };
+const ALL: AuditQuery = { topic: null, principal: null, sinceMs: 0, limit: 0 };
 const FIRST = 'audit-0.jsonl';
 let disk: MemoryDisk;
 let nowMs: number;
@@ -40,7 +40,7 @@ function settle(): void {
   }
 }
 
-function topicsIn(audit: AuditLog, filter: Partial<AuditFilter> = {}): string[] {
+function topicsIn(audit: AuditLog, filter: Partial<AuditQuery> = {}): string[] {
   return audit.describe({ ...ALL, ...filter }).entries.map(({ resource }) => resource.slice('topic '.length));
 }
 
