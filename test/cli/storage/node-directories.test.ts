@@ -133,7 +133,7 @@ describe('storage format on a node with a broker', () => {
     expect(existsSync(join(dir, 'a'))).toBe(false);
   });
 
-  test("with --ignore-formatted keeps the users and feature levels that Kafka's tool has written", async () => {
+  test("format --ignore-formatted keeps the users and feature levels that Kafka's tool has written", async () => {
     const records = [level('metadata.version', 20), ...(await firstUsers(['SCRAM-SHA-256=[name=alice,password=a]']))];
     write('a/meta.properties', version1(ID_A));
     write('a/bootstrap.checkpoint', segmentBytes(records.map((record) => ({ epoch: 0, record }))));

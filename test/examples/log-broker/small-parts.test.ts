@@ -110,7 +110,7 @@ test('a restarted follower does not count as caught up by its earlier pulls', ()
   expect(follower.brokerEpoch).toBe(2);
 });
 
-test("a follower's first pull keeps its initial caught-up time", () => {
+test('a follower that is behind on its first pull counts as behind since it was added', () => {
   const follower = new FollowerProgress(100);
   follower.pulled(1, 3, 9, 200);
   expect(follower.behindMs(9, 250)).toBe(150);
