@@ -173,7 +173,7 @@ describe.skipIf(!hasGo)('go-broker', () => {
 
     const second = startGo();
     await second.prints(/DUPLICATE_BROKER_REGISTRATION/);
-    await second.prints(/unfenced/, SESSION_MS + 10_000);
+    await second.prints(/unfenced/);
     await until(() => led(second) === LARGE, 'the next start to lead them all again');
     expect(cluster.ids.map((id) => readFileSync(cluster.logFile(id), 'utf8')).join('')).toContain('"snapshot-taken"');
     await admin.deleteTopics([{ name: 'large' }]);
