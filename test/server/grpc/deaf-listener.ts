@@ -1,5 +1,7 @@
 /** A port that accepts only a few connections. Further ones are dropped silently, as by a firewall. */
+import { once } from 'node:events';
 import { connect, type Socket } from 'node:net';
+import { setImmediate as nextTurn } from 'node:timers/promises';
 import { Worker } from 'node:worker_threads';
 
 const LISTENER = `
@@ -9,7 +11,7 @@ const LISTENER = `
   server.listen({ port: 0, host: '127.0.0.1', backlog: 1 }, () => {
     parentPort.postMessage(server.address().port);
     // A blocked process accepts no connections.
-    setImmediate(() => Atomics.wait(workerData, 0, 0));
+    Atomics.wait(workerData, 0, 0);
   });
 `;
 /** More than the system queues for it. */
@@ -28,7 +30,11 @@ export class DeafListener {
       worker.once('message', resolve);
       worker.once('error', reject);
     });
-    return new DeafListener(port, worker, state);
+    const listener = new DeafListener(port, worker, state);
+    // The fillers that fit into the queue connect in one turn. After it, only the dropped ones are still connecting.
+    await Promise.any(listener.#fillers.map((socket) => once(socket, 'connect')));
+    await nextTurn();
+    return listener;
   }
 
   private constructor(port: number, worker: Worker, state: Int32Array) {
