@@ -292,3 +292,13 @@ export function messageOf(thrown: unknown): string {
 export function systemCodeOf(thrown: unknown): string | null {
   return thrown instanceof Error && 'code' in thrown ? String(thrown.code) : null;
 }
+
+/** Returns the result of `work`, or the QuorateError that it throws. Other errors are bugs, and are thrown on. */
+export function caught<T>(work: () => T): T | QuorateError {
+  try {
+    return work();
+  } catch (thrown) {
+    if (thrown instanceof QuorateError) return thrown;
+    throw thrown;
+  }
+}

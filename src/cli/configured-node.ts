@@ -1,5 +1,5 @@
 /** Reads what a configuration says about one node: a controller, a Kafka broker, or both. */
-import { QuorateError } from '../base/error.ts';
+import { caught, QuorateError } from '../base/error.ts';
 import type { Config, NodeConfig } from '../config/config.ts';
 import { variableName } from '../config/environment/environment-names.ts';
 import { ENVIRONMENT } from '../config/environment/environment-source.ts';
@@ -9,7 +9,7 @@ import { type BrokerDetails, loadBrokerDetails } from '../config/kafka/kafka-bro
 import { defaultFile, loadConfigOrDefault } from '../config/load-config.ts';
 import { nodeConfig } from '../config/node-config.ts';
 import type { CliIo } from './cli-io.ts';
-import { caught, usageError } from './errors.ts';
+import { usageError } from './errors.ts';
 import { argument, gather, type NodeOptions, option } from './options.ts';
 
 /** As on the command line of Kafka's start script. */

@@ -10,13 +10,3 @@ export function usageError(message: string): QuorateError {
 export function stateError(message: string, options?: ErrorOptions): QuorateError {
   return new QuorateError('STORAGE_STATE', message, options);
 }
-
-/** Returns the result of `work`, or the QuorateError that it throws. Other errors are bugs, and are thrown on. */
-export function caught<T>(work: () => T): T | QuorateError {
-  try {
-    return work();
-  } catch (thrown) {
-    if (thrown instanceof QuorateError) return thrown;
-    throw thrown;
-  }
-}

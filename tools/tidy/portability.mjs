@@ -12,6 +12,7 @@ const PURE = [
   'src/client/core',
   'src/net/kafka/wire',
   'src/net/kafka/log',
+  'src/net/kafka/follower',
 ];
 /** These folders do not depend on Node. */
 const PORTABLE = [
@@ -22,6 +23,7 @@ const PORTABLE = [
   'src/engine/storage',
   'src/engine/driver',
   'src/server/kafka',
+  'src/server/join/follower',
   'src/server/metrics',
 ];
 /** The adapters: the only files in portable folders that may use Node. */

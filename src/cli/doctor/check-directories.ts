@@ -1,7 +1,7 @@
 /** Checks the directories of a node: they must be writable, and formatted for this node of one cluster. */
 import { accessSync, constants, existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { messageOf, QuorateError } from '../../base/error.ts';
+import { caught, messageOf, QuorateError } from '../../base/error.ts';
 import { shellWord } from '../../base/shell-word.ts';
 import type { NodeConfig } from '../../config/config.ts';
 import { configFlag } from '../../config/environment/environment-source.ts';
@@ -10,7 +10,6 @@ import { LOG_DIRECTORY, QUORUM_STATE } from '../../engine/storage/layout.ts';
 import { NodeDisk, statIfThere } from '../../engine/storage/node-disk.ts';
 import { loadQuorumState } from '../../engine/storage/quorum-state-file.ts';
 import type { ConfiguredNode, NodeBroker } from '../configured-node.ts';
-import { caught } from '../errors.ts';
 import { isDirectory } from '../new-file.ts';
 import { kafkaMetadataIn } from '../server/adopt-node.ts';
 import { LocalFiles } from '../server/file-tree.ts';

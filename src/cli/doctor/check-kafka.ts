@@ -2,11 +2,10 @@
 import { execFile } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { QuorateError } from '../../base/error.ts';
+import { caught, QuorateError } from '../../base/error.ts';
 import type { Environment } from '../../config/environment/placeholders.ts';
 import type { CliIo } from '../cli-io.ts';
 import type { NodeBroker } from '../configured-node.ts';
-import { caught } from '../errors.ts';
 import { hasLogLevels, words } from '../server/java-options.ts';
 import { releaseClassPath, releaseProblem, withOwnClasses } from '../server/kafka-program.ts';
 import { BROKER_PROPERTIES } from '../server/node-layout.ts';

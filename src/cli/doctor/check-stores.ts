@@ -1,10 +1,9 @@
 /** Checks the certificates and keys of a node's listeners. */
-import { QuorateError } from '../../base/error.ts';
+import { caught, QuorateError } from '../../base/error.ts';
 import type { NodeConfig } from '../../config/config.ts';
 import { certificatePurposes } from '../../config/node-config.ts';
 import { type CertificateSummary, readTlsFiles } from '../../net/tls/tls-files.ts';
 import type { NodeBroker } from '../configured-node.ts';
-import { caught } from '../errors.ts';
 import { DAY_MS } from '../security/certificate-files.ts';
 import { type Finding, ok, orProblem, problem, warning } from './doctor-finding.ts';
 

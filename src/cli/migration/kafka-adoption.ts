@@ -24,9 +24,9 @@ import { idForBroker } from '../../net/kafka/log/control-records.ts';
 import { metadataRecordOf } from '../../net/kafka/log/convert-records.ts';
 import type { KafkaControlRecord } from '../../net/kafka/wire/records.ts';
 import { SUPPORTED_KRAFT_VERSIONS, type Voter } from '../../raft/membership/voters.ts';
+import { logBatches, votersOf } from '../../server/join/follower/kafka-log.ts';
 import { firstRecords } from '../storage/format-node.ts';
 import type { KafkaBootstrap } from './kafka-bootstrap.ts';
-import { logBatches, votersOf } from './kafka-log.ts';
 import { type KafkaMetadata, readCommittedKafkaMetadata } from './kafka-metadata.ts';
 
 /** Number of elections of the other controllers that a node may have missed. */

@@ -12,7 +12,7 @@ import {
 } from '../../metadata/features.ts';
 import type { RecordOf } from '../../metadata/records.ts';
 import { metadataRecordOf } from '../../net/kafka/log/convert-records.ts';
-import { batchesOf } from './kafka-log.ts';
+import { batchesOf } from '../../server/join/follower/kafka-log.ts';
 
 export interface KafkaBootstrap {
   /** The level of every feature but kraft.version; null: the metadata.version is too old to begin with. */

@@ -25,9 +25,9 @@ import { convertWholeBatch } from '../../net/kafka/log/stored-batch.ts';
 import type { Voter } from '../../raft/membership/voters.ts';
 import { decodeBatch, readBatchHeader } from '../../schema/bytes/batch.ts';
 import { SnapshotEncoder } from '../../schema/bytes/snapshot.ts';
+import { batchesOf, votersOf } from '../../server/join/follower/kafka-log.ts';
 import { stateError } from '../errors.ts';
 import { MISSED_ELECTIONS } from './kafka-adoption.ts';
-import { batchesOf, votersOf } from './kafka-log.ts';
 
 /** Id of the snapshot that `kafka-storage format` writes if the voters are in the log. */
 const FORMATTED: OffsetAndEpoch = { offset: offset(0), epoch: epoch(0) };

@@ -3,45 +3,23 @@
  * Records in the log count even if they are not committed, as they would for the next leader. A transaction that is
  * open at the end does not count.
  */
-import { QuorateError } from '../../base/error.ts';
-import { type Epoch, epoch, type OffsetAndEpoch, offset } from '../../base/ids.ts';
+import { epoch, offset } from '../../base/ids.ts';
 import type { DiskReader } from '../../engine/storage/disk.ts';
 import { LOG_DIRECTORY, segmentBaseOffset, snapshotIdOf, snapshotPath } from '../../engine/storage/layout.ts';
 import { isMadeHere } from '../../engine/storage/meta-properties.ts';
 import { subReader } from '../../engine/storage/sub-disk.ts';
-import type { MetadataState } from '../../metadata/metadata-state.ts';
-import type { SingleRecord } from '../../metadata/records.ts';
-import { StateReplayer } from '../../metadata/state-replayer.ts';
-import { metadataRecordOf } from '../../net/kafka/log/convert-records.ts';
-import type { DecodedKafkaBatch } from '../../net/kafka/log/read-batches.ts';
-import type { KafkaControlRecord, KafkaRecord } from '../../net/kafka/wire/records.ts';
-import type { Voter } from '../../raft/membership/voters.ts';
+import { BROKER_COPY_FOLDER, batchesOf, logBatches } from '../../server/join/follower/kafka-log.ts';
+import { KafkaReplayer, type ReplayedLog } from '../../server/join/follower/kafka-replayer.ts';
 import { stateError } from '../errors.ts';
 import { loadKafkaIdentity } from '../storage/kafka-identity.ts';
-import { BROKER_COPY_FOLDER, batchesOf, logBatches, votersOf } from './kafka-log.ts';
 
 /** The first metadata.version whose records have everything that Quorate stores. */
 const MIN_METADATA_VERSION = 17;
-/** Values of Kafka's ZkMigrationState: MIGRATION and PRE_MIGRATION. */
-const MIGRATING_STATES: readonly number[] = [1, 2];
 
-export interface KafkaMetadata {
+export interface KafkaMetadata extends ReplayedLog {
   readonly clusterId: string;
   readonly nodeId: number;
-  readonly state: MetadataState;
-  /** The end of the log, exclusive, and the epoch of its last record. */
-  readonly end: OffsetAndEpoch;
-  /** When that record was appended, wall clock, milliseconds. */
-  readonly lastAppendMs: number;
-  /** Brokers may still use ZooKeeper, so Kafka's controllers write to it too. */
-  readonly isMigrating: boolean;
-  /** The newest voters in snapshot and log; null: controller.quorum.voters has them. */
-  readonly voters: readonly Voter[] | null;
-  /** The log ends within a transaction. */
-  readonly inTransaction: boolean;
 }
-
-type ReplayedLog = Omit<KafkaMetadata, 'clusterId' | 'nodeId'>;
 
 /**
  * Reads the directory of a Kafka controller, or a broker's copy of the metadata. Throws STORAGE_STATE for another
@@ -101,69 +79,4 @@ export function readKafkaSnapshot(disk: DiskReader, path: string): ReplayedLog {
   const id = snapshotIdOf(path.slice(path.lastIndexOf('/') + 1));
   replayer.snapshot(id ?? { offset: offset(0), epoch: epoch(0) }, batchesOf(disk, path, false));
   return replayer.end();
-}
-
-/** Applies Kafka's batches to a state. */
-class KafkaReplayer {
-  readonly #replayer = new StateReplayer();
-  #endOffset = 0;
-  #epoch: Epoch = epoch(0);
-  #lastAppendMs = 0;
-  #isMigrating = false;
-  #voters: readonly Voter[] | null = null;
-
-  snapshot(id: OffsetAndEpoch, batches: Iterable<DecodedKafkaBatch>): void {
-    for (const batch of batches) {
-      this.#lastAppendMs = batch.appendTimeMs;
-      if (batch.control) this.#control(batch.records);
-      else this.#replayer.snapshotRecords(this.#converted(batch.records), id.offset);
-    }
-    this.#replayer.snapshotEnd(id.offset);
-    this.#endOffset = id.offset;
-    this.#epoch = id.epoch;
-  }
-
-  /** Applies the next batch of the log. Batches that the snapshot covers are ignored. */
-  batch(batch: DecodedKafkaBatch): void {
-    if (batch.endOffset <= this.#endOffset) return;
-    if (batch.baseOffset !== this.#endOffset) {
-      const gap = `offsets ${this.#endOffset} to ${batch.baseOffset - 1} are missing`;
-      throw new QuorateError('CORRUPT', `the log has a gap: ${gap}`);
-    }
-    this.#endOffset = batch.endOffset;
-    this.#epoch = epoch(batch.epoch);
-    this.#lastAppendMs = batch.appendTimeMs;
-    if (batch.control) {
-      this.#control(batch.records);
-      return;
-    }
-    // Here, marks of transactions need a batch of their own. Kafka puts them beside other records.
-    const head = { epoch: batch.epoch, appendTimeMs: batch.appendTimeMs, metadataVersion: 0 };
-    for (const [index, record] of this.#converted(batch.records).entries()) {
-      const at = batch.baseOffset + index;
-      this.#replayer.batch({ ...head, baseOffset: offset(at), endOffset: offset(at + 1), records: [record] });
-    }
-  }
-
-  end(): ReplayedLog {
-    const { state, inTransaction } = this.#replayer;
-    return {
-      state,
-      end: { offset: offset(this.#endOffset), epoch: this.#epoch },
-      lastAppendMs: this.#lastAppendMs,
-      isMigrating: this.#isMigrating,
-      voters: this.#voters,
-      inTransaction,
-    };
-  }
-
-  #control(records: readonly KafkaControlRecord[]): void {
-    this.#voters = votersOf(records) ?? this.#voters;
-  }
-
-  #converted(records: readonly KafkaRecord[]): SingleRecord[] {
-    const migration = records.findLast((record) => record.name === 'ZkMigrationStateRecord');
-    if (migration !== undefined) this.#isMigrating = MIGRATING_STATES.includes(migration.fields.zkMigrationState);
-    return records.map(metadataRecordOf);
-  }
 }

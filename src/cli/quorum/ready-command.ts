@@ -1,6 +1,6 @@
 /** `quorate ready`: tells container platforms and restart scripts whether the node on this machine serves. */
 
-import { QuorateError } from '../../base/error.ts';
+import { caught, QuorateError } from '../../base/error.ts';
 import type { ServingProbe } from '../../client/is-serving.ts';
 import { addressText, isWildcardHost } from '../../config/address.ts';
 import { type NodeConfig, QUORATE } from '../../config/config.ts';
@@ -11,7 +11,6 @@ import type { CliContext } from '../cli-context.ts';
 import type { CliIo } from '../cli-io.ts';
 import { runs } from '../command.ts';
 import { CONFIG_FILE, type ConfigOptions, OVERRIDE, withFile } from '../configured-node.ts';
-import { caught } from '../errors.ts';
 import { EXIT_CODES } from '../exit-codes.ts';
 import { NODE } from '../options.ts';
 import { readNode } from '../read-config.ts';

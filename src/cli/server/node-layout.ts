@@ -1,7 +1,7 @@
 /** The places of a node's files before, during and after a move between Kafka's controller and Quorate's. */
 import { join } from 'node:path';
 import { LOG_DIRECTORY, META_PROPERTIES } from '../../engine/storage/layout.ts';
-import { BROKER_COPY_FOLDER } from '../migration/kafka-log.ts';
+import { BROKER_COPY_FOLDER } from '../../server/join/follower/kafka-log.ts';
 import { type FileTree, flushFolders } from './file-tree.ts';
 
 /** The file that this program writes for a broker at each start. */

@@ -1,6 +1,6 @@
 /** Finds the newest copy of the metadata in the directories of Kafka brokers. Brokers may run while it is read. */
 import { basename, resolve } from 'node:path';
-import { QuorateError } from '../../base/error.ts';
+import { caught, QuorateError } from '../../base/error.ts';
 import { compareOffsetAndEpoch, type OffsetAndEpoch } from '../../base/ids.ts';
 import { timeText } from '../../base/time-text.ts';
 import { type NodeConfig, QUORATE } from '../../config/config.ts';
@@ -9,7 +9,7 @@ import { isMadeHere } from '../../engine/storage/meta-properties.ts';
 import { missingSecrets } from '../../metadata/security/record-secrets.ts';
 import { idForBroker } from '../../net/kafka/log/control-records.ts';
 import { SUPPORTED_KRAFT_VERSIONS, type Voter } from '../../raft/membership/voters.ts';
-import { caught, stateError, usageError } from '../errors.ts';
+import { stateError, usageError } from '../errors.ts';
 import { checkLevel, type KafkaMetadata, readKafkaMetadata } from '../migration/kafka-metadata.ts';
 import { checkDirectory } from '../new-file.ts';
 import { inDirectory } from '../storage/format-node.ts';

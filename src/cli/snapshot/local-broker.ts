@@ -4,13 +4,13 @@
  */
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { QuorateError } from '../../base/error.ts';
+import { caught, QuorateError } from '../../base/error.ts';
 import { compareOffsetAndEpoch, type OffsetAndEpoch } from '../../base/ids.ts';
 import { parseUuid, type Uuid } from '../../base/uuid.ts';
 import type { KafkaBroker } from '../../config/kafka/kafka-broker.ts';
 import type { MetadataState } from '../../metadata/metadata-state.ts';
 import type { CliIo } from '../cli-io.ts';
-import { caught, stateError } from '../errors.ts';
+import { stateError } from '../errors.ts';
 import { readKafkaMetadata } from '../migration/kafka-metadata.ts';
 import { isDirectory } from '../new-file.ts';
 import { option } from '../options.ts';

@@ -1,6 +1,6 @@
 /** Formats the directories of a Kafka broker, and finds out which cluster, node and process they belong to. */
 import { mkdirSync } from 'node:fs';
-import { QuorateError } from '../../base/error.ts';
+import { caught, QuorateError } from '../../base/error.ts';
 import type { Random } from '../../base/random.ts';
 import { isReservedDirectoryId, type Uuid } from '../../base/uuid.ts';
 import type { KafkaBroker } from '../../config/kafka/kafka-broker.ts';
@@ -9,7 +9,7 @@ import { javaHolderOf } from '../../engine/storage/directory-lock.ts';
 import { META_PROPERTIES } from '../../engine/storage/layout.ts';
 import { kafkaMetaProperties, type MetaProperties } from '../../engine/storage/meta-properties.ts';
 import { NodeDisk } from '../../engine/storage/node-disk.ts';
-import { caught, stateError } from '../errors.ts';
+import { stateError } from '../errors.ts';
 import { kafkaMetadataIn } from '../server/adopt-node.ts';
 import { LocalFiles } from '../server/file-tree.ts';
 import { adoptCommand, refuseInterruptedMove } from '../server/kafka-guard.ts';

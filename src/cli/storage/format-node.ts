@@ -1,7 +1,7 @@
 /** Formats a node's directory while no controller runs on it, and finds out which cluster and node it belongs to. */
 import { accessSync, constants, existsSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { messageOf, QuorateError } from '../../base/error.ts';
+import { caught, messageOf, QuorateError } from '../../base/error.ts';
 import { shellWord } from '../../base/shell-word.ts';
 import type { NodeConfig } from '../../config/config.ts';
 import { configFlag } from '../../config/environment/environment-source.ts';
@@ -11,7 +11,7 @@ import { loadMetaProperties, type MetaProperties } from '../../engine/storage/me
 import { NodeDisk, statIfThere } from '../../engine/storage/node-disk.ts';
 import { KRAFT_VERSION, METADATA_VERSION } from '../../metadata/features.ts';
 import type { RecordOf } from '../../metadata/records.ts';
-import { caught, stateError } from '../errors.ts';
+import { stateError } from '../errors.ts';
 import type { FormatPlan } from './format-plan.ts';
 
 /**

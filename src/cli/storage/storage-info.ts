@@ -1,10 +1,9 @@
 /** `quorate storage info`: shows which cluster and node the directories of a configuration belong to. */
 import { existsSync, statSync } from 'node:fs';
-import { QuorateError } from '../../base/error.ts';
+import { caught, QuorateError } from '../../base/error.ts';
 import type { NodeConfig } from '../../config/config.ts';
 import { type KafkaBroker, loadKafkaBroker } from '../../config/kafka/kafka-broker.ts';
 import type { CliContext } from '../cli-context.ts';
-import { caught } from '../errors.ts';
 import { EXIT_CODES } from '../exit-codes.ts';
 import type { NodeOptions } from '../options.ts';
 import { readNode } from '../read-config.ts';

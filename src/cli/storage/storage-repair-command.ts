@@ -4,7 +4,7 @@
  * that can commit without it.
  */
 
-import { QuorateError } from '../../base/error.ts';
+import { caught, QuorateError } from '../../base/error.ts';
 import { randomUuid, type Uuid } from '../../base/uuid.ts';
 import type { NodeConfig } from '../../config/config.ts';
 import { configFlag } from '../../config/environment/environment-source.ts';
@@ -23,7 +23,7 @@ import type { CliIo } from '../cli-io.ts';
 import type { OptionsOf } from '../command.ts';
 import { withConnection } from '../connection/cluster-access.ts';
 import { clientCredentials } from '../connection/tls-options.ts';
-import { caught, stateError, usageError } from '../errors.ts';
+import { stateError, usageError } from '../errors.ts';
 import { idNumber, option } from '../options.ts';
 import { otherControllers } from '../quorum/live-quorum.ts';
 import { readNode } from '../read-config.ts';

@@ -1,8 +1,8 @@
 /** Reading the files of a Kafka that is running. */
 import { expect, test } from 'vitest';
-import { readBesideKafka } from '../../../src/cli/migration/kafka-log.ts';
 import { readKafkaMetadata } from '../../../src/cli/migration/kafka-metadata.ts';
 import type { DiskReader } from '../../../src/engine/storage/disk.ts';
+import { readBesideKafka } from '../../../src/server/join/follower/kafka-log.ts';
 import { MemoryDisk } from '../../engine/storage/memory-disk.ts';
 import { topic, write } from './kafka-files.ts';
 import { type Entry, LEVEL, segmentBytes, writeKafkaFiles } from './kafka-log-files.ts';

@@ -1,12 +1,11 @@
 /** Reads the batches in the files of a Kafka controller. */
-import { QuorateError } from '../../base/error.ts';
-import { ChunkedFile } from '../../engine/storage/chunked-file.ts';
-import type { DiskReader } from '../../engine/storage/disk.ts';
-import { LOG_DIRECTORY, segmentBaseOffset } from '../../engine/storage/layout.ts';
-import { type DecodedKafkaBatch, readBatches } from '../../net/kafka/log/read-batches.ts';
-import type { KafkaControlRecord } from '../../net/kafka/wire/records.ts';
-import type { Voter } from '../../raft/membership/voters.ts';
-import { caught } from '../errors.ts';
+import { caught, QuorateError } from '../../../base/error.ts';
+import { ChunkedFile } from '../../../engine/storage/chunked-file.ts';
+import type { DiskReader } from '../../../engine/storage/disk.ts';
+import { LOG_DIRECTORY, segmentBaseOffset } from '../../../engine/storage/layout.ts';
+import { type DecodedKafkaBatch, readBatches } from '../../../net/kafka/log/read-batches.ts';
+import type { KafkaControlRecord } from '../../../net/kafka/wire/records.ts';
+import type { Voter } from '../../../raft/membership/voters.ts';
 
 /** Folder in the log directory of a node with a controller, in which the broker keeps its copy of the metadata. */
 export const BROKER_COPY_FOLDER = '__cluster_metadata-3';

@@ -1,0 +1,72 @@
+/** What a follower of Kafka's quorum needs and what it offers. The simulator replaces the link, the disk and time. */
+import type { QuorateError } from '../../../base/error.ts';
+import type { Epoch, NodeId, OffsetAndEpoch } from '../../../base/ids.ts';
+import type { Address } from '../../../config/address.ts';
+import type { ApiName, RequestFields, ResponseBody } from '../../../net/kafka/wire/apis.ts';
+import type { ReplayedLog } from './kafka-replayer.ts';
+
+/** What runs at the address of a controller: Kafka, a stand-in for Kafka's controller, or Quorate's controller. */
+export type PeerProgram = 'kafka' | 'standIn' | 'quorate';
+
+/** Why there is no response. */
+export interface LinkFailure {
+  /**
+   * `closed`: nothing accepts connections there. `silent`: a connection broke, or no response came in time.
+   * `rejected`: TLS or the login failed. `quorate`: Quorate's controller runs there, so the request was not sent.
+   */
+  readonly failure: 'closed' | 'silent' | 'rejected' | 'quorate';
+  readonly message: string;
+}
+
+/** Connections to the controllers of Kafka's quorum. Each function calls back exactly once, later. */
+export interface KafkaLink {
+  /** Sends the newest version that both sides have. It sends nothing to Quorate's controller. */
+  request<A extends ApiName>(
+    to: Address,
+    api: A,
+    body: RequestFields<A>,
+    timeoutMs: number,
+    done: (result: { readonly body: ResponseBody<A> } | LinkFailure) => void,
+  ): void;
+  /** Asks what runs at an address now. It does not wait behind requests. */
+  probe(to: Address, timeoutMs: number, done: (result: { readonly program: PeerProgram } | LinkFailure) => void): void;
+}
+
+export interface KafkaVoter {
+  readonly id: NodeId;
+  readonly address: Address;
+}
+
+/** What a follower knows of Kafka's quorum. */
+export interface FollowerStatus {
+  /** null: no controller has told it yet. */
+  readonly clusterId: string | null;
+  readonly epoch: Epoch;
+  /** null: none is known. */
+  readonly leader: KafkaVoter | null;
+  /** null: no leader has answered since the start. */
+  readonly msSinceLeader: number | null;
+  /** The voters of the log, or else those of the configuration. Empty: they are not known yet. */
+  readonly voters: readonly KafkaVoter[];
+  /** The leader's, as last told; null: none has told it yet. */
+  readonly highWatermark: number | null;
+  /** The end of the records that this follower has. */
+  readonly end: OffsetAndEpoch;
+  /** Why the last attempt to follow failed, as a clause; null: it did not. */
+  readonly problem: string | null;
+}
+
+/** A running follower: a shadow, or a stand-in. */
+export interface FollowedQuorum {
+  status(): FollowerStatus;
+  /** The committed records, applied. The state is the live one, and a snapshot replaces it. null: none has arrived. */
+  committed(): ReplayedLog | null;
+}
+
+/** Never called from within a call to the follower. */
+export interface FollowerObserver {
+  /** Committed records were applied, or the leader has changed. */
+  changed(): void;
+  /** It has stopped for good: another cluster, a record that it cannot read, or a failed disk. */
+  failed(error: QuorateError): void;
+}
