@@ -1,6 +1,13 @@
 /** Turns the bytes of a request into those of its response, with the handler of each API. */
 import { ERROR_NUMBERS } from '../../base/error.ts';
-import { API_NAMES, APIS, type ApiName, NOT_SERVED, type ResponseFields } from '../../net/kafka/wire/apis.ts';
+import {
+  API_NAMES,
+  APIS,
+  type ApiName,
+  type ElectionApiName,
+  NOT_SERVED,
+  type ResponseFields,
+} from '../../net/kafka/wire/apis.ts';
 import { decodeRequest, encodeResponse, type Request, type RequestOf } from '../../net/kafka/wire/frames.ts';
 import { decodePrincipal } from '../../net/kafka/wire/principal.ts';
 import { WireError } from '../../net/kafka/wire/wire-error.ts';
@@ -115,7 +122,7 @@ const FORWARDED = {
 } satisfies Partial<Handlers>;
 
 /** All requests that are served. Those that are not commands have a guard in `refusals.ts`. */
-const HANDLERS: Handlers = {
+const HANDLERS: Omit<Handlers, ElectionApiName> = {
   ...FORWARDED,
   ApiVersions: apiVersions,
   Fetch: fetch,
@@ -150,7 +157,8 @@ export function serveFrame(frame: Uint8Array, context: Context, done: Done): voi
 }
 
 function serve<A extends ApiName>(request: RequestOf<A>, context: Context, done: Done): void {
-  const handler: Handler<A> = HANDLERS[request.api];
+  // `decodeRequest` rejects the APIs that are not served.
+  const handler: Handler<A> = (HANDLERS as Handlers)[request.api];
   if (context.sasl?.hasEndedFor(request.api) === true) {
     context.refused(
       'a client must log in again: its session has expired, its user was removed, or its password has changed',
@@ -190,10 +198,12 @@ function versionRefusal(thrown: unknown): Uint8Array | null {
 }
 
 function versionsServed(errorCode: number): ResponseFields<'ApiVersions'> {
-  const served = Object.values(APIS).map(({ key, versions }) => ({
-    apiKey: key,
-    minVersion: versions[0],
-    maxVersion: versions[1],
-  }));
+  const served = Object.values(APIS)
+    .filter(({ key }) => !NOT_SERVED.has(key))
+    .map(({ key, versions }) => ({
+      apiKey: key,
+      minVersion: versions[0],
+      maxVersion: versions[1],
+    }));
   return { errorCode, apiKeys: served.sort((a, b) => a.apiKey - b.apiKey) };
 }

@@ -2,6 +2,7 @@
 import * as brokerApis from './messages/broker.ts';
 import * as clusterApis from './messages/cluster.ts';
 import * as configApis from './messages/config.ts';
+import * as electionApis from './messages/election.ts';
 import * as logApis from './messages/log.ts';
 import * as securityApis from './messages/security.ts';
 import * as topicApis from './messages/topic.ts';
@@ -20,17 +21,21 @@ export interface Api {
 type Apis = typeof brokerApis &
   typeof clusterApis &
   typeof configApis &
+  typeof electionApis &
   typeof logApis &
   typeof securityApis &
   typeof topicApis;
 /** Kafka's names: 'Fetch', 'BrokerHeartbeat', … */
 export type ApiName = keyof Apis;
+/** The APIs that only the voters of Kafka's own quorum send. */
+export type ElectionApiName = keyof typeof electionApis;
 
 /** By name. */
 export const APIS: { readonly [A in ApiName]: Api } = {
   ...brokerApis,
   ...clusterApis,
   ...configApis,
+  ...electionApis,
   ...logApis,
   ...securityApis,
   ...topicApis,
