@@ -58,9 +58,16 @@ export class ChannelTls {
    * certificate or login fail. `signal` aborts it. `waits` gets what it is waiting for; null: the other side.
    */
   async open(address: string, signal: AbortSignal, waits: (why: string | null) => void): Promise<Socket> {
-    const host = hostOf(address);
     // Loaded before the connection is opened, because nothing else listens to its events.
     const login = this.user === null ? null : await import('../sasl/authenticate-socket.ts');
+    const socket = await this.connect(address, signal, waits);
+    if (this.user !== null) await login?.authenticateOn(socket, this.user);
+    return socket;
+  }
+
+  /** Like {@link open}, but without the login. */
+  async connect(address: string, signal: AbortSignal, waits: (why: string | null) => void): Promise<Socket> {
+    const host = hostOf(address);
     waits(isLookedUp(host));
     const addresses = await nameLookups.addressesOf(host);
     waits(null);
@@ -78,7 +85,6 @@ export class ChannelTls {
         : connectTls({ ...to, secureContext, checkServerIdentity: (_name, shown) => this.checkHost(host, shown) });
     signal.addEventListener('abort', () => socket.destroy());
     await once(socket, secureContext === null ? 'connect' : 'secureConnect');
-    if (this.user !== null) await login?.authenticateOn(socket, this.user);
     return socket;
   }
 }

@@ -14,11 +14,12 @@ const MAX_RESPONSE_BYTES = 64 * 1024;
 const CLIENT_ID = 'quorate';
 
 /**
- * Resolves when the socket is ready for another protocol. Rejects with a QuorateError if the server refuses the user or
- * disconnects.
+ * Resolves when the socket is ready for another protocol, with the lifetime of the login in milliseconds; null: it does
+ * not end. Rejects with a QuorateError if the server refuses the user or disconnects.
  */
-export async function authenticateOn(socket: Socket, user: SaslUser): Promise<void> {
+export async function authenticateOn(socket: Socket, user: SaslUser): Promise<number | null> {
   let count = 0;
+  let lifetimeMs = 0;
   const handshake = encodeRequest('SaslHandshake', 1, count, CLIENT_ID, { mechanism: user.mechanism });
   const { body } = decodeResponse('SaslHandshake', 1, await send(socket, handshake));
   if (body.errorCode !== 0) {
@@ -29,8 +30,10 @@ export async function authenticateOn(socket: Socket, user: SaslUser): Promise<vo
     const request = encodeRequest('SaslAuthenticate', 1, ++count, CLIENT_ID, { authBytes: message });
     const response = decodeResponse('SaslAuthenticate', 1, await send(socket, request)).body;
     if (response.errorCode !== 0) throw refused(response.errorMessage ?? `error ${response.errorCode}`);
+    lifetimeMs = response.sessionLifetimeMs;
     return response.authBytes;
   });
+  return lifetimeMs > 0 ? lifetimeMs : null;
 }
 
 function refused(why: string): QuorateError {

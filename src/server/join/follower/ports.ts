@@ -2,11 +2,11 @@
 import type { QuorateError } from '../../../base/error.ts';
 import type { Epoch, NodeId, OffsetAndEpoch } from '../../../base/ids.ts';
 import type { Address } from '../../../config/address.ts';
+import type { PeerProgram } from '../../../net/kafka/peer-program.ts';
 import type { ApiName, RequestFields, ResponseBody } from '../../../net/kafka/wire/apis.ts';
 import type { ReplayedLog } from './kafka-replayer.ts';
 
-/** What runs at the address of a controller: Kafka, a stand-in for Kafka's controller, or Quorate's controller. */
-export type PeerProgram = 'kafka' | 'standIn' | 'quorate';
+export type { PeerProgram };
 
 /** Why there is no response. */
 export interface LinkFailure {

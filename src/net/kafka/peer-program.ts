@@ -1,0 +1,17 @@
+/** Tells from a response to ApiVersions which program runs at the address of a controller. */
+import type { ResponseBody } from './wire/apis.ts';
+
+/** What runs at the address of a controller: Kafka, a stand-in for Kafka's controller, or Quorate's controller. */
+export type PeerProgram = 'kafka' | 'standIn' | 'quorate';
+
+/** A stand-in lists this among its supported features, also while it converts its log. */
+export const STAND_IN_FEATURE = { name: 'quorate.stand.in', minVersion: 1, maxVersion: 1 } as const;
+
+/** Only Kafka's own controllers serve ControllerRegistration. */
+const CONTROLLER_REGISTRATION = 70;
+
+/** `versions`: a response of version 3 or later, because earlier ones have no features. */
+export function programOf(versions: Pick<ResponseBody<'ApiVersions'>, 'apiKeys' | 'supportedFeatures'>): PeerProgram {
+  if (versions.supportedFeatures.some(({ name }) => name === STAND_IN_FEATURE.name)) return 'standIn';
+  return versions.apiKeys.some(({ apiKey }) => apiKey === CONTROLLER_REGISTRATION) ? 'kafka' : 'quorate';
+}
