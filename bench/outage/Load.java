@@ -14,16 +14,18 @@ import org.apache.kafka.common.serialization.*;
  * It reads one command per line and responds with one line of JSON. load-process.ts describes the commands.
  */
 public class Load {
-  static final int PARTITIONS = 12, ROUND_MS = 20, SETTLE_MESSAGES = 25 * PARTITIONS;
+  static final int PARTITIONS = 12, ROUND_MS = 20, SETTLE_MESSAGES = 25 * PARTITIONS, CATCH_UP_MS = 60_000;
 
   final String brokers, topic;
   final Admin admin;
   final Map<String, Object> producerSettings = new HashMap<>();
   /** Messages are numbered. These fields are guarded by `this`. */
-  final BitSet completed = new BitSet(), acknowledged = new BitSet();
+  final BitSet completed = new BitSet(), acknowledged = new BitSet(), consumed = new BitSet();
   int sent, failed;
   long longestAckMs, resumedAtMs, longestReadMs;
   volatile boolean stopping;
+  final Transactions transactions = new Transactions();
+  final Topics topics = new Topics();
 
   Load(String[] args) {
     brokers = args[0];
@@ -57,6 +59,13 @@ public class Load {
         new Thread(this::produce).start();
         new Thread(this::consume).start();
         return "{}";
+      case "startMore":
+        transactions.start();
+        topics.start();
+        return "{}";
+      case "verifyMore":
+        stopping = true;
+        return String.format("{\"group\":%s,\"transactions\":%s,\"topics\":%s}", verifyGroup(), transactions.verify(), topics.verify());
       case "balance":
         return balance();
       case "settle":
@@ -106,9 +115,11 @@ public class Load {
   void consume() {
     var consumer = newConsumer(Map.of("group.id", topic));
     consumer.subscribe(List.of(topic));
-    while (!stopping) {
+    while (true) {
       for (var record : consumer.poll(Duration.ofMillis(100))) {
         synchronized (this) {
+          consumed.set(record.value());
+          notifyAll();
           longestReadMs = Math.max(longestReadMs, System.currentTimeMillis() - record.timestamp());
         }
       }
@@ -150,15 +161,133 @@ public class Load {
       missing = (BitSet) acknowledged.clone();
     }
     int count = missing.cardinality();
-    try (var consumer = newConsumer(Map.of())) {
-      consumer.assign(consumer.partitionsFor(topic).stream().map(one -> new TopicPartition(topic, one.partition())).toList());
-      var ends = consumer.endOffsets(consumer.assignment());
-      while (ends.entrySet().stream().anyMatch(end -> consumer.position(end.getKey()) < end.getValue()))
-        for (var record : consumer.poll(Duration.ofMillis(100))) missing.clear(record.value());
-    }
+    missing.andNot(readAll(topic, Map.of()).numbers);
     stopping = true;
     synchronized (this) {
       return "{\"acknowledged\":" + count + ",\"lost\":" + missing.cardinality() + ",\"failed\":" + failed + "}";
+    }
+  }
+
+  record Content(BitSet numbers, int duplicates) {}
+
+  /** Reads a topic from its beginning to its present end. */
+  Content readAll(String name, Map<String, Object> settings) {
+    var numbers = new BitSet();
+    int count = 0;
+    try (var consumer = newConsumer(settings)) {
+      consumer.assign(consumer.partitionsFor(name).stream().map(one -> new TopicPartition(name, one.partition())).toList());
+      var ends = consumer.endOffsets(consumer.assignment());
+      while (ends.entrySet().stream().anyMatch(end -> consumer.position(end.getKey()) < end.getValue())) {
+        for (var record : consumer.poll(Duration.ofMillis(100))) {
+          numbers.set(record.value());
+          count++;
+        }
+      }
+    }
+    return new Content(numbers, count - numbers.cardinality());
+  }
+
+  /** Counts the acknowledged messages that the group does not get in time, and those that the topic has twice. */
+  String verifyGroup() throws InterruptedException {
+    int duplicates = readAll(topic, Map.of()).duplicates;
+    synchronized (this) {
+      var missing = (BitSet) acknowledged.clone();
+      for (long endMs = System.currentTimeMillis() + CATCH_UP_MS; !missing.isEmpty() && System.currentTimeMillis() < endMs; wait(100))
+        missing.andNot(consumed);
+      return String.format("{\"missing\":%d,\"duplicates\":%d}", missing.cardinality(), duplicates);
+    }
+  }
+
+  /** Writes to three partitions in each transaction, and aborts every fifth one. */
+  class Transactions extends Thread {
+    static final int WIDTH = 3, PAUSE_MS = 200;
+    final BitSet committed = new BitSet(), aborted = new BitSet();
+    int failures;
+
+    String name() {
+      return topic + "-transactions";
+    }
+
+    public void run() {
+      var settings = new HashMap<>(producerSettings);
+      settings.put("transactional.id", name());
+      var producer = new KafkaProducer<>(settings, new IntegerSerializer(), new IntegerSerializer());
+      producer.initTransactions();
+      for (int round = 0; !stopping; round++) {
+        try {
+          write(producer, round);
+        } catch (KafkaException error) {
+          error.printStackTrace();
+          failures++;
+          producer.abortTransaction();
+        }
+        java.util.concurrent.locks.LockSupport.parkNanos(PAUSE_MS * 1_000_000L);
+      }
+    }
+
+    void write(Producer<Integer, Integer> producer, int round) {
+      producer.beginTransaction();
+      for (int partition = 0; partition < WIDTH; partition++)
+        producer.send(new ProducerRecord<>(name(), partition, null, round * WIDTH + partition));
+      producer.flush();
+      boolean commits = round % 5 != 0;
+      if (commits) producer.commitTransaction();
+      else producer.abortTransaction();
+      (commits ? committed : aborted).set(round * WIDTH, (round + 1) * WIDTH);
+    }
+
+    String verify() throws InterruptedException {
+      join();
+      Content read;
+      BitSet lost = (BitSet) committed.clone();
+      // A commit is acknowledged before its markers are written.
+      long endMs = System.currentTimeMillis() + CATCH_UP_MS;
+      do {
+        read = readAll(name(), Map.of("isolation.level", "read_committed"));
+        lost.andNot(read.numbers);
+      } while (!lost.isEmpty() && System.currentTimeMillis() < endMs);
+      aborted.and(read.numbers);
+      return String.format("{\"committed\":%d,\"lost\":%d,\"failed\":%d,\"duplicates\":%d,\"abortedButRead\":%d}",
+          committed.cardinality(), lost.cardinality(), failures, read.duplicates, aborted.cardinality());
+    }
+  }
+
+  /** Creates one topic after the other. */
+  class Topics extends Thread {
+    static final int PAUSE_MS = 2000;
+    final Set<String> created = new HashSet<>();
+    int failures;
+    long longestMs;
+
+    public void run() {
+      for (int round = 0; !stopping; round++) {
+        long startMs = System.currentTimeMillis();
+        create(topic + "-" + round);
+        longestMs = Math.max(longestMs, System.currentTimeMillis() - startMs);
+        java.util.concurrent.locks.LockSupport.parkNanos(PAUSE_MS * 1_000_000L);
+      }
+    }
+
+    void create(String name) {
+      try {
+        // Kafka places no replica on a broker that is stopping, so three replicas would fail at times.
+        admin.createTopics(List.of(new NewTopic(name, 1, (short) 2))).all().get();
+      } catch (ExecutionException | InterruptedException error) {
+        // The client repeats a request whose response was lost.
+        if (!(error.getCause() instanceof org.apache.kafka.common.errors.TopicExistsException)) {
+          error.printStackTrace();
+          failures++;
+          return;
+        }
+      }
+      created.add(name);
+    }
+
+    String verify() throws Exception {
+      join();
+      var lost = new HashSet<>(created);
+      lost.removeAll(admin.listTopics().names().get());
+      return String.format("{\"created\":%d,\"lost\":%d,\"failed\":%d,\"longestMs\":%d}", created.size(), lost.size(), failures, longestMs);
     }
   }
 }

@@ -20,11 +20,21 @@ export interface Waits {
   readonly longestReadMs?: number;
 }
 
-interface Responses {
+type Counts<Name extends string> = Readonly<Record<Name, number>>;
+
+export interface Responses {
   /** Java only: creates a topic with three replicas. Takes its name and number of partitions. */
   readonly create: unknown;
   /** Starts to write. */
   readonly start: unknown;
+  /** Java only: starts to write transactions to the topic `TOPIC-transactions`, and to create topics. */
+  readonly startMore: unknown;
+  /** Java only: stops the load, and checks what the group has read, the transactions and the created topics. */
+  readonly verifyMore: {
+    readonly group: Counts<'missing' | 'duplicates'>;
+    readonly transactions: Counts<'committed' | 'lost' | 'failed' | 'duplicates' | 'abortedButRead'>;
+    readonly topics: Counts<'created' | 'lost' | 'failed' | 'longestMs'>;
+  };
   /** Java only: elects the preferred leaders once all replicas and controllers have caught up. */
   readonly balance: { readonly isBalanced: boolean; readonly activeController: number };
   /**
@@ -56,6 +66,7 @@ export class LoadProcess {
     topic = 'java',
   ): Promise<LoadProcess> {
     const flags = ['-XX:+UseSerialGC', '-XX:TieredStopAtLevel=1', '-Dorg.slf4j.simpleLogger.showDateTime=true'];
+    if (!isVerbose) flags.push('-Dorg.slf4j.simpleLogger.defaultLogLevel=error');
     const program = ['-cp', await kafkaClassPath(KAFKA_VERSION), join(SOURCES, 'Load.java')];
     return new LoadProcess('java', 'java', [...flags, ...program, brokers, topic, ...settings], isVerbose);
   }
@@ -84,6 +95,11 @@ export class LoadProcess {
     clearTimeout(timer);
     if (line.done === true) throw new Error(`the ${this.name} client did not complete "${command}":\n${this.#errors}`);
     return JSON.parse(line.value);
+  }
+
+  /** The end of what the client has written to standard error. */
+  get errors(): string {
+    return this.#errors;
   }
 
   stop(): void {

@@ -1,0 +1,62 @@
+/** SASL over TLS for the controllers' listener, with a JKS store and Kafka's standard authorizer. */
+import { execFile } from 'node:child_process';
+import { join } from 'node:path';
+import { promisify } from 'node:util';
+
+const run = promisify(execFile);
+const PLAIN = 'org.apache.kafka.common.security.plain.PlainLoginModule required';
+/** `node` may do everything. `reader` has no rights until a test grants them. */
+const USERS = ['node', 'reader'] as const;
+export type ListenerUser = (typeof USERS)[number];
+
+export class SecuredListener {
+  readonly #store: string;
+  readonly #trust: string;
+
+  /** Creates one certificate for all nodes in `dir`. */
+  static async create(dir: string): Promise<SecuredListener> {
+    const [store, trust, certificate] = [join(dir, 'node.jks'), join(dir, 'trust.jks'), join(dir, 'node.crt')];
+    const keytool = (file: string, ...args: readonly string[]): Promise<unknown> =>
+      run('keytool', [...args, '-keystore', file, '-storetype', 'JKS', '-storepass', 'store-secret', '-alias', 'node']);
+    const subject = ['-dname', 'CN=node', '-ext', 'san=ip:127.0.0.1'];
+    await keytool(store, '-genkeypair', '-keyalg', 'RSA', '-keypass', 'store-secret', ...subject);
+    await keytool(store, '-exportcert', '-file', certificate);
+    await keytool(trust, '-importcert', '-noprompt', '-file', certificate);
+    return new SecuredListener(store, trust);
+  }
+
+  private constructor(store: string, trust: string) {
+    this.#store = store;
+    this.#trust = trust;
+  }
+
+  /** Lines for the file of a node. The brokers' own listeners stay open to everybody. */
+  get nodeLines(): readonly string[] {
+    const passwords = USERS.map((user) => `user_${user}="${user}-secret"`).join(' ');
+    return [
+      'listener.security.protocol.map=CONTROLLER:SASL_SSL,PLAINTEXT:PLAINTEXT',
+      'sasl.enabled.mechanisms=PLAIN',
+      'sasl.mechanism.controller.protocol=PLAIN',
+      `listener.name.controller.plain.sasl.jaas.config=${loginOf('node')} ${passwords};`,
+      `ssl.keystore.location=${this.#store}`,
+      'ssl.keystore.password=store-secret',
+      ...this.#trustLines,
+      'authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer',
+      'super.users=User:node;User:ANONYMOUS',
+    ];
+  }
+
+  /** Lines for Kafka's --command-config. */
+  clientLines(user: ListenerUser): readonly string[] {
+    const login = `sasl.jaas.config=${loginOf(user)};`;
+    return ['security.protocol=SASL_SSL', 'sasl.mechanism=PLAIN', login, ...this.#trustLines];
+  }
+
+  get #trustLines(): readonly string[] {
+    return [`ssl.truststore.location=${this.#trust}`, 'ssl.truststore.password=store-secret'];
+  }
+}
+
+function loginOf(user: ListenerUser): string {
+  return `${PLAIN} username="${user}" password="${user}-secret"`;
+}
