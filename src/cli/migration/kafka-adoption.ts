@@ -4,7 +4,8 @@
  * truncated.
  *
  * Invariants:
- * 1. The base snapshot holds exactly what Kafka's newest snapshot holds. Everything else may be uncommitted.
+ * 1. The base snapshot holds only records that are known to be committed: those of Kafka's newest snapshot, or those
+ *    that a stand-in has applied. Everything else stays in the log, where it can be truncated.
  * 2. A record is converted to the same bytes on every node, wherever that node's snapshot ends.
  */
 import { QuorateError } from '../../base/error.ts';
@@ -25,6 +26,7 @@ import { metadataRecordOf } from '../../net/kafka/log/convert-records.ts';
 import type { KafkaControlRecord } from '../../net/kafka/wire/records.ts';
 import { SUPPORTED_KRAFT_VERSIONS, type Voter } from '../../raft/membership/voters.ts';
 import { logBatches, votersOf } from '../../server/join/follower/kafka-log.ts';
+import type { ReplayedLog } from '../../server/join/follower/kafka-replayer.ts';
 import { firstRecords } from '../storage/format-node.ts';
 import type { KafkaBootstrap } from './kafka-bootstrap.ts';
 import { type KafkaMetadata, readCommittedKafkaMetadata } from './kafka-metadata.ts';
@@ -43,6 +45,8 @@ interface AdoptionOptions {
   readonly wallMs: number;
   /** What Kafka's first leader would write, for a node that has no metadata yet. Default: nothing is known. */
   readonly bootstrap?: KafkaBootstrap | null;
+  /** Committed records at the beginning of the log. Default: those of the newest snapshot. */
+  readonly base?: ReplayedLog;
 }
 
 /** What to format the directory of Quorate's controller with. `found`: the metadata on the same disk. */
@@ -50,7 +54,7 @@ export function adoptionRequest(
   disk: DiskReader,
   found: KafkaMetadata,
   node: AdoptedNode,
-  { directoryId, wallMs, bootstrap = null }: AdoptionOptions,
+  { directoryId, wallMs, bootstrap = null, base }: AdoptionOptions,
 ): FormatRequest {
   const metadataVersion =
     found.state.features.metadataVersion || (bootstrap?.levels?.get(METADATA_VERSION) ?? DEFAULT_METADATA_VERSION);
@@ -64,8 +68,8 @@ export function adoptionRequest(
   const knowsNoVoters = found.voters === null && node.controllers.length === 1 && node.bootstrapServers.length > 0;
   if ((knowsNoVoters && found.end.offset === 0) || isFetchedFromQuorate(disk, found))
     return { ...request, voters: null };
-  const { end, state, lastAppendMs, voters } = readCommittedKafkaMetadata(disk);
-  const first = voters ?? firstVotersInLog(disk);
+  const { end, state, lastAppendMs, voters } = base ?? readCommittedKafkaMetadata(disk);
+  const first = voters ?? firstVotersInLog(disk, end.offset);
   return {
     ...request,
     voters: (first === null ? node.controllers : convertVoters(first, node))
@@ -131,8 +135,8 @@ function newestEpochOf(disk: DiskReader, end: OffsetAndEpoch): Epoch {
 }
 
 /** A quorum that moved its voters from the configuration into the log began with the same ones. */
-function firstVotersInLog(disk: DiskReader): readonly Voter[] | null {
-  for (const batch of logBatches(disk)) {
+function firstVotersInLog(disk: DiskReader, from: number): readonly Voter[] | null {
+  for (const batch of logBatches(disk, from)) {
     const voters = batch.control ? votersOf(batch.records) : null;
     if (voters !== null) return voters;
   }
@@ -159,8 +163,7 @@ function unrecordedVoter(id: number, endpoints: Voter['endpoints']): Voter {
 function* convertTail(disk: DiskReader, start: number, firstLevel: number, node: AdoptedNode): Generator<TailRecord> {
   let [metadataVersion, isOpen] = [firstLevel, false];
   let levelAtBegin = firstLevel;
-  for (const batch of logBatches(disk)) {
-    if (batch.endOffset <= start) continue;
+  for (const batch of logBatches(disk, start)) {
     const records = batch.control
       ? batch.records.map((record) => convertControlRecord(record, node))
       : batch.records.map(metadataRecordOf);

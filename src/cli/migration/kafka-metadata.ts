@@ -3,12 +3,18 @@
  * Records in the log count even if they are not committed, as they would for the next leader. A transaction that is
  * open at the end does not count.
  */
-import { epoch, offset } from '../../base/ids.ts';
+import { epoch, type OffsetAndEpoch, offset } from '../../base/ids.ts';
 import type { DiskReader } from '../../engine/storage/disk.ts';
 import { LOG_DIRECTORY, segmentBaseOffset, snapshotIdOf, snapshotPath } from '../../engine/storage/layout.ts';
 import { isMadeHere } from '../../engine/storage/meta-properties.ts';
 import { subReader } from '../../engine/storage/sub-disk.ts';
-import { BROKER_COPY_FOLDER, batchesOf, logBatches } from '../../server/join/follower/kafka-log.ts';
+import {
+  BROKER_COPY_FOLDER,
+  batchesOf,
+  checkNoGap,
+  logBatches,
+  votersOf,
+} from '../../server/join/follower/kafka-log.ts';
 import { KafkaReplayer, type ReplayedLog } from '../../server/join/follower/kafka-replayer.ts';
 import { stateError } from '../errors.ts';
 import { loadKafkaIdentity } from '../storage/kafka-identity.ts';
@@ -47,13 +53,50 @@ export function readCommittedKafkaMetadata(disk: DiskReader): ReplayedLog {
   return replaySnapshot(disk, false).end();
 }
 
+/** The metadata of a Kafka controller as its conversion needs it. */
+export interface KafkaLogParts {
+  /** Committed records, which become the first snapshot. */
+  readonly base: ReplayedLog;
+  /** The whole log. Its state may be that of `base`, if that has any metadata. */
+  readonly found: KafkaMetadata;
+}
+
+/**
+ * Splits the log into what is known to be committed, and the rest. `committed`: what a follower has applied of this
+ * log; null: only the newest snapshot is known. With it, no record is replayed again. Throws like
+ * {@link readKafkaMetadata}.
+ */
+export function splitKafkaLog(disk: DiskReader, committed: ReplayedLog | null, mayBeNew: boolean): KafkaLogParts {
+  const identity = loadKafkaIdentity(disk);
+  if (identity === null || committed === null || !canBeBase(disk, committed))
+    return { found: readKafkaMetadata(disk, mayBeNew), base: readCommittedKafkaMetadata(disk) };
+  let { end, voters } = committed;
+  for (const batch of logBatches(disk, end.offset)) {
+    checkNoGap(end.offset, batch);
+    end = { offset: offset(batch.endOffset), epoch: epoch(batch.epoch) };
+    if (batch.control) voters = votersOf(batch.records) ?? voters;
+  }
+  const { clusterId, nodeId } = identity;
+  return { base: committed, found: { ...committed, clusterId, nodeId, end, voters } };
+}
+
+/** A snapshot cannot end within a transaction. The follower may have stored a snapshot that it has not loaded yet. */
+function canBeBase(disk: DiskReader, { state, end, inTransaction }: ReplayedLog): boolean {
+  if (inTransaction || end.offset === 0 || state.features.metadataVersion === 0) return false;
+  return end.offset >= (newestSnapshot(disk)?.offset ?? 0);
+}
+
+function newestSnapshot(disk: DiskReader): OffsetAndEpoch | undefined {
+  const snapshots = disk.list(LOG_DIRECTORY).flatMap((name) => snapshotIdOf(name) ?? []);
+  return snapshots.sort((a, b) => a.offset - b.offset).at(-1);
+}
+
 /**
  * A snapshot at offset 0 holds the options of `kafka-storage format` on this node. The log does not continue its
  * metadata: the first leader writes its own. So only its voters count, unless `withFormatted` is set.
  */
 function replaySnapshot(disk: DiskReader, withFormatted: boolean): KafkaReplayer {
-  const snapshots = disk.list(LOG_DIRECTORY).flatMap((name) => snapshotIdOf(name) ?? []);
-  const id = snapshots.sort((a, b) => a.offset - b.offset).at(-1);
+  const id = newestSnapshot(disk);
   const replayer = new KafkaReplayer();
   if (id === undefined) return replayer;
   const batches = batchesOf(disk, snapshotPath(id), false);

@@ -2,8 +2,9 @@
  * Moves a node's files from Kafka's controller to Quorate's. It may be interrupted at any step, and run again.
  *
  * Invariants:
- * 1. Kafka's log leaves its place only behind the guard, and is never changed.
+ * 1. Kafka's log leaves its place only behind the guard, and the conversion never changes it.
  * 2. Quorate's controller cannot start before all its files are durable: `bootstrap.checkpoint` is moved in last.
+ * 3. A stand-in remains one until that last step.
  */
 import { join } from 'node:path';
 import type { Random } from '../../base/random.ts';
@@ -21,18 +22,21 @@ import { isMadeHere, loadMetaProperties } from '../../engine/storage/meta-proper
 import { formatQuorumState, INITIAL_QUORUM_STATE, loadQuorumState } from '../../engine/storage/quorum-state-file.ts';
 import { subDisk, subReader } from '../../engine/storage/sub-disk.ts';
 import { KRAFT_VERSION } from '../../metadata/features.ts';
+import type { ReplayedLog } from '../../server/join/follower/kafka-replayer.ts';
 import { stateError } from '../errors.ts';
 import { type AdoptedNode, adoptionRequest, isFetchedFromQuorate, lastEpochOf } from '../migration/kafka-adoption.ts';
 import { type KafkaBootstrap, readKafkaBootstrap } from '../migration/kafka-bootstrap.ts';
-import { checkLevel, type KafkaMetadata, readKafkaMetadata } from '../migration/kafka-metadata.ts';
+import { checkLevel, type KafkaMetadata, readKafkaMetadata, splitKafkaLog } from '../migration/kafka-metadata.ts';
 import { newDirectoryId } from '../storage/format-plan.ts';
 import { copy, exists, makeFolder, move, readFile, remove, writeFile } from './file-tree.ts';
 import { guardState, kafkaBootstrapOf, setGuard } from './kafka-guard.ts';
 import {
   BROKER_PROPERTIES,
+  brokerCopyOf,
   flushLayout,
   HAND_BACK_EPOCH,
   hasIdentity,
+  hasKeptKafkaLog,
   KAFKA_FOLDER,
   kafkaLogOf,
   type NodeLayout,
@@ -45,7 +49,8 @@ export function hasQuorateController(layout: NodeLayout): boolean {
   const { files, home, dir } = layout;
   if (!hasIdentity(files, dir)) return false;
   if (home === dir) return guardState(layout) === null && isMadeHere(subReader(files, dir));
-  return guardState(layout) !== 'adopting' || exists(files, join(dir, BOOTSTRAP_CHECKPOINT));
+  const state = guardState(layout);
+  return (state !== 'adopting' && state !== 'standingIn') || exists(files, join(dir, BOOTSTRAP_CHECKPOINT));
 }
 
 /** The directory with the metadata of Kafka's controller that is still to be adopted; null: there is none. */
@@ -96,6 +101,8 @@ export interface AdoptionContext {
   readonly wallMs: number;
   /** Throws if Kafka runs on this node. */
   readonly checkStopped: () => void;
+  /** What a stand-in has applied of Kafka's log. Without it, the log is replayed from the newest snapshot. */
+  readonly committed?: ReplayedLog | null;
 }
 
 /** Does the steps that are still missing. The node must have something to adopt, or be adopted already. */
@@ -103,7 +110,7 @@ export function adoptNode(layout: NodeLayout, context: AdoptionContext): void {
   const { files, home, dir } = layout;
   flushLayout(layout);
   if (!hasQuorateController(layout)) {
-    setGuard(layout, 'adopting');
+    if (guardState(layout) !== 'standingIn') setGuard(layout, 'adopting');
     // Kafka may have been started since the command began.
     context.checkStopped();
     keepKafkaLog(layout);
@@ -117,10 +124,13 @@ export function adoptNode(layout: NodeLayout, context: AdoptionContext): void {
   if (home !== dir) setGuard(layout, 'adopted');
 }
 
-function keepKafkaLog(layout: NodeLayout): void {
+/** Moves Kafka's log to the folder that keeps it, unless it is there. The guard must be set. */
+export function keepKafkaLog(layout: NodeLayout): void {
   const { files, home, dir } = layout;
   const kept = join(dir, KAFKA_FOLDER);
-  if (!exists(files, join(kept, LOG_DIRECTORY))) {
+  if (!hasKeptKafkaLog(layout)) {
+    // An interrupted hand-back of a stand-in may have left a part of it.
+    if (home !== dir) remove(files, brokerCopyOf(layout));
     makeFolder(files, dir);
     makeFolder(files, kept);
     remove(files, join(kept, META_PROPERTIES));
@@ -134,12 +144,13 @@ function keepKafkaLog(layout: NodeLayout): void {
   writeFile(files, kafkaLogOf(layout), '');
 }
 
-function writeController(layout: NodeLayout, staging: string, { node, random, wallMs }: AdoptionContext): void {
+function writeController(layout: NodeLayout, staging: string, context: AdoptionContext): void {
+  const { node, random, wallMs, committed = null } = context;
   const { files, home, dir } = layout;
   const [kafka, staged] = [subDisk(files, join(dir, KAFKA_FOLDER)), subDisk(files, staging)];
-  const found = readKafkaMetadata(kafka, home === dir);
+  const { found, base } = splitKafkaLog(kafka, committed, home === dir);
   if (!isUnusedHandBack(layout, kafka, found)) {
-    const options = { directoryId: newDirectoryId(random), wallMs, bootstrap: bootstrapFor(layout, found) };
+    const options = { directoryId: newDirectoryId(random), wallMs, base, bootstrap: bootstrapFor(layout, found) };
     formatDirectory(staged, adoptionRequest(kafka, found, node, options));
     return;
   }

@@ -20,13 +20,15 @@ import { subReader } from '../../engine/storage/sub-disk.ts';
 import { stateError } from '../errors.ts';
 import { newDirectoryId } from '../storage/format-plan.ts';
 import { exists, makeFolder, move, readFile, remove, writeFile } from './file-tree.ts';
-import { brokerCopyOf, flushLayout, kafkaLogOf, type NodeLayout } from './node-layout.ts';
+import { brokerCopyOf, flushLayout, hasKeptKafkaLog, kafkaLogOf, type NodeLayout } from './node-layout.ts';
 
 /** These texts are on disks, so they must not change. */
 const TEXTS = {
   adopting: 'This file keeps Kafka from starting here. `quorate adopt` has not finished: run it again.\n',
   adopted: 'This file keeps Kafka from starting here. Use `quorate server`, or `quorate adopt --back` first.\n',
   handingBack: 'This file keeps Kafka from starting here. `quorate adopt --back` has not finished: run it again.\n',
+  standingIn:
+    'This file keeps Kafka from starting here. This node is a stand-in: use `quorate server`, or `quorate adopt --back` first.\n',
 } as const;
 export type GuardState = keyof typeof TEXTS;
 
@@ -60,15 +62,20 @@ export function removeGuard({ files, home }: NodeLayout): void {
 }
 
 /** The command that moves the node with this configuration, to suggest it. */
-export function adoptCommand(file: string, back = false): string {
-  return `quorate adopt${back ? ' --back' : ''}${file === ENVIRONMENT ? '' : ` ${shellWord(file)}`}`;
+export function adoptCommand(file: string, flag: '--back' | '--rolling' | '--status' | null = null): string {
+  return `quorate adopt${flag === null ? '' : ` ${flag}`}${file === ENVIRONMENT ? '' : ` ${shellWord(file)}`}`;
 }
 
 /** Throws STORAGE_STATE if a move was interrupted, unless it is the `resumed` one. `file`: the configuration. */
 export function refuseInterruptedMove(layout: NodeLayout, file: string, resumed: GuardState | null = null): void {
   const state = guardState(layout);
   if (state === null || state === 'adopted' || state === resumed) return;
-  const command = adoptCommand(file, state === 'handingBack');
+  if (state === 'standingIn') {
+    if (hasKeptKafkaLog(layout)) return;
+    const either = `Run \`${adoptCommand(file, '--rolling')}\` or \`${adoptCommand(file, '--back')}\` again`;
+    throw stateError(`a move of ${layout.home} was interrupted. ${either}`);
+  }
+  const command = adoptCommand(file, state === 'handingBack' ? '--back' : null);
   throw stateError(`a move of ${layout.home} was interrupted. To finish it, run \`${command}\` again`);
 }
 
@@ -90,12 +97,23 @@ export function guardNode(layout: NodeLayout): void {
 export function prepareGuardedBroker(
   layout: NodeLayout,
   broker: KafkaBroker,
+  owner: Omit<MetaProperties, 'directoryId'>,
+  random: Random,
+): KafkaBroker {
+  guardNode(layout);
+  return withOwnCopy(layout, broker, owner, random);
+}
+
+/** Formats the broker's own metadata directory, if needed. Returns the broker that uses this directory. */
+export function withOwnCopy(
+  layout: NodeLayout,
+  broker: KafkaBroker,
   { clusterId, nodeId }: Omit<MetaProperties, 'directoryId'>,
   random: Random,
 ): KafkaBroker {
   const { files } = layout;
-  guardNode(layout);
   const folder = brokerCopyOf(layout);
+  makeFolder(files, folder);
   const found = loadMetaProperties(subReader(files, folder));
   if (found?.clusterId !== clusterId || found.nodeId !== nodeId) {
     const properties = kafkaMetaProperties({ clusterId, nodeId, directoryId: newDirectoryId(random) });

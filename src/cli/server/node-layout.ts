@@ -6,7 +6,7 @@ import { type FileTree, flushFolders } from './file-tree.ts';
 
 /** The file that this program writes for a broker at each start. */
 export const BROKER_PROPERTIES = 'broker.properties';
-/** In a controller's directory: the files of Kafka's controller, while Quorate's runs the node. */
+/** In a controller's directory: the files of Kafka's controller, while Quorate's or a stand-in runs the node. */
 export const KAFKA_FOLDER = 'kafka';
 /** In a controller's directory: the files of Quorate's controller, while Kafka's runs the node. */
 export const QUORATE_FOLDER = 'quorate';
@@ -26,6 +26,11 @@ export interface NodeLayout {
 /** The log of Kafka's controller, where Kafka looks for it. */
 export function kafkaLogOf({ home }: NodeLayout): string {
   return join(home, LOG_DIRECTORY);
+}
+
+/** Whether the log of Kafka's controller is in the folder that keeps it. */
+export function hasKeptKafkaLog({ files, dir }: NodeLayout): boolean {
+  return files.size(join(dir, KAFKA_FOLDER, LOG_DIRECTORY)) !== null;
 }
 
 /** Where the controller's directory is during a hand-back. Brokers ignore all folders `__cluster_metadata-…`. */

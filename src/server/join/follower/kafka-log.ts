@@ -12,6 +12,8 @@ export const BROKER_COPY_FOLDER = '__cluster_metadata-3';
 
 /** Offset and length, which come before the rest of a batch. */
 const PREFIX_BYTES = 12;
+/** Position in a batch of the distance between its first and its last offset. */
+const LAST_OFFSET_DELTA = 23;
 /** Number of bytes that are read at once. */
 const CHUNK_BYTES = 4 * 1024 * 1024;
 
@@ -31,22 +33,32 @@ export function readBesideKafka<T>(read: () => T): T {
   return read();
 }
 
-/** The batches of all segments, including those that a snapshot covers. Throws CORRUPT. */
-export function* logBatches(disk: DiskReader): Generator<DecodedKafkaBatch> {
+/**
+ * The batches of all segments, including those that a snapshot covers. Batches that end at `from` or before it are
+ * skipped without decoding. Throws CORRUPT.
+ */
+export function* logBatches(disk: DiskReader, from = 0): Generator<DecodedKafkaBatch> {
   const segments = disk.list(LOG_DIRECTORY).filter((name) => segmentBaseOffset(name) !== null);
-  for (const name of segments) yield* batchesOf(disk, `${LOG_DIRECTORY}/${name}`, name === segments.at(-1));
+  for (const [index, name] of segments.entries()) {
+    const next = segmentBaseOffset(segments[index + 1] ?? '');
+    if (next === null || next > from) yield* batchesOf(disk, `${LOG_DIRECTORY}/${name}`, next === null, from);
+  }
 }
 
 /**
  * The batches of one file. `mayBeTorn`: the file is the end of the log, where the last write may be incomplete. Then
  * the rest after the last complete batch is ignored. Throws CORRUPT with file and position.
  */
-export function* batchesOf(disk: DiskReader, path: string, mayBeTorn: boolean): Generator<DecodedKafkaBatch> {
+export function* batchesOf(disk: DiskReader, path: string, mayBeTorn: boolean, from = 0): Generator<DecodedKafkaBatch> {
   const file = new ChunkedFile(disk, path, CHUNK_BYTES);
   if (file.size === 0 && disk.size(path) === null) throw new QuorateError('CORRUPT', `${path} is missing`);
   for (let position = 0; position < file.size; ) {
     const length = lengthAt(file, position);
     const isWhole = length !== null && position + length <= file.size;
+    if (isWhole && from > 0 && endOffsetAt(file, position, length) <= from) {
+      position += length;
+      continue;
+    }
     const batches = isWhole ? caught(() => readBatches(file.at(position, length))) : null;
     if (batches === null || batches instanceof QuorateError) {
       // After a power loss, and with log.preallocate, zeros follow what was written.
@@ -67,6 +79,20 @@ function lengthAt(file: ChunkedFile, position: number): number | null {
   const length = new DataView(bytes.buffer, bytes.byteOffset).getInt32(8);
   if (length === 0 && file.nextNonZero(position) === null) return null;
   return PREFIX_BYTES + Math.max(0, length);
+}
+
+/** The end of the batch according to its header, exclusive; infinite if it is too short to have one. */
+function endOffsetAt(file: ChunkedFile, position: number, length: number): number {
+  if (length < LAST_OFFSET_DELTA + 4) return Number.POSITIVE_INFINITY;
+  const bytes = file.at(position, LAST_OFFSET_DELTA + 4);
+  const header = new DataView(bytes.buffer, bytes.byteOffset);
+  return Number(header.getBigInt64(0)) + header.getInt32(LAST_OFFSET_DELTA) + 1;
+}
+
+/** Throws CORRUPT unless the batch begins at `endOffset`. */
+export function checkNoGap(endOffset: number, { baseOffset }: DecodedKafkaBatch): void {
+  if (baseOffset === endOffset) return;
+  throw new QuorateError('CORRUPT', `the log has a gap: offsets ${endOffset} to ${baseOffset - 1} are missing`);
 }
 
 /** The voters in the last of these records that has any; null: none has. */

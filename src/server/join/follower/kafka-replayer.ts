@@ -1,5 +1,4 @@
 /** Turns the snapshot and the log of a Kafka controller into a state. */
-import { QuorateError } from '../../../base/error.ts';
 import { type Epoch, epoch, type OffsetAndEpoch, offset } from '../../../base/ids.ts';
 import type { MetadataState } from '../../../metadata/metadata-state.ts';
 import type { SingleRecord } from '../../../metadata/records.ts';
@@ -8,7 +7,7 @@ import { metadataRecordOf } from '../../../net/kafka/log/convert-records.ts';
 import type { DecodedKafkaBatch } from '../../../net/kafka/log/read-batches.ts';
 import type { KafkaControlRecord, KafkaRecord } from '../../../net/kafka/wire/records.ts';
 import type { Voter } from '../../../raft/membership/voters.ts';
-import { votersOf } from './kafka-log.ts';
+import { checkNoGap, votersOf } from './kafka-log.ts';
 
 /** Values of Kafka's ZkMigrationState: MIGRATION and PRE_MIGRATION. */
 const MIGRATING_STATES: readonly number[] = [1, 2];
@@ -50,10 +49,7 @@ export class KafkaReplayer {
   /** Applies the next batch of the log. Batches that the snapshot covers are ignored. */
   batch(batch: DecodedKafkaBatch): void {
     if (batch.endOffset <= this.#endOffset) return;
-    if (batch.baseOffset !== this.#endOffset) {
-      const gap = `offsets ${this.#endOffset} to ${batch.baseOffset - 1} are missing`;
-      throw new QuorateError('CORRUPT', `the log has a gap: ${gap}`);
-    }
+    checkNoGap(this.#endOffset, batch);
     this.#endOffset = batch.endOffset;
     this.#epoch = epoch(batch.epoch);
     this.#lastAppendMs = batch.appendTimeMs;

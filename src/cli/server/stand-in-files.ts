@@ -1,0 +1,100 @@
+/**
+ * Moves a node's files from Kafka's controller to a stand-in, and back. Each function may be interrupted at any step,
+ * and be followed by any other. `adoptNode` ends the time as a stand-in.
+ *
+ * Invariants:
+ * 1. The guard is set before anything else changes, and is removed last. Kafka never starts in between.
+ * 2. Kafka's log moves in one step. The node is a stand-in while the log is in the kept folder, and Quorate's
+ *    controller is not complete.
+ * 3. The broker never gets Kafka's log, or a part of an earlier copy: its copy begins empty.
+ */
+import { join } from 'node:path';
+import { assert, must } from '../../base/assert.ts';
+import type { Disk } from '../../engine/storage/disk.ts';
+import { LOCK_FILE, LOG_DIRECTORY, META_PROPERTIES } from '../../engine/storage/layout.ts';
+import { isMadeHere } from '../../engine/storage/meta-properties.ts';
+import { subDisk, subReader } from '../../engine/storage/sub-disk.ts';
+import { hasQuorateController, keepKafkaLog } from './adopt-node.ts';
+import { exists, move, readFile, remove, writeFile } from './file-tree.ts';
+import { guardState, removeGuard, setGuard } from './kafka-guard.ts';
+import {
+  BROKER_PROPERTIES,
+  brokerCopyOf,
+  flushLayout,
+  hasKeptKafkaLog,
+  KAFKA_FOLDER,
+  kafkaLogOf,
+  type NodeLayout,
+  QUORATE_FOLDER,
+  STAGING_FOLDER,
+} from './node-layout.ts';
+
+/** Whether the node starts as a stand-in for Kafka's controller. */
+export function isStandIn(layout: NodeLayout): boolean {
+  return hasStandInGuard(layout) && hasKeptKafkaLog(layout);
+}
+
+/** Whether the node is a stand-in, or was interrupted on its way between Kafka and a stand-in. */
+export function hasStandInGuard(layout: NodeLayout): boolean {
+  return guardState(layout) === 'standingIn' && !hasQuorateController(layout);
+}
+
+/** Whether the node was a stand-in, and Kafka can start on it again. The empty kept folder shows that. */
+export function wasStandIn(layout: NodeLayout): boolean {
+  if (guardState(layout) !== null || hasQuorateController(layout) || hasKeptKafkaLog(layout)) return false;
+  return exists(layout.files, join(layout.dir, KAFKA_FOLDER));
+}
+
+/** The files of Kafka's controller, which a stand-in goes on writing. */
+export function keptKafkaDisk({ files, dir }: NodeLayout): Disk {
+  return subDisk(files, join(dir, KAFKA_FOLDER));
+}
+
+/**
+ * Does the steps that are still missing, and removes what an interrupted conversion has left. A stand-in calls it at
+ * each start. `checkStopped` throws if Kafka runs on this node.
+ */
+export function makeStandIn(layout: NodeLayout, checkStopped: () => void): void {
+  flushLayout(layout);
+  assert(!hasQuorateController(layout), 'a node that was converted never becomes a stand-in again');
+  setGuard(layout, 'standingIn');
+  // Kafka may have been started since the command began.
+  checkStopped();
+  keepKafkaLog(layout);
+  discardConversion(layout);
+}
+
+/** Gives Kafka its log back, with all that the stand-in has added. Does the steps that are still missing. */
+export function handBackStandIn(layout: NodeLayout): void {
+  const { files, home, dir } = layout;
+  const kept = join(dir, KAFKA_FOLDER);
+  flushLayout(layout);
+  if (!hasStandInGuard(layout)) return;
+  if (hasKeptKafkaLog(layout)) {
+    discardConversion(layout);
+    remove(files, kafkaLogOf(layout));
+    move(files, join(kept, LOG_DIRECTORY), kafkaLogOf(layout));
+  }
+  remove(files, join(kept, META_PROPERTIES));
+  if (home !== dir) {
+    remove(files, brokerCopyOf(layout));
+    remove(files, join(home, BROKER_PROPERTIES));
+  }
+  removeGuard(layout);
+}
+
+/** Kafka's log must be in the kept folder: on a node without a broker, Quorate's log has taken its place. */
+function discardConversion(layout: NodeLayout): void {
+  const { files, home, dir } = layout;
+  if (home !== dir) remove(files, join(dir, META_PROPERTIES));
+  else if (isMadeHere(subReader(files, dir))) {
+    const original = readFile(files, join(dir, KAFKA_FOLDER, META_PROPERTIES));
+    writeFile(files, join(dir, META_PROPERTIES), must(original, "the kept folder must have Kafka's identity"));
+  }
+  // A node that was handed back may have been about to get its former files again.
+  const former = files.list(join(dir, QUORATE_FOLDER)).filter((name) => !NEVER_INSTALLED.includes(name));
+  for (const name of new Set([LOG_DIRECTORY, STAGING_FOLDER, ...(home === dir ? [] : former)]))
+    remove(files, join(dir, name));
+}
+
+const NEVER_INSTALLED: readonly string[] = [LOCK_FILE, KAFKA_FOLDER, QUORATE_FOLDER];
