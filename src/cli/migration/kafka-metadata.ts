@@ -16,11 +16,9 @@ import {
   votersOf,
 } from '../../server/join/follower/kafka-log.ts';
 import { KafkaReplayer, type ReplayedLog } from '../../server/join/follower/kafka-replayer.ts';
+import { levelObstacles } from '../../server/join/verdict.ts';
 import { stateError } from '../errors.ts';
 import { loadKafkaIdentity } from '../storage/kafka-identity.ts';
-
-/** The first metadata.version whose records have everything that Quorate stores. */
-const MIN_METADATA_VERSION = 17;
 
 export interface KafkaMetadata extends ReplayedLog {
   readonly clusterId: string;
@@ -105,15 +103,10 @@ function replaySnapshot(disk: DiskReader, withFormatted: boolean): KafkaReplayer
 }
 
 /** Throws STORAGE_STATE if the metadata.version is too old, or the move from ZooKeeper is not finished. */
-export function checkLevel({ state, isMigrating }: KafkaMetadata): void {
-  if (isMigrating) {
-    const what = 'its migration from ZooKeeper is not finished, and Quorate writes nothing to ZooKeeper';
-    throw stateError(`${what}: start Kafka's controllers, finish the migration, and stop them`);
-  }
-  const { metadataVersion } = state.features;
-  if (metadataVersion >= MIN_METADATA_VERSION) return;
-  const what = `its metadata.version is ${metadataVersion}, and at least ${MIN_METADATA_VERSION} is needed`;
-  throw stateError(`${what}: start Kafka's controllers, raise it with kafka-features, and stop them`);
+export function checkLevel(found: KafkaMetadata): void {
+  const [first] = levelObstacles(found, 'its');
+  if (first !== undefined)
+    throw stateError(`${first.problem}: start Kafka's controllers, ${first.cure}, and stop them`);
 }
 
 /** Reads a single Kafka snapshot. Throws CORRUPT. */

@@ -21,8 +21,8 @@ import {
 import { isMadeHere, loadMetaProperties } from '../../engine/storage/meta-properties.ts';
 import { formatQuorumState, INITIAL_QUORUM_STATE, loadQuorumState } from '../../engine/storage/quorum-state-file.ts';
 import { subDisk, subReader } from '../../engine/storage/sub-disk.ts';
-import { KRAFT_VERSION } from '../../metadata/features.ts';
 import type { ReplayedLog } from '../../server/join/follower/kafka-replayer.ts';
+import { brokerObstacles } from '../../server/join/verdict.ts';
 import { stateError } from '../errors.ts';
 import { type AdoptedNode, adoptionRequest, isFetchedFromQuorate, lastEpochOf } from '../migration/kafka-adoption.ts';
 import { type KafkaBootstrap, readKafkaBootstrap } from '../migration/kafka-bootstrap.ts';
@@ -83,16 +83,9 @@ export function bootstrapFor(layout: NodeLayout, { state }: KafkaMetadata): Kafk
   return state.features.metadataVersion > 0 ? null : readKafkaBootstrap(layout.files, kafkaBootstrapOf(layout));
 }
 
-/** Quorate runs at kraft.version 1. Brokers beside a controller are exempt: `quorate server` checks their release. */
-function checkBrokers({ state, voters }: KafkaMetadata, { nodeId, controllers }: AdoptedNode): void {
-  const exempt = new Set([nodeId, ...(voters ?? controllers).map(({ id }) => id)]);
-  const rejected = state.brokers
-    .all()
-    .filter(({ features }) => !features.some(({ name, maxVersion }) => name === KRAFT_VERSION && maxVersion >= 1))
-    .flatMap(({ brokerId }) => (exempt.has(brokerId) ? [] : [brokerId]));
-  if (rejected.length === 0) return;
-  const what = `Quorate needs brokers of Kafka 3.9 or newer, and would reject these at their next start: ${rejected.join(', ')}`;
-  throw stateError(`${what}. While Kafka's controllers run, upgrade and restart them, or unregister them`);
+function checkBrokers(found: KafkaMetadata, { nodeId, controllers }: AdoptedNode): void {
+  const [first] = brokerObstacles(found, [nodeId, ...(found.voters ?? controllers).map(({ id }) => id)]);
+  if (first !== undefined) throw stateError(`${first.problem}. While Kafka's controllers run, ${first.cure}`);
 }
 
 export interface AdoptionContext {
