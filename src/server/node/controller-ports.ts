@@ -60,6 +60,9 @@ export class ControllerPorts {
   readonly #log: Log;
   readonly #listeners: Listener[] = [];
   readonly #open: Port[] = [];
+  /** Who takes new connections; null: the ports have not been opened. */
+  #serving: { readonly servers: Servers; readonly state: State } | null = null;
+  #address: string | null = null;
 
   /** Reads the certificates. If one cannot be used, throws INVALID_ARGUMENT that names the file. */
   constructor(config: NodeConfig, log: Log) {
@@ -89,17 +92,28 @@ export class ControllerPorts {
 
   /**
    * Opens all ports and returns the address of the first. If a port cannot be opened, rejects with INVALID_ARGUMENT
-   * that names the address.
+   * that names the address. If they are open already, these servers take the new connections from now on.
    */
-  async open({ grpc, kafka, http }: Servers, state: State): Promise<string> {
+  async open(servers: Servers, state: State): Promise<string> {
+    this.#serving = { servers, state };
+    this.#address ??= await this.#bindAll(() => this.#current.state());
+    return this.#address;
+  }
+
+  get #current(): { readonly servers: Servers; readonly state: State } {
+    return must(this.#serving, 'an open port must have servers');
+  }
+
+  async #bindAll(state: State): Promise<string> {
     const addresses: string[] = [];
     for (const listener of this.#listeners) {
       const isFirst = listener === this.first;
-      const toGrpc = isFirst ? grpc.take : ({ socket }: Arrival): void => void socket.destroy();
+      const toGrpc = (arrival: Arrival): void =>
+        isFirst ? this.#current.servers.grpc.take(arrival) : void arrival.socket.destroy();
       const { host } = listener.port;
       const port = await this.#bind(listener.port, listener, {
         grpc: (arrival) => toGrpc(withoutPassword(arrival, listener)),
-        kafka: this.#kafkaHandler(listener, kafka, toGrpc, state),
+        kafka: this.#kafkaHandler(listener, toGrpc, state),
       });
       const where = { host, port, tls: listener.tls !== null };
       if (isFirst) this.#log('info', 'grpc-listening', where);
@@ -108,7 +122,7 @@ export class ControllerPorts {
     }
     const { http: address } = this.#config;
     if (address !== null) {
-      const port = await this.#bind(address, this.first, { http: this.#httpHandler(http, state) });
+      const port = await this.#bind(address, this.first, { http: this.#httpHandler(state) });
       const host = isWildcardHost(address.host) ? 'localhost' : address.host;
       const url = `${this.first.tls === null ? 'http' : 'https'}://${addressText({ host, port })}/`;
       this.#log('info', 'http-listening', { url });
@@ -136,19 +150,19 @@ export class ControllerPorts {
   }
 
   /** `toGrpc` takes clients that have logged in by Kafka's protocol and continue with gRPC. */
-  #kafkaHandler(listener: Listener, kafka: KafkaListener, toGrpc: ConnectionHandler, state: State): ConnectionHandler {
+  #kafkaHandler(listener: Listener, toGrpc: ConnectionHandler, state: State): ConnectionHandler {
     const authorizer = this.authorizerOf(listener, state);
     const login = loginOptionsOf(listener.port, this.#config, authorizer, state);
     const via = listener.port.names.find((name) => name !== QUORATE) ?? QUORATE;
     const inGrpc = (socket: Socket, user: UserInGrpc): void => toGrpc({ socket, certificateProblem: null, ...user });
     return (arrival) => {
       const sasl = login === null ? undefined : { login: login(clientOf(arrival.socket)), inGrpc };
-      kafka.take(arrival.socket, callerOf(arrival, listener, authorizer), sasl, via);
+      this.#current.servers.kafka.take(arrival.socket, callerOf(arrival, listener, authorizer), sasl, via);
     };
   }
 
   /** Takes browsers, Prometheus and probes, with the protection of the first port. */
-  #httpHandler(http: HttpListener, state: State): ConnectionHandler {
+  #httpHandler(state: State): ConnectionHandler {
     const authorizer = this.authorizerOf(this.first, state);
     const login = loginOptionsOf(this.first.port, this.#config, authorizer, state);
     const failures = new RefusalLog((peer, message) => this.#log('warn', 'authentication-failed', { peer, message }));
@@ -158,7 +172,7 @@ export class ControllerPorts {
       const peer = clientOf(socket);
       const failed = (message: string): void => failures.note(socket.remoteAddress ?? '', peer, message, message);
       const check: Login | null = login && ((name, password) => logins.login(login(peer), name, password, failed));
-      http.take(socket, callerOf(arrival, this.first, authorizer), check);
+      this.#current.servers.http.take(socket, callerOf(arrival, this.first, authorizer), check);
     };
   }
 

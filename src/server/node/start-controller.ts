@@ -112,11 +112,22 @@ export async function startController(options: StartOptions): Promise<RunningCon
   const { config, logger } = options;
   const log: Log = (level, event, detail) => logger.log(level, event, detail);
   log('info', 'process-started', { pid: process.pid, node: process.version, dir: config.dir });
+  return withLockAndPorts(config, log, (held) => startHoldingController(options, log, held));
+}
+
+/** The directory and the ports of a node. A stand-in passes them on to the controller, so that no port is closed. */
+export interface Held {
+  readonly lock: DirectoryLock;
+  readonly ports: ControllerPorts;
+}
+
+/** Locks the directory and reads the certificates. If `start` fails, both are released. Otherwise it owns them. */
+export async function withLockAndPorts<T>(config: NodeConfig, log: Log, start: (held: Held) => Promise<T>): Promise<T> {
   const lock = lockDirectory(config.dir);
   let ports: ControllerPorts | null = null;
   try {
     ports = new ControllerPorts(config, log);
-    return await start(options, log, lock, ports);
+    return await start({ lock, ports });
   } catch (error) {
     ports?.close();
     lock.release();
@@ -124,11 +135,11 @@ export async function startController(options: StartOptions): Promise<RunningCon
   }
 }
 
-async function start(
+/** Like {@link startController}, for a process that has the lock. If it rejects, the caller still owns `Held`. */
+export async function startHoldingController(
   { config, logger, interrupted, brokerProblem }: StartOptions,
   log: Log,
-  lock: DirectoryLock,
-  ports: ControllerPorts,
+  { lock, ports }: Held,
 ): Promise<RunningController> {
   const measures = new Measures(systemClock);
   const transport = new PeerTransport({
@@ -350,7 +361,7 @@ class Ending {
   };
 }
 
-const systemClock: Clock = {
+export const systemClock: Clock = {
   monotonicMs: () => performance.now(),
   wallMs: () => Date.now(),
 };
