@@ -22,6 +22,7 @@ import {
 import { idle } from './idle.ts';
 import { kafka } from './kafka.ts';
 import { metrics } from './metrics.ts';
+import { move } from './move/move.ts';
 import { OUTAGE_USAGE, outage, parseOutageOptions } from './outage/outage.ts';
 import { rebalance } from './rebalance.ts';
 import { SNAPSHOT_YAML, snapshots } from './snapshots.ts';
@@ -45,6 +46,7 @@ const BENCHMARKS: Readonly<Record<string, () => Promise<void>>> = {
   million,
   kafka: () => kafka(note),
   metrics: () => withCluster((cluster, admin) => metrics(cluster, admin, note)),
+  move: () => move(note),
   outage: () => outage(outageOptions, note),
   rebalance: () => withCluster((cluster, admin) => rebalance(cluster, admin, note)),
   snapshots: () => withCluster((cluster, admin) => snapshots(cluster, admin, note), SNAPSHOT_YAML),
@@ -225,7 +227,7 @@ if (unknown.length > 0) {
   process.exit(2);
 }
 for (const [name, run] of Object.entries(BENCHMARKS)) {
-  // The outages take half an hour, so they run only on request.
-  if (chosen.length === 0 ? name !== 'outage' : chosen.includes(name)) await run();
+  // The outages take half an hour and the moves ten minutes, so they run only on request.
+  if (chosen.length === 0 ? name !== 'outage' && name !== 'move' : chosen.includes(name)) await run();
 }
 printTable(figures);

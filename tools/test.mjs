@@ -2,7 +2,9 @@
 import { BUILD, BUILD_FOR_TESTS, COMPILE_TESTS, LONG, program, QUICK } from './steps.mjs';
 import { runTask } from './tasks.mjs';
 
-const KAFKA_SMOKE = ['node-files', 'smoke', 'takeover', 'server'].map((name) => `test/kafka/real/${name}.test.ts`);
+const KAFKA_SMOKE = ['node-files', 'smoke', 'takeover', 'server', 'short-move'].map(
+  (name) => `test/kafka/real/${name}.test.ts`,
+);
 
 await runTask('npm test', {
   '': { help: 'the checks, unit tests, end-to-end tests and the first seeds of the simulator', steps: () => QUICK },

@@ -152,8 +152,8 @@ export class MovingCluster {
     this.#spawn(id, this.#startScript, [this.file(id)]);
   }
 
-  launchQuorate(id: number): void {
-    this.#spawn(id, QUORATE, ['server', '-c', this.file(id)]);
+  launchQuorate(id: number, variables: NodeJS.ProcessEnv = {}): void {
+    this.#spawn(id, QUORATE, ['server', '-c', this.file(id)], variables);
   }
 
   isRunning(id: number): boolean {
@@ -261,10 +261,13 @@ export class MovingCluster {
     ];
   }
 
-  #spawn(id: number, command: string, args: readonly string[]): void {
+  #spawn(id: number, command: string, args: readonly string[], variables: NodeJS.ProcessEnv = {}): void {
     if (this.isRunning(id)) throw new Error(`node ${id} is still running`);
     const log = openSync(this.#logFile(id), 'a');
-    this.#processes.set(id, spawn(command, args, { stdio: ['ignore', log, log], env: this.environment }));
+    this.#processes.set(
+      id,
+      spawn(command, args, { stdio: ['ignore', log, log], env: { ...this.environment, ...variables } }),
+    );
     closeSync(log);
   }
 }

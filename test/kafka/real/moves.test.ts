@@ -1,0 +1,41 @@
+/** Rolling moves of other clusters than that of short-move.test.ts, and the way back. */
+import { describe, expect, test } from 'vitest';
+import { kafkaProblem } from '../../../src/cli/storage/kafka-release.ts';
+import { expectUnharmed, MOVE_TIMEOUT, startForMove, VERSIONS } from './move-fixture.ts';
+import type { ClusterShape } from './moving-cluster.ts';
+
+const SHAPES: readonly (readonly [string, ClusterShape])[] = [
+  ['three combined nodes of 4.4.0 with a static quorum', { quorum: 'static' }],
+  ['three combined nodes of 3.9.2 with a static quorum', { version: '3.9.2', quorum: 'static' }],
+  ['three combined nodes of 3.9.2 with a dynamic quorum', { version: '3.9.2', quorum: 'dynamic' }],
+  ['three combined nodes of 4.4.0 with SASL over TLS', { quorum: 'dynamic', isSecured: true }],
+  ['five dedicated controllers of 4.4.0', { quorum: 'dynamic', voters: 5, separateBrokers: 3 }],
+  [
+    'five dedicated controllers of 3.9.2 with SASL over TLS',
+    { version: '3.9.2', quorum: 'static', voters: 5, separateBrokers: 3, isSecured: true },
+  ],
+];
+
+describe.skipIf(kafkaProblem() !== null)('a rolling move', MOVE_TIMEOUT, () => {
+  test.for(SHAPES)('%s move while applications run', async ([, shape]) => {
+    const { cluster, applications, move } = await startForMove(shape);
+    for (const id of cluster.voterIds) await move.exchange(id);
+    await move.untilMoved();
+    await expectUnharmed(applications);
+  });
+
+  test.for(VERSIONS)('two nodes of %s move and are handed back', async (version) => {
+    const { cluster, applications, move } = await startForMove({
+      version,
+      quorum: version === '3.9.2' ? 'static' : 'dynamic',
+    });
+    for (const id of [1, 2]) await move.exchange(id);
+    for (const id of [1, 2]) await move.handBack(id);
+    // A node that was handed back must be able to lead.
+    await move.untilMayStop(3);
+    await cluster.stop(3);
+    await cluster.startKafka(3);
+    expect([1, 2]).toContain(await applications.untilBalanced());
+    await expectUnharmed(applications);
+  });
+});
