@@ -226,6 +226,11 @@ export const ERROR_NUMBERS = {
    * with STORAGE_STATE. To do: see docs/change-the-quorum.md, "A copied directory".
    */
   DUPLICATE_INCARNATION: 1014,
+  /**
+   * Kafka's controllers lead this cluster, and a shadow or a stand-in only shows its current metadata. To do: use
+   * Kafka's tools until Quorate has taken over.
+   */
+  READ_ONLY: 1015,
 } as const;
 
 /** The name of an error. {@link ERROR_NUMBERS} lists and explains them. */

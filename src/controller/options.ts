@@ -78,6 +78,8 @@ const DEFAULTS = {
   leaderImbalanceCheckIntervalMs: 300_000,
   /** Milliseconds between checks for leaderless partitions that may elect uncleanly; 0: never. */
   uncleanElectionIntervalMs: 300_000,
+  /** Whether the state is that of Kafka's controllers, so that this core only answers queries. */
+  followsKafka: false,
   /** Whether the host can ask Kafka's brokers where their logs end. */
   requestsLogEnds: false,
   /** The most elections in one periodic unit, so that commands can run in between. */

@@ -14,6 +14,7 @@ import {
   epoch,
   int32,
   nodeId,
+  nodeIdOrNone,
   offset,
   onlyTrue,
   optional,
@@ -70,7 +71,9 @@ const role = stringEnum<RoleName>(['unattached', 'prospective', 'candidate', 'fo
 
 /** A controller's role in the quorum, and the state of its log. */
 export interface NodeStatus {
+  /** Empty: a shadow that was not given it. */
   readonly clusterId: string;
+  /** −1: a shadow. */
   readonly nodeId: number;
   /** The id that its data directory got when it was formatted. */
   readonly directoryId: Uuid;
@@ -91,6 +94,11 @@ export interface NodeStatus {
   readonly appliedOffset: Offset;
   /** It can neither write nor vote until there is free space. */
   readonly diskIsFull?: true;
+  /**
+   * It is a shadow or a stand-in, and no member of a quorum of Quorate's. Epoch, leader and offsets are those of Kafka's
+   * controllers.
+   */
+  readonly followsKafka?: true;
 }
 
 /** A controller's description of itself. */
@@ -105,7 +113,7 @@ export interface ControllerDescription extends NodeStatus {
 
 export const controllerDescription = message<ControllerDescription>({
   clusterId: [1, string],
-  nodeId: [2, nodeId],
+  nodeId: [2, nodeIdOrNone],
   directoryId: [3, uuid],
   role: [4, role],
   epoch: [5, epoch],
@@ -122,6 +130,7 @@ export const controllerDescription = message<ControllerDescription>({
   flushP99Ms: [13, optional(double)],
   diskIsFull: [14, absentAs(undefined, onlyTrue)],
   brokersWithNewerMetadata: [15, repeated(nodeId)],
+  followsKafka: [16, absentAs(undefined, onlyTrue)],
 });
 
 /** A change of role, epoch or known leader on a node. */
@@ -221,6 +230,8 @@ export interface QuorumDescription {
    * Controllers have different states, which must never happen; null: they agree, as far as they have been compared.
    */
   readonly stateAlarm: StateAlarm | null;
+  /** This is a quorum of Kafka's controllers, as a shadow or a stand-in reports it. Its observers include the brokers. */
+  readonly ledByKafka?: true;
 }
 
 export const quorumDescription = message<QuorumDescription>({
@@ -231,6 +242,7 @@ export const quorumDescription = message<QuorumDescription>({
   voters: [5, repeated(replica)],
   observers: [6, repeated(replica)],
   stateAlarm: [7, optional(stateAlarm)],
+  ledByKafka: [8, absentAs(undefined, onlyTrue)],
 });
 
 /** A request to follow the metadata. */

@@ -91,6 +91,7 @@ export const uint64 = integer('uint64', 0, Number.MAX_SAFE_INTEGER, 'be a whole 
 export const nonNegativeInt32 = integer('int32', 0, 2 ** 31 - 1, 'not be negative');
 /** The id of a controller or broker. */
 export const nodeId = nonNegativeInt32;
+export const nodeIdOrNone = integer('int32', -1, 2 ** 31 - 1, 'be a node id or -1');
 /** The id of a partition's leader, or −1 for none, as a sint32. */
 export const signedLeaderId = integer('sint32', -1, 2 ** 31 - 1, 'be a broker id or -1');
 export const port = integer('uint32', 0, 65_535, 'be at most 65535');

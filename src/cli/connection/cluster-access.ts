@@ -62,10 +62,11 @@ async function explainWait(io: CliIo, admin: Admin, done: AbortSignal): Promise<
   await io.pause(TIMEOUT_MS, done);
   if (done.aborted) return;
   try {
-    const { nodeId, leader } = await admin.describeCluster();
+    const { nodeId, leader, followsKafka } = await admin.describeCluster();
     if (leader !== null || done.aborted) return;
     const todo = "a majority of the voters must be running and connected; see 'quorate cluster health'";
-    io.err(`note: waiting for a leader; controller ${nodeId} knows none: ${todo}\n`);
+    const who = followsKafka ? "none of Kafka's controllers answers as one" : `controller ${nodeId} knows none`;
+    io.err(`note: waiting for a leader; ${who}: ${todo}\n`);
   } catch (thrown) {
     // No controller answers. The command reports that at its timeout.
     if (!(thrown instanceof QuorateError)) throw thrown;

@@ -59,12 +59,15 @@ async function examinePeer(
   const status = await orWhy(() => admin.describeCluster({ address }));
   if (typeof status === 'string')
     return [warning('peer', `${who} does not answer: start it, or check the firewall (${status})`)];
+  if (status.nodeId < 0)
+    return [problem('peer', `${who}: a shadow answers at this address: correct the configuration`)];
   if (view.clusterId !== null && status.clusterId !== view.clusterId) {
     const what = `${who} belongs to cluster ${status.clusterId}, this node to ${view.clusterId}`;
     return [problem('peer', `${what}: one of the two was formatted with a wrong id, or the address is wrong`)];
   }
   if (status.nodeId !== id)
     return [problem('peer', `${who}: controller ${status.nodeId} answers at this address: correct the configuration`)];
+  if (status.followsKafka) return [ok('peer', `${who} answers: it stands in for Kafka's controller`)];
   return [
     ok('peer', `${who} answers: ${status.role}, epoch ${status.epoch}`),
     ...(await examineClock(admin, view.wallMs, who, address)),

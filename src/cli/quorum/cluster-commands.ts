@@ -16,6 +16,7 @@ import { repeatCheck, WAIT } from './wait-option.ts';
 
 /** Short, so that a failed cluster is reported soon. */
 const DEFAULT_TIMEOUT_SECONDS = 10;
+const NO_CLUSTER_ID = 'not known (the shadow was started without --cluster-id)';
 
 export const CLUSTER_COMMANDS = group(
   command('id', "print the cluster's id", [], printId),
@@ -25,7 +26,7 @@ export const CLUSTER_COMMANDS = group(
 
 async function printId({ io, print }: CliContext, options: GlobalOptions): Promise<void> {
   const { clusterId } = await withAdmin(io, options, (admin) => admin.describeCluster());
-  print({ clusterId }, () => [`Cluster ID: ${clusterId}`]);
+  print({ clusterId }, () => [`Cluster ID: ${clusterId || NO_CLUSTER_ID}`]);
 }
 
 async function health(context: CliContext, given: OptionsOf<[typeof WAIT]>): Promise<void> {
@@ -52,6 +53,7 @@ function healthData({ quorum, proposal, brokers, controllers }: HealthFindings, 
     clusterId: clusterIdOf(controllers),
     leaderId: typeof quorum === 'string' ? null : quorum.leaderId,
     leaderEpoch: typeof quorum === 'string' ? null : quorum.leaderEpoch,
+    ...(typeof quorum !== 'string' && quorum.ledByKafka && { ledByKafka: true }),
     proposal: { committed: isCommitted, tookMs: isCommitted ? proposal.tookMs : null },
     voters: report.voters,
     canLose: report.canLose,
@@ -65,15 +67,18 @@ function healthLines({ quorum, proposal, brokers, controllers }: HealthFindings,
   const lines: [label: string, text: string][] = [['Healthy:', report.healthy ? 'yes' : 'no']];
   for (const { message } of report.problems) lines.push(['Problem:', message]);
   for (const remark of report.remarks) lines.push(['Remark:', remark]);
-  lines.push(['Cluster ID:', clusterIdOf(controllers)]);
+  lines.push(['Cluster ID:', clusterIdOf(controllers) || NO_CLUSTER_ID]);
   if (typeof quorum !== 'string') {
-    lines.push(['Leader:', `controller ${quorum.leaderId}, epoch ${quorum.leaderEpoch}`]);
+    lines.push([
+      'Leader:',
+      `${quorum.ledByKafka ? "Kafka's " : ''}controller ${quorum.leaderId}, epoch ${quorum.leaderEpoch}`,
+    ]);
     lines.push(['Voters:', votersText(report)], ['Can lose:', `${report.canLose} more`]);
     lines.push(['Observers:', quorum.observers.map(({ id }) => id).join(', ') || 'none']);
   }
   if (proposal !== null && !('failed' in proposal)) {
     const { partitions, offlinePartitions, underReplicatedPartitions, underMinIsrPartitions } = proposal.counts;
-    lines.push(['Proposal:', `committed, took ${proposal.tookMs} ms`]);
+    if (proposal.tookMs !== null) lines.push(['Proposal:', `committed, took ${proposal.tookMs} ms`]);
     const wrong = `${offlinePartitions} offline, ${underReplicatedPartitions} under-replicated, ${underMinIsrPartitions} under min ISR`;
     lines.push(['Partitions:', `${partitions}: ${wrong}`]);
   }

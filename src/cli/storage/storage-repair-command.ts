@@ -97,7 +97,9 @@ async function askLeader(io: CliIo, node: NodeConfig, options: RepairOptions): P
   try {
     return await withConnection(io, { bootstrap, timeoutMs, ...shown }, async (admin) => {
       await admin.execute({ kind: 'CheckHealth' });
-      return admin.describeQuorum();
+      const quorum = await admin.describeQuorum();
+      if (quorum.ledByKafka) throw stateError("Kafka's controllers still lead this cluster");
+      return quorum;
     });
   } catch (thrown) {
     // Wrong files or options say nothing about the quorum.

@@ -33,12 +33,16 @@ export async function checkStop(
   rejectUnknownIds(nodeIds, quorum, known);
   const stopsBroker = known.some(({ brokerId }) => nodeIds.includes(brokerId));
   // The brokers that keep running will lead, so their values decide.
-  const staying = known.filter((broker) => !nodeIds.includes(broker.brokerId) && !broker.fenced && !isSilent(broker));
+  const staying = known.filter(
+    (broker) => !nodeIds.includes(broker.brokerId) && !broker.fenced && !isSilent(broker, quorum),
+  );
   const toAsk = stopsBroker ? staying.filter((broker) => brokerKindOf(broker) === 'kafka') : [];
   const minimums = givenMinimum === undefined ? await ports.requestMinimums(toAsk) : [];
-  const remainingVoterIds = await remainingVoters(ports, quorum, nodeIds);
+  const { remainingVoterIds, last } = await remainingVoters(ports, quorum, nodeIds);
   // A broker may have fallen silent while the requests above waited.
-  const silent = (await describeBrokers(admin)).filter(isSilent).map(({ brokerId }) => brokerId);
+  const silent = (await describeBrokers(admin))
+    .filter((broker) => isSilent(broker, last))
+    .map(({ brokerId }) => brokerId);
   const silentBrokerIds = silent.filter((id) => stopsBroker && !nodeIds.includes(id));
   const impact = await admin.execute({
     kind: 'DescribeStopImpact',
@@ -49,7 +53,8 @@ export async function checkStop(
     ),
   });
   const voterIds = quorum.voters.map(({ id }) => id);
-  return evaluateStop({ nodeIds, voterIds, remainingVoterIds, silentBrokerIds, minimums, impact });
+  const ledByKafka = quorum.ledByKafka === true;
+  return evaluateStop({ nodeIds, voterIds, remainingVoterIds, silentBrokerIds, minimums, impact, ledByKafka });
 }
 
 async function describeBrokers(admin: StopCheckPorts['admin']): Promise<readonly BrokerDescription[]> {
@@ -58,10 +63,18 @@ async function describeBrokers(admin: StopCheckPorts['admin']): Promise<readonly
 
 /**
  * A frozen broker stays in its ISRs until its session expires. A new active controller may not have heard from it at
- * all.
+ * all. Kafka's leader does not report heartbeats, but when each broker last fetched the metadata.
  */
-function isSilent({ fenced, msSinceLastContact }: BrokerDescription): boolean {
-  return !fenced && (msSinceLastContact === null || msSinceLastContact > BROKER_SILENT_MS);
+function isSilent({ brokerId, fenced, msSinceLastContact }: BrokerDescription, quorum: QuorumDescription): boolean {
+  const silentMs = quorum.ledByKafka ? msSinceFetch(brokerId, quorum) : msSinceLastContact;
+  return !fenced && (silentMs === null || silentMs > BROKER_SILENT_MS);
+}
+
+/** A combined node fetches as a voter. A broker with a new directory is listed twice for a while. */
+function msSinceFetch(id: number, quorum: QuorumDescription): number | null {
+  const replicas = [...quorum.voters, ...quorum.observers].filter((replica) => replica.id === id);
+  const ages = replicas.flatMap(({ lastFetchTimestampMs }) => msSince(lastFetchTimestampMs, quorum) ?? []);
+  return ages.length === 0 ? null : Math.min(...ages);
 }
 
 function rejectUnknownIds(
@@ -87,7 +100,7 @@ async function remainingVoters(
   ports: StopCheckPorts,
   first: QuorumDescription,
   nodeIds: readonly number[],
-): Promise<readonly number[]> {
+): Promise<{ readonly remainingVoterIds: readonly number[]; readonly last: QuorumDescription }> {
   const beganAtMs = first.voters.find(({ id }) => id === first.leaderId)?.lastFetchTimestampMs ?? null;
   for (;;) {
     const quorum = await ports.admin.describeQuorum();
@@ -100,7 +113,7 @@ async function remainingVoters(
     const haveFetched = candidates.every(
       ({ lastFetchTimestampMs }) => (msSince(lastFetchTimestampMs, quorum) ?? 0) <= checkAgeMs,
     );
-    if (haveFetched) return candidates.map(({ id }) => id);
+    if (haveFetched) return { remainingVoterIds: candidates.map(({ id }) => id), last: quorum };
     await ports.pause(FETCH_POLL_MS);
   }
 }

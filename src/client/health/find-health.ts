@@ -11,7 +11,7 @@ export type Propose = () => Promise<NonNullable<Proposal>>;
 /** All other requests are sent through `admin`. */
 export async function findHealth(admin: HealthAdmin, survey: Survey, propose: Propose): Promise<HealthFindings> {
   const { controllers } = survey;
-  const queried = controllers.filter(({ status }) => typeof status !== 'string');
+  const queried = controllers.filter(({ status }) => typeof status !== 'string' && !status.followsKafka);
   const statuses = await Promise.all(
     queried.map(({ address }) => orWhy(() => admin.describeElectionHistory({ address }))),
   );
@@ -19,8 +19,10 @@ export async function findHealth(admin: HealthAdmin, survey: Survey, propose: Pr
   if (typeof survey.quorum === 'string')
     return { controllers, quorum: survey.quorum, proposal: null, brokers: null, histories };
   const loading = loadingLeader(survey.quorum.leaderId, controllers);
-  const proposal = loading === null ? await propose() : { failed: loading };
-  if ('failed' in proposal) return { controllers, quorum: survey.quorum, proposal, brokers: null, histories };
+  const result = loading === null ? await propose() : { failed: loading };
+  if ('failed' in result) return { controllers, quorum: survey.quorum, proposal: result, brokers: null, histories };
+  // A shadow or a stand-in proposes nothing: it waits until the records of Kafka's leader are committed.
+  const proposal = survey.quorum.ledByKafka ? { ...result, tookMs: null } : result;
   const brokers = await orWhy(() => describedBrokers(admin));
   // Asked after the commit, so that it shows which voters have the new record.
   const quorum = await orWhy(() => admin.describeQuorum());
@@ -33,7 +35,7 @@ const LONG_LOAD = 100_000;
 /** Why the leader commits nothing yet after a start with a large log; null: it is not loading. */
 function loadingLeader(leaderId: number, controllers: Survey['controllers']): string | null {
   const status = controllers.find(({ id }) => id === leaderId)?.status;
-  if (status === undefined || typeof status === 'string' || status.active) return null;
+  if (status === undefined || typeof status === 'string' || status.active || status.followsKafka) return null;
   const { appliedOffset, logEndOffset } = status;
   if (logEndOffset - appliedOffset < LONG_LOAD) return null;
   const share = Math.floor((100 * appliedOffset) / logEndOffset);

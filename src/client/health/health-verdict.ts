@@ -15,7 +15,7 @@ import { stateAlarmText } from '../../schema/state-alarm.ts';
 import { records, seconds } from './amounts.ts';
 import { adviceWithoutLeader, directoryProblem, severalLeaders } from './directory-problem.ts';
 import { remarksOn } from './remarks.ts';
-import type { SurveyedController } from './survey.ts';
+import { onlyFollowKafka, type SurveyedController } from './survey.ts';
 import { lagOf, msSince, sharedAddresses, type VoterCondition, voterStates } from './voter-states.ts';
 
 export { SILENT_MS } from './voter-states.ts';
@@ -88,7 +88,7 @@ export function evaluateHealth(findings: HealthFindings): HealthReport {
       ? [noLeader(findings.controllers, quorum)]
       : [...voterProblems(findings, quorum, states), ...addressProblems(quorum), ...stateProblems(quorum)]),
     ...leaderProblems(findings.controllers),
-    ...proposalProblems(findings.proposal),
+    ...proposalProblems(findings.proposal, typeof quorum !== 'string' && quorum.ledByKafka === true),
     ...brokerProblems(findings.brokers ?? []),
     ...partitionProblems(findings.proposal),
   ];
@@ -97,6 +97,10 @@ export function evaluateHealth(findings: HealthFindings): HealthReport {
 }
 
 function noLeader(controllers: readonly SurveyedController[], why: string): HealthProblem {
+  if (onlyFollowKafka(controllers)) {
+    const todo = "check that a majority of Kafka's voters run; during a move, see quorate adopt --status";
+    return { code: 'no-leader', message: `no leader of Kafka's controllers answers (${why}): ${todo}` };
+  }
   const reachable = controllers.filter(({ status }) => typeof status !== 'string').length;
   const all = controllers.length;
   const sum = `${reachable} of the ${all} controllers known here ${reachable === 1 ? 'answers' : 'answer'}`;
@@ -129,7 +133,7 @@ function voterProblems(
     if (state === 'behind') problems.push({ code: 'voter-behind', message: behindMessage(voter, quorum) });
   }
   if (spare(states) > 0) return problems;
-  const others = withoutVote(controllers, states);
+  const others = quorum.ledByKafka ? 0 : withoutVote(controllers, states);
   if (states.length > 1 && problems.length > 0) {
     const needed = majorityOf(states.length);
     const message = `no more voters can be lost: the quorum needs ${needed} of its ${states.length} voters, and only that many are caught up`;
@@ -159,11 +163,13 @@ function silentMessage(
   const ms = msSince(voter.lastFetchTimestampMs, quorum);
   const since = ms === null ? `in epoch ${quorum.leaderEpoch}` : `for ${seconds(ms)}`;
   const what = `voter ${voter.id} has not fetched ${since}`;
+  if (quorum.ledByKafka) return `${what}: start it, or see its log`;
   const queried = controllers.find(({ id }) => id === voter.id);
   if (queried === undefined) return `${what}, and its address is not known`;
   if (typeof queried.status === 'string')
     return `${what} and does not answer (${queried.status}): start it, or see its log`;
   const where = `although its process answers at ${queried.address}`;
+  if (queried.status.followsKafka) return `${what} ${where}: it is still a stand-in; see its log`;
   const problem = directoryProblem(voter, queried.status);
   if (problem !== null) return `${what} ${where}: ${problem}`;
   if (queried.status.diskIsFull === true)
@@ -202,10 +208,11 @@ function stateProblems({ stateAlarm, leaderId }: QuorumDescription): HealthProbl
 
 // --- the rest ------------------------------------------------------------------------------------------------------
 
-function proposalProblems(proposal: Proposal): HealthProblem[] {
+function proposalProblems(proposal: Proposal, ledByKafka: boolean): HealthProblem[] {
   if (proposal === null) return [];
   if ('failed' in proposal) {
-    return [{ code: 'proposal-failed', message: `a proposal was not committed: ${proposal.failed}` }];
+    const what = ledByKafka ? "no commit of Kafka's leader was seen" : 'a proposal was not committed';
+    return [{ code: 'proposal-failed', message: `${what}: ${proposal.failed}` }];
   }
   if (proposal.tookMs === null || proposal.tookMs <= SLOW_PROPOSAL_MS) return [];
   const took = `a proposal took ${seconds(proposal.tookMs)} to commit`;

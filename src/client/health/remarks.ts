@@ -21,7 +21,8 @@ export function remarksOn({ controllers, quorum, brokers, histories }: HealthFin
       `${id === null ? `the controller at ${address}` : `controller ${id}`} cannot be reached from here: ${status}`,
     );
   }
-  if (typeof quorum !== 'string') {
+  // Kafka's observers are its brokers, which are always a few records behind.
+  if (typeof quorum !== 'string' && !quorum.ledByKafka) {
     for (const observer of quorum.observers) {
       const lag = lagOf(observer, quorum);
       if (lag > 0) remarks.push(`observer ${observer.id} is ${records(lag)} behind the leader`);
@@ -79,7 +80,7 @@ function limitRemarks(controllers: readonly SurveyedController[]): string[] {
       .filter(({ inUse, limit, refused }) => inUse >= limit || refused > 0)
       .map(({ name, inUse, limit, refused }) => {
         const what = inUse >= limit ? `${name} is at its limit` : `${name} was at its limit earlier`;
-        return `controller ${status.nodeId}: ${what}: ${inUse} of ${limit}, ${refused} refused since it started`;
+        return `${status.nodeId < 0 ? 'the shadow' : `controller ${status.nodeId}`}: ${what}: ${inUse} of ${limit}, ${refused} refused since it started`;
       });
   });
 }

@@ -15,6 +15,8 @@ export interface StopFindings {
   readonly silentBrokerIds: readonly number[];
   readonly minimums: readonly BrokerMinimum[];
   readonly impact: DescribeStopImpactReply;
+  /** Then a broker is silent if its fetches of the metadata are overdue. */
+  readonly ledByKafka?: boolean;
 }
 
 export interface StopVerdict {
@@ -92,8 +94,9 @@ function unknownMinimums(minimums: readonly BrokerMinimum[]): readonly StopProbl
   });
 }
 
-function remarksOn({ silentBrokerIds, impact }: StopFindings): readonly string[] {
-  const remarks = silentBrokerIds.map((id) => `broker ${id} has missed its heartbeats, so it counts as stopped`);
+function remarksOn({ silentBrokerIds, impact, ledByKafka }: StopFindings): readonly string[] {
+  const sign = ledByKafka ? "has not fetched from Kafka's leader lately" : 'has missed its heartbeats';
+  const remarks = silentBrokerIds.map((id) => `broker ${id} ${sign}, so it counts as stopped`);
   const listed = impact.topics.reduce((sum, { offline, underMinIsr }) => sum + offline.count + underMinIsr.count, 0);
   const unlisted = impact.offlinePartitions + impact.underMinIsrPartitions - listed;
   if (unlisted > 0) remarks.push(`the list leaves out ${counted(unlisted, 'partition')}`);

@@ -35,8 +35,16 @@ export async function surveyControllers(admin: HealthAdmin, bootstrap: readonly 
   }
   const knowsLeader = reachable.some(({ status }) => typeof status !== 'string' && status.leader !== null);
   const quorum = knowsLeader ? await orWhy(() => admin.describeQuorum()) : 'no controller that answers knows a leader';
+  // Kafka's controllers do not speak this protocol, so it says nothing that they do not answer.
+  if (typeof quorum !== 'string' && quorum.ledByKafka) return { controllers: eachOnce(reachable), quorum };
   const statuses = typeof quorum === 'string' ? [] : await askOthers(admin, queried, quorum);
   return { controllers: eachOnce([...queried, ...statuses]), quorum };
+}
+
+/** Whether only shadows and stand-ins answer, so that the quorum is one of Kafka's controllers. */
+export function onlyFollowKafka(controllers: readonly SurveyedController[]): boolean {
+  const statuses = controllers.flatMap(({ status }) => (typeof status === 'string' ? [] : [status]));
+  return statuses.length > 0 && statuses.every(({ followsKafka }) => followsKafka);
 }
 
 /** Returns the message of a typed error as text. Errors that `passes` accepts are thrown. */

@@ -12,6 +12,7 @@ export const REMEDIES = {
   catchUp: 'It serves once it has applied the rest. If it makes no progress, check its log.',
   itself: 'The broker unfences itself when it is ready: its log says what it is waiting for.',
   ask: 'Ask the active controller.',
+  askKafka: "Check that its process is running. Its log, and that of Kafka's active controller, have the cause.",
 } as const;
 
 /** The fencing reason of a broker that must be started again. */
@@ -26,6 +27,8 @@ export interface Fencing {
 /** null: the broker is not fenced. Only the active controller gets heartbeats, so only it knows why. */
 export function fencingOf(context: QueryContext, broker: BrokerRegistration): Fencing | null {
   if (!broker.fenced) return null;
+  if (context.options.followsKafka)
+    return { why: "only Kafka's active controller gets its heartbeats, and knows why", remedy: REMEDIES.askKafka };
   if (!context.isActive) return { why: 'only the active controller knows why', remedy: REMEDIES.ask };
   const session = context.sessions.get(broker.brokerId);
   const crash = context.crashes.crashOf(broker);

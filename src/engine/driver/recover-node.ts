@@ -31,7 +31,7 @@ import { loadState } from './snapshots/state-loading.ts';
  * that runs for the first time stays within a few milliseconds.
  */
 const STEP_OFFSETS = 4_000;
-const STEP_SCAN_ROWS = 250_000;
+export const STEP_SCAN_ROWS = 250_000;
 
 /** See {@link RaftOptions.lingerMs}. A commit takes at most this much longer when the fastest follower stalls. */
 const LINGER_MS = 5;

@@ -1,5 +1,5 @@
 /** The common fields of all queries and their replies. */
-import { absentAs, enumOf, nodeId, optional, uint64 } from '../fields.ts';
+import { absentAs, enumOf, nodeIdOrNone, optional, uint64 } from '../fields.ts';
 import { message } from '../message.ts';
 
 /**
@@ -17,7 +17,7 @@ export interface Query {
 
 /** The state that the result of a read is based on. */
 export interface ReadFrom {
-  /** The controller that answers. */
+  /** The controller that answers; −1: a shadow. */
   readonly nodeId: number;
   /**
    * The result shows every committed record below this offset, except for those of a transaction that is open there. It
@@ -32,7 +32,7 @@ export interface ReadFrom {
 }
 
 const readPosition = message<ReadFrom>({
-  nodeId: [1, nodeId],
+  nodeId: [1, nodeIdOrNone],
   endOffset: [2, uint64],
   msSinceLeader: [3, optional(uint64)],
 });

@@ -22,7 +22,8 @@ import type {
   UserRow,
 } from './api.ts';
 import { withCommandLine } from './command-line.ts';
-import { type ConsoleClient, unlessFailed } from './console-client.ts';
+import { type ConsoleReader, unlessFailed } from './console-client.ts';
+import type { ControllerNode } from './console-node.ts';
 import type { Query } from './query.ts';
 import { partitionRow } from './topic-rows.ts';
 
@@ -41,7 +42,7 @@ const SOURCES: Readonly<Partial<Record<ConfigSource, string>>> = {
 };
 const FLAGS = { TOPIC: '--topic', BROKER: '--broker' } as const;
 
-export async function moves(client: ConsoleClient, query: Query): Promise<Page<Move>> {
+export async function moves(client: ConsoleReader, query: Query): Promise<Page<Move>> {
   const { topics } = await client.execute({ kind: 'ListPartitionReassignments', topics: null });
   const { state } = client.node.driver.inspect();
   const { defaults } = client.node.config;
@@ -55,7 +56,7 @@ export async function moves(client: ConsoleClient, query: Query): Promise<Page<M
   return page(client, moves, query, 'partitions', 'reassign', 'list');
 }
 
-export async function features(client: ConsoleClient): Promise<FeatureList> {
+export async function features(client: ConsoleReader): Promise<FeatureList> {
   const { features } = await client.execute({ kind: 'DescribeFeatures' });
   const items = features.map(({ name, level, minVersion, maxVersion }) => ({
     name,
@@ -68,8 +69,8 @@ export async function features(client: ConsoleClient): Promise<FeatureList> {
   return { items, ...withCommandLine(client.node, 'features', 'describe') };
 }
 
-export function snapshot(client: ConsoleClient): SnapshotState {
-  const { driver, metrics } = client.node;
+export function snapshot(node: ControllerNode): SnapshotState {
+  const { driver, metrics } = node;
   const { snapshot, log } = driver.inspect();
   return {
     snapshot: snapshot && {
@@ -80,12 +81,12 @@ export function snapshot(client: ConsoleClient): SnapshotState {
     },
     logStartOffset: log.startOffset,
     logEndOffset: log.endOffset,
-    ...withCommandLine(client.node, 'snapshot', 'save', 'metadata.checkpoint'),
+    ...withCommandLine(node, 'snapshot', 'save', 'metadata.checkpoint'),
   };
 }
 
 /** Parameters `text`, `offset`, `limit`. */
-export async function users(client: ConsoleClient, query: Query): Promise<Page<UserRow>> {
+export async function users(client: ConsoleReader, query: Query): Promise<Page<UserRow>> {
   const { users } = await client.execute({ kind: 'DescribeUserScramCredentials', users: null });
   const rows = users.map(({ user, result }): UserRow => {
     return { name: user, mechanisms: isFailure(result) ? [] : result.credentials.map(({ mechanism }) => mechanism) };
@@ -96,7 +97,7 @@ export async function users(client: ConsoleClient, query: Query): Promise<Page<U
 }
 
 /** Parameters `text`, `offset`, `limit`. */
-export async function acls(client: ConsoleClient, query: Query): Promise<Page<Acl>> {
+export async function acls(client: ConsoleReader, query: Query): Promise<Page<Acl>> {
   const { acls } = await client.execute({ kind: 'DescribeAcls', filter: EVERY_ACL });
   const found = acls.filter(({ principal, resourceName }) => fits(query, `${principal} ${resourceName}`));
   return page(client, found, query, 'acls', 'list');
@@ -104,7 +105,7 @@ export async function acls(client: ConsoleClient, query: Query): Promise<Page<Ac
 
 /** Throws the controllers' errors, such as UNKNOWN_TOPIC_OR_PARTITION. */
 export async function settings(
-  client: ConsoleClient,
+  client: ConsoleReader,
   resourceType: keyof typeof FLAGS,
   resourceName: string,
   askBrokers: (resource: ConfigResource) => Promise<readonly ConfigReport[] | string | null>,
@@ -144,14 +145,14 @@ function sourceText(resourceType: keyof typeof FLAGS, source: ConfigSource, isFr
 }
 
 /** Throws BROKER_ID_NOT_REGISTERED. */
-export async function explainBroker(client: ConsoleClient, id: number): Promise<ExplainedBroker> {
+export async function explainBroker(client: ConsoleReader, id: number): Promise<ExplainedBroker> {
   const { brokers } = await client.execute({ kind: 'Explain', brokerIds: [id], partitions: [] });
   return { ...unlessFailed(brokers[0]), ...withCommandLine(client.node, 'brokers', 'explain', `${id}`) };
 }
 
 /** Throws UNKNOWN_TOPIC_OR_PARTITION. */
 export async function explainPartition(
-  client: ConsoleClient,
+  client: ConsoleReader,
   topic: string,
   partition: number,
 ): Promise<ExplainedPartition> {
@@ -163,7 +164,7 @@ export async function explainPartition(
   };
 }
 
-function page<T>(client: ConsoleClient, all: readonly T[], query: Query, ...command: readonly string[]): Page<T> {
+function page<T>(client: ConsoleReader, all: readonly T[], query: Query, ...command: readonly string[]): Page<T> {
   const { offset, limit } = query.page();
   return { total: all.length, items: all.slice(offset, offset + limit), ...withCommandLine(client.node, ...command) };
 }

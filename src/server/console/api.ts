@@ -16,8 +16,12 @@ import type { PartitionProblem, RowCounts } from '../metrics/row-counts.ts';
 
 // --- every response --------------------------------------------------------------------------------------------------
 
+/** A node that follows Kafka's controllers. */
+export type KafkaFollowerKind = 'shadow' | 'standIn';
+
 /** Which controller answered, and how old its state is. Any controller answers from its own state. */
 export interface AsOf {
+  /** −1: a shadow. */
   readonly nodeId: number;
   readonly wallMs: number;
   readonly epoch: number;
@@ -27,6 +31,8 @@ export interface AsOf {
   readonly appliedOffset: number;
   /** Time since the last contact with the leader; 0 on the leader; null: unknown. */
   readonly msSinceLeader: number | null;
+  /** Set if Kafka's controllers lead the cluster. Epoch, leader and offsets are then theirs. */
+  readonly followsKafkaAs?: KafkaFollowerKind;
 }
 
 export interface WithCommandLine {
@@ -128,7 +134,7 @@ export interface QuorumReplica {
   readonly id: number;
   readonly directoryId: string | null;
   readonly isVoter: boolean;
-  /** Voters and observers have the same states. `unknown`: it answers, but there is no leader to compare it with. */
+  /** Voters and observers have the same states. `unknown`: there is no leader to compare it with. */
   readonly state: 'leader' | 'in-step' | 'behind' | 'silent' | 'unknown';
   /**
    * The role that it reports: leader, follower, candidate, prospective, observer, unattached, resigned; null: it does

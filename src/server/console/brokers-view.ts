@@ -13,7 +13,7 @@ import type { BrokerDescription } from '../../schema/commands/commands.ts';
 import { brokerStateOf } from '../metrics/row-counts.ts';
 import type { BrokerDetail, BrokerList, BrokerRow } from './api.ts';
 import { withCommandLine } from './command-line.ts';
-import type { ConsoleClient } from './console-client.ts';
+import type { ConsoleReader } from './console-client.ts';
 import type { Query } from './query.ts';
 import { shared } from './shared-result.ts';
 
@@ -26,10 +26,10 @@ interface Sessions {
 }
 
 export class BrokersView {
-  readonly #client: ConsoleClient;
+  readonly #client: ConsoleReader;
   readonly #sessions: () => Promise<Sessions>;
 
-  constructor(client: ConsoleClient) {
+  constructor(client: ConsoleReader) {
     this.#client = client;
     this.#sessions = shared(FRESH_MS, () => this.#ask(), client.node.history);
   }

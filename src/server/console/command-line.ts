@@ -20,7 +20,7 @@ export function commandLine(config: NodeConfig, ...words: readonly string[]): st
 
 /** Which controller answers, and the command that prints the same. */
 export function withCommandLine(
-  node: Pick<ConsoleNode, 'config' | 'driver'>,
+  node: Pick<ConsoleNode, 'config' | 'driver' | 'followsKafkaAs'>,
   ...command: readonly string[]
 ): WithCommandLine {
   return { asOf: asOf(node), command: commandLine(node.config, ...command) };

@@ -18,7 +18,7 @@ import type {
 } from '../../schema/descriptions.ts';
 import { isAudited } from '../audit/audited-service.ts';
 import { type ChangedResource, changedResources } from '../audit/changed-resources.ts';
-import { type ConsoleNode, leaderOf } from './console-node.ts';
+import { type ConsoleNode, type ControllerNode, leaderOf } from './console-node.ts';
 import type { OwnClient } from './own-client.ts';
 
 /** Controllers that do not answer within this time are shown as silent. */
@@ -26,11 +26,21 @@ const TIMEOUT_MS = 1_000;
 /** Commands may wait for other commands, and for a majority of the disks. */
 const COMMAND_TIMEOUT_MS = 10_000;
 
-export class ConsoleClient implements HealthAdmin {
+/** The queries of the pages that a shadow and a stand-in have too. */
+export interface ConsoleReader extends HealthAdmin {
   readonly node: ConsoleNode;
+  /** The addresses at which `describeCluster` may get a response. */
+  addresses(): readonly string[];
+  executeHere<C extends Command>(command: C): Promise<Replies[C['kind']]>;
+  /** What this node knows. Only the leader knows the progress of the others. */
+  describeQuorumHere(): Promise<QuorumDescription>;
+}
+
+export class ConsoleClient implements ConsoleReader {
+  readonly node: ControllerNode;
   readonly client: OwnClient;
 
-  constructor(node: ConsoleNode, client: OwnClient) {
+  constructor(node: ControllerNode, client: OwnClient) {
     this.node = node;
     this.client = client;
   }
@@ -38,6 +48,10 @@ export class ConsoleClient implements HealthAdmin {
   /** Whether this controller leads. */
   get leads(): boolean {
     return this.node.driver.inspect().raft.role === 'leader';
+  }
+
+  addresses(): readonly string[] {
+    return this.client.addresses();
   }
 
   /** Runs a command on the active controller. `origin`: who asked for it. */
@@ -50,10 +64,8 @@ export class ConsoleClient implements HealthAdmin {
     return reply;
   }
 
-  async executeHere<C extends Command>(command: C, origin?: Origin): Promise<Replies[C['kind']]> {
-    const result = await new Promise<CommandResult>((done) => this.node.service.submit(command, done, origin));
-    if (result.kind === 'failed') throw errorOf(result.failure);
-    return result.reply as Replies[C['kind']];
+  executeHere<C extends Command>(command: C, origin?: Origin): Promise<Replies[C['kind']]> {
+    return replyOf(this.node, command, origin);
   }
 
   /** Returns the new leader. */
@@ -73,7 +85,6 @@ export class ConsoleClient implements HealthAdmin {
     return quorum;
   }
 
-  /** What this controller knows. Only the leader knows the progress of the others. */
   describeQuorumHere(): Promise<QuorumDescription> {
     return resultOf<QuorumDescription>((done) => this.node.service.describeQuorum(done, 'local'));
   }
@@ -107,8 +118,19 @@ function* forwarded(changed: Iterable<ChangedResource>): Iterable<ChangedResourc
     yield { resource, detail: `forwarded by the console${detail === null ? '' : `: ${detail}`}` };
 }
 
+/** Submits a command to the node's own service, and throws its failure. */
+export async function replyOf<C extends Command>(
+  { service }: Pick<ConsoleNode, 'service'>,
+  command: C,
+  origin?: Origin,
+): Promise<Replies[C['kind']]> {
+  const result = await new Promise<CommandResult>((done) => service.submit(command, done, origin));
+  if (result.kind === 'failed') throw errorOf(result.failure);
+  return result.reply as Replies[C['kind']];
+}
+
 /** Waits for a call of the service, and throws its failure. */
-async function resultOf<T extends object>(call: (done: (result: T | Failure) => void) => void): Promise<T> {
+export async function resultOf<T extends object>(call: (done: (result: T | Failure) => void) => void): Promise<T> {
   return succeeded(await new Promise<T | Failure>(call));
 }
 

@@ -1,4 +1,4 @@
-/** The parts of its controller that the console may use. */
+/** The parts of its controller, shadow or stand-in that the console may use. */
 import type { Log } from '../../base/log.ts';
 import type { NodeConfig } from '../../config/config.ts';
 import type { DriverInspection } from '../../engine/driver/inspection.ts';
@@ -8,19 +8,34 @@ import type { ControllerDescription } from '../../schema/descriptions.ts';
 import type { AuditLog } from '../audit/audit-log.ts';
 import type { ElectionHistory } from '../node/election-history.ts';
 import type { NodeMetrics } from '../node/node-metrics.ts';
-import type { AsOf } from './api.ts';
+import type { AsOf, KafkaFollowerKind } from './api.ts';
+
+/** What every node knows that follows a quorum, with or without a log of its own. */
+export interface NodeInspection extends Pick<DriverInspection, 'state' | 'stableOffset' | 'msSinceLeader'> {
+  readonly raft: Pick<RaftStatus, 'role' | 'epoch' | 'leader' | 'highWatermark' | 'logEndOffset'> & {
+    readonly voters: readonly { readonly id: number }[];
+  };
+}
 
 export interface ConsoleNode {
   readonly config: NodeConfig;
-  readonly driver: { inspect(): DriverInspection };
+  /** Left out: it is a controller. */
+  readonly followsKafkaAs?: KafkaFollowerKind;
+  readonly driver: { inspect(): NodeInspection };
   readonly service: ControllerService;
   readonly history: Pick<ElectionHistory, 'changes' | 'count' | 'watch'>;
-  readonly audit: Pick<AuditLog, 'add' | 'describe'>;
-  readonly metrics: Pick<NodeMetrics, 'survey' | 'samples' | 'snapshotMs'>;
+  readonly metrics: Pick<NodeMetrics, 'survey' | 'samples'>;
   readonly log: Log;
   describe(): ControllerDescription;
   /** Settles when the controller has stopped. The console asks nothing after that. */
   readonly stopped: Promise<unknown>;
+}
+
+/** A controller also has a log, snapshots and an audit log. */
+export interface ControllerNode extends ConsoleNode {
+  readonly driver: { inspect(): DriverInspection };
+  readonly audit: Pick<AuditLog, 'add' | 'describe'>;
+  readonly metrics: Pick<NodeMetrics, 'survey' | 'samples' | 'snapshotMs'>;
 }
 
 /**
@@ -33,7 +48,7 @@ export function leaderOf({ config, driver }: Pick<ConsoleNode, 'config' | 'drive
 }
 
 /** Which controller answers, and how old its state is. For responses from this node's current state. */
-export function asOf(node: Pick<ConsoleNode, 'config' | 'driver'>): AsOf {
+export function asOf(node: Pick<ConsoleNode, 'config' | 'driver' | 'followsKafkaAs'>): AsOf {
   const { raft, state, msSinceLeader } = node.driver.inspect();
   return {
     nodeId: node.config.nodeId,
@@ -42,5 +57,6 @@ export function asOf(node: Pick<ConsoleNode, 'config' | 'driver'>): AsOf {
     leaderId: leaderOf(node)?.id ?? null,
     appliedOffset: state.appliedEndOffset,
     msSinceLeader,
+    ...(node.followsKafkaAs !== undefined && { followsKafkaAs: node.followsKafkaAs }),
   };
 }

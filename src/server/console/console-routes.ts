@@ -7,8 +7,8 @@ import * as admin from './admin-views.ts';
 import { auditRoute } from './audit-view.ts';
 import { BrokersView } from './brokers-view.ts';
 import { makeChange } from './changes.ts';
-import { ConsoleClient } from './console-client.ts';
-import type { ConsoleNode } from './console-node.ts';
+import { ConsoleClient, type ConsoleReader } from './console-client.ts';
+import type { ControllerNode } from './console-node.ts';
 import { electionsView } from './elections-view.ts';
 import { jobsView } from './jobs-view.ts';
 import { KafkaViews } from './kafka/kafka-views.ts';
@@ -28,9 +28,27 @@ import { Verdicts } from './verdicts.ts';
 const PAGE = ['offset', 'limit'] as const;
 const TOPICS = ['text', 'only', 'order', ...PAGE] as const;
 
-export function consoleRoutes(node: ConsoleNode): readonly Route[] {
+export function consoleRoutes(node: ControllerNode): readonly Route[] {
   const client = new ConsoleClient(node, new OwnClient(node));
   const slices = new Slices();
+  return [
+    ...metadataRoutes(client, slices),
+    auditRoute(client),
+    reading('/api/elections', ['from', 'to'], electionsView(client)),
+    reading('/api/log', ['before', 'after', 'limit', 'type', 'text', 'noOps'], (query) => logPage(node, slices, query)),
+    reading('/api/snapshot', [], () => admin.snapshot(node)),
+    {
+      method: 'POST',
+      path: '/api/changes',
+      role: 'admin',
+      handle: async (request) => json(await makeChange(client, slices, request)),
+    },
+  ];
+}
+
+/** The routes that need only the current metadata and the leader, so that a shadow and a stand-in have them too. */
+export function metadataRoutes(client: ConsoleReader, slices: Slices): readonly Route[] {
+  const { node } = client;
   const order = new TopicOrder(node, slices);
   const ticks = new Ticks(node);
   const verdicts = new Verdicts(client, () => ticks.notifySoon());
@@ -45,9 +63,7 @@ export function consoleRoutes(node: ConsoleNode): readonly Route[] {
       stopCheck(client, kafka, request, wholeNumber(id, "a node's id")),
     ),
     reading('/api/jobs', [], () => jobsView(client)),
-    auditRoute(client),
     reading('/api/quorum', [], quorumView(client)),
-    reading('/api/elections', ['from', 'to'], electionsView(client)),
     reading('/api/brokers', ['state', 'text', ...PAGE], (query) => brokers.list(query)),
     reading('/api/brokers/:id', [], (_, { id = '' }) => brokers.describe(wholeNumber(id, "a broker's id"))),
     reading('/api/explain/brokers/:id', [], (_, { id = '' }) =>
@@ -59,10 +75,8 @@ export function consoleRoutes(node: ConsoleNode): readonly Route[] {
     reading('/api/topics', TOPICS, (query) => topics.list(query)),
     reading('/api/topics/:name', ['only', ...PAGE], (query, { name = '' }) => topics.describe(name, query)),
     reading('/api/partitions/map', [], partitionMap(node, slices, order)),
-    reading('/api/log', ['before', 'after', 'limit', 'type', 'text', 'noOps'], (query) => logPage(node, slices, query)),
     reading('/api/moves', PAGE, (query) => admin.moves(client, query)),
     reading('/api/features', [], () => admin.features(client)),
-    reading('/api/snapshot', [], () => admin.snapshot(client)),
     reading('/api/users', ['text', ...PAGE], (query) => admin.users(client, query)),
     reading('/api/acls', ['text', ...PAGE], (query) => admin.acls(client, query)),
     reading('/api/settings/topics/:name', [], (_, { name = '' }, request) =>
@@ -84,17 +98,11 @@ export function consoleRoutes(node: ConsoleNode): readonly Route[] {
     ),
     // `quorate dev` handles this path itself. Other controllers have no lab.
     reading('/api/lab', [], () => null),
-    {
-      method: 'POST',
-      path: '/api/changes',
-      role: 'admin',
-      handle: async (request) => json(await makeChange(client, slices, request)),
-    },
   ];
 }
 
 /** A route that changes nothing. `parameters` are those that it accepts. */
-function reading(
+export function reading(
   path: string,
   parameters: readonly string[],
   handler: (query: Query, named: HttpRequest['parameters'], request: HttpRequest) => unknown,

@@ -8,7 +8,7 @@ import { RECORDS } from '../../schema/bytes/metadata-records.ts';
 import type { LogPage } from './api.ts';
 import { BackwardReader } from './backward-reader.ts';
 import { offlineCommandLine } from './command-line.ts';
-import { asOf, type ConsoleNode } from './console-node.ts';
+import { asOf, type ControllerNode } from './console-node.ts';
 import { FoundRecords, type WantedRecords } from './found-records.ts';
 import { MAX_PAGE, type Query } from './query.ts';
 import type { Slices } from './slices.ts';
@@ -19,7 +19,7 @@ const BULK_AND_CONTROL = ['Partitions', 'PartitionChanges', 'LeaderChange', 'KRa
 const TYPES: readonly string[] = [...Object.keys(RECORDS), ...BULK_AND_CONTROL];
 
 /** Parameters `before`, `after`, `limit`, `type`, `text`, `noOps`. */
-export async function logPage(node: ConsoleNode, slices: Slices, query: Query): Promise<LogPage> {
+export async function logPage(node: ControllerNode, slices: Slices, query: Query): Promise<LogPage> {
   const { log, stableOffset } = node.driver.inspect();
   const { startOffset: logStartOffset } = log;
   const to = Math.max(logStartOffset, Math.min(query.number('before') ?? stableOffset, stableOffset));

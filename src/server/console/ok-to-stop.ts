@@ -1,5 +1,6 @@
 /** GET /api/ok-to-stop: the check of `quorate cluster ok-to-stop`, for probes. Status 200: yes; 503: no. */
 import { setTimeout as pause } from 'node:timers/promises';
+import { QuorateError } from '../../base/error.ts';
 import { checkStop } from '../../client/health/check-stop.ts';
 import type { BrokerMinimum, StopVerdict } from '../../client/health/stop-verdict.ts';
 import { MAX_REPLICAS } from '../../metadata/partitions/isr-mask.ts';
@@ -9,15 +10,17 @@ import type { HttpRequest, HttpResponse, Route } from '../http/http-route.ts';
 import { json } from '../http/json-response.ts';
 import type { StopCheck } from './api.ts';
 import { withCommandLine } from './command-line.ts';
-import type { ConsoleClient } from './console-client.ts';
+import type { ConsoleReader } from './console-client.ts';
 import type { KafkaViews } from './kafka/kafka-views.ts';
 import { Query } from './query.ts';
 
 /** The parameters are named like the options of the command. Without `id`, the route asks about this node. */
-export function okToStopRoute(client: ConsoleClient, kafka: Pick<KafkaViews, 'configs'>): Route {
+export function okToStopRoute(client: ConsoleReader, kafka: Pick<KafkaViews, 'configs'>): Route {
   const handle = async (request: HttpRequest): Promise<HttpResponse> => {
     const query = new Query(request.query, ['id', 'min-insync-replicas']);
     const nodeIds = query.ids('id') ?? [client.node.config.nodeId];
+    if (nodeIds.some((id) => id < 0))
+      throw new QuorateError('INVALID_ARGUMENT', 'a shadow is no node of the cluster: name the nodes with ?id=');
     const minimum = query.number('min-insync-replicas', 1, MAX_REPLICAS) ?? undefined;
     const verdict = await check(client, kafka, request, nodeIds, minimum);
     return json(verdict, verdict.okToStop ? 200 : 503);
@@ -27,7 +30,7 @@ export function okToStopRoute(client: ConsoleClient, kafka: Pick<KafkaViews, 'co
 
 /** GET /api/stop-check/:id: the same check for the page, to which a no is not an error. */
 export async function stopCheck(
-  client: ConsoleClient,
+  client: ConsoleReader,
   kafka: Pick<KafkaViews, 'configs'>,
   request: HttpRequest,
   nodeId: number,
@@ -42,7 +45,7 @@ export async function stopCheck(
 }
 
 function check(
-  client: ConsoleClient,
+  client: ConsoleReader,
   kafka: Pick<KafkaViews, 'configs'>,
   request: HttpRequest,
   nodeIds: readonly number[],

@@ -9,7 +9,7 @@ import { addressText } from '../../config/address.ts';
 import type { NodeConfig } from '../../config/config.ts';
 import { quorateAddresses } from '../../config/listeners.ts';
 import { ownUser } from '../../config/node-config.ts';
-import type { ConsoleNode } from './console-node.ts';
+import type { ControllerNode } from './console-node.ts';
 
 const IDLE_MS = 60_000;
 /** Short, so that users soon see that the other controllers do not respond. */
@@ -17,13 +17,13 @@ const TIMEOUT_MS = 5_000;
 const UNREACHABLE_AFTER_MS = 1_000;
 
 export class OwnClient {
-  readonly #node: Pick<ConsoleNode, 'config' | 'driver'>;
+  readonly #node: Pick<ControllerNode, 'config' | 'driver'>;
   #client: AdminClient | null = null;
   #idle: NodeJS.Timeout | undefined;
   #isClosed = false;
   #observers: readonly string[] = [];
 
-  constructor(node: ConsoleNode) {
+  constructor(node: ControllerNode) {
     this.#node = node;
     void node.stopped.finally(() => {
       this.#isClosed = true;

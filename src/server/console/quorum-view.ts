@@ -10,7 +10,7 @@ import { quorateAddresses } from '../../config/listeners.ts';
 import type { ControllerDescription, QuorumDescription, ReplicaDescription } from '../../schema/descriptions.ts';
 import type { Quorum, QuorumReplica } from './api.ts';
 import { withCommandLine } from './command-line.ts';
-import type { ConsoleClient } from './console-client.ts';
+import type { ConsoleReader } from './console-client.ts';
 import { leaderOf } from './console-node.ts';
 import { shared } from './shared-result.ts';
 
@@ -26,7 +26,7 @@ interface StatusResults {
   readonly controllers: ReadonlyMap<number, ControllerDescription>;
 }
 
-export function quorumView(client: ConsoleClient): () => Promise<Quorum> {
+export function quorumView(client: ConsoleReader): () => Promise<Quorum> {
   const sharedStatus = shared(FRESH_MS, () => ask(client), client.node.history);
   return async () => {
     const statuses = await sharedStatus();
@@ -46,16 +46,17 @@ export function quorumView(client: ConsoleClient): () => Promise<Quorum> {
   };
 }
 
-async function ask(client: ConsoleClient): Promise<StatusResults> {
+async function ask(client: ConsoleReader): Promise<StatusResults> {
   const described = await quorumOf(client);
   const wallMs = Date.now();
-  const members = [...described.quorum.voters, ...described.quorum.observers];
+  // Kafka's controllers do not report their own role.
+  const members = described.quorum.ledByKafka ? [] : [...described.quorum.voters, ...described.quorum.observers];
   const found = await Promise.all(members.map((member) => statusOf(client, member)));
   const reachable = found.flatMap((status) => (status === null ? [] : [[status.nodeId, status] as const]));
   return { ...described, wallMs, controllers: new Map(reachable) };
 }
 
-async function quorumOf(client: ConsoleClient): Promise<Pick<StatusResults, 'quorum' | 'problem'>> {
+async function quorumOf(client: ConsoleReader): Promise<Pick<StatusResults, 'quorum' | 'problem'>> {
   const quorum = await orWhy(() => client.describeQuorum());
   if (typeof quorum !== 'string' && quorum.leaderId !== -1) return { quorum, problem: null };
   const here = await client.describeQuorumHere();
@@ -63,13 +64,13 @@ async function quorumOf(client: ConsoleClient): Promise<Pick<StatusResults, 'quo
   const failure = typeof quorum === 'string' ? quorum : 'leadership has just changed';
   const leader = leaderOf(client.node);
   const why = leader === null ? 'no leader is known here' : failure;
-  const problem = `The leader does not answer (${why}): this page shows what this controller knows.`;
+  const problem = `The leader does not answer (${why}): this page shows what this ${here.ledByKafka ? 'node' : 'controller'} knows.`;
   return { quorum: { ...here, leaderId: leader?.id ?? -1 }, problem };
 }
 
 /** null: it does not answer. */
 async function statusOf(
-  client: ConsoleClient,
+  client: ConsoleReader,
   { id, endpoints }: ReplicaDescription,
 ): Promise<ControllerDescription | null> {
   const [address] = quorateAddresses(endpoints);
@@ -97,7 +98,7 @@ function describeReplica(
     id,
     directoryId,
     isVoter,
-    state: problem === null ? replicaState(replica, quorum) : own === null ? 'silent' : 'unknown',
+    state: problem === null ? replicaState(replica, quorum) : own === null && !quorum.ledByKafka ? 'silent' : 'unknown',
     role: own === null ? null : isVoter || own.role !== 'follower' ? own.role : 'observer',
     epoch: own?.epoch ?? null,
     logEndOffset,

@@ -9,7 +9,7 @@ import { evaluateHealth, type Proposal } from '../../client/health/health-verdic
 import { refusedCaller, surveyControllers } from '../../client/health/survey.ts';
 import { logFault } from '../http/json-response.ts';
 import type { Verdict } from './api.ts';
-import type { ConsoleClient } from './console-client.ts';
+import type { ConsoleReader } from './console-client.ts';
 import { asOf } from './console-node.ts';
 
 const INTERVAL_MS = 5_000;
@@ -21,7 +21,7 @@ const COMMIT_POLL_MS = 100;
 const MANY_PARTITIONS = 50_000;
 
 export class Verdicts {
-  readonly #client: ConsoleClient;
+  readonly #client: ConsoleReader;
   readonly #made: () => void;
   #last: Verdict | null = null;
   /** Leader and epoch at the time of the last verdict. */
@@ -31,7 +31,7 @@ export class Verdicts {
   #isBeingMade = false;
 
   /** `made` is called after each new verdict. */
-  constructor(client: ConsoleClient, made: () => void) {
+  constructor(client: ConsoleReader, made: () => void) {
     this.#client = client;
     this.#made = made;
     client.node.history.watch(() => void setImmediate(() => this.#renew()));
@@ -71,7 +71,7 @@ export class Verdicts {
 
   async #evaluate(): Promise<Omit<Verdict, 'judgedMs'>> {
     try {
-      const survey = await surveyControllers(this.#client, this.#client.client.addresses());
+      const survey = await surveyControllers(this.#client, this.#client.addresses());
       const { healthy, problems, remarks, canLose } = evaluateHealth(
         await findHealth(this.#client, survey, () => this.#propose()),
       );
@@ -89,7 +89,9 @@ export class Verdicts {
    * whether the leader commits its own records.
    */
   async #propose(): Promise<NonNullable<Proposal>> {
-    if (this.#client.node.driver.inspect().state.partitions.liveRows > MANY_PARTITIONS) return this.#watchCommit();
+    const { driver, followsKafkaAs } = this.#client.node;
+    const isLarge = driver.inspect().state.partitions.liveRows > MANY_PARTITIONS;
+    if (isLarge && followsKafkaAs === undefined) return this.#watchCommit();
     try {
       return await proposed(this.#client, () => performance.now());
     } catch (thrown) {
@@ -108,15 +110,7 @@ export class Verdicts {
         return { failed: `nothing was committed for ${noOpIntervalMs + COMMIT_TIMEOUT_MS} ms` };
       await setTimeout(COMMIT_POLL_MS);
     }
-    const { survey } = this.#client.node.metrics;
-    await survey.counted();
-    const { total, offline, underReplicated, underMinIsr } = survey.counts();
-    const partitions = { partitions: total, offlinePartitions: offline };
-    const behind = { underReplicatedPartitions: underReplicated, underMinIsrPartitions: underMinIsr };
-    return {
-      tookMs: null,
-      counts: { kind: 'CheckHealth', ...partitions, ...behind, failedDirectories: survey.failedDirectories() },
-    };
+    return { tookMs: null, counts: await this.#client.node.metrics.survey.health() };
   }
 
   #leadership(): string {

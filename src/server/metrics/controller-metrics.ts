@@ -8,7 +8,7 @@ import { NO_LEADER } from '../../metadata/records.ts';
 import type { RoleName } from '../../raft/events.ts';
 import type { Series } from './exposition.ts';
 import { PROCESS_METRICS } from './process-metrics.ts';
-import { counter, gauge, histogram, type Scrape } from './scrape.ts';
+import { type CommonScrape, counter, gauge, histogram } from './scrape.ts';
 
 const ROLES: readonly RoleName[] = ['unattached', 'prospective', 'candidate', 'follower', 'leader', 'resigned'];
 const FENCING_CAUSES: readonly FencingCause[] = [
@@ -29,26 +29,27 @@ export const CONTROLLER_METRICS = {
     ({ status }) => Number(status.active),
   ),
   quorate_voter: gauge('1 if this controller is a voter, else 0.', ({ raft }) => Number(raft.isVoter)),
-  quorate_voters: gauge('Voters, as far as this controller knows.', ({ raft }) => raft.voters.length),
-  quorate_epoch: gauge('The epoch of the quorum.', ({ status }) => status.epoch),
-  quorate_leader_id: gauge(
+  quorate_voters: gauge<CommonScrape>('Voters, as far as this controller knows.', ({ voterCount }) => voterCount),
+  quorate_epoch: gauge<CommonScrape>('The epoch of the quorum.', ({ status }) => status.epoch),
+  quorate_leader_id: gauge<CommonScrape>(
     'Node id of the leader, as far as this controller knows; -1: none.',
     ({ status }) => status.leader?.id ?? NO_LEADER,
   ),
-  quorate_high_watermark: gauge(
+  quorate_high_watermark: gauge<CommonScrape>(
     'Every record below this offset is committed, as far as this controller knows; absent while unknown.',
     ({ status }) => status.highWatermark,
   ),
-  quorate_log_end_offset: gauge(
+  quorate_log_end_offset: gauge<CommonScrape>(
     'The offset after the last record in the log of this controller.',
     ({ status }) => status.logEndOffset,
   ),
-  quorate_applied_offset: gauge(
+  quorate_applied_offset: gauge<CommonScrape>(
     'Every record below this offset is in the state of this controller.',
     ({ status }) => status.appliedOffset,
   ),
-  quorate_lag_records: gauge('Committed records that are not in the state of this controller yet.', ({ status }) =>
-    Math.max(0, (status.highWatermark ?? 0) - status.appliedOffset),
+  quorate_lag_records: gauge<CommonScrape>(
+    'Committed records that are not in the state of this controller yet.',
+    ({ status }) => Math.max(0, (status.highWatermark ?? 0) - status.appliedOffset),
   ),
   quorate_elections_total: counter(
     'Elections in which this controller was a candidate.',
@@ -87,34 +88,37 @@ export const CONTROLLER_METRICS = {
     'How late a timer of the event loop fired, measured every 10 ms, or 200 ms when idle.',
     ({ measures }) => measures.loopDelay,
   ),
-  quorate_event_loop_busy_seconds_total: counter(
+  quorate_event_loop_busy_seconds_total: counter<CommonScrape>(
     'How long the event loop was busy. A controller that is always busy is overloaded.',
     ({ busyMs }) => busyMs / 1000,
   ),
   // --- the cluster
-  quorate_brokers: gauge('Registered brokers; label state: unfenced, fenced, stopping.', ({ brokers }) =>
+  quorate_brokers: gauge<CommonScrape>('Registered brokers; label state: unfenced, fenced, stopping.', ({ brokers }) =>
     Object.entries(brokers).map(([state, count]) => [{ state }, count]),
   ),
-  quorate_topics: gauge('Topics.', ({ state }) => state.topics.size),
-  quorate_partitions: gauge('Partitions.', ({ partitions }) => partitions.total),
-  quorate_partitions_offline: gauge('Partitions without a leader.', ({ partitions }) => partitions.offline),
-  quorate_partitions_under_replicated: gauge(
+  quorate_topics: gauge<CommonScrape>('Topics.', ({ state }) => state.topics.size),
+  quorate_partitions: gauge<CommonScrape>('Partitions.', ({ partitions }) => partitions.total),
+  quorate_partitions_offline: gauge<CommonScrape>(
+    'Partitions without a leader.',
+    ({ partitions }) => partitions.offline,
+  ),
+  quorate_partitions_under_replicated: gauge<CommonScrape>(
     'Partitions with replicas out of sync.',
     ({ partitions }) => partitions.underReplicated,
   ),
-  quorate_partitions_under_min_isr: gauge(
+  quorate_partitions_under_min_isr: gauge<CommonScrape>(
     'Partitions with fewer replicas in sync than min.insync.replicas.',
     ({ partitions }) => partitions.underMinIsr,
   ),
-  quorate_partitions_not_preferred: gauge(
+  quorate_partitions_not_preferred: gauge<CommonScrape>(
     'Partitions whose leader is not the preferred replica.',
     ({ partitions }) => partitions.notPreferred,
   ),
-  quorate_replicas_in_failed_directories: gauge(
+  quorate_replicas_in_failed_directories: gauge<CommonScrape>(
     'Replicas in failed log directories of brokers that are not fenced. quorate cluster health names the brokers.',
     ({ failedDirectories }) => failedDirectories.reduce((sum, { replicas }) => sum + replicas, 0),
   ),
-  quorate_partitions_counted_timestamp_seconds: gauge(
+  quorate_partitions_counted_timestamp_seconds: gauge<CommonScrape>(
     'When the partition problems were last counted. They are counted again when the metadata has changed.',
     ({ partitions }) => seconds(partitions.countedMs),
   ),
@@ -172,13 +176,16 @@ export const CONTROLLER_METRICS = {
     Number(!log.hasSpace),
   ),
   // --- bounds and certificates
-  quorate_bound_in_use: gauge(
+  quorate_bound_in_use: gauge<CommonScrape>(
     'How much of a limit is in use; label bound, as listed in docs/settings.md.',
     ofLimits('inUse'),
   ),
-  quorate_bound_limit: gauge('The limit; label bound.', ofLimits('limit')),
-  quorate_bound_refused_total: counter('Requests rejected because of the limit; label bound.', ofLimits('refused')),
-  quorate_certificate_expiry_timestamp_seconds: gauge(
+  quorate_bound_limit: gauge<CommonScrape>('The limit; label bound.', ofLimits('limit')),
+  quorate_bound_refused_total: counter<CommonScrape>(
+    'Requests rejected because of the limit; label bound.',
+    ofLimits('refused'),
+  ),
+  quorate_certificate_expiry_timestamp_seconds: gauge<CommonScrape>(
     'When the certificate of a listener expires; label listener. Absent without a certificate.',
     ({ certificates }) => certificates.map(({ listener, validTo }) => [{ listener }, Date.parse(validTo) / 1000]),
   ),
@@ -192,7 +199,7 @@ export const CONTROLLER_METRICS = {
   ),
   // --- the process
   ...PROCESS_METRICS,
-  quorate_build_info: gauge('1; labels version and node_version.', ({ version }) => [
+  quorate_build_info: gauge<CommonScrape>('1; labels version and node_version.', ({ version }) => [
     [{ version, node_version: process.version }, 1],
   ]),
   quorate_node_info: gauge('1; labels cluster_id, node_id and directory_id.', ({ status }) => [
@@ -200,7 +207,7 @@ export const CONTROLLER_METRICS = {
   ]),
 };
 
-function ofLimits(figure: 'inUse' | 'limit' | 'refused'): (scrape: Scrape) => Series {
+function ofLimits(figure: 'inUse' | 'limit' | 'refused'): (scrape: CommonScrape) => Series {
   return ({ bounds }) => bounds.map((use) => [{ bound: use.name }, use[figure]]);
 }
 

@@ -13,6 +13,7 @@ import { FailedDirectories } from '../../controller/brokers/failed-directories.t
 import type { ReadonlyState } from '../../metadata/readonly-state.ts';
 import type { Topic } from '../../metadata/topics.ts';
 import type { FailedDirectory } from '../../schema/commands/brokers.ts';
+import type { CheckHealthReply } from '../../schema/commands/commands.ts';
 import type { PartitionCounts } from '../console/api.ts';
 import {
   countRows,
@@ -84,6 +85,20 @@ export class PartitionSurvey {
   counted(): Promise<void> {
     this.#ask();
     return this.#walk === null ? Promise.resolve() : new Promise((resolve) => this.#waiting.push(resolve));
+  }
+
+  /** The counts of a health check, once they are up to date. */
+  async health(): Promise<CheckHealthReply> {
+    await this.counted();
+    const { total, offline, underReplicated, underMinIsr } = this.counts();
+    return {
+      kind: 'CheckHealth',
+      partitions: total,
+      offlinePartitions: offline,
+      underReplicatedPartitions: underReplicated,
+      underMinIsrPartitions: underMinIsr,
+      failedDirectories: this.failedDirectories(),
+    };
   }
 
   /**

@@ -5,12 +5,18 @@ import { counter, gauge } from './scrape.ts';
 const STARTED_MS = Date.now() - performance.now();
 
 export const PROCESS_METRICS = {
-  process_cpu_seconds_total: counter('Processor time of the process, user and system.', cpuSeconds),
-  process_resident_memory_bytes: gauge('Resident memory of the process.', () => process.memoryUsage.rss()),
-  process_open_fds: gauge('Open file descriptors; absent if the system does not report them.', openFiles),
-  process_max_fds: gauge('Limit for open file descriptors; absent if the system does not report it.', maxOpenFiles),
-  process_start_time_seconds: gauge('When the process started, since 1970.', () => Math.round(STARTED_MS) / 1000),
-  quorate_heap_used_bytes: gauge('Memory of JavaScript objects.', () => process.memoryUsage().heapUsed),
+  process_cpu_seconds_total: counter<unknown>('Processor time of the process, user and system.', cpuSeconds),
+  process_resident_memory_bytes: gauge<unknown>('Resident memory of the process.', () => process.memoryUsage.rss()),
+  process_open_fds: gauge<unknown>('Open file descriptors; absent if the system does not report them.', openFiles),
+  process_max_fds: gauge<unknown>(
+    'Limit for open file descriptors; absent if the system does not report it.',
+    maxOpenFiles,
+  ),
+  process_start_time_seconds: gauge<unknown>(
+    'When the process started, since 1970.',
+    () => Math.round(STARTED_MS) / 1000,
+  ),
+  quorate_heap_used_bytes: gauge<unknown>('Memory of JavaScript objects.', () => process.memoryUsage().heapUsed),
 };
 
 function cpuSeconds(): number {

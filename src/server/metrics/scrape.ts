@@ -8,31 +8,46 @@ import type { BrokerRow, PartitionCounts } from '../console/api.ts';
 import type { Metric } from './exposition.ts';
 import type { Measures } from './measures.ts';
 import type { RecentAverages } from './recent-averages.ts';
+import { brokerStateOf } from './row-counts.ts';
 
-/** A controller at the moment of a scrape. */
-export interface Scrape extends DriverInspection {
+/** What a controller, a shadow and a stand-in all know at the moment of a scrape. */
+export interface CommonScrape extends Pick<DriverInspection, 'state'> {
   readonly status: NodeStatus;
+  readonly voterCount: number;
   readonly partitions: PartitionCounts;
   readonly failedDirectories: readonly FailedDirectory[];
   /** Number of brokers in each state. */
   readonly brokers: Readonly<Record<BrokerRow['state'], number>>;
-  readonly measures: Measures;
-  readonly recent: RecentAverages;
-  readonly traffic: PeerTransport['traffic'];
   readonly bounds: readonly BoundUse[];
   readonly certificates: readonly { readonly listener: string; readonly validTo: string }[];
-  /** null: unknown. */
-  readonly disk: { readonly freeBytes: number; readonly sizeBytes: number } | null;
-  /** null: there is no snapshot. */
-  readonly snapshotAgeMs: number | null;
-  readonly wallMs: number;
   /** How long the event loop has been busy. */
   readonly busyMs: number;
   /** The release of Quorate. */
   readonly version: string;
 }
 
-function metric(type: Metric<Scrape>['type']): (help: string, read: Metric<Scrape>['read']) => Metric<Scrape> {
+/** A controller at the moment of a scrape. */
+export interface Scrape extends CommonScrape, DriverInspection {
+  readonly measures: Measures;
+  readonly recent: RecentAverages;
+  readonly traffic: PeerTransport['traffic'];
+  /** null: unknown. */
+  readonly disk: { readonly freeBytes: number; readonly sizeBytes: number } | null;
+  /** null: there is no snapshot. */
+  readonly snapshotAgeMs: number | null;
+  readonly wallMs: number;
+}
+
+export function brokerCounts(state: CommonScrape['state']): CommonScrape['brokers'] {
+  const counts = { unfenced: 0, fenced: 0, stopping: 0 };
+  for (const broker of state.brokers.all()) counts[brokerStateOf(broker)]++;
+  return counts;
+}
+
+/** `Source` says which nodes can have the metric. */
+type Declare = <Source = Scrape>(help: string, read: NoInfer<Metric<Source>['read']>) => Metric<NoInfer<Source>>;
+
+function metric(type: Metric<Scrape>['type']): Declare {
   return (help, read) => ({ type, help, read });
 }
 

@@ -5,7 +5,7 @@
 import { offset } from '../../base/ids.ts';
 import { NO_LEADER } from '../../metadata/records.ts';
 import { readBatchHeader } from '../../schema/bytes/batch.ts';
-import { counter, gauge, type Scrape, untyped } from './scrape.ts';
+import { type CommonScrape, counter, gauge, type Scrape, untyped } from './scrape.ts';
 
 /** The quantiles of Kafka's histograms, written as in Strimzi's rules. */
 const QUANTILES = ['0.50', '0.75', '0.95', '0.98', '0.99', '0.999'];
@@ -16,7 +16,7 @@ export const STRIMZI_METRICS = {
     '1; label current_state: leader, follower, observer (without a vote), candidate, prospective, unattached or resigned.',
     ({ raft }) => [[{ current_state: raft.role === 'follower' && !raft.isVoter ? 'observer' : raft.role }, 1]],
   ),
-  kafka_server_raftmetrics_current_leader: gauge(
+  kafka_server_raftmetrics_current_leader: gauge<CommonScrape>(
     'Node id of the leader; -1: not known.',
     ({ status }) => status.leader?.id ?? NO_LEADER,
   ),
@@ -75,21 +75,28 @@ export const STRIMZI_METRICS = {
     ({ traffic }) => traffic.responses,
   ),
   // --- kafka.controller:type=KafkaController
-  kafka_controller_kafkacontroller_activecontrollercount: gauge('1: the active controller.', ({ status }) =>
-    Number(status.active),
+  kafka_controller_kafkacontroller_activecontrollercount: gauge<CommonScrape>(
+    '1: the active controller.',
+    ({ status }) => Number(status.active),
   ),
-  kafka_controller_kafkacontroller_activebrokercount: gauge(
+  kafka_controller_kafkacontroller_activebrokercount: gauge<CommonScrape>(
     'Brokers that are not fenced.',
     ({ brokers }) => brokers.unfenced + brokers.stopping,
   ),
-  kafka_controller_kafkacontroller_fencedbrokercount: gauge('Fenced brokers.', ({ brokers }) => brokers.fenced),
-  kafka_controller_kafkacontroller_globaltopiccount: gauge('Topics.', ({ state }) => state.topics.size),
-  kafka_controller_kafkacontroller_globalpartitioncount: gauge('Partitions.', ({ partitions }) => partitions.total),
-  kafka_controller_kafkacontroller_offlinepartitionscount: gauge(
+  kafka_controller_kafkacontroller_fencedbrokercount: gauge<CommonScrape>(
+    'Fenced brokers.',
+    ({ brokers }) => brokers.fenced,
+  ),
+  kafka_controller_kafkacontroller_globaltopiccount: gauge<CommonScrape>('Topics.', ({ state }) => state.topics.size),
+  kafka_controller_kafkacontroller_globalpartitioncount: gauge<CommonScrape>(
+    'Partitions.',
+    ({ partitions }) => partitions.total,
+  ),
+  kafka_controller_kafkacontroller_offlinepartitionscount: gauge<CommonScrape>(
     'Partitions without a leader.',
     ({ partitions }) => partitions.offline,
   ),
-  kafka_controller_kafkacontroller_preferredreplicaimbalancecount: gauge(
+  kafka_controller_kafkacontroller_preferredreplicaimbalancecount: gauge<CommonScrape>(
     'Partitions whose leader is not the preferred replica, including those without a leader.',
     ({ partitions }) => partitions.notPreferred + partitions.offline,
   ),
@@ -97,7 +104,7 @@ export const STRIMZI_METRICS = {
     'Records that could not be applied or encoded.',
     ({ measures }) => measures.metadataErrors,
   ),
-  kafka_controller_kafkacontroller_lastappliedrecordoffset: gauge(
+  kafka_controller_kafkacontroller_lastappliedrecordoffset: gauge<CommonScrape>(
     'Offset of the last applied record.',
     ({ status }) => status.appliedOffset - 1,
   ),
@@ -139,11 +146,11 @@ export const STRIMZI_METRICS = {
     ({ measures }) => measures.uncleanElections,
   ),
   // --- kafka.server:type=MetadataLoader, SnapshotEmitter
-  kafka_server_metadataloader_currentmetadataversion: gauge(
+  kafka_server_metadataloader_currentmetadataversion: gauge<CommonScrape>(
     'The level of metadata.version.',
     ({ state }) => state.features.metadataVersion,
   ),
-  kafka_server_metadataloader_currentcontrollerid: gauge(
+  kafka_server_metadataloader_currentcontrollerid: gauge<CommonScrape>(
     'Node id of the leader; -1: not known.',
     ({ status }) => status.leader?.id ?? NO_LEADER,
   ),

@@ -1,7 +1,7 @@
 /** The routes of a controller's HTTP listener. */
 import { hostname } from 'node:os';
 import { METRICS_COMPAT, type NodeConfig } from '../../config/config.ts';
-import type { ConsoleNode } from '../console/console-node.ts';
+import type { ControllerNode } from '../console/console-node.ts';
 import { consoleRoutes } from '../console/console-routes.ts';
 import { consolePage } from '../http/console-page.ts';
 import type { HttpResponse, Route } from '../http/http-route.ts';
@@ -12,7 +12,7 @@ import type { NodeMetrics } from './node-metrics.ts';
 import type { Readiness } from './readiness.ts';
 
 /** The parts of a controller that the routes read. */
-interface ServedNode extends ConsoleNode {
+interface ServedNode extends ControllerNode {
   readonly readiness: Readiness;
   /** The controller together with the node's broker. */
   readonly ready: Ready;
@@ -29,7 +29,7 @@ export function httpRoutes(node: ServedNode): readonly Route[] {
 }
 
 /** `/metrics`, for Prometheus. */
-function metricsRoute(metrics: NodeMetrics): Route {
+export function metricsRoute(metrics: Pick<NodeMetrics, 'text'>): Route {
   const respond = async (requested: string | null): Promise<HttpResponse> => {
     const compat = METRICS_COMPAT.find((known) => known === requested);
     if (requested !== null && compat === undefined)

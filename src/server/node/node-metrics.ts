@@ -19,8 +19,7 @@ import type { Measures } from '../metrics/measures.ts';
 import { PartitionSurvey } from '../metrics/partition-survey.ts';
 import { RecentAverages } from '../metrics/recent-averages.ts';
 import { RecentSamples } from '../metrics/recent-samples.ts';
-import { brokerStateOf } from '../metrics/row-counts.ts';
-import type { Scrape } from '../metrics/scrape.ts';
+import { brokerCounts, type Scrape } from '../metrics/scrape.ts';
 import { STRIMZI_METRICS } from '../metrics/strimzi-metrics.ts';
 import type { ControllerPorts } from './controller-ports.ts';
 import { busyMs } from './loop-monitor.ts';
@@ -90,15 +89,14 @@ export class NodeMetrics {
   #scrape(): Scrape {
     const { driver, measures, transport, ports, bounds, clock } = this.#parts;
     const inspection = driver.inspect();
-    const brokers = { unfenced: 0, fenced: 0, stopping: 0 };
-    for (const broker of inspection.state.brokers.all()) brokers[brokerStateOf(broker)]++;
     const wallMs = clock.wallMs();
     return {
       ...inspection,
       status: driver.status(),
       partitions: this.survey.counts(),
       failedDirectories: this.survey.failedDirectories(),
-      brokers,
+      brokers: brokerCounts(inspection.state),
+      voterCount: inspection.raft.voters.length,
       measures,
       recent: this.#averages,
       traffic: transport.traffic,
