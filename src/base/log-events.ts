@@ -66,6 +66,8 @@ export const LOG_EVENTS = {
   'kafka-broker-started': 'The Kafka broker of this node was started: its process id and its .properties file.',
   'kafka-broker-status-failed':
     'The file from which `quorate ready` reads the state of the Kafka broker cannot be written.',
+  'kafka-controller-left-over':
+    "A node still runs Kafka's controller, although Quorate has taken over: which, and what to do. Logged once for each node.",
   'kafka-listening': 'A port only for Kafka brokers accepts connections at this address.',
   'kafka-log': 'A line that the Kafka broker of this node has logged.',
   'kafka-records-left-out':

@@ -44,6 +44,8 @@ export type RaftEvent =
   | { readonly kind: 'persisted'; readonly generation: number; readonly endOffset: Offset }
   /** The driver's turn ends: answer parked fetches with what was appended during the turn. */
   | { readonly kind: 'turnEnd' }
+  /** A member of the cluster that uses another protocol is in this epoch. It may be stuck there. */
+  | { readonly kind: 'epochSeen'; readonly epoch: Epoch }
   /** The leader must step down for this reason, such as a failed apply, a slow flush or an operator's request. */
   | { readonly kind: 'resign'; readonly reason: RoleChangeReason }
   /** Stop gracefully, after handing over leadership. The effects end with `shutdownComplete`. */

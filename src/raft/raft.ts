@@ -16,7 +16,7 @@ import { onVoteFailed, onVoteResponse } from './elections/election.ts';
 import { handleVote } from './elections/voting.ts';
 import type { BatchDraft, RaftEffect, RaftEvent, ReplyTo } from './events.ts';
 import { beginStop, onEndQuorumEpochFailed, onEndQuorumEpochResponse, resign } from './handover.ts';
-import { handleLateResponse, rejectIfImplausible, validateResponse } from './identity/claims.ts';
+import { handleLateResponse, isPlausibleEpoch, rejectIfImplausible, validateResponse } from './identity/claims.ts';
 import { noteLogOf } from './identity/first-leader.ts';
 import { type AppendResult, advanceHighWatermark, append, beginRead } from './leadership.ts';
 import type { RestoredLog } from './log-view.ts';
@@ -274,6 +274,10 @@ export class Raft {
       }
       case 'turnEnd':
         if (role.kind === 'leader') respondToParked(core, role, 'all');
+        return;
+      case 'epochSeen':
+        if (role.kind === 'leader' && event.epoch > core.epoch && isPlausibleEpoch(core.epoch, event.epoch))
+          core.isolated.note(event.epoch, core.nowMs);
         return;
       case 'resign':
         if (role.kind === 'leader') resign(core, role, event.reason, core.stop !== 'no');

@@ -24,12 +24,14 @@ const PORTABLE = [
   'src/engine/driver',
   'src/server/kafka',
   'src/server/join/follower',
+  'src/server/join/listener',
   'src/server/metrics',
 ];
 /** The adapters: the only files in portable folders that may use Node. */
 const ADAPTERS = [
   'src/engine/storage/node-disk.ts',
   'src/engine/storage/directory-lock.ts',
+  'src/server/join/listener/stand-in-listener.ts',
   'src/server/kafka/connection.ts',
   'src/server/kafka/listener.ts',
   'src/server/metrics/process-metrics.ts',

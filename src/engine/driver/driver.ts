@@ -15,7 +15,7 @@
 
 import { assertNever } from '../../base/assert.ts';
 import { type Failure, failure } from '../../base/error.ts';
-import { type Offset, offset } from '../../base/ids.ts';
+import { type Epoch, type Offset, offset } from '../../base/ids.ts';
 import { type BoundUse, Limiter } from '../../base/limiter.ts';
 import type { BrokerEvidence } from '../../controller/brokers/broker-evidence.ts';
 import { CrashDetector } from '../../controller/brokers/crash-detector.ts';
@@ -239,6 +239,11 @@ export class Driver implements ControllerService {
       crashes.note(evidence, this.#machine.state.brokers, this.#raft.logEndOffset, clock.monotonicMs());
       if (crashes.dueMs < dueMs) this.#turns.request();
     });
+  }
+
+  /** Notes that one of Kafka's controllers or brokers is in a higher epoch. If that lasts, the leader goes beyond it. */
+  noteEpoch(epoch: Epoch): void {
+    this.#post({ kind: 'epochSeen', epoch });
   }
 
   status(): NodeStatus {

@@ -1,14 +1,7 @@
 /** Turns the bytes of a request into those of its response, with the handler of each API. */
 import { ERROR_NUMBERS } from '../../base/error.ts';
-import {
-  API_NAMES,
-  APIS,
-  type ApiName,
-  type ElectionApiName,
-  NOT_SERVED,
-  type ResponseFields,
-} from '../../net/kafka/wire/apis.ts';
-import { decodeRequest, encodeResponse, type Request, type RequestOf } from '../../net/kafka/wire/frames.ts';
+import { API_NAMES, APIS, type ApiName, NOT_SERVED, type ResponseFields } from '../../net/kafka/wire/apis.ts';
+import { apiKeyOf, decodeRequest, encodeResponse, type Request, type RequestOf } from '../../net/kafka/wire/frames.ts';
 import { decodePrincipal } from '../../net/kafka/wire/principal.ts';
 import { WireError } from '../../net/kafka/wire/wire-error.ts';
 import { ANONYMOUS } from '../../schema/commands/tokens.ts';
@@ -16,6 +9,7 @@ import { GUARDS } from './refusals.ts';
 import * as acl from './requests/acl.ts';
 import * as broker from './requests/broker.ts';
 import * as config from './requests/config.ts';
+import * as election from './requests/election.ts';
 import { reportedFeatures, updateFeatures } from './requests/feature.ts';
 import { fetch } from './requests/fetch.ts';
 import { fetchSnapshot } from './requests/fetch-snapshot.ts';
@@ -27,13 +21,12 @@ import * as topic from './requests/topic.ts';
 import { describeTopicPartitions } from './requests/topic-pages.ts';
 import * as user from './requests/user.ts';
 import { saslAuthenticate, saslHandshake } from './sasl-session.ts';
-import type { Context, Handler } from './serving.ts';
+import type { Context, Handler, Handlers } from './serving.ts';
 
-type Handlers = { readonly [A in ApiName]: Handler<A> };
 /** Called once with the frame of the response, or null to end the connection. */
 type Done = (frame: Uint8Array | null) => void;
 
-const apiVersions: Handler<'ApiVersions'> = ({ body, apiVersion }, context, respond) => {
+export const apiVersions: Handler<'ApiVersions'> = ({ body, apiVersion }, context, respond) => {
   context.client.software = { name: body.clientSoftwareName, version: body.clientSoftwareVersion };
   respond({ ...versionsServed(ERROR_NUMBERS.NONE), ...reportedFeatures(context, apiVersion) });
 };
@@ -80,11 +73,6 @@ const envelope: Handler<'Envelope'> = ({ body }, context, respond) => {
   }
 };
 
-/** The request begins with the API key. */
-function apiKeyOf(frame: Uint8Array): number {
-  return ((frame[0] ?? 0) << 8) | (frame[1] ?? 0);
-}
-
 /** The text of an address of 4 or 16 bytes. */
 function addressText(bytes: Uint8Array): string {
   if (bytes.length === 4) return bytes.join('.');
@@ -122,7 +110,7 @@ const FORWARDED = {
 } satisfies Partial<Handlers>;
 
 /** All requests that are served. Those that are not commands have a guard in `refusals.ts`. */
-const HANDLERS: Omit<Handlers, ElectionApiName> = {
+const HANDLERS: Handlers = {
   ...FORWARDED,
   ApiVersions: apiVersions,
   Fetch: fetch,
@@ -138,6 +126,9 @@ const HANDLERS: Omit<Handlers, ElectionApiName> = {
   DescribeTopicPartitions: describeTopicPartitions,
   DescribeCluster: quorum.describeCluster,
   Envelope: envelope,
+  Vote: election.vote,
+  BeginQuorumEpoch: election.beginOrEndEpoch,
+  EndQuorumEpoch: election.beginOrEndEpoch,
   SaslHandshake: saslHandshake,
   SaslAuthenticate: saslAuthenticate,
 };
@@ -153,12 +144,10 @@ export function serveFrame(frame: Uint8Array, context: Context, done: Done): voi
     done(respond);
     return;
   }
-  serve(request, context, done);
+  serve(request, frame, context, done);
 }
 
-function serve<A extends ApiName>(request: RequestOf<A>, context: Context, done: Done): void {
-  // `decodeRequest` rejects the APIs that are not served.
-  const handler: Handler<A> = (HANDLERS as Handlers)[request.api];
+function serve<A extends ApiName>(request: RequestOf<A>, frame: Uint8Array, context: Context, done: Done): void {
   if (context.sasl?.hasEndedFor(request.api) === true) {
     context.refused(
       'a client must log in again: its session has expired, its user was removed, or its password has changed',
@@ -170,8 +159,15 @@ function serve<A extends ApiName>(request: RequestOf<A>, context: Context, done:
     done(fields === null ? null : encoded(request, context, fields));
   const guard = GUARDS[request.api];
   const refusal = guard && context.caller?.refusalOf(request.api, guard.role, guard.need?.(request.body));
-  if (!guard || !refusal) handler(request, context, respond);
-  else context.turns.after(guard.afterMs ?? 0, () => respond(guard.refused(request.body, refusal)));
+  if (guard && refusal) {
+    context.turns.after(guard.afterMs ?? 0, () => respond(guard.refused(request.body, refusal)));
+    return;
+  }
+  const { interceptor } = context;
+  const handler: Handler<A> = interceptor?.handlers[request.api] ?? HANDLERS[request.api];
+  const serveHere = (): void => handler(request, context, respond);
+  if (interceptor === undefined) serveHere();
+  else interceptor.route(request as Request, frame, context, done, serveHere);
 }
 
 /** null: the response cannot be encoded, such as a text of 40,000 letters. */
@@ -198,12 +194,10 @@ function versionRefusal(thrown: unknown): Uint8Array | null {
 }
 
 function versionsServed(errorCode: number): ResponseFields<'ApiVersions'> {
-  const served = Object.values(APIS)
-    .filter(({ key }) => !NOT_SERVED.has(key))
-    .map(({ key, versions }) => ({
-      apiKey: key,
-      minVersion: versions[0],
-      maxVersion: versions[1],
-    }));
+  const served = Object.values(APIS).map(({ key, versions }) => ({
+    apiKey: key,
+    minVersion: versions[0],
+    maxVersion: versions[1],
+  }));
   return { errorCode, apiKeys: served.sort((a, b) => a.apiKey - b.apiKey) };
 }

@@ -2,6 +2,7 @@
 import { messageOf, QuorateError } from '../../base/error.ts';
 import type { Account } from '../../net/budget/connection-budget.ts';
 import { APIS } from '../../net/kafka/wire/apis.ts';
+import { apiKeyOf } from '../../net/kafka/wire/frames.ts';
 import type { Caller } from '../access/caller.ts';
 import type { SendResponse } from './connection.ts';
 import { serveFrame } from './dispatch.ts';
@@ -71,6 +72,6 @@ export class FrameHandler {
 
 /** Whether the request is a heartbeat or a fetch of the metadata, from a client that has authenticated if it must. */
 function isOfBroker(frame: Uint8Array, caller: Caller | null): boolean {
-  const key = ((frame[0] ?? 0) << 8) | (frame[1] ?? 0);
+  const key = apiKeyOf(frame);
   return (key === APIS.BrokerHeartbeat.key || key === APIS.Fetch.key) && caller?.isKnown !== false;
 }

@@ -19,7 +19,7 @@ import { type ClientLog, FrameHandler } from './frame-handler.ts';
 import type { OwnNode } from './own-node.ts';
 import { RefusalLog } from './refusal-log.ts';
 import { type LoginOptions, SaslSession, type UserInGrpc } from './sasl-session.ts';
-import type { Context } from './serving.ts';
+import type { Context, Interceptor } from './serving.ts';
 import { SessionWatch } from './session-watch.ts';
 import { PROCESS_TURNS } from './turns.ts';
 
@@ -31,6 +31,9 @@ export interface KafkaListenerOptions {
   readonly maxRequestBytes: number;
   readonly log: Log;
   readonly admitFetch?: Context['admitFetch'];
+  readonly noteEpoch?: Context['noteEpoch'];
+  /** Creates the interceptor of a connection. `via`: the listener that the client has reached. */
+  readonly intercept?: (socket: Socket, via: string) => Interceptor;
   /** Maximum number of connections (default 10,000); an idle one is closed for each further one. */
   readonly maxConnections?: number;
   /** Timeout for the rest of a request, and for reading a response (default 30,000). */
@@ -44,11 +47,16 @@ export interface SaslArrival {
   readonly inGrpc: (socket: Socket, user: UserInGrpc) => void;
 }
 
-type OfConnection = Pick<Context, 'sasl' | 'listenerName' | 'refused' | 'isSecure'>;
+type OfConnection = Pick<
+  Context,
+  'sasl' | 'listenerName' | 'refused' | 'isSecure' | 'interceptor' | 'noteKafkaController'
+>;
 
 const MAX_CONNECTIONS = 10_000;
 /** A leader that reports new ISRs of 100,000 partitions needs less. Decoding a request takes many times its size. */
 const MAX_REQUEST_BYTES = 8 * 1024 * 1024;
+/** Far more than a quorum has. */
+const MAX_KAFKA_CONTROLLERS = 100;
 const TIMEOUT_MS = 30_000;
 /** Size of the newest part of the log in Kafka's format, cached for all brokers. */
 const CACHE_BYTES = 32 * 1024 * 1024;
@@ -64,6 +72,8 @@ export class KafkaListener {
   readonly #sessions = new SessionWatch();
   readonly #refusals: RefusalLog;
   readonly #failures: RefusalLog;
+  /** The ids of Kafka's controllers that have been logged. */
+  readonly #kafkaControllers = new Set<number>();
 
   constructor(options: KafkaListenerOptions) {
     this.#options = options;
@@ -85,9 +95,12 @@ export class KafkaListener {
     this.#enforceConnectionLimit(log);
     const session = sasl && caller ? new SaslSession(sasl.login, caller, PROCESS_TURNS, log.loginFailed) : null;
     if (session !== null) this.#sessions.add(socket, () => session.isCurrent);
+    const listenerName = via ?? this.#options.listenerName;
     const context = this.#contextOf(log.peer, caller, {
       sasl: session,
-      listenerName: via ?? this.#options.listenerName,
+      listenerName,
+      interceptor: this.#options.intercept?.(socket, listenerName),
+      noteKafkaController: (id) => this.#logKafkaController(id, log.peer),
       refused: log.refused,
       isSecure: 'encrypted' in socket,
     });
@@ -126,6 +139,13 @@ export class KafkaListener {
     };
   }
 
+  #logKafkaController(id: number, peer: string): void {
+    if (this.#kafkaControllers.has(id) || this.#kafkaControllers.size >= MAX_KAFKA_CONTROLLERS) return;
+    this.#kafkaControllers.add(id);
+    const message = `node ${id} still runs Kafka's controller, which has no vote any more; stop Kafka there, run \`quorate adopt --rolling\`, and start \`quorate server\``;
+    this.#options.log('warn', 'kafka-controller-left-over', { controllerId: id, peer, message });
+  }
+
   /** At the limit, closes an idle connection in favour of the new one. */
   #enforceConnectionLimit(log: ClientLog): void {
     if (this.#limiter.tryAdmit(this.#connections.size)) return;
@@ -151,6 +171,7 @@ export class KafkaListener {
       service,
       node,
       admitFetch: this.#options.admitFetch,
+      noteEpoch: this.#options.noteEpoch,
       turns: PROCESS_TURNS,
       positions: this.#positions,
       broker,
@@ -171,6 +192,7 @@ export class KafkaListener {
       isOver: () => isOver,
       close: () => {
         isOver = true;
+        own.interceptor?.close();
         broker.close();
         follower?.close();
       },

@@ -11,7 +11,7 @@ import type { Role } from '../../base/roles.ts';
 import { ZERO_UUID } from '../../base/uuid.ts';
 import type { ApiName, RequestBody, ResponseFields } from '../../net/kafka/wire/apis.ts';
 import { type Need, onCluster } from '../../schema/commands/needs.ts';
-import { problemOf } from './errors.ts';
+import { kafkaError, problemOf } from './errors.ts';
 
 /** The `endpointType` of a DescribeCluster about controllers. */
 export const CONTROLLERS = 2;
@@ -27,6 +27,13 @@ interface Guard<A extends ApiName> {
 }
 
 const { TOPIC_AUTHORIZATION_FAILED } = ERROR_NUMBERS;
+
+/** As in Kafka, the requests of an election need CLUSTER_ACTION. */
+const VOTER_GUARD = {
+  role: 'broker',
+  refused: (_: unknown, failure: Failure) => ({ errorCode: kafkaError(failure), topics: [] }),
+  afterMs: 500,
+} as const;
 
 export const GUARDS: { readonly [A in ApiName]?: Guard<A> } = {
   Fetch: {
@@ -60,6 +67,9 @@ export const GUARDS: { readonly [A in ApiName]?: Guard<A> } = {
   AddRaftVoter: { role: 'admin', refused: (_, failure) => problemOf(failure) },
   RemoveRaftVoter: { role: 'admin', refused: (_, failure) => problemOf(failure) },
   UnregisterController: { role: 'admin', refused: (_, failure) => problemOf(failure) },
+  Vote: VOTER_GUARD,
+  BeginQuorumEpoch: VOTER_GUARD,
+  EndQuorumEpoch: VOTER_GUARD,
   // A broker that forwards requests is trusted to name the client.
   Envelope: { role: 'broker', refused: (_, failure) => problemOf(failure) },
 };

@@ -1,14 +1,14 @@
 /** The context of a request: who sends it, and how it is answered. */
 
 import { ERROR_NUMBERS, type Failure, isFailure } from '../../base/error.ts';
-import type { OffsetAndEpoch } from '../../base/ids.ts';
+import type { Epoch, OffsetAndEpoch } from '../../base/ids.ts';
 import type { Role } from '../../base/roles.ts';
 import type { Address } from '../../config/address.ts';
 import type { BrokerConnection } from '../../engine/driver/broker-connection.ts';
 import type { ControllerService, ReplyParts } from '../../engine/driver/ports.ts';
 import type { ApiName, ResponseFields } from '../../net/kafka/wire/apis.ts';
 import type { EncodedList } from '../../net/kafka/wire/coder.ts';
-import { type RequestOf, responseList } from '../../net/kafka/wire/frames.ts';
+import { type Request, type RequestOf, responseList } from '../../net/kafka/wire/frames.ts';
 import type { Command, DescribeBrokersCommand, Replies } from '../../schema/commands/commands.ts';
 import type { CommandResult, LeaderAddress, Origin } from '../../schema/descriptions.ts';
 import { wholeOf } from '../access/allowed-part.ts';
@@ -43,8 +43,12 @@ export interface Context {
   readonly node: OwnNode;
   /** The listener name under which Kafka's brokers look up controllers. */
   readonly listenerName: string;
-  /** The name and version in the client's first request, such as `apache-kafka-java` and `4.4.0`; empty: not given. */
-  readonly client: { software: { readonly name: string; readonly version: string } };
+  readonly client: {
+    /** The name and version in its first request, such as `apache-kafka-java` and `4.4.0`; empty: not given. */
+    software: { readonly name: string; readonly version: string };
+    /** A response on this connection has named a leader. */
+    hasLearnedLeader?: boolean;
+  };
   /** The connection uses TLS. */
   readonly isSecure: boolean;
   /** The positions of all brokers that follow this controller. */
@@ -57,6 +61,12 @@ export interface Context {
   readonly admitFetch?:
     | ((brokerId: number, position: OffsetAndEpoch, quorumEpoch: number) => FetchAdmission)
     | undefined;
+  /** Reports that a member of the cluster is in an epoch that this controller has not reached. */
+  readonly noteEpoch?: ((epoch: Epoch) => void) | undefined;
+  /** Reports a request of the controller of Kafka with this id. */
+  readonly noteKafkaController?: (id: number) => void;
+  /** Left out: all requests have their usual handlers. */
+  readonly interceptor?: Interceptor | undefined;
   /** Logs why a request is not served. */
   readonly refused: (message: string) => void;
   /** Called if only the leader can answer, and this controller does not lead. */
@@ -69,6 +79,24 @@ export interface Context {
 export type Respond<A extends ApiName> = (fields: ResponseFields<A> | null) => void;
 
 export type Handler<A extends ApiName> = (request: RequestOf<A>, context: Context, respond: Respond<A>) => void;
+
+export type Handlers = { readonly [A in ApiName]: Handler<A> };
+
+/** Changes how the requests of one connection are served. It gets only those that have passed the login and the guards. */
+export interface Interceptor {
+  /** These replace the usual handlers. */
+  readonly handlers: Partial<Handlers>;
+  /** Calls one of the two, once: `done` with the frame of a response from elsewhere (null ends the connection), or `serveHere`. */
+  route(
+    request: Request,
+    frame: Uint8Array,
+    context: Context,
+    done: (frame: Uint8Array | null) => void,
+    serveHere: () => void,
+  ): void;
+  /** The connection has ended. */
+  close(): void;
+}
 
 /** Takes the reply to a command, or the reason for its failure. */
 type Done<C extends Command> = (reply: Replies[C['kind']] | null, failure: Failure) => void;

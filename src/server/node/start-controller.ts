@@ -189,6 +189,7 @@ export async function startHoldingController(
     listenerName: config.kafkaListenerName,
     maxRequestBytes: config.limits.maxRequestBytes,
     log: observer.log,
+    noteEpoch: (epoch) => driver.noteEpoch(epoch),
     admitFetch: brokers.restoreGuard?.admit.bind(brokers.restoreGuard),
   });
   const grpc: GrpcServer = createGrpcServer({

@@ -10,7 +10,7 @@ import { WireWriter } from '../wire/writer.ts';
 
 export const HEADER_BYTES = 61;
 /** The checksum covers only what follows it, so that offset and epoch can be changed. */
-const CRC_AT = 17;
+export const CRC_AT = 17;
 export const CHECKED_FROM = 21;
 export const MAGIC = 2;
 export const CONTROL = 0x20;

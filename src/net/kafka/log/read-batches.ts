@@ -9,7 +9,7 @@ import { naming } from '../wire/wire-error.ts';
 import { type BatchHead, CHECKED_FROM, CONTROL, HEADER_BYTES, MAGIC } from './batch.ts';
 
 /** Size of the fields offset and length, which the length does not count. */
-const PREFIX_BYTES = 12;
+export const PREFIX_BYTES = 12;
 
 interface ReadBatch extends BatchHead {
   /** Exclusive. */
@@ -72,7 +72,7 @@ function readRecordAt(outer: WireReader, n: number, control: boolean): KafkaReco
 }
 
 /** A reader of the next part, which begins with its length. */
-function partOf(outer: WireReader): WireReader {
+export function partOf(outer: WireReader): WireReader {
   const length = outer.varint();
   if (length < 0 || length > outer.left) outer.fail(`the length ${length} is invalid`);
   const start = outer.position;

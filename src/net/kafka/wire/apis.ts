@@ -52,9 +52,6 @@ export const API_NAMES: ReadonlyMap<number, ApiName> = new Map(
  */
 export const NOT_SERVED: ReadonlyMap<number, string> = new Map([
   [41, 'DescribeDelegationToken'],
-  [52, 'Vote'],
-  [53, 'BeginQuorumEpoch'],
-  [54, 'EndQuorumEpoch'],
   [70, 'ControllerRegistration'],
   [82, 'UpdateRaftVoter'],
 ]);

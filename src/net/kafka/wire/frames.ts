@@ -60,6 +60,11 @@ export function decodeRequest(bytes: Uint8Array): Request {
   });
 }
 
+/** A request begins with its API key. */
+export function apiKeyOf(frame: Uint8Array): number {
+  return ((frame[0] ?? 0) << 8) | (frame[1] ?? 0);
+}
+
 /** Writes a request. Throws {@link WireError} if a field cannot be written. */
 export function encodeRequest<A extends ApiName>(
   api: A,

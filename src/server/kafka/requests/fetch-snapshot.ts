@@ -23,7 +23,7 @@ export const fetchSnapshot: Handler<'FetchSnapshot'> = ({ body }, context, sendR
     return;
   }
   const respond = (errorCode: number, piece: Partial<ResponsePartition> = {}): void => {
-    const { currentLeader, nodeEndpoints } = leaderFor(context, body.replicaId);
+    const { currentLeader, nodeEndpoints } = leaderFor(context, body.replicaId, partition.currentLeaderEpoch);
     const empty = { snapshotId: id, size: 0, position: partition.position, unalignedRecords: new Uint8Array() };
     const partitions = [{ index: partition.partition, errorCode, currentLeader, ...empty, ...piece }];
     sendResponse({ errorCode: ERROR_NUMBERS.NONE, topics: [{ name: topic.name, partitions }], nodeEndpoints });

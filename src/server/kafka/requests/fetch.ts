@@ -5,6 +5,9 @@
  *    leader changes.
  * 2. A response never has a diverging epoch, INVALID_REQUEST for the partition, or CLUSTER_AUTHORIZATION_FAILED.
  * 3. A response never names a leader without its endpoint.
+ * 4. A response names an epoch without a leader only if its connection has learned of a leader before. A node that was
+ *    just adopted is far above the epoch of Kafka's quorum, which may still work. A broker that took this epoch would
+ *    ignore Kafka's leader.
  */
 
 import { concatenated } from '../../../base/bytes.ts';
@@ -26,6 +29,9 @@ const LOG_TOPIC_ID = 'AAAAAAAAAAAAAAAAAAAAAQ';
 const MAX_WAIT_MS = 30_000;
 /** How soon to check again whether there is another leader. */
 const LEAVING_RETRY_MS = 20;
+
+/** A broker that learns nothing repeats its request at once. */
+export const NO_LEADER_DELAY_MS = 50;
 
 /** How soon to check again whether a broker that is held back may have the metadata. */
 const HELD_RETRY_MS = 50;
@@ -59,8 +65,10 @@ export const fetch: Handler<'Fetch'> = ({ body, apiVersion }, context, sendRespo
   }
   const replicaId = apiVersion < 15 ? body.replicaId : body.replicaState.replicaId;
   context.broker.identify(replicaId);
+  if (isMisled(partition, status) && context.caller?.canReadSecrets !== false)
+    context.noteEpoch?.(epoch(partition.currentLeaderEpoch));
   const respond: PendingFetch['respond'] = (errorCode, content = {}) => {
-    const { currentLeader, nodeEndpoints } = leaderFor(context, replicaId);
+    const { currentLeader, nodeEndpoints } = leaderFor(context, replicaId, partition.currentLeaderEpoch);
     const empty = { highWatermark: -1, logStartOffset: 0, abortedTransactions: [], records: NOTHING };
     const partitions = [{ partitionIndex: partition.partition, errorCode, currentLeader, ...empty, ...content }];
     sendResponse({ responses: [{ topic: topic.topic, topicId: topic.topicId, partitions }], nodeEndpoints });
@@ -69,6 +77,14 @@ export const fetch: Handler<'Fetch'> = ({ body, apiVersion }, context, sendRespo
   const maxBytes = Math.max(1, body.maxBytes);
   serve(context, { replicaId, partition, untilMs, maxBytes, respond, disconnect: () => sendResponse(null) });
 };
+
+/**
+ * Whether a broker has taken a higher epoch from a controller of Kafka that is left over. One with records of a higher
+ * epoch has followed another log, and must not be brought into this one.
+ */
+function isMisled({ currentLeaderEpoch, lastFetchedEpoch }: PendingFetch['partition'], status: NodeStatus): boolean {
+  return currentLeaderEpoch > status.epoch && lastFetchedEpoch <= status.epoch;
+}
 
 /** A valid Fetch of the metadata log. */
 interface PendingFetch {
@@ -154,21 +170,37 @@ function sendToLeader(context: Context, fetch: PendingFetch, status: NodeStatus)
   // A broker that is sent back to a node which has just lost its leadership would repeat the request at once, again and
   // again.
   if (isLeaving && turns.nowMs() < fetch.untilMs) turns.after(LEAVING_RETRY_MS, () => serve(context, fetch));
+  else if (status.leader === null && context.client.hasLearnedLeader !== true)
+    turns.after(NO_LEADER_DELAY_MS, () => {
+      if (context.service.status().leader === null) fetch.respond(ERROR_NUMBERS.NOT_LEADER_OR_FOLLOWER);
+      else serve(context, fetch);
+    });
   else if (currentLeaderEpoch < status.epoch) fetch.respond(ERROR_NUMBERS.FENCED_LEADER_EPOCH);
   else if (currentLeaderEpoch > status.epoch) fetch.respond(ERROR_NUMBERS.UNKNOWN_LEADER_EPOCH);
   else fetch.respond(ERROR_NUMBERS.NOT_LEADER_OR_FOLLOWER);
 }
 
-interface NamedLeader {
+export interface NamedLeader {
   readonly currentLeader: { readonly leaderId: number; readonly leaderEpoch: number };
   readonly nodeEndpoints: readonly (Address & { readonly nodeId: number })[];
 }
 
-/** The fields that tell a broker who leads, in the responses to Fetch and FetchSnapshot. */
-export function leaderFor({ service, listenerName }: Context, brokerId: number): NamedLeader {
+/** The fields that say who leads, for a broker that is in `knownEpoch`. Notes that it has learned of a leader. */
+export function leaderFor(
+  { service, listenerName, client }: Context,
+  brokerId: number,
+  knownEpoch: number,
+): NamedLeader {
   const { leader, epoch: leaderEpoch } = service.status();
+  if (leader === null && client.hasLearnedLeader !== true) return noLeader(knownEpoch);
+  client.hasLearnedLeader = true;
   const endpoint = leader && endpointOf(leader, listenerName);
   const leaderId = leader === null || endpoint === null ? -1 : idForBroker(leader.id, brokerId);
   const nodeEndpoints = endpoint === null ? [] : [{ nodeId: leaderId, host: endpoint.host, port: endpoint.port }];
   return { currentLeader: { leaderId, leaderEpoch }, nodeEndpoints };
+}
+
+/** Says nothing new to a broker that is in `knownEpoch`. It would ignore a response with an older epoch. */
+export function noLeader(knownEpoch: number): NamedLeader {
+  return { currentLeader: { leaderId: -1, leaderEpoch: knownEpoch }, nodeEndpoints: [] };
 }

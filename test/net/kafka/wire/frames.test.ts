@@ -1,19 +1,13 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { ONE_UUID } from '../../../../src/base/uuid.ts';
-import {
-  APIS,
-  type ApiName,
-  NOT_SERVED,
-  type RequestFields,
-  type ResponseFields,
-} from '../../../../src/net/kafka/wire/apis.ts';
+import { APIS, type ApiName, type RequestFields, type ResponseFields } from '../../../../src/net/kafka/wire/apis.ts';
 import { decodeRequest, decodeResponse, encodeRequest, encodeResponse } from '../../../../src/net/kafka/wire/frames.ts';
 import { decodePrincipal, encodePrincipal } from '../../../../src/net/kafka/wire/principal.ts';
 import { WireError } from '../../../../src/net/kafka/wire/wire-error.ts';
 import { anyStruct } from './any-message.ts';
 
-const NAMES = (Object.keys(APIS) as ApiName[]).filter((api) => !NOT_SERVED.has(APIS[api].key));
+const NAMES = Object.keys(APIS) as ApiName[];
 /** Any API in any version that is served. */
 const anyApi = fc.constantFrom(...NAMES).chain((api) =>
   fc.record({

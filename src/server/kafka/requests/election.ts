@@ -1,0 +1,70 @@
+/**
+ * Responds to a controller of Kafka that is left over from a move, because it had crashed or was cut off.
+ *
+ * 1. It gets no vote, and is never counted. It learns the leader, and then fetches like a broker.
+ * 2. Without a leader it gets no response. Kafka's quorum may still work, and would be disturbed by this node's epoch.
+ */
+import { ERROR_NUMBERS } from '../../../base/error.ts';
+import { epoch } from '../../../base/ids.ts';
+import type { RequestBody, ResponseFields } from '../../../net/kafka/wire/apis.ts';
+import type { Context, Handler, Respond } from '../serving.ts';
+import { LOG_TOPIC, leaderFor } from './fetch.ts';
+
+/** Kafka ignores a response of an older epoch, and repeats its request at once. */
+const IGNORED_DELAY_MS = 200;
+
+/** What the sender of a request says about itself. */
+interface Claim {
+  readonly id: number;
+  readonly epoch: number;
+}
+
+export const vote: Handler<'Vote'> = ({ body }, context, respond) => {
+  const partition = body.topics[0]?.partitions[0];
+  nameLeader(context, body.clusterId, partition && { id: partition.replicaId, epoch: partition.replicaEpoch }, respond);
+};
+
+export function beginOrEndEpoch(
+  { body }: { readonly body: RequestBody<'BeginQuorumEpoch' | 'EndQuorumEpoch'> },
+  context: Context,
+  respond: Respond<'BeginQuorumEpoch' | 'EndQuorumEpoch'>,
+): void {
+  const partition = body.topics[0]?.partitions[0];
+  nameLeader(context, body.clusterId, partition && { id: partition.leaderId, epoch: partition.leaderEpoch }, respond);
+}
+
+/** The response to Vote has all fields of the other two. */
+function nameLeader(
+  context: Context,
+  clusterId: string | null,
+  claim: Claim | undefined,
+  respond: (fields: ResponseFields<'Vote'> | null) => void,
+): void {
+  const status = context.service.status();
+  if (clusterId !== null && clusterId !== status.clusterId) {
+    context.refused(`a controller of Kafka belongs to another cluster than ${status.clusterId}`);
+    respond({ errorCode: ERROR_NUMBERS.INCONSISTENT_CLUSTER_ID, topics: [] });
+    return;
+  }
+  if (claim === undefined || claim.id < 0 || claim.epoch < 0) {
+    respond({ errorCode: ERROR_NUMBERS.INVALID_REQUEST, topics: [] });
+    return;
+  }
+  const send = (): void => {
+    const { currentLeader, nodeEndpoints } = leaderFor(context, claim.id, claim.epoch);
+    if (currentLeader.leaderId < 0) {
+      respond(null);
+      return;
+    }
+    context.noteKafkaController?.(claim.id);
+    const partition = { partitionIndex: 0, errorCode: ERROR_NUMBERS.FENCED_LEADER_EPOCH, voteGranted: false };
+    const topics = [{ topicName: LOG_TOPIC, partitions: [{ ...partition, ...currentLeader }] }];
+    respond({ errorCode: ERROR_NUMBERS.NONE, topics, nodeEndpoints });
+  };
+  if (claim.epoch <= status.epoch) {
+    send();
+    return;
+  }
+  context.noteEpoch?.(epoch(claim.epoch));
+  context.turns.after(IGNORED_DELAY_MS, send);
+}
