@@ -16,6 +16,9 @@ const localNow = signal(performance.now());
 
 export const tick: ReadonlySignal<Tick | null> = lastTick;
 
+/** Kafka's controllers lead, and a shadow or a stand-in serves this page. It changes nothing, and has no history. */
+export const followsKafka: ReadonlySignal<boolean> = computed(() => lastTick.value?.followsKafkaAs !== undefined);
+
 /** When a request last got no response. */
 const missedAt = signal(Number.NEGATIVE_INFINITY);
 

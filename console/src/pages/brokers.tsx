@@ -53,6 +53,7 @@ function BrokersList(): JSX.Element {
 }
 
 function columnsOf(asOf: AsOf): readonly Column<BrokerRow>[] {
+  const session: Column<BrokerRow> = { head: 'Session', cell: (broker) => <Session broker={broker} asOf={asOf} /> };
   return [
     {
       head: 'Broker',
@@ -73,7 +74,7 @@ function columnsOf(asOf: AsOf): readonly Column<BrokerRow>[] {
         </>
       ),
     },
-    { head: 'Session', cell: (broker) => <Session broker={broker} asOf={asOf} /> },
+    ...(asOf.followsKafkaAs === undefined ? [session] : []),
     numbers('Leads', ({ leads }) => leads),
     numbers('In ISRs', ({ inIsrs }) => inIsrs),
     { head: 'Rack', isLabelled: true, by: ({ rack }) => rack ?? '', cell: ({ rack }) => rack },

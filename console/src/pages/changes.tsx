@@ -6,6 +6,7 @@ import type { ComponentChildren, InputHTMLAttributes, JSX } from 'preact';
 import { useRef, useState } from 'preact/hooks';
 import type { ApiFailure, ChangeRequest, ChangeResult } from '../../../src/server/console/api.ts';
 import { post } from '../live/responses.ts';
+import { followsKafka } from '../live/ticks.ts';
 import { CommandLine, Failure } from '../look/bits.tsx';
 
 export type ChangeDraft = ChangeRequest extends infer Request
@@ -35,7 +36,11 @@ export interface ChangeProps {
   readonly children?: ComponentChildren;
 }
 
-export function Change({ name, label = name, verb, read, children }: ChangeProps): JSX.Element {
+export function Change(props: ChangeProps): JSX.Element | null {
+  return followsKafka.value ? null : <ChangeDialog {...props} />;
+}
+
+function ChangeDialog({ name, label = name, verb, read, children }: ChangeProps): JSX.Element {
   const dialog = useRef<HTMLDialogElement>(null);
   const [step, setStep] = useState<Step>({ kind: 'asked' });
   const [failure, setFailure] = useState<ApiFailure | null>(null);

@@ -4,7 +4,7 @@ import { useEffect, useRef, useState } from 'preact/hooks';
 import type { Overview as OverviewData } from '../../../src/server/console/api.ts';
 import { address } from '../address.ts';
 import { get, useResponse } from '../live/responses.ts';
-import { goneMs, tick } from '../live/ticks.ts';
+import { followsKafka, goneMs, tick } from '../live/ticks.ts';
 import { Title } from '../look/bits.tsx';
 import { headlineOf } from '../words/verdict.ts';
 import { AccessPage } from './access.tsx';
@@ -23,6 +23,8 @@ interface View {
   readonly name: string;
   /** Maximum number of further parts of the path, such as the name of a topic. */
   readonly parts?: number;
+  /** It shows what only Quorate's controllers keep. */
+  readonly needsController?: true;
   readonly page: (props: { readonly overview: OverviewData | null }) => JSX.Element;
 }
 
@@ -30,13 +32,13 @@ interface View {
 const VIEWS: ReadonlyMap<string, View> = new Map([
   ['', { name: 'Overview', page: OverviewPage }],
   ['quorum', { name: 'Quorum', page: QuorumPage }],
-  ['elections', { name: 'Elections', page: ElectionsPage }],
+  ['elections', { name: 'Elections', page: ElectionsPage, needsController: true }],
   ['brokers', { name: 'Brokers', page: BrokersPage, parts: 1 }],
   ['topics', { name: 'Topics', page: TopicsPage, parts: 2 }],
   ['groups', { name: 'Groups', page: GroupsPage, parts: 1 }],
   ['access', { name: 'Access', page: AccessPage }],
-  ['audit', { name: 'Audit', page: AuditPage }],
-  ['log', { name: 'Log', page: LogPage }],
+  ['audit', { name: 'Audit', page: AuditPage, needsController: true }],
+  ['log', { name: 'Log', page: LogPage, needsController: true }],
   ['lab', { name: 'Lab', page: LabPage }],
 ]);
 
@@ -58,13 +60,14 @@ export function Frame(): JSX.Element {
   useEffect(() => {
     document.title = title;
   }, [title]);
-  const Page = view?.page ?? Nowhere;
+  const Page = view?.needsController && followsKafka.value ? NotKept : (view?.page ?? Nowhere);
   return (
     <>
       <a class="skip" href="#main">
         To the content
       </a>
       <Navigation first={first} overview={overview} />
+      <KafkaNotice />
       <VerdictLine overview={overview} isBrief={first !== ''} />
       <main id="main" ref={main} tabIndex={-1} class={goneMs.value === null || first === 'lab' ? '' : 'old'}>
         <Page overview={overview} key={place} />
@@ -75,7 +78,7 @@ export function Frame(): JSX.Element {
 
 function Navigation(props: { readonly first: string; readonly overview: OverviewData | null }): JSX.Element {
   const hasLab = useLab();
-  const clusterId = props.overview?.clusterId ?? null;
+  const clusterId = props.overview?.clusterId || null;
   const hasKafka = props.overview?.brokers.kind === 'kafka';
   const isOffered = ([path]: readonly [string, View]): boolean =>
     path === 'lab' ? hasLab : path !== 'groups' || hasKafka;
@@ -86,11 +89,14 @@ function Navigation(props: { readonly first: string; readonly overview: Overview
         Quorate
       </a>
       <nav aria-label="Views">
-        {[...VIEWS].filter(isOffered).map(([path, { name }]) => (
-          <a key={path} href={`/${path}`} aria-current={path === props.first ? 'page' : undefined}>
-            {name}
-          </a>
-        ))}
+        {[...VIEWS]
+          .filter(isOffered)
+          .filter(([, view]) => !(view.needsController && followsKafka.value))
+          .map(([path, { name }]) => (
+            <a key={path} href={`/${path}`} aria-current={path === props.first ? 'page' : undefined}>
+              {name}
+            </a>
+          ))}
       </nav>
       {clusterId !== null && (
         <span class="cluster" title="Cluster id">
@@ -110,6 +116,29 @@ function useLab(): boolean {
     void get('/api/lab').then((response) => setLab('data' in response && response.data !== null));
   }, [isGone]);
   return hasLab;
+}
+
+function KafkaNotice(): JSX.Element | null {
+  const kind = tick.value?.followsKafkaAs;
+  if (kind === undefined) return null;
+  return (
+    <p class="notice">
+      <b>Kafka's own controllers lead this cluster.</b> This {kind === 'shadow' ? 'shadow' : 'stand-in'} shows their
+      metadata, and nothing can be changed here. It does not see heartbeats, flush times, past elections or who changed
+      what.
+    </p>
+  );
+}
+
+function NotKept(): JSX.Element {
+  return (
+    <>
+      <Title>Not available</Title>
+      <p>
+        This page needs Quorate's controllers. Go to the <a href="/">overview</a>.
+      </p>
+    </>
+  );
 }
 
 function Nowhere(): JSX.Element {

@@ -10,7 +10,7 @@ type Feature = FeatureList['items'][number];
 const COLUMNS: readonly Column<Feature>[] = [
   { head: 'Feature', cell: ({ name }) => name },
   { head: 'Level', isLabelled: true, cell: nameOf },
-  { head: 'Highest that the controllers support', isLabelled: true, cell: ({ levels }) => levels.at(-1)?.name },
+  { head: 'Highest that Quorate supports', isLabelled: true, cell: ({ levels }) => levels.at(-1)?.name },
   {
     head: CHANGES,
     look: 'change',

@@ -15,6 +15,7 @@ const JUST_WRITTEN = 6;
 export function OverviewPage({ overview }: { readonly overview: Overview | null }): JSX.Element {
   const { data: quorum } = useResponse<Quorum>('/api/quorum');
   const { samples } = overview ?? {};
+  const isController = overview !== null && overview.asOf.followsKafkaAs === undefined;
   const isSteady = quorum?.replicas.every(({ state }) => state === 'leader' || state === 'in-step') ?? true;
   return (
     <>
@@ -37,18 +38,20 @@ export function OverviewPage({ overview }: { readonly overview: Overview | null 
             series={[{ name: 'a second', values: samples.commitsPerSecond, color: '--accent' }]}
             format={(value) => count(Math.round(value))}
           />
-          <Trend
-            title="99th percentile"
-            wallMs={samples.wallMs}
-            series={[
-              { name: 'commit', values: samples.commitP99Ms, color: '--accent' },
-              { name: 'flush', values: samples.flushP99Ms, color: '--soft' },
-            ]}
-            format={shortTime}
-          />
+          {isController && (
+            <Trend
+              title="99th percentile"
+              wallMs={samples.wallMs}
+              series={[
+                { name: 'commit', values: samples.commitP99Ms, color: '--accent' },
+                { name: 'flush', values: samples.flushP99Ms, color: '--soft' },
+              ]}
+              format={shortTime}
+            />
+          )}
         </div>
       )}
-      <JustWritten />
+      {isController && <JustWritten />}
     </>
   );
 }

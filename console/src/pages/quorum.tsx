@@ -1,7 +1,8 @@
 /** Voters and observers, and their progress. */
 import type { JSX } from 'preact';
-import type { Quorum, QuorumReplica } from '../../../src/server/console/api.ts';
+import type { AsOf, Quorum, QuorumReplica } from '../../../src/server/console/api.ts';
 import { address } from '../address.ts';
+import { followsKafka } from '../live/ticks.ts';
 import { Changing } from '../look/bits.tsx';
 import { Choices } from '../look/filters.tsx';
 import { Controller } from '../look/marks.tsx';
@@ -33,7 +34,7 @@ const VIEWS = [
 
 export function QuorumPage(): JSX.Element {
   const view = address.value.query.get('view');
-  const views = <Choices label="View" name="view" choices={VIEWS} />;
+  const views = <Choices label="View" name="view" choices={followsKafka.value ? VIEWS.slice(0, 2) : VIEWS} />;
   if (view === 'features') return <FeatureLevels views={views} />;
   if (view === 'snapshot') return <Snapshot views={views} />;
   return <Controllers views={views} />;
@@ -48,7 +49,11 @@ function Controllers({ views }: { readonly views: JSX.Element }): JSX.Element {
             <Summary quorum={quorum} />
           </LogLine>
           <Replicas name="Voters" quorum={quorum} isVoter />
-          <Replicas name="Observers, without a vote" quorum={quorum} isVoter={false} />
+          <Replicas
+            name={followsKafka.value ? 'Observers, including brokers' : 'Observers, without a vote'}
+            quorum={quorum}
+            isVoter={false}
+          />
           <div class="filters">
             <TransferLeadership voters={othersOf(quorum)} />
           </div>
@@ -91,7 +96,7 @@ function Replicas(props: {
       <h2>{name}</h2>
       <Table
         items={replicas}
-        columns={columnsOf(quorum.asOf.wallMs)}
+        columns={columnsOf(quorum.asOf, isVoter)}
         keyOf={({ id }) => id}
         lookOf={({ state }) => state}
       />
@@ -99,7 +104,10 @@ function Replicas(props: {
   );
 }
 
-function columnsOf(reportedMs: number): readonly Column<QuorumReplica>[] {
+function columnsOf({ wallMs: reportedMs, followsKafkaAs }: AsOf, isVoter: boolean): readonly Column<QuorumReplica>[] {
+  const isKafka = followsKafkaAs !== undefined;
+  /** Only Quorate's controllers report on themselves. */
+  const reported = (column: Column<QuorumReplica>): readonly Column<QuorumReplica>[] => (isKafka ? [] : [column]);
   const ago = (wallMs: number): string =>
     reportedMs - wallMs < JUST_MS ? 'now' : `${duration(reportedMs - wallMs)} ago`;
   /** The leader is never behind itself. */
@@ -109,17 +117,20 @@ function columnsOf(reportedMs: number): readonly Column<QuorumReplica>[] {
       replica.state === 'leader' ? null : of(replica);
   return [
     {
-      head: 'Controller',
-      cell: ({ id, state, role }) => (
-        <Controller id={id} leads={state === 'leader'} isAway={state === 'silent' || role === null} />
-      ),
+      head: isKafka && !isVoter ? 'Node' : 'Controller',
+      cell: ({ id, state, role }) =>
+        isKafka && !isVoter ? (
+          id
+        ) : (
+          <Controller id={id} leads={state === 'leader'} isAway={state === 'silent' || (role === null && !isKafka)} />
+        ),
     },
     { head: 'State', look: 'state', cell: ({ state }) => <Changing value={state}>{STATES[state]}</Changing> },
-    {
+    ...reported({
       head: 'Says of itself',
       look: 'minor',
       cell: ({ role, epoch }) => (role === null ? 'does not answer' : `${role}, epoch ${epoch ?? '?'}`),
-    },
+    }),
     numbers('Log end', ({ logEndOffset }) => logEndOffset, { none: '–', look: 'minor' }),
     numbers(
       'Behind',
@@ -136,7 +147,7 @@ function columnsOf(reportedMs: number): readonly Column<QuorumReplica>[] {
       ofFollower(({ lastCaughtUpMs }) => lastCaughtUpMs),
       { format: ago, none: '' },
     ),
-    numbers('Flush p99', ({ flushP99Ms }) => flushP99Ms, { format: shortTime, none: '' }),
+    ...reported(numbers('Flush p99', ({ flushP99Ms }) => flushP99Ms, { format: shortTime, none: '' })),
     { head: 'Address', look: 'address minor', cell: ({ endpoints }) => endpoints.join(', ') },
   ];
 }

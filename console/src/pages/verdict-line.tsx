@@ -98,15 +98,15 @@ function Sentences(props: { readonly texts: readonly string[]; readonly kind: st
 function Leadership(): JSX.Element | null {
   const now = tick.value;
   if (now === null) return null;
-  const { leaderId, epoch, nodeId } = now;
+  const { leaderId, epoch, nodeId, followsKafkaAs } = now;
   return (
     <p class="leadership">
       <Changing value={leaderId}>
         {leaderId === null ? <b class="nobody">no leader</b> : <Controller id={leaderId} leads />}
       </Changing>{' '}
       <Changing value={epoch}>epoch {count(epoch)}</Changing>{' '}
-      <span class="teller" title="The controller that serves this page, and whose data it shows">
-        served by c{nodeId}
+      <span class="teller" title="The node that serves this page, and whose data it shows">
+        served by {followsKafkaAs === 'shadow' ? 'a shadow' : `${followsKafkaAs ? 'the stand-in for ' : ''}c${nodeId}`}
       </span>
     </p>
   );

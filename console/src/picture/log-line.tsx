@@ -17,7 +17,11 @@ const ROW_PX = 26;
 export function LogLine(props: { readonly quorum: Quorum; readonly children?: ComponentChildren }): JSX.Element {
   const { quorum, children } = props;
   const [field, width] = useWidth<HTMLDivElement>();
-  const { replicas, logEndOffset, highWatermark } = quorum;
+  const { logEndOffset, highWatermark, problem, asOf } = quorum;
+  const isKafka = asOf.followsKafkaAs !== undefined;
+  // Only Kafka's leader knows how far its voters are. Its observers are mostly brokers.
+  if (isKafka && problem !== null) return <p class="lead">{children}</p>;
+  const replicas = quorum.replicas.filter(({ isVoter }) => isVoter || !isKafka);
   const counting = replicas.filter((replica) => !isAway(replica));
   const away = replicas.filter(isAway);
   const span = spanOf(counting.map(lagOf));
@@ -27,7 +31,7 @@ export function LogLine(props: { readonly quorum: Quorum; readonly children?: Co
   const place = (replica: QuorumReplica): number => placeOf(lagOf(replica), span);
   const label = width === 0 ? 1 : LABEL_PX / width;
   return (
-    <figure class="log-line" aria-label={inWords(quorum)}>
+    <figure class="log-line" aria-label={inWords({ ...quorum, replicas })}>
       {children !== undefined && <figcaption class="lead">{children}</figcaption>}
       {away.length > 0 && (
         <div class="apart">

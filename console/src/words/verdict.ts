@@ -40,6 +40,10 @@ export function headlineOf(overview: Overview | null, tick: Tick | null, goneMs:
 }
 
 function gone(tick: Tick | null, goneMs: number): Omit<Headline, 'alerts'> {
+  if (tick?.followsKafkaAs === 'shadow') {
+    const advice = 'This page shows its last data, and tries again every second. The cluster does not need the shadow.';
+    return { severity: 'unsure', text: `The shadow has not answered for ${duration(goneMs)}.`, reasons: [advice] };
+  }
   const who = tick === null ? 'The controller that serves this page' : `Controller ${tick.nodeId}`;
   const text = `${who} has not answered for ${duration(goneMs)}.`;
   const advice =
@@ -47,8 +51,15 @@ function gone(tick: Tick | null, goneMs: number): Omit<Headline, 'alerts'> {
   return { severity: 'ill', text, reasons: [advice] };
 }
 
-function withoutLeader({ verdict }: Overview, { epoch }: Tick): Omit<Headline, 'alerts'> {
+function withoutLeader({ verdict }: Overview, { epoch, followsKafkaAs }: Tick): Omit<Headline, 'alerts'> {
   const noLeader = verdict?.problems.find(({ code }) => code === 'no-leader');
+  if (followsKafkaAs !== undefined) {
+    const reasons = [
+      ...(noLeader === undefined ? [] : [sentence(noLeader.message)]),
+      'This page shows the last known metadata.',
+    ];
+    return { severity: 'ill', text: "No leader of Kafka's controllers is heard.", reasons };
+  }
   const election = `There is no leader in epoch ${epoch} yet. Until there is one, nothing can be changed, and brokers keep running with the metadata that they have.`;
   return {
     severity: 'ill',
