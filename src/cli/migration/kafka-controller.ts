@@ -20,12 +20,13 @@ import { splitLog } from '../../engine/storage/replayed-directory.ts';
 import { QUORATE_VERSION } from '../../metadata/features.ts';
 import { MetadataState } from '../../metadata/metadata-state.ts';
 import { snapshotContent } from '../../metadata/snapshot-content.ts';
+import { votersOf } from '../../net/kafka/log/checked-batch.ts';
 import { SnapshotConversion } from '../../net/kafka/log/snapshot.ts';
 import { convertWholeBatch } from '../../net/kafka/log/stored-batch.ts';
 import type { Voter } from '../../raft/membership/voters.ts';
 import { decodeBatch, readBatchHeader } from '../../schema/bytes/batch.ts';
 import { SnapshotEncoder } from '../../schema/bytes/snapshot.ts';
-import { batchesOf, votersOf } from '../../server/join/follower/kafka-log.ts';
+import { batchesOf } from '../../server/join/follower/kafka-log.ts';
 import { stateError } from '../errors.ts';
 import { MISSED_ELECTIONS } from './kafka-adoption.ts';
 

@@ -8,13 +8,8 @@ import type { DiskReader } from '../../engine/storage/disk.ts';
 import { LOG_DIRECTORY, segmentBaseOffset, snapshotIdOf, snapshotPath } from '../../engine/storage/layout.ts';
 import { isMadeHere } from '../../engine/storage/meta-properties.ts';
 import { subReader } from '../../engine/storage/sub-disk.ts';
-import {
-  BROKER_COPY_FOLDER,
-  batchesOf,
-  checkNoGap,
-  logBatches,
-  votersOf,
-} from '../../server/join/follower/kafka-log.ts';
+import { votersOf } from '../../net/kafka/log/checked-batch.ts';
+import { BROKER_COPY_FOLDER, batchesOf, checkNoGap, logBatches } from '../../server/join/follower/kafka-log.ts';
 import { KafkaReplayer, type ReplayedLog } from '../../server/join/follower/kafka-replayer.ts';
 import { levelObstacles } from '../../server/join/verdict.ts';
 import { stateError } from '../errors.ts';

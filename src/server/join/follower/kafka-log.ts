@@ -1,19 +1,15 @@
 /** Reads the batches in the files of a Kafka controller. */
 import { caught, QuorateError } from '../../../base/error.ts';
+import type { Offset, OffsetAndEpoch } from '../../../base/ids.ts';
 import { ChunkedFile } from '../../../engine/storage/chunked-file.ts';
 import type { DiskReader } from '../../../engine/storage/disk.ts';
-import { LOG_DIRECTORY, segmentBaseOffset } from '../../../engine/storage/layout.ts';
-import { type DecodedKafkaBatch, readBatches } from '../../../net/kafka/log/read-batches.ts';
-import type { KafkaControlRecord } from '../../../net/kafka/wire/records.ts';
-import type { Voter } from '../../../raft/membership/voters.ts';
+import { LOG_DIRECTORY, segmentBaseOffset, segmentPath, snapshotIdOf } from '../../../engine/storage/layout.ts';
+import { batchSize, type CheckedBatch, checkBatch } from '../../../net/kafka/log/checked-batch.ts';
+import { type DecodedKafkaBatch, PREFIX_BYTES, readBatches } from '../../../net/kafka/log/read-batches.ts';
 
 /** Folder in the log directory of a node with a controller, in which the broker keeps its copy of the metadata. */
 export const BROKER_COPY_FOLDER = '__cluster_metadata-3';
 
-/** Offset and length, which come before the rest of a batch. */
-const PREFIX_BYTES = 12;
-/** Position in a batch of the distance between its first and its last offset. */
-const LAST_OFFSET_DELTA = 23;
 /** Number of bytes that are read at once. */
 const CHUNK_BYTES = 4 * 1024 * 1024;
 
@@ -33,16 +29,33 @@ export function readBesideKafka<T>(read: () => T): T {
   return read();
 }
 
+/** The base offsets of the segments, ascending. */
+export function segmentBases(disk: DiskReader): Offset[] {
+  return disk.list(LOG_DIRECTORY).flatMap((name) => segmentBaseOffset(name) ?? []);
+}
+
+/** The index of the segment in which the log from offset `from` on begins. */
+export function firstSegmentFor(bases: readonly number[], from: number): number {
+  return Math.max(
+    0,
+    bases.findLastIndex((base) => base <= from),
+  );
+}
+
+/** null: there is no snapshot. */
+export function newestSnapshotId(disk: DiskReader): OffsetAndEpoch | null {
+  const ids = disk.list(LOG_DIRECTORY).flatMap((name) => snapshotIdOf(name) ?? []);
+  return ids.sort((a, b) => a.offset - b.offset).at(-1) ?? null;
+}
+
 /**
  * The batches of all segments, including those that a snapshot covers. Batches that end at `from` or before it are
  * skipped without decoding. Throws CORRUPT.
  */
 export function* logBatches(disk: DiskReader, from = 0): Generator<DecodedKafkaBatch> {
-  const segments = disk.list(LOG_DIRECTORY).filter((name) => segmentBaseOffset(name) !== null);
-  for (const [index, name] of segments.entries()) {
-    const next = segmentBaseOffset(segments[index + 1] ?? '');
-    if (next === null || next > from) yield* batchesOf(disk, `${LOG_DIRECTORY}/${name}`, next === null, from);
-  }
+  const bases = segmentBases(disk);
+  for (const base of bases.slice(firstSegmentFor(bases, from)))
+    yield* batchesOf(disk, segmentPath(base), base === bases.at(-1), from);
 }
 
 /**
@@ -50,59 +63,51 @@ export function* logBatches(disk: DiskReader, from = 0): Generator<DecodedKafkaB
  * the rest after the last complete batch is ignored. Throws CORRUPT with file and position.
  */
 export function* batchesOf(disk: DiskReader, path: string, mayBeTorn: boolean, from = 0): Generator<DecodedKafkaBatch> {
-  const file = new ChunkedFile(disk, path, CHUNK_BYTES);
-  if (file.size === 0 && disk.size(path) === null) throw new QuorateError('CORRUPT', `${path} is missing`);
-  for (let position = 0; position < file.size; ) {
-    const length = lengthAt(file, position);
-    const isWhole = length !== null && position + length <= file.size;
-    if (isWhole && from > 0 && endOffsetAt(file, position, length) <= from) {
-      position += length;
-      continue;
+  for (const found of checkedBatchesOf(disk, path)) {
+    if ('problem' in found) {
+      if (mayBeTorn && found.isLast) return;
+      throw corruptAt(path, found.position, found.problem);
     }
-    const batches = isWhole ? caught(() => readBatches(file.at(position, length))) : null;
-    if (batches === null || batches instanceof QuorateError) {
-      // After a power loss, and with log.preallocate, zeros follow what was written.
-      const isLast = !isWhole || file.nextNonZero(position + length) === null;
-      if (mayBeTorn && isLast) return;
-      const why = batches?.message ?? 'the file ends within a batch';
-      throw new QuorateError('CORRUPT', `${path}, position ${position}: ${why}`);
-    }
+    if (found.batch.endOffset <= from) continue;
+    // With the right checksum it was written whole, so it is never taken for an incomplete write.
+    const batches = caught(() => readBatches(found.batch.bytes));
+    if (batches instanceof QuorateError) throw corruptAt(path, found.position, batches.message);
     yield* batches;
-    position += length ?? 0;
   }
 }
 
-/** null: the file ends here, or has only zeros from here on, because its space was reserved in advance. */
-function lengthAt(file: ChunkedFile, position: number): number | null {
-  const bytes = file.at(position, PREFIX_BYTES);
-  if (bytes.length < PREFIX_BYTES) return null;
-  const length = new DataView(bytes.buffer, bytes.byteOffset).getInt32(8);
-  if (length === 0 && file.nextNonZero(position) === null) return null;
-  return PREFIX_BYTES + Math.max(0, length);
+/** A batch, whose bytes are void when the next is read. Or damage; `isLast`: only zeros follow the damaged batch. */
+export type FoundInFile =
+  | { readonly position: number; readonly batch: CheckedBatch }
+  | { readonly position: number; readonly problem: string; readonly isLast: boolean };
+
+/** The batches of one file, up to the first damage. Throws CORRUPT if the file is missing. */
+export function* checkedBatchesOf(disk: DiskReader, path: string): Generator<FoundInFile> {
+  const file = new ChunkedFile(disk, path, CHUNK_BYTES);
+  if (file.size === 0 && disk.size(path) === null) throw new QuorateError('CORRUPT', `${path} is missing`);
+  for (let position = 0; position < file.size; ) {
+    const size = batchSize(file.at(position, PREFIX_BYTES));
+    if (size === null || position + size > file.size) {
+      yield { position, problem: 'the file ends within a batch', isLast: true };
+      return;
+    }
+    const batch = checkBatch(file.at(position, size));
+    if (typeof batch === 'string') {
+      // After a power loss, and with log.preallocate, zeros follow what was written.
+      yield { position, problem: batch, isLast: file.nextNonZero(position + size) === null };
+      return;
+    }
+    yield { position, batch };
+    position += size;
+  }
 }
 
-/** The end of the batch according to its header, exclusive; infinite if it is too short to have one. */
-function endOffsetAt(file: ChunkedFile, position: number, length: number): number {
-  if (length < LAST_OFFSET_DELTA + 4) return Number.POSITIVE_INFINITY;
-  const bytes = file.at(position, LAST_OFFSET_DELTA + 4);
-  const header = new DataView(bytes.buffer, bytes.byteOffset);
-  return Number(header.getBigInt64(0)) + header.getInt32(LAST_OFFSET_DELTA) + 1;
+export function corruptAt(path: string, position: number, problem: string): QuorateError {
+  return new QuorateError('CORRUPT', `${path}, position ${position}: ${problem}`);
 }
 
 /** Throws CORRUPT unless the batch begins at `endOffset`. */
 export function checkNoGap(endOffset: number, { baseOffset }: DecodedKafkaBatch): void {
   if (baseOffset === endOffset) return;
   throw new QuorateError('CORRUPT', `the log has a gap: offsets ${endOffset} to ${baseOffset - 1} are missing`);
-}
-
-/** The voters in the last of these records that has any; null: none has. */
-export function votersOf(records: readonly KafkaControlRecord[]): readonly Voter[] | null {
-  const found = records.findLast((record) => record.name === 'VotersRecord');
-  if (found === undefined) return null;
-  return found.fields.voters.map(({ voterId, voterDirectoryId, endpoints, kRaftVersionFeature }) => ({
-    id: voterId,
-    directoryId: voterDirectoryId,
-    endpoints,
-    kraftVersion: { min: kRaftVersionFeature.minSupportedVersion, max: kRaftVersionFeature.maxSupportedVersion },
-  }));
 }

@@ -3,11 +3,12 @@ import { type Epoch, epoch, type OffsetAndEpoch, offset } from '../../../base/id
 import type { MetadataState } from '../../../metadata/metadata-state.ts';
 import type { SingleRecord } from '../../../metadata/records.ts';
 import { StateReplayer } from '../../../metadata/state-replayer.ts';
+import { votersOf } from '../../../net/kafka/log/checked-batch.ts';
 import { metadataRecordOf } from '../../../net/kafka/log/convert-records.ts';
 import type { DecodedKafkaBatch } from '../../../net/kafka/log/read-batches.ts';
 import type { KafkaControlRecord, KafkaRecord } from '../../../net/kafka/wire/records.ts';
 import type { Voter } from '../../../raft/membership/voters.ts';
-import { checkNoGap, votersOf } from './kafka-log.ts';
+import { checkNoGap } from './kafka-log.ts';
 
 /** Values of Kafka's ZkMigrationState: MIGRATION and PRE_MIGRATION. */
 const MIGRATING_STATES: readonly number[] = [1, 2];
@@ -36,11 +37,20 @@ export class KafkaReplayer {
   #voters: readonly Voter[] | null = null;
 
   snapshot(id: OffsetAndEpoch, batches: Iterable<DecodedKafkaBatch>): void {
+    this.snapshotPart(id, batches);
+    this.snapshotEnd(id);
+  }
+
+  /** For a snapshot that is applied in steps: call this any number of times, then `snapshotEnd`. */
+  snapshotPart(id: OffsetAndEpoch, batches: Iterable<DecodedKafkaBatch>): void {
     for (const batch of batches) {
       this.#lastAppendMs = batch.appendTimeMs;
       if (batch.control) this.#control(batch.records);
       else this.#replayer.snapshotRecords(this.#converted(batch.records), id.offset);
     }
+  }
+
+  snapshotEnd(id: OffsetAndEpoch): void {
     this.#replayer.snapshotEnd(id.offset);
     this.#endOffset = id.offset;
     this.#epoch = id.epoch;

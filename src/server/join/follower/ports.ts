@@ -42,12 +42,16 @@ export interface FollowerStatus {
   /** null: no controller has told it yet. */
   readonly clusterId: string | null;
   readonly epoch: Epoch;
-  /** null: none is known. */
+  /** null: the last fetch from it has failed, or its epoch has ended. Never this node. */
   readonly leader: KafkaVoter | null;
   /** null: no leader has answered since the start. */
   readonly msSinceLeader: number | null;
   /** The voters of the log, or else those of the configuration. Empty: they are not known yet. */
   readonly voters: readonly KafkaVoter[];
+  /** The voters are other ones than at the start. */
+  readonly haveVotersChanged: boolean;
+  /** False for a shadow, and for a stand-in that is not among the newest voters. Neither ever seals. */
+  readonly isVoter: boolean;
   /** The leader's, as last told; null: none has told it yet. */
   readonly highWatermark: number | null;
   /** The end of the records that this follower has. */
@@ -67,6 +71,6 @@ export interface FollowedQuorum {
 export interface FollowerObserver {
   /** Committed records were applied, or the leader has changed. */
   changed(): void;
-  /** It has stopped for good: another cluster, a record that it cannot read, or a failed disk. */
+  /** It has stopped for good: another cluster, a shadow without the right to fetch, a record that it cannot read, or a failed disk. */
   failed(error: QuorateError): void;
 }

@@ -6,9 +6,10 @@
  */
 import { ERROR_NUMBERS } from '../../../base/error.ts';
 import { epoch } from '../../../base/ids.ts';
+import { LOG_TOPIC } from '../../../net/kafka/follower/metadata-partition.ts';
 import type { RequestBody, ResponseFields } from '../../../net/kafka/wire/apis.ts';
 import type { Context, Handler, Respond } from '../serving.ts';
-import { LOG_TOPIC, leaderFor } from './fetch.ts';
+import { leaderFor } from './fetch.ts';
 
 /** Kafka ignores a response of an older epoch, and repeats its request at once. */
 const IGNORED_DELAY_MS = 200;

@@ -14,6 +14,7 @@ import { concatenated } from '../../../base/bytes.ts';
 import { ERROR_NUMBERS } from '../../../base/error.ts';
 import { epoch, offset } from '../../../base/ids.ts';
 import type { Address } from '../../../config/address.ts';
+import { LOG_TOPIC } from '../../../net/kafka/follower/metadata-partition.ts';
 import { idForBroker } from '../../../net/kafka/log/control-records.ts';
 import type { KafkaBatch } from '../../../net/kafka/log/stored-batch.ts';
 import type { RequestBody, ResponseFields } from '../../../net/kafka/wire/apis.ts';
@@ -22,8 +23,6 @@ import type { Followed } from '../broker-follower.ts';
 import { type Context, endpointOf, type Handler } from '../serving.ts';
 import { finalizedVersion, rejectIfTooOld, tooOldFor } from './feature.ts';
 
-/** The name and id of the metadata log as a topic. */
-export const LOG_TOPIC = '__cluster_metadata';
 const LOG_TOPIC_ID = 'AAAAAAAAAAAAAAAAAAAAAQ';
 /** Maximum time for which a request is held, whatever it asks for. */
 const MAX_WAIT_MS = 30_000;

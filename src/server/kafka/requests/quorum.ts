@@ -2,6 +2,7 @@
 
 import { ERROR_NUMBERS, type Failure, failure, isFailure } from '../../../base/error.ts';
 import { ZERO_UUID } from '../../../base/uuid.ts';
+import { LOG_TOPIC } from '../../../net/kafka/follower/metadata-partition.ts';
 import type { ResponseFields } from '../../../net/kafka/wire/apis.ts';
 import type { VoterChange } from '../../../raft/membership/voter-changes.ts';
 import { type Endpoint, SUPPORTED_KRAFT_VERSIONS } from '../../../raft/membership/voters.ts';
@@ -10,7 +11,6 @@ import { problemOf } from '../errors.ts';
 import { CONTROLLERS } from '../refusals.ts';
 import { type Context, describeBrokers, endpointOf, type Handler, isNotLeading, run } from '../serving.ts';
 import { finalizedVersion } from './feature.ts';
-import { LOG_TOPIC } from './fetch.ts';
 import { brokerNodes } from './metadata.ts';
 
 export const describeQuorum: Handler<'DescribeQuorum'> = (_request, { service, positions, notLeading }, respond) => {

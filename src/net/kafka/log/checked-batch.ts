@@ -1,0 +1,70 @@
+/** Checks Kafka's batches without decoding their metadata records, for code that only copies or skips them. */
+import { crc32c } from '../../../base/crc32c.ts';
+import type { Voter } from '../../../raft/membership/voters.ts';
+import type { KafkaControlRecord } from '../wire/records.ts';
+import { CHECKED_FROM, CONTROL, CRC_AT, HEADER_BYTES, MAGIC } from './batch.ts';
+import { PREFIX_BYTES, readBatches } from './read-batches.ts';
+
+const EPOCH_AT = 12;
+const MAGIC_AT = 16;
+const LAST_OFFSET_DELTA_AT = 23;
+
+/** A whole batch with the right checksum. */
+export interface CheckedBatch {
+  readonly baseOffset: number;
+  /** Exclusive. */
+  readonly endOffset: number;
+  readonly epoch: number;
+  readonly control: boolean;
+  readonly bytes: Uint8Array;
+}
+
+/** The size of the batch with which `bytes` begin, as it states it; null: they end before that. */
+export function batchSize(bytes: Uint8Array): number | null {
+  if (bytes.length < PREFIX_BYTES) return null;
+  return PREFIX_BYTES + Math.max(0, new DataView(bytes.buffer, bytes.byteOffset).getInt32(8));
+}
+
+/** `bytes` are one batch of the size that it states. If it is damaged, returns the reason as a string. */
+export function checkBatch(bytes: Uint8Array): CheckedBatch | string {
+  if (bytes.length < HEADER_BYTES) return `the batch length ${bytes.length - PREFIX_BYTES} is invalid`;
+  const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
+  if (view.getInt8(MAGIC_AT) !== MAGIC) return `the batch format ${view.getInt8(MAGIC_AT)} is not supported`;
+  if (view.getUint32(CRC_AT) !== crc32c(bytes, CHECKED_FROM, bytes.length)) return 'the checksum is wrong';
+  const baseOffset = view.getInt32(0) * 2 ** 32 + view.getUint32(4);
+  const endOffset = baseOffset + view.getInt32(LAST_OFFSET_DELTA_AT) + 1;
+  const epoch = view.getInt32(EPOCH_AT);
+  if (baseOffset < 0 || endOffset <= baseOffset || !Number.isSafeInteger(endOffset) || epoch < 0)
+    return 'the offsets or the epoch of the batch are invalid';
+  return { baseOffset, endOffset, epoch, control: (view.getInt16(CHECKED_FROM) & CONTROL) !== 0, bytes };
+}
+
+/** The batches in `bytes`, without an incomplete one at the end. If one is damaged, returns the reason as a string. */
+export function checkBatches(bytes: Uint8Array): CheckedBatch[] | string {
+  const batches: CheckedBatch[] = [];
+  for (let rest = bytes, size = batchSize(rest); size !== null && size <= rest.length; size = batchSize(rest)) {
+    const batch = checkBatch(rest.subarray(0, size));
+    if (typeof batch === 'string') return batch;
+    batches.push(batch);
+    rest = rest.subarray(size);
+  }
+  return batches;
+}
+
+/** The newest voters in these batches; null: they have none. Throws a WireError. */
+export function votersInBatches(batches: readonly CheckedBatch[]): readonly Voter[] | null {
+  const decoded = batches.filter(({ control }) => control).flatMap(({ bytes }) => readBatches(bytes));
+  return votersOf(decoded.flatMap((batch) => (batch.control ? batch.records : [])));
+}
+
+/** The voters in the last of these records that has any; null: none has. */
+export function votersOf(records: readonly KafkaControlRecord[]): readonly Voter[] | null {
+  const found = records.findLast((record) => record.name === 'VotersRecord');
+  if (found === undefined) return null;
+  return found.fields.voters.map(({ voterId, voterDirectoryId, endpoints, kRaftVersionFeature }) => ({
+    id: voterId,
+    directoryId: voterDirectoryId,
+    endpoints,
+    kraftVersion: { min: kRaftVersionFeature.minSupportedVersion, max: kRaftVersionFeature.maxSupportedVersion },
+  }));
+}
