@@ -24,6 +24,11 @@ const COMMANDS: Readonly<Record<string, TopCommand>> = {
     what: "run a node as Kafka's server.properties describes it: controller, Kafka broker, or both",
     load: async () => (await import('./server/server-command.ts')).SERVER_COMMAND,
   },
+  shadow: {
+    isSingle: true,
+    what: "watch Kafka's own controllers, read-only: console, health, metrics, and whether they can move",
+    load: async () => (await import('./migration/shadow-command.ts')).SHADOW_COMMAND,
+  },
   adopt: {
     isSingle: true,
     what: "move a node from Kafka's own controller to Quorate's",

@@ -47,7 +47,7 @@ export interface RunOptions {
 export const RUN = [
   ...FIRST_START,
   OVERRIDE,
-  option('--http <host:port>', 'serve the console, metrics and probes at this address', httpAddress),
+  option('--http <host:port>', 'serve the console, metrics and probes at this address', listenAddress),
 ] as const;
 
 const CONTROLLER = [
@@ -59,7 +59,8 @@ const CONTROLLER = [
 
 export const CONTROLLER_COMMAND = runs(CONTROLLER, run);
 
-function httpAddress(text: string): Address {
+/** Parses the value of an option that names an address to bind. */
+export function listenAddress(text: string): Address {
   const address = parseAddress(text);
   if (address === null) throw new InvalidArgumentError(`Allowed: ${ADDRESS_ALLOWED}.`);
   return address;

@@ -12,9 +12,9 @@ import { asOf, type ConsoleNode } from './console-node.ts';
 export function commandLine(config: NodeConfig, ...words: readonly string[]): string {
   const own = config.endpoints.find(({ name }) => name === QUORATE);
   const isOpen = config.security.listeners.QUORATE.protocol === 'plaintext' && own !== undefined;
-  const line = isOpen
-    ? ['quorate', ...words, '--bootstrap-server', addressText(own)]
-    : ['quorate', '-c', config.file, ...words];
+  // The file does not have the address of a shadow.
+  const address = own !== undefined && (isOpen || config.nodeId < 0) ? ['--bootstrap-server', addressText(own)] : [];
+  const line = ['quorate', ...(isOpen ? [] : ['-c', config.file]), ...words, ...address];
   return line.map(shellWord).join(' ');
 }
 

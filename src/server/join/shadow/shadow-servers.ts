@@ -45,9 +45,9 @@ export class ShadowServers {
   /** It refuses the requests of Quorate's controllers. */
   readonly grpc: GrpcServer;
   readonly http: HttpListener;
+  readonly service: ShadowService;
   readonly #ports: ControllerPorts;
   readonly #view: FollowedView;
-  readonly #service: ShadowService;
   /** Commits and flushes are not timed here, so the samples have no latencies. */
   readonly #recent = new RecentSamples(new Histogram(), new Histogram());
   readonly #readiness: Readiness;
@@ -63,7 +63,7 @@ export class ShadowServers {
     const view = new FollowedView(quorum, config, program);
     this.#ports = ports;
     this.#view = view;
-    this.#service = new ShadowService(view, link);
+    this.service = new ShadowService(view, link);
     this.#readiness = new Readiness(config.timers.fetchTimeoutMs);
     this.#ready = ready?.(this.#readiness) ?? this.#readiness;
     this.grpc = this.#grpcServer(log);
@@ -72,7 +72,7 @@ export class ShadowServers {
         ...routes,
         ...probeRoutes(this.#ready, this.#readiness),
         metricsRoute({ text: (compat) => this.#metricsText(compat ?? config.metrics.compat) }),
-        ...shadowRoutes(this.#consoleNode(log), view, this.#service.slices),
+        ...shadowRoutes(this.#consoleNode(log), view, this.service.slices),
         ...consolePage(),
       ],
       names: namesOf(config),
@@ -112,7 +112,7 @@ export class ShadowServers {
     const view = this.#view;
     const ports = this.#ports;
     return createGrpcServer({
-      service: this.#service,
+      service: this.service,
       electionHistory: () => {
         throw errorOf(lacking(view, 'history of elections'));
       },
@@ -135,7 +135,7 @@ export class ShadowServers {
       config: view.config,
       followsKafkaAs: view.kind,
       driver: view,
-      service: this.#service,
+      service: this.service,
       history: {
         changes: [],
         get count() {
@@ -143,7 +143,7 @@ export class ShadowServers {
         },
         watch: (changed) => view.watch(changed),
       },
-      metrics: { survey: this.#service.survey, samples: () => this.#recent.samples() },
+      metrics: { survey: this.service.survey, samples: () => this.#recent.samples() },
       log,
       describe: this.grpc.describe,
       stopped: this.#stopped,
@@ -158,12 +158,12 @@ export class ShadowServers {
 
   #sample(): void {
     this.#recent.take({ monotonicMs: performance.now(), wallMs: Date.now() }, this.#view.status().highWatermark);
-    this.#service.survey.look();
+    this.service.survey.look();
   }
 
   async #metricsText(compat: MetricsConfig['compat']): Promise<string> {
     const view = this.#view;
-    await this.#service.survey.counted();
+    await this.service.survey.counted();
     const { state, raft, msSinceLeader } = view.inspect();
     return expose(shadowMetrics(view.hasMetadata(), compat === 'strimzi'), {
       kind: view.kind,
@@ -171,8 +171,8 @@ export class ShadowServers {
       state,
       status: view.status(),
       voterCount: raft.voters.length,
-      partitions: this.#service.survey.counts(),
-      failedDirectories: this.#service.survey.failedDirectories(),
+      partitions: this.service.survey.counts(),
+      failedDirectories: this.service.survey.failedDirectories(),
       brokers: brokerCounts(state),
       bounds: this.grpc.bounds(),
       certificates: this.#ports.certificates,
