@@ -45,6 +45,7 @@ const FINAL: ReadonlySet<string> = new Set([
   'POSITION_OUT_OF_RANGE',
   'MALFORMED_MESSAGE',
   'CLUSTER_AUTHORIZATION_FAILED',
+  'READ_ONLY',
 ]);
 
 export async function* followRecords(
@@ -116,6 +117,11 @@ export async function* followMessages(
 /** The present stable offset of the active controller. Only there is it certain to belong to the current epoch. */
 async function stableEnd(source: FollowSource, address: string): Promise<OffsetAndEpoch> {
   const status = succeeded(await source.describe(address));
+  if (status.followsKafka) {
+    // Beside a stand-in, the others may have taken over already.
+    const code = status.nodeId < 0 ? 'READ_ONLY' : 'NOT_CONTROLLER';
+    throw new QuorateError(code, "it shows only the current metadata of Kafka's controllers, and has no log to read");
+  }
   if (!status.active) throw new QuorateError('NOT_CONTROLLER', 'it is not the active controller');
   return { offset: status.stableOffset, epoch: status.epoch };
 }

@@ -29,8 +29,16 @@ const VERDICT_INTERVAL_MS = 2_000;
 
 const SHADOW = [
   option('--check', 'only say whether the cluster can move (exit code 0 or 10), and open no port'),
-  option('--http <host:port>', `serve the console, metrics and probes here (default: ${addressText(DEFAULT_HTTP)})`, listenAddress),
-  option('--listen <host:port>', `serve the commands of quorate here (default: ${addressText(DEFAULT_LISTEN)})`, listenAddress),
+  option(
+    '--http <host:port>',
+    `serve the console, metrics and probes here (default: ${addressText(DEFAULT_HTTP)})`,
+    listenAddress,
+  ),
+  option(
+    '--listen <host:port>',
+    `serve the commands of quorate here (default: ${addressText(DEFAULT_LISTEN)})`,
+    listenAddress,
+  ),
   option('--cluster-id <id>', 'follow only the cluster with this id'),
   NODE,
 ] as const;

@@ -17,7 +17,11 @@ export interface ShadowAddresses {
 }
 
 /** With `-c`, the shadow has the settings of that node, and above all its protection. */
-export function shadowConfig(io: CliIo, options: NodeOptions, { listen, http, clusterId }: ShadowAddresses): NodeConfig {
+export function shadowConfig(
+  io: CliIo,
+  options: NodeOptions,
+  { listen, http, clusterId }: ShadowAddresses,
+): NodeConfig {
   const node =
     options.config === undefined
       ? nodeConfig(parseConfig('shadow.yaml', NO_SETTINGS, { hostname: 'localhost', environment: {} }).config, null)

@@ -4,6 +4,7 @@ import { type Address, addressText } from '../../../config/address.ts';
 import type { ChannelTls } from '../../../net/channel/channel-tls.ts';
 import { OutgoingConnection } from '../../../net/kafka/outgoing-connection.ts';
 import { failureOf } from '../kafka-link.ts';
+import { DESCRIBE_QUORUM } from './kafka-leader.ts';
 
 /** Only brokers serve Produce. */
 const PRODUCE = 0;
@@ -37,6 +38,8 @@ async function problemAt(tls: ChannelTls, address: string, timeoutMs: number): P
       const todo = 'give the address of a listener in controller.listener.names';
       return new QuorateError('INVALID_ARGUMENT', `${address} is the port of a broker, not of a controller: ${todo}`);
     }
+    if (connection.program === 'kafka' && tls.user === null)
+      return await loginProblem(connection, address, abort.signal);
     if (connection.program !== 'quorate') return null;
     const todo = "it needs no shadow: use its own console, and 'quorate cluster health'";
     return new QuorateError('INVALID_ARGUMENT', `Quorate already runs at ${address}; ${todo}`);
@@ -48,5 +51,21 @@ async function problemAt(tls: ChannelTls, address: string, timeoutMs: number): P
   } finally {
     clearTimeout(timer);
     abort.abort();
+  }
+}
+
+/** A listener with SASL answers ApiVersions before the login, and closes the connection at any other request. */
+async function loginProblem(
+  connection: OutgoingConnection,
+  address: string,
+  timedOut: AbortSignal,
+): Promise<QuorateError | null> {
+  try {
+    await connection.request('DescribeQuorum', DESCRIBE_QUORUM);
+    return null;
+  } catch (thrown) {
+    if (timedOut.aborted || connection.isUsable) throw thrown;
+    const what = `${address} closes the connection, probably because it needs a login (SASL)`;
+    return new QuorateError('CLUSTER_AUTHORIZATION_FAILED', `${what}: give one with --command-config`);
   }
 }

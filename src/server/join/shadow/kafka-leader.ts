@@ -3,7 +3,7 @@ import { ERROR_NUMBERS, errorCodeOf, type Failure, failure } from '../../../base
 import { epoch, offset } from '../../../base/ids.ts';
 import { ZERO_UUID } from '../../../base/uuid.ts';
 import { addressText } from '../../../config/address.ts';
-import { CLUSTER_METADATA_TOPIC } from '../../../controller/topics/topic-name.ts';
+import { LOG_TOPIC } from '../../../net/kafka/follower/metadata-partition.ts';
 import type { ResponseBody } from '../../../net/kafka/wire/apis.ts';
 import type { Endpoint } from '../../../raft/membership/voters.ts';
 import type { QuorumDescription, ReplicaDescription } from '../../../schema/descriptions.ts';
@@ -11,7 +11,7 @@ import type { KafkaLink, KafkaVoter, LinkFailure } from '../follower/ports.ts';
 import type { FollowedView } from './followed-view.ts';
 
 const TIMEOUT_MS = 2_000;
-const REQUEST = { topics: [{ topicName: CLUSTER_METADATA_TOPIC, partitions: [{ partitionIndex: 0 }] }] };
+export const DESCRIBE_QUORUM = { topics: [{ topicName: LOG_TOPIC, partitions: [{ partitionIndex: 0 }] }] };
 
 type Response = ResponseBody<'DescribeQuorum'>;
 type Replica = Response['topics'][number]['partitions'][number]['currentVoters'][number];
@@ -65,7 +65,7 @@ export class KafkaLeader {
       return failure('NOT_CONTROLLER', `${this.#view.name} hears no leader of Kafka's controllers${why}`);
     }
     const result = await new Promise<{ readonly body: Response } | LinkFailure>((done) =>
-      this.#link.request(leader.address, 'DescribeQuorum', REQUEST, TIMEOUT_MS, done),
+      this.#link.request(leader.address, 'DescribeQuorum', DESCRIBE_QUORUM, TIMEOUT_MS, done),
     );
     return 'body' in result ? this.#read(result.body, leader) : notLeading(leader, result.message);
   }

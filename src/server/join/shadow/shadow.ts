@@ -94,7 +94,9 @@ export class Shadow {
     const addresses = voters.length > 0 ? voters.map(({ address }) => address) : this.#options.controllers;
     const runsQuorate = (address: Address): Promise<boolean> =>
       new Promise((resolve) =>
-        this.#link.probe(address, PROBE_TIMEOUT_MS, (found) => resolve('program' in found && found.program === 'quorate')),
+        this.#link.probe(address, PROBE_TIMEOUT_MS, (found) =>
+          resolve('program' in found && found.program === 'quorate'),
+        ),
       );
     return (await Promise.all(addresses.map(runsQuorate))).filter(Boolean).length >= majorityOf(addresses.length);
   }

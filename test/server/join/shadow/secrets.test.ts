@@ -39,7 +39,7 @@ test('a shadow shows no secret even to a reader who may do everything', async ()
   const { address, url } = await servedShadow(kafka);
   const paths = ['users', 'settings/brokers/101', 'brokers/101', 'log', 'snapshot'].map((path) => `/api/${path}`);
   const pages = await Promise.all([...paths, '/metrics'].map(async (path) => (await fetch(url + path)).text()));
-  const lines = ['users list', 'configs describe --broker 101 --all', 'watch --from-beginning', 'metadata dump'];
+  const lines = ['users list', 'configs describe --broker 101 --all', 'watch --from-beginning', 'watch'];
   const outcomes = await Promise.all(lines.map((line) => quorate(address, `${line} --json`)));
   const shown = JSON.stringify([pages, outcomes]);
   expect(shown).toContain('alice');
@@ -51,7 +51,12 @@ test('a shadow shows no secret even to a reader who may do everything', async ()
 
 test("a shadow closes a connection that fetches in Kafka's protocol", async () => {
   const { address } = await servedShadow(kafkaWithSecrets());
-  const request = new LogClient({ brokerId: 9, clusterId: 'test-cluster', fetchVersion: 17, maxBytes: 1e6 }).nextRequest();
+  const request = new LogClient({
+    brokerId: 9,
+    clusterId: 'test-cluster',
+    fetchVersion: 17,
+    maxBytes: 1e6,
+  }).nextRequest();
   const size = Buffer.alloc(4);
   size.writeInt32BE(request.length);
   const socket = connect({ host: '127.0.0.1', port: Number(address.split(':')[1]) });
