@@ -110,6 +110,11 @@ export class BrokerFollower {
     this.#stream = new FollowedStream(this.#service, this.#encoded, this, position, beyond, minSnapshotOffset);
   }
 
+  /** Whether the broker's log, which ends at `end`, is known to be a part of the stable log. */
+  isStableUpTo(end: number): boolean {
+    return this.#stream?.isInLog === true && this.#stream.next === end;
+  }
+
   /** The last request needs no response any more. The prepared batches are sent next time. */
   giveUp(): void {
     this.#stream?.giveUp();
@@ -141,6 +146,8 @@ class FollowedStream implements FollowSink {
   #offering = false;
   /** The next offset that the broker will request. */
   next: Offset;
+  /** Whether `next` is a position in this log. Until then, the broker may have records of other controllers. */
+  isInLog = false;
   readonly #brokerId: number;
   readonly #beyond: Offset | null;
   /** The end of the broker's log (invariant 3). */
@@ -184,6 +191,7 @@ class FollowedStream implements FollowSink {
   batches(batches: readonly Uint8Array[]): boolean {
     // There is no later snapshot yet: this request times out, and the next one tries again.
     if (this.#beyond !== null && this.snapshot === null) return this.#respondEmpty();
+    this.isInLog = true;
     for (const bytes of batches) this.#released.push(...this.#hold.push(bytes));
     // There is nothing to send yet: all batches belong to an open transaction, or there are none.
     if (this.#released.length === 0) return true;
@@ -208,6 +216,7 @@ class FollowedStream implements FollowSink {
   snapshotEnd(): boolean {
     this.snapshot?.end();
     this.#offering = false;
+    this.isInLog = true;
     this.next = this.snapshot?.id.offset ?? this.next;
     return false;
   }

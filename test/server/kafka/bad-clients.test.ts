@@ -8,12 +8,14 @@ import { encodeRequest } from '../../../src/net/kafka/wire/frames.ts';
 import { KafkaListener } from '../../../src/server/kafka/listener.ts';
 import { SmallCluster } from '../../engine/driver/small-cluster.ts';
 import { ownNode } from './own-node.ts';
+import { voteOf } from './quorum-requests.ts';
 
 const TIMEOUT_MS = 100;
 const VERSIONS = framed(
   encodeRequest('ApiVersions', 3, 1, 'test', { clientSoftwareName: 'a', clientSoftwareVersion: '1' }),
 );
 
+let cluster: SmallCluster;
 let server: Server;
 let listener: KafkaListener;
 let lines: string[];
@@ -24,8 +26,9 @@ beforeEach(async () => {
   vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
   lines = [];
   sockets = [];
+  cluster = new SmallCluster([1], []);
   listener = new KafkaListener({
-    service: new SmallCluster([1], []).driver(1),
+    service: cluster.driver(1),
     node: ownNode(),
     listenerName: 'CONTROLLER',
     maxRequestBytes: 1 << 30,
@@ -98,6 +101,13 @@ test.each([
   for (let i = 0; i < 5; i++) await closed(await client(bytes));
   expect(lines).toEqual([expect.stringContaining(why)]);
   await isServed(healthy);
+});
+
+test('logs each controller of Kafka that is left over once, with what to do', async () => {
+  cluster.until('a leader', () => cluster.leader !== null);
+  for (const id of [2, 2, 3, 2])
+    await once(await client(framed(encodeRequest('Vote', 1, 1, null, voteOf({ id, epoch: 0 })))), 'data');
+  expect(lines).toEqual([2, 3].map((id) => expect.stringMatching(`^node ${id} still runs Kafka.*adopt --rolling`)));
 });
 
 test('disconnects a client that never finishes a request, but not an idle one', async () => {

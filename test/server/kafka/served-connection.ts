@@ -24,6 +24,7 @@ export class ServedConnection {
     release: string,
     node: OwnNode = ownNode(),
     cacheBytes = 1_000_000,
+    more: Partial<Context> = {},
   ) {
     const encoded = CACHES.get(service) ?? new EncodedBatches(cacheBytes, turns, () => {});
     CACHES.set(service, encoded);
@@ -37,6 +38,7 @@ export class ServedConnection {
       follower: new BrokerFollower(service, encoded, 'kafka test'),
       refused: (message) => this.refusals.push(message),
       isOver: () => this.#isOver,
+      ...more,
     };
   }
 

@@ -2,7 +2,8 @@
  * Fetch: a Kafka broker follows the metadata log as with Kafka's own controllers. No response may make it exit:
  *
  * 1. The high watermark is the end of the sent batches. All of them are stable, so it never decreases, even if the
- *    leader changes.
+ *    leader changes. A broker whose position is not known to be in this log gets none: its last records may be ones that
+ *    Kafka's controllers sent but never committed, and it would apply them.
  * 2. A response never has a diverging epoch, INVALID_REQUEST for the partition, or CLUSTER_AUTHORIZATION_FAILED.
  * 3. A response never names a leader without its endpoint.
  * 4. A response names an epoch without a leader only if its connection has learned of a leader before. A node that was
@@ -157,7 +158,8 @@ function sendRecords(context: Context, fetch: PendingFetch, batches: readonly Ka
   if (!leadsFor(fetch, context.service.status())) fetch.respond(ERROR_NUMBERS.FENCED_LEADER_EPOCH);
   else if (rejectIfTooOld(context, Math.max(0, ...batches.map((batch) => batch.metadataVersion)))) fetch.disconnect();
   else {
-    const highWatermark = batches.at(-1)?.endOffset ?? fetch.partition.fetchOffset;
+    const { fetchOffset } = fetch.partition;
+    const highWatermark = batches.at(-1)?.endOffset ?? (context.follower.isStableUpTo(fetchOffset) ? fetchOffset : -1);
     fetch.respond(ERROR_NUMBERS.NONE, { highWatermark, records: concatenated(batches.map(({ bytes }) => bytes)) });
   }
 }
