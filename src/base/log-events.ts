@@ -70,6 +70,8 @@ export const LOG_EVENTS = {
     "A node still runs Kafka's controller, although Quorate has taken over: which, and what to do. Logged once for each node.",
   'kafka-listening': 'A port only for Kafka brokers accepts connections at this address.',
   'kafka-log': 'A line that the Kafka broker of this node has logged.',
+  'kafka-log-converted':
+    "At the take-over, the stand-in has converted Kafka's log: how long that took. The node never starts as a stand-in again.",
   'kafka-records-left-out':
     "Kafka brokers got empty records in place of some that Kafka's format cannot hold: which, and why.",
   'kafka-request-refused':
@@ -116,12 +118,20 @@ export const LOG_EVENTS = {
   'snapshot-transfer-failed': 'Receiving a snapshot failed. It is tried again.',
   'snapshot-unreadable':
     'A snapshot on disk cannot be read. It is not sent to others; if it is the newest one, a new one is taken.',
+  'stand-in-follows':
+    "The stand-in has caught up with a leader of Kafka's quorum. Logged once for each epoch, and after each interruption.",
+  'stand-in-has-no-leader':
+    "The stand-in follows no leader of Kafka's quorum: why, and what to do. Logged after 3 s, then every 30 s.",
+  'stand-in-started': 'The node has started as a stand-in for its Kafka controller: cluster, directory, address.',
   'state-hash-taken': "A hash of this controller's state was taken, to compare it with the others.",
   'states-agree-again': 'Controllers whose states differed hold the same state again.',
   'states-differ':
     'Controllers hold different states at the same offset. This must never happen: see docs/disaster.md, "A controller whose state differs".',
   'stranger-refused':
     'A message from another process was rejected: it belongs to another cluster or voter, or is not possible. Logged once for each.',
+  'take-over-blocked': "The stand-in would not take over if Kafka's last controller stopped: why, and what to do.",
+  'take-over-started': "The stand-in has left Kafka's quorum, and becomes Quorate's controller: why.",
+  'take-over-unblocked': 'Nothing prevents the take-over any more.',
   'tls-handshake-failed': 'The TLS handshake with a client failed. Logged once for each address and reason.',
   'topics-created': 'Topics were created: which, by whom, and from where.',
   'topics-deleted': 'Topics were deleted: which, by whom, and from where.',

@@ -6,6 +6,8 @@ import type { LogLevel } from '../base/log.ts';
 import type { Random } from '../base/random.ts';
 import type { ServingProbe } from '../client/is-serving.ts';
 import type { BrokerThread } from '../server/brokers/broker-thread.ts';
+import type { VoterQuery, VoterResponse } from '../server/join/stand-in/ask-voters.ts';
+import type { StandInOptions } from '../server/join/stand-in/start-stand-in.ts';
 import type { NodeLogger } from '../server/node/logger.ts';
 import type { RunningController as NodeController, StartOptions } from '../server/node/start-controller.ts';
 import type { Admin, OpenAdminOptions } from './connection/admin.ts';
@@ -48,6 +50,10 @@ export interface CliIo {
    */
   onParent(parent: { gone(): void; onLine(line: string): void }): void;
   startController(options: StartOptions): Promise<RunningController>;
+  /** Starts a stand-in for Kafka's controller, which later becomes a controller. */
+  startStandIn(options: StandInOptions): Promise<RunningController>;
+  /** Asks Kafka's controllers whether they accept this node. */
+  askVoters(query: VoterQuery): Promise<readonly VoterResponse[]>;
   /**
    * Aborted when the user stops the program (Ctrl-C, SIGTERM, SIGHUP without nohup). A second signal ends the process
    * at once.

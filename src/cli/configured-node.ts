@@ -11,6 +11,7 @@ import { nodeConfig } from '../config/node-config.ts';
 import type { CliIo } from './cli-io.ts';
 import { usageError } from './errors.ts';
 import { argument, gather, type NodeOptions, option } from './options.ts';
+import { localLayout, type NodeLayout } from './server/node-layout.ts';
 
 /** As on the command line of Kafka's start script. */
 export const CONFIG_FILE = argument('[file]', 'server.properties or cluster.yaml; the same as -c');
@@ -37,10 +38,17 @@ export type ConfiguredNode = Source & {
   readonly nodeId: number;
   /** The cluster that the configuration names; null: none. */
   readonly clusterId: string | null;
+  /** The first directory of a broker that the configuration has, but that is left out because it is not started. */
+  readonly home?: string;
 } & (
     | { readonly controller: NodeConfig; readonly broker: NodeBroker | null }
     | { readonly controller: null; readonly broker: NodeBroker }
   );
+
+/** The files of a node that has a controller. */
+export function layoutOf({ broker, home }: ConfiguredNode, controller: NodeConfig): NodeLayout {
+  return localLayout(controller, home === undefined ? broker : { dirs: [home] });
+}
 
 /** Puts the argument CONFIG_FILE in the place of -c. */
 export function withFile<Options extends ConfigOptions>(options: Options, named: string | undefined): Options {

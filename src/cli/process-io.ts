@@ -48,6 +48,8 @@ export function processIo(): CliIo {
       process.stdin.once('end', gone).once('error', gone);
     },
     startController: async (options) => (await import('../server/node/start-controller.ts')).startController(options),
+    startStandIn: async (options) => (await import('../server/join/stand-in/start-stand-in.ts')).startStandIn(options),
+    askVoters: async (query) => (await import('../server/join/stand-in/ask-voters.ts')).askVoters(query),
     // Created only when a command uses it. Other commands end at once after Ctrl-C.
     get interrupted() {
       signal ??= interruptSignal();

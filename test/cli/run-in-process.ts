@@ -19,6 +19,8 @@ export interface RunEnvironment {
   readonly openBrokers?: CliIo['openBrokers'];
   readonly isServing?: (query: ServingProbe) => Promise<boolean>;
   readonly startController?: (config: NodeConfig) => Promise<RunningController>;
+  readonly startStandIn?: CliIo['startStandIn'];
+  readonly askVoters?: CliIo['askVoters'];
   readonly interrupted?: AbortSignal;
   readonly seed?: number;
   /** What the user answers at the terminal. By default there is no terminal. */
@@ -72,6 +74,8 @@ export async function run(args: readonly string[], environment: RunEnvironment =
     onParent: () => undefined,
     startController: ({ config }) =>
       environment.startController?.(config) ?? Promise.reject(new Error('no controller in this test')),
+    startStandIn: environment.startStandIn ?? (() => Promise.reject(new Error('no stand-in in this test'))),
+    askVoters: environment.askVoters ?? (async () => []),
     interrupted: environment.interrupted ?? new AbortController().signal,
   };
   const exitCode = await runCli(args, io);

@@ -9,10 +9,11 @@ import { readFormatted } from '../../engine/storage/format.ts';
 import { LOG_DIRECTORY, QUORUM_STATE } from '../../engine/storage/layout.ts';
 import { NodeDisk, statIfThere } from '../../engine/storage/node-disk.ts';
 import { loadQuorumState } from '../../engine/storage/quorum-state-file.ts';
-import type { ConfiguredNode, NodeBroker } from '../configured-node.ts';
+import { type ConfiguredNode, layoutOf, type NodeBroker } from '../configured-node.ts';
 import { isDirectory } from '../new-file.ts';
 import { kafkaMetadataIn } from '../server/adopt-node.ts';
-import { LocalFiles } from '../server/file-tree.ts';
+import { KAFKA_FOLDER, type NodeLayout } from '../server/node-layout.ts';
+import { refuseStandIn, standInIdentity } from '../server/stand-in-files.ts';
 import { type BrokerDirectory, readBrokerDirectories, refuseKafkaMetadata } from '../storage/broker-directories.ts';
 import { checkIdentity, checkWritable, formatCommand, readIdentity } from '../storage/format-node.ts';
 import { type Finding, ok, orProblem, problem, warning } from './doctor-finding.ts';
@@ -27,7 +28,9 @@ const BROKER_FOLDER = /^(.+-\d+(\.\S+-(delete|future|stray))?|remote-log-index-c
 export function checkDirectories(node: ConfiguredNode, rules: CheckRules): readonly Finding[] {
   const { controller, broker } = node;
   const ofController =
-    controller === null ? [] : checkController({ ...controller, clusterId: node.clusterId }, broker, rules);
+    controller === null
+      ? []
+      : checkController({ ...controller, clusterId: node.clusterId }, layoutOf(node, controller), broker, rules);
   if (broker === null) return ofController;
   // One command formats both, so the advice is given once.
   const isAdvised = ofController.some(({ status }) => status === 'problem');
@@ -48,17 +51,29 @@ export function clusterIdIn(controller: NodeConfig | null): string | null {
   return identity === null || identity instanceof QuorateError ? null : identity.clusterId;
 }
 
-function checkController(config: NodeConfig, broker: NodeBroker | null, rules: CheckRules): readonly Finding[] {
+function checkController(
+  config: NodeConfig,
+  layout: NodeLayout,
+  broker: NodeBroker | null,
+  rules: CheckRules,
+): readonly Finding[] {
   const { dir } = config;
   const unusable = directoryProblem(dir);
   if (unusable !== null) return [unusable];
   return orProblem('format', () => {
-    const home = broker?.dirs[0] ?? dir;
-    const isKafkas = (): boolean => kafkaMetadataIn({ files: new LocalFiles(), home, dir }) !== null;
+    const { home } = layout;
+    const standIn = standInIdentity(layout);
+    if (standIn !== null) {
+      checkIdentity(standIn, { ...config, dir: join(dir, KAFKA_FOLDER) });
+      checkWritable(home, 'write to');
+      return [ok('format', `a stand-in for Kafka's controller ${standIn.nodeId} of cluster ${standIn.clusterId}`)];
+    }
+    const isKafkas = (): boolean => kafkaMetadataIn(layout) !== null;
     if (rules.runBy === 'kafka' || (rules.runBy === 'either' && isKafkas())) {
       checkWritable(home, 'write to');
       return [ok('format', `${home} has not been adopted yet: run \`quorate adopt\``)];
     }
+    refuseStandIn(layout, config.file);
     if (broker !== null) refuseKafkaMetadata(broker, dir, config.file);
     const exists = existsSync(dir);
     const usable = exists ? [ok('directory', `${dir} exists and is writable`)] : [];

@@ -50,7 +50,7 @@ export function readCommittedKafkaMetadata(disk: DiskReader): ReplayedLog {
 export interface KafkaLogParts {
   /** Committed records, which become the first snapshot. */
   readonly base: ReplayedLog;
-  /** The whole log. Its state may be that of `base`, if that has any metadata. */
+  /** The whole log. Its state may be that of `base`, if that has the same feature levels. */
   readonly found: KafkaMetadata;
 }
 
@@ -68,6 +68,8 @@ export function splitKafkaLog(disk: DiskReader, committed: ReplayedLog | null, m
     checkNoGap(end.offset, batch);
     end = { offset: offset(batch.endOffset), epoch: epoch(batch.epoch) };
     if (batch.control) voters = votersOf(batch.records) ?? voters;
+    else if (batch.records.some(({ name }) => name === 'FeatureLevelRecord'))
+      return { base: committed, found: readKafkaMetadata(disk, mayBeNew) };
   }
   const { clusterId, nodeId } = identity;
   return { base: committed, found: { ...committed, clusterId, nodeId, end, voters } };

@@ -1,11 +1,15 @@
 /** `quorate controller`: runs one controller until it is stopped. */
 
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
 import { InvalidArgumentError } from '@commander-js/extra-typings';
 import { QuorateError } from '../../base/error.ts';
 import { ADDRESS_ALLOWED, type Address, parseAddress } from '../../config/address.ts';
 import type { NodeConfig } from '../../config/config.ts';
 import { hostEnvironmentOf } from '../../config/host-environment.ts';
 import { loadKafkaBroker } from '../../config/kafka/kafka-broker.ts';
+import { BOOTSTRAP_CHECKPOINT } from '../../engine/storage/layout.ts';
+import type { StandInOptions } from '../../server/join/stand-in/start-stand-in.ts';
 import type { NodeLogger } from '../../server/node/logger.ts';
 import { ServiceManager } from '../../server/node/service-manager.ts';
 import type { StartOptions } from '../../server/node/start-controller.ts';
@@ -15,7 +19,10 @@ import { type OptionsOf, runs } from '../command.ts';
 import { CONFIG_FILE, type ConfiguredNode, OVERRIDE, withFile } from '../configured-node.ts';
 import { option } from '../options.ts';
 import { readNode } from '../read-config.ts';
+import { localLayout, type NodeLayout } from '../server/node-layout.ts';
 import { FIRST_START, prepareNode } from '../server/prepare-node.ts';
+import { isStandIn } from '../server/stand-in-files.ts';
+import { standInSteps } from '../server/stand-in-start.ts';
 import { refuseKafkaMetadata } from '../storage/broker-directories.ts';
 import { isFormatted } from '../storage/format-node.ts';
 
@@ -34,6 +41,8 @@ export interface LocalBroker {
 
 export interface RunOptions {
   readonly exitWithParent?: boolean;
+  /** The node's files decide whether it starts as a stand-in. */
+  readonly layout: NodeLayout;
   /** Called once the controller serves. The broker is stopped first, while the controller still responds to it. */
   startBroker?(node: {
     readonly logger: NodeLogger;
@@ -81,16 +90,23 @@ async function run(context: CliContext, given: OptionsOf<typeof CONTROLLER>, nam
   const controller = { ...written, http: options.http ?? written.http };
   const { file, dir, nodeId, clusterId } = controller;
   const around = hostEnvironmentOf(options);
-  const broker = isFormatted(dir) ? null : loadKafkaBroker(options.config, around);
-  if (broker !== null) refuseKafkaMetadata(broker, dir, file);
-  await prepareNode(io, options, { file, around, warnings: [], nodeId, clusterId, controller, broker: null });
-  return runController(context, controller, { exitWithParent: options.exitWithParent === true });
+  const isComplete = isFormatted(dir) && existsSync(join(dir, BOOTSTRAP_CHECKPOINT));
+  const broker = isComplete ? null : loadKafkaBroker(options.config, around);
+  const layout = localLayout(controller, broker);
+  if (broker !== null && !isStandIn(layout)) refuseKafkaMetadata(broker, dir, file);
+  const node = { file, around, warnings: [], nodeId, clusterId, controller, broker: null };
+  await prepareNode(io, options, isStandIn(layout) ? { ...node, home: layout.home } : node);
+  return runController(context, controller, { layout, exitWithParent: options.exitWithParent === true });
 }
 
 /** null: the controller was stopped while it waited for disk space. */
-async function startUnlessInterrupted(io: CliIo, options: StartOptions): Promise<RunningController | null> {
+async function startUnlessInterrupted(
+  io: CliIo,
+  options: StartOptions,
+  standIn: Omit<StandInOptions, keyof StartOptions> | null,
+): Promise<RunningController | null> {
   try {
-    return await io.startController(options);
+    return await (standIn === null ? io.startController(options) : io.startStandIn({ ...options, ...standIn }));
   } catch (thrown) {
     if (!(thrown instanceof QuorateError && thrown.code === 'SHUTTING_DOWN')) throw thrown;
     options.logger.log('info', 'process-stopped', { exitCode: 0, reason: thrown.message });
@@ -106,11 +122,14 @@ export async function runController(context: CliContext, config: NodeConfig, opt
   let broker: LocalBroker | null = null;
   const brokerProblem = (): string | null => (broker === null ? 'the broker is starting' : broker.problem());
   const probes = options.startBroker === undefined ? {} : { brokerProblem };
-  const controller = await startUnlessInterrupted(io, { config, logger, interrupted, ...probes });
-  if (controller === null) return;
   const manager = new ServiceManager((level, event, detail) => logger.log(level, event, detail));
+  const onReady = options.startBroker === undefined ? () => manager.ready() : () => {};
+  const standIn = isStandIn(options.layout) ? { ...standInSteps(io, config, options.layout), onReady } : null;
+  const controller = await startUnlessInterrupted(io, { config, logger, interrupted, ...probes }, standIn);
+  if (controller === null) return;
   broker = options.startBroker?.({ logger, controller, onChange: (problem) => manager.update(problem) }) ?? null;
-  if (broker === null) manager.ready();
+  // A controller cannot wait for a leader, because it may be needed to elect one. A stand-in joins a running quorum.
+  if (standIn === null) onReady();
   const stop = (reason: string): void => {
     manager.stopping();
     stopBoth(broker, controller, reason).catch((thrown: unknown) => {

@@ -18,6 +18,8 @@ import { stateError, usageError } from '../errors.ts';
 import { idNumber, option } from '../options.ts';
 import { readNode } from '../read-config.ts';
 import { restoredPartitionsText, TRUST_ISR } from '../restored-partitions.ts';
+import { localLayout } from '../server/node-layout.ts';
+import { refuseStandIn } from '../server/stand-in-files.ts';
 import { ALLOW_OLDER, checkLocalBroker } from '../snapshot/local-broker.ts';
 import { checkIdentity, inDirectory, readIdentity } from '../storage/format-node.ts';
 import { restoredJobText } from '../unfinished-moves.ts';
@@ -36,6 +38,8 @@ export async function recover({ io, print }: CliContext, options: OptionsOf<type
   if ((options.dryRun === true) === (options.acceptDataLoss === true))
     throw usageError('give --dry-run to see what may be lost, or --accept-data-loss to do it');
   const node = readNode(io, options);
+  const broker = loadKafkaBroker(options.config);
+  refuseStandIn(localLayout(node, broker), node.file);
   const identity = readIdentity(node.dir);
   if (identity === null) throw stateError(`${node.dir} is not formatted: nothing to recover`);
   checkIdentity(identity, node);
@@ -49,7 +53,7 @@ export async function recover({ io, print }: CliContext, options: OptionsOf<type
     });
     const { metaProperties, end, state } = plan.found;
     const survivor = { name: node.dir, clusterId: metaProperties.clusterId, end, state, mustBeNewest: false };
-    checkLocalBroker(io, loadKafkaBroker(options.config), survivor, options);
+    checkLocalBroker(io, broker, survivor, options);
     const done = options.acceptDataLoss === true;
     if (done) {
       const what = `Controller ${node.nodeId} will be the only voter, with the log in ${node.dir}`;

@@ -1,38 +1,35 @@
 /** `quorate adopt`: moves a node from Kafka's own controller to Quorate's. Its broker keeps its data. */
 import { join } from 'node:path';
-import { shellWord } from '../../base/shell-word.ts';
-import { ENVIRONMENT } from '../../config/environment/environment-source.ts';
-import { holderOf, javaHolderOf } from '../../engine/storage/directory-lock.ts';
 import { readBesideKafka } from '../../server/join/follower/kafka-log.ts';
 import type { CliContext } from '../cli-context.ts';
+import type { CliIo } from '../cli-io.ts';
 import { type OptionsOf, runs } from '../command.ts';
 import { OVERRIDE, readConfiguredNode } from '../configured-node.ts';
 import { confirm, YES } from '../confirm.ts';
 import { requireStartable } from '../doctor/check-node.ts';
-import { stateError, usageError } from '../errors.ts';
+import { usageError } from '../errors.ts';
 import { type AdoptedNode, isFetchedFromQuorate } from '../migration/kafka-adoption.ts';
 import type { KafkaMetadata } from '../migration/kafka-metadata.ts';
 import { argument, option } from '../options.ts';
-import { brokerHolder } from '../storage/broker-directories.ts';
-import { checkIdentity, checkNotHeld, inDirectory } from '../storage/format-node.ts';
+import { checkIdentity, inDirectory, whileLocked } from '../storage/format-node.ts';
 import { nodeLines } from '../storage/state-text.ts';
-import {
-  adoptNode,
-  bootstrapFor,
-  hasQuorateController,
-  isUnusedHandBack,
-  kafkaMetadataIn,
-  readAdoptable,
-} from './adopt-node.ts';
-import { exists, LocalFiles } from './file-tree.ts';
+import { adoptNode, bootstrapFor, hasQuorateController, isUnusedHandBack, readAdoptable } from './adopt-node.ts';
+import { adoptRolling } from './adopt-rolling.ts';
+import { askOtherVoters, checkStopped, findSource, kafkaPid, serverCommand, type Target } from './adopted-target.ts';
+import { exists } from './file-tree.ts';
 import { handBack } from './hand-back.ts';
-import { guardState, refuseInterruptedMove } from './kafka-guard.ts';
+import { adoptCommand, guardState, refuseInterruptedMove } from './kafka-guard.ts';
 import { movedMetricsLines } from './moved-metrics.ts';
-import { hasIdentity, KAFKA_FOLDER, kafkaLogOf, type NodeLayout } from './node-layout.ts';
+import { KAFKA_FOLDER, localLayout, type NodeLayout } from './node-layout.ts';
+import { hasStandInGuard, isStandIn } from './stand-in-files.ts';
 
 const ADOPT = [
   YES,
   argument('[file]', "the node's server.properties; default: -c, or the variables of Kafka's images"),
+  option(
+    '--rolling',
+    "move one node at a time: it stands in for Kafka's controller until the last one stops",
+  ).conflicts('back'),
   option('--back', "hand the node back to Kafka's own controller"),
   option('--dry-run', 'read and check everything, write nothing; Kafka may be running'),
   OVERRIDE,
@@ -47,25 +44,27 @@ async function adopt(context: CliContext, options: OptionsOf<typeof ADOPT>, name
   const { file, controller: node, broker } = configured;
   if (node === null)
     throw usageError(`${file} has only a broker, which needs no move: it works with either controller`);
-  const layout = { files: new LocalFiles(), home: broker?.dirs[0] ?? node.dir, dir: node.dir };
-  if (options.back === true) return handBack(context, options, { node, broker, layout, file });
-  refuseInterruptedMove(layout, file, 'adopting');
-  const { home, dir } = layout;
-  const kafkaPid = (): number | null => (broker === null ? javaHolderOf(home) : (brokerHolder(broker)?.pid ?? null));
-  const checkStopped = (): void => checkNotHeld(home, kafkaPid() ?? holderOf(dir), 'stop Kafka on this node first');
-  const adoption = { node, random: io.random, wallMs: io.wallMs(), checkStopped };
+  const layout = localLayout(node, broker);
+  const target = { node, broker, layout, file };
+  if (options.back === true) return handBack(context, options, target);
+  const isRolling = options.rolling === true;
+  if (!isRolling || !hasStandInGuard(layout)) refuseInterruptedMove(layout, file, 'adopting');
+  const { dir } = layout;
+  const adoption = { node, random: io.random, wallMs: io.wallMs(), checkStopped: () => checkStopped(target) };
   const dryRun = options.dryRun === true;
   const kept = join(dir, KAFKA_FOLDER);
-  const start = `Do the same on the other nodes, then start each of them: quorate server${file === ENVIRONMENT ? '' : ` -c ${shellWord(file)}`}`;
+  const others = isRolling ? 'Start this node' : 'Do the same on the other nodes, then start each of them';
+  const start = `${others}: ${serverCommand(file)}`;
   if (hasQuorateController(layout) && (guardState(layout) === 'adopting' || exists(layout.files, kept))) {
     if (!dryRun) adoptNode(layout, adoption);
     const data = { nodeId: node.nodeId, dir, kept, alreadyAdopted: true, dryRun };
     print(data, () => [`Node ${node.nodeId} is already adopted.`, start]);
     return;
   }
+  if (isRolling) return adoptRolling(context, options, target, configured);
   const source = findSource(layout);
-  const runningPid = dryRun ? kafkaPid() : null;
-  if (runningPid === null) checkStopped();
+  const runningPid = dryRun ? kafkaPid(target) : null;
+  if (runningPid === null) checkStopped(target);
   const { found, notes } = dryRun
     ? readBesideKafka(() => inspect(layout, source, node))
     : inspect(layout, source, node);
@@ -73,7 +72,7 @@ async function adopt(context: CliContext, options: OptionsOf<typeof ADOPT>, name
   checkIdentity(found, { ...node, dir: source });
   await requireStartable(io, { ...configured, clusterId }, 'adopt');
   const metrics = movedMetricsLines(node, broker !== null);
-  const lines = [...nodeLines(node.nodeId, clusterId, found), ...notes];
+  const lines = [...nodeLines(node.nodeId, clusterId, found), ...notes, ...(await leaderNotes(io, target, found))];
   const data = { nodeId: node.nodeId, clusterId, endOffset: end.offset, epoch: end.epoch, dir, kept, dryRun };
   if (dryRun) {
     print({ ...data, kafkaRuns: runningPid !== null }, () => [
@@ -87,13 +86,29 @@ async function adopt(context: CliContext, options: OptionsOf<typeof ADOPT>, name
     return;
   }
   await confirm(io, options, `${lines.join(' ')} Quorate's controller takes it over`);
-  adoptNode(layout, adoption);
+  // A service manager may start a stand-in at any moment, which would go on writing the log.
+  if (isStandIn(layout)) whileLocked(dir, () => adoptNode(layout, adoption));
+  else adoptNode(layout, adoption);
   print(data, () => [
     ...lines,
     `Quorate's controller continues with this metadata in ${dir}. Kafka's own files are kept in ${kept}.`,
     ...metrics,
     start,
   ]);
+}
+
+/** Only a hint depends on the responses. */
+const VOTERS_TIMEOUT_MS = 1_000;
+
+/** Points to the rolling move if another of Kafka's controllers still leads. */
+async function leaderNotes(io: CliIo, { node, layout, file }: Target, found: KafkaMetadata): Promise<string[]> {
+  const responses = await askOtherVoters(io, node, found, VOTERS_TIMEOUT_MS);
+  const leaderIds = responses.flatMap((each) => (each.kind === 'accepted' ? (each.leaderId ?? []) : []));
+  if (leaderIds.length === 0) return [];
+  const what = `Kafka's quorum still has a leader (node ${leaderIds[0]}), and an adopted node takes no part in it.`;
+  if (isStandIn(layout))
+    return [what, 'As a stand-in, this node takes over by itself when the last Kafka controller stops.'];
+  return [what, `To move one node at a time while the cluster runs, use \`${adoptCommand(file, '--rolling')}\`.`];
 }
 
 const UNUSED_HAND_BACK =
@@ -118,20 +133,4 @@ function inspect(layout: NodeLayout, source: string, node: AdoptedNode): Inspect
     if (found.end.offset === 0) return { found, notes: [NO_METADATA] };
     return { found, notes: isFetchedFromQuorate(disk, found) ? [FETCHED_FROM_QUORATE] : [] };
   });
-}
-
-/** The directory to adopt. Throws if there is none, or more than one. */
-function findSource(layout: NodeLayout): string {
-  const { files, home, dir } = layout;
-  const source = kafkaMetadataIn(layout);
-  if (source === null) {
-    const what = `${home} has no metadata of Kafka's own controller`;
-    throw stateError(`${what}: there is nothing to adopt. A new node begins with \`quorate storage format\``);
-  }
-  const canKafkaStart = guardState(layout) === null && hasIdentity(files, home) && exists(files, kafkaLogOf(layout));
-  if (home === dir && source !== home && canKafkaStart) {
-    const what = `both ${home} and ${source} have a log of Kafka's controller`;
-    throw stateError(`${what}. Move away the one that your cluster does not use`);
-  }
-  return source;
 }

@@ -96,6 +96,8 @@ export interface AdoptionContext {
   readonly checkStopped: () => void;
   /** What a stand-in has applied of Kafka's log. Without it, the log is replayed from the newest snapshot. */
   readonly committed?: ReplayedLog | null;
+  /** Throws if Quorate cannot go on with the metadata. For a log that has grown since it was checked. */
+  readonly check?: (found: KafkaMetadata) => void;
 }
 
 /** Does the steps that are still missing. The node must have something to adopt, or be adopted already. */
@@ -142,6 +144,7 @@ function writeController(layout: NodeLayout, staging: string, context: AdoptionC
   const { files, home, dir } = layout;
   const [kafka, staged] = [subDisk(files, join(dir, KAFKA_FOLDER)), subDisk(files, staging)];
   const { found, base } = splitKafkaLog(kafka, committed, home === dir);
+  context.check?.(found);
   if (!isUnusedHandBack(layout, kafka, found)) {
     const options = { directoryId: newDirectoryId(random), wallMs, base, bootstrap: bootstrapFor(layout, found) };
     formatDirectory(staged, adoptionRequest(kafka, found, node, options));

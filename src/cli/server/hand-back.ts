@@ -1,9 +1,5 @@
 /** `quorate adopt --back`: moves a node back to Kafka's own controller. Its broker keeps its data. */
 import { join } from 'node:path';
-import { shellWord } from '../../base/shell-word.ts';
-import type { NodeConfig } from '../../config/config.ts';
-import { ENVIRONMENT } from '../../config/environment/environment-source.ts';
-import type { KafkaBroker } from '../../config/kafka/kafka-broker.ts';
 import { holderOf, lockDirectory } from '../../engine/storage/directory-lock.ts';
 import type { CliContext } from '../cli-context.ts';
 import type { OptionsOf } from '../command.ts';
@@ -12,26 +8,59 @@ import { stateError, usageError } from '../errors.ts';
 import type { DRY_RUN } from '../options.ts';
 import { refuseRestoredPartitions } from '../restored-partitions.ts';
 import { brokerHolder } from '../storage/broker-directories.ts';
-import { checkNotHeld, checkWritable, inDirectory } from '../storage/format-node.ts';
+import { checkNotHeld, checkWritable, inDirectory, whileLocked } from '../storage/format-node.ts';
 import { nodeLines } from '../storage/state-text.ts';
 import { unfinishedMoveWarnings } from '../unfinished-moves.ts';
+import { checkStopped, kafkaCommand, type Target } from './adopted-target.ts';
 import { handBackNode, isHandedBack, planHandBack, quorateFilesIn } from './hand-back-node.ts';
-import { refuseInterruptedMove } from './kafka-guard.ts';
-import { flushLayout, type NodeLayout, QUORATE_FOLDER } from './node-layout.ts';
-
-interface Target {
-  readonly node: NodeConfig;
-  readonly broker: KafkaBroker | null;
-  readonly layout: NodeLayout;
-  readonly file: string;
-}
+import { adoptCommand, refuseInterruptedMove } from './kafka-guard.ts';
+import { flushLayout, QUORATE_FOLDER } from './node-layout.ts';
+import { handBackStandIn, hasStandInGuard, wasStandIn } from './stand-in-files.ts';
 
 const RESTORES_KAFKA_LOG =
   "No Quorate leader has written to this node since it was adopted, so Kafka's controller gets its own log back.";
 
-export async function handBack(
+type HandBackOptions = OptionsOf<[typeof YES, typeof DRY_RUN]>;
+
+export function handBack(context: CliContext, options: HandBackOptions, target: Target): Promise<void> {
+  const { layout } = target;
+  return (hasStandInGuard(layout) || wasStandIn(layout) ? fromStandIn : fromController)(context, options, target);
+}
+
+/** Kafka's files were never converted, so the other nodes need not stop. */
+async function fromStandIn({ io, print }: CliContext, options: HandBackOptions, target: Target): Promise<void> {
+  const { node, layout, file } = target;
+  const { home, dir } = layout;
+  const { nodeId } = node;
+  const dryRun = options.dryRun === true;
+  const data = { nodeId, dir: home, wasStandIn: true, dryRun };
+  const next = [
+    `Start this node: ${kafkaCommand(file)}`,
+    `Before you stop another node, wait for: ${adoptCommand(file, '--status')} --wait`,
+  ];
+  if (wasStandIn(layout)) {
+    flushLayout(layout);
+    print({ ...data, alreadyHandedBack: true }, () => [`Node ${nodeId} is already handed back.`, ...next]);
+    return;
+  }
+  checkStopped(target);
+  checkWritable(home, 'write to');
+  if (dryRun) {
+    print(data, () => [`Node ${nodeId} is a stand-in. Kafka's own controller would continue with its log in ${home}.`]);
+    return;
+  }
+  await confirm(io, options, `Node ${nodeId} is a stand-in. Kafka's own controller takes its place again`);
+  whileLocked(dir, () => {
+    checkStopped(target);
+    if (!hasStandInGuard(layout)) throw stateError(`node ${nodeId} has taken over meanwhile. Nothing was changed`);
+    handBackStandIn(layout);
+  });
+  print(data, () => [`Kafka's own controller continues with the stand-in's log in ${home}.`, ...next]);
+}
+
+async function fromController(
   { io, print }: CliContext,
-  options: OptionsOf<[typeof YES, typeof DRY_RUN]>,
+  options: HandBackOptions,
   { node, broker, layout, file }: Target,
 ): Promise<void> {
   if (broker === null) {
@@ -43,7 +72,7 @@ export async function handBack(
   const { nodeId } = node;
   const dryRun = options.dryRun === true;
   const kept = join(dir, QUORATE_FOLDER);
-  const start = `Do the same on the other nodes, then start each of them: ${file === ENVIRONMENT ? "Kafka's image" : `kafka-server-start.sh ${shellWord(file)}`}`;
+  const start = `Do the same on the other nodes, then start each of them: ${kafkaCommand(file)}`;
   if (isHandedBack(layout)) {
     flushLayout(layout);
     const data = { nodeId, dir: home, kept, alreadyHandedBack: true, dryRun };
@@ -52,9 +81,9 @@ export async function handBack(
   }
   const source = quorateFilesIn(layout);
   if (source === null) throw stateError(`${dir} has no Quorate controller: there is nothing to hand back`);
-  const checkStopped = (controller: number | null): void =>
+  const checkUnused = (controller: number | null): void =>
     checkNotHeld(home, controller ?? brokerHolder(broker)?.pid ?? null, 'stop this node first');
-  checkStopped(holderOf(dir));
+  checkUnused(holderOf(dir));
   const { found, restoresKafkaLog } = inDirectory(source, () => planHandBack(layout, source));
   refuseRestoredPartitions(found.state);
   for (const warning of unfinishedMoveWarnings(found.state)) io.err(warning);
@@ -74,7 +103,7 @@ export async function handBack(
   // A service manager may start the node at any moment.
   const lock = lockDirectory(source);
   try {
-    checkStopped(null);
+    checkUnused(null);
     const leftOut = handBackNode(layout, { ...node, hasVoters: broker.hasVoters });
     print({ ...data, leftOut }, () => [
       ...lines,

@@ -1,8 +1,9 @@
 /** The places of a node's files before, during and after a move between Kafka's controller and Quorate's. */
 import { join } from 'node:path';
+import type { KafkaBroker } from '../../config/kafka/kafka-broker.ts';
 import { LOG_DIRECTORY, META_PROPERTIES } from '../../engine/storage/layout.ts';
 import { BROKER_COPY_FOLDER } from '../../server/join/follower/kafka-log.ts';
-import { type FileTree, flushFolders } from './file-tree.ts';
+import { type FileTree, flushFolders, LocalFiles } from './file-tree.ts';
 
 /** The file that this program writes for a broker at each start. */
 export const BROKER_PROPERTIES = 'broker.properties';
@@ -21,6 +22,11 @@ export interface NodeLayout {
   readonly home: string;
   /** The directory of Quorate's controller. On a node without a broker it is `home`. */
   readonly dir: string;
+}
+
+/** The files of a node on this machine. `broker` null: it has none. */
+export function localLayout({ dir }: { readonly dir: string }, broker: Pick<KafkaBroker, 'dirs'> | null): NodeLayout {
+  return { files: new LocalFiles(), home: broker?.dirs[0] ?? dir, dir };
 }
 
 /** The log of Kafka's controller, where Kafka looks for it. */

@@ -3,7 +3,7 @@ import type { NodeConfig } from '../../config/config.ts';
 import { DEFAULT_CLUSTER_ID, isImageConfiguration } from '../../config/kafka/image-variables.ts';
 import type { CliIo } from '../cli-io.ts';
 import type { OptionsOf } from '../command.ts';
-import type { ConfiguredNode } from '../configured-node.ts';
+import { type ConfiguredNode, layoutOf } from '../configured-node.ts';
 import { clusterIdIn } from '../doctor/check-directories.ts';
 import { requireStartable } from '../doctor/check-node.ts';
 import { stateError, usageError } from '../errors.ts';
@@ -13,6 +13,7 @@ import { formatNode, isFormatted } from '../storage/format-node.ts';
 import { FIRST_VOTERS, JOINS_LATER, warnOfClusterId } from '../storage/format-plan.ts';
 import { planNewNode } from '../storage/new-node.ts';
 import { refuseSecondQuorum } from '../storage/second-quorum.ts';
+import { isStandIn } from './stand-in-files.ts';
 
 export const FIRST_START = [
   NODE,
@@ -30,7 +31,8 @@ export async function prepareNode(io: CliIo, options: FirstStartOptions, configu
   await requireStartable(io, node, options.formatIfEmpty === true ? 'formatAndStart' : 'start');
   if (options.formatIfEmpty !== true) return;
   const { controller, broker } = node;
-  if (controller !== null && !isFormatted(controller.dir)) await formatController(io, options, node, controller);
+  if (controller !== null && !isFormatted(controller.dir) && !isStandIn(layoutOf(node, controller)))
+    await formatController(io, options, node, controller);
   if (broker === null) return;
   const directories = readBrokerDirectories(broker, null);
   const [own] = directories.flatMap((each) => (each.kind === 'formatted' ? [each.identity.clusterId] : []));

@@ -8,6 +8,8 @@ import { QuorateError } from '../../base/error.ts';
 import { addressText } from '../../config/address.ts';
 import type { NodeConfig } from '../../config/config.ts';
 import { configFlag } from '../../config/environment/environment-source.ts';
+import { type KafkaBroker, withOnlyController } from '../../config/kafka/kafka-broker.ts';
+import { idForBroker } from '../../net/kafka/log/control-records.ts';
 import { serveBrokerProbes } from '../../server/node/broker-probes.ts';
 import { ServiceManager } from '../../server/node/service-manager.ts';
 import type { CliContext } from '../cli-context.ts';
@@ -20,11 +22,12 @@ import { brokerDirectoryIds, brokerHolder } from '../storage/broker-directories.
 import { readIdentity } from '../storage/format-node.ts';
 import type { Registration } from './broker-process-state.ts';
 import { BrokerSupervisor } from './broker-supervisor.ts';
-import { LocalFiles } from './file-tree.ts';
-import { prepareGuardedBroker } from './kafka-guard.ts';
+import { prepareGuardedBroker, withOwnCopy } from './kafka-guard.ts';
 import { type BrokerCommand, kafkaProgram } from './kafka-program.ts';
+import { localLayout } from './node-layout.ts';
 import { prepareNode } from './prepare-node.ts';
 import { RegistrationWatch } from './registration-watch.ts';
+import { isStandIn, standInIdentity } from './stand-in-files.ts';
 
 /** How long to wait for a broker whose supervisor was killed to end. */
 const FORMER_BROKER_MS = 10_000;
@@ -45,21 +48,27 @@ async function run(context: CliContext, given: ServerOptions, named?: string): P
   await prepareNode(io, options, node);
   const program = (): Promise<BrokerCommand> => kafkaProgram(io, node.around.environment);
   if (node.controller === null) return runBroker(io, node.broker, await program());
-  if (node.broker === null) return runController(context, node.controller, {});
+  if (node.broker === null)
+    return runController(context, node.controller, { layout: localLayout(node.controller, null) });
   return runBoth(context, node.controller, node.broker, await program());
 }
 
 function runBoth(context: CliContext, config: NodeConfig, broker: NodeBroker, command: BrokerCommand): Promise<void> {
-  const layout = { files: new LocalFiles(), home: broker.dirs[0], dir: config.dir };
-  const owner = must(readIdentity(config.dir), 'a prepared controller must be formatted');
-  // Kafka must be locked out before the controller can commit anything.
-  const guarded = prepareGuardedBroker(layout, broker, owner, context.io.random);
+  const layout = localLayout(config, broker);
+  const { random } = context.io;
+  const standIn = standInIdentity(layout);
+  const owner = standIn ?? must(readIdentity(config.dir), 'a prepared controller must be formatted');
+  // Kafka must be locked out before the controller can commit anything. A stand-in has its guard already.
+  const guarded = standIn === null ? prepareGuardedBroker(layout, broker, owner, random) : null;
   const { nodeId: brokerId, registrationTimeoutMs } = broker;
   const alone = `To run only its controller until then, use \`quorate controller${configFlag(config.file)}\``;
   return runController(context, config, {
+    layout,
     startBroker: ({ logger, controller, onChange }) => {
+      const direct = guarded ?? withOwnCopy(layout, broker, owner, random);
       const supervisor = new BrokerSupervisor({
-        ...{ broker: guarded, command, logger, registrationTimeoutMs, onChange },
+        ...{ broker: direct, command, logger, registrationTimeoutMs, onChange },
+        properties: () => (isStandIn(layout) ? behindRelay(direct, config) : direct).properties,
         registration: () => registrationAt(controller, brokerId),
         onGone: () =>
           controller.noteBrokerEnded({ kind: 'processEnded', brokerId, directories: brokerDirectoryIds(broker) }),
@@ -73,6 +82,15 @@ function runBoth(context: CliContext, config: NodeConfig, broker: NodeBroker, co
       };
     },
   });
+}
+
+/**
+ * Kafka's leader would count a broker with a voter's id as that voter. So the broker of a stand-in knows only its own
+ * node, under another id.
+ */
+function behindRelay(broker: KafkaBroker, { nodeId, endpoints, kafkaListenerName }: NodeConfig): KafkaBroker {
+  const own = endpoints.find(({ name }) => name === kafkaListenerName);
+  return withOnlyController(broker, idForBroker(nodeId, nodeId), must(own, 'a controller has a listener for brokers'));
 }
 
 function registrationAt(controller: RunningController, brokerId: number): Registration {

@@ -14,9 +14,11 @@ import type { Disk } from '../../engine/storage/disk.ts';
 import { LOCK_FILE, LOG_DIRECTORY, META_PROPERTIES } from '../../engine/storage/layout.ts';
 import { isMadeHere } from '../../engine/storage/meta-properties.ts';
 import { subDisk, subReader } from '../../engine/storage/sub-disk.ts';
+import { stateError } from '../errors.ts';
+import { type KafkaIdentity, loadKafkaIdentity } from '../storage/kafka-identity.ts';
 import { hasQuorateController, keepKafkaLog } from './adopt-node.ts';
 import { exists, move, readFile, remove, writeFile } from './file-tree.ts';
-import { guardState, removeGuard, setGuard } from './kafka-guard.ts';
+import { adoptCommand, guardState, refuseInterruptedMove, removeGuard, setGuard } from './kafka-guard.ts';
 import {
   BROKER_PROPERTIES,
   brokerCopyOf,
@@ -48,6 +50,19 @@ export function wasStandIn(layout: NodeLayout): boolean {
 /** The files of Kafka's controller, which a stand-in goes on writing. */
 export function keptKafkaDisk({ files, dir }: NodeLayout): Disk {
   return subDisk(files, join(dir, KAFKA_FOLDER));
+}
+
+/** The cluster and node of a stand-in; null: the node is none. Throws STORAGE_STATE if its file cannot be used. */
+export function standInIdentity(layout: NodeLayout): KafkaIdentity | null {
+  return isStandIn(layout) ? loadKafkaIdentity(keptKafkaDisk(layout)) : null;
+}
+
+/** Throws STORAGE_STATE for a stand-in. For commands that work on the files of Quorate's controller. */
+export function refuseStandIn(layout: NodeLayout, file: string): void {
+  if (!hasStandInGuard(layout)) return;
+  refuseInterruptedMove(layout, file);
+  const what = `${layout.home} belongs to a stand-in, which has Kafka's files and no controller of Quorate yet`;
+  throw stateError(`${what}. To see where the move stands, run \`${adoptCommand(file, '--status')}\``);
 }
 
 /**

@@ -1,11 +1,9 @@
 /** `quorate snapshot restore`: formats a controller's directory with the metadata of a lost quorum. */
-import { mkdirSync } from 'node:fs';
 import { InvalidArgumentError } from '@commander-js/extra-typings';
 import { QuorateError } from '../../base/error.ts';
 import { epoch, type OffsetAndEpoch, offset } from '../../base/ids.ts';
 import type { NodeConfig } from '../../config/config.ts';
 import { type KafkaBroker, loadKafkaBroker } from '../../config/kafka/kafka-broker.ts';
-import { lockDirectory } from '../../engine/storage/directory-lock.ts';
 import { restoreDirectory } from '../../engine/storage/format.ts';
 import { LOCK_FILE, META_PROPERTIES, TEMPORARY_SUFFIX } from '../../engine/storage/layout.ts';
 import { NodeDisk } from '../../engine/storage/node-disk.ts';
@@ -21,7 +19,9 @@ import { argument, idNumber, NODE, option } from '../options.ts';
 import { refuseIfLed } from '../quorum/live-quorum.ts';
 import { readNode } from '../read-config.ts';
 import { restoredPartitionsText, TRUST_ISR } from '../restored-partitions.ts';
-import { checkIdentity, checkWritable, formatRequest, inDirectory } from '../storage/format-node.ts';
+import { localLayout } from '../server/node-layout.ts';
+import { refuseStandIn } from '../server/stand-in-files.ts';
+import { checkIdentity, checkWritable, formatRequest, inDirectory, whileLocked } from '../storage/format-node.ts';
 import { FIRST_VOTERS, type FormatPlan, planFormat } from '../storage/format-plan.ts';
 import { loadKafkaIdentity } from '../storage/kafka-identity.ts';
 import { contentText } from '../storage/state-text.ts';
@@ -72,6 +72,7 @@ export async function restore(
 ): Promise<void> {
   const node = readNode(io, options);
   const broker = loadKafkaBroker(options.config);
+  refuseStandIn(localLayout(node, broker), node.file);
   const source = readSource(options, file, node);
   const { state } = source;
   const toSet = removeMissingSecrets(source, options);
@@ -194,14 +195,4 @@ function awaitsNode(
   const own = voters.find(({ id }) => id === nodeId);
   if (own === undefined || leaderEpoch <= base.epoch || own.lastFetchTimestampMs !== null) return false;
   return own.directoryId === null || (wasInterrupted && own.directoryId === directoryId);
-}
-
-function whileLocked(dir: string, work: () => void): void {
-  mkdirSync(dir, { recursive: true });
-  const lock = lockDirectory(dir);
-  try {
-    work();
-  } finally {
-    lock.release();
-  }
 }

@@ -1,10 +1,11 @@
 /** Formats a node's directory while no controller runs on it, and finds out which cluster and node it belongs to. */
-import { accessSync, constants, existsSync } from 'node:fs';
+import { accessSync, constants, existsSync, mkdirSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { caught, messageOf, QuorateError } from '../../base/error.ts';
 import { shellWord } from '../../base/shell-word.ts';
 import type { NodeConfig } from '../../config/config.ts';
 import { configFlag } from '../../config/environment/environment-source.ts';
+import { lockDirectory } from '../../engine/storage/directory-lock.ts';
 import { type FormatRequest, formatDirectory } from '../../engine/storage/format.ts';
 import { LOG_DIRECTORY, META_PROPERTIES } from '../../engine/storage/layout.ts';
 import { loadMetaProperties, type MetaProperties } from '../../engine/storage/meta-properties.ts';
@@ -123,6 +124,17 @@ export function inDirectory<T>(dir: string, work: (disk: NodeDisk) => T): T {
   if (result instanceof QuorateError)
     throw new QuorateError(result.code, `${dir}: ${result.message}`, { cause: result });
   return result;
+}
+
+/** Creates the directory if needed. Throws STORAGE_STATE if it is in use. */
+export function whileLocked(dir: string, work: () => void): void {
+  mkdirSync(dir, { recursive: true });
+  const lock = lockDirectory(dir);
+  try {
+    work();
+  } finally {
+    lock.release();
+  }
 }
 
 /** Throws if a process uses the directory. `pid` null: none does. */

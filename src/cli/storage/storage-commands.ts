@@ -10,6 +10,8 @@ import { stateError, usageError } from '../errors.ts';
 import { NODE } from '../options.ts';
 import { readNode } from '../read-config.ts';
 import { firstUsers } from '../security/first-users.ts';
+import { localLayout } from '../server/node-layout.ts';
+import { standInIdentity } from '../server/stand-in-files.ts';
 import {
   formatBroker,
   formattableDirs,
@@ -49,8 +51,9 @@ async function format(context: CliContext, flags: FormatOptions): Promise<void> 
     return;
   }
   const node = readNode(io, flags);
-  const identity = readIdentity(node.dir);
-  if (broker !== null) refuseKafkaMetadata(broker, node.dir, node.file);
+  const standIn = standInIdentity(localLayout(node, broker));
+  const identity = standIn ?? readIdentity(node.dir);
+  if (broker !== null && standIn === null) refuseKafkaMetadata(broker, node.dir, node.file);
   const { plan, users: kept } = planNewNode(flags, node, identity === null ? broker : null, io.random);
   const users = [...kept, ...(await firstUsers(flags.addScram ?? []))];
   if (identity !== null) checkIdentity(identity, plan);

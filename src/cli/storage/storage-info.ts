@@ -7,6 +7,8 @@ import type { CliContext } from '../cli-context.ts';
 import { EXIT_CODES } from '../exit-codes.ts';
 import type { NodeOptions } from '../options.ts';
 import { readNode } from '../read-config.ts';
+import { localLayout } from '../server/node-layout.ts';
+import { standInIdentity } from '../server/stand-in-files.ts';
 import { readBrokerDirectories, refuseKafkaMetadata } from './broker-directories.ts';
 import { identityProblem, inDirectory, readIdentity } from './format-node.ts';
 import { type KafkaIdentity, loadKafkaIdentity } from './kafka-identity.ts';
@@ -59,7 +61,7 @@ function propertiesOf({ version, clusterId, nodeId, directoryId }: KafkaIdentity
 function inspectController(node: NodeConfig, broker: KafkaBroker | null): Inspection {
   const found = inspect(node.dir, () => {
     const identity = readIdentity(node.dir);
-    return identity === null ? null : { ...identity, version: 1 };
+    return standInIdentity(localLayout(node, broker)) ?? (identity === null ? null : { ...identity, version: 1 });
   });
   if (found.identity !== null) return { ...found, problem: identityProblem(found.identity, node) };
   const refusal = broker === null ? null : caught(() => refuseKafkaMetadata(broker, node.dir, node.file));

@@ -27,6 +27,8 @@ import { stateError, usageError } from '../errors.ts';
 import { idNumber, option } from '../options.ts';
 import { otherControllers } from '../quorum/live-quorum.ts';
 import { readNode } from '../read-config.ts';
+import { localLayout } from '../server/node-layout.ts';
+import { refuseStandIn } from '../server/stand-in-files.ts';
 import { checkIdentity, checkWritable, inDirectory } from './format-node.ts';
 import { repairRefusal, roleOf } from './repair-verdict.ts';
 
@@ -47,7 +49,9 @@ export async function repair({ io, print }: CliContext, options: RepairOptions):
   if ((options.dryRun === true) === does)
     throw usageError('give --dry-run to see what would be done, or --yes to do it');
   const node = readNode(io, options);
-  const hasBroker = loadKafkaBroker(options.config) !== null;
+  const broker = loadKafkaBroker(options.config);
+  const hasBroker = broker !== null;
+  refuseStandIn(localLayout(node, broker), node.file);
   checkWritable(node.dir, 'repair');
   const lock = lockDirectory(node.dir);
   try {

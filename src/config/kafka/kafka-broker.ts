@@ -3,6 +3,7 @@
  * an unmodified Kafka process runs only this broker.
  */
 import { relative } from 'node:path';
+import { concatenated } from '../../base/bytes.ts';
 import { type Address, addressText } from '../address.ts';
 import { configError, problemLines, shown } from '../config-problem.ts';
 import { ENVIRONMENT, hasControllers } from '../environment/environment-source.ts';
@@ -87,6 +88,12 @@ export function readKafkaBroker(
     properties: brokerFile(file, changes),
     warnings,
   };
+}
+
+/** The broker, with this one controller in place of those in its file. The last line for a key counts. */
+export function withOnlyController(broker: KafkaBroker, id: number, address: Address): KafkaBroker {
+  const lines = `${propertyLine(VOTERS, `${id}@${addressText(address)}`)}${propertyLine(BOOTSTRAP_SERVERS, '')}`;
+  return { ...broker, properties: concatenated([broker.properties, new TextEncoder().encode(lines)]) };
 }
 
 /** A key and its value in the broker's file; null: that file does not have the key. */

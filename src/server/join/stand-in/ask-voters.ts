@@ -1,0 +1,76 @@
+/** Asks the other controllers, with this node's login, what a stand-in would find there. It changes nothing. */
+import { ERROR_NUMBERS, errorCodeOf, type Failure, failure } from '../../../base/error.ts';
+import { ONE_UUID } from '../../../base/uuid.ts';
+import { type Address, addressText } from '../../../config/address.ts';
+import type { NodeConfig } from '../../../config/config.ts';
+import { ownUser } from '../../../config/node-config.ts';
+import { ChannelTls } from '../../../net/channel/channel-tls.ts';
+import type { ResponseBody } from '../../../net/kafka/wire/apis.ts';
+import { ControllerPorts } from '../../node/controller-ports.ts';
+import type { KafkaLink, LinkFailure } from '../follower/ports.ts';
+import { KafkaConnections } from '../kafka-link.ts';
+
+export interface VoterQuery {
+  readonly config: NodeConfig;
+  readonly clusterId: string;
+  readonly addresses: readonly Address[];
+  readonly timeoutMs: number;
+}
+
+export type VoterResponse =
+  /** Kafka's controller, or a stand-in. `leaderId` null: it knows no leader. */
+  | { readonly kind: 'accepted'; readonly leaderId: number | null }
+  | { readonly kind: 'quorate' }
+  | { readonly kind: 'unreachable'; readonly message: string }
+  /** A stand-in with this configuration could not follow it. */
+  | ({ readonly kind: 'rejected' } & Failure);
+
+/** One response for each address. Throws INVALID_ARGUMENT if the node's certificates cannot be used. */
+export async function askVoters({ config, addresses, ...query }: VoterQuery): Promise<readonly VoterResponse[]> {
+  const ports = new ControllerPorts(config, () => {});
+  const link = new KafkaConnections(new ChannelTls(ports.first.tls, ownUser(config.security)));
+  try {
+    return await Promise.all(addresses.map((address) => ask(link, address, query)));
+  } finally {
+    link.close();
+    ports.close();
+  }
+}
+
+/** A fetch in epoch 0 gets no records, but passes the same checks as any other. It names no replica. */
+function ask(
+  link: KafkaLink,
+  address: Address,
+  { clusterId, timeoutMs }: Pick<VoterQuery, 'clusterId' | 'timeoutMs'>,
+): Promise<VoterResponse> {
+  const partition = { partition: 0, currentLeaderEpoch: 0, fetchOffset: 0, lastFetchedEpoch: 0, partitionMaxBytes: 1 };
+  const topics = [{ topicId: ONE_UUID, partitions: [partition] }];
+  return new Promise((resolve) =>
+    link.request(address, 'Fetch', { clusterId, maxWaitMs: 0, minBytes: 0, maxBytes: 1, topics }, timeoutMs, (result) =>
+      resolve('failure' in result ? ofFailure(result) : ofResponse(result.body, addressText(address), clusterId)),
+    ),
+  );
+}
+
+function ofFailure({ failure: kind, message }: LinkFailure): VoterResponse {
+  if (kind === 'quorate') return { kind };
+  if (kind !== 'rejected') return { kind: 'unreachable', message };
+  const todo = "Check the certificates and the login of the controller listener in this node's configuration";
+  return { kind, ...failure('CLUSTER_AUTHORIZATION_FAILED', `${message}. ${todo}`) };
+}
+
+function ofResponse({ errorCode, responses }: ResponseBody<'Fetch'>, at: string, clusterId: string): VoterResponse {
+  if (errorCode === ERROR_NUMBERS.INCONSISTENT_CLUSTER_ID) {
+    const what = `this node belongs to cluster ${clusterId}, but the controller at ${at} to another one`;
+    const todo = "Check the controllers' addresses and the directories in this node's configuration";
+    return { kind: 'rejected', ...failure('INCONSISTENT_CLUSTER_ID', `${what}. ${todo}`) };
+  }
+  if (errorCode === ERROR_NUMBERS.CLUSTER_AUTHORIZATION_FAILED) {
+    const what = `the controller at ${at} does not give this node's login the right CLUSTER_ACTION on the cluster`;
+    const todo = 'Run the command with the configuration and the variables with which Kafka runs on this node';
+    return { kind: 'rejected', ...failure('CLUSTER_AUTHORIZATION_FAILED', `${what}. ${todo}`) };
+  }
+  if (errorCode !== 0) return { kind: 'unreachable', message: `${at}: it responds with ${errorCodeOf(errorCode)}` };
+  const leaderId = responses[0]?.partitions[0]?.currentLeader.leaderId ?? -1;
+  return { kind: 'accepted', leaderId: leaderId < 0 ? null : leaderId };
+}
