@@ -1,10 +1,10 @@
 /** A Kafka controller's log becomes the beginning of Quorate's, and the other way round, record by record. */
 
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { epoch, offset } from '../../../src/base/ids.ts';
 import { adoptionRequest, lastEpochOf } from '../../../src/cli/migration/kafka-adoption.ts';
 import { writeForKafka, writeLogForKafka } from '../../../src/cli/migration/kafka-controller.ts';
-import { readKafkaMetadata } from '../../../src/cli/migration/kafka-metadata.ts';
+import { type KafkaMetadata, readKafkaMetadata, splitKafkaLog } from '../../../src/cli/migration/kafka-metadata.ts';
 import { readAdoptable } from '../../../src/cli/server/adopt-node.ts';
 import { formatDirectory } from '../../../src/engine/storage/format.ts';
 import { loadQuorumState } from '../../../src/engine/storage/quorum-state-file.ts';
@@ -59,10 +59,11 @@ function kafkaDirectory(batches: Batches = TWO_LEADERS): MemoryDisk {
   return disk;
 }
 
-function adopt(kafka: MemoryDisk): MemoryDisk {
+function adopt(kafka: MemoryDisk, committed: KafkaMetadata | null = null): MemoryDisk {
   const disk = new MemoryDisk();
-  const ids = { directoryId: 'kNKVMSSPSBCWNs_EbeSDVA' as never, wallMs: 1 };
-  formatDirectory(disk, adoptionRequest(kafka, readKafkaMetadata(kafka), adoptedNode(3), ids));
+  const { found, base } = splitKafkaLog(kafka, committed, false);
+  const options = { directoryId: 'kNKVMSSPSBCWNs_EbeSDVA' as never, wallMs: 1, base };
+  formatDirectory(disk, adoptionRequest(kafka, found, adoptedNode(3), options));
   return disk;
 }
 
@@ -150,6 +151,37 @@ test('keeps a ClearElrRecord and a VotersRecord in the log, where they can be tr
   const log = logOf(SET_LEVEL, topic('a'), { kind: 'ClearElr', topicName: '' }, voters);
   const found = replayDirectory(adopt(directoryWith(log, 2)));
   expect([found.report.snapshotId?.offset, found.voters.length]).toEqual([2 ** 20 + 2, 4]);
+});
+
+describe('the conversion of a stand-in', () => {
+  const voters = { kind: 'Voters', voters: [1, 2, 3, 4].map(kafkaVoter), removed: [] } as const;
+  const log = logOf(SET_LEVEL, topic('a'), topic('b'), BEGIN, topic('c'), { kind: 'EndTransaction' }, voters, topic('d'));
+  const appliedUpTo = (end: number): KafkaMetadata => readKafkaMetadata(directoryWith(log.slice(0, end)));
+
+  test.each([
+    ['the records that it has applied', 3, 3],
+    ['the whole log if that is committed', 8, 8],
+    ["Kafka's snapshot if that is newer", 1, 2],
+    ["Kafka's snapshot if the applied records end within a transaction", 5, 2],
+  ])('takes %s as its snapshot, and ends with the same metadata', (_name, applied, snapshotEnd) => {
+    const kafka = directoryWith(log, 2);
+    const [plain, found] = [replayDirectory(adopt(kafka)), replayDirectory(adopt(kafka, appliedUpTo(applied)))];
+    expect(found.report.snapshotId?.offset).toBe(2 ** 20 + snapshotEnd);
+    expect([imageHash(found.state), found.end]).toEqual([imageHash(plain.state), plain.end]);
+    expect(found.voters.map(({ id }) => id)).toEqual([1, 2, 3, 4]);
+  });
+
+  test('rejects a log that does not continue the applied records', () => {
+    const kafka = directoryWith([]);
+    write(kafka, '__cluster_metadata-0/00000000000000000000.log', segmentBytes(log.slice(6), 6));
+    expect(() => adopt(kafka, appliedUpTo(3))).toThrow('offsets 3 to 5 are missing');
+  });
+
+  test('sees a feature level that may still be uncommitted', () => {
+    const kafka = directoryWith([...log, ...logOf({ kind: 'FeatureLevel', name: 'group.version', level: 9 })]);
+    const { base, found } = splitKafkaLog(kafka, appliedUpTo(3), false);
+    expect([base, found].map(({ state }) => state.features.levelOf('group.version'))).toEqual([0, 9]);
+  });
 });
 
 test('ignores the metadata that a node was formatted with, unless its log is empty', () => {

@@ -6,7 +6,7 @@ import { expect, test } from 'vitest';
 import { SeededRandom } from '../../../src/base/random.ts';
 import { randomUuid } from '../../../src/base/uuid.ts';
 import { adoptionRequest } from '../../../src/cli/migration/kafka-adoption.ts';
-import { readKafkaMetadata } from '../../../src/cli/migration/kafka-metadata.ts';
+import { type KafkaMetadata, readKafkaMetadata, splitKafkaLog } from '../../../src/cli/migration/kafka-metadata.ts';
 import { formatDirectory } from '../../../src/engine/storage/format.ts';
 import { topic } from '../../cli/migration/kafka-files.ts';
 import { adoptedNode, type Entry, kafkaVoter, LEVEL, writeKafkaFiles } from '../../cli/migration/kafka-log-files.ts';
@@ -62,12 +62,21 @@ function adoptAll(world: FormationWorld, { logs, committed }: History, random: S
     const kafka = new MemoryDisk();
     const common = log.filter((entry, at) => entry === committed[at]).length;
     writeKafkaFiles(kafka, id, log, common < 2 ? 0 : pickSnapshotEnd(common, random));
-    const ids = { directoryId: randomUuid(random), wallMs: 0 };
+    // A stand-in has applied some committed records, perhaps fewer than its snapshot holds.
+    const applied = random.nextInt(2) === 0 ? null : replayed(id, log.slice(0, random.nextInt(common + 1)));
+    const { found, base } = splitKafkaLog(kafka, applied, false);
+    const options = { directoryId: randomUuid(random), wallMs: 0, base };
     const { disk } = world.node(id);
     disk.names.clear();
     const port = new SimDiskPort(world.timeline, new SimProcess(world.timeline, id, 0), disk);
-    formatDirectory(port, adoptionRequest(kafka, readKafkaMetadata(kafka), adoptedNode(id), ids));
+    formatDirectory(port, adoptionRequest(kafka, found, adoptedNode(id), options));
   }
+}
+
+function replayed(id: number, log: readonly Entry[]): KafkaMetadata {
+  const disk = new MemoryDisk();
+  writeKafkaFiles(disk, id, log);
+  return readKafkaMetadata(disk);
 }
 
 function pickSnapshotEnd(committedCount: number, random: SeededRandom): number {
