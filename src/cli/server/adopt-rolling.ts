@@ -3,12 +3,14 @@ import { join } from 'node:path';
 import { QuorateError } from '../../base/error.ts';
 import { readBesideKafka } from '../../server/join/follower/kafka-log.ts';
 import type { VoterResponse } from '../../server/join/stand-in/ask-voters.ts';
+import { knownVoters } from '../../server/join/stand-in/configured-voters.ts';
 import type { CliContext } from '../cli-context.ts';
 import type { CliIo } from '../cli-io.ts';
 import type { OptionsOf } from '../command.ts';
 import type { ConfiguredNode } from '../configured-node.ts';
 import { confirm, type YES } from '../confirm.ts';
 import { requireStartable } from '../doctor/check-node.ts';
+import { stateError } from '../errors.ts';
 import type { KafkaMetadata } from '../migration/kafka-metadata.ts';
 import type { DRY_RUN } from '../options.ts';
 import { checkIdentity, inDirectory, whileLocked } from '../storage/format-node.ts';
@@ -51,6 +53,7 @@ export async function adoptRolling(
   checkResponses(io, responses);
   const hasBegun = responses.some(({ kind }) => kind === 'quorate');
   const takesOverBecause = reason ?? (hasBegun ? 'the take-over has begun on other nodes' : null);
+  if (takesOverBecause === null) refuseObserver(target, found);
   const lines = nodeLines(nodeId, clusterId, found);
   const outcome = outcomeLines(target, takesOverBecause, dryRun);
   const position = { endOffset: end.offset, epoch: end.epoch };
@@ -80,6 +83,13 @@ function inspect({ node, layout }: Target, source: string): { found: KafkaMetada
     const found = readForStandIn(disk, layout);
     return { found, reason: whyNoStandIn(disk, found, node) };
   });
+}
+
+/** The broker of a stand-in takes its own node for the leader, which must be one of the voters in its metadata. */
+function refuseObserver({ node, broker }: Target, { voters }: KafkaMetadata): void {
+  if (broker === null || knownVoters(node, voters).some(({ id }) => id === node.nodeId)) return;
+  const what = `controller ${node.nodeId} is not a voter of Kafka's quorum, so its broker cannot run beside a stand-in`;
+  throw stateError(`${what}. Start Kafka again, and move this node after all voters, or make it a voter first`);
 }
 
 /** Throws if a voter rejects this node. One that is down only gets a warning, because the move may be the cure. */

@@ -26,8 +26,6 @@ const STOP_TIMEOUT_MS = 60_000;
 
 export interface SupervisorOptions {
   readonly broker: KafkaBroker;
-  /** The broker's file at the next start. Default: that of `broker`. */
-  properties?(): Uint8Array;
   readonly command: BrokerCommand;
   readonly logger: NodeLogger;
   /** How long the broker waits for the controllers before it ends. */
@@ -97,7 +95,7 @@ export class BrokerSupervisor {
     let file: string;
     let args: readonly string[];
     try {
-      file = writeBrokerFile({ ...broker, properties: this.#options.properties?.() ?? broker.properties });
+      file = writeBrokerFile(broker);
       args = command(file);
     } catch (thrown) {
       this.#ended(`could not be started: ${messageOf(thrown)}`, '');

@@ -27,7 +27,7 @@ import { type BrokerCommand, kafkaProgram } from './kafka-program.ts';
 import { localLayout } from './node-layout.ts';
 import { prepareNode } from './prepare-node.ts';
 import { RegistrationWatch } from './registration-watch.ts';
-import { isStandIn, standInIdentity } from './stand-in-files.ts';
+import { brokerKnowsOnlyOwnNode, standInIdentity } from './stand-in-files.ts';
 
 /** How long to wait for a broker whose supervisor was killed to end. */
 const FORMER_BROKER_MS = 10_000;
@@ -65,10 +65,10 @@ function runBoth(context: CliContext, config: NodeConfig, broker: NodeBroker, co
   return runController(context, config, {
     layout,
     startBroker: ({ logger, controller, onChange }) => {
-      const direct = guarded ?? withOwnCopy(layout, broker, owner, random);
+      const ownCopy = guarded ?? withOwnCopy(layout, broker, owner, random);
+      const started = brokerKnowsOnlyOwnNode(layout) ? withOwnNodeOnly(ownCopy, config) : ownCopy;
       const supervisor = new BrokerSupervisor({
-        ...{ broker: direct, command, logger, registrationTimeoutMs, onChange },
-        properties: () => (isStandIn(layout) ? behindRelay(direct, config) : direct).properties,
+        ...{ broker: started, command, logger, registrationTimeoutMs, onChange },
         registration: () => registrationAt(controller, brokerId),
         onGone: () =>
           controller.noteBrokerEnded({ kind: 'processEnded', brokerId, directories: brokerDirectoryIds(broker) }),
@@ -84,11 +84,8 @@ function runBoth(context: CliContext, config: NodeConfig, broker: NodeBroker, co
   });
 }
 
-/**
- * Kafka's leader would count a broker with a voter's id as that voter. So the broker of a stand-in knows only its own
- * node, under another id.
- */
-function behindRelay(broker: KafkaBroker, { nodeId, endpoints, kafkaListenerName }: NodeConfig): KafkaBroker {
+/** A stand-in relays the broker's requests to Kafka's leader. A controller names Quorate's. */
+function withOwnNodeOnly(broker: KafkaBroker, { nodeId, endpoints, kafkaListenerName }: NodeConfig): KafkaBroker {
   const own = endpoints.find(({ name }) => name === kafkaListenerName);
   return withOnlyController(broker, idForBroker(nodeId, nodeId), must(own, 'a controller has a listener for brokers'));
 }

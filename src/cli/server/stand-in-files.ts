@@ -31,6 +31,9 @@ import {
   STAGING_FOLDER,
 } from './node-layout.ts';
 
+/** Names in a controller's directory that no conversion puts there. */
+const NEVER_INSTALLED: readonly string[] = [LOCK_FILE, KAFKA_FOLDER, QUORATE_FOLDER];
+
 /** Whether the node starts as a stand-in for Kafka's controller. */
 export function isStandIn(layout: NodeLayout): boolean {
   return hasStandInGuard(layout) && hasKeptKafkaLog(layout);
@@ -45,6 +48,19 @@ export function hasStandInGuard(layout: NodeLayout): boolean {
 export function wasStandIn(layout: NodeLayout): boolean {
   if (guardState(layout) !== null || hasQuorateController(layout) || hasKeptKafkaLog(layout)) return false;
   return exists(layout.files, join(layout.dir, KAFKA_FOLDER));
+}
+
+/**
+ * Whether the node's broker must not be told about other controllers. A leader of Kafka would count a broker with a
+ * voter's id as that voter. Such a leader may outlive the take-over, so this holds until the kept folder is deleted.
+ */
+export function brokerKnowsOnlyOwnNode(layout: NodeLayout): boolean {
+  return exists(layout.files, markOf(layout));
+}
+
+/** An empty file among Kafka's kept files: they are, or were, a stand-in's. */
+function markOf({ dir }: NodeLayout): string {
+  return join(dir, KAFKA_FOLDER, 'stand-in');
 }
 
 /** The files of Kafka's controller, which a stand-in goes on writing. */
@@ -76,6 +92,7 @@ export function makeStandIn(layout: NodeLayout, checkStopped: () => void): void 
   // Kafka may have been started since the command began.
   checkStopped();
   keepKafkaLog(layout);
+  if (!brokerKnowsOnlyOwnNode(layout)) writeFile(layout.files, markOf(layout), '');
   discardConversion(layout);
 }
 
@@ -90,6 +107,7 @@ export function handBackStandIn(layout: NodeLayout): void {
     remove(files, kafkaLogOf(layout));
     move(files, join(kept, LOG_DIRECTORY), kafkaLogOf(layout));
   }
+  remove(files, markOf(layout));
   remove(files, join(kept, META_PROPERTIES));
   if (home !== dir) {
     remove(files, brokerCopyOf(layout));
@@ -111,5 +129,3 @@ function discardConversion(layout: NodeLayout): void {
   for (const name of new Set([LOG_DIRECTORY, STAGING_FOLDER, ...(home === dir ? [] : former)]))
     remove(files, join(dir, name));
 }
-
-const NEVER_INSTALLED: readonly string[] = [LOCK_FILE, KAFKA_FOLDER, QUORATE_FOLDER];

@@ -155,7 +155,16 @@ test('keeps a ClearElrRecord and a VotersRecord in the log, where they can be tr
 
 describe('the conversion of a stand-in', () => {
   const voters = { kind: 'Voters', voters: [1, 2, 3, 4].map(kafkaVoter), removed: [] } as const;
-  const log = logOf(SET_LEVEL, topic('a'), topic('b'), BEGIN, topic('c'), { kind: 'EndTransaction' }, voters, topic('d'));
+  const log = logOf(
+    SET_LEVEL,
+    topic('a'),
+    topic('b'),
+    BEGIN,
+    topic('c'),
+    { kind: 'EndTransaction' },
+    voters,
+    topic('d'),
+  );
   const appliedUpTo = (end: number): KafkaMetadata => readKafkaMetadata(directoryWith(log.slice(0, end)));
 
   test.each([

@@ -68,7 +68,9 @@ describe.each([
     const before = filesOf(node);
     const { out } = await rolling(node);
     expect(out).toContain('This node is now a stand-in');
-    expect(out).toContain(`quorate server -c ${node.file}\nBefore you stop another node, wait for: quorate adopt --status`);
+    expect(out).toContain(
+      `quorate server -c ${node.file}\nBefore you stop another node, wait for: quorate adopt --status`,
+    );
     expect(filesOf(node)['bootstrap.checkpoint']).toContain('This node is a stand-in');
     expect((await rolling(node)).out).toContain('Node 1 is already a stand-in.');
     expect((await run(['adopt', '--back', node.file])).out).toContain(`kafka-server-start.sh ${node.file}`);
@@ -95,10 +97,19 @@ describe.each([
   test('is not changed if a voter rejects it, or Quorate cannot read its metadata', async () => {
     const node = create();
     const before = filesOf(node);
-    const rejected = await rolling(node, [{ kind: 'rejected', code: 'INCONSISTENT_CLUSTER_ID', message: 'other cluster' }]);
-    expect([rejected.exitCode > 0, rejected.err, filesOf(node)]).toEqual([true, expect.stringContaining('other cluster'), before]);
+    const rejected = await rolling(node, [
+      { kind: 'rejected', code: 'INCONSISTENT_CLUSTER_ID', message: 'other cluster' },
+    ]);
+    expect([rejected.exitCode > 0, rejected.err, filesOf(node)]).toEqual([
+      true,
+      expect.stringContaining('other cluster'),
+      before,
+    ]);
     const { exitCode, err } = await rolling(create({ log: [...LOG, ...logOf(UNKNOWN_FEATURE)] }));
-    expect([exitCode, err]).toEqual([5, expect.stringMatching(/future\.version .* Before the move, use a later release/)]);
+    expect([exitCode, err]).toEqual([
+      5,
+      expect.stringMatching(/future\.version .* Before the move, use a later release/),
+    ]);
     expect(filesOf(node)['bootstrap.checkpoint']).toBe(KAFKA_CHECKPOINT);
   });
 
@@ -155,11 +166,15 @@ describe.each([
     const node = await standIn();
     const before = filesOf(node);
     const format = ['storage', 'format', '-t', 'the-cluster', '-c', node.file];
-    expect((await run([...format, '--ignore-formatted'])).out).toBe('All of the log directories are already formatted.\n');
+    expect((await run([...format, '--ignore-formatted'])).out).toBe(
+      'All of the log directories are already formatted.\n',
+    );
     expect((await run(format)).err).toContain('is already formatted');
     const info = await run(['storage', 'info', '-c', node.file]);
     expect([info.exitCode, info.out]).toEqual([0, expect.stringContaining('cluster.id=the-cluster')]);
-    expect((await run(['doctor', '-c', node.file])).out).toContain("a stand-in for Kafka's controller 1");
+    expect((await run(['doctor', '-c', node.file, '--node-id', '1'])).out).toContain(
+      "a stand-in for Kafka's controller 1",
+    );
     for (const command of ['storage repair --yes', 'quorum recover --accept-data-loss', 'snapshot restore saved'])
       expect((await run([...command.split(' '), '-c', node.file])).err).toContain('belongs to a stand-in');
     expect(filesOf(node)).toEqual(before);
@@ -177,6 +192,19 @@ describe.each([
       expect(existsSync(keptLogOf(node))).toBe(flag === '--rolling');
     }
   });
+});
+
+test('moves a node with a broker that is no voter only after the take-over', async () => {
+  const voters = { kind: 'Voters', voters: [2, 3].map(kafkaVoter), removed: [] } as const;
+  const node = writeKafkaNode(dir, { id: 1, ports, log: logOf(LEVEL, voters), hasBroker: true });
+  expect((await rolling(node)).err).toContain("controller 1 is not a voter of Kafka's quorum");
+  expect((await rolling(node, [{ kind: 'quorate' }])).out).toContain('the take-over has begun on other nodes');
+});
+
+test('hands back a node that was adopted and has not been started', async () => {
+  const { file } = writeKafkaNode(dir, { id: 1, ports, log: LOG, hasBroker: true });
+  expect(await run(['adopt', file])).toMatchObject({ exitCode: 0 });
+  expect((await run(['adopt', '--back', file])).out).toContain("Kafka's controller gets its own log back");
 });
 
 test('a plain adopt points to --rolling only while Kafka has a leader', async () => {

@@ -10,7 +10,17 @@ import { handBackStandIn, isStandIn, keptKafkaDisk, makeStandIn } from '../../..
 import { replaceFileOps } from '../../../src/engine/storage/atomic-file.ts';
 import { topic } from '../migration/kafka-files.ts';
 import { segmentBytes } from '../migration/kafka-log-files.ts';
-import { adopt, handBack, interrupt, type Node, onKafka, onQuorate, textOf, topicsOf, whatStarts } from './memory-node.ts';
+import {
+  adopt,
+  handBack,
+  interrupt,
+  type Node,
+  onKafka,
+  onQuorate,
+  textOf,
+  topicsOf,
+  whatStarts,
+} from './memory-node.ts';
 
 const COPY = ['first.log', 'second.log'];
 
@@ -77,7 +87,8 @@ describe.each([
             goOn().files.losePower(random);
             expect(programs(node), `step ${steps}, ${program}, power loss: ${powerLoss}`).toEqual({ [end]: topics });
             expect(exists(node.files, `${node.dir}/incomplete`)).toBe(false);
-            if (end === 'kafka') expect(textOf(node, '/home/meta.properties')).toBe(textOf(create(), '/home/meta.properties'));
+            if (end === 'kafka')
+              expect(textOf(node, '/home/meta.properties')).toBe(textOf(create(), '/home/meta.properties'));
           }
         }
       }
