@@ -14,6 +14,7 @@ import {
   type ConfigOptions,
   type ConfiguredNode,
   configurationOrProblems,
+  layoutOf,
   type NodeBroker,
   nodeOf,
   OVERRIDE,
@@ -22,7 +23,11 @@ import {
 import { clientCredentials } from '../connection/tls-options.ts';
 import { EXIT_CODES } from '../exit-codes.ts';
 import { NODE } from '../options.ts';
+import { askOtherVoters } from '../server/adopted-target.ts';
 import { readBrokerStatus } from '../server/broker-status.ts';
+import { adoptCommand } from '../server/kafka-guard.ts';
+import type { NodeLayout } from '../server/node-layout.ts';
+import { isStandIn, standInIdentity } from '../server/stand-in-files.ts';
 import { clusterIdIn } from './check-directories.ts';
 import { checkNode } from './check-node.ts';
 import { examineDirectory } from './doctor-directory.ts';
@@ -62,7 +67,9 @@ async function examine(io: CliIo, options: ConfigOptions): Promise<readonly Find
       ? await examineControllers(broker.controllers, timeoutMs)
       : [
           ...examineDirectory(controller, () => io.monotonicMs()),
-          ...(await askPeers(io, options, controller, timeoutMs)),
+          ...(await (isStandIn(layoutOf(node, controller))
+            ? askKafkaVoters(io, controller, layoutOf(node, controller), timeoutMs)
+            : askPeers(io, options, controller, timeoutMs))),
         ]),
     ...examineProcess(broker !== null),
   ];
@@ -99,6 +106,24 @@ async function askPeers(
   } finally {
     if (typeof admin !== 'string') await admin.close();
   }
+}
+
+/** The peers of a stand-in speak Kafka's protocol. Its log is not read, because it may be written to. */
+async function askKafkaVoters(
+  io: CliIo,
+  config: NodeConfig,
+  layout: NodeLayout,
+  timeoutMs: number,
+): Promise<readonly Finding[]> {
+  const clusterId = standInIdentity(layout)?.clusterId ?? '';
+  const responses = await orWhy(() => askOtherVoters(io, config, { clusterId, voters: null }, timeoutMs));
+  if (typeof responses === 'string') return [warning('peers', `the other voters were not asked: ${responses}`)];
+  const findings = responses.flatMap((each) => {
+    if (each.kind === 'rejected') return problem('peers', each.message);
+    return each.kind === 'unreachable' ? warning('peers', each.message) : [];
+  });
+  const status = `To see where the move stands, run \`${adoptCommand(config.file, '--status')}\``;
+  return [...findings, ok('peers', `${responses.length - findings.length} other voters accept this node. ${status}`)];
 }
 
 function count(number: number, what: string): string {

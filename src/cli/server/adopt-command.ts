@@ -1,5 +1,6 @@
 /** `quorate adopt`: moves a node from Kafka's own controller to Quorate's. Its broker keeps its data. */
 import { join } from 'node:path';
+import { KafkaFiles } from '../../server/join/follower/kafka-files.ts';
 import { readBesideKafka } from '../../server/join/follower/kafka-log.ts';
 import type { CliContext } from '../cli-context.ts';
 import type { CliIo } from '../cli-io.ts';
@@ -21,7 +22,7 @@ import { handBack } from './hand-back.ts';
 import { adoptCommand, guardState, refuseInterruptedMove } from './kafka-guard.ts';
 import { movedMetricsLines } from './moved-metrics.ts';
 import { KAFKA_FOLDER, localLayout, type NodeLayout } from './node-layout.ts';
-import { hasStandInGuard, isStandIn } from './stand-in-files.ts';
+import { hasStandInGuard, isStandIn, keptKafkaDisk } from './stand-in-files.ts';
 
 const ADOPT = [
   YES,
@@ -65,6 +66,8 @@ async function adopt(context: CliContext, options: OptionsOf<typeof ADOPT>, name
   const source = findSource(layout);
   const runningPid = dryRun ? kafkaPid(target) : null;
   if (runningPid === null) checkStopped(target);
+  // After a power loss, a stand-in's log may end with a write that must be cut off first.
+  if (!dryRun && isStandIn(layout)) whileLocked(dir, () => KafkaFiles.repair(keptKafkaDisk(layout)));
   const { found, notes } = dryRun
     ? readBesideKafka(() => inspect(layout, source, node))
     : inspect(layout, source, node);

@@ -21,6 +21,7 @@ import {
 import { isMadeHere, loadMetaProperties } from '../../engine/storage/meta-properties.ts';
 import { formatQuorumState, INITIAL_QUORUM_STATE, loadQuorumState } from '../../engine/storage/quorum-state-file.ts';
 import { subDisk, subReader } from '../../engine/storage/sub-disk.ts';
+import { KafkaFiles } from '../../server/join/follower/kafka-files.ts';
 import type { ReplayedLog } from '../../server/join/follower/kafka-replayer.ts';
 import { brokerObstacles } from '../../server/join/verdict.ts';
 import { stateError } from '../errors.ts';
@@ -143,6 +144,7 @@ function writeController(layout: NodeLayout, staging: string, context: AdoptionC
   const { node, random, wallMs, committed = null } = context;
   const { files, home, dir } = layout;
   const [kafka, staged] = [subDisk(files, join(dir, KAFKA_FOLDER)), subDisk(files, staging)];
+  if (committed === null) KafkaFiles.repair(kafka);
   const { found, base } = splitKafkaLog(kafka, committed, home === dir);
   context.check?.(found);
   if (!isUnusedHandBack(layout, kafka, found)) {

@@ -29,7 +29,7 @@ export function kafkaPid({ broker, layout }: Target): number | null {
   return broker === null ? javaHolderOf(layout.home) : (brokerHolder(broker)?.pid ?? null);
 }
 
-/** Throws if another process runs the node, be it Kafka or Quorate. */
+/** Throws if Kafka runs the node, or Quorate does in another process. This one may have taken the lock. */
 export function checkStopped(target: Target): void {
   const { home, dir } = target.layout;
   const holder = holderOf(dir);
@@ -68,7 +68,7 @@ export function findSource(layout: NodeLayout, isRolling = false): string {
 export function askOtherVoters(
   io: Pick<CliIo, 'askVoters'>,
   config: NodeConfig,
-  { clusterId, voters }: KafkaMetadata,
+  { clusterId, voters }: Pick<KafkaMetadata, 'clusterId' | 'voters'>,
   timeoutMs: number,
 ): Promise<readonly VoterResponse[]> {
   const known = knownVoters(config, voters);

@@ -14,6 +14,7 @@ import type { Disk } from '../../engine/storage/disk.ts';
 import { LOCK_FILE, LOG_DIRECTORY, META_PROPERTIES } from '../../engine/storage/layout.ts';
 import { isMadeHere } from '../../engine/storage/meta-properties.ts';
 import { subDisk, subReader } from '../../engine/storage/sub-disk.ts';
+import { KafkaFiles } from '../../server/join/follower/kafka-files.ts';
 import { stateError } from '../errors.ts';
 import { type KafkaIdentity, loadKafkaIdentity } from '../storage/kafka-identity.ts';
 import { hasQuorateController, keepKafkaLog } from './adopt-node.ts';
@@ -82,7 +83,7 @@ export function refuseStandIn(layout: NodeLayout, file: string): void {
 }
 
 /**
- * Does the steps that are still missing, and removes what an interrupted conversion has left. A stand-in calls it at
+ * Does the steps that are still missing, and removes what a crash or an interrupted conversion has left. A stand-in calls it at
  * each start. `checkStopped` throws if Kafka runs on this node.
  */
 export function makeStandIn(layout: NodeLayout, checkStopped: () => void): void {
@@ -94,6 +95,7 @@ export function makeStandIn(layout: NodeLayout, checkStopped: () => void): void 
   keepKafkaLog(layout);
   if (!brokerKnowsOnlyOwnNode(layout)) writeFile(layout.files, markOf(layout), '');
   discardConversion(layout);
+  KafkaFiles.repair(keptKafkaDisk(layout));
 }
 
 /** Gives Kafka its log back, with all that the stand-in has added. Does the steps that are still missing. */
@@ -104,6 +106,7 @@ export function handBackStandIn(layout: NodeLayout): void {
   if (!hasStandInGuard(layout)) return;
   if (hasKeptKafkaLog(layout)) {
     discardConversion(layout);
+    KafkaFiles.repair(keptKafkaDisk(layout));
     remove(files, kafkaLogOf(layout));
     move(files, join(kept, LOG_DIRECTORY), kafkaLogOf(layout));
   }

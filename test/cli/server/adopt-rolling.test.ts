@@ -120,7 +120,11 @@ describe.each([
     onTestFinished(() => lock.release());
     for (const flags of [['--back'], []]) {
       const { exitCode, err } = await run(['adopt', ...flags, node.file]);
-      expect([exitCode, err, filesOf(node)]).toEqual([5, expect.stringContaining(`process ${process.pid}`), before]);
+      expect([exitCode, err, filesOf(node)]).toEqual([
+        5,
+        expect.stringContaining(`in use by process ${process.pid}`),
+        before,
+      ]);
     }
   });
 
@@ -172,9 +176,7 @@ describe.each([
     expect((await run(format)).err).toContain('is already formatted');
     const info = await run(['storage', 'info', '-c', node.file]);
     expect([info.exitCode, info.out]).toEqual([0, expect.stringContaining('cluster.id=the-cluster')]);
-    expect((await run(['doctor', '-c', node.file, '--node-id', '1'])).out).toContain(
-      "a stand-in for Kafka's controller 1",
-    );
+    expect((await run(['doctor', '-c', node.file])).out).toContain("a stand-in for Kafka's controller 1");
     for (const command of ['storage repair --yes', 'quorum recover --accept-data-loss', 'snapshot restore saved'])
       expect((await run([...command.split(' '), '-c', node.file])).err).toContain('belongs to a stand-in');
     expect(filesOf(node)).toEqual(before);
@@ -195,7 +197,12 @@ describe.each([
 });
 
 test('moves a node with a broker that is no voter only after the take-over', async () => {
-  const voters = { kind: 'Voters', voters: [2, 3].map(kafkaVoter), removed: [] } as const;
+  const endpoints = [{ name: 'CONTROLLER', host: '127.0.0.1', port: ports[1] ?? 0 }];
+  const voters = {
+    kind: 'Voters',
+    voters: [2, 3].map((id) => ({ ...kafkaVoter(id), endpoints })),
+    removed: [],
+  } as const;
   const node = writeKafkaNode(dir, { id: 1, ports, log: logOf(LEVEL, voters), hasBroker: true });
   expect((await rolling(node)).err).toContain("controller 1 is not a voter of Kafka's quorum");
   expect((await rolling(node, [{ kind: 'quorate' }])).out).toContain('the take-over has begun on other nodes');

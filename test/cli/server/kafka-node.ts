@@ -1,5 +1,5 @@
 /** Writes the configuration and the files of a node that Kafka has run. */
-import { mkdirSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { NodeDisk } from '../../../src/engine/storage/node-disk.ts';
 import { type Entry, writeKafkaFiles } from '../migration/kafka-log-files.ts';
@@ -13,6 +13,8 @@ export interface KafkaNodeShape {
   readonly log: readonly Entry[];
   /** 0 or left out: there is no snapshot. */
   readonly snapshotEnd?: number;
+  /** Default: the-cluster. */
+  readonly clusterId?: string;
   readonly hasBroker?: boolean;
   readonly lines?: readonly string[];
 }
@@ -24,7 +26,7 @@ export interface KafkaNode {
 }
 
 export function writeKafkaNode(dir: string, shape: KafkaNodeShape): KafkaNode {
-  const { id, ports, log, snapshotEnd, hasBroker = false, lines = [] } = shape;
+  const { id, ports, log, snapshotEnd, clusterId = 'the-cluster', hasBroker = false, lines = [] } = shape;
   const [file, home] = [join(dir, `server-${id}.properties`), join(dir, `node-${id}`)];
   const all = [
     `process.roles=${hasBroker ? 'broker,' : ''}controller`,
@@ -35,9 +37,11 @@ export function writeKafkaNode(dir: string, shape: KafkaNodeShape): KafkaNode {
     `log.dirs=${home}`,
     ...lines,
   ];
-  writeFileSync(file, `${all.join('\n')}\n`);
   mkdirSync(home, { recursive: true });
+  writeFileSync(file, `${all.join('\n')}\n`);
   writeKafkaFiles(new NodeDisk(home), id, log, snapshotEnd);
   writeFileSync(join(home, 'bootstrap.checkpoint'), KAFKA_CHECKPOINT);
+  const identity = join(home, 'meta.properties');
+  writeFileSync(identity, readFileSync(identity, 'utf8').replace('the-cluster', clusterId));
   return { file, home };
 }

@@ -107,6 +107,11 @@ export class KafkaFiles {
     return { files, stored: { quorumState: found?.state ?? NOTHING_STORED.quorumState, snapshot, batches } };
   }
 
+  /** Repairs what a crash of a stand-in has left, for other readers. Files that only Kafka wrote stay as they are. */
+  static repair(disk: Disk): void {
+    if (disk.size(FLUSHED_OFFSET) !== null) KafkaFiles.open(disk);
+  }
+
   /** Notes a change, and returns the operations that make it durable. They must run after those of earlier changes. */
   apply(change: FileChange): DiskOp[] {
     switch (change.kind) {

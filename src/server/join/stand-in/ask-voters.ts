@@ -1,14 +1,17 @@
 /** Asks the other controllers, with this node's login, what a stand-in would find there. It changes nothing. */
 import { ERROR_NUMBERS, errorCodeOf, type Failure, failure } from '../../../base/error.ts';
-import { ONE_UUID } from '../../../base/uuid.ts';
+import { type OffsetAndEpoch, ZERO_EPOCH, ZERO_OFFSET } from '../../../base/ids.ts';
 import { type Address, addressText } from '../../../config/address.ts';
 import type { NodeConfig } from '../../../config/config.ts';
 import { ownUser } from '../../../config/node-config.ts';
 import { ChannelTls } from '../../../net/channel/channel-tls.ts';
+import { fetchRequest } from '../../../net/kafka/follower/metadata-partition.ts';
 import type { ResponseBody } from '../../../net/kafka/wire/apis.ts';
 import { ControllerPorts } from '../../node/controller-ports.ts';
 import type { KafkaLink, LinkFailure } from '../follower/ports.ts';
 import { KafkaConnections } from '../kafka-link.ts';
+
+const LOG_START: OffsetAndEpoch = { offset: ZERO_OFFSET, epoch: ZERO_EPOCH };
 
 export interface VoterQuery {
   readonly config: NodeConfig;
@@ -43,10 +46,9 @@ function ask(
   address: Address,
   { clusterId, timeoutMs }: Pick<VoterQuery, 'clusterId' | 'timeoutMs'>,
 ): Promise<VoterResponse> {
-  const partition = { partition: 0, currentLeaderEpoch: 0, fetchOffset: 0, lastFetchedEpoch: 0, partitionMaxBytes: 1 };
-  const topics = [{ topicId: ONE_UUID, partitions: [partition] }];
+  const request = fetchRequest({ clusterId, self: null, epoch: 0, maxBytes: 1 }, LOG_START, null, 0);
   return new Promise((resolve) =>
-    link.request(address, 'Fetch', { clusterId, maxWaitMs: 0, minBytes: 0, maxBytes: 1, topics }, timeoutMs, (result) =>
+    link.request(address, 'Fetch', request, timeoutMs, (result) =>
       resolve('failure' in result ? ofFailure(result) : ofResponse(result.body, addressText(address), clusterId)),
     ),
   );
