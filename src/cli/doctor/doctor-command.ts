@@ -117,13 +117,13 @@ async function askKafkaVoters(
 ): Promise<readonly Finding[]> {
   const clusterId = standInIdentity(layout)?.clusterId ?? '';
   const responses = await orWhy(() => askOtherVoters(io, config, { clusterId, voters: null }, timeoutMs));
-  if (typeof responses === 'string') return [warning('peers', `the other voters were not asked: ${responses}`)];
+  if (typeof responses === 'string') return [warning('peer', `the other voters were not asked: ${responses}`)];
   const findings = responses.flatMap((each) => {
-    if (each.kind === 'rejected') return problem('peers', each.message);
-    return each.kind === 'unreachable' ? warning('peers', each.message) : [];
+    if (each.kind === 'rejected') return problem('peer', each.message);
+    return each.kind === 'unreachable' ? warning('peer', each.message) : [];
   });
   const status = `To see where the move stands, run \`${adoptCommand(config.file, '--status')}\``;
-  return [...findings, ok('peers', `${responses.length - findings.length} other voters accept this node. ${status}`)];
+  return [...findings, ok('peer', `${responses.length - findings.length} other voters accept this node. ${status}`)];
 }
 
 function count(number: number, what: string): string {

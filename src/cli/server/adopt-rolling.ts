@@ -1,6 +1,7 @@
 /** `quorate adopt --rolling`: makes a stopped node a stand-in for its Kafka controller, while the others go on. */
 import { join } from 'node:path';
 import { QuorateError } from '../../base/error.ts';
+import { KafkaFiles } from '../../server/join/follower/kafka-files.ts';
 import { readBesideKafka } from '../../server/join/follower/kafka-log.ts';
 import type { VoterResponse } from '../../server/join/stand-in/ask-voters.ts';
 import { knownVoters } from '../../server/join/stand-in/configured-voters.ts';
@@ -81,6 +82,7 @@ export async function adoptRolling(
 function inspect({ node, layout }: Target, source: string): { found: KafkaMetadata; reason: string | null } {
   return inDirectory(source, (disk) => {
     const found = readForStandIn(disk, layout);
+    KafkaFiles.check(disk);
     return { found, reason: whyNoStandIn(disk, found, node) };
   });
 }

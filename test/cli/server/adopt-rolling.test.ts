@@ -113,6 +113,16 @@ describe.each([
     expect(filesOf(node)['bootstrap.checkpoint']).toBe(KAFKA_CHECKPOINT);
   });
 
+  test('is not changed if its last vote cannot be read', async () => {
+    const node = create();
+    writeFileSync(join(node.home, '__cluster_metadata-0', 'quorum-state'), '{"leaderEpoch":4,"vot');
+    const before = filesOf(node);
+    expect([(await rolling(node)).err, filesOf(node)]).toEqual([
+      expect.stringContaining('last vote is not known'),
+      before,
+    ]);
+  });
+
   test('is not moved while a stand-in runs on it', async () => {
     const node = await standIn();
     const before = filesOf(node);

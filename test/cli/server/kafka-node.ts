@@ -1,6 +1,8 @@
 /** Writes the configuration and the files of a node that Kafka has run. */
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { epoch } from '../../../src/base/ids.ts';
+import { writeKafkaQuorumState } from '../../../src/cli/migration/kafka-controller.ts';
 import { NodeDisk } from '../../../src/engine/storage/node-disk.ts';
 import { type Entry, writeKafkaFiles } from '../migration/kafka-log-files.ts';
 
@@ -40,6 +42,7 @@ export function writeKafkaNode(dir: string, shape: KafkaNodeShape): KafkaNode {
   mkdirSync(home, { recursive: true });
   writeFileSync(file, `${all.join('\n')}\n`);
   writeKafkaFiles(new NodeDisk(home), id, log, snapshotEnd);
+  writeKafkaQuorumState(new NodeDisk(home), epoch(log.at(-1)?.epoch ?? 0), []);
   writeFileSync(join(home, 'bootstrap.checkpoint'), KAFKA_CHECKPOINT);
   const identity = join(home, 'meta.properties');
   writeFileSync(identity, readFileSync(identity, 'utf8').replace('the-cluster', clusterId));

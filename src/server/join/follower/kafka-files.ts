@@ -78,14 +78,7 @@ export class KafkaFiles {
     disk: Disk,
     segmentBytes: number = SEGMENT_BYTES,
   ): { readonly files: KafkaFiles; readonly stored: StoredVoter } {
-    const id = newestSnapshotId(disk);
-    const snapshot = id === null ? null : { id, batches: readSnapshot(disk, id) };
-    const start = id ?? { offset: ZERO_OFFSET, epoch: ZERO_EPOCH };
-    const { segments, batches, isReplaced } = readLog(disk, start);
-    const endOffset = batches.at(-1)?.endOffset ?? start.offset;
-    const found = readKafkaQuorumState(disk);
-    if (found === null && endOffset > 0) throw unknownVote('missing');
-
+    const { snapshot, segments, batches, isReplaced, endOffset, found } = readFiles(disk);
     const pathsOf = (isWanted: (name: string) => boolean): string[] =>
       disk.list(LOG_DIRECTORY).flatMap((name) => (isWanted(name) ? [`${LOG_DIRECTORY}/${name}`] : []));
     const snapshots = pathsOf((name) => snapshotIdOf(name) !== null);
@@ -105,6 +98,11 @@ export class KafkaFiles {
       ...(isReplaced ? files.#removeSegmentsFrom(0) : last === undefined ? [] : trimOps(last)),
     ]);
     return { files, stored: { quorumState: found?.state ?? NOTHING_STORED.quorumState, snapshot, batches } };
+  }
+
+  /** Throws what `open` would throw, and changes nothing. */
+  static check(disk: DiskReader): void {
+    readFiles(disk);
   }
 
   /** Repairs what a crash of a stand-in has left, for other readers. Files that only Kafka wrote stay as they are. */
@@ -183,6 +181,17 @@ export class KafkaFiles {
     const removed = this.#segments.splice(this.#segments.findLastIndex((one) => one.baseOffset < baseOffset) + 1);
     return removed.reverse().flatMap((one): DiskOp[] => [{ kind: 'remove', path: pathOf(one) }, FLUSH_LOG_DIRECTORY]);
   }
+}
+
+function readFiles(disk: DiskReader) {
+  const id = newestSnapshotId(disk);
+  const snapshot = id === null ? null : { id, batches: readSnapshot(disk, id) };
+  const start = id ?? { offset: ZERO_OFFSET, epoch: ZERO_EPOCH };
+  const { segments, batches, isReplaced } = readLog(disk, start);
+  const endOffset = batches.at(-1)?.endOffset ?? start.offset;
+  const found = readKafkaQuorumState(disk);
+  if (found === null && endOffset > 0) throw unknownVote('missing');
+  return { snapshot, segments, batches, isReplaced, endOffset, found };
 }
 
 function readSnapshot(disk: DiskReader, id: OffsetAndEpoch): CheckedBatch[] {
