@@ -241,7 +241,7 @@ export class Driver implements ControllerService {
     });
   }
 
-  /** Notes that one of Kafka's controllers or brokers is in a higher epoch. If that lasts, the leader goes beyond it. */
+  /** Notes that a Kafka controller or broker is in a higher epoch. If that lasts, the leader goes beyond it. */
   noteEpoch(epoch: Epoch): void {
     this.#post({ kind: 'epochSeen', epoch });
   }

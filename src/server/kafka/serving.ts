@@ -82,11 +82,11 @@ export type Handler<A extends ApiName> = (request: RequestOf<A>, context: Contex
 
 export type Handlers = { readonly [A in ApiName]: Handler<A> };
 
-/** Changes how the requests of one connection are served. It gets only those that have passed the login and the guards. */
+/** Changes how the requests of one connection are served, after they have passed the login and the guards. */
 export interface Interceptor {
   /** These replace the usual handlers. */
   readonly handlers: Partial<Handlers>;
-  /** Calls one of the two, once: `done` with the frame of a response from elsewhere (null ends the connection), or `serveHere`. */
+  /** Calls `serveHere`, or else `done` with a response from elsewhere; null ends the connection. */
   route(
     request: Request,
     frame: Uint8Array,

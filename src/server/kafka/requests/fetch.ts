@@ -2,8 +2,8 @@
  * Fetch: a Kafka broker follows the metadata log as with Kafka's own controllers. No response may make it exit:
  *
  * 1. The high watermark is the end of the sent batches. All of them are stable, so it never decreases, even if the
- *    leader changes. A broker whose position is not known to be in this log gets none: its last records may be ones that
- *    Kafka's controllers sent but never committed, and it would apply them.
+ *    leader changes. A broker whose position is not known to be in this log gets none: its last records may be ones
+ *    that Kafka's controllers sent but never committed, and it would apply them.
  * 2. A response never has a diverging epoch, INVALID_REQUEST for the partition, or CLUSTER_AUTHORIZATION_FAILED.
  * 3. A response never names a leader without its endpoint.
  * 4. A response names an epoch without a leader only if its connection has learned of a leader before. A node that was
