@@ -14,6 +14,7 @@ import { ElectionsPage } from './elections.tsx';
 import { GroupsPage } from './groups.tsx';
 import { LabPage } from './lab.tsx';
 import { LogPage } from './log.tsx';
+import { MovePage } from './move.tsx';
 import { OverviewPage } from './overview.tsx';
 import { QuorumPage } from './quorum.tsx';
 import { TopicsPage } from './topics.tsx';
@@ -31,6 +32,7 @@ interface View {
 /** Views by the first part of the path. src/server/http/console-page.ts serves the page under the same names. */
 const VIEWS: ReadonlyMap<string, View> = new Map([
   ['', { name: 'Overview', page: OverviewPage }],
+  ['move', { name: 'Move', page: MovePage }],
   ['quorum', { name: 'Quorum', page: QuorumPage }],
   ['elections', { name: 'Elections', page: ElectionsPage, needsController: true }],
   ['brokers', { name: 'Brokers', page: BrokersPage, parts: 1 }],
@@ -81,7 +83,7 @@ function Navigation(props: { readonly first: string; readonly overview: Overview
   const clusterId = props.overview?.clusterId || null;
   const hasKafka = props.overview?.brokers.kind === 'kafka';
   const isOffered = ([path]: readonly [string, View]): boolean =>
-    path === 'lab' ? hasLab : path !== 'groups' || hasKafka;
+    path === 'lab' ? hasLab : path === 'move' ? followsKafka.value : path !== 'groups' || hasKafka;
   return (
     <header>
       <a class="brand" href="/">

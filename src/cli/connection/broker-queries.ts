@@ -83,7 +83,7 @@ async function request<K extends BrokerQuery>(
 /** The min.insync.replicas that each of these brokers uses. */
 export function requestMinimums(
   io: CliIo,
-  admin: Admin,
+  admin: Pick<Admin, 'execute'>,
   options: BrokerQueryOptions,
   brokers: readonly BrokerDescription[],
 ): Promise<readonly BrokerMinimum[]> {

@@ -16,16 +16,18 @@ export interface ShadowAddresses {
   readonly clusterId: string | null;
 }
 
+/** A node with the defaults of all settings. */
+export function defaultNode(): NodeConfig {
+  return nodeConfig(parseConfig('shadow.yaml', NO_SETTINGS, { hostname: 'localhost', environment: {} }).config, null);
+}
+
 /** With `-c`, the shadow has the settings of that node, and above all its protection. */
 export function shadowConfig(
   io: CliIo,
   options: NodeOptions,
   { listen, http, clusterId }: ShadowAddresses,
 ): NodeConfig {
-  const node =
-    options.config === undefined
-      ? nodeConfig(parseConfig('shadow.yaml', NO_SETTINGS, { hostname: 'localhost', environment: {} }).config, null)
-      : readNode(io, options);
+  const node = options.config === undefined ? defaultNode() : readNode(io, options);
   return {
     ...node,
     nodeId: -1,

@@ -9,14 +9,16 @@ import { EXIT_CODES } from '../exit-codes.ts';
 import { idNumber, MAX_INT32, option, wholeNumber } from '../options.ts';
 import { repeatCheck, WAIT } from './wait-option.ts';
 
+export const MIN_INSYNC_REPLICAS_OPTION = option(
+  '--min-insync-replicas <n>',
+  "the value in the brokers' files (default: ask the brokers)",
+  wholeNumber(1, MAX_INT32),
+);
+
 const OPTIONS = [
   option('--id <ids...>', 'the brokers and controllers that would stop together', gatherIds).makeOptionMandatory(),
   WAIT,
-  option(
-    '--min-insync-replicas <n>',
-    "the value in the brokers' files (default: ask the brokers)",
-    wholeNumber(1, MAX_INT32),
-  ),
+  MIN_INSYNC_REPLICAS_OPTION,
   BROKER_COMMAND_CONFIG,
 ] as const;
 

@@ -11,6 +11,7 @@ import { requireStartable } from '../doctor/check-node.ts';
 import { usageError } from '../errors.ts';
 import { type AdoptedNode, isFetchedFromQuorate } from '../migration/kafka-adoption.ts';
 import type { KafkaMetadata } from '../migration/kafka-metadata.ts';
+import { checkStatusOptions, STATUS_OPTIONS, showMoveStatus } from '../migration/status-command.ts';
 import { argument, option } from '../options.ts';
 import { checkIdentity, inDirectory, whileLocked } from '../storage/format-node.ts';
 import { nodeLines } from '../storage/state-text.ts';
@@ -33,6 +34,7 @@ const ADOPT = [
   ).conflicts('back'),
   option('--back', "hand the node back to Kafka's own controller"),
   option('--dry-run', 'read and check everything, write nothing; Kafka may be running'),
+  ...STATUS_OPTIONS,
   OVERRIDE,
 ] as const;
 
@@ -40,8 +42,10 @@ export const ADOPT_COMMAND = runs(ADOPT, adopt);
 
 async function adopt(context: CliContext, options: OptionsOf<typeof ADOPT>, named?: string): Promise<void> {
   const { io, print } = context;
+  checkStatusOptions(options);
   const config = named ?? options.config;
   const configured = readConfiguredNode(io, config === undefined ? options : { ...options, config });
+  if (options.status === true) return showMoveStatus(context, options, configured);
   const { file, controller: node, broker } = configured;
   if (node === null)
     throw usageError(`${file} has only a broker, which needs no move: it works with either controller`);

@@ -65,7 +65,10 @@ async function describeBrokers(admin: StopCheckPorts['admin']): Promise<readonly
  * A frozen broker stays in its ISRs until its session expires. A new active controller may not have heard from it at
  * all. Kafka's leader does not report heartbeats, but when each broker last fetched the metadata.
  */
-function isSilent({ brokerId, fenced, msSinceLastContact }: BrokerDescription, quorum: QuorumDescription): boolean {
+export function isSilent(
+  { brokerId, fenced, msSinceLastContact }: BrokerDescription,
+  quorum: QuorumDescription,
+): boolean {
   const silentMs = quorum.ledByKafka ? msSinceFetch(brokerId, quorum) : msSinceLastContact;
   return !fenced && (silentMs === null || silentMs > BROKER_SILENT_MS);
 }

@@ -7,6 +7,9 @@ export type PeerProgram = 'kafka' | 'standIn' | 'quorate';
 /** A stand-in lists this among its supported features, also while it converts its log. */
 export const STAND_IN_FEATURE = { name: 'quorate.stand.in', minVersion: 1, maxVersion: 1 } as const;
 
+/** A stand-in lists this too, while something keeps it from taking over. */
+export const BLOCKED_FEATURE = { name: 'quorate.stand.in.blocked', minVersion: 1, maxVersion: 1 } as const;
+
 /** Only Kafka's own controllers serve ControllerRegistration. */
 const CONTROLLER_REGISTRATION = 70;
 

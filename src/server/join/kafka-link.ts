@@ -9,9 +9,9 @@ import { messageOf, QuorateError, systemCodeOf } from '../../base/error.ts';
 import { type Address, addressText } from '../../config/address.ts';
 import type { ChannelTls } from '../../net/channel/channel-tls.ts';
 import { OutgoingConnection } from '../../net/kafka/outgoing-connection.ts';
-import type { PeerProgram } from '../../net/kafka/peer-program.ts';
+import { BLOCKED_FEATURE } from '../../net/kafka/peer-program.ts';
 import type { ApiName, RequestFields, ResponseBody } from '../../net/kafka/wire/apis.ts';
-import type { KafkaLink, LinkFailure } from './follower/ports.ts';
+import type { KafkaLink, LinkFailure, ProbeResult } from './follower/ports.ts';
 
 /** Limits for one address. */
 const MAX_IDLE = 3;
@@ -54,11 +54,12 @@ export class KafkaConnections implements KafkaLink {
     callBack(this.#use(addressText(to), timeoutMs, send), done);
   }
 
-  probe(to: Address, timeoutMs: number, done: (result: { readonly program: PeerProgram } | LinkFailure) => void): void {
+  probe(to: Address, timeoutMs: number, done: (result: ProbeResult | LinkFailure) => void): void {
     const address = addressText(to);
-    const probe = async (connection: OutgoingConnection, isNew: boolean): Promise<{ program: PeerProgram }> => {
+    const probe = async (connection: OutgoingConnection, isNew: boolean): Promise<ProbeResult> => {
       if (!isNew) await connection.refreshVersions();
-      return { program: connection.program };
+      const isBlocked = connection.versions.supportedFeatures.some(({ name }) => name === BLOCKED_FEATURE.name);
+      return { program: connection.program, ...(isBlocked && { isBlocked }) };
     };
     callBack(this.#use(address, timeoutMs, probe), done);
   }

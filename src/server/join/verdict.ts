@@ -22,6 +22,7 @@ export interface Obstacle {
     | 'unsupported-feature'
     | 'old-brokers'
     | 'voters-changed'
+    | 'stand-in-blocked'
     | 'unreadable-metadata'
     | 'other-cluster'
     | 'missing-right'
@@ -46,6 +47,8 @@ export interface VerdictFindings {
   readonly voterIds: readonly number[];
   /** Since the move began. */
   readonly haveVotersChanged: boolean;
+  /** The stand-ins that report that they would not take over. */
+  readonly blockedIds?: readonly number[];
   /** Why the log or the quorum could not be read up to now; null: both were. */
   readonly failure: Failure | null;
   /** The voters that do not run, or are not caught up. */
@@ -62,12 +65,18 @@ const VOTERS_CHANGED: Obstacle = {
   cure: 'finish the change, and then restart the stand-ins one at a time',
 };
 
-export function moveVerdict({ log, voterIds, haveVotersChanged, failure, lateVoterIds }: VerdictFindings): MoveVerdict {
+export function moveVerdict(findings: VerdictFindings): MoveVerdict {
+  const { log, voterIds, haveVotersChanged, blockedIds = [], failure, lateVoterIds } = findings;
   const obstacles: Obstacle[] = failure === null ? [] : [obstacleOf(failure)];
   if (log !== null && log.state.features.metadataVersion > 0) obstacles.push(...metadataObstacles(log, voterIds));
   else if (failure === null)
     obstacles.push(obstacleOf({ code: 'UNREACHABLE', message: 'no metadata has arrived yet' }));
   if (haveVotersChanged) obstacles.push(VOTERS_CHANGED);
+  // Any obstacle above explains it, or has to be removed first.
+  if (blockedIds.length > 0 && obstacles.length === 0) {
+    const problem = `these stand-ins would not take over, and their logs say why: ${blockedIds.join(', ')}`;
+    obstacles.push({ code: 'stand-in-blocked', problem, cure: `if the voters were changed, ${VOTERS_CHANGED.cure}` });
+  }
   if (lateVoterIds.length > 0) {
     const problem = `these voters are down or have not caught up: ${lateVoterIds.join(', ')}`;
     obstacles.push({ code: 'voters-behind', problem, cure: 'start them, and wait until they have caught up' });
@@ -81,7 +90,7 @@ export function standInObstacles(quorum: FollowedQuorum): Obstacle[] {
   const voterIds = status.voters.map(({ id }) => id);
   return [
     ...(log === null ? [] : metadataObstacles(log, voterIds)),
-    ...('haveVotersChanged' in status && status.haveVotersChanged === true ? [VOTERS_CHANGED] : []),
+    ...(status.haveVotersChanged ? [VOTERS_CHANGED] : []),
   ];
 }
 

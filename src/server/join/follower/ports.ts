@@ -18,6 +18,12 @@ export interface LinkFailure {
   readonly message: string;
 }
 
+export interface ProbeResult {
+  readonly program: PeerProgram;
+  /** It is a stand-in, and something keeps it from taking over. */
+  readonly isBlocked?: true;
+}
+
 /** Connections to the controllers of Kafka's quorum. Each function calls back exactly once, later. */
 export interface KafkaLink {
   /** Sends the newest version that both sides have. It sends nothing to Quorate's controller. */
@@ -29,7 +35,7 @@ export interface KafkaLink {
     done: (result: { readonly body: ResponseBody<A> } | LinkFailure) => void,
   ): void;
   /** Asks what runs at an address now. It does not wait behind requests. */
-  probe(to: Address, timeoutMs: number, done: (result: { readonly program: PeerProgram } | LinkFailure) => void): void;
+  probe(to: Address, timeoutMs: number, done: (result: ProbeResult | LinkFailure) => void): void;
 }
 
 export interface KafkaVoter {

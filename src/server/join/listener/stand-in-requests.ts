@@ -9,7 +9,7 @@ import { ERROR_NUMBERS } from '../../../base/error.ts';
 import type { Address } from '../../../config/address.ts';
 import type { ControllerService } from '../../../engine/driver/ports.ts';
 import { KRAFT_VERSION } from '../../../metadata/features.ts';
-import { STAND_IN_FEATURE } from '../../../net/kafka/peer-program.ts';
+import { BLOCKED_FEATURE, STAND_IN_FEATURE } from '../../../net/kafka/peer-program.ts';
 import { APIS, type ApiName, type RequestBody } from '../../../net/kafka/wire/apis.ts';
 import { apiKeyOf, type Request } from '../../../net/kafka/wire/frames.ts';
 import { onCluster } from '../../../schema/commands/needs.ts';
@@ -18,6 +18,7 @@ import { apiVersions } from '../../kafka/dispatch.ts';
 import type { Context, Handler, Handlers, Interceptor, Respond } from '../../kafka/serving.ts';
 import type { Turns } from '../../kafka/turns.ts';
 import type { FollowedQuorum } from '../follower/ports.ts';
+import { standInObstacles } from '../verdict.ts';
 import { fetch, fetcherOf, fetchSnapshot, isOfAnotherCluster } from './find-leader.ts';
 import { type ApiRanges, type OpenLine, Relay } from './relay.ts';
 import { type StandInIdentity, standInService } from './stand-in-service.ts';
@@ -124,11 +125,12 @@ export class StandInRequests {
   readonly #apiVersions: Handler<'ApiVersions'> = (request, context, respond) =>
     apiVersions(request, context, (usual) => {
       const isDynamic = (this.#options.follower.committed()?.voters ?? null) !== null;
+      const blocked = standInObstacles(this.#options.follower).length > 0 ? [BLOCKED_FEATURE] : [];
       respond(
         usual && {
           ...usual,
           apiKeys: sharedVersions(usual.apiKeys, this.#leaderApis),
-          supportedFeatures: [...(usual.supportedFeatures ?? []), STAND_IN_FEATURE],
+          supportedFeatures: [...(usual.supportedFeatures ?? []), STAND_IN_FEATURE, ...blocked],
           finalizedFeatures: (usual.finalizedFeatures ?? []).filter(({ name }) => isDynamic || name !== KRAFT_VERSION),
         },
       );

@@ -6,12 +6,15 @@ import type { ConsoleNode } from '../../console/console-node.ts';
 import { metadataRoutes } from '../../console/console-routes.ts';
 import type { Slices } from '../../console/slices.ts';
 import type { Route } from '../../http/http-route.ts';
+import type { KafkaLink } from '../follower/ports.ts';
+import { moveRoute } from '../status/move-route.ts';
 import type { FollowedView } from './followed-view.ts';
 import { adminOf, lacking, readOnly } from './shadow-service.ts';
 
-export function shadowRoutes(node: ConsoleNode, view: FollowedView, slices: Slices): readonly Route[] {
+export function shadowRoutes(node: ConsoleNode, view: FollowedView, slices: Slices, link: KafkaLink): readonly Route[] {
   return [
     ...metadataRoutes(readerOf(node, view), slices),
+    moveRoute(node, view.quorum, link),
     refused('GET', '/api/audit', lacking(view, 'audit log')),
     refused('GET', '/api/elections', lacking(view, 'history of elections')),
     refused('GET', '/api/log', lacking(view, 'log to read')),

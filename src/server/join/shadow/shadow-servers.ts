@@ -72,7 +72,7 @@ export class ShadowServers {
         ...routes,
         ...probeRoutes(this.#ready, this.#readiness),
         metricsRoute({ text: (compat) => this.#metricsText(compat ?? config.metrics.compat) }),
-        ...shadowRoutes(this.#consoleNode(log), view, this.service.slices),
+        ...shadowRoutes(this.#consoleNode(log), view, this.service.slices, link),
         ...consolePage(),
       ],
       names: namesOf(config),

@@ -52,7 +52,9 @@ export interface MoveSources {
   readonly listenerName: string;
   kafka(): Promise<FollowedKafka>;
   /** Runs `work` with a client of Quorate's controllers at these addresses; null: there is no such client. */
-  readonly withQuorate: (<T>(addresses: readonly string[], work: (admin: MoveAdmin) => Promise<T>) => Promise<T>) | null;
+  readonly withQuorate:
+    | (<T>(addresses: readonly string[], work: (admin: MoveAdmin) => Promise<T>) => Promise<T>)
+    | null;
   isBrokerServing(broker: BrokerDescription): Promise<boolean>;
   /** The min.insync.replicas of each of these Kafka brokers. */
   requestMinimums(admin: MoveAdmin, brokers: readonly BrokerDescription[]): Promise<readonly BrokerMinimum[]>;
@@ -80,16 +82,23 @@ export async function inspectMove(sources: MoveSources): Promise<MoveStatus> {
   const verdict = moveVerdict({
     log: kafka.quorum.committed(),
     voterIds,
-    // Before the first node is exchanged, voters may change freely.
+    // A change of the voters matters only to a stand-in that has seen it. The others report it as being blocked.
     haveVotersChanged: status.haveVotersChanged && status.isVoter,
+    blockedIds: nodes.flatMap(({ id, runs, problem }) => (runs === 'stand-in' && problem !== null ? (id ?? []) : [])),
     failure: 'leader' in led ? null : led,
-    lateVoterIds: voterIds.filter((id) => caughtUpIds?.includes(id) === false),
+    lateVoterIds: nodes.flatMap(({ id, runs }) =>
+      id !== null && runs !== 'quorate' && caughtUpIds?.includes(id) === false ? [id] : [],
+    ),
   });
   return moveStatus({ nodes, leader, verdict });
 }
 
 /** null: Quorate has no leader. */
-async function afterTakeOver(sources: MoveSources, probe: Probe, nodes: readonly ProbedNode[]): Promise<MoveStatus | null> {
+async function afterTakeOver(
+  sources: MoveSources,
+  probe: Probe,
+  nodes: readonly ProbedNode[],
+): Promise<MoveStatus | null> {
   const addresses = nodes.flatMap(({ runs, address }) => (runs === 'quorate' ? [address] : []));
   if (addresses.length === 0) return null;
   if (sources.withQuorate === null)
@@ -136,8 +145,7 @@ async function askLeader(
     if (fenced || inControlledShutdown) return { id, state: fenced ? 'fenced' : 'stopping' };
     // A broker that was unfenced during the check has not been asked for its min.insync.replicas.
     const isUnasked = isCombined && brokerKindOf(broker) === 'kafka' && !serving.some((each) => each.brokerId === id);
-    // Only Quorate's leader reports heartbeats.
-    return { id, state: isUnasked || (program === 'quorate' && isSilent(broker)) ? 'silent' : 'active' };
+    return { id, state: isUnasked || isSilent(broker, after) ? 'silent' : 'active' };
   });
   const impacts = new Map<number, DescribeStopImpactReply>();
   for (const id of voterIds) impacts.set(id, await impactOf(admin, id, brokers, minimums));
@@ -174,7 +182,11 @@ async function impactOf(
   // The brokers that keep running will lead, so their values decide.
   const values = minimums.flatMap(([id, value]) => (id !== nodeId && typeof value === 'number' ? [value] : []));
   const brokerMinInsyncReplicas = Math.max(0, ...values);
-  return admin.execute({ kind: 'DescribeStopImpact', brokerIds: stopping.map(({ id }) => id), brokerMinInsyncReplicas });
+  return admin.execute({
+    kind: 'DescribeStopImpact',
+    brokerIds: stopping.map(({ id }) => id),
+    brokerMinInsyncReplicas,
+  });
 }
 
 async function describeBrokers(admin: MoveAdmin): Promise<readonly BrokerDescription[]> {
@@ -202,8 +214,10 @@ function prober(link: MoveSources['link']): Probe {
       if (problem !== undefined) return resolve({ id, address, runs: 'unreachable', problem });
       link.probe(to, PROBE_TIMEOUT_MS, (result) => {
         const node = { id, address, problem: null };
-        if ('program' in result) resolve({ ...node, runs: result.program === 'standIn' ? 'stand-in' : result.program });
-        else if (result.failure === 'closed') resolve({ ...node, runs: 'down' });
+        if ('program' in result) {
+          const runs = result.program === 'standIn' ? 'stand-in' : result.program;
+          resolve({ ...node, runs, problem: result.isBlocked ? 'it would not take over' : null });
+        } else if (result.failure === 'closed') resolve({ ...node, runs: 'down' });
         else {
           silent.set(address, result.message);
           resolve({ ...node, runs: 'unreachable', problem: result.message });

@@ -10,7 +10,8 @@ const BACK = '`quorate adopt --back`';
 
 export function adviceFor(facts: Facts): readonly string[] {
   if (facts.phase === 'done') return afterTakeOver(facts);
-  if (facts.phase === 'unknown') return ['No controller responds. Check that they run, and the addresses and the login.'];
+  if (facts.phase === 'unknown')
+    return ['No controller responds. Check that they run, and the addresses and the login.'];
   // The leader may be well, but cannot be read. The obstacle has the cure.
   const isUnread = facts.verdict?.obstacles.some(({ code }) => UNREAD.includes(code)) === true;
   if (facts.leaderId === null) return isUnread ? [] : withoutLeader(facts);
@@ -51,6 +52,11 @@ function withoutLeader(facts: Facts): readonly string[] {
   const away = running(facts, 'down', 'unreachable');
   const exchanged = standIns.length + converted.length;
   const inLogs = 'If there is still no leader after a minute, read the logs of these nodes.';
+  const blocked = standIns.filter(({ problem }) => problem !== null);
+  if (blocked.length > 0) {
+    const log = `The stand-in on ${named(blocked)} would not take over. Its log says why, and what to do.`;
+    return converted.length > 0 || away.length === 0 ? [log] : [log, `To go on as before, start ${named(away)} again.`];
+  }
   if (exchanged >= majority) {
     const when = kafka.length === 0 ? 'Quorate is taking over.' : 'Unless Kafka elects a leader, Quorate takes over.';
     return [`${when} Changes of metadata wait meanwhile. Stop no node. ${inLogs}`];
@@ -85,7 +91,9 @@ function afterTakeOver(facts: Facts): readonly string[] {
     advice.push(`Kafka's controller still runs on ${named(kafka)}, and has no vote. Stop it, ${EXCHANGE}.`);
   if (standIns.length > 0) advice.push(`The stand-in on ${named(standIns)} joins by itself.`);
   if (away.length > 0)
-    advice.push(`Start \`quorate server\` on ${named(away)}. Where Kafka ran last, run \`quorate adopt --rolling\` first.`);
+    advice.push(
+      `Start \`quorate server\` on ${named(away)}. Where Kafka ran last, run \`quorate adopt --rolling\` first.`,
+    );
   if (facts.leaderId === null) advice.push("Ask Quorate's controllers for more: `quorate cluster health`.");
   return advice;
 }

@@ -1,4 +1,5 @@
 /** Where a move stands: the JSON of `quorate adopt --status` and of `/api/move`. Keys and codes are stable. */
+import type { WithCommandLine } from '../../console/api.ts';
 import type { MoveVerdict } from '../verdict.ts';
 
 /** `down`: nothing accepts connections. `unreachable`: there is no response, or TLS or the login failed. */
@@ -12,7 +13,7 @@ export interface ProbedNode {
   readonly id: number | null;
   readonly address: string;
   readonly runs: NodeProgram;
-  /** Why it is unreachable; null: it is not. */
+  /** Why it is unreachable, or that a stand-in would not take over; null: neither. */
   readonly problem: string | null;
 }
 
@@ -54,8 +55,11 @@ export interface MoveStatus {
   readonly isSettled: boolean;
   /** Why it is not settled, as clauses. */
   readonly pending: readonly string[];
-  /** null: Quorate has taken over. */
+  /** null: the take-over has begun. */
   readonly verdict: MoveVerdict | null;
   /** What to do now, as sentences. */
   readonly advice: readonly string[];
 }
+
+/** GET /api/move */
+export type MovePage = WithCommandLine & MoveStatus;

@@ -50,15 +50,16 @@ export function moveStatus(findings: MoveFindings): MoveStatus {
   const kafkaNodes = nodes.filter(({ runs }) => runs === 'kafka');
   const rank = ({ isLeader, okToStop }: NodeStatus): number => (isLeader ? 2 : okToStop ? 0 : 1);
   const pending = pendingOf(nodes, findings);
+  const phase = phaseOf(findings);
   const status = {
-    phase: phaseOf(findings),
+    phase,
     leaderId: leader?.after.leaderId ?? null,
     epoch: leader?.after.leaderEpoch ?? null,
     nodes,
     nextId: leader === null ? null : (kafkaNodes.sort((a, b) => rank(a) - rank(b))[0]?.id ?? null),
     isSettled: pending.length === 0,
     pending,
-    verdict,
+    verdict: phase === 'taking-over' ? null : verdict,
   };
   return { ...status, advice: adviceFor(status) };
 }
@@ -109,7 +110,8 @@ function nodeStatus(node: ProbedNode, findings: MoveFindings, caughtUpIds: reado
   const programOf = (id: number): NodeProgram | undefined => nodes.find((each) => each.id === id)?.runs;
   // A node whose broker is shutting down is about to end as a whole.
   const staying = caughtUpIds.filter((id) => id !== voter.id && !idsOf('stopping').includes(id));
-  const isLast = node.runs === 'kafka' && leader.program === 'kafka' && !staying.some((id) => programOf(id) === 'kafka');
+  const isLast =
+    node.runs === 'kafka' && leader.program === 'kafka' && !staying.some((id) => programOf(id) === 'kafka');
   // Nodes that have already converted their log do not count for Kafka, but they do after the take-over.
   const converted = isLast ? nodes.flatMap(({ id, runs }) => (runs === 'quorate' && id !== null ? [id] : [])) : [];
   const stop = evaluateStop({
@@ -129,7 +131,8 @@ function nodeStatus(node: ProbedNode, findings: MoveFindings, caughtUpIds: reado
     broker,
     okToStop: objections.length === 0,
     objections,
-    startsTakeOver: isLast && nodes.every((other) => other === node || other.runs !== 'kafka' || objections.length === 0),
+    startsTakeOver:
+      isLast && nodes.every((other) => other === node || other.runs !== 'kafka' || objections.length === 0),
   };
 }
 

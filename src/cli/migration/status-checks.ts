@@ -1,0 +1,151 @@
+/** Connects `quorate adopt --status` to the cluster. It follows Kafka's log by itself, as long as it runs. */
+import { type Failure, failure, QuorateError } from '../../base/error.ts';
+import { ClientSecurity } from '../../client/client-tls.ts';
+import type { Address } from '../../config/address.ts';
+import type { NodeConfig } from '../../config/config.ts';
+import { subReader } from '../../engine/storage/sub-disk.ts';
+import { KafkaFollower } from '../../server/join/follower/kafka-follower.ts';
+import type { FollowedQuorum, KafkaVoter } from '../../server/join/follower/ports.ts';
+import { KafkaConnections } from '../../server/join/kafka-link.ts';
+import { FollowedView } from '../../server/join/shadow/followed-view.ts';
+import { adminOf, ShadowService } from '../../server/join/shadow/shadow-service.ts';
+import { knownVoters } from '../../server/join/stand-in/configured-voters.ts';
+import { isBrokerServing } from '../../server/join/status/broker-probe.ts';
+import { inspectMove, type MoveAdmin } from '../../server/join/status/inspect-move.ts';
+import type { MoveStatus } from '../../server/join/status/move-description.ts';
+import { NodeScheduler } from '../../server/node/node-scheduler.ts';
+import type { CliIo } from '../cli-io.ts';
+import type { ConfiguredNode } from '../configured-node.ts';
+import type { ClientCredentials } from '../connection/admin.ts';
+import { requestMinimums } from '../connection/broker-queries.ts';
+import { withConnection } from '../connection/cluster-access.ts';
+import { clientCredentials } from '../connection/tls-options.ts';
+import { LocalFiles } from '../server/file-tree.ts';
+import { loadKafkaIdentity } from '../storage/kafka-identity.ts';
+import { defaultNode } from './shadow-config.ts';
+import type { StatusOptions } from './status-command.ts';
+
+/** Longer than an election takes. */
+const LEADER_TIMEOUT_MS = 3_000;
+const POLL_MS = 20;
+
+class CommandView extends FollowedView {
+  override get name(): string {
+    return 'this command';
+  }
+}
+
+/** Runs `work` with a function that checks the cluster once, and then closes all connections. */
+export async function withMoveChecks<T>(
+  io: CliIo,
+  options: StatusOptions,
+  configured: ConfiguredNode,
+  work: (check: () => Promise<MoveStatus>) => Promise<T>,
+): Promise<T> {
+  const { config, voters, bootstrapServers, credentials } = await accessOf(options, configured);
+  const clusterId = clusterIdOf(configured);
+  const { tls, sasl } = credentials;
+  const security = new ClientSecurity({ ...(tls && { tls }), ...(sasl && { sasl }) }, ({ message }) =>
+    io.err(`warning: ${message}\n`),
+  );
+  const link = new KafkaConnections(security.channels);
+  const scheduler = new NodeScheduler();
+  let stopped: Failure | null = null;
+  const follower = KafkaFollower.shadow({
+    link,
+    scheduler,
+    clock: io,
+    observer: {
+      changed: () => view.update(),
+      failed: ({ code, message }) => {
+        stopped = failure(code, message);
+      },
+    },
+    clusterId,
+    bootstrapServers,
+    voters,
+    listenerName: config.kafkaListenerName,
+  });
+  const view = new CommandView(follower, config, 'shadow');
+  const check = (): Promise<MoveStatus> => {
+    const known = follower.status().voters;
+    return inspectMove({
+      link,
+      known: known.length > 0 ? known : bootstrapServers.map((address) => ({ id: null, address })),
+      listenerName: config.kafkaListenerName,
+      kafka: async () => {
+        await untilRead(io, follower, () => stopped !== null);
+        // A new service counts the partitions again.
+        return { quorum: follower, admin: adminOf(new ShadowService(view, link)), failure: stopped };
+      },
+      withQuorate: (bootstrap, ask) =>
+        withConnection(io, { bootstrap, timeoutMs: LEADER_TIMEOUT_MS, ...credentials }, async (admin) => {
+          await checkClusterId(admin, clusterId);
+          return ask(admin);
+        }),
+      isBrokerServing,
+      requestMinimums: (admin, brokers) => {
+        const given = options.minInsyncReplicas;
+        if (given === undefined) return requestMinimums(io, admin, { ...options, config: configured.file }, brokers);
+        return Promise.resolve(brokers.map(({ brokerId }) => [brokerId, given]));
+      },
+      pause: (ms) => io.pause(ms),
+    });
+  };
+  scheduler.start();
+  follower.start();
+  try {
+    return await work(check);
+  } finally {
+    follower.stop();
+    link.close();
+    security.close();
+  }
+}
+
+interface Access {
+  readonly config: NodeConfig;
+  readonly voters: readonly KafkaVoter[];
+  readonly bootstrapServers: readonly Address[];
+  readonly credentials: ClientCredentials;
+}
+
+/** How the node reaches the controllers, also if it has only a broker. */
+async function accessOf(options: StatusOptions, configured: ConfiguredNode): Promise<Access> {
+  if (configured.controller !== null) {
+    const config = configured.controller;
+    const credentials = await clientCredentials(options, config);
+    return { config, voters: knownVoters(config, null), bootstrapServers: config.bootstrapServers, credentials };
+  }
+  const { broker } = configured;
+  const credentials =
+    options.commandConfig === undefined ? broker.controllerLogin() : await clientCredentials(options, null);
+  return { config: defaultNode(), voters: [], bootstrapServers: broker.controllers, credentials };
+}
+
+/** Waits until the follower has what was committed when it first heard the leader, or hears no leader. */
+async function untilRead(io: CliIo, quorum: FollowedQuorum, hasStopped: () => boolean): Promise<void> {
+  const startMs = io.monotonicMs();
+  let committed: number | null = null;
+  while (!hasStopped() && !io.interrupted.aborted) {
+    const { highWatermark, msSinceLeader } = quorum.status();
+    const isHeard = msSinceLeader !== null && msSinceLeader < LEADER_TIMEOUT_MS;
+    committed ??= isHeard ? highWatermark : null;
+    if (committed !== null && (quorum.committed()?.end.offset ?? 0) >= committed) return;
+    if (!isHeard && io.monotonicMs() - startMs >= LEADER_TIMEOUT_MS) return;
+    await io.pause(POLL_MS);
+  }
+}
+
+async function checkClusterId(admin: MoveAdmin, expected: string | null): Promise<void> {
+  const { clusterId } = await admin.describeQuorum();
+  if (expected === null || clusterId === expected) return;
+  const what = `the controllers belong to cluster ${clusterId}, but this node belongs to ${expected}`;
+  throw new QuorateError('INCONSISTENT_CLUSTER_ID', `${what}: check the controllers' addresses in its file`);
+}
+
+/** The cluster of the node's directory; null: it is not formatted, or it is on another machine. */
+function clusterIdOf({ controller, broker, clusterId }: ConfiguredNode): string | null {
+  const home = broker?.dirs[0] ?? controller?.dir;
+  return (home === undefined ? null : loadKafkaIdentity(subReader(new LocalFiles(), home))?.clusterId) ?? clusterId;
+}

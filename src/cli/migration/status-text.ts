@@ -1,0 +1,37 @@
+/** The text of `quorate adopt --status`. */
+import { sentence } from '../../base/sentences.ts';
+import type { MoveStatus, NodeStatus } from '../../server/join/status/move-description.ts';
+import { PROGRAM_NAMES, phaseText, stateText } from '../../server/join/status/move-words.ts';
+import { textTable } from '../text-table.ts';
+
+/** `id`: the node that was asked about; null: the next one. */
+export function moveStatusLines(status: MoveStatus, id: number | null): readonly string[] {
+  const { nodes, verdict, nextId, advice } = status;
+  const asked = nodes.find((node) => node.id !== null && node.id === (id ?? nextId));
+  const isBefore = status.phase === 'not-started' && verdict !== null;
+  const facts: (readonly [label: string, text: string])[] = [
+    ...(verdict === null ? [] : [['Can move:', verdict.canMove ? 'yes' : 'not now'] as const]),
+    ...(verdict?.obstacles ?? []).map(({ problem, cure }) => ['Obstacle:', `${problem}. ${sentence(cure)}`] as const),
+    ...(isBefore ? verdict.unchecked.map((text) => ['Not checked:', text] as const) : []),
+    ...nodes.flatMap(({ runs, problem }) => (runs === 'unreachable' ? [['Unreachable:', `${problem}`] as const] : [])),
+    ...(status.leaderId === null ? [] : status.pending.map((text) => ['Pending:', text] as const)),
+    ...(asked === undefined ? [] : [[`Stop node ${asked.id}:`, stopText(asked)] as const]),
+  ];
+  const width = Math.max(0, ...facts.map(([label]) => label.length)) + 1;
+  const table = textTable(nodes, {
+    NODE: (node) => node.id,
+    ADDRESS: ({ address }) => address,
+    RUNS: ({ runs }) => PROGRAM_NAMES[runs],
+    STATE: stateText,
+    LAG: ({ lag }) => lag,
+    ...(nodes.some(({ broker }) => broker !== null) && { BROKER: ({ broker }: NodeStatus) => broker }),
+    'OK TO STOP': ({ okToStop }) => (okToStop ? 'yes' : 'no'),
+  });
+  const parts = [[phaseText(status)], table, facts.map(([label, text]) => `${label.padEnd(width)}${text}`), advice];
+  return parts.filter((lines) => lines.length > 0).flatMap((lines, index) => (index === 0 ? lines : ['', ...lines]));
+}
+
+function stopText({ okToStop, objections, startsTakeOver }: NodeStatus): string {
+  if (!okToStop) return `no: ${objections.map(({ message }) => message).join('; ')}`;
+  return startsTakeOver ? 'yes, and Quorate then takes over' : 'yes';
+}

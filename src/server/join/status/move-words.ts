@@ -1,0 +1,36 @@
+/** The words for a move that the command line and the console share. */
+import type { MoveStatus, NodeProgram, NodeStatus } from './move-description.ts';
+
+export const PROGRAM_NAMES: Readonly<Record<NodeProgram, string>> = {
+  kafka: 'Kafka',
+  'stand-in': 'stand-in',
+  quorate: 'Quorate',
+  down: 'down',
+  unreachable: 'unreachable',
+};
+
+/** One or two sentences. */
+export function phaseText({ phase, nodes, leaderId, epoch }: MoveStatus): string {
+  const exchanged = nodes.filter(({ runs }) => runs === 'stand-in' || runs === 'quorate').length;
+  const leads = `node ${leaderId} leads in epoch ${epoch}`;
+  const leader = leaderId === null ? 'No leader has described the quorum.' : `Kafka's ${leads}.`;
+  switch (phase) {
+    case 'unknown':
+      return 'The state of the move is not known.';
+    case 'not-started':
+      return `No running node is exchanged. ${leader}`;
+    case 'moving':
+      return `The move is under way: ${exchanged} of ${nodes.length} nodes exchanged. ${leader}`;
+    case 'taking-over':
+      return 'The take-over is under way, and Quorate has no leader yet.';
+    case 'done':
+      return leaderId === null ? 'Quorate has taken over.' : `Quorate has taken over: ${leads}.`;
+  }
+}
+
+/** A node's part in the quorum; null: it has none now, or it is not known. */
+export function stateText({ isLeader, isCaughtUp, lag }: NodeStatus): string | null {
+  if (isLeader) return 'leader';
+  if (isCaughtUp) return 'caught up';
+  return lag === null ? null : 'behind';
+}

@@ -1,0 +1,42 @@
+import { readFileSync, writeFileSync } from 'node:fs';
+import { describe, expect, it } from 'vitest';
+import { problemOf } from '../../../src/cli/migration/status-command.ts';
+import { moveStatusLines } from '../../../src/cli/migration/status-text.ts';
+import { partitionChange } from '../../fixtures/records.ts';
+import { MadeUpMove } from '../../server/join/status/made-up-move.ts';
+
+describe('adopt --status', () => {
+  it('says at each step of a move where it stands and what to do', async () => {
+    const steps =
+      'KKK:1 K-K:1 KSK:1 KSS:1 KBS:1 KQS:1 KK:1 -SK --K ?KK KSS -SS -BB -QS -QK QQK:1 QQ-:1 QQS:1 QQQ:1 -?-';
+    const texts = steps.split(' ').map(async (step) => {
+      const [programs = '', leader] = step.split(':');
+      const move = new MadeUpMove(programs, leader === undefined ? null : Number(leader), step === 'KKK:1');
+      return `# ${step}\n${moveStatusLines(await move.inspect(), null).join('\n')}\n`;
+    });
+    const text = (await Promise.all(texts)).join('\n');
+    const file = new URL('golden/status.txt', import.meta.url);
+    if (process.env.REWRITE === '1') writeFileSync(file, text);
+    expect(text).toBe(readFileSync(file, 'utf8'));
+  });
+
+  it('checks the named node, the next one, or with --wait alone the whole cluster', async () => {
+    const move = new MadeUpMove('KSK', 1, true).apply(partitionChange({ isr: [1, 2] }));
+    const status = await move.inspect();
+    expect(
+      [{}, { id: 3, wait: true }, { id: 1 }, { wait: true }].map((asked) => problemOf(status, asked as never)),
+    ).toEqual([
+      undefined,
+      undefined,
+      '1 partition would refuse writes with acks=all (orders)',
+      'replicas of 1 partition are not in sync',
+    ]);
+    expect(() => problemOf(status, { id: 9 })).toThrow('no voter has the id 9; the voters are 1, 2, 3');
+  });
+
+  it('says no without a leader, and after the take-over until all nodes have joined', async () => {
+    const moves = [new MadeUpMove('-SS', null), new MadeUpMove('QQK', 1), new MadeUpMove('QQQ', 1)];
+    const found = await Promise.all(moves.map(async (move) => problemOf(await move.inspect(), { wait: true })));
+    expect(found).toEqual(['no leader has described the quorum', 'node 3 has not joined yet', undefined]);
+  });
+});
