@@ -36,7 +36,7 @@ export const BANNED_IN_NAMES = [
   ['^most(?! complete| idle)', 'max'],
   ['questions?', 'query, read, request'],
   ['rooms?', 'capacity, budget, size limit'],
-  ['stands?(?! by| ins?\\b)', 'campaign, election deadline'],
+  ['stands?(?! by|[ -]ins?\\b)', 'campaign, election deadline'],
   ['tells?|told', 'send, log, notify, report'],
 ];
 
