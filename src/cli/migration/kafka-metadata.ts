@@ -3,13 +3,19 @@
  * Records in the log count even if they are not committed, as they would for the next leader. A transaction that is
  * open at the end does not count.
  */
-import { epoch, type OffsetAndEpoch, offset } from '../../base/ids.ts';
+import { epoch, offset } from '../../base/ids.ts';
 import type { DiskReader } from '../../engine/storage/disk.ts';
 import { LOG_DIRECTORY, segmentBaseOffset, snapshotIdOf, snapshotPath } from '../../engine/storage/layout.ts';
 import { isMadeHere } from '../../engine/storage/meta-properties.ts';
 import { subReader } from '../../engine/storage/sub-disk.ts';
 import { votersOf } from '../../net/kafka/log/checked-batch.ts';
-import { BROKER_COPY_FOLDER, batchesOf, checkNoGap, logBatches } from '../../server/join/follower/kafka-log.ts';
+import {
+  BROKER_COPY_FOLDER,
+  batchesOf,
+  checkNoGap,
+  logBatches,
+  newestSnapshotId,
+} from '../../server/join/follower/kafka-log.ts';
 import { KafkaReplayer, type ReplayedLog } from '../../server/join/follower/kafka-replayer.ts';
 import { levelObstacles } from '../../server/join/verdict.ts';
 import { stateError } from '../errors.ts';
@@ -78,12 +84,7 @@ export function splitKafkaLog(disk: DiskReader, committed: ReplayedLog | null, m
 /** A snapshot cannot end within a transaction. The follower may have stored a snapshot that it has not loaded yet. */
 function canBeBase(disk: DiskReader, { state, end, inTransaction }: ReplayedLog): boolean {
   if (inTransaction || end.offset === 0 || state.features.metadataVersion === 0) return false;
-  return end.offset >= (newestSnapshot(disk)?.offset ?? 0);
-}
-
-function newestSnapshot(disk: DiskReader): OffsetAndEpoch | undefined {
-  const snapshots = disk.list(LOG_DIRECTORY).flatMap((name) => snapshotIdOf(name) ?? []);
-  return snapshots.sort((a, b) => a.offset - b.offset).at(-1);
+  return end.offset >= (newestSnapshotId(disk)?.offset ?? 0);
 }
 
 /**
@@ -91,9 +92,9 @@ function newestSnapshot(disk: DiskReader): OffsetAndEpoch | undefined {
  * metadata: the first leader writes its own. So only its voters count, unless `withFormatted` is set.
  */
 function replaySnapshot(disk: DiskReader, withFormatted: boolean): KafkaReplayer {
-  const id = newestSnapshot(disk);
+  const id = newestSnapshotId(disk);
   const replayer = new KafkaReplayer();
-  if (id === undefined) return replayer;
+  if (id === null) return replayer;
   const batches = batchesOf(disk, snapshotPath(id), false);
   replayer.snapshot(id, id.offset > 0 || withFormatted ? batches : [...batches].filter(({ control }) => control));
   return replayer;

@@ -8,10 +8,12 @@
  * 3. It grants nothing to a candidate whose log is behind its own.
  * 4. It never accepts that it is the leader itself.
  */
-import type { ErrorCode } from '../../../base/error.ts';
-import { type NodeId, type OffsetAndEpoch } from '../../../base/ids.ts';
+import { must } from '../../../base/assert.ts';
+import { ERROR_NUMBERS, type ErrorCode } from '../../../base/error.ts';
+import type { NodeId, OffsetAndEpoch } from '../../../base/ids.ts';
 import { type Uuid, ZERO_UUID } from '../../../base/uuid.ts';
-import type { ElectionRequest, KafkaQuorumState, OwnVoter } from './events.ts';
+import type { ResponseFields } from '../wire/apis.ts';
+import type { ElectionRequest, KafkaQuorumState, OwnVoter, Peer } from './events.ts';
 import { LOG_TOPIC } from './metadata-partition.ts';
 
 export interface Elector {
@@ -43,6 +45,38 @@ export function requestError({ body }: ElectionRequest, clusterId: string | null
   return isForLog && body.topics.length === 1 && topic.partitions.length === 1 ? null : 'INVALID_REQUEST';
 }
 
+/** For a request without a `requestError`. */
+export function partitionOf<P>({ topics }: { readonly topics: readonly { readonly partitions: readonly P[] }[] }): P {
+  return must(topics[0]?.partitions[0], 'the request was not checked');
+}
+
+/** For a request without a `requestError`. */
+export function decide(elector: Elector, request: ElectionRequest): Decision {
+  if (request.kind === 'Vote') return decideVote(elector, request.body.voterId, partitionOf(request.body));
+  if (request.kind === 'EndQuorumEpoch') return decideLeader(elector, partitionOf(request.body));
+  const partition = partitionOf(request.body);
+  const decision = decideLeader(elector, partition);
+  const isOtherVoter =
+    decision.error === 'NONE' && !isMeant(elector.self, request.body.voterId, partition.voterDirectoryId);
+  return isOtherVoter ? rejected(decision.state, 'INVALID_VOTER_KEY') : decision;
+}
+
+/** It names only a leader that is heard, so that followers do not keep sending each other to a dead one. */
+export function electionResponse({ state, error, isGranted }: Decision, leader: Peer | null): ResponseFields<'Vote'> {
+  const partition = {
+    partitionIndex: 0,
+    errorCode: ERROR_NUMBERS[error],
+    leaderId: leader?.id ?? -1,
+    leaderEpoch: state.epoch,
+    voteGranted: isGranted,
+  };
+  return {
+    errorCode: ERROR_NUMBERS.NONE,
+    topics: [{ topicName: LOG_TOPIC, partitions: [partition] }],
+    nodeEndpoints: leader === null ? [] : [{ nodeId: leader.id, ...leader.address }],
+  };
+}
+
 interface Candidacy {
   readonly replicaEpoch: number;
   readonly replicaId: NodeId;
@@ -54,7 +88,7 @@ interface Candidacy {
 }
 
 /** `voterId`: the voter that the candidate means to ask. */
-export function decideVote(elector: Elector, voterId: NodeId, candidacy: Candidacy): Decision {
+function decideVote(elector: Elector, voterId: NodeId, candidacy: Candidacy): Decision {
   const { self, logEnd } = elector;
   const { replicaEpoch, replicaId, replicaDirectoryId, lastOffsetEpoch, lastOffset, preVote } = candidacy;
   // A pre-vote is for the epoch after the one that it names.
@@ -80,7 +114,10 @@ export function decideVote(elector: Elector, voterId: NodeId, candidacy: Candida
 }
 
 /** For a leader that says that its epoch begins or ends. */
-export function decideLeader({ self, state }: Elector, leaderId: NodeId, leaderEpoch: number): Decision {
+function decideLeader(
+  { self, state }: Elector,
+  { leaderId, leaderEpoch }: { readonly leaderId: NodeId; readonly leaderEpoch: number },
+): Decision {
   if (leaderEpoch < state.epoch) return rejected(state, 'FENCED_LEADER_EPOCH');
   const next = withEpoch(state, leaderEpoch, leaderId);
   if (leaderId < 0 || leaderId === self.id || next.leaderId !== leaderId) return rejected(state, 'INVALID_REQUEST');
@@ -88,7 +125,7 @@ export function decideLeader({ self, state }: Elector, leaderId: NodeId, leaderE
 }
 
 /** Whether a request is for this voter. Old versions name no voter, and a static quorum names no directory. */
-export function isMeant(self: OwnVoter, voterId: NodeId, directoryId: Uuid): boolean {
+function isMeant(self: OwnVoter, voterId: NodeId, directoryId: Uuid): boolean {
   return voterId < 0 || (voterId === self.id && (directoryId === ZERO_UUID || directoryId === self.directoryId));
 }
 

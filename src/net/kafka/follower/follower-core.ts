@@ -11,13 +11,12 @@
  * 4. A shadow writes nothing, and its requests name no replica.
  */
 import { assertNever, must } from '../../../base/assert.ts';
-import { caught, ERROR_NUMBERS, type ErrorCode, errorCodeOf, failure, QuorateError } from '../../../base/error.ts';
+import { caught, ERROR_NUMBERS, errorCodeOf, failure, QuorateError } from '../../../base/error.ts';
 import { compareOffsetAndEpoch, epoch, type NodeId, type OffsetAndEpoch, offset } from '../../../base/ids.ts';
-import { matches } from '../../../raft/membership/voters.ts';
 import { type CheckedBatch, checkBatches } from '../log/checked-batch.ts';
 import { idForBroker } from '../log/control-records.ts';
 import type { ResponseBody, ResponseFields } from '../wire/apis.ts';
-import { type Decision, decideLeader, decideVote, isMeant, requestError, withEpoch } from './election.ts';
+import { decide, electionResponse, partitionOf, requestError, withEpoch } from './election.ts';
 import type {
   ElectionRequest,
   FileChange,
@@ -30,9 +29,9 @@ import type {
   StoredVoter,
 } from './events.ts';
 import { continues, endOf, FollowedLog } from './followed-log.ts';
-import { addressAmong, areSameVoters, type KnownVoter, knownVoters, peersOf } from './known-voters.ts';
+import { addressAmong, KnownVoters } from './known-voters.ts';
 import { addressKey, LeaderSearch } from './leader-search.ts';
-import { fetchRequest, fetchSnapshotRequest, LOG_TOPIC } from './metadata-partition.ts';
+import { fetchRequest, fetchSnapshotRequest } from './metadata-partition.ts';
 import { SealRule } from './seal-rule.ts';
 import { SnapshotDownload } from './snapshot-download.ts';
 import { UncommittedDelay } from './uncommitted-delay.ts';
@@ -63,12 +62,10 @@ interface PartitionHead {
 export class FollowerCore {
   readonly #config: FollowerConfig;
   readonly #search = new LeaderSearch();
+  readonly #voters: KnownVoters;
   readonly #sealRule: SealRule;
   readonly #delay: UncommittedDelay;
   #clusterId: string | null;
-  #givenVoters: readonly Peer[];
-  /** For a follower that begins without voters, these are the ones that it has when it has first caught up. */
-  #firstVoters: readonly KnownVoter[];
   #state: KafkaQuorumState;
   #log: FollowedLog;
   /** The leader of this epoch, while the last fetch from it has succeeded. */
@@ -90,12 +87,11 @@ export class FollowerCore {
     this.#sealRule = new SealRule(config.limits, nowMs);
     this.#delay = new UncommittedDelay(config.self === null ? 0 : config.limits.uncommittedDelayMs);
     this.#clusterId = config.clusterId;
-    this.#givenVoters = config.voters;
     this.#log = new FollowedLog(stored.snapshot);
     this.#log.append(stored.batches);
     this.#state = withEpoch(stored.quorumState, this.#log.end.epoch, null);
-    this.#firstVoters = this.#voters();
-    this.#search.suggest(this.#addressOf(this.#state.leaderId));
+    this.#voters = new KnownVoters(config, () => this.#log.voters);
+    this.#search.suggest(this.#voters.addressOf(this.#state.leaderId));
     this.#nowMs = nowMs;
   }
 
@@ -129,16 +125,15 @@ export class FollowerCore {
   }
 
   get voters(): readonly Peer[] {
-    return peersOf(this.#voters());
+    return this.#voters.peers;
   }
 
   get isVoter(): boolean {
-    const { self } = this.#config;
-    return self !== null && this.#voters().some((voter) => matches(voter, self));
+    return this.#voters.includeSelf;
   }
 
   get haveVotersChanged(): boolean {
-    return this.#firstVoters.length > 0 && !areSameVoters(this.#firstVoters, this.#voters());
+    return this.#voters.haveChanged;
   }
 
   /** When the next `tick` is needed; Infinity: none is. */
@@ -150,8 +145,7 @@ export class FollowerCore {
   /** Whether, as of the last event, a stand-in should leave Kafka's quorum. To leave is to get no further event. */
   get isDueToSeal(): boolean {
     if (this.#leader !== null || !this.isVoter) return false;
-    const others = this.#voters().flatMap(({ id }) => (id === this.#config.self?.id ? [] : [id]));
-    return this.#sealRule.isDue(others, this.#search.problem?.isRejection === true, this.#nowMs);
+    return this.#sealRule.isDue(this.#voters.otherIds, this.#search.problem?.isRejection === true, this.#nowMs);
   }
 
   step(event: FollowerEvent, nowMs: number): readonly FollowerEffect[] {
@@ -160,8 +154,7 @@ export class FollowerCore {
     const error = caught(() => this.#handle(event));
     if (error instanceof QuorateError) return [{ kind: 'fail', failure: failure(error.code, error.message) }];
     this.#startFetch();
-    const { self } = this.#config;
-    if (self !== null) this.#effects.push(...this.#sealRule.startProbes(peersOf(this.#voters(), self.id), nowMs));
+    if (this.#config.self !== null) this.#effects.push(...this.#sealRule.startProbes(this.#voters.otherPeers, nowMs));
     return this.#effects;
   }
 
@@ -187,7 +180,7 @@ export class FollowerCore {
         this.#effects.push(...must(this.#writes.shift(), 'a write was reported that was not requested'));
         return;
       case 'votersLearned':
-        this.#givenVoters = event.voters;
+        this.#voters.given = event.voters;
         return;
       case 'clusterIdLearned':
         this.#clusterId ??= event.clusterId;
@@ -204,11 +197,11 @@ export class FollowerCore {
     }
   }
 
-  // --- fetching -------------------------------------------------------------------------------------------------------
+  // --- fetching -----------------------------------------------------------------------------------------------------
 
   #startFetch(): void {
     if (this.#fetch !== null || this.#writes.length > 0 || this.#nowMs < this.#fetchAtMs) return;
-    const to = this.#leader?.address ?? this.#search.take(this.#addressesToAsk());
+    const to = this.#leader?.address ?? this.#search.take(this.#voters.addresses);
     if (to === null) return;
     const id = ++this.#lastFetchId;
     this.#fetch = { id, to, sentAtMs: this.#nowMs };
@@ -229,15 +222,14 @@ export class FollowerCore {
     const { divergingEpoch, snapshotId, highWatermark } = partition;
     let problem: string | null;
     if (divergingEpoch.epoch >= 0) problem = this.#truncate(divergingEpoch.epoch, divergingEpoch.endOffset);
-    else if (snapshotId.epoch >= 0 && snapshotId.endOffset >= 0)
+    else if (snapshotId.epoch >= 0 && snapshotId.endOffset >= 0 && Number.isSafeInteger(snapshotId.endOffset))
       problem = this.#startDownload({ offset: offset(snapshotId.endOffset), epoch: epoch(snapshotId.epoch) });
     else problem = this.#append(sent, partition.records ?? new Uint8Array(0), highWatermark);
     if (problem !== null) this.#retry(sent, `the leader at ${addressKey(sent.to)} ${problem}`, true);
     else this.#search.noteSuccess();
     // A new leader has none until it has committed a record of its own.
     if (highWatermark >= 0) this.#highWatermark = Math.max(highWatermark, this.#highWatermark ?? 0);
-    if (this.#firstVoters.length === 0 && highWatermark >= 0 && this.end.offset >= highWatermark)
-      this.#firstVoters = this.#voters();
+    if (highWatermark >= 0 && this.end.offset >= highWatermark) this.#voters.noteCaughtUp();
   }
 
   /** This and the next two return what is wrong with the response, or null. */
@@ -325,7 +317,7 @@ export class FollowerCore {
       return true;
     }
     const found = head.nodeEndpoints.find(({ nodeId }) => nodeId === named);
-    const address = found === undefined ? this.#addressOf(named) : { host: found.host, port: found.port };
+    const address = found === undefined ? this.#voters.addressOf(named) : { host: found.host, port: found.port };
     if (isLeader && this.#state !== before) this.#turnTo(address ?? sent.to);
     else {
       // A leader that has resigned names itself.
@@ -379,56 +371,36 @@ export class FollowerCore {
     this.#sealRule.noteLeaderLost(this.#nowMs);
   }
 
-  // --- elections ------------------------------------------------------------------------------------------------------
+  // --- elections ----------------------------------------------------------------------------------------------------
 
   #onElectionRequest(request: ElectionRequest): ResponseFields<'Vote'> {
+    const self = must(this.#config.self, 'follower-core invariant 4: a shadow takes no part in elections');
     const error = requestError(request, this.#clusterId);
     if (error !== null) return { errorCode: ERROR_NUMBERS[error], topics: [] };
-    const { error: code, isGranted } = this.#decide(request);
-    const leader = this.#leader;
-    const partition = {
-      partitionIndex: 0,
-      errorCode: ERROR_NUMBERS[code],
-      leaderId: leader?.id ?? -1,
-      leaderEpoch: this.#state.epoch,
-      voteGranted: isGranted,
-    };
-    return {
-      errorCode: ERROR_NUMBERS.NONE,
-      topics: [{ topicName: LOG_TOPIC, partitions: [partition] }],
-      nodeEndpoints: leader === null ? [] : [{ nodeId: leader.id, ...leader.address }],
-    };
+    const before = this.#state;
+    const decision = decide({ self, state: before, logEnd: this.end, hearsLeader: this.#leader !== null }, request);
+    this.#setState(decision.state);
+    if (decision.error === 'NONE') this.#noteSender(request, decision.state !== before);
+    return electionResponse(decision, this.#leader);
   }
 
-  #decide(request: ElectionRequest): { readonly error: ErrorCode; readonly isGranted: boolean } {
-    const self = must(this.#config.self, 'follower-core invariant 4: a shadow takes no part in elections');
-    const elector = { self, state: this.#state, logEnd: this.end, hearsLeader: this.#leader !== null };
-    const only = <P>(topics: readonly { readonly partitions: readonly P[] }[]): P =>
-      must(topics[0]?.partitions[0], 'the request was checked');
+  /** Learns from an accepted request whether its sender leads. */
+  #noteSender(request: ElectionRequest, isNews: boolean): void {
+    const { leaderId } = this.#state;
     if (request.kind === 'Vote') {
-      const candidacy = only(request.body.topics);
-      const decision = decideVote(elector, request.body.voterId, candidacy);
-      this.#setState(decision.state);
-      if (decision.error === 'NONE' && candidacy.replicaId === this.#leader?.id) this.#loseLeader();
-      if (decision.error === 'NONE' && candidacy.replicaId === this.#sealRule.resignedId)
-        this.#sealRule.resignedId = null;
-      return decision;
-    }
-    const { leaderId, leaderEpoch } = only<{ leaderId: NodeId; leaderEpoch: number }>(request.body.topics);
-    const decision: Decision = decideLeader(elector, leaderId, leaderEpoch);
-    if (decision.error !== 'NONE') return decision;
-    this.#setState(decision.state);
-    if (request.kind === 'EndQuorumEpoch') {
+      if (partitionOf(request.body).replicaId !== leaderId) return;
+      this.#sealRule.resignedId = null;
+      if (this.#leader !== null) this.#loseLeader();
+    } else if (request.kind === 'EndQuorumEpoch') {
       this.#loseLeader();
       this.#sealRule.resignedId = leaderId;
-      return decision;
+    } else if (this.#leader === null) {
+      const address =
+        addressAmong(request.body.leaderEndpoints, this.#config.listenerName) ?? this.#voters.addressOf(leaderId);
+      // A leader repeats the request until it gets a fetch, which must not be given up for that.
+      const isAsked = this.#fetch !== null && address !== null && addressKey(this.#fetch.to) === addressKey(address);
+      if (isNews || !isAsked) this.#turnTo(address);
     }
-    const address = addressAmong(request.body.leaderEndpoints, this.#config.listenerName) ?? this.#addressOf(leaderId);
-    // A leader repeats the request until it gets a fetch, which must not be given up for that.
-    const isAsked = this.#fetch !== null && address !== null && addressKey(this.#fetch.to) === addressKey(address);
-    if (this.#leader === null && !isAsked) this.#turnTo(address);
-    const isForSelf = isMeant(self, request.body.voterId, only(request.body.topics).voterDirectoryId);
-    return isForSelf ? decision : { error: 'INVALID_VOTER_KEY', isGranted: false };
   }
 
   #setState(state: KafkaQuorumState): void {
@@ -446,24 +418,5 @@ export class FollowerCore {
     if (this.#config.self === null) return;
     this.#writes.push([]);
     this.#effects.push({ kind: 'write', change });
-  }
-
-  // --- voters ---------------------------------------------------------------------------------------------------------
-
-  #voters(): readonly KnownVoter[] {
-    return knownVoters(this.#log.voters, this.#givenVoters, this.#config.listenerName);
-  }
-
-  /** null also for this node. */
-  #addressOf(id: NodeId | null): PeerAddress | null {
-    return peersOf(this.#voters(), this.#config.self?.id).find((peer) => peer.id === id)?.address ?? null;
-  }
-
-  #addressesToAsk(): readonly PeerAddress[] {
-    const { voters } = this;
-    const all = [...voters.map(({ address }) => address), ...this.#config.bootstrapServers];
-    const byKey = new Map(all.map((address) => [addressKey(address), address]));
-    for (const { id, address } of voters) if (id === this.#config.self?.id) byKey.delete(addressKey(address));
-    return [...byKey.values()];
   }
 }

@@ -95,8 +95,10 @@ export class SealRule {
     if (hasSeenStop && isMajority(others.length + 1 - notConverting.length)) return true;
 
     if (!isMajority(others.length + 1 - rest.length)) return false;
-    if (isMajority(sealed) || rest.every((id) => isStopped(id) || resultOf(id) === 'silent')) return true;
-    if (sealed > 0) return waitedMs >= this.#limits.requestTimeoutMs;
+    if (isMajority(sealed) || rest.every(isStopped)) return true;
+    // Connections that break at once are no proof of silence: a new fetch must have had its chance.
+    const isGone = (id: NodeId): boolean => isStopped(id) || resultOf(id) === 'silent';
+    if (sealed > 0 || rest.every(isGone)) return waitedMs >= this.#limits.requestTimeoutMs;
     return waitedMs >= this.#limits.electionTimeoutMs && !isRejected && !rest.some((id) => resultOf(id) === 'rejected');
   }
 

@@ -30,7 +30,8 @@ export class QuorumLookup {
   queryIfNeeded(core: FollowerCore): void {
     const { leader } = core;
     const nowMs = this.#clock.monotonicMs();
-    if (leader === null || nowMs < this.#nextAtMs) return;
+    // Before its first commit, a new cluster cannot describe itself.
+    if (leader === null || core.highWatermark === null || nowMs < this.#nextAtMs) return;
     this.#nextAtMs = nowMs + RETRY_MS;
     if (core.clusterId === null && !this.#isClusterIdDenied) this.#queryClusterId(leader);
     if (core.voters.length === 0) this.#queryVoters(leader);
