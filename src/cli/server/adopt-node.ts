@@ -106,10 +106,12 @@ export function adoptNode(layout: NodeLayout, context: AdoptionContext): void {
   const { files, home, dir } = layout;
   flushLayout(layout);
   if (!hasQuorateController(layout)) {
-    if (guardState(layout) !== 'standingIn') setGuard(layout, 'adopting');
+    const isFromStandIn = guardState(layout) === 'standingIn';
+    if (!isFromStandIn) setGuard(layout, 'adopting');
     // Kafka may have been started since the command began.
     context.checkStopped();
-    keepKafkaLog(layout);
+    // The broker of a stand-in may be running, and does not start with anything in the place of Kafka's log.
+    if (!isFromStandIn || !hasKeptKafkaLog(layout)) keepKafkaLog(layout);
     const staging = join(dir, STAGING_FOLDER);
     remove(files, staging);
     makeFolder(files, staging);

@@ -104,7 +104,10 @@ export function prepareGuardedBroker(
   return withOwnCopy(layout, broker, owner, random);
 }
 
-/** Formats the broker's own metadata directory, if needed. Returns the broker that uses this directory. */
+/**
+ * Formats the broker's own metadata directory, if needed, and returns the broker that uses it. Kafka's log must have
+ * left its place: the broker does not start with anything there.
+ */
 export function withOwnCopy(
   layout: NodeLayout,
   broker: KafkaBroker,
@@ -113,6 +116,7 @@ export function withOwnCopy(
 ): KafkaBroker {
   const { files } = layout;
   const folder = brokerCopyOf(layout);
+  remove(files, kafkaLogOf(layout));
   makeFolder(files, folder);
   const found = loadMetaProperties(subReader(files, folder));
   if (found?.clusterId !== clusterId || found.nodeId !== nodeId) {

@@ -1,7 +1,10 @@
 /** `quorate adopt --rolling`, the way back, and what other commands do with a stand-in's directory. */
+import { once } from 'node:events';
 import { existsSync, readdirSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeEach, describe, expect, onTestFinished, test } from 'vitest';
+import type { RunningController } from '../../../src/cli/cli-io.ts';
+import { readProperties } from '../../../src/config/kafka/properties-text.ts';
 import { lockDirectory } from '../../../src/engine/storage/directory-lock.ts';
 import type { VoterQuery, VoterResponse } from '../../../src/server/join/stand-in/ask-voters.ts';
 import type { StandInOptions } from '../../../src/server/join/stand-in/start-stand-in.ts';
@@ -9,7 +12,7 @@ import { freePorts } from '../../e2e/cluster.ts';
 import { scratchForEachTest } from '../../fixtures/scratch.ts';
 import { topic } from '../migration/kafka-files.ts';
 import { type Entry, kafkaVoter, LEVEL, segmentBytes } from '../migration/kafka-log-files.ts';
-import { type Outcome, run } from '../run-in-process.ts';
+import { type Outcome, type RunEnvironment, run } from '../run-in-process.ts';
 import { useFakeRelease } from './fake-release.ts';
 import { KAFKA_CHECKPOINT, type KafkaNode, type KafkaNodeShape, writeKafkaNode } from './kafka-node.ts';
 
@@ -216,6 +219,45 @@ test('moves a node with a broker that is no voter only after the take-over', asy
   const node = writeKafkaNode(dir, { id: 1, ports, log: logOf(LEVEL, voters), hasBroker: true });
   expect((await rolling(node)).err).toContain("controller 1 is not a voter of Kafka's quorum");
   expect((await rolling(node, [{ kind: 'quorate' }])).out).toContain('the take-over has begun on other nodes');
+});
+
+test('starts a broker that knows only its own node, before and after the take-over', async () => {
+  const node = writeKafkaNode(dir, { id: 1, ports, log: LOG, hasBroker: true });
+  await rolling(node);
+  const running = async (): Promise<RunningController> => {
+    const stopping = new AbortController();
+    return {
+      address: '',
+      cutOff: () => {},
+      isReady: () => false,
+      noteBrokerEnded: () => {},
+      registrationOf: () => null,
+      stop: async () => stopping.abort(),
+      stopped: once(stopping.signal, 'abort').then(() => ({ exitCode: 0, problem: null })),
+    };
+  };
+  const startStandIn = (options: StandInOptions): Promise<RunningController> => {
+    options.openFiles();
+    return running();
+  };
+  const startOnce = async (environment: RunEnvironment): Promise<void> => {
+    rmSync(join(node.home, 'broker.properties'), { force: true });
+    expect(await run(['server', node.file], { ...environment, interrupted: AbortSignal.abort() })).toMatchObject({
+      exitCode: 0,
+    });
+    const keys = new Map(
+      readProperties(filesOf(node)['broker.properties'] ?? '').map(({ key, value }) => [key, value]),
+    );
+    expect(keys.get('controller.quorum.voters')).toBe(`2147483646@127.0.0.1:${ports[0]}`);
+    expect(keys.get('controller.quorum.bootstrap.servers')).toBe('');
+    expect(keys.get('metadata.log.dir')).toBe(join(node.home, '__cluster_metadata-3'));
+    expect(existsSync(join(node.home, '__cluster_metadata-0'))).toBe(false);
+  };
+  await startOnce({ startStandIn });
+  (await standInOptions('server', node)).convert(null);
+  // The supervisor may start the broker again at any time.
+  expect(existsSync(join(node.home, '__cluster_metadata-0'))).toBe(false);
+  await startOnce({ startController: running });
 });
 
 test('hands back a node that was adopted and has not been started', async () => {
