@@ -25,12 +25,28 @@ export function readBatches(bytes: Uint8Array): DecodedKafkaBatch[] {
   return naming('a record batch', null, () => {
     const reader = new WireReader(bytes);
     const batches: DecodedKafkaBatch[] = [];
-    while (reader.left > 0) batches.push(readBatch(reader));
+    while (reader.left > 0) {
+      const open = openBatch(reader);
+      batches.push(readPart(open, 0, open.count));
+    }
     return batches;
   });
 }
 
-function readBatch(outer: WireReader): DecodedKafkaBatch {
+/** One batch as several of at most `maxRecords`, each decoded on request. Kafka's can have 8 MB. Throws a WireError. */
+export function* readBatchInParts(bytes: Uint8Array, maxRecords: number): Generator<DecodedKafkaBatch> {
+  const open = naming('a record batch', null, () => openBatch(new WireReader(bytes)));
+  for (let from = 0; from < open.count; from += maxRecords)
+    yield naming('a record batch', null, () => readPart(open, from, Math.min(from + maxRecords, open.count)));
+}
+
+/** A checked header, and a reader of the records after it. */
+interface OpenBatch extends BatchHead {
+  readonly count: number;
+  readonly reader: WireReader;
+}
+
+function openBatch(outer: WireReader): OpenBatch {
   const start = outer.position;
   const baseOffset = outer.int64();
   const length = outer.int32();
@@ -52,10 +68,16 @@ function readBatch(outer: WireReader): DecodedKafkaBatch {
   const count = reader.int32();
   if (count < 1 || count !== lastOffsetDelta + 1)
     reader.fail(`the batch has ${count} records, but its last offset delta is ${lastOffsetDelta}`);
-  const head = { baseOffset, endOffset: baseOffset + count, epoch, appendTimeMs };
+  return { baseOffset, epoch, appendTimeMs, control, count, reader };
+}
+
+/** The reader must be at record `from`. */
+function readPart(open: OpenBatch, from: number, to: number): DecodedKafkaBatch {
+  const { baseOffset, epoch, appendTimeMs, control, count, reader } = open;
+  const head = { baseOffset: baseOffset + from, endOffset: baseOffset + to, epoch, appendTimeMs };
   const records: unknown[] = [];
-  for (let n = 0; n < count; n++) records.push(readRecordAt(reader, n, control));
-  if (reader.left > 0) reader.fail(`${reader.left} bytes follow the last record`);
+  for (let n = from; n < to; n++) records.push(readRecordAt(reader, n, control));
+  if (to === count && reader.left > 0) reader.fail(`${reader.left} bytes follow the last record`);
   return { ...head, control, records } as DecodedKafkaBatch;
 }
 

@@ -5,22 +5,23 @@
  * 1. Between steps, `current` ends at the end of a batch or snapshot, outside of any transaction.
  * 2. A snapshot replaces `current` only when all of it is applied.
  */
+import { must } from '../../../base/assert.ts';
 import { Queue } from '../../../base/queue.ts';
 import type { KafkaSnapshot } from '../../../net/kafka/follower/events.ts';
 import type { CheckedBatch } from '../../../net/kafka/log/checked-batch.ts';
-import { type DecodedKafkaBatch, readBatches } from '../../../net/kafka/log/read-batches.ts';
+import { type DecodedKafkaBatch, readBatchInParts } from '../../../net/kafka/log/read-batches.ts';
 import { KafkaReplayer, type ReplayedLog } from './kafka-replayer.ts';
 
-/** About five milliseconds of work. */
-const STEP_BYTES = 64 * 1024;
+/** A few milliseconds of work. */
+const STEP_RECORDS = 1000;
 
 export class CommittedReplay {
   #replayer = new KafkaReplayer();
   #current: ReplayedLog | null = null;
-  /** The snapshot that is being applied, and its next batch. */
-  #loading: { readonly snapshot: KafkaSnapshot; next: number } | null = null;
   #waiting = new Queue<CheckedBatch>();
-  /** The batches since the last one that ended outside of a transaction. Kafka puts marks anywhere in a batch. */
+  /** The snapshot or the batch that is being read. It yields the number of records that it has read. */
+  #work: Generator<number> | null = null;
+  /** What was read since the last batch that ended outside of a transaction. Kafka puts marks anywhere in a batch. */
   #held: DecodedKafkaBatch[] = [];
   #isInTransaction = false;
 
@@ -30,16 +31,14 @@ export class CommittedReplay {
   }
 
   get isIdle(): boolean {
-    return this.#loading === null && this.#waiting.size === 0;
+    return this.#work === null && this.#waiting.size === 0;
   }
 
   /** Begins again with this snapshot. */
   load(snapshot: KafkaSnapshot): void {
-    // One at offset 0 holds the options of `kafka-storage format` on this node. The first leader writes its own.
-    const batches = snapshot.id.offset > 0 ? snapshot.batches : snapshot.batches.filter(({ control }) => control);
-    this.#loading = { snapshot: { id: snapshot.id, batches }, next: 0 };
     this.#replayer = new KafkaReplayer();
     this.#waiting = new Queue();
+    this.#work = this.#applySnapshot(snapshot);
     this.#held = [];
     this.#isInTransaction = false;
   }
@@ -51,33 +50,38 @@ export class CommittedReplay {
   /** Returns whether `current` has changed. Throws if a record cannot be read or applied. */
   step(): boolean {
     const before = this.#current;
-    for (let bytes = 0; bytes < STEP_BYTES && !this.isIdle; ) bytes += this.#applyNext();
+    for (let records = 0; records < STEP_RECORDS && !this.isIdle; ) {
+      this.#work ??= this.#applyBatch(must(this.#waiting.shift(), 'a replay that is not idle has work'));
+      const next = this.#work.next();
+      if (next.done === true) this.#work = null;
+      else records += next.value;
+    }
     return this.#current !== before;
   }
 
-  /** Returns the number of bytes that it has read. */
-  #applyNext(): number {
-    const loading = this.#loading;
-    const batch = loading === null ? this.#waiting.shift() : loading.snapshot.batches[loading.next++];
-    const decoded = batch === undefined ? [] : readBatches(batch.bytes);
-    if (loading === null) for (const one of decoded) this.#applyWhenWhole(one);
-    else if (batch !== undefined) this.#replayer.snapshotPart(loading.snapshot.id, decoded);
-    else {
-      this.#replayer.snapshotEnd(loading.snapshot.id);
-      this.#current = this.#replayer.end();
-      this.#loading = null;
-    }
-    return batch?.bytes.length ?? 0;
+  *#applySnapshot({ id, batches }: KafkaSnapshot): Generator<number> {
+    // One at offset 0 holds the options of `kafka-storage format` on this node. The first leader writes its own.
+    for (const { bytes } of batches.filter(({ control }) => control || id.offset > 0))
+      for (const part of readBatchInParts(bytes, STEP_RECORDS)) {
+        this.#replayer.snapshotPart(id, [part]);
+        yield part.records.length;
+      }
+    this.#replayer.snapshotEnd(id);
+    this.#current = this.#replayer.end();
   }
 
-  #applyWhenWhole(batch: DecodedKafkaBatch): void {
-    this.#held.push(batch);
-    for (const { name } of batch.records) {
-      if (name === 'BeginTransactionRecord') this.#isInTransaction = true;
-      else if (name === 'EndTransactionRecord' || name === 'AbortTransactionRecord') this.#isInTransaction = false;
+  /** Decodes in steps, but applies at once, because others read the state between steps. */
+  *#applyBatch({ bytes }: CheckedBatch): Generator<number> {
+    for (const part of readBatchInParts(bytes, STEP_RECORDS)) {
+      this.#held.push(part);
+      for (const { name } of part.records) {
+        if (name === 'BeginTransactionRecord') this.#isInTransaction = true;
+        else if (name === 'EndTransactionRecord' || name === 'AbortTransactionRecord') this.#isInTransaction = false;
+      }
+      yield part.records.length;
     }
     if (this.#isInTransaction) return;
-    for (const held of this.#held.splice(0)) this.#replayer.batch(held);
+    for (const part of this.#held.splice(0)) this.#replayer.batch(part);
     this.#current = this.#replayer.end();
   }
 }

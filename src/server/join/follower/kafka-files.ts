@@ -105,9 +105,9 @@ export class KafkaFiles {
     readFiles(disk);
   }
 
-  /** Repairs what a crash of a stand-in has left, for other readers. Files that only Kafka wrote stay as they are. */
+  /** Repairs what a crash of a stand-in has left, for other readers. Files that Kafka wrote last stay as they are. */
   static repair(disk: Disk): void {
-    if (disk.size(FLUSHED_OFFSET) !== null) KafkaFiles.open(disk);
+    if (Number.isFinite(readFlushedOffset(disk))) KafkaFiles.open(disk);
   }
 
   /** Notes a change, and returns the operations that make it durable. They must run after those of earlier changes. */

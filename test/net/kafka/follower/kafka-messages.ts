@@ -54,14 +54,14 @@ export function votersBatch(baseOffset: number, epoch: number, ids: readonly num
   return checked(writer);
 }
 
-/** One batch for each record. */
+/** All records are in one batch, which is how Kafka writes up to 8 MB. */
 export function snapshot(endOffset: number, lastEpoch: number, records: readonly RecordValue[] = []): KafkaSnapshot {
   const head = { epoch: lastEpoch, appendTimeMs: 1000, control: true };
   const header = new BatchWriter({ ...head, baseOffset: 0 });
   header.addControl('SnapshotHeaderRecord', { version: 0, lastContainedLogTimestamp: 1000 });
   const footer = new BatchWriter({ ...head, baseOffset: records.length + 1 });
   footer.addControl('SnapshotFooterRecord', { version: 0 });
-  const body = records.map((record, index) => batch(index + 1, lastEpoch, [record]));
+  const body = records.length === 0 ? [] : [batch(1, lastEpoch, records)];
   return {
     id: { offset: offset(endOffset), epoch: epoch(lastEpoch) },
     batches: [checked(header), ...body, checked(footer)],

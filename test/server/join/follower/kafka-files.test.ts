@@ -88,6 +88,15 @@ describe("opening Kafka's files", () => {
     expect(disk.log.length).toBe(operations);
   });
 
+  it('repairs nothing once Kafka has run on the files again', () => {
+    const disk = kafkaDisk([LOG]);
+    KafkaFiles.open(disk);
+    disk.put(`${LOG_DIRECTORY}/leader-epoch-checkpoint`, new Uint8Array(0));
+    const operations = disk.log.length;
+    KafkaFiles.repair(disk);
+    expect(disk.log.length).toBe(operations);
+  });
+
   it('cuts at a hole in a write that was never flushed, but rejects damage to one that was', () => {
     const afterOperations = (count: number): MemoryDisk => {
       const disk = kafkaDisk([LOG]);

@@ -117,6 +117,16 @@ describe('a shadow', () => {
     expect(bench.topics).toEqual([2]);
   });
 
+  it('shows a large batch only as a whole', () => {
+    const bench = new Bench(null);
+    const records = [topicRecord(1), ...Array.from({ length: 3000 }, () => kafka.NO_OP), topicRecord(2)];
+    bench.send([batch(0, 1), batch(1, 1, records)], 3003);
+    bench.runTurns(2);
+    expect([bench.topics, bench.follower.committed()?.end.offset]).toEqual([[], 1]);
+    bench.runTurns();
+    expect([bench.topics, bench.follower.committed()?.end.offset]).toEqual([[1, 2], 3003]);
+  });
+
   it('asks the leader for the voters of a static quorum and for the id of the cluster', () => {
     const bench = new Bench(null);
     bench.send([batch(0, 1)], 1);
