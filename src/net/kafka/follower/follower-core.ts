@@ -84,7 +84,7 @@ export class FollowerCore {
   /** Throws a WireError if a stored control record cannot be read. */
   constructor(config: FollowerConfig, stored: StoredVoter, nowMs: number) {
     this.#config = config;
-    this.#sealRule = new SealRule(config.limits, nowMs);
+    this.#sealRule = new SealRule(config.limits);
     this.#delay = new UncommittedDelay(config.self === null ? 0 : config.limits.uncommittedDelayMs);
     this.#clusterId = config.clusterId;
     this.#log = new FollowedLog(stored.snapshot);
@@ -351,6 +351,7 @@ export class FollowerCore {
     // One broken connection does not mean that the leader is gone.
     const wasLeader = this.#leader !== null && this.#search.problem === null;
     this.#loseLeader();
+    this.#sealRule.noteFetchFailed(this.#nowMs);
     if (wasLeader) this.#search.suggest(sent.to);
     const failures = this.#search.noteFailure(sent.to, { text, isRejection });
     this.#fetchAtMs = this.#nowMs + Math.min(backoffMs * 2 ** (failures - 1), fetchWaitMs);

@@ -25,33 +25,41 @@ export class SealRule {
   readonly #limits: FollowerLimits;
   readonly #probed = new Map<NodeId, Probed>();
   #lastProbeId = 0;
-  /** null: a leader is heard. */
-  #leaderlessSinceMs: number | null;
+  #hasLeader = false;
+  /**
+   * The times of the first and the last fetch that has failed since a leader was heard; null: none has. Only this span
+   * counts as waiting: a slow start or a slow disk says nothing about Kafka.
+   */
+  #failures: { readonly firstAtMs: number; readonly lastAtMs: number } | null = null;
   /** The leader that has ended its epoch, and has not campaigned since. Its port may stay open for seconds. */
   resignedId: NodeId | null = null;
 
-  constructor(limits: FollowerLimits, nowMs: number) {
+  constructor(limits: FollowerLimits) {
     this.#limits = limits;
-    this.#leaderlessSinceMs = nowMs;
   }
 
   noteLeaderHeard(): void {
-    this.#leaderlessSinceMs = null;
+    this.#hasLeader = true;
+    this.#failures = null;
     this.resignedId = null;
   }
 
   /** What was seen before says nothing about who runs now. */
   noteLeaderLost(nowMs: number): void {
-    if (this.#leaderlessSinceMs !== null) return;
-    this.#leaderlessSinceMs = nowMs;
+    if (!this.#hasLeader) return;
+    this.#hasLeader = false;
     for (const [id, { wasStandIn }] of this.#probed)
       this.#probed.set(id, { result: null, wasStandIn, pending: null, nextAtMs: nowMs });
+  }
+
+  noteFetchFailed(nowMs: number): void {
+    this.#failures = { firstAtMs: this.#failures?.firstAtMs ?? nowMs, lastAtMs: nowMs };
   }
 
   noteProbe(id: number, result: ProbeResult, nowMs: number): void {
     const probed = [...this.#probed.values()].find(({ pending }) => pending?.id === id);
     if (probed === undefined) return;
-    const hasLeader = this.#leaderlessSinceMs === null;
+    const hasLeader = this.#hasLeader;
     probed.result = result;
     probed.wasStandIn = result === 'standIn' || (result === 'silent' && probed.wasStandIn && !hasLeader);
     probed.pending = null;
@@ -80,8 +88,8 @@ export class SealRule {
 
   /** `others`: the ids of the voters without this node. `isRejected`: a controller has rejected its fetch. */
   isDue(others: readonly NodeId[], isRejected: boolean, nowMs: number): boolean {
-    if (this.#leaderlessSinceMs === null) return false;
-    const waitedMs = nowMs - this.#leaderlessSinceMs;
+    if (this.#hasLeader) return false;
+    const waitedMs = this.#failures === null ? 0 : this.#failures.lastAtMs - this.#failures.firstAtMs;
     const isMajority = (count: number): boolean => 2 * count > others.length + 1;
     const resultOf = (id: NodeId): ProbeResult | null => this.#probed.get(id)?.result ?? null;
     const sealed = others.filter((id) => resultOf(id) === 'quorate').length;

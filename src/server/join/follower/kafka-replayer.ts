@@ -68,10 +68,16 @@ export class KafkaReplayer {
       return;
     }
     // Here, marks of transactions need a batch of their own. Kafka puts them beside other records.
-    const head = { epoch: batch.epoch, appendTimeMs: batch.appendTimeMs, metadataVersion: 0 };
     for (const [index, record] of this.#converted(batch.records).entries()) {
       const at = batch.baseOffset + index;
-      this.#replayer.batch({ ...head, baseOffset: offset(at), endOffset: offset(at + 1), records: [record] });
+      this.#replayer.batch({
+        epoch: batch.epoch,
+        appendTimeMs: batch.appendTimeMs,
+        metadataVersion: 0,
+        baseOffset: offset(at),
+        endOffset: offset(at + 1),
+        records: [record],
+      });
     }
   }
 

@@ -16,11 +16,13 @@ interface Story {
   /** The index of the voter that has ended its epoch. */
   readonly resigned?: number;
   readonly isRejected?: boolean;
+  /** Default: a fetch fails at each moment without a leader. */
+  readonly isDiskStalled?: boolean;
 }
 
 /** The time from the loss of the leader until it is due. */
-function sealsAfterMs({ before, after, resigned, isRejected = false }: Story): number {
-  const rule = new SealRule(FOLLOWER_LIMITS, 0);
+function sealsAfterMs({ before, after, resigned, isRejected = false, isDiskStalled = false }: Story): number {
+  const rule = new SealRule(FOLLOWER_LIMITS);
   const ids = after.map((_, index) => index);
   let hanging: { readonly id: number; readonly endsAtMs: number }[] = [];
   rule.noteLeaderHeard();
@@ -29,6 +31,7 @@ function sealsAfterMs({ before, after, resigned, isRejected = false }: Story): n
       rule.noteLeaderLost(nowMs);
       rule.resignedId = resigned ?? null;
     }
+    if (nowMs >= LOST_AT_MS && !isDiskStalled) rule.noteFetchFailed(nowMs);
     for (const { id, endsAtMs } of hanging) if (endsAtMs === nowMs) rule.noteProbe(id, 'silent', nowMs);
     hanging = hanging.filter(({ endsAtMs }) => endsAtMs > nowMs);
     for (const probe of rule.startProbes(ids.map(peer), nowMs)) {
@@ -63,6 +66,7 @@ describe('a stand-in', () => {
     ['when the other stand-in has stopped', { before: ['standIn'], after: ['closed', 'closed'] }],
     ['when it is cut off from all others', { before: ['standIn'], after: ['hangs', 'hangs'] }],
     ['with a silent node that was no stand-in', { after: ['hangs', 'closed'] }],
+    ['when its own disk keeps it from fetching', { after: ['standIn', 'kafka'], isDiskStalled: true }],
     ['when Kafka rejects its login', { after: ['standIn', 'rejected'] }],
     ['when Kafka rejects its fetches', { after: ['standIn', 'kafka'], isRejected: true }],
   ])('does not seal %s', (_, story) => {
