@@ -31,6 +31,8 @@ export class Draft {
   /** The rack of each broker, numbered from 0. */
   readonly racks: Int32Array;
   readonly loads: Readonly<Record<SizeClass, Loads>>;
+  /** One target of each rack that has any. */
+  readonly #rackTargets: readonly number[];
   readonly #slots: Int32Array;
   readonly #isTarget: Uint8Array;
   readonly #fixed: Uint8Array;
@@ -66,6 +68,7 @@ export class Draft {
     this.targets = brokers.flatMap(({ role }, broker) => (role === 'target' ? [broker] : []));
     this.racks = rackNumbers(brokers);
     this.loads = { small: new Loads(sums.small, this.targets), large: new Loads(sums.large, this.targets) };
+    this.#rackTargets = [...new Map(this.targets.map((broker) => [this.racks[broker], broker])).values()];
     this.#slots = layout.copySlots();
     this.#isTarget = Uint8Array.from(brokers, ({ role }) => Number(role === 'target'));
     this.#fixed = new Uint8Array(layout.size);
@@ -155,6 +158,14 @@ export class Draft {
       if (other !== EMPTY && this.racks[other] === rack) count++;
     }
     return count;
+  }
+
+  /** The fewest replicas of the partition in any rack that has a target. */
+  fewestInRack(index: number): number {
+    let fewest = Number.POSITIVE_INFINITY;
+    for (let at = 0; at < this.#rackTargets.length && fewest > 0; at++)
+      fewest = Math.min(fewest, this.inRackOf(index, this.#rackTargets[at] as number));
+    return fewest;
   }
 
   /** Whether the partition is in fewer racks than before, and than its factor allows. */

@@ -20,7 +20,7 @@ export const EMPTY = -1;
 
 const LOST = 1;
 const LAGGING = 2;
-const FIRST_CAPACITY = 64;
+const USUAL_FACTOR = 3;
 
 /** Each partition has a range of slots: one for each replica, and empty ones if its factor rises. */
 export class Layout {
@@ -29,12 +29,21 @@ export class Layout {
   readonly #numberOf = new Map<number, number>();
   #size = 0;
   #totalBytes = 0;
-  #ends = new Int32Array(FIRST_CAPACITY);
-  #bytes = new Float64Array(FIRST_CAPACITY);
+  #ends: Int32Array;
+  #bytes: Float64Array;
   /** 0: the partition is fixed. */
-  #factors = new Uint16Array(FIRST_CAPACITY);
-  #slots = new Int32Array(FIRST_CAPACITY);
-  #marks = new Uint8Array(FIRST_CAPACITY);
+  #factors: Uint16Array;
+  #slots: Int32Array;
+  #marks: Uint8Array;
+
+  /** `partitions`: how many are expected. That saves copies of the columns; more may be added. */
+  constructor(partitions = 0) {
+    this.#ends = new Int32Array(partitions);
+    this.#bytes = new Float64Array(partitions);
+    this.#factors = new Uint16Array(partitions);
+    this.#slots = new Int32Array(USUAL_FACTOR * partitions);
+    this.#marks = new Uint8Array(USUAL_FACTOR * partitions);
+  }
 
   get size(): number {
     return this.#size;

@@ -39,7 +39,8 @@ export function spreadOverRacks(draft: Draft, index: number): void {
       if (count > maxCount || (count === maxCount && from !== -1 && loads.of(broker) > loads.of(draft.brokerAt(from))))
         [from, maxCount] = [slot, count];
     }
-    const to = from === -1 ? EMPTY : bestNewBroker(draft, index);
+    if (from === -1 || maxCount < draft.fewestInRack(index) + 2) return;
+    const to = bestNewBroker(draft, index);
     if (to === EMPTY || maxCount < draft.inRackOf(index, to) + 2) return;
     draft.put(index, from, to);
   }
@@ -48,8 +49,9 @@ export function spreadOverRacks(draft: Draft, index: number): void {
 /** The lightest free broker in the racks that have the fewest replicas of the partition. */
 function bestNewBroker(draft: Draft, index: number): number {
   const { order } = draft.loadsOf(index);
+  const fewestPossible = draft.fewestInRack(index);
   let [best, fewest] = [EMPTY, Number.POSITIVE_INFINITY];
-  for (let at = 0; at < order.length && fewest > 0; at++) {
+  for (let at = 0; at < order.length && fewest > fewestPossible; at++) {
     const broker = order[at] as number;
     const count = draft.inRackOf(index, broker);
     if (count < fewest && draft.isFree(index, broker)) [best, fewest] = [broker, count];

@@ -24,6 +24,8 @@ export interface NumberedCommand {
   readonly command: Command | Failure;
 }
 
+export type CommandCursor = () => NumberedCommand | 'unfinished' | null;
+
 /** One item of a response frame. */
 export interface NumberedResult {
   readonly number: number;
@@ -34,6 +36,7 @@ export interface NumberedResult {
 const ERROR = 15;
 /** The field number of the items in a frame, and of the number in an item. */
 const FIRST = 1;
+const ITEM_TAG = (FIRST << 3) | LENGTH_DELIMITED;
 
 const UNKNOWN_COMMAND = failure('INVALID_REQUEST', 'the command has no request that this release knows');
 
@@ -54,34 +57,52 @@ export function encodeCommandFrame(number: number, command: Command): Uint8Array
 
 /** Reads a request frame. An item with invalid content becomes a failure, without effect on the others. */
 export function decodeCommandFrame(stream: CommandStreamName, bytes: Uint8Array): NumberedCommand[] {
-  return itemsOf(boundedReader(bytes), commandReader(stream));
+  const reader = boundedReader(bytes);
+  return itemsOf(reader, (item) => {
+    const read = commandSteps(stream, reader, item);
+    for (;;) {
+      const command = read();
+      if (command !== null) return { number: item.number, command };
+    }
+  });
 }
 
 /**
- * Like {@link decodeCommandFrame}, in steps: each call of the result reads one command, and returns null at the end.
+ * Like {@link decodeCommandFrame}, in steps: each call of the result reads one command, or a part of a large one and
+ * returns 'unfinished'. It returns null at the end.
  */
-export function commandCursor(stream: CommandStreamName, bytes: Uint8Array): () => NumberedCommand | null {
+export function commandCursor(stream: CommandStreamName, bytes: Uint8Array): CommandCursor {
   const reader = boundedReader(bytes);
-  const readItem = commandReader(stream);
-  const next = (): NumberedCommand | null => {
-    while (reader.pos < reader.len) {
+  let open: { readonly item: Item; readonly read: () => Command | Failure | null } | null = null;
+  const next: CommandCursor = () => {
+    while (open === null) {
+      if (reader.pos >= reader.len) return null;
       const tag = reader.tag();
-      if (tag === ((FIRST << 3) | LENGTH_DELIMITED)) return readWhole(reader, readItem);
-      skip(reader, tag, null);
+      if (tag === ITEM_TAG) {
+        const item = openItem(reader);
+        open = { item, read: commandSteps(stream, reader, item) };
+      } else skip(reader, tag, null);
     }
-    return null;
+    const command = open.read();
+    if (command === null) return 'unfinished';
+    const { number, end } = open.item;
+    open = null;
+    reader.pos = end;
+    return { number, command };
   };
   return () => readBytes('frame', next);
 }
 
-function commandReader(stream: CommandStreamName): ReadItem<NumberedCommand> {
-  return (number, field, read) => {
-    const declaration = BY_FIELD[stream][field];
-    if (declaration === undefined) return { number, command: UNKNOWN_COMMAND };
+/** Each call of the result reads a part of the item's command, and returns null until the last one. */
+function commandSteps(stream: CommandStreamName, reader: Reader, { field }: Item): () => Command | Failure | null {
+  const declaration = BY_FIELD[stream][field];
+  if (declaration === undefined) return () => UNKNOWN_COMMAND;
+  const read = declaration.request.readInSteps(reader);
+  return () => {
     try {
-      return { number, command: read(declaration.request) };
+      return read();
     } catch (error) {
-      return { number, command: failureOf(error) };
+      return failureOf(error);
     }
   };
 }
@@ -96,45 +117,54 @@ export function encodeResultFrame(number: number, result: CommandResult): Uint8A
 
 /** Reads a response frame. */
 export function decodeResultFrame(stream: CommandStreamName, bytes: Uint8Array): NumberedResult[] {
+  const reader = protobuf.Reader.create(bytes);
   return readResponse('response frame', () =>
-    itemsOf(protobuf.Reader.create(bytes), (number, field, read) => {
+    itemsOf(reader, ({ number, field }) => {
       if (field === ERROR) {
-        const error = read(errorWithLeader);
+        const error = errorWithLeader.readValue(reader, 'command');
         return { number, result: { kind: 'failed', failure: toFailure(error), leader: error.leader } };
       }
       const declaration = BY_FIELD[stream][field] ?? refuse('the response has a type that this release does not know');
-      return { number, result: { kind: 'reply', reply: read(declaration.reply) } };
+      return { number, result: { kind: 'reply', reply: declaration.reply.readValue(reader, 'command') } };
     }),
   );
 }
 
 function frameOf<T>(number: number, field: number, codec: ValueCodec<T>, value: T): Uint8Array {
   const writer = protobuf.Writer.create();
-  writer.uint32((FIRST << 3) | LENGTH_DELIMITED).fork();
+  writer.uint32(ITEM_TAG).fork();
   if (number !== 0) writer.uint32((FIRST << 3) | VARINT).uint32(number);
   codec.writeValue(writer.uint32((field << 3) | LENGTH_DELIMITED), value, 'command');
   return writer.ldelim().finish();
 }
 
-/** `read` decodes the content of an item, which is in `field`; 0: it has none. */
-type ReadItem<T> = (number: number, field: number, read: <V>(codec: ValueCodec<V>) => V) => T;
+interface Item {
+  readonly number: number;
+  /** The field with its content; 0: it has none. */
+  readonly field: number;
+  readonly end: number;
+}
 
-function itemsOf<T>(reader: Reader, readItem: ReadItem<T>): T[] {
+/** `readItem` is called with the reader at the item's content. */
+function itemsOf<T>(reader: Reader, readItem: (item: Item) => T): T[] {
   return readBytes('frame', () => {
     const items: T[] = [];
     let count = 0;
     while (reader.pos < reader.len) {
       const tag = reader.tag();
-      const isItem = tag === ((FIRST << 3) | LENGTH_DELIMITED);
-      if (isItem && ++count <= MAX_ITEMS) items.push(readWhole(reader, readItem));
-      else skip(reader, tag, null);
+      if (tag === ITEM_TAG && ++count <= MAX_ITEMS) {
+        const item = openItem(reader);
+        items.push(readItem(item));
+        reader.pos = item.end;
+      } else skip(reader, tag, null);
     }
     if (count > MAX_ITEMS) refuse(`a frame has ${count} items, but at most ${MAX_ITEMS} are allowed`);
     return items;
   });
 }
 
-function readWhole<T>(reader: Reader, readItem: ReadItem<T>): T {
+/** Reads the outline of an item, and leaves the reader at its content. */
+function openItem(reader: Reader): Item {
   const end = reader.size() + reader.pos;
   let number = 0;
   let field = 0;
@@ -148,11 +178,6 @@ function readWhole<T>(reader: Reader, readItem: ReadItem<T>): T {
     }
   }
   if (reader.pos > end) throw new RangeError('a field ends beyond its item');
-  const read = <V>(codec: ValueCodec<V>): V => {
-    reader.pos = at;
-    return codec.readValue(reader, 'command');
-  };
-  const value = readItem(number, field, read);
-  reader.pos = end;
-  return value;
+  reader.pos = at;
+  return { number, field, end };
 }

@@ -3,6 +3,7 @@ import { type Epoch, epoch as epochOf, type Offset, offset as offsetOf } from '.
 import type { Random } from '../base/random.ts';
 import { type Uuid, uuidFromBytes, writeUuid } from '../base/uuid.ts';
 import { MAX_ITEMS } from './bounded-reader.ts';
+import { KnownUuids } from './bytes/known-uuids.ts';
 import {
   type FieldCodec,
   type Fields,
@@ -137,23 +138,32 @@ function plainBytes({ buffer, byteOffset, length }: Uint8Array): Uint8Array {
 /** Reused, because the writer copies bytes at once. */
 const UUID_BYTES = new Uint8Array(16);
 
+function uuidCodec(read: (bytes: Uint8Array, at: number) => Uuid): ValueCodec<Uuid> {
+  return valueCodec({
+    proto: { kind: 'uuid' },
+    wireType: LENGTH_DELIMITED,
+    writeValue: (writer, value) => {
+      writeUuid(value, UUID_BYTES, 0);
+      writer.bytes(UUID_BYTES);
+    },
+    readValue: (reader, label) => {
+      const size = reader.size();
+      const at = reader.pos;
+      reader.skip(size);
+      if (size === 0) refuse(`${label} is missing`);
+      return size === 16 ? read(reader.buf, at) : refuse(`${label} must have 16 bytes, not ${size}`);
+    },
+    sample: (random) => uuidFromBytes(random.bytes(16)),
+  });
+}
+
 /** 16 bytes. */
-export const uuid: ValueCodec<Uuid> = valueCodec({
-  proto: { kind: 'uuid' },
-  wireType: LENGTH_DELIMITED,
-  writeValue: (writer, value) => {
-    writeUuid(value, UUID_BYTES, 0);
-    writer.bytes(UUID_BYTES);
-  },
-  readValue: (reader, label) => {
-    const size = reader.size();
-    const at = reader.pos;
-    reader.skip(size);
-    if (size === 0) refuse(`${label} is missing`);
-    return size === 16 ? uuidFromBytes(reader.buf, at) : refuse(`${label} must have 16 bytes, not ${size}`);
-  },
-  sample: (random) => uuidFromBytes(random.bytes(16)),
-});
+export const uuid: ValueCodec<Uuid> = uuidCodec(uuidFromBytes);
+
+const KNOWN_UUIDS = new KnownUuids();
+
+/** A uuid that occurs many times in a message, such as that of a log directory. Equal ones share their string. */
+export const frequentUuid: ValueCodec<Uuid> = uuidCodec((bytes, at) => KNOWN_UUIDS.read(bytes, at));
 
 /** Encodes a value as `inner` does, and converts it to and from another type. */
 export function mapped<A, B>(
@@ -283,6 +293,7 @@ export const onlyTrue: ValueCodec<true> = mapped<boolean, true>(
 export const localOnly = null;
 
 const EMPTY: readonly never[] = [];
+const SHORT_LIST = 8;
 
 export function repeated<T>(inner: ValueCodec<T>, max: number = MAX_ITEMS): FieldType<readonly T[]> {
   const isPacked = inner.wireType !== LENGTH_DELIMITED;
@@ -320,7 +331,8 @@ export function repeated<T>(inner: ValueCodec<T>, max: number = MAX_ITEMS): Fiel
       finish: (found, label) => {
         const values = (found as T[] | undefined) ?? EMPTY;
         if (values.length > max) refuse(`${label}: ${values.length} items, at most ${max} are allowed in one message`);
-        return values;
+        // An array that has grown has room for 16 more items. For a short list, that is most of its memory.
+        return values.length > 0 && values.length <= SHORT_LIST ? values.slice() : values;
       },
       sample: (random) => Array.from({ length: random.nextInt(4) }, () => inner.sample(random)),
     }),

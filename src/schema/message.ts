@@ -30,6 +30,9 @@ import { readBytes, refuse } from './refuse.ts';
 import type { AnyFields, Shape } from './shape.ts';
 import { LENGTH_DELIMITED } from './wire-types.ts';
 
+/** Decoding this much takes about a millisecond. */
+const BYTES_PER_STEP = 16 * 1024;
+
 export type Writer = protobuf.Writer;
 export type Reader = protobuf.Reader;
 
@@ -65,6 +68,8 @@ export interface Message<T> extends ValueCodec<T> {
   readonly encode: (value: T) => Uint8Array;
   /** Throws MALFORMED_MESSAGE for invalid bytes. */
   readonly decode: (bytes: Uint8Array) => T;
+  /** Like `readValue`, in steps: each call of the result reads some fields, and returns null until the last one. */
+  readonly readInSteps: (reader: Reader) => () => T | null;
 }
 
 /** A field number with a type, or a codec that has its field numbers already. */
@@ -121,8 +126,7 @@ export function joined<S extends object, R extends object>(
 }
 
 function messageCodec<T extends object>(properties: Properties<T>, proto: ProtoType): Message<T> {
-  const readTo = (reader: Reader, end: number): T => {
-    const found = properties.begin();
+  const readTo = (reader: Reader, end: number, found: Found = properties.begin()): T => {
     while (reader.pos < end) properties.read(reader, reader.tag(), found);
     if (reader.pos > end) throw new RangeError('a field ends beyond its message');
     return properties.finish(found);
@@ -134,12 +138,7 @@ function messageCodec<T extends object>(properties: Properties<T>, proto: ProtoT
       properties.write(writer.fork(), value);
       writer.ldelim();
     },
-    readValue: (reader) => {
-      const size = reader.size();
-      const end = reader.pos + size;
-      if (end > reader.len) throw new RangeError('a message is longer than the remaining bytes');
-      return readTo(reader, end);
-    },
+    readValue: (reader) => readTo(reader, readEnd(reader)),
     sample: (random) => properties.sample(random),
   });
   return {
@@ -150,7 +149,25 @@ function messageCodec<T extends object>(properties: Properties<T>, proto: ProtoT
       return writer.finish();
     },
     decode: (bytes) => readBytes('message', () => readTo(boundedReader(bytes), bytes.length)),
+    readInSteps: (reader) => {
+      const end = readEnd(reader);
+      const found = properties.begin();
+      return () => {
+        const pause = reader.pos + BYTES_PER_STEP;
+        if (pause >= end) return readTo(reader, end, found);
+        while (reader.pos < pause) properties.read(reader, reader.tag(), found);
+        return null;
+      };
+    },
   };
+}
+
+/** Reads the size of a nested message, and returns where it ends. */
+function readEnd(reader: Reader): number {
+  const size = reader.size();
+  const end = reader.pos + size;
+  if (end > reader.len) throw new RangeError('a message is longer than the remaining bytes');
+  return end;
 }
 
 /** A constant value without a field. */

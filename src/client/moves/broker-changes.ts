@@ -1,6 +1,6 @@
 /** Sums up what each broker has before and after a plan. */
 import { eachPartition, type Steps } from '../../planner/draft.ts';
-import type { Layout } from '../../planner/layout.ts';
+import { EMPTY, type Layout } from '../../planner/layout.ts';
 import type { PlanBroker } from '../../planner/plan-moves.ts';
 
 export interface BrokerLoad {
@@ -27,18 +27,25 @@ export function* brokerChanges(
   for (const { brokerId, rack } of [...layout.brokerIds.map((id) => ({ brokerId: id, rack: null })), ...brokers])
     changes.set(brokerId, { brokerId, rack, before: none(), after: none() });
 
-  const count = (when: 'before' | 'after', replicas: readonly number[], bytes: number): void => {
-    for (const brokerId of replicas) {
-      const load = (changes.get(brokerId) as BrokerChange)[when];
-      load.replicas++;
-      load.bytes += bytes;
-      if (brokerId === replicas[0]) load.preferredLeaders++;
-    }
-  };
+  const byNumber = layout.brokerIds.map((brokerId) => changes.get(brokerId) as BrokerChange);
   yield* eachPartition(layout, (index) => {
-    const replicas = layout.replicasOf(index);
-    count('before', replicas, layout.bytesOf(index));
-    count('after', targets.get(index) ?? replicas, layout.bytesOf(index));
+    const bytes = layout.bytesOf(index);
+    const start = layout.startOf(index);
+    const target = targets.get(index);
+    for (let slot = start; slot < layout.endOf(index) && layout.brokerAt(slot) !== EMPTY; slot++) {
+      const { before, after } = byNumber[layout.brokerAt(slot)] as BrokerChange;
+      addReplica(before, bytes, slot === start);
+      if (target === undefined) addReplica(after, bytes, slot === start);
+    }
+    if (target === undefined) return;
+    for (const brokerId of target)
+      addReplica((changes.get(brokerId) as BrokerChange).after, bytes, brokerId === target[0]);
   });
   return [...changes.values()].sort((a, b) => a.brokerId - b.brokerId);
+}
+
+function addReplica(load: BrokerLoad, bytes: number, isPreferredLeader: boolean): void {
+  load.replicas++;
+  load.bytes += bytes;
+  if (isPreferredLeader) load.preferredLeaders++;
 }

@@ -4,11 +4,14 @@
  */
 import { must } from '../../base/assert.ts';
 import { errorOf, isFailure } from '../../base/error.ts';
+import type { Steps } from '../../planner/draft.ts';
 import { Layout, type LayoutPartition } from '../../planner/layout.ts';
 import type { PartitionDescription, TopicDescription } from '../../schema/commands/commands.ts';
 import type { AdminClient } from '../admin-client.ts';
+import { inTurns } from './in-turns.ts';
 
 const PARTITIONS_PER_REQUEST = 10_000;
+const PARTITIONS_PER_STEP = 1_000;
 
 export interface ReplicaPlace {
   readonly brokerId: number;
@@ -19,17 +22,21 @@ export interface ReplicaPlace {
 /** The bytes of each replica, in order; null: not known. A text: why no size is known. */
 export type SizesOf = (places: readonly ReplicaPlace[]) => Promise<readonly (number | null)[] | string>;
 
-/** What the planner may do with a partition. */
-export type Choose = (topic: TopicDescription, partition: PartitionDescription) => Omit<LayoutPartition, 'bytes'>;
+/** What the planner may do with a partition of this size. */
+export type Choose = (topic: string, partition: PartitionDescription, bytes: number) => LayoutPartition;
 
 export class ClusterLayout {
-  readonly layout = new Layout();
+  readonly layout: Layout;
   /** The number of partitions whose size is not known. They count as empty. */
   unsized = 0;
   /** Why the brokers report no sizes; null: they do. */
   sizeProblem: string | null = null;
   /** Each topic with the index of its first partition, in ascending order. */
   readonly #topics: { readonly name: string; readonly first: number }[] = [];
+
+  private constructor(partitions: number) {
+    this.layout = new Layout(partitions);
+  }
 
   /** A topic that is deleted meanwhile is left out. */
   static async read(
@@ -38,15 +45,13 @@ export class ClusterLayout {
     sizesOf: SizesOf,
     choose: Choose,
   ): Promise<ClusterLayout> {
-    const cluster = new ClusterLayout();
-    for (const names of inRequests(topics)) {
-      const reply = await admin.execute({ kind: 'DescribeTopics', topics: names });
-      const described = reply.topics.flatMap((topic) => {
-        if (isFailure(topic) && topic.code !== 'UNKNOWN_TOPIC_OR_PARTITION') throw errorOf(topic);
-        return isFailure(topic) ? [] : [topic];
-      });
-      cluster.#add(described, await cluster.#leaderSizes(described, sizesOf), choose);
-    }
+    const cluster = new ClusterLayout(topics.reduce((sum, { partitions }) => sum + partitions, 0));
+    const add = async (described: readonly TopicDescription[]): Promise<void> =>
+      inTurns(cluster.#add(described, await cluster.#leaderSizes(described, sizesOf), choose));
+    let described: readonly TopicDescription[] = [];
+    // The controller describes the next topics while these are added.
+    for (const names of inRequests(topics)) [described] = await Promise.all([describe(admin, names), add(described)]);
+    await add(described);
     return cluster;
   }
 
@@ -64,27 +69,44 @@ export class ClusterLayout {
   /** A new replica copies the leader's log. After one failure, the brokers are not asked again. */
   async #leaderSizes(topics: readonly TopicDescription[], sizesOf: SizesOf): Promise<readonly (number | null)[]> {
     if (this.sizeProblem !== null) return [];
-    const sizes = await sizesOf(
-      topics.flatMap(({ name: topic, partitions }) =>
-        partitions.map(({ partition, leader }) => ({ brokerId: leader, topic, partition })),
-      ),
+    const places = topics.flatMap(({ name: topic, partitions }) =>
+      partitions.map(({ partition, leader }) => ({ brokerId: leader, topic, partition })),
     );
-    if (typeof sizes !== 'string') return sizes;
-    this.sizeProblem = sizes;
-    return [];
+    let sizes: readonly (number | null)[] = [];
+    for (let from = 0; from < places.length; from += PARTITIONS_PER_REQUEST) {
+      const more = await sizesOf(places.slice(from, from + PARTITIONS_PER_REQUEST));
+      if (typeof more === 'string') {
+        this.sizeProblem = more;
+        break;
+      }
+      sizes = sizes.concat(more);
+    }
+    return sizes;
   }
 
-  #add(topics: readonly TopicDescription[], sizes: readonly (number | null)[], choose: Choose): void {
-    const start = this.layout.size;
-    for (const topic of topics) {
-      this.#topics.push({ name: topic.name, first: this.layout.size });
-      for (const partition of topic.partitions) {
-        const bytes = sizes[this.layout.size - start] ?? null;
+  *#add(topics: readonly TopicDescription[], sizes: readonly (number | null)[], choose: Choose): Steps {
+    const { layout } = this;
+    const start = layout.size;
+    for (const { name, partitions } of topics) {
+      this.#topics.push({ name, first: layout.size });
+      for (const partition of partitions) {
+        const bytes = sizes[layout.size - start] ?? null;
         if (bytes === null) this.unsized++;
-        this.layout.add({ bytes: bytes ?? 0, ...choose(topic, partition) });
+        if (layout.add(choose(name, partition, bytes ?? 0)) % PARTITIONS_PER_STEP === 0) yield null;
       }
     }
   }
+}
+
+async function describe(
+  admin: Pick<AdminClient, 'execute'>,
+  names: readonly { readonly name: string }[],
+): Promise<readonly TopicDescription[]> {
+  const { topics } = await admin.execute({ kind: 'DescribeTopics', topics: names });
+  return topics.flatMap((topic) => {
+    if (isFailure(topic) && topic.code !== 'UNKNOWN_TOPIC_OR_PARTITION') throw errorOf(topic);
+    return isFailure(topic) ? [] : [topic];
+  });
 }
 
 function* inRequests(

@@ -1,5 +1,4 @@
 /** Plans a move job for what the operator asks. Rejects a request that cannot be carried out completely. */
-import { setImmediate as nextTurn } from 'node:timers/promises';
 import { QuorateError } from '../../base/error.ts';
 import { counted } from '../../base/sentences.ts';
 import { acceptsNewReplicas } from '../../metadata/brokers.ts';
@@ -11,7 +10,10 @@ import { MAX_MOVES_PER_JOB } from '../../schema/commands/move-jobs.ts';
 import type { AdminClient } from '../admin-client.ts';
 import { type BrokerChange, brokerChanges } from './broker-changes.ts';
 import { type Choose, ClusterLayout, type SizesOf } from './cluster-layout.ts';
+import { inTurns } from './in-turns.ts';
 import { type MarkedBroker, markedBrokers } from './marked-brokers.ts';
+
+const MOVES_PER_STEP = 500;
 
 export type JobRequest = { readonly ignoresRacks: boolean } & (
   | { readonly type: 'DECOMMISSION'; readonly brokerIds: readonly number[] }
@@ -60,16 +62,7 @@ export async function planJob(
 
   const plan = await inTurns(planMoves(layout, roles, { balance: request.type === 'REBALANCE' }));
   rejectIfIncomplete(cluster, plan, roles);
-  const targets = new Map(plan.changed.slice(0, MAX_MOVES_PER_JOB).map((index) => [index, plan.replicasOf(index)]));
-  let [copiedReplicas, copiedBytes] = [0, 0];
-  const moves = [...targets].map(([index, to]): PartitionMove => {
-    const from = layout.replicasOf(index);
-    const copies = to.filter((id) => !from.includes(id)).length;
-    const { topic, partition } = cluster.partitionAt(index);
-    copiedReplicas += copies;
-    copiedBytes += copies * layout.bytesOf(index);
-    return { topic, partition, from, to, bytes: copies * layout.bytesOf(index) };
-  });
+  const { moves, targets, copiedReplicas, copiedBytes } = await inTurns(firstMoves(cluster, plan));
   const movesLeftOut = plan.changed.length - moves.length;
   const notes = [
     ...unusedBrokerNotes(brokers, roles),
@@ -87,6 +80,31 @@ export async function planJob(
     brokers: await inTurns(brokerChanges(layout, described, targets)),
     notes,
   };
+}
+
+interface FirstMoves extends Pick<JobPlan, 'moves' | 'copiedReplicas'> {
+  readonly copiedBytes: number;
+  /** The new replicas of each move, by the index of its partition. */
+  readonly targets: ReadonlyMap<number, readonly number[]>;
+}
+
+/** As many moves as fit into one job. */
+function* firstMoves(cluster: ClusterLayout, plan: Plan): Steps<FirstMoves> {
+  const { layout } = cluster;
+  const moves: PartitionMove[] = [];
+  const targets = new Map<number, readonly number[]>();
+  let [copiedReplicas, copiedBytes] = [0, 0];
+  for (const index of plan.changed.slice(0, MAX_MOVES_PER_JOB)) {
+    const [from, to] = [layout.replicasOf(index), plan.replicasOf(index)];
+    const copies = without(to, from).length;
+    const bytes = copies * layout.bytesOf(index);
+    const { topic, partition } = cluster.partitionAt(index);
+    copiedReplicas += copies;
+    copiedBytes += bytes;
+    targets.set(index, to);
+    if (moves.push({ topic, partition, from, to, bytes }) % MOVES_PER_STEP === 0) yield null;
+  }
+  return { moves, targets, copiedReplicas, copiedBytes };
 }
 
 /** Why a broker gets no new replicas; null: it may. */
@@ -109,9 +127,9 @@ function planBrokers(brokers: Brokers, leaving: readonly number[], ignoresRacks:
     return { brokerId, rack, role: whyNoTarget(broker) === null ? 'target' : 'keep' };
   });
   const targets = roles.filter(({ role }) => role === 'target');
-  const without = targets.filter(({ rack }) => rack === null).map(({ brokerId }) => brokerId);
-  if (without.length === 0 || without.length === targets.length) return roles;
-  const message = `broker ${without.join(', ')} has no rack, but others do: set broker.rack, or ignore racks with --disable-rack-aware`;
+  const rackless = targets.filter(({ rack }) => rack === null).map(({ brokerId }) => brokerId);
+  if (rackless.length === 0 || rackless.length === targets.length) return roles;
+  const message = `broker ${rackless.join(', ')} has no rack, but others do: set broker.rack, or ignore racks with --disable-rack-aware`;
   throw new QuorateError('INVALID_REPLICA_ASSIGNMENT', message);
 }
 
@@ -119,25 +137,28 @@ function planBrokers(brokers: Brokers, leaving: readonly number[], ignoresRacks:
 function chooser(request: JobRequest, brokers: Brokers, onBlocked: (name: string, why: Obstacle) => void): Choose {
   const leaving = request.type === 'DECOMMISSION' ? request.brokerIds : [];
   const topics = new Set(request.type === 'REPLICATION_FACTOR' ? request.topics : []);
-  return ({ name }, partition) => {
-    const { isr, removingReplicas } = partition;
-    const replicas = partition.replicas.filter((id) => !removingReplicas.includes(id));
+  return (name, partition, bytes) => {
+    const replicas = without(partition.replicas, partition.removingReplicas);
     const factor = request.type === 'REPLICATION_FACTOR' && topics.has(name) ? request.factor : replicas.length;
     const isCovered =
       request.type === 'REBALANCE' ||
       factor !== replicas.length ||
       partition.replicas.some((id) => leaving.includes(id));
-    if (!isCovered) return { replicas, fixed: true };
-    const offline = offlineReplicas(partition, brokers).filter(({ brokerId }) => !leaving.includes(brokerId));
-    const obstacle = obstacleOf(partition, offline.slice(Math.max(0, replicas.length - factor)));
+    if (!isCovered) return { replicas, bytes, fixed: true };
+    const offline = offlineReplicas(partition, brokers, leaving);
+    const obstacle = obstacleOf(partition, offline[Math.max(0, replicas.length - factor)]);
     if (obstacle !== null) {
       onBlocked(`${name}-${partition.partition}`, obstacle);
-      return { replicas, fixed: true };
+      return { replicas, bytes, fixed: true };
     }
     // Offline replicas get here only if the factor falls, which drops them.
     const lost = offline.map(({ brokerId }) => brokerId);
-    return { replicas, factor, lost, lagging: replicas.filter((id) => !isr.includes(id)) };
+    return { replicas, bytes, factor, lost, lagging: without(replicas, partition.isr) };
   };
+}
+
+function without(brokerIds: readonly number[], others: readonly number[]): readonly number[] {
+  return others.length === 0 ? brokerIds : brokerIds.filter((id) => !others.includes(id));
 }
 
 interface OfflineReplica {
@@ -145,19 +166,26 @@ interface OfflineReplica {
   readonly why: string;
 }
 
-function offlineReplicas({ replicas, directories }: PartitionDescription, brokers: Brokers): readonly OfflineReplica[] {
+/** Those on `leaving` brokers are left out. */
+function offlineReplicas(
+  { replicas, directories }: PartitionDescription,
+  brokers: Brokers,
+  leaving: readonly number[],
+): readonly OfflineReplica[] {
   const offline: OfflineReplica[] = [];
-  for (const [position, brokerId] of replicas.entries()) {
-    const [broker, directory] = [brokers.get(brokerId), directories[position]];
+  for (let position = 0; position < replicas.length; position++) {
+    const brokerId = replicas[position] as number;
+    const broker = brokers.get(brokerId);
+    const directory = directories[position];
     const isLost = broker !== undefined && directory !== undefined && !isDirectoryOnline(broker.logDirs, directory);
     const why = whyInactive(broker) ?? (isLost ? 'has it in a failed log directory' : null);
-    if (why !== null) offline.push({ brokerId, why });
+    if (why !== null && !leaving.includes(brokerId)) offline.push({ brokerId, why });
   }
   return offline;
 }
 
-/** A move ends only when all replicas that stay are in sync. `offline`: those of them that cannot catch up. */
-function obstacleOf(partition: PartitionDescription, [offline]: readonly OfflineReplica[]): Obstacle | null {
+/** A move ends only when all replicas that stay are in sync. `offline`: one of them that cannot catch up. */
+function obstacleOf(partition: PartitionDescription, offline: OfflineReplica | undefined): Obstacle | null {
   if (partition.addingReplicas.length + partition.removingReplicas.length > 0)
     return { code: 'REASSIGNMENT_IN_PROGRESS', reason: 'it is being moved already; wait for that, or cancel it' };
   if (partition.leader < 0)
@@ -200,13 +228,4 @@ function sizeNotes({ unsized, sizeProblem }: ClusterLayout): readonly string[] {
   if (unsized === 0) return [];
   const why = sizeProblem ?? 'their leaders do not report them';
   return [`the plan counts ${counted(unsized, 'partition')} without sizes: ${why}`];
-}
-
-/** Lets other work of the process run between the steps. */
-async function inTurns<Result>(steps: Steps<Result>): Promise<Result> {
-  for (;;) {
-    const next = steps.next();
-    if (next.done === true) return next.value;
-    await nextTurn();
-  }
 }

@@ -34,7 +34,7 @@ export function* planHealing(state: ReadonlyState, goal: HealingGoal): Steps<Hea
     .all()
     .map(({ brokerId, rack }): PlanBroker => ({ brokerId, rack, role: targets.has(brokerId) ? 'target' : 'keep' }));
   const gone = new Set(goal.gone);
-  const layout = new Layout();
+  const layout = new Layout(state.partitions.rowEnd);
   const rows: number[] = [];
   yield* eachRow(state, (row) => {
     rows[layout.add(layoutOf(state, row, gone))] = row;

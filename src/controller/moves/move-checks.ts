@@ -1,7 +1,7 @@
 /** The rules for one move of a job. They are checked when the job starts, and again before the move begins. */
 import { type Failure, failure } from '../../base/error.ts';
 import type { PartitionMove } from '../../metadata/moves/move-records.ts';
-import { decommissionProblem, gainedBy } from '../../metadata/moves/move-tables.ts';
+import { decommissionProblem } from '../../metadata/moves/move-tables.ts';
 import { MAX_REPLICAS } from '../../metadata/partitions/isr-mask.ts';
 import { replicaListProblem } from '../../metadata/partitions/reassignment-checks.ts';
 import { minInsyncReplicas } from '../configs/replication-rules.ts';
@@ -9,36 +9,63 @@ import type { ControllerContext } from '../context.ts';
 
 type Context = Pick<ControllerContext, 'state' | 'options'>;
 
+const TOO_MANY = `the old and new replicas together are more than ${MAX_REPLICAS}`;
+
 export function isSameList(a: readonly number[], b: readonly number[]): boolean {
   return a.length === b.length && a.every((brokerId, at) => brokerId === b[at]);
 }
 
 /**
- * Why the move is not allowed, without the name of its partition; or null. A broker that keeps its replica may be in
- * any state.
+ * Checks moves against one state, which must not change meanwhile. A whole plan is checked in one step, so what is
+ * known of a broker or topic is remembered, and a valid move allocates nothing.
  */
-export function moveRuleProblem(context: Context, move: PartitionMove): Failure | null {
-  const problem = listProblem(context, move);
-  return problem === null ? factorProblem(context, move) : failure('INVALID_REPLICA_ASSIGNMENT', problem);
-}
+export class MoveRules {
+  readonly #context: Context;
+  readonly #validTargets = new Set<number>();
+  readonly #minIsrs = new Map<string, number>();
 
-/** Why the partition must not have fewer replicas; or null. */
-export function factorProblem(context: Context, { topic, from, to }: PartitionMove): Failure | null {
-  if (to.length >= from.length) return null;
-  const minIsr = minInsyncReplicas(context, topic);
-  if (to.length >= minIsr) return null;
-  const message = `${to.length} replica(s) are fewer than min.insync.replicas (${minIsr}); lower that setting first`;
-  return failure('INVALID_REPLICATION_FACTOR', message);
-}
+  constructor(context: Context) {
+    this.#context = context;
+  }
 
-function listProblem({ state }: Context, move: PartitionMove): string | null {
-  const { from, to } = move;
-  if (from.length === 0 || to.length === 0) return 'a replica list is empty';
-  const tooMany = `the old and new replicas together are more than ${MAX_REPLICAS}`;
-  if (Math.max(from.length, to.length) > MAX_REPLICAS) return tooMany;
-  const repeated = to.find((brokerId, at) => to.indexOf(brokerId) !== at);
-  if (repeated !== undefined) return `broker ${repeated} is named twice`;
-  const gained = gainedBy(move);
-  if (from.length + gained.length > MAX_REPLICAS) return tooMany;
-  return gained.length === 0 ? null : (replicaListProblem(state.brokers, gained) ?? decommissionProblem(state, gained));
+  /**
+   * Why the move is not allowed, without the name of its partition; or null. A broker that keeps its replica may be in
+   * any state.
+   */
+  problem(move: PartitionMove): Failure | null {
+    const problem = this.#listProblem(move);
+    return problem === null ? this.factorProblem(move) : failure('INVALID_REPLICA_ASSIGNMENT', problem);
+  }
+
+  /** Why the partition must not have fewer replicas; or null. */
+  factorProblem({ topic, from, to }: PartitionMove): Failure | null {
+    if (to.length >= from.length) return null;
+    if (!this.#minIsrs.has(topic)) this.#minIsrs.set(topic, minInsyncReplicas(this.#context, topic));
+    const minIsr = this.#minIsrs.get(topic) as number;
+    if (to.length >= minIsr) return null;
+    const message = `${to.length} replica(s) are fewer than min.insync.replicas (${minIsr}); lower that setting first`;
+    return failure('INVALID_REPLICATION_FACTOR', message);
+  }
+
+  #listProblem({ from, to }: PartitionMove): string | null {
+    if (from.length === 0 || to.length === 0) return 'a replica list is empty';
+    if (from.length > MAX_REPLICAS || to.length > MAX_REPLICAS) return TOO_MANY;
+    let together = from.length;
+    let problem: string | null = null;
+    for (let at = 0; at < to.length; at++) {
+      const brokerId = to[at] as number;
+      if (to.indexOf(brokerId) !== at) return `broker ${brokerId} is named twice`;
+      if (from.includes(brokerId)) continue;
+      together++;
+      if (!this.#validTargets.has(brokerId)) problem ??= this.#checkTarget(brokerId);
+    }
+    return together > MAX_REPLICAS ? TOO_MANY : problem;
+  }
+
+  #checkTarget(brokerId: number): string | null {
+    const { state } = this.#context;
+    const problem = replicaListProblem(state.brokers, [brokerId]) ?? decommissionProblem(state, [brokerId]);
+    if (problem === null) this.#validTargets.add(brokerId);
+    return problem;
+  }
 }

@@ -12,7 +12,7 @@ import { AcceptableReplicas } from '../partitions/acceptable-replicas.ts';
 import { cancelledGoal, reassignedGoal } from '../partitions/alter-partition-reassignments.ts';
 import { buildPartitionChange, goalOf, type PartitionGoal } from '../partitions/partition-change.ts';
 import { NewReplicas } from '../topics/new-partitions.ts';
-import { factorProblem, moveRuleProblem } from './move-checks.ts';
+import { MoveRules } from './move-checks.ts';
 import { canUndo, type MoveStatus, obstacleOf, type SettledStatus, statusOf } from './move-status.ts';
 
 /** The most problems that a job keeps. Its record is written again in each round with progress. */
@@ -28,6 +28,7 @@ export type MoveResult = 'ended' | 'active' | 'queued' | 'blocked';
 export class MoveRound {
   readonly #decision: Decision;
   readonly #before: MoveJob;
+  readonly #rules: MoveRules;
   readonly #throttles: Throttles;
   readonly #acceptable: AcceptableReplicas;
   readonly #newReplicas: NewReplicas;
@@ -41,6 +42,7 @@ export class MoveRound {
     this.#decision = decision;
     this.#before = job;
     this.#job = job;
+    this.#rules = new MoveRules(decision);
     this.#throttles = new Throttles(decision.state.configs, job);
     this.#acceptable = new AcceptableReplicas(decision.state, null);
     this.#newReplicas = new NewReplicas(decision.state);
@@ -82,7 +84,7 @@ export class MoveRound {
     if (status.kind !== 'open') return this.#settle(move, status, move.isStarted);
     const { partition } = status;
     if (this.#job.state === 'CANCELLING') return this.#giveUp(move, partition, null);
-    const problem = (move.isStarted ? factorProblem : moveRuleProblem)(this.#decision, move);
+    const problem = move.isStarted ? this.#rules.factorProblem(move) : this.#rules.problem(move);
     if (problem !== null) return this.#giveUp(move, partition, problem.message);
     const obstacle = obstacleOf(this.#decision.state, move, partition);
     if (obstacle !== null && isOverdue) return this.#giveUp(move, partition, obstacle);
@@ -99,7 +101,7 @@ export class MoveRound {
     const isBusy = (brokerId: number): boolean =>
       (this.#copies.get(brokerId) ?? 0) >= this.#decision.options.maxMovesPerBroker;
     if (copyingBrokers(move, partition).some(isBusy)) return 'queued';
-    const problem = moveRuleProblem(this.#decision, move);
+    const problem = this.#rules.problem(move);
     if (problem !== null) return this.#skip(move, problem.message);
     const throttled = this.#throttles.add(move, (name, value) => valueSizeProblem(name, value) === null);
     if (throttled === null) return this.#skip(move, "its topic's list of throttled replicas is full");

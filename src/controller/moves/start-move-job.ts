@@ -6,7 +6,7 @@
  */
 import { type Failure, failure, isFailure } from '../../base/error.ts';
 import { MOVE_JOBS, QUORATE_VERSION } from '../../metadata/features.ts';
-import type { MoveJob } from '../../metadata/moves/move-records.ts';
+import type { MoveJob, PartitionMove } from '../../metadata/moves/move-records.ts';
 import { isDecommissioned, jobsNewestFirst, runningJob } from '../../metadata/moves/move-tables.ts';
 import type { MetadataRecord } from '../../metadata/records.ts';
 import { rowOf, type Topic } from '../../metadata/topics.ts';
@@ -17,7 +17,7 @@ import { blockersOf } from '../features/feature-blockers.ts';
 import { findTopic } from '../lookups.ts';
 import { failed, type Outcome, replyOnly, type Steps, type TickOutcome, unit } from '../outcome.ts';
 import { inMoveBatches } from './move-batches.ts';
-import { moveRuleProblem } from './move-checks.ts';
+import { MoveRules } from './move-checks.ts';
 
 const MAX_REASON_LENGTH = 1000;
 const MAX_BROKERS = 1000;
@@ -89,7 +89,8 @@ function runningJobProblem({ state }: Decision): Failure | null {
 /** A broker that was unregistered can still be emptied. */
 function unknownBrokerProblem({ state }: Decision, { brokerIds, moves }: MoveJobPlan): Failure | null {
   const unknown = brokerIds.filter((brokerId) => state.brokers.get(brokerId) === undefined);
-  const sources = new Set(unknown.length === 0 ? [] : moves.flatMap(({ from }) => from));
+  const sources = new Set<number>();
+  for (const { from } of unknown.length === 0 ? [] : moves) for (const source of from) sources.add(source);
   const brokerId = unknown.find((each) => !sources.has(each));
   if (brokerId === undefined) return null;
   return failure('BROKER_ID_NOT_REGISTERED', `broker ${brokerId} is not registered; see the list of brokers`);
@@ -104,28 +105,39 @@ function levelProblem(decision: Decision): Failure | null {
 
 /** Returns the topic of each move. */
 function checkMoves(decision: Decision, { moves, brokerIds }: MoveJobPlan): readonly Topic[] | Failure {
-  const topics: Topic[] = [];
+  const topics = new Array<Topic>(moves.length);
   const isNamed = new Uint8Array(decision.state.partitions.rowEnd);
   const leaving = new Set(brokerIds);
-  for (const move of moves) {
-    const previous = topics.at(-1);
-    const topic = previous?.name === move.topic ? previous : findTopic(decision.state, { name: move.topic });
-    if (isFailure(topic)) return topic;
+  const rules = new MoveRules(decision);
+  let topic: Topic | undefined;
+  for (let at = 0; at < moves.length; at++) {
+    const move = moves[at] as PartitionMove;
+    if (topic?.name !== move.topic) {
+      const found = findTopic(decision.state, { name: move.topic });
+      if (isFailure(found)) return found;
+      topic = found;
+    }
     const row = rowOf(topic, move.partition);
     if (row < 0)
       return failure('UNKNOWN_TOPIC_OR_PARTITION', `topic '${topic.name}' has no partition ${move.partition}`);
-    const target = move.to.find((brokerId) => leaving.has(brokerId) && !move.from.includes(brokerId));
     const problem =
       isNamed[row] === 1
         ? failure('INVALID_REQUEST', 'the plan names it twice')
-        : target === undefined
-          ? moveRuleProblem(decision, move)
-          : failure('INVALID_REPLICA_ASSIGNMENT', `broker ${target} is being decommissioned`);
+        : (leavingTargetProblem(move, leaving) ?? rules.problem(move));
     if (problem !== null) return failure(problem.code, `partition ${topic.name}-${move.partition}: ${problem.message}`);
     isNamed[row] = 1;
-    topics.push(topic);
+    topics[at] = topic;
   }
   return topics;
+}
+
+function leavingTargetProblem({ from, to }: PartitionMove, leaving: ReadonlySet<number>): Failure | null {
+  for (let at = 0; at < to.length && leaving.size > 0; at++) {
+    const brokerId = to[at] as number;
+    if (leaving.has(brokerId) && !from.includes(brokerId))
+      return failure('INVALID_REPLICA_ASSIGNMENT', `broker ${brokerId} is being decommissioned`);
+  }
+  return null;
 }
 
 function bytesOf({ moves }: MoveJobPlan): number {

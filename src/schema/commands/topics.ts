@@ -4,7 +4,7 @@ import { type Failure, isFailure } from '../../base/error.ts';
 import type { Uuid } from '../../base/uuid.ts';
 import type { LeaderRecoveryState, PartitionDescription } from '../../metadata/records.ts';
 import { describedOrFailed, failed, outcome } from '../failures.ts';
-import {
+import { frequentUuid,
   absentAs,
   bool,
   int32,
@@ -260,7 +260,7 @@ const partitionDescription = message<PartitionDescription>({
   leaderRecoveryState: [5, recovery],
   replicas: [6, repeated(int32)],
   isr: [7, repeated(int32)],
-  directories: [8, repeated(uuid)],
+  directories: [8, repeated(frequentUuid)],
   addingReplicas: [9, repeated(int32)],
   removingReplicas: [10, repeated(int32)],
   elr: [11, repeated(int32)],

@@ -8,7 +8,8 @@
  *    further reads are answered OVERLOADED, which limits the memory for one client. Responses to writes are about as
  *    small as their requests, and are never replaced by a false error. A response that is too large to be sent at all,
  *    such as for elections in a whole cluster, is replaced by an error that says so.
- * 4. Commands are decoded one at a time, in turns with other connections. All that waits counts against the budget.
+ * 4. Commands are decoded one at a time, and large ones in steps, in turns with other connections. All that waits
+ *    counts against the budget.
  * 5. At most `maxReadsPerStream` reads are in flight; the next one waits, and so do the commands behind it. A small
  *    read can have a large response, and this limits the work for a client that does not read, or has gone.
  */
@@ -23,6 +24,7 @@ import type { GrpcLimits } from '../../net/channel/options.ts';
 import { type FailedCall, failedCall } from '../../net/channel/status.ts';
 import { type FrameStream, StreamWriter } from '../../net/channel/stream-writer.ts';
 import {
+  type CommandCursor,
   type CommandStreamName,
   commandCursor,
   encodeResultFrame,
@@ -76,7 +78,7 @@ export class CommandStream {
   #responseBytes = 0;
   readonly #account: Account;
   /** Received frames whose commands are not all submitted yet. */
-  #frames: { readonly next: () => NumberedCommand | null; readonly bytes: number }[] = [];
+  #frames: { readonly next: CommandCursor; readonly bytes: number }[] = [];
   #frameBytes = 0;
   /** An estimate of the bytes of the commands in flight. */
   #submittedBytes = 0;
@@ -138,7 +140,7 @@ export class CommandStream {
   readonly #step = (): boolean => {
     const [frame] = this.#frames;
     if (frame === undefined || this.#writer.full) return false;
-    let next: NumberedCommand | null;
+    let next: ReturnType<CommandCursor>;
     try {
       next = this.#waitingRead ?? frame.next();
     } catch (error) {
@@ -146,6 +148,7 @@ export class CommandStream {
       this.#close();
       return false;
     }
+    if (next === 'unfinished') return true;
     this.#waitingRead = next !== null && this.#mustWait(next.command) ? next : null;
     if (this.#waitingRead !== null) {
       this.#settle();
