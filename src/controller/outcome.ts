@@ -36,6 +36,8 @@ export interface FailedOutcome {
 export interface TransactionOutcome<R> {
   readonly kind: 'transaction';
   readonly name: string;
+  /** A batch that is written before the transaction begins, and that stays if it is aborted. */
+  readonly before?: readonly MetadataRecord[];
   readonly steps: Steps;
   readonly reply: () => R;
 }

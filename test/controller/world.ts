@@ -85,6 +85,7 @@ export class World {
       batches.push(batch);
       this.write(batch);
     };
+    if (outcome.before !== undefined) write(outcome.before);
     write([{ kind: 'BeginTransaction', name: outcome.name }]);
     for (const step of outcome.steps) if (step.length > 0) write(step);
     write([{ kind: 'EndTransaction' }]);

@@ -15,7 +15,15 @@ import { MAX_MOVES_PER_JOB } from '../../schema/commands/move-jobs.ts';
 import type { Decision } from '../context.ts';
 import { blockersOf } from '../features/feature-blockers.ts';
 import { findTopic } from '../lookups.ts';
-import { failed, type Outcome, replyOnly, type Steps, type TickOutcome, unit } from '../outcome.ts';
+import {
+  failed,
+  type Outcome,
+  type RecordsOutcome,
+  replyOnly,
+  type TickOutcome,
+  type TransactionOutcome,
+  unit,
+} from '../outcome.ts';
 import { inMoveBatches } from './move-batches.ts';
 import { MoveRules } from './move-checks.ts';
 
@@ -38,14 +46,14 @@ export function startMoveJob(decision: Decision, command: StartMoveJobCommand): 
   const { job, raisesQuorateVersion } = checked;
   const reply: StartMoveJobReply = { kind: 'StartMoveJob', jobId: job.jobId, raisesQuorateVersion };
   if (command.validateOnly) return replyOnly(reply);
-  return unit(`start of move job ${job.jobId}`, startSteps(decision, command, checked), () => reply);
+  return start(decision, command, checked, reply);
 }
 
 /** Decides the start of a job for periodic work. */
 export function beginMoveJob(decision: Decision, plan: MoveJobPlan): TickOutcome | Failure {
   const checked = checkPlan(decision, plan);
   if (isFailure(checked)) return checked;
-  return unit(`start of move job ${checked.job.jobId}`, startSteps(decision, plan, checked), () => null);
+  return start(decision, plan, checked, null);
 }
 
 function checkPlan(decision: Decision, plan: MoveJobPlan): CheckedPlan | Failure {
@@ -168,10 +176,19 @@ function newJob({ state, now }: Decision, plan: MoveJobPlan): MoveJob {
   };
 }
 
-function* startSteps(decision: Decision, plan: MoveJobPlan, checked: CheckedPlan): Steps {
-  // In a batch of its own, because a batch is checked against the levels from before it.
-  if (checked.raisesQuorateVersion) yield [{ kind: 'FeatureLevel', name: QUORATE_VERSION, level: MOVE_JOBS }];
-  yield* inMoveBatches(decision.options, startRecords(decision, plan, checked));
+function start<R>(
+  decision: Decision,
+  plan: MoveJobPlan,
+  checked: CheckedPlan,
+  reply: R,
+): RecordsOutcome<R> | TransactionOutcome<R> {
+  const name = `start of move job ${checked.job.jobId}`;
+  const steps = inMoveBatches(decision.options, startRecords(decision, plan, checked));
+  if (!checked.raisesQuorateVersion) return unit(name, steps, () => reply);
+  // An aborted transaction stays in the log. If it took the level back, an earlier release could join the cluster, and
+  // would stop at the job's records.
+  const before = [{ kind: 'FeatureLevel', name: QUORATE_VERSION, level: MOVE_JOBS }] as const;
+  return { kind: 'transaction', name, before, steps, reply: () => reply };
 }
 
 function* startRecords({ state }: Decision, plan: MoveJobPlan, checked: CheckedPlan): Generator<MetadataRecord> {

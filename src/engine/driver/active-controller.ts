@@ -14,7 +14,7 @@ import { type ErrorCode, type Failure, failure, isFailure, messageOf } from '../
 import { type Offset, offset } from '../../base/ids.ts';
 import type { BoundUse } from '../../base/limiter.ts';
 import type { ControllerCore } from '../../controller/controller.ts';
-import type { Now, Outcome, Steps, TickOutcome } from '../../controller/outcome.ts';
+import type { Now, Outcome, Steps, TickOutcome, TransactionOutcome } from '../../controller/outcome.ts';
 import type { MetadataState } from '../../metadata/metadata-state.ts';
 import { requiredLevelProblem } from '../../metadata/record-levels.ts';
 import { type MetadataRecord, offsetSpan, totalOffsetSpan } from '../../metadata/records.ts';
@@ -358,7 +358,7 @@ export class ActiveController {
         return;
       }
       case 'transaction':
-        this.#begin(outcome.name, outcome.steps, { deadlineMs, reply: outcome.reply, done, hasReplied: false });
+        this.#begin(outcome, { deadlineMs, reply: outcome.reply, done, hasReplied: false });
         return;
       default:
         assertNever(outcome);
@@ -372,7 +372,7 @@ export class ActiveController {
 
   #performPeriodic(outcome: TickOutcome): void {
     if (outcome.kind === 'transaction') {
-      this.#begin(outcome.name, outcome.steps, null);
+      this.#begin(outcome, null);
       return;
     }
     const refusal = this.#write(outcome.records, false);
@@ -383,11 +383,12 @@ export class ActiveController {
     this.#context.report('warn', 'periodic-work-refused', { work, code, reason });
   }
 
-  #begin(name: string, steps: Steps, caller: Caller | null): void {
+  #begin({ name, before = [], steps }: TransactionOutcome<unknown>, caller: Caller | null): void {
+    const refusedBefore = this.#write(before, false);
     const startOffset = this.#context.raft.logEndOffset;
     const startedMs = this.#context.now().monotonicMs;
     const transaction = { name, steps, startOffset, startedMs, blocked: null, aborting: null, caller };
-    const refusal = this.#write([{ kind: 'BeginTransaction', name }], true);
+    const refusal = refusedBefore ?? this.#write([{ kind: 'BeginTransaction', name }], true);
     if (refusal !== null) this.#finish(transaction, refusal);
     else this.#transaction = transaction;
   }

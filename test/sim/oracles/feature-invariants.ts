@@ -27,10 +27,12 @@ export class FeatureLevels extends RecordOracle<{
     'feature levels change together, as a client has requested, up by an upgrade and down by a downgrade; nothing stays that a level lacks';
   /** Commands without an answer, or with an unknown outcome. */
   readonly #asked = new Map<number, UpdateFeaturesCommand>();
+  #isJobAsked = false;
   /** Oldest first. */
   readonly #past: Levels[] = [{ sinceMs: 0, levels: new Map() }];
 
   override asked({ command, number }: ReceivedCommand): void {
+    if (command.kind === 'StartMoveJob' && !command.validateOnly) this.#isJobAsked = true;
     if (command.kind === 'UpdateFeatures' && !command.validateOnly) this.#asked.set(number, command);
   }
 
@@ -44,10 +46,11 @@ export class FeatureLevels extends RecordOracle<{
     const before = this.#past.at(-1)?.levels ?? new Map<string, number>();
     const levels = new Map(state.features.all());
     this.#past.push({ sinceMs: this.given.now(), levels });
-    // The first batch of the log sets the levels of a new cluster.
+    // The level for jobs is a unit of its own, so that it stays if the first job is aborted.
     const isForJobs =
-      (this.given.heals === true || records.some(({ kind }) => kind === 'MoveJob')) &&
-      records.every((each) => each.kind !== 'FeatureLevel' || (each.name === 'quorate.version' && each.level === 1));
+      (this.given.heals === true || this.#isJobAsked) &&
+      records.every((each) => each.kind === 'FeatureLevel' && each.name === 'quorate.version' && each.level === 1);
+    // The first batch of the log sets the levels of a new cluster.
     if (before.size > 0 && !isForJobs) this.#checkAsked(before, levels);
     this.#checkContent(state);
   }
