@@ -22,6 +22,7 @@ import type { Acl, ScramMechanism } from '../metadata/security/security-records.
 import { newCredential } from '../net/sasl/scram-keys.ts';
 import type { VoterChange } from '../raft/membership/voter-changes.ts';
 import type { AuditFilter, AuditLogDescription } from '../schema/audit.ts';
+import { withUpgradeAdvice } from '../schema/command-frames.ts';
 import {
   type AclFilter,
   type AlterClientQuotasReply,
@@ -118,6 +119,7 @@ export interface TopicToCreate {
 const THE_CLUSTERS = { partitions: -1, replicationFactor: -1, assignments: null, configs: [] } as const;
 
 interface Waiting {
+  readonly kind: AdminRequest['kind'];
   readonly resolve: (reply: never) => void;
   readonly reject: (error: QuorateError) => void;
 }
@@ -500,7 +502,7 @@ export class AdminClient {
   #submit<K extends AdminRequest['kind']>(request: AdminRequest, options: ExecuteOptions): Promise<AdminReplies[K]> {
     const number = ++this.#lastNumber;
     return new Promise<AdminReplies[K]>((resolve, reject) => {
-      this.#waiting.set(number, { resolve, reject });
+      this.#waiting.set(number, { kind: request.kind, resolve, reject });
       this.#loop.post({ kind: 'submit', number, request, timeoutMs: options.timeoutMs ?? null });
     });
   }
@@ -520,7 +522,7 @@ export class AdminClient {
       case 'settle': {
         const waiting = this.#waiting.get(effect.number);
         this.#waiting.delete(effect.number);
-        if (isFailure(effect.result)) waiting?.reject(errorOf(effect.result));
+        if (isFailure(effect.result)) waiting?.reject(errorOf(withUpgradeAdvice(waiting.kind, effect.result)));
         else waiting?.resolve(effect.result as never);
         break;
       }

@@ -38,6 +38,7 @@ const ERROR = 15;
 const FIRST = 1;
 const ITEM_TAG = (FIRST << 3) | LENGTH_DELIMITED;
 
+/** Clients recognise an earlier release by this text, so it must not change. */
 const UNKNOWN_COMMAND = failure('INVALID_REQUEST', 'the command has no request that this release knows');
 
 const BY_FIELD: Readonly<Record<CommandStreamName, (Declaration<Command, Reply> | undefined)[]>> = {
@@ -47,6 +48,13 @@ const BY_FIELD: Readonly<Record<CommandStreamName, (Declaration<Command, Reply> 
 for (const kind of Object.keys(COMMANDS) as Command['kind'][]) {
   const declaration = declarationOf(kind);
   BY_FIELD[declaration.stream][declaration.field] = declaration;
+}
+
+/** If the controller does not know the command, returns a failure that says what to do. Others stay as they are. */
+export function withUpgradeAdvice(kind: string, received: Failure): Failure {
+  if (received.code !== UNKNOWN_COMMAND.code || received.message !== UNKNOWN_COMMAND.message) return received;
+  const what = `the controller runs an earlier release of Quorate, which does not know the request ${kind}`;
+  return { ...received, message: `${what}: upgrade all controllers, then try again` };
 }
 
 /** A frame with one command for the stream of its kind. Concatenated frames are one valid frame. */

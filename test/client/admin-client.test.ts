@@ -53,6 +53,16 @@ describe('AdminClient', () => {
     });
   });
 
+  test('says what to do if the controller is of a release that does not know the command', async () => {
+    const fake = await controller();
+    const unknown = failure('INVALID_REQUEST', 'the command has no request that this release knows');
+    fake.respond = () => ({ kind: 'failed', failure: unknown, leader: null });
+    await expect(client([fake.address]).execute({ kind: 'DescribeMoveJobs' })).rejects.toMatchObject({
+      code: 'INVALID_REQUEST',
+      message: expect.stringContaining('does not know the request DescribeMoveJobs: upgrade all controllers'),
+    });
+  });
+
   test('concurrent commands share frames', async () => {
     const fake = await controller();
     fake.respond = resultOf;

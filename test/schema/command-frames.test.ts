@@ -3,6 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { isFailure, QuorateError } from '../../src/base/error.ts';
 import {
   type CommandStreamName,
+  commandCursor,
   decodeCommandFrame,
   decodeResultFrame,
   encodeCommandFrame,
@@ -43,6 +44,22 @@ describe('command messages', () => {
     expect(decodeCommandFrame('commands', Buffer.concat([one, two]))).toEqual([
       { number: 1, command: { kind: 'ListTopics' } },
       { number: 2, command: { kind: 'UnregisterBroker', brokerId: 7 } },
+    ]);
+  });
+
+  test('a cursor reads a large command in steps, and then the next one', () => {
+    const topics = Array.from({ length: 10_000 }, (_, n) => ({ name: `topic-${n}` }));
+    const large = { kind: 'DeleteTopics', topics } as const;
+    const next = commandCursor(
+      'commands',
+      Buffer.concat([encodeCommandFrame(1, large), encodeCommandFrame(2, { kind: 'ListTopics' })]),
+    );
+    const steps = [];
+    for (let step = next(); step !== null; step = next()) steps.push(step);
+    expect(steps.filter((step) => step === 'unfinished').length).toBeGreaterThan(5);
+    expect(steps.filter((step) => step !== 'unfinished')).toEqual([
+      { number: 1, command: large },
+      { number: 2, command: { kind: 'ListTopics' } },
     ]);
   });
 
