@@ -15,6 +15,8 @@ type Describers = { readonly [K in Command['kind']]?: (command: Of<K>, reply: Re
 
 /** A detail names at most this many partitions. */
 const MAX_PARTITIONS = 10;
+/** Entries for more topics would push most other changes out of the log. */
+const MAX_TOPICS_OF_JOB = 1_000;
 
 export function topicResource(name: string): string {
   return `topic ${name}`;
@@ -53,14 +55,7 @@ const DESCRIBERS: Describers = {
     }
   },
   *ElectLeaders({ electionType }, { partitions }) {
-    const byTopic = new Map<string, number[]>();
-    for (const { topic, partition, failure } of partitions) {
-      if (failure !== null) continue;
-      const numbers = byTopic.get(topic) ?? [];
-      numbers.push(partition);
-      byTopic.set(topic, numbers);
-    }
-    for (const [topic, numbers] of byTopic)
+    for (const [topic, numbers] of numbersByTopic(partitions.filter(({ failure }) => failure === null)))
       yield { resource: topicResource(topic), detail: `${electionType.toLowerCase()}, ${partitionsText(numbers)}` };
   },
   *AlterPartitionReassignments(command, { topics }) {
@@ -71,6 +66,11 @@ const DESCRIBERS: Describers = {
       );
       if (moves.length > 0) yield { resource: topicResource(name), detail: partitionsText(moves) };
     }
+  },
+  *StartMoveJob(command, reply) {
+    yield* asLogged(command, reply);
+    for (const [topic, numbers] of [...numbersByTopic(command.moves)].slice(0, MAX_TOPICS_OF_JOB))
+      yield { resource: topicResource(topic), detail: `job ${reply.jobId}, ${partitionsText(numbers)}` };
   },
   *AlterUserScramCredentials({ upsertions }, { results }) {
     const set = new Set(upsertions.map(({ name }) => name));
@@ -98,6 +98,10 @@ export function* requestedResources(command: Command, nameOf: (topicId: Uuid) =>
       const name = 'name' in topic ? topic.name : (nameOf(topic.topicId) ?? topic.topicId);
       yield { resource: topicResource(name), detail: null };
     }
+  } else if (command.kind === 'StartMoveJob') {
+    yield { resource: 'cluster', detail: null };
+    for (const topic of [...numbersByTopic(command.moves).keys()].slice(0, MAX_TOPICS_OF_JOB))
+      yield { resource: topicResource(topic), detail: null };
   } else if (command.kind === 'AlterConfigs' || command.kind === 'IncrementalAlterConfigs') {
     for (const each of command.resources) yield { resource: resourceOf(each), detail: null };
   } else yield { resource: 'cluster', detail: null };
@@ -139,6 +143,18 @@ function ofAcl(acl: Acl): ChangedResource {
   const prefixed = acl.patternType === 'PREFIXED' ? ', prefixed' : '';
   const detail = `${acl.permissionType} ${acl.operation} for ${acl.principal} at ${acl.host}${prefixed}`;
   return { resource: resourceOf(acl), detail };
+}
+
+function numbersByTopic(
+  partitions: readonly { readonly topic: string; readonly partition: number }[],
+): ReadonlyMap<string, readonly number[]> {
+  const byTopic = new Map<string, number[]>();
+  for (const { topic, partition } of partitions) {
+    const numbers = byTopic.get(topic) ?? [];
+    numbers.push(partition);
+    byTopic.set(topic, numbers);
+  }
+  return byTopic;
 }
 
 function targetText(replicas: readonly number[] | null): string {

@@ -80,3 +80,14 @@ test('records one entry for all partitions of a topic', async () => {
     'topic orders: partitions 0 to [2,3], 1 cancelled',
   ]);
 });
+
+test('records a move job under each of its topics, also if the outcome is unknown', async () => {
+  const moves = [0, 1, 2].map((partition) => ({ topic: partition < 2 ? 'orders' : 'users', partition }));
+  const command = { kind: 'StartMoveJob', type: 'REBALANCE', brokerIds: [], moves };
+  expect(await entriesOf(command, { jobId: 7 })).toEqual([
+    'job 7: type REBALANCE, moves 3',
+    'topic orders: job 7, partitions 0, 1',
+    'topic users: job 7, partition 2',
+  ]);
+  expect(await entriesOf(command, 'OUTCOME_UNKNOWN')).toEqual(['cluster: ?', 'topic orders: ?', 'topic users: ?']);
+});
