@@ -62,6 +62,7 @@ export type {
   ElectedPartition,
   ElectionForecast,
   ElectionType,
+  HealingStatus,
   MoveJobDescription,
   MoveJobState,
   MoveJobSummary,

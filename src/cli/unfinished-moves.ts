@@ -24,11 +24,17 @@ export function unfinishedMoveWarnings(state: StateView): readonly string[] {
   return warnings.map((warning) => `warning: ${warning}\n`);
 }
 
-/** After a restore, the controller continues the job of the saved metadata. */
+/** What a restore does to the job of the saved metadata, and which brokers it leaves decommissioned. */
 export function restoredJobText(state: StateView): readonly string[] {
   const job = runningJob(state);
-  if (job === null) return [];
-  return [
-    `Move job ${job.jobId} had not ended. It continues, skips partitions that have changed, and then removes its throttles.`,
-  ];
+  const brokerIds = decommissionedBrokerIds(state);
+  const lines: string[] = [];
+  if (job !== null) {
+    lines.push(
+      `Move job ${job.jobId} (${job.reason}) had not ended. It is cancelled at the start, because its plan may be out of date.`,
+      'Its reassignments in progress continue without a throttle. For the other moves, run its command again.',
+    );
+  }
+  if (brokerIds.length > 0) lines.push(`These brokers are decommissioned: ${brokerIds.join(', ')}.`);
+  return lines;
 }

@@ -17,7 +17,13 @@ import { ELR_FEATURE } from '../metadata/features.ts';
 import type { ReadonlyState } from '../metadata/readonly-state.ts';
 import type { MetadataRecord } from '../metadata/records.ts';
 import type { StateView } from '../metadata/state-view.ts';
-import { type Command, isRead, type ReadCommand, type WriteCommand } from '../schema/commands/commands.ts';
+import {
+  type Command,
+  type HealingStatus,
+  isRead,
+  type ReadCommand,
+  type WriteCommand,
+} from '../schema/commands/commands.ts';
 import { allocateProducerIds } from './brokers/allocate-producer-ids.ts';
 import { assignReplicasToDirs } from './brokers/assign-replicas-to-dirs.ts';
 import { brokerHeartbeat } from './brokers/broker-heartbeat.ts';
@@ -34,6 +40,7 @@ import { canRequestLogEnds } from './configs/replication-rules.ts';
 import type { ControllerContext, Decision, QueryContext } from './context.ts';
 import { explain } from './explain.ts';
 import { commonMinimum, describeFeatures, updateFeatures } from './features/update-features.ts';
+import { isPaused } from './healing/healing-obstacles.ts';
 import { cancelMoveJob, recommissionBroker } from './moves/cancel-move-job.ts';
 import { describeMoveJobs } from './moves/describe-move-jobs.ts';
 import { startMoveJob } from './moves/start-move-job.ts';
@@ -220,7 +227,7 @@ export class ControllerCore {
       case 'ListPartitionReassignments':
         return listPartitionReassignments(context, command);
       case 'DescribeMoveJobs':
-        return inOnePart(describeMoveJobs(state));
+        return inOnePart(describeMoveJobs(state, this.#healingStatus()));
       case 'DescribeStopImpact':
         return describeStopImpact(context, command);
       case 'DescribeClientQuotas':
@@ -287,6 +294,12 @@ export class ControllerCore {
     const elections = this.#logEndElections;
     const isDue = elections !== null && elections.nextDeadlineMs <= now.monotonicMs;
     return periodic.tick(decision) ?? (isDue ? elections.tick(decision) : null);
+  }
+
+  #healingStatus(): HealingStatus | null {
+    if (this.#periodic === null) return null;
+    const { state, options } = this.#context;
+    return { enabled: options.healing.enabled, paused: isPaused(state), waitReason: this.#periodic.healingWaitReason };
   }
 
   #queryContext(now: Now): QueryContext {

@@ -61,6 +61,10 @@ export class PeriodicWork {
     }
   }
 
+  get healingWaitReason(): string | null {
+    return this.#healer.waitReason;
+  }
+
   takeHealingNotice(): string | null {
     return this.#healer.takeNotice();
   }

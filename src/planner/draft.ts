@@ -168,10 +168,11 @@ export class Draft {
     return fewest;
   }
 
-  /** Whether the partition is in fewer racks than before, and than its factor allows. */
+  /** Whether the partition is in fewer racks than it is known to have been, and than its factor allows. */
   hasFewerRacks(index: number): boolean {
     const count = (brokers: readonly number[]): number => new Set(brokers.map((broker) => this.racks[broker])).size;
-    return count(this.replicasOf(index)) < Math.min(count(this.formerReplicasOf(index)), this.layout.factorOf(index));
+    const known = this.formerReplicasOf(index).filter((broker) => this.brokers[broker]?.rack !== null);
+    return count(this.replicasOf(index)) < Math.min(count(known), this.layout.factorOf(index));
   }
 }
 

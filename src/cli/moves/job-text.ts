@@ -4,7 +4,7 @@ import { counted } from '../../base/sentences.ts';
 import { timeText } from '../../base/time-text.ts';
 import type { BrokerChange, BrokerLoad } from '../../client/moves/broker-changes.ts';
 import type { JobPlan } from '../../client/moves/plan-job.ts';
-import type { MoveJobDescription } from '../../schema/commands/commands.ts';
+import type { HealingStatus, MoveJobDescription } from '../../schema/commands/commands.ts';
 import { textTable } from '../text-table.ts';
 import { nameOf } from '../topics/described-partitions.ts';
 
@@ -48,6 +48,13 @@ export function jobTable(jobs: readonly MoveJobDescription[]): readonly string[]
     Copied: copiedText,
     Reason: ({ reason }) => reason,
   });
+}
+
+/** Nothing if healing is off, or its state is not known. */
+export function healingLines(healing: HealingStatus | null): readonly string[] {
+  if (healing?.enabled !== true) return [];
+  const waits = healing.waitReason === null ? '' : `, and waits: ${healing.waitReason}`;
+  return [`Healing is ${healing.paused ? 'paused' : 'on'}${waits}.`];
 }
 
 function copiedText({ completedBytes, plannedBytes }: MoveJobDescription): string | null {

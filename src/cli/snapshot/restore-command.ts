@@ -102,6 +102,7 @@ export async function restore(
       ...source.lines,
       `${dir} can be formatted for controller ${nodeId} with ${contentText(state)}.`,
       `The log would begin ${begins}`,
+      ...restoredJobText(state),
       ...toSet,
     ]);
     return;

@@ -4,11 +4,13 @@
  * starts them again.
  *
  * Invariants:
- * 1. It starts no job while it is paused, while partitions are offline, or while many brokers are away.
+ * 1. It starts no job while it is paused, while partitions are offline, or while many brokers are away. Its job is
+ *    cancelled when it is paused or turned off.
  * 2. It never changes another's job, and plans no move for a partition that is being reassigned.
  * 3. A replica is replaced only after this controller has seen it missing in every check for the whole delay.
  * 4. A move keeps the number of replicas.
  * 5. After a job that did not complete, it waits for the delay. Each further healing job that fails doubles that time.
+ * 6. A new broker's share costs no partition a rack, and none its writes as far as the controller knows.
  */
 import { sometimes } from '../../base/coverage.ts';
 import { isFailure } from '../../base/error.ts';
@@ -23,7 +25,7 @@ import { inMoveBatches } from '../moves/move-batches.ts';
 import { beginMoveJob } from '../moves/start-move-job.ts';
 import { type TickOutcome, unit } from '../outcome.ts';
 import { describeGoal, HealingNeeds, listOf } from './healing-needs.ts';
-import { isPaused, outageOf, skipWaitingMoves } from './healing-obstacles.ts';
+import { isPaused, missingRackOf, outageOf, skipWaitingMoves } from './healing-obstacles.ts';
 import { type HealingGoal, type HealingPlan, planHealing } from './plan-healing.ts';
 import { type Survey, takeSurvey, targetIds } from './survey.ts';
 
@@ -47,7 +49,7 @@ export class Healer {
   #lastJob = { jobId: 0, waitUntilMs: 0 };
   /** The last plan without a job. It is not made again until its inputs change or the delay has passed. */
   #futile = { inputs: '', untilMs: 0 };
-  /** Why healing does not do what it has found to do. The text stays the same while the reason does. */
+  /** The text stays the same while the reason does. */
   #waitReason: string | null = null;
   #noticedReason: string | null = null;
 
@@ -55,7 +57,13 @@ export class Healer {
     const { enabled, delayMs } = context.options.healing;
     this.#context = context;
     this.#needs = new HealingNeeds(delayMs);
-    this.#dueMs = enabled ? nowMs : Number.POSITIVE_INFINITY;
+    // The previous active controller may have had healing on.
+    this.#dueMs = enabled || runningJob(context.state)?.type === 'HEALING' ? nowMs : Number.POSITIVE_INFINITY;
+  }
+
+  /** Why healing does not do what it has found to do; null: it does, or has found nothing. */
+  get waitReason(): string | null {
+    return this.#waitReason;
   }
 
   get dueMs(): number {
@@ -71,6 +79,7 @@ export class Healer {
 
   tick(decision: Decision): TickOutcome | null {
     const nowMs = decision.now.monotonicMs;
+    if (!decision.options.healing.enabled) return this.#cancelInheritedJob(decision);
     const work = this.#work ?? this.#surveying();
     let step = work.next();
     for (let taken = 1; taken < STEPS_PER_TICK && step.done !== true; taken++) step = work.next();
@@ -79,6 +88,13 @@ export class Healer {
     const intervalMs = Math.min(Math.max(decision.options.healing.delayMs / 10, MIN_INTERVAL_MS), MAX_INTERVAL_MS);
     this.#dueMs = nowMs + (this.#work === null ? Math.ceil(intervalMs) : STEP_PAUSE_MS);
     return outcome;
+  }
+
+  #cancelInheritedJob({ state, now }: Decision): TickOutcome | null {
+    const job = runningJob(state);
+    const isRunning = job?.type === 'HEALING' && job.state === 'RUNNING';
+    this.#dueMs = isRunning ? now.monotonicMs + MAX_INTERVAL_MS : Number.POSITIVE_INFINITY;
+    return isRunning ? cancellation(job) : null;
   }
 
   *#surveying(): Work {
@@ -102,7 +118,7 @@ export class Healer {
 
   *#planning(goal: HealingGoal, survey: Survey): Work {
     const inputs = this.#inputsOf(goal);
-    const plan = yield* planHealing(this.#context.state, goal);
+    const plan = yield* planHealing(this.#context, goal);
     return (decision) => {
       const isCurrent = this.#inputsOf(goal) === inputs && this.#obstacleTo(decision, goal, survey) === null;
       return isCurrent ? this.#startJob(decision, goal, plan) : null;
@@ -114,6 +130,8 @@ export class Healer {
     const reason = describeGoal(goal);
     const job = { type: 'HEALING', reason, brokerIds: [], throttleBytesPerSecond, moves } as const;
     const outcome = moves.length === 0 ? null : beginMoveJob(decision, job);
+    // A topic was deleted while the plan was made. The next check makes another.
+    if (outcome !== null && isFailure(outcome) && outcome.code === 'UNKNOWN_TOPIC_OR_PARTITION') return null;
     if (outcome !== null && isFailure(outcome)) {
       this.#waitReason = `cannot ${reason}: ${outcome.message}`;
     } else {
@@ -134,8 +152,7 @@ export class Healer {
   /** Stops healing's own job if it must not continue. */
   #supervise({ state, options }: Decision, job: MoveJob, { holders }: Survey): TickOutcome | null {
     if (job.state !== 'RUNNING') return null;
-    if (isPaused(state))
-      return { kind: 'records', records: [{ kind: 'MoveJob', ...job, state: 'CANCELLING' }], reply: null };
+    if (isPaused(state)) return cancellation(job);
     const outage = outageOf(state, holders);
     if (outage === null || state.plannedMoves.size === 0) return null;
     return unit(
@@ -170,6 +187,8 @@ export class Healer {
     if (outage !== null) return because(outage);
     const job = runningJob(state);
     if (job !== null) return because(`job ${job.jobId} is running`);
+    const rackProblem = goal.newBrokerIds.length > 0 ? missingRackOf(state) : null;
+    if (rackProblem !== null) return because(rackProblem);
     const { jobId, waitUntilMs } = this.#lastJob;
     return now.monotonicMs < waitUntilMs ? because(`job ${jobId} did not complete; healing tries again later`) : null;
   }
@@ -180,6 +199,10 @@ export class Healer {
     const active = state.brokers.active().map(({ brokerId, logDirs }) => [brokerId, logDirs]);
     return JSON.stringify([goal, active, targetIds(state), jobsNewestFirst(state)[0]?.jobId]);
   }
+}
+
+function cancellation(job: MoveJob): TickOutcome {
+  return { kind: 'records', records: [{ kind: 'MoveJob', ...job, state: 'CANCELLING' }], reply: null };
 }
 
 /**

@@ -5,6 +5,7 @@ import type { ReadonlyState } from '../../metadata/readonly-state.ts';
 import type { MetadataRecord } from '../../metadata/records.ts';
 import { HEALING_PAUSED } from '../configs/broker-configs.ts';
 import { MAX_PROBLEMS } from '../moves/move-round.ts';
+import { targetIds } from './survey.ts';
 
 export function isPaused({ configs }: ReadonlyState): boolean {
   return configs.valueOf('BROKER', DEFAULT_BROKER_RESOURCE, HEALING_PAUSED)?.trim().toLowerCase() === 'true';
@@ -20,6 +21,14 @@ export function outageOf({ brokers, partitions }: ReadonlyState, holders: Readon
   const away = [...holders].filter((brokerId) => !brokers.isActive(brokerId)).length;
   const all = away + brokers.active().length;
   return away > 1 && 3 * away >= all ? `${away} of ${all} brokers are away` : null;
+}
+
+/** The planner ignores racks unless all targets have one, and might then put a partition into fewer. */
+export function missingRackOf(state: ReadonlyState): string | null {
+  const targets = targetIds(state);
+  const rackless = targets.filter((brokerId) => state.brokers.get(brokerId)?.rack === null);
+  if (rackless.length === 0 || rackless.length === targets.length) return null;
+  return `broker ${rackless[0]} has no rack, but others do; set broker.rack`;
 }
 
 /**

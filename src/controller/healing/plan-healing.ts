@@ -5,12 +5,16 @@ import { partitionOf } from '../../metadata/topics.ts';
 import type { Steps } from '../../planner/draft.ts';
 import { Layout, type LayoutPartition } from '../../planner/layout.ts';
 import { type PlanBroker, planMoves } from '../../planner/plan-moves.ts';
+import { minInsyncReplicas } from '../configs/replication-rules.ts';
+import type { ControllerContext } from '../context.ts';
 import { isSameList } from '../moves/move-checks.ts';
 import { absenceAt, eachRow, targetIds } from './survey.ts';
 
 /** A job is checked in one step. A larger plan takes several jobs. */
 const MAX_MOVES = 5000;
 const CHANGES_PER_STEP = 500;
+
+type Context = Pick<ControllerContext, 'state' | 'options'>;
 
 /** One of the lists is empty. */
 export interface HealingGoal {
@@ -28,7 +32,8 @@ export interface HealingPlan {
   readonly lacksBrokers: boolean;
 }
 
-export function* planHealing(state: ReadonlyState, goal: HealingGoal): Steps<HealingPlan> {
+export function* planHealing(context: Context, goal: HealingGoal): Steps<HealingPlan> {
+  const { state } = context;
   const targets = new Set(targetIds(state));
   const brokers = state.brokers
     .all()
@@ -36,10 +41,12 @@ export function* planHealing(state: ReadonlyState, goal: HealingGoal): Steps<Hea
   const gone = new Set(goal.gone);
   const layout = new Layout(state.partitions.rowEnd);
   const rows: number[] = [];
-  yield* eachRow(state, (row) => {
-    rows[layout.add(layoutOf(state, row, gone))] = row;
-  });
   const balance = goal.newBrokerIds.length > 0;
+  const refusesWrites = refusalCheck(context);
+  yield* eachRow(state, (row) => {
+    const partition = layoutOf(state, row, gone);
+    rows[layout.add(balance && refusesWrites(row) ? { ...partition, fixed: true } : partition)] = row;
+  });
   const plan = yield* planMoves(layout, brokers, { balance });
 
   const lacksBrokers = plan.unplaced.length > 0;
@@ -54,6 +61,22 @@ export function* planHealing(state: ReadonlyState, goal: HealingGoal): Steps<Hea
     if (move !== null) moves.push(move);
   }
   return { moves, isCut: false, lacksBrokers };
+}
+
+/**
+ * Whether the partition in a row would refuse writes while it is copied. Kafka's brokers cap min.insync.replicas at the
+ * number of replicas, which a move raises.
+ */
+function refusalCheck(context: Context): (row: number) => boolean {
+  const { partitions, topics } = context.state;
+  let [topicNumber, minIsr] = [-1, 0];
+  return (row) => {
+    if (partitions.topicNumberOf(row) !== topicNumber) {
+      topicNumber = partitions.topicNumberOf(row);
+      minIsr = minInsyncReplicas(context, topics.byNumber(topicNumber)?.name ?? '');
+    }
+    return partitions.replicaCountOf(row) < minIsr;
+  };
 }
 
 function layoutOf(state: ReadonlyState, row: number, gone: ReadonlySet<string>): LayoutPartition {

@@ -1,9 +1,9 @@
-/** DescribeMoveJobs: the running job, those that ended last, and the decommissioned brokers. */
+/** DescribeMoveJobs: the running job, those that ended last, the decommissioned brokers, and the state of healing. */
 import { decommissionedBrokerIds, jobsNewestFirst } from '../../metadata/moves/move-tables.ts';
 import type { StateView } from '../../metadata/state-view.ts';
-import type { DescribeMoveJobsReply } from '../../schema/commands/commands.ts';
+import type { DescribeMoveJobsReply, HealingStatus } from '../../schema/commands/commands.ts';
 
-export function describeMoveJobs(state: StateView): DescribeMoveJobsReply {
+export function describeMoveJobs(state: StateView, healing: HealingStatus | null): DescribeMoveJobsReply {
   const jobs = jobsNewestFirst(state).map(({ activeMoves, earlierRates: _, ...summary }) => ({
     ...summary,
     movesInProgress: activeMoves.map(({ topic, partition, from, to, bytes }) => ({
@@ -14,5 +14,5 @@ export function describeMoveJobs(state: StateView): DescribeMoveJobsReply {
       bytes,
     })),
   }));
-  return { kind: 'DescribeMoveJobs', jobs, decommissionedBrokerIds: decommissionedBrokerIds(state) };
+  return { kind: 'DescribeMoveJobs', jobs, decommissionedBrokerIds: decommissionedBrokerIds(state), healing };
 }

@@ -61,7 +61,9 @@ export class MoveExecutor {
     if (!admitsMoves && job.activeMoves.length === 0) return endMoveJob(decision, job);
     const round = new MoveRound(decision, job);
     this.#advanceActive(round, job, nowMs);
-    if (admitsMoves) this.#admitWaiting(round, nowMs);
+    // Healing looks for outages only every few seconds.
+    const isHeld = job.type === 'HEALING' && decision.state.partitions.leaderless > 0;
+    if (admitsMoves && !isHeld) this.#admitWaiting(round, nowMs);
     const records = round.records();
     if (records.length === 0) return null;
     return unit(`progress of move job ${job.jobId}`, inMoveBatches(decision.options, records), () => null);

@@ -8,6 +8,8 @@
  *    ISR, with the old leader first.
  * 3. Within the limits below, every Kafka broker is a replica, so that a broker to which the partition was moved keeps
  *    its log. The added replicas are marked for removal.
+ * 4. A move job is cancelled, because its plan may be out of date. None of its moves is undone: a new replica may have
+ *    become the only complete one.
  *
  * The state uses only the fields of Kafka's records, so Kafka's brokers and earlier releases read it.
  */
@@ -16,8 +18,9 @@ import { offset } from '../../base/ids.ts';
 import { allSingles } from '../expand-record.ts';
 import { partitionView } from '../image-readers.ts';
 import { MetadataState } from '../metadata-state.ts';
+import { hasEnded } from '../moves/move-tables.ts';
 import type { ReadonlyState } from '../readonly-state.ts';
-import { NO_LEADER, type PartitionRecord } from '../records.ts';
+import { NO_LEADER, type PartitionRecord, type RecordOf } from '../records.ts';
 import { snapshotContent } from '../snapshot-content.ts';
 import { partitionOf } from '../topics.ts';
 import { DIRECTORY_UNASSIGNED } from './directory-table.ts';
@@ -89,13 +92,20 @@ export function restoredState(saved: MetadataState, options: RestoreOptions): Me
   const view = saved.freeze();
   for (const slice of snapshotContent(view)) {
     for (const record of allSingles(slice)) {
-      const changed = record.kind === 'Partition' ? restoredPartition(record, brokerIds, options) : record;
-      restored.applySnapshotRecord(changed, end);
+      if (record.kind === 'Partition') restored.applySnapshotRecord(restoredPartition(record, brokerIds, options), end);
+      else restored.applySnapshotRecord(record.kind === 'MoveJob' ? restoredJob(record) : record, end);
     }
   }
   view.release();
   restored.advanceTo(end);
   return restored;
+}
+
+/** A job undoes only the moves that it has started (invariant 4). */
+function restoredJob(saved: RecordOf<'MoveJob'>): RecordOf<'MoveJob'> {
+  if (hasEnded(saved)) return saved;
+  const activeMoves = saved.activeMoves.map((move) => ({ ...move, isStarted: false }));
+  return { ...saved, state: 'CANCELLING', activeMoves };
 }
 
 function restoredPartition(

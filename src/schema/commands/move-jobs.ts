@@ -1,7 +1,7 @@
 /** Commands for move jobs, in which the active controller moves replicas, and for decommissioned brokers. */
 import type { MoveJobSummary, MoveJobType, PartitionMove } from '../../metadata/moves/move-records.ts';
 import { MOVE_JOB_SUMMARY, moveJobType, PARTITION_MOVE } from '../bytes/move-fields.ts';
-import { bool, int32, repeated, string, uint32, uint64 } from '../fields.ts';
+import { bool, int32, optional, repeated, string, uint32, uint64 } from '../fields.ts';
 import { message } from '../message.ts';
 import { change, done, query } from './declared.ts';
 import { onCluster, onTopicsOf } from './needs.ts';
@@ -122,6 +122,16 @@ export interface MoveJobDescription extends MoveJobSummary {
   readonly movesInProgress: readonly PartitionMove[];
 }
 
+/** The state of healing on the active controller. What it is doing shows as a job of the type HEALING. */
+export interface HealingStatus {
+  /** The setting healing.enabled. */
+  readonly enabled: boolean;
+  /** The config quorate.healing.paused. */
+  readonly paused: boolean;
+  /** Why healing does not do what it has found to do, for people; null: it does, or has found nothing. */
+  readonly waitReason: string | null;
+}
+
 /** The reply to {@link DescribeMoveJobsCommand}. */
 export interface DescribeMoveJobsReply extends QueryReply {
   readonly kind: 'DescribeMoveJobs';
@@ -129,11 +139,19 @@ export interface DescribeMoveJobsReply extends QueryReply {
   readonly jobs: readonly MoveJobDescription[];
   /** In ascending order. */
   readonly decommissionedBrokerIds: readonly number[];
+  /** null: the controller that answers is not the active one. */
+  readonly healing: HealingStatus | null;
 }
 
 const moveJobDescription = message<MoveJobDescription>({
   ...MOVE_JOB_SUMMARY,
   movesInProgress: [17, repeated(partitionMove)],
+});
+
+const healingStatus = message<HealingStatus>({
+  enabled: [1, bool],
+  paused: [2, bool],
+  waitReason: [3, optional(string)],
 });
 
 export const describeMoveJobs = query<DescribeMoveJobsCommand, DescribeMoveJobsReply>('DescribeMoveJobs', {
@@ -143,6 +161,7 @@ export const describeMoveJobs = query<DescribeMoveJobsCommand, DescribeMoveJobsR
     jobs: [1, repeated(moveJobDescription)],
     decommissionedBrokerIds: [2, repeated(int32)],
     readFrom: [3, readFrom],
+    healing: [4, optional(healingStatus)],
   },
   needs: () => [onCluster('DESCRIBE')],
 });

@@ -4,9 +4,10 @@ import { type Failure, isFailure } from '../../base/error.ts';
 import type { Uuid } from '../../base/uuid.ts';
 import type { LeaderRecoveryState, PartitionDescription } from '../../metadata/records.ts';
 import { describedOrFailed, failed, outcome } from '../failures.ts';
-import { frequentUuid,
+import {
   absentAs,
   bool,
+  frequentUuid,
   int32,
   localOnly,
   mapped,

@@ -138,6 +138,15 @@ describe('brokers decommission', () => {
     expect((await cluster.replicas()).flat()).not.toContain(1);
   });
 
+  test('does not count the unknown rack of an unregistered broker as one that is lost', async () => {
+    const world = worldWith(['east', 'west', 'east', 'east']);
+    createTopic(world, 'orders', [[1, 2, 3]]);
+    world.run({ kind: 'UnregisterBroker', brokerId: 3 });
+    const cluster = new Cluster(world);
+    expect((await cluster.run('brokers decommission 3 --yes')).exitCode).toBe(0);
+    expect(await cluster.replicas()).toEqual([[1, 2, 4]]);
+  });
+
   test('is undone by recommission, which also cancels the job', async () => {
     const cluster = clusterOf();
     await cluster.run('brokers decommission 1 --no-follow');

@@ -4,6 +4,8 @@ import type { ControllerOptions } from '../../../src/controller/options.ts';
 import { QUORATE_VERSION } from '../../../src/metadata/features.ts';
 import type { MoveJob } from '../../../src/metadata/moves/move-records.ts';
 import { jobsNewestFirst } from '../../../src/metadata/moves/move-tables.ts';
+import type { DescribeMoveJobsReply, HealingStatus } from '../../../src/schema/commands/commands.ts';
+import { successorOf } from '../moves/move-world.ts';
 import { changeSettings, createTopics, heartbeat, named, newIsr, startBroker, topic } from '../requests.ts';
 import { activeWorld, type World } from '../world.ts';
 
@@ -35,8 +37,16 @@ class Cluster {
     return this.#rows().map((row) => partitions.replicasOf(row).sort((a, b) => a - b));
   }
 
-  add(brokerId: number, logDirs = [named(`a${brokerId}`)]): void {
-    startBroker(this.world, brokerId, { logDirs, features: [{ name: QUORATE_VERSION, minVersion: 0, maxVersion: 1 }] });
+  get status(): HealingStatus | null {
+    return (this.world.run({ kind: 'DescribeMoveJobs' }).reply as DescribeMoveJobsReply).healing;
+  }
+
+  add(brokerId: number, logDirs = [named(`a${brokerId}`)], rack: string | null = null): void {
+    startBroker(this.world, brokerId, {
+      logDirs,
+      rack,
+      features: [{ name: QUORATE_VERSION, minVersion: 0, maxVersion: 1 }],
+    });
   }
 
   create(name: string, assignments: readonly number[][]): void {
@@ -275,10 +285,65 @@ test('finishes the copies in progress and skips the rest when an outage begins',
   expect(cluster.jobs).toMatchObject([{ state: 'INCOMPLETE', completedMoves: 1, skippedMoves: 2 }]);
 });
 
+test('begins no move from the moment that a partition is offline', () => {
+  const cluster = new Cluster(5, lists('12', '12'), { maxMovesPerBroker: 1 });
+  cluster.create('alone', lists('5'));
+  cluster.copies = false;
+  cluster.fence(2);
+  cluster.pass(DUE_MS);
+  cluster.copies = true;
+  cluster.fence(5);
+  cluster.pass(DUE_MS);
+  expect(cluster.jobs).toMatchObject([{ completedMoves: 1, skippedMoves: 1 }]);
+});
+
+test('has its job cancelled by a new active controller on which it is off', () => {
+  const cluster = new Cluster(3, lists('12'));
+  cluster.copies = false;
+  cluster.fence(2);
+  cluster.pass(DUE_MS);
+  const { state, options } = cluster.world;
+  const next = successorOf(cluster.world, state, { ...options, healing: { ...options.healing, enabled: false } });
+  for (let round = 0; round < 5; round++, next.nowMs += 100) next.tick();
+  expect(jobsNewestFirst(next.state)).toMatchObject([{ type: 'HEALING', state: 'CANCELLED' }]);
+});
+
+test('gives no share to a broker without a rack if the others have one, and says so', () => {
+  const cluster = new Cluster(3, lists('12'));
+  cluster.add(4, undefined, 'east');
+  cluster.pass(DUE_MS);
+  expect(cluster.jobs).toEqual([]);
+  expect(cluster.status).toEqual({ enabled: true, paused: false, waitReason: expect.stringContaining('has no rack') });
+});
+
+test('leaves a partition out of a share if it would refuse writes while it is copied', () => {
+  const cluster = new Cluster(2, lists('1', '1', '2', '2', '1', '2'));
+  changeSettings(cluster.world, { resourceType: 'TOPIC', resourceName: 't' }, { 'min.insync.replicas': '2' });
+  cluster.add(3);
+  cluster.pass(DUE_MS);
+  expect(cluster.jobs).toEqual([]);
+});
+
+test('plans again at the next check if a topic is deleted while it plans', () => {
+  const [cluster, twin] = [0, 1].map(() => {
+    const each = new Cluster(3, new Array<number[]>(2100).fill([1, 3]));
+    each.create('other', lists('13'));
+    each.fence(3);
+    each.copies = false;
+    return each;
+  }) as [Cluster, Cluster];
+  // The twin shows when the plan takes its last step.
+  twin.pass(DUE_MS);
+  cluster.pass((twin.jobs[0]?.startTimestampMs ?? 0) - cluster.world.now.wallMs - 1);
+  cluster.world.run({ kind: 'DeleteTopics', topics: [{ name: 't' }] });
+  cluster.pass(DELAY_MS / 2);
+  expect(cluster.jobs).toMatchObject([{ plannedMoves: 1 }]);
+});
+
 test('plans in steps, and cuts a plan that is too large for one job', () => {
   const cluster = new Cluster(3, new Array<number[]>(5001).fill([1, 3]));
   cluster.fence(3);
-  const steps = planHealing(cluster.world.state, { gone: ['broker 3'], newBrokerIds: [] });
+  const steps = planHealing(cluster.world, { gone: ['broker 3'], newBrokerIds: [] });
   let [step, pauses] = [steps.next(), 0];
   for (; step.done !== true; step = steps.next()) pauses++;
   expect([step.value.moves.length, step.value.isCut]).toEqual([5000, true]);

@@ -3,10 +3,11 @@ import { restoredJobText, unfinishedMoveWarnings } from '../../../src/cli/unfini
 import { describeMoveJobs } from '../../../src/controller/moves/describe-move-jobs.ts';
 import { QUORATE_VERSION } from '../../../src/metadata/features.ts';
 import { jobsNewestFirst, runningJob } from '../../../src/metadata/moves/move-tables.ts';
+import { MIN_EPOCH_INCREASE, restoredState } from '../../../src/metadata/partitions/restored-partitions.ts';
 import { withoutHidden } from '../../../src/server/access/allowed-part.ts';
 import { changeSettings, createTopics, startBroker, topic } from '../requests.ts';
 import { activeWorld, type World } from '../world.ts';
-import { jobOf, moveWorld, runToEnd } from './move-world.ts';
+import { jobOf, moveWorld, partitionsNamed, runToEnd, successorOf } from './move-world.ts';
 
 const MOVE = { topic: 't', partition: 0, from: [1], to: [2], bytes: 0 } as const;
 const LEADER_RATE = 'leader.replication.throttled.rate';
@@ -35,6 +36,35 @@ test('refuses the first job while a native broker cannot read its records', () =
     message: expect.stringContaining('broker 1 supports quorate.version 0 to 0'),
   });
   expect(world.state.features.levelOf(QUORATE_VERSION)).toBe(0);
+});
+
+test('raises the level before the transaction of the first job, so that an abort does not take it back', () => {
+  const { batches } = withTopic(moveWorld()).run(jobOf([MOVE]));
+  expect(batches.map(([first]) => first?.kind)).toEqual([
+    'FeatureLevel',
+    'BeginTransaction',
+    'MoveJob',
+    'EndTransaction',
+  ]);
+});
+
+test.each([false, true])('cancels a restored job, and undoes no move (trustIsr: %s)', (trustIsr) => {
+  const world = withTopic(moveWorld({ maxMovesPerBroker: 1 }), 2);
+  const moves = [MOVE, { ...MOVE, partition: 1 }];
+  world.run(jobOf(moves, { type: 'DECOMMISSION', brokerIds: [1], throttleBytesPerSecond: 1000 }));
+  for (let round = 0; round < 2; round++, world.nowMs += 100) world.tick();
+  const added = (of: World): string[] => partitionsNamed(of, 't').map(({ addingReplicas }) => addingReplicas.join());
+  expect(added(world).sort()).toEqual(['', '2']);
+  expect(restoredJobText(world.state).join('\n')).toMatch(/job 1 .* is cancelled.*decommissioned: 1\.$/s);
+
+  const restored = successorOf(world, restoredState(world.state, { epochIncrease: MIN_EPOCH_INCREASE, trustIsr }));
+  for (let round = 0; round < 3; round++, restored.nowMs += 100) restored.tick();
+  expect(jobsNewestFirst(restored.state)).toMatchObject([{ state: 'CANCELLED', activeMoves: [] }]);
+  expect(added(restored)).toEqual(added(world));
+  expect([
+    ...restored.state.configs.configsOf('TOPIC', 't'),
+    ...restored.state.configs.configsOf('BROKER', '1'),
+  ]).toEqual([]);
 });
 
 test('writes and cancels a large plan in small batches', () => {
@@ -77,7 +107,7 @@ test("skips a move if its throttle would make a setting too long for Kafka's bro
 });
 
 test('does not show the moves of a topic that the client may not describe', () => {
-  const reply = describeMoveJobs(withThrottledMove().state);
+  const reply = describeMoveJobs(withThrottledMove().state, null);
   expect(withoutHidden(reply, () => true).jobs[0]?.movesInProgress).toEqual([MOVE]);
   expect(withoutHidden(reply, () => false).jobs[0]?.movesInProgress).toEqual([]);
 });
@@ -89,7 +119,6 @@ test("names each throttle that Kafka's controllers would keep, until the job has
   expect(warnings).toContain(`topic t: delete ${FOLLOWER_REPLICAS}`);
   expect(warnings).toContain(`broker 1: set ${LEADER_RATE} to 77`);
   expect(warnings).toContain(`broker 2: delete ${LEADER_RATE}`);
-  expect(restoredJobText(world.state)).toEqual([expect.stringContaining('Move job 1 had not ended')]);
   runToEnd(world, ['t'], 10);
   expect(runningJob(world.state)).toBeNull();
   expect(unfinishedMoveWarnings(world.state)).toEqual([expect.stringContaining('decommissioned brokers again: 1.')]);

@@ -50,10 +50,10 @@ export function runToEnd(world: World, topics: readonly string[], maxRounds: num
 }
 
 /** A new active controller that has only the bytes of a snapshot. */
-export function successorOf(world: World): World {
-  const next = new World(world.options);
+export function successorOf(world: World, state = world.state, options = world.options): World {
+  const next = new World(options);
   next.state.disableUndo();
-  const view = world.state.freeze();
+  const view = state.freeze();
   for (const slice of snapshotContent(view)) {
     if (slice.length === 0) continue;
     for (const record of decodeRecords(encodeRecords(slice))) next.state.applySnapshotRecord(record, world.endOffset);

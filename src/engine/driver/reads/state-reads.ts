@@ -42,9 +42,9 @@ interface Dependencies
   readonly machine: () => ReadSource;
 }
 
-/** Only the active controller knows why a broker is fenced and when it last heard from it. */
+/** Only the active controller knows why a broker is fenced, when it last heard from it, and why healing waits. */
 export function isForFollowers({ kind }: ReadCommand): boolean {
-  return kind !== 'DescribeBrokers' && kind !== 'Explain';
+  return kind !== 'DescribeBrokers' && kind !== 'Explain' && kind !== 'DescribeMoveJobs';
 }
 
 interface WaitingRead {
