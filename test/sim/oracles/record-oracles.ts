@@ -14,6 +14,7 @@ import { LostDirectories, Placement, ReplicaDirectories } from './placement-inva
 import { LocalReads } from './read-invariants.ts';
 import { Reassignments } from './reassignment-invariants.ts';
 import { Security } from './security-invariants.ts';
+import { StopImpacts } from './stop-impacts.ts';
 import { TokenInvariants } from './token-invariants.ts';
 
 /** All invariants on committed records. */
@@ -56,5 +57,6 @@ export function recordOracles(parts: {
     new TokenInvariants(),
     new SafeMoves(),
     new NoThrottleLeft(),
+    new StopImpacts(parts),
   ];
 }
