@@ -28,6 +28,7 @@ export async function registerPaperBrokers(
           { name: 'metadata.version', minVersion: 1, maxVersion: 25 },
           { name: 'quorate.native', minVersion: 1, maxVersion: 1 },
           { name: 'kraft.version', minVersion: 0, maxVersion: 1 },
+          { name: 'quorate.version', minVersion: 0, maxVersion: 1 },
         ],
       }),
     );
