@@ -18,6 +18,7 @@ const PAGES: Readonly<Record<string, readonly [path: string, content: string]>> 
   elections: ['/elections', '.epoch-list'],
   brokers: ['/brokers', 'a[href="/brokers/106"]'],
   broker: ['/brokers/103', '.stop-verdict'],
+  disks: ['/brokers/103?view=partitions', 'progress'],
   topics: ['/topics', 'tbody th.topic'],
   topic: ['/topics/shipments.created', '.matrix'],
   map: ['/topics?view=map', '.map'],
@@ -26,7 +27,7 @@ const PAGES: Readonly<Record<string, readonly [path: string, content: string]>> 
   groups: ['/groups', 'a[href="/groups/billing"]'],
   group: ['/groups/billing', 'section table'],
   moves: ['/topics?view=moves', 'td button'],
-  jobs: ['/topics?view=jobs', 'td.long'],
+  jobs: ['/topics?view=jobs', '.healing-state'],
   features: ['/quorum?view=features', 'td button'],
   snapshot: ['/quorum?view=snapshot', '.facts'],
   users: ['/access', 'td button'],
@@ -274,6 +275,25 @@ describe.skipIf(CHROMIUM === null)('console', () => {
     await page.getByRole('button', { name: 'Create it' }).click();
     await page.getByText('Topic new was created with 6 partitions').waitFor();
     expect(server.changes[1]).toEqual({ ...wanted, dryRun: false });
+  });
+
+  test('shows a plan, starts the plan that it has shown, and then shows the progress', async () => {
+    const { server, context } = await open(new MockCluster({ controllers: 3 }), 390);
+    const page = await context.newPage();
+    await page.goto(`${server.url}/topics?view=jobs`);
+    await page.getByRole('button', { name: 'Rebalance the partitions' }).click();
+    await page.getByLabel('Throttle').fill('2.5');
+    await page.keyboard.press('Enter');
+    await page.getByText('The plan changes 4 partitions and copies 4 replicas (4.0 GB).').waitFor();
+    await takePicture(page, 'rebalance');
+    expect(await violations(page)).toEqual([]);
+    await page.getByRole('button', { name: 'Start the job' }).click();
+    await page.getByRole('dialog').getByRole('progressbar').waitFor();
+    const wanted = { kind: 'rebalance', throttle: 2_500_000, ignoresRacks: false };
+    expect(server.changes).toEqual([
+      { ...wanted, dryRun: true },
+      { ...wanted, planId: 'shown', dryRun: false },
+    ]);
   });
 
   test('adds the ACL that the form describes, in an accessible dialog', async () => {

@@ -33,8 +33,10 @@ const SPACING_MS = 1_000;
 const OLDER_MS = 5_000;
 const MAY_BE_OLDER = /^\/api\/(audit|elections|kafka|move|partitions)\b/;
 const TIMEOUT_MS = 15_000;
-/** These follow the metadata, but brokers add settings or log ends a little later. */
-const PARTLY_FROM_BROKERS = /^\/api\/(settings|stop-check|explain\/partitions)\b/;
+/** The plan of a move job in a large cluster takes longer. */
+const CHANGE_TIMEOUT_MS = 120_000;
+/** These follow the metadata, but brokers or the active controller add to them a little later. */
+const PARTLY_FROM_BROKERS = /^\/api\/(settings|stop-check|healing|explain\/partitions)\b/;
 /** Heartbeats and fetches change these responses all the time, without a change of the metadata. */
 const ALWAYS_MOVING = /^\/api\/(overview|quorum|brokers|explain\/brokers|lab)\b/;
 /** No-op records are written all the time. */
@@ -148,18 +150,18 @@ type Exchanged = { readonly data: unknown } | { readonly failure: ApiFailure };
 
 /** Sends one GET request. */
 export function get(path: string): Promise<Exchanged> {
-  return exchange(path, { headers: { Accept: 'application/json' } });
+  return exchange(path, { headers: { Accept: 'application/json' } }, TIMEOUT_MS);
 }
 
 /** Requests a change. */
 export function post(path: string, body: unknown): Promise<Exchanged> {
   const headers = { 'Content-Type': 'application/json', 'x-quorate-console': '1' };
-  return exchange(path, { method: 'POST', headers, body: JSON.stringify(body) });
+  return exchange(path, { method: 'POST', headers, body: JSON.stringify(body) }, CHANGE_TIMEOUT_MS);
 }
 
-async function exchange(path: string, init: RequestInit): Promise<Exchanged> {
+async function exchange(path: string, init: RequestInit, timeoutMs: number): Promise<Exchanged> {
   try {
-    const response = await fetch(path, { ...init, signal: AbortSignal.timeout(TIMEOUT_MS) });
+    const response = await fetch(path, { ...init, signal: AbortSignal.timeout(timeoutMs) });
     noteStatus(response.status);
     const body: unknown = await response.json();
     return response.ok ? { data: body } : { failure: body as ApiFailure };

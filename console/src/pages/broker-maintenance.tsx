@@ -3,13 +3,17 @@ import type { JSX } from 'preact';
 import type { Jobs, StopCheck } from '../../../src/server/console/api.ts';
 import { type ApiResponse, useResponse } from '../live/responses.ts';
 import { sentence } from '../words/verdict.ts';
-import { progressText } from './jobs.tsx';
+import { Decommission, Recommission } from './job-changes.tsx';
+import { isRunning, progressText } from './job-progress.tsx';
 
 const MAX_TOPICS = 10;
 
 export function BrokerMaintenance({ id }: { readonly id: number }): JSX.Element {
   const check = useResponse<StopCheck>(`/api/stop-check/${id}`);
   const { data: jobs } = useResponse<Jobs>('/api/jobs');
+  const isMarked = jobs?.decommissionedBrokerIds.includes(id);
+  const job = jobs?.jobs.find(({ brokerIds }) => brokerIds.includes(id));
+  const isUnfinished = job === undefined || (!isRunning(job) && job.state !== 'COMPLETED');
   return (
     <dl class="facts">
       <dt>OK to stop</dt>
@@ -17,7 +21,11 @@ export function BrokerMaintenance({ id }: { readonly id: number }): JSX.Element 
         <Verdict check={check} />
       </dd>
       <dt>Decommissioned</dt>
-      <dd>{jobs === null ? 'Not known.' : <Decommission id={id} jobs={jobs} />}</dd>
+      <dd>
+        {jobs === null ? 'Not known.' : <Mark id={id} jobs={jobs} />}{' '}
+        <Decommission id={id} isOffered={isMarked === false || (isMarked === true && isUnfinished)} />{' '}
+        <Recommission id={id} isOffered={isMarked === true} />
+      </dd>
     </dl>
   );
 }
@@ -41,7 +49,7 @@ function Verdict({ check: { data, failure } }: { readonly check: ApiResponse<Sto
   );
 }
 
-function Decommission({ id, jobs }: { readonly id: number; readonly jobs: Jobs }): JSX.Element {
+function Mark({ id, jobs }: { readonly id: number; readonly jobs: Jobs }): JSX.Element {
   if (!jobs.decommissionedBrokerIds.includes(id)) return <b>No.</b>;
   const job = jobs.jobs.find(({ brokerIds }) => brokerIds.includes(id));
   return (

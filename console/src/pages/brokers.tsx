@@ -11,6 +11,7 @@ import { List, View } from '../look/view.tsx';
 import { counted, duration } from '../words/amounts.ts';
 import { sentence } from '../words/verdict.ts';
 import { BrokerMaintenance } from './broker-maintenance.tsx';
+import { BrokerReplicas } from './broker-replicas.tsx';
 import { AllSettings } from './settings.tsx';
 import { WhyBroker } from './why.tsx';
 
@@ -22,6 +23,7 @@ const STATES = [
 ] as const;
 const VIEWS = [
   [null, 'Registration'],
+  ['partitions', 'Partitions and disks'],
   ['settings', 'Settings'],
 ] as const;
 const WORDS: Readonly<Record<BrokerRow['state'], string>> = {
@@ -107,7 +109,7 @@ function Session({ broker, asOf }: { readonly broker: BrokerRow; readonly asOf: 
 }
 
 function OneBroker({ id }: { readonly id: string }): JSX.Element {
-  const isAboutSettings = address.value.query.get('view') === 'settings';
+  const view = address.value.query.get('view');
   return (
     <View<BrokerDetail>
       title={`Broker ${id}`}
@@ -121,7 +123,9 @@ function OneBroker({ id }: { readonly id: string }): JSX.Element {
           <div class="filters">
             <Choices label="View" name="view" choices={VIEWS} />
           </div>
-          {isAboutSettings ? <AllSettings resourceType="BROKER" resourceName={id} /> : <Detail detail={data} />}
+          {view === 'settings' && <AllSettings resourceType="BROKER" resourceName={id} />}
+          {view === 'partitions' && <BrokerReplicas broker={data.broker} />}
+          {view !== 'settings' && view !== 'partitions' && <Detail detail={data} />}
         </>
       )}
     </View>

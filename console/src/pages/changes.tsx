@@ -34,13 +34,25 @@ export interface ChangeProps {
   readonly read: (fields: Fields) => ChangeDraft;
   /** Input fields. Without any, the dry run starts at once. */
   readonly children?: ComponentChildren;
+  /** false: there is no button. An open dialog stays, so that it can show the result of its own change. */
+  readonly isOffered?: boolean;
+  /** More about a result than its message. */
+  readonly details?: (result: ChangeResult) => ComponentChildren;
 }
 
 export function Change(props: ChangeProps): JSX.Element | null {
   return followsKafka.value ? null : <ChangeDialog {...props} />;
 }
 
-function ChangeDialog({ name, label = name, verb, read, children }: ChangeProps): JSX.Element {
+function ChangeDialog({
+  name,
+  label = name,
+  verb,
+  read,
+  children,
+  isOffered = true,
+  details,
+}: ChangeProps): JSX.Element {
   const dialog = useRef<HTMLDialogElement>(null);
   const [step, setStep] = useState<Step>({ kind: 'asked' });
   const [failure, setFailure] = useState<ApiFailure | null>(null);
@@ -54,7 +66,8 @@ function ChangeDialog({ name, label = name, verb, read, children }: ChangeProps)
     setFailure('failure' in response ? response.failure : null);
     if ('failure' in response) return;
     const result = response.data as ChangeResult;
-    setStep(dryRun ? { kind: 'tried', draft, result } : { kind: 'done', result });
+    const shown = result.plan === undefined ? draft : { ...draft, planId: result.plan.id };
+    setStep(dryRun && result.isNeedless !== true ? { kind: 'tried', draft: shown, result } : { kind: 'done', result });
   };
   const open = (): void => {
     setStep({ kind: 'asked' });
@@ -72,10 +85,12 @@ function ChangeDialog({ name, label = name, verb, read, children }: ChangeProps)
 
   return (
     <>
-      <button type="button" aria-label={label === name ? undefined : name} onClick={open}>
-        {label}…
-      </button>
-      <dialog ref={dialog} aria-label={name}>
+      {isOffered && (
+        <button type="button" aria-label={label === name ? undefined : name} onClick={open}>
+          {label}…
+        </button>
+      )}
+      <dialog ref={dialog} aria-label={name} onClose={() => setStep({ kind: 'asked' })}>
         <form onSubmit={submit}>
           <h2>{name}</h2>
           {/* A new key for each opening clears the fields. */}
@@ -87,9 +102,11 @@ function ChangeDialog({ name, label = name, verb, read, children }: ChangeProps)
           {step.kind !== 'asked' && (
             <div class="outcome" role="status">
               <p>{step.result.message}</p>
+              {details?.(step.result)}
               <CommandLine command={step.result.command} />
             </div>
           )}
+          {isBusy && details !== undefined && <p class="none">Please wait…</p>}
           <Failure failure={failure} />
           <p class="buttons">
             {step.kind === 'tried' && children !== undefined && (

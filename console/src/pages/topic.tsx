@@ -9,6 +9,7 @@ import { View } from '../look/view.tsx';
 import { PartitionGrid, type PartitionGridProps } from '../picture/partition-grid.tsx';
 import { counted } from '../words/amounts.ts';
 import { ElectLeaders } from './changes.tsx';
+import { SetReplicationFactor } from './job-changes.tsx';
 import { AllSettings } from './settings.tsx';
 import { Alerts, PROBLEM_FILTERS } from './topic-bits.tsx';
 
@@ -50,6 +51,7 @@ function Partitions({ topic, sizes }: PartitionGridProps): JSX.Element {
         <Choices label="Only" name="only" choices={PROBLEM_FILTERS} />
         <Pager total={topic.total} shown={topic.items.length} />
         <span class="gap" />
+        <SetReplicationFactor topic={topic.topic.name} now={topic.topic.replicationFactor} />
         <ElectLeaders topic={topic.topic.name} />
       </div>
       {topic.items.length === 0 ? (

@@ -1,6 +1,7 @@
 /** Follows a move job to its end, also through a fail-over of the controller. The job does not depend on this. */
 import { QuorateError } from '../../base/error.ts';
 import type { SizesOf } from '../../client/moves/cluster-layout.ts';
+import { stillRuns } from '../../client/moves/prepare-job.ts';
 import type { MoveJobDescription } from '../../schema/commands/commands.ts';
 import type { CliContext } from '../cli-context.ts';
 import type { Admin } from '../connection/admin.ts';
@@ -58,10 +59,6 @@ export async function followJob(
   if (job === null) io.err(`note: ${stillRuns(jobId)}\n`);
   if (job?.state !== 'COMPLETED') context.exitWith(EXIT_CODES.unhealthy);
   return job;
-}
-
-export function stillRuns(jobId: number): string {
-  return `job ${jobId} keeps running. Follow it with 'quorate jobs follow ${jobId}', or stop it with 'quorate jobs cancel ${jobId}'`;
 }
 
 /** What the new replicas of the moves in progress have so far. A move counts with at most its planned bytes. */

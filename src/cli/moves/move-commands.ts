@@ -1,8 +1,7 @@
 /**
  * `quorate brokers decommission` and `recommission`, `partitions rebalance`, and `topics alter --replication-factor`.
  */
-import { QuorateError } from '../../base/error.ts';
-import { counted } from '../../base/sentences.ts';
+import { rejectIfBelowMinIsr } from '../../client/moves/refused-writes.ts';
 import { NO_LEADER } from '../../metadata/records.ts';
 import type { TopicDescription } from '../../schema/commands/commands.ts';
 import type { CliContext } from '../cli-context.ts';
@@ -42,9 +41,9 @@ function decommission(context: CliContext, options: JobOptions, ids: readonly nu
   const brokerIds = [...new Set(ids)];
   return withAdmin(context.io, options, (admin) =>
     runJob(context, admin, options, {
-      request: { type: 'DECOMMISSION', brokerIds, ignoresRacks: options.disableRackAware === true },
-      reason: `decommission broker ${brokerIds.join(', ')}`,
-      ifNoMoves: null,
+      type: 'DECOMMISSION',
+      brokerIds,
+      ignoresRacks: options.disableRackAware === true,
     }),
   );
 }
@@ -66,11 +65,7 @@ async function recommission(
 
 function rebalance(context: CliContext, options: JobOptions): Promise<void> {
   return withAdmin(context.io, options, (admin) =>
-    runJob(context, admin, options, {
-      request: { type: 'REBALANCE', ignoresRacks: options.disableRackAware === true },
-      reason: 'rebalance',
-      ifNoMoves: 'No move would make the brokers more even.',
-    }),
+    runJob(context, admin, options, { type: 'REBALANCE', ignoresRacks: options.disableRackAware === true }),
   );
 }
 
@@ -83,17 +78,9 @@ export async function changeReplicationFactor(
 ): Promise<void> {
   const changing = topics.filter(({ partitions }) => partitions.some(({ replicas }) => replicas.length !== factor));
   const minIsrOf = await findMinIsr(context.io, admin, options, changing);
-  for (const topic of changing) {
-    // Any broker may lead later, so the highest value counts.
-    const minIsr = minIsrOf(topic, NO_LEADER);
-    if (factor >= minIsr) continue;
-    const message = `topic ${topic.name} has min.insync.replicas=${minIsr}, more than ${counted(factor, 'replica')}: lower that setting first`;
-    throw new QuorateError('INVALID_REPLICATION_FACTOR', message);
-  }
+  // Any broker may lead later, so the highest value counts.
+  for (const topic of changing) rejectIfBelowMinIsr(topic.name, factor, minIsrOf(topic, NO_LEADER));
   const names = topics.map(({ name }) => name);
-  await runJob(context, admin, options, {
-    request: { type: 'REPLICATION_FACTOR', topics: names, factor, ignoresRacks: options.disableRackAware === true },
-    reason: `replication factor ${factor} for ${names.length === 1 ? `topic ${names[0]}` : `${names.length} topics`}`,
-    ifNoMoves: `No partition needs a change to have ${counted(factor, 'replica')}.`,
-  });
+  const ignoresRacks = options.disableRackAware === true;
+  await runJob(context, admin, options, { type: 'REPLICATION_FACTOR', topics: names, factor, ignoresRacks });
 }

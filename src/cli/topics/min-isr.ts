@@ -22,7 +22,7 @@ export async function findMinIsr(
   topics: readonly Topic[],
 ): Promise<MinIsr> {
   const plain = topics.find((topic) => ownValue(topic) === undefined);
-  const defaultOf = plain === undefined ? () => 1 : await findDefault(io, admin, options, plain.name);
+  const defaultOf = plain === undefined ? () => 1 : await findDefaultMinIsr(io, admin, options, plain.name);
   return (topic, leader) => Number(ownValue(topic) ?? defaultOf(leader));
 }
 
@@ -31,7 +31,7 @@ function ownValue({ configs }: Topic): string | undefined {
 }
 
 /** `topic` has no value of its own, so its effective value is the default. */
-async function findDefault(
+export async function findDefaultMinIsr(
   io: CliIo,
   admin: Admin,
   options: BrokerQueryOptions,

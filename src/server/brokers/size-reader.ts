@@ -1,6 +1,7 @@
-/** Asks Kafka's brokers how large their replicas are. */
+/** Asks Kafka's brokers how large their replicas are, and how full their disks. */
 import { describeLogDirsV4, ResponseError } from '@platformatic/kafka';
 import type { ReplicaPlace } from '../../client/moves/cluster-layout.ts';
+import type { BrokerDisks } from '../console/kafka/kafka-api.ts';
 import type { BrokerAddress, BrokerConnections } from './broker-connections.ts';
 
 type Response = describeLogDirsV4.DescribeLogDirsResponse;
@@ -35,10 +36,36 @@ export class SizeReader {
     return places.map(({ brokerId, topic, partition }) => sizes.get(`${brokerId} ${topic} ${partition}`) ?? null);
   }
 
-  async #logDirs(broker: BrokerAddress, topics: ReadonlyMap<string, number[]>): Promise<Response> {
-    const asked = [...topics].map(([name, partitions]) => ({ name, partitions }));
+  /** The log directories of the one broker of the login, and the bytes of these replicas in them. */
+  async disks(wanted: readonly Omit<ReplicaPlace, 'brokerId'>[]): Promise<Omit<BrokerDisks, 'asOf' | 'problem'>> {
+    const { results } = await this.#brokers.any((broker) => this.#logDirs(broker, null));
+    const sizes = new Map<string, number>();
+    const directories = results.map(({ logDir, errorCode, topics, totalBytes, usableBytes }) => {
+      let [replicas, bytes] = [0, 0];
+      for (const { name, partitions } of topics) {
+        for (const { partitionIndex, partitionSize, isFutureKey } of partitions) {
+          bytes += Number(partitionSize);
+          if (isFutureKey) continue;
+          replicas++;
+          sizes.set(`${name} ${partitionIndex}`, Number(partitionSize));
+        }
+      }
+      const volume = totalBytes > 0n ? { totalBytes: Number(totalBytes), freeBytes: Number(usableBytes) } : null;
+      return { path: logDir, hasFailed: errorCode !== 0, replicas, bytes, volume };
+    });
+    const replicas = wanted.flatMap(({ topic, partition }) => {
+      const bytes = sizes.get(`${topic} ${partition}`);
+      return bytes === undefined ? [] : [{ topic, partition, bytes }];
+    });
+    return { directories, replicas };
+  }
+
+  /** `topics` null: all. */
+  async #logDirs(broker: BrokerAddress, topics: ReadonlyMap<string, number[]> | null): Promise<Response> {
+    const asked = topics && [...topics].map(([name, partitions]) => ({ name, partitions }));
     try {
-      return await this.#brokers.ask(broker, describeLogDirsV4, asked);
+      // The library writes a null list as the protocol has it, but its type does not allow one.
+      return await this.#brokers.ask(broker, describeLogDirsV4, asked as NonNullable<typeof asked>);
     } catch (thrown) {
       // A failed log directory has an error of its own. The sizes in the other directories are valid.
       if (thrown instanceof ResponseError && (thrown.response as Response).errorCode === 0) return thrown.response;

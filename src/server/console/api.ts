@@ -4,6 +4,7 @@
  * pages; totals count the whole list.
  */
 
+import type { BrokerChange } from '../../client/moves/broker-changes.ts';
 import type { MoveJobSummary } from '../../metadata/moves/move-records.ts';
 import type { AuditEntry } from '../../schema/audit.ts';
 import type {
@@ -12,6 +13,7 @@ import type {
   Explanation,
   PartitionExplanation,
 } from '../../schema/commands/explanations.ts';
+import type { HealingStatus } from '../../schema/commands/move-jobs.ts';
 import type { PartitionProblem, RowCounts } from '../metrics/row-counts.ts';
 
 // --- every response --------------------------------------------------------------------------------------------------
@@ -217,7 +219,7 @@ export interface BrokerDetail extends WithCommandLine {
   readonly problem: string | null;
 }
 
-// --- GET /api/stop-check/:id; GET /api/jobs; GET /api/audit ----------------------------------------------------------
+// --- GET /api/stop-check/:id; GET /api/jobs; GET /api/healing; GET /api/audit ----------------------------------------
 
 /** Whether a node may be stopped now. */
 export interface StopCheck extends WithCommandLine {
@@ -236,6 +238,13 @@ export interface Jobs extends WithCommandLine {
   /** Newest first. */
   readonly jobs: readonly Job[];
   readonly decommissionedBrokerIds: readonly number[];
+}
+
+export interface Healing extends WithCommandLine {
+  /** null: the active controller did not answer. */
+  readonly status: HealingStatus | null;
+  /** Why it did not. */
+  readonly problem: string | null;
 }
 
 /** The properties are those of `quorate audit --json`. */
@@ -307,6 +316,12 @@ export interface PartitionMap extends WithCommandLine {
 // --- GET /api/moves?offset=0&limit=100: partitions that get other brokers --------------------------------------------
 
 export interface Move extends PartitionRow {
+  readonly topic: string;
+}
+
+// --- GET /api/replicas/:id?offset=0&limit=100: the partitions on a broker --------------------------------------------
+
+export interface BrokerReplica extends PartitionRow {
   readonly topic: string;
 }
 
@@ -410,6 +425,24 @@ export interface ChangeResult {
   readonly command: string;
   /** What will happen or has happened, as text. */
   readonly message: string;
+  /** Set by the dry run of a change that starts a move job. */
+  readonly plan?: PlanPreview;
+  /** The move job that the change has started. */
+  readonly jobId?: number;
+  /** Set by a dry run that has found nothing to do. */
+  readonly isNeedless?: true;
+}
+
+export interface PlanPreview {
+  /** The same change with this `planId` starts this very plan. The controller keeps only its newest, for a while. */
+  readonly id: string;
+  readonly partitions: number;
+  readonly copiedReplicas: number;
+  /** null: the brokers report no sizes. */
+  readonly copiedBytes: number | null;
+  readonly brokers: readonly BrokerChange[];
+  /** What the operator should know before the job starts. */
+  readonly notes: readonly string[];
 }
 
 // --- GET /api/lab, POST /api/lab: only in `quorate dev`; elsewhere null ----------------------------------------------

@@ -30,6 +30,18 @@ function change<Kind extends string, Fields extends z.ZodRawShape>(kind: Kind, f
   return z.strictObject({ kind: z.literal(kind), ...fields, dryRun: z.boolean() });
 }
 
+/** The fields of all changes that start a move job. */
+const JOB = {
+  /** Bytes per second; 0: none. */
+  throttle: z
+    .number()
+    .int()
+    .refine((rate) => rate === 0 || rate >= 1024, 'must be 0 for none, or at least 1024 bytes per second'),
+  ignoresRacks: z.boolean(),
+  /** The plan that a dry run has shown. Left out: a new plan is made. */
+  planId: filled.optional(),
+};
+
 const REQUEST = z.discriminatedUnion('kind', [
   change('create-topic', { name: z.string(), partitions: count, replicationFactor: count }),
   change('elect-leaders', { topic: z.string().nullable(), partition: id.nullable() }),
@@ -40,6 +52,12 @@ const REQUEST = z.discriminatedUnion('kind', [
     /** Starts with the preferred leader; null: cancel the current move. */
     replicas: z.array(id).min(1).max(MAX_REPLICAS).readonly().nullable(),
   }),
+  change('decommission', { brokerId: id, ...JOB }),
+  change('rebalance', JOB),
+  change('set-replication-factor', { topic: filled, factor: z.number().int().min(1).max(MAX_REPLICAS), ...JOB }),
+  change('recommission', { brokerId: id }),
+  change('cancel-job', { jobId: id }),
+  change('pause-healing', { paused: z.boolean() }),
   change('set-feature', { feature: z.string(), level: id }),
   change('set-setting', {
     resourceType: z.enum(['TOPIC', 'BROKER']),

@@ -25,47 +25,34 @@ import type { ReadonlyState } from '../../metadata/readonly-state.ts';
 import type { PartitionRecord } from '../../metadata/records.ts';
 import type { Acl, AclResourceType } from '../../metadata/security/security-records.ts';
 import { newCredential } from '../../net/sasl/scram-keys.ts';
-import type {
-  AlterUserScramCredentialsCommand,
-  Command,
-  CreatedTopic,
-  NewTopic,
-  Replies,
-} from '../../schema/commands/commands.ts';
-import type { Origin } from '../../schema/descriptions.ts';
+import type { AlterUserScramCredentialsCommand, CreatedTopic, NewTopic } from '../../schema/commands/commands.ts';
 import type { HttpRequest } from '../http/http-route.ts';
 import type { ChangeRequest, ChangeResult } from './api.ts';
+import type { Change, ChangeContext } from './change-context.ts';
 import { readChange } from './change-request.ts';
 import { commandLine } from './command-line.ts';
 import { type ConsoleClient, unlessFailed } from './console-client.ts';
+import { cancelJob, pauseHealing, recommission } from './maintenance/job-changes.ts';
+import type { JobPlanner } from './maintenance/job-planner.ts';
 import { type LedByOthers, ledByOthers, type TopicPartition } from './preferred-leaders.ts';
 import type { Slices } from './slices.ts';
 
 /** Maximum number of names in a sentence. The rest are counted. */
 const MAX_NAMES = 10;
 
-type Change<K extends ChangeRequest['kind']> = Extract<ChangeRequest, { readonly kind: K }>;
-
-/** What is needed to make one change. */
-interface ChangeContext {
-  readonly client: ConsoleClient;
-  readonly slices: Slices;
-  /** Who has requested the change. */
-  readonly origin: Origin;
-  /** Runs a command in the name of `origin`. */
-  readonly execute: <C extends Command>(command: C) => Promise<Replies[C['kind']]>;
-  /** The command line with these words. */
-  readonly line: (...words: readonly string[]) => string;
-}
-
-export async function makeChange(client: ConsoleClient, slices: Slices, request: HttpRequest): Promise<ChangeResult> {
+export async function makeChange(
+  client: ConsoleClient,
+  slices: Slices,
+  planner: JobPlanner,
+  request: HttpRequest,
+): Promise<ChangeResult> {
   const change = readChange(request.body);
   const origin = { principal: request.principal, address: request.address };
   const execute: ChangeContext['execute'] = (command) => client.execute(command, origin);
   const line: ChangeContext['line'] = (...words) => commandLine(client.node.config, ...words);
   const isPassedOn = !client.leads;
   try {
-    const result = await carryOut(change, { client, slices, origin, execute, line });
+    const result = await carryOut(change, { client, slices, origin, session: request, execute, line }, planner);
     // The active controller logs the change, but sees only this controller as the client.
     if (isPassedOn && !change.dryRun)
       client.node.log('info', 'change-passed-on', { ...change, ...withoutSecrets(change), ...origin });
@@ -76,7 +63,7 @@ export async function makeChange(client: ConsoleClient, slices: Slices, request:
   }
 }
 
-function carryOut(change: ChangeRequest, context: ChangeContext): Promise<ChangeResult> {
+function carryOut(change: ChangeRequest, context: ChangeContext, planner: JobPlanner): Promise<ChangeResult> {
   switch (change.kind) {
     case 'create-topic':
       return createTopic(change, context);
@@ -86,6 +73,16 @@ function carryOut(change: ChangeRequest, context: ChangeContext): Promise<Change
       return transferLeadership(change, context);
     case 'move-partition':
       return movePartition(change, context);
+    case 'decommission':
+    case 'rebalance':
+    case 'set-replication-factor':
+      return planner.carryOut(change, context);
+    case 'recommission':
+      return recommission(change, context);
+    case 'cancel-job':
+      return cancelJob(change, context);
+    case 'pause-healing':
+      return pauseHealing(change, context);
     case 'set-feature':
       return setFeature(change, context);
     case 'set-setting':

@@ -10,9 +10,11 @@ import { makeChange } from './changes.ts';
 import { ConsoleClient, type ConsoleReader } from './console-client.ts';
 import type { ControllerNode } from './console-node.ts';
 import { electionsView } from './elections-view.ts';
-import { jobsView } from './jobs-view.ts';
 import { KafkaViews } from './kafka/kafka-views.ts';
 import { logPage } from './log-view.ts';
+import { JobPlanner } from './maintenance/job-planner.ts';
+import { healingView, jobsView } from './maintenance/jobs-view.ts';
+import { replicasView } from './maintenance/replicas-view.ts';
 import { okToStopRoute, stopCheck } from './ok-to-stop.ts';
 import { overviewOf } from './overview.ts';
 import { OwnClient } from './own-client.ts';
@@ -31,8 +33,11 @@ const TOPICS = ['text', 'only', 'order', ...PAGE] as const;
 export function consoleRoutes(node: ControllerNode): readonly Route[] {
   const client = new ConsoleClient(node, new OwnClient(node));
   const slices = new Slices();
+  const kafka = new KafkaViews(node);
+  const planner = new JobPlanner(kafka);
   return [
-    ...metadataRoutes(client, slices),
+    ...metadataRoutes(client, slices, kafka),
+    reading('/api/healing', [], () => healingView(client)),
     auditRoute(client),
     reading('/api/elections', ['from', 'to'], electionsView(client)),
     reading('/api/log', ['before', 'after', 'limit', 'type', 'text', 'noOps'], (query) => logPage(node, slices, query)),
@@ -41,20 +46,23 @@ export function consoleRoutes(node: ControllerNode): readonly Route[] {
       method: 'POST',
       path: '/api/changes',
       role: 'admin',
-      handle: async (request) => json(await makeChange(client, slices, request)),
+      handle: async (request) => json(await makeChange(client, slices, planner, request)),
     },
   ];
 }
 
 /** The routes that need only the current metadata and the leader, so that a shadow and a stand-in have them too. */
-export function metadataRoutes(client: ConsoleReader, slices: Slices): readonly Route[] {
+export function metadataRoutes(
+  client: ConsoleReader,
+  slices: Slices,
+  kafka: KafkaViews = new KafkaViews(client.node),
+): readonly Route[] {
   const { node } = client;
   const order = new TopicOrder(node, slices);
   const ticks = new Ticks(node);
   const verdicts = new Verdicts(client, () => ticks.notifySoon());
   const brokers = new BrokersView(client);
   const topics = new TopicsView(node, slices, order);
-  const kafka = new KafkaViews(node);
   return [
     { method: 'GET', path: '/api/events', role: 'readOnly', handle: () => ({ events: (send) => ticks.listen(send) }) },
     reading('/api/overview', [], () => overviewOf(node, verdicts.get())),
@@ -66,6 +74,9 @@ export function metadataRoutes(client: ConsoleReader, slices: Slices): readonly 
     reading('/api/quorum', [], quorumView(client)),
     reading('/api/brokers', ['state', 'text', ...PAGE], (query) => brokers.list(query)),
     reading('/api/brokers/:id', [], (_, { id = '' }) => brokers.describe(wholeNumber(id, "a broker's id"))),
+    reading('/api/replicas/:id', PAGE, (query, { id = '' }) =>
+      replicasView(node, slices, wholeNumber(id, "a broker's id"), query),
+    ),
     reading('/api/explain/brokers/:id', [], (_, { id = '' }) =>
       admin.explainBroker(client, wholeNumber(id, "a broker's id")),
     ),
@@ -93,6 +104,10 @@ export function metadataRoutes(client: ConsoleReader, slices: Slices): readonly 
     reading('/api/kafka/sizes/:topic', [], async (query, { topic = '' }, request) =>
       kafka.sizes([(await topics.describe(topic, query)).topic], request),
     ),
+    reading('/api/kafka/disks/:id', PAGE, async (query, { id = '' }, request) => {
+      const brokerId = wholeNumber(id, "a broker's id");
+      return kafka.disks(brokerId, (await replicasView(node, slices, brokerId, query)).items, request);
+    }),
     reading('/api/kafka/messages/:topic/:partition', ['before', 'limit'], (query, named, request) =>
       kafka.messages(named.topic ?? '', wholeNumber(named.partition ?? '', 'a partition'), query, request),
     ),

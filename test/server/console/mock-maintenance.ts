@@ -1,7 +1,27 @@
 /** Responses about past changes, move jobs and stopping a broker, for the tests of the page. */
-import type { Audit, Job, Jobs, StopCheck } from '../../../src/server/console/api.ts';
+import type {
+  Audit,
+  BrokerReplica,
+  ChangeResult,
+  Healing,
+  Job,
+  Jobs,
+  Page,
+  StopCheck,
+} from '../../../src/server/console/api.ts';
+import type { BrokerDisks } from '../../../src/server/console/kafka/kafka-api.ts';
 import type { Route } from '../../../src/server/http/http-route.ts';
 import { HOSTILE_NAMES, type MockCluster } from './mock-cluster.ts';
+
+export function rebalanceResult(dryRun: boolean): ChangeResult {
+  const command = 'quorate partitions rebalance';
+  if (!dryRun) return { command, message: 'Job 1 has started.', jobId: 1 };
+  const load = (replicas: number) => ({ replicas, preferredLeaders: replicas / 2, bytes: replicas * 1e9 });
+  const brokers = [101, 102].map((brokerId, at) => ({ brokerId, rack: null, before: load(8 * at), after: load(4) }));
+  const notes = ['broker 103 is fenced, so it gets no replicas'];
+  const plan = { id: 'shown', partitions: 4, copiedReplicas: 4, copiedBytes: 4e9, brokers, notes };
+  return { command, message: 'Replicas will be spread evenly.', plan };
+}
 
 export function maintenanceResponses(
   cluster: MockCluster,
@@ -34,7 +54,30 @@ export function maintenanceResponses(
     reasons: ['2 partitions would be offline'],
     topics: ['shipments.created'],
   });
+  const healing = (): Healing => ({
+    ...about('jobs list'),
+    status: { enabled: true, paused: false, waitReason: 'cannot replace the replicas of broker 103: job 1 is running' },
+    problem: null,
+  });
+  const items = HOSTILE_NAMES.map(
+    (topic): BrokerReplica => ({
+      ...{ topic, partition: 0, leader: 101, leaderEpoch: 1, trouble: 'underReplicated' },
+      ...{ replicas: [101, 102, 103], isr: [101], adding: [102], removing: [103] },
+    }),
+  );
+  const disks = (): BrokerDisks => ({
+    asOf: cluster.asOf(),
+    directories: [
+      { path: '/data/1', hasFailed: false, replicas: 3, bytes: 6e9, volume: { totalBytes: 1e11, freeBytes: 4e10 } },
+      { path: '/data/2', hasFailed: true, replicas: 0, bytes: 0, volume: null },
+    ],
+    replicas: items.slice(1).map(({ topic, partition }) => ({ topic, partition, bytes: 2e9 })),
+    problem: null,
+  });
   return [
+    get('/api/healing', healing),
+    get('/api/replicas/:id', (): Page<BrokerReplica> => ({ ...about('topics describe'), total: items.length, items })),
+    get('/api/kafka/disks/:id', disks),
     get('/api/audit', audit),
     get('/api/jobs', (): Jobs => ({ ...about('jobs list'), jobs: [job], decommissionedBrokerIds: [103] })),
     get('/api/stop-check/:id', check),

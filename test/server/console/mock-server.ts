@@ -7,7 +7,7 @@ import { HttpListener } from '../../../src/server/http/http-listener.ts';
 import type { HttpRequest, Route } from '../../../src/server/http/http-route.ts';
 import { json, refusal } from '../../../src/server/http/json-response.ts';
 import { HOSTILE_NAMES, type MockCluster } from './mock-cluster.ts';
-import { maintenanceResponses } from './mock-maintenance.ts';
+import { maintenanceResponses, rebalanceResult } from './mock-maintenance.ts';
 
 const TICK_MS = 1_000;
 /** Enough to see how a page of the log looks. */
@@ -168,6 +168,7 @@ export class MockServer {
     return [
       post('/api/changes', (body) => {
         const change = body as ChangeRequest;
+        if (change.kind === 'rebalance') return rebalanceResult(change.dryRun);
         if (change.kind !== 'create-topic')
           return { command: 'quorate partitions elect', message: 'Nothing would change.' };
         const verb = change.dryRun ? 'gets' : 'was created with';

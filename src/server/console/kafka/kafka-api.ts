@@ -65,6 +65,26 @@ export interface TopicSize {
   }[];
 }
 
+/** GET /api/kafka/disks/:id takes the parameters of /api/replicas/:id. */
+export interface BrokerDisks {
+  readonly asOf: AsOf;
+  readonly directories: readonly LogDirectory[];
+  /** Those of the replicas on that page which the broker has. */
+  readonly replicas: readonly { readonly topic: string; readonly partition: number; readonly bytes: number }[];
+  /** Why the lists are empty; null: the broker has answered. */
+  readonly problem: string | null;
+}
+
+export interface LogDirectory {
+  readonly path: string;
+  readonly hasFailed: boolean;
+  readonly replicas: number;
+  /** The size of its logs. */
+  readonly bytes: number;
+  /** The file system that it is on; null: not known. */
+  readonly volume: { readonly totalBytes: number; readonly freeBytes: number } | null;
+}
+
 /** GET /api/kafka/messages/:topic/:partition?before=OFFSET&limit=20 */
 export interface MessagePage extends WithCommandLine {
   readonly start: number;

@@ -5,6 +5,7 @@
 import { QuorateError } from '../../../base/error.ts';
 import { shellWord } from '../../../base/shell-word.ts';
 import { orWhy } from '../../../client/health/survey.ts';
+import type { ReplicaPlace, SizesOf } from '../../../client/moves/cluster-layout.ts';
 import { addressText } from '../../../config/address.ts';
 import type { ConfigResource } from '../../../schema/commands/commands.ts';
 import type { BrokerLogin } from '../../brokers/broker-queries.ts';
@@ -15,7 +16,7 @@ import type { TopicRow } from '../api.ts';
 import { asOf, type ConsoleNode } from '../console-node.ts';
 import type { Query } from '../query.ts';
 import { brokerLogin } from './broker-login.ts';
-import type { GroupDetail, GroupList, MessagePage, TopicSizes } from './kafka-api.ts';
+import type { BrokerDisks, GroupDetail, GroupList, MessagePage, TopicSizes } from './kafka-api.ts';
 
 const MAX_GROUPS = 100;
 const MAX_MESSAGES = 100;
@@ -65,6 +66,32 @@ export class KafkaViews {
       if (remaining >= 0) few.push({ name, partitions });
     }
     return { asOf: asOf(this.#node), topics: await this.#thread.ask(this.#loginOf(request), 'sizes', { topics: few }) };
+  }
+
+  /** `replicas`: those whose sizes are wanted. */
+  async disks(
+    brokerId: number,
+    replicas: readonly Omit<ReplicaPlace, 'brokerId'>[],
+    request: SessionRequest,
+  ): Promise<BrokerDisks> {
+    const found = await orWhy(async () => {
+      const login = this.#loginOf(request);
+      const brokers = login.brokers.filter(({ id }) => id === brokerId);
+      if (brokers.length === 0) return `broker ${brokerId} is not active`;
+      const wanted = replicas.map(({ topic, partition }) => ({ topic, partition }));
+      return this.#thread.ask({ ...login, brokers }, 'disks', wanted);
+    });
+    if (typeof found === 'string') return { asOf: asOf(this.#node), directories: [], replicas: [], problem: found };
+    return { asOf: asOf(this.#node), ...found, problem: null };
+  }
+
+  /** The sizes of replicas, for the plan of a move job. */
+  sizesOf(request: SessionRequest): SizesOf {
+    return async (places) => {
+      if (this.#node.driver.inspect().state.brokers.clusterKind() !== 'kafka')
+        return "only Kafka's brokers report them";
+      return orWhy(async () => this.#thread.ask(this.#loginOf(request), 'replicaSizes', places));
+    };
   }
 
   /** Parameters `before`, `limit`. Throws UNKNOWN_TOPIC_OR_PARTITION. */

@@ -1,0 +1,130 @@
+/** Dialogs that plan, start and cancel move jobs, and that pause healing. */
+import type { ComponentChildren, JSX } from 'preact';
+import type { BrokerChange, BrokerLoad } from '../../../src/client/moves/broker-changes.ts';
+import type { ChangeResult, Jobs, PlanPreview } from '../../../src/server/console/api.ts';
+import { useResponse } from '../live/responses.ts';
+import { type Column, Table } from '../look/table.tsx';
+import { count, counted, size } from '../words/amounts.ts';
+import { sentence } from '../words/verdict.ts';
+import { Change, type ChangeDraft, Field, type Fields } from './changes.tsx';
+import { JobProgress } from './job-progress.tsx';
+
+const MEGABYTE = 1_000_000;
+
+type JobFields = Pick<Extract<ChangeDraft, { readonly kind: 'rebalance' }>, 'throttle' | 'ignoresRacks'>;
+
+function JobChange(props: {
+  readonly name: string;
+  readonly label?: string;
+  readonly isOffered?: boolean;
+  readonly read: (job: JobFields, fields: Fields) => ChangeDraft;
+  readonly children?: ComponentChildren;
+}): JSX.Element {
+  const { read, children, ...dialog } = props;
+  const readAll = (fields: Fields): ChangeDraft =>
+    read({ throttle: Math.round(Number(fields.throttle) * MEGABYTE), ignoresRacks: 'racks' in fields }, fields);
+  return (
+    <Change {...dialog} verb="Start the job" read={readAll} details={detailsOf}>
+      {children}
+      <Field label="Throttle" name="throttle" type="number" min="0.01" step="any" placeholder="no limit" />
+      <p class="none">MB per second that each broker may copy. It must be more than producers write.</p>
+      <Field label="Ignore racks" name="racks" type="checkbox" />
+    </Change>
+  );
+}
+
+export function Rebalance(): JSX.Element {
+  return (
+    <JobChange name="Rebalance the partitions" label="Rebalance" read={(job) => ({ kind: 'rebalance', ...job })} />
+  );
+}
+
+export function Decommission({ id, isOffered }: { readonly id: number; readonly isOffered: boolean }): JSX.Element {
+  const read = (job: JobFields): ChangeDraft => ({ kind: 'decommission', brokerId: id, ...job });
+  return <JobChange name={`Decommission broker ${id}`} label="Decommission" isOffered={isOffered} read={read} />;
+}
+
+export function SetReplicationFactor({ topic, now }: { readonly topic: string; readonly now: number }): JSX.Element {
+  const read = (job: JobFields, { factor }: Fields): ChangeDraft => {
+    return { kind: 'set-replication-factor', topic, factor: Number(factor), ...job };
+  };
+  return (
+    <JobChange name="Change the replication factor" read={read}>
+      <Field label="Replicas" name="factor" type="number" min="1" defaultValue={String(now)} required />
+    </JobChange>
+  );
+}
+
+export function Recommission({ id, isOffered }: { readonly id: number; readonly isOffered: boolean }): JSX.Element {
+  const read = (): ChangeDraft => ({ kind: 'recommission', brokerId: id });
+  const texts = { name: `Recommission broker ${id}`, label: 'Recommission', verb: 'Recommission it' };
+  return <Change {...texts} isOffered={isOffered} read={read} />;
+}
+
+export function CancelJob({ id, isOffered }: { readonly id: number; readonly isOffered: boolean }): JSX.Element {
+  const read = (): ChangeDraft => ({ kind: 'cancel-job', jobId: id });
+  return <Change name={`Cancel job ${id}`} label="Cancel" verb="Cancel the job" isOffered={isOffered} read={read} />;
+}
+
+/** `isPaused` null: neither is offered. */
+export function PauseOrResume({ isPaused }: { readonly isPaused: boolean | null }): JSX.Element {
+  const to = (paused: boolean) => (): ChangeDraft => ({ kind: 'pause-healing', paused });
+  return (
+    <>
+      <Change name="Pause healing" verb="Pause it" isOffered={isPaused === false} read={to(true)} />
+      <Change name="Resume healing" verb="Resume it" isOffered={isPaused === true} read={to(false)} />
+    </>
+  );
+}
+
+function detailsOf({ plan, jobId }: ChangeResult): ComponentChildren {
+  if (plan !== undefined) return <Plan plan={plan} />;
+  return jobId !== undefined && <StartedJob id={jobId} />;
+}
+
+function Plan({ plan }: { readonly plan: PlanPreview }): JSX.Element {
+  const { partitions, copiedReplicas, copiedBytes, brokers, notes } = plan;
+  const bytes = copiedBytes === null ? '' : ` (${size(copiedBytes)})`;
+  const columns: readonly Column<BrokerChange>[] = [
+    { head: 'Broker', cell: ({ brokerId, rack }) => `b${brokerId}${rack === null ? '' : ` (${rack})`}` },
+    beforeAndAfter('Replicas', ({ replicas }) => count(replicas)),
+    beforeAndAfter('Preferred leaders', ({ preferredLeaders }) => count(preferredLeaders)),
+    ...(copiedBytes === null ? [] : [beforeAndAfter('Size', (load) => size(load.bytes))]),
+  ];
+  return (
+    <>
+      <p>
+        <b>
+          The plan changes {counted(partitions, 'partition')} and copies{' '}
+          {copiedReplicas === 0 ? 'nothing' : `${counted(copiedReplicas, 'replica')}${bytes}`}.
+        </b>
+      </p>
+      {notes.map((note) => (
+        <p key={note} class="plan-note">
+          {sentence(note)}
+        </p>
+      ))}
+      <Table items={brokers} columns={columns} keyOf={({ brokerId }) => brokerId} />
+    </>
+  );
+}
+
+function beforeAndAfter(head: string, text: (load: BrokerLoad) => string): Column<BrokerChange> {
+  const cell = ({ before, after }: BrokerChange): string =>
+    text(before) === text(after) ? text(before) : `${text(before)} → ${text(after)}`;
+  return { head, cell, look: 'number', isLabelled: true };
+}
+
+function StartedJob({ id }: { readonly id: number }): JSX.Element {
+  const job = useResponse<Jobs>('/api/jobs').data?.jobs.find(({ jobId }) => jobId === id);
+  return (
+    <p>
+      {job !== undefined && (
+        <>
+          <b>{sentence(job.state.toLowerCase())}</b> <JobProgress job={job} />{' '}
+        </>
+      )}
+      <a href="/topics?view=jobs">All move jobs</a>
+    </p>
+  );
+}

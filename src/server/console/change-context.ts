@@ -1,0 +1,23 @@
+/** What the functions that make the console's changes get. */
+import type { Command, Replies } from '../../schema/commands/commands.ts';
+import type { Origin } from '../../schema/descriptions.ts';
+import type { HttpRequest } from '../http/http-route.ts';
+import type { ChangeRequest } from './change-request.ts';
+import type { ConsoleClient } from './console-client.ts';
+import type { Slices } from './slices.ts';
+
+export type Change<K extends ChangeRequest['kind']> = Extract<ChangeRequest, { readonly kind: K }>;
+
+/** What is needed to make one change. */
+export interface ChangeContext {
+  readonly client: ConsoleClient;
+  readonly slices: Slices;
+  /** Who has requested the change. */
+  readonly origin: Origin;
+  /** The login with which Kafka's brokers are asked. */
+  readonly session: Pick<HttpRequest, 'login'>;
+  /** Runs a command in the name of `origin`. */
+  readonly execute: <C extends Command>(command: C) => Promise<Replies[C['kind']]>;
+  /** The command line with these words. */
+  readonly line: (...words: readonly string[]) => string;
+}

@@ -1,0 +1,51 @@
+/** The changes that stop move jobs, or let them start again. */
+import { throwFailure } from '../../../base/error.ts';
+import { HEALING_PAUSED } from '../../../controller/configs/broker-configs.ts';
+import type { ChangeResult } from '../api.ts';
+import type { Change, ChangeContext } from '../change-context.ts';
+
+export async function recommission(
+  { brokerId, dryRun }: Change<'recommission'>,
+  { execute, line }: ChangeContext,
+): Promise<ChangeResult> {
+  const { cancelledJobId } = await execute({ kind: 'RecommissionBroker', brokerId, validateOnly: dryRun });
+  const job = cancelledJobId === 0 ? '' : `Job ${cancelledJobId} ${dryRun ? 'will be' : 'is being'} cancelled. `;
+  return {
+    command: line('brokers', 'recommission', String(brokerId)),
+    message: `${job}Broker ${brokerId} ${dryRun ? 'will take' : 'takes'} replicas again. Those that have moved away come back only with a rebalance.`,
+  };
+}
+
+export async function cancelJob(
+  { jobId, dryRun }: Change<'cancel-job'>,
+  { execute, line }: ChangeContext,
+): Promise<ChangeResult> {
+  const job = (await execute({ kind: 'DescribeMoveJobs' })).jobs.find((each) => each.jobId === jobId);
+  await execute({ kind: 'CancelMoveJob', jobId, validateOnly: dryRun });
+  const sentences = [
+    `Job ${jobId} ${dryRun ? 'will be' : 'is being'} cancelled: moves in progress are undone, and finished ones stay.`,
+    ...(job?.brokerIds ?? []).map((id) => `Broker ${id} stays decommissioned until you recommission it.`),
+    ...(job?.type === 'HEALING' ? ['Healing tries again after its delay, unless you pause it.'] : []),
+  ];
+  return { command: line('jobs', 'cancel', String(jobId)), message: sentences.join(' ') };
+}
+
+export async function pauseHealing(
+  { paused, dryRun }: Change<'pause-healing'>,
+  { execute, line }: ChangeContext,
+): Promise<ChangeResult> {
+  const configs = [
+    { name: HEALING_PAUSED, operation: paused ? 'SET' : 'DELETE', value: paused ? 'true' : null },
+  ] as const;
+  const resources = [{ resourceType: 'BROKER', resourceName: '', configs }] as const;
+  const reply = await execute({ kind: 'IncrementalAlterConfigs', resources, validateOnly: dryRun });
+  throwFailure(reply.resources[0]?.failure);
+  const flags = paused ? ['--add-config', `${HEALING_PAUSED}=true`] : ['--delete-config', HEALING_PAUSED];
+  const effect = paused
+    ? 'paused. It starts no job, and cancels its own if one is running'
+    : 'resumed. It starts a job as soon as one is due';
+  return {
+    command: line('configs', 'alter', '--broker-defaults', ...flags),
+    message: `Healing ${dryRun ? 'will be' : 'is'} ${effect}.`,
+  };
+}

@@ -1,0 +1,148 @@
+/**
+ * The changes that start a move job. They are planned here by the code of the command line.
+ *
+ * Invariants:
+ * 1. A change with the id of a plan starts the moves that its dry run has shown, or nothing.
+ * 2. One plan is made at a time, and only the newest is kept, because a large one takes tens of megabytes.
+ */
+import { randomUUID } from 'node:crypto';
+import { QuorateError } from '../../../base/error.ts';
+import { counted } from '../../../base/sentences.ts';
+import type { JobRequest } from '../../../client/moves/plan-job.ts';
+import {
+  type JobSources,
+  nothingToDoText,
+  type PreparedJob,
+  prepareJob,
+  startJob,
+} from '../../../client/moves/prepare-job.ts';
+import { rejectIfBelowMinIsr } from '../../../client/moves/refused-writes.ts';
+import { MIN_INSYNC_REPLICAS, minInsyncReplicas } from '../../../controller/configs/replication-rules.ts';
+import type { Command } from '../../../schema/commands/commands.ts';
+import type { ChangeResult } from '../api.ts';
+import type { Change, ChangeContext } from '../change-context.ts';
+import type { KafkaViews } from '../kafka/kafka-views.ts';
+
+const KEPT_MS = 10 * 60_000;
+/** This controller makes their replies in steps, but would decode the leader's in one. */
+const LARGE_QUERIES: readonly Command['kind'][] = ['ListTopics', 'DescribeTopics', 'DescribeConfigs'];
+
+type JobChange = Change<'decommission' | 'rebalance' | 'set-replication-factor'>;
+
+interface KeptPlan {
+  readonly id: string;
+  /** The command line, which says what was asked for. */
+  readonly asked: string;
+  readonly prepared: PreparedJob;
+  readonly expiry: NodeJS.Timeout;
+}
+
+export class JobPlanner {
+  readonly #kafka: Pick<KafkaViews, 'configs' | 'sizesOf'>;
+  #kept: KeptPlan | null = null;
+  #isPlanning = false;
+
+  constructor(kafka: Pick<KafkaViews, 'configs' | 'sizesOf'>) {
+    this.#kafka = kafka;
+  }
+
+  async carryOut(change: JobChange, context: ChangeContext): Promise<ChangeResult> {
+    const command = context.line(...wordsOf(change));
+    const prepared =
+      change.dryRun || change.planId === undefined
+        ? await this.#prepare(change, context)
+        : this.#keptPlan(change.planId, command);
+    if (prepared.command === null) {
+      const notes = prepared.plan.notes.map((note) => ` Note: ${note}.`).join('');
+      return { command, message: `${nothingToDoText(requestOf(change))}${notes}`, isNeedless: true };
+    }
+    if (change.dryRun) {
+      const { moves, copiedReplicas, copiedBytes, brokers, notes } = prepared.plan;
+      const id = this.#keep(command, prepared);
+      const plan = { id, partitions: moves.length, copiedReplicas, copiedBytes, brokers, notes };
+      return { command, message: purposeOf(change), plan };
+    }
+    const jobId = await startJob(context, prepared.command, prepared.lastJobId);
+    this.#forget();
+    return { command, message: `Job ${jobId} has started. It continues if you close this page.`, jobId };
+  }
+
+  async #prepare(change: JobChange, context: ChangeContext): Promise<PreparedJob> {
+    if (this.#isPlanning) throw new QuorateError('OVERLOADED', 'another plan is being made; try again in a moment');
+    this.#isPlanning = true;
+    try {
+      const { client, execute, session } = context;
+      const sources: JobSources = {
+        admin: { execute: (each) => (LARGE_QUERIES.includes(each.kind) ? client.executeHere(each) : execute(each)) },
+        sizesOf: this.#kafka.sizesOf(session),
+        defaultMinIsr: (topic) => this.#minIsr(topic, context),
+      };
+      if (change.kind === 'set-replication-factor') {
+        const { topic, factor } = change;
+        if (client.node.driver.inspect().state.topics.byName(topic) === undefined)
+          throw new QuorateError('UNKNOWN_TOPIC_OR_PARTITION', `there is no topic '${topic}'`);
+        rejectIfBelowMinIsr(topic, factor, await this.#minIsr(topic, context));
+      }
+      return await prepareJob(sources, requestOf(change), change.throttle);
+    } finally {
+      this.#isPlanning = false;
+    }
+  }
+
+  /** The highest value that a broker reports for the topic. If none does, that of the controllers. */
+  async #minIsr(topic: string, { client, session }: ChangeContext): Promise<number> {
+    const reports = await this.#kafka.configs({ resourceType: 'TOPIC', resourceName: topic }, session);
+    const reported = (typeof reports === 'string' ? [] : (reports ?? [])).flatMap(
+      ({ resources }) => resources[0]?.find(({ name }) => name === MIN_INSYNC_REPLICAS)?.value ?? [],
+    );
+    if (reported.length > 0) return Math.max(...reported.map(Number));
+    return minInsyncReplicas(
+      { state: client.node.driver.inspect().state, options: client.node.config.defaults },
+      topic,
+    );
+  }
+
+  /** Returns the id of the plan. */
+  #keep(asked: string, prepared: PreparedJob): string {
+    this.#forget();
+    this.#kept = { id: randomUUID(), asked, prepared, expiry: setTimeout(() => this.#forget(), KEPT_MS).unref() };
+    return this.#kept.id;
+  }
+
+  #keptPlan(id: string, asked: string): PreparedJob {
+    if (this.#kept?.id === id && this.#kept.asked === asked) return this.#kept.prepared;
+    const message = 'this controller no longer has that plan: it has expired, or a newer one was made; plan again';
+    throw new QuorateError('RESOURCE_NOT_FOUND', message);
+  }
+
+  #forget(): void {
+    clearTimeout(this.#kept?.expiry);
+    this.#kept = null;
+  }
+}
+
+function requestOf(change: JobChange): JobRequest {
+  const { ignoresRacks } = change;
+  if (change.kind === 'rebalance') return { type: 'REBALANCE', ignoresRacks };
+  if (change.kind === 'decommission') return { type: 'DECOMMISSION', brokerIds: [change.brokerId], ignoresRacks };
+  return { type: 'REPLICATION_FACTOR', topics: [change.topic], factor: change.factor, ignoresRacks };
+}
+
+function wordsOf(change: JobChange): readonly string[] {
+  const flags = [
+    ...(change.throttle === 0 ? [] : ['--throttle', String(change.throttle)]),
+    ...(change.ignoresRacks ? ['--disable-rack-aware'] : []),
+  ];
+  if (change.kind === 'rebalance') return ['partitions', 'rebalance', ...flags];
+  if (change.kind === 'decommission') return ['brokers', 'decommission', String(change.brokerId), ...flags];
+  // The option takes a regular expression.
+  const pattern = change.topic.replaceAll('.', '\\.');
+  return ['topics', 'alter', '--topic', pattern, '--replication-factor', String(change.factor), ...flags];
+}
+
+function purposeOf(change: JobChange): string {
+  if (change.kind === 'rebalance') return 'Replicas and preferred leaders will be spread evenly over the brokers.';
+  if (change.kind === 'decommission')
+    return `Broker ${change.brokerId} will get no new replicas, and those that it has will move to other brokers.`;
+  return `Each partition of topic ${change.topic} will have ${counted(change.factor, 'replica')}.`;
+}
