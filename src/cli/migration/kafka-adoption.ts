@@ -168,10 +168,18 @@ function* convertTail(disk: DiskReader, start: number, firstLevel: number, node:
     const records = batch.control
       ? batch.records.map((record) => convertControlRecord(record, node))
       : batch.records.map(metadataRecordOf);
+    const first = moved({ offset: offset(batch.baseOffset), epoch: epoch(batch.epoch) });
+    const { appendTimeMs } = batch;
     for (const [index, record] of records.entries()) {
-      const position = moved({ offset: offset(batch.baseOffset + index), epoch: epoch(batch.epoch) });
       if (record.kind === 'BeginTransaction') [isOpen, levelAtBegin] = [true, metadataVersion];
-      yield { ...position, appendTimeMs: batch.appendTimeMs, metadataVersion, transactional: isOpen, record };
+      yield {
+        offset: first.offset + index,
+        epoch: first.epoch,
+        appendTimeMs,
+        metadataVersion,
+        transactional: isOpen,
+        record,
+      };
       if (record.kind === 'FeatureLevel' && record.name === METADATA_VERSION) metadataVersion = record.level;
       if (record.kind === 'AbortTransaction') metadataVersion = levelAtBegin;
       if (record.kind === 'EndTransaction' || record.kind === 'AbortTransaction') isOpen = false;

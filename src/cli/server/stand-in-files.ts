@@ -10,11 +10,14 @@
  */
 import { join } from 'node:path';
 import { assert, must } from '../../base/assert.ts';
+import { caught, QuorateError } from '../../base/error.ts';
 import type { Disk } from '../../engine/storage/disk.ts';
+import { readFormatted } from '../../engine/storage/format.ts';
 import { LOCK_FILE, LOG_DIRECTORY, META_PROPERTIES } from '../../engine/storage/layout.ts';
 import { isMadeHere } from '../../engine/storage/meta-properties.ts';
 import { subDisk, subReader } from '../../engine/storage/sub-disk.ts';
 import { KafkaFiles } from '../../server/join/follower/kafka-files.ts';
+import { readKafkaQuorumState } from '../../server/join/follower/kafka-quorum-state.ts';
 import { stateError } from '../errors.ts';
 import { type KafkaIdentity, loadKafkaIdentity } from '../storage/kafka-identity.ts';
 import { hasQuorateController, keepKafkaLog } from './adopt-node.ts';
@@ -53,15 +56,17 @@ export function wasStandIn(layout: NodeLayout): boolean {
 
 /**
  * Whether the node's broker must not be told about other controllers. A leader of Kafka would count a broker with a
- * voter's id as that voter. Such a leader may outlive the take-over, so this holds until the kept folder is deleted.
+ * voter's id as that voter, and such a leader may outlive the conversion of this node. The danger ends when the broker
+ * has reached an epoch of Quorate, because it never fetches in an older one.
  */
 export function brokerKnowsOnlyOwnNode(layout: NodeLayout): boolean {
-  return exists(layout.files, markOf(layout));
-}
-
-/** An empty file among Kafka's kept files: they are, or were, a stand-in's. */
-function markOf({ dir }: NodeLayout): string {
-  return join(dir, KAFKA_FOLDER, 'stand-in');
+  const { files, dir } = layout;
+  if (!hasKeptKafkaLog(layout)) return false;
+  if (!hasQuorateController(layout)) return true;
+  // The broker itself reports a damaged file.
+  const found = caught(() => readKafkaQuorumState(subReader(files, brokerCopyOf(layout))));
+  if (found === null || found instanceof QuorateError) return true;
+  return found.state.epoch <= readFormatted(subDisk(files, dir)).adoptedEpoch;
 }
 
 /** The files of Kafka's controller, which a stand-in goes on writing. */
@@ -93,7 +98,6 @@ export function makeStandIn(layout: NodeLayout, checkStopped: () => void): void 
   // Kafka may have been started since the command began.
   checkStopped();
   keepKafkaLog(layout);
-  if (!brokerKnowsOnlyOwnNode(layout)) writeFile(layout.files, markOf(layout), '');
   discardConversion(layout);
   KafkaFiles.repair(keptKafkaDisk(layout));
 }
@@ -110,7 +114,6 @@ export function handBackStandIn(layout: NodeLayout): void {
     remove(files, kafkaLogOf(layout));
     move(files, join(kept, LOG_DIRECTORY), kafkaLogOf(layout));
   }
-  remove(files, markOf(layout));
   remove(files, join(kept, META_PROPERTIES));
   if (home !== dir) {
     remove(files, brokerCopyOf(layout));

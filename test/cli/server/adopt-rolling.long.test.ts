@@ -1,11 +1,14 @@
 /** `quorate adopt --rolling`, the way back, and what other commands do with a stand-in's directory. */
 import { once } from 'node:events';
-import { existsSync, readdirSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeEach, describe, expect, onTestFinished, test } from 'vitest';
+import { epoch } from '../../../src/base/ids.ts';
 import type { RunningController } from '../../../src/cli/cli-io.ts';
+import { writeKafkaQuorumState } from '../../../src/cli/migration/kafka-controller.ts';
 import { readProperties } from '../../../src/config/kafka/properties-text.ts';
 import { lockDirectory } from '../../../src/engine/storage/directory-lock.ts';
+import { NodeDisk } from '../../../src/engine/storage/node-disk.ts';
 import type { VoterQuery, VoterResponse } from '../../../src/server/join/stand-in/ask-voters.ts';
 import type { StandInOptions } from '../../../src/server/join/stand-in/start-stand-in.ts';
 import { freePorts } from '../../e2e/cluster.ts';
@@ -221,7 +224,7 @@ test('moves a node with a broker that is no voter only after the take-over', asy
   expect((await rolling(node, [{ kind: 'quorate' }])).out).toContain('the take-over has begun on other nodes');
 });
 
-test('starts a broker that knows only its own node, before and after the take-over', async () => {
+test('starts a broker that knows only its own node, until it has reached an epoch of Quorate', async () => {
   const node = writeKafkaNode(dir, { id: 1, ports, log: LOG, hasBroker: true });
   await rolling(node);
   const running = async (): Promise<RunningController> => {
@@ -240,7 +243,7 @@ test('starts a broker that knows only its own node, before and after the take-ov
     options.openFiles();
     return running();
   };
-  const startOnce = async (environment: RunEnvironment): Promise<void> => {
+  const startOnce = async (environment: RunEnvironment, isAlone = true): Promise<void> => {
     rmSync(join(node.home, 'broker.properties'), { force: true });
     expect(await run(['server', node.file], { ...environment, interrupted: AbortSignal.abort() })).toMatchObject({
       exitCode: 0,
@@ -248,8 +251,10 @@ test('starts a broker that knows only its own node, before and after the take-ov
     const keys = new Map(
       readProperties(filesOf(node)['broker.properties'] ?? '').map(({ key, value }) => [key, value]),
     );
-    expect(keys.get('controller.quorum.voters')).toBe(`2147483646@127.0.0.1:${ports[0]}`);
-    expect(keys.get('controller.quorum.bootstrap.servers')).toBe('');
+    expect(keys.get('controller.quorum.voters')).toBe(isAlone ? `2147483646@127.0.0.1:${ports[0]}` : '');
+    expect(keys.get('controller.quorum.bootstrap.servers')).toBe(
+      isAlone ? '' : ports.map((port) => `127.0.0.1:${port}`).join(),
+    );
     expect(keys.get('metadata.log.dir')).toBe(join(node.home, '__cluster_metadata-3'));
     expect(existsSync(join(node.home, '__cluster_metadata-0'))).toBe(false);
   };
@@ -258,6 +263,15 @@ test('starts a broker that knows only its own node, before and after the take-ov
   // The supervisor may start the broker again at any time.
   expect(existsSync(join(node.home, '__cluster_metadata-0'))).toBe(false);
   await startOnce({ startController: running });
+  const copy = join(node.home, '__cluster_metadata-3');
+  mkdirSync(join(copy, '__cluster_metadata-0'));
+  for (const [reached, isAlone] of [
+    [4, true],
+    [2005, false],
+  ] as const) {
+    writeKafkaQuorumState(new NodeDisk(copy), epoch(reached), []);
+    await startOnce({ startController: running }, isAlone);
+  }
 });
 
 test('hands back a node that was adopted and has not been started', async () => {

@@ -50,9 +50,20 @@ export function writeTail(disk: Disk, start: Offset, records: Iterable<TailRecor
   disk.runSync([{ kind: 'flush', path }, FLUSH_LOG_DIRECTORY]);
 }
 
-function batchOf({ offset: baseOffset, record, ...head }: TailRecord): Uint8Array {
-  const common = { ...head, baseOffset, offsetSpan: 1, recordCount: 1, durableEndOffset: 0, prevBodyCrc: 0 };
-  return record.kind === 'Voters'
-    ? sealBatch({ ...common, control: true, transactional: false, payload: encodeControlRecords([record]) })
-    : sealBatch({ ...common, control: false, payload: encodeRecords([record]) });
+/** It runs for each record, so it spreads no objects. */
+function batchOf({ offset, epoch, appendTimeMs, metadataVersion, transactional, record }: TailRecord): Uint8Array {
+  const control = record.kind === 'Voters';
+  return sealBatch({
+    baseOffset: offset,
+    epoch,
+    appendTimeMs,
+    metadataVersion,
+    offsetSpan: 1,
+    recordCount: 1,
+    durableEndOffset: 0,
+    prevBodyCrc: 0,
+    control,
+    transactional: transactional && !control,
+    payload: control ? encodeControlRecords([record]) : encodeRecords([record]),
+  });
 }
