@@ -75,7 +75,7 @@ Brokers:    3 registered, 0 fenced
     await expect(admin.deleteTopics([{ name: 'orders' }])).rejects.toMatchObject(readOnly);
     await expect(admin.transferLeadership(2)).rejects.toMatchObject(readOnly);
     await expect(admin.snapshot()).rejects.toMatchObject(readOnly);
-    await expect(admin.describeElectionHistory()).rejects.toMatchObject(readOnly);
+    await expect(admin.describeElectionHistory()).rejects.toThrow('has no history of elections');
     const change = { kind: 'create-topic', name: 'new', partitions: 1, replicationFactor: 1, dryRun: false };
     expect(await postJson(`${url}/api/changes`, change)).toMatchObject({ status: 409, body: readOnly });
     for (const path of ['log', 'snapshot', 'audit', 'elections'])
