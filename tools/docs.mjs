@@ -14,6 +14,7 @@ import { TOPIC_CONFIGS } from '../dist/controller/configs/topic-configs.js';
 import { METHOD_ROLES } from '../dist/net/channel/service-definitions.js';
 import { ROLE_CHANGE_CAUSES } from '../dist/raft/role-change-reason.js';
 import { CONTROLLER_METRICS } from '../dist/server/metrics/controller-metrics.js';
+import { SHADOW_METRICS } from '../dist/server/metrics/shadow-metrics.js';
 import { STRIMZI_METRICS } from '../dist/server/metrics/strimzi-metrics.js';
 import { LIMIT_DESCRIPTIONS } from '../dist/server/node/limit-descriptions.js';
 import { membersOf } from './declared-members.mjs';
@@ -54,6 +55,7 @@ const TABLES = {
     ),
   causes: () => meanings(['cause', 'meaning'], ROLE_CHANGE_CAUSES),
   metrics: () => metricsTable(CONTROLLER_METRICS),
+  'metrics of a shadow': () => metricsTable(SHADOW_METRICS),
   'metrics of Kafka': () => metricsTable(STRIMZI_METRICS),
   AdminClient: () => membersTable('member', ['client/admin-client.d.ts', 'AdminClient']),
   'AdminClient options': () =>

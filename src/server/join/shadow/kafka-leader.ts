@@ -1,10 +1,15 @@
-/** Asks Kafka's leader to describe its quorum. Only a leader answers that, so a response also shows that it leads. */
-import { ERROR_NUMBERS, errorCodeOf, type Failure, failure } from '../../../base/error.ts';
+/**
+ * Asks Kafka's leader to describe its quorum. The response also shows that it still leads: a leader that is cut off goes
+ * on answering for some seconds, while Quorate may have taken over, so a majority must have fetched from it lately.
+ */
+import { ERROR_NUMBERS, errorCodeOf, type Failure, failure, isFailure } from '../../../base/error.ts';
 import { epoch, offset } from '../../../base/ids.ts';
 import { ZERO_UUID } from '../../../base/uuid.ts';
+import { voterStates } from '../../../client/health/voter-states.ts';
 import { addressText } from '../../../config/address.ts';
 import { LOG_TOPIC } from '../../../net/kafka/follower/metadata-partition.ts';
 import type { ResponseBody } from '../../../net/kafka/wire/apis.ts';
+import { majorityOf } from '../../../raft/majority.ts';
 import type { Endpoint } from '../../../raft/membership/voters.ts';
 import type { QuorumDescription, ReplicaDescription } from '../../../schema/descriptions.ts';
 import type { KafkaLink, KafkaVoter, LinkFailure } from '../follower/ports.ts';
@@ -67,7 +72,11 @@ export class KafkaLeader {
     const result = await new Promise<{ readonly body: Response } | LinkFailure>((done) =>
       this.#link.request(leader.address, 'DescribeQuorum', DESCRIBE_QUORUM, TIMEOUT_MS, done),
     );
-    return 'body' in result ? this.#read(result.body, leader) : notLeading(leader, result.message);
+    const quorum = 'body' in result ? this.#read(result.body, leader) : notLeading(leader, result.message);
+    if (isFailure(quorum)) return quorum;
+    const silentIds = voterStates(quorum).flatMap(({ id, state }) => (state === 'silent' ? [id] : []));
+    if (quorum.voters.length - silentIds.length >= majorityOf(quorum.voters.length)) return quorum;
+    return notLeading(leader, `it has no majority, because these voters do not fetch: ${silentIds.join(', ')}`);
   }
 
   #read({ errorCode, topics, nodes }: Response, leader: KafkaVoter): QuorumDescription | Failure {

@@ -107,7 +107,7 @@ Brokers:    3 registered, 0 fenced
     const health = await quorate(address, 'cluster health');
     expect(health.exitCode).toBe(10);
     expect(health.out).toContain("no leader of Kafka's controllers answers");
-    await expect(clientOf(address).listTopics({ timeoutMs: 200 })).rejects.toThrow(/hears no leader.*nothing accepts/);
+    await expect(clientOf(address).listTopics({ timeoutMs: 500 })).rejects.toThrow(/hears no leader.*nothing accepts/);
     expect((await clientOf(address).listTopics({ consistency: 'local' })).readFrom?.msSinceLeader).toBe(60_000);
     expect((await getJson(`${url}/api/ok-to-stop?id=2`)).status).toBe(503);
     const quorum = await getJson<Quorum>(`${url}/api/quorum`);
@@ -116,6 +116,13 @@ Brokers:    3 registered, 0 fenced
     await until(async () => (await verdict()) !== null, 'a verdict');
     expect(await verdict()).toMatchObject({ healthy: false, problems: [{ code: 'no-leader' }] });
     await until(async () => !(await fetch(`${url}/readyz`)).ok, 'the end of readiness');
+  });
+
+  test('does not trust a leader from which no majority fetches', async () => {
+    const kafka = new FakeKafka();
+    kafka.silentIds.add(2).add(3);
+    const admin = clientOf((await servedShadow(kafka)).address);
+    await expect(admin.listTopics({ timeoutMs: 500 })).rejects.toThrow('it has no majority');
   });
 
   test('still answers reads without the right to describe the quorum, but promises nothing', async () => {
