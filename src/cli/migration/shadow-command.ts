@@ -3,6 +3,7 @@
  * move. Exit code 0: it was stopped, Quorate has taken over, or (`--check`) the cluster can move; 10: it cannot.
  */
 import { must } from '../../base/assert.ts';
+import { sentence } from '../../base/sentences.ts';
 import { ClientSecurity } from '../../client/client-tls.ts';
 import { addressText, parseAddress } from '../../config/address.ts';
 import type { NodeConfig } from '../../config/config.ts';
@@ -116,7 +117,7 @@ function keyOf({ obstacles }: MoveVerdict): string {
 
 function verdictLines({ canMove, obstacles, unchecked }: MoveVerdict): string[] {
   const lines: [label: string, text: string][] = [['Can move:', canMove ? 'yes' : 'no']];
-  for (const { problem, cure } of obstacles) lines.push(['Problem:', problem], ['To do:', cure]);
+  for (const { problem, cure } of obstacles) lines.push(['Obstacle:', `${problem}. ${sentence(cure)}`]);
   for (const text of unchecked) lines.push(['Not checked:', text]);
   return lines.map(([label, text]) => `${label.padEnd(13)}${text}`);
 }

@@ -100,10 +100,10 @@ describe.skipIf(kafkaProblem() !== null)('a shadow', MOVE_TIMEOUT, () => {
     const check = (): Promise<Outcome> => run(['shadow', '--check', ...asReader]);
 
     await right('--add --operation Describe');
-    expect(await check()).toMatchObject({ code: 10, stdout: expect.stringMatching(/Problem:.*CLUSTER_ACTION/) });
+    expect(await check()).toMatchObject({ code: 10, stdout: expect.stringMatching(/Obstacle:.*CLUSTER_ACTION/) });
     await right('--remove --operation Describe');
     await right('--add --operation ClusterAction');
-    expect(await check()).toMatchObject({ code: 10, stdout: expect.stringMatching(/Problem:.*Describe/) });
+    expect(await check()).toMatchObject({ code: 10, stdout: expect.stringMatching(/Obstacle:.*Describe/) });
     await right('--add --operation Describe');
     expect(await check()).toMatchObject({ code: 0 });
 
