@@ -124,11 +124,11 @@ function KafkaNotice(): JSX.Element | null {
   const kind = tick.value?.followsKafkaAs;
   if (kind === undefined) return null;
   return (
-    <p class="notice">
-      <b>Kafka's own controllers lead this cluster.</b> This {kind === 'shadow' ? 'shadow' : 'stand-in'} shows their
+    <aside class="notice" aria-label="Read-only">
+      <b>This cluster runs on Kafka's controllers.</b> This {kind === 'shadow' ? 'shadow' : 'stand-in'} shows their
       metadata, and nothing can be changed here. It does not see heartbeats, flush times, past elections or who changed
       what.
-    </p>
+    </aside>
   );
 }
 

@@ -20,7 +20,7 @@ export const LOGGED_OUT: Headline = {
 };
 
 /** The beginning of a message that the headline already says. */
-const NO_LEADER = /^no leader \(.*?\): (?=\d+ of the )/;
+const NO_LEADER = /^no leader (\(.*?\): (?=\d+ of the )|of Kafka's controllers answers: )/;
 
 /**
  * The last tick and the counts are newer than the verdict, so they win: a lost leader or a fenced broker shows at once.
@@ -55,10 +55,10 @@ function withoutLeader({ verdict }: Overview, { epoch, followsKafkaAs }: Tick): 
   const noLeader = verdict?.problems.find(({ code }) => code === 'no-leader');
   if (followsKafkaAs !== undefined) {
     const reasons = [
-      ...(noLeader === undefined ? [] : [sentence(noLeader.message)]),
+      ...(noLeader === undefined ? [] : [sentence(noLeader.message.replace(NO_LEADER, ''))]),
       'This page shows the last known metadata.',
     ];
-    return { severity: 'ill', text: "No leader of Kafka's controllers is heard.", reasons };
+    return { severity: 'ill', text: "No leader of Kafka's controllers answers.", reasons };
   }
   const election = `There is no leader in epoch ${epoch} yet. Until there is one, nothing can be changed, and brokers keep running with the metadata that they have.`;
   return {

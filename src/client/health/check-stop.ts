@@ -15,6 +15,8 @@ export interface StopCheckPorts {
   readonly admin: Pick<HealthAdmin, 'execute' | 'describeQuorum'>;
   /** Asks these Kafka brokers for their min.insync.replicas. */
   requestMinimums(brokers: readonly BrokerDescription[]): Promise<readonly BrokerMinimum[]>;
+  /** Whether a Kafka broker responds at its own listeners. Called only while Kafka's controllers lead. */
+  isBrokerServing(broker: BrokerDescription): Promise<boolean>;
   pause(ms: number): Promise<void>;
 }
 
@@ -36,12 +38,14 @@ export async function checkStop(
   const staying = known.filter(
     (broker) => !nodeIds.includes(broker.brokerId) && !broker.fenced && !isSilent(broker, quorum),
   );
-  const toAsk = stopsBroker ? staying.filter((broker) => brokerKindOf(broker) === 'kafka') : [];
+  const ledByKafka = quorum.ledByKafka === true;
+  const kafkaBrokers = stopsBroker ? staying.filter((broker) => brokerKindOf(broker) === 'kafka') : [];
+  const toAsk = ledByKafka ? await servingOf(ports, kafkaBrokers) : kafkaBrokers;
   const minimums = givenMinimum === undefined ? await ports.requestMinimums(toAsk) : [];
   const { remainingVoterIds, last } = await remainingVoters(ports, quorum, nodeIds);
   // A broker may have fallen silent while the requests above waited.
   const silent = (await describeBrokers(admin))
-    .filter((broker) => isSilent(broker, last))
+    .filter((broker) => isSilent(broker, last) || (ledByKafka && !broker.fenced && !toAsk.some(({ brokerId }) => brokerId === broker.brokerId)))
     .map(({ brokerId }) => brokerId);
   const silentBrokerIds = silent.filter((id) => stopsBroker && !nodeIds.includes(id));
   const impact = await admin.execute({
@@ -53,8 +57,13 @@ export async function checkStop(
     ),
   });
   const voterIds = quorum.voters.map(({ id }) => id);
-  const ledByKafka = quorum.ledByKafka === true;
   return evaluateStop({ nodeIds, voterIds, remainingVoterIds, silentBrokerIds, minimums, impact, ledByKafka });
+}
+
+/** A fetch under a broker's id may come from its stand-in, or from its next process, while the broker itself is gone. */
+async function servingOf(ports: StopCheckPorts, brokers: readonly BrokerDescription[]): Promise<readonly BrokerDescription[]> {
+  const responses = await Promise.all(brokers.map((broker) => ports.isBrokerServing(broker)));
+  return brokers.filter((_, index) => responses[index]);
 }
 
 async function describeBrokers(admin: StopCheckPorts['admin']): Promise<readonly BrokerDescription[]> {

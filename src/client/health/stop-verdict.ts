@@ -15,7 +15,7 @@ export interface StopFindings {
   readonly silentBrokerIds: readonly number[];
   readonly minimums: readonly BrokerMinimum[];
   readonly impact: DescribeStopImpactReply;
-  /** Then a broker is silent if its fetches of the metadata are overdue. */
+  /** Then a broker is silent if its fetches of the metadata are overdue, or it does not respond. */
   readonly ledByKafka?: boolean;
 }
 
@@ -95,7 +95,7 @@ function unknownMinimums(minimums: readonly BrokerMinimum[]): readonly StopProbl
 }
 
 function remarksOn({ silentBrokerIds, impact, ledByKafka }: StopFindings): readonly string[] {
-  const sign = ledByKafka ? "has not fetched from Kafka's leader lately" : 'has missed its heartbeats';
+  const sign = ledByKafka ? 'does not fetch the metadata, or does not respond from here' : 'has missed its heartbeats';
   const remarks = silentBrokerIds.map((id) => `broker ${id} ${sign}, so it counts as stopped`);
   const listed = impact.topics.reduce((sum, { offline, underMinIsr }) => sum + offline.count + underMinIsr.count, 0);
   const unlisted = impact.offlinePartitions + impact.underMinIsrPartitions - listed;

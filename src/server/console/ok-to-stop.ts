@@ -8,6 +8,7 @@ import type { BrokerDescription } from '../../schema/commands/commands.ts';
 import { findMinimums } from '../brokers/min-insync-replicas.ts';
 import type { HttpRequest, HttpResponse, Route } from '../http/http-route.ts';
 import { json } from '../http/json-response.ts';
+import { isBrokerServing } from '../join/status/broker-probe.ts';
 import type { StopCheck } from './api.ts';
 import { withCommandLine } from './command-line.ts';
 import type { ConsoleReader } from './console-client.ts';
@@ -53,5 +54,5 @@ function check(
 ): Promise<StopVerdict> {
   const requestMinimums = (brokers: readonly BrokerDescription[]): Promise<readonly BrokerMinimum[]> =>
     findMinimums(client, brokers, async (resource) => (await kafka.configs(resource, request)) ?? []);
-  return checkStop({ admin: client, requestMinimums, pause }, nodeIds, givenMinimum);
+  return checkStop({ admin: client, requestMinimums, isBrokerServing, pause }, nodeIds, givenMinimum);
 }

@@ -25,7 +25,7 @@ const SHORT_LOG = [
 ];
 const PAGES = [
   ...['', 'quorum', 'quorum?view=features', 'brokers', 'brokers/1', 'brokers/2?view=settings', 'topics'],
-  ...['topics/orders', 'topics/orders/0', 'groups', 'access', 'access?view=acls', 'log'],
+  ...['topics/orders', 'topics/orders/0', 'groups', 'access', 'access?view=acls', 'topics?view=jobs', 'move', 'log'],
 ];
 
 interface RunningShadow {
@@ -43,6 +43,10 @@ async function startShadow(args: readonly string[]): Promise<RunningShadow> {
   await program.prints(/Can move: +yes/);
   const quorate = (line: string): Promise<Outcome> => run([...line.split(' '), '--bootstrap-server', listen]);
   return { program, admin, url: `http://${http}`, quorate };
+}
+
+function runTool(cluster: MovingCluster, name: string, line: string): Promise<string> {
+  return cluster.tool(name, '--bootstrap-server', cluster.brokers, ...line.split(' '));
 }
 
 /** The offsets in the names of a node's metadata files, with the files, in ascending order. */
@@ -73,52 +77,58 @@ async function visitConsole({ url }: RunningShadow, name: string, paths: readonl
     const page = await (await browser.context(1280)).newPage();
     for (const path of paths) {
       await page.goto(`${url}/${path}`);
-      await page.getByText("Kafka's own controllers lead this cluster.").waitFor();
+      await page.getByText("This cluster runs on Kafka's controllers.").waitFor();
       await page.locator('.verdict.well, .verdict.ill').waitFor();
       await page.locator('main :is(table, dl, .lead, p)').first().waitFor();
       await page.getByText('Checking…').waitFor({ state: 'detached' });
       await takePicture(page, `shadow-${name}-${path.replace(/\W+/g, '-') || 'overview'}`);
-      expect(await page.locator('dialog').count(), path).toBe(0);
-      expect(await violations(page), path).toEqual([]);
+      expect.soft(await page.locator('dialog').count(), path).toBe(0);
+      expect.soft(await violations(page), path).toEqual([]);
     }
-    expect(browser.errors).toEqual([]);
+    expect.soft(browser.errors).toEqual([]);
   } finally {
     await browser.close();
   }
 }
 
 describe.skipIf(kafkaProblem() !== null)('a shadow', MOVE_TIMEOUT, () => {
-  test.each(SHAPES)('has the metadata of Kafka $version, with two rights', async ({ version, quorum, tools }) => {
-    const { cluster, applications } = await startForMove({ version, quorum, isSecured: true, lines: SHORT_LOG });
-    const tool = (name: string, line: string): Promise<string> =>
-      cluster.tool(name, '--bootstrap-server', cluster.brokers, ...line.split(' '));
-    const configs = (line: string): Promise<string> => tool(`${tools}.ConfigCommand`, `--alter ${line}`);
-    const topics = (line: string): Promise<string> => tool('org.apache.kafka.tools.TopicCommand', line);
+  test.each(SHAPES)('needs two rights in Kafka $version', async ({ version, quorum, tools }) => {
+    const cluster = await MovingCluster.start({ version, quorum, voters: 1, isSecured: true });
+    onTestFinished(() => cluster.destroy());
     const right = (line: string): Promise<string> =>
-      tool(`${tools}.AclCommand`, `--force --cluster --allow-principal User:reader ${line}`);
+      runTool(cluster, `${tools}.AclCommand`, `--force --cluster --allow-principal User:reader ${line}`);
+    const check = (): Promise<Outcome> => run(['shadow', '--check', ...cluster.atControllers('reader')]);
+    await right('--add --operation Describe');
+    expect(await check()).toMatchObject({ code: 10, stdout: expect.stringMatching(/needs the right CLUSTER_ACTION/) });
+    await Promise.all([right('--remove --operation Describe'), right('--add --operation ClusterAction')]);
+    expect(await check()).toMatchObject({ code: 10, stdout: expect.stringMatching(/the operation Describe/) });
+    await right('--add --operation Describe');
+    const shadow = await startShadow(cluster.atControllers('reader'));
+    expect(await shadow.quorate('cluster health')).toMatchObject({ code: 0 });
+  });
+
+  test.each(SHAPES)('has the metadata of Kafka $version', async ({ version, quorum, tools }) => {
+    const { cluster, applications } = await startForMove({ version, quorum, isSecured: true, lines: SHORT_LOG });
+    const configs = (line: string): Promise<string> => runTool(cluster, `${tools}.ConfigCommand`, `--alter ${line}`);
+    const topics = (line: string): Promise<string> => runTool(cluster, 'org.apache.kafka.tools.TopicCommand', line);
+    const rights = '--cluster --allow-principal User:reader --operation ClusterAction --operation Describe';
+    await Promise.all([
+      runTool(cluster, `${tools}.AclCommand`, `--add ${rights}`),
+      topics('--create --topic gone --partitions 2'),
+      topics('--create --topic grown --config retention.ms=7200000 --config cleanup.policy=compact'),
+      configs('--user alice --add-config SCRAM-SHA-256=[password=alice-secret]'),
+    ]);
     const asReader = [...cluster.atControllers('reader'), '--cluster-id', CLUSTER_ID];
-    const check = (): Promise<Outcome> => run(['shadow', '--check', ...asReader]);
-
-    await right('--add --operation Describe');
-    expect(await check()).toMatchObject({ code: 10, stdout: expect.stringMatching(/Obstacle:.*CLUSTER_ACTION/) });
-    await right('--remove --operation Describe');
-    await right('--add --operation ClusterAction');
-    expect(await check()).toMatchObject({ code: 10, stdout: expect.stringMatching(/Obstacle:.*Describe/) });
-    await right('--add --operation Describe');
-    expect(await check()).toMatchObject({ code: 0 });
-
-    const [steady, paused] = [await startShadow(asReader), await startShadow(asReader)];
-    const pausedAt = (await paused.admin.describeCluster()).logEndOffset;
+    const [steady, paused] = await Promise.all([startShadow(asReader), startShadow(asReader)]);
     paused.program.signal('SIGSTOP');
-    await topics('--create --topic gone --partitions 2');
-    await topics('--create --topic grown --config retention.ms=7200000 --config cleanup.policy=compact');
-    await topics('--delete --topic gone');
-    await topics('--alter --topic grown --partitions 4');
-    await configs('--topic grown --delete-config retention.ms');
-    await configs('--topic orders --add-config min.insync.replicas=2');
-    await configs('--broker 2 --add-config log.cleaner.threads=2');
-    await configs('--user alice --add-config SCRAM-SHA-256=[password=alice-secret]');
-    await configs('--user alice --add-config producer_byte_rate=1024,request_percentage=12.5');
+    const pausedAt = (await steady.admin.describeQuorum()).highWatermark ?? 0;
+    await Promise.all([
+      topics('--delete --topic gone'),
+      topics('--alter --topic grown --partitions 4'),
+      configs('--topic grown --delete-config retention.ms'),
+      configs('--broker 2 --add-config log.cleaner.backoff.ms=20000'),
+      configs('--user alice --add-config producer_byte_rate=1024,request_percentage=12.5'),
+    ]);
 
     const leaderId = await applications.untilBalanced();
     const [otherId = 0] = cluster.voterIds.filter((id) => id !== leaderId);

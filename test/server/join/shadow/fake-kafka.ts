@@ -6,12 +6,16 @@ import type { Address } from '../../../../src/config/address.ts';
 import type { ApiName, ResponseBody } from '../../../../src/net/kafka/wire/apis.ts';
 import type { ReplayedLog } from '../../../../src/server/join/follower/kafka-replayer.ts';
 import type { FollowedQuorum, FollowerStatus, KafkaLink } from '../../../../src/server/join/follower/ports.ts';
-import { createTopics, startKafkaBroker, topic } from '../../../controller/requests.ts';
+import { createTopics, named, startBroker, topic } from '../../../controller/requests.ts';
 import { activeWorld, CLUSTER_ID } from '../../../controller/world.ts';
 
 const VOTERS = [1, 2, 3].map((id) => ({ id, address: { host: `kafka${id}.invalid`, port: 9093 } }));
 const BROKER_IDS = [101, 102, 103];
 const EPOCH = epoch(7);
+const FEATURES = [
+  { name: 'metadata.version', minVersion: 7, maxVersion: 30 },
+  { name: 'kraft.version', minVersion: 0, maxVersion: 1 },
+];
 
 export class FakeKafka implements FollowedQuorum, KafkaLink {
   readonly world = activeWorld();
@@ -25,8 +29,13 @@ export class FakeKafka implements FollowedQuorum, KafkaLink {
   readonly silentIds = new Set<number>();
   readonly requests: ApiName[] = [];
 
-  constructor() {
-    for (const id of BROKER_IDS) startKafkaBroker(this.world, id);
+  /** `brokerPorts`: where the brokers listen on loopback, for tests that ask them. */
+  constructor(brokerPorts: readonly number[] = []) {
+    for (const [index, id] of BROKER_IDS.entries()) {
+      const port = brokerPorts[index] ?? index + 1;
+      const listeners = [{ name: 'BROKER', host: '127.0.0.1', port, securityProtocol: 'PLAINTEXT' } as const];
+      startBroker(this.world, id, { brokerKind: 'kafka', logDirs: [named(`directory ${id}`)], features: FEATURES, listeners });
+    }
     const configs = [{ name: 'min.insync.replicas', value: '2' }];
     createTopics(this.world, [topic('orders', { partitions: 3, replicationFactor: 3, configs })]);
   }

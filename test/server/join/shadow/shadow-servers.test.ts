@@ -1,8 +1,11 @@
+import { once } from 'node:events';
 import { rmSync } from 'node:fs';
+import { createServer, type Server } from 'node:net';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { ERROR_NUMBERS } from '../../../../src/base/error.ts';
 import { AdminClient } from '../../../../src/client/admin-client.ts';
 import { ChannelTls } from '../../../../src/net/channel/channel-tls.ts';
+import { decodeRequest, encodeResponse } from '../../../../src/net/kafka/wire/frames.ts';
 import { PeerTransport } from '../../../../src/net/peer/peer-transport.ts';
 import type { Overview, Quorum } from '../../../../src/server/console/api.ts';
 import { startController } from '../../../../src/server/node/start-controller.ts';
@@ -19,6 +22,21 @@ function clientOf(...bootstrap: readonly string[]): AdminClient {
   const admin = AdminClient.connect({ bootstrap, retryBackoffMs: 1 });
   onTestFinished(() => admin.close());
   return admin;
+}
+
+/** It answers ApiVersions. */
+async function brokerAt(port: number): Promise<Server> {
+  const server = createServer((socket) => {
+    socket.on('error', () => socket.destroy());
+    socket.on('data', (bytes: Buffer) => {
+      const { apiVersion, correlationId } = decodeRequest(bytes.subarray(4));
+      const frame = encodeResponse('ApiVersions', apiVersion, correlationId, { errorCode: 0, apiKeys: [] });
+      socket.write(Buffer.concat([Buffer.of(0, 0, 0, frame.length), frame]));
+    });
+  });
+  await once(server.listen(port, '127.0.0.1'), 'listening');
+  onTestFinished(() => void server.close());
+  return server;
 }
 
 async function textAt(url: string): Promise<string> {
@@ -51,8 +69,10 @@ Brokers:    3 registered, 0 fenced
     expect(new Set(kafka.requests)).toEqual(new Set(['DescribeQuorum']));
   });
 
-  test('counts a voter or a broker that no longer fetches as stopped', async () => {
-    const kafka = new FakeKafka();
+  test('counts a voter or a broker as stopped if it no longer fetches or responds', async () => {
+    const ports = await freePorts(3);
+    const brokers = await Promise.all(ports.map(brokerAt));
+    const kafka = new FakeKafka(ports);
     const { address, url } = await servedShadow(kafka);
     const okToStop = (id: number) => quorate(address, `cluster ok-to-stop --id ${id} --min-insync-replicas 1`);
     expect((await okToStop(2)).exitCode).toBe(0);
@@ -61,7 +81,11 @@ Brokers:    3 registered, 0 fenced
     expect((await okToStop(2)).out).toContain('1 of 3 voters would be left');
     const { out } = await okToStop(101);
     expect(out).toContain('3 partitions would refuse writes');
-    expect(out).toContain("broker 102 has not fetched from Kafka's leader lately");
+    expect(out).toContain("broker 102 does not fetch the metadata");
+    kafka.silentIds.delete(102);
+    expect((await okToStop(101)).exitCode).toBe(0);
+    brokers[2]?.close();
+    expect((await okToStop(101)).out).toMatch(/OK to stop: +no[\s\S]*broker 103/);
     expect((await getJson(`${url}/api/ok-to-stop?id=2`)).status).toBe(503);
     expect((await getJson(`${url}/api/ok-to-stop?id=3`)).status).toBe(200);
     expect((await getJson(`${url}/api/ok-to-stop`)).status).toBe(400);
