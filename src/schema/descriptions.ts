@@ -95,8 +95,8 @@ export interface NodeStatus {
   /** It can neither write nor vote until there is free space. */
   readonly diskIsFull?: true;
   /**
-   * It is a shadow or a stand-in, and no member of a quorum of Quorate's. Epoch, leader and offsets are those of Kafka's
-   * controllers.
+   * It is a shadow or a stand-in, and no member of a quorum of Quorate's. Epoch, leader and offsets are those of
+   * Kafka's controllers.
    */
   readonly followsKafka?: true;
 }
@@ -230,7 +230,7 @@ export interface QuorumDescription {
    * Controllers have different states, which must never happen; null: they agree, as far as they have been compared.
    */
   readonly stateAlarm: StateAlarm | null;
-  /** This is a quorum of Kafka's controllers, as a shadow or a stand-in reports it. Its observers include the brokers. */
+  /** A shadow or a stand-in reports this quorum of Kafka's controllers. Its observers include the brokers. */
   readonly ledByKafka?: true;
 }
 

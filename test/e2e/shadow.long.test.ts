@@ -8,7 +8,14 @@ import { expect, onTestFinished, test } from 'vitest';
 import { APIS } from '../../src/net/kafka/wire/apis.ts';
 import { decodeRequest, encodeResponse, type Request } from '../../src/net/kafka/wire/frames.ts';
 import { recordWriter } from '../../src/net/kafka/wire/records.ts';
-import { batch, bytesOf, CLUSTER_ID, fetchResponse, type RecordValue, uuidOf } from '../net/kafka/follower/kafka-messages.ts';
+import {
+  batch,
+  bytesOf,
+  CLUSTER_ID,
+  fetchResponse,
+  type RecordValue,
+  uuidOf,
+} from '../net/kafka/follower/kafka-messages.ts';
 import { freePorts } from './cluster.ts';
 import { Program, run } from './program.ts';
 
@@ -76,7 +83,11 @@ class MadeUpController {
     if (request.api === 'DescribeCluster')
       return encodeResponse('DescribeCluster', version, id, { errorCode: 0, clusterId: CLUSTER_ID, brokers: [] });
     const served = [APIS.Fetch, APIS.DescribeQuorum, APIS.DescribeCluster];
-    const apiKeys = served.map(({ key, versions }) => ({ apiKey: key, minVersion: versions[0], maxVersion: versions[1] }));
+    const apiKeys = served.map(({ key, versions }) => ({
+      apiKey: key,
+      minVersion: versions[0],
+      maxVersion: versions[1],
+    }));
     const registration = { apiKey: CONTROLLER_REGISTRATION, minVersion: 0, maxVersion: 0 };
     return encodeResponse('ApiVersions', version, id, { errorCode: 0, apiKeys: [...apiKeys, registration] });
   }

@@ -40,7 +40,8 @@ async function okToStop({ io, print, exitWith }: CliContext, options: OptionsOf<
         {
           admin,
           requestMinimums: (brokers) => requestMinimums(io, admin, options, brokers),
-          isBrokerServing: async (broker) => (await import('../../server/join/status/broker-probe.ts')).isBrokerServing(broker),
+          isBrokerServing: async (broker) =>
+            (await import('../../server/join/status/broker-probe.ts')).isBrokerServing(broker),
           pause: (ms) => io.pause(ms),
         },
         options.id,

@@ -43,9 +43,11 @@ export async function checkStop(
   const toAsk = ledByKafka ? await servingOf(ports, kafkaBrokers) : kafkaBrokers;
   const minimums = givenMinimum === undefined ? await ports.requestMinimums(toAsk) : [];
   const { remainingVoterIds, last } = await remainingVoters(ports, quorum, nodeIds);
+  const isUnconfirmed = ({ brokerId, fenced }: BrokerDescription): boolean =>
+    ledByKafka && !fenced && !toAsk.some((asked) => asked.brokerId === brokerId);
   // A broker may have fallen silent while the requests above waited.
   const silent = (await describeBrokers(admin))
-    .filter((broker) => isSilent(broker, last) || (ledByKafka && !broker.fenced && !toAsk.some(({ brokerId }) => brokerId === broker.brokerId)))
+    .filter((broker) => isSilent(broker, last) || isUnconfirmed(broker))
     .map(({ brokerId }) => brokerId);
   const silentBrokerIds = silent.filter((id) => stopsBroker && !nodeIds.includes(id));
   const impact = await admin.execute({
@@ -60,8 +62,11 @@ export async function checkStop(
   return evaluateStop({ nodeIds, voterIds, remainingVoterIds, silentBrokerIds, minimums, impact, ledByKafka });
 }
 
-/** A fetch under a broker's id may come from its stand-in, or from its next process, while the broker itself is gone. */
-async function servingOf(ports: StopCheckPorts, brokers: readonly BrokerDescription[]): Promise<readonly BrokerDescription[]> {
+/** A fetch under a broker's id may come from a stand-in or from its next process, while the broker is gone. */
+async function servingOf(
+  ports: StopCheckPorts,
+  brokers: readonly BrokerDescription[],
+): Promise<readonly BrokerDescription[]> {
   const responses = await Promise.all(brokers.map((broker) => ports.isBrokerServing(broker)));
   return brokers.filter((_, index) => responses[index]);
 }

@@ -60,7 +60,7 @@ export interface GrpcServerOptions {
   /** The duration of disk flushes; see {@link ControllerDescription}. */
   readonly flushP99Ms: () => number | null;
   readonly brokersWithNewerMetadata: () => readonly number[];
-  /** Receives the raft requests of other controllers: the transport's `incoming`. It refuses them until it is attached. */
+  /** Receives the raft requests of other controllers: the transport's `incoming`. */
   readonly raft: RaftStreams;
   readonly limits?: Partial<GrpcLimits>;
   /** Checks the rights of clients; null: clients need not authenticate, and may do everything. */

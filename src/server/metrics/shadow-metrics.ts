@@ -72,7 +72,7 @@ const OF_CLUSTER_FOR_STRIMZI: MetricTable<ShadowScrape> = selected(STRIMZI_METRI
   'kafka_server_metadataloader_currentcontrollerid',
 ]);
 
-/** Until the metadata is loaded, the counts are absent: zero offline partitions would be good news that is not known. */
+/** Until the metadata is loaded, the counts are absent: it is not known that no partition is offline. */
 export function shadowMetrics(hasMetadata: boolean, forStrimzi: boolean): MetricTable<ShadowScrape> {
   return { ...OF_NODE, ...(hasMetadata && OF_CLUSTER), ...(hasMetadata && forStrimzi && OF_CLUSTER_FOR_STRIMZI) };
 }

@@ -1,4 +1,4 @@
-/** The metadata of a cluster as sorted lines, from Kafka's metadata shell and from Quorate's queries, to compare them. */
+/** The metadata of a cluster as sorted lines, from Kafka's metadata shell and from Quorate's queries. */
 import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';
 import { must } from '../../../src/base/assert.ts';
@@ -11,7 +11,15 @@ const PARTITION = [
   ...(['replicas', 'directories', 'isr', 'removingReplicas', 'addingReplicas', 'elr', 'lastKnownElr'] as const),
   ...(['leader', 'leaderRecoveryState', 'leaderEpoch', 'partitionEpoch'] as const),
 ];
-const ACL = ['resourceType', 'resourceName', 'patternType', 'principal', 'host', 'operation', 'permissionType'] as const;
+const ACL = [
+  'resourceType',
+  'resourceName',
+  'patternType',
+  'principal',
+  'host',
+  'operation',
+  'permissionType',
+] as const;
 const BROKER = ['epoch', 'incarnationId', 'host', 'port', 'fenced', 'inControlledShutdown', 'directories'] as const;
 /** Quorate keeps an ISR as a set. */
 const SETS: readonly string[] = ['isr', 'elr', 'lastKnownElr'];
@@ -33,7 +41,10 @@ export async function factsOfShell(version: string, snapshot: string): Promise<r
 
 function factsAt([table = '', first = '', second = '', third = '']: readonly string[], text: string): string[] {
   const field = (name: string): unknown => {
-    const [, list, single] = must(new RegExp(`\\b${name}=(?:\\[([^\\]]*)\\]|'?([^,')\\]]*))`).exec(text), `${name} in ${text}`);
+    const [, list, single] = must(
+      new RegExp(`\\b${name}=(?:\\[([^\\]]*)\\]|'?([^,')\\]]*))`).exec(text),
+      `${name} in ${text}`,
+    );
     return single ?? list?.split(', ').filter(Boolean);
   };
   if (table === 'topics' && first === 'byName' && third === 'id') return [`topic ${second} ${text}`];
@@ -57,7 +68,14 @@ export async function factsOfQuorate(admin: AdminClient): Promise<readonly strin
       facts.push(`partition ${name} ${each.partition} ${fields(PARTITION, (field) => each[field])}`);
   }
   for (const broker of (await admin.describeBrokers()).brokers.map(succeeded)) {
-    const shown = { host: '', port: 0, ...broker.listeners[0], ...broker, epoch: broker.brokerEpoch, directories: broker.logDirs };
+    const shown = {
+      host: '',
+      port: 0,
+      ...broker.listeners[0],
+      ...broker,
+      epoch: broker.brokerEpoch,
+      directories: broker.logDirs,
+    };
     facts.push(`broker ${broker.brokerId} ${fields(BROKER, (field) => shown[field])}`);
   }
   const every = { resourceType: null, resourceName: null, patternType: null, principal: null, host: null };
@@ -79,7 +97,10 @@ export async function factsOfQuorate(admin: AdminClient): Promise<readonly strin
 
 async function configFacts(admin: AdminClient): Promise<readonly string[]> {
   const { resources } = await admin.execute({ kind: 'ListConfigResources', types: ['TOPIC', 'BROKER'] });
-  const all = [{ resourceType: 'BROKER', resourceName: '' } as const, ...resources.filter(({ resourceName }) => resourceName !== '')];
+  const all = [
+    { resourceType: 'BROKER', resourceName: '' } as const,
+    ...resources.filter(({ resourceName }) => resourceName !== ''),
+  ];
   const described = await admin.describeConfigs(all.map((resource) => ({ ...resource, names: null })));
   return described.resources.flatMap(({ resourceType, resourceName, result }) => {
     const ownSource = resourceName === '' ? 'DYNAMIC_DEFAULT_BROKER_CONFIG' : `DYNAMIC_${resourceType}_CONFIG`;

@@ -57,7 +57,11 @@ function filesOf(cluster: MovingCluster, id: number, ending: string): readonly (
 }
 
 /** What Kafka's shell shows for a snapshot that is taken from now on. */
-async function nextSnapshot(cluster: MovingCluster, version: string, { admin }: RunningShadow): Promise<readonly string[]> {
+async function nextSnapshot(
+  cluster: MovingCluster,
+  version: string,
+  { admin }: RunningShadow,
+): Promise<readonly string[]> {
   const { highWatermark, leaderId } = await admin.describeQuorum();
   const newest = () => must(filesOf(cluster, leaderId, '.checkpoint').at(-1), 'a snapshot');
   await until(() => newest()[0] >= (highWatermark ?? Number.POSITIVE_INFINITY), 'a new snapshot');

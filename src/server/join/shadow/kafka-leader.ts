@@ -1,6 +1,6 @@
 /**
- * Asks Kafka's leader to describe its quorum. The response also shows that it still leads: a leader that is cut off goes
- * on answering for some seconds, while Quorate may have taken over, so a majority must have fetched from it lately.
+ * Asks Kafka's leader to describe its quorum. The response also shows that it still leads: a leader that is cut off
+ * goes on answering for some seconds, while Quorate may have taken over, so a majority must have fetched lately.
  */
 import { ERROR_NUMBERS, errorCodeOf, type Failure, failure, isFailure } from '../../../base/error.ts';
 import { epoch, offset } from '../../../base/ids.ts';

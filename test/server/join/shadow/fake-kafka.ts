@@ -34,7 +34,12 @@ export class FakeKafka implements FollowedQuorum, KafkaLink {
     for (const [index, id] of BROKER_IDS.entries()) {
       const port = brokerPorts[index] ?? index + 1;
       const listeners = [{ name: 'BROKER', host: '127.0.0.1', port, securityProtocol: 'PLAINTEXT' } as const];
-      startBroker(this.world, id, { brokerKind: 'kafka', logDirs: [named(`directory ${id}`)], features: FEATURES, listeners });
+      startBroker(this.world, id, {
+        brokerKind: 'kafka',
+        logDirs: [named(`directory ${id}`)],
+        features: FEATURES,
+        listeners,
+      });
     }
     const configs = [{ name: 'min.insync.replicas', value: '2' }];
     createTopics(this.world, [topic('orders', { partitions: 3, replicationFactor: 3, configs })]);

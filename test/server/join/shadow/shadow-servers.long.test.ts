@@ -1,7 +1,7 @@
 import { once } from 'node:events';
 import { rmSync } from 'node:fs';
 import { createServer, type Server } from 'node:net';
-import { describe, expect, onTestFinished, test } from 'vitest';
+import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { ERROR_NUMBERS } from '../../../../src/base/error.ts';
 import { AdminClient } from '../../../../src/client/admin-client.ts';
 import { ChannelTls } from '../../../../src/net/channel/channel-tls.ts';
@@ -81,7 +81,7 @@ Brokers:    3 registered, 0 fenced
     expect((await okToStop(2)).out).toContain('1 of 3 voters would be left');
     const { out } = await okToStop(101);
     expect(out).toContain('3 partitions would refuse writes');
-    expect(out).toContain("broker 102 does not fetch the metadata");
+    expect(out).toContain('broker 102 does not fetch the metadata');
     kafka.silentIds.delete(102);
     expect((await okToStop(101)).exitCode).toBe(0);
     brokers[2]?.close();
@@ -119,8 +119,10 @@ Brokers:    3 registered, 0 fenced
   test('makes a long response in steps', async () => {
     const kafka = new FakeKafka();
     createTopics(kafka.world, [topic('large', { partitions: 10_000 })]);
+    const freeze = vi.spyOn(kafka.world.state, 'freeze');
     const { topics } = await clientOf((await servedShadow(kafka)).address).describeTopics([{ name: 'large' }]);
     expect(topics).toMatchObject([{ name: 'large', partitions: { length: 10_000 } }]);
+    expect(freeze).toHaveBeenCalledOnce();
   });
 
   test('is neither healthy nor ready while it hears no leader, and says so', async () => {
@@ -131,7 +133,7 @@ Brokers:    3 registered, 0 fenced
     const health = await quorate(address, 'cluster health');
     expect(health.exitCode).toBe(10);
     expect(health.out).toContain("no leader of Kafka's controllers answers");
-    await expect(clientOf(address).listTopics({ timeoutMs: 500 })).rejects.toThrow(/hears no leader.*nothing accepts/);
+    expect(await textAt(`${url}/api/acls`)).toMatch(/NOT_CONTROLLER.*hears no leader.*nothing accepts/);
     expect((await clientOf(address).listTopics({ consistency: 'local' })).readFrom?.msSinceLeader).toBe(60_000);
     expect((await getJson(`${url}/api/ok-to-stop?id=2`)).status).toBe(503);
     const quorum = await getJson<Quorum>(`${url}/api/quorum`);
@@ -145,8 +147,7 @@ Brokers:    3 registered, 0 fenced
   test('does not trust a leader from which no majority fetches', async () => {
     const kafka = new FakeKafka();
     kafka.silentIds.add(2).add(3);
-    const admin = clientOf((await servedShadow(kafka)).address);
-    await expect(admin.listTopics({ timeoutMs: 500 })).rejects.toThrow('it has no majority');
+    expect(await textAt(`${(await servedShadow(kafka)).url}/api/acls`)).toMatch(/NOT_CONTROLLER.*it has no majority/);
   });
 
   test('still answers reads without the right to describe the quorum, but promises nothing', async () => {
