@@ -45,7 +45,7 @@ export function isStandIn(layout: NodeLayout): boolean {
 
 /** Whether the node is a stand-in, or was interrupted on its way between Kafka and a stand-in. */
 export function hasStandInGuard(layout: NodeLayout): boolean {
-  return guardState(layout) === 'standingIn' && !hasQuorateController(layout);
+  return layout.files.isDirectory(layout.home) && guardState(layout) === 'standingIn' && !hasQuorateController(layout);
 }
 
 /** Whether the node was a stand-in, and Kafka can start on it again. The empty kept folder shows that. */
