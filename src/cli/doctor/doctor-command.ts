@@ -3,6 +3,7 @@
  * temporary file, and asks the other controllers. It changes nothing. Exit code 0, or 10 if there are problems.
  */
 
+import { caught, QuorateError } from '../../base/error.ts';
 import { orWhy } from '../../client/health/survey.ts';
 import type { NodeConfig } from '../../config/config.ts';
 import { quorateAddresses } from '../../config/listeners.ts';
@@ -27,7 +28,7 @@ import { askOtherVoters } from '../server/adopted-target.ts';
 import { readBrokerStatus } from '../server/broker-status.ts';
 import { adoptCommand } from '../server/kafka-guard.ts';
 import type { NodeLayout } from '../server/node-layout.ts';
-import { isStandIn, standInIdentity } from '../server/stand-in-files.ts';
+import { standInIdentity } from '../server/stand-in-files.ts';
 import { clusterIdIn } from './check-directories.ts';
 import { checkNode } from './check-node.ts';
 import { examineDirectory } from './doctor-directory.ts';
@@ -67,9 +68,7 @@ async function examine(io: CliIo, options: ConfigOptions): Promise<readonly Find
       ? await examineControllers(broker.controllers, timeoutMs)
       : [
           ...examineDirectory(controller, () => io.monotonicMs()),
-          ...(await (isStandIn(layoutOf(node, controller))
-            ? askKafkaVoters(io, controller, layoutOf(node, controller), timeoutMs)
-            : askPeers(io, options, controller, timeoutMs))),
+          ...(await examineOthers(io, options, controller, layoutOf(node, controller), timeoutMs)),
         ]),
     ...examineProcess(broker !== null),
   ];
@@ -87,6 +86,19 @@ function examineBroker(broker: NodeBroker): readonly Finding[] {
     if (status === null) return [];
     return [status.problem === null ? ok('broker', 'the broker is ready') : problem('broker', status.problem)];
   });
+}
+
+function examineOthers(
+  io: CliIo,
+  options: ConfigOptions,
+  config: NodeConfig,
+  layout: NodeLayout,
+  timeoutMs: number,
+): Promise<readonly Finding[]> {
+  // `checkNode` has reported a directory that cannot be read.
+  const standIn = caught(() => standInIdentity(layout));
+  if (standIn === null || standIn instanceof QuorateError) return askPeers(io, options, config, timeoutMs);
+  return askKafkaVoters(io, config, standIn.clusterId, timeoutMs);
 }
 
 async function askPeers(
@@ -112,10 +124,9 @@ async function askPeers(
 async function askKafkaVoters(
   io: CliIo,
   config: NodeConfig,
-  layout: NodeLayout,
+  clusterId: string,
   timeoutMs: number,
 ): Promise<readonly Finding[]> {
-  const clusterId = standInIdentity(layout)?.clusterId ?? '';
   const responses = await orWhy(() => askOtherVoters(io, config, { clusterId, voters: null }, timeoutMs));
   if (typeof responses === 'string') return [warning('peer', `the other voters were not asked: ${responses}`)];
   const findings = responses.flatMap((each) => {
