@@ -23,17 +23,22 @@ export class ProcessDied extends Error {
   override readonly name = 'ProcessDied';
 }
 
+/** What a port needs of a disk. */
+export interface PortedDisk extends Pick<SimDisk, 'begin' | 'durationOf' | 'read'> {
+  readonly names: Pick<SimDisk['names'], 'file' | 'list'>;
+}
+
 export class SimDiskPort implements Disk {
   readonly #timeline: Timeline;
   readonly #process: SimProcess;
-  readonly #disk: SimDisk;
+  readonly #disk: PortedDisk;
   readonly #lanes: Readonly<Record<DiskLane, Lane>> = {
     log: { queue: [], busy: false },
     state: { queue: [], busy: false },
     snapshot: { queue: [], busy: false },
   };
 
-  constructor(timeline: Timeline, process: SimProcess, disk: SimDisk) {
+  constructor(timeline: Timeline, process: SimProcess, disk: PortedDisk) {
     this.#timeline = timeline;
     this.#process = process;
     this.#disk = disk;
