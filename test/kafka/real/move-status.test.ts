@@ -1,0 +1,86 @@
+/** `quorate adopt --status` through a move of combined nodes, with SASL over TLS and logins that end after seconds. */
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { must } from '../../../src/base/assert.ts';
+import { kafkaProblem } from '../../../src/cli/storage/kafka-release.ts';
+import type { MoveStatus } from '../../../src/server/join/status/move-description.ts';
+import { run } from '../../e2e/program.ts';
+import { until } from '../../e2e/until.ts';
+import { MovingCluster, STEP_MS } from './moving-cluster.ts';
+import { RollingMove } from './rolling-move.ts';
+
+/** A dead broker stays unfenced for this long. */
+const SESSION_MS = 25_000;
+const LINES = [
+  'min.insync.replicas=2',
+  'listener.name.controller.plain.connections.max.reauth.ms=3000',
+  `broker.session.timeout.ms=${SESSION_MS}`,
+];
+
+describe.skipIf(kafkaProblem() !== null)('the status of a move with real Kafka', { timeout: 2 * STEP_MS }, () => {
+  let cluster: MovingCluster;
+  let move: RollingMove;
+
+  const status = async (file: string, ...args: readonly string[]): Promise<MoveStatus & { code: number | null }> => {
+    const { code, stdout, stderr } = await run(['adopt', '--status', file, '--json', ...args]);
+    if (stdout === '') throw new Error(stderr);
+    return { ...JSON.parse(stdout), code };
+  };
+  const changedFile = (change: (text: string) => string): string => {
+    const file = join(cluster.dir, 'changed.properties');
+    writeFileSync(file, change(readFileSync(cluster.file(1), 'utf8')));
+    return file;
+  };
+  const codes = ({ verdict }: MoveStatus): readonly string[] => verdict?.obstacles.map(({ code }) => code) ?? [];
+
+  beforeAll(async () => {
+    cluster = await MovingCluster.start({ quorum: 'dynamic', isSecured: true, lines: LINES });
+    move = new RollingMove(cluster);
+    const topic = ['--create', '--topic', 'orders', '--partitions', '3', '--replication-factor', '3'];
+    await cluster.tool('org.apache.kafka.tools.TopicCommand', '--bootstrap-server', cluster.brokers, ...topic);
+    await move.untilSettled();
+  }, 2 * STEP_MS);
+  afterAll(() => cluster?.destroy());
+
+  test('names a missing right, a wrong password and another cluster', async () => {
+    const asReader = await status(cluster.file(1), ...cluster.atControllers('reader').slice(2), '--wait');
+    expect([asReader.code, codes(asReader)]).toEqual([10, ['missing-right']]);
+    const guessed = await status(changedFile((text) => text.replaceAll('node-secret', 'guess')));
+    expect([guessed.code, guessed.nodes[0]?.problem]).toEqual([3, expect.stringContaining('the login failed')]);
+    const dir = join(cluster.dir, 'other');
+    mkdirSync(dir);
+    writeFileSync(join(dir, 'meta.properties'), 'version=1\nnode.id=1\ncluster.id=MkU3OEVBNTcwNTJENDM2Qk\n');
+    const other = await status(changedFile((text) => text.replace(cluster.logDir(1), dir)), '--wait');
+    expect([other.code, codes(other)]).toEqual([10, ['other-cluster']]);
+  });
+
+  test('works with the file of a node that has only a broker', async () => {
+    const file = changedFile((text) => text.replace('broker,controller', 'broker').replace(/,CONTROLLER:\/\/.*/, ''));
+    expect(await status(file)).toMatchObject({ code: 0, phase: 'not-started', verdict: { canMove: true } });
+  });
+
+  test('allows no other stop while a killed broker is not back, although it is not fenced', async () => {
+    const id = must((await status(cluster.file(1))).nextId, 'a node is next');
+    await cluster.stop(id, 'SIGKILL');
+    await move.adoptAndStart(id);
+    let found = await status(cluster.file(1));
+    await until(async () => {
+      found = await status(cluster.file(1));
+      return found.nodes[id - 1]?.isCaughtUp === true;
+    }, 'the stand-in to catch up');
+    expect(found.nodes[id - 1]).toMatchObject({ runs: 'stand-in', broker: 'silent' });
+    const others = found.nodes.filter((node) => node.id !== id);
+    expect(others.map(({ objections }) => objections[0]?.code)).toEqual(Array(2).fill('under-min-isr-partitions'));
+    expect(await move.untilSettled()).toContain('1 of 3 nodes exchanged');
+  });
+
+  test('leads through the rest of the move, and then says that it is done', async () => {
+    await move.exchange(must((await status(cluster.file(1))).nextId, 'a node is next'));
+    await move.untilSettled();
+    const last = await status(cluster.file(1));
+    expect(last.nodes.filter((node) => node.startsTakeOver)).toMatchObject([{ id: last.nextId, isLeader: true }]);
+    await move.exchange(must(last.nextId, 'a node is next'));
+    expect(await move.untilSettled()).toContain('The move is done');
+  });
+});
