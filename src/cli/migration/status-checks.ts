@@ -115,7 +115,10 @@ async function accessOf(options: StatusOptions, configured: ConfiguredNode): Pro
   if (configured.controller !== null) {
     const config = configured.controller;
     const credentials = await clientCredentials(options, config);
-    return { config, voters: knownVoters(config, null), bootstrapServers: config.bootstrapServers, credentials };
+    // The configuration leaves this node's own address out of its bootstrap servers.
+    const own = config.endpoints.filter(({ name }) => name === config.kafkaListenerName);
+    const bootstrapServers = [...own.map(({ host, port }) => ({ host, port })), ...config.bootstrapServers];
+    return { config, voters: knownVoters(config, null), bootstrapServers, credentials };
   }
   const { broker } = configured;
   const credentials =

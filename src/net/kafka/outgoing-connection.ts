@@ -2,7 +2,7 @@
  * One outgoing connection in Kafka's protocol: secured, logged in, and with the versions of the other side.
  *
  * 1. Every exchange settles: with its response, or when the connection ends.
- * 2. Responses come in the order of the requests. Anything else, or a response above the size limit, ends the connection.
+ * 2. Responses come in the order of the requests. Anything else, or one above the size limit, ends the connection.
  */
 import type { Socket } from 'node:net';
 import { QuorateError } from '../../base/error.ts';

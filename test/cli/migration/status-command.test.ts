@@ -4,6 +4,7 @@ import { problemOf } from '../../../src/cli/migration/status-command.ts';
 import { moveStatusLines } from '../../../src/cli/migration/status-text.ts';
 import { partitionChange } from '../../fixtures/records.ts';
 import { MadeUpMove } from '../../server/join/status/made-up-move.ts';
+import { run } from '../run-in-process.ts';
 
 describe('adopt --status', () => {
   it('says at each step of a move where it stands and what to do', async () => {
@@ -18,6 +19,19 @@ describe('adopt --status', () => {
     const file = new URL('golden/status.txt', import.meta.url);
     if (process.env.REWRITE === '1') writeFileSync(file, text);
     expect(text).toBe(readFileSync(file, 'utf8'));
+  });
+
+  it.each([
+    ['--status --back', 'cannot be used with'],
+    ['--status --rolling', 'cannot be used with'],
+    ['--status --dry-run', 'cannot be used with'],
+    ['--id 1', 'need --status'],
+    ['--rolling --wait 5', 'need --status'],
+    ['--status --id one', '--id'],
+    ['--status', 'cannot read the configuration'],
+  ])('rejects %s before it connects', async (options, message) => {
+    const { exitCode, err } = await run(['adopt', 'missing.properties', ...options.split(' ')]);
+    expect([exitCode, err]).toEqual([2, expect.stringContaining(message)]);
   });
 
   it('checks the named node, the next one, or with --wait alone the whole cluster', async () => {

@@ -11,10 +11,10 @@ import { MovingCluster, STEP_MS } from './moving-cluster.ts';
 import { RollingMove } from './rolling-move.ts';
 
 /** A dead broker stays unfenced for this long. */
-const SESSION_MS = 25_000;
+const SESSION_MS = 40_000;
 const LINES = [
   'min.insync.replicas=2',
-  'listener.name.controller.plain.connections.max.reauth.ms=3000',
+  'connections.max.reauth.ms=10000',
   `broker.session.timeout.ms=${SESSION_MS}`,
 ];
 
@@ -48,6 +48,7 @@ describe.skipIf(kafkaProblem() !== null)('the status of a move with real Kafka',
     expect([asReader.code, codes(asReader)]).toEqual([10, ['missing-right']]);
     const guessed = await status(changedFile((text) => text.replaceAll('node-secret', 'guess')));
     expect([guessed.code, guessed.nodes[0]?.problem]).toEqual([3, expect.stringContaining('the login failed')]);
+    expect(guessed.nodes.map(({ address }) => address).join()).toBe(cluster.controllers);
     const dir = join(cluster.dir, 'other');
     mkdirSync(dir);
     writeFileSync(join(dir, 'meta.properties'), 'version=1\nnode.id=1\ncluster.id=MkU3OEVBNTcwNTJENDM2Qk\n');

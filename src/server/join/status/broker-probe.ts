@@ -1,6 +1,6 @@
 /**
- * Asks whether a Kafka broker serves, without a login. A broker that was killed stays unfenced and in its ISRs until its
- * session ends, and its next process opens its ports only after it has registered again and is unfenced.
+ * Asks whether a Kafka broker serves, without a login. A broker that was killed stays unfenced and in its ISRs until
+ * its session ends, and its next process opens its ports only after it has registered again and is unfenced.
  */
 import { isIP } from 'node:net';
 import { connect } from 'node:tls';

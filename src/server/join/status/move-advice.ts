@@ -14,8 +14,11 @@ export function adviceFor(facts: Facts): readonly string[] {
     return ['No controller responds. Check that they run, and the addresses and the login.'];
   // The leader may be well, but cannot be read. The obstacle has the cure.
   const isUnread = facts.verdict?.obstacles.some(({ code }) => UNREAD.includes(code)) === true;
-  if (facts.leaderId === null) return isUnread ? [] : withoutLeader(facts);
-  return whileKafkaLeads(facts);
+  if (facts.leaderId !== null) return whileKafkaLeads(facts);
+  if (isUnread) return [];
+  const isGuessed = facts.nodes.some(({ id }) => id === null);
+  const guess = 'Only a leader names the voters, so this takes each bootstrap server for one of them.';
+  return [...(isGuessed ? [guess] : []), ...withoutLeader(facts)];
 }
 
 const UNREAD: readonly string[] = ['missing-right', 'other-cluster', 'unreadable-metadata'];

@@ -90,7 +90,9 @@ describe('whether a node may be stopped', () => {
 
   it('allows no stop if the leader changes during the check', async () => {
     const move = new MadeUpMove('KKK', 1);
-    move.onDescribe = (count) => void (move.epoch = count === 0 ? 5 : 6);
+    move.onDescribe = (count) => {
+      move.epoch = count === 0 ? 5 : 6;
+    };
     expect(stops(await move.inspect())).toEqual(Array(3).fill('no-leader'));
   });
 
