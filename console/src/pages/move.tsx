@@ -113,7 +113,11 @@ function columnsOf({ nodes, nextId }: Move): readonly Column<NodeStatus>[] {
     numbers('Behind', ({ lag }) => lag, { none: '' }),
     ...(nodes.some((node) => node.broker !== null) ? [broker] : []),
     { head: 'Address', look: 'address minor', cell: ({ address }) => address },
-    { head: 'May be stopped', isLabelled: true, cell: (node) => <StopVerdict node={node} isNext={node.id === nextId} /> },
+    {
+      head: 'May be stopped',
+      isLabelled: true,
+      cell: (node) => <StopVerdict node={node} isNext={node.id === nextId} />,
+    },
   ];
 }
 

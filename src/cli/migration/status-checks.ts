@@ -1,5 +1,5 @@
 /** Connects `quorate adopt --status` to the cluster. It follows Kafka's log by itself, as long as it runs. */
-import { type Failure, failure, QuorateError } from '../../base/error.ts';
+import { caught, type Failure, failure, QuorateError } from '../../base/error.ts';
 import { ClientSecurity } from '../../client/client-tls.ts';
 import type { Address } from '../../config/address.ts';
 import type { NodeConfig } from '../../config/config.ts';
@@ -21,9 +21,11 @@ import { requestMinimums } from '../connection/broker-queries.ts';
 import { withConnection } from '../connection/cluster-access.ts';
 import { clientCredentials } from '../connection/tls-options.ts';
 import { LocalFiles } from '../server/file-tree.ts';
+import { localLayout } from '../server/node-layout.ts';
 import { loadKafkaIdentity } from '../storage/kafka-identity.ts';
 import { defaultNode } from './shadow-config.ts';
 import type { StatusOptions } from './status-command.ts';
+import { storedVoters } from './stored-voters.ts';
 
 /** Longer than an election takes. */
 const LEADER_TIMEOUT_MS = 3_000;
@@ -67,11 +69,14 @@ export async function withMoveChecks<T>(
     listenerName: config.kafkaListenerName,
   });
   const view = new CommandView(follower, config, 'shadow');
+  let stored: readonly KafkaVoter[] | undefined;
   const check = (): Promise<MoveStatus> => {
-    const known = follower.status().voters;
+    const followed = follower.status().voters;
+    const known = followed.length > 0 ? followed : (stored ?? []);
     return inspectMove({
       link,
       known: known.length > 0 ? known : bootstrapServers.map((address) => ({ id: null, address })),
+      storedVoters: () => (stored ??= votersInFiles(io, configured)),
       listenerName: config.kafkaListenerName,
       kafka: async () => {
         await untilRead(io, follower, () => stopped !== null);
@@ -124,6 +129,15 @@ async function accessOf(options: StatusOptions, configured: ConfiguredNode): Pro
   const credentials =
     options.commandConfig === undefined ? broker.controllerLogin() : await clientCredentials(options, null);
   return { config: defaultNode(), voters: [], bootstrapServers: broker.controllers, credentials };
+}
+
+/** Empty: they are not known. */
+function votersInFiles(io: CliIo, { controller, broker }: ConfiguredNode): readonly KafkaVoter[] {
+  if (controller === null) return [];
+  const voters = caught(() => storedVoters(localLayout(controller, broker)));
+  if (!(voters instanceof QuorateError)) return knownVoters(controller, voters);
+  io.err(`warning: the voters cannot be read from the files of this node: ${voters.message}\n`);
+  return [];
 }
 
 /** Waits until the follower has what was committed when it first heard the leader, or hears no leader. */

@@ -12,11 +12,7 @@ import { RollingMove } from './rolling-move.ts';
 
 /** A dead broker stays unfenced for this long. */
 const SESSION_MS = 40_000;
-const LINES = [
-  'min.insync.replicas=2',
-  'connections.max.reauth.ms=10000',
-  `broker.session.timeout.ms=${SESSION_MS}`,
-];
+const LINES = ['min.insync.replicas=2', 'connections.max.reauth.ms=10000', `broker.session.timeout.ms=${SESSION_MS}`];
 
 describe.skipIf(kafkaProblem() !== null)('the status of a move with real Kafka', { timeout: 2 * STEP_MS }, () => {
   let cluster: MovingCluster;
@@ -48,11 +44,14 @@ describe.skipIf(kafkaProblem() !== null)('the status of a move with real Kafka',
     expect([asReader.code, codes(asReader)]).toEqual([10, ['missing-right']]);
     const guessed = await status(changedFile((text) => text.replaceAll('node-secret', 'guess')));
     expect([guessed.code, guessed.nodes[0]?.problem]).toEqual([3, expect.stringContaining('the login failed')]);
-    expect(guessed.nodes.map(({ address }) => address).join()).toBe(cluster.controllers);
+    expect(guessed.nodes.map(({ id }) => id)).toEqual(cluster.voterIds);
     const dir = join(cluster.dir, 'other');
     mkdirSync(dir);
     writeFileSync(join(dir, 'meta.properties'), 'version=1\nnode.id=1\ncluster.id=MkU3OEVBNTcwNTJENDM2Qk\n');
-    const other = await status(changedFile((text) => text.replace(cluster.logDir(1), dir)), '--wait');
+    const other = await status(
+      changedFile((text) => text.replace(cluster.logDir(1), dir)),
+      '--wait',
+    );
     expect([other.code, codes(other)]).toEqual([10, ['other-cluster']]);
   });
 
@@ -83,5 +82,11 @@ describe.skipIf(kafkaProblem() !== null)('the status of a move with real Kafka',
     expect(last.nodes.filter((node) => node.startsTakeOver)).toMatchObject([{ id: last.nextId, isLeader: true }]);
     await move.exchange(must(last.nextId, 'a node is next'));
     expect(await move.untilSettled()).toContain('The move is done');
+  });
+
+  test('names the voters from the files when all nodes are down', async () => {
+    await Promise.all(cluster.ids.map((id) => cluster.stop(id, 'SIGKILL')));
+    const nodes = cluster.voterIds.map((id) => ({ id, runs: 'down' }));
+    expect(await status(cluster.file(1))).toMatchObject({ code: 3, nodes });
   });
 });

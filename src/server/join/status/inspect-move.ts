@@ -48,6 +48,8 @@ export interface MoveSources {
   readonly link: Pick<KafkaLink, 'probe'>;
   /** Where to begin. A leader's description replaces it. */
   readonly known: readonly KnownNode[];
+  /** The voters in this node's files. It is called only if neither a leader nor the follower names them. */
+  storedVoters?(): readonly KnownNode[];
   /** The name of the voters' endpoint for Kafka's protocol. */
   readonly listenerName: string;
   kafka(): Promise<FollowedKafka>;
@@ -69,13 +71,16 @@ interface Led {
 /** Throws only if Quorate's controllers reject the client. What is wrong with Kafka's is part of the verdict. */
 export async function inspectMove(sources: MoveSources): Promise<MoveStatus> {
   const probe = prober(sources.link);
-  const first = await probe(sources.known);
-  const done = await afterTakeOver(sources, probe, first);
+  const done = await afterTakeOver(sources, probe, await probe(sources.known));
   if (done !== null) return done;
   const kafka = await sources.kafka();
   const led = kafka.failure ?? (await orFailure(() => askLeader(sources, probe, kafka.admin, 'kafka')));
   const status = kafka.quorum.status();
-  const nodes = 'leader' in led ? led.nodes : status.voters.length > 0 ? await probe(status.voters) : first;
+  const probeKnown = (): Promise<readonly ProbedNode[]> => {
+    const voters = status.voters.length > 0 ? status.voters : (sources.storedVoters?.() ?? []);
+    return probe(voters.length > 0 ? voters : sources.known);
+  };
+  const nodes = 'leader' in led ? led.nodes : await probeKnown();
   const leader = 'leader' in led ? led.leader : null;
   const caughtUpIds = leader === null ? null : caughtUpVoters(nodes, leader);
   const voterIds = nodes.flatMap(({ id }) => id ?? []);

@@ -16,10 +16,13 @@ export function adviceFor(facts: Facts): readonly string[] {
   const isUnread = facts.verdict?.obstacles.some(({ code }) => UNREAD.includes(code)) === true;
   if (facts.leaderId !== null) return whileKafkaLeads(facts);
   if (isUnread) return [];
-  const isGuessed = facts.nodes.some(({ id }) => id === null);
-  const guess = 'Only a leader names the voters, so this takes each bootstrap server for one of them.';
-  return [...(isGuessed ? [guess] : []), ...withoutLeader(facts)];
+  return facts.nodes.some(({ id }) => id === null) ? VOTERS_UNKNOWN : withoutLeader(facts);
 }
+
+const VOTERS_UNKNOWN = [
+  'There is no leader, and the files of this node do not name the voters, so these are only the known addresses.',
+  "Start the controllers that are down. For more advice, run this command on a controller's node.",
+];
 
 const UNREAD: readonly string[] = ['missing-right', 'other-cluster', 'unreadable-metadata'];
 

@@ -90,7 +90,8 @@ function phaseOf({ nodes, leader, verdict }: MoveFindings): MovePhase {
   const count = (program: NodeProgram): number => nodes.filter(({ runs }) => runs === program).length;
   if (verdict === null) return 'done';
   if (leader === null && count('quorate') > 0) return 'taking-over';
-  if (leader === null && count('kafka') === 0 && count('stand-in') >= majorityOf(nodes.length)) return 'taking-over';
+  const hasMajority = nodes.every(({ id }) => id !== null) && count('stand-in') >= majorityOf(nodes.length);
+  if (leader === null && count('kafka') === 0 && hasMajority) return 'taking-over';
   if (count('stand-in') + count('quorate') > 0) return 'moving';
   return count('kafka') > 0 ? 'not-started' : 'unknown';
 }

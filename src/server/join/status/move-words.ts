@@ -20,7 +20,9 @@ export function phaseText({ phase, nodes, leaderId, epoch }: MoveStatus): string
     case 'not-started':
       return `No running node is exchanged. ${leader}`;
     case 'moving':
-      return `The move is under way: ${exchanged} of ${nodes.length} nodes exchanged. ${leader}`;
+      return nodes.some(({ id }) => id === null)
+        ? `The move is under way. ${leader}`
+        : `The move is under way: ${exchanged} of ${nodes.length} nodes exchanged. ${leader}`;
     case 'taking-over':
       return 'The take-over is under way, and Quorate has no leader yet.';
     case 'done':

@@ -52,6 +52,8 @@ export class MadeUpMove {
   /** Called before each response to DescribeQuorum, with their number so far. */
   onDescribe: (count: number) => void = () => {};
   epoch = 5;
+  /** Who names the voters without a leader. Otherwise only the address of node 1 is known. */
+  votersFrom: 'follower' | 'files' | null = 'follower';
   readonly #programs: string;
   #describes = 0;
 
@@ -76,7 +78,7 @@ export class MadeUpMove {
       ...{ clusterId: 'c', epoch: epoch(this.epoch), highWatermark: COMMITTED, end: this.#end, problem: null },
       ...{ haveVotersChanged: false, isVoter: false, msSinceLeader: this.leaderId === null ? null : 0 },
       leader: this.leaderId === null ? null : { id: this.leaderId, address: addressOf(this.leaderId) },
-      voters: this.ids.map((id) => ({ id, address: addressOf(id) })),
+      voters: this.votersFrom === 'follower' ? this.#voters : [],
     }),
     committed: () => ({
       ...{ state: this.state, end: this.#end, isMigrating: this.isMigrating },
@@ -101,7 +103,8 @@ export class MadeUpMove {
         : Promise.reject(new QuorateError('REQUEST_TIMED_OUT', 'there is no leader'));
     return inspectMove({
       link: this.link,
-      known: this.quorum.status().voters,
+      known: this.votersFrom === 'follower' ? this.#voters : [{ id: null, address: addressOf(1) }],
+      storedVoters: () => (this.votersFrom === 'files' ? this.#voters : []),
       listenerName: 'CONTROLLER',
       kafka: () => Promise.resolve({ quorum: this.quorum, admin, failure: this.failure }),
       withQuorate,
@@ -109,6 +112,10 @@ export class MadeUpMove {
       requestMinimums: (_admin, brokers) => Promise.resolve(brokers.map(({ brokerId }) => [brokerId, this.minimum])),
       pause: () => Promise.resolve(),
     });
+  }
+
+  get #voters() {
+    return this.ids.map((id) => ({ id, address: addressOf(id) }));
   }
 
   get #end() {

@@ -123,6 +123,24 @@ describe('whether a node may be stopped', () => {
   });
 });
 
+describe('without a leader', () => {
+  it("takes the voters from the node's files", async () => {
+    const { phase, nodes, advice } = await Object.assign(new MadeUpMove('S-K', null), {
+      votersFrom: 'files',
+    }).inspect();
+    expect([phase, nodes.map(({ id, runs }) => `${id} ${runs}`)]).toEqual([
+      'moving',
+      ['1 stand-in', '2 down', '3 kafka'],
+    ]);
+    expect(advice.join(' ')).toContain('start node 2 again');
+  });
+
+  it('counts no majority if the voters are not known', async () => {
+    const { phase, advice } = await Object.assign(new MadeUpMove('S-K', null), { votersFrom: null }).inspect();
+    expect([phase, advice[0]]).toEqual(['moving', expect.stringContaining('only the known addresses')]);
+  });
+});
+
 describe('the verdict', () => {
   const feature = (name: string, level: number) => ({ kind: 'FeatureLevel', name, level }) as const;
   const CURRENT = [{ name: 'kraft.version', minVersion: 0, maxVersion: 1 }];
