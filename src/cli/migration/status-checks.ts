@@ -22,10 +22,10 @@ import { withConnection } from '../connection/cluster-access.ts';
 import { clientCredentials } from '../connection/tls-options.ts';
 import { LocalFiles } from '../server/file-tree.ts';
 import { localLayout } from '../server/node-layout.ts';
+import { storedVoters } from '../server/stored-voters.ts';
 import { loadKafkaIdentity } from '../storage/kafka-identity.ts';
 import { defaultNode } from './shadow-config.ts';
 import type { StatusOptions } from './status-command.ts';
-import { storedVoters } from './stored-voters.ts';
 
 /** Longer than an election takes. */
 const LEADER_TIMEOUT_MS = 3_000;

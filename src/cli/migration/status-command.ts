@@ -66,6 +66,8 @@ export async function showMoveStatus(
  */
 export function problemOf(status: MoveStatus, { id, wait }: Pick<StatusOptions, 'id' | 'wait'>): string | undefined {
   const nodeId = id ?? (wait === undefined ? status.nextId : null);
+  if (status.phase === 'unknown')
+    return status.nodes.find(({ problem }) => problem !== null)?.problem ?? 'no controller runs';
   if (nodeId === null || status.leaderId === null) return status.pending[0];
   const node = status.nodes.find((each) => each.id === nodeId);
   if (node !== undefined) return node.objections[0]?.message;

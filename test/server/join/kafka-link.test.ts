@@ -4,7 +4,7 @@ import { describe, expect, it, onTestFinished } from 'vitest';
 import type { SaslUser } from '../../../src/base/sasl.ts';
 import type { Address } from '../../../src/config/address.ts';
 import { ChannelTls } from '../../../src/net/channel/channel-tls.ts';
-import { type PeerProgram, STAND_IN_FEATURE } from '../../../src/net/kafka/peer-program.ts';
+import { BLOCKED_FEATURE, type PeerProgram, STAND_IN_FEATURE } from '../../../src/net/kafka/peer-program.ts';
 import { decodeRequest, encodeResponse, type Request } from '../../../src/net/kafka/wire/frames.ts';
 import { KafkaConnections } from '../../../src/server/join/kafka-link.ts';
 import { until } from '../../e2e/until.ts';
@@ -14,6 +14,7 @@ const USER: SaslUser = { mechanism: 'PLAIN', name: 'node', password: 'secret' };
 /** A controller that answers ApiVersions, logins and DescribeQuorum. */
 class FakeController {
   program: PeerProgram = 'kafka';
+  isBlocked = false;
   maxApiVersions = 4;
   quorumVersions = { minVersion: 0, maxVersion: 1 };
   sessionLifetimeMs = 0;
@@ -68,7 +69,8 @@ class FakeController {
     return encodeResponse('ApiVersions', version, id, {
       errorCode: 0,
       apiKeys: [{ apiKey: 55, ...this.quorumVersions }, ...registration],
-      supportedFeatures: this.program === 'standIn' ? [STAND_IN_FEATURE] : [],
+      supportedFeatures:
+        this.program === 'standIn' ? [STAND_IN_FEATURE, ...(this.isBlocked ? [BLOCKED_FEATURE] : [])] : [],
     });
   }
 }
@@ -112,6 +114,8 @@ describe('KafkaConnections', () => {
     const { fake, request, probe } = await linked();
     fake.program = 'standIn';
     expect(await Promise.all([probe(), probe()])).toEqual([{ program: 'standIn' }, { program: 'standIn' }]);
+    fake.isBlocked = true;
+    expect(await probe()).toEqual({ program: 'standIn', isBlocked: true });
     fake.program = 'quorate';
     expect(await probe()).toEqual({ program: 'quorate' });
     expect(await Promise.all([request(), request()])).toMatchObject([{ failure: 'quorate' }, { failure: 'quorate' }]);

@@ -132,8 +132,7 @@ function nodeStatus(node: ProbedNode, findings: MoveFindings, caughtUpIds: reado
     broker,
     okToStop: objections.length === 0,
     objections,
-    startsTakeOver:
-      isLast && nodes.every((other) => other === node || other.runs !== 'kafka' || objections.length === 0),
+    startsTakeOver: isLast && stop.voters.remaining.length >= stop.voters.majority,
   };
 }
 

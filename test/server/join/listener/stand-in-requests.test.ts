@@ -131,6 +131,15 @@ describe('a stand-in', () => {
     expect(response && programOf(response)).toBe('standIn');
   });
 
+  test('says in ApiVersions that it would not take over', () => {
+    const names = () => new Client().ask('ApiVersions', 4, SOFTWARE)?.supportedFeatures.map(({ name }) => name);
+    const { features } = follower.committed().state;
+    features.set('metadata.version', 21);
+    expect(names()).not.toContain('quorate.stand.in.blocked');
+    features.set('new.version', 1);
+    expect(names()).toContain('quorate.stand.in.blocked');
+  });
+
   test('passes the requests of an election to the follower', () => {
     const [client, sender] = [new Client(false), { id: 3, epoch: EPOCH }];
     client.ask('Vote', 2, voteOf(sender));

@@ -32,6 +32,11 @@ describe('whether a node may be stopped', () => {
     expect(steps.flatMap(stops)).toEqual(Array(9).fill('ok'));
   });
 
+  it('promises no take-over while the stand-ins are no majority', async () => {
+    const { nodes } = await new MadeUpMove('KS-', 1).inspect();
+    expect(nodes[0]).toMatchObject({ okToStop: false, startsTakeOver: false });
+  });
+
   it('does not count a voter that has just ended, although the leader has heard it a moment ago', async () => {
     expect(stops(await new MadeUpMove('K-K', 1).inspect())).toEqual(['no-majority', 'ok', 'no-majority']);
     expect(stops(await new MadeUpMove('K?K', 1).inspect())).toEqual(['no-majority', 'ok', 'no-majority']);

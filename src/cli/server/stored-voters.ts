@@ -4,10 +4,10 @@ import { replayDirectory } from '../../engine/storage/replayed-directory.ts';
 import { subDisk, subReader } from '../../engine/storage/sub-disk.ts';
 import type { Voter } from '../../raft/membership/voters.ts';
 import { readBesideKafka } from '../../server/join/follower/kafka-log.ts';
-import { hasQuorateController } from '../server/adopt-node.ts';
-import { hasIdentity, hasKeptKafkaLog, KAFKA_FOLDER, type NodeLayout } from '../server/node-layout.ts';
-import { isFetchedFromQuorate } from './kafka-adoption.ts';
-import { readKafkaMetadata } from './kafka-metadata.ts';
+import { isFetchedFromQuorate } from '../migration/kafka-adoption.ts';
+import { readKafkaMetadata } from '../migration/kafka-metadata.ts';
+import { hasQuorateController } from './adopt-node.ts';
+import { hasIdentity, hasKeptKafkaLog, KAFKA_FOLDER, type NodeLayout } from './node-layout.ts';
 
 /** null: the files name none. It writes nothing. Throws QuorateError if the files cannot be read. */
 export function storedVoters(layout: NodeLayout): readonly Voter[] | null {
