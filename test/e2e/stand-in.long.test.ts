@@ -44,8 +44,8 @@ test('two stand-ins take over with the newest log, and the third follows', { tim
   await alone.prints(/"event":"diagnostics"/);
   expect((await run(['adopt', '--back', first.file])).stderr).toContain(`process ${alone.pid} uses`);
 
-  const stranger = writeKafkaNode(join(dir, 'other'), { id: 2, ports, log: LOG, clusterId: 'another-cluster' });
-  const refused = await run(['adopt', '--rolling', stranger.file]);
+  const foreign = writeKafkaNode(join(dir, 'other'), { id: 2, ports, log: LOG, clusterId: 'another-cluster' });
+  const refused = await run(['adopt', '--rolling', foreign.file]);
   expect([refused.code === 0, refused.stderr]).toEqual([
     false,
     expect.stringContaining('belongs to cluster another-cluster'),

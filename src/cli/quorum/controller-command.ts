@@ -19,6 +19,7 @@ import { type OptionsOf, runs } from '../command.ts';
 import { CONFIG_FILE, type ConfiguredNode, OVERRIDE, withFile } from '../configured-node.ts';
 import { option } from '../options.ts';
 import { readNode } from '../read-config.ts';
+import { settleConversion } from '../server/adopt-node.ts';
 import { localLayout, type NodeLayout } from '../server/node-layout.ts';
 import { FIRST_START, prepareNode } from '../server/prepare-node.ts';
 import { isStandIn } from '../server/stand-in-files.ts';
@@ -125,6 +126,7 @@ export async function runController(context: CliContext, config: NodeConfig, opt
   const manager = new ServiceManager((level, event, detail) => logger.log(level, event, detail));
   const onReady = options.startBroker === undefined ? () => manager.ready() : () => {};
   const standIn = isStandIn(options.layout) ? { ...standInSteps(io, config, options.layout), onReady } : null;
+  if (standIn === null) settleConversion(options.layout);
   const controller = await startUnlessInterrupted(io, { config, logger, interrupted, ...probes }, standIn);
   if (controller === null) return;
   broker = options.startBroker?.({ logger, controller, onChange: (problem) => manager.update(problem) }) ?? null;

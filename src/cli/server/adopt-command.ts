@@ -17,7 +17,15 @@ import { checkIdentity, inDirectory, whileLocked } from '../storage/format-node.
 import { nodeLines } from '../storage/state-text.ts';
 import { adoptNode, bootstrapFor, hasQuorateController, isUnusedHandBack, readAdoptable } from './adopt-node.ts';
 import { adoptRolling } from './adopt-rolling.ts';
-import { askOtherVoters, checkStopped, findSource, kafkaPid, serverCommand, type Target } from './adopted-target.ts';
+import {
+  askOtherVoters,
+  checkStopped,
+  findSource,
+  HINT_TIMEOUT_MS,
+  kafkaPid,
+  serverCommand,
+  type Target,
+} from './adopted-target.ts';
 import { exists } from './file-tree.ts';
 import { handBack } from './hand-back.ts';
 import { adoptCommand, guardState, refuseInterruptedMove } from './kafka-guard.ts';
@@ -104,12 +112,9 @@ async function adopt(context: CliContext, options: OptionsOf<typeof ADOPT>, name
   ]);
 }
 
-/** Only a hint depends on the responses. */
-const VOTERS_TIMEOUT_MS = 1_000;
-
 /** Points to the rolling move if another of Kafka's controllers still leads. */
 async function leaderNotes(io: CliIo, { node, layout, file }: Target, found: KafkaMetadata): Promise<string[]> {
-  const responses = await askOtherVoters(io, node, found, VOTERS_TIMEOUT_MS);
+  const responses = await askOtherVoters(io, node, found, HINT_TIMEOUT_MS);
   const leaderIds = responses.flatMap((each) => (each.kind === 'accepted' ? (each.leaderId ?? []) : []));
   if (leaderIds.length === 0) return [];
   const what = `Kafka's quorum still has a leader (node ${leaderIds[0]}), and an adopted node takes no part in it.`;

@@ -122,6 +122,17 @@ export function adoptNode(layout: NodeLayout, context: AdoptionContext): void {
   if (home !== dir) setGuard(layout, 'adopted');
 }
 
+/**
+ * A conversion that was killed right after its last step may not be durable. A controller must not start before it is,
+ * or a power loss could turn the node into a stand-in again.
+ */
+export function settleConversion(layout: NodeLayout): void {
+  const staging = join(layout.dir, STAGING_FOLDER);
+  if (!exists(layout.files, staging) || !hasQuorateController(layout)) return;
+  flushLayout(layout);
+  remove(layout.files, staging);
+}
+
 /** Moves Kafka's log to the folder that keeps it, unless it is there. The guard must be set. */
 export function keepKafkaLog(layout: NodeLayout): void {
   const { files, home, dir } = layout;

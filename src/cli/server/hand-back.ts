@@ -11,7 +11,7 @@ import { brokerHolder } from '../storage/broker-directories.ts';
 import { checkNotHeld, checkWritable, inDirectory, whileLocked } from '../storage/format-node.ts';
 import { nodeLines } from '../storage/state-text.ts';
 import { unfinishedMoveWarnings } from '../unfinished-moves.ts';
-import { checkStopped, kafkaCommand, type Target } from './adopted-target.ts';
+import { askOtherVoters, checkStopped, HINT_TIMEOUT_MS, kafkaCommand, type Target } from './adopted-target.ts';
 import { handBackNode, isHandedBack, planHandBack, quorateFilesIn } from './hand-back-node.ts';
 import { adoptCommand, refuseInterruptedMove } from './kafka-guard.ts';
 import { flushLayout, QUORATE_FOLDER } from './node-layout.ts';
@@ -19,6 +19,9 @@ import { handBackStandIn, hasStandInGuard, wasStandIn } from './stand-in-files.t
 
 const RESTORES_KAFKA_LOG =
   "No Quorate leader has written to this node since it was adopted, so Kafka's controller gets its own log back.";
+
+const OTHERS_RUN =
+  "Quorate's controller still runs on other nodes. After the take-over, the way back needs all controllers stopped.";
 
 type HandBackOptions = OptionsOf<[typeof YES, typeof DRY_RUN]>;
 
@@ -90,7 +93,12 @@ async function fromController(
   checkWritable(home, 'write to');
   const { end } = found;
   const { clusterId } = found.metaProperties;
-  const lines = [...nodeLines(nodeId, clusterId, found), ...(restoresKafkaLog ? [RESTORES_KAFKA_LOG] : [])];
+  const others = await askOtherVoters(io, node, { clusterId, voters: found.voters }, HINT_TIMEOUT_MS);
+  const lines = [
+    ...nodeLines(nodeId, clusterId, found),
+    ...(restoresKafkaLog ? [RESTORES_KAFKA_LOG] : []),
+    ...(others.some(({ kind }) => kind === 'quorate') ? [OTHERS_RUN] : []),
+  ];
   const data = { nodeId, clusterId, endOffset: end.offset, epoch: end.epoch, dir: home, kept, dryRun };
   if (dryRun) {
     print(data, () => [

@@ -88,8 +88,8 @@ export function refuseStandIn(layout: NodeLayout, file: string): void {
 }
 
 /**
- * Does the steps that are still missing, and removes what a crash or an interrupted conversion has left. A stand-in calls it at
- * each start. `checkStopped` throws if Kafka runs on this node.
+ * Does the steps that are still missing, and removes what a crash or an interrupted conversion has left. A stand-in
+ * calls it at each start. `checkStopped` throws if Kafka runs on this node.
  */
 export function makeStandIn(layout: NodeLayout, checkStopped: () => void): void {
   flushLayout(layout);

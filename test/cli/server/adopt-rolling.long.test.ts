@@ -277,7 +277,9 @@ test('starts a broker that knows only its own node, until it has reached an epoc
 test('hands back a node that was adopted and has not been started', async () => {
   const { file } = writeKafkaNode(dir, { id: 1, ports, log: LOG, hasBroker: true });
   expect(await run(['adopt', file])).toMatchObject({ exitCode: 0 });
-  expect((await run(['adopt', '--back', file])).out).toContain("Kafka's controller gets its own log back");
+  const { out } = await run(['adopt', '--back', file], { askVoters: async () => [{ kind: 'quorate' }] });
+  expect(out).toContain("Kafka's controller gets its own log back");
+  expect(out).toContain('the way back needs all controllers stopped');
 });
 
 test('a plain adopt points to --rolling only while Kafka has a leader', async () => {

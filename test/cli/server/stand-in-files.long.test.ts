@@ -1,8 +1,8 @@
-/** The files of a node move from Kafka's controller to a stand-in, and from there back or on to Quorate's controller. */
+/** The files of a node move from Kafka's controller to a stand-in, and then back or on to Quorate's controller. */
 import { describe, expect, test } from 'vitest';
 import { SeededRandom } from '../../../src/base/random.ts';
 import { readKafkaMetadata } from '../../../src/cli/migration/kafka-metadata.ts';
-import { hasQuorateController } from '../../../src/cli/server/adopt-node.ts';
+import { hasQuorateController, settleConversion } from '../../../src/cli/server/adopt-node.ts';
 import { exists, makeFolder, writeFile } from '../../../src/cli/server/file-tree.ts';
 import { guardState } from '../../../src/cli/server/kafka-guard.ts';
 import { brokerCopyOf } from '../../../src/cli/server/node-layout.ts';
@@ -103,6 +103,19 @@ test('stays a stand-in until the last step of the conversion', () => {
     const node = afterFetching(onKafka());
     isInterrupted = interrupt(node, adopt, steps);
     expect(Object.keys(programs(node)), `step ${steps}`).toHaveLength(1);
+  }
+});
+
+test('never becomes a stand-in again once its controller has started, even after a power loss', () => {
+  for (let steps = 0, isInterrupted = true; isInterrupted; steps++) {
+    for (const seed of [1, 2, 3, 4]) {
+      const node = afterFetching(onKafka('/home'));
+      isInterrupted = interrupt(node, adopt, steps);
+      if (isStandIn(node)) continue;
+      settleConversion(node);
+      node.files.losePower(new SeededRandom(seed));
+      expect(programs(node), `step ${steps}`).toEqual({ quorate: 'abs' });
+    }
   }
 });
 

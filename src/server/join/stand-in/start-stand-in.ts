@@ -152,6 +152,7 @@ class StandIn implements RunningNode {
   async start(): Promise<void> {
     const { follower, servers, listener } = must(this.#parts, 'a stand-in starts once');
     const state = (): ReadonlyState => this.#atStart?.state ?? servers.state();
+    this.#scheduler.start();
     try {
       this.address = await this.#held.ports.open({ grpc: servers.grpc, http: servers.http, kafka: listener }, state);
     } catch (thrown) {
@@ -163,7 +164,6 @@ class StandIn implements RunningNode {
     const story = new StandInLog(follower, this.#log, performance.now());
     this.#checks = setInterval(() => this.#look(follower, story), CHECK_INTERVAL_MS);
     process.on('SIGUSR2', this.#diagnose);
-    this.#scheduler.start();
     follower.start();
   }
 
