@@ -67,12 +67,15 @@ function ofResponse({ errorCode, responses }: ResponseBody<'Fetch'>, at: string,
     const todo = "Check the controllers' addresses and the directories in this node's configuration";
     return { kind: 'rejected', ...failure('INCONSISTENT_CLUSTER_ID', `${what}. ${todo}`) };
   }
-  if (errorCode === ERROR_NUMBERS.CLUSTER_AUTHORIZATION_FAILED) {
+  const partition = responses[0]?.partitions[0];
+  // Kafka denies the whole request, and a stand-in the partition.
+  const isDenied = partition?.errorCode === ERROR_NUMBERS.TOPIC_AUTHORIZATION_FAILED;
+  if (isDenied || errorCode === ERROR_NUMBERS.CLUSTER_AUTHORIZATION_FAILED) {
     const what = `the controller at ${at} does not give this node's login the right CLUSTER_ACTION on the cluster`;
     const todo = 'Run the command with the configuration and the variables with which Kafka runs on this node';
     return { kind: 'rejected', ...failure('CLUSTER_AUTHORIZATION_FAILED', `${what}. ${todo}`) };
   }
   if (errorCode !== 0) return { kind: 'unreachable', message: `${at}: it responds with ${errorCodeOf(errorCode)}` };
-  const leaderId = responses[0]?.partitions[0]?.currentLeader.leaderId ?? -1;
+  const leaderId = partition?.currentLeader.leaderId ?? -1;
   return { kind: 'accepted', leaderId: leaderId < 0 ? null : leaderId };
 }

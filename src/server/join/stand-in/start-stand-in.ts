@@ -208,7 +208,7 @@ class StandIn implements RunningNode {
   #sealed(committed: ReplayedLog | null): void {
     if (this.#isEnding) return;
     clearInterval(this.#checks);
-    const reason = "Kafka has no leader, and a majority of the voters are stand-ins or Quorate's controllers";
+    const reason = "it hears no leader of Kafka, and a majority of the voters are stand-ins or Quorate's controllers";
     this.#takingOver = takeOver(this.#options, this.#log, this.#held, reason, committed).then(
       async (controller) => {
         this.#controller = controller;
