@@ -1,5 +1,6 @@
 /** Runs the preStop hook of deploy/kubernetes/nodes.yaml with the variables of its pod, against real controllers. */
-import { readFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { parseAllDocuments } from 'yaml';
 import { shellWord } from '../../src/base/shell-word.ts';
@@ -28,6 +29,10 @@ function runHook(cluster: Cluster, ordinal: number): Program {
       .replace(/\$\(POD\)\S+?:/, '127.0.0.1:')
       .replace('/var/lib/quorate', cluster.dir);
   const variables = env.map(({ name, value }) => `${name}=${given[name] ?? local(value ?? '')}`);
+  // Kubernetes gives the pod its name as host name.
+  const preload = join(cluster.dir, 'host-name.cjs');
+  writeFileSync(preload, "require('node:os').hostname = () => process.env.POD;\n");
+  variables.push(`NODE_OPTIONS=--require=${preload}`);
   const command = lifecycle.preStop.exec.command.map((word) => word.replace('/app/', `${process.cwd()}/`));
   // Like the image's working directory, this one has no configuration file.
   const line = ['env', '-C', cluster.controllerDir(ordinal + 1), ...variables, ...command];
@@ -43,9 +48,9 @@ test('holds a pod back while the quorum needs it, and lets it go afterwards', as
   await cluster.activeController(cluster.admin());
 
   const hook = runHook(cluster, 1);
-  await hook.prints(/majority/);
+  await hook.prints(/waiting: 1 of 3 voters would be left/);
   expect(hook.hasEnded).toBe(false);
   cluster.start(3);
   expect((await hook.ended).code, hook.stderr).toBe(0);
-  expect(hook.stdout).toMatch(/node 2\b/i);
+  expect(hook.stdout).toContain('Voters left: 1, 3');
 });
