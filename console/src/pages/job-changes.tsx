@@ -63,7 +63,7 @@ export function Recommission({ id, isOffered }: { readonly id: number; readonly 
 
 export function CancelJob({ id, isOffered }: { readonly id: number; readonly isOffered: boolean }): JSX.Element {
   const read = (): ChangeDraft => ({ kind: 'cancel-job', jobId: id });
-  return <Change name={`Cancel job ${id}`} label="Cancel" verb="Cancel the job" isOffered={isOffered} read={read} />;
+  return <Change name={`Cancel job ${id}`} label="Cancel" verb="Stop the job" isOffered={isOffered} read={read} />;
 }
 
 /** `isPaused` null: neither is offered. */

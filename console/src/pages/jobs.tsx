@@ -62,7 +62,7 @@ function Reason({ reason, replicasLeft, problems }: Job): JSX.Element {
   return (
     <>
       {reason}
-      {replicasLeft > 0 && <span class="reason">{counted(replicasLeft, 'replica')} could not be moved.</span>}
+      {replicasLeft > 0 && <span class="reason">{counted(replicasLeft, 'replica')} not moved</span>}
       {problems.slice(0, MAX_PROBLEMS).map((problem) => (
         <span key={`${problem.topic} ${problem.partition}`} class="reason">
           <PartitionLink {...problem} />: {problem.reason}
