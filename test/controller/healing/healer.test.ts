@@ -290,7 +290,8 @@ test('begins no move from the moment that a partition is offline', () => {
   cluster.create('alone', lists('5'));
   cluster.copies = false;
   cluster.fence(2);
-  cluster.pass(DUE_MS);
+  // Until just after one of healing's checks, so that many rounds of the job come before the next.
+  cluster.pass(DUE_MS + 100);
   cluster.copies = true;
   cluster.fence(5);
   cluster.pass(DUE_MS);
