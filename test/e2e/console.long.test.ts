@@ -18,7 +18,7 @@ const PAGES: Readonly<Record<string, readonly [path: string, content: string]>> 
   elections: ['/elections', '.epoch-list'],
   brokers: ['/brokers', 'a[href="/brokers/106"]'],
   broker: ['/brokers/103', '.stop-verdict'],
-  disks: ['/brokers/103?view=partitions', 'progress'],
+  disks: ['/brokers/102?view=partitions', 'progress'],
   topics: ['/topics', 'tbody th.topic'],
   topic: ['/topics/shipments.created', '.matrix'],
   map: ['/topics?view=map', '.map'],
@@ -294,6 +294,24 @@ describe.skipIf(CHROMIUM === null)('console', () => {
       { ...wanted, dryRun: true },
       { ...wanted, planId: 'shown', dryRun: false },
     ]);
+  });
+
+  test('offers no change of move jobs or healing on a shadow', async () => {
+    const cluster = new MockCluster({ controllers: 3, brokers: 6, topics: 16 });
+    const asOf = cluster.asOf.bind(cluster);
+    cluster.asOf = () => ({ ...asOf(), followsKafkaAs: 'shadow' });
+    const { server, context } = await open(cluster, 1_280);
+    const page = await context.newPage();
+    for (const [path, content] of [
+      ['/topics?view=jobs', 'td.long'],
+      ['/brokers/102?view=partitions', 'progress'],
+      ['/topics/shipments.created', '.matrix'],
+    ]) {
+      await page.goto(`${server.url}${path}`);
+      await page.locator(`main ${content}`).first().waitFor();
+      await until(async () => (await page.locator('main dialog').count()) === 0, `${path} to have no dialog`);
+    }
+    expect(server.asked.filter((path) => path.includes('healing'))).toEqual([]);
   });
 
   test('adds the ACL that the form describes, in an accessible dialog', async () => {
