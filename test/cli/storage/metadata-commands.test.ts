@@ -83,7 +83,7 @@ describe('the metadata shell on files', () => {
       [['-s', join(dir, 'nowhere')], 2, /there is no file/],
       [['-s', dir], 2, /is a directory/],
       [['-s', join(dir, 'cut')], 1, /cut is not a complete snapshot: the file ends before its footer/],
-      [['-s', join(dir, 'kafka.checkpoint')], 1, /kafka.checkpoint, position 0: a record batch: the checksum is wrong/],
+      [['-s', join(dir, 'kafka.checkpoint')], 1, /kafka.checkpoint, position 0: the checksum is wrong/],
       [['-s', join(dir, '00000000000000000000.log')], 2, /is a segment of the log/],
       [['--dir', dir], 5, /is not the metadata directory of a controller/],
       [['-s', join(dir, 'saved'), '--dir', dir], 2, /--snapshot cannot be used/],
