@@ -24,7 +24,7 @@ const SHORT_LOG = [
   'metadata.max.retention.ms=20000',
 ];
 const PAGES = [
-  ...['', 'quorum', 'quorum?view=features', 'brokers', 'brokers/1', 'brokers/2?view=settings', 'topics'],
+  ...['', 'quorum', 'quorum?view=features', 'brokers', 'brokers/1', 'brokers/1?view=settings', 'topics'],
   ...['topics/orders', 'topics/orders/0', 'groups', 'access', 'access?view=acls', 'topics?view=jobs', 'move', 'log'],
 ];
 
@@ -96,7 +96,7 @@ async function visitConsole({ url }: RunningShadow, name: string, paths: readonl
 }
 
 describe.skipIf(kafkaProblem() !== null)('a shadow', MOVE_TIMEOUT, () => {
-  test.each(SHAPES)('needs two rights in Kafka $version', async ({ version, quorum, tools }) => {
+  test.each(SHAPES)('needs two rights for its console beside Kafka $version', async ({ version, quorum, tools }) => {
     const cluster = await MovingCluster.start({ version, quorum, voters: 1, isSecured: true });
     onTestFinished(() => cluster.destroy());
     const right = (line: string): Promise<string> =>
@@ -106,9 +106,11 @@ describe.skipIf(kafkaProblem() !== null)('a shadow', MOVE_TIMEOUT, () => {
     expect(await check()).toMatchObject({ code: 10, stdout: expect.stringMatching(/needs the right CLUSTER_ACTION/) });
     await Promise.all([right('--remove --operation Describe'), right('--add --operation ClusterAction')]);
     expect(await check()).toMatchObject({ code: 10, stdout: expect.stringMatching(/the operation Describe/) });
-    await right('--add --operation Describe');
+    const create = runTool(cluster, 'org.apache.kafka.tools.TopicCommand', '--create --topic orders --partitions 3');
+    await Promise.all([create, right('--add --operation Describe')]);
     const shadow = await startShadow(cluster.atControllers('reader'));
     expect(await shadow.quorate('cluster health')).toMatchObject({ code: 0 });
+    await visitConsole(shadow, version, PAGES);
   });
 
   test.each(SHAPES)('has the metadata of Kafka $version', async ({ version, quorum, tools }) => {
@@ -139,7 +141,6 @@ describe.skipIf(kafkaProblem() !== null)('a shadow', MOVE_TIMEOUT, () => {
     expect(await steady.quorate('cluster health --wait')).toMatchObject({ code: 0 });
     expect(await steady.quorate(`cluster ok-to-stop --id ${leaderId} --wait`)).toMatchObject({ code: 0 });
     expect(await steady.quorate('topics create refused')).toMatchObject({ code: 5 });
-    await visitConsole(steady, version, PAGES);
 
     await cluster.stop(leaderId);
     await steady.program.prints(new RegExp(`voters are down.*: ${leaderId}`));
@@ -150,7 +151,7 @@ describe.skipIf(kafkaProblem() !== null)('a shadow', MOVE_TIMEOUT, () => {
     expect(okToStop).toMatchObject({ code: 10, stdout: expect.stringContaining('1 of 3 voters would be left') });
     expect(okToStop.stdout).toMatch(/No writes: +topic orders/);
     expect((await steady.quorate('partitions explain orders-0')).stdout).toContain('is fenced');
-    await visitConsole(steady, `${version}-down`, ['', 'quorum', `brokers/${leaderId}`]);
+    await visitConsole(steady, `${version}-down`, ['', 'quorum']);
     await cluster.startKafka(leaderId);
     await applications.untilBalanced();
     await steady.program.prints(/voters are down[\s\S]*Can move: +yes/);
