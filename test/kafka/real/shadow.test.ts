@@ -138,19 +138,19 @@ describe.skipIf(kafkaProblem() !== null)('a shadow', MOVE_TIMEOUT, () => {
 
     const leaderId = await applications.untilBalanced();
     const [otherId = 0] = cluster.voterIds.filter((id) => id !== leaderId);
-    expect(await steady.quorate('cluster health --wait')).toMatchObject({ code: 0 });
-    expect(await steady.quorate(`cluster ok-to-stop --id ${leaderId} --wait`)).toMatchObject({ code: 0 });
-    expect(await steady.quorate('topics create refused')).toMatchObject({ code: 5 });
+    expect.soft(await steady.quorate('cluster health --wait')).toMatchObject({ code: 0 });
+    expect.soft(await steady.quorate(`cluster ok-to-stop --id ${leaderId} --wait`)).toMatchObject({ code: 0 });
+    expect.soft(await steady.quorate('topics create refused')).toMatchObject({ code: 5 });
 
     await cluster.stop(leaderId);
     await steady.program.prints(new RegExp(`voters are down.*: ${leaderId}`));
     const health = await steady.quorate('cluster health');
-    expect(health).toMatchObject({ code: 10, stdout: expect.stringContaining(`voter ${leaderId} has not fetched`) });
-    expect(health.stdout).toContain(`broker ${leaderId} is fenced`);
+    expect.soft(health).toMatchObject({ code: 10, stdout: expect.stringContaining(`voter ${leaderId} has not fetched`) });
+    expect.soft(health.stdout).toContain(`broker ${leaderId} is fenced`);
     const okToStop = await steady.quorate(`cluster ok-to-stop --id ${otherId}`);
-    expect(okToStop).toMatchObject({ code: 10, stdout: expect.stringContaining('1 of 3 voters would be left') });
-    expect(okToStop.stdout).toMatch(/No writes: +topic orders/);
-    expect((await steady.quorate('partitions explain orders-0')).stdout).toContain('is fenced');
+    expect.soft(okToStop).toMatchObject({ code: 10, stdout: expect.stringContaining('1 of 3 voters would be left') });
+    expect.soft(okToStop.stdout).toMatch(/No writes: +topic orders/);
+    expect.soft((await steady.quorate('partitions explain orders-0')).stdout).toContain('is fenced');
     await visitConsole(steady, `${version}-down`, ['', 'quorum']);
     await cluster.startKafka(leaderId);
     await applications.untilBalanced();
