@@ -136,9 +136,7 @@ function NotKept(): JSX.Element {
   return (
     <>
       <Title>Not available</Title>
-      <p>
-        This page needs Quorate's controllers. Go to the <a href="/">overview</a>.
-      </p>
+      <p>This page needs Quorate's controllers.</p>
     </>
   );
 }

@@ -42,8 +42,14 @@ export interface ControllerNode extends ConsoleNode {
  * The leader that this controller follows; null: none. Between failed elections, a controller follows the old leader
  * again, so one that has been silent for too long does not count.
  */
-export function leaderOf({ config, driver }: Pick<ConsoleNode, 'config' | 'driver'>): RaftStatus['leader'] {
+export function leaderOf({
+  config,
+  driver,
+  followsKafkaAs,
+}: Pick<ConsoleNode, 'config' | 'driver' | 'followsKafkaAs'>): RaftStatus['leader'] {
   const { raft, msSinceLeader } = driver.inspect();
+  // A follower of Kafka's has its own timeout.
+  if (followsKafkaAs !== undefined) return raft.leader;
   return (msSinceLeader ?? 0) > config.timers.fetchTimeoutMs ? null : raft.leader;
 }
 

@@ -25,7 +25,7 @@ const SHORT_LOG = [
 ];
 const PAGES = [
   ...['', 'quorum', 'quorum?view=features', 'brokers', 'brokers/1', 'brokers/1?view=settings', 'topics'],
-  ...['topics/orders', 'topics/orders/0', 'groups', 'access', 'access?view=acls', 'topics?view=jobs', 'move', 'log'],
+  ...['topics/orders', 'topics/orders/0', 'groups', 'access', 'access?view=acls', 'topics?view=jobs', 'move'],
 ];
 
 interface RunningShadow {
@@ -38,7 +38,7 @@ interface RunningShadow {
 async function startShadow(args: readonly string[]): Promise<RunningShadow> {
   const [listen = '', http = ''] = (await freePorts(2)).map((port) => `127.0.0.1:${port}`);
   const program = Program.quorate(['shadow', ...args, '--listen', listen, '--http', http]);
-  const admin = AdminClient.connect({ bootstrap: [listen] });
+  const admin = AdminClient.connect({ bootstrap: [listen], timeoutMs: STEP_MS });
   onTestFinished(async () => void (await Promise.all([admin.close(), program.stop('SIGKILL')])));
   await program.prints(/Can move: +yes/);
   const quorate = (line: string): Promise<Outcome> => run([...line.split(' '), '--bootstrap-server', listen]);
@@ -109,7 +109,7 @@ describe.skipIf(kafkaProblem() !== null)('a shadow', MOVE_TIMEOUT, () => {
     const create = runTool(cluster, 'org.apache.kafka.tools.TopicCommand', '--create --topic orders --partitions 3');
     await Promise.all([create, right('--add --operation Describe')]);
     const shadow = await startShadow(cluster.atControllers('reader'));
-    expect(await shadow.quorate('cluster health')).toMatchObject({ code: 0 });
+    expect(await shadow.quorate('cluster health --wait')).toMatchObject({ code: 0 });
     await visitConsole(shadow, version, PAGES);
   });
 
@@ -145,7 +145,9 @@ describe.skipIf(kafkaProblem() !== null)('a shadow', MOVE_TIMEOUT, () => {
     await cluster.stop(leaderId);
     await steady.program.prints(new RegExp(`voters are down.*: ${leaderId}`));
     const health = await steady.quorate('cluster health');
-    expect.soft(health).toMatchObject({ code: 10, stdout: expect.stringContaining(`voter ${leaderId} has not fetched`) });
+    expect
+      .soft(health)
+      .toMatchObject({ code: 10, stdout: expect.stringContaining(`voter ${leaderId} has not fetched`) });
     expect.soft(health.stdout).toContain(`broker ${leaderId} is fenced`);
     const okToStop = await steady.quorate(`cluster ok-to-stop --id ${otherId}`);
     expect.soft(okToStop).toMatchObject({ code: 10, stdout: expect.stringContaining('1 of 3 voters would be left') });

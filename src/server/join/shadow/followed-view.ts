@@ -3,10 +3,14 @@ import { type Offset, offset } from '../../../base/ids.ts';
 import { ZERO_UUID } from '../../../base/uuid.ts';
 import type { NodeConfig } from '../../../config/config.ts';
 import { MetadataState } from '../../../metadata/metadata-state.ts';
+import { FOLLOWER_LIMITS } from '../../../net/kafka/follower/events.ts';
 import type { NodeStatus } from '../../../schema/descriptions.ts';
 import type { KafkaFollowerKind } from '../../console/api.ts';
 import type { NodeInspection } from '../../console/console-node.ts';
 import type { FollowedQuorum, KafkaVoter } from '../follower/ports.ts';
+
+/** Kafka's leader holds a fetch for longer than Quorate's own fetch timeout, so the follower's limits count. */
+export const LEADER_SILENT_MS: number = FOLLOWER_LIMITS.fetchWaitMs + FOLLOWER_LIMITS.requestTimeoutMs;
 
 export class FollowedView {
   readonly quorum: FollowedQuorum;
@@ -51,10 +55,10 @@ export class FollowedView {
     return this.#hasCaughtUp;
   }
 
-  /** null: none has answered within the fetch timeout. */
+  /** null: none has answered lately. */
   leader(): KafkaVoter | null {
     const { leader, msSinceLeader } = this.quorum.status();
-    return msSinceLeader === null || msSinceLeader > this.config.timers.fetchTimeoutMs ? null : leader;
+    return msSinceLeader === null || msSinceLeader > LEADER_SILENT_MS ? null : leader;
   }
 
   status(): NodeStatus {

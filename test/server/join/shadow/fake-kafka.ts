@@ -50,7 +50,8 @@ export class FakeKafka implements FollowedQuorum, KafkaLink {
       clusterId: CLUSTER_ID,
       epoch: EPOCH,
       leader: this.hasLeader ? (VOTERS[0] ?? null) : null,
-      msSinceLeader: this.hasLeader ? 10.5 : 60_000,
+      // A held fetch, on a slow network.
+      msSinceLeader: this.hasLeader ? 1_200.5 : 60_000,
       voters: VOTERS,
       haveVotersChanged: false,
       isVoter: false,

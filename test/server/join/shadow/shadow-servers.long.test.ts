@@ -129,6 +129,7 @@ Brokers:    3 registered, 0 fenced
     const kafka = new FakeKafka();
     const { address, url } = await servedShadow(kafka);
     await until(async () => (await fetch(`${url}/readyz`)).ok, 'readiness');
+    expect((await getJson<Overview>(`${url}/api/overview`)).body.leader?.id).toBe(1);
     kafka.hasLeader = false;
     const health = await quorate(address, 'cluster health');
     expect(health.exitCode).toBe(10);
