@@ -20,7 +20,8 @@ import { freePorts } from './cluster.ts';
 import { Program, run } from './program.ts';
 
 const CONTROLLER_REGISTRATION = 70;
-const FETCH_WAIT_MS = 20;
+/** As long as Kafka holds a fetch. */
+const FETCH_WAIT_MS = 500;
 
 function feature(name: string, featureLevel: number): RecordValue {
   return (writer) => recordWriter('FeatureLevelRecord', 0)(writer, { name, featureLevel });
