@@ -84,6 +84,14 @@ export class JoinWorld {
     }
   }
 
+  cut(wires: readonly (readonly [from: number, to: number])[], forMs: number): void {
+    for (const wire of wires) this.links.cut(...wire);
+    this.timeline.after(forMs, 'heal', 0, () => {
+      this.note(0, `the cut of ${wires.map((wire) => wire.join('>')).join(' ')} ends`);
+      for (const wire of wires) this.links.heal(...wire);
+    });
+  }
+
   /** Runs until the condition holds, or the time is over. Returns whether it holds. */
   play(forMs: number, isDone: () => boolean = () => false): boolean {
     let isOver = false;

@@ -16,7 +16,7 @@ import type { KafkaReplica } from './kafka/replica.ts';
 import { canStartKafka, startKafka } from './kafka-process.ts';
 import type { Speaker } from './ledger.ts';
 import { MachineDisk, MachineFiles } from './machine-disk.ts';
-import { BROKER, type Crash, type Promised, type Trigger } from './plan.ts';
+import { BROKER, type Crash, type Lateness, type Trigger } from './plan.ts';
 import { QuorateServer } from './quorate-server.ts';
 
 const HOME = '/data';
@@ -53,7 +53,7 @@ export class Machine {
   /** Whether the process is within a conversion. */
   isConverting = false;
   /** null: it seals only by its rule. */
-  sealsAfter: { readonly promised: Promised; readonly lateMs: number } | null = null;
+  sealsAfter: Lateness | null = null;
 
   constructor(world: JoinWorld, id: number) {
     const { timeline, streams, plan } = world;
@@ -142,21 +142,24 @@ export class Machine {
   }
 
   /** Must be called just before the node sends a promise to the machine `to`. */
-  notePromise(promised: Promised, to: number): void {
+  notePromise(kind: Lateness['kind'], to: number): void {
     const [armed, sealing] = [this.#armed, this.sealsAfter];
-    const { timeline, links } = this.#world;
-    if (armed?.trigger.kind === promised)
-      timeline.after(0, 'crash', this.id, () => armed === this.#armed && this.#strike(armed));
-    if (sealing?.promised !== promised || this.#server === null) return;
-    this.sealsAfter = null;
-    links.cut(this.id, to);
-    timeline.after(sealing.lateMs, 'heal', this.id, () => links.heal(this.id, to));
-    timeline.after(0, 'seal', this.id, () => this.#server?.seal());
+    if (this.#server === null) return;
+    if (sealing?.kind === kind) {
+      this.sealsAfter = null;
+      this.#afterPromise(sealing, to, () => this.#server?.seal());
+    } else if (armed?.trigger.kind === kind)
+      this.#afterPromise(armed.trigger, to, () => armed === this.#armed && this.#strike(armed));
   }
 
   describe(): string {
     const what = this.#kafka === null ? (this.#server?.describe() ?? 'down') : `Kafka, ${this.#kafka.describe()}`;
     return `${this.id}: ${what}`;
+  }
+
+  #afterPromise({ lateMs }: Lateness, to: number, act: () => void): void {
+    this.#world.cut([[this.id, to], [to, this.id]], lateMs);
+    this.#world.timeline.after(0, 'promised', this.id, act);
   }
 
   #layoutFor(process: SimProcess): NodeLayout {

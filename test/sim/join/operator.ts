@@ -11,6 +11,7 @@ import { type Action, LEADER, type Step } from './plan.ts';
 import { adoptionContext } from './quorate-server.ts';
 
 type Command = Extract<Action, { readonly stop: unknown }>;
+type Cut = Omit<Extract<Action, { readonly kind: 'cut' }>, 'kind'>;
 
 export function perform(world: JoinWorld, step: Step): void {
   const leader = world.leaders.at(-1) ?? pick(world.streams.stream('operator'), world.controllers);
@@ -21,7 +22,7 @@ export function perform(world: JoinWorld, step: Step): void {
     `STEP ${JSON.stringify(action, (_, value) => (typeof value === 'number' ? Math.round(value) : value))}`,
   );
   if (step.kind === 'seal') machine.server?.seal();
-  else if (step.kind === 'seal after') machine.sealsAfter = step;
+  else if (step.kind === 'seal after') machine.sealsAfter = step.promise;
   else if (step.kind === 'pause') machine.process?.pauseFor(step.forMs);
   else if (step.kind === 'cut') cut(world, machine.id, step);
   else if (step.kind !== 'crash') exchange(world, machine, step);
@@ -29,18 +30,14 @@ export function perform(world: JoinWorld, step: Step): void {
   else machine.arm({ trigger: step.trigger, crash: step });
 }
 
-function cut(world: JoinWorld, id: number, { peer, ways, forMs }: Extract<Action, { readonly kind: 'cut' }>): void {
-  const { links, timeline, machines } = world;
+export function cut(world: JoinWorld, id: number, { peer, ways, forMs }: Cut): void {
+  const { machines } = world;
   const peers = (peer === null ? machines.map((machine) => machine.id) : [peer]).filter((other) => other !== id);
   const wires = peers.flatMap((other): (readonly [number, number])[] => [
     ...(ways === 'in' ? [] : [[id, other] as const]),
     ...(ways === 'out' ? [] : [[other, id] as const]),
   ]);
-  for (const wire of wires) links.cut(...wire);
-  timeline.after(forMs, 'heal', id, () => {
-    world.note(id, 'the cut ends');
-    for (const wire of wires) links.heal(...wire);
-  });
+  world.cut(wires, forMs);
 }
 
 /** Stops the node, runs the command, and starts whichever program its files allow. */

@@ -16,13 +16,16 @@ export interface Crash {
   readonly downMs: number;
 }
 
-/** What a voter sends that a Kafka leader or candidate may build on. */
-export type Promised = 'vote' | 'acknowledgement';
+/** The next promise of this kind arrives late, and until then the voter hears nothing from its receiver. */
+export interface Lateness {
+  readonly kind: 'vote' | 'acknowledgement';
+  readonly lateMs: number;
+}
 
 /** When a crash strikes: after a number of disk operations from now or in the next such work, or after a promise. */
 export type Trigger =
   | { readonly kind: 'diskOps' | 'conversion' | 'snapshot'; readonly count: number }
-  | { readonly kind: Promised };
+  | Lateness;
 
 export type Action =
   /** Stops the node, runs the command, and starts the node. The command may be killed at a disk operation. */
@@ -33,8 +36,8 @@ export type Action =
     }
   /** A stand-in seals, whatever its rule says. */
   | { readonly kind: 'seal' }
-  /** It seals right after it has sent its next promise, which arrives `lateMs` later. */
-  | { readonly kind: 'seal after'; readonly promised: Promised; readonly lateMs: number }
+  /** It seals right after it has sent its next promise. */
+  | { readonly kind: 'seal after'; readonly promise: Lateness }
   | ({ readonly kind: 'crash'; readonly trigger: Trigger | null } & Crash)
   | { readonly kind: 'pause'; readonly forMs: number }
   /** `peer` null: all others. Messages wait, and arrive late. */
@@ -63,6 +66,8 @@ export interface Plan {
   readonly kafka: KafkaSettings;
   /** The mean time between two new topics. */
   readonly writeMs: number;
+  /** A node that is cut off from the start, so that it is moved with an empty log; null: none is. */
+  readonly absent: { readonly node: number; readonly forMs: number } | null;
   readonly steps: readonly Step[];
   /** The order in which the remaining nodes are exchanged after the healing; null: none is. */
   readonly order: readonly number[] | null;
@@ -87,6 +92,7 @@ export function drawPlan(seed: number): Plan {
     writeMs: pick(random, [300, 800]),
     steps: drawSteps(random, ids),
     order: shuffled(random, ids),
+    absent: voters > 1 && chance(random, 0.15) ? { node: pick(random, ids), forMs: uniform(random, 5_000, 30_000) } : null,
   };
 }
 
@@ -94,6 +100,9 @@ export function drawPlan(seed: number): Plan {
 export function withoutMove(plan: Plan): Plan {
   return { ...plan, steps: plan.steps.filter((step) => !('stop' in step)), order: null };
 }
+
+/** Most earlier steps are over after this time. */
+const CALM_MS = 4_000;
 
 type Add = (node: number, action: Action, afterMs?: number) => void;
 
@@ -114,16 +123,26 @@ function goBack(add: Add, random: Random, { one }: Progress): void {
   if (chance(random, 0.6)) add(one, drawCommand(random, 'adopt --rolling'), uniform(random, 1_000, 5_000));
 }
 
+/** The stand-ins seal while their acknowledgements or votes are on the way to Kafka. */
+function sealLate(add: Add, random: Random, { moved }: Progress): void {
+  const kind = chance(random, 0.3) ? 'vote' : 'acknowledgement';
+  for (const [index, each] of moved.entries())
+    add(each, { kind: 'seal after', promise: { kind, lateMs: uniform(random, 200, 1_800) } }, index === 0 ? CALM_MS : 0);
+  if (kind === 'vote') add(LEADER, { kind: 'crash', trigger: null, power: null, downMs: 100 }, 0);
+}
+
+/** Kafka's voters campaign apart from each other, and the stand-ins restart between their requests. */
+function splitVotes(add: Add, random: Random, { ids, moved }: Progress): void {
+  const [first = LEADER, ...others] = ids.filter((id) => !moved.includes(id));
+  for (const [index, each] of moved.entries())
+    add(each, drawCrash(random, { kind: 'vote', lateMs: 3_000 }), index === 0 ? CALM_MS : 0);
+  for (const peer of others) add(first, { kind: 'cut', peer, ways: 'both', forMs: 6_000 }, 0);
+  add(LEADER, { kind: 'crash', trigger: null, power: null, downMs: uniform(random, 100, 1_000) }, 0);
+}
+
 /** Faults that must come together to reach a rare state. */
 const SEQUENCES: readonly ((add: Add, random: Random, progress: Progress) => void)[] = [
   goBack,
-  // Acknowledgements and votes are on their way while the stand-ins seal.
-  (add, random, { moved }) => {
-    const promised = chance(random, 0.3) ? 'vote' : 'acknowledgement';
-    for (const each of moved)
-      add(each, { kind: 'seal after', promised, lateMs: uniform(random, 200, 1_800) }, each === moved[0] ? 3_000 : 0);
-    if (promised === 'vote') add(LEADER, { kind: 'crash', trigger: null, power: null, downMs: 100 }, 0);
-  },
   // A conversion is interrupted.
   (add, random, { one }) => {
     add(one, drawCrash(random, { kind: 'conversion', count: between(random, 1, 90) }), 1_000);
@@ -139,18 +158,11 @@ const SEQUENCES: readonly ((add: Add, random: Random, progress: Progress) => voi
     add(one, { kind: 'cut', peer: null, ways: 'both', forMs: uniform(random, 4_000, 8_000) });
     add(one, drawCrash(random, { kind: 'snapshot', count: between(random, 1, 15) }), 4_000);
   },
-  // Two Kafka voters campaign apart from each other, and a stand-in restarts between their requests.
-  (add, random, { ids, moved, one }) => {
-    const [first = one, second = one] = ids.filter((id) => !moved.includes(id));
-    add(first, { kind: 'cut', peer: second, ways: 'both', forMs: 6_000 });
-    add(one, drawCrash(random, { kind: 'vote' }), 0);
-    add(LEADER, { kind: 'crash', trigger: null, power: null, downMs: uniform(random, 100, 1_000) }, 0);
-  },
 ];
 
 /** The operator does not wait for the quorum to be healthy, so exchanges and faults overlap. */
 function drawSteps(random: Random, ids: readonly number[]): Step[] {
-  const order = shuffled(random, ids).slice(0, between(random, 1, ids.length));
+  const order = shuffled(random, ids).slice(0, between(random, Math.max(1, ids.length >> 1), ids.length));
   const steps: Step[] = [];
   const add: Add = (node, action, afterMs = pick(random, [5, 300, 2_000, 4_000]) * uniform(random, 0, 1)) =>
     steps.push({ ...action, node, afterMs, writeMs: chance(random, 0.6) ? uniform(random, 0, 3) : null });
@@ -158,7 +170,9 @@ function drawSteps(random: Random, ids: readonly number[]): Step[] {
     const moved = order.slice(0, index + 1);
     if (chance(random, 0.3)) add(pick(random, [LEADER, node]), drawFault(random, ids));
     add(node, drawCommand(random, chance(random, 0.08) ? 'adopt' : 'adopt --rolling'));
-    for (let more = between(random, 1, 3); more > 0; more--) {
+    if (moved.length < ids.length && chance(random, 0.3))
+      (2 * moved.length > ids.length ? sealLate : splitVotes)(add, random, { ids, moved, one: node });
+    for (let more = between(random, 0, 3); more > 0; more--) {
       const [kind, one] = [random.nextInt(20), pick(random, moved)];
       if (kind < 1) add(one, { kind: 'seal' });
       else if (kind < 4) add(one, drawCrash(random, drawTrigger(random)));
@@ -188,7 +202,7 @@ function drawTrigger(random: Random): Trigger {
   const kind = pick(random, ['diskOps', 'diskOps', 'diskOps', 'conversion', 'vote', 'acknowledgement'] as const);
   if (kind === 'diskOps' || kind === 'conversion')
     return { kind, count: between(random, 1, kind === 'diskOps' ? 30 : 90) };
-  return { kind };
+  return { kind, lateMs: pick(random, [0, 500]) };
 }
 
 function drawCrash(random: Random, trigger: Trigger | null): Action {

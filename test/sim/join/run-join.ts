@@ -4,7 +4,7 @@ import { uniform } from '../world/random-streams.ts';
 import { JoinWorld, type Tracing } from './join-world.ts';
 import { violation } from './ledger.ts';
 import type { Machine } from './machine.ts';
-import { exchange, perform } from './operator.ts';
+import { cut, exchange, perform } from './operator.ts';
 import type { Plan } from './plan.ts';
 
 /** A stand-in waits ten seconds for a Kafka voter that cannot win. Elections and snapshots follow. */
@@ -17,6 +17,7 @@ export function runJoin(plan: Plan, tracing: Tracing | null = null): JoinWorld {
     world.write();
     world.timeline.after(uniform(random, 0, 2 * plan.writeMs), 'write', 0, write);
   };
+  if (plan.absent !== null) cut(world, plan.absent.node, { peer: null, ways: 'both', forMs: plan.absent.forMs });
   for (const machine of world.machines) machine.start();
   write();
   world.play(SETTLE_MS, () => world.ledger.committed.size > 0);
