@@ -158,7 +158,13 @@ export class Machine {
   }
 
   #afterPromise({ lateMs }: Lateness, to: number, act: () => void): void {
-    this.#world.cut([[this.id, to], [to, this.id]], lateMs);
+    this.#world.cut(
+      [
+        [this.id, to],
+        [to, this.id],
+      ],
+      lateMs,
+    );
     this.#world.timeline.after(0, 'promised', this.id, act);
   }
 

@@ -23,9 +23,7 @@ export interface Lateness {
 }
 
 /** When a crash strikes: after a number of disk operations from now or in the next such work, or after a promise. */
-export type Trigger =
-  | { readonly kind: 'diskOps' | 'conversion' | 'snapshot'; readonly count: number }
-  | Lateness;
+export type Trigger = { readonly kind: 'diskOps' | 'conversion' | 'snapshot'; readonly count: number } | Lateness;
 
 export type Action =
   /** Stops the node, runs the command, and starts the node. The command may be killed at a disk operation. */
@@ -92,7 +90,8 @@ export function drawPlan(seed: number): Plan {
     writeMs: pick(random, [300, 800]),
     steps: drawSteps(random, ids),
     order: shuffled(random, ids),
-    absent: voters > 1 && chance(random, 0.15) ? { node: pick(random, ids), forMs: uniform(random, 5_000, 30_000) } : null,
+    absent:
+      voters > 1 && chance(random, 0.15) ? { node: pick(random, ids), forMs: uniform(random, 5_000, 30_000) } : null,
   };
 }
 
@@ -127,7 +126,11 @@ function goBack(add: Add, random: Random, { one }: Progress): void {
 function sealLate(add: Add, random: Random, { moved }: Progress): void {
   const kind = chance(random, 0.3) ? 'vote' : 'acknowledgement';
   for (const [index, each] of moved.entries())
-    add(each, { kind: 'seal after', promise: { kind, lateMs: uniform(random, 200, 1_800) } }, index === 0 ? CALM_MS : 0);
+    add(
+      each,
+      { kind: 'seal after', promise: { kind, lateMs: uniform(random, 200, 1_800) } },
+      index === 0 ? CALM_MS : 0,
+    );
   if (kind === 'vote') add(LEADER, { kind: 'crash', trigger: null, power: null, downMs: 100 }, 0);
 }
 
