@@ -176,9 +176,11 @@ export class MovingCluster {
     return readFileSync(this.#logFile(id), 'utf8');
   }
 
+  /** The last lines, without Kafka's lines at the level INFO. */
   logTail(id: number): string {
     return this.log(id)
       .split('\n')
+      .filter((line) => !/\] INFO |"level":(30|"info").*"kafka-log"/.test(line))
       .slice(-30)
       .map((line) => line.slice(0, 400))
       .join('\n');
