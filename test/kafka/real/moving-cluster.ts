@@ -186,10 +186,10 @@ export class MovingCluster {
       .join('\n');
   }
 
-  /** Kills all nodes, and removes their files unless QUORATE_KEEP_FILES is set. */
+  /** Kills all nodes, and removes their files unless KEEP_CLUSTER_FILES is set. */
   async destroy(): Promise<void> {
     await Promise.all(this.ids.map((id) => this.stop(id, 'SIGKILL')));
-    if (process.env.QUORATE_KEEP_FILES) console.error(`the files of the cluster are in ${this.dir}`);
+    if (process.env.KEEP_CLUSTER_FILES) console.error(`the files of the cluster are in ${this.dir}`);
     else rmSync(this.dir, { recursive: true, force: true, maxRetries: 10, retryDelay: 200 });
   }
 
