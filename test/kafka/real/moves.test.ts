@@ -30,6 +30,11 @@ describe.skipIf(kafkaProblem() !== null)('a rolling move', MOVE_TIMEOUT, () => {
       quorum: version === '3.9.2' ? 'static' : 'dynamic',
     });
     for (const id of [1, 2]) await move.exchange(id);
+    await move.untilSettled();
+    // Kafka's tools find the leader through a stand-in.
+    const atStandIn = ['--bootstrap-controller', cluster.address(1, 'controller'), 'describe', '--status'];
+    expect(await cluster.tool('org.apache.kafka.tools.MetadataQuorumCommand', ...atStandIn)).toMatch(/LeaderId:\s+3/);
+    console.info(await move.status(1));
     for (const id of [1, 2]) await move.handBack(id);
     // A node that was handed back must be able to lead.
     await move.untilMayStop(3);
