@@ -64,5 +64,5 @@ export interface CliIo {
 /** The parts that commands need of a controller in this process. */
 export type RunningController = Pick<
   NodeController,
-  'address' | 'cutOff' | 'isReady' | 'noteBrokerEnded' | 'registrationOf' | 'stop' | 'stopped'
+  'address' | 'cutOff' | 'isReady' | 'haveAllVotersJoined' | 'noteBrokerEnded' | 'registrationOf' | 'stop' | 'stopped'
 >;

@@ -66,7 +66,8 @@ function runBoth(context: CliContext, config: NodeConfig, broker: NodeBroker, co
     layout,
     startBroker: ({ logger, controller, onChange }) => {
       const ownCopy = guarded ?? withOwnCopy(layout, broker, owner, random);
-      const started = brokerKnowsOnlyOwnNode(layout) ? withOwnNodeOnly(ownCopy, config) : ownCopy;
+      const isAlone = brokerKnowsOnlyOwnNode(layout, controller.haveAllVotersJoined());
+      const started = isAlone ? withOwnNodeOnly(ownCopy, config) : ownCopy;
       const supervisor = new BrokerSupervisor({
         ...{ broker: started, command, logger, registrationTimeoutMs, onChange },
         registration: () => registrationAt(controller, brokerId),

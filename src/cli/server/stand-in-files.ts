@@ -57,12 +57,13 @@ export function wasStandIn(layout: NodeLayout): boolean {
 /**
  * Whether the node's broker must not be told about other controllers. A leader of Kafka would count a broker with a
  * voter's id as that voter, and such a leader may outlive the conversion of this node. The danger ends when the broker
- * has reached an epoch of Quorate, because it never fetches in an older one.
+ * has reached an epoch of Quorate, because it never fetches in an older one. And until all voters have joined, a Kafka
+ * controller may be left over. It would tell the broker that the broker's own id leads, which ends the broker.
  */
-export function brokerKnowsOnlyOwnNode(layout: NodeLayout): boolean {
+export function brokerKnowsOnlyOwnNode(layout: NodeLayout, haveAllVotersJoined: boolean): boolean {
   const { files, dir } = layout;
   if (!hasKeptKafkaLog(layout)) return false;
-  if (!hasQuorateController(layout)) return true;
+  if (!hasQuorateController(layout) || !haveAllVotersJoined) return true;
   // The broker itself reports a damaged file.
   const found = caught(() => readKafkaQuorumState(subReader(files, brokerCopyOf(layout))));
   if (found === null || found instanceof QuorateError) return true;

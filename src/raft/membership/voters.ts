@@ -70,3 +70,8 @@ export function sameEndpoints(a: readonly Endpoint[], b: readonly Endpoint[]): b
 export function keyOf(voter: ReplicaKey): ReplicaKey {
   return { id: voter.id, directoryId: voter.directoryId };
 }
+
+/** Whether the voters are known, each with its directory. A leader records that when the voter first fetches. */
+export function areAllRecorded(voters: readonly ReplicaKey[]): boolean {
+  return voters.length > 0 && voters.every(({ directoryId }) => directoryId !== null);
+}

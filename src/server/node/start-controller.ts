@@ -30,6 +30,7 @@ import type { ReadonlyState } from '../../metadata/readonly-state.ts';
 import { ChannelTls } from '../../net/channel/channel-tls.ts';
 import { PeerTransport } from '../../net/peer/peer-transport.ts';
 import { tokenSigner } from '../../net/sasl/token-signer.ts';
+import { areAllRecorded } from '../../raft/membership/voters.ts';
 import { AuditLog } from '../audit/audit-log.ts';
 import { withAudit } from '../audit/audited-service.ts';
 import { BrokerAccess } from '../brokers/broker-access.ts';
@@ -79,6 +80,8 @@ export interface RunningController {
   noteBrokerEnded(evidence: ProcessEvidence): void;
   /** Whether it knows a leader and has caught up with it. */
   isReady(): boolean;
+  /** Whether a leader of Quorate has recorded the directory of each voter. */
+  haveAllVotersJoined(): boolean;
   /** The registration of a broker, as far as this controller has applied the log; null: there is none. */
   registrationOf(brokerId: number): BrokerRegistration | null;
   /** Transfers leadership, closes the log and stops. */
@@ -246,6 +249,7 @@ export async function startHoldingController(
     cutOff: (isCutOff) => transport.cutOff(isCutOff),
     noteBrokerEnded: (evidence) => driver.noteEvidence(evidence),
     isReady: () => readiness.problem === null,
+    haveAllVotersJoined: () => areAllRecorded(driver.inspect().raft.voters),
     registrationOf: (brokerId) => state().brokers.get(brokerId) ?? null,
     stop: (reason) => ending.stop(reason),
     stopped,

@@ -41,6 +41,10 @@ class FakeController implements RunningController {
 
   cutOff(): void {}
   noteBrokerEnded(): void {}
+
+  haveAllVotersJoined(): boolean {
+    return true;
+  }
   readonly isReady = (): boolean => true;
   readonly registrationOf = (): null => null;
 

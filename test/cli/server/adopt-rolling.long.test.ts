@@ -224,7 +224,8 @@ test('moves a node with a broker that is no voter only after the take-over', asy
   expect((await rolling(node, [{ kind: 'quorate' }])).out).toContain('the take-over has begun on other nodes');
 });
 
-test('starts a broker that knows only its own node, until it has reached an epoch of Quorate', async () => {
+test('starts a broker that knows only its own node, until it has an epoch of Quorate and all voters have joined', async () => {
+  let haveAllJoined = true;
   const node = writeKafkaNode(dir, { id: 1, ports, log: LOG, hasBroker: true });
   await rolling(node);
   const running = async (): Promise<RunningController> => {
@@ -234,6 +235,7 @@ test('starts a broker that knows only its own node, until it has reached an epoc
       cutOff: () => {},
       isReady: () => false,
       noteBrokerEnded: () => {},
+      haveAllVotersJoined: () => haveAllJoined,
       registrationOf: () => null,
       stop: async () => stopping.abort(),
       stopped: once(stopping.signal, 'abort').then(() => ({ exitCode: 0, problem: null })),
@@ -265,10 +267,12 @@ test('starts a broker that knows only its own node, until it has reached an epoc
   await startOnce({ startController: running });
   const copy = join(node.home, '__cluster_metadata-3');
   mkdirSync(join(copy, '__cluster_metadata-0'));
-  for (const [reached, isAlone] of [
-    [4, true],
-    [2005, false],
+  for (const [reached, haveJoined, isAlone] of [
+    [4, true, true],
+    [2005, false, true],
+    [2005, true, false],
   ] as const) {
+    haveAllJoined = haveJoined;
     writeKafkaQuorumState(new NodeDisk(copy), epoch(reached), []);
     await startOnce({ startController: running }, isAlone);
   }

@@ -2,6 +2,7 @@
  * `quorate server` on a machine: a stand-in, its conversion, and then Quorate's controller. All parts are production
  * code. Only their wiring is repeated here from `start-stand-in.ts`, which needs sockets.
  */
+
 import { randomUuid } from '../../../src/base/uuid.ts';
 import type { AdoptedNode } from '../../../src/cli/migration/kafka-adoption.ts';
 import { type AdoptionContext, adoptNode } from '../../../src/cli/server/adopt-node.ts';
@@ -22,6 +23,7 @@ import { PART_SUFFIX } from '../../../src/engine/storage/layout.ts';
 import { subDisk } from '../../../src/engine/storage/sub-disk.ts';
 import type { ReadonlyState } from '../../../src/metadata/readonly-state.ts';
 import type { PeerProgram } from '../../../src/net/kafka/peer-program.ts';
+import { areAllRecorded } from '../../../src/raft/membership/voters.ts';
 import { KafkaFollower } from '../../../src/server/join/follower/kafka-follower.ts';
 import type { ReplayedLog } from '../../../src/server/join/follower/kafka-replayer.ts';
 import { StandInRequests } from '../../../src/server/join/listener/stand-in-requests.ts';
@@ -102,7 +104,8 @@ export class QuorateServer {
     else this.#startController();
     if (!world.plan.isCombined) return;
     turnsOf(running).after(uniform(machine.random, 0, 1_000), () => {
-      this.#broker = startOwnBroker(running, brokerKnowsOnlyOwnNode(layout));
+      const haveAllJoined = areAllRecorded(this.#driver?.inspect().raft.voters ?? []);
+      this.#broker = startOwnBroker(running, brokerKnowsOnlyOwnNode(layout, haveAllJoined));
     });
   }
 

@@ -171,6 +171,10 @@ class StandIn implements RunningNode {
     return this.#controller?.isReady() ?? (this.#takingOver === null && this.#parts?.servers.isReady() === true);
   }
 
+  haveAllVotersJoined(): boolean {
+    return this.#controller?.haveAllVotersJoined() ?? false;
+  }
+
   registrationOf(brokerId: number): BrokerRegistration | null {
     if (this.#controller !== null) return this.#controller.registrationOf(brokerId);
     return this.#parts?.servers.state().brokers.get(brokerId) ?? null;
