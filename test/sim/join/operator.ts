@@ -1,8 +1,11 @@
 /** Carries out the steps of a plan: the operator's commands, and the faults. */
+import { caught, QuorateError } from '../../../src/base/error.ts';
 import { adoptNode } from '../../../src/cli/server/adopt-node.ts';
 import { handBackNode } from '../../../src/cli/server/hand-back-node.ts';
 import { guardState } from '../../../src/cli/server/kafka-guard.ts';
 import { handBackStandIn, hasStandInGuard, makeStandIn } from '../../../src/cli/server/stand-in-files.ts';
+import { subReader } from '../../../src/engine/storage/sub-disk.ts';
+import { logBatches } from '../../../src/server/join/follower/kafka-log.ts';
 import { pick, uniform } from '../world/random-streams.ts';
 import type { JoinWorld } from './join-world.ts';
 import { LISTENER } from './kafka/node.ts';
@@ -60,12 +63,21 @@ export function exchange(world: JoinWorld, machine: Machine, command: Command): 
   });
 }
 
+/**
+ * A power loss can leave a hole in the end that Kafka has not flushed. Both forms of `adopt` read the log first, and
+ * refuse it. Kafka repairs it at its next start.
+ */
+function isDamaged({ layout }: Machine): boolean {
+  const found = caught(() => [...logBatches(subReader(layout.files, layout.home))]);
+  return found instanceof QuorateError && found.code === 'CORRUPT';
+}
+
 /** What the command does on this node; null: it refuses, or the manual forbids it. */
 function programOf(world: JoinWorld, machine: Machine, { kind }: Command): ((running: Running) => void) | null {
   const { counters, plan, ledger, controllers } = world;
   const guard = guardState(machine.layout);
   if (kind !== 'adopt --back') {
-    if (guard !== null || machine.isSealed) return null;
+    if (guard !== null || machine.isSealed || isDamaged(machine)) return null;
     if (kind === 'adopt --rolling') return ({ layout }) => makeStandIn(layout, () => {});
     return (running) => adoptNode(running.layout, adoptionContext(running));
   }
