@@ -120,8 +120,10 @@ describe.skipIf(kafkaProblem() !== null)('a shadow', MOVE_TIMEOUT, () => {
     const rights = '--cluster --allow-principal User:reader --operation ClusterAction --operation Describe';
     await Promise.all([
       runTool(cluster, `${tools}.AclCommand`, `--add ${rights}`),
-      topics('--create --topic gone --partitions 2'),
-      topics('--create --topic grown --config retention.ms=7200000 --config cleanup.policy=compact'),
+      topics('--create --topic gone --partitions 2 --replication-factor 3'),
+      topics(
+        '--create --topic grown --replication-factor 3 --config retention.ms=7200000 --config cleanup.policy=compact',
+      ),
       configs('--user alice --add-config SCRAM-SHA-256=[password=alice-secret]'),
     ]);
     const asReader = [...cluster.atControllers('reader'), '--cluster-id', CLUSTER_ID];
@@ -140,7 +142,7 @@ describe.skipIf(kafkaProblem() !== null)('a shadow', MOVE_TIMEOUT, () => {
     const [otherId = 0] = cluster.voterIds.filter((id) => id !== leaderId);
     expect.soft(await steady.quorate('cluster health --wait')).toMatchObject({ code: 0 });
     expect.soft(await steady.quorate(`cluster ok-to-stop --id ${leaderId} --wait`)).toMatchObject({ code: 0 });
-    expect.soft(await steady.quorate('topics create refused')).toMatchObject({ code: 5 });
+    expect.soft(await steady.quorate('topics create --topic refused')).toMatchObject({ code: 5 });
 
     await cluster.stop(leaderId);
     await steady.program.prints(new RegExp(`voters are down.*: ${leaderId}`));
