@@ -382,6 +382,10 @@ export class FollowerCore {
     const decision = decide({ self, state: before, logEnd: this.end, hearsLeader: this.#leader !== null }, request);
     this.#setState(decision.state);
     if (decision.error === 'NONE') this.#noteSender(request, decision.state !== before);
+    // A leader that stops keeps its brokers for five seconds, unless it learns of a successor. This error makes it ask
+    // again, until this node can name one. After a take-over, nothing else would tell it.
+    if (request.kind === 'EndQuorumEpoch' && decision.error === 'NONE')
+      return { errorCode: ERROR_NUMBERS.BROKER_NOT_AVAILABLE, topics: [] };
     return electionResponse(decision, this.#leader);
   }
 
@@ -393,7 +397,7 @@ export class FollowerCore {
       this.#sealRule.resignedId = null;
       if (this.#leader !== null) this.#loseLeader();
     } else if (request.kind === 'EndQuorumEpoch') {
-      this.#loseLeader();
+      if (this.#sealRule.resignedId !== leaderId) this.#loseLeader();
       this.#sealRule.resignedId = leaderId;
     } else if (this.#leader === null) {
       const address =

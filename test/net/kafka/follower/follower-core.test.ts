@@ -2,6 +2,7 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { must } from '../../../../src/base/assert.ts';
+import { ERROR_NUMBERS } from '../../../../src/base/error.ts';
 import { SeededRandom } from '../../../../src/base/random.ts';
 import {
   type FileChange,
@@ -104,6 +105,8 @@ class Quorum {
   }
 
   #checkResponse({ id, body }: Extract<FollowerEffect, { kind: 'respond' }>): void {
+    // The response to a leader that resigns tells it nothing.
+    if (body.errorCode === ERROR_NUMBERS.BROKER_NOT_AVAILABLE) return;
     const { leaderEpoch, voteGranted } = must(body.topics[0]?.partitions[0], 'the request was valid');
     expect(this.#disk.quorumState.epoch).toBeGreaterThanOrEqual(leaderEpoch);
     this.#newestEpochSent = Math.max(this.#newestEpochSent, leaderEpoch);

@@ -332,7 +332,8 @@ export class KafkaReplica {
     done: (response: ResponseBody<A>) => void,
   ): void {
     this.#send(this.#addressOf(voter.voterId), api, body, (response) => {
-      if (response === null) this.#after(2 * BACKOFF_MS, () => this.#sendUntilHeard(voter, api, body, done));
+      if (response === null || (response as ResponseBody<'Vote'>).errorCode !== 0)
+        this.#after(2 * BACKOFF_MS, () => this.#sendUntilHeard(voter, api, body, done));
       else if (this.#hearFromVoter(response as ResponseBody<'BeginQuorumEpoch'>)) done(response);
     });
   }
