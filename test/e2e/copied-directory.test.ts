@@ -43,7 +43,9 @@ test('a controller on a copied directory exits with 5, while the original keeps 
 test("a controller on a copy of the leader's directory exits, and the leader keeps running", async () => {
   const leaderId = await leader();
   const outcome = await runCopy(leaderId);
-  expect(outcome.stderr).toContain(`error: another process is running as node ${leaderId} with the same directory`);
+  expect(outcome.stderr, outcome.stdout.slice(-4_000)).toContain(
+    `error: another process is running as node ${leaderId} with the same directory`,
+  );
   expect(outcome.stderr).toContain('that process is the leader, and the other nodes have rejected this one');
   expect(outcome.code).toBe(5);
   expect(await leader()).toBe(leaderId);
