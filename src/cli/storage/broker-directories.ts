@@ -114,7 +114,9 @@ export function refuseKafkaMetadata({ dirs: [first] }: KafkaBroker, dir: string,
   refuseInterruptedMove(layout, file);
   if (kafkaMetadataIn(layout) === null) return;
   const what = `${first} has the metadata of Kafka's own controller`;
-  throw stateError(`${what}. To keep that metadata, run \`${adoptCommand(file)}\``);
+  throw stateError(
+    `${what}. To keep that metadata, run \`${adoptCommand(file)}\`, with --rolling while the other controllers run`,
+  );
 }
 
 /** The process that uses one of the directories, and which one; null: none is in use. */

@@ -141,7 +141,8 @@ function readBootstrap(disk: Disk): ReturnType<typeof readSnapshotFile> {
 }
 
 function notOurs(what: string, code: QuorateError['code'] = 'STORAGE_STATE'): QuorateError {
-  const hint = 'If a Kafka controller has used it, run quorate adopt to take over its metadata';
+  const hint =
+    'If a Kafka controller has used it, run quorate adopt to take over its metadata, with --rolling while the other controllers run';
   return new QuorateError(code, `${what}. ${hint}`);
 }
 
