@@ -5,7 +5,7 @@ import { HTTP_KEY } from '../../config/kafka/kafka-keys.ts';
 
 export function movedMetricsLines({ http }: Pick<NodeConfig, 'http'>, hasBroker: boolean): readonly string[] {
   const moved =
-    'The kafka.controller metrics, such as ActiveControllerCount and OfflinePartitionsCount, are no longer in JMX';
+    'The kafka.controller metrics, such as ActiveControllerCount and OfflinePartitionsCount, leave JMX at the take-over';
   const stays = hasBroker ? "; the broker's stay there" : '';
   const where = http === null ? `Set ${HTTP_KEY}=HOST:PORT, and scrape` : `At ${addressText(http)}, scrape`;
   return [`${moved}${stays}.`, `${where} /metrics?compat=strimzi for them (docs/metrics.md).`];

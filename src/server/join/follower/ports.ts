@@ -45,7 +45,7 @@ export interface KafkaVoter {
 
 /** What a follower knows of Kafka's quorum. */
 export interface FollowerStatus {
-  /** null: no controller has told it yet. */
+  /** null: no controller has reported it yet. */
   readonly clusterId: string | null;
   readonly epoch: Epoch;
   /** null: the last fetch from it has failed, or its epoch has ended. Never this node. */
@@ -58,7 +58,7 @@ export interface FollowerStatus {
   readonly haveVotersChanged: boolean;
   /** False for a shadow, and for a stand-in that is not among the newest voters. Neither ever seals. */
   readonly isVoter: boolean;
-  /** The leader's, as last told; null: none has told it yet. */
+  /** As a leader last reported it; null: no leader has reported one yet. */
   readonly highWatermark: number | null;
   /** The end of the records that this follower has. */
   readonly end: OffsetAndEpoch;
