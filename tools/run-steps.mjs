@@ -1,9 +1,14 @@
 // Runs named commands one after the other, and groups of them in parallel. Stops everything after the first failure. At
 // the end, prints how long each took.
 import { spawn } from 'node:child_process';
+import { existsSync, writeFileSync } from 'node:fs';
+import { constants } from 'node:os';
 import { delimiter, resolve } from 'node:path';
 
-/** @typedef {readonly [name: string, command: string]} Step */
+/**
+ * @typedef {readonly [name: string, command: string, mode?: 'background']} Step A step in the background runs beside
+ *   all later steps, and gets the processor time that they leave.
+ */
 /** @typedef {readonly (Step | readonly Step[])[]} Steps An inner list is a group, whose steps run in parallel. */
 
 /** Lets commands find the programs of the dependencies, also when npm has not started this process. */
@@ -16,16 +21,19 @@ export const ENVIRONMENT = {
 const running = new Set();
 /** @type {string[]} */
 const times = [];
+const LOW_PRIORITY = constants.priority.PRIORITY_LOW;
 
-/** @param {Steps} steps The output of a step in a group is printed when that step ends. */
+/** @param {Steps} steps The output of a step in a group or in the background is printed when that step ends. */
 export async function runSteps(steps) {
   for (const signal of ['SIGINT', 'SIGTERM']) process.once(signal, (name) => stopAll(name, 130));
-  const started = performance.now();
+  const background = [];
   for (const step of steps) {
     if (isGroup(step)) await Promise.all(step.map((each) => run(each, 'pipe')));
+    else if (step[2] === 'background') background.push(run(step, 'pipe'));
     else await run(step, 'inherit');
   }
-  console.log(`\n${times.join('\n')}\n== all ok, ${secondsSince(started)} s`);
+  await Promise.all(background);
+  console.log(`\n${times.join('\n')}\n== all ok, ${secondsSince(0)} s`);
 }
 
 /** @param {Step | readonly Step[]} step @returns {step is readonly Step[]} */
@@ -34,11 +42,14 @@ function isGroup(step) {
 }
 
 /** @param {Step} step @param {'pipe' | 'inherit'} output */
-function run([name, command], output) {
+function run([name, command, mode], output) {
   const started = performance.now();
   console.log(`\n== ${name}: ${command}`);
+  const shell = ['sh', '-c', command];
+  const [program = '', ...args] = mode === 'background' ? ['nice', '-n', `${LOW_PRIORITY}`, ...shell] : shell;
   // Its own process group, so that its child processes can be ended with it.
-  const child = spawn(command, { shell: true, detached: true, env: ENVIRONMENT, stdio: ['ignore', output, output] });
+  const child = spawn(program, args, { detached: true, env: ENVIRONMENT, stdio: ['ignore', output, output] });
+  if (mode === 'background') lowerSessionPriority(child);
   running.add(child);
   /** @type {Buffer[]} */
   const printed = [];
@@ -49,7 +60,8 @@ function run([name, command], output) {
       running.delete(child);
       if (output === 'pipe') process.stdout.write(`\n== ${name}:\n${Buffer.concat(printed)}`);
       if (code !== 0) {
-        console.error(`\n== ${name} FAILED (${signal ?? `exit code ${code}`}): ${command}`);
+        const how = `${signal ?? `exit code ${code}`}, ${secondsSince(started)} s`;
+        console.error(`\n${[...times, `== ${name} FAILED (${how}): ${command}`].join('\n')}`);
         stopAll('SIGTERM', code ?? 1);
         return;
       }
@@ -58,6 +70,19 @@ function run([name, command], output) {
       done(undefined);
     });
   });
+}
+
+/**
+ * Each step is a session of its own. Linux may share the processors equally among sessions, whatever `nice` says.
+ * @param {import('node:child_process').ChildProcess} child
+ */
+function lowerSessionPriority({ pid }) {
+  const file = `/proc/${pid}/autogroup`;
+  try {
+    if (existsSync(file)) writeFileSync(file, `${LOW_PRIORITY}`);
+  } catch (thrown) {
+    console.warn(`warning: this step may slow down the others: ${thrown}`);
+  }
 }
 
 /** @param {NodeJS.Signals} signal @param {number} code */

@@ -1,4 +1,4 @@
-// The steps of `npm run check`, `npm test` and `npm run test:long`.
+// The steps of `npm run check`, `npm test`, `npm run test:long` and `.ci/run`. All but the builds need a build first.
 
 /** @typedef {import('./run-steps.mjs').Step} Step */
 /** @typedef {import('./run-steps.mjs').Steps} Steps */
@@ -12,8 +12,6 @@ const FURTHER_SEEDS = { lite: setting('QUORATE_SIM_SEEDS', 2960), swarm: setting
 /** Planted bugs that are found at once, to check that the oracles work. `npm test -- mutants` plants all of them. */
 const SHORT_LIVED =
   'majority-of-half,vote-before-durable,write-without-flush,broker-epoch-off-by-one,replies-when-appended';
-/** Tests with real processes mostly wait. The simulator uses the remaining processor time. */
-const LOW_PRIORITY = 'nice -n 19';
 
 /** @type {Step} */
 export const COMPILE = ['compile', 'tsc -b tsconfig.json examples/log-broker'];
@@ -37,7 +35,6 @@ export const CHECKS = [
 
 /** @type {Steps} */
 export const QUICK = [
-  BUILD,
   ...CHECKS,
   [
     // One run of vitest gives each of its processes its own ports.
@@ -46,26 +43,16 @@ export const QUICK = [
   ],
 ];
 
-const HALF = { lite: Math.ceil(FURTHER_SEEDS.lite / 2), swarm: Math.ceil(FURTHER_SEEDS.swarm / 2) };
-
 /** @type {Steps} */
 export const LONG = [
-  BUILD_FOR_TESTS,
+  // Tests with real processes mostly wait. The simulator uses the remaining processor time.
+  ['simulator: further seeds', simulator(FURTHER_SEEDS, FIRST_SEED + FIRST_SEEDS.lite), 'background'],
+  ['long tests', 'vitest run --project long'],
+  ['faults: brokers', `${program('faults/main')} brokers --minutes 0.5`],
+  ['faults: quorum', `${program('faults/main')} quorum --runs ${setting('QUORATE_FAULT_RUNS', 4)}`],
   [
-    ['real processes: pauses', `${program('faults/main')} pauses`],
-    [
-      'simulator: further seeds, planted bugs',
-      `${LOW_PRIORITY} ${simulator(HALF, FIRST_SEED + FIRST_SEEDS.lite)} && ` +
-        `${LOW_PRIORITY} ${program('sim/mutants/main')} --only ${SHORT_LIVED} --bases 1 --max-lite 20`,
-    ],
-  ],
-  [
-    [
-      'real processes: long tests, faults',
-      `vitest run --project long && ${program('faults/main')} brokers --minutes 0.5 && ` +
-        `${program('faults/main')} quorum --runs ${setting('QUORATE_FAULT_RUNS', 4)}`,
-    ],
-    ['simulator: the last seeds', `${LOW_PRIORITY} ${simulator(HALF, FIRST_SEED + FIRST_SEEDS.lite + HALF.lite)}`],
+    ['faults: pauses', `${program('faults/main')} pauses`],
+    ['simulator: planted bugs', `${program('sim/mutants/main')} --only ${SHORT_LIVED} --bases 1 --max-lite 20`],
   ],
 ];
 

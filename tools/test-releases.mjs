@@ -1,31 +1,35 @@
 // Runs the tests that may depend on the release of Node, on every supported one: those of files, sockets, TLS, HTTP/2,
 // timers and processes, and an end-to-end test with a real cluster. `npm test` runs the others on one release.
-// Arguments: only these releases.
+// Arguments: only these releases. `--short`: only the tests closest to Node, on the release farthest from this one.
 import { execFileSync } from 'node:child_process';
 import { existsSync, mkdirSync, mkdtempSync, readdirSync, renameSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { delimiter, dirname, join } from 'node:path';
+import { parseArgs } from 'node:util';
 import { runSteps } from './run-steps.mjs';
 
 /** The oldest release that package.json allows, and the newest of each later line with long-term support. */
 const RELEASES = ['20.19', '22', '24'];
-const TESTS = [
-  'cli',
+const CLOSEST_TO_NODE = [
   'client',
-  'examples',
-  'server',
   'net',
+  'server/grpc',
+  'server/node',
   'engine/storage/node-disk.test.ts',
   'e2e/tour.test.ts',
   'from-source.test.ts',
-].map((name) => `test/${name}`);
+];
+const TESTS = [...CLOSEST_TO_NODE, 'cli', 'examples', 'server'];
 /** The folder for releases, outside of the checkout, so that later runs on this machine can use them. */
 const CACHE = join(tmpdir(), 'quorate-node-releases');
 
-const wanted = process.argv.length > 2 ? process.argv.slice(2) : RELEASES;
+const { values, positionals } = parseArgs({ allowPositionals: true, options: { short: { type: 'boolean' } } });
+const usual = values.short ? farthestRelease() : RELEASES;
+const wanted = positionals.length > 0 ? positionals : usual;
+const paths = (values.short ? CLOSEST_TO_NODE : TESTS).map((name) => `test/${name}`);
 // vitest ignores names that match nothing.
-for (const path of TESTS) if (!existsSync(path)) throw new Error(`there is no ${path}`);
-const tests = TESTS.join(' ');
+for (const path of paths) if (!existsSync(path)) throw new Error(`there is no ${path}`);
+const tests = paths.join(' ');
 await runSteps(
   wanted.map((release) => {
     const node = programOf(release);
@@ -35,6 +39,12 @@ await runSteps(
     return [`Node ${version}`, `${path} node node_modules/vitest/vitest.mjs run --project unit --project e2e ${tests}`];
   }),
 );
+
+/** The newest release, or the oldest if this process runs on the newest. */
+function farthestRelease() {
+  const isNewest = Number.parseInt(process.versions.node, 10) >= Number(RELEASES.at(-1));
+  return isNewest ? RELEASES.slice(0, 1) : RELEASES.slice(-1);
+}
 
 /** @param {string} release @returns {string} its program, from the registry's package for this kind of machine */
 function programOf(release) {

@@ -1,13 +1,13 @@
 // `npm test`: runs the tests that every change must pass, or the suite that the first argument names.
+import { FETCH_KAFKA, KAFKA_SMOKE } from './kafka-steps.mjs';
 import { BUILD, BUILD_FOR_TESTS, COMPILE_TESTS, LONG, program, QUICK } from './steps.mjs';
 import { runTask } from './tasks.mjs';
 
-const KAFKA_SMOKE = ['node-files', 'smoke', 'takeover', 'server', 'short-move'].map(
-  (name) => `test/kafka/real/${name}.test.ts`,
-);
-
 await runTask('npm test', {
-  '': { help: 'the checks, unit tests, end-to-end tests and the first seeds of the simulator', steps: () => QUICK },
+  '': {
+    help: 'the checks, unit tests, end-to-end tests and the first seeds of the simulator',
+    steps: () => [BUILD, ...QUICK],
+  },
   unit: {
     help: 'unit tests; the arguments go to vitest',
     steps: (args) => [['unit tests', `vitest run --project unit ${args}`]],
@@ -16,9 +16,9 @@ await runTask('npm test', {
     help: 'end-to-end tests; the arguments go to vitest',
     steps: (args) => [BUILD, ['end-to-end tests', `vitest run --project e2e ${args}`]],
   },
-  long: { help: 'the same as npm run test:long', steps: () => LONG },
+  long: { help: 'the same as npm run test:long', steps: () => [BUILD_FOR_TESTS, ...LONG] },
   releases: {
-    help: 'the tests that depend on Node, on every supported release or on the given ones',
+    help: 'the tests that depend on Node, on every supported release, on the given ones, or --short',
     steps: (args) => [BUILD, ['releases of Node', `node tools/test-releases.mjs ${args}`]],
   },
   faults: {
@@ -31,11 +31,11 @@ await runTask('npm test', {
   },
   kafka: {
     help: 'real Kafka brokers on Quorate; the arguments go to vitest (needs Java and Maven)',
-    steps: (args) => [BUILD, ['Kafka brokers', `vitest run --project kafka ${args}`]],
+    steps: (args) => [BUILD, FETCH_KAFKA, ['Kafka brokers', `vitest run --project kafka ${args}`]],
   },
   'kafka-smoke': {
-    help: 'the most important of those tests',
-    steps: () => [BUILD, ['Kafka brokers', `vitest run --project kafka ${KAFKA_SMOKE.join(' ')}`]],
+    help: 'those of them that .ci/run runs',
+    steps: () => [BUILD, FETCH_KAFKA, ...KAFKA_SMOKE],
   },
   'kafka-own': {
     help: "Kafka's own integration tests: all, --short, or the given classes (needs Java and Maven)",

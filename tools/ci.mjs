@@ -1,0 +1,22 @@
+// The steps of `.ci/run`. It builds once, and runs first what fails most often. This file and those that it imports
+// must run before `npm ci`.
+import { FETCH_KAFKA, KAFKA_SMOKE } from './kafka-steps.mjs';
+import { runSteps } from './run-steps.mjs';
+import { LONG, program, QUICK } from './steps.mjs';
+
+await runSteps([
+  ['install and build', 'npm ci'],
+  FETCH_KAFKA,
+  // The tests of the console and of the metrics would skip themselves without these.
+  ['Chromium and Prometheus', `${install('chromium', 'chromium')} && ${install('promtool', 'prometheus')}`],
+  ...QUICK,
+  ...LONG,
+  ...KAFKA_SMOKE,
+  ['another release of Node', 'node tools/test-releases.mjs --short'],
+  ["Kafka's own tests", `${program('kafka/own/main')} --short`],
+]);
+
+/** The command that installs a Debian package if its program is missing. @param {string} name @param {string} debian */
+function install(name, debian) {
+  return `(command -v ${name} || (apt-get update -q && apt-get install -yq --no-install-recommends ${debian}))`;
+}

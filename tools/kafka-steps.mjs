@@ -1,0 +1,25 @@
+// The steps with real Kafka brokers that every commit on main must pass. `npm test -- kafka` runs all such tests.
+
+/** Files in test/kafka/real. Those that depend on most of the code come first, so that a failure shows early. */
+const SMOKE_TESTS = [
+  'short-move',
+  'move-jobs',
+  'fencing',
+  'rolling-restart',
+  'server',
+  'stale-backup',
+  'lost-controllers',
+  'unclean-election',
+  'takeover',
+  'smoke',
+  'node-files',
+];
+
+/** Fails if Kafka cannot run here. The tests would only skip themselves. @type {import('./run-steps.mjs').Step} */
+export const FETCH_KAFKA = ['fetch Kafka', 'node tools/fetch-kafka.mjs'];
+
+/** One step for each file, so that a name that matches no file fails. @type {import('./run-steps.mjs').Steps} */
+export const KAFKA_SMOKE = SMOKE_TESTS.map((name) => [
+  `Kafka: ${name}`,
+  `vitest run --project kafka test/kafka/real/${name}.test.ts`,
+]);
