@@ -145,7 +145,9 @@ function chooser(request: JobRequest, brokers: Brokers, onBlocked: (name: string
       factor !== replicas.length ||
       partition.replicas.some((id) => leaving.includes(id));
     if (!isCovered) return { replicas, bytes, fixed: true };
-    const offline = offlineReplicas(partition, brokers, leaving);
+    // A move can keep an offline replica unless the factor falls. A rebalance is not urgent, and leaves it alone.
+    const keepsOffline = request.type !== 'REBALANCE' && factor >= replicas.length;
+    const offline = keepsOffline ? [] : offlineReplicas(partition, brokers);
     const obstacle = obstacleOf(partition, offline[Math.max(0, replicas.length - factor)]);
     if (obstacle !== null) {
       onBlocked(`${name}-${partition.partition}`, obstacle);
@@ -166,12 +168,7 @@ interface OfflineReplica {
   readonly why: string;
 }
 
-/** Those on `leaving` brokers are left out. */
-function offlineReplicas(
-  { replicas, directories }: PartitionDescription,
-  brokers: Brokers,
-  leaving: readonly number[],
-): readonly OfflineReplica[] {
+function offlineReplicas({ replicas, directories }: PartitionDescription, brokers: Brokers): readonly OfflineReplica[] {
   const offline: OfflineReplica[] = [];
   for (let position = 0; position < replicas.length; position++) {
     const brokerId = replicas[position] as number;
@@ -179,12 +176,12 @@ function offlineReplicas(
     const directory = directories[position];
     const isLost = broker !== undefined && directory !== undefined && !isDirectoryOnline(broker.logDirs, directory);
     const why = whyInactive(broker) ?? (isLost ? 'has it in a failed log directory' : null);
-    if (why !== null && !leaving.includes(brokerId)) offline.push({ brokerId, why });
+    if (why !== null) offline.push({ brokerId, why });
   }
   return offline;
 }
 
-/** A move ends only when all replicas that stay are in sync. `offline`: one of them that cannot catch up. */
+/** `offline`: a replica that would stay, and that the move must not keep. */
 function obstacleOf(partition: PartitionDescription, offline: OfflineReplica | undefined): Obstacle | null {
   if (partition.addingReplicas.length + partition.removingReplicas.length > 0)
     return { code: 'REASSIGNMENT_IN_PROGRESS', reason: 'it is being moved already; wait for that, or cancel it' };

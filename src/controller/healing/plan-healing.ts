@@ -88,8 +88,8 @@ function layoutOf(state: ReadonlyState, row: number, gone: ReadonlySet<string>):
     const absence = absenceAt(state, row, position);
     if (absence === null) continue;
     if (gone.has(absence)) lost.push(brokerId);
-    // A reassignment completes only when all replicas that stay are in sync.
-    else fixed = true;
+    // A repair does not wait for the other missing replicas, but a new broker's share does.
+    else if (gone.size === 0) fixed = true;
   }
   return { replicas, lost, fixed };
 }

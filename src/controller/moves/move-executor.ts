@@ -3,7 +3,7 @@
  * the job. Only the timers here are soft state.
  *
  * Invariants:
- * 1. A move is an ordinary reassignment, so its old replicas stay until all new ones are in sync.
+ * 1. A move is an ordinary reassignment, so its old replicas stay until the added ones are in sync.
  * 2. A move never leaves fewer replicas than min.insync.replicas, unless the partition had no more before.
  * 3. A move is undone only if that leaves as many replicas in sync as there are, or all old ones.
  * 4. A partition that another client has changed or is moving is skipped.

@@ -10,7 +10,12 @@ import type { Decision } from '../context.ts';
 import { valueSizeProblem } from '../kafka-size.ts';
 import { AcceptableReplicas } from '../partitions/acceptable-replicas.ts';
 import { cancelledGoal, reassignedGoal } from '../partitions/alter-partition-reassignments.ts';
-import { buildPartitionChange, goalOf, type PartitionGoal } from '../partitions/partition-change.ts';
+import {
+  buildPartitionChange,
+  completeReassignment,
+  goalOf,
+  type PartitionGoal,
+} from '../partitions/partition-change.ts';
 import { NewReplicas } from '../topics/new-partitions.ts';
 import { MoveRules } from './move-checks.ts';
 import { canUndo, type MoveStatus, obstacleOf, type SettledStatus, statusOf } from './move-status.ts';
@@ -21,6 +26,7 @@ export const MAX_PROBLEMS = 20;
 const MAX_ACTIVE_MOVES = 200;
 /** With small batches there are fewer, so that the job's record is only a small part of one. */
 const BATCH_BYTES_PER_MOVE = 2048;
+const LIST_IS_FULL = "its topic's list of throttled replicas is full";
 
 /** What a round did with a move. `blocked`: it waits for a broker or a leader. */
 export type MoveResult = 'ended' | 'active' | 'queued' | 'blocked';
@@ -75,7 +81,7 @@ export class MoveRound {
     const { activeMoves } = this.#before;
     const isSame =
       activeMoves.length === this.#active.length && activeMoves.every((move, at) => move === this.#active[at]);
-    if (isSame && this.#job === this.#before) return [];
+    if (isSame && this.#job === this.#before && this.#records.length === 0) return [];
     const job = { ...this.#job, activeMoves: this.#active, earlierRates: this.#throttles.earlierRates };
     return [...this.#throttles.records(), ...this.#records, { kind: 'MoveJob', ...job }];
   }
@@ -88,7 +94,10 @@ export class MoveRound {
     if (problem !== null) return this.#giveUp(move, partition, problem.message);
     const obstacle = obstacleOf(this.#decision.state, move, partition);
     if (obstacle !== null && isOverdue) return this.#giveUp(move, partition, obstacle);
-    this.#keep(obstacle === null && !move.isStarted ? this.#start(move, partition) : move, partition);
+    const renewed = this.#throttles.renew(move, fitsKafka);
+    if (renewed === null) return this.#giveUp(move, partition, LIST_IS_FULL);
+    // A throttle that was set in this round reaches the brokers before the next one starts the move.
+    this.#keep(obstacle === null && renewed === move ? this.#proceed(move, partition) : renewed, partition);
     return obstacle === null ? 'active' : 'blocked';
   }
 
@@ -103,8 +112,8 @@ export class MoveRound {
     if (copyingBrokers(move, partition).some(isBusy)) return 'queued';
     const problem = this.#rules.problem(move);
     if (problem !== null) return this.#skip(move, problem.message);
-    const throttled = this.#throttles.add(move, (name, value) => valueSizeProblem(name, value) === null);
-    if (throttled === null) return this.#skip(move, "its topic's list of throttled replicas is full");
+    const throttled = this.#throttles.add(move, fitsKafka);
+    if (throttled === null) return this.#skip(move, LIST_IS_FULL);
     const active = { ...move, ...throttled, isStarted: false };
     // Within one update, Kafka's brokers apply partitions before settings. So a throttled move starts in the next
     // round.
@@ -130,6 +139,14 @@ export class MoveRound {
       default:
         return assertNever(status);
     }
+  }
+
+  #proceed(move: ActiveMove, partition: PartitionRecord): ActiveMove {
+    if (!move.isStarted) return this.#start(move, partition);
+    // Earlier releases also waited for the replicas that stay. No ISR change may come to complete such a move.
+    const goal = goalOf(partition, 'ONLINE');
+    if (completeReassignment(goal) !== goal) this.#change(move, partition, goal);
+    return move;
   }
 
   #start(move: ActiveMove, partition: PartitionRecord): ActiveMove {
@@ -181,6 +198,10 @@ export class MoveRound {
     const change = buildPartitionChange(partition, goal, rulesFor(this.#decision, topic, this.#acceptable.accepts));
     if (change !== null) this.#records.push(change);
   }
+}
+
+function fitsKafka(name: string, value: string): boolean {
+  return valueSizeProblem(name, value) === null;
 }
 
 /** The leader and the brokers that copy from it; none if nothing is copied. */

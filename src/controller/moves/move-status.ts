@@ -2,6 +2,7 @@
 import type { PlannedMove } from '../../metadata/moves/move-records.ts';
 import { gainedBy } from '../../metadata/moves/move-tables.ts';
 import { isDirectoryOnline } from '../../metadata/partitions/directory-table.ts';
+import { awaitedReplicas } from '../../metadata/partitions/reassignment-checks.ts';
 import type { ReadonlyState } from '../../metadata/readonly-state.ts';
 import type { PartitionRecord } from '../../metadata/records.ts';
 import { rowOf } from '../../metadata/topics.ts';
@@ -41,12 +42,10 @@ export function statusOf(state: ReadonlyState, move: PlannedMove, isStarted: boo
   return { kind: 'foreign', reason: `${what}, and it is now on ${replicas.join(', ')}` };
 }
 
-/**
- * Why the move cannot complete at present, or null. A reassignment completes only when all new replicas are in sync.
- */
+/** Why the move cannot complete at present, or null. */
 export function obstacleOf({ brokers }: ReadonlyState, move: PlannedMove, partition: PartitionRecord): string | null {
   if (partition.leader < 0) return 'it has no leader';
-  for (const brokerId of move.to) {
+  for (const brokerId of awaitedReplicas(move.from, move.to)) {
     const broker = brokers.get(brokerId);
     if (broker === undefined || !brokers.isActive(brokerId)) return `broker ${brokerId} is not available`;
     const directory = partition.directories[partition.replicas.indexOf(brokerId)];

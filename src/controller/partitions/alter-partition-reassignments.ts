@@ -1,6 +1,6 @@
 /**
  * AlterPartitionReassignments: gives partitions other replicas, or cancels such a change while it is in progress. New
- * replicas join at once. Old ones stay until all remaining replicas are in sync; then an ISR change completes the
+ * replicas join at once. Old ones stay until the added replicas are in sync; then an ISR change completes the
  * reassignment ({@link ./partition-change.ts}). The rules are KRaft's, with one difference: a replica that an earlier,
  * unfinished reassignment was adding still counts as being added. So cancelling restores the replicas from before all
  * of them.

@@ -15,6 +15,7 @@
  */
 import { sometimes } from '../../base/coverage.ts';
 import type { Uuid } from '../../base/uuid.ts';
+import { awaitedReplicas } from '../../metadata/partitions/reassignment-checks.ts';
 import { isRestored } from '../../metadata/partitions/restored-partitions.ts';
 import type { LeaderRecoveryState, PartitionChangeRecord, PartitionRecord } from '../../metadata/records.ts';
 
@@ -77,7 +78,7 @@ export function buildPartitionChange(
   const outside = elected.leader >= 0 && !goal.isr.includes(elected.leader);
   if (outside) sometimes(elected.unclean ? 'controller: leader from outside' : 'controller: leader from the ELR');
   const isr = outside ? [elected.leader] : isrAfter(partition, goal, rules);
-  // If a leader from the ELR is the only remaining replica, no later ISR change might complete the reassignment. So
+  // If a leader from the ELR is all that the reassignment waits for, no later ISR change might complete it. So
   // complete it now.
   const reached = outside && !elected.unclean ? completeReassignment({ ...goal, isr }) : goal;
   const enough = isr.length >= Math.min(rules.minIsr, reached.replicas.length);
@@ -87,7 +88,7 @@ export function buildPartitionChange(
     leaderRecoveryState: elected.unclean ? 'RECOVERING' : goal.leaderRecoveryState,
     leader: elected.leader,
     // After an unclean election, the records of other replicas no longer count.
-    elr: enough || elected.unclean ? [] : elr.filter((broker) => broker !== elected.leader),
+    elr: enough || elected.unclean ? [] : elr.filter((id) => id !== elected.leader && reached.replicas.includes(id)),
     lastKnownElr: lastKnownAfter(partition, isr, elected.leader, enough, rules),
   });
 }
@@ -112,15 +113,16 @@ export function changedPartition(partition: PartitionRecord, change: PartitionCh
 }
 
 /**
- * Completes a reassignment when all remaining replicas are in the ISR. The replicas to remove then leave the replica
- * list and the ISR together.
+ * Completes a reassignment when the replicas that it waits for are in the ISR. The replicas to remove then leave the
+ * replica list and the ISR together.
  */
 export function completeReassignment(goal: PartitionGoal): PartitionGoal {
   if (goal.addingReplicas.length === 0 && goal.removingReplicas.length === 0) return goal;
   const stays = (broker: number): boolean => !goal.removingReplicas.includes(broker);
   const isr = goal.isr.filter(stays);
   const replicas = goal.replicas.filter(stays);
-  if (isr.length === 0 || !replicas.every((broker) => isr.includes(broker))) return goal;
+  const original = goal.replicas.filter((broker) => !goal.addingReplicas.includes(broker));
+  if (isr.length === 0 || !awaitedReplicas(original, replicas).every((broker) => isr.includes(broker))) return goal;
   const directories = goal.directories.filter((_, i) => stays(goal.replicas[i] ?? -1));
   return { ...goal, replicas, isr, directories, addingReplicas: [], removingReplicas: [] };
 }

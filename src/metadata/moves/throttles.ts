@@ -5,6 +5,7 @@
  * Invariants:
  * 1. The job notes each entry that it adds and each rate that it replaces, in the same unit as the change.
  * 2. It removes only its own entries, and restores a rate only if that still has the job's value.
+ * 3. It sets again what a client deletes of the throttle of an active move. It keeps a rate that a client changes.
  */
 import type { ConfigsView } from '../configs.ts';
 import type { ConfigRecord, ConfigResourceType } from '../records.ts';
@@ -17,8 +18,19 @@ const FOLLOWER_REPLICAS = 'follower.replication.throttled.replicas';
 const RATES: readonly string[] = ['leader.replication.throttled.rate', 'follower.replication.throttled.rate'];
 
 type Throttled = Pick<ActiveMove, 'throttledLeaders' | 'throttledFollowers'>;
+/** Whether a setting may have this value. */
+type Fits = (name: string, value: string) => boolean;
 
 const NOT_THROTTLED: Throttled = { throttledLeaders: [], throttledFollowers: [] };
+
+/** The entries of a topic's list of throttled replicas. */
+export function throttledEntries(list: string): ReadonlySet<string> {
+  return new Set(list.split(',').map((entry) => entry.trim()));
+}
+
+export function isListed(entries: ReadonlySet<string>, partition: number, brokerId: number): boolean {
+  return entries.has('*') || entries.has(`${partition}:${brokerId}`);
+}
 
 /** The changes of settings that would remove all throttles of a job now. */
 export function throttleRemovals({ configs, topics }: StateView, job: MoveJob): readonly ConfigRecord[] {
@@ -33,6 +45,8 @@ export class Throttles {
   readonly #configs: ConfigsView;
   readonly #bytesPerSecond: number;
   readonly #changes = new Map<string, ConfigRecord>();
+  /** The entries of lists, by their text. Each round looks up every active move. */
+  readonly #parsedLists = new Map<string, ReadonlySet<string>>();
   #earlierRates: readonly EarlierRate[];
 
   constructor(configs: ConfigsView, job: MoveJob) {
@@ -53,7 +67,7 @@ export class Throttles {
   /**
    * Throttles a move if it needs that. Returns the added entries; null: a list would not fit, and nothing was changed.
    */
-  add(move: PlannedMove, fits: (name: string, value: string) => boolean): Throttled | null {
+  add(move: PlannedMove, fits: Fits): Throttled | null {
     if (!this.appliesTo(move)) return NOT_THROTTLED;
     const gained = gainedBy(move);
     const leaders = this.#extended(move, LEADER_REPLICAS, move.from);
@@ -63,6 +77,21 @@ export class Throttles {
       if (added.length > 0) this.#set('TOPIC', move.topic, name, value);
     for (const brokerId of [...move.from, ...gained]) for (const name of RATES) this.#setRate(brokerId, name);
     return { throttledLeaders: leaders.added, throttledFollowers: followers.added };
+  }
+
+  /**
+   * Sets what is missing of the throttle of an active move (invariant 3). Returns the same object if nothing is
+   * missing; null: a list would not fit, and nothing was changed.
+   */
+  renew(move: ActiveMove, fits: Fits): ActiveMove | null {
+    if (!this.appliesTo(move) || this.#isInPlace(move)) return move;
+    const added = this.add(move, fits);
+    if (added === null) return null;
+    return {
+      ...move,
+      throttledLeaders: [...new Set([...move.throttledLeaders, ...added.throttledLeaders])],
+      throttledFollowers: [...new Set([...move.throttledFollowers, ...added.throttledFollowers])],
+    };
   }
 
   /** Removes the entries of a move whose topic still exists. */
@@ -86,15 +115,32 @@ export class Throttles {
     );
   }
 
+  #isInPlace(move: PlannedMove): boolean {
+    const gained = gainedBy(move);
+    const hasRates = (brokerId: number): boolean =>
+      RATES.every((name) => this.#get('BROKER', String(brokerId), name) !== null);
+    return (
+      this.#unlisted(move, LEADER_REPLICAS, move.from).length === 0 &&
+      this.#unlisted(move, FOLLOWER_REPLICAS, gained).length === 0 &&
+      [...move.from, ...gained].every(hasRates)
+    );
+  }
+
+  #unlisted({ topic, partition }: PlannedMove, name: string, brokerIds: readonly number[]): readonly number[] {
+    const value = this.#get('TOPIC', topic, name) ?? '';
+    const entries = this.#parsedLists.get(value) ?? throttledEntries(value);
+    this.#parsedLists.set(value, entries);
+    return brokerIds.filter((brokerId) => !isListed(entries, partition, brokerId));
+  }
+
   #extended(
-    { topic, partition }: PlannedMove,
+    move: PlannedMove,
     name: string,
     brokerIds: readonly number[],
   ): { readonly name: string; readonly value: string; readonly added: readonly number[] } {
-    const entries = this.#entries(topic, name);
-    const isListed = (entry: string): boolean => entries.some((each) => [entry, '*'].includes(each.trim()));
-    const added = brokerIds.filter((brokerId) => !isListed(`${partition}:${brokerId}`));
-    return { name, value: [...entries, ...added.map((brokerId) => `${partition}:${brokerId}`)].join(','), added };
+    const added = this.#unlisted(move, name, brokerIds);
+    const entries = [...this.#entries(move.topic, name), ...added.map((brokerId) => `${move.partition}:${brokerId}`)];
+    return { name, value: entries.join(','), added };
   }
 
   #removeEntries({ topic, partition }: ActiveMove, name: string, brokerIds: readonly number[]): void {
@@ -109,7 +155,6 @@ export class Throttles {
     return value.trim() === '' ? [] : value.split(',');
   }
 
-  /** A rate that a client changes during the job is kept. One that a client deletes is set again for the next move. */
   #setRate(brokerId: number, name: string): void {
     const value = this.#get('BROKER', String(brokerId), name);
     const noted = this.#earlierRates.find((rate) => rate.brokerId === brokerId && rate.name === name);

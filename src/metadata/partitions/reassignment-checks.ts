@@ -72,6 +72,14 @@ export function replicasToRemove(partition: Partition, target: readonly number[]
   return replicas.filter((broker) => !target.includes(broker) && !isDropped(broker)).sort((a, b) => a - b);
 }
 
+/**
+ * The replicas that must be in sync before a move ends: the added ones, or all new ones if the replication factor
+ * falls. So the partition keeps as many replicas in sync as it had without the added ones, or has all in sync.
+ */
+export function awaitedReplicas(from: readonly number[], to: readonly number[]): readonly number[] {
+  return to.length < from.length ? to : to.filter((broker) => !from.includes(broker));
+}
+
 /** Whether only replicas that are being added are in sync. Cancelling the move then needs an unclean election. */
 export function cancelLosesRecords({ addingReplicas, isr, elr }: Partition): boolean {
   return isr.length > 0 && [...isr, ...elr].every((broker) => addingReplicas.includes(broker));

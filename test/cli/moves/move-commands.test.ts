@@ -138,6 +138,14 @@ describe('brokers decommission', () => {
     expect((await cluster.replicas()).flat()).not.toContain(1);
   });
 
+  test('empties a broker whose partitions keep a replica on a fenced one', async () => {
+    const cluster = clusterOf();
+    fence(cluster, 2);
+    expect((await cluster.run('brokers decommission 1')).exitCode).toBe(0);
+    const replicas = await cluster.replicas();
+    expect([replicas.flat().includes(1), replicas[0]?.[1]]).toEqual([false, 2]);
+  });
+
   test('does not count the unknown rack of an unregistered broker as one that is lost', async () => {
     const world = worldWith(['east', 'west', 'east', 'east']);
     createTopic(world, 'orders', [[1, 2, 3]]);
@@ -205,6 +213,13 @@ describe('topics alter --replication-factor', () => {
     expect((await cluster.run('topics alter --topic none --replication-factor 1 --if-exists')).exitCode).toBe(0);
   });
 
+  test('raises the factor while a replica is offline', async () => {
+    const cluster = clusterOf();
+    fence(cluster, 2);
+    expect((await cluster.run('topics alter --topic orders --replication-factor 3')).exitCode).toBe(0);
+    expect((await cluster.replicas()).map((ids) => ids.length)).toEqual([3, 3, 3, 3]);
+  });
+
   test('drops the replica on a fenced broker first', async () => {
     const cluster = clusterOf();
     fence(cluster, 1);
@@ -237,6 +252,10 @@ describe('a command that starts a job', () => {
       topics: [{ name: 'orders', partitions: [{ partition: 1, replicas: [2, 1] }] }],
       allowReplicationFactorChange: true,
     });
+  const mostlyOffline = (cluster: Cluster): void => {
+    createTopic(cluster.world, 'wide', [[1, 3, 4]]);
+    for (const id of [3, 4]) fence(cluster, id);
+  };
   type Case = [line: string, message: string, racks?: (string | null)[], prepare?: (cluster: Cluster) => unknown];
   const NONE = [null, null, null, null];
 
@@ -244,7 +263,7 @@ describe('a command that starts a job', () => {
     ['brokers decommission 9', 'broker 9 is not registered'],
     ['brokers decommission 1 2 3', 'too few brokers: partition orders-0 (and 3 more) needs 2 brokers, but only 1'],
     ['brokers decommission 1', 'too few racks: partition orders-0 (and 2 more)', ['a', 'b', 'b', 'b']],
-    ['brokers decommission 1', 'orders-0 cannot move: broker 2 is fenced', NONE, (cluster) => fence(cluster, 2)],
+    ['topics alter --topic wide --replication-factor 2', 'wide-0 cannot move: broker 4 is fenced', NONE, mostlyOffline],
     ['brokers decommission 1', 'orders-1 cannot move: it is being moved already', NONE, moveByHand],
     ['brokers decommission 1', 'orders-0 cannot move: it has no leader', NONE, (one) => [fence(one, 2), fence(one, 1)]],
     [

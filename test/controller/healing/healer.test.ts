@@ -121,6 +121,16 @@ test('replaces the replicas of a lost broker after the delay, with its throttle'
   expect(cluster.jobs).toMatchObject([{ reason, state: 'COMPLETED', plannedMoves: 3, throttleBytesPerSecond: 1000 }]);
 });
 
+test('replaces a lost replica while another one of its partition has only just gone', () => {
+  const cluster = new Cluster(7, lists('123', '456', '712'));
+  cluster.fence(3);
+  cluster.pass(0.9 * DELAY_MS);
+  cluster.fence(2);
+  cluster.pass(0.8 * DELAY_MS);
+  expect(cluster.jobs).toMatchObject([{ reason: 'replace the replicas of broker 3', state: 'COMPLETED' }]);
+  expect(cluster.replicas[0]?.filter((brokerId) => brokerId <= 3)).toEqual([1, 2]);
+});
+
 test('replaces the replicas of a broker that was unregistered', () => {
   const cluster = new Cluster(3, lists('12', '13'));
   cluster.world.run({ kind: 'UnregisterBroker', brokerId: 3 });

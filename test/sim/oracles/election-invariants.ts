@@ -136,7 +136,7 @@ export class Elections extends RecordOracle {
 function completesMove(before: PartitionView, { replicas, isr }: PartitionChangeRecord): boolean {
   if (before.removingReplicas.length === 0 || replicas === null || isr === null) return false;
   const target = before.replicas.filter((broker) => !before.removingReplicas.includes(broker));
-  return replicas.join() === target.join() && replicas.every((broker) => isr.includes(broker));
+  return replicas.join() === target.join() && before.addingReplicas.every((broker) => isr.includes(broker));
 }
 
 const INVARIANTS = {

@@ -2,6 +2,13 @@ import type { MetadataState } from '../../../src/metadata/metadata-state.ts';
 import { during, type PartitionContents } from './contents.ts';
 import { type CompletedCommand, type PlacedRecord, RecordOracle } from './oracle.ts';
 
+/** Only an old replica may be out of sync, and only if the partition does not get fewer. */
+function mayEnd(old: readonly number[], target: readonly number[], isr: readonly number[]): boolean {
+  const behind = target.filter((broker) => !isr.includes(broker));
+  if (behind.length === 0) return true;
+  return behind.length < target.length && target.length >= old.length && behind.every((broker) => old.includes(broker));
+}
+
 /**
  * Checks that reassignments were requested, and when they end. Invariants of the state ensure that added and removed
  * brokers are replicas.
@@ -9,7 +16,7 @@ import { type CompletedCommand, type PlacedRecord, RecordOracle } from './oracle
 export class Reassignments extends RecordOracle<PartitionContents> {
   readonly id = 'M13';
   readonly invariant =
-    'a reassignment is over when, and only when, all that are to remain are in sync; success means that it began';
+    'a reassignment is over exactly when the added replicas are in sync, or all if the factor falls; success means that it began';
   /** Names of topics by id, including deleted ones. */
   readonly #ids = new Map<string, string[]>();
 
@@ -32,7 +39,7 @@ export class Reassignments extends RecordOracle<PartitionContents> {
     const isr = record.isr ?? partitions.isrOf(row);
     const old = replicas.filter((broker) => !adding.includes(broker));
     const isTakenBack = old.length === after.length && old.every((broker) => after.includes(broker));
-    if (!isTakenBack && after.some((broker) => !isr.includes(broker)))
+    if (!isTakenBack && !mayEnd(old, after, isr))
       this.fail(`the reassignment of ${name} to [${after.join()}] is over, with [${isr.join()}] in sync`);
   }
 
@@ -51,8 +58,9 @@ export class Reassignments extends RecordOracle<PartitionContents> {
     const stays = (broker: number): boolean => !removing.includes(broker);
     const isr = state.partitions.isrOf(row).filter(stays);
     const target = state.partitions.replicasOf(row).filter(stays);
-    if (target.every((broker) => isr.includes(broker)))
-      this.fail(`${topic.name}-${record.partition} is still being reassigned, though [${target.join()}] are in sync`);
+    const old = state.partitions.replicasOf(row).filter((broker) => !state.partitions.addingOf(row).includes(broker));
+    if (mayEnd(old, target, isr))
+      this.fail(`${topic.name}-${record.partition} is still being reassigned, though [${isr.join()}] are in sync`);
   }
 
   override completed({ command, result, receivedMs, completedMs }: CompletedCommand): void {

@@ -314,6 +314,15 @@ describe('fencing and deletion', () => {
 });
 
 describe('reassignments', () => {
+  test('lets a reassignment end without a replica that stays, and reports one that waits for it (M13)', () => {
+    const log = new CommittedLog(new Reassignments(new PartitionContents({ now: () => 0 })));
+    log.topic({ replicas: [1, 2] });
+    log.commit(partitionChange({ replicas: [1, 2, 3], isr: [1], addingReplicas: [3] }));
+    log.commit(partitionChange({ isr: [1, 3], addingReplicas: [] }));
+    log.commit(partitionChange({ replicas: [1, 2, 3, 4], addingReplicas: [4] }));
+    breaks('M13', () => log.commit(partitionChange({ isr: [1, 3, 4] })));
+  });
+
   test('reports a reassignment that ends too early or drops a replica without a new leader epoch (M13)', () => {
     const log = new CommittedLog(new Reassignments(new PartitionContents({ now: () => 0 })));
     log.topic({ replicas: [1, 2] });
