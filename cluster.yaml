@@ -65,6 +65,8 @@ timers:
   brokerSessionTimeoutMs: 9000 # default
   # How often brokers send heartbeats: at most half of brokerSessionTimeoutMs. [broker.heartbeat.interval.ms]
   brokerHeartbeatIntervalMs: 2000 # default: 2000, or a third of brokerSessionTimeoutMs if that is less
+  # `quorate server` kills its broker if that takes longer to stop. The broker then recovers its logs at the next start.
+  brokerStopTimeoutMs: 600000 # default
   # A broker is fenced as soon as there is evidence that its process is gone. false: only its session decides.
   fastFencing: true # default
   # How often partitions get their preferred leaders back. 0: never. [leader.imbalance.check.interval.seconds]

@@ -113,10 +113,11 @@ function settingsTable(section) {
     ['setting', 'default', 'allowed', 'what it does', "Kafka's name"],
     Object.entries(SETTINGS[section]).map(([name, setting]) => {
       const { what, kafka } = setting;
-      if (setting.unit === 'switch') return [code(name), `${setting.default}`, 'true, false', what, code(kafka?.key)];
+      const key = code(`quorate.${section}.${name}`);
+      if (setting.unit === 'switch') return [key, `${setting.default}`, 'true, false', what, code(kafka?.key)];
       const show = setting.unit === 'bytes' ? size : String;
       const allowed = `${show(setting.min)} to ${show(setting.max)}`;
-      return [code(name), show(setting.default), allowed, what, code(kafka?.key)];
+      return [key, show(setting.default), allowed, what, code(kafka?.key)];
     }),
   );
 }

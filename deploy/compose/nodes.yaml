@@ -11,8 +11,8 @@ name: quorate-nodes
 x-node: &node
   image: ${QUORATE_SERVER_IMAGE:-quorate-server}
   restart: unless-stopped
-  # Time for the broker to give its partitions other leaders.
-  stop_grace_period: 90s
+  # The broker gives its partitions other leaders, and closes its logs. Longer than QUORATE_TIMERS_BROKER_STOP_TIMEOUT_MS.
+  stop_grace_period: 630s
   cap_drop: [ALL]
   security_opt: ['no-new-privileges:true']
 

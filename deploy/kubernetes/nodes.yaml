@@ -50,8 +50,8 @@ spec:
       automountServiceAccountToken: false
       # A service called kafka would add variables that look like settings of the broker.
       enableServiceLinks: false
-      # The preStop hook waits up to five minutes. The broker has a minute to hand over its partitions. Then the controller stops.
-      terminationGracePeriodSeconds: 400
+      # The preStop hook waits up to five minutes. The broker then has QUORATE_TIMERS_BROKER_STOP_TIMEOUT_MS to stop, and the controller follows.
+      terminationGracePeriodSeconds: 930
       topologySpreadConstraints:
         # One node on each machine. Without minDomains, a cluster of one or two machines would put a majority on one.
         # To try it on a single machine, remove that line.

@@ -58,7 +58,8 @@ export const LOG_EVENTS = {
   'http-listening': 'The console, metrics and probes are served at this address.',
   'kafka-broker-ended':
     'The Kafka broker of this node has ended: how, and after how long it is started again. Without that time it was told to stop, or cannot start.',
-  'kafka-broker-killed': 'The Kafka broker of this node did not stop in time and was killed.',
+  'kafka-broker-killed':
+    'The Kafka broker of this node did not stop within timers.brokerStopTimeoutMs, and was killed.',
   'kafka-broker-not-ready': 'The Kafka broker of this node was ready and is not any more: why.',
   'kafka-broker-not-watched':
     'The controllers cannot be asked about the Kafka broker of this node. Until they respond, it is ready as soon as its listeners are open.',

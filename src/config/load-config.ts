@@ -19,7 +19,7 @@ import { describesNode, mountedFile, unusedVariablesWarning } from './kafka/imag
 import type { KafkaFile } from './kafka/kafka-file.ts';
 import { type KafkaInput, openKafkaFile } from './kafka/kafka-input.ts';
 import { type KafkaConfig, readKafkaConfig } from './kafka/kafka-properties.ts';
-import { kafkaVariables } from './kafka/kafka-variables.ts';
+import { kafkaProperties, kafkaVariables } from './kafka/kafka-variables.ts';
 import { withUtf8Logins } from './kafka/utf8-logins.ts';
 import { endpointsOf, listenersOf, mapListeners, withPaths } from './listeners.ts';
 import { deepFreeze } from './plain-data.ts';
@@ -152,7 +152,10 @@ function finish(written: WrittenConfig | KafkaConfig, text: string, host: HostEn
   const kind = kafka === null ? 'yaml' : 'properties';
   const own = ownId(host);
   const knownElsewhere = [...mentionedIn(text), ...(kafka === null ? [] : kafkaVariables(environment))];
-  const overlaid = overlayEnvironment(written.data, written.source, environment, knownElsewhere);
+  // The properties of a Kafka file have these variables already, below those of --override.
+  const applied = kafka === null ? [] : kafkaProperties(environment).map(({ variable }) => variable);
+  const remaining = Object.fromEntries(Object.entries(environment).filter(([name]) => !applied.includes(name)));
+  const overlaid = overlayEnvironment(written.data, written.source, remaining, knownElsewhere);
   const { data, source } = overlaid;
   const first = [...(own !== null && 'message' in own ? [own] : []), ...written.problems, ...overlaid.problems];
   if ((kafka !== null || overlaid.isIncomplete) && first.length > 0) throw configError(source, first);

@@ -61,6 +61,12 @@ function number({ min, max, unit }: Pick<NumberSetting, 'min' | 'max' | 'unit'>)
   );
 }
 
+/** Checks one number outside of a whole configuration. */
+export function checkNumber(setting: NumberSetting, text: string): number | { readonly problem: string } {
+  const { data, error } = number(setting).safeParse(text, ONE_PARSE);
+  return data ?? { problem: `is ${shown(text)}; allowed: ${error?.issues[0]?.message}` };
+}
+
 function trueOrFalse(byDefault: boolean): z.ZodType<boolean> {
   const fromText = (value: unknown): unknown => (value === 'true' || value === 'false' ? value === 'true' : value);
   return z.preprocess(fromText, z.boolean('true or false')).default(byDefault);

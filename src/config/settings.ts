@@ -125,6 +125,10 @@ const timers = {
     kafka: { key: 'broker.heartbeat.interval.ms' },
     follows: { name: 'brokerSessionTimeoutMs', dividedBy: 3 },
   }),
+  // A Kafka broker that reaches no controller waits for five minutes, and only then closes its logs.
+  brokerStopTimeoutMs: milliseconds(600_000, 1000, 24 * HOUR_MS, {
+    what: '`quorate server` kills its broker if that takes longer to stop. The broker then recovers its logs at the next start.',
+  }),
   fastFencing: trueOrFalse(true, {
     what: 'A broker is fenced as soon as there is evidence that its process is gone. false: only its session decides.',
   }),

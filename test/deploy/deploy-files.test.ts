@@ -9,6 +9,7 @@ import { DEFAULT_DIRECTORY } from '../../src/config/environment/environment-valu
 import { readKafkaBroker } from '../../src/config/kafka/kafka-broker.ts';
 import { configOfEnvironment } from '../../src/config/load-config.ts';
 import { nodeConfig } from '../../src/config/node-config.ts';
+import { SETTINGS } from '../../src/config/settings.ts';
 import { probeRoutes } from '../../src/server/http/probe-routes.ts';
 import { wrongCommands } from './named-commands.ts';
 
@@ -26,6 +27,26 @@ test.each(readdirSync('deploy', { recursive: true, encoding: 'utf8' }).filter((f
   'deploy/%s uses only commands that exist',
   async (file) => expect(await wrongCommands(read(file))).toEqual([]),
 );
+
+describe('the time that a node with a broker gets to stop', () => {
+  /** After its broker, the controller needs a moment. */
+  const seconds = SETTINGS.timers.brokerStopTimeoutMs.default / 1000 + 30;
+  const numberIn = (file: string, pattern: RegExp): number => Number(pattern.exec(read(file))?.[1]);
+
+  test.each([
+    ['systemd/quorate.service', /^TimeoutStopSec=(\d+)s$/m],
+    ['compose/nodes.yaml', /^ +stop_grace_period: (\d+)s$/m],
+    ['../docs/deploy.md', /`--stop-timeout`\) \| (\d+) s/],
+  ])('follows from the default of brokerStopTimeoutMs in %s', (file, pattern) => {
+    expect(numberIn(file, pattern)).toBe(seconds);
+  });
+
+  test('includes the wait of the preStop hook in Kubernetes', () => {
+    const file = 'kubernetes/nodes.yaml';
+    const hookSeconds = numberIn(file, /ok-to-stop .* --wait (\d+)/);
+    expect(numberIn(file, /terminationGracePeriodSeconds: (\d+)/)).toBe(hookSeconds + seconds);
+  });
+});
 
 /** One line of a stage of the Dockerfile. */
 function instruction(name: string, stage = 'controller'): string {

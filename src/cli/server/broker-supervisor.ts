@@ -18,11 +18,6 @@ import type { BrokerCommand } from './kafka-program.ts';
 import { BROKER_PROPERTIES } from './node-layout.ts';
 
 const CHECK_INTERVAL_MS = 200;
-/**
- * A stopping broker asks the controllers to move its leaders away. Without a majority of them, it would wait for
- * minutes.
- */
-const STOP_TIMEOUT_MS = 60_000;
 
 export interface SupervisorOptions {
   readonly broker: KafkaBroker;
@@ -82,8 +77,9 @@ export class BrokerSupervisor {
     clearInterval(this.#checks);
     if (this.#restart !== null) clearTimeout(this.#restart);
     this.#publish();
-    if (this.#child !== null && !(await this.#child.stop(STOP_TIMEOUT_MS)))
-      this.#options.logger.log('warn', 'kafka-broker-killed', { afterMs: STOP_TIMEOUT_MS });
+    const { broker, logger } = this.#options;
+    if (this.#child !== null && !(await this.#child.stop(broker.stopTimeoutMs)))
+      logger.log('warn', 'kafka-broker-killed', { afterMs: broker.stopTimeoutMs });
     this.#write(null);
     await this.#written;
   }

@@ -16,6 +16,7 @@ import { openKafkaFile } from './kafka-input.ts';
 import { isLikeKey } from './kafka-keys.ts';
 import { brokerItems, EARLY_START, readBrokerListeners } from './kafka-listeners.ts';
 import { readClusterId, readKafkaConfig, readNodeId } from './kafka-properties.ts';
+import { readStopTimeout, warnOfUnusedOwnKeys } from './own-keys.ts';
 import { propertyLine } from './properties-text.ts';
 
 export interface KafkaBroker {
@@ -30,6 +31,8 @@ export interface KafkaBroker {
   readonly dirs: readonly [string, ...string[]];
   /** The addresses that it binds, except those with a port that the system chooses. */
   readonly listeners: readonly Address[];
+  /** It is killed if it takes longer to stop. */
+  readonly stopTimeoutMs: number;
   /** Its own .properties file. It may hold passwords. */
   readonly properties: Uint8Array;
   /** Warnings for the user, one line each. Empty beside a controller, whose configuration has them. */
@@ -67,6 +70,8 @@ export function readKafkaBroker(
   const directories = readDirectories(file, nodeId, host);
   checkFile(file);
   checkQuorum(file, nodeId, hasController);
+  const stopTimeoutMs = readStopTimeout(file);
+  if (!hasController) warnOfUnusedOwnKeys(file, false);
   const changes = [
     ['process.roles', 'broker'] as const,
     ...directoryChanges(file, directories, workingDirectoryOf(host)),
@@ -85,6 +90,7 @@ export function readKafkaBroker(
     hasVoters: file.isSet(VOTERS),
     dirs: [home, ...new Set(logDirs.filter((dir) => dir !== home))],
     listeners: listeners.filter(({ port }) => port !== 0).map(({ host, port }) => ({ host, port })),
+    stopTimeoutMs,
     properties: brokerFile(file, changes),
     warnings,
   };

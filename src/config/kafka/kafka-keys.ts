@@ -1,6 +1,17 @@
 /** The keys of a Kafka file that Quorate's controllers use. */
 import { SASL_MECHANISMS } from '../../base/sasl.ts';
-import { KAFKA_SYNONYMS } from '../settings.ts';
+import { type SettingKind, settingKinds } from '../schema.ts';
+import { KAFKA_SYNONYMS, SETTINGS } from '../settings.ts';
+
+export const OWN_PREFIX = 'quorate.';
+const SECTIONS = [...Object.keys(SETTINGS), 'metrics'];
+
+/** The settings of cluster.yaml that a Kafka file can have as `quorate.PATH`, by that key. */
+export const OWN_SETTINGS: ReadonlyMap<string, SettingKind> = new Map(
+  [...settingKinds()]
+    .filter(([path]) => SECTIONS.some((section) => path.startsWith(`${section}.`)))
+    .map(([path, kind]) => [OWN_PREFIX + path, kind]),
+);
 
 /** The address of the console, metrics and probes. This key is Quorate's own, and Kafka ignores it. */
 export const HTTP_KEY = 'quorate.http.listener';

@@ -22,6 +22,7 @@ import {
 } from './kafka-keys.ts';
 import { readKafkaSecurity } from './kafka-security.ts';
 import { readKafkaSettings } from './kafka-settings.ts';
+import { addOwnSettings, isOwnKey, warnOfUnusedOwnKeys } from './own-keys.ts';
 
 /** The content of a Kafka file, in the shape of cluster.yaml. */
 export interface KafkaConfig extends WrittenConfig {
@@ -51,12 +52,15 @@ export function readKafkaConfig(file: KafkaFile, host: HostEnvironment): KafkaCo
     );
   }
   sortKeys(file, security !== null, clusterId === null ? USED_KEYS : [...USED_KEYS, CLUSTER_ID_KEY]);
+  warnOfUnusedOwnKeys(file, true);
+  const settings = readKafkaSettings(file);
+  addOwnSettings(file, settings);
   return {
     data: {
       clusterId,
       controllers,
       quorum: { autoJoin: file.switch('controller.quorum.auto.join.enable') ?? false },
-      ...readKafkaSettings(file),
+      ...settings,
       ...(security === null && tokenSecretKey === null ? {} : { security: { ...security, tokenSecretKey } }),
     },
     source: file.source(),
@@ -119,6 +123,7 @@ export function readNodeId(file: KafkaFile): number | null {
 function sortKeys(file: KafkaFile, isSecured: boolean, used: readonly string[]): void {
   const ignored: string[] = [];
   for (const key of file.keys()) {
+    if (isOwnKey(key)) continue;
     if (used.includes(key) || (isSecured && isSecurityKey(key)) || key.startsWith('config.providers')) continue;
     // No other key of Kafka's is that close to one of these.
     const intended = closestName(key, USED_KEYS, Math.min(3, Math.floor(key.length / 4)));

@@ -5,12 +5,16 @@
 import { NODE_ID, PREFIX, variableName } from '../environment/environment-names.ts';
 import { ourVariables } from '../environment/environment-settings.ts';
 import type { Environment } from '../environment/placeholders.ts';
-import { KAFKA_KEYS, LISTENER_KEYS, shownKey } from './kafka-keys.ts';
+import { KAFKA_KEYS, LISTENER_KEYS, OWN_PREFIX, OWN_SETTINGS, shownKey } from './kafka-keys.ts';
 import type { Property } from './properties-text.ts';
 
 /** Quorate's own keys begin with `quorate.`, which is not repeated in the variable. */
 const KEYS: ReadonlyMap<string, string> = new Map(
   KAFKA_KEYS.map((key) => [variableName(key.replace(/^quorate\./, '')), key]),
+);
+/** These variables are the same as for cluster.yaml. */
+const SETTING_KEYS: ReadonlyMap<string, string> = new Map(
+  [...OWN_SETTINGS.keys()].map((key) => [variableName(key.slice(OWN_PREFIX.length)), key]),
 );
 const OF_LISTENER = LISTENER_KEYS.map((key) => [variableName(key).slice(PREFIX.length), key] as const);
 
@@ -37,7 +41,7 @@ export function kafkaVariables(environment: Environment): readonly string[] {
 export function kafkaProperties(environment: Environment): readonly ByVariable[] {
   return ourVariables(environment).flatMap(([name, value]) => {
     // own-id.ts reads the id of this node, for both kinds of files.
-    const key = name === NODE_ID ? undefined : (KEYS.get(name) ?? ofListener(name));
+    const key = name === NODE_ID ? undefined : (KEYS.get(name) ?? SETTING_KEYS.get(name) ?? ofListener(name));
     return key === undefined ? [] : [setByVariable(name, key, value)];
   });
 }
