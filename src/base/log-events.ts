@@ -15,6 +15,8 @@ export const LOG_EVENTS = {
     'A client sent a wrong password, or none in time: which user, why, and from where. Logged once for each address, user and reason, and at most ten times a second.',
   'audit-log-failed':
     'A file of the audit log is damaged, or could not be read or written. The controller continues, and keeps new entries in memory.',
+  'broker-awaited':
+    'A new active controller has had no heartbeat from a broker for a session, but does not fence it yet, and why.',
   'broker-decommissioned': 'A broker was marked as decommissioned. It gets no new replicas.',
   'broker-directory-failed':
     'A running broker has reported a failed log directory: the ids of those that are still online, and how many partitions have a new leader or none.',

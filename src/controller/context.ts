@@ -35,6 +35,8 @@ export interface OtherController {
   readonly id: number;
   readonly directoryId: Uuid | null;
   readonly isVoter: boolean;
+  /** null: it has not fetched since this controller became active. */
+  readonly msSinceLastFetch: number | null;
   /** The highest level that it can read; null: not heard from since this controller became active. */
   readonly newestMetadataVersion: number | null;
   /** The same for quorate.version. */

@@ -31,6 +31,7 @@ import { BrokerReturns } from './brokers/broker-returns.ts';
 import { BrokerSessions, type FencingDecision } from './brokers/broker-sessions.ts';
 import { CrashDetector } from './brokers/crash-detector.ts';
 import { describeBrokers } from './brokers/describe-brokers.ts';
+import type { Grace } from './brokers/failover-grace.ts';
 import { registerBroker } from './brokers/register-broker.ts';
 import { unregisterBroker } from './brokers/unregister-broker.ts';
 import { checkHealth } from './check-health.ts';
@@ -176,6 +177,11 @@ export class ControllerCore {
     return this.#periodic?.takeHealingNotice() ?? null;
   }
 
+  /** Why {@link tick} has begun to wait longer for brokers. The caller logs it. */
+  takeGraces(): readonly Grace[] {
+    return this.#periodic?.failover.takeNotices() ?? [];
+  }
+
   /** Another node is the active controller: discards what was known from heartbeats. */
   deactivate(): void {
     this.#periodic = null;
@@ -198,6 +204,7 @@ export class ControllerCore {
     }
     if (mayAllowUncleanElections(command)) this.#periodic?.electUncleanlySoon(now.monotonicMs);
     if (command.kind === 'AlterPartition') this.#context.returns.noteIsrChange(now.monotonicMs);
+    if (command.kind === 'RegisterBroker') this.#periodic?.failover.noteRegistration(command);
     const decide = DECIDERS[command.kind] as Decide<WriteCommand>;
     return decide(this.#decision(now, nextOffset), command);
   }
@@ -250,6 +257,11 @@ export class ControllerCore {
   /** Notes a sign of life from a broker whose heartbeat has to wait, so that it is not fenced because of the wait. */
   noteContact(brokerId: number, nowMs: number): void {
     if (this.#context.state.brokers.get(brokerId) !== undefined) this.#context.sessions.touch(brokerId, nowMs);
+  }
+
+  /** Notes that a broker has asked for metadata. */
+  noteFetch(brokerId: number, nowMs: number): void {
+    this.#periodic?.failover.noteFetch(brokerId, nowMs);
   }
 
   /** Notes that records were appended, so no no-op record is due for a while. */

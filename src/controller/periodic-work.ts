@@ -9,6 +9,7 @@
 import { sometimes } from '../base/coverage.ts';
 import { BatchBuilder } from './batch-builder.ts';
 import { fenceCrashed, fenceSilent } from './brokers/broker-fencing.ts';
+import { FailoverGrace } from './brokers/failover-grace.ts';
 import { electsUncleanly } from './configs/replication-rules.ts';
 import type { ControllerContext, Decision } from './context.ts';
 import { Healer } from './healing/healer.ts';
@@ -33,6 +34,7 @@ interface Sweep {
 
 /** The timers of one active controller. */
 export class PeriodicWork {
+  readonly failover: FailoverGrace;
   readonly #context: ControllerContext;
   readonly #balance: Sweep;
   /** Runs only when brokers have returned, and only for their partitions. */
@@ -47,6 +49,7 @@ export class PeriodicWork {
   constructor(context: ControllerContext, nowMs: number) {
     const { options } = context;
     this.#context = context;
+    this.failover = new FailoverGrace(context, nowMs);
     this.#balance = sweep(options.autoLeaderRebalance ? options.leaderImbalanceCheckIntervalMs : 0, nowMs);
     this.#unclean = sweep(options.uncleanElectionIntervalMs, nowMs);
     this.#moves = new MoveExecutor(context, nowMs);
@@ -83,6 +86,7 @@ export class PeriodicWork {
   nextDeadlineMs(): number {
     return Math.min(
       this.#context.crashes.dueMs,
+      this.failover.dueMs,
       this.#fencingDueMs(),
       this.#balance.dueMs,
       this.#handBackDueMs(),
@@ -101,7 +105,11 @@ export class PeriodicWork {
       const outcome = fenceCrashed(decision);
       if (outcome !== null) return outcome;
     }
-    if (this.#fencingDueMs() <= nowMs) return this.#fenceSilent(decision);
+    if (this.failover.dueMs <= nowMs) this.failover.checkNodes();
+    while (this.#fencingDueMs() <= nowMs) {
+      const outcome = this.#fenceSilent(decision);
+      if (outcome !== null) return outcome;
+    }
     if (this.#balance.dueMs <= nowMs) {
       const outcome = this.#sweepOn(this.#balance, decision, 'PREFERRED');
       if (outcome !== null) return outcome;
@@ -157,12 +165,14 @@ export class PeriodicWork {
     return this.#context.sessions.nextSilent((brokerId) => brokers.get(brokerId)?.fenced === false);
   }
 
+  /** Fences the broker whose session has expired first, or extends that session and returns null. */
   #fenceSilent(decision: Decision): TickOutcome | null {
     const { sessions, state } = this.#context;
     sessions.prune((brokerId) => state.brokers.get(brokerId) !== undefined);
     const silent = this.#nextSilent();
     const broker = silent === null ? undefined : state.brokers.get(silent.brokerId);
     if (silent === null || broker === undefined) return null;
+    if (this.failover.tryExtend(broker.brokerId, decision.now.monotonicMs)) return null;
     sometimes('controller: silent broker fenced');
     return fenceSilent(decision, broker);
   }

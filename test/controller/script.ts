@@ -108,7 +108,8 @@ export class Script {
           const [id, newest] = text.split(':');
           const newestMetadataVersion = newest === 'silent' ? null : Number(newest);
           const levels = { newestMetadataVersion, newestQuorateVersion: newest === 'silent' ? null : 0 };
-          return { id: Number(id), directoryId: null, isVoter: !words.flag('observers'), ...levels };
+          const msSinceLastFetch = newest === 'silent' ? null : 0;
+          return { id: Number(id), directoryId: null, msSinceLastFetch, isVoter: !words.flag('observers'), ...levels };
         });
         return [];
       case 'activate':

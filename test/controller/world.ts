@@ -31,6 +31,8 @@ export class World {
   endOffset = 0;
   readonly #random: SeededRandom;
 
+  /** The id of this controller; null: no broker has it. */
+  nodeId: number | null = null;
   /** The other controllers, as consensus knows them. */
   otherControllers: readonly OtherController[] = [];
 
@@ -43,7 +45,7 @@ export class World {
       this.options,
       this.#random,
       () => this.otherControllers,
-      undefined,
+      (id) => id === this.nodeId || this.otherControllers.some((other) => other.id === id),
       this.crashes,
     );
   }

@@ -38,6 +38,8 @@ export interface LocalBroker {
   /** Resolves with the reason if it cannot start. That ends the node. */
   readonly failed: Promise<QuorateError>;
   stop(): Promise<void>;
+  /** Ends it without handing over its partitions. */
+  kill(): Promise<void>;
 }
 
 export interface RunOptions {
@@ -154,8 +156,10 @@ export async function runController(context: CliContext, config: NodeConfig, opt
       },
     });
   }
-  const { exitCode, problem } = await controller.stopped;
-  await broker?.stop();
+  const { exitCode, problem, failedAsLeader } = await controller.stopped;
+  // The broker learns of the next leader only from this controller. It could not hand over its partitions, and would
+  // go on serving them with old metadata.
+  await (failedAsLeader === true ? broker?.kill() : broker?.stop());
   const error = problem ?? failures[0];
   if (error !== undefined) throw error;
   context.exitWith(exitCode);

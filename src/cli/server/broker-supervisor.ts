@@ -72,6 +72,12 @@ export class BrokerSupervisor {
     return this.#stopped;
   }
 
+  /** Ends the broker's process at once. */
+  kill(): Promise<void> {
+    this.#child?.signal('SIGKILL');
+    return this.stop();
+  }
+
   async #stop(): Promise<void> {
     this.#isStopping = true;
     clearInterval(this.#checks);

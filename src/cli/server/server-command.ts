@@ -8,7 +8,7 @@ import { QuorateError } from '../../base/error.ts';
 import { addressText } from '../../config/address.ts';
 import type { NodeConfig } from '../../config/config.ts';
 import { configFlag } from '../../config/environment/environment-source.ts';
-import { type KafkaBroker, withOnlyController } from '../../config/kafka/kafka-broker.ts';
+import { type KafkaBroker, withOnlyBootstrapServer, withOnlyController } from '../../config/kafka/kafka-broker.ts';
 import { idForBroker } from '../../net/kafka/log/control-records.ts';
 import { serveBrokerProbes } from '../../server/node/broker-probes.ts';
 import { ServiceManager } from '../../server/node/service-manager.ts';
@@ -67,7 +67,7 @@ function runBoth(context: CliContext, config: NodeConfig, broker: NodeBroker, co
     startBroker: ({ logger, controller, onChange }) => {
       const ownCopy = guarded ?? withOwnCopy(layout, broker, owner, random);
       const isAlone = brokerKnowsOnlyOwnNode(layout, controller.haveAllVotersJoined());
-      const started = isAlone ? withOwnNodeOnly(ownCopy, config) : ownCopy;
+      const started = isAlone ? withOwnNodeOnly(ownCopy, config) : askingOwnNode(ownCopy, config);
       const supervisor = new BrokerSupervisor({
         ...{ broker: started, command, logger, registrationTimeoutMs, onChange },
         registration: () => registrationAt(controller, brokerId),
@@ -77,6 +77,7 @@ function runBoth(context: CliContext, config: NodeConfig, broker: NodeBroker, co
       return {
         problem: () => supervisor.problem,
         stop: () => supervisor.stop(),
+        kill: () => supervisor.kill(),
         failed: supervisor.failed.then(
           ({ code, message }) => new QuorateError(code, `${message}\nCorrect that, and start the node again. ${alone}`),
         ),
@@ -89,6 +90,15 @@ function runBoth(context: CliContext, config: NodeConfig, broker: NodeBroker, co
 function withOwnNodeOnly(broker: KafkaBroker, { nodeId, endpoints, kafkaListenerName }: NodeConfig): KafkaBroker {
   const own = endpoints.find(({ name }) => name === kafkaListenerName);
   return withOnlyController(broker, idForBroker(nodeId, nodeId), must(own, 'a controller has a listener for brokers'));
+}
+
+/**
+ * A broker whose leader is silent asks a random bootstrap server for the next one. If that is the lost machine again,
+ * it waits for two more timeouts. The controller of its own node is always there.
+ */
+function askingOwnNode(broker: KafkaBroker, { endpoints, kafkaListenerName }: NodeConfig): KafkaBroker {
+  const own = endpoints.find(({ name }) => name === kafkaListenerName);
+  return own === undefined ? broker : withOnlyBootstrapServer(broker, own);
 }
 
 function registrationAt(controller: RunningController, brokerId: number): Registration {

@@ -102,6 +102,12 @@ export function withOnlyController(broker: KafkaBroker, id: number, address: Add
   return { ...broker, properties: concatenated([broker.properties, new TextEncoder().encode(lines)]) };
 }
 
+/** The broker, which asks only the controller at this address who leads. */
+export function withOnlyBootstrapServer(broker: KafkaBroker, address: Address): KafkaBroker {
+  const line = propertyLine(BOOTSTRAP_SERVERS, addressText(address));
+  return { ...broker, properties: concatenated([broker.properties, new TextEncoder().encode(line)]) };
+}
+
 /** A key and its value in the broker's file; null: that file does not have the key. */
 type Change = readonly [key: string, value: string | null];
 

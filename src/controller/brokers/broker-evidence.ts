@@ -26,6 +26,12 @@ export interface ProcessEvidence {
   readonly directories: readonly Uuid[];
 }
 
+/** A broker has asked this controller for metadata. It is a sign of life, and says nothing about a crash. */
+export interface FetchEvidence {
+  readonly kind: 'fetched';
+  readonly brokerId: number;
+}
+
 /** A connection that a listener closes sooner than this was dropped, as by a proxy without a process behind it. */
 export const HELD_AFTER_MS = 100;
 /** This many dropped connections in a row count as a refusal. */

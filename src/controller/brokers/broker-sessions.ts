@@ -47,6 +47,8 @@ export interface BrokerSession {
   fencing: FencingDecision | null;
   /** Do not fence it before this time, so that a rejected write is not repeated endlessly. */
   notBeforeMs: number;
+  /** A new active controller waits until then for the first heartbeat; 0: only for a session. */
+  graceUntilMs: number;
 }
 
 /** The pause before fencing a broker again, if the first attempt was not written. */
@@ -102,6 +104,7 @@ export class BrokerSessions {
     session.lastContactMs = nowMs;
     session.heard = true;
     session.begunOver = null;
+    session.graceUntilMs = 0;
     return session;
   }
 
@@ -113,11 +116,21 @@ export class BrokerSessions {
 
   /** The first session to expire among the brokers for which `counts` is true, and when. */
   nextSilent(counts: (brokerId: number) => boolean): { readonly brokerId: number; readonly dueMs: number } | null {
+    let next: { readonly brokerId: number; readonly dueMs: number } | null = null;
     for (const [brokerId, session] of this.#sessions) {
       if (!counts(brokerId)) continue;
-      return { brokerId, dueMs: Math.max(session.lastContactMs + this.#timeoutMs, session.notBeforeMs) };
+      const dueMs = Math.max(session.lastContactMs + this.#timeoutMs, session.notBeforeMs, session.graceUntilMs);
+      if (next === null || dueMs < next.dueMs) next = { brokerId, dueMs };
+      // Later sessions expire later (invariant 1), unless this one was extended.
+      if (session.graceUntilMs === 0) break;
     }
-    return null;
+    return next;
+  }
+
+  /** Extends a session until the broker's next heartbeat, at most to `untilMs`. */
+  extend(brokerId: number, untilMs: number): void {
+    const session = this.#sessions.get(brokerId);
+    if (session !== undefined) session.graceUntilMs = untilMs;
   }
 
   /** Notes the decision to fence a broker. */
@@ -146,5 +159,6 @@ function newSession(nowMs: number): BrokerSession {
     shutdownEndOffset: null,
     fencing: null,
     notBeforeMs: 0,
+    graceUntilMs: 0,
   };
 }

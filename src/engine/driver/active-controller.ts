@@ -297,6 +297,7 @@ export class ActiveController {
       const outcome = this.#controller.tick(now, this.#context.raft.logEndOffset);
       const reason = this.#controller.takeHealingNotice();
       if (reason !== null) this.#context.report('info', 'healing-waits', { reason });
+      for (const grace of this.#controller.takeGraces()) this.#context.report('warn', 'broker-awaited', { ...grace });
       if (outcome !== null) this.#performPeriodic(outcome);
       return true;
     }

@@ -19,6 +19,7 @@ export interface MembershipDependencies extends Pick<DriverContext, 'clock' | 'r
 /** The version to assume for a release that does not report one. */
 const ASSUMED_VERSION = 21;
 
+type Member = ComparedMember & Pick<OtherController, 'msSinceLastFetch'>;
 type Levels = Pick<FetchRequest, 'newestMetadataVersion' | 'newestQuorateVersion'>;
 
 export class ControllerLevels {
@@ -74,10 +75,15 @@ export function isFetchOfOwnEpoch(
 }
 
 /** The voters and observers, as the leader knows them. */
-export function membersOf({ raft, clock }: MembershipDependencies): ComparedMember[] {
+export function membersOf({ raft, clock }: MembershipDependencies): Member[] {
   const { voters, observers } = raft.describe(clock.monotonicMs());
   return [
-    ...voters.map(({ id, directoryId }) => ({ id, directoryId, isVoter: true })),
-    ...observers.map(({ id, directoryId }) => ({ id, directoryId, isVoter: false })),
+    ...voters.map(({ id, directoryId, msSinceLastFetch }) => ({ id, directoryId, msSinceLastFetch, isVoter: true })),
+    ...observers.map(({ id, directoryId, msSinceLastFetch }) => ({
+      id,
+      directoryId,
+      msSinceLastFetch,
+      isVoter: false,
+    })),
   ];
 }

@@ -17,7 +17,7 @@ import { assertNever } from '../../base/assert.ts';
 import { type Failure, failure } from '../../base/error.ts';
 import { type Epoch, type Offset, offset } from '../../base/ids.ts';
 import { type BoundUse, Limiter } from '../../base/limiter.ts';
-import type { BrokerEvidence } from '../../controller/brokers/broker-evidence.ts';
+import type { BrokerEvidence, FetchEvidence } from '../../controller/brokers/broker-evidence.ts';
 import { CrashDetector } from '../../controller/brokers/crash-detector.ts';
 import { MetadataState } from '../../metadata/metadata-state.ts';
 import type { RaftEffect, RaftEvent } from '../../raft/events.ts';
@@ -230,11 +230,15 @@ export class Driver implements ControllerService {
     return handle;
   }
 
-  noteEvidence(evidence: BrokerEvidence): void {
+  noteEvidence(evidence: BrokerEvidence | FetchEvidence): void {
     // A controller that stops closes the connections itself.
     if (this.#stopping) return;
     this.#turns.guard(() => {
       const { crashes, clock } = this.#context;
+      if (evidence.kind === 'fetched') {
+        this.#machine.controller.noteFetch(evidence.brokerId, clock.monotonicMs());
+        return;
+      }
       const { dueMs } = crashes;
       crashes.note(evidence, this.#machine.state.brokers, this.#raft.logEndOffset, clock.monotonicMs());
       if (crashes.dueMs < dueMs) this.#turns.request();

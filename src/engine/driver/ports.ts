@@ -1,6 +1,6 @@
 import type { Failure } from '../../base/error.ts';
 import type { NodeId, Offset, OffsetAndEpoch } from '../../base/ids.ts';
-import type { BrokerEvidence } from '../../controller/brokers/broker-evidence.ts';
+import type { BrokerEvidence, FetchEvidence } from '../../controller/brokers/broker-evidence.ts';
 import type { LogEndRequest, LogEndResult } from '../../controller/partitions/log-end-reports.ts';
 import type { CorrelationId, ReplyTo } from '../../raft/events.ts';
 import type { VoterChange } from '../../raft/membership/voter-changes.ts';
@@ -96,7 +96,7 @@ export interface ControllerService {
   /** Follows the stable records from a position. Works on any controller. */
   follow(request: LocalFollowRequest, sink: FollowSink): FollowHandle;
   /** Takes an observation about a broker's process. Works on any controller. */
-  noteEvidence(evidence: BrokerEvidence): void;
+  noteEvidence(evidence: BrokerEvidence | FetchEvidence): void;
   status(): NodeStatus;
   /** The features as of the last record that this node has applied. */
   finalizedFeatures(): FinalizedFeatures;

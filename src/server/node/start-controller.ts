@@ -96,6 +96,8 @@ export interface Stopped {
   readonly exitCode: number;
   /** A problem that an operator must fix before the next start; null: none is known. */
   readonly problem: QuorateError | null;
+  /** Set if it was the leader when a fatal error ended it. */
+  readonly failedAsLeader?: true;
 }
 
 export interface StartOptions {
@@ -287,6 +289,7 @@ class Ending {
   readonly #parts: Started;
   #serving: Serving | null = null;
   #problem: QuorateError | null = null;
+  #failedAsLeader = false;
   #stopping = false;
   #ended = false;
 
@@ -331,6 +334,7 @@ class Ending {
   failed(error: Error): void {
     this.#parts.log('error', 'process-failed', { reason: messageOf(error), stack: error.stack });
     if (error instanceof QuorateError) this.#problem = error;
+    this.#failedAsLeader ||= this.#serving?.driver.status().role === 'leader';
     this.end(1);
   }
 
@@ -354,7 +358,7 @@ class Ending {
         lock.release();
         this.#serving?.logged.finishLog();
         log('info', 'process-stopped', { exitCode, ...monitor.take() });
-        this.#settle({ exitCode, problem: this.#problem });
+        this.#settle({ exitCode, problem: this.#problem, ...(this.#failedAsLeader && { failedAsLeader: true }) });
       });
   }
 

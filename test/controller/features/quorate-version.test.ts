@@ -16,7 +16,14 @@ function blockersOfLevel1(state: MetadataState, controllers: readonly OtherContr
 
 test('a voter blocks the level until it has reported that it can read it', () => {
   const voters = [1, 0, null].map((newestQuorateVersion, id) => {
-    return { id, directoryId: null, isVoter: true, newestMetadataVersion: 33, newestQuorateVersion };
+    return {
+      id,
+      directoryId: null,
+      msSinceLastFetch: 0,
+      isVoter: true,
+      newestMetadataVersion: 33,
+      newestQuorateVersion,
+    };
   });
   expect(blockersOfLevel1(new MetadataState(), voters)).toEqual([
     expect.stringContaining('controller 1 supports quorate.version up to 0'),

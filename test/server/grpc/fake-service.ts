@@ -7,7 +7,7 @@ import { failure } from '../../../src/base/error.ts';
 import { epoch, type NodeId, offset } from '../../../src/base/ids.ts';
 import type { Log } from '../../../src/base/log.ts';
 import { ONE_UUID, uuidToBytes, ZERO_UUID } from '../../../src/base/uuid.ts';
-import type { BrokerEvidence } from '../../../src/controller/brokers/broker-evidence.ts';
+import type { BrokerEvidence, FetchEvidence } from '../../../src/controller/brokers/broker-evidence.ts';
 import type { ControllerService, FollowHandle, FollowSink, RaftInbox } from '../../../src/engine/driver/ports.ts';
 import { RaftStreams } from '../../../src/net/peer/raft-streams.ts';
 import { Port } from '../../../src/net/port/port.ts';
@@ -53,7 +53,7 @@ export interface FakeFollow {
 }
 
 export class FakeService implements ControllerService {
-  readonly evidence: BrokerEvidence[] = [];
+  readonly evidence: (BrokerEvidence | FetchEvidence)[] = [];
   readonly submitted: { readonly command: Command; readonly done: (result: CommandResult) => void }[] = [];
   readonly follows: FakeFollow[] = [];
   /** The result to return a turn later; null: the test responds itself. */
@@ -106,7 +106,7 @@ export class FakeService implements ControllerService {
     };
   }
 
-  noteEvidence(evidence: BrokerEvidence): void {
+  noteEvidence(evidence: BrokerEvidence | FetchEvidence): void {
     this.evidence.push(evidence);
   }
 

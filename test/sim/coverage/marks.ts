@@ -65,6 +65,7 @@ export const RARE: ReadonlySet<string> = new Set([
   'raft: vote given again',
   'raft: second process of a replica gives up',
   'raft: vote denied, given to another process of the same replica',
+  'controller: first heartbeat awaited beyond a session',
   'driver: follower is ahead and waits',
   'driver: heartbeat held by a transaction',
   'driver: leadership lost within a transaction',

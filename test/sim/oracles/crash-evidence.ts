@@ -3,7 +3,11 @@
  * know which brokers are dead: the same observations could have come from a living one.
  */
 import type { NodeId } from '../../../src/base/ids.ts';
-import type { BrokerEvidence, ListenerEvidence } from '../../../src/controller/brokers/broker-evidence.ts';
+import type {
+  BrokerEvidence,
+  FetchEvidence,
+  ListenerEvidence,
+} from '../../../src/controller/brokers/broker-evidence.ts';
 import type { BrokerRegistration } from '../../../src/metadata/brokers.ts';
 import { CLOCK_MARGIN, type NodeView, Oracle, TURN_SLACK_MS } from './oracle.ts';
 
@@ -87,7 +91,7 @@ export class CrashEvidence extends Oracle<{ readonly now: () => number; readonly
     else pauses?.push({ fromMs: this.given.now(), toMs: untilMs });
   }
 
-  override evidenceSeen(node: NodeView, evidence: BrokerEvidence): void {
+  override evidenceSeen(node: NodeView, evidence: BrokerEvidence | FetchEvidence): void {
     const watcher = this.#watchers.get(node.id);
     if (watcher === undefined) return;
     const broker = seenBroker(watcher, evidence.brokerId);

@@ -3,7 +3,7 @@
 import { must } from '../../../src/base/assert.ts';
 import type { ErrorCode, Failure } from '../../../src/base/error.ts';
 import type { NodeId, OffsetAndEpoch } from '../../../src/base/ids.ts';
-import type { BrokerEvidence } from '../../../src/controller/brokers/broker-evidence.ts';
+import type { BrokerEvidence, FetchEvidence } from '../../../src/controller/brokers/broker-evidence.ts';
 import { MIN_DISCONNECT_TIMEOUT_MS } from '../../../src/engine/driver/options.ts';
 import type { FollowSink } from '../../../src/engine/driver/ports.ts';
 import type { DiskOp } from '../../../src/engine/storage/disk.ts';
@@ -361,7 +361,7 @@ export class OracleSet implements Witness, NetworkTap, RpcTap {
     return (result) => this.#responses.push({ ...received, result, completedMs: this.#timeline.nowMs });
   }
 
-  evidenceSeen(controller: NodeId, evidence: BrokerEvidence): void {
+  evidenceSeen(controller: NodeId, evidence: BrokerEvidence | FetchEvidence): void {
     const node = this.#view(controller);
     if (node !== null) this.notify('evidenceSeen', node, evidence);
   }

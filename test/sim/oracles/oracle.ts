@@ -3,7 +3,7 @@
 import type { NodeId } from '../../../src/base/ids.ts';
 import type { Uuid } from '../../../src/base/uuid.ts';
 import type { BrokerCommand, LeadershipEffect } from '../../../src/client/core/broker-events.ts';
-import type { BrokerEvidence } from '../../../src/controller/brokers/broker-evidence.ts';
+import type { BrokerEvidence, FetchEvidence } from '../../../src/controller/brokers/broker-evidence.ts';
 import type { DriverLoad } from '../../../src/engine/driver/inspection.ts';
 import type { MetadataState } from '../../../src/metadata/metadata-state.ts';
 import type { MetadataRecord } from '../../../src/metadata/records.ts';
@@ -110,7 +110,7 @@ export abstract class Oracle<Given = void> {
   brokerStarted(_broker: NodeId): void {}
   brokerDied(_brokerEpoch: number): void {}
   /** A controller is about to note an observation about a broker. */
-  evidenceSeen(_node: NodeView, _evidence: BrokerEvidence): void {}
+  evidenceSeen(_node: NodeView, _evidence: BrokerEvidence | FetchEvidence): void {}
   /** The process of a controller or broker does not run from now until this time. */
   paused(_node: NodeId, _untilMs: number): void {}
   /** The client library notifies a broker of a change of one of its replicas. */

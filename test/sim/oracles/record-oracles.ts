@@ -8,6 +8,7 @@ import { Elections, EligibleReplicas } from './election-invariants.ts';
 import { ElectionResults } from './election-results.ts';
 import { BootstrapOnce, BrokerEpochs, PartitionEpochs, ProducerIdBlocks } from './epoch-invariants.ts';
 import { FeatureLevels } from './feature-invariants.ts';
+import { FirstHeartbeats } from './first-heartbeats.ts';
 import { NoThrottleLeft, SafeMoves } from './move-invariants.ts';
 import type { RecordOracle } from './oracle.ts';
 import { LostDirectories, Placement, ReplicaDirectories } from './placement-invariants.ts';
@@ -46,6 +47,7 @@ export function recordOracles(parts: {
     new Departures(),
     new SoundConfigs(),
     new BrokerLifecycleOrder(parts),
+    new FirstHeartbeats(parts),
     new CorrectResults(contents),
     new AccurateDescriptions({ contents, brokers, maxStalenessMs: parts.maxStalenessMs }),
     new ElectionResults({ contents, brokers, maxStalenessMs: parts.maxStalenessMs }),

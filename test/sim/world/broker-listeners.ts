@@ -34,9 +34,11 @@ export class BrokerListeners extends Actor {
   watch(broker: SimBroker): void {
     const held = new Map<SimProcess, boolean>();
     this.#held.set(broker, held);
+    const fetches = (this.world.seed + broker.process.nodeId) % 2 === 0;
     const look = (): void => {
       if (!broker.process.alive) return;
       for (const node of this.world.nodes.values()) this.#look(node, broker, held);
+      if (fetches) this.#fetch(broker);
       this.world.timeline.after(LOOK_MS, 'listener.look', broker.process.nodeId, look);
     };
     look();
@@ -70,6 +72,18 @@ export class BrokerListeners extends Actor {
       counters.add('listener.firewall');
       held.set(process, false);
       this.#report(node, broker, REFUSED);
+    }
+  }
+
+  /** Some brokers show signs of life as Kafka's do, also while their heartbeats do not arrive. */
+  #fetch(broker: SimBroker): void {
+    const evidence = { kind: 'fetched', brokerId: broker.process.nodeId } as const;
+    for (const { id, driver, process } of this.world.nodes.values()) {
+      if (driver === null || process === null || driver.status().role !== 'leader') continue;
+      process.run(() => {
+        this.world.oracles.evidenceSeen(id, evidence);
+        driver.noteEvidence(evidence);
+      });
     }
   }
 

@@ -7,7 +7,7 @@ import { must } from '../../../src/base/assert.ts';
 import { crc32c } from '../../../src/base/crc32c.ts';
 import { type ErrorCode, isFailure } from '../../../src/base/error.ts';
 import type { NodeId, OffsetAndEpoch } from '../../../src/base/ids.ts';
-import type { BrokerEvidence } from '../../../src/controller/brokers/broker-evidence.ts';
+import type { BrokerEvidence, FetchEvidence } from '../../../src/controller/brokers/broker-evidence.ts';
 import { BrokerConnection } from '../../../src/engine/driver/broker-connection.ts';
 import type {
   ControllerService,
@@ -52,7 +52,7 @@ export interface RpcTap {
    */
   submitted(client: number, controller: number, command: Command): (result: CommandResult) => void;
   /** A broker's connection to a controller has opened or closed. */
-  evidenceSeen(controller: number, evidence: BrokerEvidence): void;
+  evidenceSeen(controller: number, evidence: BrokerEvidence | FetchEvidence): void;
   /** A message as it was sent, and as it was received. */
   carried(sent: unknown, received: unknown): void;
   /** A request about the quorum has reached a controller. The returned function gets its error, or null for success. */

@@ -65,8 +65,11 @@ export const fetch: Handler<'Fetch'> = ({ body, apiVersion }, context, sendRespo
   }
   const replicaId = apiVersion < 15 ? body.replicaId : body.replicaState.replicaId;
   context.broker.identify(replicaId);
-  if (isMisled(partition, status) && context.caller?.canReadSecrets !== false)
-    context.noteEpoch?.(epoch(partition.currentLeaderEpoch));
+  // A client that may only read is not a broker, whatever id it names.
+  if (context.caller?.canReadSecrets !== false) {
+    context.service.noteEvidence({ kind: 'fetched', brokerId: replicaId });
+    if (isMisled(partition, status)) context.noteEpoch?.(epoch(partition.currentLeaderEpoch));
+  }
   const respond: PendingFetch['respond'] = (errorCode, content = {}) => {
     const { currentLeader, nodeEndpoints } = leaderFor(context, replicaId, partition.currentLeaderEpoch);
     const empty = { highWatermark: -1, logStartOffset: 0, abortedTransactions: [], records: NOTHING };
