@@ -49,13 +49,15 @@ export const LOG_EVENTS = {
   diagnostics: 'Figures of the process, on request (SIGUSR2).',
   'election-history-lost':
     'The history of elections could not be read or written. The controller continues without it.',
+  'disk-space-unknown':
+    'A move job or healing cannot ask a broker how full its disks are: which broker, and why. Logged again only after the broker has answered.',
   'fetch-size-reduced':
     'This follower requests less with each fetch, because a fetch timed out or the link to the leader is slow. At most once a minute for each cause.',
   'flush-stalled':
     'A flush took longer than `flushBoundMs`. A leader then hands over leadership, if there are other voters.',
   'grpc-listening': 'The gRPC listener accepts connections at this address.',
   'healing-waits':
-    'Healing has found missing replicas or a new broker, and does not act yet: why. Logged once each time the reason changes.',
+    'Healing has found missing replicas or a new broker, and does not act yet, or lacks disk space: why. Logged once each time the reason changes.',
   'http-failed': 'A request to the HTTP listener failed because of a bug: path and stack.',
   'http-listening': 'The console, metrics and probes are served at this address.',
   'kafka-broker-ended':

@@ -6,6 +6,7 @@ import type { ReadonlyState } from '../metadata/readonly-state.ts';
 import type { BrokerReturns } from './brokers/broker-returns.ts';
 import type { BrokerSessions } from './brokers/broker-sessions.ts';
 import type { CrashDetector } from './brokers/crash-detector.ts';
+import type { DiskReports } from './moves/disk-reports.ts';
 import type { ControllerOptions } from './options.ts';
 import type { Now } from './outcome.ts';
 import type { LogEndReports } from './partitions/log-end-reports.ts';
@@ -24,6 +25,7 @@ export interface ControllerContext {
   readonly mutations: MutationQuotas;
   readonly tokenHmacs: TokenHmacs;
   readonly logEnds: LogEndReports;
+  readonly disks: DiskReports;
   /** Queries the consensus layer. Useful only while this controller is active. */
   readonly otherControllers: () => readonly OtherController[];
   /** Whether this id belongs to a member of the quorum, as far as this controller knows. */

@@ -44,6 +44,7 @@ import { commonMinimum, describeFeatures, updateFeatures } from './features/upda
 import { isPaused } from './healing/healing-obstacles.ts';
 import { cancelMoveJob, recommissionBroker } from './moves/cancel-move-job.ts';
 import { describeMoveJobs } from './moves/describe-move-jobs.ts';
+import { DiskReports, type DiskRequest, type DiskResult } from './moves/disk-reports.ts';
 import { startMoveJob } from './moves/start-move-job.ts';
 import type { ControllerOptions } from './options.ts';
 import { failed, type Now, type Outcome, replyOnly, type TickOutcome } from './outcome.ts';
@@ -130,6 +131,7 @@ export class ControllerCore {
       mutations,
       tokenHmacs: new TokenHmacs(),
       logEnds: new LogEndReports(),
+      disks: new DiskReports(),
     };
     this.#context = { state, options, random, ...parts, otherControllers, isController };
     this.#decisionTemplate = { ...this.#context, now: { monotonicMs: 0, wallMs: 0 }, nextOffset: 0 };
@@ -191,6 +193,7 @@ export class ControllerCore {
     this.#context.mutations.clear();
     this.#logEndElections = null;
     this.#context.logEnds.clear();
+    this.#context.disks.clear();
   }
 
   /**
@@ -279,6 +282,15 @@ export class ControllerCore {
   noteLogEnds(request: LogEndRequest, results: readonly LogEndResult[], nowMs: number): void {
     this.#context.logEnds.complete(request, results, nowMs);
     this.#logEndElections?.noteChange(nowMs);
+  }
+
+  /** The requests for disk reports that the caller must send. It passes each result to {@link noteDisks}. */
+  takeDiskRequests(nowMs: number): readonly DiskRequest[] {
+    return this.#context.disks.takeRequests(nowMs);
+  }
+
+  noteDisks(request: DiskRequest, result: DiskResult, nowMs: number): void {
+    this.#context.disks.complete(request, result, nowMs);
   }
 
   /**

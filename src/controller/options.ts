@@ -82,6 +82,8 @@ const DEFAULTS = {
   followsKafka: false,
   /** Whether the host can ask Kafka's brokers where their logs end. */
   requestsLogEnds: false,
+  /** Whether the host can ask Kafka's brokers how full their disks are. */
+  requestsDisks: false,
   /** The most elections in one periodic unit, so that commands can run in between. */
   maxElectionsPerTick: 1000,
   /** How many partitions a broker sends or receives at a time in a move job. */

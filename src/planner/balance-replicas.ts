@@ -89,7 +89,10 @@ function lighterBroker(draft: Draft, index: number, from: number, pass: Pass): n
     const rack = draft.racks[to] as number;
     if (rack === closedRack) continue;
     if (rack !== draft.racks[from] && draft.inRackOf(index, to) >= draft.inRackOf(index, from)) closedRack = rack;
-    else if (pass.takes(index, to) && draft.isFree(index, to)) return to;
+    else if (pass.takes(index, to) && draft.isFree(index, to)) {
+      if (draft.fits(index, to)) return to;
+      draft.tooFull.add(to);
+    }
   }
   return null;
 }

@@ -2,6 +2,7 @@
  * A plan in the making: the replicas of each partition, and the load that they put on each broker. Brokers are known by
  * their number, partitions by their index in the layout.
  */
+import type { Booking, BrokerSpace, Shortage } from './broker-space.ts';
 import { EMPTY, type Layout } from './layout.ts';
 import { Loads } from './loads.ts';
 
@@ -11,6 +12,8 @@ export interface PlanBroker {
   readonly rack: string | null;
   /** A `target` may get and lose replicas. `keep` gets none, and keeps its own. `drain` loses all. */
   readonly role: 'target' | 'keep' | 'drain';
+  /** The plan books its copies on it. If left out, everything fits. */
+  readonly space?: BrokerSpace | undefined;
 }
 
 /** Long work. It yields where the caller may pause. */
@@ -31,6 +34,8 @@ export class Draft {
   /** The rack of each broker, numbered from 0. */
   readonly racks: Int32Array;
   readonly loads: Readonly<Record<SizeClass, Loads>>;
+  /** The brokers to which balancing would have moved a replica, if it had fitted. */
+  readonly tooFull = new Set<number>();
   /** One target of each rack that has any. */
   readonly #rackTargets: readonly number[];
   readonly #slots: Int32Array;
@@ -38,6 +43,8 @@ export class Draft {
   readonly #fixed: Uint8Array;
   readonly #touched: Uint8Array;
   readonly #smallBytes: number;
+  /** For each broker: its new replicas, by the index of their partition. */
+  readonly #bookings: readonly Map<number, Booking>[];
 
   /** A broker that has replicas but is not listed keeps them. */
   static *of(layout: Layout, listed: readonly PlanBroker[]): Steps<Draft> {
@@ -74,6 +81,7 @@ export class Draft {
     this.#fixed = new Uint8Array(layout.size);
     this.#touched = new Uint8Array(layout.size);
     this.#smallBytes = smallBytes;
+    this.#bookings = brokers.map(() => new Map());
   }
 
   classOf(index: number): SizeClass {
@@ -113,8 +121,36 @@ export class Draft {
     const before = this.brokerAt(slot);
     if (before !== EMPTY) this.loadsOf(index).add(before, -this.weightOf(index));
     if (broker !== EMPTY) this.loadsOf(index).add(broker, this.weightOf(index));
+    if (before !== EMPTY) this.#release(index, before);
+    if (broker !== EMPTY) this.#book(index, broker);
     this.#slots[slot] = broker;
     this.#touched[index] = 1;
+  }
+
+  /** Whether the broker has space for a replica of the partition, or has that replica already. */
+  fits(index: number, broker: number): boolean {
+    const { space } = this.brokers[broker] as PlanBroker;
+    return space === undefined || space.fits(this.layout.bytesOf(index)) || this.isHome(index, broker);
+  }
+
+  /** What is missing for the new replicas, by broker id. */
+  shortages(): Shortage[] {
+    return this.brokers
+      .flatMap(({ space }, broker) => space?.shortagesOf(this.#bookings[broker]?.values() ?? []) ?? [])
+      .sort((a, b) => a.brokerId - b.brokerId);
+  }
+
+  #book(index: number, broker: number): void {
+    const { space } = this.brokers[broker] as PlanBroker;
+    if (space !== undefined && !this.isHome(index, broker))
+      this.#bookings[broker]?.set(index, space.book(this.layout.bytesOf(index)));
+  }
+
+  #release(index: number, broker: number): void {
+    const booking = this.#bookings[broker]?.get(index);
+    if (booking === undefined) return;
+    this.#bookings[broker]?.delete(index);
+    this.brokers[broker]?.space?.release(booking);
   }
 
   /** Writes the same replicas in another order. */

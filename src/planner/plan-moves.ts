@@ -7,12 +7,14 @@
  * 2. Only targets get new replicas. A new replica goes to a rack that has the fewest of its partition.
  * 3. Without `balance`, a replica is copied only to replace one, to raise the factor, or to keep the number of racks.
  * 4. The same input gives the same plan.
+ * 5. The new replicas of a broker fit into its space, all at once. Required moves get the space first.
  */
 import { balanceLeaders, restoreOrder } from './balance-leaders.ts';
 import { balanceNewReplicas, balanceReplicas } from './balance-replicas.ts';
 import { Draft, eachPartition, type PlanBroker, type Steps } from './draft.ts';
 import type { Layout } from './layout.ts';
-import { makeRequiredMoves, spreadOverRacks } from './required-moves.ts';
+import { type LeftOut, placeRequired } from './place-required.ts';
+import { spreadOverRacks } from './required-moves.ts';
 
 export type { PlanBroker };
 
@@ -22,10 +24,10 @@ export interface PlanOptions {
 }
 
 /** The lists contain indexes of the layout, in ascending order. */
-export interface Plan {
+export interface Plan extends LeftOut {
   readonly changed: readonly number[];
-  /** Partitions that need more brokers than there are. They do not change. */
-  readonly unplaced: readonly number[];
+  /** The ids of the brokers that got fewer replicas from balancing because of their space. */
+  readonly tooFull: readonly number[];
   /** Changed partitions that end in fewer racks than before, although their factor allows more. */
   readonly fewerRacks: readonly number[];
   /** The broker ids of a partition after the plan. */
@@ -34,13 +36,10 @@ export interface Plan {
 
 export function* planMoves(layout: Layout, brokers: readonly PlanBroker[], { balance }: PlanOptions): Steps<Plan> {
   const draft = yield* Draft.of(layout, brokers);
-  const unplaced: number[] = [];
+  const { unplaced, unfit, shortages } = yield* placeRequired(draft);
   yield* eachPartition(layout, (index) => {
     if (draft.isFixed(index)) return;
-    if (!makeRequiredMoves(draft, index)) {
-      draft.fix(index);
-      unplaced.push(index);
-    } else if (balance || (draft.isTouched(index) && draft.hasFewerRacks(index))) spreadOverRacks(draft, index);
+    if (balance || (draft.isTouched(index) && draft.hasFewerRacks(index))) spreadOverRacks(draft, index);
   });
   for (const sizeClass of ['large', 'small'] as const) {
     yield* balanceNewReplicas(draft, sizeClass);
@@ -58,9 +57,10 @@ export function* planMoves(layout: Layout, brokers: readonly PlanBroker[], { bal
     changed.push(index);
     if (draft.hasFewerRacks(index)) fewerRacks.push(index);
   });
-  const replicasOf = (index: number): number[] =>
-    draft.replicasOf(index).map((broker) => (draft.brokers[broker] as PlanBroker).brokerId);
-  return { changed, unplaced, fewerRacks, replicasOf };
+  const idOf = (broker: number): number => (draft.brokers[broker] as PlanBroker).brokerId;
+  const replicasOf = (index: number): number[] => draft.replicasOf(index).map(idOf);
+  const tooFull = [...draft.tooFull].map(idOf).sort((a, b) => a - b);
+  return { changed, unplaced, unfit, shortages, tooFull, fewerRacks, replicasOf };
 }
 
 /** Plans without pauses. */

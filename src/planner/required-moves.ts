@@ -2,8 +2,11 @@
 import type { Draft } from './draft.ts';
 import { EMPTY } from './layout.ts';
 
-/** Returns false, and leaves the partition as it was, if there are too few brokers for it. */
-export function makeRequiredMoves(draft: Draft, index: number): boolean {
+/**
+ * Returns false, and leaves the partition as it was, if there are too few brokers for it. `mustFit`: only brokers with
+ * space count.
+ */
+export function makeRequiredMoves(draft: Draft, index: number, mustFit: boolean): boolean {
   const { layout } = draft;
   const [start, end, factor] = [layout.startOf(index), layout.endOf(index), layout.factorOf(index)];
   let count = 0;
@@ -17,14 +20,20 @@ export function makeRequiredMoves(draft: Draft, index: number): boolean {
   for (let slot = start; count < factor; slot++) {
     if (draft.brokerAt(slot) !== EMPTY) continue;
     const broker = bestNewBroker(draft, index);
-    if (broker === EMPTY) {
-      for (let undone = start; undone < end; undone++) draft.put(index, undone, layout.brokerAt(undone));
+    if (broker === EMPTY || (mustFit && !draft.fits(index, broker))) {
+      undoMoves(draft, index);
       return false;
     }
     draft.put(index, slot, broker);
     count++;
   }
   return true;
+}
+
+export function undoMoves(draft: Draft, index: number): void {
+  const { layout } = draft;
+  for (let slot = layout.startOf(index); slot < layout.endOf(index); slot++)
+    draft.put(index, slot, layout.brokerAt(slot));
 }
 
 /** Moves replicas until no rack has two more of them than another rack that could take one. */
@@ -42,19 +51,25 @@ export function spreadOverRacks(draft: Draft, index: number): void {
     if (from === -1 || maxCount < draft.fewestInRack(index) + 2) return;
     const to = bestNewBroker(draft, index);
     if (to === EMPTY || maxCount < draft.inRackOf(index, to) + 2) return;
+    if (!draft.fits(index, to)) {
+      draft.tooFull.add(to);
+      return;
+    }
     draft.put(index, from, to);
   }
 }
 
-/** The lightest free broker in the racks that have the fewest replicas of the partition. */
+/** The lightest free broker in the racks with the fewest replicas of the partition; if possible, one with space. */
 function bestNewBroker(draft: Draft, index: number): number {
   const { order } = draft.loadsOf(index);
   const fewestPossible = draft.fewestInRack(index);
-  let [best, fewest] = [EMPTY, Number.POSITIVE_INFINITY];
-  for (let at = 0; at < order.length && fewest > fewestPossible; at++) {
+  let [best, fewest, fits] = [EMPTY, Number.POSITIVE_INFINITY, false];
+  for (let at = 0; at < order.length && (fewest > fewestPossible || !fits); at++) {
     const broker = order[at] as number;
     const count = draft.inRackOf(index, broker);
-    if (count < fewest && draft.isFree(index, broker)) [best, fewest] = [broker, count];
+    if (count > fewest || (count === fewest && fits) || !draft.isFree(index, broker)) continue;
+    const hasSpace = draft.fits(index, broker);
+    if (count < fewest || hasSpace) [best, fewest, fits] = [broker, count, hasSpace];
   }
   return best;
 }

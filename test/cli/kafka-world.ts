@@ -1,11 +1,13 @@
 /** Runs commands against the real controller logic, with three mock Kafka brokers. Each has two log directories. */
 import type { QuorateError } from '../../src/base/error.ts';
 import type { CliIo } from '../../src/cli/cli-io.ts';
+import type { DiskReport } from '../../src/planner/broker-space.ts';
 import type { ConfigDescription, ConfigSource, RegisterBrokerCommand } from '../../src/schema/commands/commands.ts';
 import type { BrokerLogin } from '../../src/server/brokers/broker-queries.ts';
 import type { ConfigQuery, ConfigReport } from '../../src/server/brokers/config-reader.ts';
 import { named, newIsr, startBroker } from '../controller/requests.ts';
 import { activeWorld, type World } from '../controller/world.ts';
+import { diskReport } from '../fixtures/disks.ts';
 import { type Outcome, run } from './run-in-process.ts';
 import { WorldAdmin } from './world-admin.ts';
 
@@ -42,9 +44,14 @@ export class KafkaWorld {
   }
 
   run(line: string): Promise<Outcome> {
-    const ask = async (login: BrokerLogin, _query: string, query: ConfigQuery): Promise<readonly ConfigReport[]> => {
+    const ask = async (
+      login: BrokerLogin,
+      kind: string,
+      query: ConfigQuery,
+    ): Promise<readonly (ConfigReport | DiskReport)[]> => {
       this.logins.push(login);
       if (this.failure !== null) throw this.failure;
+      if (kind === 'diskReports') return login.brokers.map(({ id }) => diskReport(id, 100));
       return login.brokers.map(({ id }) => ({ brokerId: id, resources: query.resources.map(() => this.#configs(id)) }));
     };
     const admin = new WorldAdmin(this.world);

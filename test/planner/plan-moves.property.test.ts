@@ -1,10 +1,11 @@
 /** Checks that the plans of move jobs are valid, respect racks, are even, and copy little. */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { BrokerSpace } from '../../src/planner/broker-space.ts';
 import { Layout, type LayoutPartition } from '../../src/planner/layout.ts';
 import { type Plan, type PlanBroker, planAtOnce, planMoves } from '../../src/planner/plan-moves.ts';
+import { diskReport, GIB } from '../fixtures/disks.ts';
 
-const GIB = 1024 ** 3;
 const IDS = [11, 12, 13, 14, 15, 16, 17];
 
 type Lists = readonly (readonly number[])[];
@@ -200,5 +201,61 @@ describe('the plan of a move job', () => {
   test('pauses at least once for each thousand partitions', () => {
     const steps = [...planMoves(layoutOf(striped(20_000, 5, 3)), noRacks(6), { balance: true })];
     expect(steps.length).toBeGreaterThanOrEqual(20);
+  });
+});
+
+describe('a plan for brokers with limited space', () => {
+  const anyFree = fc.array(fc.integer({ min: 0, max: 300 }), { minLength: IDS.length, maxLength: IDS.length });
+  const withSpace = (brokers: readonly PlanBroker[], free: readonly number[]): readonly PlanBroker[] =>
+    brokers.map((one, at) => ({ ...one, space: new BrokerSpace(diskReport(one.brokerId, free[at] ?? 0), 10) }));
+  const copiedTo = (partitions: readonly LayoutPartition[], copies: Lists, id: number): number =>
+    partitions.reduce((sum, { bytes = 0 }, index) => sum + (copies[index]?.includes(id) ? bytes : 0), 0);
+
+  test('copies to each broker at most what it has above the reserve, and names what is missing', () => {
+    fc.assert(
+      fc.property(anyPartitions, anyBrokers, anyFree, fc.boolean(), (partitions, brokers, free, balance) => {
+        const plan = planned(partitions, withSpace(brokers, free), balance);
+        for (const [at, id] of IDS.entries()) {
+          if (countOn(plan.copies, id) > 0)
+            expect(copiedTo(partitions, plan.copies, id)).toBeLessThanOrEqual(((free[at] ?? 0) - 10) * GIB);
+        }
+        for (const index of plan.unfit) expect(plan.after[index]).toEqual(partitions[index]?.replicas);
+        expect(plan.shortages.length > 0).toBe(plan.unfit.length > 0);
+        expect(plan.unplaced).toEqual(planned(partitions, brokers, balance).unplaced);
+      }),
+    );
+  });
+
+  test('leaves out a lost replica only if no broker has space left for it', () => {
+    fc.assert(
+      fc.property(plainPartitions, anyFree, (plain, free) => {
+        const partitions = plain.map((one) => ({ ...one, lost: one.replicas.slice(0, 1) }));
+        const brokers = IDS.map((brokerId): PlanBroker => ({ brokerId, rack: null, role: 'target' }));
+        const { copies, unfit } = planned(partitions, withSpace(brokers, free), false);
+        const spare = IDS.map((id, at) => ((free[at] ?? 0) - 10) * GIB - copiedTo(partitions, copies, id));
+        for (const { replicas, bytes } of partitions.filter((_, index) => unfit.includes(index)))
+          expect(IDS.filter((id, at) => !replicas.includes(id) && bytes <= (spare[at] ?? 0))).toEqual([]);
+      }),
+    );
+  });
+
+  test('is the plan without limits if there is enough space', () => {
+    fc.assert(
+      fc.property(anyPartitions, anyBrokers, fc.boolean(), (partitions, brokers, balance) => {
+        const ample = withSpace(brokers, Array(IDS.length).fill(1e5));
+        expect(planned(partitions, ample, balance).after).toEqual(planned(partitions, brokers, balance).after);
+      }),
+    );
+  });
+
+  test('fits if the largest replica gets the only disk that can hold it', () => {
+    const partitions = [10, 10, 40].map((gib) => ({ replicas: [2], bytes: gib * GIB, lost: [2] }));
+    expect(planned(partitions, withSpace(noRacks(2), [50, 30]), false).after).toEqual([[1], [1], [0]]);
+  });
+
+  test('does not crowd a rack to find space', () => {
+    const partitions = [{ replicas: [0, 3], bytes: 20 * GIB, lost: [3] }];
+    const { unfit, shortages } = planned(partitions, withSpace(targets(['a', 'a', 'b', 'b']), [90, 90, 25, 0]), false);
+    expect([unfit, shortages]).toEqual([[0], [{ brokerId: 2, path: '/data', missingBytes: 5 * GIB }]]);
   });
 });

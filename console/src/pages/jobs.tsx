@@ -104,6 +104,7 @@ function HealingText(props: {
 function healingWords(status: NonNullable<Healing['status']>, job: Job | null): readonly [state: string, text: string] {
   if (!status.enabled) return ['Off.', 'The setting healing.enabled turns it on.'];
   const state = status.paused ? 'Paused.' : 'On.';
-  if (job !== null) return [state, `It has started job ${job.jobId} to ${job.reason}.`];
+  const rest = status.waitReason === null ? '' : ` ${sentence(status.waitReason)}`;
+  if (job !== null) return [state, `It has started job ${job.jobId} to ${job.reason}.${rest}`];
   return [state, status.waitReason === null ? 'There is nothing to heal.' : sentence(status.waitReason)];
 }

@@ -2,6 +2,7 @@
 import { messageOf, QuorateError, succeeded } from '../../base/error.ts';
 import type { BrokerMinimum } from '../../client/health/stop-verdict.ts';
 import type { SizesOf } from '../../client/moves/cluster-layout.ts';
+import type { DisksOf } from '../../client/moves/cluster-space.ts';
 import { thisMachine } from '../../config/host-environment.ts';
 import { brokerKindOf } from '../../metadata/brokers.ts';
 import type { BrokerDescription } from '../../schema/commands/commands.ts';
@@ -54,6 +55,14 @@ export function sizeRequests(io: CliIo, admin: Admin, options: BrokerQueryOption
     const brokers = await known;
     if (brokers.length === 0) return "only Kafka's brokers report them";
     return request(io, options, brokers, 'Describe on the cluster', 'replicaSizes', places);
+  };
+}
+
+/** Requests the free space of the active brokers. */
+export function diskRequests(io: CliIo, admin: Admin, options: BrokerQueryOptions): DisksOf {
+  return async (names) => {
+    const brokers = await kafkaBrokers(admin, options);
+    return brokers.length === 0 ? null : request(io, options, brokers, 'Describe on the cluster', 'diskReports', names);
   };
 }
 

@@ -50,6 +50,14 @@ export function jobTable(jobs: readonly MoveJobDescription[]): readonly string[]
   });
 }
 
+/** The first problem of the newest job, unless it has none. */
+export function newestProblemLines([job]: readonly MoveJobDescription[]): readonly string[] {
+  const problem = job?.problems[0];
+  if (job === undefined || problem === undefined) return [];
+  const more = job.problems.length === 1 ? '' : ` For the others, run: quorate jobs describe ${job.jobId}`;
+  return [`Job ${job.jobId} has not moved ${nameOf(problem)}: ${problem.reason}.${more}`];
+}
+
 /** Nothing if healing is off, or its state is not known. */
 export function healingLines(healing: HealingStatus | null): readonly string[] {
   if (healing?.enabled !== true) return [];

@@ -8,7 +8,7 @@ import { ask, CONSISTENCY, type ReadOptions } from '../connection/consistency.ts
 import { argument, DRY_RUN, MAX_INT32, wholeNumber } from '../options.ts';
 import { followJob, jobWithId } from './follow-job.ts';
 import { progressText } from './job-progress.ts';
-import { endLines, healingLines, jobLines, jobTable } from './job-text.ts';
+import { endLines, healingLines, jobLines, jobTable, newestProblemLines } from './job-text.ts';
 
 const jobNumber = wholeNumber(1, MAX_INT32);
 const ID = argument('[id]', "the job's id (default: the newest job)").argParser(jobNumber);
@@ -24,7 +24,11 @@ export const JOBS_COMMANDS = group(
 
 async function list({ io, print }: CliContext, options: ReadOptions): Promise<void> {
   const { jobs, healing } = await ask(io, options, { kind: 'DescribeMoveJobs' });
-  print(jobs, () => [...(jobs.length === 0 ? ['There are no jobs.'] : jobTable(jobs)), ...healingLines(healing)]);
+  print(jobs, () => [
+    ...(jobs.length === 0 ? ['There are no jobs.'] : jobTable(jobs)),
+    ...newestProblemLines(jobs),
+    ...healingLines(healing),
+  ]);
 }
 
 async function describe({ io, print }: CliContext, options: ReadOptions, id: number | undefined): Promise<void> {

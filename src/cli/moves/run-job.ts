@@ -6,7 +6,7 @@ import type { MoveJobDescription } from '../../schema/commands/commands.ts';
 import type { CliContext } from '../cli-context.ts';
 import { confirm } from '../confirm.ts';
 import type { Admin } from '../connection/admin.ts';
-import { sizeRequests } from '../connection/broker-queries.ts';
+import { diskRequests, sizeRequests } from '../connection/broker-queries.ts';
 import { EXIT_CODES } from '../exit-codes.ts';
 import { findDefaultMinIsr } from '../topics/min-isr.ts';
 import { followJob } from './follow-job.ts';
@@ -24,7 +24,12 @@ export async function runJob(
   const dryRun = options.dryRun === true;
   const defaultMinIsr = async (topic: string): Promise<number> =>
     (await findDefaultMinIsr(io, admin, options, topic))(NO_LEADER);
-  const sources = { admin, sizesOf: sizeRequests(io, admin, options), defaultMinIsr };
+  const sources = {
+    admin,
+    sizesOf: sizeRequests(io, admin, options),
+    disksOf: diskRequests(io, admin, options),
+    defaultMinIsr,
+  };
   const { plan, command, lastJobId } = await prepareJob(sources, request, options.throttle ?? 0);
   if (command === null) {
     if (context.format === 'text') io.err(asLines(noteLines(plan)));

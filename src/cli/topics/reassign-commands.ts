@@ -12,6 +12,7 @@ import type { CliIo } from '../cli-io.ts';
 import { command, group, type OptionsOf } from '../command.ts';
 import { confirm, YES } from '../confirm.ts';
 import type { Admin } from '../connection/admin.ts';
+import { BROKER_COMMAND_CONFIG } from '../connection/broker-queries.ts';
 import { withAdmin } from '../connection/cluster-access.ts';
 import { usageError } from '../errors.ts';
 import { EXIT_CODES } from '../exit-codes.ts';
@@ -31,6 +32,7 @@ import {
 import { checkCancellations } from './reassign-checks.ts';
 import { EXECUTE, executeReassignment } from './reassign-execute.ts';
 import { LIST, listReassignments, VERIFY, verifyReassignment } from './reassign-progress.ts';
+import { fittingPlan } from './reassign-space.ts';
 import { byName, readReassignment, readTopicsToMove, reassignmentData, reassignmentJson } from './reassignment-file.ts';
 import { parseBrokerList } from './replica-lists.ts';
 import { matchingTopics } from './topic-names.ts';
@@ -41,6 +43,7 @@ const GENERATE = [
   option('--broker-list <1,2,…>', 'brokers to use (default: all active ones that are not cordoned or decommissioned)'),
   option('--disable-rack-aware', 'ignore racks'),
   option('--save <file>', 'save the plan to a new file, for execute'),
+  BROKER_COMMAND_CONFIG,
 ] as const;
 type GenerateOptions = OptionsOf<typeof GENERATE>;
 
@@ -68,13 +71,14 @@ async function generate({ io, print }: CliContext, options: GenerateOptions): Pr
     throw usageError('give --topics-to-move-json-file or --topic');
   }
   const listed = file === undefined ? null : readTopicsToMove(file);
-  const { now, brokers } = await withAdmin(io, options, async (admin) => {
+  const { now, current, proposed } = await withAdmin(io, options, async (admin) => {
     const names = listed ?? (await matchingTopics(admin, topic ?? ''));
     const partitions = [...(await describedPartitions(admin, names)).values()].sort(byName);
-    return { now: partitions, brokers: await brokersFor(io, admin, options) };
+    const brokers = await brokersFor(io, admin, options);
+    const coming = partitions.map((partition) => ({ ...partition, replicas: comingReplicas(partition) }));
+    const even = planReassignment(coming, brokers);
+    return { now: partitions, current: coming, proposed: await fittingPlan(io, admin, options, brokers, coming, even) };
   });
-  const current = now.map((partition) => ({ ...partition, replicas: comingReplicas(partition) }));
-  const proposed = planReassignment(current, brokers);
   if (options.save !== undefined) writeNewFile(options.save, `${reassignmentJson(proposed)}\n`);
   const data = { current: reassignmentData(current), proposed: reassignmentData(proposed) };
   print(data, () => [

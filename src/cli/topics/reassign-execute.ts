@@ -25,6 +25,7 @@ import {
   reassign,
 } from './described-partitions.ts';
 import { checkMoves } from './reassign-checks.ts';
+import { checkSpace } from './reassign-space.ts';
 import { PLAN_FILE, readReassignment, reassignmentJson } from './reassignment-file.ts';
 
 export const EXECUTE = [
@@ -95,7 +96,9 @@ async function checkDifferences(
     return difference === null ? [] : [{ now: its, to: replicas, difference }];
   });
   await checkMoves(io, admin, options, changes, options.disallowReplicationFactorChange !== true);
-  return changes.map(({ difference }) => difference);
+  const differences = changes.map(({ difference }) => difference);
+  await checkSpace(io, admin, options, differences);
+  return differences;
 }
 
 async function begin(admin: Admin, differences: readonly Difference[], options: ExecuteOptions): Promise<void> {

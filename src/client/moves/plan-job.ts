@@ -10,6 +10,7 @@ import { MAX_MOVES_PER_JOB } from '../../schema/commands/move-jobs.ts';
 import type { AdminClient } from '../admin-client.ts';
 import { type BrokerChange, brokerChanges } from './broker-changes.ts';
 import { type Choose, ClusterLayout, type SizesOf } from './cluster-layout.ts';
+import { ClusterSpace, type DisksOf } from './cluster-space.ts';
 import { inTurns } from './in-turns.ts';
 import { type MarkedBroker, markedBrokers } from './marked-brokers.ts';
 
@@ -42,6 +43,7 @@ export async function planJob(
   admin: Pick<AdminClient, 'execute'>,
   request: JobRequest,
   sizesOf: SizesOf,
+  disksOf: DisksOf,
 ): Promise<JobPlan> {
   const described = await markedBrokers(admin, null);
   const brokers: Brokers = new Map(described.map((broker) => [broker.brokerId, broker]));
@@ -60,13 +62,20 @@ export async function planJob(
   if (unknown !== undefined)
     throw new QuorateError('BROKER_ID_NOT_REGISTERED', `broker ${unknown} is not registered, and has no replicas`);
 
-  const plan = await inTurns(planMoves(layout, roles, { balance: request.type === 'REBALANCE' }));
+  const space = await ClusterSpace.read(admin, disksOf);
+  const withSpace = roles.map((role) => ({ ...role, space: space.of(role.brokerId) }));
+  const plan = await inTurns(planMoves(layout, withSpace, { balance: request.type === 'REBALANCE' }));
   rejectIfIncomplete(cluster, plan, roles);
-  const { moves, targets, copiedReplicas, copiedBytes } = await inTurns(firstMoves(cluster, plan));
+  space.rejectIfShort(plan.shortages);
+  const { moves, targets, receivers, copiedReplicas, copiedBytes } = await inTurns(firstMoves(cluster, plan));
   const movesLeftOut = plan.changed.length - moves.length;
   const notes = [
     ...unusedBrokerNotes(brokers, roles),
     ...sizeNotes(cluster),
+    ...space.uncheckedNotes(receivers),
+    ...(request.type === 'REBALANCE' ? plan.tooFull : []).map(
+      (brokerId) => `broker ${brokerId} lacks the disk space for some replicas that it would get`,
+    ),
     ...(blocked.count === 0
       ? []
       : [`the plan leaves out ${counted(blocked.count, 'partition')}, such as ${blocked.first}`]),
@@ -86,6 +95,8 @@ interface FirstMoves extends Pick<JobPlan, 'moves' | 'copiedReplicas'> {
   readonly copiedBytes: number;
   /** The new replicas of each move, by the index of its partition. */
   readonly targets: ReadonlyMap<number, readonly number[]>;
+  /** The brokers that get copies. */
+  readonly receivers: ReadonlySet<number>;
 }
 
 /** As many moves as fit into one job. */
@@ -93,10 +104,13 @@ function* firstMoves(cluster: ClusterLayout, plan: Plan): Steps<FirstMoves> {
   const { layout } = cluster;
   const moves: PartitionMove[] = [];
   const targets = new Map<number, readonly number[]>();
+  const receivers = new Set<number>();
   let [copiedReplicas, copiedBytes] = [0, 0];
   for (const index of plan.changed.slice(0, MAX_MOVES_PER_JOB)) {
     const [from, to] = [layout.replicasOf(index), plan.replicasOf(index)];
-    const copies = without(to, from).length;
+    const gained = without(to, from);
+    for (const brokerId of gained) receivers.add(brokerId);
+    const copies = gained.length;
     const bytes = copies * layout.bytesOf(index);
     const { topic, partition } = cluster.partitionAt(index);
     copiedReplicas += copies;
@@ -104,7 +118,7 @@ function* firstMoves(cluster: ClusterLayout, plan: Plan): Steps<FirstMoves> {
     targets.set(index, to);
     if (moves.push({ topic, partition, from, to, bytes }) % MOVES_PER_STEP === 0) yield null;
   }
-  return { moves, targets, copiedReplicas, copiedBytes };
+  return { moves, targets, receivers, copiedReplicas, copiedBytes };
 }
 
 /** Why a broker gets no new replicas; null: it may. */

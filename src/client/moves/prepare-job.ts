@@ -5,6 +5,7 @@ import { hasEnded } from '../../metadata/moves/move-tables.ts';
 import type { StartMoveJobCommand } from '../../schema/commands/commands.ts';
 import type { AdminClient } from '../admin-client.ts';
 import type { SizesOf } from './cluster-layout.ts';
+import type { DisksOf } from './cluster-space.ts';
 import { type JobPlan, type JobRequest, planJob } from './plan-job.ts';
 import { type DefaultMinIsr, refusedWritesNotes } from './refused-writes.ts';
 
@@ -18,6 +19,7 @@ type Admin = Pick<AdminClient, 'execute'>;
 export interface JobSources {
   readonly admin: Admin;
   readonly sizesOf: SizesOf;
+  readonly disksOf: DisksOf;
   readonly defaultMinIsr: DefaultMinIsr;
 }
 
@@ -33,7 +35,7 @@ export interface PreparedJob {
 export async function prepareJob(sources: JobSources, request: JobRequest, throttle: number): Promise<PreparedJob> {
   const { admin } = sources;
   const lastJobId = await rejectIfJobRuns(admin);
-  const plan = await planJob(admin, request, sources.sizesOf);
+  const plan = await planJob(admin, request, sources.sizesOf, sources.disksOf);
   // A decommission also marks its brokers.
   if (plan.moves.length === 0 && request.type !== 'DECOMMISSION') return { plan, command: null, lastJobId };
   const command: StartMoveJobCommand = {

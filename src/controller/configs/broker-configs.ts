@@ -3,6 +3,7 @@
  * checks values that are also defaults for topics, because the controller uses some of them. For Kafka's brokers, it
  * checks all known configs.
  */
+import { DISK_RESERVE, MAX_RESERVE_PERCENT, NO_DISK_CHECKS } from '../../base/disk-reserve.ts';
 import { type Failure, failure } from '../../base/error.ts';
 import { isSecretConfig } from '../../base/secret-configs.ts';
 import { sortedByKey } from '../../base/text-order.ts';
@@ -37,6 +38,12 @@ export const BROKER_CONFIGS: ConfigDefinitions = new Map(sortedByKey([...OWN_BRO
 
 /** Pauses healing. It is stored as a config of all brokers, which they ignore. */
 export const HEALING_PAUSED = 'quorate.healing.paused';
+
+/** Quorate's own configs, which are for the whole cluster. */
+const CLUSTER_CONFIGS: ReadonlyMap<string, ConfigValues> = new Map([
+  [HEALING_PAUSED, BOOLEAN],
+  [DISK_RESERVE, int(NO_DISK_CHECKS, MAX_RESERVE_PERCENT)],
+]);
 
 /** A config of one listener, such as listener.name.internal.max.connections. */
 const LISTENER_CONFIG = /^listener\.name\.[^.]*\.(.+)$/;
@@ -74,8 +81,9 @@ export function brokerConfigProblem(
 ): Failure | null {
   if (name === '') return failure('INVALID_REQUEST', 'the config name is empty');
   if (value === null) return missingValue(name, 'delete it');
-  if (name === HEALING_PAUSED) {
-    if (isForAll) return valueProblem(name, value, BOOLEAN);
+  const ofCluster = CLUSTER_CONFIGS.get(name);
+  if (ofCluster !== undefined) {
+    if (isForAll) return valueProblem(name, value, ofCluster);
     return failure('INVALID_CONFIG', `'${name}' is for the whole cluster: set it as a default of all brokers`);
   }
   const isKafka = kind === 'kafka';

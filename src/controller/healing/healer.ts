@@ -11,6 +11,7 @@
  * 4. A move keeps the number of replicas.
  * 5. After a job that did not complete, it waits for the delay. Each further healing job that fails doubles that time.
  * 6. A new broker's share costs no partition a rack, and none its writes as far as the controller knows.
+ * 7. It plans only copies that fit, by reports that it has requested for this plan. It says what does not fit.
  */
 import { sometimes } from '../../base/coverage.ts';
 import { isFailure } from '../../base/error.ts';
@@ -21,9 +22,11 @@ import type { Steps } from '../../planner/draft.ts';
 import { HEALING_PAUSED } from '../configs/broker-configs.ts';
 import type { ControllerContext, Decision } from '../context.ts';
 import { blockersOf } from '../features/feature-blockers.ts';
+import { reserveOf } from '../moves/disk-reports.ts';
 import { inMoveBatches } from '../moves/move-batches.ts';
 import { beginMoveJob } from '../moves/start-move-job.ts';
 import { type TickOutcome, unit } from '../outcome.ts';
+import { HealingDisks } from './healing-disks.ts';
 import { describeGoal, HealingNeeds, listOf } from './healing-needs.ts';
 import { isPaused, missingRackOf, outageOf, skipWaitingMoves } from './healing-obstacles.ts';
 import { type HealingGoal, type HealingPlan, planHealing } from './plan-healing.ts';
@@ -36,6 +39,10 @@ const MAX_INTERVAL_MS = 5000;
 const STEPS_PER_TICK = 4;
 const STEP_PAUSE_MS = 1;
 const MAX_DOUBLINGS = 5;
+/** The longest time between two checks while the brokers are asked for their disks. */
+const REPORT_INTERVAL_MS = 500;
+/** Space can become free at any time, so a plan that lacks it is made again after at most this long. */
+const SPACE_RETRY_MS = 60_000;
 
 /** Long work, and what to decide with its result. */
 type Work = Steps<(decision: Decision) => TickOutcome | null>;
@@ -45,6 +52,8 @@ export class Healer {
   readonly #needs: HealingNeeds;
   #dueMs: number;
   #work: Work | null = null;
+  /** Since when the next plan waits for reports of the disks; null: it does not. */
+  #askedMs: number | null = null;
   /** The newest job that has ended, and until when healing waits because of it (invariant 5). */
   #lastJob = { jobId: 0, waitUntilMs: 0 };
   /** The last plan without a job. It is not made again until its inputs change or the delay has passed. */
@@ -85,7 +94,8 @@ export class Healer {
     for (let taken = 1; taken < STEPS_PER_TICK && step.done !== true; taken++) step = work.next();
     this.#work = step.done === true ? null : work;
     const outcome = step.done === true ? step.value(decision) : null;
-    const intervalMs = Math.min(Math.max(decision.options.healing.delayMs / 10, MIN_INTERVAL_MS), MAX_INTERVAL_MS);
+    const maxMs = this.#askedMs === null ? MAX_INTERVAL_MS : REPORT_INTERVAL_MS;
+    const intervalMs = Math.min(Math.max(decision.options.healing.delayMs / 10, MIN_INTERVAL_MS), maxMs);
     this.#dueMs = nowMs + (this.#work === null ? Math.ceil(intervalMs) : STEP_PAUSE_MS);
     return outcome;
   }
@@ -105,6 +115,8 @@ export class Healer {
   #afterSurvey(decision: Decision, survey: Survey): TickOutcome | null {
     const { state, now } = decision;
     this.#needs.note(state, survey, now.monotonicMs);
+    const askedMs = this.#askedMs ?? now.monotonicMs;
+    this.#askedMs = null;
     const job = runningJob(state);
     if (job?.type === 'HEALING') return this.#supervise(decision, job, survey);
     if (job === null) this.#noteEndedJob(decision);
@@ -112,20 +124,29 @@ export class Healer {
     const obstacle = goal === null ? this.#countdown() : this.#obstacleTo(decision, goal, survey);
     if (goal === null || obstacle !== null) this.#waitReason = obstacle;
     else if (this.#futile.inputs !== this.#inputsOf(goal) || now.monotonicMs >= this.#futile.untilMs)
-      this.#work = this.#planning(goal, survey);
+      this.#beginPlan(decision, goal, survey, askedMs);
     return raiseLevelEarly(decision);
   }
 
-  *#planning(goal: HealingGoal, survey: Survey): Work {
+  /** Plans if all brokers have reported their disks. Otherwise a later check does. */
+  #beginPlan(decision: Decision, goal: HealingGoal, survey: Survey, askedMs: number): void {
+    const reservePercent = reserveOf(decision);
+    const disks = reservePercent === null ? null : HealingDisks.gather(decision, reservePercent, askedMs);
+    if (reservePercent !== null && disks === null) this.#askedMs = askedMs;
+    else this.#work = this.#planning(goal, survey, disks);
+  }
+
+  *#planning(goal: HealingGoal, survey: Survey, disks: HealingDisks | null): Work {
     const inputs = this.#inputsOf(goal);
-    const plan = yield* planHealing(this.#context, goal);
+    const plan = yield* planHealing(this.#context, goal, disks);
     return (decision) => {
       const isCurrent = this.#inputsOf(goal) === inputs && this.#obstacleTo(decision, goal, survey) === null;
       return isCurrent ? this.#startJob(decision, goal, plan) : null;
     };
   }
 
-  #startJob(decision: Decision, goal: HealingGoal, { moves, isCut, lacksBrokers }: HealingPlan): TickOutcome | null {
+  #startJob(decision: Decision, goal: HealingGoal, plan: HealingPlan): TickOutcome | null {
+    const { moves, isCut, lacksBrokers, spaceProblem } = plan;
     const { throttleBytesPerSecond, delayMs } = decision.options.healing;
     const reason = describeGoal(goal);
     const job = { type: 'HEALING', reason, brokerIds: [], throttleBytesPerSecond, moves } as const;
@@ -135,17 +156,19 @@ export class Healer {
     if (outcome !== null && isFailure(outcome)) {
       this.#waitReason = `cannot ${reason}: ${outcome.message}`;
     } else {
-      if (!isCut) this.#needs.noteSharePlanned(goal.newBrokerIds);
+      if (!isCut && spaceProblem === null) this.#needs.noteSharePlanned(goal.newBrokerIds);
       const why = lacksBrokers
         ? 'there are too few brokers; add one'
         : 'their partitions are being reassigned, or wait for another broker';
       this.#waitReason = outcome === null && goal.gone.length > 0 ? `cannot ${reason}: ${why}` : null;
+      if (spaceProblem !== null) this.#waitReason = `cannot ${reason}: ${spaceProblem}`;
       if (outcome !== null) {
         sometimes('controller: healing starts a job');
         return outcome;
       }
     }
-    this.#futile = { inputs: this.#inputsOf(goal), untilMs: decision.now.monotonicMs + delayMs };
+    const retryMs = spaceProblem === null ? delayMs : Math.min(delayMs, SPACE_RETRY_MS);
+    this.#futile = { inputs: this.#inputsOf(goal), untilMs: decision.now.monotonicMs + retryMs };
     return null;
   }
 
@@ -197,7 +220,7 @@ export class Healer {
   #inputsOf(goal: HealingGoal): string {
     const { state } = this.#context;
     const active = state.brokers.active().map(({ brokerId, logDirs }) => [brokerId, logDirs]);
-    return JSON.stringify([goal, active, targetIds(state), jobsNewestFirst(state)[0]?.jobId]);
+    return JSON.stringify([goal, active, targetIds(state), jobsNewestFirst(state)[0]?.jobId, reserveOf(this.#context)]);
   }
 }
 

@@ -14,6 +14,8 @@ import type { MoveJob } from '../../metadata/moves/move-records.ts';
 import { moveKey, runningJob } from '../../metadata/moves/move-tables.ts';
 import type { ControllerContext, Decision } from '../context.ts';
 import { type TickOutcome, unit } from '../outcome.ts';
+import { CopyLedger } from './copy-ledger.ts';
+import { CopySpace } from './copy-space.ts';
 import { endMoveJob } from './end-move-job.ts';
 import { inMoveBatches } from './move-batches.ts';
 import { MoveRound } from './move-round.ts';
@@ -24,6 +26,7 @@ const MOVES_PER_ROUND = 1000;
 
 export class MoveExecutor {
   readonly #context: ControllerContext;
+  readonly #ledger = new CopyLedger();
   #dueMs: number;
   #jobId = 0;
   /**
@@ -59,7 +62,7 @@ export class MoveExecutor {
     }
     const admitsMoves = job.state === 'RUNNING' && decision.state.plannedMoves.size > 0;
     if (!admitsMoves && job.activeMoves.length === 0) return endMoveJob(decision, job);
-    const round = new MoveRound(decision, job);
+    const round = new MoveRound(decision, job, CopySpace.of(decision, job, this.#ledger));
     this.#advanceActive(round, job, nowMs);
     // Healing looks for outages only every few seconds.
     const isHeld = job.type === 'HEALING' && decision.state.partitions.leaderless > 0;

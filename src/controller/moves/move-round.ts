@@ -17,6 +17,7 @@ import {
   type PartitionGoal,
 } from '../partitions/partition-change.ts';
 import { NewReplicas } from '../topics/new-partitions.ts';
+import type { CopySpace } from './copy-space.ts';
 import { MoveRules } from './move-checks.ts';
 import { canUndo, type MoveStatus, obstacleOf, type SettledStatus, statusOf } from './move-status.ts';
 
@@ -36,6 +37,7 @@ export class MoveRound {
   readonly #before: MoveJob;
   readonly #rules: MoveRules;
   readonly #throttles: Throttles;
+  readonly #space: CopySpace | null;
   readonly #acceptable: AcceptableReplicas;
   readonly #newReplicas: NewReplicas;
   readonly #records: MetadataRecord[] = [];
@@ -44,8 +46,9 @@ export class MoveRound {
   readonly #copies = new Map<number, number>();
   #job: MoveJob;
 
-  constructor(decision: Decision, job: MoveJob) {
+  constructor(decision: Decision, job: MoveJob, space: CopySpace | null) {
     this.#decision = decision;
+    this.#space = space;
     this.#before = job;
     this.#job = job;
     this.#rules = new MoveRules(decision);
@@ -92,6 +95,8 @@ export class MoveRound {
     if (this.#job.state === 'CANCELLING') return this.#giveUp(move, partition, null);
     const problem = move.isStarted ? this.#rules.factorProblem(move) : this.#rules.problem(move);
     if (problem !== null) return this.#giveUp(move, partition, problem.message);
+    const shortage = this.#space?.bookRunning(move, partition) ?? null;
+    if (shortage !== null) return this.#giveUp(move, partition, shortage);
     const obstacle = obstacleOf(this.#decision.state, move, partition);
     if (obstacle !== null && isOverdue) return this.#giveUp(move, partition, obstacle);
     const renewed = this.#throttles.renew(move, fitsKafka);
@@ -112,8 +117,12 @@ export class MoveRound {
     if (copyingBrokers(move, partition).some(isBusy)) return 'queued';
     const problem = this.#rules.problem(move);
     if (problem !== null) return this.#skip(move, problem.message);
+    const lack = this.#space?.obstacleOf(move, partition) ?? null;
+    if (lack?.kind === 'queued') return 'queued';
+    if (lack !== null) return lack.kind === 'full' || isOverdue ? this.#skip(move, lack.reason) : 'blocked';
     const throttled = this.#throttles.add(move, fitsKafka);
     if (throttled === null) return this.#skip(move, LIST_IS_FULL);
+    this.#space?.bookNew(move, partition);
     const active = { ...move, ...throttled, isStarted: false };
     // Within one update, Kafka's brokers apply partitions before settings. So a throttled move starts in the next
     // round.

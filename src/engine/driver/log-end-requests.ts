@@ -1,5 +1,6 @@
 /**
- * Sends the controller's requests for log ends to the brokers, and holds unclean elections until they have responded.
+ * Sends the controller's requests for log ends and disk reports to the brokers, and holds unclean elections until the
+ * log ends have arrived.
  */
 
 import { LOG_END_TIMEOUT_MS } from '../../controller/partitions/log-end-elections.ts';
@@ -50,6 +51,14 @@ export class LogEndRequests {
       replicaLogs.requestLogEnds(request, (results) =>
         guard(() => {
           controller.noteLogEnds(request, results, clock.monotonicMs());
+          wake();
+        }),
+      );
+    }
+    for (const request of controller.takeDiskRequests(clock.monotonicMs())) {
+      replicaLogs.requestDisks(request, (result) =>
+        guard(() => {
+          controller.noteDisks(request, result, clock.monotonicMs());
           wake();
         }),
       );

@@ -19,7 +19,7 @@ export interface DriverPorts {
   readonly clock: Clock;
   readonly random: Random;
   readonly observer: DriverObserver;
-  /** If left out, brokers are not asked for their log ends. */
+  /** If left out, brokers are not asked for their log ends and their disk space. */
   readonly replicaLogs?: ReplicaLogs | undefined;
 }
 

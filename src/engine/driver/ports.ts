@@ -1,6 +1,7 @@
 import type { Failure } from '../../base/error.ts';
 import type { NodeId, Offset, OffsetAndEpoch } from '../../base/ids.ts';
 import type { BrokerEvidence, FetchEvidence } from '../../controller/brokers/broker-evidence.ts';
+import type { DiskRequest, DiskResult } from '../../controller/moves/disk-reports.ts';
 import type { LogEndRequest, LogEndResult } from '../../controller/partitions/log-end-reports.ts';
 import type { CorrelationId, ReplyTo } from '../../raft/events.ts';
 import type { VoterChange } from '../../raft/membership/voter-changes.ts';
@@ -47,10 +48,12 @@ export interface RaftInbox {
   connectionLost(to: NodeId): void;
 }
 
-/** Asks Kafka's brokers where the logs of their replicas end. */
+/** Asks Kafka's brokers where the logs of their replicas end, and how much space they have. */
 export interface ReplicaLogs {
   /** Calls back exactly once, later, with one result for each partition of the request. */
   requestLogEnds(request: LogEndRequest, done: (results: readonly LogEndResult[]) => void): void;
+  /** Calls back exactly once, later. */
+  requestDisks(request: DiskRequest, done: (result: DiskResult) => void): void;
 }
 
 /** Timers and turns. */

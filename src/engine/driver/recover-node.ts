@@ -129,6 +129,7 @@ export function recoverNode(
       ...(options.healing === undefined ? {} : { healing: options.healing }),
       maxKafkaPartitionsPerRequest: options.limits.maxPartitionsPerRequest ?? 10_000,
       requestsLogEnds: ports.replicaLogs !== undefined,
+      requestsDisks: ports.replicaLogs !== undefined,
       ...options.tokens,
     }),
   };

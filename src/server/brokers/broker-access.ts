@@ -1,14 +1,16 @@
-/** Everything for which a controller asks Kafka's brokers on its own: log ends, and their replicas after a restore. */
+/** Everything for which a controller asks Kafka's brokers on its own: log ends, disks, and replicas after a restore. */
 
+import { must } from '../../base/assert.ts';
 import type { Log } from '../../base/log.ts';
 import type { NodeConfig } from '../../config/config.ts';
+import type { DiskRequest, DiskResult } from '../../controller/moves/disk-reports.ts';
 import type { LogEndRequest, LogEndResult } from '../../controller/partitions/log-end-reports.ts';
 import type { ReplicaLogs } from '../../engine/driver/ports.ts';
 import type { RestorePoint } from '../../engine/storage/restore-point.ts';
 import type { ReadonlyState } from '../../metadata/readonly-state.ts';
 import { BrokerThread } from './broker-thread.ts';
 import { controllerLogin } from './choose-login.ts';
-import { requestLogEnds } from './request-log-ends.ts';
+import { requestFailure, requestLogEnds } from './request-log-ends.ts';
 import { RestoreGuard } from './restore-guard.ts';
 
 export interface BrokerAccessOptions {
@@ -28,6 +30,8 @@ export class BrokerAccess implements ReplicaLogs {
   readonly #thread: BrokerThread;
   /** The last failure that was logged for each broker. */
   readonly #logged = new Map<number, string>();
+  /** The brokers whose last disk report has failed. */
+  readonly #withoutDisks = new Set<number>();
 
   constructor(options: BrokerAccessOptions) {
     const { config, restorePoint: point, state, log, stopped } = options;
@@ -61,6 +65,24 @@ export class BrokerAccess implements ReplicaLogs {
         ),
       );
     });
+  }
+
+  requestDisks({ broker }: DiskRequest, done: (result: DiskResult) => void): void {
+    const { brokerId } = broker;
+    const request = async (): Promise<DiskResult> => {
+      const [report] = await this.#thread.ask(controllerLogin(broker, this.#options.config), 'diskReports', null);
+      return must(report, 'a broker that answers has a report');
+    };
+    void request()
+      .catch(requestFailure)
+      .then((result) => {
+        if (!('reason' in result)) this.#withoutDisks.delete(brokerId);
+        else if (!this.#withoutDisks.has(brokerId)) {
+          this.#withoutDisks.add(brokerId);
+          this.#options.log('warn', 'disk-space-unknown', { brokerId, reason: result.reason });
+        }
+        done(result);
+      });
   }
 
   /** Other failures are usual while a broker starts. `partitions explain` shows them. */

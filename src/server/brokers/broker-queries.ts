@@ -24,7 +24,7 @@ export interface BrokerLogin {
 /** The requests are the public methods of the readers. */
 export type Readers = Pick<BrokerReader, keyof BrokerReader> &
   Pick<ReplicaReader, keyof ReplicaReader> &
-  Pick<ConfigReader, keyof ConfigReader> &
+  Pick<ConfigReader, 'configs'> &
   Pick<SizeReader, keyof SizeReader>;
 export type BrokerQuery = keyof Readers;
 

@@ -25,7 +25,8 @@ async function execute({ id, login, query, args }: WorkerRequest): Promise<Worke
 
 function read(connections: BrokerConnections, query: BrokerQuery, args: never): Promise<unknown> {
   if (query === 'configs') return new ConfigReader(connections).configs(args);
-  if (query === 'replicaSizes' || query === 'disks') return new SizeReader(connections)[query](args);
+  if (query === 'replicaSizes' || query === 'disks' || query === 'diskReports')
+    return new SizeReader(connections)[query](args);
   return query === 'logEnds' || query === 'hostedReplicas'
     ? new ReplicaReader(connections)[query](args)
     : new BrokerReader(connections)[query](args);

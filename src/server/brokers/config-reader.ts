@@ -3,7 +3,7 @@ import { describeConfigsV4 } from '@platformatic/kafka';
 import { CONFIG_RESOURCE_TYPES } from '../../metadata/records.ts';
 import type { ConfigDescription, ConfigResource, ConfigSource } from '../../schema/commands/commands.ts';
 import { CONFIG_SOURCES, CONFIG_TYPES, type ConfigType } from '../../schema/commands/configs.ts';
-import type { BrokerConnections } from './broker-connections.ts';
+import type { BrokerAddress, BrokerConnections } from './broker-connections.ts';
 
 export interface ConfigQuery {
   readonly resources: readonly ConfigResource[];
@@ -26,7 +26,11 @@ export class ConfigReader {
   }
 
   /** One report for each broker that answers. Throws if none does. */
-  async configs({ resources, names }: ConfigQuery): Promise<readonly ConfigReport[]> {
+  async configs(query: ConfigQuery): Promise<readonly ConfigReport[]> {
+    return (await this.#brokers.all((broker) => this.configsOf(broker, query))).responses;
+  }
+
+  async configsOf(broker: BrokerAddress, { resources, names }: ConfigQuery): Promise<ConfigReport> {
     const wanted = resources.map(({ resourceType, resourceName }) => ({
       resourceType: CONFIG_RESOURCE_TYPES[
         resourceType
@@ -34,15 +38,10 @@ export class ConfigReader {
       resourceName,
       configurationKeys: names === null ? null : [...names],
     }));
-    const { responses } = await this.#brokers.all(async (broker): Promise<ConfigReport> => {
-      const { results } = await this.#brokers.ask(broker, describeConfigsV4, wanted, true, false);
-      const byName = new Map(
-        results.map((result) => [`${result.resourceType} ${result.resourceName}`, result.configs]),
-      );
-      const found = wanted.map(({ resourceType, resourceName }) => byName.get(`${resourceType} ${resourceName}`) ?? []);
-      return { brokerId: broker.id, resources: found.map((configs) => configs.map(described)) };
-    });
-    return responses;
+    const { results } = await this.#brokers.ask(broker, describeConfigsV4, wanted, true, false);
+    const byName = new Map(results.map((result) => [`${result.resourceType} ${result.resourceName}`, result.configs]));
+    const found = wanted.map(({ resourceType, resourceName }) => byName.get(`${resourceType} ${resourceName}`) ?? []);
+    return { brokerId: broker.id, resources: found.map((configs) => configs.map(described)) };
   }
 }
 

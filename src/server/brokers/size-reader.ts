@@ -1,10 +1,16 @@
 /** Asks Kafka's brokers how large their replicas are, and how full their disks. */
+import { resolve } from 'node:path/posix';
 import { describeLogDirsV4, ResponseError } from '@platformatic/kafka';
+import { QuorateError } from '../../base/error.ts';
 import type { ReplicaPlace } from '../../client/moves/cluster-layout.ts';
+import type { DiskReport, LogDirectory, StoredReplica } from '../../planner/broker-space.ts';
 import type { BrokerDisks } from '../console/kafka/kafka-api.ts';
 import type { BrokerAddress, BrokerConnections } from './broker-connections.ts';
+import { ConfigReader } from './config-reader.ts';
 
 type Response = describeLogDirsV4.DescribeLogDirsResponse;
+
+const CORDONED_LOG_DIRS = 'cordoned.log.dirs';
 
 export class SizeReader {
   readonly #brokers: BrokerConnections;
@@ -60,6 +66,35 @@ export class SizeReader {
     return { directories, replicas };
   }
 
+  /**
+   * One report for each broker that answers, with its replicas of these partitions (`topic-partition`); null: of all.
+   * Throws if no broker answers.
+   */
+  async diskReports(names: readonly string[] | null): Promise<readonly DiskReport[]> {
+    const wanted = names && new Set(names);
+    const { responses } = await this.#brokers.all(async (broker) => {
+      const report = diskReportOf(broker.id, await this.#logDirs(broker, null), wanted);
+      if (report.directories.length === 1) return report;
+      const cordoned = await this.#cordonedPaths(broker);
+      const directories = report.directories.map((one) => ({ ...one, isCordoned: cordoned.includes(one.path) }));
+      return { ...report, directories };
+    });
+    return responses;
+  }
+
+  async #cordonedPaths(broker: BrokerAddress): Promise<readonly string[]> {
+    const resources = [{ resourceType: 'BROKER', resourceName: String(broker.id) }] as const;
+    try {
+      const report = await new ConfigReader(this.#brokers).configsOf(broker, { resources, names: [CORDONED_LOG_DIRS] });
+      const paths = report.resources[0]?.[0]?.value?.split(',') ?? [];
+      return paths.map((path) => resolve('/', path.trim()));
+    } catch (thrown) {
+      // The login may lack the right to see configs. The free space is still worth knowing.
+      if (thrown instanceof ResponseError) return [];
+      throw thrown;
+    }
+  }
+
   /** `topics` null: all. */
   async #logDirs(broker: BrokerAddress, topics: ReadonlyMap<string, number[]> | null): Promise<Response> {
     const asked = topics && [...topics].map(([name, partitions]) => ({ name, partitions }));
@@ -72,4 +107,26 @@ export class SizeReader {
       throw thrown;
     }
   }
+}
+
+/** Leaves out failed directories. */
+function diskReportOf(brokerId: number, { results }: Response, wanted: ReadonlySet<string> | null): DiskReport {
+  const stored = new Map<string, StoredReplica>();
+  const working = results.filter(({ errorCode }) => errorCode === 0);
+  if (working.length === 0 || working.some(({ totalBytes }) => totalBytes <= 0n))
+    throw new QuorateError('INVALID_ARGUMENT', `broker ${brokerId} does not know the size of its disks`);
+  const directories = working.map(({ logDir, topics, totalBytes, usableBytes }, directory): LogDirectory => {
+    let [replicas, bytes] = [0, 0];
+    for (const topic of topics) {
+      for (const { partitionIndex, partitionSize, isFutureKey } of topic.partitions) {
+        replicas++;
+        bytes += Number(partitionSize);
+        const name = `${topic.name}-${partitionIndex}`;
+        if (!isFutureKey && (wanted?.has(name) ?? true)) stored.set(name, { bytes: Number(partitionSize), directory });
+      }
+    }
+    const disk = { totalBytes: Number(totalBytes), freeBytes: Number(usableBytes) };
+    return { path: logDir, ...disk, replicas, bytes, isCordoned: false };
+  });
+  return { brokerId, directories, replicas: stored };
 }

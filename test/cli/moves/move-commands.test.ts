@@ -181,7 +181,7 @@ describe('partitions rebalance', () => {
     const { world } = new KafkaWorld();
     createTopic(world, 'orders', [[1], [1], [2], [2], [3], [3]]);
     const ask = async (_login: unknown, query: string, places: readonly ReplicaPlace[]): Promise<number[]> =>
-      query === 'configs' ? [] : places.map(({ partition }) => ([6, 6, 1, 1, 2, 2][partition] ?? 0) * GIB);
+      query !== 'replicaSizes' ? [] : places.map(({ partition }) => ([6, 6, 1, 1, 2, 2][partition] ?? 0) * GIB);
     const openBrokers = async () => ({ ask }) as Awaited<ReturnType<CliIo['openBrokers']>>;
     const cluster = new Cluster(world);
     const { err } = await cluster.run('partitions rebalance --throttle 1.5MiB/s', { openBrokers });

@@ -7,6 +7,7 @@ import { BrokerReturns } from '../../../src/controller/brokers/broker-returns.ts
 import { BrokerSessions } from '../../../src/controller/brokers/broker-sessions.ts';
 import { CrashDetector } from '../../../src/controller/brokers/crash-detector.ts';
 import { partitionAt } from '../../../src/controller/lookups.ts';
+import { DiskReports } from '../../../src/controller/moves/disk-reports.ts';
 import { AcceptableReplicas } from '../../../src/controller/partitions/acceptable-replicas.ts';
 import { LogEndReports } from '../../../src/controller/partitions/log-end-reports.ts';
 import { buildPartitionChange, type Election, goalOf } from '../../../src/controller/partitions/partition-change.ts';
@@ -129,6 +130,7 @@ function contextOf(world: World) {
     isController: () => false,
     tokenHmacs: new TokenHmacs(),
     logEnds: new LogEndReports(),
+    disks: new DiskReports(),
   };
 }
 

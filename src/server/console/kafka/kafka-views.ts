@@ -6,6 +6,7 @@ import { QuorateError } from '../../../base/error.ts';
 import { shellWord } from '../../../base/shell-word.ts';
 import { orWhy } from '../../../client/health/survey.ts';
 import type { ReplicaPlace, SizesOf } from '../../../client/moves/cluster-layout.ts';
+import type { DisksOf } from '../../../client/moves/cluster-space.ts';
 import { addressText } from '../../../config/address.ts';
 import type { ConfigResource } from '../../../schema/commands/commands.ts';
 import type { BrokerLogin } from '../../brokers/broker-queries.ts';
@@ -91,6 +92,14 @@ export class KafkaViews {
       if (this.#node.driver.inspect().state.brokers.clusterKind() !== 'kafka')
         return "only Kafka's brokers report them";
       return orWhy(async () => this.#thread.ask(this.#loginOf(request), 'replicaSizes', places));
+    };
+  }
+
+  /** The free space of the brokers, for the plan of a move job. */
+  disksOf(request: SessionRequest): DisksOf {
+    return async (names) => {
+      if (this.#node.driver.inspect().state.brokers.clusterKind() !== 'kafka') return null;
+      return orWhy(async () => this.#thread.ask(this.#loginOf(request), 'diskReports', names));
     };
   }
 

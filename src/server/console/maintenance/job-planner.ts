@@ -38,11 +38,11 @@ interface KeptPlan {
 }
 
 export class JobPlanner {
-  readonly #kafka: Pick<KafkaViews, 'configs' | 'sizesOf'>;
+  readonly #kafka: Pick<KafkaViews, 'configs' | 'sizesOf' | 'disksOf'>;
   #kept: KeptPlan | null = null;
   #isPlanning = false;
 
-  constructor(kafka: Pick<KafkaViews, 'configs' | 'sizesOf'>) {
+  constructor(kafka: Pick<KafkaViews, 'configs' | 'sizesOf' | 'disksOf'>) {
     this.#kafka = kafka;
   }
 
@@ -75,6 +75,7 @@ export class JobPlanner {
       const sources: JobSources = {
         admin: { execute: (each) => (LARGE_QUERIES.includes(each.kind) ? client.executeHere(each) : execute(each)) },
         sizesOf: this.#kafka.sizesOf(session),
+        disksOf: this.#kafka.disksOf(session),
         defaultMinIsr: (topic) => this.#minIsr(topic, context),
       };
       if (change.kind === 'set-replication-factor') {
