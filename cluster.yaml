@@ -56,6 +56,8 @@ timers:
   # [controller.quorum.election.timeout.ms]
   electionTimeoutMs: 150 # default: 150, or fetchTimeoutMs if that is less
   electionJitterMs: 150 # default
+  # How long a stand-in waits for Kafka's controllers, if more than fetchTimeoutMs. [controller.quorum.request.timeout.ms]
+  kafkaResponseTimeoutMs: 2000 # default
   # A leader hands over leadership when one flush takes longer than this, if there are other voters.
   flushBoundMs: 2000 # default
   # How often an idle leader writes a no-op record, to check disk and quorum. 0: never. [metadata.max.idle.interval.ms]

@@ -108,6 +108,10 @@ const timers = {
   electionJitterMs: milliseconds(150, 1, HOUR_MS, {
     what: 'The longest random time added to each election timeout, so that candidates do not collide again and again.',
   }),
+  kafkaResponseTimeoutMs: milliseconds(2000, 10, HOUR_MS, {
+    what: "How long a stand-in waits for a response of Kafka's controllers, if that is more than 2 s and than fetchTimeoutMs. They get five times as long for an election.",
+    kafka: { key: 'controller.quorum.request.timeout.ms' },
+  }),
   // Tolerate short stalls: the other voters continue to commit, and a change of leader costs more.
   flushBoundMs: milliseconds(2000, 10, HOUR_MS, {
     what: 'A leader hands over leadership when one flush takes longer than this, if there are other voters.',

@@ -8,6 +8,7 @@
  *    that a stand-in has applied. Everything else stays in the log, where it can be truncated.
  * 2. A record is converted to the same bytes on every node, wherever that node's snapshot ends.
  */
+import { must } from '../../base/assert.ts';
 import { QuorateError } from '../../base/error.ts';
 import { type Epoch, epoch, type OffsetAndEpoch, offset } from '../../base/ids.ts';
 import type { Uuid } from '../../base/uuid.ts';
@@ -23,14 +24,14 @@ import type { MetadataRecord } from '../../metadata/records.ts';
 import { snapshotContent } from '../../metadata/snapshot-content.ts';
 import { votersOf } from '../../net/kafka/log/checked-batch.ts';
 import { idForBroker } from '../../net/kafka/log/control-records.ts';
-import { metadataRecordOf } from '../../net/kafka/log/convert-records.ts';
-import type { KafkaControlRecord } from '../../net/kafka/wire/records.ts';
+import type { FollowedBatch } from '../../net/kafka/log/read-batches.ts';
 import { SUPPORTED_KRAFT_VERSIONS, type Voter } from '../../raft/membership/voters.ts';
 import { logBatches } from '../../server/join/follower/kafka-log.ts';
 import type { ReplayedLog } from '../../server/join/follower/kafka-replayer.ts';
+import type { RecordTranslator } from '../../server/join/follower/record-translator.ts';
 import { firstRecords } from '../storage/format-node.ts';
 import type { KafkaBootstrap } from './kafka-bootstrap.ts';
-import { type KafkaMetadata, readCommittedKafkaMetadata } from './kafka-metadata.ts';
+import { type KafkaMetadata, readCommittedKafkaMetadata, rejectUnusable } from './kafka-metadata.ts';
 
 /** Number of elections of the other controllers that a node may have missed. */
 export const MISSED_ELECTIONS = 1000;
@@ -69,7 +70,8 @@ export function adoptionRequest(
   const knowsNoVoters = found.voters === null && node.controllers.length === 1 && node.bootstrapServers.length > 0;
   if ((knowsNoVoters && found.end.offset === 0) || isFetchedFromQuorate(disk, found))
     return { ...request, voters: null };
-  const { end, state, lastAppendMs, voters } = base ?? readCommittedKafkaMetadata(disk);
+  const committed = base ?? readCommittedKafkaMetadata(disk);
+  const { end, state, lastAppendMs, voters } = committed;
   const first = voters ?? firstVotersInLog(disk, end.offset);
   return {
     ...request,
@@ -80,7 +82,7 @@ export function adoptionRequest(
       id: moved(end),
       state,
       lastContainedLogTimestampMs: lastAppendMs,
-      tail: convertTail(disk, end.offset, state.features.metadataVersion, node),
+      tail: convertTail(disk, committed, node),
     },
   };
 }
@@ -160,35 +162,51 @@ function unrecordedVoter(id: number, endpoints: Voter['endpoints']): Voter {
   return { id, directoryId: null, endpoints, kraftVersion: SUPPORTED_KRAFT_VERSIONS };
 }
 
-/** Converts the records from `start` on. `firstLevel`: the metadata.version there. */
-function* convertTail(disk: DiskReader, start: number, firstLevel: number, node: AdoptedNode): Generator<TailRecord> {
-  let [metadataVersion, isOpen] = [firstLevel, false];
-  let levelAtBegin = firstLevel;
-  for (const batch of logBatches(disk, start)) {
-    const records = batch.control
-      ? batch.records.map((record) => convertControlRecord(record, node))
-      : batch.records.map(metadataRecordOf);
-    const first = moved({ offset: offset(batch.baseOffset), epoch: epoch(batch.epoch) });
-    const { appendTimeMs } = batch;
-    for (const [index, record] of records.entries()) {
-      if (record.kind === 'BeginTransaction') [isOpen, levelAtBegin] = [true, metadataVersion];
-      yield {
-        offset: first.offset + index,
-        epoch: first.epoch,
-        appendTimeMs,
-        metadataVersion,
-        transactional: isOpen,
-        record,
-      };
-      if (record.kind === 'FeatureLevel' && record.name === METADATA_VERSION) metadataVersion = record.level;
-      if (record.kind === 'AbortTransaction') metadataVersion = levelAtBegin;
-      if (record.kind === 'EndTransaction' || record.kind === 'AbortTransaction') isOpen = false;
+/**
+ * Converts the records after `base`. The translation needs the state before each record, so the records are applied to
+ * that of `base`, and rolled back at the end. Throws CORRUPT if one of them leaves the state incomplete.
+ */
+function* convertTail(disk: DiskReader, base: ReplayedLog, node: AdoptedNode): Generator<TailRecord> {
+  const { state, translator } = base;
+  const stableOffset = state.appliedEndOffset;
+  state.enableUndo();
+  try {
+    for (const batch of logBatches(disk, base.end.offset)) {
+      const first = moved({ offset: offset(batch.baseOffset), epoch: epoch(batch.epoch) });
+      for (const index of batch.records.keys()) {
+        const { metadataVersion } = state.features;
+        const wasOpen = state.openTransactionOffset !== null;
+        const record = convertRecord(batch, index, translator, node);
+        yield {
+          offset: first.offset + index,
+          epoch: first.epoch,
+          appendTimeMs: batch.appendTimeMs,
+          metadataVersion,
+          transactional: wasOpen || state.openTransactionOffset !== null,
+          record,
+        };
+      }
     }
+    // Quorate's first leader aborts a transaction that is still open.
+    state.rollbackTo(state.openTransactionOffset ?? state.appliedEndOffset);
+    rejectUnusable(translator);
+  } finally {
+    state.rollbackTo(stableOffset);
+    state.disableUndo();
   }
 }
 
-/** Kafka's other control records mean nothing here, but an empty record must take their offset. */
-function convertControlRecord(record: KafkaControlRecord, node: AdoptedNode): TailRecord['record'] {
+function convertRecord(
+  batch: FollowedBatch,
+  index: number,
+  translator: RecordTranslator,
+  node: AdoptedNode,
+): TailRecord['record'] {
+  const place = { offset: batch.baseOffset + index, isInSnapshot: false };
+  if (!batch.control) return translator.apply(must(batch.records[index], 'the batch has this record'), place);
+  const record = must(batch.records[index], 'the batch has this record');
+  if (record.name === 'Unreadable') return translator.apply(record, place);
   const voters = votersOf([record]);
+  // Kafka's other control records mean nothing here, but an empty record must take their offset.
   return voters === null ? { kind: 'NoOp' } : { kind: 'Voters', voters: convertVoters(voters, node), removed: [] };
 }

@@ -3,7 +3,9 @@
  * Records in the log count even if they are not committed, as they would for the next leader. A transaction that is
  * open at the end does not count.
  */
+import { QuorateError } from '../../base/error.ts';
 import { epoch, offset } from '../../base/ids.ts';
+import { sentence } from '../../base/sentences.ts';
 import type { DiskReader } from '../../engine/storage/disk.ts';
 import { LOG_DIRECTORY, segmentBaseOffset, snapshotIdOf, snapshotPath } from '../../engine/storage/layout.ts';
 import { isMadeHere } from '../../engine/storage/meta-properties.ts';
@@ -28,9 +30,22 @@ export interface KafkaMetadata extends ReplayedLog {
 
 /**
  * Reads the directory of a Kafka controller, or a broker's copy of the metadata. Throws STORAGE_STATE for another
- * directory, CORRUPT for bad bytes. `mayBeNew`: the directory need not have a log yet.
+ * directory, CORRUPT for bad bytes or an unusable record. `mayBeNew`: the directory need not have a log yet.
  */
 export function readKafkaMetadata(directory: DiskReader, mayBeNew = false): KafkaMetadata {
+  const found = readKafkaLog(directory, mayBeNew);
+  rejectUnusable(found);
+  return found;
+}
+
+/** Throws CORRUPT if the state lacks something that Kafka has. */
+export function rejectUnusable({ unusable }: Pick<ReplayedLog, 'unusable'>): void {
+  if (unusable === null) return;
+  throw new QuorateError('CORRUPT', `${unusable.problem}. ${sentence(unusable.cure)}`);
+}
+
+/** Like {@link readKafkaMetadata}, but it only reports an unusable record. For callers that convert nothing. */
+export function readKafkaLog(directory: DiskReader, mayBeNew = false): KafkaMetadata {
   const properties = loadKafkaIdentity(directory);
   if (properties === null) throw stateError('it has no meta.properties, so it is not formatted');
   if (isMadeHere(directory)) {
@@ -62,7 +77,7 @@ export interface KafkaLogParts {
 
 /**
  * Splits the log into what is known to be committed, and the rest. `committed`: what a follower has applied of this
- * log; null: only the newest snapshot is known. With it, no record is replayed again. Throws like
+ * log; null: only the newest snapshot is known. With it, no committed record is replayed again. Throws like
  * {@link readKafkaMetadata}.
  */
 export function splitKafkaLog(disk: DiskReader, committed: ReplayedLog | null, mayBeNew: boolean): KafkaLogParts {
@@ -112,5 +127,6 @@ export function readKafkaSnapshot(disk: DiskReader, path: string): ReplayedLog {
   const replayer = new KafkaReplayer();
   const id = snapshotIdOf(path.slice(path.lastIndexOf('/') + 1));
   replayer.snapshot(id ?? { offset: offset(0), epoch: epoch(0) }, batchesOf(disk, path, false));
+  rejectUnusable(replayer.end());
   return replayer.end();
 }

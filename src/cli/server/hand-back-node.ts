@@ -17,7 +17,7 @@ import { subDisk, subReader } from '../../engine/storage/sub-disk.ts';
 import type { Voter } from '../../raft/membership/voters.ts';
 import { stateError } from '../errors.ts';
 import { firstKafkaEpochOf, writeKafkaQuorumState, writeLogForKafka } from '../migration/kafka-controller.ts';
-import { readKafkaMetadata } from '../migration/kafka-metadata.ts';
+import { readKafkaLog } from '../migration/kafka-metadata.ts';
 import { loadKafkaIdentity } from '../storage/kafka-identity.ts';
 import { exists, makeFolder, move, remove, writeFile } from './file-tree.ts';
 import { guardNode, guardState, removeGuard, setGuard } from './kafka-guard.ts';
@@ -145,7 +145,7 @@ function kafkaVoters(
   node: HandedBackNode,
 ): readonly Voter[] | null {
   const kept = join(source, KAFKA_FOLDER);
-  const former = exists(files, join(kept, LOG_DIRECTORY)) ? readKafkaMetadata(subReader(files, kept)).voters : null;
+  const former = exists(files, join(kept, LOG_DIRECTORY)) ? readKafkaLog(subReader(files, kept)).voters : null;
   if (former === null && node.hasVoters) return null;
   const directoryIdOf = (id: number): Voter['directoryId'] => {
     if (id === node.nodeId) return loadKafkaIdentity(subReader(files, home))?.directoryId ?? null;

@@ -12,7 +12,7 @@ import { metadataObstacles } from '../../server/join/verdict.ts';
 import type { CliIo } from '../cli-io.ts';
 import { stateError } from '../errors.ts';
 import { type AdoptedNode, isFetchedFromQuorate, lastEpochOf } from '../migration/kafka-adoption.ts';
-import { type KafkaMetadata, readKafkaMetadata } from '../migration/kafka-metadata.ts';
+import { type KafkaMetadata, readKafkaLog } from '../migration/kafka-metadata.ts';
 import { checkIdentity, checkNotHeld, inDirectory } from '../storage/format-node.ts';
 import { loadKafkaIdentity } from '../storage/kafka-identity.ts';
 import { adoptNode, bootstrapFor } from './adopt-node.ts';
@@ -44,14 +44,15 @@ function openFiles(node: NodeConfig, layout: NodeLayout, check: (found: KafkaMet
     return { found, directoryId, takesOverBecause: whyNoStandIn(disk, found, node) };
   });
   checkIdentity(found, { ...node, dir: kept });
-  check(found);
+  // With an obstacle it still votes and relays, because the quorum and its broker need it. It only does not take over.
+  if (takesOverBecause !== null) check(found);
   const identity = { clusterId: found.clusterId, directoryId: directoryId ?? ZERO_UUID };
   return { ...identity, disk: new NodeDisk(kept), log: found, takesOverBecause };
 }
 
 /** Reads all of Kafka's files that a stand-in and its conversion will read. Throws if one is damaged. */
 export function readForStandIn(disk: DiskReader, layout: NodeLayout): KafkaMetadata {
-  const found = readKafkaMetadata(disk, layout.home === layout.dir);
+  const found = readKafkaLog(disk, layout.home === layout.dir);
   lastEpochOf(disk, found);
   bootstrapFor(layout, found);
   return found;

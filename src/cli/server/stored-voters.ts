@@ -5,7 +5,7 @@ import { subDisk, subReader } from '../../engine/storage/sub-disk.ts';
 import type { Voter } from '../../raft/membership/voters.ts';
 import { readBesideKafka } from '../../server/join/follower/kafka-log.ts';
 import { isFetchedFromQuorate } from '../migration/kafka-adoption.ts';
-import { readKafkaMetadata } from '../migration/kafka-metadata.ts';
+import { readKafkaLog } from '../migration/kafka-metadata.ts';
 import { hasQuorateController } from './adopt-node.ts';
 import { hasIdentity, hasKeptKafkaLog, KAFKA_FOLDER, type NodeLayout } from './node-layout.ts';
 
@@ -17,7 +17,7 @@ export function storedVoters(layout: NodeLayout): readonly Voter[] | null {
   if (!hasIdentity(files, source)) return null;
   return readBesideKafka(() => {
     const disk = subReader(files, source);
-    const found = readKafkaMetadata(disk, true);
+    const found = readKafkaLog(disk, true);
     // A copy of Quorate's log names this node by another id.
     return isFetchedFromQuorate(disk, found) ? null : found.voters;
   });

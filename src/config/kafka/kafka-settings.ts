@@ -11,6 +11,7 @@ type Sections = Record<string, Record<string, unknown>>;
 
 const FETCH_TIMEOUT = 'controller.quorum.fetch.timeout.ms';
 const ELECTION_TIMEOUT = 'controller.quorum.election.timeout.ms';
+const REQUEST_TIMEOUT = 'controller.quorum.request.timeout.ms';
 const SESSION_TIMEOUT = 'broker.session.timeout.ms';
 const HEARTBEAT_INTERVAL = 'broker.heartbeat.interval.ms';
 
@@ -65,6 +66,10 @@ function readNumber(file: KafkaFile, key: string, setting: NumberSetting): numbe
 function fitTimers(file: KafkaFile, numbers: Map<string, number>): void {
   const election = numbers.get(ELECTION_TIMEOUT);
   if (election !== undefined) {
+    // An election of Kafka's takes up to twice its timeout. A stand-in waits that long, even if the value is cut below.
+    const { default: usual, max } = SETTINGS.timers.kafkaResponseTimeoutMs;
+    if (2 * election > (numbers.get(REQUEST_TIMEOUT) ?? usual))
+      numbers.set(REQUEST_TIMEOUT, Math.min(2 * election, max));
     const ours = SETTINGS.timers.fetchTimeoutMs.default;
     const fetch = numbers.get(FETCH_TIMEOUT) ?? (election > ours ? KAFKA_FETCH_TIMEOUT_MS : ours);
     numbers.set(FETCH_TIMEOUT, fetch);

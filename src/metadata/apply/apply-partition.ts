@@ -4,7 +4,7 @@ import { DIRECTORY_UNASSIGNED, type DirectoryTable } from '../partitions/directo
 import { maskOf, withReplicas } from '../partitions/isr-mask.ts';
 import type { PartitionExtras } from '../partitions/partition-chunk.ts';
 import type { PartitionValue } from '../partitions/partition-table.ts';
-import type { PartitionChangeRecord, PartitionRecord, RecordOf } from '../records.ts';
+import { NO_LEADER, type PartitionChangeRecord, type PartitionRecord, type RecordOf } from '../records.ts';
 import type { StateParts } from '../state-parts.ts';
 import { rowOf, type Topic } from '../topics.ts';
 import { growTopic } from './grow-topic.ts';
@@ -13,12 +13,19 @@ import { leaderProblem, replicaCountProblem, replicasProblem } from './replica-c
 
 type Refuse = (reason: string) => never;
 
+/** How many partitions a record may skip. Each takes a row, so the limit protects the memory. */
+export const MAX_PARTITION_GAP = 1_000_000;
+
+/**
+ * As in Kafka, the record may replace a partition, and the partitions of a topic may come in any order. Those that it
+ * skips get rows without a leader, until their own records replace them.
+ */
 export function applyPartition(state: StateParts, record: PartitionRecord, offset: number): void {
   const refuse = refuser(record, offset);
   const topic = topicOf(state, record.topicId, refuse);
-  if (record.partition !== topic.partitionCount) {
+  const skipped = record.partition - topic.partitionCount;
+  if (record.partition < 0 || skipped > MAX_PARTITION_GAP)
     refuse(`the next partition of topic ${topic.name} is ${topic.partitionCount}`);
-  }
   if (!isEpoch(record.leaderEpoch) || !isEpoch(record.partitionEpoch)) refuse('epochs must be non-negative integers');
   checkReplicas(record.replicas, refuse);
   const isr = memberMask('ISR', record.replicas, record.isr, refuse);
@@ -31,8 +38,7 @@ export function applyPartition(state: StateParts, record: PartitionRecord, offse
     record.replicas.length,
     refuse,
   );
-  const row = growTopic(state, topic, 1, offset);
-  state.partitions.create(row, topic.number, {
+  const value = {
     replicas: [...record.replicas],
     directories,
     leader: record.leader,
@@ -42,7 +48,15 @@ export function applyPartition(state: StateParts, record: PartitionRecord, offse
     elr,
     recovering: record.leaderRecoveryState === 'RECOVERING',
     extras: extrasOf(record.addingReplicas, record.removingReplicas, record.lastKnownElr),
-  });
+  };
+  if (skipped < 0) {
+    replaceRow(state, rowOf(topic, record.partition), value, offset);
+    return;
+  }
+  const firstRow = growTopic(state, topic, skipped + 1, offset);
+  for (let n = 0; n < skipped; n++)
+    state.partitions.create(firstRow + n, topic.number, { ...value, leader: NO_LEADER });
+  state.partitions.create(firstRow + skipped, topic.number, value);
 }
 
 export function applyPartitionChange(state: StateParts, record: PartitionChangeRecord, offset: number): void {
@@ -51,9 +65,12 @@ export function applyPartitionChange(state: StateParts, record: PartitionChangeR
   const row = rowOf(topic, record.partition);
   if (row < 0) refuse(`topic ${topic.name} has ${topic.partitionCount} partitions`);
   const before = state.partitions.read(row);
-  const after = changed(state.partitions.directories, before, record, refuse);
-  if (state.recordsUndo) state.undo.push({ kind: 'partition', offset, row, previous: before });
-  state.partitions.write(row, after);
+  replaceRow(state, row, changed(state.partitions.directories, before, record, refuse), offset);
+}
+
+function replaceRow(state: StateParts, row: number, value: PartitionValue, offset: number): void {
+  if (state.recordsUndo) state.undo.push({ kind: 'partition', offset, row, previous: state.partitions.read(row) });
+  state.partitions.write(row, value);
 }
 
 export function applyClearElr(state: StateParts, { topicName }: RecordOf<'ClearElr'>, offset: number): void {
@@ -113,7 +130,7 @@ function changed(
   };
 }
 
-/** As in Kafka: if replicas are given without directories, kept replicas keep theirs and new ones are unassigned. */
+/** If replicas are given without directories, kept replicas keep theirs and new ones are unassigned. */
 function changedDirectories(
   table: DirectoryTable,
   before: PartitionValue,

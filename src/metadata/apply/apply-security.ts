@@ -62,8 +62,6 @@ export function applyAccessControlEntry(
 ): void {
   const { kind, ...acl } = record;
   if (state.acls.has(acl.id)) throw new ReplayError(kind, offset, `there is an ACL ${acl.id} already`);
-  const same = state.acls.index.find(acl);
-  if (same !== null) throw new ReplayError(kind, offset, `the ACL ${same.id} is a duplicate of ${acl.id}`);
   state.onUndo(offset, () => state.acls.remove(acl));
   state.acls.add(acl);
 }

@@ -68,7 +68,7 @@ export class AclIndex {
     );
   }
 
-  /** The ACL with the same content, or null. */
+  /** An ACL with the same content, or null. */
   find({ resourceType, patternType, resourceName, principal, host, operation, permissionType }: Acl): StoredAcl | null {
     const list = this.#byPrincipal.get(principal)?.lists.get(keyOf(resourceType, patternType, resourceName));
     const same = list?.find(

@@ -1,9 +1,8 @@
 /**
- * ACLs by id, and by principal and resource.
+ * ACLs by id, and by principal and resource. Two may have the same content, but only Kafka's controllers write such.
  *
  * Invariants:
- * 1. No two ACLs have the same content.
- * 2. The index contains exactly the ACLs in the map.
+ * 1. The index contains exactly the ACLs in the map.
  */
 import type { Uuid } from '../../base/uuid.ts';
 import { CowMap } from '../cow-map.ts';

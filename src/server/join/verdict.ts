@@ -13,6 +13,7 @@ import {
 } from '../../metadata/features.ts';
 import type { ReplayedLog } from './follower/kafka-replayer.ts';
 import type { FollowedQuorum } from './follower/ports.ts';
+import { LATER_RELEASE } from './follower/unusable-records.ts';
 
 export interface Obstacle {
   /** Stable, because scripts use it. */
@@ -41,9 +42,11 @@ export interface MoveVerdict {
   readonly unchecked: readonly string[];
 }
 
+export type CheckedLog = Pick<ReplayedLog, 'state' | 'isMigrating' | 'unusable'>;
+
 export interface VerdictFindings {
   /** null: no metadata has arrived. */
-  readonly log: Pick<ReplayedLog, 'state' | 'isMigrating'> | null;
+  readonly log: CheckedLog | null;
   readonly voterIds: readonly number[];
   /** Since the move began. */
   readonly haveVotersChanged: boolean;
@@ -68,7 +71,8 @@ const VOTERS_CHANGED: Obstacle = {
 export function moveVerdict(findings: VerdictFindings): MoveVerdict {
   const { log, voterIds, haveVotersChanged, blockedIds = [], failure, lateVoterIds } = findings;
   const obstacles: Obstacle[] = failure === null ? [] : [obstacleOf(failure)];
-  if (log !== null && log.state.features.metadataVersion > 0) obstacles.push(...metadataObstacles(log, voterIds));
+  if (log !== null && (log.state.features.metadataVersion > 0 || log.unusable !== null))
+    obstacles.push(...metadataObstacles(log, voterIds));
   else if (failure === null)
     obstacles.push(obstacleOf({ code: 'UNREACHABLE', message: 'no metadata has arrived yet' }));
   if (haveVotersChanged) obstacles.push(VOTERS_CHANGED);
@@ -85,8 +89,8 @@ export function moveVerdict(findings: VerdictFindings): MoveVerdict {
 }
 
 /** What keeps a stand-in from taking over. It takes time in proportion to the number of brokers. */
-export function standInObstacles(quorum: FollowedQuorum): Obstacle[] {
-  const [log, status] = [quorum.committed(), quorum.status()];
+export function standInObstacles(quorum: FollowedQuorum, log: CheckedLog | null = quorum.committed()): Obstacle[] {
+  const status = quorum.status();
   const voterIds = status.voters.map(({ id }) => id);
   return [
     ...(log === null ? [] : metadataObstacles(log, voterIds)),
@@ -95,12 +99,10 @@ export function standInObstacles(quorum: FollowedQuorum): Obstacle[] {
 }
 
 /** What Quorate cannot go on with. A log without any metadata is only behind the others, so it has no obstacle. */
-export function metadataObstacles(
-  log: Pick<ReplayedLog, 'state' | 'isMigrating'>,
-  controllerIds: readonly number[],
-): Obstacle[] {
-  if (log.state.features.metadataVersion === 0) return [];
-  return [...levelObstacles(log), ...featureObstacles(log), ...brokerObstacles(log, controllerIds)];
+export function metadataObstacles(log: CheckedLog, controllerIds: readonly number[]): Obstacle[] {
+  const unusable: Obstacle[] = log.unusable === null ? [] : [{ code: 'unreadable-metadata', ...log.unusable }];
+  if (log.state.features.metadataVersion === 0) return unusable;
+  return [...unusable, ...levelObstacles(log), ...featureObstacles(log), ...brokerObstacles(log, controllerIds)];
 }
 
 /** `whose`: the word for the owner of the metadata. */
@@ -154,7 +156,7 @@ function obstacleOf({ code, message: problem }: Failure): Obstacle {
     case 'CORRUPT':
     case 'MALFORMED_MESSAGE':
     case 'UNSUPPORTED_VERSION':
-      return { code: 'unreadable-metadata', problem, cure: 'use a release of Quorate that supports this Kafka' };
+      return { code: 'unreadable-metadata', problem, cure: LATER_RELEASE };
     default:
       return {
         code: 'not-following',

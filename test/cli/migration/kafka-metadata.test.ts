@@ -9,6 +9,7 @@ import {
 import { allSingles } from '../../../src/metadata/expand-record.ts';
 import { imageHash } from '../../../src/metadata/image-hash.ts';
 import { MetadataState } from '../../../src/metadata/metadata-state.ts';
+import { DIRECTORY_UNASSIGNED } from '../../../src/metadata/partitions/directory-table.ts';
 import { isKafkaKind } from '../../../src/metadata/record-levels.ts';
 import type { MetadataRecord, SingleRecord } from '../../../src/metadata/records.ts';
 import { snapshotContent } from '../../../src/metadata/snapshot-content.ts';
@@ -35,6 +36,12 @@ function batches(records: readonly SingleRecord[], baseOffset: number, each = EA
     out.push(batch.finish());
   }
   return Buffer.concat(out);
+}
+
+/** No controller changes the replicas, and leaves them the directories of other brokers. */
+function withDirectories(record: SingleRecord): SingleRecord {
+  if (record.kind !== 'PartitionChange' || record.replicas === null) return record;
+  return { ...record, directories: record.directories ?? record.replicas.map(() => DIRECTORY_UNASSIGNED) };
 }
 
 function segment(baseOffset: number): string {
@@ -66,7 +73,7 @@ describe("metadata in a Kafka controller's directory", () => {
         fc.boolean(),
         (seed, count, snapshotAt, splitAt, isTrimmed) => {
           const history = [...allSingles(new RecordSource(seed).take(count).map(({ record }) => record))];
-          const records = [LEVEL, ...history.filter(({ kind }) => isKafkaKind(kind))];
+          const records = [LEVEL, ...history.filter(({ kind }) => isKafkaKind(kind)).map(withDirectories)];
           const endOfBatch = (share: number): number => Math.floor((records.length * share) / 1000 / EACH) * EACH;
           const [snapshotEnd, split] = [endOfBatch(snapshotAt), endOfBatch(splitAt)];
           const disk = directory();

@@ -89,8 +89,8 @@ const refused: readonly (readonly [name: string, record: MetadataRecord, reason:
   ['a topic whose id exists', { kind: 'Topic', name: 'b', topicId: T1 }, 'taken'],
   ['removing an unknown topic', { kind: 'RemoveTopic', topicId: T2 }, 'no topic'],
   ['a partition of an unknown topic', { ...partition, topicId: T2, partition: 0 }, 'no such topic'],
-  ['a partition that exists', partition, 'next partition'],
-  ['a partition that leaves a gap', { ...partition, partition: 2 }, 'next partition'],
+  ['a partition with a negative number', { ...partition, partition: -1 }, 'next partition'],
+  ['a partition that skips millions', { ...partition, partition: 2 ** 31 - 1 }, 'next partition'],
   ['a partition with too few directories', { ...partition, partition: 1, directories: [D1] }, 'directories'],
   ['a partition with a duplicate replica', { ...partition, partition: 1, replicas: [1, 1, 2] }, 'twice'],
   [

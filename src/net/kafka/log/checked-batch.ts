@@ -3,7 +3,7 @@ import { crc32c } from '../../../base/crc32c.ts';
 import type { Voter } from '../../../raft/membership/voters.ts';
 import type { KafkaControlRecord } from '../wire/records.ts';
 import { CHECKED_FROM, CONTROL, CRC_AT, HEADER_BYTES, MAGIC } from './batch.ts';
-import { PREFIX_BYTES, readBatches } from './read-batches.ts';
+import { PREFIX_BYTES, readFollowedBatch, type UnreadableRecord } from './read-batches.ts';
 
 const EPOCH_AT = 12;
 const MAGIC_AT = 16;
@@ -53,12 +53,12 @@ export function checkBatches(bytes: Uint8Array): CheckedBatch[] | string {
 
 /** The newest voters in these batches; null: they have none. Throws a WireError. */
 export function votersInBatches(batches: readonly CheckedBatch[]): readonly Voter[] | null {
-  const decoded = batches.filter(({ control }) => control).flatMap(({ bytes }) => readBatches(bytes));
+  const decoded = batches.filter(({ control }) => control).flatMap(({ bytes }) => [...readFollowedBatch(bytes)]);
   return votersOf(decoded.flatMap((batch) => (batch.control ? batch.records : [])));
 }
 
 /** The voters in the last of these records that has any; null: none has. */
-export function votersOf(records: readonly KafkaControlRecord[]): readonly Voter[] | null {
+export function votersOf(records: readonly (KafkaControlRecord | UnreadableRecord)[]): readonly Voter[] | null {
   const found = records.findLast((record) => record.name === 'VotersRecord');
   if (found === undefined) return null;
   return found.fields.voters.map(({ voterId, voterDirectoryId, endpoints, kRaftVersionFeature }) => ({

@@ -5,7 +5,7 @@
 import { crc32c } from '../../../base/crc32c.ts';
 import { WireReader } from '../wire/reader.ts';
 import { type KafkaControlRecord, type KafkaRecord, readControl, readRecord } from '../wire/records.ts';
-import { naming } from '../wire/wire-error.ts';
+import { FieldError, naming } from '../wire/wire-error.ts';
 import { type BatchHead, CHECKED_FROM, CONTROL, HEADER_BYTES, MAGIC } from './batch.ts';
 
 /** Size of the fields offset and length, which the length does not count. */
@@ -16,9 +16,17 @@ interface ReadBatch extends BatchHead {
   readonly endOffset: number;
 }
 /** A batch that was read; record n is at `baseOffset + n`. */
-export type DecodedKafkaBatch =
-  | (ReadBatch & { readonly control: false; readonly records: readonly KafkaRecord[] })
-  | (ReadBatch & { readonly control: true; readonly records: readonly KafkaControlRecord[] });
+export type DecodedKafkaBatch<Other = never> =
+  | (ReadBatch & { readonly control: false; readonly records: readonly (KafkaRecord | Other)[] })
+  | (ReadBatch & { readonly control: true; readonly records: readonly (KafkaControlRecord | Other)[] });
+
+/** A record of a type or version that this release does not know, or with a value that it cannot hold. */
+export interface UnreadableRecord {
+  readonly name: 'Unreadable';
+  readonly problem: string;
+}
+/** A batch of Kafka's own controllers, which may be of a later release. */
+export type FollowedBatch = DecodedKafkaBatch<UnreadableRecord>;
 
 /** The batches in `bytes`, which must be whole. Throws a WireError. */
 export function readBatches(bytes: Uint8Array): DecodedKafkaBatch[] {
@@ -27,17 +35,25 @@ export function readBatches(bytes: Uint8Array): DecodedKafkaBatch[] {
     const batches: DecodedKafkaBatch[] = [];
     while (reader.left > 0) {
       const open = openBatch(reader);
-      batches.push(readPart(open, 0, open.count));
+      batches.push(readPart(open, 0, open.count, readValue) as DecodedKafkaBatch);
     }
     return batches;
   });
 }
 
-/** One batch as several of at most `maxRecords`, each decoded on request. Kafka's can have 8 MB. Throws a WireError. */
-export function* readBatchInParts(bytes: Uint8Array, maxRecords: number): Generator<DecodedKafkaBatch> {
+/**
+ * One batch as several of at most `maxRecords`, each decoded on request. Kafka's can have 8 MB. Throws a WireError for
+ * a malformed batch, but not for the value of a record.
+ */
+export function* readFollowedBatch(
+  bytes: Uint8Array,
+  maxRecords: number = Number.POSITIVE_INFINITY,
+): Generator<FollowedBatch> {
   const open = naming('a record batch', null, () => openBatch(new WireReader(bytes)));
   for (let from = 0; from < open.count; from += maxRecords)
-    yield naming('a record batch', null, () => readPart(open, from, Math.min(from + maxRecords, open.count)));
+    yield naming('a record batch', null, () =>
+      readPart(open, from, Math.min(from + maxRecords, open.count), tryReadValue),
+    );
 }
 
 /** A checked header, and a reader of the records after it. */
@@ -72,16 +88,16 @@ function openBatch(outer: WireReader): OpenBatch {
 }
 
 /** The reader must be at record `from`. */
-function readPart(open: OpenBatch, from: number, to: number): DecodedKafkaBatch {
+function readPart(open: OpenBatch, from: number, to: number, read: ReadValue): FollowedBatch {
   const { baseOffset, epoch, appendTimeMs, control, count, reader } = open;
   const head = { baseOffset: baseOffset + from, endOffset: baseOffset + to, epoch, appendTimeMs };
   const records: unknown[] = [];
-  for (let n = from; n < to; n++) records.push(readRecordAt(reader, n, control));
+  for (let n = from; n < to; n++) records.push(readRecordAt(reader, n, control, read));
   if (to === count && reader.left > 0) reader.fail(`${reader.left} bytes follow the last record`);
-  return { ...head, control, records } as DecodedKafkaBatch;
+  return { ...head, control, records } as FollowedBatch;
 }
 
-function readRecordAt(outer: WireReader, n: number, control: boolean): KafkaRecord | KafkaControlRecord {
+function readRecordAt(outer: WireReader, n: number, control: boolean, read: ReadValue): ReturnType<ReadValue> {
   const reader = partOf(outer);
   if (reader.int8() !== 0 || reader.varint() !== 0 || reader.varint() !== n)
     reader.fail(`record ${n} has unexpected attributes, timestamp or offset`);
@@ -90,8 +106,22 @@ function readRecordAt(outer: WireReader, n: number, control: boolean): KafkaReco
   const key = control ? reader.data(keyLength) : null;
   const value = partOf(reader);
   if (reader.varint() !== 0 || reader.left > 0) reader.fail('a record has headers, which are not supported');
-  return key === null ? readRecord(value) : readControl(key, value);
+  return read(key, value);
 }
+
+/** `key` null: it is a metadata record. */
+type ReadValue = (key: Uint8Array | null, value: WireReader) => KafkaRecord | KafkaControlRecord | UnreadableRecord;
+
+const readValue: ReadValue = (key, value) => (key === null ? readRecord(value) : readControl(key, value));
+
+const tryReadValue: ReadValue = (key, value) => {
+  try {
+    return readValue(key, value);
+  } catch (thrown) {
+    if (!(thrown instanceof FieldError)) throw thrown;
+    return { name: 'Unreadable', problem: thrown.in('its value').message };
+  }
+};
 
 /** A reader of the next part, which begins with its length. */
 export function partOf(outer: WireReader): WireReader {

@@ -9,7 +9,7 @@ import { must } from '../../../base/assert.ts';
 import { Queue } from '../../../base/queue.ts';
 import type { KafkaSnapshot } from '../../../net/kafka/follower/events.ts';
 import type { CheckedBatch } from '../../../net/kafka/log/checked-batch.ts';
-import { type DecodedKafkaBatch, readBatchInParts } from '../../../net/kafka/log/read-batches.ts';
+import { type FollowedBatch, readFollowedBatch } from '../../../net/kafka/log/read-batches.ts';
 import { KafkaReplayer, type ReplayedLog } from './kafka-replayer.ts';
 
 /** A few milliseconds of work. */
@@ -22,7 +22,7 @@ export class CommittedReplay {
   /** The snapshot or the batch that is being read. It yields the number of records that it has read. */
   #work: Generator<number> | null = null;
   /** What was read since the last batch that ended outside of a transaction. Kafka puts marks anywhere in a batch. */
-  #held: DecodedKafkaBatch[] = [];
+  #held: FollowedBatch[] = [];
   #isInTransaction = false;
 
   /** null: nothing has been applied. */
@@ -47,7 +47,7 @@ export class CommittedReplay {
     for (const batch of batches) this.#waiting.push(batch);
   }
 
-  /** Returns whether `current` has changed. Throws if a record cannot be read or applied. */
+  /** Returns whether `current` has changed. Throws QuorateError for a malformed batch. */
   step(): boolean {
     const before = this.#current;
     for (let records = 0; records < STEP_RECORDS && !this.isIdle; ) {
@@ -62,7 +62,7 @@ export class CommittedReplay {
   *#applySnapshot({ id, batches }: KafkaSnapshot): Generator<number> {
     // One at offset 0 holds the options of `kafka-storage format` on this node. The first leader writes its own.
     for (const { bytes } of batches.filter(({ control }) => control || id.offset > 0))
-      for (const part of readBatchInParts(bytes, STEP_RECORDS)) {
+      for (const part of readFollowedBatch(bytes, STEP_RECORDS)) {
         this.#replayer.snapshotPart(id, [part]);
         yield part.records.length;
       }
@@ -72,7 +72,7 @@ export class CommittedReplay {
 
   /** Decodes in steps, but applies at once, because others read the state between steps. */
   *#applyBatch({ bytes }: CheckedBatch): Generator<number> {
-    for (const part of readBatchInParts(bytes, STEP_RECORDS)) {
+    for (const part of readFollowedBatch(bytes, STEP_RECORDS)) {
       this.#held.push(part);
       for (const { name } of part.records) {
         if (name === 'BeginTransactionRecord') this.#isInTransaction = true;

@@ -14,7 +14,6 @@ import type { Uuid } from '../../../base/uuid.ts';
 import type { Address } from '../../../config/address.ts';
 import type { Scheduler } from '../../../engine/driver/ports.ts';
 import type { Disk } from '../../../engine/storage/disk.ts';
-import { ReplayError } from '../../../metadata/apply/replay-error.ts';
 import {
   type ElectionRequest,
   type FileChange,
@@ -295,10 +294,10 @@ export class KafkaFollower implements FollowedQuorum {
     try {
       return this.#replay.step();
     } catch (thrown) {
-      if (!(thrown instanceof QuorateError || thrown instanceof ReplayError)) throw thrown;
-      const code = thrown instanceof QuorateError ? thrown.code : 'CORRUPT';
+      if (!(thrown instanceof QuorateError)) throw thrown;
+      const { code, message } = thrown;
       const where = `after offset ${this.#replay.current?.end.offset ?? 0}`;
-      return new QuorateError(code, `Kafka's metadata ${where} cannot be read: ${thrown.message}`, { cause: thrown });
+      return new QuorateError(code, `Kafka's metadata ${where} cannot be read: ${message}`, { cause: thrown });
     }
   }
 

@@ -5,7 +5,7 @@ import { ChunkedFile } from '../../../engine/storage/chunked-file.ts';
 import type { DiskReader } from '../../../engine/storage/disk.ts';
 import { LOG_DIRECTORY, segmentBaseOffset, segmentPath, snapshotIdOf } from '../../../engine/storage/layout.ts';
 import { batchSize, type CheckedBatch, checkBatch } from '../../../net/kafka/log/checked-batch.ts';
-import { type DecodedKafkaBatch, PREFIX_BYTES, readBatches } from '../../../net/kafka/log/read-batches.ts';
+import { type FollowedBatch, PREFIX_BYTES, readFollowedBatch } from '../../../net/kafka/log/read-batches.ts';
 
 /** Folder in the log directory of a node with a controller, in which the broker keeps its copy of the metadata. */
 export const BROKER_COPY_FOLDER = '__cluster_metadata-3';
@@ -52,7 +52,7 @@ export function newestSnapshotId(disk: DiskReader): OffsetAndEpoch | null {
  * The batches of all segments, including those that a snapshot covers. Batches that end at `from` or before it are
  * skipped without decoding. Throws CORRUPT.
  */
-export function* logBatches(disk: DiskReader, from = 0): Generator<DecodedKafkaBatch> {
+export function* logBatches(disk: DiskReader, from = 0): Generator<FollowedBatch> {
   const bases = segmentBases(disk);
   for (const base of bases.slice(firstSegmentFor(bases, from)))
     yield* batchesOf(disk, segmentPath(base), base === bases.at(-1), from);
@@ -62,7 +62,7 @@ export function* logBatches(disk: DiskReader, from = 0): Generator<DecodedKafkaB
  * The batches of one file. `mayBeTorn`: the file is the end of the log, where the last write may be incomplete. Then
  * the rest after the last complete batch is ignored. Throws CORRUPT with file and position.
  */
-export function* batchesOf(disk: DiskReader, path: string, mayBeTorn: boolean, from = 0): Generator<DecodedKafkaBatch> {
+export function* batchesOf(disk: DiskReader, path: string, mayBeTorn: boolean, from = 0): Generator<FollowedBatch> {
   for (const found of checkedBatchesOf(disk, path)) {
     if ('problem' in found) {
       if (mayBeTorn && found.isLast) return;
@@ -70,7 +70,7 @@ export function* batchesOf(disk: DiskReader, path: string, mayBeTorn: boolean, f
     }
     if (found.batch.endOffset <= from) continue;
     // With the right checksum it was written whole, so it is never taken for an incomplete write.
-    const batches = caught(() => readBatches(found.batch.bytes));
+    const batches = caught(() => [...readFollowedBatch(found.batch.bytes)]);
     if (batches instanceof QuorateError) throw corruptAt(path, found.position, batches.message);
     yield* batches;
   }
@@ -107,7 +107,7 @@ export function corruptAt(path: string, position: number, problem: string): Quor
 }
 
 /** Throws CORRUPT unless the batch begins at `endOffset`. */
-export function checkNoGap(endOffset: number, { baseOffset }: DecodedKafkaBatch): void {
+export function checkNoGap(endOffset: number, { baseOffset }: FollowedBatch): void {
   if (baseOffset === endOffset) return;
   throw new QuorateError('CORRUPT', `the log has a gap: offsets ${endOffset} to ${baseOffset - 1} are missing`);
 }

@@ -1,20 +1,23 @@
 /** Turns the snapshot and the log of a Kafka controller into a state. */
 import { type Epoch, epoch, type OffsetAndEpoch, offset } from '../../../base/ids.ts';
-import type { MetadataState } from '../../../metadata/metadata-state.ts';
-import type { SingleRecord } from '../../../metadata/records.ts';
-import { StateReplayer } from '../../../metadata/state-replayer.ts';
+import { MetadataState } from '../../../metadata/metadata-state.ts';
 import { votersOf } from '../../../net/kafka/log/checked-batch.ts';
-import { metadataRecordOf } from '../../../net/kafka/log/convert-records.ts';
-import type { DecodedKafkaBatch } from '../../../net/kafka/log/read-batches.ts';
+import type { FollowedBatch, UnreadableRecord } from '../../../net/kafka/log/read-batches.ts';
 import type { KafkaControlRecord, KafkaRecord } from '../../../net/kafka/wire/records.ts';
 import type { Voter } from '../../../raft/membership/voters.ts';
 import { checkNoGap } from './kafka-log.ts';
+import { RecordTranslator } from './record-translator.ts';
+import type { RecordPlace, UnusableRecord } from './unusable-records.ts';
 
 /** Values of Kafka's ZkMigrationState: MIGRATION and PRE_MIGRATION. */
 const MIGRATING_STATES: readonly number[] = [1, 2];
 
 export interface ReplayedLog {
   readonly state: MetadataState;
+  /** It applies further records of Kafka to `state`. */
+  readonly translator: RecordTranslator;
+  /** A record that keeps the state from being Kafka's; null: there is none. */
+  readonly unusable: UnusableRecord | null;
   /** The end of the log, exclusive, and the epoch of its last record. */
   readonly end: OffsetAndEpoch;
   /** When that record was appended, wall clock, milliseconds. */
@@ -27,79 +30,98 @@ export interface ReplayedLog {
   readonly inTransaction: boolean;
 }
 
-/** Applies Kafka's batches to a state. */
+interface PlacedRecord {
+  readonly record: KafkaRecord | UnreadableRecord;
+  readonly place: RecordPlace;
+}
+
+/** Applies Kafka's batches to a state. A transaction is applied when it ends. */
 export class KafkaReplayer {
-  readonly #replayer = new StateReplayer();
+  readonly #state = new MetadataState();
+  readonly #translator = new RecordTranslator(this.#state);
+  /** The records of the open transaction; null: none is open. */
+  #transaction: PlacedRecord[] | null = null;
   #endOffset = 0;
   #epoch: Epoch = epoch(0);
   #lastAppendMs = 0;
   #isMigrating = false;
   #voters: readonly Voter[] | null = null;
 
-  snapshot(id: OffsetAndEpoch, batches: Iterable<DecodedKafkaBatch>): void {
+  snapshot(id: OffsetAndEpoch, batches: Iterable<FollowedBatch>): void {
     this.snapshotPart(id, batches);
     this.snapshotEnd(id);
   }
 
   /** For a snapshot that is applied in steps: call this any number of times, then `snapshotEnd`. */
-  snapshotPart(id: OffsetAndEpoch, batches: Iterable<DecodedKafkaBatch>): void {
+  snapshotPart(id: OffsetAndEpoch, batches: Iterable<FollowedBatch>): void {
+    const place = { offset: id.offset, isInSnapshot: true };
     for (const batch of batches) {
       this.#lastAppendMs = batch.appendTimeMs;
-      if (batch.control) this.#control(batch.records);
-      else this.#replayer.snapshotRecords(this.#converted(batch.records), id.offset);
+      if (batch.control) for (const record of batch.records) this.#control(record, place);
+      else for (const record of batch.records) this.#apply(record, place);
     }
   }
 
   snapshotEnd(id: OffsetAndEpoch): void {
-    this.#replayer.snapshotEnd(id.offset);
+    this.#advanceTo(id.offset);
     this.#endOffset = id.offset;
     this.#epoch = id.epoch;
   }
 
   /** Applies the next batch of the log. Batches that the snapshot covers are ignored. */
-  batch(batch: DecodedKafkaBatch): void {
+  batch(batch: FollowedBatch): void {
     if (batch.endOffset <= this.#endOffset) return;
     checkNoGap(this.#endOffset, batch);
     this.#endOffset = batch.endOffset;
     this.#epoch = epoch(batch.epoch);
     this.#lastAppendMs = batch.appendTimeMs;
-    if (batch.control) {
-      this.#control(batch.records);
-      return;
-    }
-    // Here, marks of transactions need a batch of their own. Kafka puts them beside other records.
-    for (const [index, record] of this.#converted(batch.records).entries()) {
-      const at = batch.baseOffset + index;
-      this.#replayer.batch({
-        epoch: batch.epoch,
-        appendTimeMs: batch.appendTimeMs,
-        metadataVersion: 0,
-        baseOffset: offset(at),
-        endOffset: offset(at + 1),
-        records: [record],
-      });
-    }
+    const placeOf = (index: number): RecordPlace => ({ offset: batch.baseOffset + index, isInSnapshot: false });
+    if (batch.control) for (const [index, record] of batch.records.entries()) this.#control(record, placeOf(index));
+    else for (const [index, record] of batch.records.entries()) this.#take(record, placeOf(index));
   }
 
   end(): ReplayedLog {
-    const { state, inTransaction } = this.#replayer;
     return {
-      state,
+      state: this.#state,
+      translator: this.#translator,
+      unusable: this.#translator.unusable,
       end: { offset: offset(this.#endOffset), epoch: this.#epoch },
       lastAppendMs: this.#lastAppendMs,
       isMigrating: this.#isMigrating,
       voters: this.#voters,
-      inTransaction,
+      inTransaction: this.#transaction !== null,
     };
   }
 
-  #control(records: readonly KafkaControlRecord[]): void {
-    this.#voters = votersOf(records) ?? this.#voters;
+  #control(record: KafkaControlRecord | UnreadableRecord, place: RecordPlace): void {
+    if (record.name === 'Unreadable') this.#translator.noteUnusable(place, record.problem);
+    else this.#voters = votersOf([record]) ?? this.#voters;
   }
 
-  #converted(records: readonly KafkaRecord[]): SingleRecord[] {
-    const migration = records.findLast((record) => record.name === 'ZkMigrationStateRecord');
-    if (migration !== undefined) this.#isMigrating = MIGRATING_STATES.includes(migration.fields.zkMigrationState);
-    return records.map(metadataRecordOf);
+  /** Kafka puts the marks of a transaction anywhere in a batch. The state rejects a mark that is out of place. */
+  #take(record: PlacedRecord['record'], place: RecordPlace): void {
+    const open = this.#transaction ?? (record.name === 'BeginTransactionRecord' ? [] : null);
+    if (open === null) this.#apply(record, place);
+    else if (record.name === 'EndTransactionRecord') {
+      for (const held of open) this.#apply(held.record, held.place);
+      this.#apply(record, place);
+    } else if (record.name !== 'AbortTransactionRecord') {
+      open.push({ record, place });
+      this.#transaction = open;
+      return;
+    }
+    this.#transaction = null;
+    this.#advanceTo(place.offset + 1);
+  }
+
+  #apply(record: PlacedRecord['record'], place: RecordPlace): void {
+    if (record.name === 'ZkMigrationStateRecord')
+      this.#isMigrating = MIGRATING_STATES.includes(record.fields.zkMigrationState);
+    this.#translator.apply(record, place);
+  }
+
+  #advanceTo(stableOffset: number): void {
+    this.#state.advanceTo(stableOffset);
+    this.#state.releaseStable(stableOffset);
   }
 }

@@ -77,6 +77,6 @@ export interface FollowedQuorum {
 export interface FollowerObserver {
   /** Committed records were applied, or the leader has changed. */
   changed(): void;
-  /** It has stopped for good: another cluster, a shadow's missing right, an unreadable record, or a failed disk. */
+  /** It has stopped for good: another cluster, a shadow's missing right, a malformed batch, or a failed disk. */
   failed(error: QuorateError): void;
 }

@@ -3,19 +3,18 @@ import { type Offset, offset } from '../../../base/ids.ts';
 import { ZERO_UUID } from '../../../base/uuid.ts';
 import type { NodeConfig } from '../../../config/config.ts';
 import { MetadataState } from '../../../metadata/metadata-state.ts';
-import { FOLLOWER_LIMITS } from '../../../net/kafka/follower/events.ts';
 import type { NodeStatus } from '../../../schema/descriptions.ts';
 import type { KafkaFollowerKind } from '../../console/api.ts';
 import type { NodeInspection } from '../../console/console-node.ts';
+import { followerLimits } from '../follower/follower-limits.ts';
 import type { FollowedQuorum, KafkaVoter } from '../follower/ports.ts';
-
-/** Kafka's leader holds a fetch for longer than Quorate's own fetch timeout, so the follower's limits count. */
-export const LEADER_SILENT_MS: number = FOLLOWER_LIMITS.fetchWaitMs + FOLLOWER_LIMITS.requestTimeoutMs;
 
 export class FollowedView {
   readonly quorum: FollowedQuorum;
   readonly config: NodeConfig;
   readonly kind: KafkaFollowerKind;
+  /** Kafka's leader holds a fetch for longer than Quorate's own fetch timeout, so the follower's limits count. */
+  readonly leaderSilentMs: number;
   readonly #empty = new MetadataState();
   readonly #watchers = new Set<() => void>();
   #leadership = '';
@@ -26,6 +25,8 @@ export class FollowedView {
     this.quorum = quorum;
     this.config = config;
     this.kind = kind;
+    const { fetchWaitMs, requestTimeoutMs } = followerLimits(config.timers);
+    this.leaderSilentMs = fetchWaitMs + requestTimeoutMs;
   }
 
   /** "this shadow" or "this stand-in", for messages. */
@@ -58,7 +59,7 @@ export class FollowedView {
   /** null: none has answered lately. */
   leader(): KafkaVoter | null {
     const { leader, msSinceLeader } = this.quorum.status();
-    return msSinceLeader === null || msSinceLeader > LEADER_SILENT_MS ? null : leader;
+    return msSinceLeader === null || msSinceLeader > this.leaderSilentMs ? null : leader;
   }
 
   status(): NodeStatus {

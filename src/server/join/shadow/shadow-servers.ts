@@ -22,7 +22,7 @@ import { busyMs } from '../../node/loop-monitor.ts';
 import { ownVersion } from '../../node/own-version.ts';
 import { Readiness } from '../../node/readiness.ts';
 import type { FollowedQuorum, KafkaLink } from '../follower/ports.ts';
-import { FollowedView, LEADER_SILENT_MS } from './followed-view.ts';
+import { FollowedView } from './followed-view.ts';
 import { shadowRoutes } from './shadow-routes.ts';
 import { lacking, ShadowService } from './shadow-service.ts';
 
@@ -64,7 +64,7 @@ export class ShadowServers {
     this.#ports = ports;
     this.#view = view;
     this.service = new ShadowService(view, link);
-    this.#readiness = new Readiness(LEADER_SILENT_MS);
+    this.#readiness = new Readiness(view.leaderSilentMs);
     this.#ready = ready?.(this.#readiness) ?? this.#readiness;
     this.grpc = this.#grpcServer(log);
     this.http = new HttpListener({

@@ -1,7 +1,7 @@
 /** Logs what changes while a node stands in: Kafka's leader, why none is followed, and what prevents the take-over. */
 import type { Log } from '../../../base/log.ts';
 import type { FollowedQuorum } from '../follower/ports.ts';
-import { standInObstacles } from '../verdict.ts';
+import type { Obstacle } from '../verdict.ts';
 
 /** An election takes less. */
 const QUIET_MS = 3_000;
@@ -25,7 +25,7 @@ export class StandInLog {
   }
 
   /** `isReady`: the stand-in follows a leader, and has caught up with it. */
-  look(isReady: boolean, nowMs: number): void {
+  look(isReady: boolean, obstacles: readonly Obstacle[], nowMs: number): void {
     const { leader, epoch, end, problem } = this.#quorum.status();
     if (isReady && leader !== null) {
       if (this.#followedEpoch !== epoch)
@@ -37,11 +37,10 @@ export class StandInLog {
       this.#followedEpoch = null;
       this.#warnAtMs = nowMs + REPEAT_MS;
     }
-    this.#lookForObstacles();
+    this.#logChanged(obstacles);
   }
 
-  #lookForObstacles(): void {
-    const obstacles = standInObstacles(this.#quorum);
+  #logChanged(obstacles: readonly Obstacle[]): void {
     const text = obstacles.map(({ problem }) => problem).join('\n');
     if (text === this.#obstacles) return;
     this.#obstacles = text;

@@ -30,12 +30,13 @@ import {
   withLockAndPorts,
 } from '../../node/start-controller.ts';
 import { onceThereIsSpace } from '../../node/wait-for-space.ts';
+import { followerLimits } from '../follower/follower-limits.ts';
 import { KafkaFollower } from '../follower/kafka-follower.ts';
 import type { ReplayedLog } from '../follower/kafka-replayer.ts';
 import { KafkaConnections } from '../kafka-link.ts';
 import { StandInListener } from '../listener/stand-in-listener.ts';
 import { ShadowServers } from '../shadow/shadow-servers.ts';
-import { standInObstacles } from '../verdict.ts';
+import { type Obstacle, standInObstacles } from '../verdict.ts';
 import { knownVoters } from './configured-voters.ts';
 import { StandInLog } from './stand-in-log.ts';
 
@@ -138,8 +139,9 @@ class StandIn implements RunningNode {
       bootstrapServers: config.bootstrapServers,
       voters: knownVoters(config, null),
       listenerName: config.kafkaListenerName,
+      limits: followerLimits(config.timers),
       observer: { changed: () => this.#parts?.servers.changed(), failed: (error) => this.#fail(error) },
-      maySeal: () => !this.#isEnding && standInObstacles(follower).length === 0,
+      maySeal: () => !this.#isEnding && this.#obstacles(follower).length === 0,
       sealed: () => this.#sealed(follower.committed()),
     });
     const ready = (own: Ready): Ready => (brokerProblem === undefined ? own : withBroker(own, brokerProblem));
@@ -205,8 +207,12 @@ class StandIn implements RunningNode {
     const isReady = this.isReady();
     const applied = follower.committed()?.end.offset ?? 0;
     if (isReady || applied > (this.#atStart?.end.offset ?? 0)) this.#atStart = null;
-    story.look(isReady, performance.now());
+    story.look(isReady, this.#obstacles(follower), performance.now());
     if (isReady) this.#options.onReady();
+  }
+
+  #obstacles(follower: KafkaFollower): Obstacle[] {
+    return standInObstacles(follower, this.#atStart ?? follower.committed());
   }
 
   #sealed(committed: ReplayedLog | null): void {

@@ -135,7 +135,9 @@ describe('reading the log', () => {
 
   it('does not take a last batch with an unknown record for an incomplete write', () => {
     const unknown = batch(4, 2, [(writer) => writer.data(Uint8Array.of(1, 99, 0, 0))]);
-    expect(() => [...logBatches(kafkaDisk([[...LOG, unknown]]))]).toThrow(/the record type 99 is not known/);
+    expect([...logBatches(kafkaDisk([[...LOG, unknown]]))].at(-1)?.records).toEqual([
+      { name: 'Unreadable', problem: expect.stringContaining('the record type 99 is not known') },
+    ]);
   });
 });
 

@@ -8,6 +8,7 @@ import { recordWriter } from '../../../../src/net/kafka/wire/records.ts';
 import { KafkaFiles } from '../../../../src/server/join/follower/kafka-files.ts';
 import { type FollowerOptions, KafkaFollower } from '../../../../src/server/join/follower/kafka-follower.ts';
 import type { KafkaLink, LinkFailure } from '../../../../src/server/join/follower/ports.ts';
+import { standInObstacles } from '../../../../src/server/join/verdict.ts';
 import type { MemoryDisk } from '../../../engine/storage/memory-disk.ts';
 import * as kafka from '../../../net/kafka/follower/kafka-messages.ts';
 import { kafkaDisk } from './kafka-disk.ts';
@@ -18,6 +19,7 @@ const CLOSED: LinkFailure = { failure: 'closed', message: 'nothing listens' };
 const VOTE = kafka.voteRequest({ replicaId: 3, replicaEpoch: 4, lastOffset: 9999, lastOffsetEpoch: 3 });
 const BEGIN: kafka.RecordValue = (writer) => recordWriter('BeginTransactionRecord', 0)(writer, {});
 const END: kafka.RecordValue = (writer) => recordWriter('EndTransactionRecord', 0)(writer, {});
+const UNKNOWN: kafka.RecordValue = (writer) => writer.data(Uint8Array.of(1, 99, 0, 0));
 
 /** Node 1 or a shadow, with a network, a disk and turns that the test drives. Node 2 runs Kafka, node 3 a stand-in. */
 class Bench {
@@ -137,14 +139,12 @@ describe('a shadow', () => {
     expect(bench.follower.status()).toMatchObject({ voters: [1, 2].map(kafka.peer), clusterId: kafka.CLUSTER_ID });
   });
 
-  it('stops at a committed record that it cannot read', () => {
+  it('names a committed record that it cannot read, and goes on following', () => {
     const bench = new Bench(null);
-    bench.send([batch(0, 1), batch(1, 1, [(writer) => writer.data(Uint8Array.of(1, 99, 0, 0))])], 2);
+    bench.send([batch(0, 1), batch(1, 1, [UNKNOWN, topicRecord(1)])], 3);
     bench.runTurns();
-    expect(bench.failures.map(({ message }) => message)).toEqual([
-      expect.stringMatching(/after offset 1 cannot be read: .*the record type 99 is not known/),
-    ]);
-    expect(bench.follower.status().leader).toBeNull();
+    expect(bench.follower.committed()?.unusable?.problem).toMatch(/at offset 1 .*the record type 99 is not known/);
+    expect([bench.failures, bench.topics, bench.follower.status().leader?.id]).toEqual([[], [1], 2]);
   });
 });
 
@@ -171,6 +171,20 @@ describe('a stand-in', () => {
     while (bench.votes.length === 0) expect(disk.pumpOne()).toBe(true);
     expect(bench.votes[0]?.topics[0]?.partitions[0]?.voteGranted).toBe(true);
     expect(KafkaFiles.open(disk.crash(null)).stored.quorumState).toMatchObject({ epoch: 4, voted: { id: 3 } });
+  });
+
+  it('fetches and votes after a record that it cannot use, also if its snapshot has one', () => {
+    const disk = kafkaDisk([[batch(5, 3)]], kafka.snapshot(5, 2, [UNKNOWN, topicRecord(1)]));
+    const bench = new Bench(disk);
+    bench.send([batch(6, 3, [UNKNOWN, topicRecord(2)])], 8);
+    disk.pump();
+    bench.runTurns();
+    expect([bench.topics, bench.requests.map(({ api }) => api)]).toEqual([[1, 2], ['Fetch']]);
+    expect(standInObstacles(bench.follower).map(({ code }) => code)).toEqual(['unreadable-metadata']);
+    bench.requestVote();
+    bench.runTurns();
+    disk.pump();
+    expect([bench.failures, bench.votes[0]?.topics[0]?.partitions[0]?.voteGranted]).toEqual([[], true]);
   });
 
   it('stops without a response if its disk fails', () => {

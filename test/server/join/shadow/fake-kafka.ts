@@ -4,7 +4,7 @@ import { epoch, offset } from '../../../../src/base/ids.ts';
 import { ZERO_UUID } from '../../../../src/base/uuid.ts';
 import type { Address } from '../../../../src/config/address.ts';
 import type { ApiName, ResponseBody } from '../../../../src/net/kafka/wire/apis.ts';
-import type { ReplayedLog } from '../../../../src/server/join/follower/kafka-replayer.ts';
+import { KafkaReplayer, type ReplayedLog } from '../../../../src/server/join/follower/kafka-replayer.ts';
 import type { FollowedQuorum, FollowerStatus, KafkaLink } from '../../../../src/server/join/follower/ports.ts';
 import { createTopics, named, startBroker, topic } from '../../../controller/requests.ts';
 import { activeWorld, CLUSTER_ID } from '../../../controller/world.ts';
@@ -63,8 +63,7 @@ export class FakeKafka implements FollowedQuorum, KafkaLink {
 
   committed(): ReplayedLog | null {
     const { state } = this.world;
-    const rest = { lastAppendMs: 0, isMigrating: false, voters: null, inTransaction: false };
-    return this.hasMetadata ? { state, end: this.status().end, ...rest } : null;
+    return this.hasMetadata ? { ...new KafkaReplayer().end(), state, end: this.status().end } : null;
   }
 
   request<A extends ApiName>(

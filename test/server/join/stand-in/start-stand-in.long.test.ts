@@ -26,10 +26,11 @@ import { TIMEOUT_MS, until } from '../../../e2e/until.ts';
 import { scratchForEachTest } from '../../../fixtures/scratch.ts';
 
 const dir = scratchForEachTest();
+const otherDir = scratchForEachTest();
 const logOf = (...records: readonly Entry['record'][]): Entry[] => records.map((record) => ({ epoch: 4, record }));
 
-function configOf(shape: KafkaNodeShape): NodeConfig {
-  return nodeConfig(loadConfig(writeKafkaNode(dir, shape).file).config, shape.id);
+function configOf(shape: KafkaNodeShape, root: string = dir): NodeConfig {
+  return nodeConfig(loadConfig(writeKafkaNode(root, shape).file).config, shape.id);
 }
 
 async function start(
@@ -138,3 +139,42 @@ test('ends with the reason, and remains a stand-in, if the conversion fails', { 
   expect(isStandIn(localLayout(first, null))).toBe(true);
   lockDirectory(first.dir).release();
 });
+
+test('starts and serves with a record that it cannot use, but does not take over', {
+  timeout: TIMEOUT_MS,
+}, async () => {
+  const ports = await freePorts(3);
+  const log = logOf(LEVEL, { kind: 'FeatureLevel', name: 'metadata.version', level: 999 });
+  const [first, second] = [1, 2].map((id) => configOf({ id, ports, log, snapshotEnd: 1 })) as [NodeConfig, NodeConfig];
+  const events: string[] = [];
+  await start(first, events);
+  await start(second, events);
+  // A stand-in logs that it has no leader well after the time at which it would have taken over.
+  await until(() => events.includes('stand-in-has-no-leader'), 'a stand-in to miss its leader');
+  expect(events).toContain('take-over-blocked');
+  expect(events).not.toContain('take-over-started');
+  const addresses = [{ host: '127.0.0.1', port: must(ports[0], 'there are ports') }];
+  expect(await askVoters({ config: second, clusterId: 'the-cluster', addresses, timeoutMs: TIMEOUT_MS })).toEqual([
+    { kind: 'accepted', leaderId: null },
+  ]);
+});
+
+test.each(['fetch', 'request', 'election'])(
+  'waits for a frozen Kafka controller as long as its %s timeout says',
+  { timeout: TIMEOUT_MS },
+  async (which) => {
+    const ports = await freePorts(3);
+    const frozen = createServer((socket) => socket.resume().on('error', () => socket.destroy()));
+    await new Promise<void>((resolve) => frozen.listen(ports[2], '127.0.0.1', resolve));
+    onTestFinished(() => void frozen.close());
+    const lines = [`controller.quorum.${which}.timeout.ms=600000`];
+    const waiting: string[] = [];
+    for (const id of [1, 2]) await start(configOf({ id, ports, log: logOf(LEVEL), lines }), waiting);
+    // These two begin later, and have the same frozen voter, but Kafka's default timeouts.
+    const usualPorts = [...(await freePorts(2)), must(ports[2], 'there are ports')];
+    const usual: string[] = [];
+    for (const id of [1, 2]) await start(configOf({ id, ports: usualPorts, log: logOf(LEVEL) }, otherDir), usual);
+    await until(() => usual.includes('ready'), 'the stand-ins with the default timeouts to take over');
+    expect(waiting).not.toContain('take-over-started');
+  },
+);

@@ -9,6 +9,7 @@ import { applyRecord } from '../../../../src/metadata/apply/apply-record.ts';
 import { MetadataState } from '../../../../src/metadata/metadata-state.ts';
 import type { MetadataRecord } from '../../../../src/metadata/records.ts';
 import type { ResponseBody } from '../../../../src/net/kafka/wire/apis.ts';
+import { KafkaReplayer } from '../../../../src/server/join/follower/kafka-replayer.ts';
 import type {
   FollowedQuorum,
   KafkaLink,
@@ -81,8 +82,8 @@ export class MadeUpMove {
       voters: this.votersFrom === 'follower' ? this.#voters : [],
     }),
     committed: () => ({
+      ...new KafkaReplayer().end(),
       ...{ state: this.state, end: this.#end, isMigrating: this.isMigrating },
-      ...{ lastAppendMs: 0, voters: null, inTransaction: false },
     }),
   };
 
