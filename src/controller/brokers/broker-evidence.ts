@@ -10,7 +10,7 @@ export interface ConnectionEvidence {
   readonly brokerId: number;
 }
 
-/** The idle connection from this controller to the broker's listener. A refusal concerns the address that closed it. */
+/** The idle connection from this controller to one of the broker's listeners. */
 export interface ListenerEvidence {
   readonly kind: 'listenerAccepted' | 'listenerClosed' | 'listenerRefused';
   readonly brokerId: number;

@@ -4,12 +4,13 @@
  *
  * Invariants:
  *  1. Silence is no evidence: a connection must have closed, or the supervisor must have seen the process end.
- *  2. Network failures are no evidence against a broker that is connected to this controller, or whose listener holds a
- *     connection.
+ *  2. Network failures are no evidence against a broker that is connected to this controller. While one of its
+ *     listeners holds a connection, only the refusal of another one counts.
  *  3. A listener that began to refuse while the broker was still connected is behind a firewall, and proves nothing.
  *  4. If most brokers are missing, the fault is probably here: no refusal is acted on at once, and missing
  *     connections prove nothing.
  *  5. Waiting is counted in short steps, so a pause of this controller does not count as a broker's absence.
+ *  6. One listener that closes and refuses is enough. A proxy in front of another may never notice the crash.
  */
 import { assertNever } from '../../base/assert.ts';
 import type { Uuid } from '../../base/uuid.ts';
@@ -43,15 +44,16 @@ export interface Crash {
 type Brokers = Pick<BrokerTable, 'get' | 'all' | 'active'>;
 
 interface Listener {
-  readonly brokerEpoch: number;
+  /** host:port. */
+  readonly address: string;
   /** When the open connection was accepted; null: there is none. */
   openedMs: number | null;
   /** When it closed a connection that it had held; null: never. */
   lostMs: number | null;
   /** Connections that it has dropped since. */
   drops: number;
-  /** The address that has refused since; null: none. */
-  refusedAt: string | null;
+  /** It has refused a connection since. */
+  hasRefused: boolean;
 }
 
 /** All evidence about one broker id. */
@@ -61,7 +63,8 @@ interface Observed {
   missingSinceMs: number | null;
   /** Its last connection was to this controller, as the active one. Otherwise it may still be looking for it. */
   wasServed: boolean;
-  listener: Listener | null;
+  /** The listeners of one registration. */
+  watched: { readonly brokerEpoch: number; readonly listeners: Listener[] } | null;
   /** The processes of registrations below `endOffset` with one of these directories have ended. */
   ended: { readonly endOffset: number; readonly directories: readonly Uuid[]; readonly atMs: number } | null;
   crash: Crash | null;
@@ -244,7 +247,7 @@ export class CrashDetector {
   #observe(brokerId: number): Observed {
     let observed = this.#observed.get(brokerId);
     if (observed === undefined) {
-      observed = { connections: 0, missingSinceMs: null, wasServed: false, listener: null, ended: null, crash: null };
+      observed = { connections: 0, missingSinceMs: null, wasServed: false, watched: null, ended: null, crash: null };
       this.#observed.set(brokerId, observed);
     }
     return observed;
@@ -252,15 +255,19 @@ export class CrashDetector {
 }
 
 function noteListener(observed: Observed, { kind, brokerEpoch, address }: ListenerEvidence, nowMs: number): void {
-  if (observed.listener?.brokerEpoch !== brokerEpoch)
-    observed.listener = { brokerEpoch, openedMs: null, lostMs: null, drops: 0, refusedAt: null };
-  const { listener } = observed;
+  if (observed.watched?.brokerEpoch !== brokerEpoch) observed.watched = { brokerEpoch, listeners: [] };
+  const { listeners } = observed.watched;
+  let listener = listeners.find((known) => known.address === address);
+  if (listener === undefined) {
+    listener = { address, openedMs: null, lostMs: null, drops: 0, hasRefused: false };
+    listeners.push(listener);
+  }
   if (kind === 'listenerClosed' && isHeld(listener, nowMs)) {
     listener.lostMs = nowMs;
     listener.drops = 0;
-    listener.refusedAt = null;
+    listener.hasRefused = false;
   } else if (kind === 'listenerRefused' || (kind === 'listenerClosed' && ++listener.drops >= DROPS_AS_REFUSAL)) {
-    listener.refusedAt ??= address;
+    listener.hasRefused = true;
   }
   listener.openedMs = kind === 'listenerAccepted' ? nowMs : null;
 }
@@ -277,16 +284,18 @@ function weigh(broker: BrokerRegistration, observed: Observed, nowMs: number): C
     const sinceMs = Math.min(ended.atMs, missingSinceMs ?? NEVER);
     return { brokerId, brokerEpoch, cause: 'process-ended', evidence: 'its process ended', sinceMs };
   }
-  const listener = observed.listener?.brokerEpoch === brokerEpoch ? observed.listener : null;
-  if (missingSinceMs === null || (listener !== null && isHeld(listener, nowMs))) return null; // invariant 2
-  const lostMs = listener?.lostMs ?? null;
-  const isLost = lostMs !== null && lostMs >= missingSinceMs - TOGETHER_MS; // invariant 3
-  const sinceMs = isLost ? Math.min(lostMs, observed.wasServed ? missingSinceMs : NEVER) : missingSinceMs;
-  if (isLost && listener !== null && listener.refusedAt !== null) {
-    const evidence = `its connections closed, and ${listener.refusedAt} stopped accepting connections`;
+  if (missingSinceMs === null) return null; // invariant 2
+  const listeners = observed.watched?.brokerEpoch === brokerEpoch ? observed.watched.listeners : [];
+  const closed = listeners.filter((listener) => !isHeld(listener, nowMs));
+  const lost = closed.filter(({ lostMs }) => lostMs !== null && lostMs >= missingSinceMs - TOGETHER_MS); // invariant 3
+  const sinceMs = Math.min(...lost.map(({ lostMs }) => lostMs ?? NEVER), observed.wasServed ? missingSinceMs : NEVER);
+  const refusing = lost.find(({ hasRefused }) => hasRefused); // invariant 6
+  if (refusing !== undefined) {
+    const evidence = `its connections closed, and ${refusing.address} stopped accepting connections`;
     return { brokerId, brokerEpoch, cause: 'listener-closed', evidence, sinceMs };
   }
-  if (!isLost && !observed.wasServed) return null; // invariant 1
+  if (closed.length < listeners.length) return null; // invariant 2
+  if (lost.length === 0 && !observed.wasServed) return null; // invariant 1
   const evidence = 'its connections closed, and it did not reconnect';
   return { brokerId, brokerEpoch, cause: 'disconnected', evidence, sinceMs };
 }

@@ -1,6 +1,7 @@
 /**
- * Keeps one idle connection to a listener of each active broker, and reports what happens to it. The system closes it
- * when the broker's process dies, so nothing is polled. No byte is sent, so no TLS or SASL handshake can fail.
+ * Keeps one idle connection to each listener of each active broker, and reports what happens to it. The system closes
+ * it when the broker's process dies, so nothing is polled. No byte is sent, so no TLS or SASL handshake can fail.
+ * One listener is not enough: a proxy that connects to the broker only at the first byte never closes the connection.
  */
 import { connect, isIP } from 'node:net';
 import { setTimeout as after } from 'node:timers/promises';
@@ -15,7 +16,7 @@ const KEEP_ALIVE_MS = 60_000;
 /** Pauses between searches for a listener. Kafka's brokers open theirs only after they are unfenced. */
 const PAUSES_MS: readonly number[] = [100, 200, 400, 800, 1_600, 3_200, 10_000, 60_000];
 const LONGEST_PAUSE_MS = 300_000;
-/** How many addresses of a broker are tried. */
+/** How many listeners of a broker are watched, and how many addresses of each are tried. */
 const MAX_ADDRESSES = 8;
 /** Services of the machine's own link, such as a cloud's metadata, are not brokers. */
 const LINK_LOCAL = /^((::ffff:)?169\.254\.|fe[89ab])/i;
@@ -56,7 +57,11 @@ export class ListenerWatch {
       if (this.#watches.has(broker.brokerId)) continue;
       const stop = new AbortController();
       this.#watches.set(broker.brokerId, { brokerEpoch: broker.brokerEpoch, stop });
-      if (broker.listeners.some(({ port }) => port !== 0)) void this.#watch(broker, stop.signal);
+      const { brokerId, brokerEpoch, listeners } = broker;
+      // Listeners with different names may be advertised at the same address.
+      const byAddress = new Map(listeners.filter(({ port }) => port !== 0).map((each) => [addressText(each), each]));
+      for (const [address, listener] of [...byAddress].slice(0, MAX_ADDRESSES))
+        void this.#watch(listener, (kind) => this.#report({ kind, brokerId, brokerEpoch, address }), stop.signal);
     }
   }
 
@@ -64,24 +69,21 @@ export class ListenerWatch {
     this.update([]);
   }
 
-  async #watch(broker: Watched, signal: AbortSignal): Promise<void> {
+  async #watch(listener: Address, report: Report, signal: AbortSignal): Promise<void> {
     for (let searches = 0; !signal.aborted; searches++) {
-      if (await this.#search(broker, signal)) searches = 0;
+      if (await this.#search(listener, report, signal)) searches = 0;
       // The pause only rejects when the watch is stopped, which also ends the loop.
       await after(PAUSES_MS[searches] ?? LONGEST_PAUSE_MS, null, { signal, ref: false }).catch(() => null);
     }
   }
 
-  /** Tries the broker's addresses, and stays with the first that holds a connection. Returns whether there was one. */
-  async #search({ brokerId, brokerEpoch, listeners }: Watched, signal: AbortSignal): Promise<boolean> {
-    for (const listener of listeners.filter(({ port }) => port !== 0).slice(0, MAX_ADDRESSES)) {
-      const report: Report = (kind) => this.#report({ kind, brokerId, brokerEpoch, address: addressText(listener) });
-      for (const host of await this.#addressesOf(listener.host, signal)) {
-        const address = { host, port: listener.port };
-        if ((await hold(address, report, signal)) !== 'held') continue;
-        await reconnect(address, report, signal);
-        return true;
-      }
+  /** Tries the listener's addresses, and stays with the first that holds a connection. Returns whether one did. */
+  async #search(listener: Address, report: Report, signal: AbortSignal): Promise<boolean> {
+    for (const host of await this.#addressesOf(listener.host, signal)) {
+      const address = { host, port: listener.port };
+      if ((await hold(address, report, signal)) !== 'held') continue;
+      await reconnect(address, report, signal);
+      return true;
     }
     return false;
   }

@@ -39,6 +39,12 @@ class Cluster {
     for (const kind of kinds) this.note({ kind, brokerId, brokerEpoch, address: `broker${brokerId}:9092` });
   }
 
+  /** Evidence of a second listener of broker 1. */
+  proxy(...kinds: readonly ListenerEvidence['kind'][]): void {
+    const brokerEpoch = brokerEpochOf(this.world, 1);
+    for (const kind of kinds) this.note({ kind, brokerId: 1, brokerEpoch, address: 'proxy:443' });
+  }
+
   connect(brokerId: number): void {
     this.#beating.add(brokerId);
     this.note({ kind: 'connected', brokerId });
@@ -121,6 +127,14 @@ describe('a crashed broker', () => {
     }
   });
 
+  test('is fenced at once when one listener refuses, while a proxy holds the connection to another', () => {
+    const cluster = new Cluster();
+    cluster.proxy('listenerAccepted');
+    cluster.pass(1_000);
+    cluster.kill(1);
+    expect(cluster.fenced).toEqual([1]);
+  });
+
   test('is fenced after the disconnect timeout if its address was never reachable', () => {
     const cluster = new Cluster({}, [2, 3]);
     cluster.kill(1);
@@ -192,6 +206,23 @@ describe('a living broker is not fenced', () => {
     cluster.pass(1_000);
     cluster.disconnect(1);
     cluster.pass(1_000);
+    cluster.connect(1);
+  });
+
+  survives('when one listener closes and another refuses that has never held a connection', (cluster) => {
+    cluster.disconnect(1);
+    cluster.listener(1, 'listenerClosed');
+    cluster.proxy('listenerRefused');
+    cluster.pass(1_000);
+    cluster.connect(1);
+  });
+
+  survives('when its connections are reset during a pause of 5 s, and one of two listeners holds', (cluster) => {
+    cluster.proxy('listenerAccepted');
+    cluster.pass(1_000);
+    cluster.disconnect(1);
+    cluster.proxy('listenerClosed');
+    cluster.pass(5_000);
     cluster.connect(1);
   });
 
