@@ -117,7 +117,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: 'Partitions of {{ $labels.job }} have got leaders that may lack records.'
-          description: No replica in sync was left. The setting unclean.leader.election.enable allows it, or somebody has asked for it.
+          description: No replica was known to be complete. Either the last leader has returned after all eligible replicas crashed, or unclean.leader.election.enable allows it, or somebody has asked for it.
 
   - name: quorate-machine
     rules:

@@ -141,7 +141,7 @@ export const LOG_EVENTS = {
   'topics-created': 'Topics were created: which, by whom, and from where.',
   'topics-deleted': 'Topics were deleted: which, by whom, and from where.',
   'unclean-elections':
-    'Partitions without in-sync replicas elected leaders that may lack records: how many. Settings allowed it, or someone requested it.',
+    'Partitions without in-sync replicas elected leaders that may lack records: how many. The last leader returned after all eligible replicas had crashed, or settings allowed it, or someone requested it. Partitions with one replica are not counted.',
   'users-altered': "Users' passwords were set or removed: whose, by whom, and from where.",
   'voters-changed': 'A controller became a voter, or is no longer one.',
 } as const;

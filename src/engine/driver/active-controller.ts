@@ -119,6 +119,10 @@ export class ActiveController {
       context.report,
       (brokerId) => controller.whyFenced(brokerId),
       () => context.now().monotonicMs,
+      (topicId, partition) => {
+        const row = state.topics.byId(topicId)?.rowOf(partition) ?? -1;
+        return row >= 0 && state.partitions.replicaCountOf(row) === 1;
+      },
     );
   }
 

@@ -5,7 +5,9 @@
 
 import type { Offset } from '../../base/ids.ts';
 import type { Log } from '../../base/log.ts';
+import type { Uuid } from '../../base/uuid.ts';
 import type { FencingDecision } from '../../controller/brokers/broker-sessions.ts';
+import { expandRecord } from '../../metadata/expand-record.ts';
 import type { MoveJob } from '../../metadata/moves/move-records.ts';
 import { hasEnded } from '../../metadata/moves/move-tables.ts';
 import {
@@ -18,12 +20,14 @@ import {
 /** Logs what a decision did to a broker, and how many leaders it changed. */
 type Line = (leaders: Readonly<Record<string, number>>) => void;
 
+type HasOneReplica = (topicId: Uuid, partition: number) => boolean;
+
 interface Decision {
   /** Number of partitions that got another leader. */
   moved: number;
   /** Number of partitions that lost their leader. */
   leaderless: number;
-  /** Number of partitions whose new leader may lack records. */
+  /** Number of partitions whose new leader may lack records that another replica has. */
   unclean: number;
   readonly lines: Line[];
 }
@@ -32,12 +36,19 @@ export class DecisionLog {
   readonly #log: Log;
   readonly #whyFenced: (brokerId: number) => FencingDecision | null;
   readonly #nowMs: () => number;
+  readonly #hasOneReplica: HasOneReplica;
   /** The decision of a transaction that has not ended. */
   #open: Decision | null = null;
   #waiting: { readonly endOffset: Offset; readonly decision: Decision }[] = [];
 
-  /** `whyFenced` is called when the record is written. */
-  constructor(log: Log, whyFenced: (brokerId: number) => FencingDecision | null, nowMs: () => number) {
+  /** `whyFenced` and `hasOneReplica` are called when the record is written. */
+  constructor(
+    log: Log,
+    whyFenced: (brokerId: number) => FencingDecision | null,
+    nowMs: () => number,
+    hasOneReplica: HasOneReplica,
+  ) {
+    this.#hasOneReplica = hasOneReplica;
     this.#nowMs = nowMs;
     this.#log = log;
     this.#whyFenced = whyFenced;
@@ -117,14 +128,23 @@ export class DecisionLog {
         this.#noteJob(decision, record);
         return;
       case 'PartitionChange':
-        if (record.leader !== null) count(decision, record.leader, record.leaderRecoveryState === 'RECOVERING');
+        if (record.leader !== null) count(decision, record.leader);
+        this.#noteUnclean(decision, record);
         return;
       case 'PartitionChanges':
-        for (const [index, leader] of record.leaders?.entries() ?? [])
-          if (leader !== NO_LEADER_CHANGE) count(decision, leader, record.recovery?.[index] === 1);
+        for (const leader of record.leaders ?? []) if (leader !== NO_LEADER_CHANGE) count(decision, leader);
+        if (record.recovery?.includes(1))
+          for (const change of expandRecord(record)) this.#noteUnclean(decision, change);
         return;
       default:
     }
+  }
+
+  /** The only replica is marked as recovering when it returns from a crash. No other could have had more records. */
+  #noteUnclean(decision: Decision, change: MetadataRecord): void {
+    if (change.kind !== 'PartitionChange' || change.leader === null || change.leaderRecoveryState !== 'RECOVERING')
+      return;
+    if (!this.#hasOneReplica(change.topicId, change.partition)) decision.unclean++;
   }
 
   #noteJob({ lines }: Decision, job: MoveJob): void {
@@ -169,8 +189,7 @@ function newDecision(): Decision {
   return { moved: 0, leaderless: 0, unclean: 0, lines: [] };
 }
 
-function count(decision: Decision, leader: number, isUnclean: boolean): void {
+function count(decision: Decision, leader: number): void {
   if (leader === NO_LEADER) decision.leaderless++;
   else decision.moved++;
-  if (isUnclean) decision.unclean++;
 }

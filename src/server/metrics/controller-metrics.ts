@@ -151,7 +151,7 @@ export const CONTROLLER_METRICS = {
     ({ measures }) => measures.metadataErrors,
   ),
   quorate_unclean_elections_total: counter(
-    'Leaders elected by this controller, as the active one, that may lack records.',
+    'Leaders elected by this controller, as the active one, that may lack records. Partitions with one replica are not counted.',
     ({ measures }) => measures.uncleanElections,
   ),
   // --- the disk

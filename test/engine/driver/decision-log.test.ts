@@ -11,6 +11,9 @@ import { jobOf, moveWorld } from '../../controller/moves/move-world.ts';
 import { createTopics, topic } from '../../controller/requests.ts';
 import { partitionChange, registrationChange } from '../../fixtures/records.ts';
 
+/** A partition that has one replica. */
+const ONLY_REPLICA = 9;
+
 let lines: (readonly [string, unknown])[];
 let log: DecisionLog;
 beforeEach(() => {
@@ -19,6 +22,7 @@ beforeEach(() => {
     (_level, event, detail) => void lines.push([event, detail]),
     (brokerId) => ({ cause: 'session-expired', reason: `broker ${brokerId} is silent`, sinceMs: 1_000 }),
     () => 10_020,
+    (_topicId, partition) => partition === ONLY_REPLICA,
   );
 });
 
@@ -76,6 +80,25 @@ test('logs an unclean election on a line of its own', () => {
   log.stableTo(offset(4));
   expect(lines).toEqual([
     ['leaders-moved', { leadersMoved: 3, leadersLost: 1 }],
+    ['unclean-elections', { partitions: 1 }],
+  ]);
+});
+
+test('counts no unclean election for a partition with one replica, also in a bulk record', () => {
+  const single = { ...leaderChange(ONLY_REPLICA, 104), leaderRecoveryState: 'RECOVERING' } as const;
+  const bulk = {
+    kind: 'PartitionChanges',
+    topicIds: [ONE_UUID],
+    topicCounts: Uint32Array.of(3),
+    partitions: Int32Array.of(0, 1, ONLY_REPLICA),
+    leaders: Int32Array.of(104, 104, 104),
+    isr: null,
+    recovery: Uint8Array.of(255, 1, 1),
+  } as const;
+  log.wrote([single, bulk], offset(4));
+  log.stableTo(offset(4));
+  expect(lines).toEqual([
+    ['leaders-moved', { leadersMoved: 4, leadersLost: 0 }],
     ['unclean-elections', { partitions: 1 }],
   ]);
 });
