@@ -264,7 +264,8 @@ export class ControllerCore {
 
   /** Notes that a broker has asked for metadata. */
   noteFetch(brokerId: number, nowMs: number): void {
-    this.#periodic?.failover.noteFetch(brokerId, nowMs);
+    const { state, sessions } = this.#context;
+    if (this.#periodic !== null && state.brokers.get(brokerId) !== undefined) sessions.noteFetch(brokerId, nowMs);
   }
 
   /** Notes that records were appended, so no no-op record is due for a while. */

@@ -113,6 +113,7 @@ function noteMove(
   hasDirectory: boolean,
 ): void {
   session.ended = next === 'SHUTDOWN_NOW';
+  if (next !== 'FENCED') session.startingSinceMs = null;
   if (state !== 'CONTROLLED_SHUTDOWN') session.shutdownEndOffset = null;
   const sinceMs = decision.now.monotonicMs;
   if (next === 'SHUTDOWN_NOW') session.fencing = { cause: 'requested', reason: WAS_SHUT_DOWN, sinceMs };

@@ -6,6 +6,7 @@
  * 1. The map is in the order of contact times, oldest first.
  * 2. A session does not say whether its broker is registered or fenced; the metadata does.
  */
+import type { Now } from '../outcome.ts';
 import type { CrashCause } from './crash-detector.ts';
 
 /** `requested`: the broker asked for it, is shutting down, or has lost all its directories. */
@@ -39,6 +40,8 @@ export interface BrokerSession {
    * session expires.
    */
   ended: boolean;
+  /** When it registered here, on the wall clock; null: it has been unfenced since, or registered elsewhere. */
+  startingSinceMs: number | null;
   /** The epoch that its registration replaced; null: there was none, or it was heard from since. */
   begunOver: number | null;
   /** The offset that the other brokers must have applied before it may shut down; null: not known yet. */
@@ -57,6 +60,8 @@ const RETRY_MS = 1000;
 /** The sessions of all brokers. */
 export class BrokerSessions {
   readonly #sessions = new Map<number, BrokerSession>();
+  /** When each registered broker last asked for metadata. That does not keep its session alive. */
+  readonly #fetchedMs = new Map<number, number>();
   readonly #timeoutMs: number;
   /** The epoch of the broker whose registration is being decided; null: it is not registered. */
   #registeredEpoch: number | null = null;
@@ -67,12 +72,13 @@ export class BrokerSessions {
 
   /** Discards all sessions, and starts a full session for each of these brokers. */
   restart(brokerIds: Iterable<number>, nowMs: number): void {
-    this.#sessions.clear();
+    this.clear();
     for (const brokerId of brokerIds) this.#sessions.set(brokerId, newSession(nowMs));
   }
 
   clear(): void {
     this.#sessions.clear();
+    this.#fetchedMs.clear();
   }
 
   get(brokerId: number): BrokerSession | undefined {
@@ -91,9 +97,14 @@ export class BrokerSessions {
   }
 
   /** Starts a session for a new registration. What was known of the broker's previous process no longer counts. */
-  begin(brokerId: number, nowMs: number): void {
+  begin(brokerId: number, { monotonicMs, wallMs }: Now): void {
     this.#sessions.delete(brokerId);
-    this.#sessions.set(brokerId, { ...newSession(nowMs), heard: true, begunOver: this.#registeredEpoch });
+    this.#sessions.set(brokerId, {
+      ...newSession(monotonicMs),
+      heard: true,
+      startingSinceMs: wallMs,
+      begunOver: this.#registeredEpoch,
+    });
   }
 
   /** Notes a sign of life from the broker. */
@@ -106,6 +117,15 @@ export class BrokerSessions {
     session.begunOver = null;
     session.graceUntilMs = 0;
     return session;
+  }
+
+  noteFetch(brokerId: number, nowMs: number): void {
+    this.#fetchedMs.set(brokerId, nowMs);
+  }
+
+  /** When the broker last asked this active controller for metadata; null: never. */
+  fetchedMs(brokerId: number): number | null {
+    return this.#fetchedMs.get(brokerId) ?? null;
   }
 
   /** Whether the broker may still be running, based on its last contact. */
@@ -144,6 +164,7 @@ export class BrokerSessions {
   /** Drops the sessions of unregistered brokers. */
   prune(isRegistered: (brokerId: number) => boolean): void {
     for (const brokerId of this.#sessions.keys()) if (!isRegistered(brokerId)) this.#sessions.delete(brokerId);
+    for (const brokerId of this.#fetchedMs.keys()) if (!isRegistered(brokerId)) this.#fetchedMs.delete(brokerId);
   }
 }
 
@@ -155,6 +176,7 @@ function newSession(nowMs: number): BrokerSession {
     wantFence: false,
     lacksDirectory: false,
     ended: false,
+    startingSinceMs: null,
     begunOver: null,
     shutdownEndOffset: null,
     fencing: null,

@@ -1,5 +1,6 @@
 /** Explains why a broker does not serve, and what to do about it. */
 import { counted, sentence } from '../../base/sentences.ts';
+import { timeText } from '../../base/time-text.ts';
 import type { BrokerRegistration } from '../../metadata/brokers.ts';
 import type { BrokerExplanation } from '../../schema/commands/explanations.ts';
 import { DIRECTORY_REPAIR } from '../../schema/directory-repair.ts';
@@ -11,12 +12,20 @@ export const REMEDIES = {
   start: 'It serves again once its process is started.',
   catchUp: 'It serves once it has applied the rest. If it makes no progress, check its log.',
   itself: 'The broker unfences itself when it is ready: its log says what it is waiting for.',
+  recover:
+    'It serves once it has loaded its logs, which can take long after a crash. Do not restart it: its log shows the progress.',
+  wait: 'Its process is running. Read its log before you restart it: it may be starting.',
   ask: 'Ask the active controller.',
   askKafka: "Check that its process is running. Its log, and that of Kafka's active controller, have the cause.",
 } as const;
 
 /** The fencing reason of a broker that must be started again. */
 export const WAS_SHUT_DOWN = 'it was shut down';
+
+/** A running Kafka broker fetches twice a second. */
+const FETCHING_MS = 3_000;
+/** The last fetch of a dying process may arrive this long after the first sign of its crash. */
+const LAST_FETCH_MS = 500;
 
 /** Why a broker is fenced (part of a sentence), and what to do about it. */
 export interface Fencing {
@@ -32,6 +41,8 @@ export function fencingOf(context: QueryContext, broker: BrokerRegistration): Fe
   if (!context.isActive) return { why: 'only the active controller knows why', remedy: REMEDIES.ask };
   const session = context.sessions.get(broker.brokerId);
   const crash = context.crashes.crashOf(broker);
+  const running = session?.ended === true ? null : fencingOfRunning(context, broker);
+  if (running !== null) return running;
   if (crash !== null && session?.ended !== true) {
     const fencing = session?.fencing ?? null;
     return { why: fencing?.cause === crash.cause ? fencing.reason : crash.evidence, remedy: REMEDIES.start };
@@ -60,6 +71,39 @@ export function fencingOf(context: QueryContext, broker: BrokerRegistration): Fe
     return { why: `${past}it is shutting down, and registers again at its next start`, remedy: REMEDIES.start };
   }
   return { why: `${past}it has caught up and waits for its next heartbeat`, remedy: REMEDIES.heartbeat };
+}
+
+/**
+ * The same for a Kafka broker that is starting, or that fetches without sending heartbeats; null: neither is known.
+ * While it recovers its logs, a broker may send no heartbeat for minutes, but it goes on fetching.
+ */
+function fencingOfRunning(context: QueryContext, broker: BrokerRegistration): Fencing | null {
+  const { sessions, crashes, state, options, now } = context;
+  if (state.brokers.clusterKind() !== 'kafka') return null;
+  const session = sessions.get(broker.brokerId);
+  const fetchedMs = sessions.fetchedMs(broker.brokerId) ?? Number.NEGATIVE_INFINITY;
+  const isFetching = now.monotonicMs - fetchedMs < FETCHING_MS;
+  const crash = crashes.crashOf(broker);
+  if (crash !== null) {
+    if (!isFetching || fetchedMs <= crash.sinceMs + LAST_FETCH_MS) return null;
+    return { why: 'it is starting after a crash, and has not registered yet', remedy: REMEDIES.recover };
+  }
+  const beats = session?.heard === true && now.monotonicMs - session.lastContactMs < options.brokerSessionTimeoutMs;
+  if ((!beats && !isFetching) || (beats && session.lacksDirectory)) return null;
+  const sinceMs = session?.startingSinceMs ?? null;
+  // A Kafka broker asks to stay fenced only until it has loaded its logs.
+  if (sinceMs === null && session?.wantFence !== true) {
+    const past = session?.fencing ? `${session.fencing.reason}; now ` : '';
+    return beats ? null : { why: `${past}it fetches the metadata, but sends no heartbeats`, remedy: REMEDIES.wait };
+  }
+  const starting = sinceMs === null ? 'it is starting' : `it has been starting since ${timeText(sinceMs)}`;
+  const missing = broker.registrationOffset + 1 - (session?.metadataEndOffset ?? 0);
+  if (beats && missing > 0)
+    return {
+      why: `${starting}, and has ${counted(missing, 'metadata record')} left to apply`,
+      remedy: REMEDIES.catchUp,
+    };
+  return { why: `${starting}, and is loading or recovering its logs`, remedy: REMEDIES.recover };
 }
 
 /** `failedReplicas`: how many of its replicas are in failed log directories. */

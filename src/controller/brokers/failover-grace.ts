@@ -32,8 +32,6 @@ export interface Grace {
 
 /** A broker that was not fenced at the fail-over. */
 interface Awaited {
-  /** When it last fetched from this controller; null: never. */
-  fetchedMs: number | null;
   /** The controller of its node was in contact soon after the fail-over, so the node has not restarted. */
   wasNodeInContact: boolean;
   hasRival: boolean;
@@ -55,8 +53,7 @@ export class FailoverGrace {
     this.#context = context;
     this.#startMs = nowMs;
     for (const { brokerId, fenced } of state.brokers.all())
-      if (!fenced)
-        this.#awaited.set(brokerId, { fetchedMs: null, wasNodeInContact: false, hasRival: false, reason: null });
+      if (!fenced) this.#awaited.set(brokerId, { wasNodeInContact: false, hasRival: false, reason: null });
     const hasNodes = [...this.#awaited.keys()].some((brokerId) => this.#hasController(brokerId));
     this.#dueMs = hasNodes ? nowMs + CONTACT_SHARE * options.brokerSessionTimeoutMs : NEVER;
   }
@@ -70,11 +67,6 @@ export class FailoverGrace {
   checkNodes(): void {
     this.#dueMs = NEVER;
     for (const [brokerId, awaited] of this.#awaited) awaited.wasNodeInContact = this.#isNodeInContact(brokerId);
-  }
-
-  noteFetch(brokerId: number, nowMs: number): void {
-    const awaited = this.#awaited.get(brokerId);
-    if (awaited !== undefined) awaited.fetchedMs = nowMs;
   }
 
   /** Notes a request to register, whatever its result. */
@@ -107,8 +99,9 @@ export class FailoverGrace {
     if (this.#isHeard(brokerId)) return null; // invariant 1
     if (awaited.hasRival) return null; // invariant 6
     const sessionMs = this.#context.options.brokerSessionTimeoutMs;
-    if (awaited.fetchedMs !== null) {
-      const untilMs = Math.min(awaited.fetchedMs + sessionMs, this.#startMs + MAX_SESSIONS * sessionMs); // invariant 7
+    const fetchedMs = this.#context.sessions.fetchedMs(brokerId);
+    if (fetchedMs !== null) {
+      const untilMs = Math.min(fetchedMs + sessionMs, this.#startMs + MAX_SESSIONS * sessionMs); // invariant 7
       if (untilMs > nowMs) return { untilMs, reason: 'it fetches the metadata' }; // invariant 2
     }
     const untilMs = Math.min(nowMs + STEP_SHARE * sessionMs, this.#startMs + 2 * sessionMs);
@@ -122,7 +115,8 @@ export class FailoverGrace {
       return wasNodeInContact && this.#isNodeInContact(brokerId) ? 'the controller of its node is running' : null;
     }
     let silent = 0;
-    for (const [id, { fetchedMs }] of this.#awaited) if (fetchedMs === null && !this.#isHeard(id)) silent++;
+    for (const id of this.#awaited.keys())
+      if (this.#context.sessions.fetchedMs(id) === null && !this.#isHeard(id)) silent++;
     const areMostSilent = silent > 1 && 2 * silent > this.#awaited.size; // invariant 4
     return areMostSilent ? 'most brokers have not reached this controller' : null;
   }

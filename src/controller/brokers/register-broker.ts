@@ -39,7 +39,7 @@ export function registerBroker(decision: Decision, command: RegisterBrokerComman
   }
   const brokerEpoch = decision.nextOffset;
   const record = registerRecord(command, { brokerEpoch, fenced: true, inControlledShutdown: false });
-  decision.sessions.begin(command.brokerId, decision.now.monotonicMs);
+  decision.sessions.begin(command.brokerId, decision.now);
   decision.crashes.noteRegistration(command.brokerId);
   const reply = registered(decision, brokerEpoch);
   if (existing === undefined) {
