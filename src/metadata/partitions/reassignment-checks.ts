@@ -80,9 +80,13 @@ export function awaitedReplicas(from: readonly number[], to: readonly number[]):
   return to.length < from.length ? to : to.filter((broker) => !from.includes(broker));
 }
 
-/** Whether only replicas that are being added are in sync. Cancelling the move then needs an unclean election. */
-export function cancelLosesRecords({ addingReplicas, isr, elr }: Partition): boolean {
-  return isr.length > 0 && [...isr, ...elr].every((broker) => addingReplicas.includes(broker));
+/**
+ * Whether only replicas that are being added are in sync, or were so last. Cancelling the move then needs an unclean
+ * election.
+ */
+export function cancelLosesRecords({ addingReplicas, isr, elr, lastKnownElr }: Partition): boolean {
+  const newest = isr.length + elr.length > 0 ? [...isr, ...elr] : lastKnownElr;
+  return newest.length > 0 && newest.every((broker) => addingReplicas.includes(broker));
 }
 
 /** Why the move of the partition `name` cannot be cancelled; null: it can. */
@@ -93,16 +97,18 @@ export function cancelProblem(
   electsUncleanly: boolean,
 ): Failure | null {
   if (isRestored(partition)) return restored(name);
-  const { replicas, directories, addingReplicas, removingReplicas } = partition;
+  const { replicas, directories, addingReplicas, removingReplicas, isr, elr } = partition;
   if (addingReplicas.length + removingReplicas.length === 0)
     return failure(
       'NO_REASSIGNMENT_IN_PROGRESS',
       `partition ${name} is not being reassigned, so nothing can be cancelled`,
     );
-  if (!cancelLosesRecords(partition)) return null;
+  const losesRecords = cancelLosesRecords(partition);
+  const isOld = (id: number): boolean => !addingReplicas.includes(id);
+  if (!losesRecords && (isr.length === 0 || isr.some(isOld))) return null;
   const reject = (why: string): Failure =>
     failure('INVALID_REPLICA_ASSIGNMENT', `partition ${name}: only replicas that are being added are in sync, ${why}`);
-  if (!electsUncleanly)
+  if (losesRecords && !electsUncleanly)
     return reject(
       'so cancelling could lose records; let it complete, or set unclean.leader.election.enable for the topic',
     );
@@ -111,10 +117,10 @@ export function cancelProblem(
     if (broker === undefined || broker.fenced || broker.inControlledShutdown) return false;
     return directory === undefined || isDirectoryOnline(broker.logDirs, directory);
   };
-  const staying = replicas.filter((id) => !addingReplicas.includes(id));
-  return staying.some(canLead)
+  const successors = (losesRecords ? replicas : elr).filter(isOld);
+  return successors.some(canLead)
     ? null
-    : reject(`and none of ${staying.join(', ')} is available; start one of them first`);
+    : reject(`and none of ${successors.join(', ')} is available; start one of them first`);
 }
 
 /** The consequence of having fewer replicas than min.insync.replicas, as part of a sentence. */
