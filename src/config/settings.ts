@@ -221,7 +221,7 @@ const healing = {
     what: 'How long a broker or log directory must be gone before its replicas are copied elsewhere.',
   }),
   throttleBytesPerSecond: bytes(0, 0, 1024 * GIB, {
-    what: 'How much each broker may send and receive for these copies. 0: no limit.',
+    what: 'How much each broker may send and receive for the partitions that are being copied, including followers in sync. 0: no limit.',
   }),
 };
 

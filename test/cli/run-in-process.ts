@@ -35,6 +35,8 @@ export interface RunEnvironment {
   readonly columns?: number;
   /** Called while a command waits. */
   readonly onPause?: () => void;
+  /** The command's clock. By default it stands still. */
+  readonly monotonicMs?: () => number;
 }
 
 export async function run(args: readonly string[], environment: RunEnvironment = {}): Promise<Outcome> {
@@ -63,7 +65,7 @@ export async function run(args: readonly string[], environment: RunEnvironment =
     random: new SeededRandom(environment.seed ?? 1, 'cli'),
     version: '1.2.3',
     wallMs: () => 1_700_000_000_000,
-    monotonicMs: () => 0,
+    monotonicMs: environment.monotonicMs ?? (() => 0),
     // A pause with an abort signal lasts until it is aborted, unless the cluster is slow.
     pause: async (_ms, over) =>
       over === undefined || environment.isSlow ? environment.onPause?.() : new Promise(() => {}),

@@ -27,7 +27,9 @@ function JobChange(props: {
     <Change {...dialog} verb="Start the job" read={readAll} details={detailsOf}>
       {children}
       <Field label="Throttle" name="throttle" type="number" min="0.01" step="any" placeholder="no limit" />
-      <p class="none">MB per second that each broker may copy. It must be more than producers write.</p>
+      <p class="none">
+        MB per second for each broker. It must be more than producers write, times the number of replicas.
+      </p>
       <Field label="Ignore racks" name="racks" type="checkbox" />
     </Change>
   );

@@ -22,7 +22,7 @@ const COLUMNS: readonly Column<Job>[] = [
   {
     head: 'Throttle',
     isLabelled: true,
-    cell: ({ throttleBytesPerSecond: rate }) => (rate === 0 ? 'none' : `${size(rate)}/s`),
+    cell: ({ throttleBytesPerSecond: rate }) => (rate === 0 ? 'none of its own' : `${size(rate)}/s`),
   },
   { head: 'Started', isLabelled: true, cell: ({ startTimestampMs }) => <Time at={startTimestampMs} /> },
   { head: 'Reason', look: 'long', cell: (job) => <Reason {...job} /> },

@@ -1,6 +1,5 @@
 /** Follows a move job to its end, also through a fail-over of the controller. The job does not depend on this. */
 import { QuorateError } from '../../base/error.ts';
-import type { SizesOf } from '../../client/moves/cluster-layout.ts';
 import { stillRuns } from '../../client/moves/prepare-job.ts';
 import type { MoveJobDescription } from '../../schema/commands/commands.ts';
 import type { CliContext } from '../cli-context.ts';
@@ -8,7 +7,8 @@ import type { Admin } from '../connection/admin.ts';
 import { type BrokerQueryOptions, sizeRequests } from '../connection/broker-queries.ts';
 import { EXIT_CODES } from '../exit-codes.ts';
 import { isTransient } from '../quorum/wait-option.ts';
-import { type Progress, ProgressMeter } from './job-progress.ts';
+import { measureCopies } from './copy-sizes.ts';
+import { type Progress, ProgressMeter, stallAdvice } from './job-progress.ts';
 import { hasEnded } from './job-text.ts';
 
 const POLL_MS = 1_000;
@@ -34,6 +34,15 @@ export async function followJob(
   const meter = new ProgressMeter();
   let reportedMs = Number.NEGATIVE_INFINITY;
   let problem: string | null = null;
+  let hasAdvised = false;
+
+  const show = (job: MoveJobDescription, progress: Progress): void => {
+    report(progress);
+    const [stalled] = progress.stalledCopies;
+    if (stalled === undefined || hasAdvised) return;
+    hasAdvised = true;
+    io.err(`warning: ${stallAdvice(job, stalled)}\n`);
+  };
 
   const poll = async (): Promise<MoveJobDescription | null> => {
     try {
@@ -41,9 +50,9 @@ export async function followJob(
       problem = null;
       if (hasEnded(job)) return job;
       if (io.monotonicMs() - reportedMs >= REPORT_MS) {
-        const partial = await partialBytes(job, sizeRequests(io, admin, options));
+        const copies = await measureCopies(admin, job, sizeRequests(io, admin, options));
         reportedMs = io.monotonicMs();
-        if (!io.interrupted.aborted) report(meter.measure(job, partial, reportedMs));
+        if (!io.interrupted.aborted) show(job, meter.measure(job, copies, reportedMs));
       }
     } catch (thrown) {
       if (!isTransient(thrown)) throw thrown;
@@ -59,17 +68,6 @@ export async function followJob(
   if (job === null) io.err(`note: ${stillRuns(jobId)}\n`);
   if (job?.state !== 'COMPLETED') context.exitWith(EXIT_CODES.unhealthy);
   return job;
-}
-
-/** What the new replicas of the moves in progress have so far. A move counts with at most its planned bytes. */
-async function partialBytes({ movesInProgress }: MoveJobDescription, sizesOf: SizesOf): Promise<number> {
-  const copies = movesInProgress.flatMap(({ topic, partition, from, to, bytes }) => {
-    const added = bytes === 0 ? [] : to.filter((id) => !from.includes(id));
-    return added.map((brokerId) => ({ brokerId, topic, partition, planned: bytes / added.length }));
-  });
-  const sizes = copies.length === 0 ? [] : await sizesOf(copies);
-  if (typeof sizes === 'string') return 0;
-  return Math.round(copies.reduce((sum, { planned }, at) => sum + Math.min(planned, sizes[at] ?? 0), 0));
 }
 
 /** A request may wait long for a leader, and the user should not. */

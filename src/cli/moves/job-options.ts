@@ -16,7 +16,11 @@ const UNIT_BYTES: Readonly<Record<string, number>> = {
 };
 
 export const JOB_OPTIONS = [
-  option('--throttle <rate>', 'bytes per second that each broker may copy, such as 50MiB (default: no limit)', rate),
+  option(
+    '--throttle <rate>',
+    'bytes per second that each broker may replicate for moving partitions, such as 50MiB (default: no limit)',
+    rate,
+  ),
   option('--disable-rack-aware', 'ignore racks'),
   option('--no-follow', 'start the job, and do not wait for its end'),
   BROKER_COMMAND_CONFIG,

@@ -1,10 +1,23 @@
-/** Estimates the rate of a move job and the time that it has left, from what it has done lately. */
+/**
+ * Estimates the rate of a move job and the time that it has left, from what it has done lately. Producers go on
+ * writing, so the time depends on how fast the copies gain on their leaders.
+ */
 import { bytesText, durationText } from '../../base/amount-text.ts';
 import { counted } from '../../base/sentences.ts';
 import type { MoveJobDescription } from '../../schema/commands/commands.ts';
+import { nameOf, type TopicPartition } from '../topics/described-partitions.ts';
+import type { Copy } from './copy-sizes.ts';
 
 /** Kafka's throttles let bursts through, and even them out over about ten seconds. */
 const WINDOW_MS = 60_000;
+/** A copy is watched for at least this long before it counts as stalled. */
+const MIN_STALL_MS = 30_000;
+
+/** A new replica that lacks at least as much as it did half a minute or more ago. */
+export interface StalledCopy extends TopicPartition {
+  readonly brokerId: number;
+  readonly missingBytes: number;
+}
 
 export interface Progress {
   readonly jobId: number;
@@ -13,47 +26,120 @@ export interface Progress {
   readonly copiedBytes: number;
   /** 0: not known. */
   readonly plannedBytes: number;
+  /** The planned bytes, corrected by the sizes that the leaders have reported since. 0: not known. */
+  readonly totalBytes: number;
   /** null: not known yet. */
   readonly bytesPerSecond: number | null;
+  /** null: not known, or the job does not end at this rate. */
   readonly secondsLeft: number | null;
+  readonly stalledCopies: readonly StalledCopy[];
+}
+
+interface Sample {
+  readonly atMs: number;
+  readonly copiedBytes: number;
+  /** What is not copied, in bytes if they are known, and otherwise in moves. It includes what was skipped. */
+  readonly undone: number;
+  /** By copy, for those whose brokers have answered. */
+  readonly missingBytes: ReadonlyMap<string, number>;
 }
 
 export class ProgressMeter {
-  readonly #samples: { readonly atMs: number; readonly bytes: number; readonly moves: number }[] = [];
+  readonly #samples: Sample[] = [];
+  /** The copies in progress, with the last sizes known. A broker that does not answer once turns nothing back. */
+  #copies = new Map<string, Copy>();
+  /** By how much the copies that have ended were larger than planned. */
+  #endedGrowth = 0;
 
-  /** `partialBytes`: what the moves in progress have copied so far. */
-  measure(job: MoveJobDescription, partialBytes: number, atMs: number): Progress {
+  measure(job: MoveJobDescription, copies: readonly Copy[], atMs: number): Progress {
     const { jobId, completedMoves, plannedMoves, plannedBytes } = job;
-    // A broker that does not answer for once must not turn the progress back.
-    const bytes = Math.max(job.completedBytes + partialBytes, this.#samples.at(-1)?.bytes ?? 0);
-    const now = { atMs, bytes, moves: completedMoves };
+    const hasBytes = plannedBytes > 0;
+    const { copiedBytes, totalBytes } = this.#countBytes(job, copies);
+    const undone = hasBytes ? totalBytes - copiedBytes : plannedMoves - completedMoves;
+    const missingBytes = new Map(copies.flatMap((copy) => (copy.sizes === null ? [] : [[keyOf(copy), lagOf(copy)]])));
+    const now: Sample = { atMs, copiedBytes, undone, missingBytes };
     this.#samples.push(now);
     while ((this.#samples[1]?.atMs ?? atMs) <= atMs - WINDOW_MS) this.#samples.shift();
+
     const [then = now] = this.#samples;
     const seconds = (atMs - then.atMs) / 1_000;
-    const [done, left] =
-      plannedBytes === 0
-        ? [now.moves - then.moves, plannedMoves - job.skippedMoves - completedMoves]
-        : [bytes - then.bytes, Math.max(0, plannedBytes - job.skippedBytes - bytes)];
+    const stalledCopies = copies.flatMap((copy) => this.#stalled(copy, atMs) ?? []);
+    const [gained, left] = [then.undone - undone, undone - (hasBytes ? job.skippedBytes : job.skippedMoves)];
+    const isPredictable = gained > 0 && left > 0 && stalledCopies.length === 0;
     return {
       jobId,
       completedMoves,
       plannedMoves,
-      copiedBytes: bytes,
+      copiedBytes,
       plannedBytes,
-      bytesPerSecond: seconds === 0 || plannedBytes === 0 ? null : Math.round(done / seconds),
-      secondsLeft: done === 0 ? null : Math.ceil((left * seconds) / done),
+      totalBytes,
+      bytesPerSecond:
+        seconds === 0 || !hasBytes ? null : Math.round(Math.max(0, copiedBytes - then.copiedBytes) / seconds),
+      secondsLeft: isPredictable ? Math.ceil((left * seconds) / gained) : null,
+      stalledCopies,
     };
+  }
+
+  #countBytes(job: MoveJobDescription, copies: readonly Copy[]): Pick<Progress, 'copiedBytes' | 'totalBytes'> {
+    if (job.plannedBytes === 0) return { copiedBytes: 0, totalBytes: 0 };
+    const before = this.#copies;
+    this.#copies = new Map(
+      copies.map((copy) => [keyOf(copy), copy.sizes === null ? (before.get(keyOf(copy)) ?? copy) : copy]),
+    );
+    for (const [key, copy] of before) if (!this.#copies.has(key)) this.#endedGrowth += growthOf(copy);
+    let copied = job.completedBytes + this.#endedGrowth;
+    let total = job.plannedBytes + this.#endedGrowth;
+    for (const copy of this.#copies.values()) {
+      copied += copy.sizes?.copied ?? 0;
+      total += growthOf(copy);
+    }
+    return { copiedBytes: Math.max(0, Math.round(copied)), totalBytes: Math.round(total) };
+  }
+
+  #stalled(copy: Copy, atMs: number): StalledCopy | null {
+    const { topic, partition, brokerId } = copy;
+    const [key, missingBytes] = [keyOf(copy), lagOf(copy)];
+    const first = this.#samples.find((sample) => sample.missingBytes.has(key));
+    if (missingBytes === 0 || first === undefined || atMs - first.atMs < MIN_STALL_MS) return null;
+    return missingBytes < (first.missingBytes.get(key) ?? 0) ? null : { topic, partition, brokerId, missingBytes };
   }
 }
 
+function keyOf(copy: Copy): string {
+  return `${nameOf(copy)} ${copy.brokerId}`;
+}
+
+function lagOf({ sizes }: Copy): number {
+  return sizes === null ? 0 : sizes.leader - sizes.copied;
+}
+
+function growthOf({ sizes, plannedBytes }: Copy): number {
+  return sizes === null ? 0 : sizes.leader - plannedBytes;
+}
+
 export function progressText(progress: Progress): string {
-  const { jobId, completedMoves, plannedMoves, copiedBytes, plannedBytes, bytesPerSecond, secondsLeft } = progress;
+  const { jobId, completedMoves, plannedMoves, copiedBytes, totalBytes, bytesPerSecond, secondsLeft } = progress;
   const parts = [
     `${completedMoves} of ${counted(plannedMoves, 'move')}`,
-    ...(plannedBytes === 0 ? [] : [`${bytesText(copiedBytes)} of ${bytesText(plannedBytes)}`]),
+    ...(totalBytes === 0 ? [] : [`${bytesText(copiedBytes)} of ${bytesText(totalBytes)}`]),
     ...(bytesPerSecond === null ? [] : [`${bytesText(bytesPerSecond)}/s`]),
     ...(secondsLeft === null ? [] : [`about ${durationText(1_000 * secondsLeft)} left`]),
   ];
-  return `Job ${jobId}: ${parts.join(', ')}`;
+  return `Job ${jobId}: ${parts.join(', ')}${stallText(progress.stalledCopies)}`;
+}
+
+function stallText([first, ...others]: readonly StalledCopy[]): string {
+  if (first === undefined) return '';
+  const more = others.length === 0 ? '' : `, like ${others.length} more`;
+  const copy = `the copy of ${nameOf(first)} on broker ${first.brokerId}`;
+  return `; ${copy} is ${bytesText(first.missingBytes)} behind and does not gain on its leader${more}`;
+}
+
+/** What the operator can do about a stalled copy. */
+export function stallAdvice({ jobId, throttleBytesPerSecond }: MoveJobDescription, copy: StalledCopy): string {
+  if (throttleBytesPerSecond === 0)
+    return `the job cannot end while a copy does not gain. To look for a cause, run: quorate partitions explain ${nameOf(copy)}`;
+  const rule =
+    'the throttle must be above the rate at which producers write to the moving partitions, times their number of replicas';
+  return `${rule}. Stop the job with 'quorate jobs cancel ${jobId}', and start it again with a higher --throttle`;
 }

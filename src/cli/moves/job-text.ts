@@ -27,7 +27,7 @@ export function planSummary({ moves, copiedReplicas, copiedBytes }: JobPlan, thr
   const changes = `The plan changes ${counted(moves.length, 'partition')}`;
   if (copiedReplicas === 0) return `${changes} and copies nothing`;
   const size = copiedBytes === null ? '' : ` (${bytesText(copiedBytes)})`;
-  const limit = throttle === 0 ? 'without a throttle' : `at up to ${throttleText(throttle)}`;
+  const limit = throttle === 0 ? 'without a throttle of its own' : `at up to ${throttleText(throttle)}`;
   return `${changes} and copies ${counted(copiedReplicas, 'replica')}${size} ${limit}`;
 }
 
@@ -69,23 +69,33 @@ function copiedText({ completedBytes, plannedBytes }: MoveJobDescription): strin
   return plannedBytes === 0 ? null : `${bytesText(completedBytes)} of ${bytesText(plannedBytes)}`;
 }
 
-export function jobLines(job: MoveJobDescription): readonly string[] {
+export function jobLines(job: MoveJobDescription, notes: readonly string[]): readonly string[] {
   return [
     `Id:        ${job.jobId}`,
     `Reason:    ${job.reason}`,
     `State:     ${job.state.toLowerCase()}`,
     `Started:   ${timeText(job.startTimestampMs)}`,
     ...(hasEnded(job) ? [`Ended:     ${timeText(job.endTimestampMs)}`] : []),
-    `Throttle:  ${job.throttleBytesPerSecond === 0 ? 'none' : throttleText(job.throttleBytesPerSecond)}`,
+    `Throttle:  ${job.throttleBytesPerSecond === 0 ? 'none of its own' : throttleText(job.throttleBytesPerSecond)}`,
     `Moves:     ${job.completedMoves} of ${job.plannedMoves} done, ${job.skippedMoves} skipped`,
     `Copied:    ${copiedText(job) ?? '-'}`,
     ...job.movesInProgress.map((move) => `Moving:    ${nameOf(move)} from ${move.from.join()} to ${move.to.join()}`),
     ...problemLines(job),
+    ...notes.map((note) => `Note:      ${note}`),
   ];
 }
 
 function problemLines({ problems }: MoveJobDescription): readonly string[] {
   return problems.map((problem) => `Problem:   ${nameOf(problem)}: ${problem.reason}`);
+}
+
+/** `verb`: such as "is being". */
+export function cancellationLines({ jobId, type, brokerIds }: MoveJobDescription, verb: string): readonly string[] {
+  return [
+    `Job ${jobId} ${verb} cancelled.`,
+    ...brokerIds.map((id) => `Broker ${id} stays decommissioned until you run: quorate brokers recommission ${id}`),
+    ...(type === 'HEALING' ? ['Healing tries again after its delay, unless you pause it.'] : []),
+  ];
 }
 
 /** How a job has ended. */
@@ -95,7 +105,7 @@ export function endLines(job: MoveJobDescription): readonly string[] {
   const size = completedBytes === 0 ? '' : ` (${bytesText(completedBytes)})`;
   const done = `${completedMoves} of ${counted(plannedMoves, 'move')}${size} in ${time}`;
   const left = `Left on broker ${brokerIds.join(', ')}: ${counted(replicasLeft, 'replica')}. Run the command again.`;
-  if (state === 'CANCELLED') return [`Job ${jobId} was cancelled after ${done}.`];
+  if (state === 'CANCELLED') return [`Job ${jobId} was cancelled after ${done}.`, ...problemLines(job)];
   if (state === 'COMPLETED') {
     const emptied = brokerIds.map((id) => `Broker ${id} has no replicas, and can be stopped and unregistered.`);
     return [`Job ${jobId} is complete: ${done}.`, ...emptied];

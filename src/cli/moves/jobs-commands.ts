@@ -1,14 +1,15 @@
 /** `quorate jobs …`: lists, describes, follows and cancels the jobs that move replicas. */
+import { runningThrottleNotes } from '../../client/moves/other-throttles.ts';
 import type { CliContext } from '../cli-context.ts';
 import { command, group, type OptionsOf } from '../command.ts';
 import { confirm, YES } from '../confirm.ts';
 import { BROKER_COMMAND_CONFIG } from '../connection/broker-queries.ts';
 import { withAdmin } from '../connection/cluster-access.ts';
-import { ask, CONSISTENCY, type ReadOptions } from '../connection/consistency.ts';
+import { ask, askOn, CONSISTENCY, queryOptionsOf, type ReadOptions } from '../connection/consistency.ts';
 import { argument, DRY_RUN, MAX_INT32, wholeNumber } from '../options.ts';
 import { followJob, jobWithId } from './follow-job.ts';
 import { progressText } from './job-progress.ts';
-import { endLines, healingLines, jobLines, jobTable, newestProblemLines } from './job-text.ts';
+import { cancellationLines, endLines, healingLines, jobLines, jobTable, newestProblemLines } from './job-text.ts';
 
 const jobNumber = wholeNumber(1, MAX_INT32);
 const ID = argument('[id]', "the job's id (default: the newest job)").argParser(jobNumber);
@@ -31,9 +32,12 @@ async function list({ io, print }: CliContext, options: ReadOptions): Promise<vo
   ]);
 }
 
-async function describe({ io, print }: CliContext, options: ReadOptions, id: number | undefined): Promise<void> {
-  const job = jobWithId((await ask(io, options, { kind: 'DescribeMoveJobs' })).jobs, id);
-  print(job, () => jobLines(job));
+function describe({ io, print }: CliContext, options: ReadOptions, id: number | undefined): Promise<void> {
+  return withAdmin(io, options, async (admin) => {
+    const job = jobWithId((await askOn(io, admin, options, { kind: 'DescribeMoveJobs' })).jobs, id);
+    const notes = await runningThrottleNotes(admin, job, queryOptionsOf(options));
+    print({ ...job, notes }, () => jobLines(job, notes));
+  });
 }
 
 function follow(context: CliContext, options: OptionsOf<typeof FOLLOW>, id: number | undefined): Promise<void> {
@@ -55,11 +59,6 @@ function cancel({ io, print }: CliContext, options: OptionsOf<typeof CANCEL>, jo
       await confirm(io, options, `Job ${jobId} (${job.reason}) will be cancelled`, true);
       await admin.execute({ kind: 'CancelMoveJob', jobId, validateOnly: false });
     }
-    print({ jobId, dryRun }, () => [
-      `Job ${jobId} ${dryRun ? 'can be' : 'is being'} cancelled.`,
-      ...job.brokerIds.map(
-        (id) => `Broker ${id} stays decommissioned until you run: quorate brokers recommission ${id}`,
-      ),
-    ]);
+    print({ jobId, dryRun }, () => cancellationLines(job, dryRun ? 'can be' : 'is being'));
   });
 }

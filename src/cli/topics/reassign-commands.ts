@@ -10,30 +10,18 @@ import { type BrokerPlace, planReassignment } from '../../planner/plan-reassignm
 import type { CliContext } from '../cli-context.ts';
 import type { CliIo } from '../cli-io.ts';
 import { command, group, type OptionsOf } from '../command.ts';
-import { confirm, YES } from '../confirm.ts';
 import type { Admin } from '../connection/admin.ts';
 import { BROKER_COMMAND_CONFIG } from '../connection/broker-queries.ts';
 import { withAdmin } from '../connection/cluster-access.ts';
 import { usageError } from '../errors.ts';
-import { EXIT_CODES } from '../exit-codes.ts';
 import { writeNewFile } from '../new-file.ts';
-import { idNumber, option } from '../options.ts';
-import {
-  comingReplicas,
-  type Difference,
-  describedPartitions,
-  differenceOf,
-  differenceTable,
-  movingPartitions,
-  nameOf,
-  reassign,
-  type TopicPartition,
-} from './described-partitions.ts';
-import { checkCancellations } from './reassign-checks.ts';
+import { option } from '../options.ts';
+import { comingReplicas, type Difference, describedPartitions, differenceOf } from './described-partitions.ts';
+import { CANCEL, cancelReassignments } from './reassign-cancel.ts';
 import { EXECUTE, executeReassignment } from './reassign-execute.ts';
 import { LIST, listReassignments, VERIFY, verifyReassignment } from './reassign-progress.ts';
 import { fittingPlan } from './reassign-space.ts';
-import { byName, readReassignment, readTopicsToMove, reassignmentData, reassignmentJson } from './reassignment-file.ts';
+import { byName, readTopicsToMove, reassignmentData, reassignmentJson } from './reassignment-file.ts';
 import { parseBrokerList } from './replica-lists.ts';
 import { matchingTopics } from './topic-names.ts';
 
@@ -47,22 +35,12 @@ const GENERATE = [
 ] as const;
 type GenerateOptions = OptionsOf<typeof GENERATE>;
 
-const CANCEL = [
-  YES,
-  option('--reassignment-json-file <file>', 'partitions in this plan'),
-  option('--topic <name>', 'partitions of this topic'),
-  option('--partition <n>', 'with --topic: only this partition', idNumber),
-  option('--all', 'all partitions that are being moved'),
-  option('--dry-run', 'show what would change, change nothing'),
-] as const;
-type CancelOptions = OptionsOf<typeof CANCEL>;
-
 export const REASSIGN_COMMANDS = group(
   command('generate', 'plan an even spread over brokers and racks that copies little data', GENERATE, generate),
   command('execute', 'show the changes of a plan, and carry it out', EXECUTE, executeReassignment),
   command('verify', 'show the progress of a plan; exit code 10 until it is done', VERIFY, verifyReassignment),
   command('list', 'list partitions that are being moved, and their progress', LIST, listReassignments),
-  command('cancel', 'cancel moves: partitions keep their old brokers', CANCEL, cancel),
+  command('cancel', 'cancel moves: partitions keep their old brokers', CANCEL, cancelReassignments),
 );
 
 async function generate({ io, print }: CliContext, options: GenerateOptions): Promise<void> {
@@ -118,55 +96,4 @@ async function brokersFor(io: CliIo, admin: Admin, options: GenerateOptions): Pr
   if (options.disableRackAware === true || without.length === 0 || without.length === places.length) return places;
   const names = without.map(({ brokerId }) => brokerId).join(', ');
   throw usageError(`broker(s) ${names} have no rack, but others do: use --disable-rack-aware to ignore racks`);
-}
-
-async function cancel(context: CliContext, options: CancelOptions): Promise<void> {
-  const { io, print } = context;
-  const isWanted = wantedMoves(io, options);
-  await withAdmin(io, options, async (admin) => {
-    const moves = (await movingPartitions(admin)).filter(isWanted);
-    if (moves.length === 0) {
-      print([], () => ['None of the specified partition reassignments are active.']);
-      return;
-    }
-    const differences = moves.map(({ topic, partition, replicas, addingReplicas }) => ({
-      topic,
-      partition,
-      from: replicas,
-      to: replicas.filter((id) => !addingReplicas.includes(id)),
-      copiedTo: [],
-      removedFrom: addingReplicas,
-    }));
-    const problems = await checkCancellations(io, admin, moves);
-    if (options.dryRun === true) {
-      const possible = differences.filter((one) => !problems.has(nameOf(one)));
-      const data = possible.map(({ topic, partition, to }) => ({ topic, partition, replicas: to, dryRun: true }));
-      print(data, () => (possible.length === 0 ? [] : differenceTable(possible)));
-      for (const [name, { message }] of problems) io.err(`${name}: ${message}\n`);
-      if (problems.size > 0) context.exitWith(EXIT_CODES.failed);
-      return;
-    }
-    await confirm(io, options, `${moves.length} partition(s) keep their old brokers: ${moves.map(nameOf).join(', ')}`);
-    const cancelled = moves.map((move) => ({ ...move, replicas: null }));
-    const results = await reassign(admin, cancelled, true);
-    const done = results.filter(({ failure }) => failure === null);
-    const line = `Successfully cancelled partition reassignment${done.length === 1 ? '' : 's'} for:`;
-    print(results, () => (done.length === 0 ? [] : [`${line} ${done.map(nameOf).join(',')}`]));
-    for (const response of results)
-      if (response.failure !== null) io.err(`${nameOf(response)}: ${response.failure.message}\n`);
-    if (done.length < results.length) context.exitWith(EXIT_CODES.failed);
-  });
-}
-
-function wantedMoves(io: CliIo, options: CancelOptions): (partition: TopicPartition) => boolean {
-  const { reassignmentJsonFile: file, topic, partition, all } = options;
-  if (Number(file !== undefined) + Number(topic !== undefined) + Number(all === true) !== 1) {
-    throw usageError('give --reassignment-json-file, or --topic, or --all');
-  }
-  if (partition !== undefined && topic === undefined) throw usageError('--partition needs --topic');
-  if (file !== undefined) {
-    const names = new Set(readReassignment(io, file).map(nameOf));
-    return (one) => names.has(nameOf(one));
-  }
-  return (one) => all === true || (one.topic === topic && (partition ?? one.partition) === one.partition);
 }

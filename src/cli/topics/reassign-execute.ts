@@ -26,11 +26,12 @@ import {
 } from './described-partitions.ts';
 import { checkMoves } from './reassign-checks.ts';
 import { checkSpace } from './reassign-space.ts';
-import { PLAN_FILE, readReassignment, reassignmentJson } from './reassignment-file.ts';
+import { IGNORE_LOG_DIRS, PLAN_FILE, readReassignment, reassignmentJson } from './reassignment-file.ts';
 
 export const EXECUTE = [
   YES,
   PLAN_FILE,
+  IGNORE_LOG_DIRS,
   option('--additional', 'allow it while other partitions are being moved'),
   option('--disallow-replication-factor-change', 'reject plans that change the number of replicas'),
   option('--rollback-file <file>', 'new file for a plan that undoes the change (default: beside the plan)'),
@@ -41,7 +42,7 @@ type ExecuteOptions = OptionsOf<typeof EXECUTE>;
 
 export async function executeReassignment({ io, print }: CliContext, options: ExecuteOptions): Promise<void> {
   const file = options.reassignmentJsonFile;
-  const wanted = readReassignment(io, file);
+  const wanted = readReassignment(file, options);
   const dryRun = options.dryRun === true;
   await withAdmin(io, options, async (admin) => {
     const differences = await checkDifferences(io, admin, wanted, options);

@@ -15,9 +15,9 @@ import {
   nameOf,
   type TopicPartition,
 } from './described-partitions.ts';
-import { byName, PLAN_FILE, readReassignment } from './reassignment-file.ts';
+import { byName, IGNORE_LOG_DIRS, PLAN_FILE, readReassignment } from './reassignment-file.ts';
 
-export const VERIFY = [PLAN_FILE, option('--watch', 'print progress until all is done')] as const;
+export const VERIFY = [PLAN_FILE, IGNORE_LOG_DIRS, option('--watch', 'print progress until all is done')] as const;
 export const LIST = [option('--watch', 'print progress until nothing is moving')] as const;
 
 /** Interval between two updates. */
@@ -34,10 +34,13 @@ interface Line {
 
 export async function listReassignments(context: CliContext, options: OptionsOf<typeof LIST>): Promise<void> {
   await withAdmin(context.io, options, async (admin) => {
+    let moving: readonly NamedPartition[] = [];
     const look = async (): Promise<readonly Line[]> => {
-      const names = (await movingPartitions(admin)).map(({ topic }) => topic);
-      const moving = [...(await describedPartitions(admin, names, true)).values()].filter(isMoving).sort(byName);
-      return moving.map(movingLine);
+      const names = [...(await movingPartitions(admin)), ...moving].map(({ topic }) => topic);
+      const now = await describedPartitions(admin, names, true);
+      const ended = moving.flatMap((before) => endedLine(before, now.get(nameOf(before))) ?? []);
+      moving = [...now.values()].filter(isMoving).sort(byName);
+      return [...moving.map(movingLine), ...ended];
     };
     if (options.watch === true) await watch(context, look);
     else printLines(context, await look(), 'Current partition reassignments:', 'No partition reassignments found.');
@@ -61,8 +64,17 @@ function movingLine({ topic, partition, replicas, addingReplicas, removingReplic
   };
 }
 
+/** null: it is still being moved. A move also ends when it is cancelled, or its topic is deleted. */
+function endedLine(before: NamedPartition, now: NamedPartition | undefined): Line | null {
+  if (now !== undefined && isMoving(now)) return null;
+  const isCompleted = isDeepStrictEqual(now?.replicas, comingReplicas(before));
+  const state = now === undefined ? 'missing' : isCompleted ? 'completed' : 'other-replicas';
+  const text = `${nameOf(before)}: no longer being moved${isCompleted ? '' : ', and did not get the new replicas'}.`;
+  return { data: { ...movingLine(before).data, state }, text, progress: '', isDone: true };
+}
+
 export async function verifyReassignment(context: CliContext, options: OptionsOf<typeof VERIFY>): Promise<void> {
-  const wanted = readReassignment(context.io, options.reassignmentJsonFile);
+  const wanted = readReassignment(options.reassignmentJsonFile, options);
   const names = wanted.map(({ topic }) => topic);
   await withAdmin(context.io, options, async (admin) => {
     const look = async (): Promise<readonly Line[]> => {
@@ -101,9 +113,6 @@ async function watch({ io, printItem }: CliContext, look: () => Promise<readonly
     const now = new Map(lines.map((line) => [nameOf(line.data), line]));
     for (const [name, line] of now)
       if (progressOf(before.get(name)) !== progressOf(line)) printItem(line.data, () => progressOf(line) ?? '');
-    for (const [name, { data }] of before) {
-      if (!now.has(name)) printItem({ ...data, state: 'completed' }, () => `${name}: no longer being moved.`);
-    }
     const isWaitedFor = lines.some(({ data, isDone }) => !isDone && (data.state ?? 'in-progress') === 'in-progress');
     if (!isWaitedFor) return lines;
     before = now;

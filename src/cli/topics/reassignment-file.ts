@@ -2,7 +2,7 @@
 
 import { z } from 'zod';
 import type { PartitionReplicas } from '../../planner/plan-reassignment.ts';
-import type { CliIo } from '../cli-io.ts';
+import type { OptionsOf } from '../command.ts';
 import { usageError } from '../errors.ts';
 import { readJsonFile } from '../json-file.ts';
 import { firstDuplicate, MAX_INT32, option } from '../options.ts';
@@ -12,6 +12,7 @@ export const PLAN_FILE = option(
   '--reassignment-json-file <file>',
   'the plan: a file with the new brokers of each partition',
 ).makeOptionMandatory();
+export const IGNORE_LOG_DIRS = option('--ignore-log-dirs', 'accept a plan with log_dirs, and use only its brokers');
 
 const ID = z.int().min(0).max(MAX_INT32);
 const VERSION = z.literal(1, 'only version 1 is known').optional();
@@ -39,15 +40,22 @@ export function readTopicsToMove(file: string): readonly string[] {
 }
 
 /** Sorted by topic and partition. */
-export function readReassignment(io: CliIo, file: string): readonly PartitionReplicas[] {
+export function readReassignment(
+  file: string,
+  options: OptionsOf<[typeof IGNORE_LOG_DIRS]>,
+): readonly PartitionReplicas[] {
   const { partitions } = readJsonFile(file, REASSIGNMENT, REASSIGNMENT_EXAMPLE);
   checkOnce(file, partitions);
   for (const { replicas, ...partition } of partitions) {
     const twice = firstDuplicate(replicas);
     if (twice !== undefined) throw usageError(`${file}: partition ${nameOf(partition)} has broker ${twice} twice`);
   }
-  if (partitions.some(({ log_dirs }) => log_dirs?.some((dir) => dir !== 'any') === true)) {
-    io.err(`warning: ${file}: log_dirs are ignored, because brokers choose the directories of their replicas\n`);
+  const placed = partitions.find(({ log_dirs }) => log_dirs?.some((dir) => dir !== 'any'));
+  if (placed !== undefined && options.ignoreLogDirs !== true) {
+    const why = `partition ${nameOf(placed)} has log_dirs, but this command does not move replicas between log directories, or check where they are`;
+    throw usageError(
+      `${file}: ${why}. Use Kafka's kafka-reassign-partitions with --bootstrap-server BROKER, or give --ignore-log-dirs if only the brokers matter`,
+    );
   }
   return partitions.map(({ topic, partition, replicas }) => ({ topic, partition, replicas })).sort(byName);
 }

@@ -17,14 +17,21 @@ export async function markedBrokers(
   return withMarks(admin, brokers.map(succeeded), {});
 }
 
+/** If not, there are no jobs and no marks, and the controllers may be too old to know the query for them. */
+export async function knowsJobs(
+  admin: Pick<AdminClient, 'execute'>,
+  query: Omit<DescribeMoveJobsCommand, 'kind'>,
+): Promise<boolean> {
+  const { features } = await admin.execute({ kind: 'DescribeFeatures', ...query });
+  return features.some(({ name, level }) => name === QUORATE_VERSION && level >= MOVE_JOBS);
+}
+
 export async function withMarks(
   admin: Pick<AdminClient, 'execute'>,
   brokers: readonly BrokerDescription[],
   query: Omit<DescribeMoveJobsCommand, 'kind'>,
 ): Promise<readonly MarkedBroker[]> {
-  const { features } = await admin.execute({ kind: 'DescribeFeatures', ...query });
-  // Below this level there are no marks, and the controllers may be too old to know the question.
-  const hasJobs = features.some(({ name, level }) => name === QUORATE_VERSION && level >= MOVE_JOBS);
+  const hasJobs = await knowsJobs(admin, query);
   const marked = hasJobs ? (await admin.execute({ kind: 'DescribeMoveJobs', ...query })).decommissionedBrokerIds : [];
   return brokers.map((broker) => ({ ...broker, decommissioned: marked.includes(broker.brokerId) }));
 }

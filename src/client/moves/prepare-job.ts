@@ -6,6 +6,7 @@ import type { StartMoveJobCommand } from '../../schema/commands/commands.ts';
 import type { AdminClient } from '../admin-client.ts';
 import type { SizesOf } from './cluster-layout.ts';
 import type { DisksOf } from './cluster-space.ts';
+import { plannedThrottleNotes } from './other-throttles.ts';
 import { type JobPlan, type JobRequest, planJob } from './plan-job.ts';
 import { type DefaultMinIsr, refusedWritesNotes } from './refused-writes.ts';
 
@@ -51,6 +52,7 @@ export async function prepareJob(sources: JobSources, request: JobRequest, throt
   const notes = [
     ...plan.notes,
     ...(await refusedWritesNotes(admin, sources.defaultMinIsr, plan.moves)),
+    ...(await plannedThrottleNotes(admin, plan.moves, throttle)),
     ...(raisesQuorateVersion ? [RAISES_VERSION] : []),
   ];
   return { plan: { ...plan, notes }, command, lastJobId };

@@ -36,6 +36,6 @@ export function recommissionBroker(decision: Decision, command: RecommissionBrok
   return unit(`recommission of broker ${brokerId}`, inBatches(options, records), () => reply);
 }
 
-function cancellation(job: MoveJob): readonly MetadataRecord[] {
+export function cancellation(job: MoveJob): readonly MetadataRecord[] {
   return job.state === 'CANCELLING' ? [] : [{ kind: 'MoveJob', ...job, state: 'CANCELLING' }];
 }

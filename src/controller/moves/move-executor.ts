@@ -6,7 +6,8 @@
  * 1. A move is an ordinary reassignment, so its old replicas stay until the added ones are in sync.
  * 2. A move never leaves fewer replicas than min.insync.replicas, unless the partition had no more before.
  * 3. A move is undone only if that leaves as many replicas in sync as there are, or all old ones.
- * 4. A partition that another client has changed or is moving is skipped.
+ * 4. A partition that another client has changed or is moving is skipped. A client that cancels all of the job's
+ *    reassignments cancels the job.
  * 5. No move waits for a broker or a leader without a limit. A copy between available brokers may take any time.
  * 6. A job that has ended has no waiting moves, no active moves and no throttles.
  */
@@ -14,6 +15,8 @@ import type { MoveJob } from '../../metadata/moves/move-records.ts';
 import { moveKey, runningJob } from '../../metadata/moves/move-tables.ts';
 import type { ControllerContext, Decision } from '../context.ts';
 import { type TickOutcome, unit } from '../outcome.ts';
+import { cancellation } from './cancel-move-job.ts';
+import { isCancelledByClient } from './client-cancellation.ts';
 import { CopyLedger } from './copy-ledger.ts';
 import { CopySpace } from './copy-space.ts';
 import { endMoveJob } from './end-move-job.ts';
@@ -55,6 +58,12 @@ export class MoveExecutor {
     this.#dueMs = nowMs + ROUND_INTERVAL_MS;
     const job = runningJob(decision.state);
     if (job === null) return null;
+    if (isCancelledByClient(decision.state, job))
+      return unit(
+        `cancellation of move job ${job.jobId}`,
+        inMoveBatches(decision.options, cancellation(job)),
+        () => null,
+      );
     if (job.jobId !== this.#jobId) {
       this.#jobId = job.jobId;
       this.#blockedSinceMs = new Map();

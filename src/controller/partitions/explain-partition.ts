@@ -21,6 +21,7 @@ import { canRequestLogEnds, neededInSync, rulesFor } from '../configs/replicatio
 import type { QueryContext } from '../context.ts';
 import { partitionAt } from '../lookups.ts';
 import { AcceptableReplicas } from './acceptable-replicas.ts';
+import { withThrottle } from './explain-throttle.ts';
 import { replicaLogs, restoreVerdict, uncleanLeader } from './log-end-choice.ts';
 import { buildPartitionChange, type ElectionRules, goalOf } from './partition-change.ts';
 
@@ -49,10 +50,17 @@ export function explainPartition(context: QueryContext, topic: Topic, row: numbe
   const logs = replicaLogs(context, partition, rules.isAcceptable);
   const replicas = logs.map((log) => explainReplica(context, partition, log, whyAway(log.brokerId)));
   const name = `${topic.name}-${partition.partition}`;
+  const copying = partition.replicas.filter((id) => !partition.isr.includes(id) && whyAway(id) === null);
   return {
     topic: topic.name,
     partition: partition.partition,
-    ...explainState(name, partition, needed, replicas, whyAway),
+    ...withThrottle(
+      explainState(name, partition, needed, replicas, whyAway),
+      context.state,
+      topic.name,
+      partition,
+      copying,
+    ),
     ...(isRestored(partition) && explainRestored(context, partition, logs)),
     replicas,
     preferredElection: preferredElection(partition, rules, whyAway),

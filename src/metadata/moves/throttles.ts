@@ -13,9 +13,11 @@ import type { StateView } from '../state-view.ts';
 import type { ActiveMove, EarlierRate, MoveJob, PlannedMove } from './move-records.ts';
 import { gainedBy } from './move-tables.ts';
 
-const LEADER_REPLICAS = 'leader.replication.throttled.replicas';
-const FOLLOWER_REPLICAS = 'follower.replication.throttled.replicas';
-const RATES: readonly string[] = ['leader.replication.throttled.rate', 'follower.replication.throttled.rate'];
+export const LEADER_REPLICAS = 'leader.replication.throttled.replicas';
+export const FOLLOWER_REPLICAS = 'follower.replication.throttled.replicas';
+export const LEADER_RATE = 'leader.replication.throttled.rate';
+export const FOLLOWER_RATE = 'follower.replication.throttled.rate';
+const RATES: readonly string[] = [LEADER_RATE, FOLLOWER_RATE];
 
 type Throttled = Pick<ActiveMove, 'throttledLeaders' | 'throttledFollowers'>;
 /** Whether a setting may have this value. */

@@ -32,7 +32,7 @@ import type { Change, ChangeContext } from './change-context.ts';
 import { readChange } from './change-request.ts';
 import { commandLine } from './command-line.ts';
 import { type ConsoleClient, unlessFailed } from './console-client.ts';
-import { cancelJob, pauseHealing, recommission } from './maintenance/job-changes.ts';
+import { cancelJob, effectOnJob, pauseHealing, recommission } from './maintenance/job-changes.ts';
 import type { JobPlanner } from './maintenance/job-planner.ts';
 import { type LedByOthers, ledByOthers, type TopicPartition } from './preferred-leaders.ts';
 import type { Slices } from './slices.ts';
@@ -222,6 +222,7 @@ async function movePartition(
       : (moveProblem(name, before, replicas, state.brokers, true) ??
           decommissionedTargetProblem(state, name, before, replicas)),
   );
+  const jobEffect = replicas === null ? effectOnJob(state, topic, partition) : '';
   if (!dryRun) {
     const topics = [{ name: topic, partitions: [{ partition, replicas }] }];
     const command = { kind: 'AlterPartitionReassignments', topics, allowReplicationFactorChange: true } as const;
@@ -233,7 +234,7 @@ async function movePartition(
     const loss = cancelLosesRecords(before) ? ` ${sentence(CANCEL_LOSES_RECORDS)}` : '';
     return {
       command: line('partitions', 'reassign', 'cancel', ...which),
-      message: `Partition ${name} ${dryRun ? 'stays' : 'stayed'} on the brokers that it had before the move.${loss}`,
+      message: `Partition ${name} ${dryRun ? 'stays' : 'stayed'} on the brokers that it had before the move.${loss}${jobEffect}`,
     };
   }
   const now = before.replicas;

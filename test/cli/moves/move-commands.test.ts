@@ -8,7 +8,7 @@ import type { CliIo } from '../../../src/cli/cli-io.ts';
 import type { ReplicaPlace } from '../../../src/client/moves/cluster-layout.ts';
 import { rowOf } from '../../../src/metadata/topics.ts';
 import type { Command, Replies } from '../../../src/schema/commands/commands.ts';
-import { heartbeat, newIsr, startBroker } from '../../controller/requests.ts';
+import { changeSettings, heartbeat, newIsr, startBroker } from '../../controller/requests.ts';
 import { activeWorld, type World } from '../../controller/world.ts';
 import { scratchForAllTests } from '../../fixtures/scratch.ts';
 import { KafkaWorld } from '../kafka-world.ts';
@@ -33,6 +33,13 @@ class Cluster extends WorldAdmin {
   run(line: string, environment: RunEnvironment = {}): Promise<Outcome> {
     const args = [...line.split(' '), '--bootstrap-server', 'controller:1'];
     return run(args, { openAdmin: async () => this, onPause: () => this.advance(), ...environment });
+  }
+
+  /** Lets a second pass in which no replica catches up. */
+  round(): void {
+    this.world.nowMs += 1_000;
+    for (const { brokerId } of this.world.state.brokers.active()) this.world.run(heartbeat(this.world, brokerId));
+    while (this.world.tick() !== null);
   }
 
   /** Lets a second pass. */
@@ -95,7 +102,9 @@ describe('brokers decommission', () => {
     const cluster = clusterOf();
     const { exitCode, out, err } = await cluster.run('brokers decommission 1', { inputs: 'y' });
     expect(err).toMatch(/^1 +- +3 -> 0 +2 -> 0 +-$/m);
-    expect(err).toContain('The plan changes 3 partitions and copies 3 replicas without a throttle. Go on? [y/N]');
+    expect(err).toContain(
+      'The plan changes 3 partitions and copies 3 replicas without a throttle of its own. Go on? [y/N]',
+    );
     expect(err).toContain('note: the first job raises quorate.version');
     expect(out).toMatch(/^Job 1 is complete: 3 of 3 moves in \d s.\nBroker 1 has no replicas, and can be stopped/);
     expect(exitCode).toBe(0);
@@ -323,6 +332,121 @@ describe('a command that starts a job', () => {
     const lines = jsonLines((await cluster.run('jobs follow 1 -o json')).out);
     expect([lines[0], lines.at(-1)]).toMatchObject([{ completedMoves: 0 }, { state: 'COMPLETED' }]);
   });
+});
+
+describe('partitions reassign cancel beside a job', () => {
+  /** Broker 1 leads all eight partitions, so only some of them move at a time. */
+  async function withRunningJob(): Promise<{ cluster: Cluster; cancel: (flags: string) => Promise<Outcome> }> {
+    const cluster = clusterOf();
+    createTopic(cluster.world, 'wide', Array(8).fill([1]));
+    await cluster.run('topics alter --topic wide --replication-factor 2 --no-follow');
+    cluster.round();
+    const onPause = (): void => cluster.round();
+    return { cluster, cancel: (flags) => cluster.run(`partitions reassign cancel ${flags}`, { onPause }) };
+  }
+
+  test.each(['--all', '--topic wide'])('%s cancels the job too, so that no further move starts', async (flags) => {
+    const { cluster, cancel } = await withRunningJob();
+    const before = cluster.world.endOffset;
+    expect((await cancel(`${flags} --dry-run`)).err).toContain('Job 1 would be cancelled.');
+    expect(cluster.world.endOffset).toBe(before);
+    expect(await cancel(flags)).toMatchObject({
+      exitCode: 0,
+      out: expect.stringMatching(/^Successfully cancelled partition reassignments for: wide-\d,/),
+      err: expect.stringContaining('Job 1 was cancelled.'),
+    });
+    cluster.round();
+    expect(await cluster.replicas('wide')).toEqual(Array(8).fill([1]));
+  });
+
+  test('--all cancels a job that has not begun a move yet', async () => {
+    const cluster = clusterOf();
+    await cluster.run('brokers decommission 1 --no-follow');
+    const { err } = await cluster.run('partitions reassign cancel --all');
+    expect(err).toContain('Job 1 was cancelled.\nBroker 1 stays decommissioned');
+    expect(await cluster.replicas()).toEqual(ORDERS);
+  });
+
+  test('names the job that goes on after one of its moves is cancelled', async () => {
+    const { cluster, cancel } = await withRunningJob();
+    const partition = (await cluster.replicas('wide')).findIndex((ids) => ids.length === 2);
+    expect((await cancel(`--topic wide --partition ${partition}`)).err).toContain('note: job 1 keeps running');
+    cluster.round();
+    expect((await cluster.run('jobs describe')).out).toMatch(/State: +running/);
+  });
+
+  test('list --watch does not report a cancelled move as completed', async () => {
+    const { cluster } = await withRunningJob();
+    cluster.world.run({ kind: 'CancelMoveJob', jobId: 1, validateOnly: false });
+    const { out } = await cluster.run('partitions reassign list --watch -o json', { onPause: () => cluster.round() });
+    expect(jsonLines(out).at(-1)).toMatchObject({ state: 'other-replicas' });
+  });
+});
+
+describe('a throttle that another client has set', () => {
+  const LIST = 'leader.replication.throttled.replicas';
+  const RATE = 'leader.replication.throttled.rate';
+
+  function withThrottle(list: string, broker = '1'): Cluster {
+    const cluster = clusterOf();
+    changeSettings(cluster.world, { resourceType: 'TOPIC', resourceName: 'orders' }, { [LIST]: list });
+    changeSettings(cluster.world, { resourceType: 'BROKER', resourceName: broker }, { [RATE]: '2048' });
+    return cluster;
+  }
+
+  test('is named by the plan, the job and the explanation, with a command that removes it', async () => {
+    const cluster = withThrottle('0:1,0:2');
+    const limit = 'broker 1 sends at most 2.0 KiB/s';
+    expect((await cluster.run('brokers decommission 1 --no-follow')).err).toContain(`topic orders: ${limit}`);
+    cluster.round();
+    expect((await cluster.run('jobs describe')).out).toContain(`topic orders: ${limit}`);
+    const { out } = await cluster.run('partitions explain orders-0');
+    expect(out).toContain(`A throttle limits the copy: ${limit}.`);
+    expect((await cluster.run(/run: quorate (.*)/.exec(out)?.[1] ?? '')).exitCode).toBe(0);
+    for (const line of ['jobs describe', 'partitions explain orders-0'])
+      expect((await cluster.run(line)).out).not.toContain('at most');
+  });
+
+  test.each([
+    { list: '*', broker: '', isNamed: true },
+    { list: '1:1', broker: '1', isNamed: false },
+    { list: '*', broker: '4', isNamed: false },
+  ])('counts only where a listed replica has a rate: %j', async ({ list, broker, isNamed }) => {
+    const { out } = await withThrottle(list, broker).run('brokers decommission 1 --dry-run');
+    expect(out.includes('sends at most')).toBe(isNamed);
+  });
+
+  test("is named by a plan with its own throttle, and the job's own is not taken for another's", async () => {
+    const cluster = withThrottle('1:3');
+    const { err } = await cluster.run('brokers decommission 1 --throttle 1MiB --no-follow');
+    expect(err).toContain('note: topic orders already lists throttled replicas');
+    expect(err).toContain('note: broker 1 already has a throttled rate');
+    cluster.round();
+    cluster.round();
+    expect((await cluster.run('jobs describe')).out).not.toContain('Note:');
+    expect((await cluster.run('partitions explain orders-0')).out).toContain('Job 1 throttles this move.');
+  });
+});
+
+test('a job whose copy does not gain says so, and gives the advice once', async () => {
+  const { world } = new KafkaWorld({ brokerSessionTimeoutMs: 1e9 });
+  createTopic(world, 'orders', [[1]]);
+  const cluster = new Cluster(world);
+  const user = new AbortController();
+  // The new replica has more than the plan expected, but the leader grows faster.
+  const ask = async (_login: unknown, query: string, places: readonly ReplicaPlace[]): Promise<number[]> =>
+    query === 'replicaSizes'
+      ? places.map(({ brokerId }) => (brokerId === 1 ? 1000 + 2 * world.nowMs : world.nowMs))
+      : [];
+  const { err } = await cluster.run('brokers decommission 1 --throttle 1KiB', {
+    openBrokers: async () => ({ ask }) as Awaited<ReturnType<CliIo['openBrokers']>>,
+    interrupted: user.signal,
+    monotonicMs: () => world.nowMs,
+    onPause: () => (world.nowMs < 50_000 ? cluster.round() : user.abort()),
+  });
+  expect(err).toMatch(/the copy of orders-0 on broker \d is .* behind and does not gain on its leader/);
+  expect(err.match(/warning: the throttle must be above/g)).toHaveLength(1);
+  expect(err).not.toContain(' left');
 });
 
 test('jobs cancel undoes the moves in progress, and says that the broker stays decommissioned', async () => {

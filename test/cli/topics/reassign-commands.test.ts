@@ -77,3 +77,18 @@ test('execute shows the changes at a terminal, and changes and writes nothing if
   expect(world.endOffset).toBe(before);
   expect(() => readFileSync(join(dir, 'plan.rollback.json'))).toThrow('ENOENT');
 });
+
+test.each(['execute', 'verify', 'cancel'])(
+  "%s rejects a plan with log directories, and names Kafka's tool",
+  async (verb) => {
+    const file = join(dir, 'plan.json');
+    const partitions = [{ topic: 'users', partition: 0, replicas: [1, 3], log_dirs: ['any', '/data/second'] }];
+    writeFileSync(file, JSON.stringify({ version: 1, partitions }));
+    expect(await reassign(null, verb, '--reassignment-json-file', file)).toMatchObject({
+      exitCode: 2,
+      out: '',
+      err: expect.stringMatching(/partition users-0 has log_dirs.*kafka-reassign-partitions/),
+    });
+    expect((await reassign(null, verb, '--reassignment-json-file', file, '--ignore-log-dirs')).exitCode).toBe(0);
+  },
+);

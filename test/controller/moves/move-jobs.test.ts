@@ -123,3 +123,19 @@ test("names each throttle that Kafka's controllers would keep, until the job has
   expect(runningJob(world.state)).toBeNull();
   expect(unfinishedMoveWarnings(world.state)).toEqual([expect.stringContaining('decommissioned brokers again: 1.')]);
 });
+
+test.each([
+  { cancelled: 2, state: 'CANCELLED', completedMoves: 0 },
+  { cancelled: 1, state: 'INCOMPLETE', completedMoves: 3 },
+])('ends as $state when a client cancels $cancelled of its 2 reassignments', ({ cancelled, ...job }) => {
+  const world = withTopic(moveWorld({ maxMovesPerBroker: 2 }), 4);
+  world.run(jobOf([0, 1, 2, 3].map((partition) => ({ ...MOVE, partition }))));
+  world.tick();
+  const moving = partitionsNamed(world, 't').filter(({ addingReplicas }) => addingReplicas.length > 0);
+  expect(moving).toHaveLength(2);
+  const partitions = moving.slice(0, cancelled).map(({ partition }) => ({ partition, replicas: null }));
+  const topics = [{ name: 't', partitions }];
+  world.run({ kind: 'AlterPartitionReassignments', topics, allowReplicationFactorChange: true });
+  runToEnd(world, ['t'], 20);
+  expect(jobsNewestFirst(world.state)).toMatchObject([job]);
+});

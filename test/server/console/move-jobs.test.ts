@@ -113,3 +113,12 @@ test('pauses and resumes healing', async () => {
   await change({ kind: 'pause-healing', paused: false }, false);
   expect(await status()).toMatchObject({ paused: false });
 });
+
+test('says what becomes of a job when one of its reassignments is cancelled', async () => {
+  const { jobId } = await change({ kind: 'set-replication-factor', topic: 'c', factor: 3, ...JOB }, false);
+  await until(async () => (await jobs()).jobs[0]?.moving === 3, 'the moves to begin');
+  const { message } = await change({ kind: 'move-partition', topic: 'c', partition: 0, replicas: null }, true);
+  expect(message).toMatch(/Job \d+ \(replication factor 3 for topic c\) skips this partition. Its other moves go on/);
+  await change({ kind: 'cancel-job', jobId }, false);
+  await untilCancelled();
+});

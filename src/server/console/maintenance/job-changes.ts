@@ -1,6 +1,10 @@
 /** The changes that stop move jobs, or let them start again. */
 import { throwFailure } from '../../../base/error.ts';
 import { HEALING_PAUSED } from '../../../controller/configs/broker-configs.ts';
+import { endsWith } from '../../../controller/moves/client-cancellation.ts';
+import type { ActiveMove } from '../../../metadata/moves/move-records.ts';
+import { runningJob } from '../../../metadata/moves/move-tables.ts';
+import type { ReadonlyState } from '../../../metadata/readonly-state.ts';
 import type { ChangeResult } from '../api.ts';
 import type { Change, ChangeContext } from '../change-context.ts';
 
@@ -28,6 +32,16 @@ export async function cancelJob(
     ...(job?.type === 'HEALING' ? ['Healing tries again after its delay, unless you pause it.'] : []),
   ];
   return { command: line('jobs', 'cancel', String(jobId)), message: sentences.join(' ') };
+}
+
+/** What becomes of the running job if this reassignment is cancelled, as sentences to append. */
+export function effectOnJob(state: ReadonlyState, topic: string, partition: number): string {
+  const job = runningJob(state);
+  const isCancelled = (move: ActiveMove): boolean => move.topic === topic && move.partition === partition;
+  if (job?.state !== 'RUNNING' || !job.activeMoves.some(isCancelled)) return '';
+  if (endsWith(state, job, isCancelled))
+    return ` That also cancels job ${job.jobId} (${job.reason}), which has no other move in progress.`;
+  return ` Job ${job.jobId} (${job.reason}) skips this partition. Its other moves go on unless you cancel the job.`;
 }
 
 export async function pauseHealing(

@@ -25,7 +25,12 @@ import type { KafkaViews } from '../kafka/kafka-views.ts';
 
 const KEPT_MS = 10 * 60_000;
 /** This controller makes their replies in steps, but would decode the leader's in one. */
-const LARGE_QUERIES: readonly Command['kind'][] = ['ListTopics', 'DescribeTopics', 'DescribeConfigs'];
+const LARGE_QUERIES: readonly Command['kind'][] = [
+  'ListTopics',
+  'DescribeTopics',
+  'DescribeConfigs',
+  'ListConfigResources',
+];
 
 type JobChange = Change<'decommission' | 'rebalance' | 'set-replication-factor'>;
 

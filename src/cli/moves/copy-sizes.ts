@@ -1,0 +1,38 @@
+/** Asks the brokers how much the moves in progress have copied, and how much their leaders have by now. */
+import type { SizesOf } from '../../client/moves/cluster-layout.ts';
+import { gainedBy } from '../../metadata/moves/move-tables.ts';
+import type { MoveJobDescription } from '../../schema/commands/commands.ts';
+import type { Admin } from '../connection/admin.ts';
+import { describedPartitions, nameOf, type TopicPartition } from '../topics/described-partitions.ts';
+
+/** A new replica. */
+export interface Copy extends TopicPartition {
+  readonly brokerId: number;
+  /** The size of the partition when the plan was made. */
+  readonly plannedBytes: number;
+  /** null: one of the two brokers does not report its size. */
+  readonly sizes: { readonly copied: number; readonly leader: number } | null;
+}
+
+export async function measureCopies(admin: Admin, job: MoveJobDescription, sizesOf: SizesOf): Promise<readonly Copy[]> {
+  const copies = job.movesInProgress.flatMap((move) => {
+    const { topic, partition, bytes } = move;
+    const added = gainedBy(move);
+    return added.map((brokerId) => ({ topic, partition, brokerId, plannedBytes: bytes / added.length }));
+  });
+  if (copies.length === 0) return [];
+  const topics = copies.map(({ topic }) => topic);
+  const partitions = await describedPartitions(admin, topics, true);
+  const places = copies.flatMap(({ topic, partition, brokerId }) => [
+    { topic, partition, brokerId },
+    { topic, partition, brokerId: partitions.get(nameOf({ topic, partition }))?.leader ?? -1 },
+  ]);
+  const sizes = await sizesOf(places);
+  return copies.map((copy, at) => {
+    const [copied = null, leader = null] = typeof sizes === 'string' ? [] : sizes.slice(2 * at, 2 * at + 2);
+    if (copied === null || leader === null) return { ...copy, sizes: null };
+    // A replica that is in sync lacks nothing, though it may be smaller than its leader.
+    const isInSync = partitions.get(nameOf(copy))?.isr.includes(copy.brokerId) === true;
+    return { ...copy, sizes: { copied: isInSync ? leader : Math.min(copied, leader), leader } };
+  });
+}
