@@ -71,7 +71,8 @@ export class CopySpace {
       this.#account(this.#forRunning, brokerId, this.#reservePercent / 2, ({ isOfJob }) => !isOfJob);
     for (const copy of copies) {
       const shortage = accountOf(copy)?.space.shortageFor(this.#sizeOf(copy), copy.name) ?? null;
-      if (shortage === null) continue;
+      // Without a leader nothing is copied, and nobody knows which logs will be needed.
+      if (shortage === null || leader < 0) continue;
       // The text names what is missing for the whole reserve, which a new start needs.
       const missing = this.#accountForNew(copy.brokerId)?.space.shortageFor(0, copy.name) ?? shortage;
       return `its copy was stopped before it filled the disk: ${shortageText([missing], this.#reservePercent)}`;

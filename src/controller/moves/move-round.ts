@@ -96,7 +96,7 @@ export class MoveRound {
     const problem = move.isStarted ? this.#rules.factorProblem(move) : this.#rules.problem(move);
     if (problem !== null) return this.#giveUp(move, partition, problem.message);
     const shortage = this.#space?.bookRunning(move, partition) ?? null;
-    if (shortage !== null) return this.#giveUp(move, partition, shortage);
+    if (shortage !== null) return this.#stopCopies(move, partition, shortage);
     const obstacle = obstacleOf(this.#decision.state, move, partition);
     if (obstacle !== null && isOverdue) return this.#giveUp(move, partition, obstacle);
     const renewed = this.#throttles.renew(move, fitsKafka);
@@ -180,6 +180,13 @@ export class MoveRound {
     return reason === null ? 'ended' : this.#skip(move, reason);
   }
 
+  /** Unlike {@link #giveUp}, this never leaves a copy running. */
+  #stopCopies(move: ActiveMove, partition: PartitionRecord, reason: string): 'ended' {
+    if (!move.isStarted || canUndo(partition)) return this.#giveUp(move, partition, reason);
+    this.#change(move, partition, shortenedGoal(partition));
+    return this.#skip(move, reason);
+  }
+
   /** `reason` null: the topic was deleted, which is no problem. */
   #skip({ topic, partition, bytes }: PlannedMove, reason: string | null): 'ended' {
     const job = this.#job;
@@ -223,4 +230,23 @@ function copyingBrokers(move: PlannedMove, { leader }: PartitionRecord): readonl
 function undoneGoal({ from }: PlannedMove, partition: PartitionRecord): PartitionGoal {
   const directories = from.flatMap((brokerId) => partition.directories[partition.replicas.indexOf(brokerId)] ?? []);
   return { ...cancelledGoal(partition), replicas: from, directories };
+}
+
+/**
+ * Ends a reassignment halfway. The new replicas that have all records stay, each in place of an old one that was to go
+ * and lacks some. The other new replicas go.
+ */
+function shortenedGoal(partition: PartitionRecord): PartitionGoal {
+  const { replicas, directories, addingReplicas, removingReplicas, isr, elr } = partition;
+  const isBehind = (brokerId: number): boolean => !isr.includes(brokerId) && !elr.includes(brokerId);
+  const unfinished = addingReplicas.filter(isBehind);
+  const replaced = removingReplicas.filter(isBehind).slice(0, addingReplicas.length - unfinished.length);
+  const stays = (brokerId: number): boolean => !unfinished.includes(brokerId) && !replaced.includes(brokerId);
+  return {
+    ...goalOf(partition, 'ONLINE'),
+    replicas: replicas.filter(stays),
+    directories: directories.filter((_, at) => stays(replicas[at] ?? -1)),
+    removingReplicas: [],
+    addingReplicas: [],
+  };
 }

@@ -5,7 +5,7 @@ import type { ControllerOptions } from '../../../src/controller/options.ts';
 import { GIB } from '../../fixtures/disks.ts';
 import { changeSettings, heartbeat } from '../requests.ts';
 import { DiskWorld } from './disk-world.ts';
-import { jobOf } from './move-world.ts';
+import { catchUp, jobOf, partitionsNamed } from './move-world.ts';
 
 const ALL_BROKERS = { resourceType: 'BROKER', resourceName: '' } as const;
 const NO_LOGIN = { reason: 'no login', isPermanent: true };
@@ -78,6 +78,33 @@ describe('a move job', () => {
     cluster.pass(20_000);
     expect([cluster.job?.state, cluster.replicas]).toEqual(['INCOMPLETE', [[1]]]);
     expect(cluster.job?.problems[0]?.reason).toMatch(/^its copy was stopped before it filled the disk: broker 2 lacks/);
+  });
+
+  test('stops such a copy also if the move cannot be undone, and keeps the new replica that is complete', () => {
+    const cluster = Object.assign(new DiskWorld([50, 50, 50, 50, 50], [{ replicas: [1, 2, 3], gib: 30 }]), {
+      gibPerStep: 0.25,
+    });
+    for (const brokerId of [2, 3]) cluster.world.run(heartbeat(cluster.world, brokerId, { wantFence: true }));
+    cluster.world.run(jobOf([{ topic: 't', partition: 0, from: [1, 2, 3], to: [1, 4, 5], bytes: 0 }]));
+    cluster.pass(2_000);
+    for (const view of partitionsNamed(cluster.world, 't')) catchUp(cluster.world, 't', view, [4]);
+    cluster.setFree(5, 20);
+    cluster.pass(20_000);
+    expect(partitionsNamed(cluster.world, 't')).toMatchObject([
+      { replicas: [1, 4, 3], isr: [1, 4], addingReplicas: [] },
+    ]);
+    expect(cluster.job?.problems[0]?.reason).toContain('its copy was stopped');
+  });
+
+  test('keeps watching a copy while its partition has no leader', () => {
+    const cluster = Object.assign(moving([30], 50), { gibPerStep: 0.25 });
+    cluster.pass(2_000);
+    cluster.world.run(heartbeat(cluster.world, 1, { wantFence: true }));
+    cluster.setFree(2, 20);
+    cluster.pass(3_000);
+    cluster.world.run(heartbeat(cluster.world, 1));
+    cluster.pass(20_000);
+    expect([cluster.job?.state, cluster.replicas]).toEqual(['INCOMPLETE', [[1]]]);
   });
 
   test('lets a running copy use half of the reserve', () => {

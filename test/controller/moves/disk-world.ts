@@ -103,6 +103,7 @@ export class DiskWorld {
 
   #copy(): void {
     for (const view of partitionsNamed(this.world, 't')) {
+      if (view.leader < 0) continue;
       const [name, size] = [`t-${view.partition}`, this.sizes[view.partition] ?? 0];
       const complete = view.addingReplicas.filter((brokerId) => {
         const { stored = {} } = this.#disks.get(brokerId) ?? {};
