@@ -6,6 +6,8 @@
  * 1. Times of the quorum are compared only with the leader's clock, ages in a history only with the clock of its
  *    node.
  * 2. Counts are complete: nothing is left out.
+ * 3. Whether a voter is to spare depends only on the voters, not on the controllers that a configuration names. A sole
+ *    voter is not meant to have one.
  */
 import { majorityOf } from '../../raft/majority.ts';
 import type { BrokerDescription, CheckHealthReply } from '../../schema/commands/commands.ts';
@@ -14,6 +16,7 @@ import { DIRECTORY_REPAIR } from '../../schema/directory-repair.ts';
 import { stateAlarmText } from '../../schema/state-alarm.ts';
 import { records, seconds } from './amounts.ts';
 import { adviceWithoutLeader, directoryProblem, severalLeaders } from './directory-problem.ts';
+import { TOO_EARLY, undoEarlyAdoption } from './early-adoption.ts';
 import { remarksOn } from './remarks.ts';
 import { onlyFollowKafka, type SurveyedController } from './survey.ts';
 import { lagOf, msSince, sharedAddresses, type VoterCondition, voterStates } from './voter-states.ts';
@@ -133,27 +136,15 @@ function voterProblems(
     if (state === 'silent') problems.push({ code: 'voter-silent', message: silentMessage(voter, quorum, controllers) });
     if (state === 'behind') problems.push({ code: 'voter-behind', message: behindMessage(voter, quorum) });
   }
-  if (spare(states) > 0) return problems;
-  const others = quorum.ledByKafka ? 0 : withoutVote(controllers, states);
-  if (states.length > 1 && problems.length > 0) {
-    const needed = majorityOf(states.length);
-    const message = `no more voters can be lost: the quorum needs ${needed} of its ${states.length} voters, and only that many are caught up`;
-    problems.push({ code: 'no-spare-voter', message });
-  } else if (others > 0) {
-    const votesOf = `${states.length} of the ${states.length + others} controllers known here`;
-    const message = `no voter can be lost: only ${votesOf} can vote; make the others voters (quorate quorum add-controller)`;
-    problems.push({ code: 'no-spare-voter', message });
-  }
-  return problems;
-}
-
-/** Number of controllers that are not voters. An unreachable one without an id may be a voter under another address. */
-function withoutVote(controllers: readonly SurveyedController[], voters: readonly VoterCondition[]): number {
-  const isVoter = (id: number | null): boolean => voters.some((voter) => voter.id === id);
-  const unnamed = controllers.filter(({ id }) => id === null).length;
-  const named = controllers.filter(({ id }) => id !== null && !isVoter(id)).length;
-  const reachable = controllers.filter(({ id, status }) => isVoter(id) && typeof status !== 'string').length;
-  return named + Math.max(0, unnamed - (voters.length - reachable));
+  // Invariant 3.
+  if (spare(states) > 0 || states.length === 1) return problems;
+  const needs = `the quorum needs ${majorityOf(states.length)} of its ${states.length} voters`;
+  const add = quorum.ledByKafka ? 'add a third' : 'add a third (quorate quorum add-controller)';
+  const message =
+    problems.length > 0
+      ? `no more voters can be lost: ${needs}, and only that many are caught up`
+      : `no voter can be lost: ${needs}; ${add}`;
+  return [...problems, { code: 'no-spare-voter', message }];
 }
 
 function silentMessage(
@@ -164,8 +155,11 @@ function silentMessage(
   const ms = msSince(voter.lastFetchTimestampMs, quorum);
   const since = ms === null ? `in epoch ${quorum.leaderEpoch}` : `for ${seconds(ms)}`;
   const what = `voter ${voter.id} has not fetched ${since}`;
-  if (quorum.ledByKafka) return `${what}: start it, or see its log`;
   const queried = controllers.find(({ id }) => id === voter.id);
+  if (quorum.ledByKafka) {
+    const isAdopted = typeof queried?.status === 'object' && !queried.status.followsKafka;
+    return isAdopted ? `voter ${voter.id} ${TOO_EARLY}: ${undoEarlyAdoption()}` : `${what}: start it, or see its log`;
+  }
   if (queried === undefined) return `${what}, and its address is not known`;
   if (typeof queried.status === 'string')
     return `${what} and does not answer (${queried.status}): start it, or see its log`;

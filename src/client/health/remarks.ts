@@ -3,7 +3,7 @@ import type { ElectionHistory } from '../../schema/descriptions.ts';
 import { records, seconds } from './amounts.ts';
 import type { HealthFindings } from './health-verdict.ts';
 import type { SurveyedController } from './survey.ts';
-import { lagOf, voterStates } from './voter-states.ts';
+import { lagOf, type VoterCondition, voterStates } from './voter-states.ts';
 
 /** How long a disk problem is mentioned. */
 export const RECENT_MS: number = 10 * 60_000;
@@ -33,11 +33,29 @@ export function remarksOn({ controllers, quorum, brokers, histories }: HealthFin
     remarks.push(`broker ${brokerId} is shutting down`);
   return [
     ...remarks,
+    ...(typeof quorum === 'string' || quorum.ledByKafka ? [] : soleVoterRemarks(controllers, states)),
     ...staleRestore(controllers),
     ...limitRemarks(controllers),
     ...histories.flatMap(diskRemarks),
     ...clockRemarks(histories),
   ];
+}
+
+/** As after a recovery, whose last step is easily forgotten. */
+function soleVoterRemarks(controllers: readonly SurveyedController[], voters: readonly VoterCondition[]): string[] {
+  const others = voters.length === 1 ? withoutVote(controllers, voters) : 0;
+  if (others === 0) return [];
+  const what = `only 1 of the ${1 + others} controllers known here can vote, so it must not be lost`;
+  return [`${what}; make the others voters (quorate quorum add-controller)`];
+}
+
+/** Number of controllers that are not voters. An unreachable one without an id may be a voter under another address. */
+function withoutVote(controllers: readonly SurveyedController[], voters: readonly VoterCondition[]): number {
+  const isVoter = (id: number | null): boolean => voters.some((voter) => voter.id === id);
+  const unnamed = controllers.filter(({ id }) => id === null).length;
+  const named = controllers.filter(({ id }) => id !== null && !isVoter(id)).length;
+  const reachable = controllers.filter(({ id, status }) => isVoter(id) && typeof status !== 'string').length;
+  return named + Math.max(0, unnamed - (voters.length - reachable));
 }
 
 /** A cluster can work well after a restore, and still lack topics that its brokers had. */

@@ -251,13 +251,29 @@ const CASES: readonly (readonly [name: string, found: Partial<HealthFindings>, .
     'broker-fenced',
   ],
   [
-    'reports that only one of three controllers votes after a recovery',
+    'remarks that only one of three controllers votes after a recovery',
     {
       controllers: [responses(1), responses(2), { ...isSilent(3), id: null }],
       quorum: quorum([], [replica(2, 0, 9)]),
     },
-    'no-spare-voter: no voter can be lost: only 1 of the 3 controllers known here can vote',
     'remark: the controller at host3:9090 cannot be reached from here: connection refused',
+    'remark: only 1 of the 3 controllers known here can vote, so it must not be lost; make the others voters (quorate quorum add-controller)',
+    'can lose 0',
+  ],
+  [
+    'reports that two voters have none to spare',
+    { controllers: [responses(1), responses(2)], quorum: quorum([replica(2, 0, 9)]) },
+    'no-spare-voter: no voter can be lost: the quorum needs 2 of its 2 voters; add a third',
+    'can lose 0',
+  ],
+  [
+    'names the way out for a voter that was adopted while Kafka leads',
+    {
+      controllers: [on(responses(2), { followsKafka: true }), responses(3)],
+      quorum: { ...TWO_OF_THREE, ledByKafka: true },
+    },
+    'voter-silent: run `quorate adopt --back server.properties`, then `quorate adopt --rolling server.properties`',
+    'no-spare-voter',
     'can lose 0',
   ],
   [
@@ -404,4 +420,18 @@ test('reports at once a leader that has not loaded its metadata, and proposes no
     code: 'proposal-failed',
     message: expect.stringContaining('has loaded only 40 % of its metadata'),
   });
+});
+
+test.each([1, 2, 3])('gives %d voters the same verdict, whatever else the configuration names', (count) => {
+  const ids = [1, 2, 3].slice(0, count);
+  const [voters, followers] = [ids.map((id) => responses(id)), ids.slice(1).map((id) => replica(id, 0, 9))];
+  const verdictWith = (removed: readonly SurveyedController[], observers: readonly ReplicaDescription[] = []) => {
+    const findings = { ...WELL, controllers: [...voters, ...removed], quorum: quorum(followers, observers) };
+    const { healthy, problems, canLose } = evaluateHealth(findings);
+    return { healthy, problems, canLose };
+  };
+  const afterRestart = verdictWith([]);
+  expect(afterRestart.healthy).toBe(count !== 2);
+  expect(verdictWith([responses(4)], [replica(4, 0, 9)])).toEqual(afterRestart);
+  expect(verdictWith([{ ...isSilent(4), id: null }])).toEqual(afterRestart);
 });
