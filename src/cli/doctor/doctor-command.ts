@@ -27,6 +27,7 @@ import { NODE } from '../options.ts';
 import { askOtherVoters } from '../server/adopted-target.ts';
 import { readBrokerStatus } from '../server/broker-status.ts';
 import { adoptCommand } from '../server/kafka-guard.ts';
+import { earlyAdoptionProblem } from '../server/kafka-quorum.ts';
 import type { NodeLayout } from '../server/node-layout.ts';
 import { standInIdentity } from '../server/stand-in-files.ts';
 import { clusterIdIn } from './check-directories.ts';
@@ -88,7 +89,7 @@ function examineBroker(broker: NodeBroker): readonly Finding[] {
   });
 }
 
-function examineOthers(
+async function examineOthers(
   io: CliIo,
   options: ConfigOptions,
   config: NodeConfig,
@@ -97,8 +98,12 @@ function examineOthers(
 ): Promise<readonly Finding[]> {
   // `checkNode` has reported a directory that cannot be read.
   const standIn = caught(() => standInIdentity(layout));
-  if (standIn === null || standIn instanceof QuorateError) return askPeers(io, options, config, timeoutMs);
-  return askKafkaVoters(io, config, standIn.clusterId, timeoutMs);
+  if (standIn instanceof QuorateError) return askPeers(io, options, config, timeoutMs);
+  if (standIn !== null) return askKafkaVoters(io, config, standIn.clusterId, timeoutMs);
+  // `askPeers` reports certificates that cannot be used.
+  const found = await orWhy(async () => ({ early: await earlyAdoptionProblem(io, config, layout) }));
+  if (typeof found !== 'string' && found.early !== null) return [problem('peer', found.early)];
+  return askPeers(io, options, config, timeoutMs);
 }
 
 async function askPeers(

@@ -1,4 +1,6 @@
 /** `quorate adopt --status`: says where a move stands, and whether a node may be stopped. Exit code 0: yes, 10: no. */
+import { caught } from '../../base/error.ts';
+import { sentence } from '../../base/sentences.ts';
 import type { MoveStatus } from '../../server/join/status/move-description.ts';
 import type { CliContext } from '../cli-context.ts';
 import type { OptionsOf } from '../command.ts';
@@ -9,6 +11,9 @@ import { EXIT_CODES } from '../exit-codes.ts';
 import { idNumber, option } from '../options.ts';
 import { MIN_INSYNC_REPLICAS_OPTION } from '../quorum/ok-to-stop-command.ts';
 import { repeatCheck, WAIT } from '../quorum/wait-option.ts';
+import { hasQuorateController } from '../server/adopt-node.ts';
+import { earlyAdoptionText } from '../server/kafka-quorum.ts';
+import { hasKeptKafkaLog, localLayout } from '../server/node-layout.ts';
 import { moveStatusLines } from './status-text.ts';
 
 export const STATUS_OPTIONS = [
@@ -48,16 +53,27 @@ export async function showMoveStatus(
   configured: ConfiguredNode,
 ): Promise<void> {
   const { withMoveChecks } = await import('./status-checks.ts');
-  const status = await withMoveChecks(io, options, configured, (check) =>
+  const seen = await withMoveChecks(io, options, configured, (check) =>
     repeatCheck(io, options.wait, check, (found) =>
       found.verdict?.obstacles.some(({ code }) => LASTING.includes(code)) === true
         ? undefined
         : problemOf(found, options),
     ),
   );
+  const status = withOwnFiles(seen, configured);
   const isOk = problemOf(status, options) === undefined;
   print({ ok: isOk, ...status }, () => moveStatusLines(status, options.id ?? null));
   if (!isOk) exitWith(status.phase === 'unknown' ? EXIT_CODES.cannotConnect : EXIT_CODES.unhealthy);
+}
+
+/** From outside, a stopped node that was adopted too early looks like one that can be exchanged. */
+function withOwnFiles(status: MoveStatus, { controller, broker }: ConfiguredNode): MoveStatus {
+  if (controller === null || status.leaderId === null || status.phase === 'done') return status;
+  const layout = localLayout(controller, broker);
+  // The files may belong to another user.
+  const isAdopted = caught(() => hasKeptKafkaLog(layout) && hasQuorateController(layout));
+  if (isAdopted !== true) return status;
+  return { ...status, nextId: null, advice: [sentence(earlyAdoptionText(controller))] };
 }
 
 /**

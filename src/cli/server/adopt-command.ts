@@ -8,7 +8,7 @@ import { type OptionsOf, runs } from '../command.ts';
 import { OVERRIDE, readConfiguredNode } from '../configured-node.ts';
 import { confirm, YES } from '../confirm.ts';
 import { requireStartable } from '../doctor/check-node.ts';
-import { usageError } from '../errors.ts';
+import { stateError, usageError } from '../errors.ts';
 import { type AdoptedNode, isFetchedFromQuorate } from '../migration/kafka-adoption.ts';
 import type { KafkaMetadata } from '../migration/kafka-metadata.ts';
 import { checkStatusOptions, STATUS_OPTIONS, showMoveStatus } from '../migration/status-command.ts';
@@ -21,14 +21,15 @@ import {
   askOtherVoters,
   checkStopped,
   findSource,
-  HINT_TIMEOUT_MS,
   kafkaPid,
   serverCommand,
   type Target,
+  VOTERS_TIMEOUT_MS,
 } from './adopted-target.ts';
 import { exists } from './file-tree.ts';
 import { handBack } from './hand-back.ts';
 import { adoptCommand, guardState, refuseInterruptedMove } from './kafka-guard.ts';
+import { earlyAdoptionProblem, signOfKafkaQuorum } from './kafka-quorum.ts';
 import { movedMetricsLines } from './moved-metrics.ts';
 import { KAFKA_FOLDER, localLayout, type NodeLayout } from './node-layout.ts';
 import { hasStandInGuard, isStandIn, keptKafkaDisk } from './stand-in-files.ts';
@@ -70,6 +71,7 @@ async function adopt(context: CliContext, options: OptionsOf<typeof ADOPT>, name
   const start = `${others}: ${serverCommand(file)}`;
   if (hasQuorateController(layout) && (guardState(layout) === 'adopting' || exists(layout.files, kept))) {
     if (!dryRun) adoptNode(layout, adoption);
+    await refuseEarlyAdoption(io, target);
     const data = { nodeId: node.nodeId, dir, kept, alreadyAdopted: true, dryRun };
     print(data, () => [`Node ${node.nodeId} is already adopted.`, start]);
     return;
@@ -87,7 +89,10 @@ async function adopt(context: CliContext, options: OptionsOf<typeof ADOPT>, name
   checkIdentity(found, { ...node, dir: source });
   await requireStartable(io, { ...configured, clusterId }, 'adopt');
   const metrics = movedMetricsLines(node, broker !== null);
-  const lines = [...nodeLines(node.nodeId, clusterId, found), ...notes, ...(await leaderNotes(io, target, found))];
+  // Only this command can finish an adoption that was interrupted.
+  const isResumed = guardState(layout) === 'adopting';
+  const ofOthers = isResumed ? [] : await checkOtherVoters(io, target, found, dryRun);
+  const lines = [...nodeLines(node.nodeId, clusterId, found), ...notes, ...ofOthers];
   const data = { nodeId: node.nodeId, clusterId, endOffset: end.offset, epoch: end.epoch, dir, kept, dryRun };
   if (dryRun) {
     print({ ...data, kafkaRuns: runningPid !== null }, () => [
@@ -104,6 +109,7 @@ async function adopt(context: CliContext, options: OptionsOf<typeof ADOPT>, name
   // A service manager may start a stand-in at any moment, which would go on writing the log.
   if (isStandIn(layout)) whileLocked(dir, () => adoptNode(layout, adoption));
   else adoptNode(layout, adoption);
+  if (isResumed) await refuseEarlyAdoption(io, target);
   print(data, () => [
     ...lines,
     `Quorate's controller continues with this metadata in ${dir}. Kafka's own files are kept in ${kept}.`,
@@ -112,15 +118,35 @@ async function adopt(context: CliContext, options: OptionsOf<typeof ADOPT>, name
   ]);
 }
 
-/** Points to the rolling move if another of Kafka's controllers still leads. */
-async function leaderNotes(io: CliIo, { node, layout, file }: Target, found: KafkaMetadata): Promise<string[]> {
-  const responses = await askOtherVoters(io, node, found, HINT_TIMEOUT_MS);
-  const leaderIds = responses.flatMap((each) => (each.kind === 'accepted' ? (each.leaderId ?? []) : []));
-  if (leaderIds.length === 0) return [];
-  const what = `Kafka's quorum still has a leader (node ${leaderIds[0]}), and an adopted node takes no part in it.`;
-  if (isStandIn(layout))
-    return [what, 'As a stand-in, this node takes over by itself when the last Kafka controller stops.'];
-  return [what, `To move one node at a time while the cluster runs, use \`${adoptCommand(file, '--rolling')}\`.`];
+/**
+ * Throws STORAGE_STATE while Kafka's quorum goes on, or a rolling move is under way. A dry run is meant for the time
+ * before Kafka is stopped, so it only gets notes about Kafka's own controllers.
+ */
+async function checkOtherVoters(
+  io: CliIo,
+  { node, layout, file }: Target,
+  found: KafkaMetadata,
+  dryRun: boolean,
+): Promise<readonly string[]> {
+  const responses = await askOtherVoters(io, node, found, VOTERS_TIMEOUT_MS);
+  for (const response of responses)
+    if (response.kind === 'rejected')
+      io.err(`warning: it is not known whether a voter runs Kafka: ${response.message}\n`);
+  const hasStandIn = responses.some((each) => each.kind === 'accepted' && each.isStandIn === true);
+  const sign = hasStandIn ? 'another node is a stand-in' : signOfKafkaQuorum(responses, node.nodeId);
+  if (sign === null) return [];
+  const rolling = isStandIn(layout)
+    ? `This node is a stand-in, and takes over by itself when the last Kafka controller stops. Start it: \`${serverCommand(file)}\`.`
+    : `To move one node at a time while the cluster runs, use \`${adoptCommand(file, '--rolling')}\`.`;
+  if (dryRun && !hasStandIn) return [`For now ${sign}: stop Kafka on all nodes before you adopt one.`, rolling];
+  const what = `${sign}. If this node were adopted now, it would have no vote, and its broker could not serve`;
+  throw stateError(`${what}. Nothing was changed. ${rolling} To move all nodes at once, stop all of them first`);
+}
+
+/** Throws STORAGE_STATE if this adopted node would find no leader, because Kafka's quorum goes on. */
+async function refuseEarlyAdoption(io: CliIo, { node, layout }: Target): Promise<void> {
+  const problem = await earlyAdoptionProblem(io, node, layout);
+  if (problem !== null) throw stateError(problem);
 }
 
 const UNUSED_HAND_BACK =

@@ -16,14 +16,20 @@ import type { KafkaMetadata } from '../migration/kafka-metadata.ts';
 import type { DRY_RUN } from '../options.ts';
 import { checkIdentity, inDirectory, whileLocked } from '../storage/format-node.ts';
 import { nodeLines } from '../storage/state-text.ts';
-import { askOtherVoters, checkStopped, findSource, kafkaPid, serverCommand, type Target } from './adopted-target.ts';
+import {
+  askOtherVoters,
+  checkStopped,
+  findSource,
+  kafkaPid,
+  serverCommand,
+  type Target,
+  VOTERS_TIMEOUT_MS,
+} from './adopted-target.ts';
 import { adoptCommand } from './kafka-guard.ts';
 import { movedMetricsLines } from './moved-metrics.ts';
 import { flushLayout, KAFKA_FOLDER } from './node-layout.ts';
 import { isStandIn, makeStandIn } from './stand-in-files.ts';
 import { readForStandIn, refuseObstacles, whyNoStandIn } from './stand-in-start.ts';
-
-const VOTERS_TIMEOUT_MS = 5_000;
 
 export async function adoptRolling(
   { io, print }: CliContext,

@@ -16,8 +16,8 @@ import { exists } from './file-tree.ts';
 import { guardState } from './kafka-guard.ts';
 import { hasIdentity, kafkaLogOf, type NodeLayout } from './node-layout.ts';
 
-/** How long to wait for the other voters if only a hint depends on them. */
-export const HINT_TIMEOUT_MS = 1_000;
+/** How long to wait for the other voters. */
+export const VOTERS_TIMEOUT_MS = 5_000;
 
 export interface Target {
   readonly node: NodeConfig;

@@ -19,14 +19,16 @@ import { stateError } from '../errors.ts';
 import { firstKafkaEpochOf, writeKafkaQuorumState, writeLogForKafka } from '../migration/kafka-controller.ts';
 import { readKafkaLog } from '../migration/kafka-metadata.ts';
 import { loadKafkaIdentity } from '../storage/kafka-identity.ts';
+import { hasQuorateController } from './adopt-node.ts';
 import { exists, makeFolder, move, remove, writeFile } from './file-tree.ts';
-import { guardNode, guardState, removeGuard, setGuard } from './kafka-guard.ts';
+import { guardNode, guardState, removeGuard, setGuard, writeGuard } from './kafka-guard.ts';
 import {
   BROKER_PROPERTIES,
   brokerCopyOf,
   flushLayout,
   HAND_BACK_EPOCH,
   hasIdentity,
+  hasKeptKafkaLog,
   KAFKA_FOLDER,
   kafkaLogOf,
   type NodeLayout,
@@ -34,6 +36,7 @@ import {
   retiredDirOf,
   STAGING_FOLDER,
 } from './node-layout.ts';
+import { handBackStandIn } from './stand-in-files.ts';
 
 /** What a hand-back needs from the configuration of a node. */
 export interface HandedBackNode extends Pick<NodeConfig, 'nodeId' | 'kafkaListenerName'> {
@@ -82,6 +85,30 @@ export function planHandBack(layout: NodeLayout, source: string): HandBackPlan {
   return { found, restoresKafkaLog };
 }
 
+/** Whether a node without a broker was adopted, and has no record from a leader of Quorate. */
+export function isUnusedAdoption(layout: NodeLayout): boolean {
+  return hasKeptKafkaLog(layout) && hasQuorateController(layout) && planHandBack(layout, layout.dir).restoresKafkaLog;
+}
+
+/**
+ * Gives such a node Kafka's log back. With the guard of a stand-in, Quorate's files count as a conversion that did not
+ * finish. So an interruption leaves an adopted node or a stand-in.
+ */
+export function undoAdoption(layout: NodeLayout): void {
+  const { files, dir } = layout;
+  flushLayout(layout);
+  outrankQuorateVote(layout, dir, replayDirectory(subDisk(files, dir)));
+  writeGuard(layout, 'standingIn');
+  handBackStandIn(layout);
+}
+
+/** A leader that this node voted for may have records, which must not outrank those that Kafka writes next. */
+function outrankQuorateVote({ files }: NodeLayout, source: string, { voters }: ReplayedDirectory): void {
+  const quorate = subDisk(files, source);
+  if (hasTakenPart(quorate))
+    writeKafkaQuorumState(subDisk(files, join(source, KAFKA_FOLDER)), firstKafkaEpochOf(quorate), voters);
+}
+
 /** Does the steps that are still missing. Returns what Kafka's format cannot hold. */
 export function handBackNode(layout: NodeLayout, node: HandedBackNode): readonly string[] {
   const { files, home, dir } = layout;
@@ -111,10 +138,8 @@ function writeKafkaLog(layout: NodeLayout, source: string, node: HandedBackNode)
   const quorate = subDisk(files, source);
   const { found, restoresKafkaLog } = planHandBack(layout, source);
   if (restoresKafkaLog) {
-    const kept = join(source, KAFKA_FOLDER);
-    // A leader that this node voted for may have records, which must not outrank those that Kafka writes next.
-    if (hasTakenPart(quorate)) writeKafkaQuorumState(subDisk(files, kept), firstKafkaEpochOf(quorate), found.voters);
-    move(files, join(kept, LOG_DIRECTORY), kafkaLogOf(layout));
+    outrankQuorateVote(layout, source, found);
+    move(files, join(source, KAFKA_FOLDER, LOG_DIRECTORY), kafkaLogOf(layout));
     return [];
   }
   const staging = join(source, STAGING_FOLDER);

@@ -1,7 +1,11 @@
 /** `quorate adopt --back`: moves a node back to Kafka's own controller. Its broker keeps its data. */
 import { join } from 'node:path';
+import type { KafkaBroker } from '../../config/kafka/kafka-broker.ts';
 import { holderOf, lockDirectory } from '../../engine/storage/directory-lock.ts';
+import { subReader } from '../../engine/storage/sub-disk.ts';
+import type { Voter } from '../../raft/membership/voters.ts';
 import type { CliContext } from '../cli-context.ts';
+import type { CliIo } from '../cli-io.ts';
 import type { OptionsOf } from '../command.ts';
 import { confirm, type YES } from '../confirm.ts';
 import { stateError, usageError } from '../errors.ts';
@@ -9,12 +13,21 @@ import type { DRY_RUN } from '../options.ts';
 import { refuseRestoredPartitions } from '../restored-partitions.ts';
 import { brokerHolder } from '../storage/broker-directories.ts';
 import { checkNotHeld, checkWritable, inDirectory, whileLocked } from '../storage/format-node.ts';
+import { loadKafkaIdentity } from '../storage/kafka-identity.ts';
 import { nodeLines } from '../storage/state-text.ts';
 import { unfinishedMoveWarnings } from '../unfinished-moves.ts';
-import { askOtherVoters, checkStopped, HINT_TIMEOUT_MS, kafkaCommand, type Target } from './adopted-target.ts';
-import { handBackNode, isHandedBack, planHandBack, quorateFilesIn } from './hand-back-node.ts';
+import { askOtherVoters, checkStopped, kafkaCommand, type Target, VOTERS_TIMEOUT_MS } from './adopted-target.ts';
+import {
+  handBackNode,
+  isHandedBack,
+  isUnusedAdoption,
+  planHandBack,
+  quorateFilesIn,
+  undoAdoption,
+} from './hand-back-node.ts';
 import { adoptCommand, refuseInterruptedMove } from './kafka-guard.ts';
-import { flushLayout, QUORATE_FOLDER } from './node-layout.ts';
+import { signOfKafkaQuorum } from './kafka-quorum.ts';
+import { flushLayout, hasKeptKafkaLog, QUORATE_FOLDER } from './node-layout.ts';
 import { handBackStandIn, hasStandInGuard, wasStandIn } from './stand-in-files.ts';
 
 const RESTORES_KAFKA_LOG =
@@ -26,8 +39,65 @@ const OTHERS_RUN =
 type HandBackOptions = OptionsOf<[typeof YES, typeof DRY_RUN]>;
 
 export function handBack(context: CliContext, options: HandBackOptions, target: Target): Promise<void> {
-  const { layout } = target;
-  return (hasStandInGuard(layout) || wasStandIn(layout) ? fromStandIn : fromController)(context, options, target);
+  const { layout, broker } = target;
+  if (hasStandInGuard(layout) || wasStandIn(layout)) return fromStandIn(context, options, target);
+  return broker === null
+    ? fromOnlyController(context, options, target)
+    : fromController(context, options, target, broker);
+}
+
+interface OtherVoters {
+  readonly notes: readonly string[];
+  /** What to do after the hand-back. */
+  readonly next: readonly string[];
+}
+
+async function askWhatIsNext(
+  io: CliIo,
+  { node, layout, file }: Target,
+  voters: readonly Voter[] | null = null,
+): Promise<OtherVoters> {
+  const identity = loadKafkaIdentity(subReader(layout.files, layout.home));
+  const responses =
+    identity === null
+      ? []
+      : await askOtherVoters(io, node, { clusterId: identity.clusterId, voters }, VOTERS_TIMEOUT_MS);
+  if (signOfKafkaQuorum(responses, node.nodeId) !== null) {
+    const rolling = `To go on with the move, make this node a stand-in: ${adoptCommand(file, '--rolling')}`;
+    return { notes: [], next: [rolling, `Or start Kafka on it: ${kafkaCommand(file)}`] };
+  }
+  return {
+    notes: responses.some(({ kind }) => kind === 'quorate') ? [OTHERS_RUN] : [],
+    next: [`Do the same on the other nodes, then start each of them: ${kafkaCommand(file)}`],
+  };
+}
+
+/** Without a broker, only Kafka's own log can be given back. */
+async function fromOnlyController({ io, print }: CliContext, options: HandBackOptions, target: Target): Promise<void> {
+  const { node, layout, file } = target;
+  const { dir } = layout;
+  refuseInterruptedMove(layout, file);
+  const checkUnused = (): void => {
+    if (hasKeptKafkaLog(layout)) checkStopped(target);
+    if (isUnusedAdoption(layout)) return;
+    const what = 'this file has no broker (process.roles=controller)';
+    throw usageError(`${what}: use \`quorate snapshot export\` for it (docs/migrate.md)`);
+  };
+  checkUnused();
+  checkWritable(dir, 'write to');
+  const { notes, next } = await askWhatIsNext(io, target);
+  const lines = [RESTORES_KAFKA_LOG, ...notes];
+  const data = { nodeId: node.nodeId, dir, dryRun: options.dryRun === true };
+  if (data.dryRun) {
+    print(data, () => [...lines, `Kafka's own controller would continue with it in ${dir}.`]);
+    return;
+  }
+  await confirm(io, options, `${lines.join(' ')} Kafka's own controller takes the place of node ${node.nodeId} again`);
+  whileLocked(dir, () => {
+    checkUnused();
+    undoAdoption(layout);
+  });
+  print(data, () => [...lines, `Kafka's own controller continues with it in ${dir}.`, ...next]);
 }
 
 /** Kafka's files were never converted, so the other nodes need not stop. */
@@ -64,22 +134,20 @@ async function fromStandIn({ io, print }: CliContext, options: HandBackOptions, 
 async function fromController(
   { io, print }: CliContext,
   options: HandBackOptions,
-  { node, broker, layout, file }: Target,
+  target: Target,
+  broker: KafkaBroker,
 ): Promise<void> {
-  if (broker === null) {
-    const what = 'this file has no broker (process.roles=controller)';
-    throw usageError(`${what}: use \`quorate snapshot export\` for it (docs/migrate.md)`);
-  }
+  const { node, layout, file } = target;
   refuseInterruptedMove(layout, file, 'handingBack');
   const { home, dir } = layout;
   const { nodeId } = node;
   const dryRun = options.dryRun === true;
   const kept = join(dir, QUORATE_FOLDER);
-  const start = `Do the same on the other nodes, then start each of them: ${kafkaCommand(file)}`;
   if (isHandedBack(layout)) {
     flushLayout(layout);
     const data = { nodeId, dir: home, kept, alreadyHandedBack: true, dryRun };
-    print(data, () => [`Node ${nodeId} is already handed back.`, start]);
+    const { next } = await askWhatIsNext(io, target);
+    print(data, () => [`Node ${nodeId} is already handed back.`, ...next]);
     return;
   }
   const source = quorateFilesIn(layout);
@@ -93,12 +161,8 @@ async function fromController(
   checkWritable(home, 'write to');
   const { end } = found;
   const { clusterId } = found.metaProperties;
-  const others = await askOtherVoters(io, node, { clusterId, voters: found.voters }, HINT_TIMEOUT_MS);
-  const lines = [
-    ...nodeLines(nodeId, clusterId, found),
-    ...(restoresKafkaLog ? [RESTORES_KAFKA_LOG] : []),
-    ...(others.some(({ kind }) => kind === 'quorate') ? [OTHERS_RUN] : []),
-  ];
+  const { notes, next } = await askWhatIsNext(io, target, found.voters);
+  const lines = [...nodeLines(nodeId, clusterId, found), ...(restoresKafkaLog ? [RESTORES_KAFKA_LOG] : []), ...notes];
   const data = { nodeId, clusterId, endOffset: end.offset, epoch: end.epoch, dir: home, kept, dryRun };
   if (dryRun) {
     print(data, () => [
@@ -117,7 +181,7 @@ async function fromController(
       ...lines,
       `Kafka's own controller continues with this metadata in ${home}. Quorate's files are kept in ${kept}.`,
       ...leftOut.map((what) => `Left out: ${what}.`),
-      start,
+      ...next,
     ]);
   } finally {
     lock.release();

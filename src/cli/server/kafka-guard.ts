@@ -52,6 +52,11 @@ export function setGuard(layout: NodeLayout, state: GuardState): void {
   if (before === state) return;
   const original = before === null ? readFile(files, join(home, BOOTSTRAP_CHECKPOINT)) : null;
   if (original !== null) writeFile(files, join(home, SAVED_CHECKPOINT), original);
+  writeGuard(layout, state);
+}
+
+/** Does not save the file that is in the guard's place. */
+export function writeGuard({ files, home }: NodeLayout, state: GuardState): void {
   writeFile(files, join(home, BOOTSTRAP_CHECKPOINT), TEXTS[state]);
 }
 

@@ -48,6 +48,14 @@ describe('adopt --status', () => {
     expect(() => problemOf(status, { id: 9 })).toThrow('no voter has the id 9; the voters are 1, 2, 3');
   });
 
+  it('says no while a node was adopted too early, except to the stop of that node', async () => {
+    const status = await new MadeUpMove('KQS', 1).inspect();
+    expect([{}, { id: 2 }].map((asked) => problemOf(status, asked))).toEqual([
+      'node 2 was adopted too early',
+      undefined,
+    ]);
+  });
+
   it('says no without a leader, and after the take-over until all nodes have joined', async () => {
     const moves = [new MadeUpMove('-SS', null), new MadeUpMove('QQK', 1), new MadeUpMove('QQQ', 1)];
     const found = await Promise.all(moves.map(async (move) => problemOf(await move.inspect(), { wait: true })));

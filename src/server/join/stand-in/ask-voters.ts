@@ -22,7 +22,7 @@ export interface VoterQuery {
 
 export type VoterResponse =
   /** Kafka's controller, or a stand-in. `leaderId` null: it knows no leader. */
-  | { readonly kind: 'accepted'; readonly leaderId: number | null }
+  | { readonly kind: 'accepted'; readonly leaderId: number | null; readonly isStandIn?: true }
   | { readonly kind: 'quorate' }
   | { readonly kind: 'unreachable'; readonly message: string }
   /** A stand-in with this configuration could not follow it. */
@@ -33,11 +33,22 @@ export async function askVoters({ config, addresses, ...query }: VoterQuery): Pr
   const ports = new ControllerPorts(config, () => {});
   const link = new KafkaConnections(new ChannelTls(ports.first.tls, ownUser(config.security)));
   try {
-    return await Promise.all(addresses.map((address) => ask(link, address, query)));
+    return await Promise.all(addresses.map((address) => askWithProgram(link, address, query)));
   } finally {
     link.close();
     ports.close();
   }
+}
+
+async function askWithProgram(
+  link: KafkaLink,
+  address: Address,
+  query: Pick<VoterQuery, 'clusterId' | 'timeoutMs'>,
+): Promise<VoterResponse> {
+  const response = await ask(link, address, query);
+  if (response.kind !== 'accepted') return response;
+  const probed = await new Promise<object>((resolve) => link.probe(address, query.timeoutMs, resolve));
+  return 'program' in probed && probed.program === 'standIn' ? { ...response, isStandIn: true } : response;
 }
 
 /** A fetch in epoch 0 gets no records, but passes the same checks as any other. It names no replica. */

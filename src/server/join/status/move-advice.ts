@@ -1,5 +1,6 @@
 /** What the operator should do next in a move. Pure. */
-import { counted } from '../../../base/sentences.ts';
+import { counted, sentence } from '../../../base/sentences.ts';
+import { TOO_EARLY, undoEarlyAdoption } from '../../../client/health/early-adoption.ts';
 import { majorityOf } from '../../../raft/majority.ts';
 import type { MoveStatus, NodeProgram, NodeStatus } from './move-description.ts';
 
@@ -30,14 +31,14 @@ function whileKafkaLeads(facts: Facts): readonly string[] {
   const { nodes, nextId, verdict } = facts;
   const [away, converted] = [running(facts, 'down', 'unreachable'), running(facts, 'quorate')];
   const next = nodes.find(({ id }) => id === nextId);
+  if (converted.length > 0)
+    return converted.map(({ id }) => `Node ${id} ${TOO_EARLY}. ${sentence(undoEarlyAdoption())}`);
   if (verdict?.obstacles.some(({ code }) => code !== 'voters-behind') === true) {
     const back = facts.phase === 'moving' ? ` Until then, stand-ins can be handed back with ${BACK}.` : '';
     return [`Remove what stands in the way before you exchange a node.${back}`];
   }
   const advice: string[] = [];
   if (away.length > 0) advice.push(`Start ${named(away)}. To exchange a node that is stopped, ${EXCHANGE}.`);
-  if (converted.length > 0)
-    advice.push(`The take-over has begun on ${named(converted)}, but Kafka has a leader again. Finish the move.`);
   if (next === undefined) return advice;
   if (next.okToStop) advice.push(`Exchange node ${nextId} next: stop Kafka there, ${EXCHANGE}.`);
   else if (majorityOf(nodes.length) === nodes.length) {

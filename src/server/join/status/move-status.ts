@@ -51,12 +51,14 @@ export function moveStatus(findings: MoveFindings): MoveStatus {
   const rank = ({ isLeader, okToStop }: NodeStatus): number => (isLeader ? 2 : okToStop ? 0 : 1);
   const pending = pendingOf(nodes, findings);
   const phase = phaseOf(findings);
+  // A node that was adopted too early comes before the next exchange.
+  const hasNext = leader !== null && (leader.program === 'quorate' || nodes.every(({ runs }) => runs !== 'quorate'));
   const status = {
     phase,
     leaderId: leader?.after.leaderId ?? null,
     epoch: leader?.after.leaderEpoch ?? null,
     nodes,
-    nextId: leader === null ? null : (kafkaNodes.sort((a, b) => rank(a) - rank(b))[0]?.id ?? null),
+    nextId: hasNext ? (kafkaNodes.sort((a, b) => rank(a) - rank(b))[0]?.id ?? null) : null,
     isSettled: pending.length === 0,
     pending,
     verdict: phase === 'taking-over' ? null : verdict,
@@ -160,7 +162,7 @@ function pendingOf(nodes: readonly NodeStatus[], { leader }: MoveFindings): read
   const pending = nodes.flatMap(({ id, runs, isCaughtUp, broker }) => {
     if (runs === 'down' || runs === 'unreachable') return [`node ${id} is ${runs}`];
     if (!takesPart(runs, leader.program))
-      return [leader.program === 'quorate' ? `node ${id} has not joined yet` : `node ${id} waits for the take-over`];
+      return [leader.program === 'quorate' ? `node ${id} has not joined yet` : `node ${id} was adopted too early`];
     if (!isCaughtUp) return [`node ${id} has not caught up`];
     return broker === null || broker === 'active' ? [] : [`the broker of node ${id} is ${broker}`];
   });

@@ -89,7 +89,7 @@ test('knows the users and ACLs after its snapshot before it has heard a leader',
     const addresses = [{ host: '127.0.0.1', port: must(ports[0], 'there are ports') }];
     return (await askVoters({ config, clusterId: 'the-cluster', addresses, timeoutMs: TIMEOUT_MS }))[0];
   };
-  expect(await responseTo('two', 'b')).toEqual({ kind: 'accepted', leaderId: null });
+  expect(await responseTo('two', 'b')).toEqual({ kind: 'accepted', leaderId: null, isStandIn: true });
   expect(await responseTo('two', 'wrong')).toMatchObject({
     kind: 'rejected',
     message: expect.stringContaining('the login failed'),
