@@ -11,6 +11,8 @@ export const LOG_EVENTS = {
   'active-controller': 'This controller now leads, is up to date, and accepts commands.',
   'bound-reached':
     'A request was rejected because a limit was reached (docs/settings.md). At most once a minute for each limit.',
+  'adopted-too-early':
+    "This node runs Quorate's controller while Kafka's quorum goes on, so it finds no leader. The message says how to undo that.",
   'authentication-failed':
     'A client sent a wrong password, or none in time: which user, why, and from where. Logged once for each address, user and reason, and at most ten times a second.',
   'audit-log-failed':
@@ -71,6 +73,8 @@ export const LOG_EVENTS = {
   'kafka-broker-started': 'The Kafka broker of this node was started: its process id and its .properties file.',
   'kafka-broker-status-failed':
     'The file from which `quorate ready` reads the state of the Kafka broker cannot be written.',
+  'kafka-broker-stops-alone':
+    'The quorum has had no leader for a broker session, so the stopping broker of this node closes its logs without handing over its partitions.',
   'kafka-controller-left-over':
     "A node still runs Kafka's controller, although Quorate has taken over: which, and what to do. Logged once for each node.",
   'kafka-listening': 'A port only for Kafka brokers accepts connections at this address.',

@@ -20,7 +20,9 @@ import { CONFIG_FILE, type ConfiguredNode, OVERRIDE, withFile } from '../configu
 import { option } from '../options.ts';
 import { readNode } from '../read-config.ts';
 import { settleConversion } from '../server/adopt-node.ts';
-import { localLayout, type NodeLayout } from '../server/node-layout.ts';
+import { EarlyAdoptionWatch } from '../server/early-adoption-watch.ts';
+import { earlyAdoptionProblem } from '../server/kafka-quorum.ts';
+import { hasKeptKafkaLog, localLayout, type NodeLayout } from '../server/node-layout.ts';
 import { FIRST_START, prepareNode } from '../server/prepare-node.ts';
 import { isStandIn } from '../server/stand-in-files.ts';
 import { standInSteps } from '../server/stand-in-start.ts';
@@ -40,6 +42,8 @@ export interface LocalBroker {
   stop(): Promise<void>;
   /** Ends it without handing over its partitions. */
   kill(): Promise<void>;
+  /** Whether it is stopping, and need not wait for a leader any longer. */
+  mayStopAlone(): boolean;
 }
 
 export interface RunOptions {
@@ -50,6 +54,8 @@ export interface RunOptions {
   startBroker?(node: {
     readonly logger: NodeLogger;
     readonly controller: RunningController;
+    /** Why the controller has no leader; null: that is not known. */
+    readonly whyNoLeader: () => string | null;
     /** Must be called when the broker's problem changes. */
     readonly onChange: (problem: string | null) => void;
   }): LocalBroker;
@@ -124,14 +130,19 @@ export async function runController(context: CliContext, config: NodeConfig, opt
   const logger = await io.openLogger(config);
   let broker: LocalBroker | null = null;
   const brokerProblem = (): string | null => (broker === null ? 'the broker is starting' : broker.problem());
-  const probes = options.startBroker === undefined ? {} : { brokerProblem };
+  const mayBrokerStopAlone = (): boolean => broker?.mayStopAlone() ?? false;
+  const adoption = new EarlyAdoptionWatch(() => earlyAdoptionProblem(io, config, options.layout), logger);
+  const whyNoLeader = (): string | null => adoption.problem;
+  const probes = { whyNoLeader, ...(options.startBroker !== undefined && { brokerProblem, mayBrokerStopAlone }) };
   const manager = new ServiceManager((level, event, detail) => logger.log(level, event, detail));
   const onReady = options.startBroker === undefined ? () => manager.ready() : () => {};
   const standIn = isStandIn(options.layout) ? { ...standInSteps(io, config, options.layout), onReady } : null;
   if (standIn === null) settleConversion(options.layout);
   const controller = await startUnlessInterrupted(io, { config, logger, interrupted, ...probes }, standIn);
   if (controller === null) return;
-  broker = options.startBroker?.({ logger, controller, onChange: (problem) => manager.update(problem) }) ?? null;
+  if (standIn === null && hasKeptKafkaLog(options.layout)) adoption.start(() => controller.isReady());
+  const onChange = (problem: string | null): void => manager.update(problem);
+  broker = options.startBroker?.({ logger, controller, whyNoLeader, onChange }) ?? null;
   // A controller cannot wait for a leader, because it may be needed to elect one. A stand-in joins a running quorum.
   if (standIn === null) onReady();
   const stop = (reason: string): void => {
@@ -157,6 +168,7 @@ export async function runController(context: CliContext, config: NodeConfig, opt
     });
   }
   const { exitCode, problem, failedAsLeader } = await controller.stopped;
+  adoption.close();
   // The broker learns of the next leader only from this controller. It could not hand over its partitions, and would
   // go on serving them with old metadata.
   await (failedAsLeader === true ? broker?.kill() : broker?.stop());

@@ -31,7 +31,7 @@ export type Registration =
   | { readonly kind: 'unregistered' }
   /** The controllers cannot be queried at the moment. */
   | { readonly kind: 'unavailable'; readonly why: string }
-  /** They have never responded to this program. They may be Kafka's own, or need a login that only Java has. */
+  /** They are Kafka's own, or have never responded to this program: they may need a login that only Java has. */
   | { readonly kind: 'unknown' };
 
 type Phase =
@@ -49,6 +49,8 @@ export class BrokerProcessState {
   #crashes = 0;
   #crashedMs = Number.NEGATIVE_INFINITY;
   #pauseMs = FIRST_PAUSE_MS;
+  /** null: the controllers can be queried. */
+  #unavailableSinceMs: number | null = null;
 
   /** `registrationTimeoutMs`: how long the broker waits for the controllers before it ends. */
   constructor(registrationTimeoutMs: number) {
@@ -63,6 +65,12 @@ export class BrokerProcessState {
   noteStart(registration: Registration, nowMs: number): void {
     const formerEpoch = registration.kind === 'registered' ? registration.brokerEpoch : null;
     this.#phase = { kind: 'starting', startedMs: nowMs, formerEpoch };
+  }
+
+  /** Notes what the controllers say now. Returns for how long they have been unavailable without a break. */
+  noteControllers(registration: Registration, nowMs: number): number {
+    this.#unavailableSinceMs = registration.kind === 'unavailable' ? (this.#unavailableSinceMs ?? nowMs) : null;
+    return nowMs - (this.#unavailableSinceMs ?? nowMs);
   }
 
   /** Notes that the listeners accept connections. This ends the start once the controllers know the new process. */

@@ -27,6 +27,13 @@ export interface SupervisorOptions {
   readonly registrationTimeoutMs: number;
   /** What the controllers say about the broker now. */
   registration(): Registration;
+  /** Left out: the node has no controller that could let the broker stop without a leader. */
+  readonly leaderless?: {
+    /** How long the controllers must have been without a leader. */
+    readonly waitMs: number;
+    /** Called when the broker has ended in this way. */
+    onStopped(): void;
+  };
   /** Called whenever no process uses the broker's directories: before the start, and after a crash. */
   onGone(): void;
   /** Called when `problem` has changed. */
@@ -46,6 +53,7 @@ export class BrokerSupervisor {
   #restart: NodeJS.Timeout | null = null;
   #stopped: Promise<void> | null = null;
   #isStopping = false;
+  #mayStopAlone = false;
   #isProbing = false;
   #published: BrokerStatus | null = null;
   /** The writes of the status file, one after the other. */
@@ -66,6 +74,11 @@ export class BrokerSupervisor {
     return this.#state.problem(this.#options.registration(), performance.now());
   }
 
+  /** Whether the broker is stopping, and need not wait for a leader any longer. Once true, it stays true. */
+  get mayStopAlone(): boolean {
+    return this.#mayStopAlone;
+  }
+
   /** Stops the broker. It first hands over the leadership of its partitions. */
   stop(): Promise<void> {
     this.#stopped ??= this.#stop();
@@ -80,14 +93,20 @@ export class BrokerSupervisor {
 
   async #stop(): Promise<void> {
     this.#isStopping = true;
-    clearInterval(this.#checks);
     if (this.#restart !== null) clearTimeout(this.#restart);
     this.#publish();
-    const { broker, logger } = this.#options;
+    const { broker, logger, leaderless } = this.#options;
     if (this.#child !== null && !(await this.#child.stop(broker.stopTimeoutMs)))
       logger.log('warn', 'kafka-broker-killed', { afterMs: broker.stopTimeoutMs });
+    clearInterval(this.#checks);
     this.#write(null);
     await this.#written;
+    try {
+      if (this.#mayStopAlone) leaderless?.onStopped();
+    } catch (thrown) {
+      // The controller must stop all the same.
+      logger.log('error', 'process-failed', { during: 'stop', error: messageOf(thrown) });
+    }
   }
 
   #start(): void {
@@ -140,7 +159,8 @@ export class BrokerSupervisor {
 
   async #check(): Promise<void> {
     this.#publish();
-    if (!this.#state.isStarting || this.#isProbing) return;
+    this.#checkLeader();
+    if (!this.#state.isStarting || this.#isProbing || this.#isStopping) return;
     const child = this.#child;
     this.#isProbing = true;
     const listens = await isListening(this.#options.broker);
@@ -148,6 +168,14 @@ export class BrokerSupervisor {
     if (!listens || child !== this.#child) return;
     this.#state.noteListening(this.#options.registration(), performance.now());
     this.#publish();
+  }
+
+  #checkLeader(): void {
+    const { leaderless, registration, logger } = this.#options;
+    const leaderlessMs = this.#state.noteControllers(registration(), performance.now());
+    if (!this.#isStopping || this.#mayStopAlone || leaderless === undefined || leaderlessMs < leaderless.waitMs) return;
+    this.#mayStopAlone = true;
+    logger.log('info', 'kafka-broker-stops-alone', { leaderlessMs: Math.round(leaderlessMs) });
   }
 
   #publish(): void {

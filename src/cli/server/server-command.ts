@@ -3,12 +3,14 @@
  * or both.
  */
 import { once } from 'node:events';
+import { join } from 'node:path';
 import { must } from '../../base/assert.ts';
 import { QuorateError } from '../../base/error.ts';
 import { addressText } from '../../config/address.ts';
 import type { NodeConfig } from '../../config/config.ts';
 import { configFlag } from '../../config/environment/environment-source.ts';
 import { type KafkaBroker, withOnlyBootstrapServer, withOnlyController } from '../../config/kafka/kafka-broker.ts';
+import { QUORUM_STATE } from '../../engine/storage/layout.ts';
 import { idForBroker } from '../../net/kafka/log/control-records.ts';
 import { serveBrokerProbes } from '../../server/node/broker-probes.ts';
 import { ServiceManager } from '../../server/node/service-manager.ts';
@@ -22,9 +24,11 @@ import { brokerDirectoryIds, brokerHolder } from '../storage/broker-directories.
 import { readIdentity } from '../storage/format-node.ts';
 import type { Registration } from './broker-process-state.ts';
 import { BrokerSupervisor } from './broker-supervisor.ts';
+import { ControllerPrograms } from './controller-programs.ts';
+import { remove } from './file-tree.ts';
 import { prepareGuardedBroker, withOwnCopy } from './kafka-guard.ts';
 import { type BrokerCommand, kafkaProgram } from './kafka-program.ts';
-import { localLayout } from './node-layout.ts';
+import { brokerCopyOf, localLayout, type NodeLayout } from './node-layout.ts';
 import { prepareNode } from './prepare-node.ts';
 import { RegistrationWatch } from './registration-watch.ts';
 import { brokerKnowsOnlyOwnNode, standInIdentity } from './stand-in-files.ts';
@@ -64,13 +68,18 @@ function runBoth(context: CliContext, config: NodeConfig, broker: NodeBroker, co
   const alone = `To run only its controller until then, use \`quorate controller${configFlag(config.file)}\``;
   return runController(context, config, {
     layout,
-    startBroker: ({ logger, controller, onChange }) => {
+    startBroker: ({ logger, controller, whyNoLeader, onChange }) => {
       const ownCopy = guarded ?? withOwnCopy(layout, broker, owner, random);
       const isAlone = brokerKnowsOnlyOwnNode(layout, controller.haveAllVotersJoined());
       const started = isAlone ? withOwnNodeOnly(ownCopy, config) : askingOwnNode(ownCopy, config);
       const supervisor = new BrokerSupervisor({
         ...{ broker: started, command, logger, registrationTimeoutMs, onChange },
-        registration: () => registrationAt(controller, brokerId),
+        registration: () => registrationAt(controller, brokerId, whyNoLeader()),
+        leaderless: {
+          // By then, a majority that is out of reach has fenced the broker.
+          waitMs: config.timers.brokerSessionTimeoutMs,
+          onStopped: () => forgetLeader(layout),
+        },
         onGone: () =>
           controller.noteBrokerEnded({ kind: 'processEnded', brokerId, directories: brokerDirectoryIds(broker) }),
       });
@@ -78,6 +87,7 @@ function runBoth(context: CliContext, config: NodeConfig, broker: NodeBroker, co
         problem: () => supervisor.problem,
         stop: () => supervisor.stop(),
         kill: () => supervisor.kill(),
+        mayStopAlone: () => supervisor.mayStopAlone,
         failed: supervisor.failed.then(
           ({ code, message }) => new QuorateError(code, `${message}\nCorrect that, and start the node again. ${alone}`),
         ),
@@ -101,8 +111,14 @@ function askingOwnNode(broker: KafkaBroker, { endpoints, kafkaListenerName }: No
   return own === undefined ? broker : withOnlyBootstrapServer(broker, own);
 }
 
-function registrationAt(controller: RunningController, brokerId: number): Registration {
-  if (!controller.isReady()) return { kind: 'unavailable', why: 'the controller knows no leader or is catching up' };
+/** A broker that has stopped without a leader has stored an epoch that the quorum never had (`leaderless-stop.ts`). */
+function forgetLeader(layout: NodeLayout): void {
+  remove(layout.files, join(brokerCopyOf(layout), QUORUM_STATE));
+}
+
+function registrationAt(controller: RunningController, brokerId: number, whyNoLeader: string | null): Registration {
+  if (!controller.isReady())
+    return { kind: 'unavailable', why: whyNoLeader ?? 'the controller knows no leader or is catching up' };
   const found = controller.registrationOf(brokerId);
   if (found === null) return { kind: 'unregistered' };
   const { brokerEpoch, fenced, inControlledShutdown } = found;
@@ -118,11 +134,11 @@ async function runBroker(io: CliIo, broker: NodeBroker, command: BrokerCommand):
   const problem = (): string | null => (supervisor === null ? 'the broker is starting' : supervisor.problem);
   const closeProbes = http === null ? null : await serveBrokerProbes(http, problem, log);
   const bootstrap = broker.controllers.map(addressText);
-  const watch = new RegistrationWatch(
-    nodeId,
-    async () => io.openAdmin({ bootstrap, timeoutMs: DESCRIBE_TIMEOUT_MS, ...broker.controllerLogin() }),
-    logger,
-  );
+  const programs = new ControllerPrograms(broker, log);
+  const watch = new RegistrationWatch(nodeId, logger, {
+    open: async () => io.openAdmin({ bootstrap, timeoutMs: DESCRIBE_TIMEOUT_MS, ...broker.controllerLogin() }),
+    findPrograms: () => programs.find(),
+  });
   const manager = new ServiceManager(log);
   supervisor = new BrokerSupervisor({
     ...{ broker, command, logger, registrationTimeoutMs },
@@ -136,6 +152,7 @@ async function runBroker(io: CliIo, broker: NodeBroker, command: BrokerCommand):
   await supervisor.stop();
   closeProbes?.();
   await watch.close();
+  programs.close();
   if (failure !== null) throw failure;
 }
 

@@ -16,10 +16,12 @@ export class Readiness {
   #hasCaughtUp = false;
   #problem: { readonly check: Check; readonly why: string } | null = { check: CHECKS[0], why: 'it has just started' };
   readonly #timeoutMs: number;
+  readonly #whyNoLeader: () => string | null;
 
   /** `timeoutMs`: a follower that has not heard from its leader for longer is not ready. */
-  constructor(timeoutMs: number) {
+  constructor(timeoutMs: number, whyNoLeader: () => string | null = () => null) {
     this.#timeoutMs = timeoutMs;
+    this.#whyNoLeader = whyNoLeader;
   }
 
   /** Why the controller cannot serve, as a clause; null: it can. */
@@ -46,7 +48,7 @@ export class Readiness {
     const [knows, hears, applied] = CHECKS;
     if (leader === null) {
       this.#hasCaughtUp = false;
-      return { check: knows, why: 'no leader is known' };
+      return { check: knows, why: this.#whyNoLeader() ?? 'no leader is known' };
     }
     if (role === 'leader')
       return active ? null : { check: applied, why: 'it has been elected and is not the active controller yet' };

@@ -37,6 +37,7 @@ import { BrokerAccess } from '../brokers/broker-access.ts';
 import { createGrpcServer, type GrpcServer } from '../grpc/server.ts';
 import { HttpListener } from '../http/http-listener.ts';
 import type { Ready } from '../http/probe-routes.ts';
+import { leaderlessStop } from '../kafka/leaderless-stop.ts';
 import { KafkaListener } from '../kafka/listener.ts';
 import { Measures } from '../metrics/measures.ts';
 import { SAMPLE_INTERVAL_MS } from '../metrics/recent-samples.ts';
@@ -107,6 +108,10 @@ export interface StartOptions {
   readonly interrupted?: AbortSignal;
   /** If the node has a broker, the probes report it too. */
   readonly brokerProblem?: BrokerProblem;
+  /** Whether the node's broker is stopping, and need not wait for a leader any longer. */
+  readonly mayBrokerStopAlone?: () => boolean;
+  /** Why there is no leader, for the probes; null: that is not known. */
+  readonly whyNoLeader?: () => string | null;
 }
 
 /**
@@ -142,7 +147,7 @@ export async function withLockAndPorts<T>(config: NodeConfig, log: Log, start: (
 
 /** Like {@link startController}, for a process that has the lock. If it rejects, the caller still owns `Held`. */
 export async function startHoldingController(
-  { config, logger, interrupted, brokerProblem }: StartOptions,
+  { config, logger, interrupted, brokerProblem, mayBrokerStopAlone, whyNoLeader }: StartOptions,
   log: Log,
   { lock, ports }: Held,
 ): Promise<RunningController> {
@@ -188,7 +193,9 @@ export async function startHoldingController(
   const audited = withAudit(driver, audit, (topicId) => state().topics.byId(topicId)?.name);
   const logged = withCommandLog(audited, observer.log);
   const service = withQuotaHosts(logged);
+  const ownBroker = mayBrokerStopAlone && leaderlessStop({ ...config, mayStopAlone: mayBrokerStopAlone });
   const kafka = new KafkaListener({
+    ...(ownBroker && { intercept: () => ownBroker }),
     service,
     node: ownNode(config, logger),
     listenerName: config.kafkaListenerName,
@@ -218,7 +225,7 @@ export async function startHoldingController(
     },
     authorizer: ports.authorizerOf(ports.first, state),
   });
-  const readiness = new Readiness(SILENT_AFTER_TIMEOUTS * config.timers.fetchTimeoutMs);
+  const readiness = new Readiness(SILENT_AFTER_TIMEOUTS * config.timers.fetchTimeoutMs, whyNoLeader);
   const ready = brokerProblem === undefined ? readiness : withBroker(readiness, brokerProblem);
   const { bounds, describe } = grpc;
   const metrics = new NodeMetrics({ config, driver, measures, transport, ports, bounds, clock: systemClock });

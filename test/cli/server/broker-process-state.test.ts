@@ -84,3 +84,11 @@ test('a broker that keeps crashing must stay up longer each time, until its cras
   ]);
   expect(crashAndWait(2_000_000)).toBe(0);
 });
+
+test('counts the time without a leader only since the last one', () => {
+  const life = new BrokerProcessState(TIMEOUT_MS);
+  const seen = [NO_LEADER, NO_LEADER, active(1), NO_LEADER, NO_LEADER];
+  expect(seen.map((registration, index) => life.noteControllers(registration, 100 * index))).toEqual([
+    0, 100, 0, 0, 100,
+  ]);
+});

@@ -1,11 +1,11 @@
 /** Tests `quorate server` with a fake broker: a shell script whose listener the test opens. */
 import { once } from 'node:events';
-import { existsSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { appendFileSync, existsSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { join } from 'node:path';
 import { beforeEach, expect, onTestFinished, test } from 'vitest';
 import type { Registration } from '../../../src/cli/server/broker-process-state.ts';
-import { BrokerSupervisor } from '../../../src/cli/server/broker-supervisor.ts';
+import { BrokerSupervisor, type SupervisorOptions } from '../../../src/cli/server/broker-supervisor.ts';
 import { loadKafkaBroker } from '../../../src/config/kafka/kafka-broker.ts';
 import { freePorts } from '../../e2e/cluster.ts';
 import { until } from '../../e2e/until.ts';
@@ -34,7 +34,7 @@ beforeEach(async () => {
   await run(['storage', 'format', '-t', CLUSTER, '-c', file]);
 });
 
-function supervise(script: string, registration: () => Registration) {
+function supervise(script: string, registration: () => Registration, more: Partial<SupervisorOptions> = {}) {
   const broker = loadKafkaBroker(file);
   if (broker === null) throw new Error('the file has a broker');
   const events: Readonly<Record<string, unknown>>[] = [];
@@ -47,6 +47,7 @@ function supervise(script: string, registration: () => Registration) {
     command: () => ['sh', '-c', script],
     onGone: () => void events.push({ event: 'gone' }),
     onChange: () => undefined,
+    ...more,
   });
   onTestFinished(() => supervisor.stop());
   return { supervisor, events };
@@ -64,6 +65,45 @@ test('restarts a broker that dies, stops it on request, and writes its file with
   expect([statSync(written).mode & 0o777, readFileSync(written, 'utf8').includes('secret')]).toEqual([0o600, true]);
   await supervisor.stop();
   expect(events.at(-1)).toMatchObject({ event: 'kafka-broker-ended', how: 'was ended by SIGTERM' });
+});
+
+test('kills a broker that takes longer to stop than its setting allows', async () => {
+  appendFileSync(file, '\nquorate.timers.brokerStopTimeoutMs=1000');
+  const { supervisor, events } = supervise('trap "" TERM; echo deaf; exec sleep 600', () => ({ kind: 'unregistered' }));
+  await until(() => events.some(({ line }) => line === 'deaf'), 'the process');
+  await supervisor.stop();
+  expect(events).toContainEqual({ level: 'warn', event: 'kafka-broker-killed', afterMs: 1000 });
+});
+
+test('lets a broker stop alone only while it is stopping and the controllers have no leader', async () => {
+  const permitted = join(dir, 'permitted');
+  let registration: Registration = { kind: 'unavailable', why: 'no leader' };
+  let [queries, stops] = [0, 0];
+  const { supervisor, events } = supervise(
+    `trap "" TERM; echo waits; until [ -e ${permitted} ]; do sleep 0.1; done`,
+    () => {
+      queries++;
+      return registration;
+    },
+    { leaderless: { waitMs: 1, onStopped: () => void stops++ } },
+  );
+  onTestFinished(() => writeFileSync(permitted, ''));
+  const afterSomeChecks = async (): Promise<boolean> => {
+    const before = queries;
+    await until(() => queries > before + 4, 'further checks');
+    return supervisor.mayStopAlone;
+  };
+  await until(() => events.some(({ line }) => line === 'waits'), 'the process');
+  expect(await afterSomeChecks()).toBe(false);
+  registration = { kind: 'registered', brokerEpoch: 1, fenced: false, inControlledShutdown: true };
+  const stopped = supervisor.stop();
+  expect(await afterSomeChecks()).toBe(false);
+  registration = { kind: 'unavailable', why: 'no leader' };
+  await until(() => supervisor.mayStopAlone, 'the end of the wait');
+  expect(stops).toBe(0);
+  writeFileSync(permitted, '');
+  await stopped;
+  expect(stops).toBe(1);
 });
 
 test('ready follows a broker through its start, its fencing and its stop', async () => {
