@@ -119,7 +119,7 @@ describe('a new active controller with brokers on machines of their own', () => 
     expect(fencedMs[5]).toBe(1_000 + SESSION_MS);
   });
 
-  test('forgets the extension of a session at the first heartbeat', () => {
+  test('gives no further extension after the first heartbeat', () => {
     const story = { ...others, fetches: { 4: [0] }, heartbeats: { ...others.heartbeats, 4: [9_500, 9_500] } } as const;
     expect(play(story).fencedMs).toEqual({ 4: 9_500 + SESSION_MS });
   });

@@ -79,6 +79,17 @@ test('the health check passes while the controller serves and fails after it sto
   await expect(isServing(query)).rejects.toMatchObject({ code: 'UNREACHABLE' });
 });
 
+test.each([
+  ['says so if it was the leader', 1, 'active-controller', true],
+  ['does not say that it led if it did not', 3, 'role-changed', undefined],
+])('a controller that ends with a fatal error %s', async (_, voters, fatalEvent, failedAsLeader) => {
+  const log: NodeLogger['log'] = (_level, event) => {
+    if (event === fatalEvent) throw new Error('a bug');
+  };
+  const running = await startController({ config: formatted(await freePorts(voters)), logger: { ...SILENT, log } });
+  expect(await running.stopped).toEqual({ exitCode: 1, problem: null, failedAsLeader });
+});
+
 const hasIpv6 = Object.values(networkInterfaces()).some((list) => list?.some(({ address }) => address === '::1'));
 
 test.skipIf(!hasIpv6)('reports the address of an IPv6 listener in a form that clients accept', async () => {
