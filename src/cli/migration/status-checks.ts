@@ -13,6 +13,7 @@ import { knownVoters } from '../../server/join/stand-in/configured-voters.ts';
 import { isBrokerServing } from '../../server/join/status/broker-probe.ts';
 import { inspectMove, type MoveAdmin } from '../../server/join/status/inspect-move.ts';
 import type { MoveStatus } from '../../server/join/status/move-description.ts';
+import { VoterConfigs } from '../../server/join/voter-configs.ts';
 import { NodeScheduler } from '../../server/node/node-scheduler.ts';
 import type { CliIo } from '../cli-io.ts';
 import type { ConfiguredNode } from '../configured-node.ts';
@@ -69,6 +70,7 @@ export async function withMoveChecks<T>(
     listenerName: config.kafkaListenerName,
   });
   const view = new CommandView(follower, config, 'shadow');
+  const voterConfigs = new VoterConfigs(follower, link, io);
   let stored: readonly KafkaVoter[] | undefined;
   const check = (): Promise<MoveStatus> => {
     const followed = follower.status().voters;
@@ -81,7 +83,7 @@ export async function withMoveChecks<T>(
       kafka: async () => {
         await untilRead(io, follower, () => stopped !== null);
         // A new service counts the partitions again.
-        return { quorum: follower, admin: adminOf(new ShadowService(view, link)), failure: stopped };
+        return { quorum: follower, admin: adminOf(new ShadowService(view, link)), voterConfigs, failure: stopped };
       },
       withQuorate: (bootstrap, ask) =>
         withConnection(io, { bootstrap, timeoutMs: LEADER_TIMEOUT_MS, ...credentials }, async (admin) => {

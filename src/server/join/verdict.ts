@@ -14,6 +14,7 @@ import {
 import type { ReplayedLog } from './follower/kafka-replayer.ts';
 import type { FollowedQuorum } from './follower/ports.ts';
 import { LATER_RELEASE } from './follower/unusable-records.ts';
+import type { ComparedConfigs, ConfigDifference } from './voter-configs.ts';
 
 export interface Obstacle {
   /** Stable, because scripts use it. */
@@ -23,6 +24,7 @@ export interface Obstacle {
     | 'unsupported-feature'
     | 'old-brokers'
     | 'voters-changed'
+    | 'voters-differ'
     | 'stand-in-blocked'
     | 'unreadable-metadata'
     | 'other-cluster'
@@ -56,11 +58,15 @@ export interface VerdictFindings {
   readonly failure: Failure | null;
   /** The voters that do not run, or are not caught up. */
   readonly lateVoterIds: readonly number[];
+  /** null: the voters were not compared, because of `failure`. */
+  readonly configs: ComparedConfigs | null;
 }
 
 const UNCHECKED = [
   "each node's configuration, directories and Kafka release: run `quorate adopt --rolling --dry-run server.properties` on every controller's node",
 ];
+
+const MAX_NAMED_DIFFERENCES = 10;
 
 const VOTERS_CHANGED: Obstacle = {
   code: 'voters-changed',
@@ -69,7 +75,7 @@ const VOTERS_CHANGED: Obstacle = {
 };
 
 export function moveVerdict(findings: VerdictFindings): MoveVerdict {
-  const { log, voterIds, haveVotersChanged, blockedIds = [], failure, lateVoterIds } = findings;
+  const { log, voterIds, haveVotersChanged, blockedIds = [], failure, lateVoterIds, configs } = findings;
   const obstacles: Obstacle[] = failure === null ? [] : [obstacleOf(failure)];
   if (log !== null && (log.state.features.metadataVersion > 0 || log.unusable !== null))
     obstacles.push(...metadataObstacles(log, voterIds));
@@ -81,11 +87,23 @@ export function moveVerdict(findings: VerdictFindings): MoveVerdict {
     const problem = `these stand-ins would not take over, and their logs say why: ${blockedIds.join(', ')}`;
     obstacles.push({ code: 'stand-in-blocked', problem, cure: `if the voters were changed, ${VOTERS_CHANGED.cure}` });
   }
+  obstacles.push(...differenceObstacles(configs?.differences ?? []));
   if (lateVoterIds.length > 0) {
     const problem = `these voters are down or have not caught up: ${lateVoterIds.join(', ')}`;
     obstacles.push({ code: 'voters-behind', problem, cure: 'start them, and wait until they have caught up' });
   }
-  return { canMove: obstacles.length === 0, obstacles, unchecked: UNCHECKED };
+  return { canMove: obstacles.length === 0, obstacles, unchecked: [...UNCHECKED, ...(configs?.unchecked ?? [])] };
+}
+
+function differenceObstacles(differences: readonly ConfigDifference[]): Obstacle[] {
+  const cure = 'set that config with kafka-configs, to a new value that is safe for the topic. Then you may delete it';
+  return differences.slice(0, MAX_NAMED_DIFFERENCES).map(({ topic, name, isInLog, setOnIds, unsetOnIds }) => {
+    const places = (ids: readonly number[], hasLog: boolean): string =>
+      [...ids.map((id) => `voter ${id}`), ...(hasLog ? ["the leader's log"] : [])].join(', ');
+    const where = `is set in ${places(setOnIds, isInLog)}, but not in ${places(unsetOnIds, !isInLog)}`;
+    const problem = `the config ${name} of topic ${topic} ${where}: it may be left from a deleted topic of that name`;
+    return { code: 'voters-differ', problem, cure };
+  });
 }
 
 /** What keeps a stand-in from taking over. It takes time in proportion to the number of brokers. */

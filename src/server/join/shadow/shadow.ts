@@ -1,4 +1,5 @@
 /** A running shadow: follows Kafka's quorum without a vote or files, and says whether the cluster can move. */
+import { setTimeout as pause } from 'node:timers/promises';
 import { type Failure, failure, isFailure, type QuorateError } from '../../../base/error.ts';
 import { voterStates } from '../../../client/health/voter-states.ts';
 import type { Address } from '../../../config/address.ts';
@@ -9,8 +10,10 @@ import type { NodeLogger } from '../../node/logger.ts';
 import { NodeScheduler } from '../../node/node-scheduler.ts';
 import { systemClock } from '../../node/start-controller.ts';
 import { KafkaFollower } from '../follower/kafka-follower.ts';
+import type { PeerProgram } from '../follower/ports.ts';
 import { KafkaConnections } from '../kafka-link.ts';
 import { type MoveVerdict, moveVerdict } from '../verdict.ts';
+import { type ComparedConfigs, VoterConfigs } from '../voter-configs.ts';
 import { FollowedView } from './followed-view.ts';
 import { KafkaLeader } from './kafka-leader.ts';
 import { type ServedShadow, serveShadow } from './shadow-ports.ts';
@@ -31,6 +34,7 @@ export class Shadow {
   readonly #link: KafkaConnections;
   readonly #follower: KafkaFollower;
   readonly #leader: KafkaLeader;
+  readonly #voterConfigs: VoterConfigs;
   #served: ServedShadow | null = null;
   #failure: QuorateError | null = null;
 
@@ -60,6 +64,7 @@ export class Shadow {
     });
     this.view = new FollowedView(this.#follower, config, 'shadow');
     this.#leader = new KafkaLeader(this.view, this.#link);
+    this.#voterConfigs = new VoterConfigs(this.#follower, this.#link, { monotonicMs: () => performance.now(), pause });
     scheduler.start();
     this.#follower.start();
   }
@@ -74,16 +79,18 @@ export class Shadow {
     this.#served = await serveShadow(this.#follower, this.#link, this.#options.config, logger);
   }
 
-  /** It asks only Kafka's leader, so it may be called often. */
+  /** It asks the voters only about topics that are new or differ, so it may be called often. */
   async verdict(): Promise<MoveVerdict> {
     const quorum = this.#failure ?? (await this.#leader.describe());
     const states = isFailure(quorum) ? [] : voterStates(quorum);
+    const lateVoterIds = states.flatMap(({ id, state }) => (state === 'silent' || state === 'behind' ? [id] : []));
     return moveVerdict({
+      configs: isFailure(quorum) || !this.view.hasMetadata() ? null : await this.#compareVoters(lateVoterIds),
       log: this.view.hasMetadata() ? this.#follower.committed() : null,
       voterIds: (isFailure(quorum) ? this.#follower.status().voters : quorum.voters).map(({ id }) => id),
       haveVotersChanged: false,
       failure: isFailure(quorum) ? failure(quorum.code, quorum.message) : this.#loading(),
-      lateVoterIds: states.flatMap(({ id, state }) => (state === 'silent' || state === 'behind' ? [id] : [])),
+      lateVoterIds,
     });
   }
 
@@ -92,19 +99,28 @@ export class Shadow {
     if (this.view.leader() !== null) return false;
     const { voters } = this.#follower.status();
     const addresses = voters.length > 0 ? voters.map(({ address }) => address) : this.#options.controllers;
-    const runsQuorate = (address: Address): Promise<boolean> =>
-      new Promise((resolve) =>
-        this.#link.probe(address, PROBE_TIMEOUT_MS, (found) =>
-          resolve('program' in found && found.program === 'quorate'),
-        ),
-      );
-    return (await Promise.all(addresses.map(runsQuorate))).filter(Boolean).length >= majorityOf(addresses.length);
+    const programs = await Promise.all(addresses.map((address) => this.#programAt(address)));
+    return programs.filter((program) => program === 'quorate').length >= majorityOf(addresses.length);
   }
 
   async stop(): Promise<void> {
     this.#follower.stop();
     this.#link.close();
     await this.#served?.close();
+  }
+
+  /** A voter whose probe fails is asked too, so that the verdict names it. */
+  async #compareVoters(lateVoterIds: readonly number[]): Promise<ComparedConfigs> {
+    const voters = this.#follower.status().voters.filter(({ id }) => !lateVoterIds.includes(id));
+    const programs = await Promise.all(voters.map(({ address }) => this.#programAt(address)));
+    return this.#voterConfigs.compare(voters.filter((_, index) => (programs[index] ?? 'kafka') === 'kafka'));
+  }
+
+  /** null: nothing responds. */
+  #programAt(address: Address): Promise<PeerProgram | null> {
+    return new Promise((resolve) =>
+      this.#link.probe(address, PROBE_TIMEOUT_MS, (found) => resolve('program' in found ? found.program : null)),
+    );
   }
 
   #loading(): Failure | null {

@@ -16,6 +16,7 @@ import type { BrokerDescription, DescribeStopImpactReply } from '../../../schema
 import type { QuorumDescription } from '../../../schema/descriptions.ts';
 import type { FollowedQuorum, KafkaLink } from '../follower/ports.ts';
 import { moveVerdict } from '../verdict.ts';
+import type { VoterConfigs } from '../voter-configs.ts';
 import type { MoveStatus, ProbedNode } from './move-description.ts';
 import { type BrokerFinding, caughtUpVoters, type LeaderFindings, moveStatus, takesPart } from './move-status.ts';
 
@@ -40,6 +41,7 @@ export interface KnownNode {
 export interface FollowedKafka {
   readonly quorum: FollowedQuorum;
   readonly admin: MoveAdmin;
+  readonly voterConfigs: Pick<VoterConfigs, 'compare'>;
   /** Why the follower has stopped for good; null: it runs. */
   readonly failure: Failure | null;
 }
@@ -84,7 +86,11 @@ export async function inspectMove(sources: MoveSources): Promise<MoveStatus> {
   const leader = 'leader' in led ? led.leader : null;
   const caughtUpIds = leader === null ? null : caughtUpVoters(nodes, leader);
   const voterIds = nodes.flatMap(({ id }) => id ?? []);
+  const comparable = status.voters.filter(
+    ({ id }) => caughtUpIds?.includes(id) === true && nodes.some((node) => node.id === id && node.runs === 'kafka'),
+  );
   const verdict = moveVerdict({
+    configs: leader === null ? null : await kafka.voterConfigs.compare(comparable),
     log: kafka.quorum.committed(),
     voterIds,
     // A change of the voters matters only to a stand-in that has seen it. The others report it as being blocked.

@@ -9,6 +9,7 @@ import type { HttpRequest, HttpResponse, Route } from '../../http/http-route.ts'
 import { json } from '../../http/json-response.ts';
 import type { FollowedQuorum, KafkaLink } from '../follower/ports.ts';
 import { adminOf } from '../shadow/shadow-service.ts';
+import { VoterConfigs } from '../voter-configs.ts';
 import { isBrokerServing } from './broker-probe.ts';
 import { inspectMove } from './inspect-move.ts';
 import type { MovePage } from './move-description.ts';
@@ -16,6 +17,7 @@ import type { MovePage } from './move-description.ts';
 /** The parameter is named like the option of the command. Brokers are asked with the login of the console's user. */
 export function moveRoute(node: ConsoleNode, quorum: FollowedQuorum, link: KafkaLink): Route {
   const brokerViews = new KafkaViews(node);
+  const voterConfigs = new VoterConfigs(quorum, link, { monotonicMs: () => performance.now(), pause });
   const handle = async (request: HttpRequest): Promise<HttpResponse> => {
     const minimum = new Query(request.query, ['min-insync-replicas']).number('min-insync-replicas', 1, MAX_REPLICAS);
     const { voters } = quorum.status();
@@ -23,7 +25,7 @@ export function moveRoute(node: ConsoleNode, quorum: FollowedQuorum, link: Kafka
       link,
       known: voters.length > 0 ? voters : node.config.bootstrapServers.map((address) => ({ id: null, address })),
       listenerName: node.config.kafkaListenerName,
-      kafka: () => Promise.resolve({ quorum, admin: adminOf(node.service), failure: null }),
+      kafka: () => Promise.resolve({ quorum, admin: adminOf(node.service), voterConfigs, failure: null }),
       withQuorate: null,
       isBrokerServing,
       requestMinimums: (admin, brokers) =>

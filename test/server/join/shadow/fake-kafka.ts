@@ -74,7 +74,7 @@ export class FakeKafka implements FollowedQuorum, KafkaLink {
     done: (result: { readonly body: ResponseBody<A> }) => void,
   ): void {
     this.requests.push(api);
-    const body = this.#described() as ResponseBody<A>;
+    const body = (api === 'DescribeConfigs' ? { results: [] } : this.#described()) as ResponseBody<A>;
     setImmediate(() => done({ body }));
   }
 

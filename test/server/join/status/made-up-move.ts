@@ -20,6 +20,7 @@ import { FollowedView } from '../../../../src/server/join/shadow/followed-view.t
 import { adminOf, ShadowService } from '../../../../src/server/join/shadow/shadow-service.ts';
 import { inspectMove, type MoveAdmin } from '../../../../src/server/join/status/inspect-move.ts';
 import type { MoveStatus } from '../../../../src/server/join/status/move-description.ts';
+import type { ConfigDifference } from '../../../../src/server/join/voter-configs.ts';
 import { partitionRecord, registerRecord } from '../../../fixtures/records.ts';
 
 const FILE = 'process.roles=controller\nnode.id=1\ncontroller.quorum.voters=1@h1:9093\nlog.dirs=/data\n';
@@ -74,6 +75,8 @@ export class MadeUpMove {
     return this;
   }
 
+  differences: readonly ConfigDifference[] = [];
+
   readonly quorum: FollowedQuorum = {
     status: () => ({
       ...{ clusterId: 'c', epoch: epoch(this.epoch), highWatermark: COMMITTED, end: this.#end, problem: null },
@@ -102,12 +105,13 @@ export class MadeUpMove {
       this.#programs.charAt((this.leaderId ?? 0) - 1) === 'Q'
         ? work(admin)
         : Promise.reject(new QuorateError('REQUEST_TIMED_OUT', 'there is no leader'));
+    const voterConfigs = { compare: () => Promise.resolve({ differences: this.differences, unchecked: [] }) };
     return inspectMove({
       link: this.link,
       known: this.votersFrom === 'follower' ? this.#voters : [{ id: null, address: addressOf(1) }],
       storedVoters: () => (this.votersFrom === 'files' ? this.#voters : []),
       listenerName: 'CONTROLLER',
-      kafka: () => Promise.resolve({ quorum: this.quorum, admin, failure: this.failure }),
+      kafka: () => Promise.resolve({ quorum: this.quorum, admin, voterConfigs, failure: this.failure }),
       withQuorate,
       isBrokerServing: ({ brokerId }) => Promise.resolve(!this.deadBrokers.has(brokerId)),
       requestMinimums: (_admin, brokers) => Promise.resolve(brokers.map(({ brokerId }) => [brokerId, this.minimum])),

@@ -157,6 +157,13 @@ describe('the verdict', () => {
     expect((await move.inspect()).verdict).toEqual({ canMove: true, obstacles: [], unchecked });
   });
 
+  it("does not let a Kafka node stop while the voters' configs differ", async () => {
+    const move = new MadeUpMove('KKK', 1, true);
+    move.differences = [{ topic: 'a', name: 'retention.ms', isInLog: false, setOnIds: [2], unsetOnIds: [1, 3] }];
+    const { verdict, nodes } = await move.inspect();
+    expect([verdict?.obstacles[0]?.code, nodes.some(({ okToStop }) => okToStop)]).toEqual(['voters-differ', false]);
+  });
+
   it.each<[string, string, (move: MadeUpMove) => unknown]>([
     ['old-metadata-version', 'is 14, and at least 17', (move) => move.apply(feature('metadata.version', 14))],
     ['unsupported-feature', 'supports at most 2', (move) => move.apply(feature('share.version', 3))],
