@@ -5,6 +5,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { AdminClient } from '../../src/client/admin-client.ts';
 import { Cluster, freePorts, STEADY_LEADER } from './cluster.ts';
 import { type Outcome, run } from './program.ts';
+import { hasCaughtUp } from './start-cluster.ts';
 import { until } from './until.ts';
 
 let cluster: Cluster;
@@ -17,13 +18,6 @@ beforeAll(async () => {
   await untilAllCaughtUp();
 });
 afterAll(() => cluster.destroy());
-
-/** The voters that have the whole log, according to what the leader has heard lately. */
-async function caughtUp(): Promise<number[]> {
-  const { voters, leaderId } = await admin.describeQuorum();
-  const now = voters.find(({ id }) => id === leaderId)?.lastFetchTimestampMs ?? 0;
-  return voters.filter(({ lastCaughtUpTimestampMs: at }) => at !== null && now - at < 500).map(({ id }) => id);
-}
 
 test('a controller on a copied directory exits with 5, while the original keeps running and can restart', async () => {
   const leaderId = await leader();
@@ -52,8 +46,12 @@ test("a controller on a copy of the leader's directory exits, and the leader kee
   await untilAllCaughtUp();
 });
 
-const untilAllCaughtUp = (): Promise<void> =>
-  until(async () => (await caughtUp()).length === 3, 'three voters that have caught up');
+/** Waits until every voter has a new record. Older fetches may be those of a process that has ended since. */
+async function untilAllCaughtUp(): Promise<void> {
+  await until(() => admin.checkHealth().then(() => true), 'a new record');
+  for (const id of cluster.ids) await until(() => hasCaughtUp(admin, id), `controller ${id} to catch up`);
+}
+
 const leader = (): Promise<number> => cluster.activeController(admin);
 
 /** Starts a copy of this controller's directory at another address, and waits until it ends. */

@@ -7,6 +7,8 @@
  * 2. It does not vote for a node whose log is behind its own.
  * 3. It grants a pre-vote only if it knows no living leader. A pre-vote changes no quorum state, except that a higher
  *    epoch is adopted. A second process with the living leader's identity gets an error that says so.
+ * 4. A follower grants no pre-vote under its leader's id until it doubts that leader, even before its first fetch is
+ *    answered. A copy of the leader's directory and a restarted follower may both lack committed records.
  */
 
 import { sometimes } from '../../base/coverage.ts';
@@ -89,6 +91,10 @@ function vote(core: Core, request: VoteRequest): boolean {
 
 function wouldVote(core: Core, request: VoteRequest): boolean {
   const role = core.role;
+  if (role.kind === 'follower' && role.leaderId === request.replica.id && !doubtsLeader(core, role)) {
+    sometimes("raft: pre-vote denied, asked under the leader's id");
+    return false;
+  }
   if (role.kind === 'leader') {
     sometimes('raft: pre-vote denied by the leader');
     return false;
@@ -113,7 +119,11 @@ function isSecondLeader(core: Core, id: NodeId): boolean {
 
 /** Whether the leader is alive, as far as this follower can tell. */
 export function hasLiveLeader(core: Core, role: Follower): boolean {
-  return role.hasFetched && !role.leaderLost && core.nowMs < role.fetchDeadlineMs;
+  return role.hasFetched && !doubtsLeader(core, role);
+}
+
+function doubtsLeader(core: Core, role: Follower): boolean {
+  return role.leaderLost || core.nowMs >= role.fetchDeadlineMs;
 }
 
 function isUpToDate(core: Core, request: VoteRequest): boolean {

@@ -18,6 +18,7 @@
  * - Before there is a leader, nobody compares the two. In one epoch they may vote for different candidates, or campaign
  *   themselves, so two leaders of one epoch are possible while both run. (A voter does not give its own vote to both of
  *   them.)
+ * - A follower that cannot reach the leader may form a majority with a copy of the leader's directory.
  * - A release that sends no incarnation id is served beside the other process.
  */
 import { sometimes } from '../../base/coverage.ts';
