@@ -33,6 +33,8 @@ jobs:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
+          # A long test builds the last release from its commit.
+          fetch-depth: 0
       - uses: ./.github/actions/install
       - uses: actions/setup-go@v6
         with:

@@ -128,11 +128,12 @@ export class Cluster {
     for (const id of this.ids) this.start(id);
   }
 
-  start(id: number): void {
+  /** `program`: of another release than the cluster's. */
+  start(id: number, program: string = this.#program): void {
     const log = openSync(this.logFile(id), 'a');
     const node = this.#nodeFlags.length > 0 ? [process.execPath, ...this.#nodeFlags] : [];
     const args = ['controller', '-c', this.config, '--node-id', `${id}`];
-    const [command = QUORATE, ...rest] = [...(this.#wrappers.get(id) ?? []), ...node, this.#program, ...args];
+    const [command = QUORATE, ...rest] = [...(this.#wrappers.get(id) ?? []), ...node, program, ...args];
     const child = spawn(command, rest, { stdio: ['ignore', log, log], cwd: this.dir });
     closeSync(log);
     this.#processes.set(id, child);

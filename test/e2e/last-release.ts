@@ -1,0 +1,44 @@
+/** Builds the program of the last release from the history of this clone. */
+import { execFile } from 'node:child_process';
+import { readFileSync, symlinkSync } from 'node:fs';
+import { join } from 'node:path';
+import { isDeepStrictEqual, promisify } from 'node:util';
+import { messageOf } from '../../src/base/error.ts';
+
+const LAST_RELEASE = '5ac8aaaf0588d4c9a8d08ebaf572f05f947ed8ec';
+
+const run = promisify(execFile);
+
+/** Builds only the bundle, which takes seconds, in the empty directory `dir`. Returns the path of its bin/quorate. */
+export async function buildLastRelease(dir: string): Promise<string> {
+  await fetchIfMissing(LAST_RELEASE);
+  const archive = join(dir, 'release.tar');
+  await run('git', ['archive', '--output', archive, LAST_RELEASE]);
+  await run('tar', ['-xf', archive], { cwd: dir });
+  if (isDeepStrictEqual(lockedPackages(dir), lockedPackages(process.cwd())))
+    symlinkSync(join(process.cwd(), 'node_modules'), join(dir, 'node_modules'));
+  else await run('npm', ['ci', '--ignore-scripts', '--include=dev'], { cwd: dir });
+  const vite = join(dir, 'node_modules', '.bin', 'vite');
+  await run(vite, ['build', '--config', 'tools/program.config.mjs'], { cwd: dir });
+  return join(dir, 'bin', 'quorate');
+}
+
+async function fetchIfMissing(commit: string): Promise<void> {
+  const look = (): Promise<unknown> => run('git', ['cat-file', '-e', `${commit}^{commit}`]);
+  try {
+    await look().catch(async (missing) => {
+      const { stdout } = await run('git', ['rev-parse', '--is-shallow-repository']);
+      if (stdout.trim() !== 'true') throw missing;
+      await run('git', ['fetch', '--depth=1', 'origin', commit]);
+    });
+  } catch (thrown) {
+    const what = `this test builds the last release, but its commit ${commit} is not in the history of this clone`;
+    throw new Error(`${what}. Run the test in a clone with the whole history. ${messageOf(thrown)}`);
+  }
+}
+
+/** The dependencies in the lock file, without the entry of Quorate itself. */
+function lockedPackages(dir: string): unknown {
+  const { packages } = JSON.parse(readFileSync(join(dir, 'package-lock.json'), 'utf8'));
+  return { ...packages, '': null };
+}
