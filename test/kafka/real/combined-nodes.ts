@@ -87,11 +87,12 @@ export class CombinedNodes {
     const voters = [...this.#addresses].map(([id, { host, controller }]) => {
       return `${id}@${host}:${controller}:${randomBytes(16).toString('base64url').replace(/^-/, 'a')}`;
     });
-    for (const id of IDS) {
+    const format = (id: number): Promise<unknown> => {
       const args = ['format', '-t', clusterId, '-c', this.file(id), '--initial-controllers', voters.join(',')];
       const tool = [...JVM, '-cp', this.#classPath, 'kafka.tools.StorageTool', ...args];
-      await run('java', [...tool, '--release-version', '3.9-IV0']);
-    }
+      return run('java', [...tool, '--release-version', '3.9-IV0']);
+    };
+    await Promise.all(IDS.map(format));
   }
 
   startByKafka(id: number): void {

@@ -7,6 +7,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import { quorate } from '../../e2e/cluster.ts';
 import { until } from '../../e2e/until.ts';
 import { CombinedNodes } from './combined-nodes.ts';
+import { hasKafkaError } from './kafka-client.ts';
 import { readMessages, writeMessages } from './messages.ts';
 
 const WAIT_MS = 180_000;
@@ -16,7 +17,13 @@ async function write(bootstrapBrokers: string[], topic: string, replicas: number
   const admin = new Admin({ clientId: 'writer', bootstrapBrokers });
   const values = Array.from({ length: 100 }, (_, index) => `${topic}-${index}`);
   try {
-    const create = () => admin.createTopics({ topics: [topic], partitions: 2, replicas }).then(() => true);
+    const create = async (): Promise<boolean> => {
+      await admin.createTopics({ topics: [topic], partitions: 2, replicas }).catch((thrown) => {
+        // An attempt that has timed out may have created it.
+        if (!hasKafkaError(thrown, 'TOPIC_ALREADY_EXISTS')) throw thrown;
+      });
+      return true;
+    };
     await until(create, `topic ${topic}`, WAIT_MS);
     await writeMessages(bootstrapBrokers, topic, values, 2);
     return values;

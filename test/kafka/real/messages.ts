@@ -1,7 +1,8 @@
 /** Writes messages to real brokers, and reads all of them back. */
 import { randomBytes } from 'node:crypto';
-import { Consumer, Producer, stringDeserializers, stringSerializers } from '@platformatic/kafka';
+import { Consumer, stringDeserializers } from '@platformatic/kafka';
 import { until } from '../../e2e/until.ts';
+import { newProducer } from './kafka-client.ts';
 
 /** Resolves when all in-sync replicas have the messages. They take turns over the first `partitions` partitions. */
 export async function writeMessages(
@@ -12,7 +13,8 @@ export async function writeMessages(
 ): Promise<void> {
   const messages = values.map((value, index) => ({ topic, value, partition: index % partitions }));
   const send = async (): Promise<boolean> => {
-    const producer = new Producer({ clientId: 'writer', bootstrapBrokers, serializers: stringSerializers, retries: 0 });
+    // Its timeout is long. A write that is repeated after a timeout would be in the log twice.
+    const producer = newProducer(bootstrapBrokers, { retries: 0 });
     try {
       await producer.send({ messages, acks: -1 });
       return true;

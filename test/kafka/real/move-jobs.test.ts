@@ -31,7 +31,7 @@ describe.skipIf(kafkaProblem() !== null)('move jobs with real brokers', { timeou
 
   beforeAll(async () => {
     cluster = await KafkaProcesses.start(3, ['min.insync.replicas=2']);
-    for (const id of [101, 102, 103]) await cluster.startBroker(id, { properties });
+    await Promise.all([101, 102, 103].map((id) => cluster.startBroker(id, { properties })));
     for (const [topic, factor] of Object.entries(FACTORS))
       await quorate(
         ...onCluster(`topics create --topic ${topic} --partitions ${PARTITIONS} --replication-factor ${factor}`),
@@ -40,8 +40,8 @@ describe.skipIf(kafkaProblem() !== null)('move jobs with real brokers', { timeou
     for (let round = 0; round < 16; round++)
       await writeMessages(cluster.bootstrap.split(','), 'bulk', values, PARTITIONS);
     for (const topic of ['pairs', 'triples']) loads.push(await LoadProcess.java(cluster.bootstrap, [], false, topic));
-    for (const load of loads) await load.execute('start');
-    for (const load of loads) await load.execute('settle');
+    await Promise.all(loads.map((load) => load.execute('start')));
+    await Promise.all(loads.map((load) => load.execute('settle')));
   }, 400_000);
   afterAll(async () => {
     for (const load of loads) load.stop();
@@ -55,7 +55,7 @@ describe.skipIf(kafkaProblem() !== null)('move jobs with real brokers', { timeou
   async function throughFailOver(line: string, throttle: number, receivers: number): Promise<void> {
     const command = Program.quorate(onCluster(`${line} --throttle ${throttle}`));
     onTestFinished(() => command.signal('SIGKILL'));
-    await command.prints(/MiB of .*\/s, about .* left/, 60_000);
+    await command.prints(/MiB of .*\/s, about .* left/);
     const active = await cluster.activeController();
     await cluster.kill(`controller-${active}`);
     expect(await runJson(onCluster('jobs describe'))).toMatchObject({ state: 'RUNNING' });
