@@ -52,14 +52,19 @@ export function readKafkaLog(directory: DiskReader, mayBeNew = false): KafkaMeta
     const what = "it is the directory of one of Quorate's controllers, not of Kafka's";
     throw stateError(`${what}: to save its metadata, use quorate snapshot save`);
   }
-  const copy = subReader(directory, BROKER_COPY_FOLDER);
-  const disk = copy.list(LOG_DIRECTORY).length > 0 ? copy : directory;
+  const disk = logDiskOf(directory);
   if (!mayBeNew && !disk.list(LOG_DIRECTORY).some((name) => (snapshotIdOf(name) ?? segmentBaseOffset(name)) !== null))
     throw stateError(`it has no metadata in ${LOG_DIRECTORY}: is it the directory of a controller?`);
   const replayer = replaySnapshot(disk, logBatches(disk).next().done === true);
   for (const batch of logBatches(disk)) replayer.batch(batch);
   const { clusterId, nodeId } = properties;
   return { clusterId, nodeId, ...replayer.end() };
+}
+
+/** The folder that has the log: the broker's copy beside Quorate's controller, or else the directory itself. */
+export function logDiskOf(directory: DiskReader): DiskReader {
+  const copy = subReader(directory, BROKER_COPY_FOLDER);
+  return copy.list(LOG_DIRECTORY).length > 0 ? copy : directory;
 }
 
 /** Reads only what is known to be committed: the newest snapshot. Without one, the state is empty. Throws CORRUPT. */

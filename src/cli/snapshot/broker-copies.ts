@@ -10,11 +10,12 @@ import { missingSecrets } from '../../metadata/security/record-secrets.ts';
 import { idForBroker } from '../../net/kafka/log/control-records.ts';
 import { SUPPORTED_KRAFT_VERSIONS, type Voter } from '../../raft/membership/voters.ts';
 import { stateError, usageError } from '../errors.ts';
-import { checkLevel, type KafkaMetadata, readKafkaMetadata } from '../migration/kafka-metadata.ts';
+import { checkLevel, type KafkaMetadata, logDiskOf, readKafkaMetadata } from '../migration/kafka-metadata.ts';
 import { checkDirectory } from '../new-file.ts';
 import { inDirectory } from '../storage/format-node.ts';
 import { loadKafkaIdentity } from '../storage/kafka-identity.ts';
 import { textTable } from '../text-table.ts';
+import { type CopiedConfigs, copiedConfigs, inheritedConfigs, type TopicConfigName } from './inherited-configs.ts';
 
 /** The summary of one copy. */
 export interface BrokerCopy {
@@ -31,8 +32,10 @@ export interface BrokerCopies {
   /** Newest first. */
   readonly all: readonly BrokerCopy[];
   readonly newest: BrokerCopy;
-  /** The content of the newest copy. */
+  /** The content of the newest copy, without `leftOutConfigs`. */
   readonly metadata: KafkaMetadata;
+  /** Configs that only this broker has, from deleted topics of the same names. */
+  readonly leftOutConfigs: readonly TopicConfigName[];
   /** The newest copy ends inside a transaction, which is left out. */
   readonly inTransaction: boolean;
   /** Registered brokers whose copy is not among these. */
@@ -42,6 +45,7 @@ export interface BrokerCopies {
 /** Throws if a copy cannot be read, or if the copies belong to several clusters. Keeps at most two in memory. */
 export function readBrokerCopies(dirs: readonly string[]): BrokerCopies {
   const all: BrokerCopy[] = [];
+  const configs: CopiedConfigs[] = [];
   let best: { readonly newest: BrokerCopy; readonly metadata: KafkaMetadata } | null = null;
   for (const dir of new Set(dirs.map((each) => resolve(each)))) {
     const metadata = readCopy(dir);
@@ -51,6 +55,8 @@ export function readBrokerCopies(dirs: readonly string[]): BrokerCopies {
     }
     const copy = summarize(dir, metadata);
     all.push(copy);
+    // The state of a copy that ends within a transaction is older than its end.
+    if (!metadata.inTransaction) configs.push(copiedConfigs(metadata));
     if (best === null || newestFirst(copy, best.newest) < 0) best = { newest: copy, metadata };
   }
   if (best === null) throw usageError('give the directory of at least one broker');
@@ -58,10 +64,18 @@ export function readBrokerCopies(dirs: readonly string[]): BrokerCopies {
   if (metadata.state.features.metadataVersion === 0)
     throw stateError('none of these brokers has ever received metadata: give other directories, or restore a backup');
   checkLevel(metadata);
-  const registered = metadata.state.brokers.all().map(({ brokerId }) => brokerId);
+  const { state } = metadata;
+  const leftOutConfigs = inDirectory(best.newest.dir, (disk) => inheritedConfigs(metadata, logDiskOf(disk), configs));
+  for (const { topic, name } of leftOutConfigs)
+    state.apply(
+      { kind: 'Config', resourceType: 'TOPIC', resourceName: topic, name, value: null },
+      state.appliedEndOffset,
+    );
+  const registered = state.brokers.all().map(({ brokerId }) => brokerId);
   return {
     ...best,
     all: all.sort(newestFirst),
+    leftOutConfigs,
     inTransaction: metadata.inTransaction,
     missingBrokers: registered.filter((id) => !all.some(({ brokerId }) => brokerId === id)).sort((a, b) => a - b),
   };

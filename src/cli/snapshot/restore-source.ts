@@ -53,7 +53,7 @@ export function brokersSource(
   node: NodeConfig,
 ): RestoreSource {
   const copies = readBrokerCopies(dirs);
-  const { all, newest, metadata, inTransaction, missingBrokers } = copies;
+  const { all, newest, metadata, inTransaction, missingBrokers, leftOutConfigs } = copies;
   const missing = `${missingBrokers.length === 1 ? 'broker' : 'brokers'} ${missingBrokers.join(', ')}`;
   if (missingBrokers.some((id) => !withoutBrokers.includes(id))) {
     const what = `no copy was given for registered ${missing}, which may have metadata newer than ${positionText(newest.end)}`;
@@ -74,11 +74,15 @@ export function brokersSource(
       cause: `${name} is the newest, but that broker was not allowed to read secrets`,
       todo: 'give a complete copy that is at least as new',
     },
-    data: { copies: all, missingBrokers, inTransaction },
+    data: { copies: all, missingBrokers, inTransaction, leftOutConfigs },
     lines: [
       `Copies of the metadata of cluster ${metadata.clusterId}:`,
       ...copiesTable(copies),
       ...(missingBrokers.length === 0 ? [] : [`No copy of ${missing} was given. Changes that only it has are lost.`]),
+      ...leftOutConfigs.map(
+        ({ topic, name: config }) =>
+          `The config ${config} of topic ${topic} is left out: broker ${newest.brokerId} has kept it from a deleted topic of that name.`,
+      ),
       ...(inTransaction
         ? ['The newest copy ends inside a transaction, which is left out: check the last large change, and repeat it.']
         : []),

@@ -116,6 +116,34 @@ test('prefers a higher epoch to a longer log, and starts above both', async () =
   expect(JSON.parse(out)).toMatchObject({ from: { offset: 7, epoch: 5 }, base: { offset: 9 + 2 ** 20 } });
 });
 
+function config(resourceName: string, name: string): SingleRecord {
+  return { kind: 'Config', resourceType: 'TOPIC', resourceName, name, value: '1000' };
+}
+
+function restoredConfigs(): string[] {
+  return [...replayDirectory(new NodeDisk(CONTROLLER)).state.configs.configsOf('TOPIC', 'old').keys()];
+}
+
+test('restores a copy that has the config of a deleted topic', async () => {
+  writeCopy(2, [config('deleted', 'retention.ms')]);
+  expect(await restore(...ALL)).toMatchObject({ exitCode: 0 });
+  expect(restoredTopics()).toEqual(['old']);
+});
+
+test('leaves out a config that another copy lacks at the same offset, and keeps a newer one', async () => {
+  for (const id of [1, 3]) writeCopy(id, [{ kind: 'NoOp' }]);
+  writeCopy(2, [config('old', 'retention.ms'), config('old', 'segment.ms')]);
+  expect((await restore(...ALL)).out).toContain('The config retention.ms of topic old is left out: broker 2 has kept');
+  expect(restoredConfigs()).toEqual(['segment.ms']);
+});
+
+test('keeps a config that only a copy of another epoch lacks', async () => {
+  for (const id of [1, 3]) writeCopy(id, [{ kind: 'NoOp' }], { epoch: 3 });
+  writeCopy(2, [config('old', 'retention.ms')]);
+  await restore(...ALL);
+  expect(restoredConfigs()).toEqual(['retention.ms']);
+});
+
 test('names registered brokers whose copy is missing, and continues with --without-brokers', async () => {
   await expectRefusal(ALL.slice(0, 2), 'add --without-brokers 2,3');
   const { out } = await restore(...ALL.slice(0, 2), '--without-brokers', '2,3');
