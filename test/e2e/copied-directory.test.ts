@@ -8,11 +8,14 @@ import { type Outcome, run } from './program.ts';
 import { hasCaughtUp } from './start-cluster.ts';
 import { until } from './until.ts';
 
+/** The copy needs these too. It exits only after rejections with no pause longer than its fetch timeout. */
+const TIMERS = `timers:\n${STEADY_LEADER}`;
+
 let cluster: Cluster;
 let admin: AdminClient;
 
 beforeAll(async () => {
-  cluster = await Cluster.create({ controllers: 3, yaml: `timers:\n${STEADY_LEADER}` });
+  cluster = await Cluster.create({ controllers: 3, yaml: TIMERS });
   cluster.startAll();
   admin = cluster.admin();
   await untilAllCaughtUp();
@@ -64,7 +67,7 @@ async function runCopy(id: number): Promise<Outcome> {
     return `  - { id: ${each}, dir: ${dir}, listeners: { QUORATE: "127.0.0.1:${at}" } }\n`;
   });
   const config = join(cluster.dir, 'copy.yaml');
-  writeFileSync(config, `controllers:\n${controllers.join('')}`);
+  writeFileSync(config, `controllers:\n${controllers.join('')}${TIMERS}`);
 
   return run(['controller', '-c', config, '--node-id', `${id}`]);
 }
