@@ -4,6 +4,7 @@
 const SMOKE_TESTS = [
   'short-move',
   'move-jobs',
+  'full-disks',
   'fencing',
   'rolling-restart',
   'server',
