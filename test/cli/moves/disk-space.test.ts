@@ -5,7 +5,7 @@ import { expect, test } from 'vitest';
 import type { CliIo } from '../../../src/cli/cli-io.ts';
 import type { ReplicaPlace } from '../../../src/client/moves/cluster-layout.ts';
 import { jobsNewestFirst } from '../../../src/metadata/moves/move-tables.ts';
-import { partitionsNamed } from '../../controller/moves/move-world.ts';
+import { jobOf, partitionsNamed } from '../../controller/moves/move-world.ts';
 import { changeSettings } from '../../controller/requests.ts';
 import { diskReport, GIB } from '../../fixtures/disks.ts';
 import { scratchForAllTests } from '../../fixtures/scratch.ts';
@@ -18,7 +18,7 @@ const scratch = scratchForAllTests();
 
 /** The topic `t` has four partitions on broker 1. `free`: the GiB of brokers 2 and 3; null: it does not answer. */
 function clusterWith(...free: readonly (number | null)[]) {
-  const { world } = new KafkaWorld();
+  const { world } = new KafkaWorld({ requestsDisks: true });
   createTopic(world, 't', [[1], [1], [1], [1]]);
   const sizes = Object.fromEntries([0, 1, 2, 3].map((partition) => [`t-${partition}`, PARTITION_GIB]));
   const reports = [
@@ -80,6 +80,18 @@ test('a rebalance leaves out a full broker, and says so', async () => {
 test('a plan says which broker it could not check', async () => {
   const { out } = await clusterWith(null, 80).quorate('brokers decommission 1 --dry-run');
   expect(out).toContain('note: the plan is not checked against the free space of broker 2');
+});
+
+test('jobs list says what the newest job has skipped', async () => {
+  const { world, quorate } = clusterWith(25, 25);
+  world.run(jobOf([{ topic: 't', partition: 0, from: [1], to: [2], bytes: 0 }]));
+  for (let round = 0; round < 5; round++) {
+    world.nowMs += 100;
+    world.tick();
+    for (const request of world.controller.takeDiskRequests(world.nowMs))
+      world.controller.noteDisks(request, diskReport(request.broker.brokerId, 9), world.nowMs);
+  }
+  expect((await quorate('jobs list')).out).toContain('Job 1 has not moved t-0: it does not fit: broker 2 lacks 1.0 GiB');
 });
 
 test('reassign generate goes by sizes if an even spread does not fit', async () => {

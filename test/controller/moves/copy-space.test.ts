@@ -58,6 +58,14 @@ describe('a move job', () => {
     );
   });
 
+  test('skips a copy only when its other copies to that broker have ended', () => {
+    const cluster = Object.assign(moving([12, 12], 28), { gibPerStep: 0.25 });
+    cluster.pass(2_000);
+    cluster.setFree(2, 50);
+    cluster.pass(20_000);
+    expect(cluster.job).toMatchObject({ state: 'COMPLETED', completedMoves: 2 });
+  });
+
   test('counts what another reassignment has yet to copy', () => {
     const partitions = [12, 12].map((gib) => ({ replicas: [1], gib }));
     const cluster = Object.assign(new DiskWorld([50, 28], partitions), { gibPerStep: 0.25 });
