@@ -3,6 +3,7 @@
  * cluster.yaml, except the controllers and their security, for which a Kafka file has Kafka's keys.
  */
 import { closestName } from '../../base/closest-name.ts';
+import { DISK_RESERVE } from '../../base/disk-reserve.ts';
 import { variableName } from '../environment/environment-names.ts';
 import { readVariable } from '../environment/environment-value.ts';
 import { put } from '../plain-data.ts';
@@ -63,6 +64,7 @@ export function warnOfUnusedOwnKeys(file: KafkaFile, hasController: boolean): vo
 
 function hintFor(key: string, variable: string | null): string {
   if (key === HEALING_PAUSED) return `; run \`quorate configs alter --broker-defaults --add-config ${key}=true\``;
+  if (key === DISK_RESERVE) return `; run \`quorate configs alter --broker-defaults --add-config ${key}=PERCENT\``;
   const typed = key.slice(OWN_PREFIX.length);
   const paths = KNOWN_KEYS.map((known) => known.slice(OWN_PREFIX.length));
   const path = closestName(typed, paths) ?? paths.find((each) => each.endsWith(`.${typed.split('.').at(-1)}`));

@@ -91,7 +91,9 @@ test('jobs list says what the newest job has skipped', async () => {
     for (const request of world.controller.takeDiskRequests(world.nowMs))
       world.controller.noteDisks(request, diskReport(request.broker.brokerId, 9), world.nowMs);
   }
-  expect((await quorate('jobs list')).out).toContain('Job 1 has not moved t-0: it does not fit: broker 2 lacks 1.0 GiB');
+  expect((await quorate('jobs list')).out).toContain(
+    'Job 1 has not moved t-0: it does not fit: broker 2 lacks 1.0 GiB',
+  );
 });
 
 test('reassign generate goes by sizes if an even spread does not fit', async () => {

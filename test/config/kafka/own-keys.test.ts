@@ -127,6 +127,11 @@ describe('unknown quorate.* keys', () => {
     expect(warning).toContain('quorate configs alter --broker-defaults --add-config quorate.healing.paused=true');
   });
 
+  test('names the command that sets the reserve of the disks', () => {
+    const [warning] = read(['quorate.disk.reserve.percent=5']).warnings;
+    expect(warning).toContain('quorate configs alter --broker-defaults --add-config quorate.disk.reserve.percent=');
+  });
+
   test("says that a controller's setting has no effect on a node without one", () => {
     const { warnings } = loadConfiguration({ config: fileWith([...ONLY_BROKER, 'quorate.healing.enabled=true']) });
     expect(warnings).toEqual([expect.stringContaining('is ignored, because this node has no controller')]);
