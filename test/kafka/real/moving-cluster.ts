@@ -68,6 +68,22 @@ export class MovingCluster {
     }
   }
 
+  /** Formats the nodes of a static quorum for Quorate's controllers, and starts none. */
+  static async format(shape: ClusterShape & { readonly quorum: 'static' }): Promise<MovingCluster> {
+    const cluster = new MovingCluster(shape);
+    try {
+      await cluster.#writeFiles();
+      const flags = ['-t', CLUSTER_ID, '--release-version', '3.9-IV0'];
+      await Promise.all(
+        cluster.ids.map((id) => cluster.quorate('storage', 'format', ...flags, '-c', cluster.file(id))),
+      );
+      return cluster;
+    } catch (thrown) {
+      await cluster.destroy();
+      throw thrown;
+    }
+  }
+
   private constructor(shape: ClusterShape) {
     const { voters = 3, separateBrokers } = shape;
     const idsFrom = (first: number, length: number): number[] => Array.from({ length }, (_, index) => first + index);
@@ -201,7 +217,7 @@ export class MovingCluster {
     return join(this.dir, `node-${id}.log`);
   }
 
-  async #prepare(): Promise<void> {
+  async #writeFiles(): Promise<void> {
     const ports = [...(await freePorts(3 * this.ids.length))];
     for (const id of this.ids) {
       const [broker = 0, controller = 0, http = 0] = ports.splice(0, 3);
@@ -210,6 +226,10 @@ export class MovingCluster {
     await this.#install();
     if (this.#shape.isSecured === true) this.#secured = await SecuredListener.create(this.dir);
     for (const id of this.ids) writeFileSync(this.file(id), `${this.#linesOf(id).join('\n')}\n`);
+  }
+
+  async #prepare(): Promise<void> {
+    await this.#writeFiles();
     const voters = this.voterIds.map((id) => {
       return `${id}@${this.address(id, 'controller')}:${randomBytes(16).toString('base64url').replace(/^-/, 'a')}`;
     });
