@@ -2,13 +2,17 @@
 
 /** @typedef {import('./run-steps.mjs').Step} Step */
 /** @typedef {import('./run-steps.mjs').Steps} Steps */
-/** @typedef {{ readonly lite: number, readonly swarm: number }} SeedCounts */
 
 /** Every commit is tested with the same seeds, so that no run fails by chance. `npm run sim:nightly` tries new ones. */
 const FIRST_SEED = 1;
-/** `npm test` runs the first seeds, and the long tests run the others. */
-const FIRST_SEEDS = { lite: 40, swarm: 0 };
-const FURTHER_SEEDS = { lite: setting('QUORATE_SIM_SEEDS', 2960), swarm: setting('QUORATE_SIM_SWARM', 30) };
+/** `npm test` runs the first lite seeds, and the long tests run the others. */
+const FIRST_SEEDS = 40;
+/** Each profile is one run, because only a run of this length is checked for its minimum coverage. */
+const FURTHER_SEEDS = [
+  ...['evidence', 'kafka', 'moves'].map((profile) => `${simulator(profile, 100, FIRST_SEED)} --require-coverage`),
+  `${simulator('lite', 2000, FIRST_SEED + FIRST_SEEDS)} --require-coverage`,
+  simulator('swarm', 30, FIRST_SEED + FIRST_SEEDS),
+].join(' && ');
 /** Planted bugs that are found at once, to check that the oracles work. `npm test -- mutants` plants all of them. */
 const SHORT_LIVED =
   'majority-of-half,vote-before-durable,write-without-flush,broker-epoch-off-by-one,replies-when-appended';
@@ -39,14 +43,14 @@ export const QUICK = [
   [
     // One run of vitest gives each of its processes its own ports.
     ['unit and end-to-end tests', 'vitest run --project unit --project e2e'],
-    ['simulator', `${simulator(FIRST_SEEDS, FIRST_SEED)} --jobs 1`],
+    ['simulator', `${simulator('lite', FIRST_SEEDS, FIRST_SEED)} --jobs 1`],
   ],
 ];
 
 /** @type {Steps} */
 export const LONG = [
   // Tests with real processes mostly wait. The simulator uses the remaining processor time.
-  ['simulator: further seeds', simulator(FURTHER_SEEDS, FIRST_SEED + FIRST_SEEDS.lite), 'background'],
+  ['simulator: further seeds', FURTHER_SEEDS, 'background'],
   ['long tests', 'vitest run --project long'],
   ['faults: brokers', `${program('faults/main')} brokers --minutes 0.5`],
   ['faults: quorum', `${program('faults/main')} quorum --runs ${setting('QUORATE_FAULT_RUNS', 4)}`],
@@ -61,9 +65,9 @@ export function program(path) {
   return `node --enable-source-maps dist-test/test/${path}.js`;
 }
 
-/** @param {SeedCounts} counts @param {number} first */
-function simulator({ lite, swarm }, first) {
-  return `${program('sim/main')} --seeds ${lite} --swarm ${swarm} --seed ${first}`;
+/** @param {string} profile @param {number} seeds @param {number} first */
+function simulator(profile, seeds, first) {
+  return `${program('sim/main')} --profile ${profile} --seeds ${seeds} --seed ${first}`;
 }
 
 /** @param {string} name @param {number} otherwise */

@@ -1,7 +1,8 @@
 /** The command line of `npm run sim`. */
 import { availableParallelism } from 'node:os';
 import { parseArgs } from 'node:util';
-import { isProfile, PROFILES } from '../scenario.ts';
+import { CHECKED_FROM_SEEDS, isCoverageChecked } from '../coverage/profile-coverage.ts';
+import { isProfile, PROFILES, type Profile } from '../scenario.ts';
 
 export const USAGE = `usage: npm run sim -- [options]
 
@@ -14,6 +15,7 @@ seeds
   --shrink-failures    shrink each failure and write its scenario to a file
   --jobs N             on so many processes at once (default: the number of processors)
   --counters           print how often everything happened, and what no run reached
+  --require-coverage   refuse a run that is too short for the check of the minimum coverage
   --check-determinism  run every seed once more in a second process, not only one in forty
 
 one run; WHAT is a token, a scenario file or a seed
@@ -46,6 +48,7 @@ export function readArguments(argv: readonly string[]) {
       'keep-going': { type: 'boolean', default: false },
       'shrink-failures': { type: 'boolean', default: false },
       'check-determinism': { type: 'boolean', default: false },
+      'require-coverage': { type: 'boolean', default: false },
       counters: { type: 'boolean', default: false },
       replay: { type: 'string' },
       trace: { type: 'boolean', default: false },
@@ -67,9 +70,11 @@ export function readArguments(argv: readonly string[]) {
   });
   const { profile } = values;
   if (!isProfile(profile)) throw new TypeError(`--profile is one of ${PROFILES.join(', ')}, not ${profile}`);
+  const count = wholeNumber('--seeds', values.seeds ?? (values.seed === undefined ? '100' : '1'));
+  if (values['require-coverage']) rejectUncheckedRun(profile, count);
   return {
     first: wholeNumber('--seed', values.seed ?? '1'),
-    count: wholeNumber('--seeds', values.seeds ?? (values.seed === undefined ? '100' : '1')),
+    count,
     profile,
     swarm: wholeNumber('--swarm', values.swarm),
     help: values.help,
@@ -97,6 +102,13 @@ export function readArguments(argv: readonly string[]) {
     /** For internal use: print the fingerprints of these seeds, see second-process.ts. */
     fingerprints: values.fingerprints ?? null,
   };
+}
+
+function rejectUncheckedRun(profile: Profile, count: number): void {
+  const needed = CHECKED_FROM_SEEDS[profile];
+  if (needed === null) throw new TypeError(`--require-coverage: the profile ${profile} has no minimum coverage`);
+  if (!isCoverageChecked(profile, count))
+    throw new TypeError(`--require-coverage needs at least ${needed} seeds of ${profile}, not ${count}`);
 }
 
 export function wholeNumber(name: string, text: string): number {

@@ -2,8 +2,9 @@ import { afterEach, expect, test, vi } from 'vitest';
 import { generate } from '../generate/generate.ts';
 import { isCanarySeed, run } from '../run.ts';
 import { readArguments } from './arguments.ts';
-import { runSeeds } from './run-seeds.ts';
+import { printTotals, runSeeds } from './run-seeds.ts';
 import { firstDifference } from './second-process.ts';
+import { NO_SEEDS } from './seed-batch.ts';
 
 afterEach(() => vi.restoreAllMocks());
 
@@ -32,6 +33,24 @@ test('the canary fails one seed in a hundred, and only that seed is reported in 
   }
   expect(said).toContain(`2 lite seeds from ${seed}: 1 failed`);
   expect(run(generate('lite', seed)).violation).toBeNull();
+});
+
+test.each([
+  ['lite', 2_000],
+  ['evidence', 100],
+  ['kafka', 100],
+  ['moves', 100],
+] as const)('fails a run of %s that reaches nothing, from %i seeds on', (profile, seeds) => {
+  vi.spyOn(process.stdout, 'write').mockReturnValue(true);
+  expect(printTotals(profile, { ...NO_SEEDS, seeds }, false)).toBe(false);
+  expect(printTotals(profile, { ...NO_SEEDS, seeds: seeds - 1 }, false)).toBe(true);
+});
+
+test('rejects --require-coverage for a run whose coverage would not be checked', () => {
+  const reading = (line: string) => () => readArguments(`${line} --require-coverage`.split(' '));
+  expect(reading('--seeds 1480')).toThrow('needs at least 2000 seeds of lite, not 1480');
+  expect(reading('--profile swarm')).toThrow('the profile swarm has no minimum coverage');
+  expect(reading('--profile moves --seeds 100')).not.toThrow();
 });
 
 test('finds the first position at which two fingerprints differ', () => {

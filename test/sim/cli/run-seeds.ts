@@ -1,10 +1,8 @@
 /** Runs many seeds. Prints failures in full, and totals for the rest. */
 import { Counters } from '../counters.ts';
-import { COMMAND_COVERAGE } from '../coverage/command-coverage.ts';
-import { FAULT_COVERAGE } from '../coverage/fault-coverage.ts';
-import { INVARIANT_COVERAGE } from '../coverage/invariant-coverage.ts';
-import { formatUnreached, markCoverage } from '../coverage/marks.ts';
-import { shortfalls } from '../coverage/minimums.ts';
+import { formatUnreached } from '../coverage/marks.ts';
+import { shortfalls, wantedCount } from '../coverage/minimums.ts';
+import { coverageOf, isCoverageChecked } from '../coverage/profile-coverage.ts';
 import { formatTotals } from '../report.ts';
 import { byProfile, PROFILES, type Profile } from '../scenario.ts';
 import type { Arguments } from './arguments.ts';
@@ -14,7 +12,7 @@ import { batchesOf, runBatches } from './seed-pool.ts';
 
 /** Long enough to make the start of the second process negligible, short enough to distribute. */
 const BATCH: Readonly<Record<Profile, number>> = {
-  lite: 750,
+  lite: 500,
   swarm: 1,
   evidence: 100,
   kafka: 50,
@@ -59,13 +57,11 @@ export function printTotals(profile: Profile, total: BatchResult, wantsCounters:
   const counters = new Counters();
   for (const [name, count] of total.counts) counters.add(name, count);
   if (wantsCounters) print(`${formatTotals(counters)}\n${formatUnreached(counters)}`);
-  // The minimum coverage applies to complete lite runs.
-  if (profile !== 'lite' || total.failures > 0) return true;
-  const short = shortfalls(
-    [...markCoverage(), ...FAULT_COVERAGE, ...COMMAND_COVERAGE, ...INVARIANT_COVERAGE],
-    counters,
-    total.seeds,
-  );
+  // A seed that fails ends early, and so reaches less.
+  if (!isCoverageChecked(profile, total.seeds) || total.failures > 0) return true;
+  const minimums = coverageOf(profile).filter((minimum) => wantedCount(minimum, total.seeds) > 0);
+  const short = shortfalls(minimums, counters, total.seeds);
+  print(`coverage of ${profile}: ${minimums.length - short.length} of ${minimums.length} minimums reached`);
   for (const { name, count, wanted } of short)
     print(`FAILED  coverage: ${name}: ${count} times, at least ${wanted} wanted`);
   return short.length === 0;

@@ -25,7 +25,6 @@ test('reports a count below its minimum coverage, scaled to the seeds and allowi
   expect(shortfalls(minimums, counters, 20_000)).toEqual([{ name: 'a', min: 100, count: 199, wanted: 200 }]);
   counters.add('a');
   expect(shortfalls(minimums, counters, 20_000)).toEqual([]);
-  expect(shortfalls(minimums, new Counters(), 999)).toEqual([]);
 });
 
 test('every kind of generated fault has a minimum coverage', () => {

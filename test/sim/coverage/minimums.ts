@@ -1,12 +1,13 @@
 /**
- * How often marks and faults must be reached in 10,000 lite seeds. Otherwise the runs test less than they seem to. A
+ * How often marks and faults must be reached in 10,000 seeds. Otherwise the runs test less than they seem to. A
  * mark that is never reached is dead code, or something that the simulator cannot do. The table lists the known cases
  * with their reasons.
  */
 import type { Counters } from '../counters.ts';
 
-/** With fewer seeds, the result would depend on chance. */
-export const LEAST_SEEDS = 2_000;
+/** The number of seeds that a minimum is stated for. */
+export const MINIMUM_SEEDS = 10_000;
+
 export interface CoverageMinimum {
   readonly name: string;
   /** Minimum for 10,000 seeds. */
@@ -18,15 +19,16 @@ export interface Shortfall extends CoverageMinimum {
   readonly wanted: number;
 }
 
-/**
- * The counters that are too low after a run of `seeds` seeds. In small runs, only those that chance does not explain.
- */
+/** The count that a run of `seeds` seeds must reach. A shorter run may stay below its share by chance. */
+export function wantedCount({ min }: CoverageMinimum, seeds: number): number {
+  const expected = (min * seeds) / MINIMUM_SEEDS;
+  return Math.floor(seeds < MINIMUM_SEEDS ? Math.max(0, expected - 3 * Math.sqrt(expected)) : expected);
+}
+
+/** The counters that are too low after a run of `seeds` seeds. */
 export function shortfalls(minimums: readonly CoverageMinimum[], counters: Counters, seeds: number): Shortfall[] {
-  if (seeds < LEAST_SEEDS) return [];
   return minimums.flatMap((minimum) => {
-    const expected = (minimum.min * seeds) / 10_000;
-    const wanted = Math.floor(seeds < 10_000 ? Math.max(0, expected - 3 * Math.sqrt(expected)) : expected);
-    const count = counters.get(minimum.name);
+    const [count, wanted] = [counters.get(minimum.name), wantedCount(minimum, seeds)];
     return count < wanted ? [{ ...minimum, count, wanted }] : [];
   });
 }

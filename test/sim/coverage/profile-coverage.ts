@@ -1,0 +1,59 @@
+/** The minimum coverage of each profile. */
+import type { Profile } from '../scenario.ts';
+import { BOUNDARIES } from '../world/kafka-boundaries.ts';
+import { COMMAND_COVERAGE } from './command-coverage.ts';
+import { FAULT_COVERAGE } from './fault-coverage.ts';
+import { INVARIANT_COVERAGE } from './invariant-coverage.ts';
+import { markCoverage } from './marks.ts';
+import { type CoverageMinimum, MINIMUM_SEEDS } from './minimums.ts';
+
+/** A run of fewer seeds is not checked, because the result would depend on chance. null: there is no minimum. */
+export const CHECKED_FROM_SEEDS: Readonly<Record<Profile, number | null>> = {
+  lite: 2_000,
+  swarm: null,
+  narrow: null,
+  evidence: 100,
+  kafka: 100,
+  moves: 100,
+};
+
+const SUBJECT_SEEDS = 100;
+
+/** How often a hundred seeds of a profile with one subject must reach each case of it. */
+const SUBJECTS: Partial<Record<Profile, Readonly<Record<string, number>>>> = {
+  evidence: {
+    'listener.firewall': 100,
+    'listener.reset': 300,
+    'mark.controller: crashed broker fenced': 40,
+    'mark.controller: silent broker fenced': 30,
+    'mark.controller: successor of a crashed broker registers at once': 15,
+  },
+  kafka: {
+    ...Object.fromEntries(BOUNDARIES.map((boundary) => [`kafka.before.${boundary}`, 20])),
+    ...Object.fromEntries(BOUNDARIES.map((boundary) => [`kafka.at.${boundary}`, 20])),
+    'kafka.transfer.partial': 100,
+    'kafka.transfer.newLeader': 20,
+    'kafka.transfer.finished.newerSnapshot': 20,
+    'kafka.transfer.abandoned.newerSnapshot': 20,
+  },
+  moves: {
+    'op.startMoveJob.reply': 120,
+    'op.cancelMoveJob.reply': 25,
+    'op.describeMoveJobs.reply': 30,
+    'op.describeStopImpact.reply': 25,
+    'op.recommissionBroker.reply': 12,
+    'invariant.M13: a reassignment ends': 300,
+    'mark.controller: healing starts a job': 20,
+    'mark.controller: move left as a reassignment': 12,
+  },
+};
+
+export function coverageOf(profile: Profile): readonly CoverageMinimum[] {
+  if (profile === 'lite') return [...markCoverage(), ...FAULT_COVERAGE, ...COMMAND_COVERAGE, ...INVARIANT_COVERAGE];
+  const scale = MINIMUM_SEEDS / SUBJECT_SEEDS;
+  return Object.entries(SUBJECTS[profile] ?? {}).map(([name, min]) => ({ name, min: min * scale }));
+}
+
+export function isCoverageChecked(profile: Profile, seeds: number): boolean {
+  return seeds >= (CHECKED_FROM_SEEDS[profile] ?? Number.POSITIVE_INFINITY);
+}
