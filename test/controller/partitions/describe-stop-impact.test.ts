@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { ELR_FEATURE } from '../../../src/metadata/features.ts';
 import { rowOf } from '../../../src/metadata/topics.ts';
 import type { DescribeStopImpactReply } from '../../../src/schema/commands/commands.ts';
 import { createTopic, worldWith } from '../../cli/world-admin.ts';
@@ -77,6 +78,32 @@ test('counts a replica that is catching up, but not one whose broker is already 
   expect(impactOf(world, [2]).underMinIsrPartitions).toBe(0);
   world.run(heartbeat(world, 2));
   expect(impactOf(world, [2]).underMinIsrPartitions).toBe(1);
+});
+
+test('counts the fenced broker that is the last member of an ISR, and expects nothing of it', () => {
+  const world = worldWith([null, null]);
+  createTopic(world, 'orders', [[1, 2]]);
+  setIsr(world, 'orders', [1]);
+  world.run(heartbeat(world, 1, { wantFence: true }));
+  expect(impactOf(world, [1]).offlinePartitions).toBe(1);
+  expect(impactOf(world, [2]).offlinePartitions).toBe(1);
+});
+
+test.each([
+  ['is fenced', { wantFence: true }],
+  ['is shutting down', { wantShutDown: true }],
+])('expects an eligible leader replica to lead, unless it stops too or %s', (_name, leaving) => {
+  const world = worldWith([null, null, null]);
+  world.write([{ kind: 'FeatureLevel', name: ELR_FEATURE, level: 1 }]);
+  createTopic(world, 'orders', [[1, 2]]);
+  // A broker that leads nothing is fenced at once when it asks to shut down.
+  createTopic(world, 'other', [[2, 3]]);
+  setMinimum(world, 'orders', 2);
+  setIsr(world, 'orders', [1]);
+  expect(impactOf(world, [1])).toMatchObject({ offlinePartitions: 0, underMinIsrPartitions: 1 });
+  expect(impactOf(world, [1, 2]).offlinePartitions).toBe(1);
+  world.run(heartbeat(world, 2, leaving));
+  expect(impactOf(world, [1]).offlinePartitions).toBe(1);
 });
 
 test('lists at most 1,000 topics and ten partitions of each, and counts all of them', () => {

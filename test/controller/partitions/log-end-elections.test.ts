@@ -7,12 +7,14 @@ import { partitionAt } from '../../../src/controller/lookups.ts';
 import type { ControllerOptions } from '../../../src/controller/options.ts';
 import { LOG_END_TIMEOUT_MS } from '../../../src/controller/partitions/log-end-elections.ts';
 import type { LogEndResult } from '../../../src/controller/partitions/log-end-reports.ts';
+import { ELR_FEATURE } from '../../../src/metadata/features.ts';
+import { MAX_REPLICAS } from '../../../src/metadata/partitions/isr-mask.ts';
 import { MIN_EPOCH_INCREASE, restoredState } from '../../../src/metadata/partitions/restored-partitions.ts';
 import type { PartitionRecord } from '../../../src/metadata/records.ts';
 import { snapshotContent } from '../../../src/metadata/snapshot-content.ts';
 import { rowOf } from '../../../src/metadata/topics.ts';
 import type { ExplainReply, PartitionExplanation } from '../../../src/schema/commands/commands.ts';
-import { heartbeat, newIsr, startBroker, startKafkaBroker, topic } from '../requests.ts';
+import { brokerEpochOf, heartbeat, newIsr, startBroker, startKafkaBroker, topic } from '../requests.ts';
 import { activeWorld, World } from '../world.ts';
 
 const OPTIONS = { requestsLogEnds: true, brokerSessionTimeoutMs: 1_000_000 };
@@ -105,6 +107,57 @@ describe('after a restore', () => {
     startKafkaBroker(world, 4);
     pass(world, { 1: EMPTY, 2: EMPTY, 3: EMPTY, 4: { offset: 500, epoch: 2 } });
     expect(partitionOf(world)).toMatchObject({ leader: 4, replicas: [1, 4] });
+  });
+
+  test('waits for a broker that was only listed in case of a move, until it is unregistered', () => {
+    const world = restore(clusterWith([1]));
+    const ends = { 1: { offset: 100, epoch: 0 }, 2: EMPTY };
+    pass(world, ends);
+    expect(partitionOf(world).leader).toBe(-1);
+    world.run({ kind: 'UnregisterBroker', brokerId: 3 });
+    pass(world, ends, 6_000);
+    expect(partitionOf(world).leader).toBe(1);
+  });
+
+  test('waits for a replica of the backup even if its broker is unregistered', () => {
+    const world = restore(clusterWith([1, 2]));
+    world.run({ kind: 'UnregisterBroker', brokerId: 2 });
+    pass(world, { 1: { offset: 100, epoch: 0 }, 3: EMPTY });
+    expect([brokerEpochOf(world, 2), partitionOf(world).leader]).toEqual([-1, -1]);
+  });
+
+  test('waits for the most complete replica if its broker is fenced after its report', () => {
+    const world = restore(clusterWith([1, 2]));
+    const ends = { 1: { offset: 100, epoch: 0 }, 2: { offset: 500, epoch: 0 }, 3: EMPTY };
+    pass(world, { 2: ends[2] }, 100);
+    world.run(heartbeat(world, 2, { wantFence: true }));
+    pass(world, ends);
+    expect(partitionOf(world).leader).toBe(-1);
+    world.run(heartbeat(world, 2));
+    pass(world, ends);
+    expect(partitionOf(world).leader).toBe(2);
+  });
+
+  test('does not elect an empty replica if there are too many brokers to list them all', () => {
+    const old = clusterWith([1]);
+    const brokerIds = Array.from({ length: MAX_REPLICAS + 1 }, (_, index) => index + 1);
+    for (const brokerId of brokerIds.slice(3)) startKafkaBroker(old, brokerId);
+    const world = restore(old);
+    pass(world, Object.fromEntries(brokerIds.map((brokerId) => [brokerId, EMPTY])));
+    expect(explanationOf(world).replicas.every(({ logEnd }) => logEnd?.offset === 0)).toBe(true);
+    expect(partitionOf(world).leader).toBe(-1);
+  });
+
+  test('eligible leader replicas give a partition neither a leader nor an ISR, also when they are turned off', () => {
+    const old = clusterWith([1]);
+    old.write([{ kind: 'FeatureLevel', name: ELR_FEATURE, level: 1 }]);
+    const world = restore(old);
+    world.run(heartbeat(world, 1, { wantFence: true }));
+    world.run(heartbeat(world, 1));
+    const updates = [{ feature: ELR_FEATURE, maxVersionLevel: 0, upgradeType: 'SAFE_DOWNGRADE' }] as const;
+    world.run({ kind: 'UpdateFeatures', updates, validateOnly: false });
+    expect(world.state.features.levelOf(ELR_FEATURE)).toBe(0);
+    expect(partitionOf(world)).toMatchObject({ leader: -1, isr: [], lastKnownElr: [1] });
   });
 
   test('the operator sees what an election would lose, and elects the most complete replica that has reported', () => {

@@ -8,6 +8,7 @@ import {
   BOOTSTRAP_CHECKPOINT,
   LOG_DIRECTORY,
   META_PROPERTIES,
+  PART_SUFFIX,
   QUORUM_STATE,
   snapshotPath,
 } from '../../../src/engine/storage/layout.ts';
@@ -322,6 +323,31 @@ describe('snapshot files', () => {
     });
     disk.pump();
     expect(error).toMatchObject({ code: 'NO_SPACE' });
+  });
+
+  it('reports a failed flush when the snapshot is sealed', () => {
+    const disk = newDisk();
+    disk.fault = (op) => (op.kind === 'flush' ? { code: 'IO', message: 'flush failed' } : null);
+    const errors: unknown[] = [];
+    new SnapshotWriter(disk, id(4, 1), HEAD).seal((error) => errors.push(error));
+    disk.pump();
+    expect(errors).toMatchObject([{ code: 'IO' }]);
+  });
+
+  it('leaves nothing of a longer, earlier attempt in a snapshot', () => {
+    const [fresh, used] = [newDisk(), newDisk()];
+    used.put(`${snapshotPath(id(4, 1))}${PART_SUFFIX}`, new Uint8Array(10_000).fill(1));
+    for (const disk of [fresh, used]) written(disk, id(4, 1));
+    expect(used.raw(snapshotPath(id(4, 1)))).toEqual(fresh.raw(snapshotPath(id(4, 1))));
+  });
+
+  it('rejects a received snapshot that ends at another offset than its name says, or claims to be the first', () => {
+    const from = newDisk();
+    written(from, id(9, 2));
+    const receiver = new SnapshotReceiver(newDisk(), id(10, 2));
+    receiver.add(from.raw(snapshotPath(id(9, 2))));
+    expect(() => receiver.finish(() => {})).toThrow('its content ends at offset 9, but its name says 10');
+    expect(() => new SnapshotReceiver(newDisk(), id(0, 0))).toThrow('snapshot-files invariant 2');
   });
 
   it('stores a received snapshot byte for byte, and rejects a truncated or altered one', () => {

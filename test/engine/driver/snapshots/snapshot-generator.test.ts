@@ -23,6 +23,7 @@ class Fixture {
   readonly generator: SnapshotGenerator;
   nowMs = 0;
   raftEpoch = 1;
+  votersOffset = -1;
 
   /** `adoptedEpoch`: the last epoch of a log that Kafka's controllers wrote. */
   constructor(adoptedEpoch = 0) {
@@ -43,7 +44,10 @@ class Fixture {
       machine: () => ({ state: this.state }),
       adoptedEpoch: adoptedEpoch as Epoch,
       clock: { monotonicMs: () => this.nowMs, wallMs: () => this.nowMs },
-      raft: { snapshotWritten: () => {}, status: () => ({ ...statusOf(this.harness), epoch: epoch(this.raftEpoch) }) },
+      raft: {
+        snapshotWritten: () => {},
+        status: () => ({ ...statusOf(this.harness), epoch: epoch(this.raftEpoch), votersOffset: this.votersOffset }),
+      },
     };
     this.store = new SnapshotStore(context, []);
     this.generator = new SnapshotGenerator(context, this.store);
@@ -58,6 +62,22 @@ class Fixture {
   /** Runs one turn. Returns true if another one is needed at once. */
   turn(): boolean {
     return this.generator.run(this.nowMs + 3, this.harness.log.endOffset, true);
+  }
+
+  /** A new follower asks for a snapshot of a long log that is flushed. */
+  requestOfLongLog(): void {
+    this.fillLog();
+    this.harness.log.flush();
+    this.disk.pump();
+    this.generator.request(this.harness.log.endOffset, (snapshot) => this.taken.push(snapshot));
+  }
+
+  /** Runs enough turns and disk operations for a whole snapshot. */
+  settle(stableOffset = this.harness.log.endOffset, atBatchEnd = true): void {
+    for (let turn = 0; turn < 10; turn++) {
+      this.generator.run(this.nowMs + 3, stableOffset, atBatchEnd);
+      this.disk.pump();
+    }
   }
 
   get named(): readonly string[] {
@@ -102,6 +122,55 @@ test('does not publish a snapshot until the local log is flushed up to its end',
   fixture.disk.pump();
   expect(fixture.named).toHaveLength(1);
   expect(fixture.taken).toHaveLength(1);
+});
+
+test('begins a snapshot only at the end of a batch, and when the state has reached the newest voters', () => {
+  const fixture = new Fixture();
+  fixture.requestOfLongLog();
+  const { endOffset } = fixture.harness.log;
+  fixture.settle(endOffset, false);
+  expect(fixture.named).toEqual([]);
+  fixture.votersOffset = endOffset;
+  fixture.settle();
+  expect(fixture.named).toEqual([]);
+  fixture.votersOffset = endOffset - 1;
+  fixture.settle();
+  expect(fixture.named).toHaveLength(1);
+});
+
+test('does not publish a snapshot until its end is stable', () => {
+  const fixture = new Fixture();
+  fixture.requestOfLongLog();
+  fixture.settle(offset(fixture.harness.log.endOffset - 1));
+  expect(fixture.named).toEqual([]);
+  fixture.settle();
+  expect(fixture.named).toHaveLength(1);
+});
+
+test('never publishes a snapshot of a state that was rolled back', () => {
+  const fixture = new Fixture();
+  fixture.requestOfLongLog();
+  const { endOffset } = fixture.harness.log;
+  fixture.settle(offset(endOffset - 1));
+  fixture.generator.rolledBack(offset(endOffset - 1));
+  fixture.settle(endOffset, false);
+  expect(fixture.named).toEqual([]);
+});
+
+test('does not publish a snapshot whose flush fails, also if turns run while it waits for the disk', () => {
+  const fixture = new Fixture();
+  fixture.requestOfLongLog();
+  fixture.disk.fault = (op) => (op.kind === 'flush' ? { code: 'IO', message: 'flush failed' } : null);
+  for (let turn = 0; turn < 10; turn++) fixture.turn();
+  fixture.settle();
+  expect([fixture.named, fixture.taken]).toEqual([[], [null]]);
+});
+
+test('gives a new replica of an inherited log no older snapshot if the new one fails', () => {
+  const fixture = new Fixture(1);
+  fixture.requestOfLongLog();
+  fixture.generator.abandon();
+  expect(fixture.taken).toEqual([]);
 });
 
 test('waits with the snapshot of an inherited log until an epoch of this cluster is committed', () => {
