@@ -14,6 +14,7 @@ import { type PartitionView, partitionsOf } from '../../../src/metadata/image-re
 import type { MetadataState } from '../../../src/metadata/metadata-state.ts';
 import type { PartitionChangeRecord, PartitionRecord, SingleRecord } from '../../../src/metadata/records.ts';
 import { recordEncoder } from '../../../src/net/kafka/log/records.ts';
+import { WireWriter } from '../../../src/net/kafka/wire/writer.ts';
 import type { ReplayedLog } from '../../../src/server/join/follower/kafka-replayer.ts';
 import { MemoryDisk } from '../../engine/storage/memory-disk.ts';
 import { bytesOf, type RecordValue, snapshot, uuidOf } from '../../net/kafka/follower/kafka-messages.ts';
@@ -215,6 +216,25 @@ test('lets a token expire at the end of its lifetime at the latest', () => {
     ...{ issueTimestampMs: 1, expiryTimestampMs: 9, maxTimestampMs: 5 },
   });
   expect(state.delegationTokens.get('t')?.expiryTimestampMs).toBe(5);
+});
+
+test.each([-1, -(2 ** 63) + 2 ** 41])('takes a token whose expiry has overflowed to %d as expired', (time) => {
+  const token: SingleRecord = {
+    ...{ kind: 'DelegationToken', tokenId: 't', owner: 'User:a', requester: 'User:a', renewers: [] },
+    ...{ issueTimestampMs: 1, expiryTimestampMs: 2, maxTimestampMs: 5 },
+  };
+  // Quorate cannot write such a time. It is followed by the token's id and the tags, which take three bytes.
+  const overflowed: RecordValue = (writer) => {
+    const whole = new WireWriter();
+    recordEncoder(33)(whole, token);
+    const bytes = Buffer.from(whole.finish());
+    bytes.writeBigInt64BE(BigInt(time), bytes.length - 3 - 8);
+    for (const byte of new Int8Array(bytes)) writer.int8(byte);
+  };
+  const kafka = kafkaFiles([LEVEL, token]);
+  const values = [(writer: WireWriter) => recordEncoder(33)(writer, LEVEL), overflowed];
+  write(kafka, snapshotPath({ offset: offset(2), epoch: epoch(1) }), bytesOf(snapshot(2, 1, values).batches));
+  expect(adopted(kafka).delegationTokens.get('t')).toMatchObject({ expiryTimestampMs: 0, maxTimestampMs: 5 });
 });
 
 test('names a metadata.version that is too new until it is lowered', () => {

@@ -78,13 +78,10 @@ export class WireReader {
     return high * 0x1_0000_0000 + low;
   }
 
-  /** A time in milliseconds. One beyond 2^53, which is 285,000 years away, is read as 2^53 − 1. */
+  /** A time in milliseconds. One beyond ±2^53, which is 285,000 years away, is read as ±(2^53 − 1). */
   timestamp(): number {
-    const high = this.int32();
-    this.position -= 4;
-    if (high < MAX_HIGH_WORD) return this.int64();
-    this.#take(8);
-    return Number.MAX_SAFE_INTEGER;
+    const time = this.int32() * 0x1_0000_0000 + this.uint32();
+    return Math.max(Number.MIN_SAFE_INTEGER, Math.min(time, Number.MAX_SAFE_INTEGER));
   }
 
   float64(): number {

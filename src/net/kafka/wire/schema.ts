@@ -32,7 +32,7 @@ interface Scalars {
   readonly uint32: number;
   /** Within 2^53, or `MAX_INT64`. */
   readonly int64: number;
-  /** An int64 of milliseconds since 1970. A time beyond 2^53 is read as 2^53 − 1. */
+  /** An int64 of milliseconds since 1970. A time beyond ±2^53 is read as ±(2^53 − 1). */
   readonly timestamp: number;
   readonly float64: number;
   readonly string: string;

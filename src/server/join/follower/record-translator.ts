@@ -98,8 +98,12 @@ export class RecordTranslator {
       case 'ClientQuota':
         // Kafka 3.9 accepts Infinity and NaN. Neither limits a client.
         return record.value === null || Number.isFinite(record.value) ? record : { ...record, value: Number.MAX_VALUE };
-      case 'DelegationToken':
-        return { ...record, expiryTimestampMs: Math.min(record.expiryTimestampMs, record.maxTimestampMs) };
+      case 'DelegationToken': {
+        // In Kafka 3.9, a very long period overflows to a time before 1970. Such a token has expired.
+        const maxTimestampMs = Math.max(0, record.maxTimestampMs);
+        const expiryTimestampMs = Math.min(Math.max(0, record.expiryTimestampMs), maxTimestampMs);
+        return { ...record, expiryTimestampMs, maxTimestampMs };
+      }
       case 'RemoveDelegationToken':
         return state.delegationTokens.get(record.tokenId) === undefined ? NO_OP : record;
       case 'RemoveUserScramCredential':

@@ -156,8 +156,8 @@ export const CreateDelegationToken = {
     tokenRequesterPrincipalType: 'string 3+',
     tokenRequesterPrincipalName: 'string 3+',
     issueTimestampMs: 'int64',
-    expiryTimestampMs: 'int64',
-    maxTimestampMs: 'int64',
+    expiryTimestampMs: 'timestamp',
+    maxTimestampMs: 'timestamp',
     tokenId: 'string',
     hmac: 'bytes',
     throttleTimeMs: 'int32 = 0',
@@ -169,7 +169,7 @@ export const RenewDelegationToken = {
   versions: [0, 2],
   flexible: 2,
   request: { hmac: 'bytes', renewPeriodMs: 'int64' },
-  response: { errorCode: 'int16', expiryTimestampMs: 'int64', throttleTimeMs: 'int32 = 0' },
+  response: { errorCode: 'int16', expiryTimestampMs: 'timestamp', throttleTimeMs: 'int32 = 0' },
 } as const;
 
 export const ExpireDelegationToken = {
@@ -177,5 +177,5 @@ export const ExpireDelegationToken = {
   versions: [0, 2],
   flexible: 2,
   request: { hmac: 'bytes', expiryTimePeriodMs: 'int64' },
-  response: { errorCode: 'int16', expiryTimestampMs: 'int64', throttleTimeMs: 'int32 = 0' },
+  response: { errorCode: 'int16', expiryTimestampMs: 'timestamp', throttleTimeMs: 'int32 = 0' },
 } as const;
