@@ -9,6 +9,7 @@
  * 4. Only an unclean election leads to RECOVERING, with the leader alone in the ISR.
  * 5. ISR and ELR are disjoint. An ISR of the minimum size empties the ELR.
  * 6. A restored partition has an empty ISR, also without ELR, and only a DESIGNATED election gives it a leader.
+ * 7. Without the feature, an ELR that Kafka has left lasts only while the ISR is empty.
  *
  * Below metadata.version 12, KRaft increases the leader epoch when an ISR shrinks. Versions here start at 17, so this
  * never happens.
@@ -81,7 +82,7 @@ export function buildPartitionChange(
   // If a leader from the ELR is all that the reassignment waits for, no later ISR change might complete it. So
   // complete it now.
   const reached = outside && !elected.unclean ? completeReassignment({ ...goal, isr }) : goal;
-  const enough = isr.length >= Math.min(rules.minIsr, reached.replicas.length);
+  const enough = isr.length >= Math.min(rules.elrEnabled ? rules.minIsr : 1, reached.replicas.length);
   return changeBetween(partition, {
     ...reached,
     isr,
@@ -168,10 +169,10 @@ function isrAfter(partition: PartitionRecord, goal: PartitionGoal, rules: Electi
 
 /**
  * The replicas outside the ISR that are known to have every committed record. They are kept while the ISR is below its
- * minimum.
+ * minimum. Kafka turns the feature off without clearing them, and elects one if the ISR is empty (invariant 7).
  */
 function eligibleAfter(partition: PartitionRecord, goal: PartitionGoal, rules: ElectionRules): readonly number[] {
-  if (!rules.elrEnabled) return [];
+  if (!rules.elrEnabled) return partition.isr.length === 0 ? partition.elr : [];
   if (goal.isr.length >= Math.min(rules.minIsr, goal.replicas.length)) return [];
   return goal.replicas.filter(
     (broker) =>

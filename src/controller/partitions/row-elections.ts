@@ -1,7 +1,7 @@
 /**
  * The rules of {@link ./partition-change.ts} in columns: decides many rows when a broker leaves or arrives, or
- * leadership is balanced, without an object per row. Rows with a reassignment, and all rows while ELR is on, are
- * decided by value.
+ * leadership is balanced, without an object per row. Rows with a reassignment or an ELR, and all rows while ELR is
+ * on, are decided by value.
  *
  * Invariants:
  * 1. Both ways give the same change (a property test compares them).
@@ -65,7 +65,8 @@ export class RowElections {
   }
 
   decideRow(row: number): void {
-    if (this.#elrEnabled || this.#context.state.partitions.hasExtras(row)) this.#decideByValue(row);
+    const { partitions } = this.#context.state;
+    if (this.#elrEnabled || partitions.hasExtras(row) || partitions.elrMaskOf(row) !== 0) this.#decideByValue(row);
     else this.#decideInColumns(row);
   }
 
