@@ -78,3 +78,14 @@ test('a job completes a move that a controller of an earlier release left waitin
   expect(partitionOf(world)).toMatchObject({ replicas: [3, 2], isr: [3], leader: 3 });
   expect(jobsNewestFirst(world.state)).toMatchObject([{ state: 'COMPLETED' }]);
 });
+
+test('a cancelled job does not undo a move whose new replica stands in for an offline one', () => {
+  const world = withBroker2Down([1, 2]);
+  world.run(jobOf([{ topic: 't', partition: 0, from: [1, 2], to: [1, 2, 3, 4], bytes: 0 }]));
+  world.tick();
+  catchUp(world, 't', partitionOf(world), [3]);
+  world.run({ kind: 'CancelMoveJob', jobId: 1, validateOnly: false });
+  runToEnd(world, [], 20);
+  expect(partitionOf(world)).toMatchObject({ isr: [1, 3], addingReplicas: [3, 4] });
+  expect(jobsNewestFirst(world.state)).toMatchObject([{ state: 'CANCELLED', skippedMoves: 1 }]);
+});

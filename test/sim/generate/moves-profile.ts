@@ -7,6 +7,7 @@ import { brokerIds, type Scenario, type ScenarioConfig, scenarioSchema } from '.
 import { between, chance, pick, shuffled, uniform } from '../world/random-streams.ts';
 import { generateDirectoryLosses } from './fault-sequences.ts';
 import { generateFaults } from './faults.ts';
+import { drawHalfDoneMoves } from './half-done-moves.ts';
 
 const ACTIVE_MS = 8_000;
 /** By then, the brokers have usually registered. */
@@ -32,7 +33,9 @@ export function generateMovesScenario(seed: number): Scenario {
     ...generateDirectoryLosses(config, new SeededRandom(seed, 'directories')),
     ...absences,
   ];
-  return scenarioSchema.parse({ profile: 'moves', seed, config, ops, faults });
+  const halfDone = drawHalfDoneMoves(READY_MS + 150, brokers, new SeededRandom(seed, 'half-done moves'));
+  ops.push(...halfDone.ops);
+  return scenarioSchema.parse({ profile: 'moves', seed, config, ops, faults: [...faults, ...halfDone.faults] });
 }
 
 function drawConfig(random: Random): ScenarioConfig {

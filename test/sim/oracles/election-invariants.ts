@@ -180,7 +180,8 @@ export class EligibleReplicas extends RecordOracle {
     const minIsr = Number(effectiveTopicConfig(state, topic.name, 'min.insync.replicas'));
     if (isr.length >= Math.min(minIsr, replicas.length)) return;
     // After an unclean election, only the new leader's records count.
-    if (record.leader !== null && record.leader >= 0 && !mayBeEligible(record.leader, before)) {
+    const leader = record.leader ?? -1;
+    if (leader >= 0 && !mayBeEligible(leader, before) && !completesMove(before, record)) {
       const { name } = topic;
       if (elr.length > 0)
         this.fail(`${name}-${record.partition}: [${elr.join(', ')}] stay eligible without its records`);
