@@ -6,7 +6,10 @@ import type { AdminOpKind } from './admin-ops.ts';
 import { type ClientOp, SHARED_NAME } from './scenario.ts';
 
 /** Operations that the client runs itself. */
-export type AdminOp = Exclude<ClientOp, { kind: 'stranger' | 'twin' | 'strayFollow' | 'lateHeartbeat' }>;
+export type AdminOp = Exclude<
+  ClientOp,
+  { kind: 'stranger' | 'twin' | 'secondBroker' | 'strayFollow' | 'lateHeartbeat' }
+>;
 
 /** Whether several operations create and delete the topic. Then no answer determines the next one. */
 export function isShared(name: string): boolean {

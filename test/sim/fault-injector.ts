@@ -94,6 +94,8 @@ export class FaultInjector extends Actor {
       case 'reset':
         this.world.resetConnections(fault.a, fault.b);
         return fault.a !== fault.b;
+      case 'blockListener':
+        return this.world.brokers.blockListener(fault.node, fault.durationMs);
       case 'rot':
       case 'wipe':
       case 'swapDisks':

@@ -66,6 +66,8 @@ export const faultSchema = z.discriminatedUnion('kind', [
    */
   timed('message', { from: node, to: node, delayMs: ms.nullable() }),
   timed('reset', { a: node, b: node }),
+  /** The listener of this broker closes the controllers' connections and refuses new ones, while the broker runs. */
+  timed('blockListener', { durationMs: ms, node }),
   timed('diskSlow', { durationMs: ms, node, factor: z.number().positive() }),
   timed('diskHang', { durationMs: ms, node }),
   timed('diskFull', { durationMs: ms, node, freeBytes: whole }),

@@ -15,6 +15,7 @@ export const FIRST_BROKER_ID = 101;
 export const CLIENT_ID = 201;
 export const UNKNOWN_NODE_ID = 211;
 export const TWIN_ID = 212;
+export const SECOND_BROKER_ID = 213;
 export const OBSERVER_ID = 221;
 /** The id of an outside client that is valid except that it is not a voter. */
 export const OUTSIDER_ID = 99;
@@ -216,6 +217,11 @@ const opSchema = z.discriminatedUnion('kind', [
    * first controller, from `node` on, that has granted a vote.
    */
   timed('twin', { node }),
+  /**
+   * A second process registers with the id of this broker. `hasCleanMark`: it claims that the registered process has
+   * stopped cleanly.
+   */
+  timed('secondBroker', { brokerId: node, hasCleanMark: z.boolean() }),
   /**
    * A heartbeat from the previous incarnation of a broker: the first broker, from `brokerId` on, that has registered
    * again. If there is none, the next one that does.

@@ -46,7 +46,13 @@ const CASES = {
   'M19: levels are described': 100,
 } as const;
 
-export type InvariantCase = keyof typeof CASES;
+/** Cases that lite seeds need not contain. `profile-coverage.ts` has their minimums. */
+type SubjectCase =
+  | 'M10: a listener refuses while most brokers are missing'
+  | 'M34: a client changes a rate that a job has set'
+  | 'M34: a client changes a list that has entries of a job';
+
+export type InvariantCase = keyof typeof CASES | SubjectCase;
 
 export const INVARIANT_COVERAGE: readonly CoverageMinimum[] = Object.entries(CASES).map(([name, min]) => ({
   name: `invariant.${name}`,

@@ -24,6 +24,9 @@ const SUBJECTS: Partial<Record<Profile, Readonly<Record<string, number>>>> = {
   evidence: {
     'listener.firewall': 100,
     'listener.reset': 300,
+    'invariant.M10: a listener refuses while most brokers are missing': 30,
+    'op.secondBroker.DUPLICATE_BROKER_REGISTRATION': 50,
+    'op.secondBroker.registered': 12,
     'mark.controller: crashed broker fenced': 40,
     'mark.controller: silent broker fenced': 30,
     'mark.controller: successor of a crashed broker registers at once': 15,
@@ -43,6 +46,8 @@ const SUBJECTS: Partial<Record<Profile, Readonly<Record<string, number>>>> = {
     'op.describeStopImpact.reply': 25,
     'op.recommissionBroker.reply': 12,
     'invariant.M13: a reassignment ends': 300,
+    'invariant.M34: a client changes a rate that a job has set': 30,
+    'invariant.M34: a client changes a list that has entries of a job': 20,
     'mark.controller: healing starts a job': 20,
     'mark.controller: move left as a reassignment': 12,
   },

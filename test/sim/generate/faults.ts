@@ -25,6 +25,7 @@ type DrawnKind = Exclude<
   | 'message'
   | 'permanentlyNarrowLink'
   | 'loseDirectory'
+  | 'blockListener'
   | 'copyDirectory'
   | 'move'
   | 'wrongEpoch'

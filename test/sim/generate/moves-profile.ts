@@ -13,6 +13,7 @@ const ACTIVE_MS = 8_000;
 /** By then, the brokers have usually registered. */
 const READY_MS = 1_200;
 const TOPICS = ['a', 'b', 'c'];
+const MAX_PARTITIONS = 6;
 
 export function generateMovesScenario(seed: number): Scenario {
   const random = new SeededRandom(seed, 'move jobs');
@@ -20,14 +21,17 @@ export function generateMovesScenario(seed: number): Scenario {
   const brokers = brokerIds(config);
   const ops: object[] = TOPICS.map((name) => drawTopic(name, READY_MS, random));
   const absences: object[] = [];
+  const jobTimes: number[] = [];
   for (let atMs = READY_MS + 300; atMs < ACTIVE_MS; atMs += uniform(random, 300, 2_000)) {
     ops.push(drawJob(atMs, brokers, random));
+    jobTimes.push(atMs);
     const soon = (): number => Math.min(atMs + uniform(random, 0, 600), ACTIVE_MS - 1);
     for (let count = between(random, 0, 3); count > 0; count--) ops.push(drawOtherOp(soon(), brokers, random));
     if (!chance(random, 0.4)) continue;
     const [node, downMs] = [pick(random, brokers), uniform(random, 300, 4_000)];
     absences.push({ kind: 'crash', atMs: soon(), node, trigger: { kind: 'now' }, power: null, silent: false, downMs });
   }
+  ops.push(...drawThrottleChanges(jobTimes, brokers, new SeededRandom(seed, 'throttle changes')));
   const faults = [
     ...generateFaults(config, [], new SeededRandom(seed, 'faults')),
     ...generateDirectoryLosses(config, new SeededRandom(seed, 'directories')),
@@ -60,7 +64,7 @@ function drawConfig(random: Random): ScenarioConfig {
 }
 
 function drawTopic(name: string, atMs: number, random: Random): object {
-  const [partitions, replicationFactor] = [between(random, 1, 6), pick(random, [2, 2, 3])];
+  const [partitions, replicationFactor] = [between(random, 1, MAX_PARTITIONS), pick(random, [2, 2, 3])];
   return { kind: 'createTopic', atMs, name, partitions, replicationFactor, minInsyncReplicas: pick(random, [0, 2]) };
 }
 
@@ -74,6 +78,27 @@ function drawJob(atMs: number, brokers: readonly number[], random: Random): obje
     throttleBytesPerSecond: pick(random, [0, 1_000, 2_000]),
     isTried: chance(random, 0.1),
   };
+}
+
+/** Clients change throttles right after a job has set its own, also in the lists of the partitions that it moves. */
+function drawThrottleChanges(jobTimes: readonly number[], brokers: readonly number[], random: Random): object[] {
+  const drawChange = (): object => {
+    const throttle = `${pick(random, ['leader', 'follower'])}.replication.throttled`;
+    const rate = { resourceType: 'BROKER', resourceName: String(pick(random, brokers)), setting: `${throttle}.rate` };
+    const list = { resourceType: 'TOPIC', resourceName: pick(random, TOPICS), setting: `${throttle}.replicas` };
+    // There is no broker 99, so no job adds these entries.
+    const entries = Array.from({ length: MAX_PARTITIONS }, (_, partition) => `${partition}:99`).join();
+    return pick<object>(random, [
+      { ...rate, operation: pick(random, ['SET', 'DELETE']), value: '777' },
+      { ...list, operation: pick(random, ['APPEND', 'APPEND', 'SET', 'DELETE']), value: entries },
+    ]);
+  };
+  return jobTimes.flatMap((jobMs) =>
+    Array.from({ length: pick(random, [0, 2, 6]) }, () => {
+      const atMs = Math.min(jobMs + uniform(random, 50, 500), ACTIVE_MS - 1);
+      return { kind: 'alterOtherSetting', atMs, isTried: false, ...drawChange() };
+    }),
+  );
 }
 
 function drawOtherOp(atMs: number, brokers: readonly number[], random: Random): object {

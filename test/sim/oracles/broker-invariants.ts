@@ -140,7 +140,7 @@ export class BrokerLifecycleOrder extends RecordOracle<{
     const broker = state.brokers.get(record.brokerId);
     if (broker === undefined) return;
     if (record.fenced === false && broker.fenced) this.#checkUnfencing(broker);
-    if (record.fenced === true && !broker.fenced) this.#checkFencing(broker, epoch);
+    if (record.fenced === true && !broker.fenced) this.#checkFencing(broker, epoch, state);
     if (record.fenced === true && broker.inControlledShutdown && !this.#othersKnow(broker, state)) {
       if (!this.given.evidence.provesCrash(epoch, broker, this.#lastHeardMs(broker, epoch)))
         this.#leftEarly.set(broker.brokerEpoch, this.given.now());
@@ -181,7 +181,7 @@ export class BrokerLifecycleOrder extends RecordOracle<{
   }
 
   /** Time passes between decision and commit, so the broker had been silent for less than this. */
-  #checkFencing(broker: BrokerRegistration, epoch: number): void {
+  #checkFencing(broker: BrokerRegistration, epoch: number, state: MetadataState): void {
     const { brokerId, brokerEpoch, inControlledShutdown, logDirs } = broker;
     if (inControlledShutdown || this.#hasRequestedFencing(brokerEpoch, epoch)) return;
     const lost = this.#lost.get(brokerEpoch);
@@ -190,7 +190,7 @@ export class BrokerLifecycleOrder extends RecordOracle<{
     const silentMs = this.given.now() - heardMs;
     this.countCheck('M10: a silent broker is fenced');
     if (silentMs >= this.given.sessionMs * SLOWEST_CLOCK) return;
-    if (this.given.evidence.provesCrash(epoch, broker, heardMs)) return;
+    if (this.given.evidence.provesCrash(epoch, broker, heardMs, state.brokers.active())) return;
     this.fail(`broker ${brokerId} is fenced ${silentMs.toFixed(1)} ms into its session, without evidence of a crash`);
   }
 

@@ -9,7 +9,14 @@ import type {
   ListenerEvidence,
 } from '../../../src/controller/brokers/broker-evidence.ts';
 import type { BrokerRegistration } from '../../../src/metadata/brokers.ts';
-import { CLOCK_MARGIN, type NodeView, Oracle, TURN_SLACK_MS } from './oracle.ts';
+import {
+  CLOCK_MARGIN,
+  type CompletedCommand,
+  type NodeView,
+  Oracle,
+  type ReceivedCommand,
+  TURN_SLACK_MS,
+} from './oracle.ts';
 
 // These limits repeat the product's on purpose, so that a bug in them is found.
 /** A listener has held a connection that was open for this long. */
@@ -43,6 +50,10 @@ interface SeenBroker {
   connections: number;
   /** The times without any connection from the broker. The first begins at −Infinity. */
   readonly gaps: Interval[];
+  /** Its heartbeats without a response, by number. One that is handled late shows that the broker runs. */
+  readonly heartbeats: Set<number>;
+  /** When it lost its last connection, with no such heartbeat left; Infinity: it has not. */
+  missingMs: number;
   /** By broker epoch. */
   readonly listeners: Map<number, Listener>;
 }
@@ -91,6 +102,17 @@ export class CrashEvidence extends Oracle<{ readonly now: () => number; readonly
     else pauses?.push({ fromMs: this.given.now(), toMs: untilMs });
   }
 
+  override asked({ number, controller, command }: ReceivedCommand): void {
+    const watcher = this.#watchers.get(controller);
+    if (watcher !== undefined && command.kind === 'BrokerHeartbeat')
+      seenBroker(watcher, command.brokerId).heartbeats.add(number);
+  }
+
+  override completed({ number, controller, command }: CompletedCommand): void {
+    if (command.kind === 'BrokerHeartbeat')
+      this.#watchers.get(controller)?.brokers.get(command.brokerId)?.heartbeats.delete(number);
+  }
+
   override evidenceSeen(node: NodeView, evidence: BrokerEvidence | FetchEvidence): void {
     const watcher = this.#watchers.get(node.id);
     if (watcher === undefined) return;
@@ -98,41 +120,71 @@ export class CrashEvidence extends Oracle<{ readonly now: () => number; readonly
     const nowMs = this.given.now();
     if ('brokerEpoch' in evidence) noteListener(broker, evidence, nowMs);
     else if (evidence.kind === 'connected') {
+      broker.missingMs = NEVER;
       const gap = broker.gaps.at(-1);
       if (broker.connections++ === 0 && gap !== undefined) gap.toMs = nowMs;
     } else if (evidence.kind === 'disconnected' && --broker.connections === 0) {
       broker.gaps.push({ fromMs: nowMs, toMs: NEVER });
+      if (broker.heartbeats.size === 0) broker.missingMs = nowMs;
       // A controller need not remember the listener of a broker that it does not know.
       if (node.state.brokers.get(evidence.brokerId) === undefined)
         for (const listener of broker.listeners.values()) listener.openedMs = NEVER;
     }
+    const term = evidence.kind === 'listenerRefused' && node.active ? this.#terms.get(node.raft.epoch) : undefined;
+    if (term !== undefined && outageMs(term, node.state.brokers.active()) < nowMs)
+      this.countCheck('M10: a listener refuses while most brokers are missing');
   }
 
-  /** Whether the leader of `epoch` has had evidence of the broker's crash at some moment since `sinceMs`. */
-  provesCrash(epoch: number, { brokerId, brokerEpoch }: BrokerKey, sinceMs: number): boolean {
+  /**
+   * Whether the leader of `epoch` has had evidence of the broker's crash at some moment since `sinceMs`. While most of
+   * the `active` brokers are missing, a lost connection proves nothing, and a refusal counts only after the timeout.
+   */
+  provesCrash(
+    epoch: number,
+    { brokerId, brokerEpoch }: BrokerKey,
+    sinceMs: number,
+    active: readonly BrokerKey[] = [],
+  ): boolean {
     const term = this.#terms.get(epoch);
     // A process on a copied directory is not watched.
     if (term === undefined) return true;
     const { gaps, listeners } = seenBroker(term.watcher, brokerId);
     const { openedMs, losses } = listeners.get(brokerEpoch) ?? { openedMs: NEVER, losses: [] };
+    const outageSinceMs = outageMs(term, active);
     return gaps.some(({ fromMs, toMs }) => {
       const firstMs = Math.max(fromMs, term.beganMs, sinceMs);
       const lastMs = Math.min(toMs, this.given.now());
       if (firstMs > lastMs || openedMs + HELD_MS * CLOCK_MARGIN < firstMs) return false;
       const missingMs = Math.max(fromMs, term.followedMs);
       const recent = losses.filter(({ atMs }) => atMs >= missingMs - TOGETHER_MS * CLOCK_MARGIN && atMs <= lastMs);
-      if (recent.some(({ refusedMs }) => refusedMs <= lastMs)) return true;
+      const hasWaited = (untilMs: number): boolean => {
+        const waitedMs = runningMs(term.watcher, Math.max(fromMs, term.beganMs), untilMs);
+        return (waitedMs + TURN_SLACK_MS) * CLOCK_MARGIN >= this.given.disconnectTimeoutMs;
+      };
+      const refusedMs = Math.min(...recent.map((loss) => loss.refusedMs));
+      if (refusedMs <= lastMs) return Math.max(firstMs, refusedMs) <= outageSinceMs || hasWaited(lastMs);
       const hasSeenClose = fromMs >= term.beganMs || recent.length > 0;
-      const waitedMs = runningMs(term.watcher, Math.max(fromMs, term.beganMs), lastMs);
-      return hasSeenClose && (waitedMs + TURN_SLACK_MS) * CLOCK_MARGIN >= this.given.disconnectTimeoutMs;
+      return hasSeenClose && hasWaited(Math.min(lastMs, outageSinceMs));
     });
   }
+}
+
+/** Since when this leader has missed most of these brokers, and at least two; Infinity: it does not. */
+function outageMs({ watcher, beganMs }: Term, active: readonly BrokerKey[]): number {
+  const times = active.map(({ brokerId }) => seenBroker(watcher, brokerId).missingMs).filter((ms) => ms >= beganMs);
+  return times.sort((a, b) => a - b)[Math.max(1, Math.floor(active.length / 2))] ?? NEVER;
 }
 
 function seenBroker({ brokers }: Watcher, brokerId: number): SeenBroker {
   let broker = brokers.get(brokerId);
   if (broker === undefined) {
-    broker = { connections: 0, gaps: [{ fromMs: -NEVER, toMs: NEVER }], listeners: new Map() };
+    broker = {
+      connections: 0,
+      gaps: [{ fromMs: -NEVER, toMs: NEVER }],
+      heartbeats: new Set(),
+      missingMs: NEVER,
+      listeners: new Map(),
+    };
     brokers.set(brokerId, broker);
   }
   return broker;

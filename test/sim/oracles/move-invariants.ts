@@ -52,12 +52,17 @@ export class NoThrottleLeft extends RecordOracle {
   readonly invariant = 'while no job runs, the throttles are exactly those that operators have set';
   /** The last change of each throttle by an operator. */
   readonly #wanted = new Map<string, ConfigRecord>();
+  /** The rates and list entries that the job has added to each throttle, and that are still there. */
+  readonly #ofJob = new Map<string, readonly string[]>();
 
   override before({ record }: PlacedRecord, state: MetadataState): void {
     if (record.kind !== 'RemoveTopic') return;
     const name = state.topics.byId(record.topicId)?.name;
     for (const [key, { resourceType, resourceName }] of this.#wanted)
-      if (resourceType === 'TOPIC' && resourceName === name) this.#wanted.delete(key);
+      if (resourceType === 'TOPIC' && resourceName === name) {
+        this.#wanted.delete(key);
+        this.#ofJob.delete(key);
+      }
   }
 
   override unit(records: readonly MetadataRecord[], state: MetadataState): void {
@@ -65,8 +70,8 @@ export class NoThrottleLeft extends RecordOracle {
     for (const record of records) {
       if (record.kind !== 'Config' || !THROTTLE.test(record.name)) continue;
       const key = `${record.name} of ${record.resourceType} ${record.resourceName}`;
-      if (!isJobs) this.#wanted.set(key, record);
-      else if (!this.#wanted.has(key)) this.#wanted.set(key, { ...record, value: null });
+      if (isJobs) this.#noteJobChange(key, record);
+      else this.#noteClientChange(key, record);
     }
     if (!isJobs || runningJob(state) !== null) return;
     for (const [key, { resourceType, resourceName, name, value }] of this.#wanted) {
@@ -74,4 +79,32 @@ export class NoThrottleLeft extends RecordOracle {
       if (found !== value) this.fail(`the job has ended, and ${key} is ${found} instead of ${value}`);
     }
   }
+
+  #noteJobChange(key: string, record: ConfigRecord): void {
+    const wanted = this.#wanted.get(key) ?? { ...record, value: null };
+    this.#wanted.set(key, wanted);
+    this.#ofJob.set(
+      key,
+      entriesOf(record).filter((entry) => !entriesOf(wanted).includes(entry)),
+    );
+  }
+
+  /** A client that appends to a list writes the job's entries again. They remain the job's. */
+  #noteClientChange(key: string, record: ConfigRecord): void {
+    const ofJob = this.#ofJob.get(key) ?? [];
+    if (ofJob.length > 0 && record.resourceType === 'TOPIC')
+      this.countCheck('M34: a client changes a list that has entries of a job');
+    else if (ofJob.length > 0) this.countCheck('M34: a client changes a rate that a job has set');
+    const entries = entriesOf(record);
+    const own = entries.filter((entry) => !ofJob.includes(entry));
+    this.#wanted.set(key, own.length === entries.length ? record : { ...record, value: own.join() || null });
+    this.#ofJob.set(
+      key,
+      ofJob.filter((entry) => entries.includes(entry)),
+    );
+  }
+}
+
+function entriesOf({ value }: ConfigRecord): readonly string[] {
+  return value?.split(',') ?? [];
 }

@@ -66,6 +66,12 @@ export class Broker {
     this.#logs.set(partition, [...this.log(partition), entry]);
   }
 
+  /** Drops the newer half of a log, as a crash does with what was not flushed. */
+  loseTail(partition: number): void {
+    const log = this.log(partition);
+    this.#logs.set(partition, log.slice(0, Math.floor(log.length / 2)));
+  }
+
   /** The length of the prefix that both logs share. As in Kafka, only epochs are compared. */
   matchedOffset(leader: Broker, partition: number): number {
     const [own, other] = [this.log(partition), leader.log(partition)];

@@ -45,6 +45,11 @@ export class History {
     }
   }
 
+  /** Steps in which only time passes. */
+  wait(count: number): void {
+    for (let done = 0; done < count && this.violation === null; done++) this.#finishStep();
+  }
+
   /** All brokers come back and report. Then every partition must get a leader. */
   heal(): void {
     const { cluster } = this;

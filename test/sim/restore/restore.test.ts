@@ -16,6 +16,7 @@ test('loses no acknowledged message across a restore or a recovery, and elects a
   expect(share((result) => result.acknowledgedBefore > 0 && result.acknowledgedAfter > 0)).toBeGreaterThan(0.8);
   expect(share((result) => result.wasMovedAway)).toBeGreaterThan(0.05);
   expect(share((result) => result.hadUnknownBroker)).toBeGreaterThan(0.05);
+  expect(share((result) => result.lostTail)).toBeGreaterThan(0.05);
 });
 
 test('loses messages with the same seeds if the saved ISRs are trusted', { timeout: TIMEOUT_MS }, () => {

@@ -1,11 +1,14 @@
 /** One seed: a history, the loss of all controllers, a start from older metadata, and more history. */
 import { copyState, PARTITIONS, partitionsOf } from './controllers.ts';
 import { History, LATE_BROKER, type Violation } from './history.ts';
+import { loseTailAfterReport } from './lost-tail.ts';
 import { recoveredState, restoredState } from './saved-metadata.ts';
 import { SingleController } from './single-controller.ts';
 
 const STEPS_BEFORE = 60;
 const STEPS_AFTER = 60;
+/** In one of so many seeds, a broker crashes after its report. */
+const CRASH_ONE_IN = 3;
 
 export interface RunResult {
   readonly seed: number;
@@ -18,6 +21,8 @@ export interface RunResult {
   readonly wasMovedAway: boolean;
   /** A broker that the saved metadata does not know had messages. */
   readonly hadUnknownBroker: boolean;
+  /** A replica lost its tail between its report and the election. */
+  readonly lostTail: boolean;
 }
 
 export function runRestore(seed: number, trustIsr: boolean): RunResult {
@@ -47,6 +52,7 @@ export function runRestore(seed: number, trustIsr: boolean): RunResult {
   run.isRestored = true;
   // No controller can wait for a broker that it has never heard of. So that one is back before the last report.
   if (hadUnknownBroker) run.lastToReport = 1 + random.nextInt(LATE_BROKER - 1);
+  const lostTail = seed % CRASH_ONE_IN === 0 && loseTailAfterReport(run);
   run.steps(STEPS_AFTER);
   run.heal();
   const acknowledgedAfter = cluster.countAcknowledged() - acknowledgedBefore;
@@ -58,5 +64,6 @@ export function runRestore(seed: number, trustIsr: boolean): RunResult {
     acknowledgedAfter,
     wasMovedAway,
     hadUnknownBroker,
+    lostTail,
   };
 }

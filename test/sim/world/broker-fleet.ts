@@ -123,6 +123,12 @@ export class BrokerFleet extends Actor {
     this.#running.delete(id);
   }
 
+  /** Returns false if no controller had a connection to the broker's listener. */
+  blockListener(id: NodeId, durationMs: number): boolean {
+    const broker = this.#running.get(id);
+    return broker !== undefined && this.#listeners.block(broker, durationMs);
+  }
+
   /** Stops the broker for good. */
   retire(id: NodeId): void {
     this.#retired.add(id);

@@ -27,7 +27,7 @@ const DROPPED: Kinds = [...Array.from({ length: DROPS_AS_REFUSAL }, () => RECONN
 
 export class BrokerListeners extends Actor {
   readonly #random = new SeededRandom(this.world.seed, 'broker listeners');
-  /** Whether each controller's process has a connection to the broker; false: it will never have one again. */
+  /** Whether each controller's process has a connection to the broker; false: it is refused. */
   readonly #held = new Map<SimBroker, Map<SimProcess, boolean>>();
 
   /** Lets the controllers watch this broker until it dies. */
@@ -54,6 +54,21 @@ export class BrokerListeners extends Actor {
       const isHeld = node.process !== null && held.get(node.process) === true;
       if (isHeld && !this.world.links.isCut(broker.process.nodeId, node.id)) this.#report(node, broker, kinds);
     }
+  }
+
+  /** Refuses the controllers for a while, as a proxy that restarts. Returns whether one of them had a connection. */
+  block(broker: SimBroker, durationMs: number): boolean {
+    const held = this.#held.get(broker);
+    let wasHeld = false;
+    for (const node of this.world.nodes.values()) {
+      const { process } = node;
+      if (process === null || held?.get(process) !== true) continue;
+      wasHeld = true;
+      held.set(process, false);
+      this.#report(node, broker, REFUSED);
+      this.world.timeline.after(durationMs, 'heal', node.id, () => held.delete(process));
+    }
+    return wasHeld;
   }
 
   #look(node: SimNode, broker: SimBroker, held: Map<SimProcess, boolean>): void {

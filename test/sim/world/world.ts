@@ -18,6 +18,7 @@ import {
   KAFKA_OBSERVER_ID,
   OBSERVER_ID,
   type Scenario,
+  SECOND_BROKER_ID,
   TWIN_ID,
   UNKNOWN_NODE_ID,
 } from '../scenario.ts';
@@ -40,6 +41,7 @@ import { Twin, UnknownNode } from './outsiders.ts';
 import { SimProcess } from './process.ts';
 import { RandomStreams } from './random-streams.ts';
 import { RpcLinks } from './rpc.ts';
+import { SecondBroker } from './second-broker.ts';
 import { SimDisk } from './sim-disk.ts';
 import { Timeline } from './timeline.ts';
 
@@ -70,6 +72,7 @@ export class World {
   readonly rpc: RpcLinks;
   readonly #unknownNode: UnknownNode;
   readonly #twin: Twin;
+  readonly #secondBroker: SecondBroker;
   readonly observer: Observer;
   /** null: this scenario has none. */
   readonly kafkaObserver: KafkaObserver | null;
@@ -105,6 +108,7 @@ export class World {
     }
     this.#unknownNode = new UnknownNode(this, UNKNOWN_NODE_ID, 'stranger');
     this.#twin = new Twin(this, TWIN_ID, 'twin');
+    this.#secondBroker = new SecondBroker(this, SECOND_BROKER_ID, 'second broker');
     this.observer = new Observer(this, OBSERVER_ID, 'observer');
     this.kafkaObserver = config.kafkaObserver ? new KafkaObserver(this, KAFKA_OBSERVER_ID, 'kafka observer') : null;
     this.admin = new AdminClient(this, CLIENT_ID, 'client');
@@ -178,6 +182,9 @@ export class World {
         break;
       case 'twin':
         this.#askAgain(op.node);
+        break;
+      case 'secondBroker':
+        this.#secondBroker.register(op);
         break;
       case 'strayFollow':
         this.#followFromWrongPosition(op);
