@@ -28,6 +28,7 @@ const SUBJECTS: Partial<Record<Profile, Readonly<Record<string, number>>>> = {
     'op.secondBroker.DUPLICATE_BROKER_REGISTRATION': 50,
     'op.secondBroker.registered': 12,
     'mark.controller: crashed broker fenced': 40,
+    'mark.controller: first heartbeat awaited beyond a session': 12,
     'mark.controller: silent broker fenced': 30,
     'mark.controller: successor of a crashed broker registers at once': 15,
   },

@@ -11,6 +11,8 @@ const FIRST_INCIDENT_MS = 1_500;
 /** Probabilities for each incident. */
 const OUTAGE = 0.2;
 const SECOND_PROCESS = 0.3;
+/** Probability for each seed with several voters. */
+const SLOW_SEARCH = 0.2;
 
 export function generateEvidenceScenario(seed: number): Scenario {
   const random = new SeededRandom(seed, 'evidence');
@@ -26,6 +28,7 @@ export function generateEvidenceScenario(seed: number): Scenario {
     if (chance(random, SECOND_PROCESS)) ops.push(drawSecondProcess(atMs, node, random));
     if (chance(random, 0.6)) faults.push(drawLeaderFault(atMs + pick(random, [0, uniform(random, 0, 1_500)]), random));
   }
+  const isSlowSearch = voters.length > 1 && chance(random, SLOW_SEARCH);
   return scenarioSchema.parse({
     profile: 'evidence',
     seed,
@@ -39,9 +42,10 @@ export function generateEvidenceScenario(seed: number): Scenario {
     },
     ops: [
       { kind: 'createTopic', atMs: FIRST_INCIDENT_MS - 200, name: 't', partitions: 4, replicationFactor: 2 },
-      ...ops,
+      ...(isSlowSearch ? [] : ops),
     ],
-    faults,
+    // The next leader must stay for a whole session.
+    faults: isSlowSearch ? drawSlowSearch(brokers, voters, random) : faults,
   });
 }
 
@@ -58,6 +62,17 @@ function drawOutage(atMs: number, brokers: readonly number[], voters: readonly n
     { kind: 'cut', atMs, durationMs, shape: `mute ${affected.join()}`, links },
     ...links.map(([a, b]): Fault => ({ kind: 'reset', atMs, a, b })),
     ...blocked.map((node): Fault => ({ kind: 'blockListener', atMs: atMs + uniform(random, 0, 50), durationMs, node })),
+  ];
+}
+
+/** The leader's machine is lost, and some brokers need more than a session to reach the next leader. */
+function drawSlowSearch(brokers: readonly number[], voters: readonly number[], random: Random): Fault[] {
+  const atMs = uniform(random, FIRST_INCIDENT_MS, 3_000);
+  const affected = shuffled(random, brokers).slice(0, pick(random, [1, 2, brokers.length]));
+  const links = affected.flatMap((broker) => voters.map((voter): [number, number] => [broker, voter]));
+  return [
+    { kind: 'cut', atMs, durationMs: ACTIVE_MS - atMs, shape: `mute ${affected.join()}`, links },
+    { kind: 'crash', atMs, node: LEADER, trigger: { kind: 'now' }, power: null, silent: true, downMs: 3_000 },
   ];
 }
 

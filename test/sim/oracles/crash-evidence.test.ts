@@ -13,6 +13,7 @@ type Step =
   | ListenerEvidence['kind']
   | ControllerStep
   | 'the other broker is lost'
+  | 'a proxy accepts'
   | number;
 
 /** Plays the steps at one controller. A number lets that many milliseconds pass. */
@@ -30,6 +31,8 @@ function provesCrash(steps: readonly Step[]): boolean {
     else if (step === 'the other broker is lost')
       for (const kind of ['connected', 'disconnected'] as const)
         oracle.evidenceSeen(view, { kind, brokerId: OTHER.brokerId });
+    else if (step === 'a proxy accepts')
+      oracle.evidenceSeen(view, { kind: 'listenerAccepted', ...BROKER, address: 'proxy:443' });
     else oracle.evidenceSeen(view, { kind: step, ...BROKER, address: 'broker:9092' });
   }
   return oracle.provesCrash(1, BROKER, 0, [BROKER, OTHER]);
@@ -44,6 +47,7 @@ const RESET: readonly Step[] = ['listenerClosed', 'listenerAccepted'];
 
 test.each<[string, readonly Step[]]>([
   ['a listener that refuses when the connections close', [...WATCHED, ...REFUSED, 'disconnected']],
+  ['a refusal while a proxy holds another connection', ['a proxy accepts', ...WATCHED, ...REFUSED, 'disconnected']],
   ['a proxy that drops connections', [...WATCHED, 'disconnected', ...RESET, ...RESET, ...RESET, 'listenerClosed']],
   ['a broker that does not reconnect in time', [...SERVED, 'disconnected', 2000]],
   ['a listener that refuses when the leader is lost', [...STANDBY, 'follower', ...REFUSED, 600, 'leader']],
@@ -55,6 +59,10 @@ test.each<[string, readonly Step[]]>([
 
 test.each<[string, readonly Step[]]>([
   ['an address that never accepted', ['listenerRefused', ...SERVED, 'disconnected', 1000]],
+  [
+    'a timeout while a proxy holds a connection',
+    ['a proxy accepts', ...WATCHED, 'disconnected', 'listenerClosed', 3000],
+  ],
   ['a refusal while the broker is connected', [...WATCHED, ...REFUSED, 3000]],
   ['a firewall from before the connections closed', [...WATCHED, ...REFUSED, 600, 'disconnected']],
   ['a firewall from before the fail-over', [...STANDBY, ...REFUSED, 600, 'follower', 'leader', 3000]],

@@ -54,8 +54,8 @@ interface SeenBroker {
   readonly heartbeats: Set<number>;
   /** When it lost its last connection, with no such heartbeat left; Infinity: it has not. */
   missingMs: number;
-  /** By broker epoch. */
-  readonly listeners: Map<number, Listener>;
+  /** By broker epoch and address. */
+  readonly listeners: Map<number, Map<string, Listener>>;
 }
 
 /** One process of a controller. */
@@ -128,7 +128,8 @@ export class CrashEvidence extends Oracle<{ readonly now: () => number; readonly
       if (broker.heartbeats.size === 0) broker.missingMs = nowMs;
       // A controller need not remember the listener of a broker that it does not know.
       if (node.state.brokers.get(evidence.brokerId) === undefined)
-        for (const listener of broker.listeners.values()) listener.openedMs = NEVER;
+        for (const listener of [...broker.listeners.values()].flatMap((each) => [...each.values()]))
+          listener.openedMs = NEVER;
     }
     const term = evidence.kind === 'listenerRefused' && node.active ? this.#terms.get(node.raft.epoch) : undefined;
     if (term !== undefined && outageMs(term, node.state.brokers.active()) < nowMs)
@@ -149,12 +150,14 @@ export class CrashEvidence extends Oracle<{ readonly now: () => number; readonly
     // A process on a copied directory is not watched.
     if (term === undefined) return true;
     const { gaps, listeners } = seenBroker(term.watcher, brokerId);
-    const { openedMs, losses } = listeners.get(brokerEpoch) ?? { openedMs: NEVER, losses: [] };
+    const watched = [...(listeners.get(brokerEpoch)?.values() ?? [])];
     const outageSinceMs = outageMs(term, active);
     return gaps.some(({ fromMs, toMs }) => {
       const firstMs = Math.max(fromMs, term.beganMs, sinceMs);
       const lastMs = Math.min(toMs, this.given.now());
-      if (firstMs > lastMs || openedMs + HELD_MS * CLOCK_MARGIN < firstMs) return false;
+      if (firstMs > lastMs) return false;
+      const closed = watched.filter(({ openedMs }) => openedMs + HELD_MS * CLOCK_MARGIN >= firstMs);
+      const losses = closed.flatMap((listener) => listener.losses);
       const missingMs = Math.max(fromMs, term.followedMs);
       const recent = losses.filter(({ atMs }) => atMs >= missingMs - TOGETHER_MS * CLOCK_MARGIN && atMs <= lastMs);
       const hasWaited = (untilMs: number): boolean => {
@@ -164,7 +167,7 @@ export class CrashEvidence extends Oracle<{ readonly now: () => number; readonly
       const refusedMs = Math.min(...recent.map((loss) => loss.refusedMs));
       if (refusedMs <= lastMs) return Math.max(firstMs, refusedMs) <= outageSinceMs || hasWaited(lastMs);
       const hasSeenClose = fromMs >= term.beganMs || recent.length > 0;
-      return hasSeenClose && hasWaited(Math.min(lastMs, outageSinceMs));
+      return closed.length === watched.length && hasSeenClose && hasWaited(Math.min(lastMs, outageSinceMs));
     });
   }
 }
@@ -190,9 +193,14 @@ function seenBroker({ brokers }: Watcher, brokerId: number): SeenBroker {
   return broker;
 }
 
-function noteListener({ listeners }: SeenBroker, { kind, brokerEpoch }: ListenerEvidence, nowMs: number): void {
-  const listener = listeners.get(brokerEpoch) ?? { openedMs: NEVER, losses: [] };
-  listeners.set(brokerEpoch, listener);
+function noteListener(
+  { listeners }: SeenBroker,
+  { kind, brokerEpoch, address }: ListenerEvidence,
+  nowMs: number,
+): void {
+  const byAddress = listeners.get(brokerEpoch) ?? new Map<string, Listener>();
+  const listener = byAddress.get(address) ?? { openedMs: NEVER, losses: [] };
+  listeners.set(brokerEpoch, byAddress.set(address, listener));
   const loss = listener.losses.at(-1);
   if (kind === 'listenerClosed' && (nowMs - listener.openedMs) * CLOCK_MARGIN >= HELD_MS)
     listener.losses.push({ atMs: nowMs, drops: 0, refusedMs: NEVER });

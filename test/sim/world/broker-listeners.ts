@@ -16,6 +16,8 @@ const LOOK_MS = 200;
 const UNREACHABLE = 0.15;
 /** Probability that a proxy accepts connections for the dead process. */
 const PROXIED = 0.3;
+/** One in this many brokers has a second listener, behind a proxy that never closes an idle connection. */
+const SECOND_LISTENER_ONE_IN = 3;
 /** Probabilities at each look. */
 const RESET = 0.03;
 const FIREWALL = 0.01;
@@ -79,6 +81,8 @@ export class BrokerListeners extends Actor {
       const isReachable = !chance(this.#random, UNREACHABLE);
       held.set(process, isReachable);
       this.#report(node, broker, [isReachable ? 'listenerAccepted' : 'listenerRefused']);
+      if ((this.world.seed + broker.process.nodeId) % SECOND_LISTENER_ONE_IN === 0)
+        this.#report(node, broker, ['listenerAccepted'], 443);
     } else if (timeline.nowMs > scenario.config.activeMs) return;
     else if (chance(this.#random, RESET)) {
       counters.add('listener.reset');
@@ -102,7 +106,7 @@ export class BrokerListeners extends Actor {
     }
   }
 
-  #report(node: SimNode, broker: SimBroker, kinds: Kinds): void {
+  #report(node: SimNode, broker: SimBroker, kinds: Kinds, port = 9092): void {
     const { driver, process } = node;
     const { brokerEpoch } = broker.core;
     if (driver === null || process === null || brokerEpoch === null) return;
@@ -110,7 +114,7 @@ export class BrokerListeners extends Actor {
     this.world.timeline.after(0, 'listener.evidence', node.id, () =>
       process.run(() => {
         for (const kind of kinds) {
-          const evidence = { kind, brokerId, brokerEpoch, address: `broker-${brokerId}:9092` };
+          const evidence = { kind, brokerId, brokerEpoch, address: `broker-${brokerId}:${port}` };
           this.world.oracles.evidenceSeen(node.id, evidence);
           driver.noteEvidence(evidence);
         }
