@@ -5,6 +5,7 @@ const SMOKE_TESTS = [
   'short-move',
   'move-jobs',
   'full-disks',
+  'hindered-moves',
   'fencing',
   'rolling-restart',
   'server',
