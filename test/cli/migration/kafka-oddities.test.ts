@@ -184,6 +184,25 @@ test('drops the configs of a deleted topic in a snapshot, also if the name is us
     expect([state.topics.size, [...state.configs.all()]]).toEqual([1, []]);
 });
 
+test('leaves -1 out of the last known ELR, and raises the epoch as a later ClearElr does in Kafka', () => {
+  const offline = [TOPIC, partition({ isr: [], leader: -1 }), change({ leader: -1, lastKnownElr: [-1] })];
+  for (const state of [stateAfter(...offline), stateAfter(...offline, CLEAR_ELR)])
+    expect(partitionsOf(state, must(state.topics.byId(topicId), 'it exists'))).toMatchObject([
+      { lastKnownElr: [], partitionEpoch: 2 },
+    ]);
+});
+
+test('leaves brokers that are not replicas out of the lists of a reassignment', () => {
+  const state = stateAfter(
+    TOPIC,
+    partition({ replicas: [4, 5] }),
+    change({ addingReplicas: [5, 6], removingReplicas: [7] }),
+  );
+  expect(partitionsOf(state, must(state.topics.byId(topicId), 'it exists'))).toMatchObject([
+    { addingReplicas: [5], removingReplicas: [] },
+  ]);
+});
+
 test('ignores the removal of what does not exist, and a level of kraft.version', () => {
   const state = stateAfter(
     { kind: 'RemoveDelegationToken', tokenId: 'gone' },

@@ -14,6 +14,9 @@ export function isRegular(partition: PartitionRecord): boolean {
   if ((replicaCountProblem(replicas.length) ?? replicasProblem(replicas, 0, replicas.length)) !== null) return false;
   const isr = maskOf(replicas, partition.isr);
   if (isr < 0 || maskOf(replicas, partition.elr) < 0 || leaderProblem(leader, replicas, isr) !== null) return false;
+  const hasNonReplica = (moving: readonly number[]): boolean => moving.some((broker) => !replicas.includes(broker));
+  if (hasNonReplica(partition.addingReplicas) || hasNonReplica(partition.removingReplicas)) return false;
+  if (partition.lastKnownElr.some((broker) => broker < 0)) return false;
   return directories.length === replicas.length && partition.leaderEpoch >= 0 && partition.partitionEpoch >= 0;
 }
 
@@ -31,9 +34,12 @@ export function nearestPartition(exact: PartitionRecord): PartitionRecord {
   const among = (brokers: readonly number[]): number[] => replicas.filter((broker) => brokers.includes(broker));
   const leader = replicas.includes(exact.leader) ? exact.leader : NO_LEADER;
   const elr = among(exact.elr);
+  // Kafka names -1 as the last known leader if a move ends or is cancelled while the partition has no leader.
+  const lastKnownElr = exact.lastKnownElr.filter((broker) => broker >= 0);
   // A ClearElr record raises the epoch of each partition that has an ELR. It would skip this row, so the row takes that
   // step now. If no such record follows, brokers see the higher epoch as an ordinary change of the ELR.
-  const isSkippedByClearElr = exact.elr.length > 0 && elr.length + exact.lastKnownElr.length === 0;
+  const isSkippedByClearElr =
+    exact.elr.length + exact.lastKnownElr.length > 0 && elr.length + lastKnownElr.length === 0;
   return {
     ...exact,
     replicas,
@@ -41,6 +47,7 @@ export function nearestPartition(exact: PartitionRecord): PartitionRecord {
     leader,
     isr: among([...exact.isr, leader]),
     elr,
+    lastKnownElr,
     addingReplicas: exact.addingReplicas.filter((broker) => replicas.includes(broker)),
     removingReplicas: exact.removingReplicas.filter((broker) => replicas.includes(broker)),
     leaderEpoch: Math.max(0, exact.leaderEpoch),
