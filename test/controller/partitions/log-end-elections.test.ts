@@ -160,6 +160,14 @@ describe('after a restore', () => {
     expect(partitionOf(world)).toMatchObject({ leader: -1, isr: [], lastKnownElr: [1] });
   });
 
+  test('the eligible replicas of the backup are only remembered, as its ISR is', () => {
+    const old = clusterWith([1, 2, 3], [{ name: 'min.insync.replicas', value: '2' }]);
+    old.write([{ kind: 'FeatureLevel', name: ELR_FEATURE, level: 1 }]);
+    for (const brokerId of [3, 2, 1]) old.run(heartbeat(old, brokerId, { wantFence: true }));
+    expect(partitionOf(old)).toMatchObject({ isr: [], elr: [1, 2] });
+    expect(partitionOf(restore(old))).toMatchObject({ isr: [], elr: [], lastKnownElr: [1, 2] });
+  });
+
   test('the operator sees what an election would lose, and elects the most complete replica that has reported', () => {
     const world = restore(clusterWith([1, 2, 3]));
     world.run(heartbeat(world, 3, { wantFence: true }));

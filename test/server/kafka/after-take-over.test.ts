@@ -193,6 +193,23 @@ test('a leader that has lost its majority sends its own brokers on to its new ep
   expect(fetched(to, { id: BROKER, epoch: 0 })?.currentLeader).toEqual({ leaderId: -1, leaderEpoch: epochNow() });
 });
 
+test('a fetch that waits gets no high watermark from a node that has stopped leading meanwhile', () => {
+  const node = leader();
+  const { epoch, stableOffset } = cluster.driver(node).status();
+  for (const other of [1, 2, 3]) if (other !== node) cluster.kill(other);
+  const request = { ...fetchOf({ id: BROKER, epoch }, stableOffset, epoch), maxWaitMs: 10_000 };
+  const partition = ask(connect(node), 'Fetch', 17, request)?.responses[0]?.partitions[0];
+  expect(partition).toMatchObject({ errorCode: FENCED_LEADER_EPOCH, highWatermark: -1 });
+});
+
+test('a broker learns of no leader whose endpoint is not known', () => {
+  const driver = cluster.driver(follower());
+  const status = driver.status();
+  driver.status = () => ({ ...status, leader: status.leader && { ...status.leader, endpoints: [] } });
+  const named = fetched(connect(follower()), { id: BROKER, epoch: 0 })?.currentLeader;
+  expect(named).toEqual({ leaderId: -1, leaderEpoch: status.epoch });
+});
+
 test('a broker gets a high watermark only when its position is known to be in the log', () => {
   const { epoch, stableOffset } = cluster.driver(leader()).status();
   const highWatermarkAt = (offset: number, lastEpoch: number): number | undefined =>
