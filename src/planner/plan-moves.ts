@@ -42,7 +42,8 @@ export function* planMoves(layout: Layout, brokers: readonly PlanBroker[], { bal
     if (balance || (draft.isTouched(index) && draft.hasFewerRacks(index))) spreadOverRacks(draft, index);
   });
   for (const sizeClass of ['large', 'small'] as const) {
-    yield* balanceNewReplicas(draft, sizeClass);
+    // What is missing was counted for the new replicas where they are now.
+    if (unfit.length === 0) yield* balanceNewReplicas(draft, sizeClass);
     if (balance) yield* balanceReplicas(draft, sizeClass);
   }
   yield* eachPartition(layout, (index) => {
