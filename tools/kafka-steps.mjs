@@ -3,6 +3,7 @@
 /** Files in test/kafka/real. Those that depend on most of the code come first, so that a failure shows early. */
 const SMOKE_TESTS = [
   'short-move',
+  'random-log',
   'move-jobs',
   'full-disks',
   'hindered-moves',
