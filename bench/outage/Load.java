@@ -56,6 +56,7 @@ public class Load {
         admin.createTopics(List.of(created.configs(Map.of("min.insync.replicas", "2")))).all().get();
         return "{}";
       case "start":
+        awaitLeaders();
         new Thread(this::produce).start();
         new Thread(this::consume).start();
         return "{}";
@@ -74,6 +75,18 @@ public class Load {
         return verify();
       default:
         throw new IllegalArgumentException("unknown command " + command[0]);
+    }
+  }
+
+  /**
+   * A broker that is still creating a partition rejects a producer's first batch, and may then accept the second. The
+   * first is out of sequence from then on, and fails when the delivery timeout ends.
+   */
+  void awaitLeaders() {
+    List<TopicPartition> partitions = new ArrayList<>();
+    for (int partition = 0; partition < PARTITIONS; partition++) partitions.add(new TopicPartition(topic, partition));
+    try (var consumer = newConsumer(Map.of("allow.auto.create.topics", false))) {
+      consumer.endOffsets(partitions, Duration.ofMinutes(2));
     }
   }
 
@@ -97,7 +110,7 @@ public class Load {
     long nowMs = System.currentTimeMillis();
     completed.set(number);
     if (error == null) acknowledged.set(number);
-    else failed++;
+    else if (failed++ == 0) System.err.println("message " + number + " is the first that failed: " + error);
     if (nowMs - sentAtMs > longestAckMs) {
       longestAckMs = nowMs - sentAtMs;
       resumedAtMs = nowMs;

@@ -97,6 +97,6 @@ describe.skipIf(kafkaProblem() !== null)('a rolling restart', () => {
     await load.execute('settle');
     const { acknowledged, lost, failed } = await load.execute('verify');
     expect(acknowledged).toBeGreaterThan(1_000);
-    expect({ lost, failed }).toEqual({ lost: 0, failed: 0 });
+    expect({ lost, failed }, load.errors).toEqual({ lost: 0, failed: 0 });
   });
 });
