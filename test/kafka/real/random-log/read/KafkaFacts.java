@@ -15,8 +15,8 @@ import org.apache.kafka.server.common.MetadataVersion;
 
 /**
  * Replays snapshots and logs with Kafka's own classes, and prints the facts of the metadata at given offsets.
- * Arguments: a JSON file with the readings (see readings.ts), and the file to write. It gets one line for each end of each
- * reading, with the facts that differ from the line before: [id, value], or [id, null] for a fact that is gone.
+ * Arguments: a JSON file with the readings (see readings.ts), and the file to write. It gets one line for each end
+ * of each reading, with the facts that differ from the line before: [id, value], or [id, null] for one that is gone.
  */
 public class KafkaFacts {
   static final JsonMapper JSON = JsonMapper.builder().enable(JsonWriteFeature.ESCAPE_NON_ASCII).build();
@@ -31,7 +31,8 @@ public class KafkaFacts {
         long position = reading.get("start").asLong();
         MetadataImage image = MetadataImage.EMPTY;
         // A snapshot at offset 0 only has what the first leader will write.
-        if (position > 0) image = replay(image, recordsIn(Path.of(directory, reading.get("snapshot").asText())).values());
+        if (position > 0)
+          image = replay(image, recordsIn(Path.of(directory, reading.get("snapshot").asText())).values());
         List<ApiMessage> transaction = null;
         for (JsonNode end : reading.get("ends")) {
           // One record at a time, because the result of a larger delta depends on where it begins and ends.
@@ -70,7 +71,8 @@ public class KafkaFacts {
   static TreeMap<Long, ApiMessage> recordsIn(Path file) throws Exception {
     String moved = "org.apache.kafka.common.record.internal.MemoryRecords";
     boolean isMoved = KafkaFacts.class.getClassLoader().getResource(moved.replace('.', '/') + ".class") != null;
-    Method read = Class.forName(isMoved ? moved : moved.replace(".internal", "")).getMethod("readableRecords", ByteBuffer.class);
+    Method read = Class.forName(isMoved ? moved : moved.replace(".internal", ""))
+        .getMethod("readableRecords", ByteBuffer.class);
     TreeMap<Long, ApiMessage> records = new TreeMap<>();
     for (Object batch : (Iterable<?>) call(read.invoke(null, ByteBuffer.wrap(Files.readAllBytes(file))), "batches")) {
       call(batch, "ensureValid");
@@ -86,13 +88,16 @@ public class KafkaFacts {
 
   static Map<List<Object>, Object> factsOf(MetadataImage image) throws Exception {
     Map<List<Object>, Object> facts = new HashMap<>();
-    if (unwrap(image.features().metadataVersion()) instanceof MetadataVersion version && !image.features().equals(FeaturesImage.EMPTY))
+    if (unwrap(image.features().metadataVersion()) instanceof MetadataVersion version
+        && !image.features().equals(FeaturesImage.EMPTY))
       facts.put(List.of("feature", "metadata.version"), version.featureLevel());
     image.features().finalizedVersions().forEach((name, level) -> facts.put(List.of("feature", name), level));
-    for (BrokerRegistration broker : image.cluster().brokers().values()) facts.put(List.of("broker", broker.id()), brokerOf(broker));
+    for (BrokerRegistration broker : image.cluster().brokers().values())
+      facts.put(List.of("broker", broker.id()), brokerOf(broker));
     for (TopicImage topic : image.topics().topicsById().values()) {
       facts.put(List.of("topic", topic.name()), topic.id().toString());
-      topic.partitions().forEach((index, partition) -> facts.put(List.of("partition", topic.name(), index), partitionOf(partition)));
+      topic.partitions().forEach((index, partition) ->
+          facts.put(List.of("partition", topic.name(), index), partitionOf(partition)));
     }
     image.configs().resourceData().forEach((resource, configs) -> configs.data().forEach((name, value) ->
         facts.put(List.of("config", resource.type().name(), resource.name(), name), value)));
@@ -108,7 +113,8 @@ public class KafkaFacts {
             hex.formatHex(user.salt()), hex.formatHex(user.storedKey()), hex.formatHex(user.serverKey())))));
     image.delegationTokens().tokens().forEach((id, data) -> {
       var token = data.tokenInformation();
-      facts.put(List.of("token", id), object("owner", token.ownerAsString(), "requester", token.tokenRequesterAsString(),
+      facts.put(List.of("token", id), object("owner", token.ownerAsString(),
+          "requester", token.tokenRequesterAsString(),
           "renewers", List.copyOf(token.renewersAsString()), "issue", "" + token.issueTimestamp(),
           "expiry", "" + token.expiryTimestamp(), "max", "" + token.maxTimestamp()));
     });
@@ -120,8 +126,10 @@ public class KafkaFacts {
     new TreeMap<String, Endpoint>(broker.listeners()).forEach((name, endpoint) ->
         listeners.add(List.of(name, endpoint.host(), endpoint.port(), endpoint.securityProtocol())));
     List<Object> features = new ArrayList<>();
-    new TreeMap<>(broker.supportedFeatures()).forEach((name, range) -> features.add(List.of(name, range.min(), range.max())));
-    boolean hasCordons = Arrays.stream(BrokerRegistration.class.getMethods()).anyMatch(m -> m.getName().equals("cordonedDirectories"));
+    new TreeMap<>(broker.supportedFeatures()).forEach((name, range) ->
+        features.add(List.of(name, range.min(), range.max())));
+    boolean hasCordons = Arrays.stream(BrokerRegistration.class.getMethods())
+        .anyMatch(m -> m.getName().equals("cordonedDirectories"));
     List<?> cordoned = hasCordons ? (List<?>) call(broker, "cordonedDirectories") : null;
     return object("epoch", broker.epoch(), "incarnationId", broker.incarnationId().toString(), "listeners", listeners,
         "features", features, "rack", broker.rack().orElse(null), "fenced", broker.fenced(),
