@@ -179,6 +179,8 @@ export class RecordSource {
     const replicas = moves ? this.#replicas(1 + this.random.nextInt(7)) : before.replicas;
     const isr = this.#subset(replicas);
     const rest = replicas.filter((broker) => !isr.includes(broker));
+    // A list that is kept through a move could name brokers that are no longer replicas.
+    const keptOrEmpty = (): [] | null => (this.#chance(2) && !moves ? null : []);
     return {
       kind: 'PartitionChange',
       topicId: topic.id as Uuid,
@@ -186,8 +188,8 @@ export class RecordSource {
       isr,
       leader: isr.includes(before.leader) && this.#chance(2) ? null : this.#leader(isr),
       replicas: moves ? replicas : null,
-      removingReplicas: this.#chance(3) ? this.#subset(replicas).slice(0, 2) : this.#chance(2) ? null : [],
-      addingReplicas: this.#chance(2) ? null : [],
+      removingReplicas: this.#chance(3) ? this.#subset(replicas).slice(0, 2) : keptOrEmpty(),
+      addingReplicas: keptOrEmpty(),
       leaderRecoveryState: this.#chance(3) ? 'RECOVERING' : this.#chance(2) ? null : 'RECOVERED',
       directories: this.#chance(3) ? replicas.map((broker) => this.#directory(broker)) : null,
       elr: moves || this.#chance(2) ? this.#subset(rest) : null,
