@@ -13,6 +13,7 @@ const SMOKE_TESTS = [
   'stale-backup',
   'lost-controllers',
   'unclean-election',
+  'deleted-topics',
   'takeover',
   'smoke',
   'node-files',
