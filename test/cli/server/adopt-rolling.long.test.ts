@@ -154,14 +154,14 @@ describe.each([
     expect(existsSync(join(dirOf(node), '__cluster_metadata-0'))).toBe(false);
   });
 
-  test('neither starts nor takes over with a feature that it has fetched and cannot read', async () => {
+  test('starts, but does not take over with a feature that it has fetched and cannot read', async () => {
     const node = await standIn();
     const options = await standInOptions('server', node);
     const { log } = options.openFiles();
     writeFileSync(join(keptLogOf(node), '00000000000000000002.log'), segmentBytes(logOf(UNKNOWN_FEATURE), 2));
     const advice = /future\.version .* Run `quorate adopt --back .*`, and start Kafka/;
     expect(() => options.convert(log)).toThrow(advice);
-    expect(() => options.openFiles()).toThrow(advice);
+    expect(options.openFiles().takesOverBecause).toBeNull();
     expect(await run(['adopt', '--back', node.file])).toMatchObject({ exitCode: 0 });
   });
 

@@ -155,7 +155,7 @@ test('starts and serves with a record that it cannot use, but does not take over
   expect(events).not.toContain('take-over-started');
   const addresses = [{ host: '127.0.0.1', port: must(ports[0], 'there are ports') }];
   expect(await askVoters({ config: second, clusterId: 'the-cluster', addresses, timeoutMs: TIMEOUT_MS })).toEqual([
-    { kind: 'accepted', leaderId: null },
+    { kind: 'accepted', leaderId: null, isStandIn: true },
   ]);
 });
 
