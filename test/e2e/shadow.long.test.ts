@@ -119,17 +119,18 @@ test('a shadow only reads, as replica -1, and leaves no file', async () => {
   expect(new Set(ids)).toEqual(new Set([-1]));
 });
 
-test('a shadow reports an unknown feature and goes on, but ends at an unknown record', async () => {
+test('a shadow reports an unknown feature and an unknown record, and keeps serving', async () => {
   const kafka = await MadeUpController.start();
-  const { program } = await startShadow(kafka.args);
+  const { program, listen } = await startShadow(kafka.args);
   kafka.records.push(feature('future.version', 1));
   await program.prints(/Can move: +no\n.*future\.version/);
   const checked = await run([...kafka.args, '--check', '--json']);
   expect(checked.code).toBe(10);
   expect(JSON.parse(checked.stdout)).toMatchObject({ canMove: false, obstacles: [{ code: 'unsupported-feature' }] });
   kafka.records.push((writer) => writer.data(Uint8Array.of(1, 99, 0, 0)));
-  expect(await program.ended).toEqual({ code: 10, signal: null });
-  expect(program.stdout).toContain('the record type 99 is not known');
+  await program.prints(/record at offset 2 cannot be used: .*the record type 99 is not known.* Use a release/);
+  expect(await run(['topics', 'list', '--bootstrap-server', listen])).toMatchObject({ code: 0 });
+  expect(await program.stop()).toEqual({ code: 0, signal: null });
 });
 
 test('a shadow takes the protection of a configuration, but not its directory or addresses', async () => {
