@@ -14,7 +14,8 @@ if (problem !== null) console.warn(`No test on real Kafka brokers: ${problem}`);
 describe.skipIf(problem !== null)('three nodes with the server.properties of Kafka', () => {
   let nodes: CombinedNodes;
   beforeAll(async () => {
-    nodes = await CombinedNodes.create();
+    // The consumer's library does not follow its group to another coordinator, so leaders must not move by themselves.
+    nodes = await CombinedNodes.create(() => ['auto.leader.rebalance.enable=false']);
   }, 120_000);
   afterEach(({ task }) => {
     if (task.result?.state !== 'fail') return;
