@@ -1,4 +1,5 @@
 /** Chooses where a voter's files are read, and gives them the form that they had at that time. */
+import { must } from '../../../../../src/base/assert.ts';
 import { offset } from '../../../../../src/base/ids.ts';
 import type { DiskReader } from '../../../../../src/engine/storage/disk.ts';
 import {
@@ -38,16 +39,26 @@ export function readingsOf(directory: string, extraEnd: number): readonly Readin
   const stops = [...snapshots.map((id) => id.offset).filter((at) => at > 0), ...batchEnds.slice(-1)];
   const regular = batchEnds.filter((_, index) => index % BATCHES_PER_POINT === BATCHES_PER_POINT - 1);
   const formatted = snapshots.find((id) => id.offset === 0);
+  // A voter that has fetched the leader's snapshot has no log before it.
+  const logStart = segmentBases(disk)[0] ?? 0;
+  const first =
+    logStart === 0
+      ? formatted
+      : must(
+          snapshots.find((id) => id.offset >= logStart),
+          'a snapshot begins the log',
+        );
+  const start = first?.offset ?? 0;
   return [
     {
-      ...{ directory, snapshot: formatted === undefined ? null : snapshotPath(formatted), start: 0 },
-      ends: ascending([...regular, ...stops, extraEnd]),
+      ...{ directory, snapshot: first === undefined ? null : snapshotPath(first), start },
+      ends: ascending([...regular, ...stops, extraEnd].filter((end) => end >= start)),
     },
     ...snapshots
-      .filter((id) => id.offset > 0)
-      .map((id, index) => ({
+      .filter((id) => id.offset > 0 && id.offset >= logStart)
+      .map((id) => ({
         ...{ directory, snapshot: snapshotPath(id), start: id.offset },
-        ends: ascending(stops.slice(index, index + 3)),
+        ends: ascending(stops.filter((end) => end >= id.offset).slice(0, 3)),
       })),
   ];
 }
