@@ -2,10 +2,14 @@
 import { BUILD_FOR_TESTS, program } from './steps.mjs';
 import { runTask } from './tasks.mjs';
 
+/** @type {import('./run-steps.mjs').Step} */
+const COMMANDS = ['lists of commands', 'node tools/command-table.mjs'];
+
 await runTask('npm run generate', {
   '': {
-    help: 'tables in docs/, the API report, the dashboard, image tags, the messages of the log broker',
+    help: 'lists of commands, tables in docs/, the API report, the dashboard, image tags, messages of the log broker',
     steps: () => [
+      COMMANDS,
       ['log broker', 'node tools/generate-proto.mjs'],
       ['compile', 'tsc -b tsconfig.json'],
       ['tables', 'node tools/docs.mjs'],
@@ -14,6 +18,7 @@ await runTask('npm run generate', {
       ['image tags', 'node tools/image-tags.mjs'],
     ],
   },
+  commands: { help: 'only the lists of commands, which needs no build', steps: () => [COMMANDS] },
   'go-broker': {
     help: 'the messages of the Go broker (needs Go)',
     steps: () => [['Go broker', 'node examples/go-broker/generate.mjs']],

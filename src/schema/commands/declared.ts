@@ -1,7 +1,7 @@
 /**
  * The declaration of a command: the fields of request and reply, who may send it, whether it may be repeated, and its
- * log line. The compiler compares the fields with the interfaces of the command and its reply. `commands.ts` has the
- * table of all commands.
+ * log line. The compiler compares the fields with the interfaces of the command and its reply. The function that
+ * declares a command decides whether it is a `ReadCommand`, a `WriteCommand` or a `BrokerCommand`.
  */
 
 import type { Failure } from '../../base/error.ts';
@@ -63,12 +63,6 @@ export function done(name: string): Change {
   return { name, failure: null };
 }
 
-/** The properties of a declaration that place its command in `ReadCommand`, `WriteCommand` and `BrokerCommand`. */
-export interface Category<IsRead extends boolean, Stream extends 'commands' | 'session'> {
-  readonly isQuery: IsRead;
-  readonly stream: Stream;
-}
-
 interface Body<C, R> {
   readonly field: number;
   readonly request: Fields<Omit<C, 'kind'>>;
@@ -83,7 +77,7 @@ function messageOfKind<T extends Named>(kind: T['kind'], fields: Fields<Omit<T, 
 export function query<C extends Named & Query, R extends Named & QueryReply>(
   kind: C['kind'] & R['kind'],
   body: Body<C, R> & Pick<Declaration<C, R>, 'needs'>,
-): Declaration<C, R> & Category<true, 'commands'> {
+): Declaration<C, R> {
   return { ...change<C, R>(kind, { ...body, role: 'readOnly', isRepeatable: true, changes: null }), isQuery: true };
 }
 
@@ -92,7 +86,7 @@ export function change<C extends Named, R extends Named>(
   kind: C['kind'] & R['kind'],
   body: Body<C, R> &
     Pick<Declaration<C, R>, 'needs' | 'changes'> & { readonly role?: Role; readonly isRepeatable?: boolean },
-): Declaration<C, R> & Category<false, 'commands'> {
+): Declaration<C, R> {
   const { field, needs, changes, role = 'admin', isRepeatable = false } = body;
   const request = messageOfKind<C>(kind, body.request);
   const reply = messageOfKind<R>(kind, body.reply);
@@ -103,7 +97,7 @@ export function change<C extends Named, R extends Named>(
 export function ofBroker<C extends Named, R extends Named>(
   kind: C['kind'] & R['kind'],
   body: Body<C, R> & { readonly isRepeatable: boolean },
-): Declaration<C, R> & Category<false, 'session'> {
+): Declaration<C, R> {
   const needs = () => [onCluster('CLUSTER_ACTION')];
   return { ...change<C, R>(kind, { ...body, role: 'broker', needs, changes: null }), stream: 'session' };
 }
