@@ -15,6 +15,7 @@ import type { ControllerContext, Decision } from './context.ts';
 import { Healer } from './healing/healer.ts';
 import { MoveExecutor } from './moves/move-executor.ts';
 import type { TickOutcome } from './outcome.ts';
+import { AcceptableReplicas } from './partitions/acceptable-replicas.ts';
 import type { Election } from './partitions/partition-change.ts';
 import { RowElections } from './partitions/row-elections.ts';
 import { LED_BY_OTHERS_COST } from './partitions/row-scan.ts';
@@ -216,15 +217,16 @@ export class PeriodicWork {
     out: Int32Array,
     mayLead: (brokerId: number) => boolean,
   ): { found: number; nextRow: number } {
-    const { partitions, brokers } = this.#context.state;
+    const { partitions } = this.#context.state;
+    const acceptable = new AcceptableReplicas(this.#context.state, null);
     const end = Math.min(partitions.rowEnd, fromRow + Math.ceil(maxRows / LED_BY_OTHERS_COST));
     let found = 0;
     let row = fromRow;
     for (; row < end && found < out.length; row++) {
       if (!partitions.isLive(row)) continue;
       const preferred = partitions.replicaAt(row, 0);
-      if (partitions.leaderOf(row) === preferred || !brokers.isActive(preferred)) continue;
-      if ((partitions.isrMaskOf(row) & 1) === 1 && mayLead(preferred)) out[found++] = row;
+      if (partitions.leaderOf(row) === preferred) continue;
+      if (acceptable.acceptsPreferred(row) && mayLead(preferred)) out[found++] = row;
     }
     return { found, nextRow: row };
   }

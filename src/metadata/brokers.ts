@@ -18,6 +18,17 @@ export interface BrokerRegistration extends RegisteredBroker {
   readonly registrationOffset: number;
 }
 
+export type InactiveReason = 'unregistered' | 'fenced' | 'shutting-down';
+
+/** null: the broker is active. */
+export function whyInactive(
+  broker: Pick<BrokerRegistration, 'fenced' | 'inControlledShutdown'> | undefined,
+): InactiveReason | null {
+  if (broker === undefined) return 'unregistered';
+  if (broker.fenced) return 'fenced';
+  return broker.inControlledShutdown ? 'shutting-down' : null;
+}
+
 /** Whether the broker's directories allow new replicas. */
 export function acceptsNewReplicas({
   logDirs,
@@ -57,8 +68,7 @@ export class BrokerTable {
 
   /** Whether the broker is registered, not fenced and not in controlled shutdown. */
   isActive(brokerId: number): boolean {
-    const registration = this.#registrations.get(brokerId);
-    return registration !== undefined && !registration.fenced && !registration.inControlledShutdown;
+    return whyInactive(this.#registrations.get(brokerId)) === null;
   }
 
   /**
@@ -72,7 +82,7 @@ export class BrokerTable {
 
   /** The active brokers, by id. */
   active(): readonly BrokerRegistration[] {
-    this.#active ??= this.all().filter((broker) => !broker.fenced && !broker.inControlledShutdown);
+    this.#active ??= this.all().filter((broker) => whyInactive(broker) === null);
     return this.#active;
   }
 

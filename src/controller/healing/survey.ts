@@ -1,5 +1,5 @@
 /** Finds the replicas that are missing, and the brokers that have none. */
-import { isDirectoryOnline } from '../../metadata/partitions/directory-table.ts';
+import { whyOffline } from '../../metadata/partitions/replica-availability.ts';
 import type { ReadonlyState } from '../../metadata/readonly-state.ts';
 import type { Steps } from '../../planner/draft.ts';
 import { usableBrokers } from '../topics/usable-brokers.ts';
@@ -30,10 +30,10 @@ export function* takeSurvey(state: ReadonlyState): Steps<Survey> {
 /** Names the broker or log directory because of which a replica is missing; null: it is not missing. */
 export function absenceAt({ brokers, partitions }: ReadonlyState, row: number, position: number): string | null {
   const brokerId = partitions.replicaAt(row, position);
-  const broker = brokers.get(brokerId);
-  if (broker === undefined || broker.fenced || broker.inControlledShutdown) return `broker ${brokerId}`;
   const directory = partitions.directoryAt(row, position);
-  return isDirectoryOnline(broker.logDirs, directory) ? null : `log directory ${directory} of broker ${brokerId}`;
+  const reason = whyOffline(brokers.get(brokerId), directory);
+  if (reason === null) return null;
+  return reason === 'failed-directory' ? `log directory ${directory} of broker ${brokerId}` : `broker ${brokerId}`;
 }
 
 /** The brokers to which healing may copy replicas, by id. */

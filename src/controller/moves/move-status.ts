@@ -1,8 +1,8 @@
 /** Compares a move with its partition, and says what can happen next. */
 import type { PlannedMove } from '../../metadata/moves/move-records.ts';
 import { gainedBy } from '../../metadata/moves/move-tables.ts';
-import { isDirectoryOnline } from '../../metadata/partitions/directory-table.ts';
 import { awaitedReplicas } from '../../metadata/partitions/reassignment-checks.ts';
+import { whyOffline } from '../../metadata/partitions/replica-availability.ts';
 import type { ReadonlyState } from '../../metadata/readonly-state.ts';
 import type { PartitionRecord } from '../../metadata/records.ts';
 import { rowOf } from '../../metadata/topics.ts';
@@ -46,11 +46,9 @@ export function statusOf(state: ReadonlyState, move: PlannedMove, isStarted: boo
 export function obstacleOf({ brokers }: ReadonlyState, move: PlannedMove, partition: PartitionRecord): string | null {
   if (partition.leader < 0) return 'it has no leader';
   for (const brokerId of awaitedReplicas(move.from, move.to)) {
-    const broker = brokers.get(brokerId);
-    if (broker === undefined || !brokers.isActive(brokerId)) return `broker ${brokerId} is not available`;
-    const directory = partition.directories[partition.replicas.indexOf(brokerId)];
-    if (directory !== undefined && !isDirectoryOnline(broker.logDirs, directory))
-      return `its log directory on broker ${brokerId} has failed`;
+    const reason = whyOffline(brokers.get(brokerId), partition.directories[partition.replicas.indexOf(brokerId)]);
+    if (reason === 'failed-directory') return `its log directory on broker ${brokerId} has failed`;
+    if (reason !== null) return `broker ${brokerId} is not available`;
   }
   return null;
 }

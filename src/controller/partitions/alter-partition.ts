@@ -4,6 +4,7 @@
  */
 import { sometimes } from '../../base/coverage.ts';
 import { type Failure, failure, isFailure } from '../../base/error.ts';
+import { changedPartition } from '../../metadata/partitions/changed-partition.ts';
 import type { PartitionRecord } from '../../metadata/records.ts';
 import type { Topic } from '../../metadata/topics.ts';
 import type { AlteredPartition, AlterPartitionCommand, AlterPartitionReply } from '../../schema/commands/commands.ts';
@@ -13,7 +14,7 @@ import type { ControllerContext, Decision } from '../context.ts';
 import { findPartition, findSender, findTopic } from '../lookups.ts';
 import { failed, type Outcome, type Steps, unit } from '../outcome.ts';
 import { AcceptableReplicas } from './acceptable-replicas.ts';
-import { buildPartitionChange, changedPartition, goalOf } from './partition-change.ts';
+import { buildPartitionChange, goalOf } from './partition-change.ts';
 import { lastBatch } from './row-scan.ts';
 
 type WantedPartition = AlterPartitionCommand['topics'][number]['partitions'][number];

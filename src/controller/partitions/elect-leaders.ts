@@ -1,6 +1,7 @@
 /** ElectLeaders: elects the preferred leaders, or any available leader at the risk of losing records. */
 import { type Failure, failure } from '../../base/error.ts';
 import { compareText } from '../../base/text-order.ts';
+import { REASON_TEXTS, whyCannotLead } from '../../metadata/partitions/replica-availability.ts';
 import { isRestored } from '../../metadata/partitions/restored-partitions.ts';
 import { partitionOf, rowOf, type Topic } from '../../metadata/topics.ts';
 import type { ElectionType, ElectLeadersCommand, ElectLeadersReply } from '../../schema/commands/commands.ts';
@@ -117,12 +118,10 @@ class LeaderElections {
       const message = `partition ${name}: ${leader === undefined ? 'no leader is designated' : `broker ${leader} has no replica`}; name one of ${replicas}`;
       return failure('INVALID_REQUEST', message);
     }
-    const { accepts } = this.#acceptable;
-    if (!accepts(leader, directory)) {
-      const message = `partition ${name}: broker ${leader} is not active, or its directory is not online`;
-      return failure('ELIGIBLE_LEADERS_NOT_AVAILABLE', message);
-    }
-    const logs = replicaLogs(this.#decision, partition, accepts);
+    const reason = whyCannotLead(state.brokers.get(leader), directory);
+    if (reason !== null)
+      return failure('ELIGIBLE_LEADERS_NOT_AVAILABLE', `partition ${name}: broker ${leader} ${REASON_TEXTS[reason]}`);
+    const logs = replicaLogs(this.#decision, partition, this.#acceptable.accepts);
     const change = designateLeader(this.#decision, topic.name, partition, leader, logs);
     if (change !== null) this.#builder.addChange(change);
     return null;

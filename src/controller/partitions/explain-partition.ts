@@ -5,6 +5,12 @@
 
 import { counted } from '../../base/sentences.ts';
 import { electionLoss, type ReplicaLog, withUnknownLogEnd } from '../../metadata/partitions/log-end.ts';
+import {
+  type CannotLeadReason,
+  REASON_TEXTS,
+  whyCannotLead,
+  whyOffline,
+} from '../../metadata/partitions/replica-availability.ts';
 import { isRestored } from '../../metadata/partitions/restored-partitions.ts';
 import type { PartitionRecord } from '../../metadata/records.ts';
 import type { Topic } from '../../metadata/topics.ts';
@@ -25,37 +31,34 @@ import { withThrottle } from './explain-throttle.ts';
 import { replicaLogs, restoreVerdict, uncleanLeader } from './log-end-choice.ts';
 import { buildPartitionChange, type ElectionRules, goalOf } from './partition-change.ts';
 
-/**
- * Why a replica cannot lead (part of a sentence); null: its broker serves and its directory is online. `inFull`:
- * include the cause.
- */
-type WhyAway = (brokerId: number, inFull?: true) => string | null;
+/** Why a replica does not serve, or may not lead. The texts continue "Broker 1 …". */
+interface Hindrance {
+  readonly reason: CannotLeadReason;
+  readonly text: string;
+  /** With the cause of a fencing. */
+  readonly fullText: string;
+}
 
-const LOST_DIRECTORY = 'has lost the log directory of this replica';
+/** null: nothing hinders this broker's replica. */
+type HindranceOf = (brokerId: number) => Hindrance | null;
 
 export function explainPartition(context: QueryContext, topic: Topic, row: number): PartitionExplanation {
   const partition = partitionAt(context.state, topic, row);
   const rules = rulesFor(context, topic.name, new AcceptableReplicas(context.state, null).accepts);
   const needed = neededInSync(context.state.brokers, rules.minIsr, partition.replicas.length);
-  const whyAway: WhyAway = (brokerId, inFull) => {
-    const broker = context.state.brokers.get(brokerId);
-    if (broker === undefined) return 'is not registered';
-    const fencing = fencingOf(context, broker);
-    if (fencing !== null) return inFull === true ? `is fenced (${fencing.why})` : 'is fenced';
-    if (broker.inControlledShutdown) return 'is shutting down';
-    const directory = partition.directories[partition.replicas.indexOf(brokerId)];
-    const isOnline = directory === undefined || rules.isAcceptable(brokerId, directory);
-    return isOnline ? null : LOST_DIRECTORY;
-  };
+  const offline = hindrances(context, partition, whyOffline);
+  const cannotLead = hindrances(context, partition, whyCannotLead);
   const logs = replicaLogs(context, partition, rules.isAcceptable);
-  const replicas = logs.map((log) => explainReplica(context, partition, log, whyAway(log.brokerId)));
+  const replicas = logs.map((log) => explainReplica(context, partition, log, offline(log.brokerId)?.text ?? null));
   const name = `${topic.name}-${partition.partition}`;
-  const copying = partition.replicas.filter((id) => !partition.isr.includes(id) && whyAway(id) === null);
+  const copying = partition.replicas.filter((id) => !partition.isr.includes(id) && offline(id) === null);
   return {
     topic: topic.name,
     partition: partition.partition,
     ...withThrottle(
-      explainState(name, partition, needed, replicas, whyAway),
+      partition.leader < 0
+        ? explainOffline(name, partition, cannotLead)
+        : explainLed(name, partition, needed, replicas, offline),
       context.state,
       topic.name,
       partition,
@@ -63,8 +66,19 @@ export function explainPartition(context: QueryContext, topic: Topic, row: numbe
     ),
     ...(isRestored(partition) && explainRestored(context, partition, logs)),
     replicas,
-    preferredElection: preferredElection(partition, rules, whyAway),
+    preferredElection: preferredElection(partition, rules, cannotLead),
     uncleanElection: uncleanElection(partition, rules, logs),
+  };
+}
+
+function hindrances(context: QueryContext, partition: PartitionRecord, rule: typeof whyCannotLead): HindranceOf {
+  return (brokerId) => {
+    const broker = context.state.brokers.get(brokerId);
+    const reason = rule(broker, partition.directories[partition.replicas.indexOf(brokerId)]);
+    if (reason === null) return null;
+    const text = REASON_TEXTS[reason];
+    const fencing = broker === undefined ? null : fencingOf(context, broker);
+    return { reason, text, fullText: fencing === null ? text : `${text} (${fencing.why})` };
   };
 }
 
@@ -159,28 +173,26 @@ function standingText({ leader }: PartitionRecord, standing: ReplicaStanding, aw
   }
 }
 
-function explainState(
+function explainLed(
   name: string,
   partition: PartitionRecord,
   minIsr: number,
   replicas: readonly ReplicaExplanation[],
-  whyAway: WhyAway,
+  offline: HindranceOf,
 ): Explanation<PartitionExplanation['state']> {
   const { leader, isr } = partition;
-  if (leader < 0) {
-    const summary = `Partition ${name} is offline: it has no leader, so clients cannot write to it or read from it.`;
-    return { ...explainOffline(partition, whyAway), state: 'offline', summary };
-  }
   const missing = replicas.filter(({ brokerId }) => !isr.includes(brokerId));
   if (missing.length === 0 && isr.length >= minIsr) {
     const summary = `Partition ${name} is led by broker ${leader}, and ${isr.length === 1 ? 'its only replica is' : `all of its ${isr.length} replicas are`} in sync.`;
     return { state: 'healthy', summary, reason: null, remedy: null };
   }
-  const why = missing.map(({ brokerId }) => `Broker ${brokerId} ${whyAway(brokerId, true) ?? 'has yet to catch up'}.`);
+  const why = missing.map(
+    ({ brokerId }) => `Broker ${brokerId} ${offline(brokerId)?.fullText ?? 'has yet to catch up'}.`,
+  );
   const [back, away] = [true, false].map((serves) =>
     missing.filter(({ isAvailable }) => isAvailable === serves).map(({ brokerId }) => brokerId),
   ) as [number[], number[]];
-  const lost = away.filter((id) => whyAway(id) === LOST_DIRECTORY);
+  const lost = away.filter((id) => offline(id)?.reason === 'failed-directory');
   const stopped = away.filter((id) => !lost.includes(id));
   const remedies = [
     ...(back.length === 0 ? [] : [`${brokers(back)} will join the ISR once caught up.`]),
@@ -206,17 +218,24 @@ function repairText(ids: readonly number[]): string {
   return `For ${brokers(ids).toLowerCase()}: ${DIRECTORY_REPAIR}.`;
 }
 
-function explainOffline(
+function explainOffline(name: string, partition: PartitionRecord, cannotLead: HindranceOf): Explanation<'offline'> {
+  const summary = `Partition ${name} is offline: it has no leader, so clients cannot write to it or read from it.`;
+  return { ...whyLeaderless(partition, cannotLead), state: 'offline', summary };
+}
+
+function whyLeaderless(
   { isr, elr, lastKnownElr }: PartitionRecord,
-  whyAway: WhyAway,
+  cannotLead: HindranceOf,
 ): Pick<Explanation<string>, 'reason' | 'remedy'> {
   const complete = isr.length > 0 ? isr : elr;
   const list = complete.length > 0 ? complete : lastKnownElr;
-  const away = list.map((id) => `Broker ${id} ${whyAway(id, true) ?? 'serves, and is about to lead'}.`).join(' ');
+  const away = list
+    .map((id) => `Broker ${id} ${cannotLead(id)?.fullText ?? 'serves, and is about to lead'}.`)
+    .join(' ');
   if (complete.length > 0) {
     const reason = `Only ${brokers(complete).toLowerCase()} is known to have every committed record. ${away}`;
     const several = `Of its replicas, ${brokers(complete).toLowerCase()} are known to have every committed record. ${away}`;
-    const lost = complete.filter((id) => whyAway(id) === LOST_DIRECTORY);
+    const lost = complete.filter((id) => cannotLead(id)?.reason === 'failed-directory');
     const remedy =
       lost.length === complete.length
         ? `Repair the disk of ${brokers(lost, 'or').toLowerCase()} and restart the broker, and nothing is lost. If the disk is gone, use an unclean election before you replace it.`
@@ -229,12 +248,16 @@ function explainOffline(
   return { reason, remedy };
 }
 
-function preferredElection(partition: PartitionRecord, rules: ElectionRules, whyAway: WhyAway): ElectionForecast {
+function preferredElection(
+  partition: PartitionRecord,
+  rules: ElectionRules,
+  cannotLead: HindranceOf,
+): ElectionForecast {
   const preferred = partition.replicas[0] ?? -1;
   const nothing = (why: string): ElectionForecast => noChange(`broker ${preferred}, the preferred leader, ${why}`);
   if (partition.leader === preferred) return nothing('leads');
   const change = buildPartitionChange(partition, goalOf(partition, 'PREFERRED'), rules);
-  if (change?.leader !== preferred) return nothing(whyAway(preferred) ?? 'is not in sync');
+  if (change?.leader !== preferred) return nothing(cannotLead(preferred)?.text ?? 'is not in sync');
   const from = partition.leader < 0 ? '' : ` in place of broker ${partition.leader}`;
   const words = `Broker ${preferred} would lead${from}. Nothing is lost; clients find the new leader by themselves.`;
   return { leader: preferred, mayLoseRecords: false, words };

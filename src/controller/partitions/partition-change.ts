@@ -33,7 +33,7 @@ export interface ElectionRules {
   readonly elrEnabled: boolean;
   /** The topic's min.insync.replicas. */
   readonly minIsr: number;
-  /** Whether the broker is active and the directory of its replica is online. */
+  /** Whether the replica may lead; see `whyCannotLead`. */
   readonly isAcceptable: (brokerId: number, directory: Uuid) => boolean;
 }
 
@@ -92,25 +92,6 @@ export function buildPartitionChange(
     elr: enough || elected.unclean ? [] : elr.filter((id) => id !== elected.leader && reached.replicas.includes(id)),
     lastKnownElr: lastKnownAfter(partition, isr, elected.leader, enough, rules),
   });
-}
-
-/** The partition after the change, with the epochs that applying the record gives it. */
-export function changedPartition(partition: PartitionRecord, change: PartitionChangeRecord): PartitionRecord {
-  const replicas = change.replicas ?? partition.replicas;
-  return {
-    ...partition,
-    replicas,
-    isr: inReplicaOrder(change.isr ?? partition.isr, replicas),
-    leader: change.leader ?? partition.leader,
-    leaderEpoch: partition.leaderEpoch + (change.leader === null ? 0 : 1),
-    partitionEpoch: partition.partitionEpoch + 1,
-    removingReplicas: change.removingReplicas ?? partition.removingReplicas,
-    addingReplicas: change.addingReplicas ?? partition.addingReplicas,
-    leaderRecoveryState: change.leaderRecoveryState ?? partition.leaderRecoveryState,
-    directories: change.directories ?? partition.directories,
-    elr: change.elr ?? partition.elr,
-    lastKnownElr: change.lastKnownElr ?? partition.lastKnownElr,
-  };
 }
 
 /**

@@ -1,11 +1,12 @@
 /**
- * The records of new partitions. Replicas are placed or assigned. Those on active brokers are in the ISR, and all
- * epochs are 0.
+ * The records of new partitions. Replicas are placed or assigned. Those that may lead are in the ISR, the first of
+ * them leads, and all epochs are 0.
  */
 
 import { SHORT_LIVED } from '../../base/bytes.ts';
 import type { Uuid } from '../../base/uuid.ts';
 import { DIRECTORY_MIGRATING, DIRECTORY_UNASSIGNED } from '../../metadata/partitions/directory-table.ts';
+import { whyCannotLead } from '../../metadata/partitions/replica-availability.ts';
 import type { ReadonlyState } from '../../metadata/readonly-state.ts';
 import { MAX_BULK_REPLICAS, type PartitionsRecord } from '../../metadata/records.ts';
 import type { BatchBuilder } from '../batch-builder.ts';
@@ -39,7 +40,7 @@ export function* newPartitionSteps(builder: BatchBuilder, replicas: NewReplicas,
 }
 
 interface NewReplica {
-  readonly active: boolean;
+  readonly mayLead: boolean;
   readonly directory: Uuid;
 }
 
@@ -55,7 +56,8 @@ export class NewReplicas {
   of(brokerId: number): NewReplica {
     let replica = this.#byBroker.get(brokerId);
     if (replica === undefined) {
-      replica = { active: this.#state.brokers.isActive(brokerId), directory: this.#directoryOn(brokerId) };
+      const directory = this.#directoryOn(brokerId);
+      replica = { mayLead: whyCannotLead(this.#state.brokers.get(brokerId), directory) === null, directory };
       this.#byBroker.set(brokerId, replica);
     }
     return replica;
@@ -84,8 +86,8 @@ function partitionsRecord(newReplicas: NewReplicas, run: PartitionRun, from: num
     const membersBefore = members;
     for (let k = at; k < at + width; k++) {
       const broker = replicas[k] as number;
-      const { active, directory } = newReplicas.of(broker);
-      if (active) isrBrokers[members++] = broker;
+      const { mayLead, directory } = newReplicas.of(broker);
+      if (mayLead) isrBrokers[members++] = broker;
       let number = numbers.get(directory);
       if (number === undefined) {
         number = directoryIds.push(directory) - 1;
