@@ -10,7 +10,7 @@
  * it, or it is one of several candidates. Then it claims nothing that the original could not claim, whose disk has
  * everything that is on the copy. Before it could claim more, the simulator ends it (see {@link COPY_ENDS}), and the
  * original continues as the replica. That a copy may win, and the original must stop, is tested in
- * test/raft/scripts/23-copied-directory.txt, and with real processes in test/e2e/copied-directory.test.ts.
+ * test/raft/scripts/23-copied-directory.txt, and with real processes in test/e2e/copied-directory.long.test.ts.
  *
  * Two faults are not generated, because a node that forgets its vote can vote twice: an older state of a whole disk (a
  * backup, or a flush that was reported but not done), and a wiped voter that is formatted again before its old
