@@ -11,6 +11,9 @@ export type Epoch = number & { readonly __brand: 'Epoch' };
 /** A controller's or broker's id: 0 … 2^31 − 1. */
 export type NodeId = number;
 
+/** The largest id, partition number or other 32-bit field of Kafka. */
+export const MAX_INT32 = 0x7fff_ffff;
+
 /** A position that a client may keep. An offset alone may refer to other records after a fail-over. */
 export interface OffsetAndEpoch {
   readonly offset: Offset;

@@ -2,6 +2,19 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { createWriteStream, type WriteStream } from 'node:fs';
 
+/**
+ * Kills the child when its standard input ends. That happens when the parent process ends, for whatever reason. The
+ * child keeps the process id.
+ */
+const WITH_PARENT = 'exec 3<&0; (cat <&3; kill -9 $$) >/dev/null 2>&1 & exec "$@" </dev/null 3<&-';
+
+/** The first words of a command whose process must end with its parent. */
+export const FOLLOWING_PARENT: readonly string[] = ['sh', '-c', WITH_PARENT, 'sh'];
+
+/** Messages from `quorate dev` to the controllers that it has started. */
+export const CUT_OFF = 'cut-off';
+export const RECONNECT = 'reconnect';
+
 export interface SupervisedProcessOptions {
   /** The command, program first. For JavaScript, the program is a file that Node runs. */
   readonly args: readonly string[];

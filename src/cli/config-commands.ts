@@ -9,14 +9,13 @@ import { type ShownSetting, withoutSecrets } from '../config/shown-settings.ts';
 import type { CliContext } from './cli-context.ts';
 import type { CliIo } from './cli-io.ts';
 import { command, group } from './command.ts';
+import { CONFIG_FILE, OVERRIDE } from './config-options.ts';
 import {
-  CONFIG_FILE,
   type ConfigOptions,
   type Configuration,
   type ConfiguredNode,
   configurationOrProblems,
   nodeOf,
-  OVERRIDE,
 } from './configured-node.ts';
 import { checkNode } from './doctor/check-node.ts';
 import { EXIT_CODES } from './exit-codes.ts';

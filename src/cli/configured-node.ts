@@ -1,5 +1,7 @@
 /** Reads what a configuration says about one node: a controller, a Kafka broker, or both. */
+
 import { caught, QuorateError } from '../base/error.ts';
+import type { Host } from '../base/host.ts';
 import type { Config, NodeConfig } from '../config/config.ts';
 import { variableName } from '../config/environment/environment-names.ts';
 import { ENVIRONMENT } from '../config/environment/environment-source.ts';
@@ -8,15 +10,15 @@ import { type KafkaBroker, loadKafkaBroker } from '../config/kafka/kafka-broker.
 import { type BrokerDetails, loadBrokerDetails } from '../config/kafka/kafka-broker-details.ts';
 import { defaultFile, loadConfigOrDefault } from '../config/load-config.ts';
 import { nodeConfig } from '../config/node-config.ts';
-import type { CliIo } from './cli-io.ts';
 import { usageError } from './errors.ts';
-import { argument, gather, type NodeOptions, option } from './options.ts';
 import { localLayout, type NodeLayout } from './server/node-layout.ts';
 
-/** As on the command line of Kafka's start script. */
-export const CONFIG_FILE = argument('[file]', 'server.properties or cluster.yaml; the same as -c');
-export const OVERRIDE = option('--override <key=value>', 'set a key of the .properties file; repeatable', gather);
-export type ConfigOptions = NodeOptions & { readonly override?: readonly string[] };
+/** Which configuration the user has named, and which of its nodes. */
+export interface ConfigOptions {
+  readonly config?: string;
+  readonly nodeId?: number;
+  readonly override?: readonly string[];
+}
 
 export type NodeBroker = KafkaBroker & BrokerDetails;
 
@@ -48,14 +50,6 @@ export type ConfiguredNode = Source & {
 /** The files of a node that has a controller. */
 export function layoutOf({ broker, home }: ConfiguredNode, controller: NodeConfig): NodeLayout {
   return localLayout(controller, home === undefined ? broker : { dirs: [home] });
-}
-
-/** Puts the argument CONFIG_FILE in the place of -c. */
-export function withFile<Options extends ConfigOptions>(options: Options, named: string | undefined): Options {
-  if (named === undefined) return options;
-  if (options.config !== undefined && options.config !== named)
-    throw usageError(`two configurations are named, ${named} and -c ${options.config}: leave one of them out`);
-  return { ...options, config: named };
 }
 
 /** Throws INVALID_ARGUMENT with one line for each problem. */
@@ -97,7 +91,7 @@ export function nodeOf(configuration: Configuration, nodeId: number | null): Con
 }
 
 /** Loads the node that the options name, and prints the warnings on standard error. */
-export function readConfiguredNode(io: Pick<CliIo, 'err'>, options: ConfigOptions): ConfiguredNode {
+export function readConfiguredNode(io: Pick<Host, 'err'>, options: ConfigOptions): ConfiguredNode {
   const configuration = loadConfiguration(options);
   for (const warning of configuration.warnings) io.err(`warning: ${warning}\n`);
   return nodeOf(configuration, options.nodeId ?? null);

@@ -1,5 +1,7 @@
 /** Declares options and parses their values. Has the options that several commands share. */
+
 import { Argument, type InferOptions, InvalidArgumentError, Option } from '@commander-js/extra-typings';
+import { MAX_INT32 } from '../base/ids.ts';
 import { addressText, parseAddressList } from '../config/address.ts';
 import { DEFAULT_CONFIG_FILE } from '../config/config.ts';
 
@@ -67,8 +69,6 @@ export const COMMON_HEADING = 'Common options:';
 
 export const HELP_TEXT = 'show this help';
 
-export const MAX_INT32 = 2_147_483_647;
-
 /** Parses the id of a node, or the number of a partition. */
 export const idNumber = wholeNumber(0, MAX_INT32);
 
@@ -107,14 +107,4 @@ export function wholeNumber(min: number, max: number): (text: string) => number 
 /** Collects the values of a repeatable option. Does not split at commas, because names may contain them. */
 export function gather(text: string, before: readonly string[] | undefined): readonly string[] {
   return [...(before ?? []), text];
-}
-
-/** The first item that is there twice, to reject it; undefined: all differ. */
-export function firstDuplicate<T>(items: readonly T[]): T | undefined {
-  const seen = new Set<T>();
-  for (const item of items) {
-    if (seen.has(item)) return item;
-    seen.add(item);
-  }
-  return undefined;
 }

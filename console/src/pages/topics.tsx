@@ -1,7 +1,8 @@
 /** Topics: a list, a map of all partitions, or one topic. */
 import type { JSX } from 'preact';
+import type { TopicSize } from '../../../src/server/brokers/readings.ts';
 import type { Overview, TopicRow } from '../../../src/server/console/api.ts';
-import type { TopicSize, TopicSizes } from '../../../src/server/console/kafka/kafka-api.ts';
+import type { TopicSizes } from '../../../src/server/console/kafka/kafka-api.ts';
 import { address } from '../address.ts';
 import { useResponse } from '../live/responses.ts';
 import { Choices, pathWithQuery } from '../look/filters.tsx';

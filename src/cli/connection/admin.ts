@@ -34,3 +34,21 @@ export type Admin = Pick<
   | 'follow'
   | 'close'
 >;
+
+export interface AdminAccess {
+  openAdmin(options: OpenAdminOptions): Promise<Admin>;
+}
+
+/** Connects to these controllers, runs `work`, and always closes the connection. */
+export async function withConnection<T>(
+  io: AdminAccess,
+  to: OpenAdminOptions,
+  work: (admin: Admin) => Promise<T>,
+): Promise<T> {
+  const admin = await io.openAdmin(to);
+  try {
+    return await work(admin);
+  } finally {
+    await admin.close();
+  }
+}

@@ -1,26 +1,31 @@
 /** Asks Kafka's brokers for what the controllers do not know, with the user's own login. */
+
 import { messageOf, QuorateError, succeeded } from '../../base/error.ts';
 import type { BrokerMinimum } from '../../client/health/stop-verdict.ts';
 import type { SizesOf } from '../../client/moves/cluster-layout.ts';
 import type { DisksOf } from '../../client/moves/cluster-space.ts';
 import { thisMachine } from '../../config/host-environment.ts';
 import { brokerKindOf } from '../../metadata/brokers.ts';
-import type { BrokerDescription } from '../../schema/commands/commands.ts';
+import type { BrokerDescription, Query } from '../../schema/commands/commands.ts';
+import { queryOptionsOf } from '../../schema/commands/query.ts';
 import type { BrokerLogin, BrokerQuery, Readers } from '../../server/brokers/broker-queries.ts';
+import type { BrokerThread } from '../../server/brokers/broker-thread.ts';
 import type { Credentials } from '../../server/brokers/choose-login.ts';
 import type { ConfigQuery, ConfigReport } from '../../server/brokers/config-reader.ts';
 import { findMinimums, MIN_INSYNC_REPLICAS } from '../../server/brokers/min-insync-replicas.ts';
-import type { CliIo } from '../cli-io.ts';
-import type { OptionsOf } from '../command.ts';
-import { option } from '../options.ts';
 import type { Admin } from './admin.ts';
-import { type CONSISTENCY, queryOptionsOf } from './consistency.ts';
 
-export const BROKER_COMMAND_CONFIG = option(
-  '--broker-command-config <file>',
-  'like --command-config, but only for requests to the brokers',
-);
-export type BrokerQueryOptions = OptionsOf<[typeof BROKER_COMMAND_CONFIG, typeof CONSISTENCY]>;
+/** Where the user's login for the brokers may be, and how the controllers are read. */
+export interface BrokerQueryOptions extends Query {
+  readonly config?: string;
+  readonly commandConfig?: string;
+  readonly brokerCommandConfig?: string;
+}
+
+export interface BrokerClientAccess {
+  /** Sends requests to Kafka's brokers. It does not keep the process alive. */
+  openBrokers(): Promise<Pick<BrokerThread, 'ask'>>;
+}
 
 /** The registered brokers if they are Kafka's; a text: why the controllers do not list them. */
 export async function kafkaBrokers(
@@ -39,7 +44,7 @@ export async function kafkaBrokers(
 
 /** The reports of those of `brokers` that serve and answer; a text: why there are none. */
 export function requestConfigs(
-  io: CliIo,
+  io: BrokerClientAccess,
   options: BrokerQueryOptions,
   brokers: readonly BrokerDescription[] | string,
   query: ConfigQuery,
@@ -48,7 +53,7 @@ export function requestConfigs(
 }
 
 /** Requests the sizes of replicas from the brokers that are active at the first call. */
-export function sizeRequests(io: CliIo, admin: Admin, options: BrokerQueryOptions): SizesOf {
+export function sizeRequests(io: BrokerClientAccess, admin: Admin, options: BrokerQueryOptions): SizesOf {
   let known: ReturnType<typeof kafkaBrokers> | undefined;
   return async (places) => {
     known ??= kafkaBrokers(admin, options);
@@ -59,7 +64,7 @@ export function sizeRequests(io: CliIo, admin: Admin, options: BrokerQueryOption
 }
 
 /** Requests the free space of the active brokers. */
-export function diskRequests(io: CliIo, admin: Admin, options: BrokerQueryOptions): DisksOf {
+export function diskRequests(io: BrokerClientAccess, admin: Admin, options: BrokerQueryOptions): DisksOf {
   return async (names) => {
     const brokers = await kafkaBrokers(admin, options);
     return brokers.length === 0 ? null : request(io, options, brokers, 'Describe on the cluster', 'diskReports', names);
@@ -68,7 +73,7 @@ export function diskRequests(io: CliIo, admin: Admin, options: BrokerQueryOption
 
 /** `right`: what the login needs for this query. */
 async function request<K extends BrokerQuery>(
-  io: CliIo,
+  io: BrokerClientAccess,
   options: BrokerQueryOptions,
   brokers: readonly BrokerDescription[] | string,
   right: string,
@@ -91,7 +96,7 @@ async function request<K extends BrokerQuery>(
 
 /** The min.insync.replicas that each of these brokers uses. */
 export function requestMinimums(
-  io: CliIo,
+  io: BrokerClientAccess,
   admin: Pick<Admin, 'execute'>,
   options: BrokerQueryOptions,
   brokers: readonly BrokerDescription[],

@@ -9,7 +9,8 @@ import type { Command, Query, Replies } from '../../schema/commands/commands.ts'
 import type { CliIo } from '../cli-io.ts';
 import { usageError } from '../errors.ts';
 import { DEFAULT_TIMEOUT_SECONDS, type GlobalOptions } from '../options.ts';
-import type { Admin, OpenAdminOptions } from './admin.ts';
+import type { Admin } from './admin.ts';
+import { withConnection } from './admin.ts';
 import { clientCredentials } from './tls-options.ts';
 
 /** Longer than an election takes. */
@@ -36,20 +37,6 @@ export async function withAdmin<T>(
       done.abort();
     }
   });
-}
-
-/** Connects to these controllers, runs `work`, and always closes the connection. */
-export async function withConnection<T>(
-  io: CliIo,
-  to: OpenAdminOptions,
-  work: (admin: Admin) => Promise<T>,
-): Promise<T> {
-  const admin = await io.openAdmin(to);
-  try {
-    return await work(admin);
-  } finally {
-    await admin.close();
-  }
 }
 
 /** Connects for one command. */

@@ -1,6 +1,7 @@
 /** The option `--consistency`, for all commands that read metadata. */
 
-import type { Query, QueryReply, ReadCommand, Replies } from '../../schema/commands/commands.ts';
+import type { QueryReply, ReadCommand, Replies } from '../../schema/commands/commands.ts';
+import { queryOptionsOf } from '../../schema/commands/query.ts';
 import type { CliIo } from '../cli-io.ts';
 import type { OptionsOf } from '../command.ts';
 import { option } from '../options.ts';
@@ -14,11 +15,6 @@ export const CONSISTENCY = option(
 
 /** The options of commands that read metadata. */
 export type ReadOptions = OptionsOf<[typeof CONSISTENCY]>;
-
-/** The part of a request that sets the consistency. */
-export function queryOptionsOf({ consistency }: ReadOptions): Query {
-  return consistency === undefined ? {} : { consistency };
-}
 
 /** Connects for one read. */
 export function ask<C extends ReadCommand>(io: CliIo, options: ReadOptions, query: C): Promise<Replies[C['kind']]> {

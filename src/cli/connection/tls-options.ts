@@ -3,11 +3,22 @@ import type { ClientTls } from '../../client/client-tls.ts';
 import type { Sections } from '../../config/config.ts';
 import { thisMachine } from '../../config/host-environment.ts';
 import { usageError } from '../errors.ts';
-import type { GlobalOptions } from '../options.ts';
 import type { ClientCredentials } from './admin.ts';
 
+/** The files that the user has named. */
+export interface CredentialOptions {
+  readonly tlsCa?: string;
+  readonly tlsCert?: string;
+  readonly tlsKey?: string;
+  /** The .properties file of a Kafka client. */
+  readonly commandConfig?: string;
+}
+
 /** `config` is the configuration with the addresses of the cluster; null: they come from the command line. */
-export async function clientCredentials(options: GlobalOptions, config: Sections | null): Promise<ClientCredentials> {
+export async function clientCredentials(
+  options: CredentialOptions,
+  config: Sections | null,
+): Promise<ClientCredentials> {
   const { tlsCa, tlsCert, tlsKey, commandConfig } = options;
   if (commandConfig === undefined)
     return { tls: clientTls(options, config), sasl: config?.security.client.sasl ?? null };
@@ -18,7 +29,7 @@ export async function clientCredentials(options: GlobalOptions, config: Sections
 }
 
 /** null: plain text. */
-export function clientTls(options: GlobalOptions, config: Sections | null): ClientTls | null {
+export function clientTls(options: CredentialOptions, config: Sections | null): ClientTls | null {
   const { tlsCa, tlsCert, tlsKey } = options;
   // The user passed the content of a file. An error that quotes it would print the key.
   if ([tlsCa, tlsCert, tlsKey].some((file) => file?.includes('-----BEGIN') === true)) {

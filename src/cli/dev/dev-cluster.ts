@@ -1,4 +1,5 @@
 /** The processes of `quorate dev`. Controllers start before brokers, and stop after them. */
+
 import { existsSync } from 'node:fs';
 import { relative } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -6,11 +7,12 @@ import { fileURLToPath } from 'node:url';
 import { isFailure, messageOf, QuorateError } from '../../base/error.ts';
 import { packageFile } from '../../base/package-files.ts';
 import { addressText } from '../../config/address.ts';
-import type { CliIo } from '../cli-io.ts';
+import type { NodeHost } from '../../node/node-host.ts';
+import { FOLLOWING_PARENT } from '../child-process.ts';
 import type { Admin } from '../connection/admin.ts';
-import { withConnection } from '../connection/cluster-access.ts';
+import { withConnection } from '../connection/admin.ts';
 import { usageError } from '../errors.ts';
-import { FOLLOWING_PARENT, kafkaBrokerCommand, writeKafkaBroker } from './dev-kafka.ts';
+import { kafkaBrokerCommand, writeKafkaBroker } from './dev-kafka.ts';
 import type { DevBroker, DevLayout } from './dev-layout.ts';
 import { DevProcess, STOP_TIMEOUT_MS } from './dev-process.ts';
 
@@ -20,7 +22,7 @@ const START_TIMEOUT_MS = 60_000;
 const POLL_MS = 50;
 
 export interface DevClusterOptions {
-  readonly io: CliIo;
+  readonly io: NodeHost;
   readonly layout: DevLayout;
   /** Class path of Kafka; null: use the example brokers. */
   readonly classPath: string | null;

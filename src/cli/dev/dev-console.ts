@@ -2,14 +2,15 @@
  * Serves the console of `quorate dev` at an address that does not depend on any controller. It forwards the page's
  * requests to a controller that answers, and handles requests for the lab itself.
  */
+
 import { setTimeout as sleep } from 'node:timers/promises';
 import { QuorateError } from '../../base/error.ts';
+import type { Host } from '../../base/host.ts';
 import { type ConnectionHandlers, Port } from '../../net/port/port.ts';
 import { consolePage } from '../../server/http/console-page.ts';
 import { HttpListener } from '../../server/http/http-listener.ts';
 import type { HttpRequest, HttpResponse, Route, SendEvent } from '../../server/http/http-route.ts';
 import { CONSOLE_HEADER } from '../../server/http/same-site.ts';
-import type { CliIo } from '../cli-io.ts';
 import type { DevCluster } from './dev-cluster.ts';
 import { labRoutes } from './dev-lab.ts';
 
@@ -24,7 +25,7 @@ const RETRY_MS = 200;
 
 /** `httpPorts`: the HTTP port of each controller, by id. */
 export async function openConsole(
-  io: CliIo,
+  io: Host,
   cluster: DevCluster,
   port: number,
   httpPorts: ReadonlyMap<number, number>,

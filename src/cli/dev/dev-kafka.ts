@@ -1,7 +1,9 @@
 /** Writes the files of real Kafka brokers for `quorate dev --kafka`, and has the commands that run them. */
+
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Random } from '../../base/random.ts';
+import { FOLLOWING_PARENT } from '../child-process.ts';
 import { formatForBroker } from '../storage/broker-directories.ts';
 import { isFormatted } from '../storage/format-node.ts';
 import { javaProgram } from '../storage/kafka-release.ts';
@@ -11,15 +13,6 @@ import type { DevBroker, DevLayout } from './dev-layout.ts';
 const HEAP = '-Xmx256m';
 /** For a quick start and little memory. */
 const JVM = ['-XX:+UseSerialGC', '-XX:TieredStopAtLevel=1', '-Dorg.slf4j.simpleLogger.showDateTime=true'];
-
-/**
- * Kills the broker when its standard input ends. That happens when the parent process ends, for whatever reason. The
- * broker keeps the process id.
- */
-const WITH_PARENT = 'exec 3<&0; (cat <&3; kill -9 $$) >/dev/null 2>&1 & exec "$@" </dev/null 3<&-';
-
-/** The first words of a command whose process must end with its parent. */
-export const FOLLOWING_PARENT: readonly string[] = ['sh', '-c', WITH_PARENT, 'sh'];
 
 /** Writes a broker's server.properties, and formats its directory on the first start. Returns the file. */
 export function writeKafkaBroker(layout: DevLayout, broker: DevBroker, random: Random): string {

@@ -2,9 +2,8 @@
 
 import { connect } from 'node:net';
 import type { LabProcess } from '../../server/console/api.ts';
-import { SupervisedProcess, type SupervisedProcessOptions } from '../child-process.ts';
+import { CUT_OFF, RECONNECT, SupervisedProcess, type SupervisedProcessOptions } from '../child-process.ts';
 import { usageError } from '../errors.ts';
-import { CUT_OFF, RECONNECT } from '../quorum/controller-command.ts';
 
 export const STOP_TIMEOUT_MS = 15_000;
 /** How often the port of a process that has ended is checked. */

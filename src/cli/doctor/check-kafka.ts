@@ -1,10 +1,11 @@
 /** Checks what a Kafka broker needs on this machine: Java, a release, and settings which that release accepts. */
+
 import { execFile } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { caught, QuorateError } from '../../base/error.ts';
+import type { Host } from '../../base/host.ts';
 import type { Environment } from '../../config/environment/placeholders.ts';
-import type { CliIo } from '../cli-io.ts';
 import type { NodeBroker } from '../configured-node.ts';
 import { hasLogLevels, words } from '../server/java-options.ts';
 import { releaseClassPath, releaseProblem, withOwnClasses } from '../server/kafka-program.ts';
@@ -28,7 +29,7 @@ const SETTINGS_TIMEOUT_MS = 120_000;
 const SMALL_JAVA = ['-Xmx256m', '-XX:+UseSerialGC', '-XX:TieredStopAtLevel=1'];
 
 export async function checkKafka(
-  io: Pick<CliIo, 'err'>,
+  io: Pick<Host, 'err'>,
   broker: NodeBroker,
   env: Environment,
   rules: CheckRules,

@@ -2,8 +2,9 @@
  * Checks whether a node can start on this machine. `doctor`, `config validate`, `adopt` and the start all use these
  * checks. They write nothing into the node's directories, and work while the node runs, on Kafka or on Quorate.
  */
+
 import { QuorateError } from '../../base/error.ts';
-import type { CliIo } from '../cli-io.ts';
+import type { Host } from '../../base/host.ts';
 import type { ConfiguredNode } from '../configured-node.ts';
 import { checkDirectories } from './check-directories.ts';
 import { checkKafka } from './check-kafka.ts';
@@ -12,7 +13,7 @@ import { checkBrokerStores, checkControllerStores } from './check-stores.ts';
 import type { Finding } from './doctor-finding.ts';
 import { PURPOSES, type Purpose } from './purposes.ts';
 
-type CheckIo = Pick<CliIo, 'err' | 'wallMs'>;
+type CheckIo = Pick<Host, 'err' | 'wallMs'>;
 
 export async function checkNode(io: CheckIo, node: ConfiguredNode, purpose: Purpose): Promise<readonly Finding[]> {
   const rules = PURPOSES[purpose];

@@ -10,20 +10,18 @@ import { quorateAddresses } from '../../config/listeners.ts';
 import type { CliContext } from '../cli-context.ts';
 import type { CliIo } from '../cli-io.ts';
 import { runs } from '../command.ts';
+import { CONFIG_FILE, OVERRIDE, withFile } from '../config-options.ts';
 import {
-  CONFIG_FILE,
   type ConfigOptions,
   type ConfiguredNode,
   configurationOrProblems,
   layoutOf,
   type NodeBroker,
   nodeOf,
-  OVERRIDE,
-  withFile,
 } from '../configured-node.ts';
 import { clientCredentials } from '../connection/tls-options.ts';
 import { EXIT_CODES } from '../exit-codes.ts';
-import { NODE } from '../options.ts';
+import { type GlobalOptions, NODE } from '../options.ts';
 import { askOtherVoters } from '../server/adopted-target.ts';
 import { readBrokerStatus } from '../server/broker-status.ts';
 import { adoptCommand } from '../server/kafka-guard.ts';
@@ -42,7 +40,7 @@ const DEFAULT_TIMEOUT_SECONDS = 5;
 
 export const DOCTOR_COMMAND = runs([CONFIG_FILE, NODE, OVERRIDE], doctor);
 
-async function doctor(context: CliContext, options: ConfigOptions, named?: string): Promise<void> {
+async function doctor(context: CliContext, options: ConfigOptions & GlobalOptions, named?: string): Promise<void> {
   const findings = await examine(context.io, withFile(options, named));
   const problems = findings.filter(({ status }) => status === 'problem').length;
   const warnings = findings.filter(({ status }) => status === 'warning').length;
@@ -54,7 +52,7 @@ async function doctor(context: CliContext, options: ConfigOptions, named?: strin
   if (problems > 0) context.exitWith(EXIT_CODES.unhealthy);
 }
 
-async function examine(io: CliIo, options: ConfigOptions): Promise<readonly Finding[]> {
+async function examine(io: CliIo, options: ConfigOptions & GlobalOptions): Promise<readonly Finding[]> {
   const loaded = configurationOrProblems(options);
   if (!('config' in loaded)) return [...loaded.map((line) => problem('config', line)), ...examineProcess(false)];
   const node = nodeOf(loaded, options.nodeId ?? null);
@@ -91,7 +89,7 @@ function examineBroker(broker: NodeBroker): readonly Finding[] {
 
 async function examineOthers(
   io: CliIo,
-  options: ConfigOptions,
+  options: ConfigOptions & GlobalOptions,
   config: NodeConfig,
   layout: NodeLayout,
   timeoutMs: number,
@@ -108,7 +106,7 @@ async function examineOthers(
 
 async function askPeers(
   io: CliIo,
-  options: ConfigOptions,
+  options: ConfigOptions & GlobalOptions,
   config: NodeConfig,
   timeoutMs: number,
 ): Promise<readonly Finding[]> {

@@ -5,7 +5,7 @@ import type { MoveStatus } from '../../server/join/status/move-description.ts';
 import type { CliContext } from '../cli-context.ts';
 import type { OptionsOf } from '../command.ts';
 import type { ConfiguredNode } from '../configured-node.ts';
-import { BROKER_COMMAND_CONFIG } from '../connection/broker-queries.ts';
+import { BROKER_COMMAND_CONFIG } from '../connection/broker-login.ts';
 import { usageError } from '../errors.ts';
 import { EXIT_CODES } from '../exit-codes.ts';
 import { idNumber, option } from '../options.ts';

@@ -2,7 +2,7 @@
 import { InvalidArgumentError } from '@commander-js/extra-typings';
 import type { OptionsOf } from '../command.ts';
 import { YES } from '../confirm.ts';
-import { BROKER_COMMAND_CONFIG } from '../connection/broker-queries.ts';
+import { BROKER_COMMAND_CONFIG } from '../connection/broker-login.ts';
 import { DRY_RUN, option } from '../options.ts';
 
 const UNIT_BYTES: Readonly<Record<string, number>> = {

@@ -1,12 +1,15 @@
 /** `quorate jobs …`: lists, describes, follows and cancels the jobs that move replicas. */
+
+import { MAX_INT32 } from '../../base/ids.ts';
 import { runningThrottleNotes } from '../../client/moves/other-throttles.ts';
+import { queryOptionsOf } from '../../schema/commands/query.ts';
 import type { CliContext } from '../cli-context.ts';
 import { command, group, type OptionsOf } from '../command.ts';
 import { confirm, YES } from '../confirm.ts';
-import { BROKER_COMMAND_CONFIG } from '../connection/broker-queries.ts';
+import { BROKER_COMMAND_CONFIG } from '../connection/broker-login.ts';
 import { withAdmin } from '../connection/cluster-access.ts';
-import { ask, askOn, CONSISTENCY, queryOptionsOf, type ReadOptions } from '../connection/consistency.ts';
-import { argument, DRY_RUN, MAX_INT32, wholeNumber } from '../options.ts';
+import { ask, askOn, CONSISTENCY, type ReadOptions } from '../connection/consistency.ts';
+import { argument, DRY_RUN, wholeNumber } from '../options.ts';
 import { followJob, jobWithId } from './follow-job.ts';
 import { progressText } from './job-progress.ts';
 import { cancellationLines, endLines, healingLines, jobLines, jobTable, newestProblemLines } from './job-text.ts';

@@ -1,13 +1,14 @@
 /** `quorate audit`: who changed what and when, merged from the audit logs of all controllers. */
 import { InvalidArgumentError } from '@commander-js/extra-typings';
 import { QuorateError } from '../../base/error.ts';
+import { MAX_INT32 } from '../../base/ids.ts';
 import { timeText } from '../../base/time-text.ts';
 import { collectAudit, type MergedAudit } from '../../client/collect-audit.ts';
 import type { AuditQuery } from '../../schema/audit.ts';
 import type { CliContext } from '../cli-context.ts';
 import { type Definition, type OptionsOf, runs } from '../command.ts';
 import { withAdmin } from '../connection/cluster-access.ts';
-import { MAX_INT32, option, wholeNumber } from '../options.ts';
+import { option, wholeNumber } from '../options.ts';
 import { textTable } from '../text-table.ts';
 
 const DEFAULT_LIMIT = 100;

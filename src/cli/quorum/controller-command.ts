@@ -9,29 +9,29 @@ import type { NodeConfig } from '../../config/config.ts';
 import { hostEnvironmentOf } from '../../config/host-environment.ts';
 import { loadKafkaBroker } from '../../config/kafka/kafka-broker.ts';
 import { BOOTSTRAP_CHECKPOINT } from '../../engine/storage/layout.ts';
+import type { RunningController } from '../../node/node-host.ts';
 import type { StandInOptions } from '../../server/join/stand-in/start-stand-in.ts';
 import type { NodeLogger } from '../../server/node/logger.ts';
 import { ServiceManager } from '../../server/node/service-manager.ts';
 import type { StartOptions } from '../../server/node/start-controller.ts';
+import { CUT_OFF, RECONNECT } from '../child-process.ts';
 import type { CliContext } from '../cli-context.ts';
-import type { CliIo, RunningController } from '../cli-io.ts';
+import type { CliIo } from '../cli-io.ts';
 import { type OptionsOf, runs } from '../command.ts';
-import { CONFIG_FILE, type ConfiguredNode, OVERRIDE, withFile } from '../configured-node.ts';
+import { CONFIG_FILE, OVERRIDE, withFile } from '../config-options.ts';
+import type { ConfiguredNode } from '../configured-node.ts';
 import { option } from '../options.ts';
 import { readNode } from '../read-config.ts';
 import { settleConversion } from '../server/adopt-node.ts';
 import { EarlyAdoptionWatch } from '../server/early-adoption-watch.ts';
 import { earlyAdoptionProblem } from '../server/kafka-quorum.ts';
 import { hasKeptKafkaLog, localLayout, type NodeLayout } from '../server/node-layout.ts';
-import { FIRST_START, prepareNode } from '../server/prepare-node.ts';
+import { prepareNode } from '../server/prepare-node.ts';
 import { isStandIn } from '../server/stand-in-files.ts';
 import { standInSteps } from '../server/stand-in-start.ts';
 import { refuseKafkaMetadata } from '../storage/broker-directories.ts';
 import { isFormatted } from '../storage/format-node.ts';
-
-/** Messages from `quorate dev` to the controllers that it has started. */
-export const CUT_OFF = 'cut-off';
-export const RECONNECT = 'reconnect';
+import { FIRST_START } from '../storage/format-options.ts';
 
 /** The Kafka broker that runs beside the controller of the same node. */
 export interface LocalBroker {

@@ -1,5 +1,6 @@
 /** `quorate features …`: shows and changes feature levels, with the flags and text of Kafka's tool. */
 
+import { MAX_INT32 } from '../../base/ids.ts';
 import { metadataVersionName } from '../../config/metadata-versions.ts';
 import { ELR_FEATURE, levelsOfRelease, METADATA_VERSION } from '../../metadata/features.ts';
 import type { FeatureDescription, FeatureUpgradeType } from '../../schema/commands/features.ts';
@@ -7,11 +8,11 @@ import type { CliContext } from '../cli-context.ts';
 import { command, group, type OptionsOf } from '../command.ts';
 import { confirm, YES } from '../confirm.ts';
 import type { Admin } from '../connection/admin.ts';
-import { BROKER_COMMAND_CONFIG } from '../connection/broker-queries.ts';
+import { BROKER_COMMAND_CONFIG } from '../connection/broker-login.ts';
 import { withAdmin } from '../connection/cluster-access.ts';
 import { ask, CONSISTENCY, type ReadOptions } from '../connection/consistency.ts';
 import { usageError } from '../errors.ts';
-import { gather, MAX_INT32, option, wholeNumber } from '../options.ts';
+import { gather, option, wholeNumber } from '../options.ts';
 import { type CommonMinimum, findCommonMinimum, setCommonMinimum } from './common-minimum.ts';
 import { readFeatures, readRelease } from './feature-levels.ts';
 

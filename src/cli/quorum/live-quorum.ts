@@ -2,16 +2,15 @@
  * Keeps commands from creating a second quorum beside a working one. The voters of the working one would follow the
  * newer epoch.
  */
+
 import { type ErrorCode, QuorateError } from '../../base/error.ts';
 import { addressText } from '../../config/address.ts';
 import type { NodeConfig } from '../../config/config.ts';
 import { quorateAddresses } from '../../config/listeners.ts';
 import type { QuorumDescription } from '../../schema/descriptions.ts';
-import type { CliIo } from '../cli-io.ts';
-import { withConnection } from '../connection/cluster-access.ts';
-import { clientCredentials } from '../connection/tls-options.ts';
+import { type AdminAccess, withConnection } from '../connection/admin.ts';
+import { type CredentialOptions, clientCredentials } from '../connection/tls-options.ts';
 import { stateError } from '../errors.ts';
-import type { GlobalOptions } from '../options.ts';
 
 /** Errors which mean that no controller answers, or that none knows a leader. */
 const NO_LEADER_CODES: readonly ErrorCode[] = ['UNREACHABLE', 'REQUEST_TIMED_OUT', 'NOT_CONTROLLER'];
@@ -31,8 +30,8 @@ interface NewQuorum {
  * one.
  */
 export async function refuseIfLed(
-  io: CliIo,
-  options: GlobalOptions,
+  io: AdminAccess,
+  options: CredentialOptions,
   node: NodeConfig,
   { clusterId, todo, expects }: NewQuorum,
 ): Promise<boolean> {

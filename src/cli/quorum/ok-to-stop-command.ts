@@ -1,12 +1,15 @@
 /** `quorate cluster ok-to-stop`: says whether nodes can stop now without harm. Exit code 0: yes, 10: no. */
+
+import { MAX_INT32 } from '../../base/ids.ts';
 import { checkStop } from '../../client/health/check-stop.ts';
 import { partitionsText, type StopVerdict } from '../../client/health/stop-verdict.ts';
 import type { CliContext } from '../cli-context.ts';
 import { command, type OptionsOf } from '../command.ts';
-import { BROKER_COMMAND_CONFIG, requestMinimums } from '../connection/broker-queries.ts';
+import { BROKER_COMMAND_CONFIG } from '../connection/broker-login.ts';
+import { requestMinimums } from '../connection/broker-queries.ts';
 import { withAdmin } from '../connection/cluster-access.ts';
 import { EXIT_CODES } from '../exit-codes.ts';
-import { idNumber, MAX_INT32, option, wholeNumber } from '../options.ts';
+import { idNumber, option, wholeNumber } from '../options.ts';
 import { repeatCheck, WAIT } from './wait-option.ts';
 
 export const MIN_INSYNC_REPLICAS_OPTION = option(

@@ -5,12 +5,13 @@
 
 import { ZERO_UUID } from '../../base/uuid.ts';
 import { endpointText } from '../../config/address.ts';
+import { queryOptionsOf } from '../../schema/commands/query.ts';
 import type { QuorumDescription, ReplicaDescription } from '../../schema/descriptions.ts';
 import { stateAlarmText } from '../../schema/state-alarm.ts';
 import type { CliContext } from '../cli-context.ts';
 import { command, group, type OptionsOf } from '../command.ts';
 import { withAdmin } from '../connection/cluster-access.ts';
-import { CONSISTENCY, queryOptionsOf } from '../connection/consistency.ts';
+import { CONSISTENCY } from '../connection/consistency.ts';
 import { usageError } from '../errors.ts';
 import { option } from '../options.ts';
 import { kafkaTable } from '../text-table.ts';

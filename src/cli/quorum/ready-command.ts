@@ -10,9 +10,10 @@ import { loadConfigOrDefault } from '../../config/load-config.ts';
 import type { CliContext } from '../cli-context.ts';
 import type { CliIo } from '../cli-io.ts';
 import { runs } from '../command.ts';
-import { CONFIG_FILE, type ConfigOptions, OVERRIDE, withFile } from '../configured-node.ts';
+import { CONFIG_FILE, OVERRIDE, withFile } from '../config-options.ts';
+import type { ConfigOptions } from '../configured-node.ts';
 import { EXIT_CODES } from '../exit-codes.ts';
-import { NODE } from '../options.ts';
+import { type GlobalOptions, NODE } from '../options.ts';
 import { readNode } from '../read-config.ts';
 import { isListening } from '../server/broker-listeners.ts';
 import { readBrokerStatus } from '../server/broker-status.ts';
@@ -29,7 +30,11 @@ interface Verdict {
   readonly problem: string | null;
 }
 
-async function ready({ io, print, exitWith }: CliContext, given: ConfigOptions, named?: string): Promise<void> {
+async function ready(
+  { io, print, exitWith }: CliContext,
+  given: ConfigOptions & GlobalOptions,
+  named?: string,
+): Promise<void> {
   const options = withFile(given, named);
   const broker = findBroker(options);
   const { nodeId, kind, problem } =
@@ -42,7 +47,7 @@ async function ready({ io, print, exitWith }: CliContext, given: ConfigOptions, 
 }
 
 /** `quorate controller` also runs on a file whose broker is wrong, so such a file counts as that of a controller. */
-function findBroker(options: ConfigOptions): KafkaBroker | null {
+function findBroker(options: ConfigOptions & GlobalOptions): KafkaBroker | null {
   const around = hostEnvironmentOf(options);
   const broker = caught(() => loadKafkaBroker(options.config, around));
   if (!(broker instanceof QuorateError)) return broker;
@@ -51,7 +56,11 @@ function findBroker(options: ConfigOptions): KafkaBroker | null {
 }
 
 /** Under `quorate server`, the controller responds for its broker too. The broker's status only adds the reason. */
-async function askController(io: CliIo, options: ConfigOptions, broker: KafkaBroker | null): Promise<Verdict> {
+async function askController(
+  io: CliIo,
+  options: ConfigOptions & GlobalOptions,
+  broker: KafkaBroker | null,
+): Promise<Verdict> {
   const node = readNode(io, options);
   const timeoutMs = (options.timeout ?? DEFAULT_TIMEOUT_SECONDS) * 1000;
   const isReady = await io.isServing({ ...whereItListens(node), timeoutMs });

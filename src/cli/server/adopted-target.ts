@@ -1,12 +1,12 @@
 /** The node that `quorate adopt` works on: where Kafka's metadata is, who uses it, and what the other voters say. */
+
 import { shellWord } from '../../base/shell-word.ts';
 import type { NodeConfig } from '../../config/config.ts';
 import { ENVIRONMENT } from '../../config/environment/environment-source.ts';
 import type { KafkaBroker } from '../../config/kafka/kafka-broker.ts';
 import { holderOf, javaHolderOf } from '../../engine/storage/directory-lock.ts';
-import type { VoterResponse } from '../../server/join/stand-in/ask-voters.ts';
+import type { VoterAccess, VoterResponse } from '../../server/join/stand-in/ask-voters.ts';
 import { knownVoters } from '../../server/join/stand-in/configured-voters.ts';
-import type { CliIo } from '../cli-io.ts';
 import { stateError } from '../errors.ts';
 import type { KafkaMetadata } from '../migration/kafka-metadata.ts';
 import { brokerHolder } from '../storage/broker-directories.ts';
@@ -69,7 +69,7 @@ export function findSource(layout: NodeLayout, isRolling = false): string {
 
 /** Asks the voters other than this node. If they are not known, it asks the other bootstrap servers. */
 export function askOtherVoters(
-  io: Pick<CliIo, 'askVoters'>,
+  io: VoterAccess,
   config: NodeConfig,
   { clusterId, voters }: Pick<KafkaMetadata, 'clusterId' | 'voters'>,
   timeoutMs: number,

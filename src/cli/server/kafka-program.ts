@@ -1,9 +1,10 @@
 /** The program that runs a Kafka broker: the release in KAFKA_HOME, or else the one that Quorate fetches. */
+
 import { existsSync, readdirSync } from 'node:fs';
 import { delimiter, dirname, join } from 'node:path';
 import { QuorateError } from '../../base/error.ts';
+import type { Host } from '../../base/host.ts';
 import type { Environment } from '../../config/environment/placeholders.ts';
-import type { CliIo } from '../cli-io.ts';
 import { javaProgram, KAFKA_VERSION, kafkaClassPath, log4jClassPath, releaseIn } from '../storage/kafka-release.ts';
 import { jmxOptions, log4jLevelOptions, runtimeOptions, simpleLoggerOptions, words } from './java-options.ts';
 
@@ -14,7 +15,7 @@ export type BrokerCommand = (propertiesFile: string) => readonly string[];
 const OLDEST_RELEASE = [3, 9] as const;
 
 /** Fetches the release if needed. `check-kafka.ts` finds out before whether it can run. */
-export async function kafkaProgram(io: Pick<CliIo, 'err'>, env: Environment): Promise<BrokerCommand> {
+export async function kafkaProgram(io: Pick<Host, 'err'>, env: Environment): Promise<BrokerCommand> {
   const { KAFKA_HOME, KAFKA_LOG4J_OPTS, LOG_DIR } = env;
   if (KAFKA_HOME) return (file) => scriptCommand(KAFKA_HOME, env, file);
   const release = await releaseClassPath(io, env);
@@ -32,7 +33,7 @@ export async function kafkaProgram(io: Pick<CliIo, 'err'>, env: Environment): Pr
 }
 
 /** The classes of the release. Rejects with UNREACHABLE if it cannot be fetched. */
-export async function releaseClassPath(io: Pick<CliIo, 'err'>, { KAFKA_HOME }: Environment): Promise<string> {
+export async function releaseClassPath(io: Pick<Host, 'err'>, { KAFKA_HOME }: Environment): Promise<string> {
   if (KAFKA_HOME) return join(KAFKA_HOME, 'libs', '*');
   return kafkaClassPath(KAFKA_VERSION, () => io.err(`fetching Kafka ${KAFKA_VERSION}, once (55 MB)\n`));
 }
@@ -43,7 +44,7 @@ export function withOwnClasses({ CLASSPATH }: Environment, classPath: string): s
 }
 
 /** The fetched release with Log4j in place of its small logger; null: Log4j cannot be fetched. */
-async function withLog4j(io: Pick<CliIo, 'err'>, release: string): Promise<string | null> {
+async function withLog4j(io: Pick<Host, 'err'>, release: string): Promise<string | null> {
   const folder = dirname(release);
   const jars = readdirSync(folder).sort();
   const version = /log4j-core-([\d.]+)\.jar/.exec(jars.join('/'))?.[1] ?? '';

@@ -2,12 +2,12 @@
  * Finds out whether Kafka's quorum goes on without this node. An adopted node takes no part in that quorum, and has no
  * other one until a majority is adopted too.
  */
+
 import { sentence } from '../../base/sentences.ts';
 import { TOO_EARLY, undoEarlyAdoption } from '../../client/health/early-adoption.ts';
 import type { NodeConfig } from '../../config/config.ts';
 import { majorityOf } from '../../raft/majority.ts';
-import type { VoterResponse } from '../../server/join/stand-in/ask-voters.ts';
-import type { CliIo } from '../cli-io.ts';
+import type { VoterAccess, VoterResponse } from '../../server/join/stand-in/ask-voters.ts';
 import { readIdentity } from '../storage/format-node.ts';
 import { askOtherVoters, VOTERS_TIMEOUT_MS } from './adopted-target.ts';
 import { adoptCommand } from './kafka-guard.ts';
@@ -27,7 +27,7 @@ export function signOfKafkaQuorum(responses: readonly VoterResponse[], nodeId: n
 
 /** What is wrong with an adopted node and what to do, as sentences without the last full stop; null: nothing is. */
 export async function earlyAdoptionProblem(
-  io: Pick<CliIo, 'askVoters'>,
+  io: VoterAccess,
   node: NodeConfig,
   layout: NodeLayout,
 ): Promise<string | null> {

@@ -1,31 +1,24 @@
 /** The steps before a node starts: all checks, and then the format of its empty directories if that is requested. */
+
 import type { NodeConfig } from '../../config/config.ts';
 import { DEFAULT_CLUSTER_ID, isImageConfiguration } from '../../config/kafka/image-variables.ts';
-import type { CliIo } from '../cli-io.ts';
-import type { OptionsOf } from '../command.ts';
+import type { NodeHost } from '../../node/node-host.ts';
 import { type ConfiguredNode, layoutOf } from '../configured-node.ts';
+import type { CredentialOptions } from '../connection/tls-options.ts';
 import { clusterIdIn } from '../doctor/check-directories.ts';
 import { requireStartable } from '../doctor/check-node.ts';
 import { stateError, usageError } from '../errors.ts';
-import { NODE, option } from '../options.ts';
 import { formatBroker, readBrokerDirectories } from '../storage/broker-directories.ts';
 import { formatNode, isFormatted } from '../storage/format-node.ts';
-import { FIRST_VOTERS, JOINS_LATER, warnOfClusterId } from '../storage/format-plan.ts';
+import { type FormatOptions, warnOfClusterId } from '../storage/format-plan.ts';
 import { planNewNode } from '../storage/new-node.ts';
 import { refuseSecondQuorum } from '../storage/second-quorum.ts';
 import { isStandIn } from './stand-in-files.ts';
 
-export const FIRST_START = [
-  NODE,
-  option('--format-if-empty', 'format the directories if they are empty; needs a cluster id'),
-  option('-t, --cluster-id <id>', 'with --format-if-empty: the cluster id, unless the configuration has it'),
-  ...FIRST_VOTERS,
-  JOINS_LATER,
-] as const;
-type FirstStartOptions = OptionsOf<typeof FIRST_START>;
+export type FirstStartOptions = FormatOptions & CredentialOptions & { readonly formatIfEmpty?: true };
 
 /** Throws if the node cannot start. Nothing has been written then. */
-export async function prepareNode(io: CliIo, options: FirstStartOptions, configured: ConfiguredNode): Promise<void> {
+export async function prepareNode(io: NodeHost, options: FirstStartOptions, configured: ConfiguredNode): Promise<void> {
   checkOptions(options, configured);
   const node = { ...configured, clusterId: options.clusterId?.trim() ?? configured.clusterId };
   await requireStartable(io, node, options.formatIfEmpty === true ? 'formatAndStart' : 'start');
@@ -54,7 +47,7 @@ function checkOptions(options: FirstStartOptions, { controller }: ConfiguredNode
 }
 
 /** The cluster for which the empty directory `dir` is formatted. */
-function chooseClusterId(io: CliIo, { clusterId, file, around, broker }: ConfiguredNode, dir: string): string {
+function chooseClusterId(io: NodeHost, { clusterId, file, around, broker }: ConfiguredNode, dir: string): string {
   if (clusterId !== null && clusterId !== '') return clusterId;
   const isNew = broker === null || readBrokerDirectories(broker, null).every(({ kind }) => kind === 'empty');
   if (isNew && isImageConfiguration(file, around)) {
@@ -71,7 +64,7 @@ function chooseClusterId(io: CliIo, { clusterId, file, around, broker }: Configu
  * follows it.
  */
 async function formatController(
-  io: CliIo,
+  io: NodeHost,
   options: FirstStartOptions,
   node: ConfiguredNode,
   controller: NodeConfig,

@@ -1,6 +1,8 @@
 /** What a node needs to start as a stand-in: the checks of Kafka's files, and their conversion at the take-over. */
+
 import { join } from 'node:path';
 import { must } from '../../base/assert.ts';
+import type { Host } from '../../base/host.ts';
 import { ZERO_UUID } from '../../base/uuid.ts';
 import type { NodeConfig } from '../../config/config.ts';
 import { javaHolderOf } from '../../engine/storage/directory-lock.ts';
@@ -9,7 +11,6 @@ import { NodeDisk } from '../../engine/storage/node-disk.ts';
 import { knownVoters } from '../../server/join/stand-in/configured-voters.ts';
 import type { StandInFiles, StandInOptions } from '../../server/join/stand-in/start-stand-in.ts';
 import { metadataObstacles } from '../../server/join/verdict.ts';
-import type { CliIo } from '../cli-io.ts';
 import { stateError } from '../errors.ts';
 import { type AdoptedNode, isFetchedFromQuorate, lastEpochOf } from '../migration/kafka-adoption.ts';
 import { type KafkaMetadata, readKafkaLog } from '../migration/kafka-metadata.ts';
@@ -22,7 +23,7 @@ import { isStandIn, makeStandIn } from './stand-in-files.ts';
 
 export type StandInSteps = Pick<StandInOptions, 'hasBroker' | 'openFiles' | 'convert'>;
 
-export function standInSteps(io: Pick<CliIo, 'random' | 'wallMs'>, node: NodeConfig, layout: NodeLayout): StandInSteps {
+export function standInSteps(io: Pick<Host, 'random' | 'wallMs'>, node: NodeConfig, layout: NodeLayout): StandInSteps {
   const todo = `This node cannot go on as a stand-in. Run \`${adoptCommand(node.file, '--back')}\`, and start Kafka. Then`;
   const check = (found: KafkaMetadata): void => refuseObstacles(found, node, todo);
   return {

@@ -2,25 +2,20 @@
  * Compares metadata that is about to be restored with the broker of the same node. That broker would give up every
  * partition that the restored metadata lacks.
  */
+
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { caught, QuorateError } from '../../base/error.ts';
+import type { Host } from '../../base/host.ts';
 import { compareOffsetAndEpoch, type OffsetAndEpoch } from '../../base/ids.ts';
 import { parseUuid, type Uuid } from '../../base/uuid.ts';
 import type { KafkaBroker } from '../../config/kafka/kafka-broker.ts';
 import type { MetadataState } from '../../metadata/metadata-state.ts';
-import type { CliIo } from '../cli-io.ts';
 import { stateError } from '../errors.ts';
 import { readKafkaMetadata } from '../migration/kafka-metadata.ts';
 import { isDirectory } from '../new-file.ts';
-import { option } from '../options.ts';
 import { inDirectory } from '../storage/format-node.ts';
 import { listText } from './saved-file.ts';
-
-export const ALLOW_OLDER = option(
-  '--allow-older',
-  "continue although this node's broker has newer metadata; it may lose the partitions that only it knows",
-);
 
 export interface RestoredMetadata {
   /** Where it comes from, for messages. */
@@ -35,7 +30,7 @@ export interface RestoredMetadata {
 
 /** Throws STORAGE_STATE if the broker has something that `restored` lacks. Warns if it is only newer. */
 export function checkLocalBroker(
-  io: Pick<CliIo, 'err'>,
+  io: Pick<Host, 'err'>,
   broker: KafkaBroker | null,
   restored: RestoredMetadata,
   { allowOlder }: { readonly allowOlder?: boolean | undefined },

@@ -22,11 +22,13 @@ import { restoredPartitionsText, TRUST_ISR } from '../restored-partitions.ts';
 import { localLayout } from '../server/node-layout.ts';
 import { refuseStandIn } from '../server/stand-in-files.ts';
 import { checkIdentity, checkWritable, formatRequest, inDirectory, whileLocked } from '../storage/format-node.ts';
-import { FIRST_VOTERS, type FormatPlan, planFormat } from '../storage/format-plan.ts';
+import { FIRST_VOTERS } from '../storage/format-options.ts';
+import { type FormatPlan, planFormat } from '../storage/format-plan.ts';
 import { loadKafkaIdentity } from '../storage/kafka-identity.ts';
 import { contentText } from '../storage/state-text.ts';
 import { restoredJobText } from '../unfinished-moves.ts';
-import { ALLOW_OLDER, checkLocalBroker, positionText } from './local-broker.ts';
+import { ALLOW_OLDER } from './allow-older.ts';
+import { checkLocalBroker, positionText } from './local-broker.ts';
 import { brokersSource, fileSource, type RestoreSource } from './restore-source.ts';
 import { lackText } from './saved-file.ts';
 

@@ -4,6 +4,9 @@
  */
 
 import { QuorateError } from '../../base/error.ts';
+import { firstDuplicate } from '../../base/first-duplicate.ts';
+import type { Host } from '../../base/host.ts';
+import { MAX_INT32 } from '../../base/ids.ts';
 import type { Random } from '../../base/random.ts';
 import { isReservedDirectoryId, parseUuid, randomUuid, type Uuid, uuidProblem } from '../../base/uuid.ts';
 import { type Address, addressText, parseAddress } from '../../config/address.ts';
@@ -12,35 +15,18 @@ import { DEFAULT_METADATA_VERSION } from '../../config/metadata-versions.ts';
 import { listItems } from '../../config/plain-data.ts';
 import { METADATA_VERSION } from '../../metadata/features.ts';
 import { SUPPORTED_KRAFT_VERSIONS, type Voter } from '../../raft/membership/voters.ts';
-import type { CliIo } from '../cli-io.ts';
-import type { OptionsOf } from '../command.ts';
 import { usageError } from '../errors.ts';
-import { firstDuplicate, gather, MAX_INT32, NODE, option, storedAs } from '../options.ts';
 import { firstLevels } from '../quorum/feature-levels.ts';
 
-export const FIRST_VOTERS = [
-  option('-s, --standalone', 'make this the only voter; add others later'),
-  option('-I, --initial-controllers <id@host:port:dirId,…>', 'the first voters, with their directory ids'),
-] as const;
-
-/** Under its usual name, commander would take it for the opposite of --initial-controllers. */
-export const JOINS_LATER = storedAs(
-  'noInitialControllers',
-  option('-N, --no-initial-controllers', 'not one of the first voters; joins later'),
-);
-
-export const FORMAT = [
-  NODE,
-  option('-t, --cluster-id <id>', 'id of the cluster, the same for all its nodes'),
-  option('-g, --ignore-formatted', 'do nothing if the directory is already formatted'),
-  option('-r, --release-version <release>', 'start with the feature levels of this Kafka release, such as 3.9'),
-  option('-f, --feature <name=level>', 'start with this level of a feature; repeatable', gather),
-  option('-S, --add-scram <mechanism=[name=…,password=…]>', 'start with this user; repeatable', gather),
-  ...FIRST_VOTERS,
-  JOINS_LATER,
-  option('--dry-run', 'check everything, write nothing'),
-] as const;
-export type FormatOptions = OptionsOf<typeof FORMAT>;
+/** The options of `storage format` that decide what is written. */
+export interface FormatOptions {
+  readonly clusterId?: string;
+  readonly releaseVersion?: string;
+  readonly feature?: readonly string[];
+  readonly standalone?: true;
+  readonly initialControllers?: string;
+  readonly noInitialControllers?: true;
+}
 
 /** One directory to format. */
 export interface FormatPlan {
@@ -107,7 +93,7 @@ function readClusterId(given: string | undefined, node: NodeConfig): string {
 }
 
 /** Warns if the cluster id is not a uuid: the user may have mistyped it. */
-export function warnOfClusterId(io: Pick<CliIo, 'err'>, { clusterId }: FormatPlan): void {
+export function warnOfClusterId(io: Pick<Host, 'err'>, { clusterId }: FormatPlan): void {
   const problem = uuidProblem(clusterId);
   if (problem === null) return;
   const todo = 'Keep it if brokers or other controllers already use it; otherwise run `quorate storage random-uuid`';

@@ -3,13 +3,14 @@
  * directory: a broker that came from ZooKeeper keeps its file of version 0, and a missing directory id is added at the
  * next start.
  */
+
+import { MAX_INT32 } from '../../base/ids.ts';
 import { type Uuid, uuidProblem } from '../../base/uuid.ts';
 import { readProperties } from '../../config/kafka/properties-text.ts';
 import type { DiskReader } from '../../engine/storage/disk.ts';
 import { META_PROPERTIES } from '../../engine/storage/layout.ts';
 import { refuseUnfinished } from '../../engine/storage/unfinished-directory.ts';
 import { stateError } from '../errors.ts';
-import { MAX_INT32 } from '../options.ts';
 
 export interface KafkaIdentity {
   readonly version: 0 | 1;

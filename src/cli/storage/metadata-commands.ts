@@ -1,10 +1,11 @@
 /** `quorate metadata shell`: browses metadata as directories and files. */
 import { QuorateError } from '../../base/error.ts';
+import { queryOptionsOf } from '../../schema/commands/query.ts';
 import type { CliContext } from '../cli-context.ts';
 import { command, type OptionsOf } from '../command.ts';
 import type { Admin } from '../connection/admin.ts';
 import { withAdmin } from '../connection/cluster-access.ts';
-import { CONSISTENCY, queryOptionsOf } from '../connection/consistency.ts';
+import { CONSISTENCY } from '../connection/consistency.ts';
 import { usageError } from '../errors.ts';
 import { EXIT_CODES, exitCodeOf } from '../exit-codes.ts';
 import { argument, gather, option } from '../options.ts';

@@ -1,14 +1,16 @@
 /** Keeps a directory from being formatted as the first voter of a cluster that already has a quorum. */
+
 import type { NodeConfig } from '../../config/config.ts';
 import type { QuorumDescription } from '../../schema/descriptions.ts';
-import type { CliIo } from '../cli-io.ts';
+import type { AdminAccess } from '../connection/admin.ts';
+import type { CredentialOptions } from '../connection/tls-options.ts';
 import { refuseIfLed } from '../quorum/live-quorum.ts';
 import type { FormatOptions, FormatPlan } from './format-plan.ts';
 
 /** First voters from the configuration join a quorum that already works. Those from options would form a second one. */
 export async function refuseSecondQuorum(
-  io: CliIo,
-  flags: FormatOptions,
+  io: AdminAccess,
+  flags: FormatOptions & CredentialOptions,
   node: NodeConfig,
   plan: FormatPlan,
 ): Promise<void> {

@@ -5,7 +5,7 @@ import { type KafkaBroker, loadKafkaBroker } from '../../config/kafka/kafka-brok
 import { metadataVersionName } from '../../config/metadata-versions.ts';
 import type { CliContext } from '../cli-context.ts';
 import type { CliIo } from '../cli-io.ts';
-import { command, group } from '../command.ts';
+import { command, group, type OptionsOf } from '../command.ts';
 import { stateError, usageError } from '../errors.ts';
 import { NODE } from '../options.ts';
 import { readNode } from '../read-config.ts';
@@ -20,7 +20,8 @@ import {
   refuseKafkaMetadata,
 } from './broker-directories.ts';
 import { checkIdentity, checkWritable, formatNode, readIdentity } from './format-node.ts';
-import { FORMAT, type FormatOptions, warnOfClusterId } from './format-plan.ts';
+import { FORMAT } from './format-options.ts';
+import { warnOfClusterId } from './format-plan.ts';
 import { planNewNode } from './new-node.ts';
 import { refuseSecondQuorum } from './second-quorum.ts';
 import { info } from './storage-info.ts';
@@ -43,7 +44,7 @@ function printRandomUuid({ io, print }: CliContext): void {
   print({ uuid }, () => [uuid]);
 }
 
-async function format(context: CliContext, flags: FormatOptions): Promise<void> {
+async function format(context: CliContext, flags: OptionsOf<typeof FORMAT>): Promise<void> {
   const { io, print } = context;
   const broker = loadKafkaBroker(flags.config);
   if (broker !== null && !broker.hasController) {
@@ -94,20 +95,25 @@ interface DataDir {
   readonly nodeId: number;
 }
 
-function dataDirText({ dir }: DataDir, { dryRun }: FormatOptions): string {
+function dataDirText({ dir }: DataDir, { dryRun }: OptionsOf<typeof FORMAT>): string {
   return dryRun === true
     ? `${dir} can be formatted for the Kafka broker.`
     : `Formatting data directory ${dir} for the Kafka broker.`;
 }
 
-function checkNotFormatted([first]: readonly string[], { ignoreFormatted }: FormatOptions): void {
+function checkNotFormatted([first]: readonly string[], { ignoreFormatted }: OptionsOf<typeof FORMAT>): void {
   if (first === undefined || ignoreFormatted === true) return;
   const todo = 'Use --ignore-formatted to ignore this directory and format the others.';
   throw stateError(`Log directory ${first} is already formatted. ${todo}`);
 }
 
 /** Returns the directories that were formatted, or with --dry-run would be. */
-function formatDataDirs(io: CliIo, flags: FormatOptions, broker: KafkaBroker, clusterId: string): readonly DataDir[] {
+function formatDataDirs(
+  io: CliIo,
+  flags: OptionsOf<typeof FORMAT>,
+  broker: KafkaBroker,
+  clusterId: string,
+): readonly DataDir[] {
   for (const found of readBrokerDirectories(broker, clusterId))
     if (found.kind === 'failed')
       io.err(`warning: ${found.problem}. It is left alone, and the broker starts without it\n`);
@@ -115,7 +121,7 @@ function formatDataDirs(io: CliIo, flags: FormatOptions, broker: KafkaBroker, cl
   return dirs.map((dir) => ({ dir, clusterId, nodeId: broker.nodeId }));
 }
 
-function formatBrokerAlone(context: CliContext, flags: FormatOptions, broker: KafkaBroker): void {
+function formatBrokerAlone(context: CliContext, flags: OptionsOf<typeof FORMAT>, broker: KafkaBroker): void {
   if (flags.standalone === true || flags.initialControllers !== undefined)
     throw usageError(
       'this file has no controller (process.roles=broker): leave out --standalone and --initial-controllers',
@@ -129,7 +135,7 @@ function formatBrokerAlone(context: CliContext, flags: FormatOptions, broker: Ka
 
 function printFormatted(
   { print }: CliContext,
-  flags: FormatOptions,
+  flags: OptionsOf<typeof FORMAT>,
   dirs: readonly DataDir[],
   already: readonly string[],
 ): void {

@@ -21,7 +21,7 @@ import type { QuorumDescription } from '../../schema/descriptions.ts';
 import type { CliContext } from '../cli-context.ts';
 import type { CliIo } from '../cli-io.ts';
 import type { OptionsOf } from '../command.ts';
-import { withConnection } from '../connection/cluster-access.ts';
+import { withConnection } from '../connection/admin.ts';
 import { clientCredentials } from '../connection/tls-options.ts';
 import { stateError, usageError } from '../errors.ts';
 import { idNumber, option } from '../options.ts';

@@ -5,7 +5,7 @@ import type { BrokerExplanation, PartitionExplanation } from '../../schema/comma
 import type { ReplicaExplanation } from '../../schema/commands/explanations.ts';
 import type { CliContext } from '../cli-context.ts';
 import type { OptionsOf } from '../command.ts';
-import { BROKER_COMMAND_CONFIG } from '../connection/broker-queries.ts';
+import { BROKER_COMMAND_CONFIG } from '../connection/broker-login.ts';
 import { withAdmin } from '../connection/cluster-access.ts';
 import { ask, askOn, CONSISTENCY, type ReadOptions } from '../connection/consistency.ts';
 import { usageError } from '../errors.ts';

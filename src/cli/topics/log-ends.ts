@@ -7,7 +7,7 @@ import type { PartitionDescription, PartitionExplanation } from '../../schema/co
 import type { CliIo } from '../cli-io.ts';
 import type { OptionsOf } from '../command.ts';
 import type { Admin } from '../connection/admin.ts';
-import type { BROKER_COMMAND_CONFIG } from '../connection/broker-queries.ts';
+import type { BROKER_COMMAND_CONFIG } from '../connection/broker-login.ts';
 import { nameOf } from './described-partitions.ts';
 
 type Options = OptionsOf<[typeof BROKER_COMMAND_CONFIG]>;

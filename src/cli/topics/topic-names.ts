@@ -1,7 +1,8 @@
 /** Finds the topics that `--topic` selects: a name or a regular expression, as in Kafka's tools. */
 import { QuorateError } from '../../base/error.ts';
+import { queryOptionsOf } from '../../schema/commands/query.ts';
 import type { Admin } from '../connection/admin.ts';
-import { queryOptionsOf, type ReadOptions } from '../connection/consistency.ts';
+import type { ReadOptions } from '../connection/consistency.ts';
 import { usageError } from '../errors.ts';
 
 const PLAIN_NAME = /^[\w.-]+$/;

@@ -2,22 +2,18 @@
  * Reads all partitions and their sizes into the input of the planner. Only a few topics are in memory as objects at a
  * time.
  */
+
 import { must } from '../../base/assert.ts';
 import { errorOf, isFailure } from '../../base/error.ts';
 import type { Steps } from '../../planner/draft.ts';
 import { Layout, type LayoutPartition } from '../../planner/layout.ts';
 import type { PartitionDescription, TopicDescription } from '../../schema/commands/commands.ts';
+import type { ReplicaPlace } from '../../server/brokers/readings.ts';
 import type { AdminClient } from '../admin-client.ts';
 import { inTurns } from './in-turns.ts';
 
 const PARTITIONS_PER_REQUEST = 10_000;
 const PARTITIONS_PER_STEP = 1_000;
-
-export interface ReplicaPlace {
-  readonly brokerId: number;
-  readonly topic: string;
-  readonly partition: number;
-}
 
 /** The bytes of each replica, in order; null: not known. A text: why no size is known. */
 export type SizesOf = (places: readonly ReplicaPlace[]) => Promise<readonly (number | null)[] | string>;

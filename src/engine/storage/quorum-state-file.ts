@@ -12,6 +12,7 @@ import { sometimes } from '../../base/coverage.ts';
 import { crc32c } from '../../base/crc32c.ts';
 import { QuorateError } from '../../base/error.ts';
 import type { Epoch } from '../../base/ids.ts';
+import { MAX_INT32 } from '../../base/ids.ts';
 import { parseUuid, ZERO_UUID } from '../../base/uuid.ts';
 import type { QuorumState } from '../../raft/events.ts';
 import { replaceFileOps } from './atomic-file.ts';
@@ -21,7 +22,6 @@ import { QUORUM_STATE } from './layout.ts';
 const KEYS = ['data_version', 'leaderEpoch', 'leaderId', 'votedDirectoryId', 'votedId'];
 /** CRC-32C of the line without this field, line end included, as eight hexadecimal digits. */
 const CHECKSUM = 'crc32c';
-const MAX_INT32 = 0x7fff_ffff;
 const MAX_BYTES = 64 * 1024;
 
 /** The state of a node that has never voted. */

@@ -15,6 +15,11 @@ export interface Query {
   readonly consistency?: Consistency;
 }
 
+/** The part of a request that sets the consistency. */
+export function queryOptionsOf({ consistency }: Query): Query {
+  return consistency === undefined ? {} : { consistency };
+}
+
 /** The state that the result of a read is based on. */
 export interface ReadFrom {
   /** The controller that answers; −1: a shadow. */

@@ -1,12 +1,12 @@
 /** Asks Kafka's brokers how large their replicas are, and how full their disks. */
+
 import { resolve } from 'node:path/posix';
 import { describeLogDirsV4, ResponseError } from '@platformatic/kafka';
 import { QuorateError } from '../../base/error.ts';
-import type { ReplicaPlace } from '../../client/moves/cluster-layout.ts';
 import type { DiskReport, LogDirectory, StoredReplica } from '../../planner/broker-space.ts';
-import type { BrokerDisks } from '../console/kafka/kafka-api.ts';
 import type { BrokerAddress, BrokerConnections } from './broker-connections.ts';
 import { ConfigReader } from './config-reader.ts';
+import type { DiskUsage, ReplicaPlace } from './readings.ts';
 
 type Response = describeLogDirsV4.DescribeLogDirsResponse;
 
@@ -43,7 +43,7 @@ export class SizeReader {
   }
 
   /** The log directories of the one broker of the login, and the bytes of these replicas in them. */
-  async disks(wanted: readonly Omit<ReplicaPlace, 'brokerId'>[]): Promise<Omit<BrokerDisks, 'asOf' | 'problem'>> {
+  async disks(wanted: readonly Omit<ReplicaPlace, 'brokerId'>[]): Promise<DiskUsage> {
     const { results } = await this.#brokers.any((broker) => this.#logDirs(broker, null));
     const sizes = new Map<string, number>();
     const directories = results.map(({ logDir, errorCode, topics, totalBytes, usableBytes }) => {

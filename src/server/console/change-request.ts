@@ -1,6 +1,8 @@
 /** Parses and checks the changes that the page requests. */
+
 import { z } from 'zod';
 import { QuorateError } from '../../base/error.ts';
+import { MAX_INT32 } from '../../base/ids.ts';
 import { MAX_REPLICAS } from '../../metadata/partitions/isr-mask.ts';
 import {
   ACL_OPERATIONS,
@@ -9,7 +11,6 @@ import {
   ACL_RESOURCE_TYPES,
 } from '../../metadata/security/security-records.ts';
 
-const MAX_INT32 = 2_147_483_647;
 const filled = z.string().min(1);
 const id = z.number().int().min(0).max(MAX_INT32);
 /** −1: use the cluster's default. */

@@ -4,11 +4,11 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, s
 import { join } from 'node:path';
 import { beforeEach, describe, expect, onTestFinished, test } from 'vitest';
 import { epoch } from '../../../src/base/ids.ts';
-import type { RunningController } from '../../../src/cli/cli-io.ts';
 import { writeKafkaQuorumState } from '../../../src/cli/migration/kafka-controller.ts';
 import { readProperties } from '../../../src/config/kafka/properties-text.ts';
 import { lockDirectory } from '../../../src/engine/storage/directory-lock.ts';
 import { NodeDisk } from '../../../src/engine/storage/node-disk.ts';
+import type { RunningController } from '../../../src/node/node-host.ts';
 import type { VoterQuery, VoterResponse } from '../../../src/server/join/stand-in/ask-voters.ts';
 import type { StandInOptions } from '../../../src/server/join/stand-in/start-stand-in.ts';
 import { freePorts } from '../../e2e/cluster.ts';

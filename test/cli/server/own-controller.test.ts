@@ -2,8 +2,8 @@
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import type { RunningController } from '../../../src/cli/cli-io.ts';
 import { readProperties } from '../../../src/config/kafka/properties-text.ts';
+import type { RunningController } from '../../../src/node/node-host.ts';
 import { until } from '../../e2e/until.ts';
 import { scratchForEachTest } from '../../fixtures/scratch.ts';
 import { run } from '../run-in-process.ts';

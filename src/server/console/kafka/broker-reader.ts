@@ -15,17 +15,16 @@ import {
 import { QuorateError } from '../../../base/error.ts';
 import { naturalOrder } from '../../../base/natural-order.ts';
 import type { BrokerAddress, BrokerConnections } from '../../brokers/broker-connections.ts';
-import type { WithCommandLine } from '../api.ts';
-import { classicMembers, consumerGroupDescribe } from './group-members.ts';
 import type {
-  GroupDetail,
-  GroupList,
+  Group,
   GroupMember,
   GroupPartition,
   GroupRow,
-  MessagePage,
+  Groups,
+  MessageRange,
   TopicSize,
-} from './kafka-api.ts';
+} from '../../brokers/readings.ts';
+import { classicMembers, consumerGroupDescribe } from './group-members.ts';
 import { FETCH_BYTES, type Fetch, readNewestMessages } from './newest-messages.ts';
 import {
   DESCRIBE_SHARE_GROUP_OFFSETS,
@@ -39,9 +38,6 @@ import {
 /** In requests: the client is not a replica, or knows no epoch. */
 const NONE = -1;
 const { READ_COMMITTED, READ_UNCOMMITTED } = FetchIsolationLevels;
-
-/** A response of the console without the fields that the controller adds. */
-type Found<Response> = Omit<Response, keyof WithCommandLine>;
 
 /** A group, and the broker that knows its members and offsets. */
 interface ListedGroup {
@@ -69,7 +65,7 @@ export class BrokerReader {
   }
 
   /** Groups whose id contains `text`, sorted by id; `total` counts all of them. */
-  async groups({ text, offset, limit }: { text: string; offset: number; limit: number }): Promise<Found<GroupList>> {
+  async groups({ text, offset, limit }: { text: string; offset: number; limit: number }): Promise<Groups> {
     const wanted = text.toLowerCase();
     const { groups, silent } = await this.#listed();
     const fitting = groups.filter(({ id }) => id.toLowerCase().includes(wanted));
@@ -78,7 +74,7 @@ export class BrokerReader {
   }
 
   /** null: there is no such group. */
-  async group({ id }: { id: string }): Promise<Found<GroupDetail> | null> {
+  async group({ id }: { id: string }): Promise<Group | null> {
     const { groups, silent } = await this.#listed();
     const [found] = await this.#known(groups.filter((group) => group.id === id));
     if (found !== undefined || silent.length === 0) return found ?? null;
@@ -101,7 +97,7 @@ export class BrokerReader {
     return { groups: responses.flat().sort((a, b) => naturalOrder(a.id, b.id)), silent };
   }
 
-  async #known(groups: readonly ListedGroup[]): Promise<readonly Found<GroupDetail>[]> {
+  async #known(groups: readonly ListedGroup[]): Promise<readonly Group[]> {
     const members = new Map<string, readonly GroupMember[]>();
     const committed = new Map<string, readonly Committed[]>();
     const askCoordinator = async (broker: BrokerAddress): Promise<void> => {
@@ -179,7 +175,7 @@ export class BrokerReader {
   }
 
   /** The last messages below the offset `before`, the newest first; null: the partition has no leader. */
-  async messages(request: Place & { before: number | null; limit: number }): Promise<Found<MessagePage> | null> {
+  async messages(request: Place & { before: number | null; limit: number }): Promise<MessageRange | null> {
     const { limit, before: wanted, ...place } = request;
     const offsetOf = async (timestamp: bigint, isolation?: number): Promise<number | undefined> =>
       (await this.#offsets([place], timestamp, isolation)).get(keyOf(place));

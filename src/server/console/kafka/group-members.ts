@@ -1,6 +1,6 @@
 /** Reads the members of a consumer group, for both protocols: `classic` and `consumer`. */
 import { type API, createAPI, type describeGroupsV5, Reader, ResponseError, Writer } from '@platformatic/kafka';
-import type { GroupMember } from './kafka-api.ts';
+import type { GroupMember } from '../../brokers/readings.ts';
 
 type Assigned = GroupMember['assigned'][number];
 

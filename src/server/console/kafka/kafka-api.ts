@@ -2,49 +2,14 @@
  * The JSON under /api/kafka: data from Kafka's brokers, with the rights of the logged-in user. Types only, as in
  * `../api.ts`.
  */
+import type { DiskUsage, Group, GroupRow, Groups, MessageRange, TopicSize } from '../../brokers/readings.ts';
 import type { AsOf, Page, WithCommandLine } from '../api.ts';
 
 /** GET /api/kafka/groups?text=…&offset=0&limit=100 */
-export interface GroupList extends Page<GroupRow> {
-  /** Brokers that do not answer. Their groups are missing. */
-  readonly silent: readonly number[];
-}
-
-export interface GroupRow {
-  readonly id: string;
-  /** `classic`, `consumer`, `share`, `streams` */
-  readonly type: string;
-  readonly state: string;
-  /** null: not known for this type of group. */
-  readonly members: number | null;
-  /** Topics with committed offsets. */
-  readonly topics: number;
-  /** Messages that the group has not committed yet; null: not known for one of its partitions. */
-  readonly lag: number | null;
-}
+export type GroupList = Groups & Page<GroupRow>;
 
 /** GET /api/kafka/groups/:id */
-export interface GroupDetail extends WithCommandLine {
-  readonly group: GroupRow;
-  readonly members: readonly GroupMember[];
-  readonly partitions: readonly GroupPartition[];
-}
-
-export interface GroupMember {
-  readonly id: string;
-  readonly clientId: string;
-  readonly host: string;
-  readonly assigned: readonly { readonly topic: string; readonly partitions: readonly number[] }[];
-}
-
-export interface GroupPartition {
-  readonly topic: string;
-  readonly partition: number;
-  readonly committed: number;
-  /** null: the partition has no leader. */
-  readonly end: number | null;
-  readonly lag: number | null;
-}
+export type GroupDetail = Group & WithCommandLine;
 
 /** GET /api/kafka/sizes takes the parameters of /api/topics; GET /api/kafka/sizes/:topic is about one. */
 export interface TopicSizes {
@@ -53,65 +18,12 @@ export interface TopicSizes {
   readonly topics: readonly TopicSize[];
 }
 
-export interface TopicSize {
-  readonly name: string;
-  readonly partitions: readonly {
-    readonly partition: number;
-    /** The first offset, and the offset after the last message; null: the partition has no leader. */
-    readonly start: number | null;
-    readonly end: number | null;
-    /** Size of the largest replica; null: not known. */
-    readonly bytes: number | null;
-  }[];
-}
-
 /** GET /api/kafka/disks/:id takes the parameters of /api/replicas/:id. */
-export interface BrokerDisks {
+export interface BrokerDisks extends DiskUsage {
   readonly asOf: AsOf;
-  readonly directories: readonly LogDirectory[];
-  /** Those of the replicas on that page which the broker has. */
-  readonly replicas: readonly { readonly topic: string; readonly partition: number; readonly bytes: number }[];
   /** Why the lists are empty; null: the broker has answered. */
   readonly problem: string | null;
 }
 
-export interface LogDirectory {
-  readonly path: string;
-  readonly hasFailed: boolean;
-  readonly replicas: number;
-  /** The size of its logs. */
-  readonly bytes: number;
-  /** The file system that it is on; null: not known. */
-  readonly volume: { readonly totalBytes: number; readonly freeBytes: number } | null;
-}
-
 /** GET /api/kafka/messages/:topic/:partition?before=OFFSET&limit=20 */
-export interface MessagePage extends WithCommandLine {
-  readonly start: number;
-  /** The high watermark. */
-  readonly end: number;
-  /** The first offset of the oldest open transaction, or `end`. Messages from here on may be aborted. */
-  readonly stableEnd: number;
-  /** The page covers the offsets from `from` up to, but without, `before`. Older messages are before `from`. */
-  readonly from: number;
-  readonly before: number;
-  /** Newest first. */
-  readonly items: readonly Message[];
-}
-
-export interface Message {
-  readonly offset: number;
-  readonly wallMs: number;
-  /** null: the message has no key. */
-  readonly key: Content | null;
-  readonly value: Content | null;
-  readonly headers: readonly { readonly name: Content | null; readonly value: Content | null }[];
-}
-
-/** A key, a value or a header: text, and bytes that are not text. */
-export interface Content {
-  readonly parts: readonly (string | { readonly hex: string })[];
-  /** Size of the whole content. If `isCut`, `parts` has only its beginning. */
-  readonly bytes: number;
-  readonly isCut: boolean;
-}
+export type MessagePage = MessageRange & WithCommandLine;

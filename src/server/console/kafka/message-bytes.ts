@@ -1,6 +1,6 @@
 /** Splits keys and values of messages into text and other bytes. Pure. */
 import { readUtf8 } from '../../../base/utf8.ts';
-import type { Content } from './kafka-api.ts';
+import type { Content } from '../../brokers/readings.ts';
 
 /** The console shows this much of each key and value. */
 export const MAX_SHOWN_BYTES = 4_096;

@@ -3,8 +3,9 @@
  * compaction leaves gaps, and transactions leave markers and aborted messages. So this reads ranges of offsets from the
  * end towards the start. The ranges grow until one has too many bytes, which is then halved.
  */
+
 import type { RecordsBatch } from '@platformatic/kafka';
-import type { Message, MessagePage } from './kafka-api.ts';
+import type { Message, MessageRange } from '../../brokers/readings.ts';
 import { contentOf } from './message-bytes.ts';
 
 /** Maximum size of a fetch. Only a single batch may be larger. */
@@ -30,10 +31,10 @@ export type Fetch = (offset: number, isStable: boolean) => Promise<Fetched>;
 /** Up to `limit` messages below the offset `before`, the newest first. */
 export async function readNewestMessages(
   fetch: Fetch,
-  { start, stableEnd }: Pick<MessagePage, 'start' | 'stableEnd'>,
+  { start, stableEnd }: Pick<MessageRange, 'start' | 'stableEnd'>,
   before: number,
   limit: number,
-): Promise<Pick<MessagePage, 'items' | 'from'>> {
+): Promise<Pick<MessageRange, 'items' | 'from'>> {
   const items: Message[] = [];
   let fetches = 0;
   const mayFetch = (): boolean => fetches < (items.length === 0 ? MAX_FETCHES_WITHOUT_MESSAGES : MAX_FETCHES);

@@ -1,7 +1,7 @@
 /** The requests about share groups, which the client library lacks. */
 import { type API, createAPI, type Reader, ResponseError, Writer } from '@platformatic/kafka';
+import type { GroupMember } from '../../brokers/readings.ts';
 import { assignmentIn, type DescribedGroup, groupDescribeApi, hostOf } from './group-members.ts';
-import type { GroupMember } from './kafka-api.ts';
 
 const SHARE_GROUP_DESCRIBE = 77;
 export const DESCRIBE_SHARE_GROUP_OFFSETS = 90;

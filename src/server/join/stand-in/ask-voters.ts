@@ -28,6 +28,11 @@ export type VoterResponse =
   /** A stand-in with this configuration could not follow it. */
   | ({ readonly kind: 'rejected' } & Failure);
 
+export interface VoterAccess {
+  /** Asks Kafka's controllers whether they accept this node. */
+  askVoters(query: VoterQuery): Promise<readonly VoterResponse[]>;
+}
+
 /** One response for each address. Throws INVALID_ARGUMENT if the node's certificates cannot be used. */
 export async function askVoters({ config, addresses, ...query }: VoterQuery): Promise<readonly VoterResponse[]> {
   const ports = new ControllerPorts(config, () => {});

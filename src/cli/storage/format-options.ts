@@ -1,0 +1,33 @@
+/** The options of the commands that format a directory. */
+import { gather, NODE, option, storedAs } from '../options.ts';
+
+export const FIRST_VOTERS = [
+  option('-s, --standalone', 'make this the only voter; add others later'),
+  option('-I, --initial-controllers <id@host:port:dirId,…>', 'the first voters, with their directory ids'),
+] as const;
+
+/** Under its usual name, commander would take it for the opposite of --initial-controllers. */
+export const JOINS_LATER = storedAs(
+  'noInitialControllers',
+  option('-N, --no-initial-controllers', 'not one of the first voters; joins later'),
+);
+
+export const FORMAT = [
+  NODE,
+  option('-t, --cluster-id <id>', 'id of the cluster, the same for all its nodes'),
+  option('-g, --ignore-formatted', 'do nothing if the directory is already formatted'),
+  option('-r, --release-version <release>', 'start with the feature levels of this Kafka release, such as 3.9'),
+  option('-f, --feature <name=level>', 'start with this level of a feature; repeatable', gather),
+  option('-S, --add-scram <mechanism=[name=…,password=…]>', 'start with this user; repeatable', gather),
+  ...FIRST_VOTERS,
+  JOINS_LATER,
+  option('--dry-run', 'check everything, write nothing'),
+] as const;
+
+export const FIRST_START = [
+  NODE,
+  option('--format-if-empty', 'format the directories if they are empty; needs a cluster id'),
+  option('-t, --cluster-id <id>', 'with --format-if-empty: the cluster id, unless the configuration has it'),
+  ...FIRST_VOTERS,
+  JOINS_LATER,
+] as const;
