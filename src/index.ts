@@ -91,5 +91,5 @@ export type {
   RoleChange,
 } from './schema/descriptions.ts';
 export type { StateAlarm, StateGroup } from './schema/state-alarm.ts';
-export { Controller, type ControllerStart } from './server/node/controller.ts';
-export type { Logger } from './server/node/logger.ts';
+export { Controller, type ControllerStart } from './server/runtime/controller.ts';
+export type { Logger } from './server/runtime/logger.ts';

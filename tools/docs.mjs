@@ -16,7 +16,7 @@ import { ROLE_CHANGE_CAUSES } from '../dist/raft/role-change-reason.js';
 import { CONTROLLER_METRICS } from '../dist/server/metrics/controller-metrics.js';
 import { SHADOW_METRICS } from '../dist/server/metrics/shadow-metrics.js';
 import { STRIMZI_METRICS } from '../dist/server/metrics/strimzi-metrics.js';
-import { LIMIT_DESCRIPTIONS } from '../dist/server/node/limit-descriptions.js';
+import { LIMIT_DESCRIPTIONS } from '../dist/server/runtime/limit-descriptions.js';
 import { membersOf } from './declared-members.mjs';
 
 /** @type {Readonly<Record<string, () => string>>} */
@@ -66,7 +66,7 @@ const TABLES = {
       ['client/admin-client.d.ts', 'AdminClientOptions'],
     ),
   BrokerClient: () => membersTable('member', ['client/broker-client.d.ts', 'BrokerClient']),
-  Controller: () => membersTable('member', ['server/node/controller.d.ts', 'Controller']),
+  Controller: () => membersTable('member', ['server/runtime/controller.d.ts', 'Controller']),
   'BrokerClient handlers': () => membersTable('handler', ['client/broker-client.d.ts', 'BrokerHandlers']),
   'BrokerClient options': () =>
     membersTable(

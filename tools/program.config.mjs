@@ -34,7 +34,7 @@ export default defineConfig({
       input: {
         main: 'src/cli/program-loader.ts',
         cli: 'src/cli/main.ts',
-        'broker-worker': 'src/server/brokers/broker-worker.ts',
+        'broker-worker': 'src/brokers/broker-worker.ts',
       },
       output: {
         format: 'cjs',

@@ -14,12 +14,12 @@ const CLOSEST_TO_NODE = [
   'client',
   'net',
   'server/grpc',
-  'server/node',
+  'server/runtime',
   'engine/storage/node-disk.test.ts',
   'e2e/tour.test.ts',
   'from-source.test.ts',
 ];
-const TESTS = [...CLOSEST_TO_NODE, 'cli', 'examples', 'server'];
+const TESTS = [...CLOSEST_TO_NODE, 'brokers', 'cli', 'directories', 'examples', 'migration', 'node', 'server'];
 /** The folder for releases, outside of the checkout, so that later runs on this machine can use them. */
 const CACHE = join(tmpdir(), 'quorate-node-releases');
 

@@ -1,5 +1,5 @@
 /** `npm run bench -- move`: what a rolling move from Kafka's controllers costs. docs/performance.md has the method. */
-import { kafkaProblem } from '../../src/cli/storage/kafka-release.ts';
+import { kafkaProblem } from '../../src/node/broker/kafka-release.ts';
 import { Applications, type Outcome } from '../../test/kafka/real/applications.ts';
 import { MovingCluster } from '../../test/kafka/real/moving-cluster.ts';
 import { RollingMove } from '../../test/kafka/real/rolling-move.ts';

@@ -2,7 +2,7 @@
 import { type ChildProcessWithoutNullStreams, spawn, spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
-import { KAFKA_VERSION, kafkaClassPath } from '../../src/cli/storage/kafka-release.ts';
+import { KAFKA_VERSION, kafkaClassPath } from '../../src/node/broker/kafka-release.ts';
 
 const SOURCES = join(process.cwd(), 'bench', 'outage');
 const PYTHON = process.env.QUORATE_BENCH_PYTHON ?? 'python3';

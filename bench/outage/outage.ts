@@ -1,6 +1,6 @@
 /** `npm run bench -- outage`: what applications feel when a broker fails. docs/broker-failures.md has the method. */
 import { parseArgs } from 'node:util';
-import { kafkaProblem } from '../../src/cli/storage/kafka-release.ts';
+import { kafkaProblem } from '../../src/node/broker/kafka-release.ts';
 import { ms, quantile } from '../table.ts';
 import { librdkafkaProblem } from './load-process.ts';
 import { type ClientOptions, type Controllers, type Fault, LoadedCluster, type Outage } from './loaded-cluster.ts';

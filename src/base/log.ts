@@ -1,4 +1,4 @@
-/** The function through which all code writes log lines. `src/server/node/logger.ts` formats them. */
+/** The function through which all code writes log lines. `src/server/runtime/logger.ts` formats them. */
 import type { LogEventName } from './log-events.ts';
 
 /** The severity of a log line. */

@@ -3,8 +3,8 @@
  * output.
  */
 
+import type { BrokerClientAccess } from '../client/broker-requests.ts';
 import type { NodeHost } from '../node/node-host.ts';
-import type { BrokerClientAccess } from './connection/broker-queries.ts';
 import type { LineOptions } from './typed-lines.ts';
 
 export interface CliIo extends NodeHost, BrokerClientAccess {

@@ -17,12 +17,12 @@ const COMMANDS: Readonly<Record<string, TopCommand>> = {
   dev: {
     isSingle: true,
     what: 'run a whole cluster on this machine: controllers and example brokers',
-    load: async () => (await import('./dev/dev-command.ts')).DEV_COMMAND,
+    load: async () => (await import('./node/dev-command.ts')).DEV_COMMAND,
   },
   server: {
     isSingle: true,
     what: "run a node as Kafka's server.properties describes it: controller, Kafka broker, or both",
-    load: async () => (await import('./server/server-command.ts')).SERVER_COMMAND,
+    load: async () => (await import('./node/server-command.ts')).SERVER_COMMAND,
   },
   shadow: {
     isSingle: true,
@@ -32,17 +32,17 @@ const COMMANDS: Readonly<Record<string, TopCommand>> = {
   adopt: {
     isSingle: true,
     what: "move a node from Kafka's own controller to Quorate's",
-    load: async () => (await import('./server/adopt-command.ts')).ADOPT_COMMAND,
+    load: async () => (await import('./migration/adopt-command.ts')).ADOPT_COMMAND,
   },
   controller: {
     isSingle: true,
     what: 'run a controller',
-    load: async () => (await import('./quorum/controller-command.ts')).CONTROLLER_COMMAND,
+    load: async () => (await import('./node/controller-command.ts')).CONTROLLER_COMMAND,
   },
   ready: {
     isSingle: true,
     what: "check whether this machine's node is ready (exit code 0 or 10)",
-    load: async () => (await import('./quorum/ready-command.ts')).READY_COMMAND,
+    load: async () => (await import('./node/ready-command.ts')).READY_COMMAND,
   },
   storage: {
     what: "format, inspect and repair a controller's directory",
@@ -50,7 +50,7 @@ const COMMANDS: Readonly<Record<string, TopCommand>> = {
   },
   config: {
     what: "check and show a node's configuration",
-    load: async () => (await import('./config-commands.ts')).CONFIG_COMMANDS,
+    load: async () => (await import('./node/config-commands.ts')).CONFIG_COMMANDS,
   },
   certs: {
     what: 'create TLS certificates for a cluster',
@@ -59,7 +59,7 @@ const COMMANDS: Readonly<Record<string, TopCommand>> = {
   doctor: {
     isSingle: true,
     what: "check a node's configuration, Java, disks and network; changes nothing",
-    load: async () => (await import('./doctor/doctor-command.ts')).DOCTOR_COMMAND,
+    load: async () => (await import('./node/doctor-command.ts')).DOCTOR_COMMAND,
   },
   cluster: {
     what: "show the cluster's health and id",

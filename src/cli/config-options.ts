@@ -1,6 +1,7 @@
 /** The argument and the option that name the configuration of a node. */
-import type { ConfigOptions } from './configured-node.ts';
-import { usageError } from './errors.ts';
+
+import { usageError } from '../base/common-errors.ts';
+import type { ConfigOptions } from '../node/configured-node.ts';
 import { argument, gather, option } from './options.ts';
 
 /** As on the command line of Kafka's start script. */

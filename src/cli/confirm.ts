@@ -4,9 +4,9 @@
  */
 import { createInterface } from 'node:readline/promises';
 import { isatty } from 'node:tty';
+import { usageError } from '../base/common-errors.ts';
 import type { CliIo } from './cli-io.ts';
 import type { OptionsOf } from './command.ts';
-import { usageError } from './errors.ts';
 import { option, outputFormat } from './options.ts';
 
 export const YES = option('--yes', 'do not ask for confirmation');

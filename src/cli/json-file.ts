@@ -1,9 +1,9 @@
 /** Reads and checks JSON files from users, in any encoding that editors or shells produce. */
 import { readFileSync } from 'node:fs';
 import type { ZodType } from 'zod';
+import { usageError } from '../base/common-errors.ts';
 import { messageOf } from '../base/error.ts';
 import { fileText } from '../config/file-text.ts';
-import { usageError } from './errors.ts';
 
 /** `example` is a valid file, for the error message. */
 export function readJsonFile<T>(file: string, schema: ZodType<T>, example: string): T {

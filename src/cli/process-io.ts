@@ -5,13 +5,13 @@ import { createInterface } from 'node:readline';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { isatty } from 'node:tty';
 import { systemCodeOf } from '../base/error.ts';
+import type { Admin, OpenAdminOptions } from '../client/admin.ts';
 import { systemRandom } from '../client/system-random.ts';
-import { ownVersion } from '../server/node/own-version.ts';
-import { standardStream } from '../server/node/standard-stream.ts';
-import { writeWhole } from '../server/node/write-whole.ts';
+import { ownVersion } from '../server/runtime/own-version.ts';
+import { standardStream } from '../server/runtime/standard-stream.ts';
+import { writeWhole } from '../server/runtime/write-whole.ts';
 import type { CliIo } from './cli-io.ts';
 import { terminalPrompt } from './confirm.ts';
-import type { Admin, OpenAdminOptions } from './connection/admin.ts';
 import { typedLines } from './typed-lines.ts';
 
 export function processIo(): CliIo {
@@ -37,7 +37,7 @@ export function processIo(): CliIo {
     openBrokers: () => (brokers ??= openBrokers()),
     isServing: async (probe) => (await import('../client/is-serving.ts')).isServing(probe),
     openLogger: async (node) =>
-      (await import('../server/node/logger.ts')).createLogger({
+      (await import('../server/runtime/logger.ts')).createLogger({
         level: node.log.level,
         nodeId: node.nodeId,
         destination: null,
@@ -47,9 +47,10 @@ export function processIo(): CliIo {
       createInterface({ input: process.stdin }).on('line', onLine);
       process.stdin.once('end', gone).once('error', gone);
     },
-    startController: async (options) => (await import('../server/node/start-controller.ts')).startController(options),
-    startStandIn: async (options) => (await import('../server/join/stand-in/start-stand-in.ts')).startStandIn(options),
-    askVoters: async (query) => (await import('../server/join/stand-in/ask-voters.ts')).askVoters(query),
+    startController: async (options) =>
+      (await import('../server/runtime/start-controller.ts')).startController(options),
+    startStandIn: async (options) => (await import('../migration/stand-in/start-stand-in.ts')).startStandIn(options),
+    askVoters: async (query) => (await import('../migration/stand-in/ask-voters.ts')).askVoters(query),
     // Created only when a command uses it. Other commands end at once after Ctrl-C.
     get interrupted() {
       signal ??= interruptSignal();
@@ -70,7 +71,7 @@ async function openAdmin({ bootstrap, timeoutMs, tls, sasl }: OpenAdminOptions):
 
 /** The thread ends with the process. */
 async function openBrokers(): ReturnType<CliIo['openBrokers']> {
-  const { BrokerThread } = await import('../server/brokers/broker-thread.ts');
+  const { BrokerThread } = await import('../brokers/broker-thread.ts');
   return new BrokerThread(new Promise(() => {}));
 }
 

@@ -1,7 +1,8 @@
 /** What the commands that restore or recover a quorum say about its partitions, and the option that changes it. */
+
+import { stateError } from '../base/common-errors.ts';
 import type { MetadataState } from '../metadata/metadata-state.ts';
 import { firstRestoredPartition, listsAllBrokers } from '../metadata/partitions/restored-partitions.ts';
-import { stateError } from './errors.ts';
 import { option } from './options.ts';
 
 export const TRUST_ISR = option(

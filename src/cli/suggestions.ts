@@ -1,5 +1,5 @@
 /** Suggestions for users who know the commands of other programs. */
-import { closestName } from '../base/closest-name.ts';
+import { closestName } from '../base/text/closest-name.ts';
 
 const COMMANDS: Readonly<Record<string, string>> = {
   status: 'cluster health, or quorum describe --status',

@@ -7,10 +7,10 @@ import { connect as connectPlain } from 'node:net';
 import { connect } from 'node:tls';
 import { type ServiceError, status as Status } from '@grpc/grpc-js';
 import { type Failure, failure } from '../base/error.ts';
+import { probeBroker } from '../brokers/broker-port.ts';
 import { LOGIN_REFUSED } from '../net/channel/channel-tls.ts';
 import { nameLookups } from '../net/channel/name-lookups.ts';
 import { wordsOf } from '../net/channel/status.ts';
-import { probeBroker } from './broker-port.ts';
 
 /** Timeout for a port that accepts connections and sends nothing. Milliseconds. */
 const HANDSHAKE_MS = 1_000;

@@ -4,10 +4,10 @@
  */
 
 import { z } from 'zod';
-import { didYouMean } from '../base/closest-name.ts';
 import { LOG_LEVELS } from '../base/log.ts';
 import type { Role } from '../base/roles.ts';
 import { SASL_MECHANISMS } from '../base/sasl.ts';
+import { didYouMean } from '../base/text/closest-name.ts';
 import { ADDRESS_ALLOWED, parseAddress } from './address.ts';
 import {
   AUTHORIZERS,

@@ -1,8 +1,8 @@
 /** Checks the values under `security:` against each other. The files themselves are checked when a node reads them. */
 import { isDeepStrictEqual } from 'node:util';
-import { didYouMean } from '../base/closest-name.ts';
 import { readReference } from '../base/file-reference.ts';
 import { ROLES } from '../base/roles.ts';
+import { didYouMean } from '../base/text/closest-name.ts';
 import { addressText } from './address.ts';
 import {
   type CertificateFiles,

@@ -2,7 +2,7 @@
  * The state as plain JSON in canonical order: two dumps differ exactly where the states differ. For failing tests and
  * tools.
  */
-import { compareText, sortedByKey } from '../base/text-order.ts';
+import { compareText, sortedByKey } from '../base/text/text-order.ts';
 import type { BrokerRegistration } from './brokers.ts';
 import type { MapView } from './cow-map.ts';
 import { type PartitionView, partitionsOf } from './image-readers.ts';

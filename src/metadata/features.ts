@@ -1,5 +1,5 @@
 /** Finalised features: name → level. `metadata.version` is one of them. */
-import { sortedByKey } from '../base/text-order.ts';
+import { sortedByKey } from '../base/text/text-order.ts';
 
 /** The feature that determines which record versions are written. */
 export const METADATA_VERSION = 'metadata.version';

@@ -1,4 +1,4 @@
-import { compareText, sortedByKey } from '../base/text-order.ts';
+import { compareText, sortedByKey } from '../base/text/text-order.ts';
 import type { ResourceConfigs } from './configs.ts';
 import type { MapView } from './cow-map.ts';
 import { METADATA_VERSION } from './features.ts';

@@ -1,11 +1,11 @@
 import type { Host } from '../base/host.ts';
 import type { LogLevel } from '../base/log.ts';
-import type { AdminAccess } from '../cli/connection/admin.ts';
+import type { AdminAccess } from '../client/admin.ts';
 import type { ServingProbe } from '../client/is-serving.ts';
-import type { VoterAccess } from '../server/join/stand-in/ask-voters.ts';
-import type { StandInOptions } from '../server/join/stand-in/start-stand-in.ts';
-import type { NodeLogger } from '../server/node/logger.ts';
-import type { RunningController as NodeController, StartOptions } from '../server/node/start-controller.ts';
+import type { VoterAccess } from '../migration/stand-in/ask-voters.ts';
+import type { StandInOptions } from '../migration/stand-in/start-stand-in.ts';
+import type { NodeLogger } from '../server/runtime/logger.ts';
+import type { RunningController as NodeController, StartOptions } from '../server/runtime/start-controller.ts';
 
 /** What a node needs of its process, and the connections that it opens. Tests replace it. */
 export interface NodeHost extends Host, AdminAccess, VoterAccess {

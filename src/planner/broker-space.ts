@@ -10,8 +10,9 @@
  * 3. Of several directories with the fewest replicas, the fullest counts.
  * 4. A replica that leaves frees nothing, because its files are deleted only some time after its move has ended.
  */
-import { bytesText } from '../base/amount-text.ts';
+
 import { DISK_RESERVE } from '../base/disk-reserve.ts';
+import { bytesText } from '../base/text/amount-text.ts';
 
 /** A log directory that has not failed. */
 export interface LogDirectory {

@@ -4,7 +4,7 @@ import { type ESTree, parseSync, Visitor } from 'vite';
 import { expect, expectTypeOf, test } from 'vitest';
 import type { Log } from '../../src/base/log.ts';
 import { LOG_EVENTS } from '../../src/base/log-events.ts';
-import type { NodeLogger } from '../../src/server/node/logger.ts';
+import type { NodeLogger } from '../../src/server/runtime/logger.ts';
 
 test('the compiler accepts only documented events in log calls', () => {
   expectTypeOf<Parameters<Log>[1]>().toEqualTypeOf<keyof typeof LOG_EVENTS>();

@@ -5,7 +5,7 @@ import { QuorateError } from '../../src/base/error.ts';
 import type { Epoch } from '../../src/base/ids.ts';
 import { offset } from '../../src/base/ids.ts';
 import type { Uuid } from '../../src/base/uuid.ts';
-import type { Admin } from '../../src/cli/connection/admin.ts';
+import type { Admin } from '../../src/client/admin.ts';
 import type { FollowedRecord } from '../../src/client/follow-records.ts';
 import type { MetadataSnapshot } from '../../src/client/metadata-snapshot.ts';
 import type { VoterChange } from '../../src/raft/membership/voter-changes.ts';

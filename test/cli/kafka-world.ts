@@ -1,10 +1,10 @@
 /** Runs commands against the real controller logic, with three mock Kafka brokers. Each has two log directories. */
 import type { QuorateError } from '../../src/base/error.ts';
+import type { BrokerLogin } from '../../src/brokers/broker-queries.ts';
+import type { ConfigQuery, ConfigReport } from '../../src/brokers/config-reader.ts';
 import type { CliIo } from '../../src/cli/cli-io.ts';
 import type { DiskReport } from '../../src/planner/broker-space.ts';
 import type { ConfigDescription, ConfigSource, RegisterBrokerCommand } from '../../src/schema/commands/commands.ts';
-import type { BrokerLogin } from '../../src/server/brokers/broker-queries.ts';
-import type { ConfigQuery, ConfigReport } from '../../src/server/brokers/config-reader.ts';
 import { named, newIsr, startBroker } from '../controller/requests.ts';
 import { activeWorld, type World } from '../controller/world.ts';
 import { diskReport } from '../fixtures/disks.ts';

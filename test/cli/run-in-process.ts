@@ -2,12 +2,12 @@
 import type { DestinationStream } from 'pino';
 import { SeededRandom } from '../../src/base/random.ts';
 import type { CliIo } from '../../src/cli/cli-io.ts';
-import type { Admin, OpenAdminOptions } from '../../src/cli/connection/admin.ts';
 import { runCli } from '../../src/cli/run-cli.ts';
+import type { Admin, OpenAdminOptions } from '../../src/client/admin.ts';
 import type { ServingProbe } from '../../src/client/is-serving.ts';
 import type { NodeConfig } from '../../src/config/config.ts';
 import type { RunningController } from '../../src/node/node-host.ts';
-import { createLogger } from '../../src/server/node/logger.ts';
+import { createLogger } from '../../src/server/runtime/logger.ts';
 
 export interface Outcome {
   readonly exitCode: number;

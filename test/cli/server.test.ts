@@ -3,10 +3,10 @@
 import { appendFileSync, existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest';
-import { releaseProblem } from '../../src/cli/server/kafka-program.ts';
+import { releaseProblem } from '../../src/node/broker/kafka-program.ts';
 import { scratchForEachTest } from '../fixtures/scratch.ts';
+import { useFakeRelease } from '../node/broker/fake-release.ts';
 import { run } from './run-in-process.ts';
-import { useFakeRelease } from './server/fake-release.ts';
 
 const CLUSTER = 'vPeOCWypqUOSepEvx0cbog';
 const dir = scratchForEachTest();

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { clientCredentials, clientTls } from '../../src/cli/connection/tls-options.ts';
+import { clientCredentials, clientTls } from '../../src/client/credentials.ts';
 
 test('rejects a private key given in place of a file name, without printing it', () => {
   const tlsKey = '-----BEGIN PRIVATE KEY-----\nhunter2';

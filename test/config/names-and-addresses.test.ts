@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { closestName } from '../../src/base/closest-name.ts';
+import { closestName } from '../../src/base/text/closest-name.ts';
 import { addressText, isWildcardHost, parseAddress, parseAddressList } from '../../src/config/address.ts';
 import { readProperties } from '../../src/config/kafka/properties-text.ts';
 import { readSize } from '../../src/config/settings.ts';

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { timeText } from '../../src/base/time-text.ts';
+import { timeText } from '../../src/base/text/time-text.ts';
 import { BatchBuilder } from '../../src/controller/batch-builder.ts';
 import { BrokerSessions } from '../../src/controller/brokers/broker-sessions.ts';
 import { nextBrokerState } from '../../src/controller/brokers/broker-state.ts';

@@ -3,13 +3,13 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { parse, parseAllDocuments } from 'yaml';
-import { checkOpenFiles } from '../../src/cli/doctor/doctor-process.ts';
 import type { NodeConfig } from '../../src/config/config.ts';
 import { DEFAULT_DIRECTORY } from '../../src/config/environment/environment-value.ts';
 import { readKafkaBroker } from '../../src/config/kafka/kafka-broker.ts';
 import { configOfEnvironment } from '../../src/config/load-config.ts';
 import { nodeConfig } from '../../src/config/node-config.ts';
 import { SETTINGS } from '../../src/config/settings.ts';
+import { checkOpenFiles } from '../../src/node/checks/doctor-process.ts';
 import { probeRoutes } from '../../src/server/http/probe-routes.ts';
 import { wrongCommands } from './named-commands.ts';
 
@@ -280,7 +280,7 @@ describe('deploy/kubernetes', () => {
     expect(container.livenessProbe.httpGet.path).toBe('/livez');
     const [endpoint] = parse(read('kubernetes/service-monitor.yaml')).spec.endpoints;
     expect(endpoint).toMatchObject({ port: 'http', path: '/metrics' });
-    expect(readFileSync('src/server/node/http-routes.ts', 'utf8')).toContain(`path: '${endpoint.path}'`);
+    expect(readFileSync('src/server/runtime/http-routes.ts', 'utf8')).toContain(`path: '${endpoint.path}'`);
     const { ingress } = parse(read('kubernetes/network-policy.yaml')).spec;
     expect(ingress.flatMap((rule: { readonly ports: readonly unknown[] }) => rule.ports)).toEqual([
       { port: 'quorate' },

@@ -1,8 +1,8 @@
 /** The commands and the example file in the manual work with this release. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { KAFKA_VERSION } from '../../src/cli/storage/kafka-release.ts';
 import { parseConfig } from '../../src/config/load-config.ts';
+import { KAFKA_VERSION } from '../../src/node/broker/kafka-release.ts';
 import { wrongCommands } from './named-commands.ts';
 
 const PAGES = ['README.md', ...readdirSync('docs').flatMap((name) => (name.endsWith('.md') ? [`docs/${name}`] : []))];

@@ -3,7 +3,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { parseAllDocuments } from 'yaml';
-import { shellWord } from '../../src/base/shell-word.ts';
+import { shellWord } from '../../src/base/text/shell-word.ts';
 import { Cluster } from '../e2e/cluster.ts';
 import { Program } from '../e2e/program.ts';
 

@@ -15,7 +15,7 @@ import {
   fetchResponse,
   type RecordValue,
   uuidOf,
-} from '../net/kafka/follower/kafka-messages.ts';
+} from '../migration/follower/core/kafka-messages.ts';
 import { freePorts } from './cluster.ts';
 import { Program, run } from './program.ts';
 

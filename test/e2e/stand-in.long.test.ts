@@ -1,10 +1,10 @@
 /** Real processes start as stand-ins on Kafka's files. No Kafka controller runs, so they take over. */
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { topic } from '../cli/migration/kafka-files.ts';
-import { type Entry, LEVEL } from '../cli/migration/kafka-log-files.ts';
-import { type KafkaNode, writeKafkaNode } from '../cli/server/kafka-node.ts';
+import { type KafkaNode, writeKafkaNode } from '../cli/migration/kafka-node.ts';
 import { scratchForEachTest } from '../fixtures/scratch.ts';
+import { topic } from '../migration/kafka-files/kafka-files.ts';
+import { type Entry, LEVEL } from '../migration/kafka-files/kafka-log-files.ts';
 import { freePorts } from './cluster.ts';
 import { Program, run } from './program.ts';
 import { TIMEOUT_MS, until } from './until.ts';

@@ -4,12 +4,12 @@
  * and `snapshot restore` formats each voter with it. Brokers continue to run, and keep offsets of the old log.
  */
 
-import { writeForKafka } from '../../src/cli/migration/kafka-controller.ts';
-import { readKafkaMetadata } from '../../src/cli/migration/kafka-metadata.ts';
 import { baseSnapshotId } from '../../src/engine/storage/base-snapshot.ts';
 import { formatDirectory } from '../../src/engine/storage/format.ts';
 import { META_PROPERTIES } from '../../src/engine/storage/layout.ts';
 import { replayDirectory } from '../../src/engine/storage/replayed-directory.ts';
+import { writeForKafka } from '../../src/migration/kafka-files/kafka-controller.ts';
+import { readKafkaMetadata } from '../../src/migration/kafka-files/kafka-metadata.ts';
 import type { Voter } from '../../src/raft/membership/voters.ts';
 import { MemoryDisk } from '../engine/storage/memory-disk.ts';
 import { SimDiskPort } from './world/disk.ts';

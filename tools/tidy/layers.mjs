@@ -2,6 +2,9 @@
 import { dirname, join, relative } from 'node:path';
 import { finding, isInside } from './source.mjs';
 
+/** The folders that all upper folders may import. */
+const SHARED = ['net', 'config', 'engine', 'schema', 'metadata', 'planner', 'raft', 'base'];
+
 /** Each folder of src, and the folders that it may import. @type {Readonly<Record<string, readonly string[]>>} */
 const LAYERS = {
   base: [],
@@ -13,9 +16,13 @@ const LAYERS = {
   engine: ['controller', 'schema', 'metadata', 'raft', 'base'],
   net: ['engine', 'schema', 'metadata', 'raft', 'base'],
   config: ['raft', 'base'],
-  client: ['net', 'config', 'schema', 'metadata', 'planner', 'raft', 'base'],
-  server: ['client', 'net', 'config', 'engine', 'controller', 'schema', 'metadata', 'planner', 'raft', 'base'],
-  cli: ['server', 'client', 'net', 'config', 'engine', 'schema', 'metadata', 'planner', 'raft', 'base'],
+  brokers: ['net', 'config', 'controller', 'schema', 'metadata', 'planner', 'base'],
+  client: ['brokers', 'net', 'config', 'schema', 'metadata', 'planner', 'raft', 'base'],
+  server: ['client', 'brokers', 'controller', ...SHARED],
+  directories: ['client', ...SHARED],
+  migration: ['directories', 'server', 'client', 'brokers', 'controller', ...SHARED],
+  node: ['migration', 'directories', 'server', 'client', 'brokers', ...SHARED],
+  cli: ['node', 'migration', 'directories', 'server', 'client', 'brokers', ...SHARED],
   'index.ts': ['server', 'client', 'net', 'config', 'engine', 'controller', 'schema', 'metadata', 'raft', 'base'],
 };
 

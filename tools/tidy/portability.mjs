@@ -12,26 +12,26 @@ const PURE = [
   'src/client/core',
   'src/net/kafka/wire',
   'src/net/kafka/log',
-  'src/net/kafka/follower',
+  'src/migration/follower/core',
 ];
 /** These folders do not depend on Node. */
 const PORTABLE = [
   ...PURE,
-  'src/cli/migration',
+  'src/migration/kafka-files',
   'src/base',
   'src/schema',
   'src/engine/storage',
   'src/engine/driver',
   'src/server/kafka',
-  'src/server/join/follower',
-  'src/server/join/listener',
+  'src/migration/follower',
+  'src/migration/listener',
   'src/server/metrics',
 ];
 /** The adapters: the only files in portable folders that may use Node. */
 const ADAPTERS = [
   'src/engine/storage/node-disk.ts',
   'src/engine/storage/directory-lock.ts',
-  'src/server/join/listener/stand-in-listener.ts',
+  'src/migration/listener/stand-in-listener.ts',
   'src/server/kafka/connection.ts',
   'src/server/kafka/listener.ts',
   'src/server/metrics/process-metrics.ts',

@@ -56,7 +56,7 @@ export const ALLOWED_NAMES = [
   { name: 'answer_bytes' },
   { name: 'read_offset_questions' },
   // A field of log lines.
-  { name: 'untold', paths: ['src/server/node', 'src/base/log-events.ts', 'test/server/node'] },
+  { name: 'untold', paths: ['src/server/runtime', 'src/base/log-events.ts', 'test/server/runtime'] },
   // Fields of the console's HTTP API.
   { name: 'judgedMs' },
   { name: 'trouble', paths: ['src/server/console', 'console/src/picture/partition-grid.tsx', 'test/server/console'] },

@@ -1,6 +1,6 @@
 /** The partitions on a broker, and how much of its disks they use. */
 import type { JSX } from 'preact';
-import type { LogDirectory } from '../../../src/server/brokers/readings.ts';
+import type { LogDirectory } from '../../../src/brokers/readings.ts';
 import type { BrokerReplica, BrokerRow, Page } from '../../../src/server/console/api.ts';
 import type { BrokerDisks } from '../../../src/server/console/kafka/kafka-api.ts';
 import { useResponse } from '../live/responses.ts';

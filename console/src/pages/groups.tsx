@@ -1,6 +1,6 @@
 /** Consumer groups of Kafka's brokers: their members, what they read, and their lag. */
 import type { JSX } from 'preact';
-import type { GroupMember, GroupPartition, GroupRow } from '../../../src/server/brokers/readings.ts';
+import type { GroupMember, GroupPartition, GroupRow } from '../../../src/brokers/readings.ts';
 import type { GroupDetail, GroupList } from '../../../src/server/console/kafka/kafka-api.ts';
 import { address } from '../address.ts';
 import { type Column, numbers, Table } from '../look/table.tsx';

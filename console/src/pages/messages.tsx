@@ -2,7 +2,7 @@
  * The newest messages of a partition. Text is never interpreted as HTML; other bytes are shown as hexadecimal numbers.
  */
 import type { JSX } from 'preact';
-import type { Content, Message } from '../../../src/server/brokers/readings.ts';
+import type { Content, Message } from '../../../src/brokers/readings.ts';
 import type { MessagePage } from '../../../src/server/console/kafka/kafka-api.ts';
 import { setQuery } from '../address.ts';
 import { Time } from '../look/bits.tsx';

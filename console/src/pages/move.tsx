@@ -1,8 +1,8 @@
 /** On a shadow or a stand-in: whether the cluster can move to Quorate's controllers, and where the move stands. */
 import type { ComponentChildren, JSX } from 'preact';
-import type { MovePage as Move, NodeStatus } from '../../../src/server/join/status/move-description.ts';
-import { PROGRAM_NAMES, phaseText, stateText } from '../../../src/server/join/status/move-words.ts';
-import type { MoveVerdict } from '../../../src/server/join/verdict.ts';
+import type { MovePage as Move, NodeStatus } from '../../../src/migration/status/move-description.ts';
+import { PROGRAM_NAMES, phaseText, stateText } from '../../../src/migration/status/move-words.ts';
+import type { MoveVerdict } from '../../../src/migration/verdict.ts';
 import { useResponse } from '../live/responses.ts';
 import { followsKafka, tick } from '../live/ticks.ts';
 import { Changing, Failure, Title } from '../look/bits.tsx';

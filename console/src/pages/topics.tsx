@@ -1,6 +1,6 @@
 /** Topics: a list, a map of all partitions, or one topic. */
 import type { JSX } from 'preact';
-import type { TopicSize } from '../../../src/server/brokers/readings.ts';
+import type { TopicSize } from '../../../src/brokers/readings.ts';
 import type { Overview, TopicRow } from '../../../src/server/console/api.ts';
 import type { TopicSizes } from '../../../src/server/console/kafka/kafka-api.ts';
 import { address } from '../address.ts';

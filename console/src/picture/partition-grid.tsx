@@ -2,7 +2,7 @@
  * The partitions of a topic as a matrix, with a row for each partition and a column for each broker that has a replica.
  */
 import type { JSX } from 'preact';
-import type { TopicSize } from '../../../src/server/brokers/readings.ts';
+import type { TopicSize } from '../../../src/brokers/readings.ts';
 import type { PartitionRow, TopicDetail } from '../../../src/server/console/api.ts';
 import { Broker, Crown } from '../look/marks.tsx';
 import { type Column, numbers, Table } from '../look/table.tsx';

@@ -1,5 +1,5 @@
 /** The number of messages and bytes in partitions. Pure. */
-import type { TopicSize } from '../../../src/server/brokers/readings.ts';
+import type { TopicSize } from '../../../src/brokers/readings.ts';
 
 type Partitions = TopicSize['partitions'];
 

@@ -1,17 +1,17 @@
 /** Finds the cluster for a command, and connects to it. */
 
+import { usageError } from '../../base/common-errors.ts';
 import { QuorateError } from '../../base/error.ts';
+import type { Admin } from '../../client/admin.ts';
+import { withConnection } from '../../client/admin.ts';
+import { clientCredentials } from '../../client/credentials.ts';
 import { addressText, parseAddressList } from '../../config/address.ts';
 import { BOOTSTRAP_SERVER, type Config, DEFAULT_CONFIG_FILE } from '../../config/config.ts';
 import { thisMachine } from '../../config/host-environment.ts';
 import { quorateAddresses } from '../../config/listeners.ts';
 import type { Command, Query, Replies } from '../../schema/commands/commands.ts';
 import type { CliIo } from '../cli-io.ts';
-import { usageError } from '../errors.ts';
 import { DEFAULT_TIMEOUT_SECONDS, type GlobalOptions } from '../options.ts';
-import type { Admin } from './admin.ts';
-import { withConnection } from './admin.ts';
-import { clientCredentials } from './tls-options.ts';
 
 /** Longer than an election takes. */
 const TIMEOUT_MS = 1500;

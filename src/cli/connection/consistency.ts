@@ -1,11 +1,11 @@
 /** The option `--consistency`, for all commands that read metadata. */
 
+import type { Admin } from '../../client/admin.ts';
 import type { QueryReply, ReadCommand, Replies } from '../../schema/commands/commands.ts';
 import { queryOptionsOf } from '../../schema/commands/query.ts';
 import type { CliIo } from '../cli-io.ts';
 import type { OptionsOf } from '../command.ts';
 import { option } from '../options.ts';
-import type { Admin } from './admin.ts';
 import { withAdmin } from './cluster-access.ts';
 
 export const CONSISTENCY = option(

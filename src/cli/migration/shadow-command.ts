@@ -3,22 +3,22 @@
  * move. Exit code 0: it was stopped, Quorate has taken over, or (`--check`) the cluster can move; 10: it cannot.
  */
 import { must } from '../../base/assert.ts';
-import { sentence } from '../../base/sentences.ts';
+import { usageError } from '../../base/common-errors.ts';
+import { sentence } from '../../base/text/sentences.ts';
 import { ClientSecurity } from '../../client/client-tls.ts';
+import { clientCredentials } from '../../client/credentials.ts';
 import { addressText, parseAddress } from '../../config/address.ts';
 import type { NodeConfig } from '../../config/config.ts';
-import { checkAddresses } from '../../server/join/shadow/check-addresses.ts';
-import { Shadow } from '../../server/join/shadow/shadow.ts';
-import type { MoveVerdict } from '../../server/join/verdict.ts';
-import { createLogger } from '../../server/node/logger.ts';
+import { checkAddresses } from '../../migration/shadow/check-addresses.ts';
+import { Shadow } from '../../migration/shadow/shadow.ts';
+import type { MoveVerdict } from '../../migration/verdict.ts';
+import { createLogger } from '../../server/runtime/logger.ts';
 import type { CliContext } from '../cli-context.ts';
 import type { CliIo } from '../cli-io.ts';
 import { type OptionsOf, runs } from '../command.ts';
-import { clientCredentials } from '../connection/tls-options.ts';
-import { usageError } from '../errors.ts';
 import { EXIT_CODES } from '../exit-codes.ts';
+import { listenAddress } from '../node/controller-command.ts';
 import { NODE, option } from '../options.ts';
-import { listenAddress } from '../quorum/controller-command.ts';
 import { shadowConfig } from './shadow-config.ts';
 
 /** Not the usual ports of a node, so that a shadow can run beside one. */

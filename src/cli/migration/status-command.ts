@@ -1,19 +1,20 @@
 /** `quorate adopt --status`: says where a move stands, and whether a node may be stopped. Exit code 0: yes, 10: no. */
+
+import { usageError } from '../../base/common-errors.ts';
 import { caught } from '../../base/error.ts';
-import { sentence } from '../../base/sentences.ts';
-import type { MoveStatus } from '../../server/join/status/move-description.ts';
+import { sentence } from '../../base/text/sentences.ts';
+import { hasQuorateController } from '../../migration/adoption/adopt-node.ts';
+import { earlyAdoptionText } from '../../migration/adoption/kafka-quorum.ts';
+import { hasKeptKafkaLog, localLayout } from '../../migration/adoption/node-layout.ts';
+import type { MoveStatus } from '../../migration/status/move-description.ts';
+import type { ConfiguredNode } from '../../node/configured-node.ts';
 import type { CliContext } from '../cli-context.ts';
 import type { OptionsOf } from '../command.ts';
-import type { ConfiguredNode } from '../configured-node.ts';
 import { BROKER_COMMAND_CONFIG } from '../connection/broker-login.ts';
-import { usageError } from '../errors.ts';
 import { EXIT_CODES } from '../exit-codes.ts';
 import { idNumber, option } from '../options.ts';
 import { MIN_INSYNC_REPLICAS_OPTION } from '../quorum/ok-to-stop-command.ts';
 import { repeatCheck, WAIT } from '../quorum/wait-option.ts';
-import { hasQuorateController } from '../server/adopt-node.ts';
-import { earlyAdoptionText } from '../server/kafka-quorum.ts';
-import { hasKeptKafkaLog, localLayout } from '../server/node-layout.ts';
 import { moveStatusLines } from './status-text.ts';
 
 export const STATUS_OPTIONS = [

@@ -1,8 +1,8 @@
 /** The text of `quorate adopt --status`. */
-import { sentence } from '../../base/sentences.ts';
-import type { MoveStatus, NodeStatus } from '../../server/join/status/move-description.ts';
-import { PROGRAM_NAMES, phaseText, stateText } from '../../server/join/status/move-words.ts';
-import { textTable } from '../text-table.ts';
+import { sentence } from '../../base/text/sentences.ts';
+import { textTable } from '../../base/text/text-table.ts';
+import type { MoveStatus, NodeStatus } from '../../migration/status/move-description.ts';
+import { PROGRAM_NAMES, phaseText, stateText } from '../../migration/status/move-words.ts';
 
 /** `id`: the node that was asked about; null: the next one. */
 export function moveStatusLines(status: MoveStatus, id: number | null): readonly string[] {

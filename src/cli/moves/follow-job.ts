@@ -1,10 +1,10 @@
 /** Follows a move job to its end, also through a fail-over of the controller. The job does not depend on this. */
 import { QuorateError } from '../../base/error.ts';
+import type { Admin } from '../../client/admin.ts';
+import { type BrokerQueryOptions, sizeRequests } from '../../client/broker-requests.ts';
 import { stillRuns } from '../../client/moves/prepare-job.ts';
 import type { MoveJobDescription } from '../../schema/commands/commands.ts';
 import type { CliContext } from '../cli-context.ts';
-import type { Admin } from '../connection/admin.ts';
-import { type BrokerQueryOptions, sizeRequests } from '../connection/broker-queries.ts';
 import { EXIT_CODES } from '../exit-codes.ts';
 import { isTransient } from '../quorum/wait-option.ts';
 import { measureCopies } from './copy-sizes.ts';

@@ -2,8 +2,8 @@
  * Estimates the rate of a move job and the time that it has left, from what it has done lately. Producers go on
  * writing, so the time depends on how fast the copies gain on their leaders.
  */
-import { bytesText, durationText } from '../../base/amount-text.ts';
-import { counted } from '../../base/sentences.ts';
+import { bytesText, durationText } from '../../base/text/amount-text.ts';
+import { counted } from '../../base/text/sentences.ts';
 import type { MoveJobDescription } from '../../schema/commands/commands.ts';
 import { nameOf, type TopicPartition } from '../topics/described-partitions.ts';
 import type { Copy } from './copy-sizes.ts';

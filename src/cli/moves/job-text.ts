@@ -1,11 +1,11 @@
 /** Plans and move jobs as text. */
-import { bytesText, durationText } from '../../base/amount-text.ts';
-import { counted } from '../../base/sentences.ts';
-import { timeText } from '../../base/time-text.ts';
+import { bytesText, durationText } from '../../base/text/amount-text.ts';
+import { counted } from '../../base/text/sentences.ts';
+import { textTable } from '../../base/text/text-table.ts';
+import { timeText } from '../../base/text/time-text.ts';
 import type { BrokerChange, BrokerLoad } from '../../client/moves/broker-changes.ts';
 import type { JobPlan } from '../../client/moves/plan-job.ts';
 import type { HealingStatus, MoveJobDescription } from '../../schema/commands/commands.ts';
-import { textTable } from '../text-table.ts';
 import { nameOf } from '../topics/described-partitions.ts';
 
 export function planTable({ brokers, copiedBytes }: JobPlan): readonly string[] {

@@ -1,12 +1,13 @@
 /**
  * `quorate brokers decommission` and `recommission`, `partitions rebalance`, and `topics alter --replication-factor`.
  */
+
+import type { Admin } from '../../client/admin.ts';
 import { rejectIfBelowMinIsr } from '../../client/moves/refused-writes.ts';
 import { NO_LEADER } from '../../metadata/records.ts';
 import type { TopicDescription } from '../../schema/commands/commands.ts';
 import type { CliContext } from '../cli-context.ts';
 import { command, type OptionsOf } from '../command.ts';
-import type { Admin } from '../connection/admin.ts';
 import { execute, withAdmin } from '../connection/cluster-access.ts';
 import { argument, DRY_RUN, idNumber } from '../options.ts';
 import { findMinIsr } from '../topics/min-isr.ts';

@@ -1,12 +1,13 @@
 /** What all commands that move replicas do: plan, check, confirm, start the job, and follow it. */
+
+import type { Admin } from '../../client/admin.ts';
+import { diskRequests, sizeRequests } from '../../client/broker-requests.ts';
 import type { JobPlan, JobRequest } from '../../client/moves/plan-job.ts';
 import { nothingToDoText, prepareJob, startJob, stillRuns } from '../../client/moves/prepare-job.ts';
 import { NO_LEADER } from '../../metadata/records.ts';
 import type { MoveJobDescription } from '../../schema/commands/commands.ts';
 import type { CliContext } from '../cli-context.ts';
 import { confirm } from '../confirm.ts';
-import type { Admin } from '../connection/admin.ts';
-import { diskRequests, sizeRequests } from '../connection/broker-queries.ts';
 import { EXIT_CODES } from '../exit-codes.ts';
 import { findDefaultMinIsr } from '../topics/min-isr.ts';
 import { followJob } from './follow-job.ts';

@@ -2,14 +2,14 @@
 import { InvalidArgumentError } from '@commander-js/extra-typings';
 import { QuorateError } from '../../base/error.ts';
 import { MAX_INT32 } from '../../base/ids.ts';
-import { timeText } from '../../base/time-text.ts';
+import { textTable } from '../../base/text/text-table.ts';
+import { timeText } from '../../base/text/time-text.ts';
 import { collectAudit, type MergedAudit } from '../../client/collect-audit.ts';
 import type { AuditQuery } from '../../schema/audit.ts';
 import type { CliContext } from '../cli-context.ts';
 import { type Definition, type OptionsOf, runs } from '../command.ts';
 import { withAdmin } from '../connection/cluster-access.ts';
 import { option, wholeNumber } from '../options.ts';
-import { textTable } from '../text-table.ts';
 
 const DEFAULT_LIMIT = 100;
 const UNIT_MS: Readonly<Record<string, number>> = { s: 1_000, m: 60_000, h: 3_600_000, d: 86_400_000 };

@@ -1,6 +1,8 @@
 /** `quorate brokers …`: lists, describes, decommissions and unregisters brokers. */
 
+import { usageError } from '../../base/common-errors.ts';
 import { QuorateError, succeeded } from '../../base/error.ts';
+import { textTable } from '../../base/text/text-table.ts';
 import { type MarkedBroker, withMarks } from '../../client/moves/marked-brokers.ts';
 import { endpointText } from '../../config/address.ts';
 import type { BrokerDescription } from '../../schema/commands/commands.ts';
@@ -11,10 +13,8 @@ import { command, group, type OptionsOf } from '../command.ts';
 import { confirm, YES } from '../confirm.ts';
 import { execute, withAdmin } from '../connection/cluster-access.ts';
 import { askOn, CONSISTENCY, type ReadOptions } from '../connection/consistency.ts';
-import { usageError } from '../errors.ts';
 import { DECOMMISSION_COMMAND, RECOMMISSION_COMMAND } from '../moves/move-commands.ts';
 import { argument, idNumber, option, outputFormat } from '../options.ts';
-import { textTable } from '../text-table.ts';
 import { explainBroker } from '../topics/explain-commands.ts';
 import { hostedLines, hostedReplicas } from './hosted-replicas.ts';
 

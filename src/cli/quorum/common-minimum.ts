@@ -5,12 +5,12 @@
  * brokers use.
  */
 import { isFailure, QuorateError, throwFailure } from '../../base/error.ts';
+import type { Admin } from '../../client/admin.ts';
+import { type BrokerQueryOptions, kafkaBrokers, requestMinimums } from '../../client/broker-requests.ts';
+import { MIN_INSYNC_REPLICAS } from '../../client/health/min-insync-replicas.ts';
 import type { BrokerMinimum } from '../../client/health/stop-verdict.ts';
 import { ELR_FEATURE } from '../../metadata/features.ts';
-import { MIN_INSYNC_REPLICAS } from '../../server/brokers/min-insync-replicas.ts';
 import type { CliIo } from '../cli-io.ts';
-import type { Admin } from '../connection/admin.ts';
-import { type BrokerQueryOptions, kafkaBrokers, requestMinimums } from '../connection/broker-queries.ts';
 
 const ALL_BROKERS = { resourceType: 'BROKER', resourceName: '' } as const;
 

@@ -1,20 +1,20 @@
 /** `quorate features …`: shows and changes feature levels, with the flags and text of Kafka's tool. */
 
+import { usageError } from '../../base/common-errors.ts';
 import { MAX_INT32 } from '../../base/ids.ts';
+import type { Admin } from '../../client/admin.ts';
 import { metadataVersionName } from '../../config/metadata-versions.ts';
+import { readFeatures, readRelease } from '../../directories/feature-levels.ts';
 import { ELR_FEATURE, levelsOfRelease, METADATA_VERSION } from '../../metadata/features.ts';
 import type { FeatureDescription, FeatureUpgradeType } from '../../schema/commands/features.ts';
 import type { CliContext } from '../cli-context.ts';
 import { command, group, type OptionsOf } from '../command.ts';
 import { confirm, YES } from '../confirm.ts';
-import type { Admin } from '../connection/admin.ts';
 import { BROKER_COMMAND_CONFIG } from '../connection/broker-login.ts';
 import { withAdmin } from '../connection/cluster-access.ts';
 import { ask, CONSISTENCY, type ReadOptions } from '../connection/consistency.ts';
-import { usageError } from '../errors.ts';
 import { gather, option, wholeNumber } from '../options.ts';
 import { type CommonMinimum, findCommonMinimum, setCommonMinimum } from './common-minimum.ts';
-import { readFeatures, readRelease } from './feature-levels.ts';
 
 const LEVELS = [
   option('--release-version <release>', 'set all features to the levels of this Kafka release, such as 4.4'),

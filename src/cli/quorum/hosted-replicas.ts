@@ -1,7 +1,7 @@
 /** The replicas that are still assigned to a broker, for the command that unregisters it. */
 import { isFailure } from '../../base/error.ts';
+import type { Admin } from '../../client/admin.ts';
 import { orWhy } from '../../client/health/survey.ts';
-import type { Admin } from '../connection/admin.ts';
 import { nameOf } from '../topics/described-partitions.ts';
 
 /** Maximum number of partitions that a sentence names. */

@@ -1,12 +1,12 @@
 /** `quorate cluster ok-to-stop`: says whether nodes can stop now without harm. Exit code 0: yes, 10: no. */
 
 import { MAX_INT32 } from '../../base/ids.ts';
+import { requestMinimums } from '../../client/broker-requests.ts';
 import { checkStop } from '../../client/health/check-stop.ts';
 import { partitionsText, type StopVerdict } from '../../client/health/stop-verdict.ts';
 import type { CliContext } from '../cli-context.ts';
 import { command, type OptionsOf } from '../command.ts';
 import { BROKER_COMMAND_CONFIG } from '../connection/broker-login.ts';
-import { requestMinimums } from '../connection/broker-queries.ts';
 import { withAdmin } from '../connection/cluster-access.ts';
 import { EXIT_CODES } from '../exit-codes.ts';
 import { idNumber, option, wholeNumber } from '../options.ts';
@@ -43,8 +43,7 @@ async function okToStop({ io, print, exitWith }: CliContext, options: OptionsOf<
         {
           admin,
           requestMinimums: (brokers) => requestMinimums(io, admin, options, brokers),
-          isBrokerServing: async (broker) =>
-            (await import('../../server/join/status/broker-probe.ts')).isBrokerServing(broker),
+          isBrokerServing: async (broker) => (await import('../../brokers/broker-probe.ts')).isBrokerServing(broker),
           pause: (ms) => io.pause(ms),
         },
         options.id,

@@ -1,7 +1,9 @@
 /** `quorate quorum add-controller`, `remove-controller`, `replace-controller`, `transfer-leader`. */
 
+import { usageError } from '../../base/common-errors.ts';
 import { QuorateError } from '../../base/error.ts';
 import { parseUuid, type Uuid, ZERO_UUID } from '../../base/uuid.ts';
+import type { Admin } from '../../client/admin.ts';
 import { lagOf, msSince, SILENT_MS } from '../../client/health/voter-states.ts';
 import type { VoterChange } from '../../raft/membership/voter-changes.ts';
 import { SUPPORTED_KRAFT_VERSIONS } from '../../raft/membership/voters.ts';
@@ -9,9 +11,7 @@ import type { QuorumDescription, ReplicaDescription } from '../../schema/descrip
 import type { CliContext } from '../cli-context.ts';
 import { command, group, type OptionsOf } from '../command.ts';
 import { confirm, YES } from '../confirm.ts';
-import type { Admin } from '../connection/admin.ts';
 import { withAdmin } from '../connection/cluster-access.ts';
-import { usageError } from '../errors.ts';
 import { idNumber, option } from '../options.ts';
 
 /** How long a replacement waits for the new controller to catch up, and how often it looks. */

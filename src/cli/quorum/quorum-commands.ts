@@ -3,6 +3,8 @@
  * other files.
  */
 
+import { usageError } from '../../base/common-errors.ts';
+import { kafkaTable } from '../../base/text/text-table.ts';
 import { ZERO_UUID } from '../../base/uuid.ts';
 import { endpointText } from '../../config/address.ts';
 import { queryOptionsOf } from '../../schema/commands/query.ts';
@@ -12,9 +14,7 @@ import type { CliContext } from '../cli-context.ts';
 import { command, group, type OptionsOf } from '../command.ts';
 import { withAdmin } from '../connection/cluster-access.ts';
 import { CONSISTENCY } from '../connection/consistency.ts';
-import { usageError } from '../errors.ts';
 import { option } from '../options.ts';
-import { kafkaTable } from '../text-table.ts';
 import { QUORUM_CHANGE_COMMANDS } from './quorum-change-commands.ts';
 import { HISTORY, history } from './quorum-history-command.ts';
 import { RECOVER, recover } from './quorum-recover-command.ts';

@@ -1,14 +1,14 @@
 /** `quorate quorum history`: changes of leader and role, with their causes, as each controller saw them. */
 
 import { QuorateError } from '../../base/error.ts';
-import { timeText } from '../../base/time-text.ts';
+import { textTable } from '../../base/text/text-table.ts';
+import { timeText } from '../../base/text/time-text.ts';
 import { orWhy, type SurveyedController, surveyControllers } from '../../client/health/survey.ts';
 import type { ElectionHistory, RoleChange } from '../../schema/descriptions.ts';
 import type { CliContext } from '../cli-context.ts';
 import type { OptionsOf } from '../command.ts';
 import { withAdmin } from '../connection/cluster-access.ts';
 import { idNumber, option } from '../options.ts';
-import { textTable } from '../text-table.ts';
 
 /** A role change, and the controller that reported it. */
 interface SeenChange extends RoleChange {

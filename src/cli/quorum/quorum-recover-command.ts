@@ -3,28 +3,28 @@
  * offline.
  */
 
-import { timeText } from '../../base/time-text.ts';
+import { stateError, usageError } from '../../base/common-errors.ts';
+import { timeText } from '../../base/text/time-text.ts';
 import type { NodeConfig } from '../../config/config.ts';
 import { loadKafkaBroker } from '../../config/kafka/kafka-broker.ts';
+import { checkIdentity, inDirectory, readIdentity } from '../../directories/format-node.ts';
+import { refuseIfLed } from '../../directories/live-quorum.ts';
 import { lockDirectory } from '../../engine/storage/directory-lock.ts';
 import { NodeDisk } from '../../engine/storage/node-disk.ts';
 import { planRecovery, type RecoveryPlan, recoverQuorum } from '../../engine/storage/recover-quorum.ts';
 import { replayDirectory } from '../../engine/storage/replayed-directory.ts';
 import { summaryOf } from '../../metadata/state-summary.ts';
+import { localLayout } from '../../migration/adoption/node-layout.ts';
+import { refuseStandIn } from '../../migration/adoption/stand-in-files.ts';
+import { checkLocalBroker } from '../../node/backup/local-broker.ts';
 import type { CliContext } from '../cli-context.ts';
 import type { OptionsOf } from '../command.ts';
 import { confirm, YES } from '../confirm.ts';
-import { stateError, usageError } from '../errors.ts';
 import { idNumber, option } from '../options.ts';
 import { readNode } from '../read-config.ts';
 import { restoredPartitionsText, TRUST_ISR } from '../restored-partitions.ts';
-import { localLayout } from '../server/node-layout.ts';
-import { refuseStandIn } from '../server/stand-in-files.ts';
 import { ALLOW_OLDER } from '../snapshot/allow-older.ts';
-import { checkLocalBroker } from '../snapshot/local-broker.ts';
-import { checkIdentity, inDirectory, readIdentity } from '../storage/format-node.ts';
 import { restoredJobText } from '../unfinished-moves.ts';
-import { refuseIfLed } from './live-quorum.ts';
 
 export const RECOVER = [
   YES,

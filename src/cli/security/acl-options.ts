@@ -1,5 +1,6 @@
 /** Converts the flags of Kafka's ACL tool into ACLs or filters. */
 
+import { usageError } from '../../base/common-errors.ts';
 import {
   ACL_OPERATIONS,
   ACL_WILDCARD,
@@ -11,7 +12,6 @@ import {
 } from '../../metadata/security/security-records.ts';
 import type { AclFilter } from '../../schema/commands/commands.ts';
 import type { OptionsOf } from '../command.ts';
-import { usageError } from '../errors.ts';
 import { gather, option } from '../options.ts';
 
 /** `match` and `any` are only for filters. */

@@ -1,16 +1,16 @@
 /** `quorate acls …`: lists, adds and removes ACLs, with the flags and text of Kafka's tool. */
 
+import { usageError } from '../../base/common-errors.ts';
 import { throwFailure } from '../../base/error.ts';
+import type { Admin } from '../../client/admin.ts';
 import type { Acl } from '../../metadata/security/security-records.ts';
 import type { AclFilter } from '../../schema/commands/acls.ts';
 import type { CliContext } from '../cli-context.ts';
 import type { CliIo } from '../cli-io.ts';
 import { command, group, type OptionsOf } from '../command.ts';
 import { confirm, YES } from '../confirm.ts';
-import type { Admin } from '../connection/admin.ts';
 import { withAdmin } from '../connection/cluster-access.ts';
 import { askOn, CONSISTENCY } from '../connection/consistency.ts';
-import { usageError } from '../errors.ts';
 import { DRY_RUN, gather, option } from '../options.ts';
 import { aclsOf, ENTRY, filtersOf, RESOURCE, removalsOf } from './acl-options.ts';
 

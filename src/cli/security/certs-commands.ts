@@ -4,13 +4,20 @@ import { dirname, isAbsolute, join, relative, resolve } from 'node:path';
 import type { Config } from '../../config/config.ts';
 import { configFlag } from '../../config/environment/environment-source.ts';
 import { kafkaListenerName } from '../../config/listeners.ts';
+import { checkWritable } from '../../directories/format-node.ts';
 import type { CertificateAndKey } from '../../net/tls/authority.ts';
+import {
+  AUTHORITY_DAYS,
+  CLOCK_SLACK_MS,
+  checkNothingThere,
+  DAY_MS,
+  hostsOf,
+  writePairs,
+} from '../../node/certificates/certificate-files.ts';
 import type { CliContext } from '../cli-context.ts';
 import { command, group, type OptionsOf } from '../command.ts';
 import { option, wholeNumber } from '../options.ts';
 import { readConfig } from '../read-config.ts';
-import { checkWritable } from '../storage/format-node.ts';
-import { AUTHORITY_DAYS, CLOCK_SLACK_MS, checkNothingThere, DAY_MS, hostsOf, writePairs } from './certificate-files.ts';
 import { ISSUE, issue } from './certs-issue-command.ts';
 
 const INIT = [

@@ -3,17 +3,24 @@
 import { readFileSync } from 'node:fs';
 import { isIP } from 'node:net';
 import { dirname, join, resolve } from 'node:path';
+import { usageError } from '../../base/common-errors.ts';
 import { messageOf, systemCodeOf } from '../../base/error.ts';
 import { DEFAULT_CONFIG_FILE } from '../../config/config.ts';
+import { checkWritable } from '../../directories/format-node.ts';
 import type { Authority, CertificateAndKey } from '../../net/tls/authority.ts';
+import {
+  AUTHORITY_DAYS,
+  CLOCK_SLACK_MS,
+  checkNothingThere,
+  DAY_MS,
+  hostsOf,
+  writePairs,
+} from '../../node/certificates/certificate-files.ts';
 import type { CliContext } from '../cli-context.ts';
 import type { CliIo } from '../cli-io.ts';
 import type { OptionsOf } from '../command.ts';
-import { usageError } from '../errors.ts';
 import { argument, gather, idNumber, option, wholeNumber } from '../options.ts';
 import { readConfig } from '../read-config.ts';
-import { checkWritable } from '../storage/format-node.ts';
-import { AUTHORITY_DAYS, CLOCK_SLACK_MS, checkNothingThere, DAY_MS, hostsOf, writePairs } from './certificate-files.ts';
 
 /** The kinds of owners, and the role that each needs in the configuration. */
 const ROLE_OF = { controller: 'controller', broker: 'broker', admin: 'admin', 'read-only': 'readOnly' } as const;

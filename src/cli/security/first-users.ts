@@ -1,11 +1,12 @@
 /**
  * `storage format --add-scram`, as in Kafka's tool: the first users of a new cluster. No message contains a password.
  */
+
+import { usageError } from '../../base/common-errors.ts';
 import type { QuorateError } from '../../base/error.ts';
 import type { RecordOf } from '../../metadata/records.ts';
 import { SCRAM_MECHANISMS, type ScramMechanism } from '../../metadata/security/security-records.ts';
 import { keysOf, newCredential } from '../../net/sasl/scram-keys.ts';
-import { usageError } from '../errors.ts';
 
 const FORM = 'SCRAM-SHA-512=[name=alice,password=…]';
 const KEYS = ['name', 'password', 'iterations', 'salt', 'saltedpassword'] as const;

@@ -1,5 +1,6 @@
 /** `quorate quotas …`: shows and changes client quotas, with the flags and text of Kafka's configs tool. */
 
+import { usageError } from '../../base/common-errors.ts';
 import { throwFailure } from '../../base/error.ts';
 import type { QuotaEntity, QuotaEntityType } from '../../metadata/security/security-records.ts';
 import type { QuotaFilter } from '../../schema/commands/commands.ts';
@@ -7,7 +8,6 @@ import type { CliContext } from '../cli-context.ts';
 import { command, group, type OptionsOf } from '../command.ts';
 import { execute } from '../connection/cluster-access.ts';
 import { ask, CONSISTENCY } from '../connection/consistency.ts';
-import { usageError } from '../errors.ts';
 import { DRY_RUN, gather, option } from '../options.ts';
 import { readConfigs } from '../topics/config-list.ts';
 

@@ -1,6 +1,8 @@
 /** `quorate tokens …`: manages delegation tokens. A token's secret is printed only once, when it is created. */
 
+import { usageError } from '../../base/common-errors.ts';
 import { errorOf, type Failure, isFailure, succeeded } from '../../base/error.ts';
+import { textTable } from '../../base/text/text-table.ts';
 import type { DelegationToken } from '../../metadata/security/security-records.ts';
 import type { ChangedToken, TokenSelector } from '../../schema/commands/tokens.ts';
 import type { CliContext } from '../cli-context.ts';
@@ -8,9 +10,7 @@ import { command, group, type OptionsOf } from '../command.ts';
 import { confirm, YES } from '../confirm.ts';
 import { execute, withAdmin } from '../connection/cluster-access.ts';
 import { ask, CONSISTENCY } from '../connection/consistency.ts';
-import { usageError } from '../errors.ts';
 import { argument, DRY_RUN, gather, option, wholeNumber } from '../options.ts';
-import { textTable } from '../text-table.ts';
 
 const MAX_MS = 3_153_600_000_000;
 const milliseconds = wholeNumber(-1, MAX_MS);

@@ -4,18 +4,18 @@
  */
 
 import { readFileSync } from 'node:fs';
+import { usageError } from '../../base/common-errors.ts';
 import { isFailure, QuorateError, throwFailure } from '../../base/error.ts';
+import { textTable } from '../../base/text/text-table.ts';
+import type { Admin } from '../../client/admin.ts';
 import { SCRAM_MECHANISMS, type ScramMechanism } from '../../metadata/security/security-records.ts';
 import { newCredential } from '../../net/sasl/scram-keys.ts';
 import type { CliContext } from '../cli-context.ts';
 import { command, group, type OptionsOf } from '../command.ts';
 import { confirm, YES } from '../confirm.ts';
-import type { Admin } from '../connection/admin.ts';
 import { execute, withAdmin } from '../connection/cluster-access.ts';
 import { ask, CONSISTENCY, type ReadOptions } from '../connection/consistency.ts';
-import { usageError } from '../errors.ts';
 import { argument, option, wholeNumber } from '../options.ts';
-import { textTable } from '../text-table.ts';
 
 const MECHANISMS = Object.keys(SCRAM_MECHANISMS) as ScramMechanism[];
 const MECHANISM = option('--mechanism <name>', 'SASL mechanism').choices(MECHANISMS).default('SCRAM-SHA-512');

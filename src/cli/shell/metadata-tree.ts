@@ -2,7 +2,7 @@
  * The metadata as directories and files, with the names of Kafka's metadata shell: `image` contains the cluster's
  * metadata, `local` information about this program.
  */
-import { timeText } from '../../base/time-text.ts';
+import { timeText } from '../../base/text/time-text.ts';
 import type { Uuid } from '../../base/uuid.ts';
 import { metadataVersionName } from '../../config/metadata-versions.ts';
 import { METADATA_VERSION, QUORATE_VERSION } from '../../metadata/features.ts';

@@ -1,5 +1,5 @@
 /** Runs the commands of the metadata shell on a tree. */
-import { didYouMean } from '../../base/closest-name.ts';
+import { didYouMean } from '../../base/text/closest-name.ts';
 import { type FoundNode, nodesAt, partsOf, pathText } from './paths.ts';
 import type { TreeDirectory, TreeFile, TreeNode } from './tree-node.ts';
 import { literally } from './words.ts';

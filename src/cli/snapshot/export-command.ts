@@ -1,26 +1,26 @@
 /** `quorate snapshot export`: writes a cluster's metadata for controllers of Apache Kafka. */
 import { resolve } from 'node:path';
+import { stateError } from '../../base/common-errors.ts';
 import type { OffsetAndEpoch } from '../../base/ids.ts';
-import { shellWord } from '../../base/shell-word.ts';
-import { timeText } from '../../base/time-text.ts';
+import { shellWord } from '../../base/text/shell-word.ts';
+import { timeText } from '../../base/text/time-text.ts';
+import { checkNotHeld, checkWritable, inDirectory } from '../../directories/format-node.ts';
+import { checkDirectory, isDirectory } from '../../directories/new-file.ts';
 import { baseSnapshotId, stateAfterRestore } from '../../engine/storage/base-snapshot.ts';
 import { holderOf, javaHolderOf } from '../../engine/storage/directory-lock.ts';
 import { loadQuorumState } from '../../engine/storage/quorum-state-file.ts';
 import { replayDirectory } from '../../engine/storage/replayed-directory.ts';
 import { missingSecrets, secretText } from '../../metadata/security/record-secrets.ts';
+import type { MetadataForKafka } from '../../migration/kafka-files/kafka-controller.ts';
+import { exportTarget, exportToDirectory } from '../../node/backup/export-directory.ts';
+import { lackText, readSavedFile } from '../../node/backup/saved-file.ts';
 import type { CliContext } from '../cli-context.ts';
 import type { OptionsOf } from '../command.ts';
 import { confirm, YES } from '../confirm.ts';
-import { stateError } from '../errors.ts';
-import type { MetadataForKafka } from '../migration/kafka-controller.ts';
-import { checkDirectory, isDirectory } from '../new-file.ts';
 import { argument } from '../options.ts';
 import { refuseRestoredPartitions } from '../restored-partitions.ts';
-import { checkNotHeld, checkWritable, inDirectory } from '../storage/format-node.ts';
 import { contentText } from '../storage/state-text.ts';
 import { unfinishedMoveWarnings } from '../unfinished-moves.ts';
-import { exportTarget, exportToDirectory } from './export-directory.ts';
-import { lackText, readSavedFile } from './saved-file.ts';
 
 export const EXPORT = [
   argument('<from>', 'the directory of the stopped controller that led last, or a saved file'),

@@ -1,19 +1,19 @@
 import { basename, resolve } from 'node:path';
-import { shellWord } from '../../base/shell-word.ts';
-import { timeText } from '../../base/time-text.ts';
+import { stateError } from '../../base/common-errors.ts';
+import { shellWord } from '../../base/text/shell-word.ts';
+import { timeText } from '../../base/text/time-text.ts';
 import { savedSnapshotBytes } from '../../client/metadata-snapshot.ts';
+import { inDirectory } from '../../directories/format-node.ts';
+import { checkDirectory, checkNewFile, writeNewLargeFile } from '../../directories/new-file.ts';
 import { javaHolderOf } from '../../engine/storage/directory-lock.ts';
 import { missingSecrets, secretText } from '../../metadata/security/record-secrets.ts';
 import { summaryOf } from '../../metadata/state-summary.ts';
+import { checkLevel, readKafkaMetadata } from '../../migration/kafka-files/kafka-metadata.ts';
+import { lackText } from '../../node/backup/saved-file.ts';
 import type { CliContext } from '../cli-context.ts';
 import type { OptionsOf } from '../command.ts';
-import { stateError } from '../errors.ts';
-import { checkLevel, readKafkaMetadata } from '../migration/kafka-metadata.ts';
-import { checkDirectory, checkNewFile, writeNewLargeFile } from '../new-file.ts';
 import { argument, option } from '../options.ts';
-import { inDirectory } from '../storage/format-node.ts';
 import { contentText } from '../storage/state-text.ts';
-import { lackText } from './saved-file.ts';
 
 export const IMPORT = [
   argument('<kafka-directory>', "metadata.log.dir of one of Kafka's controllers, or the first of its log.dirs"),

@@ -1,9 +1,20 @@
 /** `quorate snapshot restore`: formats a controller's directory with the metadata of a lost quorum. */
 import { InvalidArgumentError } from '@commander-js/extra-typings';
+import { stateError, usageError } from '../../base/common-errors.ts';
 import { QuorateError } from '../../base/error.ts';
 import { epoch, type OffsetAndEpoch, offset } from '../../base/ids.ts';
 import type { NodeConfig } from '../../config/config.ts';
 import { type KafkaBroker, loadKafkaBroker } from '../../config/kafka/kafka-broker.ts';
+import {
+  checkIdentity,
+  checkWritable,
+  formatRequest,
+  inDirectory,
+  whileLocked,
+} from '../../directories/format-node.ts';
+import { type FormatPlan, planFormat } from '../../directories/format-plan.ts';
+import { loadKafkaIdentity } from '../../directories/kafka-identity.ts';
+import { refuseIfLed } from '../../directories/live-quorum.ts';
 import { restoreDirectory } from '../../engine/storage/format.ts';
 import { LOCK_FILE, META_PROPERTIES, TEMPORARY_SUFFIX } from '../../engine/storage/layout.ts';
 import { NodeDisk } from '../../engine/storage/node-disk.ts';
@@ -11,26 +22,21 @@ import { baseOf } from '../../engine/storage/saved-snapshot.ts';
 import { listSnapshots } from '../../engine/storage/snapshot-files.ts';
 import { unfinishedCommand } from '../../engine/storage/unfinished-directory.ts';
 import { missingSecrets, removalOf, secretText } from '../../metadata/security/record-secrets.ts';
+import { localLayout } from '../../migration/adoption/node-layout.ts';
+import { refuseStandIn } from '../../migration/adoption/stand-in-files.ts';
+import { checkLocalBroker, positionText } from '../../node/backup/local-broker.ts';
+import { brokersSource, fileSource, type RestoreSource } from '../../node/backup/restore-source.ts';
+import { lackText } from '../../node/backup/saved-file.ts';
 import type { QuorumDescription } from '../../schema/descriptions.ts';
 import type { CliContext } from '../cli-context.ts';
 import type { OptionsOf } from '../command.ts';
-import { stateError, usageError } from '../errors.ts';
 import { argument, idNumber, NODE, option } from '../options.ts';
-import { refuseIfLed } from '../quorum/live-quorum.ts';
 import { readNode } from '../read-config.ts';
 import { restoredPartitionsText, TRUST_ISR } from '../restored-partitions.ts';
-import { localLayout } from '../server/node-layout.ts';
-import { refuseStandIn } from '../server/stand-in-files.ts';
-import { checkIdentity, checkWritable, formatRequest, inDirectory, whileLocked } from '../storage/format-node.ts';
 import { FIRST_VOTERS } from '../storage/format-options.ts';
-import { type FormatPlan, planFormat } from '../storage/format-plan.ts';
-import { loadKafkaIdentity } from '../storage/kafka-identity.ts';
 import { contentText } from '../storage/state-text.ts';
 import { restoredJobText } from '../unfinished-moves.ts';
 import { ALLOW_OLDER } from './allow-older.ts';
-import { checkLocalBroker, positionText } from './local-broker.ts';
-import { brokersSource, fileSource, type RestoreSource } from './restore-source.ts';
-import { lackText } from './saved-file.ts';
 
 export const RESTORE = [
   argument('[file]', 'a saved file, the same for every controller'),

@@ -1,13 +1,13 @@
 import { resolve } from 'node:path';
-import { timeText } from '../../base/time-text.ts';
+import { timeText } from '../../base/text/time-text.ts';
+import { checkNewFile, writeNewLargeFile } from '../../directories/new-file.ts';
 import { missingSecrets, secretText } from '../../metadata/security/record-secrets.ts';
 import { summaryOf } from '../../metadata/state-summary.ts';
+import { lackText, readSavedFile } from '../../node/backup/saved-file.ts';
 import type { CliContext } from '../cli-context.ts';
 import { withAdmin } from '../connection/cluster-access.ts';
-import { checkNewFile, writeNewLargeFile } from '../new-file.ts';
 import { argument, type GlobalOptions } from '../options.ts';
 import { contentText } from '../storage/state-text.ts';
-import { lackText, readSavedFile } from './saved-file.ts';
 
 export const SAVE = [argument('<file>', 'the file to write; must not exist yet')] as const;
 

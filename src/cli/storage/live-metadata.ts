@@ -4,12 +4,12 @@
  */
 import { QuorateError } from '../../base/error.ts';
 import { epoch, offset } from '../../base/ids.ts';
+import type { Admin } from '../../client/admin.ts';
 import type { FollowedRecord } from '../../client/follow-records.ts';
 import { StateReplayer } from '../../metadata/state-replayer.ts';
 import { SnapshotDecoder } from '../../schema/bytes/snapshot.ts';
 import type { Query } from '../../schema/commands/commands.ts';
 import type { CliIo } from '../cli-io.ts';
-import type { Admin } from '../connection/admin.ts';
 import type { ShownMetadata, ShownVoter } from '../shell/metadata-tree.ts';
 import type { MetadataSource } from './metadata-source.ts';
 

@@ -4,6 +4,7 @@
  */
 import { accessSync, constants, existsSync, readdirSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
+import { usageError } from '../../base/common-errors.ts';
 import { caught, QuorateError, systemCodeOf } from '../../base/error.ts';
 import type { DiskReader } from '../../engine/storage/disk.ts';
 import {
@@ -28,7 +29,6 @@ import { listSnapshots } from '../../engine/storage/snapshot-files.ts';
 import { verifyDirectory } from '../../engine/storage/verify-directory.ts';
 import type { CliContext } from '../cli-context.ts';
 import { command, group, type OptionsOf } from '../command.ts';
-import { usageError } from '../errors.ts';
 import { EXIT_CODES } from '../exit-codes.ts';
 import { option, wholeNumber } from '../options.ts';
 import { batchText, damageText, dumpedBatch, tailText, verificationLines } from './log-text.ts';

@@ -1,14 +1,14 @@
 /** What `quorate log` shows of batches, damage and files: as data, and as text. */
 
 import type { Offset } from '../../base/ids.ts';
-import { timeText } from '../../base/time-text.ts';
+import { textTable } from '../../base/text/text-table.ts';
+import { timeText } from '../../base/text/time-text.ts';
 import type { Damage, TornTail, WalkedBatch } from '../../engine/storage/log/log-inspection.ts';
 import type { BatchesFound, FileFound, Verification } from '../../engine/storage/verify-directory.ts';
 import { offsetSpan, type RecordBatch } from '../../metadata/records.ts';
 import { decodeBatch } from '../../schema/bytes/batch.ts';
 import { expandBatch } from '../../schema/bytes/expand-batch.ts';
 import { fieldsText, plain, recordData } from '../../schema/bytes/record-text.ts';
-import { textTable } from '../text-table.ts';
 
 /** Longer values are cut in text, but complete in data. */
 const MAX_VALUE_LENGTH = 120;

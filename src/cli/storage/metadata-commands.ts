@@ -1,12 +1,13 @@
 /** `quorate metadata shell`: browses metadata as directories and files. */
+
+import { usageError } from '../../base/common-errors.ts';
 import { QuorateError } from '../../base/error.ts';
+import type { Admin } from '../../client/admin.ts';
 import { queryOptionsOf } from '../../schema/commands/query.ts';
 import type { CliContext } from '../cli-context.ts';
 import { command, type OptionsOf } from '../command.ts';
-import type { Admin } from '../connection/admin.ts';
 import { withAdmin } from '../connection/cluster-access.ts';
 import { CONSISTENCY } from '../connection/consistency.ts';
-import { usageError } from '../errors.ts';
 import { EXIT_CODES, exitCodeOf } from '../exit-codes.ts';
 import { argument, gather, option } from '../options.ts';
 import { completionsOf } from '../shell/completions.ts';

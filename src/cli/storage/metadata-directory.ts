@@ -2,10 +2,10 @@
 
 import { existsSync } from 'node:fs';
 import { basename, join } from 'node:path';
+import { stateError, usageError } from '../../base/common-errors.ts';
 import { LOG_DIRECTORY, META_PROPERTIES } from '../../engine/storage/layout.ts';
 import type { CliContext } from '../cli-context.ts';
 import type { OptionsOf } from '../command.ts';
-import { stateError, usageError } from '../errors.ts';
 import { NODE, option } from '../options.ts';
 import { readNode } from '../read-config.ts';
 

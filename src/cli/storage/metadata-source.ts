@@ -3,15 +3,15 @@
  * running cluster.
  */
 import { basename, dirname, join, resolve } from 'node:path';
+import { usageError } from '../../base/common-errors.ts';
+import { inDirectory } from '../../directories/format-node.ts';
 import { LOG_DIRECTORY, segmentBaseOffset } from '../../engine/storage/layout.ts';
 import { NodeDisk, statIfThere } from '../../engine/storage/node-disk.ts';
 import { type ReplayedDirectory, replayDirectory } from '../../engine/storage/replayed-directory.ts';
 import { readAnySnapshot } from '../../engine/storage/saved-snapshot.ts';
+import { readKafkaMetadata, readKafkaSnapshot } from '../../migration/kafka-files/kafka-metadata.ts';
 import type { VoterSet } from '../../raft/membership/voters.ts';
-import { usageError } from '../errors.ts';
-import { readKafkaMetadata, readKafkaSnapshot } from '../migration/kafka-metadata.ts';
 import type { ShownMetadata } from '../shell/metadata-tree.ts';
-import { inDirectory } from './format-node.ts';
 
 export interface MetadataSource {
   /** The metadata now. */

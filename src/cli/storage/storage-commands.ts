@@ -1,29 +1,29 @@
 /** `quorate storage …`: works like Kafka's storage tool, offline, on directories of this machine. */
 
+import { stateError, usageError } from '../../base/common-errors.ts';
 import { randomUuid } from '../../base/uuid.ts';
 import { type KafkaBroker, loadKafkaBroker } from '../../config/kafka/kafka-broker.ts';
 import { metadataVersionName } from '../../config/metadata-versions.ts';
-import type { CliContext } from '../cli-context.ts';
-import type { CliIo } from '../cli-io.ts';
-import { command, group, type OptionsOf } from '../command.ts';
-import { stateError, usageError } from '../errors.ts';
-import { NODE } from '../options.ts';
-import { readNode } from '../read-config.ts';
-import { firstUsers } from '../security/first-users.ts';
-import { localLayout } from '../server/node-layout.ts';
-import { standInIdentity } from '../server/stand-in-files.ts';
 import {
   formatBroker,
   formattableDirs,
   formattedDirs,
   readBrokerDirectories,
-  refuseKafkaMetadata,
-} from './broker-directories.ts';
-import { checkIdentity, checkWritable, formatNode, readIdentity } from './format-node.ts';
+} from '../../directories/broker-directories.ts';
+import { checkIdentity, checkWritable, formatNode, readIdentity } from '../../directories/format-node.ts';
+import { warnOfClusterId } from '../../directories/format-plan.ts';
+import { refuseSecondQuorum } from '../../directories/second-quorum.ts';
+import { refuseKafkaMetadata } from '../../migration/adoption/adopted-target.ts';
+import { localLayout } from '../../migration/adoption/node-layout.ts';
+import { standInIdentity } from '../../migration/adoption/stand-in-files.ts';
+import { planNewNode } from '../../node/new-node.ts';
+import type { CliContext } from '../cli-context.ts';
+import type { CliIo } from '../cli-io.ts';
+import { command, group, type OptionsOf } from '../command.ts';
+import { NODE } from '../options.ts';
+import { readNode } from '../read-config.ts';
+import { firstUsers } from '../security/first-users.ts';
 import { FORMAT } from './format-options.ts';
-import { warnOfClusterId } from './format-plan.ts';
-import { planNewNode } from './new-node.ts';
-import { refuseSecondQuorum } from './second-quorum.ts';
 import { info } from './storage-info.ts';
 import { REPAIR, repair } from './storage-repair-command.ts';
 

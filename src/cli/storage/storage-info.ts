@@ -3,15 +3,16 @@ import { existsSync, statSync } from 'node:fs';
 import { caught, QuorateError } from '../../base/error.ts';
 import type { NodeConfig } from '../../config/config.ts';
 import { type KafkaBroker, loadKafkaBroker } from '../../config/kafka/kafka-broker.ts';
+import { readBrokerDirectories } from '../../directories/broker-directories.ts';
+import { identityProblem, inDirectory, readIdentity } from '../../directories/format-node.ts';
+import { type KafkaIdentity, loadKafkaIdentity } from '../../directories/kafka-identity.ts';
+import { refuseKafkaMetadata } from '../../migration/adoption/adopted-target.ts';
+import { localLayout } from '../../migration/adoption/node-layout.ts';
+import { standInIdentity } from '../../migration/adoption/stand-in-files.ts';
 import type { CliContext } from '../cli-context.ts';
 import { EXIT_CODES } from '../exit-codes.ts';
 import type { NodeOptions } from '../options.ts';
 import { readNode } from '../read-config.ts';
-import { localLayout } from '../server/node-layout.ts';
-import { standInIdentity } from '../server/stand-in-files.ts';
-import { readBrokerDirectories, refuseKafkaMetadata } from './broker-directories.ts';
-import { identityProblem, inDirectory, readIdentity } from './format-node.ts';
-import { type KafkaIdentity, loadKafkaIdentity } from './kafka-identity.ts';
 
 interface Inspection {
   readonly dir: string;

@@ -4,33 +4,33 @@
  * that can commit without it.
  */
 
+import { stateError, usageError } from '../../base/common-errors.ts';
 import { caught, QuorateError } from '../../base/error.ts';
 import { randomUuid, type Uuid } from '../../base/uuid.ts';
+import { withConnection } from '../../client/admin.ts';
+import { clientCredentials } from '../../client/credentials.ts';
 import type { NodeConfig } from '../../config/config.ts';
 import { configFlag } from '../../config/environment/environment-source.ts';
 import { loadKafkaBroker } from '../../config/kafka/kafka-broker.ts';
 import { DEFAULT_METADATA_VERSION } from '../../config/metadata-versions.ts';
+import { checkIdentity, checkWritable, inDirectory } from '../../directories/format-node.ts';
+import { otherControllers } from '../../directories/live-quorum.ts';
+import { repairRefusal, roleOf } from '../../directories/repair-verdict.ts';
 import { lockDirectory } from '../../engine/storage/directory-lock.ts';
 import { readFormatted } from '../../engine/storage/format.ts';
 import { NodeDisk } from '../../engine/storage/node-disk.ts';
 import { planRepair, type RepairPlan, repairDirectory } from '../../engine/storage/repair-directory.ts';
 import { replayDirectory } from '../../engine/storage/replayed-directory.ts';
 import { type Verification, verifyDirectory } from '../../engine/storage/verify-directory.ts';
+import { localLayout } from '../../migration/adoption/node-layout.ts';
+import { refuseStandIn } from '../../migration/adoption/stand-in-files.ts';
 import type { VoterSet } from '../../raft/membership/voters.ts';
 import type { QuorumDescription } from '../../schema/descriptions.ts';
 import type { CliContext } from '../cli-context.ts';
 import type { CliIo } from '../cli-io.ts';
 import type { OptionsOf } from '../command.ts';
-import { withConnection } from '../connection/admin.ts';
-import { clientCredentials } from '../connection/tls-options.ts';
-import { stateError, usageError } from '../errors.ts';
 import { idNumber, option } from '../options.ts';
-import { otherControllers } from '../quorum/live-quorum.ts';
 import { readNode } from '../read-config.ts';
-import { localLayout } from '../server/node-layout.ts';
-import { refuseStandIn } from '../server/stand-in-files.ts';
-import { checkIdentity, checkWritable, inDirectory } from './format-node.ts';
-import { repairRefusal, roleOf } from './repair-verdict.ts';
 
 /** How long to wait for the leader. */
 const LEADER_WAIT_MS = 5000;

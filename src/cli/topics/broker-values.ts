@@ -1,9 +1,10 @@
 /** For `configs describe --all`: replaces defaults by the values that Kafka's brokers use. */
+
+import { effectiveConfigs, isDynamic } from '../../brokers/effective-configs.ts';
+import type { Admin } from '../../client/admin.ts';
+import { type BrokerQueryOptions, kafkaBrokers, requestConfigs } from '../../client/broker-requests.ts';
 import type { ConfigDescription, ConfigResource } from '../../schema/commands/commands.ts';
-import { effectiveConfigs, isDynamic } from '../../server/brokers/effective-configs.ts';
 import type { CliIo } from '../cli-io.ts';
-import type { Admin } from '../connection/admin.ts';
-import { type BrokerQueryOptions, kafkaBrokers, requestConfigs } from '../connection/broker-queries.ts';
 
 /** Number of resources in one request to the brokers. */
 const AT_ONCE = 100;

@@ -1,8 +1,8 @@
 /** Reads settings from the command line: `--add-config k=v,k=[v1,v2]`, or a .properties file. */
 import { readFileSync } from 'node:fs';
+import { usageError } from '../../base/common-errors.ts';
 import { messageOf } from '../../base/error.ts';
 import { readProperties } from '../../config/kafka/properties-text.ts';
-import { usageError } from '../errors.ts';
 import { plainNumber } from '../suggestions.ts';
 
 export interface TypedConfig {

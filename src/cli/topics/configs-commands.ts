@@ -2,18 +2,18 @@
  * `quorate configs …`: settings of topics, brokers, groups and client metrics, with the flags and text of Kafka's tool.
  */
 
+import { usageError } from '../../base/common-errors.ts';
 import { succeeded, throwFailure } from '../../base/error.ts';
 import { isSecretConfig } from '../../base/secret-configs.ts';
+import type { Admin } from '../../client/admin.ts';
 import type { ConfigDescription, ConfigResource, DescribeConfigsReply } from '../../schema/commands/commands.ts';
 import type { Query } from '../../schema/commands/query.ts';
 import { queryOptionsOf } from '../../schema/commands/query.ts';
 import type { CliContext } from '../cli-context.ts';
 import { command, group, type OptionsOf } from '../command.ts';
-import type { Admin } from '../connection/admin.ts';
 import { BROKER_COMMAND_CONFIG } from '../connection/broker-login.ts';
 import { execute, withAdmin } from '../connection/cluster-access.ts';
 import { CONSISTENCY, printReadFrom } from '../connection/consistency.ts';
-import { usageError } from '../errors.ts';
 import { DRY_RUN, gather, option } from '../options.ts';
 import { withBrokerValues } from './broker-values.ts';
 import { readConfigs } from './config-list.ts';

@@ -2,9 +2,9 @@
 
 import { isDeepStrictEqual } from 'node:util';
 import { type Failure, isFailure, QuorateError } from '../../base/error.ts';
+import { textTable } from '../../base/text/text-table.ts';
+import type { Admin } from '../../client/admin.ts';
 import type { PartitionDescription } from '../../schema/commands/commands.ts';
-import type { Admin } from '../connection/admin.ts';
-import { textTable } from '../text-table.ts';
 
 export interface TopicPartition {
   readonly topic: string;

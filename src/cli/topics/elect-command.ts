@@ -3,7 +3,9 @@
  * says what may be lost.
  */
 
+import { usageError } from '../../base/common-errors.ts';
 import { isFailure, succeeded } from '../../base/error.ts';
+import type { Admin } from '../../client/admin.ts';
 import { orWhy } from '../../client/health/survey.ts';
 import { electionLoss } from '../../metadata/partitions/log-end.ts';
 import type {
@@ -16,10 +18,8 @@ import type {
 import type { CliContext } from '../cli-context.ts';
 import type { OptionsOf } from '../command.ts';
 import { confirm, YES } from '../confirm.ts';
-import type { Admin } from '../connection/admin.ts';
 import { BROKER_COMMAND_CONFIG } from '../connection/broker-login.ts';
 import { withAdmin } from '../connection/cluster-access.ts';
-import { usageError } from '../errors.ts';
 import { EXIT_CODES } from '../exit-codes.ts';
 import { idNumber, option } from '../options.ts';
 import { describedPartitions, nameOf, type TopicPartition } from './described-partitions.ts';

@@ -1,5 +1,8 @@
 /** `quorate brokers explain` and `quorate partitions explain`: print the controller's explanation of a state. */
+
+import { usageError } from '../../base/common-errors.ts';
 import { failure, succeeded } from '../../base/error.ts';
+import { textTable } from '../../base/text/text-table.ts';
 import { logEndText } from '../../metadata/partitions/log-end.ts';
 import type { BrokerExplanation, PartitionExplanation } from '../../schema/commands/commands.ts';
 import type { ReplicaExplanation } from '../../schema/commands/explanations.ts';
@@ -8,9 +11,7 @@ import type { OptionsOf } from '../command.ts';
 import { BROKER_COMMAND_CONFIG } from '../connection/broker-login.ts';
 import { withAdmin } from '../connection/cluster-access.ts';
 import { ask, askOn, CONSISTENCY, type ReadOptions } from '../connection/consistency.ts';
-import { usageError } from '../errors.ts';
 import { argument, idNumber, option } from '../options.ts';
-import { textTable } from '../text-table.ts';
 import type { TopicPartition } from './described-partitions.ts';
 import { withLogEnds } from './log-ends.ts';
 

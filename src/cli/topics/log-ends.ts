@@ -1,12 +1,12 @@
 /** Asks Kafka's brokers for the log ends that the controller does not know, with the user's own login. */
 import { isFailure, QuorateError } from '../../base/error.ts';
+import type { Admin } from '../../client/admin.ts';
 import { thisMachine } from '../../config/host-environment.ts';
 import { brokerKindOf } from '../../metadata/brokers.ts';
 import { bestCandidate, electionLoss, type LogEnd, withoutUnknownLogEnd } from '../../metadata/partitions/log-end.ts';
 import type { PartitionDescription, PartitionExplanation } from '../../schema/commands/commands.ts';
 import type { CliIo } from '../cli-io.ts';
 import type { OptionsOf } from '../command.ts';
-import type { Admin } from '../connection/admin.ts';
 import type { BROKER_COMMAND_CONFIG } from '../connection/broker-login.ts';
 import { nameOf } from './described-partitions.ts';
 
@@ -32,8 +32,8 @@ export async function withLogEnds(
   if (file === undefined || !explained.some((one) => lacks(one))) return explained;
   const [{ readKafkaClient }, { loginWith }, { requestLogEnds }] = await Promise.all([
     import('../../config/kafka/kafka-client.ts'),
-    import('../../server/brokers/choose-login.ts'),
-    import('../../server/brokers/request-log-ends.ts'),
+    import('../../brokers/choose-login.ts'),
+    import('../../brokers/request-log-ends.ts'),
   ]);
   const credentials = readKafkaClient(file, thisMachine.environment);
   const { brokers } = await admin.execute({ kind: 'DescribeBrokers', brokerIds: null });

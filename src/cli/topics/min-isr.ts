@@ -1,11 +1,11 @@
 /** Finds the min.insync.replicas that applies to partitions. Kafka's brokers may have it in their own files. */
 import { succeeded } from '../../base/error.ts';
+import { isDynamic } from '../../brokers/effective-configs.ts';
+import type { Admin } from '../../client/admin.ts';
+import { type BrokerQueryOptions, kafkaBrokers, requestConfigs } from '../../client/broker-requests.ts';
 import type { ConfigDescription, TopicDescription } from '../../schema/commands/commands.ts';
 import { queryOptionsOf } from '../../schema/commands/query.ts';
-import { isDynamic } from '../../server/brokers/effective-configs.ts';
 import type { CliIo } from '../cli-io.ts';
-import type { Admin } from '../connection/admin.ts';
-import { type BrokerQueryOptions, kafkaBrokers, requestConfigs } from '../connection/broker-queries.ts';
 
 const NAME = 'min.insync.replicas';
 

@@ -1,5 +1,8 @@
 /** `quorate partitions reassign cancel`: cancels reassignments, and the job that would start more of them. */
+
+import { usageError } from '../../base/common-errors.ts';
 import { QuorateError } from '../../base/error.ts';
+import type { Admin } from '../../client/admin.ts';
 import { knowsJobs } from '../../client/moves/marked-brokers.ts';
 import { stillRuns } from '../../client/moves/prepare-job.ts';
 import type { MoveJobDescription } from '../../schema/commands/commands.ts';
@@ -7,9 +10,7 @@ import type { CliContext } from '../cli-context.ts';
 import type { CliIo } from '../cli-io.ts';
 import type { OptionsOf } from '../command.ts';
 import { confirm, YES } from '../confirm.ts';
-import type { Admin } from '../connection/admin.ts';
 import { withAdmin } from '../connection/cluster-access.ts';
-import { usageError } from '../errors.ts';
 import { EXIT_CODES } from '../exit-codes.ts';
 import { cancellationLines, hasEnded } from '../moves/job-text.ts';
 import { idNumber, option } from '../options.ts';

@@ -1,5 +1,7 @@
 /** Checks moves and cancellations with the controller's rules before anything is changed, and for dry runs. */
 import { type Failure, QuorateError, succeeded } from '../../base/error.ts';
+import type { Admin } from '../../client/admin.ts';
+import type { BrokerQueryOptions } from '../../client/broker-requests.ts';
 import { type MarkedBroker, markedBrokers } from '../../client/moves/marked-brokers.ts';
 import { brokerKindOf } from '../../metadata/brokers.ts';
 import { decommissionedText } from '../../metadata/moves/move-tables.ts';
@@ -11,8 +13,6 @@ import {
   moveProblem,
 } from '../../metadata/partitions/reassignment-checks.ts';
 import type { CliIo } from '../cli-io.ts';
-import type { Admin } from '../connection/admin.ts';
-import type { BrokerQueryOptions } from '../connection/broker-queries.ts';
 import { describedPartitions, type NamedPartition, nameOf, type TopicPartition } from './described-partitions.ts';
 import { findMinIsr } from './min-isr.ts';
 

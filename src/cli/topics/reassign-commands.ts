@@ -2,19 +2,19 @@
  * `quorate partitions reassign …`: moves partitions to other brokers, with the files, flags and text of Kafka's tool.
  */
 
+import { usageError } from '../../base/common-errors.ts';
 import { QuorateError } from '../../base/error.ts';
+import type { Admin } from '../../client/admin.ts';
 import { markedBrokers } from '../../client/moves/marked-brokers.ts';
+import { writeNewFile } from '../../directories/new-file.ts';
 import { acceptsNewReplicas } from '../../metadata/brokers.ts';
 import { decommissionedText } from '../../metadata/moves/move-tables.ts';
 import { type BrokerPlace, planReassignment } from '../../planner/plan-reassignment.ts';
 import type { CliContext } from '../cli-context.ts';
 import type { CliIo } from '../cli-io.ts';
 import { command, group, type OptionsOf } from '../command.ts';
-import type { Admin } from '../connection/admin.ts';
 import { BROKER_COMMAND_CONFIG } from '../connection/broker-login.ts';
 import { withAdmin } from '../connection/cluster-access.ts';
-import { usageError } from '../errors.ts';
-import { writeNewFile } from '../new-file.ts';
 import { option } from '../options.ts';
 import { comingReplicas, type Difference, describedPartitions, differenceOf } from './described-partitions.ts';
 import { CANCEL, cancelReassignments } from './reassign-cancel.ts';

@@ -5,15 +5,15 @@
 import { existsSync } from 'node:fs';
 import { extname } from 'node:path';
 import { QuorateError } from '../../base/error.ts';
+import type { Admin } from '../../client/admin.ts';
+import { writeNewFile } from '../../directories/new-file.ts';
 import type { PartitionReplicas } from '../../planner/plan-reassignment.ts';
 import type { CliContext } from '../cli-context.ts';
 import type { CliIo } from '../cli-io.ts';
 import type { OptionsOf } from '../command.ts';
 import { confirm, YES } from '../confirm.ts';
-import type { Admin } from '../connection/admin.ts';
 import { BROKER_COMMAND_CONFIG } from '../connection/broker-login.ts';
 import { withAdmin } from '../connection/cluster-access.ts';
-import { writeNewFile } from '../new-file.ts';
 import { option } from '../options.ts';
 import {
   type Difference,

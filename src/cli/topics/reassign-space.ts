@@ -1,12 +1,13 @@
 /** Makes `partitions reassign` respect the free space of the brokers. */
+
+import type { Admin } from '../../client/admin.ts';
+import { type BrokerQueryOptions, diskRequests } from '../../client/broker-requests.ts';
 import { ClusterSpace } from '../../client/moves/cluster-space.ts';
 import type { Shortage } from '../../planner/broker-space.ts';
 import { Layout } from '../../planner/layout.ts';
 import { type PlanBroker, planAtOnce } from '../../planner/plan-moves.ts';
 import type { BrokerPlace, PartitionReplicas } from '../../planner/plan-reassignment.ts';
 import type { CliIo } from '../cli-io.ts';
-import type { Admin } from '../connection/admin.ts';
-import { type BrokerQueryOptions, diskRequests } from '../connection/broker-queries.ts';
 import { type Difference, nameOf } from './described-partitions.ts';
 
 type Copies = readonly Pick<Difference, 'topic' | 'partition' | 'copiedTo'>[];

@@ -1,11 +1,11 @@
 /** The JSON files of Kafka's tools: topics to move, the new brokers of partitions, and partitions for an election. */
 
 import { z } from 'zod';
+import { usageError } from '../../base/common-errors.ts';
 import { firstDuplicate } from '../../base/first-duplicate.ts';
 import { MAX_INT32 } from '../../base/ids.ts';
 import type { PartitionReplicas } from '../../planner/plan-reassignment.ts';
 import type { OptionsOf } from '../command.ts';
-import { usageError } from '../errors.ts';
 import { readJsonFile } from '../json-file.ts';
 import { option } from '../options.ts';
 import { nameOf, type TopicPartition } from './described-partitions.ts';

@@ -1,9 +1,10 @@
 /** Finds the topics that `--topic` selects: a name or a regular expression, as in Kafka's tools. */
+
+import { usageError } from '../../base/common-errors.ts';
 import { QuorateError } from '../../base/error.ts';
+import type { Admin } from '../../client/admin.ts';
 import { queryOptionsOf } from '../../schema/commands/query.ts';
-import type { Admin } from '../connection/admin.ts';
 import type { ReadOptions } from '../connection/consistency.ts';
-import { usageError } from '../errors.ts';
 
 const PLAIN_NAME = /^[\w.-]+$/;
 

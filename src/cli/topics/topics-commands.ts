@@ -1,18 +1,18 @@
 /** `quorate topics …`, with the flags and text of Kafka's topics tool. */
 
+import { usageError } from '../../base/common-errors.ts';
 import { errorOf, type Failure, isFailure, QuorateError, succeeded } from '../../base/error.ts';
 import { MAX_INT32 } from '../../base/ids.ts';
 import { parseUuid, uuidProblem } from '../../base/uuid.ts';
+import type { Admin } from '../../client/admin.ts';
 import type { NewTopic, TopicDescription, TopicSelector } from '../../schema/commands/commands.ts';
 import type { CliContext } from '../cli-context.ts';
 import type { CliIo } from '../cli-io.ts';
 import { command, group, type OptionsOf } from '../command.ts';
 import { confirm, YES } from '../confirm.ts';
-import type { Admin } from '../connection/admin.ts';
 import { BROKER_COMMAND_CONFIG } from '../connection/broker-login.ts';
 import { withAdmin } from '../connection/cluster-access.ts';
 import { ask, askOn, CONSISTENCY } from '../connection/consistency.ts';
-import { usageError } from '../errors.ts';
 import { JOB_OPTIONS } from '../moves/job-options.ts';
 import { changeReplicationFactor } from '../moves/move-commands.ts';
 import { DRY_RUN, gather, option, storedAs, wholeNumber } from '../options.ts';

@@ -1,5 +1,5 @@
 /** Decides from the collected facts whether nodes may be stopped now. Pure. */
-import { counted } from '../../base/sentences.ts';
+import { counted } from '../../base/text/sentences.ts';
 import { majorityOf } from '../../raft/majority.ts';
 import type { AffectedPartitions, DescribeStopImpactReply, TopicStopImpact } from '../../schema/commands/commands.ts';
 

@@ -5,10 +5,10 @@
 
 import { must } from '../../base/assert.ts';
 import { errorOf, isFailure } from '../../base/error.ts';
+import type { ReplicaPlace } from '../../brokers/readings.ts';
 import type { Steps } from '../../planner/draft.ts';
 import { Layout, type LayoutPartition } from '../../planner/layout.ts';
 import type { PartitionDescription, TopicDescription } from '../../schema/commands/commands.ts';
-import type { ReplicaPlace } from '../../server/brokers/readings.ts';
 import type { AdminClient } from '../admin-client.ts';
 import { inTurns } from './in-turns.ts';
 

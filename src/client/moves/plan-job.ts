@@ -1,6 +1,6 @@
 /** Plans a move job for what the operator asks. Rejects a request that cannot be carried out completely. */
 import { QuorateError } from '../../base/error.ts';
-import { counted } from '../../base/sentences.ts';
+import { counted } from '../../base/text/sentences.ts';
 import { acceptsNewReplicas } from '../../metadata/brokers.ts';
 import { isDirectoryOnline } from '../../metadata/partitions/directory-table.ts';
 import type { Steps } from '../../planner/draft.ts';

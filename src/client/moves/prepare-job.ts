@@ -1,6 +1,6 @@
 /** The steps of a move job before and after the operator confirms it: plan and check it, then start it. */
 import { QuorateError } from '../../base/error.ts';
-import { counted } from '../../base/sentences.ts';
+import { counted } from '../../base/text/sentences.ts';
 import { hasEnded } from '../../metadata/moves/move-tables.ts';
 import type { StartMoveJobCommand } from '../../schema/commands/commands.ts';
 import type { AdminClient } from '../admin-client.ts';

@@ -4,7 +4,7 @@
  * sync.
  */
 import { isFailure, QuorateError } from '../../base/error.ts';
-import { counted } from '../../base/sentences.ts';
+import { counted } from '../../base/text/sentences.ts';
 import type { PartitionMove } from '../../schema/commands/commands.ts';
 import type { AdminClient } from '../admin-client.ts';
 

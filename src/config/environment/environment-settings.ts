@@ -1,5 +1,5 @@
 /** Applies environment variables to the data of a file, in the shape of cluster.yaml. */
-import { closestName } from '../../base/closest-name.ts';
+import { closestName } from '../../base/text/closest-name.ts';
 import {
   type ConfigPath,
   type ConfigProblem,

@@ -3,7 +3,7 @@
  * that are not used.
  */
 
-import { closestName } from '../../base/closest-name.ts';
+import { closestName } from '../../base/text/closest-name.ts';
 import type { Address } from '../address.ts';
 import { type ConfigProblem, shown, type WrittenConfig } from '../config-problem.ts';
 import type { HostEnvironment } from '../host-environment.ts';

@@ -2,8 +2,9 @@
  * Reads the keys of a Kafka file that begin with `quorate.`. Kafka ignores them. `quorate.PATH` sets what PATH sets in
  * cluster.yaml, except the controllers and their security, for which a Kafka file has Kafka's keys.
  */
-import { closestName } from '../../base/closest-name.ts';
+
 import { DISK_RESERVE } from '../../base/disk-reserve.ts';
+import { closestName } from '../../base/text/closest-name.ts';
 import { variableName } from '../environment/environment-names.ts';
 import { readVariable } from '../environment/environment-value.ts';
 import { put } from '../plain-data.ts';

@@ -1,6 +1,6 @@
 /** Fences a broker that has not asked for it: one that has crashed, or whose session has expired. */
 import { sometimes } from '../../base/coverage.ts';
-import { timeText } from '../../base/time-text.ts';
+import { timeText } from '../../base/text/time-text.ts';
 import type { BrokerRegistration } from '../../metadata/brokers.ts';
 import type { Decision } from '../context.ts';
 import { type TickOutcome, unit } from '../outcome.ts';

@@ -6,7 +6,7 @@
 import { assertNever } from '../../base/assert.ts';
 import { sometimes } from '../../base/coverage.ts';
 import { isFailure } from '../../base/error.ts';
-import { timeText } from '../../base/time-text.ts';
+import { timeText } from '../../base/text/time-text.ts';
 import type { Uuid } from '../../base/uuid.ts';
 import type { BrokerRegistration } from '../../metadata/brokers.ts';
 import { CORDONED_DIRECTORIES } from '../../metadata/features.ts';

@@ -1,6 +1,6 @@
 /** Explains why a broker does not serve, and what to do about it. */
-import { counted, sentence } from '../../base/sentences.ts';
-import { timeText } from '../../base/time-text.ts';
+import { counted, sentence } from '../../base/text/sentences.ts';
+import { timeText } from '../../base/text/time-text.ts';
 import type { BrokerRegistration } from '../../metadata/brokers.ts';
 import type { BrokerExplanation } from '../../schema/commands/explanations.ts';
 import { DIRECTORY_REPAIR } from '../../schema/directory-repair.ts';

@@ -2,7 +2,7 @@
  * Configs that Kafka's brokers can change while they run, except the defaults for topics. Names, types, ranges and
  * defaults are those of Kafka 4.4. Other brokers may have others.
  */
-import { sortedByKey } from '../../base/text-order.ts';
+import { sortedByKey } from '../../base/text/text-order.ts';
 import {
   ANY_LIST,
   BOOLEAN,

@@ -6,7 +6,7 @@
 import { DISK_RESERVE, MAX_RESERVE_PERCENT, NO_DISK_CHECKS } from '../../base/disk-reserve.ts';
 import { type Failure, failure } from '../../base/error.ts';
 import { isSecretConfig } from '../../base/secret-configs.ts';
-import { sortedByKey } from '../../base/text-order.ts';
+import { sortedByKey } from '../../base/text/text-order.ts';
 import type { BrokerKind } from '../../schema/commands/commands.ts';
 import { valueSizeProblem } from '../kafka-size.ts';
 import { OWN_BROKER_CONFIGS, SINGLE_BROKER_CONFIGS } from './broker-config-definitions.ts';

@@ -3,7 +3,7 @@
  * ignored. For an invalid value, each type says what is allowed.
  */
 import { type Failure, failure } from '../../base/error.ts';
-import { sortedByKey } from '../../base/text-order.ts';
+import { sortedByKey } from '../../base/text/text-order.ts';
 import type { ConfigType } from '../../schema/commands/commands.ts';
 
 /** The values that a config accepts. */

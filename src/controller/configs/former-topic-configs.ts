@@ -2,7 +2,7 @@
  * Topic configs that Kafka 4.0 removed. Topics of older clusters have them, and brokers of 3.x still use them. They can
  * be set while such a broker is registered. Stored values stay, are shown, and can be deleted.
  */
-import { sortedByKey } from '../../base/text-order.ts';
+import { sortedByKey } from '../../base/text/text-order.ts';
 import type { BrokersView } from '../../metadata/brokers.ts';
 import { METADATA_VERSION } from '../../metadata/features.ts';
 import {

@@ -2,8 +2,9 @@
  * Configs of consumer groups and client metrics, which brokers use. Names, ranges and defaults are those of Kafka 4.4.
  * The ranges are those with the defaults of its `group.*.min.*` and `group.*.max.*`.
  */
-import { didYouMean } from '../../base/closest-name.ts';
+
 import { type Failure, failure } from '../../base/error.ts';
+import { didYouMean } from '../../base/text/closest-name.ts';
 import type { ConfigRecord } from '../../metadata/records.ts';
 import {
   ANY_LIST,

@@ -1,6 +1,7 @@
 /** The configs of topics, and the values that each accepts. Names, ranges and defaults are those of Kafka 4.4. */
-import { didYouMean } from '../../base/closest-name.ts';
+
 import { type Failure, failure } from '../../base/error.ts';
+import { didYouMean } from '../../base/text/closest-name.ts';
 import { valueSizeProblem } from '../kafka-size.ts';
 import {
   BOOLEAN,

@@ -1,6 +1,6 @@
 /** Plans the moves of one healing job. Where brokers report no sizes, it balances the number of replicas. */
 
-import { counted } from '../../base/sentences.ts';
+import { counted } from '../../base/text/sentences.ts';
 import type { PartitionMove } from '../../metadata/moves/move-records.ts';
 import type { ReadonlyState } from '../../metadata/readonly-state.ts';
 import { partitionOf } from '../../metadata/topics.ts';

@@ -1,6 +1,6 @@
 /** ElectLeaders: elects the preferred leaders, or any available leader at the risk of losing records. */
 import { type Failure, failure } from '../../base/error.ts';
-import { compareText } from '../../base/text-order.ts';
+import { compareText } from '../../base/text/text-order.ts';
 import { REASON_TEXTS, whyCannotLead } from '../../metadata/partitions/replica-availability.ts';
 import { isRestored } from '../../metadata/partitions/restored-partitions.ts';
 import { partitionOf, rowOf, type Topic } from '../../metadata/topics.ts';

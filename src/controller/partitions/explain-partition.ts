@@ -3,7 +3,7 @@
  * election would do. The latter comes from the code that decides elections.
  */
 
-import { counted } from '../../base/sentences.ts';
+import { counted } from '../../base/text/sentences.ts';
 import { electionLoss, type ReplicaLog, withUnknownLogEnd } from '../../metadata/partitions/log-end.ts';
 import {
   type CannotLeadReason,

@@ -1,6 +1,6 @@
 /** Creates, deletes and describes ACLs, by Kafka's rules. */
 import { type Failure, failure } from '../../base/error.ts';
-import { sortedByKey } from '../../base/text-order.ts';
+import { sortedByKey } from '../../base/text/text-order.ts';
 import { randomUuid, type Uuid } from '../../base/uuid.ts';
 import { ADDRESS_RANGES } from '../../metadata/features.ts';
 import { canonicalHost, rangeProblem } from '../../metadata/security/host-pattern.ts';

@@ -7,7 +7,7 @@
  * 2. An expired token cannot be renewed.
  */
 import { type Failure, failure, isFailure } from '../../base/error.ts';
-import { timeText } from '../../base/time-text.ts';
+import { timeText } from '../../base/text/time-text.ts';
 import { randomUuid } from '../../base/uuid.ts';
 import { hasExpired } from '../../metadata/entity-tables.ts';
 import type { DelegationToken } from '../../metadata/security/security-records.ts';

@@ -1,6 +1,6 @@
 /** Answers queries about quotas and SCRAM credentials, in steps. */
 import { failure, isFailure } from '../../base/error.ts';
-import { sortedByKey } from '../../base/text-order.ts';
+import { sortedByKey } from '../../base/text/text-order.ts';
 import { credentialKey, entityKey } from '../../metadata/entity-tables.ts';
 import { type QuotaEntity, SCRAM_MECHANISMS, type ScramMechanism } from '../../metadata/security/security-records.ts';
 import type {

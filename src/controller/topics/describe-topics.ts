@@ -1,6 +1,6 @@
 /** ListTopics and DescribeTopics, in steps. The size of a response is counted before anything is collected for it. */
 import { type Failure, isFailure } from '../../base/error.ts';
-import { sortedByKey } from '../../base/text-order.ts';
+import { sortedByKey } from '../../base/text/text-order.ts';
 import { partitionView } from '../../metadata/image-readers.ts';
 import { Topic } from '../../metadata/topics.ts';
 import type {

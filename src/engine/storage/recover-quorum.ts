@@ -8,7 +8,7 @@
  * 2. Nothing is deleted: the old log and snapshots are moved aside, and a report of the recovery is written first.
  */
 import type { OffsetAndEpoch } from '../../base/ids.ts';
-import { timeText } from '../../base/time-text.ts';
+import { timeText } from '../../base/text/time-text.ts';
 import { type Endpoint, SUPPORTED_KRAFT_VERSIONS, type Voter } from '../../raft/membership/voters.ts';
 import { replaceFileOps } from './atomic-file.ts';
 import { baseSnapshotId, writeBaseSnapshot } from './base-snapshot.ts';

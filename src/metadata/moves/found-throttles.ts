@@ -1,5 +1,5 @@
 /** Finds the throttles that limit a copy, whether a job or a client has set them, and describes them. */
-import { bytesText } from '../../base/amount-text.ts';
+import { bytesText } from '../../base/text/amount-text.ts';
 import { type ConfigsView, DEFAULT_BROKER_RESOURCE } from '../configs.ts';
 import {
   FOLLOWER_RATE,

@@ -1,6 +1,6 @@
 /** Reads Java's key stores, JKS and PKCS12. As in Java, the content decides which one a file is, and not its name. */
 import { messageOf, QuorateError } from '../../base/error.ts';
-import { shellWord } from '../../base/shell-word.ts';
+import { shellWord } from '../../base/text/shell-word.ts';
 import { JKS_MAGIC, readJks } from './jks.ts';
 import { readPkcs12 } from './pkcs12.ts';
 import type { StoreReader } from './store-content.ts';

@@ -2,15 +2,15 @@
 
 import { must } from '../../base/assert.ts';
 import type { Log } from '../../base/log.ts';
+import { BrokerThread } from '../../brokers/broker-thread.ts';
+import { controllerLogin } from '../../brokers/choose-login.ts';
+import { requestFailure, requestLogEnds } from '../../brokers/request-log-ends.ts';
 import type { NodeConfig } from '../../config/config.ts';
 import type { DiskRequest, DiskResult } from '../../controller/moves/disk-reports.ts';
 import type { LogEndRequest, LogEndResult } from '../../controller/partitions/log-end-reports.ts';
 import type { ReplicaLogs } from '../../engine/driver/ports.ts';
 import type { RestorePoint } from '../../engine/storage/restore-point.ts';
 import type { ReadonlyState } from '../../metadata/readonly-state.ts';
-import { BrokerThread } from './broker-thread.ts';
-import { controllerLogin } from './choose-login.ts';
-import { requestFailure, requestLogEnds } from './request-log-ends.ts';
 import { RestoreGuard } from './restore-guard.ts';
 
 export interface BrokerAccessOptions {

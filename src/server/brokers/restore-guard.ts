@@ -10,13 +10,13 @@
 
 import type { OffsetAndEpoch } from '../../base/ids.ts';
 import type { Log } from '../../base/log.ts';
+import type { HostedReplica } from '../../brokers/replica-reader.ts';
+import { requestFailure } from '../../brokers/request-log-ends.ts';
 import type { RestorePoint } from '../../engine/storage/restore-point.ts';
 import type { BrokerRegistration } from '../../metadata/brokers.ts';
 import type { ReadonlyState } from '../../metadata/readonly-state.ts';
 import { rowOf } from '../../metadata/topics.ts';
 import type { FetchAdmission } from '../kafka/serving.ts';
-import type { HostedReplica } from './replica-reader.ts';
-import { requestFailure } from './request-log-ends.ts';
 
 const RETRY_MS = 1_000;
 /** How many partitions a message names. */

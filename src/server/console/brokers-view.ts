@@ -3,7 +3,7 @@
  * the last contact of each broker, and why a broker is fenced.
  */
 import { isFailure, QuorateError } from '../../base/error.ts';
-import { counted } from '../../base/sentences.ts';
+import { counted } from '../../base/text/sentences.ts';
 import { orWhy } from '../../client/health/survey.ts';
 import { addressText } from '../../config/address.ts';
 import { REMEDIES, WAS_SHUT_DOWN } from '../../controller/brokers/explain-broker.ts';

@@ -6,8 +6,8 @@
 import { assertNever } from '../../base/assert.ts';
 import { isFailure, QuorateError, throwFailure } from '../../base/error.ts';
 import { HIDDEN, isSecretConfig } from '../../base/secret-configs.ts';
-import { counted, sentence } from '../../base/sentences.ts';
-import { shellWord } from '../../base/shell-word.ts';
+import { counted, sentence } from '../../base/text/sentences.ts';
+import { shellWord } from '../../base/text/shell-word.ts';
 import { refusedCaller } from '../../client/health/survey.ts';
 import { quorateAddresses } from '../../config/listeners.ts';
 import { electsUncleanly, minInsyncReplicas } from '../../controller/configs/replication-rules.ts';

@@ -1,5 +1,5 @@
 /** Builds the command lines that correspond to what the console does. Users paste them into a shell. */
-import { shellWord } from '../../base/shell-word.ts';
+import { shellWord } from '../../base/text/shell-word.ts';
 import { addressText } from '../../config/address.ts';
 import { type NodeConfig, QUORATE } from '../../config/config.ts';
 import type { WithCommandLine } from './api.ts';

@@ -6,8 +6,8 @@ import type { ControllerService } from '../../engine/driver/ports.ts';
 import type { RaftStatus } from '../../raft/status.ts';
 import type { ControllerDescription } from '../../schema/descriptions.ts';
 import type { AuditLog } from '../audit/audit-log.ts';
-import type { ElectionHistory } from '../node/election-history.ts';
-import type { NodeMetrics } from '../node/node-metrics.ts';
+import type { ElectionHistory } from '../runtime/election-history.ts';
+import type { NodeMetrics } from '../runtime/node-metrics.ts';
 import type { AsOf, KafkaFollowerKind } from './api.ts';
 
 /** What every node knows that follows a quorum, with or without a log of its own. */

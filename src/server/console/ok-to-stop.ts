@@ -1,14 +1,14 @@
 /** GET /api/ok-to-stop: the check of `quorate cluster ok-to-stop`, for probes. Status 200: yes; 503: no. */
 import { setTimeout as pause } from 'node:timers/promises';
 import { QuorateError } from '../../base/error.ts';
+import { isBrokerServing } from '../../brokers/broker-probe.ts';
 import { checkStop } from '../../client/health/check-stop.ts';
+import { findMinimums } from '../../client/health/min-insync-replicas.ts';
 import type { BrokerMinimum, StopVerdict } from '../../client/health/stop-verdict.ts';
 import { MAX_REPLICAS } from '../../metadata/partitions/isr-mask.ts';
 import type { BrokerDescription } from '../../schema/commands/commands.ts';
-import { findMinimums } from '../brokers/min-insync-replicas.ts';
 import type { HttpRequest, HttpResponse, Route } from '../http/http-route.ts';
 import { json } from '../http/json-response.ts';
-import { isBrokerServing } from '../join/status/broker-probe.ts';
 import type { StopCheck } from './api.ts';
 import { withCommandLine } from './command-line.ts';
 import type { ConsoleReader } from './console-client.ts';

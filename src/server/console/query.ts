@@ -1,6 +1,7 @@
 /** Reads and checks the query parameters of a request. Errors name the parameter and what is allowed. */
-import { didYouMean } from '../../base/closest-name.ts';
+
 import { QuorateError } from '../../base/error.ts';
+import { didYouMean } from '../../base/text/closest-name.ts';
 
 export const MAX_PAGE = 1_000;
 const DEFAULT_PAGE = 100;

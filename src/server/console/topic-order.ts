@@ -4,7 +4,7 @@
  * So among very many topics, a new one may appear late.
  */
 
-import { naturalOrder } from '../../base/natural-order.ts';
+import { naturalOrder } from '../../base/text/natural-order.ts';
 import type { ReadonlyState } from '../../metadata/readonly-state.ts';
 import type { Topic, TopicsView } from '../../metadata/topics.ts';
 import type { ConsoleNode } from './console-node.ts';

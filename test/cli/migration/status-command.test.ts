@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { problemOf } from '../../../src/cli/migration/status-command.ts';
 import { moveStatusLines } from '../../../src/cli/migration/status-text.ts';
 import { partitionChange } from '../../fixtures/records.ts';
-import { MadeUpMove } from '../../server/join/status/made-up-move.ts';
+import { MadeUpMove } from '../../migration/status/made-up-move.ts';
 import { run } from '../run-in-process.ts';
 
 describe('adopt --status', () => {

@@ -2,9 +2,9 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import type { ReplicaPlace } from '../../../src/brokers/readings.ts';
 import type { CliIo } from '../../../src/cli/cli-io.ts';
 import { jobsNewestFirst } from '../../../src/metadata/moves/move-tables.ts';
-import type { ReplicaPlace } from '../../../src/server/brokers/readings.ts';
 import { jobOf, partitionsNamed } from '../../controller/moves/move-world.ts';
 import { changeSettings } from '../../controller/requests.ts';
 import { diskReport, GIB } from '../../fixtures/disks.ts';

@@ -13,8 +13,8 @@ import { addControlRecord } from '../../../src/net/kafka/log/control-records.ts'
 import { addRecord, recordEncoder } from '../../../src/net/kafka/log/records.ts';
 import { SUPPORTED_KRAFT_VERSIONS } from '../../../src/raft/membership/voters.ts';
 import { scratchForEachTest } from '../../fixtures/scratch.ts';
+import { topic } from '../../migration/kafka-files/kafka-files.ts';
 import { FakeAdmin, openSilentAdmin } from '../fake-admin.ts';
-import { topic } from '../migration/kafka-files.ts';
 import { type Outcome, run } from '../run-in-process.ts';
 
 const CLUSTER = 'vPeOCWypqUOSepEvx0cbog';

@@ -4,12 +4,12 @@ import { dirname, join } from 'node:path';
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import { must } from '../../../src/base/assert.ts';
 import { firstUsers } from '../../../src/cli/security/first-users.ts';
-import { brokerDirectoryIds, readBrokerDirectories } from '../../../src/cli/storage/broker-directories.ts';
 import { type KafkaBroker, loadKafkaBroker } from '../../../src/config/kafka/kafka-broker.ts';
+import { brokerDirectoryIds, readBrokerDirectories } from '../../../src/directories/broker-directories.ts';
 import { readFormatted } from '../../../src/engine/storage/format.ts';
 import { NodeDisk } from '../../../src/engine/storage/node-disk.ts';
 import { scratchForEachTest } from '../../fixtures/scratch.ts';
-import { segmentBytes } from '../migration/kafka-log-files.ts';
+import { segmentBytes } from '../../migration/kafka-files/kafka-log-files.ts';
 import { run } from '../run-in-process.ts';
 
 const dir = scratchForEachTest();

@@ -3,7 +3,7 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeEach, describe, expect, test } from 'vitest';
-import { parseInitialControllers } from '../../../src/cli/storage/format-plan.ts';
+import { parseInitialControllers } from '../../../src/directories/format-plan.ts';
 import { readFormatted } from '../../../src/engine/storage/format.ts';
 import { NodeDisk } from '../../../src/engine/storage/node-disk.ts';
 import { scratchForEachTest } from '../../fixtures/scratch.ts';

@@ -3,15 +3,15 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { QuorateError } from '../../../src/base/error.ts';
-import { loadConfiguration } from '../../../src/cli/configured-node.ts';
 import type { HostEnvironment } from '../../../src/config/host-environment.ts';
 import { parseConfig } from '../../../src/config/load-config.ts';
 import { valueAt } from '../../../src/config/plain-data.ts';
 import { ALL_SETTINGS, type Setting } from '../../../src/config/settings.ts';
+import { loadConfiguration } from '../../../src/node/configured-node.ts';
 import { run } from '../../cli/run-in-process.ts';
-import { useFakeRelease } from '../../cli/server/fake-release.ts';
 import { freePorts } from '../../e2e/cluster.ts';
 import { scratchForEachTest } from '../../fixtures/scratch.ts';
+import { useFakeRelease } from '../../node/broker/fake-release.ts';
 
 const dir = scratchForEachTest();
 

@@ -1,9 +1,9 @@
 /** A Kafka node that catches up with the creation and the deletion of a topic at once keeps the topic's configs. */
 import { describe, expect, onTestFinished, test } from 'vitest';
-import { kafkaProblem } from '../../../src/cli/storage/kafka-release.ts';
 import { snapshotPath } from '../../../src/engine/storage/layout.ts';
 import { NodeDisk } from '../../../src/engine/storage/node-disk.ts';
-import { batchesOf, newestSnapshotId, readBesideKafka } from '../../../src/server/join/follower/kafka-log.ts';
+import { batchesOf, newestSnapshotId, readBesideKafka } from '../../../src/migration/follower/kafka-log.ts';
+import { kafkaProblem } from '../../../src/node/broker/kafka-release.ts';
 import { until } from '../../e2e/until.ts';
 import { createTopic, newAdmin, withClient } from './kafka-client.ts';
 import { MOVE_TIMEOUT, VERSIONS } from './move-fixture.ts';

@@ -4,7 +4,7 @@ import { randomBytes } from 'node:crypto';
 import { mkdirSync, statfsSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { kafkaProblem } from '../../../src/cli/storage/kafka-release.ts';
+import { kafkaProblem } from '../../../src/node/broker/kafka-release.ts';
 import type { MoveJobDescription } from '../../../src/schema/commands/commands.ts';
 import { quorate } from '../../e2e/cluster.ts';
 import { run, runJson } from '../../e2e/program.ts';

@@ -3,9 +3,9 @@ import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';
 import { must } from '../../../src/base/assert.ts';
 import { succeeded } from '../../../src/base/error.ts';
-import { kafkaClassPath } from '../../../src/cli/storage/kafka-release.ts';
 import type { AdminClient } from '../../../src/client/admin-client.ts';
 import { metadataVersionName } from '../../../src/config/metadata-versions.ts';
+import { kafkaClassPath } from '../../../src/node/broker/kafka-release.ts';
 
 const PARTITION = [
   ...(['replicas', 'directories', 'isr', 'removingReplicas', 'addingReplicas', 'elr', 'lastKnownElr'] as const),

@@ -5,7 +5,7 @@
 import { randomBytes } from 'node:crypto';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { LoadProcess, LOAD_PARTITIONS as PARTITIONS } from '../../../bench/outage/load-process.ts';
-import { kafkaProblem } from '../../../src/cli/storage/kafka-release.ts';
+import { kafkaProblem } from '../../../src/node/broker/kafka-release.ts';
 import type { MoveJobDescription } from '../../../src/schema/commands/commands.ts';
 import { quorate } from '../../e2e/cluster.ts';
 import { Program, runJson } from '../../e2e/program.ts';

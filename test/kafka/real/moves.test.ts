@@ -1,6 +1,6 @@
 /** Rolling moves of other clusters than that of short-move.test.ts, and the way back. */
 import { describe, expect, test } from 'vitest';
-import { kafkaProblem } from '../../../src/cli/storage/kafka-release.ts';
+import { kafkaProblem } from '../../../src/node/broker/kafka-release.ts';
 import { expectUnharmed, MOVE_TIMEOUT, startForMove, VERSIONS } from './move-fixture.ts';
 import type { ClusterShape } from './moving-cluster.ts';
 

@@ -7,7 +7,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { promisify } from 'node:util';
 import { must } from '../../../src/base/assert.ts';
-import { KAFKA_VERSION, kafkaClassPath } from '../../../src/cli/storage/kafka-release.ts';
+import { KAFKA_VERSION, kafkaClassPath } from '../../../src/node/broker/kafka-release.ts';
 import { freePorts } from '../../e2e/cluster.ts';
 import { QUORATE } from '../../e2e/program.ts';
 import { until } from '../../e2e/until.ts';

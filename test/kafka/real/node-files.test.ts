@@ -7,12 +7,12 @@ import { promisify } from 'node:util';
 import fc from 'fast-check';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { QuorateError } from '../../../src/base/error.ts';
-import { javaProgram, KAFKA_VERSION, kafkaClassPath } from '../../../src/cli/storage/kafka-release.ts';
 import type { NodeConfig } from '../../../src/config/config.ts';
 import { ENVIRONMENT } from '../../../src/config/environment/environment-source.ts';
 import { type KafkaBroker, loadKafkaBroker, readKafkaBroker } from '../../../src/config/kafka/kafka-broker.ts';
 import { configOfEnvironment, loadConfig } from '../../../src/config/load-config.ts';
 import { nodeConfig } from '../../../src/config/node-config.ts';
+import { javaProgram, KAFKA_VERSION, kafkaClassPath } from '../../../src/node/broker/kafka-release.ts';
 import { PROVIDED, type RandomNode, randomNode } from './random-nodes.ts';
 
 const COUNT = 200;

@@ -2,8 +2,8 @@
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest';
-import { connectError } from '../../../src/cli/server/broker-listeners.ts';
-import { kafkaProblem } from '../../../src/cli/storage/kafka-release.ts';
+import { connectError } from '../../../src/node/broker/broker-listeners.ts';
+import { kafkaProblem } from '../../../src/node/broker/kafka-release.ts';
 import { freePorts } from '../../e2e/cluster.ts';
 import { type Outcome, Program, run } from '../../e2e/program.ts';
 import { until } from '../../e2e/until.ts';

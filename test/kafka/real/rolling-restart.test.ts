@@ -8,7 +8,7 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { LOAD_PARTITIONS, LoadProcess } from '../../../bench/outage/load-process.ts';
-import { kafkaProblem } from '../../../src/cli/storage/kafka-release.ts';
+import { kafkaProblem } from '../../../src/node/broker/kafka-release.ts';
 import { freePorts, quorate } from '../../e2e/cluster.ts';
 import { QUORATE, run } from '../../e2e/program.ts';
 import { until } from '../../e2e/until.ts';

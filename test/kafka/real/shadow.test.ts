@@ -3,8 +3,8 @@ import { copyFileSync, mkdirSync, readdirSync, readFileSync, writeFileSync } fro
 import { join } from 'node:path';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { must } from '../../../src/base/assert.ts';
-import { kafkaProblem } from '../../../src/cli/storage/kafka-release.ts';
 import { AdminClient } from '../../../src/client/admin-client.ts';
+import { kafkaProblem } from '../../../src/node/broker/kafka-release.ts';
 import { freePorts } from '../../e2e/cluster.ts';
 import { type Outcome, Program, run } from '../../e2e/program.ts';
 import { until } from '../../e2e/until.ts';

@@ -2,11 +2,11 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { KAFKA_FOLDER } from '../../../src/cli/server/node-layout.ts';
-import { kafkaProblem } from '../../../src/cli/storage/kafka-release.ts';
 import { FOLDER_BESIDE_BROKER } from '../../../src/config/kafka/kafka-directories.ts';
 import { NodeDisk } from '../../../src/engine/storage/node-disk.ts';
-import { logBatches } from '../../../src/server/join/follower/kafka-log.ts';
+import { KAFKA_FOLDER } from '../../../src/migration/adoption/node-layout.ts';
+import { logBatches } from '../../../src/migration/follower/kafka-log.ts';
+import { kafkaProblem } from '../../../src/node/broker/kafka-release.ts';
 import { until } from '../../e2e/until.ts';
 import { newProducer, send, withClient } from './kafka-client.ts';
 import { expectUnharmed, MOVE_TIMEOUT, startForMove } from './move-fixture.ts';

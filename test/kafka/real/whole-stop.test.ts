@@ -2,7 +2,7 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, onTestFinished, test } from 'vitest';
-import { kafkaProblem } from '../../../src/cli/storage/kafka-release.ts';
+import { kafkaProblem } from '../../../src/node/broker/kafka-release.ts';
 import { until } from '../../e2e/until.ts';
 import { MOVE_TIMEOUT, VERSIONS } from './move-fixture.ts';
 import { MovingCluster, STEP_MS } from './moving-cluster.ts';

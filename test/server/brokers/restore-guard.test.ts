@@ -1,6 +1,6 @@
 import { beforeEach, expect, test } from 'vitest';
 import { epoch, offset } from '../../../src/base/ids.ts';
-import type { HostedReplica } from '../../../src/server/brokers/replica-reader.ts';
+import type { HostedReplica } from '../../../src/brokers/replica-reader.ts';
 import { RestoreGuard } from '../../../src/server/brokers/restore-guard.ts';
 import { createTopic } from '../../cli/world-admin.ts';
 import { named, startKafkaBroker } from '../../controller/requests.ts';

@@ -4,10 +4,10 @@ import { rmSync } from 'node:fs';
 import { SeededRandom } from '../../../src/base/random.ts';
 import { randomUuid } from '../../../src/base/uuid.ts';
 import type { Command, Replies } from '../../../src/schema/commands/commands.ts';
-import { type RunningController, startController } from '../../../src/server/node/start-controller.ts';
+import { type RunningController, startController } from '../../../src/server/runtime/start-controller.ts';
 import { freePorts } from '../../e2e/cluster.ts';
 import { until } from '../../e2e/until.ts';
-import { formattedNode } from '../node/formatted-node.ts';
+import { formattedNode } from '../runtime/formatted-node.ts';
 import { eventsOf, getJson, type PageResponse, postJson } from './page-requests.ts';
 
 export class SmallConsole {

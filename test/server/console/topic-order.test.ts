@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { naturalOrder } from '../../../src/base/natural-order.ts';
 import { SeededRandom } from '../../../src/base/random.ts';
+import { naturalOrder } from '../../../src/base/text/natural-order.ts';
 import { randomUuid } from '../../../src/base/uuid.ts';
 import { MetadataState } from '../../../src/metadata/metadata-state.ts';
 import type { ConsoleNode } from '../../../src/server/console/console-node.ts';

@@ -2,10 +2,10 @@ import { rmSync } from 'node:fs';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { CONTROLLER_METRICS } from '../../../src/server/metrics/controller-metrics.ts';
 import { STRIMZI_METRICS } from '../../../src/server/metrics/strimzi-metrics.ts';
-import { type RunningController, startController } from '../../../src/server/node/start-controller.ts';
+import { type RunningController, startController } from '../../../src/server/runtime/start-controller.ts';
 import { freePorts } from '../../e2e/cluster.ts';
 import { until } from '../../e2e/until.ts';
-import { formattedNode, SILENT } from '../node/formatted-node.ts';
+import { formattedNode, SILENT } from '../runtime/formatted-node.ts';
 import { isInstalled, metricTypes, promtool } from './tools.ts';
 
 const hasPromtool = isInstalled('promtool');

@@ -4,10 +4,10 @@ import { request } from 'node:https';
 import { connect } from 'node:tls';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { TlsFiles } from '../../../src/net/tls/tls-files.ts';
-import { type RunningController, startController } from '../../../src/server/node/start-controller.ts';
+import { type RunningController, startController } from '../../../src/server/runtime/start-controller.ts';
 import { freePorts } from '../../e2e/cluster.ts';
 import { KEYS_TIMEOUT_MS, TestCertificates } from '../../net/tls/test-certificates.ts';
-import { formattedNode, SILENT } from '../node/formatted-node.ts';
+import { formattedNode, SILENT } from '../runtime/formatted-node.ts';
 
 let certificates: TestCertificates | null = null;
 let running: RunningController | null = null;

@@ -5,12 +5,22 @@
 import { expect, test } from 'vitest';
 import { SeededRandom } from '../../../src/base/random.ts';
 import { randomUuid } from '../../../src/base/uuid.ts';
-import { adoptionRequest } from '../../../src/cli/migration/kafka-adoption.ts';
-import { type KafkaMetadata, readKafkaMetadata, splitKafkaLog } from '../../../src/cli/migration/kafka-metadata.ts';
 import { formatDirectory } from '../../../src/engine/storage/format.ts';
-import { topic } from '../../cli/migration/kafka-files.ts';
-import { adoptedNode, type Entry, kafkaVoter, LEVEL, writeKafkaFiles } from '../../cli/migration/kafka-log-files.ts';
+import { adoptionRequest } from '../../../src/migration/kafka-files/kafka-adoption.ts';
+import {
+  type KafkaMetadata,
+  readKafkaMetadata,
+  splitKafkaLog,
+} from '../../../src/migration/kafka-files/kafka-metadata.ts';
 import { MemoryDisk } from '../../engine/storage/memory-disk.ts';
+import { topic } from '../../migration/kafka-files/kafka-files.ts';
+import {
+  adoptedNode,
+  type Entry,
+  kafkaVoter,
+  LEVEL,
+  writeKafkaFiles,
+} from '../../migration/kafka-files/kafka-log-files.ts';
 import { FormationWorld } from '../formation/formation-world.ts';
 import { drawPlan } from '../formation/plan.ts';
 import { SimDiskPort } from '../world/disk.ts';

@@ -5,15 +5,15 @@
 import { assert, must } from '../../../src/base/assert.ts';
 import { epoch, offset } from '../../../src/base/ids.ts';
 import type { Random } from '../../../src/base/random.ts';
-import { writeForKafka, writeKafkaQuorumState } from '../../../src/cli/migration/kafka-controller.ts';
-import { readKafkaMetadata } from '../../../src/cli/migration/kafka-metadata.ts';
 import { replaceFileOps } from '../../../src/engine/storage/atomic-file.ts';
 import type { Disk } from '../../../src/engine/storage/disk.ts';
 import { LOG_DIRECTORY, QUORUM_STATE, segmentPath } from '../../../src/engine/storage/layout.ts';
 import { allSingles } from '../../../src/metadata/expand-record.ts';
 import type { MetadataState } from '../../../src/metadata/metadata-state.ts';
+import { writeForKafka, writeKafkaQuorumState } from '../../../src/migration/kafka-files/kafka-controller.ts';
+import { readKafkaMetadata } from '../../../src/migration/kafka-files/kafka-metadata.ts';
 import type { Command } from '../../../src/schema/commands/commands.ts';
-import { type Entry, kafkaVoter, segmentBytes } from '../../cli/migration/kafka-log-files.ts';
+import { type Entry, kafkaVoter, segmentBytes } from '../../migration/kafka-files/kafka-log-files.ts';
 import type { Broker } from '../restore/broker.ts';
 import type { Controllers } from '../restore/controllers.ts';
 import { SingleController } from '../restore/single-controller.ts';

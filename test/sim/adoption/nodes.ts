@@ -1,17 +1,17 @@
 /** The files of three nodes that are broker and controller in one. */
 import { join } from 'node:path';
 import type { Random } from '../../../src/base/random.ts';
-import { makeFolder } from '../../../src/cli/server/file-tree.ts';
-import { KAFKA_FOLDER, type NodeLayout, QUORATE_FOLDER } from '../../../src/cli/server/node-layout.ts';
+import { makeFolder } from '../../../src/directories/file-tree.ts';
 import { replaceFileOps } from '../../../src/engine/storage/atomic-file.ts';
 import type { Disk } from '../../../src/engine/storage/disk.ts';
 import { LOG_DIRECTORY, META_PROPERTIES } from '../../../src/engine/storage/layout.ts';
 import { kafkaMetaProperties } from '../../../src/engine/storage/meta-properties.ts';
 import { subDisk } from '../../../src/engine/storage/sub-disk.ts';
-import { writeKafkaFiles } from '../../cli/migration/kafka-log-files.ts';
-import { MemoryFiles } from '../../cli/server/memory-files.ts';
+import { KAFKA_FOLDER, type NodeLayout, QUORATE_FOLDER } from '../../../src/migration/adoption/node-layout.ts';
 import { named } from '../../controller/requests.ts';
 import { CLUSTER_ID } from '../../controller/world.ts';
+import { MemoryFiles } from '../../migration/adoption/memory-files.ts';
+import { writeKafkaFiles } from '../../migration/kafka-files/kafka-log-files.ts';
 import { chance, shuffled } from '../world/random-streams.ts';
 
 export const NODE_IDS: readonly number[] = [1, 2, 3];

@@ -1,8 +1,8 @@
 /** One seed: a cluster with messages runs on Kafka's controllers, is adopted, handed back and adopted again. */
 import { SeededRandom } from '../../../src/base/random.ts';
-import { adoptNode } from '../../../src/cli/server/adopt-node.ts';
-import { handBackNode } from '../../../src/cli/server/hand-back-node.ts';
-import { adoptedNode } from '../../cli/migration/kafka-log-files.ts';
+import { adoptNode } from '../../../src/migration/adoption/adopt-node.ts';
+import { handBackNode } from '../../../src/migration/adoption/hand-back-node.ts';
+import { adoptedNode } from '../../migration/kafka-files/kafka-log-files.ts';
 import { PARTITIONS } from '../restore/controllers.ts';
 import { History, type Violation } from '../restore/history.ts';
 import { between, chance, pick } from '../world/random-streams.ts';

@@ -1,11 +1,11 @@
 /** Formats a machine for Kafka, and runs the model of Kafka on it. */
 import { join } from 'node:path';
 import { randomUuid, ZERO_UUID } from '../../../src/base/uuid.ts';
-import { makeFolder, readFile, writeFile } from '../../../src/cli/server/file-tree.ts';
-import { brokerCopyOf, kafkaLogOf } from '../../../src/cli/server/node-layout.ts';
+import { makeFolder, readFile, writeFile } from '../../../src/directories/file-tree.ts';
 import { BOOTSTRAP_CHECKPOINT, META_PROPERTIES } from '../../../src/engine/storage/layout.ts';
 import { kafkaMetaProperties } from '../../../src/engine/storage/meta-properties.ts';
 import { subDisk } from '../../../src/engine/storage/sub-disk.ts';
+import { brokerCopyOf, kafkaLogOf } from '../../../src/migration/adoption/node-layout.ts';
 import { idForBroker } from '../../../src/net/kafka/log/control-records.ts';
 import { addRecord, recordEncoder } from '../../../src/net/kafka/log/records.ts';
 import { decodeRequest } from '../../../src/net/kafka/wire/frames.ts';

@@ -4,7 +4,7 @@
  */
 import { basename, dirname } from 'node:path';
 import type { Random } from '../../../src/base/random.ts';
-import type { FileTree } from '../../../src/cli/server/file-tree.ts';
+import type { FileTree } from '../../../src/directories/file-tree.ts';
 import type { DiskError, DiskOp, DiskReader } from '../../../src/engine/storage/disk.ts';
 import { type PortedDisk, SimDiskPort } from '../world/disk.ts';
 import type { SimProcess } from '../world/process.ts';

@@ -4,11 +4,11 @@
  */
 import type { Random } from '../../../src/base/random.ts';
 import { randomUuid, type Uuid } from '../../../src/base/uuid.ts';
-import { hasQuorateController } from '../../../src/cli/server/adopt-node.ts';
-import { KAFKA_FOLDER, type NodeLayout, STAGING_FOLDER } from '../../../src/cli/server/node-layout.ts';
 import type { DiskOp } from '../../../src/engine/storage/disk.ts';
 import { LOG_DIRECTORY, PART_SUFFIX } from '../../../src/engine/storage/layout.ts';
 import { subReader } from '../../../src/engine/storage/sub-disk.ts';
+import { hasQuorateController } from '../../../src/migration/adoption/adopt-node.ts';
+import { KAFKA_FOLDER, type NodeLayout, STAGING_FOLDER } from '../../../src/migration/adoption/node-layout.ts';
 import { SimClock } from '../world/clock.ts';
 import { SimProcess } from '../world/process.ts';
 import type { JoinWorld } from './join-world.ts';

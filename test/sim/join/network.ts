@@ -2,12 +2,13 @@
  * Connections in Kafka's protocol, on the same wires as those between Quorate's controllers. A message on a cut wire
  * waits for the healing, and one that was sent still arrives after its sender has ended.
  */
+
+import type { KafkaLink, LinkFailure } from '../../../src/brokers/kafka-link.ts';
 import type { Address } from '../../../src/config/address.ts';
+import type { OpenLine, RelayLine } from '../../../src/migration/listener/relay.ts';
 import type { PeerProgram } from '../../../src/net/kafka/peer-program.ts';
 import { APIS, type ApiName, type RequestFields, type ResponseBody } from '../../../src/net/kafka/wire/apis.ts';
 import { decodeResponse, encodeRequest } from '../../../src/net/kafka/wire/frames.ts';
-import type { KafkaLink, LinkFailure } from '../../../src/server/join/follower/ports.ts';
-import type { OpenLine, RelayLine } from '../../../src/server/join/listener/relay.ts';
 import type { Links } from '../world/links.ts';
 import type { SimProcess } from '../world/process.ts';
 import type { Timeline } from '../world/timeline.ts';

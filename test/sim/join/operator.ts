@@ -1,11 +1,11 @@
 /** Carries out the steps of a plan: the operator's commands, and the faults. */
 import { caught, QuorateError } from '../../../src/base/error.ts';
-import { adoptNode } from '../../../src/cli/server/adopt-node.ts';
-import { handBackNode } from '../../../src/cli/server/hand-back-node.ts';
-import { guardState } from '../../../src/cli/server/kafka-guard.ts';
-import { handBackStandIn, hasStandInGuard, makeStandIn } from '../../../src/cli/server/stand-in-files.ts';
 import { subReader } from '../../../src/engine/storage/sub-disk.ts';
-import { logBatches } from '../../../src/server/join/follower/kafka-log.ts';
+import { adoptNode } from '../../../src/migration/adoption/adopt-node.ts';
+import { handBackNode } from '../../../src/migration/adoption/hand-back-node.ts';
+import { guardState } from '../../../src/migration/adoption/kafka-guard.ts';
+import { handBackStandIn, hasStandInGuard, makeStandIn } from '../../../src/migration/adoption/stand-in-files.ts';
+import { logBatches } from '../../../src/migration/follower/kafka-log.ts';
 import { pick, uniform } from '../world/random-streams.ts';
 import type { JoinWorld } from './join-world.ts';
 import { LISTENER } from './kafka/node.ts';

@@ -4,17 +4,6 @@
  */
 
 import { randomUuid } from '../../../src/base/uuid.ts';
-import type { AdoptedNode } from '../../../src/cli/migration/kafka-adoption.ts';
-import { type AdoptionContext, adoptNode } from '../../../src/cli/server/adopt-node.ts';
-import { handBackNode } from '../../../src/cli/server/hand-back-node.ts';
-import { guardState } from '../../../src/cli/server/kafka-guard.ts';
-import {
-  brokerKnowsOnlyOwnNode,
-  hasStandInGuard,
-  keptKafkaDisk,
-  makeStandIn,
-} from '../../../src/cli/server/stand-in-files.ts';
-import { readForStandIn, whyNoStandIn } from '../../../src/cli/server/stand-in-start.ts';
 import { QUORATE } from '../../../src/config/config.ts';
 import { Driver } from '../../../src/engine/driver/driver.ts';
 import type { ControllerService, Scheduler } from '../../../src/engine/driver/ports.ts';
@@ -22,13 +11,24 @@ import type { Disk } from '../../../src/engine/storage/disk.ts';
 import { PART_SUFFIX } from '../../../src/engine/storage/layout.ts';
 import { subDisk } from '../../../src/engine/storage/sub-disk.ts';
 import type { ReadonlyState } from '../../../src/metadata/readonly-state.ts';
+import { type AdoptionContext, adoptNode } from '../../../src/migration/adoption/adopt-node.ts';
+import { handBackNode } from '../../../src/migration/adoption/hand-back-node.ts';
+import { guardState } from '../../../src/migration/adoption/kafka-guard.ts';
+import {
+  brokerKnowsOnlyOwnNode,
+  hasStandInGuard,
+  keptKafkaDisk,
+  makeStandIn,
+} from '../../../src/migration/adoption/stand-in-files.ts';
+import { readForStandIn, whyNoStandIn } from '../../../src/migration/adoption/stand-in-start.ts';
+import { KafkaFollower } from '../../../src/migration/follower/kafka-follower.ts';
+import type { ReplayedLog } from '../../../src/migration/follower/kafka-replayer.ts';
+import type { AdoptedNode } from '../../../src/migration/kafka-files/kafka-adoption.ts';
+import { StandInRequests } from '../../../src/migration/listener/stand-in-requests.ts';
+import { knownVoters } from '../../../src/migration/stand-in/configured-voters.ts';
+import { standInObstacles } from '../../../src/migration/verdict.ts';
 import type { PeerProgram } from '../../../src/net/kafka/peer-program.ts';
 import { areAllRecorded } from '../../../src/raft/membership/voters.ts';
-import { KafkaFollower } from '../../../src/server/join/follower/kafka-follower.ts';
-import type { ReplayedLog } from '../../../src/server/join/follower/kafka-replayer.ts';
-import { StandInRequests } from '../../../src/server/join/listener/stand-in-requests.ts';
-import { knownVoters } from '../../../src/server/join/stand-in/configured-voters.ts';
-import { standInObstacles } from '../../../src/server/join/verdict.ts';
 import type { Context } from '../../../src/server/kafka/serving.ts';
 import { ServedConnection } from '../../server/kafka/served-connection.ts';
 import { driverOptions } from '../world/driver-options.ts';

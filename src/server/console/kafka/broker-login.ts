@@ -5,10 +5,10 @@
  */
 import { QuorateError } from '../../../base/error.ts';
 import type { SaslMechanism } from '../../../base/sasl.ts';
+import type { BrokerLogin } from '../../../brokers/broker-queries.ts';
 import type { NodeConfig } from '../../../config/config.ts';
 import type { BrokerRegistration } from '../../../metadata/brokers.ts';
 import { readTlsFiles } from '../../../net/tls/tls-files.ts';
-import type { BrokerLogin } from '../../brokers/broker-queries.ts';
 import type { HttpRequest } from '../../http/http-route.ts';
 
 const WITH_PASSWORDS = ['SASL_SSL', 'SASL_PLAINTEXT'];

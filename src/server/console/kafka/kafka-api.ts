@@ -2,7 +2,7 @@
  * The JSON under /api/kafka: data from Kafka's brokers, with the rights of the logged-in user. Types only, as in
  * `../api.ts`.
  */
-import type { DiskUsage, Group, GroupRow, Groups, MessageRange, TopicSize } from '../../brokers/readings.ts';
+import type { DiskUsage, Group, GroupRow, Groups, MessageRange, TopicSize } from '../../../brokers/readings.ts';
 import type { AsOf, Page, WithCommandLine } from '../api.ts';
 
 /** GET /api/kafka/groups?text=…&offset=0&limit=100 */

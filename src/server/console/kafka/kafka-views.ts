@@ -3,16 +3,16 @@
  * the console's user.
  */
 import { QuorateError } from '../../../base/error.ts';
-import { shellWord } from '../../../base/shell-word.ts';
+import { shellWord } from '../../../base/text/shell-word.ts';
+import type { BrokerLogin } from '../../../brokers/broker-queries.ts';
+import { BrokerThread } from '../../../brokers/broker-thread.ts';
+import type { ConfigReport } from '../../../brokers/config-reader.ts';
+import type { ReplicaPlace } from '../../../brokers/readings.ts';
 import { orWhy } from '../../../client/health/survey.ts';
 import type { SizesOf } from '../../../client/moves/cluster-layout.ts';
 import type { DisksOf } from '../../../client/moves/cluster-space.ts';
 import { addressText } from '../../../config/address.ts';
 import type { ConfigResource } from '../../../schema/commands/commands.ts';
-import type { BrokerLogin } from '../../brokers/broker-queries.ts';
-import { BrokerThread } from '../../brokers/broker-thread.ts';
-import type { ConfigReport } from '../../brokers/config-reader.ts';
-import type { ReplicaPlace } from '../../brokers/readings.ts';
 import type { HttpRequest } from '../../http/http-route.ts';
 import type { TopicRow } from '../api.ts';
 import { asOf, type ConsoleNode } from '../console-node.ts';

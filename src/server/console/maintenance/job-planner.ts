@@ -7,7 +7,7 @@
  */
 import { randomUUID } from 'node:crypto';
 import { QuorateError } from '../../../base/error.ts';
-import { counted } from '../../../base/sentences.ts';
+import { counted } from '../../../base/text/sentences.ts';
 import type { JobRequest } from '../../../client/moves/plan-job.ts';
 import {
   type JobSources,

@@ -6,7 +6,7 @@
  */
 import { ERROR_NUMBERS } from '../../../base/error.ts';
 import { epoch } from '../../../base/ids.ts';
-import { LOG_TOPIC } from '../../../net/kafka/follower/metadata-partition.ts';
+import { LOG_TOPIC } from '../../../net/kafka/log/metadata-partition.ts';
 import type { RequestBody, ResponseFields } from '../../../net/kafka/wire/apis.ts';
 import type { Context, Handler, Respond } from '../serving.ts';
 import { leaderFor } from './fetch.ts';

@@ -2,7 +2,7 @@
 
 import { ERROR_NUMBERS, type Failure, failure, isFailure } from '../../../base/error.ts';
 import { ZERO_UUID } from '../../../base/uuid.ts';
-import { LOG_TOPIC } from '../../../net/kafka/follower/metadata-partition.ts';
+import { LOG_TOPIC } from '../../../net/kafka/log/metadata-partition.ts';
 import type { ResponseFields } from '../../../net/kafka/wire/apis.ts';
 import type { VoterChange } from '../../../raft/membership/voter-changes.ts';
 import { type Endpoint, SUPPORTED_KRAFT_VERSIONS } from '../../../raft/membership/voters.ts';

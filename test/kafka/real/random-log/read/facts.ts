@@ -1,5 +1,5 @@
 /** The metadata as facts that can be compared one by one, in the form that KafkaFacts.java prints. */
-import { compareText } from '../../../../../src/base/text-order.ts';
+import { compareText } from '../../../../../src/base/text/text-order.ts';
 import type { BrokerRegistration } from '../../../../../src/metadata/brokers.ts';
 import { type PartitionView, partitionsOf } from '../../../../../src/metadata/image-readers.ts';
 import type { MetadataState } from '../../../../../src/metadata/metadata-state.ts';

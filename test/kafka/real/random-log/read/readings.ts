@@ -11,7 +11,7 @@ import {
 } from '../../../../../src/engine/storage/layout.ts';
 import { NodeDisk } from '../../../../../src/engine/storage/node-disk.ts';
 import { listSnapshots } from '../../../../../src/engine/storage/snapshot-files.ts';
-import { checkedBatchesOf, firstSegmentFor, segmentBases } from '../../../../../src/server/join/follower/kafka-log.ts';
+import { checkedBatchesOf, firstSegmentFor, segmentBases } from '../../../../../src/migration/follower/kafka-log.ts';
 import { MemoryDisk } from '../../../../engine/storage/memory-disk.ts';
 
 /** The whole log is compared after this many batches. */

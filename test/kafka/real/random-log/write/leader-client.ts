@@ -2,8 +2,8 @@
 import { QuorateError, systemCodeOf } from '../../../../../src/base/error.ts';
 import type { OffsetAndEpoch } from '../../../../../src/base/ids.ts';
 import { ChannelTls } from '../../../../../src/net/channel/channel-tls.ts';
-import { fetchRequest, LOG_TOPIC } from '../../../../../src/net/kafka/follower/metadata-partition.ts';
 import { checkBatches } from '../../../../../src/net/kafka/log/checked-batch.ts';
+import { fetchRequest, LOG_TOPIC } from '../../../../../src/net/kafka/log/metadata-partition.ts';
 import { type DecodedKafkaBatch, readBatches } from '../../../../../src/net/kafka/log/read-batches.ts';
 import { OutgoingConnection, type PeerVersions } from '../../../../../src/net/kafka/outgoing-connection.ts';
 import { APIS, type ApiName, type RequestFields, type ResponseBody } from '../../../../../src/net/kafka/wire/apis.ts';

@@ -1,0 +1,12 @@
+/** The errors that most commands throw. */
+import { QuorateError } from './error.ts';
+
+/** An option, an argument or a file from the user is wrong. */
+export function usageError(message: string): QuorateError {
+  return new QuorateError('INVALID_ARGUMENT', message);
+}
+
+/** The state of a directory or of the quorum does not allow the command. */
+export function stateError(message: string, options?: ErrorOptions): QuorateError {
+  return new QuorateError('STORAGE_STATE', message, options);
+}

@@ -1,0 +1,135 @@
+/** Asks Kafka's brokers for what the controllers do not know, with the user's own login. */
+
+import { messageOf, QuorateError, succeeded } from '../base/error.ts';
+import type { BrokerLogin, BrokerQuery, Readers } from '../brokers/broker-queries.ts';
+import type { BrokerThread } from '../brokers/broker-thread.ts';
+import type { Credentials } from '../brokers/choose-login.ts';
+import type { ConfigQuery, ConfigReport } from '../brokers/config-reader.ts';
+import { thisMachine } from '../config/host-environment.ts';
+import { brokerKindOf } from '../metadata/brokers.ts';
+import type { BrokerDescription, Query } from '../schema/commands/commands.ts';
+import { queryOptionsOf } from '../schema/commands/query.ts';
+import type { Admin } from './admin.ts';
+import { findMinimums, MIN_INSYNC_REPLICAS } from './health/min-insync-replicas.ts';
+import type { BrokerMinimum } from './health/stop-verdict.ts';
+import type { SizesOf } from './moves/cluster-layout.ts';
+import type { DisksOf } from './moves/cluster-space.ts';
+
+/** Where the user's login for the brokers may be, and how the controllers are read. */
+export interface BrokerQueryOptions extends Query {
+  readonly config?: string;
+  readonly commandConfig?: string;
+  readonly brokerCommandConfig?: string;
+}
+
+export interface BrokerClientAccess {
+  /** Sends requests to Kafka's brokers. It does not keep the process alive. */
+  openBrokers(): Promise<Pick<BrokerThread, 'ask'>>;
+}
+
+/** The registered brokers if they are Kafka's; a text: why the controllers do not list them. */
+export async function kafkaBrokers(
+  admin: Admin,
+  options: BrokerQueryOptions,
+): Promise<readonly BrokerDescription[] | string> {
+  try {
+    const { brokers } = await admin.execute({ kind: 'DescribeBrokers', brokerIds: null, ...queryOptionsOf(options) });
+    return brokers.map(succeeded).filter((broker) => brokerKindOf(broker) === 'kafka');
+  } catch (thrown) {
+    // A user may have the right to describe a topic, but not the cluster.
+    if (thrown instanceof QuorateError && thrown.code === 'CLUSTER_AUTHORIZATION_FAILED') return thrown.message;
+    throw thrown;
+  }
+}
+
+/** The reports of those of `brokers` that serve and answer; a text: why there are none. */
+export function requestConfigs(
+  io: BrokerClientAccess,
+  options: BrokerQueryOptions,
+  brokers: readonly BrokerDescription[] | string,
+  query: ConfigQuery,
+): Promise<readonly ConfigReport[] | string> {
+  return request(io, options, brokers, 'DescribeConfigs', 'configs', query);
+}
+
+/** Requests the sizes of replicas from the brokers that are active at the first call. */
+export function sizeRequests(io: BrokerClientAccess, admin: Admin, options: BrokerQueryOptions): SizesOf {
+  let known: ReturnType<typeof kafkaBrokers> | undefined;
+  return async (places) => {
+    known ??= kafkaBrokers(admin, options);
+    const brokers = await known;
+    if (brokers.length === 0) return "only Kafka's brokers report them";
+    return request(io, options, brokers, 'Describe on the cluster', 'replicaSizes', places);
+  };
+}
+
+/** Requests the free space of the active brokers. */
+export function diskRequests(io: BrokerClientAccess, admin: Admin, options: BrokerQueryOptions): DisksOf {
+  return async (names) => {
+    const brokers = await kafkaBrokers(admin, options);
+    return brokers.length === 0 ? null : request(io, options, brokers, 'Describe on the cluster', 'diskReports', names);
+  };
+}
+
+/** `right`: what the login needs for this query. */
+async function request<K extends BrokerQuery>(
+  io: BrokerClientAccess,
+  options: BrokerQueryOptions,
+  brokers: readonly BrokerDescription[] | string,
+  right: string,
+  query: K,
+  asked: Parameters<Readers[K]>[0],
+): Promise<Awaited<ReturnType<Readers[K]>> | string> {
+  if (typeof brokers === 'string') return brokers;
+  const serving = brokers.filter(({ fenced }) => !fenced);
+  if (serving.length === 0) return brokers.length === 1 ? 'the broker is fenced' : 'no broker is active';
+  try {
+    const login = await chooseLogin(options, serving);
+    if (login === null) return 'the brokers need a login: give a client file with --broker-command-config';
+    return await (await io.openBrokers()).ask(login, query, asked);
+  } catch (thrown) {
+    if (!(thrown instanceof QuorateError)) throw thrown;
+    const isRefused = thrown.code.endsWith('_AUTHORIZATION_FAILED');
+    return isRefused ? `the brokers reject the login, or it lacks the right ${right}` : messageOf(thrown);
+  }
+}
+
+/** The min.insync.replicas that each of these brokers uses. */
+export function requestMinimums(
+  io: BrokerClientAccess,
+  admin: Pick<Admin, 'execute'>,
+  options: BrokerQueryOptions,
+  brokers: readonly BrokerDescription[],
+): Promise<readonly BrokerMinimum[]> {
+  return findMinimums(admin, brokers, (resource, broker) =>
+    requestConfigs(io, options, [broker], { resources: [resource], names: [MIN_INSYNC_REPLICAS] }),
+  );
+}
+
+/**
+ * Chooses the first login that the brokers have a listener for: the user's client file, the brokers' login in the
+ * node's file, or none.
+ */
+async function chooseLogin(
+  options: BrokerQueryOptions,
+  brokers: readonly BrokerDescription[],
+): Promise<BrokerLogin | null> {
+  const [{ readKafkaClient }, { loadInterBrokerLogin }, { loginWith, NO_CREDENTIALS }] = await Promise.all([
+    import('../config/kafka/kafka-client.ts'),
+    import('../config/kafka/kafka-broker-login.ts'),
+    import('../brokers/choose-login.ts'),
+  ]);
+  const file = options.brokerCommandConfig ?? options.commandConfig;
+  const candidates: readonly (() => Credentials | null)[] = [
+    () => (file === undefined ? null : readKafkaClient(file, thisMachine.environment)),
+    () => (options.config === undefined ? null : loadInterBrokerLogin(options.config)),
+    () => NO_CREDENTIALS,
+  ];
+  for (const read of candidates) {
+    const credentials = read();
+    const logins = credentials === null ? [] : brokers.flatMap((broker) => loginWith(broker, credentials) ?? []);
+    const [first] = logins;
+    if (first !== undefined) return { ...first, brokers: logins.flatMap((login) => login.brokers) };
+  }
+  return null;
+}

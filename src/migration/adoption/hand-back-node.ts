@@ -1,0 +1,186 @@
+/**
+ * Moves the files of a node with a broker from Quorate's controller to Kafka's. It may be interrupted at any step, and
+ * run again.
+ *
+ * Invariants:
+ * 1. Quorate's controller loses its directory, in one step, before Kafka's log is made from it.
+ * 2. The guard is removed last, when Kafka's log is complete and durable.
+ */
+import { join } from 'node:path';
+import { stateError } from '../../base/common-errors.ts';
+import type { NodeConfig } from '../../config/config.ts';
+import { exists, makeFolder, move, remove, writeFile } from '../../directories/file-tree.ts';
+import { loadKafkaIdentity } from '../../directories/kafka-identity.ts';
+import type { Disk } from '../../engine/storage/disk.ts';
+import { readFormatted } from '../../engine/storage/format.ts';
+import { LOG_DIRECTORY } from '../../engine/storage/layout.ts';
+import { loadQuorumState } from '../../engine/storage/quorum-state-file.ts';
+import { type ReplayedDirectory, replayDirectory } from '../../engine/storage/replayed-directory.ts';
+import { subDisk, subReader } from '../../engine/storage/sub-disk.ts';
+import type { Voter } from '../../raft/membership/voters.ts';
+import { firstKafkaEpochOf, writeKafkaQuorumState, writeLogForKafka } from '../kafka-files/kafka-controller.ts';
+import { readKafkaLog } from '../kafka-files/kafka-metadata.ts';
+import { hasQuorateController } from './adopt-node.ts';
+import { guardNode, guardState, removeGuard, setGuard, writeGuard } from './kafka-guard.ts';
+import {
+  BROKER_PROPERTIES,
+  brokerCopyOf,
+  flushLayout,
+  HAND_BACK_EPOCH,
+  hasIdentity,
+  hasKeptKafkaLog,
+  KAFKA_FOLDER,
+  kafkaLogOf,
+  type NodeLayout,
+  QUORATE_FOLDER,
+  retiredDirOf,
+  STAGING_FOLDER,
+} from './node-layout.ts';
+import { handBackStandIn } from './stand-in-files.ts';
+
+/** What a hand-back needs from the configuration of a node. */
+export interface HandedBackNode extends Pick<NodeConfig, 'nodeId' | 'kafkaListenerName'> {
+  /** The file has controller.quorum.voters. */
+  readonly hasVoters: boolean;
+}
+
+/** The directory with the files of Quorate's controller, wherever a hand-back has moved them; null: there is none. */
+export function quorateFilesIn(layout: NodeLayout): string | null {
+  const { files, dir } = layout;
+  const moved = guardState(layout) === 'handingBack' ? [retiredDirOf(layout)] : [];
+  return [dir, ...moved, join(dir, QUORATE_FOLDER)].find((each) => hasIdentity(files, each)) ?? null;
+}
+
+/** Whether Kafka can start on the log that a hand-back has given it. */
+export function isHandedBack(layout: NodeLayout): boolean {
+  return guardState(layout) === null && quorateFilesIn(layout) === join(layout.dir, QUORATE_FOLDER);
+}
+
+export interface HandBackPlan {
+  readonly found: ReplayedDirectory;
+  /**
+   * The node has no record from a leader of Quorate, so it gets Kafka's kept log back. A converted log would have
+   * higher epochs, and would replace what Kafka's other controllers have committed since.
+   */
+  readonly restoresKafkaLog: boolean;
+}
+
+/** Reads the files of Quorate's controller in `source`, and throws if Kafka cannot go on with them. */
+export function planHandBack(layout: NodeLayout, source: string): HandBackPlan {
+  const { files } = layout;
+  const disk = subDisk(files, source);
+  const found = replayDirectory(disk);
+  const restoresKafkaLog = found.end.epoch < readFormatted(disk).adoptedEpoch;
+  const hasKafkaLog =
+    exists(files, join(source, KAFKA_FOLDER, LOG_DIRECTORY)) ||
+    (guardState(layout) === 'handingBack' && exists(files, kafkaLogOf(layout)));
+  if (restoresKafkaLog && !hasKafkaLog) {
+    const what = `this controller has never followed a Quorate leader, and the folder ${KAFKA_FOLDER} is gone`;
+    throw stateError(`${what}: put it back, or let the controller catch up with \`quorate server\` first`);
+  }
+  if (!restoresKafkaLog && found.state.features.metadataVersion === 0)
+    throw stateError(
+      'it has no metadata yet: for a new cluster on Kafka alone, run kafka-storage format in empty directories',
+    );
+  return { found, restoresKafkaLog };
+}
+
+/** Whether a node without a broker was adopted, and has no record from a leader of Quorate. */
+export function isUnusedAdoption(layout: NodeLayout): boolean {
+  return hasKeptKafkaLog(layout) && hasQuorateController(layout) && planHandBack(layout, layout.dir).restoresKafkaLog;
+}
+
+/**
+ * Gives such a node Kafka's log back. With the guard of a stand-in, Quorate's files count as a conversion that did not
+ * finish. So an interruption leaves an adopted node or a stand-in.
+ */
+export function undoAdoption(layout: NodeLayout): void {
+  const { files, dir } = layout;
+  flushLayout(layout);
+  outrankQuorateVote(layout, dir, replayDirectory(subDisk(files, dir)));
+  writeGuard(layout, 'standingIn');
+  handBackStandIn(layout);
+}
+
+/** A leader that this node voted for may have records, which must not outrank those that Kafka writes next. */
+function outrankQuorateVote({ files }: NodeLayout, source: string, { voters }: ReplayedDirectory): void {
+  const quorate = subDisk(files, source);
+  if (hasTakenPart(quorate))
+    writeKafkaQuorumState(subDisk(files, join(source, KAFKA_FOLDER)), firstKafkaEpochOf(quorate), voters);
+}
+
+/** Does the steps that are still missing. Returns what Kafka's format cannot hold. */
+export function handBackNode(layout: NodeLayout, node: HandedBackNode): readonly string[] {
+  const { files, home, dir } = layout;
+  const retired = retiredDirOf(layout);
+  flushLayout(layout);
+  if (isHandedBack(layout)) return [];
+  if (guardState(layout) !== 'handingBack') {
+    guardNode(layout);
+    remove(files, retired);
+    setGuard(layout, 'handingBack');
+  }
+  if (hasIdentity(files, dir)) move(files, dir, retired);
+  const leftOut = exists(files, kafkaLogOf(layout)) ? [] : writeKafkaLog(layout, retired, node);
+  if (exists(files, retired)) {
+    for (const older of [KAFKA_FOLDER, QUORATE_FOLDER, STAGING_FOLDER]) remove(files, join(retired, older));
+    makeFolder(files, dir);
+    move(files, retired, join(dir, QUORATE_FOLDER));
+  }
+  remove(files, brokerCopyOf(layout));
+  remove(files, join(home, BROKER_PROPERTIES));
+  removeGuard(layout);
+  return leftOut;
+}
+
+function writeKafkaLog(layout: NodeLayout, source: string, node: HandedBackNode): readonly string[] {
+  const { files } = layout;
+  const quorate = subDisk(files, source);
+  const { found, restoresKafkaLog } = planHandBack(layout, source);
+  if (restoresKafkaLog) {
+    outrankQuorateVote(layout, source, found);
+    move(files, join(source, KAFKA_FOLDER, LOG_DIRECTORY), kafkaLogOf(layout));
+    return [];
+  }
+  const staging = join(source, STAGING_FOLDER);
+  remove(files, staging);
+  makeFolder(files, staging);
+  makeFolder(files, join(staging, LOG_DIRECTORY));
+  const voters = kafkaVoters(layout, source, found, node);
+  const leftOut = writeLogForKafka(subDisk(files, staging), quorate, voters, found.voters);
+  writeFile(files, join(source, HAND_BACK_EPOCH), `${firstKafkaEpochOf(quorate)}\n`);
+  move(files, join(staging, LOG_DIRECTORY), kafkaLogOf(layout));
+  return leftOut;
+}
+
+/** Whether the controller may have voted in an election of Quorate. */
+function hasTakenPart(quorate: Disk): boolean {
+  const quorumState = loadQuorumState(quorate);
+  return quorumState?.leaderEpoch !== readFormatted(quorate).adoptedEpoch || quorumState.votedId !== null;
+}
+
+/**
+ * The voters for Kafka's log; null: controller.quorum.voters has them. Kafka knows a voter by the id of its
+ * metadata.log.dir, which only that node knows for sure. Without an id, Kafka accepts any directory of the node.
+ */
+function kafkaVoters(
+  { files, home }: NodeLayout,
+  source: string,
+  { voters, state }: ReplayedDirectory,
+  node: HandedBackNode,
+): readonly Voter[] | null {
+  const kept = join(source, KAFKA_FOLDER);
+  const former = exists(files, join(kept, LOG_DIRECTORY)) ? readKafkaLog(subReader(files, kept)).voters : null;
+  if (former === null && node.hasVoters) return null;
+  const directoryIdOf = (id: number): Voter['directoryId'] => {
+    if (id === node.nodeId) return loadKafkaIdentity(subReader(files, home))?.directoryId ?? null;
+    const before = former?.find((voter) => voter.id === id)?.directoryId;
+    // The node may have got a new disk since, unless its broker still reports that directory.
+    return state.brokers.get(id)?.logDirs.find((directoryId) => directoryId === before) ?? null;
+  };
+  return voters.map((voter) => ({
+    ...voter,
+    directoryId: directoryIdOf(voter.id),
+    endpoints: voter.endpoints.filter(({ name }) => name === node.kafkaListenerName),
+  }));
+}

@@ -1,0 +1,98 @@
+/** The Kafka listener of a stand-in: the logins, guards and limits of a controller, in front of other handlers. */
+import type { Socket } from 'node:net';
+import { type PeerCertificate, TLSSocket } from 'node:tls';
+import { must } from '../../base/assert.ts';
+import { QuorateError } from '../../base/error.ts';
+import type { Log } from '../../base/log.ts';
+import { failureOf } from '../../brokers/kafka-link.ts';
+import { addressText } from '../../config/address.ts';
+import type { NodeConfig } from '../../config/config.ts';
+import type { ChannelTls } from '../../net/channel/channel-tls.ts';
+import { OutgoingConnection } from '../../net/kafka/outgoing-connection.ts';
+import type { Caller } from '../../server/access/caller.ts';
+import { Principals } from '../../server/access/principals.ts';
+import { KafkaListener } from '../../server/kafka/listener.ts';
+import type { OwnNode } from '../../server/kafka/own-node.ts';
+import { endpointOf } from '../../server/kafka/serving.ts';
+import { PROCESS_TURNS } from '../../server/kafka/turns.ts';
+import type { OpenLine, RelayLine } from './relay.ts';
+import { StandInRequests, type StandInVoter } from './stand-in-requests.ts';
+
+export interface StandInListenerOptions {
+  readonly config: NodeConfig;
+  readonly clusterId: string;
+  readonly follower: StandInVoter;
+  /** How this node connects to Kafka's leader for its broker; null: it has no broker. */
+  readonly relay: ChannelTls | null;
+  readonly log: Log;
+}
+
+/** Kafka's tools can neither read nor change the settings of a stand-in. */
+const NO_SETTINGS: OwnNode = {
+  configs: [],
+  takesAcls: true,
+  logLevels: [],
+  logLevel: () => null,
+  setLogLevel: () => {},
+};
+
+export class StandInListener extends KafkaListener {
+  constructor({ config, clusterId, follower, relay, log }: StandInListenerOptions) {
+    const { nodeId, kafkaListenerName: listenerName } = config;
+    const address = must(endpointOf(config, listenerName), 'the node has no endpoint');
+    const requests = new StandInRequests({
+      ...{ nodeId, clusterId, listenerName, follower, turns: PROCESS_TURNS },
+      relay: relay && { address, open: linesOver(relay) },
+    });
+    const isOwn = ownPrincipalCheck(config, relay);
+    super({
+      service: requests.service,
+      node: NO_SETTINGS,
+      listenerName,
+      maxRequestBytes: config.limits.maxRequestBytes,
+      log,
+      intercept: (socket, via) => requests.interceptor((caller) => isOwn(caller, socket, via)),
+    });
+  }
+}
+
+/** Compares a client with what this node is to Kafka's leader: its user, or else its certificate, or else anonymous. */
+function ownPrincipalCheck(
+  { ports, kafkaListenerName, security }: NodeConfig,
+  relay: ChannelTls | null,
+): (caller: Caller | null, socket: Socket, via: string) => boolean {
+  const port = ports.find(({ names }) => names.includes(kafkaListenerName));
+  const principals = new Principals(security);
+  return (caller, socket, via) => {
+    // Another listener may be open to clients that cannot use the one between the controllers.
+    if (relay === null || port === undefined || !port.names.includes(via)) return false;
+    const isAnonymous = caller?.isAnonymous ?? true;
+    if (relay.user !== null) return !isAnonymous && caller?.name === `User:${relay.user.name}`;
+    if (port.security.protocol !== 'mtls') return isAnonymous;
+    const own = socket instanceof TLSSocket ? (socket.getCertificate() as PeerCertificate | null) : null;
+    const name = own === null ? null : principals.of(own).name;
+    return name !== null && caller?.name === name;
+  };
+}
+
+function linesOver(tls: ChannelTls): OpenLine {
+  return (to, done) => {
+    const address = addressText(to);
+    const abort = new AbortController();
+    // What a callback throws must not become the rejection of a promise.
+    const settle = <T>(result: Promise<T>, callback: (result: T | ReturnType<typeof failureOf>) => void): void =>
+      void result.catch((thrown) => failureOf(address, thrown)).then((value) => queueMicrotask(() => callback(value)));
+    const lineOf = (connection: OutgoingConnection): RelayLine => ({
+      program: connection.program,
+      apiKeys: connection.versions.apiKeys,
+      isUsable: () => connection.isUsable,
+      exchange: (request, callback) =>
+        settle(
+          connection.exchange(request).then((frame) => ({ frame })),
+          callback,
+        ),
+    });
+    settle(OutgoingConnection.open(tls, address, 'quorate-relay', abort.signal).then(lineOf), done);
+    return () => abort.abort(new QuorateError('UNREACHABLE', 'the connection was closed'));
+  };
+}

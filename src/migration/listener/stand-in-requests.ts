@@ -1,0 +1,164 @@
+/**
+ * Decides who serves each request at a stand-in: the follower, the relay, or a handler that refers to the leader.
+ *
+ * 1. The relay acts with the rights of this node. So it takes only requests of the node's own principal, and only if
+ *    that client may act as a broker here too: ACLs can depend on the client's address.
+ * 2. It takes only what a broker sends to the controller, and nothing that names another broker.
+ */
+import { ERROR_NUMBERS } from '../../base/error.ts';
+import type { Address } from '../../config/address.ts';
+import type { ControllerService } from '../../engine/driver/ports.ts';
+import { KRAFT_VERSION } from '../../metadata/features.ts';
+import { BLOCKED_FEATURE, STAND_IN_FEATURE } from '../../net/kafka/peer-program.ts';
+import { APIS, type ApiName, type RequestBody } from '../../net/kafka/wire/apis.ts';
+import { apiKeyOf, type Request } from '../../net/kafka/wire/frames.ts';
+import { onCluster } from '../../schema/commands/needs.ts';
+import type { Caller } from '../../server/access/caller.ts';
+import { apiVersions } from '../../server/kafka/dispatch.ts';
+import type { Context, Handler, Handlers, Interceptor, Respond } from '../../server/kafka/serving.ts';
+import type { Turns } from '../../server/kafka/turns.ts';
+import type { FollowedQuorum } from '../follower/ports.ts';
+import { standInObstacles } from '../verdict.ts';
+import { fetch, fetcherOf, fetchSnapshot, isOfAnotherCluster } from './find-leader.ts';
+import { type ApiRanges, type OpenLine, Relay } from './relay.ts';
+import { type StandInIdentity, standInService } from './stand-in-service.ts';
+
+/** The follower that votes in place of Kafka's controller. */
+export interface StandInVoter extends FollowedQuorum {
+  vote(body: RequestBody<'Vote'>, done: Respond<'Vote'>): void;
+  beginEpoch(body: RequestBody<'BeginQuorumEpoch'>, done: Respond<'BeginQuorumEpoch'>): void;
+  endEpoch(body: RequestBody<'EndQuorumEpoch'>, done: Respond<'EndQuorumEpoch'>): void;
+}
+
+export interface StandInRequestsOptions extends StandInIdentity {
+  readonly follower: StandInVoter;
+  readonly turns: Turns;
+  /** `address`: where the node's broker reaches this node. null: the node has no broker. */
+  readonly relay: { readonly address: Address; readonly open: OpenLine } | null;
+}
+
+const CLUSTER_ACTION = onCluster('CLUSTER_ACTION');
+/** The versions of these do not depend on Kafka's leader. */
+const OWN_APIS: readonly number[] = keysOf(
+  'ApiVersions',
+  'SaslHandshake',
+  'SaslAuthenticate',
+  'Vote',
+  'BeginQuorumEpoch',
+  'EndQuorumEpoch',
+);
+/** Kafka refuses these in an Envelope too. */
+const VOTER_APIS: readonly number[] = keysOf('Fetch', 'FetchSnapshot', 'Vote', 'BeginQuorumEpoch', 'EndQuorumEpoch');
+
+export class StandInRequests {
+  /** For the context of each connection. */
+  readonly service: ControllerService;
+  readonly #options: StandInRequestsOptions;
+  readonly #handlers: Partial<Handlers>;
+  /** Those of the last leader that the relay has reached; null: it has reached none. */
+  #leaderApis: ApiRanges | null = null;
+
+  constructor(options: StandInRequestsOptions) {
+    const { follower } = options;
+    this.#options = options;
+    this.service = standInService(follower, options, options.turns);
+    this.#handlers = {
+      ApiVersions: this.#apiVersions,
+      Vote: ({ body }, _context, respond) => follower.vote(body, respond),
+      BeginQuorumEpoch: ({ body }, _context, respond) => follower.beginEpoch(body, respond),
+      EndQuorumEpoch: ({ body }, _context, respond) => follower.endEpoch(body, respond),
+      Fetch: fetch,
+      FetchSnapshot: fetchSnapshot,
+      Envelope: (_request, _context, respond) => respond({ errorCode: ERROR_NUMBERS.NOT_CONTROLLER }),
+    };
+  }
+
+  /** For one connection. `isOwn`: whether Kafka's leader would take its client for the same principal as this node. */
+  interceptor(isOwn: (caller: Caller | null) => boolean): Interceptor {
+    const relay = this.#newRelay();
+    return {
+      handlers: this.#handlers,
+      route: (request, frame, context, done, serveHere) => {
+        if (relay === null || !this.#isOfOwnBroker(request, context) || !mayBorrow(request, context, isOwn)) {
+          serveHere();
+          return;
+        }
+        const problem = (why: string): void =>
+          context.refused(`this node's broker cannot reach Kafka's leader: ${why}`);
+        relay.send(request, frame, { done, noLeader: serveHere, problem });
+      },
+      close: () => relay?.close(),
+    };
+  }
+
+  #newRelay(): Relay | null {
+    const { relay, nodeId, turns, follower } = this.#options;
+    const reached = (apiKeys: ApiRanges): void => {
+      this.#leaderApis = apiKeys;
+    };
+    return relay && new Relay({ ...relay, nodeId, turns, leader: () => follower.status().leader, reached });
+  }
+
+  /** Invariant 2. */
+  #isOfOwnBroker(request: Request, context: Context): boolean {
+    const { nodeId } = this.#options;
+    switch (request.api) {
+      case 'Fetch':
+      case 'FetchSnapshot':
+        return fetcherOf(request) === nodeId && !isOfAnotherCluster(request.body.clusterId, context);
+      case 'BrokerRegistration':
+      case 'BrokerHeartbeat':
+      case 'AlterPartition':
+      case 'AllocateProducerIds':
+      case 'AssignReplicasToDirs':
+        return request.body.brokerId === nodeId;
+      case 'Envelope':
+        return !VOTER_APIS.includes(apiKeyOf(request.body.requestData));
+      // A broker creates its internal topics without an Envelope.
+      case 'CreateTopics':
+        return true;
+      default:
+        return false;
+    }
+  }
+
+  readonly #apiVersions: Handler<'ApiVersions'> = (request, context, respond) =>
+    apiVersions(request, context, (usual) => {
+      const isDynamic = (this.#options.follower.committed()?.voters ?? null) !== null;
+      const blocked = standInObstacles(this.#options.follower).length > 0 ? [BLOCKED_FEATURE] : [];
+      respond(
+        usual && {
+          ...usual,
+          apiKeys: sharedVersions(usual.apiKeys, this.#leaderApis),
+          supportedFeatures: [...(usual.supportedFeatures ?? []), STAND_IN_FEATURE, ...blocked],
+          finalizedFeatures: (usual.finalizedFeatures ?? []).filter(({ name }) => isDynamic || name !== KRAFT_VERSION),
+        },
+      );
+    });
+}
+
+/** Invariant 1. */
+function mayBorrow({ api }: Request, context: Context, isOwn: (caller: Caller | null) => boolean): boolean {
+  const { caller, isTokenAuthenticated } = context;
+  if (isOwn(caller) && !isTokenAuthenticated)
+    return (caller?.refusalOf(api, 'broker', CLUSTER_ACTION) ?? null) === null;
+  // Other brokers and tools send these two as well.
+  if (api !== 'Envelope' && api !== 'CreateTopics')
+    context.refused(`${api} has the id of this node's broker, but is not from this node's principal and listener`);
+  return false;
+}
+
+function sharedVersions(ours: ApiRanges, theirs: ApiRanges | null): ApiRanges {
+  return ours.flatMap((own) => {
+    if (theirs === null || OWN_APIS.includes(own.apiKey)) return own;
+    const other = theirs.find(({ apiKey }) => apiKey === own.apiKey);
+    if (other === undefined) return [];
+    const minVersion = Math.max(own.minVersion, other.minVersion);
+    const maxVersion = Math.min(own.maxVersion, other.maxVersion);
+    return minVersion <= maxVersion ? { apiKey: own.apiKey, minVersion, maxVersion } : [];
+  });
+}
+
+function keysOf(...names: readonly ApiName[]): number[] {
+  return names.map((name) => APIS[name].key);
+}

@@ -1,0 +1,41 @@
+/** The console's API on a shadow or a stand-in. */
+import { errorOf, type Failure } from '../../base/error.ts';
+import type { KafkaLink } from '../../brokers/kafka-link.ts';
+import type { QuorumDescription } from '../../schema/descriptions.ts';
+import { type ConsoleReader, replyOf, resultOf } from '../../server/console/console-client.ts';
+import type { ConsoleNode } from '../../server/console/console-node.ts';
+import { metadataRoutes } from '../../server/console/console-routes.ts';
+import type { Slices } from '../../server/console/slices.ts';
+import type { Route } from '../../server/http/http-route.ts';
+import { moveRoute } from '../status/move-route.ts';
+import type { FollowedView } from './followed-view.ts';
+import { adminOf, lacking, readOnly } from './shadow-service.ts';
+
+export function shadowRoutes(node: ConsoleNode, view: FollowedView, slices: Slices, link: KafkaLink): readonly Route[] {
+  return [
+    ...metadataRoutes(readerOf(node, view), slices),
+    moveRoute(node, view.quorum, link),
+    refused('GET', '/api/audit', lacking(view, 'audit log')),
+    refused('GET', '/api/elections', lacking(view, 'history of elections')),
+    refused('GET', '/api/log', lacking(view, 'log to read')),
+    refused('GET', '/api/snapshot', lacking(view, 'snapshots to read')),
+    refused('POST', '/api/changes', readOnly(view)),
+  ];
+}
+
+/** Asks only this node, because Kafka's controllers do not speak Quorate's protocol. */
+function readerOf(node: ConsoleNode, view: FollowedView): ConsoleReader {
+  return {
+    node,
+    addresses: () => [view.name],
+    ...adminOf(node.service),
+    executeHere: (command) => replyOf(node, command),
+    describeQuorumHere: () => resultOf<QuorumDescription>((done) => node.service.describeQuorum(done, 'local')),
+    describeCluster: () => Promise.resolve(node.describe()),
+    describeElectionHistory: () => Promise.reject(errorOf(lacking(view, 'history of elections'))),
+  };
+}
+
+function refused(method: Route['method'], path: string, why: Failure): Route {
+  return { method, path, role: 'readOnly', handle: () => Promise.reject(errorOf(why)) };
+}

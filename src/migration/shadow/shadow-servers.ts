@@ -1,0 +1,184 @@
+/** Builds the gRPC server and the HTTP listener of a shadow or a stand-in. The owner opens and closes the ports. */
+import { errorOf } from '../../base/error.ts';
+import type { Log } from '../../base/log.ts';
+import type { KafkaLink } from '../../brokers/kafka-link.ts';
+import type { MetricsConfig, NodeConfig } from '../../config/config.ts';
+import type { ReadonlyState } from '../../metadata/readonly-state.ts';
+import { RaftStreams } from '../../net/peer/raft-streams.ts';
+import type { KafkaFollowerKind } from '../../server/console/api.ts';
+import type { ConsoleNode } from '../../server/console/console-node.ts';
+import { createGrpcServer, type GrpcServer } from '../../server/grpc/server.ts';
+import { consolePage } from '../../server/http/console-page.ts';
+import { HttpListener } from '../../server/http/http-listener.ts';
+import type { Route } from '../../server/http/http-route.ts';
+import { probeRoutes, type Ready } from '../../server/http/probe-routes.ts';
+import { expose } from '../../server/metrics/exposition.ts';
+import { Histogram } from '../../server/metrics/histogram.ts';
+import { RecentSamples, SAMPLE_INTERVAL_MS } from '../../server/metrics/recent-samples.ts';
+import { brokerCounts } from '../../server/metrics/scrape.ts';
+import { shadowMetrics } from '../../server/metrics/shadow-metrics.ts';
+import type { ControllerPorts } from '../../server/runtime/controller-ports.ts';
+import { metricsRoute, namesOf } from '../../server/runtime/http-routes.ts';
+import { busyMs } from '../../server/runtime/loop-monitor.ts';
+import { ownVersion } from '../../server/runtime/own-version.ts';
+import { Readiness } from '../../server/runtime/readiness.ts';
+import type { FollowedQuorum } from '../follower/ports.ts';
+import { FollowedView } from './followed-view.ts';
+import { shadowRoutes } from './shadow-routes.ts';
+import { lacking, ShadowService } from './shadow-service.ts';
+
+const READINESS_CHECK_MS = 200;
+
+export interface ShadowServersOptions {
+  readonly quorum: FollowedQuorum;
+  readonly link: KafkaLink;
+  readonly config: NodeConfig;
+  readonly ports: ControllerPorts;
+  readonly log: Log;
+  readonly program: KafkaFollowerKind;
+  /** Makes the readiness of the whole node from that of the follower, for example with the node's broker. */
+  readonly ready?: (own: Ready) => Ready;
+  /** More routes. They replace those with the same path. */
+  readonly routes?: readonly Route[];
+}
+
+export class ShadowServers {
+  /** It refuses the requests of Quorate's controllers. */
+  readonly grpc: GrpcServer;
+  readonly http: HttpListener;
+  readonly service: ShadowService;
+  readonly #ports: ControllerPorts;
+  readonly #view: FollowedView;
+  /** Commits and flushes are not timed here, so the samples have no latencies. */
+  readonly #recent = new RecentSamples(new Histogram(), new Histogram());
+  readonly #readiness: Readiness;
+  readonly #ready: Ready;
+  readonly #version = ownVersion();
+  readonly #timers: readonly NodeJS.Timeout[];
+  #settle: () => void = () => {};
+  readonly #stopped = new Promise<void>((resolve) => {
+    this.#settle = resolve;
+  });
+
+  constructor({ quorum, link, config, ports, log, program, ready, routes = [] }: ShadowServersOptions) {
+    const view = new FollowedView(quorum, config, program);
+    this.#ports = ports;
+    this.#view = view;
+    this.service = new ShadowService(view, link);
+    this.#readiness = new Readiness(view.leaderSilentMs);
+    this.#ready = ready?.(this.#readiness) ?? this.#readiness;
+    this.grpc = this.#grpcServer(log);
+    this.http = new HttpListener({
+      routes: [
+        ...routes,
+        ...probeRoutes(this.#ready, this.#readiness),
+        metricsRoute({ text: (compat) => this.#metricsText(compat ?? config.metrics.compat) }),
+        ...shadowRoutes(this.#consoleNode(log), view, this.service.slices, link),
+        ...consolePage(),
+      ],
+      names: namesOf(config),
+      log,
+    });
+    this.#checkReadiness();
+    this.#timers = [
+      setInterval(() => this.#checkReadiness(), READINESS_CHECK_MS).unref(),
+      setInterval(() => this.#sample(), SAMPLE_INTERVAL_MS).unref(),
+    ];
+  }
+
+  /** The committed metadata; empty until the first records have arrived. */
+  state(): ReadonlyState {
+    return this.#view.state();
+  }
+
+  /** Whether it hears Kafka's leader and has caught up with it. */
+  isReady(): boolean {
+    return this.#readiness.problem === null;
+  }
+
+  /** Call this when the follower reports a change. */
+  changed(): void {
+    this.#view.update();
+  }
+
+  /** Ends all connections. */
+  async close(): Promise<void> {
+    for (const timer of this.#timers) clearInterval(timer);
+    this.#settle();
+    this.http.close();
+    await this.grpc.close();
+  }
+
+  #grpcServer(log: Log): GrpcServer {
+    const view = this.#view;
+    const ports = this.#ports;
+    return createGrpcServer({
+      service: this.service,
+      electionHistory: () => {
+        throw errorOf(lacking(view, 'history of elections'));
+      },
+      auditLog: () => {
+        throw errorOf(lacking(view, 'audit log'));
+      },
+      bounds: () => [...ports.budget.bounds(), ...this.http.bounds()],
+      flushP99Ms: () => null,
+      brokersWithNewerMetadata: () => [],
+      // No driver is ever attached to these streams.
+      raft: new RaftStreams(log),
+      limits: { maxRequestBytes: view.config.limits.maxRequestBytes },
+      authorizer: ports.authorizerOf(ports.first, () => view.state()),
+    });
+  }
+
+  #consoleNode(log: Log): ConsoleNode {
+    const view = this.#view;
+    return {
+      config: view.config,
+      followsKafkaAs: view.kind,
+      driver: view,
+      service: this.service,
+      history: {
+        changes: [],
+        get count() {
+          return view.leaderChanges;
+        },
+        watch: (changed) => view.watch(changed),
+      },
+      metrics: { survey: this.service.survey, samples: () => this.#recent.samples() },
+      log,
+      describe: this.grpc.describe,
+      stopped: this.#stopped,
+    };
+  }
+
+  #checkReadiness(): void {
+    this.#view.update();
+    this.#readiness.look(this.#view.status(), this.#view.inspect().msSinceLeader);
+    this.grpc.setServing('', this.#ready.problem === null);
+  }
+
+  #sample(): void {
+    this.#recent.take({ monotonicMs: performance.now(), wallMs: Date.now() }, this.#view.status().highWatermark);
+    this.service.survey.look();
+  }
+
+  async #metricsText(compat: MetricsConfig['compat']): Promise<string> {
+    const view = this.#view;
+    await this.service.survey.counted();
+    const { state, raft, msSinceLeader } = view.inspect();
+    return expose(shadowMetrics(view.hasMetadata(), compat === 'strimzi'), {
+      kind: view.kind,
+      msSinceLeader,
+      state,
+      status: view.status(),
+      voterCount: raft.voters.length,
+      partitions: this.service.survey.counts(),
+      failedDirectories: this.service.survey.failedDirectories(),
+      brokers: brokerCounts(state),
+      bounds: this.grpc.bounds(),
+      certificates: this.#ports.certificates,
+      busyMs: busyMs(),
+      version: this.#version,
+    });
+  }
+}

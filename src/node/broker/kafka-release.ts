@@ -1,0 +1,153 @@
+/** Finds Java on this machine, and fetches releases of Apache Kafka through Maven, each of them once. */
+import { execFile, spawnSync } from 'node:child_process';
+import { existsSync, mkdirSync, mkdtempSync, readdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { homedir } from 'node:os';
+import { join } from 'node:path';
+import { usageError } from '../../base/common-errors.ts';
+import { messageOf, QuorateError } from '../../base/error.ts';
+
+/** The release that `quorate dev --kafka` runs. */
+export const KAFKA_VERSION = '4.4.0';
+const OLDEST_JAVA = 17;
+
+/** The folder for releases: `QUORATE_KAFKA_CACHE`, or else one in the user's cache. */
+function cacheFolder(): string {
+  const { QUORATE_KAFKA_CACHE, XDG_CACHE_HOME } = process.env;
+  return QUORATE_KAFKA_CACHE || join(XDG_CACHE_HOME || join(homedir(), '.cache'), 'quorate', 'kafka');
+}
+
+/** The version of the Kafka release in a folder; null: it has none. */
+export function releaseIn(home: string): string | null {
+  const libs = join(home, 'libs');
+  const names = existsSync(libs) ? readdirSync(libs) : [];
+  return /kafka_[\d.]+-(\d+\.\d+\.\d+)[^/]*\.jar/.exec(names.join('/'))?.[1] ?? null;
+}
+
+/** The version of the broker that `quorate server` runs on this machine; null: KAFKA_HOME has no release. */
+export function brokerRelease(): string | null {
+  const { KAFKA_HOME } = process.env;
+  return KAFKA_HOME ? releaseIn(KAFKA_HOME) : KAFKA_VERSION;
+}
+
+/** The program that runs Java, found as Kafka's own scripts find it. */
+export function javaProgram(): string {
+  const { JAVA_HOME } = process.env;
+  return JAVA_HOME ? join(JAVA_HOME, 'bin', 'java') : 'java';
+}
+
+/** Why this machine's Java cannot run Kafka brokers, as a sentence; null: it can. */
+export function javaProblem(oldest: number = OLDEST_JAVA): string | null {
+  const program = javaProgram();
+  const java = spawnSync(program, ['-version'], { encoding: 'utf8' });
+  const where = program === 'java' ? 'java on the PATH' : program;
+  const need = `Kafka's brokers need Java ${oldest} or newer: install it (Debian: openjdk-17-jre-headless)`;
+  if (java.status !== 0) return `there is no ${where}. ${need}`;
+  const [, found = '0'] = /version "(?:1\.)?(\d+)/.exec(java.stderr) ?? [];
+  return Number(found) < oldest ? `${where} is version ${found}. ${need}` : null;
+}
+
+/** What is missing on this machine for Kafka to run, as a sentence; null: nothing. */
+export function kafkaProblem(version: string = KAFKA_VERSION): string | null {
+  return javaProblem() ?? mavenProblem(version);
+}
+
+export function isFetched(version: string = KAFKA_VERSION): boolean {
+  return existsSync(join(cacheFolder(), version));
+}
+
+/** Why a release is not here and cannot be fetched, as a sentence; null: it is, or it can. */
+export function mavenProblem(version: string = KAFKA_VERSION): string | null {
+  if (isFetched(version) || spawnSync('mvn', ['--version']).status === 0) return null;
+  return `there is no mvn on the PATH. Kafka is fetched through Maven, once: install it (Debian: maven)`;
+}
+
+const BROKER_AND_TOOLS = ['kafka_2.13', 'kafka-tools'];
+
+/**
+ * The class path of a release, for `java -cp`. If the release is not in the cache, calls `fetching` and fetches it
+ * (about 55 MB). Rejects with UNREACHABLE if Maven cannot fetch it. `artifacts`: parts of the release, if not broker
+ * and tools.
+ */
+export function kafkaClassPath(
+  version: string,
+  fetching: () => void = () => {},
+  artifacts: readonly string[] = BROKER_AND_TOOLS,
+): Promise<string> {
+  const name = artifacts === BROKER_AND_TOOLS ? version : `${version}-${artifacts.join('-')}`;
+  return mavenClassPath(name, pom(version, artifacts), fetching);
+}
+
+/** The class path of what connects Kafka to a version of Log4j, and reads the files of Log4j 1. */
+export function log4jClassPath(version: string): Promise<string> {
+  const dependencies = ['log4j-slf4j-impl', 'log4j-1.2-api'].map(
+    (artifact) =>
+      `<dependency><groupId>org.apache.logging.log4j</groupId><artifactId>${artifact}</artifactId><version>${version}</version></dependency>`,
+  );
+  return mavenClassPath(`log4j-${version}`, projectOf(dependencies));
+}
+
+/**
+ * The class path of a Maven project's dependencies, which are cached as `name`. Calls `fetching` before it fetches
+ * them.
+ */
+export async function mavenClassPath(name: string, project: string, fetching: () => void = () => {}): Promise<string> {
+  const cache = cacheFolder();
+  const folder = join(cache, name);
+  if (!existsSync(folder)) {
+    fetching();
+    mkdirSync(cache, { recursive: true });
+    const part = mkdtempSync(join(cache, '.part-'));
+    try {
+      writeFileSync(join(part, 'pom.xml'), project);
+      await copyDependencies(part);
+      rename(join(part, 'lib'), folder);
+    } finally {
+      rmSync(part, { recursive: true, force: true });
+    }
+  }
+  return join(folder, '*');
+}
+
+function copyDependencies(folder: string): Promise<void> {
+  const args = ['-q', '-B', '-f', join(folder, 'pom.xml'), 'dependency:copy-dependencies', '-DincludeScope=runtime'];
+  return new Promise((resolve, reject) => {
+    execFile('mvn', [...args, `-DoutputDirectory=${join(folder, 'lib')}`], (error, stdout) => {
+      if (error === null) resolve();
+      else reject(new QuorateError('UNREACHABLE', `Maven cannot fetch Kafka: ${stdout.trim() || error.message}`));
+    });
+  });
+}
+
+/** If another process was faster, its files are complete, and stay. */
+function rename(from: string, to: string): void {
+  try {
+    renameSync(from, to);
+  } catch (thrown) {
+    if (!existsSync(to)) throw usageError(`cannot write ${to}: ${messageOf(thrown)}`);
+  }
+}
+
+/** A Maven project with these artifacts. All releases get the same small log binding. */
+function pom(version: string, artifacts: readonly string[]): string {
+  const kafka = (artifact: string): string =>
+    `<dependency><groupId>org.apache.kafka</groupId><artifactId>${artifact}</artifactId><version>${version}</version>
+      <exclusions><exclusion><groupId>org.slf4j</groupId><artifactId>slf4j-reload4j</artifactId></exclusion></exclusions>
+    </dependency>`;
+  const logger =
+    '<dependency><groupId>org.slf4j</groupId><artifactId>slf4j-simple</artifactId><version>1.7.36</version></dependency>';
+  return projectOf([...artifacts.map(kafka), logger]);
+}
+
+function projectOf(dependencies: readonly string[]): string {
+  return `<project>
+  <modelVersion>4.0.0</modelVersion>
+  <groupId>quorate</groupId><artifactId>kafka-release</artifactId><version>1</version><packaging>pom</packaging>
+  <dependencies>
+    ${dependencies.join('\n    ')}
+  </dependencies>
+  <build><plugins><plugin>
+    <groupId>org.apache.maven.plugins</groupId><artifactId>maven-dependency-plugin</artifactId><version>3.8.1</version>
+  </plugin></plugins></build>
+</project>
+`;
+}

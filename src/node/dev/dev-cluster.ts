@@ -1,0 +1,157 @@
+/** The processes of `quorate dev`. Controllers start before brokers, and stop after them. */
+
+import { existsSync } from 'node:fs';
+import { relative } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { fileURLToPath } from 'node:url';
+import { usageError } from '../../base/common-errors.ts';
+import { isFailure, messageOf, QuorateError } from '../../base/error.ts';
+import { packageFile } from '../../base/package-files.ts';
+import type { Admin } from '../../client/admin.ts';
+import { withConnection } from '../../client/admin.ts';
+import { addressText } from '../../config/address.ts';
+import { FOLLOWING_PARENT } from '../child-process.ts';
+import type { NodeHost } from '../node-host.ts';
+import { kafkaBrokerCommand, writeKafkaBroker } from './dev-kafka.ts';
+import type { DevBroker, DevLayout } from './dev-layout.ts';
+import { DevProcess, STOP_TIMEOUT_MS } from './dev-process.ts';
+
+export const CLI_FILE: string = fileURLToPath(packageFile('bin/quorate'));
+const BROKER_FILE = fileURLToPath(packageFile('examples/log-broker/log-broker'));
+const START_TIMEOUT_MS = 60_000;
+const POLL_MS = 50;
+
+export interface DevClusterOptions {
+  readonly io: NodeHost;
+  readonly layout: DevLayout;
+  /** Class path of Kafka; null: use the example brokers. */
+  readonly classPath: string | null;
+  readonly isVerbose: boolean;
+  /** The HTTP port of each controller, by id. */
+  readonly httpPorts: ReadonlyMap<number, number>;
+}
+
+export class DevCluster {
+  readonly #options: DevClusterOptions;
+  readonly #processes: DevProcess[] = [];
+  #isStopping = false;
+
+  constructor(options: DevClusterOptions) {
+    this.#options = options;
+  }
+
+  get processes(): readonly DevProcess[] {
+    return this.#processes;
+  }
+
+  /** Returns when the active controller answers and all brokers are unfenced, or when the user interrupts. */
+  async start(): Promise<void> {
+    const { config, configFile, brokers } = this.#options.layout;
+    for (const { id } of config.controllers) {
+      const args = [CLI_FILE, 'controller', '-c', configFile, '--node-id', String(id)];
+      const port = this.#options.httpPorts.get(id) ?? 0;
+      this.#add('controller', { id, port }, [...args, '--http', `127.0.0.1:${port}`, '--exit-with-parent']);
+    }
+    await this.#until('no active controller answers', async (admin) => Boolean(await admin.describeQuorum()));
+    if (this.#options.classPath === null && brokers.length > 0 && !existsSync(BROKER_FILE)) {
+      throw usageError(`${BROKER_FILE} does not exist: use --brokers 0`);
+    }
+    for (const broker of brokers) this.#addBroker(broker);
+    await this.#until('not all brokers are unfenced', async (admin) => {
+      const reply = await admin.execute({ kind: 'DescribeBrokers', brokerIds: null });
+      const unfenced = reply.brokers.flatMap((broker) => (isFailure(broker) || broker.fenced ? [] : [broker.brokerId]));
+      return brokers.every(({ id }) => unfenced.includes(id));
+    });
+  }
+
+  /** Stops the brokers first, so that they can hand over their partitions, and then the controllers. */
+  async stop(): Promise<void> {
+    this.#isStopping = true;
+    for (const kind of ['broker', 'controller']) {
+      const group = this.#processes.filter(({ status }) => status.kind === kind);
+      await Promise.all(
+        group.map(async (process) => {
+          if (await process.stop()) return;
+          const timeout = `${STOP_TIMEOUT_MS / 1000} seconds`;
+          this.#options.io.err(`${process.name} did not stop within ${timeout} and was killed\n`);
+        }),
+      );
+    }
+  }
+
+  #addBroker(broker: DevBroker): void {
+    const { classPath, layout, io } = this.#options;
+    if (classPath === null) this.#add('broker', broker, this.#brokerArgs(broker));
+    else {
+      const file = writeKafkaBroker(layout, broker, io.random);
+      this.#add('broker', broker, kafkaBrokerCommand(classPath, file), true);
+    }
+  }
+
+  #brokerArgs(broker: DevBroker): string[] {
+    const { config, bootstrap } = this.#options.layout;
+    return [
+      ...[BROKER_FILE, 'run', '--id', String(broker.id), '--bootstrap', bootstrap.join(',')],
+      ...['--listener', addressText({ host: '127.0.0.1', port: broker.port }), '--dir', broker.dir],
+      ...['--min-insync-replicas', String(config.defaults.minInsyncReplicas), '--exit-with-parent'],
+    ];
+  }
+
+  #add(
+    kind: 'controller' | 'broker',
+    { id, port }: Pick<DevBroker, 'id' | 'port'>,
+    args: readonly string[],
+    foreign = false,
+  ): void {
+    const { io, layout, isVerbose } = this.#options;
+    const name = `${kind}-${id}`;
+    const process = new DevProcess({
+      name,
+      kind,
+      id,
+      port,
+      args,
+      foreign,
+      logFile: layout.logFile(name),
+      onLine: isVerbose ? (line) => io.err(`[${name}] ${line}\n`) : null,
+      onLost: (how) => {
+        if (this.#isStopping) return;
+        const own = foreign ? args.slice(FOLLOWING_PARENT.length) : args.filter((arg) => arg !== '--exit-with-parent');
+        const where = `its output is in ${layout.logFile(name)}`;
+        io.err(`${name} ${how}; ${where}; start it again with: ${commandLine(own)}\n`);
+      },
+    });
+    this.#processes.push(process);
+  }
+
+  /** Repeats the check until it succeeds. Failures are expected; after the time limit, the last one is reported. */
+  async #until(whatIsMissing: string, isSo: (admin: Admin) => Promise<boolean>): Promise<void> {
+    const { io, layout } = this.#options;
+    const to = { bootstrap: layout.bootstrap, timeoutMs: 2000, tls: null, sasl: null };
+    const end = performance.now() + START_TIMEOUT_MS;
+    let lastFailure = '';
+    while (!io.interrupted.aborted) {
+      try {
+        if (await withConnection(io, to, isSo)) return;
+      } catch (thrown) {
+        lastFailure = ` (${messageOf(thrown)})`;
+      }
+      const dead = this.#processes.filter(({ status }) => status.ended !== null).map(({ name }) => name);
+      if (dead.length > 0)
+        throw new QuorateError('UNKNOWN_SERVER_ERROR', `${dead.join(', ')} ended while the cluster was starting`);
+      if (performance.now() > end) {
+        const what = `after ${START_TIMEOUT_MS / 1000} seconds ${whatIsMissing}${lastFailure}`;
+        throw new QuorateError('REQUEST_TIMED_OUT', `${what}; see ${layout.dir}/logs`);
+      }
+      await sleep(POLL_MS);
+    }
+  }
+}
+
+function commandLine(args: readonly string[]): string {
+  const [file = '', ...rest] = args.map((arg) =>
+    arg.startsWith('/') && !relative(process.cwd(), arg).startsWith('..') ? relative(process.cwd(), arg) : arg,
+  );
+  const words = [...(file.endsWith('.mjs') ? ['node'] : []), file, ...rest];
+  return words.map((word) => (/^[\w./:=@,+-]+$/.test(word) ? word : `'${word}'`)).join(' ');
+}

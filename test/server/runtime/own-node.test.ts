@@ -1,0 +1,34 @@
+import { rmSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { createLogger } from '../../../src/server/runtime/logger.ts';
+import { ownNode } from '../../../src/server/runtime/own-node.ts';
+import { formattedNode } from './formatted-node.ts';
+
+test("a controller describes its configuration under Kafka's names and obeys the log level", () => {
+  const { dir, config } = formattedNode([9093], {
+    yaml: 'defaults:\n  partitions: 3\n  minInsyncReplicas: 1\ntimers:\n  leader.imbalance.check.interval.seconds: 60\n',
+  });
+  const lines: string[] = [];
+  const logger = createLogger({
+    level: 'info',
+    nodeId: 1,
+    destination: { write: (line) => lines.push(line) },
+    pretty: false,
+  });
+  const node = ownNode(config, logger);
+  rmSync(dir, { recursive: true });
+  expect(node.configs).toEqual(
+    expect.arrayContaining([
+      { name: 'node.id', value: '1', isDefault: false },
+      { name: 'num.partitions', value: '3', isDefault: false },
+      { name: 'min.insync.replicas', value: '1', isDefault: true },
+      { name: 'delete.topic.enable', value: 'true', isDefault: true },
+      { name: 'leader.imbalance.check.interval.seconds', value: '60', isDefault: false },
+    ]),
+  );
+  logger.log('debug', 'process-started');
+  node.setLogLevel('debug');
+  expect(node.logLevel()).toBe('debug');
+  logger.log('debug', 'process-stopped');
+  expect(lines.map((line) => JSON.parse(line).event)).toEqual(['process-stopped']);
+});

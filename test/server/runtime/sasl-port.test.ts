@@ -1,0 +1,134 @@
+/** Which gRPC clients can connect to a port that accepts certificates, passwords, or both. */
+import { rmSync } from 'node:fs';
+import { afterAll, afterEach, beforeAll, expect, test } from 'vitest';
+import { QuorateError } from '../../../src/base/error.ts';
+import type { SaslUser } from '../../../src/base/sasl.ts';
+import { AdminClient, type AdminClientOptions } from '../../../src/client/admin-client.ts';
+import { BrokerClient } from '../../../src/client/broker-client.ts';
+import { isServing } from '../../../src/client/is-serving.ts';
+import type { NodeLogger } from '../../../src/server/runtime/logger.ts';
+import { type RunningController, startController } from '../../../src/server/runtime/start-controller.ts';
+import { freePorts } from '../../e2e/cluster.ts';
+import { until } from '../../e2e/until.ts';
+import { KEYS_TIMEOUT_MS, TestCertificates } from '../../net/tls/test-certificates.ts';
+import { formattedNode } from './formatted-node.ts';
+
+const ALICE: SaslUser = { mechanism: 'PLAIN', name: 'alice', password: 'of alice' };
+const CONTROLLER: SaslUser = { mechanism: 'SCRAM-SHA-512', name: 'controller', password: 'of controllers' };
+
+let certificates: TestCertificates;
+let running: RunningController | null = null;
+let dir = '';
+let events: string[] = [];
+beforeAll(async () => {
+  certificates = await TestCertificates.create();
+}, KEYS_TIMEOUT_MS);
+afterAll(() => certificates.remove());
+afterEach(async () => {
+  await running?.stop('a test');
+  rmSync(dir, { recursive: true, force: true, maxRetries: 5 });
+});
+
+async function start(protocol: 'plaintext' | 'tls' | 'mtls'): Promise<number> {
+  events = [];
+  const [port = 0] = await freePorts(1);
+  const files = protocol === 'plaintext' ? {} : await certificates.files('controller-1');
+  const sasl = { mechanisms: ['PLAIN', 'SCRAM-SHA-512'], controller: CONTROLLER, users: [{ ...ALICE }] };
+  for (const user of sasl.users) Reflect.deleteProperty(user, 'mechanism');
+  const roles = { controller: ['User:controller', 'User:controller-1'], admin: ['User:alice'], readOnly: ['User:bob'] };
+  const security = { listeners: { QUORATE: { protocol, ...files, sasl } }, roles };
+  const node = formattedNode([port], { yaml: `security: ${JSON.stringify(security)}\n` });
+  dir = node.dir;
+  const logger: NodeLogger = { log: (_level, event) => void events.push(event), setEpochSource: () => {} };
+  running = await startController({ config: node.config, logger });
+  const tls = protocol === 'plaintext' ? null : { caFile: certificates.path('ca.crt') };
+  // Probes have neither certificate nor password.
+  await until(() => isServing({ address: `127.0.0.1:${port}`, timeoutMs: 10_000, tls }), 'the controller to serve');
+  return port;
+}
+
+/** Returns `true`, or the reason for the rejection. */
+async function comesIn(port: number, shown: Pick<AdminClientOptions, 'tls' | 'sasl'>): Promise<true | string> {
+  const admin = AdminClient.connect({ bootstrap: [`127.0.0.1:${port}`], unreachableAfterMs: 3_600_000, ...shown });
+  try {
+    await admin.listTopics();
+    return true;
+  } catch (thrown) {
+    return thrown instanceof QuorateError ? `${thrown.code} ${thrown.message}` : String(thrown);
+  } finally {
+    await admin.close();
+  }
+}
+
+test('a plaintext port admits clients only with a password, by each mechanism', async () => {
+  const port = await start('plaintext');
+  expect(await comesIn(port, { sasl: ALICE })).toBe(true);
+  expect(await comesIn(port, { sasl: CONTROLLER })).toBe(true);
+  expect(await comesIn(port, {})).toContain('it is not authenticated');
+  // The rejection comes at once, before any other error.
+  expect(await comesIn(port, { sasl: { ...ALICE, password: 'guessed' } })).toMatch(
+    /^CLUSTER_AUTHORIZATION_FAILED 127\.0\.0\.1:\d+: login refused: the user or the password is wrong/,
+  );
+  expect(events).toContain('authentication-failed');
+  expect(events).not.toContain('listener-open');
+});
+
+test('a broker with a wrong password reports a failed login, not an outage', async () => {
+  const port = await start('plaintext');
+  const problem = await new Promise<string>((resolve) => {
+    const broker = new BrokerClient({
+      brokerId: 1,
+      clusterId: 'not known',
+      bootstrap: [`127.0.0.1:${port}`],
+      listeners: [{ name: 'PLAINTEXT', host: 'localhost', port: 0, securityProtocol: 'PLAINTEXT' }],
+      sasl: { ...ALICE, password: 'guessed' },
+      onTrouble: ({ code, message }) => {
+        resolve(`${code} ${message}`);
+        void broker.close();
+      },
+    });
+    broker.start().catch(() => {});
+  });
+  expect(problem).toMatch(/^CLUSTER_AUTHORIZATION_FAILED controller at 127\.0\.0\.1:\d+: login refused: the user or/);
+});
+
+test('a TLS port does not accept a certificate in place of a password', async () => {
+  const port = await start('tls');
+  const caFile = certificates.path('ca.crt');
+  expect(await comesIn(port, { tls: { caFile }, sasl: ALICE })).toBe(true);
+  expect(await comesIn(port, { tls: await certificates.files('bob') })).toContain('it is not authenticated');
+});
+
+test('an mTLS port requires either a certificate or a password', async () => {
+  const port = await start('mtls');
+  const caFile = certificates.path('ca.crt');
+  expect(await comesIn(port, { tls: await certificates.files('bob') })).toBe(true);
+  expect(await comesIn(port, { tls: { caFile }, sasl: ALICE })).toBe(true);
+  expect(await comesIn(port, { tls: { caFile } })).toContain('it presented no certificate');
+});
+
+test.each(['given another password', 'removed'])('closes the open connections of a user that is %s', async (change) => {
+  const port = await start('plaintext');
+  // The clients of the changed user report its rejection only when they give up.
+  const connect = (sasl: SaslUser, unreachableAfterMs = 2_000): AdminClient =>
+    AdminClient.connect({ bootstrap: [`127.0.0.1:${port}`], unreachableAfterMs, sasl });
+  const admin = connect(ALICE, 3_600_000);
+  const bob: SaslUser = { mechanism: 'SCRAM-SHA-512', name: 'bob', password: 'of bob' };
+  await admin.setPassword('bob', bob.password);
+  const client = connect(bob);
+  const follower = connect(bob);
+  try {
+    await client.listTopics();
+    const records = follower.follow()[Symbol.asyncIterator]();
+    await records.next();
+    const end = (async () => {
+      while ((await records.next()).done !== true);
+    })();
+    await admin.setPassword('bob', change === 'removed' ? null : 'new');
+    await expect(client.listTopics()).rejects.toThrow(/log in again|the user or the password is wrong/);
+    await expect(end).rejects.toThrow('the user or the password is wrong');
+    await admin.listTopics();
+  } finally {
+    await Promise.all([admin, client, follower].map((each) => each.close()));
+  }
+});
