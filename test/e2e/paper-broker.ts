@@ -1,10 +1,12 @@
 /** Brokers without a process: they are registered and unfenced, so that replicas can be placed on them. */
 
+import { must } from '../../src/base/assert.ts';
 import { isFailure, QuorateError } from '../../src/base/error.ts';
 import { randomUuid } from '../../src/base/uuid.ts';
 import type { AdminClient } from '../../src/client/admin-client.ts';
 import { systemRandom } from '../../src/client/system-random.ts';
 import { heartbeatCommand, registerCommand } from '../fixtures/records.ts';
+import { until } from './until.ts';
 
 /** Paper brokers send no heartbeats: they need a session that outlasts the test. */
 export const PAPER_YAML = 'timers:\n  brokerSessionTimeoutMs: 3600000\n';
@@ -65,4 +67,29 @@ export async function createTopic(...wanted: Parameters<typeof createTopicOnce>)
       if (found !== undefined && !isFailure(found)) return;
     }
   }
+}
+
+/** Reports each new replica as in sync, as the partition's leader would, until the newest move job has ended. */
+export async function finishMoveJob(admin: AdminClient): Promise<void> {
+  await until(async () => {
+    const { brokers } = await admin.describeBrokers();
+    const epochs = new Map(brokers.flatMap((each) => (isFailure(each) ? [] : [[each.brokerId, each.brokerEpoch]])));
+    const member = (brokerId: number) => ({ brokerId, brokerEpoch: must(epochs.get(brokerId), 'a registered broker') });
+    for (const topic of (await admin.describeTopics()).topics) {
+      if (isFailure(topic)) throw new QuorateError(topic.code, topic.message);
+      for (const { partition, leader, leaderEpoch, partitionEpoch, replicas, addingReplicas } of topic.partitions) {
+        if (addingReplicas.length === 0) continue;
+        const newIsr = replicas.map(member);
+        const partitions = [
+          { partition, leaderEpoch, partitionEpoch, newIsr, leaderRecoveryState: 'RECOVERED' } as const,
+        ];
+        await admin.execute({
+          kind: 'AlterPartition',
+          ...member(leader),
+          topics: [{ topicId: topic.topicId, partitions }],
+        });
+      }
+    }
+    return (await admin.execute({ kind: 'DescribeMoveJobs' })).jobs[0]?.state !== 'RUNNING';
+  }, 'the move job to end');
 }

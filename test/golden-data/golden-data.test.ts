@@ -1,7 +1,7 @@
 /**
  * Directories of earlier releases must open completely. Those of later releases must be rejected and left unchanged.
  */
-import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import { cpSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
@@ -25,10 +25,9 @@ import { run } from '../cli/run-in-process.ts';
 import { LogHarness } from '../engine/storage/log-harness.ts';
 import type { MemoryDisk } from '../engine/storage/memory-disk.ts';
 import { openDirectory, readDirectory } from './open-directory.ts';
+import { GOLDEN_DATA, PRESENT, releasesWith } from './releases.ts';
 
-const HERE = import.meta.dirname;
-const VERSIONS = readdirSync(HERE, { withFileTypes: true }).flatMap((entry) => (entry.isDirectory() ? entry.name : []));
-const { version: PRESENT } = JSON.parse(readFileSync('package.json', 'utf8')) as { readonly version: string };
+const VERSIONS = releasesWith('node-1');
 
 let dir = '';
 beforeEach(() => {
@@ -41,10 +40,10 @@ test('there is golden data for the version of this package', () => {
 });
 
 describe.each(VERSIONS)('a directory of %s', (version) => {
-  const original = join(HERE, version, 'node-1');
+  const original = join(GOLDEN_DATA, version, 'node-1');
 
   test('opens with the recorded contents', () => {
-    const expected = JSON.parse(readFileSync(join(HERE, version, 'expected.json'), 'utf8')) as object;
+    const expected = JSON.parse(readFileSync(join(GOLDEN_DATA, version, 'expected.json'), 'utf8')) as object;
     // Later releases store more fields of a broker, which are empty here.
     expect(JSON.parse(JSON.stringify(openDirectory(readDirectory(original))))).toMatchObject(expected);
   });
@@ -57,8 +56,22 @@ describe.each(VERSIONS)('a directory of %s', (version) => {
   });
 });
 
+test.each(releasesWith('responses.txt'))(
+  'the snapshot of %s and the log after it each have a running job and a decommissioned broker',
+  async (version) => {
+    const folder = join(GOLDEN_DATA, version);
+    const { latestSnapshotEndOffset } = JSON.parse(readFileSync(join(folder, 'expected.json'), 'utf8'));
+    cpSync(join(folder, 'node-1'), dir, { recursive: true });
+    for (const part of [['--snapshot'], ['--from', `${latestSnapshotEndOffset}`]]) {
+      const { out } = await run(['log', 'dump', '--dir', dir, ...part]);
+      for (const record of [/MoveJob .*state=RUNNING/, / PlannedMove /, /BrokerDecommission .*decommissioned=true/])
+        expect(out).toMatch(record);
+    }
+  },
+);
+
 describe('a directory of a later release', () => {
-  const fresh = (): MemoryDisk => readDirectory(join(HERE, PRESENT, 'node-1'));
+  const fresh = (): MemoryDisk => readDirectory(join(GOLDEN_DATA, PRESENT, 'node-1'));
 
   /** Every file and its content. */
   function contentOf(disk: MemoryDisk): Record<string, string> {
