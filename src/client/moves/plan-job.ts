@@ -2,10 +2,10 @@
 import { QuorateError } from '../../base/error.ts';
 import { counted } from '../../base/text/sentences.ts';
 import { acceptsNewReplicas } from '../../metadata/brokers.ts';
-import { isDirectoryOnline } from '../../metadata/partitions/directory-table.ts';
+import { REASON_TEXTS, whyOffline } from '../../metadata/partitions/replica-availability.ts';
 import type { Steps } from '../../planner/draft.ts';
 import { type Plan, type PlanBroker, planMoves } from '../../planner/plan-moves.ts';
-import type { BrokerDescription, PartitionDescription, PartitionMove } from '../../schema/commands/commands.ts';
+import type { PartitionDescription, PartitionMove } from '../../schema/commands/commands.ts';
 import { MAX_MOVES_PER_JOB } from '../../schema/commands/move-jobs.ts';
 import type { AdminClient } from '../admin-client.ts';
 import { type BrokerChange, brokerChanges } from './broker-changes.ts';
@@ -124,13 +124,9 @@ function* firstMoves(cluster: ClusterLayout, plan: Plan): Steps<FirstMoves> {
 /** Why a broker gets no new replicas; null: it may. */
 function whyNoTarget(broker: MarkedBroker): string | null {
   if (broker.decommissioned) return 'is decommissioned';
-  return whyInactive(broker) ?? (acceptsNewReplicas(broker) ? null : 'has only cordoned log directories');
-}
-
-function whyInactive(broker: BrokerDescription | undefined): string | null {
-  if (broker === undefined) return 'is not registered';
-  if (broker.fenced) return 'is fenced';
-  return broker.inControlledShutdown ? 'is shutting down' : null;
+  const reason = whyOffline(broker);
+  if (reason !== null) return REASON_TEXTS[reason];
+  return acceptsNewReplicas(broker) ? null : 'has only cordoned log directories';
 }
 
 function planBrokers(brokers: Brokers, leaving: readonly number[], ignoresRacks: boolean): readonly PlanBroker[] {
@@ -186,11 +182,8 @@ function offlineReplicas({ replicas, directories }: PartitionDescription, broker
   const offline: OfflineReplica[] = [];
   for (let position = 0; position < replicas.length; position++) {
     const brokerId = replicas[position] as number;
-    const broker = brokers.get(brokerId);
-    const directory = directories[position];
-    const isLost = broker !== undefined && directory !== undefined && !isDirectoryOnline(broker.logDirs, directory);
-    const why = whyInactive(broker) ?? (isLost ? 'has it in a failed log directory' : null);
-    if (why !== null) offline.push({ brokerId, why });
+    const reason = whyOffline(brokers.get(brokerId), directories[position]);
+    if (reason !== null) offline.push({ brokerId, why: REASON_TEXTS[reason] });
   }
   return offline;
 }

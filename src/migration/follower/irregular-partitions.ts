@@ -12,7 +12,8 @@ import { partitionView } from '../../metadata/image-readers.ts';
 import type { MetadataState } from '../../metadata/metadata-state.ts';
 import type { PartitionChangeRecord, PartitionRecord } from '../../metadata/records.ts';
 import { rowOf, type Topic } from '../../metadata/topics.ts';
-import { changedAsInKafka, isRegular, nearestPartition, whyUnusable, withoutElr } from './nearest-partition.ts';
+import { changedPartition } from '../../metadata/partitions/changed-partition.ts';
+import { isRegular, nearestPartition, whyUnusable, withoutElr } from './nearest-partition.ts';
 import type { RecordPlace, UnusableRecords } from './unusable-records.ts';
 
 /** `missing`: a later partition of the topic has come first. */
@@ -48,7 +49,7 @@ export class IrregularPartitions {
     const kept = this.#byTopic.get(topicId)?.get(partition);
     if (row < 0 || kept === 'missing') return change;
     const before = kept ?? { kind: 'Partition', topicId, ...partitionView(this.#state.partitions, row, partition) };
-    const after = changedAsInKafka(before, change);
+    const after = changedPartition(before, change);
     if (kept !== undefined || !isRegular(after)) return this.put(after, place);
     // Without directories, Kafka keeps them by position, and Quorate by broker.
     return (change.replicas ?? change.directories) === null ? change : { ...change, directories: after.directories };

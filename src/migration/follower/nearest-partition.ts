@@ -2,11 +2,10 @@
  * Kafka replays any lists of brokers, but a row of Quorate has at most 32 distinct replicas, with its leader, ISR and
  * ELR among them. These pure functions give a partition as Kafka has it, and the nearest one that a row can hold.
  */
-import { ZERO_UUID } from '../../base/uuid.ts';
 import { leaderProblem, replicaCountProblem, replicasProblem } from '../../metadata/apply/replica-checks.ts';
 import { DIRECTORY_UNASSIGNED } from '../../metadata/partitions/directory-table.ts';
 import { MAX_REPLICAS, maskOf } from '../../metadata/partitions/isr-mask.ts';
-import { NO_LEADER, type PartitionChangeRecord, type PartitionRecord } from '../../metadata/records.ts';
+import { NO_LEADER, type PartitionRecord } from '../../metadata/records.ts';
 
 /** Whether a row can hold the partition as it is. */
 export function isRegular(partition: PartitionRecord): boolean {
@@ -65,29 +64,6 @@ function keptReplicas({ replicas, leader, isr }: PartitionRecord): number[] {
 
 function brokersOf(replicas: readonly number[]): number[] {
   return [...new Set(replicas)].filter((broker) => broker >= 0);
-}
-
-/** The partition after a change, by Kafka's rule: a list that is not given stays, even if the replicas change. */
-export function changedAsInKafka(before: PartitionRecord, change: PartitionChangeRecord): PartitionRecord {
-  const replicas = change.replicas ?? before.replicas;
-  const directories = change.directories ?? before.directories;
-  return {
-    kind: 'Partition',
-    topicId: before.topicId,
-    partition: before.partition,
-    replicas,
-    // The zero id marks a replica from before directories were recorded.
-    directories: directories.every((id) => id === ZERO_UUID) ? replicas.map(() => ZERO_UUID) : directories,
-    leader: change.leader ?? before.leader,
-    leaderRecoveryState: change.leaderRecoveryState ?? before.leaderRecoveryState,
-    isr: change.isr ?? before.isr,
-    elr: change.elr ?? before.elr,
-    lastKnownElr: change.lastKnownElr ?? before.lastKnownElr,
-    addingReplicas: change.addingReplicas ?? before.addingReplicas,
-    removingReplicas: change.removingReplicas ?? before.removingReplicas,
-    leaderEpoch: before.leaderEpoch + (change.leader === null ? 0 : 1),
-    partitionEpoch: before.partitionEpoch + 1,
-  };
 }
 
 /** The partition after a ClearElr record. */

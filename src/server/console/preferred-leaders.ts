@@ -7,7 +7,7 @@ import type { ReadonlyState } from '../../metadata/readonly-state.ts';
 import { partitionOf, type RowExtent } from '../../metadata/topics.ts';
 
 export interface LedByOthers {
-  /** Partitions whose preferred replica is in sync, on an active broker. */
+  /** Partitions whose preferred replica is in sync and may lead. */
   readonly electable: readonly TopicPartition[];
   readonly others: readonly TopicPartition[];
 }
@@ -31,13 +31,11 @@ export function* ledByOthers(
     for (let row = firstRow; row < firstRow + count; row++) {
       if (row % ROWS_AT_ONCE === 0) yield;
       if (!partitions.isLive(row)) continue;
-      const preferred = partitions.replicaAt(row, 0);
-      if (partitions.leaderOf(row) === preferred) continue;
+      if (partitions.leaderOf(row) === partitions.replicaAt(row, 0)) continue;
       const topic = topics.byNumber(partitions.topicNumberOf(row));
       if (topic === undefined) continue;
-      const canLead =
-        partitions.isInIsr(row, preferred) && acceptable.acceptsAt(preferred, partitions.directoryIndexAt(row, 0));
-      (canLead ? electable : others).push({ topic: topic.name, partition: partitionOf(topic, row) });
+      const list = acceptable.acceptsPreferred(row) ? electable : others;
+      list.push({ topic: topic.name, partition: partitionOf(topic, row) });
     }
   }
   return { electable, others };
