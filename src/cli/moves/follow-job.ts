@@ -2,14 +2,15 @@
 import { QuorateError } from '../../base/error.ts';
 import type { Admin } from '../../client/admin.ts';
 import { type BrokerQueryOptions, sizeRequests } from '../../client/broker-requests.ts';
+import { measureCopies } from '../../client/moves/copy-sizes.ts';
+import { type Progress, ProgressMeter } from '../../client/moves/job-progress.ts';
 import { stillRuns } from '../../client/moves/prepare-job.ts';
+import { hasEnded } from '../../metadata/moves/move-tables.ts';
 import type { MoveJobDescription } from '../../schema/commands/commands.ts';
 import type { CliContext } from '../cli-context.ts';
 import { EXIT_CODES } from '../exit-codes.ts';
 import { isTransient } from '../quorum/wait-option.ts';
-import { measureCopies } from './copy-sizes.ts';
-import { type Progress, ProgressMeter, stallAdvice } from './job-progress.ts';
-import { hasEnded } from './job-text.ts';
+import { stallAdvice } from './progress-text.ts';
 
 const POLL_MS = 1_000;
 const REPORT_MS = 5_000;

@@ -5,8 +5,9 @@ import { textTable } from '../../base/text/text-table.ts';
 import { timeText } from '../../base/text/time-text.ts';
 import type { BrokerChange, BrokerLoad } from '../../client/moves/broker-changes.ts';
 import type { JobPlan } from '../../client/moves/plan-job.ts';
+import { nameOf } from '../../client/partitions/described-partitions.ts';
+import { hasEnded } from '../../metadata/moves/move-tables.ts';
 import type { HealingStatus, MoveJobDescription } from '../../schema/commands/commands.ts';
-import { nameOf } from '../topics/described-partitions.ts';
 
 export function planTable({ brokers, copiedBytes }: JobPlan): readonly string[] {
   const change =
@@ -33,10 +34,6 @@ export function planSummary({ moves, copiedReplicas, copiedBytes }: JobPlan, thr
 
 function throttleText(bytesPerSecond: number): string {
   return `${bytesText(bytesPerSecond)}/s per broker`;
-}
-
-export function hasEnded({ state }: MoveJobDescription): boolean {
-  return state !== 'RUNNING' && state !== 'CANCELLING';
 }
 
 export function jobTable(jobs: readonly MoveJobDescription[]): readonly string[] {

@@ -11,8 +11,8 @@ import { withAdmin } from '../connection/cluster-access.ts';
 import { ask, askOn, CONSISTENCY, type ReadOptions } from '../connection/consistency.ts';
 import { argument, DRY_RUN, wholeNumber } from '../options.ts';
 import { followJob, jobWithId } from './follow-job.ts';
-import { progressText } from './job-progress.ts';
 import { cancellationLines, endLines, healingLines, jobLines, jobTable, newestProblemLines } from './job-text.ts';
+import { progressText } from './progress-text.ts';
 
 const jobNumber = wholeNumber(1, MAX_INT32);
 const ID = argument('[id]', "the job's id (default: the newest job)").argParser(jobNumber);

@@ -12,8 +12,8 @@ import { EXIT_CODES } from '../exit-codes.ts';
 import { findDefaultMinIsr } from '../topics/min-isr.ts';
 import { followJob } from './follow-job.ts';
 import type { JobOptions } from './job-options.ts';
-import { progressText } from './job-progress.ts';
 import { endLines, planSummary, planTable } from './job-text.ts';
+import { progressText } from './progress-text.ts';
 
 export async function runJob(
   context: CliContext,

@@ -4,6 +4,7 @@ import { usageError } from '../../base/common-errors.ts';
 import { QuorateError, succeeded } from '../../base/error.ts';
 import { textTable } from '../../base/text/text-table.ts';
 import { type MarkedBroker, withMarks } from '../../client/moves/marked-brokers.ts';
+import { hostedReplicas } from '../../client/partitions/hosted-replicas.ts';
 import { endpointText } from '../../config/address.ts';
 import type { BrokerDescription } from '../../schema/commands/commands.ts';
 import { queryOptionsOf } from '../../schema/commands/query.ts';
@@ -16,7 +17,7 @@ import { askOn, CONSISTENCY, type ReadOptions } from '../connection/consistency.
 import { DECOMMISSION_COMMAND, RECOMMISSION_COMMAND } from '../moves/move-commands.ts';
 import { argument, idNumber, option, outputFormat } from '../options.ts';
 import { explainBroker } from '../topics/explain-commands.ts';
-import { hostedLines, hostedReplicas } from './hosted-replicas.ts';
+import { hostedLines } from './hosted-text.ts';
 
 const ID = option('--id <id>', 'the same as the argument', idNumber);
 const ID_ARGUMENT = argument('[id]', "the broker's id").argParser(idNumber);

@@ -4,17 +4,10 @@
  */
 
 import { usageError } from '../../base/common-errors.ts';
-import { isFailure, succeeded } from '../../base/error.ts';
-import type { Admin } from '../../client/admin.ts';
 import { orWhy } from '../../client/health/survey.ts';
-import { electionLoss } from '../../metadata/partitions/log-end.ts';
-import type {
-  ElectedPartition,
-  ElectionForecast,
-  ElectionType,
-  ElectLeadersReply,
-  PartitionExplanation,
-} from '../../schema/commands/commands.ts';
+import { nameOf, type TopicPartition } from '../../client/partitions/described-partitions.ts';
+import { electForecast, type Forecast, forecastsOf, partitionsOf } from '../../client/partitions/elections.ts';
+import type { ElectedPartition, ElectionType, ElectLeadersReply } from '../../schema/commands/commands.ts';
 import type { CliContext } from '../cli-context.ts';
 import type { OptionsOf } from '../command.ts';
 import { confirm, YES } from '../confirm.ts';
@@ -22,7 +15,6 @@ import { BROKER_COMMAND_CONFIG } from '../connection/broker-login.ts';
 import { withAdmin } from '../connection/cluster-access.ts';
 import { EXIT_CODES } from '../exit-codes.ts';
 import { idNumber, option } from '../options.ts';
-import { describedPartitions, nameOf, type TopicPartition } from './described-partitions.ts';
 import { hasBrokerLogin, withLogEnds } from './log-ends.ts';
 import { readPartitions } from './reassignment-file.ts';
 
@@ -87,18 +79,6 @@ function costOf(forecasts: readonly Forecast[] | string, isForAll: boolean): str
   return `${lines.join('\n')}\n${isForAll ? all : 'This cannot be undone'}`;
 }
 
-/** Elects the leaders of the forecasts. The controller may not know the log ends that this command has read. */
-async function electForecast(admin: Admin, forecasts: readonly Forecast[]): Promise<ElectLeadersReply> {
-  const chosen = forecasts.flatMap(({ topic, partition, leader }) =>
-    leader === null ? [] : [{ topic, partition, leader }],
-  );
-  const others = forecasts.flatMap(({ topic, partition, leader }) => (leader === null ? [{ topic, partition }] : []));
-  const reply = await admin.execute({ kind: 'ElectLeaders', electionType: 'DESIGNATED', partitions: chosen });
-  if (others.length === 0) return reply;
-  const rest = await admin.execute({ kind: 'ElectLeaders', electionType: 'UNCLEAN', partitions: others });
-  return { ...reply, partitions: [...reply.partitions, ...rest.partitions] };
-}
-
 function forecastLines(forecasts: readonly Forecast[]): readonly string[] {
   if (forecasts.length === 0) return ['No partition needs this election.'];
   return forecasts.map((forecast) => `${nameOf(forecast)}: ${forecast.words}`);
@@ -139,66 +119,4 @@ function wantedPartitions(options: ElectOptions): readonly ElectedPartition[] | 
   if (partition !== undefined) return [{ topic, partition, ...(leader === undefined ? {} : { leader }) }];
   if ((options.type ?? options.electionType) === 'preferred') return topic;
   throw usageError('an unclean election may lose data, so it needs --partition');
-}
-
-async function partitionsOf(admin: Admin, name: string): Promise<readonly ElectedPartition[]> {
-  const described = await describedPartitions(admin, [name]);
-  return [...described.values()].map(({ partition }) => ({ topic: name, partition }));
-}
-
-// The result that an election would have for each partition, as explained by the controller.
-
-type Forecast = TopicPartition & ElectionForecast;
-
-/** Maximum number of partitions in one Explain command. */
-const AT_ONCE = 500;
-
-/** `partitions` null: all partitions that need this election. */
-async function forecastsOf(
-  admin: Admin,
-  type: ElectionType,
-  partitions: readonly ElectedPartition[] | null,
-  addLogEnds: (explained: readonly PartitionExplanation[]) => Promise<readonly PartitionExplanation[]>,
-): Promise<readonly Forecast[]> {
-  const named = partitions ?? (await partitionsInNeed(admin, type));
-  const forecasts: Forecast[] = [];
-  for (let from = 0; from < named.length; from += AT_ONCE) {
-    const requested = named.slice(from, from + AT_ONCE);
-    const reply = await admin.execute({
-      kind: 'Explain',
-      brokerIds: [],
-      partitions: requested.map(({ topic, partition }) => ({ topic, partition })),
-    });
-    const explanations = reply.partitions.map((explanation) => succeeded(explanation));
-    for (const [at, explained] of (type === 'PREFERRED' ? explanations : await addLogEnds(explanations)).entries()) {
-      const { topic, partition, preferredElection, uncleanElection } = explained;
-      const leader = requested[at]?.leader;
-      const forecast = type === 'PREFERRED' ? preferredElection : uncleanElection;
-      forecasts.push({ topic, partition, ...(leader === undefined ? forecast : designated(explained, leader)) });
-    }
-  }
-  return forecasts;
-}
-
-async function partitionsInNeed(admin: Admin, type: ElectionType): Promise<readonly ElectedPartition[]> {
-  const { topics } = await admin.execute({ kind: 'DescribeTopics', topics: null });
-  return topics.flatMap((topic) =>
-    isFailure(topic)
-      ? []
-      : topic.partitions
-          .filter(({ leader, replicas }) => (type === 'PREFERRED' ? leader !== replicas[0] : leader < 0))
-          .map(({ partition }) => ({ topic: topic.name, partition })),
-  );
-}
-
-/** The forecast for an unclean election in which only this replica may become the leader. */
-function designated({ replicas, uncleanElection }: PartitionExplanation, leader: number): ElectionForecast {
-  const replica = replicas.find(({ brokerId }) => brokerId === leader);
-  const nothing = (words: string): ElectionForecast => ({ leader: null, mayLoseRecords: false, words });
-  if (replica === undefined) return nothing(`It would fail: broker ${leader} has no replica.`);
-  if (!replica.isAvailable) return nothing(`It would fail: broker ${leader} cannot lead now. ${replica.words}`);
-  if (uncleanElection.leader === null || uncleanElection.leader === leader) return uncleanElection;
-  const words = `Broker ${leader} would lead. Committed records that it lacks would be lost for good, on all replicas.`;
-  const logs = replicas.map(({ brokerId, isAvailable, logEnd = null }) => ({ brokerId, isAvailable, logEnd }));
-  return electionLoss(leader, logs) ?? { leader, mayLoseRecords: true, words };
 }

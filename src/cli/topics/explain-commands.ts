@@ -3,6 +3,7 @@
 import { usageError } from '../../base/common-errors.ts';
 import { failure, succeeded } from '../../base/error.ts';
 import { textTable } from '../../base/text/text-table.ts';
+import type { TopicPartition } from '../../client/partitions/described-partitions.ts';
 import { logEndText } from '../../metadata/partitions/log-end.ts';
 import type { BrokerExplanation, PartitionExplanation } from '../../schema/commands/commands.ts';
 import type { ReplicaExplanation } from '../../schema/commands/explanations.ts';
@@ -12,7 +13,6 @@ import { BROKER_COMMAND_CONFIG } from '../connection/broker-login.ts';
 import { withAdmin } from '../connection/cluster-access.ts';
 import { ask, askOn, CONSISTENCY, type ReadOptions } from '../connection/consistency.ts';
 import { argument, idNumber, option } from '../options.ts';
-import type { TopicPartition } from './described-partitions.ts';
 import { withLogEnds } from './log-ends.ts';
 
 export const PARTITION = [

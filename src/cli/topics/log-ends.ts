@@ -1,6 +1,7 @@
 /** Asks Kafka's brokers for the log ends that the controller does not know, with the user's own login. */
 import { isFailure, QuorateError } from '../../base/error.ts';
 import type { Admin } from '../../client/admin.ts';
+import { nameOf } from '../../client/partitions/described-partitions.ts';
 import { thisMachine } from '../../config/host-environment.ts';
 import { brokerKindOf } from '../../metadata/brokers.ts';
 import { bestCandidate, electionLoss, type LogEnd, withoutUnknownLogEnd } from '../../metadata/partitions/log-end.ts';
@@ -8,7 +9,6 @@ import type { PartitionDescription, PartitionExplanation } from '../../schema/co
 import type { CliIo } from '../cli-io.ts';
 import type { OptionsOf } from '../command.ts';
 import type { BROKER_COMMAND_CONFIG } from '../connection/broker-login.ts';
-import { nameOf } from './described-partitions.ts';
 
 type Options = OptionsOf<[typeof BROKER_COMMAND_CONFIG]>;
 

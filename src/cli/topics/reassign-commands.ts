@@ -3,24 +3,24 @@
  */
 
 import { usageError } from '../../base/common-errors.ts';
-import { QuorateError } from '../../base/error.ts';
-import type { Admin } from '../../client/admin.ts';
-import { markedBrokers } from '../../client/moves/marked-brokers.ts';
+import { diskRequests } from '../../client/broker-requests.ts';
+import {
+  comingReplicas,
+  type Difference,
+  describedPartitions,
+  differenceOf,
+} from '../../client/partitions/described-partitions.ts';
+import { generateReassignment } from '../../client/partitions/reassign-generate.ts';
 import { writeNewFile } from '../../directories/new-file.ts';
-import { acceptsNewReplicas } from '../../metadata/brokers.ts';
-import { decommissionedText } from '../../metadata/moves/move-tables.ts';
-import { type BrokerPlace, planReassignment } from '../../planner/plan-reassignment.ts';
 import type { CliContext } from '../cli-context.ts';
-import type { CliIo } from '../cli-io.ts';
 import { command, group, type OptionsOf } from '../command.ts';
 import { BROKER_COMMAND_CONFIG } from '../connection/broker-login.ts';
 import { withAdmin } from '../connection/cluster-access.ts';
 import { option } from '../options.ts';
-import { comingReplicas, type Difference, describedPartitions, differenceOf } from './described-partitions.ts';
 import { CANCEL, cancelReassignments } from './reassign-cancel.ts';
 import { EXECUTE, executeReassignment } from './reassign-execute.ts';
 import { LIST, listReassignments, VERIFY, verifyReassignment } from './reassign-progress.ts';
-import { fittingPlan } from './reassign-space.ts';
+import { printedNotices } from './reassign-text.ts';
 import { byName, readTopicsToMove, reassignmentData, reassignmentJson } from './reassignment-file.ts';
 import { parseBrokerList } from './replica-lists.ts';
 import { matchingTopics } from './topic-names.ts';
@@ -49,13 +49,16 @@ async function generate({ io, print }: CliContext, options: GenerateOptions): Pr
     throw usageError('give --topics-to-move-json-file or --topic');
   }
   const listed = file === undefined ? null : readTopicsToMove(file);
+  const choice = {
+    brokerIds: options.brokerList === undefined ? null : parseBrokerList(options.brokerList),
+    ignoresRacks: options.disableRackAware === true,
+  };
   const { now, current, proposed } = await withAdmin(io, options, async (admin) => {
     const names = listed ?? (await matchingTopics(admin, topic ?? ''));
     const partitions = [...(await describedPartitions(admin, names)).values()].sort(byName);
-    const brokers = await brokersFor(io, admin, options);
     const coming = partitions.map((partition) => ({ ...partition, replicas: comingReplicas(partition) }));
-    const even = planReassignment(coming, brokers);
-    return { now: partitions, current: coming, proposed: await fittingPlan(io, admin, options, brokers, coming, even) };
+    const sources = { admin, disksOf: diskRequests(io, admin, options), notices: printedNotices(io) };
+    return { now: partitions, current: coming, proposed: await generateReassignment(sources, coming, choice) };
   });
   if (options.save !== undefined) writeNewFile(options.save, `${reassignmentJson(proposed)}\n`);
   const data = { current: reassignmentData(current), proposed: reassignmentData(proposed) };
@@ -74,26 +77,4 @@ function summary(differences: readonly Difference[], partitions: number): string
   const copies = differences.reduce((sum, { copiedTo }) => sum + copiedTo.length, 0);
   const changed = `${differences.length} of ${partitions} partition(s) change`;
   return `note: ${differences.length === 0 ? 'no partition changes' : `${changed}, ${copies} replica(s) will be copied`}`;
-}
-
-/** The brokers in --broker-list, or else all active brokers that take replicas. */
-async function brokersFor(io: CliIo, admin: Admin, options: GenerateOptions): Promise<readonly BrokerPlace[]> {
-  const ids = options.brokerList === undefined ? null : parseBrokerList(options.brokerList);
-  const places = (await markedBrokers(admin, ids)).flatMap((broker): readonly BrokerPlace[] => {
-    const { brokerId, fenced, inControlledShutdown } = broker;
-    if (ids === null && (fenced || inControlledShutdown || broker.decommissioned)) return [];
-    if (broker.decommissioned) throw usageError(decommissionedText(brokerId));
-    if (!acceptsNewReplicas(broker)) {
-      const what = `all log directories of broker ${brokerId} are cordoned`;
-      if (ids !== null) throw usageError(`${what}: leave it out of --broker-list`);
-      io.err(`note: ${what}, so the plan does not use it\n`);
-      return [];
-    }
-    return [{ brokerId, rack: options.disableRackAware === true ? null : broker.rack }];
-  });
-  if (places.length === 0) throw new QuorateError('BROKER_NOT_AVAILABLE', 'no broker is active; start one');
-  const without = places.filter(({ rack }) => rack === null);
-  if (options.disableRackAware === true || without.length === 0 || without.length === places.length) return places;
-  const names = without.map(({ brokerId }) => brokerId).join(', ');
-  throw usageError(`broker(s) ${names} have no rack, but others do: use --disable-rack-aware to ignore racks`);
 }

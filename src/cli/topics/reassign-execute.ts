@@ -4,28 +4,19 @@
  */
 import { existsSync } from 'node:fs';
 import { extname } from 'node:path';
-import { QuorateError } from '../../base/error.ts';
-import type { Admin } from '../../client/admin.ts';
+import { diskRequests } from '../../client/broker-requests.ts';
+import { nameOf } from '../../client/partitions/described-partitions.ts';
+import { type CheckSources, checkReassignment } from '../../client/partitions/reassign-checks.ts';
+import { startReassignment } from '../../client/partitions/reassign-start.ts';
 import { writeNewFile } from '../../directories/new-file.ts';
-import type { PartitionReplicas } from '../../planner/plan-reassignment.ts';
 import type { CliContext } from '../cli-context.ts';
-import type { CliIo } from '../cli-io.ts';
 import type { OptionsOf } from '../command.ts';
 import { confirm, YES } from '../confirm.ts';
 import { BROKER_COMMAND_CONFIG } from '../connection/broker-login.ts';
 import { withAdmin } from '../connection/cluster-access.ts';
 import { option } from '../options.ts';
-import {
-  type Difference,
-  describedPartitions,
-  differenceOf,
-  differenceTable,
-  movingPartitions,
-  nameOf,
-  reassign,
-} from './described-partitions.ts';
-import { checkMoves } from './reassign-checks.ts';
-import { checkSpace } from './reassign-space.ts';
+import { findMinIsr } from './min-isr.ts';
+import { differenceTable, printedNotices } from './reassign-text.ts';
 import { IGNORE_LOG_DIRS, PLAN_FILE, readReassignment, reassignmentJson } from './reassignment-file.ts';
 
 export const EXECUTE = [
@@ -44,8 +35,16 @@ export async function executeReassignment({ io, print }: CliContext, options: Ex
   const file = options.reassignmentJsonFile;
   const wanted = readReassignment(file, options);
   const dryRun = options.dryRun === true;
+  const isAdditional = options.additional === true;
+  const allowsOtherFactor = options.disallowReplicationFactorChange !== true;
   await withAdmin(io, options, async (admin) => {
-    const differences = await checkDifferences(io, admin, wanted, options);
+    const sources: CheckSources = {
+      admin,
+      disksOf: diskRequests(io, admin, options),
+      findMinIsr: (topics) => findMinIsr(io, admin, options, topics),
+      notices: printedNotices(io),
+    };
+    const differences = await checkReassignment(sources, wanted, { isAdditional, allowsOtherFactor });
     const lines = differenceTable(differences);
     const data = differences.map(({ topic, partition, from, to }) => ({ topic, partition, from, to }));
     if (differences.length === 0 || dryRun) {
@@ -62,7 +61,7 @@ export async function executeReassignment({ io, print }: CliContext, options: Ex
     const rollbackFile = options.rollbackFile ?? unusedFile(file);
     writeNewFile(rollbackFile, `${reassignmentJson(before)}\n`);
     io.err(`note: to undo this: quorate partitions reassign execute --reassignment-json-file ${rollbackFile}\n`);
-    await begin(admin, differences, options);
+    await startReassignment(admin, differences, allowsOtherFactor);
     print({ changes: data, rollbackFile, dryRun }, () => [
       'Current partition replica assignment',
       '',
@@ -72,46 +71,6 @@ export async function executeReassignment({ io, print }: CliContext, options: Ex
       `Successfully started partition reassignment${data.length === 1 ? '' : 's'} for ${data.map(nameOf).join(',')}`,
     ]);
   });
-}
-
-/** Throws if the plan cannot be carried out. */
-async function checkDifferences(
-  io: CliIo,
-  admin: Admin,
-  wanted: readonly PartitionReplicas[],
-  options: ExecuteOptions,
-): Promise<readonly Difference[]> {
-  const [moving] = await movingPartitions(admin);
-  if (moving !== undefined && options.additional !== true) {
-    const message = `partitions are already being moved, such as ${nameOf(moving)}: wait until 'partitions reassign list' is empty, or give --additional`;
-    throw new QuorateError('INVALID_REQUEST', message);
-  }
-  const topics = wanted.map(({ topic }) => topic);
-  const now = await describedPartitions(admin, topics);
-  const changes = wanted.flatMap(({ topic, partition, replicas }) => {
-    const its = now.get(nameOf({ topic, partition }));
-    if (its === undefined) {
-      throw new QuorateError('UNKNOWN_TOPIC_OR_PARTITION', `topic '${topic}' has no partition ${partition}`);
-    }
-    const difference = differenceOf(its, replicas);
-    return difference === null ? [] : [{ now: its, to: replicas, difference }];
-  });
-  await checkMoves(io, admin, options, changes, options.disallowReplicationFactorChange !== true);
-  const differences = changes.map(({ difference }) => difference);
-  await checkSpace(io, admin, options, differences);
-  return differences;
-}
-
-async function begin(admin: Admin, differences: readonly Difference[], options: ExecuteOptions): Promise<void> {
-  const moves = differences.map(({ to, ...partition }) => ({ ...partition, replicas: to }));
-  const results = await reassign(admin, moves, options.disallowReplicationFactorChange !== true);
-  const refused = results.flatMap(({ failure, ...one }) => (failure === null ? [] : [{ ...one, failure }]));
-  const [first] = refused;
-  if (first === undefined) return;
-  const lines = refused.map((one) => `${nameOf(one)}: ${one.failure.message}`);
-  const others = differences.length - refused.length;
-  const rest = others === 0 ? 'nothing was changed' : `the other ${others} partition(s) are being moved`;
-  throw new QuorateError(first.failure.code, [`Error reassigning partition(s); ${rest}:`, ...lines].join('\n'));
 }
 
 /**

@@ -1,20 +1,17 @@
 /** `quorate partitions reassign verify` and `list`: show the progress of reassignments. */
 
-import { isDeepStrictEqual } from 'node:util';
+import {
+  comingReplicas,
+  type NamedPartition,
+  nameOf,
+  type TopicPartition,
+} from '../../client/partitions/described-partitions.ts';
+import { type EndedMove, listMoves, type Verified, verifyPlan } from '../../client/partitions/reassign-progress.ts';
 import type { CliContext } from '../cli-context.ts';
 import type { OptionsOf } from '../command.ts';
 import { withAdmin } from '../connection/cluster-access.ts';
 import { EXIT_CODES } from '../exit-codes.ts';
 import { option } from '../options.ts';
-import {
-  comingReplicas,
-  describedPartitions,
-  isMoving,
-  movingPartitions,
-  type NamedPartition,
-  nameOf,
-  type TopicPartition,
-} from './described-partitions.ts';
 import { byName, IGNORE_LOG_DIRS, PLAN_FILE, readReassignment } from './reassignment-file.ts';
 
 export const VERIFY = [PLAN_FILE, IGNORE_LOG_DIRS, option('--watch', 'print progress until all is done')] as const;
@@ -35,15 +32,14 @@ interface Line {
 export async function listReassignments(context: CliContext, options: OptionsOf<typeof LIST>): Promise<void> {
   await withAdmin(context.io, options, async (admin) => {
     let moving: readonly NamedPartition[] = [];
-    const look = async (): Promise<readonly Line[]> => {
-      const names = [...(await movingPartitions(admin)), ...moving].map(({ topic }) => topic);
-      const now = await describedPartitions(admin, names, true);
-      const ended = moving.flatMap((before) => endedLine(before, now.get(nameOf(before))) ?? []);
-      moving = [...now.values()].filter(isMoving).sort(byName);
-      return [...moving.map(movingLine), ...ended];
+    const readLines = async (): Promise<readonly Line[]> => {
+      const listed = await listMoves(admin, moving);
+      moving = listed.moving.toSorted(byName);
+      return [...moving.map(movingLine), ...listed.ended.map(endedLine)];
     };
-    if (options.watch === true) await watch(context, look);
-    else printLines(context, await look(), 'Current partition reassignments:', 'No partition reassignments found.');
+    if (options.watch === true) await watch(context, readLines);
+    else
+      printLines(context, await readLines(), 'Current partition reassignments:', 'No partition reassignments found.');
   });
 }
 
@@ -64,52 +60,47 @@ function movingLine({ topic, partition, replicas, addingReplicas, removingReplic
   };
 }
 
-/** null: it is still being moved. A move also ends when it is cancelled, or its topic is deleted. */
-function endedLine(before: NamedPartition, now: NamedPartition | undefined): Line | null {
-  if (now !== undefined && isMoving(now)) return null;
-  const isCompleted = isDeepStrictEqual(now?.replicas, comingReplicas(before));
-  const state = now === undefined ? 'missing' : isCompleted ? 'completed' : 'other-replicas';
-  const text = `${nameOf(before)}: no longer being moved${isCompleted ? '' : ', and did not get the new replicas'}.`;
+function endedLine({ before, state }: EndedMove): Line {
+  const outcome = state === 'completed' ? '' : ', and did not get the new replicas';
+  const text = `${nameOf(before)}: no longer being moved${outcome}.`;
   return { data: { ...movingLine(before).data, state }, text, progress: '', isDone: true };
 }
 
 export async function verifyReassignment(context: CliContext, options: OptionsOf<typeof VERIFY>): Promise<void> {
   const wanted = readReassignment(options.reassignmentJsonFile, options);
-  const names = wanted.map(({ topic }) => topic);
   await withAdmin(context.io, options, async (admin) => {
-    const look = async (): Promise<readonly Line[]> => {
-      const now = await describedPartitions(admin, names, true);
-      return wanted.map((target) => verifiedLine(target, target.replicas, now.get(nameOf(target))));
-    };
-    const lines = options.watch === true ? await watch(context, look) : await look();
+    const readLines = async (): Promise<readonly Line[]> => (await verifyPlan(admin, wanted)).map(verifiedLine);
+    const lines = options.watch === true ? await watch(context, readLines) : await readLines();
     if (options.watch !== true) printLines(context, lines, 'Status of partition reassignment:');
     if (!lines.every(({ isDone }) => isDone)) context.exitWith(EXIT_CODES.unhealthy);
   });
 }
 
-function verifiedLine({ topic, partition }: TopicPartition, wanted: readonly number[], now?: NamedPartition): Line {
+function verifiedLine({ wanted: { topic, partition, replicas: wanted }, now, state }: Verified): Line {
   const name = nameOf({ topic, partition });
-  const line = (state: string, text: string): Line => ({
+  const rather = `replica set is ${now && comingReplicas(now).join(',')} rather than ${wanted.join(',')}`;
+  const texts = {
+    missing: `There is no partition ${name}.`,
+    'other-replicas': `There is no active reassignment of partition ${name}, but ${rather}.`,
+    'in-progress': `Reassignment of partition ${name} is still in progress.`,
+    completed: `Reassignment of partition ${name} is completed.`,
+  };
+  return {
     data: { topic, partition, state, wanted, replicas: now?.replicas ?? [], isr: now?.isr ?? [] },
-    text,
+    text: texts[state],
     progress: state === 'in-progress' ? ` In sync: ${now?.isr.join(',')}.` : '',
     isDone: state === 'completed',
-  });
-  if (now === undefined) return line('missing', `There is no partition ${name}.`);
-  if (!isDeepStrictEqual(comingReplicas(now), wanted)) {
-    const rather = `replica set is ${comingReplicas(now).join(',')} rather than ${wanted.join(',')}`;
-    return line('other-replicas', `There is no active reassignment of partition ${name}, but ${rather}.`);
-  }
-  return isMoving(now)
-    ? line('in-progress', `Reassignment of partition ${name} is still in progress.`)
-    : line('completed', `Reassignment of partition ${name} is completed.`);
+  };
 }
 
 /** Prints each partition when it changes, until no partition is moving. Returns the last lines. */
-async function watch({ io, printItem }: CliContext, look: () => Promise<readonly Line[]>): Promise<readonly Line[]> {
+async function watch(
+  { io, printItem }: CliContext,
+  readLines: () => Promise<readonly Line[]>,
+): Promise<readonly Line[]> {
   let before = new Map<string, Line>();
   for (;;) {
-    const lines = await look();
+    const lines = await readLines();
     const now = new Map(lines.map((line) => [nameOf(line.data), line]));
     for (const [name, line] of now)
       if (progressOf(before.get(name)) !== progressOf(line)) printItem(line.data, () => progressOf(line) ?? '');

@@ -4,11 +4,10 @@ import { z } from 'zod';
 import { usageError } from '../../base/common-errors.ts';
 import { firstDuplicate } from '../../base/first-duplicate.ts';
 import { MAX_INT32 } from '../../base/ids.ts';
-import type { PartitionReplicas } from '../../planner/plan-reassignment.ts';
+import { nameOf, type PartitionReplicas, type TopicPartition } from '../../client/partitions/described-partitions.ts';
 import type { OptionsOf } from '../command.ts';
 import { readJsonFile } from '../json-file.ts';
 import { option } from '../options.ts';
-import { nameOf, type TopicPartition } from './described-partitions.ts';
 
 export const PLAN_FILE = option(
   '--reassignment-json-file <file>',

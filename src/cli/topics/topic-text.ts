@@ -1,7 +1,7 @@
 /** Topics as text in the format of Kafka's topics tool, and as data. */
 
+import { isMoving } from '../../client/partitions/described-partitions.ts';
 import type { PartitionDescription, TopicDescription } from '../../schema/commands/commands.ts';
-import { isMoving } from './described-partitions.ts';
 import type { MinIsr } from './min-isr.ts';
 
 /** Whether a partition is shown, by the name of the option that selects the filter. */

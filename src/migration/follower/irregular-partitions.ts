@@ -10,9 +10,9 @@ import type { Uuid } from '../../base/uuid.ts';
 import { MAX_PARTITION_GAP } from '../../metadata/apply/apply-partition.ts';
 import { partitionView } from '../../metadata/image-readers.ts';
 import type { MetadataState } from '../../metadata/metadata-state.ts';
+import { changedPartition } from '../../metadata/partitions/changed-partition.ts';
 import type { PartitionChangeRecord, PartitionRecord } from '../../metadata/records.ts';
 import { rowOf, type Topic } from '../../metadata/topics.ts';
-import { changedPartition } from '../../metadata/partitions/changed-partition.ts';
 import { isRegular, nearestPartition, whyUnusable, withoutElr } from './nearest-partition.ts';
 import type { RecordPlace, UnusableRecords } from './unusable-records.ts';
 

@@ -1,8 +1,5 @@
 /** Checks moves and cancellations with the controller's rules before anything is changed, and for dry runs. */
 import { type Failure, QuorateError, succeeded } from '../../base/error.ts';
-import type { Admin } from '../../client/admin.ts';
-import type { BrokerQueryOptions } from '../../client/broker-requests.ts';
-import { type MarkedBroker, markedBrokers } from '../../client/moves/marked-brokers.ts';
 import { brokerKindOf } from '../../metadata/brokers.ts';
 import { decommissionedText } from '../../metadata/moves/move-tables.ts';
 import {
@@ -12,20 +9,69 @@ import {
   cancelProblem,
   moveProblem,
 } from '../../metadata/partitions/reassignment-checks.ts';
-import type { CliIo } from '../cli-io.ts';
-import { describedPartitions, type NamedPartition, nameOf, type TopicPartition } from './described-partitions.ts';
-import { findMinIsr } from './min-isr.ts';
+import type { TopicDescription } from '../../schema/commands/commands.ts';
+import type { Admin } from '../admin.ts';
+import { type MarkedBroker, markedBrokers } from '../moves/marked-brokers.ts';
+import {
+  type Difference,
+  describedPartitions,
+  differenceOf,
+  movingPartitions,
+  type NamedPartition,
+  nameOf,
+  type PartitionReplicas,
+  type TopicPartition,
+} from './described-partitions.ts';
+import type { Notices } from './notices.ts';
+import { checkSpace, type SpaceSources } from './reassign-space.ts';
 
-export interface PlannedMove {
+export interface CheckSources extends SpaceSources {
+  /** Finds the min.insync.replicas for a partition of one of these topics, by its leader. */
+  findMinIsr(topics: readonly TopicDescription[]): Promise<(topic: TopicDescription, leader: number) => number>;
+}
+
+export interface ReassignOptions {
+  /** The plan may start while other partitions are being moved. */
+  readonly isAdditional: boolean;
+  readonly allowsOtherFactor: boolean;
+}
+
+interface PlannedMove {
   readonly now: NamedPartition;
   readonly to: readonly number[];
 }
 
-/** Throws if the controller would reject one of the moves. Prints warnings about those that it accepts. */
-export async function checkMoves(
-  io: CliIo,
-  admin: Admin,
-  options: BrokerQueryOptions,
+/** Returns what the plan would change. Throws if it cannot be carried out. */
+export async function checkReassignment(
+  sources: CheckSources,
+  wanted: readonly PartitionReplicas[],
+  { isAdditional, allowsOtherFactor }: ReassignOptions,
+): Promise<readonly Difference[]> {
+  const { admin } = sources;
+  const [moving] = await movingPartitions(admin);
+  if (moving !== undefined && !isAdditional) {
+    const message = `partitions are already being moved, such as ${nameOf(moving)}: wait until 'partitions reassign list' is empty, or give --additional`;
+    throw new QuorateError('INVALID_REQUEST', message);
+  }
+  const topics = wanted.map(({ topic }) => topic);
+  const now = await describedPartitions(admin, topics);
+  const changes = wanted.flatMap(({ topic, partition, replicas }) => {
+    const its = now.get(nameOf({ topic, partition }));
+    if (its === undefined) {
+      throw new QuorateError('UNKNOWN_TOPIC_OR_PARTITION', `topic '${topic}' has no partition ${partition}`);
+    }
+    const difference = differenceOf(its, replicas);
+    return difference === null ? [] : [{ now: its, to: replicas, difference }];
+  });
+  await checkMoves(sources, changes, allowsOtherFactor);
+  const differences = changes.map(({ difference }) => difference);
+  await checkSpace(sources, differences);
+  return differences;
+}
+
+/** Throws if the controller would reject one of the moves. Warns about those that it accepts. */
+async function checkMoves(
+  { admin, findMinIsr, notices }: CheckSources,
   moves: readonly PlannedMove[],
   allowsOtherFactor: boolean,
 ): Promise<void> {
@@ -38,29 +84,27 @@ export async function checkMoves(
   const marked = [...added].find((id) => brokers.get(id)?.decommissioned);
   if (marked !== undefined) throw new QuorateError('INVALID_REPLICA_ASSIGNMENT', decommissionedText(marked));
   for (const id of [...added].filter((one) => brokers.get(one)?.fenced))
-    io.err(`warning: broker ${id} is fenced: moves to it do not finish until it is active again\n`);
+    notices.warn(`broker ${id} is fenced: moves to it do not finish until it is active again`);
 
   const shrinking = moves.filter(({ now, to }) => to.length < now.replicas.length);
   const names = [...new Set(shrinking.map(({ now }) => now.topic))].map((name) => ({ name }));
   const [broker] = brokers.values();
   if (names.length === 0 || broker === undefined) return;
   const topics = (await admin.execute({ kind: 'DescribeTopics', topics: names })).topics.map(succeeded);
-  const minIsrOf = await findMinIsr(io, admin, options, topics);
+  const minIsrOf = await findMinIsr(topics);
   const byName = new Map(topics.map((topic) => [topic.name, topic]));
   for (const { now, to } of shrinking) {
     const topic = byName.get(now.topic);
     const minIsr = topic === undefined ? 0 : minIsrOf(topic, to[0] ?? now.leader);
     if (to.length < minIsr)
-      io.err(`warning: partition ${nameOf(now)} gets ${belowMinIsrText(brokerKindOf(broker), to.length, minIsr)}\n`);
+      notices.warn(`partition ${nameOf(now)} gets ${belowMinIsrText(brokerKindOf(broker), to.length, minIsr)}`);
   }
 }
 
-/**
- * Why the controller would reject a cancellation, by `topic-partition`. Prints warnings about those that lose records.
- */
+/** Why the controller would reject a cancellation, by `topic-partition`. Warns about those that lose records. */
 export async function checkCancellations(
-  io: CliIo,
   admin: Admin,
+  notices: Notices,
   moves: readonly TopicPartition[],
 ): Promise<ReadonlyMap<string, Failure>> {
   const topics = moves.map(({ topic }) => topic);
@@ -72,7 +116,7 @@ export async function checkCancellations(
     const isAllowed = losesRecords && (await electsUncleanly(admin, partition.topic));
     const problem = cancelProblem(name, partition, brokers, isAllowed);
     if (problem !== null) problems.set(name, problem);
-    else if (losesRecords) io.err(`warning: partition ${name}: ${CANCEL_LOSES_RECORDS}\n`);
+    else if (losesRecords) notices.warn(`partition ${name}: ${CANCEL_LOSES_RECORDS}`);
   }
   return problems;
 }

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
-import type { Copy } from '../../../src/cli/moves/copy-sizes.ts';
-import { ProgressMeter, progressText } from '../../../src/cli/moves/job-progress.ts';
+import { progressText } from '../../../src/cli/moves/progress-text.ts';
+import type { Copy } from '../../../src/client/moves/copy-sizes.ts';
+import { ProgressMeter } from '../../../src/client/moves/job-progress.ts';
 import type { MoveJobDescription } from '../../../src/schema/commands/commands.ts';
 
 const MIB = 1024 * 1024;

@@ -1,10 +1,10 @@
 /** Asks the brokers how much the moves in progress have copied, and how much their leaders have by now. */
 
-import type { Admin } from '../../client/admin.ts';
-import type { SizesOf } from '../../client/moves/cluster-layout.ts';
 import { gainedBy } from '../../metadata/moves/move-tables.ts';
 import type { MoveJobDescription } from '../../schema/commands/commands.ts';
-import { describedPartitions, nameOf, type TopicPartition } from '../topics/described-partitions.ts';
+import type { Admin } from '../admin.ts';
+import { describedPartitions, nameOf, type TopicPartition } from '../partitions/described-partitions.ts';
+import type { SizesOf } from './cluster-layout.ts';
 
 /** A new replica. */
 export interface Copy extends TopicPartition {

@@ -2,13 +2,17 @@
 
 import { isDeepStrictEqual } from 'node:util';
 import { type Failure, isFailure, QuorateError } from '../../base/error.ts';
-import { textTable } from '../../base/text/text-table.ts';
-import type { Admin } from '../../client/admin.ts';
 import type { PartitionDescription } from '../../schema/commands/commands.ts';
+import type { Admin } from '../admin.ts';
 
 export interface TopicPartition {
   readonly topic: string;
   readonly partition: number;
+}
+
+export interface PartitionReplicas extends TopicPartition {
+  /** Broker ids; the first is the preferred leader. */
+  readonly replicas: readonly number[];
 }
 
 export function nameOf({ topic, partition }: TopicPartition): string {
@@ -51,12 +55,16 @@ export async function movingPartitions(admin: Admin): Promise<readonly (TopicPar
 
 type Move = Pick<PartitionDescription, 'replicas' | 'addingReplicas' | 'removingReplicas'>;
 
-/** Starts to move partitions to these replicas; null: cancels the move. Returns the result for each partition. */
+export interface ReassignResult extends TopicPartition {
+  readonly failure: Failure | null;
+}
+
+/** Starts to move partitions to these replicas; null: cancels the move. */
 export async function reassign(
   admin: Admin,
   moves: readonly (TopicPartition & { readonly replicas: readonly number[] | null })[],
   allowReplicationFactorChange: boolean,
-): Promise<readonly (TopicPartition & { readonly failure: Failure | null })[]> {
+): Promise<readonly ReassignResult[]> {
   const byTopic = new Map<string, { partition: number; replicas: readonly number[] | null }[]>();
   for (const { topic, partition, replicas } of moves) {
     const partitions = byTopic.get(topic) ?? [];
@@ -74,7 +82,7 @@ export function comingReplicas({ replicas, removingReplicas }: PartitionDescript
 }
 
 /** The replicas if the current reassignment is cancelled. */
-function settledReplicas({ replicas, addingReplicas }: PartitionDescription): readonly number[] {
+export function settledReplicas({ replicas, addingReplicas }: Move): readonly number[] {
   return replicas.filter((id) => !addingReplicas.includes(id));
 }
 
@@ -104,15 +112,4 @@ export function differenceOf(now: NamedPartition, to: readonly number[]): Differ
     copiedTo: to.filter((id) => !settledReplicas(now).includes(id)),
     removedFrom: replicas.filter((id) => !to.includes(id)),
   };
-}
-
-export function differenceTable(differences: readonly Difference[]): readonly string[] {
-  const ids = (list: readonly number[]): string => list.join(',') || '-';
-  return textTable(differences, {
-    Partition: nameOf,
-    Now: (one) => ids(one.from),
-    Then: (one) => ids(one.to),
-    CopiedTo: (one) => ids(one.copiedTo),
-    RemovedFrom: (one) => ids(one.removedFrom),
-  });
 }

@@ -1,0 +1,84 @@
+/** Forecasts the result of leader elections from the controller's explanations, and elects the forecast leaders. */
+import { isFailure, succeeded } from '../../base/error.ts';
+import { electionLoss } from '../../metadata/partitions/log-end.ts';
+import type {
+  ElectedPartition,
+  ElectionForecast,
+  ElectionType,
+  ElectLeadersReply,
+  PartitionExplanation,
+} from '../../schema/commands/commands.ts';
+import type { Admin } from '../admin.ts';
+import { describedPartitions, type TopicPartition } from './described-partitions.ts';
+
+export type Forecast = TopicPartition & ElectionForecast;
+
+/** Maximum number of partitions in one Explain command. */
+const AT_ONCE = 500;
+
+/** `partitions` null: all partitions that need this election. */
+export async function forecastsOf(
+  admin: Admin,
+  type: ElectionType,
+  partitions: readonly ElectedPartition[] | null,
+  addLogEnds: (explained: readonly PartitionExplanation[]) => Promise<readonly PartitionExplanation[]>,
+): Promise<readonly Forecast[]> {
+  const named = partitions ?? (await partitionsInNeed(admin, type));
+  const forecasts: Forecast[] = [];
+  for (let from = 0; from < named.length; from += AT_ONCE) {
+    const requested = named.slice(from, from + AT_ONCE);
+    const reply = await admin.execute({
+      kind: 'Explain',
+      brokerIds: [],
+      partitions: requested.map(({ topic, partition }) => ({ topic, partition })),
+    });
+    const explanations = reply.partitions.map((explanation) => succeeded(explanation));
+    for (const [at, explained] of (type === 'PREFERRED' ? explanations : await addLogEnds(explanations)).entries()) {
+      const { topic, partition, preferredElection, uncleanElection } = explained;
+      const leader = requested[at]?.leader;
+      const forecast = type === 'PREFERRED' ? preferredElection : uncleanElection;
+      forecasts.push({ topic, partition, ...(leader === undefined ? forecast : designated(explained, leader)) });
+    }
+  }
+  return forecasts;
+}
+
+/** Elects the leaders of the forecasts. The controller may not know the log ends that the caller has read. */
+export async function electForecast(admin: Admin, forecasts: readonly Forecast[]): Promise<ElectLeadersReply> {
+  const chosen = forecasts.flatMap(({ topic, partition, leader }) =>
+    leader === null ? [] : [{ topic, partition, leader }],
+  );
+  const others = forecasts.flatMap(({ topic, partition, leader }) => (leader === null ? [{ topic, partition }] : []));
+  const reply = await admin.execute({ kind: 'ElectLeaders', electionType: 'DESIGNATED', partitions: chosen });
+  if (others.length === 0) return reply;
+  const rest = await admin.execute({ kind: 'ElectLeaders', electionType: 'UNCLEAN', partitions: others });
+  return { ...reply, partitions: [...reply.partitions, ...rest.partitions] };
+}
+
+export async function partitionsOf(admin: Admin, name: string): Promise<readonly ElectedPartition[]> {
+  const described = await describedPartitions(admin, [name]);
+  return [...described.values()].map(({ partition }) => ({ topic: name, partition }));
+}
+
+async function partitionsInNeed(admin: Admin, type: ElectionType): Promise<readonly ElectedPartition[]> {
+  const { topics } = await admin.execute({ kind: 'DescribeTopics', topics: null });
+  return topics.flatMap((topic) =>
+    isFailure(topic)
+      ? []
+      : topic.partitions
+          .filter(({ leader, replicas }) => (type === 'PREFERRED' ? leader !== replicas[0] : leader < 0))
+          .map(({ partition }) => ({ topic: topic.name, partition })),
+  );
+}
+
+/** The forecast for an unclean election in which only this replica may become the leader. */
+function designated({ replicas, uncleanElection }: PartitionExplanation, leader: number): ElectionForecast {
+  const replica = replicas.find(({ brokerId }) => brokerId === leader);
+  const nothing = (words: string): ElectionForecast => ({ leader: null, mayLoseRecords: false, words });
+  if (replica === undefined) return nothing(`It would fail: broker ${leader} has no replica.`);
+  if (!replica.isAvailable) return nothing(`It would fail: broker ${leader} cannot lead now. ${replica.words}`);
+  if (uncleanElection.leader === null || uncleanElection.leader === leader) return uncleanElection;
+  const words = `Broker ${leader} would lead. Committed records that it lacks would be lost for good, on all replicas.`;
+  const logs = replicas.map(({ brokerId, isAvailable, logEnd = null }) => ({ brokerId, isAvailable, logEnd }));
+  return electionLoss(leader, logs) ?? { leader, mayLoseRecords: true, words };
+}

@@ -1,0 +1,91 @@
+/** Plans a reassignment of some topics with the planner of move jobs. Other topics do not count for the load. */
+import { usageError } from '../../base/common-errors.ts';
+import { QuorateError } from '../../base/error.ts';
+import { acceptsNewReplicas, whyInactive } from '../../metadata/brokers.ts';
+import { decommissionedText } from '../../metadata/moves/move-tables.ts';
+import { Layout } from '../../planner/layout.ts';
+import { type PlanBroker, planAtOnce } from '../../planner/plan-moves.ts';
+import { ClusterSpace } from '../moves/cluster-space.ts';
+import { markedBrokers } from '../moves/marked-brokers.ts';
+import { nameOf, type PartitionReplicas } from './described-partitions.ts';
+import { type SpaceSources, shortagesOf, warnIfUnchecked } from './reassign-space.ts';
+
+const GOES_BY_SIZES =
+  'an equal number of replicas on each broker does not fit on the disks, so the plan goes by their sizes';
+
+export interface BrokerChoice {
+  /** Replicas leave all other brokers. null: all active brokers that take replicas. */
+  readonly brokerIds: readonly number[] | null;
+  readonly ignoresRacks: boolean;
+}
+
+/**
+ * The partitions with their new replicas, in the same order. Each broker gets an equal number of replicas if that fits
+ * on the disks, and otherwise an equal share of the bytes. Throws if the replicas that must move do not fit.
+ */
+export async function generateReassignment(
+  sources: SpaceSources,
+  current: readonly PartitionReplicas[],
+  choice: BrokerChoice,
+): Promise<readonly PartitionReplicas[]> {
+  const { admin, disksOf, notices } = sources;
+  const targets = await targetsOf(sources, choice);
+  const byNumber = plan(current, targets, null);
+  const copies = byNumber.map((one, at) => ({
+    ...one,
+    copiedTo: one.replicas.filter((id) => !current[at]?.replicas.includes(id)),
+  }));
+  if (copies.every(({ copiedTo }) => copiedTo.length === 0)) return byNumber;
+  const space = await ClusterSpace.read(admin, disksOf, current.map(nameOf));
+  warnIfUnchecked(notices, space, copies);
+  if (shortagesOf(space, copies).length === 0) return byNumber;
+  const bySize = plan(current, targets, space);
+  notices.note(GOES_BY_SIZES);
+  return bySize;
+}
+
+/** `space` null: all partitions weigh the same, and everything fits. */
+function plan(
+  current: readonly PartitionReplicas[],
+  targets: readonly PlanBroker[],
+  space: ClusterSpace | null,
+): readonly PartitionReplicas[] {
+  const layout = new Layout(current.length);
+  for (const one of current) {
+    if (one.replicas.length > targets.length) {
+      const what = `partition ${nameOf(one)} has ${one.replicas.length} replicas, but there are only ${targets.length} brokers`;
+      throw new QuorateError('INVALID_REPLICATION_FACTOR', `${what}; name more brokers`);
+    }
+    layout.add({ replicas: one.replicas, bytes: space?.sizeOf(nameOf(one)) ?? 0 });
+  }
+  const others = layout.brokerIds.filter((id) => !targets.some(({ brokerId }) => brokerId === id));
+  const brokers = [
+    ...others.map((brokerId): PlanBroker => ({ brokerId, rack: null, role: 'drain' })),
+    ...targets.map((target) => ({ ...target, space: space?.of(target.brokerId) })),
+  ];
+  const { shortages, replicasOf } = planAtOnce(layout, brokers, { balance: true });
+  space?.rejectIfShort(shortages);
+  return current.map(({ topic, partition }, at) => ({ topic, partition, replicas: replicasOf(at) }));
+}
+
+async function targetsOf(
+  { admin, notices }: SpaceSources,
+  { brokerIds, ignoresRacks }: BrokerChoice,
+): Promise<readonly PlanBroker[]> {
+  const targets: PlanBroker[] = [];
+  for (const broker of await markedBrokers(admin, brokerIds)) {
+    const { brokerId, rack, decommissioned } = broker;
+    if (brokerIds === null && (whyInactive(broker) !== null || decommissioned)) continue;
+    if (decommissioned) throw usageError(decommissionedText(brokerId));
+    const cordoned = `all log directories of broker ${brokerId} are cordoned`;
+    if (acceptsNewReplicas(broker)) targets.push({ brokerId, rack: ignoresRacks ? null : rack, role: 'target' });
+    else if (brokerIds === null) notices.note(`${cordoned}, so the plan does not use it`);
+    else throw usageError(`${cordoned}: leave it out of --broker-list`);
+  }
+  if (targets.length === 0) throw new QuorateError('BROKER_NOT_AVAILABLE', 'no broker is active; start one');
+  const rackless = targets.filter(({ rack }) => rack === null).map(({ brokerId }) => brokerId);
+  if (rackless.length === 0 || rackless.length === targets.length) return targets;
+  throw usageError(
+    `broker(s) ${rackless.join(', ')} have no rack, but others do: use --disable-rack-aware to ignore racks`,
+  );
+}
