@@ -1,22 +1,13 @@
 /** What the commands that restore or recover a quorum say about its partitions, and the option that changes it. */
 
-import { stateError } from '../base/common-errors.ts';
 import type { MetadataState } from '../metadata/metadata-state.ts';
-import { firstRestoredPartition, listsAllBrokers } from '../metadata/partitions/restored-partitions.ts';
+import { listsAllBrokers } from '../metadata/partitions/restored-partitions.ts';
 import { option } from './options.ts';
 
 export const TRUST_ISR = option(
   '--trust-isr',
   'keep leaders and in-sync replicas without asking the brokers; loses messages if any of them has changed since',
 );
-
-/** Throws STORAGE_STATE if Kafka's controllers would get a partition that still waits for its replicas' log ends. */
-export function refuseRestoredPartitions(state: MetadataState): void {
-  const waiting = firstRestoredPartition(state);
-  if (waiting === null) return;
-  const what = `partition ${waiting} has had no leader since a restore, and Kafka's controllers cannot compare its replicas`;
-  throw stateError(`${what}: run Quorate until all partitions have leaders, then try again`);
-}
 
 /** How the partitions get their leaders. */
 export function restoredPartitionsText(

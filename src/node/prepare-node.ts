@@ -12,8 +12,8 @@ import { isStandIn } from '../migration/adoption/stand-in-files.ts';
 import { clusterIdIn } from './checks/check-directories.ts';
 import { requireStartable } from './checks/check-node.ts';
 import { type ConfiguredNode, layoutOf } from './configured-node.ts';
-import { planNewNode } from './new-node.ts';
 import type { NodeHost } from './node-host.ts';
+import { planNewNode } from './storage/new-node.ts';
 
 export type FirstStartOptions = FormatOptions & CredentialOptions & { readonly formatIfEmpty?: true };
 

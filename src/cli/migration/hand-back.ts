@@ -26,13 +26,13 @@ import { adoptCommand, refuseInterruptedMove } from '../../migration/adoption/ka
 import { signOfKafkaQuorum } from '../../migration/adoption/kafka-quorum.ts';
 import { flushLayout, hasKeptKafkaLog, QUORATE_FOLDER } from '../../migration/adoption/node-layout.ts';
 import { handBackStandIn, hasStandInGuard, wasStandIn } from '../../migration/adoption/stand-in-files.ts';
+import { refuseRestoredPartitions } from '../../migration/kafka-files/restored-partitions.ts';
 import type { Voter } from '../../raft/membership/voters.ts';
 import type { CliContext } from '../cli-context.ts';
 import type { CliIo } from '../cli-io.ts';
 import type { OptionsOf } from '../command.ts';
 import { confirm, type YES } from '../confirm.ts';
 import type { DRY_RUN } from '../options.ts';
-import { refuseRestoredPartitions } from '../restored-partitions.ts';
 import { nodeLines } from '../storage/state-text.ts';
 import { unfinishedMoveWarnings } from '../unfinished-moves.ts';
 

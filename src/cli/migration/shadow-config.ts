@@ -3,9 +3,9 @@ import { type Address, isWildcardHost } from '../../config/address.ts';
 import { type NodeConfig, QUORATE } from '../../config/config.ts';
 import { parseConfig } from '../../config/load-config.ts';
 import { nodeConfig } from '../../config/node-config.ts';
+import { readNode } from '../../node/read-config.ts';
 import type { CliIo } from '../cli-io.ts';
 import type { NodeOptions } from '../options.ts';
-import { readNode } from '../read-config.ts';
 
 /** The smallest configuration, for the defaults of all settings. */
 const NO_SETTINGS = 'controllers: [{ id: 0, dir: unused, listeners: { QUORATE: "localhost:1" } }]';

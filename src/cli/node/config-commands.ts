@@ -1,22 +1,14 @@
 /** `quorate config validate` and `show`: read a configuration as a node does at its start. */
 
-import { existsSync } from 'node:fs';
 import { textTable } from '../../base/text/text-table.ts';
 import { DEFAULT_CONFIG_FILE } from '../../config/config.ts';
 import { hostEnvironmentOf } from '../../config/host-environment.ts';
 import { loadConfigOrDefault } from '../../config/load-config.ts';
 import { nodeConfig, ownIdOf } from '../../config/node-config.ts';
 import { type ShownSetting, withoutSecrets } from '../../config/shown-settings.ts';
-import { checkNode } from '../../node/checks/check-node.ts';
-import {
-  type ConfigOptions,
-  type Configuration,
-  type ConfiguredNode,
-  configurationOrProblems,
-  nodeOf,
-} from '../../node/configured-node.ts';
+import { validateNode } from '../../node/checks/check-node.ts';
+import { type ConfigOptions, type Configuration, configurationOrProblems, nodeOf } from '../../node/configured-node.ts';
 import type { CliContext } from '../cli-context.ts';
-import type { CliIo } from '../cli-io.ts';
 import { command, group } from '../command.ts';
 import { CONFIG_FILE, OVERRIDE } from '../config-options.ts';
 import { EXIT_CODES } from '../exit-codes.ts';
@@ -55,7 +47,7 @@ async function validate({ io, print, exitWith }: CliContext, given: ConfigOption
   const { file, config } = loaded;
   const nodeId = options.nodeId ?? (config === null ? null : ownIdOf(config));
   const node = nodeId === null && (config?.controllers.length ?? 0) > 1 ? null : nodeOf(loaded, nodeId);
-  const checked = node === null ? { problems: [], warnings: [] } : await checkHere(io, node);
+  const checked = node === null ? { problems: [], warnings: [] } : await validateNode(io, node);
   const { problems } = checked;
   const warnings = [...loaded.warnings, ...checked.warnings];
   const valid = problems.length === 0;
@@ -66,26 +58,6 @@ async function validate({ io, print, exitWith }: CliContext, given: ConfigOption
     ...(settings === null || options.nodeId === undefined ? [] : yamlText(settings).trimEnd().split('\n')),
   ]);
   if (!valid) exitWith(EXIT_CODES.usage);
-}
-
-/**
- * Makes the checks of a start. Files are also validated on other machines, which lack the node's stores and addresses.
- * So unless the node's directory is here, only settings that Kafka rejects are problems, and the rest are warnings.
- */
-async function checkHere(
-  io: CliIo,
-  node: ConfiguredNode,
-): Promise<{ readonly problems: readonly string[]; readonly warnings: readonly string[] }> {
-  const isHere = [node.controller?.dir, ...(node.broker?.dirs ?? [])].some(
-    (dir) => dir !== undefined && existsSync(dir),
-  );
-  const [problems, warnings]: [string[], string[]] = [[], []];
-  for (const { check, status, message } of await checkNode(io, node, 'validate')) {
-    if (status === 'warning') warnings.push(message);
-    else if (status === 'problem' && (isHere || check === 'settings')) problems.push(message);
-    else if (status === 'problem') warnings.push(`it would not start on this machine: ${message}`);
-  }
-  return { problems, warnings };
 }
 
 function contentOf({ config, broker }: Configuration): string {

@@ -1,36 +1,19 @@
 /**
  * `quorate dev`: a whole cluster on this machine, controllers and example log brokers as child processes of this one.
  */
-import { once } from 'node:events';
+
 import { existsSync } from 'node:fs';
 import { relative } from 'node:path';
-import { usageError } from '../../base/common-errors.ts';
 import { QuorateError } from '../../base/error.ts';
-import { addressText } from '../../config/address.ts';
 import { DEFAULT_CONFIG_FILE } from '../../config/config.ts';
 import { loadConfig } from '../../config/load-config.ts';
-import { nodeConfig } from '../../config/node-config.ts';
-import { formatNode, isFormatted } from '../../directories/format-node.ts';
-import { planFormat } from '../../directories/format-plan.ts';
-import { bindError, tryPort } from '../../node/bind-error.ts';
-import { KAFKA_VERSION, kafkaClassPath, kafkaProblem } from '../../node/broker/kafka-release.ts';
-import { CLI_FILE, DevCluster } from '../../node/dev/dev-cluster.ts';
-import { openConsole } from '../../node/dev/dev-console.ts';
-import {
-  DEV_DEFAULTS,
-  DEV_KAFKA_DIR,
-  type DevLayout,
-  planDevLayout,
-  writeDevLayout,
-} from '../../node/dev/dev-layout.ts';
+import { CLI_FILE, type DevCluster } from '../../node/dev/dev-cluster.ts';
+import { DEV_DEFAULTS, DEV_KAFKA_DIR, type DevLayout, planDevLayout } from '../../node/dev/dev-layout.ts';
+import { runDev } from '../../node/dev/run-dev.ts';
 import type { CliContext } from '../cli-context.ts';
-import type { CliIo } from '../cli-io.ts';
 import { type OptionsOf, runs } from '../command.ts';
 import { whereToAsk } from '../connection/cluster-access.ts';
 import { option, wholeNumber } from '../options.ts';
-
-/** Distance between the port of the first controller and its HTTP port. */
-const HTTP_PORT_DISTANCE = 200;
 
 const DEV = [
   option('--kafka', 'run real Kafka brokers; needs Java, and Maven the first time'),
@@ -56,82 +39,10 @@ type DevFlags = OptionsOf<typeof DEV>;
 
 export const DEV_COMMAND = runs(DEV, dev);
 
-async function dev(context: CliContext, flags: DevFlags): Promise<void> {
-  const { io } = context;
+function dev(context: CliContext, flags: DevFlags): Promise<void> {
   const dir = flags.dir ?? (flags.kafka === true ? DEV_KAFKA_DIR : DEV_DEFAULTS.dir);
-  const layout = planDevLayout({ ...flags, dir }, io.random);
-  checkPlaintext(layout);
-  await checkPorts(layout);
-  const classPath = flags.kafka === true ? await kafkaFor(io) : null;
-  writeDevLayout(layout);
-  formatControllers(io, layout);
-  const { interrupted } = io;
-  const httpPorts = await httpPortsOf(layout);
-  const port = flags.consolePort ?? (await freePort(layout.basePort - 1));
-  const cluster = new DevCluster({ io, layout, classPath, isVerbose: flags.verbose === true, httpPorts });
-  const console = await openConsole(io, cluster, port, httpPorts);
-  try {
-    await cluster.start();
-    if (!interrupted.aborted) await announce(context, layout, cluster, console.url, flags);
-    if (!interrupted.aborted) await once(interrupted, 'abort');
-  } finally {
-    await cluster.stop();
-    console.close();
-  }
-}
-
-/** The HTTP port of each controller, by id. */
-async function httpPortsOf(layout: DevLayout): Promise<ReadonlyMap<number, number>> {
-  const ports = new Map<number, number>();
-  for (const [index, { id, http }] of layout.config.controllers.entries())
-    ports.set(id, http?.port ?? (await freePort(layout.basePort + HTTP_PORT_DISTANCE + index)));
-  return ports;
-}
-
-/** Returns `wanted`, or any other port if that is taken. */
-async function freePort(wanted: number): Promise<number> {
-  const found = await tryPort('127.0.0.1', Math.max(0, wanted));
-  return typeof found === 'number' ? found : freePort(0);
-}
-
-/** The class path of Kafka. Kafka is fetched before anything is started, so that a failure shows first. */
-async function kafkaFor(io: CliIo): Promise<string> {
-  const problem = kafkaProblem();
-  if (problem !== null) throw usageError(problem);
-  return kafkaClassPath(KAFKA_VERSION, () => io.err(`fetching Kafka ${KAFKA_VERSION} through Maven, once (55 MB)\n`));
-}
-
-/** Formats the directories that are not formatted yet, with the cluster id in the cluster.yaml. */
-function formatControllers(io: CliIo, layout: DevLayout): void {
-  for (const { id } of layout.config.controllers) {
-    const node = nodeConfig(layout.config, id);
-    if (!isFormatted(node.dir)) formatNode(planFormat({}, node, io.random), io.wallMs());
-  }
-}
-
-/** Rejects a cluster with TLS: its brokers would need certificates, and `dev` has no options for them. */
-function checkPlaintext({ config, configFile }: DevLayout): void {
-  const { protocol } = config.security.listeners.QUORATE;
-  if (protocol === 'plaintext') return;
-  const what = `${configFile} has ${protocol}, but dev runs clusters only in plain text`;
-  throw usageError(`${what}: start its controllers with \`quorate controller\``);
-}
-
-/** Checks that the ports are free. One clear error is better than a child process that fails at once. */
-async function checkPorts(layout: DevLayout): Promise<void> {
-  for (const { id, listeners } of layout.config.controllers) {
-    for (const { host, port } of listeners) {
-      const error = await bindError(host, port);
-      if (error === null) continue;
-      const where = `controller ${id} cannot bind ${addressText({ host, port })}: ${error}`;
-      const elsewhere =
-        layout.newText === null
-          ? `the ports in ${layout.configFile} are fixed, but another --dir can have others`
-          : 'choose others';
-      const what = `Stop what runs there, or give --base-port (${elsewhere})`;
-      throw usageError(`${where}. ${what}`);
-    }
-  }
+  const layout = planDevLayout({ ...flags, dir }, context.io.random);
+  return runDev(context.io, layout, flags, (cluster, url) => announce(context, layout, cluster, url, flags));
 }
 
 async function announce(

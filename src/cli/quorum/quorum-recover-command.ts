@@ -3,25 +3,17 @@
  * offline.
  */
 
-import { stateError, usageError } from '../../base/common-errors.ts';
+import { usageError } from '../../base/common-errors.ts';
 import { timeText } from '../../base/text/time-text.ts';
 import type { NodeConfig } from '../../config/config.ts';
-import { loadKafkaBroker } from '../../config/kafka/kafka-broker.ts';
-import { checkIdentity, inDirectory, readIdentity } from '../../directories/format-node.ts';
-import { refuseIfLed } from '../../directories/live-quorum.ts';
-import { lockDirectory } from '../../engine/storage/directory-lock.ts';
-import { NodeDisk } from '../../engine/storage/node-disk.ts';
-import { planRecovery, type RecoveryPlan, recoverQuorum } from '../../engine/storage/recover-quorum.ts';
-import { replayDirectory } from '../../engine/storage/replayed-directory.ts';
+import type { RecoveryPlan } from '../../engine/storage/recover-quorum.ts';
 import { summaryOf } from '../../metadata/state-summary.ts';
-import { localLayout } from '../../migration/adoption/node-layout.ts';
-import { refuseStandIn } from '../../migration/adoption/stand-in-files.ts';
-import { checkLocalBroker } from '../../node/backup/local-broker.ts';
+import { recoverNode } from '../../node/backup/recover-node.ts';
+import { readNode } from '../../node/read-config.ts';
 import type { CliContext } from '../cli-context.ts';
 import type { OptionsOf } from '../command.ts';
 import { confirm, YES } from '../confirm.ts';
 import { idNumber, option } from '../options.ts';
-import { readNode } from '../read-config.ts';
 import { restoredPartitionsText, TRUST_ISR } from '../restored-partitions.ts';
 import { ALLOW_OLDER } from '../snapshot/allow-older.ts';
 import { restoredJobText } from '../unfinished-moves.ts';
@@ -39,38 +31,18 @@ export async function recover({ io, print }: CliContext, options: OptionsOf<type
   if ((options.dryRun === true) === (options.acceptDataLoss === true))
     throw usageError('give --dry-run to see what may be lost, or --accept-data-loss to do it');
   const node = readNode(io, options);
-  const broker = loadKafkaBroker(options.config);
-  refuseStandIn(localLayout(node, broker), node.file);
-  const identity = readIdentity(node.dir);
-  if (identity === null) throw stateError(`${node.dir} is not formatted: nothing to recover`);
-  checkIdentity(identity, node);
-  const lock = lockDirectory(node.dir);
-  try {
-    const plan = planRecovery(inDirectory(node.dir, replayDirectory), node.endpoints);
-    // If there is a leader, the quorum still works.
-    await refuseIfLed(io, options, node, {
-      clusterId: plan.found.metaProperties.clusterId,
-      todo: 'start this controller and let it catch up',
-    });
-    const { metaProperties, end, state } = plan.found;
-    const survivor = { name: node.dir, clusterId: metaProperties.clusterId, end, state, mustBeNewest: false };
-    checkLocalBroker(io, broker, survivor, options);
-    const done = options.acceptDataLoss === true;
-    if (done) {
-      const what = `Controller ${node.nodeId} will be the only voter, with the log in ${node.dir}`;
-      await confirm(io, options, `${what}. Changes after offset ${plan.found.end.offset} will be lost`, true);
-      recoverQuorum(new NodeDisk(node.dir), plan, io.wallMs(), options.trustIsr === true);
-    }
-    print(planData(node, plan, done), () => [
-      ...foundText(node, plan),
-      ...lossText(plan),
-      ...(done ? doneText(plan) : todoText(plan)),
-      ...(done ? restoredPartitionsText(plan.found.state, options) : []),
-      ...(done ? restoredJobText(plan.found.state) : []),
-    ]);
-  } finally {
-    lock.release();
-  }
+  const what = `Controller ${node.nodeId} will be the only voter, with the log in ${node.dir}`;
+  const plan = await recoverNode(io, node, options, ({ found }) =>
+    confirm(io, options, `${what}. Changes after offset ${found.end.offset} will be lost`, true),
+  );
+  const done = options.acceptDataLoss === true;
+  print(planData(node, plan, done), () => [
+    ...foundText(node, plan),
+    ...lossText(plan),
+    ...(done ? doneText(plan) : todoText(plan)),
+    ...(done ? restoredPartitionsText(plan.found.state, options) : []),
+    ...(done ? restoredJobText(plan.found.state) : []),
+  ]);
 }
 
 function planData(node: NodeConfig, { found, base, voter, auditFile, asideDirectory }: RecoveryPlan, done: boolean) {

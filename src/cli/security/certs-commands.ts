@@ -1,23 +1,15 @@
 /** `quorate certs …`: creates certificates for a cluster with mtls. Works offline, and reads only the configuration. */
-import { mkdirSync } from 'node:fs';
+
 import { dirname, isAbsolute, join, relative, resolve } from 'node:path';
 import type { Config } from '../../config/config.ts';
 import { configFlag } from '../../config/environment/environment-source.ts';
 import { kafkaListenerName } from '../../config/listeners.ts';
-import { checkWritable } from '../../directories/format-node.ts';
-import type { CertificateAndKey } from '../../net/tls/authority.ts';
-import {
-  AUTHORITY_DAYS,
-  CLOCK_SLACK_MS,
-  checkNothingThere,
-  DAY_MS,
-  hostsOf,
-  writePairs,
-} from '../../node/certificates/certificate-files.ts';
+import { AUTHORITY_DAYS } from '../../node/certificates/certificate-files.ts';
+import { clusterCertificates, createAuthority } from '../../node/certificates/create-certificates.ts';
+import { readConfig } from '../../node/read-config.ts';
 import type { CliContext } from '../cli-context.ts';
 import { command, group, type OptionsOf } from '../command.ts';
 import { option, wholeNumber } from '../options.ts';
-import { readConfig } from '../read-config.ts';
 import { ISSUE, issue } from './certs-issue-command.ts';
 
 const INIT = [
@@ -31,26 +23,13 @@ export const CERTS_COMMANDS = group(
   command('issue', 'create one more certificate, signed by the authority that certs init created', ISSUE, issue),
 );
 
-/** A certificate to create. */
-interface Planned {
-  /** The file name and the common name. */
-  readonly name: string;
-  readonly hosts: readonly string[];
-}
-
 async function init({ io, print }: CliContext, options: OptionsOf<typeof INIT>): Promise<void> {
   const config = readConfig(io, options);
   const base = dirname(resolve(config.file));
   const dir = resolve(options.dir ?? join(base, 'certs'));
-  const planned: Planned[] = [
-    ...config.controllers.map((controller) => ({ name: `controller-${controller.id}`, hosts: hostsOf(controller) })),
-    { name: 'broker', hosts: [] },
-    { name: 'admin', hosts: [] },
-  ];
-  const files = ['ca', ...planned.map(({ name }) => name)].flatMap((name) => [`${name}.crt`, `${name}.key`]);
-  checkNothingThere(dir, files, 'give another --dir');
+  const planned = clusterCertificates(config);
+  const { files, validTo } = await createAuthority(io, dir, planned, options);
   if (options.dryRun === true) {
-    checkWritable(dir, 'write to');
     const hosts = Object.fromEntries(planned.map((each) => [each.name, each.hosts]));
     print({ dir, files, hosts, dryRun: true }, () => [
       `An authority and ${planned.length} certificates can be created in ${dir}:`,
@@ -58,18 +37,6 @@ async function init({ io, print }: CliContext, options: OptionsOf<typeof INIT>):
     ]);
     return;
   }
-  // Loaded here because only this command needs it.
-  const { Authority } = await import('../../net/tls/authority.ts');
-  const now = io.wallMs();
-  const validFrom = new Date(now - CLOCK_SLACK_MS);
-  const authority = await Authority.create('Quorate authority', validFrom, new Date(now + AUTHORITY_DAYS * DAY_MS));
-  const validTo = new Date(now + options.days * DAY_MS);
-  const made: [string, CertificateAndKey][] = [['ca', authority.own]];
-  for (const { name, hosts } of planned) {
-    made.push([name, await authority.issue({ commonName: name, hosts, validFrom, validTo })]);
-  }
-  mkdirSync(dir, { recursive: true, mode: 0o700 });
-  writePairs(dir, made);
   const { advice, settings } = config.nodeId === null ? yamlSetup(config, shown(dir, base)) : kafkaSetup(config, dir);
   const data = { dir, files, validTo: validTo.toISOString(), settings };
   print(data, () => [

@@ -1,26 +1,16 @@
 /** `quorate certs issue`: creates one more certificate with the authority that `certs init` created. */
 
-import { readFileSync } from 'node:fs';
 import { isIP } from 'node:net';
 import { dirname, join, resolve } from 'node:path';
 import { usageError } from '../../base/common-errors.ts';
-import { messageOf, systemCodeOf } from '../../base/error.ts';
 import { DEFAULT_CONFIG_FILE } from '../../config/config.ts';
-import { checkWritable } from '../../directories/format-node.ts';
-import type { Authority, CertificateAndKey } from '../../net/tls/authority.ts';
-import {
-  AUTHORITY_DAYS,
-  CLOCK_SLACK_MS,
-  checkNothingThere,
-  DAY_MS,
-  hostsOf,
-  writePairs,
-} from '../../node/certificates/certificate-files.ts';
+import { AUTHORITY_DAYS, hostsOf } from '../../node/certificates/certificate-files.ts';
+import { issueCertificate } from '../../node/certificates/create-certificates.ts';
+import { readConfig } from '../../node/read-config.ts';
 import type { CliContext } from '../cli-context.ts';
 import type { CliIo } from '../cli-io.ts';
 import type { OptionsOf } from '../command.ts';
 import { argument, gather, idNumber, option, wholeNumber } from '../options.ts';
-import { readConfig } from '../read-config.ts';
 
 /** The kinds of owners, and the role that each needs in the configuration. */
 const ROLE_OF = { controller: 'controller', broker: 'broker', admin: 'admin', 'read-only': 'readOnly' } as const;
@@ -49,19 +39,8 @@ export async function issue({ io, print }: CliContext, options: IssueOptions, ki
   const name = nameFor(kind, options);
   const dir = resolve(options.dir ?? join(dirname(resolve(options.config ?? DEFAULT_CONFIG_FILE)), 'certs'));
   const hosts = hostsFor(io, kind, options);
-  checkNothingThere(dir, [`${name}.crt`, `${name}.key`], 'choose another --name');
-  const authority = await openAuthority(io, dir, options);
-  const now = io.wallMs();
-  const validTo = new Date(now + options.days * DAY_MS);
-  if (validTo > authority.validTo) {
-    const days = Math.floor((authority.validTo.getTime() - now) / DAY_MS);
-    const what = `the authority in ${dir} is valid until ${authority.validTo.toISOString()}, and a certificate cannot outlive it`;
-    throw usageError(days < 1 ? what : `${what}: give --days ${days} or less`);
-  }
+  const validTo = await issueCertificate(io, dir, { name, hosts }, options);
   const dryRun = options.dryRun === true;
-  const validFrom = new Date(now - CLOCK_SLACK_MS);
-  if (dryRun) checkWritable(dir, 'write to');
-  else writePairs(dir, [[name, await authority.issue({ commonName: name, hosts, validFrom, validTo })]]);
   const principal = `User:${name}`;
   const files = [join(dir, `${name}.crt`), join(dir, `${name}.key`)];
   const data = { principal, role: ROLE_OF[kind], hosts, files, validTo: validTo.toISOString() };
@@ -107,24 +86,4 @@ function hostsFor(io: CliIo, kind: Kind, options: IssueOptions): readonly string
   if (hosts.length > 0) return hosts;
   const why = controller === undefined ? `has no controller ${id}` : `has no host name or address for controller ${id}`;
   throw usageError(`${config.file} ${why}: add it there, or use --host`);
-}
-
-async function openAuthority(io: CliIo, dir: string, { caKey }: IssueOptions): Promise<Authority> {
-  const names = { certificate: join(dir, 'ca.crt'), key: caKey === undefined ? join(dir, 'ca.key') : resolve(caKey) };
-  const own: CertificateAndKey = {
-    certificate: read(names.certificate, 'create one with quorate certs init, or use --dir if it is elsewhere'),
-    key: read(names.key, 'copy it here for this command, or use --ca-key'),
-  };
-  // Loaded here because only the certs commands need it.
-  const authority = await import('../../net/tls/authority.ts');
-  return authority.Authority.open(own, names, io.wallMs());
-}
-
-function read(file: string, todo: string): string {
-  try {
-    return readFileSync(file, 'utf8');
-  } catch (thrown) {
-    const isMissing = systemCodeOf(thrown) === 'ENOENT';
-    throw usageError(`${isMissing ? `${file} is not there` : messageOf(thrown)}: ${todo}`);
-  }
 }

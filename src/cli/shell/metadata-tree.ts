@@ -2,8 +2,10 @@
  * The metadata as directories and files, with the names of Kafka's metadata shell: `image` contains the cluster's
  * metadata, `local` information about this program.
  */
+
 import { timeText } from '../../base/text/time-text.ts';
 import type { Uuid } from '../../base/uuid.ts';
+import type { ShownMetadata, ShownVoter } from '../../client/metadata-source.ts';
 import { metadataVersionName } from '../../config/metadata-versions.ts';
 import { METADATA_VERSION, QUORATE_VERSION } from '../../metadata/features.ts';
 import { partitionView } from '../../metadata/image-readers.ts';
@@ -14,7 +16,6 @@ import { withoutSecrets } from '../../metadata/security/record-secrets.ts';
 import { type QuotaEntity, SCRAM_MECHANISMS, type ScramMechanism } from '../../metadata/security/security-records.ts';
 import type { TableName } from '../../metadata/state-parts.ts';
 import type { Topic } from '../../metadata/topics.ts';
-import type { Voter } from '../../raft/membership/voters.ts';
 import { fieldsText, plain, recordData } from '../../schema/bytes/record-text.ts';
 import {
   directoryOf,
@@ -28,21 +29,6 @@ import {
 } from './tree-node.ts';
 
 const OWN_TABLES: readonly TableName[] = ['decommissionedBrokers', 'moveJobs', 'plannedMoves'];
-
-/** A voter of the quorum. */
-export type ShownVoter = Pick<Voter, 'id' | 'directoryId' | 'endpoints'>;
-
-/** All metadata at one offset. */
-export interface ShownMetadata {
-  readonly state: MetadataState;
-  /** Offset of the last record in `state`. */
-  readonly offset: number;
-  readonly epoch: number;
-  /** When the last record was appended, milliseconds since 1970; null: unknown. */
-  readonly appendTimeMs: number | null;
-  /** The voters of the quorum; empty: unknown. */
-  readonly voters: readonly ShownVoter[];
-}
 
 /** `version` is the version of this program. */
 export function metadataTree(metadata: ShownMetadata, version: string): TreeDirectory {

@@ -1,14 +1,9 @@
 import { basename, resolve } from 'node:path';
-import { stateError } from '../../base/common-errors.ts';
 import { shellWord } from '../../base/text/shell-word.ts';
 import { timeText } from '../../base/text/time-text.ts';
-import { savedSnapshotBytes } from '../../client/metadata-snapshot.ts';
-import { inDirectory } from '../../directories/format-node.ts';
-import { checkDirectory, checkNewFile, writeNewLargeFile } from '../../directories/new-file.ts';
-import { javaHolderOf } from '../../engine/storage/directory-lock.ts';
 import { missingSecrets, secretText } from '../../metadata/security/record-secrets.ts';
 import { summaryOf } from '../../metadata/state-summary.ts';
-import { checkLevel, readKafkaMetadata } from '../../migration/kafka-files/kafka-metadata.ts';
+import { importFromKafka } from '../../node/backup/import-from-kafka.ts';
 import { lackText } from '../../node/backup/saved-file.ts';
 import type { CliContext } from '../cli-context.ts';
 import type { OptionsOf } from '../command.ts';
@@ -28,21 +23,9 @@ export function importKafka(
   file: string,
 ): void {
   const [directory, path] = [resolve(from), resolve(file)];
-  checkNewFile(path);
-  checkDirectory(directory);
-  const holder = javaHolderOf(directory);
-  if (holder !== null) {
-    const what = `process ${holder} still uses ${directory}`;
-    throw stateError(
-      `${what}: stop all of Kafka's controllers first; brokers may keep running. If the controllers are lost, see snapshot restore --from-brokers`,
-    );
-  }
-  const found = inDirectory(directory, readKafkaMetadata);
-  checkLevel(found);
-  const { clusterId, nodeId, end, state, lastAppendMs } = found;
   const isDry = options.dryRun === true;
-  const head = { clusterId, endOffset: end.offset, epoch: end.epoch, lastContainedLogTimestampMs: lastAppendMs };
-  const sizeBytes = isDry ? null : writeNewLargeFile(path, savedSnapshotBytes(state, head), io.random);
+  const { found, sizeBytes } = importFromKafka(io, directory, path, isDry);
+  const { clusterId, nodeId, end, state, lastAppendMs } = found;
   const lastAppend = timeText(lastAppendMs);
   const data = { file: path, clusterId, nodeId, endOffset: end.offset, epoch: end.epoch, lastAppend, sizeBytes };
   print({ ...data, ...summaryOf(state), dryRun: isDry }, () => [

@@ -3,6 +3,9 @@
 import { usageError } from '../../base/common-errors.ts';
 import { QuorateError } from '../../base/error.ts';
 import type { Admin } from '../../client/admin.ts';
+import { LiveMetadata } from '../../client/live-metadata.ts';
+import type { MetadataSource } from '../../client/metadata-source.ts';
+import { directoryMetadata, snapshotMetadata } from '../../node/storage/stored-metadata.ts';
 import { queryOptionsOf } from '../../schema/commands/query.ts';
 import type { CliContext } from '../cli-context.ts';
 import { command, type OptionsOf } from '../command.ts';
@@ -15,9 +18,7 @@ import { metadataTree } from '../shell/metadata-tree.ts';
 import { pathText } from '../shell/paths.ts';
 import { MetadataShell, type Output } from '../shell/shell.ts';
 import { wordsOf } from '../shell/words.ts';
-import { LiveMetadata } from './live-metadata.ts';
 import { DIRECTORY, metadataDirectory } from './metadata-directory.ts';
-import { directoryMetadata, type MetadataSource, snapshotMetadata } from './metadata-source.ts';
 
 /** Name of the argument with a command for the shell. */
 export const SHELL_ARGUMENT = 'command';

@@ -3,6 +3,7 @@
  * checks. They write nothing into the node's directories, and work while the node runs, on Kafka or on Quorate.
  */
 
+import { existsSync } from 'node:fs';
 import { QuorateError } from '../../base/error.ts';
 import type { Host } from '../../base/host.ts';
 import type { ConfiguredNode } from '../configured-node.ts';
@@ -37,4 +38,24 @@ export async function requireStartable(io: CheckIo, node: ConfiguredNode, purpos
   const [first] = problems;
   if (first === undefined) return;
   throw new QuorateError(first.code ?? 'INVALID_ARGUMENT', problems.map(({ message }) => message).join('\n'));
+}
+
+/**
+ * Makes the checks of a start. Files are also validated on other machines, which lack the node's stores and addresses.
+ * So unless the node's directory is here, only settings that Kafka rejects are problems, and the rest are warnings.
+ */
+export async function validateNode(
+  io: CheckIo,
+  node: ConfiguredNode,
+): Promise<{ readonly problems: readonly string[]; readonly warnings: readonly string[] }> {
+  const isHere = [node.controller?.dir, ...(node.broker?.dirs ?? [])].some(
+    (dir) => dir !== undefined && existsSync(dir),
+  );
+  const [problems, warnings]: [string[], string[]] = [[], []];
+  for (const { check, status, message } of await checkNode(io, node, 'validate')) {
+    if (status === 'warning') warnings.push(message);
+    else if (status === 'problem' && (isHere || check === 'settings')) problems.push(message);
+    else if (status === 'problem') warnings.push(`it would not start on this machine: ${message}`);
+  }
+  return { problems, warnings };
 }

@@ -1,7 +1,7 @@
 /** `--add-scram` of `storage format`. */
 import { expect, test } from 'vitest';
-import { firstUsers } from '../../../src/cli/security/first-users.ts';
 import { keysOf, salted } from '../../../src/net/sasl/scram-keys.ts';
+import { firstUsers } from '../../../src/node/storage/first-users.ts';
 
 test('a plain password and its salted form give the same keys', async () => {
   const salt = Buffer.from('salt of alice');

@@ -2,7 +2,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { offset } from '../../../src/base/ids.ts';
-import { refuseRestoredPartitions } from '../../../src/cli/restored-partitions.ts';
 import { partitionAt } from '../../../src/controller/lookups.ts';
 import type { ControllerOptions } from '../../../src/controller/options.ts';
 import { LOG_END_TIMEOUT_MS } from '../../../src/controller/partitions/log-end-elections.ts';
@@ -13,6 +12,7 @@ import { MIN_EPOCH_INCREASE, restoredState } from '../../../src/metadata/partiti
 import type { PartitionRecord } from '../../../src/metadata/records.ts';
 import { snapshotContent } from '../../../src/metadata/snapshot-content.ts';
 import { rowOf } from '../../../src/metadata/topics.ts';
+import { refuseRestoredPartitions } from '../../../src/migration/kafka-files/restored-partitions.ts';
 import type { ExplainReply, PartitionExplanation } from '../../../src/schema/commands/commands.ts';
 import { brokerEpochOf, heartbeat, newIsr, startBroker, startKafkaBroker, topic } from '../requests.ts';
 import { activeWorld, World } from '../world.ts';

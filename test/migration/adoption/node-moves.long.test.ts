@@ -1,7 +1,6 @@
 /** The files of a node move from Kafka's controller to Quorate's and back. */
 import { describe, expect, test } from 'vitest';
 import { SeededRandom } from '../../../src/base/random.ts';
-import { firstUsers } from '../../../src/cli/security/first-users.ts';
 import type { KafkaBroker } from '../../../src/config/kafka/kafka-broker.ts';
 import { exists, move, remove, writeFile } from '../../../src/directories/file-tree.ts';
 import { readFormatted } from '../../../src/engine/storage/format.ts';
@@ -10,6 +9,7 @@ import { subDisk } from '../../../src/engine/storage/sub-disk.ts';
 import { hasQuorateController, kafkaMetadataIn } from '../../../src/migration/adoption/adopt-node.ts';
 import { prepareGuardedBroker } from '../../../src/migration/adoption/kafka-guard.ts';
 import { readKafkaMetadata } from '../../../src/migration/kafka-files/kafka-metadata.ts';
+import { firstUsers } from '../../../src/node/storage/first-users.ts';
 import { LEVEL, segmentBytes, writeKafkaFiles } from '../kafka-files/kafka-log-files.ts';
 import {
   adopt,

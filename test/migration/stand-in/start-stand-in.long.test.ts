@@ -5,7 +5,6 @@ import { must } from '../../../src/base/assert.ts';
 import { QuorateError } from '../../../src/base/error.ts';
 import { SeededRandom } from '../../../src/base/random.ts';
 import { ONE_UUID } from '../../../src/base/uuid.ts';
-import { firstUsers } from '../../../src/cli/security/first-users.ts';
 import type { NodeConfig } from '../../../src/config/config.ts';
 import { loadConfig } from '../../../src/config/load-config.ts';
 import { nodeConfig } from '../../../src/config/node-config.ts';
@@ -15,6 +14,7 @@ import { isStandIn, makeStandIn } from '../../../src/migration/adoption/stand-in
 import { standInSteps } from '../../../src/migration/adoption/stand-in-start.ts';
 import { askVoters, type VoterResponse } from '../../../src/migration/stand-in/ask-voters.ts';
 import { type RunningNode, type StandInOptions, startStandIn } from '../../../src/migration/stand-in/start-stand-in.ts';
+import { firstUsers } from '../../../src/node/storage/first-users.ts';
 import { type KafkaNodeShape, writeKafkaNode } from '../../cli/migration/kafka-node.ts';
 import { freePorts } from '../../e2e/cluster.ts';
 import { TIMEOUT_MS, until } from '../../e2e/until.ts';

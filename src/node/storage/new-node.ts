@@ -1,19 +1,19 @@
 /** Decides with which feature levels and users a new node starts, where its options leave them open. */
 
-import { usageError } from '../base/common-errors.ts';
-import type { Random } from '../base/random.ts';
-import type { NodeConfig } from '../config/config.ts';
-import type { KafkaBroker } from '../config/kafka/kafka-broker.ts';
-import { findMetadataVersion, metadataVersionName } from '../config/metadata-versions.ts';
-import { readFeatures } from '../directories/feature-levels.ts';
-import { LocalFiles } from '../directories/file-tree.ts';
-import { inDirectory } from '../directories/format-node.ts';
-import { type FormatOptions, type FormatPlan, planFormat } from '../directories/format-plan.ts';
-import { METADATA_VERSION, NEWEST_METADATA_VERSION } from '../metadata/features.ts';
-import type { RecordOf } from '../metadata/records.ts';
-import { guardState } from '../migration/adoption/kafka-guard.ts';
-import { type KafkaBootstrap, readKafkaBootstrap } from '../migration/kafka-files/kafka-bootstrap.ts';
-import { brokerRelease } from './broker/kafka-release.ts';
+import { usageError } from '../../base/common-errors.ts';
+import type { Random } from '../../base/random.ts';
+import type { NodeConfig } from '../../config/config.ts';
+import type { KafkaBroker } from '../../config/kafka/kafka-broker.ts';
+import { findMetadataVersion, metadataVersionName } from '../../config/metadata-versions.ts';
+import { readFeatures } from '../../directories/feature-levels.ts';
+import { LocalFiles } from '../../directories/file-tree.ts';
+import { inDirectory } from '../../directories/format-node.ts';
+import { type FormatOptions, type FormatPlan, planFormat } from '../../directories/format-plan.ts';
+import { METADATA_VERSION, NEWEST_METADATA_VERSION } from '../../metadata/features.ts';
+import type { RecordOf } from '../../metadata/records.ts';
+import { guardState } from '../../migration/adoption/kafka-guard.ts';
+import { type KafkaBootstrap, readKafkaBootstrap } from '../../migration/kafka-files/kafka-bootstrap.ts';
+import { brokerRelease } from '../broker/kafka-release.ts';
 
 export interface NewNode {
   readonly plan: FormatPlan;

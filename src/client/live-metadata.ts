@@ -2,16 +2,16 @@
  * Keeps a copy of the running cluster's metadata: loads all of it once, and then applies every change. Readers see only
  * complete transactions.
  */
-import { QuorateError } from '../../base/error.ts';
-import { epoch, offset } from '../../base/ids.ts';
-import type { Admin } from '../../client/admin.ts';
-import type { FollowedRecord } from '../../client/follow-records.ts';
-import { StateReplayer } from '../../metadata/state-replayer.ts';
-import { SnapshotDecoder } from '../../schema/bytes/snapshot.ts';
-import type { Query } from '../../schema/commands/commands.ts';
-import type { CliIo } from '../cli-io.ts';
-import type { ShownMetadata, ShownVoter } from '../shell/metadata-tree.ts';
-import type { MetadataSource } from './metadata-source.ts';
+
+import { QuorateError } from '../base/error.ts';
+import type { Host } from '../base/host.ts';
+import { epoch, offset } from '../base/ids.ts';
+import { StateReplayer } from '../metadata/state-replayer.ts';
+import { SnapshotDecoder } from '../schema/bytes/snapshot.ts';
+import type { Query } from '../schema/commands/commands.ts';
+import type { Admin } from './admin.ts';
+import type { FollowedRecord } from './follow-records.ts';
+import type { MetadataSource, ShownMetadata, ShownVoter } from './metadata-source.ts';
 
 /** How long to wait before the next attempt if the cluster did not answer. */
 const RETRY_MS = 1_000;
@@ -27,7 +27,7 @@ interface Replayed {
 }
 
 export class LiveMetadata implements MetadataSource {
-  readonly #io: CliIo;
+  readonly #io: Host;
   readonly #admin: Admin;
   readonly #query: Query;
   readonly #end = new AbortController();
@@ -38,11 +38,11 @@ export class LiveMetadata implements MetadataSource {
   #askedMs: number;
 
   /** Throws QuorateError if the cluster does not send its metadata. */
-  static async open(io: CliIo, admin: Admin, query: Query): Promise<LiveMetadata> {
+  static async open(io: Host, admin: Admin, query: Query): Promise<LiveMetadata> {
     return new LiveMetadata(io, admin, query, await replayCurrent(admin, query), await votersNow(admin));
   }
 
-  private constructor(io: CliIo, admin: Admin, query: Query, replayed: Replayed, voters: readonly ShownVoter[]) {
+  private constructor(io: Host, admin: Admin, query: Query, replayed: Replayed, voters: readonly ShownVoter[]) {
     this.#io = io;
     this.#admin = admin;
     this.#query = query;

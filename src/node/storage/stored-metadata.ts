@@ -1,9 +1,8 @@
-/**
- * Reads metadata for `quorate metadata shell` from a file or a controller's directory. live-metadata.ts reads the
- * running cluster.
- */
+/** Reads metadata from a file or a controller's directory. */
+
 import { basename, dirname, join, resolve } from 'node:path';
 import { usageError } from '../../base/common-errors.ts';
+import type { MetadataSource } from '../../client/metadata-source.ts';
 import { inDirectory } from '../../directories/format-node.ts';
 import { LOG_DIRECTORY, segmentBaseOffset } from '../../engine/storage/layout.ts';
 import { NodeDisk, statIfThere } from '../../engine/storage/node-disk.ts';
@@ -11,16 +10,6 @@ import { type ReplayedDirectory, replayDirectory } from '../../engine/storage/re
 import { readAnySnapshot } from '../../engine/storage/saved-snapshot.ts';
 import { readKafkaMetadata, readKafkaSnapshot } from '../../migration/kafka-files/kafka-metadata.ts';
 import type { VoterSet } from '../../raft/membership/voters.ts';
-import type { ShownMetadata } from '../shell/metadata-tree.ts';
-
-export interface MetadataSource {
-  /** The metadata now. */
-  current(): ShownMetadata;
-  /** Why the metadata may be out of date; null: it is not, or never changes. */
-  problem(): string | null;
-  /** Called before each command. */
-  refresh(): Promise<void>;
-}
 
 /** Reads a snapshot: a saved one, or a controller's own. Throws CORRUPT, INVALID_ARGUMENT. */
 export function snapshotMetadata(file: string): MetadataSource {

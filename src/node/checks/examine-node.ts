@@ -1,0 +1,123 @@
+/**
+ * Examines one node, running or not. Beyond the checks of a start it measures the disk, with a temporary file, and asks
+ * the other controllers. It changes nothing.
+ */
+
+import { caught, QuorateError } from '../../base/error.ts';
+import { type CredentialOptions, clientCredentials } from '../../client/credentials.ts';
+import { orWhy } from '../../client/health/survey.ts';
+import type { NodeConfig } from '../../config/config.ts';
+import { quorateAddresses } from '../../config/listeners.ts';
+import { askOtherVoters } from '../../migration/adoption/adopted-target.ts';
+import { adoptCommand } from '../../migration/adoption/kafka-guard.ts';
+import { earlyAdoptionProblem } from '../../migration/adoption/kafka-quorum.ts';
+import type { NodeLayout } from '../../migration/adoption/node-layout.ts';
+import { standInIdentity } from '../../migration/adoption/stand-in-files.ts';
+import { readBrokerStatus } from '../broker/broker-status.ts';
+import {
+  type ConfigOptions,
+  type ConfiguredNode,
+  configurationOrProblems,
+  layoutOf,
+  type NodeBroker,
+  nodeOf,
+} from '../configured-node.ts';
+import type { NodeHost } from '../node-host.ts';
+import { clusterIdIn } from './check-directories.ts';
+import { checkNode } from './check-node.ts';
+import { examineDirectory } from './doctor-directory.ts';
+import { type Finding, ok, orProblem, problem, warning } from './doctor-finding.ts';
+import { examineControllers, examinePeers } from './doctor-network.ts';
+import { examineProcess } from './doctor-process.ts';
+
+/** `timeoutMs`: how long another controller may take to answer. */
+export async function examineNode(
+  io: NodeHost,
+  options: ConfigOptions & CredentialOptions,
+  timeoutMs: number,
+): Promise<readonly Finding[]> {
+  const loaded = configurationOrProblems(options);
+  if (!('config' in loaded)) return [...loaded.map((line) => problem('config', line)), ...examineProcess(false)];
+  const node = nodeOf(loaded, options.nodeId ?? null);
+  const { controller, broker } = node;
+  return [
+    ok('config', `${node.file} is valid, and has ${rolesOf(node)} ${node.nodeId}`),
+    ...node.warnings.map((line) => warning('config', line)),
+    ...(await checkNode(io, node, 'doctor')),
+    ...(broker === null ? [] : examineBroker(broker)),
+    ...(controller === null
+      ? await examineControllers(broker.controllers, timeoutMs)
+      : [
+          ...examineDirectory(controller, () => io.monotonicMs()),
+          ...(await examineOthers(io, options, controller, layoutOf(node, controller), timeoutMs)),
+        ]),
+    ...examineProcess(broker !== null),
+  ];
+}
+
+function rolesOf({ controller, broker }: ConfiguredNode): string {
+  if (controller === null) return 'broker';
+  return broker === null ? 'controller' : 'broker and controller';
+}
+
+/** Returns nothing unless `quorate server` runs the broker now. */
+function examineBroker(broker: NodeBroker): readonly Finding[] {
+  return orProblem('broker', () => {
+    const status = readBrokerStatus(broker);
+    if (status === null) return [];
+    return [status.problem === null ? ok('broker', 'the broker is ready') : problem('broker', status.problem)];
+  });
+}
+
+async function examineOthers(
+  io: NodeHost,
+  options: CredentialOptions,
+  config: NodeConfig,
+  layout: NodeLayout,
+  timeoutMs: number,
+): Promise<readonly Finding[]> {
+  // `checkNode` has reported a directory that cannot be read.
+  const standIn = caught(() => standInIdentity(layout));
+  if (standIn instanceof QuorateError) return askPeers(io, options, config, timeoutMs);
+  if (standIn !== null) return askKafkaVoters(io, config, standIn.clusterId, timeoutMs);
+  // `askPeers` reports certificates that cannot be used.
+  const found = await orWhy(async () => ({ early: await earlyAdoptionProblem(io, config, layout) }));
+  if (typeof found !== 'string' && found.early !== null) return [problem('peer', found.early)];
+  return askPeers(io, options, config, timeoutMs);
+}
+
+async function askPeers(
+  io: NodeHost,
+  options: CredentialOptions,
+  config: NodeConfig,
+  timeoutMs: number,
+): Promise<readonly Finding[]> {
+  const bootstrap = config.controllers.flatMap(({ endpoints }) => quorateAddresses(endpoints));
+  // Client certificates may be missing on this machine. Then do the other checks anyway.
+  const admin = await orWhy(async () =>
+    io.openAdmin({ bootstrap, timeoutMs, ...(await clientCredentials(options, config)) }),
+  );
+  try {
+    const clusterId = clusterIdIn(config) ?? config.clusterId;
+    return await examinePeers({ config, admin, clusterId, wallMs: () => io.wallMs() });
+  } finally {
+    if (typeof admin !== 'string') await admin.close();
+  }
+}
+
+/** The peers of a stand-in speak Kafka's protocol. Its log is not read, because it may be written to. */
+async function askKafkaVoters(
+  io: NodeHost,
+  config: NodeConfig,
+  clusterId: string,
+  timeoutMs: number,
+): Promise<readonly Finding[]> {
+  const responses = await orWhy(() => askOtherVoters(io, config, { clusterId, voters: null }, timeoutMs));
+  if (typeof responses === 'string') return [warning('peer', `the other voters were not asked: ${responses}`)];
+  const findings = responses.flatMap((each) => {
+    if (each.kind === 'rejected') return problem('peer', each.message);
+    return each.kind === 'unreachable' ? warning('peer', each.message) : [];
+  });
+  const status = `To see where the move stands, run \`${adoptCommand(config.file, '--status')}\``;
+  return [...findings, ok('peer', `${responses.length - findings.length} other voters accept this node. ${status}`)];
+}

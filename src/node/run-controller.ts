@@ -1,0 +1,143 @@
+/** Runs the controller of this machine until it is stopped. */
+
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
+import { QuorateError } from '../base/error.ts';
+import type { NodeConfig } from '../config/config.ts';
+import { hostEnvironmentOf } from '../config/host-environment.ts';
+import { loadKafkaBroker } from '../config/kafka/kafka-broker.ts';
+import { isFormatted } from '../directories/format-node.ts';
+import { BOOTSTRAP_CHECKPOINT } from '../engine/storage/layout.ts';
+import { settleConversion } from '../migration/adoption/adopt-node.ts';
+import { refuseKafkaMetadata } from '../migration/adoption/adopted-target.ts';
+import { EarlyAdoptionWatch } from '../migration/adoption/early-adoption-watch.ts';
+import { earlyAdoptionProblem } from '../migration/adoption/kafka-quorum.ts';
+import { hasKeptKafkaLog, localLayout, type NodeLayout } from '../migration/adoption/node-layout.ts';
+import { isStandIn } from '../migration/adoption/stand-in-files.ts';
+import { standInSteps } from '../migration/adoption/stand-in-start.ts';
+import type { StandInOptions } from '../migration/stand-in/start-stand-in.ts';
+import type { NodeLogger } from '../server/runtime/logger.ts';
+import { ServiceManager } from '../server/runtime/service-manager.ts';
+import type { StartOptions } from '../server/runtime/start-controller.ts';
+import { CUT_OFF, RECONNECT } from './child-process.ts';
+import type { ConfigOptions } from './configured-node.ts';
+import type { NodeHost, RunningController } from './node-host.ts';
+import { type FirstStartOptions, prepareNode } from './prepare-node.ts';
+
+/** The Kafka broker that runs beside the controller of the same node. */
+export interface LocalBroker {
+  /** Why it is not ready, as a clause; null: it is ready. */
+  problem(): string | null;
+  /** Resolves with the reason if it cannot start. That ends the node. */
+  readonly failed: Promise<QuorateError>;
+  stop(): Promise<void>;
+  /** Ends it without handing over its partitions. */
+  kill(): Promise<void>;
+  /** Whether it is stopping, and need not wait for a leader any longer. */
+  mayStopAlone(): boolean;
+}
+
+export interface RunOptions {
+  readonly exitWithParent?: boolean;
+  /** The node's files decide whether it starts as a stand-in. */
+  readonly layout: NodeLayout;
+  /** Called once the controller serves. The broker is stopped first, while the controller still responds to it. */
+  startBroker?(node: {
+    readonly logger: NodeLogger;
+    readonly controller: RunningController;
+    /** Why the controller has no leader; null: that is not known. */
+    readonly whyNoLeader: () => string | null;
+    /** Must be called when the broker's problem changes. */
+    readonly onChange: (problem: string | null) => void;
+  }): LocalBroker;
+}
+
+/** Runs only the controller, also if the file has a broker. Returns the exit code. */
+export async function runOnlyController(
+  io: NodeHost,
+  controller: NodeConfig,
+  options: ConfigOptions & FirstStartOptions & Pick<RunOptions, 'exitWithParent'>,
+): Promise<number> {
+  const { file, dir, nodeId, clusterId } = controller;
+  const around = hostEnvironmentOf(options);
+  const isComplete = isFormatted(dir) && existsSync(join(dir, BOOTSTRAP_CHECKPOINT));
+  const broker = isComplete ? null : loadKafkaBroker(options.config, around);
+  const layout = localLayout(controller, broker);
+  if (broker !== null && !isStandIn(layout)) refuseKafkaMetadata(broker, dir, file);
+  const node = { file, around, warnings: [], nodeId, clusterId, controller, broker: null };
+  await prepareNode(io, options, isStandIn(layout) ? { ...node, home: layout.home } : node);
+  return runController(io, controller, { layout, exitWithParent: options.exitWithParent === true });
+}
+
+/** null: the controller was stopped while it waited for disk space. */
+async function startUnlessInterrupted(
+  io: NodeHost,
+  options: StartOptions,
+  standIn: Omit<StandInOptions, keyof StartOptions> | null,
+): Promise<RunningController | null> {
+  try {
+    return await (standIn === null ? io.startController(options) : io.startStandIn({ ...options, ...standIn }));
+  } catch (thrown) {
+    if (!(thrown instanceof QuorateError && thrown.code === 'SHUTTING_DOWN')) throw thrown;
+    options.logger.log('info', 'process-stopped', { exitCode: 0, reason: thrown.message });
+    return null;
+  }
+}
+
+/** Runs a controller that `prepareNode` has checked. Returns the exit code when it has stopped. */
+export async function runController(io: NodeHost, config: NodeConfig, options: RunOptions): Promise<number> {
+  const { interrupted } = io;
+  const logger = await io.openLogger(config);
+  let broker: LocalBroker | null = null;
+  const brokerProblem = (): string | null => (broker === null ? 'the broker is starting' : broker.problem());
+  const mayBrokerStopAlone = (): boolean => broker?.mayStopAlone() ?? false;
+  const adoption = new EarlyAdoptionWatch(() => earlyAdoptionProblem(io, config, options.layout), logger);
+  const whyNoLeader = (): string | null => adoption.problem;
+  const probes = { whyNoLeader, ...(options.startBroker !== undefined && { brokerProblem, mayBrokerStopAlone }) };
+  const manager = new ServiceManager((level, event, detail) => logger.log(level, event, detail));
+  const onReady = options.startBroker === undefined ? () => manager.ready() : () => {};
+  const standIn = isStandIn(options.layout) ? { ...standInSteps(io, config, options.layout), onReady } : null;
+  if (standIn === null) settleConversion(options.layout);
+  const controller = await startUnlessInterrupted(io, { config, logger, interrupted, ...probes }, standIn);
+  if (controller === null) return 0;
+  if (standIn === null && hasKeptKafkaLog(options.layout)) adoption.start(() => controller.isReady());
+  const onChange = (problem: string | null): void => manager.update(problem);
+  broker = options.startBroker?.({ logger, controller, whyNoLeader, onChange }) ?? null;
+  // A controller cannot wait for a leader, because it may be needed to elect one. A stand-in joins a running quorum.
+  if (standIn === null) onReady();
+  const stop = (reason: string): void => {
+    manager.stopping();
+    stopBoth(broker, controller, reason).catch((thrown: unknown) => {
+      logger.log('error', 'process-failed', { during: 'stop', error: String(thrown) });
+    });
+  };
+  const failures: QuorateError[] = [];
+  void broker?.failed.then((failure) => {
+    failures.push(failure);
+    stop('its broker cannot start');
+  });
+  const onInterrupt = (): void => stop(String(interrupted.reason));
+  if (interrupted.aborted) onInterrupt();
+  else interrupted.addEventListener('abort', onInterrupt, { once: true });
+  if (options.exitWithParent === true) {
+    io.onParent({
+      gone: () => stop('the process that started this one has ended'),
+      onLine: (line) => {
+        if (line === CUT_OFF || line === RECONNECT) controller.cutOff(line === CUT_OFF);
+      },
+    });
+  }
+  const { exitCode, problem, failedAsLeader } = await controller.stopped;
+  adoption.close();
+  // The broker learns of the next leader only from this controller. It could not hand over its partitions, and would
+  // go on serving them with old metadata.
+  await (failedAsLeader === true ? broker?.kill() : broker?.stop());
+  const error = problem ?? failures[0];
+  if (error !== undefined) throw error;
+  return exitCode;
+}
+
+async function stopBoth(broker: LocalBroker | null, controller: RunningController, reason: string): Promise<void> {
+  await broker?.stop();
+  await controller.stop(reason);
+}

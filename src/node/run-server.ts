@@ -1,0 +1,159 @@
+/** Runs the node that Kafka's server.properties describes: a controller, an unmodified Kafka broker, or both. */
+
+import { once } from 'node:events';
+import { join } from 'node:path';
+import { must } from '../base/assert.ts';
+import { stateError } from '../base/common-errors.ts';
+import { QuorateError } from '../base/error.ts';
+import { addressText } from '../config/address.ts';
+import type { NodeConfig } from '../config/config.ts';
+import { configFlag } from '../config/environment/environment-source.ts';
+import { type KafkaBroker, withOnlyBootstrapServer, withOnlyController } from '../config/kafka/kafka-broker.ts';
+import { brokerDirectoryIds, brokerHolder } from '../directories/broker-directories.ts';
+import { remove } from '../directories/file-tree.ts';
+import { readIdentity } from '../directories/format-node.ts';
+import { QUORUM_STATE } from '../engine/storage/layout.ts';
+import { ControllerPrograms } from '../migration/adoption/controller-programs.ts';
+import { prepareGuardedBroker, withOwnCopy } from '../migration/adoption/kafka-guard.ts';
+import { brokerCopyOf, localLayout, type NodeLayout } from '../migration/adoption/node-layout.ts';
+import { brokerKnowsOnlyOwnNode, standInIdentity } from '../migration/adoption/stand-in-files.ts';
+import { idForBroker } from '../net/kafka/log/control-records.ts';
+import { serveBrokerProbes } from '../server/runtime/broker-probes.ts';
+import { ServiceManager } from '../server/runtime/service-manager.ts';
+import type { Registration } from './broker/broker-process-state.ts';
+import { BrokerSupervisor } from './broker/broker-supervisor.ts';
+import { type BrokerCommand, kafkaProgram } from './broker/kafka-program.ts';
+import { RegistrationWatch } from './broker/registration-watch.ts';
+import type { ConfiguredNode, NodeBroker } from './configured-node.ts';
+import type { NodeHost, RunningController } from './node-host.ts';
+import { type FirstStartOptions, prepareNode } from './prepare-node.ts';
+import { runController } from './run-controller.ts';
+
+/** How long to wait for a broker whose supervisor was killed to end. */
+const FORMER_BROKER_MS = 10_000;
+const POLL_MS = 100;
+/** How long the controllers may take to describe a broker. This covers an election. */
+const DESCRIBE_TIMEOUT_MS = 5_000;
+
+/** Returns the exit code when the node has stopped. */
+export async function runServer(io: NodeHost, node: ConfiguredNode, options: FirstStartOptions): Promise<number> {
+  if (node.broker !== null) await untilUnused(io, node.broker);
+  await prepareNode(io, options, node);
+  const program = (): Promise<BrokerCommand> => kafkaProgram(io, node.around.environment);
+  if (node.controller === null) return runBroker(io, node.broker, await program());
+  if (node.broker === null) return runController(io, node.controller, { layout: localLayout(node.controller, null) });
+  return runBoth(io, node.controller, node.broker, await program());
+}
+
+function runBoth(io: NodeHost, config: NodeConfig, broker: NodeBroker, command: BrokerCommand): Promise<number> {
+  const layout = localLayout(config, broker);
+  const { random } = io;
+  const standIn = standInIdentity(layout);
+  const owner = standIn ?? must(readIdentity(config.dir), 'a prepared controller must be formatted');
+  // Kafka must be locked out before the controller can commit anything. A stand-in has its guard already.
+  const guarded = standIn === null ? prepareGuardedBroker(layout, broker, owner, random) : null;
+  const { nodeId: brokerId, registrationTimeoutMs } = broker;
+  const alone = `To run only its controller until then, use \`quorate controller${configFlag(config.file)}\``;
+  return runController(io, config, {
+    layout,
+    startBroker: ({ logger, controller, whyNoLeader, onChange }) => {
+      const ownCopy = guarded ?? withOwnCopy(layout, broker, owner, random);
+      const isAlone = brokerKnowsOnlyOwnNode(layout, controller.haveAllVotersJoined());
+      const started = isAlone ? withOwnNodeOnly(ownCopy, config) : askingOwnNode(ownCopy, config);
+      const supervisor = new BrokerSupervisor({
+        ...{ broker: started, command, logger, registrationTimeoutMs, onChange },
+        registration: () => registrationAt(controller, brokerId, whyNoLeader()),
+        leaderless: {
+          // By then, a majority that is out of reach has fenced the broker.
+          waitMs: config.timers.brokerSessionTimeoutMs,
+          onStopped: () => forgetLeader(layout),
+        },
+        onGone: () =>
+          controller.noteBrokerEnded({ kind: 'processEnded', brokerId, directories: brokerDirectoryIds(broker) }),
+      });
+      return {
+        problem: () => supervisor.problem,
+        stop: () => supervisor.stop(),
+        kill: () => supervisor.kill(),
+        mayStopAlone: () => supervisor.mayStopAlone,
+        failed: supervisor.failed.then(
+          ({ code, message }) => new QuorateError(code, `${message}\nCorrect that, and start the node again. ${alone}`),
+        ),
+      };
+    },
+  });
+}
+
+/** A stand-in relays the broker's requests to Kafka's leader. A controller names Quorate's. */
+function withOwnNodeOnly(broker: KafkaBroker, { nodeId, endpoints, kafkaListenerName }: NodeConfig): KafkaBroker {
+  const own = endpoints.find(({ name }) => name === kafkaListenerName);
+  return withOnlyController(broker, idForBroker(nodeId, nodeId), must(own, 'a controller has a listener for brokers'));
+}
+
+/**
+ * A broker whose leader is silent asks a random bootstrap server for the next one. If that is the lost machine again,
+ * it waits for two more timeouts. The controller of its own node is always there.
+ */
+function askingOwnNode(broker: KafkaBroker, { endpoints, kafkaListenerName }: NodeConfig): KafkaBroker {
+  const own = endpoints.find(({ name }) => name === kafkaListenerName);
+  return own === undefined ? broker : withOnlyBootstrapServer(broker, own);
+}
+
+/** A broker that has stopped without a leader has stored an epoch that the quorum never had (`leaderless-stop.ts`). */
+function forgetLeader(layout: NodeLayout): void {
+  remove(layout.files, join(brokerCopyOf(layout), QUORUM_STATE));
+}
+
+function registrationAt(controller: RunningController, brokerId: number, whyNoLeader: string | null): Registration {
+  if (!controller.isReady())
+    return { kind: 'unavailable', why: whyNoLeader ?? 'the controller knows no leader or is catching up' };
+  const found = controller.registrationOf(brokerId);
+  if (found === null) return { kind: 'unregistered' };
+  const { brokerEpoch, fenced, inControlledShutdown } = found;
+  return { kind: 'registered', brokerEpoch, fenced, inControlledShutdown };
+}
+
+async function runBroker(io: NodeHost, broker: NodeBroker, command: BrokerCommand): Promise<number> {
+  const { interrupted } = io;
+  const { nodeId, http, registrationTimeoutMs } = broker;
+  const logger = await io.openLogger({ nodeId, log: { level: 'info' } });
+  const log: typeof logger.log = (level, event, detail) => logger.log(level, event, detail);
+  let supervisor: BrokerSupervisor | null = null;
+  const problem = (): string | null => (supervisor === null ? 'the broker is starting' : supervisor.problem);
+  const closeProbes = http === null ? null : await serveBrokerProbes(http, problem, log);
+  const bootstrap = broker.controllers.map(addressText);
+  const programs = new ControllerPrograms(broker, log);
+  const watch = new RegistrationWatch(nodeId, logger, {
+    open: async () => io.openAdmin({ bootstrap, timeoutMs: DESCRIBE_TIMEOUT_MS, ...broker.controllerLogin() }),
+    findPrograms: () => programs.find(),
+  });
+  const manager = new ServiceManager(log);
+  supervisor = new BrokerSupervisor({
+    ...{ broker, command, logger, registrationTimeoutMs },
+    registration: () => watch.registration,
+    onGone: () => undefined,
+    onChange: (changed) => manager.update(changed),
+  });
+  const stopRequested = interrupted.aborted ? Promise.resolve() : once(interrupted, 'abort');
+  const failure = await Promise.race([stopRequested.then(() => null), supervisor.failed]);
+  manager.stopping();
+  await supervisor.stop();
+  closeProbes?.();
+  await watch.close();
+  programs.close();
+  if (failure !== null) throw failure;
+  return 0;
+}
+
+/**
+ * Two brokers must not use the same directory. A broker whose supervisor was killed ends in a moment, so wait for it.
+ */
+async function untilUnused(io: NodeHost, broker: NodeBroker): Promise<void> {
+  const end = io.monotonicMs() + FORMER_BROKER_MS;
+  for (;;) {
+    const holder = brokerHolder(broker);
+    if (holder === null) return;
+    if (io.monotonicMs() > end) throw stateError(`process ${holder.pid} uses ${holder.dir}: stop it first`);
+    await io.pause(POLL_MS);
+  }
+}
