@@ -79,7 +79,7 @@ export class StandInRequests {
     return {
       handlers: this.#handlers,
       route: (request, frame, context, done, serveHere) => {
-        if (relay === null || !this.#isOfOwnBroker(request, context) || !mayBorrow(request, context, isOwn)) {
+        if (relay === null || !this.#isOfOwnBroker(request, context) || !admitToRelay(request, context, isOwn)) {
           serveHere();
           return;
         }
@@ -137,11 +137,11 @@ export class StandInRequests {
     });
 }
 
-/** Invariant 1. */
-function mayBorrow({ api }: Request, context: Context, isOwn: (caller: Caller | null) => boolean): boolean {
+/** Decides whether the request may be relayed under this node's login (invariant 1), and logs why not. */
+function admitToRelay({ api }: Request, context: Context, isOwn: (caller: Caller | null) => boolean): boolean {
   const { caller, isTokenAuthenticated } = context;
   if (isOwn(caller) && !isTokenAuthenticated)
-    return (caller?.refusalOf(api, 'broker', CLUSTER_ACTION) ?? null) === null;
+    return (caller?.authorizeRequest(api, 'broker', CLUSTER_ACTION) ?? null) === null;
   // Other brokers and tools send these two as well.
   if (api !== 'Envelope' && api !== 'CreateTopics')
     context.refused(`${api} has the id of this node's broker, but is not from this node's principal and listener`);

@@ -153,7 +153,7 @@ export class ShadowServers {
 
   #checkReadiness(): void {
     this.#view.update();
-    this.#readiness.look(this.#view.status(), this.#view.inspect().msSinceLeader);
+    this.#readiness.update(this.#view.status(), this.#view.inspect().msSinceLeader);
     this.grpc.setServing('', this.#ready.problem === null);
   }
 

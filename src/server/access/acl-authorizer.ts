@@ -34,12 +34,12 @@ export class AclAuthorizer {
   }
 
   /** Why a principal may not execute a command; null: it may. `orRole`: a role that is sufficient too. */
-  refusal(principal: Principal, host: string, command: Command, orRole?: Role | undefined): string | null {
+  whyCommandDenied(principal: Principal, host: string, command: Command, orRole?: Role | undefined): string | null {
     if (orRole !== undefined && principal.roles.has(orRole)) return null;
     const { acls, topics } = this.#source();
     const needs = declarationOf(command.kind).needs(command, topics);
     const missing = needs.find((need) => !this.#mayDo(acls.index, principal, host, need));
-    return missing === undefined ? null : refusalOf(principal, host, missing);
+    return missing === undefined ? null : denialText(principal, host, missing);
   }
 
   /** Whether a principal may perform an operation. */
@@ -66,7 +66,7 @@ export class AclAuthorizer {
   }
 
   /** Why a principal may not send a request that is not a command; null: it may. `need`: see `Caller`. */
-  refusalOf(
+  whyRequestDenied(
     principal: Principal,
     host: string,
     what: string,
@@ -74,7 +74,7 @@ export class AclAuthorizer {
     need: Need | null = defaultNeed(what, role),
   ): string | null {
     if (need === null || this.allows(principal, host, need)) return null;
-    return refusalOf(principal, host, need);
+    return denialText(principal, host, need);
   }
 
   #mayDo(acls: ReadonlyAclIndex, principal: Principal, host: string, need: Need): boolean {
@@ -98,7 +98,7 @@ export class AclAuthorizer {
   }
 }
 
-function refusalOf({ name, subject }: Principal, host: string, need: Need): string {
+function denialText({ name, subject }: Principal, host: string, need: Need): string {
   const { operation, resourceType, resourceName } = need;
   const what = resourceName === null ? `any ${resourceType}` : `${resourceType} ${resourceName}`;
   const who = name ?? `the certificate of ${subject}, which matches no principal rule,`;

@@ -81,10 +81,10 @@ export class Authorizer {
       isAnonymous: true,
       canReadSecrets: false,
       isSuper: false,
-      refusal: refused,
-      allowed: refused,
-      refusalOf: refused,
-      isAllowed: () => this.#options.aclAuthorizer === null,
+      authorizeCommand: refused,
+      authorizeParts: refused,
+      authorizeRequest: refused,
+      aclsAllow: () => this.#options.aclAuthorizer === null,
       onBehalfOf: (name, from) => this.#known(connection, from, this.#principals.named(name)),
     };
   }

@@ -4,7 +4,7 @@ import type { Command } from '../../schema/commands/commands.ts';
 import type { Need } from '../../schema/commands/needs.ts';
 import type { AllowedPart } from './allowed-part.ts';
 
-/** The rights of a client. */
+/** The rights of a client. The methods named `authorize…` log what they refuse. */
 export interface Caller {
   /** `User:name`; null: the client has not authenticated, or no rule names it. */
   readonly name: string | null;
@@ -17,19 +17,19 @@ export interface Caller {
   /** One of the super users. */
   readonly isSuper: boolean;
   /** Why a command is refused; null: it is allowed. `orRole`: a role that is sufficient too. */
-  refusal(command: Command, orRole?: Role | undefined): Failure | null;
+  authorizeCommand(command: Command, orRole?: Role | undefined): Failure | null;
   /**
    * The part of a command that the client may execute, or why it may execute nothing. With ACLs, topics and resources
    * are refused one by one.
    */
-  allowed(command: Command, orRole?: Role | undefined): AllowedPart | Failure;
+  authorizeParts(command: Command, orRole?: Role | undefined): AllowedPart | Failure;
   /**
    * Why a request that is not a command is refused; `what` names it in the message. `need`: what ACLs must allow; null:
    * nothing; left out: the need that corresponds to the role.
    */
-  refusalOf(what: string, role: Role, need?: Need | null): Failure | null;
+  authorizeRequest(what: string, role: Role, need?: Need | null): Failure | null;
   /** Whether ACLs allow it, without logging; always true if roles decide, which are not as detailed. */
-  isAllowed(need: Need): boolean;
+  aclsAllow(need: Need): boolean;
   /** The principal of this name, for which this caller sends requests; `host`: the address of that client. */
   onBehalfOf(name: string, host: string): Caller;
 }

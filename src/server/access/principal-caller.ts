@@ -50,12 +50,12 @@ export class PrincipalCaller implements Caller {
     return aclAuthorizer?.takesPart(principal, host) ?? ROLES_WITH_SECRETS.some((role) => principal.roles.has(role));
   }
 
-  refusal(command: Command, orRole?: Role): Failure | null {
+  authorizeCommand(command: Command, orRole?: Role): Failure | null {
     const { isCurrent, aclAuthorizer } = this.#options;
     return this.#maybeRefuse(command.kind, isCurrent() ? this.#whyDenied(command, orRole, aclAuthorizer) : OUTDATED);
   }
 
-  allowed(command: Command, orRole?: Role): AllowedPart | Failure {
+  authorizeParts(command: Command, orRole?: Role): AllowedPart | Failure {
     const { isCurrent, aclAuthorizer, refuse } = this.#options;
     if (!isCurrent()) return refuse(command.kind, OUTDATED);
     const denied = this.#maybeRefuse(command.kind, this.#whyDenied(command, orRole, aclAuthorizer));
@@ -64,7 +64,7 @@ export class PrincipalCaller implements Caller {
     return this.#allowedItems(command, orRole, aclAuthorizer.now()) ?? denied;
   }
 
-  refusalOf(what: string, role: Role, need?: Need | null): Failure | null {
+  authorizeRequest(what: string, role: Role, need?: Need | null): Failure | null {
     const { isCurrent, aclAuthorizer, host, allowsAnonymous } = this.#options;
     const principal = this.#principal;
     if (!isCurrent()) return this.#maybeRefuse(what, OUTDATED);
@@ -72,12 +72,12 @@ export class PrincipalCaller implements Caller {
     if (what === 'DescribeAuditLog' && principal.roles.has('controller')) return null;
     if (aclAuthorizer === null) return this.#maybeRefuse(what, missingRole(principal, what, role));
     if (role !== 'controller')
-      return this.#maybeRefuse(what, aclAuthorizer.refusalOf(principal, host, what, role, need));
+      return this.#maybeRefuse(what, aclAuthorizer.whyRequestDenied(principal, host, what, role, need));
     // ACLs need a quorum, so they cannot decide who joins it. If clients need not authenticate, every controller may.
     return allowsAnonymous ? null : this.#maybeRefuse(what, missingRole(principal, what, role));
   }
 
-  isAllowed(need: Need): boolean {
+  aclsAllow(need: Need): boolean {
     const { aclAuthorizer, host } = this.#options;
     return aclAuthorizer === null || aclAuthorizer.allows(this.#principal, host, need);
   }
@@ -111,7 +111,7 @@ export class PrincipalCaller implements Caller {
     const reason =
       aclAuthorizer === null
         ? missingRoleFor(principal, command, orRole)
-        : aclAuthorizer.refusal(principal, this.#options.host, command, orRole);
+        : aclAuthorizer.whyCommandDenied(principal, this.#options.host, command, orRole);
     return reason ?? wrongBroker(principal, command);
   }
 

@@ -57,5 +57,5 @@ export class AccessControl {
 
 /** Why `caller` may not use a method at all; null: it may. */
 export function methodRefusal(caller: Caller, { path, role }: BytesMethod): Failure | null {
-  return role === 'anyone' ? null : caller.refusalOf(path.slice(path.lastIndexOf('/') + 1), role);
+  return role === 'anyone' ? null : caller.authorizeRequest(path.slice(path.lastIndexOf('/') + 1), role);
 }

@@ -174,7 +174,7 @@ export class CommandStream {
       this.#respond(number, { kind: 'failed', failure: command, leader: null });
       return;
     }
-    const part = this.#tooMany() ?? this.#caller?.allowed(command) ?? wholeOf(command);
+    const part = this.#tooMany() ?? this.#caller?.authorizeParts(command) ?? wholeOf(command);
     if (isFailure(part)) {
       this.#respond(number, { kind: 'failed', failure: part, leader: null });
       return;

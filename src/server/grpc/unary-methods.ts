@@ -99,7 +99,7 @@ export class UnaryMethods {
     return this.#bounded((call) => {
       const caller = this.#access?.callerOf(call) ?? null;
       const command = withRequester(caller, request.decode(call.request));
-      const part = caller?.allowed(command) ?? wholeOf(command);
+      const part = caller?.authorizeParts(command) ?? wholeOf(command);
       if (isFailure(part)) {
         this.#fail(call, part);
         return;

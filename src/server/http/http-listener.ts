@@ -170,7 +170,7 @@ export class HttpListener {
       if (route.method !== method) continue;
       const client = must(this.#clients.get(request.socket), 'the connection was not accepted by this listener');
       const { caller, login } = await this.#authenticate(client, request.headers.authorization);
-      const refused = route.role && caller?.refusalOf(`${route.method} ${route.path}`, route.role);
+      const refused = route.role && caller?.authorizeRequest(`${route.method} ${route.path}`, route.role);
       if (refused) {
         const response = refusal(refused.code, refused.message, caller?.isKnown === true ? 403 : 401);
         return response.status === 401 && client.login !== null ? { ...response, headers: ASK_FOR_PASSWORD } : response;

@@ -158,7 +158,7 @@ function serve<A extends ApiName>(request: RequestOf<A>, frame: Uint8Array, cont
   const respond = (fields: ResponseFields<A> | null): void =>
     done(fields === null ? null : encoded(request, context, fields));
   const guard = GUARDS[request.api];
-  const refusal = guard && context.caller?.refusalOf(request.api, guard.role, guard.need?.(request.body));
+  const refusal = guard && context.caller?.authorizeRequest(request.api, guard.role, guard.need?.(request.body));
   if (guard && refusal) {
     context.turns.after(guard.afterMs ?? 0, () => respond(guard.refused(request.body, refusal)));
     return;

@@ -103,7 +103,7 @@ type Done<C extends Command> = (reply: Replies[C['kind']] | null, failure: Failu
 
 /** Runs a command. `orRole`: a role that is sufficient too. */
 export function run<C extends Command>(context: Context, command: C, done: Done<C>, orRole?: Role | undefined): void {
-  const part = context.caller?.allowed(command, orRole) ?? wholeOf(command);
+  const part = context.caller?.authorizeParts(command, orRole) ?? wholeOf(command);
   if (isFailure(part)) done(null, part);
   else submit<C>(context, part.command, (reply, failure) => done(reply && part.completion()(reply), failure));
 }
@@ -120,7 +120,7 @@ export function ask<C extends Command, T>(
   add: (into: T, part: Replies[C['kind']]) => void,
   done: (collected: T, failure: Failure | null) => void,
 ): void {
-  const allowed = context.caller?.allowed(command) ?? wholeOf(command);
+  const allowed = context.caller?.authorizeParts(command) ?? wholeOf(command);
   let collected = begin();
   if (isFailure(allowed)) {
     done(collected, allowed);

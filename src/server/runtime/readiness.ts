@@ -36,7 +36,7 @@ export class Readiness {
   }
 
   /** `msSinceLeader`: time since the leader's last response; null: there was none. */
-  look(status: NodeStatus, msSinceLeader: number | null): void {
+  update(status: NodeStatus, msSinceLeader: number | null): void {
     this.#problem = this.#evaluate(status, msSinceLeader);
     this.#committed = status.highWatermark;
   }

@@ -311,7 +311,7 @@ class Ending {
     const { log, monitor } = this.#parts;
     const look = (): void => {
       if (this.#stopping) return;
-      readiness.look(driver.status(), driver.inspect().msSinceLeader);
+      readiness.update(driver.status(), driver.inspect().msSinceLeader);
       grpc.setServing('', ready.problem === null);
       serving.listeners?.update(driver.inspect().state.brokers.active());
     };

@@ -59,7 +59,7 @@ function allow(acl: Partial<Acl>): void {
   acls.add({ ...some, ...any, ...acl, id: `${acls.size}` as Uuid });
 }
 
-const mayDo = (name: string | null, command: Command): boolean => callerOf(name).refusal(command) === null;
+const mayDo = (name: string | null, command: Command): boolean => callerOf(name).authorizeCommand(command) === null;
 
 function creation(...names: readonly string[]): Command {
   const topic: Omit<NewTopic, 'name'> = { partitions: 1, replicationFactor: 1, assignments: null, configs: [] };
@@ -85,15 +85,15 @@ describe('authorization by ACLs', () => {
 
   test('a broker admitted because the cluster has no ACL also receives the secrets', () => {
     const broker = callerOf(null, undefined, true);
-    expect(broker.refusal(HEARTBEAT)).toBeNull();
+    expect(broker.authorizeCommand(HEARTBEAT)).toBeNull();
     expect(broker.canReadSecrets).toBe(true);
     allow({ operation: 'CLUSTER_ACTION', resourceType: 'CLUSTER', resourceName: 'kafka-cluster' });
-    expect(broker.refusal(HEARTBEAT)).not.toBeNull();
+    expect(broker.authorizeCommand(HEARTBEAT)).not.toBeNull();
     expect(broker.canReadSecrets).toBe(false);
   });
 
   test('creating a topic needs an ACL on the topic or the cluster, and a denial names the missing ACL', () => {
-    const message = callerOf('User:alice').refusal(creation('orders'))?.message;
+    const message = callerOf('User:alice').authorizeCommand(creation('orders'))?.message;
     expect(message).toMatch(/User:alice at 10.0.0.1 is not allowed the operation CREATE on TOPIC orders/);
     expect(lines).toEqual([message]);
     allow({ operation: 'CREATE' });
@@ -107,7 +107,7 @@ describe('authorization by ACLs', () => {
   test('does not issue a delegation token to a client that has not authenticated', () => {
     const command = { kind: 'CreateDelegationToken', renewers: [], maxLifetimeMs: null, validateOnly: false } as const;
     const refused = (caller: Caller): boolean =>
-      caller.refusal(withRequester(caller, { ...command, owner: 'User:tools' })) !== null;
+      caller.authorizeCommand(withRequester(caller, { ...command, owner: 'User:tools' })) !== null;
     expect(refused(callerOf('User:tools'))).toBe(false);
     expect(refused(callerOf(null, 'User:tools'))).toBe(true);
   });
@@ -115,16 +115,16 @@ describe('authorization by ACLs', () => {
   test('allows access to a resource without ACLs only if the configuration says so', () => {
     const alice = callerOf('User:alice', undefined, true);
     expect(mayDo('User:alice', creation('orders'))).toBe(false);
-    expect(alice.refusal(creation('orders'))).toBeNull();
+    expect(alice.authorizeCommand(creation('orders'))).toBeNull();
     allow({ principal: 'User:bob' });
     allow({ resourceType: 'CLUSTER', resourceName: 'kafka-cluster', principal: 'User:bob' });
-    expect(alice.refusal(creation('orders'))).not.toBeNull();
-    expect(alice.refusal(creation('others'))).toBeNull();
+    expect(alice.authorizeCommand(creation('orders'))).not.toBeNull();
+    expect(alice.authorizeCommand(creation('others'))).toBeNull();
   });
 
   test('does not look up the state once per topic for a command with many topics', () => {
     const names = Array.from({ length: 1000 }, (_, at) => `t${at}`);
-    expect(callerOf('User:alice').allowed(creation(...names))).toMatchObject({ command: { topics: [] } });
+    expect(callerOf('User:alice').authorizeParts(creation(...names))).toMatchObject({ command: { topics: [] } });
     expect(looks).toBeLessThanOrEqual(2);
   });
 
@@ -149,7 +149,7 @@ describe('authorization by ACLs', () => {
       { kind: 'DescribeConfigs', resources: resources.map((each) => ({ ...each, names: null })) },
     ];
     const reported = commands.map((command) => {
-      const part = callerOf('User:alice').allowed(command);
+      const part = callerOf('User:alice').authorizeParts(command);
       if (isFailure(part)) throw new Error(part.message);
       const list = 'resources' in command ? 'resources' : 'topics';
       const left = (part.command as unknown as Record<string, object[]>)[list] ?? [];
@@ -175,7 +175,7 @@ describe('authorization by ACLs', () => {
 
     /** The response if the controller executes everything that is left of the command. */
     const responded = (name: string, command: Command, reply: (left: Command) => Reply): Reply => {
-      const part = callerOf(name).allowed(command);
+      const part = callerOf(name).authorizeParts(command);
       if (isFailure(part)) throw new Error(part.message);
       return part.completion()(reply(part.command));
     };
@@ -233,11 +233,11 @@ describe('authorization by ACLs', () => {
 
   test('lists only the topics that a client may describe, and rejects a client that may describe none', () => {
     allow({ operation: 'READ' });
-    const part = callerOf('User:alice').allowed({ kind: 'ListTopics' });
+    const part = callerOf('User:alice').authorizeParts({ kind: 'ListTopics' });
     if (isFailure(part)) throw new Error(part.message);
     const topics = ['orders', 'others'].map((name) => ({ name, topicId: ORDERS, partitions: 1 }));
     expect(part.completion()({ kind: 'ListTopics', topics }).topics).toEqual([topics[0]]);
-    expect(callerOf('User:bob').allowed({ kind: 'ListTopics' })).toMatchObject({
+    expect(callerOf('User:bob').authorizeParts({ kind: 'ListTopics' })).toMatchObject({
       code: 'CLUSTER_AUTHORIZATION_FAILED',
       message: expect.stringContaining('DESCRIBE on any TOPIC'),
     });
@@ -247,7 +247,7 @@ describe('authorization by ACLs', () => {
     allow({});
     const partitions = [{ topic: 'orders', partition: 0 }];
     expect(
-      callerOf('User:alice').allowed({ kind: 'ElectLeaders', electionType: 'PREFERRED', partitions }),
+      callerOf('User:alice').authorizeParts({ kind: 'ElectLeaders', electionType: 'PREFERRED', partitions }),
     ).toMatchObject({ code: 'CLUSTER_AUTHORIZATION_FAILED' });
   });
 
@@ -278,22 +278,24 @@ describe('authorization by ACLs', () => {
     expect(mayDo(null, { kind: 'ListTopics' })).toBe(false);
     allow({ principal: 'User:ANONYMOUS', resourceType: 'CLUSTER', resourceName: 'kafka-cluster', host: '10.0.0.9' });
     expect(mayDo(null, { kind: 'ListTopics' })).toBe(true);
-    expect(callerOf(null).refusalOf('Fetch', 'controller')).toBeNull();
+    expect(callerOf(null).authorizeRequest('Fetch', 'controller')).toBeNull();
   });
 
   test('with mTLS, clients need a certificate, and only the controller role may join the quorum', () => {
-    expect(callerOf(null, null).refusal({ kind: 'ListTopics' })?.message).toContain('presented no certificate');
-    expect(callerOf('User:alice', null).refusalOf('Fetch', 'controller')).not.toBeNull();
-    expect(callerOf('User:controller-1', null).refusalOf('Fetch', 'controller')).toBeNull();
+    expect(callerOf(null, null).authorizeCommand({ kind: 'ListTopics' })?.message).toContain(
+      'presented no certificate',
+    );
+    expect(callerOf('User:alice', null).authorizeRequest('Fetch', 'controller')).not.toBeNull();
+    expect(callerOf('User:controller-1', null).authorizeRequest('Fetch', 'controller')).toBeNull();
   });
 
   test('only cluster members may read the metadata log, but any client may open a command stream', () => {
     allow({ resourceType: 'CLUSTER', resourceName: 'kafka-cluster', operation: 'DESCRIBE' });
     const alice = callerOf('User:alice');
-    expect(alice.refusalOf('DescribeQuorum', 'readOnly')).toBeNull();
-    expect(alice.refusalOf('Follow', 'readOnly')).not.toBeNull();
-    expect(alice.refusalOf('ChangeVoters', 'admin')).not.toBeNull();
-    expect(callerOf('User:bob').refusalOf('Commands', 'readOnly')).toBeNull();
-    expect(callerOf('User:broker-7').refusalOf('Follow', 'readOnly')).toBeNull();
+    expect(alice.authorizeRequest('DescribeQuorum', 'readOnly')).toBeNull();
+    expect(alice.authorizeRequest('Follow', 'readOnly')).not.toBeNull();
+    expect(alice.authorizeRequest('ChangeVoters', 'admin')).not.toBeNull();
+    expect(callerOf('User:bob').authorizeRequest('Commands', 'readOnly')).toBeNull();
+    expect(callerOf('User:broker-7').authorizeRequest('Follow', 'readOnly')).toBeNull();
   });
 });

@@ -15,39 +15,39 @@ function status(changes: Partial<NodeStatus>): NodeStatus {
 test('a follower is ready once it has applied what was committed at the previous check', () => {
   const readiness = new Readiness(800);
   expect(readiness.problem).not.toBeNull();
-  readiness.look(status({ appliedOffset: offset(5) }), 0);
-  readiness.look(status({ appliedOffset: offset(40), highWatermark: offset(200) }), 0);
+  readiness.update(status({ appliedOffset: offset(5) }), 0);
+  readiness.update(status({ appliedOffset: offset(40), highWatermark: offset(200) }), 0);
   expect(readiness.problem).toContain('offset 40, but 100 is committed');
-  readiness.look(status({ appliedOffset: offset(201), highWatermark: offset(300) }), 0);
+  readiness.update(status({ appliedOffset: offset(201), highWatermark: offset(300) }), 0);
   expect(readiness.problem).toBeNull();
   // A long transaction holds the state back, but the node stays ready.
-  readiness.look(status({ appliedOffset: offset(201), highWatermark: offset(900) }), 0);
+  readiness.update(status({ appliedOffset: offset(201), highWatermark: offset(900) }), 0);
   expect(readiness.problem).toBeNull();
 });
 
 test('a node without a leader is not ready and must catch up again', () => {
   const readiness = new Readiness(800);
-  for (let i = 0; i < 2; i++) readiness.look(status({}), 0);
+  for (let i = 0; i < 2; i++) readiness.update(status({}), 0);
   expect(readiness.problem).toBeNull();
-  readiness.look(status({ leader: null, role: 'unattached' }), 0);
+  readiness.update(status({ leader: null, role: 'unattached' }), 0);
   expect(readiness.problem).toBe('no leader is known');
-  readiness.look(status({ appliedOffset: offset(7) }), 0);
+  readiness.update(status({ appliedOffset: offset(7) }), 0);
   expect(readiness.problem).toContain('offset 7');
 });
 
 test('the leader is ready as soon as it is active', () => {
   const readiness = new Readiness(800);
-  readiness.look(status({ role: 'leader', active: false }), 0);
+  readiness.update(status({ role: 'leader', active: false }), 0);
   expect(readiness.problem).toContain('not the active controller yet');
-  readiness.look(status({ role: 'leader', active: true }), 0);
+  readiness.update(status({ role: 'leader', active: true }), 0);
   expect(readiness.problem).toBeNull();
 });
 
 test('a follower whose leader is silent is not ready', () => {
   const readiness = new Readiness(800);
-  for (let i = 0; i < 2; i++) readiness.look(status({}), 800);
+  for (let i = 0; i < 2; i++) readiness.update(status({}), 800);
   expect(readiness.problem).toBeNull();
-  readiness.look(status({}), 1234);
+  readiness.update(status({}), 1234);
   expect(readiness.problem).toBe('leader 2 has not responded for 1.2 s');
 });
 
@@ -55,15 +55,15 @@ test('lists the readiness checks up to the first that fails', () => {
   const readiness = new Readiness(800);
   const shown = (): readonly string[] => readiness.checks.map(({ name, isOk }) => `${isOk ? '+' : '-'} ${name}`);
   expect(shown()).toEqual(['- knows a leader']);
-  readiness.look(status({}), 900);
+  readiness.update(status({}), 900);
   expect(shown()).toEqual(['+ knows a leader', '- hears from the leader']);
-  for (let i = 0; i < 2; i++) readiness.look(status({}), 0);
+  for (let i = 0; i < 2; i++) readiness.update(status({}), 0);
   expect(shown()).toEqual(['+ knows a leader', '+ hears from the leader', '+ has applied what is committed']);
 });
 
 test('/readyz lists the individual checks only with ?verbose', async () => {
   const readiness = new Readiness(800);
-  readiness.look(status({}), 900);
+  readiness.update(status({}), 900);
   const route = probeRoutes(readiness).find(({ path }) => path === '/readyz');
   const request = { parameters: {}, body: null, principal: null, login: null, address: '' };
   const get = async (query: string) => route?.handle({ ...request, query: new URLSearchParams(query) });
@@ -74,7 +74,7 @@ test('/readyz lists the individual checks only with ?verbose', async () => {
 
 test("/readyz fails while the node's broker is not serving, unless that check is excluded", async () => {
   const controller = new Readiness(800);
-  controller.look(status({ role: 'leader', active: true }), 0);
+  controller.update(status({ role: 'leader', active: true }), 0);
   const routes = probeRoutes(
     withBroker(controller, () => 'the broker is fenced'),
     controller,

@@ -122,7 +122,7 @@ export class Security extends RecordOracle<{ readonly now: () => number; readonl
     const operation = state.topics.byName(topic) === undefined ? 'DESCRIBE' : 'DELETE';
     for (const isSuper of [true, false]) {
       const principal = { name: 'User:alice', subject: 'CN=alice', roles: new Set<never>(), isSuper, brokerId: null };
-      const refusal = aclAuthorizer.refusal(principal, host, command);
+      const refusal = aclAuthorizer.whyCommandDenied(principal, host, command);
       const mayDelete = isSuper || allows(this.#lists.acls, { principal: principal.name, host, operation, topic });
       if ((refusal === null) !== mayDelete)
         this.fail(`${isSuper ? 'a super user' : 'alice'} wants to delete ${topic}: ${refusal ?? 'it is allowed'}`);

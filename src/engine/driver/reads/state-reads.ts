@@ -60,14 +60,14 @@ interface WaitingRead {
    */
   from: Offset | 'unknown' | 'asked';
   /** null: there is no response yet. */
-  result: { readonly stateEndOffset: number; readonly result: CommandResult } | null;
+  response: { readonly stateEndOffset: number; readonly result: CommandResult } | null;
 }
 
 type ReadFrom = NonNullable<ReadReply['readFrom']>;
 
 interface LongRead {
   readonly read: WaitingRead;
-  readonly result: RunningQuery;
+  readonly query: RunningQuery;
   readonly readFrom: ReadFrom;
 }
 
@@ -108,7 +108,7 @@ export class StateReads {
     }
     const from = command.consistency === 'local' ? ZERO_OFFSET : 'unknown';
     const deadlineMs = now().monotonicMs + options.timers.commandTimeoutMs;
-    this.#waiting.push({ command, deadlineMs, done, parts, isLong: false, from, result: null });
+    this.#waiting.push({ command, deadlineMs, done, parts, isLong: false, from, response: null });
   }
 
   /**
@@ -122,7 +122,7 @@ export class StateReads {
     if (state.openTransactionOffset !== null) return false;
     const appliedThrough = this.#appliedThrough();
     for (const read of this.#waiting) {
-      if (read.result !== null || read.isLong || !hasReached(read, appliedThrough)) continue;
+      if (read.response !== null || read.isLong || !hasReached(read, appliedThrough)) continue;
       this.#respond(read, appliedThrough);
       if (this.#context.now().monotonicMs >= untilMs) return true;
     }
@@ -134,24 +134,26 @@ export class StateReads {
   #longStep(appliedThrough: Offset): boolean {
     this.#long ??= this.#beginLong(appliedThrough);
     if (this.#long === null) return false;
-    const { read, result, readFrom } = this.#long;
-    const reply = result.step();
+    const { read, query, readFrom } = this.#long;
+    const reply = query.step();
     if (reply === null) return true;
-    read.result = { stateEndOffset: result.stateEndOffset, result: resultOf(reply, readFrom) };
+    read.response = { stateEndOffset: query.stateEndOffset, result: resultOf(reply, readFrom) };
     this.#endLong();
     return true;
   }
 
   #beginLong(appliedThrough: Offset): LongRead | null {
-    const read = this.#waiting.find((each) => each.isLong && each.result === null && hasReached(each, appliedThrough));
+    const read = this.#waiting.find(
+      (each) => each.isLong && each.response === null && hasReached(each, appliedThrough),
+    );
     if (read === undefined) return null;
     const { state, controller } = this.#context.machine();
-    const result = new RunningQuery(controller, state, read.command, this.#context.now(), read.parts);
-    return { read, result, readFrom: this.#readFrom(appliedThrough) };
+    const query = new RunningQuery(controller, state, read.command, this.#context.now(), read.parts);
+    return { read, query, readFrom: this.#readFrom(appliedThrough) };
   }
 
   #endLong(): void {
-    this.#long?.result.end();
+    this.#long?.query.end();
     this.#long = null;
   }
 
@@ -174,7 +176,7 @@ export class StateReads {
     const waiting = this.#waiting;
     this.#waiting = [];
     for (const read of waiting) {
-      if (read.result !== null && read.result.stateEndOffset <= stableOffset) read.done(read.result.result);
+      if (read.response !== null && read.response.stateEndOffset <= stableOffset) read.done(read.response.result);
       else if (read.deadlineMs <= nowMs) read.done(TOO_LATE);
       else this.#waiting.push(read);
     }
@@ -185,8 +187,8 @@ export class StateReads {
   rolledBack(): void {
     this.#endLong();
     for (const read of this.#waiting) {
-      if (read.result !== null) sometimes('driver: local result computed again after a roll back');
-      read.result = null;
+      if (read.response !== null) sometimes('driver: local result computed again after a roll back');
+      read.response = null;
     }
   }
 
@@ -227,7 +229,7 @@ export class StateReads {
     const reply = runShortQuery(controller, read.command, this.#context.now());
     if (reply === null) read.isLong = true;
     else
-      read.result = {
+      read.response = {
         stateEndOffset: state.appliedEndOffset,
         result: resultOf(reply, this.#readFrom(appliedThrough)),
       };

@@ -43,7 +43,7 @@ export function withOwnConfigs(
 
 export function describeLoggers(context: Context, nodeId: string): Described | Failure {
   const problem =
-    context.caller?.refusalOf('DescribeConfigs', 'readOnly', onCluster('DESCRIBE_CONFIGS')) ??
+    context.caller?.authorizeRequest('DescribeConfigs', 'readOnly', onCluster('DESCRIBE_CONFIGS')) ??
     nodeProblem(context, nodeId);
   if (problem !== null) return problem;
   const value = context.node.logLevel()?.toUpperCase() ?? null;
@@ -60,7 +60,7 @@ export function alterLoggers(
   validateOnly: boolean,
 ): Failure | null {
   const problem =
-    context.caller?.refusalOf('IncrementalAlterConfigs', 'admin', onCluster('CLUSTER_ACTION')) ??
+    context.caller?.authorizeRequest('IncrementalAlterConfigs', 'admin', onCluster('CLUSTER_ACTION')) ??
     nodeProblem(context, nodeId);
   if (problem !== null) return problem;
   const { node } = context;

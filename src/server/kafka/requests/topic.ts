@@ -32,7 +32,7 @@ export const createTopics: Handler<'CreateTopics'> = ({ body, clientId, apiVersi
   }));
   const configsByTopic = new Map(topics.map(({ name, configs }) => [name, configs]));
   const maySeeConfigs = (resourceName: string): boolean =>
-    context.caller?.isAllowed({ operation: 'DESCRIBE_CONFIGS', resourceType: 'TOPIC', resourceName }) ?? true;
+    context.caller?.aclsAllow({ operation: 'DESCRIBE_CONFIGS', resourceType: 'TOPIC', resourceName }) ?? true;
   const areInternal = topics.every(({ name }) => INTERNAL_TOPICS.includes(name));
   const client = mutationClient(context.origin.principal, clientId, apiVersion >= STRICT_SINCE.createTopics);
   const { validateOnly } = body;
