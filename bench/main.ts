@@ -22,14 +22,16 @@ import {
 import { idle } from './idle.ts';
 import { kafka } from './kafka.ts';
 import { metrics } from './metrics.ts';
-import { move } from './move/move.ts';
+import { migration } from './migration/migration.ts';
 import { OUTAGE_USAGE, outage, parseOutageOptions } from './outage/outage.ts';
 import { rebalance } from './rebalance.ts';
 import { SNAPSHOT_YAML, snapshots } from './snapshots.ts';
 import { type Figure, ms, perSecond, printTable, quantile } from './table.ts';
 import { topics } from './topics.ts';
 
-const [outageOptions, chosen] = readArguments();
+const [outageOptions, named] = readArguments();
+// `move` is the former name of that benchmark.
+const chosen = named.map((name) => (name === 'move' ? 'migration' : name));
 const figures: Figure[] = [];
 const note = (what: string, value: string, goal = ''): void => {
   figures.push({ what, value, goal });
@@ -46,7 +48,7 @@ const BENCHMARKS: Readonly<Record<string, () => Promise<void>>> = {
   million,
   kafka: () => kafka(note),
   metrics: () => withCluster((cluster, admin) => metrics(cluster, admin, note)),
-  move: () => move(note),
+  migration: () => migration(note),
   outage: () => outage(outageOptions, note),
   rebalance: () => withCluster((cluster, admin) => rebalance(cluster, admin, note)),
   snapshots: () => withCluster((cluster, admin) => snapshots(cluster, admin, note), SNAPSHOT_YAML),
@@ -227,7 +229,7 @@ if (unknown.length > 0) {
   process.exit(2);
 }
 for (const [name, run] of Object.entries(BENCHMARKS)) {
-  // The outages take half an hour and the moves ten minutes, so they run only on request.
-  if (chosen.length === 0 ? name !== 'outage' && name !== 'move' : chosen.includes(name)) await run();
+  // The outages take half an hour and the migrations ten minutes, so they run only on request.
+  if (chosen.length === 0 ? name !== 'outage' && name !== 'migration' : chosen.includes(name)) await run();
 }
 printTable(figures);

@@ -2,7 +2,7 @@
 
 /** Files in test/kafka/real. Those that depend on most of the code come first, so that a failure shows early. */
 const SMOKE_TESTS = [
-  'short-move',
+  'short-migration',
   'random-log',
   'move-jobs',
   'full-disks',

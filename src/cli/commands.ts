@@ -26,7 +26,7 @@ const COMMANDS: Readonly<Record<string, TopCommand>> = {
   },
   shadow: {
     isSingle: true,
-    what: "watch Kafka's own controllers, read-only: console, health, metrics, and whether they can move",
+    what: "watch Kafka's own controllers, read-only: console, health, metrics, and whether they can migrate",
     load: async () => (await import('./migration/shadow-command.ts')).SHADOW_COMMAND,
   },
   adopt: {

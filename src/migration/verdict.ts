@@ -1,5 +1,5 @@
 /**
- * Decides whether a cluster can move from Kafka's controllers to Quorate's, and names what stands in the way. Pure.
+ * Decides whether a cluster can migrate from Kafka's controllers to Quorate's, and names what stands in the way. Pure.
  *
  * 1. Whatever could not be checked is an obstacle, or is listed as unchecked.
  * 2. Each obstacle has a cure.
@@ -32,7 +32,8 @@ export interface Obstacle {
   readonly cure: string;
 }
 
-export interface MoveVerdict {
+export interface MigrationVerdict {
+  /** Whether the cluster can migrate. The key is released, so it keeps its name. */
   readonly canMove: boolean;
   readonly obstacles: readonly Obstacle[];
   /** What the verdict cannot know, as clauses. */
@@ -45,7 +46,7 @@ export interface VerdictFindings {
   /** null: no metadata has arrived. */
   readonly log: CheckedLog | null;
   readonly voterIds: readonly number[];
-  /** Since the move began. */
+  /** Since the migration began. */
   readonly haveVotersChanged: boolean;
   /** The stand-ins that report that they would not take over. */
   readonly blockedIds?: readonly number[];
@@ -65,11 +66,11 @@ const MAX_NAMED_DIFFERENCES = 10;
 
 const VOTERS_CHANGED: Obstacle = {
   code: 'voters-changed',
-  problem: 'the voters were changed during the move',
+  problem: 'the voters were changed during the migration',
   cure: 'finish the change, and then restart the stand-ins one at a time',
 };
 
-export function moveVerdict(findings: VerdictFindings): MoveVerdict {
+export function migrationVerdict(findings: VerdictFindings): MigrationVerdict {
   const { log, voterIds, haveVotersChanged, blockedIds = [], failure, lateVoterIds, configs } = findings;
   const obstacles: Obstacle[] = failure === null ? [] : [obstacleOf(failure)];
   if (log !== null && (log.state.features.metadataVersion > 0 || log.unusable !== null))

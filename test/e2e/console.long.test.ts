@@ -117,6 +117,13 @@ describe.skipIf(CHROMIUM === null)('console', () => {
     await page.getByText('no value: it deletes the key').waitFor();
   });
 
+  test.for(['/migration', '/move'])('shows the page of the migration at %s', async (path) => {
+    const { server, context } = await open(new MockCluster({ controllers: 3 }), 1_280);
+    const page = await context.newPage();
+    expect((await page.goto(`${server.url}${path}`))?.status()).toBe(200);
+    await page.getByRole('heading', { name: 'Migration to Quorate' }).waitFor();
+  });
+
   test('answers an unknown URL with a 404 page that links back', async () => {
     const { server, context } = await open(new MockCluster({ controllers: 3 }), 1_280);
     const page = await context.newPage();

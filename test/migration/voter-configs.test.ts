@@ -3,7 +3,7 @@ import { ERROR_NUMBERS } from '../../src/base/error.ts';
 import type { KafkaLink } from '../../src/brokers/kafka-link.ts';
 import { KafkaReplayer } from '../../src/migration/follower/kafka-replayer.ts';
 import type { FollowedQuorum } from '../../src/migration/follower/ports.ts';
-import { moveVerdict } from '../../src/migration/verdict.ts';
+import { migrationVerdict } from '../../src/migration/verdict.ts';
 import { VoterConfigs } from '../../src/migration/voter-configs.ts';
 import { peer } from './follower/core/kafka-messages.ts';
 import { topic } from './kafka-files/kafka-files.ts';
@@ -43,9 +43,9 @@ class Voters {
     this.log.state.apply({ kind: 'Config', resourceType: 'TOPIC', resourceName: 'scratch', name, value: '1' }, 2);
   }
 
-  async verdict(): Promise<ReturnType<typeof moveVerdict>> {
+  async verdict(): Promise<ReturnType<typeof migrationVerdict>> {
     const rest = { voterIds: [1, 2, 3], haveVotersChanged: false, failure: null, lateVoterIds: [] };
-    return moveVerdict({ ...rest, log: this.log, configs: await this.configs.compare(VOTERS) });
+    return migrationVerdict({ ...rest, log: this.log, configs: await this.configs.compare(VOTERS) });
   }
 }
 

@@ -14,7 +14,7 @@ import { ElectionsPage } from './elections.tsx';
 import { GroupsPage } from './groups.tsx';
 import { LabPage } from './lab.tsx';
 import { LogPage } from './log.tsx';
-import { MovePage } from './move.tsx';
+import { MigrationPage } from './migration.tsx';
 import { OverviewPage } from './overview.tsx';
 import { QuorumPage } from './quorum.tsx';
 import { TopicsPage } from './topics.tsx';
@@ -32,7 +32,7 @@ interface View {
 /** Views by the first part of the path. src/server/http/console-page.ts serves the page under the same names. */
 const VIEWS: ReadonlyMap<string, View> = new Map([
   ['', { name: 'Overview', page: OverviewPage }],
-  ['move', { name: 'Move', page: MovePage }],
+  ['migration', { name: 'Migration', page: MigrationPage }],
   ['quorum', { name: 'Quorum', page: QuorumPage }],
   ['elections', { name: 'Elections', page: ElectionsPage, needsController: true }],
   ['brokers', { name: 'Brokers', page: BrokersPage, parts: 1 }],
@@ -44,9 +44,13 @@ const VIEWS: ReadonlyMap<string, View> = new Map([
   ['lab', { name: 'Lab', page: LabPage }],
 ]);
 
+/** Released addresses of views that have another name now. */
+const FORMER_NAMES: ReadonlyMap<string, string> = new Map([['move', 'migration']]);
+
 export function Frame(): JSX.Element {
   const { data: overview } = useResponse<OverviewData>('/api/overview');
-  const [first = '', ...rest] = address.value.path;
+  const [named = '', ...rest] = address.value.path;
+  const first = FORMER_NAMES.get(named) ?? named;
   const found = VIEWS.get(first);
   const view = rest.length > (found?.parts ?? 0) ? undefined : found;
   const main = useRef<HTMLElement>(null);
@@ -83,7 +87,7 @@ function Navigation(props: { readonly first: string; readonly overview: Overview
   const clusterId = props.overview?.clusterId || null;
   const hasKafka = props.overview?.brokers.kind === 'kafka';
   const isOffered = ([path]: readonly [string, View]): boolean =>
-    path === 'lab' ? hasLab : path === 'move' ? followsKafka.value : path !== 'groups' || hasKafka;
+    path === 'lab' ? hasLab : path === 'migration' ? followsKafka.value : path !== 'groups' || hasKafka;
   return (
     <header>
       <a class="brand" href="/">

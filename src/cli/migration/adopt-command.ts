@@ -19,9 +19,8 @@ import {
   type Target,
   VOTERS_TIMEOUT_MS,
 } from '../../migration/adoption/adopted-target.ts';
-import { adoptCommand, guardState, refuseInterruptedMove } from '../../migration/adoption/kafka-guard.ts';
+import { adoptCommand, guardState, refuseInterruptedStep } from '../../migration/adoption/kafka-guard.ts';
 import { earlyAdoptionProblem, signOfKafkaQuorum } from '../../migration/adoption/kafka-quorum.ts';
-import { movedMetricsLines } from '../../migration/adoption/moved-metrics.ts';
 import { KAFKA_FOLDER, localLayout, type NodeLayout } from '../../migration/adoption/node-layout.ts';
 import { hasStandInGuard, isStandIn, keptKafkaDisk } from '../../migration/adoption/stand-in-files.ts';
 import { KafkaFiles } from '../../migration/follower/kafka-files.ts';
@@ -39,7 +38,8 @@ import { argument, option } from '../options.ts';
 import { nodeLines } from '../storage/state-text.ts';
 import { adoptRolling } from './adopt-rolling.ts';
 import { handBack } from './hand-back.ts';
-import { checkStatusOptions, STATUS_OPTIONS, showMoveStatus } from './status-command.ts';
+import { metricsLines } from './metrics-text.ts';
+import { checkStatusOptions, STATUS_OPTIONS, showMigrationStatus } from './status-command.ts';
 
 const ADOPT = [
   YES,
@@ -61,15 +61,15 @@ async function adopt(context: CliContext, options: OptionsOf<typeof ADOPT>, name
   checkStatusOptions(options);
   const config = named ?? options.config;
   const configured = readConfiguredNode(io, config === undefined ? options : { ...options, config });
-  if (options.status === true) return showMoveStatus(context, options, configured);
+  if (options.status === true) return showMigrationStatus(context, options, configured);
   const { file, controller: node, broker } = configured;
   if (node === null)
-    throw usageError(`${file} has only a broker, which needs no move: it works with either controller`);
+    throw usageError(`${file} has only a broker, which needs no adoption: it works with either controller`);
   const layout = localLayout(node, broker);
   const target = { node, broker, layout, file };
   if (options.back === true) return handBack(context, options, target);
   const isRolling = options.rolling === true;
-  if (!isRolling || !hasStandInGuard(layout)) refuseInterruptedMove(layout, file, 'adopting');
+  if (!isRolling || !hasStandInGuard(layout)) refuseInterruptedStep(layout, file, 'adopting');
   const { dir } = layout;
   const adoption = { node, random: io.random, wallMs: io.wallMs(), checkStopped: () => checkStopped(target) };
   const dryRun = options.dryRun === true;
@@ -95,7 +95,7 @@ async function adopt(context: CliContext, options: OptionsOf<typeof ADOPT>, name
   const { clusterId, end } = found;
   checkIdentity(found, { ...node, dir: source });
   await requireStartable(io, { ...configured, clusterId }, 'adopt');
-  const metrics = movedMetricsLines(node, broker !== null);
+  const metrics = metricsLines(node, broker !== null);
   // Only this command can finish an adoption that was interrupted.
   const isResumed = guardState(layout) === 'adopting';
   const ofOthers = isResumed ? [] : await checkOtherVoters(io, target, found, dryRun);
@@ -126,8 +126,8 @@ async function adopt(context: CliContext, options: OptionsOf<typeof ADOPT>, name
 }
 
 /**
- * Throws STORAGE_STATE while Kafka's quorum goes on, or a rolling move is under way. A dry run is meant for the time
- * before Kafka is stopped, so it only gets notes about Kafka's own controllers.
+ * Throws STORAGE_STATE while Kafka's quorum goes on, or a rolling migration is under way. A dry run is meant for the
+ * time before Kafka is stopped, so it only gets notes about Kafka's own controllers.
  */
 async function checkOtherVoters(
   io: CliIo,

@@ -13,7 +13,6 @@ import {
   VOTERS_TIMEOUT_MS,
 } from '../../migration/adoption/adopted-target.ts';
 import { adoptCommand } from '../../migration/adoption/kafka-guard.ts';
-import { movedMetricsLines } from '../../migration/adoption/moved-metrics.ts';
 import { flushLayout, KAFKA_FOLDER } from '../../migration/adoption/node-layout.ts';
 import { isStandIn, makeStandIn } from '../../migration/adoption/stand-in-files.ts';
 import { readForStandIn, refuseObstacles, whyNoStandIn } from '../../migration/adoption/stand-in-start.ts';
@@ -30,6 +29,7 @@ import type { OptionsOf } from '../command.ts';
 import { confirm, type YES } from '../confirm.ts';
 import type { DRY_RUN } from '../options.ts';
 import { nodeLines } from '../storage/state-text.ts';
+import { metricsLines } from './metrics-text.ts';
 
 export async function adoptRolling(
   { io, print }: CliContext,
@@ -54,7 +54,7 @@ export async function adoptRolling(
   const { found, reason } = dryRun ? readBesideKafka(() => inspect(target, source)) : inspect(target, source);
   const { clusterId, end } = found;
   checkIdentity(found, { ...node, dir: source });
-  refuseObstacles(found, node, 'Before the move,');
+  refuseObstacles(found, node, 'Before the migration,');
   await requireStartable(io, { ...configured, clusterId }, 'adopt');
   const responses = reason === null ? await askOtherVoters(io, node, found, VOTERS_TIMEOUT_MS) : [];
   checkResponses(io, responses);
@@ -100,7 +100,7 @@ function refuseObserver({ node, broker }: Target, { voters }: KafkaMetadata): vo
   throw stateError(`${what}. Start Kafka again, and move this node after all voters, or make it a voter first`);
 }
 
-/** Throws if a voter rejects this node. One that is down only gets a warning, because the move may be the cure. */
+/** Throws if a voter rejects this node. One that is down only gets a warning, because the migration may be the cure. */
 function checkResponses(io: Pick<CliIo, 'err'>, responses: readonly VoterResponse[]): void {
   const rejections = responses.filter((response) => response.kind === 'rejected');
   const [first] = rejections;
@@ -114,7 +114,7 @@ function outcomeLines(
   takesOverBecause: string | null,
   dryRun: boolean,
 ): string[] {
-  const metrics = movedMetricsLines(node, broker !== null);
+  const metrics = metricsLines(node, broker !== null);
   const files = `Kafka's files ${dryRun ? 'would be' : 'are'} in ${join(layout.dir, KAFKA_FOLDER)}.`;
   if (takesOverBecause !== null) {
     const takes = dryRun ? 'would take' : 'takes';

@@ -22,7 +22,7 @@ import {
   quorateFilesIn,
   undoAdoption,
 } from '../../migration/adoption/hand-back-node.ts';
-import { adoptCommand, refuseInterruptedMove } from '../../migration/adoption/kafka-guard.ts';
+import { adoptCommand, refuseInterruptedStep } from '../../migration/adoption/kafka-guard.ts';
 import { signOfKafkaQuorum } from '../../migration/adoption/kafka-quorum.ts';
 import { flushLayout, hasKeptKafkaLog, QUORATE_FOLDER } from '../../migration/adoption/node-layout.ts';
 import { handBackStandIn, hasStandInGuard, wasStandIn } from '../../migration/adoption/stand-in-files.ts';
@@ -69,7 +69,7 @@ async function askWhatIsNext(
       ? []
       : await askOtherVoters(io, node, { clusterId: identity.clusterId, voters }, VOTERS_TIMEOUT_MS);
   if (signOfKafkaQuorum(responses, node.nodeId) !== null) {
-    const rolling = `To go on with the move, make this node a stand-in: ${adoptCommand(file, '--rolling')}`;
+    const rolling = `To go on with the migration, make this node a stand-in: ${adoptCommand(file, '--rolling')}`;
     return { notes: [], next: [rolling, `Or start Kafka on it: ${kafkaCommand(file)}`] };
   }
   return {
@@ -82,7 +82,7 @@ async function askWhatIsNext(
 async function fromOnlyController({ io, print }: CliContext, options: HandBackOptions, target: Target): Promise<void> {
   const { node, layout, file } = target;
   const { dir } = layout;
-  refuseInterruptedMove(layout, file);
+  refuseInterruptedStep(layout, file);
   const checkUnused = (): void => {
     if (hasKeptKafkaLog(layout)) checkStopped(target);
     if (isUnusedAdoption(layout)) return;
@@ -144,7 +144,7 @@ async function fromController(
   broker: KafkaBroker,
 ): Promise<void> {
   const { node, layout, file } = target;
-  refuseInterruptedMove(layout, file, 'handingBack');
+  refuseInterruptedStep(layout, file, 'handingBack');
   const { home, dir } = layout;
   const { nodeId } = node;
   const dryRun = options.dryRun === true;

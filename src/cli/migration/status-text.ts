@@ -1,16 +1,16 @@
 /** The text of `quorate adopt --status`. */
 import { sentence } from '../../base/text/sentences.ts';
 import { textTable } from '../../base/text/text-table.ts';
-import type { MoveStatus, NodeStatus } from '../../migration/status/move-description.ts';
-import { PROGRAM_NAMES, phaseText, stateText } from '../../migration/status/move-words.ts';
+import type { MigrationStatus, NodeStatus } from '../../migration/status/migration-description.ts';
+import { PROGRAM_NAMES, phaseText, stateText } from '../../migration/status/migration-words.ts';
 
 /** `id`: the node that was asked about; null: the next one. */
-export function moveStatusLines(status: MoveStatus, id: number | null): readonly string[] {
+export function migrationStatusLines(status: MigrationStatus, id: number | null): readonly string[] {
   const { nodes, verdict, nextId, advice } = status;
   const asked = nodes.find((node) => node.id !== null && node.id === (id ?? nextId));
   const isBefore = status.phase === 'not-started' && verdict !== null;
   const facts: (readonly [label: string, text: string])[] = [
-    ...(verdict === null ? [] : [['Can move:', verdict.canMove ? 'yes' : 'not now'] as const]),
+    ...(verdict === null ? [] : [['Can migrate:', verdict.canMove ? 'yes' : 'not now'] as const]),
     ...(verdict?.obstacles ?? []).map(({ problem, cure }) => ['Obstacle:', `${problem}. ${sentence(cure)}`] as const),
     ...(isBefore ? verdict.unchecked.map((text) => ['Not checked:', text] as const) : []),
     ...nodes.flatMap(({ runs, problem }) => (runs === 'unreachable' ? [['Unreachable:', `${problem}`] as const] : [])),

@@ -102,7 +102,7 @@ export function evaluateHealth(findings: HealthFindings): HealthReport {
 function noLeader(controllers: readonly SurveyedController[], why: string): HealthProblem {
   if (onlyFollowKafka(controllers)) {
     const isHeard = controllers.some(({ status }) => typeof status !== 'string' && status.leader !== null);
-    const todo = 'check that a majority of the voters run; during a move, see quorate adopt --status';
+    const todo = 'check that a majority of the voters run; during a migration, see quorate adopt --status';
     return { code: 'no-leader', message: isHeard ? why : `no leader of Kafka's controllers answers: ${todo}` };
   }
   const reachable = controllers.filter(({ status }) => typeof status !== 'string').length;

@@ -13,7 +13,7 @@ import type { KafkaMetadata } from '../kafka-files/kafka-metadata.ts';
 import type { VoterAccess, VoterResponse } from '../stand-in/ask-voters.ts';
 import { knownVoters } from '../stand-in/configured-voters.ts';
 import { kafkaMetadataIn } from './adopt-node.ts';
-import { adoptCommand, guardState, refuseInterruptedMove } from './kafka-guard.ts';
+import { adoptCommand, guardState, refuseInterruptedStep } from './kafka-guard.ts';
 import { hasIdentity, kafkaLogOf, type NodeLayout } from './node-layout.ts';
 
 /** How long to wait for the other voters. */
@@ -90,7 +90,7 @@ export function askOtherVoters(
  */
 export function refuseKafkaMetadata({ dirs: [first] }: KafkaBroker, dir: string, file: string): void {
   const layout = { files: new LocalFiles(), home: first, dir };
-  refuseInterruptedMove(layout, file);
+  refuseInterruptedStep(layout, file);
   if (kafkaMetadataIn(layout) === null) return;
   const what = `${first} has the metadata of Kafka's own controller`;
   throw stateError(

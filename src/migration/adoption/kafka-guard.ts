@@ -6,7 +6,7 @@
  * opens any log, and exits if it has no metadata.version. `kafka-storage format --ignore-formatted` leaves it alone as
  * long as `meta.properties` is there. The broker that Quorate starts gets another metadata directory.
  *
- * The text also records how far a move has come, so that an interrupted one is finished before anything else happens.
+ * The text also records how far a step has come, so that an interrupted one is finished before anything else happens.
  */
 import { join } from 'node:path';
 import { stateError } from '../../base/common-errors.ts';
@@ -66,22 +66,22 @@ export function removeGuard({ files, home }: NodeLayout): void {
   else remove(files, guard);
 }
 
-/** The command that moves the node with this configuration, to suggest it. */
+/** The command `adopt` for the node with this configuration, to suggest it. */
 export function adoptCommand(file: string, flag: '--back' | '--rolling' | '--status' | null = null): string {
   return `quorate adopt${flag === null ? '' : ` ${flag}`}${file === ENVIRONMENT ? '' : ` ${shellWord(file)}`}`;
 }
 
-/** Throws STORAGE_STATE if a move was interrupted, unless it is the `resumed` one. `file`: the configuration. */
-export function refuseInterruptedMove(layout: NodeLayout, file: string, resumed: GuardState | null = null): void {
+/** Throws STORAGE_STATE if a step was interrupted, unless it is the `resumed` one. `file`: the configuration. */
+export function refuseInterruptedStep(layout: NodeLayout, file: string, resumed: GuardState | null = null): void {
   const state = guardState(layout);
   if (state === null || state === 'adopted' || state === resumed) return;
   if (state === 'standingIn') {
     if (hasKeptKafkaLog(layout)) return;
     const either = `Run \`${adoptCommand(file, '--rolling')}\` or \`${adoptCommand(file, '--back')}\` again`;
-    throw stateError(`a move of ${layout.home} was interrupted. ${either}`);
+    throw stateError(`a step of the migration in ${layout.home} was interrupted. ${either}`);
   }
   const command = adoptCommand(file, state === 'handingBack' ? '--back' : null);
-  throw stateError(`a move of ${layout.home} was interrupted. To finish it, run \`${command}\` again`);
+  throw stateError(`a step of the migration in ${layout.home} was interrupted. To finish it, run \`${command}\` again`);
 }
 
 /**

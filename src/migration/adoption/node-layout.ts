@@ -1,4 +1,4 @@
-/** The places of a node's files before, during and after a move between Kafka's controller and Quorate's. */
+/** The places of a node's files before, during and after a migration between Kafka's controller and Quorate's. */
 import { join } from 'node:path';
 import type { KafkaBroker } from '../../config/kafka/kafka-broker.ts';
 import { type FileTree, flushFolders, LocalFiles } from '../../directories/file-tree.ts';

@@ -22,7 +22,7 @@ import { subDisk, subReader } from '../../engine/storage/sub-disk.ts';
 import { KafkaFiles } from '../follower/kafka-files.ts';
 import { readKafkaQuorumState } from '../follower/kafka-quorum-state.ts';
 import { hasQuorateController, keepKafkaLog } from './adopt-node.ts';
-import { adoptCommand, guardState, refuseInterruptedMove, removeGuard, setGuard } from './kafka-guard.ts';
+import { adoptCommand, guardState, refuseInterruptedStep, removeGuard, setGuard } from './kafka-guard.ts';
 import {
   BROKER_PROPERTIES,
   brokerCopyOf,
@@ -83,9 +83,9 @@ export function standInIdentity(layout: NodeLayout): KafkaIdentity | null {
 /** Throws STORAGE_STATE for a stand-in. For commands that work on the files of Quorate's controller. */
 export function refuseStandIn(layout: NodeLayout, file: string): void {
   if (!hasStandInGuard(layout)) return;
-  refuseInterruptedMove(layout, file);
+  refuseInterruptedStep(layout, file);
   const what = `${layout.home} belongs to a stand-in, which has Kafka's files and no controller of Quorate yet`;
-  throw stateError(`${what}. To see where the move stands, run \`${adoptCommand(file, '--status')}\``);
+  throw stateError(`${what}. To see where the migration stands, run \`${adoptCommand(file, '--status')}\``);
 }
 
 /**

@@ -36,7 +36,7 @@ export function standInSteps(io: Pick<Host, 'random' | 'wallMs'>, node: NodeConf
 
 function openFiles(node: NodeConfig, layout: NodeLayout, check: (found: KafkaMetadata) => void): StandInFiles {
   const { home, dir } = layout;
-  if (!isStandIn(layout)) throw stateError(`another command has moved ${home} meanwhile: start the node again`);
+  if (!isStandIn(layout)) throw stateError(`another command has changed ${home} meanwhile: start the node again`);
   makeStandIn(layout, () => checkNotHeld(home, javaHolderOf(home), 'stop Kafka on this node first'));
   const kept = join(dir, KAFKA_FOLDER);
   const { found, directoryId, takesOverBecause } = inDirectory(kept, (disk) => {

@@ -1,5 +1,5 @@
 /**
- * The files of a Kafka controller, as a stand-in opens and changes them. There is no retention: a move is short.
+ * The files of a Kafka controller, as a stand-in opens and changes them. There is no retention: a migration is short.
  *
  * Invariants:
  * 1. After a power loss between any two operations, the files hold a snapshot and a prefix of a valid log after it,

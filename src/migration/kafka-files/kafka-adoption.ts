@@ -79,7 +79,7 @@ export function adoptionRequest(
       .map(({ id, endpoints }) => unrecordedVoter(id, id === node.nodeId ? node.endpoints : endpoints))
       .sort((a, b) => a.id - b.id),
     base: {
-      id: moved(end),
+      id: shifted(end),
       state,
       lastContainedLogTimestampMs: lastAppendMs,
       tail: convertTail(disk, committed, node),
@@ -98,8 +98,8 @@ function bootstrapRecordsOf(
 }
 
 /**
- * Whether Kafka ran on this node after the others had moved to Quorate, and replaced its log by a copy of theirs. Such
- * a copy must not be converted: moved once more, it would be newer than the log that it was taken from.
+ * Whether Kafka ran on this node after the others had migrated to Quorate, and replaced its log by a copy of theirs.
+ * Such a copy must not be converted: shifted once more, it would be newer than the log that it was taken from.
  */
 export function isFetchedFromQuorate(disk: DiskReader, { nodeId, voters }: KafkaMetadata): boolean {
   if (voters === null || voters.some(({ id }) => id === nodeId)) return false;
@@ -114,14 +114,14 @@ export function isFetchedFromQuorate(disk: DiskReader, { nodeId, voters }: Kafka
   return !isNamed;
 }
 
-/** Moves a position above all that brokers know, by the same distance on each node. */
-function moved(position: OffsetAndEpoch): OffsetAndEpoch {
+/** Shifts a position above all that brokers know, by the same distance on each node. */
+function shifted(position: OffsetAndEpoch): OffsetAndEpoch {
   return baseSnapshotId(position);
 }
 
 /** The node votes from this epoch on. It is above all in which the node may have voted for a Kafka controller. */
 export function lastEpochOf(disk: DiskReader, { end }: KafkaMetadata): Epoch {
-  return epoch(moved({ offset: end.offset, epoch: newestEpochOf(disk, end) }).epoch + MISSED_ELECTIONS);
+  return epoch(shifted({ offset: end.offset, epoch: newestEpochOf(disk, end) }).epoch + MISSED_ELECTIONS);
 }
 
 /** Reads Kafka's quorum-state file. Both of its formats have the epoch under the same key. */
@@ -172,7 +172,7 @@ function* convertTail(disk: DiskReader, base: ReplayedLog, node: AdoptedNode): G
   state.enableUndo();
   try {
     for (const batch of logBatches(disk, base.end.offset)) {
-      const first = moved({ offset: offset(batch.baseOffset), epoch: epoch(batch.epoch) });
+      const first = shifted({ offset: offset(batch.baseOffset), epoch: epoch(batch.epoch) });
       for (const index of batch.records.keys()) {
         const { metadataVersion } = state.features;
         const wasOpen = state.openTransactionOffset !== null;

@@ -98,8 +98,8 @@ export function writeForKafka(
 
 /**
  * Converts the log of a stopped controller for Kafka: its newest snapshot, and the log after it with the same offsets.
- * Controllers that move one by one then agree like any voters. `disk`: an empty directory. `voters`: the voters for
- * Kafka's log; null: it has none. `current`: the voters now. Returns what Kafka's format cannot hold.
+ * Controllers that are handed back one by one then agree like any voters. `disk`: an empty directory. `voters`: the
+ * voters for Kafka's log; null: it has none. `current`: the voters now. Returns what Kafka's format cannot hold.
  */
 export function writeLogForKafka(
   disk: Disk,

@@ -115,7 +115,7 @@ function replaySnapshot(disk: DiskReader, withFormatted: boolean): KafkaReplayer
   return replayer;
 }
 
-/** Throws STORAGE_STATE if the metadata.version is too old, or the move from ZooKeeper is not finished. */
+/** Throws STORAGE_STATE if the metadata.version is too old, or the migration from ZooKeeper is not finished. */
 export function checkLevel(found: KafkaMetadata): void {
   const [first] = levelObstacles(found, 'its');
   if (first !== undefined)

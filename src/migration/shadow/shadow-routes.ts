@@ -7,14 +7,14 @@ import type { ConsoleNode } from '../../server/console/console-node.ts';
 import { metadataRoutes } from '../../server/console/console-routes.ts';
 import type { Slices } from '../../server/console/slices.ts';
 import type { Route } from '../../server/http/http-route.ts';
-import { moveRoute } from '../status/move-route.ts';
+import { migrationRoutes } from '../status/migration-route.ts';
 import type { FollowedView } from './followed-view.ts';
 import { adminOf, lacking, readOnly } from './shadow-service.ts';
 
 export function shadowRoutes(node: ConsoleNode, view: FollowedView, slices: Slices, link: KafkaLink): readonly Route[] {
   return [
     ...metadataRoutes(readerOf(node, view), slices),
-    moveRoute(node, view.quorum, link),
+    ...migrationRoutes(node, view.quorum, link),
     refused('GET', '/api/audit', lacking(view, 'audit log')),
     refused('GET', '/api/elections', lacking(view, 'history of elections')),
     refused('GET', '/api/log', lacking(view, 'log to read')),

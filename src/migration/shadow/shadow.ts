@@ -1,4 +1,4 @@
-/** A running shadow: follows Kafka's quorum without a vote or files, and says whether the cluster can move. */
+/** A running shadow: follows Kafka's quorum without a vote or files, and says whether the cluster can migrate. */
 import { setTimeout as pause } from 'node:timers/promises';
 import { type Failure, failure, isFailure, type QuorateError } from '../../base/error.ts';
 import { KafkaConnections } from '../../brokers/kafka-link.ts';
@@ -12,7 +12,7 @@ import { NodeScheduler } from '../../server/runtime/node-scheduler.ts';
 import { systemClock } from '../../server/runtime/start-controller.ts';
 import { KafkaFollower } from '../follower/kafka-follower.ts';
 import type { PeerProgram } from '../follower/ports.ts';
-import { type MoveVerdict, moveVerdict } from '../verdict.ts';
+import { type MigrationVerdict, migrationVerdict } from '../verdict.ts';
 import { type ComparedConfigs, VoterConfigs } from '../voter-configs.ts';
 import { FollowedView } from './followed-view.ts';
 import { KafkaLeader } from './kafka-leader.ts';
@@ -80,11 +80,11 @@ export class Shadow {
   }
 
   /** It asks the voters only about topics that are new or differ, so it may be called often. */
-  async verdict(): Promise<MoveVerdict> {
+  async verdict(): Promise<MigrationVerdict> {
     const quorum = this.#failure ?? (await this.#leader.describe());
     const states = isFailure(quorum) ? [] : voterStates(quorum);
     const lateVoterIds = states.flatMap(({ id, state }) => (state === 'silent' || state === 'behind' ? [id] : []));
-    return moveVerdict({
+    return migrationVerdict({
       configs: isFailure(quorum) || !this.view.hasMetadata() ? null : await this.#compareVoters(lateVoterIds),
       log: this.view.hasMetadata() ? this.#follower.committed() : null,
       voterIds: (isFailure(quorum) ? this.#follower.status().voters : quorum.voters).map(({ id }) => id),

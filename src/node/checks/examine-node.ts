@@ -118,6 +118,6 @@ async function askKafkaVoters(
     if (each.kind === 'rejected') return problem('peer', each.message);
     return each.kind === 'unreachable' ? warning('peer', each.message) : [];
   });
-  const status = `To see where the move stands, run \`${adoptCommand(config.file, '--status')}\``;
+  const status = `To see where the migration stands, run \`${adoptCommand(config.file, '--status')}\``;
   return [...findings, ok('peer', `${responses.length - findings.length} other voters accept this node. ${status}`)];
 }

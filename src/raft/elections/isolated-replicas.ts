@@ -3,7 +3,7 @@
  * an unknown candidate, or while it was still a voter. Epochs never decrease, so it cannot follow a leader of the
  * present epoch. One request from it does not unseat the leader (invariant 2 of `claims.ts`). But if such requests
  * continue, the leader goes beyond that epoch, by an ordinary election. The same helps a controller of Kafka that is
- * left over from a move, and the brokers that have taken its epoch.
+ * left over from a migration, and the brokers that have taken its epoch.
  */
 import { sometimes } from '../../base/coverage.ts';
 import type { Epoch } from '../../base/ids.ts';

@@ -25,6 +25,7 @@ const VIEWS = [
   '/groups/:id',
   '/log',
   '/lab',
+  '/migration',
   '/move',
 ];
 

@@ -114,7 +114,7 @@ describe.each([
     const { exitCode, err } = await rolling(create({ log: [...LOG, ...logOf(UNKNOWN_FEATURE)] }));
     expect([exitCode, err]).toEqual([
       5,
-      expect.stringMatching(/future\.version .* Before the move, use a later release/),
+      expect.stringMatching(/future\.version .* Before the migration, use a later release/),
     ]);
     expect(filesOf(node)['bootstrap.checkpoint']).toBe(KAFKA_CHECKPOINT);
   });
@@ -129,7 +129,7 @@ describe.each([
     ]);
   });
 
-  test('is not moved while a stand-in runs on it', async () => {
+  test('is not changed while a stand-in runs on it', async () => {
     const node = await standIn();
     const before = filesOf(node);
     const lock = lockDirectory(dirOf(node));
@@ -198,7 +198,7 @@ describe.each([
     expect(filesOf(node)).toEqual(before);
   });
 
-  test('does not start after an interrupted move, which either command finishes', async () => {
+  test('does not start after an interrupted step, which either command finishes', async () => {
     const node = create();
     for (const flag of ['--rolling', '--back']) {
       await rolling(node);
@@ -212,7 +212,7 @@ describe.each([
   });
 });
 
-test('moves a node with a broker that is no voter only after the take-over', async () => {
+test('adopts a node with a broker that is no voter only after the take-over', async () => {
   const endpoints = [{ name: 'CONTROLLER', host: '127.0.0.1', port: ports[1] ?? 0 }];
   const voters = {
     kind: 'Voters',

@@ -18,7 +18,7 @@ const kafka = (leaderId: number | null): VoterResponse => ({ kind: 'accepted', l
 const standIn = (leaderId: number | null): VoterResponse => ({ kind: 'accepted', leaderId, isStandIn: true });
 const DOWN: VoterResponse = { kind: 'unreachable', message: 'nothing accepts connections there' };
 const QUORATE: VoterResponse = { kind: 'quorate' };
-const MOVING = [kafka(2), standIn(2)];
+const MIGRATING = [kafka(2), standIn(2)];
 
 const dir = scratchForEachTest();
 
@@ -70,29 +70,29 @@ describe.each([
   test("passes a dry run beside Kafka's own controllers, but not beside a stand-in", async () => {
     const { exitCode, out } = await quorate('adopt --dry-run', [kafka(2), kafka(2)]);
     expect([exitCode, out]).toEqual([0, expect.stringContaining('stop Kafka on all nodes before you adopt one')]);
-    expect(await quorate('adopt --dry-run', MOVING)).toMatchObject({ exitCode: 5 });
+    expect(await quorate('adopt --dry-run', MIGRATING)).toMatchObject({ exitCode: 5 });
   });
 
   test('names the way out once it is adopted, and that way makes it a stand-in', async () => {
     const before = kafkaFiles();
     await quorate('adopt', [DOWN, DOWN]);
     for (const line of ['adopt', 'adopt --rolling', 'adopt --rolling --dry-run'])
-      expect(await quorate(line, MOVING)).toEqual({ exitCode: 5, out: '', err: expect.stringContaining(wayOut()) });
-    expect(await quorate('doctor', MOVING)).toMatchObject({ exitCode: 10, out: expect.stringContaining(wayOut()) });
+      expect(await quorate(line, MIGRATING)).toEqual({ exitCode: 5, out: '', err: expect.stringContaining(wayOut()) });
+    expect(await quorate('doctor', MIGRATING)).toMatchObject({ exitCode: 10, out: expect.stringContaining(wayOut()) });
 
-    expect(await quorate('adopt --back --dry-run', MOVING)).toMatchObject({ exitCode: 0 });
-    const { exitCode, out } = await quorate('adopt --back', MOVING);
+    expect(await quorate('adopt --back --dry-run', MIGRATING)).toMatchObject({ exitCode: 0 });
+    const { exitCode, out } = await quorate('adopt --back', MIGRATING);
     expect([exitCode, out]).toEqual([0, expect.stringContaining(`quorate adopt --rolling ${node.file}`)]);
     expect(out).not.toContain('the other nodes');
     expect(kafkaFiles()).toEqual(before);
     expect(before).toContain(`bootstrap.checkpoint: ${KAFKA_CHECKPOINT}`);
-    expect((await quorate('adopt --rolling', MOVING)).out).toContain('This node is now a stand-in');
+    expect((await quorate('adopt --rolling', MIGRATING)).out).toContain('This node is now a stand-in');
   });
 
   test('finishes an adoption that was interrupted, because no other command can, and names the way out', async () => {
     const controller = { dir: hasBroker ? join(node.home, '__cluster_metadata-1') : node.home };
     setGuard(localLayout(controller, hasBroker ? { dirs: [node.home] } : null), 'adopting');
-    expect(await quorate('adopt', MOVING)).toMatchObject({ exitCode: 5, err: expect.stringContaining(wayOut()) });
-    expect(await quorate('adopt --back', MOVING)).toMatchObject({ exitCode: 0 });
+    expect(await quorate('adopt', MIGRATING)).toMatchObject({ exitCode: 5, err: expect.stringContaining(wayOut()) });
+    expect(await quorate('adopt --back', MIGRATING)).toMatchObject({ exitCode: 0 });
   });
 });

@@ -1,19 +1,19 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { problemOf } from '../../../src/cli/migration/status-command.ts';
-import { moveStatusLines } from '../../../src/cli/migration/status-text.ts';
+import { migrationStatusLines } from '../../../src/cli/migration/status-text.ts';
+import { problemOf } from '../../../src/migration/status/status-result.ts';
 import { partitionChange } from '../../fixtures/records.ts';
-import { MadeUpMove } from '../../migration/status/made-up-move.ts';
+import { MadeUpMigration } from '../../migration/status/made-up-migration.ts';
 import { run } from '../run-in-process.ts';
 
 describe('adopt --status', () => {
-  it('says at each step of a move where it stands and what to do', async () => {
+  it('says at each step of a migration where it stands and what to do', async () => {
     const steps =
       'KKK:1 K-K:1 KSK:1 KSS:1 KBS:1 KQS:1 KK:1 -SK --K ?KK KSS -SS -BB -QS -QK QQK:1 QQ-:1 QQS:1 QQQ:1 -?-';
     const texts = steps.split(' ').map(async (step) => {
       const [programs = '', leader] = step.split(':');
-      const move = new MadeUpMove(programs, leader === undefined ? null : Number(leader), step === 'KKK:1');
-      return `# ${step}\n${moveStatusLines(await move.inspect(), null).join('\n')}\n`;
+      const migration = new MadeUpMigration(programs, leader === undefined ? null : Number(leader), step === 'KKK:1');
+      return `# ${step}\n${migrationStatusLines(await migration.inspect(), null).join('\n')}\n`;
     });
     const text = (await Promise.all(texts)).join('\n');
     const file = new URL('golden/status.txt', import.meta.url);
@@ -35,8 +35,8 @@ describe('adopt --status', () => {
   });
 
   it('checks the named node, the next one, or with --wait alone the whole cluster', async () => {
-    const move = new MadeUpMove('KSK', 1, true).apply(partitionChange({ isr: [1, 2] }));
-    const status = await move.inspect();
+    const migration = new MadeUpMigration('KSK', 1, true).apply(partitionChange({ isr: [1, 2] }));
+    const status = await migration.inspect();
     expect(
       [{}, { id: 3, wait: true }, { id: 1 }, { wait: true }].map((asked) => problemOf(status, asked as never)),
     ).toEqual([
@@ -49,7 +49,7 @@ describe('adopt --status', () => {
   });
 
   it('says no while a node was adopted too early, except to the stop of that node', async () => {
-    const status = await new MadeUpMove('KQS', 1).inspect();
+    const status = await new MadeUpMigration('KQS', 1).inspect();
     expect([{}, { id: 2 }].map((asked) => problemOf(status, asked))).toEqual([
       'node 2 was adopted too early',
       undefined,
@@ -57,8 +57,10 @@ describe('adopt --status', () => {
   });
 
   it('says no without a leader, and after the take-over until all nodes have joined', async () => {
-    const moves = [new MadeUpMove('-SS', null), new MadeUpMove('QQK', 1), new MadeUpMove('QQQ', 1)];
-    const found = await Promise.all(moves.map(async (move) => problemOf(await move.inspect(), { wait: true })));
+    const migrations = [new MadeUpMigration('-SS', null), new MadeUpMigration('QQK', 1), new MadeUpMigration('QQQ', 1)];
+    const found = await Promise.all(
+      migrations.map(async (migration) => problemOf(await migration.inspect(), { wait: true })),
+    );
     expect(found).toEqual(['no leader has described the quorum', 'node 3 has not joined yet', undefined]);
   });
 });

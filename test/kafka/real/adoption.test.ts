@@ -14,7 +14,7 @@ const CLUSTER = 'vPeOCWypqUOSepEvx0cbog';
 const TIMEOUT_MS = 240_000;
 const GUARDED = 'No FeatureLevelRecord for metadata.version';
 
-describe.skipIf(kafkaProblem() !== null)('moves between Kafka and Quorate', () => {
+describe.skipIf(kafkaProblem() !== null)('migrations between Kafka and Quorate', () => {
   let nodes: CombinedNodes;
   /** The acknowledged messages of each topic. */
   const acknowledged = new Map<string, Set<number>>();

@@ -4,7 +4,7 @@
  */
 import { LOAD_PARTITIONS, LoadProcess, type Responses } from '../../../bench/outage/load-process.ts';
 import { until } from '../../e2e/until.ts';
-import { STEP_MS } from './moving-cluster.ts';
+import { STEP_MS } from './migrating-cluster.ts';
 
 const TOPIC = 'orders';
 

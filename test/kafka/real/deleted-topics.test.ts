@@ -6,8 +6,8 @@ import { batchesOf, newestSnapshotId, readBesideKafka } from '../../../src/migra
 import { kafkaProblem } from '../../../src/node/broker/kafka-release.ts';
 import { until } from '../../e2e/until.ts';
 import { createTopic, newAdmin, withClient } from './kafka-client.ts';
-import { MOVE_TIMEOUT, VERSIONS } from './move-fixture.ts';
-import { MovingCluster, STEP_MS } from './moving-cluster.ts';
+import { MigratingCluster, STEP_MS } from './migrating-cluster.ts';
+import { MIGRATION_TIMEOUT, VERSIONS } from './migration-fixture.ts';
 
 const TOPIC = 'scratch';
 
@@ -20,9 +20,9 @@ function hasConfigInSnapshot(dir: string): boolean {
 }
 
 describe.skipIf(kafkaProblem() !== null).for(VERSIONS)('the configs of a deleted topic on Kafka %s', (version) => {
-  test('block nothing, until they make the voters differ', MOVE_TIMEOUT, async () => {
+  test('block nothing, until they make the voters differ', MIGRATION_TIMEOUT, async () => {
     const lines = ['metadata.log.max.snapshot.interval.ms=1000'];
-    const cluster = await MovingCluster.start({ version, quorum: 'static', separateBrokers: 1, lines });
+    const cluster = await MigratingCluster.start({ version, quorum: 'static', separateBrokers: 1, lines });
     onTestFinished(() => cluster.destroy());
     const brokers = [cluster.brokers];
     const verdict = (): Promise<string> =>
@@ -40,7 +40,7 @@ describe.skipIf(kafkaProblem() !== null).for(VERSIONS)('the configs of a deleted
     await cluster.startKafka(late);
     const isKept = (): boolean => readBesideKafka(() => hasConfigInSnapshot(cluster.logDir(late)));
     await until(isKept, 'a snapshot with the config of the deleted topic', STEP_MS);
-    await untilVerdict('Can move:    yes');
+    await untilVerdict('Can migrate: yes');
     expect(await cluster.quorate('adopt', '--rolling', '--dry-run', cluster.file(late))).toContain('would become');
 
     await createTopic(brokers, TOPIC, 1, 1);
@@ -49,6 +49,6 @@ describe.skipIf(kafkaProblem() !== null).for(VERSIONS)('the configs of a deleted
     const tool = version.startsWith('3.') ? 'kafka.admin.ConfigCommand' : 'org.apache.kafka.tools.ConfigCommand';
     const alter = ['--bootstrap-server', cluster.brokers, '--alter', '--topic', TOPIC];
     await cluster.tool(tool, ...alter, '--add-config', 'retention.ms=604800000');
-    await untilVerdict('Can move:    yes');
+    await untilVerdict('Can migrate: yes');
   });
 });

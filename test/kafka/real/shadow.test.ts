@@ -10,8 +10,8 @@ import { type Outcome, Program, run } from '../../e2e/program.ts';
 import { until } from '../../e2e/until.ts';
 import { findChromium, TestBrowser, takePicture, violations } from '../../server/console/browser.ts';
 import { factsOfQuorate, factsOfShell } from './metadata-facts.ts';
-import { expectUnharmed, MOVE_TIMEOUT, startForMove } from './move-fixture.ts';
-import { CLUSTER_ID, MovingCluster, STEP_MS } from './moving-cluster.ts';
+import { CLUSTER_ID, MigratingCluster, STEP_MS } from './migrating-cluster.ts';
+import { expectUnharmed, MIGRATION_TIMEOUT, startForMigration } from './migration-fixture.ts';
 
 const SHAPES = [
   { version: '4.4.0', quorum: 'dynamic', tools: 'org.apache.kafka.tools' },
@@ -25,7 +25,16 @@ const SHORT_LOG = [
 ];
 const PAGES = [
   ...['', 'quorum', 'quorum?view=features', 'brokers', 'brokers/1', 'brokers/1?view=settings', 'topics'],
-  ...['topics/orders', 'topics/orders/0', 'groups', 'access', 'access?view=acls', 'topics?view=jobs', 'move'],
+  ...[
+    'topics/orders',
+    'topics/orders/0',
+    'groups',
+    'access',
+    'access?view=acls',
+    'topics?view=jobs',
+    'migration',
+    'move',
+  ],
 ];
 
 interface RunningShadow {
@@ -40,17 +49,17 @@ async function startShadow(args: readonly string[]): Promise<RunningShadow> {
   const program = Program.quorate(['shadow', ...args, '--listen', listen, '--http', http]);
   const admin = AdminClient.connect({ bootstrap: [listen], timeoutMs: STEP_MS });
   onTestFinished(async () => void (await Promise.all([admin.close(), program.stop('SIGKILL')])));
-  await program.prints(/Can move: +yes/);
+  await program.prints(/Can migrate: +yes/);
   const quorate = (line: string): Promise<Outcome> => run([...line.split(' '), '--bootstrap-server', listen]);
   return { program, admin, url: `http://${http}`, quorate };
 }
 
-function runTool(cluster: MovingCluster, name: string, line: string): Promise<string> {
+function runTool(cluster: MigratingCluster, name: string, line: string): Promise<string> {
   return cluster.tool(name, '--bootstrap-server', cluster.brokers, ...line.split(' '));
 }
 
 /** The offsets in the names of a node's metadata files, with the files, in ascending order. */
-function filesOf(cluster: MovingCluster, id: number, ending: string): readonly (readonly [number, string])[] {
+function filesOf(cluster: MigratingCluster, id: number, ending: string): readonly (readonly [number, string])[] {
   const dir = join(cluster.logDir(id), '__cluster_metadata-0');
   const names = readdirSync(dir).filter((name) => name.endsWith(ending));
   return names.sort().map((name) => [Number.parseInt(name, 10), join(dir, name)]);
@@ -58,7 +67,7 @@ function filesOf(cluster: MovingCluster, id: number, ending: string): readonly (
 
 /** What Kafka's shell shows for a snapshot that is taken from now on. */
 async function nextSnapshot(
-  cluster: MovingCluster,
+  cluster: MigratingCluster,
   version: string,
   { admin }: RunningShadow,
 ): Promise<readonly string[]> {
@@ -95,9 +104,9 @@ async function visitConsole({ url }: RunningShadow, name: string, paths: readonl
   }
 }
 
-describe.skipIf(kafkaProblem() !== null)('a shadow', MOVE_TIMEOUT, () => {
+describe.skipIf(kafkaProblem() !== null)('a shadow', MIGRATION_TIMEOUT, () => {
   test.each(SHAPES)('needs two rights for its console beside Kafka $version', async ({ version, quorum, tools }) => {
-    const cluster = await MovingCluster.start({ version, quorum, voters: 1, isSecured: true });
+    const cluster = await MigratingCluster.start({ version, quorum, voters: 1, isSecured: true });
     onTestFinished(() => cluster.destroy());
     const right = (line: string): Promise<string> =>
       runTool(cluster, `${tools}.AclCommand`, `--force --cluster --allow-principal User:reader ${line}`);
@@ -114,7 +123,7 @@ describe.skipIf(kafkaProblem() !== null)('a shadow', MOVE_TIMEOUT, () => {
   });
 
   test.each(SHAPES)('has the metadata of Kafka $version', async ({ version, quorum, tools }) => {
-    const { cluster, applications } = await startForMove({ version, quorum, isSecured: true, lines: SHORT_LOG });
+    const { cluster, applications } = await startForMigration({ version, quorum, isSecured: true, lines: SHORT_LOG });
     const configs = (line: string): Promise<string> => runTool(cluster, `${tools}.ConfigCommand`, `--alter ${line}`);
     const topics = (line: string): Promise<string> => runTool(cluster, 'org.apache.kafka.tools.TopicCommand', line);
     const rights = '--cluster --allow-principal User:reader --operation ClusterAction --operation Describe';
@@ -158,7 +167,7 @@ describe.skipIf(kafkaProblem() !== null)('a shadow', MOVE_TIMEOUT, () => {
     await visitConsole(steady, `${version}-down`, ['', 'quorum']);
     await cluster.startKafka(leaderId);
     await applications.untilBalanced();
-    await steady.program.prints(/voters are down[\s\S]*Can move: +yes/);
+    await steady.program.prints(/voters are down[\s\S]*Can migrate: +yes/);
 
     const isDeleted = (id: number): boolean => (filesOf(cluster, id, '.log')[0]?.[0] ?? 0) > pausedAt + 10;
     await until(() => cluster.voterIds.every(isDeleted), 'Kafka to delete the beginning of its log', STEP_MS);
@@ -176,7 +185,7 @@ describe.skipIf(kafkaProblem() !== null)('a shadow', MOVE_TIMEOUT, () => {
   });
 
   test('names what is wrong with its address or its login, and ends when Quorate takes over', async () => {
-    const cluster = await MovingCluster.start({ quorum: 'static', voters: 1, separateBrokers: 1, isSecured: true });
+    const cluster = await MigratingCluster.start({ quorum: 'static', voters: 1, separateBrokers: 1, isSecured: true });
     onTestFinished(() => cluster.destroy());
     const [, , , file = ''] = cluster.atControllers();
     const shadowWith = (change: (text: string) => string): Promise<Outcome> => {

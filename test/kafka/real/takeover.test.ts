@@ -1,4 +1,4 @@
-/** Moves a cluster from Kafka's own controllers to Quorate's, while its brokers and clients run. */
+/** Migrates a cluster from Kafka's own controllers to Quorate's, while its brokers and clients run. */
 
 import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest';
 import { kafkaProblem } from '../../../src/node/broker/kafka-release.ts';
@@ -104,7 +104,7 @@ describe.skipIf(problem !== null)('a cluster with the files of Strimzi', () => {
     files?.remove();
   });
 
-  test('moves to Quorate and back with its non-uuid cluster id, TLS, ACLs and messages', async () => {
+  test('migrates to Quorate and back with its non-uuid cluster id, TLS, ACLs and messages', async () => {
     const acls = (...args: readonly string[]): Promise<string> =>
       cluster.tool(ACLS, [...cluster.atControllers, ...args]);
     const forAll = ['--add', '--allow-principal', 'User:ANONYMOUS'];

@@ -4,12 +4,12 @@ import { join } from 'node:path';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { kafkaProblem } from '../../../src/node/broker/kafka-release.ts';
 import { until } from '../../e2e/until.ts';
-import { MOVE_TIMEOUT, VERSIONS } from './move-fixture.ts';
-import { MovingCluster, STEP_MS } from './moving-cluster.ts';
+import { MigratingCluster, STEP_MS } from './migrating-cluster.ts';
+import { MIGRATION_TIMEOUT, VERSIONS } from './migration-fixture.ts';
 
-describe.skipIf(kafkaProblem() !== null)('the stop of a whole cluster', MOVE_TIMEOUT, () => {
+describe.skipIf(kafkaProblem() !== null)('the stop of a whole cluster', MIGRATION_TIMEOUT, () => {
   test.each(VERSIONS)('leaves every broker of Kafka %s with its clean-shutdown mark', async (version) => {
-    const cluster = await MovingCluster.format({ version, quorum: 'static' });
+    const cluster = await MigratingCluster.format({ version, quorum: 'static' });
     onTestFinished(async ({ task }) => {
       if (task.result?.state === 'fail') for (const id of cluster.ids) console.error(cluster.logTail(id));
       await cluster.destroy();

@@ -1,4 +1,4 @@
-/** A node with its files in memory, and the moves between Kafka's controller and Quorate's. */
+/** A node with its files in memory, and the steps of a migration between Kafka's controller and Quorate's. */
 import { expect } from 'vitest';
 import { epoch, offset } from '../../../src/base/ids.ts';
 import { SeededRandom } from '../../../src/base/random.ts';

@@ -124,7 +124,7 @@ test('never becomes a stand-in again once its controller has started, even after
   }
 });
 
-test('moves a node again that was adopted and handed back', () => {
+test('adopts a node again that was adopted and handed back', () => {
   const node = afterFetching(handBack(onQuorate()));
   expect(programs(node)).toEqual({ standIn: 'abcs' });
   expect(programs(back(node))).toEqual({ kafka: 'abcs' });

@@ -34,7 +34,7 @@ async function kindWith(running: readonly PeerProgram[], isActive: boolean): Pro
   return watch.registration.kind;
 }
 
-test("stops waiting for Quorate's controllers when Kafka's are back, and watches again after the next move", async () => {
+test("stops waiting for Quorate's controllers when Kafka's are back, and watches again after the next migration", async () => {
   expect(watch.registration.kind).toBe('registered');
   expect(await kindWith([], false)).toBe('unavailable');
   expect(await kindWith(['kafka', 'kafka', 'kafka'], false)).toBe('unknown');

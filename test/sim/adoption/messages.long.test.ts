@@ -4,7 +4,7 @@ import { offset } from '../../../src/base/ids.ts';
 import { replaceFileOps } from '../../../src/engine/storage/atomic-file.ts';
 import type { Disk } from '../../../src/engine/storage/disk.ts';
 import { LOG_DIRECTORY, segmentBaseOffset, segmentPath } from '../../../src/engine/storage/layout.ts';
-import { type Move, runAdoption } from './run-adoption.ts';
+import { runAdoption, type Step } from './run-adoption.ts';
 
 const SEEDS = Array.from({ length: 12 }, (_, index) => index + 1);
 const TIMEOUT_MS = 120_000;
@@ -22,15 +22,15 @@ function emptyLog(disk: Disk): void {
   for (const start of starts) disk.runSync(replaceFileOps(segmentPath(offset(start)), ''));
 }
 
-test.each<Move>(['adopt', 'hand back'])(
-  'finds lost messages if the move "%s" drops the log after the snapshot',
+test.each<Step>(['adopt', 'hand back'])(
+  'finds lost messages if the step "%s" drops the log after the snapshot',
   { timeout: TIMEOUT_MS },
   (faulty) => {
     const isFound = SEEDS.some((seed) => {
-      const { violation, lastMove } = runAdoption(seed, (move, { kafka, quorate }) => {
-        if (move === faulty) emptyLog(move === 'hand back' ? kafka : quorate);
+      const { violation, lastStep } = runAdoption(seed, (step, { kafka, quorate }) => {
+        if (step === faulty) emptyLog(step === 'hand back' ? kafka : quorate);
       });
-      return lastMove === faulty && violation?.details.includes('without message') === true;
+      return lastStep === faulty && violation?.details.includes('without message') === true;
     });
     expect(isFound).toBe(true);
   },

@@ -10,19 +10,19 @@ import { KafkaControllers } from './kafka-controllers.ts';
 import { NODE_IDS, type Node, newNode } from './nodes.ts';
 import { QuorateControllers } from './quorate-controllers.ts';
 
-export type Move = 'adopt' | 'hand back' | 'adopt again';
+export type Step = 'adopt' | 'hand back' | 'adopt again';
 
 export interface RunResult {
   readonly seed: number;
   readonly violation: Violation | null;
-  /** The last move before the run ended; null: there was none. */
-  readonly lastMove: Move | null;
-  /** The number of messages that were acknowledged before the first move, and after each. */
+  /** The last step before the run ended; null: there was none. */
+  readonly lastStep: Step | null;
+  /** The number of messages that were acknowledged before the first step, and after each. */
   readonly acknowledged: readonly number[];
 }
 
-/** `afterMove` may damage the files of a node, to test the invariant. */
-export function runAdoption(seed: number, afterMove: (move: Move, node: Node) => void = () => {}): RunResult {
+/** `afterStep` may damage the files of a node, to test the invariant. */
+export function runAdoption(seed: number, afterStep: (step: Step, node: Node) => void = () => {}): RunResult {
   const random = new SeededRandom(seed, 'adoption');
   const nodes = NODE_IDS.map(newNode);
   let controllers: KafkaControllers | QuorateControllers = new KafkaControllers(nodes, random);
@@ -30,20 +30,20 @@ export function runAdoption(seed: number, afterMove: (move: Move, node: Node) =>
   const { cluster } = history;
   history.steps(between(random, 20, 50));
   const acknowledged = [cluster.countAcknowledged()];
-  let lastMove: Move | null = null;
-  for (const move of ['adopt', 'hand back', 'adopt again'] as const) {
+  let lastStep: Step | null = null;
+  for (const step of ['adopt', 'hand back', 'adopt again'] as const) {
     if (history.violation !== null) break;
-    lastMove = move;
+    lastStep = step;
     // On Kafka, this leaves records that only the leader has.
     if (chance(random, 0.5)) history.reassign(pick(random, PARTITIONS));
     controllers.stop();
     for (const node of nodes) {
       const config = adoptedNode(node.id);
-      if (move === 'hand back') handBackNode(node, { ...config, hasVoters: true });
+      if (step === 'hand back') handBackNode(node, { ...config, hasVoters: true });
       else adoptNode(node, { node: config, random, wallMs: 0, checkStopped: () => {} });
-      afterMove(move, node);
+      afterStep(step, node);
     }
-    controllers = move === 'hand back' ? new KafkaControllers(nodes, random) : new QuorateControllers(nodes, random);
+    controllers = step === 'hand back' ? new KafkaControllers(nodes, random) : new QuorateControllers(nodes, random);
     cluster.controllers = controllers;
     // The broker without a controller may keep running, and take messages by its old metadata.
     for (const broker of cluster.brokers) {
@@ -58,5 +58,5 @@ export function runAdoption(seed: number, afterMove: (move: Move, node: Node) =>
     acknowledged.push(cluster.countAcknowledged() - before);
   }
   history.heal();
-  return { seed, violation: history.violation, lastMove, acknowledged };
+  return { seed, violation: history.violation, lastStep, acknowledged };
 }

@@ -1,5 +1,5 @@
 /**
- * Responds to a controller of Kafka that is left over from a move, because it had crashed or was cut off.
+ * Responds to a controller of Kafka that is left over from a migration, because it had crashed or was cut off.
  *
  * 1. It gets no vote, and is never counted. It learns the leader, and then fetches like a broker.
  * 2. Without a leader it gets no response. Kafka's quorum may still work, and would be disturbed by this node's epoch.

@@ -1,0 +1,88 @@
+/** The life of a shadow: it loads Kafka's metadata, serves it, and reports each change of its verdict. */
+import type { Host } from '../../base/host.ts';
+import type { ClientCredentials } from '../../client/admin.ts';
+import { ClientSecurity } from '../../client/client-tls.ts';
+import type { Address } from '../../config/address.ts';
+import type { NodeConfig } from '../../config/config.ts';
+import { createLogger } from '../../server/runtime/logger.ts';
+import type { MigrationVerdict } from '../verdict.ts';
+import { checkAddresses } from './check-addresses.ts';
+import { Shadow } from './shadow.ts';
+
+const START_POLL_MS = 50;
+const VERDICT_INTERVAL_MS = 2_000;
+
+export interface ShadowRun {
+  readonly config: NodeConfig;
+  readonly controllers: readonly Address[];
+  /** Certificates and login for Kafka's controllers. */
+  readonly credentials: ClientCredentials;
+  /** How long to wait for a leader of Kafka. */
+  readonly timeoutMs: number;
+  /** It opens no port, and ends with its first verdict. */
+  readonly checksOnly: boolean;
+  /** Called while the shadow serves: with its first verdict, and with each that differs. */
+  report(verdict: MigrationVerdict): void;
+}
+
+export type ShadowEnd =
+  /** It has not served, because it was only to check, or has got no metadata. */
+  | { readonly kind: 'checked'; readonly verdict: MigrationVerdict }
+  /** `failed`: it cannot follow any longer. The last report names the cause. */
+  | { readonly kind: 'interrupted' | 'takenOver' | 'failed' };
+
+/** Resolves when the shadow has ended, and its ports and connections are closed. */
+export async function runShadow(io: Host, run: ShadowRun): Promise<ShadowEnd> {
+  const { config, controllers, timeoutMs, checksOnly } = run;
+  const { tls, sasl } = run.credentials;
+  const warn = (message: string): void => io.err(`warning: ${message}\n`);
+  const security = new ClientSecurity({ ...(tls && { tls }), ...(sasl && { sasl }) }, ({ message }) => warn(message));
+  let shadow: Shadow | null = null;
+  try {
+    for (const problem of await checkAddresses(security.channels, controllers, timeoutMs)) warn(problem);
+    shadow = new Shadow({ config, controllers, tls: security.channels });
+    await untilLoaded(io, shadow, timeoutMs);
+    if (io.interrupted.aborted && !checksOnly) return { kind: 'interrupted' };
+    if (!checksOnly && shadow.view.hasMetadata() && !shadow.hasFailed) return await serve(io, shadow, run);
+    return { kind: 'checked', verdict: await shadow.verdict() };
+  } finally {
+    await shadow?.stop();
+    security.close();
+  }
+}
+
+/** Large metadata may take long, so the timeout counts only while no leader is heard. */
+async function untilLoaded(io: Host, shadow: Shadow, timeoutMs: number): Promise<void> {
+  let heardMs = io.monotonicMs();
+  while (!shadow.view.hasMetadata() && !shadow.hasFailed && !io.interrupted.aborted) {
+    if (shadow.view.leader() !== null) heardMs = io.monotonicMs();
+    if (io.monotonicMs() - heardMs >= timeoutMs) return;
+    await io.pause(START_POLL_MS, io.interrupted);
+  }
+}
+
+async function serve(io: Host, shadow: Shadow, { config, report }: ShadowRun): Promise<ShadowEnd> {
+  const destination = { write: (line: string): void => io.err(line) };
+  await shadow.serve(createLogger({ level: config.log.level, nodeId: config.nodeId, destination, pretty: true }));
+  let [reported, before] = ['', ''];
+  while (!io.interrupted.aborted) {
+    if (await shadow.hasQuorateTakenOver()) return { kind: 'takenOver' };
+    const { hasFailed } = shadow;
+    const verdict = await shadow.verdict();
+    const key = keyOf(verdict);
+    // An election of a moment is no news, so a change is reported when it is seen twice.
+    if (key !== reported && (reported === '' || key === before || hasFailed)) {
+      report(verdict);
+      reported = key;
+    }
+    if (hasFailed) return { kind: 'failed' };
+    before = key;
+    await io.pause(VERDICT_INTERVAL_MS, io.interrupted);
+  }
+  return { kind: 'interrupted' };
+}
+
+/** The text of a failed attempt to follow changes with each address that is tried. */
+function keyOf({ obstacles }: MigrationVerdict): string {
+  return JSON.stringify(obstacles.map(({ code, problem }) => (code === 'not-following' ? code : problem)));
+}

@@ -1,0 +1,48 @@
+/** GET /api/migration on a shadow or a stand-in: the verdict, and where the migration stands. */
+import { setTimeout as pause } from 'node:timers/promises';
+import { isBrokerServing } from '../../brokers/broker-probe.ts';
+import type { KafkaLink } from '../../brokers/kafka-link.ts';
+import { findMinimums } from '../../client/health/min-insync-replicas.ts';
+import { MAX_REPLICAS } from '../../metadata/partitions/isr-mask.ts';
+import { asOf, type ConsoleNode } from '../../server/console/console-node.ts';
+import { KafkaViews } from '../../server/console/kafka/kafka-views.ts';
+import { Query } from '../../server/console/query.ts';
+import type { HttpRequest, HttpResponse, Route } from '../../server/http/http-route.ts';
+import { json } from '../../server/http/json-response.ts';
+import type { FollowedQuorum } from '../follower/ports.ts';
+import { adminOf } from '../shadow/shadow-service.ts';
+import { VoterConfigs } from '../voter-configs.ts';
+import { inspectMigration } from './inspect-migration.ts';
+import type { MigrationPage } from './migration-description.ts';
+
+/** The second is the former name, which is released. */
+const PATHS = ['/api/migration', '/api/move'];
+
+/** The parameter is named like the option of the command. Brokers are asked with the login of the console's user. */
+export function migrationRoutes(node: ConsoleNode, quorum: FollowedQuorum, link: KafkaLink): readonly Route[] {
+  const brokerViews = new KafkaViews(node);
+  const voterConfigs = new VoterConfigs(quorum, link, { monotonicMs: () => performance.now(), pause });
+  const handle = async (request: HttpRequest): Promise<HttpResponse> => {
+    const minimum = new Query(request.query, ['min-insync-replicas']).number('min-insync-replicas', 1, MAX_REPLICAS);
+    const { voters } = quorum.status();
+    const status = await inspectMigration({
+      link,
+      known: voters.length > 0 ? voters : node.config.bootstrapServers.map((address) => ({ id: null, address })),
+      listenerName: node.config.kafkaListenerName,
+      kafka: () => Promise.resolve({ quorum, admin: adminOf(node.service), voterConfigs, failure: null }),
+      withQuorate: null,
+      isBrokerServing,
+      requestMinimums: (admin, brokers) =>
+        minimum === null
+          ? findMinimums(admin, brokers, async (resource) => (await brokerViews.configs(resource, request)) ?? [])
+          : Promise.resolve(brokers.map(({ brokerId }) => [brokerId, minimum])),
+      pause,
+    });
+    return json({
+      asOf: asOf(node),
+      command: 'quorate adopt --status server.properties',
+      ...status,
+    } satisfies MigrationPage);
+  };
+  return PATHS.map((path) => ({ method: 'GET', path, role: 'readOnly', handle }));
+}

@@ -1,0 +1,182 @@
+/**
+ * Says where a migration from Kafka's controllers to Quorate's stands. Pure.
+ *
+ * 1. A node may be stopped only if a leader is known, a majority that runs and is caught up remains, and no partition
+ *    goes offline or refuses writes.
+ * 2. A voter is caught up only if it responds, and has fetched all that was committed when the check began.
+ * 3. A Kafka node may not be stopped while something stands in the way of the migration, because it could not be
+ *    adopted.
+ */
+import { counted } from '../../base/text/sentences.ts';
+import { type BrokerMinimum, evaluateStop, type StopVerdict } from '../../client/health/stop-verdict.ts';
+import { lagOf } from '../../client/health/voter-states.ts';
+import { majorityOf } from '../../raft/majority.ts';
+import type { DescribeStopImpactReply } from '../../schema/commands/commands.ts';
+import type { QuorumDescription } from '../../schema/descriptions.ts';
+import type { MigrationVerdict } from '../verdict.ts';
+import { adviceFor } from './migration-advice.ts';
+import type {
+  MigrationPhase,
+  MigrationStatus,
+  NodeProgram,
+  NodeStatus,
+  ProbedNode,
+  StopObjection,
+} from './migration-description.ts';
+
+/** What a leader and the brokers have reported. */
+export interface LeaderFindings {
+  readonly program: 'kafka' | 'quorate';
+  /** The leader's descriptions at the beginning and at the end of the check, in one epoch. */
+  readonly before: QuorumDescription;
+  readonly after: QuorumDescription;
+  readonly brokers: readonly BrokerFinding[];
+  readonly minimums: readonly BrokerMinimum[];
+  /** For each voter. Silent brokers count as stopped in it. */
+  readonly impacts: ReadonlyMap<number, DescribeStopImpactReply>;
+  readonly underReplicatedPartitions: number;
+}
+
+export interface BrokerFinding {
+  readonly id: number;
+  /** `silent`: it is not fenced yet, but does not respond. */
+  readonly state: 'active' | 'silent' | 'stopping' | 'fenced';
+}
+
+export interface MigrationFindings {
+  readonly nodes: readonly ProbedNode[];
+  /** null: no leader has described the quorum. */
+  readonly leader: LeaderFindings | null;
+  /** null: Quorate has taken over. */
+  readonly verdict: MigrationVerdict | null;
+}
+
+export function migrationStatus(findings: MigrationFindings): MigrationStatus {
+  const { leader, verdict } = findings;
+  const caughtUpIds = leader === null ? [] : caughtUpVoters(findings.nodes, leader);
+  const nodes = findings.nodes.map((node) => nodeStatus(node, findings, caughtUpIds));
+  const kafkaNodes = nodes.filter(({ runs }) => runs === 'kafka');
+  const rank = ({ isLeader, okToStop }: NodeStatus): number => (isLeader ? 2 : okToStop ? 0 : 1);
+  const pending = pendingOf(nodes, findings);
+  const phase = phaseOf(findings);
+  // A node that was adopted too early comes before the next adoption.
+  const hasNext = leader !== null && (leader.program === 'quorate' || nodes.every(({ runs }) => runs !== 'quorate'));
+  const status = {
+    phase,
+    leaderId: leader?.after.leaderId ?? null,
+    epoch: leader?.after.leaderEpoch ?? null,
+    nodes,
+    nextId: hasNext ? (kafkaNodes.sort((a, b) => rank(a) - rank(b))[0]?.id ?? null) : null,
+    isSettled: pending.length === 0,
+    pending,
+    verdict: phase === 'taking-over' ? null : verdict,
+  };
+  return { ...status, advice: adviceFor(status) };
+}
+
+/** The voters that run the leader's protocol and are caught up (invariant 2). */
+export function caughtUpVoters(
+  nodes: readonly ProbedNode[],
+  { program, before, after }: Pick<LeaderFindings, 'program' | 'before' | 'after'>,
+): readonly number[] {
+  const beganAtMs = before.voters.find(({ id }) => id === before.leaderId)?.lastFetchTimestampMs ?? null;
+  const committed = before.highWatermark;
+  if (beganAtMs === null || committed === null) return [];
+  return after.voters
+    .filter(({ id }) => nodes.some((node) => node.id === id && takesPart(node.runs, program)))
+    .filter(
+      ({ id, lastFetchTimestampMs, logEndOffset }) =>
+        id === after.leaderId || ((lastFetchTimestampMs ?? -1) >= beganAtMs && (logEndOffset ?? -1) >= committed),
+    )
+    .map(({ id }) => id);
+}
+
+/** Whether a node counts for a leader that runs `program`. */
+export function takesPart(runs: NodeProgram, program: LeaderFindings['program']): boolean {
+  return runs === program || (runs === 'stand-in' && program === 'kafka');
+}
+
+function phaseOf({ nodes, leader, verdict }: MigrationFindings): MigrationPhase {
+  const count = (program: NodeProgram): number => nodes.filter(({ runs }) => runs === program).length;
+  if (verdict === null) return 'done';
+  if (leader === null && count('quorate') > 0) return 'taking-over';
+  const hasMajority = nodes.every(({ id }) => id !== null) && count('stand-in') >= majorityOf(nodes.length);
+  if (leader === null && count('kafka') === 0 && hasMajority) return 'taking-over';
+  if (count('stand-in') + count('quorate') > 0) return 'moving';
+  return count('kafka') > 0 ? 'not-started' : 'unknown';
+}
+
+function nodeStatus(node: ProbedNode, findings: MigrationFindings, caughtUpIds: readonly number[]): NodeStatus {
+  const { leader, verdict, nodes } = findings;
+  const voter = leader?.after.voters.find(({ id }) => id === node.id);
+  const impact = voter === undefined ? undefined : leader?.impacts.get(voter.id);
+  if (leader === null || voter === undefined || impact === undefined) {
+    const objections = [{ code: 'no-leader', message: 'no leader has described the quorum' } as const];
+    const unknown = { isLeader: false, lag: null, isCaughtUp: false, broker: null };
+    return { ...node, ...unknown, okToStop: false, objections, startsTakeOver: false };
+  }
+  const idsOf = (state: BrokerFinding['state']): number[] =>
+    leader.brokers.flatMap((broker) => (broker.state === state ? [broker.id] : []));
+  const broker = leader.brokers.find(({ id }) => id === voter.id)?.state ?? null;
+  const programOf = (id: number): NodeProgram | undefined => nodes.find((each) => each.id === id)?.runs;
+  // A node whose broker is shutting down is about to end as a whole.
+  const staying = caughtUpIds.filter((id) => id !== voter.id && !idsOf('stopping').includes(id));
+  const isLast =
+    node.runs === 'kafka' && leader.program === 'kafka' && !staying.some((id) => programOf(id) === 'kafka');
+  // Nodes that have already converted their log do not count for Kafka, but they do after the take-over.
+  const converted = isLast ? nodes.flatMap(({ id, runs }) => (runs === 'quorate' && id !== null ? [id] : [])) : [];
+  const stop = evaluateStop({
+    nodeIds: [voter.id],
+    voterIds: leader.after.voters.map(({ id }) => id),
+    remainingVoterIds: [...staying, ...converted],
+    silentBrokerIds: [],
+    minimums: broker === null ? [] : leader.minimums.filter(([id]) => id !== voter.id),
+    impact,
+  });
+  const objections = [...(node.runs === 'kafka' ? obstaclesOf(verdict) : []), ...objectionsOf(stop)];
+  return {
+    ...node,
+    isLeader: voter.id === leader.after.leaderId,
+    lag: voter.logEndOffset === null || !takesPart(node.runs, leader.program) ? null : lagOf(voter, leader.after),
+    isCaughtUp: caughtUpIds.includes(voter.id),
+    broker,
+    okToStop: objections.length === 0,
+    objections,
+    startsTakeOver: isLast && stop.voters.remaining.length >= stop.voters.majority,
+  };
+}
+
+/** Invariant 3. Whether voters that are behind matter is decided by the rule of the majority. */
+function obstaclesOf(verdict: MigrationVerdict | null): readonly StopObjection[] {
+  return (verdict?.obstacles ?? [])
+    .filter(({ code }) => code !== 'voters-behind')
+    .map(({ problem }) => ({ code: 'cannot-move', message: problem }));
+}
+
+const MAX_NAMED_TOPICS = 3;
+
+function objectionsOf({ problems, topics }: StopVerdict): readonly StopObjection[] {
+  return problems.map(({ code, message }) => {
+    if (code !== 'offline-partitions' && code !== 'under-min-isr-partitions') return { code, message };
+    const harmed = topics.filter((topic) => topic[code === 'offline-partitions' ? 'offline' : 'underMinIsr'].count > 0);
+    const names = harmed.slice(0, MAX_NAMED_TOPICS).map(({ name }) => name);
+    const more = harmed.length > names.length ? ' and more' : '';
+    return { code, message: names.length === 0 ? message : `${message} (${names.join(', ')}${more})` };
+  });
+}
+
+function pendingOf(nodes: readonly NodeStatus[], { leader }: MigrationFindings): readonly string[] {
+  if (leader === null) return ['no leader has described the quorum'];
+  const pending = nodes.flatMap(({ id, runs, isCaughtUp, broker }) => {
+    if (runs === 'down' || runs === 'unreachable') return [`node ${id} is ${runs}`];
+    if (!takesPart(runs, leader.program))
+      return [leader.program === 'quorate' ? `node ${id} has not joined yet` : `node ${id} was adopted too early`];
+    if (!isCaughtUp) return [`node ${id} has not caught up`];
+    return broker === null || broker === 'active' ? [] : [`the broker of node ${id} is ${broker}`];
+  });
+  const isVoter = (id: number): boolean => nodes.some((node) => node.id === id);
+  for (const { id, state } of leader.brokers)
+    if (!isVoter(id) && (state === 'silent' || state === 'stopping')) pending.push(`broker ${id} is ${state}`);
+  const count = leader.underReplicatedPartitions;
+  return count === 0 ? pending : [...pending, `replicas of ${counted(count, 'partition')} are not in sync`];
+}

@@ -1,0 +1,295 @@
+/** A cluster that begins with Kafka's own controllers. Each of its nodes can run Kafka or `quorate server`. */
+import { type ChildProcess, execFile, spawn } from 'node:child_process';
+import { randomBytes } from 'node:crypto';
+import { once } from 'node:events';
+import { closeSync, mkdirSync, mkdtempSync, openSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { dirname, join } from 'node:path';
+import { promisify } from 'node:util';
+import { must } from '../../../src/base/assert.ts';
+import { KAFKA_VERSION, kafkaClassPath } from '../../../src/node/broker/kafka-release.ts';
+import { freePorts } from '../../e2e/cluster.ts';
+import { QUORATE } from '../../e2e/program.ts';
+import { until } from '../../e2e/until.ts';
+import { type ListenerUser, SecuredListener } from './secured-listener.ts';
+
+const run = promisify(execFile);
+const JVM = ['-XX:+UseSerialGC', '-XX:TieredStopAtLevel=1', '-Dorg.slf4j.simpleLogger.showDateTime=true'];
+const SERVER_JVM = [...JVM, '-Dorg.slf4j.simpleLogger.defaultLogLevel=info'];
+const FIRST_BROKER_ID = 101;
+const KAFKA_STARTED = 'Kafka Server started';
+export const CLUSTER_ID = 'vPeOCWypqUOSepEvx0cbog';
+/** The time limit for each step. Several JVMs start at once. */
+export const STEP_MS = 240_000;
+
+export interface ClusterShape {
+  /** The release of Kafka. Default: the newest. */
+  readonly version?: string;
+  /** Number of controllers, with ids from 1. Default: 3. */
+  readonly voters?: number;
+  /** Number of separate brokers, with ids from 101. Default: each controller has a broker in its node. */
+  readonly separateBrokers?: number;
+  /** `static`: controller.quorum.voters names the voters. `dynamic`: the log does. */
+  readonly quorum: 'static' | 'dynamic';
+  /** The controllers' listener uses SASL over TLS. */
+  readonly isSecured?: boolean;
+  /** More lines for the file of each node. */
+  readonly lines?: readonly string[];
+  /** Default: 256m. */
+  readonly heap?: string;
+}
+
+interface NodePorts {
+  readonly broker: number;
+  readonly controller: number;
+  readonly http: number;
+}
+
+export class MigratingCluster {
+  readonly dir: string = mkdtempSync(join(tmpdir(), 'quorate-migration-'));
+  readonly voterIds: readonly number[];
+  readonly brokerIds: readonly number[];
+  readonly #shape: ClusterShape;
+  readonly #home = join(this.dir, 'kafka');
+  readonly #ports = new Map<number, NodePorts>();
+  readonly #processes = new Map<number, ChildProcess>();
+  #secured: SecuredListener | null = null;
+
+  /** Formats the nodes with Kafka's own tool, starts them with Kafka, and waits until they serve. */
+  static async start(shape: ClusterShape): Promise<MigratingCluster> {
+    const cluster = new MigratingCluster(shape);
+    try {
+      await cluster.#prepare();
+      await Promise.all(cluster.ids.map((id) => cluster.startKafka(id)));
+      return cluster;
+    } catch (thrown) {
+      await cluster.destroy();
+      throw thrown;
+    }
+  }
+
+  /** Formats the nodes of a static quorum for Quorate's controllers, and starts none. */
+  static async format(shape: ClusterShape & { readonly quorum: 'static' }): Promise<MigratingCluster> {
+    const cluster = new MigratingCluster(shape);
+    try {
+      await cluster.#writeFiles();
+      const flags = ['-t', CLUSTER_ID, '--release-version', '3.9-IV0'];
+      await Promise.all(
+        cluster.ids.map((id) => cluster.quorate('storage', 'format', ...flags, '-c', cluster.file(id))),
+      );
+      return cluster;
+    } catch (thrown) {
+      await cluster.destroy();
+      throw thrown;
+    }
+  }
+
+  private constructor(shape: ClusterShape) {
+    const { voters = 3, separateBrokers } = shape;
+    const idsFrom = (first: number, length: number): number[] => Array.from({ length }, (_, index) => first + index);
+    this.#shape = shape;
+    this.voterIds = idsFrom(1, voters);
+    this.brokerIds = separateBrokers === undefined ? this.voterIds : idsFrom(FIRST_BROKER_ID, separateBrokers);
+  }
+
+  get ids(): readonly number[] {
+    return [...new Set([...this.voterIds, ...this.brokerIds])];
+  }
+
+  /** Addresses of the brokers, for --bootstrap-server. */
+  get brokers(): string {
+    return this.brokerIds.map((id) => this.address(id, 'broker')).join();
+  }
+
+  /** Addresses of the controllers, for --bootstrap-controller. */
+  get controllers(): string {
+    return this.voterIds.map((id) => this.address(id, 'controller')).join();
+  }
+
+  address(id: number, listener: keyof NodePorts): string {
+    return `127.0.0.1:${must(this.#ports.get(id), `there is no node ${id}`)[listener]}`;
+  }
+
+  /** The node's server.properties. */
+  file(id: number): string {
+    return join(this.dir, `server-${id}.properties`);
+  }
+
+  /** The node's log.dirs. */
+  logDir(id: number): string {
+    return join(this.dir, `node-${id}`);
+  }
+
+  /** The arguments with which a tool connects to the controllers. */
+  atControllers(user: ListenerUser = 'node'): readonly string[] {
+    const address = ['--bootstrap-controller', this.controllers];
+    if (this.#secured === null) return address;
+    const file = join(this.dir, `${user}.properties`);
+    writeFileSync(file, this.#secured.clientLines(user).join('\n'));
+    return [...address, '--command-config', file];
+  }
+
+  /** Runs a class of the cluster's release, and returns its output. */
+  async tool(name: string, ...args: readonly string[]): Promise<string> {
+    const line = [...JVM, '-cp', join(this.#home, 'libs', '*'), name, ...args];
+    return (await run('java', line, { maxBuffer: 2 ** 28 })).stdout;
+  }
+
+  /** Runs a command of Quorate with the variables of the nodes, and returns its output. Rejects if it fails. */
+  async quorate(...args: readonly string[]): Promise<string> {
+    const running = run(QUORATE, args, { env: this.environment, timeout: STEP_MS, killSignal: 'SIGKILL' });
+    const { stdout } = await running.catch((failure: Error & { readonly stdout: string }) => {
+      throw new Error(`${failure.message}${failure.stdout}`, { cause: failure });
+    });
+    return stdout;
+  }
+
+  get environment(): NodeJS.ProcessEnv {
+    return { ...process.env, KAFKA_HOME: this.#home };
+  }
+
+  /** The id of the leader, as Kafka's tool shows it. */
+  async leader(): Promise<number> {
+    const args = [...this.atControllers(), 'describe', '--status'];
+    const status = await this.tool('org.apache.kafka.tools.MetadataQuorumCommand', ...args);
+    return Number(must(/LeaderId:\s+(\d+)/.exec(status), status)[1]);
+  }
+
+  /** Starts Kafka on a node, and waits until it serves. */
+  async startKafka(id: number): Promise<void> {
+    const starts = (): number => this.log(id).split(KAFKA_STARTED).length;
+    this.launchKafka(id);
+    const before = starts();
+    await until(() => starts() > before || !this.isRunning(id), `Kafka to start on node ${id}`, STEP_MS);
+    if (!this.isRunning(id)) throw new Error(`Kafka has ended on node ${id}:\n${this.logTail(id)}`);
+  }
+
+  launchKafka(id: number): void {
+    this.#spawn(id, this.#startScript, [this.file(id)]);
+  }
+
+  launchQuorate(id: number, variables: NodeJS.ProcessEnv = {}): void {
+    this.#spawn(id, QUORATE, ['server', '-c', this.file(id)], variables);
+  }
+
+  isRunning(id: number): boolean {
+    const child = this.#processes.get(id);
+    return child !== undefined && child.exitCode === null && child.signalCode === null;
+  }
+
+  signal(id: number, signal: NodeJS.Signals): void {
+    this.#processes.get(id)?.kill(signal);
+  }
+
+  /** Sends the signal, and waits until the process has ended. */
+  async stop(id: number, signal: NodeJS.Signals = 'SIGTERM'): Promise<void> {
+    const child = this.#processes.get(id);
+    if (child !== undefined && this.isRunning(id) && child.kill(signal)) await once(child, 'exit');
+  }
+
+  /** The output of all processes that have run on a node. */
+  log(id: number): string {
+    return readFileSync(this.#logFile(id), 'utf8');
+  }
+
+  /** The last lines, without Kafka's lines at the level INFO. */
+  logTail(id: number): string {
+    return this.log(id)
+      .split('\n')
+      .filter((line) => !/\] INFO |"level":(30|"info").*"kafka-log"/.test(line))
+      .slice(-30)
+      .map((line) => line.slice(0, 400))
+      .join('\n');
+  }
+
+  /** Kills all nodes, and removes their files unless KEEP_CLUSTER_FILES is set. */
+  async destroy(): Promise<void> {
+    await Promise.all(this.ids.map((id) => this.stop(id, 'SIGKILL')));
+    if (process.env.KEEP_CLUSTER_FILES) console.error(`the files of the cluster are in ${this.dir}`);
+    else rmSync(this.dir, { recursive: true, force: true, maxRetries: 10, retryDelay: 200 });
+  }
+
+  get #startScript(): string {
+    return join(this.#home, 'bin', 'kafka-server-start.sh');
+  }
+
+  #logFile(id: number): string {
+    return join(this.dir, `node-${id}.log`);
+  }
+
+  async #writeFiles(): Promise<void> {
+    const ports = [...(await freePorts(3 * this.ids.length))];
+    for (const id of this.ids) {
+      const [broker = 0, controller = 0, http = 0] = ports.splice(0, 3);
+      this.#ports.set(id, { broker, controller, http });
+    }
+    await this.#install();
+    if (this.#shape.isSecured === true) this.#secured = await SecuredListener.create(this.dir);
+    for (const id of this.ids) writeFileSync(this.file(id), `${this.#linesOf(id).join('\n')}\n`);
+  }
+
+  async #prepare(): Promise<void> {
+    await this.#writeFiles();
+    const voters = this.voterIds.map((id) => {
+      return `${id}@${this.address(id, 'controller')}:${randomBytes(16).toString('base64url').replace(/^-/, 'a')}`;
+    });
+    const format = (id: number): Promise<string> => {
+      const isFirstVoter = this.#shape.quorum === 'dynamic' && this.voterIds.includes(id);
+      const flags = isFirstVoter ? ['--initial-controllers', voters.join()] : [];
+      return this.tool('kafka.tools.StorageTool', 'format', '-t', CLUSTER_ID, '-c', this.file(id), ...flags);
+    };
+    await Promise.all(this.ids.map(format));
+  }
+
+  /** Lays out the fetched release like a download of Kafka, for KAFKA_HOME. */
+  async #install(): Promise<void> {
+    const { version = KAFKA_VERSION, heap = '256m' } = this.#shape;
+    const libs = join(this.#home, 'libs');
+    mkdirSync(dirname(this.#startScript), { recursive: true });
+    symlinkSync(dirname(await kafkaClassPath(version)), libs);
+    const script = `#!/bin/sh\nexec java -Xmx${heap} ${SERVER_JVM.join(' ')} -cp '${libs}/*' kafka.Kafka "$@"\n`;
+    writeFileSync(this.#startScript, script, { mode: 0o755 });
+  }
+
+  #linesOf(id: number): readonly string[] {
+    const roles = [
+      ...(this.brokerIds.includes(id) ? (['broker'] as const) : []),
+      ...(this.voterIds.includes(id) ? (['controller'] as const) : []),
+    ];
+    const names = { broker: 'PLAINTEXT', controller: 'CONTROLLER' };
+    const voters = this.voterIds.map((voter) => `${voter}@${this.address(voter, 'controller')}`);
+    const replicas = Math.min(3, Math.max(1, this.brokerIds.length));
+    return [
+      `process.roles=${roles.join()}`,
+      `node.id=${id}`,
+      this.#shape.quorum === 'static'
+        ? `controller.quorum.voters=${voters.join()}`
+        : `controller.quorum.bootstrap.servers=${this.controllers}`,
+      `listeners=${roles.map((role) => `${names[role]}://${this.address(id, role)}`).join()}`,
+      'controller.listener.names=CONTROLLER',
+      `log.dirs=${this.logDir(id)}`,
+      `quorate.http.listener=${this.address(id, 'http')}`,
+      `offsets.topic.replication.factor=${replicas}`,
+      `transaction.state.log.replication.factor=${replicas}`,
+      `transaction.state.log.min.isr=${Math.min(2, replicas)}`,
+      'offsets.topic.num.partitions=3',
+      'transaction.state.log.num.partitions=3',
+      'log.cleaner.dedupe.buffer.size=2097152',
+      'group.initial.rebalance.delay.ms=0',
+      // Even a young cluster then has snapshots, at other offsets on each node.
+      `metadata.log.max.record.bytes.between.snapshots=${6_000 + 1_000 * (id % 10)}`,
+      ...(this.#secured?.nodeLines ?? []),
+      ...(this.#shape.lines ?? []),
+    ];
+  }
+
+  #spawn(id: number, command: string, args: readonly string[], variables: NodeJS.ProcessEnv = {}): void {
+    if (this.isRunning(id)) throw new Error(`node ${id} is still running`);
+    const log = openSync(this.#logFile(id), 'a');
+    this.#processes.set(
+      id,
+      spawn(command, args, { stdio: ['ignore', log, log], env: { ...this.environment, ...variables } }),
+    );
+    closeSync(log);
+  }
+}
