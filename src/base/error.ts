@@ -98,7 +98,7 @@ export const ERROR_NUMBERS = {
   INVALID_PRINCIPAL_TYPE: 67,
   /** Another move job is still running. To do: wait until it ends, or cancel it. */
   REASSIGNMENT_IN_PROGRESS: 60,
-  /** `defaults.deleteTopicEnable` is false. To do: set it to true on all controllers. */
+  /** `delete.topic.enable` is false. To do: set it to true on all controllers. */
   TOPIC_DELETION_DISABLED: 73,
   /** The sender's leader epoch is older than the current one. To do: wait for newer metadata. */
   FENCED_LEADER_EPOCH: 74,
@@ -144,7 +144,7 @@ export const ERROR_NUMBERS = {
   UNKNOWN_TOPIC_ID: 100,
   /**
    * Another process has registered with this broker id, and its session has not ended. To do: wait until it ends
-   * (`timers.brokerSessionTimeoutMs`), or use another id.
+   * (`broker.session.timeout.ms`), or use another id.
    */
   DUPLICATE_BROKER_REGISTRATION: 101,
   /** No broker has this id. To do: see `quorate brokers list`. */

@@ -56,7 +56,7 @@ export const LOG_EVENTS = {
   'fetch-size-reduced':
     'This follower requests less with each fetch, because a fetch timed out or the link to the leader is slow. At most once a minute for each cause.',
   'flush-stalled':
-    'A flush took longer than `flushBoundMs`. A leader then hands over leadership, if there are other voters.',
+    'A flush took longer than `quorate.timers.flushBoundMs`. A leader then hands over leadership, if there are other voters.',
   'grpc-listening': 'The gRPC listener accepts connections at this address.',
   'healing-waits':
     'Healing has found missing replicas or a new broker, and does not act yet, or lacks disk space: why. Logged once each time the reason changes.',

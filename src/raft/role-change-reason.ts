@@ -16,7 +16,7 @@ export const ROLE_CHANGE_CAUSES = {
   'leader-found': 'The controller learned who leads.',
   'foreign-leader': 'The leader has a different log with the same cluster id.',
   'no-majority': 'The leader lost contact with the majority of the voters.',
-  'slow-flush': 'A flush of the leader took longer than `flushBoundMs`.',
+  'slow-flush': 'A flush of the leader took longer than `quorate.timers.flushBoundMs`.',
   'no-space': "The leader's disk is full.",
   'leadership-transferred': 'The leader handed over on request.',
   shutdown: 'The leader handed over because it is shutting down.',

@@ -1,11 +1,13 @@
 /** The keys of a Kafka file that begin with `quorate.`. */
-import { writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { QuorateError } from '../../../src/base/error.ts';
 import type { HostEnvironment } from '../../../src/config/host-environment.ts';
+import { OWN_SETTINGS } from '../../../src/config/kafka/kafka-keys.ts';
 import { parseConfig } from '../../../src/config/load-config.ts';
 import { valueAt } from '../../../src/config/plain-data.ts';
+import { settingKinds } from '../../../src/config/schema.ts';
 import { ALL_SETTINGS, type Setting } from '../../../src/config/settings.ts';
 import { loadConfiguration } from '../../../src/node/configured-node.ts';
 import { run } from '../../cli/run-in-process.ts';
@@ -54,6 +56,20 @@ describe('settings as quorate.PATH', () => {
     });
     expect(outcomes).toContain('read');
     expect(outcomes).not.toContain('ignored');
+  });
+
+  test("has a key for every setting, except for the sections that Kafka's own keys describe", () => {
+    const others = [...settingKinds()].filter(
+      ([path, kind]) => kind !== 'section' && !OWN_SETTINGS.has(`quorate.${path}`),
+    );
+    const sections = new Set(others.map(([path]) => path.split('.')[0]));
+    expect(sections).toEqual(new Set(['clusterId', 'controllers', 'quorum', 'security']));
+  });
+
+  test('has a row for each key in the manual, before the part about cluster.yaml', () => {
+    const [first = ''] = readFileSync('docs/settings.md', 'utf8').split('\n## In a cluster.yaml\n');
+    const rows = [...first.matchAll(/^\| `(quorate\.[\w.]+)` \|/gm)].map(([, key]) => key);
+    expect(rows.sort()).toEqual(['quorate.http.listener', ...OWN_SETTINGS.keys()].sort());
   });
 
   test('reads sizes, texts and lists', () => {
