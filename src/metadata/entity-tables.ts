@@ -46,6 +46,14 @@ export function entityKey(entity: QuotaEntity): string {
 }
 
 export class ClientQuotaTable extends CowMap<EntityQuotas> {
+  /** How many entities have each key. */
+  readonly #keyCounts = new Map<string, number>();
+
+  /** Whether any entity has a quota with this key. */
+  isUsed(key: string): boolean {
+    return (this.#keyCounts.get(key) ?? 0) > 0;
+  }
+
   valuesOf(entity: QuotaEntity): ReadonlyMap<string, number> {
     return this.get(entityKey(entity))?.values ?? NO_VALUES;
   }
@@ -57,8 +65,14 @@ export class ClientQuotaTable extends CowMap<EntityQuotas> {
 
   /** Sets all values of an entity at once. */
   replace(entity: QuotaEntity, values: ReadonlyMap<string, number>): void {
+    this.#count(this.valuesOf(entity), -1);
+    this.#count(values, 1);
     if (values.size === 0) this.delete(entityKey(entity));
     else this.set(entityKey(entity), { entity, values });
+  }
+
+  #count(values: ReadonlyMap<string, number>, change: 1 | -1): void {
+    for (const key of values.keys()) this.#keyCounts.set(key, (this.#keyCounts.get(key) ?? 0) + change);
   }
 }
 

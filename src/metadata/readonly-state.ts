@@ -24,6 +24,6 @@ export interface ReadonlyState extends StateView {
   readonly topics: TopicsView & Pick<TopicTable, 'collidingName' | 'additions' | 'comparedNames' | 'freeze'>;
   readonly partitions: PartitionRows & Pick<PartitionTable, 'inIsrOf' | 'leaderless' | 'leadsOf' | 'liveRows' | 'read'>;
   readonly acls: MapView<StoredAcl> & { readonly index: ReadonlyAclIndex };
-  readonly clientQuotas: StateView['clientQuotas'] & Pick<ClientQuotaTable, 'valuesOf'>;
+  readonly clientQuotas: StateView['clientQuotas'] & Pick<ClientQuotaTable, 'isUsed' | 'valuesOf'>;
   readonly scramCredentials: StateView['scramCredentials'] & Pick<ScramCredentialTable, 'of'>;
 }

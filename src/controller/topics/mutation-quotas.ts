@@ -59,7 +59,7 @@ export class MutationQuotas {
 
   /** The allowance for one command of a client. Without a client (`undefined`), it is unlimited. */
   allowanceOf(quotas: ReadonlyState['clientQuotas'], client: MutationClient | undefined, nowMs: number): Allowance {
-    const quota = client === undefined || quotas.size === 0 ? null : quotaOf(quotas, client);
+    const quota = client !== undefined && quotas.isUsed(KEY) ? quotaOf(quotas, client) : null;
     if (client === undefined || quota === null) return UNLIMITED;
     const { rate, whose } = quota;
     const bucket = this.#refillBucket(quota, nowMs);

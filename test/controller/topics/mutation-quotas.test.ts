@@ -1,6 +1,6 @@
 /** Compares the mutation quota with a naive token bucket that is never forgotten. */
 import fc from 'fast-check';
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { MutationQuotas } from '../../../src/controller/topics/mutation-quotas.ts';
 import { ClientQuotaTable } from '../../../src/metadata/entity-tables.ts';
 
@@ -39,6 +39,26 @@ test('caps the throttle time of a tiny rate so that it fits into the response', 
   const allowance = new MutationQuotas(BURST_SECONDS).allowanceOf(table, client, 0);
   expect(allowance.take(50)).toBeNull();
   expect(allowance.throttleMs).toBe(2 ** 31 - 1);
+});
+
+test('searches for the quota of a client only while some entity has a mutation rate', () => {
+  const table = new ClientQuotaTable();
+  const [alice, bob] = [[{ type: 'user', name: 'alice' }], [{ type: 'user', name: 'bob' }]] as const;
+  const valuesOf = vi.spyOn(table, 'valuesOf');
+  const searches = (): boolean => {
+    valuesOf.mockClear();
+    new MutationQuotas(BURST_SECONDS).allowanceOf(table, { user: 'bob', clientId: 'app', isStrict: true }, 0);
+    return valuesOf.mock.calls.length > 0;
+  };
+  table.change(alice, 'producer_byte_rate', 1024);
+  expect(searches()).toBe(false);
+  table.change(alice, KEY, 1);
+  table.change(bob, KEY, 1);
+  table.change(bob, KEY, 2);
+  table.change(alice, KEY, null);
+  expect(searches()).toBe(true);
+  table.replace(bob, new Map());
+  expect(searches()).toBe(false);
 });
 
 test('throttles each client as if it had its own token bucket', () => {
