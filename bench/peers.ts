@@ -1,16 +1,17 @@
 /**
  * `npm run bench:peers`: Quorate and etcd in one run, on the same machine, one after the other and several times. A
  * write is a topic of ten partitions, or a value as large as its records. Prints medians, ranges and ratios, and warns
- * if the machine was too busy. Needs Go, which builds etcd the first time (some minutes).
+ * if the machine was too busy. Needs Go, which builds etcd the first time (some minutes). The releases that
+ * `QUORATE_BENCH_CLONES` lists run in the same rounds, each with the client of this checkout.
  */
 import { type ChildProcess, execFile, execFileSync, spawn } from 'node:child_process';
 import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { cpus, tmpdir } from 'node:os';
-import { join, resolve } from 'node:path';
+import { basename, join, resolve } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { promisify } from 'node:util';
-import { freePorts } from '../test/e2e/cluster.ts';
-import { BENCH_YAML, createTopic, inFlight, processorMs, registerPaperBrokers, startCluster } from './fixture.ts';
+import { Cluster, freePorts } from '../test/e2e/cluster.ts';
+import { BENCH_YAML, comparedClones, createTopic, inFlight, processorMs, registerPaperBrokers } from './fixture.ts';
 import { quantile } from './table.ts';
 
 const run = promisify(execFile);
@@ -39,6 +40,13 @@ const MEASURES = {
   idlePercent: 'processor time when nothing happens, % of a core',
 } as const;
 type Measured = Readonly<Record<keyof typeof MEASURES, number>>;
+
+/** A release of Quorate, or etcd, with the figures of its rounds so far. */
+interface Contender {
+  readonly name: string;
+  readonly run: () => Promise<Measured>;
+  readonly rounds: Measured[];
+}
 
 /** Makes `count` writes, `width` at a time, and returns how long each took. */
 type Load = (count: number, width: number) => Promise<readonly number[]>;
@@ -87,8 +95,10 @@ function ticks(): { readonly used: number; readonly stolen: number } {
   return { used: user + nice + system, stolen };
 }
 
-async function quorate(): Promise<Measured> {
-  const cluster = await startCluster(BENCH_YAML);
+async function quorate(clone: string): Promise<Measured> {
+  const program = join(clone, 'bin', 'quorate');
+  const cluster = await Cluster.create({ controllers: 3, http: true, yaml: BENCH_YAML, program });
+  cluster.startAll();
   const started = performance.now();
   const admin = cluster.admin(120_000);
   let topics = 0;
@@ -154,11 +164,19 @@ async function etcd(): Promise<Measured> {
 if (!existsSync(ETCD)) execFileSync('go', ['build', '-o', ETCD, '.'], { cwd: join('bench', 'etcd'), stdio: 'inherit' });
 let busiest = 0;
 const atStart = ticks();
-const rounds: { readonly quorate: Measured; readonly etcd: Measured }[] = [];
+const releases: readonly Contender[] = comparedClones().map((clone, index) => ({
+  name: index === 0 ? 'Quorate' : basename(clone),
+  run: () => quorate(clone),
+  rounds: [],
+}));
+const peer: Contender = { name: 'etcd', run: etcd, rounds: [] };
+const contenders = [...releases, peer];
 for (let round = 1; round <= ROUNDS; round++) {
   busiest = Math.max(busiest, await othersLoad());
-  rounds.push({ quorate: await quorate(), etcd: await etcd() });
-  console.error(`round ${round} of ${ROUNDS}: ${JSON.stringify(rounds.at(-1))}`);
+  for (const each of contenders) {
+    each.rounds.push(await each.run());
+    console.error(`round ${round} of ${ROUNDS}, ${each.name}: ${JSON.stringify(each.rounds.at(-1))}`);
+  }
 }
 
 const shown = (values: readonly number[]): string => {
@@ -166,11 +184,18 @@ const shown = (values: readonly number[]): string => {
   const [low, middle, high] = [Math.min(...values), quantile(values, 0.5), Math.max(...values)];
   return `${middle.toFixed(digits)} (${low.toFixed(digits)} to ${high.toFixed(digits)})`;
 };
-console.log(`| median of ${ROUNDS} (range) | Quorate | etcd | Quorate : etcd |\n|---|---|---|---|`);
-for (const [name, what] of Object.entries(MEASURES) as [keyof Measured, string][]) {
-  const [own, peer] = [rounds.map((one) => one.quorate[name]), rounds.map((one) => one.etcd[name])];
-  const ratio = quantile(own, 0.5) / quantile(peer, 0.5);
-  console.log(`| ${what} | ${shown(own)} | ${shown(peer)} | ${ratio.toFixed(2)} |`);
+const printRow = (cells: readonly string[]): void => console.log(`| ${cells.join(' | ')} |`);
+const header = [
+  `median of ${ROUNDS} (range)`,
+  ...contenders.map(({ name }) => name),
+  ...releases.map(({ name }) => `${name} : ${peer.name}`),
+];
+printRow(header);
+printRow(header.map(() => '---'));
+for (const [key, what] of Object.entries(MEASURES) as [keyof Measured, string][]) {
+  const valuesOf = ({ rounds }: Contender): number[] => rounds.map((one) => one[key]);
+  const ratios = releases.map((release) => quantile(valuesOf(release), 0.5) / quantile(valuesOf(peer), 0.5));
+  printRow([what, ...contenders.map(valuesOf).map(shown), ...ratios.map((ratio) => ratio.toFixed(2))]);
 }
 if (busiest > BUSY)
   console.log(`\nOther programs used ${busiest.toFixed(1)} processors: run this again when the machine is quiet.`);
