@@ -17,17 +17,19 @@ import type { SaslUser } from '../../base/sasl.ts';
 import type { TlsSource } from '../tls/tls-source.ts';
 import { isLookedUp, nameLookups } from './name-lookups.ts';
 
+type Certificates = Pick<TlsSource, 'context' | 'checkHostName'>;
+
 /**
  * Secures each new connection. If `source` is null, connections are in plain text. `channel-credentials.ts` does it for
  * gRPC.
  */
 export class ChannelTls {
-  readonly #source: TlsSource | null;
+  readonly #source: Certificates | null;
   /** The user of the login on each connection; null: there is no login. */
   readonly user: SaslUser | null;
   #made: { readonly from: SecureContextOptions; readonly context: SecureContext } | null = null;
 
-  constructor(source: TlsSource | null, user: SaslUser | null = null) {
+  constructor(source: Certificates | null, user: SaslUser | null = null) {
     this.#source = source;
     this.user = user;
   }

@@ -9,7 +9,7 @@ import { QuorateError } from '../../base/error.ts';
 import type { ChannelTls } from '../channel/channel-tls.ts';
 import { authenticateOn } from '../sasl/authenticate-socket.ts';
 import { type PeerProgram, programOf } from './peer-program.ts';
-import { APIS, type ApiName, type RequestFields, type ResponseBody } from './wire/apis.ts';
+import { KNOWN_APIS, type KnownApiName, type RequestFields, type ResponseBody } from './wire/apis.ts';
 import { decodeResponse, encodeRequest } from './wire/frames.ts';
 
 const SIZE_BYTES = 4;
@@ -23,6 +23,13 @@ const UNSUPPORTED_VERSION = 35;
 const SOFTWARE = { clientSoftwareName: 'quorate', clientSoftwareVersion: 'unknown' } as const;
 
 export type PeerVersions = ResponseBody<'ApiVersions'>;
+
+/** The other side has responded to plain text with a TLS alert. */
+export class TlsExpectedError extends QuorateError {
+  constructor() {
+    super('MALFORMED_MESSAGE', 'the other side expects TLS');
+  }
+}
 
 interface Exchange {
   readonly correlationId: number;
@@ -79,6 +86,13 @@ export class OutgoingConnection {
     });
   }
 
+  /** Asks for the versions on a connected socket, without a login. Leaves the socket to the caller. */
+  static async versionsAt(socket: Socket, clientId: string): Promise<PeerVersions> {
+    const connection = new OutgoingConnection(socket, clientId, Number.POSITIVE_INFINITY);
+    await connection.refreshVersions();
+    return connection.versions;
+  }
+
   /** The last response to ApiVersions. */
   get versions(): PeerVersions {
     if (this.#versions === null) throw new QuorateError('UNREACHABLE', 'the connection is not open yet');
@@ -109,8 +123,8 @@ export class OutgoingConnection {
   }
 
   /** Sends the newest version that both sides have. Rejects with UNSUPPORTED_VERSION if there is none. */
-  async request<A extends ApiName>(api: A, body: RequestFields<A>): Promise<ResponseBody<A>> {
-    const { key, versions } = APIS[api];
+  async request<A extends KnownApiName>(api: A, body: RequestFields<A>): Promise<ResponseBody<A>> {
+    const { key, versions } = KNOWN_APIS[api];
     const theirs = this.versions.apiKeys.find(({ apiKey }) => apiKey === key);
     const version = Math.min(versions[1], theirs?.maxVersion ?? -1);
     if (theirs === undefined || version < Math.max(versions[0], theirs.minVersion))
@@ -145,8 +159,8 @@ export class OutgoingConnection {
       const head = Buffer.concat(this.#chunks.slice(0, SIZE_BYTES), SIZE_BYTES);
       const length = head.readInt32BE();
       if (length < SIZE_BYTES || length > MAX_RESPONSE_BYTES) {
-        const why = head.readUInt16BE() === TLS_ALERT ? 'expects TLS' : "does not respond in Kafka's protocol";
-        this.close(new QuorateError('MALFORMED_MESSAGE', `the other side ${why}`));
+        if (head.readUInt16BE() === TLS_ALERT) this.close(new TlsExpectedError());
+        else this.close(new QuorateError('MALFORMED_MESSAGE', "the other side does not respond in Kafka's protocol"));
       } else if (this.#received < SIZE_BYTES + length) return;
       else this.#settle(this.#take(SIZE_BYTES + length).subarray(SIZE_BYTES));
     }

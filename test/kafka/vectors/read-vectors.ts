@@ -1,6 +1,6 @@
 /** Reads vectors.txt. */
 import { readFileSync } from 'node:fs';
-import { NOT_SERVED } from '../../../src/net/kafka/wire/apis.ts';
+import { APIS, KNOWN_APIS, NOT_SERVED } from '../../../src/net/kafka/wire/apis.ts';
 
 /** Bytes as Kafka's own classes write them. */
 export interface Vector {
@@ -27,8 +27,12 @@ const ALL: readonly Vector[] = readFileSync(new URL('vectors.txt', import.meta.u
   });
 
 const isServed = ({ name }: Vector): boolean => ![...NOT_SERVED.values()].includes(name);
+const isRequestToBroker = ({ kind, name }: Vector): boolean =>
+  kind === 'request' && name in KNOWN_APIS && !(name in APIS);
 
-export const VECTORS: readonly Vector[] = ALL.filter(isServed);
+export const VECTORS: readonly Vector[] = ALL.filter((vector) => isServed(vector) && !isRequestToBroker(vector));
+/** Requests that Quorate only sends. */
+export const REQUESTS_TO_BROKERS: readonly Vector[] = ALL.filter(isRequestToBroker);
 /** Requests that Kafka's controllers serve, and Quorate's do not. */
 export const REQUESTS_NOT_SERVED: readonly Vector[] = ALL.filter(
   (vector) => vector.kind === 'request' && !isServed(vector),

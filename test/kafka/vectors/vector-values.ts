@@ -51,6 +51,7 @@ function scalarOf(camelCase: string, type: ScalarName, index: number): unknown {
       return number;
     case 'int64':
     case 'timestamp':
+    case 'size':
       return number * 1_000_003;
     case 'float64':
       return number / 8;

@@ -4,6 +4,8 @@ import { readBatches } from '../../../src/net/kafka/log/read-batches.ts';
 import {
   APIS,
   type ApiName,
+  KNOWN_APIS,
+  type KnownApiName,
   NOT_SERVED,
   type RequestFields,
   type ResponseFields,
@@ -23,7 +25,7 @@ import {
 } from '../../../src/net/kafka/wire/records.ts';
 import type { Schema } from '../../../src/net/kafka/wire/schema.ts';
 import { WireWriter } from '../../../src/net/kafka/wire/writer.ts';
-import { REQUESTS_NOT_SERVED, VECTORS, type Vector } from './read-vectors.ts';
+import { REQUESTS_NOT_SERVED, REQUESTS_TO_BROKERS, VECTORS, type Vector } from './read-vectors.ts';
 import { filled } from './vector-values.ts';
 
 /** The vectors of one kind, by name, so that a failure names the message. */
@@ -71,6 +73,16 @@ describe("the bytes of Kafka's own classes", () => {
     }
   });
 
+  it.each(['ListOffsets', 'DescribeLogDirs'] as const)('writes %s requests as Kafka does, in every version', (api) => {
+    const { versions, request: schema } = KNOWN_APIS[api];
+    const vectors = REQUESTS_TO_BROKERS.filter(({ name, isFilled }) => name === api && isFilled);
+    expect(vectors.map(({ version }) => version)).toEqual(range(versions));
+    for (const { version, bytes } of vectors) {
+      const fields = filled(schema, version) as RequestFields<typeof api>;
+      expect(encodeRequest(api, version, 1_234_567, '101', fields)).toEqual(bytes);
+    }
+  });
+
   it('rejects unsupported requests by name, in every version', () => {
     expect(new Set(REQUESTS_NOT_SERVED.map(({ name }) => name))).toEqual(new Set(NOT_SERVED.values()));
     for (const { name, bytes } of REQUESTS_NOT_SERVED)
@@ -80,15 +92,15 @@ describe("the bytes of Kafka's own classes", () => {
   });
 
   it.each(byName('response'))('reads and writes %s responses as Kafka does, in every version', (name, vectors) => {
-    const api = name as ApiName;
-    const { response: schema } = APIS[api];
+    const api = name as KnownApiName;
+    const { response: schema } = KNOWN_APIS[api];
     for (const vector of vectors) {
       const { version, isFilled, bytes } = vector;
       const { correlationId, body } = decodeResponse(api, version, bytes);
       expect(correlationId).toBe(1_234_567);
       expectContent(body, schema, vector);
       const fields = isFilled ? filled(schema, version) : body;
-      expect(encodeResponse(api, version, correlationId, fields as ResponseFields<ApiName>)).toEqual(bytes);
+      expect(encodeResponse(api, version, correlationId, fields as ResponseFields<KnownApiName>)).toEqual(bytes);
     }
   });
 

@@ -1,9 +1,10 @@
-/** Every API that a controller serves: its key, its versions, and the fields of its messages. */
+/** Every API that a controller serves, or sends to brokers: its key, its versions, and the fields of its messages. */
 import * as brokerApis from './messages/broker.ts';
 import * as clusterApis from './messages/cluster.ts';
 import * as configApis from './messages/config.ts';
 import * as electionApis from './messages/election.ts';
 import * as logApis from './messages/log.ts';
+import * as replicaApis from './messages/replicas.ts';
 import * as securityApis from './messages/security.ts';
 import * as topicApis from './messages/topic.ts';
 import type { Decoded, Encodable, Schema } from './schema.ts';
@@ -25,12 +26,15 @@ type Apis = typeof brokerApis &
   typeof logApis &
   typeof securityApis &
   typeof topicApis;
-/** Kafka's names: 'Fetch', 'BrokerHeartbeat', … */
+type KnownApis = Apis & typeof replicaApis;
+/** The APIs that a controller serves, by Kafka's names: 'Fetch', 'BrokerHeartbeat', … */
 export type ApiName = keyof Apis;
+/** These, and the APIs that only brokers serve. */
+export type KnownApiName = keyof KnownApis;
 /** The APIs that only the voters of Kafka's own quorum send. */
 export type ElectionApiName = keyof typeof electionApis;
 
-/** By name. */
+/** The APIs that a controller serves, by name. */
 export const APIS: { readonly [A in ApiName]: Api } = {
   ...brokerApis,
   ...clusterApis,
@@ -41,7 +45,10 @@ export const APIS: { readonly [A in ApiName]: Api } = {
   ...topicApis,
 };
 
-/** By key. */
+/** All APIs that can be sent, by name. */
+export const KNOWN_APIS: { readonly [A in KnownApiName]: Api } = { ...APIS, ...replicaApis };
+
+/** The APIs that a controller serves, by key. */
 export const API_NAMES: ReadonlyMap<number, ApiName> = new Map(
   (Object.keys(APIS) as ApiName[]).map((name) => [APIS[name].key, name]),
 );
@@ -57,16 +64,16 @@ export const NOT_SERVED: ReadonlyMap<number, string> = new Map([
 ]);
 
 /** The content of a decoded request. */
-export type RequestBody<A extends ApiName> = Decoded<Apis[A]['request']>;
+export type RequestBody<A extends KnownApiName> = Decoded<KnownApis[A]['request']>;
 /** The content of a decoded response. */
-export type ResponseBody<A extends ApiName> = Decoded<Apis[A]['response']>;
+export type ResponseBody<A extends KnownApiName> = Decoded<KnownApis[A]['response']>;
 /** The fields of a request to encode. */
-export type RequestFields<A extends ApiName> = Encodable<Apis[A]['request']>;
+export type RequestFields<A extends KnownApiName> = Encodable<KnownApis[A]['request']>;
 /** The fields of a response to encode. */
-export type ResponseFields<A extends ApiName> = Encodable<Apis[A]['response']>;
+export type ResponseFields<A extends KnownApiName> = Encodable<KnownApis[A]['response']>;
 
 /** Whether `version` of an API has compact lengths and tagged fields. */
-export function isFlexible(api: ApiName, version: number): boolean {
-  const { flexible } = APIS[api];
+export function isFlexible(api: KnownApiName, version: number): boolean {
+  const { flexible } = KNOWN_APIS[api];
   return flexible !== null && version >= flexible;
 }

@@ -22,6 +22,13 @@ const NOTHING = new Uint8Array(0);
 /** Shared by all empty arrays: otherwise a frame of millions of them would need many times its size. */
 const NO_ELEMENTS: readonly unknown[] = Object.freeze([]);
 
+const CLAMPED_INT64: Omit<Coder, 'isZero'> = {
+  minBytes: 8,
+  zero: 0,
+  read: (from) => from.clampedInt64(),
+  write: (to, value) => to.int64(value as number),
+};
+
 /** Types of a fixed size. */
 const FIXED = {
   bool: {
@@ -36,12 +43,8 @@ const FIXED = {
   int32: { minBytes: 4, zero: 0, read: (from) => from.int32(), write: (to, value) => to.int32(value as number) },
   uint32: { minBytes: 4, zero: 0, read: (from) => from.uint32(), write: (to, value) => to.uint32(value as number) },
   int64: { minBytes: 8, zero: 0, read: (from) => from.int64(), write: (to, value) => to.int64(value as number) },
-  timestamp: {
-    minBytes: 8,
-    zero: 0,
-    read: (from) => from.timestamp(),
-    write: (to, value) => to.int64(value as number),
-  },
+  timestamp: CLAMPED_INT64,
+  size: CLAMPED_INT64,
   float64: {
     minBytes: 8,
     zero: 0,

@@ -8,6 +8,8 @@ import {
   APIS,
   type ApiName,
   isFlexible,
+  KNOWN_APIS,
+  type KnownApiName,
   NOT_SERVED,
   type RequestBody,
   type RequestFields,
@@ -48,7 +50,7 @@ export function decodeRequest(bytes: Uint8Array): Request {
     throw new WireError('UNSUPPORTED_VERSION', `${NOT_SERVED.get(apiKey)} is not supported`, header);
   const api = API_NAMES.get(apiKey);
   if (api === undefined) throw new WireError('UNSUPPORTED_VERSION', `the API key ${apiKey} is not known`, header);
-  const coder = servedCoder(api, 'request', apiVersion, header);
+  const coder = messageCoder(api, 'request', apiVersion, header);
   return naming(`${api} request, version ${apiVersion}`, header, () => {
     const length = reader.int16();
     if (length < -1) reader.fail(`the client id has the invalid length ${length}`);
@@ -66,17 +68,17 @@ export function apiKeyOf(frame: Uint8Array): number {
 }
 
 /** Writes a request. Throws {@link WireError} if a field cannot be written. */
-export function encodeRequest<A extends ApiName>(
+export function encodeRequest<A extends KnownApiName>(
   api: A,
   apiVersion: number,
   correlationId: number,
   clientId: string | null,
   body: RequestFields<A>,
 ): Uint8Array {
-  const coder = servedCoder(api, 'request', apiVersion, null);
+  const coder = messageCoder(api, 'request', apiVersion, null);
   return naming(`${api} request, version ${apiVersion}`, null, () => {
     const writer = new WireWriter();
-    writer.int16(APIS[api].key);
+    writer.int16(KNOWN_APIS[api].key);
     writer.int16(apiVersion);
     writer.int32(correlationId);
     if (clientId === null) writer.int16(-1);
@@ -88,13 +90,13 @@ export function encodeRequest<A extends ApiName>(
 }
 
 /** Writes a response to a request of that version. Throws {@link WireError} if a field cannot be written. */
-export function encodeResponse<A extends ApiName>(
+export function encodeResponse<A extends KnownApiName>(
   api: A,
   apiVersion: number,
   correlationId: number,
   body: ResponseFields<A>,
 ): Uint8Array {
-  const coder = servedCoder(api, 'response', apiVersion, null);
+  const coder = messageCoder(api, 'response', apiVersion, null);
   return naming(`${api} response, version ${apiVersion}`, null, () => {
     const writer = new WireWriter();
     writer.int32(correlationId);
@@ -114,12 +116,12 @@ export function responseList<T>(
 }
 
 /** Reads the response to a request of that version. Throws {@link WireError}. */
-export function decodeResponse<A extends ApiName>(
+export function decodeResponse<A extends KnownApiName>(
   api: A,
   apiVersion: number,
   bytes: Uint8Array,
 ): { readonly correlationId: number; readonly body: ResponseBody<A> } {
-  const coder = servedCoder(api, 'response', apiVersion, null);
+  const coder = messageCoder(api, 'response', apiVersion, null);
   return naming(`${api} response, version ${apiVersion}`, null, () => {
     const reader = new WireReader(bytes);
     const correlationId = reader.int32();
@@ -134,8 +136,13 @@ function readHeader(reader: WireReader): RequestHeader {
   return { apiKey: reader.int16(), apiVersion: reader.int16(), correlationId: reader.int32() };
 }
 
-function servedCoder(api: ApiName, part: 'request' | 'response', version: number, header: RequestHeader | null): Coder {
-  const { versions, flexible, [part]: schema } = APIS[api];
+function messageCoder(
+  api: KnownApiName,
+  part: 'request' | 'response',
+  version: number,
+  header: RequestHeader | null,
+): Coder {
+  const { versions, flexible, [part]: schema } = KNOWN_APIS[api];
   const [lowest, highest] = versions;
   if (version < lowest || version > highest) {
     const served = `only versions ${lowest} to ${highest} are supported`;
@@ -145,7 +152,7 @@ function servedCoder(api: ApiName, part: 'request' | 'response', version: number
 }
 
 /** Clients read the response to ApiVersions before they know the server's versions, so its header never changes. */
-function hasResponseTags(api: ApiName, version: number): boolean {
+function hasResponseTags(api: KnownApiName, version: number): boolean {
   return api !== 'ApiVersions' && isFlexible(api, version);
 }
 

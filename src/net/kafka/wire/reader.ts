@@ -78,10 +78,10 @@ export class WireReader {
     return high * 0x1_0000_0000 + low;
   }
 
-  /** A time in milliseconds. One beyond ±2^53, which is 285,000 years away, is read as ±(2^53 − 1). */
-  timestamp(): number {
-    const time = this.int32() * 0x1_0000_0000 + this.uint32();
-    return Math.max(Number.MIN_SAFE_INTEGER, Math.min(time, Number.MAX_SAFE_INTEGER));
+  /** A time or a size. One beyond ±2^53, which is 285,000 years or 8 PiB, is read as ±(2^53 − 1). */
+  clampedInt64(): number {
+    const value = this.int32() * 0x1_0000_0000 + this.uint32();
+    return Math.max(Number.MIN_SAFE_INTEGER, Math.min(value, Number.MAX_SAFE_INTEGER));
   }
 
   float64(): number {

@@ -34,6 +34,8 @@ interface Scalars {
   readonly int64: number;
   /** An int64 of milliseconds since 1970. A time beyond ±2^53 is read as ±(2^53 − 1). */
   readonly timestamp: number;
+  /** An int64 of bytes, read in the same way. Elastic file systems report sizes of nearly 2^63. */
+  readonly size: number;
   readonly float64: number;
   readonly string: string;
   /** A string for people. If it is too long for Kafka it is cut, because the message that it explains must arrive. */

@@ -13,6 +13,7 @@ const SCALARS: { readonly [N in ScalarName]: fc.Arbitrary<unknown> } = {
   uint32: fc.integer({ min: 0, max: 0xffff_ffff }),
   int64: fc.oneof(fc.maxSafeInteger(), fc.constant(MAX_INT64), fc.integer({ min: -2, max: 300 })),
   timestamp: fc.maxSafeInteger(),
+  size: fc.maxSafeInteger(),
   float64: fc.double({ noNaN: true }).map((value) => value + 0),
   string: fc.oneof(fc.string({ unit: 'grapheme', maxLength: 150 }), fc.string({ maxLength: 12 })),
   message: fc.string({ unit: 'grapheme', maxLength: 40 }),
