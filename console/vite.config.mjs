@@ -9,6 +9,7 @@ export default defineConfig({
     outDir: '../dist/console/page',
     emptyOutDir: true,
     target: 'es2022',
+    license: { fileName: 'LICENSES.md' },
     // The page may load nothing from data: addresses.
     assetsInlineLimit: 0,
     modulePreload: { polyfill: false },

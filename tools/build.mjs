@@ -17,6 +17,7 @@ run('tsc -b tsconfig.json examples/log-broker');
 // After the compiler, because bin/quorate ignores a bundle that is older than the modules.
 run('vite build --config tools/program.config.mjs');
 run('vite build console');
+run('node tools/list-bundled.mjs');
 if (values['code-cache']) run('node tools/cache-code.mjs');
 
 /** @param {string} command */
