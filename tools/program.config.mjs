@@ -1,4 +1,4 @@
-// Bundles the program behind bin/quorate, and the thread with which a controller asks Kafka's brokers: a few files
+// Bundles the program behind bin/quorate, and the thread with which the console asks Kafka's brokers: a few files
 // replace the hundreds of modules that Node would find, read and compile one by one. Dynamic imports stay separate
 // files, which only the commands that need them load.
 import { fileURLToPath } from 'node:url';
@@ -34,7 +34,7 @@ export default defineConfig({
       input: {
         main: 'src/cli/program-loader.ts',
         cli: 'src/cli/main.ts',
-        'broker-worker': 'src/brokers/broker-worker.ts',
+        'broker-worker': 'src/brokers/console/broker-worker.ts',
       },
       output: {
         format: 'cjs',

@@ -1,85 +1,92 @@
-/**
- * Connections to Kafka's brokers, for one request. Requests are sent to the brokers directly: the client library's own
- * search for leaders fails if any partition is offline.
- */
-
-import { type API, type ConnectionOptions, ConnectionPool, ResponseError } from '@platformatic/kafka';
-import type { Address } from '../config/address.ts';
-
-export interface BrokerAddress extends Address {
-  readonly id: number;
-}
+/** The connections of one query to Kafka's brokers. Each is opened by its first request, and all end together. */
+import { must } from '../base/assert.ts';
+import { QuorateError } from '../base/error.ts';
+import { addressText } from '../config/address.ts';
+import { ChannelTls } from '../net/channel/channel-tls.ts';
+import { OutgoingConnection } from '../net/kafka/outgoing-connection.ts';
+import type { KnownApiName, RequestFields, ResponseBody } from '../net/kafka/wire/apis.ts';
+import { askAll } from './ask-all.ts';
+import { BrokerRejection, loginRejected, notAvailable } from './broker-errors.ts';
+import type { BrokerAddress, BrokerLogin } from './broker-login.ts';
 
 const CLIENT_ID = 'quorate';
-const TIMEOUTS = { connectTimeout: 1_500, requestTimeout: 3_000 };
-/** Errors of single topics or partitions, such as a missing leader. The rest of the response is still valid. */
-const PARTIAL: ReadonlySet<number> = new Set([3, 5, 6, 9, 72]);
+/** For opening a connection with its login, and for each request. */
+const TIMEOUT_MS = 3_000;
 
-export class BrokerConnections {
-  readonly #pool: ConnectionPool;
-  readonly #brokers: readonly BrokerAddress[];
+/** The connection to one broker. */
+export class BrokerConnection {
+  readonly brokerId: number;
+  readonly #address: string;
+  /** One for each user to try. */
+  readonly #attempts: readonly ChannelTls[];
+  readonly #ended = new AbortController();
+  #opened: Promise<OutgoingConnection> | null = null;
 
-  constructor(brokers: readonly BrokerAddress[], security: ConnectionOptions) {
-    this.#brokers = brokers;
-    this.#pool = new ConnectionPool(CLIENT_ID, { ...TIMEOUTS, ...security });
+  constructor(broker: BrokerAddress, attempts: readonly ChannelTls[]) {
+    this.brokerId = broker.id;
+    this.#address = addressText(broker);
+    this.#attempts = attempts;
   }
 
-  close(): Promise<void> {
-    return this.#pool.close();
-  }
-
-  async ask<A extends unknown[], R>(
-    broker: BrokerAddress,
-    { api }: { readonly api: API<A, R> },
-    ...args: A
-  ): Promise<R> {
-    const connection = await this.#pool.get(broker);
+  /** Rejects with CLUSTER_AUTHORIZATION_FAILED for a wrong login, and otherwise with BROKER_NOT_AVAILABLE. */
+  async request<A extends KnownApiName>(api: A, body: RequestFields<A>): Promise<ResponseBody<A>> {
     try {
-      return await api.async(connection, ...args);
+      this.#opened ??= this.#open();
+      const connection = await this.#opened;
+      return await this.#withTimeout(connection.request(api, body));
     } catch (thrown) {
-      if (!(thrown instanceof ResponseError) || !thrown.errors.every(isPartial)) throw thrown;
-      return thrown.response as R;
+      throw isLoginFailure(thrown) ? loginRejected() : notAvailable(thrown);
     }
   }
 
-  /** The broker that has this id; undefined: it is not active. */
-  broker(id: number): BrokerAddress | undefined {
-    return this.#brokers.find((broker) => broker.id === id);
+  /** Rejects the requests that wait. */
+  close(why = 'the connection was closed'): void {
+    this.#ended.abort(new QuorateError('UNREACHABLE', why));
   }
 
-  /** The first broker that answers. */
-  async any<T>(ask: (broker: BrokerAddress) => Promise<T>): Promise<T> {
-    let failure: unknown;
-    for (const broker of this.#brokers) {
+  async #open(): Promise<OutgoingConnection> {
+    let rejection: unknown;
+    for (const security of this.#attempts) {
       try {
-        return await ask(broker);
+        return await this.#withTimeout(OutgoingConnection.open(security, this.#address, CLIENT_ID, this.#ended.signal));
       } catch (thrown) {
-        if (thrown instanceof ResponseError) throw thrown;
-        failure = thrown;
+        if (!isLoginFailure(thrown)) throw thrown;
+        rejection = thrown;
       }
     }
-    throw failure;
+    throw rejection;
   }
 
-  /**
-   * The responses of all brokers, and the ids of brokers without one. Throws if none answers, or if any rejects the
-   * request.
-   */
-  async all<T>(
-    ask: (broker: BrokerAddress) => Promise<T>,
-  ): Promise<{ readonly responses: readonly T[]; readonly silent: readonly number[] }> {
-    const settled = await Promise.allSettled(this.#brokers.map(ask));
-    const responses = settled.flatMap((one) => (one.status === 'fulfilled' ? [one.value] : []));
-    const failures = settled.flatMap((one) => (one.status === 'rejected' ? [one.reason as unknown] : []));
-    const rejection = failures.find((failure) => failure instanceof ResponseError);
-    if (rejection !== undefined || responses.length === 0) throw rejection ?? failures[0];
-    return {
-      responses,
-      silent: this.#brokers.filter((_, index) => settled[index]?.status === 'rejected').map(({ id }) => id),
-    };
+  #withTimeout<T>(work: Promise<T>): Promise<T> {
+    const timer = setTimeout(() => this.close(`${this.#address} did not respond within ${TIMEOUT_MS} ms`), TIMEOUT_MS);
+    return work.finally(() => clearTimeout(timer));
   }
 }
 
-function isPartial(error: Error): boolean {
-  return 'apiCode' in error && PARTIAL.has(Number(error.apiCode));
+export class BrokerConnections {
+  readonly #connections: readonly BrokerConnection[];
+
+  constructor({ brokers, tls, users }: BrokerLogin) {
+    const certificates = tls && { context: tls.context, checkHostName: tls.checksHostName };
+    const attempts = (users.length === 0 ? [null] : users).map((user) => new ChannelTls(certificates, user));
+    this.#connections = brokers.map((broker) => new BrokerConnection(broker, attempts));
+  }
+
+  /** For queries about one broker. */
+  get first(): BrokerConnection {
+    return must(this.#connections[0], 'a login names at least one broker');
+  }
+
+  /** The results of the brokers that respond. Throws if none does, or if any rejects the request. */
+  async all<T>(ask: (broker: BrokerConnection) => Promise<T>): Promise<readonly T[]> {
+    return (await askAll(this.#connections, ask, (thrown) => thrown instanceof BrokerRejection)).responses;
+  }
+
+  close(): void {
+    for (const connection of this.#connections) connection.close();
+  }
+}
+
+function isLoginFailure(thrown: unknown): boolean {
+  return thrown instanceof QuorateError && thrown.code === 'CLUSTER_AUTHORIZATION_FAILED';
 }

@@ -1,42 +1,42 @@
 /**
- * Requests that only Kafka's brokers can answer, and the messages between the controller (`broker-thread.ts`) and the
- * thread that asks them (`broker-worker.ts`). Types only.
+ * Asks Kafka's brokers for what restores, `ok-to-stop`, healing and move jobs depend on. Each query has its own
+ * connections, with the login of its caller.
  */
+import { BrokerConnections } from './broker-connections.ts';
+import type { BrokerLogin } from './broker-login.ts';
+import { configs } from './config-reader.ts';
+import { hostedReplicas, logEnds } from './replica-reader.ts';
+import { RunningQueries } from './running-queries.ts';
+import { diskReports, disks, replicaSizes } from './size-reader.ts';
 
-import type { SecureContextOptions } from 'node:tls';
-import type { SaslUser } from '../base/sasl.ts';
-import type { BrokerAddress } from './broker-connections.ts';
-import type { ConfigReader } from './config-reader.ts';
-import type { BrokerReader } from './console/broker-reader.ts';
-import type { ReplicaReader } from './replica-reader.ts';
-import type { SizeReader } from './size-reader.ts';
+const READERS = { configs, logEnds, hostedReplicas, replicaSizes, disks, diskReports };
 
-/** How to connect to the brokers. */
-export interface BrokerLogin {
-  /** The brokers to ask; at least one. */
-  readonly brokers: readonly BrokerAddress[];
-  /** null: in plain text. */
-  readonly tls: { readonly context: SecureContextOptions; readonly checksHostName: boolean } | null;
-  /** Tried in this order until the brokers accept one; empty: connect without a login. */
-  readonly users: readonly SaslUser[];
+export type BrokerQuery = keyof typeof READERS;
+export type QueryArguments<K extends BrokerQuery> = Parameters<(typeof READERS)[K]>[1];
+export type QueryResult<K extends BrokerQuery> = Awaited<ReturnType<(typeof READERS)[K]>>;
+type Readers = {
+  readonly [K in BrokerQuery]: (brokers: BrokerConnections, args: QueryArguments<K>) => Promise<QueryResult<K>>;
+};
+
+export class BrokerQueries {
+  readonly #readers: Readers = READERS;
+  readonly #running = new RunningQueries();
+
+  /** `stopped`: settles when the controller stops. The queries in progress then end. */
+  constructor(stopped?: Promise<unknown>) {
+    void stopped?.finally(() => this.#running.failAll('the controller is stopping'));
+  }
+
+  /**
+   * Rejects with errors of the brokers, by Kafka's name if Quorate has it too, and with BROKER_NOT_AVAILABLE,
+   * REQUEST_TIMED_OUT, OVERLOADED or UNREACHABLE.
+   */
+  async ask<K extends BrokerQuery>(login: BrokerLogin, query: K, args: QueryArguments<K>): Promise<QueryResult<K>> {
+    const connections = new BrokerConnections(login);
+    try {
+      return await this.#running.run(() => this.#readers[query](connections, args));
+    } finally {
+      connections.close();
+    }
+  }
 }
-
-/** The requests are the public methods of the readers. */
-export type Readers = Pick<BrokerReader, keyof BrokerReader> &
-  Pick<ReplicaReader, keyof ReplicaReader> &
-  Pick<ConfigReader, 'configs'> &
-  Pick<SizeReader, keyof SizeReader>;
-export type BrokerQuery = keyof Readers;
-
-/** From the controller to the thread. */
-export interface WorkerRequest<K extends BrokerQuery = BrokerQuery> {
-  readonly id: number;
-  readonly login: BrokerLogin;
-  readonly query: K;
-  readonly args: Parameters<Readers[K]>[0];
-}
-
-/** From the thread to the controller. */
-export type WorkerResult =
-  | { readonly id: number; readonly result: unknown }
-  | { readonly id: number; readonly failure: { readonly code: string | null; readonly message: string } };

@@ -8,7 +8,7 @@ import { ownUser } from '../config/node-config.ts';
 import type { BrokerRegistration } from '../metadata/brokers.ts';
 import type { SecurityProtocol } from '../metadata/records.ts';
 import { readTlsFiles } from '../net/tls/tls-files.ts';
-import type { BrokerLogin } from './broker-queries.ts';
+import type { BrokerLogin } from './broker-login.ts';
 
 type Broker = Pick<BrokerRegistration, 'brokerId' | 'listeners'>;
 

@@ -1,9 +1,12 @@
 /** Asks Kafka's brokers for the settings that they use, which include those of their own files. */
-import { describeConfigsV4 } from '@platformatic/kafka';
+import { ERROR_NUMBERS } from '../base/error.ts';
 import { CONFIG_RESOURCE_TYPES } from '../metadata/records.ts';
+import type { ResponseBody } from '../net/kafka/wire/apis.ts';
+import { nameOfNumber } from '../net/kafka/wire/schema.ts';
 import type { ConfigDescription, ConfigResource, ConfigSource } from '../schema/commands/commands.ts';
 import { CONFIG_SOURCES, CONFIG_TYPES, type ConfigType } from '../schema/commands/configs.ts';
-import type { BrokerAddress, BrokerConnections } from './broker-connections.ts';
+import type { BrokerConnection, BrokerConnections } from './broker-connections.ts';
+import { throwRejection } from './broker-errors.ts';
 
 export interface ConfigQuery {
   readonly resources: readonly ConfigResource[];
@@ -18,42 +21,36 @@ export interface ConfigReport {
   readonly resources: readonly (readonly ConfigDescription[])[];
 }
 
-export class ConfigReader {
-  readonly #brokers: BrokerConnections;
+type ReportedConfig = ResponseBody<'DescribeConfigs'>['results'][number]['configs'][number];
 
-  constructor(brokers: BrokerConnections) {
-    this.#brokers = brokers;
-  }
-
-  /** One report for each broker that answers. Throws if none does. */
-  async configs(query: ConfigQuery): Promise<readonly ConfigReport[]> {
-    return (await this.#brokers.all((broker) => this.configsOf(broker, query))).responses;
-  }
-
-  async configsOf(broker: BrokerAddress, { resources, names }: ConfigQuery): Promise<ConfigReport> {
-    const wanted = resources.map(({ resourceType, resourceName }) => ({
-      resourceType: CONFIG_RESOURCE_TYPES[
-        resourceType
-      ] as describeConfigsV4.DescribeConfigsRequestResource['resourceType'],
-      resourceName,
-      configurationKeys: names === null ? null : [...names],
-    }));
-    const { results } = await this.#brokers.ask(broker, describeConfigsV4, wanted, true, false);
-    const byName = new Map(results.map((result) => [`${result.resourceType} ${result.resourceName}`, result.configs]));
-    const found = wanted.map(({ resourceType, resourceName }) => byName.get(`${resourceType} ${resourceName}`) ?? []);
-    return { brokerId: broker.id, resources: found.map((configs) => configs.map(described)) };
-  }
+/** One report for each broker that answers. Throws if none does. */
+export function configs(brokers: BrokerConnections, query: ConfigQuery): Promise<readonly ConfigReport[]> {
+  return brokers.all((broker) => configsOf(broker, query));
 }
 
-function described(config: describeConfigsV4.DescribeConfigsResponseConfig): ConfigDescription {
+export async function configsOf(broker: BrokerConnection, { resources, names }: ConfigQuery): Promise<ConfigReport> {
+  const wanted = resources.map(({ resourceType, resourceName }) => ({
+    resourceType: CONFIG_RESOURCE_TYPES[resourceType],
+    resourceName,
+    configurationKeys: names,
+  }));
+  const { results } = await broker.request('DescribeConfigs', { resources: wanted, includeSynonyms: true });
+  for (const result of results)
+    if (result.errorCode !== ERROR_NUMBERS.UNKNOWN_TOPIC_OR_PARTITION) throwRejection(result);
+  const byName = new Map(results.map((result) => [`${result.resourceType} ${result.resourceName}`, result.configs]));
+  const found = wanted.map(({ resourceType, resourceName }) => byName.get(`${resourceType} ${resourceName}`) ?? []);
+  return { brokerId: broker.brokerId, resources: found.map((reported) => reported.map(descriptionOf)) };
+}
+
+function descriptionOf(config: ReportedConfig): ConfigDescription {
   const { isSensitive } = config;
-  const shown = (value: string | null | undefined): string | null => (isSensitive ? null : (value ?? null));
-  const sourceOf = (number: number): ConfigSource => nameOf(CONFIG_SOURCES, number) ?? 'DEFAULT_CONFIG';
+  const shown = (value: string | null): string | null => (isSensitive ? null : value);
+  const sourceOf = (number: number): ConfigSource => nameOfNumber(CONFIG_SOURCES, number) ?? 'DEFAULT_CONFIG';
   return {
     name: config.name,
     value: shown(config.value),
     source: sourceOf(config.configSource),
-    type: nameOf<ConfigType>(CONFIG_TYPES, config.configType) ?? 'STRING',
+    type: nameOfNumber<ConfigType>(CONFIG_TYPES, config.configType) ?? 'STRING',
     isSensitive,
     synonyms: config.synonyms.map(({ name, value, source }) => ({
       name,
@@ -61,8 +58,4 @@ function described(config: describeConfigsV4.DescribeConfigsResponseConfig): Con
       source: sourceOf(source),
     })),
   };
-}
-
-function nameOf<Name extends string>(numbers: Readonly<Record<Name, number>>, number: number): Name | undefined {
-  return (Object.keys(numbers) as Name[]).find((name) => numbers[name] === number);
 }

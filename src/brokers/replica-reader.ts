@@ -1,150 +1,97 @@
 /**
  * Asks one Kafka broker which replicas it has, and where their logs end. This works for partitions without a leader.
  */
-import {
-  type API,
-  describeLogDirsV4,
-  FetchIsolationLevels,
-  ListOffsetTimestamps,
-  listOffsetsV8,
-  metadataV12,
-  protocolErrors,
-  protocolErrorsCodesById,
-  ResponseError,
-} from '@platformatic/kafka';
-import { type Uuid, uuidFromBytes, uuidToBytes } from '../base/uuid.ts';
-import type { LogEndFailure, LogEndResult, RequestedPartition } from '../controller/partitions/log-end-reports.ts';
-import type { BrokerConnections } from './broker-connections.ts';
-import { epochProbe } from './epoch-probe.ts';
+import { ZERO_UUID } from '../base/uuid.ts';
+import type { LogEndResult, RequestedPartition } from '../controller/partitions/log-end-reports.ts';
+import type { BrokerConnection, BrokerConnections } from './broker-connections.ts';
+import { throwRejection } from './broker-errors.ts';
+import { byTopic } from './by-topic.ts';
+import { type PartitionResponse, type ProbedPartition, searchLogEnds } from './core/log-end-search.ts';
+import type { HostedReplica } from './core/restore-guard.ts';
+import { describeLogDirs } from './size-reader.ts';
 
-/** A replica on a broker's disks. */
-export interface HostedReplica {
-  readonly topic: string;
-  /** null: the broker does not report it. */
-  readonly topicId: Uuid | null;
-  readonly partition: number;
-}
-
-/** With this replica id, ListOffsets returns the end of the log from any replica. */
+/** With this replica id and this timestamp, ListOffsets returns the end of the log from any replica. */
 const DEBUGGING_REPLICA = -2;
-const OFFSET_OUT_OF_RANGE = 1;
-const TOPIC_AUTHORIZATION_FAILED = 29;
-/** The errors of a broker whose metadata is not yet the controller's: unknown topic, not a replica, another epoch. */
-const OTHER_METADATA: ReadonlySet<number> = new Set([3, 6, 74, 75, 100, 103]);
+const LATEST = -1;
+const BEYOND_THE_END = Number.MAX_SAFE_INTEGER;
 
-/** A binary search for the last epoch of a log. It is at least `low`, which is −1 for none, and at most `high`. */
-interface Search extends RequestedPartition {
-  offset: number;
-  low: number;
-  high: number;
-  failure: LogEndFailure | null;
+/** One result for each partition. */
+export async function logEnds(
+  { first: broker }: BrokerConnections,
+  partitions: readonly RequestedPartition[],
+): Promise<readonly LogEndResult[]> {
+  const search = searchLogEnds(partitions);
+  let step = search.next();
+  while (!step.done) {
+    const query = step.value;
+    const responses =
+      query.kind === 'offsets' ? listOffsets(broker, query.partitions) : probeEpochs(broker, query.partitions);
+    step = search.next(await responses);
+  }
+  return step.value;
 }
 
-/** The client library writes ids in hexadecimal digits. */
-function topicIdDigits(id: Uuid): string {
-  return Buffer.from(uuidToBytes(id)).toString('hex');
+/** Throws if a log directory has failed, because the list would lack its replicas. */
+export async function hostedReplicas({ first: broker }: BrokerConnections, _: null): Promise<readonly HostedReplica[]> {
+  const directories = await describeLogDirs(broker, null);
+  for (const directory of directories) throwRejection(directory);
+  const hosted = directories.flatMap(({ topics }) => topics);
+  const { topics } = await broker.request('Metadata', {
+    topics: [...new Set(hosted.map(({ name }) => name))].map((name) => ({ topicId: ZERO_UUID, name })),
+    allowAutoTopicCreation: false,
+  });
+  const known = topics.filter(({ topicId }) => topicId !== ZERO_UUID);
+  const ids = new Map(known.map(({ name, topicId }) => [name, topicId]));
+  return hosted.flatMap(({ name: topic, partitions }) =>
+    partitions.map(({ partitionIndex: partition }) => ({ topic, topicId: ids.get(topic) ?? null, partition })),
+  );
 }
 
-export class ReplicaReader {
-  readonly #broker: BrokerConnections;
-
-  /** `broker`: connections to one broker. */
-  constructor(broker: BrokerConnections) {
-    this.#broker = broker;
-  }
-
-  /** One result for each partition. Kafka has no request for the last epoch of a log, so it is searched for. */
-  async logEnds(partitions: readonly RequestedPartition[]): Promise<readonly LogEndResult[]> {
-    const searches = partitions.map(
-      (partition): Search => ({ ...partition, offset: 0, low: -1, high: partition.leaderEpoch, failure: null }),
-    );
-    await this.#readOffsets(searches);
-    const isOpen = ({ low, high, failure }: Search): boolean => failure === null && low < high;
-    for (let open = searches.filter(isOpen); open.length > 0; open = open.filter(isOpen)) await this.#halve(open);
-    return searches.map(({ offset, low, failure }) => failure ?? { offset, epoch: low });
-  }
-
-  async hostedReplicas(_: null): Promise<readonly HostedReplica[]> {
-    const { results } = await this.#broker.any((broker) => this.#broker.ask(broker, describeLogDirsV4, null as never));
-    const { topics } = await this.#send(metadataV12, null, false, false);
-    const ids = new Map(
-      topics.map(({ name, topicId }) => [name, uuidFromBytes(Buffer.from(topicId.replaceAll('-', ''), 'hex'))]),
-    );
-    return results
-      .flatMap((directory) => directory.topics)
-      .flatMap(({ name: topic, partitions }) =>
-        partitions.map(({ partitionIndex: partition }) => ({ topic, topicId: ids.get(topic) ?? null, partition })),
-      );
-  }
-
-  async #readOffsets(searches: readonly Search[]): Promise<void> {
-    const topics = byTopic(searches).map(([{ topic: name }, ofTopic]) => ({
-      name,
-      partitions: ofTopic.map(({ partition, leaderEpoch }) => ({
-        partitionIndex: partition,
-        currentLeaderEpoch: leaderEpoch,
-        timestamp: ListOffsetTimestamps.LATEST,
-      })),
-    }));
-    const response = await this.#send(listOffsetsV8, DEBUGGING_REPLICA, FetchIsolationLevels.READ_UNCOMMITTED, topics);
-    const found = new Map(
-      response.topics.flatMap(({ name, partitions }) =>
-        partitions.map((one) => [`${name}/${one.partitionIndex}`, one]),
-      ),
-    );
-    for (const search of searches) {
-      const result = found.get(`${search.topic}/${search.partition}`);
-      if (result?.errorCode === 0 && result.offset >= 0n) search.offset = Number(result.offset);
-      else search.failure = failureOf(result?.errorCode);
-    }
-  }
-
-  async #halve(searches: readonly Search[]): Promise<void> {
-    const middle = ({ low, high }: Search): number => low + Math.ceil((high - low) / 2);
-    const topics = byTopic(searches).map(([{ topicId }, ofTopic]) => ({
-      topicId: topicIdDigits(topicId),
-      partitions: ofTopic.map((search) => ({ ...search, epoch: middle(search) })),
-    }));
-    const results = await this.#send(epochProbe, topics);
-    const errors = new Map(
-      results.map((one) => [`${one.topicId.replaceAll('-', '')}/${one.partition}`, one.errorCode]),
-    );
-    for (const search of searches) {
-      const errorCode = errors.get(`${topicIdDigits(search.topicId)}/${search.partition}`);
-      if (errorCode === 0) search.low = middle(search);
-      else if (errorCode === OFFSET_OUT_OF_RANGE) search.high = middle(search) - 1;
-      else search.failure = failureOf(errorCode);
-    }
-  }
-
-  /** The response, also if it has errors for single partitions. */
-  #send<A extends unknown[], R>(request: { readonly api: API<A, R> }, ...fields: A): Promise<R> {
-    return this.#broker
-      .any((broker) => this.#broker.ask(broker, request, ...fields))
-      .catch((thrown: unknown) => {
-        if (thrown instanceof ResponseError) return thrown.response as R;
-        throw thrown;
-      });
-  }
+async function listOffsets(
+  broker: BrokerConnection,
+  wanted: readonly RequestedPartition[],
+): Promise<readonly PartitionResponse[]> {
+  const topics = byTopic(wanted).map(([{ topic: name }, partitions]) => ({
+    name,
+    partitions: partitions.map(({ partition, leaderEpoch }) => ({
+      partitionIndex: partition,
+      currentLeaderEpoch: leaderEpoch,
+      timestamp: LATEST,
+    })),
+  }));
+  const response = await broker.request('ListOffsets', { replicaId: DEBUGGING_REPLICA, topics });
+  return response.topics.flatMap(({ name: topic, partitions }) =>
+    partitions.map(({ partitionIndex: partition, errorCode, offset }) => ({ topic, partition, errorCode, offset })),
+  );
 }
 
-/** For each topic, its first search and all of them. */
-function byTopic(searches: readonly Search[]): readonly (readonly [Search, readonly Search[]])[] {
-  const topics = new Map<string, readonly [Search, Search[]]>();
-  for (const search of searches) {
-    const known = topics.get(search.topic);
-    if (known === undefined) topics.set(search.topic, [search, [search]]);
-    else known[1].push(search);
-  }
-  return [...topics.values()];
-}
-
-function failureOf(errorCode: number | undefined): LogEndFailure {
-  if (errorCode === TOPIC_AUTHORIZATION_FAILED)
-    return { reason: 'the login is not allowed to read this topic', isPermanent: true };
-  if (!errorCode) return { reason: 'the broker left it out of its response', isPermanent: false };
-  if (OTHER_METADATA.has(errorCode))
-    return { reason: 'the broker has not loaded this metadata yet', isPermanent: false };
-  const name = protocolErrorsCodesById[errorCode] ?? `error ${errorCode}`;
-  return { reason: `the broker responds ${name}: ${protocolErrors[name]?.message ?? 'unknown'}`, isPermanent: false };
+/**
+ * Sends a Fetch that names an epoch, and an offset beyond the end of the log. A replica that has the epoch, or a later
+ * one, responds that the logs diverge, without an error. Any other responds OFFSET_OUT_OF_RANGE. No messages are read,
+ * and the replica need not lead.
+ */
+async function probeEpochs(
+  broker: BrokerConnection,
+  probed: readonly ProbedPartition[],
+): Promise<readonly PartitionResponse[]> {
+  const topics = byTopic(probed).map(([{ topic, topicId }, partitions]) => ({
+    topic,
+    topicId,
+    partitions: partitions.map(({ partition, leaderEpoch, epoch }) => ({
+      partition,
+      currentLeaderEpoch: leaderEpoch,
+      fetchOffset: BEYOND_THE_END,
+      lastFetchedEpoch: epoch,
+      partitionMaxBytes: 1,
+    })),
+  }));
+  const { responses } = await broker.request('Fetch', { maxWaitMs: 0, minBytes: 0, maxBytes: 1, topics });
+  const names = new Map(topics.map(({ topic, topicId }) => [topicId, topic]));
+  return responses.flatMap(({ topic, topicId, partitions }) =>
+    partitions.map(({ partitionIndex: partition, errorCode }) => ({
+      topic: names.get(topicId) ?? topic,
+      partition,
+      errorCode,
+    })),
+  );
 }

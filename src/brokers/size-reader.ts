@@ -1,132 +1,127 @@
 /** Asks Kafka's brokers how large their replicas are, and how full their disks. */
-
 import { resolve } from 'node:path/posix';
-import { describeLogDirsV4, ResponseError } from '@platformatic/kafka';
 import { QuorateError } from '../base/error.ts';
+import type { ResponseBody } from '../net/kafka/wire/apis.ts';
 import type { DiskReport, LogDirectory, StoredReplica } from '../planner/broker-space.ts';
-import type { BrokerAddress, BrokerConnections } from './broker-connections.ts';
-import { ConfigReader } from './config-reader.ts';
+import type { BrokerConnection, BrokerConnections } from './broker-connections.ts';
+import { BrokerRejection, throwRejection } from './broker-errors.ts';
+import { byTopic } from './by-topic.ts';
+import { configsOf } from './config-reader.ts';
 import type { DiskUsage, ReplicaPlace } from './readings.ts';
 
-type Response = describeLogDirsV4.DescribeLogDirsResponse;
+type ReportedDirectory = ResponseBody<'DescribeLogDirs'>['results'][number];
+type Partition = Omit<ReplicaPlace, 'brokerId'>;
 
 const CORDONED_LOG_DIRS = 'cordoned.log.dirs';
 
-export class SizeReader {
-  readonly #brokers: BrokerConnections;
+/**
+ * The bytes of each replica, in order; null: its broker does not answer, or does not have it. Throws if no broker
+ * answers.
+ */
+export async function replicaSizes(
+  brokers: BrokerConnections,
+  places: readonly ReplicaPlace[],
+): Promise<readonly (number | null)[]> {
+  const responses = await brokers.all(async (broker) => {
+    const own = places.filter(({ brokerId }) => brokerId === broker.brokerId);
+    return [broker.brokerId, replicasIn(await describeLogDirs(broker, own))] as const;
+  });
+  const stored = new Map(responses);
+  return places.map((place) => stored.get(place.brokerId)?.get(nameOf(place))?.bytes ?? null);
+}
 
-  constructor(brokers: BrokerConnections) {
-    this.#brokers = brokers;
-  }
+/** The log directories of the one broker of the login, and the bytes of these replicas in them. */
+export async function disks({ first: broker }: BrokerConnections, wanted: readonly Partition[]): Promise<DiskUsage> {
+  const reported = await describeLogDirs(broker, null);
+  const directories = reported.map((directory) => {
+    const { logDir: path, errorCode, totalBytes, usableBytes: freeBytes } = directory;
+    const volume = totalBytes > 0 ? { totalBytes, freeBytes } : null;
+    return {
+      path,
+      hasFailed: errorCode !== 0,
+      replicas: replicasIn([directory]).size,
+      bytes: bytesOf(directory),
+      volume,
+    };
+  });
+  const stored = replicasIn(reported);
+  const replicas = wanted.flatMap(({ topic, partition }) => {
+    const bytes = stored.get(nameOf({ topic, partition }))?.bytes;
+    return bytes === undefined ? [] : [{ topic, partition, bytes }];
+  });
+  return { directories, replicas };
+}
 
-  /**
-   * The bytes of each replica, in order; null: its broker does not answer, or does not have it. Throws if no broker
-   * answers.
-   */
-  async replicaSizes(places: readonly ReplicaPlace[]): Promise<readonly (number | null)[]> {
-    const wanted = new Map<number, Map<string, number[]>>();
-    for (const { brokerId, topic, partition } of places) {
-      const topics = wanted.get(brokerId) ?? new Map<string, number[]>();
-      const partitions = topics.get(topic) ?? [];
-      partitions.push(partition);
-      wanted.set(brokerId, topics.set(topic, partitions));
-    }
-    const sizes = new Map<string, number>();
-    await this.#brokers.all(async (broker) => {
-      const { results } = await this.#logDirs(broker, wanted.get(broker.id) ?? new Map());
-      for (const { name, partitions } of results.flatMap(({ topics }) => topics)) {
-        for (const { partitionIndex, partitionSize, isFutureKey } of partitions)
-          if (!isFutureKey) sizes.set(`${broker.id} ${name} ${partitionIndex}`, Number(partitionSize));
-      }
+/**
+ * One report for each broker that answers, with its replicas of these partitions (`topic-partition`); null: of all.
+ * Leaves out failed directories. Throws if no broker answers.
+ */
+export function diskReports(
+  brokers: BrokerConnections,
+  names: readonly string[] | null,
+): Promise<readonly DiskReport[]> {
+  const wanted = names && new Set(names);
+  return brokers.all(async (broker) => {
+    const { brokerId } = broker;
+    const working = (await describeLogDirs(broker, null)).filter(({ errorCode }) => errorCode === 0);
+    if (working.length === 0 || working.some(({ totalBytes }) => totalBytes <= 0))
+      throw new QuorateError('INVALID_ARGUMENT', `broker ${brokerId} does not know the size of its disks`);
+    const cordoned = working.length === 1 ? [] : await cordonedPaths(broker);
+    const directories = working.map((directory): LogDirectory => {
+      const { logDir: path, topics, totalBytes, usableBytes: freeBytes } = directory;
+      const replicas = topics.reduce((sum, { partitions }) => sum + partitions.length, 0);
+      return { path, totalBytes, freeBytes, replicas, bytes: bytesOf(directory), isCordoned: cordoned.includes(path) };
     });
-    return places.map(({ brokerId, topic, partition }) => sizes.get(`${brokerId} ${topic} ${partition}`) ?? null);
-  }
+    return { brokerId, directories, replicas: replicasIn(working, wanted) };
+  });
+}
 
-  /** The log directories of the one broker of the login, and the bytes of these replicas in them. */
-  async disks(wanted: readonly Omit<ReplicaPlace, 'brokerId'>[]): Promise<DiskUsage> {
-    const { results } = await this.#brokers.any((broker) => this.#logDirs(broker, null));
-    const sizes = new Map<string, number>();
-    const directories = results.map(({ logDir, errorCode, topics, totalBytes, usableBytes }) => {
-      let [replicas, bytes] = [0, 0];
-      for (const { name, partitions } of topics) {
-        for (const { partitionIndex, partitionSize, isFutureKey } of partitions) {
-          bytes += Number(partitionSize);
-          if (isFutureKey) continue;
-          replicas++;
-          sizes.set(`${name} ${partitionIndex}`, Number(partitionSize));
-        }
-      }
-      const volume = totalBytes > 0n ? { totalBytes: Number(totalBytes), freeBytes: Number(usableBytes) } : null;
-      return { path: logDir, hasFailed: errorCode !== 0, replicas, bytes, volume };
-    });
-    const replicas = wanted.flatMap(({ topic, partition }) => {
-      const bytes = sizes.get(`${topic} ${partition}`);
-      return bytes === undefined ? [] : [{ topic, partition, bytes }];
-    });
-    return { directories, replicas };
-  }
+/** A directory that has failed has an error of its own, and the others are still valid. `wanted` null: all replicas. */
+export async function describeLogDirs(
+  broker: BrokerConnection,
+  wanted: readonly Partition[] | null,
+): Promise<readonly ReportedDirectory[]> {
+  const topics =
+    wanted && byTopic(wanted).map(([{ topic }, all]) => ({ topic, partitions: all.map(({ partition }) => partition) }));
+  const response = await broker.request('DescribeLogDirs', { topics });
+  throwRejection(response);
+  return response.results;
+}
 
-  /**
-   * One report for each broker that answers, with its replicas of these partitions (`topic-partition`); null: of all.
-   * Throws if no broker answers.
-   */
-  async diskReports(names: readonly string[] | null): Promise<readonly DiskReport[]> {
-    const wanted = names && new Set(names);
-    const { responses } = await this.#brokers.all(async (broker) => {
-      const report = diskReportOf(broker.id, await this.#logDirs(broker, null), wanted);
-      if (report.directories.length === 1) return report;
-      const cordoned = await this.#cordonedPaths(broker);
-      const directories = report.directories.map((one) => ({ ...one, isCordoned: cordoned.includes(one.path) }));
-      return { ...report, directories };
-    });
-    return responses;
-  }
-
-  async #cordonedPaths(broker: BrokerAddress): Promise<readonly string[]> {
-    const resources = [{ resourceType: 'BROKER', resourceName: String(broker.id) }] as const;
-    try {
-      const report = await new ConfigReader(this.#brokers).configsOf(broker, { resources, names: [CORDONED_LOG_DIRS] });
-      const paths = report.resources[0]?.[0]?.value?.split(',') ?? [];
-      return paths.map((path) => resolve('/', path.trim()));
-    } catch (thrown) {
-      // The login may lack the right to see configs. The free space is still worth knowing.
-      if (thrown instanceof ResponseError) return [];
-      throw thrown;
-    }
-  }
-
-  /** `topics` null: all. */
-  async #logDirs(broker: BrokerAddress, topics: ReadonlyMap<string, number[]> | null): Promise<Response> {
-    const asked = topics && [...topics].map(([name, partitions]) => ({ name, partitions }));
-    try {
-      // The library writes a null list as the protocol has it, but its type does not allow one.
-      return await this.#brokers.ask(broker, describeLogDirsV4, asked as NonNullable<typeof asked>);
-    } catch (thrown) {
-      // A failed log directory has an error of its own. The sizes in the other directories are valid.
-      if (thrown instanceof ResponseError && (thrown.response as Response).errorCode === 0) return thrown.response;
-      throw thrown;
-    }
+async function cordonedPaths(broker: BrokerConnection): Promise<readonly string[]> {
+  const resources = [{ resourceType: 'BROKER', resourceName: String(broker.brokerId) }] as const;
+  try {
+    const report = await configsOf(broker, { resources, names: [CORDONED_LOG_DIRS] });
+    const paths = report.resources[0]?.[0]?.value?.split(',') ?? [];
+    return paths.map((path) => resolve('/', path.trim()));
+  } catch (thrown) {
+    // The login may lack the right to see configs. The free space is still worth knowing.
+    if (thrown instanceof BrokerRejection) return [];
+    throw thrown;
   }
 }
 
-/** Leaves out failed directories. */
-function diskReportOf(brokerId: number, { results }: Response, wanted: ReadonlySet<string> | null): DiskReport {
+/** By name, without the copies that are on their way between directories. `wanted` null: all. */
+function replicasIn(
+  directories: readonly ReportedDirectory[],
+  wanted: ReadonlySet<string> | null = null,
+): ReadonlyMap<string, StoredReplica> {
   const stored = new Map<string, StoredReplica>();
-  const working = results.filter(({ errorCode }) => errorCode === 0);
-  if (working.length === 0 || working.some(({ totalBytes }) => totalBytes <= 0n))
-    throw new QuorateError('INVALID_ARGUMENT', `broker ${brokerId} does not know the size of its disks`);
-  const directories = working.map(({ logDir, topics, totalBytes, usableBytes }, directory): LogDirectory => {
-    let [replicas, bytes] = [0, 0];
-    for (const topic of topics) {
-      for (const { partitionIndex, partitionSize, isFutureKey } of topic.partitions) {
-        replicas++;
-        bytes += Number(partitionSize);
-        const name = `${topic.name}-${partitionIndex}`;
-        if (!isFutureKey && (wanted?.has(name) ?? true)) stored.set(name, { bytes: Number(partitionSize), directory });
+  for (const [directory, { topics }] of directories.entries()) {
+    for (const { name: topic, partitions } of topics) {
+      for (const { partitionIndex: partition, partitionSize: bytes, isFutureKey } of partitions) {
+        const name = nameOf({ topic, partition });
+        if (!isFutureKey && (wanted?.has(name) ?? true)) stored.set(name, { bytes, directory });
       }
     }
-    const disk = { totalBytes: Number(totalBytes), freeBytes: Number(usableBytes) };
-    return { path: logDir, ...disk, replicas, bytes, isCordoned: false };
-  });
-  return { brokerId, directories, replicas: stored };
+  }
+  return stored;
+}
+
+function bytesOf({ topics }: ReportedDirectory): number {
+  return topics.flatMap(({ partitions }) => partitions).reduce((sum, { partitionSize }) => sum + partitionSize, 0);
+}
+
+function nameOf({ topic, partition }: Partition): string {
+  return `${topic}-${partition}`;
 }

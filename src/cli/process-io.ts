@@ -69,10 +69,9 @@ async function openAdmin({ bootstrap, timeoutMs, tls, sasl }: OpenAdminOptions):
   return AdminClient.connect({ bootstrap, timeoutMs, unreachableAfterMs, ...(tls && { tls }), ...(sasl && { sasl }) });
 }
 
-/** The thread ends with the process. */
 async function openBrokers(): ReturnType<CliIo['openBrokers']> {
-  const { BrokerThread } = await import('../brokers/broker-thread.ts');
-  return new BrokerThread(new Promise(() => {}));
+  const { BrokerQueries } = await import('../brokers/broker-queries.ts');
+  return new BrokerQueries();
 }
 
 /**

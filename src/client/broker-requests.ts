@@ -1,8 +1,8 @@
 /** Asks Kafka's brokers for what the controllers do not know, with the user's own login. */
 
 import { messageOf, QuorateError, succeeded } from '../base/error.ts';
-import type { BrokerLogin, BrokerQuery, Readers } from '../brokers/broker-queries.ts';
-import type { BrokerThread } from '../brokers/broker-thread.ts';
+import type { BrokerLogin } from '../brokers/broker-login.ts';
+import type { BrokerQueries, BrokerQuery, QueryArguments, QueryResult } from '../brokers/broker-queries.ts';
 import type { Credentials } from '../brokers/choose-login.ts';
 import type { ConfigQuery, ConfigReport } from '../brokers/config-reader.ts';
 import { thisMachine } from '../config/host-environment.ts';
@@ -23,8 +23,8 @@ export interface BrokerQueryOptions extends Query {
 }
 
 export interface BrokerClientAccess {
-  /** Sends requests to Kafka's brokers. It does not keep the process alive. */
-  openBrokers(): Promise<Pick<BrokerThread, 'ask'>>;
+  /** Sends requests to Kafka's brokers. */
+  openBrokers(): Promise<Pick<BrokerQueries, 'ask'>>;
 }
 
 /** The registered brokers if they are Kafka's; a text: why the controllers do not list them. */
@@ -78,8 +78,8 @@ async function request<K extends BrokerQuery>(
   brokers: readonly BrokerDescription[] | string,
   right: string,
   query: K,
-  asked: Parameters<Readers[K]>[0],
-): Promise<Awaited<ReturnType<Readers[K]>> | string> {
+  asked: QueryArguments<K>,
+): Promise<QueryResult<K> | string> {
   if (typeof brokers === 'string') return brokers;
   const serving = brokers.filter(({ fenced }) => !fenced);
   if (serving.length === 0) return brokers.length === 1 ? 'the broker is fenced' : 'no broker is active';

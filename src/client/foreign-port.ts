@@ -3,11 +3,9 @@
  * way round.
  */
 import { get } from 'node:http';
-import { connect as connectPlain } from 'node:net';
 import { connect } from 'node:tls';
 import { type ServiceError, status as Status } from '@grpc/grpc-js';
 import { type Failure, failure } from '../base/error.ts';
-import { probeBroker } from '../brokers/broker-port.ts';
 import { LOGIN_REFUSED } from '../net/channel/channel-tls.ts';
 import { nameLookups } from '../net/channel/name-lookups.ts';
 import { wordsOf } from '../net/channel/status.ts';
@@ -57,14 +55,14 @@ export async function silentPort(address: string, hasTls: boolean): Promise<stri
   const [host] = await nameLookups.addressesOf(name).catch(() => []);
   if (host === undefined) return null;
   const port = Number(address.slice(colon + 1));
-  if (hasTls || (await probeTls(host, port))) {
-    // The request has no secret, and only an error message depends on the response.
-    if (await probeBroker(connect({ host, port, rejectUnauthorized: false }), HANDSHAKE_MS)) return A_BROKER;
-    return hasTls
-      ? null
-      : 'this port has TLS: give the authority of its certificate with --tls-ca (in the library, tls.caFile)';
-  }
-  if (await probeBroker(connectPlain({ host, port }), HANDSHAKE_MS)) return A_BROKER;
+  const isTlsPort = hasTls || (await probeTls(host, port));
+  // Loaded only now, because most commands never need Kafka's protocol.
+  const { probePort } = await import('../brokers/probe/probe-port.ts');
+  const { kind } = await probePort({ host, port }, { hasTls: isTlsPort, timeoutMs: HANDSHAKE_MS });
+  if (kind === 'broker') return A_BROKER;
+  if (hasTls) return null;
+  if (isTlsPort)
+    return 'this port has TLS: give the authority of its certificate with --tls-ca (in the library, tls.caFile)';
   return (await probeHttp(host, port)) ? NO_GRPC : null;
 }
 

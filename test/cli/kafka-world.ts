@@ -1,6 +1,6 @@
 /** Runs commands against the real controller logic, with three mock Kafka brokers. Each has two log directories. */
 import type { QuorateError } from '../../src/base/error.ts';
-import type { BrokerLogin } from '../../src/brokers/broker-queries.ts';
+import type { BrokerLogin } from '../../src/brokers/broker-login.ts';
 import type { ConfigQuery, ConfigReport } from '../../src/brokers/config-reader.ts';
 import type { CliIo } from '../../src/cli/cli-io.ts';
 import type { DiskReport } from '../../src/planner/broker-space.ts';

@@ -1,12 +1,13 @@
 /** Tests clients that are given the address of another program. */
 import { createServer as createHttpServer } from 'node:http';
-import { type AddressInfo, createServer, type Server as NetServer, type Socket } from 'node:net';
+import { type AddressInfo, createServer, type Server as NetServer } from 'node:net';
 import { createServer as createTlsServer } from 'node:tls';
 import { Server as GrpcServer, ServerCredentials } from '@grpc/grpc-js';
 import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest';
 import { AdminClient } from '../../src/client/admin-client.ts';
 import type { ClientTls } from '../../src/client/client-tls.ts';
 import { silentPort } from '../../src/client/foreign-port.ts';
+import { AS_CONTROLLER, mockBroker } from '../brokers/mock-broker.ts';
 import { KEYS_TIMEOUT_MS, newAuthority, TestCertificates } from '../net/tls/test-certificates.ts';
 
 /** Far longer than the test may take, so that a client that waits for this timeout fails the test. */
@@ -72,37 +73,21 @@ describe('a client that connects to the wrong kind of port', () => {
     expect(await whyNot(await listening(server))).toEqual(reports('this port does not speak gRPC'));
   });
 
-  /** Answers ApiVersions with one request, and closes the connection after anything else, as Kafka does. */
-  function kafkaServer(apiKey: number): (socket: Socket) => void {
-    return (socket) => {
-      socket.on('error', () => {});
-      socket.once('data', (request: Buffer) => {
-        if (request.length < 12 || request.readInt16BE(4) !== 18) return void socket.destroy();
-        const response = Buffer.alloc(20);
-        response.writeInt32BE(16);
-        request.copy(response, 4, 8, 12);
-        response.writeInt32BE(1, 10);
-        response.writeInt16BE(apiKey, 14);
-        socket.write(response);
-      });
-    };
-  }
-
   test("says that an address is a Kafka broker's, and which one to give", async () => {
-    const why = await whyNot(await listening(createServer(kafkaServer(0))));
+    const why = await whyNot(await listening(createServer(mockBroker())));
     expect(why).toEqual(reports('this is a Kafka broker'));
     expect(why).toEqual(reports('controller.quorum.bootstrap.servers'));
   });
 
   test('recognises a Kafka broker with TLS, whether or not the client has TLS', async () => {
     const { certificate, key } = await certificates.issue('broker');
-    const port = await listening(createTlsServer({ cert: certificate, key }, kafkaServer(0)));
+    const port = await listening(createTlsServer({ cert: certificate, key }, mockBroker()));
     expect(await whyNot(port)).toEqual(reports('this is a Kafka broker'));
     expect(await whyNot(port, { caFile: certificates.path('ca.crt') })).toEqual(reports('this is a Kafka broker'));
   });
 
   test('does not mistake a controller that answers ApiVersions for a broker', async () => {
-    const port = await listening(createServer(kafkaServer(52)));
+    const port = await listening(createServer(mockBroker(AS_CONTROLLER)));
     expect(await silentPort(`127.0.0.1:${port}`, false)).toBeNull();
   });
 

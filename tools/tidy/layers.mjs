@@ -16,7 +16,7 @@ const LAYERS = {
   engine: ['controller', 'schema', 'metadata', 'raft', 'base'],
   net: ['engine', 'schema', 'metadata', 'raft', 'base'],
   config: ['raft', 'base'],
-  brokers: ['net', 'config', 'controller', 'schema', 'metadata', 'planner', 'base'],
+  brokers: ['net', 'config', 'engine', 'controller', 'schema', 'metadata', 'planner', 'base'],
   client: ['brokers', 'net', 'config', 'schema', 'metadata', 'planner', 'raft', 'base'],
   server: ['client', 'brokers', 'controller', ...SHARED],
   directories: ['client', ...SHARED],

@@ -9,6 +9,7 @@ const PURE = [
   'src/metadata',
   'src/controller',
   'src/planner',
+  'src/brokers/core',
   'src/client/core',
   'src/net/kafka/wire',
   'src/net/kafka/log',

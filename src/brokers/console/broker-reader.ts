@@ -14,9 +14,10 @@ import {
 } from '@platformatic/kafka';
 import { QuorateError } from '../../base/error.ts';
 import { naturalOrder } from '../../base/text/natural-order.ts';
-import type { BrokerAddress, BrokerConnections } from '../broker-connections.ts';
+import type { BrokerAddress } from '../broker-login.ts';
 import type { Group, GroupMember, GroupPartition, GroupRow, Groups, MessageRange, TopicSize } from '../readings.ts';
 import { classicMembers, consumerGroupDescribe } from './group-members.ts';
+import type { LibraryConnections } from './library-connections.ts';
 import { FETCH_BYTES, type Fetch, readNewestMessages } from './newest-messages.ts';
 import {
   DESCRIBE_SHARE_GROUP_OFFSETS,
@@ -50,9 +51,9 @@ interface Place {
 type Committed = Place & { readonly committed: number; readonly lag?: number | null };
 
 export class BrokerReader {
-  readonly #brokers: BrokerConnections;
+  readonly #brokers: LibraryConnections;
 
-  constructor(brokers: BrokerConnections) {
+  constructor(brokers: LibraryConnections) {
     this.#brokers = brokers;
   }
 

@@ -43,7 +43,8 @@ async function okToStop({ io, print, exitWith }: CliContext, options: OptionsOf<
         {
           admin,
           requestMinimums: (brokers) => requestMinimums(io, admin, options, brokers),
-          isBrokerServing: async (broker) => (await import('../../brokers/broker-probe.ts')).isBrokerServing(broker),
+          isBrokerServing: async (broker) =>
+            (await import('../../brokers/probe/is-serving.ts')).isBrokerServing(broker),
           pause: (ms) => io.pause(ms),
         },
         options.id,

@@ -46,7 +46,7 @@ export async function withLogEnds(
       .map((partition) => [nameOf(partition), partition]),
   );
   const found = new Map<string, LogEnd>();
-  const thread = await io.openBrokers();
+  const queries = await io.openBrokers();
   for (const broker of brokers) {
     if (isFailure(broker) || brokerKindOf(broker) !== 'kafka') continue;
     const { brokerId } = broker;
@@ -57,7 +57,7 @@ export async function withLogEnds(
       if (chosen !== null) return chosen;
       throw new QuorateError('INVALID_ARGUMENT', `it has no listener with the security.protocol of ${file}`);
     };
-    const results = await requestLogEnds(thread, login, wanted);
+    const results = await requestLogEnds(queries, login, wanted);
     const reasons = new Set<string>();
     for (const [at, partition] of wanted.entries()) {
       const result = results[at];

@@ -10,7 +10,7 @@ import type { HealthAdmin } from './health-admin.ts';
 import type { BrokerMinimum } from './stop-verdict.ts';
 
 export const MIN_INSYNC_REPLICAS = 'min.insync.replicas';
-/** Each broker describes only itself, and the broker thread accepts a limited number of queries at a time. */
+/** Each broker describes only itself, and only a limited number of queries may run at a time. */
 const MAX_PARALLEL_QUERIES = 10;
 
 /** Requests the configs of a resource from its broker. A text says why that failed. */

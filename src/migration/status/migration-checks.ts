@@ -3,8 +3,8 @@
 import { caught, type Failure, failure, QuorateError } from '../../base/error.ts';
 import type { Host } from '../../base/host.ts';
 import { sentence } from '../../base/text/sentences.ts';
-import { isBrokerServing } from '../../brokers/broker-probe.ts';
 import { KafkaConnections } from '../../brokers/kafka-link.ts';
+import { isBrokerServing } from '../../brokers/probe/is-serving.ts';
 import type { ClientCredentials } from '../../client/admin.ts';
 import { type AdminAccess, withConnection } from '../../client/admin.ts';
 import { type BrokerClientAccess, type BrokerQueryOptions, requestMinimums } from '../../client/broker-requests.ts';

@@ -1,7 +1,7 @@
 /** GET /api/migration on a shadow or a stand-in: the verdict, and where the migration stands. */
 import { setTimeout as pause } from 'node:timers/promises';
-import { isBrokerServing } from '../../brokers/broker-probe.ts';
 import type { KafkaLink } from '../../brokers/kafka-link.ts';
+import { isBrokerServing } from '../../brokers/probe/is-serving.ts';
 import { findMinimums } from '../../client/health/min-insync-replicas.ts';
 import { MAX_REPLICAS } from '../../metadata/partitions/isr-mask.ts';
 import { asOf, type ConsoleNode } from '../../server/console/console-node.ts';

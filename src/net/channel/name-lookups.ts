@@ -8,7 +8,7 @@
  * 3. IP addresses need no look-up.
  */
 import { lookup } from 'node:dns/promises';
-import { isIP } from 'node:net';
+import { isIP, type LookupFunction } from 'node:net';
 import { setTimeout as after } from 'node:timers/promises';
 import { messageOf, QuorateError, systemCodeOf } from '../../base/error.ts';
 import { BoundedMap } from '../bounded-map.ts';
@@ -84,6 +84,18 @@ export function isLookedUp(host: string): string {
 
 /** Shared by all connections of this process, like its threads. */
 export const nameLookups: NameLookups = new NameLookups();
+
+/** The option `lookup` of a socket that tries all addresses of a name. */
+export const lookUpForSocket: LookupFunction = (host, _options, done) => {
+  nameLookups.addressesOf(host).then(
+    (addresses) =>
+      done(
+        null,
+        addresses.map((address) => ({ address, family: isIP(address) })),
+      ),
+    (error: Error) => done(error, []),
+  );
+};
 
 async function askSystem(name: string): Promise<readonly string[]> {
   return (await lookup(name, { all: true })).map(({ address }) => address);

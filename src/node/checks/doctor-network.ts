@@ -1,11 +1,11 @@
 /** Checks whether the other controllers answer. */
 import { lookup } from 'node:dns/promises';
 import { messageOf } from '../../base/error.ts';
+import { knock } from '../../brokers/probe/dial.ts';
 import type { Admin } from '../../client/admin.ts';
 import { orWhy } from '../../client/health/survey.ts';
 import { type Address, addressText } from '../../config/address.ts';
 import type { NodeConfig } from '../../config/config.ts';
-import { connectError } from '../broker/broker-listeners.ts';
 import { type Finding, ok, problem, warning } from './doctor-finding.ts';
 
 /** A larger difference between clocks makes logs and histories hard to compare. Nothing else depends on clocks. */
@@ -31,9 +31,10 @@ export function examineControllers(addresses: readonly Address[], timeoutMs: num
   return Promise.all(
     addresses.map(async (address) => {
       const who = `the controller at ${addressText(address)}`;
-      const error = await connectError(address, timeoutMs);
-      if (error === null) return ok('peer', `${who} accepts connections`);
-      return warning('peer', `${who} does not answer: start it, or check the address and the firewall (${error})`);
+      const failure = await knock(address, timeoutMs);
+      if (failure === null) return ok('peer', `${who} accepts connections`);
+      const todo = 'start it, or check the address and the firewall';
+      return warning('peer', `${who} does not answer: ${todo} (${failure.reason})`);
     }),
   );
 }

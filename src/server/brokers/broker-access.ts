@@ -2,16 +2,17 @@
 
 import { must } from '../../base/assert.ts';
 import type { Log } from '../../base/log.ts';
-import { BrokerThread } from '../../brokers/broker-thread.ts';
+import { requestFailure } from '../../brokers/broker-errors.ts';
+import { BrokerQueries } from '../../brokers/broker-queries.ts';
 import { controllerLogin } from '../../brokers/choose-login.ts';
-import { requestFailure, requestLogEnds } from '../../brokers/request-log-ends.ts';
+import { requestLogEnds } from '../../brokers/request-log-ends.ts';
 import type { NodeConfig } from '../../config/config.ts';
 import type { DiskRequest, DiskResult } from '../../controller/moves/disk-reports.ts';
 import type { LogEndRequest, LogEndResult } from '../../controller/partitions/log-end-reports.ts';
 import type { ReplicaLogs } from '../../engine/driver/ports.ts';
 import type { RestorePoint } from '../../engine/storage/restore-point.ts';
 import type { ReadonlyState } from '../../metadata/readonly-state.ts';
-import { RestoreGuard } from './restore-guard.ts';
+import { RestoreWatch } from './restore-watch.ts';
 
 export interface BrokerAccessOptions {
   readonly config: NodeConfig;
@@ -25,9 +26,9 @@ export interface BrokerAccessOptions {
 
 export class BrokerAccess implements ReplicaLogs {
   /** null: all brokers may have the metadata. */
-  readonly restoreGuard: RestoreGuard | null;
+  readonly restore: RestoreWatch | null;
   readonly #options: BrokerAccessOptions;
-  readonly #thread: BrokerThread;
+  readonly #brokers: BrokerQueries;
   /** The last failure that was logged for each broker. */
   readonly #logged = new Map<number, string>();
   /** The brokers whose last disk report has failed. */
@@ -36,41 +37,34 @@ export class BrokerAccess implements ReplicaLogs {
   constructor(options: BrokerAccessOptions) {
     const { config, restorePoint: point, state, log, stopped } = options;
     this.#options = options;
-    this.#thread = new BrokerThread(stopped);
-    this.restoreGuard =
+    this.#brokers = new BrokerQueries(stopped);
+    this.restore =
       point &&
-      new RestoreGuard({
+      new RestoreWatch({
         point,
         state,
         log,
-        nowMs: () => performance.now(),
-        hostedReplicas: (broker) => this.#thread.ask(controllerLogin(broker, config), 'hostedReplicas', null),
+        hostedReplicas: async (broker) => this.#brokers.ask(controllerLogin(broker, config), 'hostedReplicas', null),
       });
   }
 
   requestLogEnds({ broker, partitions }: LogEndRequest, done: (results: readonly LogEndResult[]) => void): void {
-    const reason = this.restoreGuard?.reasonFor(broker) ?? null;
+    const guard = this.restore?.guard;
+    const heldBack = guard?.logEndFailureOf(broker) ?? null;
     const results =
-      reason === null
-        ? requestLogEnds(this.#thread, () => controllerLogin(broker, this.#options.config), partitions)
-        : Promise.resolve(
-            partitions.map(() => ({ reason: `it gets no metadata, because ${reason}`, isPermanent: false })),
-          );
+      heldBack === null
+        ? requestLogEnds(this.#brokers, () => controllerLogin(broker, this.#options.config), partitions)
+        : Promise.resolve(partitions.map(() => heldBack));
     void results.then((received) => {
       this.#logFailure(broker.brokerId, received);
-      const knowsNothingNewer = this.restoreGuard?.knowsNothingNewer(broker.brokerId) === true;
-      done(
-        received.map((result) =>
-          knowsNothingNewer && 'reason' in result && result.isPermanent ? { ...result, knowsNothingNewer } : result,
-        ),
-      );
+      done(guard?.markNothingNewer(broker.brokerId, received) ?? received);
     });
   }
 
   requestDisks({ broker }: DiskRequest, done: (result: DiskResult) => void): void {
     const { brokerId } = broker;
     const request = async (): Promise<DiskResult> => {
-      const [report] = await this.#thread.ask(controllerLogin(broker, this.#options.config), 'diskReports', null);
+      const [report] = await this.#brokers.ask(controllerLogin(broker, this.#options.config), 'diskReports', null);
       return must(report, 'a broker that answers has a report');
     };
     void request()

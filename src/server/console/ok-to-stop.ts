@@ -1,7 +1,7 @@
 /** GET /api/ok-to-stop: the check of `quorate cluster ok-to-stop`, for probes. Status 200: yes; 503: no. */
 import { setTimeout as pause } from 'node:timers/promises';
 import { QuorateError } from '../../base/error.ts';
-import { isBrokerServing } from '../../brokers/broker-probe.ts';
+import { isBrokerServing } from '../../brokers/probe/is-serving.ts';
 import { checkStop } from '../../client/health/check-stop.ts';
 import { findMinimums } from '../../client/health/min-insync-replicas.ts';
 import type { BrokerMinimum, StopVerdict } from '../../client/health/stop-verdict.ts';

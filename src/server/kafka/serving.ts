@@ -3,6 +3,7 @@
 import { ERROR_NUMBERS, type Failure, isFailure } from '../../base/error.ts';
 import type { Epoch, OffsetAndEpoch } from '../../base/ids.ts';
 import type { Role } from '../../base/roles.ts';
+import type { FetchAdmission } from '../../brokers/core/restore-guard.ts';
 import type { Address } from '../../config/address.ts';
 import type { BrokerConnection } from '../../engine/driver/broker-connection.ts';
 import type { ControllerService, ReplyParts } from '../../engine/driver/ports.ts';
@@ -19,15 +20,6 @@ import { kafkaError } from './errors.ts';
 import type { OwnNode } from './own-node.ts';
 import type { SaslSession } from './sasl-session.ts';
 import type { Turns } from './turns.ts';
-
-/**
- * What a broker's Fetch may get: what follows its position, nothing for now, or a snapshot that ends at `minOffset` or
- * later.
- */
-export type FetchAdmission =
-  | { readonly kind: 'serve' }
-  | { readonly kind: 'hold' }
-  | { readonly kind: 'snapshot'; readonly minOffset: number };
 
 export interface Context {
   readonly service: ControllerService;

@@ -16,6 +16,7 @@ import type { BoundUse } from '../../base/limiter.ts';
 import type { Log } from '../../base/log.ts';
 import { SeededRandom } from '../../base/random.ts';
 import { uuidFromBytes } from '../../base/uuid.ts';
+import { ListenerWatch } from '../../brokers/probe/listener-watch.ts';
 import { type GroupRanges, type NodeConfig, QUORATE } from '../../config/config.ts';
 import { ownUser } from '../../config/node-config.ts';
 import type { ProcessEvidence } from '../../controller/brokers/broker-evidence.ts';
@@ -47,7 +48,6 @@ import { ControllerPorts, type Servers } from './controller-ports.ts';
 import { ElectionHistory } from './election-history.ts';
 import { httpRoutes, namesOf } from './http-routes.ts';
 import { limitWatch } from './limit-watch.ts';
-import { ListenerWatch } from './listener-watch.ts';
 import type { NodeLogger } from './logger.ts';
 import { LoopMonitor } from './loop-monitor.ts';
 import { NodeMetrics } from './node-metrics.ts';
@@ -202,7 +202,7 @@ export async function startHoldingController(
     maxRequestBytes: config.limits.maxRequestBytes,
     log: observer.log,
     noteEpoch: (epoch) => driver.noteEpoch(epoch),
-    admitFetch: brokers.restoreGuard?.admit.bind(brokers.restoreGuard),
+    admitFetch: brokers.restore?.admit.bind(brokers.restore),
   });
   const grpc: GrpcServer = createGrpcServer({
     service,
@@ -216,7 +216,7 @@ export async function startHoldingController(
       ...http.bounds(),
     ],
     flushP99Ms: () => metrics.flushP99Ms,
-    brokersWithNewerMetadata: () => brokers.restoreGuard?.brokersWithNewerMetadata() ?? [],
+    brokersWithNewerMetadata: () => brokers.restore?.guard.brokersWithNewerMetadata() ?? [],
     raft: transport.incoming,
     limits: {
       maxRequestBytes: config.limits.maxRequestBytes,

@@ -11,9 +11,10 @@ import {
   offsetFetchV9,
 } from '@platformatic/kafka';
 import { expect, test } from 'vitest';
-import { type BrokerAddress, BrokerConnections } from '../../../src/brokers/broker-connections.ts';
+import type { BrokerAddress } from '../../../src/brokers/broker-login.ts';
 import { BrokerReader } from '../../../src/brokers/console/broker-reader.ts';
 import { consumerGroupDescribe } from '../../../src/brokers/console/group-members.ts';
+import { LibraryConnections } from '../../../src/brokers/console/library-connections.ts';
 
 const MEMBER = { id: 'm', clientId: 'c', host: '10.0.0.1', assigned: [] };
 const orders = (...partitions: object[]): object[] => [{ name: 'orders', partitions }];
@@ -56,7 +57,7 @@ function resultOf(id: number, api: unknown, asked: readonly unknown[]): unknown 
   }
 }
 
-class MockBrokers extends BrokerConnections {
+class MockBrokers extends LibraryConnections {
   override async ask<R>({ id }: BrokerAddress, api: unknown, ...asked: unknown[]): Promise<R> {
     return resultOf(id, api, asked) as R;
   }

@@ -2,7 +2,7 @@
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest';
-import { connectError } from '../../../src/node/broker/broker-listeners.ts';
+import { knock } from '../../../src/brokers/probe/dial.ts';
 import { kafkaProblem } from '../../../src/node/broker/kafka-release.ts';
 import { freePorts } from '../../e2e/cluster.ts';
 import { type Outcome, Program, run } from '../../e2e/program.ts';
@@ -86,7 +86,7 @@ describe.skipIf(kafkaProblem() !== null)('the readiness of nodes with real broke
   /** Waits until the probe first succeeds, and expects that the broker serves at that moment. */
   async function expectServesWhenReady(node: TestNode): Promise<void> {
     await until(async () => (await probe(node)) === 'ok\n', 'the node to be ready', START_MS);
-    expect(await connectError({ host: '127.0.0.1', port: node.port })).toBeNull();
+    expect(await knock({ host: '127.0.0.1', port: node.port }, 2_000)).toBeNull();
     await pingBroker(`127.0.0.1:${node.port}`);
     expect(await explain(node)).not.toContain('is fenced');
     await until(async () => (await ready(node)).code === 0, '`quorate ready` to agree');
@@ -140,7 +140,7 @@ describe.skipIf(kafkaProblem() !== null)('the readiness of nodes with real broke
   });
 
   test("the broker gets the JMX port and the log levels of Kafka's variables", async () => {
-    expect(await connectError({ host: '127.0.0.1', port: jmxPort })).toBeNull();
+    expect(await knock({ host: '127.0.0.1', port: jmxPort }, 2_000)).toBeNull();
     await programs.get(combined.id)?.prints(/INFO kafka.server.KafkaRaftServer.*Kafka Server started/);
     expect(programs.get(combined.id)?.stdout).not.toContain('INFO kafka.server.BrokerServer');
   });
@@ -172,7 +172,7 @@ describe.skipIf(kafkaProblem() !== null)('the readiness of nodes with real broke
   test('a broker that keeps crashing is not ready although it serves, and its controller stays', async () => {
     process.kill(brokerPid(combined), 'SIGKILL');
     await untilProbe(combined, 'the broker has crashed 2 times');
-    expect(await connectError({ host: '127.0.0.1', port: combined.port })).toBeNull();
+    expect(await knock({ host: '127.0.0.1', port: combined.port }, 2_000)).toBeNull();
     expect(await ready(combined)).toMatchObject({ code: 10 });
     expect(await probe(combined, '?exclude=broker')).toBe('ok\n');
     expect(await programs.get(combined.id)?.stop()).toMatchObject({ code: 0 });

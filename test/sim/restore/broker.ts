@@ -1,5 +1,12 @@
 /** A model of what a Kafka broker does with messages. It acts on its own copy of the metadata, which may be stale. */
-import type { LogEnd } from '../../../src/metadata/partitions/log-end.ts';
+import { ERROR_NUMBERS } from '../../../src/base/error.ts';
+import { epoch, type OffsetAndEpoch, offset } from '../../../src/base/ids.ts';
+import {
+  type LogEndQuery,
+  OFFSET_OUT_OF_RANGE,
+  type PartitionResponse,
+} from '../../../src/brokers/core/log-end-search.ts';
+import type { HostedReplica } from '../../../src/brokers/core/restore-guard.ts';
 import type { PartitionRecord } from '../../../src/metadata/records.ts';
 
 export type Partition = Pick<
@@ -19,6 +26,12 @@ export class Broker {
   /** It sends heartbeats and gets metadata. */
   isConnected = false;
   failsToReport = false;
+  /** The end of its copy of the metadata, which is on its disk. */
+  metadataEnd: OffsetAndEpoch = { offset: offset(0), epoch: epoch(0) };
+  /** Its logs of other topics than the one with messages. */
+  otherReplicas: readonly HostedReplica[] = [];
+  /** Those of them that it has deleted. */
+  readonly deletedReplicas: HostedReplica[] = [];
   #partitions: readonly Partition[] = [];
   readonly #logs = new Map<number, Entry[]>();
 
@@ -40,6 +53,17 @@ export class Broker {
       if (partitions[partition]?.replicas.includes(this.id) !== true) this.#logs.delete(partition);
   }
 
+  /** Metadata lacks the other topics. A running broker deletes their logs; one that starts only sets them aside. */
+  dropOtherReplicas(): void {
+    if (this.#partitions.length > 0) this.deletedReplicas.push(...this.otherReplicas);
+    this.otherReplicas = [];
+  }
+
+  /** The partitions of which it has a log. */
+  hostedPartitions(): readonly number[] {
+    return [...this.#logs.keys()];
+  }
+
   /** The partition, if this broker believes that it leads it. */
   leading(partition: number): Partition | null {
     const known = this.#partitions[partition];
@@ -57,9 +81,18 @@ export class Broker {
     return this.#logs.get(partition) ?? [];
   }
 
-  logEnd(partition: number): LogEnd {
-    const log = this.log(partition);
-    return { offset: log.length, epoch: log.at(-1)?.epoch ?? -1 };
+  /** As in Kafka, it responds only about its own replicas, in the leader epoch of its metadata. */
+  respond(query: LogEndQuery): readonly PartitionResponse[] {
+    return query.partitions.map((asked): PartitionResponse => {
+      const { topic, partition } = asked;
+      const known = this.#partitions[partition];
+      if (known?.leaderEpoch !== asked.leaderEpoch || !known.replicas.includes(this.id))
+        return { topic, partition, errorCode: ERROR_NUMBERS.UNKNOWN_LEADER_EPOCH };
+      const log = this.log(partition);
+      if (!('epoch' in asked)) return { topic, partition, errorCode: ERROR_NUMBERS.NONE, offset: log.length };
+      const hasReached = log.some((entry) => entry.epoch >= asked.epoch);
+      return { topic, partition, errorCode: hasReached ? ERROR_NUMBERS.NONE : OFFSET_OUT_OF_RANGE };
+    });
   }
 
   append(partition: number, entry: Entry): void {

@@ -3,6 +3,7 @@
  *
  * Invariants:
  * 1. The log of a partition's leader has every acknowledged message.
+ * 2. No broker deletes a log of a topic that was created after the saved metadata.
  */
 import { heartbeat, named, newIsr, registration } from '../../controller/requests.ts';
 import { Broker } from './broker.ts';
@@ -83,8 +84,13 @@ export class Cluster {
     }
   }
 
-  /** Describes a violation of the invariant; null: there is none. */
+  /** Describes a violation of an invariant; null: there is none. */
   findLostMessage(): string | null {
+    for (const {
+      id,
+      deletedReplicas: [deleted],
+    } of this.brokers)
+      if (deleted !== undefined) return `broker ${id} has deleted its log of ${deleted.topic}`;
     const partitions = partitionsOf(this.controllers);
     if (partitions.length === 0) return 'the topic is gone';
     for (const { partition, leader } of partitions) {

@@ -1,5 +1,5 @@
 /** The controllers of a cluster with messages, as its brokers and its operator see them. */
-import { offset } from '../../../src/base/ids.ts';
+import { epoch, offset } from '../../../src/base/ids.ts';
 import { partitionAt } from '../../../src/controller/lookups.ts';
 import { MetadataState } from '../../../src/metadata/metadata-state.ts';
 import type { PartitionRecord } from '../../../src/metadata/records.ts';
@@ -10,6 +10,8 @@ import type { Broker } from './broker.ts';
 
 export const TOPIC = 'messages';
 export const PARTITIONS = [0, 1, 2];
+/** The epoch of the quorum before it is lost. */
+export const SAVED_EPOCH = epoch(1);
 
 export interface Controllers {
   /** The state of the active controller, and the end of its log. */

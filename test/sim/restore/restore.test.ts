@@ -17,6 +17,7 @@ test('loses no acknowledged message across a restore or a recovery, and elects a
   expect(share((result) => result.wasMovedAway)).toBeGreaterThan(0.05);
   expect(share((result) => result.hadUnknownBroker)).toBeGreaterThan(0.05);
   expect(share((result) => result.lostTail)).toBeGreaterThan(0.05);
+  expect(share((result) => result.wasHeldBack)).toBeGreaterThan(0.05);
 });
 
 test('loses messages with the same seeds if the saved ISRs are trusted', { timeout: TIMEOUT_MS }, () => {

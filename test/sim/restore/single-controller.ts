@@ -1,13 +1,17 @@
 /** The production controller without a quorum and without disks: what it decides is committed at once. */
-import type { LogEndRequest, LogEndResult } from '../../../src/controller/partitions/log-end-reports.ts';
+import { offset } from '../../../src/base/ids.ts';
+import { searchLogEnds } from '../../../src/brokers/core/log-end-search.ts';
+import type { LogEndFailure, LogEndRequest, LogEndResult } from '../../../src/controller/partitions/log-end-reports.ts';
 import { MetadataState } from '../../../src/metadata/metadata-state.ts';
 import type { MetadataRecord } from '../../../src/metadata/records.ts';
 import type { Command } from '../../../src/schema/commands/commands.ts';
 import { World } from '../../controller/world.ts';
 import type { Broker } from './broker.ts';
-import { type Controllers, copyState, partitionsOf } from './controllers.ts';
+import { type Controllers, copyState, partitionsOf, SAVED_EPOCH } from './controllers.ts';
 
 const OPTIONS = { requestsLogEnds: true, brokerSessionTimeoutMs: 2_000, brokerHeartbeatIntervalMs: 500 };
+
+export const TIMEOUT: LogEndFailure = { reason: 'timeout', isPermanent: false };
 
 export class SingleController implements Controllers {
   #world: World;
@@ -27,6 +31,10 @@ export class SingleController implements Controllers {
     return this.#world.endOffset;
   }
 
+  protected get nowMs(): number {
+    return this.#world.nowMs;
+  }
+
   run(command: Command): void {
     this.#written.push(...this.#world.run(command).batches);
   }
@@ -40,15 +48,26 @@ export class SingleController implements Controllers {
     const world = this.#world;
     for (const { request, results } of this.#responses) world.controller.noteLogEnds(request, results, world.nowMs);
     while (world.controller.nextDeadlineMs() <= world.nowMs) this.#written.push(...(world.tick()?.batches ?? []));
-    const partitions = partitionsOf(world);
-    for (const broker of brokers) broker.applyMetadata(partitions);
+    for (const broker of brokers) this.sendMetadata(broker);
     this.#responses = world.controller.takeLogEndRequests().map((request) => {
-      const broker = brokers.find(({ id }) => id === request.broker.brokerId);
-      const results = request.partitions.map(({ partition }) =>
-        broker && mayReport(broker) ? broker.logEnd(partition) : { reason: 'timeout', isPermanent: false },
-      );
-      return { request, results };
+      const broker = brokers.find((each) => each.id === request.broker.brokerId && mayReport(each));
+      return { request, results: this.requestLogEnds(request, broker) };
     });
+  }
+
+  /** Responds to a Fetch of this broker. */
+  sendMetadata(broker: Broker): void {
+    broker.applyMetadata(partitionsOf(this));
+    broker.metadataEnd = { offset: offset(this.endOffset), epoch: SAVED_EPOCH };
+  }
+
+  /** Runs the production search. `broker` undefined: it does not respond. */
+  protected requestLogEnds({ partitions }: LogEndRequest, broker: Broker | undefined): readonly LogEndResult[] {
+    if (broker === undefined) return partitions.map(() => TIMEOUT);
+    const search = searchLogEnds(partitions);
+    let step = search.next();
+    while (!step.done) step = search.next(broker.respond(step.value));
+    return step.value;
   }
 
   failOver(): void {

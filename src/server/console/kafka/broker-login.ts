@@ -5,7 +5,7 @@
  */
 import { QuorateError } from '../../../base/error.ts';
 import type { SaslMechanism } from '../../../base/sasl.ts';
-import type { BrokerLogin } from '../../../brokers/broker-queries.ts';
+import type { BrokerLogin } from '../../../brokers/broker-login.ts';
 import type { NodeConfig } from '../../../config/config.ts';
 import type { BrokerRegistration } from '../../../metadata/brokers.ts';
 import { readTlsFiles } from '../../../net/tls/tls-files.ts';

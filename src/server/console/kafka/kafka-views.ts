@@ -4,9 +4,10 @@
  */
 import { QuorateError } from '../../../base/error.ts';
 import { shellWord } from '../../../base/text/shell-word.ts';
-import type { BrokerLogin } from '../../../brokers/broker-queries.ts';
-import { BrokerThread } from '../../../brokers/broker-thread.ts';
+import type { BrokerLogin } from '../../../brokers/broker-login.ts';
+import { BrokerQueries } from '../../../brokers/broker-queries.ts';
 import type { ConfigReport } from '../../../brokers/config-reader.ts';
+import { BrokerThread } from '../../../brokers/console/broker-thread.ts';
 import type { ReplicaPlace } from '../../../brokers/readings.ts';
 import { orWhy } from '../../../client/health/survey.ts';
 import type { SizesOf } from '../../../client/moves/cluster-layout.ts';
@@ -34,10 +35,12 @@ type SessionRequest = Pick<HttpRequest, 'login'>;
 export class KafkaViews {
   readonly #node: ConsoleNode;
   readonly #thread: BrokerThread;
+  readonly #brokers: BrokerQueries;
 
   constructor(node: ConsoleNode) {
     this.#node = node;
     this.#thread = new BrokerThread(node.stopped);
+    this.#brokers = new BrokerQueries(node.stopped);
   }
 
   /** Parameters `text`, `offset`, `limit`. */
@@ -81,7 +84,7 @@ export class KafkaViews {
       const brokers = login.brokers.filter(({ id }) => id === brokerId);
       if (brokers.length === 0) return `broker ${brokerId} is not active`;
       const wanted = replicas.map(({ topic, partition }) => ({ topic, partition }));
-      return this.#thread.ask({ ...login, brokers }, 'disks', wanted);
+      return this.#brokers.ask({ ...login, brokers }, 'disks', wanted);
     });
     if (typeof found === 'string') return { asOf: asOf(this.#node), directories: [], replicas: [], problem: found };
     return { asOf: asOf(this.#node), ...found, problem: null };
@@ -92,7 +95,7 @@ export class KafkaViews {
     return async (places) => {
       if (this.#node.driver.inspect().state.brokers.clusterKind() !== 'kafka')
         return "only Kafka's brokers report them";
-      return orWhy(async () => this.#thread.ask(this.#loginOf(request), 'replicaSizes', places));
+      return orWhy(async () => this.#brokers.ask(this.#loginOf(request), 'replicaSizes', places));
     };
   }
 
@@ -100,7 +103,7 @@ export class KafkaViews {
   disksOf(request: SessionRequest): DisksOf {
     return async (names) => {
       if (this.#node.driver.inspect().state.brokers.clusterKind() !== 'kafka') return null;
-      return orWhy(async () => this.#thread.ask(this.#loginOf(request), 'diskReports', names));
+      return orWhy(async () => this.#brokers.ask(this.#loginOf(request), 'diskReports', names));
     };
   }
 
@@ -132,7 +135,7 @@ export class KafkaViews {
       // Only a broker itself describes its settings.
       const brokers = login.brokers.filter(({ id }) => resourceType !== 'BROKER' || `${id}` === resourceName);
       if (brokers.length === 0) return `broker ${resourceName} is not active`;
-      return this.#thread.ask({ ...login, brokers }, 'configs', { resources: [resource], names: null });
+      return this.#brokers.ask({ ...login, brokers }, 'configs', { resources: [resource], names: null });
     });
   }
 

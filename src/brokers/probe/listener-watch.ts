@@ -3,12 +3,13 @@
  * it when the broker's process dies, so nothing is polled. No byte is sent, so no TLS or SASL handshake can fail.
  * One listener is not enough: a proxy that connects to the broker only at the first byte never closes the connection.
  */
-import { connect, isIP } from 'node:net';
+import { isIP } from 'node:net';
 import { setTimeout as after } from 'node:timers/promises';
 import { type Address, addressText } from '../../config/address.ts';
 import { DROPS_AS_REFUSAL, HELD_AFTER_MS, type ListenerEvidence } from '../../controller/brokers/broker-evidence.ts';
 import type { BrokerRegistration } from '../../metadata/brokers.ts';
 import { NameLookups } from '../../net/channel/name-lookups.ts';
+import { dial } from './dial.ts';
 
 const CONNECT_TIMEOUT_MS = 2_000;
 /** Keeps the connection in the tables of firewalls and load balancers. */
@@ -110,33 +111,21 @@ async function reconnect(address: Address, report: Report, signal: AbortSignal):
 }
 
 /** Connects, and resolves when the connection has ended. */
-function hold(address: Address, report: Report, signal: AbortSignal): Promise<Ending> {
-  if (signal.aborted) return Promise.resolve('failed');
-  return new Promise((resolve) => {
-    const socket = connect({ ...address, timeout: CONNECT_TIMEOUT_MS }).unref();
-    const destroy = (): void => void socket.destroy();
-    let openedMs: number | null = null;
-    let isRefused = false;
-    signal.addEventListener('abort', destroy);
-    // Some servers speak first. What they send is discarded.
-    socket.on('timeout', destroy).on('end', destroy).resume();
-    socket.on('error', ({ code }: NodeJS.ErrnoException) => {
-      isRefused = code === 'ECONNREFUSED' || code === 'ECONNRESET';
-    });
-    socket.on('connect', () => {
-      // The system may choose the very port that is dialled, which would keep the broker from binding it.
-      if (socket.localPort === address.port && socket.localAddress === socket.remoteAddress) return destroy();
-      socket.setTimeout(0).setKeepAlive(true, KEEP_ALIVE_MS);
-      report('listenerAccepted');
-      openedMs = performance.now();
-    });
-    socket.on('close', () => {
-      signal.removeEventListener('abort', destroy);
-      if (signal.aborted) return resolve('failed');
-      if (openedMs === null) return resolve(isRefused ? 'refused' : 'failed');
-      const isHeld = performance.now() - openedMs >= HELD_AFTER_MS;
-      report('listenerClosed');
-      resolve(isHeld ? 'held' : 'dropped');
-    });
-  });
+async function hold(address: Address, report: Report, signal: AbortSignal): Promise<Ending> {
+  if (signal.aborted) return 'failed';
+  const dialled = await dial(address, CONNECT_TIMEOUT_MS, signal);
+  if (dialled.kind !== 'open') return dialled.kind === 'refused' ? 'refused' : 'failed';
+  const socket = dialled.socket.unref().setKeepAlive(true, KEEP_ALIVE_MS);
+  const destroy = (): void => void socket.destroy();
+  signal.addEventListener('abort', destroy);
+  // Some servers speak first. What they send is discarded.
+  socket.on('end', destroy).resume();
+  report('listenerAccepted');
+  const openedMs = performance.now();
+  await new Promise((resolve) => socket.once('close', resolve));
+  signal.removeEventListener('abort', destroy);
+  if (signal.aborted) return 'failed';
+  const isHeld = performance.now() - openedMs >= HELD_AFTER_MS;
+  report('listenerClosed');
+  return isHeld ? 'held' : 'dropped';
 }

@@ -1,0 +1,17 @@
+/** Which brokers a query goes to, and how it connects to them. Types only. */
+import type { SecureContextOptions } from 'node:tls';
+import type { SaslUser } from '../base/sasl.ts';
+import type { Address } from '../config/address.ts';
+
+export interface BrokerAddress extends Address {
+  readonly id: number;
+}
+
+export interface BrokerLogin {
+  /** The brokers to ask; at least one. */
+  readonly brokers: readonly BrokerAddress[];
+  /** null: in plain text. */
+  readonly tls: { readonly context: SecureContextOptions; readonly checksHostName: boolean } | null;
+  /** Tried in this order until the brokers accept one; empty: connect without a login. */
+  readonly users: readonly SaslUser[];
+}

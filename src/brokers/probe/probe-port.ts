@@ -1,0 +1,80 @@
+/**
+ * Finds out whether a Kafka broker is at a port, and what is there otherwise. It needs no login and no certificate,
+ * because brokers respond to ApiVersions before any login.
+ */
+import { once } from 'node:events';
+import { isIP, type Socket } from 'node:net';
+import { connect as connectTls } from 'node:tls';
+import { messageOf, QuorateError, systemCodeOf } from '../../base/error.ts';
+import type { Address } from '../../config/address.ts';
+import { OutgoingConnection, TlsExpectedError } from '../../net/kafka/outgoing-connection.ts';
+import { type DialFailure, dial } from './dial.ts';
+
+const CLIENT_ID = 'quorate-probe';
+/** Controllers respond to ApiVersions too, but do not list this request. */
+const PRODUCE = 0;
+
+export interface ProbeOptions {
+  readonly hasTls: boolean;
+  /** For the whole probe. */
+  readonly timeoutMs: number;
+}
+
+export type PortFinding =
+  | DialFailure
+  | { readonly kind: 'broker' }
+  /** It speaks Kafka's protocol, but takes no messages. */
+  | { readonly kind: 'controller' }
+  /** It speaks TLS, and ends the connection. So does a broker that demands a certificate from its clients. */
+  | { readonly kind: 'tls-rejected' }
+  /** The probe had no TLS, and got a TLS alert. */
+  | { readonly kind: 'tls-expected' }
+  /** It responds in another protocol, or in plain text to a probe with TLS. */
+  | { readonly kind: 'other-program' }
+  /** It accepts the connection, and closes it without a response. So does a proxy whose broker is gone. */
+  | { readonly kind: 'closed' }
+  /** It accepts the connection, and does not respond in time. So does the system for a process that is frozen. */
+  | { readonly kind: 'silent' };
+
+/** Never rejects, and leaves no connection open. */
+export async function probePort(address: Address, { hasTls, timeoutMs }: ProbeOptions): Promise<PortFinding> {
+  const deadlineMs = performance.now() + timeoutMs;
+  const dialled = await dial(address, timeoutMs);
+  if (dialled.kind !== 'open') return dialled;
+  const socket = hasTls ? startTls(dialled.socket, address.host) : dialled.socket;
+  let timer: NodeJS.Timeout | undefined;
+  const silence = new Promise<PortFinding>((resolve) => {
+    timer = setTimeout(() => resolve({ kind: 'silent' }), Math.max(0, deadlineMs - performance.now()));
+  });
+  const finding = await Promise.race([hasTls ? identifyWithTls(socket) : identify(socket), silence]);
+  clearTimeout(timer);
+  socket.destroy();
+  return finding;
+}
+
+/** The request has no secret, so the certificate need not be trusted. */
+function startTls(socket: Socket, host: string): Socket {
+  return connectTls({ socket, rejectUnauthorized: false, ...(isIP(host) === 0 && { servername: host }) });
+}
+
+async function identifyWithTls(socket: Socket): Promise<PortFinding> {
+  try {
+    await once(socket, 'secureConnect');
+  } catch (thrown) {
+    if (/alert/i.test(messageOf(thrown))) return { kind: 'tls-rejected' };
+    return { kind: systemCodeOf(thrown)?.startsWith('ERR_SSL') ? 'other-program' : 'closed' };
+  }
+  const finding = await identify(socket);
+  // With TLS 1.3, a client learns only after its handshake that it is rejected, and a reset may replace the alert.
+  return finding.kind === 'closed' ? { kind: 'tls-rejected' } : finding;
+}
+
+async function identify(socket: Socket): Promise<PortFinding> {
+  try {
+    const { apiKeys } = await OutgoingConnection.versionsAt(socket, CLIENT_ID);
+    return { kind: apiKeys.some(({ apiKey }) => apiKey === PRODUCE) ? 'broker' : 'controller' };
+  } catch (thrown) {
+    if (thrown instanceof TlsExpectedError) return { kind: 'tls-expected' };
+    return { kind: thrown instanceof QuorateError && thrown.code !== 'UNREACHABLE' ? 'other-program' : 'closed' };
+  }
+}

@@ -1,0 +1,100 @@
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { ERROR_NUMBERS } from '../../../src/base/error.ts';
+import {
+  type LogEndQuery,
+  OFFSET_OUT_OF_RANGE,
+  type PartitionResponse,
+  searchLogEnds,
+} from '../../../src/brokers/core/log-end-search.ts';
+import type { LogEndResult } from '../../../src/controller/partitions/log-end-reports.ts';
+import { named } from '../../controller/requests.ts';
+
+const MAX_EPOCH = 2 ** 31 - 1;
+
+interface Replica {
+  readonly leaderEpoch: number;
+  readonly offset: number;
+  readonly epoch: number;
+}
+
+/** Replaces the response about the replica at `index` in the query with this `number`; null: it is left out. */
+type Fault = (response: PartitionResponse, index: number, number: number) => PartitionResponse | null;
+
+const anyReplica: fc.Arbitrary<Replica> = fc.oneof(fc.nat(5), fc.nat(MAX_EPOCH)).chain((leaderEpoch) =>
+  fc.record({
+    leaderEpoch: fc.constant(leaderEpoch),
+    offset: fc.maxSafeNat(),
+    epoch: fc.integer({ min: -1, max: leaderEpoch }),
+  }),
+);
+const anyReplicas = fc.array(anyReplica, { minLength: 1, maxLength: 6 });
+
+/** Searches at a broker with these replicas of two topics, which responds in the reverse order. */
+function search(
+  replicas: readonly Replica[],
+  fault: Fault = (response) => response,
+): { readonly results: readonly LogEndResult[]; readonly queries: number } {
+  const partitions = replicas.map(({ leaderEpoch }, index) => {
+    const topic = `t${index % 2}`;
+    return { topic, topicId: named(topic), partition: Math.floor(index / 2), leaderEpoch };
+  });
+  const respond = (query: LogEndQuery, number: number): PartitionResponse[] =>
+    query.partitions.flatMap((asked) => {
+      const { topic, partition } = asked;
+      const index = partitions.findIndex((one) => one.topic === topic && one.partition === partition);
+      const { offset, epoch } = replicas[index] as Replica;
+      const found =
+        'epoch' in asked ? { errorCode: asked.epoch <= epoch ? 0 : OFFSET_OUT_OF_RANGE } : { errorCode: 0, offset };
+      return fault({ topic, partition, ...found }, index, number) ?? [];
+    });
+  const steps = searchLogEnds(partitions);
+  let queries = 0;
+  for (let step = steps.next(); queries < 100; step = steps.next(respond(step.value, queries++).reverse()))
+    if (step.done) return { results: step.value, queries };
+  throw new Error('the search does not end');
+}
+
+const endOf = ({ offset, epoch }: Replica): LogEndResult => ({ offset, epoch });
+
+test('finds the last offset and epoch of every log', () => {
+  fc.assert(fc.property(anyReplicas, (replicas) => void expect(search(replicas).results).toEqual(replicas.map(endOf))));
+});
+
+test('needs one query for the offsets, and one for each bit of the highest leader epoch', () => {
+  fc.assert(
+    fc.property(anyReplicas, (replicas) => {
+      const candidates = Math.max(...replicas.map(({ leaderEpoch }) => leaderEpoch)) + 2;
+      expect(search(replicas).queries).toBeLessThanOrEqual(1 + Math.ceil(Math.log2(candidates)));
+    }),
+  );
+});
+
+test('reports no log end after one invalid response about a partition, and still finds the others', () => {
+  const anyError = fc.option(
+    fc.integer({ min: -1, max: 130 }).filter((code) => code < 0 || code > OFFSET_OUT_OF_RANGE),
+  );
+  fc.assert(
+    fc.property(anyReplicas, fc.nat(5), fc.nat(5), anyError, (replicas, victim, failing, errorCode) => {
+      let hasFailed = false;
+      const { results } = search(replicas, (response, index, number) => {
+        if (index !== victim || number !== failing) return response;
+        hasFailed = true;
+        return errorCode === null ? null : { ...response, errorCode };
+      });
+      const failure = { reason: expect.any(String), isPermanent: expect.any(Boolean) };
+      expect(results).toEqual(replicas.map((one, index) => (hasFailed && index === victim ? failure : endOf(one))));
+    }),
+  );
+});
+
+test.each([
+  [{ errorCode: ERROR_NUMBERS.TOPIC_AUTHORIZATION_FAILED }, 'the login is not allowed to read this topic', true],
+  [{ errorCode: ERROR_NUMBERS.UNKNOWN_LEADER_EPOCH }, 'the broker has not loaded this metadata yet', false],
+  [{ errorCode: ERROR_NUMBERS.KAFKA_STORAGE_ERROR }, 'the broker responds KAFKA_STORAGE_ERROR', false],
+  [{ errorCode: 78 }, "the broker responds error 78 of Kafka's protocol", false],
+  [{ offset: -1 }, 'the broker left it out of its response', false],
+])('explains the response %j', (fields, reason, isPermanent) => {
+  const { results } = search([{ leaderEpoch: 3, offset: 7, epoch: 2 }], (response) => ({ ...response, ...fields }));
+  expect(results).toEqual([{ reason, isPermanent }]);
+});
