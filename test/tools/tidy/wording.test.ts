@@ -37,7 +37,7 @@ test.each([
 });
 
 test('accepts a released log field only in the folder that logs it', () => {
-  expect(bannedWords(source('log({ untold: 1 });', 'src/server/node/a.ts'))).toEqual([]);
+  expect(bannedWords(source('log({ untold: 1 });', 'src/server/runtime/a.ts'))).toEqual([]);
   expect(bannedWords(source('log({ untold: 1 });', 'src/raft/a.ts'))).toHaveLength(1);
 });
 
