@@ -52,6 +52,7 @@ export type {
   AlteredPartition,
   BrokerDescription,
   BrokerExplanation,
+  BrokerMinInsyncReplicas,
   CheckHealthReply,
   Command,
   ConfigChange,

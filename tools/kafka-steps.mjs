@@ -8,6 +8,7 @@ const SMOKE_TESTS = [
   'full-disks',
   'hindered-moves',
   'fencing',
+  'min-isr',
   'rolling-restart',
   'server',
   'stale-backup',

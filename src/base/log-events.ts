@@ -95,6 +95,8 @@ export const LOG_EVENTS = {
   'log-trimmed': 'Old log that a snapshot covers was deleted: where the log begins now.',
   'log-truncated': 'The end of the log was removed because the leader has other records there.',
   'loop-stalled': 'The event loop was blocked for too long: the longest time.',
+  'min-isr-unknown':
+    "Repeated requests for the min.insync.replicas in a broker's file have failed: which broker, and why. The controller keeps asking.",
   'move-job-ended':
     'A move job has ended: its outcome, how many moves were completed or skipped, and which partitions were left and why.',
   'move-job-started':

@@ -7,11 +7,11 @@ import type { Credentials } from '../brokers/choose-login.ts';
 import type { ConfigQuery, ConfigReport } from '../brokers/config-reader.ts';
 import { thisMachine } from '../config/host-environment.ts';
 import { brokerKindOf } from '../metadata/brokers.ts';
+import { type BrokerMinimum, MIN_INSYNC_REPLICAS } from '../metadata/min-isr.ts';
 import type { BrokerDescription, Query } from '../schema/commands/commands.ts';
 import { queryOptionsOf } from '../schema/commands/query.ts';
 import type { Admin } from './admin.ts';
-import { findMinimums, MIN_INSYNC_REPLICAS } from './health/min-insync-replicas.ts';
-import type { BrokerMinimum } from './health/stop-verdict.ts';
+import { type FindDefaults, findDefaults, findMinimums, type RequestReports } from './minimums/find-minimums.ts';
 import type { SizesOf } from './moves/cluster-layout.ts';
 import type { DisksOf } from './moves/cluster-space.ts';
 
@@ -101,9 +101,24 @@ export function requestMinimums(
   options: BrokerQueryOptions,
   brokers: readonly BrokerDescription[],
 ): Promise<readonly BrokerMinimum[]> {
-  return findMinimums(admin, brokers, (resource, broker) =>
-    requestConfigs(io, options, [broker], { resources: [resource], names: [MIN_INSYNC_REPLICAS] }),
-  );
+  return findMinimums(admin, brokers, minimumReports(io, options));
+}
+
+/** Requests the min.insync.replicas of topics without their own. */
+export function defaultsRequests(io: BrokerClientAccess, admin: Admin, options: BrokerQueryOptions): FindDefaults {
+  return async (topic) =>
+    findDefaults(
+      admin,
+      topic,
+      await kafkaBrokers(admin, options),
+      minimumReports(io, options),
+      queryOptionsOf(options),
+    );
+}
+
+function minimumReports(io: BrokerClientAccess, options: BrokerQueryOptions): RequestReports {
+  return (resource, brokers) =>
+    requestConfigs(io, options, brokers, { resources: [resource], names: [MIN_INSYNC_REPLICAS] });
 }
 
 /**

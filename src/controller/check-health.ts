@@ -6,7 +6,7 @@
 import { maskSize } from '../metadata/partitions/isr-mask.ts';
 import type { CheckHealthReply } from '../schema/commands/commands.ts';
 import { FailedDirectories } from './brokers/failed-directories.ts';
-import { minInsyncReplicas, neededInSync } from './configs/replication-rules.ts';
+import { knownDefaults, RowMinimums } from './configs/known-minimums.ts';
 import type { Decision } from './context.ts';
 import { type Outcome, type Steps, unit } from './outcome.ts';
 
@@ -38,31 +38,24 @@ export function checkHealth(decision: Decision): Outcome {
 
 function* countAndProbe(decision: Decision, counts: Counts): Steps {
   const { partitions } = decision.state;
+  const minimums = new RowMinimums(decision.state, knownDefaults(decision));
   const rowsPerStep = Math.ceil(decision.options.maxScanRowsPerStep / ROW_COST);
   for (let row = 0; row < partitions.rowEnd; row += rowsPerStep) {
     if (row > 0) yield [];
-    countRows(decision, row, Math.min(partitions.rowEnd, row + rowsPerStep), counts);
+    countRows(decision, minimums, row, Math.min(partitions.rowEnd, row + rowsPerStep), counts);
   }
   yield [{ kind: 'NoOp' }];
 }
 
-/** Rows of a topic are adjacent, so its config is looked up once for many of them. */
-function countRows(decision: Decision, from: number, to: number, counts: Counts): void {
-  const { partitions, topics, brokers } = decision.state;
+function countRows(decision: Decision, minimums: RowMinimums, from: number, to: number, counts: Counts): void {
+  const { partitions } = decision.state;
   counts.failed.addRows(decision.state, from, to);
-  let topicNumber = -1;
-  let minIsr = 0;
   for (let row = from; row < to; row++) {
     if (!partitions.isLive(row)) continue;
     const isrSize = maskSize(partitions.isrMaskOf(row));
     const replicas = partitions.replicaCountOf(row);
     // Replicas that are being added still copy the data.
     if (isrSize < replicas && isrSize < replicas - partitions.addingOf(row).length) counts.underReplicated++;
-    if (partitions.topicNumberOf(row) !== topicNumber) {
-      topicNumber = partitions.topicNumberOf(row);
-      const topic = topics.byNumber(topicNumber);
-      minIsr = topic === undefined ? 0 : minInsyncReplicas(decision, topic.name);
-    }
-    if (isrSize < neededInSync(brokers, minIsr, replicas)) counts.underMinIsr++;
+    if (isrSize < minimums.neededAt(row)) counts.underMinIsr++;
   }
 }

@@ -6,6 +6,7 @@ import type { ReadonlyState } from '../metadata/readonly-state.ts';
 import type { BrokerReturns } from './brokers/broker-returns.ts';
 import type { BrokerSessions } from './brokers/broker-sessions.ts';
 import type { CrashDetector } from './brokers/crash-detector.ts';
+import type { FileMinimums } from './configs/file-minimums.ts';
 import type { DiskReports } from './moves/disk-reports.ts';
 import type { ControllerOptions } from './options.ts';
 import type { Now } from './outcome.ts';
@@ -26,6 +27,8 @@ export interface ControllerContext {
   readonly tokenHmacs: TokenHmacs;
   readonly logEnds: LogEndReports;
   readonly disks: DiskReports;
+  /** The shell fills it. null: nobody asks the brokers for the values in their files. */
+  readonly fileMinimums: Pick<FileMinimums, 'get'> | null;
   /** Queries the consensus layer. Useful only while this controller is active. */
   readonly otherControllers: () => readonly OtherController[];
   /** Whether this id belongs to a member of the quorum, as far as this controller knows. */

@@ -121,6 +121,7 @@ export class ControllerCore {
     otherControllers: ControllerContext['otherControllers'] = () => [],
     isController: ControllerContext['isController'] = () => false,
     crashes: CrashDetector = new CrashDetector(options),
+    fileMinimums: ControllerContext['fileMinimums'] = null,
   ) {
     const sessions = new BrokerSessions(options.brokerSessionTimeoutMs);
     const mutations = new MutationQuotas(options.quotaBurstSeconds);
@@ -132,6 +133,7 @@ export class ControllerCore {
       tokenHmacs: new TokenHmacs(),
       logEnds: new LogEndReports(),
       disks: new DiskReports(),
+      fileMinimums,
     };
     this.#context = { state, options, random, ...parts, otherControllers, isController };
     this.#decisionTemplate = { ...this.#context, now: { monotonicMs: 0, wallMs: 0 }, nextOffset: 0 };

@@ -1,8 +1,10 @@
 /** Runs commands against the real controller logic, with three mock Kafka brokers. Each has two log directories. */
+
 import type { QuorateError } from '../../src/base/error.ts';
 import type { BrokerLogin } from '../../src/brokers/broker-login.ts';
 import type { ConfigQuery, ConfigReport } from '../../src/brokers/config-reader.ts';
 import type { CliIo } from '../../src/cli/cli-io.ts';
+import { FileMinimums } from '../../src/controller/configs/file-minimums.ts';
 import type { DiskReport } from '../../src/planner/broker-space.ts';
 import type { ConfigDescription, ConfigSource, RegisterBrokerCommand } from '../../src/schema/commands/commands.ts';
 import { named, newIsr, startBroker } from '../controller/requests.ts';
@@ -20,9 +22,10 @@ export class KafkaWorld {
   /** If set, it replaces the fixed description of the quorum. */
   describeQuorum: WorldAdmin['describeQuorum'] | null = null;
   readonly logins: BrokerLogin[] = [];
+  readonly #fileMinimums = new FileMinimums();
 
   constructor(options: Parameters<typeof activeWorld>[0] = {}, listeners?: RegisterBrokerCommand['listeners']) {
-    this.world = activeWorld(options);
+    this.world = activeWorld(options, this.#fileMinimums);
     const features = [
       { name: 'metadata.version', minVersion: 7, maxVersion: 30 },
       { name: 'eligible.leader.replicas.version', minVersion: 0, maxVersion: 1 },
@@ -35,6 +38,13 @@ export class KafkaWorld {
         ...(listeners && { listeners }),
         logDirs: [named(`${id}a`), named(`${id}b`)],
       });
+  }
+
+  /** The controller learns the min.insync.replicas in each broker's file, or why it cannot. */
+  reportMinimums(inFile: (brokerId: number) => number | string): void {
+    const { state, nowMs } = this.world;
+    for (const broker of this.#fileMinimums.takeRequests(state, nowMs))
+      this.#fileMinimums.complete(broker, inFile(broker.brokerId), nowMs);
   }
 
   /** The leader, which is the first of `isr`, reports this ISR. */
@@ -51,6 +61,7 @@ export class KafkaWorld {
     ): Promise<readonly (ConfigReport | DiskReport)[]> => {
       this.logins.push(login);
       if (this.failure !== null) throw this.failure;
+      if (kind === 'replicaSizes') return [];
       if (kind === 'diskReports') return login.brokers.map(({ id }) => diskReport(id, 100));
       return login.brokers.map(({ id }) => ({ brokerId: id, resources: query.resources.map(() => this.#configs(id)) }));
     };

@@ -1,6 +1,8 @@
 /** A controller with its state, a clock, and a log that only counts offsets. It takes the place of the driver. */
+
 import { SeededRandom } from '../../src/base/random.ts';
 import { CrashDetector } from '../../src/controller/brokers/crash-detector.ts';
+import type { FileMinimums } from '../../src/controller/configs/file-minimums.ts';
 import type { OtherController } from '../../src/controller/context.ts';
 import { ControllerCore } from '../../src/controller/controller.ts';
 import { type ControllerOptions, resolveControllerOptions } from '../../src/controller/options.ts';
@@ -36,7 +38,7 @@ export class World {
   /** The other controllers, as consensus knows them. */
   otherControllers: readonly OtherController[] = [];
 
-  constructor(options: Partial<ControllerOptions> = {}, seed = 1) {
+  constructor(options: Partial<ControllerOptions> = {}, seed = 1, fileMinimums: FileMinimums | null = null) {
     this.options = resolveControllerOptions({ clusterId: CLUSTER_ID, noOpIntervalMs: 0, ...options });
     this.#random = new SeededRandom(seed, 'controller');
     this.crashes = new CrashDetector(this.options);
@@ -47,6 +49,7 @@ export class World {
       () => this.otherControllers,
       (id) => id === this.nodeId || this.otherControllers.some((other) => other.id === id),
       this.crashes,
+      fileMinimums,
     );
   }
 
@@ -112,8 +115,8 @@ export class World {
   }
 }
 
-export function activeWorld(options: Partial<ControllerOptions> = {}): World {
-  const world = new World(options);
+export function activeWorld(options: Partial<ControllerOptions> = {}, fileMinimums: FileMinimums | null = null): World {
+  const world = new World(options, 1, fileMinimums);
   world.activate();
   return world;
 }

@@ -3,14 +3,11 @@
  */
 
 import type { Admin } from '../../client/admin.ts';
-import { rejectIfBelowMinIsr } from '../../client/moves/refused-writes.ts';
-import { NO_LEADER } from '../../metadata/records.ts';
 import type { TopicDescription } from '../../schema/commands/commands.ts';
 import type { CliContext } from '../cli-context.ts';
 import { command, type OptionsOf } from '../command.ts';
 import { execute, withAdmin } from '../connection/cluster-access.ts';
 import { argument, DRY_RUN, idNumber } from '../options.ts';
-import { findMinIsr } from '../topics/min-isr.ts';
 import { JOB_OPTIONS, type JobOptions } from './job-options.ts';
 import { runJob } from './run-job.ts';
 
@@ -77,10 +74,6 @@ export async function changeReplicationFactor(
   topics: readonly TopicDescription[],
   factor: number,
 ): Promise<void> {
-  const changing = topics.filter(({ partitions }) => partitions.some(({ replicas }) => replicas.length !== factor));
-  const minIsrOf = await findMinIsr(context.io, admin, options, changing);
-  // Any broker may lead later, so the highest value counts.
-  for (const topic of changing) rejectIfBelowMinIsr(topic.name, factor, minIsrOf(topic, NO_LEADER));
   const names = topics.map(({ name }) => name);
   const ignoresRacks = options.disableRackAware === true;
   await runJob(context, admin, options, { type: 'REPLICATION_FACTOR', topics: names, factor, ignoresRacks });

@@ -1,15 +1,13 @@
 /** What all commands that move replicas do: plan, check, confirm, start the job, and follow it. */
 
 import type { Admin } from '../../client/admin.ts';
-import { diskRequests, sizeRequests } from '../../client/broker-requests.ts';
+import { defaultsRequests, diskRequests, sizeRequests } from '../../client/broker-requests.ts';
 import type { JobPlan, JobRequest } from '../../client/moves/plan-job.ts';
 import { nothingToDoText, prepareJob, startJob, stillRuns } from '../../client/moves/prepare-job.ts';
-import { NO_LEADER } from '../../metadata/records.ts';
 import type { MoveJobDescription } from '../../schema/commands/commands.ts';
 import type { CliContext } from '../cli-context.ts';
 import { confirm } from '../confirm.ts';
 import { EXIT_CODES } from '../exit-codes.ts';
-import { findDefaultMinIsr } from '../topics/min-isr.ts';
 import { followJob } from './follow-job.ts';
 import type { JobOptions } from './job-options.ts';
 import { endLines, planSummary, planTable } from './job-text.ts';
@@ -23,13 +21,11 @@ export async function runJob(
 ): Promise<void> {
   const { io, print } = context;
   const dryRun = options.dryRun === true;
-  const defaultMinIsr = async (topic: string): Promise<number> =>
-    (await findDefaultMinIsr(io, admin, options, topic))(NO_LEADER);
   const sources = {
     admin,
     sizesOf: sizeRequests(io, admin, options),
     disksOf: diskRequests(io, admin, options),
-    defaultMinIsr,
+    findDefaults: defaultsRequests(io, admin, options),
   };
   const { plan, command, lastJobId } = await prepareJob(sources, request, options.throttle ?? 0);
   if (command === null) {

@@ -2,7 +2,7 @@
 
 import { usageError } from '../../base/common-errors.ts';
 import { MAX_INT32 } from '../../base/ids.ts';
-import type { Admin } from '../../client/admin.ts';
+import { mayTurnOnElr, updateFeatures } from '../../client/minimums/common-minimum.ts';
 import { metadataVersionName } from '../../config/metadata-versions.ts';
 import { readFeatures, readRelease } from '../../directories/feature-levels.ts';
 import { ELR_FEATURE, levelsOfRelease, METADATA_VERSION } from '../../metadata/features.ts';
@@ -14,7 +14,6 @@ import { BROKER_COMMAND_CONFIG } from '../connection/broker-login.ts';
 import { withAdmin } from '../connection/cluster-access.ts';
 import { ask, CONSISTENCY, type ReadOptions } from '../connection/consistency.ts';
 import { gather, option, wholeNumber } from '../options.ts';
-import { type CommonMinimum, findCommonMinimum, setCommonMinimum } from './common-minimum.ts';
 
 const LEVELS = [
   option('--release-version <release>', 'set all features to the levels of this Kafka release, such as 4.4'),
@@ -73,21 +72,13 @@ async function update(
     await confirm(io, options, `metadata that the lower levels cannot hold is deleted (${named})`);
   }
   const requested = options.minInsyncReplicas ?? null;
-  const mayTurnOnElr = updates.some(({ feature, maxVersionLevel }) => feature === ELR_FEATURE && maxVersionLevel > 0);
-  if (requested !== null && !mayTurnOnElr)
+  const update = { kind: 'UpdateFeatures', updates, validateOnly } as const;
+  if (requested !== null && !mayTurnOnElr(update))
     throw usageError(`--min-insync-replicas only works together with turning on ${ELR_FEATURE}`);
-  const minimum = await withAdmin(io, options, async (admin) => {
-    const command = { kind: 'UpdateFeatures', updates } as const;
-    let common: CommonMinimum | null = null;
-    if (mayTurnOnElr && !(await isElrOn(admin)))
-      common = requested === null ? await findCommonMinimum(io, admin, options) : { value: requested, mustBeSet: true };
-    if (common?.mustBeSet === true) {
-      await admin.execute({ ...command, validateOnly: true });
-      await setCommonMinimum(admin, common.value, validateOnly);
-    }
-    await admin.execute({ ...command, validateOnly });
-    return common?.value ?? null;
-  });
+  const warn = (text: string): void => io.err(`warning: ${text}\n`);
+  const minimum = await withAdmin(io, options, (admin) =>
+    updateFeatures({ admin, io, options, warn }, update, requested),
+  );
   const data = {
     features: Object.fromEntries(levels),
     ...(minimum === null ? {} : { minInsyncReplicas: minimum }),
@@ -115,9 +106,4 @@ function wantedLevels(options: ChangeOptions, type: FeatureUpgradeType): Readonl
   const metadataVersion = readRelease(releaseVersion);
   const others = [...levelsOfRelease(metadataVersion)].filter(([, level]) => level > 0 || type !== 'UPGRADE');
   return new Map([[METADATA_VERSION, metadataVersion], ...others]);
-}
-
-async function isElrOn(admin: Admin): Promise<boolean> {
-  const { features } = await admin.execute({ kind: 'DescribeFeatures' });
-  return features.some(({ name, level }) => name === ELR_FEATURE && level > 0);
 }

@@ -4,7 +4,7 @@
  */
 import { existsSync } from 'node:fs';
 import { extname } from 'node:path';
-import { diskRequests } from '../../client/broker-requests.ts';
+import { defaultsRequests, diskRequests } from '../../client/broker-requests.ts';
 import { nameOf } from '../../client/partitions/described-partitions.ts';
 import { type CheckSources, checkReassignment } from '../../client/partitions/reassign-checks.ts';
 import { startReassignment } from '../../client/partitions/reassign-start.ts';
@@ -15,7 +15,6 @@ import { confirm, YES } from '../confirm.ts';
 import { BROKER_COMMAND_CONFIG } from '../connection/broker-login.ts';
 import { withAdmin } from '../connection/cluster-access.ts';
 import { option } from '../options.ts';
-import { findMinIsr } from './min-isr.ts';
 import { differenceTable, printedNotices } from './reassign-text.ts';
 import { IGNORE_LOG_DIRS, PLAN_FILE, readReassignment, reassignmentJson } from './reassignment-file.ts';
 
@@ -41,7 +40,7 @@ export async function executeReassignment({ io, print }: CliContext, options: Ex
     const sources: CheckSources = {
       admin,
       disksOf: diskRequests(io, admin, options),
-      findMinIsr: (topics) => findMinIsr(io, admin, options, topics),
+      findDefaults: defaultsRequests(io, admin, options),
       notices: printedNotices(io),
     };
     const differences = await checkReassignment(sources, wanted, { isAdditional, allowsOtherFactor });

@@ -1,8 +1,8 @@
 /** Topics as text in the format of Kafka's topics tool, and as data. */
 
+import type { MinIsr } from '../../client/minimums/partition-minimums.ts';
 import { isMoving } from '../../client/partitions/described-partitions.ts';
 import type { PartitionDescription, TopicDescription } from '../../schema/commands/commands.ts';
-import type { MinIsr } from './min-isr.ts';
 
 /** Whether a partition is shown, by the name of the option that selects the filter. */
 export const PARTITION_FILTERS = {

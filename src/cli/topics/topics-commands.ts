@@ -5,6 +5,8 @@ import { errorOf, type Failure, isFailure, QuorateError, succeeded } from '../..
 import { MAX_INT32 } from '../../base/ids.ts';
 import { parseUuid, uuidProblem } from '../../base/uuid.ts';
 import type { Admin } from '../../client/admin.ts';
+import { defaultsRequests } from '../../client/broker-requests.ts';
+import { findMinIsr } from '../../client/minimums/partition-minimums.ts';
 import type { NewTopic, TopicDescription, TopicSelector } from '../../schema/commands/commands.ts';
 import type { CliContext } from '../cli-context.ts';
 import type { CliIo } from '../cli-io.ts';
@@ -17,7 +19,6 @@ import { JOB_OPTIONS } from '../moves/job-options.ts';
 import { changeReplicationFactor } from '../moves/move-commands.ts';
 import { DRY_RUN, gather, option, storedAs, wholeNumber } from '../options.ts';
 import { checkUnit } from './config-list.ts';
-import { findMinIsr } from './min-isr.ts';
 import { parseReplicaLists } from './replica-lists.ts';
 import { matchingTopics, topicPattern } from './topic-names.ts';
 import { keptPartitions, PARTITION_FILTERS, type PartitionFilter, topicData, topicLines } from './topic-text.ts';
@@ -159,7 +160,8 @@ async function describe({ io, print }: CliContext, options: DescribeOptions): Pr
       .filter(({ name }) => !isHidden(name, options))
       .filter(({ configs }) => filter !== 'topicsWithOverrides' || configs.length > 0);
     const needsMinIsr = filter === 'underMinIsrPartitions' || filter === 'atMinIsrPartitions';
-    const minIsr = await findMinIsr(io, admin, options, needsMinIsr ? topics : []);
+    const { minIsr, warnings } = await findMinIsr(defaultsRequests(io, admin, options), needsMinIsr ? topics : []);
+    for (const warning of warnings) io.err(`warning: ${warning}\n`);
     const kept = topics
       .map((topic) => ({ topic, partitions: keptPartitions(topic, filter, minIsr) }))
       .filter(({ partitions }) => partitions.length > 0 || filter === null || filter === 'topicsWithOverrides');

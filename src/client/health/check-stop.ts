@@ -1,10 +1,12 @@
 /** Collects the facts that decide whether nodes may be stopped, for `quorate cluster ok-to-stop` and its HTTP route. */
+
 import { QuorateError, succeeded } from '../../base/error.ts';
 import { brokerKindOf } from '../../metadata/brokers.ts';
+import type { BrokerMinimum } from '../../metadata/min-isr.ts';
 import type { BrokerDescription } from '../../schema/commands/commands.ts';
 import type { QuorumDescription } from '../../schema/descriptions.ts';
 import type { HealthAdmin } from './health-admin.ts';
-import { type BrokerMinimum, evaluateStop, type StopVerdict } from './stop-verdict.ts';
+import { evaluateStop, type StopVerdict } from './stop-verdict.ts';
 import { msSince, replicaState } from './voter-states.ts';
 
 /** Two of Kafka's default heartbeat intervals, and some slack. */

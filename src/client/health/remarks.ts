@@ -1,4 +1,6 @@
 /** Useful information about a cluster that does not make it unhealthy. Pure. */
+import { type BrokerMinimum, SET_MINIMUM_FOR_ALL, unknownMinimumTexts } from '../../metadata/min-isr.ts';
+import type { BrokerDescription } from '../../schema/commands/commands.ts';
 import type { ElectionHistory } from '../../schema/descriptions.ts';
 import { records, seconds } from './amounts.ts';
 import type { HealthFindings } from './health-verdict.ts';
@@ -33,12 +35,26 @@ export function remarksOn({ controllers, quorum, brokers, histories }: HealthFin
     remarks.push(`broker ${brokerId} is shutting down`);
   return [
     ...remarks,
+    ...minimumRemarks(known),
     ...(typeof quorum === 'string' || quorum.ledByKafka ? [] : soleVoterRemarks(controllers, states)),
     ...staleRestore(controllers),
     ...limitRemarks(controllers),
     ...histories.flatMap(diskRemarks),
     ...clockRemarks(histories),
   ];
+}
+
+/**
+ * An unknown minimum is only a remark. A partition under its minimum also has a replica that is not in sync, and that
+ * is a problem unless the replica is only being added.
+ */
+function minimumRemarks(brokers: readonly BrokerDescription[]): string[] {
+  const unknown = brokers.flatMap(({ brokerId, fenced, minInsyncReplicas }): BrokerMinimum[] => {
+    const problem = minInsyncReplicas?.problem ?? null;
+    return fenced || problem === null ? [] : [[brokerId, problem]];
+  });
+  const effect = `So the count of partitions under min ISR may be too low; if that lasts, ${SET_MINIMUM_FOR_ALL}`;
+  return unknownMinimumTexts(unknown).map((text) => `${text}. ${effect}`);
 }
 
 /** As after a recovery, whose last step is easily forgotten. */

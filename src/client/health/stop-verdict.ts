@@ -1,10 +1,9 @@
 /** Decides from the collected facts whether nodes may be stopped now. Pure. */
+
 import { counted } from '../../base/text/sentences.ts';
+import { type BrokerMinimum, unknownMinimumTexts } from '../../metadata/min-isr.ts';
 import { majorityOf } from '../../raft/majority.ts';
 import type { AffectedPartitions, DescribeStopImpactReply, TopicStopImpact } from '../../schema/commands/commands.ts';
-
-/** The min.insync.replicas that a broker uses, or the reason why it is not known. */
-export type BrokerMinimum = readonly [brokerId: number, value: number | string];
 
 export interface StopFindings {
   readonly nodeIds: readonly number[];
@@ -83,15 +82,8 @@ export function partitionsText({ count, examples }: AffectedPartitions): string 
 
 /** A broker's file may have a higher value than the controllers, so a yes would be a guess. */
 function unknownMinimums(minimums: readonly BrokerMinimum[]): readonly StopProblem[] {
-  const reasons = new Set(minimums.flatMap(([, value]) => (typeof value === 'string' ? [value] : [])));
-  return [...reasons].map((reason) => {
-    const ids = minimums.flatMap(([id, value]) => (value === reason ? [id] : []));
-    const remedy = 'If the brokers cannot be asked, give the value with --min-insync-replicas';
-    return {
-      code: 'min-isr-unknown',
-      message: `min.insync.replicas of broker ${ids.join(', ')} is not known: ${reason}. ${remedy}`,
-    };
-  });
+  const remedy = 'If the brokers cannot be asked, give the value with --min-insync-replicas';
+  return unknownMinimumTexts(minimums).map((text) => ({ code: 'min-isr-unknown', message: `${text}. ${remedy}` }));
 }
 
 function remarksOn({ silentBrokerIds, impact, ledByKafka }: StopFindings): readonly string[] {

@@ -4,11 +4,12 @@ import { counted } from '../../base/text/sentences.ts';
 import { hasEnded } from '../../metadata/moves/move-tables.ts';
 import type { StartMoveJobCommand } from '../../schema/commands/commands.ts';
 import type { AdminClient } from '../admin-client.ts';
+import type { FindDefaults } from '../minimums/find-minimums.ts';
 import type { SizesOf } from './cluster-layout.ts';
 import type { DisksOf } from './cluster-space.ts';
 import { plannedThrottleNotes } from './other-throttles.ts';
 import { type JobPlan, type JobRequest, planJob } from './plan-job.ts';
-import { type DefaultMinIsr, refusedWritesNotes } from './refused-writes.ts';
+import { findTopicMinimums, refusedWritesNotes, rejectIfBelowMinIsr } from './refused-writes.ts';
 
 const RAISES_VERSION =
   'the first job raises quorate.version, so earlier releases of Quorate can no longer run this cluster';
@@ -21,7 +22,7 @@ export interface JobSources {
   readonly admin: Admin;
   readonly sizesOf: SizesOf;
   readonly disksOf: DisksOf;
-  readonly defaultMinIsr: DefaultMinIsr;
+  readonly findDefaults: FindDefaults;
 }
 
 export interface PreparedJob {
@@ -39,6 +40,8 @@ export async function prepareJob(sources: JobSources, request: JobRequest, throt
   const plan = await planJob(admin, request, sources.sizesOf, sources.disksOf);
   // A decommission also marks its brokers.
   if (plan.moves.length === 0 && request.type !== 'DECOMMISSION') return { plan, command: null, lastJobId };
+  const minimums = await findTopicMinimums(admin, sources.findDefaults, plan.moves);
+  if (request.type === 'REPLICATION_FACTOR') rejectIfBelowMinIsr(request.factor, minimums);
   const command: StartMoveJobCommand = {
     kind: 'StartMoveJob',
     type: request.type,
@@ -51,7 +54,7 @@ export async function prepareJob(sources: JobSources, request: JobRequest, throt
   const { raisesQuorateVersion } = await admin.execute({ ...command, validateOnly: true });
   const notes = [
     ...plan.notes,
-    ...(await refusedWritesNotes(admin, sources.defaultMinIsr, plan.moves)),
+    ...refusedWritesNotes(plan.moves, minimums),
     ...(await plannedThrottleNotes(admin, plan.moves, throttle)),
     ...(raisesQuorateVersion ? [RAISES_VERSION] : []),
   ];

@@ -5,52 +5,73 @@
  */
 import { isFailure, QuorateError } from '../../base/error.ts';
 import { counted } from '../../base/text/sentences.ts';
+import { MIN_INSYNC_REPLICAS, minIsrOf } from '../../metadata/min-isr.ts';
 import type { PartitionMove } from '../../schema/commands/commands.ts';
 import type { AdminClient } from '../admin-client.ts';
+import type { FindDefaults, FoundDefaults } from '../minimums/find-minimums.ts';
 
-const MIN_INSYNC_REPLICAS = 'min.insync.replicas';
 const MAX_NAMES = 10;
 
-/** The highest min.insync.replicas that a broker uses for this topic, which has no value of its own. */
-export type DefaultMinIsr = (topic: string) => Promise<number>;
-
-export function rejectIfBelowMinIsr(topic: string, factor: number, minIsr: number): void {
-  if (factor >= minIsr) return;
-  const message = `topic ${topic} has ${MIN_INSYNC_REPLICAS}=${minIsr}, more than ${counted(factor, 'replica')}: lower that setting first`;
-  throw new QuorateError('INVALID_REPLICATION_FACTOR', message);
+export interface TopicMinimums {
+  /** Any broker may lead later, so these are the highest values. Topics that the user may not see are left out. */
+  readonly byTopic: ReadonlyMap<string, number>;
+  readonly warnings: FoundDefaults['warnings'];
 }
 
-export async function refusedWritesNotes(
+/** The minimums of the topics that get other replicas. */
+export async function findTopicMinimums(
   admin: Pick<AdminClient, 'execute'>,
-  defaultMinIsr: DefaultMinIsr,
+  findDefaults: FindDefaults,
   moves: readonly PartitionMove[],
-): Promise<readonly string[]> {
-  const fewestReplicas = new Map<string, number>();
-  for (const { topic, from, to } of moves) {
-    if (to.some((id) => !from.includes(id)))
-      fewestReplicas.set(topic, Math.min(from.length, fewestReplicas.get(topic) ?? from.length));
-  }
-  if (fewestReplicas.size === 0) return [];
+): Promise<TopicMinimums> {
+  const changing = moves.filter((move) => move.to.length !== move.from.length || addsReplica(move));
+  const byTopic = new Map<string, number>();
+  if (changing.length === 0) return { byTopic, warnings: [] };
   const { resources } = await admin.execute({
     kind: 'DescribeConfigs',
-    resources: [...fewestReplicas.keys()].map((resourceName) => ({
+    resources: [...new Set(changing.map(({ topic }) => topic))].map((resourceName) => ({
       resourceType: 'TOPIC',
       resourceName,
       names: [MIN_INSYNC_REPLICAS],
     })),
   });
-  const names: string[] = [];
-  let byDefault: number | undefined;
+  let found: FoundDefaults | undefined;
   for (const { resourceName: name, result } of resources) {
     // The user may lack the right to see a topic's settings, and may move it all the same.
     if (isFailure(result)) continue;
     const own = result.configs.find(({ source }) => source === 'DYNAMIC_TOPIC_CONFIG');
-    if (own === undefined) byDefault ??= await defaultMinIsr(name);
-    if ((fewestReplicas.get(name) ?? 0) < Number(own?.value ?? byDefault)) names.push(name);
+    if (own !== undefined) {
+      byTopic.set(name, Number(own.value));
+      continue;
+    }
+    found ??= await findDefaults(name);
+    byTopic.set(name, minIsrOf(null, found.defaults));
   }
-  if (names.length === 0) return [];
+  return { byTopic, warnings: found?.warnings ?? [] };
+}
+
+export function rejectIfBelowMinIsr(factor: number, { byTopic }: TopicMinimums): void {
+  for (const [topic, minIsr] of byTopic) {
+    if (factor >= minIsr) continue;
+    const message = `topic ${topic} has ${MIN_INSYNC_REPLICAS}=${minIsr}, more than ${counted(factor, 'replica')}: lower that setting first`;
+    throw new QuorateError('INVALID_REPLICATION_FACTOR', message);
+  }
+}
+
+export function refusedWritesNotes(
+  moves: readonly PartitionMove[],
+  { byTopic, warnings }: TopicMinimums,
+): readonly string[] {
+  const refusing = moves.filter((move) => addsReplica(move) && move.from.length < (byTopic.get(move.topic) ?? 0));
+  const names = [...new Set(refusing.map(({ topic }) => topic))];
+  if (names.length === 0) return warnings;
   const more = names.length > MAX_NAMES ? ` and ${names.length - MAX_NAMES} more` : '';
   return [
+    ...warnings,
     `topic ${names.slice(0, MAX_NAMES).join(', ')}${more} has fewer replicas than ${MIN_INSYNC_REPLICAS}, so a partition refuses writes with acks=all while it is copied`,
   ];
+}
+
+function addsReplica({ from, to }: PartitionMove): boolean {
+  return to.some((id) => !from.includes(id));
 }

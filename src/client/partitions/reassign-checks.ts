@@ -9,8 +9,9 @@ import {
   cancelProblem,
   moveProblem,
 } from '../../metadata/partitions/reassignment-checks.ts';
-import type { TopicDescription } from '../../schema/commands/commands.ts';
 import type { Admin } from '../admin.ts';
+import type { FindDefaults } from '../minimums/find-minimums.ts';
+import { findMinIsr } from '../minimums/partition-minimums.ts';
 import { type MarkedBroker, markedBrokers } from '../moves/marked-brokers.ts';
 import {
   type Difference,
@@ -26,8 +27,7 @@ import type { Notices } from './notices.ts';
 import { checkSpace, type SpaceSources } from './reassign-space.ts';
 
 export interface CheckSources extends SpaceSources {
-  /** Finds the min.insync.replicas for a partition of one of these topics, by its leader. */
-  findMinIsr(topics: readonly TopicDescription[]): Promise<(topic: TopicDescription, leader: number) => number>;
+  readonly findDefaults: FindDefaults;
 }
 
 export interface ReassignOptions {
@@ -71,7 +71,7 @@ export async function checkReassignment(
 
 /** Throws if the controller would reject one of the moves. Warns about those that it accepts. */
 async function checkMoves(
-  { admin, findMinIsr, notices }: CheckSources,
+  { admin, findDefaults, notices }: CheckSources,
   moves: readonly PlannedMove[],
   allowsOtherFactor: boolean,
 ): Promise<void> {
@@ -91,7 +91,8 @@ async function checkMoves(
   const [broker] = brokers.values();
   if (names.length === 0 || broker === undefined) return;
   const topics = (await admin.execute({ kind: 'DescribeTopics', topics: names })).topics.map(succeeded);
-  const minIsrOf = await findMinIsr(topics);
+  const { minIsr: minIsrOf, warnings } = await findMinIsr(findDefaults, topics);
+  for (const warning of warnings) notices.warn(warning);
   const byName = new Map(topics.map((topic) => [topic.name, topic]));
   for (const { now, to } of shrinking) {
     const topic = byName.get(now.topic);

@@ -1,4 +1,5 @@
 /** DescribeBrokers: registrations, and what the active controller knows about sessions. */
+
 import { type Failure, failure } from '../../base/error.ts';
 import type { BrokerRegistration } from '../../metadata/brokers.ts';
 import type {
@@ -6,6 +7,7 @@ import type {
   DescribeBrokersCommand,
   DescribeBrokersReply,
 } from '../../schema/commands/commands.ts';
+import { describeMinimum } from '../configs/known-minimums.ts';
 import type { QueryContext } from '../context.ts';
 import { ResponseSizeBudget } from '../response-size-budget.ts';
 import { fencingOf } from './explain-broker.ts';
@@ -32,11 +34,13 @@ function describeBroker(context: QueryContext, broker: BrokerRegistration): Brok
   const session = context.sessions.get(broker.brokerId);
   const { partitions } = context.state;
   const { registrationOffset: _, ...registration } = broker;
+  const minInsyncReplicas = describeMinimum(context, broker);
   return {
     ...registration,
     leaderCount: partitions.leadsOf(broker.brokerId),
     isrCount: partitions.inIsrOf(broker.brokerId),
     msSinceLastContact: session?.heard === true ? Math.floor(context.now.monotonicMs - session.lastContactMs) : null,
     fencedReason: fencingOf(context, broker)?.why ?? null,
+    ...(minInsyncReplicas !== null && { minInsyncReplicas }),
   };
 }

@@ -10,10 +10,12 @@
  * 3. While ELR is on, partitions whose ISR is large enough for the new min.insync.replicas lose their ELR in the same
  *    unit.
  */
+
 import { assertNever } from '../../base/assert.ts';
 import { type Failure, failure, isFailure } from '../../base/error.ts';
 import { type ConfigsView, DEFAULT_BROKER_RESOURCE } from '../../metadata/configs.ts';
 import { CORDONED_DIRECTORIES } from '../../metadata/features.ts';
+import { MIN_INSYNC_REPLICAS } from '../../metadata/min-isr.ts';
 import type { ConfigRecord } from '../../metadata/records.ts';
 import type {
   AlterConfigsCommand,
@@ -38,7 +40,7 @@ import { CONFIG_DEFINITIONS, defaultListOf, RESOURCE_NAMES, resourceProblem } fr
 import { type ConfigDefinitions, itemsOf } from './config-types.ts';
 import { topicConfigsFor } from './former-topic-configs.ts';
 import { groupConflict, otherConfigProblem } from './other-configs.ts';
-import { elrEnabled, MIN_INSYNC_REPLICAS, UNCLEAN_LEADER_ELECTION } from './replication-rules.ts';
+import { elrEnabled, UNCLEAN_LEADER_ELECTION } from './replication-rules.ts';
 import { brokersProblem, topicConfigProblem } from './topic-configs.ts';
 import { topicConfigConflict } from './topic-conflicts.ts';
 

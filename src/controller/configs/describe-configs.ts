@@ -2,10 +2,12 @@
  * DescribeConfigs: configs with their effective value and its source. ListConfigResources: the resources that have
  * configs.
  */
+
 import { assertNever } from '../../base/assert.ts';
 import { isSecretConfig } from '../../base/secret-configs.ts';
 import { sortedByKey } from '../../base/text/text-order.ts';
 import { DEFAULT_BROKER_RESOURCE } from '../../metadata/configs.ts';
+import { MIN_INSYNC_REPLICAS } from '../../metadata/min-isr.ts';
 import type { ConfigResourceType } from '../../metadata/records.ts';
 import type {
   ConfigDescription,
@@ -24,7 +26,7 @@ import { CONFIG_DEFINITIONS, resourceProblem } from './config-resources.ts';
 import { type ConfigDefinition, TEXT, wantedOf } from './config-types.ts';
 import { FORMER_TOPIC_CONFIGS, topicConfigsFor } from './former-topic-configs.ts';
 import { brokerConfigFor, CLIENT_METRICS_CONFIGS, GROUP_CONFIGS, HIDDEN_GROUP_CONFIGS } from './other-configs.ts';
-import { MIN_INSYNC_REPLICAS, UNCLEAN_LEADER_ELECTION } from './replication-rules.ts';
+import { UNCLEAN_LEADER_ELECTION } from './replication-rules.ts';
 import { TOPIC_CONFIGS } from './topic-configs.ts';
 
 type Context = Pick<ReadContext, 'state' | 'options'>;

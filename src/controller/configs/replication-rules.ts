@@ -2,15 +2,15 @@
  * The effective value of topic configs that the controller uses: the topic's own, the brokers' default, or the static
  * one.
  */
+
 import type { BrokersView } from '../../metadata/brokers.ts';
 import { type ConfigsView, DEFAULT_BROKER_RESOURCE } from '../../metadata/configs.ts';
 import { ELR_FEATURE } from '../../metadata/features.ts';
+import { MIN_INSYNC_REPLICAS } from '../../metadata/min-isr.ts';
 import type { ControllerContext } from '../context.ts';
 import type { ControllerOptions } from '../options.ts';
 import type { Election, ElectionRules } from '../partitions/partition-change.ts';
 
-/** The configs that the controller itself uses. */
-export const MIN_INSYNC_REPLICAS = 'min.insync.replicas';
 export const UNCLEAN_LEADER_ELECTION = 'unclean.leader.election.enable';
 
 /** The source of configs: the present state, or the state after a unit. */
@@ -24,18 +24,14 @@ export function elrEnabled(context: Pick<ControllerContext, 'state'>): boolean {
   return context.state.features.levelOf(ELR_FEATURE) > 0;
 }
 
-/** The topic's min.insync.replicas. */
-export function minInsyncReplicas(context: ReplicationContext, topicName: string): number {
+/**
+ * The min.insync.replicas that decides about the ELR and about the end of a reassignment. As in Kafka, the brokers'
+ * files do not count: they are not in the log, so the next active controller might decide otherwise. Everything that
+ * asks whether brokers take writes uses `known-minimums.ts`.
+ */
+export function minIsrForElections(context: ReplicationContext, topicName: string): number {
   const value = dynamicValue(context, topicName, MIN_INSYNC_REPLICAS);
   return value === null ? context.options.minInsyncReplicas : Number(value);
-}
-
-/**
- * How many replicas must be in sync so that brokers take writes with acks=all. Kafka's brokers never ask for more than
- * the partition has; native ones may.
- */
-export function neededInSync(brokers: Pick<BrokersView, 'clusterKind'>, minIsr: number, replicas: number): number {
-  return replicas < minIsr && brokers.clusterKind() === 'kafka' ? replicas : minIsr;
 }
 
 /** Whether the topic prefers losing records to staying without a leader. */
@@ -69,7 +65,7 @@ export function rulesFor(
   topicName: string,
   isAcceptable: ElectionRules['isAcceptable'],
 ): ElectionRules {
-  return { elrEnabled: elrEnabled(context), minIsr: minInsyncReplicas(context, topicName), isAcceptable };
+  return { elrEnabled: elrEnabled(context), minIsr: minIsrForElections(context, topicName), isAcceptable };
 }
 
 function dynamicValue(context: Pick<ReplicationContext, 'state'>, topicName: string, name: string): string | null {

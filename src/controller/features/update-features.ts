@@ -19,10 +19,10 @@ import {
   QUORATE_VERSION,
   SUPPORTED_FEATURES,
 } from '../../metadata/features.ts';
+import { MIN_INSYNC_REPLICAS } from '../../metadata/min-isr.ts';
 import type { ConfigRecord, MetadataRecord } from '../../metadata/records.ts';
 import type { DescribeFeaturesReply, FeatureUpdate, UpdateFeaturesCommand } from '../../schema/commands/features.ts';
 import { BatchBuilder } from '../batch-builder.ts';
-import { MIN_INSYNC_REPLICAS } from '../configs/replication-rules.ts';
 import type { ControllerContext, Decision } from '../context.ts';
 import { failed, inBatches, type Outcome, replyOnly, type Steps, unit } from '../outcome.ts';
 import { dropElrs, partitionWithoutEligibleLeader } from '../partitions/filled-elrs.ts';

@@ -10,7 +10,7 @@
  * 3. A replica is replaced only after this controller has seen it missing in every check for the whole delay.
  * 4. A move keeps the number of replicas.
  * 5. After a job that did not complete, it waits for the delay. Each further healing job that fails doubles that time.
- * 6. A new broker's share costs no partition a rack, and none its writes as far as the controller knows.
+ * 6. A new broker's share costs no partition a rack, and none its writes.
  * 7. It plans only copies that fit, by reports that it has requested for this plan. It says what does not fit.
  */
 import { sometimes } from '../../base/coverage.ts';
@@ -28,7 +28,7 @@ import { beginMoveJob } from '../moves/start-move-job.ts';
 import { type TickOutcome, unit } from '../outcome.ts';
 import { HealingDisks } from './healing-disks.ts';
 import { describeGoal, HealingNeeds, listOf } from './healing-needs.ts';
-import { isPaused, missingRackOf, outageOf, skipWaitingMoves } from './healing-obstacles.ts';
+import { isPaused, missingRackOf, outageOf, skipWaitingMoves, unknownMinimumOf } from './healing-obstacles.ts';
 import { type HealingGoal, type HealingPlan, planHealing } from './plan-healing.ts';
 import { type Survey, takeSurvey, targetIds } from './survey.ts';
 
@@ -203,15 +203,16 @@ export class Healer {
     return `replicas are missing on ${listOf(absences)}, but not yet for healing.delayMs`;
   }
 
-  #obstacleTo({ state, now }: Decision, goal: HealingGoal, { holders }: Survey): string | null {
+  #obstacleTo(decision: Decision, goal: HealingGoal, { holders }: Survey): string | null {
+    const { state, now } = decision;
     const because = (why: string): string => `cannot ${describeGoal(goal)}: ${why}`;
     if (isPaused(state)) return because(`healing is paused by ${HEALING_PAUSED}`);
     const outage = outageOf(state, holders);
     if (outage !== null) return because(outage);
     const job = runningJob(state);
     if (job !== null) return because(`job ${job.jobId} is running`);
-    const rackProblem = goal.newBrokerIds.length > 0 ? missingRackOf(state) : null;
-    if (rackProblem !== null) return because(rackProblem);
+    const shareProblem = goal.newBrokerIds.length > 0 ? (missingRackOf(state) ?? unknownMinimumOf(decision)) : null;
+    if (shareProblem !== null) return because(shareProblem);
     const { jobId, waitUntilMs } = this.#lastJob;
     return now.monotonicMs < waitUntilMs ? because(`job ${jobId} did not complete; healing tries again later`) : null;
   }

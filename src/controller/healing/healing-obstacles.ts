@@ -1,9 +1,12 @@
 /** The conditions under which healing does nothing, and what becomes of its job when one arises. */
+
 import { DEFAULT_BROKER_RESOURCE } from '../../metadata/configs.ts';
+import { SET_MINIMUM_FOR_ALL, unknownMinimumTexts } from '../../metadata/min-isr.ts';
 import type { MoveJob } from '../../metadata/moves/move-records.ts';
 import type { ReadonlyState } from '../../metadata/readonly-state.ts';
 import type { MetadataRecord } from '../../metadata/records.ts';
 import { HEALING_PAUSED } from '../configs/broker-configs.ts';
+import { brokerMinimums, type MinimumContext } from '../configs/known-minimums.ts';
 import { MAX_PROBLEMS } from '../moves/move-round.ts';
 import { targetIds } from './survey.ts';
 
@@ -29,6 +32,12 @@ export function missingRackOf(state: ReadonlyState): string | null {
   const rackless = targets.filter((brokerId) => state.brokers.get(brokerId)?.rack === null);
   if (rackless.length === 0 || rackless.length === targets.length) return null;
   return `broker ${rackless[0]} has no rack, but others do; set broker.rack`;
+}
+
+/** Without every broker's min.insync.replicas, a plan cannot tell which partitions would refuse writes. */
+export function unknownMinimumOf(context: MinimumContext): string | null {
+  const [unknown] = unknownMinimumTexts(brokerMinimums(context));
+  return unknown === undefined ? null : `${unknown}; if that lasts, ${SET_MINIMUM_FOR_ALL}`;
 }
 
 /**

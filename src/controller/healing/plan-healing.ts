@@ -8,7 +8,7 @@ import { type BrokerSpace, shortageText } from '../../planner/broker-space.ts';
 import type { Steps } from '../../planner/draft.ts';
 import { Layout, type LayoutPartition } from '../../planner/layout.ts';
 import { type Plan, type PlanBroker, planMoves } from '../../planner/plan-moves.ts';
-import { minInsyncReplicas } from '../configs/replication-rules.ts';
+import { knownDefaults, RowMinimums } from '../configs/known-minimums.ts';
 import type { ControllerContext } from '../context.ts';
 import { isSameList } from '../moves/move-checks.ts';
 import type { HealingDisks } from './healing-disks.ts';
@@ -20,7 +20,7 @@ const CHANGES_PER_STEP = 500;
 /** How many partitions a text names. */
 const MAX_NAMED = 5;
 
-type Context = Pick<ControllerContext, 'state' | 'options'>;
+type Context = Pick<ControllerContext, 'state' | 'options' | 'fileMinimums'>;
 
 /** One of the lists is empty. */
 export interface HealingGoal {
@@ -105,15 +105,8 @@ function unfitText(
  * number of replicas, which a move raises.
  */
 function refusalCheck(context: Context): (row: number) => boolean {
-  const { partitions, topics } = context.state;
-  let [topicNumber, minIsr] = [-1, 0];
-  return (row) => {
-    if (partitions.topicNumberOf(row) !== topicNumber) {
-      topicNumber = partitions.topicNumberOf(row);
-      minIsr = minInsyncReplicas(context, topics.byNumber(topicNumber)?.name ?? '');
-    }
-    return partitions.replicaCountOf(row) < minIsr;
-  };
+  const minimums = new RowMinimums(context.state, knownDefaults(context));
+  return (row) => context.state.partitions.replicaCountOf(row) < minimums.highestAt(row);
 }
 
 function layoutOf(state: ReadonlyState, row: number, gone: ReadonlySet<string>, bytes: number): LayoutPartition {

@@ -1,13 +1,14 @@
 /** The rules for one move of a job. They are checked when the job starts, and again before the move begins. */
 import { type Failure, failure } from '../../base/error.ts';
+import { type DefaultMinimums, minIsrOf } from '../../metadata/min-isr.ts';
 import type { PartitionMove } from '../../metadata/moves/move-records.ts';
 import { decommissionProblem } from '../../metadata/moves/move-tables.ts';
 import { MAX_REPLICAS } from '../../metadata/partitions/isr-mask.ts';
 import { replicaListProblem } from '../../metadata/partitions/reassignment-checks.ts';
-import { minInsyncReplicas } from '../configs/replication-rules.ts';
+import { knownDefaults, topicMinimum } from '../configs/known-minimums.ts';
 import type { ControllerContext } from '../context.ts';
 
-type Context = Pick<ControllerContext, 'state' | 'options'>;
+type Context = Pick<ControllerContext, 'state' | 'options' | 'fileMinimums'>;
 
 const TOO_MANY = `the old and new replicas together are more than ${MAX_REPLICAS}`;
 
@@ -23,6 +24,7 @@ export class MoveRules {
   readonly #context: Context;
   readonly #validTargets = new Set<number>();
   readonly #minIsrs = new Map<string, number>();
+  #defaults: DefaultMinimums | undefined;
 
   constructor(context: Context) {
     this.#context = context;
@@ -40,8 +42,9 @@ export class MoveRules {
   /** Why the partition must not have fewer replicas; or null. */
   factorProblem({ topic, from, to }: PartitionMove): Failure | null {
     if (to.length >= from.length) return null;
-    if (!this.#minIsrs.has(topic)) this.#minIsrs.set(topic, minInsyncReplicas(this.#context, topic));
-    const minIsr = this.#minIsrs.get(topic) as number;
+    this.#defaults ??= knownDefaults(this.#context);
+    const minIsr = this.#minIsrs.get(topic) ?? minIsrOf(topicMinimum(this.#context.state, topic), this.#defaults);
+    this.#minIsrs.set(topic, minIsr);
     if (to.length >= minIsr) return null;
     const message = `${to.length} replica(s) are fewer than min.insync.replicas (${minIsr}); lower that setting first`;
     return failure('INVALID_REPLICATION_FACTOR', message);

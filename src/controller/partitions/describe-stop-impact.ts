@@ -8,11 +8,12 @@
  * 3. The totals are complete, also if the list of topics is cut.
  */
 import { assert } from '../../base/assert.ts';
+import { type DefaultMinimums, minIsrOf, neededInSync } from '../../metadata/min-isr.ts';
 import { maskSize } from '../../metadata/partitions/isr-mask.ts';
 import type { StateView } from '../../metadata/state-view.ts';
 import { partitionOf, type Topic } from '../../metadata/topics.ts';
 import type { DescribeStopImpactCommand } from '../../schema/commands/commands.ts';
-import { MIN_INSYNC_REPLICAS, minInsyncReplicas, neededInSync } from '../configs/replication-rules.ts';
+import { knownDefaults, topicMinimum } from '../configs/known-minimums.ts';
 import { type QuerySteps, type ReadContext, StepWork } from '../query-steps.ts';
 
 const MAX_TOPICS = 1_000;
@@ -36,6 +37,7 @@ interface Stop {
 export function* describeStopImpact(context: ReadContext, command: DescribeStopImpactCommand): QuerySteps {
   const { partitions, topics } = context.state;
   const stop = stopOf(context.state, command.brokerIds);
+  const defaults = defaultsAfter(context, stop, command.brokerMinInsyncReplicas);
   const work = new StepWork(context.options);
   const totals = { offline: 0, underMinIsr: 0 };
   const listed = new Map<Topic, TopicImpact>();
@@ -49,7 +51,7 @@ export function* describeStopImpact(context: ReadContext, command: DescribeStopI
     if (topic?.number !== partitions.topicNumberOf(row)) {
       topic = topics.byNumber(partitions.topicNumberOf(row));
       assert(topic !== undefined, 'a live row has no topic');
-      minIsr = minInsyncOf(context, topic.name, command.brokerMinInsyncReplicas);
+      minIsr = minIsrOf(topicMinimum(context.state, topic.name), defaults);
     }
     const harm = harmOf(context.state, row, remaining, minIsr);
     if (harm === null) continue;
@@ -98,10 +100,10 @@ function harmOf({ partitions, brokers }: StateView, row: number, remaining: numb
   return inSync < neededInSync(brokers, minIsr, partitions.replicaCountOf(row)) ? 'underMinIsr' : null;
 }
 
-/** A topic's own value overrides the brokers' files. */
-function minInsyncOf(context: ReadContext, topicName: string, ofBrokers: number): number {
-  const hasOwnValue = context.state.configs.valueOf('TOPIC', topicName, MIN_INSYNC_REPLICAS) !== null;
-  return Math.max(minInsyncReplicas(context, topicName), hasOwnValue ? 0 : ofBrokers);
+/** Any broker that keeps running may lead. `ofCaller`: a value that the caller has found for one of them. */
+function defaultsAfter(context: ReadContext, { staying }: Stop, ofCaller: number): DefaultMinimums {
+  const known = knownDefaults(context, (brokerId) => staying.has(brokerId));
+  return { ...known, highest: Math.max(known.highest, ofCaller) };
 }
 
 function noImpact(name: string, minIsr: number): TopicImpact {

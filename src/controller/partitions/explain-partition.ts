@@ -23,7 +23,8 @@ import type {
 } from '../../schema/commands/explanations.ts';
 import { DIRECTORY_REPAIR } from '../../schema/directory-repair.ts';
 import { fencingOf } from '../brokers/explain-broker.ts';
-import { canRequestLogEnds, neededInSync, rulesFor } from '../configs/replication-rules.ts';
+import type { RowMinimums } from '../configs/known-minimums.ts';
+import { canRequestLogEnds, rulesFor } from '../configs/replication-rules.ts';
 import type { QueryContext } from '../context.ts';
 import { partitionAt } from '../lookups.ts';
 import { AcceptableReplicas } from './acceptable-replicas.ts';
@@ -42,10 +43,15 @@ interface Hindrance {
 /** null: nothing hinders this broker's replica. */
 type HindranceOf = (brokerId: number) => Hindrance | null;
 
-export function explainPartition(context: QueryContext, topic: Topic, row: number): PartitionExplanation {
+export function explainPartition(
+  context: QueryContext,
+  minimums: RowMinimums,
+  topic: Topic,
+  row: number,
+): PartitionExplanation {
   const partition = partitionAt(context.state, topic, row);
   const rules = rulesFor(context, topic.name, new AcceptableReplicas(context.state, null).accepts);
-  const needed = neededInSync(context.state.brokers, rules.minIsr, partition.replicas.length);
+  const needed = minimums.neededAt(row);
   const offline = hindrances(context, partition, whyOffline);
   const cannotLead = hindrances(context, partition, whyCannotLead);
   const logs = replicaLogs(context, partition, rules.isAcceptable);

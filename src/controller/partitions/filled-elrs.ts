@@ -10,7 +10,7 @@ import type { ReadonlyState } from '../../metadata/readonly-state.ts';
 import type { PartitionChangeRecord, PartitionRecord } from '../../metadata/records.ts';
 import { partitionOf } from '../../metadata/topics.ts';
 import type { BatchBuilder } from '../batch-builder.ts';
-import { electionFor, minInsyncReplicas } from '../configs/replication-rules.ts';
+import { electionFor, minIsrForElections } from '../configs/replication-rules.ts';
 import type { Decision } from '../context.ts';
 import { partitionAt } from '../lookups.ts';
 import type { Steps } from '../outcome.ts';
@@ -27,7 +27,7 @@ export function clearFilledElrs(decision: Decision, after: Pick<ConfigsView, 'va
   const configs = { options: decision.options, state: { configs: after, brokers: decision.state.brokers } };
   const { accepts: isAcceptable } = new AcceptableReplicas(decision.state, null);
   return changeElrs(decision, builder, (partition, topicName) => {
-    const rules = { elrEnabled: true, minIsr: minInsyncReplicas(configs, topicName), isAcceptable };
+    const rules = { elrEnabled: true, minIsr: minIsrForElections(configs, topicName), isAcceptable };
     return buildPartitionChange(partition, goalOf(partition, electionFor(configs, topicName)), rules);
   });
 }

@@ -12,7 +12,7 @@ import { MAX_REPLICAS } from '../../metadata/partitions/isr-mask.ts';
 import { NO_LEADER, NO_LEADER_CHANGE } from '../../metadata/records.ts';
 import { partitionOf, type Topic } from '../../metadata/topics.ts';
 import { type BatchBuilder, BECOMES_RECOVERING, NO_RECOVERY_CHANGE } from '../batch-builder.ts';
-import { electionFor, elrEnabled, minInsyncReplicas } from '../configs/replication-rules.ts';
+import { electionFor, elrEnabled, minIsrForElections } from '../configs/replication-rules.ts';
 import type { ControllerContext } from '../context.ts';
 import { partitionAt } from '../lookups.ts';
 import { AcceptableReplicas, type ChangedBroker } from './acceptable-replicas.ts';
@@ -152,7 +152,7 @@ export class RowElections {
       },
       {
         elrEnabled: this.#elrEnabled,
-        minIsr: minInsyncReplicas(this.#context, topic.name),
+        minIsr: minIsrForElections(this.#context, topic.name),
         isAcceptable: this.#acceptable.accepts,
       },
     );

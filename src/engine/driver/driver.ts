@@ -135,6 +135,7 @@ export class Driver implements ControllerService {
       random,
       observer,
       replicaLogs: ports.replicaLogs,
+      fileMinimums: ports.fileMinimums,
       options,
       raft: this.#raft,
       limiters: {

@@ -12,7 +12,7 @@ import { Standby, type StandbyDependencies } from './standby.ts';
 
 type Dependencies = ActiveControllerDependencies &
   StandbyDependencies &
-  Pick<DriverContext, 'controllerOptions' | 'crashes' | 'options' | 'random'>;
+  Pick<DriverContext, 'controllerOptions' | 'crashes' | 'fileMinimums' | 'options' | 'random'>;
 
 export interface Machine {
   readonly state: MetadataState;
@@ -33,6 +33,7 @@ export function buildMachine(context: Dependencies, state: MetadataState, { hash
     () => levels.others(),
     isController,
     context.crashes,
+    context.fileMinimums,
   );
   return {
     state,

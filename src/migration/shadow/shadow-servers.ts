@@ -1,8 +1,12 @@
 /** Builds the gRPC server and the HTTP listener of a shadow or a stand-in. The owner opens and closes the ports. */
+
 import { errorOf } from '../../base/error.ts';
 import type { Log } from '../../base/log.ts';
+import { BrokerQueries } from '../../brokers/broker-queries.ts';
 import type { KafkaLink } from '../../brokers/kafka-link.ts';
+import { MinimumWatch, requestFromBroker } from '../../brokers/minimum-watch.ts';
 import type { MetricsConfig, NodeConfig } from '../../config/config.ts';
+import { FileMinimums } from '../../controller/configs/file-minimums.ts';
 import type { ReadonlyState } from '../../metadata/readonly-state.ts';
 import { RaftStreams } from '../../net/peer/raft-streams.ts';
 import type { KafkaFollowerKind } from '../../server/console/api.ts';
@@ -64,7 +68,8 @@ export class ShadowServers {
     const view = new FollowedView(quorum, config, program);
     this.#ports = ports;
     this.#view = view;
-    this.service = new ShadowService(view, link);
+    const fileMinimums = new FileMinimums();
+    this.service = new ShadowService(view, link, fileMinimums);
     this.#readiness = new Readiness(view.leaderSilentMs);
     this.#ready = ready?.(this.#readiness) ?? this.#readiness;
     this.grpc = this.#grpcServer(log);
@@ -80,7 +85,14 @@ export class ShadowServers {
       log,
     });
     this.#checkReadiness();
+    // Kafka's controllers do not know the values in the brokers' files, so each follower of theirs asks by itself.
+    const minimums = new MinimumWatch(fileMinimums, log);
+    const requestMinimum = requestFromBroker(new BrokerQueries(this.#stopped), config);
+    const learnMinimums = (): void => {
+      if (view.hasMetadata()) minimums.update(view.state(), requestMinimum);
+    };
     this.#timers = [
+      setInterval(learnMinimums, READINESS_CHECK_MS).unref(),
       setInterval(() => this.#checkReadiness(), READINESS_CHECK_MS).unref(),
       setInterval(() => this.#sample(), SAMPLE_INTERVAL_MS).unref(),
     ];

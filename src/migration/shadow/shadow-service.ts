@@ -8,12 +8,14 @@
  * 3. Without such a leader, a stand-in answers NOT_CONTROLLER to every command, also to a change. The others may have
  *    taken over, and this sends a client on to them. It never names a leader to go to.
  */
+
 import { setTimeout as pause } from 'node:timers/promises';
 import { type Failure, failure, isFailure } from '../../base/error.ts';
 import { offset } from '../../base/ids.ts';
 import { SeededRandom } from '../../base/random.ts';
 import type { KafkaLink } from '../../brokers/kafka-link.ts';
 import type { HealthAdmin } from '../../client/health/health-admin.ts';
+import type { FileMinimums } from '../../controller/configs/file-minimums.ts';
 import { ControllerCore } from '../../controller/controller.ts';
 import { resolveControllerOptions } from '../../controller/options.ts';
 import type { Now } from '../../controller/outcome.ts';
@@ -62,14 +64,22 @@ export class ShadowService implements ControllerService {
   readonly slices = new Slices();
   readonly #view: FollowedView;
   readonly #leader: KafkaLeader;
+  readonly #fileMinimums: FileMinimums | null;
   /** Long responses are made one at a time, because each holds a frozen state. */
   #lastLongQuery: Promise<unknown> = Promise.resolve();
 
-  /** It needs no closing. */
-  constructor(view: FollowedView, link: KafkaLink) {
+  /** It needs no closing. Without `fileMinimums`, its clients ask the brokers themselves. */
+  constructor(view: FollowedView, link: KafkaLink, fileMinimums: FileMinimums | null = null) {
     const { defaults } = view.config;
-    this.survey = new PartitionSurvey({ state: () => view.state(), defaults, clock: systemClock, defer: setImmediate });
+    this.survey = new PartitionSurvey({
+      state: () => view.state(),
+      defaults,
+      fileMinimums,
+      clock: systemClock,
+      defer: setImmediate,
+    });
     this.#view = view;
+    this.#fileMinimums = fileMinimums;
     this.#leader = new KafkaLeader(view, link);
   }
 
@@ -171,7 +181,7 @@ export class ShadowService implements ControllerService {
       signToken: tokenSigner(config.security.tokenSecretKey),
     });
     const isVoter = (id: number): boolean => voters.some((voter) => voter.id === id);
-    return new ControllerCore(state, options, new SeededRandom(0, 0), () => [], isVoter);
+    return new ControllerCore(state, options, new SeededRandom(0, 0), () => [], isVoter, undefined, this.#fileMinimums);
   }
 
   /** Nothing can be proposed here. The check passes once all records that the leader has now are committed. */

@@ -8,10 +8,10 @@ import { type Failure, failure, QuorateError, succeeded } from '../../base/error
 import type { KafkaLink } from '../../brokers/kafka-link.ts';
 import { isSilent } from '../../client/health/check-stop.ts';
 import type { HealthAdmin } from '../../client/health/health-admin.ts';
-import type { BrokerMinimum } from '../../client/health/stop-verdict.ts';
 import { SILENT_MS } from '../../client/health/voter-states.ts';
 import { type Address, addressText } from '../../config/address.ts';
 import { brokerKindOf } from '../../metadata/brokers.ts';
+import type { BrokerMinimum } from '../../metadata/min-isr.ts';
 import { majorityOf } from '../../raft/majority.ts';
 import type { BrokerDescription, DescribeStopImpactReply } from '../../schema/commands/commands.ts';
 import type { QuorumDescription } from '../../schema/descriptions.ts';

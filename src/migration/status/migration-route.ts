@@ -2,7 +2,7 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import type { KafkaLink } from '../../brokers/kafka-link.ts';
 import { isBrokerServing } from '../../brokers/probe/is-serving.ts';
-import { findMinimums } from '../../client/health/min-insync-replicas.ts';
+import { findMinimums } from '../../client/minimums/find-minimums.ts';
 import { MAX_REPLICAS } from '../../metadata/partitions/isr-mask.ts';
 import { asOf, type ConsoleNode } from '../../server/console/console-node.ts';
 import { KafkaViews } from '../../server/console/kafka/kafka-views.ts';

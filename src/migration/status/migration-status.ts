@@ -7,9 +7,11 @@
  * 3. A Kafka node may not be stopped while something stands in the way of the migration, because it could not be
  *    adopted.
  */
+
 import { counted } from '../../base/text/sentences.ts';
-import { type BrokerMinimum, evaluateStop, type StopVerdict } from '../../client/health/stop-verdict.ts';
+import { evaluateStop, type StopVerdict } from '../../client/health/stop-verdict.ts';
 import { lagOf } from '../../client/health/voter-states.ts';
+import type { BrokerMinimum } from '../../metadata/min-isr.ts';
 import { majorityOf } from '../../raft/majority.ts';
 import type { DescribeStopImpactReply } from '../../schema/commands/commands.ts';
 import type { QuorumDescription } from '../../schema/descriptions.ts';

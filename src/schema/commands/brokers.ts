@@ -5,6 +5,7 @@ import type { Uuid } from '../../base/uuid.ts';
 import type { BrokerListener, FeatureRange, RegisteredBroker } from '../../metadata/records.ts';
 import { describedOrFailed } from '../failures.ts';
 import {
+  absentAs,
   bool,
   enumOf,
   int32,
@@ -210,7 +211,7 @@ export interface CheckHealthReply {
   readonly offlinePartitions: number;
   /** Partitions with a replica that is not in sync. */
   readonly underReplicatedPartitions: number;
-  /** Partitions with fewer in-sync replicas than their topic's min.insync.replicas. */
+  /** Partitions with fewer in-sync replicas than min.insync.replicas. */
   readonly underMinIsrPartitions: number;
   /** Brokers that serve, but have a failed log directory with replicas. */
   readonly failedDirectories: readonly FailedDirectory[];
@@ -232,6 +233,22 @@ export const checkHealth = change<CheckHealthCommand, CheckHealthReply>('CheckHe
   changes: null,
 });
 
+/** The min.insync.replicas that a Kafka broker applies to topics without a value of their own. */
+export interface BrokerMinInsyncReplicas {
+  /** null: it is not known. */
+  readonly value: number | null;
+  /** False: a value is set for this broker or for all brokers, and overrides the broker's file. */
+  readonly isFromFile: boolean;
+  /** Why the value is not known; null: it is. */
+  readonly problem: string | null;
+}
+
+const brokerMinInsyncReplicas = message<BrokerMinInsyncReplicas>({
+  value: [1, optional(uint32)],
+  isFromFile: [2, bool],
+  problem: [3, optional(string)],
+});
+
 /** A broker's registration, with what the controller knows about its partitions and heartbeats. */
 export interface BrokerDescription extends RegisteredBroker {
   /** The number of partitions that it leads. */
@@ -242,6 +259,8 @@ export interface BrokerDescription extends RegisteredBroker {
   readonly msSinceLastContact: number | null;
   /** Why the broker is fenced; null: it is not. */
   readonly fencedReason: string | null;
+  /** Left out for a native broker, and by controllers of release 0.2.0 and earlier. */
+  readonly minInsyncReplicas?: BrokerMinInsyncReplicas;
 }
 
 const brokerDescription = message<BrokerDescription>({
@@ -259,6 +278,7 @@ const brokerDescription = message<BrokerDescription>({
   isrCount: [11, uint32],
   msSinceLastContact: [12, optional(uint64)],
   fencedReason: [13, optional(string)],
+  minInsyncReplicas: [15, absentAs(undefined, brokerMinInsyncReplicas)],
 });
 
 /** Describes registered brokers. */

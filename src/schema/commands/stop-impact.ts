@@ -11,8 +11,8 @@ export interface DescribeStopImpactCommand extends Query {
   /** An id that is not registered has no impact. */
   readonly brokerIds: readonly number[];
   /**
-   * The min.insync.replicas in the brokers' own files, which controllers do not know; 0: it is not known. Topics
-   * without a value of their own need this many replicas, or the controllers' default if that is higher.
+   * The highest min.insync.replicas that the caller has found on a broker that keeps running; 0: none. Topics without
+   * a value of their own need this many replicas, or what the controller knows or assumes if that is higher.
    */
   readonly brokerMinInsyncReplicas: number;
 }

@@ -1,10 +1,11 @@
-/** Everything for which a controller asks Kafka's brokers on its own: log ends, disks, and replicas after a restore. */
+/** What a controller asks Kafka's brokers on its own: log ends, disks, minimums, and replicas after a restore. */
 
 import { must } from '../../base/assert.ts';
 import type { Log } from '../../base/log.ts';
 import { requestFailure } from '../../brokers/broker-errors.ts';
 import { BrokerQueries } from '../../brokers/broker-queries.ts';
 import { controllerLogin } from '../../brokers/choose-login.ts';
+import { type RequestMinimum, requestFromBroker } from '../../brokers/minimum-watch.ts';
 import { requestLogEnds } from '../../brokers/request-log-ends.ts';
 import type { NodeConfig } from '../../config/config.ts';
 import type { DiskRequest, DiskResult } from '../../controller/moves/disk-reports.ts';
@@ -27,6 +28,7 @@ export interface BrokerAccessOptions {
 export class BrokerAccess implements ReplicaLogs {
   /** null: all brokers may have the metadata. */
   readonly restore: RestoreWatch | null;
+  readonly requestMinimum: RequestMinimum;
   readonly #options: BrokerAccessOptions;
   readonly #brokers: BrokerQueries;
   /** The last failure that was logged for each broker. */
@@ -38,6 +40,7 @@ export class BrokerAccess implements ReplicaLogs {
     const { config, restorePoint: point, state, log, stopped } = options;
     this.#options = options;
     this.#brokers = new BrokerQueries(stopped);
+    this.requestMinimum = requestFromBroker(this.#brokers, config);
     this.restore =
       point &&
       new RestoreWatch({

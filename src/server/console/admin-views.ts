@@ -45,7 +45,7 @@ const FLAGS = { TOPIC: '--topic', BROKER: '--broker' } as const;
 export async function moves(client: ConsoleReader, query: Query): Promise<Page<Move>> {
   const { topics } = await client.execute({ kind: 'ListPartitionReassignments', topics: null });
   const { state } = client.node.driver.inspect();
-  const { defaults } = client.node.config;
+  const defaults = client.node.metrics.survey.minimums();
   const moves = topics.flatMap(({ name, partitions }) => {
     const topic = state.topics.byName(name);
     // This controller may not know a new topic or partition yet.

@@ -10,9 +10,11 @@ import { counted, sentence } from '../../base/text/sentences.ts';
 import { shellWord } from '../../base/text/shell-word.ts';
 import { refusedCaller } from '../../client/health/survey.ts';
 import { quorateAddresses } from '../../config/listeners.ts';
-import { electsUncleanly, minInsyncReplicas } from '../../controller/configs/replication-rules.ts';
+import { topicMinimum } from '../../controller/configs/known-minimums.ts';
+import { electsUncleanly } from '../../controller/configs/replication-rules.ts';
 import { partitionAt } from '../../controller/lookups.ts';
 import { ELR_FEATURE } from '../../metadata/features.ts';
+import { minIsrOf } from '../../metadata/min-isr.ts';
 import {
   belowMinIsrText,
   CANCEL_LOSES_RECORDS,
@@ -238,7 +240,7 @@ async function movePartition(
     };
   }
   const now = before.replicas;
-  const minIsr = minInsyncReplicas(settings, topic);
+  const minIsr = minIsrOf(topicMinimum(state, topic), client.node.metrics.survey.minimums(), replicas[0]);
   const isBelow = replicas.length < Math.min(minIsr, now.length);
   const warning = isBelow ? ` It gets ${belowMinIsrText(state.brokers.clusterKind(), replicas.length, minIsr)}.` : '';
   const added = replicas.filter((id) => !now.includes(id));

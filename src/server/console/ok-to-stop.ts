@@ -1,10 +1,12 @@
 /** GET /api/ok-to-stop: the check of `quorate cluster ok-to-stop`, for probes. Status 200: yes; 503: no. */
+
 import { setTimeout as pause } from 'node:timers/promises';
 import { QuorateError } from '../../base/error.ts';
 import { isBrokerServing } from '../../brokers/probe/is-serving.ts';
 import { checkStop } from '../../client/health/check-stop.ts';
-import { findMinimums } from '../../client/health/min-insync-replicas.ts';
-import type { BrokerMinimum, StopVerdict } from '../../client/health/stop-verdict.ts';
+import type { StopVerdict } from '../../client/health/stop-verdict.ts';
+import { findMinimums } from '../../client/minimums/find-minimums.ts';
+import type { BrokerMinimum } from '../../metadata/min-isr.ts';
 import { MAX_REPLICAS } from '../../metadata/partitions/isr-mask.ts';
 import type { BrokerDescription } from '../../schema/commands/commands.ts';
 import type { HttpRequest, HttpResponse, Route } from '../http/http-route.ts';

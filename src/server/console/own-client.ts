@@ -23,7 +23,7 @@ export class OwnClient {
   #isClosed = false;
   #observers: readonly string[] = [];
 
-  constructor(node: ControllerNode) {
+  constructor(node: Pick<ControllerNode, 'config' | 'driver' | 'stopped'>) {
     this.#node = node;
     void node.stopped.finally(() => {
       this.#isClosed = true;

@@ -3,9 +3,10 @@
  * follow from the topics alone. Problems are counted in the order of the partition table, which is several times as
  * fast.
  */
+import type { DefaultMinimums } from '../../metadata/min-isr.ts';
 import type { ReadonlyState } from '../../metadata/readonly-state.ts';
 import { partitionOf, type Topic } from '../../metadata/topics.ts';
-import { countRows, noCounts, PROBLEMS, type TopicDefaults } from '../metrics/row-counts.ts';
+import { countRows, noCounts, PROBLEMS } from '../metrics/row-counts.ts';
 import type { PartitionMap } from './api.ts';
 import { withCommandLine } from './command-line.ts';
 import type { ConsoleNode } from './console-node.ts';
@@ -34,7 +35,7 @@ export function partitionMap(node: ConsoleNode, slices: Slices, order: TopicOrde
     const topics = await order.get();
     const { state } = node.driver.inspect();
     const layout = await slices.run(layOut(state, topics));
-    await slices.run(countProblems(state, node.config.defaults, layout));
+    await slices.run(countProblems(state, node.metrics.survey.minimums(), layout));
     const command = withCommandLine(node, 'topics', 'describe', '--unavailable-partitions');
     return { total: layout.total, cells: layout.cells, ...command };
   });
@@ -67,7 +68,7 @@ function* layOut(state: ReadonlyState, topics: readonly Topic[]): Generator<void
   return { cells, cellSize, total, places };
 }
 
-function* countProblems(state: ReadonlyState, defaults: TopicDefaults, layout: Layout): Generator<void, void> {
+function* countProblems(state: ReadonlyState, defaults: DefaultMinimums, layout: Layout): Generator<void, void> {
   const { cells, cellSize, places } = layout;
   const counts = noCounts();
   const note = (topicNumber: number, problems: number, row: number): void => {

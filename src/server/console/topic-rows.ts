@@ -1,9 +1,10 @@
 /** Builds the rows of the console's tables of topics and partitions. */
 
 import { HIDDEN, isSecretConfig } from '../../base/secret-configs.ts';
+import type { DefaultMinimums } from '../../metadata/min-isr.ts';
 import type { ReadonlyState } from '../../metadata/readonly-state.ts';
 import type { Topic } from '../../metadata/topics.ts';
-import { countRows, noCounts, type PartitionProblem, type TopicDefaults } from '../metrics/row-counts.ts';
+import { countRows, noCounts, type PartitionProblem } from '../metrics/row-counts.ts';
 import type { PartitionRow, TopicRow } from './api.ts';
 
 /** Worst first. */
@@ -12,7 +13,7 @@ export const BY_WEIGHT: readonly PartitionProblem[] = ['offline', 'underMinIsr',
 /** Number of rows between two checks of the clock. */
 const ROWS_AT_ONCE = 4_096;
 
-export function* topicRow(state: ReadonlyState, defaults: TopicDefaults, topic: Topic): Generator<void, TopicRow> {
+export function* topicRow(state: ReadonlyState, defaults: DefaultMinimums, topic: Topic): Generator<void, TopicRow> {
   const { name, id, partitionCount } = topic;
   const counts = noCounts();
   const first = topic.rowOf(0);
@@ -33,7 +34,7 @@ export function* topicRow(state: ReadonlyState, defaults: TopicDefaults, topic: 
 /** The partitions of a topic that have any of the problems in the bit mask `problems`. */
 export function* partitionsWith(
   state: ReadonlyState,
-  defaults: TopicDefaults,
+  defaults: DefaultMinimums,
   topic: Topic,
   problems: number,
 ): Generator<void, readonly number[]> {
@@ -51,7 +52,7 @@ export function* partitionsWith(
 
 export function partitionRow(
   state: ReadonlyState,
-  defaults: TopicDefaults,
+  defaults: DefaultMinimums,
   topic: Topic,
   partition: number,
 ): PartitionRow {

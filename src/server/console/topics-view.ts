@@ -64,7 +64,7 @@ export class TopicsView {
   async describe(name: string, query: Query): Promise<TopicDetail> {
     const only = query.choice('only', PROBLEM_NAMES);
     const { offset, limit } = query.page();
-    const { defaults } = this.#node.config;
+    const defaults = this.#node.metrics.survey.minimums();
     const { state } = this.#node.driver.inspect();
     const found = state.topics.byName(name);
     if (found === undefined) throw new QuorateError('UNKNOWN_TOPIC_OR_PARTITION', `there is no topic '${name}'`);
@@ -124,10 +124,11 @@ export class TopicsView {
   /** Leaves out topics that were deleted in the meantime. */
   *#rows(topics: readonly Topic[]): Generator<void, TopicRow[]> {
     const rows: TopicRow[] = [];
+    const defaults = this.#node.metrics.survey.minimums();
     for (const ordered of topics) {
       const { state } = this.#node.driver.inspect();
       const topic = currentTopic(state, ordered);
-      if (topic !== null) rows.push(yield* topicRow(state, this.#node.config.defaults, topic));
+      if (topic !== null) rows.push(yield* topicRow(state, defaults, topic));
       yield;
     }
     return rows;

@@ -4,25 +4,21 @@
  *
  * Invariants:
  * 1. A slice works for at most about SLICE_MS, and walks take at most one part in REST of the time.
- * 2. A walk begins only if the metadata has changed since the last one began, and there was a request within the last
- *    minute.
+ * 2. A walk begins only if the metadata or a broker's minimum has changed since the last one began, and there was a
+ *    request within the last minute.
  */
 
 import type { Clock } from '../../base/clock.ts';
 import { FailedDirectories } from '../../controller/brokers/failed-directories.ts';
+import type { FileMinimums } from '../../controller/configs/file-minimums.ts';
+import { knownDefaults, type MinimumContext } from '../../controller/configs/known-minimums.ts';
+import type { DefaultMinimums } from '../../metadata/min-isr.ts';
 import type { ReadonlyState } from '../../metadata/readonly-state.ts';
 import type { Topic } from '../../metadata/topics.ts';
 import type { FailedDirectory } from '../../schema/commands/brokers.ts';
 import type { CheckHealthReply } from '../../schema/commands/commands.ts';
 import type { PartitionCounts } from '../console/api.ts';
-import {
-  countRows,
-  noCounts,
-  type PartitionProblem,
-  PROBLEMS,
-  type RowCounts,
-  type TopicDefaults,
-} from './row-counts.ts';
+import { countRows, noCounts, type PartitionProblem, PROBLEMS, type RowCounts } from './row-counts.ts';
 
 const SLICE_MS = 2;
 /** Number of rows between two checks of the clock. */
@@ -33,7 +29,8 @@ const INTEREST_MS = 60_000;
 export interface PartitionSurveyParts {
   /** The state of this node; a new object when a snapshot has replaced it. */
   readonly state: () => ReadonlyState;
-  readonly defaults: TopicDefaults;
+  readonly defaults: MinimumContext['options'];
+  readonly fileMinimums: Pick<FileMinimums, 'get' | 'changes'> | null;
   readonly clock: Clock;
   /** Calls back soon, after the events that are already queued. */
   readonly defer: (callback: () => void) => void;
@@ -41,8 +38,9 @@ export interface PartitionSurveyParts {
 
 interface Walk {
   readonly state: ReadonlyState;
-  /** The state's change counter when the walk began. */
+  /** The sum of the change counters of the state and of the brokers' minimums when the walk began. */
   readonly changes: number;
+  readonly minimums: DefaultMinimums;
   readonly counts: RowCounts;
   readonly failed: FailedDirectories;
   /** By topic number: the problems of any of its partitions. */
@@ -71,6 +69,12 @@ export class PartitionSurvey {
     const { leaderless, liveRows } = this.#parts.state().partitions;
     const counts = this.#last?.counts ?? noCounts();
     return { ...counts, total: liveRows, offline: leaderless, countedMs: this.#last?.wallMs ?? null };
+  }
+
+  /** The present minimums of topics without their own, for `countRows`. */
+  minimums(): DefaultMinimums {
+    const { state, defaults, fileMinimums } = this.#parts;
+    return knownDefaults({ state: state(), options: defaults, fileMinimums });
   }
 
   /** The brokers with replicas in failed log directories, at the last walk. Does not begin a walk. */
@@ -115,11 +119,12 @@ export class PartitionSurvey {
     const nowMs = this.#parts.clock.monotonicMs();
     if (this.#walk !== null || nowMs - this.#askedMs > INTEREST_MS || nowMs < this.#restUntilMs) return;
     const state = this.#parts.state();
-    const { changes } = state;
+    const changes = state.changes + (this.#parts.fileMinimums?.changes ?? 0);
     if (this.#last?.state === state && this.#last.changes === changes) return;
     this.#walk = {
       state,
       changes,
+      minimums: this.minimums(),
       counts: noCounts(),
       failed: new FailedDirectories(),
       problems: new Uint8Array(64),
@@ -135,7 +140,7 @@ export class PartitionSurvey {
   }
 
   #step(): void {
-    const { state, defaults, clock, defer } = this.#parts;
+    const { state, clock, defer } = this.#parts;
     const walk = this.#walk;
     if (walk === null) return;
     if (walk.state !== state()) {
@@ -150,7 +155,7 @@ export class PartitionSurvey {
     let nowMs = startedMs;
     while (walk.row < partitions.rowEnd && nowMs < startedMs + SLICE_MS) {
       const to = Math.min(partitions.rowEnd, walk.row + ROWS_AT_ONCE);
-      countRows(walk.state, defaults, walk.row, to, walk.counts, note);
+      countRows(walk.state, walk.minimums, walk.row, to, walk.counts, note);
       walk.failed.addRows(walk.state, walk.row, to);
       walk.row = to;
       nowMs = clock.monotonicMs();

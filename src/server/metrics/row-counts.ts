@@ -1,12 +1,8 @@
 /** Classifies brokers and partitions for the metrics and the console, and counts the partitions with problems. */
 
-import {
-  MIN_INSYNC_REPLICAS,
-  minInsyncReplicas,
-  neededInSync,
-  type ReplicationContext,
-} from '../../controller/configs/replication-rules.ts';
+import { RowMinimums } from '../../controller/configs/known-minimums.ts';
 import type { BrokerRegistration } from '../../metadata/brokers.ts';
+import type { DefaultMinimums } from '../../metadata/min-isr.ts';
 import { maskSize } from '../../metadata/partitions/isr-mask.ts';
 import type { ReadonlyState } from '../../metadata/readonly-state.ts';
 import { NO_LEADER } from '../../metadata/records.ts';
@@ -21,9 +17,6 @@ export type PartitionProblem = keyof typeof PROBLEMS;
  * than the preferred replica.
  */
 export type RowCounts = Record<PartitionProblem, number>;
-
-/** Defaults for topics without settings of their own. */
-export type TopicDefaults = ReplicationContext['options'];
 
 export function noCounts(): RowCounts {
   return { offline: 0, underReplicated: 0, underMinIsr: 0, notPreferred: 0 };
@@ -40,26 +33,16 @@ export function brokerStateOf({ fenced, inControlledShutdown }: BrokerRegistrati
  */
 export function countRows(
   state: ReadonlyState,
-  defaults: TopicDefaults,
+  defaults: DefaultMinimums,
   from: number,
   to: number,
   counts: RowCounts,
   note: (topicNumber: number, problems: number, row: number) => void = () => {},
 ): void {
-  const { partitions, topics, configs, brokers } = state;
-  // No topic has an empty name, so this returns the default for topics without a setting.
-  const otherwise = minInsyncReplicas({ options: defaults, state }, '');
-  // Rows of a topic are adjacent, so its setting is looked up once for many of them.
-  let topicNumber = -1;
-  let minIsr = 0;
+  const { partitions } = state;
+  const minimums = new RowMinimums(state, defaults);
   for (let row = from; row < to; row++) {
     if (!partitions.isLive(row)) continue;
-    if (partitions.topicNumberOf(row) !== topicNumber) {
-      topicNumber = partitions.topicNumberOf(row);
-      const name = topics.byNumber(topicNumber)?.name ?? '';
-      const own = configs.size === 0 ? null : configs.valueOf('TOPIC', name, MIN_INSYNC_REPLICAS);
-      minIsr = own === null ? otherwise : Number(own);
-    }
     const isrSize = maskSize(partitions.isrMaskOf(row));
     const leader = partitions.leaderOf(row);
     let problems = 0;
@@ -69,9 +52,9 @@ export function countRows(
     // Replicas that are being added still copy the data.
     if (isrSize < replicas && isrSize < replicas - partitions.addingOf(row).length)
       problems |= PROBLEMS.underReplicated;
-    if (isrSize < neededInSync(brokers, minIsr, replicas)) problems |= PROBLEMS.underMinIsr;
+    if (isrSize < minimums.neededAt(row)) problems |= PROBLEMS.underMinIsr;
     if (problems === 0) continue;
-    note(topicNumber, problems, row);
+    note(partitions.topicNumberOf(row), problems, row);
     if ((problems & PROBLEMS.offline) !== 0) counts.offline++;
     if ((problems & PROBLEMS.underReplicated) !== 0) counts.underReplicated++;
     if ((problems & PROBLEMS.underMinIsr) !== 0) counts.underMinIsr++;

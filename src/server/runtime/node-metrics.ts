@@ -8,6 +8,7 @@ import { join } from 'node:path';
 import type { Clock } from '../../base/clock.ts';
 import type { BoundUse } from '../../base/limiter.ts';
 import type { MetricsConfig, NodeConfig } from '../../config/config.ts';
+import type { FileMinimums } from '../../controller/configs/file-minimums.ts';
 import type { Driver } from '../../engine/driver/driver.ts';
 import { snapshotPath } from '../../engine/storage/layout.ts';
 import type { SnapshotFile } from '../../engine/storage/snapshot-files.ts';
@@ -28,6 +29,7 @@ import { ownVersion } from './own-version.ts';
 export interface NodeMetricsParts {
   readonly config: NodeConfig;
   readonly driver: Driver;
+  readonly fileMinimums: FileMinimums;
   readonly measures: Measures;
   readonly transport: Pick<PeerTransport, 'traffic'>;
   readonly ports: Pick<ControllerPorts, 'certificates'>;
@@ -49,10 +51,11 @@ export class NodeMetrics {
 
   constructor(parts: NodeMetricsParts) {
     this.#parts = parts;
-    const { config, driver, clock, measures } = parts;
+    const { config, driver, fileMinimums, clock, measures } = parts;
     this.survey = new PartitionSurvey({
       state: () => driver.inspect().state,
       defaults: config.defaults,
+      fileMinimums,
       clock,
       defer: (callback) => setImmediate(callback),
     });

@@ -20,6 +20,7 @@ import { ListenerWatch } from '../../brokers/probe/listener-watch.ts';
 import { type GroupRanges, type NodeConfig, QUORATE } from '../../config/config.ts';
 import { ownUser } from '../../config/node-config.ts';
 import type { ProcessEvidence } from '../../controller/brokers/broker-evidence.ts';
+import { FileMinimums } from '../../controller/configs/file-minimums.ts';
 import { Driver } from '../../engine/driver/driver.ts';
 import type { DriverObserver, DriverOptions } from '../../engine/driver/options.ts';
 import type { ControllerService } from '../../engine/driver/ports.ts';
@@ -35,6 +36,7 @@ import { areAllRecorded } from '../../raft/membership/voters.ts';
 import { AuditLog } from '../audit/audit-log.ts';
 import { withAudit } from '../audit/audited-service.ts';
 import { BrokerAccess } from '../brokers/broker-access.ts';
+import { OwnClient } from '../console/own-client.ts';
 import { createGrpcServer, type GrpcServer } from '../grpc/server.ts';
 import { HttpListener } from '../http/http-listener.ts';
 import type { Ready } from '../http/probe-routes.ts';
@@ -50,6 +52,7 @@ import { httpRoutes, namesOf } from './http-routes.ts';
 import { limitWatch } from './limit-watch.ts';
 import type { NodeLogger } from './logger.ts';
 import { LoopMonitor } from './loop-monitor.ts';
+import { MinimumLearner } from './minimum-learner.ts';
 import { NodeMetrics } from './node-metrics.ts';
 import { NodeScheduler } from './node-scheduler.ts';
 import { ownNode } from './own-node.ts';
@@ -176,7 +179,8 @@ export async function startHoldingController(
   const state = (): ReadonlyState => driver.inspect().state;
   const { stopped } = ending;
   const brokers = new BrokerAccess({ config, restorePoint: readRestorePoint(disk), state, log, stopped });
-  const parts = { transport, scheduler, clock: systemClock, random, observer, replicaLogs: brokers };
+  const fileMinimums = new FileMinimums();
+  const parts = { transport, scheduler, clock: systemClock, random, observer, replicaLogs: brokers, fileMinimums };
   const driver: Driver = await onceThereIsSpace(
     () => Driver.start({ ...parts, disk }, driverOptions(config)),
     logger,
@@ -228,7 +232,16 @@ export async function startHoldingController(
   const readiness = new Readiness(SILENT_AFTER_TIMEOUTS * config.timers.fetchTimeoutMs, whyNoLeader);
   const ready = brokerProblem === undefined ? readiness : withBroker(readiness, brokerProblem);
   const { bounds, describe } = grpc;
-  const metrics = new NodeMetrics({ config, driver, measures, transport, ports, bounds, clock: systemClock });
+  const metrics = new NodeMetrics({
+    config,
+    driver,
+    fileMinimums,
+    measures,
+    transport,
+    ports,
+    bounds,
+    clock: systemClock,
+  });
   const routes = httpRoutes({
     config,
     driver,
@@ -250,7 +263,13 @@ export async function startHoldingController(
   audit.start();
   scheduler.start();
   const listeners = config.timers.fastFencing ? new ListenerWatch((evidence) => driver.noteEvidence(evidence)) : null;
-  ending.watch({ listeners, driver, logged, audit, grpc, kafka, http, readiness, ready, metrics });
+  const minimums = new MinimumLearner({
+    minimums: fileMinimums,
+    requestFromBroker: brokers.requestMinimum,
+    client: config.http === null ? null : new OwnClient({ config, driver, stopped }),
+    log,
+  });
+  ending.watch({ listeners, minimums, driver, logged, audit, grpc, kafka, http, readiness, ready, metrics });
   return {
     address,
     service: driver,
@@ -279,6 +298,7 @@ interface Serving extends Servers {
   readonly driver: Driver;
   /** null: fast fencing is off. */
   readonly listeners: ListenerWatch | null;
+  readonly minimums: MinimumLearner;
   readonly logged: LoggedService;
   readonly audit: AuditLog;
   readonly readiness: Readiness;
@@ -314,6 +334,7 @@ class Ending {
       readiness.update(driver.status(), driver.inspect().msSinceLeader);
       grpc.setServing('', ready.problem === null);
       serving.listeners?.update(driver.inspect().state.brokers.active());
+      serving.minimums.update(driver.inspect());
     };
     look();
     const checkLimits = limitWatch(grpc.bounds, log);

@@ -245,6 +245,13 @@ describe('topics alter --replication-factor', () => {
     expect(out).toContain('note: topic single has fewer replicas than min.insync.replicas');
   });
 
+  test("says in the plan that the brokers' min.insync.replicas is only assumed", async () => {
+    const cluster = new KafkaWorld();
+    createTopic(cluster.world, 'orders', [[1, 2]]);
+    const { out } = await cluster.run('topics alter --topic orders --replication-factor 1 --dry-run');
+    expect(out).toMatch(/note: min.insync.replicas of broker 1, 2, 3 is not known: .*; 1 is assumed/);
+  });
+
   test("rejects a factor below the min.insync.replicas in the brokers' files", async () => {
     const cluster = new KafkaWorld();
     cluster.settingsOf = (id) => ({ 'min.insync.replicas': id === 3 ? '2' : '1' });

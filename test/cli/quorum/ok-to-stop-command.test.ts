@@ -98,6 +98,13 @@ test("says no if the brokers' min.insync.replicas is not known and could matter"
   expect((await cluster.run('cluster ok-to-stop --id 1 --min-insync-replicas 3')).exitCode).toBe(10);
 });
 
+test('needs no login for the brokers if the controller knows their min.insync.replicas', async () => {
+  const cluster = threeNodes();
+  cluster.reportMinimums(() => 3);
+  expect((await cluster.run('cluster ok-to-stop --id 1')).out).toContain('topic orders (min.insync.replicas=3)');
+  expect(cluster.logins).toEqual([]);
+});
+
 test('rejects an unknown id at once, also with --wait', async () => {
   const { exitCode, err } = await threeNodes().run('cluster ok-to-stop --id 7 --wait');
   expect(exitCode).not.toBe(0);

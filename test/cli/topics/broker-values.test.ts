@@ -42,6 +42,13 @@ describe('the filters for min.insync.replicas', () => {
     expect((await listed('under')).partitions).toEqual([1]);
   });
 
+  test('the filters ask only the brokers whose minimum the controller does not know', async () => {
+    cluster.reportMinimums((id) => (id === 2 ? 'no login' : 2));
+    cluster.settingsOf = () => ({ 'min.insync.replicas': '3' });
+    expect(await listed('under')).toEqual({ partitions: [0, 1], err: '' });
+    expect(cluster.logins.flatMap(({ brokers }) => brokers.map(({ id }) => id))).toEqual([2]);
+  });
+
   test('ask no broker about a topic with its own minimum', async () => {
     changeSettings(cluster.world, ORDERS, { 'min.insync.replicas': '3' });
     expect((await listed('under')).partitions).toEqual([0, 1]);
@@ -53,7 +60,7 @@ describe('the filters for min.insync.replicas', () => {
     cluster.failure = TIMEOUT;
     const { partitions, err } = await listed('under');
     expect(partitions).toEqual([0]);
-    expect(err).toContain("is not known, so the controllers' value 2 is used: the brokers did not answer");
+    expect(err).toContain('of broker 1, 2, 3 is not known: the brokers did not answer; 2 is assumed');
   });
 
   test('the filters print no warning if the minimum is set for all brokers', async () => {

@@ -435,3 +435,12 @@ test.each([1, 2, 3])('gives %d voters the same verdict, whatever else the config
   expect(verdictWith([responses(4)], [replica(4, 0, 9)])).toEqual(afterRestart);
   expect(verdictWith([{ ...isSilent(4), id: null }])).toEqual(afterRestart);
 });
+
+test("says which unfenced brokers' min.insync.replicas is not known", () => {
+  const unknown = { minInsyncReplicas: { value: null, isFromFile: true, problem: 'no login' } };
+  const known = { minInsyncReplicas: { value: 2, isFromFile: true, problem: null } };
+  const brokers = [broker(101, unknown), broker(102, known), broker(103, { ...unknown, fenced: true }), broker(104)];
+  expect(evaluateHealth({ ...WELL, brokers }).remarks).toEqual([
+    expect.stringMatching(/^min.insync.replicas of broker 101 is not known: no login\. .*--broker-defaults/),
+  ]);
+});

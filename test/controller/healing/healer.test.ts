@@ -354,7 +354,7 @@ test('plans again at the next check if a topic is deleted while it plans', () =>
 test('plans in steps, and cuts a plan that is too large for one job', () => {
   const cluster = new Cluster(3, new Array<number[]>(5001).fill([1, 3]));
   cluster.fence(3);
-  const steps = planHealing(cluster.world, { gone: ['broker 3'], newBrokerIds: [] });
+  const steps = planHealing({ ...cluster.world, fileMinimums: null }, { gone: ['broker 3'], newBrokerIds: [] });
   let [step, pauses] = [steps.next(), 0];
   for (; step.done !== true; step = steps.next()) pauses++;
   expect([step.value.moves.length, step.value.isCut]).toEqual([5000, true]);

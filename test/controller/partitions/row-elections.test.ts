@@ -131,6 +131,7 @@ function contextOf(world: World) {
     tokenHmacs: new TokenHmacs(),
     logEnds: new LogEndReports(),
     disks: new DiskReports(),
+    fileMinimums: null,
   };
 }
 

@@ -33,7 +33,7 @@ export class FakeKafka implements FollowedQuorum, KafkaLink {
   /** `brokerPorts`: where the brokers listen on loopback, for tests that ask them. */
   constructor(brokerPorts: readonly number[] = []) {
     for (const [index, id] of BROKER_IDS.entries()) {
-      const port = brokerPorts[index] ?? index + 1;
+      const port = brokerPorts[index] ?? 0;
       const listeners = [{ name: 'BROKER', host: '127.0.0.1', port, securityProtocol: 'PLAINTEXT' } as const];
       startBroker(this.world, id, {
         brokerKind: 'kafka',

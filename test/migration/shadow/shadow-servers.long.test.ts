@@ -9,7 +9,7 @@ import { decodeRequest, encodeResponse } from '../../../src/net/kafka/wire/frame
 import { PeerTransport } from '../../../src/net/peer/peer-transport.ts';
 import type { Overview, Quorum } from '../../../src/server/console/api.ts';
 import { startController } from '../../../src/server/runtime/start-controller.ts';
-import { createTopics, heartbeat, topic } from '../../controller/requests.ts';
+import { changeSettings, createTopics, heartbeat, topic } from '../../controller/requests.ts';
 import { freePorts } from '../../e2e/cluster.ts';
 import { until } from '../../e2e/until.ts';
 import { getJson, postJson } from '../../server/console/page-requests.ts';
@@ -46,6 +46,7 @@ async function textAt(url: string): Promise<string> {
 describe('a shadow', () => {
   test("describes topics, and reports health by Kafka's description of its quorum", async () => {
     const kafka = new FakeKafka();
+    changeSettings(kafka.world, { resourceType: 'BROKER', resourceName: '' }, { 'min.insync.replicas': '2' });
     const { address } = await servedShadow(kafka);
     expect((await quorate(address, 'topics list')).out).toBe('orders\n');
     expect(await quorate(address, 'cluster health')).toEqual({

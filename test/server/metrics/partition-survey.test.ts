@@ -1,11 +1,13 @@
 import { expect, test } from 'vitest';
 import { SeededRandom } from '../../../src/base/random.ts';
 import { randomUuid } from '../../../src/base/uuid.ts';
+import { FileMinimums } from '../../../src/controller/configs/file-minimums.ts';
 import { MetadataState } from '../../../src/metadata/metadata-state.ts';
 import type { PartitionRecord } from '../../../src/metadata/records.ts';
 import type { Topic } from '../../../src/metadata/topics.ts';
 import { PartitionSurvey } from '../../../src/server/metrics/partition-survey.ts';
 import { countRows, noCounts } from '../../../src/server/metrics/row-counts.ts';
+import { worldOf } from '../../controller/requests.ts';
 import { partitionRecord } from '../../fixtures/records.ts';
 
 const random = new SeededRandom(7);
@@ -20,9 +22,11 @@ class World {
   lookMs = 0;
   steps = 0;
   readonly #deferred: (() => void)[] = [];
+  readonly fileMinimums = new FileMinimums();
   readonly survey = new PartitionSurvey({
     state: () => this.state,
     defaults: DEFAULTS,
+    fileMinimums: this.fileMinimums,
     clock: {
       monotonicMs: () => {
         this.monotonicMs += this.lookMs;
@@ -86,7 +90,8 @@ test('counts each kind of partition problem, using the min.insync.replicas of th
     countedMs: 1000,
   });
   const ofTopic = noCounts();
-  for (const { firstRow, count } of bad.extents) countRows(world.state, DEFAULTS, firstRow, firstRow + count, ofTopic);
+  for (const { firstRow, count } of bad.extents)
+    countRows(world.state, world.survey.minimums(), firstRow, firstRow + count, ofTopic);
   expect(ofTopic).toEqual({
     offline: 1,
     underReplicated: 2,
@@ -97,6 +102,20 @@ test('counts each kind of partition problem, using the min.insync.replicas of th
     [bad, strict, good].filter((topic) => world.survey.hasProblem(topic, problem)).map(({ name }) => name);
   expect(withProblem('underMinIsr')).toEqual(['bad', 'strict']);
   expect(withProblem('notPreferred')).toEqual(['bad']);
+});
+
+test("counts again when the minimum in a broker's file becomes known", () => {
+  const world = new World();
+  world.state = worldOf('kafka').state;
+  world.topic('two-in-sync', [1, [1, 2]]);
+  const underMinIsr = (): number => {
+    world.survey.counts();
+    world.run();
+    return world.survey.counts().underMinIsr;
+  };
+  expect(underMinIsr()).toBe(0);
+  for (const broker of world.fileMinimums.takeRequests(world.state, 0)) world.fileMinimums.complete(broker, 3, 0);
+  expect(underMinIsr()).toBe(1);
 });
 
 test('scans only if the counts were requested recently and the metadata has changed', async () => {

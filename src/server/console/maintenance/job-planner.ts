@@ -6,8 +6,9 @@
  * 2. One plan is made at a time, and only the newest is kept, because a large one takes tens of megabytes.
  */
 import { randomUUID } from 'node:crypto';
-import { QuorateError } from '../../../base/error.ts';
+import { QuorateError, succeeded } from '../../../base/error.ts';
 import { counted } from '../../../base/text/sentences.ts';
+import { type FoundDefaults, findDefaults } from '../../../client/minimums/find-minimums.ts';
 import type { JobRequest } from '../../../client/moves/plan-job.ts';
 import {
   type JobSources,
@@ -16,8 +17,7 @@ import {
   prepareJob,
   startJob,
 } from '../../../client/moves/prepare-job.ts';
-import { rejectIfBelowMinIsr } from '../../../client/moves/refused-writes.ts';
-import { MIN_INSYNC_REPLICAS, minInsyncReplicas } from '../../../controller/configs/replication-rules.ts';
+import { brokerKindOf } from '../../../metadata/brokers.ts';
 import type { Command } from '../../../schema/commands/commands.ts';
 import type { ChangeResult } from '../api.ts';
 import type { Change, ChangeContext } from '../change-context.ts';
@@ -81,31 +81,21 @@ export class JobPlanner {
         admin: { execute: (each) => (LARGE_QUERIES.includes(each.kind) ? client.executeHere(each) : execute(each)) },
         sizesOf: this.#kafka.sizesOf(session),
         disksOf: this.#kafka.disksOf(session),
-        defaultMinIsr: (topic) => this.#minIsr(topic, context),
+        findDefaults: (topic) => this.#findDefaults(topic, context),
       };
-      if (change.kind === 'set-replication-factor') {
-        const { topic, factor } = change;
-        if (client.node.driver.inspect().state.topics.byName(topic) === undefined)
-          throw new QuorateError('UNKNOWN_TOPIC_OR_PARTITION', `there is no topic '${topic}'`);
-        rejectIfBelowMinIsr(topic, factor, await this.#minIsr(topic, context));
-      }
+      const { topics } = client.node.driver.inspect().state;
+      if (change.kind === 'set-replication-factor' && topics.byName(change.topic) === undefined)
+        throw new QuorateError('UNKNOWN_TOPIC_OR_PARTITION', `there is no topic '${change.topic}'`);
       return await prepareJob(sources, requestOf(change), change.throttle);
     } finally {
       this.#isPlanning = false;
     }
   }
 
-  /** The highest value that a broker reports for the topic. If none does, that of the controllers. */
-  async #minIsr(topic: string, { client, session }: ChangeContext): Promise<number> {
-    const reports = await this.#kafka.configs({ resourceType: 'TOPIC', resourceName: topic }, session);
-    const reported = (typeof reports === 'string' ? [] : (reports ?? [])).flatMap(
-      ({ resources }) => resources[0]?.find(({ name }) => name === MIN_INSYNC_REPLICAS)?.value ?? [],
-    );
-    if (reported.length > 0) return Math.max(...reported.map(Number));
-    return minInsyncReplicas(
-      { state: client.node.driver.inspect().state, options: client.node.config.defaults },
-      topic,
-    );
+  async #findDefaults(topic: string, { client, session }: ChangeContext): Promise<FoundDefaults> {
+    const { brokers } = await client.execute({ kind: 'DescribeBrokers', brokerIds: null });
+    const kafka = brokers.map(succeeded).filter((broker) => brokerKindOf(broker) === 'kafka');
+    return findDefaults(client, topic, kafka, async (resource) => (await this.#kafka.configs(resource, session)) ?? []);
   }
 
   /** Returns the id of the plan. */

@@ -27,6 +27,7 @@ function* scan(
 ): Generator<void, Page<BrokerReplica>> {
   const rows = new Int32Array(ROWS_AT_ONCE);
   const items: BrokerReplica[] = [];
+  const defaults = node.metrics.survey.minimums();
   let total = 0;
   for (let next = 0; ; yield) {
     const { state } = node.driver.inspect();
@@ -36,7 +37,7 @@ function* scan(
     for (const row of shown) {
       const topic = state.topics.byNumber(state.partitions.topicNumberOf(row));
       if (topic === undefined) continue;
-      items.push({ topic: topic.name, ...partitionRow(state, node.config.defaults, topic, partitionOf(topic, row)) });
+      items.push({ topic: topic.name, ...partitionRow(state, defaults, topic, partitionOf(topic, row)) });
     }
     total += found;
     next = nextRow;

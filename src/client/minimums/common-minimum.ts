@@ -5,40 +5,72 @@
  * brokers use.
  */
 import { isFailure, QuorateError, throwFailure } from '../../base/error.ts';
-import type { Admin } from '../../client/admin.ts';
-import { type BrokerQueryOptions, kafkaBrokers, requestMinimums } from '../../client/broker-requests.ts';
-import { MIN_INSYNC_REPLICAS } from '../../client/health/min-insync-replicas.ts';
-import type { BrokerMinimum } from '../../client/health/stop-verdict.ts';
 import { ELR_FEATURE } from '../../metadata/features.ts';
-import type { CliIo } from '../cli-io.ts';
+import { type BrokerMinimum, MIN_INSYNC_REPLICAS } from '../../metadata/min-isr.ts';
+import type { UpdateFeaturesCommand } from '../../schema/commands/commands.ts';
+import type { Admin } from '../admin.ts';
+import { type BrokerClientAccess, type BrokerQueryOptions, kafkaBrokers, requestMinimums } from '../broker-requests.ts';
 
 const ALL_BROKERS = { resourceType: 'BROKER', resourceName: '' } as const;
 
-export interface CommonMinimum {
+export interface FeatureUpdatePorts {
+  readonly admin: Admin;
+  readonly io: BrokerClientAccess;
+  readonly options: BrokerQueryOptions;
+  /** Takes a warning about brokers that cannot be asked. */
+  warn(text: string): void;
+}
+
+interface CommonMinimum {
   readonly value: number;
   /** Whether it must be set first, because the controllers would store another value. */
   readonly mustBeSet: boolean;
 }
 
+export function mayTurnOnElr({ updates }: UpdateFeaturesCommand): boolean {
+  return updates.some(({ feature, maxVersionLevel }) => feature === ELR_FEATURE && maxVersionLevel > 0);
+}
+
 /**
- * The value that all brokers get; null: the controllers do not show it. Prints a warning for brokers that cannot be
- * asked. Throws INVALID_UPDATE_VERSION if the brokers have different values.
+ * Updates the features. If that turns on eligible leader replicas, it returns the minimum that all brokers get: the
+ * `requested` one, or else the one that they use. Throws INVALID_UPDATE_VERSION if they use different ones.
  */
-export async function findCommonMinimum(
-  io: CliIo,
-  admin: Admin,
-  options: BrokerQueryOptions,
-): Promise<CommonMinimum | null> {
+export async function updateFeatures(
+  ports: FeatureUpdatePorts,
+  command: UpdateFeaturesCommand,
+  requested: number | null,
+): Promise<number | null> {
+  const { admin } = ports;
+  let common: CommonMinimum | null = null;
+  if (mayTurnOnElr(command) && !(await isElrOn(admin)))
+    common = requested === null ? await findCommonMinimum(ports) : { value: requested, mustBeSet: true };
+  if (common?.mustBeSet === true) {
+    await admin.execute({ ...command, validateOnly: true });
+    await setCommonMinimum(admin, common.value, command.validateOnly);
+  }
+  await admin.execute(command);
+  return common?.value ?? null;
+}
+
+async function isElrOn(admin: Admin): Promise<boolean> {
+  const { features } = await admin.execute({ kind: 'DescribeFeatures' });
+  return features.some(({ name, level }) => name === ELR_FEATURE && level > 0);
+}
+/** null: the controllers do not show their value. */
+async function findCommonMinimum(ports: FeatureUpdatePorts): Promise<CommonMinimum | null> {
+  const { admin, io, options } = ports;
+  const warn = (brokers: string, replacement: string, reason: string): void =>
+    ports.warn(`${MIN_INSYNC_REPLICAS} of ${brokers} is not known, and is replaced by ${replacement}: ${reason}`);
   const resources = [{ ...ALL_BROKERS, names: [MIN_INSYNC_REPLICAS] }];
   const result = (await admin.execute({ kind: 'DescribeConfigs', resources })).resources[0]?.result;
   if (result === undefined || isFailure(result)) {
-    warn(io, 'the brokers', "the controllers' value", result?.message ?? 'the controllers did not describe it');
+    warn('the brokers', "the controllers' value", result?.message ?? 'the controllers did not describe it');
     return null;
   }
   const ofControllers = Number(result.configs[0]?.value ?? 1);
   const brokers = await kafkaBrokers(admin, options);
   if (typeof brokers === 'string') {
-    warn(io, 'the brokers', String(ofControllers), brokers);
+    warn('the brokers', String(ofControllers), brokers);
     return { value: ofControllers, mustBeSet: false };
   }
   const values = await requestMinimums(io, admin, options, brokers);
@@ -52,12 +84,12 @@ export async function findCommonMinimum(
   }
   const value = Number([...known.keys()][0] ?? ofControllers);
   for (const [reason, ids] of brokersByValue(values.filter(([, each]) => typeof each === 'string')))
-    warn(io, brokersText(ids), String(value), String(reason));
+    warn(brokersText(ids), String(value), String(reason));
   return { value, mustBeSet: value !== ofControllers };
 }
 
 /** Sets the cluster-wide value. */
-export async function setCommonMinimum(admin: Admin, minimum: number, validateOnly: boolean): Promise<void> {
+async function setCommonMinimum(admin: Admin, minimum: number, validateOnly: boolean): Promise<void> {
   const configs = [{ name: MIN_INSYNC_REPLICAS, operation: 'SET', value: String(minimum) }] as const;
   const resources = [{ ...ALL_BROKERS, configs }];
   const reply = await admin.execute({ kind: 'IncrementalAlterConfigs', resources, validateOnly });
@@ -72,9 +104,4 @@ function brokersByValue(values: readonly BrokerMinimum[]): ReadonlyMap<number | 
 
 function brokersText(ids: readonly number[]): string {
   return `${ids.length === 1 ? 'broker' : 'brokers'} ${ids.join(', ')}`;
-}
-
-function warn(io: CliIo, brokers: string, replacement: string, reason: string): void {
-  io.err(`warning: ${MIN_INSYNC_REPLICAS} of ${brokers} is not known, and is replaced by ${replacement}: ${reason}
-`);
 }

@@ -1,0 +1,26 @@
+/** Finds the min.insync.replicas of the partitions of described topics. */
+import { defaultMinimums, MIN_INSYNC_REPLICAS, minIsrOf } from '../../metadata/min-isr.ts';
+import type { TopicDescription } from '../../schema/commands/commands.ts';
+import type { FindDefaults, FoundDefaults } from './find-minimums.ts';
+
+type Topic = Pick<TopicDescription, 'name' | 'configs'>;
+
+/** The minimum for a partition of the topic that this broker leads. */
+export type MinIsr = (topic: Topic, leader: number) => number;
+
+const NOT_NEEDED: FoundDefaults = { defaults: defaultMinimums([], 1), warnings: [] };
+
+/** Asks nobody if each topic has a value of its own. */
+export async function findMinIsr(
+  findDefaults: FindDefaults,
+  topics: readonly Topic[],
+): Promise<{ readonly minIsr: MinIsr; readonly warnings: readonly string[] }> {
+  const plain = topics.find((topic) => ownValue(topic) === null);
+  const { defaults, warnings } = plain === undefined ? NOT_NEEDED : await findDefaults(plain.name);
+  return { minIsr: (topic, leader) => minIsrOf(ownValue(topic), defaults, leader), warnings };
+}
+
+function ownValue({ configs }: Topic): number | null {
+  const own = configs.find(({ name }) => name === MIN_INSYNC_REPLICAS);
+  return own === undefined ? null : Number(own.value);
+}
