@@ -1,13 +1,13 @@
 /** `quorate snapshot export`: writes a cluster's metadata for controllers of Apache Kafka. */
 
 import { resolve } from 'node:path';
+import { unfinishedMoveWarnings } from '../../migration/kafka-files/unfinished-work.ts';
 import { planExport, writeExport } from '../../node/backup/export-to-kafka.ts';
 import type { CliContext } from '../cli-context.ts';
 import type { OptionsOf } from '../command.ts';
 import { confirm, YES } from '../confirm.ts';
 import { argument } from '../options.ts';
 import { contentText } from '../storage/state-text.ts';
-import { unfinishedMoveWarnings } from '../unfinished-moves.ts';
 
 export const EXPORT = [
   argument('<from>', 'the directory of the stopped controller that led last, or a saved file'),

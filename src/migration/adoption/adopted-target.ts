@@ -1,6 +1,7 @@
 /** The node that `quorate adopt` works on: where Kafka's metadata is, who uses it, and what the other voters say. */
 
-import { stateError } from '../../base/common-errors.ts';
+import { stateError, usageError } from '../../base/common-errors.ts';
+import type { Host } from '../../base/host.ts';
 import { shellWord } from '../../base/text/shell-word.ts';
 import type { NodeConfig } from '../../config/config.ts';
 import { ENVIRONMENT } from '../../config/environment/environment-source.ts';
@@ -14,7 +15,7 @@ import type { VoterAccess, VoterResponse } from '../stand-in/ask-voters.ts';
 import { knownVoters } from '../stand-in/configured-voters.ts';
 import { kafkaMetadataIn } from './adopt-node.ts';
 import { adoptCommand, guardState, refuseInterruptedStep } from './kafka-guard.ts';
-import { hasIdentity, kafkaLogOf, type NodeLayout } from './node-layout.ts';
+import { hasIdentity, kafkaLogOf, localLayout, type NodeLayout } from './node-layout.ts';
 
 /** How long to wait for the other voters. */
 export const VOTERS_TIMEOUT_MS = 5_000;
@@ -27,8 +28,27 @@ export interface Target {
   readonly file: string;
 }
 
+export type AdoptionHost = Pick<Host, 'err' | 'random' | 'wallMs'> & VoterAccess;
+
+export interface AdoptOptions {
+  /** Nothing will be carried out, so Kafka may be running. */
+  readonly dryRun: boolean;
+  /** Rejects if the node could not start on this machine. */
+  checkStartable(clusterId: string): Promise<void>;
+}
+
+/** Throws INVALID_ARGUMENT for a node with only a broker. */
+export function targetOf(
+  configured: Pick<Target, 'file' | 'broker'> & { readonly controller: NodeConfig | null },
+): Target {
+  const { file, controller: node, broker } = configured;
+  if (node === null)
+    throw usageError(`${file} has only a broker, which needs no adoption: it works with either controller`);
+  return { node, broker, layout: localLayout(node, broker), file };
+}
+
 /** The Java process that uses the node's directories; null: there is none. */
-export function kafkaPid({ broker, layout }: Target): number | null {
+function kafkaPid({ broker, layout }: Target): number | null {
   return broker === null ? javaHolderOf(layout.home) : (brokerHolder(broker)?.pid ?? null);
 }
 
@@ -38,6 +58,13 @@ export function checkStopped(target: Target): void {
   const holder = holderOf(dir);
   checkNotHeld(home, holder === process.pid ? null : holder, 'stop this node first');
   checkNotHeld(home, kafkaPid(target), 'stop Kafka on this node first');
+}
+
+/** Like `checkStopped`, but a dry run may read beside Kafka, and gets its process id. null: the node is stopped. */
+export function kafkaPidOrStopped(target: Target, dryRun: boolean): number | null {
+  const pid = dryRun ? kafkaPid(target) : null;
+  if (pid === null) checkStopped(target);
+  return pid;
 }
 
 export function serverCommand(file: string): string {

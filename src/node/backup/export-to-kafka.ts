@@ -12,7 +12,7 @@ import { loadQuorumState } from '../../engine/storage/quorum-state-file.ts';
 import { replayDirectory } from '../../engine/storage/replayed-directory.ts';
 import { missingSecrets, secretText } from '../../metadata/security/record-secrets.ts';
 import type { MetadataForKafka } from '../../migration/kafka-files/kafka-controller.ts';
-import { refuseRestoredPartitions } from '../../migration/kafka-files/restored-partitions.ts';
+import { refuseRestoredPartitions } from '../../migration/kafka-files/unfinished-work.ts';
 import { exportTarget, exportToDirectory } from './export-directory.ts';
 import { lackText, readSavedFile } from './saved-file.ts';
 

@@ -281,7 +281,7 @@ test('hands back a node that was adopted and has not been started', async () => 
   expect(await run(['adopt', file])).toMatchObject({ exitCode: 0 });
   const { out } = await run(['adopt', '--back', file], { askVoters: async () => [{ kind: 'quorate' }] });
   expect(out).toContain("Kafka's controller gets its own log back");
-  expect(out).toContain('the way back needs all controllers stopped');
+  expect(out).toContain('a hand-back needs all controllers stopped');
 });
 
 test('a plain adopt points to --rolling only while Kafka has a leader', async () => {

@@ -1,9 +1,10 @@
 import { expect, test } from 'vitest';
-import { restoredJobText, unfinishedMoveWarnings } from '../../../src/cli/unfinished-moves.ts';
+import { restoredJobText } from '../../../src/cli/unfinished-moves.ts';
 import { describeMoveJobs } from '../../../src/controller/moves/describe-move-jobs.ts';
 import { QUORATE_VERSION } from '../../../src/metadata/features.ts';
 import { jobsNewestFirst, runningJob } from '../../../src/metadata/moves/move-tables.ts';
 import { MIN_EPOCH_INCREASE, restoredState } from '../../../src/metadata/partitions/restored-partitions.ts';
+import { unfinishedMoveWarnings } from '../../../src/migration/kafka-files/unfinished-work.ts';
 import { withoutHidden } from '../../../src/server/access/allowed-part.ts';
 import { changeSettings, createTopics, startBroker, topic } from '../requests.ts';
 import { activeWorld, type World } from '../world.ts';

@@ -12,7 +12,7 @@ import { MIN_EPOCH_INCREASE, restoredState } from '../../../src/metadata/partiti
 import type { PartitionRecord } from '../../../src/metadata/records.ts';
 import { snapshotContent } from '../../../src/metadata/snapshot-content.ts';
 import { rowOf } from '../../../src/metadata/topics.ts';
-import { refuseRestoredPartitions } from '../../../src/migration/kafka-files/restored-partitions.ts';
+import { refuseRestoredPartitions } from '../../../src/migration/kafka-files/unfinished-work.ts';
 import type { ExplainReply, PartitionExplanation } from '../../../src/schema/commands/commands.ts';
 import { brokerEpochOf, heartbeat, newIsr, startBroker, startKafkaBroker, topic } from '../requests.ts';
 import { activeWorld, World } from '../world.ts';

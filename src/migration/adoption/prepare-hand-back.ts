@@ -1,0 +1,138 @@
+/**
+ * Decides what `quorate adopt --back` does on a node, and checks that it can. Nothing is changed before `carryOut` is
+ * called, so the operator can be asked in between.
+ */
+import { stateError, usageError } from '../../base/common-errors.ts';
+import type { KafkaBroker } from '../../config/kafka/kafka-broker.ts';
+import { brokerHolder } from '../../directories/broker-directories.ts';
+import { checkNotHeld, checkWritable, inDirectory, whileLocked } from '../../directories/format-node.ts';
+import { loadKafkaIdentity } from '../../directories/kafka-identity.ts';
+import { holderOf, lockDirectory } from '../../engine/storage/directory-lock.ts';
+import { subReader } from '../../engine/storage/sub-disk.ts';
+import type { Voter } from '../../raft/membership/voters.ts';
+import { refuseRestoredPartitions, unfinishedMoveWarnings } from '../kafka-files/unfinished-work.ts';
+import { type AdoptionHost, askOtherVoters, checkStopped, type Target, VOTERS_TIMEOUT_MS } from './adopted-target.ts';
+import {
+  type HandBackPlan,
+  handBackNode,
+  isHandedBack,
+  isUnusedAdoption,
+  planHandBack,
+  quorateFilesIn,
+  undoAdoption,
+} from './hand-back-node.ts';
+import { refuseInterruptedStep } from './kafka-guard.ts';
+import { signOfKafkaQuorum } from './kafka-quorum.ts';
+import { flushLayout, hasKeptKafkaLog } from './node-layout.ts';
+import { handBackStandIn, hasStandInGuard, wasStandIn } from './stand-in-files.ts';
+
+/** What runs on the other voters: a quorum of Kafka, at least one controller of Quorate, or neither. */
+export type OtherVoters = 'kafka' | 'quorate' | 'neither';
+
+export type HandBack =
+  /** Kafka's files were never converted, so the other nodes need not stop. */
+  | { readonly kind: 'standIn' | 'formerStandIn' }
+  /** `unusedAdoption`: a node without a broker gets Kafka's own log back. */
+  | { readonly kind: 'unusedAdoption' | 'alreadyHandedBack'; readonly others: OtherVoters }
+  | ({ readonly kind: 'controller'; readonly others: OtherVoters } & HandBackPlan);
+
+export type PreparedHandBack = HandBack & {
+  /** Returns what Kafka's format cannot hold. */
+  carryOut(): readonly string[];
+};
+
+/** Throws a QuorateError that names the way out, if the node cannot be handed back now. */
+export async function prepareHandBack(io: AdoptionHost, target: Target): Promise<PreparedHandBack> {
+  const { layout, broker } = target;
+  if (wasStandIn(layout)) return { kind: 'formerStandIn', carryOut: () => flushHandedBack(target) };
+  if (hasStandInGuard(layout)) return fromStandIn(target);
+  return broker === null ? fromOnlyController(io, target) : fromController(io, target, broker);
+}
+
+/** The command that has handed the node back may have been killed before its last step was durable. */
+function flushHandedBack({ layout }: Target): readonly string[] {
+  flushLayout(layout);
+  return [];
+}
+
+function fromStandIn(target: Target): PreparedHandBack {
+  const { node, layout } = target;
+  checkStopped(target);
+  checkWritable(layout.home, 'write to');
+  const carryOut = (): readonly string[] => {
+    whileLocked(layout.dir, () => {
+      checkStopped(target);
+      if (!hasStandInGuard(layout))
+        throw stateError(`node ${node.nodeId} has taken over meanwhile. Nothing was changed`);
+      handBackStandIn(layout);
+    });
+    return [];
+  };
+  return { kind: 'standIn', carryOut };
+}
+
+/** Without a broker, only Kafka's own log can be given back. */
+async function fromOnlyController(io: AdoptionHost, target: Target): Promise<PreparedHandBack> {
+  const { layout, file } = target;
+  refuseInterruptedStep(layout, file);
+  const checkUnused = (): void => {
+    if (hasKeptKafkaLog(layout)) checkStopped(target);
+    if (isUnusedAdoption(layout)) return;
+    const what = 'this file has no broker (process.roles=controller)';
+    throw usageError(`${what}: use \`quorate snapshot export\` for it (docs/migrate.md)`);
+  };
+  checkUnused();
+  checkWritable(layout.dir, 'write to');
+  const carryOut = (): readonly string[] => {
+    whileLocked(layout.dir, () => {
+      checkUnused();
+      undoAdoption(layout);
+    });
+    return [];
+  };
+  return { kind: 'unusedAdoption', others: await askWhatRuns(io, target), carryOut };
+}
+
+async function fromController(io: AdoptionHost, target: Target, broker: KafkaBroker): Promise<PreparedHandBack> {
+  const { node, layout, file } = target;
+  const { home, dir } = layout;
+  refuseInterruptedStep(layout, file, 'handingBack');
+  if (isHandedBack(layout))
+    return {
+      kind: 'alreadyHandedBack',
+      others: await askWhatRuns(io, target),
+      carryOut: () => flushHandedBack(target),
+    };
+  const source = quorateFilesIn(layout);
+  if (source === null) throw stateError(`${dir} has no Quorate controller: there is nothing to hand back`);
+  const checkUnused = (controller: number | null): void =>
+    checkNotHeld(home, controller ?? brokerHolder(broker)?.pid ?? null, 'stop this node first');
+  checkUnused(holderOf(dir));
+  const plan = inDirectory(source, () => planHandBack(layout, source));
+  refuseRestoredPartitions(plan.found.state);
+  for (const warning of unfinishedMoveWarnings(plan.found.state)) io.err(warning);
+  checkWritable(home, 'write to');
+  const carryOut = (): readonly string[] => {
+    // A service manager may start the node at any moment.
+    const lock = lockDirectory(source);
+    try {
+      checkUnused(null);
+      return handBackNode(layout, { ...node, hasVoters: broker.hasVoters });
+    } finally {
+      lock.release();
+    }
+  };
+  return { kind: 'controller', ...plan, others: await askWhatRuns(io, target, plan.found.voters), carryOut };
+}
+
+async function askWhatRuns(
+  io: AdoptionHost,
+  { node, layout }: Target,
+  voters: readonly Voter[] | null = null,
+): Promise<OtherVoters> {
+  const identity = loadKafkaIdentity(subReader(layout.files, layout.home));
+  if (identity === null) return 'neither';
+  const responses = await askOtherVoters(io, node, { clusterId: identity.clusterId, voters }, VOTERS_TIMEOUT_MS);
+  if (signOfKafkaQuorum(responses, node.nodeId) !== null) return 'kafka';
+  return responses.some(({ kind }) => kind === 'quorate') ? 'quorate' : 'neither';
+}
