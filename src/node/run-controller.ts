@@ -14,7 +14,6 @@ import { EarlyAdoptionWatch } from '../migration/adoption/early-adoption-watch.t
 import { earlyAdoptionProblem } from '../migration/adoption/kafka-quorum.ts';
 import { hasKeptKafkaLog, localLayout, type NodeLayout } from '../migration/adoption/node-layout.ts';
 import { isStandIn } from '../migration/adoption/stand-in-files.ts';
-import { standInSteps } from '../migration/adoption/stand-in-start.ts';
 import type { StandInOptions } from '../migration/stand-in/start-stand-in.ts';
 import type { NodeLogger } from '../server/runtime/logger.ts';
 import { ServiceManager } from '../server/runtime/service-manager.ts';
@@ -96,7 +95,7 @@ export async function runController(io: NodeHost, config: NodeConfig, options: R
   const probes = { whyNoLeader, ...(options.startBroker !== undefined && { brokerProblem, mayBrokerStopAlone }) };
   const manager = new ServiceManager((level, event, detail) => logger.log(level, event, detail));
   const onReady = options.startBroker === undefined ? () => manager.ready() : () => {};
-  const standIn = isStandIn(options.layout) ? { ...standInSteps(io, config, options.layout), onReady } : null;
+  const standIn = isStandIn(options.layout) ? { layout: options.layout, random: io.random, onReady } : null;
   if (standIn === null) settleConversion(options.layout);
   const controller = await startUnlessInterrupted(io, { config, logger, interrupted, ...probes }, standIn);
   if (controller === null) return 0;

@@ -7,6 +7,7 @@ import { readBesideKafka } from '../follower/kafka-log.ts';
 import type { KafkaMetadata } from '../kafka-files/kafka-metadata.ts';
 import type { VoterResponse } from '../stand-in/ask-voters.ts';
 import { knownVoters } from '../stand-in/configured-voters.ts';
+import { readForStandIn, refuseObstacles, whyNoStandIn } from '../stand-in/stand-in-steps.ts';
 import {
   type AdoptionHost,
   type AdoptOptions,
@@ -19,7 +20,6 @@ import {
 } from './adopted-target.ts';
 import { flushLayout } from './node-layout.ts';
 import { isStandIn, makeStandIn } from './stand-in-files.ts';
-import { readForStandIn, refuseObstacles, whyNoStandIn } from './stand-in-start.ts';
 
 export type PreparedStandIn = NewStandIn | { readonly kind: 'alreadyStandIn'; carryOut(): void };
 

@@ -25,7 +25,7 @@ export class StandInLog {
   }
 
   /** `isReady`: the stand-in follows a leader, and has caught up with it. */
-  look(isReady: boolean, obstacles: readonly Obstacle[], nowMs: number): void {
+  logChanges(isReady: boolean, obstacles: readonly Obstacle[], nowMs: number): void {
     const { leader, epoch, end, problem } = this.#quorum.status();
     if (isReady && leader !== null) {
       if (this.#followedEpoch !== epoch)
@@ -37,10 +37,10 @@ export class StandInLog {
       this.#followedEpoch = null;
       this.#warnAtMs = nowMs + REPEAT_MS;
     }
-    this.#logChanged(obstacles);
+    this.#logObstacles(obstacles);
   }
 
-  #logChanged(obstacles: readonly Obstacle[]): void {
+  #logObstacles(obstacles: readonly Obstacle[]): void {
     const text = obstacles.map(({ problem }) => problem).join('\n');
     if (text === this.#obstacles) return;
     this.#obstacles = text;

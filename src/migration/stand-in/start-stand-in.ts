@@ -1,24 +1,26 @@
 /**
- * Runs a node as a stand-in for its Kafka controller, and then as Quorate's controller.
+ * Runs `stand-in.ts` in this process, with its sockets and its lock, and then Quorate's controller.
  *
  * Invariants:
  * 1. The directory is locked before it is read, and stays locked through the take-over.
  * 2. The ports stay open through the take-over. Until the controller serves, they respond as a stand-in, because the
  *    other nodes count this one towards their majority.
- * 3. The log is converted only after the follower has stopped for good, and the controller starts only afterwards.
+ * 3. The controller starts only after the log is converted.
  */
-import { must } from '../../base/assert.ts';
+
 import { messageOf, QuorateError } from '../../base/error.ts';
 import type { Log } from '../../base/log.ts';
-import type { Uuid } from '../../base/uuid.ts';
+import type { Random } from '../../base/random.ts';
 import { KafkaConnections } from '../../brokers/kafka-link.ts';
 import { ownUser } from '../../config/node-config.ts';
 import type { ProcessEvidence } from '../../controller/brokers/broker-evidence.ts';
-import type { Disk } from '../../engine/storage/disk.ts';
+import { checkNotHeld } from '../../directories/format-node.ts';
+import { javaHolderOf } from '../../engine/storage/directory-lock.ts';
+import { NodeDisk } from '../../engine/storage/node-disk.ts';
 import type { BrokerRegistration } from '../../metadata/brokers.ts';
-import type { ReadonlyState } from '../../metadata/readonly-state.ts';
 import { ChannelTls } from '../../net/channel/channel-tls.ts';
 import type { Ready } from '../../server/http/probe-routes.ts';
+import { PROCESS_TURNS } from '../../server/kafka/turns.ts';
 import { withBroker } from '../../server/runtime/broker-probes.ts';
 import { NodeScheduler } from '../../server/runtime/node-scheduler.ts';
 import {
@@ -31,66 +33,39 @@ import {
   withLockAndPorts,
 } from '../../server/runtime/start-controller.ts';
 import { onceThereIsSpace } from '../../server/runtime/wait-for-space.ts';
-import { followerLimits } from '../follower/follower-limits.ts';
-import { KafkaFollower } from '../follower/kafka-follower.ts';
-import type { ReplayedLog } from '../follower/kafka-replayer.ts';
+import type { NodeLayout } from '../adoption/node-layout.ts';
 import { StandInListener } from '../listener/stand-in-listener.ts';
 import { ShadowServers } from '../shadow/shadow-servers.ts';
-import { type Obstacle, standInObstacles } from '../verdict.ts';
-import { knownVoters } from './configured-voters.ts';
-import { StandInLog } from './stand-in-log.ts';
-
-const CHECK_INTERVAL_MS = 200;
-
-/** The files of Kafka's controller on this node. */
-export interface StandInFiles {
-  readonly disk: Disk;
-  readonly clusterId: string;
-  readonly directoryId: Uuid;
-  /** The whole log, including records that may be uncommitted. */
-  readonly log: ReplayedLog;
-  /** Why the node takes over without following Kafka, as a clause; null: it stands in. */
-  readonly takesOverBecause: string | null;
-}
+import { openStandIn, StandIn, type StandInPorts, type TakeOver } from './stand-in.ts';
 
 export interface StandInOptions extends StartOptions {
-  /** The node's configuration has a broker, whose requests are relayed. */
-  readonly hasBroker: boolean;
-  /** Called once the directory is locked. Throws if the node must not start. */
-  openFiles(): StandInFiles;
-  /** Converts the log. `committed`: what has been applied of it. It is called again if the disk was full. */
-  convert(committed: ReplayedLog | null): void;
+  /** Where the node's files are. If it has a broker, the requests of that broker are relayed. */
+  readonly layout: NodeLayout;
+  readonly random: Random;
   /** Called when the node has caught up with Kafka's leader, or has taken over. It may be called again. */
-  onReady(): void;
+  readonly onReady: () => void;
 }
 
 /** A stand-in, or the controller that it has become. */
 export type RunningNode = Omit<RunningController, 'service' | 'bounds'>;
 
-/** Rejects like `startController`, and with what `openFiles` throws. */
+/** Rejects like `startController`, and if Kafka's files do not allow the start. */
 export async function startStandIn(options: StandInOptions): Promise<RunningNode> {
-  const { config, logger, interrupted } = options;
+  const { config, logger } = options;
   const log: Log = (level, event, detail) => logger.log(level, event, detail);
   log('info', 'process-started', { pid: process.pid, node: process.version, dir: config.dir });
-  return withLockAndPorts(config, log, async (held) => {
-    const files = await onceThereIsSpace(() => options.openFiles(), logger, interrupted);
-    if (files.takesOverBecause !== null) return takeOver(options, log, held, files.takesOverBecause, null);
-    const standIn = await onceThereIsSpace(() => new StandIn(options, log, held, files), logger, interrupted);
-    await standIn.start();
-    return standIn;
-  });
+  return withLockAndPorts(config, log, (held) => new StandInProcess(options, log, held).start());
 }
 
 async function takeOver(
   options: StandInOptions,
   log: Log,
   held: Held,
-  reason: string,
-  committed: ReplayedLog | null,
+  { reason, convert }: TakeOver,
 ): Promise<RunningController> {
   const startedMs = performance.now();
   log('info', 'take-over-started', { reason });
-  await onceThereIsSpace(() => options.convert(committed), options.logger, options.interrupted);
+  await onceThereIsSpace(convert, options.logger, options.interrupted);
   log('info', 'kafka-log-converted', { tookMs: Math.round(performance.now() - startedMs) });
   const controller = await startHoldingController(options, log, held);
   options.onReady();
@@ -100,12 +75,12 @@ async function takeOver(
 /** The parts that only a stand-in has. They are dropped at the take-over, and with them its copy of the metadata. */
 interface Parts {
   readonly link: KafkaConnections;
-  readonly follower: KafkaFollower;
+  readonly standIn: StandIn;
   readonly servers: ShadowServers;
   readonly listener: StandInListener;
 }
 
-class StandIn implements RunningNode {
+class StandInProcess implements RunningNode {
   address = '';
   #settle: (result: Stopped | Promise<Stopped>) => void = () => {};
   readonly stopped = new Promise<Stopped>((resolve) => {
@@ -114,59 +89,31 @@ class StandIn implements RunningNode {
   readonly #options: StandInOptions;
   readonly #log: Log;
   readonly #held: Held;
-  readonly #scheduler = new NodeScheduler();
-  readonly #identity: Pick<StandInFiles, 'clusterId' | 'directoryId'>;
-  #parts: Parts | null;
-  /** The whole log as it was at the start; null: the follower has applied as much, or has caught up. */
-  #atStart: ReplayedLog | null;
-  #checks: NodeJS.Timeout | undefined;
+  #parts: Parts | null = null;
   /** Settles when the take-over has ended, in any way; null: it has not begun. */
   #takingOver: Promise<void> | null = null;
   #controller: RunningController | null = null;
   #isEnding = false;
 
-  constructor(options: StandInOptions, log: Log, held: Held, files: StandInFiles) {
-    const { config, brokerProblem } = options;
-    const { disk, clusterId, directoryId } = files;
-    const { ports } = held;
-    [this.#options, this.#log, this.#held, this.#atStart] = [options, log, held, files.log];
-    this.#identity = { clusterId, directoryId };
-    const tls = new ChannelTls(ports.first.tls, ownUser(config.security));
-    const link = new KafkaConnections(tls);
-    const follower: KafkaFollower = KafkaFollower.standIn({
-      ...{ link, disk, clusterId, directoryId, scheduler: this.#scheduler, clock: systemClock },
-      nodeId: config.nodeId,
-      bootstrapServers: config.bootstrapServers,
-      voters: knownVoters(config, null),
-      listenerName: config.kafkaListenerName,
-      limits: followerLimits(config.timers),
-      observer: { changed: () => this.#parts?.servers.changed(), failed: (error) => this.#fail(error) },
-      maySeal: () => !this.#isEnding && this.#obstacles(follower).length === 0,
-      sealed: () => this.#sealed(follower.committed()),
-    });
-    const ready = (own: Ready): Ready => (brokerProblem === undefined ? own : withBroker(own, brokerProblem));
-    const servers = new ShadowServers({ quorum: follower, link, config, ports, log, program: 'standIn', ready });
-    const listener = new StandInListener({ config, clusterId, follower, relay: options.hasBroker ? tls : null, log });
-    this.#parts = { link, follower, servers, listener };
+  constructor(options: StandInOptions, log: Log, held: Held) {
+    [this.#options, this.#log, this.#held] = [options, log, held];
   }
 
-  /** The follower runs only after the ports are open, so a process whose port is in use sends nothing. */
-  async start(): Promise<void> {
-    const { follower, servers, listener } = must(this.#parts, 'a stand-in starts once');
-    const state = (): ReadonlyState => this.#atStart?.state ?? servers.state();
-    this.#scheduler.start();
-    try {
-      this.address = await this.#held.ports.open({ grpc: servers.grpc, http: servers.http, kafka: listener }, state);
-    } catch (thrown) {
-      await this.#closeParts();
-      throw thrown;
-    }
-    this.#options.logger.setEpochSource(() => follower.status().epoch);
-    this.#log('info', 'stand-in-started', { ...this.#identity, address: this.address });
-    const story = new StandInLog(follower, this.#log, performance.now());
-    this.#checks = setInterval(() => this.#look(follower, story), CHECK_INTERVAL_MS);
+  /** Resolves with this node, or with the controller if the node takes over at once. */
+  async start(): Promise<RunningNode> {
+    const { config, logger, interrupted } = this.#options;
+    const tls = new ChannelTls(this.#held.ports.first.tls, ownUser(config.security));
+    const [link, scheduler] = [new KafkaConnections(tls), new NodeScheduler()];
+    const ports = this.#standInPorts(link, scheduler);
+    const standIn = await onceThereIsSpace(() => openStandIn(config, ports), logger, interrupted);
+    if (!(standIn instanceof StandIn)) return takeOver(this.#options, this.#log, this.#held, standIn);
+    scheduler.start();
+    await this.#serve(standIn, link, tls);
+    logger.setEpochSource(() => standIn.follower.status().epoch);
+    this.#log('info', 'stand-in-started', { ...standIn.identity, address: this.address });
     process.on('SIGUSR2', this.#diagnose);
-    follower.start();
+    standIn.start();
+    return this;
   }
 
   isReady(): boolean {
@@ -199,27 +146,38 @@ class StandIn implements RunningNode {
     await this.stopped;
   }
 
-  /**
-   * Without a leader, a follower that has just started knows only its snapshot to be committed. The users and ACLs
-   * with which the other voters ask for its vote may be newer, so the whole log decides until it has caught up.
-   */
-  #look(follower: KafkaFollower, story: StandInLog): void {
-    const isReady = this.isReady();
-    const applied = follower.committed()?.end.offset ?? 0;
-    if (isReady || applied > (this.#atStart?.end.offset ?? 0)) this.#atStart = null;
-    story.look(isReady, this.#obstacles(follower), performance.now());
-    if (isReady) this.#options.onReady();
+  #standInPorts(link: KafkaConnections, scheduler: NodeScheduler): StandInPorts {
+    const { layout, random, onReady } = this.#options;
+    return {
+      ...{ layout, random, link, scheduler, onReady, turns: PROCESS_TURNS, clock: systemClock, log: this.#log },
+      openDisk: (dir) => new NodeDisk(dir),
+      checkStopped: () => checkNotHeld(layout.home, javaHolderOf(layout.home), 'stop Kafka on this node first'),
+      isReady: () => this.isReady(),
+      changed: () => this.#parts?.servers.changed(),
+      failed: (error) => this.#fail(error),
+      sealed: (step) => this.#takeOver(step),
+    };
   }
 
-  #obstacles(follower: KafkaFollower): Obstacle[] {
-    return standInObstacles(follower, this.#atStart ?? follower.committed());
+  async #serve(standIn: StandIn, link: KafkaConnections, tls: ChannelTls): Promise<void> {
+    const { config, layout, brokerProblem } = this.#options;
+    const { follower, identity } = standIn;
+    const [log, { ports }] = [this.#log, this.#held];
+    const ready = (own: Ready): Ready => (brokerProblem === undefined ? own : withBroker(own, brokerProblem));
+    const servers = new ShadowServers({ quorum: follower, link, config, ports, log, program: 'standIn', ready });
+    const relay = layout.home === layout.dir ? null : tls;
+    const listener = new StandInListener({ config, clusterId: identity.clusterId, follower, relay, log });
+    this.#parts = { link, standIn, servers, listener };
+    try {
+      this.address = await ports.open({ grpc: servers.grpc, http: servers.http, kafka: listener }, () => standIn.state);
+    } catch (thrown) {
+      await this.#closeParts();
+      throw thrown;
+    }
   }
 
-  #sealed(committed: ReplayedLog | null): void {
-    if (this.#isEnding) return;
-    clearInterval(this.#checks);
-    const reason = "it hears no leader of Kafka, and a majority of the voters are stand-ins or Quorate's controllers";
-    this.#takingOver = takeOver(this.#options, this.#log, this.#held, reason, committed).then(
+  #takeOver(step: TakeOver): void {
+    this.#takingOver = takeOver(this.#options, this.#log, this.#held, step).then(
       async (controller) => {
         this.#controller = controller;
         this.#settle(controller.stopped);
@@ -254,11 +212,10 @@ class StandIn implements RunningNode {
   /** Never rejects. Closing the connections makes their clients ask again which program runs here. */
   async #closeParts(): Promise<void> {
     if (this.#parts === null) return;
-    const { link, follower, servers, listener } = this.#parts;
-    [this.#parts, this.#atStart] = [null, null];
-    clearInterval(this.#checks);
+    const { link, standIn, servers, listener } = this.#parts;
+    this.#parts = null;
     process.off('SIGUSR2', this.#diagnose);
-    const isIdle = new Promise<void>((resolve) => follower.stop(resolve));
+    const isIdle = new Promise<void>((resolve) => standIn.stop(resolve));
     listener.close();
     link.close();
     await servers.close().catch((thrown: unknown) => {

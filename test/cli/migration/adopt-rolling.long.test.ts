@@ -1,4 +1,5 @@
 /** `quorate adopt --rolling`, the way back, and what other commands do with a stand-in's directory. */
+
 import { once } from 'node:events';
 import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -7,8 +8,10 @@ import { epoch } from '../../../src/base/ids.ts';
 import { readProperties } from '../../../src/config/kafka/properties-text.ts';
 import { lockDirectory } from '../../../src/engine/storage/directory-lock.ts';
 import { NodeDisk } from '../../../src/engine/storage/node-disk.ts';
+import type { ReplayedLog } from '../../../src/migration/follower/kafka-replayer.ts';
 import { writeKafkaQuorumState } from '../../../src/migration/kafka-files/kafka-controller.ts';
 import type { VoterQuery, VoterResponse } from '../../../src/migration/stand-in/ask-voters.ts';
+import { convertStandIn, openStandInFiles, type StandInFiles } from '../../../src/migration/stand-in/stand-in-steps.ts';
 import type { StandInOptions } from '../../../src/migration/stand-in/start-stand-in.ts';
 import type { RunningController } from '../../../src/node/node-host.ts';
 import { freePorts } from '../../e2e/cluster.ts';
@@ -53,6 +56,14 @@ async function standInOptions(command: string, { file }: KafkaNode, ...flags: st
   const [options] = given;
   if (options === undefined) throw new Error(err);
   return options;
+}
+
+function openFiles({ config, layout }: StandInOptions): StandInFiles {
+  return openStandInFiles(config, layout, () => {});
+}
+
+function convert({ config, layout, random }: StandInOptions, committed: ReplayedLog | null): void {
+  convertStandIn(config, layout, { random, wallMs: 1, committed });
 }
 
 describe.each([
@@ -148,8 +159,8 @@ describe.each([
     const node = await standIn();
     for (const command of ['server', 'controller']) {
       const options = await standInOptions(command, node, '--format-if-empty');
-      expect(options.hasBroker).toBe(hasBroker);
-      expect(options.openFiles()).toMatchObject({ clusterId: 'the-cluster', takesOverBecause: null });
+      expect(options.layout).toMatchObject({ home: node.home, dir: dirOf(node) });
+      expect(openFiles(options)).toMatchObject({ log: { clusterId: 'the-cluster' }, takesOverBecause: null });
     }
     expect(existsSync(join(dirOf(node), '__cluster_metadata-0'))).toBe(false);
   });
@@ -157,11 +168,11 @@ describe.each([
   test('starts, but does not take over with a feature that it has fetched and cannot read', async () => {
     const node = await standIn();
     const options = await standInOptions('server', node);
-    const { log } = options.openFiles();
+    const { log } = openFiles(options);
     writeFileSync(join(keptLogOf(node), '00000000000000000002.log'), segmentBytes(logOf(UNKNOWN_FEATURE), 2));
     const advice = /future\.version .* Run `quorate adopt --back .*`, and start Kafka/;
-    expect(() => options.convert(log)).toThrow(advice);
-    expect(options.openFiles().takesOverBecause).toBeNull();
+    expect(() => convert(options, log)).toThrow(advice);
+    expect(openFiles(options).takesOverBecause).toBeNull();
     expect(await run(['adopt', '--back', node.file])).toMatchObject({ exitCode: 0 });
   });
 
@@ -172,7 +183,7 @@ describe.each([
   ])('takes over at its start if %s', async (reason, shape) => {
     const node = create(shape());
     expect((await rolling(node)).out).toContain(`takes over when this node starts, because ${reason}.`);
-    expect((await standInOptions('server', node)).openFiles().takesOverBecause).toBe(reason);
+    expect(openFiles(await standInOptions('server', node)).takesOverBecause).toBe(reason);
   });
 
   test('is converted by a plain adopt, and is no stand-in afterwards', async () => {
@@ -242,7 +253,7 @@ test('starts a broker that knows only its own node, until it has an epoch of Quo
     };
   };
   const startStandIn = (options: StandInOptions): Promise<RunningController> => {
-    options.openFiles();
+    openFiles(options);
     return running();
   };
   const startOnce = async (environment: RunEnvironment, isAlone = true): Promise<void> => {
@@ -259,7 +270,7 @@ test('starts a broker that knows only its own node, until it has an epoch of Quo
     expect(existsSync(join(node.home, '__cluster_metadata-0'))).toBe(false);
   };
   await startOnce({ startStandIn });
-  (await standInOptions('server', node)).convert(null);
+  convert(await standInOptions('server', node), null);
   // The supervisor may start the broker again at any time.
   expect(existsSync(join(node.home, '__cluster_metadata-0'))).toBe(false);
   await startOnce({ startController: running });

@@ -1,4 +1,5 @@
 /** A stand-in in this process, on Kafka's files and without a leader. */
+
 import { createServer } from 'node:net';
 import { expect, onTestFinished, test } from 'vitest';
 import { must } from '../../../src/base/assert.ts';
@@ -8,12 +9,13 @@ import { ONE_UUID } from '../../../src/base/uuid.ts';
 import type { NodeConfig } from '../../../src/config/config.ts';
 import { loadConfig } from '../../../src/config/load-config.ts';
 import { nodeConfig } from '../../../src/config/node-config.ts';
+import { LocalFiles } from '../../../src/directories/file-tree.ts';
 import { lockDirectory } from '../../../src/engine/storage/directory-lock.ts';
-import { localLayout } from '../../../src/migration/adoption/node-layout.ts';
+import type { DiskOp } from '../../../src/engine/storage/disk.ts';
+import { localLayout, STAGING_FOLDER } from '../../../src/migration/adoption/node-layout.ts';
 import { isStandIn, makeStandIn } from '../../../src/migration/adoption/stand-in-files.ts';
-import { standInSteps } from '../../../src/migration/adoption/stand-in-start.ts';
 import { askVoters, type VoterResponse } from '../../../src/migration/stand-in/ask-voters.ts';
-import { type RunningNode, type StandInOptions, startStandIn } from '../../../src/migration/stand-in/start-stand-in.ts';
+import { type RunningNode, startStandIn } from '../../../src/migration/stand-in/start-stand-in.ts';
 import { firstUsers } from '../../../src/node/storage/first-users.ts';
 import { type KafkaNodeShape, writeKafkaNode } from '../../cli/migration/kafka-node.ts';
 import { freePorts } from '../../e2e/cluster.ts';
@@ -29,19 +31,30 @@ function configOf(shape: KafkaNodeShape, root: string = dir): NodeConfig {
   return nodeConfig(loadConfig(writeKafkaNode(root, shape).file).config, shape.id);
 }
 
-async function start(
-  config: NodeConfig,
-  events: string[] = [],
-  more: Partial<StandInOptions> = {},
-): Promise<RunningNode> {
-  const layout = localLayout(config, null);
+/** Calls a function whenever the conversion begins to write. */
+class WatchedFiles extends LocalFiles {
+  readonly #onConversion: () => void;
+
+  constructor(onConversion: () => void) {
+    super();
+    this.#onConversion = onConversion;
+  }
+
+  override runSync(ops: readonly DiskOp[]): void {
+    if (ops.some((op) => op.kind === 'write' && op.path.includes(`/${STAGING_FOLDER}/`))) this.#onConversion();
+    super.runSync(ops);
+  }
+}
+
+async function start(config: NodeConfig, events: string[] = [], files = new LocalFiles()): Promise<RunningNode> {
+  const layout = { ...localLayout(config, null), files };
   makeStandIn(layout, () => {});
   const node = await startStandIn({
-    ...standInSteps({ random: new SeededRandom(config.nodeId), wallMs: () => 1 }, config, layout),
     config,
+    layout,
+    random: new SeededRandom(config.nodeId),
     logger: { log: (_level, event) => void events.push(event), setEpochSource: () => {} },
     onReady: () => events.push('ready'),
-    ...more,
   });
   onTestFinished(() => node.stop('the test has ended'));
   return node;
@@ -110,26 +123,24 @@ test('takes over once its disk has space again', { timeout: TIMEOUT_MS }, async 
   const ports = await freePorts(3);
   const [first, second] = [1, 2].map((id) => configOf({ id, ports, log: logOf(LEVEL) })) as [NodeConfig, NodeConfig];
   const events: string[] = [];
-  const steps = standInSteps({ random: new SeededRandom(1), wallMs: () => 1 }, first, localLayout(first, null));
-  const convert: StandInOptions['convert'] = (committed) => {
+  const files = new WatchedFiles(() => {
     if (!events.includes('no-space')) throw new QuorateError('NO_SPACE', 'the disk is full');
-    steps.convert(committed);
-  };
-  const node = await start(first, events, { convert });
+  });
+  const node = await start(first, events, files);
   expect([node.isReady(), events.includes('ready')]).toEqual([false, false]);
   await start(second);
   await until(() => node.isReady(), 'the first node to know a leader');
-  expect(events).toContain('ready');
+  expect(events).toEqual(expect.arrayContaining(['no-space', 'ready']));
 });
 
 test('ends with the reason, and remains a stand-in, if the conversion fails', { timeout: TIMEOUT_MS }, async () => {
   const ports = await freePorts(3);
   const [first, second] = [1, 2].map((id) => configOf({ id, ports, log: logOf(LEVEL) })) as [NodeConfig, NodeConfig];
   const problem = new QuorateError('KAFKA_STORAGE_ERROR', 'the disk has failed');
-  const convert = (): never => {
+  const files = new WatchedFiles(() => {
     throw problem;
-  };
-  const node = await start(first, [], { convert });
+  });
+  const node = await start(first, [], files);
   await start(second);
   expect(await node.stopped).toEqual({ exitCode: 1, problem });
   expect(isStandIn(localLayout(first, null))).toBe(true);

@@ -1,6 +1,6 @@
 /**
- * `quorate server` on a machine: a stand-in, its conversion, and then Quorate's controller. All parts are production
- * code. Only their wiring is repeated here from `start-stand-in.ts`, which needs sockets.
+ * `quorate server` on a machine: a stand-in, its conversion, and then Quorate's controller. This file gives the
+ * production code simulated ports.
  */
 
 import { randomUuid } from '../../../src/base/uuid.ts';
@@ -17,16 +17,19 @@ import { guardState } from '../../../src/migration/adoption/kafka-guard.ts';
 import {
   brokerKnowsOnlyOwnNode,
   hasStandInGuard,
-  keptKafkaDisk,
+  isStandIn,
   makeStandIn,
 } from '../../../src/migration/adoption/stand-in-files.ts';
-import { readForStandIn, whyNoStandIn } from '../../../src/migration/adoption/stand-in-start.ts';
-import { KafkaFollower } from '../../../src/migration/follower/kafka-follower.ts';
-import type { ReplayedLog } from '../../../src/migration/follower/kafka-replayer.ts';
+import type { KafkaFollower } from '../../../src/migration/follower/kafka-follower.ts';
 import type { AdoptedNode } from '../../../src/migration/kafka-files/kafka-adoption.ts';
 import { StandInRequests } from '../../../src/migration/listener/stand-in-requests.ts';
-import { knownVoters } from '../../../src/migration/stand-in/configured-voters.ts';
-import { standInObstacles } from '../../../src/migration/verdict.ts';
+import {
+  openStandIn,
+  StandIn,
+  type StandInConfig,
+  type StandInPorts,
+  type TakeOver,
+} from '../../../src/migration/stand-in/stand-in.ts';
 import type { PeerProgram } from '../../../src/net/kafka/peer-program.ts';
 import { areAllRecorded } from '../../../src/raft/membership/voters.ts';
 import type { Context } from '../../../src/server/kafka/serving.ts';
@@ -35,7 +38,7 @@ import { driverOptions } from '../world/driver-options.ts';
 import { simEndpoint } from '../world/network.ts';
 import { heavyTail, uniform } from '../world/random-streams.ts';
 import { SimScheduler } from '../world/scheduler.ts';
-import { CLUSTER_ID, LISTENER } from './kafka/node.ts';
+import { CLUSTER_ID, LISTENER, REQUEST_TIMEOUT_MS } from './kafka/node.ts';
 import type { KafkaReplica } from './kafka/replica.ts';
 import { startOwnBroker, turnsOf } from './kafka-process.ts';
 import type { Running } from './machine.ts';
@@ -48,7 +51,7 @@ function endpointsOf(id: number): AdoptedNode['endpoints'] {
 }
 
 /** What Quorate reads from Kafka's configuration. Without static voters, the node is its only controller. */
-function configOf({ world: { plan, controllers }, machine }: Running): AdoptedNode {
+function configOf({ world: { plan, controllers }, machine }: Running): StandInConfig {
   const listed = (plan.isDynamic ? [machine] : controllers).map(({ id }) => ({ id, endpoints: endpointsOf(id) }));
   return {
     nodeId: machine.id,
@@ -56,6 +59,10 @@ function configOf({ world: { plan, controllers }, machine }: Running): AdoptedNo
     bootstrapServers: plan.isDynamic ? controllers.map(({ id }) => simEndpoint(id)) : [],
     endpoints: endpointsOf(machine.id),
     kafkaListenerName: LISTENER,
+    clusterId: CLUSTER_ID,
+    file: 'server.properties',
+    timers: { fetchTimeoutMs: REQUEST_TIMEOUT_MS, kafkaResponseTimeoutMs: REQUEST_TIMEOUT_MS },
+    sizes: { fetchBytes: plan.kafka.maxBytes, segmentBytes: plan.kafka.segmentBytes },
   };
 }
 
@@ -99,8 +106,8 @@ export class QuorateServer {
       return;
     }
     if (guard === 'adopting') adoptNode(layout, adoptionContext(running));
-    const isStandIn = hasStandInGuard(layout);
-    if (isStandIn) this.#standIn();
+    if (hasStandInGuard(layout) && !isStandIn(layout)) makeStandIn(layout, () => {});
+    if (isStandIn(layout)) this.#startStandIn();
     else this.#startController();
     if (!world.plan.isCombined) return;
     turnsOf(running).after(uniform(machine.random, 0, 1_000), () => {
@@ -123,44 +130,45 @@ export class QuorateServer {
     return `stand-in, ${JSON.stringify(status)}${broker}`;
   }
 
-  #standIn(): void {
+  #startStandIn(): void {
     const running = this.#running;
-    const { world, machine, process, layout } = running;
-    const config = configOf(running);
-    makeStandIn(layout, () => {});
-    const disk = keptKafkaDisk(layout);
-    const reason = whyNoStandIn(disk, readForStandIn(disk, layout), config);
-    if (reason !== null) {
-      world.note(machine.id, `takes over, because ${reason}`);
+    const { world, machine, process } = running;
+    const standIn = openStandIn(configOf(running), this.#standInPorts());
+    if (!(standIn instanceof StandIn)) {
       if (world.plan.voters > 1) world.counters.add('conversion.ofLeftOver');
-      this.#takeOver(null);
+      this.#takeOver(standIn);
       return;
     }
-    const identity = { nodeId: machine.id, clusterId: CLUSTER_ID, listenerName: LISTENER };
-    const follower: KafkaFollower = KafkaFollower.standIn({
-      ...{ ...identity, directoryId: machine.directoryId, clock: machine.clock },
-      disk: this.#counted(disk),
-      segmentBytes: world.plan.kafka.segmentBytes,
-      limits: { fetchBytes: world.plan.kafka.maxBytes },
-      link: world.network.link(process, true),
-      scheduler: this.#scheduler(),
-      bootstrapServers: config.bootstrapServers,
-      voters: knownVoters(config, null),
-      observer: { changed: () => {}, failed: (error) => world.fail(machine.id, error) },
-      maySeal: () => standInObstacles(follower).length === 0,
-      sealed: () => {
-        world.note(machine.id, 'seals');
-        turnsOf(running).after(heavyTail(machine.random, 20, 2_000), () => this.#takeOver(follower.committed()));
-      },
-    });
+    const { follower, identity } = standIn;
     this.#follower = follower;
     const relay = world.plan.isCombined
       ? { address: simEndpoint(machine.id), open: world.network.opener(process) }
       : null;
-    const requests = new StandInRequests({ ...identity, follower, turns: turnsOf(running), relay });
+    const node = { nodeId: machine.id, clusterId: identity.clusterId, listenerName: LISTENER };
+    const requests = new StandInRequests({ ...node, follower, turns: turnsOf(running), relay });
     this.#listen('standIn', requests.service, () => ({ interceptor: requests.interceptor(() => true) }));
     world.note(machine.id, this.describe());
-    follower.start();
+    standIn.start();
+  }
+
+  #standInPorts(): StandInPorts {
+    const { world, machine, process, layout } = this.#running;
+    const { id, clock, random } = machine;
+    const turns = turnsOf(this.#running);
+    return {
+      ...{ layout, clock, random, turns, link: world.network.link(process, true), scheduler: this.#scheduler() },
+      log: (_level, event, detail) => world.note(id, `${event} ${JSON.stringify(detail)}`),
+      openDisk: (dir) => this.#counted(subDisk(layout.files, dir)),
+      checkStopped: () => {},
+      isReady: () => (this.#follower?.status().leader ?? null) !== null,
+      onReady: () => {},
+      changed: () => {},
+      failed: (error) => world.fail(id, error),
+      sealed: (takeOver) => {
+        world.note(id, 'seals');
+        turns.after(heavyTail(random, 20, 2_000), () => this.#takeOver(takeOver));
+      },
+    };
   }
 
   #counted(disk: Disk): Disk {
@@ -174,10 +182,11 @@ export class QuorateServer {
     return { ...disk, run };
   }
 
-  #takeOver(committed: ReplayedLog | null): void {
-    const { world, machine, layout } = this.#running;
+  #takeOver({ reason, convert }: TakeOver): void {
+    const { world, machine } = this.#running;
+    world.note(machine.id, `takes over, because ${reason}`);
     machine.isConverting = true;
-    adoptNode(layout, { ...adoptionContext(this.#running), committed });
+    convert();
     machine.isConverting = false;
     world.counters.add('conversion');
     this.#startController();
