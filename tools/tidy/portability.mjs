@@ -14,6 +14,7 @@ const PURE = [
   'src/net/kafka/wire',
   'src/net/kafka/log',
   'src/migration/follower/core',
+  'src/node/backup/choose-copy.ts',
 ];
 /** These folders do not depend on Node. */
 const PORTABLE = [

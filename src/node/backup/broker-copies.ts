@@ -1,8 +1,8 @@
-/** Finds the newest copy of the metadata in the directories of Kafka brokers. Brokers may run while it is read. */
+/** Reads the copies of the metadata in the directories of Kafka brokers. The brokers may be running. */
+
 import { basename, resolve } from 'node:path';
-import { stateError, usageError } from '../../base/common-errors.ts';
+import { usageError } from '../../base/common-errors.ts';
 import { caught, QuorateError } from '../../base/error.ts';
-import { compareOffsetAndEpoch, type OffsetAndEpoch } from '../../base/ids.ts';
 import { textTable } from '../../base/text/text-table.ts';
 import { timeText } from '../../base/text/time-text.ts';
 import { type NodeConfig, QUORATE } from '../../config/config.ts';
@@ -11,7 +11,6 @@ import { loadKafkaIdentity } from '../../directories/kafka-identity.ts';
 import { checkDirectory } from '../../directories/new-file.ts';
 import { LOG_DIRECTORY } from '../../engine/storage/layout.ts';
 import { isMadeHere } from '../../engine/storage/meta-properties.ts';
-import { missingSecrets } from '../../metadata/security/record-secrets.ts';
 import {
   checkLevel,
   type KafkaMetadata,
@@ -20,70 +19,39 @@ import {
 } from '../../migration/kafka-files/kafka-metadata.ts';
 import { idForBroker } from '../../net/kafka/log/control-records.ts';
 import { SUPPORTED_KRAFT_VERSIONS, type Voter } from '../../raft/membership/voters.ts';
+import { type CopyChoice, chooseCopy } from './choose-copy.ts';
 import { type CopiedConfigs, copiedConfigs, inheritedConfigs, type TopicConfigName } from './inherited-configs.ts';
 
-/** The summary of one copy. */
-export interface BrokerCopy {
-  readonly dir: string;
-  readonly brokerId: number;
-  readonly end: OffsetAndEpoch;
-  readonly lastAppendMs: number;
-  readonly topics: number;
-  /** Number of secrets that the broker was not allowed to read. */
-  readonly missingSecrets: number;
-}
-
-export interface BrokerCopies {
-  /** Newest first. */
-  readonly all: readonly BrokerCopy[];
-  readonly newest: BrokerCopy;
-  /** The content of the newest copy, without `leftOutConfigs`. */
-  readonly metadata: KafkaMetadata;
+/** `metadata` lacks the `leftOutConfigs`. */
+export interface BrokerCopies extends CopyChoice<KafkaMetadata> {
   /** Configs that only this broker has, from deleted topics of the same names. */
   readonly leftOutConfigs: readonly TopicConfigName[];
   /** The newest copy ends inside a transaction, which is left out. */
   readonly inTransaction: boolean;
-  /** Registered brokers whose copy is not among these. */
-  readonly missingBrokers: readonly number[];
 }
 
 /** Throws if a copy cannot be read, or if the copies belong to several clusters. Keeps at most two in memory. */
 export function readBrokerCopies(dirs: readonly string[]): BrokerCopies {
-  const all: BrokerCopy[] = [];
   const configs: CopiedConfigs[] = [];
-  let best: { readonly newest: BrokerCopy; readonly metadata: KafkaMetadata } | null = null;
-  for (const dir of new Set(dirs.map((each) => resolve(each)))) {
-    const metadata = readCopy(dir);
-    if (best !== null && best.metadata.clusterId !== metadata.clusterId) {
-      const what = `${dir} belongs to cluster ${metadata.clusterId}, but ${best.newest.dir} to ${best.metadata.clusterId}`;
-      throw new QuorateError('INCONSISTENT_CLUSTER_ID', `${what}: give the directories of one cluster only`);
+  function* readEach(): Generator<readonly [string, KafkaMetadata]> {
+    for (const dir of new Set(dirs.map((each) => resolve(each)))) {
+      const copy = readCopy(dir);
+      // The state of a copy that ends within a transaction is older than its end.
+      if (!copy.inTransaction) configs.push(copiedConfigs(copy));
+      yield [dir, copy];
     }
-    const copy = summarize(dir, metadata);
-    all.push(copy);
-    // The state of a copy that ends within a transaction is older than its end.
-    if (!metadata.inTransaction) configs.push(copiedConfigs(metadata));
-    if (best === null || newestFirst(copy, best.newest) < 0) best = { newest: copy, metadata };
   }
-  if (best === null) throw usageError('give the directory of at least one broker');
-  const { metadata } = best;
-  if (metadata.state.features.metadataVersion === 0)
-    throw stateError('none of these brokers has ever received metadata: give other directories, or restore a backup');
+  const choice = chooseCopy(readEach());
+  const { newest, metadata } = choice;
   checkLevel(metadata);
   const { state } = metadata;
-  const leftOutConfigs = inDirectory(best.newest.dir, (disk) => inheritedConfigs(metadata, logDiskOf(disk), configs));
+  const leftOutConfigs = inDirectory(newest.dir, (disk) => inheritedConfigs(metadata, logDiskOf(disk), configs));
   for (const { topic, name } of leftOutConfigs)
     state.apply(
       { kind: 'Config', resourceType: 'TOPIC', resourceName: topic, name, value: null },
       state.appliedEndOffset,
     );
-  const registered = state.brokers.all().map(({ brokerId }) => brokerId);
-  return {
-    ...best,
-    all: all.sort(newestFirst),
-    leftOutConfigs,
-    inTransaction: metadata.inTransaction,
-    missingBrokers: registered.filter((id) => !all.some(({ brokerId }) => brokerId === id)).sort((a, b) => a - b),
-  };
+  return { ...choice, leftOutConfigs, inTransaction: metadata.inTransaction };
 }
 
 function readCopy(dir: string): KafkaMetadata {
@@ -98,16 +66,6 @@ function readCopy(dir: string): KafkaMetadata {
       ? 'copy it again, or leave it out'
       : "a broker's copy is in its metadata.log.dir, or else in the first of its log.dirs";
   throw new QuorateError(found.code, `${found.message} (${todo})`, { cause: found });
-}
-
-function summarize(dir: string, { nodeId, end, lastAppendMs, state }: KafkaMetadata): BrokerCopy {
-  const secrets = missingSecrets(state).length;
-  return { dir, brokerId: nodeId, end, lastAppendMs, topics: state.topics.size, missingSecrets: secrets };
-}
-
-/** The order does not depend on the command line, so that all voters choose the same copy. */
-function newestFirst(a: BrokerCopy, b: BrokerCopy): number {
-  return compareOffsetAndEpoch(b.end, a.end) || a.missingSecrets - b.missingSecrets || a.brokerId - b.brokerId;
 }
 
 export function copiesTable({ all, newest }: BrokerCopies): string[] {
