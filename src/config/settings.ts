@@ -74,7 +74,7 @@ const defaults = {
     kafka: { key: 'default.replication.factor' },
   }),
   minInsyncReplicas: count(1, 1, 32, {
-    what: 'In-sync replicas that a partition needs to accept writes.',
+    what: "In-sync replicas that a partition needs to accept writes. A Kafka broker's own value counts instead, once it is known.",
     kafka: { key: 'min.insync.replicas', min: 1 },
   }),
   uncleanLeaderElection: trueOrFalse(false, {

@@ -5,10 +5,11 @@ import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { ERROR_NUMBERS } from '../../../src/base/error.ts';
 import { AdminClient } from '../../../src/client/admin-client.ts';
 import { ChannelTls } from '../../../src/net/channel/channel-tls.ts';
-import { decodeRequest, encodeResponse } from '../../../src/net/kafka/wire/frames.ts';
 import { PeerTransport } from '../../../src/net/peer/peer-transport.ts';
+import { CONFIG_SOURCES } from '../../../src/schema/commands/configs.ts';
 import type { Overview, Quorum } from '../../../src/server/console/api.ts';
 import { startController } from '../../../src/server/runtime/start-controller.ts';
+import { listening, mockBroker } from '../../brokers/mock-broker.ts';
 import { changeSettings, createTopics, heartbeat, topic } from '../../controller/requests.ts';
 import { freePorts } from '../../e2e/cluster.ts';
 import { until } from '../../e2e/until.ts';
@@ -26,14 +27,7 @@ function clientOf(...bootstrap: readonly string[]): AdminClient {
 
 /** It answers ApiVersions. */
 async function brokerAt(port: number): Promise<Server> {
-  const server = createServer((socket) => {
-    socket.on('error', () => socket.destroy());
-    socket.on('data', (bytes: Buffer) => {
-      const { apiVersion, correlationId } = decodeRequest(bytes.subarray(4));
-      const frame = encodeResponse('ApiVersions', apiVersion, correlationId, { errorCode: 0, apiKeys: [] });
-      socket.write(Buffer.concat([Buffer.of(0, 0, 0, frame.length), frame]));
-    });
-  });
+  const server = createServer(mockBroker());
   await once(server.listen(port, '127.0.0.1'), 'listening');
   onTestFinished(() => void server.close());
   return server;
@@ -68,6 +62,30 @@ Brokers:    3 registered, 0 fenced
     expect(out).toMatch(/voter 3 has not fetched for 60.* s: start it/);
     expect(out).toContain('no more voters can be lost');
     expect(new Set(kafka.requests)).toEqual(new Set(['DescribeQuorum']));
+  });
+
+  test("counts the partitions under the minimum in the brokers' files", async () => {
+    const name = 'min.insync.replicas';
+    // This broker has not applied the removal of the value for all brokers yet.
+    const synonyms = [
+      { name, value: '1', source: CONFIG_SOURCES.DYNAMIC_DEFAULT_BROKER_CONFIG },
+      { name, value: '2', source: CONFIG_SOURCES.STATIC_BROKER_CONFIG },
+    ];
+    const inForce = { name, value: '1', configSource: CONFIG_SOURCES.DYNAMIC_DEFAULT_BROKER_CONFIG, synonyms };
+    const configs = [{ ...inForce, readOnly: false, isSensitive: false, configType: 3, documentation: null }];
+    const broker = mockBroker({
+      DescribeConfigs: ({ resources }) => ({
+        results: resources.map((resource) => ({ ...resource, errorCode: 0, errorMessage: null, configs })),
+      }),
+    });
+    const { port } = await listening(createServer(broker));
+    const kafka = new FakeKafka([port, port, port]);
+    createTopics(kafka.world, [topic('pair', { assignments: [{ partition: 0, replicas: [101, 102] }] })]);
+    kafka.world.run(heartbeat(kafka.world, 102, { wantFence: true }));
+    const { address, url } = await servedShadow(kafka);
+    const isCounted = async (): Promise<boolean> => /_under_min_isr 1$/m.test(await textAt(`${url}/metrics`));
+    await until(isCounted, 'the metric to count the partition');
+    expect((await quorate(address, 'cluster health')).out).toContain('1 under min ISR');
   });
 
   test('counts a voter or a broker as stopped if it no longer fetches or responds', async () => {
