@@ -7,6 +7,7 @@ import {
   type PartitionResponse,
 } from '../../../src/brokers/core/log-end-search.ts';
 import type { HostedReplica } from '../../../src/brokers/core/restore-guard.ts';
+import type { LogEnd } from '../../../src/metadata/partitions/log-end.ts';
 import type { PartitionRecord } from '../../../src/metadata/records.ts';
 
 export type Partition = Pick<
@@ -79,6 +80,11 @@ export class Broker {
 
   log(partition: number): readonly Entry[] {
     return this.#logs.get(partition) ?? [];
+  }
+
+  logEnd(partition: number): LogEnd {
+    const log = this.log(partition);
+    return { offset: log.length, epoch: log.at(-1)?.epoch ?? -1 };
   }
 
   /** As in Kafka, it responds only about its own replicas, in the leader epoch of its metadata. */

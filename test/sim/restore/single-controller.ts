@@ -1,4 +1,5 @@
 /** The production controller without a quorum and without disks: what it decides is committed at once. */
+import { deepStrictEqual } from 'node:assert';
 import { offset } from '../../../src/base/ids.ts';
 import { searchLogEnds } from '../../../src/brokers/core/log-end-search.ts';
 import type { LogEndFailure, LogEndRequest, LogEndResult } from '../../../src/controller/partitions/log-end-reports.ts';
@@ -61,13 +62,18 @@ export class SingleController implements Controllers {
     broker.metadataEnd = { offset: offset(this.endOffset), epoch: SAVED_EPOCH };
   }
 
-  /** Runs the production search. `broker` undefined: it does not respond. */
+  /** Runs the production search, and compares its results with the logs. `broker` undefined: it does not respond. */
   protected requestLogEnds({ partitions }: LogEndRequest, broker: Broker | undefined): readonly LogEndResult[] {
     if (broker === undefined) return partitions.map(() => TIMEOUT);
     const search = searchLogEnds(partitions);
     let step = search.next();
     while (!step.done) step = search.next(broker.respond(step.value));
-    return step.value;
+    const results = step.value;
+    for (const [index, { partition }] of partitions.entries()) {
+      const result = results[index] ?? {};
+      if (!('reason' in result)) deepStrictEqual(result, broker.logEnd(partition));
+    }
+    return results;
   }
 
   failOver(): void {
