@@ -8,10 +8,10 @@
  */
 import { ERROR_NUMBERS } from '../base/error.ts';
 import type { Uuid } from '../base/uuid.ts';
-import type { KafkaLink, LinkFailure } from '../brokers/kafka-link.ts';
 import { CONFIG_RESOURCE_TYPES } from '../metadata/records.ts';
 import type { ResponseBody } from '../net/kafka/wire/apis.ts';
 import type { FollowedQuorum, KafkaVoter } from './follower/ports.ts';
+import type { KafkaLink, LinkFailure } from './kafka-link.ts';
 
 /** Kafka's source of a config that is set for the topic itself. */
 const DYNAMIC_TOPIC_CONFIG = 1;

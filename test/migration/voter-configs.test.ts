@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { ERROR_NUMBERS } from '../../src/base/error.ts';
-import type { KafkaLink } from '../../src/brokers/kafka-link.ts';
 import { KafkaReplayer } from '../../src/migration/follower/kafka-replayer.ts';
 import type { FollowedQuorum } from '../../src/migration/follower/ports.ts';
+import type { KafkaLink } from '../../src/migration/kafka-link.ts';
 import { migrationVerdict } from '../../src/migration/verdict.ts';
 import { VoterConfigs } from '../../src/migration/voter-configs.ts';
 import { peer } from './follower/core/kafka-messages.ts';

@@ -1,9 +1,9 @@
 /** Asks which program runs at the addresses of a broker's controllers, with the broker's login. */
 import type { Log } from '../../base/log.ts';
-import { KafkaConnections } from '../../brokers/kafka-link.ts';
 import { ClientSecurity } from '../../client/client-tls.ts';
 import type { BrokerDetails } from '../../config/kafka/kafka-broker-details.ts';
 import type { PeerProgram } from '../../net/kafka/peer-program.ts';
+import { KafkaConnections } from '../kafka-link.ts';
 
 const TIMEOUT_MS = 2_000;
 

@@ -11,11 +11,11 @@ import type { Clock } from '../../base/clock.ts';
 import { errorOf, QuorateError } from '../../base/error.ts';
 import { epoch, type NodeId, ZERO_EPOCH, ZERO_OFFSET } from '../../base/ids.ts';
 import type { Uuid } from '../../base/uuid.ts';
-import type { KafkaLink, LinkFailure } from '../../brokers/kafka-link.ts';
 import type { Address } from '../../config/address.ts';
 import type { Scheduler } from '../../engine/driver/ports.ts';
 import type { Disk } from '../../engine/storage/disk.ts';
 import type { RequestBody, ResponseFields } from '../../net/kafka/wire/apis.ts';
+import type { KafkaLink, LinkFailure } from '../kafka-link.ts';
 import { CommittedReplay } from './committed-replay.ts';
 import {
   type ElectionRequest,

@@ -1,8 +1,8 @@
 /** Asks Kafka's leader for what a fetch does not tell: the cluster's id, and the voters of a static quorum. */
 import type { Clock } from '../../base/clock.ts';
 import { ERROR_NUMBERS } from '../../base/error.ts';
-import type { KafkaLink } from '../../brokers/kafka-link.ts';
 import { LOG_TOPIC } from '../../net/kafka/log/metadata-partition.ts';
+import type { KafkaLink } from '../kafka-link.ts';
 import type { FollowerEvent } from './core/events.ts';
 import type { FollowerCore } from './core/follower-core.ts';
 import { addressAmong } from './core/known-voters.ts';

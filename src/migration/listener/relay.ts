@@ -7,7 +7,6 @@
  * 3. Each connection of the broker has its own to the leader, with one request at a time. It ends with the broker's.
  */
 
-import type { LinkFailure } from '../../brokers/kafka-link.ts';
 import type { Address } from '../../config/address.ts';
 import type { PeerProgram } from '../../net/kafka/peer-program.ts';
 import type { ResponseBody } from '../../net/kafka/wire/apis.ts';
@@ -15,6 +14,7 @@ import type { Request } from '../../net/kafka/wire/frames.ts';
 import { WireError } from '../../net/kafka/wire/wire-error.ts';
 import type { Turns } from '../../server/kafka/turns.ts';
 import type { KafkaVoter } from '../follower/ports.ts';
+import type { LinkFailure } from '../kafka-link.ts';
 import { aliasedResponse, anonymousFetch, type FetchRequest, type RelayNode } from './relayed-fetch.ts';
 
 export type ApiRanges = ResponseBody<'ApiVersions'>['apiKeys'];

@@ -4,7 +4,6 @@ import { type PeerCertificate, TLSSocket } from 'node:tls';
 import { must } from '../../base/assert.ts';
 import { QuorateError } from '../../base/error.ts';
 import type { Log } from '../../base/log.ts';
-import { failureOf } from '../../brokers/kafka-link.ts';
 import { addressText } from '../../config/address.ts';
 import type { NodeConfig } from '../../config/config.ts';
 import type { ChannelTls } from '../../net/channel/channel-tls.ts';
@@ -15,6 +14,7 @@ import { KafkaListener } from '../../server/kafka/listener.ts';
 import type { OwnNode } from '../../server/kafka/own-node.ts';
 import { endpointOf } from '../../server/kafka/serving.ts';
 import { PROCESS_TURNS } from '../../server/kafka/turns.ts';
+import { failureOf } from '../kafka-link.ts';
 import type { OpenLine, RelayLine } from './relay.ts';
 import { StandInRequests, type StandInVoter } from './stand-in-requests.ts';
 

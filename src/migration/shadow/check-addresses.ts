@@ -1,9 +1,9 @@
 /** Finds out at once whether a shadow was pointed at Kafka's controllers, and names the cause if it was not. */
 import { QuorateError } from '../../base/error.ts';
-import { failureOf } from '../../brokers/kafka-link.ts';
 import { type Address, addressText } from '../../config/address.ts';
 import type { ChannelTls } from '../../net/channel/channel-tls.ts';
 import { OutgoingConnection } from '../../net/kafka/outgoing-connection.ts';
+import { failureOf } from '../kafka-link.ts';
 import { DESCRIBE_QUORUM } from './kafka-leader.ts';
 
 /** Only brokers serve Produce. */

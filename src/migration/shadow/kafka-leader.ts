@@ -5,7 +5,6 @@
 import { ERROR_NUMBERS, errorCodeOf, type Failure, failure, isFailure } from '../../base/error.ts';
 import { epoch, offset } from '../../base/ids.ts';
 import { ZERO_UUID } from '../../base/uuid.ts';
-import type { KafkaLink, LinkFailure } from '../../brokers/kafka-link.ts';
 import { voterStates } from '../../client/health/voter-states.ts';
 import { addressText } from '../../config/address.ts';
 import { LOG_TOPIC } from '../../net/kafka/log/metadata-partition.ts';
@@ -14,6 +13,7 @@ import { majorityOf } from '../../raft/majority.ts';
 import type { Endpoint } from '../../raft/membership/voters.ts';
 import type { QuorumDescription, ReplicaDescription } from '../../schema/descriptions.ts';
 import type { KafkaVoter } from '../follower/ports.ts';
+import type { KafkaLink, LinkFailure } from '../kafka-link.ts';
 import type { FollowedView } from './followed-view.ts';
 
 const TIMEOUT_MS = 2_000;

@@ -1,6 +1,5 @@
 /** Opens the two ports of a shadow, with the protection that a controller would have. */
 import type { Log } from '../../base/log.ts';
-import type { KafkaLink } from '../../brokers/kafka-link.ts';
 import { addressText, isLoopbackHost } from '../../config/address.ts';
 import type { NodeConfig } from '../../config/config.ts';
 import { KafkaListener } from '../../server/kafka/listener.ts';
@@ -9,6 +8,7 @@ import { ControllerPorts } from '../../server/runtime/controller-ports.ts';
 import type { NodeLogger } from '../../server/runtime/logger.ts';
 import { ownNode } from '../../server/runtime/own-node.ts';
 import type { FollowedQuorum } from '../follower/ports.ts';
+import type { KafkaLink } from '../kafka-link.ts';
 import { ShadowServers } from './shadow-servers.ts';
 
 /** Quorate's clients log in with Kafka's protocol. Any other request in that protocol ends the connection. */

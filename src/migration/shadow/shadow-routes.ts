@@ -1,12 +1,12 @@
 /** The console's API on a shadow or a stand-in. */
 import { errorOf, type Failure } from '../../base/error.ts';
-import type { KafkaLink } from '../../brokers/kafka-link.ts';
 import type { QuorumDescription } from '../../schema/descriptions.ts';
 import { type ConsoleReader, replyOf, resultOf } from '../../server/console/console-client.ts';
 import type { ConsoleNode } from '../../server/console/console-node.ts';
 import { metadataRoutes } from '../../server/console/console-routes.ts';
 import type { Slices } from '../../server/console/slices.ts';
 import type { Route } from '../../server/http/http-route.ts';
+import type { KafkaLink } from '../kafka-link.ts';
 import { migrationRoutes } from '../status/migration-route.ts';
 import type { FollowedView } from './followed-view.ts';
 import { adminOf, lacking, readOnly } from './shadow-service.ts';

@@ -3,7 +3,6 @@
 import { errorOf } from '../../base/error.ts';
 import type { Log } from '../../base/log.ts';
 import { BrokerQueries } from '../../brokers/broker-queries.ts';
-import type { KafkaLink } from '../../brokers/kafka-link.ts';
 import { MinimumWatch, requestFromBroker } from '../../brokers/minimum-watch.ts';
 import type { MetricsConfig, NodeConfig } from '../../config/config.ts';
 import { FileMinimums } from '../../controller/configs/file-minimums.ts';
@@ -27,6 +26,7 @@ import { busyMs } from '../../server/runtime/loop-monitor.ts';
 import { ownVersion } from '../../server/runtime/own-version.ts';
 import { Readiness } from '../../server/runtime/readiness.ts';
 import type { FollowedQuorum } from '../follower/ports.ts';
+import type { KafkaLink } from '../kafka-link.ts';
 import { FollowedView } from './followed-view.ts';
 import { shadowRoutes } from './shadow-routes.ts';
 import { lacking, ShadowService } from './shadow-service.ts';

@@ -13,7 +13,6 @@ import { setTimeout as pause } from 'node:timers/promises';
 import { type Failure, failure, isFailure } from '../../base/error.ts';
 import { offset } from '../../base/ids.ts';
 import { SeededRandom } from '../../base/random.ts';
-import type { KafkaLink } from '../../brokers/kafka-link.ts';
 import type { HealthAdmin } from '../../client/health/health-admin.ts';
 import type { FileMinimums } from '../../controller/configs/file-minimums.ts';
 import { ControllerCore } from '../../controller/controller.ts';
@@ -52,6 +51,7 @@ import { replyOf, resultOf } from '../../server/console/console-client.ts';
 import { Slices } from '../../server/console/slices.ts';
 import { PartitionSurvey } from '../../server/metrics/partition-survey.ts';
 import { systemClock } from '../../server/runtime/start-controller.ts';
+import type { KafkaLink } from '../kafka-link.ts';
 import type { FollowedView } from './followed-view.ts';
 import { KafkaLeader } from './kafka-leader.ts';
 

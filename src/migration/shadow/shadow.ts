@@ -1,7 +1,6 @@
 /** A running shadow: follows Kafka's quorum without a vote or files, and says whether the cluster can migrate. */
 import { setTimeout as pause } from 'node:timers/promises';
 import { type Failure, failure, isFailure, type QuorateError } from '../../base/error.ts';
-import { KafkaConnections } from '../../brokers/kafka-link.ts';
 import { voterStates } from '../../client/health/voter-states.ts';
 import type { Address } from '../../config/address.ts';
 import type { NodeConfig } from '../../config/config.ts';
@@ -12,6 +11,7 @@ import { NodeScheduler } from '../../server/runtime/node-scheduler.ts';
 import { systemClock } from '../../server/runtime/start-controller.ts';
 import { KafkaFollower } from '../follower/kafka-follower.ts';
 import type { PeerProgram } from '../follower/ports.ts';
+import { KafkaConnections } from '../kafka-link.ts';
 import { type MigrationVerdict, migrationVerdict } from '../verdict.ts';
 import { type ComparedConfigs, VoterConfigs } from '../voter-configs.ts';
 import { FollowedView } from './followed-view.ts';

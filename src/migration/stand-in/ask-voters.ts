@@ -1,8 +1,6 @@
 /** Asks the other controllers, with this node's login, what a stand-in would find there. It changes nothing. */
 import { ERROR_NUMBERS, errorCodeOf, type Failure, failure } from '../../base/error.ts';
 import { type OffsetAndEpoch, ZERO_EPOCH, ZERO_OFFSET } from '../../base/ids.ts';
-import type { KafkaLink, LinkFailure } from '../../brokers/kafka-link.ts';
-import { KafkaConnections } from '../../brokers/kafka-link.ts';
 import { type Address, addressText } from '../../config/address.ts';
 import type { NodeConfig } from '../../config/config.ts';
 import { ownUser } from '../../config/node-config.ts';
@@ -10,6 +8,8 @@ import { ChannelTls } from '../../net/channel/channel-tls.ts';
 import { fetchRequest } from '../../net/kafka/log/metadata-partition.ts';
 import type { ResponseBody } from '../../net/kafka/wire/apis.ts';
 import { ControllerPorts } from '../../server/runtime/controller-ports.ts';
+import type { KafkaLink, LinkFailure } from '../kafka-link.ts';
+import { KafkaConnections } from '../kafka-link.ts';
 
 const LOG_START: OffsetAndEpoch = { offset: ZERO_OFFSET, epoch: ZERO_EPOCH };
 

@@ -11,7 +11,6 @@
 import { messageOf, QuorateError } from '../../base/error.ts';
 import type { Log } from '../../base/log.ts';
 import type { Random } from '../../base/random.ts';
-import { KafkaConnections } from '../../brokers/kafka-link.ts';
 import { ownUser } from '../../config/node-config.ts';
 import type { ProcessEvidence } from '../../controller/brokers/broker-evidence.ts';
 import { checkNotHeld } from '../../directories/format-node.ts';
@@ -34,6 +33,7 @@ import {
 } from '../../server/runtime/start-controller.ts';
 import { onceThereIsSpace } from '../../server/runtime/wait-for-space.ts';
 import type { NodeLayout } from '../adoption/node-layout.ts';
+import { KafkaConnections } from '../kafka-link.ts';
 import { StandInListener } from '../listener/stand-in-listener.ts';
 import { ShadowServers } from '../shadow/shadow-servers.ts';
 import { openStandIn, StandIn, type StandInPorts, type TakeOver } from './stand-in.ts';

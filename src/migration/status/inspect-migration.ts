@@ -5,7 +5,6 @@
  * 2. All descriptions of the quorum in one check come from the same epoch.
  */
 import { type Failure, failure, QuorateError, succeeded } from '../../base/error.ts';
-import type { KafkaLink } from '../../brokers/kafka-link.ts';
 import { isSilent } from '../../client/health/check-stop.ts';
 import type { HealthAdmin } from '../../client/health/health-admin.ts';
 import { SILENT_MS } from '../../client/health/voter-states.ts';
@@ -16,6 +15,7 @@ import { majorityOf } from '../../raft/majority.ts';
 import type { BrokerDescription, DescribeStopImpactReply } from '../../schema/commands/commands.ts';
 import type { QuorumDescription } from '../../schema/descriptions.ts';
 import type { FollowedQuorum } from '../follower/ports.ts';
+import type { KafkaLink } from '../kafka-link.ts';
 import { migrationVerdict } from '../verdict.ts';
 import type { VoterConfigs } from '../voter-configs.ts';
 import type { MigrationStatus, ProbedNode } from './migration-description.ts';

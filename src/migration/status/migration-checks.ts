@@ -3,7 +3,6 @@
 import { caught, type Failure, failure, QuorateError } from '../../base/error.ts';
 import type { Host } from '../../base/host.ts';
 import { sentence } from '../../base/text/sentences.ts';
-import { KafkaConnections } from '../../brokers/kafka-link.ts';
 import { isBrokerServing } from '../../brokers/probe/is-serving.ts';
 import type { ClientCredentials } from '../../client/admin.ts';
 import { type AdminAccess, withConnection } from '../../client/admin.ts';
@@ -24,6 +23,7 @@ import { hasKeptKafkaLog, localLayout } from '../adoption/node-layout.ts';
 import { storedVoters } from '../adoption/stored-voters.ts';
 import { KafkaFollower } from '../follower/kafka-follower.ts';
 import type { FollowedQuorum, KafkaVoter } from '../follower/ports.ts';
+import { KafkaConnections } from '../kafka-link.ts';
 import { FollowedView } from '../shadow/followed-view.ts';
 import { defaultNode } from '../shadow/shadow-config.ts';
 import { adminOf, ShadowService } from '../shadow/shadow-service.ts';

@@ -1,6 +1,5 @@
 /** GET /api/migration on a shadow or a stand-in: the verdict, and where the migration stands. */
 import { setTimeout as pause } from 'node:timers/promises';
-import type { KafkaLink } from '../../brokers/kafka-link.ts';
 import { isBrokerServing } from '../../brokers/probe/is-serving.ts';
 import { findMinimums } from '../../client/minimums/find-minimums.ts';
 import { MAX_REPLICAS } from '../../metadata/partitions/isr-mask.ts';
@@ -10,6 +9,7 @@ import { Query } from '../../server/console/query.ts';
 import type { HttpRequest, HttpResponse, Route } from '../../server/http/http-route.ts';
 import { json } from '../../server/http/json-response.ts';
 import type { FollowedQuorum } from '../follower/ports.ts';
+import type { KafkaLink } from '../kafka-link.ts';
 import { adminOf } from '../shadow/shadow-service.ts';
 import { VoterConfigs } from '../voter-configs.ts';
 import { inspectMigration } from './inspect-migration.ts';

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { must } from '../../../src/base/assert.ts';
 import { ERROR_NUMBERS, type QuorateError } from '../../../src/base/error.ts';
-import type { KafkaLink, LinkFailure } from '../../../src/brokers/kafka-link.ts';
 import type { KafkaSnapshot } from '../../../src/migration/follower/core/events.ts';
 import { KafkaFiles } from '../../../src/migration/follower/kafka-files.ts';
 import { type FollowerOptions, KafkaFollower } from '../../../src/migration/follower/kafka-follower.ts';
+import type { KafkaLink, LinkFailure } from '../../../src/migration/kafka-link.ts';
 import { standInObstacles } from '../../../src/migration/verdict.ts';
 import type { CheckedBatch } from '../../../src/net/kafka/log/checked-batch.ts';
 import type { ApiName, ResponseFields } from '../../../src/net/kafka/wire/apis.ts';

@@ -4,7 +4,7 @@ import { beforeEach, describe, expect, test } from 'vitest';
 import { concatenated } from '../../../src/base/bytes.ts';
 import { ERROR_NUMBERS } from '../../../src/base/error.ts';
 import { ZERO_UUID } from '../../../src/base/uuid.ts';
-import type { LinkFailure } from '../../../src/brokers/kafka-link.ts';
+import type { LinkFailure } from '../../../src/migration/kafka-link.ts';
 import type { ApiRanges, OpenLine } from '../../../src/migration/listener/relay.ts';
 import { StandInRequests } from '../../../src/migration/listener/stand-in-requests.ts';
 import { type PeerProgram, programOf } from '../../../src/net/kafka/peer-program.ts';

@@ -2,10 +2,10 @@
 import { ERROR_NUMBERS } from '../../../src/base/error.ts';
 import { epoch, offset } from '../../../src/base/ids.ts';
 import { ZERO_UUID } from '../../../src/base/uuid.ts';
-import type { KafkaLink } from '../../../src/brokers/kafka-link.ts';
 import type { Address } from '../../../src/config/address.ts';
 import { KafkaReplayer, type ReplayedLog } from '../../../src/migration/follower/kafka-replayer.ts';
 import type { FollowedQuorum, FollowerStatus } from '../../../src/migration/follower/ports.ts';
+import type { KafkaLink } from '../../../src/migration/kafka-link.ts';
 import type { ApiName, ResponseBody } from '../../../src/net/kafka/wire/apis.ts';
 import { createTopics, named, startBroker, topic } from '../../controller/requests.ts';
 import { activeWorld, CLUSTER_ID } from '../../controller/world.ts';

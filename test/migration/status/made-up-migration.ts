@@ -4,7 +4,6 @@
 import { type Failure, QuorateError } from '../../../src/base/error.ts';
 import { epoch, offset } from '../../../src/base/ids.ts';
 import { ONE_UUID, ZERO_UUID } from '../../../src/base/uuid.ts';
-import type { KafkaLink, LinkFailure, ProbeResult } from '../../../src/brokers/kafka-link.ts';
 import type { Address } from '../../../src/config/address.ts';
 import { parseConfig } from '../../../src/config/load-config.ts';
 import { nodeConfig } from '../../../src/config/node-config.ts';
@@ -13,6 +12,7 @@ import { MetadataState } from '../../../src/metadata/metadata-state.ts';
 import type { MetadataRecord } from '../../../src/metadata/records.ts';
 import { KafkaReplayer } from '../../../src/migration/follower/kafka-replayer.ts';
 import type { FollowedQuorum } from '../../../src/migration/follower/ports.ts';
+import type { KafkaLink, LinkFailure, ProbeResult } from '../../../src/migration/kafka-link.ts';
 import { FollowedView } from '../../../src/migration/shadow/followed-view.ts';
 import { adminOf, ShadowService } from '../../../src/migration/shadow/shadow-service.ts';
 import { inspectMigration, type MigrationAdmin } from '../../../src/migration/status/inspect-migration.ts';

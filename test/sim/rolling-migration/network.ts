@@ -3,8 +3,8 @@
  * waits for the healing, and one that was sent still arrives after its sender has ended.
  */
 
-import type { KafkaLink, LinkFailure } from '../../../src/brokers/kafka-link.ts';
 import type { Address } from '../../../src/config/address.ts';
+import type { KafkaLink, LinkFailure } from '../../../src/migration/kafka-link.ts';
 import type { OpenLine, RelayLine } from '../../../src/migration/listener/relay.ts';
 import type { PeerProgram } from '../../../src/net/kafka/peer-program.ts';
 import { APIS, type ApiName, type RequestFields, type ResponseBody } from '../../../src/net/kafka/wire/apis.ts';
