@@ -4,6 +4,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { stalePages } from './docs.mjs';
 import { missingReturnTypes, moduleMocks, strayGrpcClients, unfinishedWork } from './tidy/code-rules.mjs';
+import { commandLineInSimulator, workInCommandLine } from './tidy/command-line.mjs';
 import { deadLinks } from './tidy/dead-links.mjs';
 import { importCircles } from './tidy/import-circles.mjs';
 import { forbiddenImports } from './tidy/layers.mjs';
@@ -20,6 +21,8 @@ import {
 
 const SOURCE_RULES = [
   forbiddenImports,
+  workInCommandLine,
+  commandLineInSimulator,
   impureCode,
   nodeDependencies,
   missingReturnTypes,

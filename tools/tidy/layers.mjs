@@ -1,6 +1,6 @@
 // Checks that a folder of src imports only the folders in its row (ARCHITECTURE.md).
-import { dirname, join, relative } from 'node:path';
-import { finding, isInside } from './source.mjs';
+import { relative } from 'node:path';
+import { finding, importedPath, isInside } from './source.mjs';
 
 /** The folders that all upper folders may import. */
 const SHARED = ['net', 'config', 'engine', 'schema', 'metadata', 'planner', 'raft', 'base'];
@@ -32,7 +32,7 @@ export function forbiddenImports(source) {
   const [own = ''] = relative('src', source.file).split('/');
   return source.imports.flatMap(({ text, start }) => {
     if (!text.startsWith('.')) return [];
-    const target = join(dirname(source.file), text);
+    const target = importedPath(source, text);
     if (!isInside(target, ['src'])) return [finding(source, start, `src must not import ${target}`)];
     const path = relative('src', target);
     if (isInside(path, [own, ...(LAYERS[own] ?? [])])) return [];

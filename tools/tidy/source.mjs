@@ -1,8 +1,10 @@
 // Parses a source file into the parts that the rules look at.
+import { dirname, join } from 'node:path';
 import { parseSync, Visitor } from 'vite';
 
 /** @typedef {import('vite').ESTree.Node} Node */
 /** @typedef {{ readonly text: string, readonly start: number }} Span A piece of a file, and its offset in the file. */
+/** @typedef {Span & { readonly values: readonly string[] }} Import `values`: what it loads, without types; `*`: all. */
 /**
  * @typedef {object} Source
  * @property {string} file The path from the root of the repository.
@@ -12,7 +14,7 @@ import { parseSync, Visitor } from 'vite';
  * @property {readonly Span[]} strings String literals, the fixed parts of templates, and JSX text.
  * @property {readonly Span[]} comments
  * @property {readonly Span[]} testNames The first argument of `test`, `it` and `describe`.
- * @property {readonly Span[]} imports Imports and re-exports. Their text is the specifier.
+ * @property {readonly Import[]} imports Imports and re-exports. Their text is the specifier.
  */
 
 const TEST_FUNCTIONS = new Set(['test', 'it', 'describe']);
@@ -21,15 +23,18 @@ const TEST_FUNCTIONS = new Set(['test', 'it', 'describe']);
 export function parseSource(file, text) {
   const parsed = parseSync(file, text);
   if (parsed.errors.length > 0) throw new Error(`cannot parse ${file}: ${parsed.errors[0]?.message}`);
-  /** @type {Record<'identifiers' | 'strings' | 'testNames' | 'imports', Span[]>} */
-  const { identifiers, strings, testNames, imports } = { identifiers: [], strings: [], testNames: [], imports: [] };
+  /** @type {Record<'identifiers' | 'strings' | 'testNames', Span[]>} */
+  const { identifiers, strings, testNames } = { identifiers: [], strings: [], testNames: [] };
+  /** @type {Import[]} */
+  const imports = [];
   /** @param {number} start @param {number} end @returns {Span} */
   const span = (start, end) => ({ text: text.slice(start, end), start });
   /** @param {{ name: string, start: number }} node */
   const addIdentifier = ({ name, start }) => void identifiers.push({ text: name, start });
-  /** @param {{ source: Node | null }} node */
-  const addImport = ({ source }) => {
-    if (source?.type === 'Literal') imports.push(span(source.start + 1, source.end - 1));
+  /** @param {Node & { source: Node | null }} node */
+  const addImport = (node) => {
+    const { source } = node;
+    if (source?.type === 'Literal') imports.push({ ...span(source.start + 1, source.end - 1), values: valuesOf(node) });
   };
   new Visitor({
     Identifier: addIdentifier,
@@ -80,6 +85,16 @@ export function findInCode(source, pattern, message) {
   return [...source.code.matchAll(pattern)].map((match) => finding(source, match.index, message(match[0])));
 }
 
+/**
+ * The file that an import names, from the root of the repository, or else the name of the module.
+ *
+ * @param {Pick<Source, 'file'>} source
+ * @param {string} specifier
+ */
+export function importedPath({ file }, specifier) {
+  return specifier.startsWith('.') ? join(dirname(file), specifier) : specifier;
+}
+
 /** @param {string} file @param {readonly string[]} paths Folders or files. */
 export function isInside(file, paths) {
   return paths.some((path) => file === path || file.startsWith(`${path}/`));
@@ -98,4 +113,16 @@ function blankOut(text, spans) {
   for (const span of [...spans].sort((a, b) => a.start - b.start))
     result += text.slice(result.length, span.start) + span.text.replace(/[^\n]/g, ' ');
   return result + text.slice(result.length);
+}
+
+/** @param {Node} node An import or a re-export. @returns {string[]} */
+function valuesOf(node) {
+  if (node.type === 'TSImportType') return [];
+  if (node.type !== 'ImportDeclaration') return ['*'];
+  if (node.importKind === 'type') return [];
+  return node.specifiers.flatMap((each) => {
+    if (each.type !== 'ImportSpecifier') return ['*'];
+    if (each.importKind === 'type') return [];
+    return [each.imported.type === 'Identifier' ? each.imported.name : each.imported.value];
+  });
 }
