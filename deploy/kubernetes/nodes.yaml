@@ -75,7 +75,7 @@ spec:
       containers:
         - name: node
           # Yours: built from deploy/docker/Dockerfile with --target server.
-          image: quorate-server:0.2.0
+          image: quorate-server:0.3.0
           env:
             - name: NAMESPACE
               valueFrom: { fieldRef: { fieldPath: metadata.namespace } }

@@ -70,7 +70,7 @@ spec:
       containers:
         - name: controller
           # Yours: built from deploy/docker/Dockerfile.
-          image: quorate:0.2.0
+          image: quorate:0.3.0
           env:
             - name: NAMESPACE
               valueFrom: { fieldRef: { fieldPath: metadata.namespace } }
