@@ -4,19 +4,7 @@ import { counted } from '../../base/text/sentences.ts';
 import { type BrokerMinimum, unknownMinimumTexts } from '../../metadata/min-isr.ts';
 import { majorityOf } from '../../raft/majority.ts';
 import type { AffectedPartitions, DescribeStopImpactReply, TopicStopImpact } from '../../schema/commands/commands.ts';
-
-export interface StopFindings {
-  readonly nodeIds: readonly number[];
-  readonly voterIds: readonly number[];
-  /** The voters that keep running, are in step with the leader, and have fetched since the check began. */
-  readonly remainingVoterIds: readonly number[];
-  /** Unfenced brokers whose heartbeats are overdue. `impact` counts them as stopped. */
-  readonly silentBrokerIds: readonly number[];
-  readonly minimums: readonly BrokerMinimum[];
-  readonly impact: DescribeStopImpactReply;
-  /** Then a broker is silent if its fetches of the metadata are overdue, or it does not respond. */
-  readonly ledByKafka?: boolean;
-}
+import { type NodeFindings, remainingMinimums, remainingVoterIds, silentBrokerIds } from './counted-nodes.ts';
 
 export interface StopVerdict {
   readonly okToStop: boolean;
@@ -39,13 +27,14 @@ interface StopProblem {
   readonly message: string;
 }
 
-export function evaluateStop(findings: StopFindings): StopVerdict {
-  const { offlinePartitions, underMinIsrPartitions, topics } = findings.impact;
-  const voters = {
-    all: findings.voterIds,
-    remaining: findings.remainingVoterIds,
-    majority: majorityOf(findings.voterIds.length),
-  };
+export function evaluateStop(
+  findings: NodeFindings,
+  nodeIds: readonly number[],
+  impact: DescribeStopImpactReply,
+): StopVerdict {
+  const { offlinePartitions, underMinIsrPartitions, topics } = impact;
+  const all = findings.quorum.voters.map(({ id }) => id);
+  const voters = { all, remaining: remainingVoterIds(findings, nodeIds), majority: majorityOf(all.length) };
   const problems: StopProblem[] = [];
   if (voters.remaining.length < voters.majority) {
     const left = `${voters.remaining.length} of ${counted(voters.all.length, 'voter')} would be left`;
@@ -61,13 +50,13 @@ export function evaluateStop(findings: StopFindings): StopVerdict {
     const message = `${counted(underMinIsrPartitions, 'partition')} would refuse writes with acks=all`;
     problems.push({ code: 'under-min-isr-partitions', message });
   }
-  problems.push(...unknownMinimums(findings.minimums));
+  problems.push(...unknownMinimums(remainingMinimums(findings, nodeIds)));
   const okToStop = problems.length === 0;
   return {
     okToStop,
-    nodeIds: findings.nodeIds,
+    nodeIds,
     problems,
-    remarks: remarksOn(findings),
+    remarks: remarksOn(findings, nodeIds, impact),
     voters,
     offlinePartitions,
     underMinIsrPartitions,
@@ -86,9 +75,15 @@ function unknownMinimums(minimums: readonly BrokerMinimum[]): readonly StopProbl
   return unknownMinimumTexts(minimums).map((text) => ({ code: 'min-isr-unknown', message: `${text}. ${remedy}` }));
 }
 
-function remarksOn({ silentBrokerIds, impact, ledByKafka }: StopFindings): readonly string[] {
-  const sign = ledByKafka ? 'does not fetch the metadata, or does not respond from here' : 'has missed its heartbeats';
-  const remarks = silentBrokerIds.map((id) => `broker ${id} ${sign}, so it counts as stopped`);
+function remarksOn(
+  findings: NodeFindings,
+  nodeIds: readonly number[],
+  impact: DescribeStopImpactReply,
+): readonly string[] {
+  const sign = findings.quorum.ledByKafka
+    ? 'does not fetch the metadata, or does not respond from here'
+    : 'has missed its heartbeats';
+  const remarks = silentBrokerIds(findings, nodeIds).map((id) => `broker ${id} ${sign}, so it counts as stopped`);
   const listed = impact.topics.reduce((sum, { offline, underMinIsr }) => sum + offline.count + underMinIsr.count, 0);
   const unlisted = impact.offlinePartitions + impact.underMinIsrPartitions - listed;
   if (unlisted > 0) remarks.push(`the list leaves out ${counted(unlisted, 'partition')}`);

@@ -1,15 +1,13 @@
-/**
- * Collects the facts about a migration, from Kafka's leader before the take-over and from Quorate's after it.
- *
- * 1. Brokers are probed before the partitions are read. So the ISRs are not older than the process that responded.
- * 2. All descriptions of the quorum in one check come from the same epoch.
- */
-import { type Failure, failure, QuorateError, succeeded } from '../../base/error.ts';
-import { isSilent } from '../../client/health/check-stop.ts';
+/** Collects the facts about a migration, from Kafka's leader before the take-over and from Quorate's after it. */
+import { type Failure, failure, QuorateError } from '../../base/error.ts';
 import type { HealthAdmin } from '../../client/health/health-admin.ts';
-import { SILENT_MS } from '../../client/health/voter-states.ts';
+import {
+  describeBrokers,
+  describeImpact,
+  observeNodes,
+  type StopCheckPorts,
+} from '../../client/health/observe-nodes.ts';
 import { type Address, addressText } from '../../config/address.ts';
-import { brokerKindOf } from '../../metadata/brokers.ts';
 import type { BrokerMinimum } from '../../metadata/min-isr.ts';
 import { majorityOf } from '../../raft/majority.ts';
 import type { BrokerDescription, DescribeStopImpactReply } from '../../schema/commands/commands.ts';
@@ -19,22 +17,9 @@ import type { KafkaLink } from '../kafka-link.ts';
 import { migrationVerdict } from '../verdict.ts';
 import type { VoterConfigs } from '../voter-configs.ts';
 import type { MigrationStatus, ProbedNode } from './migration-description.ts';
-import {
-  type BrokerFinding,
-  caughtUpVoters,
-  type LeaderFindings,
-  migrationStatus,
-  takesPart,
-} from './migration-status.ts';
+import { type LeaderFindings, migrationStatus, takesPart } from './migration-status.ts';
 
 const PROBE_TIMEOUT_MS = 2_000;
-const FETCH_POLL_MS = 100;
-const NO_IMPACT: DescribeStopImpactReply = {
-  kind: 'DescribeStopImpact',
-  offlinePartitions: 0,
-  underMinIsrPartitions: 0,
-  topics: [],
-};
 
 export type MigrationAdmin = Pick<HealthAdmin, 'execute' | 'describeQuorum'>;
 
@@ -91,7 +76,7 @@ export async function inspectMigration(sources: MigrationSources): Promise<Migra
   };
   const nodes = 'leader' in led ? led.nodes : await probeKnown();
   const leader = 'leader' in led ? led.leader : null;
-  const caughtUpIds = leader === null ? null : caughtUpVoters(nodes, leader);
+  const caughtUpIds = leader?.caughtUpIds ?? null;
   const voterIds = nodes.flatMap(({ id }) => id ?? []);
   const comparable = status.voters.filter(
     ({ id }) => caughtUpIds?.includes(id) === true && nodes.some((node) => node.id === id && node.runs === 'kafka'),
@@ -146,71 +131,31 @@ async function askLeader(
   admin: MigrationAdmin,
   program: LeaderFindings['program'],
 ): Promise<Led> {
-  const before = await admin.describeQuorum();
-  const voterIds = before.voters.map(({ id }) => id);
-  const registered = await describeBrokers(admin);
+  const first = await admin.describeQuorum();
+  const voterIds = first.voters.map(({ id }) => id);
+  const [registered, nodes] = await Promise.all([describeBrokers(admin), probe(votersOf(first, sources))]);
   // Stopping a dedicated controller stops no broker, so the brokers are then left alone.
   const isCombined = registered.some(({ brokerId }) => voterIds.includes(brokerId));
-  const unfenced = isCombined ? registered.filter((broker) => !broker.fenced && brokerKindOf(broker) === 'kafka') : [];
-  const [nodes, responses] = await Promise.all([
-    probe(votersOf(before, sources)),
-    Promise.all(unfenced.map((broker) => sources.isBrokerServing(broker))),
-  ]);
-  const silent = unfenced.filter((_, index) => responses[index] !== true).map(({ brokerId }) => brokerId);
-  const serving = unfenced.filter(({ brokerId }) => !silent.includes(brokerId));
-  const minimums = await sources.requestMinimums(admin, serving);
-  const after = await untilFetched(sources, admin, nodes, { program, before });
-  const brokers = (await describeBrokers(admin)).map((broker): BrokerFinding => {
-    const { brokerId: id, fenced, inControlledShutdown } = broker;
-    if (fenced || inControlledShutdown) return { id, state: fenced ? 'fenced' : 'stopping' };
-    // A broker that was unfenced during the check has not been asked for its min.insync.replicas.
-    const isUnasked = isCombined && brokerKindOf(broker) === 'kafka' && !serving.some((each) => each.brokerId === id);
-    return { id, state: isUnasked || isSilent(broker, after) ? 'silent' : 'active' };
+  const respondingIds = nodes.flatMap(({ id, runs }) => (id !== null && takesPart(runs, program) ? [id] : []));
+  const ports: StopCheckPorts = {
+    admin,
+    requestMinimums: (brokers) => sources.requestMinimums(admin, brokers),
+    isBrokerServing: (broker) => sources.isBrokerServing(broker),
+    pause: (ms) => sources.pause(ms),
+  };
+  const observed = await observeNodes(ports, {
+    first,
+    registered,
+    awaitedIds: respondingIds,
+    isNeeded: () => isCombined,
+    probesBrokers: true,
+    asksMinimums: true,
   });
+  const findings = { ...observed, caughtUpIds: observed.caughtUpIds.filter((id) => respondingIds.includes(id)) };
   const impacts = new Map<number, DescribeStopImpactReply>();
-  for (const id of voterIds) impacts.set(id, await impactOf(admin, id, brokers, minimums));
+  for (const id of voterIds) impacts.set(id, await describeImpact(admin, findings, [id]));
   const { underReplicatedPartitions } = await admin.execute({ kind: 'CheckHealth' });
-  return { nodes, leader: { program, before, after, brokers, minimums, impacts, underReplicatedPartitions } };
-}
-
-/** Waits until each voter that responds is caught up, or has had the time for several fetches. */
-async function untilFetched(
-  sources: MigrationSources,
-  admin: MigrationAdmin,
-  nodes: readonly ProbedNode[],
-  { program, before }: Pick<LeaderFindings, 'program' | 'before'>,
-): Promise<QuorumDescription> {
-  const expected = nodes.filter(({ runs }) => takesPart(runs, program)).length;
-  for (let waitedMs = 0; ; waitedMs += FETCH_POLL_MS) {
-    const after = await admin.describeQuorum();
-    const [idsBefore, idsAfter] = [before, after].map(({ voters }) => voters.map(({ id }) => id).join());
-    if (after.leaderEpoch !== before.leaderEpoch || idsAfter !== idsBefore)
-      throw new QuorateError('NOT_CONTROLLER', 'the leader or the voters changed during the check');
-    if (waitedMs >= SILENT_MS || caughtUpVoters(nodes, { program, before, after }).length === expected) return after;
-    await sources.pause(FETCH_POLL_MS);
-  }
-}
-
-async function impactOf(
-  admin: MigrationAdmin,
-  nodeId: number,
-  brokers: readonly BrokerFinding[],
-  minimums: readonly BrokerMinimum[],
-): Promise<DescribeStopImpactReply> {
-  if (!brokers.some(({ id }) => id === nodeId)) return NO_IMPACT;
-  const stopping = brokers.filter(({ id, state }) => id === nodeId || state === 'silent');
-  // The brokers that keep running will lead, so their values decide.
-  const values = minimums.flatMap(([id, value]) => (id !== nodeId && typeof value === 'number' ? [value] : []));
-  const brokerMinInsyncReplicas = Math.max(0, ...values);
-  return admin.execute({
-    kind: 'DescribeStopImpact',
-    brokerIds: stopping.map(({ id }) => id),
-    brokerMinInsyncReplicas,
-  });
-}
-
-async function describeBrokers(admin: MigrationAdmin): Promise<readonly BrokerDescription[]> {
-  return (await admin.execute({ kind: 'DescribeBrokers', brokerIds: null })).brokers.map(succeeded);
+  return { nodes, leader: { ...findings, program, impacts, underReplicatedPartitions } };
 }
 
 function votersOf({ voters }: QuorumDescription, { listenerName, known }: MigrationSources): readonly KnownNode[] {

@@ -3,18 +3,17 @@
  *
  * 1. A node may be stopped only if a leader is known, a majority that runs and is caught up remains, and no partition
  *    goes offline or refuses writes.
- * 2. A voter is caught up only if it responds, and has fetched all that was committed when the check began.
+ * 2. A voter is caught up only if it responds with the leader's protocol, and meets the rule of `counted-nodes.ts`.
  * 3. A Kafka node may not be stopped while something stands in the way of the migration, because it could not be
  *    adopted.
  */
 
 import { counted } from '../../base/text/sentences.ts';
+import { type NodeFindings, remainingVoterIds } from '../../client/health/counted-nodes.ts';
 import { evaluateStop, type StopVerdict } from '../../client/health/stop-verdict.ts';
 import { lagOf } from '../../client/health/voter-states.ts';
-import type { BrokerMinimum } from '../../metadata/min-isr.ts';
 import { majorityOf } from '../../raft/majority.ts';
 import type { DescribeStopImpactReply } from '../../schema/commands/commands.ts';
-import type { QuorumDescription } from '../../schema/descriptions.ts';
 import type { MigrationVerdict } from '../verdict.ts';
 import { adviceFor } from './migration-advice.ts';
 import type {
@@ -27,22 +26,11 @@ import type {
 } from './migration-description.ts';
 
 /** What a leader and the brokers have reported. */
-export interface LeaderFindings {
+export interface LeaderFindings extends NodeFindings {
   readonly program: 'kafka' | 'quorate';
-  /** The leader's descriptions at the beginning and at the end of the check, in one epoch. */
-  readonly before: QuorumDescription;
-  readonly after: QuorumDescription;
-  readonly brokers: readonly BrokerFinding[];
-  readonly minimums: readonly BrokerMinimum[];
   /** For each voter. Silent brokers count as stopped in it. */
   readonly impacts: ReadonlyMap<number, DescribeStopImpactReply>;
   readonly underReplicatedPartitions: number;
-}
-
-export interface BrokerFinding {
-  readonly id: number;
-  /** `silent`: it is not fenced yet, but does not respond. */
-  readonly state: 'active' | 'silent' | 'stopping' | 'fenced';
 }
 
 export interface MigrationFindings {
@@ -55,8 +43,7 @@ export interface MigrationFindings {
 
 export function migrationStatus(findings: MigrationFindings): MigrationStatus {
   const { leader, verdict } = findings;
-  const caughtUpIds = leader === null ? [] : caughtUpVoters(findings.nodes, leader);
-  const nodes = findings.nodes.map((node) => nodeStatus(node, findings, caughtUpIds));
+  const nodes = findings.nodes.map((node) => nodeStatus(node, findings));
   const kafkaNodes = nodes.filter(({ runs }) => runs === 'kafka');
   const rank = ({ isLeader, okToStop }: NodeStatus): number => (isLeader ? 2 : okToStop ? 0 : 1);
   const pending = pendingOf(nodes, findings);
@@ -65,8 +52,8 @@ export function migrationStatus(findings: MigrationFindings): MigrationStatus {
   const hasNext = leader !== null && (leader.program === 'quorate' || nodes.every(({ runs }) => runs !== 'quorate'));
   const status = {
     phase,
-    leaderId: leader?.after.leaderId ?? null,
-    epoch: leader?.after.leaderEpoch ?? null,
+    leaderId: leader?.quorum.leaderId ?? null,
+    epoch: leader?.quorum.leaderEpoch ?? null,
     nodes,
     nextId: hasNext ? (kafkaNodes.sort((a, b) => rank(a) - rank(b))[0]?.id ?? null) : null,
     isSettled: pending.length === 0,
@@ -74,23 +61,6 @@ export function migrationStatus(findings: MigrationFindings): MigrationStatus {
     verdict: phase === 'taking-over' ? null : verdict,
   };
   return { ...status, advice: adviceFor(status) };
-}
-
-/** The voters that run the leader's protocol and are caught up (invariant 2). */
-export function caughtUpVoters(
-  nodes: readonly ProbedNode[],
-  { program, before, after }: Pick<LeaderFindings, 'program' | 'before' | 'after'>,
-): readonly number[] {
-  const beganAtMs = before.voters.find(({ id }) => id === before.leaderId)?.lastFetchTimestampMs ?? null;
-  const committed = before.highWatermark;
-  if (beganAtMs === null || committed === null) return [];
-  return after.voters
-    .filter(({ id }) => nodes.some((node) => node.id === id && takesPart(node.runs, program)))
-    .filter(
-      ({ id, lastFetchTimestampMs, logEndOffset }) =>
-        id === after.leaderId || ((lastFetchTimestampMs ?? -1) >= beganAtMs && (logEndOffset ?? -1) >= committed),
-    )
-    .map(({ id }) => id);
 }
 
 /** Whether a node counts for a leader that runs `program`. */
@@ -108,39 +78,29 @@ function phaseOf({ nodes, leader, verdict }: MigrationFindings): MigrationPhase 
   return count('kafka') > 0 ? 'not-started' : 'unknown';
 }
 
-function nodeStatus(node: ProbedNode, findings: MigrationFindings, caughtUpIds: readonly number[]): NodeStatus {
+function nodeStatus(node: ProbedNode, findings: MigrationFindings): NodeStatus {
   const { leader, verdict, nodes } = findings;
-  const voter = leader?.after.voters.find(({ id }) => id === node.id);
+  const voter = leader?.quorum.voters.find(({ id }) => id === node.id);
   const impact = voter === undefined ? undefined : leader?.impacts.get(voter.id);
   if (leader === null || voter === undefined || impact === undefined) {
     const objections = [{ code: 'no-leader', message: 'no leader has described the quorum' } as const];
     const unknown = { isLeader: false, lag: null, isCaughtUp: false, broker: null };
     return { ...node, ...unknown, okToStop: false, objections, startsTakeOver: false };
   }
-  const idsOf = (state: BrokerFinding['state']): number[] =>
-    leader.brokers.flatMap((broker) => (broker.state === state ? [broker.id] : []));
   const broker = leader.brokers.find(({ id }) => id === voter.id)?.state ?? null;
   const programOf = (id: number): NodeProgram | undefined => nodes.find((each) => each.id === id)?.runs;
-  // A node whose broker is shutting down is about to end as a whole.
-  const staying = caughtUpIds.filter((id) => id !== voter.id && !idsOf('stopping').includes(id));
+  const staying = remainingVoterIds(leader, [voter.id]);
   const isLast =
     node.runs === 'kafka' && leader.program === 'kafka' && !staying.some((id) => programOf(id) === 'kafka');
   // Nodes that have already converted their log do not count for Kafka, but they do after the take-over.
   const converted = isLast ? nodes.flatMap(({ id, runs }) => (runs === 'quorate' && id !== null ? [id] : [])) : [];
-  const stop = evaluateStop({
-    nodeIds: [voter.id],
-    voterIds: leader.after.voters.map(({ id }) => id),
-    remainingVoterIds: [...staying, ...converted],
-    silentBrokerIds: [],
-    minimums: broker === null ? [] : leader.minimums.filter(([id]) => id !== voter.id),
-    impact,
-  });
+  const stop = evaluateStop({ ...leader, caughtUpIds: [...leader.caughtUpIds, ...converted] }, [voter.id], impact);
   const objections = [...(node.runs === 'kafka' ? obstaclesOf(verdict) : []), ...objectionsOf(stop)];
   return {
     ...node,
-    isLeader: voter.id === leader.after.leaderId,
-    lag: voter.logEndOffset === null || !takesPart(node.runs, leader.program) ? null : lagOf(voter, leader.after),
-    isCaughtUp: caughtUpIds.includes(voter.id),
+    isLeader: voter.id === leader.quorum.leaderId,
+    lag: voter.logEndOffset === null || !takesPart(node.runs, leader.program) ? null : lagOf(voter, leader.quorum),
+    isCaughtUp: leader.caughtUpIds.includes(voter.id),
     broker,
     okToStop: objections.length === 0,
     objections,

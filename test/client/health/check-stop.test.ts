@@ -1,9 +1,9 @@
 /** What `checkStop` must not count on. Three combined nodes hold a topic that needs two replicas, and node 1 stops. */
 import { expect, test } from 'vitest';
 import { epoch, offset } from '../../../src/base/ids.ts';
-import { checkStop, type StopCheckPorts } from '../../../src/client/health/check-stop.ts';
+import { checkStop } from '../../../src/client/health/check-stop.ts';
+import type { StopCheckPorts } from '../../../src/client/health/observe-nodes.ts';
 import type { StopVerdict } from '../../../src/client/health/stop-verdict.ts';
-import { BEHIND_MS } from '../../../src/client/health/voter-states.ts';
 import type { QuorumDescription, ReplicaDescription } from '../../../src/schema/descriptions.ts';
 import { QUORUM } from '../../cli/fake-admin.ts';
 import { KafkaWorld } from '../../cli/kafka-world.ts';
@@ -12,13 +12,14 @@ import { heartbeat } from '../../controller/requests.ts';
 
 const NOW_MS = 1_700_000_000_000;
 const LOG_END = 120;
+const COMMITTED = 118;
 const SILENT_MS = 5_000;
 
 /** Node 2 leads, and the others have just caught up, unless `third` says otherwise. */
 function quorumWith(third: Partial<ReplicaDescription> = {}): QuorumDescription {
   const inStep = { logEndOffset: offset(LOG_END), lastFetchTimestampMs: NOW_MS, lastCaughtUpTimestampMs: NOW_MS };
   const voters = QUORUM.voters.map((voter) => ({ ...voter, ...inStep, ...(voter.id === 3 && third) }));
-  return { ...QUORUM, voters, observers: [] };
+  return { ...QUORUM, highWatermark: offset(COMMITTED), voters, observers: [] };
 }
 
 class Check implements StopCheckPorts {
@@ -26,7 +27,7 @@ class Check implements StopCheckPorts {
   readonly admin = new WorldAdmin(this.world);
   requestMinimums: StopCheckPorts['requestMinimums'] = async (brokers) => brokers.map(({ brokerId }) => [brokerId, 2]);
   isBrokerServing: StopCheckPorts['isBrokerServing'] = async () => true;
-  pause: StopCheckPorts['pause'] = () => Promise.reject(new Error('no voter is waited for'));
+  pause: StopCheckPorts['pause'] = async () => {};
 
   constructor(quorum: QuorumDescription = quorumWith()) {
     createTopic(this.world, 'orders', [[1, 2, 3]]);
@@ -50,11 +51,44 @@ const WITHOUT_BROKER_3 = {
   remarks: [expect.stringContaining('broker 3')],
 };
 
-test('counts on a voter that lags a little, but not on one that has not caught up for long', async () => {
-  const lagging = (ms: number): Check =>
-    new Check(quorumWith({ logEndOffset: offset(LOG_END - 1), lastCaughtUpTimestampMs: NOW_MS - ms }));
-  expect(await lagging(BEHIND_MS).run()).toMatchObject({ okToStop: true });
-  expect(await lagging(BEHIND_MS + 1).run()).toMatchObject({ okToStop: false, voters: { remaining: [2] } });
+test('counts on a voter only if it has all that was committed when the check began', async () => {
+  const endingAt = (end: number): Check => new Check(quorumWith({ logEndOffset: offset(end) }));
+  expect(await endingAt(COMMITTED).run()).toMatchObject({ okToStop: true });
+  expect(await endingAt(COMMITTED - 1).run()).toMatchObject({ okToStop: false, voters: { remaining: [2] } });
+});
+
+test('gives a voter the time to catch up', async () => {
+  const check = new Check(quorumWith({ logEndOffset: offset(COMMITTED - 1) }));
+  check.pause = async () => {
+    check.admin.describeQuorum = async () => quorumWith();
+  };
+  expect(await check.run()).toMatchObject({ okToStop: true });
+});
+
+test('does not wait for a voter that is silent already', async () => {
+  const check = new Check(quorumWith({ lastFetchTimestampMs: NOW_MS - SILENT_MS }));
+  check.pause = () => Promise.reject(new Error('no voter is waited for'));
+  expect(await check.run()).toMatchObject({ okToStop: false, voters: { remaining: [2] } });
+});
+
+test('does not count on a voter that fetches once and then falls silent during the check', async () => {
+  const check = new Check();
+  check.requestMinimums = async () => {
+    const voters = quorumWith().voters.map((voter) =>
+      voter.id === 3 ? voter : { ...voter, lastFetchTimestampMs: NOW_MS + SILENT_MS },
+    );
+    check.admin.describeQuorum = async () => ({ ...quorumWith(), voters });
+    return [];
+  };
+  expect(await check.run()).toMatchObject({ okToStop: false, voters: { remaining: [2] } });
+});
+
+test('does not count on a voter whose broker is shutting down', async () => {
+  const check = new Check();
+  createTopic(check.world, 'led-by-3', [[3, 2]]);
+  check.world.run(heartbeat(check.world, 3, { wantShutDown: true }));
+  expect(check.world.state.brokers.get(3)).toMatchObject({ fenced: false, inControlledShutdown: true });
+  expect(await check.run()).toMatchObject({ okToStop: false, voters: { remaining: [2] } });
 });
 
 test('gives no verdict if the leader changes during the check', async () => {

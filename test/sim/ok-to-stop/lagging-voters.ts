@@ -1,27 +1,18 @@
-/**
- * One seed: voters fall behind in different ways, and `checkStop` decides whether a node may stop.
- *
- * Invariants:
- * 1. A voter that the check counts on has run during the check.
- * 2. It has flushed what was committed `MAX_LAG_MS` before the check.
- */
-import { isFailure, QuorateError } from '../../../src/base/error.ts';
 import { SeededRandom } from '../../../src/base/random.ts';
-import { checkStop, type StopCheckPorts } from '../../../src/client/health/check-stop.ts';
+import { checkStop } from '../../../src/client/health/check-stop.ts';
 import { lagOf, replicaState } from '../../../src/client/health/voter-states.ts';
-import type { Command, Replies } from '../../../src/schema/commands/commands.ts';
-import type { CommandResult, QuorumDescription } from '../../../src/schema/descriptions.ts';
+import type { QuorumDescription } from '../../../src/schema/descriptions.ts';
 import { FaultInjector } from '../fault-injector.ts';
-import { OUTSIDER_ID, type Scenario, scenarioSchema } from '../scenario.ts';
+import { type Scenario, scenarioSchema } from '../scenario.ts';
 import { pick, uniform } from '../world/random-streams.ts';
-import type { RpcConnection } from '../world/rpc.ts';
 import { World } from '../world/world.ts';
+import { activeControllerOf, playUntil, SimulatedPorts } from './simulated-ports.ts';
 
 const FIRST_TOPIC_MS = 1_500;
 const CHECK_MS = 9_000;
 const END_MS = 12_000;
-/** This repeats the product's limit on purpose, with a second for messages on their way. */
-const MAX_LAG_MS = 6_000;
+/** The leader learns of a commit only when the acknowledgements have reached it. */
+const DELIVERY_MS = 100;
 const TOPIC_INTERVAL_MS = 250;
 
 export interface StopRun {
@@ -41,14 +32,13 @@ export async function runLaggingVoters(seed: number): Promise<StopRun> {
   const world = new World(scenarioOf(seed, voters));
   world.start();
   playUntil(world, FIRST_TOPIC_MS);
-  const leader = voters.find((id) => world.nodes.get(id)?.view()?.active === true);
-  if (leader === undefined) throw new Error(`seed ${seed} has no leader without a fault`);
+  const leader = activeControllerOf(world);
   // A majority stays well, so the leader does not change.
   const followers = voters.filter((id) => id !== leader);
   const faults = followers.slice(followers.length / 2).map((node) => drawLag(node, leader, random));
   new FaultInjector(world).plan(scenarioSchema.parse({ ...world.scenario, faults }).faults);
 
-  playUntil(world, CHECK_MS - MAX_LAG_MS);
+  playUntil(world, CHECK_MS - DELIVERY_MS);
   const committedEnd = world.oracles.history.committedEnd;
   playUntil(world, CHECK_MS);
   const stopped = voters.filter((id) => world.nodes.get(id)?.isUp !== true || world.nodes.get(id)?.isPaused === true);
@@ -85,6 +75,7 @@ function drawLag(node: number, leader: number, random: SeededRandom): object {
   return pick<object>(random, [
     { ...narrow, atMs: longAgoMs },
     { ...narrow, atMs },
+    { kind: 'slowLink', atMs, durationMs, from: leader, to: node, factor: 20 },
     { kind: 'diskHang', atMs, durationMs, node },
     { kind: 'pause', atMs, durationMs, node },
     { kind: 'crash', atMs, node, trigger: { kind: 'now' }, power: null, silent: true, downMs: durationMs },
@@ -97,62 +88,4 @@ function statesOf(quorum: QuorumDescription | undefined, stopping: number): read
     const state = replicaState(voter, quorum);
     return state === 'in-step' && lagOf(voter, quorum) > 0 ? 'lagging' : state;
   });
-}
-
-function playUntil(world: World, untilMs: number): void {
-  let isOver = false;
-  world.timeline.at(untilMs, 'op', OUTSIDER_ID, () => {
-    isOver = true;
-  });
-  while (!isOver) world.step();
-}
-
-/** Each call runs the world until its response is there. The brokers are native, so none is asked. */
-class SimulatedPorts implements StopCheckPorts {
-  readonly admin = this;
-  readonly descriptions: QuorumDescription[] = [];
-  readonly #world: World;
-  readonly #connection: RpcConnection;
-
-  constructor(world: World, leader: number) {
-    this.#world = world;
-    this.#connection = world.rpc.connect(world.newProcess(OUTSIDER_ID, 1), leader, () => {});
-  }
-
-  async execute<C extends Command>(command: C): Promise<Replies[C['kind']]> {
-    const result = this.#await<CommandResult>((done) => this.#connection.call(command, done));
-    if (result.kind === 'failed') throw new QuorateError(result.failure.code, result.failure.message);
-    return result.reply as Replies[C['kind']];
-  }
-
-  async describeQuorum(): Promise<QuorumDescription> {
-    type Result = Parameters<Parameters<RpcConnection['describeQuorum']>[0]>[0];
-    const result = this.#await<Result>((done) => this.#connection.describeQuorum(done));
-    if (isFailure(result)) throw new QuorateError(result.code, result.message);
-    this.descriptions.push(result);
-    return result;
-  }
-
-  async requestMinimums(): Promise<[]> {
-    return [];
-  }
-
-  async isBrokerServing(): Promise<boolean> {
-    throw new Error("Kafka's controllers do not lead");
-  }
-
-  async pause(ms: number): Promise<void> {
-    playUntil(this.#world, this.#world.timeline.nowMs + ms);
-  }
-
-  #await<T>(send: (done: (result: T) => void) => void): T {
-    const results: T[] = [];
-    send((result) => results.push(result));
-    for (;;) {
-      const [result] = results;
-      if (result !== undefined) return result;
-      if (this.#world.timeline.nowMs > END_MS) throw new Error('the check has not ended');
-      this.#world.step();
-    }
-  }
 }

@@ -1,0 +1,111 @@
+/**
+ * Decides on which voters and brokers a stop may count. Pure. `cluster ok-to-stop`, the console and `adopt --status`
+ * all use these rules.
+ *
+ * Invariants:
+ * 1. A voter counts only if it has fetched since the check began, and has all that was committed then.
+ * 2. A voter does not count while its broker is shutting down, because the node is about to end as a whole.
+ * 3. A broker counts only if it is active, and has neither failed a check nor fallen silent.
+ */
+import { whyInactive } from '../../metadata/brokers.ts';
+import type { BrokerMinimum } from '../../metadata/min-isr.ts';
+import type { BrokerDescription, DescribeStopImpactCommand } from '../../schema/commands/commands.ts';
+import type { QuorumDescription } from '../../schema/descriptions.ts';
+import { msSince, replicaState } from './voter-states.ts';
+
+/** Two of Kafka's default heartbeat intervals, and some slack. */
+const BROKER_SILENT_MS = 4_500;
+
+export interface BrokerFinding {
+  readonly id: number;
+  /** `silent`: it is not fenced yet, but does not respond. */
+  readonly state: 'active' | 'silent' | 'stopping' | 'fenced';
+}
+
+/** What one check has found out about the nodes. */
+export interface NodeFindings {
+  /** The leader's description at the end of the check. */
+  readonly quorum: QuorumDescription;
+  readonly caughtUpIds: readonly number[];
+  readonly brokers: readonly BrokerFinding[];
+  readonly minimums: readonly BrokerMinimum[];
+}
+
+/** Invariant 1. `first` and `last` are the leader's descriptions at the beginning and at the end, in one epoch. */
+export function caughtUpVoterIds(first: QuorumDescription, last: QuorumDescription): readonly number[] {
+  const beganAtMs = first.voters.find(({ id }) => id === first.leaderId)?.lastFetchTimestampMs ?? null;
+  const committed = first.highWatermark;
+  if (beganAtMs === null || committed === null) return [];
+  return last.voters.flatMap((voter) => {
+    const state = replicaState(voter, last);
+    const hasFetched = state !== 'silent' && (voter.lastFetchTimestampMs ?? -1) >= beganAtMs;
+    return state === 'leader' || (hasFetched && (voter.logEndOffset ?? -1) >= committed) ? [voter.id] : [];
+  });
+}
+
+/** The voters that count after these nodes have stopped (invariant 2). */
+export function remainingVoterIds({ caughtUpIds, brokers }: NodeFindings, nodeIds: readonly number[]): number[] {
+  const leavingIds = [...nodeIds, ...brokers.flatMap(({ id, state }) => (state === 'stopping' ? [id] : []))];
+  return caughtUpIds.filter((id) => !leavingIds.includes(id));
+}
+
+/** Invariant 3. `isUnconfirmed`: the check needed a sign that the broker serves, and got none. */
+export function brokerFinding(
+  broker: BrokerDescription,
+  quorum: QuorumDescription,
+  isUnconfirmed: boolean,
+): BrokerFinding {
+  const id = broker.brokerId;
+  const reason = whyInactive(broker);
+  if (reason !== null) return { id, state: reason === 'shutting-down' ? 'stopping' : 'fenced' };
+  return { id, state: isUnconfirmed || isSilent(broker, quorum) ? 'silent' : 'active' };
+}
+
+/** The other brokers that count as stopped. They matter only if one of these nodes has a broker. */
+export function silentBrokerIds(findings: NodeFindings, nodeIds: readonly number[]): readonly number[] {
+  if (!stopsBroker(findings, nodeIds)) return [];
+  return findings.brokers.flatMap(({ id, state }) => (state === 'silent' && !nodeIds.includes(id) ? [id] : []));
+}
+
+/** The brokers that keep running will lead, so their values decide. */
+export function remainingMinimums(findings: NodeFindings, nodeIds: readonly number[]): readonly BrokerMinimum[] {
+  return stopsBroker(findings, nodeIds) ? findings.minimums.filter(([id]) => !nodeIds.includes(id)) : [];
+}
+
+/** The query for the partitions that the stop would harm; null: none of these nodes has a broker. */
+export function impactQuery(
+  findings: NodeFindings,
+  nodeIds: readonly number[],
+  givenMinimum: number,
+): DescribeStopImpactCommand | null {
+  if (!stopsBroker(findings, nodeIds)) return null;
+  const values = remainingMinimums(findings, nodeIds).map(([, value]) => (typeof value === 'number' ? value : 0));
+  return {
+    kind: 'DescribeStopImpact',
+    brokerIds: [...nodeIds, ...silentBrokerIds(findings, nodeIds)],
+    brokerMinInsyncReplicas: Math.max(givenMinimum, ...values),
+  };
+}
+
+function stopsBroker({ brokers }: NodeFindings, nodeIds: readonly number[]): boolean {
+  return brokers.some(({ id }) => nodeIds.includes(id));
+}
+
+/**
+ * A frozen broker stays in its ISRs until its session expires. A new active controller may not have heard from it at
+ * all. Kafka's leader does not report heartbeats, but when each broker last fetched the metadata.
+ */
+export function isSilent(
+  { brokerId, fenced, msSinceLastContact }: BrokerDescription,
+  quorum: QuorumDescription,
+): boolean {
+  const silentMs = quorum.ledByKafka ? msSinceFetch(brokerId, quorum) : msSinceLastContact;
+  return !fenced && (silentMs === null || silentMs > BROKER_SILENT_MS);
+}
+
+/** A combined node fetches as a voter. A broker with a new directory is listed twice for a while. */
+function msSinceFetch(id: number, quorum: QuorumDescription): number | null {
+  const replicas = [...quorum.voters, ...quorum.observers].filter((replica) => replica.id === id);
+  const ages = replicas.flatMap(({ lastFetchTimestampMs }) => msSince(lastFetchTimestampMs, quorum) ?? []);
+  return ages.length === 0 ? null : Math.min(...ages);
+}
