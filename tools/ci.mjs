@@ -9,6 +9,8 @@ await runSteps([
   FETCH_KAFKA,
   // The tests of the console and of the metrics would skip themselves without these.
   ['Chromium and Prometheus', `${install('chromium', 'chromium')} && ${install('promtool', 'prometheus')}`],
+  // So would the test of the machines.
+  ['iproute2 and nftables', `${install('ip', 'iproute2')} && ${install('nft', 'nftables')}`],
   ...QUICK,
   ...LONG,
   ...KAFKA_SMOKE,

@@ -2,15 +2,16 @@
 import { type ChildProcess, execFile, spawn } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
 import { once } from 'node:events';
-import { closeSync, mkdirSync, mkdtempSync, openSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { closeSync, mkdtempSync, openSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { dirname, join } from 'node:path';
+import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { must } from '../../../src/base/assert.ts';
-import { KAFKA_VERSION, kafkaClassPath } from '../../../src/node/broker/kafka-release.ts';
+import { KAFKA_VERSION } from '../../../src/node/broker/kafka-release.ts';
 import { freePorts } from '../../e2e/cluster.ts';
 import { QUORATE } from '../../e2e/program.ts';
 import { until } from '../../e2e/until.ts';
+import { installKafka, startScriptIn } from './kafka-home.ts';
 import { type ListenerUser, SecuredListener } from './secured-listener.ts';
 
 const run = promisify(execFile);
@@ -210,7 +211,7 @@ export class MigratingCluster {
   }
 
   get #startScript(): string {
-    return join(this.#home, 'bin', 'kafka-server-start.sh');
+    return startScriptIn(this.#home);
   }
 
   #logFile(id: number): string {
@@ -223,7 +224,8 @@ export class MigratingCluster {
       const [broker = 0, controller = 0, http = 0] = ports.splice(0, 3);
       this.#ports.set(id, { broker, controller, http });
     }
-    await this.#install();
+    const { version = KAFKA_VERSION, heap = '256m' } = this.#shape;
+    await installKafka(this.#home, version, [`-Xmx${heap}`, ...SERVER_JVM]);
     if (this.#shape.isSecured === true) this.#secured = await SecuredListener.create(this.dir);
     for (const id of this.ids) writeFileSync(this.file(id), `${this.#linesOf(id).join('\n')}\n`);
   }
@@ -239,16 +241,6 @@ export class MigratingCluster {
       return this.tool('kafka.tools.StorageTool', 'format', '-t', CLUSTER_ID, '-c', this.file(id), ...flags);
     };
     await Promise.all(this.ids.map(format));
-  }
-
-  /** Lays out the fetched release like a download of Kafka, for KAFKA_HOME. */
-  async #install(): Promise<void> {
-    const { version = KAFKA_VERSION, heap = '256m' } = this.#shape;
-    const libs = join(this.#home, 'libs');
-    mkdirSync(dirname(this.#startScript), { recursive: true });
-    symlinkSync(dirname(await kafkaClassPath(version)), libs);
-    const script = `#!/bin/sh\nexec java -Xmx${heap} ${SERVER_JVM.join(' ')} -cp '${libs}/*' kafka.Kafka "$@"\n`;
-    writeFileSync(this.#startScript, script, { mode: 0o755 });
   }
 
   #linesOf(id: number): readonly string[] {

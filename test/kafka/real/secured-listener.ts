@@ -1,4 +1,4 @@
-/** SASL over TLS for the controllers' listener, with a JKS store and Kafka's standard authorizer. */
+/** SASL over TLS for the controllers' listener or for all, with a JKS store and Kafka's standard authorizer. */
 import { execFile } from 'node:child_process';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
@@ -13,12 +13,12 @@ export class SecuredListener {
   readonly #store: string;
   readonly #trust: string;
 
-  /** Creates one certificate for all nodes in `dir`. */
-  static async create(dir: string): Promise<SecuredListener> {
+  /** Creates one certificate for all nodes in `dir`. It is valid for these IP addresses. */
+  static async create(dir: string, addresses: readonly string[] = ['127.0.0.1']): Promise<SecuredListener> {
     const [store, trust, certificate] = [join(dir, 'node.jks'), join(dir, 'trust.jks'), join(dir, 'node.crt')];
     const keytool = (file: string, ...args: readonly string[]): Promise<unknown> =>
       run('keytool', [...args, '-keystore', file, '-storetype', 'JKS', '-storepass', 'store-secret', '-alias', 'node']);
-    const subject = ['-dname', 'CN=node', '-ext', 'san=ip:127.0.0.1'];
+    const subject = ['-dname', 'CN=node', '-ext', `san=${addresses.map((address) => `ip:${address}`).join()}`];
     await keytool(store, '-genkeypair', '-keyalg', 'RSA', '-keypass', 'store-secret', ...subject);
     await keytool(store, '-exportcert', '-file', certificate);
     await keytool(trust, '-importcert', '-noprompt', '-file', certificate);
@@ -32,12 +32,25 @@ export class SecuredListener {
 
   /** Lines for the file of a node. The brokers' own listeners stay open to everybody. */
   get nodeLines(): readonly string[] {
-    const passwords = USERS.map((user) => `user_${user}="${user}-secret"`).join(' ');
+    return ['listener.security.protocol.map=CONTROLLER:SASL_SSL,PLAINTEXT:PLAINTEXT', ...this.#linesOf(['CONTROLLER'])];
+  }
+
+  /** Lines for the file of a node that has these listeners, and secures all of them. */
+  linesForAll(listeners: readonly string[]): readonly string[] {
     return [
-      'listener.security.protocol.map=CONTROLLER:SASL_SSL,PLAINTEXT:PLAINTEXT',
+      `listener.security.protocol.map=${listeners.map((name) => `${name}:SASL_SSL`).join()}`,
+      'sasl.mechanism.inter.broker.protocol=PLAIN',
+      ...this.#linesOf(listeners),
+    ];
+  }
+
+  #linesOf(listeners: readonly string[]): readonly string[] {
+    const passwords = USERS.map((user) => `user_${user}="${user}-secret"`).join(' ');
+    const login = `${loginOf('node')} ${passwords};`;
+    return [
       'sasl.enabled.mechanisms=PLAIN',
       'sasl.mechanism.controller.protocol=PLAIN',
-      `listener.name.controller.plain.sasl.jaas.config=${loginOf('node')} ${passwords};`,
+      ...listeners.map((name) => `listener.name.${name.toLowerCase()}.plain.sasl.jaas.config=${login}`),
       `ssl.keystore.location=${this.#store}`,
       'ssl.keystore.password=store-secret',
       ...this.#trustLines,

@@ -1,0 +1,17 @@
+/** Lays out a fetched release like a download of Kafka, for KAFKA_HOME. */
+import { mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { kafkaClassPath } from '../../../src/node/broker/kafka-release.ts';
+
+/** `jvmFlags`: those with which the start script runs Kafka. */
+export async function installKafka(home: string, version: string, jvmFlags: readonly string[]): Promise<void> {
+  const libs = join(home, 'libs');
+  mkdirSync(dirname(startScriptIn(home)), { recursive: true });
+  symlinkSync(dirname(await kafkaClassPath(version)), libs);
+  const script = `#!/bin/sh\nexec java ${jvmFlags.join(' ')} -cp '${libs}/*' kafka.Kafka "$@"\n`;
+  writeFileSync(startScriptIn(home), script, { mode: 0o755 });
+}
+
+export function startScriptIn(home: string): string {
+  return join(home, 'bin', 'kafka-server-start.sh');
+}

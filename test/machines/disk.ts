@@ -1,0 +1,70 @@
+/** An ext4 file system in a sparse file, mounted through a loop device. */
+import { appendFileSync, mkdirSync, rmSync, statSync, truncateSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { runCommand, tryCommand } from './command.ts';
+
+const DISK_BYTES = 2 ** 30;
+const BLOCK = Buffer.alloc(4096);
+
+export class Disk {
+  /** The mount point. */
+  readonly path: string;
+
+  constructor(path: string) {
+    this.path = path;
+  }
+
+  create(): void {
+    const image = `${this.path}.img`;
+    writeFileSync(image, '');
+    truncateSync(image, DISK_BYTES);
+    runCommand(['mkfs.ext4', '-q', '-m', '0', image]);
+    mkdirSync(this.path);
+    runCommand(['mount', '-o', 'loop', image, this.path]);
+  }
+
+  get isMounted(): boolean {
+    const own = statSync(this.path, { throwIfNoEntry: false });
+    return own !== undefined && own.dev !== statSync(dirname(this.path)).dev;
+  }
+
+  freeze(): void {
+    runCommand(['fsfreeze', '--freeze', this.#mountPoint]);
+  }
+
+  /** Does nothing if the disk is not frozen. */
+  thaw(): void {
+    const { isOk, error } = tryCommand(['fsfreeze', '--unfreeze', this.#mountPoint]);
+    if (!isOk && !error.includes('Invalid argument')) throw new Error(`cannot thaw ${this.path}: ${error}`);
+  }
+
+  fill(): void {
+    // This takes nearly all blocks at once, and then fails. Writes take the rest.
+    const { error } = tryCommand(['fallocate', '--length', `${DISK_BYTES}`, this.#filler]);
+    if (!error.includes('No space left')) throw new Error(`cannot fill ${this.path}: ${error}`);
+    try {
+      for (;;) appendFileSync(this.#filler, BLOCK);
+    } catch (thrown) {
+      if ((thrown as NodeJS.ErrnoException).code !== 'ENOSPC') throw thrown;
+    }
+  }
+
+  removeFiller(): void {
+    rmSync(this.#filler);
+  }
+
+  /** Returns false while a process still uses the disk. The loop device ends with the mount. */
+  tryUnmount(): boolean {
+    return !this.isMounted || tryCommand(['umount', this.path]).isOk;
+  }
+
+  get #filler(): string {
+    return join(this.#mountPoint, 'filler');
+  }
+
+  /** Without the mount, the path would lead to the host's own file system, which must never freeze or fill up. */
+  get #mountPoint(): string {
+    if (!this.isMounted) throw new Error(`${this.path} is not mounted`);
+    return this.path;
+  }
+}

@@ -1,0 +1,53 @@
+/** The failures as plain data, which a test can draw from a seed, and the rules about them. */
+import { addressOf, type MachineId, type NodeId } from './addresses.ts';
+
+export type Failure =
+  /** Packets from other machines to this TCP port are dropped. */
+  | { readonly kind: 'blocked-port'; readonly node: NodeId; readonly port: number }
+  /** Packets between the two machines are dropped, in both directions. */
+  | { readonly kind: 'cut-link'; readonly node: NodeId; readonly peer: MachineId }
+  /** The machine sends and receives at this rate. */
+  | { readonly kind: 'slow-link'; readonly node: NodeId; readonly kilobitsPerSecond: number }
+  /** Writes block in the kernel, where no signal ends them. */
+  | { readonly kind: 'hung-disk'; readonly node: NodeId }
+  | { readonly kind: 'full-disk'; readonly node: NodeId }
+  /** The JVM gets SIGSTOP. */
+  | { readonly kind: 'frozen-jvm'; readonly node: NodeId }
+  /** The JVM gets SIGKILL. */
+  | { readonly kind: 'killed-jvm'; readonly node: NodeId }
+  /** All processes get SIGKILL. The kernel still resets their connections. */
+  | { readonly kind: 'killed-node'; readonly node: NodeId }
+  /** All processes end, and no packet reports it. Unlike a loss of power, this keeps writes that are not flushed. */
+  | { readonly kind: 'lost-machine'; readonly node: NodeId };
+
+/** What the switch drops during these failures, as matches of nftables. */
+export function droppedPackets(failures: readonly Failure[]): readonly string[] {
+  return failures.flatMap((failure) => {
+    const own = addressOf(failure.node);
+    if (failure.kind === 'blocked-port') return [`ip daddr ${own} tcp dport ${failure.port}`];
+    if (failure.kind === 'lost-machine') return [`ip saddr ${own}`, `ip daddr ${own}`];
+    if (failure.kind !== 'cut-link') return [];
+    const peer = addressOf(failure.peer);
+    return [`ip saddr ${own} ip daddr ${peer}`, `ip saddr ${peer} ip daddr ${own}`];
+  });
+}
+
+/** Whether the node's program must stay down once it has ended. */
+export function preventsStart({ kind }: Failure): boolean {
+  return kind === 'killed-jvm' || kind === 'killed-node' || kind === 'lost-machine' || kind === 'full-disk';
+}
+
+/** Why `failure` cannot begin during the `active` ones; null: it can. */
+export function conflictOf(failure: Failure, active: readonly Failure[]): string | null {
+  // The switch's rules are written again after each change, so these two overlap freely.
+  if (failure.kind === 'blocked-port' || failure.kind === 'cut-link') return null;
+  const other = active.find(
+    (one) => one.node === failure.node && (one.kind === failure.kind || (isOfDisk(one) && isOfDisk(failure))),
+  );
+  return other === undefined ? null : `node ${failure.node} already has the failure ${other.kind}; mend it first`;
+}
+
+/** A disk has one failure at a time: filling or emptying a hung disk would block the test itself. */
+function isOfDisk({ kind }: Failure): boolean {
+  return kind === 'hung-disk' || kind === 'full-disk';
+}

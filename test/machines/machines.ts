@@ -1,0 +1,137 @@
+/** Three machines with an address and a disk each, and one for clients. They run any program, and fail on request. */
+import { join } from 'node:path';
+import { assertNever } from '../../src/base/assert.ts';
+import { until } from '../e2e/until.ts';
+import type { MachineId, NodeId } from './addresses.ts';
+import type { Command } from './command.ts';
+import { conflictOf, droppedPackets, type Failure, preventsStart } from './failure.ts';
+import { isJvm, signalAll } from './processes.ts';
+import { machinesProblem } from './requirements.ts';
+import { Service } from './service.ts';
+import { Site } from './site.ts';
+
+type Undo = () => void | Promise<void>;
+
+export class Machines {
+  readonly #site: Site;
+  readonly #services = new Map<NodeId, Service>();
+  readonly #failures = new Map<Failure, Undo>();
+
+  /** Throws if the host lacks something, which {@link machinesProblem} reports beforehand. */
+  static create(): Machines {
+    const problem = machinesProblem();
+    if (problem !== null) throw new Error(problem);
+    return new Machines(Site.create());
+  }
+
+  private constructor(site: Site) {
+    this.#site = site;
+  }
+
+  /** A directory on the host's disk, for configurations and logs. No failure affects it. */
+  get dir(): string {
+    return this.#site.dir;
+  }
+
+  /** The directory at which the node's disk is mounted. */
+  diskOf(node: NodeId): string {
+    return this.#site.disk(node).path;
+  }
+
+  /** Put this before a command to run it on the machine. The process ends with the machines. */
+  wrapper(machine: MachineId): Command {
+    return this.#site.network.wrapper(machine);
+  }
+
+  /** Starts the node's program. A mend starts it again if it has ended. */
+  start(node: NodeId, command: Command, env: NodeJS.ProcessEnv = process.env): void {
+    if (this.#services.has(node)) throw new Error(`node ${node} already has a program`);
+    this.#services.set(node, new Service([...this.wrapper(node), ...command], env, join(this.dir, `node-${node}.log`)));
+  }
+
+  /** The output of the node's program, including that before restarts. */
+  log(node: NodeId): string {
+    return this.#services.get(node)?.log ?? '';
+  }
+
+  isRunning(node: NodeId): boolean {
+    return (this.#services.get(node)?.pid ?? null) !== null;
+  }
+
+  /** Starts the programs that have ended, except those that a failure keeps down. */
+  startEnded(): void {
+    const down = [...this.#failures.keys()].filter(preventsStart).map(({ node }) => node);
+    for (const [node, service] of this.#services) if (!down.includes(node)) service.startIfEnded();
+  }
+
+  /** The failure is in effect when this returns. It lasts until the same object is passed to {@link mend}. */
+  inject(failure: Failure): void {
+    const active = [...this.#failures.keys()];
+    const conflict = conflictOf(failure, active);
+    if (conflict !== null) throw new Error(conflict);
+    // The rules come first, so that the resets of a lost machine reach no peer.
+    this.#site.network.drop(droppedPackets([...active, failure]));
+    this.#failures.set(failure, this.#begin(failure));
+  }
+
+  /** Ends one failure, and leaves the others. A killed process cannot end while its disk hangs: mend the disk first. */
+  async mend(failure: Failure): Promise<void> {
+    const undo = this.#failures.get(failure);
+    if (undo === undefined) throw new Error(`the failure ${JSON.stringify(failure)} is not in effect`);
+    await undo();
+    this.#failures.delete(failure);
+    this.#site.network.drop(droppedPackets([...this.#failures.keys()]));
+    this.startEnded();
+  }
+
+  /** Ends all processes on the machines, and removes the machines from the host. */
+  destroy(): void {
+    // A program that has just started may not have entered its namespace yet.
+    for (const service of this.#services.values()) service.kill();
+    this.#site.remove();
+  }
+
+  /** Does the part of a failure that the switch's rules do not cover. */
+  #begin(failure: Failure): Undo {
+    const { node } = failure;
+    const { network } = this.#site;
+    const disk = this.#site.disk(node);
+    switch (failure.kind) {
+      case 'blocked-port':
+      case 'cut-link':
+        return () => {};
+      case 'slow-link':
+        network.limitRate(node, failure.kilobitsPerSecond);
+        return () => network.removeRateLimit(node);
+      case 'hung-disk':
+        disk.freeze();
+        return () => disk.thaw();
+      case 'full-disk':
+        disk.fill();
+        return () => disk.removeFiller();
+      case 'frozen-jvm':
+        signalAll(this.#jvms(node), 'SIGSTOP');
+        return () => signalAll(network.processes([node]), 'SIGCONT');
+      case 'killed-jvm':
+        return this.#kill(node, this.#jvms(node));
+      case 'killed-node':
+      case 'lost-machine':
+        return this.#kill(node, network.processes([node]));
+      default:
+        return assertNever(failure);
+    }
+  }
+
+  #jvms(node: NodeId): readonly number[] {
+    const pids = this.#site.network.processes([node]).filter(isJvm);
+    if (pids.length === 0) throw new Error(`no JVM runs on node ${node}`);
+    return pids;
+  }
+
+  #kill(node: NodeId, pids: readonly number[]): Undo {
+    signalAll(pids, 'SIGKILL');
+    const remaining = (): unknown[] => [this.#services.get(node)?.pid, ...this.#site.network.processes([node])];
+    const haveEnded = (): boolean => !remaining().some((pid) => pids.some((killed) => killed === pid));
+    return () => until(haveEnded, `the killed processes of node ${node} to end`);
+  }
+}

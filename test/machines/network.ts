@@ -1,0 +1,99 @@
+/**
+ * A network namespace for each machine, and one for the switch between them. All links, rules and queues are inside
+ * these namespaces, and none of them has a link or a route to the host. So no packet can leave.
+ */
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
+import { addressOf, MACHINE_IDS, type MachineId } from './addresses.ts';
+import { type Command, runCommand } from './command.ts';
+
+type Place = MachineId | 'switch';
+
+const PLACES: readonly Place[] = [...MACHINE_IDS, 'switch'];
+/** Where `ip netns` keeps its namespaces. */
+const NAMESPACES = '/var/run/netns';
+
+export class Network {
+  readonly #name: string;
+
+  /** `name`: the prefix of the namespaces. */
+  constructor(name: string) {
+    this.#name = name;
+  }
+
+  create(): void {
+    for (const place of PLACES) runCommand(['ip', 'netns', 'add', this.#namespace(place)]);
+    const ports = MACHINE_IDS.flatMap((machine) => [
+      `link add ${portOf(machine)} type veth peer name eth0 netns ${this.#namespace(machine)}`,
+      `link set ${portOf(machine)} master lan up`,
+    ]);
+    this.#configure('switch', ['link add lan up type bridge', ...ports]);
+    for (const machine of MACHINE_IDS)
+      this.#configure(machine, [`address add ${addressOf(machine)}/24 dev eth0`, 'link set eth0 up', 'link set lo up']);
+  }
+
+  /**
+   * Put this before a command to run it there. `ip netns exec` would also copy the host's mounts, and so hold on to the
+   * disks of other runs.
+   */
+  wrapper(place: Place): Command {
+    return ['nsenter', `--net=${this.#path(place)}`];
+  }
+
+  /** Replaces the switch's rules in one step. */
+  drop(matches: readonly string[]): void {
+    const rules = [
+      'add table bridge failures',
+      'add chain bridge failures forward { type filter hook forward priority 0; }',
+      'flush chain bridge failures forward',
+      ...matches.map((match) => `add rule bridge failures forward ${match} drop`),
+    ];
+    runCommand([...this.wrapper('switch'), 'nft', rules.join('\n')]);
+  }
+
+  limitRate(machine: MachineId, kilobitsPerSecond: number): void {
+    this.#changeQueues(machine, 'add', ['tbf', 'rate', `${kilobitsPerSecond}kbit`, 'burst', '4kb', 'latency', '2s']);
+  }
+
+  removeRateLimit(machine: MachineId): void {
+    this.#changeQueues(machine, 'delete', []);
+  }
+
+  /** The ids of the processes on these machines. */
+  processes(machines: readonly MachineId[] = MACHINE_IDS): readonly number[] {
+    return this.#existing(machines).flatMap((namespace) =>
+      runCommand(['ip', 'netns', 'pids', namespace]).split('\n').filter(Boolean).map(Number),
+    );
+  }
+
+  /** Deletes the namespaces that exist. Their links and rules go with them. */
+  remove(): void {
+    for (const namespace of this.#existing(PLACES)) runCommand(['ip', 'netns', 'delete', namespace]);
+  }
+
+  /** A queue limits only what a device sends, so both ends of the link need one. */
+  #changeQueues(machine: MachineId, verb: 'add' | 'delete', queue: readonly string[]): void {
+    runCommand([...this.wrapper(machine), 'tc', 'qdisc', verb, 'dev', 'eth0', 'root', ...queue]);
+    runCommand([...this.wrapper('switch'), 'tc', 'qdisc', verb, 'dev', portOf(machine), 'root', ...queue]);
+  }
+
+  #configure(place: Place, lines: readonly string[]): void {
+    runCommand([...this.wrapper(place), 'ip', '-batch', '-'], `${lines.join('\n')}\n`);
+  }
+
+  #existing(places: readonly Place[]): readonly string[] {
+    return places.filter((place) => existsSync(this.#path(place))).map((place) => this.#namespace(place));
+  }
+
+  #path(place: Place): string {
+    return join(NAMESPACES, this.#namespace(place));
+  }
+
+  #namespace(place: Place): string {
+    return `${this.#name}-${place}`;
+  }
+}
+
+function portOf(machine: MachineId): string {
+  return `port-${machine}`;
+}

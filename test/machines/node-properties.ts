@@ -1,0 +1,35 @@
+/** The server.properties of a node that is broker and controller in one. Quorate and Kafka get the same file. */
+import { addressOf, NODE_IDS, type NodeId } from './addresses.ts';
+
+/** Clients and replicas have separate listeners, so that a test can block one of them. */
+export const LISTENER_PORTS = { CLIENTS: 9092, CONTROLLER: 9093, REPLICAS: 9094 } as const;
+export const LISTENERS: readonly string[] = Object.keys(LISTENER_PORTS);
+/** Quorate's console and metrics. */
+export const HTTP_PORT = 9190;
+
+/** `settings`: more lines, as `key=value`. Each replaces an earlier line with the same key. */
+export function nodeProperties(node: NodeId, logDir: string, settings: readonly string[]): string {
+  const host = addressOf(node);
+  const listeners = Object.entries(LISTENER_PORTS).map(([name, port]) => `${name}://${host}:${port}`);
+  const lines = [
+    'process.roles=broker,controller',
+    `node.id=${node}`,
+    `log.dirs=${logDir}`,
+    `controller.quorum.voters=${NODE_IDS.map((id) => `${id}@${addressOf(id)}:${LISTENER_PORTS.CONTROLLER}`).join()}`,
+    `listeners=${listeners.join()}`,
+    `listener.security.protocol.map=${LISTENERS.map((name) => `${name}:PLAINTEXT`).join()}`,
+    'controller.listener.names=CONTROLLER',
+    'inter.broker.listener.name=REPLICAS',
+    `quorate.http.listener=${host}:${HTTP_PORT}`,
+    'default.replication.factor=3',
+    'min.insync.replicas=2',
+    // These let three brokers start quickly on one small host.
+    'group.initial.rebalance.delay.ms=0',
+    'log.cleaner.dedupe.buffer.size=2097152',
+    'offsets.topic.num.partitions=3',
+    'transaction.state.log.num.partitions=3',
+    ...settings,
+  ];
+  const byKey = new Map(lines.map((line) => [line.split('=', 1)[0], line]));
+  return `${[...byKey.values()].join('\n')}\n`;
+}
