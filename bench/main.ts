@@ -8,6 +8,8 @@ import type { AdminClient } from '../src/client/admin-client.ts';
 import type { Cluster } from '../test/e2e/cluster.ts';
 import { acls } from './acls.ts';
 import { attached } from './attached.ts';
+import { failures } from './failures/failures.ts';
+import { FAILURES_USAGE, parseFailureOptions } from './failures/options.ts';
 import {
   BENCH_YAML,
   createTopic,
@@ -26,10 +28,13 @@ import { migration } from './migration/migration.ts';
 import { OUTAGE_USAGE, outage, parseOutageOptions } from './outage/outage.ts';
 import { rebalance } from './rebalance.ts';
 import { SNAPSHOT_YAML, snapshots } from './snapshots.ts';
-import { type Figure, ms, perSecond, printTable, quantile } from './table.ts';
+import { type Figure, ms, perSecond, printTable, quantile, spread } from './table.ts';
 import { topics } from './topics.ts';
 
-const [outageOptions, named] = readArguments();
+const args = process.argv.slice(2);
+// `failures` has its own options, so it runs alone.
+const outageArgs = args.includes('failures') ? ['failures'] : args;
+const [outageOptions, named] = readArguments(parseOutageOptions, outageArgs, OUTAGE_USAGE);
 // `move` is the former name of that benchmark.
 const chosen = named.map((name) => (name === 'move' ? 'migration' : name));
 const figures: Figure[] = [];
@@ -44,6 +49,7 @@ const BENCHMARKS: Readonly<Record<string, () => Promise<void>>> = {
   startup,
   commands,
   failover,
+  failures: () => failures(readArguments(parseFailureOptions, args, FAILURES_USAGE), note),
   idle: () => idle(note),
   million,
   kafka: () => kafka(note),
@@ -54,6 +60,8 @@ const BENCHMARKS: Readonly<Record<string, () => Promise<void>>> = {
   snapshots: () => withCluster((cluster, admin) => snapshots(cluster, admin, note), SNAPSHOT_YAML),
   topics: () => withCluster((cluster, admin) => topics(cluster, admin, note)),
 };
+/** These take from ten minutes to more than an hour, and `failures` needs root. They run only when they are named. */
+const ON_REQUEST = ['failures', 'migration', 'outage'];
 
 async function startup(): Promise<void> {
   const elapsed: number[] = [];
@@ -68,8 +76,8 @@ async function startup(): Promise<void> {
       again.push(performance.now() - restarted);
     });
   }
-  note('start: processes started → first answer, new cluster', range(elapsed));
-  note('start: processes started → first answer, after kill -9 of all', range(again));
+  note('start: processes started → first answer, new cluster', spread(elapsed));
+  note('start: processes started → first answer, after kill -9 of all', spread(again));
 }
 
 async function commands(): Promise<void> {
@@ -209,16 +217,13 @@ async function noteStalls(cluster: Cluster, during: string): Promise<void> {
   );
 }
 
-function range(values: readonly number[]): string {
-  return `${ms(quantile(values, 0.5))} (${Math.round(Math.min(...values))} to ${Math.round(Math.max(...values))})`;
-}
-
-function readArguments(): ReturnType<typeof parseOutageOptions> {
+/** Returns what `parse` returns. Ends the process if it rejects the arguments. */
+function readArguments<T>(parse: (words: string[]) => T, words: string[], usage: string): T {
   try {
-    return parseOutageOptions(process.argv.slice(2));
+    return parse(words);
   } catch (thrown) {
     if (!(thrown instanceof TypeError)) throw thrown;
-    console.error(`${thrown.message}\n${OUTAGE_USAGE}`);
+    console.error(`${thrown.message}\n${usage}`);
     process.exit(2);
   }
 }
@@ -229,7 +234,6 @@ if (unknown.length > 0) {
   process.exit(2);
 }
 for (const [name, run] of Object.entries(BENCHMARKS)) {
-  // The outages take half an hour and the migrations ten minutes, so they run only on request.
-  if (chosen.length === 0 ? name !== 'outage' && name !== 'migration' : chosen.includes(name)) await run();
+  if (chosen.length === 0 ? !ON_REQUEST.includes(name) : chosen.includes(name)) await run();
 }
 printTable(figures);

@@ -1,4 +1,6 @@
 import java.io.BufferedReader;
+import java.io.FileReader;
+import java.io.IOException;
 import java.io.InputStreamReader;
 import java.time.Duration;
 import java.util.*;
@@ -10,32 +12,46 @@ import org.apache.kafka.common.*;
 import org.apache.kafka.common.serialization.*;
 
 /**
- * The load of the outage benchmark with Kafka's own clients: Load.java BROKERS TOPIC [PRODUCER_SETTING=VALUE ...]
+ * The load of the benchmarks `outage` and `failures`, with Kafka's own clients:
+ * Load.java BROKERS TOPIC [PRODUCER_SETTING=VALUE ...]
  * It reads one command per line and responds with one line of JSON. load-process.ts describes the commands.
+ * The system property load.clientFile names a file with settings for all clients.
  */
 public class Load {
-  static final int PARTITIONS = 12, ROUND_MS = 20, SETTLE_MESSAGES = 25 * PARTITIONS, CATCH_UP_MS = 60_000;
+  static final int PARTITIONS = 12, ROUND_MS = 20, SETTLE_MESSAGES = 25 * PARTITIONS, CATCH_UP_MS = 60_000, DELAYED_MS = 1000;
 
-  final String brokers, topic;
+  final String topic;
   final Admin admin;
-  final Map<String, Object> producerSettings = new HashMap<>();
+  final Map<String, Object> clientSettings = new HashMap<>(), producerSettings = new HashMap<>();
   /** Messages are numbered. These fields are guarded by `this`. */
-  final BitSet completed = new BitSet(), acknowledged = new BitSet(), consumed = new BitSet();
+  final BitSet completed = new BitSet(), acknowledged = new BitSet(), consumed = new BitSet(), delayed = new BitSet();
+  /** When each message without a result was sent, oldest first. */
+  final Map<Integer, Long> waitingSinceMs = new LinkedHashMap<>();
   int sent, failed;
   long longestAckMs, resumedAtMs, longestReadMs;
   volatile boolean stopping;
   final Transactions transactions = new Transactions();
   final Topics topics = new Topics();
 
-  Load(String[] args) {
-    brokers = args[0];
+  Load(String[] args) throws IOException {
     topic = args[1];
-    admin = Admin.create(Map.of("bootstrap.servers", brokers));
-    producerSettings.put("bootstrap.servers", brokers);
+    clientSettings.put("bootstrap.servers", args[0]);
+    String clientFile = System.getProperty("load.clientFile");
+    if (clientFile != null) readClientSettings(clientFile);
+    admin = Admin.create(clientSettings);
+    producerSettings.putAll(clientSettings);
     for (String setting : Arrays.copyOfRange(args, 2, args.length)) {
       String[] pair = setting.split("=", 2);
       producerSettings.put(pair[0], pair[1]);
     }
+  }
+
+  void readClientSettings(String file) throws IOException {
+    var properties = new Properties();
+    try (var reader = new FileReader(file)) {
+      properties.load(reader);
+    }
+    properties.forEach((key, value) -> clientSettings.put((String) key, value));
   }
 
   public static void main(String[] args) throws Exception {
@@ -71,6 +87,10 @@ public class Load {
         return balance();
       case "settle":
         return settle();
+      case "progress":
+        return progress();
+      case "count":
+        return count(Integer.parseInt(command[1]), Integer.parseInt(command[2]));
       case "verify":
         return verify();
       default:
@@ -95,20 +115,21 @@ public class Load {
     while (!stopping) {
       for (int partition = 0; partition < PARTITIONS; partition++) {
         int number = nextNumber();
-        long sentAtMs = System.currentTimeMillis();
-        producer.send(new ProducerRecord<>(topic, partition, null, number), (where, error) -> complete(number, sentAtMs, error));
+        producer.send(new ProducerRecord<>(topic, partition, null, number), (where, error) -> complete(number, error));
       }
       java.util.concurrent.locks.LockSupport.parkNanos(ROUND_MS * 1_000_000L);
     }
   }
 
   synchronized int nextNumber() {
+    waitingSinceMs.put(sent, System.currentTimeMillis());
     return sent++;
   }
 
-  synchronized void complete(int number, long sentAtMs, Exception error) {
-    long nowMs = System.currentTimeMillis();
+  synchronized void complete(int number, Exception error) {
+    long nowMs = System.currentTimeMillis(), sentAtMs = waitingSinceMs.remove(number);
     completed.set(number);
+    if (nowMs - sentAtMs > DELAYED_MS) delayed.set(number);
     if (error == null) acknowledged.set(number);
     else if (failed++ == 0) System.err.println("message " + number + " is the first that failed: " + error);
     if (nowMs - sentAtMs > longestAckMs) {
@@ -120,7 +141,7 @@ public class Load {
 
   KafkaConsumer<Integer, Integer> newConsumer(Map<String, Object> settings) {
     var all = new HashMap<>(settings);
-    all.put("bootstrap.servers", brokers);
+    all.putAll(clientSettings);
     all.put("auto.offset.reset", "earliest");
     return new KafkaConsumer<>(all, new IntegerDeserializer(), new IntegerDeserializer());
   }
@@ -145,6 +166,26 @@ public class Load {
         "{\"longestAckMs\":%d,\"resumedAtMs\":%d,\"longestReadMs\":%d}", longestAckMs, resumedAtMs, longestReadMs);
     longestAckMs = longestReadMs = 0;
     return response;
+  }
+
+  synchronized String progress() {
+    long nowMs = System.currentTimeMillis(), oldestMs = waitingSinceMs.values().stream().findFirst().orElse(nowMs);
+    return "{\"sent\":" + sent + ",\"isStuck\":" + (nowMs - oldestMs > DELAYED_MS) + "}";
+  }
+
+  synchronized String count(int from, int to) throws InterruptedException {
+    while (completed.nextClearBit(from) < to) wait();
+    int failures = to - from - acknowledged.get(from, to).cardinality();
+    return String.format(Locale.ROOT, "{\"delayed\":%d,\"failed\":%d,\"unread\":%d}",
+        delayed.get(from, to).cardinality(), failures, awaitGroup(from, to));
+  }
+
+  /** Waits for the group to read the acknowledged messages of this range. Returns how many it does not get in time. */
+  synchronized int awaitGroup(int from, int to) throws InterruptedException {
+    var missing = acknowledged.get(from, to);
+    for (long endMs = System.currentTimeMillis() + CATCH_UP_MS; !missing.isEmpty() && System.currentTimeMillis() < endMs; wait(100))
+      missing.andNot(consumed.get(from, to));
+    return missing.cardinality();
   }
 
   String balance() throws InterruptedException {
@@ -204,10 +245,7 @@ public class Load {
   String verifyGroup() throws InterruptedException {
     int duplicates = readAll(topic, Map.of()).duplicates;
     synchronized (this) {
-      var missing = (BitSet) acknowledged.clone();
-      for (long endMs = System.currentTimeMillis() + CATCH_UP_MS; !missing.isEmpty() && System.currentTimeMillis() < endMs; wait(100))
-        missing.andNot(consumed);
-      return String.format("{\"missing\":%d,\"duplicates\":%d}", missing.cardinality(), duplicates);
+      return String.format("{\"missing\":%d,\"duplicates\":%d}", awaitGroup(0, sent), duplicates);
     }
   }
 

@@ -42,8 +42,23 @@ export interface Responses {
    * `settle`.
    */
   readonly settle: Waits;
+  /** Java only: the number of the next message, and whether one has now waited for more than a second. */
+  readonly progress: { readonly sent: number; readonly isStuck: boolean };
+  /**
+   * Java only: takes two numbers from `progress`, and counts the messages between them that waited for more than a
+   * second, that failed, and that were acknowledged but do not reach the consumer within a minute.
+   */
+  readonly count: Counts<'delayed' | 'failed' | 'unread'>;
   /** Reads the topic from its beginning, and looks for every acknowledged message. */
   readonly verify: { readonly acknowledged: number; readonly lost: number; readonly failed: number };
+}
+
+/** How a client reaches brokers that are not open to every process of this host. */
+export interface Access {
+  /** The command under which the client runs. */
+  readonly wrapper: readonly string[];
+  /** A .properties file with settings for all of Kafka's clients. */
+  readonly clientFile: string;
 }
 
 /** Why the client on librdkafka cannot run; null: it can. */
@@ -64,19 +79,22 @@ export class LoadProcess {
     settings: readonly string[],
     isVerbose: boolean,
     topic = 'java',
+    access?: Access,
   ): Promise<LoadProcess> {
     const flags = ['-XX:+UseSerialGC', '-XX:TieredStopAtLevel=1', '-Dorg.slf4j.simpleLogger.showDateTime=true'];
     if (!isVerbose) flags.push('-Dorg.slf4j.simpleLogger.defaultLogLevel=error');
+    if (access !== undefined) flags.push(`-Dload.clientFile=${access.clientFile}`);
     const program = ['-cp', await kafkaClassPath(KAFKA_VERSION), join(SOURCES, 'Load.java')];
-    return new LoadProcess('java', 'java', [...flags, ...program, brokers, topic, ...settings], isVerbose);
+    const java = [...(access?.wrapper ?? []), 'java', ...flags, ...program];
+    return new LoadProcess('java', [...java, brokers, topic, ...settings], isVerbose);
   }
 
   /** A producer on librdkafka, on the topic `librdkafka`. */
   static librdkafka(brokers: string, isVerbose: boolean): LoadProcess {
-    return new LoadProcess('librdkafka', PYTHON, [join(SOURCES, 'load.py'), brokers, 'librdkafka'], isVerbose);
+    return new LoadProcess('librdkafka', [PYTHON, join(SOURCES, 'load.py'), brokers, 'librdkafka'], isVerbose);
   }
 
-  private constructor(name: string, command: string, args: readonly string[], isVerbose: boolean) {
+  private constructor(name: string, [command = '', ...args]: readonly string[], isVerbose: boolean) {
     this.name = name;
     this.#child = spawn(command, args);
     this.#lines = createInterface({ input: this.#child.stdout })[Symbol.asyncIterator]();

@@ -1,14 +1,13 @@
 /** Three controllers and three Kafka brokers under load, in which brokers fail one after the other. */
 import { until } from '../../test/e2e/until.ts';
 import { KafkaProcesses } from '../../test/kafka/real/kafka-processes.ts';
+import type { Controllers } from '../options.ts';
 import { LOAD_PARTITIONS, LoadProcess, type Waits } from './load-process.ts';
 
 const BROKERS = [101, 102, 103];
 const BROKER_OPTIONS = { heap: '768m' };
 const RECOVERY_TIMEOUT_MS = 300_000;
 const PARTITIONS_PER_TOPIC = 500;
-
-export type Controllers = 'quorate' | 'kafka';
 
 export interface ClientOptions {
   readonly hasLibrdkafka: boolean;

@@ -1,9 +1,10 @@
 /** `npm run bench -- outage`: what applications feel when a broker fails. docs/broker-failures.md has the method. */
 import { parseArgs } from 'node:util';
 import { kafkaProblem } from '../../src/node/broker/kafka-release.ts';
-import { ms, quantile } from '../table.ts';
+import { CONTROLLERS, type Controllers, keyValues, positiveInteger, select } from '../options.ts';
+import { ms, quantile, spread } from '../table.ts';
 import { librdkafkaProblem } from './load-process.ts';
-import { type ClientOptions, type Controllers, type Fault, LoadedCluster, type Outage } from './loaded-cluster.ts';
+import { type ClientOptions, type Fault, LoadedCluster, type Outage } from './loaded-cluster.ts';
 
 type Note = (what: string, value: string) => void;
 
@@ -20,7 +21,6 @@ const CASES: readonly Case[] = [
   { name: 'freeze', title: 'frozen broker', signal: 'SIGSTOP' },
   { name: 'large', title: 'kill -9 of a broker, 3,000 partitions', signal: 'SIGKILL', partitions: 3_000 },
 ];
-const CONTROLLERS: readonly Controllers[] = ['quorate', 'kafka'];
 
 export const OUTAGE_USAGE: string = `npm run bench -- outage [options]
   --cases LIST          of ${CASES.map(({ name }) => name).join(',')} (default: all)
@@ -50,25 +50,11 @@ export function parseOutageOptions(args: string[]): readonly [OutageOptions, rea
       verbose: { type: 'boolean', default: false },
     },
   });
-  const kills = Number(values.kills);
-  if (!Number.isSafeInteger(kills) || kills < 1)
-    throw new TypeError(`--kills needs a number above 0, not ${values.kills}`);
-  if (values.producer.some((setting) => !setting.includes('='))) throw new TypeError('--producer needs KEY=VALUE');
+  const kills = positiveInteger('--kills', values.kills);
+  const producerSettings = keyValues('--producer', values.producer);
   const cases = select('--cases', values.cases, CASES, ({ name }) => name);
   const controllers = select('--controllers', values.controllers, CONTROLLERS, (name) => name);
-  return [{ cases, kills, controllers, producerSettings: values.producer, isVerbose: values.verbose }, positionals];
-}
-
-function select<T>(
-  option: string,
-  list: string | undefined,
-  all: readonly T[],
-  nameOf: (one: T) => string,
-): readonly T[] {
-  const names = list?.split(',') ?? all.map(nameOf);
-  const unknown = names.find((name) => !all.map(nameOf).includes(name));
-  if (unknown !== undefined) throw new TypeError(`${option} does not know "${unknown}"`);
-  return all.filter((one) => names.includes(nameOf(one)));
+  return [{ cases, kills, controllers, producerSettings, isVerbose: values.verbose }, positionals];
 }
 
 export async function outage(options: OutageOptions, note: Note): Promise<void> {
@@ -140,9 +126,4 @@ async function verify(cluster: LoadedCluster, controllers: Controllers, note: No
     );
     if (lost > 0) process.exitCode = 1;
   }
-}
-
-/** The median and the range. */
-function spread(values: readonly number[]): string {
-  return `${ms(quantile(values, 0.5))} (${Math.round(Math.min(...values))} to ${Math.round(Math.max(...values))})`;
 }
