@@ -94,7 +94,7 @@ export function checkWritable(dir: string, what: 'format' | 'repair' | 'write to
   let existing = dir;
   while (!existsSync(existing)) existing = dirname(existing);
   const inside = join(dir, LOG_DIRECTORY);
-  // In the directory of a moved broker, an empty file keeps the place of Kafka's log.
+  // In the directory of an adopted broker, an empty file keeps the place of Kafka's log.
   const isChecked = what === 'write to' ? isDirectory(inside) : existsSync(inside);
   for (const path of isChecked ? [existing, inside] : [existing]) {
     if (!isDirectory(path)) throw storageError(what, dir, `${path} is not a directory`);

@@ -9,7 +9,7 @@ export function contentText(state: Parameters<typeof summaryOf>[0]): string {
   return `${topics} topics with ${partitions} partitions, ${brokers} brokers, metadata.version ${release}`;
 }
 
-/** Says what a node has when it moves between Kafka's controller and Quorate's. */
+/** Says what a node has when it is adopted or handed back. */
 export function nodeLines(
   id: number,
   clusterId: string,

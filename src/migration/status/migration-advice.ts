@@ -42,7 +42,7 @@ function whileKafkaLeads(facts: Facts): readonly string[] {
   if (next === undefined) return advice;
   if (next.okToStop) advice.push(`Adopt node ${nextId} next: stop Kafka there, ${ADOPT}.`);
   else if (majorityOf(nodes.length) === nodes.length) {
-    const pause = 'so changes of metadata wait while a node is adopted, and this check never allows a stop';
+    const pause = 'so changes of metadata wait while a node is stopped, and this check never allows a stop';
     advice.push(`A quorum of ${counted(nodes.length, 'voter')} has none to spare, ${pause}. Node ${nextId} is next.`);
   } else advice.push(`Node ${nextId} is next, but may not be stopped yet.`);
   if (next.startsTakeOver) {

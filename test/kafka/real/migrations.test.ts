@@ -24,7 +24,7 @@ describe.skipIf(kafkaProblem() !== null)('a rolling migration', MIGRATION_TIMEOU
     await expectUnharmed(applications);
   });
 
-  test.for(VERSIONS)('two nodes of %s are adopted and are handed back', async (version) => {
+  test.for(VERSIONS)('two nodes of %s are adopted and handed back', async (version) => {
     const { cluster, applications, migration } = await startForMigration({
       version,
       quorum: version === '3.9.2' ? 'static' : 'dynamic',
