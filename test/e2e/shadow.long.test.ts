@@ -100,7 +100,7 @@ async function startShadow(args: readonly string[], files: Readonly<Record<strin
   const [listen = '', http = ''] = (await freePorts(2)).map((port) => `127.0.0.1:${port}`);
   const program = Program.quorate([...args, '--listen', listen, '--http', http], { cwd: dir });
   onTestFinished(() => program.stop('SIGKILL').then(() => rmSync(dir, { recursive: true })));
-  await program.prints(/Can migrate: +yes/);
+  await program.prints(/Can move: +yes/);
   return { program, dir, listen, http };
 }
 
@@ -123,7 +123,7 @@ test('a shadow reports an unknown feature and an unknown record, and keeps servi
   const kafka = await MadeUpController.start();
   const { program, listen } = await startShadow(kafka.args);
   kafka.records.push(feature('future.version', 1));
-  await program.prints(/Can migrate: +no\n.*future\.version/);
+  await program.prints(/Can move: +no\n.*future\.version/);
   const checked = await run([...kafka.args, '--check', '--json']);
   expect(checked.code).toBe(10);
   expect(JSON.parse(checked.stdout)).toMatchObject({ canMove: false, obstacles: [{ code: 'unsupported-feature' }] });

@@ -17,6 +17,7 @@ import { type OptionsOf, runs } from '../command.ts';
 import { EXIT_CODES } from '../exit-codes.ts';
 import { listenAddress } from '../node/controller-command.ts';
 import { NODE, option } from '../options.ts';
+import { VERDICT_LABEL } from './status-text.ts';
 
 /** Not the usual ports of a node, so that a shadow can run beside one. */
 const DEFAULT_HTTP = { host: '127.0.0.1', port: 9180 };
@@ -63,7 +64,7 @@ async function run(context: CliContext, options: OptionsOf<typeof SHADOW>): Prom
 }
 
 function verdictLines({ canMove, obstacles, unchecked }: MigrationVerdict): string[] {
-  const lines: [label: string, text: string][] = [['Can migrate:', canMove ? 'yes' : 'no']];
+  const lines: [label: string, text: string][] = [[VERDICT_LABEL, canMove ? 'yes' : 'no']];
   for (const { problem, cure } of obstacles) lines.push(['Obstacle:', `${problem}. ${sentence(cure)}`]);
   for (const text of unchecked) lines.push(['Not checked:', text]);
   return lines.map(([label, text]) => `${label.padEnd(13)}${text}`);

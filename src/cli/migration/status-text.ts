@@ -4,13 +4,16 @@ import { textTable } from '../../base/text/text-table.ts';
 import type { MigrationStatus, NodeStatus } from '../../migration/status/migration-description.ts';
 import { PROGRAM_NAMES, phaseText, stateText } from '../../migration/status/migration-words.ts';
 
+/** Scripts wait for this line of a shadow, so it keeps the words of release 0.2.0. */
+export const VERDICT_LABEL = 'Can move:';
+
 /** `id`: the node that was asked about; null: the next one. */
 export function migrationStatusLines(status: MigrationStatus, id: number | null): readonly string[] {
   const { nodes, verdict, nextId, advice } = status;
   const asked = nodes.find((node) => node.id !== null && node.id === (id ?? nextId));
   const isBefore = status.phase === 'not-started' && verdict !== null;
   const facts: (readonly [label: string, text: string])[] = [
-    ...(verdict === null ? [] : [['Can migrate:', verdict.canMove ? 'yes' : 'not now'] as const]),
+    ...(verdict === null ? [] : [[VERDICT_LABEL, verdict.canMove ? 'yes' : 'not now'] as const]),
     ...(verdict?.obstacles ?? []).map(({ problem, cure }) => ['Obstacle:', `${problem}. ${sentence(cure)}`] as const),
     ...(isBefore ? verdict.unchecked.map((text) => ['Not checked:', text] as const) : []),
     ...nodes.flatMap(({ runs, problem }) => (runs === 'unreachable' ? [['Unreachable:', `${problem}`] as const] : [])),

@@ -40,7 +40,7 @@ describe.skipIf(kafkaProblem() !== null).for(VERSIONS)('the configs of a deleted
     await cluster.startKafka(late);
     const isKept = (): boolean => readBesideKafka(() => hasConfigInSnapshot(cluster.logDir(late)));
     await until(isKept, 'a snapshot with the config of the deleted topic', STEP_MS);
-    await untilVerdict('Can migrate: yes');
+    await untilVerdict('Can move:    yes');
     expect(await cluster.quorate('adopt', '--rolling', '--dry-run', cluster.file(late))).toContain('would become');
 
     await createTopic(brokers, TOPIC, 1, 1);
@@ -49,6 +49,6 @@ describe.skipIf(kafkaProblem() !== null).for(VERSIONS)('the configs of a deleted
     const tool = version.startsWith('3.') ? 'kafka.admin.ConfigCommand' : 'org.apache.kafka.tools.ConfigCommand';
     const alter = ['--bootstrap-server', cluster.brokers, '--alter', '--topic', TOPIC];
     await cluster.tool(tool, ...alter, '--add-config', 'retention.ms=604800000');
-    await untilVerdict('Can migrate: yes');
+    await untilVerdict('Can move:    yes');
   });
 });

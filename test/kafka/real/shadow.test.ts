@@ -49,7 +49,7 @@ async function startShadow(args: readonly string[]): Promise<RunningShadow> {
   const program = Program.quorate(['shadow', ...args, '--listen', listen, '--http', http]);
   const admin = AdminClient.connect({ bootstrap: [listen], timeoutMs: STEP_MS });
   onTestFinished(async () => void (await Promise.all([admin.close(), program.stop('SIGKILL')])));
-  await program.prints(/Can migrate: +yes/);
+  await program.prints(/Can move: +yes/);
   const quorate = (line: string): Promise<Outcome> => run([...line.split(' '), '--bootstrap-server', listen]);
   return { program, admin, url: `http://${http}`, quorate };
 }
@@ -167,7 +167,7 @@ describe.skipIf(kafkaProblem() !== null)('a shadow', MIGRATION_TIMEOUT, () => {
     await visitConsole(steady, `${version}-down`, ['', 'quorum']);
     await cluster.startKafka(leaderId);
     await applications.untilBalanced();
-    await steady.program.prints(/voters are down[\s\S]*Can migrate: +yes/);
+    await steady.program.prints(/voters are down[\s\S]*Can move: +yes/);
 
     const isDeleted = (id: number): boolean => (filesOf(cluster, id, '.log')[0]?.[0] ?? 0) > pausedAt + 10;
     await until(() => cluster.voterIds.every(isDeleted), 'Kafka to delete the beginning of its log', STEP_MS);
