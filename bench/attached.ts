@@ -7,10 +7,10 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join, resolve } from 'node:path';
+import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import type { AdminClient } from '../src/client/admin-client.ts';
-import { createTopic, processorMs } from './fixture.ts';
+import { comparedClones, createTopic, processorMs } from './fixture.ts';
 import { ms, quantile } from './table.ts';
 
 const ROUNDS = 3;
@@ -18,7 +18,7 @@ const TOPICS = 500;
 const BASE_PORT = 23_091;
 
 export async function attached(note: (what: string, value: string) => void): Promise<void> {
-  const clones = ['.', ...(process.env.QUORATE_BENCH_CLONES?.split(',') ?? [])].map((clone) => resolve(clone));
+  const clones = comparedClones();
   const took = clones.map((): number[] => []);
   for (let round = 0; round < ROUNDS; round++) {
     for (const [index, clone] of clones.entries()) took[index]?.push(await processorMsForCommit(clone));
