@@ -20,6 +20,7 @@ export const LOG_EVENTS = {
   'broker-awaited':
     'A new active controller has had no heartbeat from a broker for a session, but does not fence it yet, and why.',
   'broker-decommissioned': 'A broker was marked as decommissioned. It gets no new replicas.',
+  'broker-demoted': 'A broker was demoted: by whom, and why. It leads only partitions that no other replica can lead.',
   'broker-directory-failed':
     'A running broker has reported a failed log directory: the ids of those that are still online, and how many partitions have a new leader or none.',
   'broker-fenced': 'A broker was fenced: why, how long that took, and how many partitions have a new leader or none.',
@@ -27,6 +28,7 @@ export const LOG_EVENTS = {
     "After a restore, a broker's copy of the metadata is newer than the restored one: both offsets. Later changes are lost, and the broker sets the logs of later topics aside.",
   'broker-held-back':
     'After a restore, a running broker gets no metadata, because it may delete logs that the metadata lacks: why, and what to do.',
+  'broker-promoted': 'A broker is no longer demoted: it was promoted or unregistered.',
   'broker-recommissioned': 'A broker is no longer marked as decommissioned: it was recommissioned or unregistered.',
   'broker-registered': 'A broker has registered after a start, with a new incarnation id.',
   'broker-registration-rejected':

@@ -78,7 +78,7 @@ const COMMANDS: Readonly<Record<string, TopCommand>> = {
     load: async () => (await import('./topics/partitions-commands.ts')).PARTITIONS_COMMANDS,
   },
   brokers: {
-    what: 'list, describe, explain, decommission and unregister brokers',
+    what: 'list, describe, explain, demote, decommission and unregister brokers',
     load: async () => (await import('./quorum/brokers-commands.ts')).BROKERS_COMMANDS,
   },
   jobs: {

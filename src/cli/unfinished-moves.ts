@@ -1,9 +1,10 @@
-/** What the command that restores metadata says about a move job that has not ended. */
+/** What the command that restores metadata says about a move job that has not ended, and marked brokers. */
 
+import { demotedBrokerIds } from '../metadata/demotions.ts';
 import { decommissionedBrokerIds, runningJob } from '../metadata/moves/move-tables.ts';
 import type { StateView } from '../metadata/state-view.ts';
 
-/** What a restore does to the job of the saved metadata, and which brokers it leaves decommissioned. */
+/** What a restore does to the job of the saved metadata, and which brokers it leaves decommissioned or demoted. */
 export function restoredJobText(state: StateView): readonly string[] {
   const job = runningJob(state);
   const brokerIds = decommissionedBrokerIds(state);
@@ -15,5 +16,7 @@ export function restoredJobText(state: StateView): readonly string[] {
     );
   }
   if (brokerIds.length > 0) lines.push(`These brokers are decommissioned: ${brokerIds.join(', ')}.`);
+  const demoted = demotedBrokerIds(state);
+  if (demoted.length > 0) lines.push(`These brokers are demoted: ${demoted.join(', ')}.`);
   return lines;
 }

@@ -37,6 +37,7 @@ import {
   type CreateTopicsReply,
   type DeleteAclsReply,
   type DeleteTopicsReply,
+  type DemoteBrokersReply,
   type DescribeAclsReply,
   type DescribeBrokersReply,
   type DescribeClientQuotasReply,
@@ -272,6 +273,27 @@ export class AdminClient {
     options: ReadOptions = {},
   ): Promise<ListPartitionReassignmentsReply> {
     return this.execute({ kind: 'ListPartitionReassignments', topics, ...queryOptionsOf(options) }, options);
+  }
+
+  /**
+   * Demotes brokers: they keep their replicas, and lead only where no other can. Resolves when the marks are committed.
+   * The query `DescribeLeaderships` says how many leaders have yet to move.
+   */
+  demoteBrokers(
+    brokerIds: readonly NodeId[],
+    options: ExecuteOptions & {
+      readonly reason?: string;
+      readonly force?: boolean;
+      readonly validateOnly?: boolean;
+    } = {},
+  ): Promise<DemoteBrokersReply> {
+    const { reason = '', force = false, validateOnly = false } = options;
+    return this.execute({ kind: 'DemoteBrokers', brokerIds, reason, force, validateOnly }, options);
+  }
+
+  /** Lets demoted brokers lead again. Resolves when the marks are removed; their partitions return soon after. */
+  async promoteBrokers(brokerIds: readonly NodeId[], options: ExecuteOptions = {}): Promise<void> {
+    await this.execute({ kind: 'PromoteBrokers', brokerIds, validateOnly: false }, options);
   }
 
   /** Removes a broker for good. Its replicas are not moved. */

@@ -39,6 +39,8 @@ import { alterConfigs, mayAllowUncleanElections } from './configs/alter-configs.
 import { describeConfigs, listConfigResources } from './configs/describe-configs.ts';
 import { canRequestLogEnds } from './configs/replication-rules.ts';
 import type { ControllerContext, Decision, QueryContext } from './context.ts';
+import { demoteBrokers, promoteBrokers } from './demotion/demote-brokers.ts';
+import { describeLeaderships } from './demotion/describe-leaderships.ts';
 import { explain } from './explain.ts';
 import { commonMinimum, describeFeatures, updateFeatures } from './features/update-features.ts';
 import { isPaused } from './healing/healing-obstacles.ts';
@@ -94,9 +96,11 @@ const DECIDERS: { readonly [C in WriteCommand as C['kind']]: Decide<C> } = {
   CreateTopics: createTopics,
   DeleteAcls: deleteAcls,
   DeleteTopics: deleteTopics,
+  DemoteBrokers: demoteBrokers,
   ElectLeaders: electLeaders,
   ExpireDelegationToken: expireDelegationToken,
   IncrementalAlterConfigs: alterConfigs,
+  PromoteBrokers: promoteBrokers,
   RecommissionBroker: recommissionBroker,
   RegisterBroker: registerBroker,
   RenewDelegationToken: renewDelegationToken,
@@ -209,6 +213,7 @@ export class ControllerCore {
     }
     if (mayAllowUncleanElections(command)) this.#periodic?.electUncleanlySoon(now.monotonicMs);
     if (command.kind === 'AlterPartition') this.#context.returns.noteIsrChange(now.monotonicMs);
+    if (command.kind === 'DemoteBrokers' && !command.validateOnly) this.#periodic?.handOverSoon(now.monotonicMs);
     if (command.kind === 'RegisterBroker') this.#periodic?.failover.noteRegistration(command);
     const decide = DECIDERS[command.kind] as Decide<WriteCommand>;
     return decide(this.#decision(now, nextOffset), command);
@@ -242,6 +247,8 @@ export class ControllerCore {
         return inOnePart(describeMoveJobs(state, this.#healingStatus()));
       case 'DescribeStopImpact':
         return describeStopImpact(context, command);
+      case 'DescribeLeaderships':
+        return describeLeaderships(context, command);
       case 'DescribeClientQuotas':
         return describeClientQuotas(context, command);
       case 'DescribeUserScramCredentials':

@@ -1,12 +1,16 @@
 /**
- * The active controller's periodic work. It fences crashed and silent brokers, returns leadership to preferred leaders,
- * elects leaders uncleanly where topics allow it, carries out move jobs, heals, removes expired delegation tokens, and
- * writes no-op records. It does one unit at a time, so that commands can run in between.
+ * The active controller's periodic work. It fences crashed and silent brokers, takes leadership from demoted brokers,
+ * returns it to preferred leaders, elects leaders uncleanly where topics allow it, carries out move jobs, heals,
+ * removes expired delegation tokens, and writes no-op records. It does one unit at a time, so that commands can run in
+ * between.
  *
  * Invariants:
  * 1. When `tick` returns null, the next deadline is in the future.
+ * 2. A demoted leader hands over only to a broker from which this controller has had a heartbeat.
  */
+
 import { sometimes } from '../base/coverage.ts';
+import type { ScanStep } from '../metadata/partitions/partition-rows.ts';
 import { BatchBuilder } from './batch-builder.ts';
 import { fenceCrashed, fenceSilent } from './brokers/broker-fencing.ts';
 import { FailoverGrace } from './brokers/failover-grace.ts';
@@ -23,6 +27,8 @@ import { sweepDelegationTokens } from './security/delegation-tokens.ts';
 
 /** The pause between two units of a sweep over the partitions. */
 const SWEEP_PAUSE_MS = 10;
+/** How often a demoted broker that still leads looks for successors. */
+const HAND_OVER_INTERVAL_MS = 1_000;
 
 const NEVER = Number.POSITIVE_INFINITY;
 
@@ -40,6 +46,8 @@ export class PeriodicWork {
   readonly #balance: Sweep;
   /** Runs only when brokers have returned, and only for their partitions. */
   readonly #handBack: Sweep = { dueMs: NEVER, nextRow: 0, intervalMs: NEVER };
+  /** Runs only while a demoted broker leads. */
+  readonly #handOver: Sweep = { dueMs: 0, nextRow: 0, intervalMs: HAND_OVER_INTERVAL_MS };
   readonly #unclean: Sweep;
   readonly #moves: MoveExecutor;
   readonly #healer: Healer;
@@ -84,11 +92,18 @@ export class PeriodicWork {
     this.#unclean.nextRow = 0;
   }
 
+  /** Brokers may have been demoted, so their partitions should not wait for the next sweep. */
+  handOverSoon(nowMs: number): void {
+    this.#handOver.dueMs = nowMs;
+    this.#handOver.nextRow = 0;
+  }
+
   nextDeadlineMs(): number {
     return Math.min(
       this.#context.crashes.dueMs,
       this.failover.dueMs,
       this.#fencingDueMs(),
+      this.#handOverDueMs(),
       this.#balance.dueMs,
       this.#handBackDueMs(),
       this.#unclean.dueMs,
@@ -109,6 +124,10 @@ export class PeriodicWork {
     if (this.failover.dueMs <= nowMs) this.failover.checkNodes();
     while (this.#fencingDueMs() <= nowMs) {
       const outcome = this.#fenceSilent(decision);
+      if (outcome !== null) return outcome;
+    }
+    if (this.#handOverDueMs() <= nowMs) {
+      const outcome = this.#sweepOn(this.#handOver, decision, 'HAND_OVER');
       if (outcome !== null) return outcome;
     }
     if (this.#balance.dueMs <= nowMs) {
@@ -140,6 +159,14 @@ export class PeriodicWork {
     if (this.#noOpDueMs() > nowMs) return null;
     this.#lastAppendMs = nowMs; // do not repeat this at once if the record is rejected
     return { kind: 'records', records: [{ kind: 'NoOp' }], reply: null };
+  }
+
+  #handOverDueMs(): number {
+    const { demotedBrokers, partitions } = this.#context.state;
+    if (demotedBrokers.size === 0) return NEVER;
+    for (const { brokerId } of demotedBrokers.values())
+      if (partitions.leadsOf(brokerId) > 0) return this.#handOver.dueMs;
+    return NEVER;
   }
 
   #handBackDueMs(): number {
@@ -189,11 +216,9 @@ export class PeriodicWork {
     const max = Math.min(maxElectionsPerTick, maxBatchOffsets);
     const found = new Int32Array(max);
     const step =
-      election === 'PREFERRED'
-        ? this.#scanImbalanced(sweep.nextRow, maxScanRowsPerStep, found, (id) => this.#mayLead(sweep, id, nowMs))
-        : partitions.leaderless === 0
-          ? { found: 0, nextRow: partitions.rowEnd }
-          : this.#scanUncleanlyElectable(sweep.nextRow, maxScanRowsPerStep, found);
+      election === 'ONLINE'
+        ? this.#scanUncleanlyElectable(sweep.nextRow, maxScanRowsPerStep, found)
+        : this.#scanRows(sweep.nextRow, maxScanRowsPerStep, found, this.#needsElection(sweep, nowMs));
     const plan = { changed: null, leaving: -1, unclean: false, election };
     new RowElections(decision, plan, builder).decide(found, step.found);
     if (!builder.isEmpty) sometimes(`controller: sweep elects, ${election}`);
@@ -210,29 +235,35 @@ export class PeriodicWork {
     return returns.isReady(brokerId, nowMs) && sessions.get(brokerId)?.heard === true;
   }
 
-  /** Finds rows whose first replica could lead but does not. */
-  #scanImbalanced(
-    fromRow: number,
-    maxRows: number,
-    out: Int32Array,
-    mayLead: (brokerId: number) => boolean,
-  ): { found: number; nextRow: number } {
+  /** The test for rows whose leader this sweep replaces. */
+  #needsElection(sweep: Sweep, nowMs: number): (row: number) => boolean {
+    const { state, sessions } = this.#context;
+    const { partitions } = state;
+    const acceptable = new AcceptableReplicas(state, null);
+    if (sweep === this.#handOver) {
+      return (row) =>
+        acceptable.isDemoted(partitions.leaderOf(row)) &&
+        sessions.get(acceptable.successorOf(row, acceptable.isDemoted))?.heard === true;
+    }
+    return (row) => {
+      const preferred = partitions.replicaAt(row, 0);
+      if (partitions.leaderOf(row) === preferred) return false;
+      return acceptable.acceptsPreferred(row) && this.#mayLead(sweep, preferred, nowMs);
+    };
+  }
+
+  #scanRows(fromRow: number, maxRows: number, out: Int32Array, isWanted: (row: number) => boolean): ScanStep {
     const { partitions } = this.#context.state;
-    const acceptable = new AcceptableReplicas(this.#context.state, null);
     const end = Math.min(partitions.rowEnd, fromRow + Math.ceil(maxRows / LED_BY_OTHERS_COST));
     let found = 0;
     let row = fromRow;
-    for (; row < end && found < out.length; row++) {
-      if (!partitions.isLive(row)) continue;
-      const preferred = partitions.replicaAt(row, 0);
-      if (partitions.leaderOf(row) === preferred) continue;
-      if (acceptable.acceptsPreferred(row) && mayLead(preferred)) out[found++] = row;
-    }
+    for (; row < end && found < out.length; row++) if (partitions.isLive(row) && isWanted(row)) out[found++] = row;
     return { found, nextRow: row };
   }
 
-  #scanUncleanlyElectable(fromRow: number, maxRows: number, out: Int32Array): { found: number; nextRow: number } {
+  #scanUncleanlyElectable(fromRow: number, maxRows: number, out: Int32Array): ScanStep {
     const { partitions, topics } = this.#context.state;
+    if (partitions.leaderless === 0) return { found: 0, nextRow: partitions.rowEnd };
     const step = partitions.scanLeaderless(fromRow, maxRows, out);
     let kept = 0;
     for (let i = 0; i < step.found; i++) {

@@ -2,9 +2,11 @@
  * The state as plain JSON in canonical order: two dumps differ exactly where the states differ. For failing tests and
  * tools.
  */
+
 import { compareText, sortedByKey } from '../base/text/text-order.ts';
 import type { BrokerRegistration } from './brokers.ts';
 import type { MapView } from './cow-map.ts';
+import { type DemotedBroker, demotionsInOrder } from './demotions.ts';
 import { type PartitionView, partitionsOf } from './image-readers.ts';
 import type { MoveJob, PlannedMove } from './moves/move-records.ts';
 import { decommissionedBrokerIds, jobsNewestFirst } from './moves/move-tables.ts';
@@ -38,6 +40,8 @@ export interface StateDescription {
   readonly plannedMoves?: readonly PlannedMove[];
   /** Ascending; omitted like `acls`. */
   readonly decommissionedBrokers?: readonly number[];
+  /** Ascending; omitted like `acls`. */
+  readonly demotedBrokers?: readonly DemotedBroker[];
 }
 
 /** Dumps everything in one step, so not for large clusters. */
@@ -67,6 +71,7 @@ export function describeState(view: StateView): StateDescription {
       view.plannedMoves.size === 0 ? {} : { plannedMoves: entriesOf(view.plannedMoves).map(([, move]) => move) },
     decommissionedBrokers:
       view.decommissionedBrokers.size === 0 ? {} : { decommissionedBrokers: decommissionedBrokerIds(view) },
+    demotedBrokers: view.demotedBrokers.size === 0 ? {} : { demotedBrokers: demotionsInOrder(view) },
   };
   return Object.assign({}, ...Object.values(tables));
 }

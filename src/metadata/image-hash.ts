@@ -9,6 +9,7 @@
 
 import type { BrokerRegistration } from './brokers.ts';
 import type { MapView } from './cow-map.ts';
+import type { DemotedBroker } from './demotions.ts';
 import { valuesOfJob, valuesOfMove } from './moves/move-values.ts';
 import type { ReadonlyDirectories } from './partitions/directory-table.ts';
 import type { PartitionRows } from './partitions/partition-rows.ts';
@@ -50,6 +51,7 @@ const TAG = {
   moveJob: 11,
   plannedMove: 12,
   decommissionedBroker: 13,
+  demotedBroker: 14,
 } as const;
 /** The number of partitions or other entities between two points where the work may pause. */
 const STEP = 1_024;
@@ -86,6 +88,7 @@ const HASH_STEPS: Readonly<Record<TableName, AddTable>> = {
   plannedMoves: (sum, view) => addEntities(sum, TAG.plannedMove, view.plannedMoves, valuesOfMove),
   decommissionedBrokers: (sum, view) =>
     addEntities(sum, TAG.decommissionedBroker, view.decommissionedBrokers, ({ brokerId }) => [brokerId]),
+  demotedBrokers: (sum, view) => addEntities(sum, TAG.demotedBroker, view.demotedBrokers, valuesOfDemotion),
 };
 
 /** The result for a table that is too small to need a pause. */
@@ -341,6 +344,10 @@ function* addEntities<T>(
     sum.end();
     if (++count % STEP === 0) yield;
   }
+}
+
+function valuesOfDemotion({ brokerId, demotion }: DemotedBroker): readonly unknown[] {
+  return [brokerId, demotion.by, demotion.reason, demotion.sinceTimestampMs];
 }
 
 /** Hashes of directory ids, by their number in the table. A number always stands for the same id. */

@@ -118,6 +118,7 @@ export class MetadataState extends StateParts implements StateView {
       moveJobs: this.moveJobs.freeze(),
       plannedMoves: this.plannedMoves.freeze(),
       decommissionedBrokers: this.decommissionedBrokers.freeze(),
+      demotedBrokers: this.demotedBrokers.freeze(),
       release: frozen.release,
     };
   }

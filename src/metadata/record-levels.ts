@@ -4,7 +4,7 @@
  * level only when all controllers and brokers support it.
  */
 import { type Failure, failure } from '../base/error.ts';
-import { type FeaturesView, type METADATA_VERSION, MOVE_JOBS, QUORATE_VERSION } from './features.ts';
+import { DEMOTIONS, type FeaturesView, type METADATA_VERSION, MOVE_JOBS, QUORATE_VERSION } from './features.ts';
 import type { MetadataRecord, SingleKind } from './records.ts';
 
 /** The kinds that need no level. This list is closed: releases that are in use would stop at any other kind. */
@@ -44,6 +44,7 @@ const DECLARED = {
   PlannedMove: { feature: QUORATE_VERSION, level: MOVE_JOBS },
   RemovePlannedMove: { feature: QUORATE_VERSION, level: MOVE_JOBS },
   BrokerDecommission: { feature: QUORATE_VERSION, level: MOVE_JOBS },
+  BrokerDemotion: { feature: QUORATE_VERSION, level: DEMOTIONS },
 } as const satisfies Record<Exclude<SingleKind, BaseKind>, RequiredLevel>;
 
 export const REQUIRED_LEVELS: ReadonlyMap<string, RequiredLevel> = new Map(Object.entries<RequiredLevel>(DECLARED));

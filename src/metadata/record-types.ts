@@ -1,5 +1,7 @@
 /** The types of all metadata records. Names and meaning are Kafka's. They are part of the public API. */
+
 import type { Uuid } from '../base/uuid.ts';
+import type { BrokerDemotionRecord } from './demotions.ts';
 import type {
   BrokerDecommissionRecord,
   MoveJobRecord,
@@ -41,6 +43,7 @@ export type SingleRecord =
   | PlannedMoveRecord
   | RemovePlannedMoveRecord
   | BrokerDecommissionRecord
+  | BrokerDemotionRecord
   | BeginTransactionRecord
   | EndTransactionRecord
   | AbortTransactionRecord

@@ -82,6 +82,7 @@ export function lengthOf(record: MetadataRecord): number {
       return lengthOfJob(record);
     case 'RemovePlannedMove':
     case 'BrokerDecommission':
+    case 'BrokerDemotion':
     case 'RegisterBroker':
     case 'UnregisterBroker':
     case 'BrokerRegistrationChange':

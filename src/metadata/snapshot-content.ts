@@ -88,6 +88,7 @@ const SNAPSHOT_STEPS: Readonly<Record<TableName, (view: StateView, space: Column
     entitySteps(view.decommissionedBrokers, ({ brokerId }) => [
       { kind: 'BrokerDecommission', brokerId, decommissioned: true },
     ]),
+  demotedBrokers: (view) => entitySteps(view.demotedBrokers, (broker) => [{ kind: 'BrokerDemotion', ...broker }]),
 };
 
 function* snapshotSteps(view: StateView, space: ColumnSpace): Steps {

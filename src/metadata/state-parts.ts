@@ -3,6 +3,7 @@
 import { UndoLog } from './apply/undo-log.ts';
 import { BrokerTable } from './brokers.ts';
 import { ConfigTable } from './configs.ts';
+import { DemotedBrokerTable } from './demotions.ts';
 import { ClientQuotaTable, DelegationTokenTable, ScramCredentialTable } from './entity-tables.ts';
 import { FeatureTable } from './features.ts';
 import { DecommissionedBrokerTable, MoveJobTable, PlannedMoveTable } from './moves/move-tables.ts';
@@ -52,6 +53,7 @@ export class StateParts {
   /** The moves of the running job that are not active yet. */
   readonly plannedMoves = new PlannedMoveTable();
   readonly decommissionedBrokers = new DecommissionedBrokerTable();
+  readonly demotedBrokers = new DemotedBrokerTable();
   readonly undo: UndoLog;
   /** Oldest first. */
   readonly pendingRemovals: PendingRemoval[] = [];

@@ -3,6 +3,7 @@
 import type { BrokersView } from './brokers.ts';
 import type { ConfigsView } from './configs.ts';
 import type { MapView } from './cow-map.ts';
+import type { DemotedBroker } from './demotions.ts';
 import type { EntityQuotas } from './entity-tables.ts';
 import type { FeaturesView } from './features.ts';
 import type { MoveJob, PlannedMove } from './moves/move-records.ts';
@@ -26,6 +27,7 @@ interface TableViews {
   readonly moveJobs: MapView<MoveJob>;
   readonly plannedMoves: MapView<PlannedMove>;
   readonly decommissionedBrokers: MapView<DecommissionedBroker>;
+  readonly demotedBrokers: MapView<DemotedBroker>;
 }
 
 export interface StateView extends Pick<TableViews, TableName> {

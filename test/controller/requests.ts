@@ -8,6 +8,7 @@ import { rowOf } from '../../src/metadata/topics.ts';
 import type {
   AlterPartitionCommand,
   BrokerHeartbeatCommand,
+  DemoteBrokersCommand,
   NewTopic,
   RegisterBrokerCommand,
 } from '../../src/schema/commands/commands.ts';
@@ -128,4 +129,11 @@ export function changeSettings(
   const resources = [{ ...resource, configs }];
   const { reply } = world.run({ kind: 'IncrementalAlterConfigs', resources, validateOnly: false });
   return (reply as IncrementalAlterConfigsReply).resources[0]?.failure ?? null;
+}
+
+export function demotion(
+  brokerIds: readonly number[],
+  fields: Partial<DemoteBrokersCommand> = {},
+): DemoteBrokersCommand {
+  return { kind: 'DemoteBrokers', brokerIds, reason: '', force: false, validateOnly: false, ...fields };
 }

@@ -33,6 +33,7 @@
  *   topic <name> | topics | brokers [id…] | health
  *   job <topic-partition>:<from>:<to>… [decommission=1,2] [throttle=n] [validate]
  *   cancel-job <job> | recommission <id>
+ *   demote <id>… [reason=x] [force] [validate] | promote <id>… [validate] | leaderships <id>…
  */
 
 import { isFailure } from '../../src/base/error.ts';
@@ -60,12 +61,11 @@ import type {
 } from '../../src/schema/commands/commands.ts';
 import { Words } from '../fixtures/script-words.ts';
 import { jobLines, jobOf, moveText } from './moves/script-jobs.ts';
-import { brokerEpochOf, heartbeat, named, newIsr, registration, topic } from './requests.ts';
+import { brokerEpochOf, demotion, heartbeat, named, newIsr, registration, topic } from './requests.ts';
 import { type Done, World } from './world.ts';
 
-const FLAGS = 'fence shutdown validate recovering whole same-factor lenient down unsafe observers prefixed match'.split(
-  ' ',
-);
+const FLAGS =
+  'fence shutdown validate recovering whole same-factor lenient down unsafe observers prefixed match force'.split(' ');
 
 function givenBy(words: Words): { readonly client?: MutationClient } {
   const by = words.text('by');
@@ -234,6 +234,16 @@ export class Script {
         return { kind: 'CancelMoveJob', jobId: Number(first), validateOnly };
       case 'recommission':
         return { kind: 'RecommissionBroker', brokerId: Number(first), validateOnly };
+      case 'demote':
+        return demotion(words.plain.map(Number), {
+          reason: words.text('reason') ?? '',
+          force: words.flag('force'),
+          validateOnly,
+        });
+      case 'promote':
+        return { kind: 'PromoteBrokers', brokerIds: words.plain.map(Number), validateOnly };
+      case 'leaderships':
+        return { kind: 'DescribeLeaderships', brokerIds: words.plain.map(Number) };
       case 'features': {
         const upgradeType = words.flag('unsafe')
           ? 'UNSAFE_DOWNGRADE'
@@ -354,6 +364,8 @@ export class Script {
         .map((line) => `| ${line}`);
     }
     if (record.kind === 'MoveJob') return jobLines(record);
+    if (record.kind === 'BrokerDemotion')
+      return [`BrokerDemotion ${record.brokerId} ${JSON.stringify(record.demotion)}`];
     if (record.kind === 'PlannedMove') return [`PlannedMove ${moveText(record)}`];
     const { kind, ...fields } = record;
     const { topicId, partition, ...others } = fields as Record<string, unknown>;

@@ -2,6 +2,7 @@
 
 import { assertNever } from '../../src/base/assert.ts';
 import type { BrokerRegistration } from '../../src/metadata/brokers.ts';
+import type { DemotedBroker } from '../../src/metadata/demotions.ts';
 import type { StateDescription } from '../../src/metadata/describe-state.ts';
 import { expandRecord } from '../../src/metadata/expand-record.ts';
 import type { PartitionView } from '../../src/metadata/image-readers.ts';
@@ -29,6 +30,7 @@ export interface NaiveState {
   moveJobs: MoveJob[];
   plannedMoves: Record<string, PlannedMove>;
   decommissioned: number[];
+  demoted: DemotedBroker[];
   tokens: DelegationToken[];
 }
 
@@ -45,6 +47,7 @@ export class NaiveModel {
     moveJobs: [],
     plannedMoves: {},
     decommissioned: [],
+    demoted: [],
     tokens: [],
   };
   /** The state at the begin marker of the open transaction. */
@@ -80,6 +83,9 @@ export class NaiveModel {
       ...(this.state.decommissioned.length === 0
         ? {}
         : { decommissionedBrokers: this.state.decommissioned.toSorted((a, b) => a - b) }),
+      ...(this.state.demoted.length === 0
+        ? {}
+        : { demotedBrokers: this.state.demoted.toSorted((a, b) => a.brokerId - b.brokerId) }),
       ...(this.state.acls.length === 0 ? {} : { acls: [...this.state.acls].sort((a, b) => byText(a.id, b.id)) }),
     });
   }
@@ -204,6 +210,10 @@ export class NaiveModel {
       }
       case 'RemovePlannedMove':
         delete state.plannedMoves[`${record.topicId} ${record.partition}`];
+        break;
+      case 'BrokerDemotion':
+        state.demoted = state.demoted.filter(({ brokerId }) => brokerId !== record.brokerId);
+        if (record.demotion !== null) state.demoted.push({ brokerId: record.brokerId, demotion: record.demotion });
         break;
       case 'BrokerDecommission':
         state.decommissioned = state.decommissioned.filter((brokerId) => brokerId !== record.brokerId);

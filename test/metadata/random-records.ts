@@ -291,12 +291,19 @@ export class RecordSource {
     };
   }
 
+  #mark(): MetadataRecord {
+    const [brokerId, isMarked] = [this.#one(BROKERS), !this.#chance(3)];
+    if (this.#chance(2)) return { kind: 'BrokerDecommission', brokerId, decommissioned: isMarked };
+    const by = this.#one(['OPERATOR', 'CONTROLLER'] as const);
+    const demotion = { by, reason: this.#one(['', 'why']), sinceTimestampMs: this.random.nextInt(9) };
+    return { kind: 'BrokerDemotion', brokerId, demotion: isMarked ? demotion : null };
+  }
+
   #moves(): MetadataRecord {
     const [newest] = this.model.state.moveJobs;
     const [topicId, partition] = [randomUuid(this.random), this.random.nextInt(3)];
     const move = { topicId, topic: 't', partition, from: [1], to: [this.#one(BROKERS)], bytes: this.random.nextInt(9) };
-    if (this.#chance(4))
-      return { kind: 'BrokerDecommission', brokerId: this.#one(BROKERS), decommissioned: !this.#chance(3) };
+    if (this.#chance(3)) return this.#mark();
     if (this.#chance(2)) {
       const [known] = Object.values(this.model.state.plannedMoves);
       if (known === undefined || this.#chance(2)) return { kind: 'PlannedMove', ...move };

@@ -115,6 +115,8 @@ export const adminOpSchemas = [
   /** Cancels the newest job. */
   timed('cancelMoveJob', {}),
   timed('recommissionBroker', { brokerId: node }),
+  timed('demoteBrokers', { brokerIds: z.array(node), force: z.boolean() }),
+  timed('promoteBrokers', { brokerIds: z.array(node) }),
   timed('pauseHealing', { isPaused: z.boolean() }),
   timed('describeMoveJobs', {}),
   timed('describeStopImpact', { brokerIds: z.array(node) }),

@@ -53,6 +53,10 @@ export function adminOpCommand(op: AdminOp, state: MetadataState): Command | nul
       return cancelJobCommand(state);
     case 'recommissionBroker':
       return { kind: 'RecommissionBroker', brokerId: op.brokerId, validateOnly: false };
+    case 'demoteBrokers':
+      return { kind: 'DemoteBrokers', brokerIds: op.brokerIds, reason: '', force: op.force, validateOnly: false };
+    case 'promoteBrokers':
+      return { kind: 'PromoteBrokers', brokerIds: op.brokerIds, validateOnly: false };
     case 'pauseHealing':
       return pauseCommand(op);
     case 'describeMoveJobs':

@@ -6,10 +6,12 @@
  * observers, the same checks once more without the leader.
  */
 
+import { isDemoted } from '../../src/metadata/demotions.ts';
 import { hasExpired } from '../../src/metadata/entity-tables.ts';
 import { formatImageHash, imageHash } from '../../src/metadata/image-hash.ts';
 import type { MetadataState } from '../../src/metadata/metadata-state.ts';
 import { HealingTrial, type TrialHost } from './healing-trial.ts';
+import { needlessDemotedLeader } from './oracles/demotion-invariants.ts';
 import { allPartitions, CLOCK_MARGIN, Violation } from './oracles/oracle.ts';
 import { brokerIds, CLIENT_ID } from './scenario.ts';
 import { unfinishedJob, unhealedPartition } from './unfinished-moves.ts';
@@ -282,6 +284,8 @@ export class Healing implements TrialHost {
   #missingMoves(state: MetadataState): [Requirement, string] | null {
     const job = unfinishedJob(state);
     if (job !== null) return ['L16', job];
+    const demoted = needlessDemotedLeader(state);
+    if (demoted !== null) return ['L18', demoted];
     if (this.#deadBroker === null || this.world.scenario.config.moveJobs.healingDelayMs === null) return null;
     const partition = unhealedPartition(state, this.#deadBroker);
     return partition === null ? null : ['L17', partition];
@@ -334,7 +338,8 @@ const INVARIANTS = {
   L15: 'on a calm network, a fail-over takes only a few epochs',
   L16: 'every move job ends',
   L17: 'with healing on, the replicas of a dead broker are replaced wherever they can be',
-  L9: 'when preferred leaders are asked for, each that is active and in the ISR leads',
+  L18: 'a demoted broker gives up every partition that another can lead',
+  L9: 'when preferred leaders are asked for, each that is active, not demoted and in the ISR leads',
 } as const;
 
 /** A broker may briefly be considered lost just during the election. */
@@ -348,7 +353,7 @@ function preferredButNotLeading(state: MetadataState | undefined): string | null
     const leader = partitions.leaderOf(row);
     if (preferred === undefined || leader === preferred || !brokers.isActive(preferred)) continue;
     const isr = partitions.isrOf(row);
-    if (isr.includes(preferred))
+    if (isr.includes(preferred) && !isDemoted(state, preferred))
       return `${leader} leads ${topic.name}-${partition}, and ${preferred}, the first of its replicas, is in the ISR [${isr.join()}]`;
   }
   return null;

@@ -69,10 +69,11 @@ function columnsOf(asOf: AsOf): readonly Column<BrokerRow>[] {
     {
       head: 'State',
       look: 'state',
-      cell: ({ state, reason }) => (
+      cell: ({ state, reason, demotion }) => (
         <>
           <Changing value={state}>{WORDS[state]}</Changing>
           {reason !== null && <span class="reason">{sentence(reason)}</span>}
+          {demotion !== undefined && <span class="reason">{sentence(demotion)}</span>}
         </>
       ),
     },

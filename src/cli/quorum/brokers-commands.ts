@@ -1,4 +1,4 @@
-/** `quorate brokers …`: lists, describes, decommissions and unregisters brokers. */
+/** `quorate brokers …`: lists, describes, demotes, decommissions and unregisters brokers. */
 
 import { usageError } from '../../base/common-errors.ts';
 import { QuorateError, succeeded } from '../../base/error.ts';
@@ -6,6 +6,7 @@ import { textTable } from '../../base/text/text-table.ts';
 import { type MarkedBroker, withMarks } from '../../client/moves/marked-brokers.ts';
 import { hostedReplicas } from '../../client/partitions/hosted-replicas.ts';
 import { endpointText } from '../../config/address.ts';
+import { demotionText } from '../../metadata/demotions.ts';
 import type { BrokerDescription } from '../../schema/commands/commands.ts';
 import { queryOptionsOf } from '../../schema/commands/query.ts';
 import type { CliContext } from '../cli-context.ts';
@@ -17,6 +18,7 @@ import { askOn, CONSISTENCY, type ReadOptions } from '../connection/consistency.
 import { DECOMMISSION_COMMAND, RECOMMISSION_COMMAND } from '../moves/move-commands.ts';
 import { argument, idNumber, option, outputFormat } from '../options.ts';
 import { explainBroker } from '../topics/explain-commands.ts';
+import { DEMOTE_COMMAND, PROMOTE_COMMAND } from './demote-commands.ts';
 import { hostedLines } from './hosted-text.ts';
 
 const ID = option('--id <id>', 'the same as the argument', idNumber);
@@ -33,6 +35,8 @@ export const BROKERS_COMMANDS = group(
     DESCRIBE,
     (context, options, id) => explainBroker(context, options, chosenId(options, id)),
   ),
+  DEMOTE_COMMAND,
+  PROMOTE_COMMAND,
   DECOMMISSION_COMMAND,
   RECOMMISSION_COMMAND,
   command('unregister', 'remove a broker that will not come back', UNREGISTER, unregister),
@@ -74,6 +78,7 @@ async function describe(
     `Epoch:          ${broker.brokerEpoch}`,
     `State:          ${stateOf(broker)}`,
     ...(broker.fencedReason === null ? [] : [`Reason:         ${broker.fencedReason}`]),
+    ...(broker.demotion === undefined ? [] : [`Demotion:       ${demotionText(broker.demotion)}`]),
     `Incarnation:    ${broker.incarnationId}`,
     `Rack:           ${broker.rack ?? '-'}`,
     `Listeners:      ${listenersText(broker)}`,
@@ -132,7 +137,7 @@ function lastContact({ msSinceLastContact }: BrokerDescription): string {
 }
 
 function stateOf(broker: MarkedBroker): string {
-  const mark = broker.decommissioned ? ',decommissioned' : '';
+  const mark = `${broker.demotion === undefined ? '' : ',demoted'}${broker.decommissioned ? ',decommissioned' : ''}`;
   if (broker.fenced) return `fenced${mark}`;
   return `${broker.inControlledShutdown ? 'shutting-down' : 'unfenced'}${mark}`;
 }

@@ -3,7 +3,8 @@ import { type ErrorCode, QuorateError } from '../../base/error.ts';
 import type { CliIo } from '../cli-io.ts';
 import { option, wholeNumber } from '../options.ts';
 
-const DEFAULT_WAIT_SECONDS = 600;
+export const DEFAULT_WAIT_SECONDS = 600;
+export const MAX_WAIT_SECONDS = 604_800;
 const RETRY_MS = 1_000;
 /** Errors that end by themselves when nodes have restarted or elected a leader. */
 const TRANSIENT: readonly ErrorCode[] = [
@@ -22,7 +23,7 @@ export function isTransient(thrown: unknown): thrown is QuorateError {
 export const WAIT = option(
   '--wait [seconds]',
   `repeat the check until it passes, at most this long (default: ${DEFAULT_WAIT_SECONDS})`,
-  wholeNumber(0, 604_800),
+  wholeNumber(0, MAX_WAIT_SECONDS),
 );
 
 /**

@@ -7,6 +7,7 @@ import { timeText } from '../../base/text/time-text.ts';
 import type { Uuid } from '../../base/uuid.ts';
 import type { ShownMetadata, ShownVoter } from '../../client/metadata-source.ts';
 import { metadataVersionName } from '../../config/metadata-versions.ts';
+import { demotedBrokerIds } from '../../metadata/demotions.ts';
 import { METADATA_VERSION, QUORATE_VERSION } from '../../metadata/features.ts';
 import { partitionView } from '../../metadata/image-readers.ts';
 import type { MetadataState } from '../../metadata/metadata-state.ts';
@@ -28,7 +29,7 @@ import {
   textOfName,
 } from './tree-node.ts';
 
-const OWN_TABLES: readonly TableName[] = ['decommissionedBrokers', 'moveJobs', 'plannedMoves'];
+const OWN_TABLES: readonly TableName[] = ['decommissionedBrokers', 'demotedBrokers', 'moveJobs', 'plannedMoves'];
 
 /** `version` is the version of this program. */
 export function metadataTree(metadata: ShownMetadata, version: string): TreeDirectory {
@@ -50,6 +51,7 @@ function imageOf({ state, voters, ...position }: ShownMetadata): TreeDirectory {
     configs: ['configs', () => configsOf(state)],
     delegationTokens: ['delegationToken', () => tokensOf(state)],
     decommissionedBrokers: ['decommissionedBrokers', () => file(decommissionedBrokerIds(state).join(', '))],
+    demotedBrokers: ['demotedBrokers', () => file(demotedBrokerIds(state).join(', '))],
     features: ['features', () => featuresOf(state)],
     moveJobs: ['moveJobs', () => moveJobsOf(state)],
     plannedMoves: ['plannedMoves', () => plannedMovesOf(state)],

@@ -1,4 +1,6 @@
 /** Useful information about a cluster that does not make it unhealthy. Pure. */
+
+import { demotionText } from '../../metadata/demotions.ts';
 import { type BrokerMinimum, SET_MINIMUM_FOR_ALL, unknownMinimumTexts } from '../../metadata/min-isr.ts';
 import type { BrokerDescription } from '../../schema/commands/commands.ts';
 import type { ElectionHistory } from '../../schema/descriptions.ts';
@@ -33,6 +35,12 @@ export function remarksOn({ controllers, quorum, brokers, histories }: HealthFin
   const known = typeof brokers === 'string' ? [] : (brokers ?? []);
   for (const { brokerId } of known.filter(({ inControlledShutdown }) => inControlledShutdown))
     remarks.push(`broker ${brokerId} is shutting down`);
+  for (const { brokerId, demotion } of known) {
+    if (demotion !== undefined)
+      remarks.push(
+        `broker ${brokerId} is ${demotionText(demotion)}; to end that, run: quorate brokers promote ${brokerId}`,
+      );
+  }
   return [
     ...remarks,
     ...minimumRemarks(known),

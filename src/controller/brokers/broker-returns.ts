@@ -12,6 +12,8 @@ const STAY_UP_AGAIN_MS = 30_000;
 const FORGET_MS = 900_000;
 /** Replicas that catch up within this time share one search for their partitions. */
 const GATHER_MS = 1_000;
+/** Without the regular balancing, a promoted broker gets the partitions in which it catches up within this time. */
+const CATCH_UP_MS = 300_000;
 const NEVER = Number.POSITIVE_INFINITY;
 
 export class BrokerReturns {
@@ -60,6 +62,13 @@ export class BrokerReturns {
     this.#dueMs = Math.min(this.#dueMs, readyMs);
   }
 
+  /** Notes that an operator wants the broker to lead again. One that has just returned must still stay up first. */
+  notePromotion(brokerId: number, nowMs: number): void {
+    const readyMs = Math.max(nowMs, this.#readyMs.get(brokerId) ?? nowMs);
+    this.#readyMs.set(brokerId, readyMs);
+    this.#dueMs = Math.min(this.#dueMs, readyMs);
+  }
+
   /** Notes that replicas may have caught up. */
   noteIsrChange(nowMs: number): void {
     if (this.#readyMs.size > 0) this.#dueMs = Math.min(this.#dueMs, nowMs + GATHER_MS);
@@ -69,10 +78,12 @@ export class BrokerReturns {
    * Notes that a search for the partitions of ready brokers begins. Later returns are left to the regular balancing.
    */
   beginSearch(nowMs: number): void {
+    const { autoLeaderRebalance, leaderImbalanceCheckIntervalMs } = this.#options;
+    const keepMs = autoLeaderRebalance ? leaderImbalanceCheckIntervalMs : CATCH_UP_MS;
     this.#dueMs = NEVER;
     for (const [brokerId, readyMs] of this.#readyMs) {
       if (readyMs > nowMs) this.#dueMs = Math.min(this.#dueMs, readyMs);
-      else if (nowMs - readyMs > this.#options.leaderImbalanceCheckIntervalMs) this.#readyMs.delete(brokerId);
+      else if (nowMs - readyMs > keepMs) this.#readyMs.delete(brokerId);
     }
   }
 

@@ -2,6 +2,7 @@
 
 import { type Failure, failure } from '../../base/error.ts';
 import type { BrokerRegistration } from '../../metadata/brokers.ts';
+import { demotionOf } from '../../metadata/demotions.ts';
 import type {
   BrokerDescription,
   DescribeBrokersCommand,
@@ -33,6 +34,7 @@ export function describeBrokers(
 function describeBroker(context: QueryContext, broker: BrokerRegistration): BrokerDescription {
   const session = context.sessions.get(broker.brokerId);
   const { partitions } = context.state;
+  const demotion = demotionOf(context.state, broker.brokerId);
   const { registrationOffset: _, ...registration } = broker;
   const minInsyncReplicas = describeMinimum(context, broker);
   return {
@@ -42,5 +44,6 @@ function describeBroker(context: QueryContext, broker: BrokerRegistration): Brok
     msSinceLastContact: session?.heard === true ? Math.floor(context.now.monotonicMs - session.lastContactMs) : null,
     fencedReason: fencingOf(context, broker)?.why ?? null,
     ...(minInsyncReplicas !== null && { minInsyncReplicas }),
+    ...(demotion !== null && { demotion }),
   };
 }

@@ -1,7 +1,9 @@
 /** Explains why a broker does not serve, and what to do about it. */
+
 import { counted, sentence } from '../../base/text/sentences.ts';
 import { timeText } from '../../base/text/time-text.ts';
 import type { BrokerRegistration } from '../../metadata/brokers.ts';
+import { demotionOf, demotionText } from '../../metadata/demotions.ts';
 import type { BrokerExplanation } from '../../schema/commands/explanations.ts';
 import { DIRECTORY_REPAIR } from '../../schema/directory-repair.ts';
 import type { QueryContext } from '../context.ts';
@@ -112,6 +114,16 @@ export function explainBroker(
   broker: BrokerRegistration,
   failedReplicas: number,
 ): BrokerExplanation {
+  const explanation = explainState(context, broker, failedReplicas);
+  const demotion = demotionOf(context.state, broker.brokerId);
+  if (demotion === null) return explanation;
+  const reason = `It is ${demotionText(demotion)}, so it leads only partitions that no other replica can lead.`;
+  const remedy = `To let it lead again, run: quorate brokers promote ${broker.brokerId}`;
+  const after = (first: string | null, second: string): string => (first === null ? second : `${first} ${second}`);
+  return { ...explanation, reason: after(explanation.reason, reason), remedy: after(explanation.remedy, remedy) };
+}
+
+function explainState(context: QueryContext, broker: BrokerRegistration, failedReplicas: number): BrokerExplanation {
   const { brokerId } = broker;
   const { partitions } = context.state;
   const [leads, inSync] = [partitions.leadsOf(brokerId), partitions.inIsrOf(brokerId)];

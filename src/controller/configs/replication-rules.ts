@@ -5,6 +5,7 @@
 
 import type { BrokersView } from '../../metadata/brokers.ts';
 import { type ConfigsView, DEFAULT_BROKER_RESOURCE } from '../../metadata/configs.ts';
+import { isDemoted } from '../../metadata/demotions.ts';
 import { ELR_FEATURE } from '../../metadata/features.ts';
 import { MIN_INSYNC_REPLICAS } from '../../metadata/min-isr.ts';
 import type { ControllerContext } from '../context.ts';
@@ -65,7 +66,12 @@ export function rulesFor(
   topicName: string,
   isAcceptable: ElectionRules['isAcceptable'],
 ): ElectionRules {
-  return { elrEnabled: elrEnabled(context), minIsr: minIsrForElections(context, topicName), isAcceptable };
+  return {
+    elrEnabled: elrEnabled(context),
+    minIsr: minIsrForElections(context, topicName),
+    isAcceptable,
+    isDemoted: (brokerId) => isDemoted(context.state, brokerId),
+  };
 }
 
 function dynamicValue(context: Pick<ReplicationContext, 'state'>, topicName: string, name: string): string | null {

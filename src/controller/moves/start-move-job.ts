@@ -1,11 +1,9 @@
 /**
  * Starts a move job: checks the whole plan, and stores it with the marks of decommissioned brokers in one unit.
- *
- * The first job raises quorate.version. So nobody has to upgrade the feature by hand, and a cluster that has never run
- * a job can still go back to an earlier release.
+ * The first job raises quorate.version.
  */
 import { type Failure, failure, isFailure } from '../../base/error.ts';
-import { MOVE_JOBS, QUORATE_VERSION } from '../../metadata/features.ts';
+import { MOVE_JOBS } from '../../metadata/features.ts';
 import type { MoveJob, PartitionMove } from '../../metadata/moves/move-records.ts';
 import { isDecommissioned, jobsNewestFirst, runningJob } from '../../metadata/moves/move-tables.ts';
 import type { MetadataRecord } from '../../metadata/records.ts';
@@ -13,7 +11,7 @@ import { rowOf, type Topic } from '../../metadata/topics.ts';
 import type { StartMoveJobCommand, StartMoveJobReply } from '../../schema/commands/commands.ts';
 import { MAX_MOVES_PER_JOB } from '../../schema/commands/move-jobs.ts';
 import type { Decision } from '../context.ts';
-import { blockersOf } from '../features/feature-blockers.ts';
+import { isBelowLevel, levelProblem, unitAtLevel } from '../features/raise-quorate-version.ts';
 import { findTopic } from '../lookups.ts';
 import {
   failed,
@@ -22,7 +20,6 @@ import {
   replyOnly,
   type TickOutcome,
   type TransactionOutcome,
-  unit,
 } from '../outcome.ts';
 import { inMoveBatches } from './move-batches.ts';
 import { MoveRules } from './move-checks.ts';
@@ -57,12 +54,12 @@ export function beginMoveJob(decision: Decision, plan: MoveJobPlan): TickOutcome
 }
 
 function checkPlan(decision: Decision, plan: MoveJobPlan): CheckedPlan | Failure {
-  const raisesQuorateVersion = decision.state.features.levelOf(QUORATE_VERSION) < MOVE_JOBS;
+  const raisesQuorateVersion = isBelowLevel(decision, MOVE_JOBS);
   const problem =
     requestProblem(plan) ??
     runningJobProblem(decision) ??
     unknownBrokerProblem(decision, plan) ??
-    (raisesQuorateVersion ? levelProblem(decision) : null);
+    levelProblem(decision, MOVE_JOBS, 'move job');
   if (problem !== null) return problem;
   const topics = checkMoves(decision, plan);
   return isFailure(topics) ? topics : { job: newJob(decision, plan), topics, raisesQuorateVersion };
@@ -102,13 +99,6 @@ function unknownBrokerProblem({ state }: Decision, { brokerIds, moves }: MoveJob
   const brokerId = unknown.find((each) => !sources.has(each));
   if (brokerId === undefined) return null;
   return failure('BROKER_ID_NOT_REGISTERED', `broker ${brokerId} is not registered; see the list of brokers`);
-}
-
-function levelProblem(decision: Decision): Failure | null {
-  const blockers = blockersOf(decision, new Map([[QUORATE_VERSION, MOVE_JOBS]]));
-  if (blockers.length === 0) return null;
-  const message = `the first move job raises ${QUORATE_VERSION} to ${MOVE_JOBS}, which all controllers and native brokers must support`;
-  return failure('UNSUPPORTED_VERSION', `${message}: ${blockers.join('; ')}`);
 }
 
 /** Returns the topic of each move. */
@@ -184,11 +174,7 @@ function start<R>(
 ): RecordsOutcome<R> | TransactionOutcome<R> {
   const name = `start of move job ${checked.job.jobId}`;
   const steps = inMoveBatches(decision.options, startRecords(decision, plan, checked));
-  if (!checked.raisesQuorateVersion) return unit(name, steps, () => reply);
-  // An aborted transaction stays in the log. If it took the level back, an earlier release could join the cluster, and
-  // would stop at the job's records.
-  const before = [{ kind: 'FeatureLevel', name: QUORATE_VERSION, level: MOVE_JOBS }] as const;
-  return { kind: 'transaction', name, before, steps, reply: () => reply };
+  return unitAtLevel(decision, MOVE_JOBS, name, steps, () => reply);
 }
 
 function* startRecords({ state }: Decision, plan: MoveJobPlan, checked: CheckedPlan): Generator<MetadataRecord> {

@@ -149,11 +149,13 @@ class LeaderElections {
   #unavailable(row: number, name: string): Failure {
     const { partitions } = this.#decision.state;
     if (this.#type === 'PREFERRED') {
-      const isr = partitions.isrOf(row).join(', ');
+      const preferred = partitions.replicaAt(row, 0);
+      const why = this.#acceptable.isDemoted(preferred)
+        ? `is demoted; to let it lead, run: quorate brokers promote ${preferred}`
+        : `is not active or not in the ISR (${partitions.isrOf(row).join(', ')})`;
       return failure(
         'PREFERRED_LEADER_NOT_AVAILABLE',
-        `partition ${name}: the preferred replica, broker ${partitions.replicaAt(row, 0)}, is not active or not in ` +
-          `the ISR (${isr})`,
+        `partition ${name}: the preferred replica, broker ${preferred}, ${why}`,
       );
     }
     const replicas = partitions.replicasOf(row).join(', ');

@@ -4,6 +4,7 @@
  */
 
 import { counted } from '../../base/text/sentences.ts';
+import { isDemoted } from '../../metadata/demotions.ts';
 import { electionLoss, type ReplicaLog, withUnknownLogEnd } from '../../metadata/partitions/log-end.ts';
 import {
   type CannotLeadReason,
@@ -97,7 +98,10 @@ function explainReplica(
   const standing = standingOf(partition, brokerId);
   const role = isRestored(partition) ? restoredText(partition, brokerId, away) : replicaText(partition, brokerId, away);
   const isUnknown = partition.leader < 0 && logEnd === null && away === null && canRequestLogEnds(context);
-  const words = isUnknown ? withUnknownLogEnd(role, whyNoReport(context, partition, brokerId)) : role;
+  const marked = isDemoted(context.state, brokerId)
+    ? `${role} Its broker is demoted, and leads only if no other can.`
+    : role;
+  const words = isUnknown ? withUnknownLogEnd(marked, whyNoReport(context, partition, brokerId)) : marked;
   return { brokerId, standing, isAvailable: away === null, words, ...(logEnd !== null && { logEnd }) };
 }
 
@@ -263,7 +267,8 @@ function preferredElection(
   const nothing = (why: string): ElectionForecast => noChange(`broker ${preferred}, the preferred leader, ${why}`);
   if (partition.leader === preferred) return nothing('leads');
   const change = buildPartitionChange(partition, goalOf(partition, 'PREFERRED'), rules);
-  if (change?.leader !== preferred) return nothing(cannotLead(preferred)?.text ?? 'is not in sync');
+  if (change?.leader !== preferred)
+    return nothing(cannotLead(preferred)?.text ?? (rules.isDemoted(preferred) ? 'is demoted' : 'is not in sync'));
   const from = partition.leader < 0 ? '' : ` in place of broker ${partition.leader}`;
   const words = `Broker ${preferred} would lead${from}. Nothing is lost; clients find the new leader by themselves.`;
   return { leader: preferred, mayLoseRecords: false, words };

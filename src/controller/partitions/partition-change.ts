@@ -10,6 +10,9 @@
  * 5. ISR and ELR are disjoint. An ISR of the minimum size empties the ELR.
  * 6. A restored partition has an empty ISR, also without ELR, and only a DESIGNATED election gives it a leader.
  * 7. Without the feature, an ELR that Kafka has left lasts only while the ISR is empty.
+ * 8. A clean election makes a demoted broker the leader only if no undemoted candidate is acceptable.
+ * 9. A demotion decides only which candidate leads. It never leaves a partition without a leader, changes no ISR, and
+ *    makes no election unclean.
  *
  * Below metadata.version 12, KRaft increases the leader epoch when an ISR shrinks. Versions here start at 17, so this
  * never happens.
@@ -23,9 +26,9 @@ import type { LeaderRecoveryState, PartitionChangeRecord, PartitionRecord } from
 /**
  * ONLINE keeps the leader if possible. PREFERRED returns to the first replica. UNCLEAN takes a replica outside the ISR
  * if there is no other. DESIGNATED is an unclean election whose rules accept only the replica that the caller has
- * chosen.
+ * chosen. HAND_OVER replaces a demoted leader if an undemoted replica can lead.
  */
-export type Election = 'ONLINE' | 'PREFERRED' | 'UNCLEAN' | 'DESIGNATED';
+export type Election = 'ONLINE' | 'PREFERRED' | 'UNCLEAN' | 'DESIGNATED' | 'HAND_OVER';
 
 /** The state and settings of the cluster that elections depend on. */
 export interface ElectionRules {
@@ -35,6 +38,7 @@ export interface ElectionRules {
   readonly minIsr: number;
   /** Whether the replica may lead; see `whyCannotLead`. */
   readonly isAcceptable: (brokerId: number, directory: Uuid) => boolean;
+  readonly isDemoted: (brokerId: number) => boolean;
 }
 
 /** The wanted state of the partition. The election may change ISR and recovery state further. */
@@ -129,9 +133,12 @@ function electLeader(
   const valid = (broker: number): boolean => candidates.includes(broker) && acceptable(broker);
 
   const preferred = goal.replicas[0] ?? -1;
-  if (goal.election === 'PREFERRED' && valid(preferred)) return { leader: preferred, unclean: false };
-  if (valid(partition.leader)) return { leader: partition.leader, unclean: false };
-  const online = goal.replicas.find(valid);
+  const undemoted = (broker: number): boolean => valid(broker) && !rules.isDemoted(broker);
+  if (goal.election === 'PREFERRED' && undemoted(preferred)) return { leader: preferred, unclean: false };
+  const successor = goal.replicas.find(undemoted);
+  const handsOver = goal.election === 'HAND_OVER' && successor !== undefined && rules.isDemoted(partition.leader);
+  if (valid(partition.leader) && !handsOver) return { leader: partition.leader, unclean: false };
+  const online = successor ?? goal.replicas.find(valid);
   if (online !== undefined) return { leader: online, unclean: false };
 
   const lastKnown = partition.lastKnownElr[0];

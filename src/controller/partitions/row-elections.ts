@@ -100,13 +100,20 @@ export class RowElections {
   /** The position of the leader that is elected from the ISR; −1: none. */
   #electIn(row: number, count: number, isr: number, oldLeader: number): number {
     if (isr === 0) return -1;
-    if (this.#plan.election === 'PREFERRED' && this.#isValid(row, 0, isr)) return 0;
-    for (let i = 0; i < count; i++) {
-      if (this.#replicas[i] !== oldLeader) continue;
-      if (this.#isValid(row, i, isr)) return i;
-      break;
-    }
-    return this.#firstAcceptable(row, count, isr);
+    const undemoted = isr & ~this.#acceptable.demotedMask(row);
+    if (this.#plan.election === 'PREFERRED' && this.#isValid(row, 0, undemoted)) return 0;
+    const leaderAt = this.#positionOf(oldLeader, count);
+    const stays = this.#plan.election === 'HAND_OVER' ? undemoted : isr;
+    if (leaderAt >= 0 && this.#isValid(row, leaderAt, stays)) return leaderAt;
+    const successorAt = this.#firstAcceptable(row, count, undemoted);
+    if (successorAt >= 0) return successorAt;
+    return leaderAt >= 0 && this.#isValid(row, leaderAt, isr) ? leaderAt : this.#firstAcceptable(row, count, isr);
+  }
+
+  /** The broker's position among the replicas of the present row; −1: none. */
+  #positionOf(brokerId: number, count: number): number {
+    for (let i = 0; i < count; i++) if (this.#replicas[i] === brokerId) return i;
+    return -1;
   }
 
   #firstAcceptable(row: number, count: number, mask: number): number {
@@ -154,6 +161,7 @@ export class RowElections {
         elrEnabled: this.#elrEnabled,
         minIsr: minIsrForElections(this.#context, topic.name),
         isAcceptable: this.#acceptable.accepts,
+        isDemoted: this.#acceptable.isDemoted,
       },
     );
     if (change !== null) this.#builder.addChange(change);

@@ -1,14 +1,15 @@
 /**
- * The records of new partitions. Replicas are placed or assigned. Those that may lead are in the ISR, the first of
- * them leads, and all epochs are 0.
+ * The records of new partitions. Replicas are placed or assigned. Those that may lead are in the ISR, and all epochs
+ * are 0. The first member of the ISR leads, unless it is demoted and another is not.
  */
 
 import { SHORT_LIVED } from '../../base/bytes.ts';
 import type { Uuid } from '../../base/uuid.ts';
+import { isDemoted } from '../../metadata/demotions.ts';
 import { DIRECTORY_MIGRATING, DIRECTORY_UNASSIGNED } from '../../metadata/partitions/directory-table.ts';
 import { whyCannotLead } from '../../metadata/partitions/replica-availability.ts';
 import type { ReadonlyState } from '../../metadata/readonly-state.ts';
-import { MAX_BULK_REPLICAS, type PartitionsRecord } from '../../metadata/records.ts';
+import { MAX_BULK_REPLICAS, NO_LEADER, type PartitionsRecord } from '../../metadata/records.ts';
 import type { BatchBuilder } from '../batch-builder.ts';
 import { partitionBytes } from '../kafka-size.ts';
 import type { Steps } from '../outcome.ts';
@@ -41,6 +42,7 @@ export function* newPartitionSteps(builder: BatchBuilder, replicas: NewReplicas,
 
 interface NewReplica {
   readonly mayLead: boolean;
+  readonly isDemoted: boolean;
   readonly directory: Uuid;
 }
 
@@ -57,10 +59,18 @@ export class NewReplicas {
     let replica = this.#byBroker.get(brokerId);
     if (replica === undefined) {
       const directory = this.#directoryOn(brokerId);
-      replica = { mayLead: whyCannotLead(this.#state.brokers.get(brokerId), directory) === null, directory };
+      replica = {
+        mayLead: whyCannotLead(this.#state.brokers.get(brokerId), directory) === null,
+        isDemoted: isDemoted(this.#state, brokerId),
+        directory,
+      };
       this.#byBroker.set(brokerId, replica);
     }
     return replica;
+  }
+
+  get hasDemotedBrokers(): boolean {
+    return this.#state.demotedBrokers.size > 0;
   }
 
   /** If the broker has only one directory, it is that one. If it has several, the broker chooses. */
@@ -107,9 +117,18 @@ function partitionsRecord(newReplicas: NewReplicas, run: PartitionRun, from: num
     directories,
     directoryIds,
     isr: members === replicas.length ? null : { counts: isrCounts, brokers: isrBrokers.slice(0, members) },
-    leaders: null,
+    leaders: newReplicas.hasDemotedBrokers ? leadersOf(newReplicas, isrCounts, isrBrokers) : null,
     leaderEpochs: null,
     partitionEpochs: null,
     recovering: null,
   };
+}
+
+function leadersOf(newReplicas: NewReplicas, isrCounts: Uint8Array, isrBrokers: Int32Array): Int32Array {
+  let next = 0;
+  return Int32Array.from(isrCounts, (size) => {
+    const isr = isrBrokers.subarray(next, next + size);
+    next += size;
+    return isr.find((brokerId) => !newReplicas.of(brokerId).isDemoted) ?? isr[0] ?? NO_LEADER;
+  });
 }

@@ -124,6 +124,14 @@ export class DecisionLog {
         });
         return;
       }
+      case 'BrokerDemotion': {
+        const { brokerId, demotion } = record;
+        decision.lines.push(() => {
+          if (demotion === null) this.#log('info', 'broker-promoted', { brokerId });
+          else this.#log('info', 'broker-demoted', { brokerId, by: demotion.by, reason: demotion.reason });
+        });
+        return;
+      }
       case 'MoveJob':
         this.#noteJob(decision, record);
         return;

@@ -99,3 +99,13 @@ function refuser({ kind, brokerId }: BrokerRecord, offset: number): (reason: str
     throw new ReplayError(kind, offset, `broker ${brokerId}: ${reason}`);
   };
 }
+
+export function applyBrokerDemotion(
+  state: StateParts,
+  { brokerId, demotion }: RecordOf<'BrokerDemotion'>,
+  offset: number,
+): void {
+  state.onUndo(offset, state.demotedBrokers.restorer({ brokerId }));
+  if (demotion === null) state.demotedBrokers.remove({ brokerId });
+  else state.demotedBrokers.put({ brokerId, demotion });
+}

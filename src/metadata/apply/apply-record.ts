@@ -1,7 +1,12 @@
 /** Passes each record to the function that applies its kind. */
 import type { MetadataRecord } from '../records.ts';
 import type { StateParts } from '../state-parts.ts';
-import { applyBrokerRegistrationChange, applyRegisterBroker, applyUnregisterBroker } from './apply-broker.ts';
+import {
+  applyBrokerDemotion,
+  applyBrokerRegistrationChange,
+  applyRegisterBroker,
+  applyUnregisterBroker,
+} from './apply-broker.ts';
 import { applyConfig, applyFeatureLevel, applyNoOp, applyProducerIds } from './apply-cluster.ts';
 import { applyBrokerDecommission, applyMoveJob, applyPlannedMove, applyRemovePlannedMove } from './apply-moves.ts';
 import { applyClearElr, applyPartition, applyPartitionChange } from './apply-partition.ts';
@@ -47,6 +52,7 @@ const APPLIERS: { readonly [R in MetadataRecord as R['kind']]: Apply<R> } = {
   PlannedMove: applyPlannedMove,
   RemovePlannedMove: applyRemovePlannedMove,
   BrokerDecommission: applyBrokerDecommission,
+  BrokerDemotion: applyBrokerDemotion,
   BeginTransaction: applyBeginTransaction,
   EndTransaction: applyEndTransaction,
   AbortTransaction: applyAbortTransaction,

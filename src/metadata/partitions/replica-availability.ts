@@ -30,7 +30,8 @@ export function whyOffline(broker: Broker, directory: Uuid = DIRECTORY_UNASSIGNE
 
 /**
  * Why the replica may not lead, even if it is in sync; null: it may. A reason that lets the replica follow belongs
- * here and not in `whyOffline`, because healing replaces offline replicas.
+ * here and not in `whyOffline`, because healing replaces offline replicas. A demotion is no such reason: a demoted
+ * broker leads where no other can.
  */
 export function whyCannotLead(broker: Broker, directory?: Uuid): CannotLeadReason | null {
   return whyOffline(broker, directory);

@@ -1,6 +1,7 @@
 /** The work of Quorate's controllers that Kafka's would not finish after a hand-back or an export. */
 
 import { stateError } from '../../base/common-errors.ts';
+import { demotedBrokerIds } from '../../metadata/demotions.ts';
 import type { MetadataState } from '../../metadata/metadata-state.ts';
 import { decommissionedBrokerIds, runningJob } from '../../metadata/moves/move-tables.ts';
 import { throttleRemovals } from '../../metadata/moves/throttles.ts';
@@ -32,5 +33,8 @@ export function unfinishedMoveWarnings(state: StateView): readonly string[] {
   const brokerIds = decommissionedBrokerIds(state);
   if (brokerIds.length > 0)
     warnings.push(`Kafka's controllers place new replicas on decommissioned brokers again: ${brokerIds.join(', ')}.`);
+  const demoted = demotedBrokerIds(state);
+  if (demoted.length > 0)
+    warnings.push(`Kafka's controllers ignore demotions, and let these brokers lead again: ${demoted.join(', ')}.`);
   return warnings.map((warning) => `warning: ${warning}\n`);
 }

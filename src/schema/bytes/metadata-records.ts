@@ -1,4 +1,5 @@
 /** The fields of the metadata records, as in `records.proto`. Their types are in `metadata/record-types.ts`. */
+
 import type { ActiveMove, EarlierRate } from '../../metadata/moves/move-records.ts';
 import {
   type BrokerListener,
@@ -36,6 +37,7 @@ import {
   wrappedList,
 } from '../fields.ts';
 import { type Message, message } from '../message.ts';
+import { demotion } from './demotion-fields.ts';
 import { MOVE_JOB_SUMMARY, PARTITION_MOVE } from './move-fields.ts';
 
 const securityProtocol = enumOf(SECURITY_PROTOCOLS, { noun: 'security protocol' });
@@ -240,5 +242,9 @@ export const RECORDS: { readonly [Kind in SingleKind]: readonly [field: number, 
   BrokerDecommission: [
     103,
     message<Content<'BrokerDecommission'>>({ brokerId: [1, nodeId], decommissioned: [2, bool] }),
+  ],
+  BrokerDemotion: [
+    104,
+    message<Content<'BrokerDemotion'>>({ brokerId: [1, nodeId], demotion: [2, optional(demotion)] }),
   ],
 };

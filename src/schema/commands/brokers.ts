@@ -2,7 +2,9 @@
 
 import type { Failure } from '../../base/error.ts';
 import type { Uuid } from '../../base/uuid.ts';
+import type { Demotion } from '../../metadata/demotions.ts';
 import type { BrokerListener, FeatureRange, RegisteredBroker } from '../../metadata/records.ts';
+import { demotion } from '../bytes/demotion-fields.ts';
 import { describedOrFailed } from '../failures.ts';
 import {
   absentAs,
@@ -261,6 +263,8 @@ export interface BrokerDescription extends RegisteredBroker {
   readonly fencedReason: string | null;
   /** Left out for a native broker, and by controllers of release 0.2.0 and earlier. */
   readonly minInsyncReplicas?: BrokerMinInsyncReplicas;
+  /** Left out: the broker is not demoted. */
+  readonly demotion?: Demotion;
 }
 
 const brokerDescription = message<BrokerDescription>({
@@ -279,6 +283,7 @@ const brokerDescription = message<BrokerDescription>({
   msSinceLastContact: [12, optional(uint64)],
   fencedReason: [13, optional(string)],
   minInsyncReplicas: [15, absentAs(undefined, brokerMinInsyncReplicas)],
+  demotion: [16, absentAs(undefined, demotion)],
 });
 
 /** Describes registered brokers. */

@@ -44,6 +44,17 @@ import {
   type ListConfigResourcesReply,
   listConfigResources,
 } from './configs.ts';
+import {
+  type DemoteBrokersCommand,
+  type DemoteBrokersReply,
+  type DescribeLeadershipsCommand,
+  type DescribeLeadershipsReply,
+  demoteBrokers,
+  describeLeaderships,
+  type PromoteBrokersCommand,
+  type PromoteBrokersReply,
+  promoteBrokers,
+} from './demotions.ts';
 import { type ExplainCommand, type ExplainReply, explain } from './explanations.ts';
 import {
   type DescribeFeaturesCommand,
@@ -136,6 +147,7 @@ import {
 export type * from './acls.ts';
 export type * from './brokers.ts';
 export type * from './configs.ts';
+export type * from './demotions.ts';
 export type * from './explanations.ts';
 export type * from './features.ts';
 export type * from './move-jobs.ts';
@@ -152,6 +164,7 @@ export type ReadCommand =
   | DescribeBrokersCommand
   | DescribeConfigsCommand
   | ListConfigResourcesCommand
+  | DescribeLeadershipsCommand
   | ExplainCommand
   | DescribeFeaturesCommand
   | DescribeMoveJobsCommand
@@ -171,6 +184,8 @@ export type WriteCommand =
   | UnregisterBrokerCommand
   | AlterConfigsCommand
   | IncrementalAlterConfigsCommand
+  | DemoteBrokersCommand
+  | PromoteBrokersCommand
   | UpdateFeaturesCommand
   | CancelMoveJobCommand
   | RecommissionBrokerCommand
@@ -210,6 +225,9 @@ export interface Replies {
   readonly DescribeConfigs: DescribeConfigsReply;
   readonly IncrementalAlterConfigs: IncrementalAlterConfigsReply;
   readonly ListConfigResources: ListConfigResourcesReply;
+  readonly DemoteBrokers: DemoteBrokersReply;
+  readonly DescribeLeaderships: DescribeLeadershipsReply;
+  readonly PromoteBrokers: PromoteBrokersReply;
   readonly Explain: ExplainReply;
   readonly DescribeFeatures: DescribeFeaturesReply;
   readonly UpdateFeatures: UpdateFeaturesReply;
@@ -253,6 +271,9 @@ export const COMMANDS = {
   DescribeConfigs: describeConfigs,
   IncrementalAlterConfigs: incrementalAlterConfigs,
   ListConfigResources: listConfigResources,
+  DemoteBrokers: demoteBrokers,
+  DescribeLeaderships: describeLeaderships,
+  PromoteBrokers: promoteBrokers,
   Explain: explain,
   DescribeFeatures: describeFeatures,
   UpdateFeatures: updateFeatures,

@@ -40,7 +40,14 @@ type Divisible = Extract<Command, { readonly kind: keyof typeof LISTS }>;
 /** Replies with lists of topics for commands that name none. */
 type Listing = Extract<
   Reply,
-  { readonly kind: 'ListTopics' | 'DescribeTopics' | 'ListPartitionReassignments' | 'DescribeStopImpact' }
+  {
+    readonly kind:
+      | 'ListTopics'
+      | 'DescribeTopics'
+      | 'ListPartitionReassignments'
+      | 'DescribeStopImpact'
+      | 'DescribeLeaderships';
+  }
 >;
 
 /**
@@ -70,6 +77,7 @@ export function withoutHidden<R extends Reply>(reply: R, maySee: (topic: string)
     case 'ListTopics':
     case 'DescribeTopics':
     case 'DescribeStopImpact':
+    case 'DescribeLeaderships':
     case 'ListPartitionReassignments': {
       const topics: readonly Listing['topics'][number][] = reply.topics;
       return { ...reply, topics: topics.filter((topic) => !('name' in topic) || maySee(topic.name)) };

@@ -208,6 +208,8 @@ export interface BrokerRow {
   readonly directories: number;
   readonly leads: number;
   readonly inIsrs: number;
+  /** Who has demoted it, when and why, as text; left out: it is not demoted. */
+  readonly demotion?: string;
 }
 
 export interface BrokerDetail extends WithCommandLine {

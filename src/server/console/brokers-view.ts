@@ -2,12 +2,14 @@
  * GET /api/brokers and /api/brokers/:id. Registrations come from this node's state. Only the active controller knows
  * the last contact of each broker, and why a broker is fenced.
  */
+
 import { isFailure, QuorateError } from '../../base/error.ts';
 import { counted } from '../../base/text/sentences.ts';
 import { orWhy } from '../../client/health/survey.ts';
 import { addressText } from '../../config/address.ts';
 import { REMEDIES, WAS_SHUT_DOWN } from '../../controller/brokers/explain-broker.ts';
 import { type BrokerRegistration, brokerKindOf } from '../../metadata/brokers.ts';
+import { demotionOf, demotionText } from '../../metadata/demotions.ts';
 import type { FailedDirectory } from '../../schema/commands/brokers.ts';
 import type { BrokerDescription } from '../../schema/commands/commands.ts';
 import { brokerStateOf } from '../metrics/row-counts.ts';
@@ -79,7 +81,9 @@ export class BrokersView {
 
   #row(broker: BrokerRegistration, sessions: Sessions['brokers']): BrokerRow {
     const { brokerId: id, brokerEpoch, listeners, logDirs, rack } = broker;
-    const { partitions } = this.#client.node.driver.inspect().state;
+    const { state } = this.#client.node.driver.inspect();
+    const { partitions } = state;
+    const demotion = demotionOf(state, id);
     const { brokerSessionTimeoutMs: sessionTimeoutMs } = this.#client.node.config.timers;
     const its = sessions.get(id);
     // The broker may have registered again since then.
@@ -98,6 +102,7 @@ export class BrokersView {
       directories: logDirs.length,
       leads,
       inIsrs: partitions.inIsrOf(id),
+      ...(demotion !== null && { demotion: demotionText(demotion) }),
     };
   }
 }

@@ -195,7 +195,7 @@ function left(partitions: readonly TopicPartition[]): string {
   if (partitions.length === 0) return '';
   const names = partitions.slice(0, MAX_NAMES).map(({ topic, partition }) => `${topic}-${partition}`);
   const more = partitions.length > MAX_NAMES ? ` and ${partitions.length - MAX_NAMES} more` : '';
-  return `; ${partitions.length} cannot, since that replica is not in sync or its broker does not serve: ${names.join(', ')}${more}`;
+  return `; ${partitions.length} cannot, since that replica is not in sync, or its broker is demoted or does not serve: ${names.join(', ')}${more}`;
 }
 
 const MECHANISM = 'SCRAM-SHA-512';

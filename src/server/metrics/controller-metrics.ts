@@ -96,6 +96,7 @@ export const CONTROLLER_METRICS = {
   quorate_brokers: gauge<CommonScrape>('Registered brokers; label state: unfenced, fenced, stopping.', ({ brokers }) =>
     Object.entries(brokers).map(([state, count]) => [{ state }, count]),
   ),
+  quorate_brokers_demoted: gauge<CommonScrape>('Demoted brokers.', ({ state }) => state.demotedBrokers.size),
   quorate_topics: gauge<CommonScrape>('Topics.', ({ state }) => state.topics.size),
   quorate_partitions: gauge<CommonScrape>('Partitions.', ({ partitions }) => partitions.total),
   quorate_partitions_offline: gauge<CommonScrape>(
@@ -111,7 +112,7 @@ export const CONTROLLER_METRICS = {
     ({ partitions }) => partitions.underMinIsr,
   ),
   quorate_partitions_not_preferred: gauge<CommonScrape>(
-    'Partitions whose leader is not the preferred replica.',
+    'Partitions whose leader is not the preferred replica, unless that replica is demoted.',
     ({ partitions }) => partitions.notPreferred,
   ),
   quorate_replicas_in_failed_directories: gauge<CommonScrape>(

@@ -2,6 +2,7 @@
 
 import { RowMinimums } from '../../controller/configs/known-minimums.ts';
 import type { BrokerRegistration } from '../../metadata/brokers.ts';
+import { isDemoted } from '../../metadata/demotions.ts';
 import type { DefaultMinimums } from '../../metadata/min-isr.ts';
 import { maskSize } from '../../metadata/partitions/isr-mask.ts';
 import type { ReadonlyState } from '../../metadata/readonly-state.ts';
@@ -14,7 +15,7 @@ export type PartitionProblem = keyof typeof PROBLEMS;
 
 /**
  * Number of partitions with each problem. A partition without a leader counts only as offline, not as led by another
- * than the preferred replica.
+ * than the preferred replica. Nor does one whose preferred replica is demoted.
  */
 export type RowCounts = Record<PartitionProblem, number>;
 
@@ -45,9 +46,10 @@ export function countRows(
     if (!partitions.isLive(row)) continue;
     const isrSize = maskSize(partitions.isrMaskOf(row));
     const leader = partitions.leaderOf(row);
+    const preferred = partitions.replicaAt(row, 0);
     let problems = 0;
     if (leader === NO_LEADER) problems |= PROBLEMS.offline;
-    else if (leader !== partitions.replicaAt(row, 0)) problems |= PROBLEMS.notPreferred;
+    else if (leader !== preferred && !isDemoted(state, preferred)) problems |= PROBLEMS.notPreferred;
     const replicas = partitions.replicaCountOf(row);
     // Replicas that are being added still copy the data.
     if (isrSize < replicas && isrSize < replicas - partitions.addingOf(row).length)

@@ -309,6 +309,11 @@ const CASES: readonly (readonly [name: string, found: Partial<HealthFindings>, .
     'remark: broker 102 is shutting down',
   ],
   [
+    'only remarks on a demoted broker',
+    { brokers: [broker(101, { demotion: { by: 'OPERATOR', reason: 'new disk', sinceTimestampMs: 0 } })] },
+    'remark: broker 101 is demoted by an operator since 1970-01-01T00:00:00.000Z (new disk); to end that, run: quorate brokers promote 101',
+  ],
+  [
     'reports that the brokers are unknown if the leader does not describe them',
     { brokers: 'no answer within 10 s' },
     'brokers-unknown: the leader did not describe the brokers: no answer within 10 s',

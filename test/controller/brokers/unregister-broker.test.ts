@@ -4,7 +4,7 @@ import { describeState } from '../../../src/metadata/describe-state.ts';
 import { MetadataState } from '../../../src/metadata/metadata-state.ts';
 import type { TableName } from '../../../src/metadata/state-parts.ts';
 import { jobOf, moveWorld, partitionsNamed } from '../moves/move-world.ts';
-import { changeSettings, createTopics, startKafkaBroker, topic } from '../requests.ts';
+import { changeSettings, createTopics, demotion, startKafkaBroker, topic } from '../requests.ts';
 import type { World } from '../world.ts';
 
 /** No other number in the state is this one. */
@@ -14,6 +14,7 @@ const GONE = 70_707;
 const ENTRIES: Readonly<Record<TableName, 'removed' | 'kept' | 'none'>> = {
   brokers: 'removed',
   decommissionedBrokers: 'removed',
+  demotedBrokers: 'removed',
   // As in Kafka, its replicas stay assigned to it, and its configs stay.
   topics: 'kept',
   configs: 'kept',
@@ -36,6 +37,7 @@ function worldWithBroker(): World {
   changeSettings(world, { resourceType: 'BROKER', resourceName: `${GONE}` }, { 'log.cleaner.threads': '2' });
   const move = { topic: 't', partition: 0, from: [GONE, 1], to: [2, 1], bytes: 0 };
   world.run(jobOf([move], { type: 'DECOMMISSION', brokerIds: [GONE] }));
+  world.run(demotion([GONE]));
   return world;
 }
 

@@ -40,7 +40,12 @@ const row = fc.shuffledSubarray(BROKERS, { minLength: 1 }).chain((replicas) =>
 );
 
 /** A world with arbitrary partitions, even illegal ones: both implementations must agree on those too. */
-function worldOf(rows: readonly Row[], inactive: readonly number[], uncleanTopic: boolean): World {
+function worldOf(
+  rows: readonly Row[],
+  inactive: readonly number[],
+  demoted: readonly number[],
+  uncleanTopic: boolean,
+): World {
   const world = activeWorld({ uncleanLeaderElection: false });
   for (const broker of BROKERS) startBroker(world, broker, { logDirs: [named(`directory of ${broker}`)] });
   const apply = (record: MetadataRecord): void => world.state.apply(record, world.endOffset++);
@@ -83,6 +88,8 @@ function worldOf(rows: readonly Row[], inactive: readonly number[], uncleanTopic
     const brokerEpoch = brokerEpochOf(world, brokerId);
     apply(registrationChange({ brokerId, brokerEpoch, fenced: true }));
   }
+  for (const brokerId of demoted)
+    apply({ kind: 'BrokerDemotion', brokerId, demotion: { by: 'OPERATOR', reason: '', sinceTimestampMs: 0 } });
   return world;
 }
 
@@ -98,7 +105,7 @@ function oneByOne(world: World, leaving: number, election: Election, uncleanTopi
   const changes: MetadataRecord[] = [];
   const { state } = world;
   const changed = leaving < 0 ? null : { brokerId: leaving, registration: null };
-  const isAcceptable = new AcceptableReplicas(state, changed).accepts;
+  const { accepts: isAcceptable, isDemoted } = new AcceptableReplicas(state, changed);
   for (const each of state.topics.all()) {
     for (const { firstRow, count } of each.extents) {
       for (let at = firstRow; at < firstRow + count; at++) {
@@ -109,7 +116,7 @@ function oneByOne(world: World, leaving: number, election: Election, uncleanTopi
           ...goalOf(partition, unclean ? 'UNCLEAN' : election),
           isr: partition.isr.filter((id) => id !== leaving),
         };
-        const record = buildPartitionChange(partition, goal, { elrEnabled: false, minIsr: 1, isAcceptable });
+        const record = buildPartitionChange(partition, goal, { elrEnabled: false, minIsr: 1, isAcceptable, isDemoted });
         if (record !== null) changes.push(record);
       }
     }
@@ -138,13 +145,14 @@ function contextOf(world: World) {
 const scenario = fc.record({
   rows: fc.array(row, { minLength: 1, maxLength: 25 }),
   inactive: fc.subarray(BROKERS.slice(1), { maxLength: 4 }),
+  demoted: fc.oneof(fc.constant([]), fc.subarray(BROKERS)),
   uncleanTopic: fc.boolean(),
 });
 
 test('bulk elections after a broker leaves make the same changes as single elections', () => {
   fc.assert(
-    fc.property(scenario, ({ rows, inactive, uncleanTopic }) => {
-      const world = worldOf(rows, inactive, uncleanTopic);
+    fc.property(scenario, ({ rows, inactive, demoted, uncleanTopic }) => {
+      const world = worldOf(rows, inactive, demoted, uncleanTopic);
       const broker = world.state.brokers.get(1);
       if (broker === undefined) throw new Error('broker 1 is registered');
       const context = contextOf(world);
@@ -165,17 +173,21 @@ test('bulk elections after a broker leaves make the same changes as single elect
 
 test('bulk elections of each kind make the same changes as single elections', () => {
   fc.assert(
-    fc.property(scenario, fc.constantFrom<Election>('ONLINE', 'PREFERRED', 'UNCLEAN'), (given, election) => {
-      const world = worldOf(given.rows, given.inactive, given.uncleanTopic);
-      const context = contextOf(world);
-      const builder = new BatchBuilder(world.options);
-      const plan = { changed: null, leaving: -1, unclean: false, election };
-      const out = new Int32Array(1000);
-      const { found } = world.state.partitions.scanAll(0, 1000, out);
-      new RowElections(context, plan, builder).decide(out, found);
-      const records = builder.take().flatMap((record) => expandRecord(record));
-      expect(byName(records)).toEqual(byName(oneByOne(world, -1, election, given.uncleanTopic)));
-    }),
+    fc.property(
+      scenario,
+      fc.constantFrom<Election>('ONLINE', 'PREFERRED', 'UNCLEAN', 'HAND_OVER'),
+      (given, election) => {
+        const world = worldOf(given.rows, given.inactive, given.demoted, given.uncleanTopic);
+        const context = contextOf(world);
+        const builder = new BatchBuilder(world.options);
+        const plan = { changed: null, leaving: -1, unclean: false, election };
+        const out = new Int32Array(1000);
+        const { found } = world.state.partitions.scanAll(0, 1000, out);
+        new RowElections(context, plan, builder).decide(out, found);
+        const records = builder.take().flatMap((record) => expandRecord(record));
+        expect(byName(records)).toEqual(byName(oneByOne(world, -1, election, given.uncleanTopic)));
+      },
+    ),
     { numRuns: 200 },
   );
 });

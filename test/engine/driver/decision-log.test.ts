@@ -8,7 +8,7 @@ import type {
   PartitionChangeRecord,
 } from '../../../src/metadata/records.ts';
 import { jobOf, moveWorld } from '../../controller/moves/move-world.ts';
-import { createTopics, topic } from '../../controller/requests.ts';
+import { createTopics, demotion, topic } from '../../controller/requests.ts';
 import { partitionChange, registrationChange } from '../../fixtures/records.ts';
 
 /** A partition that has one replica. */
@@ -108,6 +108,18 @@ test('logs nothing if leadership is lost before the commit', () => {
   log.clear();
   log.stableTo(offset(9));
   expect(lines).toEqual([]);
+});
+
+test('logs who has demoted a broker and why, and its promotion', () => {
+  const world = moveWorld();
+  const promotion = { kind: 'PromoteBrokers', brokerIds: [1], validateOnly: false } as const;
+  for (const command of [demotion([1], { reason: 'new disk' }), promotion])
+    for (const batch of world.run(command).batches) log.wrote(batch, offset(1));
+  log.stableTo(offset(1));
+  expect(lines.filter(([event]) => event.startsWith('broker-'))).toEqual([
+    ['broker-demoted', { brokerId: 1, by: 'OPERATOR', reason: 'new disk' }],
+    ['broker-promoted', { brokerId: 1 }],
+  ]);
 });
 
 test('logs the start and the end of a move job once, with what is left and why', () => {

@@ -1,4 +1,7 @@
-/** Restarts three combined nodes with the loop in the manual, while Kafka's own producer writes with acks=all. */
+/**
+ * Demotes, restarts and promotes three combined nodes with the loop in the manual, while Kafka's own producer writes
+ * with acks=all.
+ */
 import { execFile } from 'node:child_process';
 import { once } from 'node:events';
 import { readFileSync, symlinkSync, writeFileSync } from 'node:fs';
@@ -73,8 +76,12 @@ describe.skipIf(kafkaProblem() !== null)('a rolling restart', () => {
 
   test('fails no send and loses no message', { timeout: 900_000 }, async () => {
     const restarted: number[] = [];
+    const leadsBeforeStop: number[] = [];
+    const leadsOf = async (id: number): Promise<number> =>
+      JSON.parse((await run(onCluster(`brokers describe ${id} -o json`))).stdout).leaderCount;
     const services = createServer(async (request, response) => {
       const id = Number(request.url?.at(-1));
+      leadsBeforeStop.push(await leadsOf(id));
       await nodes.stop(id, 'SIGTERM');
       nodes.startByQuorate(id);
       restarted.push(id);
@@ -91,9 +98,16 @@ describe.skipIf(kafkaProblem() !== null)('a rolling restart', () => {
     symlinkSync(nodes.file(1), join(dir, 'server.properties'));
 
     const env = { ...process.env, PATH: `${dir}:${process.env.PATH}` };
-    await promisify(execFile)('sh', ['-c', LOOP], { cwd: dir, env });
+    const { stdout } = await promisify(execFile)('sh', ['-c', LOOP], { cwd: dir, env });
 
     expect(restarted).toEqual([1, 2, 3]);
+    expect(leadsBeforeStop).toEqual([0, 0, 0]);
+    for (const id of nodes.ids) {
+      // `cluster health` says so after the restart.
+      expect(stdout).toContain(`broker ${id} is demoted by an operator`);
+      expect(stdout).toContain(`Broker ${id} is promoted. All leaders have moved back.`);
+      expect(await leadsOf(id)).toBeGreaterThan(0);
+    }
     await load.execute('settle');
     const { acknowledged, lost, failed } = await load.execute('verify');
     expect(acknowledged).toBeGreaterThan(1_000);

@@ -412,3 +412,12 @@ test('sorting topics worst first puts those with problems at the top', async () 
   }, 'the topic with a problem to come before the healthy one');
   expect(worstFirst.toSorted()).toEqual(byName.toSorted());
 });
+
+test('says of a demoted broker who has demoted it, and why', async () => {
+  await shown.addBroker(109);
+  await shown.run({ kind: 'DemoteBrokers', brokerIds: [109], reason: 'new disk', force: false, validateOnly: false });
+  const { items } = await get<BrokerList>('/api/brokers?text=host109');
+  expect(items).toMatchObject([
+    { id: 109, demotion: expect.stringMatching(/^demoted by an operator .* \(new disk\)$/) },
+  ]);
+});

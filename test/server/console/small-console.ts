@@ -73,7 +73,7 @@ export class SmallConsole {
       features: [
         { name: 'metadata.version', minVersion: 1, maxVersion: 25 },
         { name: 'quorate.native', minVersion: 1, maxVersion: 1 },
-        { name: 'quorate.version', minVersion: 0, maxVersion: 1 },
+        { name: 'quorate.version', minVersion: 0, maxVersion: 2 },
       ],
       rack: brokerId % 2 === 0 ? 'east' : null,
       logDirs: [randomUuid(this.#random)],

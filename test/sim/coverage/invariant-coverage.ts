@@ -50,7 +50,9 @@ const CASES = {
 type SubjectCase =
   | 'M10: a listener refuses while most brokers are missing'
   | 'M34: a client changes a rate that a job has set'
-  | 'M34: a client changes a list that has entries of a job';
+  | 'M34: a client changes a list that has entries of a job'
+  | 'M36: a demoted broker hands over'
+  | 'M36: a demoted broker is elected';
 
 export type InvariantCase = keyof typeof CASES | SubjectCase;
 

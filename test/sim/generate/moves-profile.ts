@@ -1,6 +1,7 @@
 /**
  * The profile `moves`: operators start and cancel move jobs, and healing is on in half of the seeds. Others change
  * replicas, topics and throttles meanwhile. The faults are those of `lite`, and brokers that stay away for longer.
+ * In a third of the seeds, operators also demote and promote brokers.
  */
 import { type Random, SeededRandom } from '../../../src/base/random.ts';
 import { brokerIds, type Scenario, type ScenarioConfig, scenarioSchema } from '../scenario.ts';
@@ -39,6 +40,7 @@ export function generateMovesScenario(seed: number): Scenario {
   ];
   const halfDone = drawHalfDoneMoves(READY_MS + 150, brokers, new SeededRandom(seed, 'half-done moves'));
   ops.push(...halfDone.ops);
+  ops.push(...drawDemotions(brokers, new SeededRandom(seed, 'demotions')));
   return scenarioSchema.parse({ profile: 'moves', seed, config, ops, faults: [...faults, ...halfDone.faults] });
 }
 
@@ -99,6 +101,15 @@ function drawThrottleChanges(jobTimes: readonly number[], brokers: readonly numb
       return { kind: 'alterOtherSetting', atMs, isTried: false, ...drawChange() };
     }),
   );
+}
+
+function drawDemotions(brokers: readonly number[], random: Random): object[] {
+  return Array.from({ length: pick(random, [0, 0, 6]) }, () => {
+    const atMs = uniform(random, READY_MS - 200, ACTIVE_MS - 1);
+    const brokerIds = shuffled(random, brokers).slice(0, between(random, 1, 2));
+    if (chance(random, 0.35)) return { kind: 'promoteBrokers', atMs, brokerIds };
+    return { kind: 'demoteBrokers', atMs, brokerIds, force: chance(random, 0.5) };
+  });
 }
 
 function drawOtherOp(atMs: number, brokers: readonly number[], random: Random): object {

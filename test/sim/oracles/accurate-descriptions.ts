@@ -196,8 +196,14 @@ function brokersProblem(
     }
     if (committed === undefined) return `broker ${brokerId} is described, and is not registered`;
     const { msSinceLastContact: _, fencedReason: _reason, ...said } = broker;
-    const { registration, leaderCount, isrCount } = committed;
-    const shown: Omit<BrokerDescription, LeaderOnlyField> = { ...registration, leaderCount, isrCount };
+    const { registration, leaderCount, isrCount, demotion } = committed;
+    if (demotion !== null && said.demotion === undefined) return `broker ${brokerId} is demoted, and is said not to be`;
+    const shown: Omit<BrokerDescription, LeaderOnlyField> = {
+      ...registration,
+      leaderCount,
+      isrCount,
+      ...(demotion !== null && { demotion }),
+    };
     const different = differentField(said, shown);
     if (different !== null) return `broker ${brokerId}: ${different}`;
   }

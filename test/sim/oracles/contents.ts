@@ -1,6 +1,7 @@
 /** The committed past of partitions and brokers. */
 
 import type { BrokerRegistration } from '../../../src/metadata/brokers.ts';
+import { type Demotion, demotionOf } from '../../../src/metadata/demotions.ts';
 import { type PartitionView, partitionView } from '../../../src/metadata/image-readers.ts';
 import type { MetadataState } from '../../../src/metadata/metadata-state.ts';
 import { rowOf } from '../../../src/metadata/topics.ts';
@@ -75,6 +76,7 @@ interface BrokerContent {
   readonly registration: BrokerRegistration;
   readonly leaderCount: number;
   readonly isrCount: number;
+  readonly demotion: Demotion | null;
 }
 
 /** All registered brokers by id, after one batch or transaction. */
@@ -101,7 +103,7 @@ export class BrokerContents {
   }
 
   /** Called after each batch or transaction. */
-  note({ brokers, partitions }: MetadataState): void {
+  note({ brokers, partitions, demotedBrokers }: MetadataState): void {
     const before = this.#contents.at(-1)?.brokers;
     const after = new Map<number, BrokerContent>();
     let isNew = before?.size !== brokers.size;
@@ -109,9 +111,11 @@ export class BrokerContents {
       const { brokerId } = registration;
       const leaderCount = partitions.leadsOf(brokerId);
       const isrCount = partitions.inIsrOf(brokerId);
+      const demotion = demotionOf({ demotedBrokers }, brokerId);
       const old = before?.get(brokerId);
+      isNew ||= old?.demotion !== demotion;
       isNew ||= old?.registration !== registration || old.leaderCount !== leaderCount || old.isrCount !== isrCount;
-      after.set(brokerId, { registration, leaderCount, isrCount });
+      after.set(brokerId, { registration, leaderCount, isrCount, demotion });
     }
     if (isNew) this.#contents.push({ sinceMs: this.#now(), brokers: after });
   }

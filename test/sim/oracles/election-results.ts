@@ -134,7 +134,9 @@ function isPossible(type: ElectionType, content: PartitionContent, brokers: Brok
     const directory = directories[index];
     if (registration === undefined || directory === undefined || registration.fenced) return false;
     if (registration.inControlledShutdown || !isDirectoryOnline(registration.logDirs, directory)) return false;
-    return candidates.includes(broker) && (type !== 'PREFERRED' || index === 0);
+    return (
+      candidates.includes(broker) && (type !== 'PREFERRED' || (index === 0 && brokers.get(broker)?.demotion === null))
+    );
   });
 }
 

@@ -28,11 +28,13 @@ export class FeatureLevels extends RecordOracle<{
   /** Commands without an answer, or with an unknown outcome. */
   readonly #asked = new Map<number, UpdateFeaturesCommand>();
   #isJobAsked = false;
+  #isDemotionAsked = false;
   /** Oldest first. */
   readonly #past: Levels[] = [{ sinceMs: 0, levels: new Map() }];
 
   override asked({ command, number }: ReceivedCommand): void {
     if (command.kind === 'StartMoveJob' && !command.validateOnly) this.#isJobAsked = true;
+    if (command.kind === 'DemoteBrokers' && !command.validateOnly) this.#isDemotionAsked = true;
     if (command.kind === 'UpdateFeatures' && !command.validateOnly) this.#asked.set(number, command);
   }
 
@@ -46,12 +48,14 @@ export class FeatureLevels extends RecordOracle<{
     const before = this.#past.at(-1)?.levels ?? new Map<string, number>();
     const levels = new Map(state.features.all());
     this.#past.push({ sinceMs: this.given.now(), levels });
-    // The level for jobs is a unit of its own, so that it stays if the first job is aborted.
-    const isForJobs =
-      (this.given.heals === true || this.#isJobAsked) &&
-      records.every((each) => each.kind === 'FeatureLevel' && each.name === 'quorate.version' && each.level === 1);
+    // The level for jobs or demotions is a unit of its own, so that it stays if the first of them is aborted.
+    const isRaisedTo = (level: number): boolean =>
+      (before.get('quorate.version') ?? 0) < level &&
+      records.every((each) => each.kind === 'FeatureLevel' && each.name === 'quorate.version' && each.level === level);
+    const isForJobs = (this.given.heals === true || this.#isJobAsked) && isRaisedTo(1);
+    const isForDemotions = this.#isDemotionAsked && isRaisedTo(2);
     // The first batch of the log sets the levels of a new cluster.
-    if (before.size > 0 && !isForJobs) this.#checkAsked(before, levels);
+    if (before.size > 0 && !isForJobs && !isForDemotions) this.#checkAsked(before, levels);
     this.#checkContent(state);
   }
 

@@ -62,9 +62,15 @@ export class KafkaBrokers extends RecordOracle<{ readonly isPresent: boolean }> 
   }
 }
 
-/** Kafka's brokers see neither move jobs nor quorate.version. */
+/** Kafka's brokers see no move jobs, no marks of brokers, and not quorate.version. */
 function visibleToKafka(state: MetadataState): StateDescription {
-  const { moveJobs: _jobs, plannedMoves: _moves, decommissionedBrokers: _marks, ...visible } = describeState(state);
+  const {
+    moveJobs: _jobs,
+    plannedMoves: _moves,
+    decommissionedBrokers: _marks,
+    demotedBrokers: _demoted,
+    ...visible
+  } = describeState(state);
   const { 'quorate.version': _level, ...features } = visible.features;
   return { ...visible, features };
 }

@@ -20,6 +20,7 @@ import {
 } from './committed-log.ts';
 import { SoundConfigs } from './config-invariants.ts';
 import { PartitionContents } from './contents.ts';
+import { Demotions } from './demotion-invariants.ts';
 import { Elections, EligibleReplicas } from './election-invariants.ts';
 import { BootstrapOnce, BrokerEpochs, PartitionEpochs, ProducerIdBlocks } from './epoch-invariants.ts';
 import { breaks } from './fixture.ts';
@@ -245,6 +246,16 @@ describe('placement and configs', () => {
     for (const id of [1, 2]) log.broker(id, 'a');
     log.broker(3, 'b');
     breaks('M15', () => log.commit({ kind: 'Topic', name: 't', topicId: TOPIC }, newPartition({ replicas: [1, 2] })));
+  });
+
+  test('reports a demoted leader where another could lead, and a mark without a broker (M36)', () => {
+    const mark = { kind: 'BrokerDemotion', demotion: { by: 'OPERATOR', reason: '', sinceTimestampMs: 0 } } as const;
+    const log = new CommittedLog(new Demotions());
+    log.topic();
+    log.commit({ ...mark, brokerId: 1 });
+    log.commit(newPartition({ partition: 1, replicas: [1, 2], isr: [1], leader: 1 }));
+    breaks('M36', () => log.commit(newPartition({ partition: 2, replicas: [1, 2], isr: [1, 2], leader: 1 })));
+    breaks('M36', () => new CommittedLog(new Demotions()).commit({ ...mark, brokerId: 9 }));
   });
 
   test('reports an added partition with fewer replicas than the first (M15)', () => {

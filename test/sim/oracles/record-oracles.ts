@@ -4,6 +4,7 @@ import { Settled, SoundConfigs } from './config-invariants.ts';
 import { BrokerContents, PartitionContents } from './contents.ts';
 import { CorrectResults } from './correct-results.ts';
 import type { CrashEvidence } from './crash-evidence.ts';
+import { Demotions } from './demotion-invariants.ts';
 import { Elections, EligibleReplicas } from './election-invariants.ts';
 import { ElectionResults } from './election-results.ts';
 import { BootstrapOnce, BrokerEpochs, PartitionEpochs, ProducerIdBlocks } from './epoch-invariants.ts';
@@ -42,6 +43,7 @@ export function recordOracles(parts: {
     new Elections(),
     new EligibleReplicas(),
     new Placement(),
+    new Demotions(),
     new LostDirectories(),
     new ReplicaDirectories(),
     new Departures(),

@@ -635,6 +635,59 @@ func (AclPermissionType) EnumDescriptor() ([]byte, []int) {
 	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{9}
 }
 
+type KeptCause int32
+
+const (
+	// Refused.
+	KeptCause_KEPT_CAUSE_UNSPECIFIED      KeptCause = 0
+	KeptCause_KEPT_CAUSE_ONLY_REPLICA     KeptCause = 1
+	KeptCause_KEPT_CAUSE_NO_OTHER_IN_SYNC KeptCause = 2
+	KeptCause_KEPT_CAUSE_OTHERS_DEMOTED   KeptCause = 3
+)
+
+// Enum value maps for KeptCause.
+var (
+	KeptCause_name = map[int32]string{
+		0: "KEPT_CAUSE_UNSPECIFIED",
+		1: "KEPT_CAUSE_ONLY_REPLICA",
+		2: "KEPT_CAUSE_NO_OTHER_IN_SYNC",
+		3: "KEPT_CAUSE_OTHERS_DEMOTED",
+	}
+	KeptCause_value = map[string]int32{
+		"KEPT_CAUSE_UNSPECIFIED":      0,
+		"KEPT_CAUSE_ONLY_REPLICA":     1,
+		"KEPT_CAUSE_NO_OTHER_IN_SYNC": 2,
+		"KEPT_CAUSE_OTHERS_DEMOTED":   3,
+	}
+)
+
+func (x KeptCause) Enum() *KeptCause {
+	p := new(KeptCause)
+	*p = x
+	return p
+}
+
+func (x KeptCause) String() string {
+	return protoimpl.X.EnumStringOf(x.Descriptor(), protoreflect.EnumNumber(x))
+}
+
+func (KeptCause) Descriptor() protoreflect.EnumDescriptor {
+	return file_quorate_v1_admin_proto_enumTypes[10].Descriptor()
+}
+
+func (KeptCause) Type() protoreflect.EnumType {
+	return &file_quorate_v1_admin_proto_enumTypes[10]
+}
+
+func (x KeptCause) Number() protoreflect.EnumNumber {
+	return protoreflect.EnumNumber(x)
+}
+
+// Deprecated: Use KeptCause.Descriptor instead.
+func (KeptCause) EnumDescriptor() ([]byte, []int) {
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{10}
+}
+
 type QuotaMatch int32
 
 const (
@@ -673,11 +726,11 @@ func (x QuotaMatch) String() string {
 }
 
 func (QuotaMatch) Descriptor() protoreflect.EnumDescriptor {
-	return file_quorate_v1_admin_proto_enumTypes[10].Descriptor()
+	return file_quorate_v1_admin_proto_enumTypes[11].Descriptor()
 }
 
 func (QuotaMatch) Type() protoreflect.EnumType {
-	return &file_quorate_v1_admin_proto_enumTypes[10]
+	return &file_quorate_v1_admin_proto_enumTypes[11]
 }
 
 func (x QuotaMatch) Number() protoreflect.EnumNumber {
@@ -686,7 +739,7 @@ func (x QuotaMatch) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use QuotaMatch.Descriptor instead.
 func (QuotaMatch) EnumDescriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{10}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{11}
 }
 
 type FeatureUpgradeType int32
@@ -726,11 +779,11 @@ func (x FeatureUpgradeType) String() string {
 }
 
 func (FeatureUpgradeType) Descriptor() protoreflect.EnumDescriptor {
-	return file_quorate_v1_admin_proto_enumTypes[11].Descriptor()
+	return file_quorate_v1_admin_proto_enumTypes[12].Descriptor()
 }
 
 func (FeatureUpgradeType) Type() protoreflect.EnumType {
-	return &file_quorate_v1_admin_proto_enumTypes[11]
+	return &file_quorate_v1_admin_proto_enumTypes[12]
 }
 
 func (x FeatureUpgradeType) Number() protoreflect.EnumNumber {
@@ -739,7 +792,7 @@ func (x FeatureUpgradeType) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use FeatureUpgradeType.Descriptor instead.
 func (FeatureUpgradeType) EnumDescriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{11}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{12}
 }
 
 type CommandsRequest struct {
@@ -835,6 +888,9 @@ type AdminCommand struct {
 	//	*AdminCommand_CancelMoveJob
 	//	*AdminCommand_RecommissionBroker
 	//	*AdminCommand_DescribeMoveJobs
+	//	*AdminCommand_DemoteBrokers
+	//	*AdminCommand_PromoteBrokers
+	//	*AdminCommand_DescribeLeaderships
 	Request       isAdminCommand_Request `protobuf_oneof:"request"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -1190,6 +1246,33 @@ func (x *AdminCommand) GetDescribeMoveJobs() *DescribeMoveJobsRequest {
 	return nil
 }
 
+func (x *AdminCommand) GetDemoteBrokers() *DemoteBrokersRequest {
+	if x != nil {
+		if x, ok := x.Request.(*AdminCommand_DemoteBrokers); ok {
+			return x.DemoteBrokers
+		}
+	}
+	return nil
+}
+
+func (x *AdminCommand) GetPromoteBrokers() *PromoteBrokersRequest {
+	if x != nil {
+		if x, ok := x.Request.(*AdminCommand_PromoteBrokers); ok {
+			return x.PromoteBrokers
+		}
+	}
+	return nil
+}
+
+func (x *AdminCommand) GetDescribeLeaderships() *DescribeLeadershipsRequest {
+	if x != nil {
+		if x, ok := x.Request.(*AdminCommand_DescribeLeaderships); ok {
+			return x.DescribeLeaderships
+		}
+	}
+	return nil
+}
+
 type isAdminCommand_Request interface {
 	isAdminCommand_Request()
 }
@@ -1330,6 +1413,18 @@ type AdminCommand_DescribeMoveJobs struct {
 	DescribeMoveJobs *DescribeMoveJobsRequest `protobuf:"bytes,36,opt,name=describe_move_jobs,json=describeMoveJobs,proto3,oneof"`
 }
 
+type AdminCommand_DemoteBrokers struct {
+	DemoteBrokers *DemoteBrokersRequest `protobuf:"bytes,37,opt,name=demote_brokers,json=demoteBrokers,proto3,oneof"`
+}
+
+type AdminCommand_PromoteBrokers struct {
+	PromoteBrokers *PromoteBrokersRequest `protobuf:"bytes,38,opt,name=promote_brokers,json=promoteBrokers,proto3,oneof"`
+}
+
+type AdminCommand_DescribeLeaderships struct {
+	DescribeLeaderships *DescribeLeadershipsRequest `protobuf:"bytes,39,opt,name=describe_leaderships,json=describeLeaderships,proto3,oneof"`
+}
+
 func (*AdminCommand_CreateTopics) isAdminCommand_Request() {}
 
 func (*AdminCommand_DeleteTopics) isAdminCommand_Request() {}
@@ -1397,6 +1492,12 @@ func (*AdminCommand_CancelMoveJob) isAdminCommand_Request() {}
 func (*AdminCommand_RecommissionBroker) isAdminCommand_Request() {}
 
 func (*AdminCommand_DescribeMoveJobs) isAdminCommand_Request() {}
+
+func (*AdminCommand_DemoteBrokers) isAdminCommand_Request() {}
+
+func (*AdminCommand_PromoteBrokers) isAdminCommand_Request() {}
+
+func (*AdminCommand_DescribeLeaderships) isAdminCommand_Request() {}
 
 type CommandsResponse struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -1482,6 +1583,9 @@ type AdminAnswer struct {
 	//	*AdminAnswer_CancelMoveJob
 	//	*AdminAnswer_RecommissionBroker
 	//	*AdminAnswer_DescribeMoveJobs
+	//	*AdminAnswer_DemoteBrokers
+	//	*AdminAnswer_PromoteBrokers
+	//	*AdminAnswer_DescribeLeaderships
 	//	*AdminAnswer_Error
 	Outcome       isAdminAnswer_Outcome `protobuf_oneof:"outcome"`
 	unknownFields protoimpl.UnknownFields
@@ -1838,6 +1942,33 @@ func (x *AdminAnswer) GetDescribeMoveJobs() *DescribeMoveJobsResponse {
 	return nil
 }
 
+func (x *AdminAnswer) GetDemoteBrokers() *DemoteBrokersResponse {
+	if x != nil {
+		if x, ok := x.Outcome.(*AdminAnswer_DemoteBrokers); ok {
+			return x.DemoteBrokers
+		}
+	}
+	return nil
+}
+
+func (x *AdminAnswer) GetPromoteBrokers() *PromoteBrokersResponse {
+	if x != nil {
+		if x, ok := x.Outcome.(*AdminAnswer_PromoteBrokers); ok {
+			return x.PromoteBrokers
+		}
+	}
+	return nil
+}
+
+func (x *AdminAnswer) GetDescribeLeaderships() *DescribeLeadershipsResponse {
+	if x != nil {
+		if x, ok := x.Outcome.(*AdminAnswer_DescribeLeaderships); ok {
+			return x.DescribeLeaderships
+		}
+	}
+	return nil
+}
+
 func (x *AdminAnswer) GetError() *Error {
 	if x != nil {
 		if x, ok := x.Outcome.(*AdminAnswer_Error); ok {
@@ -1987,6 +2118,18 @@ type AdminAnswer_DescribeMoveJobs struct {
 	DescribeMoveJobs *DescribeMoveJobsResponse `protobuf:"bytes,36,opt,name=describe_move_jobs,json=describeMoveJobs,proto3,oneof"`
 }
 
+type AdminAnswer_DemoteBrokers struct {
+	DemoteBrokers *DemoteBrokersResponse `protobuf:"bytes,37,opt,name=demote_brokers,json=demoteBrokers,proto3,oneof"`
+}
+
+type AdminAnswer_PromoteBrokers struct {
+	PromoteBrokers *PromoteBrokersResponse `protobuf:"bytes,38,opt,name=promote_brokers,json=promoteBrokers,proto3,oneof"`
+}
+
+type AdminAnswer_DescribeLeaderships struct {
+	DescribeLeaderships *DescribeLeadershipsResponse `protobuf:"bytes,39,opt,name=describe_leaderships,json=describeLeaderships,proto3,oneof"`
+}
+
 type AdminAnswer_Error struct {
 	Error *Error `protobuf:"bytes,15,opt,name=error,proto3,oneof"`
 }
@@ -2058,6 +2201,12 @@ func (*AdminAnswer_CancelMoveJob) isAdminAnswer_Outcome() {}
 func (*AdminAnswer_RecommissionBroker) isAdminAnswer_Outcome() {}
 
 func (*AdminAnswer_DescribeMoveJobs) isAdminAnswer_Outcome() {}
+
+func (*AdminAnswer_DemoteBrokers) isAdminAnswer_Outcome() {}
+
+func (*AdminAnswer_PromoteBrokers) isAdminAnswer_Outcome() {}
+
+func (*AdminAnswer_DescribeLeaderships) isAdminAnswer_Outcome() {}
 
 func (*AdminAnswer_Error) isAdminAnswer_Outcome() {}
 
@@ -3376,8 +3525,10 @@ type BrokerDescription struct {
 	CordonedLogDirs [][]byte `protobuf:"bytes,14,rep,name=cordoned_log_dirs,json=cordonedLogDirs,proto3" json:"cordoned_log_dirs,omitempty"`
 	// Left out for a native broker.
 	MinInsyncReplicas *BrokerMinInsyncReplicas `protobuf:"bytes,15,opt,name=min_insync_replicas,json=minInsyncReplicas,proto3" json:"min_insync_replicas,omitempty"`
-	unknownFields     protoimpl.UnknownFields
-	sizeCache         protoimpl.SizeCache
+	// Left out: it is not demoted.
+	Demotion      *Demotion `protobuf:"bytes,16,opt,name=demotion,proto3" json:"demotion,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
 }
 
 func (x *BrokerDescription) Reset() {
@@ -3511,6 +3662,13 @@ func (x *BrokerDescription) GetCordonedLogDirs() [][]byte {
 func (x *BrokerDescription) GetMinInsyncReplicas() *BrokerMinInsyncReplicas {
 	if x != nil {
 		return x.MinInsyncReplicas
+	}
+	return nil
+}
+
+func (x *BrokerDescription) GetDemotion() *Demotion {
+	if x != nil {
+		return x.Demotion
 	}
 	return nil
 }
@@ -5759,6 +5917,378 @@ func (x *MoveJobDescription) GetMovesInProgress() []*PartitionMove {
 	return nil
 }
 
+// The active controller then moves their leaderships to other in-sync replicas. The first demotion raises the feature
+// quorate.version to 2, or fails with UNSUPPORTED_VERSION.
+type DemoteBrokersRequest struct {
+	state     protoimpl.MessageState `protogen:"open.v1"`
+	BrokerIds []int32                `protobuf:"varint,1,rep,packed,name=broker_ids,json=brokerIds,proto3" json:"broker_ids,omitempty"`
+	// For people. At most 1,000 characters.
+	Reason string `protobuf:"bytes,2,opt,name=reason,proto3" json:"reason,omitempty"`
+	// Also if most brokers, or all that serve, are demoted afterwards.
+	Force         bool            `protobuf:"varint,3,opt,name=force,proto3" json:"force,omitempty"`
+	ValidateOnly  bool            `protobuf:"varint,4,opt,name=validate_only,json=validateOnly,proto3" json:"validate_only,omitempty"`
+	Context       *RequestContext `protobuf:"bytes,15,opt,name=context,proto3" json:"context,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *DemoteBrokersRequest) Reset() {
+	*x = DemoteBrokersRequest{}
+	mi := &file_quorate_v1_admin_proto_msgTypes[62]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *DemoteBrokersRequest) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*DemoteBrokersRequest) ProtoMessage() {}
+
+func (x *DemoteBrokersRequest) ProtoReflect() protoreflect.Message {
+	mi := &file_quorate_v1_admin_proto_msgTypes[62]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use DemoteBrokersRequest.ProtoReflect.Descriptor instead.
+func (*DemoteBrokersRequest) Descriptor() ([]byte, []int) {
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{62}
+}
+
+func (x *DemoteBrokersRequest) GetBrokerIds() []int32 {
+	if x != nil {
+		return x.BrokerIds
+	}
+	return nil
+}
+
+func (x *DemoteBrokersRequest) GetReason() string {
+	if x != nil {
+		return x.Reason
+	}
+	return ""
+}
+
+func (x *DemoteBrokersRequest) GetForce() bool {
+	if x != nil {
+		return x.Force
+	}
+	return false
+}
+
+func (x *DemoteBrokersRequest) GetValidateOnly() bool {
+	if x != nil {
+		return x.ValidateOnly
+	}
+	return false
+}
+
+func (x *DemoteBrokersRequest) GetContext() *RequestContext {
+	if x != nil {
+		return x.Context
+	}
+	return nil
+}
+
+type DemoteBrokersResponse struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// Whether the demotion raises quorate.version. Earlier releases cannot run the cluster after that.
+	RaisesQuorateVersion bool `protobuf:"varint,1,opt,name=raises_quorate_version,json=raisesQuorateVersion,proto3" json:"raises_quorate_version,omitempty"`
+	unknownFields        protoimpl.UnknownFields
+	sizeCache            protoimpl.SizeCache
+}
+
+func (x *DemoteBrokersResponse) Reset() {
+	*x = DemoteBrokersResponse{}
+	mi := &file_quorate_v1_admin_proto_msgTypes[63]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *DemoteBrokersResponse) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*DemoteBrokersResponse) ProtoMessage() {}
+
+func (x *DemoteBrokersResponse) ProtoReflect() protoreflect.Message {
+	mi := &file_quorate_v1_admin_proto_msgTypes[63]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use DemoteBrokersResponse.ProtoReflect.Descriptor instead.
+func (*DemoteBrokersResponse) Descriptor() ([]byte, []int) {
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{63}
+}
+
+func (x *DemoteBrokersResponse) GetRaisesQuorateVersion() bool {
+	if x != nil {
+		return x.RaisesQuorateVersion
+	}
+	return false
+}
+
+// The active controller then gives them the partitions that prefer them.
+type PromoteBrokersRequest struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	BrokerIds     []int32                `protobuf:"varint,1,rep,packed,name=broker_ids,json=brokerIds,proto3" json:"broker_ids,omitempty"`
+	ValidateOnly  bool                   `protobuf:"varint,2,opt,name=validate_only,json=validateOnly,proto3" json:"validate_only,omitempty"`
+	Context       *RequestContext        `protobuf:"bytes,15,opt,name=context,proto3" json:"context,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *PromoteBrokersRequest) Reset() {
+	*x = PromoteBrokersRequest{}
+	mi := &file_quorate_v1_admin_proto_msgTypes[64]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *PromoteBrokersRequest) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*PromoteBrokersRequest) ProtoMessage() {}
+
+func (x *PromoteBrokersRequest) ProtoReflect() protoreflect.Message {
+	mi := &file_quorate_v1_admin_proto_msgTypes[64]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use PromoteBrokersRequest.ProtoReflect.Descriptor instead.
+func (*PromoteBrokersRequest) Descriptor() ([]byte, []int) {
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{64}
+}
+
+func (x *PromoteBrokersRequest) GetBrokerIds() []int32 {
+	if x != nil {
+		return x.BrokerIds
+	}
+	return nil
+}
+
+func (x *PromoteBrokersRequest) GetValidateOnly() bool {
+	if x != nil {
+		return x.ValidateOnly
+	}
+	return false
+}
+
+func (x *PromoteBrokersRequest) GetContext() *RequestContext {
+	if x != nil {
+		return x.Context
+	}
+	return nil
+}
+
+type PromoteBrokersResponse struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *PromoteBrokersResponse) Reset() {
+	*x = PromoteBrokersResponse{}
+	mi := &file_quorate_v1_admin_proto_msgTypes[65]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *PromoteBrokersResponse) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*PromoteBrokersResponse) ProtoMessage() {}
+
+func (x *PromoteBrokersResponse) ProtoReflect() protoreflect.Message {
+	mi := &file_quorate_v1_admin_proto_msgTypes[65]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use PromoteBrokersResponse.ProtoReflect.Descriptor instead.
+func (*PromoteBrokersResponse) Descriptor() ([]byte, []int) {
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{65}
+}
+
+type DescribeLeadershipsRequest struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	BrokerIds     []int32                `protobuf:"varint,1,rep,packed,name=broker_ids,json=brokerIds,proto3" json:"broker_ids,omitempty"`
+	Consistency   Consistency            `protobuf:"varint,2,opt,name=consistency,proto3,enum=quorate.v1.Consistency" json:"consistency,omitempty"`
+	Context       *RequestContext        `protobuf:"bytes,15,opt,name=context,proto3" json:"context,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *DescribeLeadershipsRequest) Reset() {
+	*x = DescribeLeadershipsRequest{}
+	mi := &file_quorate_v1_admin_proto_msgTypes[66]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *DescribeLeadershipsRequest) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*DescribeLeadershipsRequest) ProtoMessage() {}
+
+func (x *DescribeLeadershipsRequest) ProtoReflect() protoreflect.Message {
+	mi := &file_quorate_v1_admin_proto_msgTypes[66]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use DescribeLeadershipsRequest.ProtoReflect.Descriptor instead.
+func (*DescribeLeadershipsRequest) Descriptor() ([]byte, []int) {
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{66}
+}
+
+func (x *DescribeLeadershipsRequest) GetBrokerIds() []int32 {
+	if x != nil {
+		return x.BrokerIds
+	}
+	return nil
+}
+
+func (x *DescribeLeadershipsRequest) GetConsistency() Consistency {
+	if x != nil {
+		return x.Consistency
+	}
+	return Consistency_CONSISTENCY_UNSPECIFIED
+}
+
+func (x *DescribeLeadershipsRequest) GetContext() *RequestContext {
+	if x != nil {
+		return x.Context
+	}
+	return nil
+}
+
+type DescribeLeadershipsResponse struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// Partitions that these brokers lead, and hand over if they are demoted.
+	MovablePartitions uint32 `protobuf:"varint,1,opt,name=movable_partitions,json=movablePartitions,proto3" json:"movable_partitions,omitempty"`
+	// Partitions that they lead even then.
+	KeptPartitions uint32 `protobuf:"varint,2,opt,name=kept_partitions,json=keptPartitions,proto3" json:"kept_partitions,omitempty"`
+	// Partitions that prefer one of them and have another leader, and that it can lead now.
+	ReturnablePartitions uint32 `protobuf:"varint,3,opt,name=returnable_partitions,json=returnablePartitions,proto3" json:"returnable_partitions,omitempty"`
+	// The same, but it is not in sync or does not serve.
+	LaggingPartitions uint32 `protobuf:"varint,4,opt,name=lagging_partitions,json=laggingPartitions,proto3" json:"lagging_partitions,omitempty"`
+	// The kept partitions: at most 1,000 entries, by name. Topics that the client may not describe are left out.
+	Topics []*DescribeLeadershipsResponse_Topic `protobuf:"bytes,5,rep,name=topics,proto3" json:"topics,omitempty"`
+	// Of a local answer. Left out: the active controller's newest state.
+	ReadFrom      *ReadFrom `protobuf:"bytes,6,opt,name=read_from,json=readFrom,proto3" json:"read_from,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *DescribeLeadershipsResponse) Reset() {
+	*x = DescribeLeadershipsResponse{}
+	mi := &file_quorate_v1_admin_proto_msgTypes[67]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *DescribeLeadershipsResponse) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*DescribeLeadershipsResponse) ProtoMessage() {}
+
+func (x *DescribeLeadershipsResponse) ProtoReflect() protoreflect.Message {
+	mi := &file_quorate_v1_admin_proto_msgTypes[67]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use DescribeLeadershipsResponse.ProtoReflect.Descriptor instead.
+func (*DescribeLeadershipsResponse) Descriptor() ([]byte, []int) {
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{67}
+}
+
+func (x *DescribeLeadershipsResponse) GetMovablePartitions() uint32 {
+	if x != nil {
+		return x.MovablePartitions
+	}
+	return 0
+}
+
+func (x *DescribeLeadershipsResponse) GetKeptPartitions() uint32 {
+	if x != nil {
+		return x.KeptPartitions
+	}
+	return 0
+}
+
+func (x *DescribeLeadershipsResponse) GetReturnablePartitions() uint32 {
+	if x != nil {
+		return x.ReturnablePartitions
+	}
+	return 0
+}
+
+func (x *DescribeLeadershipsResponse) GetLaggingPartitions() uint32 {
+	if x != nil {
+		return x.LaggingPartitions
+	}
+	return 0
+}
+
+func (x *DescribeLeadershipsResponse) GetTopics() []*DescribeLeadershipsResponse_Topic {
+	if x != nil {
+		return x.Topics
+	}
+	return nil
+}
+
+func (x *DescribeLeadershipsResponse) GetReadFrom() *ReadFrom {
+	if x != nil {
+		return x.ReadFrom
+	}
+	return nil
+}
+
 type DescribeStopImpactRequest struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// An id that is not registered has no impact.
@@ -5774,7 +6304,7 @@ type DescribeStopImpactRequest struct {
 
 func (x *DescribeStopImpactRequest) Reset() {
 	*x = DescribeStopImpactRequest{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[62]
+	mi := &file_quorate_v1_admin_proto_msgTypes[68]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5786,7 +6316,7 @@ func (x *DescribeStopImpactRequest) String() string {
 func (*DescribeStopImpactRequest) ProtoMessage() {}
 
 func (x *DescribeStopImpactRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[62]
+	mi := &file_quorate_v1_admin_proto_msgTypes[68]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5799,7 +6329,7 @@ func (x *DescribeStopImpactRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribeStopImpactRequest.ProtoReflect.Descriptor instead.
 func (*DescribeStopImpactRequest) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{62}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{68}
 }
 
 func (x *DescribeStopImpactRequest) GetBrokerIds() []int32 {
@@ -5845,7 +6375,7 @@ type DescribeStopImpactResponse struct {
 
 func (x *DescribeStopImpactResponse) Reset() {
 	*x = DescribeStopImpactResponse{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[63]
+	mi := &file_quorate_v1_admin_proto_msgTypes[69]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5857,7 +6387,7 @@ func (x *DescribeStopImpactResponse) String() string {
 func (*DescribeStopImpactResponse) ProtoMessage() {}
 
 func (x *DescribeStopImpactResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[63]
+	mi := &file_quorate_v1_admin_proto_msgTypes[69]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5870,7 +6400,7 @@ func (x *DescribeStopImpactResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribeStopImpactResponse.ProtoReflect.Descriptor instead.
 func (*DescribeStopImpactResponse) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{63}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{69}
 }
 
 func (x *DescribeStopImpactResponse) GetOfflinePartitions() uint32 {
@@ -5914,7 +6444,7 @@ type ExplainRequest struct {
 
 func (x *ExplainRequest) Reset() {
 	*x = ExplainRequest{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[64]
+	mi := &file_quorate_v1_admin_proto_msgTypes[70]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5926,7 +6456,7 @@ func (x *ExplainRequest) String() string {
 func (*ExplainRequest) ProtoMessage() {}
 
 func (x *ExplainRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[64]
+	mi := &file_quorate_v1_admin_proto_msgTypes[70]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5939,7 +6469,7 @@ func (x *ExplainRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ExplainRequest.ProtoReflect.Descriptor instead.
 func (*ExplainRequest) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{64}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{70}
 }
 
 func (x *ExplainRequest) GetBrokerIds() []int32 {
@@ -5983,7 +6513,7 @@ type ExplainResponse struct {
 
 func (x *ExplainResponse) Reset() {
 	*x = ExplainResponse{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[65]
+	mi := &file_quorate_v1_admin_proto_msgTypes[71]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5995,7 +6525,7 @@ func (x *ExplainResponse) String() string {
 func (*ExplainResponse) ProtoMessage() {}
 
 func (x *ExplainResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[65]
+	mi := &file_quorate_v1_admin_proto_msgTypes[71]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6008,7 +6538,7 @@ func (x *ExplainResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ExplainResponse.ProtoReflect.Descriptor instead.
 func (*ExplainResponse) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{65}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{71}
 }
 
 func (x *ExplainResponse) GetBrokers() []*ExplainResponse_Broker {
@@ -6047,7 +6577,7 @@ type BrokerExplanation struct {
 
 func (x *BrokerExplanation) Reset() {
 	*x = BrokerExplanation{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[66]
+	mi := &file_quorate_v1_admin_proto_msgTypes[72]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6059,7 +6589,7 @@ func (x *BrokerExplanation) String() string {
 func (*BrokerExplanation) ProtoMessage() {}
 
 func (x *BrokerExplanation) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[66]
+	mi := &file_quorate_v1_admin_proto_msgTypes[72]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6072,7 +6602,7 @@ func (x *BrokerExplanation) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BrokerExplanation.ProtoReflect.Descriptor instead.
 func (*BrokerExplanation) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{66}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{72}
 }
 
 func (x *BrokerExplanation) GetState() string {
@@ -6123,7 +6653,7 @@ type PartitionExplanation struct {
 
 func (x *PartitionExplanation) Reset() {
 	*x = PartitionExplanation{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[67]
+	mi := &file_quorate_v1_admin_proto_msgTypes[73]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6135,7 +6665,7 @@ func (x *PartitionExplanation) String() string {
 func (*PartitionExplanation) ProtoMessage() {}
 
 func (x *PartitionExplanation) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[67]
+	mi := &file_quorate_v1_admin_proto_msgTypes[73]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6148,7 +6678,7 @@ func (x *PartitionExplanation) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PartitionExplanation.ProtoReflect.Descriptor instead.
 func (*PartitionExplanation) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{67}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{73}
 }
 
 func (x *PartitionExplanation) GetState() string {
@@ -6213,7 +6743,7 @@ type QuotaEntityPart struct {
 
 func (x *QuotaEntityPart) Reset() {
 	*x = QuotaEntityPart{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[68]
+	mi := &file_quorate_v1_admin_proto_msgTypes[74]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6225,7 +6755,7 @@ func (x *QuotaEntityPart) String() string {
 func (*QuotaEntityPart) ProtoMessage() {}
 
 func (x *QuotaEntityPart) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[68]
+	mi := &file_quorate_v1_admin_proto_msgTypes[74]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6238,7 +6768,7 @@ func (x *QuotaEntityPart) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use QuotaEntityPart.ProtoReflect.Descriptor instead.
 func (*QuotaEntityPart) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{68}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{74}
 }
 
 func (x *QuotaEntityPart) GetType() uint32 {
@@ -6267,7 +6797,7 @@ type AlterClientQuotasRequest struct {
 
 func (x *AlterClientQuotasRequest) Reset() {
 	*x = AlterClientQuotasRequest{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[69]
+	mi := &file_quorate_v1_admin_proto_msgTypes[75]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6279,7 +6809,7 @@ func (x *AlterClientQuotasRequest) String() string {
 func (*AlterClientQuotasRequest) ProtoMessage() {}
 
 func (x *AlterClientQuotasRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[69]
+	mi := &file_quorate_v1_admin_proto_msgTypes[75]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6292,7 +6822,7 @@ func (x *AlterClientQuotasRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AlterClientQuotasRequest.ProtoReflect.Descriptor instead.
 func (*AlterClientQuotasRequest) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{69}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{75}
 }
 
 func (x *AlterClientQuotasRequest) GetEntries() []*AlterClientQuotasRequest_Entry {
@@ -6326,7 +6856,7 @@ type AlterClientQuotasResponse struct {
 
 func (x *AlterClientQuotasResponse) Reset() {
 	*x = AlterClientQuotasResponse{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[70]
+	mi := &file_quorate_v1_admin_proto_msgTypes[76]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6338,7 +6868,7 @@ func (x *AlterClientQuotasResponse) String() string {
 func (*AlterClientQuotasResponse) ProtoMessage() {}
 
 func (x *AlterClientQuotasResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[70]
+	mi := &file_quorate_v1_admin_proto_msgTypes[76]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6351,7 +6881,7 @@ func (x *AlterClientQuotasResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AlterClientQuotasResponse.ProtoReflect.Descriptor instead.
 func (*AlterClientQuotasResponse) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{70}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{76}
 }
 
 func (x *AlterClientQuotasResponse) GetResults() []*AlterClientQuotasResponse_Result {
@@ -6375,7 +6905,7 @@ type DescribeClientQuotasRequest struct {
 
 func (x *DescribeClientQuotasRequest) Reset() {
 	*x = DescribeClientQuotasRequest{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[71]
+	mi := &file_quorate_v1_admin_proto_msgTypes[77]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6387,7 +6917,7 @@ func (x *DescribeClientQuotasRequest) String() string {
 func (*DescribeClientQuotasRequest) ProtoMessage() {}
 
 func (x *DescribeClientQuotasRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[71]
+	mi := &file_quorate_v1_admin_proto_msgTypes[77]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6400,7 +6930,7 @@ func (x *DescribeClientQuotasRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribeClientQuotasRequest.ProtoReflect.Descriptor instead.
 func (*DescribeClientQuotasRequest) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{71}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{77}
 }
 
 func (x *DescribeClientQuotasRequest) GetParts() []*DescribeClientQuotasRequest_Part {
@@ -6442,7 +6972,7 @@ type DescribeClientQuotasResponse struct {
 
 func (x *DescribeClientQuotasResponse) Reset() {
 	*x = DescribeClientQuotasResponse{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[72]
+	mi := &file_quorate_v1_admin_proto_msgTypes[78]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6454,7 +6984,7 @@ func (x *DescribeClientQuotasResponse) String() string {
 func (*DescribeClientQuotasResponse) ProtoMessage() {}
 
 func (x *DescribeClientQuotasResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[72]
+	mi := &file_quorate_v1_admin_proto_msgTypes[78]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6467,7 +6997,7 @@ func (x *DescribeClientQuotasResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribeClientQuotasResponse.ProtoReflect.Descriptor instead.
 func (*DescribeClientQuotasResponse) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{72}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{78}
 }
 
 func (x *DescribeClientQuotasResponse) GetEntries() []*DescribeClientQuotasResponse_Entry {
@@ -6495,7 +7025,7 @@ type AlterUserScramCredentialsRequest struct {
 
 func (x *AlterUserScramCredentialsRequest) Reset() {
 	*x = AlterUserScramCredentialsRequest{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[73]
+	mi := &file_quorate_v1_admin_proto_msgTypes[79]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6507,7 +7037,7 @@ func (x *AlterUserScramCredentialsRequest) String() string {
 func (*AlterUserScramCredentialsRequest) ProtoMessage() {}
 
 func (x *AlterUserScramCredentialsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[73]
+	mi := &file_quorate_v1_admin_proto_msgTypes[79]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6520,7 +7050,7 @@ func (x *AlterUserScramCredentialsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AlterUserScramCredentialsRequest.ProtoReflect.Descriptor instead.
 func (*AlterUserScramCredentialsRequest) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{73}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{79}
 }
 
 func (x *AlterUserScramCredentialsRequest) GetDeletions() []*AlterUserScramCredentialsRequest_Deletion {
@@ -6554,7 +7084,7 @@ type AlterUserScramCredentialsResponse struct {
 
 func (x *AlterUserScramCredentialsResponse) Reset() {
 	*x = AlterUserScramCredentialsResponse{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[74]
+	mi := &file_quorate_v1_admin_proto_msgTypes[80]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6566,7 +7096,7 @@ func (x *AlterUserScramCredentialsResponse) String() string {
 func (*AlterUserScramCredentialsResponse) ProtoMessage() {}
 
 func (x *AlterUserScramCredentialsResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[74]
+	mi := &file_quorate_v1_admin_proto_msgTypes[80]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6579,7 +7109,7 @@ func (x *AlterUserScramCredentialsResponse) ProtoReflect() protoreflect.Message 
 
 // Deprecated: Use AlterUserScramCredentialsResponse.ProtoReflect.Descriptor instead.
 func (*AlterUserScramCredentialsResponse) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{74}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{80}
 }
 
 func (x *AlterUserScramCredentialsResponse) GetResults() []*AlterUserScramCredentialsResponse_Result {
@@ -6601,7 +7131,7 @@ type DescribeUserScramCredentialsRequest struct {
 
 func (x *DescribeUserScramCredentialsRequest) Reset() {
 	*x = DescribeUserScramCredentialsRequest{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[75]
+	mi := &file_quorate_v1_admin_proto_msgTypes[81]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6613,7 +7143,7 @@ func (x *DescribeUserScramCredentialsRequest) String() string {
 func (*DescribeUserScramCredentialsRequest) ProtoMessage() {}
 
 func (x *DescribeUserScramCredentialsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[75]
+	mi := &file_quorate_v1_admin_proto_msgTypes[81]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6626,7 +7156,7 @@ func (x *DescribeUserScramCredentialsRequest) ProtoReflect() protoreflect.Messag
 
 // Deprecated: Use DescribeUserScramCredentialsRequest.ProtoReflect.Descriptor instead.
 func (*DescribeUserScramCredentialsRequest) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{75}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{81}
 }
 
 func (x *DescribeUserScramCredentialsRequest) GetSelection() *DescribeUserScramCredentialsRequest_Selection {
@@ -6662,7 +7192,7 @@ type DescribeUserScramCredentialsResponse struct {
 
 func (x *DescribeUserScramCredentialsResponse) Reset() {
 	*x = DescribeUserScramCredentialsResponse{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[76]
+	mi := &file_quorate_v1_admin_proto_msgTypes[82]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6674,7 +7204,7 @@ func (x *DescribeUserScramCredentialsResponse) String() string {
 func (*DescribeUserScramCredentialsResponse) ProtoMessage() {}
 
 func (x *DescribeUserScramCredentialsResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[76]
+	mi := &file_quorate_v1_admin_proto_msgTypes[82]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6687,7 +7217,7 @@ func (x *DescribeUserScramCredentialsResponse) ProtoReflect() protoreflect.Messa
 
 // Deprecated: Use DescribeUserScramCredentialsResponse.ProtoReflect.Descriptor instead.
 func (*DescribeUserScramCredentialsResponse) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{76}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{82}
 }
 
 func (x *DescribeUserScramCredentialsResponse) GetUsers() []*DescribeUserScramCredentialsResponse_User {
@@ -6724,7 +7254,7 @@ type DelegationToken struct {
 
 func (x *DelegationToken) Reset() {
 	*x = DelegationToken{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[77]
+	mi := &file_quorate_v1_admin_proto_msgTypes[83]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6736,7 +7266,7 @@ func (x *DelegationToken) String() string {
 func (*DelegationToken) ProtoMessage() {}
 
 func (x *DelegationToken) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[77]
+	mi := &file_quorate_v1_admin_proto_msgTypes[83]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6749,7 +7279,7 @@ func (x *DelegationToken) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DelegationToken.ProtoReflect.Descriptor instead.
 func (*DelegationToken) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{77}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{83}
 }
 
 func (x *DelegationToken) GetTokenId() string {
@@ -6817,7 +7347,7 @@ type CreateDelegationTokenRequest struct {
 
 func (x *CreateDelegationTokenRequest) Reset() {
 	*x = CreateDelegationTokenRequest{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[78]
+	mi := &file_quorate_v1_admin_proto_msgTypes[84]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6829,7 +7359,7 @@ func (x *CreateDelegationTokenRequest) String() string {
 func (*CreateDelegationTokenRequest) ProtoMessage() {}
 
 func (x *CreateDelegationTokenRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[78]
+	mi := &file_quorate_v1_admin_proto_msgTypes[84]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6842,7 +7372,7 @@ func (x *CreateDelegationTokenRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CreateDelegationTokenRequest.ProtoReflect.Descriptor instead.
 func (*CreateDelegationTokenRequest) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{78}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{84}
 }
 
 func (x *CreateDelegationTokenRequest) GetOwner() string {
@@ -6891,7 +7421,7 @@ type CreateDelegationTokenResponse struct {
 
 func (x *CreateDelegationTokenResponse) Reset() {
 	*x = CreateDelegationTokenResponse{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[79]
+	mi := &file_quorate_v1_admin_proto_msgTypes[85]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6903,7 +7433,7 @@ func (x *CreateDelegationTokenResponse) String() string {
 func (*CreateDelegationTokenResponse) ProtoMessage() {}
 
 func (x *CreateDelegationTokenResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[79]
+	mi := &file_quorate_v1_admin_proto_msgTypes[85]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6916,7 +7446,7 @@ func (x *CreateDelegationTokenResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CreateDelegationTokenResponse.ProtoReflect.Descriptor instead.
 func (*CreateDelegationTokenResponse) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{79}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{85}
 }
 
 func (x *CreateDelegationTokenResponse) GetToken() *DelegationToken {
@@ -6947,7 +7477,7 @@ type TokenSelector struct {
 
 func (x *TokenSelector) Reset() {
 	*x = TokenSelector{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[80]
+	mi := &file_quorate_v1_admin_proto_msgTypes[86]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6959,7 +7489,7 @@ func (x *TokenSelector) String() string {
 func (*TokenSelector) ProtoMessage() {}
 
 func (x *TokenSelector) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[80]
+	mi := &file_quorate_v1_admin_proto_msgTypes[86]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6972,7 +7502,7 @@ func (x *TokenSelector) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TokenSelector.ProtoReflect.Descriptor instead.
 func (*TokenSelector) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{80}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{86}
 }
 
 func (x *TokenSelector) GetSelector() isTokenSelector_Selector {
@@ -7029,7 +7559,7 @@ type RenewDelegationTokenRequest struct {
 
 func (x *RenewDelegationTokenRequest) Reset() {
 	*x = RenewDelegationTokenRequest{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[81]
+	mi := &file_quorate_v1_admin_proto_msgTypes[87]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7041,7 +7571,7 @@ func (x *RenewDelegationTokenRequest) String() string {
 func (*RenewDelegationTokenRequest) ProtoMessage() {}
 
 func (x *RenewDelegationTokenRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[81]
+	mi := &file_quorate_v1_admin_proto_msgTypes[87]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7054,7 +7584,7 @@ func (x *RenewDelegationTokenRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RenewDelegationTokenRequest.ProtoReflect.Descriptor instead.
 func (*RenewDelegationTokenRequest) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{81}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{87}
 }
 
 func (x *RenewDelegationTokenRequest) GetToken() *TokenSelector {
@@ -7097,7 +7627,7 @@ type RenewDelegationTokenResponse struct {
 
 func (x *RenewDelegationTokenResponse) Reset() {
 	*x = RenewDelegationTokenResponse{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[82]
+	mi := &file_quorate_v1_admin_proto_msgTypes[88]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7109,7 +7639,7 @@ func (x *RenewDelegationTokenResponse) String() string {
 func (*RenewDelegationTokenResponse) ProtoMessage() {}
 
 func (x *RenewDelegationTokenResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[82]
+	mi := &file_quorate_v1_admin_proto_msgTypes[88]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7122,7 +7652,7 @@ func (x *RenewDelegationTokenResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RenewDelegationTokenResponse.ProtoReflect.Descriptor instead.
 func (*RenewDelegationTokenResponse) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{82}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{88}
 }
 
 func (x *RenewDelegationTokenResponse) GetTokenId() string {
@@ -7159,7 +7689,7 @@ type ExpireDelegationTokenRequest struct {
 
 func (x *ExpireDelegationTokenRequest) Reset() {
 	*x = ExpireDelegationTokenRequest{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[83]
+	mi := &file_quorate_v1_admin_proto_msgTypes[89]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7171,7 +7701,7 @@ func (x *ExpireDelegationTokenRequest) String() string {
 func (*ExpireDelegationTokenRequest) ProtoMessage() {}
 
 func (x *ExpireDelegationTokenRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[83]
+	mi := &file_quorate_v1_admin_proto_msgTypes[89]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7184,7 +7714,7 @@ func (x *ExpireDelegationTokenRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ExpireDelegationTokenRequest.ProtoReflect.Descriptor instead.
 func (*ExpireDelegationTokenRequest) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{83}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{89}
 }
 
 func (x *ExpireDelegationTokenRequest) GetToken() *TokenSelector {
@@ -7227,7 +7757,7 @@ type ExpireDelegationTokenResponse struct {
 
 func (x *ExpireDelegationTokenResponse) Reset() {
 	*x = ExpireDelegationTokenResponse{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[84]
+	mi := &file_quorate_v1_admin_proto_msgTypes[90]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7239,7 +7769,7 @@ func (x *ExpireDelegationTokenResponse) String() string {
 func (*ExpireDelegationTokenResponse) ProtoMessage() {}
 
 func (x *ExpireDelegationTokenResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[84]
+	mi := &file_quorate_v1_admin_proto_msgTypes[90]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7252,7 +7782,7 @@ func (x *ExpireDelegationTokenResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ExpireDelegationTokenResponse.ProtoReflect.Descriptor instead.
 func (*ExpireDelegationTokenResponse) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{84}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{90}
 }
 
 func (x *ExpireDelegationTokenResponse) GetTokenId() string {
@@ -7288,7 +7818,7 @@ type DescribeDelegationTokenRequest struct {
 
 func (x *DescribeDelegationTokenRequest) Reset() {
 	*x = DescribeDelegationTokenRequest{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[85]
+	mi := &file_quorate_v1_admin_proto_msgTypes[91]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7300,7 +7830,7 @@ func (x *DescribeDelegationTokenRequest) String() string {
 func (*DescribeDelegationTokenRequest) ProtoMessage() {}
 
 func (x *DescribeDelegationTokenRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[85]
+	mi := &file_quorate_v1_admin_proto_msgTypes[91]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7313,7 +7843,7 @@ func (x *DescribeDelegationTokenRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribeDelegationTokenRequest.ProtoReflect.Descriptor instead.
 func (*DescribeDelegationTokenRequest) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{85}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{91}
 }
 
 func (x *DescribeDelegationTokenRequest) GetSelection() *DescribeDelegationTokenRequest_Selection {
@@ -7349,7 +7879,7 @@ type DescribeDelegationTokenResponse struct {
 
 func (x *DescribeDelegationTokenResponse) Reset() {
 	*x = DescribeDelegationTokenResponse{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[86]
+	mi := &file_quorate_v1_admin_proto_msgTypes[92]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7361,7 +7891,7 @@ func (x *DescribeDelegationTokenResponse) String() string {
 func (*DescribeDelegationTokenResponse) ProtoMessage() {}
 
 func (x *DescribeDelegationTokenResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[86]
+	mi := &file_quorate_v1_admin_proto_msgTypes[92]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7374,7 +7904,7 @@ func (x *DescribeDelegationTokenResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribeDelegationTokenResponse.ProtoReflect.Descriptor instead.
 func (*DescribeDelegationTokenResponse) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{86}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{92}
 }
 
 func (x *DescribeDelegationTokenResponse) GetTokens() []*DelegationToken {
@@ -7404,7 +7934,7 @@ type UpdateFeaturesRequest struct {
 
 func (x *UpdateFeaturesRequest) Reset() {
 	*x = UpdateFeaturesRequest{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[87]
+	mi := &file_quorate_v1_admin_proto_msgTypes[93]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7416,7 +7946,7 @@ func (x *UpdateFeaturesRequest) String() string {
 func (*UpdateFeaturesRequest) ProtoMessage() {}
 
 func (x *UpdateFeaturesRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[87]
+	mi := &file_quorate_v1_admin_proto_msgTypes[93]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7429,7 +7959,7 @@ func (x *UpdateFeaturesRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use UpdateFeaturesRequest.ProtoReflect.Descriptor instead.
 func (*UpdateFeaturesRequest) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{87}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{93}
 }
 
 func (x *UpdateFeaturesRequest) GetUpdates() []*UpdateFeaturesRequest_Update {
@@ -7461,7 +7991,7 @@ type UpdateFeaturesResponse struct {
 
 func (x *UpdateFeaturesResponse) Reset() {
 	*x = UpdateFeaturesResponse{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[88]
+	mi := &file_quorate_v1_admin_proto_msgTypes[94]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7473,7 +8003,7 @@ func (x *UpdateFeaturesResponse) String() string {
 func (*UpdateFeaturesResponse) ProtoMessage() {}
 
 func (x *UpdateFeaturesResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[88]
+	mi := &file_quorate_v1_admin_proto_msgTypes[94]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7486,7 +8016,7 @@ func (x *UpdateFeaturesResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use UpdateFeaturesResponse.ProtoReflect.Descriptor instead.
 func (*UpdateFeaturesResponse) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{88}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{94}
 }
 
 type DescribeFeaturesRequest struct {
@@ -7499,7 +8029,7 @@ type DescribeFeaturesRequest struct {
 
 func (x *DescribeFeaturesRequest) Reset() {
 	*x = DescribeFeaturesRequest{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[89]
+	mi := &file_quorate_v1_admin_proto_msgTypes[95]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7511,7 +8041,7 @@ func (x *DescribeFeaturesRequest) String() string {
 func (*DescribeFeaturesRequest) ProtoMessage() {}
 
 func (x *DescribeFeaturesRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[89]
+	mi := &file_quorate_v1_admin_proto_msgTypes[95]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7524,7 +8054,7 @@ func (x *DescribeFeaturesRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribeFeaturesRequest.ProtoReflect.Descriptor instead.
 func (*DescribeFeaturesRequest) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{89}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{95}
 }
 
 func (x *DescribeFeaturesRequest) GetConsistency() Consistency {
@@ -7555,7 +8085,7 @@ type DescribeFeaturesResponse struct {
 
 func (x *DescribeFeaturesResponse) Reset() {
 	*x = DescribeFeaturesResponse{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[90]
+	mi := &file_quorate_v1_admin_proto_msgTypes[96]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7567,7 +8097,7 @@ func (x *DescribeFeaturesResponse) String() string {
 func (*DescribeFeaturesResponse) ProtoMessage() {}
 
 func (x *DescribeFeaturesResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[90]
+	mi := &file_quorate_v1_admin_proto_msgTypes[96]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7580,7 +8110,7 @@ func (x *DescribeFeaturesResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribeFeaturesResponse.ProtoReflect.Descriptor instead.
 func (*DescribeFeaturesResponse) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{90}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{96}
 }
 
 func (x *DescribeFeaturesResponse) GetFeatures() []*DescribeFeaturesResponse_Feature {
@@ -7615,7 +8145,7 @@ type DescribeQuorumRequest struct {
 
 func (x *DescribeQuorumRequest) Reset() {
 	*x = DescribeQuorumRequest{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[91]
+	mi := &file_quorate_v1_admin_proto_msgTypes[97]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7627,7 +8157,7 @@ func (x *DescribeQuorumRequest) String() string {
 func (*DescribeQuorumRequest) ProtoMessage() {}
 
 func (x *DescribeQuorumRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[91]
+	mi := &file_quorate_v1_admin_proto_msgTypes[97]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7640,7 +8170,7 @@ func (x *DescribeQuorumRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribeQuorumRequest.ProtoReflect.Descriptor instead.
 func (*DescribeQuorumRequest) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{91}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{97}
 }
 
 func (x *DescribeQuorumRequest) GetConsistency() Consistency {
@@ -7677,7 +8207,7 @@ type DescribeQuorumResponse struct {
 
 func (x *DescribeQuorumResponse) Reset() {
 	*x = DescribeQuorumResponse{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[92]
+	mi := &file_quorate_v1_admin_proto_msgTypes[98]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7689,7 +8219,7 @@ func (x *DescribeQuorumResponse) String() string {
 func (*DescribeQuorumResponse) ProtoMessage() {}
 
 func (x *DescribeQuorumResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[92]
+	mi := &file_quorate_v1_admin_proto_msgTypes[98]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7702,7 +8232,7 @@ func (x *DescribeQuorumResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribeQuorumResponse.ProtoReflect.Descriptor instead.
 func (*DescribeQuorumResponse) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{92}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{98}
 }
 
 func (x *DescribeQuorumResponse) GetClusterId() string {
@@ -7777,7 +8307,7 @@ type StateAlarm struct {
 
 func (x *StateAlarm) Reset() {
 	*x = StateAlarm{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[93]
+	mi := &file_quorate_v1_admin_proto_msgTypes[99]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7789,7 +8319,7 @@ func (x *StateAlarm) String() string {
 func (*StateAlarm) ProtoMessage() {}
 
 func (x *StateAlarm) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[93]
+	mi := &file_quorate_v1_admin_proto_msgTypes[99]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7802,7 +8332,7 @@ func (x *StateAlarm) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use StateAlarm.ProtoReflect.Descriptor instead.
 func (*StateAlarm) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{93}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{99}
 }
 
 func (x *StateAlarm) GetOffset() uint64 {
@@ -7849,7 +8379,7 @@ type ChangeVotersRequest struct {
 
 func (x *ChangeVotersRequest) Reset() {
 	*x = ChangeVotersRequest{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[94]
+	mi := &file_quorate_v1_admin_proto_msgTypes[100]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7861,7 +8391,7 @@ func (x *ChangeVotersRequest) String() string {
 func (*ChangeVotersRequest) ProtoMessage() {}
 
 func (x *ChangeVotersRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[94]
+	mi := &file_quorate_v1_admin_proto_msgTypes[100]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7874,7 +8404,7 @@ func (x *ChangeVotersRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ChangeVotersRequest.ProtoReflect.Descriptor instead.
 func (*ChangeVotersRequest) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{94}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{100}
 }
 
 func (x *ChangeVotersRequest) GetChange() isChangeVotersRequest_Change {
@@ -7940,7 +8470,7 @@ type ChangeVotersResponse struct {
 
 func (x *ChangeVotersResponse) Reset() {
 	*x = ChangeVotersResponse{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[95]
+	mi := &file_quorate_v1_admin_proto_msgTypes[101]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7952,7 +8482,7 @@ func (x *ChangeVotersResponse) String() string {
 func (*ChangeVotersResponse) ProtoMessage() {}
 
 func (x *ChangeVotersResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[95]
+	mi := &file_quorate_v1_admin_proto_msgTypes[101]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7965,7 +8495,7 @@ func (x *ChangeVotersResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ChangeVotersResponse.ProtoReflect.Descriptor instead.
 func (*ChangeVotersResponse) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{95}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{101}
 }
 
 type TransferLeadershipRequest struct {
@@ -7981,7 +8511,7 @@ type TransferLeadershipRequest struct {
 
 func (x *TransferLeadershipRequest) Reset() {
 	*x = TransferLeadershipRequest{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[96]
+	mi := &file_quorate_v1_admin_proto_msgTypes[102]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7993,7 +8523,7 @@ func (x *TransferLeadershipRequest) String() string {
 func (*TransferLeadershipRequest) ProtoMessage() {}
 
 func (x *TransferLeadershipRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[96]
+	mi := &file_quorate_v1_admin_proto_msgTypes[102]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8006,7 +8536,7 @@ func (x *TransferLeadershipRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TransferLeadershipRequest.ProtoReflect.Descriptor instead.
 func (*TransferLeadershipRequest) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{96}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{102}
 }
 
 func (x *TransferLeadershipRequest) GetTo() int32 {
@@ -8040,7 +8570,7 @@ type TransferLeadershipResponse struct {
 
 func (x *TransferLeadershipResponse) Reset() {
 	*x = TransferLeadershipResponse{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[97]
+	mi := &file_quorate_v1_admin_proto_msgTypes[103]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8052,7 +8582,7 @@ func (x *TransferLeadershipResponse) String() string {
 func (*TransferLeadershipResponse) ProtoMessage() {}
 
 func (x *TransferLeadershipResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[97]
+	mi := &file_quorate_v1_admin_proto_msgTypes[103]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8065,7 +8595,7 @@ func (x *TransferLeadershipResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TransferLeadershipResponse.ProtoReflect.Descriptor instead.
 func (*TransferLeadershipResponse) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{97}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{103}
 }
 
 func (x *TransferLeadershipResponse) GetTo() int32 {
@@ -8084,7 +8614,7 @@ type DescribeClusterRequest struct {
 
 func (x *DescribeClusterRequest) Reset() {
 	*x = DescribeClusterRequest{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[98]
+	mi := &file_quorate_v1_admin_proto_msgTypes[104]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8096,7 +8626,7 @@ func (x *DescribeClusterRequest) String() string {
 func (*DescribeClusterRequest) ProtoMessage() {}
 
 func (x *DescribeClusterRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[98]
+	mi := &file_quorate_v1_admin_proto_msgTypes[104]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8109,7 +8639,7 @@ func (x *DescribeClusterRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribeClusterRequest.ProtoReflect.Descriptor instead.
 func (*DescribeClusterRequest) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{98}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{104}
 }
 
 func (x *DescribeClusterRequest) GetContext() *RequestContext {
@@ -8153,7 +8683,7 @@ type DescribeClusterResponse struct {
 
 func (x *DescribeClusterResponse) Reset() {
 	*x = DescribeClusterResponse{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[99]
+	mi := &file_quorate_v1_admin_proto_msgTypes[105]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8165,7 +8695,7 @@ func (x *DescribeClusterResponse) String() string {
 func (*DescribeClusterResponse) ProtoMessage() {}
 
 func (x *DescribeClusterResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[99]
+	mi := &file_quorate_v1_admin_proto_msgTypes[105]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8178,7 +8708,7 @@ func (x *DescribeClusterResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribeClusterResponse.ProtoReflect.Descriptor instead.
 func (*DescribeClusterResponse) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{99}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{105}
 }
 
 func (x *DescribeClusterResponse) GetClusterId() string {
@@ -8302,7 +8832,7 @@ type DescribeElectionHistoryRequest struct {
 
 func (x *DescribeElectionHistoryRequest) Reset() {
 	*x = DescribeElectionHistoryRequest{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[100]
+	mi := &file_quorate_v1_admin_proto_msgTypes[106]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8314,7 +8844,7 @@ func (x *DescribeElectionHistoryRequest) String() string {
 func (*DescribeElectionHistoryRequest) ProtoMessage() {}
 
 func (x *DescribeElectionHistoryRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[100]
+	mi := &file_quorate_v1_admin_proto_msgTypes[106]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8327,7 +8857,7 @@ func (x *DescribeElectionHistoryRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribeElectionHistoryRequest.ProtoReflect.Descriptor instead.
 func (*DescribeElectionHistoryRequest) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{100}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{106}
 }
 
 func (x *DescribeElectionHistoryRequest) GetContext() *RequestContext {
@@ -8351,7 +8881,7 @@ type DescribeElectionHistoryResponse struct {
 
 func (x *DescribeElectionHistoryResponse) Reset() {
 	*x = DescribeElectionHistoryResponse{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[101]
+	mi := &file_quorate_v1_admin_proto_msgTypes[107]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8363,7 +8893,7 @@ func (x *DescribeElectionHistoryResponse) String() string {
 func (*DescribeElectionHistoryResponse) ProtoMessage() {}
 
 func (x *DescribeElectionHistoryResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[101]
+	mi := &file_quorate_v1_admin_proto_msgTypes[107]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8376,7 +8906,7 @@ func (x *DescribeElectionHistoryResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribeElectionHistoryResponse.ProtoReflect.Descriptor instead.
 func (*DescribeElectionHistoryResponse) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{101}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{107}
 }
 
 func (x *DescribeElectionHistoryResponse) GetNodeId() int32 {
@@ -8418,7 +8948,7 @@ type DescribeAuditLogRequest struct {
 
 func (x *DescribeAuditLogRequest) Reset() {
 	*x = DescribeAuditLogRequest{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[102]
+	mi := &file_quorate_v1_admin_proto_msgTypes[108]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8430,7 +8960,7 @@ func (x *DescribeAuditLogRequest) String() string {
 func (*DescribeAuditLogRequest) ProtoMessage() {}
 
 func (x *DescribeAuditLogRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[102]
+	mi := &file_quorate_v1_admin_proto_msgTypes[108]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8443,7 +8973,7 @@ func (x *DescribeAuditLogRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribeAuditLogRequest.ProtoReflect.Descriptor instead.
 func (*DescribeAuditLogRequest) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{102}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{108}
 }
 
 func (x *DescribeAuditLogRequest) GetTopic() string {
@@ -8497,7 +9027,7 @@ type DescribeAuditLogResponse struct {
 
 func (x *DescribeAuditLogResponse) Reset() {
 	*x = DescribeAuditLogResponse{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[103]
+	mi := &file_quorate_v1_admin_proto_msgTypes[109]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8509,7 +9039,7 @@ func (x *DescribeAuditLogResponse) String() string {
 func (*DescribeAuditLogResponse) ProtoMessage() {}
 
 func (x *DescribeAuditLogResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[103]
+	mi := &file_quorate_v1_admin_proto_msgTypes[109]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8522,7 +9052,7 @@ func (x *DescribeAuditLogResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribeAuditLogResponse.ProtoReflect.Descriptor instead.
 func (*DescribeAuditLogResponse) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{103}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{109}
 }
 
 func (x *DescribeAuditLogResponse) GetNodeId() int32 {
@@ -8562,7 +9092,7 @@ type CheckHealthRequest struct {
 
 func (x *CheckHealthRequest) Reset() {
 	*x = CheckHealthRequest{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[104]
+	mi := &file_quorate_v1_admin_proto_msgTypes[110]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8574,7 +9104,7 @@ func (x *CheckHealthRequest) String() string {
 func (*CheckHealthRequest) ProtoMessage() {}
 
 func (x *CheckHealthRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[104]
+	mi := &file_quorate_v1_admin_proto_msgTypes[110]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8587,7 +9117,7 @@ func (x *CheckHealthRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CheckHealthRequest.ProtoReflect.Descriptor instead.
 func (*CheckHealthRequest) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{104}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{110}
 }
 
 func (x *CheckHealthRequest) GetContext() *RequestContext {
@@ -8608,7 +9138,7 @@ type FailedDirectory struct {
 
 func (x *FailedDirectory) Reset() {
 	*x = FailedDirectory{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[105]
+	mi := &file_quorate_v1_admin_proto_msgTypes[111]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8620,7 +9150,7 @@ func (x *FailedDirectory) String() string {
 func (*FailedDirectory) ProtoMessage() {}
 
 func (x *FailedDirectory) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[105]
+	mi := &file_quorate_v1_admin_proto_msgTypes[111]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8633,7 +9163,7 @@ func (x *FailedDirectory) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FailedDirectory.ProtoReflect.Descriptor instead.
 func (*FailedDirectory) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{105}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{111}
 }
 
 func (x *FailedDirectory) GetBrokerId() int32 {
@@ -8668,7 +9198,7 @@ type CheckHealthResponse struct {
 
 func (x *CheckHealthResponse) Reset() {
 	*x = CheckHealthResponse{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[106]
+	mi := &file_quorate_v1_admin_proto_msgTypes[112]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8680,7 +9210,7 @@ func (x *CheckHealthResponse) String() string {
 func (*CheckHealthResponse) ProtoMessage() {}
 
 func (x *CheckHealthResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[106]
+	mi := &file_quorate_v1_admin_proto_msgTypes[112]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8693,7 +9223,7 @@ func (x *CheckHealthResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CheckHealthResponse.ProtoReflect.Descriptor instead.
 func (*CheckHealthResponse) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{106}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{112}
 }
 
 func (x *CheckHealthResponse) GetPartitions() uint64 {
@@ -8741,7 +9271,7 @@ type NewTopic_Assignment struct {
 
 func (x *NewTopic_Assignment) Reset() {
 	*x = NewTopic_Assignment{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[107]
+	mi := &file_quorate_v1_admin_proto_msgTypes[113]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8753,7 +9283,7 @@ func (x *NewTopic_Assignment) String() string {
 func (*NewTopic_Assignment) ProtoMessage() {}
 
 func (x *NewTopic_Assignment) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[107]
+	mi := &file_quorate_v1_admin_proto_msgTypes[113]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8787,7 +9317,7 @@ type NewTopic_PartitionReplicas struct {
 
 func (x *NewTopic_PartitionReplicas) Reset() {
 	*x = NewTopic_PartitionReplicas{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[108]
+	mi := &file_quorate_v1_admin_proto_msgTypes[114]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8799,7 +9329,7 @@ func (x *NewTopic_PartitionReplicas) String() string {
 func (*NewTopic_PartitionReplicas) ProtoMessage() {}
 
 func (x *NewTopic_PartitionReplicas) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[108]
+	mi := &file_quorate_v1_admin_proto_msgTypes[114]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8843,7 +9373,7 @@ type CreateTopicsResponse_Topic struct {
 
 func (x *CreateTopicsResponse_Topic) Reset() {
 	*x = CreateTopicsResponse_Topic{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[109]
+	mi := &file_quorate_v1_admin_proto_msgTypes[115]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8855,7 +9385,7 @@ func (x *CreateTopicsResponse_Topic) String() string {
 func (*CreateTopicsResponse_Topic) ProtoMessage() {}
 
 func (x *CreateTopicsResponse_Topic) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[109]
+	mi := &file_quorate_v1_admin_proto_msgTypes[115]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8930,7 +9460,7 @@ type CreateTopicsResponse_Created struct {
 
 func (x *CreateTopicsResponse_Created) Reset() {
 	*x = CreateTopicsResponse_Created{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[110]
+	mi := &file_quorate_v1_admin_proto_msgTypes[116]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8942,7 +9472,7 @@ func (x *CreateTopicsResponse_Created) String() string {
 func (*CreateTopicsResponse_Created) ProtoMessage() {}
 
 func (x *CreateTopicsResponse_Created) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[110]
+	mi := &file_quorate_v1_admin_proto_msgTypes[116]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8991,7 +9521,7 @@ type DeleteTopicsResponse_Topic struct {
 
 func (x *DeleteTopicsResponse_Topic) Reset() {
 	*x = DeleteTopicsResponse_Topic{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[111]
+	mi := &file_quorate_v1_admin_proto_msgTypes[117]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9003,7 +9533,7 @@ func (x *DeleteTopicsResponse_Topic) String() string {
 func (*DeleteTopicsResponse_Topic) ProtoMessage() {}
 
 func (x *DeleteTopicsResponse_Topic) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[111]
+	mi := &file_quorate_v1_admin_proto_msgTypes[117]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9053,7 +9583,7 @@ type CreatePartitionsRequest_Topic struct {
 
 func (x *CreatePartitionsRequest_Topic) Reset() {
 	*x = CreatePartitionsRequest_Topic{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[112]
+	mi := &file_quorate_v1_admin_proto_msgTypes[118]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9065,7 +9595,7 @@ func (x *CreatePartitionsRequest_Topic) String() string {
 func (*CreatePartitionsRequest_Topic) ProtoMessage() {}
 
 func (x *CreatePartitionsRequest_Topic) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[112]
+	mi := &file_quorate_v1_admin_proto_msgTypes[118]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9112,7 +9642,7 @@ type CreatePartitionsRequest_Assignment struct {
 
 func (x *CreatePartitionsRequest_Assignment) Reset() {
 	*x = CreatePartitionsRequest_Assignment{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[113]
+	mi := &file_quorate_v1_admin_proto_msgTypes[119]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9124,7 +9654,7 @@ func (x *CreatePartitionsRequest_Assignment) String() string {
 func (*CreatePartitionsRequest_Assignment) ProtoMessage() {}
 
 func (x *CreatePartitionsRequest_Assignment) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[113]
+	mi := &file_quorate_v1_admin_proto_msgTypes[119]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9157,7 +9687,7 @@ type CreatePartitionsRequest_Replicas struct {
 
 func (x *CreatePartitionsRequest_Replicas) Reset() {
 	*x = CreatePartitionsRequest_Replicas{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[114]
+	mi := &file_quorate_v1_admin_proto_msgTypes[120]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9169,7 +9699,7 @@ func (x *CreatePartitionsRequest_Replicas) String() string {
 func (*CreatePartitionsRequest_Replicas) ProtoMessage() {}
 
 func (x *CreatePartitionsRequest_Replicas) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[114]
+	mi := &file_quorate_v1_admin_proto_msgTypes[120]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9203,7 +9733,7 @@ type CreatePartitionsResponse_Topic struct {
 
 func (x *CreatePartitionsResponse_Topic) Reset() {
 	*x = CreatePartitionsResponse_Topic{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[115]
+	mi := &file_quorate_v1_admin_proto_msgTypes[121]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9215,7 +9745,7 @@ func (x *CreatePartitionsResponse_Topic) String() string {
 func (*CreatePartitionsResponse_Topic) ProtoMessage() {}
 
 func (x *CreatePartitionsResponse_Topic) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[115]
+	mi := &file_quorate_v1_admin_proto_msgTypes[121]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9254,7 +9784,7 @@ type ElectLeadersRequest_Partitions struct {
 
 func (x *ElectLeadersRequest_Partitions) Reset() {
 	*x = ElectLeadersRequest_Partitions{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[116]
+	mi := &file_quorate_v1_admin_proto_msgTypes[122]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9266,7 +9796,7 @@ func (x *ElectLeadersRequest_Partitions) String() string {
 func (*ElectLeadersRequest_Partitions) ProtoMessage() {}
 
 func (x *ElectLeadersRequest_Partitions) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[116]
+	mi := &file_quorate_v1_admin_proto_msgTypes[122]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9301,7 +9831,7 @@ type ElectLeadersResponse_Partition struct {
 
 func (x *ElectLeadersResponse_Partition) Reset() {
 	*x = ElectLeadersResponse_Partition{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[117]
+	mi := &file_quorate_v1_admin_proto_msgTypes[123]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9313,7 +9843,7 @@ func (x *ElectLeadersResponse_Partition) String() string {
 func (*ElectLeadersResponse_Partition) ProtoMessage() {}
 
 func (x *ElectLeadersResponse_Partition) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[117]
+	mi := &file_quorate_v1_admin_proto_msgTypes[123]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9361,7 +9891,7 @@ type ListTopicsResponse_Topic struct {
 
 func (x *ListTopicsResponse_Topic) Reset() {
 	*x = ListTopicsResponse_Topic{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[118]
+	mi := &file_quorate_v1_admin_proto_msgTypes[124]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9373,7 +9903,7 @@ func (x *ListTopicsResponse_Topic) String() string {
 func (*ListTopicsResponse_Topic) ProtoMessage() {}
 
 func (x *ListTopicsResponse_Topic) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[118]
+	mi := &file_quorate_v1_admin_proto_msgTypes[124]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9419,7 +9949,7 @@ type DescribeTopicsRequest_Selection struct {
 
 func (x *DescribeTopicsRequest_Selection) Reset() {
 	*x = DescribeTopicsRequest_Selection{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[119]
+	mi := &file_quorate_v1_admin_proto_msgTypes[125]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9431,7 +9961,7 @@ func (x *DescribeTopicsRequest_Selection) String() string {
 func (*DescribeTopicsRequest_Selection) ProtoMessage() {}
 
 func (x *DescribeTopicsRequest_Selection) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[119]
+	mi := &file_quorate_v1_admin_proto_msgTypes[125]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9467,7 +9997,7 @@ type DescribeTopicsResponse_Topic struct {
 
 func (x *DescribeTopicsResponse_Topic) Reset() {
 	*x = DescribeTopicsResponse_Topic{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[120]
+	mi := &file_quorate_v1_admin_proto_msgTypes[126]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9479,7 +10009,7 @@ func (x *DescribeTopicsResponse_Topic) String() string {
 func (*DescribeTopicsResponse_Topic) ProtoMessage() {}
 
 func (x *DescribeTopicsResponse_Topic) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[120]
+	mi := &file_quorate_v1_admin_proto_msgTypes[126]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9546,7 +10076,7 @@ type DescribeTopicsResponse_Refused struct {
 
 func (x *DescribeTopicsResponse_Refused) Reset() {
 	*x = DescribeTopicsResponse_Refused{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[121]
+	mi := &file_quorate_v1_admin_proto_msgTypes[127]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9558,7 +10088,7 @@ func (x *DescribeTopicsResponse_Refused) String() string {
 func (*DescribeTopicsResponse_Refused) ProtoMessage() {}
 
 func (x *DescribeTopicsResponse_Refused) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[121]
+	mi := &file_quorate_v1_admin_proto_msgTypes[127]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9597,7 +10127,7 @@ type DescribeBrokersRequest_Selection struct {
 
 func (x *DescribeBrokersRequest_Selection) Reset() {
 	*x = DescribeBrokersRequest_Selection{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[122]
+	mi := &file_quorate_v1_admin_proto_msgTypes[128]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9609,7 +10139,7 @@ func (x *DescribeBrokersRequest_Selection) String() string {
 func (*DescribeBrokersRequest_Selection) ProtoMessage() {}
 
 func (x *DescribeBrokersRequest_Selection) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[122]
+	mi := &file_quorate_v1_admin_proto_msgTypes[128]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9645,7 +10175,7 @@ type DescribeBrokersResponse_Broker struct {
 
 func (x *DescribeBrokersResponse_Broker) Reset() {
 	*x = DescribeBrokersResponse_Broker{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[123]
+	mi := &file_quorate_v1_admin_proto_msgTypes[129]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9657,7 +10187,7 @@ func (x *DescribeBrokersResponse_Broker) String() string {
 func (*DescribeBrokersResponse_Broker) ProtoMessage() {}
 
 func (x *DescribeBrokersResponse_Broker) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[123]
+	mi := &file_quorate_v1_admin_proto_msgTypes[129]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9724,7 +10254,7 @@ type DescribeBrokersResponse_Refused struct {
 
 func (x *DescribeBrokersResponse_Refused) Reset() {
 	*x = DescribeBrokersResponse_Refused{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[124]
+	mi := &file_quorate_v1_admin_proto_msgTypes[130]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9736,7 +10266,7 @@ func (x *DescribeBrokersResponse_Refused) String() string {
 func (*DescribeBrokersResponse_Refused) ProtoMessage() {}
 
 func (x *DescribeBrokersResponse_Refused) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[124]
+	mi := &file_quorate_v1_admin_proto_msgTypes[130]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9777,7 +10307,7 @@ type AlterConfigsRequest_Resource struct {
 
 func (x *AlterConfigsRequest_Resource) Reset() {
 	*x = AlterConfigsRequest_Resource{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[125]
+	mi := &file_quorate_v1_admin_proto_msgTypes[131]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9789,7 +10319,7 @@ func (x *AlterConfigsRequest_Resource) String() string {
 func (*AlterConfigsRequest_Resource) ProtoMessage() {}
 
 func (x *AlterConfigsRequest_Resource) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[125]
+	mi := &file_quorate_v1_admin_proto_msgTypes[131]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9830,7 +10360,7 @@ type AlterConfigsRequest_Config struct {
 
 func (x *AlterConfigsRequest_Config) Reset() {
 	*x = AlterConfigsRequest_Config{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[126]
+	mi := &file_quorate_v1_admin_proto_msgTypes[132]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9842,7 +10372,7 @@ func (x *AlterConfigsRequest_Config) String() string {
 func (*AlterConfigsRequest_Config) ProtoMessage() {}
 
 func (x *AlterConfigsRequest_Config) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[126]
+	mi := &file_quorate_v1_admin_proto_msgTypes[132]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9882,7 +10412,7 @@ type IncrementalAlterConfigsRequest_Resource struct {
 
 func (x *IncrementalAlterConfigsRequest_Resource) Reset() {
 	*x = IncrementalAlterConfigsRequest_Resource{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[127]
+	mi := &file_quorate_v1_admin_proto_msgTypes[133]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9894,7 +10424,7 @@ func (x *IncrementalAlterConfigsRequest_Resource) String() string {
 func (*IncrementalAlterConfigsRequest_Resource) ProtoMessage() {}
 
 func (x *IncrementalAlterConfigsRequest_Resource) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[127]
+	mi := &file_quorate_v1_admin_proto_msgTypes[133]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9936,7 +10466,7 @@ type IncrementalAlterConfigsRequest_Change struct {
 
 func (x *IncrementalAlterConfigsRequest_Change) Reset() {
 	*x = IncrementalAlterConfigsRequest_Change{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[128]
+	mi := &file_quorate_v1_admin_proto_msgTypes[134]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9948,7 +10478,7 @@ func (x *IncrementalAlterConfigsRequest_Change) String() string {
 func (*IncrementalAlterConfigsRequest_Change) ProtoMessage() {}
 
 func (x *IncrementalAlterConfigsRequest_Change) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[128]
+	mi := &file_quorate_v1_admin_proto_msgTypes[134]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9996,7 +10526,7 @@ type DescribeConfigsRequest_Resource struct {
 
 func (x *DescribeConfigsRequest_Resource) Reset() {
 	*x = DescribeConfigsRequest_Resource{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[129]
+	mi := &file_quorate_v1_admin_proto_msgTypes[135]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10008,7 +10538,7 @@ func (x *DescribeConfigsRequest_Resource) String() string {
 func (*DescribeConfigsRequest_Resource) ProtoMessage() {}
 
 func (x *DescribeConfigsRequest_Resource) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[129]
+	mi := &file_quorate_v1_admin_proto_msgTypes[135]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10047,7 +10577,7 @@ type DescribeConfigsRequest_Names struct {
 
 func (x *DescribeConfigsRequest_Names) Reset() {
 	*x = DescribeConfigsRequest_Names{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[130]
+	mi := &file_quorate_v1_admin_proto_msgTypes[136]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10059,7 +10589,7 @@ func (x *DescribeConfigsRequest_Names) String() string {
 func (*DescribeConfigsRequest_Names) ProtoMessage() {}
 
 func (x *DescribeConfigsRequest_Names) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[130]
+	mi := &file_quorate_v1_admin_proto_msgTypes[136]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10095,7 +10625,7 @@ type DescribeConfigsResponse_Resource struct {
 
 func (x *DescribeConfigsResponse_Resource) Reset() {
 	*x = DescribeConfigsResponse_Resource{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[131]
+	mi := &file_quorate_v1_admin_proto_msgTypes[137]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10107,7 +10637,7 @@ func (x *DescribeConfigsResponse_Resource) String() string {
 func (*DescribeConfigsResponse_Resource) ProtoMessage() {}
 
 func (x *DescribeConfigsResponse_Resource) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[131]
+	mi := &file_quorate_v1_admin_proto_msgTypes[137]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10160,7 +10690,7 @@ type DescribeConfigsResponse_Config struct {
 
 func (x *DescribeConfigsResponse_Config) Reset() {
 	*x = DescribeConfigsResponse_Config{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[132]
+	mi := &file_quorate_v1_admin_proto_msgTypes[138]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10172,7 +10702,7 @@ func (x *DescribeConfigsResponse_Config) String() string {
 func (*DescribeConfigsResponse_Config) ProtoMessage() {}
 
 func (x *DescribeConfigsResponse_Config) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[132]
+	mi := &file_quorate_v1_admin_proto_msgTypes[138]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10235,7 +10765,7 @@ type DescribeConfigsResponse_Synonym struct {
 
 func (x *DescribeConfigsResponse_Synonym) Reset() {
 	*x = DescribeConfigsResponse_Synonym{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[133]
+	mi := &file_quorate_v1_admin_proto_msgTypes[139]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10247,7 +10777,7 @@ func (x *DescribeConfigsResponse_Synonym) String() string {
 func (*DescribeConfigsResponse_Synonym) ProtoMessage() {}
 
 func (x *DescribeConfigsResponse_Synonym) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[133]
+	mi := &file_quorate_v1_admin_proto_msgTypes[139]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10294,7 +10824,7 @@ type AlterPartitionReassignmentsRequest_Topic struct {
 
 func (x *AlterPartitionReassignmentsRequest_Topic) Reset() {
 	*x = AlterPartitionReassignmentsRequest_Topic{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[134]
+	mi := &file_quorate_v1_admin_proto_msgTypes[140]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10306,7 +10836,7 @@ func (x *AlterPartitionReassignmentsRequest_Topic) String() string {
 func (*AlterPartitionReassignmentsRequest_Topic) ProtoMessage() {}
 
 func (x *AlterPartitionReassignmentsRequest_Topic) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[134]
+	mi := &file_quorate_v1_admin_proto_msgTypes[140]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10347,7 +10877,7 @@ type AlterPartitionReassignmentsRequest_Partition struct {
 
 func (x *AlterPartitionReassignmentsRequest_Partition) Reset() {
 	*x = AlterPartitionReassignmentsRequest_Partition{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[135]
+	mi := &file_quorate_v1_admin_proto_msgTypes[141]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10359,7 +10889,7 @@ func (x *AlterPartitionReassignmentsRequest_Partition) String() string {
 func (*AlterPartitionReassignmentsRequest_Partition) ProtoMessage() {}
 
 func (x *AlterPartitionReassignmentsRequest_Partition) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[135]
+	mi := &file_quorate_v1_admin_proto_msgTypes[141]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10399,7 +10929,7 @@ type AlterPartitionReassignmentsRequest_Replicas struct {
 
 func (x *AlterPartitionReassignmentsRequest_Replicas) Reset() {
 	*x = AlterPartitionReassignmentsRequest_Replicas{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[136]
+	mi := &file_quorate_v1_admin_proto_msgTypes[142]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10411,7 +10941,7 @@ func (x *AlterPartitionReassignmentsRequest_Replicas) String() string {
 func (*AlterPartitionReassignmentsRequest_Replicas) ProtoMessage() {}
 
 func (x *AlterPartitionReassignmentsRequest_Replicas) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[136]
+	mi := &file_quorate_v1_admin_proto_msgTypes[142]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10444,7 +10974,7 @@ type AlterPartitionReassignmentsResponse_Topic struct {
 
 func (x *AlterPartitionReassignmentsResponse_Topic) Reset() {
 	*x = AlterPartitionReassignmentsResponse_Topic{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[137]
+	mi := &file_quorate_v1_admin_proto_msgTypes[143]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10456,7 +10986,7 @@ func (x *AlterPartitionReassignmentsResponse_Topic) String() string {
 func (*AlterPartitionReassignmentsResponse_Topic) ProtoMessage() {}
 
 func (x *AlterPartitionReassignmentsResponse_Topic) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[137]
+	mi := &file_quorate_v1_admin_proto_msgTypes[143]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10497,7 +11027,7 @@ type AlterPartitionReassignmentsResponse_Partition struct {
 
 func (x *AlterPartitionReassignmentsResponse_Partition) Reset() {
 	*x = AlterPartitionReassignmentsResponse_Partition{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[138]
+	mi := &file_quorate_v1_admin_proto_msgTypes[144]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10509,7 +11039,7 @@ func (x *AlterPartitionReassignmentsResponse_Partition) String() string {
 func (*AlterPartitionReassignmentsResponse_Partition) ProtoMessage() {}
 
 func (x *AlterPartitionReassignmentsResponse_Partition) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[138]
+	mi := &file_quorate_v1_admin_proto_msgTypes[144]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10549,7 +11079,7 @@ type ListPartitionReassignmentsRequest_Selection struct {
 
 func (x *ListPartitionReassignmentsRequest_Selection) Reset() {
 	*x = ListPartitionReassignmentsRequest_Selection{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[139]
+	mi := &file_quorate_v1_admin_proto_msgTypes[145]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10561,7 +11091,7 @@ func (x *ListPartitionReassignmentsRequest_Selection) String() string {
 func (*ListPartitionReassignmentsRequest_Selection) ProtoMessage() {}
 
 func (x *ListPartitionReassignmentsRequest_Selection) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[139]
+	mi := &file_quorate_v1_admin_proto_msgTypes[145]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10594,7 +11124,7 @@ type ListPartitionReassignmentsRequest_Topic struct {
 
 func (x *ListPartitionReassignmentsRequest_Topic) Reset() {
 	*x = ListPartitionReassignmentsRequest_Topic{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[140]
+	mi := &file_quorate_v1_admin_proto_msgTypes[146]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10606,7 +11136,7 @@ func (x *ListPartitionReassignmentsRequest_Topic) String() string {
 func (*ListPartitionReassignmentsRequest_Topic) ProtoMessage() {}
 
 func (x *ListPartitionReassignmentsRequest_Topic) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[140]
+	mi := &file_quorate_v1_admin_proto_msgTypes[146]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10646,7 +11176,7 @@ type ListPartitionReassignmentsResponse_Topic struct {
 
 func (x *ListPartitionReassignmentsResponse_Topic) Reset() {
 	*x = ListPartitionReassignmentsResponse_Topic{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[141]
+	mi := &file_quorate_v1_admin_proto_msgTypes[147]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10658,7 +11188,7 @@ func (x *ListPartitionReassignmentsResponse_Topic) String() string {
 func (*ListPartitionReassignmentsResponse_Topic) ProtoMessage() {}
 
 func (x *ListPartitionReassignmentsResponse_Topic) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[141]
+	mi := &file_quorate_v1_admin_proto_msgTypes[147]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10701,7 +11231,7 @@ type ListPartitionReassignmentsResponse_Partition struct {
 
 func (x *ListPartitionReassignmentsResponse_Partition) Reset() {
 	*x = ListPartitionReassignmentsResponse_Partition{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[142]
+	mi := &file_quorate_v1_admin_proto_msgTypes[148]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10713,7 +11243,7 @@ func (x *ListPartitionReassignmentsResponse_Partition) String() string {
 func (*ListPartitionReassignmentsResponse_Partition) ProtoMessage() {}
 
 func (x *ListPartitionReassignmentsResponse_Partition) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[142]
+	mi := &file_quorate_v1_admin_proto_msgTypes[148]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10767,7 +11297,7 @@ type CreateAclsResponse_Result struct {
 
 func (x *CreateAclsResponse_Result) Reset() {
 	*x = CreateAclsResponse_Result{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[143]
+	mi := &file_quorate_v1_admin_proto_msgTypes[149]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10779,7 +11309,7 @@ func (x *CreateAclsResponse_Result) String() string {
 func (*CreateAclsResponse_Result) ProtoMessage() {}
 
 func (x *CreateAclsResponse_Result) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[143]
+	mi := &file_quorate_v1_admin_proto_msgTypes[149]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10812,7 +11342,7 @@ type DeleteAclsResponse_Result struct {
 
 func (x *DeleteAclsResponse_Result) Reset() {
 	*x = DeleteAclsResponse_Result{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[144]
+	mi := &file_quorate_v1_admin_proto_msgTypes[150]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10824,7 +11354,7 @@ func (x *DeleteAclsResponse_Result) String() string {
 func (*DeleteAclsResponse_Result) ProtoMessage() {}
 
 func (x *DeleteAclsResponse_Result) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[144]
+	mi := &file_quorate_v1_admin_proto_msgTypes[150]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10847,6 +11377,75 @@ func (x *DeleteAclsResponse_Result) GetAcls() []*Acl {
 	return nil
 }
 
+type DescribeLeadershipsResponse_Topic struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	Name  string                 `protobuf:"bytes,1,opt,name=name,proto3" json:"name,omitempty"`
+	Cause KeptCause              `protobuf:"varint,2,opt,name=cause,proto3,enum=quorate.v1.KeptCause" json:"cause,omitempty"`
+	Count uint32                 `protobuf:"varint,3,opt,name=count,proto3" json:"count,omitempty"`
+	// The numbers of at most ten of them, in ascending order.
+	Examples      []int32 `protobuf:"varint,4,rep,packed,name=examples,proto3" json:"examples,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *DescribeLeadershipsResponse_Topic) Reset() {
+	*x = DescribeLeadershipsResponse_Topic{}
+	mi := &file_quorate_v1_admin_proto_msgTypes[151]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *DescribeLeadershipsResponse_Topic) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*DescribeLeadershipsResponse_Topic) ProtoMessage() {}
+
+func (x *DescribeLeadershipsResponse_Topic) ProtoReflect() protoreflect.Message {
+	mi := &file_quorate_v1_admin_proto_msgTypes[151]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use DescribeLeadershipsResponse_Topic.ProtoReflect.Descriptor instead.
+func (*DescribeLeadershipsResponse_Topic) Descriptor() ([]byte, []int) {
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{67, 0}
+}
+
+func (x *DescribeLeadershipsResponse_Topic) GetName() string {
+	if x != nil {
+		return x.Name
+	}
+	return ""
+}
+
+func (x *DescribeLeadershipsResponse_Topic) GetCause() KeptCause {
+	if x != nil {
+		return x.Cause
+	}
+	return KeptCause_KEPT_CAUSE_UNSPECIFIED
+}
+
+func (x *DescribeLeadershipsResponse_Topic) GetCount() uint32 {
+	if x != nil {
+		return x.Count
+	}
+	return 0
+}
+
+func (x *DescribeLeadershipsResponse_Topic) GetExamples() []int32 {
+	if x != nil {
+		return x.Examples
+	}
+	return nil
+}
+
 type DescribeStopImpactResponse_Topic struct {
 	state             protoimpl.MessageState `protogen:"open.v1"`
 	Name              string                 `protobuf:"bytes,1,opt,name=name,proto3" json:"name,omitempty"`
@@ -10861,7 +11460,7 @@ type DescribeStopImpactResponse_Topic struct {
 
 func (x *DescribeStopImpactResponse_Topic) Reset() {
 	*x = DescribeStopImpactResponse_Topic{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[145]
+	mi := &file_quorate_v1_admin_proto_msgTypes[152]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10873,7 +11472,7 @@ func (x *DescribeStopImpactResponse_Topic) String() string {
 func (*DescribeStopImpactResponse_Topic) ProtoMessage() {}
 
 func (x *DescribeStopImpactResponse_Topic) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[145]
+	mi := &file_quorate_v1_admin_proto_msgTypes[152]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10886,7 +11485,7 @@ func (x *DescribeStopImpactResponse_Topic) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribeStopImpactResponse_Topic.ProtoReflect.Descriptor instead.
 func (*DescribeStopImpactResponse_Topic) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{63, 0}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{69, 0}
 }
 
 func (x *DescribeStopImpactResponse_Topic) GetName() string {
@@ -10928,7 +11527,7 @@ type DescribeStopImpactResponse_Partitions struct {
 
 func (x *DescribeStopImpactResponse_Partitions) Reset() {
 	*x = DescribeStopImpactResponse_Partitions{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[146]
+	mi := &file_quorate_v1_admin_proto_msgTypes[153]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10940,7 +11539,7 @@ func (x *DescribeStopImpactResponse_Partitions) String() string {
 func (*DescribeStopImpactResponse_Partitions) ProtoMessage() {}
 
 func (x *DescribeStopImpactResponse_Partitions) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[146]
+	mi := &file_quorate_v1_admin_proto_msgTypes[153]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10953,7 +11552,7 @@ func (x *DescribeStopImpactResponse_Partitions) ProtoReflect() protoreflect.Mess
 
 // Deprecated: Use DescribeStopImpactResponse_Partitions.ProtoReflect.Descriptor instead.
 func (*DescribeStopImpactResponse_Partitions) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{63, 1}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{69, 1}
 }
 
 func (x *DescribeStopImpactResponse_Partitions) GetCount() uint32 {
@@ -10980,7 +11579,7 @@ type ExplainRequest_Partition struct {
 
 func (x *ExplainRequest_Partition) Reset() {
 	*x = ExplainRequest_Partition{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[147]
+	mi := &file_quorate_v1_admin_proto_msgTypes[154]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10992,7 +11591,7 @@ func (x *ExplainRequest_Partition) String() string {
 func (*ExplainRequest_Partition) ProtoMessage() {}
 
 func (x *ExplainRequest_Partition) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[147]
+	mi := &file_quorate_v1_admin_proto_msgTypes[154]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11005,7 +11604,7 @@ func (x *ExplainRequest_Partition) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ExplainRequest_Partition.ProtoReflect.Descriptor instead.
 func (*ExplainRequest_Partition) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{64, 0}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{70, 0}
 }
 
 func (x *ExplainRequest_Partition) GetTopic() string {
@@ -11036,7 +11635,7 @@ type ExplainResponse_Broker struct {
 
 func (x *ExplainResponse_Broker) Reset() {
 	*x = ExplainResponse_Broker{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[148]
+	mi := &file_quorate_v1_admin_proto_msgTypes[155]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11048,7 +11647,7 @@ func (x *ExplainResponse_Broker) String() string {
 func (*ExplainResponse_Broker) ProtoMessage() {}
 
 func (x *ExplainResponse_Broker) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[148]
+	mi := &file_quorate_v1_admin_proto_msgTypes[155]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11061,7 +11660,7 @@ func (x *ExplainResponse_Broker) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ExplainResponse_Broker.ProtoReflect.Descriptor instead.
 func (*ExplainResponse_Broker) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{65, 0}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{71, 0}
 }
 
 func (x *ExplainResponse_Broker) GetBrokerId() int32 {
@@ -11127,7 +11726,7 @@ type ExplainResponse_Partition struct {
 
 func (x *ExplainResponse_Partition) Reset() {
 	*x = ExplainResponse_Partition{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[149]
+	mi := &file_quorate_v1_admin_proto_msgTypes[156]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11139,7 +11738,7 @@ func (x *ExplainResponse_Partition) String() string {
 func (*ExplainResponse_Partition) ProtoMessage() {}
 
 func (x *ExplainResponse_Partition) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[149]
+	mi := &file_quorate_v1_admin_proto_msgTypes[156]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11152,7 +11751,7 @@ func (x *ExplainResponse_Partition) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ExplainResponse_Partition.ProtoReflect.Descriptor instead.
 func (*ExplainResponse_Partition) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{65, 1}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{71, 1}
 }
 
 func (x *ExplainResponse_Partition) GetTopic() string {
@@ -11226,7 +11825,7 @@ type PartitionExplanation_Replica struct {
 
 func (x *PartitionExplanation_Replica) Reset() {
 	*x = PartitionExplanation_Replica{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[150]
+	mi := &file_quorate_v1_admin_proto_msgTypes[157]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11238,7 +11837,7 @@ func (x *PartitionExplanation_Replica) String() string {
 func (*PartitionExplanation_Replica) ProtoMessage() {}
 
 func (x *PartitionExplanation_Replica) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[150]
+	mi := &file_quorate_v1_admin_proto_msgTypes[157]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11251,7 +11850,7 @@ func (x *PartitionExplanation_Replica) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PartitionExplanation_Replica.ProtoReflect.Descriptor instead.
 func (*PartitionExplanation_Replica) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{67, 0}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{73, 0}
 }
 
 func (x *PartitionExplanation_Replica) GetBrokerId() int32 {
@@ -11302,7 +11901,7 @@ type PartitionExplanation_LogEnd struct {
 
 func (x *PartitionExplanation_LogEnd) Reset() {
 	*x = PartitionExplanation_LogEnd{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[151]
+	mi := &file_quorate_v1_admin_proto_msgTypes[158]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11314,7 +11913,7 @@ func (x *PartitionExplanation_LogEnd) String() string {
 func (*PartitionExplanation_LogEnd) ProtoMessage() {}
 
 func (x *PartitionExplanation_LogEnd) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[151]
+	mi := &file_quorate_v1_admin_proto_msgTypes[158]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11327,7 +11926,7 @@ func (x *PartitionExplanation_LogEnd) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PartitionExplanation_LogEnd.ProtoReflect.Descriptor instead.
 func (*PartitionExplanation_LogEnd) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{67, 1}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{73, 1}
 }
 
 func (x *PartitionExplanation_LogEnd) GetOffset() uint64 {
@@ -11357,7 +11956,7 @@ type PartitionExplanation_Forecast struct {
 
 func (x *PartitionExplanation_Forecast) Reset() {
 	*x = PartitionExplanation_Forecast{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[152]
+	mi := &file_quorate_v1_admin_proto_msgTypes[159]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11369,7 +11968,7 @@ func (x *PartitionExplanation_Forecast) String() string {
 func (*PartitionExplanation_Forecast) ProtoMessage() {}
 
 func (x *PartitionExplanation_Forecast) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[152]
+	mi := &file_quorate_v1_admin_proto_msgTypes[159]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11382,7 +11981,7 @@ func (x *PartitionExplanation_Forecast) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PartitionExplanation_Forecast.ProtoReflect.Descriptor instead.
 func (*PartitionExplanation_Forecast) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{67, 2}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{73, 2}
 }
 
 func (x *PartitionExplanation_Forecast) GetLeader() int32 {
@@ -11417,7 +12016,7 @@ type AlterClientQuotasRequest_Entry struct {
 
 func (x *AlterClientQuotasRequest_Entry) Reset() {
 	*x = AlterClientQuotasRequest_Entry{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[153]
+	mi := &file_quorate_v1_admin_proto_msgTypes[160]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11429,7 +12028,7 @@ func (x *AlterClientQuotasRequest_Entry) String() string {
 func (*AlterClientQuotasRequest_Entry) ProtoMessage() {}
 
 func (x *AlterClientQuotasRequest_Entry) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[153]
+	mi := &file_quorate_v1_admin_proto_msgTypes[160]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11442,7 +12041,7 @@ func (x *AlterClientQuotasRequest_Entry) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AlterClientQuotasRequest_Entry.ProtoReflect.Descriptor instead.
 func (*AlterClientQuotasRequest_Entry) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{69, 0}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{75, 0}
 }
 
 func (x *AlterClientQuotasRequest_Entry) GetEntity() []*QuotaEntityPart {
@@ -11471,7 +12070,7 @@ type AlterClientQuotasRequest_Change struct {
 
 func (x *AlterClientQuotasRequest_Change) Reset() {
 	*x = AlterClientQuotasRequest_Change{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[154]
+	mi := &file_quorate_v1_admin_proto_msgTypes[161]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11483,7 +12082,7 @@ func (x *AlterClientQuotasRequest_Change) String() string {
 func (*AlterClientQuotasRequest_Change) ProtoMessage() {}
 
 func (x *AlterClientQuotasRequest_Change) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[154]
+	mi := &file_quorate_v1_admin_proto_msgTypes[161]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11496,7 +12095,7 @@ func (x *AlterClientQuotasRequest_Change) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AlterClientQuotasRequest_Change.ProtoReflect.Descriptor instead.
 func (*AlterClientQuotasRequest_Change) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{69, 1}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{75, 1}
 }
 
 func (x *AlterClientQuotasRequest_Change) GetKey() string {
@@ -11523,7 +12122,7 @@ type AlterClientQuotasResponse_Result struct {
 
 func (x *AlterClientQuotasResponse_Result) Reset() {
 	*x = AlterClientQuotasResponse_Result{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[155]
+	mi := &file_quorate_v1_admin_proto_msgTypes[162]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11535,7 +12134,7 @@ func (x *AlterClientQuotasResponse_Result) String() string {
 func (*AlterClientQuotasResponse_Result) ProtoMessage() {}
 
 func (x *AlterClientQuotasResponse_Result) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[155]
+	mi := &file_quorate_v1_admin_proto_msgTypes[162]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11548,7 +12147,7 @@ func (x *AlterClientQuotasResponse_Result) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AlterClientQuotasResponse_Result.ProtoReflect.Descriptor instead.
 func (*AlterClientQuotasResponse_Result) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{70, 0}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{76, 0}
 }
 
 func (x *AlterClientQuotasResponse_Result) GetError() *Error {
@@ -11571,7 +12170,7 @@ type DescribeClientQuotasRequest_Part struct {
 
 func (x *DescribeClientQuotasRequest_Part) Reset() {
 	*x = DescribeClientQuotasRequest_Part{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[156]
+	mi := &file_quorate_v1_admin_proto_msgTypes[163]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11583,7 +12182,7 @@ func (x *DescribeClientQuotasRequest_Part) String() string {
 func (*DescribeClientQuotasRequest_Part) ProtoMessage() {}
 
 func (x *DescribeClientQuotasRequest_Part) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[156]
+	mi := &file_quorate_v1_admin_proto_msgTypes[163]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11596,7 +12195,7 @@ func (x *DescribeClientQuotasRequest_Part) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribeClientQuotasRequest_Part.ProtoReflect.Descriptor instead.
 func (*DescribeClientQuotasRequest_Part) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{71, 0}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{77, 0}
 }
 
 func (x *DescribeClientQuotasRequest_Part) GetType() uint32 {
@@ -11630,7 +12229,7 @@ type DescribeClientQuotasResponse_Entry struct {
 
 func (x *DescribeClientQuotasResponse_Entry) Reset() {
 	*x = DescribeClientQuotasResponse_Entry{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[157]
+	mi := &file_quorate_v1_admin_proto_msgTypes[164]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11642,7 +12241,7 @@ func (x *DescribeClientQuotasResponse_Entry) String() string {
 func (*DescribeClientQuotasResponse_Entry) ProtoMessage() {}
 
 func (x *DescribeClientQuotasResponse_Entry) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[157]
+	mi := &file_quorate_v1_admin_proto_msgTypes[164]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11655,7 +12254,7 @@ func (x *DescribeClientQuotasResponse_Entry) ProtoReflect() protoreflect.Message
 
 // Deprecated: Use DescribeClientQuotasResponse_Entry.ProtoReflect.Descriptor instead.
 func (*DescribeClientQuotasResponse_Entry) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{72, 0}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{78, 0}
 }
 
 func (x *DescribeClientQuotasResponse_Entry) GetEntity() []*QuotaEntityPart {
@@ -11682,7 +12281,7 @@ type DescribeClientQuotasResponse_Value struct {
 
 func (x *DescribeClientQuotasResponse_Value) Reset() {
 	*x = DescribeClientQuotasResponse_Value{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[158]
+	mi := &file_quorate_v1_admin_proto_msgTypes[165]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11694,7 +12293,7 @@ func (x *DescribeClientQuotasResponse_Value) String() string {
 func (*DescribeClientQuotasResponse_Value) ProtoMessage() {}
 
 func (x *DescribeClientQuotasResponse_Value) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[158]
+	mi := &file_quorate_v1_admin_proto_msgTypes[165]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11707,7 +12306,7 @@ func (x *DescribeClientQuotasResponse_Value) ProtoReflect() protoreflect.Message
 
 // Deprecated: Use DescribeClientQuotasResponse_Value.ProtoReflect.Descriptor instead.
 func (*DescribeClientQuotasResponse_Value) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{72, 1}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{78, 1}
 }
 
 func (x *DescribeClientQuotasResponse_Value) GetKey() string {
@@ -11735,7 +12334,7 @@ type AlterUserScramCredentialsRequest_Deletion struct {
 
 func (x *AlterUserScramCredentialsRequest_Deletion) Reset() {
 	*x = AlterUserScramCredentialsRequest_Deletion{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[159]
+	mi := &file_quorate_v1_admin_proto_msgTypes[166]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11747,7 +12346,7 @@ func (x *AlterUserScramCredentialsRequest_Deletion) String() string {
 func (*AlterUserScramCredentialsRequest_Deletion) ProtoMessage() {}
 
 func (x *AlterUserScramCredentialsRequest_Deletion) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[159]
+	mi := &file_quorate_v1_admin_proto_msgTypes[166]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11760,7 +12359,7 @@ func (x *AlterUserScramCredentialsRequest_Deletion) ProtoReflect() protoreflect.
 
 // Deprecated: Use AlterUserScramCredentialsRequest_Deletion.ProtoReflect.Descriptor instead.
 func (*AlterUserScramCredentialsRequest_Deletion) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{73, 0}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{79, 0}
 }
 
 func (x *AlterUserScramCredentialsRequest_Deletion) GetName() string {
@@ -11792,7 +12391,7 @@ type AlterUserScramCredentialsRequest_Upsertion struct {
 
 func (x *AlterUserScramCredentialsRequest_Upsertion) Reset() {
 	*x = AlterUserScramCredentialsRequest_Upsertion{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[160]
+	mi := &file_quorate_v1_admin_proto_msgTypes[167]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11804,7 +12403,7 @@ func (x *AlterUserScramCredentialsRequest_Upsertion) String() string {
 func (*AlterUserScramCredentialsRequest_Upsertion) ProtoMessage() {}
 
 func (x *AlterUserScramCredentialsRequest_Upsertion) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[160]
+	mi := &file_quorate_v1_admin_proto_msgTypes[167]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11817,7 +12416,7 @@ func (x *AlterUserScramCredentialsRequest_Upsertion) ProtoReflect() protoreflect
 
 // Deprecated: Use AlterUserScramCredentialsRequest_Upsertion.ProtoReflect.Descriptor instead.
 func (*AlterUserScramCredentialsRequest_Upsertion) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{73, 1}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{79, 1}
 }
 
 func (x *AlterUserScramCredentialsRequest_Upsertion) GetName() string {
@@ -11873,7 +12472,7 @@ type AlterUserScramCredentialsResponse_Result struct {
 
 func (x *AlterUserScramCredentialsResponse_Result) Reset() {
 	*x = AlterUserScramCredentialsResponse_Result{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[161]
+	mi := &file_quorate_v1_admin_proto_msgTypes[168]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11885,7 +12484,7 @@ func (x *AlterUserScramCredentialsResponse_Result) String() string {
 func (*AlterUserScramCredentialsResponse_Result) ProtoMessage() {}
 
 func (x *AlterUserScramCredentialsResponse_Result) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[161]
+	mi := &file_quorate_v1_admin_proto_msgTypes[168]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11898,7 +12497,7 @@ func (x *AlterUserScramCredentialsResponse_Result) ProtoReflect() protoreflect.M
 
 // Deprecated: Use AlterUserScramCredentialsResponse_Result.ProtoReflect.Descriptor instead.
 func (*AlterUserScramCredentialsResponse_Result) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{74, 0}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{80, 0}
 }
 
 func (x *AlterUserScramCredentialsResponse_Result) GetUser() string {
@@ -11924,7 +12523,7 @@ type DescribeUserScramCredentialsRequest_Selection struct {
 
 func (x *DescribeUserScramCredentialsRequest_Selection) Reset() {
 	*x = DescribeUserScramCredentialsRequest_Selection{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[162]
+	mi := &file_quorate_v1_admin_proto_msgTypes[169]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11936,7 +12535,7 @@ func (x *DescribeUserScramCredentialsRequest_Selection) String() string {
 func (*DescribeUserScramCredentialsRequest_Selection) ProtoMessage() {}
 
 func (x *DescribeUserScramCredentialsRequest_Selection) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[162]
+	mi := &file_quorate_v1_admin_proto_msgTypes[169]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11949,7 +12548,7 @@ func (x *DescribeUserScramCredentialsRequest_Selection) ProtoReflect() protorefl
 
 // Deprecated: Use DescribeUserScramCredentialsRequest_Selection.ProtoReflect.Descriptor instead.
 func (*DescribeUserScramCredentialsRequest_Selection) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{75, 0}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{81, 0}
 }
 
 func (x *DescribeUserScramCredentialsRequest_Selection) GetUsers() []string {
@@ -11971,7 +12570,7 @@ type DescribeUserScramCredentialsResponse_User struct {
 
 func (x *DescribeUserScramCredentialsResponse_User) Reset() {
 	*x = DescribeUserScramCredentialsResponse_User{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[163]
+	mi := &file_quorate_v1_admin_proto_msgTypes[170]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11983,7 +12582,7 @@ func (x *DescribeUserScramCredentialsResponse_User) String() string {
 func (*DescribeUserScramCredentialsResponse_User) ProtoMessage() {}
 
 func (x *DescribeUserScramCredentialsResponse_User) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[163]
+	mi := &file_quorate_v1_admin_proto_msgTypes[170]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11996,7 +12595,7 @@ func (x *DescribeUserScramCredentialsResponse_User) ProtoReflect() protoreflect.
 
 // Deprecated: Use DescribeUserScramCredentialsResponse_User.ProtoReflect.Descriptor instead.
 func (*DescribeUserScramCredentialsResponse_User) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{76, 0}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{82, 0}
 }
 
 func (x *DescribeUserScramCredentialsResponse_User) GetUser() string {
@@ -12030,7 +12629,7 @@ type DescribeUserScramCredentialsResponse_Credential struct {
 
 func (x *DescribeUserScramCredentialsResponse_Credential) Reset() {
 	*x = DescribeUserScramCredentialsResponse_Credential{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[164]
+	mi := &file_quorate_v1_admin_proto_msgTypes[171]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12042,7 +12641,7 @@ func (x *DescribeUserScramCredentialsResponse_Credential) String() string {
 func (*DescribeUserScramCredentialsResponse_Credential) ProtoMessage() {}
 
 func (x *DescribeUserScramCredentialsResponse_Credential) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[164]
+	mi := &file_quorate_v1_admin_proto_msgTypes[171]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12055,7 +12654,7 @@ func (x *DescribeUserScramCredentialsResponse_Credential) ProtoReflect() protore
 
 // Deprecated: Use DescribeUserScramCredentialsResponse_Credential.ProtoReflect.Descriptor instead.
 func (*DescribeUserScramCredentialsResponse_Credential) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{76, 1}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{82, 1}
 }
 
 func (x *DescribeUserScramCredentialsResponse_Credential) GetMechanism() uint32 {
@@ -12082,7 +12681,7 @@ type DescribeDelegationTokenRequest_Selection struct {
 
 func (x *DescribeDelegationTokenRequest_Selection) Reset() {
 	*x = DescribeDelegationTokenRequest_Selection{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[165]
+	mi := &file_quorate_v1_admin_proto_msgTypes[172]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12094,7 +12693,7 @@ func (x *DescribeDelegationTokenRequest_Selection) String() string {
 func (*DescribeDelegationTokenRequest_Selection) ProtoMessage() {}
 
 func (x *DescribeDelegationTokenRequest_Selection) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[165]
+	mi := &file_quorate_v1_admin_proto_msgTypes[172]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12107,7 +12706,7 @@ func (x *DescribeDelegationTokenRequest_Selection) ProtoReflect() protoreflect.M
 
 // Deprecated: Use DescribeDelegationTokenRequest_Selection.ProtoReflect.Descriptor instead.
 func (*DescribeDelegationTokenRequest_Selection) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{85, 0}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{91, 0}
 }
 
 func (x *DescribeDelegationTokenRequest_Selection) GetOwners() []string {
@@ -12129,7 +12728,7 @@ type UpdateFeaturesRequest_Update struct {
 
 func (x *UpdateFeaturesRequest_Update) Reset() {
 	*x = UpdateFeaturesRequest_Update{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[166]
+	mi := &file_quorate_v1_admin_proto_msgTypes[173]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12141,7 +12740,7 @@ func (x *UpdateFeaturesRequest_Update) String() string {
 func (*UpdateFeaturesRequest_Update) ProtoMessage() {}
 
 func (x *UpdateFeaturesRequest_Update) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[166]
+	mi := &file_quorate_v1_admin_proto_msgTypes[173]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12154,7 +12753,7 @@ func (x *UpdateFeaturesRequest_Update) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use UpdateFeaturesRequest_Update.ProtoReflect.Descriptor instead.
 func (*UpdateFeaturesRequest_Update) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{87, 0}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{93, 0}
 }
 
 func (x *UpdateFeaturesRequest_Update) GetFeature() string {
@@ -12192,7 +12791,7 @@ type DescribeFeaturesResponse_Feature struct {
 
 func (x *DescribeFeaturesResponse_Feature) Reset() {
 	*x = DescribeFeaturesResponse_Feature{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[167]
+	mi := &file_quorate_v1_admin_proto_msgTypes[174]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12204,7 +12803,7 @@ func (x *DescribeFeaturesResponse_Feature) String() string {
 func (*DescribeFeaturesResponse_Feature) ProtoMessage() {}
 
 func (x *DescribeFeaturesResponse_Feature) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[167]
+	mi := &file_quorate_v1_admin_proto_msgTypes[174]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12217,7 +12816,7 @@ func (x *DescribeFeaturesResponse_Feature) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribeFeaturesResponse_Feature.ProtoReflect.Descriptor instead.
 func (*DescribeFeaturesResponse_Feature) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{90, 0}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{96, 0}
 }
 
 func (x *DescribeFeaturesResponse_Feature) GetName() string {
@@ -12264,7 +12863,7 @@ type DescribeQuorumResponse_Replica struct {
 
 func (x *DescribeQuorumResponse_Replica) Reset() {
 	*x = DescribeQuorumResponse_Replica{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[168]
+	mi := &file_quorate_v1_admin_proto_msgTypes[175]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12276,7 +12875,7 @@ func (x *DescribeQuorumResponse_Replica) String() string {
 func (*DescribeQuorumResponse_Replica) ProtoMessage() {}
 
 func (x *DescribeQuorumResponse_Replica) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[168]
+	mi := &file_quorate_v1_admin_proto_msgTypes[175]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12289,7 +12888,7 @@ func (x *DescribeQuorumResponse_Replica) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribeQuorumResponse_Replica.ProtoReflect.Descriptor instead.
 func (*DescribeQuorumResponse_Replica) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{92, 0}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{98, 0}
 }
 
 func (x *DescribeQuorumResponse_Replica) GetId() int32 {
@@ -12344,7 +12943,7 @@ type StateAlarm_Group struct {
 
 func (x *StateAlarm_Group) Reset() {
 	*x = StateAlarm_Group{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[169]
+	mi := &file_quorate_v1_admin_proto_msgTypes[176]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12356,7 +12955,7 @@ func (x *StateAlarm_Group) String() string {
 func (*StateAlarm_Group) ProtoMessage() {}
 
 func (x *StateAlarm_Group) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[169]
+	mi := &file_quorate_v1_admin_proto_msgTypes[176]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12369,7 +12968,7 @@ func (x *StateAlarm_Group) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use StateAlarm_Group.ProtoReflect.Descriptor instead.
 func (*StateAlarm_Group) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{93, 0}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{99, 0}
 }
 
 func (x *StateAlarm_Group) GetHash() string {
@@ -12396,7 +12995,7 @@ type StateAlarm_Member struct {
 
 func (x *StateAlarm_Member) Reset() {
 	*x = StateAlarm_Member{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[170]
+	mi := &file_quorate_v1_admin_proto_msgTypes[177]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12408,7 +13007,7 @@ func (x *StateAlarm_Member) String() string {
 func (*StateAlarm_Member) ProtoMessage() {}
 
 func (x *StateAlarm_Member) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[170]
+	mi := &file_quorate_v1_admin_proto_msgTypes[177]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12421,7 +13020,7 @@ func (x *StateAlarm_Member) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use StateAlarm_Member.ProtoReflect.Descriptor instead.
 func (*StateAlarm_Member) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{93, 1}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{99, 1}
 }
 
 func (x *StateAlarm_Member) GetId() int32 {
@@ -12453,7 +13052,7 @@ type ChangeVotersRequest_Add struct {
 
 func (x *ChangeVotersRequest_Add) Reset() {
 	*x = ChangeVotersRequest_Add{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[171]
+	mi := &file_quorate_v1_admin_proto_msgTypes[178]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12465,7 +13064,7 @@ func (x *ChangeVotersRequest_Add) String() string {
 func (*ChangeVotersRequest_Add) ProtoMessage() {}
 
 func (x *ChangeVotersRequest_Add) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[171]
+	mi := &file_quorate_v1_admin_proto_msgTypes[178]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12478,7 +13077,7 @@ func (x *ChangeVotersRequest_Add) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ChangeVotersRequest_Add.ProtoReflect.Descriptor instead.
 func (*ChangeVotersRequest_Add) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{94, 0}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{100, 0}
 }
 
 func (x *ChangeVotersRequest_Add) GetId() int32 {
@@ -12526,7 +13125,7 @@ type ChangeVotersRequest_Remove struct {
 
 func (x *ChangeVotersRequest_Remove) Reset() {
 	*x = ChangeVotersRequest_Remove{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[172]
+	mi := &file_quorate_v1_admin_proto_msgTypes[179]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12538,7 +13137,7 @@ func (x *ChangeVotersRequest_Remove) String() string {
 func (*ChangeVotersRequest_Remove) ProtoMessage() {}
 
 func (x *ChangeVotersRequest_Remove) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[172]
+	mi := &file_quorate_v1_admin_proto_msgTypes[179]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12551,7 +13150,7 @@ func (x *ChangeVotersRequest_Remove) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ChangeVotersRequest_Remove.ProtoReflect.Descriptor instead.
 func (*ChangeVotersRequest_Remove) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{94, 1}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{100, 1}
 }
 
 func (x *ChangeVotersRequest_Remove) GetId() int32 {
@@ -12582,7 +13181,7 @@ type DescribeClusterResponse_Bound struct {
 
 func (x *DescribeClusterResponse_Bound) Reset() {
 	*x = DescribeClusterResponse_Bound{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[173]
+	mi := &file_quorate_v1_admin_proto_msgTypes[180]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12594,7 +13193,7 @@ func (x *DescribeClusterResponse_Bound) String() string {
 func (*DescribeClusterResponse_Bound) ProtoMessage() {}
 
 func (x *DescribeClusterResponse_Bound) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[173]
+	mi := &file_quorate_v1_admin_proto_msgTypes[180]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12607,7 +13206,7 @@ func (x *DescribeClusterResponse_Bound) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribeClusterResponse_Bound.ProtoReflect.Descriptor instead.
 func (*DescribeClusterResponse_Bound) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{99, 0}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{105, 0}
 }
 
 func (x *DescribeClusterResponse_Bound) GetName() string {
@@ -12658,7 +13257,7 @@ type DescribeElectionHistoryResponse_Change struct {
 
 func (x *DescribeElectionHistoryResponse_Change) Reset() {
 	*x = DescribeElectionHistoryResponse_Change{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[174]
+	mi := &file_quorate_v1_admin_proto_msgTypes[181]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12670,7 +13269,7 @@ func (x *DescribeElectionHistoryResponse_Change) String() string {
 func (*DescribeElectionHistoryResponse_Change) ProtoMessage() {}
 
 func (x *DescribeElectionHistoryResponse_Change) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[174]
+	mi := &file_quorate_v1_admin_proto_msgTypes[181]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12683,7 +13282,7 @@ func (x *DescribeElectionHistoryResponse_Change) ProtoReflect() protoreflect.Mes
 
 // Deprecated: Use DescribeElectionHistoryResponse_Change.ProtoReflect.Descriptor instead.
 func (*DescribeElectionHistoryResponse_Change) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{101, 0}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{107, 0}
 }
 
 func (x *DescribeElectionHistoryResponse_Change) GetWallMs() uint64 {
@@ -12757,7 +13356,7 @@ type DescribeAuditLogResponse_Entry struct {
 
 func (x *DescribeAuditLogResponse_Entry) Reset() {
 	*x = DescribeAuditLogResponse_Entry{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[175]
+	mi := &file_quorate_v1_admin_proto_msgTypes[182]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12769,7 +13368,7 @@ func (x *DescribeAuditLogResponse_Entry) String() string {
 func (*DescribeAuditLogResponse_Entry) ProtoMessage() {}
 
 func (x *DescribeAuditLogResponse_Entry) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[175]
+	mi := &file_quorate_v1_admin_proto_msgTypes[182]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12782,7 +13381,7 @@ func (x *DescribeAuditLogResponse_Entry) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribeAuditLogResponse_Entry.ProtoReflect.Descriptor instead.
 func (*DescribeAuditLogResponse_Entry) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{103, 0}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{109, 0}
 }
 
 func (x *DescribeAuditLogResponse_Entry) GetWallMs() uint64 {
@@ -12842,7 +13441,7 @@ const file_quorate_v1_admin_proto_rawDesc = "" +
 	"quorate.v1\x1a\x17quorate/v1/broker.proto\x1a\x17quorate/v1/common.proto\x1a\x18quorate/v1/records.proto\"}\n" +
 	"\x0fCommandsRequest\x124\n" +
 	"\bcommands\x18\x01 \x03(\v2\x18.quorate.v1.AdminCommandR\bcommands\x124\n" +
-	"\acontext\x18\x0f \x01(\v2\x1a.quorate.v1.RequestContextR\acontext\"\x9d\x17\n" +
+	"\acontext\x18\x0f \x01(\v2\x1a.quorate.v1.RequestContextR\acontext\"\x93\x19\n" +
 	"\fAdminCommand\x12\x16\n" +
 	"\x06number\x18\x01 \x01(\rR\x06number\x12F\n" +
 	"\rcreate_topics\x18\x02 \x01(\v2\x1f.quorate.v1.CreateTopicsRequestH\x00R\fcreateTopics\x12F\n" +
@@ -12882,10 +13481,13 @@ const file_quorate_v1_admin_proto_rawDesc = "" +
 	"\x0estart_move_job\x18! \x01(\v2\x1f.quorate.v1.StartMoveJobRequestH\x00R\fstartMoveJob\x12J\n" +
 	"\x0fcancel_move_job\x18\" \x01(\v2 .quorate.v1.CancelMoveJobRequestH\x00R\rcancelMoveJob\x12X\n" +
 	"\x13recommission_broker\x18# \x01(\v2%.quorate.v1.RecommissionBrokerRequestH\x00R\x12recommissionBroker\x12S\n" +
-	"\x12describe_move_jobs\x18$ \x01(\v2#.quorate.v1.DescribeMoveJobsRequestH\x00R\x10describeMoveJobsB\t\n" +
+	"\x12describe_move_jobs\x18$ \x01(\v2#.quorate.v1.DescribeMoveJobsRequestH\x00R\x10describeMoveJobs\x12I\n" +
+	"\x0edemote_brokers\x18% \x01(\v2 .quorate.v1.DemoteBrokersRequestH\x00R\rdemoteBrokers\x12L\n" +
+	"\x0fpromote_brokers\x18& \x01(\v2!.quorate.v1.PromoteBrokersRequestH\x00R\x0epromoteBrokers\x12[\n" +
+	"\x14describe_leaderships\x18' \x01(\v2&.quorate.v1.DescribeLeadershipsRequestH\x00R\x13describeLeadershipsB\t\n" +
 	"\arequest\"E\n" +
 	"\x10CommandsResponse\x121\n" +
-	"\aanswers\x18\x01 \x03(\v2\x17.quorate.v1.AdminAnswerR\aanswers\"\xe9\x17\n" +
+	"\aanswers\x18\x01 \x03(\v2\x17.quorate.v1.AdminAnswerR\aanswers\"\xe2\x19\n" +
 	"\vAdminAnswer\x12\x16\n" +
 	"\x06number\x18\x01 \x01(\rR\x06number\x12G\n" +
 	"\rcreate_topics\x18\x02 \x01(\v2 .quorate.v1.CreateTopicsResponseH\x00R\fcreateTopics\x12G\n" +
@@ -12925,7 +13527,10 @@ const file_quorate_v1_admin_proto_rawDesc = "" +
 	"\x0estart_move_job\x18! \x01(\v2 .quorate.v1.StartMoveJobResponseH\x00R\fstartMoveJob\x12K\n" +
 	"\x0fcancel_move_job\x18\" \x01(\v2!.quorate.v1.CancelMoveJobResponseH\x00R\rcancelMoveJob\x12Y\n" +
 	"\x13recommission_broker\x18# \x01(\v2&.quorate.v1.RecommissionBrokerResponseH\x00R\x12recommissionBroker\x12T\n" +
-	"\x12describe_move_jobs\x18$ \x01(\v2$.quorate.v1.DescribeMoveJobsResponseH\x00R\x10describeMoveJobs\x12)\n" +
+	"\x12describe_move_jobs\x18$ \x01(\v2$.quorate.v1.DescribeMoveJobsResponseH\x00R\x10describeMoveJobs\x12J\n" +
+	"\x0edemote_brokers\x18% \x01(\v2!.quorate.v1.DemoteBrokersResponseH\x00R\rdemoteBrokers\x12M\n" +
+	"\x0fpromote_brokers\x18& \x01(\v2\".quorate.v1.PromoteBrokersResponseH\x00R\x0epromoteBrokers\x12\\\n" +
+	"\x14describe_leaderships\x18' \x01(\v2'.quorate.v1.DescribeLeadershipsResponseH\x00R\x13describeLeaderships\x12)\n" +
 	"\x05error\x18\x0f \x01(\v2\x11.quorate.v1.ErrorH\x00R\x05errorB\t\n" +
 	"\aoutcome\"\xb6\x03\n" +
 	"\bNewTopic\x12\x12\n" +
@@ -13105,7 +13710,7 @@ const file_quorate_v1_admin_proto_rawDesc = "" +
 	"\x06result\x1aO\n" +
 	"\aRefused\x12\x1b\n" +
 	"\tbroker_id\x18\x01 \x01(\x05R\bbrokerId\x12'\n" +
-	"\x05error\x18\x02 \x01(\v2\x11.quorate.v1.ErrorR\x05error\"\xc8\x05\n" +
+	"\x05error\x18\x02 \x01(\v2\x11.quorate.v1.ErrorR\x05error\"\xfa\x05\n" +
 	"\x11BrokerDescription\x12\x1b\n" +
 	"\tbroker_id\x18\x01 \x01(\x05R\bbrokerId\x12!\n" +
 	"\fbroker_epoch\x18\x02 \x01(\x04R\vbrokerEpoch\x12%\n" +
@@ -13122,7 +13727,8 @@ const file_quorate_v1_admin_proto_rawDesc = "" +
 	"\x15ms_since_last_contact\x18\f \x01(\x04H\x01R\x12msSinceLastContact\x88\x01\x01\x12(\n" +
 	"\rfenced_reason\x18\r \x01(\tH\x02R\ffencedReason\x88\x01\x01\x12*\n" +
 	"\x11cordoned_log_dirs\x18\x0e \x03(\fR\x0fcordonedLogDirs\x12S\n" +
-	"\x13min_insync_replicas\x18\x0f \x01(\v2#.quorate.v1.BrokerMinInsyncReplicasR\x11minInsyncReplicasB\a\n" +
+	"\x13min_insync_replicas\x18\x0f \x01(\v2#.quorate.v1.BrokerMinInsyncReplicasR\x11minInsyncReplicas\x120\n" +
+	"\bdemotion\x18\x10 \x01(\v2\x14.quorate.v1.DemotionR\bdemotionB\a\n" +
 	"\x05_rackB\x18\n" +
 	"\x16_ms_since_last_contactB\x10\n" +
 	"\x0e_fenced_reason\"\x8b\x01\n" +
@@ -13360,7 +13966,39 @@ const file_quorate_v1_admin_proto_rawDesc = "" +
 	"\rskipped_bytes\x18\x0e \x01(\x04R\fskippedBytes\x12#\n" +
 	"\rreplicas_left\x18\x0f \x01(\rR\freplicasLeft\x123\n" +
 	"\bproblems\x18\x10 \x03(\v2\x17.quorate.v1.MoveProblemR\bproblems\x12E\n" +
-	"\x11moves_in_progress\x18\x11 \x03(\v2\x19.quorate.v1.PartitionMoveR\x0fmovesInProgress\"\xe8\x01\n" +
+	"\x11moves_in_progress\x18\x11 \x03(\v2\x19.quorate.v1.PartitionMoveR\x0fmovesInProgress\"\xbe\x01\n" +
+	"\x14DemoteBrokersRequest\x12\x1d\n" +
+	"\n" +
+	"broker_ids\x18\x01 \x03(\x05R\tbrokerIds\x12\x16\n" +
+	"\x06reason\x18\x02 \x01(\tR\x06reason\x12\x14\n" +
+	"\x05force\x18\x03 \x01(\bR\x05force\x12#\n" +
+	"\rvalidate_only\x18\x04 \x01(\bR\fvalidateOnly\x124\n" +
+	"\acontext\x18\x0f \x01(\v2\x1a.quorate.v1.RequestContextR\acontext\"M\n" +
+	"\x15DemoteBrokersResponse\x124\n" +
+	"\x16raises_quorate_version\x18\x01 \x01(\bR\x14raisesQuorateVersion\"\x91\x01\n" +
+	"\x15PromoteBrokersRequest\x12\x1d\n" +
+	"\n" +
+	"broker_ids\x18\x01 \x03(\x05R\tbrokerIds\x12#\n" +
+	"\rvalidate_only\x18\x02 \x01(\bR\fvalidateOnly\x124\n" +
+	"\acontext\x18\x0f \x01(\v2\x1a.quorate.v1.RequestContextR\acontext\"\x18\n" +
+	"\x16PromoteBrokersResponse\"\xac\x01\n" +
+	"\x1aDescribeLeadershipsRequest\x12\x1d\n" +
+	"\n" +
+	"broker_ids\x18\x01 \x03(\x05R\tbrokerIds\x129\n" +
+	"\vconsistency\x18\x02 \x01(\x0e2\x17.quorate.v1.ConsistencyR\vconsistency\x124\n" +
+	"\acontext\x18\x0f \x01(\v2\x1a.quorate.v1.RequestContextR\acontext\"\xcf\x03\n" +
+	"\x1bDescribeLeadershipsResponse\x12-\n" +
+	"\x12movable_partitions\x18\x01 \x01(\rR\x11movablePartitions\x12'\n" +
+	"\x0fkept_partitions\x18\x02 \x01(\rR\x0ekeptPartitions\x123\n" +
+	"\x15returnable_partitions\x18\x03 \x01(\rR\x14returnablePartitions\x12-\n" +
+	"\x12lagging_partitions\x18\x04 \x01(\rR\x11laggingPartitions\x12E\n" +
+	"\x06topics\x18\x05 \x03(\v2-.quorate.v1.DescribeLeadershipsResponse.TopicR\x06topics\x121\n" +
+	"\tread_from\x18\x06 \x01(\v2\x14.quorate.v1.ReadFromR\breadFrom\x1az\n" +
+	"\x05Topic\x12\x12\n" +
+	"\x04name\x18\x01 \x01(\tR\x04name\x12+\n" +
+	"\x05cause\x18\x02 \x01(\x0e2\x15.quorate.v1.KeptCauseR\x05cause\x12\x14\n" +
+	"\x05count\x18\x03 \x01(\rR\x05count\x12\x1a\n" +
+	"\bexamples\x18\x04 \x03(\x05R\bexamples\"\xe8\x01\n" +
 	"\x19DescribeStopImpactRequest\x12\x1d\n" +
 	"\n" +
 	"broker_ids\x18\x01 \x03(\x05R\tbrokerIds\x12;\n" +
@@ -13822,7 +14460,12 @@ const file_quorate_v1_admin_proto_rawDesc = "" +
 	"\x11AclPermissionType\x12#\n" +
 	"\x1fACL_PERMISSION_TYPE_UNSPECIFIED\x10\x00\x12\x1c\n" +
 	"\x18ACL_PERMISSION_TYPE_DENY\x10\x02\x12\x1d\n" +
-	"\x19ACL_PERMISSION_TYPE_ALLOW\x10\x03*n\n" +
+	"\x19ACL_PERMISSION_TYPE_ALLOW\x10\x03*\x84\x01\n" +
+	"\tKeptCause\x12\x1a\n" +
+	"\x16KEPT_CAUSE_UNSPECIFIED\x10\x00\x12\x1b\n" +
+	"\x17KEPT_CAUSE_ONLY_REPLICA\x10\x01\x12\x1f\n" +
+	"\x1bKEPT_CAUSE_NO_OTHER_IN_SYNC\x10\x02\x12\x1d\n" +
+	"\x19KEPT_CAUSE_OTHERS_DEMOTED\x10\x03*n\n" +
 	"\n" +
 	"QuotaMatch\x12\x1b\n" +
 	"\x17QUOTA_MATCH_UNSPECIFIED\x10\x00\x12\x15\n" +
@@ -13833,7 +14476,7 @@ const file_quorate_v1_admin_proto_rawDesc = "" +
 	" FEATURE_UPGRADE_TYPE_UNSPECIFIED\x10\x00\x12 \n" +
 	"\x1cFEATURE_UPGRADE_TYPE_UPGRADE\x10\x01\x12'\n" +
 	"#FEATURE_UPGRADE_TYPE_SAFE_DOWNGRADE\x10\x02\x12)\n" +
-	"%FEATURE_UPGRADE_TYPE_UNSAFE_DOWNGRADE\x10\x032\xeb\x1e\n" +
+	"%FEATURE_UPGRADE_TYPE_UNSAFE_DOWNGRADE\x10\x032\x82!\n" +
 	"\fAdminService\x12Q\n" +
 	"\fCreateTopics\x12\x1f.quorate.v1.CreateTopicsRequest\x1a .quorate.v1.CreateTopicsResponse\x12Q\n" +
 	"\fDeleteTopics\x12\x1f.quorate.v1.DeleteTopicsRequest\x1a .quorate.v1.DeleteTopicsResponse\x12K\n" +
@@ -13877,7 +14520,10 @@ const file_quorate_v1_admin_proto_rawDesc = "" +
 	"\x0fDescribeCluster\x12\".quorate.v1.DescribeClusterRequest\x1a#.quorate.v1.DescribeClusterResponse\x12r\n" +
 	"\x17DescribeElectionHistory\x12*.quorate.v1.DescribeElectionHistoryRequest\x1a+.quorate.v1.DescribeElectionHistoryResponse\x12]\n" +
 	"\x10DescribeAuditLog\x12#.quorate.v1.DescribeAuditLogRequest\x1a$.quorate.v1.DescribeAuditLogResponse\x12N\n" +
-	"\vCheckHealth\x12\x1e.quorate.v1.CheckHealthRequest\x1a\x1f.quorate.v1.CheckHealthResponse\x12I\n" +
+	"\vCheckHealth\x12\x1e.quorate.v1.CheckHealthRequest\x1a\x1f.quorate.v1.CheckHealthResponse\x12T\n" +
+	"\rDemoteBrokers\x12 .quorate.v1.DemoteBrokersRequest\x1a!.quorate.v1.DemoteBrokersResponse\x12W\n" +
+	"\x0ePromoteBrokers\x12!.quorate.v1.PromoteBrokersRequest\x1a\".quorate.v1.PromoteBrokersResponse\x12f\n" +
+	"\x13DescribeLeaderships\x12&.quorate.v1.DescribeLeadershipsRequest\x1a'.quorate.v1.DescribeLeadershipsResponse\x12I\n" +
 	"\bCommands\x12\x1b.quorate.v1.CommandsRequest\x1a\x1c.quorate.v1.CommandsResponse(\x010\x01B\x9d\x01\n" +
 	"\x0ecom.quorate.v1B\n" +
 	"AdminProtoP\x01Z6example.com/quorate/go-broker/gen/quorate/v1;quoratev1\xa2\x02\x03QXX\xaa\x02\n" +
@@ -13896,8 +14542,8 @@ func file_quorate_v1_admin_proto_rawDescGZIP() []byte {
 	return file_quorate_v1_admin_proto_rawDescData
 }
 
-var file_quorate_v1_admin_proto_enumTypes = make([]protoimpl.EnumInfo, 12)
-var file_quorate_v1_admin_proto_msgTypes = make([]protoimpl.MessageInfo, 176)
+var file_quorate_v1_admin_proto_enumTypes = make([]protoimpl.EnumInfo, 13)
+var file_quorate_v1_admin_proto_msgTypes = make([]protoimpl.MessageInfo, 183)
 var file_quorate_v1_admin_proto_goTypes = []any{
 	(ElectionType)(0),                                       // 0: quorate.v1.ElectionType
 	(Consistency)(0),                                        // 1: quorate.v1.Consistency
@@ -13909,575 +14555,604 @@ var file_quorate_v1_admin_proto_goTypes = []any{
 	(AclPatternType)(0),                                     // 7: quorate.v1.AclPatternType
 	(AclOperation)(0),                                       // 8: quorate.v1.AclOperation
 	(AclPermissionType)(0),                                  // 9: quorate.v1.AclPermissionType
-	(QuotaMatch)(0),                                         // 10: quorate.v1.QuotaMatch
-	(FeatureUpgradeType)(0),                                 // 11: quorate.v1.FeatureUpgradeType
-	(*CommandsRequest)(nil),                                 // 12: quorate.v1.CommandsRequest
-	(*AdminCommand)(nil),                                    // 13: quorate.v1.AdminCommand
-	(*CommandsResponse)(nil),                                // 14: quorate.v1.CommandsResponse
-	(*AdminAnswer)(nil),                                     // 15: quorate.v1.AdminAnswer
-	(*NewTopic)(nil),                                        // 16: quorate.v1.NewTopic
-	(*TopicConfig)(nil),                                     // 17: quorate.v1.TopicConfig
-	(*CreateTopicsRequest)(nil),                             // 18: quorate.v1.CreateTopicsRequest
-	(*CreateTopicsResponse)(nil),                            // 19: quorate.v1.CreateTopicsResponse
-	(*TopicSelector)(nil),                                   // 20: quorate.v1.TopicSelector
-	(*DeleteTopicsRequest)(nil),                             // 21: quorate.v1.DeleteTopicsRequest
-	(*DeleteTopicsResponse)(nil),                            // 22: quorate.v1.DeleteTopicsResponse
-	(*CreatePartitionsRequest)(nil),                         // 23: quorate.v1.CreatePartitionsRequest
-	(*CreatePartitionsResponse)(nil),                        // 24: quorate.v1.CreatePartitionsResponse
-	(*TopicPartition)(nil),                                  // 25: quorate.v1.TopicPartition
-	(*ElectLeadersRequest)(nil),                             // 26: quorate.v1.ElectLeadersRequest
-	(*ElectLeadersResponse)(nil),                            // 27: quorate.v1.ElectLeadersResponse
-	(*ReadFrom)(nil),                                        // 28: quorate.v1.ReadFrom
-	(*ListTopicsRequest)(nil),                               // 29: quorate.v1.ListTopicsRequest
-	(*ListTopicsResponse)(nil),                              // 30: quorate.v1.ListTopicsResponse
-	(*DescribeTopicsRequest)(nil),                           // 31: quorate.v1.DescribeTopicsRequest
-	(*DescribeTopicsResponse)(nil),                          // 32: quorate.v1.DescribeTopicsResponse
-	(*TopicDescription)(nil),                                // 33: quorate.v1.TopicDescription
-	(*PartitionDescription)(nil),                            // 34: quorate.v1.PartitionDescription
-	(*DescribeBrokersRequest)(nil),                          // 35: quorate.v1.DescribeBrokersRequest
-	(*DescribeBrokersResponse)(nil),                         // 36: quorate.v1.DescribeBrokersResponse
-	(*BrokerDescription)(nil),                               // 37: quorate.v1.BrokerDescription
-	(*BrokerMinInsyncReplicas)(nil),                         // 38: quorate.v1.BrokerMinInsyncReplicas
-	(*UnregisterBrokerRequest)(nil),                         // 39: quorate.v1.UnregisterBrokerRequest
-	(*UnregisterBrokerResponse)(nil),                        // 40: quorate.v1.UnregisterBrokerResponse
-	(*ConfigResource)(nil),                                  // 41: quorate.v1.ConfigResource
-	(*AlterConfigsRequest)(nil),                             // 42: quorate.v1.AlterConfigsRequest
-	(*AlterConfigsResponse)(nil),                            // 43: quorate.v1.AlterConfigsResponse
-	(*AlteredResource)(nil),                                 // 44: quorate.v1.AlteredResource
-	(*IncrementalAlterConfigsRequest)(nil),                  // 45: quorate.v1.IncrementalAlterConfigsRequest
-	(*IncrementalAlterConfigsResponse)(nil),                 // 46: quorate.v1.IncrementalAlterConfigsResponse
-	(*DescribeConfigsRequest)(nil),                          // 47: quorate.v1.DescribeConfigsRequest
-	(*DescribeConfigsResponse)(nil),                         // 48: quorate.v1.DescribeConfigsResponse
-	(*ListConfigResourcesRequest)(nil),                      // 49: quorate.v1.ListConfigResourcesRequest
-	(*ListConfigResourcesResponse)(nil),                     // 50: quorate.v1.ListConfigResourcesResponse
-	(*AlterPartitionReassignmentsRequest)(nil),              // 51: quorate.v1.AlterPartitionReassignmentsRequest
-	(*AlterPartitionReassignmentsResponse)(nil),             // 52: quorate.v1.AlterPartitionReassignmentsResponse
-	(*ListPartitionReassignmentsRequest)(nil),               // 53: quorate.v1.ListPartitionReassignmentsRequest
-	(*ListPartitionReassignmentsResponse)(nil),              // 54: quorate.v1.ListPartitionReassignmentsResponse
-	(*Acl)(nil),                                             // 55: quorate.v1.Acl
-	(*AclFilter)(nil),                                       // 56: quorate.v1.AclFilter
-	(*CreateAclsRequest)(nil),                               // 57: quorate.v1.CreateAclsRequest
-	(*CreateAclsResponse)(nil),                              // 58: quorate.v1.CreateAclsResponse
-	(*DeleteAclsRequest)(nil),                               // 59: quorate.v1.DeleteAclsRequest
-	(*DeleteAclsResponse)(nil),                              // 60: quorate.v1.DeleteAclsResponse
-	(*DescribeAclsRequest)(nil),                             // 61: quorate.v1.DescribeAclsRequest
-	(*DescribeAclsResponse)(nil),                            // 62: quorate.v1.DescribeAclsResponse
-	(*PartitionMove)(nil),                                   // 63: quorate.v1.PartitionMove
-	(*StartMoveJobRequest)(nil),                             // 64: quorate.v1.StartMoveJobRequest
-	(*StartMoveJobResponse)(nil),                            // 65: quorate.v1.StartMoveJobResponse
-	(*CancelMoveJobRequest)(nil),                            // 66: quorate.v1.CancelMoveJobRequest
-	(*CancelMoveJobResponse)(nil),                           // 67: quorate.v1.CancelMoveJobResponse
-	(*RecommissionBrokerRequest)(nil),                       // 68: quorate.v1.RecommissionBrokerRequest
-	(*RecommissionBrokerResponse)(nil),                      // 69: quorate.v1.RecommissionBrokerResponse
-	(*DescribeMoveJobsRequest)(nil),                         // 70: quorate.v1.DescribeMoveJobsRequest
-	(*DescribeMoveJobsResponse)(nil),                        // 71: quorate.v1.DescribeMoveJobsResponse
-	(*HealingStatus)(nil),                                   // 72: quorate.v1.HealingStatus
-	(*MoveJobDescription)(nil),                              // 73: quorate.v1.MoveJobDescription
-	(*DescribeStopImpactRequest)(nil),                       // 74: quorate.v1.DescribeStopImpactRequest
-	(*DescribeStopImpactResponse)(nil),                      // 75: quorate.v1.DescribeStopImpactResponse
-	(*ExplainRequest)(nil),                                  // 76: quorate.v1.ExplainRequest
-	(*ExplainResponse)(nil),                                 // 77: quorate.v1.ExplainResponse
-	(*BrokerExplanation)(nil),                               // 78: quorate.v1.BrokerExplanation
-	(*PartitionExplanation)(nil),                            // 79: quorate.v1.PartitionExplanation
-	(*QuotaEntityPart)(nil),                                 // 80: quorate.v1.QuotaEntityPart
-	(*AlterClientQuotasRequest)(nil),                        // 81: quorate.v1.AlterClientQuotasRequest
-	(*AlterClientQuotasResponse)(nil),                       // 82: quorate.v1.AlterClientQuotasResponse
-	(*DescribeClientQuotasRequest)(nil),                     // 83: quorate.v1.DescribeClientQuotasRequest
-	(*DescribeClientQuotasResponse)(nil),                    // 84: quorate.v1.DescribeClientQuotasResponse
-	(*AlterUserScramCredentialsRequest)(nil),                // 85: quorate.v1.AlterUserScramCredentialsRequest
-	(*AlterUserScramCredentialsResponse)(nil),               // 86: quorate.v1.AlterUserScramCredentialsResponse
-	(*DescribeUserScramCredentialsRequest)(nil),             // 87: quorate.v1.DescribeUserScramCredentialsRequest
-	(*DescribeUserScramCredentialsResponse)(nil),            // 88: quorate.v1.DescribeUserScramCredentialsResponse
-	(*DelegationToken)(nil),                                 // 89: quorate.v1.DelegationToken
-	(*CreateDelegationTokenRequest)(nil),                    // 90: quorate.v1.CreateDelegationTokenRequest
-	(*CreateDelegationTokenResponse)(nil),                   // 91: quorate.v1.CreateDelegationTokenResponse
-	(*TokenSelector)(nil),                                   // 92: quorate.v1.TokenSelector
-	(*RenewDelegationTokenRequest)(nil),                     // 93: quorate.v1.RenewDelegationTokenRequest
-	(*RenewDelegationTokenResponse)(nil),                    // 94: quorate.v1.RenewDelegationTokenResponse
-	(*ExpireDelegationTokenRequest)(nil),                    // 95: quorate.v1.ExpireDelegationTokenRequest
-	(*ExpireDelegationTokenResponse)(nil),                   // 96: quorate.v1.ExpireDelegationTokenResponse
-	(*DescribeDelegationTokenRequest)(nil),                  // 97: quorate.v1.DescribeDelegationTokenRequest
-	(*DescribeDelegationTokenResponse)(nil),                 // 98: quorate.v1.DescribeDelegationTokenResponse
-	(*UpdateFeaturesRequest)(nil),                           // 99: quorate.v1.UpdateFeaturesRequest
-	(*UpdateFeaturesResponse)(nil),                          // 100: quorate.v1.UpdateFeaturesResponse
-	(*DescribeFeaturesRequest)(nil),                         // 101: quorate.v1.DescribeFeaturesRequest
-	(*DescribeFeaturesResponse)(nil),                        // 102: quorate.v1.DescribeFeaturesResponse
-	(*DescribeQuorumRequest)(nil),                           // 103: quorate.v1.DescribeQuorumRequest
-	(*DescribeQuorumResponse)(nil),                          // 104: quorate.v1.DescribeQuorumResponse
-	(*StateAlarm)(nil),                                      // 105: quorate.v1.StateAlarm
-	(*ChangeVotersRequest)(nil),                             // 106: quorate.v1.ChangeVotersRequest
-	(*ChangeVotersResponse)(nil),                            // 107: quorate.v1.ChangeVotersResponse
-	(*TransferLeadershipRequest)(nil),                       // 108: quorate.v1.TransferLeadershipRequest
-	(*TransferLeadershipResponse)(nil),                      // 109: quorate.v1.TransferLeadershipResponse
-	(*DescribeClusterRequest)(nil),                          // 110: quorate.v1.DescribeClusterRequest
-	(*DescribeClusterResponse)(nil),                         // 111: quorate.v1.DescribeClusterResponse
-	(*DescribeElectionHistoryRequest)(nil),                  // 112: quorate.v1.DescribeElectionHistoryRequest
-	(*DescribeElectionHistoryResponse)(nil),                 // 113: quorate.v1.DescribeElectionHistoryResponse
-	(*DescribeAuditLogRequest)(nil),                         // 114: quorate.v1.DescribeAuditLogRequest
-	(*DescribeAuditLogResponse)(nil),                        // 115: quorate.v1.DescribeAuditLogResponse
-	(*CheckHealthRequest)(nil),                              // 116: quorate.v1.CheckHealthRequest
-	(*FailedDirectory)(nil),                                 // 117: quorate.v1.FailedDirectory
-	(*CheckHealthResponse)(nil),                             // 118: quorate.v1.CheckHealthResponse
-	(*NewTopic_Assignment)(nil),                             // 119: quorate.v1.NewTopic.Assignment
-	(*NewTopic_PartitionReplicas)(nil),                      // 120: quorate.v1.NewTopic.PartitionReplicas
-	(*CreateTopicsResponse_Topic)(nil),                      // 121: quorate.v1.CreateTopicsResponse.Topic
-	(*CreateTopicsResponse_Created)(nil),                    // 122: quorate.v1.CreateTopicsResponse.Created
-	(*DeleteTopicsResponse_Topic)(nil),                      // 123: quorate.v1.DeleteTopicsResponse.Topic
-	(*CreatePartitionsRequest_Topic)(nil),                   // 124: quorate.v1.CreatePartitionsRequest.Topic
-	(*CreatePartitionsRequest_Assignment)(nil),              // 125: quorate.v1.CreatePartitionsRequest.Assignment
-	(*CreatePartitionsRequest_Replicas)(nil),                // 126: quorate.v1.CreatePartitionsRequest.Replicas
-	(*CreatePartitionsResponse_Topic)(nil),                  // 127: quorate.v1.CreatePartitionsResponse.Topic
-	(*ElectLeadersRequest_Partitions)(nil),                  // 128: quorate.v1.ElectLeadersRequest.Partitions
-	(*ElectLeadersResponse_Partition)(nil),                  // 129: quorate.v1.ElectLeadersResponse.Partition
-	(*ListTopicsResponse_Topic)(nil),                        // 130: quorate.v1.ListTopicsResponse.Topic
-	(*DescribeTopicsRequest_Selection)(nil),                 // 131: quorate.v1.DescribeTopicsRequest.Selection
-	(*DescribeTopicsResponse_Topic)(nil),                    // 132: quorate.v1.DescribeTopicsResponse.Topic
-	(*DescribeTopicsResponse_Refused)(nil),                  // 133: quorate.v1.DescribeTopicsResponse.Refused
-	(*DescribeBrokersRequest_Selection)(nil),                // 134: quorate.v1.DescribeBrokersRequest.Selection
-	(*DescribeBrokersResponse_Broker)(nil),                  // 135: quorate.v1.DescribeBrokersResponse.Broker
-	(*DescribeBrokersResponse_Refused)(nil),                 // 136: quorate.v1.DescribeBrokersResponse.Refused
-	(*AlterConfigsRequest_Resource)(nil),                    // 137: quorate.v1.AlterConfigsRequest.Resource
-	(*AlterConfigsRequest_Config)(nil),                      // 138: quorate.v1.AlterConfigsRequest.Config
-	(*IncrementalAlterConfigsRequest_Resource)(nil),         // 139: quorate.v1.IncrementalAlterConfigsRequest.Resource
-	(*IncrementalAlterConfigsRequest_Change)(nil),           // 140: quorate.v1.IncrementalAlterConfigsRequest.Change
-	(*DescribeConfigsRequest_Resource)(nil),                 // 141: quorate.v1.DescribeConfigsRequest.Resource
-	(*DescribeConfigsRequest_Names)(nil),                    // 142: quorate.v1.DescribeConfigsRequest.Names
-	(*DescribeConfigsResponse_Resource)(nil),                // 143: quorate.v1.DescribeConfigsResponse.Resource
-	(*DescribeConfigsResponse_Config)(nil),                  // 144: quorate.v1.DescribeConfigsResponse.Config
-	(*DescribeConfigsResponse_Synonym)(nil),                 // 145: quorate.v1.DescribeConfigsResponse.Synonym
-	(*AlterPartitionReassignmentsRequest_Topic)(nil),        // 146: quorate.v1.AlterPartitionReassignmentsRequest.Topic
-	(*AlterPartitionReassignmentsRequest_Partition)(nil),    // 147: quorate.v1.AlterPartitionReassignmentsRequest.Partition
-	(*AlterPartitionReassignmentsRequest_Replicas)(nil),     // 148: quorate.v1.AlterPartitionReassignmentsRequest.Replicas
-	(*AlterPartitionReassignmentsResponse_Topic)(nil),       // 149: quorate.v1.AlterPartitionReassignmentsResponse.Topic
-	(*AlterPartitionReassignmentsResponse_Partition)(nil),   // 150: quorate.v1.AlterPartitionReassignmentsResponse.Partition
-	(*ListPartitionReassignmentsRequest_Selection)(nil),     // 151: quorate.v1.ListPartitionReassignmentsRequest.Selection
-	(*ListPartitionReassignmentsRequest_Topic)(nil),         // 152: quorate.v1.ListPartitionReassignmentsRequest.Topic
-	(*ListPartitionReassignmentsResponse_Topic)(nil),        // 153: quorate.v1.ListPartitionReassignmentsResponse.Topic
-	(*ListPartitionReassignmentsResponse_Partition)(nil),    // 154: quorate.v1.ListPartitionReassignmentsResponse.Partition
-	(*CreateAclsResponse_Result)(nil),                       // 155: quorate.v1.CreateAclsResponse.Result
-	(*DeleteAclsResponse_Result)(nil),                       // 156: quorate.v1.DeleteAclsResponse.Result
-	(*DescribeStopImpactResponse_Topic)(nil),                // 157: quorate.v1.DescribeStopImpactResponse.Topic
-	(*DescribeStopImpactResponse_Partitions)(nil),           // 158: quorate.v1.DescribeStopImpactResponse.Partitions
-	(*ExplainRequest_Partition)(nil),                        // 159: quorate.v1.ExplainRequest.Partition
-	(*ExplainResponse_Broker)(nil),                          // 160: quorate.v1.ExplainResponse.Broker
-	(*ExplainResponse_Partition)(nil),                       // 161: quorate.v1.ExplainResponse.Partition
-	(*PartitionExplanation_Replica)(nil),                    // 162: quorate.v1.PartitionExplanation.Replica
-	(*PartitionExplanation_LogEnd)(nil),                     // 163: quorate.v1.PartitionExplanation.LogEnd
-	(*PartitionExplanation_Forecast)(nil),                   // 164: quorate.v1.PartitionExplanation.Forecast
-	(*AlterClientQuotasRequest_Entry)(nil),                  // 165: quorate.v1.AlterClientQuotasRequest.Entry
-	(*AlterClientQuotasRequest_Change)(nil),                 // 166: quorate.v1.AlterClientQuotasRequest.Change
-	(*AlterClientQuotasResponse_Result)(nil),                // 167: quorate.v1.AlterClientQuotasResponse.Result
-	(*DescribeClientQuotasRequest_Part)(nil),                // 168: quorate.v1.DescribeClientQuotasRequest.Part
-	(*DescribeClientQuotasResponse_Entry)(nil),              // 169: quorate.v1.DescribeClientQuotasResponse.Entry
-	(*DescribeClientQuotasResponse_Value)(nil),              // 170: quorate.v1.DescribeClientQuotasResponse.Value
-	(*AlterUserScramCredentialsRequest_Deletion)(nil),       // 171: quorate.v1.AlterUserScramCredentialsRequest.Deletion
-	(*AlterUserScramCredentialsRequest_Upsertion)(nil),      // 172: quorate.v1.AlterUserScramCredentialsRequest.Upsertion
-	(*AlterUserScramCredentialsResponse_Result)(nil),        // 173: quorate.v1.AlterUserScramCredentialsResponse.Result
-	(*DescribeUserScramCredentialsRequest_Selection)(nil),   // 174: quorate.v1.DescribeUserScramCredentialsRequest.Selection
-	(*DescribeUserScramCredentialsResponse_User)(nil),       // 175: quorate.v1.DescribeUserScramCredentialsResponse.User
-	(*DescribeUserScramCredentialsResponse_Credential)(nil), // 176: quorate.v1.DescribeUserScramCredentialsResponse.Credential
-	(*DescribeDelegationTokenRequest_Selection)(nil),        // 177: quorate.v1.DescribeDelegationTokenRequest.Selection
-	(*UpdateFeaturesRequest_Update)(nil),                    // 178: quorate.v1.UpdateFeaturesRequest.Update
-	(*DescribeFeaturesResponse_Feature)(nil),                // 179: quorate.v1.DescribeFeaturesResponse.Feature
-	(*DescribeQuorumResponse_Replica)(nil),                  // 180: quorate.v1.DescribeQuorumResponse.Replica
-	(*StateAlarm_Group)(nil),                                // 181: quorate.v1.StateAlarm.Group
-	(*StateAlarm_Member)(nil),                               // 182: quorate.v1.StateAlarm.Member
-	(*ChangeVotersRequest_Add)(nil),                         // 183: quorate.v1.ChangeVotersRequest.Add
-	(*ChangeVotersRequest_Remove)(nil),                      // 184: quorate.v1.ChangeVotersRequest.Remove
-	(*DescribeClusterResponse_Bound)(nil),                   // 185: quorate.v1.DescribeClusterResponse.Bound
-	(*DescribeElectionHistoryResponse_Change)(nil),          // 186: quorate.v1.DescribeElectionHistoryResponse.Change
-	(*DescribeAuditLogResponse_Entry)(nil),                  // 187: quorate.v1.DescribeAuditLogResponse.Entry
-	(*RequestContext)(nil),                                  // 188: quorate.v1.RequestContext
-	(*Error)(nil),                                           // 189: quorate.v1.Error
-	(*BrokerEndpoint)(nil),                                  // 190: quorate.v1.BrokerEndpoint
-	(*SupportedFeature)(nil),                                // 191: quorate.v1.SupportedFeature
-	(MoveJobType)(0),                                        // 192: quorate.v1.MoveJobType
-	(MoveJobState)(0),                                       // 193: quorate.v1.MoveJobState
-	(*MoveProblem)(nil),                                     // 194: quorate.v1.MoveProblem
-	(*LeaderAddress)(nil),                                   // 195: quorate.v1.LeaderAddress
-	(*NodeEndpoint)(nil),                                    // 196: quorate.v1.NodeEndpoint
+	(KeptCause)(0),                                          // 10: quorate.v1.KeptCause
+	(QuotaMatch)(0),                                         // 11: quorate.v1.QuotaMatch
+	(FeatureUpgradeType)(0),                                 // 12: quorate.v1.FeatureUpgradeType
+	(*CommandsRequest)(nil),                                 // 13: quorate.v1.CommandsRequest
+	(*AdminCommand)(nil),                                    // 14: quorate.v1.AdminCommand
+	(*CommandsResponse)(nil),                                // 15: quorate.v1.CommandsResponse
+	(*AdminAnswer)(nil),                                     // 16: quorate.v1.AdminAnswer
+	(*NewTopic)(nil),                                        // 17: quorate.v1.NewTopic
+	(*TopicConfig)(nil),                                     // 18: quorate.v1.TopicConfig
+	(*CreateTopicsRequest)(nil),                             // 19: quorate.v1.CreateTopicsRequest
+	(*CreateTopicsResponse)(nil),                            // 20: quorate.v1.CreateTopicsResponse
+	(*TopicSelector)(nil),                                   // 21: quorate.v1.TopicSelector
+	(*DeleteTopicsRequest)(nil),                             // 22: quorate.v1.DeleteTopicsRequest
+	(*DeleteTopicsResponse)(nil),                            // 23: quorate.v1.DeleteTopicsResponse
+	(*CreatePartitionsRequest)(nil),                         // 24: quorate.v1.CreatePartitionsRequest
+	(*CreatePartitionsResponse)(nil),                        // 25: quorate.v1.CreatePartitionsResponse
+	(*TopicPartition)(nil),                                  // 26: quorate.v1.TopicPartition
+	(*ElectLeadersRequest)(nil),                             // 27: quorate.v1.ElectLeadersRequest
+	(*ElectLeadersResponse)(nil),                            // 28: quorate.v1.ElectLeadersResponse
+	(*ReadFrom)(nil),                                        // 29: quorate.v1.ReadFrom
+	(*ListTopicsRequest)(nil),                               // 30: quorate.v1.ListTopicsRequest
+	(*ListTopicsResponse)(nil),                              // 31: quorate.v1.ListTopicsResponse
+	(*DescribeTopicsRequest)(nil),                           // 32: quorate.v1.DescribeTopicsRequest
+	(*DescribeTopicsResponse)(nil),                          // 33: quorate.v1.DescribeTopicsResponse
+	(*TopicDescription)(nil),                                // 34: quorate.v1.TopicDescription
+	(*PartitionDescription)(nil),                            // 35: quorate.v1.PartitionDescription
+	(*DescribeBrokersRequest)(nil),                          // 36: quorate.v1.DescribeBrokersRequest
+	(*DescribeBrokersResponse)(nil),                         // 37: quorate.v1.DescribeBrokersResponse
+	(*BrokerDescription)(nil),                               // 38: quorate.v1.BrokerDescription
+	(*BrokerMinInsyncReplicas)(nil),                         // 39: quorate.v1.BrokerMinInsyncReplicas
+	(*UnregisterBrokerRequest)(nil),                         // 40: quorate.v1.UnregisterBrokerRequest
+	(*UnregisterBrokerResponse)(nil),                        // 41: quorate.v1.UnregisterBrokerResponse
+	(*ConfigResource)(nil),                                  // 42: quorate.v1.ConfigResource
+	(*AlterConfigsRequest)(nil),                             // 43: quorate.v1.AlterConfigsRequest
+	(*AlterConfigsResponse)(nil),                            // 44: quorate.v1.AlterConfigsResponse
+	(*AlteredResource)(nil),                                 // 45: quorate.v1.AlteredResource
+	(*IncrementalAlterConfigsRequest)(nil),                  // 46: quorate.v1.IncrementalAlterConfigsRequest
+	(*IncrementalAlterConfigsResponse)(nil),                 // 47: quorate.v1.IncrementalAlterConfigsResponse
+	(*DescribeConfigsRequest)(nil),                          // 48: quorate.v1.DescribeConfigsRequest
+	(*DescribeConfigsResponse)(nil),                         // 49: quorate.v1.DescribeConfigsResponse
+	(*ListConfigResourcesRequest)(nil),                      // 50: quorate.v1.ListConfigResourcesRequest
+	(*ListConfigResourcesResponse)(nil),                     // 51: quorate.v1.ListConfigResourcesResponse
+	(*AlterPartitionReassignmentsRequest)(nil),              // 52: quorate.v1.AlterPartitionReassignmentsRequest
+	(*AlterPartitionReassignmentsResponse)(nil),             // 53: quorate.v1.AlterPartitionReassignmentsResponse
+	(*ListPartitionReassignmentsRequest)(nil),               // 54: quorate.v1.ListPartitionReassignmentsRequest
+	(*ListPartitionReassignmentsResponse)(nil),              // 55: quorate.v1.ListPartitionReassignmentsResponse
+	(*Acl)(nil),                                             // 56: quorate.v1.Acl
+	(*AclFilter)(nil),                                       // 57: quorate.v1.AclFilter
+	(*CreateAclsRequest)(nil),                               // 58: quorate.v1.CreateAclsRequest
+	(*CreateAclsResponse)(nil),                              // 59: quorate.v1.CreateAclsResponse
+	(*DeleteAclsRequest)(nil),                               // 60: quorate.v1.DeleteAclsRequest
+	(*DeleteAclsResponse)(nil),                              // 61: quorate.v1.DeleteAclsResponse
+	(*DescribeAclsRequest)(nil),                             // 62: quorate.v1.DescribeAclsRequest
+	(*DescribeAclsResponse)(nil),                            // 63: quorate.v1.DescribeAclsResponse
+	(*PartitionMove)(nil),                                   // 64: quorate.v1.PartitionMove
+	(*StartMoveJobRequest)(nil),                             // 65: quorate.v1.StartMoveJobRequest
+	(*StartMoveJobResponse)(nil),                            // 66: quorate.v1.StartMoveJobResponse
+	(*CancelMoveJobRequest)(nil),                            // 67: quorate.v1.CancelMoveJobRequest
+	(*CancelMoveJobResponse)(nil),                           // 68: quorate.v1.CancelMoveJobResponse
+	(*RecommissionBrokerRequest)(nil),                       // 69: quorate.v1.RecommissionBrokerRequest
+	(*RecommissionBrokerResponse)(nil),                      // 70: quorate.v1.RecommissionBrokerResponse
+	(*DescribeMoveJobsRequest)(nil),                         // 71: quorate.v1.DescribeMoveJobsRequest
+	(*DescribeMoveJobsResponse)(nil),                        // 72: quorate.v1.DescribeMoveJobsResponse
+	(*HealingStatus)(nil),                                   // 73: quorate.v1.HealingStatus
+	(*MoveJobDescription)(nil),                              // 74: quorate.v1.MoveJobDescription
+	(*DemoteBrokersRequest)(nil),                            // 75: quorate.v1.DemoteBrokersRequest
+	(*DemoteBrokersResponse)(nil),                           // 76: quorate.v1.DemoteBrokersResponse
+	(*PromoteBrokersRequest)(nil),                           // 77: quorate.v1.PromoteBrokersRequest
+	(*PromoteBrokersResponse)(nil),                          // 78: quorate.v1.PromoteBrokersResponse
+	(*DescribeLeadershipsRequest)(nil),                      // 79: quorate.v1.DescribeLeadershipsRequest
+	(*DescribeLeadershipsResponse)(nil),                     // 80: quorate.v1.DescribeLeadershipsResponse
+	(*DescribeStopImpactRequest)(nil),                       // 81: quorate.v1.DescribeStopImpactRequest
+	(*DescribeStopImpactResponse)(nil),                      // 82: quorate.v1.DescribeStopImpactResponse
+	(*ExplainRequest)(nil),                                  // 83: quorate.v1.ExplainRequest
+	(*ExplainResponse)(nil),                                 // 84: quorate.v1.ExplainResponse
+	(*BrokerExplanation)(nil),                               // 85: quorate.v1.BrokerExplanation
+	(*PartitionExplanation)(nil),                            // 86: quorate.v1.PartitionExplanation
+	(*QuotaEntityPart)(nil),                                 // 87: quorate.v1.QuotaEntityPart
+	(*AlterClientQuotasRequest)(nil),                        // 88: quorate.v1.AlterClientQuotasRequest
+	(*AlterClientQuotasResponse)(nil),                       // 89: quorate.v1.AlterClientQuotasResponse
+	(*DescribeClientQuotasRequest)(nil),                     // 90: quorate.v1.DescribeClientQuotasRequest
+	(*DescribeClientQuotasResponse)(nil),                    // 91: quorate.v1.DescribeClientQuotasResponse
+	(*AlterUserScramCredentialsRequest)(nil),                // 92: quorate.v1.AlterUserScramCredentialsRequest
+	(*AlterUserScramCredentialsResponse)(nil),               // 93: quorate.v1.AlterUserScramCredentialsResponse
+	(*DescribeUserScramCredentialsRequest)(nil),             // 94: quorate.v1.DescribeUserScramCredentialsRequest
+	(*DescribeUserScramCredentialsResponse)(nil),            // 95: quorate.v1.DescribeUserScramCredentialsResponse
+	(*DelegationToken)(nil),                                 // 96: quorate.v1.DelegationToken
+	(*CreateDelegationTokenRequest)(nil),                    // 97: quorate.v1.CreateDelegationTokenRequest
+	(*CreateDelegationTokenResponse)(nil),                   // 98: quorate.v1.CreateDelegationTokenResponse
+	(*TokenSelector)(nil),                                   // 99: quorate.v1.TokenSelector
+	(*RenewDelegationTokenRequest)(nil),                     // 100: quorate.v1.RenewDelegationTokenRequest
+	(*RenewDelegationTokenResponse)(nil),                    // 101: quorate.v1.RenewDelegationTokenResponse
+	(*ExpireDelegationTokenRequest)(nil),                    // 102: quorate.v1.ExpireDelegationTokenRequest
+	(*ExpireDelegationTokenResponse)(nil),                   // 103: quorate.v1.ExpireDelegationTokenResponse
+	(*DescribeDelegationTokenRequest)(nil),                  // 104: quorate.v1.DescribeDelegationTokenRequest
+	(*DescribeDelegationTokenResponse)(nil),                 // 105: quorate.v1.DescribeDelegationTokenResponse
+	(*UpdateFeaturesRequest)(nil),                           // 106: quorate.v1.UpdateFeaturesRequest
+	(*UpdateFeaturesResponse)(nil),                          // 107: quorate.v1.UpdateFeaturesResponse
+	(*DescribeFeaturesRequest)(nil),                         // 108: quorate.v1.DescribeFeaturesRequest
+	(*DescribeFeaturesResponse)(nil),                        // 109: quorate.v1.DescribeFeaturesResponse
+	(*DescribeQuorumRequest)(nil),                           // 110: quorate.v1.DescribeQuorumRequest
+	(*DescribeQuorumResponse)(nil),                          // 111: quorate.v1.DescribeQuorumResponse
+	(*StateAlarm)(nil),                                      // 112: quorate.v1.StateAlarm
+	(*ChangeVotersRequest)(nil),                             // 113: quorate.v1.ChangeVotersRequest
+	(*ChangeVotersResponse)(nil),                            // 114: quorate.v1.ChangeVotersResponse
+	(*TransferLeadershipRequest)(nil),                       // 115: quorate.v1.TransferLeadershipRequest
+	(*TransferLeadershipResponse)(nil),                      // 116: quorate.v1.TransferLeadershipResponse
+	(*DescribeClusterRequest)(nil),                          // 117: quorate.v1.DescribeClusterRequest
+	(*DescribeClusterResponse)(nil),                         // 118: quorate.v1.DescribeClusterResponse
+	(*DescribeElectionHistoryRequest)(nil),                  // 119: quorate.v1.DescribeElectionHistoryRequest
+	(*DescribeElectionHistoryResponse)(nil),                 // 120: quorate.v1.DescribeElectionHistoryResponse
+	(*DescribeAuditLogRequest)(nil),                         // 121: quorate.v1.DescribeAuditLogRequest
+	(*DescribeAuditLogResponse)(nil),                        // 122: quorate.v1.DescribeAuditLogResponse
+	(*CheckHealthRequest)(nil),                              // 123: quorate.v1.CheckHealthRequest
+	(*FailedDirectory)(nil),                                 // 124: quorate.v1.FailedDirectory
+	(*CheckHealthResponse)(nil),                             // 125: quorate.v1.CheckHealthResponse
+	(*NewTopic_Assignment)(nil),                             // 126: quorate.v1.NewTopic.Assignment
+	(*NewTopic_PartitionReplicas)(nil),                      // 127: quorate.v1.NewTopic.PartitionReplicas
+	(*CreateTopicsResponse_Topic)(nil),                      // 128: quorate.v1.CreateTopicsResponse.Topic
+	(*CreateTopicsResponse_Created)(nil),                    // 129: quorate.v1.CreateTopicsResponse.Created
+	(*DeleteTopicsResponse_Topic)(nil),                      // 130: quorate.v1.DeleteTopicsResponse.Topic
+	(*CreatePartitionsRequest_Topic)(nil),                   // 131: quorate.v1.CreatePartitionsRequest.Topic
+	(*CreatePartitionsRequest_Assignment)(nil),              // 132: quorate.v1.CreatePartitionsRequest.Assignment
+	(*CreatePartitionsRequest_Replicas)(nil),                // 133: quorate.v1.CreatePartitionsRequest.Replicas
+	(*CreatePartitionsResponse_Topic)(nil),                  // 134: quorate.v1.CreatePartitionsResponse.Topic
+	(*ElectLeadersRequest_Partitions)(nil),                  // 135: quorate.v1.ElectLeadersRequest.Partitions
+	(*ElectLeadersResponse_Partition)(nil),                  // 136: quorate.v1.ElectLeadersResponse.Partition
+	(*ListTopicsResponse_Topic)(nil),                        // 137: quorate.v1.ListTopicsResponse.Topic
+	(*DescribeTopicsRequest_Selection)(nil),                 // 138: quorate.v1.DescribeTopicsRequest.Selection
+	(*DescribeTopicsResponse_Topic)(nil),                    // 139: quorate.v1.DescribeTopicsResponse.Topic
+	(*DescribeTopicsResponse_Refused)(nil),                  // 140: quorate.v1.DescribeTopicsResponse.Refused
+	(*DescribeBrokersRequest_Selection)(nil),                // 141: quorate.v1.DescribeBrokersRequest.Selection
+	(*DescribeBrokersResponse_Broker)(nil),                  // 142: quorate.v1.DescribeBrokersResponse.Broker
+	(*DescribeBrokersResponse_Refused)(nil),                 // 143: quorate.v1.DescribeBrokersResponse.Refused
+	(*AlterConfigsRequest_Resource)(nil),                    // 144: quorate.v1.AlterConfigsRequest.Resource
+	(*AlterConfigsRequest_Config)(nil),                      // 145: quorate.v1.AlterConfigsRequest.Config
+	(*IncrementalAlterConfigsRequest_Resource)(nil),         // 146: quorate.v1.IncrementalAlterConfigsRequest.Resource
+	(*IncrementalAlterConfigsRequest_Change)(nil),           // 147: quorate.v1.IncrementalAlterConfigsRequest.Change
+	(*DescribeConfigsRequest_Resource)(nil),                 // 148: quorate.v1.DescribeConfigsRequest.Resource
+	(*DescribeConfigsRequest_Names)(nil),                    // 149: quorate.v1.DescribeConfigsRequest.Names
+	(*DescribeConfigsResponse_Resource)(nil),                // 150: quorate.v1.DescribeConfigsResponse.Resource
+	(*DescribeConfigsResponse_Config)(nil),                  // 151: quorate.v1.DescribeConfigsResponse.Config
+	(*DescribeConfigsResponse_Synonym)(nil),                 // 152: quorate.v1.DescribeConfigsResponse.Synonym
+	(*AlterPartitionReassignmentsRequest_Topic)(nil),        // 153: quorate.v1.AlterPartitionReassignmentsRequest.Topic
+	(*AlterPartitionReassignmentsRequest_Partition)(nil),    // 154: quorate.v1.AlterPartitionReassignmentsRequest.Partition
+	(*AlterPartitionReassignmentsRequest_Replicas)(nil),     // 155: quorate.v1.AlterPartitionReassignmentsRequest.Replicas
+	(*AlterPartitionReassignmentsResponse_Topic)(nil),       // 156: quorate.v1.AlterPartitionReassignmentsResponse.Topic
+	(*AlterPartitionReassignmentsResponse_Partition)(nil),   // 157: quorate.v1.AlterPartitionReassignmentsResponse.Partition
+	(*ListPartitionReassignmentsRequest_Selection)(nil),     // 158: quorate.v1.ListPartitionReassignmentsRequest.Selection
+	(*ListPartitionReassignmentsRequest_Topic)(nil),         // 159: quorate.v1.ListPartitionReassignmentsRequest.Topic
+	(*ListPartitionReassignmentsResponse_Topic)(nil),        // 160: quorate.v1.ListPartitionReassignmentsResponse.Topic
+	(*ListPartitionReassignmentsResponse_Partition)(nil),    // 161: quorate.v1.ListPartitionReassignmentsResponse.Partition
+	(*CreateAclsResponse_Result)(nil),                       // 162: quorate.v1.CreateAclsResponse.Result
+	(*DeleteAclsResponse_Result)(nil),                       // 163: quorate.v1.DeleteAclsResponse.Result
+	(*DescribeLeadershipsResponse_Topic)(nil),               // 164: quorate.v1.DescribeLeadershipsResponse.Topic
+	(*DescribeStopImpactResponse_Topic)(nil),                // 165: quorate.v1.DescribeStopImpactResponse.Topic
+	(*DescribeStopImpactResponse_Partitions)(nil),           // 166: quorate.v1.DescribeStopImpactResponse.Partitions
+	(*ExplainRequest_Partition)(nil),                        // 167: quorate.v1.ExplainRequest.Partition
+	(*ExplainResponse_Broker)(nil),                          // 168: quorate.v1.ExplainResponse.Broker
+	(*ExplainResponse_Partition)(nil),                       // 169: quorate.v1.ExplainResponse.Partition
+	(*PartitionExplanation_Replica)(nil),                    // 170: quorate.v1.PartitionExplanation.Replica
+	(*PartitionExplanation_LogEnd)(nil),                     // 171: quorate.v1.PartitionExplanation.LogEnd
+	(*PartitionExplanation_Forecast)(nil),                   // 172: quorate.v1.PartitionExplanation.Forecast
+	(*AlterClientQuotasRequest_Entry)(nil),                  // 173: quorate.v1.AlterClientQuotasRequest.Entry
+	(*AlterClientQuotasRequest_Change)(nil),                 // 174: quorate.v1.AlterClientQuotasRequest.Change
+	(*AlterClientQuotasResponse_Result)(nil),                // 175: quorate.v1.AlterClientQuotasResponse.Result
+	(*DescribeClientQuotasRequest_Part)(nil),                // 176: quorate.v1.DescribeClientQuotasRequest.Part
+	(*DescribeClientQuotasResponse_Entry)(nil),              // 177: quorate.v1.DescribeClientQuotasResponse.Entry
+	(*DescribeClientQuotasResponse_Value)(nil),              // 178: quorate.v1.DescribeClientQuotasResponse.Value
+	(*AlterUserScramCredentialsRequest_Deletion)(nil),       // 179: quorate.v1.AlterUserScramCredentialsRequest.Deletion
+	(*AlterUserScramCredentialsRequest_Upsertion)(nil),      // 180: quorate.v1.AlterUserScramCredentialsRequest.Upsertion
+	(*AlterUserScramCredentialsResponse_Result)(nil),        // 181: quorate.v1.AlterUserScramCredentialsResponse.Result
+	(*DescribeUserScramCredentialsRequest_Selection)(nil),   // 182: quorate.v1.DescribeUserScramCredentialsRequest.Selection
+	(*DescribeUserScramCredentialsResponse_User)(nil),       // 183: quorate.v1.DescribeUserScramCredentialsResponse.User
+	(*DescribeUserScramCredentialsResponse_Credential)(nil), // 184: quorate.v1.DescribeUserScramCredentialsResponse.Credential
+	(*DescribeDelegationTokenRequest_Selection)(nil),        // 185: quorate.v1.DescribeDelegationTokenRequest.Selection
+	(*UpdateFeaturesRequest_Update)(nil),                    // 186: quorate.v1.UpdateFeaturesRequest.Update
+	(*DescribeFeaturesResponse_Feature)(nil),                // 187: quorate.v1.DescribeFeaturesResponse.Feature
+	(*DescribeQuorumResponse_Replica)(nil),                  // 188: quorate.v1.DescribeQuorumResponse.Replica
+	(*StateAlarm_Group)(nil),                                // 189: quorate.v1.StateAlarm.Group
+	(*StateAlarm_Member)(nil),                               // 190: quorate.v1.StateAlarm.Member
+	(*ChangeVotersRequest_Add)(nil),                         // 191: quorate.v1.ChangeVotersRequest.Add
+	(*ChangeVotersRequest_Remove)(nil),                      // 192: quorate.v1.ChangeVotersRequest.Remove
+	(*DescribeClusterResponse_Bound)(nil),                   // 193: quorate.v1.DescribeClusterResponse.Bound
+	(*DescribeElectionHistoryResponse_Change)(nil),          // 194: quorate.v1.DescribeElectionHistoryResponse.Change
+	(*DescribeAuditLogResponse_Entry)(nil),                  // 195: quorate.v1.DescribeAuditLogResponse.Entry
+	(*RequestContext)(nil),                                  // 196: quorate.v1.RequestContext
+	(*Error)(nil),                                           // 197: quorate.v1.Error
+	(*BrokerEndpoint)(nil),                                  // 198: quorate.v1.BrokerEndpoint
+	(*SupportedFeature)(nil),                                // 199: quorate.v1.SupportedFeature
+	(*Demotion)(nil),                                        // 200: quorate.v1.Demotion
+	(MoveJobType)(0),                                        // 201: quorate.v1.MoveJobType
+	(MoveJobState)(0),                                       // 202: quorate.v1.MoveJobState
+	(*MoveProblem)(nil),                                     // 203: quorate.v1.MoveProblem
+	(*LeaderAddress)(nil),                                   // 204: quorate.v1.LeaderAddress
+	(*NodeEndpoint)(nil),                                    // 205: quorate.v1.NodeEndpoint
 }
 var file_quorate_v1_admin_proto_depIdxs = []int32{
-	13,  // 0: quorate.v1.CommandsRequest.commands:type_name -> quorate.v1.AdminCommand
-	188, // 1: quorate.v1.CommandsRequest.context:type_name -> quorate.v1.RequestContext
-	18,  // 2: quorate.v1.AdminCommand.create_topics:type_name -> quorate.v1.CreateTopicsRequest
-	21,  // 3: quorate.v1.AdminCommand.delete_topics:type_name -> quorate.v1.DeleteTopicsRequest
-	23,  // 4: quorate.v1.AdminCommand.create_partitions:type_name -> quorate.v1.CreatePartitionsRequest
-	26,  // 5: quorate.v1.AdminCommand.elect_leaders:type_name -> quorate.v1.ElectLeadersRequest
-	39,  // 6: quorate.v1.AdminCommand.unregister_broker:type_name -> quorate.v1.UnregisterBrokerRequest
-	29,  // 7: quorate.v1.AdminCommand.list_topics:type_name -> quorate.v1.ListTopicsRequest
-	31,  // 8: quorate.v1.AdminCommand.describe_topics:type_name -> quorate.v1.DescribeTopicsRequest
-	35,  // 9: quorate.v1.AdminCommand.describe_brokers:type_name -> quorate.v1.DescribeBrokersRequest
-	116, // 10: quorate.v1.AdminCommand.check_health:type_name -> quorate.v1.CheckHealthRequest
-	42,  // 11: quorate.v1.AdminCommand.alter_configs:type_name -> quorate.v1.AlterConfigsRequest
-	45,  // 12: quorate.v1.AdminCommand.incremental_alter_configs:type_name -> quorate.v1.IncrementalAlterConfigsRequest
-	47,  // 13: quorate.v1.AdminCommand.describe_configs:type_name -> quorate.v1.DescribeConfigsRequest
-	51,  // 14: quorate.v1.AdminCommand.alter_partition_reassignments:type_name -> quorate.v1.AlterPartitionReassignmentsRequest
-	53,  // 15: quorate.v1.AdminCommand.list_partition_reassignments:type_name -> quorate.v1.ListPartitionReassignmentsRequest
-	99,  // 16: quorate.v1.AdminCommand.update_features:type_name -> quorate.v1.UpdateFeaturesRequest
-	57,  // 17: quorate.v1.AdminCommand.create_acls:type_name -> quorate.v1.CreateAclsRequest
-	59,  // 18: quorate.v1.AdminCommand.delete_acls:type_name -> quorate.v1.DeleteAclsRequest
-	61,  // 19: quorate.v1.AdminCommand.describe_acls:type_name -> quorate.v1.DescribeAclsRequest
-	76,  // 20: quorate.v1.AdminCommand.explain:type_name -> quorate.v1.ExplainRequest
-	101, // 21: quorate.v1.AdminCommand.describe_features:type_name -> quorate.v1.DescribeFeaturesRequest
-	81,  // 22: quorate.v1.AdminCommand.alter_client_quotas:type_name -> quorate.v1.AlterClientQuotasRequest
-	83,  // 23: quorate.v1.AdminCommand.describe_client_quotas:type_name -> quorate.v1.DescribeClientQuotasRequest
-	85,  // 24: quorate.v1.AdminCommand.alter_user_scram_credentials:type_name -> quorate.v1.AlterUserScramCredentialsRequest
-	87,  // 25: quorate.v1.AdminCommand.describe_user_scram_credentials:type_name -> quorate.v1.DescribeUserScramCredentialsRequest
-	90,  // 26: quorate.v1.AdminCommand.create_delegation_token:type_name -> quorate.v1.CreateDelegationTokenRequest
-	93,  // 27: quorate.v1.AdminCommand.renew_delegation_token:type_name -> quorate.v1.RenewDelegationTokenRequest
-	95,  // 28: quorate.v1.AdminCommand.expire_delegation_token:type_name -> quorate.v1.ExpireDelegationTokenRequest
-	97,  // 29: quorate.v1.AdminCommand.describe_delegation_token:type_name -> quorate.v1.DescribeDelegationTokenRequest
-	49,  // 30: quorate.v1.AdminCommand.list_config_resources:type_name -> quorate.v1.ListConfigResourcesRequest
-	74,  // 31: quorate.v1.AdminCommand.describe_stop_impact:type_name -> quorate.v1.DescribeStopImpactRequest
-	64,  // 32: quorate.v1.AdminCommand.start_move_job:type_name -> quorate.v1.StartMoveJobRequest
-	66,  // 33: quorate.v1.AdminCommand.cancel_move_job:type_name -> quorate.v1.CancelMoveJobRequest
-	68,  // 34: quorate.v1.AdminCommand.recommission_broker:type_name -> quorate.v1.RecommissionBrokerRequest
-	70,  // 35: quorate.v1.AdminCommand.describe_move_jobs:type_name -> quorate.v1.DescribeMoveJobsRequest
-	15,  // 36: quorate.v1.CommandsResponse.answers:type_name -> quorate.v1.AdminAnswer
-	19,  // 37: quorate.v1.AdminAnswer.create_topics:type_name -> quorate.v1.CreateTopicsResponse
-	22,  // 38: quorate.v1.AdminAnswer.delete_topics:type_name -> quorate.v1.DeleteTopicsResponse
-	24,  // 39: quorate.v1.AdminAnswer.create_partitions:type_name -> quorate.v1.CreatePartitionsResponse
-	27,  // 40: quorate.v1.AdminAnswer.elect_leaders:type_name -> quorate.v1.ElectLeadersResponse
-	40,  // 41: quorate.v1.AdminAnswer.unregister_broker:type_name -> quorate.v1.UnregisterBrokerResponse
-	30,  // 42: quorate.v1.AdminAnswer.list_topics:type_name -> quorate.v1.ListTopicsResponse
-	32,  // 43: quorate.v1.AdminAnswer.describe_topics:type_name -> quorate.v1.DescribeTopicsResponse
-	36,  // 44: quorate.v1.AdminAnswer.describe_brokers:type_name -> quorate.v1.DescribeBrokersResponse
-	118, // 45: quorate.v1.AdminAnswer.check_health:type_name -> quorate.v1.CheckHealthResponse
-	43,  // 46: quorate.v1.AdminAnswer.alter_configs:type_name -> quorate.v1.AlterConfigsResponse
-	46,  // 47: quorate.v1.AdminAnswer.incremental_alter_configs:type_name -> quorate.v1.IncrementalAlterConfigsResponse
-	48,  // 48: quorate.v1.AdminAnswer.describe_configs:type_name -> quorate.v1.DescribeConfigsResponse
-	52,  // 49: quorate.v1.AdminAnswer.alter_partition_reassignments:type_name -> quorate.v1.AlterPartitionReassignmentsResponse
-	54,  // 50: quorate.v1.AdminAnswer.list_partition_reassignments:type_name -> quorate.v1.ListPartitionReassignmentsResponse
-	100, // 51: quorate.v1.AdminAnswer.update_features:type_name -> quorate.v1.UpdateFeaturesResponse
-	58,  // 52: quorate.v1.AdminAnswer.create_acls:type_name -> quorate.v1.CreateAclsResponse
-	60,  // 53: quorate.v1.AdminAnswer.delete_acls:type_name -> quorate.v1.DeleteAclsResponse
-	62,  // 54: quorate.v1.AdminAnswer.describe_acls:type_name -> quorate.v1.DescribeAclsResponse
-	77,  // 55: quorate.v1.AdminAnswer.explain:type_name -> quorate.v1.ExplainResponse
-	102, // 56: quorate.v1.AdminAnswer.describe_features:type_name -> quorate.v1.DescribeFeaturesResponse
-	82,  // 57: quorate.v1.AdminAnswer.alter_client_quotas:type_name -> quorate.v1.AlterClientQuotasResponse
-	84,  // 58: quorate.v1.AdminAnswer.describe_client_quotas:type_name -> quorate.v1.DescribeClientQuotasResponse
-	86,  // 59: quorate.v1.AdminAnswer.alter_user_scram_credentials:type_name -> quorate.v1.AlterUserScramCredentialsResponse
-	88,  // 60: quorate.v1.AdminAnswer.describe_user_scram_credentials:type_name -> quorate.v1.DescribeUserScramCredentialsResponse
-	91,  // 61: quorate.v1.AdminAnswer.create_delegation_token:type_name -> quorate.v1.CreateDelegationTokenResponse
-	94,  // 62: quorate.v1.AdminAnswer.renew_delegation_token:type_name -> quorate.v1.RenewDelegationTokenResponse
-	96,  // 63: quorate.v1.AdminAnswer.expire_delegation_token:type_name -> quorate.v1.ExpireDelegationTokenResponse
-	98,  // 64: quorate.v1.AdminAnswer.describe_delegation_token:type_name -> quorate.v1.DescribeDelegationTokenResponse
-	50,  // 65: quorate.v1.AdminAnswer.list_config_resources:type_name -> quorate.v1.ListConfigResourcesResponse
-	75,  // 66: quorate.v1.AdminAnswer.describe_stop_impact:type_name -> quorate.v1.DescribeStopImpactResponse
-	65,  // 67: quorate.v1.AdminAnswer.start_move_job:type_name -> quorate.v1.StartMoveJobResponse
-	67,  // 68: quorate.v1.AdminAnswer.cancel_move_job:type_name -> quorate.v1.CancelMoveJobResponse
-	69,  // 69: quorate.v1.AdminAnswer.recommission_broker:type_name -> quorate.v1.RecommissionBrokerResponse
-	71,  // 70: quorate.v1.AdminAnswer.describe_move_jobs:type_name -> quorate.v1.DescribeMoveJobsResponse
-	189, // 71: quorate.v1.AdminAnswer.error:type_name -> quorate.v1.Error
-	119, // 72: quorate.v1.NewTopic.assignment:type_name -> quorate.v1.NewTopic.Assignment
-	17,  // 73: quorate.v1.NewTopic.configs:type_name -> quorate.v1.TopicConfig
-	16,  // 74: quorate.v1.CreateTopicsRequest.topics:type_name -> quorate.v1.NewTopic
-	188, // 75: quorate.v1.CreateTopicsRequest.context:type_name -> quorate.v1.RequestContext
-	121, // 76: quorate.v1.CreateTopicsResponse.topics:type_name -> quorate.v1.CreateTopicsResponse.Topic
-	20,  // 77: quorate.v1.DeleteTopicsRequest.topics:type_name -> quorate.v1.TopicSelector
-	188, // 78: quorate.v1.DeleteTopicsRequest.context:type_name -> quorate.v1.RequestContext
-	123, // 79: quorate.v1.DeleteTopicsResponse.topics:type_name -> quorate.v1.DeleteTopicsResponse.Topic
-	124, // 80: quorate.v1.CreatePartitionsRequest.topics:type_name -> quorate.v1.CreatePartitionsRequest.Topic
-	188, // 81: quorate.v1.CreatePartitionsRequest.context:type_name -> quorate.v1.RequestContext
-	127, // 82: quorate.v1.CreatePartitionsResponse.topics:type_name -> quorate.v1.CreatePartitionsResponse.Topic
-	0,   // 83: quorate.v1.ElectLeadersRequest.election_type:type_name -> quorate.v1.ElectionType
-	128, // 84: quorate.v1.ElectLeadersRequest.partitions:type_name -> quorate.v1.ElectLeadersRequest.Partitions
-	188, // 85: quorate.v1.ElectLeadersRequest.context:type_name -> quorate.v1.RequestContext
-	129, // 86: quorate.v1.ElectLeadersResponse.partitions:type_name -> quorate.v1.ElectLeadersResponse.Partition
-	1,   // 87: quorate.v1.ListTopicsRequest.consistency:type_name -> quorate.v1.Consistency
-	188, // 88: quorate.v1.ListTopicsRequest.context:type_name -> quorate.v1.RequestContext
-	130, // 89: quorate.v1.ListTopicsResponse.topics:type_name -> quorate.v1.ListTopicsResponse.Topic
-	28,  // 90: quorate.v1.ListTopicsResponse.read_from:type_name -> quorate.v1.ReadFrom
-	131, // 91: quorate.v1.DescribeTopicsRequest.topics:type_name -> quorate.v1.DescribeTopicsRequest.Selection
-	1,   // 92: quorate.v1.DescribeTopicsRequest.consistency:type_name -> quorate.v1.Consistency
-	188, // 93: quorate.v1.DescribeTopicsRequest.context:type_name -> quorate.v1.RequestContext
-	132, // 94: quorate.v1.DescribeTopicsResponse.topics:type_name -> quorate.v1.DescribeTopicsResponse.Topic
-	28,  // 95: quorate.v1.DescribeTopicsResponse.read_from:type_name -> quorate.v1.ReadFrom
-	34,  // 96: quorate.v1.TopicDescription.partitions:type_name -> quorate.v1.PartitionDescription
-	17,  // 97: quorate.v1.TopicDescription.configs:type_name -> quorate.v1.TopicConfig
-	134, // 98: quorate.v1.DescribeBrokersRequest.brokers:type_name -> quorate.v1.DescribeBrokersRequest.Selection
-	1,   // 99: quorate.v1.DescribeBrokersRequest.consistency:type_name -> quorate.v1.Consistency
-	188, // 100: quorate.v1.DescribeBrokersRequest.context:type_name -> quorate.v1.RequestContext
-	135, // 101: quorate.v1.DescribeBrokersResponse.brokers:type_name -> quorate.v1.DescribeBrokersResponse.Broker
-	28,  // 102: quorate.v1.DescribeBrokersResponse.read_from:type_name -> quorate.v1.ReadFrom
-	190, // 103: quorate.v1.BrokerDescription.listeners:type_name -> quorate.v1.BrokerEndpoint
-	191, // 104: quorate.v1.BrokerDescription.features:type_name -> quorate.v1.SupportedFeature
-	38,  // 105: quorate.v1.BrokerDescription.min_insync_replicas:type_name -> quorate.v1.BrokerMinInsyncReplicas
-	188, // 106: quorate.v1.UnregisterBrokerRequest.context:type_name -> quorate.v1.RequestContext
-	2,   // 107: quorate.v1.ConfigResource.type:type_name -> quorate.v1.ConfigResourceType
-	137, // 108: quorate.v1.AlterConfigsRequest.resources:type_name -> quorate.v1.AlterConfigsRequest.Resource
-	188, // 109: quorate.v1.AlterConfigsRequest.context:type_name -> quorate.v1.RequestContext
-	44,  // 110: quorate.v1.AlterConfigsResponse.resources:type_name -> quorate.v1.AlteredResource
-	41,  // 111: quorate.v1.AlteredResource.resource:type_name -> quorate.v1.ConfigResource
-	189, // 112: quorate.v1.AlteredResource.error:type_name -> quorate.v1.Error
-	139, // 113: quorate.v1.IncrementalAlterConfigsRequest.resources:type_name -> quorate.v1.IncrementalAlterConfigsRequest.Resource
-	188, // 114: quorate.v1.IncrementalAlterConfigsRequest.context:type_name -> quorate.v1.RequestContext
-	44,  // 115: quorate.v1.IncrementalAlterConfigsResponse.resources:type_name -> quorate.v1.AlteredResource
-	141, // 116: quorate.v1.DescribeConfigsRequest.resources:type_name -> quorate.v1.DescribeConfigsRequest.Resource
-	1,   // 117: quorate.v1.DescribeConfigsRequest.consistency:type_name -> quorate.v1.Consistency
-	188, // 118: quorate.v1.DescribeConfigsRequest.context:type_name -> quorate.v1.RequestContext
-	143, // 119: quorate.v1.DescribeConfigsResponse.resources:type_name -> quorate.v1.DescribeConfigsResponse.Resource
-	28,  // 120: quorate.v1.DescribeConfigsResponse.read_from:type_name -> quorate.v1.ReadFrom
-	2,   // 121: quorate.v1.ListConfigResourcesRequest.types:type_name -> quorate.v1.ConfigResourceType
-	1,   // 122: quorate.v1.ListConfigResourcesRequest.consistency:type_name -> quorate.v1.Consistency
-	188, // 123: quorate.v1.ListConfigResourcesRequest.context:type_name -> quorate.v1.RequestContext
-	41,  // 124: quorate.v1.ListConfigResourcesResponse.resources:type_name -> quorate.v1.ConfigResource
-	28,  // 125: quorate.v1.ListConfigResourcesResponse.read_from:type_name -> quorate.v1.ReadFrom
-	146, // 126: quorate.v1.AlterPartitionReassignmentsRequest.topics:type_name -> quorate.v1.AlterPartitionReassignmentsRequest.Topic
-	188, // 127: quorate.v1.AlterPartitionReassignmentsRequest.context:type_name -> quorate.v1.RequestContext
-	149, // 128: quorate.v1.AlterPartitionReassignmentsResponse.topics:type_name -> quorate.v1.AlterPartitionReassignmentsResponse.Topic
-	151, // 129: quorate.v1.ListPartitionReassignmentsRequest.topics:type_name -> quorate.v1.ListPartitionReassignmentsRequest.Selection
-	1,   // 130: quorate.v1.ListPartitionReassignmentsRequest.consistency:type_name -> quorate.v1.Consistency
-	188, // 131: quorate.v1.ListPartitionReassignmentsRequest.context:type_name -> quorate.v1.RequestContext
-	153, // 132: quorate.v1.ListPartitionReassignmentsResponse.topics:type_name -> quorate.v1.ListPartitionReassignmentsResponse.Topic
-	28,  // 133: quorate.v1.ListPartitionReassignmentsResponse.read_from:type_name -> quorate.v1.ReadFrom
-	6,   // 134: quorate.v1.Acl.resource_type:type_name -> quorate.v1.AclResourceType
-	7,   // 135: quorate.v1.Acl.pattern_type:type_name -> quorate.v1.AclPatternType
-	8,   // 136: quorate.v1.Acl.operation:type_name -> quorate.v1.AclOperation
-	9,   // 137: quorate.v1.Acl.permission_type:type_name -> quorate.v1.AclPermissionType
-	6,   // 138: quorate.v1.AclFilter.resource_type:type_name -> quorate.v1.AclResourceType
-	7,   // 139: quorate.v1.AclFilter.pattern_type:type_name -> quorate.v1.AclPatternType
-	8,   // 140: quorate.v1.AclFilter.operation:type_name -> quorate.v1.AclOperation
-	9,   // 141: quorate.v1.AclFilter.permission_type:type_name -> quorate.v1.AclPermissionType
-	55,  // 142: quorate.v1.CreateAclsRequest.acls:type_name -> quorate.v1.Acl
-	188, // 143: quorate.v1.CreateAclsRequest.context:type_name -> quorate.v1.RequestContext
-	155, // 144: quorate.v1.CreateAclsResponse.results:type_name -> quorate.v1.CreateAclsResponse.Result
-	56,  // 145: quorate.v1.DeleteAclsRequest.filters:type_name -> quorate.v1.AclFilter
-	188, // 146: quorate.v1.DeleteAclsRequest.context:type_name -> quorate.v1.RequestContext
-	156, // 147: quorate.v1.DeleteAclsResponse.results:type_name -> quorate.v1.DeleteAclsResponse.Result
-	56,  // 148: quorate.v1.DescribeAclsRequest.filter:type_name -> quorate.v1.AclFilter
-	1,   // 149: quorate.v1.DescribeAclsRequest.consistency:type_name -> quorate.v1.Consistency
-	188, // 150: quorate.v1.DescribeAclsRequest.context:type_name -> quorate.v1.RequestContext
-	55,  // 151: quorate.v1.DescribeAclsResponse.acls:type_name -> quorate.v1.Acl
-	28,  // 152: quorate.v1.DescribeAclsResponse.read_from:type_name -> quorate.v1.ReadFrom
-	192, // 153: quorate.v1.StartMoveJobRequest.type:type_name -> quorate.v1.MoveJobType
-	63,  // 154: quorate.v1.StartMoveJobRequest.moves:type_name -> quorate.v1.PartitionMove
-	188, // 155: quorate.v1.StartMoveJobRequest.context:type_name -> quorate.v1.RequestContext
-	188, // 156: quorate.v1.CancelMoveJobRequest.context:type_name -> quorate.v1.RequestContext
-	188, // 157: quorate.v1.RecommissionBrokerRequest.context:type_name -> quorate.v1.RequestContext
-	1,   // 158: quorate.v1.DescribeMoveJobsRequest.consistency:type_name -> quorate.v1.Consistency
-	188, // 159: quorate.v1.DescribeMoveJobsRequest.context:type_name -> quorate.v1.RequestContext
-	73,  // 160: quorate.v1.DescribeMoveJobsResponse.jobs:type_name -> quorate.v1.MoveJobDescription
-	28,  // 161: quorate.v1.DescribeMoveJobsResponse.read_from:type_name -> quorate.v1.ReadFrom
-	72,  // 162: quorate.v1.DescribeMoveJobsResponse.healing:type_name -> quorate.v1.HealingStatus
-	192, // 163: quorate.v1.MoveJobDescription.type:type_name -> quorate.v1.MoveJobType
-	193, // 164: quorate.v1.MoveJobDescription.state:type_name -> quorate.v1.MoveJobState
-	194, // 165: quorate.v1.MoveJobDescription.problems:type_name -> quorate.v1.MoveProblem
-	63,  // 166: quorate.v1.MoveJobDescription.moves_in_progress:type_name -> quorate.v1.PartitionMove
-	1,   // 167: quorate.v1.DescribeStopImpactRequest.consistency:type_name -> quorate.v1.Consistency
-	188, // 168: quorate.v1.DescribeStopImpactRequest.context:type_name -> quorate.v1.RequestContext
-	157, // 169: quorate.v1.DescribeStopImpactResponse.topics:type_name -> quorate.v1.DescribeStopImpactResponse.Topic
-	28,  // 170: quorate.v1.DescribeStopImpactResponse.read_from:type_name -> quorate.v1.ReadFrom
-	159, // 171: quorate.v1.ExplainRequest.partitions:type_name -> quorate.v1.ExplainRequest.Partition
-	1,   // 172: quorate.v1.ExplainRequest.consistency:type_name -> quorate.v1.Consistency
-	188, // 173: quorate.v1.ExplainRequest.context:type_name -> quorate.v1.RequestContext
-	160, // 174: quorate.v1.ExplainResponse.brokers:type_name -> quorate.v1.ExplainResponse.Broker
-	161, // 175: quorate.v1.ExplainResponse.partitions:type_name -> quorate.v1.ExplainResponse.Partition
-	28,  // 176: quorate.v1.ExplainResponse.read_from:type_name -> quorate.v1.ReadFrom
-	162, // 177: quorate.v1.PartitionExplanation.replicas:type_name -> quorate.v1.PartitionExplanation.Replica
-	164, // 178: quorate.v1.PartitionExplanation.preferred_election:type_name -> quorate.v1.PartitionExplanation.Forecast
-	164, // 179: quorate.v1.PartitionExplanation.unclean_election:type_name -> quorate.v1.PartitionExplanation.Forecast
-	165, // 180: quorate.v1.AlterClientQuotasRequest.entries:type_name -> quorate.v1.AlterClientQuotasRequest.Entry
-	188, // 181: quorate.v1.AlterClientQuotasRequest.context:type_name -> quorate.v1.RequestContext
-	167, // 182: quorate.v1.AlterClientQuotasResponse.results:type_name -> quorate.v1.AlterClientQuotasResponse.Result
-	168, // 183: quorate.v1.DescribeClientQuotasRequest.parts:type_name -> quorate.v1.DescribeClientQuotasRequest.Part
-	1,   // 184: quorate.v1.DescribeClientQuotasRequest.consistency:type_name -> quorate.v1.Consistency
-	188, // 185: quorate.v1.DescribeClientQuotasRequest.context:type_name -> quorate.v1.RequestContext
-	169, // 186: quorate.v1.DescribeClientQuotasResponse.entries:type_name -> quorate.v1.DescribeClientQuotasResponse.Entry
-	28,  // 187: quorate.v1.DescribeClientQuotasResponse.read_from:type_name -> quorate.v1.ReadFrom
-	171, // 188: quorate.v1.AlterUserScramCredentialsRequest.deletions:type_name -> quorate.v1.AlterUserScramCredentialsRequest.Deletion
-	172, // 189: quorate.v1.AlterUserScramCredentialsRequest.upsertions:type_name -> quorate.v1.AlterUserScramCredentialsRequest.Upsertion
-	188, // 190: quorate.v1.AlterUserScramCredentialsRequest.context:type_name -> quorate.v1.RequestContext
-	173, // 191: quorate.v1.AlterUserScramCredentialsResponse.results:type_name -> quorate.v1.AlterUserScramCredentialsResponse.Result
-	174, // 192: quorate.v1.DescribeUserScramCredentialsRequest.selection:type_name -> quorate.v1.DescribeUserScramCredentialsRequest.Selection
-	1,   // 193: quorate.v1.DescribeUserScramCredentialsRequest.consistency:type_name -> quorate.v1.Consistency
-	188, // 194: quorate.v1.DescribeUserScramCredentialsRequest.context:type_name -> quorate.v1.RequestContext
-	175, // 195: quorate.v1.DescribeUserScramCredentialsResponse.users:type_name -> quorate.v1.DescribeUserScramCredentialsResponse.User
-	28,  // 196: quorate.v1.DescribeUserScramCredentialsResponse.read_from:type_name -> quorate.v1.ReadFrom
-	188, // 197: quorate.v1.CreateDelegationTokenRequest.context:type_name -> quorate.v1.RequestContext
-	89,  // 198: quorate.v1.CreateDelegationTokenResponse.token:type_name -> quorate.v1.DelegationToken
-	92,  // 199: quorate.v1.RenewDelegationTokenRequest.token:type_name -> quorate.v1.TokenSelector
-	188, // 200: quorate.v1.RenewDelegationTokenRequest.context:type_name -> quorate.v1.RequestContext
-	189, // 201: quorate.v1.RenewDelegationTokenResponse.error:type_name -> quorate.v1.Error
-	92,  // 202: quorate.v1.ExpireDelegationTokenRequest.token:type_name -> quorate.v1.TokenSelector
-	188, // 203: quorate.v1.ExpireDelegationTokenRequest.context:type_name -> quorate.v1.RequestContext
-	189, // 204: quorate.v1.ExpireDelegationTokenResponse.error:type_name -> quorate.v1.Error
-	177, // 205: quorate.v1.DescribeDelegationTokenRequest.selection:type_name -> quorate.v1.DescribeDelegationTokenRequest.Selection
-	1,   // 206: quorate.v1.DescribeDelegationTokenRequest.consistency:type_name -> quorate.v1.Consistency
-	188, // 207: quorate.v1.DescribeDelegationTokenRequest.context:type_name -> quorate.v1.RequestContext
-	89,  // 208: quorate.v1.DescribeDelegationTokenResponse.tokens:type_name -> quorate.v1.DelegationToken
-	28,  // 209: quorate.v1.DescribeDelegationTokenResponse.read_from:type_name -> quorate.v1.ReadFrom
-	178, // 210: quorate.v1.UpdateFeaturesRequest.updates:type_name -> quorate.v1.UpdateFeaturesRequest.Update
-	188, // 211: quorate.v1.UpdateFeaturesRequest.context:type_name -> quorate.v1.RequestContext
-	1,   // 212: quorate.v1.DescribeFeaturesRequest.consistency:type_name -> quorate.v1.Consistency
-	188, // 213: quorate.v1.DescribeFeaturesRequest.context:type_name -> quorate.v1.RequestContext
-	179, // 214: quorate.v1.DescribeFeaturesResponse.features:type_name -> quorate.v1.DescribeFeaturesResponse.Feature
-	28,  // 215: quorate.v1.DescribeFeaturesResponse.read_from:type_name -> quorate.v1.ReadFrom
-	1,   // 216: quorate.v1.DescribeQuorumRequest.consistency:type_name -> quorate.v1.Consistency
-	188, // 217: quorate.v1.DescribeQuorumRequest.context:type_name -> quorate.v1.RequestContext
-	180, // 218: quorate.v1.DescribeQuorumResponse.voters:type_name -> quorate.v1.DescribeQuorumResponse.Replica
-	180, // 219: quorate.v1.DescribeQuorumResponse.observers:type_name -> quorate.v1.DescribeQuorumResponse.Replica
-	105, // 220: quorate.v1.DescribeQuorumResponse.state_alarm:type_name -> quorate.v1.StateAlarm
-	181, // 221: quorate.v1.StateAlarm.groups:type_name -> quorate.v1.StateAlarm.Group
-	183, // 222: quorate.v1.ChangeVotersRequest.add:type_name -> quorate.v1.ChangeVotersRequest.Add
-	184, // 223: quorate.v1.ChangeVotersRequest.remove:type_name -> quorate.v1.ChangeVotersRequest.Remove
-	188, // 224: quorate.v1.ChangeVotersRequest.context:type_name -> quorate.v1.RequestContext
-	188, // 225: quorate.v1.TransferLeadershipRequest.context:type_name -> quorate.v1.RequestContext
-	188, // 226: quorate.v1.DescribeClusterRequest.context:type_name -> quorate.v1.RequestContext
-	195, // 227: quorate.v1.DescribeClusterResponse.leader:type_name -> quorate.v1.LeaderAddress
-	185, // 228: quorate.v1.DescribeClusterResponse.bounds:type_name -> quorate.v1.DescribeClusterResponse.Bound
-	188, // 229: quorate.v1.DescribeElectionHistoryRequest.context:type_name -> quorate.v1.RequestContext
-	186, // 230: quorate.v1.DescribeElectionHistoryResponse.changes:type_name -> quorate.v1.DescribeElectionHistoryResponse.Change
-	188, // 231: quorate.v1.DescribeAuditLogRequest.context:type_name -> quorate.v1.RequestContext
-	187, // 232: quorate.v1.DescribeAuditLogResponse.entries:type_name -> quorate.v1.DescribeAuditLogResponse.Entry
-	188, // 233: quorate.v1.CheckHealthRequest.context:type_name -> quorate.v1.RequestContext
-	117, // 234: quorate.v1.CheckHealthResponse.failed_directories:type_name -> quorate.v1.FailedDirectory
-	120, // 235: quorate.v1.NewTopic.Assignment.partitions:type_name -> quorate.v1.NewTopic.PartitionReplicas
-	122, // 236: quorate.v1.CreateTopicsResponse.Topic.created:type_name -> quorate.v1.CreateTopicsResponse.Created
-	189, // 237: quorate.v1.CreateTopicsResponse.Topic.error:type_name -> quorate.v1.Error
-	189, // 238: quorate.v1.DeleteTopicsResponse.Topic.error:type_name -> quorate.v1.Error
-	125, // 239: quorate.v1.CreatePartitionsRequest.Topic.assignment:type_name -> quorate.v1.CreatePartitionsRequest.Assignment
-	126, // 240: quorate.v1.CreatePartitionsRequest.Assignment.partitions:type_name -> quorate.v1.CreatePartitionsRequest.Replicas
-	189, // 241: quorate.v1.CreatePartitionsResponse.Topic.error:type_name -> quorate.v1.Error
-	25,  // 242: quorate.v1.ElectLeadersRequest.Partitions.partitions:type_name -> quorate.v1.TopicPartition
-	189, // 243: quorate.v1.ElectLeadersResponse.Partition.error:type_name -> quorate.v1.Error
-	20,  // 244: quorate.v1.DescribeTopicsRequest.Selection.topics:type_name -> quorate.v1.TopicSelector
-	33,  // 245: quorate.v1.DescribeTopicsResponse.Topic.description:type_name -> quorate.v1.TopicDescription
-	133, // 246: quorate.v1.DescribeTopicsResponse.Topic.refused:type_name -> quorate.v1.DescribeTopicsResponse.Refused
-	20,  // 247: quorate.v1.DescribeTopicsResponse.Refused.topic:type_name -> quorate.v1.TopicSelector
-	189, // 248: quorate.v1.DescribeTopicsResponse.Refused.error:type_name -> quorate.v1.Error
-	37,  // 249: quorate.v1.DescribeBrokersResponse.Broker.description:type_name -> quorate.v1.BrokerDescription
-	136, // 250: quorate.v1.DescribeBrokersResponse.Broker.refused:type_name -> quorate.v1.DescribeBrokersResponse.Refused
-	189, // 251: quorate.v1.DescribeBrokersResponse.Refused.error:type_name -> quorate.v1.Error
-	41,  // 252: quorate.v1.AlterConfigsRequest.Resource.resource:type_name -> quorate.v1.ConfigResource
-	138, // 253: quorate.v1.AlterConfigsRequest.Resource.configs:type_name -> quorate.v1.AlterConfigsRequest.Config
-	41,  // 254: quorate.v1.IncrementalAlterConfigsRequest.Resource.resource:type_name -> quorate.v1.ConfigResource
-	140, // 255: quorate.v1.IncrementalAlterConfigsRequest.Resource.changes:type_name -> quorate.v1.IncrementalAlterConfigsRequest.Change
-	3,   // 256: quorate.v1.IncrementalAlterConfigsRequest.Change.operation:type_name -> quorate.v1.ConfigOperation
-	41,  // 257: quorate.v1.DescribeConfigsRequest.Resource.resource:type_name -> quorate.v1.ConfigResource
-	142, // 258: quorate.v1.DescribeConfigsRequest.Resource.names:type_name -> quorate.v1.DescribeConfigsRequest.Names
-	41,  // 259: quorate.v1.DescribeConfigsResponse.Resource.resource:type_name -> quorate.v1.ConfigResource
-	144, // 260: quorate.v1.DescribeConfigsResponse.Resource.configs:type_name -> quorate.v1.DescribeConfigsResponse.Config
-	189, // 261: quorate.v1.DescribeConfigsResponse.Resource.error:type_name -> quorate.v1.Error
-	5,   // 262: quorate.v1.DescribeConfigsResponse.Config.type:type_name -> quorate.v1.ConfigType
-	145, // 263: quorate.v1.DescribeConfigsResponse.Config.synonyms:type_name -> quorate.v1.DescribeConfigsResponse.Synonym
-	4,   // 264: quorate.v1.DescribeConfigsResponse.Synonym.source:type_name -> quorate.v1.ConfigSource
-	147, // 265: quorate.v1.AlterPartitionReassignmentsRequest.Topic.partitions:type_name -> quorate.v1.AlterPartitionReassignmentsRequest.Partition
-	148, // 266: quorate.v1.AlterPartitionReassignmentsRequest.Partition.target:type_name -> quorate.v1.AlterPartitionReassignmentsRequest.Replicas
-	150, // 267: quorate.v1.AlterPartitionReassignmentsResponse.Topic.partitions:type_name -> quorate.v1.AlterPartitionReassignmentsResponse.Partition
-	189, // 268: quorate.v1.AlterPartitionReassignmentsResponse.Partition.error:type_name -> quorate.v1.Error
-	152, // 269: quorate.v1.ListPartitionReassignmentsRequest.Selection.topics:type_name -> quorate.v1.ListPartitionReassignmentsRequest.Topic
-	154, // 270: quorate.v1.ListPartitionReassignmentsResponse.Topic.partitions:type_name -> quorate.v1.ListPartitionReassignmentsResponse.Partition
-	189, // 271: quorate.v1.CreateAclsResponse.Result.error:type_name -> quorate.v1.Error
-	55,  // 272: quorate.v1.DeleteAclsResponse.Result.acls:type_name -> quorate.v1.Acl
-	158, // 273: quorate.v1.DescribeStopImpactResponse.Topic.offline:type_name -> quorate.v1.DescribeStopImpactResponse.Partitions
-	158, // 274: quorate.v1.DescribeStopImpactResponse.Topic.under_min_isr:type_name -> quorate.v1.DescribeStopImpactResponse.Partitions
-	78,  // 275: quorate.v1.ExplainResponse.Broker.explanation:type_name -> quorate.v1.BrokerExplanation
-	189, // 276: quorate.v1.ExplainResponse.Broker.error:type_name -> quorate.v1.Error
-	79,  // 277: quorate.v1.ExplainResponse.Partition.explanation:type_name -> quorate.v1.PartitionExplanation
-	189, // 278: quorate.v1.ExplainResponse.Partition.error:type_name -> quorate.v1.Error
-	163, // 279: quorate.v1.PartitionExplanation.Replica.log_end:type_name -> quorate.v1.PartitionExplanation.LogEnd
-	80,  // 280: quorate.v1.AlterClientQuotasRequest.Entry.entity:type_name -> quorate.v1.QuotaEntityPart
-	166, // 281: quorate.v1.AlterClientQuotasRequest.Entry.changes:type_name -> quorate.v1.AlterClientQuotasRequest.Change
-	189, // 282: quorate.v1.AlterClientQuotasResponse.Result.error:type_name -> quorate.v1.Error
-	10,  // 283: quorate.v1.DescribeClientQuotasRequest.Part.match:type_name -> quorate.v1.QuotaMatch
-	80,  // 284: quorate.v1.DescribeClientQuotasResponse.Entry.entity:type_name -> quorate.v1.QuotaEntityPart
-	170, // 285: quorate.v1.DescribeClientQuotasResponse.Entry.values:type_name -> quorate.v1.DescribeClientQuotasResponse.Value
-	189, // 286: quorate.v1.AlterUserScramCredentialsResponse.Result.error:type_name -> quorate.v1.Error
-	176, // 287: quorate.v1.DescribeUserScramCredentialsResponse.User.credentials:type_name -> quorate.v1.DescribeUserScramCredentialsResponse.Credential
-	189, // 288: quorate.v1.DescribeUserScramCredentialsResponse.User.error:type_name -> quorate.v1.Error
-	11,  // 289: quorate.v1.UpdateFeaturesRequest.Update.upgrade_type:type_name -> quorate.v1.FeatureUpgradeType
-	196, // 290: quorate.v1.DescribeQuorumResponse.Replica.endpoints:type_name -> quorate.v1.NodeEndpoint
-	182, // 291: quorate.v1.StateAlarm.Group.members:type_name -> quorate.v1.StateAlarm.Member
-	196, // 292: quorate.v1.ChangeVotersRequest.Add.endpoints:type_name -> quorate.v1.NodeEndpoint
-	18,  // 293: quorate.v1.AdminService.CreateTopics:input_type -> quorate.v1.CreateTopicsRequest
-	21,  // 294: quorate.v1.AdminService.DeleteTopics:input_type -> quorate.v1.DeleteTopicsRequest
-	29,  // 295: quorate.v1.AdminService.ListTopics:input_type -> quorate.v1.ListTopicsRequest
-	31,  // 296: quorate.v1.AdminService.DescribeTopics:input_type -> quorate.v1.DescribeTopicsRequest
-	23,  // 297: quorate.v1.AdminService.CreatePartitions:input_type -> quorate.v1.CreatePartitionsRequest
-	26,  // 298: quorate.v1.AdminService.ElectLeaders:input_type -> quorate.v1.ElectLeadersRequest
-	35,  // 299: quorate.v1.AdminService.DescribeBrokers:input_type -> quorate.v1.DescribeBrokersRequest
-	39,  // 300: quorate.v1.AdminService.UnregisterBroker:input_type -> quorate.v1.UnregisterBrokerRequest
-	42,  // 301: quorate.v1.AdminService.AlterConfigs:input_type -> quorate.v1.AlterConfigsRequest
-	45,  // 302: quorate.v1.AdminService.IncrementalAlterConfigs:input_type -> quorate.v1.IncrementalAlterConfigsRequest
-	47,  // 303: quorate.v1.AdminService.DescribeConfigs:input_type -> quorate.v1.DescribeConfigsRequest
-	49,  // 304: quorate.v1.AdminService.ListConfigResources:input_type -> quorate.v1.ListConfigResourcesRequest
-	51,  // 305: quorate.v1.AdminService.AlterPartitionReassignments:input_type -> quorate.v1.AlterPartitionReassignmentsRequest
-	53,  // 306: quorate.v1.AdminService.ListPartitionReassignments:input_type -> quorate.v1.ListPartitionReassignmentsRequest
-	57,  // 307: quorate.v1.AdminService.CreateAcls:input_type -> quorate.v1.CreateAclsRequest
-	59,  // 308: quorate.v1.AdminService.DeleteAcls:input_type -> quorate.v1.DeleteAclsRequest
-	61,  // 309: quorate.v1.AdminService.DescribeAcls:input_type -> quorate.v1.DescribeAclsRequest
-	81,  // 310: quorate.v1.AdminService.AlterClientQuotas:input_type -> quorate.v1.AlterClientQuotasRequest
-	83,  // 311: quorate.v1.AdminService.DescribeClientQuotas:input_type -> quorate.v1.DescribeClientQuotasRequest
-	85,  // 312: quorate.v1.AdminService.AlterUserScramCredentials:input_type -> quorate.v1.AlterUserScramCredentialsRequest
-	87,  // 313: quorate.v1.AdminService.DescribeUserScramCredentials:input_type -> quorate.v1.DescribeUserScramCredentialsRequest
-	90,  // 314: quorate.v1.AdminService.CreateDelegationToken:input_type -> quorate.v1.CreateDelegationTokenRequest
-	93,  // 315: quorate.v1.AdminService.RenewDelegationToken:input_type -> quorate.v1.RenewDelegationTokenRequest
-	95,  // 316: quorate.v1.AdminService.ExpireDelegationToken:input_type -> quorate.v1.ExpireDelegationTokenRequest
-	97,  // 317: quorate.v1.AdminService.DescribeDelegationToken:input_type -> quorate.v1.DescribeDelegationTokenRequest
-	76,  // 318: quorate.v1.AdminService.Explain:input_type -> quorate.v1.ExplainRequest
-	74,  // 319: quorate.v1.AdminService.DescribeStopImpact:input_type -> quorate.v1.DescribeStopImpactRequest
-	64,  // 320: quorate.v1.AdminService.StartMoveJob:input_type -> quorate.v1.StartMoveJobRequest
-	66,  // 321: quorate.v1.AdminService.CancelMoveJob:input_type -> quorate.v1.CancelMoveJobRequest
-	68,  // 322: quorate.v1.AdminService.RecommissionBroker:input_type -> quorate.v1.RecommissionBrokerRequest
-	70,  // 323: quorate.v1.AdminService.DescribeMoveJobs:input_type -> quorate.v1.DescribeMoveJobsRequest
-	101, // 324: quorate.v1.AdminService.DescribeFeatures:input_type -> quorate.v1.DescribeFeaturesRequest
-	99,  // 325: quorate.v1.AdminService.UpdateFeatures:input_type -> quorate.v1.UpdateFeaturesRequest
-	103, // 326: quorate.v1.AdminService.DescribeQuorum:input_type -> quorate.v1.DescribeQuorumRequest
-	106, // 327: quorate.v1.AdminService.ChangeVoters:input_type -> quorate.v1.ChangeVotersRequest
-	108, // 328: quorate.v1.AdminService.TransferLeadership:input_type -> quorate.v1.TransferLeadershipRequest
-	110, // 329: quorate.v1.AdminService.DescribeCluster:input_type -> quorate.v1.DescribeClusterRequest
-	112, // 330: quorate.v1.AdminService.DescribeElectionHistory:input_type -> quorate.v1.DescribeElectionHistoryRequest
-	114, // 331: quorate.v1.AdminService.DescribeAuditLog:input_type -> quorate.v1.DescribeAuditLogRequest
-	116, // 332: quorate.v1.AdminService.CheckHealth:input_type -> quorate.v1.CheckHealthRequest
-	12,  // 333: quorate.v1.AdminService.Commands:input_type -> quorate.v1.CommandsRequest
-	19,  // 334: quorate.v1.AdminService.CreateTopics:output_type -> quorate.v1.CreateTopicsResponse
-	22,  // 335: quorate.v1.AdminService.DeleteTopics:output_type -> quorate.v1.DeleteTopicsResponse
-	30,  // 336: quorate.v1.AdminService.ListTopics:output_type -> quorate.v1.ListTopicsResponse
-	32,  // 337: quorate.v1.AdminService.DescribeTopics:output_type -> quorate.v1.DescribeTopicsResponse
-	24,  // 338: quorate.v1.AdminService.CreatePartitions:output_type -> quorate.v1.CreatePartitionsResponse
-	27,  // 339: quorate.v1.AdminService.ElectLeaders:output_type -> quorate.v1.ElectLeadersResponse
-	36,  // 340: quorate.v1.AdminService.DescribeBrokers:output_type -> quorate.v1.DescribeBrokersResponse
-	40,  // 341: quorate.v1.AdminService.UnregisterBroker:output_type -> quorate.v1.UnregisterBrokerResponse
-	43,  // 342: quorate.v1.AdminService.AlterConfigs:output_type -> quorate.v1.AlterConfigsResponse
-	46,  // 343: quorate.v1.AdminService.IncrementalAlterConfigs:output_type -> quorate.v1.IncrementalAlterConfigsResponse
-	48,  // 344: quorate.v1.AdminService.DescribeConfigs:output_type -> quorate.v1.DescribeConfigsResponse
-	50,  // 345: quorate.v1.AdminService.ListConfigResources:output_type -> quorate.v1.ListConfigResourcesResponse
-	52,  // 346: quorate.v1.AdminService.AlterPartitionReassignments:output_type -> quorate.v1.AlterPartitionReassignmentsResponse
-	54,  // 347: quorate.v1.AdminService.ListPartitionReassignments:output_type -> quorate.v1.ListPartitionReassignmentsResponse
-	58,  // 348: quorate.v1.AdminService.CreateAcls:output_type -> quorate.v1.CreateAclsResponse
-	60,  // 349: quorate.v1.AdminService.DeleteAcls:output_type -> quorate.v1.DeleteAclsResponse
-	62,  // 350: quorate.v1.AdminService.DescribeAcls:output_type -> quorate.v1.DescribeAclsResponse
-	82,  // 351: quorate.v1.AdminService.AlterClientQuotas:output_type -> quorate.v1.AlterClientQuotasResponse
-	84,  // 352: quorate.v1.AdminService.DescribeClientQuotas:output_type -> quorate.v1.DescribeClientQuotasResponse
-	86,  // 353: quorate.v1.AdminService.AlterUserScramCredentials:output_type -> quorate.v1.AlterUserScramCredentialsResponse
-	88,  // 354: quorate.v1.AdminService.DescribeUserScramCredentials:output_type -> quorate.v1.DescribeUserScramCredentialsResponse
-	91,  // 355: quorate.v1.AdminService.CreateDelegationToken:output_type -> quorate.v1.CreateDelegationTokenResponse
-	94,  // 356: quorate.v1.AdminService.RenewDelegationToken:output_type -> quorate.v1.RenewDelegationTokenResponse
-	96,  // 357: quorate.v1.AdminService.ExpireDelegationToken:output_type -> quorate.v1.ExpireDelegationTokenResponse
-	98,  // 358: quorate.v1.AdminService.DescribeDelegationToken:output_type -> quorate.v1.DescribeDelegationTokenResponse
-	77,  // 359: quorate.v1.AdminService.Explain:output_type -> quorate.v1.ExplainResponse
-	75,  // 360: quorate.v1.AdminService.DescribeStopImpact:output_type -> quorate.v1.DescribeStopImpactResponse
-	65,  // 361: quorate.v1.AdminService.StartMoveJob:output_type -> quorate.v1.StartMoveJobResponse
-	67,  // 362: quorate.v1.AdminService.CancelMoveJob:output_type -> quorate.v1.CancelMoveJobResponse
-	69,  // 363: quorate.v1.AdminService.RecommissionBroker:output_type -> quorate.v1.RecommissionBrokerResponse
-	71,  // 364: quorate.v1.AdminService.DescribeMoveJobs:output_type -> quorate.v1.DescribeMoveJobsResponse
-	102, // 365: quorate.v1.AdminService.DescribeFeatures:output_type -> quorate.v1.DescribeFeaturesResponse
-	100, // 366: quorate.v1.AdminService.UpdateFeatures:output_type -> quorate.v1.UpdateFeaturesResponse
-	104, // 367: quorate.v1.AdminService.DescribeQuorum:output_type -> quorate.v1.DescribeQuorumResponse
-	107, // 368: quorate.v1.AdminService.ChangeVoters:output_type -> quorate.v1.ChangeVotersResponse
-	109, // 369: quorate.v1.AdminService.TransferLeadership:output_type -> quorate.v1.TransferLeadershipResponse
-	111, // 370: quorate.v1.AdminService.DescribeCluster:output_type -> quorate.v1.DescribeClusterResponse
-	113, // 371: quorate.v1.AdminService.DescribeElectionHistory:output_type -> quorate.v1.DescribeElectionHistoryResponse
-	115, // 372: quorate.v1.AdminService.DescribeAuditLog:output_type -> quorate.v1.DescribeAuditLogResponse
-	118, // 373: quorate.v1.AdminService.CheckHealth:output_type -> quorate.v1.CheckHealthResponse
-	14,  // 374: quorate.v1.AdminService.Commands:output_type -> quorate.v1.CommandsResponse
-	334, // [334:375] is the sub-list for method output_type
-	293, // [293:334] is the sub-list for method input_type
-	293, // [293:293] is the sub-list for extension type_name
-	293, // [293:293] is the sub-list for extension extendee
-	0,   // [0:293] is the sub-list for field type_name
+	14,  // 0: quorate.v1.CommandsRequest.commands:type_name -> quorate.v1.AdminCommand
+	196, // 1: quorate.v1.CommandsRequest.context:type_name -> quorate.v1.RequestContext
+	19,  // 2: quorate.v1.AdminCommand.create_topics:type_name -> quorate.v1.CreateTopicsRequest
+	22,  // 3: quorate.v1.AdminCommand.delete_topics:type_name -> quorate.v1.DeleteTopicsRequest
+	24,  // 4: quorate.v1.AdminCommand.create_partitions:type_name -> quorate.v1.CreatePartitionsRequest
+	27,  // 5: quorate.v1.AdminCommand.elect_leaders:type_name -> quorate.v1.ElectLeadersRequest
+	40,  // 6: quorate.v1.AdminCommand.unregister_broker:type_name -> quorate.v1.UnregisterBrokerRequest
+	30,  // 7: quorate.v1.AdminCommand.list_topics:type_name -> quorate.v1.ListTopicsRequest
+	32,  // 8: quorate.v1.AdminCommand.describe_topics:type_name -> quorate.v1.DescribeTopicsRequest
+	36,  // 9: quorate.v1.AdminCommand.describe_brokers:type_name -> quorate.v1.DescribeBrokersRequest
+	123, // 10: quorate.v1.AdminCommand.check_health:type_name -> quorate.v1.CheckHealthRequest
+	43,  // 11: quorate.v1.AdminCommand.alter_configs:type_name -> quorate.v1.AlterConfigsRequest
+	46,  // 12: quorate.v1.AdminCommand.incremental_alter_configs:type_name -> quorate.v1.IncrementalAlterConfigsRequest
+	48,  // 13: quorate.v1.AdminCommand.describe_configs:type_name -> quorate.v1.DescribeConfigsRequest
+	52,  // 14: quorate.v1.AdminCommand.alter_partition_reassignments:type_name -> quorate.v1.AlterPartitionReassignmentsRequest
+	54,  // 15: quorate.v1.AdminCommand.list_partition_reassignments:type_name -> quorate.v1.ListPartitionReassignmentsRequest
+	106, // 16: quorate.v1.AdminCommand.update_features:type_name -> quorate.v1.UpdateFeaturesRequest
+	58,  // 17: quorate.v1.AdminCommand.create_acls:type_name -> quorate.v1.CreateAclsRequest
+	60,  // 18: quorate.v1.AdminCommand.delete_acls:type_name -> quorate.v1.DeleteAclsRequest
+	62,  // 19: quorate.v1.AdminCommand.describe_acls:type_name -> quorate.v1.DescribeAclsRequest
+	83,  // 20: quorate.v1.AdminCommand.explain:type_name -> quorate.v1.ExplainRequest
+	108, // 21: quorate.v1.AdminCommand.describe_features:type_name -> quorate.v1.DescribeFeaturesRequest
+	88,  // 22: quorate.v1.AdminCommand.alter_client_quotas:type_name -> quorate.v1.AlterClientQuotasRequest
+	90,  // 23: quorate.v1.AdminCommand.describe_client_quotas:type_name -> quorate.v1.DescribeClientQuotasRequest
+	92,  // 24: quorate.v1.AdminCommand.alter_user_scram_credentials:type_name -> quorate.v1.AlterUserScramCredentialsRequest
+	94,  // 25: quorate.v1.AdminCommand.describe_user_scram_credentials:type_name -> quorate.v1.DescribeUserScramCredentialsRequest
+	97,  // 26: quorate.v1.AdminCommand.create_delegation_token:type_name -> quorate.v1.CreateDelegationTokenRequest
+	100, // 27: quorate.v1.AdminCommand.renew_delegation_token:type_name -> quorate.v1.RenewDelegationTokenRequest
+	102, // 28: quorate.v1.AdminCommand.expire_delegation_token:type_name -> quorate.v1.ExpireDelegationTokenRequest
+	104, // 29: quorate.v1.AdminCommand.describe_delegation_token:type_name -> quorate.v1.DescribeDelegationTokenRequest
+	50,  // 30: quorate.v1.AdminCommand.list_config_resources:type_name -> quorate.v1.ListConfigResourcesRequest
+	81,  // 31: quorate.v1.AdminCommand.describe_stop_impact:type_name -> quorate.v1.DescribeStopImpactRequest
+	65,  // 32: quorate.v1.AdminCommand.start_move_job:type_name -> quorate.v1.StartMoveJobRequest
+	67,  // 33: quorate.v1.AdminCommand.cancel_move_job:type_name -> quorate.v1.CancelMoveJobRequest
+	69,  // 34: quorate.v1.AdminCommand.recommission_broker:type_name -> quorate.v1.RecommissionBrokerRequest
+	71,  // 35: quorate.v1.AdminCommand.describe_move_jobs:type_name -> quorate.v1.DescribeMoveJobsRequest
+	75,  // 36: quorate.v1.AdminCommand.demote_brokers:type_name -> quorate.v1.DemoteBrokersRequest
+	77,  // 37: quorate.v1.AdminCommand.promote_brokers:type_name -> quorate.v1.PromoteBrokersRequest
+	79,  // 38: quorate.v1.AdminCommand.describe_leaderships:type_name -> quorate.v1.DescribeLeadershipsRequest
+	16,  // 39: quorate.v1.CommandsResponse.answers:type_name -> quorate.v1.AdminAnswer
+	20,  // 40: quorate.v1.AdminAnswer.create_topics:type_name -> quorate.v1.CreateTopicsResponse
+	23,  // 41: quorate.v1.AdminAnswer.delete_topics:type_name -> quorate.v1.DeleteTopicsResponse
+	25,  // 42: quorate.v1.AdminAnswer.create_partitions:type_name -> quorate.v1.CreatePartitionsResponse
+	28,  // 43: quorate.v1.AdminAnswer.elect_leaders:type_name -> quorate.v1.ElectLeadersResponse
+	41,  // 44: quorate.v1.AdminAnswer.unregister_broker:type_name -> quorate.v1.UnregisterBrokerResponse
+	31,  // 45: quorate.v1.AdminAnswer.list_topics:type_name -> quorate.v1.ListTopicsResponse
+	33,  // 46: quorate.v1.AdminAnswer.describe_topics:type_name -> quorate.v1.DescribeTopicsResponse
+	37,  // 47: quorate.v1.AdminAnswer.describe_brokers:type_name -> quorate.v1.DescribeBrokersResponse
+	125, // 48: quorate.v1.AdminAnswer.check_health:type_name -> quorate.v1.CheckHealthResponse
+	44,  // 49: quorate.v1.AdminAnswer.alter_configs:type_name -> quorate.v1.AlterConfigsResponse
+	47,  // 50: quorate.v1.AdminAnswer.incremental_alter_configs:type_name -> quorate.v1.IncrementalAlterConfigsResponse
+	49,  // 51: quorate.v1.AdminAnswer.describe_configs:type_name -> quorate.v1.DescribeConfigsResponse
+	53,  // 52: quorate.v1.AdminAnswer.alter_partition_reassignments:type_name -> quorate.v1.AlterPartitionReassignmentsResponse
+	55,  // 53: quorate.v1.AdminAnswer.list_partition_reassignments:type_name -> quorate.v1.ListPartitionReassignmentsResponse
+	107, // 54: quorate.v1.AdminAnswer.update_features:type_name -> quorate.v1.UpdateFeaturesResponse
+	59,  // 55: quorate.v1.AdminAnswer.create_acls:type_name -> quorate.v1.CreateAclsResponse
+	61,  // 56: quorate.v1.AdminAnswer.delete_acls:type_name -> quorate.v1.DeleteAclsResponse
+	63,  // 57: quorate.v1.AdminAnswer.describe_acls:type_name -> quorate.v1.DescribeAclsResponse
+	84,  // 58: quorate.v1.AdminAnswer.explain:type_name -> quorate.v1.ExplainResponse
+	109, // 59: quorate.v1.AdminAnswer.describe_features:type_name -> quorate.v1.DescribeFeaturesResponse
+	89,  // 60: quorate.v1.AdminAnswer.alter_client_quotas:type_name -> quorate.v1.AlterClientQuotasResponse
+	91,  // 61: quorate.v1.AdminAnswer.describe_client_quotas:type_name -> quorate.v1.DescribeClientQuotasResponse
+	93,  // 62: quorate.v1.AdminAnswer.alter_user_scram_credentials:type_name -> quorate.v1.AlterUserScramCredentialsResponse
+	95,  // 63: quorate.v1.AdminAnswer.describe_user_scram_credentials:type_name -> quorate.v1.DescribeUserScramCredentialsResponse
+	98,  // 64: quorate.v1.AdminAnswer.create_delegation_token:type_name -> quorate.v1.CreateDelegationTokenResponse
+	101, // 65: quorate.v1.AdminAnswer.renew_delegation_token:type_name -> quorate.v1.RenewDelegationTokenResponse
+	103, // 66: quorate.v1.AdminAnswer.expire_delegation_token:type_name -> quorate.v1.ExpireDelegationTokenResponse
+	105, // 67: quorate.v1.AdminAnswer.describe_delegation_token:type_name -> quorate.v1.DescribeDelegationTokenResponse
+	51,  // 68: quorate.v1.AdminAnswer.list_config_resources:type_name -> quorate.v1.ListConfigResourcesResponse
+	82,  // 69: quorate.v1.AdminAnswer.describe_stop_impact:type_name -> quorate.v1.DescribeStopImpactResponse
+	66,  // 70: quorate.v1.AdminAnswer.start_move_job:type_name -> quorate.v1.StartMoveJobResponse
+	68,  // 71: quorate.v1.AdminAnswer.cancel_move_job:type_name -> quorate.v1.CancelMoveJobResponse
+	70,  // 72: quorate.v1.AdminAnswer.recommission_broker:type_name -> quorate.v1.RecommissionBrokerResponse
+	72,  // 73: quorate.v1.AdminAnswer.describe_move_jobs:type_name -> quorate.v1.DescribeMoveJobsResponse
+	76,  // 74: quorate.v1.AdminAnswer.demote_brokers:type_name -> quorate.v1.DemoteBrokersResponse
+	78,  // 75: quorate.v1.AdminAnswer.promote_brokers:type_name -> quorate.v1.PromoteBrokersResponse
+	80,  // 76: quorate.v1.AdminAnswer.describe_leaderships:type_name -> quorate.v1.DescribeLeadershipsResponse
+	197, // 77: quorate.v1.AdminAnswer.error:type_name -> quorate.v1.Error
+	126, // 78: quorate.v1.NewTopic.assignment:type_name -> quorate.v1.NewTopic.Assignment
+	18,  // 79: quorate.v1.NewTopic.configs:type_name -> quorate.v1.TopicConfig
+	17,  // 80: quorate.v1.CreateTopicsRequest.topics:type_name -> quorate.v1.NewTopic
+	196, // 81: quorate.v1.CreateTopicsRequest.context:type_name -> quorate.v1.RequestContext
+	128, // 82: quorate.v1.CreateTopicsResponse.topics:type_name -> quorate.v1.CreateTopicsResponse.Topic
+	21,  // 83: quorate.v1.DeleteTopicsRequest.topics:type_name -> quorate.v1.TopicSelector
+	196, // 84: quorate.v1.DeleteTopicsRequest.context:type_name -> quorate.v1.RequestContext
+	130, // 85: quorate.v1.DeleteTopicsResponse.topics:type_name -> quorate.v1.DeleteTopicsResponse.Topic
+	131, // 86: quorate.v1.CreatePartitionsRequest.topics:type_name -> quorate.v1.CreatePartitionsRequest.Topic
+	196, // 87: quorate.v1.CreatePartitionsRequest.context:type_name -> quorate.v1.RequestContext
+	134, // 88: quorate.v1.CreatePartitionsResponse.topics:type_name -> quorate.v1.CreatePartitionsResponse.Topic
+	0,   // 89: quorate.v1.ElectLeadersRequest.election_type:type_name -> quorate.v1.ElectionType
+	135, // 90: quorate.v1.ElectLeadersRequest.partitions:type_name -> quorate.v1.ElectLeadersRequest.Partitions
+	196, // 91: quorate.v1.ElectLeadersRequest.context:type_name -> quorate.v1.RequestContext
+	136, // 92: quorate.v1.ElectLeadersResponse.partitions:type_name -> quorate.v1.ElectLeadersResponse.Partition
+	1,   // 93: quorate.v1.ListTopicsRequest.consistency:type_name -> quorate.v1.Consistency
+	196, // 94: quorate.v1.ListTopicsRequest.context:type_name -> quorate.v1.RequestContext
+	137, // 95: quorate.v1.ListTopicsResponse.topics:type_name -> quorate.v1.ListTopicsResponse.Topic
+	29,  // 96: quorate.v1.ListTopicsResponse.read_from:type_name -> quorate.v1.ReadFrom
+	138, // 97: quorate.v1.DescribeTopicsRequest.topics:type_name -> quorate.v1.DescribeTopicsRequest.Selection
+	1,   // 98: quorate.v1.DescribeTopicsRequest.consistency:type_name -> quorate.v1.Consistency
+	196, // 99: quorate.v1.DescribeTopicsRequest.context:type_name -> quorate.v1.RequestContext
+	139, // 100: quorate.v1.DescribeTopicsResponse.topics:type_name -> quorate.v1.DescribeTopicsResponse.Topic
+	29,  // 101: quorate.v1.DescribeTopicsResponse.read_from:type_name -> quorate.v1.ReadFrom
+	35,  // 102: quorate.v1.TopicDescription.partitions:type_name -> quorate.v1.PartitionDescription
+	18,  // 103: quorate.v1.TopicDescription.configs:type_name -> quorate.v1.TopicConfig
+	141, // 104: quorate.v1.DescribeBrokersRequest.brokers:type_name -> quorate.v1.DescribeBrokersRequest.Selection
+	1,   // 105: quorate.v1.DescribeBrokersRequest.consistency:type_name -> quorate.v1.Consistency
+	196, // 106: quorate.v1.DescribeBrokersRequest.context:type_name -> quorate.v1.RequestContext
+	142, // 107: quorate.v1.DescribeBrokersResponse.brokers:type_name -> quorate.v1.DescribeBrokersResponse.Broker
+	29,  // 108: quorate.v1.DescribeBrokersResponse.read_from:type_name -> quorate.v1.ReadFrom
+	198, // 109: quorate.v1.BrokerDescription.listeners:type_name -> quorate.v1.BrokerEndpoint
+	199, // 110: quorate.v1.BrokerDescription.features:type_name -> quorate.v1.SupportedFeature
+	39,  // 111: quorate.v1.BrokerDescription.min_insync_replicas:type_name -> quorate.v1.BrokerMinInsyncReplicas
+	200, // 112: quorate.v1.BrokerDescription.demotion:type_name -> quorate.v1.Demotion
+	196, // 113: quorate.v1.UnregisterBrokerRequest.context:type_name -> quorate.v1.RequestContext
+	2,   // 114: quorate.v1.ConfigResource.type:type_name -> quorate.v1.ConfigResourceType
+	144, // 115: quorate.v1.AlterConfigsRequest.resources:type_name -> quorate.v1.AlterConfigsRequest.Resource
+	196, // 116: quorate.v1.AlterConfigsRequest.context:type_name -> quorate.v1.RequestContext
+	45,  // 117: quorate.v1.AlterConfigsResponse.resources:type_name -> quorate.v1.AlteredResource
+	42,  // 118: quorate.v1.AlteredResource.resource:type_name -> quorate.v1.ConfigResource
+	197, // 119: quorate.v1.AlteredResource.error:type_name -> quorate.v1.Error
+	146, // 120: quorate.v1.IncrementalAlterConfigsRequest.resources:type_name -> quorate.v1.IncrementalAlterConfigsRequest.Resource
+	196, // 121: quorate.v1.IncrementalAlterConfigsRequest.context:type_name -> quorate.v1.RequestContext
+	45,  // 122: quorate.v1.IncrementalAlterConfigsResponse.resources:type_name -> quorate.v1.AlteredResource
+	148, // 123: quorate.v1.DescribeConfigsRequest.resources:type_name -> quorate.v1.DescribeConfigsRequest.Resource
+	1,   // 124: quorate.v1.DescribeConfigsRequest.consistency:type_name -> quorate.v1.Consistency
+	196, // 125: quorate.v1.DescribeConfigsRequest.context:type_name -> quorate.v1.RequestContext
+	150, // 126: quorate.v1.DescribeConfigsResponse.resources:type_name -> quorate.v1.DescribeConfigsResponse.Resource
+	29,  // 127: quorate.v1.DescribeConfigsResponse.read_from:type_name -> quorate.v1.ReadFrom
+	2,   // 128: quorate.v1.ListConfigResourcesRequest.types:type_name -> quorate.v1.ConfigResourceType
+	1,   // 129: quorate.v1.ListConfigResourcesRequest.consistency:type_name -> quorate.v1.Consistency
+	196, // 130: quorate.v1.ListConfigResourcesRequest.context:type_name -> quorate.v1.RequestContext
+	42,  // 131: quorate.v1.ListConfigResourcesResponse.resources:type_name -> quorate.v1.ConfigResource
+	29,  // 132: quorate.v1.ListConfigResourcesResponse.read_from:type_name -> quorate.v1.ReadFrom
+	153, // 133: quorate.v1.AlterPartitionReassignmentsRequest.topics:type_name -> quorate.v1.AlterPartitionReassignmentsRequest.Topic
+	196, // 134: quorate.v1.AlterPartitionReassignmentsRequest.context:type_name -> quorate.v1.RequestContext
+	156, // 135: quorate.v1.AlterPartitionReassignmentsResponse.topics:type_name -> quorate.v1.AlterPartitionReassignmentsResponse.Topic
+	158, // 136: quorate.v1.ListPartitionReassignmentsRequest.topics:type_name -> quorate.v1.ListPartitionReassignmentsRequest.Selection
+	1,   // 137: quorate.v1.ListPartitionReassignmentsRequest.consistency:type_name -> quorate.v1.Consistency
+	196, // 138: quorate.v1.ListPartitionReassignmentsRequest.context:type_name -> quorate.v1.RequestContext
+	160, // 139: quorate.v1.ListPartitionReassignmentsResponse.topics:type_name -> quorate.v1.ListPartitionReassignmentsResponse.Topic
+	29,  // 140: quorate.v1.ListPartitionReassignmentsResponse.read_from:type_name -> quorate.v1.ReadFrom
+	6,   // 141: quorate.v1.Acl.resource_type:type_name -> quorate.v1.AclResourceType
+	7,   // 142: quorate.v1.Acl.pattern_type:type_name -> quorate.v1.AclPatternType
+	8,   // 143: quorate.v1.Acl.operation:type_name -> quorate.v1.AclOperation
+	9,   // 144: quorate.v1.Acl.permission_type:type_name -> quorate.v1.AclPermissionType
+	6,   // 145: quorate.v1.AclFilter.resource_type:type_name -> quorate.v1.AclResourceType
+	7,   // 146: quorate.v1.AclFilter.pattern_type:type_name -> quorate.v1.AclPatternType
+	8,   // 147: quorate.v1.AclFilter.operation:type_name -> quorate.v1.AclOperation
+	9,   // 148: quorate.v1.AclFilter.permission_type:type_name -> quorate.v1.AclPermissionType
+	56,  // 149: quorate.v1.CreateAclsRequest.acls:type_name -> quorate.v1.Acl
+	196, // 150: quorate.v1.CreateAclsRequest.context:type_name -> quorate.v1.RequestContext
+	162, // 151: quorate.v1.CreateAclsResponse.results:type_name -> quorate.v1.CreateAclsResponse.Result
+	57,  // 152: quorate.v1.DeleteAclsRequest.filters:type_name -> quorate.v1.AclFilter
+	196, // 153: quorate.v1.DeleteAclsRequest.context:type_name -> quorate.v1.RequestContext
+	163, // 154: quorate.v1.DeleteAclsResponse.results:type_name -> quorate.v1.DeleteAclsResponse.Result
+	57,  // 155: quorate.v1.DescribeAclsRequest.filter:type_name -> quorate.v1.AclFilter
+	1,   // 156: quorate.v1.DescribeAclsRequest.consistency:type_name -> quorate.v1.Consistency
+	196, // 157: quorate.v1.DescribeAclsRequest.context:type_name -> quorate.v1.RequestContext
+	56,  // 158: quorate.v1.DescribeAclsResponse.acls:type_name -> quorate.v1.Acl
+	29,  // 159: quorate.v1.DescribeAclsResponse.read_from:type_name -> quorate.v1.ReadFrom
+	201, // 160: quorate.v1.StartMoveJobRequest.type:type_name -> quorate.v1.MoveJobType
+	64,  // 161: quorate.v1.StartMoveJobRequest.moves:type_name -> quorate.v1.PartitionMove
+	196, // 162: quorate.v1.StartMoveJobRequest.context:type_name -> quorate.v1.RequestContext
+	196, // 163: quorate.v1.CancelMoveJobRequest.context:type_name -> quorate.v1.RequestContext
+	196, // 164: quorate.v1.RecommissionBrokerRequest.context:type_name -> quorate.v1.RequestContext
+	1,   // 165: quorate.v1.DescribeMoveJobsRequest.consistency:type_name -> quorate.v1.Consistency
+	196, // 166: quorate.v1.DescribeMoveJobsRequest.context:type_name -> quorate.v1.RequestContext
+	74,  // 167: quorate.v1.DescribeMoveJobsResponse.jobs:type_name -> quorate.v1.MoveJobDescription
+	29,  // 168: quorate.v1.DescribeMoveJobsResponse.read_from:type_name -> quorate.v1.ReadFrom
+	73,  // 169: quorate.v1.DescribeMoveJobsResponse.healing:type_name -> quorate.v1.HealingStatus
+	201, // 170: quorate.v1.MoveJobDescription.type:type_name -> quorate.v1.MoveJobType
+	202, // 171: quorate.v1.MoveJobDescription.state:type_name -> quorate.v1.MoveJobState
+	203, // 172: quorate.v1.MoveJobDescription.problems:type_name -> quorate.v1.MoveProblem
+	64,  // 173: quorate.v1.MoveJobDescription.moves_in_progress:type_name -> quorate.v1.PartitionMove
+	196, // 174: quorate.v1.DemoteBrokersRequest.context:type_name -> quorate.v1.RequestContext
+	196, // 175: quorate.v1.PromoteBrokersRequest.context:type_name -> quorate.v1.RequestContext
+	1,   // 176: quorate.v1.DescribeLeadershipsRequest.consistency:type_name -> quorate.v1.Consistency
+	196, // 177: quorate.v1.DescribeLeadershipsRequest.context:type_name -> quorate.v1.RequestContext
+	164, // 178: quorate.v1.DescribeLeadershipsResponse.topics:type_name -> quorate.v1.DescribeLeadershipsResponse.Topic
+	29,  // 179: quorate.v1.DescribeLeadershipsResponse.read_from:type_name -> quorate.v1.ReadFrom
+	1,   // 180: quorate.v1.DescribeStopImpactRequest.consistency:type_name -> quorate.v1.Consistency
+	196, // 181: quorate.v1.DescribeStopImpactRequest.context:type_name -> quorate.v1.RequestContext
+	165, // 182: quorate.v1.DescribeStopImpactResponse.topics:type_name -> quorate.v1.DescribeStopImpactResponse.Topic
+	29,  // 183: quorate.v1.DescribeStopImpactResponse.read_from:type_name -> quorate.v1.ReadFrom
+	167, // 184: quorate.v1.ExplainRequest.partitions:type_name -> quorate.v1.ExplainRequest.Partition
+	1,   // 185: quorate.v1.ExplainRequest.consistency:type_name -> quorate.v1.Consistency
+	196, // 186: quorate.v1.ExplainRequest.context:type_name -> quorate.v1.RequestContext
+	168, // 187: quorate.v1.ExplainResponse.brokers:type_name -> quorate.v1.ExplainResponse.Broker
+	169, // 188: quorate.v1.ExplainResponse.partitions:type_name -> quorate.v1.ExplainResponse.Partition
+	29,  // 189: quorate.v1.ExplainResponse.read_from:type_name -> quorate.v1.ReadFrom
+	170, // 190: quorate.v1.PartitionExplanation.replicas:type_name -> quorate.v1.PartitionExplanation.Replica
+	172, // 191: quorate.v1.PartitionExplanation.preferred_election:type_name -> quorate.v1.PartitionExplanation.Forecast
+	172, // 192: quorate.v1.PartitionExplanation.unclean_election:type_name -> quorate.v1.PartitionExplanation.Forecast
+	173, // 193: quorate.v1.AlterClientQuotasRequest.entries:type_name -> quorate.v1.AlterClientQuotasRequest.Entry
+	196, // 194: quorate.v1.AlterClientQuotasRequest.context:type_name -> quorate.v1.RequestContext
+	175, // 195: quorate.v1.AlterClientQuotasResponse.results:type_name -> quorate.v1.AlterClientQuotasResponse.Result
+	176, // 196: quorate.v1.DescribeClientQuotasRequest.parts:type_name -> quorate.v1.DescribeClientQuotasRequest.Part
+	1,   // 197: quorate.v1.DescribeClientQuotasRequest.consistency:type_name -> quorate.v1.Consistency
+	196, // 198: quorate.v1.DescribeClientQuotasRequest.context:type_name -> quorate.v1.RequestContext
+	177, // 199: quorate.v1.DescribeClientQuotasResponse.entries:type_name -> quorate.v1.DescribeClientQuotasResponse.Entry
+	29,  // 200: quorate.v1.DescribeClientQuotasResponse.read_from:type_name -> quorate.v1.ReadFrom
+	179, // 201: quorate.v1.AlterUserScramCredentialsRequest.deletions:type_name -> quorate.v1.AlterUserScramCredentialsRequest.Deletion
+	180, // 202: quorate.v1.AlterUserScramCredentialsRequest.upsertions:type_name -> quorate.v1.AlterUserScramCredentialsRequest.Upsertion
+	196, // 203: quorate.v1.AlterUserScramCredentialsRequest.context:type_name -> quorate.v1.RequestContext
+	181, // 204: quorate.v1.AlterUserScramCredentialsResponse.results:type_name -> quorate.v1.AlterUserScramCredentialsResponse.Result
+	182, // 205: quorate.v1.DescribeUserScramCredentialsRequest.selection:type_name -> quorate.v1.DescribeUserScramCredentialsRequest.Selection
+	1,   // 206: quorate.v1.DescribeUserScramCredentialsRequest.consistency:type_name -> quorate.v1.Consistency
+	196, // 207: quorate.v1.DescribeUserScramCredentialsRequest.context:type_name -> quorate.v1.RequestContext
+	183, // 208: quorate.v1.DescribeUserScramCredentialsResponse.users:type_name -> quorate.v1.DescribeUserScramCredentialsResponse.User
+	29,  // 209: quorate.v1.DescribeUserScramCredentialsResponse.read_from:type_name -> quorate.v1.ReadFrom
+	196, // 210: quorate.v1.CreateDelegationTokenRequest.context:type_name -> quorate.v1.RequestContext
+	96,  // 211: quorate.v1.CreateDelegationTokenResponse.token:type_name -> quorate.v1.DelegationToken
+	99,  // 212: quorate.v1.RenewDelegationTokenRequest.token:type_name -> quorate.v1.TokenSelector
+	196, // 213: quorate.v1.RenewDelegationTokenRequest.context:type_name -> quorate.v1.RequestContext
+	197, // 214: quorate.v1.RenewDelegationTokenResponse.error:type_name -> quorate.v1.Error
+	99,  // 215: quorate.v1.ExpireDelegationTokenRequest.token:type_name -> quorate.v1.TokenSelector
+	196, // 216: quorate.v1.ExpireDelegationTokenRequest.context:type_name -> quorate.v1.RequestContext
+	197, // 217: quorate.v1.ExpireDelegationTokenResponse.error:type_name -> quorate.v1.Error
+	185, // 218: quorate.v1.DescribeDelegationTokenRequest.selection:type_name -> quorate.v1.DescribeDelegationTokenRequest.Selection
+	1,   // 219: quorate.v1.DescribeDelegationTokenRequest.consistency:type_name -> quorate.v1.Consistency
+	196, // 220: quorate.v1.DescribeDelegationTokenRequest.context:type_name -> quorate.v1.RequestContext
+	96,  // 221: quorate.v1.DescribeDelegationTokenResponse.tokens:type_name -> quorate.v1.DelegationToken
+	29,  // 222: quorate.v1.DescribeDelegationTokenResponse.read_from:type_name -> quorate.v1.ReadFrom
+	186, // 223: quorate.v1.UpdateFeaturesRequest.updates:type_name -> quorate.v1.UpdateFeaturesRequest.Update
+	196, // 224: quorate.v1.UpdateFeaturesRequest.context:type_name -> quorate.v1.RequestContext
+	1,   // 225: quorate.v1.DescribeFeaturesRequest.consistency:type_name -> quorate.v1.Consistency
+	196, // 226: quorate.v1.DescribeFeaturesRequest.context:type_name -> quorate.v1.RequestContext
+	187, // 227: quorate.v1.DescribeFeaturesResponse.features:type_name -> quorate.v1.DescribeFeaturesResponse.Feature
+	29,  // 228: quorate.v1.DescribeFeaturesResponse.read_from:type_name -> quorate.v1.ReadFrom
+	1,   // 229: quorate.v1.DescribeQuorumRequest.consistency:type_name -> quorate.v1.Consistency
+	196, // 230: quorate.v1.DescribeQuorumRequest.context:type_name -> quorate.v1.RequestContext
+	188, // 231: quorate.v1.DescribeQuorumResponse.voters:type_name -> quorate.v1.DescribeQuorumResponse.Replica
+	188, // 232: quorate.v1.DescribeQuorumResponse.observers:type_name -> quorate.v1.DescribeQuorumResponse.Replica
+	112, // 233: quorate.v1.DescribeQuorumResponse.state_alarm:type_name -> quorate.v1.StateAlarm
+	189, // 234: quorate.v1.StateAlarm.groups:type_name -> quorate.v1.StateAlarm.Group
+	191, // 235: quorate.v1.ChangeVotersRequest.add:type_name -> quorate.v1.ChangeVotersRequest.Add
+	192, // 236: quorate.v1.ChangeVotersRequest.remove:type_name -> quorate.v1.ChangeVotersRequest.Remove
+	196, // 237: quorate.v1.ChangeVotersRequest.context:type_name -> quorate.v1.RequestContext
+	196, // 238: quorate.v1.TransferLeadershipRequest.context:type_name -> quorate.v1.RequestContext
+	196, // 239: quorate.v1.DescribeClusterRequest.context:type_name -> quorate.v1.RequestContext
+	204, // 240: quorate.v1.DescribeClusterResponse.leader:type_name -> quorate.v1.LeaderAddress
+	193, // 241: quorate.v1.DescribeClusterResponse.bounds:type_name -> quorate.v1.DescribeClusterResponse.Bound
+	196, // 242: quorate.v1.DescribeElectionHistoryRequest.context:type_name -> quorate.v1.RequestContext
+	194, // 243: quorate.v1.DescribeElectionHistoryResponse.changes:type_name -> quorate.v1.DescribeElectionHistoryResponse.Change
+	196, // 244: quorate.v1.DescribeAuditLogRequest.context:type_name -> quorate.v1.RequestContext
+	195, // 245: quorate.v1.DescribeAuditLogResponse.entries:type_name -> quorate.v1.DescribeAuditLogResponse.Entry
+	196, // 246: quorate.v1.CheckHealthRequest.context:type_name -> quorate.v1.RequestContext
+	124, // 247: quorate.v1.CheckHealthResponse.failed_directories:type_name -> quorate.v1.FailedDirectory
+	127, // 248: quorate.v1.NewTopic.Assignment.partitions:type_name -> quorate.v1.NewTopic.PartitionReplicas
+	129, // 249: quorate.v1.CreateTopicsResponse.Topic.created:type_name -> quorate.v1.CreateTopicsResponse.Created
+	197, // 250: quorate.v1.CreateTopicsResponse.Topic.error:type_name -> quorate.v1.Error
+	197, // 251: quorate.v1.DeleteTopicsResponse.Topic.error:type_name -> quorate.v1.Error
+	132, // 252: quorate.v1.CreatePartitionsRequest.Topic.assignment:type_name -> quorate.v1.CreatePartitionsRequest.Assignment
+	133, // 253: quorate.v1.CreatePartitionsRequest.Assignment.partitions:type_name -> quorate.v1.CreatePartitionsRequest.Replicas
+	197, // 254: quorate.v1.CreatePartitionsResponse.Topic.error:type_name -> quorate.v1.Error
+	26,  // 255: quorate.v1.ElectLeadersRequest.Partitions.partitions:type_name -> quorate.v1.TopicPartition
+	197, // 256: quorate.v1.ElectLeadersResponse.Partition.error:type_name -> quorate.v1.Error
+	21,  // 257: quorate.v1.DescribeTopicsRequest.Selection.topics:type_name -> quorate.v1.TopicSelector
+	34,  // 258: quorate.v1.DescribeTopicsResponse.Topic.description:type_name -> quorate.v1.TopicDescription
+	140, // 259: quorate.v1.DescribeTopicsResponse.Topic.refused:type_name -> quorate.v1.DescribeTopicsResponse.Refused
+	21,  // 260: quorate.v1.DescribeTopicsResponse.Refused.topic:type_name -> quorate.v1.TopicSelector
+	197, // 261: quorate.v1.DescribeTopicsResponse.Refused.error:type_name -> quorate.v1.Error
+	38,  // 262: quorate.v1.DescribeBrokersResponse.Broker.description:type_name -> quorate.v1.BrokerDescription
+	143, // 263: quorate.v1.DescribeBrokersResponse.Broker.refused:type_name -> quorate.v1.DescribeBrokersResponse.Refused
+	197, // 264: quorate.v1.DescribeBrokersResponse.Refused.error:type_name -> quorate.v1.Error
+	42,  // 265: quorate.v1.AlterConfigsRequest.Resource.resource:type_name -> quorate.v1.ConfigResource
+	145, // 266: quorate.v1.AlterConfigsRequest.Resource.configs:type_name -> quorate.v1.AlterConfigsRequest.Config
+	42,  // 267: quorate.v1.IncrementalAlterConfigsRequest.Resource.resource:type_name -> quorate.v1.ConfigResource
+	147, // 268: quorate.v1.IncrementalAlterConfigsRequest.Resource.changes:type_name -> quorate.v1.IncrementalAlterConfigsRequest.Change
+	3,   // 269: quorate.v1.IncrementalAlterConfigsRequest.Change.operation:type_name -> quorate.v1.ConfigOperation
+	42,  // 270: quorate.v1.DescribeConfigsRequest.Resource.resource:type_name -> quorate.v1.ConfigResource
+	149, // 271: quorate.v1.DescribeConfigsRequest.Resource.names:type_name -> quorate.v1.DescribeConfigsRequest.Names
+	42,  // 272: quorate.v1.DescribeConfigsResponse.Resource.resource:type_name -> quorate.v1.ConfigResource
+	151, // 273: quorate.v1.DescribeConfigsResponse.Resource.configs:type_name -> quorate.v1.DescribeConfigsResponse.Config
+	197, // 274: quorate.v1.DescribeConfigsResponse.Resource.error:type_name -> quorate.v1.Error
+	5,   // 275: quorate.v1.DescribeConfigsResponse.Config.type:type_name -> quorate.v1.ConfigType
+	152, // 276: quorate.v1.DescribeConfigsResponse.Config.synonyms:type_name -> quorate.v1.DescribeConfigsResponse.Synonym
+	4,   // 277: quorate.v1.DescribeConfigsResponse.Synonym.source:type_name -> quorate.v1.ConfigSource
+	154, // 278: quorate.v1.AlterPartitionReassignmentsRequest.Topic.partitions:type_name -> quorate.v1.AlterPartitionReassignmentsRequest.Partition
+	155, // 279: quorate.v1.AlterPartitionReassignmentsRequest.Partition.target:type_name -> quorate.v1.AlterPartitionReassignmentsRequest.Replicas
+	157, // 280: quorate.v1.AlterPartitionReassignmentsResponse.Topic.partitions:type_name -> quorate.v1.AlterPartitionReassignmentsResponse.Partition
+	197, // 281: quorate.v1.AlterPartitionReassignmentsResponse.Partition.error:type_name -> quorate.v1.Error
+	159, // 282: quorate.v1.ListPartitionReassignmentsRequest.Selection.topics:type_name -> quorate.v1.ListPartitionReassignmentsRequest.Topic
+	161, // 283: quorate.v1.ListPartitionReassignmentsResponse.Topic.partitions:type_name -> quorate.v1.ListPartitionReassignmentsResponse.Partition
+	197, // 284: quorate.v1.CreateAclsResponse.Result.error:type_name -> quorate.v1.Error
+	56,  // 285: quorate.v1.DeleteAclsResponse.Result.acls:type_name -> quorate.v1.Acl
+	10,  // 286: quorate.v1.DescribeLeadershipsResponse.Topic.cause:type_name -> quorate.v1.KeptCause
+	166, // 287: quorate.v1.DescribeStopImpactResponse.Topic.offline:type_name -> quorate.v1.DescribeStopImpactResponse.Partitions
+	166, // 288: quorate.v1.DescribeStopImpactResponse.Topic.under_min_isr:type_name -> quorate.v1.DescribeStopImpactResponse.Partitions
+	85,  // 289: quorate.v1.ExplainResponse.Broker.explanation:type_name -> quorate.v1.BrokerExplanation
+	197, // 290: quorate.v1.ExplainResponse.Broker.error:type_name -> quorate.v1.Error
+	86,  // 291: quorate.v1.ExplainResponse.Partition.explanation:type_name -> quorate.v1.PartitionExplanation
+	197, // 292: quorate.v1.ExplainResponse.Partition.error:type_name -> quorate.v1.Error
+	171, // 293: quorate.v1.PartitionExplanation.Replica.log_end:type_name -> quorate.v1.PartitionExplanation.LogEnd
+	87,  // 294: quorate.v1.AlterClientQuotasRequest.Entry.entity:type_name -> quorate.v1.QuotaEntityPart
+	174, // 295: quorate.v1.AlterClientQuotasRequest.Entry.changes:type_name -> quorate.v1.AlterClientQuotasRequest.Change
+	197, // 296: quorate.v1.AlterClientQuotasResponse.Result.error:type_name -> quorate.v1.Error
+	11,  // 297: quorate.v1.DescribeClientQuotasRequest.Part.match:type_name -> quorate.v1.QuotaMatch
+	87,  // 298: quorate.v1.DescribeClientQuotasResponse.Entry.entity:type_name -> quorate.v1.QuotaEntityPart
+	178, // 299: quorate.v1.DescribeClientQuotasResponse.Entry.values:type_name -> quorate.v1.DescribeClientQuotasResponse.Value
+	197, // 300: quorate.v1.AlterUserScramCredentialsResponse.Result.error:type_name -> quorate.v1.Error
+	184, // 301: quorate.v1.DescribeUserScramCredentialsResponse.User.credentials:type_name -> quorate.v1.DescribeUserScramCredentialsResponse.Credential
+	197, // 302: quorate.v1.DescribeUserScramCredentialsResponse.User.error:type_name -> quorate.v1.Error
+	12,  // 303: quorate.v1.UpdateFeaturesRequest.Update.upgrade_type:type_name -> quorate.v1.FeatureUpgradeType
+	205, // 304: quorate.v1.DescribeQuorumResponse.Replica.endpoints:type_name -> quorate.v1.NodeEndpoint
+	190, // 305: quorate.v1.StateAlarm.Group.members:type_name -> quorate.v1.StateAlarm.Member
+	205, // 306: quorate.v1.ChangeVotersRequest.Add.endpoints:type_name -> quorate.v1.NodeEndpoint
+	19,  // 307: quorate.v1.AdminService.CreateTopics:input_type -> quorate.v1.CreateTopicsRequest
+	22,  // 308: quorate.v1.AdminService.DeleteTopics:input_type -> quorate.v1.DeleteTopicsRequest
+	30,  // 309: quorate.v1.AdminService.ListTopics:input_type -> quorate.v1.ListTopicsRequest
+	32,  // 310: quorate.v1.AdminService.DescribeTopics:input_type -> quorate.v1.DescribeTopicsRequest
+	24,  // 311: quorate.v1.AdminService.CreatePartitions:input_type -> quorate.v1.CreatePartitionsRequest
+	27,  // 312: quorate.v1.AdminService.ElectLeaders:input_type -> quorate.v1.ElectLeadersRequest
+	36,  // 313: quorate.v1.AdminService.DescribeBrokers:input_type -> quorate.v1.DescribeBrokersRequest
+	40,  // 314: quorate.v1.AdminService.UnregisterBroker:input_type -> quorate.v1.UnregisterBrokerRequest
+	43,  // 315: quorate.v1.AdminService.AlterConfigs:input_type -> quorate.v1.AlterConfigsRequest
+	46,  // 316: quorate.v1.AdminService.IncrementalAlterConfigs:input_type -> quorate.v1.IncrementalAlterConfigsRequest
+	48,  // 317: quorate.v1.AdminService.DescribeConfigs:input_type -> quorate.v1.DescribeConfigsRequest
+	50,  // 318: quorate.v1.AdminService.ListConfigResources:input_type -> quorate.v1.ListConfigResourcesRequest
+	52,  // 319: quorate.v1.AdminService.AlterPartitionReassignments:input_type -> quorate.v1.AlterPartitionReassignmentsRequest
+	54,  // 320: quorate.v1.AdminService.ListPartitionReassignments:input_type -> quorate.v1.ListPartitionReassignmentsRequest
+	58,  // 321: quorate.v1.AdminService.CreateAcls:input_type -> quorate.v1.CreateAclsRequest
+	60,  // 322: quorate.v1.AdminService.DeleteAcls:input_type -> quorate.v1.DeleteAclsRequest
+	62,  // 323: quorate.v1.AdminService.DescribeAcls:input_type -> quorate.v1.DescribeAclsRequest
+	88,  // 324: quorate.v1.AdminService.AlterClientQuotas:input_type -> quorate.v1.AlterClientQuotasRequest
+	90,  // 325: quorate.v1.AdminService.DescribeClientQuotas:input_type -> quorate.v1.DescribeClientQuotasRequest
+	92,  // 326: quorate.v1.AdminService.AlterUserScramCredentials:input_type -> quorate.v1.AlterUserScramCredentialsRequest
+	94,  // 327: quorate.v1.AdminService.DescribeUserScramCredentials:input_type -> quorate.v1.DescribeUserScramCredentialsRequest
+	97,  // 328: quorate.v1.AdminService.CreateDelegationToken:input_type -> quorate.v1.CreateDelegationTokenRequest
+	100, // 329: quorate.v1.AdminService.RenewDelegationToken:input_type -> quorate.v1.RenewDelegationTokenRequest
+	102, // 330: quorate.v1.AdminService.ExpireDelegationToken:input_type -> quorate.v1.ExpireDelegationTokenRequest
+	104, // 331: quorate.v1.AdminService.DescribeDelegationToken:input_type -> quorate.v1.DescribeDelegationTokenRequest
+	83,  // 332: quorate.v1.AdminService.Explain:input_type -> quorate.v1.ExplainRequest
+	81,  // 333: quorate.v1.AdminService.DescribeStopImpact:input_type -> quorate.v1.DescribeStopImpactRequest
+	65,  // 334: quorate.v1.AdminService.StartMoveJob:input_type -> quorate.v1.StartMoveJobRequest
+	67,  // 335: quorate.v1.AdminService.CancelMoveJob:input_type -> quorate.v1.CancelMoveJobRequest
+	69,  // 336: quorate.v1.AdminService.RecommissionBroker:input_type -> quorate.v1.RecommissionBrokerRequest
+	71,  // 337: quorate.v1.AdminService.DescribeMoveJobs:input_type -> quorate.v1.DescribeMoveJobsRequest
+	108, // 338: quorate.v1.AdminService.DescribeFeatures:input_type -> quorate.v1.DescribeFeaturesRequest
+	106, // 339: quorate.v1.AdminService.UpdateFeatures:input_type -> quorate.v1.UpdateFeaturesRequest
+	110, // 340: quorate.v1.AdminService.DescribeQuorum:input_type -> quorate.v1.DescribeQuorumRequest
+	113, // 341: quorate.v1.AdminService.ChangeVoters:input_type -> quorate.v1.ChangeVotersRequest
+	115, // 342: quorate.v1.AdminService.TransferLeadership:input_type -> quorate.v1.TransferLeadershipRequest
+	117, // 343: quorate.v1.AdminService.DescribeCluster:input_type -> quorate.v1.DescribeClusterRequest
+	119, // 344: quorate.v1.AdminService.DescribeElectionHistory:input_type -> quorate.v1.DescribeElectionHistoryRequest
+	121, // 345: quorate.v1.AdminService.DescribeAuditLog:input_type -> quorate.v1.DescribeAuditLogRequest
+	123, // 346: quorate.v1.AdminService.CheckHealth:input_type -> quorate.v1.CheckHealthRequest
+	75,  // 347: quorate.v1.AdminService.DemoteBrokers:input_type -> quorate.v1.DemoteBrokersRequest
+	77,  // 348: quorate.v1.AdminService.PromoteBrokers:input_type -> quorate.v1.PromoteBrokersRequest
+	79,  // 349: quorate.v1.AdminService.DescribeLeaderships:input_type -> quorate.v1.DescribeLeadershipsRequest
+	13,  // 350: quorate.v1.AdminService.Commands:input_type -> quorate.v1.CommandsRequest
+	20,  // 351: quorate.v1.AdminService.CreateTopics:output_type -> quorate.v1.CreateTopicsResponse
+	23,  // 352: quorate.v1.AdminService.DeleteTopics:output_type -> quorate.v1.DeleteTopicsResponse
+	31,  // 353: quorate.v1.AdminService.ListTopics:output_type -> quorate.v1.ListTopicsResponse
+	33,  // 354: quorate.v1.AdminService.DescribeTopics:output_type -> quorate.v1.DescribeTopicsResponse
+	25,  // 355: quorate.v1.AdminService.CreatePartitions:output_type -> quorate.v1.CreatePartitionsResponse
+	28,  // 356: quorate.v1.AdminService.ElectLeaders:output_type -> quorate.v1.ElectLeadersResponse
+	37,  // 357: quorate.v1.AdminService.DescribeBrokers:output_type -> quorate.v1.DescribeBrokersResponse
+	41,  // 358: quorate.v1.AdminService.UnregisterBroker:output_type -> quorate.v1.UnregisterBrokerResponse
+	44,  // 359: quorate.v1.AdminService.AlterConfigs:output_type -> quorate.v1.AlterConfigsResponse
+	47,  // 360: quorate.v1.AdminService.IncrementalAlterConfigs:output_type -> quorate.v1.IncrementalAlterConfigsResponse
+	49,  // 361: quorate.v1.AdminService.DescribeConfigs:output_type -> quorate.v1.DescribeConfigsResponse
+	51,  // 362: quorate.v1.AdminService.ListConfigResources:output_type -> quorate.v1.ListConfigResourcesResponse
+	53,  // 363: quorate.v1.AdminService.AlterPartitionReassignments:output_type -> quorate.v1.AlterPartitionReassignmentsResponse
+	55,  // 364: quorate.v1.AdminService.ListPartitionReassignments:output_type -> quorate.v1.ListPartitionReassignmentsResponse
+	59,  // 365: quorate.v1.AdminService.CreateAcls:output_type -> quorate.v1.CreateAclsResponse
+	61,  // 366: quorate.v1.AdminService.DeleteAcls:output_type -> quorate.v1.DeleteAclsResponse
+	63,  // 367: quorate.v1.AdminService.DescribeAcls:output_type -> quorate.v1.DescribeAclsResponse
+	89,  // 368: quorate.v1.AdminService.AlterClientQuotas:output_type -> quorate.v1.AlterClientQuotasResponse
+	91,  // 369: quorate.v1.AdminService.DescribeClientQuotas:output_type -> quorate.v1.DescribeClientQuotasResponse
+	93,  // 370: quorate.v1.AdminService.AlterUserScramCredentials:output_type -> quorate.v1.AlterUserScramCredentialsResponse
+	95,  // 371: quorate.v1.AdminService.DescribeUserScramCredentials:output_type -> quorate.v1.DescribeUserScramCredentialsResponse
+	98,  // 372: quorate.v1.AdminService.CreateDelegationToken:output_type -> quorate.v1.CreateDelegationTokenResponse
+	101, // 373: quorate.v1.AdminService.RenewDelegationToken:output_type -> quorate.v1.RenewDelegationTokenResponse
+	103, // 374: quorate.v1.AdminService.ExpireDelegationToken:output_type -> quorate.v1.ExpireDelegationTokenResponse
+	105, // 375: quorate.v1.AdminService.DescribeDelegationToken:output_type -> quorate.v1.DescribeDelegationTokenResponse
+	84,  // 376: quorate.v1.AdminService.Explain:output_type -> quorate.v1.ExplainResponse
+	82,  // 377: quorate.v1.AdminService.DescribeStopImpact:output_type -> quorate.v1.DescribeStopImpactResponse
+	66,  // 378: quorate.v1.AdminService.StartMoveJob:output_type -> quorate.v1.StartMoveJobResponse
+	68,  // 379: quorate.v1.AdminService.CancelMoveJob:output_type -> quorate.v1.CancelMoveJobResponse
+	70,  // 380: quorate.v1.AdminService.RecommissionBroker:output_type -> quorate.v1.RecommissionBrokerResponse
+	72,  // 381: quorate.v1.AdminService.DescribeMoveJobs:output_type -> quorate.v1.DescribeMoveJobsResponse
+	109, // 382: quorate.v1.AdminService.DescribeFeatures:output_type -> quorate.v1.DescribeFeaturesResponse
+	107, // 383: quorate.v1.AdminService.UpdateFeatures:output_type -> quorate.v1.UpdateFeaturesResponse
+	111, // 384: quorate.v1.AdminService.DescribeQuorum:output_type -> quorate.v1.DescribeQuorumResponse
+	114, // 385: quorate.v1.AdminService.ChangeVoters:output_type -> quorate.v1.ChangeVotersResponse
+	116, // 386: quorate.v1.AdminService.TransferLeadership:output_type -> quorate.v1.TransferLeadershipResponse
+	118, // 387: quorate.v1.AdminService.DescribeCluster:output_type -> quorate.v1.DescribeClusterResponse
+	120, // 388: quorate.v1.AdminService.DescribeElectionHistory:output_type -> quorate.v1.DescribeElectionHistoryResponse
+	122, // 389: quorate.v1.AdminService.DescribeAuditLog:output_type -> quorate.v1.DescribeAuditLogResponse
+	125, // 390: quorate.v1.AdminService.CheckHealth:output_type -> quorate.v1.CheckHealthResponse
+	76,  // 391: quorate.v1.AdminService.DemoteBrokers:output_type -> quorate.v1.DemoteBrokersResponse
+	78,  // 392: quorate.v1.AdminService.PromoteBrokers:output_type -> quorate.v1.PromoteBrokersResponse
+	80,  // 393: quorate.v1.AdminService.DescribeLeaderships:output_type -> quorate.v1.DescribeLeadershipsResponse
+	15,  // 394: quorate.v1.AdminService.Commands:output_type -> quorate.v1.CommandsResponse
+	351, // [351:395] is the sub-list for method output_type
+	307, // [307:351] is the sub-list for method input_type
+	307, // [307:307] is the sub-list for extension type_name
+	307, // [307:307] is the sub-list for extension extendee
+	0,   // [0:307] is the sub-list for field type_name
 }
 
 func init() { file_quorate_v1_admin_proto_init() }
@@ -14523,6 +15198,9 @@ func file_quorate_v1_admin_proto_init() {
 		(*AdminCommand_CancelMoveJob)(nil),
 		(*AdminCommand_RecommissionBroker)(nil),
 		(*AdminCommand_DescribeMoveJobs)(nil),
+		(*AdminCommand_DemoteBrokers)(nil),
+		(*AdminCommand_PromoteBrokers)(nil),
+		(*AdminCommand_DescribeLeaderships)(nil),
 	}
 	file_quorate_v1_admin_proto_msgTypes[3].OneofWrappers = []any{
 		(*AdminAnswer_CreateTopics)(nil),
@@ -14559,6 +15237,9 @@ func file_quorate_v1_admin_proto_init() {
 		(*AdminAnswer_CancelMoveJob)(nil),
 		(*AdminAnswer_RecommissionBroker)(nil),
 		(*AdminAnswer_DescribeMoveJobs)(nil),
+		(*AdminAnswer_DemoteBrokers)(nil),
+		(*AdminAnswer_PromoteBrokers)(nil),
+		(*AdminAnswer_DescribeLeaderships)(nil),
 		(*AdminAnswer_Error)(nil),
 	}
 	file_quorate_v1_admin_proto_msgTypes[4].OneofWrappers = []any{}
@@ -14574,61 +15255,61 @@ func file_quorate_v1_admin_proto_init() {
 	file_quorate_v1_admin_proto_msgTypes[26].OneofWrappers = []any{}
 	file_quorate_v1_admin_proto_msgTypes[44].OneofWrappers = []any{}
 	file_quorate_v1_admin_proto_msgTypes[60].OneofWrappers = []any{}
-	file_quorate_v1_admin_proto_msgTypes[66].OneofWrappers = []any{}
-	file_quorate_v1_admin_proto_msgTypes[67].OneofWrappers = []any{}
-	file_quorate_v1_admin_proto_msgTypes[68].OneofWrappers = []any{}
-	file_quorate_v1_admin_proto_msgTypes[78].OneofWrappers = []any{}
-	file_quorate_v1_admin_proto_msgTypes[80].OneofWrappers = []any{
+	file_quorate_v1_admin_proto_msgTypes[72].OneofWrappers = []any{}
+	file_quorate_v1_admin_proto_msgTypes[73].OneofWrappers = []any{}
+	file_quorate_v1_admin_proto_msgTypes[74].OneofWrappers = []any{}
+	file_quorate_v1_admin_proto_msgTypes[84].OneofWrappers = []any{}
+	file_quorate_v1_admin_proto_msgTypes[86].OneofWrappers = []any{
 		(*TokenSelector_Hmac)(nil),
 		(*TokenSelector_TokenId)(nil),
 	}
-	file_quorate_v1_admin_proto_msgTypes[81].OneofWrappers = []any{}
-	file_quorate_v1_admin_proto_msgTypes[83].OneofWrappers = []any{}
-	file_quorate_v1_admin_proto_msgTypes[92].OneofWrappers = []any{}
-	file_quorate_v1_admin_proto_msgTypes[94].OneofWrappers = []any{
+	file_quorate_v1_admin_proto_msgTypes[87].OneofWrappers = []any{}
+	file_quorate_v1_admin_proto_msgTypes[89].OneofWrappers = []any{}
+	file_quorate_v1_admin_proto_msgTypes[98].OneofWrappers = []any{}
+	file_quorate_v1_admin_proto_msgTypes[100].OneofWrappers = []any{
 		(*ChangeVotersRequest_Add_)(nil),
 		(*ChangeVotersRequest_Remove_)(nil),
 	}
-	file_quorate_v1_admin_proto_msgTypes[96].OneofWrappers = []any{}
-	file_quorate_v1_admin_proto_msgTypes[99].OneofWrappers = []any{}
 	file_quorate_v1_admin_proto_msgTypes[102].OneofWrappers = []any{}
-	file_quorate_v1_admin_proto_msgTypes[109].OneofWrappers = []any{
+	file_quorate_v1_admin_proto_msgTypes[105].OneofWrappers = []any{}
+	file_quorate_v1_admin_proto_msgTypes[108].OneofWrappers = []any{}
+	file_quorate_v1_admin_proto_msgTypes[115].OneofWrappers = []any{
 		(*CreateTopicsResponse_Topic_Created)(nil),
 		(*CreateTopicsResponse_Topic_Error)(nil),
 	}
-	file_quorate_v1_admin_proto_msgTypes[111].OneofWrappers = []any{}
-	file_quorate_v1_admin_proto_msgTypes[120].OneofWrappers = []any{
+	file_quorate_v1_admin_proto_msgTypes[117].OneofWrappers = []any{}
+	file_quorate_v1_admin_proto_msgTypes[126].OneofWrappers = []any{
 		(*DescribeTopicsResponse_Topic_Description)(nil),
 		(*DescribeTopicsResponse_Topic_Refused)(nil),
 	}
-	file_quorate_v1_admin_proto_msgTypes[123].OneofWrappers = []any{
+	file_quorate_v1_admin_proto_msgTypes[129].OneofWrappers = []any{
 		(*DescribeBrokersResponse_Broker_Description)(nil),
 		(*DescribeBrokersResponse_Broker_Refused)(nil),
 	}
-	file_quorate_v1_admin_proto_msgTypes[126].OneofWrappers = []any{}
-	file_quorate_v1_admin_proto_msgTypes[128].OneofWrappers = []any{}
 	file_quorate_v1_admin_proto_msgTypes[132].OneofWrappers = []any{}
-	file_quorate_v1_admin_proto_msgTypes[133].OneofWrappers = []any{}
-	file_quorate_v1_admin_proto_msgTypes[148].OneofWrappers = []any{
+	file_quorate_v1_admin_proto_msgTypes[134].OneofWrappers = []any{}
+	file_quorate_v1_admin_proto_msgTypes[138].OneofWrappers = []any{}
+	file_quorate_v1_admin_proto_msgTypes[139].OneofWrappers = []any{}
+	file_quorate_v1_admin_proto_msgTypes[155].OneofWrappers = []any{
 		(*ExplainResponse_Broker_Explanation)(nil),
 		(*ExplainResponse_Broker_Error)(nil),
 	}
-	file_quorate_v1_admin_proto_msgTypes[149].OneofWrappers = []any{
+	file_quorate_v1_admin_proto_msgTypes[156].OneofWrappers = []any{
 		(*ExplainResponse_Partition_Explanation)(nil),
 		(*ExplainResponse_Partition_Error)(nil),
 	}
-	file_quorate_v1_admin_proto_msgTypes[152].OneofWrappers = []any{}
-	file_quorate_v1_admin_proto_msgTypes[154].OneofWrappers = []any{}
-	file_quorate_v1_admin_proto_msgTypes[168].OneofWrappers = []any{}
-	file_quorate_v1_admin_proto_msgTypes[174].OneofWrappers = []any{}
+	file_quorate_v1_admin_proto_msgTypes[159].OneofWrappers = []any{}
+	file_quorate_v1_admin_proto_msgTypes[161].OneofWrappers = []any{}
 	file_quorate_v1_admin_proto_msgTypes[175].OneofWrappers = []any{}
+	file_quorate_v1_admin_proto_msgTypes[181].OneofWrappers = []any{}
+	file_quorate_v1_admin_proto_msgTypes[182].OneofWrappers = []any{}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
 		File: protoimpl.DescBuilder{
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_quorate_v1_admin_proto_rawDesc), len(file_quorate_v1_admin_proto_rawDesc)),
-			NumEnums:      12,
-			NumMessages:   176,
+			NumEnums:      13,
+			NumMessages:   183,
 			NumExtensions: 0,
 			NumServices:   1,
 		},

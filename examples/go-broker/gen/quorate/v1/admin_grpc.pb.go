@@ -61,6 +61,9 @@ const (
 	AdminService_DescribeElectionHistory_FullMethodName      = "/quorate.v1.AdminService/DescribeElectionHistory"
 	AdminService_DescribeAuditLog_FullMethodName             = "/quorate.v1.AdminService/DescribeAuditLog"
 	AdminService_CheckHealth_FullMethodName                  = "/quorate.v1.AdminService/CheckHealth"
+	AdminService_DemoteBrokers_FullMethodName                = "/quorate.v1.AdminService/DemoteBrokers"
+	AdminService_PromoteBrokers_FullMethodName               = "/quorate.v1.AdminService/PromoteBrokers"
+	AdminService_DescribeLeaderships_FullMethodName          = "/quorate.v1.AdminService/DescribeLeaderships"
 	AdminService_Commands_FullMethodName                     = "/quorate.v1.AdminService/Commands"
 )
 
@@ -141,6 +144,12 @@ type AdminServiceClient interface {
 	DescribeAuditLog(ctx context.Context, in *DescribeAuditLogRequest, opts ...grpc.CallOption) (*DescribeAuditLogResponse, error)
 	// Commits a record, which proves the disks of a majority, and counts what is not as it should be.
 	CheckHealth(ctx context.Context, in *CheckHealthRequest, opts ...grpc.CallOption) (*CheckHealthResponse, error)
+	// Marks brokers as demoted.
+	DemoteBrokers(ctx context.Context, in *DemoteBrokersRequest, opts ...grpc.CallOption) (*DemoteBrokersResponse, error)
+	// Removes the marks of demoted brokers.
+	PromoteBrokers(ctx context.Context, in *PromoteBrokersRequest, opts ...grpc.CallOption) (*PromoteBrokersResponse, error)
+	// Counts the leaderships that a demotion of these brokers has yet to move, and those that a promotion gives back.
+	DescribeLeaderships(ctx context.Context, in *DescribeLeadershipsRequest, opts ...grpc.CallOption) (*DescribeLeadershipsResponse, error)
 	// Commands in a pipeline: many in flight, several in a frame. They are carried out in order; answers come in any order.
 	Commands(ctx context.Context, opts ...grpc.CallOption) (grpc.BidiStreamingClient[CommandsRequest, CommandsResponse], error)
 }
@@ -553,6 +562,36 @@ func (c *adminServiceClient) CheckHealth(ctx context.Context, in *CheckHealthReq
 	return out, nil
 }
 
+func (c *adminServiceClient) DemoteBrokers(ctx context.Context, in *DemoteBrokersRequest, opts ...grpc.CallOption) (*DemoteBrokersResponse, error) {
+	cOpts := append([]grpc.CallOption{grpc.StaticMethod()}, opts...)
+	out := new(DemoteBrokersResponse)
+	err := c.cc.Invoke(ctx, AdminService_DemoteBrokers_FullMethodName, in, out, cOpts...)
+	if err != nil {
+		return nil, err
+	}
+	return out, nil
+}
+
+func (c *adminServiceClient) PromoteBrokers(ctx context.Context, in *PromoteBrokersRequest, opts ...grpc.CallOption) (*PromoteBrokersResponse, error) {
+	cOpts := append([]grpc.CallOption{grpc.StaticMethod()}, opts...)
+	out := new(PromoteBrokersResponse)
+	err := c.cc.Invoke(ctx, AdminService_PromoteBrokers_FullMethodName, in, out, cOpts...)
+	if err != nil {
+		return nil, err
+	}
+	return out, nil
+}
+
+func (c *adminServiceClient) DescribeLeaderships(ctx context.Context, in *DescribeLeadershipsRequest, opts ...grpc.CallOption) (*DescribeLeadershipsResponse, error) {
+	cOpts := append([]grpc.CallOption{grpc.StaticMethod()}, opts...)
+	out := new(DescribeLeadershipsResponse)
+	err := c.cc.Invoke(ctx, AdminService_DescribeLeaderships_FullMethodName, in, out, cOpts...)
+	if err != nil {
+		return nil, err
+	}
+	return out, nil
+}
+
 func (c *adminServiceClient) Commands(ctx context.Context, opts ...grpc.CallOption) (grpc.BidiStreamingClient[CommandsRequest, CommandsResponse], error) {
 	cOpts := append([]grpc.CallOption{grpc.StaticMethod()}, opts...)
 	stream, err := c.cc.NewStream(ctx, &AdminService_ServiceDesc.Streams[0], AdminService_Commands_FullMethodName, cOpts...)
@@ -643,6 +682,12 @@ type AdminServiceServer interface {
 	DescribeAuditLog(context.Context, *DescribeAuditLogRequest) (*DescribeAuditLogResponse, error)
 	// Commits a record, which proves the disks of a majority, and counts what is not as it should be.
 	CheckHealth(context.Context, *CheckHealthRequest) (*CheckHealthResponse, error)
+	// Marks brokers as demoted.
+	DemoteBrokers(context.Context, *DemoteBrokersRequest) (*DemoteBrokersResponse, error)
+	// Removes the marks of demoted brokers.
+	PromoteBrokers(context.Context, *PromoteBrokersRequest) (*PromoteBrokersResponse, error)
+	// Counts the leaderships that a demotion of these brokers has yet to move, and those that a promotion gives back.
+	DescribeLeaderships(context.Context, *DescribeLeadershipsRequest) (*DescribeLeadershipsResponse, error)
 	// Commands in a pipeline: many in flight, several in a frame. They are carried out in order; answers come in any order.
 	Commands(grpc.BidiStreamingServer[CommandsRequest, CommandsResponse]) error
 	mustEmbedUnimplementedAdminServiceServer()
@@ -774,6 +819,15 @@ func (UnimplementedAdminServiceServer) DescribeAuditLog(context.Context, *Descri
 }
 func (UnimplementedAdminServiceServer) CheckHealth(context.Context, *CheckHealthRequest) (*CheckHealthResponse, error) {
 	return nil, status.Error(codes.Unimplemented, "method CheckHealth not implemented")
+}
+func (UnimplementedAdminServiceServer) DemoteBrokers(context.Context, *DemoteBrokersRequest) (*DemoteBrokersResponse, error) {
+	return nil, status.Error(codes.Unimplemented, "method DemoteBrokers not implemented")
+}
+func (UnimplementedAdminServiceServer) PromoteBrokers(context.Context, *PromoteBrokersRequest) (*PromoteBrokersResponse, error) {
+	return nil, status.Error(codes.Unimplemented, "method PromoteBrokers not implemented")
+}
+func (UnimplementedAdminServiceServer) DescribeLeaderships(context.Context, *DescribeLeadershipsRequest) (*DescribeLeadershipsResponse, error) {
+	return nil, status.Error(codes.Unimplemented, "method DescribeLeaderships not implemented")
 }
 func (UnimplementedAdminServiceServer) Commands(grpc.BidiStreamingServer[CommandsRequest, CommandsResponse]) error {
 	return status.Error(codes.Unimplemented, "method Commands not implemented")
@@ -1519,6 +1573,60 @@ func _AdminService_CheckHealth_Handler(srv interface{}, ctx context.Context, dec
 	return interceptor(ctx, in, info, handler)
 }
 
+func _AdminService_DemoteBrokers_Handler(srv interface{}, ctx context.Context, dec func(interface{}) error, interceptor grpc.UnaryServerInterceptor) (interface{}, error) {
+	in := new(DemoteBrokersRequest)
+	if err := dec(in); err != nil {
+		return nil, err
+	}
+	if interceptor == nil {
+		return srv.(AdminServiceServer).DemoteBrokers(ctx, in)
+	}
+	info := &grpc.UnaryServerInfo{
+		Server:     srv,
+		FullMethod: AdminService_DemoteBrokers_FullMethodName,
+	}
+	handler := func(ctx context.Context, req interface{}) (interface{}, error) {
+		return srv.(AdminServiceServer).DemoteBrokers(ctx, req.(*DemoteBrokersRequest))
+	}
+	return interceptor(ctx, in, info, handler)
+}
+
+func _AdminService_PromoteBrokers_Handler(srv interface{}, ctx context.Context, dec func(interface{}) error, interceptor grpc.UnaryServerInterceptor) (interface{}, error) {
+	in := new(PromoteBrokersRequest)
+	if err := dec(in); err != nil {
+		return nil, err
+	}
+	if interceptor == nil {
+		return srv.(AdminServiceServer).PromoteBrokers(ctx, in)
+	}
+	info := &grpc.UnaryServerInfo{
+		Server:     srv,
+		FullMethod: AdminService_PromoteBrokers_FullMethodName,
+	}
+	handler := func(ctx context.Context, req interface{}) (interface{}, error) {
+		return srv.(AdminServiceServer).PromoteBrokers(ctx, req.(*PromoteBrokersRequest))
+	}
+	return interceptor(ctx, in, info, handler)
+}
+
+func _AdminService_DescribeLeaderships_Handler(srv interface{}, ctx context.Context, dec func(interface{}) error, interceptor grpc.UnaryServerInterceptor) (interface{}, error) {
+	in := new(DescribeLeadershipsRequest)
+	if err := dec(in); err != nil {
+		return nil, err
+	}
+	if interceptor == nil {
+		return srv.(AdminServiceServer).DescribeLeaderships(ctx, in)
+	}
+	info := &grpc.UnaryServerInfo{
+		Server:     srv,
+		FullMethod: AdminService_DescribeLeaderships_FullMethodName,
+	}
+	handler := func(ctx context.Context, req interface{}) (interface{}, error) {
+		return srv.(AdminServiceServer).DescribeLeaderships(ctx, req.(*DescribeLeadershipsRequest))
+	}
+	return interceptor(ctx, in, info, handler)
+}
+
 func _AdminService_Commands_Handler(srv interface{}, stream grpc.ServerStream) error {
 	return srv.(AdminServiceServer).Commands(&grpc.GenericServerStream[CommandsRequest, CommandsResponse]{ServerStream: stream})
 }
@@ -1692,6 +1800,18 @@ var AdminService_ServiceDesc = grpc.ServiceDesc{
 		{
 			MethodName: "CheckHealth",
 			Handler:    _AdminService_CheckHealth_Handler,
+		},
+		{
+			MethodName: "DemoteBrokers",
+			Handler:    _AdminService_DemoteBrokers_Handler,
+		},
+		{
+			MethodName: "PromoteBrokers",
+			Handler:    _AdminService_PromoteBrokers_Handler,
+		},
+		{
+			MethodName: "DescribeLeaderships",
+			Handler:    _AdminService_DescribeLeaderships_Handler,
 		},
 	},
 	Streams: []grpc.StreamDesc{

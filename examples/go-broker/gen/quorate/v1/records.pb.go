@@ -145,6 +145,57 @@ func (MoveJobState) EnumDescriptor() ([]byte, []int) {
 	return file_quorate_v1_records_proto_rawDescGZIP(), []int{1}
 }
 
+type DemotedBy int32
+
+const (
+	// Refused.
+	DemotedBy_DEMOTED_BY_UNSPECIFIED DemotedBy = 0
+	DemotedBy_DEMOTED_BY_OPERATOR    DemotedBy = 1
+	// The active controller, without a command.
+	DemotedBy_DEMOTED_BY_CONTROLLER DemotedBy = 2
+)
+
+// Enum value maps for DemotedBy.
+var (
+	DemotedBy_name = map[int32]string{
+		0: "DEMOTED_BY_UNSPECIFIED",
+		1: "DEMOTED_BY_OPERATOR",
+		2: "DEMOTED_BY_CONTROLLER",
+	}
+	DemotedBy_value = map[string]int32{
+		"DEMOTED_BY_UNSPECIFIED": 0,
+		"DEMOTED_BY_OPERATOR":    1,
+		"DEMOTED_BY_CONTROLLER":  2,
+	}
+)
+
+func (x DemotedBy) Enum() *DemotedBy {
+	p := new(DemotedBy)
+	*p = x
+	return p
+}
+
+func (x DemotedBy) String() string {
+	return protoimpl.X.EnumStringOf(x.Descriptor(), protoreflect.EnumNumber(x))
+}
+
+func (DemotedBy) Descriptor() protoreflect.EnumDescriptor {
+	return file_quorate_v1_records_proto_enumTypes[2].Descriptor()
+}
+
+func (DemotedBy) Type() protoreflect.EnumType {
+	return &file_quorate_v1_records_proto_enumTypes[2]
+}
+
+func (x DemotedBy) Number() protoreflect.EnumNumber {
+	return protoreflect.EnumNumber(x)
+}
+
+// Deprecated: Use DemotedBy.Descriptor instead.
+func (DemotedBy) EnumDescriptor() ([]byte, []int) {
+	return file_quorate_v1_records_proto_rawDescGZIP(), []int{2}
+}
+
 // The payload of one batch. A batch holds either metadata records or control records.
 type Records struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -233,6 +284,7 @@ type Record struct {
 	//	*Record_PlannedMove
 	//	*Record_RemovePlannedMove
 	//	*Record_BrokerDecommission
+	//	*Record_BrokerDemotion
 	Kind          isRecord_Kind `protobuf_oneof:"kind"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -572,6 +624,15 @@ func (x *Record) GetBrokerDecommission() *BrokerDecommissionRecord {
 	return nil
 }
 
+func (x *Record) GetBrokerDemotion() *BrokerDemotionRecord {
+	if x != nil {
+		if x, ok := x.Kind.(*Record_BrokerDemotion); ok {
+			return x.BrokerDemotion
+		}
+	}
+	return nil
+}
+
 type isRecord_Kind interface {
 	isRecord_Kind()
 }
@@ -708,6 +769,10 @@ type Record_BrokerDecommission struct {
 	BrokerDecommission *BrokerDecommissionRecord `protobuf:"bytes,103,opt,name=broker_decommission,json=brokerDecommission,proto3,oneof"`
 }
 
+type Record_BrokerDemotion struct {
+	BrokerDemotion *BrokerDemotionRecord `protobuf:"bytes,104,opt,name=broker_demotion,json=brokerDemotion,proto3,oneof"`
+}
+
 func (*Record_RegisterBroker) isRecord_Kind() {}
 
 func (*Record_UnregisterBroker) isRecord_Kind() {}
@@ -773,6 +838,8 @@ func (*Record_PlannedMove) isRecord_Kind() {}
 func (*Record_RemovePlannedMove) isRecord_Kind() {}
 
 func (*Record_BrokerDecommission) isRecord_Kind() {}
+
+func (*Record_BrokerDemotion) isRecord_Kind() {}
 
 // A broker's registration; a later one of the same id replaces it.
 type RegisterBrokerRecord struct {
@@ -3405,6 +3472,122 @@ func (x *BrokerDecommissionRecord) GetDecommissioned() bool {
 	return false
 }
 
+type Demotion struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	By    DemotedBy              `protobuf:"varint,1,opt,name=by,proto3,enum=quorate.v1.DemotedBy" json:"by,omitempty"`
+	// For people. It may be empty.
+	Reason string `protobuf:"bytes,2,opt,name=reason,proto3" json:"reason,omitempty"`
+	// Milliseconds since 1970.
+	SinceTimestampMs uint64 `protobuf:"varint,3,opt,name=since_timestamp_ms,json=sinceTimestampMs,proto3" json:"since_timestamp_ms,omitempty"`
+	unknownFields    protoimpl.UnknownFields
+	sizeCache        protoimpl.SizeCache
+}
+
+func (x *Demotion) Reset() {
+	*x = Demotion{}
+	mi := &file_quorate_v1_records_proto_msgTypes[39]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Demotion) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Demotion) ProtoMessage() {}
+
+func (x *Demotion) ProtoReflect() protoreflect.Message {
+	mi := &file_quorate_v1_records_proto_msgTypes[39]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Demotion.ProtoReflect.Descriptor instead.
+func (*Demotion) Descriptor() ([]byte, []int) {
+	return file_quorate_v1_records_proto_rawDescGZIP(), []int{39}
+}
+
+func (x *Demotion) GetBy() DemotedBy {
+	if x != nil {
+		return x.By
+	}
+	return DemotedBy_DEMOTED_BY_UNSPECIFIED
+}
+
+func (x *Demotion) GetReason() string {
+	if x != nil {
+		return x.Reason
+	}
+	return ""
+}
+
+func (x *Demotion) GetSinceTimestampMs() uint64 {
+	if x != nil {
+		return x.SinceTimestampMs
+	}
+	return 0
+}
+
+// Marks a broker as demoted, so that it leads only where no other in-sync replica can, or removes the mark.
+type BrokerDemotionRecord struct {
+	state    protoimpl.MessageState `protogen:"open.v1"`
+	BrokerId int32                  `protobuf:"varint,1,opt,name=broker_id,json=brokerId,proto3" json:"broker_id,omitempty"`
+	// Left out: the broker is not demoted.
+	Demotion      *Demotion `protobuf:"bytes,2,opt,name=demotion,proto3" json:"demotion,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *BrokerDemotionRecord) Reset() {
+	*x = BrokerDemotionRecord{}
+	mi := &file_quorate_v1_records_proto_msgTypes[40]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *BrokerDemotionRecord) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*BrokerDemotionRecord) ProtoMessage() {}
+
+func (x *BrokerDemotionRecord) ProtoReflect() protoreflect.Message {
+	mi := &file_quorate_v1_records_proto_msgTypes[40]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use BrokerDemotionRecord.ProtoReflect.Descriptor instead.
+func (*BrokerDemotionRecord) Descriptor() ([]byte, []int) {
+	return file_quorate_v1_records_proto_rawDescGZIP(), []int{40}
+}
+
+func (x *BrokerDemotionRecord) GetBrokerId() int32 {
+	if x != nil {
+		return x.BrokerId
+	}
+	return 0
+}
+
+func (x *BrokerDemotionRecord) GetDemotion() *Demotion {
+	if x != nil {
+		return x.Demotion
+	}
+	return nil
+}
+
 // Where clients reach the broker.
 type RegisterBrokerRecord_Listener struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
@@ -3419,7 +3602,7 @@ type RegisterBrokerRecord_Listener struct {
 
 func (x *RegisterBrokerRecord_Listener) Reset() {
 	*x = RegisterBrokerRecord_Listener{}
-	mi := &file_quorate_v1_records_proto_msgTypes[39]
+	mi := &file_quorate_v1_records_proto_msgTypes[41]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3431,7 +3614,7 @@ func (x *RegisterBrokerRecord_Listener) String() string {
 func (*RegisterBrokerRecord_Listener) ProtoMessage() {}
 
 func (x *RegisterBrokerRecord_Listener) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_records_proto_msgTypes[39]
+	mi := &file_quorate_v1_records_proto_msgTypes[41]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3487,7 +3670,7 @@ type RegisterBrokerRecord_Feature struct {
 
 func (x *RegisterBrokerRecord_Feature) Reset() {
 	*x = RegisterBrokerRecord_Feature{}
-	mi := &file_quorate_v1_records_proto_msgTypes[40]
+	mi := &file_quorate_v1_records_proto_msgTypes[42]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3499,7 +3682,7 @@ func (x *RegisterBrokerRecord_Feature) String() string {
 func (*RegisterBrokerRecord_Feature) ProtoMessage() {}
 
 func (x *RegisterBrokerRecord_Feature) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_records_proto_msgTypes[40]
+	mi := &file_quorate_v1_records_proto_msgTypes[42]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3548,7 +3731,7 @@ type ClientQuotaRecord_EntityPart struct {
 
 func (x *ClientQuotaRecord_EntityPart) Reset() {
 	*x = ClientQuotaRecord_EntityPart{}
-	mi := &file_quorate_v1_records_proto_msgTypes[41]
+	mi := &file_quorate_v1_records_proto_msgTypes[43]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3560,7 +3743,7 @@ func (x *ClientQuotaRecord_EntityPart) String() string {
 func (*ClientQuotaRecord_EntityPart) ProtoMessage() {}
 
 func (x *ClientQuotaRecord_EntityPart) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_records_proto_msgTypes[41]
+	mi := &file_quorate_v1_records_proto_msgTypes[43]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3605,7 +3788,7 @@ type VotersRecord_Voter struct {
 
 func (x *VotersRecord_Voter) Reset() {
 	*x = VotersRecord_Voter{}
-	mi := &file_quorate_v1_records_proto_msgTypes[42]
+	mi := &file_quorate_v1_records_proto_msgTypes[44]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3617,7 +3800,7 @@ func (x *VotersRecord_Voter) String() string {
 func (*VotersRecord_Voter) ProtoMessage() {}
 
 func (x *VotersRecord_Voter) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_records_proto_msgTypes[42]
+	mi := &file_quorate_v1_records_proto_msgTypes[44]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3680,7 +3863,7 @@ type VotersRecord_Endpoint struct {
 
 func (x *VotersRecord_Endpoint) Reset() {
 	*x = VotersRecord_Endpoint{}
-	mi := &file_quorate_v1_records_proto_msgTypes[43]
+	mi := &file_quorate_v1_records_proto_msgTypes[45]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3692,7 +3875,7 @@ func (x *VotersRecord_Endpoint) String() string {
 func (*VotersRecord_Endpoint) ProtoMessage() {}
 
 func (x *VotersRecord_Endpoint) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_records_proto_msgTypes[43]
+	mi := &file_quorate_v1_records_proto_msgTypes[45]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3749,7 +3932,7 @@ type MoveJobRecord_ActiveMove struct {
 
 func (x *MoveJobRecord_ActiveMove) Reset() {
 	*x = MoveJobRecord_ActiveMove{}
-	mi := &file_quorate_v1_records_proto_msgTypes[44]
+	mi := &file_quorate_v1_records_proto_msgTypes[46]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3761,7 +3944,7 @@ func (x *MoveJobRecord_ActiveMove) String() string {
 func (*MoveJobRecord_ActiveMove) ProtoMessage() {}
 
 func (x *MoveJobRecord_ActiveMove) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_records_proto_msgTypes[44]
+	mi := &file_quorate_v1_records_proto_msgTypes[46]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3853,7 +4036,7 @@ type MoveJobRecord_EarlierRate struct {
 
 func (x *MoveJobRecord_EarlierRate) Reset() {
 	*x = MoveJobRecord_EarlierRate{}
-	mi := &file_quorate_v1_records_proto_msgTypes[45]
+	mi := &file_quorate_v1_records_proto_msgTypes[47]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3865,7 +4048,7 @@ func (x *MoveJobRecord_EarlierRate) String() string {
 func (*MoveJobRecord_EarlierRate) ProtoMessage() {}
 
 func (x *MoveJobRecord_EarlierRate) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_records_proto_msgTypes[45]
+	mi := &file_quorate_v1_records_proto_msgTypes[47]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3909,7 +4092,7 @@ const file_quorate_v1_records_proto_rawDesc = "" +
 	"\x18quorate/v1/records.proto\x12\n" +
 	"quorate.v1\"7\n" +
 	"\aRecords\x12,\n" +
-	"\arecords\x18\x01 \x03(\v2\x12.quorate.v1.RecordR\arecords\"\xe0\x13\n" +
+	"\arecords\x18\x01 \x03(\v2\x12.quorate.v1.RecordR\arecords\"\xad\x14\n" +
 	"\x06Record\x12K\n" +
 	"\x0fregister_broker\x18\x01 \x01(\v2 .quorate.v1.RegisterBrokerRecordH\x00R\x0eregisterBroker\x12Q\n" +
 	"\x11unregister_broker\x18\x02 \x01(\v2\".quorate.v1.UnregisterBrokerRecordH\x00R\x10unregisterBroker\x12/\n" +
@@ -3946,7 +4129,8 @@ const file_quorate_v1_records_proto_rawDesc = "" +
 	"\bmove_job\x18d \x01(\v2\x19.quorate.v1.MoveJobRecordH\x00R\amoveJob\x12B\n" +
 	"\fplanned_move\x18e \x01(\v2\x1d.quorate.v1.PlannedMoveRecordH\x00R\vplannedMove\x12U\n" +
 	"\x13remove_planned_move\x18f \x01(\v2#.quorate.v1.RemovePlannedMoveRecordH\x00R\x11removePlannedMove\x12W\n" +
-	"\x13broker_decommission\x18g \x01(\v2$.quorate.v1.BrokerDecommissionRecordH\x00R\x12brokerDecommissionB\x06\n" +
+	"\x13broker_decommission\x18g \x01(\v2$.quorate.v1.BrokerDecommissionRecordH\x00R\x12brokerDecommission\x12K\n" +
+	"\x0fbroker_demotion\x18h \x01(\v2 .quorate.v1.BrokerDemotionRecordH\x00R\x0ebrokerDemotionB\x06\n" +
 	"\x04kind\"\x99\x05\n" +
 	"\x14RegisterBrokerRecord\x12\x1b\n" +
 	"\tbroker_id\x18\x01 \x01(\x05R\bbrokerId\x12%\n" +
@@ -4214,7 +4398,14 @@ const file_quorate_v1_records_proto_rawDesc = "" +
 	"\tpartition\x18\x02 \x01(\x05R\tpartition\"_\n" +
 	"\x18BrokerDecommissionRecord\x12\x1b\n" +
 	"\tbroker_id\x18\x01 \x01(\x05R\bbrokerId\x12&\n" +
-	"\x0edecommissioned\x18\x02 \x01(\bR\x0edecommissioned*\xaa\x01\n" +
+	"\x0edecommissioned\x18\x02 \x01(\bR\x0edecommissioned\"w\n" +
+	"\bDemotion\x12%\n" +
+	"\x02by\x18\x01 \x01(\x0e2\x15.quorate.v1.DemotedByR\x02by\x12\x16\n" +
+	"\x06reason\x18\x02 \x01(\tR\x06reason\x12,\n" +
+	"\x12since_timestamp_ms\x18\x03 \x01(\x04R\x10sinceTimestampMs\"e\n" +
+	"\x14BrokerDemotionRecord\x12\x1b\n" +
+	"\tbroker_id\x18\x01 \x01(\x05R\bbrokerId\x120\n" +
+	"\bdemotion\x18\x02 \x01(\v2\x14.quorate.v1.DemotionR\bdemotion*\xaa\x01\n" +
 	"\vMoveJobType\x12\x1d\n" +
 	"\x19MOVE_JOB_TYPE_UNSPECIFIED\x10\x00\x12\x1e\n" +
 	"\x1aMOVE_JOB_TYPE_DECOMMISSION\x10\x01\x12\x1b\n" +
@@ -4227,7 +4418,11 @@ const file_quorate_v1_records_proto_rawDesc = "" +
 	"\x19MOVE_JOB_STATE_CANCELLING\x10\x02\x12\x1c\n" +
 	"\x18MOVE_JOB_STATE_COMPLETED\x10\x03\x12\x1d\n" +
 	"\x19MOVE_JOB_STATE_INCOMPLETE\x10\x04\x12\x1c\n" +
-	"\x18MOVE_JOB_STATE_CANCELLED\x10\x05B\x9f\x01\n" +
+	"\x18MOVE_JOB_STATE_CANCELLED\x10\x05*[\n" +
+	"\tDemotedBy\x12\x1a\n" +
+	"\x16DEMOTED_BY_UNSPECIFIED\x10\x00\x12\x17\n" +
+	"\x13DEMOTED_BY_OPERATOR\x10\x01\x12\x19\n" +
+	"\x15DEMOTED_BY_CONTROLLER\x10\x02B\x9f\x01\n" +
 	"\x0ecom.quorate.v1B\fRecordsProtoP\x01Z6example.com/quorate/go-broker/gen/quorate/v1;quoratev1\xa2\x02\x03QXX\xaa\x02\n" +
 	"Quorate.V1\xca\x02\n" +
 	"Quorate\\V1\xe2\x02\x16Quorate\\V1\\GPBMetadata\xea\x02\vQuorate::V1b\x06proto3"
@@ -4244,120 +4439,126 @@ func file_quorate_v1_records_proto_rawDescGZIP() []byte {
 	return file_quorate_v1_records_proto_rawDescData
 }
 
-var file_quorate_v1_records_proto_enumTypes = make([]protoimpl.EnumInfo, 2)
-var file_quorate_v1_records_proto_msgTypes = make([]protoimpl.MessageInfo, 46)
+var file_quorate_v1_records_proto_enumTypes = make([]protoimpl.EnumInfo, 3)
+var file_quorate_v1_records_proto_msgTypes = make([]protoimpl.MessageInfo, 48)
 var file_quorate_v1_records_proto_goTypes = []any{
 	(MoveJobType)(0),                        // 0: quorate.v1.MoveJobType
 	(MoveJobState)(0),                       // 1: quorate.v1.MoveJobState
-	(*Records)(nil),                         // 2: quorate.v1.Records
-	(*Record)(nil),                          // 3: quorate.v1.Record
-	(*RegisterBrokerRecord)(nil),            // 4: quorate.v1.RegisterBrokerRecord
-	(*UnregisterBrokerRecord)(nil),          // 5: quorate.v1.UnregisterBrokerRecord
-	(*BrokerRegistrationChangeRecord)(nil),  // 6: quorate.v1.BrokerRegistrationChangeRecord
-	(*DirectoryIds)(nil),                    // 7: quorate.v1.DirectoryIds
-	(*TopicRecord)(nil),                     // 8: quorate.v1.TopicRecord
-	(*RemoveTopicRecord)(nil),               // 9: quorate.v1.RemoveTopicRecord
-	(*ClearElrRecord)(nil),                  // 10: quorate.v1.ClearElrRecord
-	(*PartitionRecord)(nil),                 // 11: quorate.v1.PartitionRecord
-	(*PartitionChangeRecord)(nil),           // 12: quorate.v1.PartitionChangeRecord
-	(*BrokerIds)(nil),                       // 13: quorate.v1.BrokerIds
-	(*PartitionsRecord)(nil),                // 14: quorate.v1.PartitionsRecord
-	(*PartitionChangesRecord)(nil),          // 15: quorate.v1.PartitionChangesRecord
-	(*ConfigRecord)(nil),                    // 16: quorate.v1.ConfigRecord
-	(*FeatureLevelRecord)(nil),              // 17: quorate.v1.FeatureLevelRecord
-	(*ProducerIdsRecord)(nil),               // 18: quorate.v1.ProducerIdsRecord
-	(*AccessControlEntryRecord)(nil),        // 19: quorate.v1.AccessControlEntryRecord
-	(*RemoveAccessControlEntryRecord)(nil),  // 20: quorate.v1.RemoveAccessControlEntryRecord
-	(*ClientQuotaRecord)(nil),               // 21: quorate.v1.ClientQuotaRecord
-	(*UserScramCredentialRecord)(nil),       // 22: quorate.v1.UserScramCredentialRecord
-	(*RemoveUserScramCredentialRecord)(nil), // 23: quorate.v1.RemoveUserScramCredentialRecord
-	(*DelegationTokenRecord)(nil),           // 24: quorate.v1.DelegationTokenRecord
-	(*RemoveDelegationTokenRecord)(nil),     // 25: quorate.v1.RemoveDelegationTokenRecord
-	(*NoOpRecord)(nil),                      // 26: quorate.v1.NoOpRecord
-	(*BeginTransactionRecord)(nil),          // 27: quorate.v1.BeginTransactionRecord
-	(*EndTransactionRecord)(nil),            // 28: quorate.v1.EndTransactionRecord
-	(*AbortTransactionRecord)(nil),          // 29: quorate.v1.AbortTransactionRecord
-	(*VoterKey)(nil),                        // 30: quorate.v1.VoterKey
-	(*LeaderChangeRecord)(nil),              // 31: quorate.v1.LeaderChangeRecord
-	(*SnapshotHeaderRecord)(nil),            // 32: quorate.v1.SnapshotHeaderRecord
-	(*SnapshotFooterRecord)(nil),            // 33: quorate.v1.SnapshotFooterRecord
-	(*KRaftVersionRecord)(nil),              // 34: quorate.v1.KRaftVersionRecord
-	(*VotersRecord)(nil),                    // 35: quorate.v1.VotersRecord
-	(*MoveProblem)(nil),                     // 36: quorate.v1.MoveProblem
-	(*MoveJobRecord)(nil),                   // 37: quorate.v1.MoveJobRecord
-	(*PlannedMoveRecord)(nil),               // 38: quorate.v1.PlannedMoveRecord
-	(*RemovePlannedMoveRecord)(nil),         // 39: quorate.v1.RemovePlannedMoveRecord
-	(*BrokerDecommissionRecord)(nil),        // 40: quorate.v1.BrokerDecommissionRecord
-	(*RegisterBrokerRecord_Listener)(nil),   // 41: quorate.v1.RegisterBrokerRecord.Listener
-	(*RegisterBrokerRecord_Feature)(nil),    // 42: quorate.v1.RegisterBrokerRecord.Feature
-	(*ClientQuotaRecord_EntityPart)(nil),    // 43: quorate.v1.ClientQuotaRecord.EntityPart
-	(*VotersRecord_Voter)(nil),              // 44: quorate.v1.VotersRecord.Voter
-	(*VotersRecord_Endpoint)(nil),           // 45: quorate.v1.VotersRecord.Endpoint
-	(*MoveJobRecord_ActiveMove)(nil),        // 46: quorate.v1.MoveJobRecord.ActiveMove
-	(*MoveJobRecord_EarlierRate)(nil),       // 47: quorate.v1.MoveJobRecord.EarlierRate
+	(DemotedBy)(0),                          // 2: quorate.v1.DemotedBy
+	(*Records)(nil),                         // 3: quorate.v1.Records
+	(*Record)(nil),                          // 4: quorate.v1.Record
+	(*RegisterBrokerRecord)(nil),            // 5: quorate.v1.RegisterBrokerRecord
+	(*UnregisterBrokerRecord)(nil),          // 6: quorate.v1.UnregisterBrokerRecord
+	(*BrokerRegistrationChangeRecord)(nil),  // 7: quorate.v1.BrokerRegistrationChangeRecord
+	(*DirectoryIds)(nil),                    // 8: quorate.v1.DirectoryIds
+	(*TopicRecord)(nil),                     // 9: quorate.v1.TopicRecord
+	(*RemoveTopicRecord)(nil),               // 10: quorate.v1.RemoveTopicRecord
+	(*ClearElrRecord)(nil),                  // 11: quorate.v1.ClearElrRecord
+	(*PartitionRecord)(nil),                 // 12: quorate.v1.PartitionRecord
+	(*PartitionChangeRecord)(nil),           // 13: quorate.v1.PartitionChangeRecord
+	(*BrokerIds)(nil),                       // 14: quorate.v1.BrokerIds
+	(*PartitionsRecord)(nil),                // 15: quorate.v1.PartitionsRecord
+	(*PartitionChangesRecord)(nil),          // 16: quorate.v1.PartitionChangesRecord
+	(*ConfigRecord)(nil),                    // 17: quorate.v1.ConfigRecord
+	(*FeatureLevelRecord)(nil),              // 18: quorate.v1.FeatureLevelRecord
+	(*ProducerIdsRecord)(nil),               // 19: quorate.v1.ProducerIdsRecord
+	(*AccessControlEntryRecord)(nil),        // 20: quorate.v1.AccessControlEntryRecord
+	(*RemoveAccessControlEntryRecord)(nil),  // 21: quorate.v1.RemoveAccessControlEntryRecord
+	(*ClientQuotaRecord)(nil),               // 22: quorate.v1.ClientQuotaRecord
+	(*UserScramCredentialRecord)(nil),       // 23: quorate.v1.UserScramCredentialRecord
+	(*RemoveUserScramCredentialRecord)(nil), // 24: quorate.v1.RemoveUserScramCredentialRecord
+	(*DelegationTokenRecord)(nil),           // 25: quorate.v1.DelegationTokenRecord
+	(*RemoveDelegationTokenRecord)(nil),     // 26: quorate.v1.RemoveDelegationTokenRecord
+	(*NoOpRecord)(nil),                      // 27: quorate.v1.NoOpRecord
+	(*BeginTransactionRecord)(nil),          // 28: quorate.v1.BeginTransactionRecord
+	(*EndTransactionRecord)(nil),            // 29: quorate.v1.EndTransactionRecord
+	(*AbortTransactionRecord)(nil),          // 30: quorate.v1.AbortTransactionRecord
+	(*VoterKey)(nil),                        // 31: quorate.v1.VoterKey
+	(*LeaderChangeRecord)(nil),              // 32: quorate.v1.LeaderChangeRecord
+	(*SnapshotHeaderRecord)(nil),            // 33: quorate.v1.SnapshotHeaderRecord
+	(*SnapshotFooterRecord)(nil),            // 34: quorate.v1.SnapshotFooterRecord
+	(*KRaftVersionRecord)(nil),              // 35: quorate.v1.KRaftVersionRecord
+	(*VotersRecord)(nil),                    // 36: quorate.v1.VotersRecord
+	(*MoveProblem)(nil),                     // 37: quorate.v1.MoveProblem
+	(*MoveJobRecord)(nil),                   // 38: quorate.v1.MoveJobRecord
+	(*PlannedMoveRecord)(nil),               // 39: quorate.v1.PlannedMoveRecord
+	(*RemovePlannedMoveRecord)(nil),         // 40: quorate.v1.RemovePlannedMoveRecord
+	(*BrokerDecommissionRecord)(nil),        // 41: quorate.v1.BrokerDecommissionRecord
+	(*Demotion)(nil),                        // 42: quorate.v1.Demotion
+	(*BrokerDemotionRecord)(nil),            // 43: quorate.v1.BrokerDemotionRecord
+	(*RegisterBrokerRecord_Listener)(nil),   // 44: quorate.v1.RegisterBrokerRecord.Listener
+	(*RegisterBrokerRecord_Feature)(nil),    // 45: quorate.v1.RegisterBrokerRecord.Feature
+	(*ClientQuotaRecord_EntityPart)(nil),    // 46: quorate.v1.ClientQuotaRecord.EntityPart
+	(*VotersRecord_Voter)(nil),              // 47: quorate.v1.VotersRecord.Voter
+	(*VotersRecord_Endpoint)(nil),           // 48: quorate.v1.VotersRecord.Endpoint
+	(*MoveJobRecord_ActiveMove)(nil),        // 49: quorate.v1.MoveJobRecord.ActiveMove
+	(*MoveJobRecord_EarlierRate)(nil),       // 50: quorate.v1.MoveJobRecord.EarlierRate
 }
 var file_quorate_v1_records_proto_depIdxs = []int32{
-	3,  // 0: quorate.v1.Records.records:type_name -> quorate.v1.Record
-	4,  // 1: quorate.v1.Record.register_broker:type_name -> quorate.v1.RegisterBrokerRecord
-	5,  // 2: quorate.v1.Record.unregister_broker:type_name -> quorate.v1.UnregisterBrokerRecord
-	8,  // 3: quorate.v1.Record.topic:type_name -> quorate.v1.TopicRecord
-	11, // 4: quorate.v1.Record.partition:type_name -> quorate.v1.PartitionRecord
-	16, // 5: quorate.v1.Record.config:type_name -> quorate.v1.ConfigRecord
-	12, // 6: quorate.v1.Record.partition_change:type_name -> quorate.v1.PartitionChangeRecord
-	9,  // 7: quorate.v1.Record.remove_topic:type_name -> quorate.v1.RemoveTopicRecord
-	24, // 8: quorate.v1.Record.delegation_token:type_name -> quorate.v1.DelegationTokenRecord
-	22, // 9: quorate.v1.Record.user_scram_credential:type_name -> quorate.v1.UserScramCredentialRecord
-	17, // 10: quorate.v1.Record.feature_level:type_name -> quorate.v1.FeatureLevelRecord
-	21, // 11: quorate.v1.Record.client_quota:type_name -> quorate.v1.ClientQuotaRecord
-	18, // 12: quorate.v1.Record.producer_ids:type_name -> quorate.v1.ProducerIdsRecord
-	6,  // 13: quorate.v1.Record.broker_registration_change:type_name -> quorate.v1.BrokerRegistrationChangeRecord
-	19, // 14: quorate.v1.Record.access_control_entry:type_name -> quorate.v1.AccessControlEntryRecord
-	20, // 15: quorate.v1.Record.remove_access_control_entry:type_name -> quorate.v1.RemoveAccessControlEntryRecord
-	26, // 16: quorate.v1.Record.no_op:type_name -> quorate.v1.NoOpRecord
-	23, // 17: quorate.v1.Record.remove_user_scram_credential:type_name -> quorate.v1.RemoveUserScramCredentialRecord
-	27, // 18: quorate.v1.Record.begin_transaction:type_name -> quorate.v1.BeginTransactionRecord
-	28, // 19: quorate.v1.Record.end_transaction:type_name -> quorate.v1.EndTransactionRecord
-	29, // 20: quorate.v1.Record.abort_transaction:type_name -> quorate.v1.AbortTransactionRecord
-	25, // 21: quorate.v1.Record.remove_delegation_token:type_name -> quorate.v1.RemoveDelegationTokenRecord
-	10, // 22: quorate.v1.Record.clear_elr:type_name -> quorate.v1.ClearElrRecord
-	14, // 23: quorate.v1.Record.partitions:type_name -> quorate.v1.PartitionsRecord
-	15, // 24: quorate.v1.Record.partition_changes:type_name -> quorate.v1.PartitionChangesRecord
-	31, // 25: quorate.v1.Record.leader_change:type_name -> quorate.v1.LeaderChangeRecord
-	32, // 26: quorate.v1.Record.snapshot_header:type_name -> quorate.v1.SnapshotHeaderRecord
-	33, // 27: quorate.v1.Record.snapshot_footer:type_name -> quorate.v1.SnapshotFooterRecord
-	34, // 28: quorate.v1.Record.kraft_version:type_name -> quorate.v1.KRaftVersionRecord
-	35, // 29: quorate.v1.Record.voters:type_name -> quorate.v1.VotersRecord
-	37, // 30: quorate.v1.Record.move_job:type_name -> quorate.v1.MoveJobRecord
-	38, // 31: quorate.v1.Record.planned_move:type_name -> quorate.v1.PlannedMoveRecord
-	39, // 32: quorate.v1.Record.remove_planned_move:type_name -> quorate.v1.RemovePlannedMoveRecord
-	40, // 33: quorate.v1.Record.broker_decommission:type_name -> quorate.v1.BrokerDecommissionRecord
-	41, // 34: quorate.v1.RegisterBrokerRecord.listeners:type_name -> quorate.v1.RegisterBrokerRecord.Listener
-	42, // 35: quorate.v1.RegisterBrokerRecord.features:type_name -> quorate.v1.RegisterBrokerRecord.Feature
-	7,  // 36: quorate.v1.BrokerRegistrationChangeRecord.log_dirs:type_name -> quorate.v1.DirectoryIds
-	7,  // 37: quorate.v1.BrokerRegistrationChangeRecord.cordoned_log_dirs:type_name -> quorate.v1.DirectoryIds
-	13, // 38: quorate.v1.PartitionChangeRecord.isr:type_name -> quorate.v1.BrokerIds
-	13, // 39: quorate.v1.PartitionChangeRecord.replicas:type_name -> quorate.v1.BrokerIds
-	13, // 40: quorate.v1.PartitionChangeRecord.removing_replicas:type_name -> quorate.v1.BrokerIds
-	13, // 41: quorate.v1.PartitionChangeRecord.adding_replicas:type_name -> quorate.v1.BrokerIds
-	7,  // 42: quorate.v1.PartitionChangeRecord.directories:type_name -> quorate.v1.DirectoryIds
-	13, // 43: quorate.v1.PartitionChangeRecord.elr:type_name -> quorate.v1.BrokerIds
-	13, // 44: quorate.v1.PartitionChangeRecord.last_known_elr:type_name -> quorate.v1.BrokerIds
-	43, // 45: quorate.v1.ClientQuotaRecord.entity:type_name -> quorate.v1.ClientQuotaRecord.EntityPart
-	30, // 46: quorate.v1.LeaderChangeRecord.voters:type_name -> quorate.v1.VoterKey
-	30, // 47: quorate.v1.LeaderChangeRecord.granting_voters:type_name -> quorate.v1.VoterKey
-	44, // 48: quorate.v1.VotersRecord.voters:type_name -> quorate.v1.VotersRecord.Voter
-	30, // 49: quorate.v1.VotersRecord.removed:type_name -> quorate.v1.VoterKey
-	0,  // 50: quorate.v1.MoveJobRecord.type:type_name -> quorate.v1.MoveJobType
-	1,  // 51: quorate.v1.MoveJobRecord.state:type_name -> quorate.v1.MoveJobState
-	36, // 52: quorate.v1.MoveJobRecord.problems:type_name -> quorate.v1.MoveProblem
-	46, // 53: quorate.v1.MoveJobRecord.active_moves:type_name -> quorate.v1.MoveJobRecord.ActiveMove
-	47, // 54: quorate.v1.MoveJobRecord.earlier_rates:type_name -> quorate.v1.MoveJobRecord.EarlierRate
-	45, // 55: quorate.v1.VotersRecord.Voter.endpoints:type_name -> quorate.v1.VotersRecord.Endpoint
-	56, // [56:56] is the sub-list for method output_type
-	56, // [56:56] is the sub-list for method input_type
-	56, // [56:56] is the sub-list for extension type_name
-	56, // [56:56] is the sub-list for extension extendee
-	0,  // [0:56] is the sub-list for field type_name
+	4,  // 0: quorate.v1.Records.records:type_name -> quorate.v1.Record
+	5,  // 1: quorate.v1.Record.register_broker:type_name -> quorate.v1.RegisterBrokerRecord
+	6,  // 2: quorate.v1.Record.unregister_broker:type_name -> quorate.v1.UnregisterBrokerRecord
+	9,  // 3: quorate.v1.Record.topic:type_name -> quorate.v1.TopicRecord
+	12, // 4: quorate.v1.Record.partition:type_name -> quorate.v1.PartitionRecord
+	17, // 5: quorate.v1.Record.config:type_name -> quorate.v1.ConfigRecord
+	13, // 6: quorate.v1.Record.partition_change:type_name -> quorate.v1.PartitionChangeRecord
+	10, // 7: quorate.v1.Record.remove_topic:type_name -> quorate.v1.RemoveTopicRecord
+	25, // 8: quorate.v1.Record.delegation_token:type_name -> quorate.v1.DelegationTokenRecord
+	23, // 9: quorate.v1.Record.user_scram_credential:type_name -> quorate.v1.UserScramCredentialRecord
+	18, // 10: quorate.v1.Record.feature_level:type_name -> quorate.v1.FeatureLevelRecord
+	22, // 11: quorate.v1.Record.client_quota:type_name -> quorate.v1.ClientQuotaRecord
+	19, // 12: quorate.v1.Record.producer_ids:type_name -> quorate.v1.ProducerIdsRecord
+	7,  // 13: quorate.v1.Record.broker_registration_change:type_name -> quorate.v1.BrokerRegistrationChangeRecord
+	20, // 14: quorate.v1.Record.access_control_entry:type_name -> quorate.v1.AccessControlEntryRecord
+	21, // 15: quorate.v1.Record.remove_access_control_entry:type_name -> quorate.v1.RemoveAccessControlEntryRecord
+	27, // 16: quorate.v1.Record.no_op:type_name -> quorate.v1.NoOpRecord
+	24, // 17: quorate.v1.Record.remove_user_scram_credential:type_name -> quorate.v1.RemoveUserScramCredentialRecord
+	28, // 18: quorate.v1.Record.begin_transaction:type_name -> quorate.v1.BeginTransactionRecord
+	29, // 19: quorate.v1.Record.end_transaction:type_name -> quorate.v1.EndTransactionRecord
+	30, // 20: quorate.v1.Record.abort_transaction:type_name -> quorate.v1.AbortTransactionRecord
+	26, // 21: quorate.v1.Record.remove_delegation_token:type_name -> quorate.v1.RemoveDelegationTokenRecord
+	11, // 22: quorate.v1.Record.clear_elr:type_name -> quorate.v1.ClearElrRecord
+	15, // 23: quorate.v1.Record.partitions:type_name -> quorate.v1.PartitionsRecord
+	16, // 24: quorate.v1.Record.partition_changes:type_name -> quorate.v1.PartitionChangesRecord
+	32, // 25: quorate.v1.Record.leader_change:type_name -> quorate.v1.LeaderChangeRecord
+	33, // 26: quorate.v1.Record.snapshot_header:type_name -> quorate.v1.SnapshotHeaderRecord
+	34, // 27: quorate.v1.Record.snapshot_footer:type_name -> quorate.v1.SnapshotFooterRecord
+	35, // 28: quorate.v1.Record.kraft_version:type_name -> quorate.v1.KRaftVersionRecord
+	36, // 29: quorate.v1.Record.voters:type_name -> quorate.v1.VotersRecord
+	38, // 30: quorate.v1.Record.move_job:type_name -> quorate.v1.MoveJobRecord
+	39, // 31: quorate.v1.Record.planned_move:type_name -> quorate.v1.PlannedMoveRecord
+	40, // 32: quorate.v1.Record.remove_planned_move:type_name -> quorate.v1.RemovePlannedMoveRecord
+	41, // 33: quorate.v1.Record.broker_decommission:type_name -> quorate.v1.BrokerDecommissionRecord
+	43, // 34: quorate.v1.Record.broker_demotion:type_name -> quorate.v1.BrokerDemotionRecord
+	44, // 35: quorate.v1.RegisterBrokerRecord.listeners:type_name -> quorate.v1.RegisterBrokerRecord.Listener
+	45, // 36: quorate.v1.RegisterBrokerRecord.features:type_name -> quorate.v1.RegisterBrokerRecord.Feature
+	8,  // 37: quorate.v1.BrokerRegistrationChangeRecord.log_dirs:type_name -> quorate.v1.DirectoryIds
+	8,  // 38: quorate.v1.BrokerRegistrationChangeRecord.cordoned_log_dirs:type_name -> quorate.v1.DirectoryIds
+	14, // 39: quorate.v1.PartitionChangeRecord.isr:type_name -> quorate.v1.BrokerIds
+	14, // 40: quorate.v1.PartitionChangeRecord.replicas:type_name -> quorate.v1.BrokerIds
+	14, // 41: quorate.v1.PartitionChangeRecord.removing_replicas:type_name -> quorate.v1.BrokerIds
+	14, // 42: quorate.v1.PartitionChangeRecord.adding_replicas:type_name -> quorate.v1.BrokerIds
+	8,  // 43: quorate.v1.PartitionChangeRecord.directories:type_name -> quorate.v1.DirectoryIds
+	14, // 44: quorate.v1.PartitionChangeRecord.elr:type_name -> quorate.v1.BrokerIds
+	14, // 45: quorate.v1.PartitionChangeRecord.last_known_elr:type_name -> quorate.v1.BrokerIds
+	46, // 46: quorate.v1.ClientQuotaRecord.entity:type_name -> quorate.v1.ClientQuotaRecord.EntityPart
+	31, // 47: quorate.v1.LeaderChangeRecord.voters:type_name -> quorate.v1.VoterKey
+	31, // 48: quorate.v1.LeaderChangeRecord.granting_voters:type_name -> quorate.v1.VoterKey
+	47, // 49: quorate.v1.VotersRecord.voters:type_name -> quorate.v1.VotersRecord.Voter
+	31, // 50: quorate.v1.VotersRecord.removed:type_name -> quorate.v1.VoterKey
+	0,  // 51: quorate.v1.MoveJobRecord.type:type_name -> quorate.v1.MoveJobType
+	1,  // 52: quorate.v1.MoveJobRecord.state:type_name -> quorate.v1.MoveJobState
+	37, // 53: quorate.v1.MoveJobRecord.problems:type_name -> quorate.v1.MoveProblem
+	49, // 54: quorate.v1.MoveJobRecord.active_moves:type_name -> quorate.v1.MoveJobRecord.ActiveMove
+	50, // 55: quorate.v1.MoveJobRecord.earlier_rates:type_name -> quorate.v1.MoveJobRecord.EarlierRate
+	2,  // 56: quorate.v1.Demotion.by:type_name -> quorate.v1.DemotedBy
+	42, // 57: quorate.v1.BrokerDemotionRecord.demotion:type_name -> quorate.v1.Demotion
+	48, // 58: quorate.v1.VotersRecord.Voter.endpoints:type_name -> quorate.v1.VotersRecord.Endpoint
+	59, // [59:59] is the sub-list for method output_type
+	59, // [59:59] is the sub-list for method input_type
+	59, // [59:59] is the sub-list for extension type_name
+	59, // [59:59] is the sub-list for extension extendee
+	0,  // [0:59] is the sub-list for field type_name
 }
 
 func init() { file_quorate_v1_records_proto_init() }
@@ -4399,6 +4600,7 @@ func file_quorate_v1_records_proto_init() {
 		(*Record_PlannedMove)(nil),
 		(*Record_RemovePlannedMove)(nil),
 		(*Record_BrokerDecommission)(nil),
+		(*Record_BrokerDemotion)(nil),
 	}
 	file_quorate_v1_records_proto_msgTypes[2].OneofWrappers = []any{}
 	file_quorate_v1_records_proto_msgTypes[4].OneofWrappers = []any{}
@@ -4410,16 +4612,16 @@ func file_quorate_v1_records_proto_init() {
 	file_quorate_v1_records_proto_msgTypes[27].OneofWrappers = []any{}
 	file_quorate_v1_records_proto_msgTypes[28].OneofWrappers = []any{}
 	file_quorate_v1_records_proto_msgTypes[30].OneofWrappers = []any{}
-	file_quorate_v1_records_proto_msgTypes[41].OneofWrappers = []any{}
-	file_quorate_v1_records_proto_msgTypes[42].OneofWrappers = []any{}
-	file_quorate_v1_records_proto_msgTypes[45].OneofWrappers = []any{}
+	file_quorate_v1_records_proto_msgTypes[43].OneofWrappers = []any{}
+	file_quorate_v1_records_proto_msgTypes[44].OneofWrappers = []any{}
+	file_quorate_v1_records_proto_msgTypes[47].OneofWrappers = []any{}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
 		File: protoimpl.DescBuilder{
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_quorate_v1_records_proto_rawDesc), len(file_quorate_v1_records_proto_rawDesc)),
-			NumEnums:      2,
-			NumMessages:   46,
+			NumEnums:      3,
+			NumMessages:   48,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

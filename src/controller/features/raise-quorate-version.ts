@@ -1,0 +1,35 @@
+/**
+ * Lets a command raise quorate.version when it is first used. So nobody has to upgrade the feature by hand, and a
+ * cluster that has never used the command can still go back to an earlier release.
+ */
+import { type Failure, failure } from '../../base/error.ts';
+import { QUORATE_VERSION } from '../../metadata/features.ts';
+import type { Decision } from '../context.ts';
+import { type RecordsOutcome, type Steps, type TransactionOutcome, unit } from '../outcome.ts';
+import { blockersOf } from './feature-blockers.ts';
+
+export function isBelowLevel({ state }: Decision, level: number): boolean {
+  return state.features.levelOf(QUORATE_VERSION) < level;
+}
+
+/** Why the cluster cannot get this level; null: it can, or has it. `what` needs the level, such as "move job". */
+export function levelProblem(decision: Decision, level: number, what: string): Failure | null {
+  const blockers = isBelowLevel(decision, level) ? blockersOf(decision, new Map([[QUORATE_VERSION, level]])) : [];
+  if (blockers.length === 0) return null;
+  const message = `the first ${what} raises ${QUORATE_VERSION} to ${level}, which all controllers and native brokers must support`;
+  return failure('UNSUPPORTED_VERSION', `${message}: ${blockers.join('; ')}`);
+}
+
+/** A unit whose records need this level. The caller has checked {@link levelProblem}. */
+export function unitAtLevel<R>(
+  decision: Decision,
+  level: number,
+  name: string,
+  steps: Steps,
+  reply: () => R,
+): RecordsOutcome<R> | TransactionOutcome<R> {
+  if (!isBelowLevel(decision, level)) return unit(name, steps, reply);
+  // An aborted transaction stays in the log. If it took the level back, an earlier release could join the cluster, and
+  // would stop at the transaction's records.
+  return { kind: 'transaction', name, before: [{ kind: 'FeatureLevel', name: QUORATE_VERSION, level }], steps, reply };
+}
