@@ -7,8 +7,8 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { tryPort } from '../dist/cli/bind-error.js';
 import { AdminClient, BrokerClient, QuorateError } from '../dist/index.js';
+import { tryPort } from '../dist/node/bind-error.js';
 
 const PROGRAM = fileURLToPath(new URL('../dist/program/main.js', import.meta.url));
 const TIMEOUT_MS = 120_000;
