@@ -5,6 +5,7 @@ import { isFailure, QuorateError } from '../../src/base/error.ts';
 import { randomUuid } from '../../src/base/uuid.ts';
 import type { AdminClient } from '../../src/client/admin-client.ts';
 import { systemRandom } from '../../src/client/system-random.ts';
+import { NEWEST_QUORATE_VERSION, QUORATE_VERSION } from '../../src/metadata/features.ts';
 import { heartbeatCommand, registerCommand } from '../fixtures/records.ts';
 import { until } from './until.ts';
 
@@ -30,7 +31,7 @@ export async function registerPaperBrokers(
           { name: 'metadata.version', minVersion: 1, maxVersion: 25 },
           { name: 'quorate.native', minVersion: 1, maxVersion: 1 },
           { name: 'kraft.version', minVersion: 0, maxVersion: 1 },
-          { name: 'quorate.version', minVersion: 0, maxVersion: 1 },
+          { name: QUORATE_VERSION, minVersion: 0, maxVersion: NEWEST_QUORATE_VERSION },
         ],
       }),
     );

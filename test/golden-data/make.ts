@@ -66,6 +66,7 @@ async function writeSnapshot(admin: AdminClient): Promise<void> {
     ...['--config', 'min.insync.replicas=2'],
   );
   await admin.deleteTopics([{ name: 'gone' }]);
+  await command('brokers', 'demote', '1001', '--reason', 'new disks', '--wait', '0', '--yes');
   await startDecommission(admin, 1005);
   const end = (await admin.describeQuorum()).highWatermark ?? Number.POSITIVE_INFINITY;
   const files = (): string[] => readdirSync(join(cluster.controllerDir(1), '__cluster_metadata-0'));
@@ -78,6 +79,8 @@ async function writeLog(admin: AdminClient): Promise<void> {
   await finishMoveJob(admin);
   await createTopic(admin, 'after-the-snapshot', 4, 2);
   await admin.createPartitions([{ name: 'plain', count: 12, assignments: null }]);
+  await command('brokers', 'promote', '1001', '--wait', '0');
+  await command('brokers', 'demote', '1002', '--wait', '0', '--yes');
   await startDecommission(admin, 1004);
   await command('quorum', 'remove-controller', '--controller-id', '2');
 }
