@@ -32,6 +32,7 @@ beforeEach(() => {
   write('package.json', JSON.stringify({ name: 'quorate', version: '1.0.0', scripts, devDependencies }));
   cpSync('tools', join(project, 'tools'), { recursive: true });
   write('tools/cache-code.mjs', "import { writeFileSync } from 'node:fs';\nwriteFileSync('dist/trained', '');\n");
+  write('tools/list-bundled.mjs', '');
   npm('install', '--ignore-scripts');
 });
 
