@@ -3,7 +3,7 @@
  * deleted topic, and give them to the next topic of that name. No record shows this, so each voter is asked.
  *
  * Invariants:
- * 1. A difference counts only if it stays the same through several rounds, so a change under way is none.
+ * 1. A difference counts only if it stays the same through several rounds, so a change under way does not.
  * 2. A voter that did not describe every topic is named as unchecked.
  */
 import { ERROR_NUMBERS } from '../base/error.ts';

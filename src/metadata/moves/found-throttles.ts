@@ -52,7 +52,7 @@ export function findThrottles(configs: Pick<ConfigsView, 'valueOf'>, copies: Ite
   return [...found.values()];
 }
 
-/** null: there is no limit. Kafka's default, the largest long, is none. */
+/** null: there is no limit. Kafka's default, the largest long, is no limit either. */
 function rateOf(configs: Pick<ConfigsView, 'valueOf'>, brokerId: number, name: string): number | null {
   const value =
     configs.valueOf('BROKER', String(brokerId), name) ?? configs.valueOf('BROKER', DEFAULT_BROKER_RESOURCE, name);

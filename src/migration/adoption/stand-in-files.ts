@@ -75,7 +75,7 @@ export function keptKafkaDisk({ files, dir }: NodeLayout): Disk {
   return subDisk(files, join(dir, KAFKA_FOLDER));
 }
 
-/** The cluster and node of a stand-in; null: the node is none. Throws STORAGE_STATE if its file cannot be used. */
+/** The cluster and node of a stand-in; null: it is not one. Throws STORAGE_STATE if its file cannot be used. */
 export function standInIdentity(layout: NodeLayout): KafkaIdentity | null {
   return isStandIn(layout) ? loadKafkaIdentity(keptKafkaDisk(layout)) : null;
 }

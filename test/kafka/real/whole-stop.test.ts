@@ -39,7 +39,7 @@ describe.skipIf(kafkaProblem() !== null)('the stop of a whole cluster', MIGRATIO
     await start(2);
     await quorate('cluster', 'health', '--wait');
     expect(cluster.ids.map((id) => count(id, '"kafka-broker-started"'))).toEqual([2, 2, 2]);
-    // The epoch that the last broker was told has not reached the quorum.
+    // The epoch that was sent to the last broker has not reached the quorum.
     expect((await describeQuorum()).leaderEpoch).toBeLessThan(leaderEpoch + 100);
   });
 });
