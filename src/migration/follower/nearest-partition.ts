@@ -32,7 +32,7 @@ export function nearestPartition(exact: PartitionRecord): PartitionRecord {
   const replicas = keptReplicas(exact);
   const among = (brokers: readonly number[]): number[] => replicas.filter((broker) => brokers.includes(broker));
   const leader = replicas.includes(exact.leader) ? exact.leader : NO_LEADER;
-  const elr = among(exact.elr);
+  const elr = among(exact.elr).filter((broker) => broker !== leader);
   // Kafka names -1 as the last known leader if a move ends or is cancelled while the partition has no leader.
   const lastKnownElr = exact.lastKnownElr.filter((broker) => broker >= 0);
   // A ClearElr record raises the epoch of each partition that has an ELR. It would skip this row, so the row takes that

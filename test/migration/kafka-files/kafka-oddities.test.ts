@@ -138,6 +138,11 @@ describe('a partition', () => {
     expect(partitionsIn(state)).toMatchObject([{ replicas: [1, 2], isr: [1, 2], leader: 1 }]);
   });
 
+  test('takes its leader from the ELR into the ISR, if Kafka has left the ISR empty', () => {
+    const elected = [TOPIC, partition({ replicas: [1, 2], isr: [], elr: [1, 2], leader: -1 }), change({ leader: 1 })];
+    expect(partitionsIn(stateAfter(...elected))).toMatchObject([{ leader: 1, isr: [1], elr: [2] }]);
+  });
+
   test('may come before those with lower numbers, as in a migration from ZooKeeper', () => {
     const records = [2, 0, 3, 1].map((number) => partition({ partition: number, replicas: [10 + number] }));
     const state = stateAfter({ kind: 'BeginTransaction', name: null }, TOPIC, ...records, { kind: 'EndTransaction' });
@@ -175,6 +180,15 @@ describe('a partition', () => {
     const state = stateAfter(begin, TOPIC, partition({ replicas: FORTY }), { kind: 'AbortTransaction', reason: null });
     expect(state.topics.size).toBe(0);
   });
+});
+
+test('keeps two topics whose names collide, and the other name stays taken when one is deleted', () => {
+  const both = [
+    { kind: 'Topic', name: 'a.b', topicId },
+    { kind: 'Topic', name: 'a_b', topicId: uuidOf(8) },
+  ] as const;
+  expect([...stateAfter(...both).topics.all()].map(({ name }) => name).sort()).toEqual(['a.b', 'a_b']);
+  expect(stateAfter(...both, { kind: 'RemoveTopic', topicId }).topics.collidingName('a.b')).toBe('a_b');
 });
 
 test('drops the configs of a deleted topic in a snapshot, also if the name is used again later', () => {

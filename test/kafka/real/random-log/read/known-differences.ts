@@ -21,11 +21,18 @@ interface KnownDifference {
 
 const KNOWN_DIFFERENCES: readonly KnownDifference[] = [
   {
-    name: 'the ELR has only replicas, the last known ELR lacks -1, and the epoch is one higher if both become empty',
+    name: 'the ISR has the leader, and only replicas',
     kind: 'partition',
-    convert: edited<PartitionFact>(({ elr, lastKnownElr, replicas, partitionEpoch }) => {
+    convert: edited<PartitionFact>(({ isr, leader, replicas }) => ({
+      isr: [...new Set([...isr, leader])].filter((id) => replicas.includes(id)),
+    })),
+  },
+  {
+    name: 'the ELR has only followers, the last known ELR lacks -1, and the epoch is one higher if both become empty',
+    kind: 'partition',
+    convert: edited<PartitionFact>(({ elr, lastKnownElr, leader, replicas, partitionEpoch }) => {
       const kept = {
-        elr: elr.filter((id) => replicas.includes(id)),
+        elr: elr.filter((id) => id !== leader && replicas.includes(id)),
         lastKnownElr: lastKnownElr.filter((id) => id >= 0),
       };
       const isEmptied = elr.length + lastKnownElr.length > 0 && kept.elr.length + kept.lastKnownElr.length === 0;
@@ -75,6 +82,7 @@ const KNOWN_DIFFERENCES: readonly KnownDifference[] = [
 /** The rules of Quorate's controllers that Kafka's do not keep, as `violations` reports them. */
 export const INVARIANTS_THAT_KAFKA_BREAKS: readonly { readonly name: string; readonly pattern: RegExp }[] = [
   { name: 'a second reassignment keeps a list of the first', pattern: /^M13: .*: a replica is added or removed twice/ },
+  { name: 'one request can create topics whose names collide', pattern: /^M14: .* collide$/ },
   {
     name: 'turning the ELR off leaves the partitions as they are',
     pattern: /^M3: .*: (the ISR is empty|it has an ELR though the feature is off)/,
