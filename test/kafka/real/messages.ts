@@ -16,6 +16,11 @@ export async function writeMessages(
     // Its timeout is long. A write that is repeated after a timeout would be in the log twice.
     const producer = newProducer(bootstrapBrokers, { retries: 0 });
     try {
+      // Just after a crash, a broker may name a leader that it no longer lists. The library would throw outside the
+      // promise, and never settle it. It sends by the metadata that is checked here.
+      const { brokers, topics } = await producer.metadata({ topics: [topic] });
+      const written = topics.get(topic)?.partitions.slice(0, partitions);
+      if (written?.every(({ leader }) => brokers.has(leader)) !== true) return false;
       await producer.send({ messages, acks: -1 });
       return true;
     } finally {
