@@ -66,6 +66,7 @@ export const LOG_EVENTS = {
   'http-listening': 'The console, metrics and probes are served at this address.',
   'kafka-broker-ended':
     'The Kafka broker of this node has ended: how, and after how long it is started again. Without that time it was told to stop, or cannot start.',
+  'kafka-broker-hung': 'The node ends its Kafka broker, because the active controller found that it hangs: why.',
   'kafka-broker-killed':
     'The Kafka broker of this node did not stop within timers.brokerStopTimeoutMs, and was killed.',
   'kafka-broker-not-ready': 'The Kafka broker of this node was ready and is not any more: why.',

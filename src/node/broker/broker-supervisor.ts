@@ -49,6 +49,7 @@ export class BrokerSupervisor {
   readonly #state: BrokerProcessState;
   readonly #checks: NodeJS.Timeout;
   #child: SupervisedProcess | null = null;
+  #hung: SupervisedProcess | null = null;
   #restart: NodeJS.Timeout | null = null;
   #stopped: Promise<void> | null = null;
   #isStopping = false;
@@ -88,6 +89,15 @@ export class BrokerSupervisor {
   kill(): Promise<void> {
     this.#child?.signal('SIGKILL');
     return this.stop();
+  }
+
+  /** Ends a broker that hangs, and starts it again. Does nothing if its process has been ended already. */
+  endHung(reason: string): void {
+    const child = this.#child;
+    if (child === null || child === this.#hung) return;
+    this.#hung = child;
+    this.#options.logger.log('error', 'kafka-broker-hung', { pid: child.pid, reason });
+    child.signal('SIGKILL');
   }
 
   async #stop(): Promise<void> {
