@@ -132,6 +132,17 @@ healing:
   # How much each broker may send and receive for these copies. 0: no limit.
   throttleBytesPerSecond: 0 # default
 
+# Kafka's brokers that fail without a crash. See docs/broker-failures.md.
+sickBrokers:
+  # Nodes probe their disks and the brokers, and the controller takes a sick broker out of leaderships and ISRs.
+  enabled: true # default
+  # The controller reports a sick broker, but does not act.
+  reportOnly: false # default
+  # A broker is sick when it or its disk has not responded for this long.
+  stallMs: 1200 # default
+  # A node ends its fenced broker when that has hung for this long. 0: a session, and at least 7 s.
+  endAfterMs: 0 # default
+
 # Limits for the settings of Kafka's groups. Set the same values in the brokers' own files.
 groups:
   # The shortest and the longest session timeout.

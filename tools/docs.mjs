@@ -26,6 +26,7 @@ const TABLES = {
   limits: () => settingsTable('limits'),
   policies: () => settingsTable('policies'),
   healing: () => settingsTable('healing'),
+  sickBrokers: () => settingsTable('sickBrokers'),
   'ranges of groups': () => settingsTable('groups'),
   log: () => settingsTable('log'),
   topics: () =>

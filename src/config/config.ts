@@ -34,6 +34,7 @@ export interface Sections {
   };
   /** Whether and when the controller moves replicas by itself. */
   readonly healing: Values<'healing'>;
+  readonly sickBrokers: Values<'sickBrokers'>;
   readonly groups: GroupRanges;
   /** Sizes of the metadata log, when to take snapshots, and the level of the process's log lines. */
   readonly log: Values<'log'> & { readonly level: LogLevel };

@@ -203,6 +203,7 @@ function clusterFile(kind: FileKind) {
       fixedSettings: z.array(text(SETTING_NAMES_ALLOWED), SETTING_NAMES_ALLOWED).default([]),
     }),
     healing: optionalSection(declared('healing')),
+    sickBrokers: optionalSection(declared('sickBrokers')),
     groups: optionalSection(declared('groups')),
     log: optionalSection({ ...declared('log'), level: oneOf(LOG_LEVELS).default('info') }),
     metrics: optionalSection({ compat: oneOf(METRICS_COMPAT).default('none') }),

@@ -225,6 +225,22 @@ const healing = {
   }),
 };
 
+const sickBrokers = {
+  enabled: trueOrFalse(true, {
+    what: 'Nodes probe their disks and the brokers, and the controller takes a sick broker out of leaderships and ISRs.',
+  }),
+  reportOnly: trueOrFalse(false, {
+    what: 'The controller reports a sick broker, but does not act.',
+  }),
+  // A network that is gone for half a second delays a response by up to 0.7 s, because TCP doubles its pauses.
+  stallMs: milliseconds(1200, 500, HOUR_MS, {
+    what: 'A broker is sick when it or its disk has not responded for this long.',
+  }),
+  endAfterMs: milliseconds(0, 0, YEAR_MS, {
+    what: 'A node ends its fenced broker when that has hung for this long, to free its clients. 0: a session, and at least 7 s.',
+  }),
+};
+
 const SESSION = 'session timeout that a group may have.';
 const HEARTBEAT = 'time between heartbeats that a group may have.';
 const SHARE = 'The same for share groups.';
@@ -281,7 +297,7 @@ const log = {
 };
 
 /** By section of cluster.yaml, and by name. */
-export const SETTINGS = { defaults, timers, limits, policies, healing, groups, log };
+export const SETTINGS = { defaults, timers, limits, policies, healing, sickBrokers, groups, log };
 export type SectionName = keyof typeof SETTINGS;
 
 /** The values of the settings in a section. */

@@ -70,6 +70,7 @@ import {
 } from './security/delegation-tokens.ts';
 import { describeClientQuotas, describeScramCredentials } from './security/describe-users.ts';
 import { TokenHmacs } from './security/token-hmacs.ts';
+import { reportNode } from './sickness/report-node.ts';
 import { createPartitions } from './topics/create-partitions.ts';
 import { createTopics } from './topics/create-topics.ts';
 import { deleteTopics } from './topics/delete-topics.ts';
@@ -104,6 +105,7 @@ const DECIDERS: { readonly [C in WriteCommand as C['kind']]: Decide<C> } = {
   RecommissionBroker: recommissionBroker,
   RegisterBroker: registerBroker,
   RenewDelegationToken: renewDelegationToken,
+  ReportNode: reportNode,
   StartMoveJob: startMoveJob,
   UnregisterBroker: unregisterBroker,
   UpdateFeatures: updateFeatures,

@@ -160,6 +160,8 @@ export interface DriverOptions {
   };
   /** If left out, healing is off. */
   readonly healing?: ControllerOptions['healing'];
+  /** If left out, the controller acts on sick brokers with the default times. */
+  readonly sickBrokers?: ControllerOptions['sickBrokers'];
   /** If left out, there are no policies. */
   readonly policies?: ControllerOptions['policies'];
 }

@@ -127,6 +127,7 @@ export function recoverNode(
       remoteStorageEnable: options.defaults.remoteStorageEnable ?? false,
       policies: options.policies ?? NO_POLICIES,
       ...(options.healing === undefined ? {} : { healing: options.healing }),
+      ...(options.sickBrokers === undefined ? {} : { sickBrokers: options.sickBrokers }),
       maxKafkaPartitionsPerRequest: options.limits.maxPartitionsPerRequest ?? 10_000,
       requestsLogEnds: ports.replicaLogs !== undefined,
       requestsDisks: ports.replicaLogs !== undefined,

@@ -14,7 +14,6 @@ import {
   localOnly,
   nodeId,
   optional,
-  port,
   repeated,
   string,
   uint32,
@@ -23,19 +22,16 @@ import {
   wrappedList,
 } from '../fields.ts';
 import { message } from '../message.ts';
+import { listener } from './broker-listener.ts';
 import { change, done, ofBroker, query } from './declared.ts';
 import { onCluster } from './needs.ts';
 import { consistency, type Query, type QueryReply, readFrom } from './query.ts';
+import { type Sickness, sickness } from './sickness.ts';
+
+export type { Sickness, SicknessStage, Symptom } from './sickness.ts';
 
 /** The protocol of a broker. The first registration decides for the cluster. */
 export type BrokerKind = 'native' | 'kafka';
-
-const listener = message<BrokerListener>({
-  name: [1, string],
-  host: [2, string],
-  port: [3, port],
-  securityProtocol: [4, enumOf({ PLAINTEXT: 1, SSL: 2, SASL_PLAINTEXT: 3, SASL_SSL: 4 }, { unset: 'PLAINTEXT' })],
-});
 
 const feature = message<FeatureRange>({ name: [1, string], minVersion: [2, uint32], maxVersion: [3, uint32] });
 
@@ -265,6 +261,8 @@ export interface BrokerDescription extends RegisteredBroker {
   readonly minInsyncReplicas?: BrokerMinInsyncReplicas;
   /** Left out: the broker is not demoted. */
   readonly demotion?: Demotion;
+  /** Left out: the broker is not sick, or the controller is not the active one. */
+  readonly sickness?: Sickness;
 }
 
 const brokerDescription = message<BrokerDescription>({
@@ -284,6 +282,7 @@ const brokerDescription = message<BrokerDescription>({
   fencedReason: [13, optional(string)],
   minInsyncReplicas: [15, absentAs(undefined, brokerMinInsyncReplicas)],
   demotion: [16, absentAs(undefined, demotion)],
+  sickness: [17, absentAs(undefined, sickness)],
 });
 
 /** Describes registered brokers. */

@@ -78,6 +78,7 @@ import {
   type StartMoveJobReply,
   startMoveJob,
 } from './move-jobs.ts';
+import { type ReportNodeCommand, type ReportNodeReply, reportNode } from './node-reports.ts';
 import {
   type AlterPartitionCommand,
   type AlterPartitionReassignmentsCommand,
@@ -151,6 +152,7 @@ export type * from './demotions.ts';
 export type * from './explanations.ts';
 export type * from './features.ts';
 export type * from './move-jobs.ts';
+export type * from './node-reports.ts';
 export type * from './partitions.ts';
 export type * from './quotas.ts';
 export type * from './stop-impact.ts';
@@ -190,6 +192,7 @@ export type WriteCommand =
   | CancelMoveJobCommand
   | RecommissionBrokerCommand
   | StartMoveJobCommand
+  | ReportNodeCommand
   | AlterPartitionReassignmentsCommand
   | ElectLeadersCommand
   | AlterClientQuotasCommand
@@ -235,6 +238,7 @@ export interface Replies {
   readonly DescribeMoveJobs: DescribeMoveJobsReply;
   readonly RecommissionBroker: RecommissionBrokerReply;
   readonly StartMoveJob: StartMoveJobReply;
+  readonly ReportNode: ReportNodeReply;
   readonly AlterPartition: AlterPartitionReply;
   readonly AlterPartitionReassignments: AlterPartitionReassignmentsReply;
   readonly AssignReplicasToDirs: AssignReplicasToDirsReply;
@@ -281,6 +285,7 @@ export const COMMANDS = {
   DescribeMoveJobs: describeMoveJobs,
   RecommissionBroker: recommissionBroker,
   StartMoveJob: startMoveJob,
+  ReportNode: reportNode,
   AlterPartition: alterPartition,
   AlterPartitionReassignments: alterPartitionReassignments,
   AssignReplicasToDirs: assignReplicasToDirs,

@@ -433,6 +433,7 @@ function driverOptions(config: NodeConfig): DriverOptions {
     groupRanges: groupRanges(config.groups),
     policies: config.policies,
     healing: config.healing,
+    sickBrokers: config.sickBrokers,
     log: config.log,
     defaults: config.defaults,
     tokens: {

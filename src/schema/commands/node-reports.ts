@@ -1,0 +1,119 @@
+/** The command with which a node reports what it sees of its disks, its broker and other brokers. */
+import type { BrokerListener } from '../../metadata/records.ts';
+import { bool, enumOf, nodeId, optional, repeated, string, uint32, uint64 } from '../fields.ts';
+import { message } from '../message.ts';
+import { listener } from './broker-listener.ts';
+import { change } from './declared.ts';
+import { onCluster } from './needs.ts';
+
+/** How something has responded to a node's probes. Both are 0 while it responds promptly. */
+export interface Delay {
+  /** For how many milliseconds no probe has succeeded. Pauses of the node itself do not count. */
+  readonly waitingMs: number;
+  /** For how many milliseconds most probes have been slow. */
+  readonly slowForMs: number;
+}
+
+/** APPEND: a write to the page cache, as for each message. FLUSH: a write to the device. */
+export type DiskOperation = 'APPEND' | 'FLUSH';
+
+/** What a node sees of one of its broker's directories. */
+export interface DiskSighting extends Delay {
+  readonly path: string;
+  readonly operation: DiskOperation;
+}
+
+/** What a node sees of a broker. It leaves out an address that has never responded to it. */
+export interface BrokerSighting extends Delay {
+  readonly brokerId: number;
+  readonly brokerEpoch: number;
+  /** host:port of the listener that the node probes. */
+  readonly address: string;
+  /** False: only an earlier registration of the broker has responded. */
+  readonly hasResponded: boolean;
+}
+
+/** Replaces the node's last report. The active controller keeps it in memory, and writes nothing. */
+export interface ReportNodeCommand {
+  readonly kind: 'ReportNode';
+  readonly nodeId: number;
+  /** Whether the node runs the broker with its id. */
+  readonly hasBroker: boolean;
+  /** Whether far more work waits for the node's processors than they can do. */
+  readonly isOverloaded: boolean;
+  readonly disks: readonly DiskSighting[];
+  readonly brokers: readonly BrokerSighting[];
+}
+
+/** A broker for a node to probe. */
+export interface WatchedBroker {
+  readonly brokerId: number;
+  readonly brokerEpoch: number;
+  readonly listeners: readonly BrokerListener[];
+}
+
+/** The order to end the process of the node's broker, which hangs. */
+export interface EndOrder {
+  /** The order is only for the process with this registration. */
+  readonly brokerEpoch: number;
+  /** Part of a sentence. */
+  readonly reason: string;
+}
+
+/** The reply to {@link ReportNodeCommand}. */
+export interface ReportNodeReply {
+  readonly kind: 'ReportNode';
+  /** False: the node must probe nothing, not even its disks. */
+  readonly isEnabled: boolean;
+  /** The time until the next report, while the node sees no delay. */
+  readonly intervalMs: number;
+  /** The node's own broker is among them. */
+  readonly watched: readonly WatchedBroker[];
+  /** null: the node's broker goes on running. */
+  readonly end: EndOrder | null;
+}
+
+const diskSighting = message<DiskSighting>({
+  path: [1, string],
+  operation: [2, enumOf<DiskOperation>({ APPEND: 1, FLUSH: 2 }, { noun: 'operation' })],
+  waitingMs: [3, uint64],
+  slowForMs: [4, uint64],
+});
+
+const brokerSighting = message<BrokerSighting>({
+  brokerId: [1, nodeId],
+  brokerEpoch: [2, uint64],
+  address: [3, string],
+  hasResponded: [4, bool],
+  waitingMs: [5, uint64],
+  slowForMs: [6, uint64],
+});
+
+const watchedBroker = message<WatchedBroker>({
+  brokerId: [1, nodeId],
+  brokerEpoch: [2, uint64],
+  listeners: [3, repeated(listener)],
+});
+
+const endOrder = message<EndOrder>({ brokerEpoch: [1, uint64], reason: [2, string] });
+
+export const reportNode = change<ReportNodeCommand, ReportNodeReply>('ReportNode', {
+  field: 40,
+  request: {
+    nodeId: [1, nodeId],
+    hasBroker: [2, bool],
+    isOverloaded: [3, bool],
+    disks: [4, repeated(diskSighting)],
+    brokers: [5, repeated(brokerSighting)],
+  },
+  reply: {
+    isEnabled: [1, bool],
+    intervalMs: [2, uint32],
+    watched: [3, repeated(watchedBroker)],
+    end: [4, optional(endOrder)],
+  },
+  role: 'broker',
+  needs: () => [onCluster('CLUSTER_ACTION')],
+  isRepeatable: true,
+  changes: null,
+});
