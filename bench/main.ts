@@ -233,7 +233,10 @@ if (unknown.length > 0) {
   console.error(`no such benchmark: ${unknown.join(', ')}; there are ${Object.keys(BENCHMARKS).join(', ')}`);
   process.exit(2);
 }
+// A run that fails or is interrupted still prints what it has measured.
+process.on('exit', () => {
+  if (figures.length > 0) printTable(figures);
+});
 for (const [name, run] of Object.entries(BENCHMARKS)) {
   if (chosen.length === 0 ? !ON_REQUEST.includes(name) : chosen.includes(name)) await run();
 }
-printTable(figures);

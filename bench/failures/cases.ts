@@ -8,6 +8,8 @@ export interface Case {
   readonly title: string;
   /** `peer`: another node, whose controller is a follower. */
   readonly failure: (node: NodeId, peer: NodeId) => Failure;
+  /** Its figure is the share of delayed messages, so it always lasts for the full time. */
+  readonly isAlwaysHeld?: boolean;
 }
 
 const SLOW_KILOBITS = 200;
@@ -28,6 +30,7 @@ export const CASES: readonly Case[] = [
     name: 'slow',
     title: `link of ${SLOW_KILOBITS} kbit/s`,
     failure: (node) => ({ kind: 'slow-link', node, kilobitsPerSecond: SLOW_KILOBITS }),
+    isAlwaysHeld: true,
   },
   { name: 'full', title: 'disk full', failure: (node) => ({ kind: 'full-disk', node }) },
 ];

@@ -15,13 +15,17 @@ export interface Impact {
   readonly unread: number;
 }
 
-/** Waits and shares are medians. Failed and unread messages are sums, because a median would hide a single loss. */
-export function summarize(runs: readonly Impact[]): string {
+/**
+ * Waits and delayed messages are medians. Failed and unread messages are sums, because a median would hide a single
+ * loss. Delayed messages are a share only if each failure was held for the same time, and otherwise a number.
+ */
+export function summarize(runs: readonly Impact[], isHeld: boolean): string {
   const sum = (count: 'failed' | 'unread'): number => runs.reduce((total, run) => total + run[count], 0);
   // A producer that sent nothing was blocked for the whole time.
   const shares = runs.map(({ delayed, sent }) => (sent === 0 ? 1 : delayed / sent));
-  const delayed = `${(100 * quantile(shares, 0.5)).toFixed(1)} % waited over 1 s`;
-  return `${longestWait(runs)}; ${delayed}; ${sum('failed')} failed; ${sum('unread')} never read`;
+  const counts = runs.map(({ delayed }) => delayed);
+  const delayed = isHeld ? `${(100 * quantile(shares, 0.5)).toFixed(1)} %` : `${quantile(counts, 0.5)} messages`;
+  return `${longestWait(runs)}; ${delayed} waited over 1 s; ${sum('failed')} failed; ${sum('unread')} never read`;
 }
 
 /** A wait that only the mend has ended shows the length of the failure, so it is never given as a figure. */

@@ -28,7 +28,7 @@ public class Load {
   /** When each message without a result was sent, oldest first. */
   final Map<Integer, Long> waitingSinceMs = new LinkedHashMap<>();
   int sent, failed;
-  long longestAckMs, resumedAtMs, longestReadMs;
+  long longestAckMs, resumedAtMs, longestReadMs, promptSinceMs = System.currentTimeMillis();
   volatile boolean stopping;
   final Transactions transactions = new Transactions();
   final Topics topics = new Topics();
@@ -130,6 +130,7 @@ public class Load {
     long nowMs = System.currentTimeMillis(), sentAtMs = waitingSinceMs.remove(number);
     completed.set(number);
     if (nowMs - sentAtMs > DELAYED_MS) delayed.set(number);
+    if (nowMs - sentAtMs > DELAYED_MS || error != null) promptSinceMs = nowMs;
     if (error == null) acknowledged.set(number);
     else if (failed++ == 0) System.err.println("message " + number + " is the first that failed: " + error);
     if (nowMs - sentAtMs > longestAckMs) {
@@ -170,7 +171,8 @@ public class Load {
 
   synchronized String progress() {
     long nowMs = System.currentTimeMillis(), oldestMs = waitingSinceMs.values().stream().findFirst().orElse(nowMs);
-    return "{\"sent\":" + sent + ",\"isStuck\":" + (nowMs - oldestMs > DELAYED_MS) + "}";
+    boolean isStuck = nowMs - oldestMs > DELAYED_MS;
+    return "{\"sent\":" + sent + ",\"isStuck\":" + isStuck + ",\"promptForMs\":" + (isStuck ? 0 : nowMs - promptSinceMs) + "}";
   }
 
   synchronized String count(int from, int to) throws InterruptedException {

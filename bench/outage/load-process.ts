@@ -42,8 +42,11 @@ export interface Responses {
    * `settle`.
    */
   readonly settle: Waits;
-  /** Java only: the number of the next message, and whether one has now waited for more than a second. */
-  readonly progress: { readonly sent: number; readonly isStuck: boolean };
+  /**
+   * Java only: the number of the next message, whether one has now waited for more than a second, and for how long none
+   * has waited that long or failed.
+   */
+  readonly progress: { readonly sent: number; readonly isStuck: boolean; readonly promptForMs: number };
   /**
    * Java only: takes two numbers from `progress`, and counts the messages between them that waited for more than a
    * second, that failed, and that were acknowledged but do not reach the consumer within a minute.

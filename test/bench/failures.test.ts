@@ -2,7 +2,8 @@
 import { describe, expect, test } from 'vitest';
 import { CASES, failureOf } from '../../bench/failures/cases.ts';
 import { type Impact, summarize } from '../../bench/failures/impact.ts';
-import { parseFailureOptions } from '../../bench/failures/options.ts';
+import { parseFailureOptions, seriesOf } from '../../bench/failures/options.ts';
+import { stepsIn, summarizeSteps } from '../../bench/failures/steps.ts';
 import { must } from '../../src/base/assert.ts';
 
 describe('the options', () => {
@@ -29,6 +30,15 @@ describe('the options', () => {
       isSecured: true,
       tunedSettings: ['request.timeout.ms=1500', 'a=1'],
     });
+  });
+
+  test("give a variant its own cluster, and Kafka's controllers their own number of runs", () => {
+    const line = 'failures --cases port --runs 3 --kafka-runs 1 --setting a=1 --variant b=2';
+    expect(seriesOf(parseFailureOptions(line.split(' ')))).toMatchObject([
+      { name: 'quorate', settings: ['a=1'], cases: [{ name: 'port' }], runs: 3 },
+      { name: 'quorate-variant', settings: ['a=1', 'b=2'], cases: [{ name: 'hang' }, { name: 'freeze' }], runs: 3 },
+      { name: 'kafka', settings: ['a=1'], cases: [{ name: 'port' }], runs: 1 },
+    ]);
   });
 
   test.for([
@@ -78,7 +88,7 @@ describe('a summary', () => {
       run(2000, { unread: 1 }),
       run(3000, { delayed: 25, failed: 1 }),
     ];
-    expect(summarize(runs)).toBe('3000 ms (2000 to 9000); 2.5 % waited over 1 s; 3 failed; 1 never read');
+    expect(summarize(runs, true)).toBe('3000 ms (2000 to 9000); 2.5 % waited over 1 s; 3 failed; 1 never read');
   });
 
   test.for([
@@ -86,10 +96,30 @@ describe('a summary', () => {
     ['most', [stuck, run(2000), stuck], 'until mended in 2 of 3'],
     ['few', [stuck, run(2000), run(3000)], '3000 ms, but until mended in 1 of 3'],
   ] as const)('says so if %s of the waits lasted until the mend', ([, runs, text]) => {
-    expect(summarize(runs).split(';')[0]).toBe(text);
+    expect(summarize(runs, true).split(';')[0]).toBe(text);
+  });
+
+  test('has no share of delayed messages if the failures were mended early', () => {
+    expect(summarize([run(2000, { delayed: 250 })], false)).toContain('; 250 messages waited over 1 s;');
   });
 
   test('counts a producer that could not send as delayed', () => {
-    expect(summarize([{ ...stuck, sent: 0 }])).toContain('100.0 % waited');
+    expect(summarize([{ ...stuck, sent: 0 }], true)).toContain('100.0 % waited');
+  });
+});
+
+describe('the steps of a run', () => {
+  const line = (event: string, atMs: number): string => JSON.stringify({ time: new Date(atMs).toISOString(), event });
+
+  test('are the first line of each event between the failure and the mend', () => {
+    const lines = [900, 2700, 2300].map((atMs) => line('broker-sick', atMs));
+    const log = [...lines, 'a line of Kafka', line('kafka-broker-ended', 6100)].join('\n');
+    expect(stepsIn(log, 1000, 6000)).toEqual({ 'broker-sick': 1300 });
+  });
+
+  test('say so if only some runs have an event', () => {
+    expect(summarizeSteps([{ 'broker-sick': 1300, 'broker-fenced': 1400 }, { 'broker-sick': 1200 }])).toBe(
+      'broker-sick 1300 ms (1200 to 1300); broker-fenced 1400 ms (1400 to 1400) in 1 of 2',
+    );
   });
 });
