@@ -106,11 +106,18 @@ export const LOG_EVENTS = {
     'The controller has begun to move replicas: why, how many partitions and bytes, and with which throttle.',
   'no-space':
     'The disk is full. The controller rejects writes and hands over leadership until there is space. At the start, it waits for space.',
+  'node-report-failed':
+    'This node cannot report what its probes show, because its login or its rights are wrong: why. The controllers then notice fewer failures of its broker.',
   'notify-failed': 'systemd could not be told that the controller is ready or alive: why.',
   'partitions-created': 'Partitions were added to topics: which, by whom, and from where.',
   'peer-reachable': 'Another controller can be reached again.',
   'peer-unreachable': 'Another controller cannot be reached.',
   'periodic-work-refused': 'A regular task of the active controller failed. It is tried again.',
+  'probe-delay-ended':
+    "A directory or a broker responds to this node's probes promptly again, or is no longer probed: after how long.",
+  'probe-delayed':
+    "A directory of this node, or a broker, has kept this node's probes waiting or has been slow for a second: which. Logged once for each delay.",
+  'probe-failed': 'This node cannot probe a directory or a broker, so it reports no delay of it: why.',
   'process-failed': 'The controller stops because of an error: which.',
   'process-started': 'The process has started: its id, the release of Node, the directory.',
   'process-stopped': 'The controller has stopped: exit code and figures.',

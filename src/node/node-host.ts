@@ -26,5 +26,13 @@ export interface NodeHost extends Host, AdminAccess, VoterAccess {
 /** The parts that commands need of a controller in this process. */
 export type RunningController = Pick<
   NodeController,
-  'address' | 'cutOff' | 'isReady' | 'haveAllVotersJoined' | 'noteBrokerEnded' | 'registrationOf' | 'stop' | 'stopped'
+  | 'address'
+  | 'cutOff'
+  | 'isReady'
+  | 'haveAllVotersJoined'
+  | 'noteBrokerEnded'
+  | 'registrationOf'
+  | 'reportAccess'
+  | 'stop'
+  | 'stopped'
 >;

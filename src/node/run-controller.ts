@@ -3,6 +3,7 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { QuorateError } from '../base/error.ts';
+import type { Log } from '../base/log.ts';
 import type { NodeConfig } from '../config/config.ts';
 import { hostEnvironmentOf } from '../config/host-environment.ts';
 import { loadKafkaBroker } from '../config/kafka/kafka-broker.ts';
@@ -22,6 +23,8 @@ import { CUT_OFF, RECONNECT } from './child-process.ts';
 import type { ConfigOptions } from './configured-node.ts';
 import type { NodeHost, RunningController } from './node-host.ts';
 import { type FirstStartOptions, prepareNode } from './prepare-node.ts';
+import type { OwnBroker } from './watch/node-watch.ts';
+import { watchBesideController } from './watch/start-watch.ts';
 
 /** The Kafka broker that runs beside the controller of the same node. */
 export interface LocalBroker {
@@ -34,6 +37,7 @@ export interface LocalBroker {
   kill(): Promise<void>;
   /** Whether it is stopping, and need not wait for a leader any longer. */
   mayStopAlone(): boolean;
+  readonly watched: OwnBroker;
 }
 
 export interface RunOptions {
@@ -93,7 +97,8 @@ export async function runController(io: NodeHost, config: NodeConfig, options: R
   const adoption = new EarlyAdoptionWatch(() => earlyAdoptionProblem(io, config, options.layout), logger);
   const whyNoLeader = (): string | null => adoption.problem;
   const probes = { whyNoLeader, ...(options.startBroker !== undefined && { brokerProblem, mayBrokerStopAlone }) };
-  const manager = new ServiceManager((level, event, detail) => logger.log(level, event, detail));
+  const log: Log = (level, event, detail) => logger.log(level, event, detail);
+  const manager = new ServiceManager(log);
   const onReady = options.startBroker === undefined ? () => manager.ready() : () => {};
   const standIn = isStandIn(options.layout) ? { layout: options.layout, random: io.random, onReady } : null;
   if (standIn === null) settleConversion(options.layout);
@@ -102,6 +107,7 @@ export async function runController(io: NodeHost, config: NodeConfig, options: R
   if (standIn === null && hasKeptKafkaLog(options.layout)) adoption.start(() => controller.isReady());
   const onChange = (problem: string | null): void => manager.update(problem);
   broker = options.startBroker?.({ logger, controller, whyNoLeader, onChange }) ?? null;
+  const stopWatch = watchBesideController(config, () => controller.reportAccess(), broker?.watched ?? null, log);
   // A controller cannot wait for a leader, because it may be needed to elect one. A stand-in joins a running quorum.
   if (standIn === null) onReady();
   const stop = (reason: string): void => {
@@ -127,6 +133,7 @@ export async function runController(io: NodeHost, config: NodeConfig, options: R
     });
   }
   const { exitCode, problem, failedAsLeader } = await controller.stopped;
+  stopWatch();
   adoption.close();
   // The broker learns of the next leader only from this controller. It could not hand over its partitions, and would
   // go on serving them with old metadata.

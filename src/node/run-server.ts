@@ -28,6 +28,7 @@ import type { ConfiguredNode, NodeBroker } from './configured-node.ts';
 import type { NodeHost, RunningController } from './node-host.ts';
 import { type FirstStartOptions, prepareNode } from './prepare-node.ts';
 import { runController } from './run-controller.ts';
+import { watchBroker } from './watch/start-watch.ts';
 
 /** How long to wait for a broker whose supervisor was killed to end. */
 const FORMER_BROKER_MS = 10_000;
@@ -76,6 +77,7 @@ function runBoth(io: NodeHost, config: NodeConfig, broker: NodeBroker, command: 
         stop: () => supervisor.stop(),
         kill: () => supervisor.kill(),
         mayStopAlone: () => supervisor.mayStopAlone,
+        watched: supervisor,
         failed: supervisor.failed.then(
           ({ code, message }) => new QuorateError(code, `${message}\nCorrect that, and start the node again. ${alone}`),
         ),
@@ -134,10 +136,12 @@ async function runBroker(io: NodeHost, broker: NodeBroker, command: BrokerComman
     onGone: () => undefined,
     onChange: (changed) => manager.update(changed),
   });
+  const stopWatch = watchBroker(broker, supervisor, () => watch.registration.kind !== 'unknown', log);
   const stopRequested = interrupted.aborted ? Promise.resolve() : once(interrupted, 'abort');
   const failure = await Promise.race([stopRequested.then(() => null), supervisor.failed]);
   manager.stopping();
   await supervisor.stop();
+  stopWatch();
   closeProbes?.();
   await watch.close();
   programs.close();

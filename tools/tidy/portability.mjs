@@ -18,6 +18,9 @@ const PURE = [
   'src/net/kafka/log',
   'src/migration/follower/core',
   'src/node/backup/choose-copy.ts',
+  'src/node/watch/delay-meter.ts',
+  'src/node/watch/overload-meter.ts',
+  'src/node/watch/own-stall.ts',
 ];
 /** These folders do not depend on Node. */
 const PORTABLE = [

@@ -4,11 +4,9 @@
  */
 import { isLoopbackHost } from '../../config/address.ts';
 import type { BrokerRegistration } from '../../metadata/brokers.ts';
-import { probePort } from './probe-port.ts';
+import { hasTls, probePort } from './probe-port.ts';
 
 const TIMEOUT_MS = 2_000;
-
-type Listener = BrokerRegistration['listeners'][number];
 
 export async function isBrokerServing({ listeners }: Pick<BrokerRegistration, 'listeners'>): Promise<boolean> {
   // At a loopback address, the broker of this machine would respond for all others.
@@ -20,8 +18,4 @@ export async function isBrokerServing({ listeners }: Pick<BrokerRegistration, 'l
     if (kind === 'broker' || kind === 'tls-rejected') return true;
   }
   return false;
-}
-
-function hasTls({ securityProtocol }: Listener): boolean {
-  return securityProtocol.endsWith('SSL');
 }

@@ -3,12 +3,14 @@
  * it when the broker's process dies, so nothing is polled. No byte is sent, so no TLS or SASL handshake can fail.
  * One listener is not enough: a proxy that connects to the broker only at the first byte never closes the connection.
  */
+
 import { isIP } from 'node:net';
 import { setTimeout as after } from 'node:timers/promises';
 import { type Address, addressText } from '../../config/address.ts';
 import { DROPS_AS_REFUSAL, HELD_AFTER_MS, type ListenerEvidence } from '../../controller/brokers/broker-evidence.ts';
 import type { BrokerRegistration } from '../../metadata/brokers.ts';
 import { NameLookups } from '../../net/channel/name-lookups.ts';
+import { brokerAddressesOf } from '../broker-addresses.ts';
 import { dial } from './dial.ts';
 
 const CONNECT_TIMEOUT_MS = 2_000;
@@ -19,8 +21,6 @@ const PAUSES_MS: readonly number[] = [100, 200, 400, 800, 1_600, 3_200, 10_000, 
 const LONGEST_PAUSE_MS = 300_000;
 /** How many listeners of a broker are watched, and how many addresses of each are tried. */
 const MAX_ADDRESSES = 8;
-/** Services of the machine's own link, such as a cloud's metadata, are not brokers. */
-const LINK_LOCAL = /^((::ffff:)?169\.254\.|fe[89ab])/i;
 
 type Watched = Pick<BrokerRegistration, 'brokerId' | 'brokerEpoch' | 'listeners'>;
 type Report = (kind: ListenerEvidence['kind']) => void;
@@ -89,14 +89,12 @@ export class ListenerWatch {
     return false;
   }
 
-  /** A name that is not known here has no addresses: brokers advertise names for their clients. */
   async #addressesOf(host: string, signal: AbortSignal): Promise<readonly string[]> {
-    let found = Promise.resolve<readonly string[]>([host]);
-    if (isIP(host) === 0) {
-      found = this.#lookups.then(() => (signal.aborted ? [] : this.#names.addressesOf(host))).catch(() => []);
-      this.#lookups = found;
-    }
-    return (await found).filter((address) => !LINK_LOCAL.test(address)).slice(0, MAX_ADDRESSES);
+    const isName = isIP(host) === 0;
+    const turn = isName ? this.#lookups : Promise.resolve();
+    const found = turn.then(() => (signal.aborted ? [] : brokerAddressesOf(host, this.#names)));
+    if (isName) this.#lookups = found;
+    return (await found).slice(0, MAX_ADDRESSES);
   }
 }
 

@@ -2,15 +2,17 @@
  * Finds out whether a Kafka broker is at a port, and what is there otherwise. It needs no login and no certificate,
  * because brokers respond to ApiVersions before any login.
  */
+
 import { once } from 'node:events';
 import { isIP, type Socket } from 'node:net';
-import { connect as connectTls } from 'node:tls';
+import { connect as connectTls, type SecureContext } from 'node:tls';
 import { messageOf, QuorateError, systemCodeOf } from '../../base/error.ts';
 import type { Address } from '../../config/address.ts';
+import type { BrokerListener } from '../../metadata/records.ts';
 import { OutgoingConnection, TlsExpectedError } from '../../net/kafka/outgoing-connection.ts';
 import { type DialFailure, dial } from './dial.ts';
 
-const CLIENT_ID = 'quorate-probe';
+export const PROBE_CLIENT_ID = 'quorate-probe';
 /** Controllers respond to ApiVersions too, but do not list this request. */
 const PRODUCE = 0;
 
@@ -52,9 +54,14 @@ export async function probePort(address: Address, { hasTls, timeoutMs }: ProbeOp
   return finding;
 }
 
-/** The request has no secret, so the certificate need not be trusted. */
-function startTls(socket: Socket, host: string): Socket {
-  return connectTls({ socket, rejectUnauthorized: false, ...(isIP(host) === 0 && { servername: host }) });
+export function hasTls({ securityProtocol }: Pick<BrokerListener, 'securityProtocol'>): boolean {
+  return securityProtocol.endsWith('SSL');
+}
+
+/** A probe has no secret, so the other side need not be trusted. `secureContext`: the own certificate; null: none. */
+export function startTls(socket: Socket, host: string, secureContext: SecureContext | null = null): Socket {
+  const names = isIP(host) === 0 && { servername: host };
+  return connectTls({ socket, rejectUnauthorized: false, ...names, ...(secureContext && { secureContext }) });
 }
 
 async function identifyWithTls(socket: Socket): Promise<PortFinding> {
@@ -71,7 +78,7 @@ async function identifyWithTls(socket: Socket): Promise<PortFinding> {
 
 async function identify(socket: Socket): Promise<PortFinding> {
   try {
-    const { apiKeys } = await OutgoingConnection.versionsAt(socket, CLIENT_ID);
+    const { apiKeys } = await OutgoingConnection.versionsAt(socket, PROBE_CLIENT_ID);
     return { kind: apiKeys.some(({ apiKey }) => apiKey === PRODUCE) ? 'broker' : 'controller' };
   } catch (thrown) {
     if (thrown instanceof TlsExpectedError) return { kind: 'tls-expected' };

@@ -8,7 +8,12 @@ import { configError, problem, problemLines } from '../config-problem.ts';
 import { ENVIRONMENT } from '../environment/environment-source.ts';
 import { type HostEnvironment, workingDirectoryOf } from '../host-environment.ts';
 import { readConfigFile } from '../load-config.ts';
-import { readListenerLogin, readListenerStores } from './kafka-broker-login.ts';
+import {
+  type ReplicaListener,
+  readListenerLogin,
+  readListenerStores,
+  readReplicaListener,
+} from './kafka-broker-login.ts';
 import type { KafkaClient } from './kafka-client.ts';
 import { readDirectories } from './kafka-directories.ts';
 import type { KafkaFile } from './kafka-file.ts';
@@ -30,6 +35,8 @@ export interface BrokerDetails {
   readonly http: Address | null;
   /** The stores of its listeners with TLS, except those that only Java can read. */
   readonly stores: readonly { readonly listener: string; readonly files: CertificateFiles }[];
+  /** The listener that brokers use for each other. */
+  readonly replicaListener: ReplicaListener | null;
   /** How it connects to the controllers. Throws INVALID_ARGUMENT if Quorate cannot do the same. */
   controllerLogin(): KafkaClient;
   /** A message with the place of a key in the configuration; `key` null: with the name of the file. */
@@ -49,6 +56,7 @@ export function loadBrokerDetails(name: string, nodeId: number, host: HostEnviro
     registrationTimeoutMs: Number(file.value('initial.broker.registration.timeout.ms')) || REGISTRATION_TIMEOUT_MS,
     http: parseAddress(file.value(HTTP_KEY) ?? ''),
     stores: readAllStores(file, base),
+    replicaListener: readReplicaListener(openKafkaFile(input, host), base),
     controllerLogin() {
       const own = openKafkaFile(input, host);
       const [listener = ''] = own.controllerListeners;

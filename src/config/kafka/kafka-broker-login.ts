@@ -38,12 +38,39 @@ export function readInterBrokerLogin(
   bytes?: Uint8Array,
 ): InterBrokerLogin | null {
   const file = openKafkaFile({ name, text, bytes }, host);
-  const named = file.value(LISTENER_KEY) ?? file.value(PROTOCOL_KEY);
-  if (named === null && !file.isForBroker) return null;
-  const listener = (named ?? 'PLAINTEXT').toUpperCase();
+  const listener = interBrokerListener(file);
+  if (listener === null) return null;
   const login = { listener, ...readListenerLogin(file, listener, MECHANISM_KEY, workingDirectoryOf(host)) };
   if (file.problems.length > 0) throw configError(file.source(), file.problems);
   return login;
+}
+
+/** The listener that brokers use for each other. */
+export interface ReplicaListener {
+  readonly name: string;
+  /** The stores with which they connect to it; null: it has no TLS, or only Java can read them. */
+  readonly tls: CertificateFiles | null;
+}
+
+/** Like {@link loadInterBrokerLogin}, but also for a login that only Java has. */
+export function loadReplicaListener(name: string, host: HostEnvironment): ReplicaListener | null {
+  const input = { name, ...(name === ENVIRONMENT ? { text: null } : readConfigFile(name)) };
+  if (input.text !== null && !isKafkaFile(name, input.text)) return null;
+  return readReplicaListener(openKafkaFile(input, host), workingDirectoryOf(host));
+}
+
+/** null: the file says nothing about brokers. Relative paths start at `base`. */
+export function readReplicaListener(file: KafkaFile, base: string): ReplicaListener | null {
+  const name = interBrokerListener(file);
+  if (name === null) return null;
+  const problems = file.problems.length;
+  const tls = readListenerStores(file, name, base);
+  return { name, tls: file.problems.length > problems ? null : tls };
+}
+
+function interBrokerListener(file: KafkaFile): string | null {
+  const named = file.value(LISTENER_KEY) ?? file.value(PROTOCOL_KEY);
+  return named?.toUpperCase() ?? (file.isForBroker ? 'PLAINTEXT' : null);
 }
 
 /**

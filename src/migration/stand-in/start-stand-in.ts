@@ -24,6 +24,7 @@ import { withBroker } from '../../server/runtime/broker-probes.ts';
 import { NodeScheduler } from '../../server/runtime/node-scheduler.ts';
 import {
   type Held,
+  type ReportAccess,
   type RunningController,
   type StartOptions,
   type Stopped,
@@ -132,6 +133,10 @@ class StandInProcess implements RunningNode {
   /** Kafka's controllers take no such news. */
   noteBrokerEnded(evidence: ProcessEvidence): void {
     this.#controller?.noteBrokerEnded(evidence);
+  }
+
+  reportAccess(): ReportAccess | null {
+    return this.#controller?.reportAccess() ?? null;
   }
 
   cutOff(isCutOff: boolean): void {

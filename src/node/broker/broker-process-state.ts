@@ -49,6 +49,8 @@ export class BrokerProcessState {
   #crashes = 0;
   #crashedMs = Number.NEGATIVE_INFINITY;
   #pauseMs = FIRST_PAUSE_MS;
+  /** The last registration that the controllers have named since the process finished its start. */
+  #runningEpoch: number | null = null;
   /** null: the controllers can be queried. */
   #unavailableSinceMs: number | null = null;
 
@@ -62,13 +64,20 @@ export class BrokerProcessState {
     return this.#phase.kind === 'starting';
   }
 
+  /** The registration of the running process, also while the controllers are unavailable; null: it is not known. */
+  get runningEpoch(): number | null {
+    return this.#phase.kind === 'up' ? this.#runningEpoch : null;
+  }
+
   noteStart(registration: Registration, nowMs: number): void {
+    this.#runningEpoch = null;
     const formerEpoch = registration.kind === 'registered' ? registration.brokerEpoch : null;
     this.#phase = { kind: 'starting', startedMs: nowMs, formerEpoch };
   }
 
   /** Notes what the controllers say now. Returns for how long they have been unavailable without a break. */
   noteControllers(registration: Registration, nowMs: number): number {
+    if (this.#phase.kind === 'up' && registration.kind === 'registered') this.#runningEpoch = registration.brokerEpoch;
     this.#unavailableSinceMs = registration.kind === 'unavailable' ? (this.#unavailableSinceMs ?? nowMs) : null;
     return nowMs - (this.#unavailableSinceMs ?? nowMs);
   }

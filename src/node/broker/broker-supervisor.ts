@@ -52,6 +52,7 @@ export class BrokerSupervisor {
   #hung: SupervisedProcess | null = null;
   #restart: NodeJS.Timeout | null = null;
   #stopped: Promise<void> | null = null;
+  #stall: string | null = null;
   #isStopping = false;
   #mayStopAlone = false;
   #isProbing = false;
@@ -71,7 +72,21 @@ export class BrokerSupervisor {
   /** Why the broker is not ready, as a clause; null: it is ready. */
   get problem(): string | null {
     if (this.#isStopping) return 'the broker is stopping';
-    return this.#state.problem(this.#options.registration(), performance.now());
+    return this.#state.problem(this.#options.registration(), performance.now()) ?? this.#stall;
+  }
+
+  get dirs(): readonly string[] {
+    return this.#options.broker.dirs;
+  }
+
+  /** The registration of the running process; null: none has finished its start. */
+  runningEpoch(): number | null {
+    return this.#state.runningEpoch;
+  }
+
+  /** A broker that has stalled is not ready. `stall`: a clause; null: it has ended. */
+  noteStall(stall: string | null): void {
+    this.#stall = stall;
   }
 
   /** Whether the broker is stopping, and need not wait for a leader any longer. Once true, it stays true. */

@@ -122,6 +122,8 @@ export class PrincipalCaller implements Caller {
 
 /** Why the roles of a principal do not allow a command; null: they do. */
 function missingRoleFor(principal: Principal, command: Command, orRole: Role | undefined): string | null {
+  // A node that has a controller reports with the login of that controller.
+  if (command.kind === 'ReportNode' && principal.roles.has('controller')) return null;
   return managesOwnTokens(command) ? null : missingRole(principal, command.kind, COMMANDS[command.kind].role, orRole);
 }
 
@@ -137,14 +139,22 @@ function missingRole({ name, subject, roles }: Principal, what: string, role: Ro
 
 /** Why a broker's certificate does not match the broker in a command. */
 function wrongBroker({ name, brokerId: boundId }: Principal, command: Command): string | null {
+  const brokerId = actingBroker(command);
+  if (boundId === null || brokerId === null || boundId === brokerId) return null;
+  return `${name} may act only for broker ${boundId}, not for broker ${brokerId} (security.roles.broker of the controllers)`;
+}
+
+/** The broker for which a command speaks; null: none. */
+function actingBroker(command: Command): number | null {
   switch (command.kind) {
     case 'RegisterBroker':
     case 'BrokerHeartbeat':
     case 'AlterPartition':
     case 'AllocateProducerIds':
     case 'AssignReplicasToDirs':
-      if (boundId === null || boundId === command.brokerId) return null;
-      return `${name} may act only for broker ${boundId}, not for broker ${command.brokerId} (security.roles.broker of the controllers)`;
+      return command.brokerId;
+    case 'ReportNode':
+      return command.nodeId;
     default:
       return null;
   }

@@ -33,6 +33,7 @@ import { ChannelTls } from '../../net/channel/channel-tls.ts';
 import { PeerTransport } from '../../net/peer/peer-transport.ts';
 import { tokenSigner } from '../../net/sasl/token-signer.ts';
 import { areAllRecorded } from '../../raft/membership/voters.ts';
+import type { LeaderAddress } from '../../schema/descriptions.ts';
 import { AuditLog } from '../audit/audit-log.ts';
 import { withAudit } from '../audit/audited-service.ts';
 import { BrokerAccess } from '../brokers/broker-access.ts';
@@ -88,10 +89,22 @@ export interface RunningController {
   haveAllVotersJoined(): boolean;
   /** The registration of a broker, as far as this controller has applied the log; null: there is none. */
   registrationOf(brokerId: number): BrokerRegistration | null;
+  /** For the reports of its node; null: it is still a stand-in. */
+  reportAccess(): ReportAccess | null;
   /** Transfers leadership, closes the log and stops. */
   stop(reason: string): Promise<void>;
   /** Settles when the controller has stopped, for any reason. */
   readonly stopped: Promise<Stopped>;
+}
+
+/** What a node needs of its own controller to get its reports to the active one. */
+export interface ReportAccess {
+  /** The certificate and the user with which it connects to other controllers. */
+  readonly tls: ChannelTls;
+  /** host:port of the controllers that it knows. */
+  addresses(): readonly string[];
+  leader(): LeaderAddress | null;
+  readonly submit: ControllerService['submit'];
 }
 
 /** How a controller ended. */
@@ -155,11 +168,8 @@ export async function startHoldingController(
   { lock, ports }: Held,
 ): Promise<RunningController> {
   const measures = new Measures(systemClock);
-  const transport = new PeerTransport({
-    fetched: (ms) => measures.fetch.observe(ms),
-    log,
-    tls: new ChannelTls(ports.first.tls, ownUser(config.security)),
-  });
+  const tls = new ChannelTls(ports.first.tls, ownUser(config.security));
+  const transport = new PeerTransport({ fetched: (ms) => measures.fetch.observe(ms), log, tls });
   const ending = new Ending({ log, lock, transport, ports, monitor: new LoopMonitor(measures.loopDelay) });
   // Uses its own NodeDisk, so that neither the log nor the history waits for the other.
   const history = new ElectionHistory(new NodeDisk(config.dir), log);
@@ -263,13 +273,20 @@ export async function startHoldingController(
   audit.start();
   scheduler.start();
   const listeners = config.timers.fastFencing ? new ListenerWatch((evidence) => driver.noteEvidence(evidence)) : null;
+  const client = new OwnClient({ config, driver, stopped });
   const minimums = new MinimumLearner({
     minimums: fileMinimums,
     requestFromBroker: brokers.requestMinimum,
-    client: config.http === null ? null : new OwnClient({ config, driver, stopped }),
+    client: config.http === null ? null : client,
     log,
   });
   ending.watch({ listeners, minimums, driver, logged, audit, grpc, kafka, http, readiness, ready, metrics });
+  const reportAccess: ReportAccess = {
+    tls,
+    addresses: () => client.addresses(),
+    leader: () => driver.status().leader,
+    submit: (command, done) => driver.submit(command, done),
+  };
   return {
     address,
     service: driver,
@@ -279,6 +296,7 @@ export async function startHoldingController(
     isReady: () => readiness.problem === null,
     haveAllVotersJoined: () => areAllRecorded(driver.inspect().raft.voters),
     registrationOf: (brokerId) => state().brokers.get(brokerId) ?? null,
+    reportAccess: () => reportAccess,
     stop: (reason) => ending.stop(reason),
     stopped,
   };

@@ -248,6 +248,7 @@ test('starts a broker that knows only its own node, until it has an epoch of Quo
       noteBrokerEnded: () => {},
       haveAllVotersJoined: () => haveAllJoined,
       registrationOf: () => null,
+      reportAccess: () => null,
       stop: async () => stopping.abort(),
       stopped: once(stopping.signal, 'abort').then(() => ({ exitCode: 0, problem: null })),
     };

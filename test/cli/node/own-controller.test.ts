@@ -33,6 +33,7 @@ async function runNode(end: Awaited<RunningController['stopped']>): Promise<void
     noteBrokerEnded: () => {},
     haveAllVotersJoined: () => true,
     registrationOf: () => null,
+    reportAccess: () => null,
     stop: async () => {},
     stopped: until(() => existsSync(started), 'the broker').then(() => end),
   });

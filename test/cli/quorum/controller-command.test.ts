@@ -47,6 +47,7 @@ class FakeController implements RunningController {
   }
   readonly isReady = (): boolean => true;
   readonly registrationOf = (): null => null;
+  readonly reportAccess = (): null => null;
 
   async stop(reason: string): Promise<void> {
     this.reasons.push(reason);

@@ -1,0 +1,141 @@
+/**
+ * A connection on which a Kafka broker is asked again and again whether it responds, with ApiVersions and without a
+ * login.
+ *
+ * A listener with SASL accepts only one valid ApiVersions before the login, but any number with a version that it does
+ * not know. Other listeners get valid ones, because they would count each of the others as an error.
+ */
+import type { Socket } from 'node:net';
+import type { SecureContext } from 'node:tls';
+import { systemCodeOf } from '../../base/error.ts';
+import type { BrokerListener } from '../../metadata/records.ts';
+import { KNOWN_APIS } from '../../net/kafka/wire/apis.ts';
+import { WireWriter } from '../../net/kafka/wire/writer.ts';
+import { dial } from './dial.ts';
+import { hasTls, PROBE_CLIENT_ID, startTls } from './probe-port.ts';
+
+/** The owner gives up sooner. */
+const DIAL_TIMEOUT_MS = 60_000;
+/** The request is empty, and the response ends with the time for which the client is throttled. */
+const VALID_VERSION = 2;
+const UNKNOWN_VERSION = 0x7fff;
+const CORRELATION_ID = 0x51756f72;
+const SIZE_BYTES = 4;
+/** The correlation id, an error code and the length of a list. */
+const MIN_RESPONSE_BYTES = 10;
+const MAX_RESPONSE_BYTES = 64 * 1024;
+const REQUESTS = { valid: requestOf(VALID_VERSION), unknown: requestOf(UNKNOWN_VERSION) };
+
+/**
+ * `unreachable`: no connection was made. `closed`: the other side ended it. `rejected`: something runs there, but it
+ * speaks another protocol, or its TLS does not accept this client.
+ */
+export type PingEnding = 'unreachable' | 'closed' | 'rejected';
+
+export interface PingEvents {
+  /** `throttleMs`: because of a quota, the broker reads no further request for this long. */
+  responded(throttleMs: number): void;
+  /** Called once, and nothing follows. */
+  ended(how: PingEnding): void;
+}
+
+export interface PingTarget {
+  readonly listener: BrokerListener;
+  /** One of the IP addresses of its host. */
+  readonly ip: string;
+  /** The certificate to show if the listener has TLS; null: none. */
+  readonly secureContext: SecureContext | null;
+}
+
+export class PingConnection {
+  readonly #hasSasl: boolean;
+  readonly #closing = new AbortController();
+  readonly #events: PingEvents;
+  #socket: Socket | null = null;
+  #received: Buffer | null = null;
+  /** TLS has finished its handshake, and no response has come since. */
+  #isUnconfirmed = false;
+
+  /** Connects, and sends the first request. */
+  constructor(target: PingTarget, events: PingEvents) {
+    this.#hasSasl = target.listener.securityProtocol.startsWith('SASL');
+    this.#events = events;
+    void this.#open(target);
+  }
+
+  /** Whether the other machine has accepted the connection. It does so for a frozen process too. */
+  get isConnected(): boolean {
+    return this.#socket !== null;
+  }
+
+  /** Call this only after a response. */
+  ping(): void {
+    this.#socket?.write(this.#hasSasl ? REQUESTS.unknown : REQUESTS.valid);
+  }
+
+  /** No event follows. */
+  close(): void {
+    this.#closing.abort();
+    this.#socket?.destroy();
+  }
+
+  async #open({ listener, ip, secureContext }: PingTarget): Promise<void> {
+    const dialled = await dial({ host: ip, port: listener.port }, DIAL_TIMEOUT_MS, this.#closing.signal);
+    if (dialled.kind !== 'open') return this.#end('unreachable');
+    if (this.#closing.signal.aborted) return void dialled.socket.destroy();
+    const plain = dialled.socket.setNoDelay(true);
+    const socket = hasTls(listener) ? startTls(plain, listener.host, secureContext) : plain;
+    this.#socket = socket;
+    socket.on('secureConnect', () => {
+      this.#isUnconfirmed = true;
+    });
+    socket.on('data', (chunk: Buffer) => this.#receive(chunk));
+    socket.on('error', (error) => this.#noteEnd(/ERR_SSL|alert/i.test(`${systemCodeOf(error)} ${error.message}`)));
+    socket.on('close', () => this.#noteEnd(false));
+    this.ping();
+  }
+
+  #receive(chunk: Buffer): void {
+    const bytes = this.#received === null ? chunk : Buffer.concat([this.#received, chunk]);
+    this.#received = bytes;
+    if (bytes.length < SIZE_BYTES || this.#closing.signal.aborted) return;
+    const size = bytes.readInt32BE();
+    const missing = SIZE_BYTES + size - bytes.length;
+    if (size < MIN_RESPONSE_BYTES || size > MAX_RESPONSE_BYTES || missing < 0) this.#end('rejected');
+    else if (missing === 0) this.#settle(bytes);
+  }
+
+  #settle(response: Buffer): void {
+    this.#received = null;
+    this.#isUnconfirmed = false;
+    const hasError = response.readInt16BE(SIZE_BYTES + 4) !== 0;
+    if (response.readInt32BE(SIZE_BYTES) !== CORRELATION_ID) this.#end('rejected');
+    else this.#events.responded(hasError ? 0 : response.readInt32BE(response.length - 4));
+  }
+
+  /** With TLS 1.3, a client learns only after its handshake that it is rejected, and a reset may replace the alert. */
+  #noteEnd(isTlsError: boolean): void {
+    this.#end(isTlsError || this.#isUnconfirmed ? 'rejected' : 'closed');
+  }
+
+  #end(how: PingEnding): void {
+    if (this.#closing.signal.aborted) return;
+    this.close();
+    this.#events.ended(how);
+  }
+}
+
+/** The request as it is sent, with its size. */
+function requestOf(version: number): Buffer {
+  const writer = new WireWriter();
+  writer.int16(KNOWN_APIS.ApiVersions.key);
+  writer.int16(version);
+  writer.int32(CORRELATION_ID);
+  writer.text(PROBE_CLIENT_ID);
+  // Kafka reads the header of a version that it does not know as that of its newest, which has tagged fields.
+  if (version === UNKNOWN_VERSION) writer.uvarint(0);
+  const request = writer.finish();
+  const size = Buffer.alloc(SIZE_BYTES);
+  size.writeInt32BE(request.length);
+  return Buffer.concat([size, request]);
+}

@@ -1,0 +1,178 @@
+/**
+ * Probes one registration of a broker at one listener.
+ *
+ * Invariants:
+ * 1. A broker whose address has never responded has no sighting, and is tried more and more rarely.
+ * 2. A broker that rejects this node's TLS is alive. It has no sighting, and is not tried again for a long time.
+ * 3. While a probe waits, fresh connections are tried beside it, because TCP retries too rarely to show a mended link.
+ *    The old connection stays, because on a slow link it is the one that gets a response. There are at most two.
+ * 4. No probe waits for a name to be looked up, once the name has had an address.
+ */
+import type { SecureContext } from 'node:tls';
+import { brokerAddressesOf } from '../../brokers/broker-addresses.ts';
+import { PingConnection, type PingEnding } from '../../brokers/probe/ping-connection.ts';
+import { addressText } from '../../config/address.ts';
+import type { BrokerListener } from '../../metadata/records.ts';
+import type { BrokerSighting } from '../../schema/commands/node-reports.ts';
+import { DelayMeter } from './delay-meter.ts';
+import type { ProbeContext } from './probe-context.ts';
+
+const SLOW_MS = 250;
+/** The second connection is opened after this time, and replaced as often while it is not accepted. Two ticks. */
+const REDIAL_MS = 350;
+/** An accepted one stays longer, so that the backlog of a frozen broker does not fill up at once. */
+const ACCEPTED_MS = 3_000;
+/** The first connection is given up after this time without a response. */
+const GIVE_UP_MS = 10_000;
+/** Without a response, the pause between attempts is this share of the time since the last one. */
+const BACKOFF_SHARE = 0.25;
+const MAX_BACKOFF_MS = { neverResponded: 60_000, closed: 5_000 };
+const REJECTED_PAUSE_MS = 600_000;
+const MAX_THROTTLE_MS = 30_000;
+const LOOK_UP_MS = 5_000;
+
+export interface ProbedBroker {
+  readonly brokerId: number;
+  readonly brokerEpoch: number;
+  readonly listener: BrokerListener;
+  /** Whether an earlier registration has responded at this address. */
+  readonly isKnown: boolean;
+}
+
+export interface BrokerProbeContext extends ProbeContext {
+  /** The certificate to show to a listener with TLS; null: none. */
+  secureContext(): SecureContext | null;
+}
+
+interface Attempt {
+  readonly connection: PingConnection;
+  /** When the request that waits was sent; null: none waits. */
+  sentMs: number | null;
+}
+
+export class BrokerProbe {
+  readonly broker: ProbedBroker;
+  readonly address: string;
+  readonly #context: BrokerProbeContext;
+  readonly #meter = new DelayMeter(SLOW_MS);
+  /** The oldest first. */
+  #attempts: readonly Attempt[] = [];
+  /** The first one is used. */
+  #ips: readonly string[] = [];
+  #lookUpDueMs = 0;
+  #isKnown: boolean;
+  #hasResponded = false;
+  /** When the broker last responded, or else when this probe began. */
+  #heardMs: number;
+  #dueMs = 0;
+
+  constructor(broker: ProbedBroker, context: BrokerProbeContext) {
+    this.broker = broker;
+    this.address = addressText(broker.listener);
+    this.#context = context;
+    this.#isKnown = broker.isKnown;
+    this.#heardMs = context.clock.nowMs();
+  }
+
+  /** Whether this or an earlier registration has responded at this address. */
+  get isKnown(): boolean {
+    return this.#isKnown;
+  }
+
+  /** null: the address says nothing about the broker (invariants 1 and 2). */
+  sighting(nowMs: number): BrokerSighting | null {
+    if (!this.#isKnown) return null;
+    const { brokerId, brokerEpoch } = this.broker;
+    const delay = this.#meter.delay(nowMs);
+    return { brokerId, brokerEpoch, address: this.address, hasResponded: this.#hasResponded, ...delay };
+  }
+
+  tick(nowMs: number): void {
+    if (nowMs < this.#dueMs) return;
+    const [first, second] = this.#attempts;
+    if (first === undefined) this.#connect(nowMs);
+    else if (first.sentMs === null) {
+      first.sentMs = nowMs;
+      this.#meter.noteStart(nowMs);
+      first.connection.ping();
+    } else if (nowMs - first.sentMs >= GIVE_UP_MS) this.#noteEnd(first, 'unreachable');
+    else if (this.#isKnown && isOverdue(second ?? first, second !== undefined, nowMs)) {
+      if (second !== undefined) this.#drop(second);
+      this.#connect(nowMs);
+    }
+  }
+
+  close(): void {
+    for (const attempt of this.#attempts) this.#drop(attempt);
+  }
+
+  #connect(nowMs: number): void {
+    if (nowMs >= this.#lookUpDueMs) void this.#lookUp();
+    const [ip] = this.#ips;
+    if (ip === undefined) return;
+    this.#meter.noteStart(nowMs);
+    const target = { listener: this.broker.listener, ip, secureContext: this.#context.secureContext() };
+    const connection = new PingConnection(target, {
+      responded: (throttleMs) => this.#noteResponse(attempt, ip, throttleMs),
+      ended: (how) => this.#noteEnd(attempt, how),
+    });
+    const attempt: Attempt = { connection, sentMs: nowMs };
+    this.#attempts = [...this.#attempts, attempt];
+    // The broker may listen at only one address of its name.
+    if (!this.#hasResponded) this.#ips = [...this.#ips.slice(1), ip];
+  }
+
+  async #lookUp(): Promise<void> {
+    this.#lookUpDueMs = Number.POSITIVE_INFINITY;
+    const found = await brokerAddressesOf(this.broker.listener.host);
+    const kept = this.#ips.filter((ip) => found.includes(ip));
+    if (found.length > 0) this.#ips = [...new Set([...kept, ...found])];
+    const nowMs = this.#context.clock.nowMs();
+    this.#lookUpDueMs = nowMs + Math.max(LOOK_UP_MS, this.#backoffMs(nowMs, MAX_BACKOFF_MS.neverResponded));
+  }
+
+  #noteResponse(attempt: Attempt, ip: string, throttleMs: number): void {
+    for (const other of this.#attempts) if (other !== attempt) this.#drop(other);
+    attempt.sentMs = null;
+    if (this.#ips[0] !== ip && this.#ips.includes(ip)) this.#ips = [...new Set([ip, ...this.#ips])];
+    // The time until the first response belongs to the broker's start.
+    if (!this.#hasResponded) this.#meter.reset();
+    this.#isKnown = true;
+    this.#hasResponded = true;
+    this.#heardMs = this.#context.clock.nowMs();
+    this.#dueMs = this.#heardMs + Math.min(throttleMs, MAX_THROTTLE_MS);
+    this.#context.noteSuccess(this.#meter);
+  }
+
+  #noteEnd(attempt: Attempt, how: PingEnding): void {
+    this.#drop(attempt);
+    const nowMs = this.#context.clock.nowMs();
+    if (how === 'rejected') this.#noteRejection(nowMs);
+    else if (!this.#isKnown) this.#dueMs = nowMs + this.#backoffMs(nowMs, MAX_BACKOFF_MS.neverResponded);
+    // A broker logs each connection that it closes because of a limit.
+    else if (how === 'closed') this.#dueMs = nowMs + this.#backoffMs(nowMs, MAX_BACKOFF_MS.closed);
+  }
+
+  #noteRejection(nowMs: number): void {
+    this.close();
+    this.#isKnown = false;
+    this.#hasResponded = false;
+    this.#dueMs = nowMs + REJECTED_PAUSE_MS;
+    const error = "the listener does not accept this node's TLS, or is not a broker's";
+    this.#context.log('warn', 'probe-failed', { brokerId: this.broker.brokerId, address: this.address, error });
+  }
+
+  #backoffMs(nowMs: number, maxMs: number): number {
+    return Math.min((nowMs - this.#heardMs) * BACKOFF_SHARE, maxMs);
+  }
+
+  #drop(attempt: Attempt): void {
+    attempt.connection.close();
+    this.#attempts = this.#attempts.filter((other) => other !== attempt);
+  }
+}
+
+/** Whether the newest attempt has waited for so long that another one is due (invariant 3). */
+function isOverdue({ connection, sentMs }: Attempt, isSecond: boolean, nowMs: number): boolean {
+  return nowMs - (sentMs ?? nowMs) >= (isSecond && connection.isConnected ? ACCEPTED_MS : REDIAL_MS);
+}

@@ -1,0 +1,37 @@
+/** Logs once when a delay of a disk or a broker begins, and once when it ends. */
+import type { Log, LogDetail } from '../../base/log.ts';
+import type { Delay, ReportNodeCommand } from '../../schema/commands/node-reports.ts';
+import { isNotable } from './delay-meter.ts';
+
+const LOGGED_AFTER_MS = 1_000;
+
+export class DelayLog {
+  readonly #log: Log;
+  readonly #open = new Map<string, { readonly subject: LogDetail; readonly sinceMs: number }>();
+
+  constructor(log: Log) {
+    this.#log = log;
+  }
+
+  update({ disks, brokers }: Pick<ReportNodeCommand, 'disks' | 'brokers'>, nowMs: number): void {
+    const lasting = new Set<string>();
+    const note = (subject: LogDetail, { waitingMs, slowForMs }: Delay): void => {
+      const key = JSON.stringify(subject);
+      const longestMs = Math.max(waitingMs, slowForMs);
+      lasting.add(key);
+      if (longestMs < LOGGED_AFTER_MS || this.#open.has(key)) return;
+      this.#open.set(key, { subject, sinceMs: nowMs - longestMs });
+      this.#log('warn', 'probe-delayed', { ...subject, waitingMs, slowForMs });
+    };
+    for (const disk of disks) if (isNotable(disk)) note({ dir: disk.path, operation: disk.operation }, disk);
+    // A broker that starts may take long until it listens.
+    for (const broker of brokers)
+      if (broker.hasResponded && isNotable(broker))
+        note({ brokerId: broker.brokerId, address: broker.address }, broker);
+    for (const [key, { subject, sinceMs }] of this.#open) {
+      if (lasting.has(key)) continue;
+      this.#open.delete(key);
+      this.#log('info', 'probe-delay-ended', { ...subject, afterMs: Math.round(nowMs - sinceMs) });
+    }
+  }
+}

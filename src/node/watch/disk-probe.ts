@@ -1,0 +1,87 @@
+/** Probes one directory of the broker with one kind of write. An error is no delay: Kafka handles errors. */
+import { messageOf } from '../../base/error.ts';
+import type { DiskOperation, DiskSighting } from '../../schema/commands/node-reports.ts';
+import { DelayMeter } from './delay-meter.ts';
+import { DiskWriter } from './disk-writer.ts';
+import type { ProbeContext } from './probe-context.ts';
+
+const TIMES: Readonly<Record<DiskOperation, { readonly intervalMs: number; readonly slowMs: number }>> = {
+  APPEND: { intervalMs: 0, slowMs: 250 },
+  FLUSH: { intervalMs: 900, slowMs: 1_000 },
+};
+const REOPEN_MS = 1_000;
+
+/** Files are opened one at a time, so that hung disks take at most one of the threads that write the metadata log. */
+let opening: Promise<void> = Promise.resolve();
+
+export class DiskProbe {
+  readonly #path: string;
+  readonly #operation: DiskOperation;
+  readonly #context: ProbeContext;
+  readonly #meter: DelayMeter;
+  #writer: DiskWriter | null = null;
+  /** A file is being opened or written. */
+  #isBusy = false;
+  #dueMs = 0;
+  #hasLoggedError = false;
+  #isClosed = false;
+
+  constructor(path: string, operation: DiskOperation, context: ProbeContext) {
+    this.#path = path;
+    this.#operation = operation;
+    this.#context = context;
+    this.#meter = new DelayMeter(TIMES[operation].slowMs);
+  }
+
+  sighting(nowMs: number): DiskSighting {
+    return { path: this.#path, operation: this.#operation, ...this.#meter.delay(nowMs) };
+  }
+
+  tick(nowMs: number): void {
+    if (this.#isBusy || nowMs < this.#dueMs) return;
+    this.#isBusy = true;
+    if (this.#writer === null) {
+      opening = opening.then(() => this.#open());
+      return;
+    }
+    this.#dueMs = nowMs + TIMES[this.#operation].intervalMs;
+    this.#meter.noteStart(nowMs);
+    this.#writer.write();
+  }
+
+  close(): void {
+    this.#isClosed = true;
+    this.#writer?.close();
+  }
+
+  /** Never rejects. */
+  async #open(): Promise<void> {
+    const { clock, log } = this.#context;
+    try {
+      if (this.#isClosed || !(await DiskWriter.isInUse(this.#path))) return this.#reopenLater();
+      this.#meter.noteStart(clock.nowMs());
+      const events = { written: () => this.#noteWritten(), ended: () => this.#reopenLater() };
+      const writer = await DiskWriter.open(this.#path, this.#operation, events);
+      if (this.#isClosed || writer.isClosed) return writer.close();
+      this.#writer = writer;
+      this.#hasLoggedError = false;
+      this.#noteWritten();
+    } catch (thrown) {
+      if (!this.#hasLoggedError) log('warn', 'probe-failed', { dir: this.#path, error: messageOf(thrown) });
+      this.#hasLoggedError = true;
+      this.#reopenLater();
+    }
+  }
+
+  #noteWritten(): void {
+    this.#isBusy = false;
+    this.#context.noteSuccess(this.#meter);
+  }
+
+  #reopenLater(): void {
+    this.#writer = null;
+    this.#isBusy = false;
+    this.#dueMs = this.#context.clock.nowMs() + REOPEN_MS;
+    this.#meter.reset();
+  }
+}

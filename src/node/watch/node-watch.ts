@@ -1,0 +1,185 @@
+/**
+ * Runs a node's probes, reports what they show, and carries out the replies.
+ *
+ * Invariants:
+ * 1. Nothing is probed until an active controller has asked for it.
+ * 2. Responses that wait in a socket are read before a delay is reported.
+ * 3. An order ends only the process that ran with the order's registration both before the report and after the reply,
+ *    and only while the node itself still sees the stall.
+ */
+import type { SecureContext } from 'node:tls';
+import type { Log } from '../../base/log.ts';
+import type { ReportNodeCommand, ReportNodeReply } from '../../schema/commands/node-reports.ts';
+import type { BrokerProbeContext } from './broker-probe.ts';
+import { BrokerProbes } from './broker-probes.ts';
+import { DelayLog } from './delay-log.ts';
+import { type DelayMeter, isNotable } from './delay-meter.ts';
+import { DiskProbe } from './disk-probe.ts';
+import { OverloadMeter } from './overload-meter.ts';
+import { ownStall } from './own-stall.ts';
+import { ProcessorLoad } from './processor-load.ts';
+import { type KnownControllers, Reporter } from './reporter.ts';
+import { RunningClock, TICK_MS } from './running-clock.ts';
+
+/** The Kafka broker that a node runs. */
+export interface OwnBroker {
+  readonly dirs: readonly string[];
+  /** The registration of its running process; null: none has finished its start. */
+  runningEpoch(): number | null;
+  endHung(reason: string): void;
+  /** Called when the stall has changed. `stall`: a clause; null: there is none. */
+  noteStall(stall: string | null): void;
+}
+
+export interface NodeWatchOptions {
+  readonly nodeId: number;
+  /** null: the node has only a controller. */
+  readonly broker: OwnBroker | null;
+  /** The name of the listener that replicas use; null: it is not known. */
+  readonly listenerName: string | null;
+  /** The certificate to show to brokers; null: none. */
+  secureContext(): SecureContext | null;
+  readonly controllers: KnownControllers;
+  /** False while Kafka's controllers run the cluster. */
+  mayReport(): boolean;
+  readonly log: Log;
+}
+
+export class NodeWatch {
+  readonly #options: NodeWatchOptions;
+  readonly #clock = new RunningClock(() => performance.now());
+  readonly #load = new ProcessorLoad();
+  readonly #overload = new OverloadMeter();
+  readonly #context: BrokerProbeContext;
+  readonly #brokers: BrokerProbes;
+  readonly #reporter: Reporter;
+  readonly #delayLog: DelayLog;
+  readonly #timer: NodeJS.Timeout;
+  #disks: readonly DiskProbe[] = [];
+  #isEnabled = false;
+  /** What the last report said, apart from its times. */
+  #outline = '';
+  #stall: string | null = null;
+  #isClosed = false;
+
+  constructor(options: NodeWatchOptions) {
+    const { nodeId, broker, listenerName, secureContext, controllers, log } = options;
+    const clock = this.#clock;
+    this.#options = options;
+    this.#context = { clock, log, secureContext, noteSuccess: (meter) => this.#noteSuccess(meter) };
+    this.#brokers = new BrokerProbes({ name: listenerName, ownBrokerId: broker && nodeId }, this.#context);
+    this.#reporter = new Reporter({ controllers, log, nowMs: () => clock.nowMs(), compose: () => this.#compose() });
+    this.#delayLog = new DelayLog(log);
+    this.#timer = setInterval(() => this.#afterReading(() => this.#tick()), TICK_MS).unref();
+  }
+
+  close(): void {
+    this.#isClosed = true;
+    clearInterval(this.#timer);
+    this.#reporter.close();
+    this.#stopProbes();
+    this.#load.close();
+  }
+
+  /** Invariant 2: the event loop reads its sockets between its timers and its immediates. */
+  #afterReading(work: () => void): void {
+    setImmediate(() => {
+      if (!this.#isClosed) work();
+    });
+  }
+
+  #tick(): void {
+    const lateMs = this.#clock.tick();
+    const nowMs = this.#clock.nowMs();
+    if (this.#isEnabled) {
+      const { runnablePerCore, throttledShare } = this.#load.sample();
+      this.#overload.add({ runnablePerCore, throttledShare, lateMs });
+    }
+    const report = this.#report();
+    const isUrgent = report.disks.some(isNotable) || report.brokers.some(isNotable);
+    if (this.#options.mayReport()) {
+      if (outlineOf(report) !== this.#outline) this.#reporter.reportNow();
+      this.#reporter.step(isUrgent);
+    } else {
+      this.#reporter.close();
+      this.#stopProbes();
+    }
+    if (isUrgent && this.#reporter.isSearching)
+      setTimeout(() => this.#afterReading(() => this.#searchAgain()), TICK_MS / 2).unref();
+    for (const disk of this.#disks) disk.tick(nowMs);
+    this.#brokers.tick(nowMs);
+    this.#delayLog.update(report, nowMs);
+    this.#publishStall(ownStall(report));
+  }
+
+  #searchAgain(): void {
+    if (this.#reporter.isSearching) this.#reporter.step(true);
+  }
+
+  #publishStall(stall: string | null): void {
+    if (stall === this.#stall) return;
+    this.#stall = stall;
+    this.#options.broker?.noteStall(stall);
+  }
+
+  #noteSuccess(meter: DelayMeter): void {
+    const nowMs = this.#clock.nowMs();
+    const wasDelayed = isNotable(meter.delay(nowMs));
+    meter.noteSuccess(nowMs);
+    if (wasDelayed && !isNotable(meter.delay(nowMs))) this.#afterReading(() => this.#reporter.reportNow());
+  }
+
+  #report(): ReportNodeCommand {
+    const nowMs = this.#clock.nowMs();
+    return {
+      kind: 'ReportNode',
+      nodeId: this.#options.nodeId,
+      hasBroker: this.#options.broker !== null,
+      isOverloaded: this.#isEnabled && this.#overload.isOverloaded,
+      disks: this.#disks.map((disk) => disk.sighting(nowMs)),
+      brokers: this.#brokers.sightings(nowMs),
+    };
+  }
+
+  #compose(): { readonly report: ReportNodeCommand; onReply(reply: ReportNodeReply): void } {
+    const report = this.#report();
+    const epochBefore = this.#options.broker?.runningEpoch() ?? null;
+    this.#outline = outlineOf(report);
+    return { report, onReply: (reply) => this.#follow(reply, epochBefore) };
+  }
+
+  #follow({ isEnabled, watched, end }: ReportNodeReply, epochBefore: number | null): void {
+    const { broker } = this.#options;
+    if (!isEnabled) {
+      this.#stopProbes();
+      return;
+    }
+    if (!this.#isEnabled) {
+      const operations = ['APPEND', 'FLUSH'] as const;
+      this.#disks = (broker?.dirs ?? []).flatMap((dir) =>
+        operations.map((each) => new DiskProbe(dir, each, this.#context)),
+      );
+    }
+    this.#isEnabled = true;
+    this.#brokers.update(watched);
+    if (end === null || broker === null || end.brokerEpoch !== epochBefore) return;
+    this.#afterReading(() => {
+      if (broker.runningEpoch() === end.brokerEpoch && ownStall(this.#report()) !== null) broker.endHung(end.reason);
+    });
+  }
+
+  #stopProbes(): void {
+    this.#isEnabled = false;
+    for (const disk of this.#disks) disk.close();
+    this.#disks = [];
+    this.#brokers.update([]);
+  }
+}
+
+/** A change of this is reported at once. */
+function outlineOf({ isOverloaded, disks, brokers }: ReportNodeCommand): string {
+  const ofBrokers = brokers.map(
+    (each) => `${each.brokerId} ${each.brokerEpoch} ${each.hasResponded} ${isNotable(each)}`,
+  );
+  return `${isOverloaded} ${disks.map(isNotable)} ${ofBrokers}`;
+}

@@ -1,0 +1,36 @@
+/** Decides from one sample for each tick whether far more work waits for the processors than they can do. */
+
+/** What a node measures at one tick. */
+export interface LoadSample {
+  /** The tasks that run or wait for a processor, divided by the processors. */
+  readonly runnablePerCore: number;
+  /** The share of the time since the last sample in which the node's cgroup had used up its quota. */
+  readonly throttledShare: number;
+  /** By how many milliseconds the tick was late. */
+  readonly lateMs: number;
+}
+
+const MAX_RUNNABLE_PER_CORE = 4;
+const MAX_THROTTLED_SHARE = 0.75;
+const MAX_LATE_MS = 100;
+/** An overload begins quickly, before the delays that it causes count. It ends slowly, so that it does not flap. */
+const BEGINS = { overloaded: 4, among: 5 };
+const LASTS = { overloaded: 4, among: 15 };
+
+export class OverloadMeter {
+  /** Whether each of the last samples showed an overload, the oldest first. */
+  #recent: readonly boolean[] = [];
+  #isOverloaded = false;
+
+  get isOverloaded(): boolean {
+    return this.#isOverloaded;
+  }
+
+  add({ runnablePerCore, throttledShare, lateMs }: LoadSample): void {
+    const isHigh =
+      runnablePerCore >= MAX_RUNNABLE_PER_CORE || throttledShare >= MAX_THROTTLED_SHARE || lateMs >= MAX_LATE_MS;
+    this.#recent = [...this.#recent, isHigh].slice(-LASTS.among);
+    const { overloaded, among } = this.#isOverloaded ? LASTS : BEGINS;
+    this.#isOverloaded = this.#recent.slice(-among).filter(Boolean).length >= overloaded;
+  }
+}

@@ -1,0 +1,195 @@
+/**
+ * Gets a node's reports to the active controller. It has no timer: its owner calls `step`.
+ *
+ * Invariants:
+ * 1. At most one report is in flight to each controller.
+ * 2. While the active controller replies in time, no other one gets a report. Otherwise the node searches: it sends its
+ *    report to all controllers again and again, and the one that replies is the active one. So the search needs neither
+ *    the old active controller nor the node's own.
+ * 3. A leader of a newer epoch gets a report at once.
+ * 4. A controller that rejects reports, or does not know them, is tried more and more rarely.
+ */
+import type { Failure } from '../../base/error.ts';
+import type { Log } from '../../base/log.ts';
+import { quorateAddresses } from '../../config/listeners.ts';
+import type { ReportNodeCommand, ReportNodeReply } from '../../schema/commands/node-reports.ts';
+import type { CommandResult, LeaderAddress } from '../../schema/descriptions.ts';
+import type { ReportLink } from './report-link.ts';
+
+/** The first figure counts while the node sees a delay. Otherwise a thousand nodes must not rush a busy controller. */
+const SEARCH_AFTER_MS = { urgent: 300, calm: 2_000 };
+const SEARCH_INTERVAL_MS = { urgent: 90, calm: 500 };
+/** A search that takes longer is not hurried any more: the quorum is down, or runs an earlier release. */
+const LONG_SEARCH_MS = 30_000;
+const LONG_SEARCH_INTERVAL_MS = { urgent: 500, calm: 2_000 };
+/** Then the connection is replaced. On a slow link, a reply may take this long. */
+const GIVE_UP_MS = 4_000;
+/** Connections to the other controllers are closed after this time without a search. */
+const IDLE_MS = 10_000;
+const BACKOFF_MS = { first: 500, max: 60_000 };
+/** Failures that an election or a restart ends. */
+const PASSING: ReadonlySet<string> = new Set([
+  'NOT_CONTROLLER',
+  'UNREACHABLE',
+  'OUTCOME_UNKNOWN',
+  'SHUTTING_DOWN',
+  'OVERLOADED',
+  'REQUEST_TIMED_OUT',
+]);
+
+/** What a node knows of the controllers without asking them. */
+export interface KnownControllers {
+  /** host:port of each. */
+  addresses(): readonly string[];
+  /** The leader that the node's own controller knows; null: none. */
+  leader(): LeaderAddress | null;
+  openLink(address: string): ReportLink;
+}
+
+export interface ReporterOptions {
+  readonly controllers: KnownControllers;
+  readonly log: Log;
+  nowMs(): number;
+  /** The report for this moment, and what to do with the reply to it. */
+  compose(): { readonly report: ReportNodeCommand; onReply(reply: ReportNodeReply): void };
+}
+
+interface Controller {
+  readonly link: ReportLink;
+  isWaiting: boolean;
+  sentMs: number;
+  backoffMs: number;
+  notBeforeMs: number;
+}
+
+export class Reporter {
+  readonly #options: ReporterOptions;
+  readonly #controllers = new Map<string, Controller>();
+  /** The address of the controller that is taken for the active one; null: none. */
+  #active: string | null = null;
+  /** The newest leader that any controller has named. */
+  #leader: { readonly address: string; readonly epoch: number } | null = null;
+  /** null: the node does not search. */
+  #searchedSinceMs: number | null = null;
+  #intervalMs = 0;
+  #hasNews = false;
+  #hasLoggedRejection = false;
+
+  constructor(options: ReporterOptions) {
+    this.#options = options;
+  }
+
+  get isSearching(): boolean {
+    return this.#searchedSinceMs !== null;
+  }
+
+  /** Sends a report now, or after the reply to the one in flight. */
+  reportNow(): void {
+    this.#hasNews = true;
+    if (this.#active !== null) this.#send(this.#active);
+  }
+
+  /** Does what is due. `isUrgent`: the node sees a delay. */
+  step(isUrgent: boolean): void {
+    const nowMs = this.#options.nowMs();
+    const pace = isUrgent ? 'urgent' : 'calm';
+    this.#learn(this.#options.controllers.leader());
+    this.#closeUnused(nowMs);
+    const active = this.#active === null ? undefined : this.#controllers.get(this.#active);
+    if (active === undefined || (active.isWaiting && nowMs - active.sentMs >= SEARCH_AFTER_MS[pace]))
+      this.#searchedSinceMs ??= nowMs;
+    if (this.#searchedSinceMs !== null) {
+      const isLong = nowMs - this.#searchedSinceMs > LONG_SEARCH_MS;
+      this.#search(nowMs, (isLong ? LONG_SEARCH_INTERVAL_MS : SEARCH_INTERVAL_MS)[pace]);
+    } else if (isUrgent || nowMs - (active?.sentMs ?? 0) >= this.#intervalMs) this.reportNow();
+  }
+
+  /** Closes all connections. A later `step` begins again. */
+  close(): void {
+    for (const { link } of this.#controllers.values()) link.close();
+    this.#controllers.clear();
+    this.#active = null;
+    this.#searchedSinceMs = null;
+  }
+
+  #search(nowMs: number, intervalMs: number): void {
+    const named = this.#leader === null ? [] : [this.#leader.address];
+    for (const address of new Set([...named, ...this.#options.controllers.addresses()])) {
+      const sentMs = this.#controllers.get(address)?.sentMs ?? Number.NEGATIVE_INFINITY;
+      if (nowMs - sentMs >= intervalMs) this.#send(address);
+    }
+  }
+
+  #closeUnused(nowMs: number): void {
+    for (const [address, controller] of this.#controllers) {
+      const { link, isWaiting, sentMs, notBeforeMs } = controller;
+      const isUnused = isWaiting
+        ? nowMs - sentMs >= GIVE_UP_MS
+        : address !== this.#active && nowMs - Math.max(sentMs, notBeforeMs) >= IDLE_MS;
+      if (!isUnused) continue;
+      link.close();
+      this.#controllers.delete(address);
+    }
+  }
+
+  #send(address: string): void {
+    const { controllers, nowMs, compose } = this.#options;
+    const controller = this.#controllers.get(address) ?? {
+      ...{ link: controllers.openLink(address), isWaiting: false },
+      ...{ sentMs: 0, backoffMs: 0, notBeforeMs: 0 },
+    };
+    this.#controllers.set(address, controller);
+    if (controller.isWaiting || nowMs() < controller.notBeforeMs) return;
+    controller.isWaiting = true;
+    controller.sentMs = nowMs();
+    let composed: ReturnType<typeof compose> | null = null;
+    const composeNow = (): ReportNodeCommand => {
+      this.#hasNews = false;
+      composed = compose();
+      return composed.report;
+    };
+    controller.link.send(composeNow, (result: CommandResult) => {
+      controller.isWaiting = false;
+      if (result.kind === 'failed') this.#noteFailure(address, controller, result.failure, result.leader);
+      else if (result.reply.kind === 'ReportNode') {
+        this.#noteReply(address, controller, result.reply);
+        composed?.onReply(result.reply);
+        if (this.#hasNews) this.reportNow();
+      }
+    });
+  }
+
+  #noteReply(address: string, controller: Controller, { intervalMs }: ReportNodeReply): void {
+    controller.backoffMs = 0;
+    this.#active = address;
+    this.#searchedSinceMs = null;
+    this.#intervalMs = intervalMs;
+    this.#hasLoggedRejection = false;
+  }
+
+  #noteFailure(address: string, controller: Controller, why: Failure, leader: LeaderAddress | null): void {
+    if (address === this.#active) this.#active = null;
+    if (!PASSING.has(why.code)) {
+      controller.backoffMs = Math.min(2 * controller.backoffMs || BACKOFF_MS.first, BACKOFF_MS.max);
+      controller.notBeforeMs = this.#options.nowMs() + controller.backoffMs;
+    }
+    if (why.code === 'CLUSTER_AUTHORIZATION_FAILED' && !this.#hasLoggedRejection) {
+      this.#hasLoggedRejection = true;
+      this.#options.log('warn', 'node-report-failed', { address, error: why.message });
+    }
+    this.#learn(leader);
+  }
+
+  /** Invariant 3. */
+  #learn(leader: LeaderAddress | null): void {
+    if (leader === null || leader.epoch <= (this.#leader?.epoch ?? -1)) return;
+    const [address] = quorateAddresses(leader.endpoints);
+    if (address === undefined) return;
+    this.#leader = { address, epoch: leader.epoch };
+    // It may have been upgraded since it rejected a report.
+    const known = this.#controllers.get(address);
+    if (known !== undefined) known.notBeforeMs = 0;
+    this.#active = address;
+    this.reportNow();
+  }
+}

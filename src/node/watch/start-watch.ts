@@ -1,0 +1,83 @@
+/** Starts the watch of a node with the addresses, logins and certificates of its configuration. */
+import { must } from '../../base/assert.ts';
+import { caught, QuorateError } from '../../base/error.ts';
+import type { Log } from '../../base/log.ts';
+import { ClientSecurity } from '../../client/client-tls.ts';
+import { addressText } from '../../config/address.ts';
+import type { NodeConfig } from '../../config/config.ts';
+import { hostEnvironmentOf } from '../../config/host-environment.ts';
+import { loadReplicaListener, type ReplicaListener } from '../../config/kafka/kafka-broker-login.ts';
+import { quorateAddresses } from '../../config/listeners.ts';
+import type { ReportAccess } from '../../server/runtime/start-controller.ts';
+import type { NodeBroker } from '../configured-node.ts';
+import { NodeWatch, type NodeWatchOptions, type OwnBroker } from './node-watch.ts';
+import { LocalLink, RemoteLink } from './report-link.ts';
+import type { KnownControllers } from './reporter.ts';
+
+/** Ends the watch. */
+export type StopWatch = () => void;
+
+/** `own` returns null while the node is a stand-in. `broker` null: the node has only a controller. */
+export function watchBesideController(
+  config: NodeConfig,
+  own: () => ReportAccess | null,
+  broker: OwnBroker | null,
+  log: Log,
+): StopWatch {
+  const ownAddresses = quorateAddresses(config.endpoints);
+  const controllers: KnownControllers = {
+    addresses: () => own()?.addresses() ?? [],
+    leader: () => own()?.leader() ?? null,
+    openLink(address) {
+      const { submit, tls } = must(own(), 'only a node with a controller reports');
+      return ownAddresses.includes(address) ? new LocalLink(submit) : new RemoteLink(address, tls);
+    },
+  };
+  const named = caught(() => loadReplicaListener(config.file, hostEnvironmentOf({ override: config.overrides })));
+  const listener = named instanceof QuorateError ? null : named;
+  const options = { nodeId: config.nodeId, broker, controllers, mayReport: () => own() !== null, log };
+  return start(options, listener, () => own()?.tls.context ?? null);
+}
+
+/** `areQuorate`: whether Quorate's controllers have responded. Kafka's would log each report as an invalid request. */
+export function watchBroker(node: NodeBroker, broker: OwnBroker, areQuorate: () => boolean, log: Log): StopWatch {
+  const security = caught(() => {
+    const { tls, sasl } = node.controllerLogin();
+    const onRefused = ({ message }: QuorateError): void => log('warn', 'node-report-failed', { error: message });
+    return new ClientSecurity({ ...(tls && { tls }), ...(sasl && { sasl }) }, onRefused);
+  });
+  if (security instanceof QuorateError) {
+    log('warn', 'node-report-failed', { error: security.message });
+    return () => {};
+  }
+  const controllers: KnownControllers = {
+    addresses: () => node.controllers.map(addressText),
+    leader: () => null,
+    openLink: (address) => new RemoteLink(address, security.channels),
+  };
+  const options = { nodeId: node.nodeId, broker, controllers, mayReport: areQuorate, log };
+  const stop = start(options, node.replicaListener, () => null);
+  return () => {
+    stop();
+    security.close();
+  };
+}
+
+/** `otherCertificate`: is shown to brokers if the node's file has none for their listener. */
+function start(
+  options: Omit<NodeWatchOptions, 'listenerName' | 'secureContext'>,
+  listener: ReplicaListener | null,
+  otherCertificate: NodeWatchOptions['secureContext'],
+): StopWatch {
+  const logError = ({ message }: QuorateError): void => options.log('warn', 'probe-failed', { error: message });
+  const tls = listener?.tls ?? null;
+  const read = tls === null ? null : caught(() => new ClientSecurity({ tls }, logError));
+  if (read instanceof QuorateError) logError(read);
+  const security = read instanceof QuorateError ? null : read;
+  const secureContext = () => security?.channels.context ?? otherCertificate();
+  const watch = new NodeWatch({ ...options, listenerName: listener?.name ?? null, secureContext });
+  return () => {
+    watch.close();
+    security?.close();
+  };
+}
