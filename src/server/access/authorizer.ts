@@ -81,7 +81,6 @@ export class Authorizer {
       isAnonymous: true,
       canReadSecrets: false,
       isSuper: false,
-      authorizeCommand: refused,
       authorizeParts: refused,
       authorizeRequest: refused,
       aclsAllow: () => this.#options.aclAuthorizer === null,

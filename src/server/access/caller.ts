@@ -16,11 +16,9 @@ export interface Caller {
   readonly canReadSecrets: boolean;
   /** One of the super users. */
   readonly isSuper: boolean;
-  /** Why a command is refused; null: it is allowed. `orRole`: a role that is sufficient too. */
-  authorizeCommand(command: Command, orRole?: Role | undefined): Failure | null;
   /**
    * The part of a command that the client may execute, or why it may execute nothing. With ACLs, topics and resources
-   * are refused one by one.
+   * are refused one by one. `orRole`: a role that is sufficient too.
    */
   authorizeParts(command: Command, orRole?: Role | undefined): AllowedPart | Failure;
   /**

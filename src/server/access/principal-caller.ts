@@ -50,11 +50,6 @@ export class PrincipalCaller implements Caller {
     return aclAuthorizer?.takesPart(principal, host) ?? ROLES_WITH_SECRETS.some((role) => principal.roles.has(role));
   }
 
-  authorizeCommand(command: Command, orRole?: Role): Failure | null {
-    const { isCurrent, aclAuthorizer } = this.#options;
-    return this.#maybeRefuse(command.kind, isCurrent() ? this.#whyDenied(command, orRole, aclAuthorizer) : OUTDATED);
-  }
-
   authorizeParts(command: Command, orRole?: Role): AllowedPart | Failure {
     const { isCurrent, aclAuthorizer, refuse } = this.#options;
     if (!isCurrent()) return refuse(command.kind, OUTDATED);

@@ -1,7 +1,7 @@
 /** Authorization by ACLs. */
 
 import { beforeEach, describe, expect, test } from 'vitest';
-import { isFailure } from '../../../src/base/error.ts';
+import { type Failure, failure, isFailure } from '../../../src/base/error.ts';
 import type { Uuid } from '../../../src/base/uuid.ts';
 import { AclTable } from '../../../src/metadata/security/acls.ts';
 import type { Acl } from '../../../src/metadata/security/security-records.ts';
@@ -59,7 +59,14 @@ function allow(acl: Partial<Acl>): void {
   acls.add({ ...some, ...any, ...acl, id: `${acls.size}` as Uuid });
 }
 
-const mayDo = (name: string | null, command: Command): boolean => callerOf(name).authorizeCommand(command) === null;
+/** Why the caller may not execute the whole command; null: it may. */
+function refusal(caller: Caller, command: Command): Failure | null {
+  const part = caller.authorizeParts(command);
+  if (isFailure(part)) return part;
+  return part.command === command ? null : failure('TOPIC_AUTHORIZATION_FAILED', lines.at(-1) ?? '');
+}
+
+const mayDo = (name: string | null, command: Command): boolean => refusal(callerOf(name), command) === null;
 
 function creation(...names: readonly string[]): Command {
   const topic: Omit<NewTopic, 'name'> = { partitions: 1, replicationFactor: 1, assignments: null, configs: [] };
@@ -85,15 +92,15 @@ describe('authorization by ACLs', () => {
 
   test('a broker admitted because the cluster has no ACL also receives the secrets', () => {
     const broker = callerOf(null, undefined, true);
-    expect(broker.authorizeCommand(HEARTBEAT)).toBeNull();
+    expect(refusal(broker, HEARTBEAT)).toBeNull();
     expect(broker.canReadSecrets).toBe(true);
     allow({ operation: 'CLUSTER_ACTION', resourceType: 'CLUSTER', resourceName: 'kafka-cluster' });
-    expect(broker.authorizeCommand(HEARTBEAT)).not.toBeNull();
+    expect(refusal(broker, HEARTBEAT)).not.toBeNull();
     expect(broker.canReadSecrets).toBe(false);
   });
 
   test('creating a topic needs an ACL on the topic or the cluster, and a denial names the missing ACL', () => {
-    const message = callerOf('User:alice').authorizeCommand(creation('orders'))?.message;
+    const message = refusal(callerOf('User:alice'), creation('orders'))?.message;
     expect(message).toMatch(/User:alice at 10.0.0.1 is not allowed the operation CREATE on TOPIC orders/);
     expect(lines).toEqual([message]);
     allow({ operation: 'CREATE' });
@@ -107,7 +114,7 @@ describe('authorization by ACLs', () => {
   test('does not issue a delegation token to a client that has not authenticated', () => {
     const command = { kind: 'CreateDelegationToken', renewers: [], maxLifetimeMs: null, validateOnly: false } as const;
     const refused = (caller: Caller): boolean =>
-      caller.authorizeCommand(withRequester(caller, { ...command, owner: 'User:tools' })) !== null;
+      refusal(caller, withRequester(caller, { ...command, owner: 'User:tools' })) !== null;
     expect(refused(callerOf('User:tools'))).toBe(false);
     expect(refused(callerOf(null, 'User:tools'))).toBe(true);
   });
@@ -115,11 +122,11 @@ describe('authorization by ACLs', () => {
   test('allows access to a resource without ACLs only if the configuration says so', () => {
     const alice = callerOf('User:alice', undefined, true);
     expect(mayDo('User:alice', creation('orders'))).toBe(false);
-    expect(alice.authorizeCommand(creation('orders'))).toBeNull();
+    expect(refusal(alice, creation('orders'))).toBeNull();
     allow({ principal: 'User:bob' });
     allow({ resourceType: 'CLUSTER', resourceName: 'kafka-cluster', principal: 'User:bob' });
-    expect(alice.authorizeCommand(creation('orders'))).not.toBeNull();
-    expect(alice.authorizeCommand(creation('others'))).toBeNull();
+    expect(refusal(alice, creation('orders'))).not.toBeNull();
+    expect(refusal(alice, creation('others'))).toBeNull();
   });
 
   test('does not look up the state once per topic for a command with many topics', () => {
@@ -282,9 +289,7 @@ describe('authorization by ACLs', () => {
   });
 
   test('with mTLS, clients need a certificate, and only the controller role may join the quorum', () => {
-    expect(callerOf(null, null).authorizeCommand({ kind: 'ListTopics' })?.message).toContain(
-      'presented no certificate',
-    );
+    expect(refusal(callerOf(null, null), { kind: 'ListTopics' })?.message).toContain('presented no certificate');
     expect(callerOf('User:alice', null).authorizeRequest('Fetch', 'controller')).not.toBeNull();
     expect(callerOf('User:controller-1', null).authorizeRequest('Fetch', 'controller')).toBeNull();
   });
