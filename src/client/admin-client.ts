@@ -6,23 +6,13 @@
  * `OUTCOME_UNKNOWN` if a command was sent and its response was lost, so that it may or may not have been applied.
  */
 
-import {
-  type ErrorCode,
-  errorOf,
-  type Failure,
-  failure,
-  isFailure,
-  QuorateError,
-  succeeded,
-  throwFailure,
-} from '../base/error.ts';
+import { type Failure, failure, QuorateError, succeeded, throwFailure } from '../base/error.ts';
 import { type NodeId, type Offset, offset } from '../base/ids.ts';
 import type { BoundUse } from '../base/limiter.ts';
 import type { Acl, ScramMechanism } from '../metadata/security/security-records.ts';
 import { newCredential } from '../net/sasl/scram-keys.ts';
 import type { VoterChange } from '../raft/membership/voter-changes.ts';
 import type { AuditFilter, AuditLogDescription } from '../schema/audit.ts';
-import { withUpgradeAdvice } from '../schema/command-frames.ts';
 import {
   type AclFilter,
   type AlterClientQuotasReply,
@@ -66,36 +56,26 @@ import {
   type TopicSelector,
 } from '../schema/commands/commands.ts';
 import type {
-  CommandResult,
   ControllerDescription,
   ElectionHistory,
   LeadershipTransfer,
   QuorumDescription,
 } from '../schema/descriptions.ts';
-import { AdminConnection } from './admin-connection.ts';
+import { AdminCalls } from './admin-calls.ts';
 import { type ChangeOptions, type ExecuteOptions, queryOptionsOf, type ReadOptions } from './call-options.ts';
-import { ClientSecurity, type SecurityOptions } from './client-tls.ts';
+import type { SecurityOptions } from './client-tls.ts';
 import { readAddress } from './core/address.ts';
-import { AdminCore } from './core/admin-core.ts';
-import type { AdminEffect, AdminEvent, AdminReplies, AdminRequest, AdminResult } from './core/admin-events.ts';
 import type { AdminCoreOptions } from './core/admin-options.ts';
-import { type LinkNumber, lostLink } from './core/controller-link.ts';
-import { CoreLoop } from './core-loop.ts';
-import { encodedOrFailure, readOrFailure } from './encoded.ts';
-import type { FollowedRecord, FollowOptions, FollowSource } from './follow-records.ts';
+import { encodedOrFailure } from './encoded.ts';
+import type { FollowedRecord, FollowOptions } from './follow-records.ts';
 import type { MetadataSnapshot } from './metadata-snapshot.ts';
 import {
   auditLogCall,
   DESCRIBE_CLUSTER,
   DESCRIBE_ELECTION_HISTORY,
   DESCRIBE_QUORUM_LOCALLY,
-  isQuorumRequest,
   localRead,
-  lostOrRefused,
-  quorumCall,
-  type SingleCall,
 } from './single-calls.ts';
-import { systemRandom } from './system-random.ts';
 
 /** See {@link AdminCoreOptions} for times and limits. Only `bootstrap` is required. */
 export interface AdminClientOptions extends AdminCoreOptions, SecurityOptions {
@@ -119,24 +99,9 @@ export interface TopicToCreate {
 
 const THE_CLUSTERS = { partitions: -1, replicationFactor: -1, assignments: null, configs: [] } as const;
 
-interface Waiting {
-  readonly kind: AdminRequest['kind'];
-  readonly resolve: (reply: never) => void;
-  readonly reject: (error: QuorateError) => void;
-}
-
 /** Reads and changes the metadata of a cluster. It finds the active controller by itself. Create one with `connect`. */
 export class AdminClient {
-  readonly #core: AdminCore;
-  readonly #security: ClientSecurity;
-  readonly #loop = new CoreLoop<AdminEvent, AdminEffect>(
-    () => this.#core,
-    (effect) => this.#run(effect),
-  );
-  readonly #connections = new Map<LinkNumber, AdminConnection>();
-  readonly #waiting = new Map<number, Waiting>();
-  readonly #closing = new AbortController();
-  #lastNumber = 0;
+  readonly #calls: AdminCalls;
 
   /**
    * A client for the cluster that these controllers belong to. Connects with the first command. Throws INVALID_ARGUMENT
@@ -147,20 +112,19 @@ export class AdminClient {
   }
 
   private constructor({ onTrouble, ...options }: AdminClientOptions) {
-    this.#core = new AdminCore(options, systemRandom);
-    this.#security = new ClientSecurity(options, ({ code, message }) => onTrouble?.(failure(code, message)));
+    this.#calls = new AdminCalls(options, ({ code, message }) => onTrouble?.(failure(code, message)));
   }
 
   /** Executes any command. The reply may contain failures of single topics or partitions. */
   execute<C extends Command>(command: C, options: ExecuteOptions = {}): Promise<Replies[C['kind']]> {
     if (isRead<Command>(command) && command.consistency === 'local') return this.#readAnywhere(command, options);
-    return this.#submit<C['kind']>(command, options);
+    return this.#calls.submit<C['kind']>(command, options);
   }
 
   /** The quorum as the leader sees it, or (`local`) as the first controller that answers knows it. */
   describeQuorum(options: ReadOptions = {}): Promise<QuorumDescription> {
-    if (options.consistency === 'local') return this.#askAny(DESCRIBE_QUORUM_LOCALLY, options);
-    return this.#submit<'DescribeQuorum'>({ kind: 'DescribeQuorum' }, options);
+    if (options.consistency === 'local') return this.#calls.askAny(DESCRIBE_QUORUM_LOCALLY, options);
+    return this.#calls.submit<'DescribeQuorum'>({ kind: 'DescribeQuorum' }, options);
   }
 
   /**
@@ -168,7 +132,10 @@ export class AdminClient {
    * controller must already follow as an observer, and have caught up, before it can be added.
    */
   async changeVoters(change: VoterChange, options: ExecuteOptions & { readonly dryRun?: boolean } = {}): Promise<void> {
-    await this.#submit<'ChangeVoters'>({ kind: 'ChangeVoters', change, dryRun: options.dryRun ?? false }, options);
+    await this.#calls.submit<'ChangeVoters'>(
+      { kind: 'ChangeVoters', change, dryRun: options.dryRun ?? false },
+      options,
+    );
   }
 
   /**
@@ -180,7 +147,7 @@ export class AdminClient {
     options: ExecuteOptions & { readonly dryRun?: boolean } = {},
   ): Promise<LeadershipTransfer> {
     const dryRun = options.dryRun ?? false;
-    return this.#submit<'TransferLeadership'>({ kind: 'TransferLeadership', to, dryRun }, options);
+    return this.#calls.submit<'TransferLeadership'>({ kind: 'TransferLeadership', to, dryRun }, options);
   }
 
   /**
@@ -396,7 +363,7 @@ export class AdminClient {
    * Any controller answers, even without a quorum.
    */
   describeCluster(options: ExecuteOptions & { readonly address?: string } = {}): Promise<ControllerDescription> {
-    return this.#askAny(DESCRIBE_CLUSTER, options);
+    return this.#calls.askAny(DESCRIBE_CLUSTER, options);
   }
 
   /**
@@ -404,7 +371,7 @@ export class AdminClient {
    * answers. Any controller answers, even without a quorum.
    */
   describeElectionHistory(options: ExecuteOptions & { readonly address?: string } = {}): Promise<ElectionHistory> {
-    return this.#askAny(DESCRIBE_ELECTION_HISTORY, options);
+    return this.#calls.askAny(DESCRIBE_ELECTION_HISTORY, options);
   }
 
   /**
@@ -419,39 +386,13 @@ export class AdminClient {
     readAddress(address);
     const { topic = null, principal = null, sinceMs = 0, limit = 0 } = filter;
     const call = auditLogCall({ topic, principal, sinceMs, limit });
-    return succeeded(await this.#ask(call, address, options.timeoutMs ?? this.#core.options.timeoutMs));
+    return succeeded(await this.#calls.ask(call, address, options.timeoutMs ?? this.#calls.options.timeoutMs));
   }
 
   /** The reply has the kind of the command, which the type system cannot check. */
   async #readAnywhere<R>(command: ReadCommand, options: ExecuteOptions): Promise<R> {
     const call = succeeded(encodedOrFailure(command.kind, () => localRead(command)));
-    return this.#askAny(call, options) as Promise<R>;
-  }
-
-  async #askAny<T extends object>(
-    call: SingleCall<T>,
-    options: ExecuteOptions & { readonly address?: string },
-  ): Promise<T> {
-    const timeoutMs = Math.min(
-      options.timeoutMs ?? this.#core.options.timeoutMs,
-      this.#core.options.unreachableAfterMs,
-    );
-    if (options.address !== undefined) readAddress(options.address);
-    const addresses = options.address === undefined ? this.#core.addresses : [options.address];
-    const problems: string[] = [];
-    let refusal: Failure | null = null;
-    for (const address of addresses) {
-      const response = await this.#ask(call, address, timeoutMs);
-      if (!isFailure(response)) return response;
-      // A closed client stops here, and so does an error that every controller would return.
-      if (this.#closing.signal.aborted || SAME_EVERYWHERE.has(response.code)) throw errorOf(response);
-      // A controller that has just started may not know a new password yet.
-      if (response.code === 'CLUSTER_AUTHORIZATION_FAILED') refusal ??= response;
-      problems.push(`${address}: ${response.message}`);
-    }
-    throwFailure(refusal);
-    const why = problems.join('; ');
-    throw new QuorateError('UNREACHABLE', options.address === undefined ? `no controller answers (${why})` : why);
+    return this.#calls.askAny(call, options) as Promise<R>;
   }
 
   /**
@@ -459,9 +400,9 @@ export class AdminClient {
    * controller if the connection is lost. Throws POSITION_OUT_OF_RANGE if the position does not exist any more.
    */
   async *follow(options: FollowOptions = {}): AsyncIterable<FollowedRecord> {
-    const signals = options.signal === undefined ? [this.#closing.signal] : [this.#closing.signal, options.signal];
+    const signals = options.signal === undefined ? [this.#calls.closing] : [this.#calls.closing, options.signal];
     const { followRecords } = await import('./follow-records.ts');
-    yield* followRecords(this.#followSource(), options, AbortSignal.any(signals));
+    yield* followRecords(this.#calls.followSource(), options, AbortSignal.any(signals));
   }
 
   /**
@@ -469,7 +410,7 @@ export class AdminClient {
    * OVERLOADED.
    */
   bounds(): readonly BoundUse[] {
-    return [this.#core.limitUse()];
+    return [this.#calls.limitUse()];
   }
 
   /**
@@ -477,14 +418,14 @@ export class AdminClient {
    * controller has it.
    */
   async snapshot(options: ReadOptions = {}): Promise<MetadataSnapshot> {
-    const timeoutMs = Math.ceil(options.timeoutMs ?? this.#core.options.timeoutMs);
+    const timeoutMs = Math.ceil(options.timeoutMs ?? this.#calls.options.timeoutMs);
     const signal = AbortSignal.timeout(Math.min(timeoutMs, LONGEST_TIMER_MS));
     const { clusterId } = await this.describeQuorum(options);
     const end = options.consistency === 'local' ? null : await this.#provenEnd(options, signal);
     const { followMessages } = await import('./follow-records.ts');
     const { replayMetadata } = await import('./metadata-snapshot.ts');
-    const signals = AbortSignal.any([this.#closing.signal, signal]);
-    return replayMetadata(followMessages(this.#followSource(), { fromBeginning: true }, signals), end, clusterId);
+    const signals = AbortSignal.any([this.#calls.closing, signal]);
+    return replayMetadata(followMessages(this.#calls.followSource(), { fromBeginning: true }, signals), end, clusterId);
   }
 
   /** An offset after every change that was acknowledged before the call. */
@@ -501,93 +442,11 @@ export class AdminClient {
     throw new QuorateError('REQUEST_TIMED_OUT', 'no leader lasted long enough to report its high watermark');
   }
 
-  #followSource(): FollowSource {
-    const { bootstrap, connectTimeoutMs, unreachableAfterMs, retryBackoffMs, retryBackoffMaxMs } = this.#core.options;
-    return {
-      tls: this.#security.channels,
-      addresses: () => [...new Set([...bootstrap, ...this.#core.addresses])],
-      describe: (address) => this.#ask(DESCRIBE_CLUSTER, address, connectTimeoutMs),
-      unreachableAfterMs,
-      retryBackoffMs,
-      retryBackoffMaxMs,
-    };
-  }
-
   /** Closes all connections, and ends running commands with SHUTTING_DOWN or OUTCOME_UNKNOWN. */
   close(): Promise<void> {
-    this.#closing.abort();
-    this.#security.close();
-    this.#loop.post({ kind: 'close' });
+    this.#calls.close();
     return Promise.resolve();
-  }
-
-  #submit<K extends AdminRequest['kind']>(request: AdminRequest, options: ExecuteOptions): Promise<AdminReplies[K]> {
-    const number = ++this.#lastNumber;
-    return new Promise<AdminReplies[K]>((resolve, reject) => {
-      this.#waiting.set(number, { kind: request.kind, resolve, reject });
-      this.#loop.post({ kind: 'submit', number, request, timeoutMs: options.timeoutMs ?? null });
-    });
-  }
-
-  #run(effect: AdminEffect): void {
-    switch (effect.kind) {
-      case 'openLink':
-        this.#open(effect.link, effect.address);
-        break;
-      case 'closeLink':
-        this.#connections.get(effect.link)?.close();
-        this.#connections.delete(effect.link);
-        break;
-      case 'send':
-        this.#send(effect.link, effect.number, effect.request);
-        break;
-      case 'settle': {
-        const waiting = this.#waiting.get(effect.number);
-        this.#waiting.delete(effect.number);
-        if (isFailure(effect.result)) waiting?.reject(errorOf(withUpgradeAdvice(waiting.kind, effect.result)));
-        else waiting?.resolve(effect.result as never);
-        break;
-      }
-    }
-  }
-
-  #open(link: LinkNumber, address: string): void {
-    const events = {
-      open: () => this.#loop.post({ kind: 'linkOpen', link }),
-      lost: (why: Failure, isForeign: boolean) => this.#loop.post(lostLink(link, why, isForeign)),
-      onResult: (number: number, result: CommandResult) => this.#loop.post({ kind: 'answer', link, number, result }),
-    };
-    const { maxRequestBytes } = this.#core.options;
-    this.#connections.set(link, new AdminConnection(address, this.#security.channels, events, maxRequestBytes));
-  }
-
-  #send(link: LinkNumber, number: number, request: AdminRequest): void {
-    const connection = this.#connections.get(link);
-    if (!isQuorumRequest(request)) {
-      connection?.send(number, request);
-      return;
-    }
-    const response = (result: AdminResult): void => this.#loop.post({ kind: 'answer', link, number, result });
-    const call = encodedOrFailure(request.kind, () => quorumCall(request));
-    if (isFailure(call)) {
-      response({ kind: 'failed', failure: call, leader: null });
-      return;
-    }
-    void connection?.call(call.method, call.bytes, this.#core.options.silenceTimeoutMs, (bytes) => {
-      if ('failure' in bytes) {
-        response({ kind: 'failed', ...lostOrRefused(request, bytes) });
-        return;
-      }
-      const reply = readOrFailure(request.kind, () => call.read(bytes));
-      response(isFailure(reply) ? { kind: 'failed', failure: reply, leader: null } : { kind: 'reply', reply });
-    });
-  }
-
-  async #ask<T>(call: SingleCall<T>, address: string, timeoutMs: number): Promise<T | Failure> {
-    const { askController } = await import('./ask-controller.ts');
-    return askController(call, address, this.#security.channels, timeoutMs, this.#closing.signal);
   }
 }
 
 const LONGEST_TIMER_MS = 0x7fff_ffff;
-const SAME_EVERYWHERE: ReadonlySet<ErrorCode> = new Set<ErrorCode>(['INVALID_REQUEST', 'MESSAGE_TOO_LARGE']);

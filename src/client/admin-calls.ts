@@ -1,0 +1,172 @@
+/** Carries the requests of an AdminClient: it runs `AdminCore` on real connections, and makes the single calls. */
+import { type ErrorCode, errorOf, type Failure, isFailure, QuorateError, throwFailure } from '../base/error.ts';
+import type { BoundUse } from '../base/limiter.ts';
+import { withUpgradeAdvice } from '../schema/command-frames.ts';
+import type { CommandResult } from '../schema/descriptions.ts';
+import { AdminConnection } from './admin-connection.ts';
+import type { ExecuteOptions } from './call-options.ts';
+import { ClientSecurity, type SecurityOptions } from './client-tls.ts';
+import { readAddress } from './core/address.ts';
+import { AdminCore } from './core/admin-core.ts';
+import type { AdminEffect, AdminEvent, AdminReplies, AdminRequest, AdminResult } from './core/admin-events.ts';
+import type { AdminCoreOptions, ResolvedAdminCoreOptions } from './core/admin-options.ts';
+import { type LinkNumber, lostLink } from './core/controller-link.ts';
+import { CoreLoop } from './core-loop.ts';
+import { encodedOrFailure, readOrFailure } from './encoded.ts';
+import type { FollowSource } from './follow-records.ts';
+import { DESCRIBE_CLUSTER, isQuorumRequest, lostOrRefused, quorumCall, type SingleCall } from './single-calls.ts';
+import { systemRandom } from './system-random.ts';
+
+const SAME_EVERYWHERE: ReadonlySet<ErrorCode> = new Set<ErrorCode>(['INVALID_REQUEST', 'MESSAGE_TOO_LARGE']);
+
+interface Waiting {
+  readonly kind: AdminRequest['kind'];
+  readonly resolve: (reply: never) => void;
+  readonly reject: (error: QuorateError) => void;
+}
+
+export class AdminCalls {
+  readonly #core: AdminCore;
+  readonly #security: ClientSecurity;
+  readonly #loop = new CoreLoop<AdminEvent, AdminEffect>(
+    () => this.#core,
+    (effect) => this.#run(effect),
+  );
+  readonly #connections = new Map<LinkNumber, AdminConnection>();
+  readonly #waiting = new Map<number, Waiting>();
+  readonly #closing = new AbortController();
+  #lastNumber = 0;
+
+  /** `onProblem` is called for problems that make no request fail. Throws INVALID_ARGUMENT. */
+  constructor(options: AdminCoreOptions & SecurityOptions, onProblem: (problem: Failure) => void) {
+    this.#core = new AdminCore(options, systemRandom);
+    this.#security = new ClientSecurity(options, onProblem);
+  }
+
+  get options(): ResolvedAdminCoreOptions {
+    return this.#core.options;
+  }
+
+  /** Aborted by {@link close}. */
+  get closing(): AbortSignal {
+    return this.#closing.signal;
+  }
+
+  limitUse(): BoundUse {
+    return this.#core.limitUse();
+  }
+
+  /** Sends the request to the active controller. */
+  submit<K extends AdminRequest['kind']>(request: AdminRequest, options: ExecuteOptions): Promise<AdminReplies[K]> {
+    const number = ++this.#lastNumber;
+    return new Promise<AdminReplies[K]>((resolve, reject) => {
+      this.#waiting.set(number, { kind: request.kind, resolve, reject });
+      this.#loop.post({ kind: 'submit', number, request, timeoutMs: options.timeoutMs ?? null });
+    });
+  }
+
+  /** Asks the controller at `address`, or else the known ones until one responds. */
+  async askAny<T extends object>(
+    call: SingleCall<T>,
+    options: ExecuteOptions & { readonly address?: string },
+  ): Promise<T> {
+    const timeoutMs = Math.min(
+      options.timeoutMs ?? this.#core.options.timeoutMs,
+      this.#core.options.unreachableAfterMs,
+    );
+    if (options.address !== undefined) readAddress(options.address);
+    const addresses = options.address === undefined ? this.#core.addresses : [options.address];
+    const problems: string[] = [];
+    let refusal: Failure | null = null;
+    for (const address of addresses) {
+      const response = await this.ask(call, address, timeoutMs);
+      if (!isFailure(response)) return response;
+      // A closed client stops here, and so does an error that every controller would return.
+      if (this.#closing.signal.aborted || SAME_EVERYWHERE.has(response.code)) throw errorOf(response);
+      // A controller that has just started may not know a new password yet.
+      if (response.code === 'CLUSTER_AUTHORIZATION_FAILED') refusal ??= response;
+      problems.push(`${address}: ${response.message}`);
+    }
+    throwFailure(refusal);
+    const why = problems.join('; ');
+    throw new QuorateError('UNREACHABLE', options.address === undefined ? `no controller answers (${why})` : why);
+  }
+
+  /** Asks one controller. */
+  async ask<T>(call: SingleCall<T>, address: string, timeoutMs: number): Promise<T | Failure> {
+    const { askController } = await import('./ask-controller.ts');
+    return askController(call, address, this.#security.channels, timeoutMs, this.#closing.signal);
+  }
+
+  followSource(): FollowSource {
+    const { bootstrap, connectTimeoutMs, unreachableAfterMs, retryBackoffMs, retryBackoffMaxMs } = this.#core.options;
+    return {
+      tls: this.#security.channels,
+      addresses: () => [...new Set([...bootstrap, ...this.#core.addresses])],
+      describe: (address) => this.ask(DESCRIBE_CLUSTER, address, connectTimeoutMs),
+      unreachableAfterMs,
+      retryBackoffMs,
+      retryBackoffMaxMs,
+    };
+  }
+
+  close(): void {
+    this.#closing.abort();
+    this.#security.close();
+    this.#loop.post({ kind: 'close' });
+  }
+
+  #run(effect: AdminEffect): void {
+    switch (effect.kind) {
+      case 'openLink':
+        this.#open(effect.link, effect.address);
+        break;
+      case 'closeLink':
+        this.#connections.get(effect.link)?.close();
+        this.#connections.delete(effect.link);
+        break;
+      case 'send':
+        this.#send(effect.link, effect.number, effect.request);
+        break;
+      case 'settle': {
+        const waiting = this.#waiting.get(effect.number);
+        this.#waiting.delete(effect.number);
+        if (isFailure(effect.result)) waiting?.reject(errorOf(withUpgradeAdvice(waiting.kind, effect.result)));
+        else waiting?.resolve(effect.result as never);
+        break;
+      }
+    }
+  }
+
+  #open(link: LinkNumber, address: string): void {
+    const events = {
+      open: () => this.#loop.post({ kind: 'linkOpen', link }),
+      lost: (why: Failure, isForeign: boolean) => this.#loop.post(lostLink(link, why, isForeign)),
+      onResult: (number: number, result: CommandResult) => this.#loop.post({ kind: 'answer', link, number, result }),
+    };
+    const { maxRequestBytes } = this.#core.options;
+    this.#connections.set(link, new AdminConnection(address, this.#security.channels, events, maxRequestBytes));
+  }
+
+  #send(link: LinkNumber, number: number, request: AdminRequest): void {
+    const connection = this.#connections.get(link);
+    if (!isQuorumRequest(request)) {
+      connection?.send(number, request);
+      return;
+    }
+    const response = (result: AdminResult): void => this.#loop.post({ kind: 'answer', link, number, result });
+    const call = encodedOrFailure(request.kind, () => quorumCall(request));
+    if (isFailure(call)) {
+      response({ kind: 'failed', failure: call, leader: null });
+      return;
+    }
+    void connection?.call(call.method, call.bytes, this.#core.options.silenceTimeoutMs, (bytes) => {
+      if ('failure' in bytes) {
+        response({ kind: 'failed', ...lostOrRefused(request, bytes) });
+        return;
+      }
+      const reply = readOrFailure(request.kind, () => call.read(bytes));
+      response(isFailure(reply) ? { kind: 'failed', failure: reply, leader: null } : { kind: 'reply', reply });
+    });
+  }
+}
