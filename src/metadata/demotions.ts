@@ -59,8 +59,8 @@ export function demotionsInOrder({ demotedBrokers }: DemotionMarks): DemotedBrok
   return [...demotedBrokers.values()].sort((a, b) => a.brokerId - b.brokerId);
 }
 
-/** For example "demoted by an operator since 2026-03-01T09:30:00.000Z (new kernel)". */
+/** For example "demoted by an operator at 2026-03-01T09:30:00.000Z (new kernel)". */
 export function demotionText({ by, reason, sinceTimestampMs }: Demotion): string {
   const who = by === 'OPERATOR' ? 'an operator' : 'the controller';
-  return `demoted by ${who} since ${timeText(sinceTimestampMs)}${reason === '' ? '' : ` (${reason})`}`;
+  return `demoted by ${who} at ${timeText(sinceTimestampMs)}${reason === '' ? '' : ` (${reason})`}`;
 }

@@ -41,7 +41,7 @@ test('demotes a broker, waits for its leaders, shows the mark, and promotes it',
   expect(demoted.err).toContain('earlier releases can no longer run this cluster. Go on?');
   expect(cluster.world.state.partitions.leadsOf(1)).toBe(0);
   expect((await cluster.run('brokers list')).out).toMatch(/^1 .* unfenced,demoted .*\n2 .* unfenced {2}/m);
-  const mark = /^Demotion: +demoted by an operator since 2023-11-14T\S+Z \(kernel\)$/m;
+  const mark = /^Demotion: +demoted by an operator at 2023-11-14T\S+Z \(kernel\)$/m;
   expect((await cluster.run('brokers describe 1')).out).toMatch(mark);
   expect((await cluster.run('brokers explain 1')).out).toContain('quorate brokers promote 1');
   const promoted = await cluster.run('brokers promote 1');

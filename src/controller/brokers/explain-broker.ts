@@ -117,7 +117,7 @@ export function explainBroker(
   const explanation = explainState(context, broker, failedReplicas);
   const demotion = demotionOf(context.state, broker.brokerId);
   if (demotion === null) return explanation;
-  const reason = `It is ${demotionText(demotion)}, so it leads only partitions that no other replica can lead.`;
+  const reason = `It was ${demotionText(demotion)}, so it leads only partitions that no other replica can lead.`;
   const remedy = `To let it lead again, run: quorate brokers promote ${broker.brokerId}`;
   const after = (first: string | null, second: string): string => (first === null ? second : `${first} ${second}`);
   return { ...explanation, reason: after(explanation.reason, reason), remedy: after(explanation.remedy, remedy) };

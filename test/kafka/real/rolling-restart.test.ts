@@ -104,7 +104,7 @@ describe.skipIf(kafkaProblem() !== null)('a rolling restart', () => {
     expect(leadsBeforeStop).toEqual([0, 0, 0]);
     for (const id of nodes.ids) {
       // `cluster health` says so after the restart.
-      expect(stdout).toContain(`broker ${id} is demoted by an operator`);
+      expect(stdout).toContain(`broker ${id} was demoted by an operator`);
       expect(stdout).toContain(`Broker ${id} is promoted. All leaders have moved back.`);
       expect(await leadsOf(id)).toBeGreaterThan(0);
     }
