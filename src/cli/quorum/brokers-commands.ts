@@ -9,6 +9,7 @@ import { endpointText } from '../../config/address.ts';
 import { demotionText } from '../../metadata/demotions.ts';
 import type { BrokerDescription } from '../../schema/commands/commands.ts';
 import { queryOptionsOf } from '../../schema/commands/query.ts';
+import { STAGE_WORDS, sicknessDetails, sicknessText } from '../../schema/sickness-text.ts';
 import type { CliContext } from '../cli-context.ts';
 import type { CliIo } from '../cli-io.ts';
 import { command, group, type OptionsOf } from '../command.ts';
@@ -28,10 +29,10 @@ const UNREGISTER = [YES, ID, option('--dry-run', 'show the consequences, change 
 
 export const BROKERS_COMMANDS = group(
   command('list', 'list the registered brokers', [CONSISTENCY], list),
-  command('describe', 'show the details of a broker, and why it is fenced', DESCRIBE, describe),
+  command('describe', 'show the details of a broker, and why it is fenced or sick', DESCRIBE, describe),
   command(
     'explain',
-    'explain why a broker is fenced or lacks a disk, and how to fix it',
+    'explain why a broker is fenced, is sick or lacks a disk, and how to fix it',
     DESCRIBE,
     (context, options, id) => explainBroker(context, options, chosenId(options, id)),
   ),
@@ -51,8 +52,8 @@ function chosenId(options: OptionsOf<[typeof ID]>, given: number | undefined): n
 
 async function list({ io, print }: CliContext, options: ReadOptions): Promise<void> {
   const brokers = await describedBrokers(io, options, null);
-  print(brokers.map(brokerData), () =>
-    textTable(brokers, {
+  print(brokers.map(brokerData), () => [
+    ...textTable(brokers, {
       Id: (broker) => broker.brokerId,
       Epoch: (broker) => broker.brokerEpoch,
       State: stateOf,
@@ -62,7 +63,10 @@ async function list({ io, print }: CliContext, options: ReadOptions): Promise<vo
       InIsr: (broker) => broker.isrCount,
       LastContact: lastContact,
     }),
-  );
+    ...brokers.flatMap(({ brokerId: id, sickness }) =>
+      sickness === undefined ? [] : [`Broker ${id} ${sicknessText(sickness)}. See: quorate brokers explain ${id}`],
+    ),
+  ]);
 }
 
 async function describe(
@@ -78,6 +82,7 @@ async function describe(
     `Epoch:          ${broker.brokerEpoch}`,
     `State:          ${stateOf(broker)}`,
     ...(broker.fencedReason === null ? [] : [`Reason:         ${broker.fencedReason}`]),
+    ...sicknessLines(broker),
     ...(broker.demotion === undefined ? [] : [`Demotion:       ${demotionText(broker.demotion)}`]),
     `Incarnation:    ${broker.incarnationId}`,
     `Rack:           ${broker.rack ?? '-'}`,
@@ -137,9 +142,18 @@ function lastContact({ msSinceLastContact }: BrokerDescription): string {
 }
 
 function stateOf(broker: MarkedBroker): string {
-  const mark = `${broker.demotion === undefined ? '' : ',demoted'}${broker.decommissioned ? ',decommissioned' : ''}`;
-  if (broker.fenced) return `fenced${mark}`;
-  return `${broker.inControlledShutdown ? 'shutting-down' : 'unfenced'}${mark}`;
+  return [
+    broker.fenced ? 'fenced' : broker.inControlledShutdown ? 'shutting-down' : 'unfenced',
+    ...(broker.sickness === undefined ? [] : [STAGE_WORDS[broker.sickness.stage]]),
+    ...(broker.demotion === undefined ? [] : ['demoted']),
+    ...(broker.decommissioned ? ['decommissioned'] : []),
+  ].join();
+}
+
+function sicknessLines({ sickness }: BrokerDescription): readonly string[] {
+  if (sickness === undefined) return [];
+  const details = sicknessDetails(sickness).map(([label, text]) => `${`  ${label}:`.padEnd(16)}${text}`);
+  return [`Sickness:       it ${sicknessText(sickness)}`, ...details];
 }
 
 function listenersText(broker: BrokerDescription): string {

@@ -3,9 +3,15 @@
  * problems. Exit code 0: healthy, 10: not healthy, 3: no controller can be reached.
  */
 import { findHealth, proposed } from '../../client/health/find-health.ts';
-import { evaluateHealth, type HealthFindings, type HealthReport } from '../../client/health/health-verdict.ts';
+import {
+  evaluateHealth,
+  type HealthFindings,
+  type HealthProblem,
+  type HealthReport,
+} from '../../client/health/health-verdict.ts';
 import { surveyControllers } from '../../client/health/survey.ts';
 import type { BrokerDescription } from '../../schema/commands/commands.ts';
+import { sicknessDetails, sicknessText } from '../../schema/sickness-text.ts';
 import type { CliContext } from '../cli-context.ts';
 import { command, group, type OptionsOf } from '../command.ts';
 import { withAdmin } from '../connection/cluster-access.ts';
@@ -17,6 +23,8 @@ import { repeatCheck, WAIT } from './wait-option.ts';
 /** Short, so that a failed cluster is reported soon. */
 const DEFAULT_TIMEOUT_SECONDS = 10;
 const NO_CLUSTER_ID = 'not known (the shadow was started without --cluster-id)';
+
+type Line = readonly [label: string, text: string];
 
 export const CLUSTER_COMMANDS = group(
   command('id', "print the cluster's id", [], printId),
@@ -37,7 +45,12 @@ async function health(context: CliContext, given: OptionsOf<[typeof WAIT]>): Pro
       const survey = await surveyControllers(admin, bootstrap);
       return findHealth(admin, survey, () => proposed(admin, () => io.monotonicMs()));
     });
-  const findings = await repeatCheck(io, options.wait, check, (found) => evaluateHealth(found).problems[0]?.message);
+  const findings = await repeatCheck(
+    io,
+    options.wait,
+    check,
+    (found) => evaluateHealth(found).problems.map(headline)[0],
+  );
   const report = evaluateHealth(findings);
   print(healthData(findings, report), () => healthLines(findings, report));
   if (!report.healthy) context.exitWith(EXIT_CODES.unhealthy);
@@ -64,8 +77,7 @@ function healthData({ quorum, proposal, brokers, controllers }: HealthFindings, 
 }
 
 function healthLines({ quorum, proposal, brokers, controllers }: HealthFindings, report: HealthReport): string[] {
-  const lines: [label: string, text: string][] = [['Healthy:', report.healthy ? 'yes' : 'no']];
-  for (const { message } of report.problems) lines.push(['Problem:', message]);
+  const lines: Line[] = [['Healthy:', report.healthy ? 'yes' : 'no'], ...report.problems.flatMap(problemLines)];
   for (const remark of report.remarks) lines.push(['Remark:', remark]);
   lines.push(['Cluster ID:', clusterIdOf(controllers) || NO_CLUSTER_ID]);
   if (typeof quorum !== 'string') {
@@ -84,6 +96,18 @@ function healthLines({ quorum, proposal, brokers, controllers }: HealthFindings,
   }
   if (isKnown(brokers)) lines.push(['Brokers:', `${brokers.length} registered, ${fencedOf(brokers)} fenced`]);
   return lines.map(([label, text]) => `${label.padEnd(12)}${text}`);
+}
+
+/** The counts below the problems show what a sick broker has caused. */
+function problemLines(problem: HealthProblem): readonly Line[] {
+  if (problem.causedBy !== undefined) return [];
+  const details = problem.sickness === undefined ? [] : sicknessDetails(problem.sickness);
+  return [['Problem:', headline(problem)], ...details.map(([label, text]): Line => [`  ${label}:`, text])];
+}
+
+/** The details of a sickness change every moment, and have their own lines. */
+function headline({ message, brokerId, sickness }: HealthProblem): string {
+  return sickness === undefined ? message : `broker ${brokerId} ${sicknessText(sickness)}`;
 }
 
 function isKnown(brokers: HealthFindings['brokers']): brokers is readonly BrokerDescription[] {

@@ -3,8 +3,15 @@ import { usageError } from '../../base/common-errors.ts';
 import { QuorateError } from '../../base/error.ts';
 import { counted, sentence } from '../../base/text/sentences.ts';
 import type { Admin } from '../../client/admin.ts';
-import { brokersOf, leadershipsOf, rejectIfDemotionUnknown } from '../../client/partitions/demotions.ts';
-import type { DescribeLeadershipsReply, KeptCause } from '../../schema/commands/commands.ts';
+import {
+  brokersOf,
+  keptLines,
+  leadershipsOf,
+  RAISES_LEVEL,
+  rejectIfDemotionUnknown,
+  sicknessWarnings,
+} from '../../client/partitions/demotions.ts';
+import type { DescribeLeadershipsReply } from '../../schema/commands/commands.ts';
 import type { CliContext } from '../cli-context.ts';
 import type { CliIo } from '../cli-io.ts';
 import { command, type OptionsOf } from '../command.ts';
@@ -33,16 +40,12 @@ export const DEMOTE_COMMAND = command(
   DEMOTE,
   (context, options, ids) => withAdmin(context.io, options, (admin) => demote(context, admin, options, ids)),
 );
-export const PROMOTE_COMMAND = command('promote', 'let demoted brokers lead again', PROMOTE, (context, options, ids) =>
-  withAdmin(context.io, options, (admin) => promote(context, admin, options, ids)),
+export const PROMOTE_COMMAND = command(
+  'promote',
+  'let demoted or recovering brokers lead again',
+  PROMOTE,
+  (context, options, ids) => withAdmin(context.io, options, (admin) => promote(context, admin, options, ids)),
 );
-
-const RAISES_LEVEL = 'The first demotion raises quorate.version, so earlier releases can no longer run this cluster';
-const CAUSES: Readonly<Record<KeptCause, string>> = {
-  ONLY_REPLICA: 'there is no other replica',
-  NO_OTHER_IN_SYNC: 'no other replica is in sync',
-  OTHERS_DEMOTED: 'the other in-sync replicas are demoted too',
-};
 
 type Ids = readonly number[] | undefined;
 
@@ -61,6 +64,7 @@ async function demote(
     force: options.force === true,
   } as const;
   const { raisesQuorateVersion } = await admin.execute({ ...request, validateOnly: true });
+  const warnings = await sicknessWarnings(admin, 'demote', brokerIds);
   if (!dryRun) {
     if (raisesQuorateVersion) await confirm(io, options, RAISES_LEVEL);
     await admin.execute({ ...request, validateOnly: false });
@@ -69,11 +73,23 @@ async function demote(
   const { movablePartitions, keptPartitions, topics } = found;
   const moving = `${counted(movablePartitions, 'partition')} ${dryRun ? 'would' : 'will'} get another leader.`;
   const moved = keptPartitions === 0 ? 'All leaders have moved.' : 'All leaders that can move have moved.';
-  print({ ids: brokerIds, movablePartitions, keptPartitions, topics, raisesQuorateVersion, dryRun }, () => [
-    `${stateText(brokerIds, 'demoted', dryRun)} ${dryRun || movablePartitions > 0 ? moving : moved}`,
-    ...keptLines(found),
-    ...(dryRun && raisesQuorateVersion ? [`${RAISES_LEVEL}.`] : []),
-  ]);
+  print(
+    {
+      ids: brokerIds,
+      movablePartitions,
+      keptPartitions,
+      topics,
+      raisesQuorateVersion,
+      dryRun,
+      ...(warnings.length > 0 && { warnings }),
+    },
+    () => [
+      `${stateText(brokerIds, 'demoted', dryRun)} ${dryRun || movablePartitions > 0 ? moving : moved}`,
+      ...keptLines(found),
+      ...warnings,
+      ...(dryRun && raisesQuorateVersion ? [`${RAISES_LEVEL}.`] : []),
+    ],
+  );
 }
 
 async function promote(
@@ -84,16 +100,21 @@ async function promote(
 ): Promise<void> {
   const brokerIds = await chosenBrokers(admin, options, ids);
   const dryRun = options.dryRun === true;
+  const warnings = await sicknessWarnings(admin, 'promote', brokerIds);
   await admin.execute({ kind: 'PromoteBrokers', brokerIds, validateOnly: dryRun });
   const found = await waitForLeaders(io, admin, options, brokerIds, 'returnablePartitions');
   const { returnablePartitions, laggingPartitions } = found;
   const moving = `${counted(returnablePartitions, 'partition')} ${dryRun ? 'would' : 'will'} return to the preferred leader.`;
   const moved = laggingPartitions === 0 ? 'All leaders have moved back.' : 'All leaders that can move back have moved.';
   const lagging = `The preferred replica of ${counted(laggingPartitions, 'partition')} must catch up first.`;
-  print({ ids: brokerIds, returnablePartitions, laggingPartitions, dryRun }, () => [
-    `${stateText(brokerIds, 'promoted', dryRun)} ${dryRun || returnablePartitions > 0 ? moving : moved}`,
-    ...(laggingPartitions === 0 ? [] : [lagging]),
-  ]);
+  print(
+    { ids: brokerIds, returnablePartitions, laggingPartitions, dryRun, ...(warnings.length > 0 && { warnings }) },
+    () => [
+      `${stateText(brokerIds, 'promoted', dryRun)} ${dryRun || returnablePartitions > 0 ? moving : moved}`,
+      ...(laggingPartitions === 0 ? [] : [lagging]),
+      ...warnings,
+    ],
+  );
 }
 
 async function chosenBrokers(admin: Admin, { rack }: OptionsOf<[typeof RACK]>, ids: Ids): Promise<readonly number[]> {
@@ -127,15 +148,4 @@ async function waitForLeaders(
 function stateText(brokerIds: readonly number[], state: string, dryRun: boolean): string {
   const [noun, verb] = brokerIds.length === 1 ? ['broker', 'is'] : ['brokers', 'are'];
   return sentence(`${noun} ${brokerIds.join(', ')} ${dryRun ? 'can be' : verb} ${state}`);
-}
-
-function keptLines({ keptPartitions, topics }: DescribeLeadershipsReply): readonly string[] {
-  if (keptPartitions === 0) return [];
-  return [
-    `No other broker can lead ${counted(keptPartitions, 'partition')} now:`,
-    ...topics.map(({ name, cause, count, examples }) => {
-      const more = count > examples.length ? ` and ${count - examples.length} more` : '';
-      return `  topic ${name}, ${count === 1 ? 'partition' : 'partitions'} ${examples.join(', ')}${more}: ${CAUSES[cause]}`;
-    }),
-  ];
 }

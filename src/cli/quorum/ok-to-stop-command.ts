@@ -58,7 +58,7 @@ async function okToStop({ io, print, exitWith }: CliContext, options: OptionsOf<
 
 function verdictLines({ okToStop: isOk, problems, remarks, voters, topics }: StopVerdict): string[] {
   const lines: [label: string, text: string][] = [['OK to stop:', isOk ? 'yes' : 'no']];
-  for (const { message } of problems) lines.push(['Problem:', message]);
+  for (const { message, remedy } of problems) lines.push(['Problem:', message], ['  To do:', remedy]);
   for (const remark of remarks) lines.push(['Remark:', remark]);
   lines.push([
     'Voters left:',

@@ -6,11 +6,14 @@
  * 1. A voter counts only if it has fetched since the check began, and has all that was committed then.
  * 2. A voter does not count while its broker is shutting down, because the node is about to end as a whole.
  * 3. A broker counts only if it is active, and has neither failed a check nor fallen silent.
+ * 4. No healthy node may stop while another broker is sick or recovering.
  */
 import { whyInactive } from '../../metadata/brokers.ts';
 import type { BrokerMinimum } from '../../metadata/min-isr.ts';
 import type { BrokerDescription, DescribeStopImpactCommand } from '../../schema/commands/commands.ts';
+import type { Sickness } from '../../schema/commands/sickness.ts';
 import type { QuorumDescription } from '../../schema/descriptions.ts';
+import { hasSymptom } from '../../schema/sickness-text.ts';
 import { msSince, replicaState } from './voter-states.ts';
 
 /** Two of Kafka's default heartbeat intervals, and some slack. */
@@ -20,6 +23,8 @@ export interface BrokerFinding {
   readonly id: number;
   /** `silent`: it is not fenced yet, but does not respond. */
   readonly state: 'active' | 'silent' | 'stopping' | 'fenced';
+  /** Left out: it is well. */
+  readonly sickness?: Sickness;
 }
 
 /** What one check has found out about the nodes. */
@@ -55,16 +60,34 @@ export function brokerFinding(
   quorum: QuorumDescription,
   isUnconfirmed: boolean,
 ): BrokerFinding {
-  const id = broker.brokerId;
+  const { brokerId: id, sickness } = broker;
+  const known = { id, ...(sickness !== undefined && { sickness }) };
   const reason = whyInactive(broker);
-  if (reason !== null) return { id, state: reason === 'shutting-down' ? 'stopping' : 'fenced' };
-  return { id, state: isUnconfirmed || isSilent(broker, quorum) ? 'silent' : 'active' };
+  if (reason !== null) return { ...known, state: reason === 'shutting-down' ? 'stopping' : 'fenced' };
+  return { ...known, state: isUnconfirmed || isSilent(broker, quorum) ? 'silent' : 'active' };
 }
 
-/** The other brokers that count as stopped. They matter only if one of these nodes has a broker. */
+/** The brokers that must be well before these nodes stop (invariant 4). A sick node may stop: that often cures it. */
+export function awaitedBrokers(
+  { brokers }: NodeFindings,
+  nodeIds: readonly number[],
+): readonly Required<BrokerFinding>[] {
+  const isSick = (nodeId: number): boolean => hasSymptom(brokers.find(({ id }) => id === nodeId)?.sickness);
+  if (nodeIds.every(isSick)) return [];
+  return brokers.flatMap(({ id, state, sickness }) =>
+    sickness === undefined || nodeIds.includes(id) ? [] : [{ id, state, sickness }],
+  );
+}
+
+/**
+ * The other brokers that count as stopped. They matter only if one of these nodes has a broker. The active controller
+ * leaves out the sick ones itself.
+ */
 export function silentBrokerIds(findings: NodeFindings, nodeIds: readonly number[]): readonly number[] {
   if (!stopsBroker(findings, nodeIds)) return [];
-  return findings.brokers.flatMap(({ id, state }) => (state === 'silent' && !nodeIds.includes(id) ? [id] : []));
+  return findings.brokers.flatMap(({ id, state, sickness }) =>
+    state === 'silent' && !hasSymptom(sickness) && !nodeIds.includes(id) ? [id] : [],
+  );
 }
 
 /** The brokers that keep running will lead, so their values decide. */

@@ -11,6 +11,7 @@
  */
 import { majorityOf } from '../../raft/majority.ts';
 import type { BrokerDescription, CheckHealthReply } from '../../schema/commands/commands.ts';
+import type { Sickness } from '../../schema/commands/sickness.ts';
 import type { ElectionHistory, QuorumDescription, ReplicaDescription } from '../../schema/descriptions.ts';
 import { DIRECTORY_REPAIR } from '../../schema/directory-repair.ts';
 import { stateAlarmText } from '../../schema/state-alarm.ts';
@@ -18,6 +19,7 @@ import { records, seconds } from './amounts.ts';
 import { adviceWithoutLeader, directoryProblem, severalLeaders } from './directory-problem.ts';
 import { TOO_EARLY, undoEarlyAdoption } from './early-adoption.ts';
 import { remarksOn } from './remarks.ts';
+import { type CausedBy, SickBrokers } from './sick-brokers.ts';
 import { onlyFollowKafka, type SurveyedController } from './survey.ts';
 import { lagOf, msSince, sharedAddresses, type VoterCondition, voterStates } from './voter-states.ts';
 
@@ -51,6 +53,7 @@ const PROBLEMS_BY_SEVERITY = [
   'proposal-failed',
   'states-differ',
   // Clients cannot read or write.
+  'broker-sick',
   'offline-partitions',
   'under-min-isr-partitions',
   // The next failure does harm.
@@ -68,9 +71,12 @@ const PROBLEMS_BY_SEVERITY = [
 
 export type HealthProblemCode = (typeof PROBLEMS_BY_SEVERITY)[number];
 
-export interface HealthProblem {
+export interface HealthProblem extends CausedBy {
   readonly code: HealthProblemCode;
   readonly message: string;
+  /** Only `broker-sick` has these two. */
+  readonly brokerId?: number;
+  readonly sickness?: Sickness;
 }
 
 export interface HealthReport {
@@ -86,14 +92,16 @@ export function evaluateHealth(findings: HealthFindings): HealthReport {
   const { quorum } = findings;
   const states = typeof quorum === 'string' ? [] : voterStates(quorum);
   const canLose = typeof quorum === 'string' ? null : spare(states);
-  const problems = [
+  const sick = new SickBrokers(typeof findings.brokers === 'string' ? [] : (findings.brokers ?? []));
+  const problems: HealthProblem[] = [
+    ...sick.problems(),
     ...(typeof quorum === 'string'
       ? [noLeader(findings.controllers, quorum)]
-      : [...voterProblems(findings, quorum, states), ...addressProblems(quorum), ...stateProblems(quorum)]),
+      : [...voterProblems(findings, quorum, states, sick), ...addressProblems(quorum), ...stateProblems(quorum)]),
     ...leaderProblems(findings.controllers),
     ...proposalProblems(findings.proposal, typeof quorum !== 'string' && quorum.ledByKafka === true),
-    ...brokerProblems(findings.brokers ?? []),
-    ...partitionProblems(findings.proposal),
+    ...brokerProblems(findings.brokers ?? [], sick),
+    ...partitionProblems(findings.proposal, sick),
   ];
   problems.sort((a, b) => PROBLEMS_BY_SEVERITY.indexOf(a.code) - PROBLEMS_BY_SEVERITY.indexOf(b.code));
   return { healthy: problems.length === 0, problems, remarks: remarksOn(findings), canLose, voters: states };
@@ -129,12 +137,15 @@ function voterProblems(
   { controllers }: HealthFindings,
   quorum: QuorumDescription,
   states: readonly VoterCondition[],
+  sick: SickBrokers,
 ): HealthProblem[] {
   const problems: HealthProblem[] = [];
   for (const voter of quorum.voters) {
     const state = states.find(({ id }) => id === voter.id)?.state;
-    if (state === 'silent') problems.push({ code: 'voter-silent', message: silentMessage(voter, quorum, controllers) });
-    if (state === 'behind') problems.push({ code: 'voter-behind', message: behindMessage(voter, quorum) });
+    const cause = sick.causeOfLag([voter]);
+    if (state === 'silent')
+      problems.push({ code: 'voter-silent', message: silentMessage(voter, quorum, controllers), ...cause });
+    if (state === 'behind') problems.push({ code: 'voter-behind', message: behindMessage(voter, quorum), ...cause });
   }
   // Invariant 3.
   if (spare(states) > 0 || states.length === 1) return problems;
@@ -144,7 +155,8 @@ function voterProblems(
     problems.length > 0
       ? `no more voters can be lost: ${needs}, and only that many are caught up`
       : `no voter can be lost: ${needs}; ${add}`;
-  return [...problems, { code: 'no-spare-voter', message }];
+  const lagging = states.filter(({ state }) => state === 'silent' || state === 'behind');
+  return [...problems, { code: 'no-spare-voter', message, ...sick.causeOfLag(lagging) }];
 }
 
 function silentMessage(
@@ -214,7 +226,7 @@ function proposalProblems(proposal: Proposal, ledByKafka: boolean): HealthProble
   return [{ code: 'proposal-slow', message: `${took}: the network or the disks of most voters are slow` }];
 }
 
-function brokerProblems(brokers: readonly BrokerDescription[] | string): HealthProblem[] {
+function brokerProblems(brokers: readonly BrokerDescription[] | string, sick: SickBrokers): HealthProblem[] {
   if (typeof brokers === 'string')
     return [{ code: 'brokers-unknown', message: `the leader did not describe the brokers: ${brokers}` }];
   return brokers
@@ -222,20 +234,23 @@ function brokerProblems(brokers: readonly BrokerDescription[] | string): HealthP
     .map(({ brokerId, fencedReason }) => ({
       code: 'broker-fenced',
       message: `broker ${brokerId} is fenced${fencedReason === null ? '' : `: ${fencedReason}`}`,
+      ...sick.causeOfFencing(brokerId),
     }));
 }
 
-function partitionProblems(proposal: Proposal): HealthProblem[] {
+function partitionProblems(proposal: Proposal, sick: SickBrokers): HealthProblem[] {
   if (proposal === null || 'failed' in proposal) return [];
   const { offlinePartitions, underReplicatedPartitions, underMinIsrPartitions } = proposal.counts;
   const problems: HealthProblem[] = [];
-  const add = (code: HealthProblemCode, count: number, what: string): void => {
-    if (count > 0) problems.push({ code, message: `${count} ${count === 1 ? 'partition' : 'partitions'} ${what}` });
+  const add = (code: HealthProblemCode, count: number, what: string, cause: CausedBy = {}): void => {
+    if (count > 0)
+      problems.push({ code, message: `${count} ${count === 1 ? 'partition' : 'partitions'} ${what}`, ...cause });
   };
   add('offline-partitions', offlinePartitions, 'without a leader: quorate partitions explain says why');
   const fewer = 'with fewer in-sync replicas than min.insync.replicas: brokers may refuse writes with acks=all';
   add('under-min-isr-partitions', underMinIsrPartitions, `${fewer}; quorate partitions explain says what to do`);
-  add('under-replicated-partitions', underReplicatedPartitions, 'with replicas out of sync');
+  const cause = sick.causeOfMissingReplicas(proposal.counts);
+  add('under-replicated-partitions', underReplicatedPartitions, 'with replicas out of sync', cause);
   for (const { brokerId, replicas } of proposal.counts.failedDirectories) {
     const what = `broker ${brokerId} has a failed log directory with ${replicas} ${replicas === 1 ? 'replica' : 'replicas'}`;
     problems.push({ code: 'log-directory-failed', message: `${what}: ${DIRECTORY_REPAIR}` });

@@ -11,6 +11,7 @@ import { brokerKindOf } from '../../metadata/brokers.ts';
 import type { BrokerMinimum } from '../../metadata/min-isr.ts';
 import type { BrokerDescription, DescribeStopImpactReply } from '../../schema/commands/commands.ts';
 import type { QuorumDescription } from '../../schema/descriptions.ts';
+import { hasSymptom } from '../../schema/sickness-text.ts';
 import { brokerFinding, caughtUpVoterIds, impactQuery, isSilent, type NodeFindings } from './counted-nodes.ts';
 import type { HealthAdmin } from './health-admin.ts';
 import { SILENT_MS } from './voter-states.ts';
@@ -50,8 +51,9 @@ export interface Observation {
 /** Throws NOT_CONTROLLER if the quorum changes meanwhile (invariant 2). */
 export async function observeNodes(ports: StopCheckPorts, observation: Observation): Promise<NodeFindings> {
   const { first, registered, isNeeded, probesBrokers, asksMinimums } = observation;
+  // A sick broker does not count, and a request to it may hang.
   const isChecked = (broker: BrokerDescription): boolean =>
-    isNeeded(broker.brokerId) && brokerKindOf(broker) === 'kafka';
+    isNeeded(broker.brokerId) && brokerKindOf(broker) === 'kafka' && !hasSymptom(broker.sickness);
   const unfenced = registered.filter((broker) => isChecked(broker) && !broker.fenced);
   const signs = await Promise.all(
     unfenced.map((broker) => (probesBrokers ? ports.isBrokerServing(broker) : !isSilent(broker, first))),

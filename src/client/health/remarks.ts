@@ -6,6 +6,7 @@ import type { BrokerDescription } from '../../schema/commands/commands.ts';
 import type { ElectionHistory } from '../../schema/descriptions.ts';
 import { records, seconds } from './amounts.ts';
 import type { HealthFindings } from './health-verdict.ts';
+import { recoveryRemarks } from './sick-brokers.ts';
 import type { SurveyedController } from './survey.ts';
 import { lagOf, type VoterCondition, voterStates } from './voter-states.ts';
 
@@ -38,10 +39,11 @@ export function remarksOn({ controllers, quorum, brokers, histories }: HealthFin
   for (const { brokerId, demotion } of known) {
     if (demotion !== undefined)
       remarks.push(
-        `broker ${brokerId} is ${demotionText(demotion)}; to end that, run: quorate brokers promote ${brokerId}`,
+        `broker ${brokerId} was ${demotionText(demotion)}; to let it lead again, run: quorate brokers promote ${brokerId}`,
       );
   }
   return [
+    ...recoveryRemarks(known),
     ...remarks,
     ...minimumRemarks(known),
     ...(typeof quorum === 'string' || quorum.ledByKafka ? [] : soleVoterRemarks(controllers, states)),

@@ -6,6 +6,7 @@ import { QuorateError } from '../../base/error.ts';
 import { addressText } from '../../config/address.ts';
 import type { ControllerDescription, QuorumDescription } from '../../schema/descriptions.ts';
 import type { HealthAdmin } from './health-admin.ts';
+import { ResponseDeadline } from './response-deadline.ts';
 
 /** An address where a controller is, or should be. */
 export interface SurveyedController {
@@ -26,7 +27,10 @@ export interface Survey {
 /** Throws UNREACHABLE if no controller answers, CLUSTER_AUTHORIZATION_FAILED if some answer with a refusal. */
 export async function surveyControllers(admin: HealthAdmin, bootstrap: readonly string[]): Promise<Survey> {
   const refusals: QuorateError[] = [];
-  const queried = await Promise.all([...new Set(bootstrap)].map((address) => ask(admin, address, null, refusals)));
+  const deadline = new ResponseDeadline();
+  const queried = await Promise.all(
+    [...new Set(bootstrap)].map((address) => ask(admin, { address, id: null }, deadline, refusals)),
+  ).finally(() => deadline.cancel());
   const reachable = queried.filter(({ status }) => typeof status !== 'string');
   if (reachable.length === 0) {
     const [refusal] = refusals;
@@ -77,28 +81,34 @@ async function askOthers(
     return endpoint === undefined || known.has(id) ? [] : [{ id, address: addressText(endpoint) }];
   });
   const before = new Map(queried.map((controller) => [controller.address, controller]));
+  const deadline = new ResponseDeadline();
+  deadline.start();
   return Promise.all(
     others.map(async ({ id, address }) => {
       const earlier = before.get(address);
-      return earlier === undefined ? ask(admin, address, id) : { ...earlier, id };
+      return earlier === undefined ? ask(admin, { address, id }, deadline) : { ...earlier, id };
     }),
-  );
+  ).finally(() => deadline.cancel());
 }
 
+/** The first controller that responds starts the deadline for the others. */
 async function ask(
   admin: HealthAdmin,
-  address: string,
-  expected: number | null,
+  { address, id }: Pick<SurveyedController, 'address' | 'id'>,
+  deadline: ResponseDeadline,
   refusals: QuorateError[] = [],
 ): Promise<SurveyedController> {
-  const status = await orWhy(
+  const request = orWhy(
     () => admin.describeCluster({ address }),
     (error) => {
       if (refusedCaller(error)) refusals.push(error);
       return false;
     },
   );
-  return { address, id: typeof status === 'string' ? expected : status.nodeId, status };
+  const status = await deadline.race(request, address);
+  if (typeof status === 'string') return { address, id, status };
+  deadline.start();
+  return { address, id: status.nodeId, status };
 }
 
 /**

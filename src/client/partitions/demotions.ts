@@ -2,9 +2,29 @@
 
 import { usageError } from '../../base/common-errors.ts';
 import { QuorateError, succeeded } from '../../base/error.ts';
+import { counted } from '../../base/text/sentences.ts';
 import { DEMOTIONS, QUORATE_VERSION } from '../../metadata/features.ts';
-import type { DescribeLeadershipsReply } from '../../schema/commands/commands.ts';
-import type { Admin } from '../admin.ts';
+import type { DescribeLeadershipsReply, KeptCause } from '../../schema/commands/commands.ts';
+import { hasSymptom, sicknessText } from '../../schema/sickness-text.ts';
+import type { HealthAdmin } from '../health/health-admin.ts';
+
+type Admin = Pick<HealthAdmin, 'execute'>;
+
+export const RAISES_LEVEL =
+  'The first demotion raises quorate.version, so earlier releases can no longer run this cluster';
+const CAUSES: Readonly<Record<KeptCause, string>> = {
+  ONLY_REPLICA: 'there is no other replica',
+  NO_OTHER_IN_SYNC: 'no other replica is in sync',
+  OTHERS_DEMOTED: 'the other in-sync replicas are demoted too',
+};
+
+const EFFECTS = {
+  demote: {
+    sidelined: 'It takes over no partitions.',
+    reported: 'It may take over partitions, unless you demote it too.',
+  },
+  promote: { sidelined: 'It leads again only when it is well.', reported: 'Its partitions return to it all the same.' },
+} as const;
 
 /** The named brokers and those of the rack, in ascending order. */
 export async function brokersOf(admin: Admin, named: readonly number[], rack: string | null): Promise<number[]> {
@@ -31,4 +51,32 @@ export async function rejectIfDemotionUnknown(admin: Admin): Promise<void> {
 
 export function leadershipsOf(admin: Admin, brokerIds: readonly number[]): Promise<DescribeLeadershipsReply> {
   return admin.execute({ kind: 'DescribeLeaderships', brokerIds });
+}
+
+/** Says which partitions keep their leader, and why. */
+export function keptLines({ keptPartitions, topics }: DescribeLeadershipsReply): readonly string[] {
+  if (keptPartitions === 0) return [];
+  return [
+    `No other broker can lead ${counted(keptPartitions, 'partition')} now:`,
+    ...topics.map(({ name, cause, count, examples }) => {
+      const more = count > examples.length ? ` and ${count - examples.length} more` : '';
+      return `  topic ${name}, ${count === 1 ? 'partition' : 'partitions'} ${examples.join(', ')}${more}: ${CAUSES[cause]}`;
+    }),
+  ];
+}
+
+/** What sick brokers mean for a demotion or promotion of these brokers, in complete sentences. */
+export async function sicknessWarnings(
+  admin: Admin,
+  change: 'demote' | 'promote',
+  brokerIds: readonly number[],
+): Promise<readonly string[]> {
+  const brokers = (await admin.execute({ kind: 'DescribeBrokers', brokerIds: null })).brokers.map(succeeded);
+  return brokers.flatMap(({ brokerId, sickness }) => {
+    const isConcerned = brokerIds.includes(brokerId) === (change === 'promote');
+    if (sickness === undefined || !hasSymptom(sickness) || !isConcerned) return [];
+    const isSidelined = sickness.stage === 'SIDELINED';
+    const effect = EFFECTS[change][isSidelined ? 'sidelined' : 'reported'];
+    return [`Broker ${brokerId} ${sicknessText(sickness)}. ${effect} See: quorate brokers explain ${brokerId}`];
+  });
 }

@@ -26,6 +26,7 @@ export interface StopObjection {
   readonly code:
     | 'no-leader'
     | 'cannot-move'
+    | 'broker-sick'
     | 'no-majority'
     | 'offline-partitions'
     | 'under-min-isr-partitions'

@@ -118,8 +118,10 @@ function obstaclesOf(verdict: MigrationVerdict | null): readonly StopObjection[]
 const MAX_NAMED_TOPICS = 3;
 
 function objectionsOf({ problems, topics }: StopVerdict): readonly StopObjection[] {
-  return problems.map(({ code, message }) => {
-    if (code !== 'offline-partitions' && code !== 'under-min-isr-partitions') return { code, message };
+  return problems.map(({ code, message, remedy }) => {
+    if (code === 'no-majority') return { code, message };
+    if (code === 'broker-sick' || code === 'min-isr-unknown')
+      return { code, message: `${message}. ${remedy.replace(/\.$/, '')}` };
     const harmed = topics.filter((topic) => topic[code === 'offline-partitions' ? 'offline' : 'underMinIsr'].count > 0);
     const names = harmed.slice(0, MAX_NAMED_TOPICS).map(({ name }) => name);
     const more = harmed.length > names.length ? ' and more' : '';

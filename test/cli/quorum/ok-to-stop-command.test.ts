@@ -56,7 +56,9 @@ test('names the partitions that would go offline or refuse writes', async () => 
   expect(exitCode).toBe(10);
   expect(out).toBe(`OK to stop:  no
 Problem:     2 partitions would be offline
+  To do:     Wait until other replicas are in sync, or add replicas (quorate topics alter --replication-factor). If the outage is acceptable, stop the node anyway.
 Problem:     1 partition would refuse writes with acks=all
+  To do:     Wait until other replicas are in sync. A topic needs more replicas than its min.insync.replicas.
 Voters left: 2, 3 (2 of 3 needed)
 No writes:   topic pairs (min.insync.replicas=2), partition 1
 Offline:     topic single, partition 0, 2

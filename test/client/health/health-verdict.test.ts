@@ -1,4 +1,4 @@
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { epoch, offset } from '../../../src/base/ids.ts';
 import type { Uuid } from '../../../src/base/uuid.ts';
 import { findHealth } from '../../../src/client/health/find-health.ts';
@@ -15,6 +15,7 @@ import type {
 } from '../../../src/schema/descriptions.ts';
 import { DIRECTORY_IDS, STATE_ALARM, TOPIC_ID } from '../../cli/fake-admin.ts';
 import { brokerDescription, controllerDescription } from '../../fixtures/descriptions.ts';
+import { sickness } from '../../fixtures/sickness.ts';
 
 const NOW = 1_700_000_000_000;
 const END = 1000;
@@ -311,7 +312,7 @@ const CASES: readonly (readonly [name: string, found: Partial<HealthFindings>, .
   [
     'only remarks on a demoted broker',
     { brokers: [broker(101, { demotion: { by: 'OPERATOR', reason: 'new disk', sinceTimestampMs: 0 } })] },
-    'remark: broker 101 is demoted by an operator since 1970-01-01T00:00:00.000Z (new disk); to end that, run: quorate brokers promote 101',
+    'remark: broker 101 was demoted by an operator at 1970-01-01T00:00:00.000Z (new disk); to let it lead again, run: quorate brokers promote 101',
   ],
   [
     'reports that the brokers are unknown if the leader does not describe them',
@@ -448,4 +449,54 @@ test("says which unfenced brokers' min.insync.replicas is not known", () => {
   expect(evaluateHealth({ ...WELL, brokers }).remarks).toEqual([
     expect.stringMatching(/^min.insync.replicas of broker 101 is not known: no login\. .*--broker-defaults/),
   ]);
+});
+
+describe('with a sick broker', () => {
+  /** Node 3 does not fetch, its broker is fenced, and replicas are missing. */
+  function problemsWith(third: Partial<BrokerDescription>, second: Partial<BrokerDescription> = {}): readonly string[] {
+    const { problems } = evaluateHealth({
+      ...WELL,
+      quorum: TWO_OF_THREE,
+      proposal: { tookMs: 3, counts: counts(1, 9, 0) },
+      brokers: [broker(1), broker(2, second), broker(3, { fenced: true, ...third })],
+    });
+    return problems.map(({ code, causedBy }) => (causedBy === undefined ? code : `${code} by ${causedBy}`));
+  }
+
+  test.each(['REPORTED', 'SIDELINED'] as const)('says no for the stage %s, with the whole story', (stage) => {
+    const story = sickness({ stage });
+    const { healthy, problems } = evaluateHealth({ ...WELL, brokers: [broker(101, { sickness: story })] });
+    expect({ healthy, problems }).toMatchObject({ healthy: false, problems: [{ code: 'broker-sick', brokerId: 101 }] });
+    for (const text of ['its disk hangs', ...story.seen, story.done, story.remedy])
+      expect(problems[0]?.message).toContain(text);
+  });
+
+  test('only remarks on a broker that recovers', () => {
+    const brokers = [broker(101, { sickness: sickness({ stage: 'RECOVERING' }) })];
+    expect(evaluateHealth({ ...WELL, brokers })).toMatchObject({
+      healthy: true,
+      remarks: [expect.stringContaining('broker 101 is recovering')],
+    });
+  });
+
+  test('marks what the broker has caused, but not that clients cannot use a partition', () => {
+    expect(problemsWith({ sickness: sickness() })).toEqual([
+      'broker-sick',
+      'offline-partitions',
+      'voter-silent by 3',
+      'no-spare-voter by 3',
+      'under-replicated-partitions by 3',
+      'broker-fenced by 3',
+    ]);
+  });
+
+  test('does not blame a frozen broker for a silent voter, or for replicas that another broker may lack', () => {
+    expect(problemsWith({ sickness: sickness({ symptom: 'FROZEN' }) }, { fenced: true }).slice(2)).toEqual([
+      'voter-silent',
+      'no-spare-voter',
+      'under-replicated-partitions',
+      'broker-fenced',
+      'broker-fenced by 3',
+    ]);
+  });
 });

@@ -1,0 +1,30 @@
+/** Limits the wait for a silent machine, which refuses no connection and so costs a whole timeout. */
+import { SILENT_MS } from './voter-states.ts';
+
+/** One deadline for several requests. It starts when a response has shown that this client and its network work. */
+export class ResponseDeadline {
+  readonly #passed: Promise<void>;
+  #pass: () => void = () => {};
+  #timer: NodeJS.Timeout | undefined;
+
+  constructor() {
+    this.#passed = new Promise((resolve) => {
+      this.#pass = resolve;
+    });
+  }
+
+  /** Only the first call counts. */
+  start(): void {
+    // Responses that arrived while this process was paused are read first.
+    this.#timer ??= setTimeout(() => setImmediate(this.#pass), SILENT_MS);
+  }
+
+  cancel(): void {
+    clearTimeout(this.#timer);
+  }
+
+  /** The result of the request, or why there is none when the deadline passes. */
+  race<T>(request: Promise<T>, address: string): Promise<T | string> {
+    return Promise.race([request, this.#passed.then(() => `${address}: no response within ${SILENT_MS} ms`)]);
+  }
+}
