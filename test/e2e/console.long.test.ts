@@ -68,6 +68,7 @@ describe.skipIf(CHROMIUM === null)('console', () => {
       const cluster = new MockCluster({ controllers: 5, observers: 1, brokers: 6, topics: 16, unhealthy: true });
       cluster.lags.set(4, 212);
       cluster.fenceBroker(103);
+      cluster.sidelineBroker(105);
       cluster.hasLab = true;
       const { server, context } = await open(cluster, width);
       const page = await context.newPage();

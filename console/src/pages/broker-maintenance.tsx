@@ -1,14 +1,16 @@
-/** Whether a broker may be stopped, and whether it is decommissioned. */
+/** Whether a broker may be stopped, and whether it is demoted or decommissioned. */
 import type { JSX } from 'preact';
-import type { Jobs, StopCheck } from '../../../src/server/console/api.ts';
+import type { BrokerRow, Jobs, StopCheck } from '../../../src/server/console/api.ts';
 import { type ApiResponse, useResponse } from '../live/responses.ts';
 import { sentence } from '../words/verdict.ts';
+import { Change, type ChangeDraft, Field, type Fields } from './changes.tsx';
 import { Decommission, Recommission } from './job-changes.tsx';
 import { isRunning, progressText } from './job-progress.tsx';
 
 const MAX_TOPICS = 10;
 
-export function BrokerMaintenance({ id }: { readonly id: number }): JSX.Element {
+export function BrokerMaintenance({ broker }: { readonly broker: BrokerRow }): JSX.Element {
+  const { id } = broker;
   const check = useResponse<StopCheck>(`/api/stop-check/${id}`);
   const { data: jobs } = useResponse<Jobs>('/api/jobs');
   const isMarked = jobs?.decommissionedBrokerIds.includes(id);
@@ -19,6 +21,10 @@ export function BrokerMaintenance({ id }: { readonly id: number }): JSX.Element 
       <dt>OK to stop</dt>
       <dd>
         <Verdict check={check} />
+      </dd>
+      <dt>Demoted</dt>
+      <dd>
+        <Demotion broker={broker} />
       </dd>
       <dt>Decommissioned</dt>
       <dd>
@@ -45,6 +51,28 @@ function Verdict({ check: { data, failure } }: { readonly check: ApiResponse<Sto
         </span>
       ))}
       {topics.length > MAX_TOPICS && ' and more'}
+    </>
+  );
+}
+
+/** A promotion also ends the wait of a recovering broker. */
+function Demotion({ broker: { id, demotion, sickness } }: { readonly broker: BrokerRow }): JSX.Element {
+  const isDemoted = demotion !== undefined;
+  const demote = ({ reason = '' }: Fields): ChangeDraft => ({ kind: 'demote', brokerId: id, reason });
+  const promote = (): ChangeDraft => ({ kind: 'promote', brokerId: id });
+  return (
+    <>
+      <b>{isDemoted ? 'Yes.' : 'No.'}</b>{' '}
+      <Change name={`Demote broker ${id}`} label="Demote" verb="Demote it" isOffered={!isDemoted} read={demote}>
+        <Field label="Reason" name="reason" placeholder="for others to read" />
+      </Change>{' '}
+      <Change
+        name={`Promote broker ${id}`}
+        label="Promote"
+        verb="Promote it"
+        isOffered={isDemoted || sickness?.stage === 'RECOVERING'}
+        read={promote}
+      />
     </>
   );
 }

@@ -1,5 +1,6 @@
 /** The brokers, and why some of them do not serve. */
 import type { JSX } from 'preact';
+import { hasSymptom, STAGE_WORDS, sicknessText } from '../../../src/schema/sickness-text.ts';
 import type { AsOf, BrokerDetail, BrokerList, BrokerRow } from '../../../src/server/console/api.ts';
 import { address } from '../address.ts';
 import { clusterNow } from '../live/ticks.ts';
@@ -49,9 +50,18 @@ function BrokersList(): JSX.Element {
       problemOf={({ problem }) => problem}
       columns={({ asOf }) => columnsOf(asOf)}
       keyOf={({ id }) => id}
-      lookOf={({ state }) => state}
+      lookOf={lookOf}
     />
   );
+}
+
+function stateText(state: BrokerRow['state'], sickness: BrokerRow['sickness']): string {
+  if (sickness === undefined) return WORDS[state];
+  return state === 'unfenced' ? STAGE_WORDS[sickness.stage] : `${WORDS[state]}, ${STAGE_WORDS[sickness.stage]}`;
+}
+
+function lookOf({ state, sickness }: BrokerRow): string {
+  return hasSymptom(sickness) ? `${state} sick` : state;
 }
 
 function columnsOf(asOf: AsOf): readonly Column<BrokerRow>[] {
@@ -69,10 +79,11 @@ function columnsOf(asOf: AsOf): readonly Column<BrokerRow>[] {
     {
       head: 'State',
       look: 'state',
-      cell: ({ state, reason, demotion }) => (
+      cell: ({ state, reason, demotion, sickness }) => (
         <>
-          <Changing value={state}>{WORDS[state]}</Changing>
-          {reason !== null && <span class="reason">{sentence(reason)}</span>}
+          <Changing value={stateText(state, sickness)}>{stateText(state, sickness)}</Changing>
+          {sickness !== undefined && <span class="reason">It {sicknessText(sickness)}.</span>}
+          {reason !== null && !hasSymptom(sickness) && <span class="reason">{sentence(reason)}</span>}
           {demotion !== undefined && <span class="reason">{sentence(demotion)}</span>}
         </>
       ),
@@ -120,7 +131,7 @@ function OneBroker({ id }: { readonly id: string }): JSX.Element {
       {(data) => (
         <>
           <WhyBroker id={id} />
-          <BrokerMaintenance id={data.broker.id} />
+          <BrokerMaintenance broker={data.broker} />
           <div class="filters">
             <Choices label="View" name="view" choices={VIEWS} />
           </div>
@@ -139,12 +150,7 @@ function Detail({ detail }: { readonly detail: BrokerDetail }): JSX.Element {
     <>
       {problem !== null && <p class="failure">{sentence(problem)}</p>}
       {/* The explanation above has the reason. */}
-      <Table
-        items={[{ ...broker, reason: null }]}
-        columns={columnsOf(asOf)}
-        keyOf={({ id }) => id}
-        lookOf={({ state }) => state}
-      />
+      <Table items={[{ ...broker, reason: null }]} columns={columnsOf(asOf)} keyOf={({ id }) => id} lookOf={lookOf} />
       <dl class="facts">
         <dt>Incarnation</dt>
         <dd>{incarnationId}</dd>

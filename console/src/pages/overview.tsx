@@ -9,6 +9,7 @@ import { LogLine } from '../picture/log-line.tsx';
 import { Trend } from '../picture/trend.tsx';
 import { type Alert, alertsOf } from '../words/alerts.ts';
 import { count, counted, shortTime } from '../words/amounts.ts';
+import { SickBrokers } from './sick-brokers.tsx';
 
 const JUST_WRITTEN = 6;
 
@@ -20,6 +21,7 @@ export function OverviewPage({ overview }: { readonly overview: Overview | null 
   return (
     <>
       <Title command={overview?.command}>Overview</Title>
+      {overview !== null && <SickBrokers verdict={overview.verdict} />}
       {overview !== null && <Alerts alerts={alertsOf(overview)} />}
       {overview !== null && isSteady && (
         <p class="lead">

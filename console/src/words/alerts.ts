@@ -31,8 +31,13 @@ export const COUNTED_PROBLEMS: ReadonlySet<string> = new Set([
   'broker-fenced',
 ]);
 
-export function alertsOf({ partitions, brokers }: Overview): readonly Alert[] {
-  const { offline, underMinIsr, underReplicated } = partitions;
+/** Leaves out what a sick broker has caused, because the verdict names that broker. */
+export function alertsOf({ partitions, brokers, verdict }: Overview): readonly Alert[] {
+  const { offline, underMinIsr } = partitions;
+  const caused = (verdict?.problems ?? []).flatMap(({ code, causedBy }) => (causedBy === undefined ? [] : [code]));
+  const fenced = brokers.fenced > caused.filter((code) => code === 'broker-fenced').length ? brokers.fenced : 0;
+  const underReplicated =
+    fenced === 0 && caused.includes('under-replicated-partitions') ? 0 : partitions.underReplicated;
   const all: readonly Alert[] = [
     {
       count: offline,
@@ -49,8 +54,8 @@ export function alertsOf({ partitions, brokers }: Overview): readonly Alert[] {
       tone: 'bad',
     },
     {
-      count: brokers.fenced,
-      what: `${brokers.fenced === 1 ? 'broker' : 'brokers'} fenced`,
+      count: fenced,
+      what: `${fenced === 1 ? 'broker' : 'brokers'} fenced`,
       meaning: 'Fenced brokers lead no partitions and serve no clients.',
       href: '/brokers?state=fenced',
       tone: 'bad',

@@ -1,4 +1,5 @@
 /** The headline on every page. Pure. */
+import { sicknessText } from '../../../src/schema/sickness-text.ts';
 import type { Overview, Tick } from '../../../src/server/console/api.ts';
 import { type Alert, alertsOf, COUNTED_PROBLEMS } from './alerts.ts';
 import { counted, duration } from './amounts.ts';
@@ -31,8 +32,12 @@ export function headlineOf(overview: Overview | null, tick: Tick | null, goneMs:
   if (overview === null) return { severity: 'unsure', text: 'Asking the controller…', reasons: [], alerts };
   if (tick !== null && tick.leaderId === null) return { ...withoutLeader(overview, tick), alerts };
   const { verdict } = overview;
-  const others = (verdict?.problems ?? []).filter(({ code }) => !COUNTED_PROBLEMS.has(code));
-  const reasons = others.map(({ message }) => sentence(message));
+  const others = (verdict?.problems ?? []).filter(
+    ({ code, causedBy }) => !COUNTED_PROBLEMS.has(code) && causedBy === undefined,
+  );
+  const reasons = others.map(({ message, brokerId, sickness }) =>
+    sentence(sickness === undefined ? message : `broker ${brokerId} ${sicknessText(sickness)}`),
+  );
   const problems = alerts.length + reasons.length;
   if (problems > 0) return { severity: 'ill', text: `Not healthy: ${counted(problems, 'problem')}.`, reasons, alerts };
   if (verdict === null) return { severity: 'unsure', text: 'Checking the cluster…', reasons, alerts };

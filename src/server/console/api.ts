@@ -14,6 +14,7 @@ import type {
   PartitionExplanation,
 } from '../../schema/commands/explanations.ts';
 import type { HealingStatus } from '../../schema/commands/move-jobs.ts';
+import type { Sickness } from '../../schema/commands/sickness.ts';
 import type { PartitionProblem, RowCounts } from '../metrics/row-counts.ts';
 
 // --- every response --------------------------------------------------------------------------------------------------
@@ -77,7 +78,15 @@ export interface Tick extends AsOf {
 export interface Verdict {
   /** The same result as `quorate cluster health`. */
   readonly healthy: boolean;
-  readonly problems: readonly { readonly code: string; readonly message: string }[];
+  readonly problems: readonly {
+    readonly code: string;
+    readonly message: string;
+    /** The sick broker that explains this problem. */
+    readonly causedBy?: number;
+    /** Only `broker-sick` has these two. */
+    readonly brokerId?: number;
+    readonly sickness?: Sickness;
+  }[];
   readonly remarks: readonly string[];
   readonly judgedMs: number;
   /** How many controllers may fail; null: unknown without a leader. */
@@ -210,6 +219,8 @@ export interface BrokerRow {
   readonly inIsrs: number;
   /** Who has demoted it, when and why, as text; left out: it is not demoted. */
   readonly demotion?: string;
+  /** Left out: it is well, or the active controller did not answer. */
+  readonly sickness?: Sickness;
 }
 
 export interface BrokerDetail extends WithCommandLine {

@@ -1,6 +1,6 @@
 /**
  * GET /api/brokers and /api/brokers/:id. Registrations come from this node's state. Only the active controller knows
- * the last contact of each broker, and why a broker is fenced.
+ * the last contact of each broker, and why a broker is fenced or sick.
  */
 
 import { isFailure, QuorateError } from '../../base/error.ts';
@@ -103,6 +103,7 @@ export class BrokersView {
       leads,
       inIsrs: partitions.inIsrOf(id),
       ...(demotion !== null && { demotion: demotionText(demotion) }),
+      ...(its?.sickness !== undefined && { sickness: its.sickness }),
     };
   }
 }

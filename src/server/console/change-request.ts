@@ -57,6 +57,8 @@ const REQUEST = z.discriminatedUnion('kind', [
   change('rebalance', JOB),
   change('set-replication-factor', { topic: filled, factor: z.number().int().min(1).max(MAX_REPLICAS), ...JOB }),
   change('recommission', { brokerId: id }),
+  change('demote', { brokerId: id, reason: z.string() }),
+  change('promote', { brokerId: id }),
   change('cancel-job', { jobId: id }),
   change('pause-healing', { paused: z.boolean() }),
   change('set-feature', { feature: z.string(), level: id }),

@@ -34,6 +34,7 @@ import type { Change, ChangeContext } from './change-context.ts';
 import { readChange } from './change-request.ts';
 import { commandLine } from './command-line.ts';
 import { type ConsoleClient, unlessFailed } from './console-client.ts';
+import { demote, promote } from './maintenance/demotion-changes.ts';
 import { cancelJob, effectOnJob, pauseHealing, recommission } from './maintenance/job-changes.ts';
 import type { JobPlanner } from './maintenance/job-planner.ts';
 import { type LedByOthers, ledByOthers, type TopicPartition } from './preferred-leaders.ts';
@@ -81,6 +82,10 @@ function carryOut(change: ChangeRequest, context: ChangeContext, planner: JobPla
       return planner.carryOut(change, context);
     case 'recommission':
       return recommission(change, context);
+    case 'demote':
+      return demote(change, context);
+    case 'promote':
+      return promote(change, context);
     case 'cancel-job':
       return cancelJob(change, context);
     case 'pause-healing':
@@ -195,7 +200,7 @@ function left(partitions: readonly TopicPartition[]): string {
   if (partitions.length === 0) return '';
   const names = partitions.slice(0, MAX_NAMES).map(({ topic, partition }) => `${topic}-${partition}`);
   const more = partitions.length > MAX_NAMES ? ` and ${partitions.length - MAX_NAMES} more` : '';
-  return `; ${partitions.length} cannot, since that replica is not in sync, or its broker is demoted or does not serve: ${names.join(', ')}${more}`;
+  return `; ${partitions.length} cannot, since that replica is not in sync, or its broker is demoted, is sidelined or does not serve: ${names.join(', ')}${more}`;
 }
 
 const MECHANISM = 'SCRAM-SHA-512';

@@ -41,7 +41,7 @@ export async function stopCheck(
   const { okToStop, problems, remarks, topics } = await check(client, kafka, request, [nodeId]);
   return {
     okToStop,
-    reasons: [...problems.map(({ message }) => message), ...remarks],
+    reasons: [...problems.flatMap(({ message, remedy }) => [message, remedy]), ...remarks],
     topics: topics.map(({ name }) => name),
     ...withCommandLine(client.node, 'cluster', 'ok-to-stop', '--id', String(nodeId)),
   };

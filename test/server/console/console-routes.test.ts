@@ -421,3 +421,26 @@ test('says of a demoted broker who has demoted it, and why', async () => {
     { id: 109, demotion: expect.stringMatching(/^demoted by an operator .* \(new disk\)$/) },
   ]);
 });
+
+test('demotes and promotes a broker, each after a dry run that changes nothing', async () => {
+  await shown.addBroker(110);
+  const assignments = [{ partition: 0, replicas: [110, 101] }];
+  const topics = [{ name: 'led', partitions: -1, replicationFactor: -1, assignments, configs: [] }];
+  await shown.run({ kind: 'CreateTopics', validateOnly: false, topics });
+  const change = async (body: object, dryRun: boolean): Promise<ChangeResult> =>
+    (await shown.post<ChangeResult>('/api/changes', { ...body, brokerId: 110, dryRun })).body;
+  const broker = async (): Promise<BrokerDetail['broker']> => (await get<BrokerDetail>('/api/brokers/110')).broker;
+  expect(await change({ kind: 'demote', reason: 'new disk' }, true)).toEqual({
+    message: 'Broker 110 will be demoted. 1 partition will get another leader.',
+    command: expect.stringContaining("brokers demote 110 --reason 'new disk'"),
+  });
+  expect((await broker()).demotion).toBeUndefined();
+  await change({ kind: 'demote', reason: 'new disk' }, false);
+  await until(async () => (await broker()).leads === 0, 'its leader to move');
+  expect((await change({ kind: 'promote' }, true)).message).toBe(
+    'Broker 110 will be promoted. 1 partition will return to it.',
+  );
+  expect((await broker()).demotion).toContain('new disk');
+  await change({ kind: 'promote' }, false);
+  expect((await broker()).demotion).toBeUndefined();
+});

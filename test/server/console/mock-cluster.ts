@@ -15,6 +15,7 @@ import type {
   TopicRow,
   Verdict,
 } from '../../../src/server/console/api.ts';
+import { sickness } from '../../fixtures/sickness.ts';
 
 const HOUR_MS = 3_600_000;
 const RECORDS_PER_SECOND = 140;
@@ -115,6 +116,12 @@ export class MockCluster {
     this.brokers[index] = { ...broker, state: 'fenced', reason, msSinceLastContact: 9_400, leads: 0, inIsrs: 0 };
   }
 
+  sidelineBroker(id: number): void {
+    this.fenceBroker(id);
+    for (const [index, broker] of this.brokers.entries())
+      if (broker.id === id) this.brokers[index] = { ...broker, sickness: sickness() };
+  }
+
   #living(): readonly number[] {
     return this.controllerIds.filter((id) => !this.silent.has(id));
   }
@@ -158,7 +165,7 @@ export class MockCluster {
     const count = this.controllerIds.length;
     const majority = Math.floor(count / 2) + 1;
     const living = this.#living().length;
-    const problems = [...this.silent].map((id) => ({
+    const problems: Verdict['problems'][number][] = [...this.silent].map((id) => ({
       code: 'voter-silent',
       message: `voter ${id} has not fetched for 9.3 s and does not answer (127.0.0.1:${19090 + id}: connection refused): start it, or see its log`,
     }));
@@ -166,8 +173,11 @@ export class MockCluster {
       const message = `no leader (none is known): ${living} of the ${count} controllers known here answer, and a majority of the voters is needed; an election is under way`;
       problems.unshift({ code: 'no-leader', message });
     }
-    for (const { id, state, reason } of this.brokers)
-      if (state === 'fenced') problems.push({ code: 'broker-fenced', message: `broker ${id} is fenced: ${reason}` });
+    for (const { id, state, reason, sickness } of this.brokers) {
+      if (sickness) problems.push({ code: 'broker-sick', message: `broker ${id} is sick`, brokerId: id, sickness });
+      const message = `broker ${id} is fenced: ${reason}`;
+      if (state === 'fenced') problems.push({ code: 'broker-fenced', message, ...(sickness && { causedBy: id }) });
+    }
     const canLose = this.leaderId === null ? null : living - majority;
     const offline = this.topics.reduce((sum, topic) => sum + topic.offline, 0);
     const text = `${offline} partition without a leader: quorate partitions explain says why`;

@@ -64,6 +64,19 @@ describe('text formatting', () => {
     ]);
   });
 
+  test('the headline names a sick broker once, and still counts another broker that is fenced', () => {
+    const cluster = new MockCluster({ controllers: 3, topics: 0 });
+    cluster.sidelineBroker(102);
+    const checked = cluster.overview();
+    expect(headlineOf(checked, cluster.tick(), null)).toMatchObject({
+      text: 'Not healthy: 1 problem.',
+      reasons: ['Broker 102 is sick and sidelined: its disk hangs.'],
+    });
+    cluster.fenceBroker(101);
+    const { alerts } = headlineOf({ ...cluster.overview(), verdict: checked.verdict }, cluster.tick(), null);
+    expect(alerts).toMatchObject([{ count: 2, what: 'brokers fenced' }]);
+  });
+
   test('newer counts override an earlier health check, for better or worse', () => {
     const cluster = new MockCluster({ controllers: 3, topics: 0 });
     const healthy = cluster.overview();
