@@ -19,6 +19,10 @@ await runTask('npm run generate', {
     ],
   },
   commands: { help: 'only the lists of commands, which needs no build', steps: () => [COMMANDS] },
+  agent: {
+    help: 'bin/socket-agent.jar, the Java agent of `quorate server` (needs a JDK)',
+    steps: () => [['agent', 'node tools/build-agent.mjs']],
+  },
   'go-broker': {
     help: 'the messages of the Go broker (needs Go)',
     steps: () => [['Go broker', 'node examples/go-broker/generate.mjs']],

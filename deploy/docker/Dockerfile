@@ -5,7 +5,7 @@
 #
 # With `--target server` it also has Java and Kafka, for nodes that are broker and controller in one.
 #
-# Nothing in it is compiled for a processor but Node itself, so the first two stages run on the platform that builds.
+# Only Node and one dependency are compiled for a processor, so the first stage runs on the platform that builds.
 # How it is used: docs/deploy.md.
 ARG NODE_IMAGE=node:24-bookworm-slim
 ARG KAFKA_IMAGE=apache/kafka:4.4.0
@@ -20,7 +20,7 @@ RUN npm pack --pack-destination /tmp \
   && mkdir /app \
   && tar -xzf /tmp/quorate-*.tgz -C /app --strip-components=1
 
-FROM --platform=$BUILDPLATFORM ${NODE_IMAGE} AS dependencies
+FROM ${NODE_IMAGE} AS dependencies
 WORKDIR /app
 COPY package.json package-lock.json ./
 RUN npm ci --omit=dev --ignore-scripts --no-audit --no-fund

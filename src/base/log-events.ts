@@ -76,6 +76,8 @@ export const LOG_EVENTS = {
   'kafka-broker-started': 'The Kafka broker of this node was started: its process id and its .properties file.',
   'kafka-broker-status-failed':
     'The file from which `quorate ready` reads the state of the Kafka broker cannot be written.',
+  'kafka-broker-stuck':
+    'The killed Kafka broker has not ended, because a thread waits for a disk. It is started again when that disk responds.',
   'kafka-broker-stops-alone':
     'The quorum has had no leader for a broker session, so the stopping broker of this node closes its logs without handing over its partitions.',
   'kafka-controller-left-over':
@@ -88,6 +90,10 @@ export const LOG_EVENTS = {
     "Kafka brokers got empty records in place of some that Kafka's format cannot hold: which, and why.",
   'kafka-request-refused':
     "A connection of Kafka's protocol was closed because a request was not valid, not supported or not complete in time. Logged once for each address and reason, and at most ten times a second.",
+  'kafka-sockets-closed':
+    'Before it killed its broker, the node shut down the sockets, so clients turn to other brokers at once: by which means.',
+  'kafka-sockets-not-closed':
+    'The node killed its broker, but could not shut down the sockets. If a disk hangs, clients wait for their timeouts: why, and what to do.',
   'leaders-moved': 'Partitions have new leaders, or none: how many.',
   'leadership-transferred': 'Leadership was transferred on request: to which controller, by whom, and from where.',
   'listener-open': 'A listener has no access control: every client may do everything. Logged at each start.',

@@ -1,15 +1,19 @@
 /** A child process of `quorate dev` or `quorate server`. Passes on its output, stops it, and reports how it ended. */
 import { type ChildProcess, spawn } from 'node:child_process';
 import { createWriteStream, type WriteStream } from 'node:fs';
+import { Duplex } from 'node:stream';
 
 /**
  * Kills the child when its standard input ends. That happens when the parent process ends, for whatever reason. The
  * child keeps the process id.
  */
-const WITH_PARENT = 'exec 3<&0; (cat <&3; kill -9 $$) >/dev/null 2>&1 & exec "$@" </dev/null 3<&-';
+const WITH_PARENT = 'exec 4<&0; (cat <&4; kill -9 $$) >/dev/null 2>&1 3<&- & exec "$@" </dev/null 4<&-';
 
 /** The first words of a command whose process must end with its parent. */
 export const FOLLOWING_PARENT: readonly string[] = ['sh', '-c', WITH_PARENT, 'sh'];
+
+/** The child's descriptor of the channel to its parent. The standard streams are below it. */
+export const CHANNEL_FD = 3;
 
 /** Messages from `quorate dev` to the controllers that it has started. */
 export const CUT_OFF = 'cut-off';
@@ -20,6 +24,8 @@ export interface SupervisedProcessOptions {
   readonly args: readonly string[];
   /** The program is not JavaScript. */
   readonly foreign: boolean;
+  /** The child gets {@link CHANNEL_FD}. */
+  readonly hasChannel?: boolean;
   /** The output is appended to this file; null: only `onLine` gets it. */
   readonly logFile: string | null;
   /** Called with each line of output. */
@@ -30,7 +36,9 @@ export interface SupervisedProcessOptions {
 
 export class SupervisedProcess {
   readonly #process: ChildProcess;
-  readonly #ended: Promise<void>;
+  readonly #channel: Duplex | null;
+  /** Resolves when the last thread of the process has ended. */
+  readonly ended: Promise<void>;
   #hasEnded = false;
 
   constructor(options: SupervisedProcessOptions) {
@@ -39,13 +47,16 @@ export class SupervisedProcess {
     const [command = '', ...args] = options.foreign
       ? options.args
       : [process.execPath, ...process.execArgv, ...options.args];
-    this.#process = spawn(command, args, { detached: true, stdio: ['pipe', 'pipe', 'pipe'] });
+    const channel = options.hasChannel === true ? 'pipe' : 'ignore';
+    this.#process = spawn(command, args, { detached: true, stdio: ['pipe', 'pipe', 'pipe', channel] });
+    const stream = this.#process.stdio?.[CHANNEL_FD];
+    this.#channel = stream instanceof Duplex ? stream.resume() : null;
     const log = options.logFile === null ? null : createWriteStream(options.logFile, { flags: 'a' });
     // A full disk must not stop this process too.
     log?.on('error', () => undefined);
     for (const stream of [this.#process.stdout, this.#process.stderr]) stream?.on('data', lineSplitter(log, options));
-    this.#process.stdin?.on('error', () => undefined);
-    this.#ended = new Promise((resolve) => {
+    for (const input of [this.#process.stdin, this.#channel]) input?.on('error', () => undefined);
+    this.ended = new Promise((resolve) => {
       const end = (how: string): void => {
         if (this.#hasEnded) return;
         this.#hasEnded = true;
@@ -64,18 +75,20 @@ export class SupervisedProcess {
     return this.#process.pid;
   }
 
+  /** null: it has been reaped, so another process may have its id. */
+  get runningPid(): number | null {
+    const { pid = null, exitCode, signalCode } = this.#process;
+    return exitCode === null && signalCode === null ? pid : null;
+  }
+
   /** Stops the process with SIGTERM, and kills it after `timeoutMs`. Returns whether it stopped in time. */
   async stop(timeoutMs: number): Promise<boolean> {
     if (this.#hasEnded) return true;
     this.#process.kill('SIGTERM');
-    let stoppedInTime = true;
-    const timer = setTimeout(() => {
-      stoppedInTime = false;
-      this.signal('SIGKILL');
-    }, timeoutMs);
-    await this.#ended;
-    clearTimeout(timer);
-    return stoppedInTime;
+    if (await settlesWithin(this.ended, timeoutMs)) return true;
+    this.signal('SIGKILL');
+    await this.ended;
+    return false;
   }
 
   signal(signal: NodeJS.Signals): void {
@@ -86,6 +99,23 @@ export class SupervisedProcess {
   send(line: string): void {
     this.#process.stdin?.write(`${line}\n`);
   }
+
+  /** Writes a byte to the channel. Resolves with whether the process responded there in time. */
+  async signalOnChannel(timeoutMs: number): Promise<boolean> {
+    const channel = this.#channel;
+    if (channel === null) return false;
+    channel.write('\n');
+    return settlesWithin(new Promise((resolve) => channel.once('data', resolve)), timeoutMs);
+  }
+}
+
+/** Waits for `work`, but at most `timeoutMs`. */
+export async function settlesWithin(work: Promise<unknown>, timeoutMs: number): Promise<boolean> {
+  let timer: NodeJS.Timeout | undefined;
+  const late = new Promise<boolean>((resolve) => {
+    timer = setTimeout(resolve, timeoutMs, false);
+  });
+  return Promise.race([work.then(() => true), late]).finally(() => clearTimeout(timer));
 }
 
 function lineSplitter(log: WriteStream | null, { onLine }: SupervisedProcessOptions): (chunk: Buffer) => void {

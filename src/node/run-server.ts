@@ -9,7 +9,7 @@ import { addressText } from '../config/address.ts';
 import type { NodeConfig } from '../config/config.ts';
 import { configFlag } from '../config/environment/environment-source.ts';
 import { type KafkaBroker, withOnlyBootstrapServer, withOnlyController } from '../config/kafka/kafka-broker.ts';
-import { brokerDirectoryIds, brokerHolder } from '../directories/broker-directories.ts';
+import { brokerHolder } from '../directories/broker-directories.ts';
 import { remove } from '../directories/file-tree.ts';
 import { readIdentity } from '../directories/format-node.ts';
 import { QUORUM_STATE } from '../engine/storage/layout.ts';
@@ -20,10 +20,12 @@ import { brokerKnowsOnlyOwnNode, standInIdentity } from '../migration/adoption/s
 import { idForBroker } from '../net/kafka/log/control-records.ts';
 import { serveBrokerProbes } from '../server/runtime/broker-probes.ts';
 import { ServiceManager } from '../server/runtime/service-manager.ts';
+import { writeStandardFilesInBackground } from '../server/runtime/standard-stream.ts';
 import type { Registration } from './broker/broker-process-state.ts';
-import { BrokerSupervisor } from './broker/broker-supervisor.ts';
-import { type BrokerCommand, kafkaProgram } from './broker/kafka-program.ts';
+import { BrokerSupervisor, type SupervisorOptions } from './broker/broker-supervisor.ts';
+import { kafkaProgram } from './broker/kafka-program.ts';
 import { RegistrationWatch } from './broker/registration-watch.ts';
+import { chooseSocketShutdown } from './broker/socket-shutdown.ts';
 import type { ConfiguredNode, NodeBroker } from './configured-node.ts';
 import type { NodeHost, RunningController } from './node-host.ts';
 import { type FirstStartOptions, prepareNode } from './prepare-node.ts';
@@ -36,17 +38,24 @@ const POLL_MS = 100;
 /** How long the controllers may take to describe a broker. This covers an election. */
 const DESCRIBE_TIMEOUT_MS = 5_000;
 
+type BrokerProgram = Pick<SupervisorOptions, 'command' | 'sockets'>;
+
 /** Returns the exit code when the node has stopped. */
 export async function runServer(io: NodeHost, node: ConfiguredNode, options: FirstStartOptions): Promise<number> {
   if (node.broker !== null) await untilUnused(io, node.broker);
   await prepareNode(io, options, node);
-  const program = (): Promise<BrokerCommand> => kafkaProgram(io, node.around.environment);
+  const program = async (): Promise<BrokerProgram> => {
+    // The node must be able to end its broker while the disk of its own log hangs.
+    writeStandardFilesInBackground();
+    const sockets = await chooseSocketShutdown();
+    return { sockets, command: await kafkaProgram(io, node.around.environment, sockets.javaOption) };
+  };
   if (node.controller === null) return runBroker(io, node.broker, await program());
   if (node.broker === null) return runController(io, node.controller, { layout: localLayout(node.controller, null) });
   return runBoth(io, node.controller, node.broker, await program());
 }
 
-function runBoth(io: NodeHost, config: NodeConfig, broker: NodeBroker, command: BrokerCommand): Promise<number> {
+function runBoth(io: NodeHost, config: NodeConfig, broker: NodeBroker, program: BrokerProgram): Promise<number> {
   const layout = localLayout(config, broker);
   const { random } = io;
   const standIn = standInIdentity(layout);
@@ -62,15 +71,14 @@ function runBoth(io: NodeHost, config: NodeConfig, broker: NodeBroker, command: 
       const isAlone = brokerKnowsOnlyOwnNode(layout, controller.haveAllVotersJoined());
       const started = isAlone ? withOwnNodeOnly(ownCopy, config) : askingOwnNode(ownCopy, config);
       const supervisor = new BrokerSupervisor({
-        ...{ broker: started, command, logger, registrationTimeoutMs, onChange },
+        ...{ broker: started, ...program, logger, registrationTimeoutMs, onChange },
         registration: () => registrationAt(controller, brokerId, whyNoLeader()),
         leaderless: {
           // By then, a majority that is out of reach has fenced the broker.
           waitMs: config.timers.brokerSessionTimeoutMs,
           onStopped: () => forgetLeader(layout),
         },
-        onGone: () =>
-          controller.noteBrokerEnded({ kind: 'processEnded', brokerId, directories: brokerDirectoryIds(broker) }),
+        onGone: (directories) => controller.noteBrokerEnded({ kind: 'processEnded', brokerId, directories }),
       });
       return {
         problem: () => supervisor.problem,
@@ -115,7 +123,7 @@ function registrationAt(controller: RunningController, brokerId: number, whyNoLe
   return { kind: 'registered', brokerEpoch, fenced, inControlledShutdown };
 }
 
-async function runBroker(io: NodeHost, broker: NodeBroker, command: BrokerCommand): Promise<number> {
+async function runBroker(io: NodeHost, broker: NodeBroker, program: BrokerProgram): Promise<number> {
   const { interrupted } = io;
   const { nodeId, http, registrationTimeoutMs } = broker;
   const logger = await io.openLogger({ nodeId, log: { level: 'info' } });
@@ -131,7 +139,7 @@ async function runBroker(io: NodeHost, broker: NodeBroker, command: BrokerComman
   });
   const manager = new ServiceManager(log);
   supervisor = new BrokerSupervisor({
-    ...{ broker, command, logger, registrationTimeoutMs },
+    ...{ broker, ...program, logger, registrationTimeoutMs },
     registration: () => watch.registration,
     onGone: () => undefined,
     onChange: (changed) => manager.update(changed),

@@ -15,7 +15,8 @@ export async function buildLastRelease(dir: string): Promise<string> {
   const archive = join(dir, 'release.tar');
   await run('git', ['archive', '--output', archive, LAST_RELEASE]);
   await run('tar', ['-xf', archive], { cwd: dir });
-  if (isDeepStrictEqual(lockedPackages(dir), lockedPackages(process.cwd())))
+  const own = lockedPackages(process.cwd());
+  if (Object.entries(lockedPackages(dir)).every(([path, locked]) => isDeepStrictEqual(locked, own[path])))
     symlinkSync(join(process.cwd(), 'node_modules'), join(dir, 'node_modules'));
   else await run('npm', ['ci', '--ignore-scripts', '--include=dev'], { cwd: dir });
   const vite = join(dir, 'node_modules', '.bin', 'vite');
@@ -38,7 +39,7 @@ async function fetchIfMissing(commit: string): Promise<void> {
 }
 
 /** The dependencies in the lock file, without the entry of Quorate itself. */
-function lockedPackages(dir: string): unknown {
+function lockedPackages(dir: string): Readonly<Record<string, unknown>> {
   const { packages } = JSON.parse(readFileSync(join(dir, 'package-lock.json'), 'utf8'));
   return { ...packages, '': null };
 }

@@ -7,6 +7,7 @@
  * 3. A broker that has served is always started again: the quorum still needs the controller beside it.
  * 4. A broker that has never served is given up after a few starts. A start that timed out while the controllers had no
  *    leader does not count, or the first nodes of a cluster would be gone before the last one comes.
+ * 5. A process that was killed because it hung is no failed start. The pause after it grows with each further hang.
  */
 
 const FIRST_PAUSE_MS = 1_000;
@@ -19,6 +20,10 @@ const STAY_UP_MS = 30_000;
 const MAX_STAY_UP_MS = 300_000;
 /** Crashes are forgotten after this long without one. */
 const FORGET_MS = 900_000;
+/** The pause after a second hang. This doubles with each further one. Hangs are forgotten like crashes. */
+const HANG_PAUSE_MS = 5_000;
+/** A killed process or a write that takes longer than this waits for a disk. */
+export const STUCK_MS = 3_000;
 
 /** What the controllers say about a broker. */
 export type Registration =
@@ -37,6 +42,7 @@ export type Registration =
 type Phase =
   | { readonly kind: 'starting'; readonly startedMs: number; readonly formerEpoch: number | null }
   | { readonly kind: 'up'; readonly startedMs: number; readonly readyMs: number }
+  | { readonly kind: 'hung'; readonly reason: string; readonly killedMs: number }
   | { readonly kind: 'ended' };
 
 export class BrokerProcessState {
@@ -48,6 +54,9 @@ export class BrokerProcessState {
   #failedStarts = 0;
   #crashes = 0;
   #crashedMs = Number.NEGATIVE_INFINITY;
+  #diskWait: { readonly dir: string; readonly sinceMs: number } | null = null;
+  #hangs = 0;
+  #hungMs = Number.NEGATIVE_INFINITY;
   #pauseMs = FIRST_PAUSE_MS;
   /** The last registration that the controllers have named since the process finished its start. */
   #runningEpoch: number | null = null;
@@ -67,6 +76,11 @@ export class BrokerProcessState {
   /** The registration of the running process, also while the controllers are unavailable; null: it is not known. */
   get runningEpoch(): number | null {
     return this.#phase.kind === 'up' ? this.#runningEpoch : null;
+  }
+
+  /** Notes that the next start waits for a write to `dir`; null: it waits no longer. */
+  noteDiskWait(dir: string | null, nowMs: number): void {
+    this.#diskWait = dir === null ? null : { dir, sinceMs: nowMs };
   }
 
   noteStart(registration: Registration, nowMs: number): void {
@@ -92,11 +106,22 @@ export class BrokerProcessState {
     this.#hasServed = true;
   }
 
-  /** Notes that the process has ended by itself. Returns the pause before the next start; null: give up. */
+  /** Notes that the process is killed because it hangs. */
+  noteHung(reason: string, nowMs: number): void {
+    this.#phase = { kind: 'hung', reason, killedMs: nowMs };
+    this.#hangs = nowMs - this.#hungMs > FORGET_MS ? 1 : this.#hangs + 1;
+    this.#hungMs = nowMs;
+  }
+
+  /** Notes that the process has ended. Returns the pause before the next start; null: give up. */
   noteEnd(how: string, registration: Registration, nowMs: number): number | null {
     const phase = this.#phase;
-    const ranMs = phase.kind === 'ended' ? 0 : nowMs - phase.startedMs;
+    const ranMs = 'startedMs' in phase ? nowMs - phase.startedMs : 0;
     this.#phase = { kind: 'ended' };
+    if (phase.kind === 'hung') {
+      this.#lastEnd = killedFor(phase.reason);
+      return this.#hangs < 2 ? FIRST_PAUSE_MS : Math.min(HANG_PAUSE_MS * 2 ** (this.#hangs - 2), MAX_PAUSE_MS);
+    }
     this.#lastEnd = how;
     if (phase.kind === 'up') {
       this.#crashes = nowMs - this.#crashedMs > FORGET_MS ? 1 : this.#crashes + 1;
@@ -113,7 +138,13 @@ export class BrokerProcessState {
   /** Why the broker is not ready, as a clause; null: it is ready. */
   problem(registration: Registration, nowMs: number): string | null {
     const phase = this.#phase;
-    if (phase.kind === 'ended') return `the broker ${this.#lastEnd ?? 'has not been started'}`;
+    if (this.#diskWait !== null && nowMs - this.#diskWait.sinceMs >= STUCK_MS)
+      return `the broker cannot start until the disk of ${this.#diskWait.dir} responds`;
+    if (phase.kind === 'ended') return `the broker ${this.#lastEnd ?? 'is starting'}`;
+    if (phase.kind === 'hung') {
+      const stuck = nowMs - phase.killedMs < STUCK_MS ? '' : ', but its process cannot end until its disk responds';
+      return `the broker ${killedFor(phase.reason)}${stuck}`;
+    }
     if (phase.kind === 'starting') {
       const waits = registration.kind === 'unavailable' ? `, and waits for the controllers: ${registration.why}` : '';
       return `the broker is starting${waits}${this.#lastEnd === null ? '' : `; previously it ${this.#lastEnd}`}`;
@@ -122,6 +153,10 @@ export class BrokerProcessState {
     if (problem !== null || nowMs >= phase.readyMs) return problem;
     return `the broker has crashed ${this.#crashes} times, and has not stayed up for long enough since`;
   }
+}
+
+function killedFor(reason: string): string {
+  return `was killed because it hung (${reason})`;
 }
 
 function registrationProblem(registration: Registration): string | null {

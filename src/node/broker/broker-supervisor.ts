@@ -1,26 +1,32 @@
 /**
  * Runs an unmodified Kafka broker as a child process, watches whether it is ready, and restarts it if it ends by
  * itself. `broker-process-state.ts` makes the decisions. The broker's output goes to the log of this process.
+ *
+ * Invariants:
+ * 1. The broker starts again only when its last process is gone, and each of its disks has responded to a write.
+ * 2. A controller shares this thread. So the broker's directories are used synchronously only right after they have
+ *    worked, and a stop does not wait for a disk that hangs.
  */
-import { renameSync, rmSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
 import { messageOf, QuorateError } from '../../base/error.ts';
+import type { Uuid } from '../../base/uuid.ts';
 import type { KafkaBroker } from '../../config/kafka/kafka-broker.ts';
-import { brokerHolder } from '../../directories/broker-directories.ts';
-import { BROKER_PROPERTIES } from '../../migration/adoption/node-layout.ts';
+import { brokerDirectoryIds, brokerHolder } from '../../directories/broker-directories.ts';
 import type { NodeLogger } from '../../server/runtime/logger.ts';
-import { FOLLOWING_PARENT, SupervisedProcess } from '../child-process.ts';
+import { settlesWithin } from '../child-process.ts';
+import { untilDiskResponds, writeBrokerFile } from './broker-files.ts';
 import { isListening } from './broker-listeners.ts';
-import { BrokerOutput } from './broker-output.ts';
-import { BrokerProcessState, MAX_FAILED_STARTS, type Registration } from './broker-process-state.ts';
-import { type BrokerStatus, writeBrokerStatus } from './broker-status.ts';
+import { BrokerProcess } from './broker-process.ts';
+import { BrokerProcessState, MAX_FAILED_STARTS, type Registration, STUCK_MS } from './broker-process-state.ts';
+import { type BrokerStatus, BrokerStatusFile } from './broker-status.ts';
 import type { BrokerCommand } from './kafka-program.ts';
+import type { SocketShutdown } from './socket-shutdown.ts';
 
 const CHECK_INTERVAL_MS = 200;
 
 export interface SupervisorOptions {
   readonly broker: KafkaBroker;
   readonly command: BrokerCommand;
+  readonly sockets: SocketShutdown;
   readonly logger: NodeLogger;
   /** How long the broker waits for the controllers before it ends. */
   readonly registrationTimeoutMs: number;
@@ -34,7 +40,7 @@ export interface SupervisorOptions {
     onStopped(): void;
   };
   /** Called whenever no process uses the broker's directories: before the start, and after a crash. */
-  onGone(): void;
+  onGone(directories: readonly Uuid[]): void;
   /** Called when `problem` has changed. */
   onChange(problem: string | null): void;
 }
@@ -48,8 +54,10 @@ export class BrokerSupervisor {
   readonly #options: SupervisorOptions;
   readonly #state: BrokerProcessState;
   readonly #checks: NodeJS.Timeout;
-  #child: SupervisedProcess | null = null;
-  #hung: SupervisedProcess | null = null;
+  readonly #status: BrokerStatusFile;
+  #child: BrokerProcess | null = null;
+  /** The ids of the directories that the running process has locked; null: it has not finished its start. */
+  #locked: readonly Uuid[] | null = null;
   #restart: NodeJS.Timeout | null = null;
   #stopped: Promise<void> | null = null;
   #stall: string | null = null;
@@ -57,16 +65,19 @@ export class BrokerSupervisor {
   #mayStopAlone = false;
   #isProbing = false;
   #published: BrokerStatus | null = null;
-  /** The writes of the status file, one after the other. */
-  #written: Promise<void> = Promise.resolve();
+  /** The work that waits for the disks, one piece after the other. */
+  #diskWork: Promise<void> = Promise.resolve();
 
   /** Starts the broker. */
   constructor(options: SupervisorOptions) {
     this.#options = options;
     this.#state = new BrokerProcessState(options.registrationTimeoutMs);
+    this.#status = new BrokerStatusFile(options.broker, (thrown) =>
+      options.logger.log('warn', 'kafka-broker-status-failed', { error: messageOf(thrown) }),
+    );
     this.#checks = setInterval(() => void this.#check(), CHECK_INTERVAL_MS);
     this.#reportIfGone();
-    this.#start();
+    this.#diskWork = this.#start();
   }
 
   /** Why the broker is not ready, as a clause; null: it is ready. */
@@ -102,17 +113,18 @@ export class BrokerSupervisor {
 
   /** Ends the broker's process at once. */
   kill(): Promise<void> {
-    this.#child?.signal('SIGKILL');
+    void this.#child?.kill();
     return this.stop();
   }
 
   /** Ends a broker that hangs, and starts it again. Does nothing if its process has been ended already. */
   endHung(reason: string): void {
     const child = this.#child;
-    if (child === null || child === this.#hung) return;
-    this.#hung = child;
+    if (child === null || child.isKilled) return;
     this.#options.logger.log('error', 'kafka-broker-hung', { pid: child.pid, reason });
-    child.signal('SIGKILL');
+    this.#state.noteHung(reason, performance.now());
+    void child.kill();
+    this.#publish();
   }
 
   async #stop(): Promise<void> {
@@ -120,11 +132,12 @@ export class BrokerSupervisor {
     if (this.#restart !== null) clearTimeout(this.#restart);
     this.#publish();
     const { broker, logger, leaderless } = this.#options;
-    if (this.#child !== null && !(await this.#child.stop(broker.stopTimeoutMs)))
-      logger.log('warn', 'kafka-broker-killed', { afterMs: broker.stopTimeoutMs });
+    await this.#child?.stop(broker.stopTimeoutMs);
     clearInterval(this.#checks);
-    this.#write(null);
-    await this.#written;
+    if (!(await settlesWithin(Promise.all([this.#status.close(), this.#diskWork]), STUCK_MS))) {
+      logger.log('warn', 'kafka-broker-status-failed', { error: 'the disk does not respond' });
+      return;
+    }
     try {
       if (this.#mayStopAlone) leaderless?.onStopped();
     } catch (thrown) {
@@ -133,32 +146,34 @@ export class BrokerSupervisor {
     }
   }
 
-  #start(): void {
-    const { broker, command, logger } = this.#options;
-    const output = new BrokerOutput();
-    this.#state.noteStart(this.#options.registration(), performance.now());
+  async #start(): Promise<void> {
+    const { broker, command, logger, sockets } = this.#options;
     let file: string;
     let args: readonly string[];
     try {
-      file = writeBrokerFile(broker);
+      file = await writeBrokerFile(broker);
+      if (this.#isStopping) return;
       args = command(file);
     } catch (thrown) {
       this.#ended(`could not be started: ${messageOf(thrown)}`, '');
       return;
     }
-    this.#child = new SupervisedProcess({
-      args: [...FOLLOWING_PARENT, ...args],
-      foreign: true,
-      logFile: null,
-      onLine: (line) => {
-        if (line.trim() === '') return;
-        const level = output.add(line);
-        logger.log(level, 'kafka-log', { line });
-      },
-      onEnd: (how) => this.#ended(how, output.failure),
-    });
-    logger.log('info', 'kafka-broker-started', { pid: this.#child.pid, file });
+    this.#state.noteStart(this.#options.registration(), performance.now());
+    this.#child = new BrokerProcess({ args, logger, sockets, onEnd: (how, failure) => this.#ended(how, failure) });
+    logger.log('info', 'kafka-broker-started', { pid: this.#child.pid, file, socketShutdown: sockets.means });
     this.#publish();
+  }
+
+  #onceDisksRespond(work: () => Promise<void> | void): void {
+    this.#diskWork = this.#diskWork.then(async () => {
+      for (const dir of this.#options.broker.dirs) {
+        if (this.#isStopping) return;
+        this.#state.noteDiskWait(dir, performance.now());
+        await untilDiskResponds(dir);
+      }
+      this.#state.noteDiskWait(null, performance.now());
+      if (!this.#isStopping) await work();
+    });
   }
 
   /** `failure`: the reason according to its output. It explains a failed start, but may be days old after a crash. */
@@ -169,12 +184,14 @@ export class BrokerSupervisor {
       logger.log('info', 'kafka-broker-ended', { how });
       return;
     }
-    this.#reportIfGone();
+    if (this.#locked !== null) this.#options.onGone(this.#locked);
+    else this.#onceDisksRespond(() => this.#reportIfGone());
+    this.#locked = null;
     const reason = this.#state.isStarting && failure !== '' ? `${how} (${failure})` : how;
     const pauseMs = this.#state.noteEnd(reason, this.#options.registration(), performance.now());
     logger.log('error', 'kafka-broker-ended', { how, ...(pauseMs !== null && { startsAgainInMs: pauseMs }) });
     this.#publish();
-    if (pauseMs !== null) this.#restart = setTimeout(() => this.#start(), pauseMs);
+    if (pauseMs !== null) this.#restart = setTimeout(() => this.#onceDisksRespond(() => this.#start()), pauseMs);
     else {
       const what = `the Kafka broker failed to start ${MAX_FAILED_STARTS} times. The last time it ${reason}`;
       this.#giveUp(new QuorateError('UNKNOWN_SERVER_ERROR', what));
@@ -189,8 +206,9 @@ export class BrokerSupervisor {
     this.#isProbing = true;
     const listens = await isListening(this.#options.broker);
     this.#isProbing = false;
-    if (!listens || child !== this.#child) return;
+    if (!listens || child !== this.#child || !this.#state.isStarting) return;
     this.#state.noteListening(this.#options.registration(), performance.now());
+    if (!this.#state.isStarting) this.#locked = brokerDirectoryIds(this.#options.broker);
     this.#publish();
   }
 
@@ -210,29 +228,13 @@ export class BrokerSupervisor {
     if (problem === null) logger.log('info', 'kafka-broker-ready');
     else if (before?.problem === null && !this.#isStopping) logger.log('warn', 'kafka-broker-not-ready', { problem });
     this.#published = { problem };
-    this.#write(this.#published);
+    this.#status.set(this.#published);
     onChange(problem);
   }
 
-  #write(status: BrokerStatus | null): void {
-    const { broker, logger } = this.#options;
-    this.#written = this.#written
-      .then(() => writeBrokerStatus(broker, status))
-      .catch((thrown: unknown) => logger.log('warn', 'kafka-broker-status-failed', { error: messageOf(thrown) }));
-  }
-
-  /** The child may have ended because a broker that was started by hand has the directories. */
+  /** A child may have ended during its start because a broker that was started by hand has the directories. */
   #reportIfGone(): void {
-    if (brokerHolder(this.#options.broker) === null) this.#options.onGone();
+    const { broker, onGone } = this.#options;
+    if (brokerHolder(broker) === null) onGone(brokerDirectoryIds(broker));
   }
-}
-
-/** Writes the broker's own .properties file, which only its owner can read. */
-function writeBrokerFile({ dirs: [dir], properties }: KafkaBroker): string {
-  const file = join(dir, BROKER_PROPERTIES);
-  const part = `${file}.${process.pid}`;
-  rmSync(part, { force: true });
-  writeFileSync(part, properties, { mode: 0o600, flag: 'wx' });
-  renameSync(part, file);
-  return file;
 }

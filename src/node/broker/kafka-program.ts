@@ -14,10 +14,17 @@ export type BrokerCommand = (propertiesFile: string) => readonly string[];
 /** The first release whose brokers know controller.quorum.bootstrap.servers. */
 const OLDEST_RELEASE = [3, 9] as const;
 
-/** Fetches the release if needed. `check-kafka.ts` finds out before whether it can run. */
-export async function kafkaProgram(io: Pick<Host, 'err'>, env: Environment): Promise<BrokerCommand> {
+/**
+ * Fetches the release if needed. `check-kafka.ts` finds out before whether it can run. `javaOption` is added to the
+ * user's options for Java.
+ */
+export async function kafkaProgram(
+  io: Pick<Host, 'err'>,
+  env: Environment,
+  javaOption: string | null = null,
+): Promise<BrokerCommand> {
   const { KAFKA_HOME, KAFKA_LOG4J_OPTS, LOG_DIR } = env;
-  if (KAFKA_HOME) return (file) => scriptCommand(KAFKA_HOME, env, file);
+  if (KAFKA_HOME) return (file) => scriptCommand(KAFKA_HOME, env, file, javaOption);
   const release = await releaseClassPath(io, env);
   const log4j = KAFKA_LOG4J_OPTS ? await withLog4j(io, release) : null;
   return (file) => [
@@ -28,6 +35,7 @@ export async function kafkaProgram(io: Pick<Host, 'err'>, env: Environment): Pro
     ...(log4j === null ? simpleLoggerOptions(env) : log4jLevelOptions(env, words(KAFKA_LOG4J_OPTS), dirname(file))),
     ...['-cp', withOwnClasses(env, log4j ?? release)],
     ...words(env.KAFKA_OPTS),
+    ...(javaOption === null ? [] : [javaOption]),
     ...['kafka.Kafka', file],
   ];
 }
@@ -59,7 +67,7 @@ async function withLog4j(io: Pick<Host, 'err'>, release: string): Promise<string
 }
 
 /** The script reads its own variables. Those of Kafka's images are converted for it. */
-function scriptCommand(home: string, env: Environment, file: string): readonly string[] {
+function scriptCommand(home: string, env: Environment, file: string, javaOption: string | null): readonly string[] {
   const configured = env.KAFKA_LOG4J_OPTS
     ? words(env.KAFKA_LOG4J_OPTS)
     : [`-Dlog4j2.configurationFile=${join(home, 'config', 'log4j2.yaml')}`];
@@ -67,6 +75,7 @@ function scriptCommand(home: string, env: Environment, file: string): readonly s
   const logging = hasLog4j2 ? log4jLevelOptions(env, configured, dirname(file)) : configured;
   const variables = [
     ...(env.KAFKA_JMX_PORT ? [`KAFKA_JMX_OPTS=${jmxOptions(env).join(' ')}`] : []),
+    ...(javaOption === null ? [] : [`KAFKA_OPTS=${[...words(env.KAFKA_OPTS), javaOption].join(' ')}`]),
     ...(logging === configured ? [] : [`KAFKA_LOG4J_OPTS=${logging.join(' ')}`]),
   ];
   return [...(variables.length > 0 ? ['env', ...variables] : []), startScript(home), file];

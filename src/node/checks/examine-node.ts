@@ -14,6 +14,7 @@ import { earlyAdoptionProblem } from '../../migration/adoption/kafka-quorum.ts';
 import type { NodeLayout } from '../../migration/adoption/node-layout.ts';
 import { standInIdentity } from '../../migration/adoption/stand-in-files.ts';
 import { readBrokerStatus } from '../broker/broker-status.ts';
+import { chooseSocketShutdown } from '../broker/socket-shutdown.ts';
 import {
   type ConfigOptions,
   type ConfiguredNode,
@@ -44,7 +45,7 @@ export async function examineNode(
     ok('config', `${node.file} is valid, and has ${rolesOf(node)} ${node.nodeId}`),
     ...node.warnings.map((line) => warning('config', line)),
     ...(await checkNode(io, node, 'doctor')),
-    ...(broker === null ? [] : examineBroker(broker)),
+    ...(broker === null ? [] : [...examineBroker(broker), await examineSocketShutdown()]),
     ...(controller === null
       ? await examineControllers(broker.controllers, timeoutMs)
       : [
@@ -67,6 +68,15 @@ function examineBroker(broker: NodeBroker): readonly Finding[] {
     if (status === null) return [];
     return [status.problem === null ? ok('broker', 'the broker is ready') : problem('broker', status.problem)];
   });
+}
+
+/** The result holds for the limits of this process. A service may have others, so its log names the means too. */
+async function examineSocketShutdown(): Promise<Finding> {
+  const { means, limit } = await chooseSocketShutdown();
+  const frees = 'if a disk hangs, the node can disconnect the clients of its broker';
+  if (means === 'pidfd') return ok('sockets', frees);
+  if (means === 'agent') return ok('sockets', `${frees}, unless the whole JVM waits for that disk: ${limit}`);
+  return warning('sockets', `if a disk hangs, the clients of the broker wait for their timeouts: ${limit}`);
 }
 
 async function examineOthers(

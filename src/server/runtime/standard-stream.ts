@@ -2,19 +2,44 @@
 
 import { constants, fstatSync, openSync, writeSync } from 'node:fs';
 import { systemCodeOf } from '../../base/error.ts';
+import { BackgroundFile } from './background-file.ts';
 import { NonBlockingOutput, type WriteSome } from './non-blocking-output.ts';
 
 /** One per stream and process. Two would mix their lines. */
 const OUTPUTS = new Map<number, NonBlockingOutput>();
+/** The streams that are regular files. */
+const FILES: BackgroundFile[] = [];
+let areFilesInBackground = false;
+
+/**
+ * From now on, a stream that is a file cannot block the process when its disk hangs. In return, a `kill -9` may lose
+ * the last lines.
+ */
+export function writeStandardFilesInBackground(): void {
+  areFilesInBackground = true;
+}
 
 /** When the process ends, buffered lines are written as far as the reader accepts them. */
 export function standardStream(fd: 1 | 2): NonBlockingOutput {
   const open = OUTPUTS.get(fd);
   if (open !== undefined) return open;
-  const output = new NonBlockingOutput(withoutWaiting(fd));
+  const file = fstatSync(fd).isFile() ? new BackgroundFile(fd) : null;
+  if (file !== null) FILES.push(file);
+  const writeNow = withoutWaiting(fd);
+  const output = new NonBlockingOutput((bytes) =>
+    file !== null && areFilesInBackground ? file.writeSome(bytes) : writeNow(bytes),
+  );
   OUTPUTS.set(fd, output);
-  process.on('exit', () => output.finish());
+  process.on('exit', () => {
+    output.finish();
+    file?.finish();
+  });
   return output;
+}
+
+/** Resolves when the streams that are files have all lines. Call this before `process.exit`. */
+export async function standardFilesWritten(): Promise<void> {
+  await Promise.all(FILES.map((file) => file.written()));
 }
 
 function withoutWaiting(fd: 1 | 2): WriteSome {

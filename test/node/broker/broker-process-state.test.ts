@@ -92,3 +92,29 @@ test('counts the time without a leader only since the last one', () => {
     0, 100, 0, 0, 100,
   ]);
 });
+
+test('never gives up on a broker that hangs during its start, and waits longer after each hang', () => {
+  const life = new BrokerProcessState(TIMEOUT_MS);
+  const pauses = [0, 1, 2, 3, 4, 5, 6, 30].map((minute) => {
+    life.noteStart(UNREGISTERED, minute * 100_000);
+    life.noteHung('its disk hangs', minute * 100_000 + 70_000);
+    return life.noteEnd('was ended by SIGKILL', UNREGISTERED, minute * 100_000 + 70_001);
+  });
+  expect(pauses).toEqual([1000, 5000, 10_000, 20_000, 40_000, 60_000, 60_000, 1000]);
+});
+
+test('says that a killed broker waits for its disk, first to end and then to start', () => {
+  const life = new BrokerProcessState(TIMEOUT_MS);
+  const killed = 'the broker was killed because it hung (no write ends)';
+  serve(life, 0);
+  life.noteHung('no write ends', 1000);
+  expect(life.problem(active(0), 1000)).toBe(killed);
+  expect(life.problem(active(0), 4000)).toBe(`${killed}, but its process cannot end until its disk responds`);
+  life.noteEnd('was ended by SIGKILL', active(0), 5000);
+  life.noteDiskWait('/data', 6000);
+  expect(life.problem(active(0), 6001)).toBe(killed);
+  expect(life.problem(active(0), 9000)).toBe('the broker cannot start until the disk of /data responds');
+  life.noteDiskWait(null, 10_000);
+  serve(life, 10_000);
+  expect(life.problem(active(10_000), 10_000)).toBeNull();
+});

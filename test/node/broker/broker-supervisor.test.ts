@@ -1,12 +1,16 @@
 /** Tests `quorate server` with a fake broker: a shell script whose listener the test opens. */
+
 import { once } from 'node:events';
-import { appendFileSync, existsSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { appendFileSync, existsSync, readFileSync, statSync, utimesSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { join } from 'node:path';
 import { beforeEach, expect, onTestFinished, test } from 'vitest';
 import { loadKafkaBroker } from '../../../src/config/kafka/kafka-broker.ts';
+import { identityOfProcess, isAlive } from '../../../src/engine/storage/directory-lock.ts';
 import type { Registration } from '../../../src/node/broker/broker-process-state.ts';
 import { BrokerSupervisor, type SupervisorOptions } from '../../../src/node/broker/broker-supervisor.ts';
+import { noShutdown } from '../../../src/node/broker/socket-shutdown.ts';
+import type { SupervisedProcess } from '../../../src/node/child-process.ts';
 import { run } from '../../cli/run-in-process.ts';
 import { freePorts } from '../../e2e/cluster.ts';
 import { until } from '../../e2e/until.ts';
@@ -45,6 +49,7 @@ function supervise(script: string, registration: () => Registration, more: Parti
   const supervisor = new BrokerSupervisor({
     ...{ broker, logger, registration, registrationTimeoutMs: 600_000 },
     command: () => ['sh', '-c', script],
+    sockets: noShutdown('not in this test'),
     onGone: () => void events.push({ event: 'gone' }),
     onChange: () => undefined,
     ...more,
@@ -73,6 +78,35 @@ test('kills a broker that takes longer to stop than its setting allows', async (
   await until(() => events.some(({ line }) => line === 'deaf'), 'the process');
   await supervisor.stop();
   expect(events).toContainEqual({ level: 'warn', event: 'kafka-broker-killed', afterMs: 1000 });
+});
+
+test('shuts down the sockets of a hung broker before it kills it, once, and starts it again', async () => {
+  const wasRunning: boolean[] = [];
+  const run = async ({ runningPid }: SupervisedProcess): Promise<null> => {
+    await until(() => supervisor.problem?.includes('hung') === true, 'the problem');
+    wasRunning.push(isAlive(identityOfProcess(runningPid ?? 0)));
+    return null;
+  };
+  const sockets = { means: 'pidfd', limit: null, javaOption: null, run } as const;
+  const { supervisor, events } = supervise('exec sleep 600', () => ({ kind: 'unregistered' }), { sockets });
+  const named = (name: string) => events.filter(({ event }) => event === name);
+  await until(() => named('kafka-broker-started').length === 1, 'the process');
+  supervisor.endHung('its disk hangs');
+  supervisor.endHung('its disk still hangs');
+  await until(() => named('kafka-broker-started').length === 2, 'the second process');
+  expect(wasRunning).toEqual([true]);
+  expect(named('kafka-broker-hung')).toMatchObject([{ reason: 'its disk hangs' }]);
+  expect(named('kafka-broker-ended')).toMatchObject([{ how: 'was ended by SIGKILL' }]);
+  expect(supervisor.problem).toBe('the broker is starting; previously it was killed because it hung (its disk hangs)');
+});
+
+test('kills a hung broker also if its sockets cannot be shut down, and logs why', async () => {
+  const { supervisor, events } = supervise('exec sleep 600', () => ({ kind: 'unregistered' }));
+  await until(() => events.some(({ event }) => event === 'kafka-broker-started'), 'the process');
+  supervisor.endHung('its disk hangs');
+  await until(() => events.some(({ how }) => how === 'was ended by SIGKILL'), 'the kill');
+  const problem = 'not in this test';
+  expect(events).toContainEqual({ level: 'warn', event: 'kafka-sockets-not-closed', means: 'none', problem });
 });
 
 test('lets a broker stop alone only while it is stopping and the controllers have no leader', async () => {
@@ -114,12 +148,15 @@ test('ready follows a broker through its start, its fencing and its stop', async
     }, text);
   let [brokerEpoch, fenced] = [1, false];
   const registration = (): Registration => ({ kind: 'registered', brokerEpoch, fenced, inControlledShutdown: false });
-  const { supervisor } = supervise('exec sleep 600', registration);
+  const { supervisor, events } = supervise('exec sleep 600', registration);
+  await until(() => events.some(({ event }) => event === 'kafka-broker-started'), 'the process');
   brokerEpoch = 2;
   await untilReadySays('not ready: the broker is starting', 10);
   const listener = createServer((socket) => socket.destroy()).listen(port, '127.0.0.1');
   onTestFinished(() => void listener.close());
   await once(listener, 'listening');
+  await untilReadySays('ready', 0);
+  utimesSync(join(data, 'broker.status'), 1, 1);
   await untilReadySays('ready', 0);
   fenced = true;
   await untilReadySays('not ready: the broker is fenced', 10);
@@ -134,6 +171,16 @@ test('ready ignores the status that a killed server has left', async () => {
     exitCode: 10,
     out: expect.stringContaining('is not running it'),
   });
+});
+
+test.each([
+  ['refreshed\n', 'has stopped updating'],
+  // The last release does not refresh the file.
+  ['', 'the broker accepts no connections'],
+])('ready believes an old status only if its writer does not refresh it: %j', async (mark, problem) => {
+  writeFileSync(join(data, 'broker.status'), `${identityOfProcess(process.pid)}\nready\n${mark}`);
+  utimesSync(join(data, 'broker.status'), 1, 1);
+  expect(await run(['ready', file])).toMatchObject({ exitCode: 10, out: expect.stringContaining(problem) });
 });
 
 test("stops the server with the broker's error if the broker never starts", async () => {

@@ -54,3 +54,11 @@ test("translates the variables of Kafka's images for the start script in KAFKA_H
   );
   expect(readFileSync(levels, 'utf8')).toBe('logger.0.name=a\nlogger.0.level=WARN\n');
 });
+
+test("adds the node's agent to the user's options, for the fetched release and for the start script", async () => {
+  const withAgent = async (env: Environment): Promise<readonly string[]> =>
+    (await kafkaProgram({ err: () => undefined }, env, '-javaagent:own.jar'))(join(dir, 'broker.properties'));
+  expect((await withAgent({ KAFKA_OPTS: '-Dx=y' })).join(' ')).toContain(' -Dx=y -javaagent:own.jar kafka.Kafka');
+  useFakeRelease(dir);
+  expect(await withAgent({ KAFKA_HOME: dir, KAFKA_OPTS: '-Dx=y' })).toContain('KAFKA_OPTS=-Dx=y -javaagent:own.jar');
+});

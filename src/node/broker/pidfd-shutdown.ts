@@ -1,0 +1,112 @@
+/**
+ * Shuts down the sockets of a child process from outside. With pidfd_getfd(2), Linux gives a parent copies of its
+ * child's descriptors. This needs no privilege and no help from the child, but a seccomp filter may forbid it. Node has
+ * no such call, so it is made through koffi, an optional dependency.
+ */
+import { execFile } from 'node:child_process';
+import { closeSync, readdirSync, readlinkSync } from 'node:fs';
+import { createRequire } from 'node:module';
+import { setImmediate as nextTurn } from 'node:timers/promises';
+import { getSystemErrorName } from 'node:util';
+import { QuorateError, systemCodeOf } from '../../base/error.ts';
+import { CHANNEL_FD } from '../child-process.ts';
+
+/** The same on all processors that Node runs on. */
+const PIDFD_OPEN = 434;
+const PIDFD_GETFD = 438;
+const SHUT_RDWR = 2;
+/** The first pass ends the listeners. The second finds the connections that they accepted meanwhile. */
+const PASSES = 2;
+/** A broker has a descriptor for each segment, and a controller shares this thread. */
+const DESCRIPTORS_PER_TURN = 2_000;
+const TRIAL_TIMEOUT_MS = 30_000;
+
+/** Copies a descriptor of a child, and prints the error number, or 0. Its argument is the path of koffi. */
+const TRIAL = `
+const koffi = require(process.argv[1]);
+const syscall = koffi.load(null).func('long syscall(long, ...)');
+const { pid } = require('node:child_process').spawn('cat');
+const pidfd = syscall(${PIDFD_OPEN}, 'long', pid, 'long', 0);
+const isRefused = pidfd < 0 || syscall(${PIDFD_GETFD}, 'long', pidfd, 'long', 0, 'long', 0) < 0;
+process.stdout.write(String(isRefused ? koffi.errno() : 0), () => process.exit());`;
+
+/** What is used of koffi. Its own types are missing where it is not installed. */
+interface Koffi {
+  load(path: null): { func(declaration: string): (...args: readonly (number | string)[]) => number };
+  errno(): number;
+}
+
+/**
+ * Why this process cannot use {@link PidfdShutdown}, as a clause; null: it can. Another process tries it, because a
+ * seccomp filter may kill the caller.
+ */
+export async function pidfdProblem(): Promise<string | null> {
+  let koffi: string;
+  try {
+    koffi = createRequire(import.meta.url).resolve('koffi');
+  } catch (thrown) {
+    if (systemCodeOf(thrown) !== 'MODULE_NOT_FOUND') throw thrown;
+    return 'the optional package koffi is not installed';
+  }
+  // NODE_OPTIONS may open a debugger's port, or print something.
+  const options = { timeout: TRIAL_TIMEOUT_MS, env: { ...process.env, NODE_OPTIONS: '' } };
+  return new Promise((resolve) => {
+    execFile(process.execPath, ['-e', TRIAL, koffi], options, (error, errno) => {
+      if (error?.signal) resolve(`a trial of pidfd_getfd was ended by ${error.signal}`);
+      else if (error !== null) resolve('the optional package koffi does not run on this machine');
+      else resolve(errno === '0' ? null : `pidfd_getfd fails with ${getSystemErrorName(-Number(errno))}`);
+    });
+  });
+}
+
+/** Loads koffi when it is created, because later its disk may hang. */
+export class PidfdShutdown {
+  readonly #koffi = createRequire(import.meta.url)('koffi') as Koffi;
+  readonly #syscall = this.#koffi.load(null).func('long syscall(long, ...)');
+  readonly #shutdown = this.#koffi.load(null).func('int shutdown(int, int)');
+
+  /** `pid` must be a child that has not been reaped, so that no other process can have its id. */
+  async shutDown(pid: number): Promise<void> {
+    const pidfd = this.#syscall(PIDFD_OPEN, 'long', pid, 'long', 0);
+    if (pidfd < 0) throw new QuorateError('UNKNOWN_SERVER_ERROR', `pidfd_open fails with ${this.#lastError()}`);
+    try {
+      for (let pass = 0; pass < PASSES; pass++) {
+        const descriptors = readdirSync(`/proc/${pid}/fd`).map(Number);
+        if (descriptors.length === 0) throw new QuorateError('UNKNOWN_SERVER_ERROR', 'its first thread has ended');
+        for (const [index, fd] of descriptors.entries()) {
+          if (fd > CHANNEL_FD && isSocket(pid, fd)) this.#shutDownSocket(pidfd, fd);
+          if ((index + 1) % DESCRIPTORS_PER_TURN === 0) await nextTurn();
+        }
+      }
+    } finally {
+      closeSync(pidfd);
+    }
+  }
+
+  #shutDownSocket(pidfd: number, fd: number): void {
+    const copy = this.#syscall(PIDFD_GETFD, 'long', pidfd, 'long', fd, 'long', 0);
+    if (copy < 0) {
+      const code = this.#lastError();
+      // The child has closed it meanwhile.
+      if (code === 'EBADF') return;
+      throw new QuorateError('UNKNOWN_SERVER_ERROR', `pidfd_getfd fails with ${code}`);
+    }
+    // This fails only for a socket without a connection, for which no client waits.
+    this.#shutdown(copy, SHUT_RDWR);
+    closeSync(copy);
+  }
+
+  #lastError(): string {
+    return getSystemErrorName(-this.#koffi.errno());
+  }
+}
+
+/** Reads only the link. Following it would touch the disk of a file. */
+function isSocket(pid: number, fd: number): boolean {
+  try {
+    return readlinkSync(`/proc/${pid}/fd/${fd}`).startsWith('socket:');
+  } catch (thrown) {
+    if (systemCodeOf(thrown) === 'ENOENT') return false;
+    throw thrown;
+  }
+}
