@@ -1,6 +1,6 @@
 // The steps of `.ci/run`. It builds once, and runs first what fails most often. This file and those that it imports
 // must run before `npm ci`.
-import { FETCH_KAFKA, KAFKA_SMOKE } from './kafka-steps.mjs';
+import { FETCH_KAFKA, KAFKA_SMOKE, RANDOM_FAILURES } from './kafka-steps.mjs';
 import { runSteps } from './run-steps.mjs';
 import { LONG, program, QUICK } from './steps.mjs';
 
@@ -9,11 +9,12 @@ await runSteps([
   FETCH_KAFKA,
   // The tests of the console and of the metrics would skip themselves without these.
   ['Chromium and Prometheus', `${install('chromium', 'chromium')} && ${install('promtool', 'prometheus')}`],
-  // So would the test of the machines.
+  // So would the tests on the machines.
   ['iproute2 and nftables', `${install('ip', 'iproute2')} && ${install('nft', 'nftables')}`],
   ...QUICK,
   ...LONG,
   ...KAFKA_SMOKE,
+  RANDOM_FAILURES,
   ['another release of Node', 'node tools/test-releases.mjs --short'],
   ["Kafka's own tests", `${program('kafka/own/main')} --short`],
 ]);

@@ -1,4 +1,5 @@
 // The steps with real Kafka brokers that every commit on main must pass. `npm test -- kafka` runs all such tests.
+import { program } from './steps.mjs';
 
 /** Files in test/kafka/real. Those that depend on most of the code come first, so that a failure shows early. */
 const SMOKE_TESTS = [
@@ -28,3 +29,13 @@ export const KAFKA_SMOKE = SMOKE_TESTS.map((name) => [
   `Kafka: ${name}`,
   `vitest run --project kafka test/kafka/real/${name}.test.ts`,
 ]);
+
+/**
+ * This seed hangs a disk, loses a machine, blocks a port and moves replicas. The step needs the compiled tests, and
+ * skips itself where the machines cannot run.
+ * @type {import('./run-steps.mjs').Step}
+ */
+export const RANDOM_FAILURES = [
+  'Kafka: random failures',
+  `${program('machines/random-failures/main')} --seed 579 --minutes 1`,
+];

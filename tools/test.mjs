@@ -33,6 +33,10 @@ await runTask('npm test', {
     help: 'real Kafka brokers on Quorate; the arguments go to vitest (needs Java and Maven)',
     steps: (args) => [BUILD, FETCH_KAFKA, ['Kafka brokers', `vitest run --project kafka ${args}`]],
   },
+  machines: {
+    help: "Kafka's clients on three nodes that fail at random; --help lists the options (needs root, Java and Maven)",
+    steps: (args) => [BUILD_FOR_TESTS, ['random failures', `${program('machines/random-failures/main')} ${args}`]],
+  },
   'kafka-smoke': {
     help: 'those of them that .ci/run runs',
     steps: () => [BUILD, FETCH_KAFKA, ...KAFKA_SMOKE],

@@ -13,6 +13,10 @@ export type Failure =
   | { readonly kind: 'full-disk'; readonly node: NodeId }
   /** The JVM gets SIGSTOP. */
   | { readonly kind: 'frozen-jvm'; readonly node: NodeId }
+  /** The JVM gets SIGTERM. */
+  | { readonly kind: 'stopped-jvm'; readonly node: NodeId }
+  /** The node's program gets SIGTERM. */
+  | { readonly kind: 'stopped-node'; readonly node: NodeId }
   /** The JVM gets SIGKILL. */
   | { readonly kind: 'killed-jvm'; readonly node: NodeId }
   /** All processes get SIGKILL. The kernel still resets their connections. */
@@ -34,7 +38,7 @@ export function droppedPackets(failures: readonly Failure[]): readonly string[] 
 
 /** Whether the node's program must stay down once it has ended. */
 export function preventsStart({ kind }: Failure): boolean {
-  return kind === 'killed-jvm' || kind === 'killed-node' || kind === 'lost-machine' || kind === 'full-disk';
+  return ['stopped-jvm', 'stopped-node', 'killed-jvm', 'killed-node', 'lost-machine', 'full-disk'].includes(kind);
 }
 
 /** Why `failure` cannot begin during the `active` ones; null: it can. */

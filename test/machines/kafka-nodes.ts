@@ -11,6 +11,7 @@ import { SecuredListener } from '../kafka/real/secured-listener.ts';
 import { addressOf, NODE_IDS, type NodeId } from './addresses.ts';
 import { Machines } from './machines.ts';
 import { LISTENER_PORTS, LISTENERS, nodeProperties } from './node-properties.ts';
+import { AS_BROKER, refuseProbes } from './probe-firewall.ts';
 
 const run = promisify(execFile);
 const CLUSTER_ID = 'bWFjaGluZXMtY2x1c3Rlcg';
@@ -28,6 +29,8 @@ export interface NodeOptions {
   readonly settings?: readonly string[];
   /** All listeners use SASL over TLS, and the nodes have an authorizer. */
   readonly isSecured?: boolean;
+  /** From the start, a firewall drops the other nodes' probes of one broker. */
+  readonly refusesProbes?: boolean;
 }
 
 export class KafkaNodes {
@@ -44,6 +47,7 @@ export class KafkaNodes {
     try {
       await nodes.#writeFiles(options);
       await Promise.all(NODE_IDS.map((node) => nodes.#format(node, options)));
+      if (options.refusesProbes) refuseProbes(nodes.machines);
       for (const node of NODE_IDS) nodes.#startNode(node, options);
       await nodes.#untilServing();
       return nodes;
@@ -76,8 +80,9 @@ export class KafkaNodes {
     this.machines.destroy();
   }
 
-  async #writeFiles({ release = KAFKA_VERSION, settings = [], isSecured = false }: NodeOptions): Promise<void> {
-    await installKafka(this.#home, release, JVM);
+  async #writeFiles(options: NodeOptions): Promise<void> {
+    const { release = KAFKA_VERSION, settings = [], isSecured = false, refusesProbes = false } = options;
+    await installKafka(this.#home, release, JVM, refusesProbes ? AS_BROKER : []);
     const secured = isSecured ? await SecuredListener.create(this.machines.dir, NODE_IDS.map(addressOf)) : null;
     writeFileSync(this.clientFile, (secured?.clientLines('node') ?? []).join('\n'));
     const lines = [...(secured?.linesForAll(LISTENERS) ?? []), ...settings];

@@ -12,6 +12,9 @@ import { Site } from './site.ts';
 
 type Undo = () => void | Promise<void>;
 
+/** A failure of the JVM cannot begin, because none runs. */
+export class NoJvmError extends Error {}
+
 export class Machines {
   readonly #site: Site;
   readonly #services = new Map<NodeId, Service>();
@@ -46,7 +49,11 @@ export class Machines {
   /** Starts the node's program. A mend starts it again if it has ended. */
   start(node: NodeId, command: Command, env: NodeJS.ProcessEnv = process.env): void {
     if (this.#services.has(node)) throw new Error(`node ${node} already has a program`);
-    this.#services.set(node, new Service([...this.wrapper(node), ...command], env, join(this.dir, `node-${node}.log`)));
+    this.#services.set(node, new Service([...this.wrapper(node), ...command], env, this.logFile(node)));
+  }
+
+  logFile(node: NodeId): string {
+    return join(this.dir, `node-${node}.log`);
   }
 
   /** The output of the node's program, including that before restarts. */
@@ -112,11 +119,17 @@ export class Machines {
       case 'frozen-jvm':
         signalAll(this.#jvms(node), 'SIGSTOP');
         return () => signalAll(network.processes([node]), 'SIGCONT');
+      case 'stopped-jvm':
+        return this.#end(node, this.#jvms(node), 'SIGTERM');
+      case 'stopped-node': {
+        const pid = this.#services.get(node)?.pid ?? null;
+        return this.#end(node, pid === null ? [] : [pid], 'SIGTERM');
+      }
       case 'killed-jvm':
-        return this.#kill(node, this.#jvms(node));
+        return this.#end(node, this.#jvms(node), 'SIGKILL');
       case 'killed-node':
       case 'lost-machine':
-        return this.#kill(node, network.processes([node]));
+        return this.#end(node, network.processes([node]), 'SIGKILL');
       default:
         return assertNever(failure);
     }
@@ -124,14 +137,14 @@ export class Machines {
 
   #jvms(node: NodeId): readonly number[] {
     const pids = this.#site.network.processes([node]).filter(isJvm);
-    if (pids.length === 0) throw new Error(`no JVM runs on node ${node}`);
+    if (pids.length === 0) throw new NoJvmError(`no JVM runs on node ${node}`);
     return pids;
   }
 
-  #kill(node: NodeId, pids: readonly number[]): Undo {
-    signalAll(pids, 'SIGKILL');
+  #end(node: NodeId, pids: readonly number[], signal: NodeJS.Signals): Undo {
+    signalAll(pids, signal);
     const remaining = (): unknown[] => [this.#services.get(node)?.pid, ...this.#site.network.processes([node])];
-    const haveEnded = (): boolean => !remaining().some((pid) => pids.some((killed) => killed === pid));
-    return () => until(haveEnded, `the killed processes of node ${node} to end`);
+    const haveEnded = (): boolean => !remaining().some((pid) => pids.some((signalled) => signalled === pid));
+    return () => until(haveEnded, `the processes of node ${node} to end after ${signal}`);
   }
 }

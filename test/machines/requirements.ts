@@ -9,7 +9,7 @@ const PACKAGES: Readonly<Record<string, readonly string[]>> = {
   nftables: ['nft'],
   e2fsprogs: ['mkfs.ext4'],
   mount: ['mount', 'umount'],
-  'util-linux': ['fallocate', 'fsfreeze', 'nsenter', 'unshare'],
+  'util-linux': ['fallocate', 'fsfreeze', 'nsenter', 'setpriv', 'unshare'],
 };
 
 /** What is missing on this host, in one line; null: nothing. */

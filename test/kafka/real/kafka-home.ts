@@ -3,12 +3,17 @@ import { mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { kafkaClassPath } from '../../../src/node/broker/kafka-release.ts';
 
-/** `jvmFlags`: those with which the start script runs Kafka. */
-export async function installKafka(home: string, version: string, jvmFlags: readonly string[]): Promise<void> {
+/** `jvmFlags`: those with which the start script runs Kafka. `wrapper`: the command under which it does. */
+export async function installKafka(
+  home: string,
+  version: string,
+  jvmFlags: readonly string[],
+  wrapper: readonly string[] = [],
+): Promise<void> {
   const libs = join(home, 'libs');
   mkdirSync(dirname(startScriptIn(home)), { recursive: true });
   symlinkSync(dirname(await kafkaClassPath(version)), libs);
-  const script = `#!/bin/sh\nexec java ${jvmFlags.join(' ')} -cp '${libs}/*' kafka.Kafka "$@"\n`;
+  const script = `#!/bin/sh\nexec ${[...wrapper, 'java', ...jvmFlags].join(' ')} -cp '${libs}/*' kafka.Kafka "$@"\n`;
   writeFileSync(startScriptIn(home), script, { mode: 0o755 });
 }
 

@@ -1,0 +1,48 @@
+import { describe, expect, test } from 'vitest';
+import { conflictOf } from '../failure.ts';
+import { failuresOf, nodesByRole } from './faults.ts';
+import { BLIP_MS, endOf, FAULT_KINDS, harmlessSchedule, randomSchedule, SESSION_MS } from './schedule.ts';
+
+const MINUTE_MS = 60_000;
+const HOUR = randomSchedule(1, 60 * MINUTE_MS);
+const FAULTS = HOUR.flatMap(({ faults }) => faults);
+
+describe('a random schedule', () => {
+  test('depends only on its seed, and a shorter one is the beginning of a longer one', () => {
+    const short = randomSchedule(1, 5 * MINUTE_MS);
+    expect(short).toEqual(HOUR.slice(0, short.length));
+    expect(short).not.toEqual(randomSchedule(2, 5 * MINUTE_MS));
+  });
+
+  test('has every kind of fault within five minutes', () => {
+    const kinds = randomSchedule(1, 5 * MINUTE_MS).flatMap(({ faults }) => faults.map(({ kind }) => kind));
+    expect(new Set(kinds)).toEqual(new Set(FAULT_KINDS));
+  });
+
+  test.each(FAULT_KINDS)('has short and long faults of the kind %s, on both roles', (kind) => {
+    const faults = FAULTS.filter((fault) => fault.kind === kind);
+    expect(new Set(faults.map(({ role }) => role === 'active')).size).toBe(2);
+    expect(new Set(faults.map(({ lengthMs }) => lengthMs > SESSION_MS)).size).toBe(2);
+  });
+
+  test('overlaps only faults that the machines can have at once', () => {
+    const pairs = randomSchedule(1, 240 * MINUTE_MS).filter(({ faults }) => faults.length === 2);
+    const conflicts = pairs.flatMap(({ faults }) => {
+      const [first = [], second = []] = faults.map((fault) => failuresOf(fault, nodesByRole(2)));
+      return second.map((failure) => conflictOf(failure, first));
+    });
+    expect(new Set(conflicts)).toEqual(new Set([null]));
+  });
+
+  test('ends each episode before the next one, and the last one in time', () => {
+    expect(HOUR.filter((episode, i) => endOf(episode) > (HOUR[i + 1]?.atMs ?? 60 * MINUTE_MS))).toEqual([]);
+  });
+});
+
+test('a harmless schedule has its pauses after all stalls of half a second', () => {
+  const faults = harmlessSchedule(1, MINUTE_MS).flatMap((episode) => episode.faults);
+  const firstPause = faults.findIndex(({ kind }) => kind === 'frozen-jvm');
+  const texts = faults.map(({ kind, lengthMs }) => `${kind} ${lengthMs}`);
+  expect(new Set(texts.slice(0, firstPause))).toEqual(new Set([`hung-disk ${BLIP_MS}`, `blackout ${BLIP_MS}`]));
+  expect(new Set(texts.slice(firstPause))).toEqual(new Set(['frozen-jvm 5000']));
+});

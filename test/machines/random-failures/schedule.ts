@@ -1,0 +1,159 @@
+/**
+ * Draws from a seed what happens in a run, and when. A schedule names nodes by their role, because nobody knows
+ * beforehand which controller will be active. Each kind comes once before any comes again, so short runs are varied.
+ */
+import { Draw } from '../../faults/draw.ts';
+import type { Failure } from '../failure.ts';
+
+/** The roles are assigned when an episode begins, and stay until it ends. */
+export const ROLES = ['active', 'follower', 'other follower'] as const;
+export type Role = (typeof ROLES)[number];
+
+/** `isolation` cuts the links to both other nodes, and `blackout` also that to the clients. */
+export type FaultKind = Failure['kind'] | 'isolation' | 'blackout';
+
+export interface Fault {
+  readonly kind: FaultKind;
+  readonly role: Role;
+  /** The other end of a cut link. */
+  readonly peer: Role;
+  /** From the start of the episode. */
+  readonly afterMs: number;
+  readonly lengthMs: number;
+}
+
+const OPERATION_KINDS = ['demote', 'replication-factor', 'reassign', 'rebalance', 'transfer-leader'] as const;
+
+/** An operator's command at the start of an episode. A demotion lasts until its end. */
+export interface Operation {
+  readonly kind: (typeof OPERATION_KINDS)[number];
+  readonly role: Role;
+}
+
+/** Its faults may overlap. The next episode waits until they are mended, but not until the cluster has recovered. */
+export interface Episode {
+  readonly atMs: number;
+  readonly faults: readonly Fault[];
+  readonly operation: Operation | null;
+  /** Whether it begins with `brokers promote` for each broker that only waits for its return. */
+  readonly promotes: boolean;
+}
+
+export type Schedule = readonly Episode[];
+
+export const FAULT_KINDS: readonly FaultKind[] = Object.keys({
+  'blocked-port': true,
+  'cut-link': true,
+  'slow-link': true,
+  isolation: true,
+  blackout: true,
+  'hung-disk': true,
+  'full-disk': true,
+  'frozen-jvm': true,
+  'stopped-jvm': true,
+  'stopped-node': true,
+  'killed-jvm': true,
+  'killed-node': true,
+  'lost-machine': true,
+} satisfies Record<FaultKind, true>) as FaultKind[];
+
+export const SESSION_MS = 9_000;
+export const BLIP_MS = 500;
+const LONGEST_MS = 20_000;
+const PAUSE_MS = 5_000;
+const FIRST_MS = 2_000;
+
+/** Failures of all kinds. A third of them last longer than a session, and a third of the episodes have two. */
+export function randomSchedule(seed: number, lengthMs: number): Schedule {
+  const draw = new Draw(seed, 'random failures');
+  const [nextKind, nextOperation] = [deal(draw, FAULT_KINDS), deal(draw, OPERATION_KINDS)];
+  const nextLength = deal(draw, [
+    () => draw.spread(BLIP_MS, 3_000),
+    () => draw.between(3_000, SESSION_MS),
+    () => draw.between(SESSION_MS + 1_000, LONGEST_MS),
+  ]);
+  const fault = (afterMs: number): Fault => ({
+    kind: nextKind(),
+    ...drawRoles(draw),
+    afterMs,
+    lengthMs: nextLength()(),
+  });
+  const episodes: Episode[] = [];
+  for (let atMs = FIRST_MS; ; ) {
+    const operation = draw.chance(2) ? { kind: nextOperation(), role: draw.pick(ROLES) } : null;
+    // The command needs a moment to start.
+    const first = fault(operation === null ? 0 : draw.between(500, 2_000));
+    const second = draw.chance(3) ? [fault(first.afterMs + draw.below(first.lengthMs))] : [];
+    const faults = [first, ...second.map((one) => apartFrom(first, one))];
+    const episode = { atMs, faults, operation, promotes: draw.chance(2) };
+    if (endOf(episode) > lengthMs) return episodes;
+    episodes.push(episode);
+    atMs = endOf(episode) + draw.between(3_000, 15_000);
+  }
+}
+
+/** First events that must cost a broker nothing, and then pauses, which may cost it its leaderships. */
+export function harmlessSchedule(seed: number, lengthMs: number): Schedule {
+  const draw = new Draw(seed, 'harmless events');
+  const [nextKind, nextRole] = [deal<FaultKind>(draw, ['hung-disk', 'blackout']), deal(draw, ROLES)];
+  const episodes: Episode[] = [];
+  for (let atMs = FIRST_MS; ; ) {
+    const isPause = atMs > lengthMs / 2;
+    const fault: Fault = {
+      kind: isPause ? 'frozen-jvm' : nextKind(),
+      ...withPeer(draw, nextRole()),
+      afterMs: 0,
+      lengthMs: isPause ? PAUSE_MS : BLIP_MS,
+    };
+    const episode = { atMs, faults: [fault], operation: null, promotes: false };
+    if (endOf(episode) > lengthMs) return episodes;
+    episodes.push(episode);
+    atMs = endOf(episode) + draw.between(2_000, 4_000) + (isPause ? PAUSE_MS : 0);
+  }
+}
+
+export function endOf({ atMs, faults }: Episode): number {
+  return atMs + Math.max(...faults.map(({ afterMs, lengthMs }) => afterMs + lengthMs));
+}
+
+export function scheduleLines(schedule: Schedule): readonly string[] {
+  return schedule.flatMap(({ atMs, faults, operation, promotes }) => [
+    ...(promotes ? [timedLine(atMs, 'promote brokers that wait')] : []),
+    ...(operation === null ? [] : [timedLine(atMs, `${operation.kind}, ${operation.role}`)]),
+    ...faults.map(({ kind, role, peer, afterMs, lengthMs }) => {
+      const where = kind === 'cut-link' ? `${role} to ${peer}` : role;
+      return timedLine(atMs + afterMs, `${kind}, ${where}, for ${(lengthMs / 1000).toFixed(1)} s`);
+    }),
+  ]);
+}
+
+export function timedLine(atMs: number, text: string): string {
+  return `${(atMs / 1000).toFixed(1).padStart(7)} s  ${text}`;
+}
+
+/** Returns a function that gives out all items in random order, again and again. */
+function deal<T>(draw: Draw, items: readonly T[]): () => T {
+  const left: T[] = [];
+  return () => {
+    if (left.length === 0) left.push(...items);
+    const item = draw.pick(left);
+    left.splice(left.indexOf(item), 1);
+    return item;
+  };
+}
+
+/** Half of the faults hit the active controller's node. */
+function drawRoles(draw: Draw): Pick<Fault, 'role' | 'peer'> {
+  return withPeer(draw, draw.pick<Role>(['active', ...ROLES]));
+}
+
+function withPeer(draw: Draw, role: Role): Pick<Fault, 'role' | 'peer'> {
+  return { role, peer: draw.pick(ROLES.filter((other) => other !== role)) };
+}
+
+/** A node has one fault of a kind at a time, and its disk has only one. */
+function apartFrom(first: Fault, second: Fault): Fault {
+  const isOfDisk = ({ kind }: Fault): boolean => kind === 'hung-disk' || kind === 'full-disk';
+  const clashes = first.role === second.role && (first.kind === second.kind || (isOfDisk(first) && isOfDisk(second)));
+  return clashes ? { ...second, role: second.peer, peer: second.role } : second;
+}
