@@ -1,11 +1,14 @@
 /** The connections of one query to Kafka's brokers. Each is opened by its first request, and all end together. */
+
 import { must } from '../base/assert.ts';
 import { QuorateError } from '../base/error.ts';
 import { addressText } from '../config/address.ts';
 import { ChannelTls } from '../net/channel/channel-tls.ts';
+import { nameLookups } from '../net/channel/name-lookups.ts';
 import { OutgoingConnection } from '../net/kafka/outgoing-connection.ts';
 import type { KnownApiName, RequestFields, ResponseBody } from '../net/kafka/wire/apis.ts';
 import { askAll } from './ask-all.ts';
+import { withoutLinkLocal } from './broker-addresses.ts';
 import { BrokerRejection, loginRejected, notAvailable } from './broker-errors.ts';
 import type { BrokerAddress, BrokerLogin } from './broker-login.ts';
 
@@ -66,9 +69,10 @@ export class BrokerConnection {
 export class BrokerConnections {
   readonly #connections: readonly BrokerConnection[];
 
-  constructor({ brokers, tls, users }: BrokerLogin) {
+  constructor({ brokers, tls, users, skipsLinkLocal }: BrokerLogin) {
+    const names = skipsLinkLocal ? withoutLinkLocal() : nameLookups;
     const certificates = tls && { context: tls.context, checkHostName: tls.checksHostName };
-    const attempts = (users.length === 0 ? [null] : users).map((user) => new ChannelTls(certificates, user));
+    const attempts = (users.length === 0 ? [null] : users).map((user) => new ChannelTls(certificates, user, names));
     this.#connections = brokers.map((broker) => new BrokerConnection(broker, attempts));
   }
 

@@ -14,4 +14,6 @@ export interface BrokerLogin {
   readonly tls: { readonly context: SecureContextOptions; readonly checksHostName: boolean } | null;
   /** Tried in this order until the brokers accept one; empty: connect without a login. */
   readonly users: readonly SaslUser[];
+  /** Set for a query that goes to every broker that registers (`broker-addresses.ts`). */
+  readonly skipsLinkLocal?: true;
 }

@@ -46,7 +46,8 @@ export function requestFromBroker(
   return async (broker) => {
     const resources = [{ resourceType: 'BROKER', resourceName: String(broker.brokerId) }] as const;
     const query = { resources, names: [MIN_INSYNC_REPLICAS] };
-    const [report] = await brokers.ask(controllerLogin(broker, config), 'configs', query);
+    const login = { ...controllerLogin(broker, config), skipsLinkLocal: true } as const;
+    const [report] = await brokers.ask(login, 'configs', query);
     // The value in force may come from the log. The synonyms list the value of each source, the strongest first.
     const sources = (report?.resources[0] ?? []).flatMap((config) => [config, ...config.synonyms]);
     const inFile = sources.find((source) => !isDynamic(source))?.value;

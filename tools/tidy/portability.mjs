@@ -21,6 +21,7 @@ const PURE = [
   'src/node/watch/delay-meter.ts',
   'src/node/watch/overload-meter.ts',
   'src/node/watch/own-stall.ts',
+  'src/node/watch/report-pace.ts',
 ];
 /** These folders do not depend on Node. */
 const PORTABLE = [

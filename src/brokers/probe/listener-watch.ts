@@ -9,7 +9,7 @@ import { setTimeout as after } from 'node:timers/promises';
 import { type Address, addressText } from '../../config/address.ts';
 import { DROPS_AS_REFUSAL, HELD_AFTER_MS, type ListenerEvidence } from '../../controller/brokers/broker-evidence.ts';
 import type { BrokerRegistration } from '../../metadata/brokers.ts';
-import { NameLookups } from '../../net/channel/name-lookups.ts';
+import { NameLookups, type Names } from '../../net/channel/name-lookups.ts';
 import { brokerAddressesOf } from '../broker-addresses.ts';
 import { dial } from './dial.ts';
 
@@ -30,16 +30,13 @@ type Ending = 'held' | 'dropped' | 'refused' | 'failed';
 
 export class ListenerWatch {
   readonly #report: (evidence: ListenerEvidence) => void;
-  readonly #names: Pick<NameLookups, 'addressesOf'>;
+  readonly #names: Names;
   readonly #watches = new Map<number, { readonly brokerEpoch: number; readonly stop: AbortController }>();
   #brokers: readonly Watched[] = [];
   /** One name at a time, because look-ups run on the threads that write the log. */
   #lookups: Promise<unknown> = Promise.resolve();
 
-  constructor(
-    report: (evidence: ListenerEvidence) => void,
-    names: Pick<NameLookups, 'addressesOf'> = new NameLookups(),
-  ) {
+  constructor(report: (evidence: ListenerEvidence) => void, names: Names = new NameLookups()) {
     this.#report = report;
     this.#names = names;
   }

@@ -24,6 +24,8 @@ const SIZE_BYTES = 4;
 /** The correlation id, an error code and the length of a list. */
 const MIN_RESPONSE_BYTES = 10;
 const MAX_RESPONSE_BYTES = 64 * 1024;
+/** Node's codes for an alert of the other side, and for a response in plain text. */
+const TLS_REJECTION = /^ERR_SSL_.*(ALERT|WRONG_VERSION)|^EPROTO$/;
 const REQUESTS = { valid: requestOf(VALID_VERSION), unknown: requestOf(UNKNOWN_VERSION) };
 
 /**
@@ -53,8 +55,6 @@ export class PingConnection {
   readonly #events: PingEvents;
   #socket: Socket | null = null;
   #received: Buffer | null = null;
-  /** TLS has finished its handshake, and no response has come since. */
-  #isUnconfirmed = false;
 
   /** Connects, and sends the first request. */
   constructor(target: PingTarget, events: PingEvents) {
@@ -86,12 +86,9 @@ export class PingConnection {
     const plain = dialled.socket.setNoDelay(true);
     const socket = hasTls(listener) ? startTls(plain, listener.host, secureContext) : plain;
     this.#socket = socket;
-    socket.on('secureConnect', () => {
-      this.#isUnconfirmed = true;
-    });
     socket.on('data', (chunk: Buffer) => this.#receive(chunk));
-    socket.on('error', (error) => this.#noteEnd(/ERR_SSL|alert/i.test(`${systemCodeOf(error)} ${error.message}`)));
-    socket.on('close', () => this.#noteEnd(false));
+    socket.on('error', (error) => this.#end(TLS_REJECTION.test(systemCodeOf(error) ?? '') ? 'rejected' : 'closed'));
+    socket.on('close', () => this.#end('closed'));
     this.ping();
   }
 
@@ -107,15 +104,9 @@ export class PingConnection {
 
   #settle(response: Buffer): void {
     this.#received = null;
-    this.#isUnconfirmed = false;
     const hasError = response.readInt16BE(SIZE_BYTES + 4) !== 0;
     if (response.readInt32BE(SIZE_BYTES) !== CORRELATION_ID) this.#end('rejected');
     else this.#events.responded(hasError ? 0 : response.readInt32BE(response.length - 4));
-  }
-
-  /** With TLS 1.3, a client learns only after its handshake that it is rejected, and a reset may replace the alert. */
-  #noteEnd(isTlsError: boolean): void {
-    this.#end(isTlsError || this.#isUnconfirmed ? 'rejected' : 'closed');
   }
 
   #end(how: PingEnding): void {

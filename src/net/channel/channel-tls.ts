@@ -15,7 +15,7 @@ import {
 import { messageOf, QuorateError } from '../../base/error.ts';
 import type { SaslUser } from '../../base/sasl.ts';
 import type { TlsSource } from '../tls/tls-source.ts';
-import { isLookedUp, nameLookups } from './name-lookups.ts';
+import { isLookedUp, type Names, nameLookups } from './name-lookups.ts';
 
 type Certificates = Pick<TlsSource, 'context' | 'checkHostName'>;
 
@@ -25,11 +25,14 @@ type Certificates = Pick<TlsSource, 'context' | 'checkHostName'>;
  */
 export class ChannelTls {
   readonly #source: Certificates | null;
+  readonly #names: Names;
   /** The user of the login on each connection; null: there is no login. */
   readonly user: SaslUser | null;
   #made: { readonly from: SecureContextOptions; readonly context: SecureContext } | null = null;
 
-  constructor(source: Certificates | null, user: SaslUser | null = null) {
+  /** `names`: gives the addresses of a host, at least one. */
+  constructor(source: Certificates | null, user: SaslUser | null = null, names: Names = nameLookups) {
+    this.#names = names;
     this.#source = source;
     this.user = user;
   }
@@ -71,7 +74,7 @@ export class ChannelTls {
   async connect(address: string, signal: AbortSignal, waits: (why: string | null) => void): Promise<Socket> {
     const host = hostOf(address);
     waits(isLookedUp(host));
-    const addresses = await nameLookups.addressesOf(host);
+    const addresses = await this.#names.addressesOf(host);
     waits(null);
     signal.throwIfAborted();
     const lookup: LookupFunction = (_name, _options, done) =>

@@ -77,6 +77,9 @@ export class NameLookups {
   }
 }
 
+/** Gives the addresses of a host. */
+export type Names = Pick<NameLookups, 'addressesOf'>;
+
 /** The problem to report while a name is looked up. */
 export function isLookedUp(host: string): string {
   return `the lookup of ${host} has not returned`;

@@ -3,7 +3,8 @@
  *
  * Invariants:
  * 1. A broker whose address has never responded has no sighting, and is tried more and more rarely.
- * 2. A broker that rejects this node's TLS is alive. It has no sighting, and is not tried again for a long time.
+ * 2. A broker that rejects this node's TLS is alive. It has no sighting, and is tried more and more rarely, because it
+ *    counts each attempt as a failed login.
  * 3. While a probe waits, fresh connections are tried beside it, because TCP retries too rarely to show a mended link.
  *    The old connection stays, because on a slow link it is the one that gets a response. There are at most two.
  * 4. No probe waits for a name to be looked up, once the name has had an address.
@@ -24,10 +25,14 @@ const REDIAL_MS = 350;
 const ACCEPTED_MS = 3_000;
 /** The first connection is given up after this time without a response. */
 const GIVE_UP_MS = 10_000;
-/** Without a response, the pause between attempts is this share of the time since the last one. */
-const BACKOFF_SHARE = 0.25;
-const MAX_BACKOFF_MS = { neverResponded: 60_000, closed: 5_000 };
-const REJECTED_PAUSE_MS = 600_000;
+/** The pause after a failed attempt, as a share of the time since the last response. */
+const BACKOFFS = {
+  neverResponded: { share: 0.25, maxMs: 60_000 },
+  unreachable: { share: 0.05, maxMs: REDIAL_MS },
+  // A broker logs each connection that it closes because of a limit.
+  closed: { share: 0.05, maxMs: 5_000 },
+};
+const REJECTED_PAUSE_MS = { first: 10_000, factor: 4, max: 3_600_000 };
 const MAX_THROTTLE_MS = 30_000;
 const LOOK_UP_MS = 5_000;
 
@@ -65,6 +70,8 @@ export class BrokerProbe {
   /** When the broker last responded, or else when this probe began. */
   #heardMs: number;
   #dueMs = 0;
+  /** Since the last response. */
+  #rejections = 0;
 
   constructor(broker: ProbedBroker, context: BrokerProbeContext) {
     this.broker = broker;
@@ -128,7 +135,7 @@ export class BrokerProbe {
     const kept = this.#ips.filter((ip) => found.includes(ip));
     if (found.length > 0) this.#ips = [...new Set([...kept, ...found])];
     const nowMs = this.#context.clock.nowMs();
-    this.#lookUpDueMs = nowMs + Math.max(LOOK_UP_MS, this.#backoffMs(nowMs, MAX_BACKOFF_MS.neverResponded));
+    this.#lookUpDueMs = nowMs + Math.max(LOOK_UP_MS, this.#backoffMs(nowMs, 'neverResponded'));
   }
 
   #noteResponse(attempt: Attempt, ip: string, throttleMs: number): void {
@@ -137,6 +144,7 @@ export class BrokerProbe {
     if (this.#ips[0] !== ip && this.#ips.includes(ip)) this.#ips = [...new Set([ip, ...this.#ips])];
     // The time until the first response belongs to the broker's start.
     if (!this.#hasResponded) this.#meter.reset();
+    this.#rejections = 0;
     this.#isKnown = true;
     this.#hasResponded = true;
     this.#heardMs = this.#context.clock.nowMs();
@@ -148,22 +156,23 @@ export class BrokerProbe {
     this.#drop(attempt);
     const nowMs = this.#context.clock.nowMs();
     if (how === 'rejected') this.#noteRejection(nowMs);
-    else if (!this.#isKnown) this.#dueMs = nowMs + this.#backoffMs(nowMs, MAX_BACKOFF_MS.neverResponded);
-    // A broker logs each connection that it closes because of a limit.
-    else if (how === 'closed') this.#dueMs = nowMs + this.#backoffMs(nowMs, MAX_BACKOFF_MS.closed);
+    else this.#dueMs = nowMs + this.#backoffMs(nowMs, this.#isKnown ? how : 'neverResponded');
   }
 
   #noteRejection(nowMs: number): void {
     this.close();
     this.#isKnown = false;
     this.#hasResponded = false;
-    this.#dueMs = nowMs + REJECTED_PAUSE_MS;
+    const { first, factor, max } = REJECTED_PAUSE_MS;
+    this.#dueMs = nowMs + Math.min(first * factor ** this.#rejections, max);
+    if (this.#rejections++ > 0) return;
     const error = "the listener does not accept this node's TLS, or is not a broker's";
     this.#context.log('warn', 'probe-failed', { brokerId: this.broker.brokerId, address: this.address, error });
   }
 
-  #backoffMs(nowMs: number, maxMs: number): number {
-    return Math.min((nowMs - this.#heardMs) * BACKOFF_SHARE, maxMs);
+  #backoffMs(nowMs: number, after: keyof typeof BACKOFFS): number {
+    const { share, maxMs } = BACKOFFS[after];
+    return Math.min((nowMs - this.#heardMs) * share, maxMs);
   }
 
   #drop(attempt: Attempt): void {

@@ -1,7 +1,7 @@
 /** Logs once when a delay of a disk or a broker begins, and once when it ends. */
 import type { Log, LogDetail } from '../../base/log.ts';
 import type { Delay, ReportNodeCommand } from '../../schema/commands/node-reports.ts';
-import { isNotable } from './delay-meter.ts';
+import { isNotable } from './report-pace.ts';
 
 const LOGGED_AFTER_MS = 1_000;
 
@@ -21,7 +21,8 @@ export class DelayLog {
       lasting.add(key);
       if (longestMs < LOGGED_AFTER_MS || this.#open.has(key)) return;
       this.#open.set(key, { subject, sinceMs: nowMs - longestMs });
-      this.#log('warn', 'probe-delayed', { ...subject, waitingMs, slowForMs });
+      // Each restart of a broker is a delay for its neighbours.
+      this.#log('dir' in subject ? 'warn' : 'info', 'probe-delayed', { ...subject, waitingMs, slowForMs });
     };
     for (const disk of disks) if (isNotable(disk)) note({ dir: disk.path, operation: disk.operation }, disk);
     // A broker that starts may take long until it listens.

@@ -61,11 +61,3 @@ export class DelayMeter {
     return this.#recent.slice(1 - PROBES_TO_BEGIN).includes(true) ? { fromMs: this.#startedMs, toMs: nowMs } : null;
   }
 }
-
-/** A shorter wait is not worth a report. */
-const NOTABLE_MS = 400;
-
-/** Whether the active controller must hear of this delay at once, and for as long as it lasts. */
-export function isNotable({ waitingMs, slowForMs }: Delay): boolean {
-  return waitingMs >= NOTABLE_MS || slowForMs > 0;
-}

@@ -7,17 +7,19 @@
  * 3. An order ends only the process that ran with the order's registration both before the report and after the reply,
  *    and only while the node itself still sees the stall.
  */
+
 import type { SecureContext } from 'node:tls';
 import type { Log } from '../../base/log.ts';
 import type { ReportNodeCommand, ReportNodeReply } from '../../schema/commands/node-reports.ts';
 import type { BrokerProbeContext } from './broker-probe.ts';
 import { BrokerProbes } from './broker-probes.ts';
 import { DelayLog } from './delay-log.ts';
-import { type DelayMeter, isNotable } from './delay-meter.ts';
+import type { DelayMeter } from './delay-meter.ts';
 import { DiskProbe } from './disk-probe.ts';
 import { OverloadMeter } from './overload-meter.ts';
-import { ownStall } from './own-stall.ts';
+import { isStillStalled, unreadyStall } from './own-stall.ts';
 import { ProcessorLoad } from './processor-load.ts';
+import { hasNews, isNotable, paceOf } from './report-pace.ts';
 import { type KnownControllers, Reporter } from './reporter.ts';
 import { RunningClock, TICK_MS } from './running-clock.ts';
 
@@ -57,8 +59,7 @@ export class NodeWatch {
   readonly #timer: NodeJS.Timeout;
   #disks: readonly DiskProbe[] = [];
   #isEnabled = false;
-  /** What the last report said, apart from its times. */
-  #outline = '';
+  #sent: ReportNodeCommand | null = null;
   #stall: string | null = null;
   #isClosed = false;
 
@@ -96,24 +97,23 @@ export class NodeWatch {
       this.#overload.add({ runnablePerCore, throttledShare, lateMs });
     }
     const report = this.#report();
-    const isUrgent = report.disks.some(isNotable) || report.brokers.some(isNotable);
+    const pace = paceOf(report);
     if (this.#options.mayReport()) {
-      if (outlineOf(report) !== this.#outline) this.#reporter.reportNow();
-      this.#reporter.step(isUrgent);
+      this.#reporter.step(pace, this.#sent === null || hasNews(this.#sent, report));
     } else {
       this.#reporter.close();
       this.#stopProbes();
     }
-    if (isUrgent && this.#reporter.isSearching)
+    if (pace === 'urgent' && this.#reporter.isSearching)
       setTimeout(() => this.#afterReading(() => this.#searchAgain()), TICK_MS / 2).unref();
     for (const disk of this.#disks) disk.tick(nowMs);
     this.#brokers.tick(nowMs);
     this.#delayLog.update(report, nowMs);
-    this.#publishStall(ownStall(report));
+    this.#publishStall(unreadyStall(report));
   }
 
   #searchAgain(): void {
-    if (this.#reporter.isSearching) this.#reporter.step(true);
+    if (this.#reporter.isSearching) this.#reporter.step('urgent', false);
   }
 
   #publishStall(stall: string | null): void {
@@ -144,7 +144,7 @@ export class NodeWatch {
   #compose(): { readonly report: ReportNodeCommand; onReply(reply: ReportNodeReply): void } {
     const report = this.#report();
     const epochBefore = this.#options.broker?.runningEpoch() ?? null;
-    this.#outline = outlineOf(report);
+    this.#sent = report;
     return { report, onReply: (reply) => this.#follow(reply, epochBefore) };
   }
 
@@ -164,7 +164,7 @@ export class NodeWatch {
     this.#brokers.update(watched);
     if (end === null || broker === null || end.brokerEpoch !== epochBefore) return;
     this.#afterReading(() => {
-      if (broker.runningEpoch() === end.brokerEpoch && ownStall(this.#report()) !== null) broker.endHung(end.reason);
+      if (broker.runningEpoch() === end.brokerEpoch && isStillStalled(this.#report())) broker.endHung(end.reason);
     });
   }
 
@@ -174,12 +174,4 @@ export class NodeWatch {
     this.#disks = [];
     this.#brokers.update([]);
   }
-}
-
-/** A change of this is reported at once. */
-function outlineOf({ isOverloaded, disks, brokers }: ReportNodeCommand): string {
-  const ofBrokers = brokers.map(
-    (each) => `${each.brokerId} ${each.brokerEpoch} ${each.hasResponded} ${isNotable(each)}`,
-  );
-  return `${isOverloaded} ${disks.map(isNotable)} ${ofBrokers}`;
 }

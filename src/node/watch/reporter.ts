@@ -9,20 +9,24 @@
  * 3. A leader of a newer epoch gets a report at once.
  * 4. A controller that rejects reports, or does not know them, is tried more and more rarely.
  */
+
 import type { Failure } from '../../base/error.ts';
 import type { Log } from '../../base/log.ts';
 import { quorateAddresses } from '../../config/listeners.ts';
 import type { ReportNodeCommand, ReportNodeReply } from '../../schema/commands/node-reports.ts';
 import type { CommandResult, LeaderAddress } from '../../schema/descriptions.ts';
 import type { ReportLink } from './report-link.ts';
+import type { Pace } from './report-pace.ts';
 
-/** The first figure counts while the node sees a delay. Otherwise a thousand nodes must not rush a busy controller. */
-const SEARCH_AFTER_MS = { urgent: 300, calm: 2_000 };
-const SEARCH_INTERVAL_MS = { urgent: 90, calm: 500 };
+/** Times in milliseconds. Without a delay to report, a thousand nodes must not rush a busy controller. */
+const PACES: Readonly<Record<Pace, PaceTimes>> = {
+  urgent: { maxIntervalMs: 0, searchAfterMs: 300, searchIntervalMs: 90 },
+  lasting: { maxIntervalMs: 700, searchAfterMs: 1_000, searchIntervalMs: 500 },
+  calm: { maxIntervalMs: Number.POSITIVE_INFINITY, searchAfterMs: 2_000, searchIntervalMs: 190 },
+};
 /** A search that takes longer is not hurried any more: the quorum is down, or runs an earlier release. */
-const LONG_SEARCH_MS = 30_000;
-const LONG_SEARCH_INTERVAL_MS = { urgent: 500, calm: 2_000 };
-/** Then the connection is replaced. On a slow link, a reply may take this long. */
+const LONG_SEARCH = { afterMs: 10_000, slowdown: 5 };
+/** After this time without a reply, the connection is replaced. A slow link needs this long. */
 const GIVE_UP_MS = 4_000;
 /** Connections to the other controllers are closed after this time without a search. */
 const IDLE_MS = 10_000;
@@ -54,6 +58,13 @@ export interface ReporterOptions {
   compose(): { readonly report: ReportNodeCommand; onReply(reply: ReportNodeReply): void };
 }
 
+interface PaceTimes {
+  readonly maxIntervalMs: number;
+  /** How long the active controller may take to reply. */
+  readonly searchAfterMs: number;
+  readonly searchIntervalMs: number;
+}
+
 interface Controller {
   readonly link: ReportLink;
   isWaiting: boolean;
@@ -71,6 +82,7 @@ export class Reporter {
   #leader: { readonly address: string; readonly epoch: number } | null = null;
   /** null: the node does not search. */
   #searchedSinceMs: number | null = null;
+  /** What the last reply has asked for. */
   #intervalMs = 0;
   #hasNews = false;
   #hasLoggedRejection = false;
@@ -89,19 +101,19 @@ export class Reporter {
     if (this.#active !== null) this.#send(this.#active);
   }
 
-  /** Does what is due. `isUrgent`: the node sees a delay. */
-  step(isUrgent: boolean): void {
+  /** Does what is due. `hasNews`: the next report must not wait for its time. */
+  step(pace: Pace, hasNews: boolean): void {
     const nowMs = this.#options.nowMs();
-    const pace = isUrgent ? 'urgent' : 'calm';
-    this.#learn(this.#options.controllers.leader());
+    const { maxIntervalMs, searchAfterMs, searchIntervalMs } = PACES[pace];
     this.#closeUnused(nowMs);
+    if (this.#learn(this.#options.controllers.leader()) || hasNews) this.reportNow();
     const active = this.#active === null ? undefined : this.#controllers.get(this.#active);
-    if (active === undefined || (active.isWaiting && nowMs - active.sentMs >= SEARCH_AFTER_MS[pace]))
-      this.#searchedSinceMs ??= nowMs;
+    const silentMs = nowMs - (active?.sentMs ?? Number.NEGATIVE_INFINITY);
+    if (active === undefined || (active.isWaiting && silentMs >= searchAfterMs)) this.#searchedSinceMs ??= nowMs;
     if (this.#searchedSinceMs !== null) {
-      const isLong = nowMs - this.#searchedSinceMs > LONG_SEARCH_MS;
-      this.#search(nowMs, (isLong ? LONG_SEARCH_INTERVAL_MS : SEARCH_INTERVAL_MS)[pace]);
-    } else if (isUrgent || nowMs - (active?.sentMs ?? 0) >= this.#intervalMs) this.reportNow();
+      const isLong = nowMs - this.#searchedSinceMs > LONG_SEARCH.afterMs;
+      this.#search(nowMs, searchIntervalMs * (isLong ? LONG_SEARCH.slowdown : 1));
+    } else if (!active?.isWaiting && silentMs >= Math.min(this.#intervalMs, maxIntervalMs)) this.reportNow();
   }
 
   /** Closes all connections. A later `step` begins again. */
@@ -177,19 +189,19 @@ export class Reporter {
       this.#hasLoggedRejection = true;
       this.#options.log('warn', 'node-report-failed', { address, error: why.message });
     }
-    this.#learn(leader);
+    if (this.#learn(leader)) this.reportNow();
   }
 
-  /** Invariant 3. */
-  #learn(leader: LeaderAddress | null): void {
-    if (leader === null || leader.epoch <= (this.#leader?.epoch ?? -1)) return;
+  /** Takes a leader of a newer epoch for the active controller (invariant 3). Returns whether it is one. */
+  #learn(leader: LeaderAddress | null): boolean {
+    if (leader === null || leader.epoch <= (this.#leader?.epoch ?? -1)) return false;
     const [address] = quorateAddresses(leader.endpoints);
-    if (address === undefined) return;
+    if (address === undefined) return false;
     this.#leader = { address, epoch: leader.epoch };
     // It may have been upgraded since it rejected a report.
     const known = this.#controllers.get(address);
     if (known !== undefined) known.notBeforeMs = 0;
     this.#active = address;
-    this.reportNow();
+    return true;
   }
 }

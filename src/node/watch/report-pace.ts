@@ -1,0 +1,44 @@
+/** Decides from a node's report how soon the active controller needs it. */
+import type { Delay, ReportNodeCommand } from '../../schema/commands/node-reports.ts';
+
+/** A shorter wait is not worth a report. */
+const NOTABLE_MS = 400;
+/** After this time the controller has acted. A broker that is stopped for days must not keep its neighbours busy. */
+const URGENT_FOR_MS = 60_000;
+/** A report at any moment may catch a probe that has only just begun. */
+const JUST_BEGUN_MS = 100;
+
+/** `urgent`: a delay has begun recently. `lasting`: all delays are old. `calm`: there is none. */
+export type Pace = 'urgent' | 'lasting' | 'calm';
+
+export function isNotable({ waitingMs, slowForMs }: Delay): boolean {
+  return waitingMs >= NOTABLE_MS || slowForMs > 0;
+}
+
+export function paceOf({ disks, brokers }: ReportNodeCommand): Pace {
+  const delays = [...disks, ...brokers].filter(isNotable);
+  if (delays.length === 0) return 'calm';
+  return delays.some(({ waitingMs, slowForMs }) => Math.max(waitingMs, slowForMs) < URGENT_FOR_MS)
+    ? 'urgent'
+    : 'lasting';
+}
+
+/** Whether `current` says something that the controller, which has `sent`, must learn at once. */
+export function hasNews(sent: ReportNodeCommand, current: ReportNodeCommand): boolean {
+  if (sent.isOverloaded !== current.isOverloaded) return true;
+  if (sent.disks.length !== current.disks.length || sent.brokers.length !== current.brokers.length) return true;
+  return (
+    current.disks.some((disk, index) => hasChanged(sent.disks[index], disk)) ||
+    current.brokers.some((broker, index) => {
+      const before = sent.brokers[index];
+      const isSame = before?.brokerEpoch === broker.brokerEpoch && before.hasResponded === broker.hasResponded;
+      return !isSame || hasChanged(before, broker);
+    })
+  );
+}
+
+function hasChanged(sent: Delay | undefined, current: Delay): boolean {
+  if (sent === undefined || isNotable(sent) !== isNotable(current)) return true;
+  // The controller must not be left with a wait that has ended.
+  return sent.waitingMs >= JUST_BEGUN_MS && current.waitingMs < sent.waitingMs;
+}

@@ -1,0 +1,180 @@
+import { once } from 'node:events';
+import { createServer, type Server } from 'node:net';
+import { createSecureContext, createServer as createTlsServer } from 'node:tls';
+import { beforeAll, describe, expect, onTestFinished, test } from 'vitest';
+import type { BrokerListener, SecurityProtocol } from '../../../src/metadata/records.ts';
+import { BrokerProbes } from '../../../src/node/watch/broker-probes.ts';
+import { replicaListeners } from '../../../src/node/watch/replica-listeners.ts';
+import { TICK_MS } from '../../../src/node/watch/running-clock.ts';
+import { listening } from '../../brokers/mock-broker.ts';
+import { until } from '../../e2e/until.ts';
+import { issued, KEYS_TIMEOUT_MS, newAuthority } from '../../net/tls/test-certificates.ts';
+import { ManualContext } from './manual-context.ts';
+import { PingedBroker } from './pinged-broker.ts';
+
+async function probing(server: Server, securityProtocol: SecurityProtocol = 'PLAINTEXT') {
+  const listener = { name: 'REPLICAS', securityProtocol, ...(await listening(server)) };
+  const context = new ManualContext();
+  const probes = new BrokerProbes({ name: 'REPLICAS', ownBrokerId: null }, context);
+  onTestFinished(() => probes.update([]));
+  const register = (brokerEpoch: number, at: BrokerListener = listener): void =>
+    probes.update([{ brokerId: 1, brokerEpoch, listeners: [at] }]);
+  register(7);
+  const tick = (ms = TICK_MS): void => {
+    context.nowMs += ms;
+    probes.tick(context.nowMs);
+  };
+  /** Ticks without moving the clock until the condition is true. */
+  const settle = (condition: () => boolean, what: string): Promise<void> =>
+    until(() => {
+      if (!condition()) tick(0);
+      return condition();
+    }, what);
+  const succeed = (afterMs = TICK_MS): Promise<void> => {
+    const before = context.successes;
+    tick(afterMs);
+    return settle(() => context.successes > before, 'a response');
+  };
+  return { listener, context, register, tick, settle, succeed, seen: () => probes.sightings(context.nowMs) };
+}
+
+test.each([
+  ['PLAINTEXT', 2],
+  ['SASL_PLAINTEXT', 0x7fff],
+] as const)('keeps one connection to a listener with %s, and sends version %i', async (protocol, version) => {
+  const broker = new PingedBroker();
+  const { listener, succeed, seen } = await probing(createServer(broker.accept), protocol);
+  for (let count = 0; count < 3; count++) await succeed();
+  const address = `127.0.0.1:${listener.port}`;
+  expect(seen()).toEqual([{ brokerId: 1, brokerEpoch: 7, address, hasResponded: true, waitingMs: 0, slowForMs: 0 }]);
+  expect([broker.sockets.length, broker.versions]).toEqual([1, [version, version, version]]);
+});
+
+test('sees a mended link on a second connection, and closes the first', async () => {
+  const broker = new PingedBroker();
+  const { context, tick, succeed, seen } = await probing(createServer(broker.accept));
+  await succeed();
+  broker.isSilent = true;
+  tick();
+  await until(() => broker.versions.length === 2, 'the lost request');
+  broker.isSilent = false;
+  tick(2 * TICK_MS);
+  expect(seen()).toMatchObject([{ waitingMs: 400 }]);
+  await until(() => context.successes === 2 && broker.sockets[0]?.destroyed === true, 'the second connection');
+  expect([seen()[0]?.waitingMs, broker.openConnections]).toEqual([0, 1]);
+});
+
+test('keeps the first connection for a late response, and opens few more to a frozen broker', async () => {
+  const broker = new PingedBroker();
+  const { context, tick, succeed, seen } = await probing(createServer(broker.accept));
+  await succeed();
+  broker.isSilent = true;
+  tick();
+  tick(2 * TICK_MS);
+  await until(() => broker.versions.length === 3, 'the second connection');
+  for (let count = 0; count < 10; count++) tick();
+  expect(seen()).toMatchObject([{ waitingMs: 2_400 }]);
+  broker.respondLate();
+  await until(() => context.successes === 2 && broker.openConnections === 1, 'the late response');
+  expect([broker.sockets.length, broker.sockets[0]?.destroyed]).toEqual([2, false]);
+});
+
+test('a refused port is a wait, also for the next registration, until the broker listens again', async () => {
+  const broker = new PingedBroker();
+  const server = createServer(broker.accept);
+  const { listener, register, tick, settle, succeed, seen } = await probing(server);
+  await succeed();
+  server.close();
+  broker.closeConnections();
+  for (let count = 0; count < 4; count++) tick();
+  expect(seen()).toMatchObject([{ hasResponded: true, waitingMs: 600 }]);
+  register(8);
+  expect(seen()).toMatchObject([{ brokerEpoch: 8, hasResponded: false, waitingMs: 0 }]);
+  await once(server.listen(listener.port, listener.host), 'listening');
+  await settle(() => seen()[0]?.hasResponded === true, 'the new registration');
+  register(9, { ...listener, host: 'localhost' });
+  expect(seen()).toEqual([]);
+});
+
+test('leaves out an address that has never responded, and tries it more and more rarely', async () => {
+  let connections = 0;
+  const { tick, seen } = await probing(
+    createServer((socket) => {
+      connections++;
+      socket.destroy();
+    }),
+  );
+  for (let second = 0; second < 600; second++) {
+    tick(1_000);
+    await new Promise(setImmediate);
+  }
+  expect(seen()).toEqual([]);
+  expect(connections).toBeGreaterThan(0);
+  expect(connections).toBeLessThan(35);
+});
+
+test('sends nothing while a quota throttles it', async () => {
+  const broker = new PingedBroker();
+  broker.throttleMs = 1_000;
+  const { tick, succeed, seen } = await probing(createServer(broker.accept));
+  await succeed();
+  for (let count = 0; count < 4; count++) tick();
+  expect(seen()).toMatchObject([{ waitingMs: 0 }]);
+  await succeed();
+  expect(broker.versions).toHaveLength(2);
+});
+
+test('a program that is no broker is left out', async () => {
+  const { context, settle, seen } = await probing(createServer((socket) => socket.resume().end('SSH-2.0\r\n')));
+  await settle(() => context.events.length > 0, 'the log line');
+  expect([seen(), context.events]).toEqual([[], ['probe-failed']]);
+});
+
+describe.each(['TLSv1.2', 'TLSv1.3'] as const)('a listener that demands a certificate in %s', (maxVersion) => {
+  let keys: { readonly cert: string; readonly key: string; readonly ca: string };
+  beforeAll(async () => {
+    const authority = await newAuthority('authority');
+    const { certificate: cert, key } = await issued(authority, 'broker');
+    keys = { cert, key, ca: authority.own.certificate };
+  }, KEYS_TIMEOUT_MS);
+
+  test('responds to one, and is left out and not seen as silent when it rejects the node', async () => {
+    const broker = new PingedBroker();
+    const server = createTlsServer({ ...keys, maxVersion, requestCert: true }, broker.accept);
+    const { context, tick, succeed, seen } = await probing(server, 'SSL');
+    context.certificate = createSecureContext(keys);
+    await succeed();
+    context.certificate = null;
+    broker.closeConnections();
+    await until(() => {
+      tick(10);
+      return context.events.length > 0;
+    }, 'the rejection');
+    expect([seen(), context.events]).toEqual([[], ['probe-failed']]);
+    context.certificate = createSecureContext(keys);
+    await succeed(10_000);
+    expect(seen()).toMatchObject([{ hasResponded: true, waitingMs: 0 }]);
+  });
+});
+
+describe('the choice of a listener', () => {
+  const at = (name: string, host: string): BrokerListener => ({ name, host, port: 9092, securityProtocol: 'SSL' });
+  const chosen = (name: string | null, ...brokers: (readonly BrokerListener[])[]): readonly string[] => {
+    const watched = brokers.map((listeners, index) => ({ brokerId: index + 1, brokerEpoch: 1, listeners }));
+    return [...replicaListeners(watched, { name, ownBrokerId: 1 })].map(([id, listener]) => `${id} ${listener.name}`);
+  };
+
+  test("takes the one in the node's file", () => {
+    expect(chosen('B', [at('INTERNAL', 'a'), at('B', 'b')])).toEqual(['1 B']);
+  });
+
+  test('otherwise prefers a usual name, and an address that other machines can reach', () => {
+    const first = [at('PLAINTEXT', 'a'), at('INTERNAL', 'b')];
+    expect(chosen(null, first, [at('INTERNAL', 'localhost'), at('X', 'c')])).toEqual(['1 INTERNAL', '2 X']);
+  });
+
+  test("skips a loopback address that several brokers have, except for the node's own broker", () => {
+    const brokers = [[at('A', 'localhost')], [at('A', 'localhost')], [at('A', '127.0.0.3')]];
+    expect(chosen('A', ...brokers)).toEqual(['1 A', '3 A']);
+  });
+});

@@ -1,0 +1,22 @@
+/** The context of probes whose clock only a test moves. */
+import type { SecureContext } from 'node:tls';
+import type { BrokerProbeContext } from '../../../src/node/watch/broker-probe.ts';
+import type { DelayMeter } from '../../../src/node/watch/delay-meter.ts';
+
+export class ManualContext implements BrokerProbeContext {
+  nowMs = 0;
+  successes = 0;
+  certificate: SecureContext | null = null;
+  readonly events: string[] = [];
+  readonly clock = { nowMs: (): number => this.nowMs };
+  readonly log = (_level: string, event: string): void => void this.events.push(event);
+
+  secureContext(): SecureContext | null {
+    return this.certificate;
+  }
+
+  noteSuccess(meter: DelayMeter): void {
+    this.successes++;
+    meter.noteSuccess(this.nowMs);
+  }
+}

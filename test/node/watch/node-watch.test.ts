@@ -1,0 +1,138 @@
+import { createServer } from 'node:net';
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { NodeWatch } from '../../../src/node/watch/node-watch.ts';
+import { unreadyStall } from '../../../src/node/watch/own-stall.ts';
+import { TICK_MS } from '../../../src/node/watch/running-clock.ts';
+import type { ReportNodeCommand, ReportNodeReply } from '../../../src/schema/commands/node-reports.ts';
+import { listening } from '../../brokers/mock-broker.ts';
+import { until } from '../../e2e/until.ts';
+import { FakeControllers, leaderAt } from './fake-controllers.ts';
+import { PingedBroker } from './pinged-broker.ts';
+
+const END = { brokerEpoch: 7, reason: 'it hangs' };
+
+/** Node 1, whose broker has responded. The test moves its clock. */
+async function watching() {
+  const broker = new PingedBroker();
+  const address = await listening(createServer(broker.accept));
+  const watched = [
+    { brokerId: 1, brokerEpoch: 7, listeners: [{ name: 'A', securityProtocol: 'PLAINTEXT', ...address } as const] },
+  ];
+  const controllers = new FakeControllers();
+  controllers.ownLeader = leaderAt('a', 1);
+  const node = { epoch: 7 as number | null, mayReport: true, ended: [] as string[], stalls: [] as (string | null)[] };
+  const events: string[] = [];
+  // `until` keeps the real setTimeout.
+  vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval', 'performance'] });
+  const watch = new NodeWatch({
+    ...{ nodeId: 1, listenerName: 'A', controllers, secureContext: () => null, mayReport: () => node.mayReport },
+    log: (_level, event) => events.push(event),
+    broker: {
+      dirs: [],
+      runningEpoch: () => node.epoch,
+      endHung: (reason) => node.ended.push(reason),
+      noteStall: (stall) => node.stalls.push(stall),
+    },
+  });
+  onTestFinished(() => {
+    watch.close();
+    vi.useRealTimers();
+  });
+  const turn = (): Promise<void> => new Promise(setImmediate);
+  const reply = async (changes: Partial<ReportNodeReply> = {}): Promise<void> => {
+    if (controllers.isWaiting('a')) controllers.reply('a', { watched, intervalMs: 0, ...changes });
+    await turn();
+  };
+  /** Each tick begins with the reply to the last report. */
+  const tick = async (count = 1, changes: Partial<ReportNodeReply> = {}): Promise<void> => {
+    for (let done = 0; done < count; done++) {
+      await reply(changes);
+      vi.advanceTimersByTime(TICK_MS);
+      await turn();
+    }
+  };
+  const untilPrompt = (): Promise<void> =>
+    until(async () => {
+      await tick();
+      const [own] = controllers.reports.at(-1)?.brokers ?? [];
+      return own?.hasResponded === true && own.waitingMs === 0 && own.slowForMs === 0;
+    }, 'a prompt response');
+  await untilPrompt();
+  return { broker, controllers, node, events, reply, tick, untilPrompt };
+}
+
+test('ends its broker when it is ordered to, and still sees the stall', async () => {
+  const { broker, node, reply, tick } = await watching();
+  await reply({ end: END });
+  expect(node.ended).toEqual([]);
+  broker.isSilent = true;
+  await tick(8);
+  await reply({ end: END });
+  expect(node.ended).toEqual(['it hangs']);
+});
+
+test.each([
+  ['another registration', 8, 8],
+  ['a process that is starting', null, null],
+  ['a process that has finished its start after the report', null, 7],
+  ['a process that was replaced after the report', 7, 8],
+])('an order does not hit %s', async (_, before, after) => {
+  const { broker, controllers, node, reply, tick } = await watching();
+  broker.isSilent = true;
+  node.epoch = before;
+  await tick(8);
+  node.epoch = after;
+  expect(controllers.isWaiting('a')).toBe(true);
+  await reply({ end: END });
+  expect(node.ended).toEqual([]);
+});
+
+test('logs a stall once, is not ready while it lasts, and logs its end', async () => {
+  const { broker, node, events, tick, untilPrompt } = await watching();
+  broker.isSilent = true;
+  await until(async () => {
+    await tick();
+    return node.stalls.length > 0;
+  }, 'the stall');
+  expect([events, node.stalls]).toEqual([['probe-delayed'], [expect.stringMatching(/^the broker does not respond/)]]);
+  broker.isSilent = false;
+  broker.closeConnections();
+  await untilPrompt();
+  await tick();
+  expect([events, node.stalls.at(-1)]).toEqual([['probe-delayed', 'probe-delay-ended'], null]);
+});
+
+test('stops probing when the controller turns that off', async () => {
+  const { broker, controllers, tick } = await watching();
+  await tick(3, { isEnabled: false });
+  await until(() => broker.openConnections === 0, 'the end of the connection');
+  expect(controllers.reports.at(-1)).toMatchObject({ brokers: [], disks: [] });
+});
+
+test("neither probes nor reports while Kafka's controllers run the cluster", async () => {
+  const { broker, controllers, node, tick } = await watching();
+  node.mayReport = false;
+  await tick();
+  controllers.takeSent();
+  await tick(10);
+  await until(() => broker.openConnections === 0, 'the end of the connection');
+  expect(controllers.takeSent()).toBe('');
+});
+
+test('an overloaded node stays ready for longer while its disk stalls', () => {
+  const stall = (waitingMs: number, isOverloaded: boolean): string | null => {
+    const disks = [{ path: '/data', operation: 'APPEND', waitingMs, slowForMs: 0 } as const];
+    const report: ReportNodeCommand = {
+      kind: 'ReportNode',
+      nodeId: 1,
+      hasBroker: true,
+      isOverloaded,
+      disks,
+      brokers: [],
+    };
+    return unreadyStall(report);
+  };
+  const hangs = 'writes to /data hang';
+  expect([stall(2_999, false), stall(3_000, false)]).toEqual([null, hangs]);
+  expect([stall(3_000, true), stall(15_000, true)]).toEqual([null, hangs]);
+});
