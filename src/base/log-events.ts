@@ -19,6 +19,8 @@ export const LOG_EVENTS = {
     'A file of the audit log is damaged, or could not be read or written. The controller continues, and keeps new entries in memory.',
   'broker-awaited':
     'A new active controller has had no heartbeat from a broker for a session, but does not fence it yet, and why.',
+  'broker-cut-off':
+    'The active controller hands over to another one, because its own link to the node of a broker is broken.',
   'broker-decommissioned': 'A broker was marked as decommissioned. It gets no new replicas.',
   'broker-demoted': 'A broker was demoted: by whom, and why. It leads only partitions that no other replica can lead.',
   'broker-directory-failed':
@@ -30,12 +32,16 @@ export const LOG_EVENTS = {
     'After a restore, a running broker gets no metadata, because it may delete logs that the metadata lacks: why, and what to do.',
   'broker-promoted': 'A broker is no longer demoted: it was promoted or unregistered.',
   'broker-recommissioned': 'A broker is no longer marked as decommissioned: it was recommissioned or unregistered.',
+  'broker-recovering': 'The symptom of a sick broker is gone. It returns if it stays well.',
   'broker-registered': 'A broker has registered after a start, with a new incarnation id.',
   'broker-registration-rejected':
     'A broker could not register: its id, the error code and the reason. At most ten lines a second; `untold` counts the others.',
+  'broker-sick':
+    'A broker runs, but does not work: its symptom, who saw what, what the controller did, and what to fix.',
   'broker-stopping': 'A broker is shutting down. Its partitions get other leaders first.',
   'broker-unfenced': 'A broker is active, or active again.',
   'broker-unregistered': 'A broker was removed from the cluster.',
+  'broker-well': 'A broker that was sick has stayed well. It may lead again.',
   'change-refused':
     'A change was rejected, all of it or in part: which command, its target, the error codes, by whom, and from where. With OUTCOME_UNKNOWN it may have been applied. At most ten lines a second; `untold` counts the others.',
   'change-passed-on':

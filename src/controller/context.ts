@@ -12,6 +12,7 @@ import type { ControllerOptions } from './options.ts';
 import type { Now } from './outcome.ts';
 import type { LogEndReports } from './partitions/log-end-reports.ts';
 import type { TokenHmacs } from './security/token-hmacs.ts';
+import type { SickBrokers } from './sickness/sick-brokers.ts';
 import type { MutationQuotas } from './topics/mutation-quotas.ts';
 
 /** The parts of a controller that outlive a command. */
@@ -23,6 +24,7 @@ export interface ControllerContext {
   readonly sessions: BrokerSessions;
   readonly crashes: CrashDetector;
   readonly returns: BrokerReturns;
+  readonly sickness: SickBrokers;
   readonly mutations: MutationQuotas;
   readonly tokenHmacs: TokenHmacs;
   readonly logEnds: LogEndReports;

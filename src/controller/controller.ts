@@ -70,7 +70,10 @@ import {
 } from './security/delegation-tokens.ts';
 import { describeClientQuotas, describeScramCredentials } from './security/describe-users.ts';
 import { TokenHmacs } from './security/token-hmacs.ts';
+import { type BetterLeader, findBetterLeader } from './sickness/better-leader.ts';
 import { reportNode } from './sickness/report-node.ts';
+import { SickBrokers } from './sickness/sick-brokers.ts';
+import { type SicknessNotice, SicknessNotices } from './sickness/sickness-notices.ts';
 import { createPartitions } from './topics/create-partitions.ts';
 import { createTopics } from './topics/create-topics.ts';
 import { deleteTopics } from './topics/delete-topics.ts';
@@ -119,6 +122,7 @@ export class ControllerCore {
   /** null while another node is the active controller. */
   #periodic: PeriodicWork | null = null;
   #logEndElections: LogEndElections | null = null;
+  readonly #sicknessNotices = new SicknessNotices();
 
   constructor(
     state: ReadonlyState,
@@ -131,10 +135,12 @@ export class ControllerCore {
   ) {
     const sessions = new BrokerSessions(options.brokerSessionTimeoutMs);
     const mutations = new MutationQuotas(options.quotaBurstSeconds);
+    const returns = new BrokerReturns(options);
     const parts = {
       sessions,
       crashes,
-      returns: new BrokerReturns(options),
+      returns,
+      sickness: new SickBrokers({ state, options, sessions, crashes, returns }),
       mutations,
       tokenHmacs: new TokenHmacs(),
       logEnds: new LogEndReports(),
@@ -160,6 +166,7 @@ export class ControllerCore {
       now.monotonicMs,
     );
     this.#context.crashes.activate(state.brokers, now.monotonicMs);
+    this.#context.sickness.activate(now.monotonicMs);
     this.#periodic = new PeriodicWork(this.#context, now.monotonicMs);
     this.#logEndElections = new LogEndElections(this.#context, now.monotonicMs);
     const batches: (readonly MetadataRecord[])[] = [];
@@ -192,12 +199,23 @@ export class ControllerCore {
     return this.#periodic?.failover.takeNotices() ?? [];
   }
 
+  /** What is new about sick brokers after a {@link tick}. The caller logs it. */
+  takeSicknessNotices(): readonly SicknessNotice[] {
+    return this.#sicknessNotices.take(this.#context);
+  }
+
+  /** The controller to which the caller should transfer the leadership after a {@link tick}; null: none. */
+  betterLeader(nowMs: number): BetterLeader | null {
+    return findBetterLeader(this.#context, nowMs);
+  }
+
   /** Another node is the active controller: discards what was known from heartbeats. */
   deactivate(): void {
     this.#periodic = null;
     this.#context.sessions.clear();
     this.#context.crashes.deactivate();
     this.#context.returns.clear();
+    this.#context.sickness.deactivate();
     this.#context.mutations.clear();
     this.#logEndElections = null;
     this.#context.logEnds.clear();

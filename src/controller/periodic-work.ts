@@ -1,8 +1,8 @@
 /**
- * The active controller's periodic work. It fences crashed and silent brokers, takes leadership from demoted brokers,
- * returns it to preferred leaders, elects leaders uncleanly where topics allow it, carries out move jobs, heals,
- * removes expired delegation tokens, and writes no-op records. It does one unit at a time, so that commands can run in
- * between.
+ * The active controller's periodic work. It fences crashed and silent brokers, sidelines sick ones, takes leadership
+ * from demoted brokers, returns it to preferred leaders, elects leaders uncleanly where topics allow it, carries out
+ * move jobs, heals, removes expired delegation tokens, and writes no-op records. It does one unit at a time, so that
+ * commands can run in between.
  *
  * Invariants:
  * 1. When `tick` returns null, the next deadline is in the future.
@@ -24,6 +24,7 @@ import type { Election } from './partitions/partition-change.ts';
 import { RowElections } from './partitions/row-elections.ts';
 import { LED_BY_OTHERS_COST } from './partitions/row-scan.ts';
 import { sweepDelegationTokens } from './security/delegation-tokens.ts';
+import { Sidelining } from './sickness/sidelining.ts';
 
 /** The pause between two units of a sweep over the partitions. */
 const SWEEP_PAUSE_MS = 10;
@@ -49,6 +50,7 @@ export class PeriodicWork {
   /** Runs only while a demoted broker leads. */
   readonly #handOver: Sweep = { dueMs: 0, nextRow: 0, intervalMs: HAND_OVER_INTERVAL_MS };
   readonly #unclean: Sweep;
+  readonly #sidelining: Sidelining;
   readonly #moves: MoveExecutor;
   readonly #healer: Healer;
   #lastAppendMs: number;
@@ -61,6 +63,7 @@ export class PeriodicWork {
     this.failover = new FailoverGrace(context, nowMs);
     this.#balance = sweep(options.autoLeaderRebalance ? options.leaderImbalanceCheckIntervalMs : 0, nowMs);
     this.#unclean = sweep(options.uncleanElectionIntervalMs, nowMs);
+    this.#sidelining = new Sidelining(context);
     this.#moves = new MoveExecutor(context, nowMs);
     this.#healer = new Healer(context, nowMs);
     this.#lastAppendMs = nowMs;
@@ -103,6 +106,7 @@ export class PeriodicWork {
       this.#context.crashes.dueMs,
       this.failover.dueMs,
       this.#fencingDueMs(),
+      this.#sidelining.dueMs,
       this.#handOverDueMs(),
       this.#balance.dueMs,
       this.#handBackDueMs(),
@@ -124,6 +128,10 @@ export class PeriodicWork {
     if (this.failover.dueMs <= nowMs) this.failover.checkNodes();
     while (this.#fencingDueMs() <= nowMs) {
       const outcome = this.#fenceSilent(decision);
+      if (outcome !== null) return outcome;
+    }
+    if (this.#sidelining.dueMs <= nowMs) {
+      const outcome = this.#sidelining.tick(decision);
       if (outcome !== null) return outcome;
     }
     if (this.#handOverDueMs() <= nowMs) {
@@ -237,9 +245,9 @@ export class PeriodicWork {
 
   /** The test for rows whose leader this sweep replaces. */
   #needsElection(sweep: Sweep, nowMs: number): (row: number) => boolean {
-    const { state, sessions } = this.#context;
+    const { state, sessions, sickness } = this.#context;
     const { partitions } = state;
-    const acceptable = new AcceptableReplicas(state, null);
+    const acceptable = new AcceptableReplicas(state, null, sickness.sidelinedIds);
     if (sweep === this.#handOver) {
       return (row) =>
         acceptable.isDemoted(partitions.leaderOf(row)) &&

@@ -28,6 +28,7 @@ export function brokerHeartbeat(decision: Decision, command: BrokerHeartbeatComm
   decision.crashes.noteHeartbeat(command.brokerId, decision.now.monotonicMs);
   session.metadataEndOffset = Math.max(session.metadataEndOffset, command.metadataEndOffset);
   session.wantFence = command.wantFence;
+  decision.sickness.noteHeartbeat(broker, decision.now.monotonicMs);
 
   const registered = new Set(command.offlineLogDirs.length === 0 ? [] : broker.logDirs);
   const lost = new Set(command.offlineLogDirs.filter((directory) => registered.has(directory)));
@@ -35,11 +36,12 @@ export function brokerHeartbeat(decision: Decision, command: BrokerHeartbeatComm
   session.lacksDirectory = !hasDirectory;
   const state = brokerStateOf(broker);
   if (state === 'CONTROLLED_SHUTDOWN') session.shutdownEndOffset ??= decision.nextOffset;
+  const isReady = hasDirectory && !broker.inControlledShutdown && isCaughtUp(broker, session);
   const next = nextBrokerState({
     state,
     wantFence: command.wantFence || !hasDirectory,
     wantShutDown: command.wantShutDown,
-    mayUnfence: hasDirectory && !broker.inControlledShutdown && isCaughtUp(broker, session),
+    mayUnfence: isReady && !decision.sickness.isHeldFenced(broker.brokerId),
     leadsPartitions: decision.state.partitions.leadsOf(broker.brokerId) > 0,
     othersKnow: othersKnow(decision, session),
   });
@@ -50,8 +52,10 @@ export function brokerHeartbeat(decision: Decision, command: BrokerHeartbeatComm
     shouldShutDown: next === 'SHUTDOWN_NOW',
   };
   noteMove(decision, session, state, next, hasDirectory);
-  if (state === 'FENCED' && next === 'UNFENCED')
+  if (state === 'FENCED' && next === 'UNFENCED') {
     decision.returns.noteArrival(broker.brokerId, decision.now.monotonicMs);
+    decision.sickness.noteArrival(broker.brokerId, decision.now.monotonicMs);
+  }
   // The last directory stays registered. A broker without an online directory is fenced anyway, and an empty list would
   // mean "all online".
   const logDirs = lost.size > 0 && hasDirectory ? broker.logDirs.filter((directory) => !lost.has(directory)) : null;

@@ -10,7 +10,7 @@ import type { Now } from '../outcome.ts';
 import type { CrashCause } from './crash-detector.ts';
 
 /** `requested`: the broker asked for it, is shutting down, or has lost all its directories. */
-export type FencingCause = CrashCause | 'session-expired' | 'requested';
+export type FencingCause = CrashCause | 'session-expired' | 'sick' | 'requested';
 
 /** Why a broker was fenced. */
 export interface FencingDecision {

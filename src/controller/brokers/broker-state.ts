@@ -10,7 +10,7 @@ export interface BrokerSituation {
   readonly state: BrokerState;
   readonly wantFence: boolean;
   readonly wantShutDown: boolean;
-  /** It has applied its own registration, and one of its directories is online. */
+  /** It has applied its own registration, one of its directories is online, and no sickness keeps it fenced. */
   readonly mayUnfence: boolean;
   readonly leadsPartitions: boolean;
   /** All active brokers know that it no longer leads any partition. */

@@ -37,6 +37,7 @@ function describeBroker(context: QueryContext, broker: BrokerRegistration): Brok
   const demotion = demotionOf(context.state, broker.brokerId);
   const { registrationOffset: _, ...registration } = broker;
   const minInsyncReplicas = describeMinimum(context, broker);
+  const sickness = context.sickness.of(broker.brokerId);
   return {
     ...registration,
     leaderCount: partitions.leadsOf(broker.brokerId),
@@ -45,5 +46,6 @@ function describeBroker(context: QueryContext, broker: BrokerRegistration): Brok
     fencedReason: fencingOf(context, broker)?.why ?? null,
     ...(minInsyncReplicas !== null && { minInsyncReplicas }),
     ...(demotion !== null && { demotion }),
+    ...(sickness !== null && { sickness }),
   };
 }

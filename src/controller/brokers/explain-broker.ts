@@ -6,6 +6,7 @@ import type { BrokerRegistration } from '../../metadata/brokers.ts';
 import { demotionOf, demotionText } from '../../metadata/demotions.ts';
 import type { BrokerExplanation } from '../../schema/commands/explanations.ts';
 import { DIRECTORY_REPAIR } from '../../schema/directory-repair.ts';
+import { SYMPTOM_TEXTS } from '../../schema/symptom-texts.ts';
 import type { QueryContext } from '../context.ts';
 
 /** What the operator can do about each state, in complete sentences. */
@@ -41,6 +42,12 @@ export function fencingOf(context: QueryContext, broker: BrokerRegistration): Fe
   if (context.options.followsKafka)
     return { why: "only Kafka's active controller gets its heartbeats, and knows why", remedy: REMEDIES.askKafka };
   if (!context.isActive) return { why: 'only the active controller knows why', remedy: REMEDIES.ask };
+  const sickness = context.sickness.of(broker.brokerId);
+  if (sickness !== null && context.sickness.isHeldFenced(broker.brokerId)) {
+    const why =
+      sickness.stage === 'RECOVERING' ? 'it was sick, and must stay well first' : SYMPTOM_TEXTS[sickness.symptom];
+    return { why, remedy: sickness.remedy };
+  }
   const session = context.sessions.get(broker.brokerId);
   const crash = context.crashes.crashOf(broker);
   const running = session?.ended === true ? null : fencingOfRunning(context, broker);
@@ -114,13 +121,25 @@ export function explainBroker(
   broker: BrokerRegistration,
   failedReplicas: number,
 ): BrokerExplanation {
-  const explanation = explainState(context, broker, failedReplicas);
+  const explanation = withSickness(context, explainState(context, broker, failedReplicas));
   const demotion = demotionOf(context.state, broker.brokerId);
   if (demotion === null) return explanation;
   const reason = `It was ${demotionText(demotion)}, so it leads only partitions that no other replica can lead.`;
   const remedy = `To let it lead again, run: quorate brokers promote ${broker.brokerId}`;
   const after = (first: string | null, second: string): string => (first === null ? second : `${first} ${second}`);
   return { ...explanation, reason: after(explanation.reason, reason), remedy: after(explanation.remedy, remedy) };
+}
+
+/** The sickness is the cause of the broker's state, so its story replaces the reason and the remedy. */
+function withSickness(context: QueryContext, explanation: BrokerExplanation): BrokerExplanation {
+  const { brokerId } = explanation;
+  const sickness = context.sickness.of(brokerId);
+  if (sickness === null) return explanation;
+  const { symptom, stage, sinceTimestampMs, seen, done, remedy } = sickness;
+  const sick = `Broker ${brokerId} ${stage === 'RECOVERING' ? 'was' : 'has been'} sick since ${timeText(sinceTimestampMs)}`;
+  const state = explanation.state === 'unfenced' ? sentence(workText(context, brokerId)) : explanation.summary;
+  const reason = [...seen, done].join(' ');
+  return { ...explanation, summary: `${sick}: ${SYMPTOM_TEXTS[symptom]}. ${state}`, reason, remedy };
 }
 
 function explainState(context: QueryContext, broker: BrokerRegistration, failedReplicas: number): BrokerExplanation {
@@ -145,7 +164,7 @@ function explainState(context: QueryContext, broker: BrokerRegistration, failedR
       remedy: REMEDIES.start,
     };
   }
-  const work = `it leads ${counted(leads, 'partition')}, and is in sync for ${inSync}`;
+  const work = workText(context, brokerId);
   if (failedReplicas > 0) {
     return {
       brokerId,
@@ -157,4 +176,8 @@ function explainState(context: QueryContext, broker: BrokerRegistration, failedR
   }
   const summary = `Broker ${brokerId} serves: ${work}.`;
   return { brokerId, state: 'unfenced', summary, reason: null, remedy: null };
+}
+
+function workText({ state: { partitions } }: QueryContext, brokerId: number): string {
+  return `it leads ${counted(partitions.leadsOf(brokerId), 'partition')}, and is in sync for ${partitions.inIsrOf(brokerId)}`;
 }

@@ -70,7 +70,7 @@ export function rulesFor(
     elrEnabled: elrEnabled(context),
     minIsr: minIsrForElections(context, topicName),
     isAcceptable,
-    isDemoted: (brokerId) => isDemoted(context.state, brokerId),
+    isDemoted: (brokerId) => isDemoted(context.state, brokerId) || context.sickness.isSidelined(brokerId),
   };
 }
 

@@ -36,7 +36,10 @@ export function promoteBrokers(decision: Decision, { brokerIds, validateOnly }: 
   if (problem !== null) return failed(problem);
   const reply = { kind: 'PromoteBrokers' } as const;
   if (validateOnly) return replyOnly(reply);
-  for (const brokerId of brokerIds) decision.returns.notePromotion(brokerId, decision.now.monotonicMs);
+  for (const brokerId of brokerIds) {
+    decision.returns.notePromotion(brokerId, decision.now.monotonicMs);
+    decision.sickness.notePromotion(brokerId, decision.now.monotonicMs);
+  }
   const records = brokerIds.flatMap((brokerId) => unmarkRecords(decision, brokerId));
   return unit('promotion of brokers', inBatches(decision.options, records), () => reply);
 }

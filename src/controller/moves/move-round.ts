@@ -54,7 +54,7 @@ export class MoveRound {
     this.#rules = new MoveRules(decision);
     this.#throttles = new Throttles(decision.state.configs, job);
     this.#acceptable = new AcceptableReplicas(decision.state, null);
-    this.#newReplicas = new NewReplicas(decision.state);
+    this.#newReplicas = new NewReplicas(decision);
   }
 
   get isFull(): boolean {

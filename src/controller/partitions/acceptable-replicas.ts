@@ -24,10 +24,11 @@ export class AcceptableReplicas {
   /** By broker: whether replicas are acceptable, by the number of their directory. */
   readonly #known = new Map<number, Map<number, boolean>>();
 
-  constructor(state: StateView, changed: ChangedBroker | null) {
+  /** Elections treat the `sidelined` brokers as demoted. */
+  constructor(state: StateView, changed: ChangedBroker | null, sidelined: readonly number[] = []) {
     this.#state = state;
     this.#changed = changed;
-    this.#demoted = new Set(demotedBrokerIds(state));
+    this.#demoted = new Set([...demotedBrokerIds(state), ...sidelined]);
   }
 
   /** Whether a replica could lead, by directory id. */

@@ -57,7 +57,7 @@ class Reassignment {
     this.#allowsOtherFactor = allowsOtherFactor;
     this.#builder = new BatchBuilder(decision.options);
     this.#acceptable = new AcceptableReplicas(decision.state, null);
-    this.#newReplicas = new NewReplicas(decision.state);
+    this.#newReplicas = new NewReplicas(decision);
   }
 
   *steps({ topics }: AlterPartitionReassignmentsCommand): Steps {

@@ -1,18 +1,21 @@
 /**
  * AlterPartition: a leader shrinks or expands the ISR of its partitions. This is a compare-and-set: the leader must
- * know the newest leader and partition epochs. The checks and their order are KRaft's.
+ * know the newest leader and partition epochs. The checks and their order are KRaft's. The check for sick
+ * brokers comes last.
  */
+
 import { sometimes } from '../../base/coverage.ts';
 import { type Failure, failure, isFailure } from '../../base/error.ts';
 import { changedPartition } from '../../metadata/partitions/changed-partition.ts';
 import type { PartitionRecord } from '../../metadata/records.ts';
-import type { Topic } from '../../metadata/topics.ts';
+import { rowOf, type Topic } from '../../metadata/topics.ts';
 import type { AlteredPartition, AlterPartitionCommand, AlterPartitionReply } from '../../schema/commands/commands.ts';
 import { BatchBuilder } from '../batch-builder.ts';
 import { electionFor, rulesFor } from '../configs/replication-rules.ts';
 import type { ControllerContext, Decision } from '../context.ts';
 import { findPartition, findSender, findTopic } from '../lookups.ts';
 import { failed, type Outcome, type Steps, unit } from '../outcome.ts';
+import { IsrRequestCheck } from '../sickness/isr-requests.ts';
 import { AcceptableReplicas } from './acceptable-replicas.ts';
 import { buildPartitionChange, goalOf } from './partition-change.ts';
 import { lastBatch } from './row-scan.ts';
@@ -43,6 +46,7 @@ export function alterPartition(decision: Decision, command: AlterPartitionComman
 function* steps(decision: Decision, command: AlterPartitionCommand, results: AlteredTopic[]): Steps {
   const builder = new BatchBuilder(decision.options);
   const acceptable = new AcceptableReplicas(decision.state, null);
+  const sick = new IsrRequestCheck(decision);
   const done = new Set<string>();
   let worked = 0;
   for (const { topicId, partitions } of command.topics) {
@@ -57,7 +61,7 @@ function* steps(decision: Decision, command: AlterPartitionCommand, results: Alt
         ? failure('INVALID_REQUEST', `the request names partition ${wanted.partition} of topic ${topicId} twice`)
         : isFailure(topic)
           ? topic
-          : alterOne(decision, command.brokerId, topic, wanted, acceptable, builder);
+          : alterOne(decision, command.brokerId, topic, wanted, { acceptable, sick }, builder);
       done.add(key);
       altered.push({ partition: wanted.partition, result });
     }
@@ -70,16 +74,18 @@ function alterOne(
   sender: number,
   topic: Topic,
   wanted: WantedPartition,
-  acceptable: AcceptableReplicas,
+  { acceptable, sick }: { readonly acceptable: AcceptableReplicas; readonly sick: IsrRequestCheck },
   builder: BatchBuilder,
 ): AlteredPartition | Failure {
   const partition = findPartition(context.state, topic, wanted.partition);
   if (isFailure(partition)) return partition;
   const name = `${topic.name}-${wanted.partition}`;
+  const isr = wanted.newIsr.map((member) => member.brokerId);
   const problem =
     epochProblem(name, sender, partition, wanted) ??
     isrProblem(name, partition, wanted) ??
-    eligibilityProblem(context, name, wanted);
+    eligibilityProblem(context, name, wanted) ??
+    sick.problemOf(rowOf(topic, wanted.partition), partition, isr);
   if (problem !== null) {
     sometimes(`controller: ISR change refused, ${problem.code}`);
     return problem;
@@ -87,7 +93,7 @@ function alterOne(
 
   const goal = {
     ...goalOf(partition, electionFor(context, topic.name)),
-    isr: wanted.newIsr.map((member) => member.brokerId),
+    isr,
     leaderRecoveryState: wanted.leaderRecoveryState,
   };
   const change = buildPartitionChange(partition, goal, rulesFor(context, topic.name, acceptable.accepts));

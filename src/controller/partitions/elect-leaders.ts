@@ -48,7 +48,7 @@ class LeaderElections {
     const election = type === 'PREFERRED' ? type : 'UNCLEAN';
     const plan = { changed: null, leaving: -1, unclean: false, election } as const;
     this.#elections = new RowElections(decision, plan, this.#builder);
-    this.#acceptable = new AcceptableReplicas(decision.state, null);
+    this.#acceptable = new AcceptableReplicas(decision.state, null, decision.sickness.sidelinedIds);
   }
 
   *named(partitions: NonNullable<ElectLeadersCommand['partitions']>): Steps {

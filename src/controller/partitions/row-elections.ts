@@ -44,7 +44,7 @@ export class RowElections {
     this.#context = context;
     this.#plan = plan;
     this.#builder = builder;
-    this.#acceptable = new AcceptableReplicas(context.state, plan.changed);
+    this.#acceptable = new AcceptableReplicas(context.state, plan.changed, context.sickness.sidelinedIds);
     this.#elrEnabled = elrEnabled(context);
   }
 

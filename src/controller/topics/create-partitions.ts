@@ -55,7 +55,7 @@ class TopicGrowth {
 
   *steps(): Steps {
     const builder = new BatchBuilder(this.#decision.options);
-    const replicas = new NewReplicas(this.#decision.state);
+    const replicas = new NewReplicas(this.#decision);
     let checked = 0;
     for (const growth of this.#command.topics) {
       if (++checked % TOPICS_PER_STEP === 0) yield [];

@@ -75,7 +75,7 @@ class TopicCreation {
 
   *steps(): Steps {
     const builder = new BatchBuilder(this.#decision.options);
-    const replicas = new NewReplicas(this.#decision.state);
+    const replicas = new NewReplicas(this.#decision);
     let checked = 0;
     for (const topic of this.#command.topics) {
       if (++checked % TOPICS_PER_STEP === 0) yield [];

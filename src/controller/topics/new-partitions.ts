@@ -1,6 +1,6 @@
 /**
  * The records of new partitions. Replicas are placed or assigned. Those that may lead are in the ISR, and all epochs
- * are 0. The first member of the ISR leads, unless it is demoted and another is not.
+ * are 0. The first member of the ISR leads, unless it is demoted or sidelined and another is not.
  */
 
 import { SHORT_LIVED } from '../../base/bytes.ts';
@@ -11,6 +11,7 @@ import { whyCannotLead } from '../../metadata/partitions/replica-availability.ts
 import type { ReadonlyState } from '../../metadata/readonly-state.ts';
 import { MAX_BULK_REPLICAS, NO_LEADER, type PartitionsRecord } from '../../metadata/records.ts';
 import type { BatchBuilder } from '../batch-builder.ts';
+import type { ControllerContext } from '../context.ts';
 import { partitionBytes } from '../kafka-size.ts';
 import type { Steps } from '../outcome.ts';
 
@@ -49,10 +50,12 @@ interface NewReplica {
 /** The initial state of new replicas on each broker. Looked up once per unit. */
 export class NewReplicas {
   readonly #state: ReadonlyState;
+  readonly #sidelined: readonly number[];
   readonly #byBroker = new Map<number, NewReplica>();
 
-  constructor(state: ReadonlyState) {
+  constructor({ state, sickness }: Pick<ControllerContext, 'state' | 'sickness'>) {
     this.#state = state;
+    this.#sidelined = sickness.sidelinedIds;
   }
 
   of(brokerId: number): NewReplica {
@@ -61,7 +64,7 @@ export class NewReplicas {
       const directory = this.#directoryOn(brokerId);
       replica = {
         mayLead: whyCannotLead(this.#state.brokers.get(brokerId), directory) === null,
-        isDemoted: isDemoted(this.#state, brokerId),
+        isDemoted: isDemoted(this.#state, brokerId) || this.#sidelined.includes(brokerId),
         directory,
       };
       this.#byBroker.set(brokerId, replica);
@@ -70,7 +73,7 @@ export class NewReplicas {
   }
 
   get hasDemotedBrokers(): boolean {
-    return this.#state.demotedBrokers.size > 0;
+    return this.#state.demotedBrokers.size + this.#sidelined.length > 0;
   }
 
   /** If the broker has only one directory, it is that one. If it has several, the broker chooses. */

@@ -16,6 +16,7 @@ const FENCING_CAUSES: readonly FencingCause[] = [
   'listener-closed',
   'disconnected',
   'session-expired',
+  'sick',
   'requested',
 ];
 
@@ -136,7 +137,7 @@ export const CONTROLLER_METRICS = {
     ({ measures }) => measures.brokerFencings,
   ),
   quorate_broker_fencing_causes_total: counter(
-    'Fencings by label cause: process-ended, listener-closed, disconnected, session-expired, requested.',
+    'Fencings by label cause: process-ended, listener-closed, disconnected, session-expired, sick, requested.',
     ({ measures }) => FENCING_CAUSES.map((cause) => [{ cause }, measures.fencingsByCause.get(cause) ?? 0]),
   ),
   quorate_broker_fencing_seconds: histogram(

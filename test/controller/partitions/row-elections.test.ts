@@ -13,6 +13,7 @@ import { LogEndReports } from '../../../src/controller/partitions/log-end-report
 import { buildPartitionChange, type Election, goalOf } from '../../../src/controller/partitions/partition-change.ts';
 import { RowElections } from '../../../src/controller/partitions/row-elections.ts';
 import { TokenHmacs } from '../../../src/controller/security/token-hmacs.ts';
+import { SickBrokers } from '../../../src/controller/sickness/sick-brokers.ts';
 import { MutationQuotas } from '../../../src/controller/topics/mutation-quotas.ts';
 import { expandRecord } from '../../../src/metadata/expand-record.ts';
 import { maskOf } from '../../../src/metadata/partitions/isr-mask.ts';
@@ -124,14 +125,18 @@ function oneByOne(world: World, leaving: number, election: Election, uncleanTopi
   return changes;
 }
 
-function contextOf(world: World) {
-  return {
-    state: world.state,
-    options: world.options,
-    random: new SeededRandom(1),
+function contextOf({ state, options }: World) {
+  const lives = {
+    state,
+    options,
     sessions: new BrokerSessions(9000),
-    crashes: new CrashDetector(world.options),
-    returns: new BrokerReturns(world.options),
+    crashes: new CrashDetector(options),
+    returns: new BrokerReturns(options),
+  };
+  return {
+    ...lives,
+    sickness: new SickBrokers(lives),
+    random: new SeededRandom(1),
     mutations: new MutationQuotas(11),
     otherControllers: () => [],
     isController: () => false,

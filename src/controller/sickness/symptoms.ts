@@ -1,0 +1,53 @@
+/** What each symptom means for the treatment of a broker. */
+import type { Symptom } from '../../schema/commands/commands.ts';
+
+/** The verdict about one broker at one moment. */
+export interface Finding {
+  readonly brokerId: number;
+  readonly symptom: Symptom;
+  /** False: the delay is too short to act on. It only shows that this broker has a problem too. */
+  readonly isCertain: boolean;
+  /** For how long the symptom has lasted. */
+  readonly forMs: number;
+  /** Who saw what, in complete sentences. */
+  readonly seen: readonly string[];
+  /** The other ends of its broken or slow links. */
+  readonly peers: readonly number[];
+  /** For how long its own node has seen its process wait for a disk, or not respond. */
+  readonly hungMs: number;
+  /** For how long it has been unable to take any message, on any disk. */
+  readonly stuckMs: number;
+}
+
+/** A finding of which its own node knows nothing. */
+export function seenFromOutside(brokerId: number, symptom: Symptom, forMs: number, seen: readonly string[]): Finding {
+  return { brokerId, symptom, isCertain: true, forMs, seen, peers: [], hungMs: 0, stuckMs: 0 };
+}
+
+/** A broker with one of these still copies from the leaders that it reaches, and still tells clients who leads. */
+const ONLY_CANNOT_LEAD: ReadonlySet<Symptom> = new Set<Symptom>(['UNREACHABLE', 'LINK_BROKEN', 'FOLLOWERS_LOST']);
+
+/** Whether clients should not contact the broker at all. Fencing removes it from their metadata. */
+export function callsForFencing({ symptom }: Finding): boolean {
+  return !ONLY_CANNOT_LEAD.has(symptom);
+}
+
+/** Whether the broker's process holds its clients, so that its node may have to end it. */
+export function isHang({ symptom }: Finding): boolean {
+  return symptom === 'DISK_HUNG' || symptom === 'FROZEN';
+}
+
+/** Orders symptoms by how much the controller does about them. */
+export function gravityOf(finding: Finding): number {
+  return Number(callsForFencing(finding)) + Number(isHang(finding));
+}
+
+/** Whether the broker can be in an ISR under this leader without delaying writes. */
+export function mayFollow(finding: Finding, leaderId: number): boolean {
+  return !callsForFencing(finding) && !(finding.symptom === 'LINK_BROKEN' && finding.peers.includes(leaderId));
+}
+
+/** For example "1.4 s". */
+export function secondsText(ms: number): string {
+  return ms < 10_000 ? `${(ms / 1000).toFixed(1)} s` : `${Math.round(ms / 1000)} s`;
+}
