@@ -79,7 +79,8 @@ export const LOG_EVENTS = {
   'kafka-broker-not-watched':
     'The controllers cannot be asked about the Kafka broker of this node. Until they respond, it is ready as soon as its listeners are open.',
   'kafka-broker-ready': 'The Kafka broker of this node is registered and unfenced, and accepts connections.',
-  'kafka-broker-started': 'The Kafka broker of this node was started: its process id and its .properties file.',
+  'kafka-broker-started':
+    'The Kafka broker of this node was started: its process id, its .properties file, and the means to shut down its sockets.',
   'kafka-broker-status-failed':
     'The file from which `quorate ready` reads the state of the Kafka broker cannot be written.',
   'kafka-broker-stuck':

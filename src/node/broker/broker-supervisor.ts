@@ -5,7 +5,7 @@
  * Invariants:
  * 1. The broker starts again only when its last process is gone, and each of its disks has responded to a write.
  * 2. A controller shares this thread. So the broker's directories are used synchronously only right after they have
- *    worked, and a stop does not wait for a disk that hangs.
+ *    worked, and a disk that hangs does not keep the controller from handing over at a stop.
  */
 import { messageOf, QuorateError } from '../../base/error.ts';
 import type { Uuid } from '../../base/uuid.ts';
@@ -134,11 +134,10 @@ export class BrokerSupervisor {
     const { broker, logger, leaderless } = this.#options;
     await this.#child?.stop(broker.stopTimeoutMs);
     clearInterval(this.#checks);
-    if (!(await settlesWithin(Promise.all([this.#status.close(), this.#diskWork]), STUCK_MS))) {
+    if (!(await settlesWithin(Promise.all([this.#status.close(), this.#diskWork]), STUCK_MS)))
       logger.log('warn', 'kafka-broker-status-failed', { error: 'the disk does not respond' });
-      return;
-    }
     try {
+      // This may wait for the disk. But the next start needs it, and without a leader there is nothing to hand over.
       if (this.#mayStopAlone) leaderless?.onStopped();
     } catch (thrown) {
       // The controller must stop all the same.

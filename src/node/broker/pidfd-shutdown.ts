@@ -28,11 +28,13 @@ const syscall = koffi.load(null).func('long syscall(long, ...)');
 const { pid } = require('node:child_process').spawn('cat');
 const pidfd = syscall(${PIDFD_OPEN}, 'long', pid, 'long', 0);
 const isRefused = pidfd < 0 || syscall(${PIDFD_GETFD}, 'long', pidfd, 'long', 0, 'long', 0) < 0;
-process.stdout.write(String(isRefused ? koffi.errno() : 0), () => process.exit());`;
+const errno = isRefused ? koffi.errno() : 0;
+process.stdout.write(String(errno), () => process.exit());`;
 
 /** What is used of koffi. Its own types are missing where it is not installed. */
 interface Koffi {
   load(path: null): { func(declaration: string): (...args: readonly (number | string)[]) => number };
+  /** Any later call into Node may overwrite it. */
   errno(): number;
 }
 
