@@ -34,6 +34,7 @@
  *   job <topic-partition>:<from>:<to>… [decommission=1,2] [throttle=n] [validate]
  *   cancel-job <job> | recommission <id>
  *   demote <id>… [reason=x] [force] [validate] | promote <id>… [validate] | leaderships <id>…
+ *   report <node> [disk=ms] [waits=<broker>:<ms>,…]
  */
 
 import { isFailure } from '../../src/base/error.ts';
@@ -62,6 +63,7 @@ import type {
 import { Words } from '../fixtures/script-words.ts';
 import { jobLines, jobOf, moveText } from './moves/script-jobs.ts';
 import { brokerEpochOf, demotion, heartbeat, named, newIsr, registration, topic } from './requests.ts';
+import { nodeReport, noticeLines, reportReplyText } from './sickness/script-reports.ts';
 import { type Done, World } from './world.ts';
 
 const FLAGS =
@@ -142,6 +144,7 @@ export class Script {
       const notice = world.controller.takeHealingNotice();
       if (notice !== null) lines.push(`at ${world.nowMs}: healing waits: ${notice}`);
       if (done !== null) lines.push(`at ${world.nowMs}:`, ...this.#outcome(done));
+      lines.push(...world.controller.takeSicknessNotices().flatMap((each) => noticeLines(each, world.nowMs)));
     }
     world.nowMs = until;
     return lines;
@@ -242,6 +245,8 @@ export class Script {
         });
       case 'promote':
         return { kind: 'PromoteBrokers', brokerIds: words.plain.map(Number), validateOnly };
+      case 'report':
+        return nodeReport(world, words);
       case 'leaderships':
         return { kind: 'DescribeLeaderships', brokerIds: words.plain.map(Number) };
       case 'features': {
@@ -392,6 +397,7 @@ export class Script {
         ...reply.directories.flatMap(({ topics }) => topics.flatMap((topic) => this.#item(topic, '  '))),
       ];
     }
+    if (reply.kind === 'ReportNode') return [reportReplyText(reply)];
     if (reply.kind === 'DescribeAcls') return ['reply', ...reply.acls.map(aclLine)];
     if (reply.kind === 'DeleteAcls') {
       return ['reply', ...reply.results.flatMap(({ acls }) => ['  filter', ...acls.map((acl) => `  ${aclLine(acl)}`)])];
