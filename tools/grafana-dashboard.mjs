@@ -102,6 +102,18 @@ const ROWS = [
     ],
   },
   {
+    title: 'Sick brokers',
+    height: 8,
+    panels: [
+      lines('Sick brokers', 'By symptom and stage. quorate cluster health says what to fix.', 'short', [
+        [`sum by (symptom, stage) (quorate_brokers_sick{${CLUSTER}}) > 0`, '{{symptom}}, {{stage}}'],
+      ]),
+      lines('Sidelinings', 'How often a sick broker was sidelined within the last hour.', 'short', [
+        [`sum(increase(quorate_broker_sidelinings_total{${CLUSTER}}[1h]))`, 'sidelinings'],
+      ]),
+    ].map((panel) => ({ ...panel, width: 12 })),
+  },
+  {
     title: 'Machines',
     height: 8,
     panels: [

@@ -112,6 +112,26 @@ groups:
         annotations:
           summary: '{{ $value }} brokers of {{ $labels.job }} are fenced.'
           description: '`quorate brokers list` says why. A broker that is gone for good is removed with `quorate brokers unregister`.'
+      - alert: QuorateSickBrokerNotSidelined
+        expr: sum by (namespace, job, symptom) (quorate_brokers_sick{stage="reported"}) > 0
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: '{{ $value }} brokers of {{ $labels.job }} are sick ({{ $labels.symptom }}), and their clients may be stuck.'
+          description: '`quorate cluster health` says why the controller does not act, and what to fix.'
+      - alert: QuorateBrokerSidelined
+        expr: sum by (namespace, job, symptom) (quorate_brokers_sick{stage="sidelined"}) > 0
+        for: 2m
+        labels: {severity: warning}
+        annotations:
+          summary: '{{ $value }} brokers of {{ $labels.job }} are sick ({{ $labels.symptom }}) and sidelined.'
+          description: Other brokers lead their partitions where they can. `quorate cluster health` says what to fix.
+      - alert: QuorateFrequentSidelinings
+        expr: sum by (namespace, job) (increase(quorate_broker_sidelinings_total[1h])) >= 3
+        labels: {severity: warning}
+        annotations:
+          summary: 'Brokers of {{ $labels.job }} were sidelined {{ $value | printf "%.0f" }} times within an hour.'
+          description: The log event broker-sick of the active controller names each broker, and says who saw what.
       - alert: QuorateUncleanElections
         expr: sum by (namespace, job) (increase(quorate_unclean_elections_total[15m])) > 0
         labels: {severity: warning}

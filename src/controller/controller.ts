@@ -22,6 +22,7 @@ import {
   type HealingStatus,
   isRead,
   type ReadCommand,
+  type Sickness,
   type WriteCommand,
 } from '../schema/commands/commands.ts';
 import { allocateProducerIds } from './brokers/allocate-producer-ids.ts';
@@ -197,6 +198,11 @@ export class ControllerCore {
   /** Why {@link tick} has begun to wait longer for brokers. The caller logs it. */
   takeGraces(): readonly Grace[] {
     return this.#periodic?.failover.takeNotices() ?? [];
+  }
+
+  sickBrokers(): readonly Sickness[] {
+    const { sickness } = this.#context;
+    return [...sickness.cases.keys()].flatMap((brokerId) => sickness.of(brokerId) ?? []);
   }
 
   /** What is new about sick brokers after a {@link tick}. The caller logs it. */

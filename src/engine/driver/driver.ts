@@ -24,7 +24,7 @@ import type { RaftEffect, RaftEvent } from '../../raft/events.ts';
 import { Raft } from '../../raft/raft.ts';
 import { because, type RoleChangeReason } from '../../raft/role-change-reason.ts';
 import type { RaftStatus } from '../../raft/status.ts';
-import { type Command, isRead } from '../../schema/commands/commands.ts';
+import { type Command, isRead, type Sickness } from '../../schema/commands/commands.ts';
 import type { CommandResult, FinalizedFeatures, LeaderAddress, NodeStatus } from '../../schema/descriptions.ts';
 import type { MetadataLog } from '../storage/log/log.ts';
 import { anotherProcess } from './another-process.ts';
@@ -278,6 +278,11 @@ export class Driver implements ControllerService {
       msSinceLeader: this.#raft.msSinceLeader(this.#ports.clock.monotonicMs()),
       snapshot: this.#snapshots.store.latest,
     };
+  }
+
+  /** Empty unless this is the active controller. */
+  sickBrokers(): readonly Sickness[] {
+    return this.#machine.controller.sickBrokers();
   }
 
   load(): DriverLoad {

@@ -9,6 +9,7 @@ import type { RoleName } from '../../raft/events.ts';
 import type { Series } from './exposition.ts';
 import { PROCESS_METRICS } from './process-metrics.ts';
 import { type CommonScrape, counter, gauge, histogram } from './scrape.ts';
+import { SICKNESS_METRICS } from './sickness-metrics.ts';
 
 const ROLES: readonly RoleName[] = ['unattached', 'prospective', 'candidate', 'follower', 'leader', 'resigned'];
 const FENCING_CAUSES: readonly FencingCause[] = [
@@ -98,6 +99,7 @@ export const CONTROLLER_METRICS = {
     Object.entries(brokers).map(([state, count]) => [{ state }, count]),
   ),
   quorate_brokers_demoted: gauge<CommonScrape>('Demoted brokers.', ({ state }) => state.demotedBrokers.size),
+  ...SICKNESS_METRICS,
   quorate_topics: gauge<CommonScrape>('Topics.', ({ state }) => state.topics.size),
   quorate_partitions: gauge<CommonScrape>('Partitions.', ({ partitions }) => partitions.total),
   quorate_partitions_offline: gauge<CommonScrape>(

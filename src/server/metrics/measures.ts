@@ -40,12 +40,15 @@ export class Measures {
   elections = 0;
   leaderChanges = 0;
   brokerFencings = 0;
+  sidelinings = 0;
   uncleanElections = 0;
   metadataErrors = 0;
   snapshotFailures = 0;
   snapshotsLoaded = 0;
   statesDiffer = false;
   readonly #clock: Clock;
+  /** By broker: when the sickness began for which it was last sidelined. One sickness is logged several times. */
+  readonly #sidelinedFor = new Map<unknown, unknown>();
   #lastLeaderId: unknown = null;
   /** Since when no leader is known; null: there is one. */
   #leaderlessSinceMs: number | null;
@@ -59,6 +62,7 @@ export class Measures {
   logged(event: LogEventName, detail: LogDetail): void {
     if (event === 'role-changed') this.#roleChanged(detail.to, detail.leaderId);
     else if (event === 'broker-fenced') this.#brokerFenced(String(detail.cause), Number(detail.tookMs ?? 0));
+    else if (event === 'broker-sick') this.#brokerSick(detail);
     else if (event === 'client-held-back') this.heldBack.count(String(detail.user), String(detail.clientId));
     else if (event === 'unclean-elections') this.uncleanElections += Number(detail.partitions);
     else if (event === 'record-not-applicable') this.metadataErrors++;
@@ -72,6 +76,12 @@ export class Measures {
     this.brokerFencings++;
     this.fencingsByCause.set(cause, (this.fencingsByCause.get(cause) ?? 0) + 1);
     if (cause !== 'requested') this.fencing.observe(tookMs);
+  }
+
+  #brokerSick({ brokerId, stage, sinceTimestampMs }: LogDetail): void {
+    if (stage !== 'SIDELINED' || this.#sidelinedFor.get(brokerId) === sinceTimestampMs) return;
+    this.#sidelinedFor.set(brokerId, sinceTimestampMs);
+    this.sidelinings++;
   }
 
   #roleChanged(to: unknown, leaderId: unknown): void {

@@ -3,6 +3,7 @@ import type { BoundUse } from '../../base/limiter.ts';
 import type { DriverInspection } from '../../engine/driver/inspection.ts';
 import type { PeerTransport } from '../../net/peer/peer-transport.ts';
 import type { FailedDirectory } from '../../schema/commands/brokers.ts';
+import type { Sickness } from '../../schema/commands/sickness.ts';
 import type { NodeStatus } from '../../schema/descriptions.ts';
 import type { BrokerRow, PartitionCounts } from '../console/api.ts';
 import type { Metric } from './exposition.ts';
@@ -30,6 +31,7 @@ export interface CommonScrape extends Pick<DriverInspection, 'state'> {
 export interface Scrape extends CommonScrape, DriverInspection {
   readonly measures: Measures;
   readonly recent: RecentAverages;
+  readonly sickBrokers: readonly Sickness[];
   readonly traffic: PeerTransport['traffic'];
   /** null: unknown. */
   readonly disk: { readonly freeBytes: number; readonly sizeBytes: number } | null;

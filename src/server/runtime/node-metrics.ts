@@ -102,6 +102,7 @@ export class NodeMetrics {
       voterCount: inspection.raft.voters.length,
       measures,
       recent: this.#averages,
+      sickBrokers: driver.sickBrokers(),
       traffic: transport.traffic,
       bounds: bounds(),
       certificates: ports.certificates,

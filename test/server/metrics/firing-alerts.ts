@@ -122,6 +122,30 @@ export const FIRING: Readonly<Record<string, Firing>> = {
     labels: JOB,
     summary: '2 brokers of quorate are fenced.',
   },
+  QuorateSickBrokerNotSidelined: {
+    series: {
+      'quorate_brokers_sick{job="quorate", instance="a", symptom="frozen", stage="reported"}': '2x10',
+      'quorate_brokers_sick{job="quorate", instance="a", symptom="lost", stage="sidelined"}': '1x10',
+    },
+    at: '2m',
+    labels: { ...JOB, symptom: 'frozen' },
+    summary: '2 brokers of quorate are sick (frozen), and their clients may be stuck.',
+  },
+  QuorateBrokerSidelined: {
+    series: {
+      'quorate_brokers_sick{job="quorate", instance="a", symptom="disk-hung", stage="sidelined"}': '2x10',
+      'quorate_brokers_sick{job="quorate", instance="a", symptom="lost", stage="recovering"}': '1x10',
+    },
+    at: '3m',
+    labels: { ...JOB, symptom: 'disk-hung' },
+    summary: '2 brokers of quorate are sick (disk-hung) and sidelined.',
+  },
+  QuorateFrequentSidelinings: {
+    series: { [`quorate_broker_sidelinings_total${A}`]: '0x70 1 2 3 4x10' },
+    at: '80m',
+    labels: JOB,
+    summary: 'Brokers of quorate were sidelined 4 times within an hour.',
+  },
   QuorateUncleanElections: {
     series: { [`quorate_unclean_elections_total${A}`]: '0 0 5x10' },
     at: '5m',
