@@ -22,7 +22,7 @@ export type QuerySteps = Generator<ReadReply | null, Failure | null, void>;
 export type Items<T> = Generator<T | null, Failure | null, void>;
 
 /** The context of a response in steps. */
-export interface ReadContext extends Pick<ControllerContext, 'options' | 'isController' | 'fileMinimums'> {
+export interface ReadContext extends Pick<ControllerContext, 'options' | 'isController' | 'fileMinimums' | 'sickness'> {
   /** The newest state, or a frozen one. */
   readonly state: StateView;
 }

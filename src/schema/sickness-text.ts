@@ -15,11 +15,16 @@ export function hasSymptom(sickness: Sickness | null | undefined): boolean {
   return sickness?.stage === 'REPORTED' || sickness?.stage === 'SIDELINED';
 }
 
+/** Part of a sentence about the broker. */
+export function symptomText({ stage, symptom }: Sickness): string {
+  return stage === 'RECOVERING' ? `earlier: ${SYMPTOM_TEXTS[symptom]}` : SYMPTOM_TEXTS[symptom];
+}
+
 /** Continues "broker 3 …". For example "is sick and sidelined: its disk hangs". */
-export function sicknessText({ stage, symptom }: Pick<Sickness, 'stage' | 'symptom'>): string {
-  if (stage === 'RECOVERING') return `is recovering (earlier: ${SYMPTOM_TEXTS[symptom]})`;
-  const state = stage === 'SIDELINED' ? 'is sick and sidelined' : 'is sick, and its clients may be stuck';
-  return `${state}: ${SYMPTOM_TEXTS[symptom]}`;
+export function sicknessText(sickness: Sickness): string {
+  if (sickness.stage === 'RECOVERING') return `is recovering (${symptomText(sickness)})`;
+  const state = sickness.stage === 'SIDELINED' ? 'is sick and sidelined' : 'is sick, and its clients may be stuck';
+  return `${state}: ${symptomText(sickness)}`;
 }
 
 /** Who saw what, what was done and what to fix, each with its label. */

@@ -59,7 +59,7 @@ test('says in a dry run which partitions a rack must keep and why, and changes n
     'Brokers 1, 2 can be demoted. 1 partition would get another leader.',
     'No other broker can lead 4 partitions now:',
     '  topic alone, partitions 0, 1: there is no other replica',
-    '  topic local, partition 0: the other in-sync replicas are demoted too',
+    '  topic local, partition 0: the other in-sync replicas are demoted or sidelined',
     '  topic orders, partition 1: no other replica is in sync',
     'The first demotion raises quorate.version, so earlier releases can no longer run this cluster.',
     '',

@@ -55,7 +55,7 @@ function Verdict({ check: { data, failure } }: { readonly check: ApiResponse<Sto
   );
 }
 
-/** A promotion also ends the wait of a recovering broker. */
+/** A promotion also ends the wait of a sick broker whose symptom is gone. */
 function Demotion({ broker: { id, demotion, sickness } }: { readonly broker: BrokerRow }): JSX.Element {
   const isDemoted = demotion !== undefined;
   const demote = ({ reason = '' }: Fields): ChangeDraft => ({ kind: 'demote', brokerId: id, reason });
@@ -70,7 +70,7 @@ function Demotion({ broker: { id, demotion, sickness } }: { readonly broker: Bro
         name={`Promote broker ${id}`}
         label="Promote"
         verb="Promote it"
-        isOffered={isDemoted || sickness?.stage === 'RECOVERING'}
+        isOffered={isDemoted || sickness !== undefined}
         read={promote}
       />
     </>

@@ -1,6 +1,6 @@
 /** The brokers, and why some of them do not serve. */
 import type { JSX } from 'preact';
-import { hasSymptom, STAGE_WORDS, sicknessText } from '../../../src/schema/sickness-text.ts';
+import { hasSymptom, STAGE_WORDS, symptomText } from '../../../src/schema/sickness-text.ts';
 import type { AsOf, BrokerDetail, BrokerList, BrokerRow } from '../../../src/server/console/api.ts';
 import { address } from '../address.ts';
 import { clusterNow } from '../live/ticks.ts';
@@ -82,7 +82,7 @@ function columnsOf(asOf: AsOf): readonly Column<BrokerRow>[] {
       cell: ({ state, reason, demotion, sickness }) => (
         <>
           <Changing value={stateText(state, sickness)}>{stateText(state, sickness)}</Changing>
-          {sickness !== undefined && <span class="reason">It {sicknessText(sickness)}.</span>}
+          {sickness !== undefined && <span class="reason">{sentence(symptomText(sickness))}</span>}
           {reason !== null && !hasSymptom(sickness) && <span class="reason">{sentence(reason)}</span>}
           {demotion !== undefined && <span class="reason">{sentence(demotion)}</span>}
         </>

@@ -106,7 +106,7 @@ async function promote(
   const { returnablePartitions, laggingPartitions } = found;
   const moving = `${counted(returnablePartitions, 'partition')} ${dryRun ? 'would' : 'will'} return to the preferred leader.`;
   const moved = laggingPartitions === 0 ? 'All leaders have moved back.' : 'All leaders that can move back have moved.';
-  const lagging = `The preferred replica of ${counted(laggingPartitions, 'partition')} must catch up first.`;
+  const lagging = `The preferred replica of ${counted(laggingPartitions, 'partition')} must ${warnings.length > 0 ? 'be well and ' : ''}catch up first.`;
   print(
     { ids: brokerIds, returnablePartitions, laggingPartitions, dryRun, ...(warnings.length > 0 && { warnings }) },
     () => [

@@ -94,9 +94,9 @@ export function partitionsText({ count, examples }: AffectedPartitions): string 
 }
 
 function sickProblem({ id, sickness }: Required<BrokerFinding>): StopProblem {
-  const other = `Restart node ${id} first (quorate cluster ok-to-stop --id ${id})`;
+  const restart = `If it needs a restart, check: quorate cluster ok-to-stop --id ${id}`;
   const remedy = hasSymptom(sickness)
-    ? `${other}. Or fix the cause: ${sickness.remedy}`
+    ? `${sickness.remedy} ${restart}`
     : `Wait until it has returned (--wait), or run: quorate brokers promote ${id}`;
   return { code: 'broker-sick', message: `broker ${id} ${sicknessText(sickness)}`, remedy };
 }
@@ -122,6 +122,8 @@ function remarksOn(
   for (const { id, sickness } of findings.brokers) {
     if (sickness !== undefined && nodeIds.includes(id)) remarks.push(`broker ${id} ${sicknessText(sickness)}`);
   }
+  for (const id of impact.sickBrokerIds ?? [])
+    remarks.push(`the replicas on broker ${id} do not count while it is sick`);
   const listed = impact.topics.reduce((sum, { offline, underMinIsr }) => sum + offline.count + underMinIsr.count, 0);
   const unlisted = impact.offlinePartitions + impact.underMinIsrPartitions - listed;
   if (unlisted > 0) remarks.push(`the list leaves out ${counted(unlisted, 'partition')}`);

@@ -15,7 +15,7 @@ export const RAISES_LEVEL =
 const CAUSES: Readonly<Record<KeptCause, string>> = {
   ONLY_REPLICA: 'there is no other replica',
   NO_OTHER_IN_SYNC: 'no other replica is in sync',
-  OTHERS_DEMOTED: 'the other in-sync replicas are demoted too',
+  OTHERS_DEMOTED: 'the other in-sync replicas are demoted or sidelined',
 };
 
 const EFFECTS = {
@@ -23,7 +23,10 @@ const EFFECTS = {
     sidelined: 'It takes over no partitions.',
     reported: 'It may take over partitions, unless you demote it too.',
   },
-  promote: { sidelined: 'It leads again only when it is well.', reported: 'Its partitions return to it all the same.' },
+  promote: {
+    sidelined: 'It leads again once no node sees the symptom.',
+    reported: 'Its partitions return to it all the same.',
+  },
 } as const;
 
 /** The named brokers and those of the rack, in ascending order. */

@@ -3,13 +3,15 @@
  *
  * Invariants:
  * 1. Only a registered broker has a mark.
- * 2. Without `force`, a demotion leaves at least half of the brokers undemoted, and one of them serves.
+ * 2. Without `force`, a demotion leaves at least half of the brokers undemoted, and one of them serves and is
+ *    not sick.
  */
 import { type Failure, failure } from '../../base/error.ts';
 import { demotedBrokerIds, demotionOf, isDemoted } from '../../metadata/demotions.ts';
 import { DEMOTIONS } from '../../metadata/features.ts';
 import type { MetadataRecord } from '../../metadata/records.ts';
 import type { DemoteBrokersCommand, PromoteBrokersCommand } from '../../schema/commands/commands.ts';
+import { hasSymptom } from '../../schema/sickness-text.ts';
 import type { Decision } from '../context.ts';
 import { isBelowLevel, levelProblem, unitAtLevel } from '../features/raise-quorate-version.ts';
 import { failed, inBatches, type Outcome, replyOnly, unit } from '../outcome.ts';
@@ -70,7 +72,7 @@ function brokersProblem({ state }: Decision, brokerIds: readonly number[]): Fail
   return failure('BROKER_ID_NOT_REGISTERED', `broker ${unknown} is not registered; see the list of brokers`);
 }
 
-function tooManyProblem({ state }: Decision, brokerIds: readonly number[]): Failure | null {
+function tooManyProblem({ state, sickness }: Decision, brokerIds: readonly number[]): Failure | null {
   const earlier = demotedBrokerIds(state);
   const demoted = new Set([...earlier, ...brokerIds]);
   if (demoted.size === earlier.length) return null;
@@ -78,8 +80,13 @@ function tooManyProblem({ state }: Decision, brokerIds: readonly number[]): Fail
     const wayOut = earlier.length === 0 ? 'demote fewer' : `first promote a demoted one (${earlier.join(', ')})`;
     return failure('INVALID_REQUEST', `${what}; ${wayOut}, or force the demotion (--force)`);
   };
-  if (state.brokers.active().every(({ brokerId }) => demoted.has(brokerId)))
+  const others = state.brokers.active().flatMap(({ brokerId }) => (demoted.has(brokerId) ? [] : [brokerId]));
+  if (others.length === 0)
     return refuse('all brokers that serve would be demoted, so none could take over their partitions');
+  if (others.every((brokerId) => hasSymptom(sickness.of(brokerId)))) {
+    const wayOut = `first cure one (quorate brokers explain ${others[0]}), or force the demotion (--force)`;
+    return failure('INVALID_REQUEST', `all other brokers that serve are sick (${others.join(', ')}); ${wayOut}`);
+  }
   if (2 * demoted.size <= state.brokers.size) return null;
   return refuse(`${demoted.size} of ${state.brokers.size} brokers would be demoted, which may overload the others`);
 }

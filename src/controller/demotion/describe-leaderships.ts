@@ -25,10 +25,13 @@ interface Kept {
   readonly examples: number[];
 }
 
-export function* describeLeaderships({ state, options }: ReadContext, command: DescribeLeadershipsCommand): QuerySteps {
+export function* describeLeaderships(context: ReadContext, command: DescribeLeadershipsCommand): QuerySteps {
+  const { state, options, sickness } = context;
   const { partitions } = state;
   const named = new Set(command.brokerIds);
-  const acceptable = new AcceptableReplicas(state, null);
+  const acceptable = new AcceptableReplicas(state, null, sickness.sidelinedIds);
+  // A promotion ends the wait of a recovering broker, but cures no symptom.
+  const promotable = new Set(command.brokerIds.filter((brokerId) => sickness.of(brokerId)?.stage !== 'SIDELINED'));
   const work = new StepWork(options);
   const totals = { movablePartitions: 0, keptPartitions: 0, returnablePartitions: 0, laggingPartitions: 0 };
   const listed = new Map<string, Kept>();
@@ -37,8 +40,10 @@ export function* describeLeaderships({ state, options }: ReadContext, command: D
     if (!partitions.isLive(row)) continue;
     const leader = partitions.leaderOf(row);
     const preferred = partitions.replicaAt(row, 0);
-    if (leader !== preferred && named.has(preferred))
-      totals[leader >= 0 && acceptable.canLead(row, 0) ? 'returnablePartitions' : 'laggingPartitions']++;
+    if (leader !== preferred && named.has(preferred)) {
+      const canReturn = leader >= 0 && promotable.has(preferred) && acceptable.canLead(row, 0);
+      totals[canReturn ? 'returnablePartitions' : 'laggingPartitions']++;
+    }
     if (!named.has(leader)) continue;
     if (acceptable.successorOf(row, (id) => named.has(id) || acceptable.isDemoted(id)) >= 0) totals.movablePartitions++;
     else {

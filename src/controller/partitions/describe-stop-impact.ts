@@ -4,7 +4,8 @@
  * Invariants:
  * 1. A partition counts only if the stop takes a replica from it: one in its ISR, or one on an unfenced broker, which
  *    may be catching up.
- * 2. Only replicas on active brokers that keep running can lead or acknowledge writes afterwards.
+ * 2. Only replicas on active brokers that keep running can lead or acknowledge writes afterwards. A sick broker does
+ *    not count, even if it is still in an ISR.
  * 3. The totals are complete, also if the list of topics is cut.
  */
 import { assert } from '../../base/assert.ts';
@@ -13,6 +14,7 @@ import { maskSize } from '../../metadata/partitions/isr-mask.ts';
 import type { StateView } from '../../metadata/state-view.ts';
 import { partitionOf, type Topic } from '../../metadata/topics.ts';
 import type { DescribeStopImpactCommand } from '../../schema/commands/commands.ts';
+import { hasSymptom } from '../../schema/sickness-text.ts';
 import { knownDefaults, topicMinimum } from '../configs/known-minimums.ts';
 import { type QuerySteps, type ReadContext, StepWork } from '../query-steps.ts';
 
@@ -30,13 +32,15 @@ type TopicImpact = { readonly name: string; readonly minInsyncReplicas: number }
 interface Stop {
   readonly stopping: ReadonlySet<number>;
   readonly unfenced: ReadonlySet<number>;
-  /** The active brokers that keep running. */
+  /** The active brokers that keep running, and are not sick. */
   readonly staying: ReadonlySet<number>;
+  /** Those that are. */
+  readonly sickBrokerIds: readonly number[];
 }
 
 export function* describeStopImpact(context: ReadContext, command: DescribeStopImpactCommand): QuerySteps {
   const { partitions, topics } = context.state;
-  const stop = stopOf(context.state, command.brokerIds);
+  const stop = stopOf(context, command.brokerIds);
   const defaults = defaultsAfter(context, stop, command.brokerMinInsyncReplicas);
   const work = new StepWork(context.options);
   const totals = { offline: 0, underMinIsr: 0 };
@@ -68,18 +72,24 @@ export function* describeStopImpact(context: ReadContext, command: DescribeStopI
     offlinePartitions: totals.offline,
     underMinIsrPartitions: totals.underMinIsr,
     topics: impacts,
+    ...(stop.sickBrokerIds.length > 0 && { sickBrokerIds: stop.sickBrokerIds }),
   };
   return null;
 }
 
-function stopOf({ brokers }: StateView, brokerIds: readonly number[]): Stop {
+function stopOf({ state, sickness }: ReadContext, brokerIds: readonly number[]): Stop {
   const stopping = new Set(brokerIds);
-  const unfenced = brokers.all().filter(({ fenced }) => !fenced);
-  const staying = unfenced.filter(
-    ({ brokerId, inControlledShutdown }) => !inControlledShutdown && !stopping.has(brokerId),
+  const unfenced = state.brokers.all().filter(({ fenced }) => !fenced);
+  const running = unfenced.flatMap(({ brokerId, inControlledShutdown }) =>
+    inControlledShutdown || stopping.has(brokerId) ? [] : [brokerId],
   );
-  const idsOf = (some: typeof unfenced): ReadonlySet<number> => new Set(some.map(({ brokerId }) => brokerId));
-  return { stopping, unfenced: idsOf(unfenced), staying: idsOf(staying) };
+  const isSick = (brokerId: number): boolean => hasSymptom(sickness.of(brokerId));
+  return {
+    stopping,
+    unfenced: new Set(unfenced.map(({ brokerId }) => brokerId)),
+    staying: new Set(running.filter((brokerId) => !isSick(brokerId))),
+    sickBrokerIds: running.filter(isSick),
+  };
 }
 
 /** The replicas that keep running, as a mask; null: the stop takes no replica from this partition (invariant 1). */

@@ -5,6 +5,7 @@ import { REASON_TEXTS, whyCannotLead } from '../../metadata/partitions/replica-a
 import { isRestored } from '../../metadata/partitions/restored-partitions.ts';
 import { partitionOf, rowOf, type Topic } from '../../metadata/topics.ts';
 import type { ElectionType, ElectLeadersCommand, ElectLeadersReply } from '../../schema/commands/commands.ts';
+import { sicknessText } from '../../schema/sickness-text.ts';
 import { BatchBuilder } from '../batch-builder.ts';
 import { canRequestLogEnds } from '../configs/replication-rules.ts';
 import type { Decision } from '../context.ts';
@@ -146,13 +147,20 @@ class LeaderElections {
     return this.#unavailable(row, name);
   }
 
+  #whyNotPreferred(row: number, brokerId: number): string {
+    const { state, sickness } = this.#decision;
+    const story = sickness.isSidelined(brokerId) ? sickness.of(brokerId) : null;
+    if (story !== null) return `${sicknessText(story)}; see: quorate brokers explain ${brokerId}`;
+    if (this.#acceptable.isDemoted(brokerId))
+      return `is demoted; to let it lead, run: quorate brokers promote ${brokerId}`;
+    return `is not active or not in the ISR (${state.partitions.isrOf(row).join(', ')})`;
+  }
+
   #unavailable(row: number, name: string): Failure {
     const { partitions } = this.#decision.state;
     if (this.#type === 'PREFERRED') {
       const preferred = partitions.replicaAt(row, 0);
-      const why = this.#acceptable.isDemoted(preferred)
-        ? `is demoted; to let it lead, run: quorate brokers promote ${preferred}`
-        : `is not active or not in the ISR (${partitions.isrOf(row).join(', ')})`;
+      const why = this.#whyNotPreferred(row, preferred);
       return failure(
         'PREFERRED_LEADER_NOT_AVAILABLE',
         `partition ${name}: the preferred replica, broker ${preferred}, ${why}`,

@@ -29,6 +29,7 @@ import { canRequestLogEnds, rulesFor } from '../configs/replication-rules.ts';
 import type { QueryContext } from '../context.ts';
 import { partitionAt } from '../lookups.ts';
 import { AcceptableReplicas } from './acceptable-replicas.ts';
+import { withSickReplicas } from './explain-sick-replicas.ts';
 import { withThrottle } from './explain-throttle.ts';
 import { replicaLogs, restoreVerdict, uncleanLeader } from './log-end-choice.ts';
 import { buildPartitionChange, type ElectionRules, goalOf } from './partition-change.ts';
@@ -58,22 +59,20 @@ export function explainPartition(
   const logs = replicaLogs(context, partition, rules.isAcceptable);
   const replicas = logs.map((log) => explainReplica(context, partition, log, offline(log.brokerId)?.text ?? null));
   const name = `${topic.name}-${partition.partition}`;
-  const copying = partition.replicas.filter((id) => !partition.isr.includes(id) && offline(id) === null);
+  const isSick = (brokerId: number): boolean => context.sickness.of(brokerId) !== null;
+  const copying = partition.replicas.filter((id) => !partition.isr.includes(id) && offline(id) === null && !isSick(id));
+  const wellReplicas = replicas.filter(({ brokerId }) => !isSick(brokerId));
+  const ofMetadata =
+    partition.leader < 0
+      ? explainOffline(name, partition, cannotLead)
+      : explainLed(name, partition, needed, wellReplicas, offline);
   return {
     topic: topic.name,
     partition: partition.partition,
-    ...withThrottle(
-      partition.leader < 0
-        ? explainOffline(name, partition, cannotLead)
-        : explainLed(name, partition, needed, replicas, offline),
-      context.state,
-      topic.name,
-      partition,
-      copying,
-    ),
+    ...withSickReplicas(withThrottle(ofMetadata, context.state, topic.name, partition, copying), context, partition),
     ...(isRestored(partition) && explainRestored(context, partition, logs)),
     replicas,
-    preferredElection: preferredElection(partition, rules, cannotLead),
+    preferredElection: preferredElection(context, partition, rules, cannotLead),
     uncleanElection: uncleanElection(partition, rules, logs),
   };
 }
@@ -98,11 +97,16 @@ function explainReplica(
   const standing = standingOf(partition, brokerId);
   const role = isRestored(partition) ? restoredText(partition, brokerId, away) : replicaText(partition, brokerId, away);
   const isUnknown = partition.leader < 0 && logEnd === null && away === null && canRequestLogEnds(context);
-  const marked = isDemoted(context.state, brokerId)
-    ? `${role} Its broker is demoted, and leads only if no other can.`
-    : role;
+  const mark = markOf(context, brokerId);
+  const marked = mark === null ? role : `${role} Its broker is ${mark}, and leads only if no other can.`;
   const words = isUnknown ? withUnknownLogEnd(marked, whyNoReport(context, partition, brokerId)) : marked;
   return { brokerId, standing, isAvailable: away === null, words, ...(logEnd !== null && { logEnd }) };
+}
+
+/** Why elections avoid the broker; null: they do not. */
+function markOf({ state, sickness }: QueryContext, brokerId: number): string | null {
+  if (sickness.isSidelined(brokerId)) return 'sidelined';
+  return isDemoted(state, brokerId) ? 'demoted' : null;
 }
 
 function whyNoReport({ state, logEnds, isActive }: QueryContext, partition: PartitionRecord, brokerId: number): string {
@@ -183,16 +187,18 @@ function standingText({ leader }: PartitionRecord, standing: ReplicaStanding, aw
   }
 }
 
+/** `wellReplicas`: those whose absence from the ISR needs a reason here. */
 function explainLed(
   name: string,
   partition: PartitionRecord,
   minIsr: number,
-  replicas: readonly ReplicaExplanation[],
+  wellReplicas: readonly ReplicaExplanation[],
   offline: HindranceOf,
 ): Explanation<PartitionExplanation['state']> {
-  const { leader, isr } = partition;
-  const missing = replicas.filter(({ brokerId }) => !isr.includes(brokerId));
-  if (missing.length === 0 && isr.length >= minIsr) {
+  const { leader, isr, replicas } = partition;
+  const outOfSync = replicas.length - isr.length;
+  const missing = wellReplicas.filter(({ brokerId }) => !isr.includes(brokerId));
+  if (outOfSync === 0 && isr.length >= minIsr) {
     const summary = `Partition ${name} is led by broker ${leader}, and ${isr.length === 1 ? 'its only replica is' : `all of its ${isr.length} replicas are`} in sync.`;
     return { state: 'healthy', summary, reason: null, remedy: null };
   }
@@ -210,16 +216,16 @@ function explainLed(
     ...(stopped.length === 0
       ? []
       : [`Bring ${brokers(stopped).toLowerCase()} back, or reassign the partition to other brokers.`]),
-    ...(missing.length === 0 ? ['Give it more replicas, or lower min.insync.replicas.'] : []),
+    ...(outOfSync === 0 ? ['Give it more replicas, or lower min.insync.replicas.'] : []),
   ];
   const isUnderMin = isr.length < minIsr;
   const summary = isUnderMin
     ? `Partition ${name} is led by broker ${leader}, and brokers may refuse writes with acks=all: ${counted(isr.length, 'replica')} in sync, and min.insync.replicas is ${minIsr}.`
-    : `Partition ${name} is led by broker ${leader}, and ${missing.length} of its ${replicas.length} replicas ${missing.length === 1 ? 'is' : 'are'} not in sync.`;
+    : `Partition ${name} is led by broker ${leader}, and ${outOfSync} of its ${replicas.length} replicas ${outOfSync === 1 ? 'is' : 'are'} not in sync.`;
   return {
     state: isUnderMin ? 'under-min-isr' : 'under-replicated',
     summary,
-    reason: why.join(' ') || `It has ${counted(replicas.length, 'replica')} in all.`,
+    reason: outOfSync > 0 ? why.join(' ') : `It has ${counted(replicas.length, 'replica')} in all.`,
     remedy: remedies.join(' '),
   };
 }
@@ -259,6 +265,7 @@ function whyLeaderless(
 }
 
 function preferredElection(
+  context: QueryContext,
   partition: PartitionRecord,
   rules: ElectionRules,
   cannotLead: HindranceOf,
@@ -268,7 +275,7 @@ function preferredElection(
   if (partition.leader === preferred) return nothing('leads');
   const change = buildPartitionChange(partition, goalOf(partition, 'PREFERRED'), rules);
   if (change?.leader !== preferred)
-    return nothing(cannotLead(preferred)?.text ?? (rules.isDemoted(preferred) ? 'is demoted' : 'is not in sync'));
+    return nothing(cannotLead(preferred)?.text ?? `is ${markOf(context, preferred) ?? 'not in sync'}`);
   const from = partition.leader < 0 ? '' : ` in place of broker ${partition.leader}`;
   const words = `Broker ${preferred} would lead${from}. Nothing is lost; clients find the new leader by themselves.`;
   return { leader: preferred, mayLoseRecords: false, words };

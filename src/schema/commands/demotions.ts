@@ -64,7 +64,7 @@ export interface DescribeLeadershipsCommand extends Query {
   readonly brokerIds: readonly number[];
 }
 
-/** Why a demoted broker goes on leading a partition. */
+/** Why a demoted broker goes on leading a partition. OTHERS_DEMOTED includes sidelined brokers. */
 export type KeptCause = 'ONLY_REPLICA' | 'NO_OTHER_IN_SYNC' | 'OTHERS_DEMOTED';
 
 /** The partitions of one topic that demoted brokers go on leading for the same cause. */
@@ -86,7 +86,7 @@ export interface DescribeLeadershipsReply extends QueryReply {
   readonly keptPartitions: number;
   /** Partitions that prefer one of them and have another leader, and that it can lead now. */
   readonly returnablePartitions: number;
-  /** The same, but it is not in sync or does not serve. */
+  /** The same, but it is not in sync, is sidelined or does not serve. */
   readonly laggingPartitions: number;
   /** The kept partitions: at most 1,000 entries, by name. Topics that the client may not describe are left out. */
   readonly topics: readonly KeptPartitions[];

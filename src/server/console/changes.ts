@@ -8,6 +8,7 @@ import { isFailure, QuorateError, throwFailure } from '../../base/error.ts';
 import { HIDDEN, isSecretConfig } from '../../base/secret-configs.ts';
 import { counted, sentence } from '../../base/text/sentences.ts';
 import { shellWord } from '../../base/text/shell-word.ts';
+import { describeBrokers } from '../../client/health/observe-nodes.ts';
 import { refusedCaller } from '../../client/health/survey.ts';
 import { quorateAddresses } from '../../config/listeners.ts';
 import { topicMinimum } from '../../controller/configs/known-minimums.ts';
@@ -144,19 +145,23 @@ async function electLeaders(change: Change<'elect-leaders'>, context: ChangeCont
 }
 
 /** Throws UNKNOWN_TOPIC_OR_PARTITION. */
-function notPreferred(
+async function notPreferred(
   { client, slices }: ChangeContext,
   { topic: name, partition }: Change<'elect-leaders'>,
 ): Promise<LedByOthers> {
+  const sidelined = (await describeBrokers(client)).flatMap(({ brokerId, sickness }) =>
+    sickness === undefined || sickness.stage === 'REPORTED' ? [] : [brokerId],
+  );
   const { state } = client.node.driver.inspect();
-  if (name === null) return slices.run(ledByOthers(state, [{ firstRow: 0, count: state.partitions.rowEnd }]));
+  if (name === null)
+    return slices.run(ledByOthers(state, sidelined, [{ firstRow: 0, count: state.partitions.rowEnd }]));
   const topic = state.topics.byName(name);
   const row = partition === null ? null : (topic?.rowOf(partition) ?? -1);
   if (topic === undefined || row === -1) {
     const what = topic === undefined ? `there is no topic '${name}'` : `topic ${name} has no partition ${partition}`;
     throw new QuorateError('UNKNOWN_TOPIC_OR_PARTITION', what);
   }
-  return slices.run(ledByOthers(state, row === null ? topic.extents : [{ firstRow: row, count: 1 }]));
+  return slices.run(ledByOthers(state, sidelined, row === null ? topic.extents : [{ firstRow: row, count: 1 }]));
 }
 
 async function transferLeadership(

@@ -19,13 +19,14 @@ export interface TopicPartition {
 
 const ROWS_AT_ONCE = 4_096;
 
-/** Searches only these rows. */
+/** Searches only these rows. `sidelinedIds` are known only to the active controller. */
 export function* ledByOthers(
   state: ReadonlyState,
+  sidelinedIds: readonly number[],
   extents: readonly Omit<RowExtent, 'firstPartition'>[],
 ): Generator<void, LedByOthers> {
   const { partitions, topics } = state;
-  const acceptable = new AcceptableReplicas(state, null);
+  const acceptable = new AcceptableReplicas(state, null, sidelinedIds);
   const [electable, others]: [TopicPartition[], TopicPartition[]] = [[], []];
   for (const { firstRow, count } of extents) {
     for (let row = firstRow; row < firstRow + count; row++) {

@@ -42,9 +42,17 @@ interface Dependencies
   readonly machine: () => ReadSource;
 }
 
-/** Only the active controller knows why a broker is fenced, when it last heard from it, and why healing waits. */
+/** Only the active controller knows which brokers are sick, why one is fenced, and why healing waits. */
+const FOR_ACTIVE_CONTROLLER: ReadonlySet<ReadCommand['kind']> = new Set<ReadCommand['kind']>([
+  'DescribeBrokers',
+  'DescribeLeaderships',
+  'DescribeMoveJobs',
+  'DescribeStopImpact',
+  'Explain',
+]);
+
 export function isForFollowers({ kind }: ReadCommand): boolean {
-  return kind !== 'DescribeBrokers' && kind !== 'Explain' && kind !== 'DescribeMoveJobs';
+  return !FOR_ACTIVE_CONTROLLER.has(kind);
 }
 
 interface WaitingRead {

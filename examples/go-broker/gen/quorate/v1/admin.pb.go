@@ -131,6 +131,140 @@ func (Consistency) EnumDescriptor() ([]byte, []int) {
 	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{1}
 }
 
+// What is wrong with a broker that has not crashed.
+type Symptom int32
+
+const (
+	// Refused.
+	Symptom_SYMPTOM_UNSPECIFIED Symptom = 0
+	Symptom_SYMPTOM_DISK_HUNG   Symptom = 1
+	Symptom_SYMPTOM_DISK_SLOW   Symptom = 2
+	// Not even its own node gets a response.
+	Symptom_SYMPTOM_FROZEN Symptom = 3
+	// Nothing comes from its machine.
+	Symptom_SYMPTOM_LOST Symptom = 4
+	// It runs, but other nodes get no response.
+	Symptom_SYMPTOM_UNREACHABLE Symptom = 5
+	// It has no contact with some other brokers.
+	Symptom_SYMPTOM_LINK_BROKEN Symptom = 6
+	Symptom_SYMPTOM_LINK_SLOW   Symptom = 7
+	// All its followers have stopped copying from it.
+	Symptom_SYMPTOM_FOLLOWERS_LOST Symptom = 8
+	// It sends heartbeats, but has stopped fetching the metadata.
+	Symptom_SYMPTOM_METADATA_STALLED Symptom = 9
+)
+
+// Enum value maps for Symptom.
+var (
+	Symptom_name = map[int32]string{
+		0: "SYMPTOM_UNSPECIFIED",
+		1: "SYMPTOM_DISK_HUNG",
+		2: "SYMPTOM_DISK_SLOW",
+		3: "SYMPTOM_FROZEN",
+		4: "SYMPTOM_LOST",
+		5: "SYMPTOM_UNREACHABLE",
+		6: "SYMPTOM_LINK_BROKEN",
+		7: "SYMPTOM_LINK_SLOW",
+		8: "SYMPTOM_FOLLOWERS_LOST",
+		9: "SYMPTOM_METADATA_STALLED",
+	}
+	Symptom_value = map[string]int32{
+		"SYMPTOM_UNSPECIFIED":      0,
+		"SYMPTOM_DISK_HUNG":        1,
+		"SYMPTOM_DISK_SLOW":        2,
+		"SYMPTOM_FROZEN":           3,
+		"SYMPTOM_LOST":             4,
+		"SYMPTOM_UNREACHABLE":      5,
+		"SYMPTOM_LINK_BROKEN":      6,
+		"SYMPTOM_LINK_SLOW":        7,
+		"SYMPTOM_FOLLOWERS_LOST":   8,
+		"SYMPTOM_METADATA_STALLED": 9,
+	}
+)
+
+func (x Symptom) Enum() *Symptom {
+	p := new(Symptom)
+	*p = x
+	return p
+}
+
+func (x Symptom) String() string {
+	return protoimpl.X.EnumStringOf(x.Descriptor(), protoreflect.EnumNumber(x))
+}
+
+func (Symptom) Descriptor() protoreflect.EnumDescriptor {
+	return file_quorate_v1_admin_proto_enumTypes[2].Descriptor()
+}
+
+func (Symptom) Type() protoreflect.EnumType {
+	return &file_quorate_v1_admin_proto_enumTypes[2]
+}
+
+func (x Symptom) Number() protoreflect.EnumNumber {
+	return protoreflect.EnumNumber(x)
+}
+
+// Deprecated: Use Symptom.Descriptor instead.
+func (Symptom) EnumDescriptor() ([]byte, []int) {
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{2}
+}
+
+type SicknessStage int32
+
+const (
+	// Refused.
+	SicknessStage_SICKNESS_STAGE_UNSPECIFIED SicknessStage = 0
+	// The controller does not act, so clients may be stuck.
+	SicknessStage_SICKNESS_STAGE_REPORTED SicknessStage = 1
+	// The broker leads only what no other replica can.
+	SicknessStage_SICKNESS_STAGE_SIDELINED SicknessStage = 2
+	// The same, but the symptom is gone, and the broker returns if it stays well.
+	SicknessStage_SICKNESS_STAGE_RECOVERING SicknessStage = 3
+)
+
+// Enum value maps for SicknessStage.
+var (
+	SicknessStage_name = map[int32]string{
+		0: "SICKNESS_STAGE_UNSPECIFIED",
+		1: "SICKNESS_STAGE_REPORTED",
+		2: "SICKNESS_STAGE_SIDELINED",
+		3: "SICKNESS_STAGE_RECOVERING",
+	}
+	SicknessStage_value = map[string]int32{
+		"SICKNESS_STAGE_UNSPECIFIED": 0,
+		"SICKNESS_STAGE_REPORTED":    1,
+		"SICKNESS_STAGE_SIDELINED":   2,
+		"SICKNESS_STAGE_RECOVERING":  3,
+	}
+)
+
+func (x SicknessStage) Enum() *SicknessStage {
+	p := new(SicknessStage)
+	*p = x
+	return p
+}
+
+func (x SicknessStage) String() string {
+	return protoimpl.X.EnumStringOf(x.Descriptor(), protoreflect.EnumNumber(x))
+}
+
+func (SicknessStage) Descriptor() protoreflect.EnumDescriptor {
+	return file_quorate_v1_admin_proto_enumTypes[3].Descriptor()
+}
+
+func (SicknessStage) Type() protoreflect.EnumType {
+	return &file_quorate_v1_admin_proto_enumTypes[3]
+}
+
+func (x SicknessStage) Number() protoreflect.EnumNumber {
+	return protoreflect.EnumNumber(x)
+}
+
+// Deprecated: Use SicknessStage.Descriptor instead.
+func (SicknessStage) EnumDescriptor() ([]byte, []int) {
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{3}
+}
+
 // What has settings.
 type ConfigResourceType int32
 
@@ -172,11 +306,11 @@ func (x ConfigResourceType) String() string {
 }
 
 func (ConfigResourceType) Descriptor() protoreflect.EnumDescriptor {
-	return file_quorate_v1_admin_proto_enumTypes[2].Descriptor()
+	return file_quorate_v1_admin_proto_enumTypes[4].Descriptor()
 }
 
 func (ConfigResourceType) Type() protoreflect.EnumType {
-	return &file_quorate_v1_admin_proto_enumTypes[2]
+	return &file_quorate_v1_admin_proto_enumTypes[4]
 }
 
 func (x ConfigResourceType) Number() protoreflect.EnumNumber {
@@ -185,7 +319,7 @@ func (x ConfigResourceType) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use ConfigResourceType.Descriptor instead.
 func (ConfigResourceType) EnumDescriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{2}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{4}
 }
 
 type ConfigOperation int32
@@ -231,11 +365,11 @@ func (x ConfigOperation) String() string {
 }
 
 func (ConfigOperation) Descriptor() protoreflect.EnumDescriptor {
-	return file_quorate_v1_admin_proto_enumTypes[3].Descriptor()
+	return file_quorate_v1_admin_proto_enumTypes[5].Descriptor()
 }
 
 func (ConfigOperation) Type() protoreflect.EnumType {
-	return &file_quorate_v1_admin_proto_enumTypes[3]
+	return &file_quorate_v1_admin_proto_enumTypes[5]
 }
 
 func (x ConfigOperation) Number() protoreflect.EnumNumber {
@@ -244,7 +378,7 @@ func (x ConfigOperation) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use ConfigOperation.Descriptor instead.
 func (ConfigOperation) EnumDescriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{3}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{5}
 }
 
 // Where a value comes from.
@@ -297,11 +431,11 @@ func (x ConfigSource) String() string {
 }
 
 func (ConfigSource) Descriptor() protoreflect.EnumDescriptor {
-	return file_quorate_v1_admin_proto_enumTypes[4].Descriptor()
+	return file_quorate_v1_admin_proto_enumTypes[6].Descriptor()
 }
 
 func (ConfigSource) Type() protoreflect.EnumType {
-	return &file_quorate_v1_admin_proto_enumTypes[4]
+	return &file_quorate_v1_admin_proto_enumTypes[6]
 }
 
 func (x ConfigSource) Number() protoreflect.EnumNumber {
@@ -310,7 +444,7 @@ func (x ConfigSource) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use ConfigSource.Descriptor instead.
 func (ConfigSource) EnumDescriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{4}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{6}
 }
 
 type ConfigType int32
@@ -361,11 +495,11 @@ func (x ConfigType) String() string {
 }
 
 func (ConfigType) Descriptor() protoreflect.EnumDescriptor {
-	return file_quorate_v1_admin_proto_enumTypes[5].Descriptor()
+	return file_quorate_v1_admin_proto_enumTypes[7].Descriptor()
 }
 
 func (ConfigType) Type() protoreflect.EnumType {
-	return &file_quorate_v1_admin_proto_enumTypes[5]
+	return &file_quorate_v1_admin_proto_enumTypes[7]
 }
 
 func (x ConfigType) Number() protoreflect.EnumNumber {
@@ -374,7 +508,7 @@ func (x ConfigType) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use ConfigType.Descriptor instead.
 func (ConfigType) EnumDescriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{5}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{7}
 }
 
 // Kafka's numbers.
@@ -424,11 +558,11 @@ func (x AclResourceType) String() string {
 }
 
 func (AclResourceType) Descriptor() protoreflect.EnumDescriptor {
-	return file_quorate_v1_admin_proto_enumTypes[6].Descriptor()
+	return file_quorate_v1_admin_proto_enumTypes[8].Descriptor()
 }
 
 func (AclResourceType) Type() protoreflect.EnumType {
-	return &file_quorate_v1_admin_proto_enumTypes[6]
+	return &file_quorate_v1_admin_proto_enumTypes[8]
 }
 
 func (x AclResourceType) Number() protoreflect.EnumNumber {
@@ -437,7 +571,7 @@ func (x AclResourceType) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use AclResourceType.Descriptor instead.
 func (AclResourceType) EnumDescriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{6}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{8}
 }
 
 // Kafka's numbers.
@@ -481,11 +615,11 @@ func (x AclPatternType) String() string {
 }
 
 func (AclPatternType) Descriptor() protoreflect.EnumDescriptor {
-	return file_quorate_v1_admin_proto_enumTypes[7].Descriptor()
+	return file_quorate_v1_admin_proto_enumTypes[9].Descriptor()
 }
 
 func (AclPatternType) Type() protoreflect.EnumType {
-	return &file_quorate_v1_admin_proto_enumTypes[7]
+	return &file_quorate_v1_admin_proto_enumTypes[9]
 }
 
 func (x AclPatternType) Number() protoreflect.EnumNumber {
@@ -494,7 +628,7 @@ func (x AclPatternType) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use AclPatternType.Descriptor instead.
 func (AclPatternType) EnumDescriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{7}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{9}
 }
 
 // Kafka's numbers.
@@ -568,11 +702,11 @@ func (x AclOperation) String() string {
 }
 
 func (AclOperation) Descriptor() protoreflect.EnumDescriptor {
-	return file_quorate_v1_admin_proto_enumTypes[8].Descriptor()
+	return file_quorate_v1_admin_proto_enumTypes[10].Descriptor()
 }
 
 func (AclOperation) Type() protoreflect.EnumType {
-	return &file_quorate_v1_admin_proto_enumTypes[8]
+	return &file_quorate_v1_admin_proto_enumTypes[10]
 }
 
 func (x AclOperation) Number() protoreflect.EnumNumber {
@@ -581,7 +715,7 @@ func (x AclOperation) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use AclOperation.Descriptor instead.
 func (AclOperation) EnumDescriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{8}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{10}
 }
 
 // Kafka's numbers.
@@ -619,11 +753,11 @@ func (x AclPermissionType) String() string {
 }
 
 func (AclPermissionType) Descriptor() protoreflect.EnumDescriptor {
-	return file_quorate_v1_admin_proto_enumTypes[9].Descriptor()
+	return file_quorate_v1_admin_proto_enumTypes[11].Descriptor()
 }
 
 func (AclPermissionType) Type() protoreflect.EnumType {
-	return &file_quorate_v1_admin_proto_enumTypes[9]
+	return &file_quorate_v1_admin_proto_enumTypes[11]
 }
 
 func (x AclPermissionType) Number() protoreflect.EnumNumber {
@@ -632,7 +766,59 @@ func (x AclPermissionType) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use AclPermissionType.Descriptor instead.
 func (AclPermissionType) EnumDescriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{9}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{11}
+}
+
+type DiskOperation int32
+
+const (
+	// Refused.
+	DiskOperation_DISK_OPERATION_UNSPECIFIED DiskOperation = 0
+	// A write to the page cache, as for each message.
+	DiskOperation_DISK_OPERATION_APPEND DiskOperation = 1
+	// A write to the device.
+	DiskOperation_DISK_OPERATION_FLUSH DiskOperation = 2
+)
+
+// Enum value maps for DiskOperation.
+var (
+	DiskOperation_name = map[int32]string{
+		0: "DISK_OPERATION_UNSPECIFIED",
+		1: "DISK_OPERATION_APPEND",
+		2: "DISK_OPERATION_FLUSH",
+	}
+	DiskOperation_value = map[string]int32{
+		"DISK_OPERATION_UNSPECIFIED": 0,
+		"DISK_OPERATION_APPEND":      1,
+		"DISK_OPERATION_FLUSH":       2,
+	}
+)
+
+func (x DiskOperation) Enum() *DiskOperation {
+	p := new(DiskOperation)
+	*p = x
+	return p
+}
+
+func (x DiskOperation) String() string {
+	return protoimpl.X.EnumStringOf(x.Descriptor(), protoreflect.EnumNumber(x))
+}
+
+func (DiskOperation) Descriptor() protoreflect.EnumDescriptor {
+	return file_quorate_v1_admin_proto_enumTypes[12].Descriptor()
+}
+
+func (DiskOperation) Type() protoreflect.EnumType {
+	return &file_quorate_v1_admin_proto_enumTypes[12]
+}
+
+func (x DiskOperation) Number() protoreflect.EnumNumber {
+	return protoreflect.EnumNumber(x)
+}
+
+// Deprecated: Use DiskOperation.Descriptor instead.
+func (DiskOperation) EnumDescriptor() ([]byte, []int) {
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{12}
 }
 
 type KeptCause int32
@@ -672,11 +858,11 @@ func (x KeptCause) String() string {
 }
 
 func (KeptCause) Descriptor() protoreflect.EnumDescriptor {
-	return file_quorate_v1_admin_proto_enumTypes[10].Descriptor()
+	return file_quorate_v1_admin_proto_enumTypes[13].Descriptor()
 }
 
 func (KeptCause) Type() protoreflect.EnumType {
-	return &file_quorate_v1_admin_proto_enumTypes[10]
+	return &file_quorate_v1_admin_proto_enumTypes[13]
 }
 
 func (x KeptCause) Number() protoreflect.EnumNumber {
@@ -685,7 +871,7 @@ func (x KeptCause) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use KeptCause.Descriptor instead.
 func (KeptCause) EnumDescriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{10}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{13}
 }
 
 type QuotaMatch int32
@@ -726,11 +912,11 @@ func (x QuotaMatch) String() string {
 }
 
 func (QuotaMatch) Descriptor() protoreflect.EnumDescriptor {
-	return file_quorate_v1_admin_proto_enumTypes[11].Descriptor()
+	return file_quorate_v1_admin_proto_enumTypes[14].Descriptor()
 }
 
 func (QuotaMatch) Type() protoreflect.EnumType {
-	return &file_quorate_v1_admin_proto_enumTypes[11]
+	return &file_quorate_v1_admin_proto_enumTypes[14]
 }
 
 func (x QuotaMatch) Number() protoreflect.EnumNumber {
@@ -739,7 +925,7 @@ func (x QuotaMatch) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use QuotaMatch.Descriptor instead.
 func (QuotaMatch) EnumDescriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{11}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{14}
 }
 
 type FeatureUpgradeType int32
@@ -779,11 +965,11 @@ func (x FeatureUpgradeType) String() string {
 }
 
 func (FeatureUpgradeType) Descriptor() protoreflect.EnumDescriptor {
-	return file_quorate_v1_admin_proto_enumTypes[12].Descriptor()
+	return file_quorate_v1_admin_proto_enumTypes[15].Descriptor()
 }
 
 func (FeatureUpgradeType) Type() protoreflect.EnumType {
-	return &file_quorate_v1_admin_proto_enumTypes[12]
+	return &file_quorate_v1_admin_proto_enumTypes[15]
 }
 
 func (x FeatureUpgradeType) Number() protoreflect.EnumNumber {
@@ -792,7 +978,7 @@ func (x FeatureUpgradeType) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use FeatureUpgradeType.Descriptor instead.
 func (FeatureUpgradeType) EnumDescriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{12}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{15}
 }
 
 type CommandsRequest struct {
@@ -891,6 +1077,7 @@ type AdminCommand struct {
 	//	*AdminCommand_DemoteBrokers
 	//	*AdminCommand_PromoteBrokers
 	//	*AdminCommand_DescribeLeaderships
+	//	*AdminCommand_ReportNode
 	Request       isAdminCommand_Request `protobuf_oneof:"request"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -1273,6 +1460,15 @@ func (x *AdminCommand) GetDescribeLeaderships() *DescribeLeadershipsRequest {
 	return nil
 }
 
+func (x *AdminCommand) GetReportNode() *ReportNodeRequest {
+	if x != nil {
+		if x, ok := x.Request.(*AdminCommand_ReportNode); ok {
+			return x.ReportNode
+		}
+	}
+	return nil
+}
+
 type isAdminCommand_Request interface {
 	isAdminCommand_Request()
 }
@@ -1425,6 +1621,10 @@ type AdminCommand_DescribeLeaderships struct {
 	DescribeLeaderships *DescribeLeadershipsRequest `protobuf:"bytes,39,opt,name=describe_leaderships,json=describeLeaderships,proto3,oneof"`
 }
 
+type AdminCommand_ReportNode struct {
+	ReportNode *ReportNodeRequest `protobuf:"bytes,40,opt,name=report_node,json=reportNode,proto3,oneof"`
+}
+
 func (*AdminCommand_CreateTopics) isAdminCommand_Request() {}
 
 func (*AdminCommand_DeleteTopics) isAdminCommand_Request() {}
@@ -1498,6 +1698,8 @@ func (*AdminCommand_DemoteBrokers) isAdminCommand_Request() {}
 func (*AdminCommand_PromoteBrokers) isAdminCommand_Request() {}
 
 func (*AdminCommand_DescribeLeaderships) isAdminCommand_Request() {}
+
+func (*AdminCommand_ReportNode) isAdminCommand_Request() {}
 
 type CommandsResponse struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -1586,6 +1788,7 @@ type AdminAnswer struct {
 	//	*AdminAnswer_DemoteBrokers
 	//	*AdminAnswer_PromoteBrokers
 	//	*AdminAnswer_DescribeLeaderships
+	//	*AdminAnswer_ReportNode
 	//	*AdminAnswer_Error
 	Outcome       isAdminAnswer_Outcome `protobuf_oneof:"outcome"`
 	unknownFields protoimpl.UnknownFields
@@ -1969,6 +2172,15 @@ func (x *AdminAnswer) GetDescribeLeaderships() *DescribeLeadershipsResponse {
 	return nil
 }
 
+func (x *AdminAnswer) GetReportNode() *ReportNodeResponse {
+	if x != nil {
+		if x, ok := x.Outcome.(*AdminAnswer_ReportNode); ok {
+			return x.ReportNode
+		}
+	}
+	return nil
+}
+
 func (x *AdminAnswer) GetError() *Error {
 	if x != nil {
 		if x, ok := x.Outcome.(*AdminAnswer_Error); ok {
@@ -2130,6 +2342,10 @@ type AdminAnswer_DescribeLeaderships struct {
 	DescribeLeaderships *DescribeLeadershipsResponse `protobuf:"bytes,39,opt,name=describe_leaderships,json=describeLeaderships,proto3,oneof"`
 }
 
+type AdminAnswer_ReportNode struct {
+	ReportNode *ReportNodeResponse `protobuf:"bytes,40,opt,name=report_node,json=reportNode,proto3,oneof"`
+}
+
 type AdminAnswer_Error struct {
 	Error *Error `protobuf:"bytes,15,opt,name=error,proto3,oneof"`
 }
@@ -2207,6 +2423,8 @@ func (*AdminAnswer_DemoteBrokers) isAdminAnswer_Outcome() {}
 func (*AdminAnswer_PromoteBrokers) isAdminAnswer_Outcome() {}
 
 func (*AdminAnswer_DescribeLeaderships) isAdminAnswer_Outcome() {}
+
+func (*AdminAnswer_ReportNode) isAdminAnswer_Outcome() {}
 
 func (*AdminAnswer_Error) isAdminAnswer_Outcome() {}
 
@@ -3526,7 +3744,9 @@ type BrokerDescription struct {
 	// Left out for a native broker.
 	MinInsyncReplicas *BrokerMinInsyncReplicas `protobuf:"bytes,15,opt,name=min_insync_replicas,json=minInsyncReplicas,proto3" json:"min_insync_replicas,omitempty"`
 	// Left out: it is not demoted.
-	Demotion      *Demotion `protobuf:"bytes,16,opt,name=demotion,proto3" json:"demotion,omitempty"`
+	Demotion *Demotion `protobuf:"bytes,16,opt,name=demotion,proto3" json:"demotion,omitempty"`
+	// Left out: it is not sick, or the controller is not the active one.
+	Sickness      *Sickness `protobuf:"bytes,17,opt,name=sickness,proto3" json:"sickness,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -3673,6 +3893,102 @@ func (x *BrokerDescription) GetDemotion() *Demotion {
 	return nil
 }
 
+func (x *BrokerDescription) GetSickness() *Sickness {
+	if x != nil {
+		return x.Sickness
+	}
+	return nil
+}
+
+// The story of a sick broker. The texts are complete sentences.
+type Sickness struct {
+	state   protoimpl.MessageState `protogen:"open.v1"`
+	Symptom Symptom                `protobuf:"varint,1,opt,name=symptom,proto3,enum=quorate.v1.Symptom" json:"symptom,omitempty"`
+	Stage   SicknessStage          `protobuf:"varint,2,opt,name=stage,proto3,enum=quorate.v1.SicknessStage" json:"stage,omitempty"`
+	// When the symptom began, in milliseconds since 1970.
+	SinceTimestampMs uint64 `protobuf:"varint,3,opt,name=since_timestamp_ms,json=sinceTimestampMs,proto3" json:"since_timestamp_ms,omitempty"`
+	// Who saw what.
+	Seen []string `protobuf:"bytes,4,rep,name=seen,proto3" json:"seen,omitempty"`
+	// What the controller has done, or why it has done nothing.
+	Done string `protobuf:"bytes,5,opt,name=done,proto3" json:"done,omitempty"`
+	// What the operator should fix.
+	Remedy        string `protobuf:"bytes,6,opt,name=remedy,proto3" json:"remedy,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Sickness) Reset() {
+	*x = Sickness{}
+	mi := &file_quorate_v1_admin_proto_msgTypes[26]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Sickness) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Sickness) ProtoMessage() {}
+
+func (x *Sickness) ProtoReflect() protoreflect.Message {
+	mi := &file_quorate_v1_admin_proto_msgTypes[26]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Sickness.ProtoReflect.Descriptor instead.
+func (*Sickness) Descriptor() ([]byte, []int) {
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{26}
+}
+
+func (x *Sickness) GetSymptom() Symptom {
+	if x != nil {
+		return x.Symptom
+	}
+	return Symptom_SYMPTOM_UNSPECIFIED
+}
+
+func (x *Sickness) GetStage() SicknessStage {
+	if x != nil {
+		return x.Stage
+	}
+	return SicknessStage_SICKNESS_STAGE_UNSPECIFIED
+}
+
+func (x *Sickness) GetSinceTimestampMs() uint64 {
+	if x != nil {
+		return x.SinceTimestampMs
+	}
+	return 0
+}
+
+func (x *Sickness) GetSeen() []string {
+	if x != nil {
+		return x.Seen
+	}
+	return nil
+}
+
+func (x *Sickness) GetDone() string {
+	if x != nil {
+		return x.Done
+	}
+	return ""
+}
+
+func (x *Sickness) GetRemedy() string {
+	if x != nil {
+		return x.Remedy
+	}
+	return ""
+}
+
 // The min.insync.replicas that a Kafka broker applies to topics without a value of their own.
 type BrokerMinInsyncReplicas struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
@@ -3688,7 +4004,7 @@ type BrokerMinInsyncReplicas struct {
 
 func (x *BrokerMinInsyncReplicas) Reset() {
 	*x = BrokerMinInsyncReplicas{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[26]
+	mi := &file_quorate_v1_admin_proto_msgTypes[27]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3700,7 +4016,7 @@ func (x *BrokerMinInsyncReplicas) String() string {
 func (*BrokerMinInsyncReplicas) ProtoMessage() {}
 
 func (x *BrokerMinInsyncReplicas) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[26]
+	mi := &file_quorate_v1_admin_proto_msgTypes[27]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3713,7 +4029,7 @@ func (x *BrokerMinInsyncReplicas) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BrokerMinInsyncReplicas.ProtoReflect.Descriptor instead.
 func (*BrokerMinInsyncReplicas) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{26}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{27}
 }
 
 func (x *BrokerMinInsyncReplicas) GetValue() uint32 {
@@ -3747,7 +4063,7 @@ type UnregisterBrokerRequest struct {
 
 func (x *UnregisterBrokerRequest) Reset() {
 	*x = UnregisterBrokerRequest{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[27]
+	mi := &file_quorate_v1_admin_proto_msgTypes[28]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3759,7 +4075,7 @@ func (x *UnregisterBrokerRequest) String() string {
 func (*UnregisterBrokerRequest) ProtoMessage() {}
 
 func (x *UnregisterBrokerRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[27]
+	mi := &file_quorate_v1_admin_proto_msgTypes[28]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3772,7 +4088,7 @@ func (x *UnregisterBrokerRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use UnregisterBrokerRequest.ProtoReflect.Descriptor instead.
 func (*UnregisterBrokerRequest) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{27}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{28}
 }
 
 func (x *UnregisterBrokerRequest) GetBrokerId() int32 {
@@ -3797,7 +4113,7 @@ type UnregisterBrokerResponse struct {
 
 func (x *UnregisterBrokerResponse) Reset() {
 	*x = UnregisterBrokerResponse{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[28]
+	mi := &file_quorate_v1_admin_proto_msgTypes[29]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3809,7 +4125,7 @@ func (x *UnregisterBrokerResponse) String() string {
 func (*UnregisterBrokerResponse) ProtoMessage() {}
 
 func (x *UnregisterBrokerResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[28]
+	mi := &file_quorate_v1_admin_proto_msgTypes[29]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3822,7 +4138,7 @@ func (x *UnregisterBrokerResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use UnregisterBrokerResponse.ProtoReflect.Descriptor instead.
 func (*UnregisterBrokerResponse) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{28}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{29}
 }
 
 type ConfigResource struct {
@@ -3836,7 +4152,7 @@ type ConfigResource struct {
 
 func (x *ConfigResource) Reset() {
 	*x = ConfigResource{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[29]
+	mi := &file_quorate_v1_admin_proto_msgTypes[30]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3848,7 +4164,7 @@ func (x *ConfigResource) String() string {
 func (*ConfigResource) ProtoMessage() {}
 
 func (x *ConfigResource) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[29]
+	mi := &file_quorate_v1_admin_proto_msgTypes[30]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3861,7 +4177,7 @@ func (x *ConfigResource) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ConfigResource.ProtoReflect.Descriptor instead.
 func (*ConfigResource) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{29}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{30}
 }
 
 func (x *ConfigResource) GetType() ConfigResourceType {
@@ -3890,7 +4206,7 @@ type AlterConfigsRequest struct {
 
 func (x *AlterConfigsRequest) Reset() {
 	*x = AlterConfigsRequest{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[30]
+	mi := &file_quorate_v1_admin_proto_msgTypes[31]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3902,7 +4218,7 @@ func (x *AlterConfigsRequest) String() string {
 func (*AlterConfigsRequest) ProtoMessage() {}
 
 func (x *AlterConfigsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[30]
+	mi := &file_quorate_v1_admin_proto_msgTypes[31]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3915,7 +4231,7 @@ func (x *AlterConfigsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AlterConfigsRequest.ProtoReflect.Descriptor instead.
 func (*AlterConfigsRequest) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{30}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{31}
 }
 
 func (x *AlterConfigsRequest) GetResources() []*AlterConfigsRequest_Resource {
@@ -3949,7 +4265,7 @@ type AlterConfigsResponse struct {
 
 func (x *AlterConfigsResponse) Reset() {
 	*x = AlterConfigsResponse{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[31]
+	mi := &file_quorate_v1_admin_proto_msgTypes[32]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3961,7 +4277,7 @@ func (x *AlterConfigsResponse) String() string {
 func (*AlterConfigsResponse) ProtoMessage() {}
 
 func (x *AlterConfigsResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[31]
+	mi := &file_quorate_v1_admin_proto_msgTypes[32]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3974,7 +4290,7 @@ func (x *AlterConfigsResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AlterConfigsResponse.ProtoReflect.Descriptor instead.
 func (*AlterConfigsResponse) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{31}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{32}
 }
 
 func (x *AlterConfigsResponse) GetResources() []*AlteredResource {
@@ -3995,7 +4311,7 @@ type AlteredResource struct {
 
 func (x *AlteredResource) Reset() {
 	*x = AlteredResource{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[32]
+	mi := &file_quorate_v1_admin_proto_msgTypes[33]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4007,7 +4323,7 @@ func (x *AlteredResource) String() string {
 func (*AlteredResource) ProtoMessage() {}
 
 func (x *AlteredResource) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[32]
+	mi := &file_quorate_v1_admin_proto_msgTypes[33]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4020,7 +4336,7 @@ func (x *AlteredResource) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AlteredResource.ProtoReflect.Descriptor instead.
 func (*AlteredResource) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{32}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{33}
 }
 
 func (x *AlteredResource) GetResource() *ConfigResource {
@@ -4049,7 +4365,7 @@ type IncrementalAlterConfigsRequest struct {
 
 func (x *IncrementalAlterConfigsRequest) Reset() {
 	*x = IncrementalAlterConfigsRequest{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[33]
+	mi := &file_quorate_v1_admin_proto_msgTypes[34]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4061,7 +4377,7 @@ func (x *IncrementalAlterConfigsRequest) String() string {
 func (*IncrementalAlterConfigsRequest) ProtoMessage() {}
 
 func (x *IncrementalAlterConfigsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[33]
+	mi := &file_quorate_v1_admin_proto_msgTypes[34]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4074,7 +4390,7 @@ func (x *IncrementalAlterConfigsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use IncrementalAlterConfigsRequest.ProtoReflect.Descriptor instead.
 func (*IncrementalAlterConfigsRequest) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{33}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{34}
 }
 
 func (x *IncrementalAlterConfigsRequest) GetResources() []*IncrementalAlterConfigsRequest_Resource {
@@ -4108,7 +4424,7 @@ type IncrementalAlterConfigsResponse struct {
 
 func (x *IncrementalAlterConfigsResponse) Reset() {
 	*x = IncrementalAlterConfigsResponse{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[34]
+	mi := &file_quorate_v1_admin_proto_msgTypes[35]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4120,7 +4436,7 @@ func (x *IncrementalAlterConfigsResponse) String() string {
 func (*IncrementalAlterConfigsResponse) ProtoMessage() {}
 
 func (x *IncrementalAlterConfigsResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[34]
+	mi := &file_quorate_v1_admin_proto_msgTypes[35]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4133,7 +4449,7 @@ func (x *IncrementalAlterConfigsResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use IncrementalAlterConfigsResponse.ProtoReflect.Descriptor instead.
 func (*IncrementalAlterConfigsResponse) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{34}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{35}
 }
 
 func (x *IncrementalAlterConfigsResponse) GetResources() []*AlteredResource {
@@ -4156,7 +4472,7 @@ type DescribeConfigsRequest struct {
 
 func (x *DescribeConfigsRequest) Reset() {
 	*x = DescribeConfigsRequest{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[35]
+	mi := &file_quorate_v1_admin_proto_msgTypes[36]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4168,7 +4484,7 @@ func (x *DescribeConfigsRequest) String() string {
 func (*DescribeConfigsRequest) ProtoMessage() {}
 
 func (x *DescribeConfigsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[35]
+	mi := &file_quorate_v1_admin_proto_msgTypes[36]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4181,7 +4497,7 @@ func (x *DescribeConfigsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribeConfigsRequest.ProtoReflect.Descriptor instead.
 func (*DescribeConfigsRequest) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{35}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{36}
 }
 
 func (x *DescribeConfigsRequest) GetResources() []*DescribeConfigsRequest_Resource {
@@ -4224,7 +4540,7 @@ type DescribeConfigsResponse struct {
 
 func (x *DescribeConfigsResponse) Reset() {
 	*x = DescribeConfigsResponse{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[36]
+	mi := &file_quorate_v1_admin_proto_msgTypes[37]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4236,7 +4552,7 @@ func (x *DescribeConfigsResponse) String() string {
 func (*DescribeConfigsResponse) ProtoMessage() {}
 
 func (x *DescribeConfigsResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[36]
+	mi := &file_quorate_v1_admin_proto_msgTypes[37]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4249,7 +4565,7 @@ func (x *DescribeConfigsResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribeConfigsResponse.ProtoReflect.Descriptor instead.
 func (*DescribeConfigsResponse) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{36}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{37}
 }
 
 func (x *DescribeConfigsResponse) GetResources() []*DescribeConfigsResponse_Resource {
@@ -4278,7 +4594,7 @@ type ListConfigResourcesRequest struct {
 
 func (x *ListConfigResourcesRequest) Reset() {
 	*x = ListConfigResourcesRequest{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[37]
+	mi := &file_quorate_v1_admin_proto_msgTypes[38]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4290,7 +4606,7 @@ func (x *ListConfigResourcesRequest) String() string {
 func (*ListConfigResourcesRequest) ProtoMessage() {}
 
 func (x *ListConfigResourcesRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[37]
+	mi := &file_quorate_v1_admin_proto_msgTypes[38]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4303,7 +4619,7 @@ func (x *ListConfigResourcesRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListConfigResourcesRequest.ProtoReflect.Descriptor instead.
 func (*ListConfigResourcesRequest) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{37}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{38}
 }
 
 func (x *ListConfigResourcesRequest) GetTypes() []ConfigResourceType {
@@ -4339,7 +4655,7 @@ type ListConfigResourcesResponse struct {
 
 func (x *ListConfigResourcesResponse) Reset() {
 	*x = ListConfigResourcesResponse{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[38]
+	mi := &file_quorate_v1_admin_proto_msgTypes[39]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4351,7 +4667,7 @@ func (x *ListConfigResourcesResponse) String() string {
 func (*ListConfigResourcesResponse) ProtoMessage() {}
 
 func (x *ListConfigResourcesResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[38]
+	mi := &file_quorate_v1_admin_proto_msgTypes[39]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4364,7 +4680,7 @@ func (x *ListConfigResourcesResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListConfigResourcesResponse.ProtoReflect.Descriptor instead.
 func (*ListConfigResourcesResponse) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{38}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{39}
 }
 
 func (x *ListConfigResourcesResponse) GetResources() []*ConfigResource {
@@ -4393,7 +4709,7 @@ type AlterPartitionReassignmentsRequest struct {
 
 func (x *AlterPartitionReassignmentsRequest) Reset() {
 	*x = AlterPartitionReassignmentsRequest{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[39]
+	mi := &file_quorate_v1_admin_proto_msgTypes[40]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4405,7 +4721,7 @@ func (x *AlterPartitionReassignmentsRequest) String() string {
 func (*AlterPartitionReassignmentsRequest) ProtoMessage() {}
 
 func (x *AlterPartitionReassignmentsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[39]
+	mi := &file_quorate_v1_admin_proto_msgTypes[40]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4418,7 +4734,7 @@ func (x *AlterPartitionReassignmentsRequest) ProtoReflect() protoreflect.Message
 
 // Deprecated: Use AlterPartitionReassignmentsRequest.ProtoReflect.Descriptor instead.
 func (*AlterPartitionReassignmentsRequest) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{39}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{40}
 }
 
 func (x *AlterPartitionReassignmentsRequest) GetTopics() []*AlterPartitionReassignmentsRequest_Topic {
@@ -4452,7 +4768,7 @@ type AlterPartitionReassignmentsResponse struct {
 
 func (x *AlterPartitionReassignmentsResponse) Reset() {
 	*x = AlterPartitionReassignmentsResponse{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[40]
+	mi := &file_quorate_v1_admin_proto_msgTypes[41]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4464,7 +4780,7 @@ func (x *AlterPartitionReassignmentsResponse) String() string {
 func (*AlterPartitionReassignmentsResponse) ProtoMessage() {}
 
 func (x *AlterPartitionReassignmentsResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[40]
+	mi := &file_quorate_v1_admin_proto_msgTypes[41]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4477,7 +4793,7 @@ func (x *AlterPartitionReassignmentsResponse) ProtoReflect() protoreflect.Messag
 
 // Deprecated: Use AlterPartitionReassignmentsResponse.ProtoReflect.Descriptor instead.
 func (*AlterPartitionReassignmentsResponse) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{40}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{41}
 }
 
 func (x *AlterPartitionReassignmentsResponse) GetTopics() []*AlterPartitionReassignmentsResponse_Topic {
@@ -4499,7 +4815,7 @@ type ListPartitionReassignmentsRequest struct {
 
 func (x *ListPartitionReassignmentsRequest) Reset() {
 	*x = ListPartitionReassignmentsRequest{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[41]
+	mi := &file_quorate_v1_admin_proto_msgTypes[42]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4511,7 +4827,7 @@ func (x *ListPartitionReassignmentsRequest) String() string {
 func (*ListPartitionReassignmentsRequest) ProtoMessage() {}
 
 func (x *ListPartitionReassignmentsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[41]
+	mi := &file_quorate_v1_admin_proto_msgTypes[42]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4524,7 +4840,7 @@ func (x *ListPartitionReassignmentsRequest) ProtoReflect() protoreflect.Message 
 
 // Deprecated: Use ListPartitionReassignmentsRequest.ProtoReflect.Descriptor instead.
 func (*ListPartitionReassignmentsRequest) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{41}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{42}
 }
 
 func (x *ListPartitionReassignmentsRequest) GetTopics() *ListPartitionReassignmentsRequest_Selection {
@@ -4560,7 +4876,7 @@ type ListPartitionReassignmentsResponse struct {
 
 func (x *ListPartitionReassignmentsResponse) Reset() {
 	*x = ListPartitionReassignmentsResponse{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[42]
+	mi := &file_quorate_v1_admin_proto_msgTypes[43]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4572,7 +4888,7 @@ func (x *ListPartitionReassignmentsResponse) String() string {
 func (*ListPartitionReassignmentsResponse) ProtoMessage() {}
 
 func (x *ListPartitionReassignmentsResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[42]
+	mi := &file_quorate_v1_admin_proto_msgTypes[43]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4585,7 +4901,7 @@ func (x *ListPartitionReassignmentsResponse) ProtoReflect() protoreflect.Message
 
 // Deprecated: Use ListPartitionReassignmentsResponse.ProtoReflect.Descriptor instead.
 func (*ListPartitionReassignmentsResponse) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{42}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{43}
 }
 
 func (x *ListPartitionReassignmentsResponse) GetTopics() []*ListPartitionReassignmentsResponse_Topic {
@@ -4619,7 +4935,7 @@ type Acl struct {
 
 func (x *Acl) Reset() {
 	*x = Acl{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[43]
+	mi := &file_quorate_v1_admin_proto_msgTypes[44]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4631,7 +4947,7 @@ func (x *Acl) String() string {
 func (*Acl) ProtoMessage() {}
 
 func (x *Acl) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[43]
+	mi := &file_quorate_v1_admin_proto_msgTypes[44]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4644,7 +4960,7 @@ func (x *Acl) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Acl.ProtoReflect.Descriptor instead.
 func (*Acl) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{43}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{44}
 }
 
 func (x *Acl) GetResourceType() AclResourceType {
@@ -4712,7 +5028,7 @@ type AclFilter struct {
 
 func (x *AclFilter) Reset() {
 	*x = AclFilter{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[44]
+	mi := &file_quorate_v1_admin_proto_msgTypes[45]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4724,7 +5040,7 @@ func (x *AclFilter) String() string {
 func (*AclFilter) ProtoMessage() {}
 
 func (x *AclFilter) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[44]
+	mi := &file_quorate_v1_admin_proto_msgTypes[45]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4737,7 +5053,7 @@ func (x *AclFilter) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AclFilter.ProtoReflect.Descriptor instead.
 func (*AclFilter) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{44}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{45}
 }
 
 func (x *AclFilter) GetResourceType() AclResourceType {
@@ -4801,7 +5117,7 @@ type CreateAclsRequest struct {
 
 func (x *CreateAclsRequest) Reset() {
 	*x = CreateAclsRequest{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[45]
+	mi := &file_quorate_v1_admin_proto_msgTypes[46]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4813,7 +5129,7 @@ func (x *CreateAclsRequest) String() string {
 func (*CreateAclsRequest) ProtoMessage() {}
 
 func (x *CreateAclsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[45]
+	mi := &file_quorate_v1_admin_proto_msgTypes[46]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4826,7 +5142,7 @@ func (x *CreateAclsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CreateAclsRequest.ProtoReflect.Descriptor instead.
 func (*CreateAclsRequest) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{45}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{46}
 }
 
 func (x *CreateAclsRequest) GetAcls() []*Acl {
@@ -4860,7 +5176,7 @@ type CreateAclsResponse struct {
 
 func (x *CreateAclsResponse) Reset() {
 	*x = CreateAclsResponse{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[46]
+	mi := &file_quorate_v1_admin_proto_msgTypes[47]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4872,7 +5188,7 @@ func (x *CreateAclsResponse) String() string {
 func (*CreateAclsResponse) ProtoMessage() {}
 
 func (x *CreateAclsResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[46]
+	mi := &file_quorate_v1_admin_proto_msgTypes[47]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4885,7 +5201,7 @@ func (x *CreateAclsResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CreateAclsResponse.ProtoReflect.Descriptor instead.
 func (*CreateAclsResponse) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{46}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{47}
 }
 
 func (x *CreateAclsResponse) GetResults() []*CreateAclsResponse_Result {
@@ -4907,7 +5223,7 @@ type DeleteAclsRequest struct {
 
 func (x *DeleteAclsRequest) Reset() {
 	*x = DeleteAclsRequest{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[47]
+	mi := &file_quorate_v1_admin_proto_msgTypes[48]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4919,7 +5235,7 @@ func (x *DeleteAclsRequest) String() string {
 func (*DeleteAclsRequest) ProtoMessage() {}
 
 func (x *DeleteAclsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[47]
+	mi := &file_quorate_v1_admin_proto_msgTypes[48]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4932,7 +5248,7 @@ func (x *DeleteAclsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DeleteAclsRequest.ProtoReflect.Descriptor instead.
 func (*DeleteAclsRequest) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{47}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{48}
 }
 
 func (x *DeleteAclsRequest) GetFilters() []*AclFilter {
@@ -4966,7 +5282,7 @@ type DeleteAclsResponse struct {
 
 func (x *DeleteAclsResponse) Reset() {
 	*x = DeleteAclsResponse{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[48]
+	mi := &file_quorate_v1_admin_proto_msgTypes[49]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4978,7 +5294,7 @@ func (x *DeleteAclsResponse) String() string {
 func (*DeleteAclsResponse) ProtoMessage() {}
 
 func (x *DeleteAclsResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[48]
+	mi := &file_quorate_v1_admin_proto_msgTypes[49]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4991,7 +5307,7 @@ func (x *DeleteAclsResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DeleteAclsResponse.ProtoReflect.Descriptor instead.
 func (*DeleteAclsResponse) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{48}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{49}
 }
 
 func (x *DeleteAclsResponse) GetResults() []*DeleteAclsResponse_Result {
@@ -5013,7 +5329,7 @@ type DescribeAclsRequest struct {
 
 func (x *DescribeAclsRequest) Reset() {
 	*x = DescribeAclsRequest{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[49]
+	mi := &file_quorate_v1_admin_proto_msgTypes[50]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5025,7 +5341,7 @@ func (x *DescribeAclsRequest) String() string {
 func (*DescribeAclsRequest) ProtoMessage() {}
 
 func (x *DescribeAclsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[49]
+	mi := &file_quorate_v1_admin_proto_msgTypes[50]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5038,7 +5354,7 @@ func (x *DescribeAclsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribeAclsRequest.ProtoReflect.Descriptor instead.
 func (*DescribeAclsRequest) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{49}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{50}
 }
 
 func (x *DescribeAclsRequest) GetFilter() *AclFilter {
@@ -5074,7 +5390,7 @@ type DescribeAclsResponse struct {
 
 func (x *DescribeAclsResponse) Reset() {
 	*x = DescribeAclsResponse{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[50]
+	mi := &file_quorate_v1_admin_proto_msgTypes[51]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5086,7 +5402,7 @@ func (x *DescribeAclsResponse) String() string {
 func (*DescribeAclsResponse) ProtoMessage() {}
 
 func (x *DescribeAclsResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[50]
+	mi := &file_quorate_v1_admin_proto_msgTypes[51]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5099,7 +5415,7 @@ func (x *DescribeAclsResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribeAclsResponse.ProtoReflect.Descriptor instead.
 func (*DescribeAclsResponse) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{50}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{51}
 }
 
 func (x *DescribeAclsResponse) GetAcls() []*Acl {
@@ -5133,7 +5449,7 @@ type PartitionMove struct {
 
 func (x *PartitionMove) Reset() {
 	*x = PartitionMove{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[51]
+	mi := &file_quorate_v1_admin_proto_msgTypes[52]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5145,7 +5461,7 @@ func (x *PartitionMove) String() string {
 func (*PartitionMove) ProtoMessage() {}
 
 func (x *PartitionMove) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[51]
+	mi := &file_quorate_v1_admin_proto_msgTypes[52]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5158,7 +5474,7 @@ func (x *PartitionMove) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PartitionMove.ProtoReflect.Descriptor instead.
 func (*PartitionMove) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{51}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{52}
 }
 
 func (x *PartitionMove) GetTopic() string {
@@ -5217,7 +5533,7 @@ type StartMoveJobRequest struct {
 
 func (x *StartMoveJobRequest) Reset() {
 	*x = StartMoveJobRequest{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[52]
+	mi := &file_quorate_v1_admin_proto_msgTypes[53]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5229,7 +5545,7 @@ func (x *StartMoveJobRequest) String() string {
 func (*StartMoveJobRequest) ProtoMessage() {}
 
 func (x *StartMoveJobRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[52]
+	mi := &file_quorate_v1_admin_proto_msgTypes[53]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5242,7 +5558,7 @@ func (x *StartMoveJobRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use StartMoveJobRequest.ProtoReflect.Descriptor instead.
 func (*StartMoveJobRequest) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{52}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{53}
 }
 
 func (x *StartMoveJobRequest) GetType() MoveJobType {
@@ -5305,7 +5621,7 @@ type StartMoveJobResponse struct {
 
 func (x *StartMoveJobResponse) Reset() {
 	*x = StartMoveJobResponse{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[53]
+	mi := &file_quorate_v1_admin_proto_msgTypes[54]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5317,7 +5633,7 @@ func (x *StartMoveJobResponse) String() string {
 func (*StartMoveJobResponse) ProtoMessage() {}
 
 func (x *StartMoveJobResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[53]
+	mi := &file_quorate_v1_admin_proto_msgTypes[54]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5330,7 +5646,7 @@ func (x *StartMoveJobResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use StartMoveJobResponse.ProtoReflect.Descriptor instead.
 func (*StartMoveJobResponse) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{53}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{54}
 }
 
 func (x *StartMoveJobResponse) GetJobId() uint32 {
@@ -5358,7 +5674,7 @@ type CancelMoveJobRequest struct {
 
 func (x *CancelMoveJobRequest) Reset() {
 	*x = CancelMoveJobRequest{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[54]
+	mi := &file_quorate_v1_admin_proto_msgTypes[55]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5370,7 +5686,7 @@ func (x *CancelMoveJobRequest) String() string {
 func (*CancelMoveJobRequest) ProtoMessage() {}
 
 func (x *CancelMoveJobRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[54]
+	mi := &file_quorate_v1_admin_proto_msgTypes[55]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5383,7 +5699,7 @@ func (x *CancelMoveJobRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CancelMoveJobRequest.ProtoReflect.Descriptor instead.
 func (*CancelMoveJobRequest) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{54}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{55}
 }
 
 func (x *CancelMoveJobRequest) GetJobId() uint32 {
@@ -5415,7 +5731,7 @@ type CancelMoveJobResponse struct {
 
 func (x *CancelMoveJobResponse) Reset() {
 	*x = CancelMoveJobResponse{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[55]
+	mi := &file_quorate_v1_admin_proto_msgTypes[56]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5427,7 +5743,7 @@ func (x *CancelMoveJobResponse) String() string {
 func (*CancelMoveJobResponse) ProtoMessage() {}
 
 func (x *CancelMoveJobResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[55]
+	mi := &file_quorate_v1_admin_proto_msgTypes[56]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5440,7 +5756,7 @@ func (x *CancelMoveJobResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CancelMoveJobResponse.ProtoReflect.Descriptor instead.
 func (*CancelMoveJobResponse) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{55}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{56}
 }
 
 type RecommissionBrokerRequest struct {
@@ -5454,7 +5770,7 @@ type RecommissionBrokerRequest struct {
 
 func (x *RecommissionBrokerRequest) Reset() {
 	*x = RecommissionBrokerRequest{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[56]
+	mi := &file_quorate_v1_admin_proto_msgTypes[57]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5466,7 +5782,7 @@ func (x *RecommissionBrokerRequest) String() string {
 func (*RecommissionBrokerRequest) ProtoMessage() {}
 
 func (x *RecommissionBrokerRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[56]
+	mi := &file_quorate_v1_admin_proto_msgTypes[57]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5479,7 +5795,7 @@ func (x *RecommissionBrokerRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RecommissionBrokerRequest.ProtoReflect.Descriptor instead.
 func (*RecommissionBrokerRequest) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{56}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{57}
 }
 
 func (x *RecommissionBrokerRequest) GetBrokerId() int32 {
@@ -5513,7 +5829,7 @@ type RecommissionBrokerResponse struct {
 
 func (x *RecommissionBrokerResponse) Reset() {
 	*x = RecommissionBrokerResponse{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[57]
+	mi := &file_quorate_v1_admin_proto_msgTypes[58]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5525,7 +5841,7 @@ func (x *RecommissionBrokerResponse) String() string {
 func (*RecommissionBrokerResponse) ProtoMessage() {}
 
 func (x *RecommissionBrokerResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[57]
+	mi := &file_quorate_v1_admin_proto_msgTypes[58]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5538,7 +5854,7 @@ func (x *RecommissionBrokerResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RecommissionBrokerResponse.ProtoReflect.Descriptor instead.
 func (*RecommissionBrokerResponse) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{57}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{58}
 }
 
 func (x *RecommissionBrokerResponse) GetCancelledJobId() uint32 {
@@ -5558,7 +5874,7 @@ type DescribeMoveJobsRequest struct {
 
 func (x *DescribeMoveJobsRequest) Reset() {
 	*x = DescribeMoveJobsRequest{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[58]
+	mi := &file_quorate_v1_admin_proto_msgTypes[59]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5570,7 +5886,7 @@ func (x *DescribeMoveJobsRequest) String() string {
 func (*DescribeMoveJobsRequest) ProtoMessage() {}
 
 func (x *DescribeMoveJobsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[58]
+	mi := &file_quorate_v1_admin_proto_msgTypes[59]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5583,7 +5899,7 @@ func (x *DescribeMoveJobsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribeMoveJobsRequest.ProtoReflect.Descriptor instead.
 func (*DescribeMoveJobsRequest) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{58}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{59}
 }
 
 func (x *DescribeMoveJobsRequest) GetConsistency() Consistency {
@@ -5616,7 +5932,7 @@ type DescribeMoveJobsResponse struct {
 
 func (x *DescribeMoveJobsResponse) Reset() {
 	*x = DescribeMoveJobsResponse{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[59]
+	mi := &file_quorate_v1_admin_proto_msgTypes[60]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5628,7 +5944,7 @@ func (x *DescribeMoveJobsResponse) String() string {
 func (*DescribeMoveJobsResponse) ProtoMessage() {}
 
 func (x *DescribeMoveJobsResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[59]
+	mi := &file_quorate_v1_admin_proto_msgTypes[60]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5641,7 +5957,7 @@ func (x *DescribeMoveJobsResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribeMoveJobsResponse.ProtoReflect.Descriptor instead.
 func (*DescribeMoveJobsResponse) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{59}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{60}
 }
 
 func (x *DescribeMoveJobsResponse) GetJobs() []*MoveJobDescription {
@@ -5687,7 +6003,7 @@ type HealingStatus struct {
 
 func (x *HealingStatus) Reset() {
 	*x = HealingStatus{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[60]
+	mi := &file_quorate_v1_admin_proto_msgTypes[61]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5699,7 +6015,7 @@ func (x *HealingStatus) String() string {
 func (*HealingStatus) ProtoMessage() {}
 
 func (x *HealingStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[60]
+	mi := &file_quorate_v1_admin_proto_msgTypes[61]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5712,7 +6028,7 @@ func (x *HealingStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HealingStatus.ProtoReflect.Descriptor instead.
 func (*HealingStatus) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{60}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{61}
 }
 
 func (x *HealingStatus) GetEnabled() bool {
@@ -5770,7 +6086,7 @@ type MoveJobDescription struct {
 
 func (x *MoveJobDescription) Reset() {
 	*x = MoveJobDescription{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[61]
+	mi := &file_quorate_v1_admin_proto_msgTypes[62]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5782,7 +6098,7 @@ func (x *MoveJobDescription) String() string {
 func (*MoveJobDescription) ProtoMessage() {}
 
 func (x *MoveJobDescription) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[61]
+	mi := &file_quorate_v1_admin_proto_msgTypes[62]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5795,7 +6111,7 @@ func (x *MoveJobDescription) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MoveJobDescription.ProtoReflect.Descriptor instead.
 func (*MoveJobDescription) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{61}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{62}
 }
 
 func (x *MoveJobDescription) GetJobId() uint32 {
@@ -5934,7 +6250,7 @@ type DemoteBrokersRequest struct {
 
 func (x *DemoteBrokersRequest) Reset() {
 	*x = DemoteBrokersRequest{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[62]
+	mi := &file_quorate_v1_admin_proto_msgTypes[63]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5946,7 +6262,7 @@ func (x *DemoteBrokersRequest) String() string {
 func (*DemoteBrokersRequest) ProtoMessage() {}
 
 func (x *DemoteBrokersRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[62]
+	mi := &file_quorate_v1_admin_proto_msgTypes[63]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5959,7 +6275,7 @@ func (x *DemoteBrokersRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DemoteBrokersRequest.ProtoReflect.Descriptor instead.
 func (*DemoteBrokersRequest) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{62}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{63}
 }
 
 func (x *DemoteBrokersRequest) GetBrokerIds() []int32 {
@@ -6007,7 +6323,7 @@ type DemoteBrokersResponse struct {
 
 func (x *DemoteBrokersResponse) Reset() {
 	*x = DemoteBrokersResponse{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[63]
+	mi := &file_quorate_v1_admin_proto_msgTypes[64]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6019,7 +6335,7 @@ func (x *DemoteBrokersResponse) String() string {
 func (*DemoteBrokersResponse) ProtoMessage() {}
 
 func (x *DemoteBrokersResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[63]
+	mi := &file_quorate_v1_admin_proto_msgTypes[64]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6032,7 +6348,7 @@ func (x *DemoteBrokersResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DemoteBrokersResponse.ProtoReflect.Descriptor instead.
 func (*DemoteBrokersResponse) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{63}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{64}
 }
 
 func (x *DemoteBrokersResponse) GetRaisesQuorateVersion() bool {
@@ -6054,7 +6370,7 @@ type PromoteBrokersRequest struct {
 
 func (x *PromoteBrokersRequest) Reset() {
 	*x = PromoteBrokersRequest{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[64]
+	mi := &file_quorate_v1_admin_proto_msgTypes[65]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6066,7 +6382,7 @@ func (x *PromoteBrokersRequest) String() string {
 func (*PromoteBrokersRequest) ProtoMessage() {}
 
 func (x *PromoteBrokersRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[64]
+	mi := &file_quorate_v1_admin_proto_msgTypes[65]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6079,7 +6395,7 @@ func (x *PromoteBrokersRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PromoteBrokersRequest.ProtoReflect.Descriptor instead.
 func (*PromoteBrokersRequest) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{64}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{65}
 }
 
 func (x *PromoteBrokersRequest) GetBrokerIds() []int32 {
@@ -6111,7 +6427,7 @@ type PromoteBrokersResponse struct {
 
 func (x *PromoteBrokersResponse) Reset() {
 	*x = PromoteBrokersResponse{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[65]
+	mi := &file_quorate_v1_admin_proto_msgTypes[66]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6123,7 +6439,7 @@ func (x *PromoteBrokersResponse) String() string {
 func (*PromoteBrokersResponse) ProtoMessage() {}
 
 func (x *PromoteBrokersResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[65]
+	mi := &file_quorate_v1_admin_proto_msgTypes[66]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6136,7 +6452,324 @@ func (x *PromoteBrokersResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PromoteBrokersResponse.ProtoReflect.Descriptor instead.
 func (*PromoteBrokersResponse) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{65}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{66}
+}
+
+// What a node sees of its disks, its broker and other brokers. It replaces the node's last report.
+type ReportNodeRequest struct {
+	state  protoimpl.MessageState `protogen:"open.v1"`
+	NodeId int32                  `protobuf:"varint,1,opt,name=node_id,json=nodeId,proto3" json:"node_id,omitempty"`
+	// Whether the node runs the broker with its id.
+	HasBroker bool `protobuf:"varint,2,opt,name=has_broker,json=hasBroker,proto3" json:"has_broker,omitempty"`
+	// Whether far more work waits for the node's processors than they can do.
+	IsOverloaded bool            `protobuf:"varint,3,opt,name=is_overloaded,json=isOverloaded,proto3" json:"is_overloaded,omitempty"`
+	Disks        []*DiskSighting `protobuf:"bytes,4,rep,name=disks,proto3" json:"disks,omitempty"`
+	// Without addresses that have never responded to this node.
+	Brokers       []*BrokerSighting `protobuf:"bytes,5,rep,name=brokers,proto3" json:"brokers,omitempty"`
+	Context       *RequestContext   `protobuf:"bytes,15,opt,name=context,proto3" json:"context,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *ReportNodeRequest) Reset() {
+	*x = ReportNodeRequest{}
+	mi := &file_quorate_v1_admin_proto_msgTypes[67]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *ReportNodeRequest) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*ReportNodeRequest) ProtoMessage() {}
+
+func (x *ReportNodeRequest) ProtoReflect() protoreflect.Message {
+	mi := &file_quorate_v1_admin_proto_msgTypes[67]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use ReportNodeRequest.ProtoReflect.Descriptor instead.
+func (*ReportNodeRequest) Descriptor() ([]byte, []int) {
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{67}
+}
+
+func (x *ReportNodeRequest) GetNodeId() int32 {
+	if x != nil {
+		return x.NodeId
+	}
+	return 0
+}
+
+func (x *ReportNodeRequest) GetHasBroker() bool {
+	if x != nil {
+		return x.HasBroker
+	}
+	return false
+}
+
+func (x *ReportNodeRequest) GetIsOverloaded() bool {
+	if x != nil {
+		return x.IsOverloaded
+	}
+	return false
+}
+
+func (x *ReportNodeRequest) GetDisks() []*DiskSighting {
+	if x != nil {
+		return x.Disks
+	}
+	return nil
+}
+
+func (x *ReportNodeRequest) GetBrokers() []*BrokerSighting {
+	if x != nil {
+		return x.Brokers
+	}
+	return nil
+}
+
+func (x *ReportNodeRequest) GetContext() *RequestContext {
+	if x != nil {
+		return x.Context
+	}
+	return nil
+}
+
+type DiskSighting struct {
+	state     protoimpl.MessageState `protogen:"open.v1"`
+	Path      string                 `protobuf:"bytes,1,opt,name=path,proto3" json:"path,omitempty"`
+	Operation DiskOperation          `protobuf:"varint,2,opt,name=operation,proto3,enum=quorate.v1.DiskOperation" json:"operation,omitempty"`
+	// For how long no probe has succeeded. Pauses of the node itself do not count.
+	WaitingMs uint64 `protobuf:"varint,3,opt,name=waiting_ms,json=waitingMs,proto3" json:"waiting_ms,omitempty"`
+	// For how long most probes have been slow.
+	SlowForMs     uint64 `protobuf:"varint,4,opt,name=slow_for_ms,json=slowForMs,proto3" json:"slow_for_ms,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *DiskSighting) Reset() {
+	*x = DiskSighting{}
+	mi := &file_quorate_v1_admin_proto_msgTypes[68]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *DiskSighting) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*DiskSighting) ProtoMessage() {}
+
+func (x *DiskSighting) ProtoReflect() protoreflect.Message {
+	mi := &file_quorate_v1_admin_proto_msgTypes[68]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use DiskSighting.ProtoReflect.Descriptor instead.
+func (*DiskSighting) Descriptor() ([]byte, []int) {
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{68}
+}
+
+func (x *DiskSighting) GetPath() string {
+	if x != nil {
+		return x.Path
+	}
+	return ""
+}
+
+func (x *DiskSighting) GetOperation() DiskOperation {
+	if x != nil {
+		return x.Operation
+	}
+	return DiskOperation_DISK_OPERATION_UNSPECIFIED
+}
+
+func (x *DiskSighting) GetWaitingMs() uint64 {
+	if x != nil {
+		return x.WaitingMs
+	}
+	return 0
+}
+
+func (x *DiskSighting) GetSlowForMs() uint64 {
+	if x != nil {
+		return x.SlowForMs
+	}
+	return 0
+}
+
+type BrokerSighting struct {
+	state       protoimpl.MessageState `protogen:"open.v1"`
+	BrokerId    int32                  `protobuf:"varint,1,opt,name=broker_id,json=brokerId,proto3" json:"broker_id,omitempty"`
+	BrokerEpoch uint64                 `protobuf:"varint,2,opt,name=broker_epoch,json=brokerEpoch,proto3" json:"broker_epoch,omitempty"`
+	// host:port of the listener that the node probes.
+	Address string `protobuf:"bytes,3,opt,name=address,proto3" json:"address,omitempty"`
+	// False: only an earlier registration of the broker has responded.
+	HasResponded bool `protobuf:"varint,4,opt,name=has_responded,json=hasResponded,proto3" json:"has_responded,omitempty"`
+	// As in DiskSighting.
+	WaitingMs     uint64 `protobuf:"varint,5,opt,name=waiting_ms,json=waitingMs,proto3" json:"waiting_ms,omitempty"`
+	SlowForMs     uint64 `protobuf:"varint,6,opt,name=slow_for_ms,json=slowForMs,proto3" json:"slow_for_ms,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *BrokerSighting) Reset() {
+	*x = BrokerSighting{}
+	mi := &file_quorate_v1_admin_proto_msgTypes[69]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *BrokerSighting) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*BrokerSighting) ProtoMessage() {}
+
+func (x *BrokerSighting) ProtoReflect() protoreflect.Message {
+	mi := &file_quorate_v1_admin_proto_msgTypes[69]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use BrokerSighting.ProtoReflect.Descriptor instead.
+func (*BrokerSighting) Descriptor() ([]byte, []int) {
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{69}
+}
+
+func (x *BrokerSighting) GetBrokerId() int32 {
+	if x != nil {
+		return x.BrokerId
+	}
+	return 0
+}
+
+func (x *BrokerSighting) GetBrokerEpoch() uint64 {
+	if x != nil {
+		return x.BrokerEpoch
+	}
+	return 0
+}
+
+func (x *BrokerSighting) GetAddress() string {
+	if x != nil {
+		return x.Address
+	}
+	return ""
+}
+
+func (x *BrokerSighting) GetHasResponded() bool {
+	if x != nil {
+		return x.HasResponded
+	}
+	return false
+}
+
+func (x *BrokerSighting) GetWaitingMs() uint64 {
+	if x != nil {
+		return x.WaitingMs
+	}
+	return 0
+}
+
+func (x *BrokerSighting) GetSlowForMs() uint64 {
+	if x != nil {
+		return x.SlowForMs
+	}
+	return 0
+}
+
+type ReportNodeResponse struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// False: the node must probe nothing, not even its disks.
+	IsEnabled bool `protobuf:"varint,1,opt,name=is_enabled,json=isEnabled,proto3" json:"is_enabled,omitempty"`
+	// The time until the next report, while the node sees no delay.
+	IntervalMs uint32 `protobuf:"varint,2,opt,name=interval_ms,json=intervalMs,proto3" json:"interval_ms,omitempty"`
+	// The brokers to probe. The node's own is among them.
+	Watched []*ReportNodeResponse_WatchedBroker `protobuf:"bytes,3,rep,name=watched,proto3" json:"watched,omitempty"`
+	// Left out: the node's broker goes on running.
+	End           *ReportNodeResponse_EndOrder `protobuf:"bytes,4,opt,name=end,proto3" json:"end,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *ReportNodeResponse) Reset() {
+	*x = ReportNodeResponse{}
+	mi := &file_quorate_v1_admin_proto_msgTypes[70]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *ReportNodeResponse) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*ReportNodeResponse) ProtoMessage() {}
+
+func (x *ReportNodeResponse) ProtoReflect() protoreflect.Message {
+	mi := &file_quorate_v1_admin_proto_msgTypes[70]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use ReportNodeResponse.ProtoReflect.Descriptor instead.
+func (*ReportNodeResponse) Descriptor() ([]byte, []int) {
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{70}
+}
+
+func (x *ReportNodeResponse) GetIsEnabled() bool {
+	if x != nil {
+		return x.IsEnabled
+	}
+	return false
+}
+
+func (x *ReportNodeResponse) GetIntervalMs() uint32 {
+	if x != nil {
+		return x.IntervalMs
+	}
+	return 0
+}
+
+func (x *ReportNodeResponse) GetWatched() []*ReportNodeResponse_WatchedBroker {
+	if x != nil {
+		return x.Watched
+	}
+	return nil
+}
+
+func (x *ReportNodeResponse) GetEnd() *ReportNodeResponse_EndOrder {
+	if x != nil {
+		return x.End
+	}
+	return nil
 }
 
 type DescribeLeadershipsRequest struct {
@@ -6150,7 +6783,7 @@ type DescribeLeadershipsRequest struct {
 
 func (x *DescribeLeadershipsRequest) Reset() {
 	*x = DescribeLeadershipsRequest{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[66]
+	mi := &file_quorate_v1_admin_proto_msgTypes[71]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6162,7 +6795,7 @@ func (x *DescribeLeadershipsRequest) String() string {
 func (*DescribeLeadershipsRequest) ProtoMessage() {}
 
 func (x *DescribeLeadershipsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[66]
+	mi := &file_quorate_v1_admin_proto_msgTypes[71]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6175,7 +6808,7 @@ func (x *DescribeLeadershipsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribeLeadershipsRequest.ProtoReflect.Descriptor instead.
 func (*DescribeLeadershipsRequest) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{66}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{71}
 }
 
 func (x *DescribeLeadershipsRequest) GetBrokerIds() []int32 {
@@ -6219,7 +6852,7 @@ type DescribeLeadershipsResponse struct {
 
 func (x *DescribeLeadershipsResponse) Reset() {
 	*x = DescribeLeadershipsResponse{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[67]
+	mi := &file_quorate_v1_admin_proto_msgTypes[72]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6231,7 +6864,7 @@ func (x *DescribeLeadershipsResponse) String() string {
 func (*DescribeLeadershipsResponse) ProtoMessage() {}
 
 func (x *DescribeLeadershipsResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[67]
+	mi := &file_quorate_v1_admin_proto_msgTypes[72]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6244,7 +6877,7 @@ func (x *DescribeLeadershipsResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribeLeadershipsResponse.ProtoReflect.Descriptor instead.
 func (*DescribeLeadershipsResponse) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{67}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{72}
 }
 
 func (x *DescribeLeadershipsResponse) GetMovablePartitions() uint32 {
@@ -6304,7 +6937,7 @@ type DescribeStopImpactRequest struct {
 
 func (x *DescribeStopImpactRequest) Reset() {
 	*x = DescribeStopImpactRequest{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[68]
+	mi := &file_quorate_v1_admin_proto_msgTypes[73]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6316,7 +6949,7 @@ func (x *DescribeStopImpactRequest) String() string {
 func (*DescribeStopImpactRequest) ProtoMessage() {}
 
 func (x *DescribeStopImpactRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[68]
+	mi := &file_quorate_v1_admin_proto_msgTypes[73]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6329,7 +6962,7 @@ func (x *DescribeStopImpactRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribeStopImpactRequest.ProtoReflect.Descriptor instead.
 func (*DescribeStopImpactRequest) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{68}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{73}
 }
 
 func (x *DescribeStopImpactRequest) GetBrokerIds() []int32 {
@@ -6368,14 +7001,16 @@ type DescribeStopImpactResponse struct {
 	// At most 1,000 of the affected topics, by name. Topics that the client may not describe are left out.
 	Topics []*DescribeStopImpactResponse_Topic `protobuf:"bytes,3,rep,name=topics,proto3" json:"topics,omitempty"`
 	// Of a local answer. Left out: the active controller's newest state.
-	ReadFrom      *ReadFrom `protobuf:"bytes,4,opt,name=read_from,json=readFrom,proto3" json:"read_from,omitempty"`
+	ReadFrom *ReadFrom `protobuf:"bytes,4,opt,name=read_from,json=readFrom,proto3" json:"read_from,omitempty"`
+	// Other brokers whose replicas do not count, because they are sick. Left out: there is none.
+	SickBrokers   *DescribeStopImpactResponse_Brokers `protobuf:"bytes,5,opt,name=sick_brokers,json=sickBrokers,proto3" json:"sick_brokers,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *DescribeStopImpactResponse) Reset() {
 	*x = DescribeStopImpactResponse{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[69]
+	mi := &file_quorate_v1_admin_proto_msgTypes[74]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6387,7 +7022,7 @@ func (x *DescribeStopImpactResponse) String() string {
 func (*DescribeStopImpactResponse) ProtoMessage() {}
 
 func (x *DescribeStopImpactResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[69]
+	mi := &file_quorate_v1_admin_proto_msgTypes[74]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6400,7 +7035,7 @@ func (x *DescribeStopImpactResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribeStopImpactResponse.ProtoReflect.Descriptor instead.
 func (*DescribeStopImpactResponse) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{69}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{74}
 }
 
 func (x *DescribeStopImpactResponse) GetOfflinePartitions() uint32 {
@@ -6431,6 +7066,13 @@ func (x *DescribeStopImpactResponse) GetReadFrom() *ReadFrom {
 	return nil
 }
 
+func (x *DescribeStopImpactResponse) GetSickBrokers() *DescribeStopImpactResponse_Brokers {
+	if x != nil {
+		return x.SickBrokers
+	}
+	return nil
+}
+
 // At most 500 brokers and partitions together.
 type ExplainRequest struct {
 	state         protoimpl.MessageState      `protogen:"open.v1"`
@@ -6444,7 +7086,7 @@ type ExplainRequest struct {
 
 func (x *ExplainRequest) Reset() {
 	*x = ExplainRequest{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[70]
+	mi := &file_quorate_v1_admin_proto_msgTypes[75]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6456,7 +7098,7 @@ func (x *ExplainRequest) String() string {
 func (*ExplainRequest) ProtoMessage() {}
 
 func (x *ExplainRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[70]
+	mi := &file_quorate_v1_admin_proto_msgTypes[75]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6469,7 +7111,7 @@ func (x *ExplainRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ExplainRequest.ProtoReflect.Descriptor instead.
 func (*ExplainRequest) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{70}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{75}
 }
 
 func (x *ExplainRequest) GetBrokerIds() []int32 {
@@ -6513,7 +7155,7 @@ type ExplainResponse struct {
 
 func (x *ExplainResponse) Reset() {
 	*x = ExplainResponse{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[71]
+	mi := &file_quorate_v1_admin_proto_msgTypes[76]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6525,7 +7167,7 @@ func (x *ExplainResponse) String() string {
 func (*ExplainResponse) ProtoMessage() {}
 
 func (x *ExplainResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[71]
+	mi := &file_quorate_v1_admin_proto_msgTypes[76]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6538,7 +7180,7 @@ func (x *ExplainResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ExplainResponse.ProtoReflect.Descriptor instead.
 func (*ExplainResponse) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{71}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{76}
 }
 
 func (x *ExplainResponse) GetBrokers() []*ExplainResponse_Broker {
@@ -6577,7 +7219,7 @@ type BrokerExplanation struct {
 
 func (x *BrokerExplanation) Reset() {
 	*x = BrokerExplanation{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[72]
+	mi := &file_quorate_v1_admin_proto_msgTypes[77]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6589,7 +7231,7 @@ func (x *BrokerExplanation) String() string {
 func (*BrokerExplanation) ProtoMessage() {}
 
 func (x *BrokerExplanation) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[72]
+	mi := &file_quorate_v1_admin_proto_msgTypes[77]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6602,7 +7244,7 @@ func (x *BrokerExplanation) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BrokerExplanation.ProtoReflect.Descriptor instead.
 func (*BrokerExplanation) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{72}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{77}
 }
 
 func (x *BrokerExplanation) GetState() string {
@@ -6653,7 +7295,7 @@ type PartitionExplanation struct {
 
 func (x *PartitionExplanation) Reset() {
 	*x = PartitionExplanation{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[73]
+	mi := &file_quorate_v1_admin_proto_msgTypes[78]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6665,7 +7307,7 @@ func (x *PartitionExplanation) String() string {
 func (*PartitionExplanation) ProtoMessage() {}
 
 func (x *PartitionExplanation) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[73]
+	mi := &file_quorate_v1_admin_proto_msgTypes[78]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6678,7 +7320,7 @@ func (x *PartitionExplanation) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PartitionExplanation.ProtoReflect.Descriptor instead.
 func (*PartitionExplanation) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{73}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{78}
 }
 
 func (x *PartitionExplanation) GetState() string {
@@ -6743,7 +7385,7 @@ type QuotaEntityPart struct {
 
 func (x *QuotaEntityPart) Reset() {
 	*x = QuotaEntityPart{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[74]
+	mi := &file_quorate_v1_admin_proto_msgTypes[79]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6755,7 +7397,7 @@ func (x *QuotaEntityPart) String() string {
 func (*QuotaEntityPart) ProtoMessage() {}
 
 func (x *QuotaEntityPart) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[74]
+	mi := &file_quorate_v1_admin_proto_msgTypes[79]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6768,7 +7410,7 @@ func (x *QuotaEntityPart) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use QuotaEntityPart.ProtoReflect.Descriptor instead.
 func (*QuotaEntityPart) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{74}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{79}
 }
 
 func (x *QuotaEntityPart) GetType() uint32 {
@@ -6797,7 +7439,7 @@ type AlterClientQuotasRequest struct {
 
 func (x *AlterClientQuotasRequest) Reset() {
 	*x = AlterClientQuotasRequest{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[75]
+	mi := &file_quorate_v1_admin_proto_msgTypes[80]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6809,7 +7451,7 @@ func (x *AlterClientQuotasRequest) String() string {
 func (*AlterClientQuotasRequest) ProtoMessage() {}
 
 func (x *AlterClientQuotasRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[75]
+	mi := &file_quorate_v1_admin_proto_msgTypes[80]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6822,7 +7464,7 @@ func (x *AlterClientQuotasRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AlterClientQuotasRequest.ProtoReflect.Descriptor instead.
 func (*AlterClientQuotasRequest) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{75}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{80}
 }
 
 func (x *AlterClientQuotasRequest) GetEntries() []*AlterClientQuotasRequest_Entry {
@@ -6856,7 +7498,7 @@ type AlterClientQuotasResponse struct {
 
 func (x *AlterClientQuotasResponse) Reset() {
 	*x = AlterClientQuotasResponse{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[76]
+	mi := &file_quorate_v1_admin_proto_msgTypes[81]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6868,7 +7510,7 @@ func (x *AlterClientQuotasResponse) String() string {
 func (*AlterClientQuotasResponse) ProtoMessage() {}
 
 func (x *AlterClientQuotasResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[76]
+	mi := &file_quorate_v1_admin_proto_msgTypes[81]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6881,7 +7523,7 @@ func (x *AlterClientQuotasResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AlterClientQuotasResponse.ProtoReflect.Descriptor instead.
 func (*AlterClientQuotasResponse) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{76}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{81}
 }
 
 func (x *AlterClientQuotasResponse) GetResults() []*AlterClientQuotasResponse_Result {
@@ -6905,7 +7547,7 @@ type DescribeClientQuotasRequest struct {
 
 func (x *DescribeClientQuotasRequest) Reset() {
 	*x = DescribeClientQuotasRequest{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[77]
+	mi := &file_quorate_v1_admin_proto_msgTypes[82]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6917,7 +7559,7 @@ func (x *DescribeClientQuotasRequest) String() string {
 func (*DescribeClientQuotasRequest) ProtoMessage() {}
 
 func (x *DescribeClientQuotasRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[77]
+	mi := &file_quorate_v1_admin_proto_msgTypes[82]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6930,7 +7572,7 @@ func (x *DescribeClientQuotasRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribeClientQuotasRequest.ProtoReflect.Descriptor instead.
 func (*DescribeClientQuotasRequest) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{77}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{82}
 }
 
 func (x *DescribeClientQuotasRequest) GetParts() []*DescribeClientQuotasRequest_Part {
@@ -6972,7 +7614,7 @@ type DescribeClientQuotasResponse struct {
 
 func (x *DescribeClientQuotasResponse) Reset() {
 	*x = DescribeClientQuotasResponse{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[78]
+	mi := &file_quorate_v1_admin_proto_msgTypes[83]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6984,7 +7626,7 @@ func (x *DescribeClientQuotasResponse) String() string {
 func (*DescribeClientQuotasResponse) ProtoMessage() {}
 
 func (x *DescribeClientQuotasResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[78]
+	mi := &file_quorate_v1_admin_proto_msgTypes[83]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6997,7 +7639,7 @@ func (x *DescribeClientQuotasResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribeClientQuotasResponse.ProtoReflect.Descriptor instead.
 func (*DescribeClientQuotasResponse) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{78}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{83}
 }
 
 func (x *DescribeClientQuotasResponse) GetEntries() []*DescribeClientQuotasResponse_Entry {
@@ -7025,7 +7667,7 @@ type AlterUserScramCredentialsRequest struct {
 
 func (x *AlterUserScramCredentialsRequest) Reset() {
 	*x = AlterUserScramCredentialsRequest{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[79]
+	mi := &file_quorate_v1_admin_proto_msgTypes[84]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7037,7 +7679,7 @@ func (x *AlterUserScramCredentialsRequest) String() string {
 func (*AlterUserScramCredentialsRequest) ProtoMessage() {}
 
 func (x *AlterUserScramCredentialsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[79]
+	mi := &file_quorate_v1_admin_proto_msgTypes[84]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7050,7 +7692,7 @@ func (x *AlterUserScramCredentialsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AlterUserScramCredentialsRequest.ProtoReflect.Descriptor instead.
 func (*AlterUserScramCredentialsRequest) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{79}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{84}
 }
 
 func (x *AlterUserScramCredentialsRequest) GetDeletions() []*AlterUserScramCredentialsRequest_Deletion {
@@ -7084,7 +7726,7 @@ type AlterUserScramCredentialsResponse struct {
 
 func (x *AlterUserScramCredentialsResponse) Reset() {
 	*x = AlterUserScramCredentialsResponse{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[80]
+	mi := &file_quorate_v1_admin_proto_msgTypes[85]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7096,7 +7738,7 @@ func (x *AlterUserScramCredentialsResponse) String() string {
 func (*AlterUserScramCredentialsResponse) ProtoMessage() {}
 
 func (x *AlterUserScramCredentialsResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[80]
+	mi := &file_quorate_v1_admin_proto_msgTypes[85]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7109,7 +7751,7 @@ func (x *AlterUserScramCredentialsResponse) ProtoReflect() protoreflect.Message 
 
 // Deprecated: Use AlterUserScramCredentialsResponse.ProtoReflect.Descriptor instead.
 func (*AlterUserScramCredentialsResponse) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{80}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{85}
 }
 
 func (x *AlterUserScramCredentialsResponse) GetResults() []*AlterUserScramCredentialsResponse_Result {
@@ -7131,7 +7773,7 @@ type DescribeUserScramCredentialsRequest struct {
 
 func (x *DescribeUserScramCredentialsRequest) Reset() {
 	*x = DescribeUserScramCredentialsRequest{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[81]
+	mi := &file_quorate_v1_admin_proto_msgTypes[86]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7143,7 +7785,7 @@ func (x *DescribeUserScramCredentialsRequest) String() string {
 func (*DescribeUserScramCredentialsRequest) ProtoMessage() {}
 
 func (x *DescribeUserScramCredentialsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[81]
+	mi := &file_quorate_v1_admin_proto_msgTypes[86]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7156,7 +7798,7 @@ func (x *DescribeUserScramCredentialsRequest) ProtoReflect() protoreflect.Messag
 
 // Deprecated: Use DescribeUserScramCredentialsRequest.ProtoReflect.Descriptor instead.
 func (*DescribeUserScramCredentialsRequest) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{81}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{86}
 }
 
 func (x *DescribeUserScramCredentialsRequest) GetSelection() *DescribeUserScramCredentialsRequest_Selection {
@@ -7192,7 +7834,7 @@ type DescribeUserScramCredentialsResponse struct {
 
 func (x *DescribeUserScramCredentialsResponse) Reset() {
 	*x = DescribeUserScramCredentialsResponse{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[82]
+	mi := &file_quorate_v1_admin_proto_msgTypes[87]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7204,7 +7846,7 @@ func (x *DescribeUserScramCredentialsResponse) String() string {
 func (*DescribeUserScramCredentialsResponse) ProtoMessage() {}
 
 func (x *DescribeUserScramCredentialsResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[82]
+	mi := &file_quorate_v1_admin_proto_msgTypes[87]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7217,7 +7859,7 @@ func (x *DescribeUserScramCredentialsResponse) ProtoReflect() protoreflect.Messa
 
 // Deprecated: Use DescribeUserScramCredentialsResponse.ProtoReflect.Descriptor instead.
 func (*DescribeUserScramCredentialsResponse) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{82}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{87}
 }
 
 func (x *DescribeUserScramCredentialsResponse) GetUsers() []*DescribeUserScramCredentialsResponse_User {
@@ -7254,7 +7896,7 @@ type DelegationToken struct {
 
 func (x *DelegationToken) Reset() {
 	*x = DelegationToken{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[83]
+	mi := &file_quorate_v1_admin_proto_msgTypes[88]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7266,7 +7908,7 @@ func (x *DelegationToken) String() string {
 func (*DelegationToken) ProtoMessage() {}
 
 func (x *DelegationToken) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[83]
+	mi := &file_quorate_v1_admin_proto_msgTypes[88]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7279,7 +7921,7 @@ func (x *DelegationToken) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DelegationToken.ProtoReflect.Descriptor instead.
 func (*DelegationToken) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{83}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{88}
 }
 
 func (x *DelegationToken) GetTokenId() string {
@@ -7347,7 +7989,7 @@ type CreateDelegationTokenRequest struct {
 
 func (x *CreateDelegationTokenRequest) Reset() {
 	*x = CreateDelegationTokenRequest{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[84]
+	mi := &file_quorate_v1_admin_proto_msgTypes[89]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7359,7 +8001,7 @@ func (x *CreateDelegationTokenRequest) String() string {
 func (*CreateDelegationTokenRequest) ProtoMessage() {}
 
 func (x *CreateDelegationTokenRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[84]
+	mi := &file_quorate_v1_admin_proto_msgTypes[89]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7372,7 +8014,7 @@ func (x *CreateDelegationTokenRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CreateDelegationTokenRequest.ProtoReflect.Descriptor instead.
 func (*CreateDelegationTokenRequest) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{84}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{89}
 }
 
 func (x *CreateDelegationTokenRequest) GetOwner() string {
@@ -7421,7 +8063,7 @@ type CreateDelegationTokenResponse struct {
 
 func (x *CreateDelegationTokenResponse) Reset() {
 	*x = CreateDelegationTokenResponse{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[85]
+	mi := &file_quorate_v1_admin_proto_msgTypes[90]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7433,7 +8075,7 @@ func (x *CreateDelegationTokenResponse) String() string {
 func (*CreateDelegationTokenResponse) ProtoMessage() {}
 
 func (x *CreateDelegationTokenResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[85]
+	mi := &file_quorate_v1_admin_proto_msgTypes[90]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7446,7 +8088,7 @@ func (x *CreateDelegationTokenResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CreateDelegationTokenResponse.ProtoReflect.Descriptor instead.
 func (*CreateDelegationTokenResponse) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{85}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{90}
 }
 
 func (x *CreateDelegationTokenResponse) GetToken() *DelegationToken {
@@ -7477,7 +8119,7 @@ type TokenSelector struct {
 
 func (x *TokenSelector) Reset() {
 	*x = TokenSelector{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[86]
+	mi := &file_quorate_v1_admin_proto_msgTypes[91]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7489,7 +8131,7 @@ func (x *TokenSelector) String() string {
 func (*TokenSelector) ProtoMessage() {}
 
 func (x *TokenSelector) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[86]
+	mi := &file_quorate_v1_admin_proto_msgTypes[91]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7502,7 +8144,7 @@ func (x *TokenSelector) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TokenSelector.ProtoReflect.Descriptor instead.
 func (*TokenSelector) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{86}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{91}
 }
 
 func (x *TokenSelector) GetSelector() isTokenSelector_Selector {
@@ -7559,7 +8201,7 @@ type RenewDelegationTokenRequest struct {
 
 func (x *RenewDelegationTokenRequest) Reset() {
 	*x = RenewDelegationTokenRequest{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[87]
+	mi := &file_quorate_v1_admin_proto_msgTypes[92]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7571,7 +8213,7 @@ func (x *RenewDelegationTokenRequest) String() string {
 func (*RenewDelegationTokenRequest) ProtoMessage() {}
 
 func (x *RenewDelegationTokenRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[87]
+	mi := &file_quorate_v1_admin_proto_msgTypes[92]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7584,7 +8226,7 @@ func (x *RenewDelegationTokenRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RenewDelegationTokenRequest.ProtoReflect.Descriptor instead.
 func (*RenewDelegationTokenRequest) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{87}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{92}
 }
 
 func (x *RenewDelegationTokenRequest) GetToken() *TokenSelector {
@@ -7627,7 +8269,7 @@ type RenewDelegationTokenResponse struct {
 
 func (x *RenewDelegationTokenResponse) Reset() {
 	*x = RenewDelegationTokenResponse{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[88]
+	mi := &file_quorate_v1_admin_proto_msgTypes[93]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7639,7 +8281,7 @@ func (x *RenewDelegationTokenResponse) String() string {
 func (*RenewDelegationTokenResponse) ProtoMessage() {}
 
 func (x *RenewDelegationTokenResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[88]
+	mi := &file_quorate_v1_admin_proto_msgTypes[93]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7652,7 +8294,7 @@ func (x *RenewDelegationTokenResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RenewDelegationTokenResponse.ProtoReflect.Descriptor instead.
 func (*RenewDelegationTokenResponse) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{88}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{93}
 }
 
 func (x *RenewDelegationTokenResponse) GetTokenId() string {
@@ -7689,7 +8331,7 @@ type ExpireDelegationTokenRequest struct {
 
 func (x *ExpireDelegationTokenRequest) Reset() {
 	*x = ExpireDelegationTokenRequest{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[89]
+	mi := &file_quorate_v1_admin_proto_msgTypes[94]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7701,7 +8343,7 @@ func (x *ExpireDelegationTokenRequest) String() string {
 func (*ExpireDelegationTokenRequest) ProtoMessage() {}
 
 func (x *ExpireDelegationTokenRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[89]
+	mi := &file_quorate_v1_admin_proto_msgTypes[94]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7714,7 +8356,7 @@ func (x *ExpireDelegationTokenRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ExpireDelegationTokenRequest.ProtoReflect.Descriptor instead.
 func (*ExpireDelegationTokenRequest) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{89}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{94}
 }
 
 func (x *ExpireDelegationTokenRequest) GetToken() *TokenSelector {
@@ -7757,7 +8399,7 @@ type ExpireDelegationTokenResponse struct {
 
 func (x *ExpireDelegationTokenResponse) Reset() {
 	*x = ExpireDelegationTokenResponse{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[90]
+	mi := &file_quorate_v1_admin_proto_msgTypes[95]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7769,7 +8411,7 @@ func (x *ExpireDelegationTokenResponse) String() string {
 func (*ExpireDelegationTokenResponse) ProtoMessage() {}
 
 func (x *ExpireDelegationTokenResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[90]
+	mi := &file_quorate_v1_admin_proto_msgTypes[95]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7782,7 +8424,7 @@ func (x *ExpireDelegationTokenResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ExpireDelegationTokenResponse.ProtoReflect.Descriptor instead.
 func (*ExpireDelegationTokenResponse) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{90}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{95}
 }
 
 func (x *ExpireDelegationTokenResponse) GetTokenId() string {
@@ -7818,7 +8460,7 @@ type DescribeDelegationTokenRequest struct {
 
 func (x *DescribeDelegationTokenRequest) Reset() {
 	*x = DescribeDelegationTokenRequest{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[91]
+	mi := &file_quorate_v1_admin_proto_msgTypes[96]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7830,7 +8472,7 @@ func (x *DescribeDelegationTokenRequest) String() string {
 func (*DescribeDelegationTokenRequest) ProtoMessage() {}
 
 func (x *DescribeDelegationTokenRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[91]
+	mi := &file_quorate_v1_admin_proto_msgTypes[96]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7843,7 +8485,7 @@ func (x *DescribeDelegationTokenRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribeDelegationTokenRequest.ProtoReflect.Descriptor instead.
 func (*DescribeDelegationTokenRequest) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{91}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{96}
 }
 
 func (x *DescribeDelegationTokenRequest) GetSelection() *DescribeDelegationTokenRequest_Selection {
@@ -7879,7 +8521,7 @@ type DescribeDelegationTokenResponse struct {
 
 func (x *DescribeDelegationTokenResponse) Reset() {
 	*x = DescribeDelegationTokenResponse{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[92]
+	mi := &file_quorate_v1_admin_proto_msgTypes[97]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7891,7 +8533,7 @@ func (x *DescribeDelegationTokenResponse) String() string {
 func (*DescribeDelegationTokenResponse) ProtoMessage() {}
 
 func (x *DescribeDelegationTokenResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[92]
+	mi := &file_quorate_v1_admin_proto_msgTypes[97]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7904,7 +8546,7 @@ func (x *DescribeDelegationTokenResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribeDelegationTokenResponse.ProtoReflect.Descriptor instead.
 func (*DescribeDelegationTokenResponse) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{92}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{97}
 }
 
 func (x *DescribeDelegationTokenResponse) GetTokens() []*DelegationToken {
@@ -7934,7 +8576,7 @@ type UpdateFeaturesRequest struct {
 
 func (x *UpdateFeaturesRequest) Reset() {
 	*x = UpdateFeaturesRequest{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[93]
+	mi := &file_quorate_v1_admin_proto_msgTypes[98]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7946,7 +8588,7 @@ func (x *UpdateFeaturesRequest) String() string {
 func (*UpdateFeaturesRequest) ProtoMessage() {}
 
 func (x *UpdateFeaturesRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[93]
+	mi := &file_quorate_v1_admin_proto_msgTypes[98]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7959,7 +8601,7 @@ func (x *UpdateFeaturesRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use UpdateFeaturesRequest.ProtoReflect.Descriptor instead.
 func (*UpdateFeaturesRequest) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{93}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{98}
 }
 
 func (x *UpdateFeaturesRequest) GetUpdates() []*UpdateFeaturesRequest_Update {
@@ -7991,7 +8633,7 @@ type UpdateFeaturesResponse struct {
 
 func (x *UpdateFeaturesResponse) Reset() {
 	*x = UpdateFeaturesResponse{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[94]
+	mi := &file_quorate_v1_admin_proto_msgTypes[99]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8003,7 +8645,7 @@ func (x *UpdateFeaturesResponse) String() string {
 func (*UpdateFeaturesResponse) ProtoMessage() {}
 
 func (x *UpdateFeaturesResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[94]
+	mi := &file_quorate_v1_admin_proto_msgTypes[99]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8016,7 +8658,7 @@ func (x *UpdateFeaturesResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use UpdateFeaturesResponse.ProtoReflect.Descriptor instead.
 func (*UpdateFeaturesResponse) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{94}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{99}
 }
 
 type DescribeFeaturesRequest struct {
@@ -8029,7 +8671,7 @@ type DescribeFeaturesRequest struct {
 
 func (x *DescribeFeaturesRequest) Reset() {
 	*x = DescribeFeaturesRequest{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[95]
+	mi := &file_quorate_v1_admin_proto_msgTypes[100]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8041,7 +8683,7 @@ func (x *DescribeFeaturesRequest) String() string {
 func (*DescribeFeaturesRequest) ProtoMessage() {}
 
 func (x *DescribeFeaturesRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[95]
+	mi := &file_quorate_v1_admin_proto_msgTypes[100]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8054,7 +8696,7 @@ func (x *DescribeFeaturesRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribeFeaturesRequest.ProtoReflect.Descriptor instead.
 func (*DescribeFeaturesRequest) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{95}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{100}
 }
 
 func (x *DescribeFeaturesRequest) GetConsistency() Consistency {
@@ -8085,7 +8727,7 @@ type DescribeFeaturesResponse struct {
 
 func (x *DescribeFeaturesResponse) Reset() {
 	*x = DescribeFeaturesResponse{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[96]
+	mi := &file_quorate_v1_admin_proto_msgTypes[101]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8097,7 +8739,7 @@ func (x *DescribeFeaturesResponse) String() string {
 func (*DescribeFeaturesResponse) ProtoMessage() {}
 
 func (x *DescribeFeaturesResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[96]
+	mi := &file_quorate_v1_admin_proto_msgTypes[101]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8110,7 +8752,7 @@ func (x *DescribeFeaturesResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribeFeaturesResponse.ProtoReflect.Descriptor instead.
 func (*DescribeFeaturesResponse) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{96}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{101}
 }
 
 func (x *DescribeFeaturesResponse) GetFeatures() []*DescribeFeaturesResponse_Feature {
@@ -8145,7 +8787,7 @@ type DescribeQuorumRequest struct {
 
 func (x *DescribeQuorumRequest) Reset() {
 	*x = DescribeQuorumRequest{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[97]
+	mi := &file_quorate_v1_admin_proto_msgTypes[102]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8157,7 +8799,7 @@ func (x *DescribeQuorumRequest) String() string {
 func (*DescribeQuorumRequest) ProtoMessage() {}
 
 func (x *DescribeQuorumRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[97]
+	mi := &file_quorate_v1_admin_proto_msgTypes[102]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8170,7 +8812,7 @@ func (x *DescribeQuorumRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribeQuorumRequest.ProtoReflect.Descriptor instead.
 func (*DescribeQuorumRequest) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{97}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{102}
 }
 
 func (x *DescribeQuorumRequest) GetConsistency() Consistency {
@@ -8207,7 +8849,7 @@ type DescribeQuorumResponse struct {
 
 func (x *DescribeQuorumResponse) Reset() {
 	*x = DescribeQuorumResponse{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[98]
+	mi := &file_quorate_v1_admin_proto_msgTypes[103]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8219,7 +8861,7 @@ func (x *DescribeQuorumResponse) String() string {
 func (*DescribeQuorumResponse) ProtoMessage() {}
 
 func (x *DescribeQuorumResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[98]
+	mi := &file_quorate_v1_admin_proto_msgTypes[103]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8232,7 +8874,7 @@ func (x *DescribeQuorumResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribeQuorumResponse.ProtoReflect.Descriptor instead.
 func (*DescribeQuorumResponse) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{98}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{103}
 }
 
 func (x *DescribeQuorumResponse) GetClusterId() string {
@@ -8307,7 +8949,7 @@ type StateAlarm struct {
 
 func (x *StateAlarm) Reset() {
 	*x = StateAlarm{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[99]
+	mi := &file_quorate_v1_admin_proto_msgTypes[104]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8319,7 +8961,7 @@ func (x *StateAlarm) String() string {
 func (*StateAlarm) ProtoMessage() {}
 
 func (x *StateAlarm) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[99]
+	mi := &file_quorate_v1_admin_proto_msgTypes[104]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8332,7 +8974,7 @@ func (x *StateAlarm) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use StateAlarm.ProtoReflect.Descriptor instead.
 func (*StateAlarm) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{99}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{104}
 }
 
 func (x *StateAlarm) GetOffset() uint64 {
@@ -8379,7 +9021,7 @@ type ChangeVotersRequest struct {
 
 func (x *ChangeVotersRequest) Reset() {
 	*x = ChangeVotersRequest{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[100]
+	mi := &file_quorate_v1_admin_proto_msgTypes[105]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8391,7 +9033,7 @@ func (x *ChangeVotersRequest) String() string {
 func (*ChangeVotersRequest) ProtoMessage() {}
 
 func (x *ChangeVotersRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[100]
+	mi := &file_quorate_v1_admin_proto_msgTypes[105]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8404,7 +9046,7 @@ func (x *ChangeVotersRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ChangeVotersRequest.ProtoReflect.Descriptor instead.
 func (*ChangeVotersRequest) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{100}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{105}
 }
 
 func (x *ChangeVotersRequest) GetChange() isChangeVotersRequest_Change {
@@ -8470,7 +9112,7 @@ type ChangeVotersResponse struct {
 
 func (x *ChangeVotersResponse) Reset() {
 	*x = ChangeVotersResponse{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[101]
+	mi := &file_quorate_v1_admin_proto_msgTypes[106]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8482,7 +9124,7 @@ func (x *ChangeVotersResponse) String() string {
 func (*ChangeVotersResponse) ProtoMessage() {}
 
 func (x *ChangeVotersResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[101]
+	mi := &file_quorate_v1_admin_proto_msgTypes[106]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8495,7 +9137,7 @@ func (x *ChangeVotersResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ChangeVotersResponse.ProtoReflect.Descriptor instead.
 func (*ChangeVotersResponse) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{101}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{106}
 }
 
 type TransferLeadershipRequest struct {
@@ -8511,7 +9153,7 @@ type TransferLeadershipRequest struct {
 
 func (x *TransferLeadershipRequest) Reset() {
 	*x = TransferLeadershipRequest{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[102]
+	mi := &file_quorate_v1_admin_proto_msgTypes[107]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8523,7 +9165,7 @@ func (x *TransferLeadershipRequest) String() string {
 func (*TransferLeadershipRequest) ProtoMessage() {}
 
 func (x *TransferLeadershipRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[102]
+	mi := &file_quorate_v1_admin_proto_msgTypes[107]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8536,7 +9178,7 @@ func (x *TransferLeadershipRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TransferLeadershipRequest.ProtoReflect.Descriptor instead.
 func (*TransferLeadershipRequest) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{102}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{107}
 }
 
 func (x *TransferLeadershipRequest) GetTo() int32 {
@@ -8570,7 +9212,7 @@ type TransferLeadershipResponse struct {
 
 func (x *TransferLeadershipResponse) Reset() {
 	*x = TransferLeadershipResponse{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[103]
+	mi := &file_quorate_v1_admin_proto_msgTypes[108]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8582,7 +9224,7 @@ func (x *TransferLeadershipResponse) String() string {
 func (*TransferLeadershipResponse) ProtoMessage() {}
 
 func (x *TransferLeadershipResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[103]
+	mi := &file_quorate_v1_admin_proto_msgTypes[108]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8595,7 +9237,7 @@ func (x *TransferLeadershipResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TransferLeadershipResponse.ProtoReflect.Descriptor instead.
 func (*TransferLeadershipResponse) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{103}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{108}
 }
 
 func (x *TransferLeadershipResponse) GetTo() int32 {
@@ -8614,7 +9256,7 @@ type DescribeClusterRequest struct {
 
 func (x *DescribeClusterRequest) Reset() {
 	*x = DescribeClusterRequest{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[104]
+	mi := &file_quorate_v1_admin_proto_msgTypes[109]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8626,7 +9268,7 @@ func (x *DescribeClusterRequest) String() string {
 func (*DescribeClusterRequest) ProtoMessage() {}
 
 func (x *DescribeClusterRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[104]
+	mi := &file_quorate_v1_admin_proto_msgTypes[109]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8639,7 +9281,7 @@ func (x *DescribeClusterRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribeClusterRequest.ProtoReflect.Descriptor instead.
 func (*DescribeClusterRequest) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{104}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{109}
 }
 
 func (x *DescribeClusterRequest) GetContext() *RequestContext {
@@ -8683,7 +9325,7 @@ type DescribeClusterResponse struct {
 
 func (x *DescribeClusterResponse) Reset() {
 	*x = DescribeClusterResponse{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[105]
+	mi := &file_quorate_v1_admin_proto_msgTypes[110]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8695,7 +9337,7 @@ func (x *DescribeClusterResponse) String() string {
 func (*DescribeClusterResponse) ProtoMessage() {}
 
 func (x *DescribeClusterResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[105]
+	mi := &file_quorate_v1_admin_proto_msgTypes[110]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8708,7 +9350,7 @@ func (x *DescribeClusterResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribeClusterResponse.ProtoReflect.Descriptor instead.
 func (*DescribeClusterResponse) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{105}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{110}
 }
 
 func (x *DescribeClusterResponse) GetClusterId() string {
@@ -8832,7 +9474,7 @@ type DescribeElectionHistoryRequest struct {
 
 func (x *DescribeElectionHistoryRequest) Reset() {
 	*x = DescribeElectionHistoryRequest{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[106]
+	mi := &file_quorate_v1_admin_proto_msgTypes[111]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8844,7 +9486,7 @@ func (x *DescribeElectionHistoryRequest) String() string {
 func (*DescribeElectionHistoryRequest) ProtoMessage() {}
 
 func (x *DescribeElectionHistoryRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[106]
+	mi := &file_quorate_v1_admin_proto_msgTypes[111]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8857,7 +9499,7 @@ func (x *DescribeElectionHistoryRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribeElectionHistoryRequest.ProtoReflect.Descriptor instead.
 func (*DescribeElectionHistoryRequest) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{106}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{111}
 }
 
 func (x *DescribeElectionHistoryRequest) GetContext() *RequestContext {
@@ -8881,7 +9523,7 @@ type DescribeElectionHistoryResponse struct {
 
 func (x *DescribeElectionHistoryResponse) Reset() {
 	*x = DescribeElectionHistoryResponse{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[107]
+	mi := &file_quorate_v1_admin_proto_msgTypes[112]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8893,7 +9535,7 @@ func (x *DescribeElectionHistoryResponse) String() string {
 func (*DescribeElectionHistoryResponse) ProtoMessage() {}
 
 func (x *DescribeElectionHistoryResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[107]
+	mi := &file_quorate_v1_admin_proto_msgTypes[112]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8906,7 +9548,7 @@ func (x *DescribeElectionHistoryResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribeElectionHistoryResponse.ProtoReflect.Descriptor instead.
 func (*DescribeElectionHistoryResponse) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{107}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{112}
 }
 
 func (x *DescribeElectionHistoryResponse) GetNodeId() int32 {
@@ -8948,7 +9590,7 @@ type DescribeAuditLogRequest struct {
 
 func (x *DescribeAuditLogRequest) Reset() {
 	*x = DescribeAuditLogRequest{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[108]
+	mi := &file_quorate_v1_admin_proto_msgTypes[113]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8960,7 +9602,7 @@ func (x *DescribeAuditLogRequest) String() string {
 func (*DescribeAuditLogRequest) ProtoMessage() {}
 
 func (x *DescribeAuditLogRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[108]
+	mi := &file_quorate_v1_admin_proto_msgTypes[113]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8973,7 +9615,7 @@ func (x *DescribeAuditLogRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribeAuditLogRequest.ProtoReflect.Descriptor instead.
 func (*DescribeAuditLogRequest) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{108}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{113}
 }
 
 func (x *DescribeAuditLogRequest) GetTopic() string {
@@ -9027,7 +9669,7 @@ type DescribeAuditLogResponse struct {
 
 func (x *DescribeAuditLogResponse) Reset() {
 	*x = DescribeAuditLogResponse{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[109]
+	mi := &file_quorate_v1_admin_proto_msgTypes[114]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9039,7 +9681,7 @@ func (x *DescribeAuditLogResponse) String() string {
 func (*DescribeAuditLogResponse) ProtoMessage() {}
 
 func (x *DescribeAuditLogResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[109]
+	mi := &file_quorate_v1_admin_proto_msgTypes[114]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9052,7 +9694,7 @@ func (x *DescribeAuditLogResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribeAuditLogResponse.ProtoReflect.Descriptor instead.
 func (*DescribeAuditLogResponse) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{109}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{114}
 }
 
 func (x *DescribeAuditLogResponse) GetNodeId() int32 {
@@ -9092,7 +9734,7 @@ type CheckHealthRequest struct {
 
 func (x *CheckHealthRequest) Reset() {
 	*x = CheckHealthRequest{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[110]
+	mi := &file_quorate_v1_admin_proto_msgTypes[115]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9104,7 +9746,7 @@ func (x *CheckHealthRequest) String() string {
 func (*CheckHealthRequest) ProtoMessage() {}
 
 func (x *CheckHealthRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[110]
+	mi := &file_quorate_v1_admin_proto_msgTypes[115]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9117,7 +9759,7 @@ func (x *CheckHealthRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CheckHealthRequest.ProtoReflect.Descriptor instead.
 func (*CheckHealthRequest) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{110}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{115}
 }
 
 func (x *CheckHealthRequest) GetContext() *RequestContext {
@@ -9138,7 +9780,7 @@ type FailedDirectory struct {
 
 func (x *FailedDirectory) Reset() {
 	*x = FailedDirectory{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[111]
+	mi := &file_quorate_v1_admin_proto_msgTypes[116]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9150,7 +9792,7 @@ func (x *FailedDirectory) String() string {
 func (*FailedDirectory) ProtoMessage() {}
 
 func (x *FailedDirectory) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[111]
+	mi := &file_quorate_v1_admin_proto_msgTypes[116]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9163,7 +9805,7 @@ func (x *FailedDirectory) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FailedDirectory.ProtoReflect.Descriptor instead.
 func (*FailedDirectory) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{111}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{116}
 }
 
 func (x *FailedDirectory) GetBrokerId() int32 {
@@ -9198,7 +9840,7 @@ type CheckHealthResponse struct {
 
 func (x *CheckHealthResponse) Reset() {
 	*x = CheckHealthResponse{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[112]
+	mi := &file_quorate_v1_admin_proto_msgTypes[117]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9210,7 +9852,7 @@ func (x *CheckHealthResponse) String() string {
 func (*CheckHealthResponse) ProtoMessage() {}
 
 func (x *CheckHealthResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[112]
+	mi := &file_quorate_v1_admin_proto_msgTypes[117]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9223,7 +9865,7 @@ func (x *CheckHealthResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CheckHealthResponse.ProtoReflect.Descriptor instead.
 func (*CheckHealthResponse) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{112}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{117}
 }
 
 func (x *CheckHealthResponse) GetPartitions() uint64 {
@@ -9271,7 +9913,7 @@ type NewTopic_Assignment struct {
 
 func (x *NewTopic_Assignment) Reset() {
 	*x = NewTopic_Assignment{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[113]
+	mi := &file_quorate_v1_admin_proto_msgTypes[118]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9283,7 +9925,7 @@ func (x *NewTopic_Assignment) String() string {
 func (*NewTopic_Assignment) ProtoMessage() {}
 
 func (x *NewTopic_Assignment) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[113]
+	mi := &file_quorate_v1_admin_proto_msgTypes[118]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9317,7 +9959,7 @@ type NewTopic_PartitionReplicas struct {
 
 func (x *NewTopic_PartitionReplicas) Reset() {
 	*x = NewTopic_PartitionReplicas{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[114]
+	mi := &file_quorate_v1_admin_proto_msgTypes[119]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9329,7 +9971,7 @@ func (x *NewTopic_PartitionReplicas) String() string {
 func (*NewTopic_PartitionReplicas) ProtoMessage() {}
 
 func (x *NewTopic_PartitionReplicas) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[114]
+	mi := &file_quorate_v1_admin_proto_msgTypes[119]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9373,7 +10015,7 @@ type CreateTopicsResponse_Topic struct {
 
 func (x *CreateTopicsResponse_Topic) Reset() {
 	*x = CreateTopicsResponse_Topic{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[115]
+	mi := &file_quorate_v1_admin_proto_msgTypes[120]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9385,7 +10027,7 @@ func (x *CreateTopicsResponse_Topic) String() string {
 func (*CreateTopicsResponse_Topic) ProtoMessage() {}
 
 func (x *CreateTopicsResponse_Topic) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[115]
+	mi := &file_quorate_v1_admin_proto_msgTypes[120]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9460,7 +10102,7 @@ type CreateTopicsResponse_Created struct {
 
 func (x *CreateTopicsResponse_Created) Reset() {
 	*x = CreateTopicsResponse_Created{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[116]
+	mi := &file_quorate_v1_admin_proto_msgTypes[121]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9472,7 +10114,7 @@ func (x *CreateTopicsResponse_Created) String() string {
 func (*CreateTopicsResponse_Created) ProtoMessage() {}
 
 func (x *CreateTopicsResponse_Created) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[116]
+	mi := &file_quorate_v1_admin_proto_msgTypes[121]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9521,7 +10163,7 @@ type DeleteTopicsResponse_Topic struct {
 
 func (x *DeleteTopicsResponse_Topic) Reset() {
 	*x = DeleteTopicsResponse_Topic{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[117]
+	mi := &file_quorate_v1_admin_proto_msgTypes[122]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9533,7 +10175,7 @@ func (x *DeleteTopicsResponse_Topic) String() string {
 func (*DeleteTopicsResponse_Topic) ProtoMessage() {}
 
 func (x *DeleteTopicsResponse_Topic) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[117]
+	mi := &file_quorate_v1_admin_proto_msgTypes[122]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9583,7 +10225,7 @@ type CreatePartitionsRequest_Topic struct {
 
 func (x *CreatePartitionsRequest_Topic) Reset() {
 	*x = CreatePartitionsRequest_Topic{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[118]
+	mi := &file_quorate_v1_admin_proto_msgTypes[123]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9595,7 +10237,7 @@ func (x *CreatePartitionsRequest_Topic) String() string {
 func (*CreatePartitionsRequest_Topic) ProtoMessage() {}
 
 func (x *CreatePartitionsRequest_Topic) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[118]
+	mi := &file_quorate_v1_admin_proto_msgTypes[123]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9642,7 +10284,7 @@ type CreatePartitionsRequest_Assignment struct {
 
 func (x *CreatePartitionsRequest_Assignment) Reset() {
 	*x = CreatePartitionsRequest_Assignment{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[119]
+	mi := &file_quorate_v1_admin_proto_msgTypes[124]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9654,7 +10296,7 @@ func (x *CreatePartitionsRequest_Assignment) String() string {
 func (*CreatePartitionsRequest_Assignment) ProtoMessage() {}
 
 func (x *CreatePartitionsRequest_Assignment) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[119]
+	mi := &file_quorate_v1_admin_proto_msgTypes[124]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9687,7 +10329,7 @@ type CreatePartitionsRequest_Replicas struct {
 
 func (x *CreatePartitionsRequest_Replicas) Reset() {
 	*x = CreatePartitionsRequest_Replicas{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[120]
+	mi := &file_quorate_v1_admin_proto_msgTypes[125]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9699,7 +10341,7 @@ func (x *CreatePartitionsRequest_Replicas) String() string {
 func (*CreatePartitionsRequest_Replicas) ProtoMessage() {}
 
 func (x *CreatePartitionsRequest_Replicas) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[120]
+	mi := &file_quorate_v1_admin_proto_msgTypes[125]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9733,7 +10375,7 @@ type CreatePartitionsResponse_Topic struct {
 
 func (x *CreatePartitionsResponse_Topic) Reset() {
 	*x = CreatePartitionsResponse_Topic{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[121]
+	mi := &file_quorate_v1_admin_proto_msgTypes[126]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9745,7 +10387,7 @@ func (x *CreatePartitionsResponse_Topic) String() string {
 func (*CreatePartitionsResponse_Topic) ProtoMessage() {}
 
 func (x *CreatePartitionsResponse_Topic) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[121]
+	mi := &file_quorate_v1_admin_proto_msgTypes[126]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9784,7 +10426,7 @@ type ElectLeadersRequest_Partitions struct {
 
 func (x *ElectLeadersRequest_Partitions) Reset() {
 	*x = ElectLeadersRequest_Partitions{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[122]
+	mi := &file_quorate_v1_admin_proto_msgTypes[127]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9796,7 +10438,7 @@ func (x *ElectLeadersRequest_Partitions) String() string {
 func (*ElectLeadersRequest_Partitions) ProtoMessage() {}
 
 func (x *ElectLeadersRequest_Partitions) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[122]
+	mi := &file_quorate_v1_admin_proto_msgTypes[127]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9831,7 +10473,7 @@ type ElectLeadersResponse_Partition struct {
 
 func (x *ElectLeadersResponse_Partition) Reset() {
 	*x = ElectLeadersResponse_Partition{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[123]
+	mi := &file_quorate_v1_admin_proto_msgTypes[128]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9843,7 +10485,7 @@ func (x *ElectLeadersResponse_Partition) String() string {
 func (*ElectLeadersResponse_Partition) ProtoMessage() {}
 
 func (x *ElectLeadersResponse_Partition) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[123]
+	mi := &file_quorate_v1_admin_proto_msgTypes[128]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9891,7 +10533,7 @@ type ListTopicsResponse_Topic struct {
 
 func (x *ListTopicsResponse_Topic) Reset() {
 	*x = ListTopicsResponse_Topic{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[124]
+	mi := &file_quorate_v1_admin_proto_msgTypes[129]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9903,7 +10545,7 @@ func (x *ListTopicsResponse_Topic) String() string {
 func (*ListTopicsResponse_Topic) ProtoMessage() {}
 
 func (x *ListTopicsResponse_Topic) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[124]
+	mi := &file_quorate_v1_admin_proto_msgTypes[129]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9949,7 +10591,7 @@ type DescribeTopicsRequest_Selection struct {
 
 func (x *DescribeTopicsRequest_Selection) Reset() {
 	*x = DescribeTopicsRequest_Selection{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[125]
+	mi := &file_quorate_v1_admin_proto_msgTypes[130]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9961,7 +10603,7 @@ func (x *DescribeTopicsRequest_Selection) String() string {
 func (*DescribeTopicsRequest_Selection) ProtoMessage() {}
 
 func (x *DescribeTopicsRequest_Selection) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[125]
+	mi := &file_quorate_v1_admin_proto_msgTypes[130]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9997,7 +10639,7 @@ type DescribeTopicsResponse_Topic struct {
 
 func (x *DescribeTopicsResponse_Topic) Reset() {
 	*x = DescribeTopicsResponse_Topic{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[126]
+	mi := &file_quorate_v1_admin_proto_msgTypes[131]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10009,7 +10651,7 @@ func (x *DescribeTopicsResponse_Topic) String() string {
 func (*DescribeTopicsResponse_Topic) ProtoMessage() {}
 
 func (x *DescribeTopicsResponse_Topic) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[126]
+	mi := &file_quorate_v1_admin_proto_msgTypes[131]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10076,7 +10718,7 @@ type DescribeTopicsResponse_Refused struct {
 
 func (x *DescribeTopicsResponse_Refused) Reset() {
 	*x = DescribeTopicsResponse_Refused{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[127]
+	mi := &file_quorate_v1_admin_proto_msgTypes[132]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10088,7 +10730,7 @@ func (x *DescribeTopicsResponse_Refused) String() string {
 func (*DescribeTopicsResponse_Refused) ProtoMessage() {}
 
 func (x *DescribeTopicsResponse_Refused) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[127]
+	mi := &file_quorate_v1_admin_proto_msgTypes[132]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10127,7 +10769,7 @@ type DescribeBrokersRequest_Selection struct {
 
 func (x *DescribeBrokersRequest_Selection) Reset() {
 	*x = DescribeBrokersRequest_Selection{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[128]
+	mi := &file_quorate_v1_admin_proto_msgTypes[133]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10139,7 +10781,7 @@ func (x *DescribeBrokersRequest_Selection) String() string {
 func (*DescribeBrokersRequest_Selection) ProtoMessage() {}
 
 func (x *DescribeBrokersRequest_Selection) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[128]
+	mi := &file_quorate_v1_admin_proto_msgTypes[133]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10175,7 +10817,7 @@ type DescribeBrokersResponse_Broker struct {
 
 func (x *DescribeBrokersResponse_Broker) Reset() {
 	*x = DescribeBrokersResponse_Broker{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[129]
+	mi := &file_quorate_v1_admin_proto_msgTypes[134]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10187,7 +10829,7 @@ func (x *DescribeBrokersResponse_Broker) String() string {
 func (*DescribeBrokersResponse_Broker) ProtoMessage() {}
 
 func (x *DescribeBrokersResponse_Broker) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[129]
+	mi := &file_quorate_v1_admin_proto_msgTypes[134]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10254,7 +10896,7 @@ type DescribeBrokersResponse_Refused struct {
 
 func (x *DescribeBrokersResponse_Refused) Reset() {
 	*x = DescribeBrokersResponse_Refused{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[130]
+	mi := &file_quorate_v1_admin_proto_msgTypes[135]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10266,7 +10908,7 @@ func (x *DescribeBrokersResponse_Refused) String() string {
 func (*DescribeBrokersResponse_Refused) ProtoMessage() {}
 
 func (x *DescribeBrokersResponse_Refused) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[130]
+	mi := &file_quorate_v1_admin_proto_msgTypes[135]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10307,7 +10949,7 @@ type AlterConfigsRequest_Resource struct {
 
 func (x *AlterConfigsRequest_Resource) Reset() {
 	*x = AlterConfigsRequest_Resource{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[131]
+	mi := &file_quorate_v1_admin_proto_msgTypes[136]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10319,7 +10961,7 @@ func (x *AlterConfigsRequest_Resource) String() string {
 func (*AlterConfigsRequest_Resource) ProtoMessage() {}
 
 func (x *AlterConfigsRequest_Resource) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[131]
+	mi := &file_quorate_v1_admin_proto_msgTypes[136]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10332,7 +10974,7 @@ func (x *AlterConfigsRequest_Resource) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AlterConfigsRequest_Resource.ProtoReflect.Descriptor instead.
 func (*AlterConfigsRequest_Resource) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{30, 0}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{31, 0}
 }
 
 func (x *AlterConfigsRequest_Resource) GetResource() *ConfigResource {
@@ -10360,7 +11002,7 @@ type AlterConfigsRequest_Config struct {
 
 func (x *AlterConfigsRequest_Config) Reset() {
 	*x = AlterConfigsRequest_Config{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[132]
+	mi := &file_quorate_v1_admin_proto_msgTypes[137]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10372,7 +11014,7 @@ func (x *AlterConfigsRequest_Config) String() string {
 func (*AlterConfigsRequest_Config) ProtoMessage() {}
 
 func (x *AlterConfigsRequest_Config) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[132]
+	mi := &file_quorate_v1_admin_proto_msgTypes[137]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10385,7 +11027,7 @@ func (x *AlterConfigsRequest_Config) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AlterConfigsRequest_Config.ProtoReflect.Descriptor instead.
 func (*AlterConfigsRequest_Config) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{30, 1}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{31, 1}
 }
 
 func (x *AlterConfigsRequest_Config) GetName() string {
@@ -10412,7 +11054,7 @@ type IncrementalAlterConfigsRequest_Resource struct {
 
 func (x *IncrementalAlterConfigsRequest_Resource) Reset() {
 	*x = IncrementalAlterConfigsRequest_Resource{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[133]
+	mi := &file_quorate_v1_admin_proto_msgTypes[138]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10424,7 +11066,7 @@ func (x *IncrementalAlterConfigsRequest_Resource) String() string {
 func (*IncrementalAlterConfigsRequest_Resource) ProtoMessage() {}
 
 func (x *IncrementalAlterConfigsRequest_Resource) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[133]
+	mi := &file_quorate_v1_admin_proto_msgTypes[138]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10437,7 +11079,7 @@ func (x *IncrementalAlterConfigsRequest_Resource) ProtoReflect() protoreflect.Me
 
 // Deprecated: Use IncrementalAlterConfigsRequest_Resource.ProtoReflect.Descriptor instead.
 func (*IncrementalAlterConfigsRequest_Resource) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{33, 0}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{34, 0}
 }
 
 func (x *IncrementalAlterConfigsRequest_Resource) GetResource() *ConfigResource {
@@ -10466,7 +11108,7 @@ type IncrementalAlterConfigsRequest_Change struct {
 
 func (x *IncrementalAlterConfigsRequest_Change) Reset() {
 	*x = IncrementalAlterConfigsRequest_Change{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[134]
+	mi := &file_quorate_v1_admin_proto_msgTypes[139]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10478,7 +11120,7 @@ func (x *IncrementalAlterConfigsRequest_Change) String() string {
 func (*IncrementalAlterConfigsRequest_Change) ProtoMessage() {}
 
 func (x *IncrementalAlterConfigsRequest_Change) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[134]
+	mi := &file_quorate_v1_admin_proto_msgTypes[139]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10491,7 +11133,7 @@ func (x *IncrementalAlterConfigsRequest_Change) ProtoReflect() protoreflect.Mess
 
 // Deprecated: Use IncrementalAlterConfigsRequest_Change.ProtoReflect.Descriptor instead.
 func (*IncrementalAlterConfigsRequest_Change) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{33, 1}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{34, 1}
 }
 
 func (x *IncrementalAlterConfigsRequest_Change) GetName() string {
@@ -10526,7 +11168,7 @@ type DescribeConfigsRequest_Resource struct {
 
 func (x *DescribeConfigsRequest_Resource) Reset() {
 	*x = DescribeConfigsRequest_Resource{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[135]
+	mi := &file_quorate_v1_admin_proto_msgTypes[140]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10538,7 +11180,7 @@ func (x *DescribeConfigsRequest_Resource) String() string {
 func (*DescribeConfigsRequest_Resource) ProtoMessage() {}
 
 func (x *DescribeConfigsRequest_Resource) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[135]
+	mi := &file_quorate_v1_admin_proto_msgTypes[140]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10551,7 +11193,7 @@ func (x *DescribeConfigsRequest_Resource) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribeConfigsRequest_Resource.ProtoReflect.Descriptor instead.
 func (*DescribeConfigsRequest_Resource) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{35, 0}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{36, 0}
 }
 
 func (x *DescribeConfigsRequest_Resource) GetResource() *ConfigResource {
@@ -10577,7 +11219,7 @@ type DescribeConfigsRequest_Names struct {
 
 func (x *DescribeConfigsRequest_Names) Reset() {
 	*x = DescribeConfigsRequest_Names{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[136]
+	mi := &file_quorate_v1_admin_proto_msgTypes[141]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10589,7 +11231,7 @@ func (x *DescribeConfigsRequest_Names) String() string {
 func (*DescribeConfigsRequest_Names) ProtoMessage() {}
 
 func (x *DescribeConfigsRequest_Names) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[136]
+	mi := &file_quorate_v1_admin_proto_msgTypes[141]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10602,7 +11244,7 @@ func (x *DescribeConfigsRequest_Names) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribeConfigsRequest_Names.ProtoReflect.Descriptor instead.
 func (*DescribeConfigsRequest_Names) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{35, 1}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{36, 1}
 }
 
 func (x *DescribeConfigsRequest_Names) GetNames() []string {
@@ -10625,7 +11267,7 @@ type DescribeConfigsResponse_Resource struct {
 
 func (x *DescribeConfigsResponse_Resource) Reset() {
 	*x = DescribeConfigsResponse_Resource{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[137]
+	mi := &file_quorate_v1_admin_proto_msgTypes[142]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10637,7 +11279,7 @@ func (x *DescribeConfigsResponse_Resource) String() string {
 func (*DescribeConfigsResponse_Resource) ProtoMessage() {}
 
 func (x *DescribeConfigsResponse_Resource) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[137]
+	mi := &file_quorate_v1_admin_proto_msgTypes[142]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10650,7 +11292,7 @@ func (x *DescribeConfigsResponse_Resource) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribeConfigsResponse_Resource.ProtoReflect.Descriptor instead.
 func (*DescribeConfigsResponse_Resource) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{36, 0}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{37, 0}
 }
 
 func (x *DescribeConfigsResponse_Resource) GetResource() *ConfigResource {
@@ -10690,7 +11332,7 @@ type DescribeConfigsResponse_Config struct {
 
 func (x *DescribeConfigsResponse_Config) Reset() {
 	*x = DescribeConfigsResponse_Config{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[138]
+	mi := &file_quorate_v1_admin_proto_msgTypes[143]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10702,7 +11344,7 @@ func (x *DescribeConfigsResponse_Config) String() string {
 func (*DescribeConfigsResponse_Config) ProtoMessage() {}
 
 func (x *DescribeConfigsResponse_Config) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[138]
+	mi := &file_quorate_v1_admin_proto_msgTypes[143]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10715,7 +11357,7 @@ func (x *DescribeConfigsResponse_Config) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribeConfigsResponse_Config.ProtoReflect.Descriptor instead.
 func (*DescribeConfigsResponse_Config) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{36, 1}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{37, 1}
 }
 
 func (x *DescribeConfigsResponse_Config) GetName() string {
@@ -10765,7 +11407,7 @@ type DescribeConfigsResponse_Synonym struct {
 
 func (x *DescribeConfigsResponse_Synonym) Reset() {
 	*x = DescribeConfigsResponse_Synonym{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[139]
+	mi := &file_quorate_v1_admin_proto_msgTypes[144]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10777,7 +11419,7 @@ func (x *DescribeConfigsResponse_Synonym) String() string {
 func (*DescribeConfigsResponse_Synonym) ProtoMessage() {}
 
 func (x *DescribeConfigsResponse_Synonym) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[139]
+	mi := &file_quorate_v1_admin_proto_msgTypes[144]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10790,7 +11432,7 @@ func (x *DescribeConfigsResponse_Synonym) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribeConfigsResponse_Synonym.ProtoReflect.Descriptor instead.
 func (*DescribeConfigsResponse_Synonym) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{36, 2}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{37, 2}
 }
 
 func (x *DescribeConfigsResponse_Synonym) GetName() string {
@@ -10824,7 +11466,7 @@ type AlterPartitionReassignmentsRequest_Topic struct {
 
 func (x *AlterPartitionReassignmentsRequest_Topic) Reset() {
 	*x = AlterPartitionReassignmentsRequest_Topic{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[140]
+	mi := &file_quorate_v1_admin_proto_msgTypes[145]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10836,7 +11478,7 @@ func (x *AlterPartitionReassignmentsRequest_Topic) String() string {
 func (*AlterPartitionReassignmentsRequest_Topic) ProtoMessage() {}
 
 func (x *AlterPartitionReassignmentsRequest_Topic) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[140]
+	mi := &file_quorate_v1_admin_proto_msgTypes[145]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10849,7 +11491,7 @@ func (x *AlterPartitionReassignmentsRequest_Topic) ProtoReflect() protoreflect.M
 
 // Deprecated: Use AlterPartitionReassignmentsRequest_Topic.ProtoReflect.Descriptor instead.
 func (*AlterPartitionReassignmentsRequest_Topic) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{39, 0}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{40, 0}
 }
 
 func (x *AlterPartitionReassignmentsRequest_Topic) GetName() string {
@@ -10877,7 +11519,7 @@ type AlterPartitionReassignmentsRequest_Partition struct {
 
 func (x *AlterPartitionReassignmentsRequest_Partition) Reset() {
 	*x = AlterPartitionReassignmentsRequest_Partition{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[141]
+	mi := &file_quorate_v1_admin_proto_msgTypes[146]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10889,7 +11531,7 @@ func (x *AlterPartitionReassignmentsRequest_Partition) String() string {
 func (*AlterPartitionReassignmentsRequest_Partition) ProtoMessage() {}
 
 func (x *AlterPartitionReassignmentsRequest_Partition) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[141]
+	mi := &file_quorate_v1_admin_proto_msgTypes[146]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10902,7 +11544,7 @@ func (x *AlterPartitionReassignmentsRequest_Partition) ProtoReflect() protorefle
 
 // Deprecated: Use AlterPartitionReassignmentsRequest_Partition.ProtoReflect.Descriptor instead.
 func (*AlterPartitionReassignmentsRequest_Partition) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{39, 1}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{40, 1}
 }
 
 func (x *AlterPartitionReassignmentsRequest_Partition) GetPartition() int32 {
@@ -10929,7 +11571,7 @@ type AlterPartitionReassignmentsRequest_Replicas struct {
 
 func (x *AlterPartitionReassignmentsRequest_Replicas) Reset() {
 	*x = AlterPartitionReassignmentsRequest_Replicas{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[142]
+	mi := &file_quorate_v1_admin_proto_msgTypes[147]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10941,7 +11583,7 @@ func (x *AlterPartitionReassignmentsRequest_Replicas) String() string {
 func (*AlterPartitionReassignmentsRequest_Replicas) ProtoMessage() {}
 
 func (x *AlterPartitionReassignmentsRequest_Replicas) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[142]
+	mi := &file_quorate_v1_admin_proto_msgTypes[147]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10954,7 +11596,7 @@ func (x *AlterPartitionReassignmentsRequest_Replicas) ProtoReflect() protoreflec
 
 // Deprecated: Use AlterPartitionReassignmentsRequest_Replicas.ProtoReflect.Descriptor instead.
 func (*AlterPartitionReassignmentsRequest_Replicas) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{39, 2}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{40, 2}
 }
 
 func (x *AlterPartitionReassignmentsRequest_Replicas) GetReplicas() []int32 {
@@ -10974,7 +11616,7 @@ type AlterPartitionReassignmentsResponse_Topic struct {
 
 func (x *AlterPartitionReassignmentsResponse_Topic) Reset() {
 	*x = AlterPartitionReassignmentsResponse_Topic{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[143]
+	mi := &file_quorate_v1_admin_proto_msgTypes[148]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10986,7 +11628,7 @@ func (x *AlterPartitionReassignmentsResponse_Topic) String() string {
 func (*AlterPartitionReassignmentsResponse_Topic) ProtoMessage() {}
 
 func (x *AlterPartitionReassignmentsResponse_Topic) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[143]
+	mi := &file_quorate_v1_admin_proto_msgTypes[148]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10999,7 +11641,7 @@ func (x *AlterPartitionReassignmentsResponse_Topic) ProtoReflect() protoreflect.
 
 // Deprecated: Use AlterPartitionReassignmentsResponse_Topic.ProtoReflect.Descriptor instead.
 func (*AlterPartitionReassignmentsResponse_Topic) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{40, 0}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{41, 0}
 }
 
 func (x *AlterPartitionReassignmentsResponse_Topic) GetName() string {
@@ -11027,7 +11669,7 @@ type AlterPartitionReassignmentsResponse_Partition struct {
 
 func (x *AlterPartitionReassignmentsResponse_Partition) Reset() {
 	*x = AlterPartitionReassignmentsResponse_Partition{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[144]
+	mi := &file_quorate_v1_admin_proto_msgTypes[149]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11039,7 +11681,7 @@ func (x *AlterPartitionReassignmentsResponse_Partition) String() string {
 func (*AlterPartitionReassignmentsResponse_Partition) ProtoMessage() {}
 
 func (x *AlterPartitionReassignmentsResponse_Partition) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[144]
+	mi := &file_quorate_v1_admin_proto_msgTypes[149]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11052,7 +11694,7 @@ func (x *AlterPartitionReassignmentsResponse_Partition) ProtoReflect() protorefl
 
 // Deprecated: Use AlterPartitionReassignmentsResponse_Partition.ProtoReflect.Descriptor instead.
 func (*AlterPartitionReassignmentsResponse_Partition) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{40, 1}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{41, 1}
 }
 
 func (x *AlterPartitionReassignmentsResponse_Partition) GetPartition() int32 {
@@ -11079,7 +11721,7 @@ type ListPartitionReassignmentsRequest_Selection struct {
 
 func (x *ListPartitionReassignmentsRequest_Selection) Reset() {
 	*x = ListPartitionReassignmentsRequest_Selection{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[145]
+	mi := &file_quorate_v1_admin_proto_msgTypes[150]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11091,7 +11733,7 @@ func (x *ListPartitionReassignmentsRequest_Selection) String() string {
 func (*ListPartitionReassignmentsRequest_Selection) ProtoMessage() {}
 
 func (x *ListPartitionReassignmentsRequest_Selection) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[145]
+	mi := &file_quorate_v1_admin_proto_msgTypes[150]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11104,7 +11746,7 @@ func (x *ListPartitionReassignmentsRequest_Selection) ProtoReflect() protoreflec
 
 // Deprecated: Use ListPartitionReassignmentsRequest_Selection.ProtoReflect.Descriptor instead.
 func (*ListPartitionReassignmentsRequest_Selection) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{41, 0}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{42, 0}
 }
 
 func (x *ListPartitionReassignmentsRequest_Selection) GetTopics() []*ListPartitionReassignmentsRequest_Topic {
@@ -11124,7 +11766,7 @@ type ListPartitionReassignmentsRequest_Topic struct {
 
 func (x *ListPartitionReassignmentsRequest_Topic) Reset() {
 	*x = ListPartitionReassignmentsRequest_Topic{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[146]
+	mi := &file_quorate_v1_admin_proto_msgTypes[151]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11136,7 +11778,7 @@ func (x *ListPartitionReassignmentsRequest_Topic) String() string {
 func (*ListPartitionReassignmentsRequest_Topic) ProtoMessage() {}
 
 func (x *ListPartitionReassignmentsRequest_Topic) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[146]
+	mi := &file_quorate_v1_admin_proto_msgTypes[151]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11149,7 +11791,7 @@ func (x *ListPartitionReassignmentsRequest_Topic) ProtoReflect() protoreflect.Me
 
 // Deprecated: Use ListPartitionReassignmentsRequest_Topic.ProtoReflect.Descriptor instead.
 func (*ListPartitionReassignmentsRequest_Topic) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{41, 1}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{42, 1}
 }
 
 func (x *ListPartitionReassignmentsRequest_Topic) GetName() string {
@@ -11176,7 +11818,7 @@ type ListPartitionReassignmentsResponse_Topic struct {
 
 func (x *ListPartitionReassignmentsResponse_Topic) Reset() {
 	*x = ListPartitionReassignmentsResponse_Topic{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[147]
+	mi := &file_quorate_v1_admin_proto_msgTypes[152]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11188,7 +11830,7 @@ func (x *ListPartitionReassignmentsResponse_Topic) String() string {
 func (*ListPartitionReassignmentsResponse_Topic) ProtoMessage() {}
 
 func (x *ListPartitionReassignmentsResponse_Topic) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[147]
+	mi := &file_quorate_v1_admin_proto_msgTypes[152]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11201,7 +11843,7 @@ func (x *ListPartitionReassignmentsResponse_Topic) ProtoReflect() protoreflect.M
 
 // Deprecated: Use ListPartitionReassignmentsResponse_Topic.ProtoReflect.Descriptor instead.
 func (*ListPartitionReassignmentsResponse_Topic) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{42, 0}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{43, 0}
 }
 
 func (x *ListPartitionReassignmentsResponse_Topic) GetName() string {
@@ -11231,7 +11873,7 @@ type ListPartitionReassignmentsResponse_Partition struct {
 
 func (x *ListPartitionReassignmentsResponse_Partition) Reset() {
 	*x = ListPartitionReassignmentsResponse_Partition{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[148]
+	mi := &file_quorate_v1_admin_proto_msgTypes[153]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11243,7 +11885,7 @@ func (x *ListPartitionReassignmentsResponse_Partition) String() string {
 func (*ListPartitionReassignmentsResponse_Partition) ProtoMessage() {}
 
 func (x *ListPartitionReassignmentsResponse_Partition) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[148]
+	mi := &file_quorate_v1_admin_proto_msgTypes[153]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11256,7 +11898,7 @@ func (x *ListPartitionReassignmentsResponse_Partition) ProtoReflect() protorefle
 
 // Deprecated: Use ListPartitionReassignmentsResponse_Partition.ProtoReflect.Descriptor instead.
 func (*ListPartitionReassignmentsResponse_Partition) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{42, 1}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{43, 1}
 }
 
 func (x *ListPartitionReassignmentsResponse_Partition) GetPartition() int32 {
@@ -11297,7 +11939,7 @@ type CreateAclsResponse_Result struct {
 
 func (x *CreateAclsResponse_Result) Reset() {
 	*x = CreateAclsResponse_Result{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[149]
+	mi := &file_quorate_v1_admin_proto_msgTypes[154]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11309,7 +11951,7 @@ func (x *CreateAclsResponse_Result) String() string {
 func (*CreateAclsResponse_Result) ProtoMessage() {}
 
 func (x *CreateAclsResponse_Result) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[149]
+	mi := &file_quorate_v1_admin_proto_msgTypes[154]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11322,7 +11964,7 @@ func (x *CreateAclsResponse_Result) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CreateAclsResponse_Result.ProtoReflect.Descriptor instead.
 func (*CreateAclsResponse_Result) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{46, 0}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{47, 0}
 }
 
 func (x *CreateAclsResponse_Result) GetError() *Error {
@@ -11342,7 +11984,7 @@ type DeleteAclsResponse_Result struct {
 
 func (x *DeleteAclsResponse_Result) Reset() {
 	*x = DeleteAclsResponse_Result{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[150]
+	mi := &file_quorate_v1_admin_proto_msgTypes[155]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11354,7 +11996,7 @@ func (x *DeleteAclsResponse_Result) String() string {
 func (*DeleteAclsResponse_Result) ProtoMessage() {}
 
 func (x *DeleteAclsResponse_Result) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[150]
+	mi := &file_quorate_v1_admin_proto_msgTypes[155]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11367,7 +12009,7 @@ func (x *DeleteAclsResponse_Result) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DeleteAclsResponse_Result.ProtoReflect.Descriptor instead.
 func (*DeleteAclsResponse_Result) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{48, 0}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{49, 0}
 }
 
 func (x *DeleteAclsResponse_Result) GetAcls() []*Acl {
@@ -11375,6 +12017,120 @@ func (x *DeleteAclsResponse_Result) GetAcls() []*Acl {
 		return x.Acls
 	}
 	return nil
+}
+
+type ReportNodeResponse_WatchedBroker struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	BrokerId      int32                  `protobuf:"varint,1,opt,name=broker_id,json=brokerId,proto3" json:"broker_id,omitempty"`
+	BrokerEpoch   uint64                 `protobuf:"varint,2,opt,name=broker_epoch,json=brokerEpoch,proto3" json:"broker_epoch,omitempty"`
+	Listeners     []*BrokerEndpoint      `protobuf:"bytes,3,rep,name=listeners,proto3" json:"listeners,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *ReportNodeResponse_WatchedBroker) Reset() {
+	*x = ReportNodeResponse_WatchedBroker{}
+	mi := &file_quorate_v1_admin_proto_msgTypes[156]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *ReportNodeResponse_WatchedBroker) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*ReportNodeResponse_WatchedBroker) ProtoMessage() {}
+
+func (x *ReportNodeResponse_WatchedBroker) ProtoReflect() protoreflect.Message {
+	mi := &file_quorate_v1_admin_proto_msgTypes[156]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use ReportNodeResponse_WatchedBroker.ProtoReflect.Descriptor instead.
+func (*ReportNodeResponse_WatchedBroker) Descriptor() ([]byte, []int) {
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{70, 0}
+}
+
+func (x *ReportNodeResponse_WatchedBroker) GetBrokerId() int32 {
+	if x != nil {
+		return x.BrokerId
+	}
+	return 0
+}
+
+func (x *ReportNodeResponse_WatchedBroker) GetBrokerEpoch() uint64 {
+	if x != nil {
+		return x.BrokerEpoch
+	}
+	return 0
+}
+
+func (x *ReportNodeResponse_WatchedBroker) GetListeners() []*BrokerEndpoint {
+	if x != nil {
+		return x.Listeners
+	}
+	return nil
+}
+
+// The order to end the process of the node's broker, which hangs.
+type ReportNodeResponse_EndOrder struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// The order is only for the process with this registration.
+	BrokerEpoch   uint64 `protobuf:"varint,1,opt,name=broker_epoch,json=brokerEpoch,proto3" json:"broker_epoch,omitempty"`
+	Reason        string `protobuf:"bytes,2,opt,name=reason,proto3" json:"reason,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *ReportNodeResponse_EndOrder) Reset() {
+	*x = ReportNodeResponse_EndOrder{}
+	mi := &file_quorate_v1_admin_proto_msgTypes[157]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *ReportNodeResponse_EndOrder) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*ReportNodeResponse_EndOrder) ProtoMessage() {}
+
+func (x *ReportNodeResponse_EndOrder) ProtoReflect() protoreflect.Message {
+	mi := &file_quorate_v1_admin_proto_msgTypes[157]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use ReportNodeResponse_EndOrder.ProtoReflect.Descriptor instead.
+func (*ReportNodeResponse_EndOrder) Descriptor() ([]byte, []int) {
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{70, 1}
+}
+
+func (x *ReportNodeResponse_EndOrder) GetBrokerEpoch() uint64 {
+	if x != nil {
+		return x.BrokerEpoch
+	}
+	return 0
+}
+
+func (x *ReportNodeResponse_EndOrder) GetReason() string {
+	if x != nil {
+		return x.Reason
+	}
+	return ""
 }
 
 type DescribeLeadershipsResponse_Topic struct {
@@ -11390,7 +12146,7 @@ type DescribeLeadershipsResponse_Topic struct {
 
 func (x *DescribeLeadershipsResponse_Topic) Reset() {
 	*x = DescribeLeadershipsResponse_Topic{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[151]
+	mi := &file_quorate_v1_admin_proto_msgTypes[158]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11402,7 +12158,7 @@ func (x *DescribeLeadershipsResponse_Topic) String() string {
 func (*DescribeLeadershipsResponse_Topic) ProtoMessage() {}
 
 func (x *DescribeLeadershipsResponse_Topic) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[151]
+	mi := &file_quorate_v1_admin_proto_msgTypes[158]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11415,7 +12171,7 @@ func (x *DescribeLeadershipsResponse_Topic) ProtoReflect() protoreflect.Message 
 
 // Deprecated: Use DescribeLeadershipsResponse_Topic.ProtoReflect.Descriptor instead.
 func (*DescribeLeadershipsResponse_Topic) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{67, 0}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{72, 0}
 }
 
 func (x *DescribeLeadershipsResponse_Topic) GetName() string {
@@ -11446,6 +12202,50 @@ func (x *DescribeLeadershipsResponse_Topic) GetExamples() []int32 {
 	return nil
 }
 
+type DescribeStopImpactResponse_Brokers struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	BrokerIds     []int32                `protobuf:"varint,1,rep,packed,name=broker_ids,json=brokerIds,proto3" json:"broker_ids,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *DescribeStopImpactResponse_Brokers) Reset() {
+	*x = DescribeStopImpactResponse_Brokers{}
+	mi := &file_quorate_v1_admin_proto_msgTypes[159]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *DescribeStopImpactResponse_Brokers) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*DescribeStopImpactResponse_Brokers) ProtoMessage() {}
+
+func (x *DescribeStopImpactResponse_Brokers) ProtoReflect() protoreflect.Message {
+	mi := &file_quorate_v1_admin_proto_msgTypes[159]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use DescribeStopImpactResponse_Brokers.ProtoReflect.Descriptor instead.
+func (*DescribeStopImpactResponse_Brokers) Descriptor() ([]byte, []int) {
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{74, 0}
+}
+
+func (x *DescribeStopImpactResponse_Brokers) GetBrokerIds() []int32 {
+	if x != nil {
+		return x.BrokerIds
+	}
+	return nil
+}
+
 type DescribeStopImpactResponse_Topic struct {
 	state             protoimpl.MessageState `protogen:"open.v1"`
 	Name              string                 `protobuf:"bytes,1,opt,name=name,proto3" json:"name,omitempty"`
@@ -11460,7 +12260,7 @@ type DescribeStopImpactResponse_Topic struct {
 
 func (x *DescribeStopImpactResponse_Topic) Reset() {
 	*x = DescribeStopImpactResponse_Topic{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[152]
+	mi := &file_quorate_v1_admin_proto_msgTypes[160]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11472,7 +12272,7 @@ func (x *DescribeStopImpactResponse_Topic) String() string {
 func (*DescribeStopImpactResponse_Topic) ProtoMessage() {}
 
 func (x *DescribeStopImpactResponse_Topic) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[152]
+	mi := &file_quorate_v1_admin_proto_msgTypes[160]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11485,7 +12285,7 @@ func (x *DescribeStopImpactResponse_Topic) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribeStopImpactResponse_Topic.ProtoReflect.Descriptor instead.
 func (*DescribeStopImpactResponse_Topic) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{69, 0}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{74, 1}
 }
 
 func (x *DescribeStopImpactResponse_Topic) GetName() string {
@@ -11527,7 +12327,7 @@ type DescribeStopImpactResponse_Partitions struct {
 
 func (x *DescribeStopImpactResponse_Partitions) Reset() {
 	*x = DescribeStopImpactResponse_Partitions{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[153]
+	mi := &file_quorate_v1_admin_proto_msgTypes[161]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11539,7 +12339,7 @@ func (x *DescribeStopImpactResponse_Partitions) String() string {
 func (*DescribeStopImpactResponse_Partitions) ProtoMessage() {}
 
 func (x *DescribeStopImpactResponse_Partitions) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[153]
+	mi := &file_quorate_v1_admin_proto_msgTypes[161]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11552,7 +12352,7 @@ func (x *DescribeStopImpactResponse_Partitions) ProtoReflect() protoreflect.Mess
 
 // Deprecated: Use DescribeStopImpactResponse_Partitions.ProtoReflect.Descriptor instead.
 func (*DescribeStopImpactResponse_Partitions) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{69, 1}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{74, 2}
 }
 
 func (x *DescribeStopImpactResponse_Partitions) GetCount() uint32 {
@@ -11579,7 +12379,7 @@ type ExplainRequest_Partition struct {
 
 func (x *ExplainRequest_Partition) Reset() {
 	*x = ExplainRequest_Partition{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[154]
+	mi := &file_quorate_v1_admin_proto_msgTypes[162]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11591,7 +12391,7 @@ func (x *ExplainRequest_Partition) String() string {
 func (*ExplainRequest_Partition) ProtoMessage() {}
 
 func (x *ExplainRequest_Partition) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[154]
+	mi := &file_quorate_v1_admin_proto_msgTypes[162]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11604,7 +12404,7 @@ func (x *ExplainRequest_Partition) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ExplainRequest_Partition.ProtoReflect.Descriptor instead.
 func (*ExplainRequest_Partition) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{70, 0}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{75, 0}
 }
 
 func (x *ExplainRequest_Partition) GetTopic() string {
@@ -11635,7 +12435,7 @@ type ExplainResponse_Broker struct {
 
 func (x *ExplainResponse_Broker) Reset() {
 	*x = ExplainResponse_Broker{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[155]
+	mi := &file_quorate_v1_admin_proto_msgTypes[163]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11647,7 +12447,7 @@ func (x *ExplainResponse_Broker) String() string {
 func (*ExplainResponse_Broker) ProtoMessage() {}
 
 func (x *ExplainResponse_Broker) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[155]
+	mi := &file_quorate_v1_admin_proto_msgTypes[163]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11660,7 +12460,7 @@ func (x *ExplainResponse_Broker) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ExplainResponse_Broker.ProtoReflect.Descriptor instead.
 func (*ExplainResponse_Broker) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{71, 0}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{76, 0}
 }
 
 func (x *ExplainResponse_Broker) GetBrokerId() int32 {
@@ -11726,7 +12526,7 @@ type ExplainResponse_Partition struct {
 
 func (x *ExplainResponse_Partition) Reset() {
 	*x = ExplainResponse_Partition{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[156]
+	mi := &file_quorate_v1_admin_proto_msgTypes[164]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11738,7 +12538,7 @@ func (x *ExplainResponse_Partition) String() string {
 func (*ExplainResponse_Partition) ProtoMessage() {}
 
 func (x *ExplainResponse_Partition) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[156]
+	mi := &file_quorate_v1_admin_proto_msgTypes[164]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11751,7 +12551,7 @@ func (x *ExplainResponse_Partition) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ExplainResponse_Partition.ProtoReflect.Descriptor instead.
 func (*ExplainResponse_Partition) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{71, 1}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{76, 1}
 }
 
 func (x *ExplainResponse_Partition) GetTopic() string {
@@ -11825,7 +12625,7 @@ type PartitionExplanation_Replica struct {
 
 func (x *PartitionExplanation_Replica) Reset() {
 	*x = PartitionExplanation_Replica{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[157]
+	mi := &file_quorate_v1_admin_proto_msgTypes[165]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11837,7 +12637,7 @@ func (x *PartitionExplanation_Replica) String() string {
 func (*PartitionExplanation_Replica) ProtoMessage() {}
 
 func (x *PartitionExplanation_Replica) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[157]
+	mi := &file_quorate_v1_admin_proto_msgTypes[165]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11850,7 +12650,7 @@ func (x *PartitionExplanation_Replica) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PartitionExplanation_Replica.ProtoReflect.Descriptor instead.
 func (*PartitionExplanation_Replica) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{73, 0}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{78, 0}
 }
 
 func (x *PartitionExplanation_Replica) GetBrokerId() int32 {
@@ -11901,7 +12701,7 @@ type PartitionExplanation_LogEnd struct {
 
 func (x *PartitionExplanation_LogEnd) Reset() {
 	*x = PartitionExplanation_LogEnd{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[158]
+	mi := &file_quorate_v1_admin_proto_msgTypes[166]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11913,7 +12713,7 @@ func (x *PartitionExplanation_LogEnd) String() string {
 func (*PartitionExplanation_LogEnd) ProtoMessage() {}
 
 func (x *PartitionExplanation_LogEnd) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[158]
+	mi := &file_quorate_v1_admin_proto_msgTypes[166]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11926,7 +12726,7 @@ func (x *PartitionExplanation_LogEnd) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PartitionExplanation_LogEnd.ProtoReflect.Descriptor instead.
 func (*PartitionExplanation_LogEnd) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{73, 1}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{78, 1}
 }
 
 func (x *PartitionExplanation_LogEnd) GetOffset() uint64 {
@@ -11956,7 +12756,7 @@ type PartitionExplanation_Forecast struct {
 
 func (x *PartitionExplanation_Forecast) Reset() {
 	*x = PartitionExplanation_Forecast{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[159]
+	mi := &file_quorate_v1_admin_proto_msgTypes[167]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11968,7 +12768,7 @@ func (x *PartitionExplanation_Forecast) String() string {
 func (*PartitionExplanation_Forecast) ProtoMessage() {}
 
 func (x *PartitionExplanation_Forecast) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[159]
+	mi := &file_quorate_v1_admin_proto_msgTypes[167]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11981,7 +12781,7 @@ func (x *PartitionExplanation_Forecast) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PartitionExplanation_Forecast.ProtoReflect.Descriptor instead.
 func (*PartitionExplanation_Forecast) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{73, 2}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{78, 2}
 }
 
 func (x *PartitionExplanation_Forecast) GetLeader() int32 {
@@ -12016,7 +12816,7 @@ type AlterClientQuotasRequest_Entry struct {
 
 func (x *AlterClientQuotasRequest_Entry) Reset() {
 	*x = AlterClientQuotasRequest_Entry{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[160]
+	mi := &file_quorate_v1_admin_proto_msgTypes[168]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12028,7 +12828,7 @@ func (x *AlterClientQuotasRequest_Entry) String() string {
 func (*AlterClientQuotasRequest_Entry) ProtoMessage() {}
 
 func (x *AlterClientQuotasRequest_Entry) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[160]
+	mi := &file_quorate_v1_admin_proto_msgTypes[168]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12041,7 +12841,7 @@ func (x *AlterClientQuotasRequest_Entry) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AlterClientQuotasRequest_Entry.ProtoReflect.Descriptor instead.
 func (*AlterClientQuotasRequest_Entry) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{75, 0}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{80, 0}
 }
 
 func (x *AlterClientQuotasRequest_Entry) GetEntity() []*QuotaEntityPart {
@@ -12070,7 +12870,7 @@ type AlterClientQuotasRequest_Change struct {
 
 func (x *AlterClientQuotasRequest_Change) Reset() {
 	*x = AlterClientQuotasRequest_Change{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[161]
+	mi := &file_quorate_v1_admin_proto_msgTypes[169]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12082,7 +12882,7 @@ func (x *AlterClientQuotasRequest_Change) String() string {
 func (*AlterClientQuotasRequest_Change) ProtoMessage() {}
 
 func (x *AlterClientQuotasRequest_Change) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[161]
+	mi := &file_quorate_v1_admin_proto_msgTypes[169]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12095,7 +12895,7 @@ func (x *AlterClientQuotasRequest_Change) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AlterClientQuotasRequest_Change.ProtoReflect.Descriptor instead.
 func (*AlterClientQuotasRequest_Change) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{75, 1}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{80, 1}
 }
 
 func (x *AlterClientQuotasRequest_Change) GetKey() string {
@@ -12122,7 +12922,7 @@ type AlterClientQuotasResponse_Result struct {
 
 func (x *AlterClientQuotasResponse_Result) Reset() {
 	*x = AlterClientQuotasResponse_Result{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[162]
+	mi := &file_quorate_v1_admin_proto_msgTypes[170]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12134,7 +12934,7 @@ func (x *AlterClientQuotasResponse_Result) String() string {
 func (*AlterClientQuotasResponse_Result) ProtoMessage() {}
 
 func (x *AlterClientQuotasResponse_Result) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[162]
+	mi := &file_quorate_v1_admin_proto_msgTypes[170]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12147,7 +12947,7 @@ func (x *AlterClientQuotasResponse_Result) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AlterClientQuotasResponse_Result.ProtoReflect.Descriptor instead.
 func (*AlterClientQuotasResponse_Result) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{76, 0}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{81, 0}
 }
 
 func (x *AlterClientQuotasResponse_Result) GetError() *Error {
@@ -12170,7 +12970,7 @@ type DescribeClientQuotasRequest_Part struct {
 
 func (x *DescribeClientQuotasRequest_Part) Reset() {
 	*x = DescribeClientQuotasRequest_Part{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[163]
+	mi := &file_quorate_v1_admin_proto_msgTypes[171]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12182,7 +12982,7 @@ func (x *DescribeClientQuotasRequest_Part) String() string {
 func (*DescribeClientQuotasRequest_Part) ProtoMessage() {}
 
 func (x *DescribeClientQuotasRequest_Part) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[163]
+	mi := &file_quorate_v1_admin_proto_msgTypes[171]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12195,7 +12995,7 @@ func (x *DescribeClientQuotasRequest_Part) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribeClientQuotasRequest_Part.ProtoReflect.Descriptor instead.
 func (*DescribeClientQuotasRequest_Part) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{77, 0}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{82, 0}
 }
 
 func (x *DescribeClientQuotasRequest_Part) GetType() uint32 {
@@ -12229,7 +13029,7 @@ type DescribeClientQuotasResponse_Entry struct {
 
 func (x *DescribeClientQuotasResponse_Entry) Reset() {
 	*x = DescribeClientQuotasResponse_Entry{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[164]
+	mi := &file_quorate_v1_admin_proto_msgTypes[172]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12241,7 +13041,7 @@ func (x *DescribeClientQuotasResponse_Entry) String() string {
 func (*DescribeClientQuotasResponse_Entry) ProtoMessage() {}
 
 func (x *DescribeClientQuotasResponse_Entry) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[164]
+	mi := &file_quorate_v1_admin_proto_msgTypes[172]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12254,7 +13054,7 @@ func (x *DescribeClientQuotasResponse_Entry) ProtoReflect() protoreflect.Message
 
 // Deprecated: Use DescribeClientQuotasResponse_Entry.ProtoReflect.Descriptor instead.
 func (*DescribeClientQuotasResponse_Entry) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{78, 0}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{83, 0}
 }
 
 func (x *DescribeClientQuotasResponse_Entry) GetEntity() []*QuotaEntityPart {
@@ -12281,7 +13081,7 @@ type DescribeClientQuotasResponse_Value struct {
 
 func (x *DescribeClientQuotasResponse_Value) Reset() {
 	*x = DescribeClientQuotasResponse_Value{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[165]
+	mi := &file_quorate_v1_admin_proto_msgTypes[173]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12293,7 +13093,7 @@ func (x *DescribeClientQuotasResponse_Value) String() string {
 func (*DescribeClientQuotasResponse_Value) ProtoMessage() {}
 
 func (x *DescribeClientQuotasResponse_Value) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[165]
+	mi := &file_quorate_v1_admin_proto_msgTypes[173]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12306,7 +13106,7 @@ func (x *DescribeClientQuotasResponse_Value) ProtoReflect() protoreflect.Message
 
 // Deprecated: Use DescribeClientQuotasResponse_Value.ProtoReflect.Descriptor instead.
 func (*DescribeClientQuotasResponse_Value) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{78, 1}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{83, 1}
 }
 
 func (x *DescribeClientQuotasResponse_Value) GetKey() string {
@@ -12334,7 +13134,7 @@ type AlterUserScramCredentialsRequest_Deletion struct {
 
 func (x *AlterUserScramCredentialsRequest_Deletion) Reset() {
 	*x = AlterUserScramCredentialsRequest_Deletion{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[166]
+	mi := &file_quorate_v1_admin_proto_msgTypes[174]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12346,7 +13146,7 @@ func (x *AlterUserScramCredentialsRequest_Deletion) String() string {
 func (*AlterUserScramCredentialsRequest_Deletion) ProtoMessage() {}
 
 func (x *AlterUserScramCredentialsRequest_Deletion) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[166]
+	mi := &file_quorate_v1_admin_proto_msgTypes[174]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12359,7 +13159,7 @@ func (x *AlterUserScramCredentialsRequest_Deletion) ProtoReflect() protoreflect.
 
 // Deprecated: Use AlterUserScramCredentialsRequest_Deletion.ProtoReflect.Descriptor instead.
 func (*AlterUserScramCredentialsRequest_Deletion) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{79, 0}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{84, 0}
 }
 
 func (x *AlterUserScramCredentialsRequest_Deletion) GetName() string {
@@ -12391,7 +13191,7 @@ type AlterUserScramCredentialsRequest_Upsertion struct {
 
 func (x *AlterUserScramCredentialsRequest_Upsertion) Reset() {
 	*x = AlterUserScramCredentialsRequest_Upsertion{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[167]
+	mi := &file_quorate_v1_admin_proto_msgTypes[175]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12403,7 +13203,7 @@ func (x *AlterUserScramCredentialsRequest_Upsertion) String() string {
 func (*AlterUserScramCredentialsRequest_Upsertion) ProtoMessage() {}
 
 func (x *AlterUserScramCredentialsRequest_Upsertion) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[167]
+	mi := &file_quorate_v1_admin_proto_msgTypes[175]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12416,7 +13216,7 @@ func (x *AlterUserScramCredentialsRequest_Upsertion) ProtoReflect() protoreflect
 
 // Deprecated: Use AlterUserScramCredentialsRequest_Upsertion.ProtoReflect.Descriptor instead.
 func (*AlterUserScramCredentialsRequest_Upsertion) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{79, 1}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{84, 1}
 }
 
 func (x *AlterUserScramCredentialsRequest_Upsertion) GetName() string {
@@ -12472,7 +13272,7 @@ type AlterUserScramCredentialsResponse_Result struct {
 
 func (x *AlterUserScramCredentialsResponse_Result) Reset() {
 	*x = AlterUserScramCredentialsResponse_Result{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[168]
+	mi := &file_quorate_v1_admin_proto_msgTypes[176]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12484,7 +13284,7 @@ func (x *AlterUserScramCredentialsResponse_Result) String() string {
 func (*AlterUserScramCredentialsResponse_Result) ProtoMessage() {}
 
 func (x *AlterUserScramCredentialsResponse_Result) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[168]
+	mi := &file_quorate_v1_admin_proto_msgTypes[176]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12497,7 +13297,7 @@ func (x *AlterUserScramCredentialsResponse_Result) ProtoReflect() protoreflect.M
 
 // Deprecated: Use AlterUserScramCredentialsResponse_Result.ProtoReflect.Descriptor instead.
 func (*AlterUserScramCredentialsResponse_Result) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{80, 0}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{85, 0}
 }
 
 func (x *AlterUserScramCredentialsResponse_Result) GetUser() string {
@@ -12523,7 +13323,7 @@ type DescribeUserScramCredentialsRequest_Selection struct {
 
 func (x *DescribeUserScramCredentialsRequest_Selection) Reset() {
 	*x = DescribeUserScramCredentialsRequest_Selection{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[169]
+	mi := &file_quorate_v1_admin_proto_msgTypes[177]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12535,7 +13335,7 @@ func (x *DescribeUserScramCredentialsRequest_Selection) String() string {
 func (*DescribeUserScramCredentialsRequest_Selection) ProtoMessage() {}
 
 func (x *DescribeUserScramCredentialsRequest_Selection) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[169]
+	mi := &file_quorate_v1_admin_proto_msgTypes[177]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12548,7 +13348,7 @@ func (x *DescribeUserScramCredentialsRequest_Selection) ProtoReflect() protorefl
 
 // Deprecated: Use DescribeUserScramCredentialsRequest_Selection.ProtoReflect.Descriptor instead.
 func (*DescribeUserScramCredentialsRequest_Selection) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{81, 0}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{86, 0}
 }
 
 func (x *DescribeUserScramCredentialsRequest_Selection) GetUsers() []string {
@@ -12570,7 +13370,7 @@ type DescribeUserScramCredentialsResponse_User struct {
 
 func (x *DescribeUserScramCredentialsResponse_User) Reset() {
 	*x = DescribeUserScramCredentialsResponse_User{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[170]
+	mi := &file_quorate_v1_admin_proto_msgTypes[178]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12582,7 +13382,7 @@ func (x *DescribeUserScramCredentialsResponse_User) String() string {
 func (*DescribeUserScramCredentialsResponse_User) ProtoMessage() {}
 
 func (x *DescribeUserScramCredentialsResponse_User) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[170]
+	mi := &file_quorate_v1_admin_proto_msgTypes[178]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12595,7 +13395,7 @@ func (x *DescribeUserScramCredentialsResponse_User) ProtoReflect() protoreflect.
 
 // Deprecated: Use DescribeUserScramCredentialsResponse_User.ProtoReflect.Descriptor instead.
 func (*DescribeUserScramCredentialsResponse_User) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{82, 0}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{87, 0}
 }
 
 func (x *DescribeUserScramCredentialsResponse_User) GetUser() string {
@@ -12629,7 +13429,7 @@ type DescribeUserScramCredentialsResponse_Credential struct {
 
 func (x *DescribeUserScramCredentialsResponse_Credential) Reset() {
 	*x = DescribeUserScramCredentialsResponse_Credential{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[171]
+	mi := &file_quorate_v1_admin_proto_msgTypes[179]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12641,7 +13441,7 @@ func (x *DescribeUserScramCredentialsResponse_Credential) String() string {
 func (*DescribeUserScramCredentialsResponse_Credential) ProtoMessage() {}
 
 func (x *DescribeUserScramCredentialsResponse_Credential) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[171]
+	mi := &file_quorate_v1_admin_proto_msgTypes[179]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12654,7 +13454,7 @@ func (x *DescribeUserScramCredentialsResponse_Credential) ProtoReflect() protore
 
 // Deprecated: Use DescribeUserScramCredentialsResponse_Credential.ProtoReflect.Descriptor instead.
 func (*DescribeUserScramCredentialsResponse_Credential) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{82, 1}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{87, 1}
 }
 
 func (x *DescribeUserScramCredentialsResponse_Credential) GetMechanism() uint32 {
@@ -12681,7 +13481,7 @@ type DescribeDelegationTokenRequest_Selection struct {
 
 func (x *DescribeDelegationTokenRequest_Selection) Reset() {
 	*x = DescribeDelegationTokenRequest_Selection{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[172]
+	mi := &file_quorate_v1_admin_proto_msgTypes[180]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12693,7 +13493,7 @@ func (x *DescribeDelegationTokenRequest_Selection) String() string {
 func (*DescribeDelegationTokenRequest_Selection) ProtoMessage() {}
 
 func (x *DescribeDelegationTokenRequest_Selection) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[172]
+	mi := &file_quorate_v1_admin_proto_msgTypes[180]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12706,7 +13506,7 @@ func (x *DescribeDelegationTokenRequest_Selection) ProtoReflect() protoreflect.M
 
 // Deprecated: Use DescribeDelegationTokenRequest_Selection.ProtoReflect.Descriptor instead.
 func (*DescribeDelegationTokenRequest_Selection) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{91, 0}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{96, 0}
 }
 
 func (x *DescribeDelegationTokenRequest_Selection) GetOwners() []string {
@@ -12728,7 +13528,7 @@ type UpdateFeaturesRequest_Update struct {
 
 func (x *UpdateFeaturesRequest_Update) Reset() {
 	*x = UpdateFeaturesRequest_Update{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[173]
+	mi := &file_quorate_v1_admin_proto_msgTypes[181]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12740,7 +13540,7 @@ func (x *UpdateFeaturesRequest_Update) String() string {
 func (*UpdateFeaturesRequest_Update) ProtoMessage() {}
 
 func (x *UpdateFeaturesRequest_Update) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[173]
+	mi := &file_quorate_v1_admin_proto_msgTypes[181]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12753,7 +13553,7 @@ func (x *UpdateFeaturesRequest_Update) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use UpdateFeaturesRequest_Update.ProtoReflect.Descriptor instead.
 func (*UpdateFeaturesRequest_Update) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{93, 0}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{98, 0}
 }
 
 func (x *UpdateFeaturesRequest_Update) GetFeature() string {
@@ -12791,7 +13591,7 @@ type DescribeFeaturesResponse_Feature struct {
 
 func (x *DescribeFeaturesResponse_Feature) Reset() {
 	*x = DescribeFeaturesResponse_Feature{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[174]
+	mi := &file_quorate_v1_admin_proto_msgTypes[182]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12803,7 +13603,7 @@ func (x *DescribeFeaturesResponse_Feature) String() string {
 func (*DescribeFeaturesResponse_Feature) ProtoMessage() {}
 
 func (x *DescribeFeaturesResponse_Feature) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[174]
+	mi := &file_quorate_v1_admin_proto_msgTypes[182]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12816,7 +13616,7 @@ func (x *DescribeFeaturesResponse_Feature) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribeFeaturesResponse_Feature.ProtoReflect.Descriptor instead.
 func (*DescribeFeaturesResponse_Feature) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{96, 0}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{101, 0}
 }
 
 func (x *DescribeFeaturesResponse_Feature) GetName() string {
@@ -12863,7 +13663,7 @@ type DescribeQuorumResponse_Replica struct {
 
 func (x *DescribeQuorumResponse_Replica) Reset() {
 	*x = DescribeQuorumResponse_Replica{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[175]
+	mi := &file_quorate_v1_admin_proto_msgTypes[183]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12875,7 +13675,7 @@ func (x *DescribeQuorumResponse_Replica) String() string {
 func (*DescribeQuorumResponse_Replica) ProtoMessage() {}
 
 func (x *DescribeQuorumResponse_Replica) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[175]
+	mi := &file_quorate_v1_admin_proto_msgTypes[183]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12888,7 +13688,7 @@ func (x *DescribeQuorumResponse_Replica) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribeQuorumResponse_Replica.ProtoReflect.Descriptor instead.
 func (*DescribeQuorumResponse_Replica) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{98, 0}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{103, 0}
 }
 
 func (x *DescribeQuorumResponse_Replica) GetId() int32 {
@@ -12943,7 +13743,7 @@ type StateAlarm_Group struct {
 
 func (x *StateAlarm_Group) Reset() {
 	*x = StateAlarm_Group{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[176]
+	mi := &file_quorate_v1_admin_proto_msgTypes[184]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12955,7 +13755,7 @@ func (x *StateAlarm_Group) String() string {
 func (*StateAlarm_Group) ProtoMessage() {}
 
 func (x *StateAlarm_Group) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[176]
+	mi := &file_quorate_v1_admin_proto_msgTypes[184]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12968,7 +13768,7 @@ func (x *StateAlarm_Group) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use StateAlarm_Group.ProtoReflect.Descriptor instead.
 func (*StateAlarm_Group) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{99, 0}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{104, 0}
 }
 
 func (x *StateAlarm_Group) GetHash() string {
@@ -12995,7 +13795,7 @@ type StateAlarm_Member struct {
 
 func (x *StateAlarm_Member) Reset() {
 	*x = StateAlarm_Member{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[177]
+	mi := &file_quorate_v1_admin_proto_msgTypes[185]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13007,7 +13807,7 @@ func (x *StateAlarm_Member) String() string {
 func (*StateAlarm_Member) ProtoMessage() {}
 
 func (x *StateAlarm_Member) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[177]
+	mi := &file_quorate_v1_admin_proto_msgTypes[185]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13020,7 +13820,7 @@ func (x *StateAlarm_Member) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use StateAlarm_Member.ProtoReflect.Descriptor instead.
 func (*StateAlarm_Member) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{99, 1}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{104, 1}
 }
 
 func (x *StateAlarm_Member) GetId() int32 {
@@ -13052,7 +13852,7 @@ type ChangeVotersRequest_Add struct {
 
 func (x *ChangeVotersRequest_Add) Reset() {
 	*x = ChangeVotersRequest_Add{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[178]
+	mi := &file_quorate_v1_admin_proto_msgTypes[186]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13064,7 +13864,7 @@ func (x *ChangeVotersRequest_Add) String() string {
 func (*ChangeVotersRequest_Add) ProtoMessage() {}
 
 func (x *ChangeVotersRequest_Add) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[178]
+	mi := &file_quorate_v1_admin_proto_msgTypes[186]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13077,7 +13877,7 @@ func (x *ChangeVotersRequest_Add) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ChangeVotersRequest_Add.ProtoReflect.Descriptor instead.
 func (*ChangeVotersRequest_Add) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{100, 0}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{105, 0}
 }
 
 func (x *ChangeVotersRequest_Add) GetId() int32 {
@@ -13125,7 +13925,7 @@ type ChangeVotersRequest_Remove struct {
 
 func (x *ChangeVotersRequest_Remove) Reset() {
 	*x = ChangeVotersRequest_Remove{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[179]
+	mi := &file_quorate_v1_admin_proto_msgTypes[187]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13137,7 +13937,7 @@ func (x *ChangeVotersRequest_Remove) String() string {
 func (*ChangeVotersRequest_Remove) ProtoMessage() {}
 
 func (x *ChangeVotersRequest_Remove) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[179]
+	mi := &file_quorate_v1_admin_proto_msgTypes[187]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13150,7 +13950,7 @@ func (x *ChangeVotersRequest_Remove) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ChangeVotersRequest_Remove.ProtoReflect.Descriptor instead.
 func (*ChangeVotersRequest_Remove) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{100, 1}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{105, 1}
 }
 
 func (x *ChangeVotersRequest_Remove) GetId() int32 {
@@ -13181,7 +13981,7 @@ type DescribeClusterResponse_Bound struct {
 
 func (x *DescribeClusterResponse_Bound) Reset() {
 	*x = DescribeClusterResponse_Bound{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[180]
+	mi := &file_quorate_v1_admin_proto_msgTypes[188]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13193,7 +13993,7 @@ func (x *DescribeClusterResponse_Bound) String() string {
 func (*DescribeClusterResponse_Bound) ProtoMessage() {}
 
 func (x *DescribeClusterResponse_Bound) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[180]
+	mi := &file_quorate_v1_admin_proto_msgTypes[188]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13206,7 +14006,7 @@ func (x *DescribeClusterResponse_Bound) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribeClusterResponse_Bound.ProtoReflect.Descriptor instead.
 func (*DescribeClusterResponse_Bound) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{105, 0}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{110, 0}
 }
 
 func (x *DescribeClusterResponse_Bound) GetName() string {
@@ -13257,7 +14057,7 @@ type DescribeElectionHistoryResponse_Change struct {
 
 func (x *DescribeElectionHistoryResponse_Change) Reset() {
 	*x = DescribeElectionHistoryResponse_Change{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[181]
+	mi := &file_quorate_v1_admin_proto_msgTypes[189]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13269,7 +14069,7 @@ func (x *DescribeElectionHistoryResponse_Change) String() string {
 func (*DescribeElectionHistoryResponse_Change) ProtoMessage() {}
 
 func (x *DescribeElectionHistoryResponse_Change) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[181]
+	mi := &file_quorate_v1_admin_proto_msgTypes[189]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13282,7 +14082,7 @@ func (x *DescribeElectionHistoryResponse_Change) ProtoReflect() protoreflect.Mes
 
 // Deprecated: Use DescribeElectionHistoryResponse_Change.ProtoReflect.Descriptor instead.
 func (*DescribeElectionHistoryResponse_Change) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{107, 0}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{112, 0}
 }
 
 func (x *DescribeElectionHistoryResponse_Change) GetWallMs() uint64 {
@@ -13356,7 +14156,7 @@ type DescribeAuditLogResponse_Entry struct {
 
 func (x *DescribeAuditLogResponse_Entry) Reset() {
 	*x = DescribeAuditLogResponse_Entry{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[182]
+	mi := &file_quorate_v1_admin_proto_msgTypes[190]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13368,7 +14168,7 @@ func (x *DescribeAuditLogResponse_Entry) String() string {
 func (*DescribeAuditLogResponse_Entry) ProtoMessage() {}
 
 func (x *DescribeAuditLogResponse_Entry) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[182]
+	mi := &file_quorate_v1_admin_proto_msgTypes[190]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13381,7 +14181,7 @@ func (x *DescribeAuditLogResponse_Entry) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribeAuditLogResponse_Entry.ProtoReflect.Descriptor instead.
 func (*DescribeAuditLogResponse_Entry) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{109, 0}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{114, 0}
 }
 
 func (x *DescribeAuditLogResponse_Entry) GetWallMs() uint64 {
@@ -13441,7 +14241,7 @@ const file_quorate_v1_admin_proto_rawDesc = "" +
 	"quorate.v1\x1a\x17quorate/v1/broker.proto\x1a\x17quorate/v1/common.proto\x1a\x18quorate/v1/records.proto\"}\n" +
 	"\x0fCommandsRequest\x124\n" +
 	"\bcommands\x18\x01 \x03(\v2\x18.quorate.v1.AdminCommandR\bcommands\x124\n" +
-	"\acontext\x18\x0f \x01(\v2\x1a.quorate.v1.RequestContextR\acontext\"\x93\x19\n" +
+	"\acontext\x18\x0f \x01(\v2\x1a.quorate.v1.RequestContextR\acontext\"\xd5\x19\n" +
 	"\fAdminCommand\x12\x16\n" +
 	"\x06number\x18\x01 \x01(\rR\x06number\x12F\n" +
 	"\rcreate_topics\x18\x02 \x01(\v2\x1f.quorate.v1.CreateTopicsRequestH\x00R\fcreateTopics\x12F\n" +
@@ -13484,10 +14284,12 @@ const file_quorate_v1_admin_proto_rawDesc = "" +
 	"\x12describe_move_jobs\x18$ \x01(\v2#.quorate.v1.DescribeMoveJobsRequestH\x00R\x10describeMoveJobs\x12I\n" +
 	"\x0edemote_brokers\x18% \x01(\v2 .quorate.v1.DemoteBrokersRequestH\x00R\rdemoteBrokers\x12L\n" +
 	"\x0fpromote_brokers\x18& \x01(\v2!.quorate.v1.PromoteBrokersRequestH\x00R\x0epromoteBrokers\x12[\n" +
-	"\x14describe_leaderships\x18' \x01(\v2&.quorate.v1.DescribeLeadershipsRequestH\x00R\x13describeLeadershipsB\t\n" +
+	"\x14describe_leaderships\x18' \x01(\v2&.quorate.v1.DescribeLeadershipsRequestH\x00R\x13describeLeaderships\x12@\n" +
+	"\vreport_node\x18( \x01(\v2\x1d.quorate.v1.ReportNodeRequestH\x00R\n" +
+	"reportNodeB\t\n" +
 	"\arequest\"E\n" +
 	"\x10CommandsResponse\x121\n" +
-	"\aanswers\x18\x01 \x03(\v2\x17.quorate.v1.AdminAnswerR\aanswers\"\xe2\x19\n" +
+	"\aanswers\x18\x01 \x03(\v2\x17.quorate.v1.AdminAnswerR\aanswers\"\xa5\x1a\n" +
 	"\vAdminAnswer\x12\x16\n" +
 	"\x06number\x18\x01 \x01(\rR\x06number\x12G\n" +
 	"\rcreate_topics\x18\x02 \x01(\v2 .quorate.v1.CreateTopicsResponseH\x00R\fcreateTopics\x12G\n" +
@@ -13530,7 +14332,9 @@ const file_quorate_v1_admin_proto_rawDesc = "" +
 	"\x12describe_move_jobs\x18$ \x01(\v2$.quorate.v1.DescribeMoveJobsResponseH\x00R\x10describeMoveJobs\x12J\n" +
 	"\x0edemote_brokers\x18% \x01(\v2!.quorate.v1.DemoteBrokersResponseH\x00R\rdemoteBrokers\x12M\n" +
 	"\x0fpromote_brokers\x18& \x01(\v2\".quorate.v1.PromoteBrokersResponseH\x00R\x0epromoteBrokers\x12\\\n" +
-	"\x14describe_leaderships\x18' \x01(\v2'.quorate.v1.DescribeLeadershipsResponseH\x00R\x13describeLeaderships\x12)\n" +
+	"\x14describe_leaderships\x18' \x01(\v2'.quorate.v1.DescribeLeadershipsResponseH\x00R\x13describeLeaderships\x12A\n" +
+	"\vreport_node\x18( \x01(\v2\x1e.quorate.v1.ReportNodeResponseH\x00R\n" +
+	"reportNode\x12)\n" +
 	"\x05error\x18\x0f \x01(\v2\x11.quorate.v1.ErrorH\x00R\x05errorB\t\n" +
 	"\aoutcome\"\xb6\x03\n" +
 	"\bNewTopic\x12\x12\n" +
@@ -13710,7 +14514,7 @@ const file_quorate_v1_admin_proto_rawDesc = "" +
 	"\x06result\x1aO\n" +
 	"\aRefused\x12\x1b\n" +
 	"\tbroker_id\x18\x01 \x01(\x05R\bbrokerId\x12'\n" +
-	"\x05error\x18\x02 \x01(\v2\x11.quorate.v1.ErrorR\x05error\"\xfa\x05\n" +
+	"\x05error\x18\x02 \x01(\v2\x11.quorate.v1.ErrorR\x05error\"\xac\x06\n" +
 	"\x11BrokerDescription\x12\x1b\n" +
 	"\tbroker_id\x18\x01 \x01(\x05R\bbrokerId\x12!\n" +
 	"\fbroker_epoch\x18\x02 \x01(\x04R\vbrokerEpoch\x12%\n" +
@@ -13728,10 +14532,18 @@ const file_quorate_v1_admin_proto_rawDesc = "" +
 	"\rfenced_reason\x18\r \x01(\tH\x02R\ffencedReason\x88\x01\x01\x12*\n" +
 	"\x11cordoned_log_dirs\x18\x0e \x03(\fR\x0fcordonedLogDirs\x12S\n" +
 	"\x13min_insync_replicas\x18\x0f \x01(\v2#.quorate.v1.BrokerMinInsyncReplicasR\x11minInsyncReplicas\x120\n" +
-	"\bdemotion\x18\x10 \x01(\v2\x14.quorate.v1.DemotionR\bdemotionB\a\n" +
+	"\bdemotion\x18\x10 \x01(\v2\x14.quorate.v1.DemotionR\bdemotion\x120\n" +
+	"\bsickness\x18\x11 \x01(\v2\x14.quorate.v1.SicknessR\bsicknessB\a\n" +
 	"\x05_rackB\x18\n" +
 	"\x16_ms_since_last_contactB\x10\n" +
-	"\x0e_fenced_reason\"\x8b\x01\n" +
+	"\x0e_fenced_reason\"\xd8\x01\n" +
+	"\bSickness\x12-\n" +
+	"\asymptom\x18\x01 \x01(\x0e2\x13.quorate.v1.SymptomR\asymptom\x12/\n" +
+	"\x05stage\x18\x02 \x01(\x0e2\x19.quorate.v1.SicknessStageR\x05stage\x12,\n" +
+	"\x12since_timestamp_ms\x18\x03 \x01(\x04R\x10sinceTimestampMs\x12\x12\n" +
+	"\x04seen\x18\x04 \x03(\tR\x04seen\x12\x12\n" +
+	"\x04done\x18\x05 \x01(\tR\x04done\x12\x16\n" +
+	"\x06remedy\x18\x06 \x01(\tR\x06remedy\"\x8b\x01\n" +
 	"\x17BrokerMinInsyncReplicas\x12\x19\n" +
 	"\x05value\x18\x01 \x01(\rH\x00R\x05value\x88\x01\x01\x12 \n" +
 	"\fis_from_file\x18\x02 \x01(\bR\n" +
@@ -13981,7 +14793,43 @@ const file_quorate_v1_admin_proto_rawDesc = "" +
 	"broker_ids\x18\x01 \x03(\x05R\tbrokerIds\x12#\n" +
 	"\rvalidate_only\x18\x02 \x01(\bR\fvalidateOnly\x124\n" +
 	"\acontext\x18\x0f \x01(\v2\x1a.quorate.v1.RequestContextR\acontext\"\x18\n" +
-	"\x16PromoteBrokersResponse\"\xac\x01\n" +
+	"\x16PromoteBrokersResponse\"\x8c\x02\n" +
+	"\x11ReportNodeRequest\x12\x17\n" +
+	"\anode_id\x18\x01 \x01(\x05R\x06nodeId\x12\x1d\n" +
+	"\n" +
+	"has_broker\x18\x02 \x01(\bR\thasBroker\x12#\n" +
+	"\ris_overloaded\x18\x03 \x01(\bR\fisOverloaded\x12.\n" +
+	"\x05disks\x18\x04 \x03(\v2\x18.quorate.v1.DiskSightingR\x05disks\x124\n" +
+	"\abrokers\x18\x05 \x03(\v2\x1a.quorate.v1.BrokerSightingR\abrokers\x124\n" +
+	"\acontext\x18\x0f \x01(\v2\x1a.quorate.v1.RequestContextR\acontext\"\x9a\x01\n" +
+	"\fDiskSighting\x12\x12\n" +
+	"\x04path\x18\x01 \x01(\tR\x04path\x127\n" +
+	"\toperation\x18\x02 \x01(\x0e2\x19.quorate.v1.DiskOperationR\toperation\x12\x1d\n" +
+	"\n" +
+	"waiting_ms\x18\x03 \x01(\x04R\twaitingMs\x12\x1e\n" +
+	"\vslow_for_ms\x18\x04 \x01(\x04R\tslowForMs\"\xce\x01\n" +
+	"\x0eBrokerSighting\x12\x1b\n" +
+	"\tbroker_id\x18\x01 \x01(\x05R\bbrokerId\x12!\n" +
+	"\fbroker_epoch\x18\x02 \x01(\x04R\vbrokerEpoch\x12\x18\n" +
+	"\aaddress\x18\x03 \x01(\tR\aaddress\x12#\n" +
+	"\rhas_responded\x18\x04 \x01(\bR\fhasResponded\x12\x1d\n" +
+	"\n" +
+	"waiting_ms\x18\x05 \x01(\x04R\twaitingMs\x12\x1e\n" +
+	"\vslow_for_ms\x18\x06 \x01(\x04R\tslowForMs\"\xaa\x03\n" +
+	"\x12ReportNodeResponse\x12\x1d\n" +
+	"\n" +
+	"is_enabled\x18\x01 \x01(\bR\tisEnabled\x12\x1f\n" +
+	"\vinterval_ms\x18\x02 \x01(\rR\n" +
+	"intervalMs\x12F\n" +
+	"\awatched\x18\x03 \x03(\v2,.quorate.v1.ReportNodeResponse.WatchedBrokerR\awatched\x129\n" +
+	"\x03end\x18\x04 \x01(\v2'.quorate.v1.ReportNodeResponse.EndOrderR\x03end\x1a\x89\x01\n" +
+	"\rWatchedBroker\x12\x1b\n" +
+	"\tbroker_id\x18\x01 \x01(\x05R\bbrokerId\x12!\n" +
+	"\fbroker_epoch\x18\x02 \x01(\x04R\vbrokerEpoch\x128\n" +
+	"\tlisteners\x18\x03 \x03(\v2\x1a.quorate.v1.BrokerEndpointR\tlisteners\x1aE\n" +
+	"\bEndOrder\x12!\n" +
+	"\fbroker_epoch\x18\x01 \x01(\x04R\vbrokerEpoch\x12\x16\n" +
+	"\x06reason\x18\x02 \x01(\tR\x06reason\"\xac\x01\n" +
 	"\x1aDescribeLeadershipsRequest\x12\x1d\n" +
 	"\n" +
 	"broker_ids\x18\x01 \x03(\x05R\tbrokerIds\x129\n" +
@@ -14004,12 +14852,16 @@ const file_quorate_v1_admin_proto_rawDesc = "" +
 	"broker_ids\x18\x01 \x03(\x05R\tbrokerIds\x12;\n" +
 	"\x1abroker_min_insync_replicas\x18\x02 \x01(\rR\x17brokerMinInsyncReplicas\x129\n" +
 	"\vconsistency\x18\x03 \x01(\x0e2\x17.quorate.v1.ConsistencyR\vconsistency\x124\n" +
-	"\acontext\x18\x0f \x01(\v2\x1a.quorate.v1.RequestContextR\acontext\"\xaf\x04\n" +
+	"\acontext\x18\x0f \x01(\v2\x1a.quorate.v1.RequestContextR\acontext\"\xac\x05\n" +
 	"\x1aDescribeStopImpactResponse\x12-\n" +
 	"\x12offline_partitions\x18\x01 \x01(\rR\x11offlinePartitions\x127\n" +
 	"\x18under_min_isr_partitions\x18\x02 \x01(\rR\x15underMinIsrPartitions\x12D\n" +
 	"\x06topics\x18\x03 \x03(\v2,.quorate.v1.DescribeStopImpactResponse.TopicR\x06topics\x121\n" +
-	"\tread_from\x18\x04 \x01(\v2\x14.quorate.v1.ReadFromR\breadFrom\x1a\xef\x01\n" +
+	"\tread_from\x18\x04 \x01(\v2\x14.quorate.v1.ReadFromR\breadFrom\x12Q\n" +
+	"\fsick_brokers\x18\x05 \x01(\v2..quorate.v1.DescribeStopImpactResponse.BrokersR\vsickBrokers\x1a(\n" +
+	"\aBrokers\x12\x1d\n" +
+	"\n" +
+	"broker_ids\x18\x01 \x03(\x05R\tbrokerIds\x1a\xef\x01\n" +
 	"\x05Topic\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12.\n" +
 	"\x13min_insync_replicas\x18\x02 \x01(\rR\x11minInsyncReplicas\x12K\n" +
@@ -14395,7 +15247,23 @@ const file_quorate_v1_admin_proto_rawDesc = "" +
 	"\vConsistency\x12\x1b\n" +
 	"\x17CONSISTENCY_UNSPECIFIED\x10\x00\x12\x1c\n" +
 	"\x18CONSISTENCY_LINEARIZABLE\x10\x01\x12\x15\n" +
-	"\x11CONSISTENCY_LOCAL\x10\x02*\xc4\x01\n" +
+	"\x11CONSISTENCY_LOCAL\x10\x02*\xf9\x01\n" +
+	"\aSymptom\x12\x17\n" +
+	"\x13SYMPTOM_UNSPECIFIED\x10\x00\x12\x15\n" +
+	"\x11SYMPTOM_DISK_HUNG\x10\x01\x12\x15\n" +
+	"\x11SYMPTOM_DISK_SLOW\x10\x02\x12\x12\n" +
+	"\x0eSYMPTOM_FROZEN\x10\x03\x12\x10\n" +
+	"\fSYMPTOM_LOST\x10\x04\x12\x17\n" +
+	"\x13SYMPTOM_UNREACHABLE\x10\x05\x12\x17\n" +
+	"\x13SYMPTOM_LINK_BROKEN\x10\x06\x12\x15\n" +
+	"\x11SYMPTOM_LINK_SLOW\x10\a\x12\x1a\n" +
+	"\x16SYMPTOM_FOLLOWERS_LOST\x10\b\x12\x1c\n" +
+	"\x18SYMPTOM_METADATA_STALLED\x10\t*\x89\x01\n" +
+	"\rSicknessStage\x12\x1e\n" +
+	"\x1aSICKNESS_STAGE_UNSPECIFIED\x10\x00\x12\x1b\n" +
+	"\x17SICKNESS_STAGE_REPORTED\x10\x01\x12\x1c\n" +
+	"\x18SICKNESS_STAGE_SIDELINED\x10\x02\x12\x1d\n" +
+	"\x19SICKNESS_STAGE_RECOVERING\x10\x03*\xc4\x01\n" +
 	"\x12ConfigResourceType\x12$\n" +
 	" CONFIG_RESOURCE_TYPE_UNSPECIFIED\x10\x00\x12\x1e\n" +
 	"\x1aCONFIG_RESOURCE_TYPE_TOPIC\x10\x02\x12\x1f\n" +
@@ -14460,7 +15328,11 @@ const file_quorate_v1_admin_proto_rawDesc = "" +
 	"\x11AclPermissionType\x12#\n" +
 	"\x1fACL_PERMISSION_TYPE_UNSPECIFIED\x10\x00\x12\x1c\n" +
 	"\x18ACL_PERMISSION_TYPE_DENY\x10\x02\x12\x1d\n" +
-	"\x19ACL_PERMISSION_TYPE_ALLOW\x10\x03*\x84\x01\n" +
+	"\x19ACL_PERMISSION_TYPE_ALLOW\x10\x03*d\n" +
+	"\rDiskOperation\x12\x1e\n" +
+	"\x1aDISK_OPERATION_UNSPECIFIED\x10\x00\x12\x19\n" +
+	"\x15DISK_OPERATION_APPEND\x10\x01\x12\x18\n" +
+	"\x14DISK_OPERATION_FLUSH\x10\x02*\x84\x01\n" +
 	"\tKeptCause\x12\x1a\n" +
 	"\x16KEPT_CAUSE_UNSPECIFIED\x10\x00\x12\x1b\n" +
 	"\x17KEPT_CAUSE_ONLY_REPLICA\x10\x01\x12\x1f\n" +
@@ -14476,7 +15348,7 @@ const file_quorate_v1_admin_proto_rawDesc = "" +
 	" FEATURE_UPGRADE_TYPE_UNSPECIFIED\x10\x00\x12 \n" +
 	"\x1cFEATURE_UPGRADE_TYPE_UPGRADE\x10\x01\x12'\n" +
 	"#FEATURE_UPGRADE_TYPE_SAFE_DOWNGRADE\x10\x02\x12)\n" +
-	"%FEATURE_UPGRADE_TYPE_UNSAFE_DOWNGRADE\x10\x032\x82!\n" +
+	"%FEATURE_UPGRADE_TYPE_UNSAFE_DOWNGRADE\x10\x032\xcf!\n" +
 	"\fAdminService\x12Q\n" +
 	"\fCreateTopics\x12\x1f.quorate.v1.CreateTopicsRequest\x1a .quorate.v1.CreateTopicsResponse\x12Q\n" +
 	"\fDeleteTopics\x12\x1f.quorate.v1.DeleteTopicsRequest\x1a .quorate.v1.DeleteTopicsResponse\x12K\n" +
@@ -14523,7 +15395,9 @@ const file_quorate_v1_admin_proto_rawDesc = "" +
 	"\vCheckHealth\x12\x1e.quorate.v1.CheckHealthRequest\x1a\x1f.quorate.v1.CheckHealthResponse\x12T\n" +
 	"\rDemoteBrokers\x12 .quorate.v1.DemoteBrokersRequest\x1a!.quorate.v1.DemoteBrokersResponse\x12W\n" +
 	"\x0ePromoteBrokers\x12!.quorate.v1.PromoteBrokersRequest\x1a\".quorate.v1.PromoteBrokersResponse\x12f\n" +
-	"\x13DescribeLeaderships\x12&.quorate.v1.DescribeLeadershipsRequest\x1a'.quorate.v1.DescribeLeadershipsResponse\x12I\n" +
+	"\x13DescribeLeaderships\x12&.quorate.v1.DescribeLeadershipsRequest\x1a'.quorate.v1.DescribeLeadershipsResponse\x12K\n" +
+	"\n" +
+	"ReportNode\x12\x1d.quorate.v1.ReportNodeRequest\x1a\x1e.quorate.v1.ReportNodeResponse\x12I\n" +
 	"\bCommands\x12\x1b.quorate.v1.CommandsRequest\x1a\x1c.quorate.v1.CommandsResponse(\x010\x01B\x9d\x01\n" +
 	"\x0ecom.quorate.v1B\n" +
 	"AdminProtoP\x01Z6example.com/quorate/go-broker/gen/quorate/v1;quoratev1\xa2\x02\x03QXX\xaa\x02\n" +
@@ -14542,617 +15416,643 @@ func file_quorate_v1_admin_proto_rawDescGZIP() []byte {
 	return file_quorate_v1_admin_proto_rawDescData
 }
 
-var file_quorate_v1_admin_proto_enumTypes = make([]protoimpl.EnumInfo, 13)
-var file_quorate_v1_admin_proto_msgTypes = make([]protoimpl.MessageInfo, 183)
+var file_quorate_v1_admin_proto_enumTypes = make([]protoimpl.EnumInfo, 16)
+var file_quorate_v1_admin_proto_msgTypes = make([]protoimpl.MessageInfo, 191)
 var file_quorate_v1_admin_proto_goTypes = []any{
 	(ElectionType)(0),                                       // 0: quorate.v1.ElectionType
 	(Consistency)(0),                                        // 1: quorate.v1.Consistency
-	(ConfigResourceType)(0),                                 // 2: quorate.v1.ConfigResourceType
-	(ConfigOperation)(0),                                    // 3: quorate.v1.ConfigOperation
-	(ConfigSource)(0),                                       // 4: quorate.v1.ConfigSource
-	(ConfigType)(0),                                         // 5: quorate.v1.ConfigType
-	(AclResourceType)(0),                                    // 6: quorate.v1.AclResourceType
-	(AclPatternType)(0),                                     // 7: quorate.v1.AclPatternType
-	(AclOperation)(0),                                       // 8: quorate.v1.AclOperation
-	(AclPermissionType)(0),                                  // 9: quorate.v1.AclPermissionType
-	(KeptCause)(0),                                          // 10: quorate.v1.KeptCause
-	(QuotaMatch)(0),                                         // 11: quorate.v1.QuotaMatch
-	(FeatureUpgradeType)(0),                                 // 12: quorate.v1.FeatureUpgradeType
-	(*CommandsRequest)(nil),                                 // 13: quorate.v1.CommandsRequest
-	(*AdminCommand)(nil),                                    // 14: quorate.v1.AdminCommand
-	(*CommandsResponse)(nil),                                // 15: quorate.v1.CommandsResponse
-	(*AdminAnswer)(nil),                                     // 16: quorate.v1.AdminAnswer
-	(*NewTopic)(nil),                                        // 17: quorate.v1.NewTopic
-	(*TopicConfig)(nil),                                     // 18: quorate.v1.TopicConfig
-	(*CreateTopicsRequest)(nil),                             // 19: quorate.v1.CreateTopicsRequest
-	(*CreateTopicsResponse)(nil),                            // 20: quorate.v1.CreateTopicsResponse
-	(*TopicSelector)(nil),                                   // 21: quorate.v1.TopicSelector
-	(*DeleteTopicsRequest)(nil),                             // 22: quorate.v1.DeleteTopicsRequest
-	(*DeleteTopicsResponse)(nil),                            // 23: quorate.v1.DeleteTopicsResponse
-	(*CreatePartitionsRequest)(nil),                         // 24: quorate.v1.CreatePartitionsRequest
-	(*CreatePartitionsResponse)(nil),                        // 25: quorate.v1.CreatePartitionsResponse
-	(*TopicPartition)(nil),                                  // 26: quorate.v1.TopicPartition
-	(*ElectLeadersRequest)(nil),                             // 27: quorate.v1.ElectLeadersRequest
-	(*ElectLeadersResponse)(nil),                            // 28: quorate.v1.ElectLeadersResponse
-	(*ReadFrom)(nil),                                        // 29: quorate.v1.ReadFrom
-	(*ListTopicsRequest)(nil),                               // 30: quorate.v1.ListTopicsRequest
-	(*ListTopicsResponse)(nil),                              // 31: quorate.v1.ListTopicsResponse
-	(*DescribeTopicsRequest)(nil),                           // 32: quorate.v1.DescribeTopicsRequest
-	(*DescribeTopicsResponse)(nil),                          // 33: quorate.v1.DescribeTopicsResponse
-	(*TopicDescription)(nil),                                // 34: quorate.v1.TopicDescription
-	(*PartitionDescription)(nil),                            // 35: quorate.v1.PartitionDescription
-	(*DescribeBrokersRequest)(nil),                          // 36: quorate.v1.DescribeBrokersRequest
-	(*DescribeBrokersResponse)(nil),                         // 37: quorate.v1.DescribeBrokersResponse
-	(*BrokerDescription)(nil),                               // 38: quorate.v1.BrokerDescription
-	(*BrokerMinInsyncReplicas)(nil),                         // 39: quorate.v1.BrokerMinInsyncReplicas
-	(*UnregisterBrokerRequest)(nil),                         // 40: quorate.v1.UnregisterBrokerRequest
-	(*UnregisterBrokerResponse)(nil),                        // 41: quorate.v1.UnregisterBrokerResponse
-	(*ConfigResource)(nil),                                  // 42: quorate.v1.ConfigResource
-	(*AlterConfigsRequest)(nil),                             // 43: quorate.v1.AlterConfigsRequest
-	(*AlterConfigsResponse)(nil),                            // 44: quorate.v1.AlterConfigsResponse
-	(*AlteredResource)(nil),                                 // 45: quorate.v1.AlteredResource
-	(*IncrementalAlterConfigsRequest)(nil),                  // 46: quorate.v1.IncrementalAlterConfigsRequest
-	(*IncrementalAlterConfigsResponse)(nil),                 // 47: quorate.v1.IncrementalAlterConfigsResponse
-	(*DescribeConfigsRequest)(nil),                          // 48: quorate.v1.DescribeConfigsRequest
-	(*DescribeConfigsResponse)(nil),                         // 49: quorate.v1.DescribeConfigsResponse
-	(*ListConfigResourcesRequest)(nil),                      // 50: quorate.v1.ListConfigResourcesRequest
-	(*ListConfigResourcesResponse)(nil),                     // 51: quorate.v1.ListConfigResourcesResponse
-	(*AlterPartitionReassignmentsRequest)(nil),              // 52: quorate.v1.AlterPartitionReassignmentsRequest
-	(*AlterPartitionReassignmentsResponse)(nil),             // 53: quorate.v1.AlterPartitionReassignmentsResponse
-	(*ListPartitionReassignmentsRequest)(nil),               // 54: quorate.v1.ListPartitionReassignmentsRequest
-	(*ListPartitionReassignmentsResponse)(nil),              // 55: quorate.v1.ListPartitionReassignmentsResponse
-	(*Acl)(nil),                                             // 56: quorate.v1.Acl
-	(*AclFilter)(nil),                                       // 57: quorate.v1.AclFilter
-	(*CreateAclsRequest)(nil),                               // 58: quorate.v1.CreateAclsRequest
-	(*CreateAclsResponse)(nil),                              // 59: quorate.v1.CreateAclsResponse
-	(*DeleteAclsRequest)(nil),                               // 60: quorate.v1.DeleteAclsRequest
-	(*DeleteAclsResponse)(nil),                              // 61: quorate.v1.DeleteAclsResponse
-	(*DescribeAclsRequest)(nil),                             // 62: quorate.v1.DescribeAclsRequest
-	(*DescribeAclsResponse)(nil),                            // 63: quorate.v1.DescribeAclsResponse
-	(*PartitionMove)(nil),                                   // 64: quorate.v1.PartitionMove
-	(*StartMoveJobRequest)(nil),                             // 65: quorate.v1.StartMoveJobRequest
-	(*StartMoveJobResponse)(nil),                            // 66: quorate.v1.StartMoveJobResponse
-	(*CancelMoveJobRequest)(nil),                            // 67: quorate.v1.CancelMoveJobRequest
-	(*CancelMoveJobResponse)(nil),                           // 68: quorate.v1.CancelMoveJobResponse
-	(*RecommissionBrokerRequest)(nil),                       // 69: quorate.v1.RecommissionBrokerRequest
-	(*RecommissionBrokerResponse)(nil),                      // 70: quorate.v1.RecommissionBrokerResponse
-	(*DescribeMoveJobsRequest)(nil),                         // 71: quorate.v1.DescribeMoveJobsRequest
-	(*DescribeMoveJobsResponse)(nil),                        // 72: quorate.v1.DescribeMoveJobsResponse
-	(*HealingStatus)(nil),                                   // 73: quorate.v1.HealingStatus
-	(*MoveJobDescription)(nil),                              // 74: quorate.v1.MoveJobDescription
-	(*DemoteBrokersRequest)(nil),                            // 75: quorate.v1.DemoteBrokersRequest
-	(*DemoteBrokersResponse)(nil),                           // 76: quorate.v1.DemoteBrokersResponse
-	(*PromoteBrokersRequest)(nil),                           // 77: quorate.v1.PromoteBrokersRequest
-	(*PromoteBrokersResponse)(nil),                          // 78: quorate.v1.PromoteBrokersResponse
-	(*DescribeLeadershipsRequest)(nil),                      // 79: quorate.v1.DescribeLeadershipsRequest
-	(*DescribeLeadershipsResponse)(nil),                     // 80: quorate.v1.DescribeLeadershipsResponse
-	(*DescribeStopImpactRequest)(nil),                       // 81: quorate.v1.DescribeStopImpactRequest
-	(*DescribeStopImpactResponse)(nil),                      // 82: quorate.v1.DescribeStopImpactResponse
-	(*ExplainRequest)(nil),                                  // 83: quorate.v1.ExplainRequest
-	(*ExplainResponse)(nil),                                 // 84: quorate.v1.ExplainResponse
-	(*BrokerExplanation)(nil),                               // 85: quorate.v1.BrokerExplanation
-	(*PartitionExplanation)(nil),                            // 86: quorate.v1.PartitionExplanation
-	(*QuotaEntityPart)(nil),                                 // 87: quorate.v1.QuotaEntityPart
-	(*AlterClientQuotasRequest)(nil),                        // 88: quorate.v1.AlterClientQuotasRequest
-	(*AlterClientQuotasResponse)(nil),                       // 89: quorate.v1.AlterClientQuotasResponse
-	(*DescribeClientQuotasRequest)(nil),                     // 90: quorate.v1.DescribeClientQuotasRequest
-	(*DescribeClientQuotasResponse)(nil),                    // 91: quorate.v1.DescribeClientQuotasResponse
-	(*AlterUserScramCredentialsRequest)(nil),                // 92: quorate.v1.AlterUserScramCredentialsRequest
-	(*AlterUserScramCredentialsResponse)(nil),               // 93: quorate.v1.AlterUserScramCredentialsResponse
-	(*DescribeUserScramCredentialsRequest)(nil),             // 94: quorate.v1.DescribeUserScramCredentialsRequest
-	(*DescribeUserScramCredentialsResponse)(nil),            // 95: quorate.v1.DescribeUserScramCredentialsResponse
-	(*DelegationToken)(nil),                                 // 96: quorate.v1.DelegationToken
-	(*CreateDelegationTokenRequest)(nil),                    // 97: quorate.v1.CreateDelegationTokenRequest
-	(*CreateDelegationTokenResponse)(nil),                   // 98: quorate.v1.CreateDelegationTokenResponse
-	(*TokenSelector)(nil),                                   // 99: quorate.v1.TokenSelector
-	(*RenewDelegationTokenRequest)(nil),                     // 100: quorate.v1.RenewDelegationTokenRequest
-	(*RenewDelegationTokenResponse)(nil),                    // 101: quorate.v1.RenewDelegationTokenResponse
-	(*ExpireDelegationTokenRequest)(nil),                    // 102: quorate.v1.ExpireDelegationTokenRequest
-	(*ExpireDelegationTokenResponse)(nil),                   // 103: quorate.v1.ExpireDelegationTokenResponse
-	(*DescribeDelegationTokenRequest)(nil),                  // 104: quorate.v1.DescribeDelegationTokenRequest
-	(*DescribeDelegationTokenResponse)(nil),                 // 105: quorate.v1.DescribeDelegationTokenResponse
-	(*UpdateFeaturesRequest)(nil),                           // 106: quorate.v1.UpdateFeaturesRequest
-	(*UpdateFeaturesResponse)(nil),                          // 107: quorate.v1.UpdateFeaturesResponse
-	(*DescribeFeaturesRequest)(nil),                         // 108: quorate.v1.DescribeFeaturesRequest
-	(*DescribeFeaturesResponse)(nil),                        // 109: quorate.v1.DescribeFeaturesResponse
-	(*DescribeQuorumRequest)(nil),                           // 110: quorate.v1.DescribeQuorumRequest
-	(*DescribeQuorumResponse)(nil),                          // 111: quorate.v1.DescribeQuorumResponse
-	(*StateAlarm)(nil),                                      // 112: quorate.v1.StateAlarm
-	(*ChangeVotersRequest)(nil),                             // 113: quorate.v1.ChangeVotersRequest
-	(*ChangeVotersResponse)(nil),                            // 114: quorate.v1.ChangeVotersResponse
-	(*TransferLeadershipRequest)(nil),                       // 115: quorate.v1.TransferLeadershipRequest
-	(*TransferLeadershipResponse)(nil),                      // 116: quorate.v1.TransferLeadershipResponse
-	(*DescribeClusterRequest)(nil),                          // 117: quorate.v1.DescribeClusterRequest
-	(*DescribeClusterResponse)(nil),                         // 118: quorate.v1.DescribeClusterResponse
-	(*DescribeElectionHistoryRequest)(nil),                  // 119: quorate.v1.DescribeElectionHistoryRequest
-	(*DescribeElectionHistoryResponse)(nil),                 // 120: quorate.v1.DescribeElectionHistoryResponse
-	(*DescribeAuditLogRequest)(nil),                         // 121: quorate.v1.DescribeAuditLogRequest
-	(*DescribeAuditLogResponse)(nil),                        // 122: quorate.v1.DescribeAuditLogResponse
-	(*CheckHealthRequest)(nil),                              // 123: quorate.v1.CheckHealthRequest
-	(*FailedDirectory)(nil),                                 // 124: quorate.v1.FailedDirectory
-	(*CheckHealthResponse)(nil),                             // 125: quorate.v1.CheckHealthResponse
-	(*NewTopic_Assignment)(nil),                             // 126: quorate.v1.NewTopic.Assignment
-	(*NewTopic_PartitionReplicas)(nil),                      // 127: quorate.v1.NewTopic.PartitionReplicas
-	(*CreateTopicsResponse_Topic)(nil),                      // 128: quorate.v1.CreateTopicsResponse.Topic
-	(*CreateTopicsResponse_Created)(nil),                    // 129: quorate.v1.CreateTopicsResponse.Created
-	(*DeleteTopicsResponse_Topic)(nil),                      // 130: quorate.v1.DeleteTopicsResponse.Topic
-	(*CreatePartitionsRequest_Topic)(nil),                   // 131: quorate.v1.CreatePartitionsRequest.Topic
-	(*CreatePartitionsRequest_Assignment)(nil),              // 132: quorate.v1.CreatePartitionsRequest.Assignment
-	(*CreatePartitionsRequest_Replicas)(nil),                // 133: quorate.v1.CreatePartitionsRequest.Replicas
-	(*CreatePartitionsResponse_Topic)(nil),                  // 134: quorate.v1.CreatePartitionsResponse.Topic
-	(*ElectLeadersRequest_Partitions)(nil),                  // 135: quorate.v1.ElectLeadersRequest.Partitions
-	(*ElectLeadersResponse_Partition)(nil),                  // 136: quorate.v1.ElectLeadersResponse.Partition
-	(*ListTopicsResponse_Topic)(nil),                        // 137: quorate.v1.ListTopicsResponse.Topic
-	(*DescribeTopicsRequest_Selection)(nil),                 // 138: quorate.v1.DescribeTopicsRequest.Selection
-	(*DescribeTopicsResponse_Topic)(nil),                    // 139: quorate.v1.DescribeTopicsResponse.Topic
-	(*DescribeTopicsResponse_Refused)(nil),                  // 140: quorate.v1.DescribeTopicsResponse.Refused
-	(*DescribeBrokersRequest_Selection)(nil),                // 141: quorate.v1.DescribeBrokersRequest.Selection
-	(*DescribeBrokersResponse_Broker)(nil),                  // 142: quorate.v1.DescribeBrokersResponse.Broker
-	(*DescribeBrokersResponse_Refused)(nil),                 // 143: quorate.v1.DescribeBrokersResponse.Refused
-	(*AlterConfigsRequest_Resource)(nil),                    // 144: quorate.v1.AlterConfigsRequest.Resource
-	(*AlterConfigsRequest_Config)(nil),                      // 145: quorate.v1.AlterConfigsRequest.Config
-	(*IncrementalAlterConfigsRequest_Resource)(nil),         // 146: quorate.v1.IncrementalAlterConfigsRequest.Resource
-	(*IncrementalAlterConfigsRequest_Change)(nil),           // 147: quorate.v1.IncrementalAlterConfigsRequest.Change
-	(*DescribeConfigsRequest_Resource)(nil),                 // 148: quorate.v1.DescribeConfigsRequest.Resource
-	(*DescribeConfigsRequest_Names)(nil),                    // 149: quorate.v1.DescribeConfigsRequest.Names
-	(*DescribeConfigsResponse_Resource)(nil),                // 150: quorate.v1.DescribeConfigsResponse.Resource
-	(*DescribeConfigsResponse_Config)(nil),                  // 151: quorate.v1.DescribeConfigsResponse.Config
-	(*DescribeConfigsResponse_Synonym)(nil),                 // 152: quorate.v1.DescribeConfigsResponse.Synonym
-	(*AlterPartitionReassignmentsRequest_Topic)(nil),        // 153: quorate.v1.AlterPartitionReassignmentsRequest.Topic
-	(*AlterPartitionReassignmentsRequest_Partition)(nil),    // 154: quorate.v1.AlterPartitionReassignmentsRequest.Partition
-	(*AlterPartitionReassignmentsRequest_Replicas)(nil),     // 155: quorate.v1.AlterPartitionReassignmentsRequest.Replicas
-	(*AlterPartitionReassignmentsResponse_Topic)(nil),       // 156: quorate.v1.AlterPartitionReassignmentsResponse.Topic
-	(*AlterPartitionReassignmentsResponse_Partition)(nil),   // 157: quorate.v1.AlterPartitionReassignmentsResponse.Partition
-	(*ListPartitionReassignmentsRequest_Selection)(nil),     // 158: quorate.v1.ListPartitionReassignmentsRequest.Selection
-	(*ListPartitionReassignmentsRequest_Topic)(nil),         // 159: quorate.v1.ListPartitionReassignmentsRequest.Topic
-	(*ListPartitionReassignmentsResponse_Topic)(nil),        // 160: quorate.v1.ListPartitionReassignmentsResponse.Topic
-	(*ListPartitionReassignmentsResponse_Partition)(nil),    // 161: quorate.v1.ListPartitionReassignmentsResponse.Partition
-	(*CreateAclsResponse_Result)(nil),                       // 162: quorate.v1.CreateAclsResponse.Result
-	(*DeleteAclsResponse_Result)(nil),                       // 163: quorate.v1.DeleteAclsResponse.Result
-	(*DescribeLeadershipsResponse_Topic)(nil),               // 164: quorate.v1.DescribeLeadershipsResponse.Topic
-	(*DescribeStopImpactResponse_Topic)(nil),                // 165: quorate.v1.DescribeStopImpactResponse.Topic
-	(*DescribeStopImpactResponse_Partitions)(nil),           // 166: quorate.v1.DescribeStopImpactResponse.Partitions
-	(*ExplainRequest_Partition)(nil),                        // 167: quorate.v1.ExplainRequest.Partition
-	(*ExplainResponse_Broker)(nil),                          // 168: quorate.v1.ExplainResponse.Broker
-	(*ExplainResponse_Partition)(nil),                       // 169: quorate.v1.ExplainResponse.Partition
-	(*PartitionExplanation_Replica)(nil),                    // 170: quorate.v1.PartitionExplanation.Replica
-	(*PartitionExplanation_LogEnd)(nil),                     // 171: quorate.v1.PartitionExplanation.LogEnd
-	(*PartitionExplanation_Forecast)(nil),                   // 172: quorate.v1.PartitionExplanation.Forecast
-	(*AlterClientQuotasRequest_Entry)(nil),                  // 173: quorate.v1.AlterClientQuotasRequest.Entry
-	(*AlterClientQuotasRequest_Change)(nil),                 // 174: quorate.v1.AlterClientQuotasRequest.Change
-	(*AlterClientQuotasResponse_Result)(nil),                // 175: quorate.v1.AlterClientQuotasResponse.Result
-	(*DescribeClientQuotasRequest_Part)(nil),                // 176: quorate.v1.DescribeClientQuotasRequest.Part
-	(*DescribeClientQuotasResponse_Entry)(nil),              // 177: quorate.v1.DescribeClientQuotasResponse.Entry
-	(*DescribeClientQuotasResponse_Value)(nil),              // 178: quorate.v1.DescribeClientQuotasResponse.Value
-	(*AlterUserScramCredentialsRequest_Deletion)(nil),       // 179: quorate.v1.AlterUserScramCredentialsRequest.Deletion
-	(*AlterUserScramCredentialsRequest_Upsertion)(nil),      // 180: quorate.v1.AlterUserScramCredentialsRequest.Upsertion
-	(*AlterUserScramCredentialsResponse_Result)(nil),        // 181: quorate.v1.AlterUserScramCredentialsResponse.Result
-	(*DescribeUserScramCredentialsRequest_Selection)(nil),   // 182: quorate.v1.DescribeUserScramCredentialsRequest.Selection
-	(*DescribeUserScramCredentialsResponse_User)(nil),       // 183: quorate.v1.DescribeUserScramCredentialsResponse.User
-	(*DescribeUserScramCredentialsResponse_Credential)(nil), // 184: quorate.v1.DescribeUserScramCredentialsResponse.Credential
-	(*DescribeDelegationTokenRequest_Selection)(nil),        // 185: quorate.v1.DescribeDelegationTokenRequest.Selection
-	(*UpdateFeaturesRequest_Update)(nil),                    // 186: quorate.v1.UpdateFeaturesRequest.Update
-	(*DescribeFeaturesResponse_Feature)(nil),                // 187: quorate.v1.DescribeFeaturesResponse.Feature
-	(*DescribeQuorumResponse_Replica)(nil),                  // 188: quorate.v1.DescribeQuorumResponse.Replica
-	(*StateAlarm_Group)(nil),                                // 189: quorate.v1.StateAlarm.Group
-	(*StateAlarm_Member)(nil),                               // 190: quorate.v1.StateAlarm.Member
-	(*ChangeVotersRequest_Add)(nil),                         // 191: quorate.v1.ChangeVotersRequest.Add
-	(*ChangeVotersRequest_Remove)(nil),                      // 192: quorate.v1.ChangeVotersRequest.Remove
-	(*DescribeClusterResponse_Bound)(nil),                   // 193: quorate.v1.DescribeClusterResponse.Bound
-	(*DescribeElectionHistoryResponse_Change)(nil),          // 194: quorate.v1.DescribeElectionHistoryResponse.Change
-	(*DescribeAuditLogResponse_Entry)(nil),                  // 195: quorate.v1.DescribeAuditLogResponse.Entry
-	(*RequestContext)(nil),                                  // 196: quorate.v1.RequestContext
-	(*Error)(nil),                                           // 197: quorate.v1.Error
-	(*BrokerEndpoint)(nil),                                  // 198: quorate.v1.BrokerEndpoint
-	(*SupportedFeature)(nil),                                // 199: quorate.v1.SupportedFeature
-	(*Demotion)(nil),                                        // 200: quorate.v1.Demotion
-	(MoveJobType)(0),                                        // 201: quorate.v1.MoveJobType
-	(MoveJobState)(0),                                       // 202: quorate.v1.MoveJobState
-	(*MoveProblem)(nil),                                     // 203: quorate.v1.MoveProblem
-	(*LeaderAddress)(nil),                                   // 204: quorate.v1.LeaderAddress
-	(*NodeEndpoint)(nil),                                    // 205: quorate.v1.NodeEndpoint
+	(Symptom)(0),                                            // 2: quorate.v1.Symptom
+	(SicknessStage)(0),                                      // 3: quorate.v1.SicknessStage
+	(ConfigResourceType)(0),                                 // 4: quorate.v1.ConfigResourceType
+	(ConfigOperation)(0),                                    // 5: quorate.v1.ConfigOperation
+	(ConfigSource)(0),                                       // 6: quorate.v1.ConfigSource
+	(ConfigType)(0),                                         // 7: quorate.v1.ConfigType
+	(AclResourceType)(0),                                    // 8: quorate.v1.AclResourceType
+	(AclPatternType)(0),                                     // 9: quorate.v1.AclPatternType
+	(AclOperation)(0),                                       // 10: quorate.v1.AclOperation
+	(AclPermissionType)(0),                                  // 11: quorate.v1.AclPermissionType
+	(DiskOperation)(0),                                      // 12: quorate.v1.DiskOperation
+	(KeptCause)(0),                                          // 13: quorate.v1.KeptCause
+	(QuotaMatch)(0),                                         // 14: quorate.v1.QuotaMatch
+	(FeatureUpgradeType)(0),                                 // 15: quorate.v1.FeatureUpgradeType
+	(*CommandsRequest)(nil),                                 // 16: quorate.v1.CommandsRequest
+	(*AdminCommand)(nil),                                    // 17: quorate.v1.AdminCommand
+	(*CommandsResponse)(nil),                                // 18: quorate.v1.CommandsResponse
+	(*AdminAnswer)(nil),                                     // 19: quorate.v1.AdminAnswer
+	(*NewTopic)(nil),                                        // 20: quorate.v1.NewTopic
+	(*TopicConfig)(nil),                                     // 21: quorate.v1.TopicConfig
+	(*CreateTopicsRequest)(nil),                             // 22: quorate.v1.CreateTopicsRequest
+	(*CreateTopicsResponse)(nil),                            // 23: quorate.v1.CreateTopicsResponse
+	(*TopicSelector)(nil),                                   // 24: quorate.v1.TopicSelector
+	(*DeleteTopicsRequest)(nil),                             // 25: quorate.v1.DeleteTopicsRequest
+	(*DeleteTopicsResponse)(nil),                            // 26: quorate.v1.DeleteTopicsResponse
+	(*CreatePartitionsRequest)(nil),                         // 27: quorate.v1.CreatePartitionsRequest
+	(*CreatePartitionsResponse)(nil),                        // 28: quorate.v1.CreatePartitionsResponse
+	(*TopicPartition)(nil),                                  // 29: quorate.v1.TopicPartition
+	(*ElectLeadersRequest)(nil),                             // 30: quorate.v1.ElectLeadersRequest
+	(*ElectLeadersResponse)(nil),                            // 31: quorate.v1.ElectLeadersResponse
+	(*ReadFrom)(nil),                                        // 32: quorate.v1.ReadFrom
+	(*ListTopicsRequest)(nil),                               // 33: quorate.v1.ListTopicsRequest
+	(*ListTopicsResponse)(nil),                              // 34: quorate.v1.ListTopicsResponse
+	(*DescribeTopicsRequest)(nil),                           // 35: quorate.v1.DescribeTopicsRequest
+	(*DescribeTopicsResponse)(nil),                          // 36: quorate.v1.DescribeTopicsResponse
+	(*TopicDescription)(nil),                                // 37: quorate.v1.TopicDescription
+	(*PartitionDescription)(nil),                            // 38: quorate.v1.PartitionDescription
+	(*DescribeBrokersRequest)(nil),                          // 39: quorate.v1.DescribeBrokersRequest
+	(*DescribeBrokersResponse)(nil),                         // 40: quorate.v1.DescribeBrokersResponse
+	(*BrokerDescription)(nil),                               // 41: quorate.v1.BrokerDescription
+	(*Sickness)(nil),                                        // 42: quorate.v1.Sickness
+	(*BrokerMinInsyncReplicas)(nil),                         // 43: quorate.v1.BrokerMinInsyncReplicas
+	(*UnregisterBrokerRequest)(nil),                         // 44: quorate.v1.UnregisterBrokerRequest
+	(*UnregisterBrokerResponse)(nil),                        // 45: quorate.v1.UnregisterBrokerResponse
+	(*ConfigResource)(nil),                                  // 46: quorate.v1.ConfigResource
+	(*AlterConfigsRequest)(nil),                             // 47: quorate.v1.AlterConfigsRequest
+	(*AlterConfigsResponse)(nil),                            // 48: quorate.v1.AlterConfigsResponse
+	(*AlteredResource)(nil),                                 // 49: quorate.v1.AlteredResource
+	(*IncrementalAlterConfigsRequest)(nil),                  // 50: quorate.v1.IncrementalAlterConfigsRequest
+	(*IncrementalAlterConfigsResponse)(nil),                 // 51: quorate.v1.IncrementalAlterConfigsResponse
+	(*DescribeConfigsRequest)(nil),                          // 52: quorate.v1.DescribeConfigsRequest
+	(*DescribeConfigsResponse)(nil),                         // 53: quorate.v1.DescribeConfigsResponse
+	(*ListConfigResourcesRequest)(nil),                      // 54: quorate.v1.ListConfigResourcesRequest
+	(*ListConfigResourcesResponse)(nil),                     // 55: quorate.v1.ListConfigResourcesResponse
+	(*AlterPartitionReassignmentsRequest)(nil),              // 56: quorate.v1.AlterPartitionReassignmentsRequest
+	(*AlterPartitionReassignmentsResponse)(nil),             // 57: quorate.v1.AlterPartitionReassignmentsResponse
+	(*ListPartitionReassignmentsRequest)(nil),               // 58: quorate.v1.ListPartitionReassignmentsRequest
+	(*ListPartitionReassignmentsResponse)(nil),              // 59: quorate.v1.ListPartitionReassignmentsResponse
+	(*Acl)(nil),                                             // 60: quorate.v1.Acl
+	(*AclFilter)(nil),                                       // 61: quorate.v1.AclFilter
+	(*CreateAclsRequest)(nil),                               // 62: quorate.v1.CreateAclsRequest
+	(*CreateAclsResponse)(nil),                              // 63: quorate.v1.CreateAclsResponse
+	(*DeleteAclsRequest)(nil),                               // 64: quorate.v1.DeleteAclsRequest
+	(*DeleteAclsResponse)(nil),                              // 65: quorate.v1.DeleteAclsResponse
+	(*DescribeAclsRequest)(nil),                             // 66: quorate.v1.DescribeAclsRequest
+	(*DescribeAclsResponse)(nil),                            // 67: quorate.v1.DescribeAclsResponse
+	(*PartitionMove)(nil),                                   // 68: quorate.v1.PartitionMove
+	(*StartMoveJobRequest)(nil),                             // 69: quorate.v1.StartMoveJobRequest
+	(*StartMoveJobResponse)(nil),                            // 70: quorate.v1.StartMoveJobResponse
+	(*CancelMoveJobRequest)(nil),                            // 71: quorate.v1.CancelMoveJobRequest
+	(*CancelMoveJobResponse)(nil),                           // 72: quorate.v1.CancelMoveJobResponse
+	(*RecommissionBrokerRequest)(nil),                       // 73: quorate.v1.RecommissionBrokerRequest
+	(*RecommissionBrokerResponse)(nil),                      // 74: quorate.v1.RecommissionBrokerResponse
+	(*DescribeMoveJobsRequest)(nil),                         // 75: quorate.v1.DescribeMoveJobsRequest
+	(*DescribeMoveJobsResponse)(nil),                        // 76: quorate.v1.DescribeMoveJobsResponse
+	(*HealingStatus)(nil),                                   // 77: quorate.v1.HealingStatus
+	(*MoveJobDescription)(nil),                              // 78: quorate.v1.MoveJobDescription
+	(*DemoteBrokersRequest)(nil),                            // 79: quorate.v1.DemoteBrokersRequest
+	(*DemoteBrokersResponse)(nil),                           // 80: quorate.v1.DemoteBrokersResponse
+	(*PromoteBrokersRequest)(nil),                           // 81: quorate.v1.PromoteBrokersRequest
+	(*PromoteBrokersResponse)(nil),                          // 82: quorate.v1.PromoteBrokersResponse
+	(*ReportNodeRequest)(nil),                               // 83: quorate.v1.ReportNodeRequest
+	(*DiskSighting)(nil),                                    // 84: quorate.v1.DiskSighting
+	(*BrokerSighting)(nil),                                  // 85: quorate.v1.BrokerSighting
+	(*ReportNodeResponse)(nil),                              // 86: quorate.v1.ReportNodeResponse
+	(*DescribeLeadershipsRequest)(nil),                      // 87: quorate.v1.DescribeLeadershipsRequest
+	(*DescribeLeadershipsResponse)(nil),                     // 88: quorate.v1.DescribeLeadershipsResponse
+	(*DescribeStopImpactRequest)(nil),                       // 89: quorate.v1.DescribeStopImpactRequest
+	(*DescribeStopImpactResponse)(nil),                      // 90: quorate.v1.DescribeStopImpactResponse
+	(*ExplainRequest)(nil),                                  // 91: quorate.v1.ExplainRequest
+	(*ExplainResponse)(nil),                                 // 92: quorate.v1.ExplainResponse
+	(*BrokerExplanation)(nil),                               // 93: quorate.v1.BrokerExplanation
+	(*PartitionExplanation)(nil),                            // 94: quorate.v1.PartitionExplanation
+	(*QuotaEntityPart)(nil),                                 // 95: quorate.v1.QuotaEntityPart
+	(*AlterClientQuotasRequest)(nil),                        // 96: quorate.v1.AlterClientQuotasRequest
+	(*AlterClientQuotasResponse)(nil),                       // 97: quorate.v1.AlterClientQuotasResponse
+	(*DescribeClientQuotasRequest)(nil),                     // 98: quorate.v1.DescribeClientQuotasRequest
+	(*DescribeClientQuotasResponse)(nil),                    // 99: quorate.v1.DescribeClientQuotasResponse
+	(*AlterUserScramCredentialsRequest)(nil),                // 100: quorate.v1.AlterUserScramCredentialsRequest
+	(*AlterUserScramCredentialsResponse)(nil),               // 101: quorate.v1.AlterUserScramCredentialsResponse
+	(*DescribeUserScramCredentialsRequest)(nil),             // 102: quorate.v1.DescribeUserScramCredentialsRequest
+	(*DescribeUserScramCredentialsResponse)(nil),            // 103: quorate.v1.DescribeUserScramCredentialsResponse
+	(*DelegationToken)(nil),                                 // 104: quorate.v1.DelegationToken
+	(*CreateDelegationTokenRequest)(nil),                    // 105: quorate.v1.CreateDelegationTokenRequest
+	(*CreateDelegationTokenResponse)(nil),                   // 106: quorate.v1.CreateDelegationTokenResponse
+	(*TokenSelector)(nil),                                   // 107: quorate.v1.TokenSelector
+	(*RenewDelegationTokenRequest)(nil),                     // 108: quorate.v1.RenewDelegationTokenRequest
+	(*RenewDelegationTokenResponse)(nil),                    // 109: quorate.v1.RenewDelegationTokenResponse
+	(*ExpireDelegationTokenRequest)(nil),                    // 110: quorate.v1.ExpireDelegationTokenRequest
+	(*ExpireDelegationTokenResponse)(nil),                   // 111: quorate.v1.ExpireDelegationTokenResponse
+	(*DescribeDelegationTokenRequest)(nil),                  // 112: quorate.v1.DescribeDelegationTokenRequest
+	(*DescribeDelegationTokenResponse)(nil),                 // 113: quorate.v1.DescribeDelegationTokenResponse
+	(*UpdateFeaturesRequest)(nil),                           // 114: quorate.v1.UpdateFeaturesRequest
+	(*UpdateFeaturesResponse)(nil),                          // 115: quorate.v1.UpdateFeaturesResponse
+	(*DescribeFeaturesRequest)(nil),                         // 116: quorate.v1.DescribeFeaturesRequest
+	(*DescribeFeaturesResponse)(nil),                        // 117: quorate.v1.DescribeFeaturesResponse
+	(*DescribeQuorumRequest)(nil),                           // 118: quorate.v1.DescribeQuorumRequest
+	(*DescribeQuorumResponse)(nil),                          // 119: quorate.v1.DescribeQuorumResponse
+	(*StateAlarm)(nil),                                      // 120: quorate.v1.StateAlarm
+	(*ChangeVotersRequest)(nil),                             // 121: quorate.v1.ChangeVotersRequest
+	(*ChangeVotersResponse)(nil),                            // 122: quorate.v1.ChangeVotersResponse
+	(*TransferLeadershipRequest)(nil),                       // 123: quorate.v1.TransferLeadershipRequest
+	(*TransferLeadershipResponse)(nil),                      // 124: quorate.v1.TransferLeadershipResponse
+	(*DescribeClusterRequest)(nil),                          // 125: quorate.v1.DescribeClusterRequest
+	(*DescribeClusterResponse)(nil),                         // 126: quorate.v1.DescribeClusterResponse
+	(*DescribeElectionHistoryRequest)(nil),                  // 127: quorate.v1.DescribeElectionHistoryRequest
+	(*DescribeElectionHistoryResponse)(nil),                 // 128: quorate.v1.DescribeElectionHistoryResponse
+	(*DescribeAuditLogRequest)(nil),                         // 129: quorate.v1.DescribeAuditLogRequest
+	(*DescribeAuditLogResponse)(nil),                        // 130: quorate.v1.DescribeAuditLogResponse
+	(*CheckHealthRequest)(nil),                              // 131: quorate.v1.CheckHealthRequest
+	(*FailedDirectory)(nil),                                 // 132: quorate.v1.FailedDirectory
+	(*CheckHealthResponse)(nil),                             // 133: quorate.v1.CheckHealthResponse
+	(*NewTopic_Assignment)(nil),                             // 134: quorate.v1.NewTopic.Assignment
+	(*NewTopic_PartitionReplicas)(nil),                      // 135: quorate.v1.NewTopic.PartitionReplicas
+	(*CreateTopicsResponse_Topic)(nil),                      // 136: quorate.v1.CreateTopicsResponse.Topic
+	(*CreateTopicsResponse_Created)(nil),                    // 137: quorate.v1.CreateTopicsResponse.Created
+	(*DeleteTopicsResponse_Topic)(nil),                      // 138: quorate.v1.DeleteTopicsResponse.Topic
+	(*CreatePartitionsRequest_Topic)(nil),                   // 139: quorate.v1.CreatePartitionsRequest.Topic
+	(*CreatePartitionsRequest_Assignment)(nil),              // 140: quorate.v1.CreatePartitionsRequest.Assignment
+	(*CreatePartitionsRequest_Replicas)(nil),                // 141: quorate.v1.CreatePartitionsRequest.Replicas
+	(*CreatePartitionsResponse_Topic)(nil),                  // 142: quorate.v1.CreatePartitionsResponse.Topic
+	(*ElectLeadersRequest_Partitions)(nil),                  // 143: quorate.v1.ElectLeadersRequest.Partitions
+	(*ElectLeadersResponse_Partition)(nil),                  // 144: quorate.v1.ElectLeadersResponse.Partition
+	(*ListTopicsResponse_Topic)(nil),                        // 145: quorate.v1.ListTopicsResponse.Topic
+	(*DescribeTopicsRequest_Selection)(nil),                 // 146: quorate.v1.DescribeTopicsRequest.Selection
+	(*DescribeTopicsResponse_Topic)(nil),                    // 147: quorate.v1.DescribeTopicsResponse.Topic
+	(*DescribeTopicsResponse_Refused)(nil),                  // 148: quorate.v1.DescribeTopicsResponse.Refused
+	(*DescribeBrokersRequest_Selection)(nil),                // 149: quorate.v1.DescribeBrokersRequest.Selection
+	(*DescribeBrokersResponse_Broker)(nil),                  // 150: quorate.v1.DescribeBrokersResponse.Broker
+	(*DescribeBrokersResponse_Refused)(nil),                 // 151: quorate.v1.DescribeBrokersResponse.Refused
+	(*AlterConfigsRequest_Resource)(nil),                    // 152: quorate.v1.AlterConfigsRequest.Resource
+	(*AlterConfigsRequest_Config)(nil),                      // 153: quorate.v1.AlterConfigsRequest.Config
+	(*IncrementalAlterConfigsRequest_Resource)(nil),         // 154: quorate.v1.IncrementalAlterConfigsRequest.Resource
+	(*IncrementalAlterConfigsRequest_Change)(nil),           // 155: quorate.v1.IncrementalAlterConfigsRequest.Change
+	(*DescribeConfigsRequest_Resource)(nil),                 // 156: quorate.v1.DescribeConfigsRequest.Resource
+	(*DescribeConfigsRequest_Names)(nil),                    // 157: quorate.v1.DescribeConfigsRequest.Names
+	(*DescribeConfigsResponse_Resource)(nil),                // 158: quorate.v1.DescribeConfigsResponse.Resource
+	(*DescribeConfigsResponse_Config)(nil),                  // 159: quorate.v1.DescribeConfigsResponse.Config
+	(*DescribeConfigsResponse_Synonym)(nil),                 // 160: quorate.v1.DescribeConfigsResponse.Synonym
+	(*AlterPartitionReassignmentsRequest_Topic)(nil),        // 161: quorate.v1.AlterPartitionReassignmentsRequest.Topic
+	(*AlterPartitionReassignmentsRequest_Partition)(nil),    // 162: quorate.v1.AlterPartitionReassignmentsRequest.Partition
+	(*AlterPartitionReassignmentsRequest_Replicas)(nil),     // 163: quorate.v1.AlterPartitionReassignmentsRequest.Replicas
+	(*AlterPartitionReassignmentsResponse_Topic)(nil),       // 164: quorate.v1.AlterPartitionReassignmentsResponse.Topic
+	(*AlterPartitionReassignmentsResponse_Partition)(nil),   // 165: quorate.v1.AlterPartitionReassignmentsResponse.Partition
+	(*ListPartitionReassignmentsRequest_Selection)(nil),     // 166: quorate.v1.ListPartitionReassignmentsRequest.Selection
+	(*ListPartitionReassignmentsRequest_Topic)(nil),         // 167: quorate.v1.ListPartitionReassignmentsRequest.Topic
+	(*ListPartitionReassignmentsResponse_Topic)(nil),        // 168: quorate.v1.ListPartitionReassignmentsResponse.Topic
+	(*ListPartitionReassignmentsResponse_Partition)(nil),    // 169: quorate.v1.ListPartitionReassignmentsResponse.Partition
+	(*CreateAclsResponse_Result)(nil),                       // 170: quorate.v1.CreateAclsResponse.Result
+	(*DeleteAclsResponse_Result)(nil),                       // 171: quorate.v1.DeleteAclsResponse.Result
+	(*ReportNodeResponse_WatchedBroker)(nil),                // 172: quorate.v1.ReportNodeResponse.WatchedBroker
+	(*ReportNodeResponse_EndOrder)(nil),                     // 173: quorate.v1.ReportNodeResponse.EndOrder
+	(*DescribeLeadershipsResponse_Topic)(nil),               // 174: quorate.v1.DescribeLeadershipsResponse.Topic
+	(*DescribeStopImpactResponse_Brokers)(nil),              // 175: quorate.v1.DescribeStopImpactResponse.Brokers
+	(*DescribeStopImpactResponse_Topic)(nil),                // 176: quorate.v1.DescribeStopImpactResponse.Topic
+	(*DescribeStopImpactResponse_Partitions)(nil),           // 177: quorate.v1.DescribeStopImpactResponse.Partitions
+	(*ExplainRequest_Partition)(nil),                        // 178: quorate.v1.ExplainRequest.Partition
+	(*ExplainResponse_Broker)(nil),                          // 179: quorate.v1.ExplainResponse.Broker
+	(*ExplainResponse_Partition)(nil),                       // 180: quorate.v1.ExplainResponse.Partition
+	(*PartitionExplanation_Replica)(nil),                    // 181: quorate.v1.PartitionExplanation.Replica
+	(*PartitionExplanation_LogEnd)(nil),                     // 182: quorate.v1.PartitionExplanation.LogEnd
+	(*PartitionExplanation_Forecast)(nil),                   // 183: quorate.v1.PartitionExplanation.Forecast
+	(*AlterClientQuotasRequest_Entry)(nil),                  // 184: quorate.v1.AlterClientQuotasRequest.Entry
+	(*AlterClientQuotasRequest_Change)(nil),                 // 185: quorate.v1.AlterClientQuotasRequest.Change
+	(*AlterClientQuotasResponse_Result)(nil),                // 186: quorate.v1.AlterClientQuotasResponse.Result
+	(*DescribeClientQuotasRequest_Part)(nil),                // 187: quorate.v1.DescribeClientQuotasRequest.Part
+	(*DescribeClientQuotasResponse_Entry)(nil),              // 188: quorate.v1.DescribeClientQuotasResponse.Entry
+	(*DescribeClientQuotasResponse_Value)(nil),              // 189: quorate.v1.DescribeClientQuotasResponse.Value
+	(*AlterUserScramCredentialsRequest_Deletion)(nil),       // 190: quorate.v1.AlterUserScramCredentialsRequest.Deletion
+	(*AlterUserScramCredentialsRequest_Upsertion)(nil),      // 191: quorate.v1.AlterUserScramCredentialsRequest.Upsertion
+	(*AlterUserScramCredentialsResponse_Result)(nil),        // 192: quorate.v1.AlterUserScramCredentialsResponse.Result
+	(*DescribeUserScramCredentialsRequest_Selection)(nil),   // 193: quorate.v1.DescribeUserScramCredentialsRequest.Selection
+	(*DescribeUserScramCredentialsResponse_User)(nil),       // 194: quorate.v1.DescribeUserScramCredentialsResponse.User
+	(*DescribeUserScramCredentialsResponse_Credential)(nil), // 195: quorate.v1.DescribeUserScramCredentialsResponse.Credential
+	(*DescribeDelegationTokenRequest_Selection)(nil),        // 196: quorate.v1.DescribeDelegationTokenRequest.Selection
+	(*UpdateFeaturesRequest_Update)(nil),                    // 197: quorate.v1.UpdateFeaturesRequest.Update
+	(*DescribeFeaturesResponse_Feature)(nil),                // 198: quorate.v1.DescribeFeaturesResponse.Feature
+	(*DescribeQuorumResponse_Replica)(nil),                  // 199: quorate.v1.DescribeQuorumResponse.Replica
+	(*StateAlarm_Group)(nil),                                // 200: quorate.v1.StateAlarm.Group
+	(*StateAlarm_Member)(nil),                               // 201: quorate.v1.StateAlarm.Member
+	(*ChangeVotersRequest_Add)(nil),                         // 202: quorate.v1.ChangeVotersRequest.Add
+	(*ChangeVotersRequest_Remove)(nil),                      // 203: quorate.v1.ChangeVotersRequest.Remove
+	(*DescribeClusterResponse_Bound)(nil),                   // 204: quorate.v1.DescribeClusterResponse.Bound
+	(*DescribeElectionHistoryResponse_Change)(nil),          // 205: quorate.v1.DescribeElectionHistoryResponse.Change
+	(*DescribeAuditLogResponse_Entry)(nil),                  // 206: quorate.v1.DescribeAuditLogResponse.Entry
+	(*RequestContext)(nil),                                  // 207: quorate.v1.RequestContext
+	(*Error)(nil),                                           // 208: quorate.v1.Error
+	(*BrokerEndpoint)(nil),                                  // 209: quorate.v1.BrokerEndpoint
+	(*SupportedFeature)(nil),                                // 210: quorate.v1.SupportedFeature
+	(*Demotion)(nil),                                        // 211: quorate.v1.Demotion
+	(MoveJobType)(0),                                        // 212: quorate.v1.MoveJobType
+	(MoveJobState)(0),                                       // 213: quorate.v1.MoveJobState
+	(*MoveProblem)(nil),                                     // 214: quorate.v1.MoveProblem
+	(*LeaderAddress)(nil),                                   // 215: quorate.v1.LeaderAddress
+	(*NodeEndpoint)(nil),                                    // 216: quorate.v1.NodeEndpoint
 }
 var file_quorate_v1_admin_proto_depIdxs = []int32{
-	14,  // 0: quorate.v1.CommandsRequest.commands:type_name -> quorate.v1.AdminCommand
-	196, // 1: quorate.v1.CommandsRequest.context:type_name -> quorate.v1.RequestContext
-	19,  // 2: quorate.v1.AdminCommand.create_topics:type_name -> quorate.v1.CreateTopicsRequest
-	22,  // 3: quorate.v1.AdminCommand.delete_topics:type_name -> quorate.v1.DeleteTopicsRequest
-	24,  // 4: quorate.v1.AdminCommand.create_partitions:type_name -> quorate.v1.CreatePartitionsRequest
-	27,  // 5: quorate.v1.AdminCommand.elect_leaders:type_name -> quorate.v1.ElectLeadersRequest
-	40,  // 6: quorate.v1.AdminCommand.unregister_broker:type_name -> quorate.v1.UnregisterBrokerRequest
-	30,  // 7: quorate.v1.AdminCommand.list_topics:type_name -> quorate.v1.ListTopicsRequest
-	32,  // 8: quorate.v1.AdminCommand.describe_topics:type_name -> quorate.v1.DescribeTopicsRequest
-	36,  // 9: quorate.v1.AdminCommand.describe_brokers:type_name -> quorate.v1.DescribeBrokersRequest
-	123, // 10: quorate.v1.AdminCommand.check_health:type_name -> quorate.v1.CheckHealthRequest
-	43,  // 11: quorate.v1.AdminCommand.alter_configs:type_name -> quorate.v1.AlterConfigsRequest
-	46,  // 12: quorate.v1.AdminCommand.incremental_alter_configs:type_name -> quorate.v1.IncrementalAlterConfigsRequest
-	48,  // 13: quorate.v1.AdminCommand.describe_configs:type_name -> quorate.v1.DescribeConfigsRequest
-	52,  // 14: quorate.v1.AdminCommand.alter_partition_reassignments:type_name -> quorate.v1.AlterPartitionReassignmentsRequest
-	54,  // 15: quorate.v1.AdminCommand.list_partition_reassignments:type_name -> quorate.v1.ListPartitionReassignmentsRequest
-	106, // 16: quorate.v1.AdminCommand.update_features:type_name -> quorate.v1.UpdateFeaturesRequest
-	58,  // 17: quorate.v1.AdminCommand.create_acls:type_name -> quorate.v1.CreateAclsRequest
-	60,  // 18: quorate.v1.AdminCommand.delete_acls:type_name -> quorate.v1.DeleteAclsRequest
-	62,  // 19: quorate.v1.AdminCommand.describe_acls:type_name -> quorate.v1.DescribeAclsRequest
-	83,  // 20: quorate.v1.AdminCommand.explain:type_name -> quorate.v1.ExplainRequest
-	108, // 21: quorate.v1.AdminCommand.describe_features:type_name -> quorate.v1.DescribeFeaturesRequest
-	88,  // 22: quorate.v1.AdminCommand.alter_client_quotas:type_name -> quorate.v1.AlterClientQuotasRequest
-	90,  // 23: quorate.v1.AdminCommand.describe_client_quotas:type_name -> quorate.v1.DescribeClientQuotasRequest
-	92,  // 24: quorate.v1.AdminCommand.alter_user_scram_credentials:type_name -> quorate.v1.AlterUserScramCredentialsRequest
-	94,  // 25: quorate.v1.AdminCommand.describe_user_scram_credentials:type_name -> quorate.v1.DescribeUserScramCredentialsRequest
-	97,  // 26: quorate.v1.AdminCommand.create_delegation_token:type_name -> quorate.v1.CreateDelegationTokenRequest
-	100, // 27: quorate.v1.AdminCommand.renew_delegation_token:type_name -> quorate.v1.RenewDelegationTokenRequest
-	102, // 28: quorate.v1.AdminCommand.expire_delegation_token:type_name -> quorate.v1.ExpireDelegationTokenRequest
-	104, // 29: quorate.v1.AdminCommand.describe_delegation_token:type_name -> quorate.v1.DescribeDelegationTokenRequest
-	50,  // 30: quorate.v1.AdminCommand.list_config_resources:type_name -> quorate.v1.ListConfigResourcesRequest
-	81,  // 31: quorate.v1.AdminCommand.describe_stop_impact:type_name -> quorate.v1.DescribeStopImpactRequest
-	65,  // 32: quorate.v1.AdminCommand.start_move_job:type_name -> quorate.v1.StartMoveJobRequest
-	67,  // 33: quorate.v1.AdminCommand.cancel_move_job:type_name -> quorate.v1.CancelMoveJobRequest
-	69,  // 34: quorate.v1.AdminCommand.recommission_broker:type_name -> quorate.v1.RecommissionBrokerRequest
-	71,  // 35: quorate.v1.AdminCommand.describe_move_jobs:type_name -> quorate.v1.DescribeMoveJobsRequest
-	75,  // 36: quorate.v1.AdminCommand.demote_brokers:type_name -> quorate.v1.DemoteBrokersRequest
-	77,  // 37: quorate.v1.AdminCommand.promote_brokers:type_name -> quorate.v1.PromoteBrokersRequest
-	79,  // 38: quorate.v1.AdminCommand.describe_leaderships:type_name -> quorate.v1.DescribeLeadershipsRequest
-	16,  // 39: quorate.v1.CommandsResponse.answers:type_name -> quorate.v1.AdminAnswer
-	20,  // 40: quorate.v1.AdminAnswer.create_topics:type_name -> quorate.v1.CreateTopicsResponse
-	23,  // 41: quorate.v1.AdminAnswer.delete_topics:type_name -> quorate.v1.DeleteTopicsResponse
-	25,  // 42: quorate.v1.AdminAnswer.create_partitions:type_name -> quorate.v1.CreatePartitionsResponse
-	28,  // 43: quorate.v1.AdminAnswer.elect_leaders:type_name -> quorate.v1.ElectLeadersResponse
-	41,  // 44: quorate.v1.AdminAnswer.unregister_broker:type_name -> quorate.v1.UnregisterBrokerResponse
-	31,  // 45: quorate.v1.AdminAnswer.list_topics:type_name -> quorate.v1.ListTopicsResponse
-	33,  // 46: quorate.v1.AdminAnswer.describe_topics:type_name -> quorate.v1.DescribeTopicsResponse
-	37,  // 47: quorate.v1.AdminAnswer.describe_brokers:type_name -> quorate.v1.DescribeBrokersResponse
-	125, // 48: quorate.v1.AdminAnswer.check_health:type_name -> quorate.v1.CheckHealthResponse
-	44,  // 49: quorate.v1.AdminAnswer.alter_configs:type_name -> quorate.v1.AlterConfigsResponse
-	47,  // 50: quorate.v1.AdminAnswer.incremental_alter_configs:type_name -> quorate.v1.IncrementalAlterConfigsResponse
-	49,  // 51: quorate.v1.AdminAnswer.describe_configs:type_name -> quorate.v1.DescribeConfigsResponse
-	53,  // 52: quorate.v1.AdminAnswer.alter_partition_reassignments:type_name -> quorate.v1.AlterPartitionReassignmentsResponse
-	55,  // 53: quorate.v1.AdminAnswer.list_partition_reassignments:type_name -> quorate.v1.ListPartitionReassignmentsResponse
-	107, // 54: quorate.v1.AdminAnswer.update_features:type_name -> quorate.v1.UpdateFeaturesResponse
-	59,  // 55: quorate.v1.AdminAnswer.create_acls:type_name -> quorate.v1.CreateAclsResponse
-	61,  // 56: quorate.v1.AdminAnswer.delete_acls:type_name -> quorate.v1.DeleteAclsResponse
-	63,  // 57: quorate.v1.AdminAnswer.describe_acls:type_name -> quorate.v1.DescribeAclsResponse
-	84,  // 58: quorate.v1.AdminAnswer.explain:type_name -> quorate.v1.ExplainResponse
-	109, // 59: quorate.v1.AdminAnswer.describe_features:type_name -> quorate.v1.DescribeFeaturesResponse
-	89,  // 60: quorate.v1.AdminAnswer.alter_client_quotas:type_name -> quorate.v1.AlterClientQuotasResponse
-	91,  // 61: quorate.v1.AdminAnswer.describe_client_quotas:type_name -> quorate.v1.DescribeClientQuotasResponse
-	93,  // 62: quorate.v1.AdminAnswer.alter_user_scram_credentials:type_name -> quorate.v1.AlterUserScramCredentialsResponse
-	95,  // 63: quorate.v1.AdminAnswer.describe_user_scram_credentials:type_name -> quorate.v1.DescribeUserScramCredentialsResponse
-	98,  // 64: quorate.v1.AdminAnswer.create_delegation_token:type_name -> quorate.v1.CreateDelegationTokenResponse
-	101, // 65: quorate.v1.AdminAnswer.renew_delegation_token:type_name -> quorate.v1.RenewDelegationTokenResponse
-	103, // 66: quorate.v1.AdminAnswer.expire_delegation_token:type_name -> quorate.v1.ExpireDelegationTokenResponse
-	105, // 67: quorate.v1.AdminAnswer.describe_delegation_token:type_name -> quorate.v1.DescribeDelegationTokenResponse
-	51,  // 68: quorate.v1.AdminAnswer.list_config_resources:type_name -> quorate.v1.ListConfigResourcesResponse
-	82,  // 69: quorate.v1.AdminAnswer.describe_stop_impact:type_name -> quorate.v1.DescribeStopImpactResponse
-	66,  // 70: quorate.v1.AdminAnswer.start_move_job:type_name -> quorate.v1.StartMoveJobResponse
-	68,  // 71: quorate.v1.AdminAnswer.cancel_move_job:type_name -> quorate.v1.CancelMoveJobResponse
-	70,  // 72: quorate.v1.AdminAnswer.recommission_broker:type_name -> quorate.v1.RecommissionBrokerResponse
-	72,  // 73: quorate.v1.AdminAnswer.describe_move_jobs:type_name -> quorate.v1.DescribeMoveJobsResponse
-	76,  // 74: quorate.v1.AdminAnswer.demote_brokers:type_name -> quorate.v1.DemoteBrokersResponse
-	78,  // 75: quorate.v1.AdminAnswer.promote_brokers:type_name -> quorate.v1.PromoteBrokersResponse
-	80,  // 76: quorate.v1.AdminAnswer.describe_leaderships:type_name -> quorate.v1.DescribeLeadershipsResponse
-	197, // 77: quorate.v1.AdminAnswer.error:type_name -> quorate.v1.Error
-	126, // 78: quorate.v1.NewTopic.assignment:type_name -> quorate.v1.NewTopic.Assignment
-	18,  // 79: quorate.v1.NewTopic.configs:type_name -> quorate.v1.TopicConfig
-	17,  // 80: quorate.v1.CreateTopicsRequest.topics:type_name -> quorate.v1.NewTopic
-	196, // 81: quorate.v1.CreateTopicsRequest.context:type_name -> quorate.v1.RequestContext
-	128, // 82: quorate.v1.CreateTopicsResponse.topics:type_name -> quorate.v1.CreateTopicsResponse.Topic
-	21,  // 83: quorate.v1.DeleteTopicsRequest.topics:type_name -> quorate.v1.TopicSelector
-	196, // 84: quorate.v1.DeleteTopicsRequest.context:type_name -> quorate.v1.RequestContext
-	130, // 85: quorate.v1.DeleteTopicsResponse.topics:type_name -> quorate.v1.DeleteTopicsResponse.Topic
-	131, // 86: quorate.v1.CreatePartitionsRequest.topics:type_name -> quorate.v1.CreatePartitionsRequest.Topic
-	196, // 87: quorate.v1.CreatePartitionsRequest.context:type_name -> quorate.v1.RequestContext
-	134, // 88: quorate.v1.CreatePartitionsResponse.topics:type_name -> quorate.v1.CreatePartitionsResponse.Topic
-	0,   // 89: quorate.v1.ElectLeadersRequest.election_type:type_name -> quorate.v1.ElectionType
-	135, // 90: quorate.v1.ElectLeadersRequest.partitions:type_name -> quorate.v1.ElectLeadersRequest.Partitions
-	196, // 91: quorate.v1.ElectLeadersRequest.context:type_name -> quorate.v1.RequestContext
-	136, // 92: quorate.v1.ElectLeadersResponse.partitions:type_name -> quorate.v1.ElectLeadersResponse.Partition
-	1,   // 93: quorate.v1.ListTopicsRequest.consistency:type_name -> quorate.v1.Consistency
-	196, // 94: quorate.v1.ListTopicsRequest.context:type_name -> quorate.v1.RequestContext
-	137, // 95: quorate.v1.ListTopicsResponse.topics:type_name -> quorate.v1.ListTopicsResponse.Topic
-	29,  // 96: quorate.v1.ListTopicsResponse.read_from:type_name -> quorate.v1.ReadFrom
-	138, // 97: quorate.v1.DescribeTopicsRequest.topics:type_name -> quorate.v1.DescribeTopicsRequest.Selection
-	1,   // 98: quorate.v1.DescribeTopicsRequest.consistency:type_name -> quorate.v1.Consistency
-	196, // 99: quorate.v1.DescribeTopicsRequest.context:type_name -> quorate.v1.RequestContext
-	139, // 100: quorate.v1.DescribeTopicsResponse.topics:type_name -> quorate.v1.DescribeTopicsResponse.Topic
-	29,  // 101: quorate.v1.DescribeTopicsResponse.read_from:type_name -> quorate.v1.ReadFrom
-	35,  // 102: quorate.v1.TopicDescription.partitions:type_name -> quorate.v1.PartitionDescription
-	18,  // 103: quorate.v1.TopicDescription.configs:type_name -> quorate.v1.TopicConfig
-	141, // 104: quorate.v1.DescribeBrokersRequest.brokers:type_name -> quorate.v1.DescribeBrokersRequest.Selection
-	1,   // 105: quorate.v1.DescribeBrokersRequest.consistency:type_name -> quorate.v1.Consistency
-	196, // 106: quorate.v1.DescribeBrokersRequest.context:type_name -> quorate.v1.RequestContext
-	142, // 107: quorate.v1.DescribeBrokersResponse.brokers:type_name -> quorate.v1.DescribeBrokersResponse.Broker
-	29,  // 108: quorate.v1.DescribeBrokersResponse.read_from:type_name -> quorate.v1.ReadFrom
-	198, // 109: quorate.v1.BrokerDescription.listeners:type_name -> quorate.v1.BrokerEndpoint
-	199, // 110: quorate.v1.BrokerDescription.features:type_name -> quorate.v1.SupportedFeature
-	39,  // 111: quorate.v1.BrokerDescription.min_insync_replicas:type_name -> quorate.v1.BrokerMinInsyncReplicas
-	200, // 112: quorate.v1.BrokerDescription.demotion:type_name -> quorate.v1.Demotion
-	196, // 113: quorate.v1.UnregisterBrokerRequest.context:type_name -> quorate.v1.RequestContext
-	2,   // 114: quorate.v1.ConfigResource.type:type_name -> quorate.v1.ConfigResourceType
-	144, // 115: quorate.v1.AlterConfigsRequest.resources:type_name -> quorate.v1.AlterConfigsRequest.Resource
-	196, // 116: quorate.v1.AlterConfigsRequest.context:type_name -> quorate.v1.RequestContext
-	45,  // 117: quorate.v1.AlterConfigsResponse.resources:type_name -> quorate.v1.AlteredResource
-	42,  // 118: quorate.v1.AlteredResource.resource:type_name -> quorate.v1.ConfigResource
-	197, // 119: quorate.v1.AlteredResource.error:type_name -> quorate.v1.Error
-	146, // 120: quorate.v1.IncrementalAlterConfigsRequest.resources:type_name -> quorate.v1.IncrementalAlterConfigsRequest.Resource
-	196, // 121: quorate.v1.IncrementalAlterConfigsRequest.context:type_name -> quorate.v1.RequestContext
-	45,  // 122: quorate.v1.IncrementalAlterConfigsResponse.resources:type_name -> quorate.v1.AlteredResource
-	148, // 123: quorate.v1.DescribeConfigsRequest.resources:type_name -> quorate.v1.DescribeConfigsRequest.Resource
-	1,   // 124: quorate.v1.DescribeConfigsRequest.consistency:type_name -> quorate.v1.Consistency
-	196, // 125: quorate.v1.DescribeConfigsRequest.context:type_name -> quorate.v1.RequestContext
-	150, // 126: quorate.v1.DescribeConfigsResponse.resources:type_name -> quorate.v1.DescribeConfigsResponse.Resource
-	29,  // 127: quorate.v1.DescribeConfigsResponse.read_from:type_name -> quorate.v1.ReadFrom
-	2,   // 128: quorate.v1.ListConfigResourcesRequest.types:type_name -> quorate.v1.ConfigResourceType
-	1,   // 129: quorate.v1.ListConfigResourcesRequest.consistency:type_name -> quorate.v1.Consistency
-	196, // 130: quorate.v1.ListConfigResourcesRequest.context:type_name -> quorate.v1.RequestContext
-	42,  // 131: quorate.v1.ListConfigResourcesResponse.resources:type_name -> quorate.v1.ConfigResource
-	29,  // 132: quorate.v1.ListConfigResourcesResponse.read_from:type_name -> quorate.v1.ReadFrom
-	153, // 133: quorate.v1.AlterPartitionReassignmentsRequest.topics:type_name -> quorate.v1.AlterPartitionReassignmentsRequest.Topic
-	196, // 134: quorate.v1.AlterPartitionReassignmentsRequest.context:type_name -> quorate.v1.RequestContext
-	156, // 135: quorate.v1.AlterPartitionReassignmentsResponse.topics:type_name -> quorate.v1.AlterPartitionReassignmentsResponse.Topic
-	158, // 136: quorate.v1.ListPartitionReassignmentsRequest.topics:type_name -> quorate.v1.ListPartitionReassignmentsRequest.Selection
-	1,   // 137: quorate.v1.ListPartitionReassignmentsRequest.consistency:type_name -> quorate.v1.Consistency
-	196, // 138: quorate.v1.ListPartitionReassignmentsRequest.context:type_name -> quorate.v1.RequestContext
-	160, // 139: quorate.v1.ListPartitionReassignmentsResponse.topics:type_name -> quorate.v1.ListPartitionReassignmentsResponse.Topic
-	29,  // 140: quorate.v1.ListPartitionReassignmentsResponse.read_from:type_name -> quorate.v1.ReadFrom
-	6,   // 141: quorate.v1.Acl.resource_type:type_name -> quorate.v1.AclResourceType
-	7,   // 142: quorate.v1.Acl.pattern_type:type_name -> quorate.v1.AclPatternType
-	8,   // 143: quorate.v1.Acl.operation:type_name -> quorate.v1.AclOperation
-	9,   // 144: quorate.v1.Acl.permission_type:type_name -> quorate.v1.AclPermissionType
-	6,   // 145: quorate.v1.AclFilter.resource_type:type_name -> quorate.v1.AclResourceType
-	7,   // 146: quorate.v1.AclFilter.pattern_type:type_name -> quorate.v1.AclPatternType
-	8,   // 147: quorate.v1.AclFilter.operation:type_name -> quorate.v1.AclOperation
-	9,   // 148: quorate.v1.AclFilter.permission_type:type_name -> quorate.v1.AclPermissionType
-	56,  // 149: quorate.v1.CreateAclsRequest.acls:type_name -> quorate.v1.Acl
-	196, // 150: quorate.v1.CreateAclsRequest.context:type_name -> quorate.v1.RequestContext
-	162, // 151: quorate.v1.CreateAclsResponse.results:type_name -> quorate.v1.CreateAclsResponse.Result
-	57,  // 152: quorate.v1.DeleteAclsRequest.filters:type_name -> quorate.v1.AclFilter
-	196, // 153: quorate.v1.DeleteAclsRequest.context:type_name -> quorate.v1.RequestContext
-	163, // 154: quorate.v1.DeleteAclsResponse.results:type_name -> quorate.v1.DeleteAclsResponse.Result
-	57,  // 155: quorate.v1.DescribeAclsRequest.filter:type_name -> quorate.v1.AclFilter
-	1,   // 156: quorate.v1.DescribeAclsRequest.consistency:type_name -> quorate.v1.Consistency
-	196, // 157: quorate.v1.DescribeAclsRequest.context:type_name -> quorate.v1.RequestContext
-	56,  // 158: quorate.v1.DescribeAclsResponse.acls:type_name -> quorate.v1.Acl
-	29,  // 159: quorate.v1.DescribeAclsResponse.read_from:type_name -> quorate.v1.ReadFrom
-	201, // 160: quorate.v1.StartMoveJobRequest.type:type_name -> quorate.v1.MoveJobType
-	64,  // 161: quorate.v1.StartMoveJobRequest.moves:type_name -> quorate.v1.PartitionMove
-	196, // 162: quorate.v1.StartMoveJobRequest.context:type_name -> quorate.v1.RequestContext
-	196, // 163: quorate.v1.CancelMoveJobRequest.context:type_name -> quorate.v1.RequestContext
-	196, // 164: quorate.v1.RecommissionBrokerRequest.context:type_name -> quorate.v1.RequestContext
-	1,   // 165: quorate.v1.DescribeMoveJobsRequest.consistency:type_name -> quorate.v1.Consistency
-	196, // 166: quorate.v1.DescribeMoveJobsRequest.context:type_name -> quorate.v1.RequestContext
-	74,  // 167: quorate.v1.DescribeMoveJobsResponse.jobs:type_name -> quorate.v1.MoveJobDescription
-	29,  // 168: quorate.v1.DescribeMoveJobsResponse.read_from:type_name -> quorate.v1.ReadFrom
-	73,  // 169: quorate.v1.DescribeMoveJobsResponse.healing:type_name -> quorate.v1.HealingStatus
-	201, // 170: quorate.v1.MoveJobDescription.type:type_name -> quorate.v1.MoveJobType
-	202, // 171: quorate.v1.MoveJobDescription.state:type_name -> quorate.v1.MoveJobState
-	203, // 172: quorate.v1.MoveJobDescription.problems:type_name -> quorate.v1.MoveProblem
-	64,  // 173: quorate.v1.MoveJobDescription.moves_in_progress:type_name -> quorate.v1.PartitionMove
-	196, // 174: quorate.v1.DemoteBrokersRequest.context:type_name -> quorate.v1.RequestContext
-	196, // 175: quorate.v1.PromoteBrokersRequest.context:type_name -> quorate.v1.RequestContext
-	1,   // 176: quorate.v1.DescribeLeadershipsRequest.consistency:type_name -> quorate.v1.Consistency
-	196, // 177: quorate.v1.DescribeLeadershipsRequest.context:type_name -> quorate.v1.RequestContext
-	164, // 178: quorate.v1.DescribeLeadershipsResponse.topics:type_name -> quorate.v1.DescribeLeadershipsResponse.Topic
-	29,  // 179: quorate.v1.DescribeLeadershipsResponse.read_from:type_name -> quorate.v1.ReadFrom
-	1,   // 180: quorate.v1.DescribeStopImpactRequest.consistency:type_name -> quorate.v1.Consistency
-	196, // 181: quorate.v1.DescribeStopImpactRequest.context:type_name -> quorate.v1.RequestContext
-	165, // 182: quorate.v1.DescribeStopImpactResponse.topics:type_name -> quorate.v1.DescribeStopImpactResponse.Topic
-	29,  // 183: quorate.v1.DescribeStopImpactResponse.read_from:type_name -> quorate.v1.ReadFrom
-	167, // 184: quorate.v1.ExplainRequest.partitions:type_name -> quorate.v1.ExplainRequest.Partition
-	1,   // 185: quorate.v1.ExplainRequest.consistency:type_name -> quorate.v1.Consistency
-	196, // 186: quorate.v1.ExplainRequest.context:type_name -> quorate.v1.RequestContext
-	168, // 187: quorate.v1.ExplainResponse.brokers:type_name -> quorate.v1.ExplainResponse.Broker
-	169, // 188: quorate.v1.ExplainResponse.partitions:type_name -> quorate.v1.ExplainResponse.Partition
-	29,  // 189: quorate.v1.ExplainResponse.read_from:type_name -> quorate.v1.ReadFrom
-	170, // 190: quorate.v1.PartitionExplanation.replicas:type_name -> quorate.v1.PartitionExplanation.Replica
-	172, // 191: quorate.v1.PartitionExplanation.preferred_election:type_name -> quorate.v1.PartitionExplanation.Forecast
-	172, // 192: quorate.v1.PartitionExplanation.unclean_election:type_name -> quorate.v1.PartitionExplanation.Forecast
-	173, // 193: quorate.v1.AlterClientQuotasRequest.entries:type_name -> quorate.v1.AlterClientQuotasRequest.Entry
-	196, // 194: quorate.v1.AlterClientQuotasRequest.context:type_name -> quorate.v1.RequestContext
-	175, // 195: quorate.v1.AlterClientQuotasResponse.results:type_name -> quorate.v1.AlterClientQuotasResponse.Result
-	176, // 196: quorate.v1.DescribeClientQuotasRequest.parts:type_name -> quorate.v1.DescribeClientQuotasRequest.Part
-	1,   // 197: quorate.v1.DescribeClientQuotasRequest.consistency:type_name -> quorate.v1.Consistency
-	196, // 198: quorate.v1.DescribeClientQuotasRequest.context:type_name -> quorate.v1.RequestContext
-	177, // 199: quorate.v1.DescribeClientQuotasResponse.entries:type_name -> quorate.v1.DescribeClientQuotasResponse.Entry
-	29,  // 200: quorate.v1.DescribeClientQuotasResponse.read_from:type_name -> quorate.v1.ReadFrom
-	179, // 201: quorate.v1.AlterUserScramCredentialsRequest.deletions:type_name -> quorate.v1.AlterUserScramCredentialsRequest.Deletion
-	180, // 202: quorate.v1.AlterUserScramCredentialsRequest.upsertions:type_name -> quorate.v1.AlterUserScramCredentialsRequest.Upsertion
-	196, // 203: quorate.v1.AlterUserScramCredentialsRequest.context:type_name -> quorate.v1.RequestContext
-	181, // 204: quorate.v1.AlterUserScramCredentialsResponse.results:type_name -> quorate.v1.AlterUserScramCredentialsResponse.Result
-	182, // 205: quorate.v1.DescribeUserScramCredentialsRequest.selection:type_name -> quorate.v1.DescribeUserScramCredentialsRequest.Selection
-	1,   // 206: quorate.v1.DescribeUserScramCredentialsRequest.consistency:type_name -> quorate.v1.Consistency
-	196, // 207: quorate.v1.DescribeUserScramCredentialsRequest.context:type_name -> quorate.v1.RequestContext
-	183, // 208: quorate.v1.DescribeUserScramCredentialsResponse.users:type_name -> quorate.v1.DescribeUserScramCredentialsResponse.User
-	29,  // 209: quorate.v1.DescribeUserScramCredentialsResponse.read_from:type_name -> quorate.v1.ReadFrom
-	196, // 210: quorate.v1.CreateDelegationTokenRequest.context:type_name -> quorate.v1.RequestContext
-	96,  // 211: quorate.v1.CreateDelegationTokenResponse.token:type_name -> quorate.v1.DelegationToken
-	99,  // 212: quorate.v1.RenewDelegationTokenRequest.token:type_name -> quorate.v1.TokenSelector
-	196, // 213: quorate.v1.RenewDelegationTokenRequest.context:type_name -> quorate.v1.RequestContext
-	197, // 214: quorate.v1.RenewDelegationTokenResponse.error:type_name -> quorate.v1.Error
-	99,  // 215: quorate.v1.ExpireDelegationTokenRequest.token:type_name -> quorate.v1.TokenSelector
-	196, // 216: quorate.v1.ExpireDelegationTokenRequest.context:type_name -> quorate.v1.RequestContext
-	197, // 217: quorate.v1.ExpireDelegationTokenResponse.error:type_name -> quorate.v1.Error
-	185, // 218: quorate.v1.DescribeDelegationTokenRequest.selection:type_name -> quorate.v1.DescribeDelegationTokenRequest.Selection
-	1,   // 219: quorate.v1.DescribeDelegationTokenRequest.consistency:type_name -> quorate.v1.Consistency
-	196, // 220: quorate.v1.DescribeDelegationTokenRequest.context:type_name -> quorate.v1.RequestContext
-	96,  // 221: quorate.v1.DescribeDelegationTokenResponse.tokens:type_name -> quorate.v1.DelegationToken
-	29,  // 222: quorate.v1.DescribeDelegationTokenResponse.read_from:type_name -> quorate.v1.ReadFrom
-	186, // 223: quorate.v1.UpdateFeaturesRequest.updates:type_name -> quorate.v1.UpdateFeaturesRequest.Update
-	196, // 224: quorate.v1.UpdateFeaturesRequest.context:type_name -> quorate.v1.RequestContext
-	1,   // 225: quorate.v1.DescribeFeaturesRequest.consistency:type_name -> quorate.v1.Consistency
-	196, // 226: quorate.v1.DescribeFeaturesRequest.context:type_name -> quorate.v1.RequestContext
-	187, // 227: quorate.v1.DescribeFeaturesResponse.features:type_name -> quorate.v1.DescribeFeaturesResponse.Feature
-	29,  // 228: quorate.v1.DescribeFeaturesResponse.read_from:type_name -> quorate.v1.ReadFrom
-	1,   // 229: quorate.v1.DescribeQuorumRequest.consistency:type_name -> quorate.v1.Consistency
-	196, // 230: quorate.v1.DescribeQuorumRequest.context:type_name -> quorate.v1.RequestContext
-	188, // 231: quorate.v1.DescribeQuorumResponse.voters:type_name -> quorate.v1.DescribeQuorumResponse.Replica
-	188, // 232: quorate.v1.DescribeQuorumResponse.observers:type_name -> quorate.v1.DescribeQuorumResponse.Replica
-	112, // 233: quorate.v1.DescribeQuorumResponse.state_alarm:type_name -> quorate.v1.StateAlarm
-	189, // 234: quorate.v1.StateAlarm.groups:type_name -> quorate.v1.StateAlarm.Group
-	191, // 235: quorate.v1.ChangeVotersRequest.add:type_name -> quorate.v1.ChangeVotersRequest.Add
-	192, // 236: quorate.v1.ChangeVotersRequest.remove:type_name -> quorate.v1.ChangeVotersRequest.Remove
-	196, // 237: quorate.v1.ChangeVotersRequest.context:type_name -> quorate.v1.RequestContext
-	196, // 238: quorate.v1.TransferLeadershipRequest.context:type_name -> quorate.v1.RequestContext
-	196, // 239: quorate.v1.DescribeClusterRequest.context:type_name -> quorate.v1.RequestContext
-	204, // 240: quorate.v1.DescribeClusterResponse.leader:type_name -> quorate.v1.LeaderAddress
-	193, // 241: quorate.v1.DescribeClusterResponse.bounds:type_name -> quorate.v1.DescribeClusterResponse.Bound
-	196, // 242: quorate.v1.DescribeElectionHistoryRequest.context:type_name -> quorate.v1.RequestContext
-	194, // 243: quorate.v1.DescribeElectionHistoryResponse.changes:type_name -> quorate.v1.DescribeElectionHistoryResponse.Change
-	196, // 244: quorate.v1.DescribeAuditLogRequest.context:type_name -> quorate.v1.RequestContext
-	195, // 245: quorate.v1.DescribeAuditLogResponse.entries:type_name -> quorate.v1.DescribeAuditLogResponse.Entry
-	196, // 246: quorate.v1.CheckHealthRequest.context:type_name -> quorate.v1.RequestContext
-	124, // 247: quorate.v1.CheckHealthResponse.failed_directories:type_name -> quorate.v1.FailedDirectory
-	127, // 248: quorate.v1.NewTopic.Assignment.partitions:type_name -> quorate.v1.NewTopic.PartitionReplicas
-	129, // 249: quorate.v1.CreateTopicsResponse.Topic.created:type_name -> quorate.v1.CreateTopicsResponse.Created
-	197, // 250: quorate.v1.CreateTopicsResponse.Topic.error:type_name -> quorate.v1.Error
-	197, // 251: quorate.v1.DeleteTopicsResponse.Topic.error:type_name -> quorate.v1.Error
-	132, // 252: quorate.v1.CreatePartitionsRequest.Topic.assignment:type_name -> quorate.v1.CreatePartitionsRequest.Assignment
-	133, // 253: quorate.v1.CreatePartitionsRequest.Assignment.partitions:type_name -> quorate.v1.CreatePartitionsRequest.Replicas
-	197, // 254: quorate.v1.CreatePartitionsResponse.Topic.error:type_name -> quorate.v1.Error
-	26,  // 255: quorate.v1.ElectLeadersRequest.Partitions.partitions:type_name -> quorate.v1.TopicPartition
-	197, // 256: quorate.v1.ElectLeadersResponse.Partition.error:type_name -> quorate.v1.Error
-	21,  // 257: quorate.v1.DescribeTopicsRequest.Selection.topics:type_name -> quorate.v1.TopicSelector
-	34,  // 258: quorate.v1.DescribeTopicsResponse.Topic.description:type_name -> quorate.v1.TopicDescription
-	140, // 259: quorate.v1.DescribeTopicsResponse.Topic.refused:type_name -> quorate.v1.DescribeTopicsResponse.Refused
-	21,  // 260: quorate.v1.DescribeTopicsResponse.Refused.topic:type_name -> quorate.v1.TopicSelector
-	197, // 261: quorate.v1.DescribeTopicsResponse.Refused.error:type_name -> quorate.v1.Error
-	38,  // 262: quorate.v1.DescribeBrokersResponse.Broker.description:type_name -> quorate.v1.BrokerDescription
-	143, // 263: quorate.v1.DescribeBrokersResponse.Broker.refused:type_name -> quorate.v1.DescribeBrokersResponse.Refused
-	197, // 264: quorate.v1.DescribeBrokersResponse.Refused.error:type_name -> quorate.v1.Error
-	42,  // 265: quorate.v1.AlterConfigsRequest.Resource.resource:type_name -> quorate.v1.ConfigResource
-	145, // 266: quorate.v1.AlterConfigsRequest.Resource.configs:type_name -> quorate.v1.AlterConfigsRequest.Config
-	42,  // 267: quorate.v1.IncrementalAlterConfigsRequest.Resource.resource:type_name -> quorate.v1.ConfigResource
-	147, // 268: quorate.v1.IncrementalAlterConfigsRequest.Resource.changes:type_name -> quorate.v1.IncrementalAlterConfigsRequest.Change
-	3,   // 269: quorate.v1.IncrementalAlterConfigsRequest.Change.operation:type_name -> quorate.v1.ConfigOperation
-	42,  // 270: quorate.v1.DescribeConfigsRequest.Resource.resource:type_name -> quorate.v1.ConfigResource
-	149, // 271: quorate.v1.DescribeConfigsRequest.Resource.names:type_name -> quorate.v1.DescribeConfigsRequest.Names
-	42,  // 272: quorate.v1.DescribeConfigsResponse.Resource.resource:type_name -> quorate.v1.ConfigResource
-	151, // 273: quorate.v1.DescribeConfigsResponse.Resource.configs:type_name -> quorate.v1.DescribeConfigsResponse.Config
-	197, // 274: quorate.v1.DescribeConfigsResponse.Resource.error:type_name -> quorate.v1.Error
-	5,   // 275: quorate.v1.DescribeConfigsResponse.Config.type:type_name -> quorate.v1.ConfigType
-	152, // 276: quorate.v1.DescribeConfigsResponse.Config.synonyms:type_name -> quorate.v1.DescribeConfigsResponse.Synonym
-	4,   // 277: quorate.v1.DescribeConfigsResponse.Synonym.source:type_name -> quorate.v1.ConfigSource
-	154, // 278: quorate.v1.AlterPartitionReassignmentsRequest.Topic.partitions:type_name -> quorate.v1.AlterPartitionReassignmentsRequest.Partition
-	155, // 279: quorate.v1.AlterPartitionReassignmentsRequest.Partition.target:type_name -> quorate.v1.AlterPartitionReassignmentsRequest.Replicas
-	157, // 280: quorate.v1.AlterPartitionReassignmentsResponse.Topic.partitions:type_name -> quorate.v1.AlterPartitionReassignmentsResponse.Partition
-	197, // 281: quorate.v1.AlterPartitionReassignmentsResponse.Partition.error:type_name -> quorate.v1.Error
-	159, // 282: quorate.v1.ListPartitionReassignmentsRequest.Selection.topics:type_name -> quorate.v1.ListPartitionReassignmentsRequest.Topic
-	161, // 283: quorate.v1.ListPartitionReassignmentsResponse.Topic.partitions:type_name -> quorate.v1.ListPartitionReassignmentsResponse.Partition
-	197, // 284: quorate.v1.CreateAclsResponse.Result.error:type_name -> quorate.v1.Error
-	56,  // 285: quorate.v1.DeleteAclsResponse.Result.acls:type_name -> quorate.v1.Acl
-	10,  // 286: quorate.v1.DescribeLeadershipsResponse.Topic.cause:type_name -> quorate.v1.KeptCause
-	166, // 287: quorate.v1.DescribeStopImpactResponse.Topic.offline:type_name -> quorate.v1.DescribeStopImpactResponse.Partitions
-	166, // 288: quorate.v1.DescribeStopImpactResponse.Topic.under_min_isr:type_name -> quorate.v1.DescribeStopImpactResponse.Partitions
-	85,  // 289: quorate.v1.ExplainResponse.Broker.explanation:type_name -> quorate.v1.BrokerExplanation
-	197, // 290: quorate.v1.ExplainResponse.Broker.error:type_name -> quorate.v1.Error
-	86,  // 291: quorate.v1.ExplainResponse.Partition.explanation:type_name -> quorate.v1.PartitionExplanation
-	197, // 292: quorate.v1.ExplainResponse.Partition.error:type_name -> quorate.v1.Error
-	171, // 293: quorate.v1.PartitionExplanation.Replica.log_end:type_name -> quorate.v1.PartitionExplanation.LogEnd
-	87,  // 294: quorate.v1.AlterClientQuotasRequest.Entry.entity:type_name -> quorate.v1.QuotaEntityPart
-	174, // 295: quorate.v1.AlterClientQuotasRequest.Entry.changes:type_name -> quorate.v1.AlterClientQuotasRequest.Change
-	197, // 296: quorate.v1.AlterClientQuotasResponse.Result.error:type_name -> quorate.v1.Error
-	11,  // 297: quorate.v1.DescribeClientQuotasRequest.Part.match:type_name -> quorate.v1.QuotaMatch
-	87,  // 298: quorate.v1.DescribeClientQuotasResponse.Entry.entity:type_name -> quorate.v1.QuotaEntityPart
-	178, // 299: quorate.v1.DescribeClientQuotasResponse.Entry.values:type_name -> quorate.v1.DescribeClientQuotasResponse.Value
-	197, // 300: quorate.v1.AlterUserScramCredentialsResponse.Result.error:type_name -> quorate.v1.Error
-	184, // 301: quorate.v1.DescribeUserScramCredentialsResponse.User.credentials:type_name -> quorate.v1.DescribeUserScramCredentialsResponse.Credential
-	197, // 302: quorate.v1.DescribeUserScramCredentialsResponse.User.error:type_name -> quorate.v1.Error
-	12,  // 303: quorate.v1.UpdateFeaturesRequest.Update.upgrade_type:type_name -> quorate.v1.FeatureUpgradeType
-	205, // 304: quorate.v1.DescribeQuorumResponse.Replica.endpoints:type_name -> quorate.v1.NodeEndpoint
-	190, // 305: quorate.v1.StateAlarm.Group.members:type_name -> quorate.v1.StateAlarm.Member
-	205, // 306: quorate.v1.ChangeVotersRequest.Add.endpoints:type_name -> quorate.v1.NodeEndpoint
-	19,  // 307: quorate.v1.AdminService.CreateTopics:input_type -> quorate.v1.CreateTopicsRequest
-	22,  // 308: quorate.v1.AdminService.DeleteTopics:input_type -> quorate.v1.DeleteTopicsRequest
-	30,  // 309: quorate.v1.AdminService.ListTopics:input_type -> quorate.v1.ListTopicsRequest
-	32,  // 310: quorate.v1.AdminService.DescribeTopics:input_type -> quorate.v1.DescribeTopicsRequest
-	24,  // 311: quorate.v1.AdminService.CreatePartitions:input_type -> quorate.v1.CreatePartitionsRequest
-	27,  // 312: quorate.v1.AdminService.ElectLeaders:input_type -> quorate.v1.ElectLeadersRequest
-	36,  // 313: quorate.v1.AdminService.DescribeBrokers:input_type -> quorate.v1.DescribeBrokersRequest
-	40,  // 314: quorate.v1.AdminService.UnregisterBroker:input_type -> quorate.v1.UnregisterBrokerRequest
-	43,  // 315: quorate.v1.AdminService.AlterConfigs:input_type -> quorate.v1.AlterConfigsRequest
-	46,  // 316: quorate.v1.AdminService.IncrementalAlterConfigs:input_type -> quorate.v1.IncrementalAlterConfigsRequest
-	48,  // 317: quorate.v1.AdminService.DescribeConfigs:input_type -> quorate.v1.DescribeConfigsRequest
-	50,  // 318: quorate.v1.AdminService.ListConfigResources:input_type -> quorate.v1.ListConfigResourcesRequest
-	52,  // 319: quorate.v1.AdminService.AlterPartitionReassignments:input_type -> quorate.v1.AlterPartitionReassignmentsRequest
-	54,  // 320: quorate.v1.AdminService.ListPartitionReassignments:input_type -> quorate.v1.ListPartitionReassignmentsRequest
-	58,  // 321: quorate.v1.AdminService.CreateAcls:input_type -> quorate.v1.CreateAclsRequest
-	60,  // 322: quorate.v1.AdminService.DeleteAcls:input_type -> quorate.v1.DeleteAclsRequest
-	62,  // 323: quorate.v1.AdminService.DescribeAcls:input_type -> quorate.v1.DescribeAclsRequest
-	88,  // 324: quorate.v1.AdminService.AlterClientQuotas:input_type -> quorate.v1.AlterClientQuotasRequest
-	90,  // 325: quorate.v1.AdminService.DescribeClientQuotas:input_type -> quorate.v1.DescribeClientQuotasRequest
-	92,  // 326: quorate.v1.AdminService.AlterUserScramCredentials:input_type -> quorate.v1.AlterUserScramCredentialsRequest
-	94,  // 327: quorate.v1.AdminService.DescribeUserScramCredentials:input_type -> quorate.v1.DescribeUserScramCredentialsRequest
-	97,  // 328: quorate.v1.AdminService.CreateDelegationToken:input_type -> quorate.v1.CreateDelegationTokenRequest
-	100, // 329: quorate.v1.AdminService.RenewDelegationToken:input_type -> quorate.v1.RenewDelegationTokenRequest
-	102, // 330: quorate.v1.AdminService.ExpireDelegationToken:input_type -> quorate.v1.ExpireDelegationTokenRequest
-	104, // 331: quorate.v1.AdminService.DescribeDelegationToken:input_type -> quorate.v1.DescribeDelegationTokenRequest
-	83,  // 332: quorate.v1.AdminService.Explain:input_type -> quorate.v1.ExplainRequest
-	81,  // 333: quorate.v1.AdminService.DescribeStopImpact:input_type -> quorate.v1.DescribeStopImpactRequest
-	65,  // 334: quorate.v1.AdminService.StartMoveJob:input_type -> quorate.v1.StartMoveJobRequest
-	67,  // 335: quorate.v1.AdminService.CancelMoveJob:input_type -> quorate.v1.CancelMoveJobRequest
-	69,  // 336: quorate.v1.AdminService.RecommissionBroker:input_type -> quorate.v1.RecommissionBrokerRequest
-	71,  // 337: quorate.v1.AdminService.DescribeMoveJobs:input_type -> quorate.v1.DescribeMoveJobsRequest
-	108, // 338: quorate.v1.AdminService.DescribeFeatures:input_type -> quorate.v1.DescribeFeaturesRequest
-	106, // 339: quorate.v1.AdminService.UpdateFeatures:input_type -> quorate.v1.UpdateFeaturesRequest
-	110, // 340: quorate.v1.AdminService.DescribeQuorum:input_type -> quorate.v1.DescribeQuorumRequest
-	113, // 341: quorate.v1.AdminService.ChangeVoters:input_type -> quorate.v1.ChangeVotersRequest
-	115, // 342: quorate.v1.AdminService.TransferLeadership:input_type -> quorate.v1.TransferLeadershipRequest
-	117, // 343: quorate.v1.AdminService.DescribeCluster:input_type -> quorate.v1.DescribeClusterRequest
-	119, // 344: quorate.v1.AdminService.DescribeElectionHistory:input_type -> quorate.v1.DescribeElectionHistoryRequest
-	121, // 345: quorate.v1.AdminService.DescribeAuditLog:input_type -> quorate.v1.DescribeAuditLogRequest
-	123, // 346: quorate.v1.AdminService.CheckHealth:input_type -> quorate.v1.CheckHealthRequest
-	75,  // 347: quorate.v1.AdminService.DemoteBrokers:input_type -> quorate.v1.DemoteBrokersRequest
-	77,  // 348: quorate.v1.AdminService.PromoteBrokers:input_type -> quorate.v1.PromoteBrokersRequest
-	79,  // 349: quorate.v1.AdminService.DescribeLeaderships:input_type -> quorate.v1.DescribeLeadershipsRequest
-	13,  // 350: quorate.v1.AdminService.Commands:input_type -> quorate.v1.CommandsRequest
-	20,  // 351: quorate.v1.AdminService.CreateTopics:output_type -> quorate.v1.CreateTopicsResponse
-	23,  // 352: quorate.v1.AdminService.DeleteTopics:output_type -> quorate.v1.DeleteTopicsResponse
-	31,  // 353: quorate.v1.AdminService.ListTopics:output_type -> quorate.v1.ListTopicsResponse
-	33,  // 354: quorate.v1.AdminService.DescribeTopics:output_type -> quorate.v1.DescribeTopicsResponse
-	25,  // 355: quorate.v1.AdminService.CreatePartitions:output_type -> quorate.v1.CreatePartitionsResponse
-	28,  // 356: quorate.v1.AdminService.ElectLeaders:output_type -> quorate.v1.ElectLeadersResponse
-	37,  // 357: quorate.v1.AdminService.DescribeBrokers:output_type -> quorate.v1.DescribeBrokersResponse
-	41,  // 358: quorate.v1.AdminService.UnregisterBroker:output_type -> quorate.v1.UnregisterBrokerResponse
-	44,  // 359: quorate.v1.AdminService.AlterConfigs:output_type -> quorate.v1.AlterConfigsResponse
-	47,  // 360: quorate.v1.AdminService.IncrementalAlterConfigs:output_type -> quorate.v1.IncrementalAlterConfigsResponse
-	49,  // 361: quorate.v1.AdminService.DescribeConfigs:output_type -> quorate.v1.DescribeConfigsResponse
-	51,  // 362: quorate.v1.AdminService.ListConfigResources:output_type -> quorate.v1.ListConfigResourcesResponse
-	53,  // 363: quorate.v1.AdminService.AlterPartitionReassignments:output_type -> quorate.v1.AlterPartitionReassignmentsResponse
-	55,  // 364: quorate.v1.AdminService.ListPartitionReassignments:output_type -> quorate.v1.ListPartitionReassignmentsResponse
-	59,  // 365: quorate.v1.AdminService.CreateAcls:output_type -> quorate.v1.CreateAclsResponse
-	61,  // 366: quorate.v1.AdminService.DeleteAcls:output_type -> quorate.v1.DeleteAclsResponse
-	63,  // 367: quorate.v1.AdminService.DescribeAcls:output_type -> quorate.v1.DescribeAclsResponse
-	89,  // 368: quorate.v1.AdminService.AlterClientQuotas:output_type -> quorate.v1.AlterClientQuotasResponse
-	91,  // 369: quorate.v1.AdminService.DescribeClientQuotas:output_type -> quorate.v1.DescribeClientQuotasResponse
-	93,  // 370: quorate.v1.AdminService.AlterUserScramCredentials:output_type -> quorate.v1.AlterUserScramCredentialsResponse
-	95,  // 371: quorate.v1.AdminService.DescribeUserScramCredentials:output_type -> quorate.v1.DescribeUserScramCredentialsResponse
-	98,  // 372: quorate.v1.AdminService.CreateDelegationToken:output_type -> quorate.v1.CreateDelegationTokenResponse
-	101, // 373: quorate.v1.AdminService.RenewDelegationToken:output_type -> quorate.v1.RenewDelegationTokenResponse
-	103, // 374: quorate.v1.AdminService.ExpireDelegationToken:output_type -> quorate.v1.ExpireDelegationTokenResponse
-	105, // 375: quorate.v1.AdminService.DescribeDelegationToken:output_type -> quorate.v1.DescribeDelegationTokenResponse
-	84,  // 376: quorate.v1.AdminService.Explain:output_type -> quorate.v1.ExplainResponse
-	82,  // 377: quorate.v1.AdminService.DescribeStopImpact:output_type -> quorate.v1.DescribeStopImpactResponse
-	66,  // 378: quorate.v1.AdminService.StartMoveJob:output_type -> quorate.v1.StartMoveJobResponse
-	68,  // 379: quorate.v1.AdminService.CancelMoveJob:output_type -> quorate.v1.CancelMoveJobResponse
-	70,  // 380: quorate.v1.AdminService.RecommissionBroker:output_type -> quorate.v1.RecommissionBrokerResponse
-	72,  // 381: quorate.v1.AdminService.DescribeMoveJobs:output_type -> quorate.v1.DescribeMoveJobsResponse
-	109, // 382: quorate.v1.AdminService.DescribeFeatures:output_type -> quorate.v1.DescribeFeaturesResponse
-	107, // 383: quorate.v1.AdminService.UpdateFeatures:output_type -> quorate.v1.UpdateFeaturesResponse
-	111, // 384: quorate.v1.AdminService.DescribeQuorum:output_type -> quorate.v1.DescribeQuorumResponse
-	114, // 385: quorate.v1.AdminService.ChangeVoters:output_type -> quorate.v1.ChangeVotersResponse
-	116, // 386: quorate.v1.AdminService.TransferLeadership:output_type -> quorate.v1.TransferLeadershipResponse
-	118, // 387: quorate.v1.AdminService.DescribeCluster:output_type -> quorate.v1.DescribeClusterResponse
-	120, // 388: quorate.v1.AdminService.DescribeElectionHistory:output_type -> quorate.v1.DescribeElectionHistoryResponse
-	122, // 389: quorate.v1.AdminService.DescribeAuditLog:output_type -> quorate.v1.DescribeAuditLogResponse
-	125, // 390: quorate.v1.AdminService.CheckHealth:output_type -> quorate.v1.CheckHealthResponse
-	76,  // 391: quorate.v1.AdminService.DemoteBrokers:output_type -> quorate.v1.DemoteBrokersResponse
-	78,  // 392: quorate.v1.AdminService.PromoteBrokers:output_type -> quorate.v1.PromoteBrokersResponse
-	80,  // 393: quorate.v1.AdminService.DescribeLeaderships:output_type -> quorate.v1.DescribeLeadershipsResponse
-	15,  // 394: quorate.v1.AdminService.Commands:output_type -> quorate.v1.CommandsResponse
-	351, // [351:395] is the sub-list for method output_type
-	307, // [307:351] is the sub-list for method input_type
-	307, // [307:307] is the sub-list for extension type_name
-	307, // [307:307] is the sub-list for extension extendee
-	0,   // [0:307] is the sub-list for field type_name
+	17,  // 0: quorate.v1.CommandsRequest.commands:type_name -> quorate.v1.AdminCommand
+	207, // 1: quorate.v1.CommandsRequest.context:type_name -> quorate.v1.RequestContext
+	22,  // 2: quorate.v1.AdminCommand.create_topics:type_name -> quorate.v1.CreateTopicsRequest
+	25,  // 3: quorate.v1.AdminCommand.delete_topics:type_name -> quorate.v1.DeleteTopicsRequest
+	27,  // 4: quorate.v1.AdminCommand.create_partitions:type_name -> quorate.v1.CreatePartitionsRequest
+	30,  // 5: quorate.v1.AdminCommand.elect_leaders:type_name -> quorate.v1.ElectLeadersRequest
+	44,  // 6: quorate.v1.AdminCommand.unregister_broker:type_name -> quorate.v1.UnregisterBrokerRequest
+	33,  // 7: quorate.v1.AdminCommand.list_topics:type_name -> quorate.v1.ListTopicsRequest
+	35,  // 8: quorate.v1.AdminCommand.describe_topics:type_name -> quorate.v1.DescribeTopicsRequest
+	39,  // 9: quorate.v1.AdminCommand.describe_brokers:type_name -> quorate.v1.DescribeBrokersRequest
+	131, // 10: quorate.v1.AdminCommand.check_health:type_name -> quorate.v1.CheckHealthRequest
+	47,  // 11: quorate.v1.AdminCommand.alter_configs:type_name -> quorate.v1.AlterConfigsRequest
+	50,  // 12: quorate.v1.AdminCommand.incremental_alter_configs:type_name -> quorate.v1.IncrementalAlterConfigsRequest
+	52,  // 13: quorate.v1.AdminCommand.describe_configs:type_name -> quorate.v1.DescribeConfigsRequest
+	56,  // 14: quorate.v1.AdminCommand.alter_partition_reassignments:type_name -> quorate.v1.AlterPartitionReassignmentsRequest
+	58,  // 15: quorate.v1.AdminCommand.list_partition_reassignments:type_name -> quorate.v1.ListPartitionReassignmentsRequest
+	114, // 16: quorate.v1.AdminCommand.update_features:type_name -> quorate.v1.UpdateFeaturesRequest
+	62,  // 17: quorate.v1.AdminCommand.create_acls:type_name -> quorate.v1.CreateAclsRequest
+	64,  // 18: quorate.v1.AdminCommand.delete_acls:type_name -> quorate.v1.DeleteAclsRequest
+	66,  // 19: quorate.v1.AdminCommand.describe_acls:type_name -> quorate.v1.DescribeAclsRequest
+	91,  // 20: quorate.v1.AdminCommand.explain:type_name -> quorate.v1.ExplainRequest
+	116, // 21: quorate.v1.AdminCommand.describe_features:type_name -> quorate.v1.DescribeFeaturesRequest
+	96,  // 22: quorate.v1.AdminCommand.alter_client_quotas:type_name -> quorate.v1.AlterClientQuotasRequest
+	98,  // 23: quorate.v1.AdminCommand.describe_client_quotas:type_name -> quorate.v1.DescribeClientQuotasRequest
+	100, // 24: quorate.v1.AdminCommand.alter_user_scram_credentials:type_name -> quorate.v1.AlterUserScramCredentialsRequest
+	102, // 25: quorate.v1.AdminCommand.describe_user_scram_credentials:type_name -> quorate.v1.DescribeUserScramCredentialsRequest
+	105, // 26: quorate.v1.AdminCommand.create_delegation_token:type_name -> quorate.v1.CreateDelegationTokenRequest
+	108, // 27: quorate.v1.AdminCommand.renew_delegation_token:type_name -> quorate.v1.RenewDelegationTokenRequest
+	110, // 28: quorate.v1.AdminCommand.expire_delegation_token:type_name -> quorate.v1.ExpireDelegationTokenRequest
+	112, // 29: quorate.v1.AdminCommand.describe_delegation_token:type_name -> quorate.v1.DescribeDelegationTokenRequest
+	54,  // 30: quorate.v1.AdminCommand.list_config_resources:type_name -> quorate.v1.ListConfigResourcesRequest
+	89,  // 31: quorate.v1.AdminCommand.describe_stop_impact:type_name -> quorate.v1.DescribeStopImpactRequest
+	69,  // 32: quorate.v1.AdminCommand.start_move_job:type_name -> quorate.v1.StartMoveJobRequest
+	71,  // 33: quorate.v1.AdminCommand.cancel_move_job:type_name -> quorate.v1.CancelMoveJobRequest
+	73,  // 34: quorate.v1.AdminCommand.recommission_broker:type_name -> quorate.v1.RecommissionBrokerRequest
+	75,  // 35: quorate.v1.AdminCommand.describe_move_jobs:type_name -> quorate.v1.DescribeMoveJobsRequest
+	79,  // 36: quorate.v1.AdminCommand.demote_brokers:type_name -> quorate.v1.DemoteBrokersRequest
+	81,  // 37: quorate.v1.AdminCommand.promote_brokers:type_name -> quorate.v1.PromoteBrokersRequest
+	87,  // 38: quorate.v1.AdminCommand.describe_leaderships:type_name -> quorate.v1.DescribeLeadershipsRequest
+	83,  // 39: quorate.v1.AdminCommand.report_node:type_name -> quorate.v1.ReportNodeRequest
+	19,  // 40: quorate.v1.CommandsResponse.answers:type_name -> quorate.v1.AdminAnswer
+	23,  // 41: quorate.v1.AdminAnswer.create_topics:type_name -> quorate.v1.CreateTopicsResponse
+	26,  // 42: quorate.v1.AdminAnswer.delete_topics:type_name -> quorate.v1.DeleteTopicsResponse
+	28,  // 43: quorate.v1.AdminAnswer.create_partitions:type_name -> quorate.v1.CreatePartitionsResponse
+	31,  // 44: quorate.v1.AdminAnswer.elect_leaders:type_name -> quorate.v1.ElectLeadersResponse
+	45,  // 45: quorate.v1.AdminAnswer.unregister_broker:type_name -> quorate.v1.UnregisterBrokerResponse
+	34,  // 46: quorate.v1.AdminAnswer.list_topics:type_name -> quorate.v1.ListTopicsResponse
+	36,  // 47: quorate.v1.AdminAnswer.describe_topics:type_name -> quorate.v1.DescribeTopicsResponse
+	40,  // 48: quorate.v1.AdminAnswer.describe_brokers:type_name -> quorate.v1.DescribeBrokersResponse
+	133, // 49: quorate.v1.AdminAnswer.check_health:type_name -> quorate.v1.CheckHealthResponse
+	48,  // 50: quorate.v1.AdminAnswer.alter_configs:type_name -> quorate.v1.AlterConfigsResponse
+	51,  // 51: quorate.v1.AdminAnswer.incremental_alter_configs:type_name -> quorate.v1.IncrementalAlterConfigsResponse
+	53,  // 52: quorate.v1.AdminAnswer.describe_configs:type_name -> quorate.v1.DescribeConfigsResponse
+	57,  // 53: quorate.v1.AdminAnswer.alter_partition_reassignments:type_name -> quorate.v1.AlterPartitionReassignmentsResponse
+	59,  // 54: quorate.v1.AdminAnswer.list_partition_reassignments:type_name -> quorate.v1.ListPartitionReassignmentsResponse
+	115, // 55: quorate.v1.AdminAnswer.update_features:type_name -> quorate.v1.UpdateFeaturesResponse
+	63,  // 56: quorate.v1.AdminAnswer.create_acls:type_name -> quorate.v1.CreateAclsResponse
+	65,  // 57: quorate.v1.AdminAnswer.delete_acls:type_name -> quorate.v1.DeleteAclsResponse
+	67,  // 58: quorate.v1.AdminAnswer.describe_acls:type_name -> quorate.v1.DescribeAclsResponse
+	92,  // 59: quorate.v1.AdminAnswer.explain:type_name -> quorate.v1.ExplainResponse
+	117, // 60: quorate.v1.AdminAnswer.describe_features:type_name -> quorate.v1.DescribeFeaturesResponse
+	97,  // 61: quorate.v1.AdminAnswer.alter_client_quotas:type_name -> quorate.v1.AlterClientQuotasResponse
+	99,  // 62: quorate.v1.AdminAnswer.describe_client_quotas:type_name -> quorate.v1.DescribeClientQuotasResponse
+	101, // 63: quorate.v1.AdminAnswer.alter_user_scram_credentials:type_name -> quorate.v1.AlterUserScramCredentialsResponse
+	103, // 64: quorate.v1.AdminAnswer.describe_user_scram_credentials:type_name -> quorate.v1.DescribeUserScramCredentialsResponse
+	106, // 65: quorate.v1.AdminAnswer.create_delegation_token:type_name -> quorate.v1.CreateDelegationTokenResponse
+	109, // 66: quorate.v1.AdminAnswer.renew_delegation_token:type_name -> quorate.v1.RenewDelegationTokenResponse
+	111, // 67: quorate.v1.AdminAnswer.expire_delegation_token:type_name -> quorate.v1.ExpireDelegationTokenResponse
+	113, // 68: quorate.v1.AdminAnswer.describe_delegation_token:type_name -> quorate.v1.DescribeDelegationTokenResponse
+	55,  // 69: quorate.v1.AdminAnswer.list_config_resources:type_name -> quorate.v1.ListConfigResourcesResponse
+	90,  // 70: quorate.v1.AdminAnswer.describe_stop_impact:type_name -> quorate.v1.DescribeStopImpactResponse
+	70,  // 71: quorate.v1.AdminAnswer.start_move_job:type_name -> quorate.v1.StartMoveJobResponse
+	72,  // 72: quorate.v1.AdminAnswer.cancel_move_job:type_name -> quorate.v1.CancelMoveJobResponse
+	74,  // 73: quorate.v1.AdminAnswer.recommission_broker:type_name -> quorate.v1.RecommissionBrokerResponse
+	76,  // 74: quorate.v1.AdminAnswer.describe_move_jobs:type_name -> quorate.v1.DescribeMoveJobsResponse
+	80,  // 75: quorate.v1.AdminAnswer.demote_brokers:type_name -> quorate.v1.DemoteBrokersResponse
+	82,  // 76: quorate.v1.AdminAnswer.promote_brokers:type_name -> quorate.v1.PromoteBrokersResponse
+	88,  // 77: quorate.v1.AdminAnswer.describe_leaderships:type_name -> quorate.v1.DescribeLeadershipsResponse
+	86,  // 78: quorate.v1.AdminAnswer.report_node:type_name -> quorate.v1.ReportNodeResponse
+	208, // 79: quorate.v1.AdminAnswer.error:type_name -> quorate.v1.Error
+	134, // 80: quorate.v1.NewTopic.assignment:type_name -> quorate.v1.NewTopic.Assignment
+	21,  // 81: quorate.v1.NewTopic.configs:type_name -> quorate.v1.TopicConfig
+	20,  // 82: quorate.v1.CreateTopicsRequest.topics:type_name -> quorate.v1.NewTopic
+	207, // 83: quorate.v1.CreateTopicsRequest.context:type_name -> quorate.v1.RequestContext
+	136, // 84: quorate.v1.CreateTopicsResponse.topics:type_name -> quorate.v1.CreateTopicsResponse.Topic
+	24,  // 85: quorate.v1.DeleteTopicsRequest.topics:type_name -> quorate.v1.TopicSelector
+	207, // 86: quorate.v1.DeleteTopicsRequest.context:type_name -> quorate.v1.RequestContext
+	138, // 87: quorate.v1.DeleteTopicsResponse.topics:type_name -> quorate.v1.DeleteTopicsResponse.Topic
+	139, // 88: quorate.v1.CreatePartitionsRequest.topics:type_name -> quorate.v1.CreatePartitionsRequest.Topic
+	207, // 89: quorate.v1.CreatePartitionsRequest.context:type_name -> quorate.v1.RequestContext
+	142, // 90: quorate.v1.CreatePartitionsResponse.topics:type_name -> quorate.v1.CreatePartitionsResponse.Topic
+	0,   // 91: quorate.v1.ElectLeadersRequest.election_type:type_name -> quorate.v1.ElectionType
+	143, // 92: quorate.v1.ElectLeadersRequest.partitions:type_name -> quorate.v1.ElectLeadersRequest.Partitions
+	207, // 93: quorate.v1.ElectLeadersRequest.context:type_name -> quorate.v1.RequestContext
+	144, // 94: quorate.v1.ElectLeadersResponse.partitions:type_name -> quorate.v1.ElectLeadersResponse.Partition
+	1,   // 95: quorate.v1.ListTopicsRequest.consistency:type_name -> quorate.v1.Consistency
+	207, // 96: quorate.v1.ListTopicsRequest.context:type_name -> quorate.v1.RequestContext
+	145, // 97: quorate.v1.ListTopicsResponse.topics:type_name -> quorate.v1.ListTopicsResponse.Topic
+	32,  // 98: quorate.v1.ListTopicsResponse.read_from:type_name -> quorate.v1.ReadFrom
+	146, // 99: quorate.v1.DescribeTopicsRequest.topics:type_name -> quorate.v1.DescribeTopicsRequest.Selection
+	1,   // 100: quorate.v1.DescribeTopicsRequest.consistency:type_name -> quorate.v1.Consistency
+	207, // 101: quorate.v1.DescribeTopicsRequest.context:type_name -> quorate.v1.RequestContext
+	147, // 102: quorate.v1.DescribeTopicsResponse.topics:type_name -> quorate.v1.DescribeTopicsResponse.Topic
+	32,  // 103: quorate.v1.DescribeTopicsResponse.read_from:type_name -> quorate.v1.ReadFrom
+	38,  // 104: quorate.v1.TopicDescription.partitions:type_name -> quorate.v1.PartitionDescription
+	21,  // 105: quorate.v1.TopicDescription.configs:type_name -> quorate.v1.TopicConfig
+	149, // 106: quorate.v1.DescribeBrokersRequest.brokers:type_name -> quorate.v1.DescribeBrokersRequest.Selection
+	1,   // 107: quorate.v1.DescribeBrokersRequest.consistency:type_name -> quorate.v1.Consistency
+	207, // 108: quorate.v1.DescribeBrokersRequest.context:type_name -> quorate.v1.RequestContext
+	150, // 109: quorate.v1.DescribeBrokersResponse.brokers:type_name -> quorate.v1.DescribeBrokersResponse.Broker
+	32,  // 110: quorate.v1.DescribeBrokersResponse.read_from:type_name -> quorate.v1.ReadFrom
+	209, // 111: quorate.v1.BrokerDescription.listeners:type_name -> quorate.v1.BrokerEndpoint
+	210, // 112: quorate.v1.BrokerDescription.features:type_name -> quorate.v1.SupportedFeature
+	43,  // 113: quorate.v1.BrokerDescription.min_insync_replicas:type_name -> quorate.v1.BrokerMinInsyncReplicas
+	211, // 114: quorate.v1.BrokerDescription.demotion:type_name -> quorate.v1.Demotion
+	42,  // 115: quorate.v1.BrokerDescription.sickness:type_name -> quorate.v1.Sickness
+	2,   // 116: quorate.v1.Sickness.symptom:type_name -> quorate.v1.Symptom
+	3,   // 117: quorate.v1.Sickness.stage:type_name -> quorate.v1.SicknessStage
+	207, // 118: quorate.v1.UnregisterBrokerRequest.context:type_name -> quorate.v1.RequestContext
+	4,   // 119: quorate.v1.ConfigResource.type:type_name -> quorate.v1.ConfigResourceType
+	152, // 120: quorate.v1.AlterConfigsRequest.resources:type_name -> quorate.v1.AlterConfigsRequest.Resource
+	207, // 121: quorate.v1.AlterConfigsRequest.context:type_name -> quorate.v1.RequestContext
+	49,  // 122: quorate.v1.AlterConfigsResponse.resources:type_name -> quorate.v1.AlteredResource
+	46,  // 123: quorate.v1.AlteredResource.resource:type_name -> quorate.v1.ConfigResource
+	208, // 124: quorate.v1.AlteredResource.error:type_name -> quorate.v1.Error
+	154, // 125: quorate.v1.IncrementalAlterConfigsRequest.resources:type_name -> quorate.v1.IncrementalAlterConfigsRequest.Resource
+	207, // 126: quorate.v1.IncrementalAlterConfigsRequest.context:type_name -> quorate.v1.RequestContext
+	49,  // 127: quorate.v1.IncrementalAlterConfigsResponse.resources:type_name -> quorate.v1.AlteredResource
+	156, // 128: quorate.v1.DescribeConfigsRequest.resources:type_name -> quorate.v1.DescribeConfigsRequest.Resource
+	1,   // 129: quorate.v1.DescribeConfigsRequest.consistency:type_name -> quorate.v1.Consistency
+	207, // 130: quorate.v1.DescribeConfigsRequest.context:type_name -> quorate.v1.RequestContext
+	158, // 131: quorate.v1.DescribeConfigsResponse.resources:type_name -> quorate.v1.DescribeConfigsResponse.Resource
+	32,  // 132: quorate.v1.DescribeConfigsResponse.read_from:type_name -> quorate.v1.ReadFrom
+	4,   // 133: quorate.v1.ListConfigResourcesRequest.types:type_name -> quorate.v1.ConfigResourceType
+	1,   // 134: quorate.v1.ListConfigResourcesRequest.consistency:type_name -> quorate.v1.Consistency
+	207, // 135: quorate.v1.ListConfigResourcesRequest.context:type_name -> quorate.v1.RequestContext
+	46,  // 136: quorate.v1.ListConfigResourcesResponse.resources:type_name -> quorate.v1.ConfigResource
+	32,  // 137: quorate.v1.ListConfigResourcesResponse.read_from:type_name -> quorate.v1.ReadFrom
+	161, // 138: quorate.v1.AlterPartitionReassignmentsRequest.topics:type_name -> quorate.v1.AlterPartitionReassignmentsRequest.Topic
+	207, // 139: quorate.v1.AlterPartitionReassignmentsRequest.context:type_name -> quorate.v1.RequestContext
+	164, // 140: quorate.v1.AlterPartitionReassignmentsResponse.topics:type_name -> quorate.v1.AlterPartitionReassignmentsResponse.Topic
+	166, // 141: quorate.v1.ListPartitionReassignmentsRequest.topics:type_name -> quorate.v1.ListPartitionReassignmentsRequest.Selection
+	1,   // 142: quorate.v1.ListPartitionReassignmentsRequest.consistency:type_name -> quorate.v1.Consistency
+	207, // 143: quorate.v1.ListPartitionReassignmentsRequest.context:type_name -> quorate.v1.RequestContext
+	168, // 144: quorate.v1.ListPartitionReassignmentsResponse.topics:type_name -> quorate.v1.ListPartitionReassignmentsResponse.Topic
+	32,  // 145: quorate.v1.ListPartitionReassignmentsResponse.read_from:type_name -> quorate.v1.ReadFrom
+	8,   // 146: quorate.v1.Acl.resource_type:type_name -> quorate.v1.AclResourceType
+	9,   // 147: quorate.v1.Acl.pattern_type:type_name -> quorate.v1.AclPatternType
+	10,  // 148: quorate.v1.Acl.operation:type_name -> quorate.v1.AclOperation
+	11,  // 149: quorate.v1.Acl.permission_type:type_name -> quorate.v1.AclPermissionType
+	8,   // 150: quorate.v1.AclFilter.resource_type:type_name -> quorate.v1.AclResourceType
+	9,   // 151: quorate.v1.AclFilter.pattern_type:type_name -> quorate.v1.AclPatternType
+	10,  // 152: quorate.v1.AclFilter.operation:type_name -> quorate.v1.AclOperation
+	11,  // 153: quorate.v1.AclFilter.permission_type:type_name -> quorate.v1.AclPermissionType
+	60,  // 154: quorate.v1.CreateAclsRequest.acls:type_name -> quorate.v1.Acl
+	207, // 155: quorate.v1.CreateAclsRequest.context:type_name -> quorate.v1.RequestContext
+	170, // 156: quorate.v1.CreateAclsResponse.results:type_name -> quorate.v1.CreateAclsResponse.Result
+	61,  // 157: quorate.v1.DeleteAclsRequest.filters:type_name -> quorate.v1.AclFilter
+	207, // 158: quorate.v1.DeleteAclsRequest.context:type_name -> quorate.v1.RequestContext
+	171, // 159: quorate.v1.DeleteAclsResponse.results:type_name -> quorate.v1.DeleteAclsResponse.Result
+	61,  // 160: quorate.v1.DescribeAclsRequest.filter:type_name -> quorate.v1.AclFilter
+	1,   // 161: quorate.v1.DescribeAclsRequest.consistency:type_name -> quorate.v1.Consistency
+	207, // 162: quorate.v1.DescribeAclsRequest.context:type_name -> quorate.v1.RequestContext
+	60,  // 163: quorate.v1.DescribeAclsResponse.acls:type_name -> quorate.v1.Acl
+	32,  // 164: quorate.v1.DescribeAclsResponse.read_from:type_name -> quorate.v1.ReadFrom
+	212, // 165: quorate.v1.StartMoveJobRequest.type:type_name -> quorate.v1.MoveJobType
+	68,  // 166: quorate.v1.StartMoveJobRequest.moves:type_name -> quorate.v1.PartitionMove
+	207, // 167: quorate.v1.StartMoveJobRequest.context:type_name -> quorate.v1.RequestContext
+	207, // 168: quorate.v1.CancelMoveJobRequest.context:type_name -> quorate.v1.RequestContext
+	207, // 169: quorate.v1.RecommissionBrokerRequest.context:type_name -> quorate.v1.RequestContext
+	1,   // 170: quorate.v1.DescribeMoveJobsRequest.consistency:type_name -> quorate.v1.Consistency
+	207, // 171: quorate.v1.DescribeMoveJobsRequest.context:type_name -> quorate.v1.RequestContext
+	78,  // 172: quorate.v1.DescribeMoveJobsResponse.jobs:type_name -> quorate.v1.MoveJobDescription
+	32,  // 173: quorate.v1.DescribeMoveJobsResponse.read_from:type_name -> quorate.v1.ReadFrom
+	77,  // 174: quorate.v1.DescribeMoveJobsResponse.healing:type_name -> quorate.v1.HealingStatus
+	212, // 175: quorate.v1.MoveJobDescription.type:type_name -> quorate.v1.MoveJobType
+	213, // 176: quorate.v1.MoveJobDescription.state:type_name -> quorate.v1.MoveJobState
+	214, // 177: quorate.v1.MoveJobDescription.problems:type_name -> quorate.v1.MoveProblem
+	68,  // 178: quorate.v1.MoveJobDescription.moves_in_progress:type_name -> quorate.v1.PartitionMove
+	207, // 179: quorate.v1.DemoteBrokersRequest.context:type_name -> quorate.v1.RequestContext
+	207, // 180: quorate.v1.PromoteBrokersRequest.context:type_name -> quorate.v1.RequestContext
+	84,  // 181: quorate.v1.ReportNodeRequest.disks:type_name -> quorate.v1.DiskSighting
+	85,  // 182: quorate.v1.ReportNodeRequest.brokers:type_name -> quorate.v1.BrokerSighting
+	207, // 183: quorate.v1.ReportNodeRequest.context:type_name -> quorate.v1.RequestContext
+	12,  // 184: quorate.v1.DiskSighting.operation:type_name -> quorate.v1.DiskOperation
+	172, // 185: quorate.v1.ReportNodeResponse.watched:type_name -> quorate.v1.ReportNodeResponse.WatchedBroker
+	173, // 186: quorate.v1.ReportNodeResponse.end:type_name -> quorate.v1.ReportNodeResponse.EndOrder
+	1,   // 187: quorate.v1.DescribeLeadershipsRequest.consistency:type_name -> quorate.v1.Consistency
+	207, // 188: quorate.v1.DescribeLeadershipsRequest.context:type_name -> quorate.v1.RequestContext
+	174, // 189: quorate.v1.DescribeLeadershipsResponse.topics:type_name -> quorate.v1.DescribeLeadershipsResponse.Topic
+	32,  // 190: quorate.v1.DescribeLeadershipsResponse.read_from:type_name -> quorate.v1.ReadFrom
+	1,   // 191: quorate.v1.DescribeStopImpactRequest.consistency:type_name -> quorate.v1.Consistency
+	207, // 192: quorate.v1.DescribeStopImpactRequest.context:type_name -> quorate.v1.RequestContext
+	176, // 193: quorate.v1.DescribeStopImpactResponse.topics:type_name -> quorate.v1.DescribeStopImpactResponse.Topic
+	32,  // 194: quorate.v1.DescribeStopImpactResponse.read_from:type_name -> quorate.v1.ReadFrom
+	175, // 195: quorate.v1.DescribeStopImpactResponse.sick_brokers:type_name -> quorate.v1.DescribeStopImpactResponse.Brokers
+	178, // 196: quorate.v1.ExplainRequest.partitions:type_name -> quorate.v1.ExplainRequest.Partition
+	1,   // 197: quorate.v1.ExplainRequest.consistency:type_name -> quorate.v1.Consistency
+	207, // 198: quorate.v1.ExplainRequest.context:type_name -> quorate.v1.RequestContext
+	179, // 199: quorate.v1.ExplainResponse.brokers:type_name -> quorate.v1.ExplainResponse.Broker
+	180, // 200: quorate.v1.ExplainResponse.partitions:type_name -> quorate.v1.ExplainResponse.Partition
+	32,  // 201: quorate.v1.ExplainResponse.read_from:type_name -> quorate.v1.ReadFrom
+	181, // 202: quorate.v1.PartitionExplanation.replicas:type_name -> quorate.v1.PartitionExplanation.Replica
+	183, // 203: quorate.v1.PartitionExplanation.preferred_election:type_name -> quorate.v1.PartitionExplanation.Forecast
+	183, // 204: quorate.v1.PartitionExplanation.unclean_election:type_name -> quorate.v1.PartitionExplanation.Forecast
+	184, // 205: quorate.v1.AlterClientQuotasRequest.entries:type_name -> quorate.v1.AlterClientQuotasRequest.Entry
+	207, // 206: quorate.v1.AlterClientQuotasRequest.context:type_name -> quorate.v1.RequestContext
+	186, // 207: quorate.v1.AlterClientQuotasResponse.results:type_name -> quorate.v1.AlterClientQuotasResponse.Result
+	187, // 208: quorate.v1.DescribeClientQuotasRequest.parts:type_name -> quorate.v1.DescribeClientQuotasRequest.Part
+	1,   // 209: quorate.v1.DescribeClientQuotasRequest.consistency:type_name -> quorate.v1.Consistency
+	207, // 210: quorate.v1.DescribeClientQuotasRequest.context:type_name -> quorate.v1.RequestContext
+	188, // 211: quorate.v1.DescribeClientQuotasResponse.entries:type_name -> quorate.v1.DescribeClientQuotasResponse.Entry
+	32,  // 212: quorate.v1.DescribeClientQuotasResponse.read_from:type_name -> quorate.v1.ReadFrom
+	190, // 213: quorate.v1.AlterUserScramCredentialsRequest.deletions:type_name -> quorate.v1.AlterUserScramCredentialsRequest.Deletion
+	191, // 214: quorate.v1.AlterUserScramCredentialsRequest.upsertions:type_name -> quorate.v1.AlterUserScramCredentialsRequest.Upsertion
+	207, // 215: quorate.v1.AlterUserScramCredentialsRequest.context:type_name -> quorate.v1.RequestContext
+	192, // 216: quorate.v1.AlterUserScramCredentialsResponse.results:type_name -> quorate.v1.AlterUserScramCredentialsResponse.Result
+	193, // 217: quorate.v1.DescribeUserScramCredentialsRequest.selection:type_name -> quorate.v1.DescribeUserScramCredentialsRequest.Selection
+	1,   // 218: quorate.v1.DescribeUserScramCredentialsRequest.consistency:type_name -> quorate.v1.Consistency
+	207, // 219: quorate.v1.DescribeUserScramCredentialsRequest.context:type_name -> quorate.v1.RequestContext
+	194, // 220: quorate.v1.DescribeUserScramCredentialsResponse.users:type_name -> quorate.v1.DescribeUserScramCredentialsResponse.User
+	32,  // 221: quorate.v1.DescribeUserScramCredentialsResponse.read_from:type_name -> quorate.v1.ReadFrom
+	207, // 222: quorate.v1.CreateDelegationTokenRequest.context:type_name -> quorate.v1.RequestContext
+	104, // 223: quorate.v1.CreateDelegationTokenResponse.token:type_name -> quorate.v1.DelegationToken
+	107, // 224: quorate.v1.RenewDelegationTokenRequest.token:type_name -> quorate.v1.TokenSelector
+	207, // 225: quorate.v1.RenewDelegationTokenRequest.context:type_name -> quorate.v1.RequestContext
+	208, // 226: quorate.v1.RenewDelegationTokenResponse.error:type_name -> quorate.v1.Error
+	107, // 227: quorate.v1.ExpireDelegationTokenRequest.token:type_name -> quorate.v1.TokenSelector
+	207, // 228: quorate.v1.ExpireDelegationTokenRequest.context:type_name -> quorate.v1.RequestContext
+	208, // 229: quorate.v1.ExpireDelegationTokenResponse.error:type_name -> quorate.v1.Error
+	196, // 230: quorate.v1.DescribeDelegationTokenRequest.selection:type_name -> quorate.v1.DescribeDelegationTokenRequest.Selection
+	1,   // 231: quorate.v1.DescribeDelegationTokenRequest.consistency:type_name -> quorate.v1.Consistency
+	207, // 232: quorate.v1.DescribeDelegationTokenRequest.context:type_name -> quorate.v1.RequestContext
+	104, // 233: quorate.v1.DescribeDelegationTokenResponse.tokens:type_name -> quorate.v1.DelegationToken
+	32,  // 234: quorate.v1.DescribeDelegationTokenResponse.read_from:type_name -> quorate.v1.ReadFrom
+	197, // 235: quorate.v1.UpdateFeaturesRequest.updates:type_name -> quorate.v1.UpdateFeaturesRequest.Update
+	207, // 236: quorate.v1.UpdateFeaturesRequest.context:type_name -> quorate.v1.RequestContext
+	1,   // 237: quorate.v1.DescribeFeaturesRequest.consistency:type_name -> quorate.v1.Consistency
+	207, // 238: quorate.v1.DescribeFeaturesRequest.context:type_name -> quorate.v1.RequestContext
+	198, // 239: quorate.v1.DescribeFeaturesResponse.features:type_name -> quorate.v1.DescribeFeaturesResponse.Feature
+	32,  // 240: quorate.v1.DescribeFeaturesResponse.read_from:type_name -> quorate.v1.ReadFrom
+	1,   // 241: quorate.v1.DescribeQuorumRequest.consistency:type_name -> quorate.v1.Consistency
+	207, // 242: quorate.v1.DescribeQuorumRequest.context:type_name -> quorate.v1.RequestContext
+	199, // 243: quorate.v1.DescribeQuorumResponse.voters:type_name -> quorate.v1.DescribeQuorumResponse.Replica
+	199, // 244: quorate.v1.DescribeQuorumResponse.observers:type_name -> quorate.v1.DescribeQuorumResponse.Replica
+	120, // 245: quorate.v1.DescribeQuorumResponse.state_alarm:type_name -> quorate.v1.StateAlarm
+	200, // 246: quorate.v1.StateAlarm.groups:type_name -> quorate.v1.StateAlarm.Group
+	202, // 247: quorate.v1.ChangeVotersRequest.add:type_name -> quorate.v1.ChangeVotersRequest.Add
+	203, // 248: quorate.v1.ChangeVotersRequest.remove:type_name -> quorate.v1.ChangeVotersRequest.Remove
+	207, // 249: quorate.v1.ChangeVotersRequest.context:type_name -> quorate.v1.RequestContext
+	207, // 250: quorate.v1.TransferLeadershipRequest.context:type_name -> quorate.v1.RequestContext
+	207, // 251: quorate.v1.DescribeClusterRequest.context:type_name -> quorate.v1.RequestContext
+	215, // 252: quorate.v1.DescribeClusterResponse.leader:type_name -> quorate.v1.LeaderAddress
+	204, // 253: quorate.v1.DescribeClusterResponse.bounds:type_name -> quorate.v1.DescribeClusterResponse.Bound
+	207, // 254: quorate.v1.DescribeElectionHistoryRequest.context:type_name -> quorate.v1.RequestContext
+	205, // 255: quorate.v1.DescribeElectionHistoryResponse.changes:type_name -> quorate.v1.DescribeElectionHistoryResponse.Change
+	207, // 256: quorate.v1.DescribeAuditLogRequest.context:type_name -> quorate.v1.RequestContext
+	206, // 257: quorate.v1.DescribeAuditLogResponse.entries:type_name -> quorate.v1.DescribeAuditLogResponse.Entry
+	207, // 258: quorate.v1.CheckHealthRequest.context:type_name -> quorate.v1.RequestContext
+	132, // 259: quorate.v1.CheckHealthResponse.failed_directories:type_name -> quorate.v1.FailedDirectory
+	135, // 260: quorate.v1.NewTopic.Assignment.partitions:type_name -> quorate.v1.NewTopic.PartitionReplicas
+	137, // 261: quorate.v1.CreateTopicsResponse.Topic.created:type_name -> quorate.v1.CreateTopicsResponse.Created
+	208, // 262: quorate.v1.CreateTopicsResponse.Topic.error:type_name -> quorate.v1.Error
+	208, // 263: quorate.v1.DeleteTopicsResponse.Topic.error:type_name -> quorate.v1.Error
+	140, // 264: quorate.v1.CreatePartitionsRequest.Topic.assignment:type_name -> quorate.v1.CreatePartitionsRequest.Assignment
+	141, // 265: quorate.v1.CreatePartitionsRequest.Assignment.partitions:type_name -> quorate.v1.CreatePartitionsRequest.Replicas
+	208, // 266: quorate.v1.CreatePartitionsResponse.Topic.error:type_name -> quorate.v1.Error
+	29,  // 267: quorate.v1.ElectLeadersRequest.Partitions.partitions:type_name -> quorate.v1.TopicPartition
+	208, // 268: quorate.v1.ElectLeadersResponse.Partition.error:type_name -> quorate.v1.Error
+	24,  // 269: quorate.v1.DescribeTopicsRequest.Selection.topics:type_name -> quorate.v1.TopicSelector
+	37,  // 270: quorate.v1.DescribeTopicsResponse.Topic.description:type_name -> quorate.v1.TopicDescription
+	148, // 271: quorate.v1.DescribeTopicsResponse.Topic.refused:type_name -> quorate.v1.DescribeTopicsResponse.Refused
+	24,  // 272: quorate.v1.DescribeTopicsResponse.Refused.topic:type_name -> quorate.v1.TopicSelector
+	208, // 273: quorate.v1.DescribeTopicsResponse.Refused.error:type_name -> quorate.v1.Error
+	41,  // 274: quorate.v1.DescribeBrokersResponse.Broker.description:type_name -> quorate.v1.BrokerDescription
+	151, // 275: quorate.v1.DescribeBrokersResponse.Broker.refused:type_name -> quorate.v1.DescribeBrokersResponse.Refused
+	208, // 276: quorate.v1.DescribeBrokersResponse.Refused.error:type_name -> quorate.v1.Error
+	46,  // 277: quorate.v1.AlterConfigsRequest.Resource.resource:type_name -> quorate.v1.ConfigResource
+	153, // 278: quorate.v1.AlterConfigsRequest.Resource.configs:type_name -> quorate.v1.AlterConfigsRequest.Config
+	46,  // 279: quorate.v1.IncrementalAlterConfigsRequest.Resource.resource:type_name -> quorate.v1.ConfigResource
+	155, // 280: quorate.v1.IncrementalAlterConfigsRequest.Resource.changes:type_name -> quorate.v1.IncrementalAlterConfigsRequest.Change
+	5,   // 281: quorate.v1.IncrementalAlterConfigsRequest.Change.operation:type_name -> quorate.v1.ConfigOperation
+	46,  // 282: quorate.v1.DescribeConfigsRequest.Resource.resource:type_name -> quorate.v1.ConfigResource
+	157, // 283: quorate.v1.DescribeConfigsRequest.Resource.names:type_name -> quorate.v1.DescribeConfigsRequest.Names
+	46,  // 284: quorate.v1.DescribeConfigsResponse.Resource.resource:type_name -> quorate.v1.ConfigResource
+	159, // 285: quorate.v1.DescribeConfigsResponse.Resource.configs:type_name -> quorate.v1.DescribeConfigsResponse.Config
+	208, // 286: quorate.v1.DescribeConfigsResponse.Resource.error:type_name -> quorate.v1.Error
+	7,   // 287: quorate.v1.DescribeConfigsResponse.Config.type:type_name -> quorate.v1.ConfigType
+	160, // 288: quorate.v1.DescribeConfigsResponse.Config.synonyms:type_name -> quorate.v1.DescribeConfigsResponse.Synonym
+	6,   // 289: quorate.v1.DescribeConfigsResponse.Synonym.source:type_name -> quorate.v1.ConfigSource
+	162, // 290: quorate.v1.AlterPartitionReassignmentsRequest.Topic.partitions:type_name -> quorate.v1.AlterPartitionReassignmentsRequest.Partition
+	163, // 291: quorate.v1.AlterPartitionReassignmentsRequest.Partition.target:type_name -> quorate.v1.AlterPartitionReassignmentsRequest.Replicas
+	165, // 292: quorate.v1.AlterPartitionReassignmentsResponse.Topic.partitions:type_name -> quorate.v1.AlterPartitionReassignmentsResponse.Partition
+	208, // 293: quorate.v1.AlterPartitionReassignmentsResponse.Partition.error:type_name -> quorate.v1.Error
+	167, // 294: quorate.v1.ListPartitionReassignmentsRequest.Selection.topics:type_name -> quorate.v1.ListPartitionReassignmentsRequest.Topic
+	169, // 295: quorate.v1.ListPartitionReassignmentsResponse.Topic.partitions:type_name -> quorate.v1.ListPartitionReassignmentsResponse.Partition
+	208, // 296: quorate.v1.CreateAclsResponse.Result.error:type_name -> quorate.v1.Error
+	60,  // 297: quorate.v1.DeleteAclsResponse.Result.acls:type_name -> quorate.v1.Acl
+	209, // 298: quorate.v1.ReportNodeResponse.WatchedBroker.listeners:type_name -> quorate.v1.BrokerEndpoint
+	13,  // 299: quorate.v1.DescribeLeadershipsResponse.Topic.cause:type_name -> quorate.v1.KeptCause
+	177, // 300: quorate.v1.DescribeStopImpactResponse.Topic.offline:type_name -> quorate.v1.DescribeStopImpactResponse.Partitions
+	177, // 301: quorate.v1.DescribeStopImpactResponse.Topic.under_min_isr:type_name -> quorate.v1.DescribeStopImpactResponse.Partitions
+	93,  // 302: quorate.v1.ExplainResponse.Broker.explanation:type_name -> quorate.v1.BrokerExplanation
+	208, // 303: quorate.v1.ExplainResponse.Broker.error:type_name -> quorate.v1.Error
+	94,  // 304: quorate.v1.ExplainResponse.Partition.explanation:type_name -> quorate.v1.PartitionExplanation
+	208, // 305: quorate.v1.ExplainResponse.Partition.error:type_name -> quorate.v1.Error
+	182, // 306: quorate.v1.PartitionExplanation.Replica.log_end:type_name -> quorate.v1.PartitionExplanation.LogEnd
+	95,  // 307: quorate.v1.AlterClientQuotasRequest.Entry.entity:type_name -> quorate.v1.QuotaEntityPart
+	185, // 308: quorate.v1.AlterClientQuotasRequest.Entry.changes:type_name -> quorate.v1.AlterClientQuotasRequest.Change
+	208, // 309: quorate.v1.AlterClientQuotasResponse.Result.error:type_name -> quorate.v1.Error
+	14,  // 310: quorate.v1.DescribeClientQuotasRequest.Part.match:type_name -> quorate.v1.QuotaMatch
+	95,  // 311: quorate.v1.DescribeClientQuotasResponse.Entry.entity:type_name -> quorate.v1.QuotaEntityPart
+	189, // 312: quorate.v1.DescribeClientQuotasResponse.Entry.values:type_name -> quorate.v1.DescribeClientQuotasResponse.Value
+	208, // 313: quorate.v1.AlterUserScramCredentialsResponse.Result.error:type_name -> quorate.v1.Error
+	195, // 314: quorate.v1.DescribeUserScramCredentialsResponse.User.credentials:type_name -> quorate.v1.DescribeUserScramCredentialsResponse.Credential
+	208, // 315: quorate.v1.DescribeUserScramCredentialsResponse.User.error:type_name -> quorate.v1.Error
+	15,  // 316: quorate.v1.UpdateFeaturesRequest.Update.upgrade_type:type_name -> quorate.v1.FeatureUpgradeType
+	216, // 317: quorate.v1.DescribeQuorumResponse.Replica.endpoints:type_name -> quorate.v1.NodeEndpoint
+	201, // 318: quorate.v1.StateAlarm.Group.members:type_name -> quorate.v1.StateAlarm.Member
+	216, // 319: quorate.v1.ChangeVotersRequest.Add.endpoints:type_name -> quorate.v1.NodeEndpoint
+	22,  // 320: quorate.v1.AdminService.CreateTopics:input_type -> quorate.v1.CreateTopicsRequest
+	25,  // 321: quorate.v1.AdminService.DeleteTopics:input_type -> quorate.v1.DeleteTopicsRequest
+	33,  // 322: quorate.v1.AdminService.ListTopics:input_type -> quorate.v1.ListTopicsRequest
+	35,  // 323: quorate.v1.AdminService.DescribeTopics:input_type -> quorate.v1.DescribeTopicsRequest
+	27,  // 324: quorate.v1.AdminService.CreatePartitions:input_type -> quorate.v1.CreatePartitionsRequest
+	30,  // 325: quorate.v1.AdminService.ElectLeaders:input_type -> quorate.v1.ElectLeadersRequest
+	39,  // 326: quorate.v1.AdminService.DescribeBrokers:input_type -> quorate.v1.DescribeBrokersRequest
+	44,  // 327: quorate.v1.AdminService.UnregisterBroker:input_type -> quorate.v1.UnregisterBrokerRequest
+	47,  // 328: quorate.v1.AdminService.AlterConfigs:input_type -> quorate.v1.AlterConfigsRequest
+	50,  // 329: quorate.v1.AdminService.IncrementalAlterConfigs:input_type -> quorate.v1.IncrementalAlterConfigsRequest
+	52,  // 330: quorate.v1.AdminService.DescribeConfigs:input_type -> quorate.v1.DescribeConfigsRequest
+	54,  // 331: quorate.v1.AdminService.ListConfigResources:input_type -> quorate.v1.ListConfigResourcesRequest
+	56,  // 332: quorate.v1.AdminService.AlterPartitionReassignments:input_type -> quorate.v1.AlterPartitionReassignmentsRequest
+	58,  // 333: quorate.v1.AdminService.ListPartitionReassignments:input_type -> quorate.v1.ListPartitionReassignmentsRequest
+	62,  // 334: quorate.v1.AdminService.CreateAcls:input_type -> quorate.v1.CreateAclsRequest
+	64,  // 335: quorate.v1.AdminService.DeleteAcls:input_type -> quorate.v1.DeleteAclsRequest
+	66,  // 336: quorate.v1.AdminService.DescribeAcls:input_type -> quorate.v1.DescribeAclsRequest
+	96,  // 337: quorate.v1.AdminService.AlterClientQuotas:input_type -> quorate.v1.AlterClientQuotasRequest
+	98,  // 338: quorate.v1.AdminService.DescribeClientQuotas:input_type -> quorate.v1.DescribeClientQuotasRequest
+	100, // 339: quorate.v1.AdminService.AlterUserScramCredentials:input_type -> quorate.v1.AlterUserScramCredentialsRequest
+	102, // 340: quorate.v1.AdminService.DescribeUserScramCredentials:input_type -> quorate.v1.DescribeUserScramCredentialsRequest
+	105, // 341: quorate.v1.AdminService.CreateDelegationToken:input_type -> quorate.v1.CreateDelegationTokenRequest
+	108, // 342: quorate.v1.AdminService.RenewDelegationToken:input_type -> quorate.v1.RenewDelegationTokenRequest
+	110, // 343: quorate.v1.AdminService.ExpireDelegationToken:input_type -> quorate.v1.ExpireDelegationTokenRequest
+	112, // 344: quorate.v1.AdminService.DescribeDelegationToken:input_type -> quorate.v1.DescribeDelegationTokenRequest
+	91,  // 345: quorate.v1.AdminService.Explain:input_type -> quorate.v1.ExplainRequest
+	89,  // 346: quorate.v1.AdminService.DescribeStopImpact:input_type -> quorate.v1.DescribeStopImpactRequest
+	69,  // 347: quorate.v1.AdminService.StartMoveJob:input_type -> quorate.v1.StartMoveJobRequest
+	71,  // 348: quorate.v1.AdminService.CancelMoveJob:input_type -> quorate.v1.CancelMoveJobRequest
+	73,  // 349: quorate.v1.AdminService.RecommissionBroker:input_type -> quorate.v1.RecommissionBrokerRequest
+	75,  // 350: quorate.v1.AdminService.DescribeMoveJobs:input_type -> quorate.v1.DescribeMoveJobsRequest
+	116, // 351: quorate.v1.AdminService.DescribeFeatures:input_type -> quorate.v1.DescribeFeaturesRequest
+	114, // 352: quorate.v1.AdminService.UpdateFeatures:input_type -> quorate.v1.UpdateFeaturesRequest
+	118, // 353: quorate.v1.AdminService.DescribeQuorum:input_type -> quorate.v1.DescribeQuorumRequest
+	121, // 354: quorate.v1.AdminService.ChangeVoters:input_type -> quorate.v1.ChangeVotersRequest
+	123, // 355: quorate.v1.AdminService.TransferLeadership:input_type -> quorate.v1.TransferLeadershipRequest
+	125, // 356: quorate.v1.AdminService.DescribeCluster:input_type -> quorate.v1.DescribeClusterRequest
+	127, // 357: quorate.v1.AdminService.DescribeElectionHistory:input_type -> quorate.v1.DescribeElectionHistoryRequest
+	129, // 358: quorate.v1.AdminService.DescribeAuditLog:input_type -> quorate.v1.DescribeAuditLogRequest
+	131, // 359: quorate.v1.AdminService.CheckHealth:input_type -> quorate.v1.CheckHealthRequest
+	79,  // 360: quorate.v1.AdminService.DemoteBrokers:input_type -> quorate.v1.DemoteBrokersRequest
+	81,  // 361: quorate.v1.AdminService.PromoteBrokers:input_type -> quorate.v1.PromoteBrokersRequest
+	87,  // 362: quorate.v1.AdminService.DescribeLeaderships:input_type -> quorate.v1.DescribeLeadershipsRequest
+	83,  // 363: quorate.v1.AdminService.ReportNode:input_type -> quorate.v1.ReportNodeRequest
+	16,  // 364: quorate.v1.AdminService.Commands:input_type -> quorate.v1.CommandsRequest
+	23,  // 365: quorate.v1.AdminService.CreateTopics:output_type -> quorate.v1.CreateTopicsResponse
+	26,  // 366: quorate.v1.AdminService.DeleteTopics:output_type -> quorate.v1.DeleteTopicsResponse
+	34,  // 367: quorate.v1.AdminService.ListTopics:output_type -> quorate.v1.ListTopicsResponse
+	36,  // 368: quorate.v1.AdminService.DescribeTopics:output_type -> quorate.v1.DescribeTopicsResponse
+	28,  // 369: quorate.v1.AdminService.CreatePartitions:output_type -> quorate.v1.CreatePartitionsResponse
+	31,  // 370: quorate.v1.AdminService.ElectLeaders:output_type -> quorate.v1.ElectLeadersResponse
+	40,  // 371: quorate.v1.AdminService.DescribeBrokers:output_type -> quorate.v1.DescribeBrokersResponse
+	45,  // 372: quorate.v1.AdminService.UnregisterBroker:output_type -> quorate.v1.UnregisterBrokerResponse
+	48,  // 373: quorate.v1.AdminService.AlterConfigs:output_type -> quorate.v1.AlterConfigsResponse
+	51,  // 374: quorate.v1.AdminService.IncrementalAlterConfigs:output_type -> quorate.v1.IncrementalAlterConfigsResponse
+	53,  // 375: quorate.v1.AdminService.DescribeConfigs:output_type -> quorate.v1.DescribeConfigsResponse
+	55,  // 376: quorate.v1.AdminService.ListConfigResources:output_type -> quorate.v1.ListConfigResourcesResponse
+	57,  // 377: quorate.v1.AdminService.AlterPartitionReassignments:output_type -> quorate.v1.AlterPartitionReassignmentsResponse
+	59,  // 378: quorate.v1.AdminService.ListPartitionReassignments:output_type -> quorate.v1.ListPartitionReassignmentsResponse
+	63,  // 379: quorate.v1.AdminService.CreateAcls:output_type -> quorate.v1.CreateAclsResponse
+	65,  // 380: quorate.v1.AdminService.DeleteAcls:output_type -> quorate.v1.DeleteAclsResponse
+	67,  // 381: quorate.v1.AdminService.DescribeAcls:output_type -> quorate.v1.DescribeAclsResponse
+	97,  // 382: quorate.v1.AdminService.AlterClientQuotas:output_type -> quorate.v1.AlterClientQuotasResponse
+	99,  // 383: quorate.v1.AdminService.DescribeClientQuotas:output_type -> quorate.v1.DescribeClientQuotasResponse
+	101, // 384: quorate.v1.AdminService.AlterUserScramCredentials:output_type -> quorate.v1.AlterUserScramCredentialsResponse
+	103, // 385: quorate.v1.AdminService.DescribeUserScramCredentials:output_type -> quorate.v1.DescribeUserScramCredentialsResponse
+	106, // 386: quorate.v1.AdminService.CreateDelegationToken:output_type -> quorate.v1.CreateDelegationTokenResponse
+	109, // 387: quorate.v1.AdminService.RenewDelegationToken:output_type -> quorate.v1.RenewDelegationTokenResponse
+	111, // 388: quorate.v1.AdminService.ExpireDelegationToken:output_type -> quorate.v1.ExpireDelegationTokenResponse
+	113, // 389: quorate.v1.AdminService.DescribeDelegationToken:output_type -> quorate.v1.DescribeDelegationTokenResponse
+	92,  // 390: quorate.v1.AdminService.Explain:output_type -> quorate.v1.ExplainResponse
+	90,  // 391: quorate.v1.AdminService.DescribeStopImpact:output_type -> quorate.v1.DescribeStopImpactResponse
+	70,  // 392: quorate.v1.AdminService.StartMoveJob:output_type -> quorate.v1.StartMoveJobResponse
+	72,  // 393: quorate.v1.AdminService.CancelMoveJob:output_type -> quorate.v1.CancelMoveJobResponse
+	74,  // 394: quorate.v1.AdminService.RecommissionBroker:output_type -> quorate.v1.RecommissionBrokerResponse
+	76,  // 395: quorate.v1.AdminService.DescribeMoveJobs:output_type -> quorate.v1.DescribeMoveJobsResponse
+	117, // 396: quorate.v1.AdminService.DescribeFeatures:output_type -> quorate.v1.DescribeFeaturesResponse
+	115, // 397: quorate.v1.AdminService.UpdateFeatures:output_type -> quorate.v1.UpdateFeaturesResponse
+	119, // 398: quorate.v1.AdminService.DescribeQuorum:output_type -> quorate.v1.DescribeQuorumResponse
+	122, // 399: quorate.v1.AdminService.ChangeVoters:output_type -> quorate.v1.ChangeVotersResponse
+	124, // 400: quorate.v1.AdminService.TransferLeadership:output_type -> quorate.v1.TransferLeadershipResponse
+	126, // 401: quorate.v1.AdminService.DescribeCluster:output_type -> quorate.v1.DescribeClusterResponse
+	128, // 402: quorate.v1.AdminService.DescribeElectionHistory:output_type -> quorate.v1.DescribeElectionHistoryResponse
+	130, // 403: quorate.v1.AdminService.DescribeAuditLog:output_type -> quorate.v1.DescribeAuditLogResponse
+	133, // 404: quorate.v1.AdminService.CheckHealth:output_type -> quorate.v1.CheckHealthResponse
+	80,  // 405: quorate.v1.AdminService.DemoteBrokers:output_type -> quorate.v1.DemoteBrokersResponse
+	82,  // 406: quorate.v1.AdminService.PromoteBrokers:output_type -> quorate.v1.PromoteBrokersResponse
+	88,  // 407: quorate.v1.AdminService.DescribeLeaderships:output_type -> quorate.v1.DescribeLeadershipsResponse
+	86,  // 408: quorate.v1.AdminService.ReportNode:output_type -> quorate.v1.ReportNodeResponse
+	18,  // 409: quorate.v1.AdminService.Commands:output_type -> quorate.v1.CommandsResponse
+	365, // [365:410] is the sub-list for method output_type
+	320, // [320:365] is the sub-list for method input_type
+	320, // [320:320] is the sub-list for extension type_name
+	320, // [320:320] is the sub-list for extension extendee
+	0,   // [0:320] is the sub-list for field type_name
 }
 
 func init() { file_quorate_v1_admin_proto_init() }
@@ -15201,6 +16101,7 @@ func file_quorate_v1_admin_proto_init() {
 		(*AdminCommand_DemoteBrokers)(nil),
 		(*AdminCommand_PromoteBrokers)(nil),
 		(*AdminCommand_DescribeLeaderships)(nil),
+		(*AdminCommand_ReportNode)(nil),
 	}
 	file_quorate_v1_admin_proto_msgTypes[3].OneofWrappers = []any{
 		(*AdminAnswer_CreateTopics)(nil),
@@ -15240,6 +16141,7 @@ func file_quorate_v1_admin_proto_init() {
 		(*AdminAnswer_DemoteBrokers)(nil),
 		(*AdminAnswer_PromoteBrokers)(nil),
 		(*AdminAnswer_DescribeLeaderships)(nil),
+		(*AdminAnswer_ReportNode)(nil),
 		(*AdminAnswer_Error)(nil),
 	}
 	file_quorate_v1_admin_proto_msgTypes[4].OneofWrappers = []any{}
@@ -15252,64 +16154,64 @@ func file_quorate_v1_admin_proto_init() {
 	file_quorate_v1_admin_proto_msgTypes[16].OneofWrappers = []any{}
 	file_quorate_v1_admin_proto_msgTypes[22].OneofWrappers = []any{}
 	file_quorate_v1_admin_proto_msgTypes[25].OneofWrappers = []any{}
-	file_quorate_v1_admin_proto_msgTypes[26].OneofWrappers = []any{}
-	file_quorate_v1_admin_proto_msgTypes[44].OneofWrappers = []any{}
-	file_quorate_v1_admin_proto_msgTypes[60].OneofWrappers = []any{}
-	file_quorate_v1_admin_proto_msgTypes[72].OneofWrappers = []any{}
-	file_quorate_v1_admin_proto_msgTypes[73].OneofWrappers = []any{}
-	file_quorate_v1_admin_proto_msgTypes[74].OneofWrappers = []any{}
-	file_quorate_v1_admin_proto_msgTypes[84].OneofWrappers = []any{}
-	file_quorate_v1_admin_proto_msgTypes[86].OneofWrappers = []any{
+	file_quorate_v1_admin_proto_msgTypes[27].OneofWrappers = []any{}
+	file_quorate_v1_admin_proto_msgTypes[45].OneofWrappers = []any{}
+	file_quorate_v1_admin_proto_msgTypes[61].OneofWrappers = []any{}
+	file_quorate_v1_admin_proto_msgTypes[77].OneofWrappers = []any{}
+	file_quorate_v1_admin_proto_msgTypes[78].OneofWrappers = []any{}
+	file_quorate_v1_admin_proto_msgTypes[79].OneofWrappers = []any{}
+	file_quorate_v1_admin_proto_msgTypes[89].OneofWrappers = []any{}
+	file_quorate_v1_admin_proto_msgTypes[91].OneofWrappers = []any{
 		(*TokenSelector_Hmac)(nil),
 		(*TokenSelector_TokenId)(nil),
 	}
-	file_quorate_v1_admin_proto_msgTypes[87].OneofWrappers = []any{}
-	file_quorate_v1_admin_proto_msgTypes[89].OneofWrappers = []any{}
-	file_quorate_v1_admin_proto_msgTypes[98].OneofWrappers = []any{}
-	file_quorate_v1_admin_proto_msgTypes[100].OneofWrappers = []any{
+	file_quorate_v1_admin_proto_msgTypes[92].OneofWrappers = []any{}
+	file_quorate_v1_admin_proto_msgTypes[94].OneofWrappers = []any{}
+	file_quorate_v1_admin_proto_msgTypes[103].OneofWrappers = []any{}
+	file_quorate_v1_admin_proto_msgTypes[105].OneofWrappers = []any{
 		(*ChangeVotersRequest_Add_)(nil),
 		(*ChangeVotersRequest_Remove_)(nil),
 	}
-	file_quorate_v1_admin_proto_msgTypes[102].OneofWrappers = []any{}
-	file_quorate_v1_admin_proto_msgTypes[105].OneofWrappers = []any{}
-	file_quorate_v1_admin_proto_msgTypes[108].OneofWrappers = []any{}
-	file_quorate_v1_admin_proto_msgTypes[115].OneofWrappers = []any{
+	file_quorate_v1_admin_proto_msgTypes[107].OneofWrappers = []any{}
+	file_quorate_v1_admin_proto_msgTypes[110].OneofWrappers = []any{}
+	file_quorate_v1_admin_proto_msgTypes[113].OneofWrappers = []any{}
+	file_quorate_v1_admin_proto_msgTypes[120].OneofWrappers = []any{
 		(*CreateTopicsResponse_Topic_Created)(nil),
 		(*CreateTopicsResponse_Topic_Error)(nil),
 	}
-	file_quorate_v1_admin_proto_msgTypes[117].OneofWrappers = []any{}
-	file_quorate_v1_admin_proto_msgTypes[126].OneofWrappers = []any{
+	file_quorate_v1_admin_proto_msgTypes[122].OneofWrappers = []any{}
+	file_quorate_v1_admin_proto_msgTypes[131].OneofWrappers = []any{
 		(*DescribeTopicsResponse_Topic_Description)(nil),
 		(*DescribeTopicsResponse_Topic_Refused)(nil),
 	}
-	file_quorate_v1_admin_proto_msgTypes[129].OneofWrappers = []any{
+	file_quorate_v1_admin_proto_msgTypes[134].OneofWrappers = []any{
 		(*DescribeBrokersResponse_Broker_Description)(nil),
 		(*DescribeBrokersResponse_Broker_Refused)(nil),
 	}
-	file_quorate_v1_admin_proto_msgTypes[132].OneofWrappers = []any{}
-	file_quorate_v1_admin_proto_msgTypes[134].OneofWrappers = []any{}
-	file_quorate_v1_admin_proto_msgTypes[138].OneofWrappers = []any{}
+	file_quorate_v1_admin_proto_msgTypes[137].OneofWrappers = []any{}
 	file_quorate_v1_admin_proto_msgTypes[139].OneofWrappers = []any{}
-	file_quorate_v1_admin_proto_msgTypes[155].OneofWrappers = []any{
+	file_quorate_v1_admin_proto_msgTypes[143].OneofWrappers = []any{}
+	file_quorate_v1_admin_proto_msgTypes[144].OneofWrappers = []any{}
+	file_quorate_v1_admin_proto_msgTypes[163].OneofWrappers = []any{
 		(*ExplainResponse_Broker_Explanation)(nil),
 		(*ExplainResponse_Broker_Error)(nil),
 	}
-	file_quorate_v1_admin_proto_msgTypes[156].OneofWrappers = []any{
+	file_quorate_v1_admin_proto_msgTypes[164].OneofWrappers = []any{
 		(*ExplainResponse_Partition_Explanation)(nil),
 		(*ExplainResponse_Partition_Error)(nil),
 	}
-	file_quorate_v1_admin_proto_msgTypes[159].OneofWrappers = []any{}
-	file_quorate_v1_admin_proto_msgTypes[161].OneofWrappers = []any{}
-	file_quorate_v1_admin_proto_msgTypes[175].OneofWrappers = []any{}
-	file_quorate_v1_admin_proto_msgTypes[181].OneofWrappers = []any{}
-	file_quorate_v1_admin_proto_msgTypes[182].OneofWrappers = []any{}
+	file_quorate_v1_admin_proto_msgTypes[167].OneofWrappers = []any{}
+	file_quorate_v1_admin_proto_msgTypes[169].OneofWrappers = []any{}
+	file_quorate_v1_admin_proto_msgTypes[183].OneofWrappers = []any{}
+	file_quorate_v1_admin_proto_msgTypes[189].OneofWrappers = []any{}
+	file_quorate_v1_admin_proto_msgTypes[190].OneofWrappers = []any{}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
 		File: protoimpl.DescBuilder{
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_quorate_v1_admin_proto_rawDesc), len(file_quorate_v1_admin_proto_rawDesc)),
-			NumEnums:      13,
-			NumMessages:   183,
+			NumEnums:      16,
+			NumMessages:   191,
 			NumExtensions: 0,
 			NumServices:   1,
 		},

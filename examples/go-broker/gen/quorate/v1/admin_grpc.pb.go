@@ -64,6 +64,7 @@ const (
 	AdminService_DemoteBrokers_FullMethodName                = "/quorate.v1.AdminService/DemoteBrokers"
 	AdminService_PromoteBrokers_FullMethodName               = "/quorate.v1.AdminService/PromoteBrokers"
 	AdminService_DescribeLeaderships_FullMethodName          = "/quorate.v1.AdminService/DescribeLeaderships"
+	AdminService_ReportNode_FullMethodName                   = "/quorate.v1.AdminService/ReportNode"
 	AdminService_Commands_FullMethodName                     = "/quorate.v1.AdminService/Commands"
 )
 
@@ -150,6 +151,8 @@ type AdminServiceClient interface {
 	PromoteBrokers(ctx context.Context, in *PromoteBrokersRequest, opts ...grpc.CallOption) (*PromoteBrokersResponse, error)
 	// Counts the leaderships that a demotion of these brokers has yet to move, and those that a promotion gives back.
 	DescribeLeaderships(ctx context.Context, in *DescribeLeadershipsRequest, opts ...grpc.CallOption) (*DescribeLeadershipsResponse, error)
+	// Replaces the node's last report.
+	ReportNode(ctx context.Context, in *ReportNodeRequest, opts ...grpc.CallOption) (*ReportNodeResponse, error)
 	// Commands in a pipeline: many in flight, several in a frame. They are carried out in order; answers come in any order.
 	Commands(ctx context.Context, opts ...grpc.CallOption) (grpc.BidiStreamingClient[CommandsRequest, CommandsResponse], error)
 }
@@ -592,6 +595,16 @@ func (c *adminServiceClient) DescribeLeaderships(ctx context.Context, in *Descri
 	return out, nil
 }
 
+func (c *adminServiceClient) ReportNode(ctx context.Context, in *ReportNodeRequest, opts ...grpc.CallOption) (*ReportNodeResponse, error) {
+	cOpts := append([]grpc.CallOption{grpc.StaticMethod()}, opts...)
+	out := new(ReportNodeResponse)
+	err := c.cc.Invoke(ctx, AdminService_ReportNode_FullMethodName, in, out, cOpts...)
+	if err != nil {
+		return nil, err
+	}
+	return out, nil
+}
+
 func (c *adminServiceClient) Commands(ctx context.Context, opts ...grpc.CallOption) (grpc.BidiStreamingClient[CommandsRequest, CommandsResponse], error) {
 	cOpts := append([]grpc.CallOption{grpc.StaticMethod()}, opts...)
 	stream, err := c.cc.NewStream(ctx, &AdminService_ServiceDesc.Streams[0], AdminService_Commands_FullMethodName, cOpts...)
@@ -688,6 +701,8 @@ type AdminServiceServer interface {
 	PromoteBrokers(context.Context, *PromoteBrokersRequest) (*PromoteBrokersResponse, error)
 	// Counts the leaderships that a demotion of these brokers has yet to move, and those that a promotion gives back.
 	DescribeLeaderships(context.Context, *DescribeLeadershipsRequest) (*DescribeLeadershipsResponse, error)
+	// Replaces the node's last report.
+	ReportNode(context.Context, *ReportNodeRequest) (*ReportNodeResponse, error)
 	// Commands in a pipeline: many in flight, several in a frame. They are carried out in order; answers come in any order.
 	Commands(grpc.BidiStreamingServer[CommandsRequest, CommandsResponse]) error
 	mustEmbedUnimplementedAdminServiceServer()
@@ -828,6 +843,9 @@ func (UnimplementedAdminServiceServer) PromoteBrokers(context.Context, *PromoteB
 }
 func (UnimplementedAdminServiceServer) DescribeLeaderships(context.Context, *DescribeLeadershipsRequest) (*DescribeLeadershipsResponse, error) {
 	return nil, status.Error(codes.Unimplemented, "method DescribeLeaderships not implemented")
+}
+func (UnimplementedAdminServiceServer) ReportNode(context.Context, *ReportNodeRequest) (*ReportNodeResponse, error) {
+	return nil, status.Error(codes.Unimplemented, "method ReportNode not implemented")
 }
 func (UnimplementedAdminServiceServer) Commands(grpc.BidiStreamingServer[CommandsRequest, CommandsResponse]) error {
 	return status.Error(codes.Unimplemented, "method Commands not implemented")
@@ -1627,6 +1645,24 @@ func _AdminService_DescribeLeaderships_Handler(srv interface{}, ctx context.Cont
 	return interceptor(ctx, in, info, handler)
 }
 
+func _AdminService_ReportNode_Handler(srv interface{}, ctx context.Context, dec func(interface{}) error, interceptor grpc.UnaryServerInterceptor) (interface{}, error) {
+	in := new(ReportNodeRequest)
+	if err := dec(in); err != nil {
+		return nil, err
+	}
+	if interceptor == nil {
+		return srv.(AdminServiceServer).ReportNode(ctx, in)
+	}
+	info := &grpc.UnaryServerInfo{
+		Server:     srv,
+		FullMethod: AdminService_ReportNode_FullMethodName,
+	}
+	handler := func(ctx context.Context, req interface{}) (interface{}, error) {
+		return srv.(AdminServiceServer).ReportNode(ctx, req.(*ReportNodeRequest))
+	}
+	return interceptor(ctx, in, info, handler)
+}
+
 func _AdminService_Commands_Handler(srv interface{}, stream grpc.ServerStream) error {
 	return srv.(AdminServiceServer).Commands(&grpc.GenericServerStream[CommandsRequest, CommandsResponse]{ServerStream: stream})
 }
@@ -1812,6 +1848,10 @@ var AdminService_ServiceDesc = grpc.ServiceDesc{
 		{
 			MethodName: "DescribeLeaderships",
 			Handler:    _AdminService_DescribeLeaderships_Handler,
+		},
+		{
+			MethodName: "ReportNode",
+			Handler:    _AdminService_ReportNode_Handler,
 		},
 	},
 	Streams: []grpc.StreamDesc{
