@@ -86,6 +86,7 @@ export type {
   TopicDescription,
   TopicSelector,
 } from './schema/commands/commands.ts';
+export type { DirectorySpace, DiskSpace } from './schema/commands/disk-space.ts';
 export type {
   ControllerDescription,
   ElectionHistory,

@@ -114,6 +114,29 @@ const ROWS = [
     ].map((panel) => ({ ...panel, width: 12 })),
   },
   {
+    title: 'Disks of brokers',
+    height: 8,
+    panels: [
+      disks('Free space', 'The ten that have the least.', 'bytes', `quorate_broker_disk_free_bytes{${CLUSTER}}`),
+      disks(
+        'Free part',
+        'The ten fullest. Below the reserve, a disk is nearly full.',
+        'percentunit',
+        `quorate_broker_disk_free_bytes{${CLUSTER}} / quorate_broker_disk_size_bytes{${CLUSTER}}`,
+      ),
+      disks(
+        'Time until full',
+        'The ten soonest. Only disks whose free space falls steadily have one.',
+        's',
+        `quorate_broker_disk_until_full_seconds{${CLUSTER}}`,
+      ),
+      lines('Disks that need attention', '`quorate cluster health` names them.', 'short', [
+        [`sum(quorate_broker_disk_nearly_full{${CLUSTER}})`, 'nearly full'],
+        [`sum(quorate_broker_disk_unknown{${CLUSTER}})`, 'brokers that do not report'],
+      ]),
+    ],
+  },
+  {
     title: 'Machines',
     height: 8,
     panels: [
@@ -144,6 +167,14 @@ function stat(title, description, expr, steps) {
  */
 function lines(title, description, unit, queries) {
   return { title, description, type: 'timeseries', width: 6, unit, queries };
+}
+
+/**
+ * The ten lowest values among the disks of brokers.
+ * @param {string} title @param {string} description @param {string} unit @param {string} expr
+ */
+function disks(title, description, unit, expr) {
+  return lines(title, description, unit, [[`bottomk(10, min by (broker, path) (${expr}))`, '{{broker}} {{path}}']]);
 }
 
 /**

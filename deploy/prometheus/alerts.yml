@@ -139,6 +139,30 @@ groups:
           summary: 'Partitions of {{ $labels.job }} have got leaders that may lack records.'
           description: No replica was known to be complete. Either the last leader has returned after all eligible replicas crashed, or unclean.leader.election.enable allows it, or somebody has asked for it.
 
+  - name: quorate-broker-disks
+    rules:
+      - alert: QuorateBrokerDiskNearlyFull
+        expr: max by (namespace, job, broker, path) (quorate_broker_disk_nearly_full) == 1
+        for: 5m
+        labels: {severity: critical}
+        annotations:
+          summary: 'The disk of {{ $labels.path }} on broker {{ $labels.broker }} of {{ $labels.job }} is nearly full.'
+          description: A broker stops when its disk is full. Lower the retention of large topics, enlarge the disk, or add a broker.
+      - alert: QuorateBrokerDiskFillsUp
+        expr: min by (namespace, job, broker, path) (quorate_broker_disk_until_full_seconds) <= 24 * 3600
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: 'The disk of {{ $labels.path }} on broker {{ $labels.broker }} of {{ $labels.job }} will be full in about {{ $value | humanizeDuration }}.'
+          description: Lower the retention of large topics, enlarge the disk, or add a broker.
+      - alert: QuorateBrokerDiskUnknown
+        expr: max by (namespace, job, broker) (quorate_broker_disk_unknown) == 1
+        for: 30m
+        labels: {severity: warning}
+        annotations:
+          summary: 'Broker {{ $labels.broker }} of {{ $labels.job }} does not report its free space.'
+          description: '`quorate brokers describe` says why. Its disks can fill up without an alert.'
+
   - name: quorate-machine
     rules:
       - alert: QuorateDiskFull

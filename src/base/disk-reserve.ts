@@ -1,4 +1,4 @@
-/** The part of each broker's disk that copies of replicas never use. */
+/** The part of each broker's disk that should stay free. Copies never use it, and a disk that does is nearly full. */
 
 /** It is stored as a config of all brokers, which they ignore. */
 export const DISK_RESERVE = 'quorate.disk.reserve.percent';
@@ -12,4 +12,19 @@ export function reservePercentOf(value: string | null | undefined): number | nul
   const percent = /^[-+]?\d+$/.test(value?.trim() ?? '') ? Number(value) : DEFAULT_RESERVE_PERCENT;
   if (percent === NO_DISK_CHECKS) return null;
   return percent >= 0 && percent <= MAX_RESERVE_PERCENT ? percent : DEFAULT_RESERVE_PERCENT;
+}
+
+export interface DiskSize {
+  readonly totalBytes: number;
+  readonly freeBytes: number;
+}
+
+/** The free bytes above the reserve. Negative if the disk has less than that. */
+export function spareBytesOf({ totalBytes, freeBytes }: DiskSize, reservePercent: number): number {
+  return freeBytes - Math.ceil((totalBytes * reservePercent) / 100);
+}
+
+/** `reservePercent` null: disk space is not checked. */
+export function isNearlyFull(disk: DiskSize, reservePercent: number | null): boolean {
+  return reservePercent !== null && spareBytesOf(disk, reservePercent) < 0;
 }

@@ -2,7 +2,7 @@
 import { resolve } from 'node:path/posix';
 import { QuorateError } from '../base/error.ts';
 import type { ResponseBody } from '../net/kafka/wire/apis.ts';
-import type { DiskReport, LogDirectory, StoredReplica } from '../planner/broker-space.ts';
+import type { DiskReport, DiskTotals, LogDirectory, StoredReplica } from '../planner/broker-space.ts';
 import type { BrokerConnection, BrokerConnections } from './broker-connections.ts';
 import { BrokerRejection, throwRejection } from './broker-errors.ts';
 import { byTopic } from './by-topic.ts';
@@ -62,17 +62,34 @@ export function diskReports(
 ): Promise<readonly DiskReport[]> {
   const wanted = names && new Set(names);
   return brokers.all(async (broker) => {
-    const { brokerId } = broker;
-    const working = (await describeLogDirs(broker, null)).filter(({ errorCode }) => errorCode === 0);
-    if (working.length === 0 || working.some(({ totalBytes }) => totalBytes <= 0))
-      throw new QuorateError('INVALID_ARGUMENT', `broker ${brokerId} does not know the size of its disks`);
-    const cordoned = working.length === 1 ? [] : await cordonedPaths(broker);
-    const directories = working.map((directory): LogDirectory => {
-      const { logDir: path, topics, totalBytes, usableBytes: freeBytes } = directory;
-      const replicas = topics.reduce((sum, { partitions }) => sum + partitions.length, 0);
-      return { path, totalBytes, freeBytes, replicas, bytes: bytesOf(directory), isCordoned: cordoned.includes(path) };
-    });
-    return { brokerId, directories, replicas: replicasIn(working, wanted) };
+    const working = (await describeLogDirs(broker, null)).filter(isWorking);
+    const directories = await logDirectories(broker, working);
+    return { brokerId: broker.brokerId, directories, replicas: replicasIn(working, wanted) };
+  });
+}
+
+/** The free space of the one broker of the login. A request for no partitions makes it measure no log. */
+export async function diskTotals({ first: broker }: BrokerConnections, _: null): Promise<DiskTotals> {
+  const reported = await describeLogDirs(broker, []);
+  const directories = await logDirectories(broker, reported.filter(isWorking));
+  return { directories, hasFailedDirectory: directories.length < reported.length };
+}
+
+function isWorking({ errorCode }: ReportedDirectory): boolean {
+  return errorCode === 0;
+}
+
+async function logDirectories(
+  broker: BrokerConnection,
+  working: readonly ReportedDirectory[],
+): Promise<readonly LogDirectory[]> {
+  if (working.length === 0 || working.some(({ totalBytes, usableBytes }) => totalBytes <= 0 || usableBytes < 0))
+    throw new QuorateError('INVALID_ARGUMENT', `broker ${broker.brokerId} does not know the size of its disks`);
+  const cordoned = working.length === 1 ? [] : await cordonedPaths(broker);
+  return working.map((directory) => {
+    const { logDir: path, topics, totalBytes, usableBytes: freeBytes } = directory;
+    const replicas = topics.reduce((sum, { partitions }) => sum + partitions.length, 0);
+    return { path, totalBytes, freeBytes, replicas, bytes: bytesOf(directory), isCordoned: cordoned.includes(path) };
   });
 }
 

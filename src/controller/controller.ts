@@ -13,6 +13,7 @@
 import { assertNever, must } from '../base/assert.ts';
 import { type Failure, isFailure } from '../base/error.ts';
 import type { Random } from '../base/random.ts';
+import type { BrokerRegistration } from '../metadata/brokers.ts';
 import { ELR_FEATURE } from '../metadata/features.ts';
 import type { ReadonlyState } from '../metadata/readonly-state.ts';
 import type { MetadataRecord } from '../metadata/records.ts';
@@ -25,6 +26,7 @@ import {
   type Sickness,
   type WriteCommand,
 } from '../schema/commands/commands.ts';
+import type { DiskSpace } from '../schema/commands/disk-space.ts';
 import { allocateProducerIds } from './brokers/allocate-producer-ids.ts';
 import { assignReplicasToDirs } from './brokers/assign-replicas-to-dirs.ts';
 import { brokerHeartbeat } from './brokers/broker-heartbeat.ts';
@@ -75,6 +77,8 @@ import { type BetterLeader, findBetterLeader } from './sickness/better-leader.ts
 import { reportNode } from './sickness/report-node.ts';
 import { SickBrokers } from './sickness/sick-brokers.ts';
 import { type SicknessNotice, SicknessNotices } from './sickness/sickness-notices.ts';
+import { describeSpace } from './space/describe-space.ts';
+import { SpaceReports, type SpaceResult } from './space/space-reports.ts';
 import { createPartitions } from './topics/create-partitions.ts';
 import { createTopics } from './topics/create-topics.ts';
 import { deleteTopics } from './topics/delete-topics.ts';
@@ -146,6 +150,7 @@ export class ControllerCore {
       tokenHmacs: new TokenHmacs(),
       logEnds: new LogEndReports(),
       disks: new DiskReports(),
+      space: new SpaceReports(state),
       fileMinimums,
     };
     this.#context = { state, options, random, ...parts, otherControllers, isController };
@@ -226,6 +231,7 @@ export class ControllerCore {
     this.#logEndElections = null;
     this.#context.logEnds.clear();
     this.#context.disks.clear();
+    this.#context.space.clear();
   }
 
   /**
@@ -327,6 +333,26 @@ export class ControllerCore {
 
   noteDisks(request: DiskRequest, result: DiskResult, nowMs: number): void {
     this.#context.disks.complete(request, result, nowMs);
+  }
+
+  /** The broker that the caller must ask for its free space, or null. It passes the result to {@link noteSpace}. */
+  takeSpaceRequest(nowMs: number): BrokerRegistration | null {
+    return this.#periodic === null ? null : this.#context.space.takeRequest(nowMs);
+  }
+
+  noteSpace(broker: BrokerRegistration, result: SpaceResult, nowMs: number): void {
+    this.#context.space.complete(broker, result, nowMs);
+  }
+
+  /** The free space of Kafka's brokers, by id. Empty while this controller is not active. */
+  diskSpaces(now: Now): ReadonlyMap<number, DiskSpace> {
+    const context = this.#queryContext(now);
+    const spaces = new Map<number, DiskSpace>();
+    for (const broker of context.isActive ? context.state.brokers.all() : []) {
+      const space = describeSpace(context, broker);
+      if (space !== null) spaces.set(broker.brokerId, space);
+    }
+    return spaces;
   }
 
   /**

@@ -9,6 +9,7 @@ import { knownDefaults, RowMinimums } from './configs/known-minimums.ts';
 import type { QueryContext } from './context.ts';
 import { explainPartition } from './partitions/explain-partition.ts';
 import { ResponseSizeBudget } from './response-size-budget.ts';
+import { withSpaceWarning } from './space/describe-space.ts';
 
 /** This many take a few milliseconds. */
 const MAX_EXPLAINED = 500;
@@ -29,7 +30,8 @@ export function explain(context: QueryContext, { brokerIds, partitions }: Explai
     kind: 'Explain',
     brokers: brokerIds.map((brokerId) => {
       const broker = state.brokers.get(brokerId);
-      if (broker !== undefined) return explainBroker(context, broker, failed.replicasOf(brokerId));
+      if (broker !== undefined)
+        return withSpaceWarning(context, broker, explainBroker(context, broker, failed.replicasOf(brokerId)));
       return { ...failure('BROKER_ID_NOT_REGISTERED', `broker ${brokerId} is not registered`), brokerId };
     }),
     partitions: partitions.map(({ topic: name, partition }) => {

@@ -11,7 +11,7 @@
  * 4. A replica that leaves frees nothing, because its files are deleted only some time after its move has ended.
  */
 
-import { DISK_RESERVE } from '../base/disk-reserve.ts';
+import { DISK_RESERVE, spareBytesOf } from '../base/disk-reserve.ts';
 import { bytesText } from '../base/text/amount-text.ts';
 
 /** A log directory that has not failed. */
@@ -40,6 +40,13 @@ export interface DiskReport {
   readonly directories: readonly LogDirectory[];
   /** By `topic-partition`. */
   readonly replicas: ReadonlyMap<string, StoredReplica>;
+}
+
+/** The same without its replicas, which is much cheaper to ask for. */
+export interface DiskTotals {
+  /** At least one. */
+  readonly directories: readonly Omit<LogDirectory, 'replicas' | 'bytes'>[];
+  readonly hasFailedDirectory: boolean;
 }
 
 export interface Shortage {
@@ -76,18 +83,23 @@ export class BrokerSpace {
   constructor(report: DiskReport, reservePercent: number) {
     this.#report = report;
     for (const directory of report.directories) {
-      const { path, replicas, totalBytes, freeBytes } = directory;
+      const { path, replicas } = directory;
       const sibling = this.#directories.find((_, at) => isSameDisk(report.directories[at] as LogDirectory, directory));
-      const disk = sibling?.disk ?? { spareBytes: freeBytes - Math.ceil((totalBytes * reservePercent) / 100) };
+      const disk = sibling?.disk ?? { spareBytes: spareBytesOf(directory, reservePercent) };
       this.#directories.push({ path, disk, replicas });
     }
     const open = this.#directories.filter((_, at) => report.directories[at]?.isCordoned === false);
     this.#open = open.length > 0 ? open : this.#directories;
   }
 
+  /** The size of the largest new replica that fits. May be negative. */
+  get spareBytes(): number {
+    return this.#nextDirectory().disk.spareBytes;
+  }
+
   /** Whether a new replica of this size fits. */
   fits(bytes: number): boolean {
-    return bytes <= this.#nextDirectory().disk.spareBytes;
+    return bytes <= this.spareBytes;
   }
 
   /** What is missing for a copy, or null. With `name`, what the broker has of that partition already counts. */
@@ -137,7 +149,7 @@ export class BrokerSpace {
  * Brokers do not name their disks. Two directories are on one if they report the same size and free space, and the used
  * space can hold the replicas of both. Two empty ones look the same either way, and count as two disks.
  */
-function isSameDisk(a: LogDirectory, b: LogDirectory): boolean {
+export function isSameDisk(a: LogDirectory, b: LogDirectory): boolean {
   const drift = Math.min(MAX_DRIFT_BYTES, MAX_DRIFT_PART * a.totalBytes);
   if (a.totalBytes !== b.totalBytes || Math.abs(a.freeBytes - b.freeBytes) > drift) return false;
   const bytes = a.bytes + b.bytes;

@@ -102,6 +102,19 @@ describe('disks', () => {
     ]);
   });
 
+  test('are asked for no partitions if only their free space is wanted', async () => {
+    const asked: unknown[] = [];
+    const DescribeLogDirs: Handlers['DescribeLogDirs'] = ({ topics }) => {
+      asked.push(topics);
+      return { results: [FAILED, directory('/a', {})] };
+    };
+    expect(await queries.ask(await loginTo({ DescribeLogDirs }), 'diskTotals', null)).toMatchObject({
+      directories: [{ path: '/a', totalBytes: 1_000, freeBytes: 400 }],
+      hasFailedDirectory: true,
+    });
+    expect(asked).toEqual([[]]);
+  });
+
   test('are reported to a login that may not see configs', async () => {
     const login = await loginTo({ ...disks, ...withConfigs('', ERROR_NUMBERS.CLUSTER_AUTHORIZATION_FAILED) });
     const [report] = await queries.ask(login, 'diskReports', null);

@@ -10,6 +10,7 @@
  *     [previous=n|epoch] [feature=name:min:max]
  *   controllers <id>:<newest metadata.version>|<id>:silent… [observers]    the other ones
  *   heartbeat <id>… [end=n] [epoch=n] [fence] [shutdown] [offline=x,y] [cordoned=x,y|none]
+ *   space <id>:<free GiB of each disk>|<id>:silent…    they are asked for 20 s; needs the option requestsDisks
  *   unregister <id>
  *   create <name>… [partitions=n] [rf=n] [assign=1,2/2,3] [config=key:value] [validate]
  *   grow <name> <total> [assign=1,2/2,3] [validate]
@@ -64,10 +65,13 @@ import { Words } from '../fixtures/script-words.ts';
 import { jobLines, jobOf, moveText } from './moves/script-jobs.ts';
 import { brokerEpochOf, demotion, heartbeat, named, newIsr, registration, topic } from './requests.ts';
 import { nodeReport, noticeLines, reportReplyText } from './sickness/script-reports.ts';
+import { reportSpace } from './space/script-space.ts';
 import { type Done, World } from './world.ts';
 
 const FLAGS =
-  'fence shutdown validate recovering whole same-factor lenient down unsafe observers prefixed match force'.split(' ');
+  'fence shutdown validate recovering whole same-factor lenient down unsafe observers prefixed match force requestsDisks'.split(
+    ' ',
+  );
 
 function givenBy(words: Words): { readonly client?: MutationClient } {
   const by = words.text('by');
@@ -101,6 +105,7 @@ export class Script {
       case 'options':
         this.#world = new World({
           ...Object.fromEntries(OPTION_NAMES.flatMap((option) => optionOf(option, words))),
+          requestsDisks: words.flag('requestsDisks'),
           ...(words.text('healingDelayMs') === null ? {} : { healing: healingOf(words) }),
           ...(words.text('metadataVersion') === null ? {} : { bootstrapRecords: [levelOf(words)] }),
         });
@@ -125,6 +130,9 @@ export class Script {
       case 'failover':
         world.controller.deactivate();
         return world.activate().flatMap((batch) => this.#batch(batch));
+      case 'space':
+        reportSpace(world, words.plain);
+        return [];
       case 'time':
         return this.#time(Number(words.plain[0]));
       case 'heartbeat':

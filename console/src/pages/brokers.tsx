@@ -13,6 +13,7 @@ import { counted, duration } from '../words/amounts.ts';
 import { sentence } from '../words/verdict.ts';
 import { BrokerMaintenance } from './broker-maintenance.tsx';
 import { BrokerReplicas } from './broker-replicas.tsx';
+import { FREE_SPACE, SpaceFacts } from './broker-space.tsx';
 import { AllSettings } from './settings.tsx';
 import { WhyBroker } from './why.tsx';
 
@@ -48,7 +49,7 @@ function BrokersList(): JSX.Element {
       filters={<Choices label="State" name="state" choices={STATES} />}
       none="No broker is registered."
       problemOf={({ problem }) => problem}
-      columns={({ asOf }) => columnsOf(asOf)}
+      columns={({ asOf, items }) => columnsOf(asOf, items)}
       keyOf={({ id }) => id}
       lookOf={lookOf}
     />
@@ -64,7 +65,7 @@ function lookOf({ state, sickness }: BrokerRow): string {
   return hasSymptom(sickness) ? `${state} sick` : state;
 }
 
-function columnsOf(asOf: AsOf): readonly Column<BrokerRow>[] {
+function columnsOf(asOf: AsOf, brokers: readonly BrokerRow[]): readonly Column<BrokerRow>[] {
   const session: Column<BrokerRow> = { head: 'Session', cell: (broker) => <Session broker={broker} asOf={asOf} /> };
   return [
     {
@@ -91,6 +92,7 @@ function columnsOf(asOf: AsOf): readonly Column<BrokerRow>[] {
     ...(asOf.followsKafkaAs === undefined ? [session] : []),
     numbers('Leads', ({ leads }) => leads),
     numbers('In ISRs', ({ inIsrs }) => inIsrs),
+    ...(brokers.some(({ diskSpace }) => diskSpace !== undefined) ? [FREE_SPACE] : []),
     { head: 'Rack', isLabelled: true, by: ({ rack }) => rack ?? '', cell: ({ rack }) => rack },
     { head: 'Listeners', look: 'address', cell: ({ listeners }) => listeners.join(', ') },
     numbers('Epoch', ({ brokerEpoch }) => brokerEpoch, { look: 'minor' }),
@@ -150,12 +152,18 @@ function Detail({ detail }: { readonly detail: BrokerDetail }): JSX.Element {
     <>
       {problem !== null && <p class="failure">{sentence(problem)}</p>}
       {/* The explanation above has the reason. */}
-      <Table items={[{ ...broker, reason: null }]} columns={columnsOf(asOf)} keyOf={({ id }) => id} lookOf={lookOf} />
+      <Table
+        items={[{ ...broker, reason: null }]}
+        columns={columnsOf(asOf, [broker])}
+        keyOf={({ id }) => id}
+        lookOf={lookOf}
+      />
       <dl class="facts">
         <dt>Incarnation</dt>
         <dd>{incarnationId}</dd>
         <dt>{counted(directories.length, 'directory', 'directories')}</dt>
         <dd>{directories.join(', ') || 'none named'}</dd>
+        {broker.diskSpace !== undefined && <SpaceFacts space={broker.diskSpace} />}
         <dt>Features</dt>
         <dd>{features.map(({ name, min, max }) => `${name} ${min} to ${max}`).join(', ') || 'none'}</dd>
       </dl>

@@ -9,6 +9,7 @@ import { endpointText } from '../../config/address.ts';
 import { demotionText } from '../../metadata/demotions.ts';
 import type { BrokerDescription } from '../../schema/commands/commands.ts';
 import { queryOptionsOf } from '../../schema/commands/query.ts';
+import { directoryText, freeText, outlookText, tightestDirectory } from '../../schema/disk-space-text.ts';
 import { STAGE_WORDS, sicknessDetails, sicknessText } from '../../schema/sickness-text.ts';
 import type { CliContext } from '../cli-context.ts';
 import type { CliIo } from '../cli-io.ts';
@@ -62,6 +63,7 @@ async function list({ io, print }: CliContext, options: ReadOptions): Promise<vo
       Leads: (broker) => broker.leaderCount,
       InIsr: (broker) => broker.isrCount,
       LastContact: lastContact,
+      ...(brokers.some(({ diskSpace }) => diskSpace !== undefined) && { Free: freeSpace }),
     }),
     ...brokers.flatMap(({ brokerId: id, sickness }) =>
       sickness === undefined ? [] : [`Broker ${id} ${sicknessText(sickness)}. See: quorate brokers explain ${id}`],
@@ -90,6 +92,7 @@ async function describe(
     `Features:       ${broker.features.map(({ name, minVersion, maxVersion }) => `${name} ${minVersion}..${maxVersion}`).join(', ') || '-'}`,
     `Log dirs:       ${broker.logDirs.join(', ') || '-'}`,
     ...(broker.cordonedLogDirs.length === 0 ? [] : [`Cordoned:       ${broker.cordonedLogDirs.join(', ')}`]),
+    ...spaceLines(broker),
     `Leads:          ${broker.leaderCount} partitions`,
     `In sync for:    ${broker.isrCount} partitions`,
     `Last contact:   ${lastContact(broker)}`,
@@ -139,6 +142,19 @@ function describedBrokers(
 
 function lastContact({ msSinceLastContact }: BrokerDescription): string {
   return msSinceLastContact === null ? '-' : `${msSinceLastContact} ms ago`;
+}
+
+/** Of the disk that has the least. */
+function freeSpace({ diskSpace }: BrokerDescription): string {
+  const directory = diskSpace && tightestDirectory(diskSpace);
+  return directory === undefined ? 'not known' : `${freeText(directory)}${outlookText(directory)}`;
+}
+
+function spaceLines({ diskSpace }: BrokerDescription): string[] {
+  if (diskSpace === undefined) return [];
+  const texts =
+    diskSpace.problem === null ? diskSpace.directories.map(directoryText) : [`not known: ${diskSpace.problem}`];
+  return texts.map((text) => `Disk space:     ${text}`);
 }
 
 function stateOf(broker: MarkedBroker): string {

@@ -7,6 +7,7 @@ import type { ElectionHistory } from '../../schema/descriptions.ts';
 import { records, seconds } from './amounts.ts';
 import type { HealthFindings } from './health-verdict.ts';
 import { recoveryRemarks } from './sick-brokers.ts';
+import { spaceRemarks } from './space-remarks.ts';
 import type { SurveyedController } from './survey.ts';
 import { lagOf, type VoterCondition, voterStates } from './voter-states.ts';
 
@@ -45,6 +46,7 @@ export function remarksOn({ controllers, quorum, brokers, histories }: HealthFin
   return [
     ...recoveryRemarks(known),
     ...remarks,
+    ...spaceRemarks(known),
     ...minimumRemarks(known),
     ...(typeof quorum === 'string' || quorum.ledByKafka ? [] : soleVoterRemarks(controllers, states)),
     ...staleRestore(controllers),

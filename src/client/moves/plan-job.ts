@@ -7,6 +7,7 @@ import type { Steps } from '../../planner/draft.ts';
 import { type Plan, type PlanBroker, planMoves } from '../../planner/plan-moves.ts';
 import type { PartitionDescription, PartitionMove } from '../../schema/commands/commands.ts';
 import { MAX_MOVES_PER_JOB } from '../../schema/commands/move-jobs.ts';
+import { sicknessText } from '../../schema/sickness-text.ts';
 import type { AdminClient } from '../admin-client.ts';
 import { type BrokerChange, brokerChanges } from './broker-changes.ts';
 import { type Choose, ClusterLayout, type SizesOf } from './cluster-layout.ts';
@@ -124,6 +125,7 @@ function* firstMoves(cluster: ClusterLayout, plan: Plan): Steps<FirstMoves> {
 /** Why a broker gets no new replicas; null: it may. */
 function whyNoTarget(broker: MarkedBroker): string | null {
   if (broker.decommissioned) return 'is decommissioned';
+  if (broker.sickness !== undefined) return sicknessText(broker.sickness);
   const reason = whyOffline(broker);
   if (reason !== null) return REASON_TEXTS[reason];
   return acceptsNewReplicas(broker) ? null : 'has only cordoned log directories';

@@ -5,6 +5,7 @@ import { acceptsNewReplicas, whyInactive } from '../../metadata/brokers.ts';
 import { decommissionedText } from '../../metadata/moves/move-tables.ts';
 import { Layout } from '../../planner/layout.ts';
 import { type PlanBroker, planAtOnce } from '../../planner/plan-moves.ts';
+import { sicknessText } from '../../schema/sickness-text.ts';
 import { ClusterSpace } from '../moves/cluster-space.ts';
 import { markedBrokers } from '../moves/marked-brokers.ts';
 import { nameOf, type PartitionReplicas } from './described-partitions.ts';
@@ -77,8 +78,11 @@ async function targetsOf(
     const { brokerId, rack, decommissioned } = broker;
     if (brokerIds === null && (whyInactive(broker) !== null || decommissioned)) continue;
     if (decommissioned) throw usageError(decommissionedText(brokerId));
+    const { sickness } = broker;
+    if (sickness !== undefined) notices.note(`broker ${brokerId} ${sicknessText(sickness)}, so it gets no replicas`);
+    const role = sickness === undefined ? 'target' : 'keep';
     const cordoned = `all log directories of broker ${brokerId} are cordoned`;
-    if (acceptsNewReplicas(broker)) targets.push({ brokerId, rack: ignoresRacks ? null : rack, role: 'target' });
+    if (acceptsNewReplicas(broker)) targets.push({ brokerId, rack: ignoresRacks ? null : rack, role });
     else if (brokerIds === null) notices.note(`${cordoned}, so the plan does not use it`);
     else throw usageError(`${cordoned}: leave it out of --broker-list`);
   }

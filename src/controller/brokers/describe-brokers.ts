@@ -11,6 +11,7 @@ import type {
 import { describeMinimum } from '../configs/known-minimums.ts';
 import type { QueryContext } from '../context.ts';
 import { ResponseSizeBudget } from '../response-size-budget.ts';
+import { describeSpace } from '../space/describe-space.ts';
 import { fencingOf } from './explain-broker.ts';
 
 /** Describes brokers. Only the active controller knows about their sessions. */
@@ -38,6 +39,7 @@ function describeBroker(context: QueryContext, broker: BrokerRegistration): Brok
   const { registrationOffset: _, ...registration } = broker;
   const minInsyncReplicas = describeMinimum(context, broker);
   const sickness = context.sickness.of(broker.brokerId);
+  const diskSpace = describeSpace(context, broker);
   return {
     ...registration,
     leaderCount: partitions.leadsOf(broker.brokerId),
@@ -47,5 +49,6 @@ function describeBroker(context: QueryContext, broker: BrokerRegistration): Brok
     ...(minInsyncReplicas !== null && { minInsyncReplicas }),
     ...(demotion !== null && { demotion }),
     ...(sickness !== null && { sickness }),
+    ...(diskSpace !== null && { diskSpace }),
   };
 }

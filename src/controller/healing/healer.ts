@@ -1,7 +1,7 @@
 /**
- * Healing: starts move jobs that replace the replicas of brokers and log directories that are gone, and that give new
- * brokers their share. It checks the cluster regularly, in steps. Its timers are soft state, so each active controller
- * starts them again.
+ * Healing: starts move jobs that replace the replicas of brokers and log directories that are gone, that relieve nearly
+ * full disks, and that give new brokers their share. It checks the cluster regularly, in steps. Its timers are soft
+ * state, so each active controller starts them again.
  *
  * Invariants:
  * 1. It starts no job while it is paused, while partitions are offline, or while many brokers are away. Its job is
@@ -10,7 +10,7 @@
  * 3. A replica is replaced only after this controller has seen it missing in every check for the whole delay.
  * 4. A move keeps the number of replicas.
  * 5. After a job that did not complete, it waits for the delay. Each further healing job that fails doubles that time.
- * 6. A new broker's share costs no partition a rack, and none its writes.
+ * 6. A relief or a new broker's share costs no partition a rack, and none its writes.
  * 7. It plans only copies that fit, by reports that it has requested for this plan. It says what does not fit.
  */
 import { sometimes } from '../../base/coverage.ts';
@@ -26,10 +26,12 @@ import { reserveOf } from '../moves/disk-reports.ts';
 import { inMoveBatches } from '../moves/move-batches.ts';
 import { beginMoveJob } from '../moves/start-move-job.ts';
 import { type TickOutcome, unit } from '../outcome.ts';
+import { FullDisks } from './full-disks.ts';
 import { HealingDisks } from './healing-disks.ts';
-import { describeGoal, HealingNeeds, listOf } from './healing-needs.ts';
+import { brokersText, describeGoal, HealingNeeds, listOf } from './healing-needs.ts';
 import { isPaused, missingRackOf, outageOf, skipWaitingMoves, unknownMinimumOf } from './healing-obstacles.ts';
 import { type HealingGoal, type HealingPlan, planHealing } from './plan-healing.ts';
+import { relieveDisks } from './relieve-disks.ts';
 import { type Survey, takeSurvey, targetIds } from './survey.ts';
 
 /** The time between two checks is a tenth of the delay, within these limits. */
@@ -50,6 +52,7 @@ type Work = Steps<(decision: Decision) => TickOutcome | null>;
 export class Healer {
   readonly #context: ControllerContext;
   readonly #needs: HealingNeeds;
+  readonly #fullDisks = new FullDisks();
   #dueMs: number;
   #work: Work | null = null;
   /** Since when the next plan waits for reports of the disks; null: it does not. */
@@ -114,13 +117,14 @@ export class Healer {
 
   #afterSurvey(decision: Decision, survey: Survey): TickOutcome | null {
     const { state, now } = decision;
-    this.#needs.note(state, survey, now.monotonicMs);
+    this.#needs.note(targetIds(decision), survey, now.monotonicMs);
+    this.#fullDisks.note(decision);
     const askedMs = this.#askedMs ?? now.monotonicMs;
     this.#askedMs = null;
     const job = runningJob(state);
     if (job?.type === 'HEALING') return this.#supervise(decision, job, survey);
     if (job === null) this.#noteEndedJob(decision);
-    const goal = this.#needs.goalAt(now.monotonicMs);
+    const goal = this.#needs.goalAt(now.monotonicMs, this.#fullDisks.dueIds(decision));
     const obstacle = goal === null ? this.#countdown() : this.#obstacleTo(decision, goal, survey);
     if (goal === null || obstacle !== null) this.#waitReason = obstacle;
     else if (this.#futile.inputs !== this.#inputsOf(goal) || now.monotonicMs >= this.#futile.untilMs)
@@ -138,14 +142,23 @@ export class Healer {
 
   *#planning(goal: HealingGoal, survey: Survey, disks: HealingDisks | null): Work {
     const inputs = this.#inputsOf(goal);
-    const plan = yield* planHealing(this.#context, goal, disks);
+    const [part, plan] = yield* this.#planPart(goal, disks);
     return (decision) => {
       const isCurrent = this.#inputsOf(goal) === inputs && this.#obstacleTo(decision, goal, survey) === null;
-      return isCurrent ? this.#startJob(decision, goal, plan) : null;
+      return isCurrent ? this.#startJob(decision, part, plan, inputs) : null;
     };
   }
 
-  #startJob(decision: Decision, goal: HealingGoal, plan: HealingPlan): TickOutcome | null {
+  /** Relief comes first. A new broker's share does not wait for one that is not possible. */
+  *#planPart(goal: HealingGoal, disks: HealingDisks | null): Steps<readonly [HealingGoal, HealingPlan]> {
+    if (goal.fullBrokerIds.length > 0 && disks !== null) {
+      const relief = yield* relieveDisks(this.#context, goal.fullBrokerIds, disks);
+      if (relief.moves.length > 0 || goal.newBrokerIds.length === 0) return [{ ...goal, newBrokerIds: [] }, relief];
+    }
+    return [{ ...goal, fullBrokerIds: [] }, yield* planHealing(this.#context, goal, disks)];
+  }
+
+  #startJob(decision: Decision, goal: HealingGoal, plan: HealingPlan, inputs: string): TickOutcome | null {
     const { moves, isCut, lacksBrokers, spaceProblem } = plan;
     const { throttleBytesPerSecond, delayMs } = decision.options.healing;
     const reason = describeGoal(goal);
@@ -167,8 +180,9 @@ export class Healer {
         return outcome;
       }
     }
-    const retryMs = spaceProblem === null ? delayMs : Math.min(delayMs, SPACE_RETRY_MS);
-    this.#futile = { inputs: this.#inputsOf(goal), untilMs: decision.now.monotonicMs + retryMs };
+    const retryMs =
+      spaceProblem === null && goal.fullBrokerIds.length === 0 ? delayMs : Math.min(delayMs, SPACE_RETRY_MS);
+    this.#futile = { inputs, untilMs: decision.now.monotonicMs + retryMs };
     return null;
   }
 
@@ -199,8 +213,10 @@ export class Healer {
 
   #countdown(): string | null {
     const { absences } = this.#needs;
-    if (absences.length === 0) return null;
-    return `replicas are missing on ${listOf(absences)}, but not yet for healing.delayMs`;
+    if (absences.length > 0) return `replicas are missing on ${listOf(absences)}, but not yet for healing.delayMs`;
+    const { brokerIds } = this.#fullDisks;
+    if (brokerIds.length === 0) return null;
+    return `a disk is nearly full on ${brokersText(brokerIds)}, but retention or the last job may still free space`;
   }
 
   #obstacleTo(decision: Decision, goal: HealingGoal, { holders }: Survey): string | null {
@@ -211,8 +227,9 @@ export class Healer {
     if (outage !== null) return because(outage);
     const job = runningJob(state);
     if (job !== null) return because(`job ${job.jobId} is running`);
-    const shareProblem = goal.newBrokerIds.length > 0 ? (missingRackOf(state) ?? unknownMinimumOf(decision)) : null;
-    if (shareProblem !== null) return because(shareProblem);
+    const isRepair = goal.gone.length > 0;
+    const risk = isRepair ? null : (missingRackOf(state, targetIds(decision)) ?? unknownMinimumOf(decision));
+    if (risk !== null) return because(risk);
     const { jobId, waitUntilMs } = this.#lastJob;
     return now.monotonicMs < waitUntilMs ? because(`job ${jobId} did not complete; healing tries again later`) : null;
   }
@@ -221,7 +238,8 @@ export class Healer {
   #inputsOf(goal: HealingGoal): string {
     const { state } = this.#context;
     const active = state.brokers.active().map(({ brokerId, logDirs }) => [brokerId, logDirs]);
-    return JSON.stringify([goal, active, targetIds(state), jobsNewestFirst(state)[0]?.jobId, reserveOf(this.#context)]);
+    const targets = targetIds(this.#context);
+    return JSON.stringify([goal, active, targets, jobsNewestFirst(state)[0]?.jobId, reserveOf(this.#context)]);
   }
 }
 

@@ -31,6 +31,17 @@ export class HealingDisks {
     this.problem = problem;
   }
 
+  /** undefined: the broker has not reported. */
+  reportOf(brokerId: number): DiskReport | undefined {
+    return this.#reports.get(brokerId);
+  }
+
+  /** The size of a broker's replica (`topic-partition`); null: the broker has not reported. */
+  sizeOf(brokerId: number, name: string): number | null {
+    const report = this.#reports.get(brokerId);
+    return report === undefined ? null : (sizeIn([report], name) ?? 0);
+  }
+
   /** By broker, without any bookings. */
   spaces(): Map<number, BrokerSpace> {
     return new Map([...this.#reports].map(([id, report]) => [id, new BrokerSpace(report, this.reservePercent)]));
@@ -42,10 +53,10 @@ export class HealingDisks {
    */
   measure({ partitions, topics }: ReadonlyState, row: number, spaces: ReadonlyMap<number, BrokerSpace>): number | null {
     const topic = topics.byNumber(partitions.topicNumberOf(row));
-    const report = this.#reports.get(partitions.leaderOf(row));
-    if (topic === undefined || report === undefined) return null;
+    if (topic === undefined) return null;
     const name = `${topic.name}-${partitionOf(topic, row)}`;
-    const bytes = sizeIn([report], name) ?? 0;
+    const bytes = this.sizeOf(partitions.leaderOf(row), name);
+    if (bytes === null) return null;
     for (const brokerId of partitions.addingOf(row)) spaces.get(brokerId)?.book(bytes, name);
     return bytes;
   }

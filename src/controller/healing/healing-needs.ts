@@ -1,7 +1,6 @@
 /** Remembers from survey to survey since when replicas have been missing, and which brokers are new. */
-import type { ReadonlyState } from '../../metadata/readonly-state.ts';
 import type { HealingGoal } from './plan-healing.ts';
-import { type Survey, targetIds } from './survey.ts';
+import type { Survey } from './survey.ts';
 
 /** A new broker waits at most this long for its share. Brokers that are added together then get theirs in one job. */
 const NEW_BROKER_DELAY_MS = 60_000;
@@ -21,10 +20,10 @@ export class HealingNeeds {
     this.#delayMs = delayMs;
   }
 
-  note(state: ReadonlyState, { absences, holders }: Survey, nowMs: number): void {
+  note(targetIds: readonly number[], { absences, holders }: Survey, nowMs: number): void {
     const before = this.#absentSinceMs;
     this.#absentSinceMs = new Map([...absences].sort().map((absence) => [absence, before.get(absence) ?? nowMs]));
-    const targets = new Set(holders.size === 0 ? [] : targetIds(state));
+    const targets = new Set(holders.size === 0 ? [] : targetIds);
     for (const brokerId of this.#newSinceMs.keys()) if (!targets.has(brokerId)) this.#newSinceMs.delete(brokerId);
     for (const brokerId of targets)
       if (!holders.has(brokerId) && !this.#newSinceMs.has(brokerId)) this.#newSinceMs.set(brokerId, nowMs);
@@ -40,23 +39,29 @@ export class HealingNeeds {
   }
 
   /** What is due, or null. Missing replicas come first, also those that are not due yet. */
-  goalAt(nowMs: number): HealingGoal | null {
+  goalAt(nowMs: number, fullBrokerIds: readonly number[]): HealingGoal | null {
     if (this.#absentSinceMs.size > 0) {
       const gone = [...this.#absentSinceMs].flatMap(([name, sinceMs]) =>
         nowMs - sinceMs >= this.#delayMs ? name : [],
       );
-      return gone.length === 0 ? null : { gone, newBrokerIds: [] };
+      return gone.length === 0 ? null : { gone, newBrokerIds: [], fullBrokerIds: [] };
     }
     const delayMs = Math.min(this.#delayMs, NEW_BROKER_DELAY_MS);
     const isDue = [...this.#newSinceMs.values()].some((sinceMs) => nowMs - sinceMs >= delayMs);
-    return isDue ? { gone: [], newBrokerIds: [...this.#newSinceMs.keys()].sort((a, b) => a - b) } : null;
+    const newBrokerIds = isDue ? [...this.#newSinceMs.keys()].sort((a, b) => a - b) : [];
+    return isDue || fullBrokerIds.length > 0 ? { gone: [], newBrokerIds, fullBrokerIds } : null;
   }
 }
 
 /** The purpose of a job, such as "replace the replicas of broker 3". */
-export function describeGoal({ gone, newBrokerIds }: HealingGoal): string {
+export function describeGoal({ gone, newBrokerIds, fullBrokerIds }: HealingGoal): string {
   if (gone.length > 0) return `replace the replicas of ${listOf(gone)}`;
-  return `give a share of the replicas to ${listOf(newBrokerIds.map((brokerId) => `broker ${brokerId}`))}`;
+  if (fullBrokerIds.length > 0) return `free disk space on ${brokersText(fullBrokerIds)}`;
+  return `give a share of the replicas to ${brokersText(newBrokerIds)}`;
+}
+
+export function brokersText(brokerIds: readonly number[]): string {
+  return listOf(brokerIds.map((brokerId) => `broker ${brokerId}`));
 }
 
 export function listOf(names: readonly string[]): string {

@@ -8,7 +8,6 @@ import type { MetadataRecord } from '../../metadata/records.ts';
 import { HEALING_PAUSED } from '../configs/broker-configs.ts';
 import { brokerMinimums, type MinimumContext } from '../configs/known-minimums.ts';
 import { MAX_PROBLEMS } from '../moves/move-round.ts';
-import { targetIds } from './survey.ts';
 
 export function isPaused({ configs }: ReadonlyState): boolean {
   return configs.valueOf('BROKER', DEFAULT_BROKER_RESOURCE, HEALING_PAUSED)?.trim().toLowerCase() === 'true';
@@ -27,9 +26,8 @@ export function outageOf({ brokers, partitions }: ReadonlyState, holders: Readon
 }
 
 /** The planner ignores racks unless all targets have one, and might then put a partition into fewer. */
-export function missingRackOf(state: ReadonlyState): string | null {
-  const targets = targetIds(state);
-  const rackless = targets.filter((brokerId) => state.brokers.get(brokerId)?.rack === null);
+export function missingRackOf({ brokers }: ReadonlyState, targets: readonly number[]): string | null {
+  const rackless = targets.filter((brokerId) => brokers.get(brokerId)?.rack === null);
   if (rackless.length === 0 || rackless.length === targets.length) return null;
   return `broker ${rackless[0]} has no rack, but others do; set broker.rack`;
 }

@@ -12,22 +12,24 @@ import { knownDefaults, RowMinimums } from '../configs/known-minimums.ts';
 import type { ControllerContext } from '../context.ts';
 import { isSameList } from '../moves/move-checks.ts';
 import type { HealingDisks } from './healing-disks.ts';
-import { absenceAt, eachRow, targetIds } from './survey.ts';
+import { absenceAt, eachRow, type TargetContext, targetIds } from './survey.ts';
 
 /** A job is checked in one step. A larger plan takes several jobs. */
-const MAX_MOVES = 5000;
+export const MAX_MOVES = 5000;
 const CHANGES_PER_STEP = 500;
 /** How many partitions a text names. */
 const MAX_NAMED = 5;
 
-type Context = Pick<ControllerContext, 'state' | 'options' | 'fileMinimums'>;
+export type HealingContext = TargetContext & Pick<ControllerContext, 'options' | 'fileMinimums'>;
 
-/** One of the lists is empty. */
+/** If `gone` has entries, the other lists are empty. */
 export interface HealingGoal {
   /** The brokers and log directories whose replicas are copied elsewhere. */
   readonly gone: readonly string[];
   /** The brokers that get their share. */
   readonly newBrokerIds: readonly number[];
+  /** The brokers whose nearly full disks are relieved. */
+  readonly fullBrokerIds: readonly number[];
 }
 
 export interface HealingPlan {
@@ -42,12 +44,12 @@ export interface HealingPlan {
 
 /** `disks` null: disk space is not checked. */
 export function* planHealing(
-  context: Context,
-  goal: HealingGoal,
+  context: HealingContext,
+  goal: Omit<HealingGoal, 'fullBrokerIds'>,
   disks: HealingDisks | null = null,
 ): Steps<HealingPlan> {
   const { state } = context;
-  const targets = new Set(targetIds(state));
+  const targets = new Set(targetIds(context));
   const spaces = disks?.spaces() ?? new Map<number, BrokerSpace>();
   const brokers = state.brokers.all().map(({ brokerId, rack }): PlanBroker => {
     const space = spaces.get(brokerId);
@@ -104,7 +106,7 @@ function unfitText(
  * Whether the partition in a row would refuse writes while it is copied. Kafka's brokers cap min.insync.replicas at the
  * number of replicas, which a move raises.
  */
-function refusalCheck(context: Context): (row: number) => boolean {
+export function refusalCheck(context: HealingContext): (row: number) => boolean {
   const minimums = new RowMinimums(context.state, knownDefaults(context));
   return (row) => context.state.partitions.replicaCountOf(row) < minimums.highestAt(row);
 }

@@ -2,6 +2,7 @@
 import { whyOffline } from '../../metadata/partitions/replica-availability.ts';
 import type { ReadonlyState } from '../../metadata/readonly-state.ts';
 import type { Steps } from '../../planner/draft.ts';
+import type { SickBrokers } from '../sickness/sick-brokers.ts';
 import { usableBrokers } from '../topics/usable-brokers.ts';
 
 const ROWS_PER_STEP = 1000;
@@ -36,9 +37,16 @@ export function absenceAt({ brokers, partitions }: ReadonlyState, row: number, p
   return reason === 'failed-directory' ? `log directory ${directory} of broker ${brokerId}` : `broker ${brokerId}`;
 }
 
-/** The brokers to which healing may copy replicas, by id. */
-export function targetIds(state: ReadonlyState): number[] {
-  return usableBrokers(state).flatMap(({ brokerId, fenced }) => (fenced ? [] : [brokerId]));
+export interface TargetContext {
+  readonly state: ReadonlyState;
+  readonly sickness: Pick<SickBrokers, 'caseOf'>;
+}
+
+/** The brokers to which healing may copy replicas, by id. A sick one gets none. */
+export function targetIds({ state, sickness }: TargetContext): number[] {
+  return usableBrokers(state).flatMap(({ brokerId, fenced }) =>
+    fenced || sickness.caseOf(brokerId) ? [] : [brokerId],
+  );
 }
 
 /** Visits the partitions in steps, between which the state may change. */

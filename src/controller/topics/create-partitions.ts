@@ -7,12 +7,13 @@ import type { Decision } from '../context.ts';
 import { failed, type Outcome, type Steps, unit } from '../outcome.ts';
 import { lastBatch } from '../partitions/row-scan.ts';
 import { repeatedIn } from '../repeated.ts';
+import { PlacementBrokers } from '../space/placement-brokers.ts';
 import { assignmentProblem } from './manual-assignment.ts';
 import { type Allowance, allowanceOf, throttled } from './mutation-quotas.ts';
 import { NewReplicas, newPartitionSteps, type PartitionRun } from './new-partitions.ts';
 import { partitionsPolicy } from './policies.ts';
 import { requestSizeProblem } from './request-size.ts';
-import { type BrokerLayout, layoutOf, placementProblem, StripedReplicaPlacer } from './striped-replica-placer.ts';
+import { placementProblem, StripedReplicaPlacer } from './striped-replica-placer.ts';
 import { usableBrokers } from './usable-brokers.ts';
 
 type Growth = CreatePartitionsCommand['topics'][number];
@@ -42,13 +43,13 @@ class TopicGrowth {
   readonly allowance: Allowance;
   readonly #decision: Decision;
   readonly #command: CreatePartitionsCommand;
-  readonly #layout: BrokerLayout;
+  readonly #brokers: PlacementBrokers;
   readonly #repeated: ReadonlySet<string>;
 
   constructor(decision: Decision, command: CreatePartitionsCommand) {
     this.#decision = decision;
     this.#command = command;
-    this.#layout = layoutOf(usableBrokers(decision.state));
+    this.#brokers = new PlacementBrokers(decision);
     this.allowance = allowanceOf(decision, command);
     this.#repeated = repeatedIn(command.topics.map(({ name }) => name));
   }
@@ -89,7 +90,7 @@ class TopicGrowth {
     const replicationFactor = this.#replicationFactorOf(topic);
     const problem = placementProblem(usableBrokers(this.#decision.state), replicationFactor);
     if (problem !== null) return problem;
-    const placer = new StripedReplicaPlacer(this.#layout, this.#decision.random);
+    const placer = new StripedReplicaPlacer(this.#brokers.layoutFor(replicationFactor), this.#decision.random);
     return {
       topicId: topic.id,
       firstPartition: topic.partitionCount,

@@ -12,12 +12,13 @@ import { topicConfigConflict } from '../configs/topic-conflicts.ts';
 import type { Decision } from '../context.ts';
 import { type Outcome, type Steps, unit } from '../outcome.ts';
 import { lastBatch } from '../partitions/row-scan.ts';
+import { PlacementBrokers } from '../space/placement-brokers.ts';
 import { assignmentProblem, orderAssignments } from './manual-assignment.ts';
 import { type Allowance, allowanceOf, throttled } from './mutation-quotas.ts';
 import { NewReplicas, newPartitionSteps, type ReplicaSource } from './new-partitions.ts';
 import { configPolicy, isTopicOfBrokers, partitionsPolicy, replicationPolicy, topicNamePolicy } from './policies.ts';
 import { requestSizeProblem } from './request-size.ts';
-import { type BrokerLayout, layoutOf, placementProblem, StripedReplicaPlacer } from './striped-replica-placer.ts';
+import { placementProblem, StripedReplicaPlacer } from './striped-replica-placer.ts';
 import { CLUSTER_METADATA_TOPIC, topicNameProblem } from './topic-name.ts';
 import { usableBrokers } from './usable-brokers.ts';
 
@@ -56,7 +57,7 @@ class TopicCreation {
   readonly allowance: Allowance;
   readonly #decision: Decision;
   readonly #command: CreateTopicsCommand;
-  readonly #layout: BrokerLayout;
+  readonly #brokers: PlacementBrokers;
   readonly #named = new Map<string, number>();
   /** Names that this request will create, by collision key. */
   readonly #created = new Map<string, string>();
@@ -66,7 +67,7 @@ class TopicCreation {
   constructor(decision: Decision, command: CreateTopicsCommand) {
     this.#decision = decision;
     this.#command = command;
-    this.#layout = layoutOf(usableBrokers(decision.state));
+    this.#brokers = new PlacementBrokers(decision);
     this.#definitions = topicConfigsFor(decision.state.brokers);
     this.#namePolicy = topicNamePolicy(decision.options.policies);
     this.allowance = allowanceOf(decision, command);
@@ -183,7 +184,7 @@ class TopicCreation {
     const partitions = topic.partitions === -1 ? options.defaultPartitions : topic.partitions;
     const problem = placementProblem(usableBrokers(state), replicationFactor);
     if (problem !== null) return problem;
-    const placer = new StripedReplicaPlacer(this.#layout, random);
+    const placer = new StripedReplicaPlacer(this.#brokers.layoutFor(replicationFactor), random);
     return { partitions, replicationFactor, replicasOf: (_, out, at) => placer.place(replicationFactor, out, at) };
   }
 }

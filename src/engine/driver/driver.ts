@@ -25,6 +25,7 @@ import { Raft } from '../../raft/raft.ts';
 import { because, type RoleChangeReason } from '../../raft/role-change-reason.ts';
 import type { RaftStatus } from '../../raft/status.ts';
 import { type Command, isRead, type Sickness } from '../../schema/commands/commands.ts';
+import type { DiskSpace } from '../../schema/commands/disk-space.ts';
 import type { CommandResult, FinalizedFeatures, LeaderAddress, NodeStatus } from '../../schema/descriptions.ts';
 import type { MetadataLog } from '../storage/log/log.ts';
 import { anotherProcess } from './another-process.ts';
@@ -283,6 +284,12 @@ export class Driver implements ControllerService {
   /** Empty unless this is the active controller. */
   sickBrokers(): readonly Sickness[] {
     return this.#machine.controller.sickBrokers();
+  }
+
+  /** The free space of Kafka's brokers, by id. Only the active controller has it. */
+  diskSpaces(): ReadonlyMap<number, DiskSpace> {
+    const { clock } = this.#ports;
+    return this.#machine.controller.diskSpaces({ monotonicMs: clock.monotonicMs(), wallMs: clock.wallMs() });
   }
 
   load(): DriverLoad {

@@ -63,6 +63,12 @@ export class LogEndRequests {
         }),
       );
     }
+    // This needs no timer, because the heartbeats of the brokers start turns.
+    const broker = controller.takeSpaceRequest(clock.monotonicMs());
+    if (broker !== null)
+      replicaLogs.requestSpace(broker, (result) =>
+        guard(() => controller.noteSpace(broker, result, clock.monotonicMs())),
+      );
     if (this.#held.length === 0) return;
     const nowMs = clock.monotonicMs();
     this.#release(({ isReady, deadlineMs }) => !active.active || deadlineMs <= nowMs || isReady());

@@ -3,6 +3,8 @@ import type { NodeId, Offset, OffsetAndEpoch } from '../../base/ids.ts';
 import type { BrokerEvidence, FetchEvidence } from '../../controller/brokers/broker-evidence.ts';
 import type { DiskRequest, DiskResult } from '../../controller/moves/disk-reports.ts';
 import type { LogEndRequest, LogEndResult } from '../../controller/partitions/log-end-reports.ts';
+import type { SpaceResult } from '../../controller/space/space-reports.ts';
+import type { BrokerRegistration } from '../../metadata/brokers.ts';
 import type { CorrelationId, ReplyTo } from '../../raft/events.ts';
 import type { VoterChange } from '../../raft/membership/voter-changes.ts';
 import type { Endpoint } from '../../raft/membership/voters.ts';
@@ -54,6 +56,8 @@ export interface ReplicaLogs {
   requestLogEnds(request: LogEndRequest, done: (results: readonly LogEndResult[]) => void): void;
   /** Calls back exactly once, later. */
   requestDisks(request: DiskRequest, done: (result: DiskResult) => void): void;
+  /** Asks only for the free space. Calls back exactly once, later. */
+  requestSpace(broker: BrokerRegistration, done: (result: SpaceResult) => void): void;
 }
 
 /** Timers and turns. */

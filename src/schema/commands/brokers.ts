@@ -24,6 +24,7 @@ import {
 import { message } from '../message.ts';
 import { listener } from './broker-listener.ts';
 import { change, done, ofBroker, query } from './declared.ts';
+import { type DiskSpace, diskSpace } from './disk-space.ts';
 import { onCluster } from './needs.ts';
 import { consistency, type Query, type QueryReply, readFrom } from './query.ts';
 import { type Sickness, sickness } from './sickness.ts';
@@ -263,6 +264,8 @@ export interface BrokerDescription extends RegisteredBroker {
   readonly demotion?: Demotion;
   /** Left out: the broker is not sick, or the controller is not the active one. */
   readonly sickness?: Sickness;
+  /** Left out for a native broker, and by controllers of release 0.3.0 and earlier. */
+  readonly diskSpace?: DiskSpace;
 }
 
 const brokerDescription = message<BrokerDescription>({
@@ -283,6 +286,7 @@ const brokerDescription = message<BrokerDescription>({
   minInsyncReplicas: [15, absentAs(undefined, brokerMinInsyncReplicas)],
   demotion: [16, absentAs(undefined, demotion)],
   sickness: [17, absentAs(undefined, sickness)],
+  diskSpace: [18, absentAs(undefined, diskSpace)],
 });
 
 /** Describes registered brokers. */

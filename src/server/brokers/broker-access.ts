@@ -3,6 +3,7 @@
 import { must } from '../../base/assert.ts';
 import type { Log } from '../../base/log.ts';
 import { requestFailure } from '../../brokers/broker-errors.ts';
+import type { BrokerLogin } from '../../brokers/broker-login.ts';
 import { BrokerQueries } from '../../brokers/broker-queries.ts';
 import { controllerLogin } from '../../brokers/choose-login.ts';
 import { type RequestMinimum, requestFromBroker } from '../../brokers/minimum-watch.ts';
@@ -10,8 +11,10 @@ import { requestLogEnds } from '../../brokers/request-log-ends.ts';
 import type { NodeConfig } from '../../config/config.ts';
 import type { DiskRequest, DiskResult } from '../../controller/moves/disk-reports.ts';
 import type { LogEndRequest, LogEndResult } from '../../controller/partitions/log-end-reports.ts';
+import type { SpaceResult } from '../../controller/space/space-reports.ts';
 import type { ReplicaLogs } from '../../engine/driver/ports.ts';
 import type { RestorePoint } from '../../engine/storage/restore-point.ts';
+import type { BrokerRegistration } from '../../metadata/brokers.ts';
 import type { ReadonlyState } from '../../metadata/readonly-state.ts';
 import { RestoreWatch } from './restore-watch.ts';
 
@@ -31,6 +34,10 @@ export class BrokerAccess implements ReplicaLogs {
   readonly requestMinimum: RequestMinimum;
   readonly #options: BrokerAccessOptions;
   readonly #brokers: BrokerQueries;
+  /** Separate, so that regular requests to hung brokers never use up the limit of those for elections. */
+  readonly #spaceQueries: BrokerQueries;
+  /** Logins that have worked. A new one reads files, which regular requests should not. */
+  readonly #spaceLogins = new WeakMap<BrokerRegistration, BrokerLogin>();
   /** The last failure that was logged for each broker. */
   readonly #logged = new Map<number, string>();
   /** The brokers whose last disk report has failed. */
@@ -40,6 +47,7 @@ export class BrokerAccess implements ReplicaLogs {
     const { config, restorePoint: point, state, log, stopped } = options;
     this.#options = options;
     this.#brokers = new BrokerQueries(stopped);
+    this.#spaceQueries = new BrokerQueries(stopped);
     this.requestMinimum = requestFromBroker(this.#brokers, config);
     this.restore =
       point &&
@@ -80,6 +88,18 @@ export class BrokerAccess implements ReplicaLogs {
         }
         done(result);
       });
+  }
+
+  /** Logs no failure: health and `brokers describe` show it. */
+  requestSpace(broker: BrokerRegistration, done: (result: SpaceResult) => void): void {
+    const request = async (): Promise<SpaceResult> => {
+      const login = this.#spaceLogins.get(broker) ?? controllerLogin(broker, this.#options.config);
+      this.#spaceLogins.delete(broker);
+      const totals = await this.#spaceQueries.ask(login, 'diskTotals', null);
+      this.#spaceLogins.set(broker, login);
+      return totals;
+    };
+    void request().catch(requestFailure).then(done);
   }
 
   /** Other failures are usual while a broker starts. `partitions explain` shows them. */

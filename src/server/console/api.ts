@@ -7,6 +7,7 @@
 import type { BrokerChange } from '../../client/moves/broker-changes.ts';
 import type { MoveJobSummary } from '../../metadata/moves/move-records.ts';
 import type { AuditEntry } from '../../schema/audit.ts';
+import type { DiskSpace } from '../../schema/commands/disk-space.ts';
 import type {
   BrokerExplanation,
   ExplainedBrokerState,
@@ -221,6 +222,8 @@ export interface BrokerRow {
   readonly demotion?: string;
   /** Left out: it is well, or the active controller did not answer. */
   readonly sickness?: Sickness;
+  /** Left out for a native broker, and if the active controller does not answer. */
+  readonly diskSpace?: DiskSpace;
 }
 
 export interface BrokerDetail extends WithCommandLine {

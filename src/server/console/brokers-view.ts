@@ -104,6 +104,7 @@ export class BrokersView {
       inIsrs: partitions.inIsrOf(id),
       ...(demotion !== null && { demotion: demotionText(demotion) }),
       ...(its?.sickness !== undefined && { sickness: its.sickness }),
+      ...(session?.diskSpace !== undefined && { diskSpace: session.diskSpace }),
     };
   }
 }

@@ -10,6 +10,7 @@ import type { Series } from './exposition.ts';
 import { PROCESS_METRICS } from './process-metrics.ts';
 import { type CommonScrape, counter, gauge, histogram } from './scrape.ts';
 import { SICKNESS_METRICS } from './sickness-metrics.ts';
+import { SPACE_METRICS } from './space-metrics.ts';
 
 const ROLES: readonly RoleName[] = ['unattached', 'prospective', 'candidate', 'follower', 'leader', 'resigned'];
 const FENCING_CAUSES: readonly FencingCause[] = [
@@ -158,6 +159,7 @@ export const CONTROLLER_METRICS = {
     'Leaders elected by this controller, as the active one, that may lack records. Partitions with one replica are not counted.',
     ({ measures }) => measures.uncleanElections,
   ),
+  ...SPACE_METRICS,
   // --- the disk
   quorate_snapshot_age_seconds: gauge(
     'Age of the newest snapshot on the disk; absent before the first.',

@@ -3,6 +3,7 @@ import type { BoundUse } from '../../base/limiter.ts';
 import type { DriverInspection } from '../../engine/driver/inspection.ts';
 import type { PeerTransport } from '../../net/peer/peer-transport.ts';
 import type { FailedDirectory } from '../../schema/commands/brokers.ts';
+import type { DiskSpace } from '../../schema/commands/disk-space.ts';
 import type { Sickness } from '../../schema/commands/sickness.ts';
 import type { NodeStatus } from '../../schema/descriptions.ts';
 import type { BrokerRow, PartitionCounts } from '../console/api.ts';
@@ -35,6 +36,8 @@ export interface Scrape extends CommonScrape, DriverInspection {
   readonly traffic: PeerTransport['traffic'];
   /** null: unknown. */
   readonly disk: { readonly freeBytes: number; readonly sizeBytes: number } | null;
+  /** Of Kafka's brokers, by id. */
+  readonly diskSpaces: ReadonlyMap<number, DiskSpace>;
   /** null: there is no snapshot. */
   readonly snapshotAgeMs: number | null;
   readonly wallMs: number;

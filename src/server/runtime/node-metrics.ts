@@ -107,6 +107,7 @@ export class NodeMetrics {
       bounds: bounds(),
       certificates: ports.certificates,
       disk: this.#disk,
+      diskSpaces: driver.diskSpaces(),
       snapshotAgeMs: this.snapshotMs === null ? null : Math.max(0, wallMs - this.snapshotMs),
       wallMs,
       busyMs: busyMs(),

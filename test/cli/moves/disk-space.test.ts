@@ -1,14 +1,16 @@
 /** The commands that move replicas, on three Kafka brokers with disks of 100 GiB. */
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import type { ReplicaPlace } from '../../../src/brokers/readings.ts';
 import type { CliIo } from '../../../src/cli/cli-io.ts';
 import { jobsNewestFirst } from '../../../src/metadata/moves/move-tables.ts';
 import { jobOf, partitionsNamed } from '../../controller/moves/move-world.ts';
 import { changeSettings } from '../../controller/requests.ts';
+import { reportSpace } from '../../controller/space/script-space.ts';
 import { diskReport, GIB } from '../../fixtures/disks.ts';
 import { scratchForAllTests } from '../../fixtures/scratch.ts';
+import { sickness } from '../../fixtures/sickness.ts';
 import { KafkaWorld } from '../kafka-world.ts';
 import { type Outcome, run } from '../run-in-process.ts';
 import { createTopic, WorldAdmin } from '../world-admin.ts';
@@ -29,12 +31,13 @@ function clusterWith(...free: readonly (number | null)[]) {
     if (query === 'diskReports') return reports;
     return query === 'replicaSizes' ? places.map(() => PARTITION_GIB * GIB) : [];
   };
+  const admin = new WorldAdmin(world);
   const quorate = (line: string): Promise<Outcome> =>
     run([...line.split(' '), '--bootstrap-server', 'controller:1'], {
-      openAdmin: async () => new WorldAdmin(world),
+      openAdmin: async () => admin,
       openBrokers: async () => ({ ask }) as Awaited<ReturnType<CliIo['openBrokers']>>,
     });
-  return { world, quorate };
+  return { world, admin, quorate };
 }
 
 /** The arguments that move these partitions to broker 2. */
@@ -108,4 +111,33 @@ test('reassign execute rejects what does not fit beside the running copies', asy
   expect((await quorate(toBroker2(0))).exitCode).toBe(0);
   expect((await quorate(`${toBroker2(1)} --additional`)).err).toContain('broker 2 lacks 5.0 GiB');
   expect(partitionsNamed(world, 't').map(({ addingReplicas }) => addingReplicas)).toEqual([[2], [], [], []]);
+});
+
+test('brokers list and describe show the free space, or why it is not known', async () => {
+  const { world, quorate } = clusterWith();
+  reportSpace(world, ['1:50,8', '2:50', '3:silent']);
+  expect((await quorate('brokers list')).out).toMatch(
+    / Free\n1 .* 8.0 GiB \(8%\), nearly full\n2 .* 50.0 GiB \(50%\)\n3 .* not known\n/,
+  );
+  expect((await quorate('brokers describe 1')).out).toContain(
+    'Disk space:     50.0 GiB (50%) free in /data\nDisk space:     8.0 GiB (8%) free in /data1, nearly full\n',
+  );
+  expect((await quorate('brokers describe 3')).out).toContain('Disk space:     not known: it does not respond\n');
+});
+
+test.for([
+  ['partitions rebalance --dry-run', /^2 .* 0 -> 2 .*\n3 +- +0 +0 +0 B$/m],
+  ['partitions reassign generate --topic t', /Proposed.*\n(?!.*\[3\]).*"replicas":\[2\]/],
+] as const)('%s copies nothing to a sick broker, and says so', async ([line, plan]) => {
+  const { admin, quorate } = clusterWith(90, 90);
+  const execute = admin.execute.bind(admin);
+  vi.spyOn(admin, 'execute').mockImplementation(async (command) => {
+    const reply = await execute(command);
+    if (reply.kind !== 'DescribeBrokers') return reply;
+    const brokers = reply.brokers.map((one) => (one.brokerId === 3 ? { ...one, sickness: sickness() } : one));
+    return { ...reply, brokers };
+  });
+  const { exitCode, out, err } = await quorate(line);
+  expect(out + err).toContain('broker 3 is sick and sidelined: its disk hangs, so it gets no replicas');
+  expect([exitCode, out]).toEqual([0, expect.stringMatching(plan)]);
 });

@@ -7,6 +7,7 @@ import { jobsNewestFirst } from '../../../src/metadata/moves/move-tables.ts';
 import type { DescribeMoveJobsReply, HealingStatus } from '../../../src/schema/commands/commands.ts';
 import { successorOf } from '../moves/move-world.ts';
 import { changeSettings, createTopics, heartbeat, named, newIsr, startBroker, topic } from '../requests.ts';
+import { ReportingNodes } from '../sickness/reporting-nodes.ts';
 import { activeWorld, type World } from '../world.ts';
 
 const DELAY_MS = 10_000;
@@ -354,9 +355,21 @@ test('plans again at the next check if a topic is deleted while it plans', () =>
 test('plans in steps, and cuts a plan that is too large for one job', () => {
   const cluster = new Cluster(3, new Array<number[]>(5001).fill([1, 3]));
   cluster.fence(3);
-  const steps = planHealing({ ...cluster.world, fileMinimums: null }, { gone: ['broker 3'], newBrokerIds: [] });
+  const context = { ...cluster.world, fileMinimums: null, sickness: { caseOf: () => null } };
+  const steps = planHealing(context, { gone: ['broker 3'], newBrokerIds: [] });
   let [step, pauses] = [steps.next(), 0];
   for (; step.done !== true; step = steps.next()) pauses++;
   expect([step.value.moves.length, step.value.isCut]).toEqual([5000, true]);
   expect(pauses).toBeGreaterThan(10);
+});
+
+test('gives a sick broker no replicas until it is well', () => {
+  const healing = { enabled: true, delayMs: 4000, throttleBytesPerSecond: 0 };
+  const nodes = new ReportingNodes(new Array<number[]>(4).fill([1, 2, 3]), { healing }, 4);
+  nodes.inject({ kind: 'port', node: 4 });
+  nodes.pass(10_000);
+  expect([nodes.sick, nodes.fenced, jobsNewestFirst(nodes.world.state)]).toEqual([['4 UNREACHABLE SIDELINED'], [], []]);
+  nodes.mend();
+  nodes.pass(15_000);
+  expect(jobsNewestFirst(nodes.world.state)).toMatchObject([{ reason: 'give a share of the replicas to broker 4' }]);
 });

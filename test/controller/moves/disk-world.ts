@@ -5,7 +5,7 @@ import type { ControllerOptions } from '../../../src/controller/options.ts';
 import type { MoveJob } from '../../../src/metadata/moves/move-records.ts';
 import { jobsNewestFirst } from '../../../src/metadata/moves/move-tables.ts';
 import type { DescribeMoveJobsReply } from '../../../src/schema/commands/commands.ts';
-import { diskReport } from '../../fixtures/disks.ts';
+import { diskReport, diskTotals } from '../../fixtures/disks.ts';
 import { createTopics, startKafkaBroker, topic } from '../requests.ts';
 import { activeWorld, type World } from '../world.ts';
 import { catchUp, partitionsNamed, successorOf } from './move-world.ts';
@@ -25,10 +25,12 @@ export class DiskWorld {
   gibPerStep = 1;
   /** The steps that a report takes to arrive. It is measured when it is requested. */
   reportSteps = 0;
+  /** Whether the regular requests for free space are answered too. */
+  reportsSpace = false;
   readonly failures = new Map<number, DiskResult>();
   readonly notices: string[] = [];
   requests = 0;
-  /** By broker: the GiB of its replicas, and the size of its disk without other files. Nothing is deleted. */
+  /** By broker: the GiB of its replicas, and the size of its disk without other files. */
   readonly #disks = new Map<number, { readonly stored: Record<string, number>; capacity: number }>();
   #arriving: { steps: number; readonly deliver: () => void }[] = [];
 
@@ -70,6 +72,13 @@ export class DiskWorld {
     if (disk !== undefined) disk.capacity += gib - this.freeOf(brokerId);
   }
 
+  /** Nothing is deleted before this is called. */
+  deleteMovedReplicas(): void {
+    for (const [partition, replicas] of this.replicas.entries())
+      for (const [brokerId, { stored }] of this.#disks)
+        if (!replicas.includes(brokerId)) delete stored[`t-${partition}`];
+  }
+
   failOver(): void {
     this.world = successorOf(this.world);
     this.#arriving = [];
@@ -97,6 +106,8 @@ export class DiskWorld {
       this.#arriving.push({ steps: this.reportSteps, deliver });
       this.requests++;
     }
+    const broker = this.reportsSpace ? world.controller.takeSpaceRequest(world.nowMs) : null;
+    if (broker !== null) world.controller.noteSpace(broker, diskTotals(this.freeOf(broker.brokerId)), world.nowMs);
     for (const one of this.#arriving) if (one.steps-- === 0) one.deliver();
     this.#arriving = this.#arriving.filter(({ steps }) => steps >= 0);
   }

@@ -14,6 +14,7 @@ import { buildPartitionChange, type Election, goalOf } from '../../../src/contro
 import { RowElections } from '../../../src/controller/partitions/row-elections.ts';
 import { TokenHmacs } from '../../../src/controller/security/token-hmacs.ts';
 import { SickBrokers } from '../../../src/controller/sickness/sick-brokers.ts';
+import { SpaceReports } from '../../../src/controller/space/space-reports.ts';
 import { MutationQuotas } from '../../../src/controller/topics/mutation-quotas.ts';
 import { expandRecord } from '../../../src/metadata/expand-record.ts';
 import { maskOf } from '../../../src/metadata/partitions/isr-mask.ts';
@@ -143,6 +144,7 @@ function contextOf({ state, options }: World) {
     tokenHmacs: new TokenHmacs(),
     logEnds: new LogEndReports(),
     disks: new DiskReports(),
+    space: new SpaceReports(state),
     fileMinimums: null,
   };
 }

@@ -1,9 +1,7 @@
 /** Three real brokers whose disks are 72% full. Neither a command nor healing may fill one of them. */
-import { spawnSync } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
-import { mkdirSync, statfsSync } from 'node:fs';
-import { join } from 'node:path';
-import { expect, onTestFinished, test, vi } from 'vitest';
+import { statfsSync } from 'node:fs';
+import { expect, test, vi } from 'vitest';
 import { kafkaProblem } from '../../../src/node/broker/kafka-release.ts';
 import type { MoveJobDescription } from '../../../src/schema/commands/commands.ts';
 import { quorate } from '../../e2e/cluster.ts';
@@ -11,6 +9,7 @@ import { run, runJson } from '../../e2e/program.ts';
 import { until } from '../../e2e/until.ts';
 import { KafkaProcesses } from './kafka-processes.ts';
 import { writeMessages } from './messages.ts';
+import { mountSmallDisks } from './small-disks.ts';
 
 const KIB = 1024;
 const DISK_MIB = 50;
@@ -27,19 +26,7 @@ test.skipIf(kafkaProblem() !== null)(
   async ({ skip }) => {
     vi.stubEnv('QUORATE_HEALING_ENABLED', 'true').stubEnv('QUORATE_HEALING_DELAY_MS', '3000');
     const cluster = await KafkaProcesses.start(1).finally(() => vi.unstubAllEnvs());
-    const diskOf = (id: number): string => join(cluster.dir, `broker-${id}`, '0');
-    const mounted: string[] = [];
-    onTestFinished(async () => {
-      for (const id of BROKERS) await cluster.kill(`broker-${id}`);
-      for (const disk of mounted) spawnSync('umount', [disk]);
-      await cluster.destroy();
-    });
-    for (const disk of BROKERS.map(diskOf)) {
-      mkdirSync(disk, { recursive: true });
-      const mount = spawnSync('mount', ['-t', 'tmpfs', '-o', `size=${DISK_MIB}m`, 'tmpfs', disk], { encoding: 'utf8' });
-      if (mount.status !== 0) skip(`cannot mount a tmpfs: ${mount.error?.message ?? mount.stderr}`);
-      mounted.push(disk);
-    }
+    const diskOf = mountSmallDisks(cluster, BROKERS, DISK_MIB, skip);
     const usedPercent = (id: number): number => {
       const { blocks, bavail } = statfsSync(diskOf(id));
       return Math.floor((100 * (blocks - bavail)) / blocks);

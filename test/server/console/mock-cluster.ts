@@ -15,6 +15,7 @@ import type {
   TopicRow,
   Verdict,
 } from '../../../src/server/console/api.ts';
+import { diskSpace } from '../../fixtures/disks.ts';
 import { sickness } from '../../fixtures/sickness.ts';
 
 const HOUR_MS = 3_600_000;
@@ -327,6 +328,7 @@ function brokerRow(id: number, startedMs: number): BrokerRow {
     directories: 2,
     leads: 40 + (id % 5),
     inIsrs: 122 + (id % 7),
+    ...(id % 2 === 0 && { diskSpace: id === 104 ? diskSpace(8, 5 * HOUR_MS) : diskSpace(62) }),
   };
 }
 

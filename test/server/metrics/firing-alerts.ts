@@ -152,6 +152,27 @@ export const FIRING: Readonly<Record<string, Firing>> = {
     labels: JOB,
     summary: 'Partitions of quorate have got leaders that may lack records.',
   },
+  QuorateBrokerDiskNearlyFull: {
+    series: { 'quorate_broker_disk_nearly_full{job="quorate", instance="a", broker="2", path="/data"}': '1x10' },
+    at: '6m',
+    labels: { ...JOB, broker: '2', path: '/data' },
+    summary: 'The disk of /data on broker 2 of quorate is nearly full.',
+  },
+  QuorateBrokerDiskFillsUp: {
+    series: {
+      'quorate_broker_disk_until_full_seconds{job="quorate", instance="a", broker="2", path="/data"}': '18000x20',
+      'quorate_broker_disk_until_full_seconds{job="quorate", instance="a", broker="3", path="/data"}': '90000x20',
+    },
+    at: '16m',
+    labels: { ...JOB, broker: '2', path: '/data' },
+    summary: 'The disk of /data on broker 2 of quorate will be full in about 5h 0m 0s.',
+  },
+  QuorateBrokerDiskUnknown: {
+    series: { 'quorate_broker_disk_unknown{job="quorate", instance="a", broker="2"}': '1x40' },
+    at: '31m',
+    labels: { ...JOB, broker: '2' },
+    summary: 'Broker 2 of quorate does not report its free space.',
+  },
   QuorateDiskFull: {
     series: { [`quorate_disk_full${A}`]: '1x10' },
     at: '1m',
