@@ -12,7 +12,7 @@ import { until } from './until.ts';
 /** Paper brokers send no heartbeats: they need a session that outlasts the test. */
 export const PAPER_YAML = 'timers:\n  brokerSessionTimeoutMs: 3600000\n';
 /** Higher than any offset: a paper broker never lags. */
-const HAS_SEEN_ALL = 2 ** 50;
+export const HAS_SEEN_ALL = 2 ** 50;
 
 /** Registers and unfences brokers 1001, 1002, … */
 export async function registerPaperBrokers(

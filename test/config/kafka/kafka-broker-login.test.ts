@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { thisMachine } from '../../../src/config/host-environment.ts';
-import { readInterBrokerLogin } from '../../../src/config/kafka/kafka-broker-login.ts';
+import { readInterBrokerLogin, readReplicaListener } from '../../../src/config/kafka/kafka-broker-login.ts';
+import { openKafkaFile } from '../../../src/config/kafka/kafka-input.ts';
 
 const read = (...lines: string[]) =>
   readInterBrokerLogin('/etc/kafka/server.properties', lines.join('\n'), { ...thisMachine, environment: {} });
@@ -38,4 +39,10 @@ test('the login has the user and the certificates of the listener that brokers u
 
 test('a mechanism that Quorate lacks is rejected with its key', () => {
   expect(() => read(...SASL)).toThrow(/sasl\.mechanism\.inter\.broker\.protocol.*GSSAPI/);
+});
+
+test('the listener of the replicas and its stores are known also with a mechanism that Quorate lacks', () => {
+  const text = [...SASL, 'listener.name.inner.ssl.truststore.location=ca.pem'].join('\n');
+  const file = openKafkaFile({ name: '/etc/kafka/server.properties', text }, { ...thisMachine, environment: {} });
+  expect(readReplicaListener(file, '/srv')).toMatchObject({ name: 'INNER', tls: { caFile: '/srv/ca.pem' } });
 });

@@ -26,6 +26,20 @@ test('the registration of an earlier process does not make a broker ready', () =
   expect(life.problem(active(9), 4)).toBeNull();
 });
 
+test('knows the registration of its running process without a leader, and never takes it for the next one', () => {
+  const life = new BrokerProcessState(TIMEOUT_MS);
+  serve(life, 5);
+  life.noteControllers(active(5), 6);
+  life.noteControllers(NO_LEADER, 7);
+  expect(life.runningEpoch).toBe(5);
+  life.noteStart(active(5), 8);
+  life.noteControllers(active(5), 9);
+  expect(life.runningEpoch).toBeNull();
+  life.noteListening(active(10), 10);
+  life.noteControllers(active(10), 11);
+  expect(life.runningEpoch).toBe(10);
+});
+
 test.each([
   [active(0, { fenced: true }), 'the broker is fenced'],
   [active(0, { inControlledShutdown: true }), 'the broker is shutting down'],

@@ -26,6 +26,7 @@ import type { Command } from '../../../src/schema/commands/commands.ts';
 import type { AccessRules } from '../../../src/server/access/principals.ts';
 import { until } from '../../e2e/until.ts';
 import { issued, KEYS_TIMEOUT_MS, newAuthority, TestCertificates } from '../../net/tls/test-certificates.ts';
+import { REPLY } from '../../node/watch/fake-controllers.ts';
 import { sent } from '../../schema/proto.ts';
 import { FakeService, type Listener, startListener } from './fake-service.ts';
 
@@ -248,6 +249,18 @@ describe('a listener with mTLS', () => {
     const request = sent('RegisterBrokerRequest', { brokerId: 8, incarnationId });
     const error = await unary(client('broker-7'), BROKER_SERVICE.RegisterBroker, request);
     expect(error?.details).toContain('User:broker-7 may act only for broker 7, not for broker 8');
+  });
+
+  test('a node may report with the certificate of its controller, or of its own broker', async () => {
+    const refused = 'CLUSTER_AUTHORIZATION_FAILED';
+    const report = (nodeId: number): Command => ({
+      ...{ kind: 'ReportNode', nodeId, hasBroker: true, isOverloaded: false },
+      ...{ disks: [], brokers: [] },
+    });
+    service.respond = () => ({ kind: 'reply', reply: REPLY });
+    expect(await commands('controller-2', 'commands', report(2))).toEqual(['OK']);
+    expect(await commands('broker-7', 'commands', report(7), report(8))).toEqual(['OK', refused]);
+    expect(await commands('reader', 'commands', report(7))).toEqual([refused]);
   });
 
   test('answers health checks without a certificate', async () => {
