@@ -13,8 +13,8 @@ import type { DiskTotals } from '../../planner/broker-space.ts';
 import { SpaceTrend } from './space-trend.ts';
 
 const INTERVAL_MS = 15_000;
-/** The time between two requests to any brokers. */
-const SPACING_MS = 250;
+/** The time between two requests to any brokers. Each takes a millisecond or two of processor time. */
+const SPACING_MS = 500;
 const MAX_REQUESTS_IN_FLIGHT = 4;
 /** A broker logs an error for each request while one of its directories has failed. */
 const FAILED_DIRECTORY_INTERVAL_MS = 120_000;

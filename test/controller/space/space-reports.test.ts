@@ -40,17 +40,17 @@ class Cluster {
 
 test('asks each broker of a small cluster every 15 seconds', () => {
   const cluster = new Cluster(3);
-  cluster.pass(31_000);
+  cluster.pass(32_000);
   expect([1, 3].map((id) => cluster.timesOf(id))).toEqual([
     [0, 15_000, 30_000],
-    [500, 15_500, 30_500],
+    [1000, 16_000, 31_000],
   ]);
 });
 
-test('asks at most four brokers a second, and still knows all of a large cluster', () => {
+test('asks at most two brokers a second, and still knows all of a large cluster', () => {
   const cluster = new Cluster(200);
   cluster.pass(120_000, 50);
-  expect(cluster.requests).toHaveLength(480);
+  expect(cluster.requests).toHaveLength(240);
   const spaces = [...cluster.world.controller.diskSpaces(cluster.world.now).values()];
   expect(spaces.filter(({ problem }) => problem === null)).toHaveLength(200);
 });
