@@ -120,7 +120,8 @@ function remarksOn(
     : 'has missed its heartbeats';
   const remarks = silentBrokerIds(findings, nodeIds).map((id) => `broker ${id} ${sign}, so it counts as stopped`);
   for (const { id, sickness } of findings.brokers) {
-    if (sickness !== undefined && nodeIds.includes(id)) remarks.push(`broker ${id} ${sicknessText(sickness)}`);
+    if (sickness !== undefined && nodeIds.includes(id))
+      remarks.push(`broker ${id} ${sicknessText(sickness)}. ${sickness.done}`);
   }
   for (const id of impact.sickBrokerIds ?? [])
     remarks.push(`the replicas on broker ${id} do not count while it is sick`);
