@@ -9,6 +9,7 @@ const SMOKE_TESTS = [
   'full-disks',
   'hindered-moves',
   'fencing',
+  'sick-broker',
   'min-isr',
   'rolling-restart',
   'server',
