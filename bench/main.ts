@@ -26,6 +26,7 @@ import { kafka } from './kafka.ts';
 import { metrics } from './metrics.ts';
 import { migration } from './migration/migration.ts';
 import { OUTAGE_USAGE, outage, parseOutageOptions } from './outage/outage.ts';
+import { probes } from './probes.ts';
 import { rebalance } from './rebalance.ts';
 import { SNAPSHOT_YAML, snapshots } from './snapshots.ts';
 import { type Figure, ms, perSecond, printTable, quantile, spread } from './table.ts';
@@ -56,6 +57,7 @@ const BENCHMARKS: Readonly<Record<string, () => Promise<void>>> = {
   metrics: () => withCluster((cluster, admin) => metrics(cluster, admin, note)),
   migration: () => migration(note),
   outage: () => outage(outageOptions, note),
+  probes: () => probes(note),
   rebalance: () => withCluster((cluster, admin) => rebalance(cluster, admin, note)),
   snapshots: () => withCluster((cluster, admin) => snapshots(cluster, admin, note), SNAPSHOT_YAML),
   topics: () => withCluster((cluster, admin) => topics(cluster, admin, note)),

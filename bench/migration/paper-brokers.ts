@@ -29,7 +29,9 @@ export class PaperBrokers {
     await once(listener.listen({ host: '127.0.0.1', port: 0, signal: ended }), 'listening');
     const { port } = listener.address() as AddressInfo;
     const epochs = await Promise.all(
-      PAPER_BROKER_IDS.map((id) => atLeader(controllers, ended, (leader) => registration(leader, id, port))),
+      PAPER_BROKER_IDS.map((id) =>
+        atLeader(controllers, ended, (leader) => registration(leader, CLUSTER_ID, id, port)),
+      ),
     );
     const heartbeats = async (): Promise<void> => {
       for (const [index, { brokerEpoch }] of epochs.entries()) {
@@ -52,8 +54,9 @@ export class PaperBrokers {
   }
 }
 
-function registration(
+export function registration(
   leader: OutgoingConnection,
+  clusterId: string,
   brokerId: number,
   port: number,
 ): Promise<{ readonly errorCode: number; readonly brokerEpoch: number }> {
@@ -63,7 +66,7 @@ function registration(
     maxSupportedVersion: maxVersion,
   }));
   return leader.request('BrokerRegistration', {
-    ...{ brokerId, clusterId: CLUSTER_ID, features, rack: null },
+    ...{ brokerId, clusterId, features, rack: null },
     incarnationId: uuidFromBytes(randomBytes(16)),
     listeners: [{ name: 'PLAINTEXT', host: '127.0.0.1', port, securityProtocol: 0 }],
     logDirs: [uuidFromBytes(randomBytes(16))],
