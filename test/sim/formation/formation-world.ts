@@ -21,20 +21,11 @@ import { SimNetwork, simEndpoint } from '../world/network.ts';
 import { type NodeHost, SimNode } from '../world/node.ts';
 import { SimProcess } from '../world/process.ts';
 import { RandomStreams } from '../world/random-streams.ts';
-import { RpcLinks } from '../world/rpc.ts';
+import { NO_CLIENTS, RpcLinks } from '../world/rpc.ts';
 import { SimDisk } from '../world/sim-disk.ts';
 import { Timeline } from '../world/timeline.ts';
 import { Ledger } from './ledger.ts';
 import { type Plan, WAIT_MS } from './plan.ts';
-
-const NO_CLIENTS = {
-  submitted: () => () => {},
-  evidenceSeen: () => {},
-  carried: () => {},
-  quorumAsked: () => () => {},
-  votersAsked: () => {},
-  followed: (_client: number, _position: unknown, sink: never) => sink,
-};
 
 export class FormationWorld implements NodeHost {
   readonly plan: Plan;

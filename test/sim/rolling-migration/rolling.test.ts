@@ -1,6 +1,6 @@
 import { spawnSync } from 'node:child_process';
 import { expect, test } from 'vitest';
-import { readBugs } from './bugs.ts';
+import { readBugs } from '../mutants/bundled-bugs.ts';
 import { drawPlan, withoutMigration } from './plan.ts';
 import { reportOf } from './report.ts';
 import { runMigration } from './run-migration.ts';
@@ -21,6 +21,6 @@ test('the same seed generates the same events of a migration', () => {
 });
 
 test('every planted bug of a migration applies to the current source', () => {
-  for (const { path } of readBugs())
+  for (const { path } of readBugs('rolling-migration'))
     expect(spawnSync('git', ['apply', '--check', path], { encoding: 'utf8' }).stderr, path).toBe('');
 });

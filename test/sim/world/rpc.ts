@@ -63,6 +63,16 @@ export interface RpcTap {
   followed(client: number, position: OffsetAndEpoch | null, sink: FollowSink): FollowSink;
 }
 
+/** For a world whose clients reach the controllers in another way. */
+export const NO_CLIENTS: RpcTap = {
+  submitted: () => () => {},
+  evidenceSeen: () => {},
+  carried: () => {},
+  quorumAsked: () => () => {},
+  votersAsked: () => {},
+  followed: (_client, _position, sink) => sink,
+};
+
 /** For events that are not messages in the product. */
 const EMPTY = new Uint8Array(0);
 

@@ -1,0 +1,179 @@
+/** Checks what the controllers do about sick brokers against the truth. */
+import { isFailure } from '../../../src/base/error.ts';
+import type {
+  AlterPartitionCommand,
+  Command,
+  DescribeBrokersReply,
+  EndOrder,
+  Reply,
+} from '../../../src/schema/commands/commands.ts';
+import { Violation } from '../oracles/oracle.ts';
+import { describePartition, type PartitionView, type View } from './committed.ts';
+import { FIRST_FAULT_MS, SESSION_MS } from './plan.ts';
+import { canWork, serviceOf } from './service.ts';
+import type { SicknessWorld } from './sickness-world.ts';
+
+const INVARIANTS = {
+  W1: 'no partition that works goes offline or below its minimum because a broker is sick',
+  W2: 'at most a third of the brokers are sidelined',
+  W3: 'hiccups and an overload of all nodes sideline nobody',
+  W4: 'only a broker that has hung for endAfterMs is ended, so a pause of 5 s ends none',
+  W5: 'only a fenced broker is ended, and never the last complete replica',
+  W6: 'a controller that only reports, or does not look, changes nothing',
+  W7: 'with one sick broker, every partition that can work soon works again',
+  W8: 'after the mend, every broker returns',
+  W9: 'no controller ends',
+} as const;
+
+/** What the controllers know of the truth may be this old. */
+const STALE_MS = 2_000;
+/** A probe may miss a gap between two stalls that is this short. */
+const PROBE_MS = 1_000;
+/** Clients wait for this long while leaders and followers learn of a change. */
+const CHANGE_MS = 500;
+/** From a fault until its partitions work again: detection, a fail-over or hand-over, and detection again. */
+const CURE_MS = 5_000;
+
+export class Invariants {
+  violation: Violation | null = null;
+  readonly #world: SicknessWorld;
+  /** When a controller that replied has last got each broker's heartbeat. */
+  readonly #heardMs = new Map<number, number>();
+  readonly #arrivedMs = new WeakMap<Command, number>();
+  /** The ISRs that leaders have asked for, as "topic id, partition, partition epoch, members". */
+  readonly #requestedIsrs = new Set<string>();
+  /** For each partition: when it last gave no service, and when it last gave prompt service. */
+  readonly #downMs = new Map<string, number>();
+  readonly #promptMs = new Map<string, number>();
+  /** When the limit of sidelined brokers was last kept. */
+  #fewSidelinedMs = 0;
+
+  constructor(world: SicknessWorld) {
+    this.#world = world;
+  }
+
+  fail(id: keyof typeof INVARIANTS, what: string): void {
+    this.violation ??= new Violation(id, INVARIANTS[id], `at ${Math.round(this.#nowMs)} ms: ${what}`);
+  }
+
+  noteCommand(command: Command): void {
+    this.#arrivedMs.set(command, this.#nowMs);
+    if (command.kind === 'AlterPartition') this.#noteIsrs(command);
+  }
+
+  noteReply(command: Command, reply: Reply): void {
+    if (command.kind === 'BrokerHeartbeat') this.#heardMs.set(command.brokerId, this.#arrivedMs.get(command) ?? 0);
+    if (reply.kind === 'DescribeBrokers') this.#checkSidelined(reply);
+    if (command.kind !== 'ReportNode' || reply.kind !== 'ReportNode') return;
+    const { end } = reply;
+    // The controller sends what is committed to its followers later in the same turn.
+    if (end !== null) this.#world.timeline.after(0.01, 'check', 0, () => this.#checkOrder(command.nodeId, end));
+  }
+
+  /** Call this ten times a second. */
+  checkService(): void {
+    const { committed, plan } = this.#world;
+    const nowMs = this.#nowMs;
+    for (const partition of committed.view.partitions.values()) {
+      const service = serviceOf(this.#world, partition);
+      if (service === 'none') this.#downMs.set(partition.name, nowMs);
+      if (service === 'prompt') this.#promptMs.set(partition.name, nowMs);
+      const [fault] = plan.faults;
+      if (plan.story !== 'oneSick' || fault === undefined || !canWork(partition, fault)) continue;
+      if (nowMs < fault.atMs + CURE_MS || nowMs > fault.atMs + fault.durationMs) continue;
+      this.#world.counters.add('check.W7');
+      if (nowMs - (this.#promptMs.get(partition.name) ?? 0) > CHANGE_MS)
+        this.fail('W7', `${describePartition(partition)} is not prompt`);
+    }
+  }
+
+  checkChange(before: View, after: View): void {
+    const { trace } = this.#world;
+    for (const [id, { fenced, brokerEpoch }] of after.brokers) {
+      const old = before.brokers.get(id);
+      if (fenced && old?.fenced === false && old.brokerEpoch === brokerEpoch && !this.#isGone(id, before))
+        this.#noteAction(`broker ${id} was fenced`);
+    }
+    for (const [name, next] of after.partitions) {
+      const old = before.partitions.get(name);
+      if (old === undefined || old.partitionEpoch === next.partitionEpoch) continue;
+      const change = `${describePartition(old)} became ${describePartition(next)}`;
+      trace(change);
+      if (this.#hasOtherCause(old, next, before)) continue;
+      this.#noteAction(change);
+      const worked = this.#nowMs - (this.#downMs.get(name) ?? 0) > STALE_MS && serviceOf(this.#world, old) !== 'none';
+      if (worked) this.#world.counters.add('check.W1');
+      if (worked && (next.leader < 0 || next.isr.length < next.minIsr)) this.fail('W1', change);
+    }
+  }
+
+  #noteIsrs({ topics }: AlterPartitionCommand): void {
+    for (const { topicId, partitions } of topics)
+      for (const { partition, partitionEpoch, newIsr } of partitions)
+        this.#requestedIsrs.add(
+          `${topicId} ${partition} ${partitionEpoch} ${newIsr.map((one) => one.brokerId).sort()}`,
+        );
+  }
+
+  /** Whether the controller would have made this change without its watch for sick brokers. */
+  #hasOtherCause(old: PartitionView, next: PartitionView, before: View): boolean {
+    const isRequested = this.#requestedIsrs.has(
+      `${old.topicId} ${old.partition} ${old.partitionEpoch} ${next.isr.toSorted()}`,
+    );
+    const left = old.isr.filter((id) => !next.isr.includes(id) && next.replicas.includes(id));
+    if (!isRequested && !left.every((id) => this.#isGone(id, before))) return false;
+    if (old.leader === next.leader || old.leader < 0 || this.#isGone(old.leader, before)) return true;
+    // A demotion, a promotion, a move, or the return of the preferred leader.
+    const { faults } = this.#world.plan;
+    return next.leader === next.replicas[0] || faults.some(({ kind }) => kind === 'demotion' || kind === 'moveJob');
+  }
+
+  /** Whether the registered process has ended, or its session has. */
+  #isGone(id: number, view: View): boolean {
+    if (this.#world.brokers.get(id)?.epoch !== view.brokers.get(id)?.brokerEpoch) return true;
+    return this.#nowMs - (this.#heardMs.get(id) ?? 0) >= SESSION_MS - 1;
+  }
+
+  #noteAction(what: string): void {
+    const { plan, counters } = this.#world;
+    if (this.#nowMs < FIRST_FAULT_MS) return;
+    counters.add('action');
+    if (plan.mode !== 'on') this.fail('W6', what);
+    if (plan.story === 'hiccups' || plan.story === 'overload') this.fail('W3', what);
+  }
+
+  #checkSidelined({ brokers }: DescribeBrokersReply): void {
+    const { plan, counters, committed } = this.#world;
+    const ids = brokers.flatMap((broker) =>
+      isFailure(broker) || (broker.sickness?.stage ?? 'REPORTED') === 'REPORTED' ? [] : broker.brokerId,
+    );
+    if (ids.length > 0) this.#noteAction(`broker ${ids} is sidelined`);
+    // Those that are gone would not serve anyway.
+    const kept = ids.filter((id) => !this.#isGone(id, committed.view));
+    if (kept.length > 1) counters.add('sidelined.several');
+    if (kept.length <= plan.nodes.length / 3) this.#fewSidelinedMs = this.#nowMs;
+    else if (this.#nowMs - this.#fewSidelinedMs > STALE_MS) this.fail('W2', `brokers ${kept} of ${plan.nodes.length}`);
+  }
+
+  #checkOrder(id: number, { brokerEpoch, reason }: EndOrder): void {
+    const { committed, truth, plan, counters, trace } = this.#world;
+    const what = `broker ${id} is to be ended (${reason})`;
+    trace(what);
+    counters.add('order');
+    this.#noteAction(what);
+    const hungMs = truth.hungForMs(id, PROBE_MS, STALE_MS);
+    const isRunning = this.#world.brokers.get(id)?.epoch === brokerEpoch;
+    if (isRunning && hungMs < (plan.endAfterMs || SESSION_MS) - PROBE_MS)
+      this.fail('W4', `${what} after ${Math.round(hungMs)} ms`);
+    const broker = committed.view.brokers.get(id);
+    if (broker?.brokerEpoch !== brokerEpoch || !broker.fenced) this.fail('W5', `${what}, but is not fenced`);
+    for (const partition of committed.view.partitions.values()) {
+      const complete = [...partition.isr, ...partition.elr];
+      if (complete.length === 1 && complete[0] === id) this.fail('W5', `${what}: ${describePartition(partition)}`);
+    }
+  }
+
+  get #nowMs(): number {
+    return this.#world.timeline.nowMs;
+  }
+}

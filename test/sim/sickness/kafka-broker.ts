@@ -1,0 +1,197 @@
+/**
+ * A model of one process of a Kafka broker. It registers, recovers its logs, sends heartbeats, fetches the metadata,
+ * and asks for other ISRs. As in Kafka, heartbeats touch no disk, and a leader whose disk hangs never shrinks an ISR.
+ */
+import { randomUuid } from '../../../src/base/uuid.ts';
+import type { RequestedIsr } from '../../../src/schema/commands/commands.ts';
+import { heartbeatCommand, registerCommand } from '../../fixtures/records.ts';
+import type { SimNode } from '../world/node.ts';
+import type { SimProcess } from '../world/process.ts';
+import { RandomStreams, shuffled } from '../world/random-streams.ts';
+import { Channel } from './channel.ts';
+import { EMPTY_VIEW, type PartitionView, type View } from './committed.ts';
+import type { SicknessWorld } from './sickness-world.ts';
+
+const TICK_MS = 100;
+const HEARTBEAT_MS = 2_000;
+const FETCH_MS = 500;
+/** A follower is in sync after it has copied for this long. */
+const CATCH_UP_MS = 500;
+/** replica.lag.time.max.ms */
+const MAX_LAG_MS = 30_000;
+const FEATURES = [
+  { name: 'metadata.version', minVersion: 7, maxVersion: 30 },
+  { name: 'kraft.version', minVersion: 0, maxVersion: 1 },
+  { name: 'eligible.leader.replicas.version', minVersion: 0, maxVersion: 1 },
+];
+
+export class KafkaBroker {
+  readonly id: number;
+  readonly process: SimProcess;
+  /** null: it is not registered yet. */
+  epoch: number | null = null;
+  /** Its copy of the metadata. */
+  view: View = EMPTY_VIEW;
+  /** Kafka handles requests from the first time that it is unfenced. */
+  hasOpened = false;
+  readonly #world: SicknessWorld;
+  readonly #lifecycle: Channel;
+  readonly #isrChanges: Channel;
+  readonly #recoveredAtMs: number;
+  readonly #identity: Pick<ReturnType<typeof registerCommand>, 'incarnationId' | 'logDirs'>;
+  /** The controllers' processes that have connections with it. */
+  readonly #watchers = new Map<SimNode, SimProcess>();
+  /** The controller from which it has last fetched. */
+  #controller = 1;
+  #metadataEndOffset = 0;
+  #nextHeartbeatMs = 0;
+  #nextFetchMs = 0;
+  /** For each follower of a partition that it leads: since when it has copied, or has not. */
+  #followers = new Map<string, { readonly copies: boolean; readonly sinceMs: number }>();
+
+  constructor(world: SicknessWorld, process: SimProcess, recoveryMs: number) {
+    this.id = process.nodeId;
+    this.process = process;
+    this.#world = world;
+    this.#lifecycle = new Channel(world, process);
+    this.#isrChanges = new Channel(world, process);
+    this.#recoveredAtMs = world.timeline.nowMs + recoveryMs;
+    const logDirs = [randomUuid(new RandomStreams(this.id).stream('directory'))];
+    this.#identity = { incarnationId: randomUuid(world.streams.stream('incarnations')), logDirs };
+    world.repeat(process, TICK_MS, () => this.#tick());
+  }
+
+  get logDirs(): ReturnType<typeof registerCommand>['logDirs'] {
+    return this.#identity.logDirs;
+  }
+
+  /** Whether it responds to requests that need no disk. */
+  get responds(): boolean {
+    return this.hasOpened && this.process.alive && !this.process.paused;
+  }
+
+  get canAppend(): boolean {
+    return this.responds && !this.#world.truth.isDiskHung(this.id);
+  }
+
+  /** Whether this broker leads the partition, and `followerId` copies from it now. */
+  isCopiedBy(followerId: number, { name, leaderEpoch }: PartitionView): boolean {
+    const follower = this.#world.brokers.get(followerId);
+    if (!this.canAppend || follower?.canAppend !== true) return false;
+    const known = follower.view.partitions.get(name);
+    return (
+      known?.leader === this.id &&
+      known.leaderEpoch === leaderEpoch &&
+      this.#world.truth.reachesPort(followerId, this.id)
+    );
+  }
+
+  /** Ends the process. Unless its machine is cut off, the controllers that watch its listener see that. */
+  kill(): void {
+    this.process.die();
+    const { id: brokerId, epoch: brokerEpoch } = this;
+    const listener = { brokerId, brokerEpoch: brokerEpoch ?? 0, address: `node-${brokerId}:9092` };
+    for (const [controller, process] of this.#watchers) {
+      if (!this.#world.truth.reachesPort(controller.id, brokerId)) continue;
+      process.run(() => {
+        controller.driver?.noteEvidence({ kind: 'disconnected', brokerId });
+        for (const kind of ['listenerClosed', 'listenerRefused'] as const)
+          controller.driver?.noteEvidence({ kind, ...listener });
+      });
+    }
+  }
+
+  /** In a third of the runs, no controller can reach the brokers' listeners, and so none sees a crash. */
+  #connect(controller: SimNode, brokerEpoch: number): void {
+    const { process, driver } = controller;
+    if (process === null || this.#watchers.get(controller) === process || this.#world.plan.seed % 3 === 0) return;
+    this.#watchers.set(controller, process);
+    const { id: brokerId } = this;
+    process.run(() => {
+      driver?.noteEvidence({ kind: 'connected', brokerId });
+      driver?.noteEvidence({ kind: 'listenerAccepted', brokerId, brokerEpoch, address: `node-${brokerId}:9092` });
+    });
+  }
+
+  #tick(): void {
+    const { nowMs } = this.#world.timeline;
+    this.#fetchMetadata(nowMs);
+    if (!this.#lifecycle.isBusy && nowMs >= this.#nextHeartbeatMs) {
+      if (this.epoch === null) this.#register();
+      else this.#sendHeartbeat(this.epoch, nowMs < this.#recoveredAtMs);
+    }
+    if (this.epoch !== null && this.canAppend) this.#checkIsrs(this.epoch, nowMs);
+  }
+
+  #fetchMetadata(nowMs: number): void {
+    const { truth, committed, active } = this.#world;
+    if (active === null || !truth.areLinked(this.id, active.id) || truth.has(this.id, 'hungDisks')) return;
+    this.#controller = active.id;
+    if (this.hasOpened && this.epoch !== null) this.#connect(active, this.epoch);
+    if (nowMs < this.#nextFetchMs && this.view === committed.view) return;
+    this.#nextFetchMs = nowMs + FETCH_MS;
+    this.view = committed.view;
+    this.#metadataEndOffset = committed.state.appliedEndOffset;
+    active.process?.run(() => active.driver?.noteEvidence({ kind: 'fetched', brokerId: this.id }));
+  }
+
+  #register(): void {
+    const { id: brokerId } = this;
+    const listeners = [
+      { name: 'PLAINTEXT', host: `node-${brokerId}`, port: 9092, securityProtocol: 'PLAINTEXT' },
+    ] as const;
+    const fields = { brokerId, clusterId: this.#world.clusterId, listeners, features: FEATURES, ...this.#identity };
+    this.#lifecycle.call(this.#controller, registerCommand({ brokerKind: 'kafka', ...fields }), (reply) => {
+      this.epoch = reply?.brokerEpoch ?? null;
+    });
+  }
+
+  #sendHeartbeat(brokerEpoch: number, wantFence: boolean): void {
+    const fields = { brokerId: this.id, brokerEpoch, metadataEndOffset: this.#metadataEndOffset, wantFence };
+    this.#lifecycle.call(this.#controller, heartbeatCommand(fields), (reply) => {
+      if (reply === null) return;
+      this.hasOpened ||= !reply.isFenced;
+      this.#nextHeartbeatMs = this.#world.timeline.nowMs + (this.hasOpened ? HEARTBEAT_MS : FETCH_MS);
+    });
+  }
+
+  #checkIsrs(brokerEpoch: number, nowMs: number): void {
+    const before = this.#followers;
+    this.#followers = new Map();
+    const led = [...this.view.partitions.values()].filter(({ leader }) => leader === this.id);
+    const topics = led.flatMap((partition) => {
+      const isr = partition.replicas.filter((id) => {
+        if (id === this.id) return true;
+        const key = `${partition.name} ${partition.leaderEpoch} ${id}`;
+        const [copies, known] = [this.isCopiedBy(id, partition), before.get(key)];
+        const sinceMs = known?.copies === copies ? known.sinceMs : nowMs;
+        this.#followers.set(key, { copies, sinceMs });
+        if (partition.isr.includes(id)) return copies || nowMs - sinceMs < MAX_LAG_MS;
+        return copies && nowMs - sinceMs >= CATCH_UP_MS && this.view.brokers.get(id)?.fenced === false;
+      });
+      // Kafka either shrinks an ISR, or adds one replica.
+      const kept = isr.filter((id) => partition.isr.includes(id));
+      const added = shuffled(
+        this.#world.streams.stream('followers'),
+        isr.filter((id) => !kept.includes(id)),
+      ).slice(0, 1);
+      if (kept.length === partition.isr.length && added.length === 0) return [];
+      const wanted = kept.length < partition.isr.length ? kept : [...kept, ...added];
+      return { topicId: partition.topicId, partitions: [this.#requested(partition, wanted)] };
+    });
+    if (topics.length === 0 || this.#isrChanges.isBusy) return;
+    this.#isrChanges.call(
+      this.#controller,
+      { kind: 'AlterPartition', brokerId: this.id, brokerEpoch, topics },
+      () => {},
+    );
+  }
+
+  #requested({ partition, leaderEpoch, partitionEpoch }: PartitionView, isr: readonly number[]): RequestedIsr {
+    const newIsr = isr.map((brokerId) => ({
+      brokerId,
+      brokerEpoch: this.view.brokers.get(brokerId)?.brokerEpoch ?? -1,
+    }));
+    return { partition, leaderEpoch, partitionEpoch, newIsr, leaderRecoveryState: 'RECOVERED' };
+  }
+}

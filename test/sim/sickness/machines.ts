@@ -1,0 +1,170 @@
+/** Starts and ends the processes of the nodes, as `quorate server` and its service manager do, and injects the faults. */
+import { assertNever } from '../../../src/base/assert.ts';
+import type { Command } from '../../../src/schema/commands/commands.ts';
+import { startJobCommand } from '../move-ops.ts';
+import { SimProcess } from '../world/process.ts';
+import { between } from '../world/random-streams.ts';
+import { KafkaBroker } from './kafka-broker.ts';
+import { type Fault, FIRST_FAULT_MS } from './plan.ts';
+import type { SicknessWorld } from './sickness-world.ts';
+import { Watch } from './watch.ts';
+
+/** The range of times from the end of a broker's process to the start of the next, and then to its recovered logs. */
+const RESTART_MS = [1_000, 4_000] as const;
+const RECOVERY_MS = [500, 6_000] as const;
+/** A message on a slow link takes from 0.1 to 1 s. */
+const SLOW_LINK_FACTOR = 500;
+
+export class Machines {
+  readonly #world: SicknessWorld;
+  /** The process that watches and supervises the broker. On a voter's node, it stands for the controller's too. */
+  readonly #nodes = new Map<number, SimProcess>();
+
+  constructor(world: SicknessWorld) {
+    this.#world = world;
+  }
+
+  startNode(id: number): void {
+    const world = this.#world;
+    if (this.#nodes.has(id) || world.truth.has(id, 'lostMachine')) return;
+    const process = new SimProcess(world.timeline, id, 0);
+    this.#nodes.set(id, process);
+    world.controllers.get(id)?.start();
+    if (!world.plan.silentNodes.includes(id)) new Watch(world, process);
+    this.#startBrokerLater(id, process, 0);
+  }
+
+  /** Ends the broker's process. Its node starts the next one when the disk works. */
+  endBroker(id: number): void {
+    const world = this.#world;
+    const [node, broker] = [this.#nodes.get(id), this.#killBroker(id)];
+    if (node === undefined || broker === undefined) return;
+    const controller = world.controllers.get(id);
+    const evidence = { kind: 'processEnded', brokerId: id, directories: broker.logDirs } as const;
+    controller?.process?.run(() => controller.driver?.noteEvidence(evidence));
+    this.#startBrokerLater(id, node, between(world.streams.stream('restarts'), ...RESTART_MS));
+  }
+
+  inject(fault: Fault): void {
+    const { timeline, truth, counters } = this.#world;
+    counters.add(`fault.${fault.kind}`);
+    truth.begin(fault);
+    const mend = this.#begin(fault);
+    timeline.after(fault.durationMs, 'mend', fault.node, () => {
+      truth.end(fault);
+      mend?.();
+    });
+  }
+
+  /** Does what the truth alone does not cover. Returns what ends that. */
+  #begin({ kind, node, peer, atMs, durationMs }: Fault): (() => void) | null {
+    const world = this.#world;
+    const others = world.plan.nodes.filter((id) => id !== node);
+    const controller = world.controllers.get(node);
+    const broker = world.brokers.get(node);
+    switch (kind) {
+      case 'hungDisk':
+      case 'slowDisk':
+      case 'blockedPort':
+      case 'overload':
+        return null;
+      case 'hungDisks':
+        controller?.disk.hangUntil(atMs + durationMs);
+        return null;
+      case 'cutLink':
+        return this.#cut(node, [peer]);
+      case 'noNetwork':
+        return this.#cut(node, others);
+      case 'slowLink':
+        this.#setSpeeds();
+        return () => this.#setSpeeds();
+      case 'frozenBroker':
+        broker?.process.pauseFor(durationMs);
+        return null;
+      case 'pausedMachine':
+        for (const process of [broker?.process, controller?.process, this.#nodes.get(node)])
+          process?.pauseFor(durationMs);
+        return null;
+      case 'lostMachine': {
+        const heal = this.#cut(node, others);
+        this.#killNode(node, true);
+        return () => {
+          heal();
+          this.startNode(node);
+        };
+      }
+      case 'crashedNode':
+        this.#killNode(node, false);
+        return () => this.startNode(node);
+      case 'crashedBroker':
+        this.endBroker(node);
+        return null;
+      case 'handOver': {
+        const { active } = world;
+        active?.process?.run(() => active.driver?.transferLeadership(null, false, () => {}));
+        return null;
+      }
+      case 'demotion':
+        this.#operate({ kind: 'DemoteBrokers', brokerIds: [node], reason: '', force: false, validateOnly: false });
+        return () => this.#operate({ kind: 'PromoteBrokers', brokerIds: [node], validateOnly: false });
+      case 'promotion':
+        this.#operate({ kind: 'PromoteBrokers', brokerIds: [node], validateOnly: false });
+        return null;
+      case 'moveJob': {
+        const type = world.plan.nodes.length > 3 ? 'DECOMMISSION' : 'REPLICATION_FACTOR';
+        const op = { kind: 'startMoveJob', atMs, type, brokerId: node, factor: 3 } as const;
+        this.#operate(startJobCommand({ ...op, throttleBytesPerSecond: 0, isTried: false }, world.committed.state));
+        return null;
+      }
+      default:
+        return assertNever(kind);
+    }
+  }
+
+  /** An operator tries once. The command may fail, because no controller is active, or because of the other faults. */
+  #operate(command: Command): void {
+    const { active, counters } = this.#world;
+    if (active !== null) this.#world.submit(active.id, command, ({ kind }) => counters.add(`${command.kind}.${kind}`));
+  }
+
+  #cut(node: number, peers: readonly number[]): () => void {
+    const { links } = this.#world;
+    const wires = peers.flatMap((peer) => [[node, peer] as const, [peer, node] as const]);
+    for (const wire of wires) links.cut(...wire);
+    return () => {
+      for (const wire of wires) links.heal(...wire);
+    };
+  }
+
+  #setSpeeds(): void {
+    const { links, plan, truth } = this.#world;
+    for (const from of plan.nodes)
+      for (const to of plan.nodes) links.slow(from, to, truth.isLinkSlow(from, to) ? SLOW_LINK_FACTOR : 1);
+  }
+
+  #startBrokerLater(id: number, node: SimProcess, delayMs: number): void {
+    const { timeline, truth, streams, brokers } = this.#world;
+    const start = (): void => {
+      if (truth.isDiskHung(id)) this.#startBrokerLater(id, node, RESTART_MS[0]);
+      else {
+        const recoveryMs = timeline.nowMs < FIRST_FAULT_MS ? 0 : between(streams.stream('restarts'), ...RECOVERY_MS);
+        brokers.set(id, new KafkaBroker(this.#world, new SimProcess(timeline, id, 0), recoveryMs));
+      }
+    };
+    timeline.after(delayMs, 'start', id, () => node.run(start));
+  }
+
+  #killBroker(id: number): KafkaBroker | undefined {
+    const broker = this.#world.brokers.get(id);
+    broker?.kill();
+    this.#world.brokers.delete(id);
+    return broker;
+  }
+
+  #killNode(id: number, silently: boolean): void {
+    this.#killBroker(id);
+    this.#nodes.get(id)?.die();
+    this.#nodes.delete(id);
+    this.#world.controllers.get(id)?.kill(null, silently);
+  }
+}

@@ -1,0 +1,142 @@
+/** Everything that a seed decides before a run: the cluster, its topics, and what happens to it when. */
+import { type Random, SeededRandom } from '../../../src/base/random.ts';
+import { between, chance, pick, shuffled } from '../world/random-streams.ts';
+
+export const VOTERS: readonly number[] = [1, 2, 3];
+export const SESSION_MS = 9_000;
+/** By then the cluster is whole, and the nodes have probed each other. */
+export const FIRST_FAULT_MS = 10_000;
+
+/**
+ * Failures after which a broker runs, or seems to, but does not work. `hungDisk` spares the disk with the metadata, and
+ * `hungDisks` does not.
+ */
+export const SICKNESSES = [
+  'hungDisk',
+  'hungDisks',
+  'slowDisk',
+  'blockedPort',
+  'cutLink',
+  'slowLink',
+  'frozenBroker',
+  'lostMachine',
+] as const;
+/** These last half a second in a hiccup, and 5 s in a pause. */
+const STALLS = ['hungDisk', 'hungDisks', 'frozenBroker', 'pausedMachine', 'noNetwork'] as const;
+const CRASHES = ['crashedBroker', 'crashedNode'] as const;
+/** What an operator does. A demotion ends with a promotion. */
+const OPERATIONS = ['handOver', 'demotion', 'promotion', 'moveJob'] as const;
+
+export type FaultKind =
+  | (typeof SICKNESSES | typeof STALLS | typeof CRASHES | typeof OPERATIONS)[number]
+  /** Of all nodes. */
+  | 'overload';
+
+export interface Fault {
+  readonly kind: FaultKind;
+  readonly node: number;
+  /** Another node: the other end of a cut link. */
+  readonly peer: number;
+  readonly atMs: number;
+  readonly durationMs: number;
+}
+
+export interface PlannedTopic {
+  readonly name: string;
+  readonly replicationFactor: number;
+  readonly minIsr: number;
+}
+
+/** What happens in a run. Each story has invariants of its own (`invariants.ts`). */
+export type Story = 'hiccups' | 'overload' | 'pause' | 'oneSick' | 'chaos';
+
+export interface Plan {
+  readonly seed: number;
+  readonly story: Story;
+  /** Each has a broker. The first three also have a controller. */
+  readonly nodes: readonly number[];
+  readonly mode: 'on' | 'reportOnly' | 'off';
+  /** The setting; 0: the default. */
+  readonly endAfterMs: number;
+  readonly hasElr: boolean;
+  /** Nodes that send no reports, as those of the former release. */
+  readonly silentNodes: readonly number[];
+  /** Nodes whose probes of other brokers a firewall has always refused. */
+  readonly firewalledNodes: readonly number[];
+  readonly topics: readonly PlannedTopic[];
+  readonly faults: readonly Fault[];
+}
+
+/** Replication factor and min.insync.replicas. The first is that of most clusters. */
+const SHAPES = [
+  [3, 2],
+  [3, 1],
+  [3, 3],
+  [2, 1],
+  [2, 2],
+  [1, 1],
+] as const;
+
+export function drawPlan(seed: number): Plan {
+  const random = new SeededRandom(seed, 'sickness');
+  const story = pick<Story>(random, [
+    'hiccups',
+    'overload',
+    'pause',
+    'oneSick',
+    'oneSick',
+    'oneSick',
+    'chaos',
+    'chaos',
+  ]);
+  const nodes = Array.from({ length: pick(random, [3, 3, 3, 4, 6, 12]) }, (_, index) => index + 1);
+  const isOdd = chance(random, 0.5);
+  const shapes = SHAPES.filter((_, index) => index === 0 || (isOdd && chance(random, 0.4)));
+  const some = (): readonly number[] => (story !== 'oneSick' && chance(random, 0.2) ? [pick(random, nodes)] : []);
+  return {
+    seed,
+    story,
+    nodes,
+    mode: story === 'chaos' && chance(random, 0.25) ? pick(random, ['reportOnly', 'off'] as const) : 'on',
+    endAfterMs: (story === 'oneSick' || story === 'chaos') && chance(random, 0.3) ? 2_000 : 0,
+    hasElr: chance(random, 0.5),
+    silentNodes: some(),
+    firewalledNodes: some(),
+    topics: shapes.map(([factor, minIsr]) => ({ name: `r${factor}m${minIsr}`, replicationFactor: factor, minIsr })),
+    faults: drawFaults(story, nodes, random),
+  };
+}
+
+function drawFaults(story: Story, nodes: readonly number[], random: Random): readonly Fault[] {
+  const fault = (kind: FaultKind, afterMs: number, durationMs: number): Fault => {
+    // Half of the faults hit a voter's node, also in a large cluster.
+    const [node = 0, peer = 0] = shuffled(random, chance(random, 0.5) ? VOTERS : nodes);
+    return { kind, node, peer, atMs: FIRST_FAULT_MS + afterMs, durationMs };
+  };
+  const series = (count: number, draw: (index: number) => Fault): Fault[] =>
+    Array.from({ length: count }, (_, index) => draw(index));
+  switch (story) {
+    case 'hiccups':
+      return series(12, (index) => fault(pick(random, STALLS), 2_000 * index + random.nextInt(500), 500));
+    case 'overload': {
+      const kinds = ['hungDisk', 'frozenBroker', 'pausedMachine'] as const;
+      const stalls = nodes.flatMap((node) =>
+        series(5, (index) => {
+          const afterMs = 1_000 + 5_000 * index + random.nextInt(1_500);
+          return { ...fault(pick(random, kinds), afterMs, between(random, 300, 2_500)), node };
+        }),
+      );
+      return [fault('overload', 0, 27_000), ...stalls];
+    }
+    case 'pause':
+      return series(3, (index) => fault(pick(random, STALLS), 12_000 * index + random.nextInt(2_000), 5_000));
+    case 'oneSick':
+      return [fault(pick(random, SICKNESSES), random.nextInt(2_000), between(random, 20_000, 50_000))];
+    case 'chaos':
+      return series(between(random, 2, 10), () => {
+        const kinds = pick<readonly FaultKind[]>(random, [SICKNESSES, SICKNESSES, STALLS, CRASHES, OPERATIONS]);
+        const durationMs = pick(random, [between(random, 500, 4_000), between(random, 4_000, 40_000)]);
+        return fault(pick(random, kinds), random.nextInt(30_000), durationMs);
+      });
+  }
+}

@@ -1,0 +1,91 @@
+/** Runs one plan: builds the cluster, injects the faults, and waits until every broker has returned. */
+import { isFailure } from '../../../src/base/error.ts';
+import { isDemoted } from '../../../src/metadata/demotions.ts';
+import type { NewTopic } from '../../../src/schema/commands/commands.ts';
+import { describePartition } from './committed.ts';
+import { FIRST_FAULT_MS, type Plan } from './plan.ts';
+import { serviceOf } from './service.ts';
+import { SicknessWorld } from './sickness-world.ts';
+
+const TOPICS_MS = 5_000;
+const LOOK_MS = 100;
+const DESCRIBE_MS = 500;
+/** The longest time from the last mend until the cluster is whole. */
+const RETURN_MS = {
+  /** A restart, and the wait of a broker that was sick once. */
+  once: 40_000,
+  /** Also the longer waits after relapses, and the regular election of preferred leaders. */
+  otherwise: 700_000,
+};
+
+/** `print` gets the lines of a trace. */
+export function runSickness(plan: Plan, print: (line: string) => void = () => {}): SicknessWorld {
+  const world = new SicknessWorld(plan, print);
+  const { timeline, machines, invariants } = world;
+  for (const id of plan.nodes) machines.startNode(id);
+  timeline.at(TOPICS_MS, 'topics', 0, () => createTopics(world));
+  for (const fault of plan.faults)
+    timeline.at(fault.atMs, 'fault', fault.node, () => {
+      world.trace(`✗ ${JSON.stringify(fault)}`);
+      machines.inject(fault);
+    });
+  const mendedMs = Math.max(FIRST_FAULT_MS, ...plan.faults.map(({ atMs, durationMs }) => atMs + durationMs));
+  const deadlineMs = mendedMs + (returnsAtOnce(plan) ? RETURN_MS.once : RETURN_MS.otherwise);
+  let sick: string | null = null;
+  for (let nowMs = LOOK_MS; invariants.violation === null; nowMs += LOOK_MS) {
+    playUntil(world, nowMs);
+    invariants.checkService();
+    if (nowMs % DESCRIBE_MS === 0)
+      describeSick(world, (found) => {
+        sick = found;
+      });
+    if (nowMs !== FIRST_FAULT_MS - LOOK_MS && nowMs < mendedMs + 3_000) continue;
+    const problem = sick ?? whyNotWhole(world);
+    if (problem === null && nowMs > mendedMs) break;
+    if (problem !== null && (nowMs > deadlineMs || nowMs < FIRST_FAULT_MS)) invariants.fail('W8', problem);
+  }
+  return world;
+}
+
+/** The well end of a cut link hands over the partitions that need all three replicas. Only that election returns them. */
+function returnsAtOnce({ story, faults, topics }: Plan): boolean {
+  return story === 'oneSick' && !(faults[0]?.kind === 'cutLink' && topics.some(({ minIsr }) => minIsr === 3));
+}
+
+function playUntil({ timeline, invariants }: SicknessWorld, untilMs: number): void {
+  const end = timeline.at(untilMs, 'look', 0, () => {});
+  while (invariants.violation === null && timeline.step() !== end);
+}
+
+function createTopics(world: SicknessWorld): void {
+  const topics = world.plan.topics.map(({ name, replicationFactor, minIsr }): NewTopic => {
+    const configs = [{ name: 'min.insync.replicas', value: `${minIsr}` }];
+    return { name, partitions: world.plan.nodes.length, replicationFactor, assignments: null, configs };
+  });
+  world.submit(world.active?.id ?? 1, { kind: 'CreateTopics', topics, validateOnly: false }, () => {});
+}
+
+/** Calls `done` if the active controller replies: with a text about a sick broker, or with null. */
+function describeSick(world: SicknessWorld, done: (sick: string | null) => void): void {
+  world.submit(world.active?.id ?? 1, { kind: 'DescribeBrokers', brokerIds: null }, (result) => {
+    if (result.kind !== 'reply' || result.reply.kind !== 'DescribeBrokers') return;
+    const sick = result.reply.brokers.flatMap((broker) =>
+      isFailure(broker) || broker.sickness === undefined ? [] : `broker ${broker.brokerId} is ${broker.sickness.stage}`,
+    );
+    done(sick[0] ?? null);
+  });
+}
+
+function whyNotWhole(world: SicknessWorld): string | null {
+  const { view, state } = world.committed;
+  const fenced = world.plan.nodes.find((id) => view.brokers.get(id)?.fenced !== false);
+  if (fenced !== undefined) return `broker ${fenced} is fenced`;
+  if (view.partitions.size < world.plan.topics.length * world.plan.nodes.length) return 'a topic is missing';
+  for (const partition of view.partitions.values()) {
+    const { replicas, isr, leader } = partition;
+    const [preferred = -1] = replicas;
+    const isWhole = isr.length === replicas.length && (leader === preferred || isDemoted(state, preferred));
+    if (!isWhole || serviceOf(world, partition) !== 'prompt') return `${describePartition(partition)} is not whole`;
+  }
+  return null;
+}

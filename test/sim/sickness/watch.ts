@@ -1,0 +1,160 @@
+/**
+ * A node's watch. Its probes ask the truth instead of disks and sockets. The code that turns them into delays, and that
+ * gets the reports to the active controller, is the production code.
+ */
+import { DelayMeter } from '../../../src/node/watch/delay-meter.ts';
+import { isStillStalled } from '../../../src/node/watch/own-stall.ts';
+import { hasNews, paceOf } from '../../../src/node/watch/report-pace.ts';
+import { Reporter } from '../../../src/node/watch/reporter.ts';
+import { RunningClock, TICK_MS } from '../../../src/node/watch/running-clock.ts';
+import type {
+  BrokerSighting,
+  DiskOperation,
+  ReportNodeCommand,
+  ReportNodeReply,
+} from '../../../src/schema/commands/commands.ts';
+import { addressOf } from '../world/network.ts';
+import type { SimProcess } from '../world/process.ts';
+import { uniform } from '../world/random-streams.ts';
+import { Link } from './link.ts';
+import { VOTERS } from './plan.ts';
+import type { SicknessWorld } from './sickness-world.ts';
+
+const SLOW_MS = { APPEND: 250, FLUSH: 1_000, BROKER: 250 } as const;
+/** A probe notices the end of a fault within this time, because TCP pauses between its attempts. */
+const RETRY_MS = 400;
+/** The range of a probe's time on a slow disk or link. */
+const SLOW_PROBE_MS = [300, 1_000] as const;
+
+/** What a probe meets now. */
+type Condition = 'prompt' | 'slow' | 'blocked';
+
+interface Probe {
+  readonly meter: DelayMeter;
+  readonly condition: () => Condition;
+  isWaiting: boolean;
+  hasResponded: boolean;
+}
+
+export class Watch {
+  readonly #world: SicknessWorld;
+  readonly #process: SimProcess;
+  readonly #clock: RunningClock;
+  readonly #reporter: Reporter;
+  /** Empty until a controller has asked for probes. */
+  #disks: readonly { readonly operation: DiskOperation; readonly probe: Probe }[] = [];
+  #brokers = new Map<number, { readonly brokerEpoch: number; readonly probe: Probe }>();
+  /** The brokers of which some registration has responded. */
+  readonly #known = new Set<number>();
+  #sent: ReportNodeCommand | null = null;
+
+  constructor(world: SicknessWorld, process: SimProcess) {
+    this.#world = world;
+    this.#process = process;
+    this.#clock = new RunningClock(() => world.timeline.nowMs);
+    this.#reporter = new Reporter({
+      controllers: {
+        addresses: () => VOTERS.map(addressOf),
+        leader: () => world.controllers.get(process.nodeId)?.driver?.status().leader ?? null,
+        openLink: (address) => new Link(world, process, VOTERS.find((id) => addressOf(id) === address) ?? 0),
+      },
+      log: () => {},
+      nowMs: () => this.#clock.nowMs(),
+      compose: () => {
+        const report = this.#report();
+        this.#sent = report;
+        return { report, onReply: (reply) => this.#follow(reply) };
+      },
+    });
+    world.repeat(process, TICK_MS, () => this.#tick());
+  }
+
+  #tick(): void {
+    this.#clock.tick();
+    const report = this.#report();
+    this.#reporter.step(paceOf(report), this.#sent === null || hasNews(this.#sent, report));
+    for (const { probe } of [...this.#disks, ...this.#brokers.values()]) this.#start(probe);
+  }
+
+  #start(probe: Probe): void {
+    if (probe.isWaiting) return;
+    probe.isWaiting = true;
+    probe.meter.noteStart(this.#clock.nowMs());
+    const { timeline, streams } = this.#world;
+    const later = (fromMs: number, toMs: number, run: () => void): void => {
+      const delayMs = uniform(streams.stream('probes'), fromMs, toMs);
+      timeline.after(delayMs, 'probe', this.#process.nodeId, () => this.#process.run(run));
+    };
+    const succeed = (): void => {
+      // The time until the first response belongs to the broker's start.
+      if (!probe.hasResponded) probe.meter.reset();
+      probe.meter.noteSuccess(this.#clock.nowMs());
+      probe.isWaiting = false;
+      probe.hasResponded = true;
+    };
+    const attempt = (): void => {
+      const condition = probe.condition();
+      if (condition === 'prompt') succeed();
+      else if (condition === 'slow') later(...SLOW_PROBE_MS, succeed);
+      else later(0, RETRY_MS, attempt);
+    };
+    attempt();
+  }
+
+  #report(): ReportNodeCommand {
+    const nowMs = this.#clock.nowMs();
+    const brokers = [...this.#brokers].flatMap(([brokerId, { brokerEpoch, probe }]): BrokerSighting[] => {
+      const { hasResponded, meter } = probe;
+      if (hasResponded) this.#known.add(brokerId);
+      if (!this.#known.has(brokerId)) return [];
+      return [{ brokerId, brokerEpoch, address: `node-${brokerId}:9092`, hasResponded, ...meter.delay(nowMs) }];
+    });
+    return {
+      kind: 'ReportNode',
+      nodeId: this.#process.nodeId,
+      hasBroker: true,
+      isOverloaded: this.#world.truth.isOverloaded,
+      disks: this.#disks.map(({ operation, probe }) => ({ path: '/data', operation, ...probe.meter.delay(nowMs) })),
+      brokers,
+    };
+  }
+
+  #follow({ isEnabled, watched, end }: ReportNodeReply): void {
+    const { nodeId } = this.#process;
+    if (isEnabled && this.#disks.length === 0)
+      this.#disks = (['APPEND', 'FLUSH'] as const).map((operation) => {
+        return { operation, probe: newProbe(operation, () => this.#diskCondition()) };
+      });
+    const before = this.#brokers;
+    this.#brokers = new Map(
+      watched.map(({ brokerId, brokerEpoch }) => {
+        const known = before.get(brokerId);
+        if (known?.brokerEpoch === brokerEpoch) return [brokerId, known];
+        return [brokerId, { brokerEpoch, probe: newProbe('BROKER', () => this.#brokerCondition(brokerId)) }];
+      }),
+    );
+    if (end?.brokerEpoch === this.#world.brokers.get(nodeId)?.epoch && end !== null && isStillStalled(this.#report()))
+      this.#world.machines.endBroker(nodeId);
+  }
+
+  #diskCondition(): Condition {
+    const { truth } = this.#world;
+    const { nodeId } = this.#process;
+    if (truth.isDiskHung(nodeId)) return 'blocked';
+    return truth.has(nodeId, 'slowDisk') ? 'slow' : 'prompt';
+  }
+
+  #brokerCondition(brokerId: number): Condition {
+    const { truth, brokers, plan } = this.#world;
+    const { nodeId } = this.#process;
+    if (brokerId !== nodeId && plan.firewalledNodes.includes(nodeId)) return 'blocked';
+    if (brokers.get(brokerId)?.responds !== true || !truth.reachesPort(nodeId, brokerId)) return 'blocked';
+    // In half of the runs, a hung disk has blocked all of the broker's threads.
+    if (plan.seed % 2 === 0 && truth.isDiskHung(brokerId)) return 'blocked';
+    return truth.isLinkSlow(nodeId, brokerId) ? 'slow' : 'prompt';
+  }
+}
+
+function newProbe(kind: keyof typeof SLOW_MS, condition: () => Condition): Probe {
+  return { meter: new DelayMeter(SLOW_MS[kind]), condition, isWaiting: false, hasResponded: false };
+}
