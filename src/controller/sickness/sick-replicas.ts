@@ -4,6 +4,7 @@
  * Invariants:
  * 1. It leaves an ISR only if the in-sync replicas on well brokers reach the minimum, whichever of them leads.
  * 2. It hands over a leadership only to an in-sync replica on a well broker. So no partition loses its leader.
+ * 3. If a partition needs both ends of a broken link, a replica that reaches both leads it.
  */
 import { must } from '../../base/assert.ts';
 import { neededInSync } from '../../metadata/min-isr.ts';
@@ -16,7 +17,7 @@ import { partitionAt } from '../lookups.ts';
 import { AcceptableReplicas } from '../partitions/acceptable-replicas.ts';
 import { buildPartitionChange, goalOf } from '../partitions/partition-change.ts';
 import type { SickCase } from './sick-case.ts';
-import { mayFollow } from './symptoms.ts';
+import { type Finding, mayFollow } from './symptoms.ts';
 
 /** Valid for one unit. */
 export class SickReplicas {
@@ -51,7 +52,7 @@ export class SickReplicas {
     const acceptable = this.#acceptable;
     if (!state.partitions.isInIsr(row, brokerId)) return null;
     const oldLeader = state.partitions.leaderOf(row);
-    const leader = oldLeader === brokerId ? this.#successorAt(row) : oldLeader;
+    const leader = this.#mediatorAt(row, finding) ?? (oldLeader === brokerId ? this.#successorAt(row) : oldLeader);
     if (leader < 0) return null; // invariant 2
     const leaves = (mustLeave || !mayFollow(finding, leader)) && this.canSpareSick(row); // invariant 1
     if (!leaves && leader === oldLeader) return null;
@@ -69,6 +70,17 @@ export class SickReplicas {
   nameAt(row: number): string {
     const topic = this.#topicAt(row);
     return `${topic.name}-${partitionOf(topic, row)}`;
+  }
+
+  /** Invariant 3. null: the partition needs no such leader, or has none. */
+  #mediatorAt(row: number, finding: Finding): number | null {
+    if (finding.symptom !== 'LINK_BROKEN' || this.canSpareSick(row)) return null;
+    const acceptable = this.#acceptable;
+    const isAnEnd = (id: number): boolean => id === finding.brokerId || !mayFollow(finding, id);
+    if (!isAnEnd(this.#context.state.partitions.leaderOf(row))) return null;
+    // A demoted broker would hand the leadership back at once.
+    const mediator = acceptable.successorOf(row, (id) => isAnEnd(id) || this.#isSick(id) || acceptable.isDemoted(id));
+    return mediator < 0 ? null : mediator;
   }
 
   /** A broker that an operator has demoted still leads better than a sick one. */

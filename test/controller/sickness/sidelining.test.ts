@@ -52,6 +52,20 @@ test('sidelines one end of a broken link, and keeps it out of the ISRs under the
   expect(nodes.notices).toHaveLength(1);
 });
 
+test('lets the third replica lead a partition that needs both ends of a broken link', () => {
+  const nodes = new ReportingNodes(
+    [
+      [2, 3, 1],
+      [3, 2, 1],
+      [2, 3],
+    ],
+    { minInsyncReplicas: 3 },
+  );
+  nodes.inject({ kind: 'cut', node: 2, other: 3 });
+  nodes.pass(5_000, () => nodes.catchUp());
+  expect(nodes.layout).toEqual(['1: 1,2,3', '1: 1,2,3', '2: 2,3']);
+});
+
 test('blames the node that reaches nobody, not those that it complains about', () => {
   const nodes = new ReportingNodes(SPREAD);
   nodes.inject({ kind: 'cut', node: 1, other: 2 }, { kind: 'cut', node: 1, other: 3 });
