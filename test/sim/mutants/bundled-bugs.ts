@@ -1,6 +1,6 @@
 /**
- * The bugs that a separate world must find. Its folder has them in `bugs`, and has a `main.ts` that runs seeds. A bundle
- * with one of them takes a second, far less than a compiled copy.
+ * The bugs that a separate world must find. Its folder has them in `bugs`, and has a `main.ts` that runs seeds. A
+ * bundle with one of them takes a second, far less than a compiled copy.
  */
 import { execFileSync, spawnSync } from 'node:child_process';
 import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';

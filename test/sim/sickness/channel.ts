@@ -1,4 +1,4 @@
-/** A Kafka broker's requests to a controller, one at a time. As in Kafka, each waits for its timeout at a lost address. */
+/** A broker's requests to a controller, one at a time. As in Kafka, each waits for its timeout at a lost address. */
 import type { Command, Replies } from '../../../src/schema/commands/commands.ts';
 import type { CommandResult } from '../../../src/schema/descriptions.ts';
 import type { SimProcess } from '../world/process.ts';

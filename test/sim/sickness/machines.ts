@@ -1,4 +1,4 @@
-/** Starts and ends the processes of the nodes, as `quorate server` and its service manager do, and injects the faults. */
+/** Injects the faults, and starts and ends processes as `quorate server` and its service manager do. */
 import { assertNever } from '../../../src/base/assert.ts';
 import type { Command } from '../../../src/schema/commands/commands.ts';
 import { startJobCommand } from '../move-ops.ts';

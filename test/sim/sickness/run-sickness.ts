@@ -47,7 +47,7 @@ export function runSickness(plan: Plan, print: (line: string) => void = () => {}
   return world;
 }
 
-/** The well end of a cut link hands over the partitions that need all three replicas. Only that election returns them. */
+/** The well end of a cut link hands over partitions that need all three replicas, until that regular election. */
 function returnsAtOnce({ story, faults, topics }: Plan): boolean {
   return story === 'oneSick' && !(faults[0]?.kind === 'cutLink' && topics.some(({ minIsr }) => minIsr === 3));
 }

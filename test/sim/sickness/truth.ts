@@ -54,8 +54,8 @@ export class Truth {
   }
 
   /**
-   * The length of the longest stall of the node's broker that has lasted until `staleMs` ago, or longer. Stalls that are
-   * less than `gapMs` apart count as one.
+   * The length of the longest stall of the node's broker that has lasted until `staleMs` ago, or longer. Stalls that
+   * are less than `gapMs` apart count as one.
    */
   hungForMs(node: number, gapMs: number, staleMs: number): number {
     const { nowMs } = this.#timeline;
