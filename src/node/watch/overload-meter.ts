@@ -13,9 +13,9 @@ export interface LoadSample {
 const MAX_RUNNABLE_PER_CORE = 4;
 const MAX_THROTTLED_SHARE = 0.75;
 const MAX_LATE_MS = 100;
-/** An overload begins quickly, before the delays that it causes count. It ends slowly, so that it does not flap. */
+/** An overload begins quickly, before the delays that it causes count. It lasts while most samples show it. */
 const BEGINS = { overloaded: 4, among: 5 };
-const LASTS = { overloaded: 4, among: 15 };
+const LASTS = { overloaded: 8, among: 15 };
 
 export class OverloadMeter {
   /** Whether each of the last samples showed an overload, the oldest first. */
@@ -30,7 +30,10 @@ export class OverloadMeter {
     const isHigh =
       runnablePerCore >= MAX_RUNNABLE_PER_CORE || throttledShare >= MAX_THROTTLED_SHARE || lateMs >= MAX_LATE_MS;
     this.#recent = [...this.#recent, isHigh].slice(-LASTS.among);
-    const { overloaded, among } = this.#isOverloaded ? LASTS : BEGINS;
-    this.#isOverloaded = this.#recent.slice(-among).filter(Boolean).length >= overloaded;
+    this.#isOverloaded = this.#shows(BEGINS) || (this.#isOverloaded && this.#shows(LASTS));
+  }
+
+  #shows({ overloaded, among }: typeof BEGINS): boolean {
+    return this.#recent.slice(-among).filter(Boolean).length >= overloaded;
   }
 }

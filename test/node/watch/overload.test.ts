@@ -25,7 +25,11 @@ test('short bursts are no overload', () => {
 });
 
 test('an overload outlasts short breaks, and ends after a long one', () => {
-  expect(verdicts('xxxx...x..xxxx............')).toBe('...xxxxxxxxxxxxxxxxxxxxxx.');
+  expect(verdicts('xxxxxxxx...xxxxxxxx........')).toBe('...xxxxxxxxxxxxxxxxxxxxxxx.');
+});
+
+test('the bursts of a normal load do not keep an overload up', () => {
+  expect(verdicts('xxxx..x..x..x..x')).toBe('...xx...........');
 });
 
 function machine(files: Readonly<Record<string, string>>) {
