@@ -4,7 +4,7 @@ import { harmDone } from './harm.ts';
 
 const [EARLIER, NOW, LATER] = ['2026-01-01T00:00:01.000Z', '2026-01-01T00:00:02.000Z', '2026-01-01T00:00:03.000Z'];
 
-test.each<[event: string, stage: string | null, firstPause: string | null, isHarm: boolean]>([
+test.each<[event: LogEventName, stage: string | null, firstPause: string | null, isHarm: boolean]>([
   ['broker-sick', 'SIDELINED', null, true],
   ['broker-sick', 'SIDELINED', LATER, true],
   ['broker-sick', 'SIDELINED', EARLIER, false],
@@ -15,6 +15,6 @@ test.each<[event: string, stage: string | null, firstPause: string | null, isHar
   ['kafka-broker-started', null, EARLIER, true],
   ['leaders-moved', null, null, false],
 ])('decides whether %s (stage %s, first pause %s) is harm', (event, stage, firstPause, isHarm) => {
-  const events = [{ event: event as LogEventName, time: NOW, nodeId: 1, stage } as const];
+  const events = [{ event, time: NOW, nodeId: 1, stage } as const];
   expect(harmDone(events, firstPause)).toHaveLength(isHarm ? 1 : 0);
 });

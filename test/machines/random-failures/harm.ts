@@ -18,5 +18,5 @@ function isEnd({ event }: NodeEvent): boolean {
 }
 
 function isSetback({ event, stage }: NodeEvent): boolean {
-  return event === 'broker-fenced' || (`${event}` === 'broker-sick' && stage !== 'REPORTED');
+  return event === 'broker-fenced' || (event === 'broker-sick' && stage !== 'REPORTED');
 }

@@ -110,10 +110,10 @@ export class Run {
 
   /** Such a wait can take minutes. A broker that was sick once must return by itself. */
   #waitsAfterRelapse({ id, sickness }: ListedBroker): boolean {
-    const spells = this.#events
+    const recoveries = this.#events
       .read()
-      .filter(({ event, brokerId }) => `${event}` === 'broker-recovering' && brokerId === id);
-    return sickness?.stage === 'RECOVERING' && spells.length > 1;
+      .filter(({ event, brokerId }) => event === 'broker-recovering' && brokerId === id);
+    return sickness?.stage === 'RECOVERING' && recoveries.length > 1;
   }
 
   #eventsSinceStart(): readonly NodeEvent[] {

@@ -5,7 +5,7 @@ import type { NodeEvent } from './node-events.ts';
 import type { Progress } from './progress.ts';
 
 export function clusterLines({ faults, operations }: Nemesis, events: readonly NodeEvent[]): readonly string[] {
-  const details = (name: string, detailOf: (one: NodeEvent) => unknown): string =>
+  const details = (name: NodeEvent['event'], detailOf: (one: NodeEvent) => unknown): string =>
     tally(events.filter(({ event }) => event === name).map((one) => `${detailOf(one)}`));
   return [
     `failures:       ${tally(faults.map(({ kind }) => kind))}`,
