@@ -6,11 +6,13 @@
  * 2. Responses that wait in a socket are read before a delay is reported.
  * 3. An order ends only the process that ran with the order's registration both before the report and after the reply,
  *    and only while the node itself still sees the stall.
+ * 4. The node does not report on its broker once that process has ended. A new active controller knows nothing of the
+ *    crash, and would take the silence for a frozen broker.
  */
 
 import type { SecureContext } from 'node:tls';
 import type { Log } from '../../base/log.ts';
-import type { ReportNodeCommand, ReportNodeReply } from '../../schema/commands/node-reports.ts';
+import type { BrokerSighting, ReportNodeCommand, ReportNodeReply } from '../../schema/commands/node-reports.ts';
 import type { BrokerProbeContext } from './broker-probe.ts';
 import { BrokerProbes } from './broker-probes.ts';
 import { DelayLog } from './delay-log.ts';
@@ -61,6 +63,8 @@ export class NodeWatch {
   #isEnabled = false;
   #sent: ReportNodeCommand | null = null;
   #stall: string | null = null;
+  /** The registration of the last process that the node has seen running. */
+  #lastEpoch: number | null = null;
   #isClosed = false;
 
   constructor(options: NodeWatchOptions) {
@@ -96,6 +100,7 @@ export class NodeWatch {
       const { runnablePerCore, throttledShare } = this.#load.sample();
       this.#overload.add({ runnablePerCore, throttledShare, lateMs });
     }
+    this.#lastEpoch = this.#options.broker?.runningEpoch() ?? this.#lastEpoch;
     const report = this.#report();
     const pace = paceOf(report);
     if (this.#options.mayReport()) {
@@ -137,8 +142,14 @@ export class NodeWatch {
       hasBroker: this.#options.broker !== null,
       isOverloaded: this.#isEnabled && this.#overload.isOverloaded,
       disks: this.#disks.map((disk) => disk.sighting(nowMs)),
-      brokers: this.#brokers.sightings(nowMs),
+      brokers: this.#brokers.sightings(nowMs).filter((sighting) => !this.#hasEnded(sighting)),
     };
+  }
+
+  /** Invariant 4. */
+  #hasEnded({ brokerId, brokerEpoch }: BrokerSighting): boolean {
+    const { nodeId, broker } = this.#options;
+    return brokerId === nodeId && brokerEpoch === this.#lastEpoch && broker?.runningEpoch() === null;
   }
 
   #compose(): { readonly report: ReportNodeCommand; onReply(reply: ReportNodeReply): void } {

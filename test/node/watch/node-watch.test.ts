@@ -87,6 +87,16 @@ test.each([
   expect(node.ended).toEqual([]);
 });
 
+test('does not report the silence of a process that has ended', async () => {
+  const { broker, controllers, node, tick } = await watching();
+  broker.isSilent = true;
+  await tick(8);
+  expect(controllers.reports.at(-1)?.brokers).toMatchObject([{ brokerId: 1, brokerEpoch: 7 }]);
+  node.epoch = null;
+  await tick(8);
+  expect(controllers.reports.at(-1)?.brokers).toEqual([]);
+});
+
 test('logs a stall once, is not ready while it lasts, and logs its end', async () => {
   const { broker, node, events, tick, untilPrompt } = await watching();
   broker.isSilent = true;
