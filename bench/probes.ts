@@ -9,8 +9,9 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { ONE_UUID } from '../src/base/uuid.ts';
 import type { AdminClient } from '../src/client/admin-client.ts';
 import type { ReportNodeReply, WatchedBroker } from '../src/schema/commands/commands.ts';
+import type { QuorumDescription } from '../src/schema/descriptions.ts';
 import { Cluster, STEADY_LEADER } from '../test/e2e/cluster.ts';
-import { processorMs } from './fixture.ts';
+import { inFlight, processorMs } from './fixture.ts';
 import { connectTo, registration } from './migration/paper-brokers.ts';
 import { quantile } from './table.ts';
 
@@ -24,8 +25,10 @@ const FETCH_WAIT_MS = 500;
 const LOG_TOPIC_ID = ONE_UUID;
 const ROUNDS = 5;
 /** V8 compiles the paths of heartbeats, fetches and reports meanwhile. */
-const WARM_UP_MS = 30_000;
-const MEASURE_MS = 10_000;
+const WARM_UP_MS = 20_000;
+const MEASURE_MS = 8_000;
+/** How many brokers start at a time. */
+const WIDTH = 50;
 const PROMPT = { waitingMs: 0, slowForMs: 0 } as const;
 
 export async function probes(note: Note): Promise<void> {
@@ -105,7 +108,7 @@ class IdleCluster {
 
   /** `port`: of the listener that the brokers advertise. */
   async growTo(size: number, port: number): Promise<void> {
-    while (this.#brokerIds.length < size) {
+    await inFlight(size - this.#brokerIds.length, WIDTH, async () => {
       const brokerId = FIRST_ID + this.#brokerIds.length;
       this.#brokerIds.push(brokerId);
       const connection = await this.#connect();
@@ -116,7 +119,7 @@ class IdleCluster {
         return HEARTBEAT_MS;
       };
       this.#repeat(await heartbeat(), heartbeat);
-    }
+    });
   }
 
   /** The number of brokers that the controller gives each node to probe. */
@@ -130,10 +133,11 @@ class IdleCluster {
 
   /** Lets each broker fetch the log from its present end, and starts the nodes. */
   async followLog(): Promise<void> {
-    for (const brokerId of this.#brokerIds) {
-      await this.#startFetching(brokerId);
-      if (this.#hasNodes) await this.#startNode(brokerId);
-    }
+    const quorum = await this.#admin.describeQuorum();
+    await inFlight(this.#brokerIds.length, WIDTH, async (index) => {
+      await this.#startFetching(FIRST_ID + index, quorum);
+      if (this.#hasNodes) await this.#startNode(FIRST_ID + index);
+    });
   }
 
   /** The active controller's share of a core, in percent. */
@@ -148,9 +152,8 @@ class IdleCluster {
     return this.#cluster.destroy();
   }
 
-  async #startFetching(replicaId: number): Promise<void> {
+  async #startFetching(replicaId: number, { leaderEpoch, highWatermark }: QuorumDescription): Promise<void> {
     const connection = await this.#connect();
-    const { leaderEpoch, highWatermark } = await this.#admin.describeQuorum();
     const fixed = { partition: 0, currentLeaderEpoch: leaderEpoch, lastFetchedEpoch: leaderEpoch };
     let fetchOffset: number = highWatermark ?? 0;
     this.#repeat(0, async () => {

@@ -9,7 +9,7 @@ import { LOAD_PARTITIONS, LoadProcess, type Responses } from '../outage/load-pro
 import { finallyOrAtExit } from './at-exit.ts';
 import type { Impact } from './impact.ts';
 import type { FailureOptions, Series } from './options.ts';
-import { promoteRecovering, readinessProblem, restartIfRelapsed } from './recovery.ts';
+import { promoteSick, readinessProblem, restartIfRelapsed } from './recovery.ts';
 import { type Steps, stepsIn } from './steps.ts';
 
 const RECOVERY_TIMEOUT_MS = 120_000;
@@ -136,7 +136,7 @@ export class LoadedMachines {
   async #recover(): Promise<string | null> {
     // A node may end from its full disk just after the mend.
     this.#nodes.machines.startEnded();
-    return this.#isQuorate ? promoteRecovering(this.#nodes) : null;
+    return this.#isQuorate ? promoteSick(this.#nodes) : null;
   }
 
   /** Also forgets the waits so far. */

@@ -1,16 +1,24 @@
 /** Brings Quorate's brokers back after a failure, with the commands that an operator would use. */
 import type { BrokerDescription } from '../../src/schema/commands/commands.ts';
-import { run, runJson } from '../../test/e2e/program.ts';
+import { run } from '../../test/e2e/program.ts';
 import { NODE_IDS, type NodeId } from '../../test/machines/addresses.ts';
 import type { KafkaNodes } from '../../test/machines/kafka-nodes.ts';
 
 type Listed = Pick<BrokerDescription, 'fenced' | 'sickness'> & { readonly id: number };
 
-/** Ends the wait of recovering brokers. Returns what kept a broker from serving until then; null: nothing. */
-export async function promoteRecovering(nodes: KafkaNodes): Promise<string | null> {
-  const brokers = await runJson<readonly Listed[]>(...onNode(nodes, 1, 'brokers', 'list'));
-  const ids = brokers.filter(({ sickness }) => sickness?.stage === 'RECOVERING').map(({ id }) => `${id}`);
-  if (ids.length > 0) await runJson(...onNode(nodes, 1, 'brokers', 'promote', ...ids, '--wait', '0'));
+/**
+ * Promotes the sick brokers, so that they return as soon as their symptom is gone. Returns why a broker does not serve
+ * yet; null: all do.
+ */
+export async function promoteSick(nodes: KafkaNodes): Promise<string | null> {
+  // Both commands may fail during an election. The caller tries again.
+  const listed = await run(...onNode(nodes, 1, 'brokers', 'list', '--json'));
+  if (listed.code !== 0) return listed.stderr.trim();
+  const brokers: readonly Listed[] = JSON.parse(listed.stdout);
+  const ids = brokers.filter(({ sickness }) => sickness).map(({ id }) => `${id}`);
+  const promoted =
+    ids.length === 0 ? null : await run(...onNode(nodes, 1, 'brokers', 'promote', ...ids, '--wait', '0'));
+  if (promoted !== null && promoted.code !== 0) return promoted.stderr.trim();
   const out = brokers.find(({ fenced, sickness }) => fenced || sickness);
   return out === undefined ? null : `broker ${out.id} is ${out.sickness?.symptom ?? 'fenced'}`;
 }
