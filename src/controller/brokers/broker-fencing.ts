@@ -3,10 +3,8 @@
 import { sometimes } from '../../base/coverage.ts';
 import { timeText } from '../../base/text/time-text.ts';
 import type { BrokerRegistration } from '../../metadata/brokers.ts';
-import { SYMPTOM_TEXTS } from '../../schema/symptom-texts.ts';
 import type { Decision } from '../context.ts';
-import { type TickOutcome, unit } from '../outcome.ts';
-import type { SickCase } from '../sickness/sick-case.ts';
+import { type Steps, type TickOutcome, unit } from '../outcome.ts';
 import { registrationChange } from './broker-heartbeat.ts';
 import { departureSteps } from './broker-moves.ts';
 import type { FencingDecision } from './broker-sessions.ts';
@@ -33,16 +31,13 @@ export function fenceSilent(decision: Decision, broker: BrokerRegistration): Tic
   return fence(decision, broker, { cause: 'session-expired', reason, sinceMs });
 }
 
-/** Fences a broker that is sidelined. */
-export function fenceSick(decision: Decision, broker: BrokerRegistration, { finding, sinceMs }: SickCase): TickOutcome {
-  const reason = `${SYMPTOM_TEXTS[finding.symptom]}; it was fenced at ${timeText(decision.now.wallMs)}`;
-  return fence(decision, broker, { cause: 'sick', reason, sinceMs });
+function fence(decision: Decision, broker: BrokerRegistration, fencing: FencingDecision): TickOutcome {
+  decision.returns.noteCrash(broker.brokerId, decision.now.monotonicMs);
+  return unit(`fencing of broker ${broker.brokerId}`, fencingSteps(decision, broker, fencing), () => null);
 }
 
-function fence(decision: Decision, broker: BrokerRegistration, fencing: FencingDecision): TickOutcome {
+/** The records that fence a broker. Remembers the reason. */
+export function fencingSteps(decision: Decision, broker: BrokerRegistration, fencing: FencingDecision): Steps {
   decision.sessions.noteFencing(broker.brokerId, fencing, decision.now.monotonicMs);
-  if (fencing.cause !== 'sick') decision.returns.noteCrash(broker.brokerId, decision.now.monotonicMs);
-  const last = registrationChange(broker, { fenced: true });
-  const steps = departureSteps(decision, { broker, unclean: false, last });
-  return unit(`fencing of broker ${broker.brokerId}`, steps, () => null);
+  return departureSteps(decision, { broker, unclean: false, last: registrationChange(broker, { fenced: true }) });
 }

@@ -47,6 +47,8 @@ interface Views {
   readonly outgoing: Link[];
   /** Other nodes that get prompt responses from it. */
   readonly defenders: number[];
+  /** Brokers from which its node gets prompt responses. */
+  readonly reached: number[];
 }
 
 export function diagnose(reports: readonly ReportNodeCommand[], around: Circumstances): readonly Finding[] {
@@ -71,7 +73,14 @@ export function diagnose(reports: readonly ReportNodeCommand[], around: Circumst
 function collectViews(reports: readonly ReportNodeCommand[], around: Circumstances): ReadonlyMap<number, Views> {
   const views = new Map<number, Views>();
   const viewsOf = (brokerId: number): Views => {
-    const found = views.get(brokerId) ?? { brokerId, own: null, incoming: [], outgoing: [], defenders: [] };
+    const found = views.get(brokerId) ?? {
+      brokerId,
+      own: null,
+      incoming: [],
+      outgoing: [],
+      defenders: [],
+      reached: [],
+    };
     views.set(brokerId, found);
     return found;
   };
@@ -86,7 +95,10 @@ function collectViews(reports: readonly ReportNodeCommand[], around: Circumstanc
       else if (link.severity.value >= NOTABLE) {
         target.incoming.push(link);
         if (witness.hasBroker && around.isRunning(witness.nodeId)) viewsOf(witness.nodeId).outgoing.push(link);
-      } else if (sighting.hasResponded) target.defenders.push(witness.nodeId);
+      } else if (sighting.hasResponded) {
+        target.defenders.push(witness.nodeId);
+        if (witness.hasBroker) viewsOf(witness.nodeId).reached.push(sighting.brokerId);
+      }
     }
   }
   return views;
@@ -101,7 +113,7 @@ function findOnOwnNode(report: ReportNodeCommand, views: Views | undefined, arou
   const frozenMs = views?.defenders.length === 0 ? (views.own?.waitingMs ?? 0) : 0; // invariant 1
   const hungMs = Math.max(frozenMs, ...appends);
   const stuckMs = Math.max(frozenMs, appends.length === 0 ? 0 : Math.min(...appends));
-  const common = { brokerId, peers: [], hungMs, stuckMs };
+  const common = { brokerId, peers: [], reached: [], hungMs, stuckMs };
   const others = (views?.incoming ?? []).slice(0, MAX_SEEN).map(linkText);
   const [worst] = disks;
   const frozen = frozenMs / around.stallMs;
@@ -147,7 +159,7 @@ function peersOf({ incoming, outgoing }: Pick<Views, 'incoming' | 'outgoing'>): 
 }
 
 function findOnLinks(views: Views, around: Circumstances): Finding {
-  const { brokerId, incoming, outgoing, defenders } = views;
+  const { brokerId, incoming, outgoing, defenders, reached } = views;
   const links = [...incoming, ...outgoing];
   const worst = links.map(({ severity }) => severity).reduce((a, b) => (b.value > a.value ? b : a));
   let symptom: Symptom = 'LINK_BROKEN';
@@ -157,7 +169,17 @@ function findOnLinks(views: Views, around: Circumstances): Finding {
   if (defenders.length > 0) seen.push(`It responds promptly to node ${defenders.slice(0, MAX_SEEN).join(', ')}.`);
   if (symptom === 'LOST') seen.push('The active controller gets no requests from it.');
   const isCertain = worst.value >= 1;
-  return { brokerId, symptom, isCertain, forMs: worst.forMs, seen, peers: peersOf(views), hungMs: 0, stuckMs: 0 };
+  return {
+    brokerId,
+    symptom,
+    isCertain,
+    forMs: worst.forMs,
+    seen,
+    peers: peersOf(views),
+    reached,
+    hungMs: 0,
+    stuckMs: 0,
+  };
 }
 
 function linkText({ witness, sighting, severity }: Link): string {

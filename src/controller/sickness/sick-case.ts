@@ -75,13 +75,15 @@ export function isSidelined({ stage }: SickCase): boolean {
   return stage !== 'REPORTED';
 }
 
-/**
- * Whether the broker should be fenced. A partition that needs it prevents that, until the broker has taken no message
- * for a session. By then that partition does not work either.
- */
-export function shouldBeFenced(sick: SickCase, { brokerSessionTimeoutMs }: ControllerOptions): boolean {
+/** Whether the broker has taken no message for a session. By then, no partition that needs it works. */
+export function isStuck({ finding }: SickCase, { brokerSessionTimeoutMs }: ControllerOptions): boolean {
+  return finding.stuckMs >= brokerSessionTimeoutMs;
+}
+
+/** Whether the broker should be fenced, as far as the last pass over its partitions knows. */
+export function shouldBeFenced(sick: SickCase, options: ControllerOptions): boolean {
   if (!isSidelined(sick) || !callsForFencing(sick.finding)) return false;
-  return sick.finding.stuckMs >= brokerSessionTimeoutMs || (sick.dependents?.needing.count ?? 0) === 0;
+  return isStuck(sick, options) || (sick.dependents?.needing.count ?? 0) === 0;
 }
 
 /** How long a broker may hang before its node ends it. */

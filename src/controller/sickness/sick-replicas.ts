@@ -5,6 +5,8 @@
  * 1. It leaves an ISR only if the in-sync replicas on well brokers reach the minimum, whichever of them leads.
  * 2. It hands over a leadership only to an in-sync replica on a well broker. So no partition loses its leader.
  * 3. If a partition needs both ends of a broken link, a replica that reaches both leads it.
+ * 4. When it leaves an ISR, the leader epoch increases. Within an epoch, a Kafka leader goes on waiting for an unfenced
+ *    replica that was in sync within replica.lag.time.max.ms, even outside the ISR.
  */
 import { must } from '../../base/assert.ts';
 import { neededInSync } from '../../metadata/min-isr.ts';
@@ -54,7 +56,9 @@ export class SickReplicas {
     const oldLeader = state.partitions.leaderOf(row);
     const leader = this.#mediatorAt(row, finding) ?? (oldLeader === brokerId ? this.#successorAt(row) : oldLeader);
     if (leader < 0) return null; // invariant 2
-    const leaves = (mustLeave || !mayFollow(finding, leader)) && this.canSpareSick(row); // invariant 1
+    // A follower whose node reaches the leader delays nothing.
+    const isInDoubt = mustLeave && (leader !== oldLeader || !finding.reached.includes(leader));
+    const leaves = (isInDoubt || !mayFollow(finding, leader)) && this.canSpareSick(row); // invariant 1
     if (!leaves && leader === oldLeader) return null;
     const topic = this.#topicAt(row);
     const partition = partitionAt(state, topic, row);
@@ -64,7 +68,8 @@ export class SickReplicas {
       ...rulesFor(this.#context, topic.name, acceptable.accepts),
       isDemoted: (id: number) => id !== leader,
     };
-    return buildPartitionChange(partition, { ...goalOf(partition, 'HAND_OVER'), isr }, rules);
+    const change = buildPartitionChange(partition, { ...goalOf(partition, 'HAND_OVER'), isr }, rules);
+    return change && { ...change, leader: change.leader ?? leader }; // invariant 4
   }
 
   nameAt(row: number): string {

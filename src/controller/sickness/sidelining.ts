@@ -3,17 +3,18 @@
  * steps. A pass takes the broker out of leaderships and ISRs, and counts the partitions that depend on it.
  *
  * Invariants:
- * 1. A broker is fenced only when it has left all ISRs, or when it has taken no message for a session.
+ * 1. Fencing is tried before a pass. It frees the leaders without a new leader epoch, which would pause their
+ *    followers.
  * 2. When `tick` returns null, `dueMs` is in the future.
  */
 
 import { MAX_REPLICAS } from '../../metadata/partitions/isr-mask.ts';
 import { BatchBuilder } from '../batch-builder.ts';
-import { fenceSick } from '../brokers/broker-fencing.ts';
 import type { ControllerContext, Decision } from '../context.ts';
 import { leaderAndIsrBytes } from '../kafka-size.ts';
 import type { TickOutcome } from '../outcome.ts';
-import { type Dependents, isSidelined, type Partitions, type SickCase, shouldBeFenced } from './sick-case.ts';
+import { type Dependents, isSidelined, type Partitions, type SickCase } from './sick-case.ts';
+import { fenceIfSpare } from './sick-fencing.ts';
 import { SickReplicas } from './sick-replicas.ts';
 
 const PASS_INTERVAL_MS = 1_000;
@@ -24,6 +25,7 @@ const NEVER = Number.POSITIVE_INFINITY;
 interface Pass {
   /** null: the pass has not begun. */
   found: Dependents | null;
+  hasTriedFencing: boolean;
   mustLeave: boolean;
   nextRow: number;
   dueMs: number;
@@ -64,13 +66,23 @@ export class Sidelining {
   }
 
   #passOf(sick: SickCase): Pass {
-    const pass = this.#passes.get(sick) ?? { found: null, mustLeave: false, nextRow: 0, dueMs: 0 };
+    const pass = this.#passes.get(sick) ?? {
+      found: null,
+      hasTriedFencing: false,
+      mustLeave: false,
+      nextRow: 0,
+      dueMs: 0,
+    };
     this.#passes.set(sick, pass);
     return pass;
   }
 
   #step(decision: Decision, sick: SickCase, pass: Pass): TickOutcome | null {
     const { state, now } = decision;
+    if (pass.found === null && !pass.hasTriedFencing) {
+      pass.hasTriedFencing = true;
+      return fenceIfSpare(decision, sick); // invariant 1
+    }
     if (pass.found === null) {
       const wasFenced = state.brokers.get(sick.brokerId)?.fenced === true;
       pass.found = { needing: { count: 0, example: '' }, complete: { count: 0, example: '' }, wasFenced };
@@ -85,10 +97,9 @@ export class Sidelining {
     }
     sick.dependents = pass.found;
     pass.found = null;
-    const fencing = fenceIfDue(decision, sick);
-    // Only a pass after the fencing can allow the end of the broker.
-    pass.dueMs = now.monotonicMs + (fencing === null ? PASS_INTERVAL_MS : PASS_INTERVAL_MS / 10);
-    return fencing;
+    pass.hasTriedFencing = false;
+    pass.dueMs = now.monotonicMs + PASS_INTERVAL_MS;
+    return null;
   }
 }
 
@@ -114,14 +125,4 @@ function visitSome(decision: Decision, sick: SickCase, pass: Pass, found: Depend
     if (isEligible || (isNeeded && partitions.isInIsr(row, sick.brokerId))) count(found.complete, row);
   }
   return builder.isEmpty ? null : { kind: 'records', records: builder.take(), reply: null };
-}
-
-/** Invariant 1. A pass has just ended, but an ISR may have changed behind it. */
-function fenceIfDue(decision: Decision, sick: SickCase): TickOutcome | null {
-  const { state, options } = decision;
-  const broker = state.brokers.get(sick.brokerId);
-  if (broker === undefined || broker.fenced || sick.stage !== 'SIDELINED' || !shouldBeFenced(sick, options))
-    return null;
-  const isStuck = sick.finding.stuckMs >= options.brokerSessionTimeoutMs;
-  return isStuck || state.partitions.inIsrOf(sick.brokerId) === 0 ? fenceSick(decision, broker, sick) : null;
 }

@@ -13,6 +13,8 @@ export interface Finding {
   readonly seen: readonly string[];
   /** The other ends of its broken or slow links. */
   readonly peers: readonly number[];
+  /** The brokers from which its node gets prompt responses. */
+  readonly reached: readonly number[];
   /** For how long its own node has seen its process wait for a disk, or not respond. */
   readonly hungMs: number;
   /** For how long it has been unable to take any message, on any disk. */
@@ -21,7 +23,7 @@ export interface Finding {
 
 /** A finding of which its own node knows nothing. */
 export function seenFromOutside(brokerId: number, symptom: Symptom, forMs: number, seen: readonly string[]): Finding {
-  return { brokerId, symptom, isCertain: true, forMs, seen, peers: [], hungMs: 0, stuckMs: 0 };
+  return { brokerId, symptom, isCertain: true, forMs, seen, peers: [], reached: [], hungMs: 0, stuckMs: 0 };
 }
 
 /** A broker with one of these still copies from the leaders that it reaches, and still tells clients who leads. */

@@ -8,7 +8,6 @@ import { ALL_IN_SYNC, DEFAULTS, type Fault, ReportingNodes, SPREAD, WITHOUT_1 } 
 const promote = { kind: 'PromoteBrokers', brokerIds: [1], validateOnly: false } as const;
 
 test.each<[Fault['kind'], number, string, number[]]>([
-  ['port', 1_400, 'UNREACHABLE', []],
   ['hung-disk', 1_400, 'DISK_HUNG', [1]],
   ['frozen', 1_400, 'FROZEN', [1]],
   ['lost', 1_400, 'LOST', [1]],
@@ -29,6 +28,28 @@ test.each<[Fault['kind'], number, string, number[]]>([
   expect([nodes.sick, nodes.layout]).toEqual([[], ALL_IN_SYNC]);
   expect(nodes.notices.map(({ sickness }) => sickness?.stage ?? 'well')).toEqual(['SIDELINED', 'RECOVERING', 'well']);
   expect(nodes.world.controller.nextDeadlineMs()).toBeGreaterThan(nodes.world.nowMs + 500);
+});
+
+test('takes only the leaderships of a broker with a blocked port whose node reaches the other leaders', () => {
+  const nodes = new ReportingNodes(SPREAD);
+  nodes.inject({ kind: 'port', node: 1 });
+  nodes.pass(1_400);
+  expect([nodes.sick, nodes.fenced]).toEqual([['1 UNREACHABLE SIDELINED'], []]);
+  expect(nodes.layout).toEqual(['2: 2,3', '2: 1,2,3', '3: 1,2,3']);
+  nodes.mend();
+  nodes.pass(7_000, () => nodes.catchUp());
+  expect([nodes.sick, nodes.layout]).toEqual([[], ALL_IN_SYNC]);
+});
+
+test('frees a leader from a sick follower by fencing it at once, or else by a new leader epoch', () => {
+  const leaderEpochWith = (others: readonly (readonly number[])[]): unknown => {
+    const nodes = new ReportingNodes([[2, 3, 1], ...others]);
+    nodes.inject({ kind: 'hung-disk', node: 1 });
+    nodes.pass(4_000);
+    return [nodes.layout[0], nodes.fenced, nodes.partitions[0]?.leaderEpoch];
+  };
+  expect(leaderEpochWith([])).toEqual(['2: 2,3', [1], 0]);
+  expect(leaderEpochWith([[1]])).toEqual(['2: 2,3', [], 1]);
 });
 
 test('lets a broker with a blocked port follow again, but gives it no leadership in any way', () => {
@@ -213,9 +234,9 @@ test('forgets a lost broker when its session has expired, so that it does not us
 test('moves many leaders in steps of a limited size', () => {
   const nodes = new ReportingNodes(new Array<number[]>(35).fill([1, 2, 3]), { maxElectionsPerTick: 10 });
   const leads: number[] = [];
-  nodes.inject({ kind: 'frozen', node: 1 });
+  nodes.inject({ kind: 'port', node: 1 });
   nodes.pass(2_000, () => leads.push(nodes.world.state.partitions.leadsOf(1)));
-  expect([[...new Set(leads)], nodes.fenced]).toEqual([[35, 25, 15, 5, 0], [1]]);
+  expect([[...new Set(leads)], nodes.fenced]).toEqual([[35, 25, 15, 5, 0], []]);
 });
 
 test('hands over to a controller that reaches the node which the active one has lost', () => {
@@ -250,7 +271,7 @@ test('explains who saw what, what was done, and what to fix', () => {
       "reason": "Node 2 has had no response from broker 1 at broker1:9092 for 1.9 s. Node 3 has had no response from broker 1 at broker1:9092 for 2.0 s. The controller has moved its leaderships, and taken it out of ISRs that it would delay.",
       "remedy": "Check the firewalls and routes on the way to that address of broker 1. The broker returns by itself when it is well.",
       "state": "unfenced",
-      "summary": "Broker 1 has been sick since 2023-11-14T22:13:22.000Z: other nodes cannot reach it. It leads 0 partitions, and is in sync for 0.",
+      "summary": "Broker 1 has been sick since 2023-11-14T22:13:22.000Z: other nodes cannot reach it. It leads 0 partitions, and is in sync for 2.",
     }
   `);
 });
