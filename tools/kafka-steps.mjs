@@ -32,11 +32,12 @@ export const KAFKA_SMOKE = SMOKE_TESTS.map((name) => [
 ]);
 
 /**
- * This seed hangs a disk, loses a machine, blocks a port and moves replicas. The step needs the compiled tests, and
- * skips itself where the machines cannot run.
+ * This seed hangs a disk, loses a machine, blocks a port and moves replicas. The last 17 s are calm, so that
+ * transactions make enough progress on a slow host too. The step needs the compiled tests, and skips itself where the
+ * machines cannot run.
  * @type {import('./run-steps.mjs').Step}
  */
 export const RANDOM_FAILURES = [
   'Kafka: random failures',
-  `${program('machines/random-failures/main')} --seed 579 --minutes 1`,
+  `${program('machines/random-failures/main')} --seed 579 --minutes 1.15`,
 ];

@@ -3,6 +3,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { assertNever } from '../../../src/base/assert.ts';
 import { EXIT_CODES } from '../../../src/cli/exit-codes.ts';
+import { NEWEST_QUORATE_VERSION } from '../../../src/metadata/features.ts';
 import type { BrokerDescription, MoveJobDescription } from '../../../src/schema/commands/commands.ts';
 import { type Outcome, run } from '../../e2e/program.ts';
 import { addressOf, NODE_IDS } from '../addresses.ts';
@@ -26,6 +27,11 @@ export class Operator {
   constructor(machines: Machines, report: (line: string) => void) {
     this.#machines = machines;
     this.#report = report;
+  }
+
+  /** The first job or demotion would raise the level itself, and fail if a controller is down just then. */
+  async raiseVersion(): Promise<void> {
+    await this.#tryChange(`features upgrade --feature quorate.version=${NEWEST_QUORATE_VERSION}`);
   }
 
   /** Returns whether the command succeeded. Among failures, the cluster may well reject it or not respond. */

@@ -75,7 +75,7 @@ export class Run {
 
   async #check(schedule: Schedule, dir: string): Promise<readonly string[]> {
     const { mode, minutes, loops } = this.#options;
-    const workload = await Workload.start(this.#nodes, dir);
+    const [workload] = await Promise.all([Workload.start(this.#nodes, dir), this.#operator.raiseVersion()]);
     this.#start = new Date();
     this.#report('all clients work');
     const endLoops = startBusyLoops(this.#nodes.machines, mode === 'busy' ? loops : 0);
