@@ -126,10 +126,10 @@ describe('the progress of a run', () => {
     const progress = progressOf([...COMMITTED, send(3, { client: 'tuned' }), ...log(1, 2)]);
     expect(progress).toMatchObject({ sent: 3, transactions: { committed: 1, aborted: 0, unknown: 0 } });
     expect(progressProblems(progress, 0.04)).toEqual([
+      'too little progress: 0 messages read by member-2, but the run needs 2',
       'too little progress: 0 messages of tuned acknowledged, but the run needs 2',
       'too little progress: 0 messages of committer acknowledged, but the run needs 2',
       'too little progress: 0 messages of copier acknowledged, but the run needs 2',
-      'too little progress: 0 messages read by member-2, but the run needs 2',
       'too little progress: 0 transactions aborted, but the run needs 1',
     ]);
   });

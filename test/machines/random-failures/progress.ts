@@ -31,17 +31,27 @@ export function progressOf(history: History): Progress {
   };
 }
 
-export function progressProblems({ acknowledged, read, transactions }: Progress, minutes: number): readonly string[] {
-  const lack = (what: string, count: number, perMinute: number): readonly string[] => {
-    const min = Math.ceil(perMinute * minutes);
-    return count >= min ? [] : [`too little progress: ${count} ${what}, but the run needs ${min}`];
-  };
+export function progressProblems(progress: Progress, minutes: number): readonly string[] {
+  const { acknowledged, transactions } = progress;
+  const tuned = [...acknowledged].filter(([client]) => client !== 'default');
   return [
-    ...[...acknowledged].flatMap(([client, count]) => lack(`messages of ${client} acknowledged`, count, MIN_MESSAGES)),
-    ...[...read].flatMap(([client, count]) => lack(`messages read by ${client}`, count, MIN_MESSAGES)),
-    ...lack('transactions committed', transactions.committed, MIN_TRANSACTIONS.committed),
-    ...lack('transactions aborted', transactions.aborted, MIN_TRANSACTIONS.aborted),
+    ...loadProblems(progress, minutes),
+    ...tuned.flatMap(([client, count]) => lack(`messages of ${client} acknowledged`, count, MIN_MESSAGES * minutes)),
+    ...lack('transactions committed', transactions.committed, MIN_TRANSACTIONS.committed * minutes),
+    ...lack('transactions aborted', transactions.aborted, MIN_TRANSACTIONS.aborted * minutes),
   ];
+}
+
+/** Only the default producer and the group. Beside busy loops, producers with short timeouts may give up often. */
+export function loadProblems({ acknowledged, read }: Progress, minutes: number): readonly string[] {
+  return [
+    ...lack('messages of default acknowledged', acknowledged.get('default') ?? 0, MIN_MESSAGES * minutes),
+    ...[...read].flatMap(([client, count]) => lack(`messages read by ${client}`, count, MIN_MESSAGES * minutes)),
+  ];
+}
+
+function lack(what: string, count: number, min: number): readonly string[] {
+  return count >= min ? [] : [`too little progress: ${count} ${what}, but the run needs ${Math.ceil(min)}`];
 }
 
 function countByClient(

@@ -15,7 +15,7 @@ import { Nemesis } from './nemesis.ts';
 import { type NodeEvent, NodeEvents } from './node-events.ts';
 import { type ListedBroker, Operator } from './operator.ts';
 import type { Options } from './options.ts';
-import { progressOf, progressProblems } from './progress.ts';
+import { loadProblems, progressOf, progressProblems } from './progress.ts';
 import { type Schedule, timedLine } from './schedule.ts';
 import { clientLines, clusterLines } from './summary.ts';
 import { Workload } from './workload.ts';
@@ -91,7 +91,7 @@ export class Run {
     const firstPause = this.#nemesis.faults.find(({ kind }) => kind === 'frozen-jvm')?.time ?? null;
     return [
       ...findAnomalies(history).map(anomalyText),
-      ...progressProblems(progress, minutes),
+      ...(mode === 'busy' ? loadProblems : progressProblems)(progress, minutes),
       ...(mode === 'failures' ? [] : harmDone(events, firstPause)),
       ...(mode === 'harmless' && !hasRefusedProbes(this.#nodes.machines) ? ['no probe has met the firewall'] : []),
     ];
