@@ -4,7 +4,8 @@ import { Counters } from '../counters.ts';
 import { drawPlan, SICKNESSES } from './plan.ts';
 import { runSickness } from './run-sickness.ts';
 
-const SEEDS = 30;
+/** A link of the active controller is cut, and a topic needs all three replicas. */
+const CUT_OFF_SEED = 70;
 /** All seeds together must reach these. Otherwise the runs test less than they seem to. */
 const REACHED = [
   ...[...SICKNESSES, 'overload', 'pausedMachine', 'crashedNode'].map((kind) => `fault.${kind}`),
@@ -12,9 +13,20 @@ const REACHED = [
   ...['check.W1', 'check.W7', 'order'],
 ];
 
+/** The first seed of each story and mode, of each sickness, and with a crashed node. */
+function seedsOfEachKind(): readonly number[] {
+  const seeds = new Map<string, number>();
+  for (let seed = 200; seed > 0; seed--) {
+    const { story, mode, faults } = drawPlan(seed);
+    seeds.set(`${story} ${story === 'oneSick' ? faults[0]?.kind : mode}`, seed);
+    if (mode === 'on' && faults.some(({ kind }) => kind === 'crashedNode')) seeds.set('crash', seed);
+  }
+  return [...new Set(seeds.values())];
+}
+
 test('the controllers keep all invariants about sick brokers', () => {
   const counters = new Counters();
-  for (let seed = 1; seed <= SEEDS; seed++) {
+  for (const seed of [...seedsOfEachKind(), CUT_OFF_SEED]) {
     const world = runSickness(drawPlan(seed));
     expect(world.invariants.violation, `seed ${seed}`).toBeNull();
     counters.merge(world.counters);
