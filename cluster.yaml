@@ -139,7 +139,7 @@ sickBrokers:
   # The controller reports a sick broker, but does not act.
   reportOnly: false # default
   # A broker is sick when it or its disk has not responded for this long.
-  stallMs: 1200 # default
+  stallMs: 900 # default
   # A node ends its fenced broker when that has hung for this long. 0: a session, and at least 7 s.
   endAfterMs: 0 # default
 

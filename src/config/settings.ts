@@ -233,7 +233,8 @@ const sickBrokers = {
     what: 'The controller reports a sick broker, but does not act.',
   }),
   // A network that is gone for half a second delays a response by up to 0.7 s, because TCP doubles its pauses.
-  stallMs: milliseconds(1200, 500, HOUR_MS, {
+  // A client with a timeout of 1.5 s must find the new leaders in its first attempt, or it returns to the sick broker.
+  stallMs: milliseconds(900, 500, HOUR_MS, {
     what: 'A broker is sick when it or its disk has not responded for this long.',
   }),
   endAfterMs: milliseconds(0, 0, YEAR_MS, {

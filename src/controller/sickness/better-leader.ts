@@ -20,16 +20,17 @@ export function findBetterLeader(context: ControllerContext, nowMs: number): Bet
       stage === 'SIDELINED' && finding.symptom === 'LINK_BROKEN' && dependents !== null,
   );
   if (broken.length === 0) return null;
-  const voters = context.otherControllers().filter(({ isVoter }) => isVoter);
-  const inContact = voters.filter(({ msSinceLastFetch }) => (msSinceLastFetch ?? SILENT_MS) < SILENT_MS);
   const ends = new Set(broken.flatMap(({ brokerId, finding }) => [brokerId, ...finding.peers]));
-  const cutOff = voters.find((voter) => ends.has(voter.id) && !inContact.includes(voter));
-  if (cutOff === undefined || !isSilent(context, cutOff.id, nowMs)) return null;
+  const others = context.otherControllers();
+  const inContact = others.filter(({ msSinceLastFetch }) => (msSinceLastFetch ?? SILENT_MS) < SILENT_MS);
+  const ownId = [...ends].find((id) => context.isController(id) && !others.some((other) => other.id === id));
+  const isCutOff = (id: number): boolean =>
+    id !== ownId && isSilent(context, id, nowMs) && !inContact.some((other) => other.id === id);
+  const cutOffId = ownId === undefined ? undefined : [...ends].find(isCutOff);
+  if (cutOffId === undefined) return null;
   const better = sickness.reports
     .current(nowMs)
-    .filter(({ nodeId }) => !ends.has(nodeId) && inContact.some(({ id }) => id === nodeId))
-    .find(({ brokers }) =>
-      brokers.some((each) => each.brokerId === cutOff.id && each.hasResponded && !isDelayed(each)),
-    );
-  return better === undefined ? null : { nodeId: better.nodeId, cutOffId: cutOff.id };
+    .filter(({ nodeId }) => !ends.has(nodeId) && inContact.some(({ id, isVoter }) => isVoter && id === nodeId))
+    .find(({ brokers }) => brokers.some((each) => each.brokerId === cutOffId && each.hasResponded && !isDelayed(each)));
+  return better === undefined ? null : { nodeId: better.nodeId, cutOffId };
 }

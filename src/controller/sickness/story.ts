@@ -62,7 +62,10 @@ function actionsOf({ state, options }: Context, { brokerId, finding, dependents,
   else if (dependents !== null && dependents.complete.count > 0) {
     const why = `it may have the only complete copy of ${partitionsText(dependents.complete)}`;
     actions.push(`Its node does not end it, because ${why}. Its clients wait for their request timeout.`);
-  } else actions.push(`Its node ends it when it has hung for ${durationText(endAfterMs(options))}.`);
+  } else
+    actions.push(
+      `Its node ends it after a hang of ${durationText(endAfterMs(options))}, or later if most nodes are overloaded.`,
+    );
   return actions;
 }
 

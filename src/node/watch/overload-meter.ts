@@ -10,7 +10,8 @@ export interface LoadSample {
   readonly lateMs: number;
 }
 
-const MAX_RUNNABLE_PER_CORE = 4;
+/** A broker wakes many threads for each request, so a busy one has several for each core without being slow. */
+const MAX_RUNNABLE_PER_CORE = 8;
 const MAX_THROTTLED_SHARE = 0.75;
 const MAX_LATE_MS = 100;
 /** An overload begins quickly, before the delays that it causes count. It lasts while most samples show it. */

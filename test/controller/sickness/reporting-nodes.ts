@@ -18,7 +18,7 @@ import { brokerEpochOf, createTopics, heartbeat, startKafkaBroker, topic } from 
 import { activeWorld, type World } from '../world.ts';
 
 const STEP_MS = 100;
-export const DEFAULTS: ControllerOptions['sickBrokers'] = {
+export const SICK_BROKERS: ControllerOptions['sickBrokers'] = {
   enabled: true,
   reportOnly: false,
   stallMs: 1200,
@@ -51,7 +51,7 @@ export class ReportingNodes {
 
   /** `replicas`: of the topics t0, t1, …, which have one partition each. The minimum is 2. */
   constructor(replicas: readonly (readonly number[])[], options: Partial<ControllerOptions> = {}, size = 3) {
-    this.world = activeWorld({ minInsyncReplicas: 2, ...options });
+    this.world = activeWorld({ minInsyncReplicas: 2, sickBrokers: SICK_BROKERS, ...options });
     this.ids = Array.from({ length: size }, (_, i) => i + 1);
     for (const id of this.ids) startKafkaBroker(this.world, id);
     this.#topics = replicas.map((each, i) => {

@@ -4,7 +4,7 @@ import { watchedBy } from '../../../src/controller/sickness/watch-plan.ts';
 import type { AlterPartitionReply, ReportNodeReply } from '../../../src/schema/commands/commands.ts';
 import { brokerEpochOf, heartbeat, named, newIsr, startKafkaBroker } from '../requests.ts';
 import { activeWorld } from '../world.ts';
-import { ALL_IN_SYNC, DEFAULTS, type Fault, ReportingNodes, SPREAD, WITHOUT_1 } from './reporting-nodes.ts';
+import { ALL_IN_SYNC, type Fault, ReportingNodes, SICK_BROKERS, SPREAD, WITHOUT_1 } from './reporting-nodes.ts';
 
 const KINDS = ['port', 'frozen', 'lost', 'slow-link', 'hung-disk', 'slow-disk'] as const;
 
@@ -130,9 +130,9 @@ test('forgets the complaints of nodes that have stopped reporting', () => {
 });
 
 test.each([
-  [{ sickBrokers: { ...DEFAULTS, reportOnly: true } }, ['1 DISK_HUNG REPORTED']],
+  [{ sickBrokers: { ...SICK_BROKERS, reportOnly: true } }, ['1 DISK_HUNG REPORTED']],
   [{ fastFencing: false }, ['1 DISK_HUNG REPORTED']],
-  [{ sickBrokers: { ...DEFAULTS, enabled: false } }, []],
+  [{ sickBrokers: { ...SICK_BROKERS, enabled: false } }, []],
 ])('does not act with %j', (options, sick) => {
   const nodes = new ReportingNodes(SPREAD, options);
   nodes.inject({ kind: 'hung-disk', node: 1 });

@@ -3,7 +3,7 @@ import { ELIGIBLE_LEADER_REPLICAS, ELR_FEATURE, METADATA_VERSION } from '../../.
 import type { ExplainReply } from '../../../src/schema/commands/commands.ts';
 import { partitionsNamed, successorOf } from '../moves/move-world.ts';
 import { createTopics, demotion, heartbeat, topic } from '../requests.ts';
-import { ALL_IN_SYNC, DEFAULTS, type Fault, ReportingNodes, SPREAD, WITHOUT_1 } from './reporting-nodes.ts';
+import { ALL_IN_SYNC, type Fault, ReportingNodes, SICK_BROKERS, SPREAD, WITHOUT_1 } from './reporting-nodes.ts';
 
 const promote = { kind: 'PromoteBrokers', brokerIds: [1], validateOnly: false } as const;
 
@@ -144,7 +144,7 @@ test('ends no broker for a pause of 5 s, even with a short session, unless the s
   const ended = [0, 2_000].map((endAfterMs) => {
     const nodes = new ReportingNodes(SPREAD, {
       brokerSessionTimeoutMs: 2_000,
-      sickBrokers: { ...DEFAULTS, endAfterMs },
+      sickBrokers: { ...SICK_BROKERS, endAfterMs },
     });
     nodes.inject({ kind: 'frozen', node: 1 });
     nodes.pass(5_200);
@@ -249,6 +249,7 @@ test('hands over to a controller that reaches the node which the active one has 
       msSinceLastFetch: id === 2 ? msSinceLastFetch : 0,
     }));
   };
+  nodes.world.nodeId = 1;
   nodes.inject({ kind: 'cut', node: 1, other: 2 });
   nodes.mute.add(2);
   nodes.silent.add(2);
@@ -258,6 +259,9 @@ test('hands over to a controller that reaches the node which the active one has 
   contact(1_400);
   expect(nodes.world.controller.betterLeader(nodes.world.nowMs)).toEqual({ nodeId: 3, cutOffId: 2 });
   expect(nodes.sick).toEqual(['2 LINK_BROKEN SIDELINED']);
+  // The same for a node that has only a broker.
+  nodes.world.otherControllers = nodes.world.otherControllers.filter(({ id }) => id !== 2);
+  expect(nodes.world.controller.betterLeader(nodes.world.nowMs)).toEqual({ nodeId: 3, cutOffId: 2 });
 });
 
 test('explains who saw what, what was done, and what to fix', () => {

@@ -5,7 +5,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import { type LoadSample, OverloadMeter } from '../../../src/node/watch/overload-meter.ts';
 import { ProcessorLoad } from '../../../src/node/watch/processor-load.ts';
 
-const NORMAL: LoadSample = { runnablePerCore: 3.5, throttledShare: 0.5, lateMs: 50 };
+const NORMAL: LoadSample = { runnablePerCore: 7.5, throttledShare: 0.5, lateMs: 50 };
 
 /** `pattern`: `x` for a sample with `high`, `.` for a normal one. Returns the verdicts in the same form. */
 function verdicts(pattern: string, high: Partial<LoadSample> = { runnablePerCore: 10 }): string {
@@ -16,7 +16,7 @@ function verdicts(pattern: string, high: Partial<LoadSample> = { runnablePerCore
   });
 }
 
-test.each([{ runnablePerCore: 4 }, { throttledShare: 1 }, { lateMs: 300 }])('four samples with %o begin it', (high) => {
+test.each([{ runnablePerCore: 8 }, { throttledShare: 1 }, { lateMs: 300 }])('four samples with %o begin it', (high) => {
   expect(verdicts('.xxxxx', high)).toBe('....xx');
 });
 

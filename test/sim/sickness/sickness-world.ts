@@ -2,8 +2,10 @@
  * Nodes with a Kafka broker each, three of them with a controller. The controllers run the production driver on
  * simulated disks, clocks and network, with the default timers.
  */
+
 import { failure } from '../../../src/base/error.ts';
 import { randomUuid } from '../../../src/base/uuid.ts';
+import { SETTINGS } from '../../../src/config/settings.ts';
 import type { DriverOptions } from '../../../src/engine/driver/options.ts';
 import type { Command } from '../../../src/schema/commands/commands.ts';
 import type { CommandResult } from '../../../src/schema/descriptions.ts';
@@ -152,6 +154,11 @@ function optionsOf({ mode, endAfterMs }: Plan, scenario: Scenario, id: number): 
   return {
     ...options,
     timers: { ...options.timers, brokerHeartbeatIntervalMs: 2_000, flushBoundMs: 2_000 },
-    sickBrokers: { enabled: mode !== 'off', reportOnly: mode === 'reportOnly', stallMs: 1_200, endAfterMs },
+    sickBrokers: {
+      enabled: mode !== 'off',
+      reportOnly: mode === 'reportOnly',
+      stallMs: SETTINGS.sickBrokers.stallMs.default,
+      endAfterMs,
+    },
   };
 }

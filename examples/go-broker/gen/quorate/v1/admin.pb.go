@@ -3746,7 +3746,9 @@ type BrokerDescription struct {
 	// Left out: it is not demoted.
 	Demotion *Demotion `protobuf:"bytes,16,opt,name=demotion,proto3" json:"demotion,omitempty"`
 	// Left out: it is not sick, or the controller is not the active one.
-	Sickness      *Sickness `protobuf:"bytes,17,opt,name=sickness,proto3" json:"sickness,omitempty"`
+	Sickness *Sickness `protobuf:"bytes,17,opt,name=sickness,proto3" json:"sickness,omitempty"`
+	// Left out for a native broker.
+	DiskSpace     *DiskSpace `protobuf:"bytes,18,opt,name=disk_space,json=diskSpace,proto3" json:"disk_space,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -3900,6 +3902,13 @@ func (x *BrokerDescription) GetSickness() *Sickness {
 	return nil
 }
 
+func (x *BrokerDescription) GetDiskSpace() *DiskSpace {
+	if x != nil {
+		return x.DiskSpace
+	}
+	return nil
+}
+
 // The story of a sick broker. The texts are complete sentences.
 type Sickness struct {
 	state   protoimpl.MessageState `protogen:"open.v1"`
@@ -3989,6 +3998,158 @@ func (x *Sickness) GetRemedy() string {
 	return ""
 }
 
+// The free space of a Kafka broker's log directories. Old figures are never included.
+type DiskSpace struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// Those that have not failed. Empty if the space is not known.
+	Directories []*DirectorySpace `protobuf:"bytes,1,rep,name=directories,proto3" json:"directories,omitempty"`
+	// The part of each disk that should stay free. Left out: the checks of disk space are turned off.
+	ReservePercent *uint32 `protobuf:"varint,2,opt,name=reserve_percent,json=reservePercent,proto3,oneof" json:"reserve_percent,omitempty"`
+	// Why the space is not known.
+	Problem *string `protobuf:"bytes,3,opt,name=problem,proto3,oneof" json:"problem,omitempty"`
+	// Whether that is because the last request to the broker has failed.
+	RequestFailed bool `protobuf:"varint,4,opt,name=request_failed,json=requestFailed,proto3" json:"request_failed,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *DiskSpace) Reset() {
+	*x = DiskSpace{}
+	mi := &file_quorate_v1_admin_proto_msgTypes[27]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *DiskSpace) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*DiskSpace) ProtoMessage() {}
+
+func (x *DiskSpace) ProtoReflect() protoreflect.Message {
+	mi := &file_quorate_v1_admin_proto_msgTypes[27]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use DiskSpace.ProtoReflect.Descriptor instead.
+func (*DiskSpace) Descriptor() ([]byte, []int) {
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{27}
+}
+
+func (x *DiskSpace) GetDirectories() []*DirectorySpace {
+	if x != nil {
+		return x.Directories
+	}
+	return nil
+}
+
+func (x *DiskSpace) GetReservePercent() uint32 {
+	if x != nil && x.ReservePercent != nil {
+		return *x.ReservePercent
+	}
+	return 0
+}
+
+func (x *DiskSpace) GetProblem() string {
+	if x != nil && x.Problem != nil {
+		return *x.Problem
+	}
+	return ""
+}
+
+func (x *DiskSpace) GetRequestFailed() bool {
+	if x != nil {
+		return x.RequestFailed
+	}
+	return false
+}
+
+// The disk of one log directory.
+type DirectorySpace struct {
+	state      protoimpl.MessageState `protogen:"open.v1"`
+	Path       string                 `protobuf:"bytes,1,opt,name=path,proto3" json:"path,omitempty"`
+	TotalBytes uint64                 `protobuf:"varint,2,opt,name=total_bytes,json=totalBytes,proto3" json:"total_bytes,omitempty"`
+	FreeBytes  uint64                 `protobuf:"varint,3,opt,name=free_bytes,json=freeBytes,proto3" json:"free_bytes,omitempty"`
+	// Less than the reserve is free.
+	IsNearlyFull bool `protobuf:"varint,4,opt,name=is_nearly_full,json=isNearlyFull,proto3" json:"is_nearly_full,omitempty"`
+	// An estimate from the trend. Left out: the free space does not fall steadily, or it is too early to say.
+	MsUntilFull   *uint64 `protobuf:"varint,5,opt,name=ms_until_full,json=msUntilFull,proto3,oneof" json:"ms_until_full,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *DirectorySpace) Reset() {
+	*x = DirectorySpace{}
+	mi := &file_quorate_v1_admin_proto_msgTypes[28]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *DirectorySpace) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*DirectorySpace) ProtoMessage() {}
+
+func (x *DirectorySpace) ProtoReflect() protoreflect.Message {
+	mi := &file_quorate_v1_admin_proto_msgTypes[28]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use DirectorySpace.ProtoReflect.Descriptor instead.
+func (*DirectorySpace) Descriptor() ([]byte, []int) {
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{28}
+}
+
+func (x *DirectorySpace) GetPath() string {
+	if x != nil {
+		return x.Path
+	}
+	return ""
+}
+
+func (x *DirectorySpace) GetTotalBytes() uint64 {
+	if x != nil {
+		return x.TotalBytes
+	}
+	return 0
+}
+
+func (x *DirectorySpace) GetFreeBytes() uint64 {
+	if x != nil {
+		return x.FreeBytes
+	}
+	return 0
+}
+
+func (x *DirectorySpace) GetIsNearlyFull() bool {
+	if x != nil {
+		return x.IsNearlyFull
+	}
+	return false
+}
+
+func (x *DirectorySpace) GetMsUntilFull() uint64 {
+	if x != nil && x.MsUntilFull != nil {
+		return *x.MsUntilFull
+	}
+	return 0
+}
+
 // The min.insync.replicas that a Kafka broker applies to topics without a value of their own.
 type BrokerMinInsyncReplicas struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
@@ -4004,7 +4165,7 @@ type BrokerMinInsyncReplicas struct {
 
 func (x *BrokerMinInsyncReplicas) Reset() {
 	*x = BrokerMinInsyncReplicas{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[27]
+	mi := &file_quorate_v1_admin_proto_msgTypes[29]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4016,7 +4177,7 @@ func (x *BrokerMinInsyncReplicas) String() string {
 func (*BrokerMinInsyncReplicas) ProtoMessage() {}
 
 func (x *BrokerMinInsyncReplicas) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[27]
+	mi := &file_quorate_v1_admin_proto_msgTypes[29]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4029,7 +4190,7 @@ func (x *BrokerMinInsyncReplicas) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BrokerMinInsyncReplicas.ProtoReflect.Descriptor instead.
 func (*BrokerMinInsyncReplicas) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{27}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{29}
 }
 
 func (x *BrokerMinInsyncReplicas) GetValue() uint32 {
@@ -4063,7 +4224,7 @@ type UnregisterBrokerRequest struct {
 
 func (x *UnregisterBrokerRequest) Reset() {
 	*x = UnregisterBrokerRequest{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[28]
+	mi := &file_quorate_v1_admin_proto_msgTypes[30]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4075,7 +4236,7 @@ func (x *UnregisterBrokerRequest) String() string {
 func (*UnregisterBrokerRequest) ProtoMessage() {}
 
 func (x *UnregisterBrokerRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[28]
+	mi := &file_quorate_v1_admin_proto_msgTypes[30]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4088,7 +4249,7 @@ func (x *UnregisterBrokerRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use UnregisterBrokerRequest.ProtoReflect.Descriptor instead.
 func (*UnregisterBrokerRequest) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{28}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{30}
 }
 
 func (x *UnregisterBrokerRequest) GetBrokerId() int32 {
@@ -4113,7 +4274,7 @@ type UnregisterBrokerResponse struct {
 
 func (x *UnregisterBrokerResponse) Reset() {
 	*x = UnregisterBrokerResponse{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[29]
+	mi := &file_quorate_v1_admin_proto_msgTypes[31]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4125,7 +4286,7 @@ func (x *UnregisterBrokerResponse) String() string {
 func (*UnregisterBrokerResponse) ProtoMessage() {}
 
 func (x *UnregisterBrokerResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[29]
+	mi := &file_quorate_v1_admin_proto_msgTypes[31]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4138,7 +4299,7 @@ func (x *UnregisterBrokerResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use UnregisterBrokerResponse.ProtoReflect.Descriptor instead.
 func (*UnregisterBrokerResponse) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{29}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{31}
 }
 
 type ConfigResource struct {
@@ -4152,7 +4313,7 @@ type ConfigResource struct {
 
 func (x *ConfigResource) Reset() {
 	*x = ConfigResource{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[30]
+	mi := &file_quorate_v1_admin_proto_msgTypes[32]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4164,7 +4325,7 @@ func (x *ConfigResource) String() string {
 func (*ConfigResource) ProtoMessage() {}
 
 func (x *ConfigResource) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[30]
+	mi := &file_quorate_v1_admin_proto_msgTypes[32]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4177,7 +4338,7 @@ func (x *ConfigResource) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ConfigResource.ProtoReflect.Descriptor instead.
 func (*ConfigResource) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{30}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{32}
 }
 
 func (x *ConfigResource) GetType() ConfigResourceType {
@@ -4206,7 +4367,7 @@ type AlterConfigsRequest struct {
 
 func (x *AlterConfigsRequest) Reset() {
 	*x = AlterConfigsRequest{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[31]
+	mi := &file_quorate_v1_admin_proto_msgTypes[33]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4218,7 +4379,7 @@ func (x *AlterConfigsRequest) String() string {
 func (*AlterConfigsRequest) ProtoMessage() {}
 
 func (x *AlterConfigsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[31]
+	mi := &file_quorate_v1_admin_proto_msgTypes[33]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4231,7 +4392,7 @@ func (x *AlterConfigsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AlterConfigsRequest.ProtoReflect.Descriptor instead.
 func (*AlterConfigsRequest) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{31}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{33}
 }
 
 func (x *AlterConfigsRequest) GetResources() []*AlterConfigsRequest_Resource {
@@ -4265,7 +4426,7 @@ type AlterConfigsResponse struct {
 
 func (x *AlterConfigsResponse) Reset() {
 	*x = AlterConfigsResponse{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[32]
+	mi := &file_quorate_v1_admin_proto_msgTypes[34]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4277,7 +4438,7 @@ func (x *AlterConfigsResponse) String() string {
 func (*AlterConfigsResponse) ProtoMessage() {}
 
 func (x *AlterConfigsResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[32]
+	mi := &file_quorate_v1_admin_proto_msgTypes[34]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4290,7 +4451,7 @@ func (x *AlterConfigsResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AlterConfigsResponse.ProtoReflect.Descriptor instead.
 func (*AlterConfigsResponse) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{32}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{34}
 }
 
 func (x *AlterConfigsResponse) GetResources() []*AlteredResource {
@@ -4311,7 +4472,7 @@ type AlteredResource struct {
 
 func (x *AlteredResource) Reset() {
 	*x = AlteredResource{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[33]
+	mi := &file_quorate_v1_admin_proto_msgTypes[35]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4323,7 +4484,7 @@ func (x *AlteredResource) String() string {
 func (*AlteredResource) ProtoMessage() {}
 
 func (x *AlteredResource) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[33]
+	mi := &file_quorate_v1_admin_proto_msgTypes[35]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4336,7 +4497,7 @@ func (x *AlteredResource) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AlteredResource.ProtoReflect.Descriptor instead.
 func (*AlteredResource) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{33}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{35}
 }
 
 func (x *AlteredResource) GetResource() *ConfigResource {
@@ -4365,7 +4526,7 @@ type IncrementalAlterConfigsRequest struct {
 
 func (x *IncrementalAlterConfigsRequest) Reset() {
 	*x = IncrementalAlterConfigsRequest{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[34]
+	mi := &file_quorate_v1_admin_proto_msgTypes[36]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4377,7 +4538,7 @@ func (x *IncrementalAlterConfigsRequest) String() string {
 func (*IncrementalAlterConfigsRequest) ProtoMessage() {}
 
 func (x *IncrementalAlterConfigsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[34]
+	mi := &file_quorate_v1_admin_proto_msgTypes[36]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4390,7 +4551,7 @@ func (x *IncrementalAlterConfigsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use IncrementalAlterConfigsRequest.ProtoReflect.Descriptor instead.
 func (*IncrementalAlterConfigsRequest) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{34}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{36}
 }
 
 func (x *IncrementalAlterConfigsRequest) GetResources() []*IncrementalAlterConfigsRequest_Resource {
@@ -4424,7 +4585,7 @@ type IncrementalAlterConfigsResponse struct {
 
 func (x *IncrementalAlterConfigsResponse) Reset() {
 	*x = IncrementalAlterConfigsResponse{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[35]
+	mi := &file_quorate_v1_admin_proto_msgTypes[37]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4436,7 +4597,7 @@ func (x *IncrementalAlterConfigsResponse) String() string {
 func (*IncrementalAlterConfigsResponse) ProtoMessage() {}
 
 func (x *IncrementalAlterConfigsResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[35]
+	mi := &file_quorate_v1_admin_proto_msgTypes[37]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4449,7 +4610,7 @@ func (x *IncrementalAlterConfigsResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use IncrementalAlterConfigsResponse.ProtoReflect.Descriptor instead.
 func (*IncrementalAlterConfigsResponse) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{35}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{37}
 }
 
 func (x *IncrementalAlterConfigsResponse) GetResources() []*AlteredResource {
@@ -4472,7 +4633,7 @@ type DescribeConfigsRequest struct {
 
 func (x *DescribeConfigsRequest) Reset() {
 	*x = DescribeConfigsRequest{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[36]
+	mi := &file_quorate_v1_admin_proto_msgTypes[38]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4484,7 +4645,7 @@ func (x *DescribeConfigsRequest) String() string {
 func (*DescribeConfigsRequest) ProtoMessage() {}
 
 func (x *DescribeConfigsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[36]
+	mi := &file_quorate_v1_admin_proto_msgTypes[38]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4497,7 +4658,7 @@ func (x *DescribeConfigsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribeConfigsRequest.ProtoReflect.Descriptor instead.
 func (*DescribeConfigsRequest) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{36}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{38}
 }
 
 func (x *DescribeConfigsRequest) GetResources() []*DescribeConfigsRequest_Resource {
@@ -4540,7 +4701,7 @@ type DescribeConfigsResponse struct {
 
 func (x *DescribeConfigsResponse) Reset() {
 	*x = DescribeConfigsResponse{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[37]
+	mi := &file_quorate_v1_admin_proto_msgTypes[39]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4552,7 +4713,7 @@ func (x *DescribeConfigsResponse) String() string {
 func (*DescribeConfigsResponse) ProtoMessage() {}
 
 func (x *DescribeConfigsResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[37]
+	mi := &file_quorate_v1_admin_proto_msgTypes[39]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4565,7 +4726,7 @@ func (x *DescribeConfigsResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribeConfigsResponse.ProtoReflect.Descriptor instead.
 func (*DescribeConfigsResponse) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{37}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{39}
 }
 
 func (x *DescribeConfigsResponse) GetResources() []*DescribeConfigsResponse_Resource {
@@ -4594,7 +4755,7 @@ type ListConfigResourcesRequest struct {
 
 func (x *ListConfigResourcesRequest) Reset() {
 	*x = ListConfigResourcesRequest{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[38]
+	mi := &file_quorate_v1_admin_proto_msgTypes[40]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4606,7 +4767,7 @@ func (x *ListConfigResourcesRequest) String() string {
 func (*ListConfigResourcesRequest) ProtoMessage() {}
 
 func (x *ListConfigResourcesRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[38]
+	mi := &file_quorate_v1_admin_proto_msgTypes[40]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4619,7 +4780,7 @@ func (x *ListConfigResourcesRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListConfigResourcesRequest.ProtoReflect.Descriptor instead.
 func (*ListConfigResourcesRequest) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{38}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{40}
 }
 
 func (x *ListConfigResourcesRequest) GetTypes() []ConfigResourceType {
@@ -4655,7 +4816,7 @@ type ListConfigResourcesResponse struct {
 
 func (x *ListConfigResourcesResponse) Reset() {
 	*x = ListConfigResourcesResponse{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[39]
+	mi := &file_quorate_v1_admin_proto_msgTypes[41]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4667,7 +4828,7 @@ func (x *ListConfigResourcesResponse) String() string {
 func (*ListConfigResourcesResponse) ProtoMessage() {}
 
 func (x *ListConfigResourcesResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[39]
+	mi := &file_quorate_v1_admin_proto_msgTypes[41]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4680,7 +4841,7 @@ func (x *ListConfigResourcesResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListConfigResourcesResponse.ProtoReflect.Descriptor instead.
 func (*ListConfigResourcesResponse) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{39}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{41}
 }
 
 func (x *ListConfigResourcesResponse) GetResources() []*ConfigResource {
@@ -4709,7 +4870,7 @@ type AlterPartitionReassignmentsRequest struct {
 
 func (x *AlterPartitionReassignmentsRequest) Reset() {
 	*x = AlterPartitionReassignmentsRequest{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[40]
+	mi := &file_quorate_v1_admin_proto_msgTypes[42]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4721,7 +4882,7 @@ func (x *AlterPartitionReassignmentsRequest) String() string {
 func (*AlterPartitionReassignmentsRequest) ProtoMessage() {}
 
 func (x *AlterPartitionReassignmentsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[40]
+	mi := &file_quorate_v1_admin_proto_msgTypes[42]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4734,7 +4895,7 @@ func (x *AlterPartitionReassignmentsRequest) ProtoReflect() protoreflect.Message
 
 // Deprecated: Use AlterPartitionReassignmentsRequest.ProtoReflect.Descriptor instead.
 func (*AlterPartitionReassignmentsRequest) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{40}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{42}
 }
 
 func (x *AlterPartitionReassignmentsRequest) GetTopics() []*AlterPartitionReassignmentsRequest_Topic {
@@ -4768,7 +4929,7 @@ type AlterPartitionReassignmentsResponse struct {
 
 func (x *AlterPartitionReassignmentsResponse) Reset() {
 	*x = AlterPartitionReassignmentsResponse{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[41]
+	mi := &file_quorate_v1_admin_proto_msgTypes[43]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4780,7 +4941,7 @@ func (x *AlterPartitionReassignmentsResponse) String() string {
 func (*AlterPartitionReassignmentsResponse) ProtoMessage() {}
 
 func (x *AlterPartitionReassignmentsResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[41]
+	mi := &file_quorate_v1_admin_proto_msgTypes[43]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4793,7 +4954,7 @@ func (x *AlterPartitionReassignmentsResponse) ProtoReflect() protoreflect.Messag
 
 // Deprecated: Use AlterPartitionReassignmentsResponse.ProtoReflect.Descriptor instead.
 func (*AlterPartitionReassignmentsResponse) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{41}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{43}
 }
 
 func (x *AlterPartitionReassignmentsResponse) GetTopics() []*AlterPartitionReassignmentsResponse_Topic {
@@ -4815,7 +4976,7 @@ type ListPartitionReassignmentsRequest struct {
 
 func (x *ListPartitionReassignmentsRequest) Reset() {
 	*x = ListPartitionReassignmentsRequest{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[42]
+	mi := &file_quorate_v1_admin_proto_msgTypes[44]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4827,7 +4988,7 @@ func (x *ListPartitionReassignmentsRequest) String() string {
 func (*ListPartitionReassignmentsRequest) ProtoMessage() {}
 
 func (x *ListPartitionReassignmentsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[42]
+	mi := &file_quorate_v1_admin_proto_msgTypes[44]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4840,7 +5001,7 @@ func (x *ListPartitionReassignmentsRequest) ProtoReflect() protoreflect.Message 
 
 // Deprecated: Use ListPartitionReassignmentsRequest.ProtoReflect.Descriptor instead.
 func (*ListPartitionReassignmentsRequest) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{42}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{44}
 }
 
 func (x *ListPartitionReassignmentsRequest) GetTopics() *ListPartitionReassignmentsRequest_Selection {
@@ -4876,7 +5037,7 @@ type ListPartitionReassignmentsResponse struct {
 
 func (x *ListPartitionReassignmentsResponse) Reset() {
 	*x = ListPartitionReassignmentsResponse{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[43]
+	mi := &file_quorate_v1_admin_proto_msgTypes[45]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4888,7 +5049,7 @@ func (x *ListPartitionReassignmentsResponse) String() string {
 func (*ListPartitionReassignmentsResponse) ProtoMessage() {}
 
 func (x *ListPartitionReassignmentsResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[43]
+	mi := &file_quorate_v1_admin_proto_msgTypes[45]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4901,7 +5062,7 @@ func (x *ListPartitionReassignmentsResponse) ProtoReflect() protoreflect.Message
 
 // Deprecated: Use ListPartitionReassignmentsResponse.ProtoReflect.Descriptor instead.
 func (*ListPartitionReassignmentsResponse) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{43}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{45}
 }
 
 func (x *ListPartitionReassignmentsResponse) GetTopics() []*ListPartitionReassignmentsResponse_Topic {
@@ -4935,7 +5096,7 @@ type Acl struct {
 
 func (x *Acl) Reset() {
 	*x = Acl{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[44]
+	mi := &file_quorate_v1_admin_proto_msgTypes[46]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4947,7 +5108,7 @@ func (x *Acl) String() string {
 func (*Acl) ProtoMessage() {}
 
 func (x *Acl) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[44]
+	mi := &file_quorate_v1_admin_proto_msgTypes[46]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4960,7 +5121,7 @@ func (x *Acl) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Acl.ProtoReflect.Descriptor instead.
 func (*Acl) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{44}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{46}
 }
 
 func (x *Acl) GetResourceType() AclResourceType {
@@ -5028,7 +5189,7 @@ type AclFilter struct {
 
 func (x *AclFilter) Reset() {
 	*x = AclFilter{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[45]
+	mi := &file_quorate_v1_admin_proto_msgTypes[47]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5040,7 +5201,7 @@ func (x *AclFilter) String() string {
 func (*AclFilter) ProtoMessage() {}
 
 func (x *AclFilter) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[45]
+	mi := &file_quorate_v1_admin_proto_msgTypes[47]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5053,7 +5214,7 @@ func (x *AclFilter) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AclFilter.ProtoReflect.Descriptor instead.
 func (*AclFilter) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{45}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{47}
 }
 
 func (x *AclFilter) GetResourceType() AclResourceType {
@@ -5117,7 +5278,7 @@ type CreateAclsRequest struct {
 
 func (x *CreateAclsRequest) Reset() {
 	*x = CreateAclsRequest{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[46]
+	mi := &file_quorate_v1_admin_proto_msgTypes[48]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5129,7 +5290,7 @@ func (x *CreateAclsRequest) String() string {
 func (*CreateAclsRequest) ProtoMessage() {}
 
 func (x *CreateAclsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[46]
+	mi := &file_quorate_v1_admin_proto_msgTypes[48]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5142,7 +5303,7 @@ func (x *CreateAclsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CreateAclsRequest.ProtoReflect.Descriptor instead.
 func (*CreateAclsRequest) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{46}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{48}
 }
 
 func (x *CreateAclsRequest) GetAcls() []*Acl {
@@ -5176,7 +5337,7 @@ type CreateAclsResponse struct {
 
 func (x *CreateAclsResponse) Reset() {
 	*x = CreateAclsResponse{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[47]
+	mi := &file_quorate_v1_admin_proto_msgTypes[49]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5188,7 +5349,7 @@ func (x *CreateAclsResponse) String() string {
 func (*CreateAclsResponse) ProtoMessage() {}
 
 func (x *CreateAclsResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[47]
+	mi := &file_quorate_v1_admin_proto_msgTypes[49]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5201,7 +5362,7 @@ func (x *CreateAclsResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CreateAclsResponse.ProtoReflect.Descriptor instead.
 func (*CreateAclsResponse) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{47}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{49}
 }
 
 func (x *CreateAclsResponse) GetResults() []*CreateAclsResponse_Result {
@@ -5223,7 +5384,7 @@ type DeleteAclsRequest struct {
 
 func (x *DeleteAclsRequest) Reset() {
 	*x = DeleteAclsRequest{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[48]
+	mi := &file_quorate_v1_admin_proto_msgTypes[50]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5235,7 +5396,7 @@ func (x *DeleteAclsRequest) String() string {
 func (*DeleteAclsRequest) ProtoMessage() {}
 
 func (x *DeleteAclsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[48]
+	mi := &file_quorate_v1_admin_proto_msgTypes[50]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5248,7 +5409,7 @@ func (x *DeleteAclsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DeleteAclsRequest.ProtoReflect.Descriptor instead.
 func (*DeleteAclsRequest) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{48}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{50}
 }
 
 func (x *DeleteAclsRequest) GetFilters() []*AclFilter {
@@ -5282,7 +5443,7 @@ type DeleteAclsResponse struct {
 
 func (x *DeleteAclsResponse) Reset() {
 	*x = DeleteAclsResponse{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[49]
+	mi := &file_quorate_v1_admin_proto_msgTypes[51]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5294,7 +5455,7 @@ func (x *DeleteAclsResponse) String() string {
 func (*DeleteAclsResponse) ProtoMessage() {}
 
 func (x *DeleteAclsResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[49]
+	mi := &file_quorate_v1_admin_proto_msgTypes[51]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5307,7 +5468,7 @@ func (x *DeleteAclsResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DeleteAclsResponse.ProtoReflect.Descriptor instead.
 func (*DeleteAclsResponse) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{49}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{51}
 }
 
 func (x *DeleteAclsResponse) GetResults() []*DeleteAclsResponse_Result {
@@ -5329,7 +5490,7 @@ type DescribeAclsRequest struct {
 
 func (x *DescribeAclsRequest) Reset() {
 	*x = DescribeAclsRequest{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[50]
+	mi := &file_quorate_v1_admin_proto_msgTypes[52]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5341,7 +5502,7 @@ func (x *DescribeAclsRequest) String() string {
 func (*DescribeAclsRequest) ProtoMessage() {}
 
 func (x *DescribeAclsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[50]
+	mi := &file_quorate_v1_admin_proto_msgTypes[52]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5354,7 +5515,7 @@ func (x *DescribeAclsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribeAclsRequest.ProtoReflect.Descriptor instead.
 func (*DescribeAclsRequest) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{50}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{52}
 }
 
 func (x *DescribeAclsRequest) GetFilter() *AclFilter {
@@ -5390,7 +5551,7 @@ type DescribeAclsResponse struct {
 
 func (x *DescribeAclsResponse) Reset() {
 	*x = DescribeAclsResponse{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[51]
+	mi := &file_quorate_v1_admin_proto_msgTypes[53]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5402,7 +5563,7 @@ func (x *DescribeAclsResponse) String() string {
 func (*DescribeAclsResponse) ProtoMessage() {}
 
 func (x *DescribeAclsResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[51]
+	mi := &file_quorate_v1_admin_proto_msgTypes[53]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5415,7 +5576,7 @@ func (x *DescribeAclsResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribeAclsResponse.ProtoReflect.Descriptor instead.
 func (*DescribeAclsResponse) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{51}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{53}
 }
 
 func (x *DescribeAclsResponse) GetAcls() []*Acl {
@@ -5449,7 +5610,7 @@ type PartitionMove struct {
 
 func (x *PartitionMove) Reset() {
 	*x = PartitionMove{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[52]
+	mi := &file_quorate_v1_admin_proto_msgTypes[54]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5461,7 +5622,7 @@ func (x *PartitionMove) String() string {
 func (*PartitionMove) ProtoMessage() {}
 
 func (x *PartitionMove) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[52]
+	mi := &file_quorate_v1_admin_proto_msgTypes[54]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5474,7 +5635,7 @@ func (x *PartitionMove) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PartitionMove.ProtoReflect.Descriptor instead.
 func (*PartitionMove) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{52}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{54}
 }
 
 func (x *PartitionMove) GetTopic() string {
@@ -5533,7 +5694,7 @@ type StartMoveJobRequest struct {
 
 func (x *StartMoveJobRequest) Reset() {
 	*x = StartMoveJobRequest{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[53]
+	mi := &file_quorate_v1_admin_proto_msgTypes[55]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5545,7 +5706,7 @@ func (x *StartMoveJobRequest) String() string {
 func (*StartMoveJobRequest) ProtoMessage() {}
 
 func (x *StartMoveJobRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[53]
+	mi := &file_quorate_v1_admin_proto_msgTypes[55]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5558,7 +5719,7 @@ func (x *StartMoveJobRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use StartMoveJobRequest.ProtoReflect.Descriptor instead.
 func (*StartMoveJobRequest) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{53}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{55}
 }
 
 func (x *StartMoveJobRequest) GetType() MoveJobType {
@@ -5621,7 +5782,7 @@ type StartMoveJobResponse struct {
 
 func (x *StartMoveJobResponse) Reset() {
 	*x = StartMoveJobResponse{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[54]
+	mi := &file_quorate_v1_admin_proto_msgTypes[56]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5633,7 +5794,7 @@ func (x *StartMoveJobResponse) String() string {
 func (*StartMoveJobResponse) ProtoMessage() {}
 
 func (x *StartMoveJobResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[54]
+	mi := &file_quorate_v1_admin_proto_msgTypes[56]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5646,7 +5807,7 @@ func (x *StartMoveJobResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use StartMoveJobResponse.ProtoReflect.Descriptor instead.
 func (*StartMoveJobResponse) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{54}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{56}
 }
 
 func (x *StartMoveJobResponse) GetJobId() uint32 {
@@ -5674,7 +5835,7 @@ type CancelMoveJobRequest struct {
 
 func (x *CancelMoveJobRequest) Reset() {
 	*x = CancelMoveJobRequest{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[55]
+	mi := &file_quorate_v1_admin_proto_msgTypes[57]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5686,7 +5847,7 @@ func (x *CancelMoveJobRequest) String() string {
 func (*CancelMoveJobRequest) ProtoMessage() {}
 
 func (x *CancelMoveJobRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[55]
+	mi := &file_quorate_v1_admin_proto_msgTypes[57]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5699,7 +5860,7 @@ func (x *CancelMoveJobRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CancelMoveJobRequest.ProtoReflect.Descriptor instead.
 func (*CancelMoveJobRequest) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{55}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{57}
 }
 
 func (x *CancelMoveJobRequest) GetJobId() uint32 {
@@ -5731,7 +5892,7 @@ type CancelMoveJobResponse struct {
 
 func (x *CancelMoveJobResponse) Reset() {
 	*x = CancelMoveJobResponse{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[56]
+	mi := &file_quorate_v1_admin_proto_msgTypes[58]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5743,7 +5904,7 @@ func (x *CancelMoveJobResponse) String() string {
 func (*CancelMoveJobResponse) ProtoMessage() {}
 
 func (x *CancelMoveJobResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[56]
+	mi := &file_quorate_v1_admin_proto_msgTypes[58]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5756,7 +5917,7 @@ func (x *CancelMoveJobResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CancelMoveJobResponse.ProtoReflect.Descriptor instead.
 func (*CancelMoveJobResponse) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{56}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{58}
 }
 
 type RecommissionBrokerRequest struct {
@@ -5770,7 +5931,7 @@ type RecommissionBrokerRequest struct {
 
 func (x *RecommissionBrokerRequest) Reset() {
 	*x = RecommissionBrokerRequest{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[57]
+	mi := &file_quorate_v1_admin_proto_msgTypes[59]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5782,7 +5943,7 @@ func (x *RecommissionBrokerRequest) String() string {
 func (*RecommissionBrokerRequest) ProtoMessage() {}
 
 func (x *RecommissionBrokerRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[57]
+	mi := &file_quorate_v1_admin_proto_msgTypes[59]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5795,7 +5956,7 @@ func (x *RecommissionBrokerRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RecommissionBrokerRequest.ProtoReflect.Descriptor instead.
 func (*RecommissionBrokerRequest) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{57}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{59}
 }
 
 func (x *RecommissionBrokerRequest) GetBrokerId() int32 {
@@ -5829,7 +5990,7 @@ type RecommissionBrokerResponse struct {
 
 func (x *RecommissionBrokerResponse) Reset() {
 	*x = RecommissionBrokerResponse{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[58]
+	mi := &file_quorate_v1_admin_proto_msgTypes[60]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5841,7 +6002,7 @@ func (x *RecommissionBrokerResponse) String() string {
 func (*RecommissionBrokerResponse) ProtoMessage() {}
 
 func (x *RecommissionBrokerResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[58]
+	mi := &file_quorate_v1_admin_proto_msgTypes[60]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5854,7 +6015,7 @@ func (x *RecommissionBrokerResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RecommissionBrokerResponse.ProtoReflect.Descriptor instead.
 func (*RecommissionBrokerResponse) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{58}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{60}
 }
 
 func (x *RecommissionBrokerResponse) GetCancelledJobId() uint32 {
@@ -5874,7 +6035,7 @@ type DescribeMoveJobsRequest struct {
 
 func (x *DescribeMoveJobsRequest) Reset() {
 	*x = DescribeMoveJobsRequest{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[59]
+	mi := &file_quorate_v1_admin_proto_msgTypes[61]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5886,7 +6047,7 @@ func (x *DescribeMoveJobsRequest) String() string {
 func (*DescribeMoveJobsRequest) ProtoMessage() {}
 
 func (x *DescribeMoveJobsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[59]
+	mi := &file_quorate_v1_admin_proto_msgTypes[61]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5899,7 +6060,7 @@ func (x *DescribeMoveJobsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribeMoveJobsRequest.ProtoReflect.Descriptor instead.
 func (*DescribeMoveJobsRequest) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{59}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{61}
 }
 
 func (x *DescribeMoveJobsRequest) GetConsistency() Consistency {
@@ -5932,7 +6093,7 @@ type DescribeMoveJobsResponse struct {
 
 func (x *DescribeMoveJobsResponse) Reset() {
 	*x = DescribeMoveJobsResponse{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[60]
+	mi := &file_quorate_v1_admin_proto_msgTypes[62]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5944,7 +6105,7 @@ func (x *DescribeMoveJobsResponse) String() string {
 func (*DescribeMoveJobsResponse) ProtoMessage() {}
 
 func (x *DescribeMoveJobsResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[60]
+	mi := &file_quorate_v1_admin_proto_msgTypes[62]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5957,7 +6118,7 @@ func (x *DescribeMoveJobsResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribeMoveJobsResponse.ProtoReflect.Descriptor instead.
 func (*DescribeMoveJobsResponse) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{60}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{62}
 }
 
 func (x *DescribeMoveJobsResponse) GetJobs() []*MoveJobDescription {
@@ -6003,7 +6164,7 @@ type HealingStatus struct {
 
 func (x *HealingStatus) Reset() {
 	*x = HealingStatus{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[61]
+	mi := &file_quorate_v1_admin_proto_msgTypes[63]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6015,7 +6176,7 @@ func (x *HealingStatus) String() string {
 func (*HealingStatus) ProtoMessage() {}
 
 func (x *HealingStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[61]
+	mi := &file_quorate_v1_admin_proto_msgTypes[63]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6028,7 +6189,7 @@ func (x *HealingStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HealingStatus.ProtoReflect.Descriptor instead.
 func (*HealingStatus) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{61}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{63}
 }
 
 func (x *HealingStatus) GetEnabled() bool {
@@ -6086,7 +6247,7 @@ type MoveJobDescription struct {
 
 func (x *MoveJobDescription) Reset() {
 	*x = MoveJobDescription{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[62]
+	mi := &file_quorate_v1_admin_proto_msgTypes[64]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6098,7 +6259,7 @@ func (x *MoveJobDescription) String() string {
 func (*MoveJobDescription) ProtoMessage() {}
 
 func (x *MoveJobDescription) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[62]
+	mi := &file_quorate_v1_admin_proto_msgTypes[64]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6111,7 +6272,7 @@ func (x *MoveJobDescription) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MoveJobDescription.ProtoReflect.Descriptor instead.
 func (*MoveJobDescription) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{62}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{64}
 }
 
 func (x *MoveJobDescription) GetJobId() uint32 {
@@ -6250,7 +6411,7 @@ type DemoteBrokersRequest struct {
 
 func (x *DemoteBrokersRequest) Reset() {
 	*x = DemoteBrokersRequest{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[63]
+	mi := &file_quorate_v1_admin_proto_msgTypes[65]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6262,7 +6423,7 @@ func (x *DemoteBrokersRequest) String() string {
 func (*DemoteBrokersRequest) ProtoMessage() {}
 
 func (x *DemoteBrokersRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[63]
+	mi := &file_quorate_v1_admin_proto_msgTypes[65]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6275,7 +6436,7 @@ func (x *DemoteBrokersRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DemoteBrokersRequest.ProtoReflect.Descriptor instead.
 func (*DemoteBrokersRequest) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{63}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{65}
 }
 
 func (x *DemoteBrokersRequest) GetBrokerIds() []int32 {
@@ -6323,7 +6484,7 @@ type DemoteBrokersResponse struct {
 
 func (x *DemoteBrokersResponse) Reset() {
 	*x = DemoteBrokersResponse{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[64]
+	mi := &file_quorate_v1_admin_proto_msgTypes[66]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6335,7 +6496,7 @@ func (x *DemoteBrokersResponse) String() string {
 func (*DemoteBrokersResponse) ProtoMessage() {}
 
 func (x *DemoteBrokersResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[64]
+	mi := &file_quorate_v1_admin_proto_msgTypes[66]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6348,7 +6509,7 @@ func (x *DemoteBrokersResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DemoteBrokersResponse.ProtoReflect.Descriptor instead.
 func (*DemoteBrokersResponse) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{64}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{66}
 }
 
 func (x *DemoteBrokersResponse) GetRaisesQuorateVersion() bool {
@@ -6370,7 +6531,7 @@ type PromoteBrokersRequest struct {
 
 func (x *PromoteBrokersRequest) Reset() {
 	*x = PromoteBrokersRequest{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[65]
+	mi := &file_quorate_v1_admin_proto_msgTypes[67]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6382,7 +6543,7 @@ func (x *PromoteBrokersRequest) String() string {
 func (*PromoteBrokersRequest) ProtoMessage() {}
 
 func (x *PromoteBrokersRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[65]
+	mi := &file_quorate_v1_admin_proto_msgTypes[67]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6395,7 +6556,7 @@ func (x *PromoteBrokersRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PromoteBrokersRequest.ProtoReflect.Descriptor instead.
 func (*PromoteBrokersRequest) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{65}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{67}
 }
 
 func (x *PromoteBrokersRequest) GetBrokerIds() []int32 {
@@ -6427,7 +6588,7 @@ type PromoteBrokersResponse struct {
 
 func (x *PromoteBrokersResponse) Reset() {
 	*x = PromoteBrokersResponse{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[66]
+	mi := &file_quorate_v1_admin_proto_msgTypes[68]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6439,7 +6600,7 @@ func (x *PromoteBrokersResponse) String() string {
 func (*PromoteBrokersResponse) ProtoMessage() {}
 
 func (x *PromoteBrokersResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[66]
+	mi := &file_quorate_v1_admin_proto_msgTypes[68]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6452,7 +6613,7 @@ func (x *PromoteBrokersResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PromoteBrokersResponse.ProtoReflect.Descriptor instead.
 func (*PromoteBrokersResponse) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{66}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{68}
 }
 
 // What a node sees of its disks, its broker and other brokers. It replaces the node's last report.
@@ -6473,7 +6634,7 @@ type ReportNodeRequest struct {
 
 func (x *ReportNodeRequest) Reset() {
 	*x = ReportNodeRequest{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[67]
+	mi := &file_quorate_v1_admin_proto_msgTypes[69]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6485,7 +6646,7 @@ func (x *ReportNodeRequest) String() string {
 func (*ReportNodeRequest) ProtoMessage() {}
 
 func (x *ReportNodeRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[67]
+	mi := &file_quorate_v1_admin_proto_msgTypes[69]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6498,7 +6659,7 @@ func (x *ReportNodeRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReportNodeRequest.ProtoReflect.Descriptor instead.
 func (*ReportNodeRequest) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{67}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{69}
 }
 
 func (x *ReportNodeRequest) GetNodeId() int32 {
@@ -6557,7 +6718,7 @@ type DiskSighting struct {
 
 func (x *DiskSighting) Reset() {
 	*x = DiskSighting{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[68]
+	mi := &file_quorate_v1_admin_proto_msgTypes[70]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6569,7 +6730,7 @@ func (x *DiskSighting) String() string {
 func (*DiskSighting) ProtoMessage() {}
 
 func (x *DiskSighting) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[68]
+	mi := &file_quorate_v1_admin_proto_msgTypes[70]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6582,7 +6743,7 @@ func (x *DiskSighting) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DiskSighting.ProtoReflect.Descriptor instead.
 func (*DiskSighting) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{68}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{70}
 }
 
 func (x *DiskSighting) GetPath() string {
@@ -6630,7 +6791,7 @@ type BrokerSighting struct {
 
 func (x *BrokerSighting) Reset() {
 	*x = BrokerSighting{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[69]
+	mi := &file_quorate_v1_admin_proto_msgTypes[71]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6642,7 +6803,7 @@ func (x *BrokerSighting) String() string {
 func (*BrokerSighting) ProtoMessage() {}
 
 func (x *BrokerSighting) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[69]
+	mi := &file_quorate_v1_admin_proto_msgTypes[71]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6655,7 +6816,7 @@ func (x *BrokerSighting) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BrokerSighting.ProtoReflect.Descriptor instead.
 func (*BrokerSighting) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{69}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{71}
 }
 
 func (x *BrokerSighting) GetBrokerId() int32 {
@@ -6716,7 +6877,7 @@ type ReportNodeResponse struct {
 
 func (x *ReportNodeResponse) Reset() {
 	*x = ReportNodeResponse{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[70]
+	mi := &file_quorate_v1_admin_proto_msgTypes[72]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6728,7 +6889,7 @@ func (x *ReportNodeResponse) String() string {
 func (*ReportNodeResponse) ProtoMessage() {}
 
 func (x *ReportNodeResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[70]
+	mi := &file_quorate_v1_admin_proto_msgTypes[72]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6741,7 +6902,7 @@ func (x *ReportNodeResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReportNodeResponse.ProtoReflect.Descriptor instead.
 func (*ReportNodeResponse) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{70}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{72}
 }
 
 func (x *ReportNodeResponse) GetIsEnabled() bool {
@@ -6783,7 +6944,7 @@ type DescribeLeadershipsRequest struct {
 
 func (x *DescribeLeadershipsRequest) Reset() {
 	*x = DescribeLeadershipsRequest{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[71]
+	mi := &file_quorate_v1_admin_proto_msgTypes[73]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6795,7 +6956,7 @@ func (x *DescribeLeadershipsRequest) String() string {
 func (*DescribeLeadershipsRequest) ProtoMessage() {}
 
 func (x *DescribeLeadershipsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[71]
+	mi := &file_quorate_v1_admin_proto_msgTypes[73]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6808,7 +6969,7 @@ func (x *DescribeLeadershipsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribeLeadershipsRequest.ProtoReflect.Descriptor instead.
 func (*DescribeLeadershipsRequest) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{71}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{73}
 }
 
 func (x *DescribeLeadershipsRequest) GetBrokerIds() []int32 {
@@ -6852,7 +7013,7 @@ type DescribeLeadershipsResponse struct {
 
 func (x *DescribeLeadershipsResponse) Reset() {
 	*x = DescribeLeadershipsResponse{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[72]
+	mi := &file_quorate_v1_admin_proto_msgTypes[74]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6864,7 +7025,7 @@ func (x *DescribeLeadershipsResponse) String() string {
 func (*DescribeLeadershipsResponse) ProtoMessage() {}
 
 func (x *DescribeLeadershipsResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[72]
+	mi := &file_quorate_v1_admin_proto_msgTypes[74]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6877,7 +7038,7 @@ func (x *DescribeLeadershipsResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribeLeadershipsResponse.ProtoReflect.Descriptor instead.
 func (*DescribeLeadershipsResponse) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{72}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{74}
 }
 
 func (x *DescribeLeadershipsResponse) GetMovablePartitions() uint32 {
@@ -6937,7 +7098,7 @@ type DescribeStopImpactRequest struct {
 
 func (x *DescribeStopImpactRequest) Reset() {
 	*x = DescribeStopImpactRequest{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[73]
+	mi := &file_quorate_v1_admin_proto_msgTypes[75]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6949,7 +7110,7 @@ func (x *DescribeStopImpactRequest) String() string {
 func (*DescribeStopImpactRequest) ProtoMessage() {}
 
 func (x *DescribeStopImpactRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[73]
+	mi := &file_quorate_v1_admin_proto_msgTypes[75]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6962,7 +7123,7 @@ func (x *DescribeStopImpactRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribeStopImpactRequest.ProtoReflect.Descriptor instead.
 func (*DescribeStopImpactRequest) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{73}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{75}
 }
 
 func (x *DescribeStopImpactRequest) GetBrokerIds() []int32 {
@@ -7010,7 +7171,7 @@ type DescribeStopImpactResponse struct {
 
 func (x *DescribeStopImpactResponse) Reset() {
 	*x = DescribeStopImpactResponse{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[74]
+	mi := &file_quorate_v1_admin_proto_msgTypes[76]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7022,7 +7183,7 @@ func (x *DescribeStopImpactResponse) String() string {
 func (*DescribeStopImpactResponse) ProtoMessage() {}
 
 func (x *DescribeStopImpactResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[74]
+	mi := &file_quorate_v1_admin_proto_msgTypes[76]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7035,7 +7196,7 @@ func (x *DescribeStopImpactResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribeStopImpactResponse.ProtoReflect.Descriptor instead.
 func (*DescribeStopImpactResponse) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{74}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{76}
 }
 
 func (x *DescribeStopImpactResponse) GetOfflinePartitions() uint32 {
@@ -7086,7 +7247,7 @@ type ExplainRequest struct {
 
 func (x *ExplainRequest) Reset() {
 	*x = ExplainRequest{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[75]
+	mi := &file_quorate_v1_admin_proto_msgTypes[77]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7098,7 +7259,7 @@ func (x *ExplainRequest) String() string {
 func (*ExplainRequest) ProtoMessage() {}
 
 func (x *ExplainRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[75]
+	mi := &file_quorate_v1_admin_proto_msgTypes[77]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7111,7 +7272,7 @@ func (x *ExplainRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ExplainRequest.ProtoReflect.Descriptor instead.
 func (*ExplainRequest) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{75}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{77}
 }
 
 func (x *ExplainRequest) GetBrokerIds() []int32 {
@@ -7155,7 +7316,7 @@ type ExplainResponse struct {
 
 func (x *ExplainResponse) Reset() {
 	*x = ExplainResponse{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[76]
+	mi := &file_quorate_v1_admin_proto_msgTypes[78]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7167,7 +7328,7 @@ func (x *ExplainResponse) String() string {
 func (*ExplainResponse) ProtoMessage() {}
 
 func (x *ExplainResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[76]
+	mi := &file_quorate_v1_admin_proto_msgTypes[78]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7180,7 +7341,7 @@ func (x *ExplainResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ExplainResponse.ProtoReflect.Descriptor instead.
 func (*ExplainResponse) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{76}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{78}
 }
 
 func (x *ExplainResponse) GetBrokers() []*ExplainResponse_Broker {
@@ -7219,7 +7380,7 @@ type BrokerExplanation struct {
 
 func (x *BrokerExplanation) Reset() {
 	*x = BrokerExplanation{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[77]
+	mi := &file_quorate_v1_admin_proto_msgTypes[79]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7231,7 +7392,7 @@ func (x *BrokerExplanation) String() string {
 func (*BrokerExplanation) ProtoMessage() {}
 
 func (x *BrokerExplanation) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[77]
+	mi := &file_quorate_v1_admin_proto_msgTypes[79]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7244,7 +7405,7 @@ func (x *BrokerExplanation) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BrokerExplanation.ProtoReflect.Descriptor instead.
 func (*BrokerExplanation) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{77}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{79}
 }
 
 func (x *BrokerExplanation) GetState() string {
@@ -7295,7 +7456,7 @@ type PartitionExplanation struct {
 
 func (x *PartitionExplanation) Reset() {
 	*x = PartitionExplanation{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[78]
+	mi := &file_quorate_v1_admin_proto_msgTypes[80]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7307,7 +7468,7 @@ func (x *PartitionExplanation) String() string {
 func (*PartitionExplanation) ProtoMessage() {}
 
 func (x *PartitionExplanation) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[78]
+	mi := &file_quorate_v1_admin_proto_msgTypes[80]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7320,7 +7481,7 @@ func (x *PartitionExplanation) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PartitionExplanation.ProtoReflect.Descriptor instead.
 func (*PartitionExplanation) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{78}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{80}
 }
 
 func (x *PartitionExplanation) GetState() string {
@@ -7385,7 +7546,7 @@ type QuotaEntityPart struct {
 
 func (x *QuotaEntityPart) Reset() {
 	*x = QuotaEntityPart{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[79]
+	mi := &file_quorate_v1_admin_proto_msgTypes[81]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7397,7 +7558,7 @@ func (x *QuotaEntityPart) String() string {
 func (*QuotaEntityPart) ProtoMessage() {}
 
 func (x *QuotaEntityPart) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[79]
+	mi := &file_quorate_v1_admin_proto_msgTypes[81]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7410,7 +7571,7 @@ func (x *QuotaEntityPart) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use QuotaEntityPart.ProtoReflect.Descriptor instead.
 func (*QuotaEntityPart) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{79}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{81}
 }
 
 func (x *QuotaEntityPart) GetType() uint32 {
@@ -7439,7 +7600,7 @@ type AlterClientQuotasRequest struct {
 
 func (x *AlterClientQuotasRequest) Reset() {
 	*x = AlterClientQuotasRequest{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[80]
+	mi := &file_quorate_v1_admin_proto_msgTypes[82]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7451,7 +7612,7 @@ func (x *AlterClientQuotasRequest) String() string {
 func (*AlterClientQuotasRequest) ProtoMessage() {}
 
 func (x *AlterClientQuotasRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[80]
+	mi := &file_quorate_v1_admin_proto_msgTypes[82]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7464,7 +7625,7 @@ func (x *AlterClientQuotasRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AlterClientQuotasRequest.ProtoReflect.Descriptor instead.
 func (*AlterClientQuotasRequest) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{80}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{82}
 }
 
 func (x *AlterClientQuotasRequest) GetEntries() []*AlterClientQuotasRequest_Entry {
@@ -7498,7 +7659,7 @@ type AlterClientQuotasResponse struct {
 
 func (x *AlterClientQuotasResponse) Reset() {
 	*x = AlterClientQuotasResponse{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[81]
+	mi := &file_quorate_v1_admin_proto_msgTypes[83]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7510,7 +7671,7 @@ func (x *AlterClientQuotasResponse) String() string {
 func (*AlterClientQuotasResponse) ProtoMessage() {}
 
 func (x *AlterClientQuotasResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[81]
+	mi := &file_quorate_v1_admin_proto_msgTypes[83]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7523,7 +7684,7 @@ func (x *AlterClientQuotasResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AlterClientQuotasResponse.ProtoReflect.Descriptor instead.
 func (*AlterClientQuotasResponse) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{81}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{83}
 }
 
 func (x *AlterClientQuotasResponse) GetResults() []*AlterClientQuotasResponse_Result {
@@ -7547,7 +7708,7 @@ type DescribeClientQuotasRequest struct {
 
 func (x *DescribeClientQuotasRequest) Reset() {
 	*x = DescribeClientQuotasRequest{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[82]
+	mi := &file_quorate_v1_admin_proto_msgTypes[84]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7559,7 +7720,7 @@ func (x *DescribeClientQuotasRequest) String() string {
 func (*DescribeClientQuotasRequest) ProtoMessage() {}
 
 func (x *DescribeClientQuotasRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[82]
+	mi := &file_quorate_v1_admin_proto_msgTypes[84]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7572,7 +7733,7 @@ func (x *DescribeClientQuotasRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribeClientQuotasRequest.ProtoReflect.Descriptor instead.
 func (*DescribeClientQuotasRequest) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{82}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{84}
 }
 
 func (x *DescribeClientQuotasRequest) GetParts() []*DescribeClientQuotasRequest_Part {
@@ -7614,7 +7775,7 @@ type DescribeClientQuotasResponse struct {
 
 func (x *DescribeClientQuotasResponse) Reset() {
 	*x = DescribeClientQuotasResponse{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[83]
+	mi := &file_quorate_v1_admin_proto_msgTypes[85]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7626,7 +7787,7 @@ func (x *DescribeClientQuotasResponse) String() string {
 func (*DescribeClientQuotasResponse) ProtoMessage() {}
 
 func (x *DescribeClientQuotasResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[83]
+	mi := &file_quorate_v1_admin_proto_msgTypes[85]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7639,7 +7800,7 @@ func (x *DescribeClientQuotasResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribeClientQuotasResponse.ProtoReflect.Descriptor instead.
 func (*DescribeClientQuotasResponse) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{83}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{85}
 }
 
 func (x *DescribeClientQuotasResponse) GetEntries() []*DescribeClientQuotasResponse_Entry {
@@ -7667,7 +7828,7 @@ type AlterUserScramCredentialsRequest struct {
 
 func (x *AlterUserScramCredentialsRequest) Reset() {
 	*x = AlterUserScramCredentialsRequest{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[84]
+	mi := &file_quorate_v1_admin_proto_msgTypes[86]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7679,7 +7840,7 @@ func (x *AlterUserScramCredentialsRequest) String() string {
 func (*AlterUserScramCredentialsRequest) ProtoMessage() {}
 
 func (x *AlterUserScramCredentialsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[84]
+	mi := &file_quorate_v1_admin_proto_msgTypes[86]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7692,7 +7853,7 @@ func (x *AlterUserScramCredentialsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AlterUserScramCredentialsRequest.ProtoReflect.Descriptor instead.
 func (*AlterUserScramCredentialsRequest) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{84}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{86}
 }
 
 func (x *AlterUserScramCredentialsRequest) GetDeletions() []*AlterUserScramCredentialsRequest_Deletion {
@@ -7726,7 +7887,7 @@ type AlterUserScramCredentialsResponse struct {
 
 func (x *AlterUserScramCredentialsResponse) Reset() {
 	*x = AlterUserScramCredentialsResponse{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[85]
+	mi := &file_quorate_v1_admin_proto_msgTypes[87]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7738,7 +7899,7 @@ func (x *AlterUserScramCredentialsResponse) String() string {
 func (*AlterUserScramCredentialsResponse) ProtoMessage() {}
 
 func (x *AlterUserScramCredentialsResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[85]
+	mi := &file_quorate_v1_admin_proto_msgTypes[87]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7751,7 +7912,7 @@ func (x *AlterUserScramCredentialsResponse) ProtoReflect() protoreflect.Message 
 
 // Deprecated: Use AlterUserScramCredentialsResponse.ProtoReflect.Descriptor instead.
 func (*AlterUserScramCredentialsResponse) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{85}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{87}
 }
 
 func (x *AlterUserScramCredentialsResponse) GetResults() []*AlterUserScramCredentialsResponse_Result {
@@ -7773,7 +7934,7 @@ type DescribeUserScramCredentialsRequest struct {
 
 func (x *DescribeUserScramCredentialsRequest) Reset() {
 	*x = DescribeUserScramCredentialsRequest{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[86]
+	mi := &file_quorate_v1_admin_proto_msgTypes[88]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7785,7 +7946,7 @@ func (x *DescribeUserScramCredentialsRequest) String() string {
 func (*DescribeUserScramCredentialsRequest) ProtoMessage() {}
 
 func (x *DescribeUserScramCredentialsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[86]
+	mi := &file_quorate_v1_admin_proto_msgTypes[88]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7798,7 +7959,7 @@ func (x *DescribeUserScramCredentialsRequest) ProtoReflect() protoreflect.Messag
 
 // Deprecated: Use DescribeUserScramCredentialsRequest.ProtoReflect.Descriptor instead.
 func (*DescribeUserScramCredentialsRequest) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{86}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{88}
 }
 
 func (x *DescribeUserScramCredentialsRequest) GetSelection() *DescribeUserScramCredentialsRequest_Selection {
@@ -7834,7 +7995,7 @@ type DescribeUserScramCredentialsResponse struct {
 
 func (x *DescribeUserScramCredentialsResponse) Reset() {
 	*x = DescribeUserScramCredentialsResponse{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[87]
+	mi := &file_quorate_v1_admin_proto_msgTypes[89]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7846,7 +8007,7 @@ func (x *DescribeUserScramCredentialsResponse) String() string {
 func (*DescribeUserScramCredentialsResponse) ProtoMessage() {}
 
 func (x *DescribeUserScramCredentialsResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[87]
+	mi := &file_quorate_v1_admin_proto_msgTypes[89]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7859,7 +8020,7 @@ func (x *DescribeUserScramCredentialsResponse) ProtoReflect() protoreflect.Messa
 
 // Deprecated: Use DescribeUserScramCredentialsResponse.ProtoReflect.Descriptor instead.
 func (*DescribeUserScramCredentialsResponse) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{87}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{89}
 }
 
 func (x *DescribeUserScramCredentialsResponse) GetUsers() []*DescribeUserScramCredentialsResponse_User {
@@ -7896,7 +8057,7 @@ type DelegationToken struct {
 
 func (x *DelegationToken) Reset() {
 	*x = DelegationToken{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[88]
+	mi := &file_quorate_v1_admin_proto_msgTypes[90]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7908,7 +8069,7 @@ func (x *DelegationToken) String() string {
 func (*DelegationToken) ProtoMessage() {}
 
 func (x *DelegationToken) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[88]
+	mi := &file_quorate_v1_admin_proto_msgTypes[90]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7921,7 +8082,7 @@ func (x *DelegationToken) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DelegationToken.ProtoReflect.Descriptor instead.
 func (*DelegationToken) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{88}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{90}
 }
 
 func (x *DelegationToken) GetTokenId() string {
@@ -7989,7 +8150,7 @@ type CreateDelegationTokenRequest struct {
 
 func (x *CreateDelegationTokenRequest) Reset() {
 	*x = CreateDelegationTokenRequest{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[89]
+	mi := &file_quorate_v1_admin_proto_msgTypes[91]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8001,7 +8162,7 @@ func (x *CreateDelegationTokenRequest) String() string {
 func (*CreateDelegationTokenRequest) ProtoMessage() {}
 
 func (x *CreateDelegationTokenRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[89]
+	mi := &file_quorate_v1_admin_proto_msgTypes[91]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8014,7 +8175,7 @@ func (x *CreateDelegationTokenRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CreateDelegationTokenRequest.ProtoReflect.Descriptor instead.
 func (*CreateDelegationTokenRequest) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{89}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{91}
 }
 
 func (x *CreateDelegationTokenRequest) GetOwner() string {
@@ -8063,7 +8224,7 @@ type CreateDelegationTokenResponse struct {
 
 func (x *CreateDelegationTokenResponse) Reset() {
 	*x = CreateDelegationTokenResponse{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[90]
+	mi := &file_quorate_v1_admin_proto_msgTypes[92]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8075,7 +8236,7 @@ func (x *CreateDelegationTokenResponse) String() string {
 func (*CreateDelegationTokenResponse) ProtoMessage() {}
 
 func (x *CreateDelegationTokenResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[90]
+	mi := &file_quorate_v1_admin_proto_msgTypes[92]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8088,7 +8249,7 @@ func (x *CreateDelegationTokenResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CreateDelegationTokenResponse.ProtoReflect.Descriptor instead.
 func (*CreateDelegationTokenResponse) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{90}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{92}
 }
 
 func (x *CreateDelegationTokenResponse) GetToken() *DelegationToken {
@@ -8119,7 +8280,7 @@ type TokenSelector struct {
 
 func (x *TokenSelector) Reset() {
 	*x = TokenSelector{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[91]
+	mi := &file_quorate_v1_admin_proto_msgTypes[93]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8131,7 +8292,7 @@ func (x *TokenSelector) String() string {
 func (*TokenSelector) ProtoMessage() {}
 
 func (x *TokenSelector) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[91]
+	mi := &file_quorate_v1_admin_proto_msgTypes[93]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8144,7 +8305,7 @@ func (x *TokenSelector) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TokenSelector.ProtoReflect.Descriptor instead.
 func (*TokenSelector) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{91}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{93}
 }
 
 func (x *TokenSelector) GetSelector() isTokenSelector_Selector {
@@ -8201,7 +8362,7 @@ type RenewDelegationTokenRequest struct {
 
 func (x *RenewDelegationTokenRequest) Reset() {
 	*x = RenewDelegationTokenRequest{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[92]
+	mi := &file_quorate_v1_admin_proto_msgTypes[94]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8213,7 +8374,7 @@ func (x *RenewDelegationTokenRequest) String() string {
 func (*RenewDelegationTokenRequest) ProtoMessage() {}
 
 func (x *RenewDelegationTokenRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[92]
+	mi := &file_quorate_v1_admin_proto_msgTypes[94]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8226,7 +8387,7 @@ func (x *RenewDelegationTokenRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RenewDelegationTokenRequest.ProtoReflect.Descriptor instead.
 func (*RenewDelegationTokenRequest) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{92}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{94}
 }
 
 func (x *RenewDelegationTokenRequest) GetToken() *TokenSelector {
@@ -8269,7 +8430,7 @@ type RenewDelegationTokenResponse struct {
 
 func (x *RenewDelegationTokenResponse) Reset() {
 	*x = RenewDelegationTokenResponse{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[93]
+	mi := &file_quorate_v1_admin_proto_msgTypes[95]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8281,7 +8442,7 @@ func (x *RenewDelegationTokenResponse) String() string {
 func (*RenewDelegationTokenResponse) ProtoMessage() {}
 
 func (x *RenewDelegationTokenResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[93]
+	mi := &file_quorate_v1_admin_proto_msgTypes[95]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8294,7 +8455,7 @@ func (x *RenewDelegationTokenResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RenewDelegationTokenResponse.ProtoReflect.Descriptor instead.
 func (*RenewDelegationTokenResponse) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{93}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{95}
 }
 
 func (x *RenewDelegationTokenResponse) GetTokenId() string {
@@ -8331,7 +8492,7 @@ type ExpireDelegationTokenRequest struct {
 
 func (x *ExpireDelegationTokenRequest) Reset() {
 	*x = ExpireDelegationTokenRequest{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[94]
+	mi := &file_quorate_v1_admin_proto_msgTypes[96]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8343,7 +8504,7 @@ func (x *ExpireDelegationTokenRequest) String() string {
 func (*ExpireDelegationTokenRequest) ProtoMessage() {}
 
 func (x *ExpireDelegationTokenRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[94]
+	mi := &file_quorate_v1_admin_proto_msgTypes[96]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8356,7 +8517,7 @@ func (x *ExpireDelegationTokenRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ExpireDelegationTokenRequest.ProtoReflect.Descriptor instead.
 func (*ExpireDelegationTokenRequest) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{94}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{96}
 }
 
 func (x *ExpireDelegationTokenRequest) GetToken() *TokenSelector {
@@ -8399,7 +8560,7 @@ type ExpireDelegationTokenResponse struct {
 
 func (x *ExpireDelegationTokenResponse) Reset() {
 	*x = ExpireDelegationTokenResponse{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[95]
+	mi := &file_quorate_v1_admin_proto_msgTypes[97]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8411,7 +8572,7 @@ func (x *ExpireDelegationTokenResponse) String() string {
 func (*ExpireDelegationTokenResponse) ProtoMessage() {}
 
 func (x *ExpireDelegationTokenResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[95]
+	mi := &file_quorate_v1_admin_proto_msgTypes[97]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8424,7 +8585,7 @@ func (x *ExpireDelegationTokenResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ExpireDelegationTokenResponse.ProtoReflect.Descriptor instead.
 func (*ExpireDelegationTokenResponse) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{95}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{97}
 }
 
 func (x *ExpireDelegationTokenResponse) GetTokenId() string {
@@ -8460,7 +8621,7 @@ type DescribeDelegationTokenRequest struct {
 
 func (x *DescribeDelegationTokenRequest) Reset() {
 	*x = DescribeDelegationTokenRequest{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[96]
+	mi := &file_quorate_v1_admin_proto_msgTypes[98]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8472,7 +8633,7 @@ func (x *DescribeDelegationTokenRequest) String() string {
 func (*DescribeDelegationTokenRequest) ProtoMessage() {}
 
 func (x *DescribeDelegationTokenRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[96]
+	mi := &file_quorate_v1_admin_proto_msgTypes[98]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8485,7 +8646,7 @@ func (x *DescribeDelegationTokenRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribeDelegationTokenRequest.ProtoReflect.Descriptor instead.
 func (*DescribeDelegationTokenRequest) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{96}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{98}
 }
 
 func (x *DescribeDelegationTokenRequest) GetSelection() *DescribeDelegationTokenRequest_Selection {
@@ -8521,7 +8682,7 @@ type DescribeDelegationTokenResponse struct {
 
 func (x *DescribeDelegationTokenResponse) Reset() {
 	*x = DescribeDelegationTokenResponse{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[97]
+	mi := &file_quorate_v1_admin_proto_msgTypes[99]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8533,7 +8694,7 @@ func (x *DescribeDelegationTokenResponse) String() string {
 func (*DescribeDelegationTokenResponse) ProtoMessage() {}
 
 func (x *DescribeDelegationTokenResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[97]
+	mi := &file_quorate_v1_admin_proto_msgTypes[99]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8546,7 +8707,7 @@ func (x *DescribeDelegationTokenResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribeDelegationTokenResponse.ProtoReflect.Descriptor instead.
 func (*DescribeDelegationTokenResponse) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{97}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{99}
 }
 
 func (x *DescribeDelegationTokenResponse) GetTokens() []*DelegationToken {
@@ -8576,7 +8737,7 @@ type UpdateFeaturesRequest struct {
 
 func (x *UpdateFeaturesRequest) Reset() {
 	*x = UpdateFeaturesRequest{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[98]
+	mi := &file_quorate_v1_admin_proto_msgTypes[100]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8588,7 +8749,7 @@ func (x *UpdateFeaturesRequest) String() string {
 func (*UpdateFeaturesRequest) ProtoMessage() {}
 
 func (x *UpdateFeaturesRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[98]
+	mi := &file_quorate_v1_admin_proto_msgTypes[100]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8601,7 +8762,7 @@ func (x *UpdateFeaturesRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use UpdateFeaturesRequest.ProtoReflect.Descriptor instead.
 func (*UpdateFeaturesRequest) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{98}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{100}
 }
 
 func (x *UpdateFeaturesRequest) GetUpdates() []*UpdateFeaturesRequest_Update {
@@ -8633,7 +8794,7 @@ type UpdateFeaturesResponse struct {
 
 func (x *UpdateFeaturesResponse) Reset() {
 	*x = UpdateFeaturesResponse{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[99]
+	mi := &file_quorate_v1_admin_proto_msgTypes[101]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8645,7 +8806,7 @@ func (x *UpdateFeaturesResponse) String() string {
 func (*UpdateFeaturesResponse) ProtoMessage() {}
 
 func (x *UpdateFeaturesResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[99]
+	mi := &file_quorate_v1_admin_proto_msgTypes[101]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8658,7 +8819,7 @@ func (x *UpdateFeaturesResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use UpdateFeaturesResponse.ProtoReflect.Descriptor instead.
 func (*UpdateFeaturesResponse) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{99}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{101}
 }
 
 type DescribeFeaturesRequest struct {
@@ -8671,7 +8832,7 @@ type DescribeFeaturesRequest struct {
 
 func (x *DescribeFeaturesRequest) Reset() {
 	*x = DescribeFeaturesRequest{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[100]
+	mi := &file_quorate_v1_admin_proto_msgTypes[102]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8683,7 +8844,7 @@ func (x *DescribeFeaturesRequest) String() string {
 func (*DescribeFeaturesRequest) ProtoMessage() {}
 
 func (x *DescribeFeaturesRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[100]
+	mi := &file_quorate_v1_admin_proto_msgTypes[102]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8696,7 +8857,7 @@ func (x *DescribeFeaturesRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribeFeaturesRequest.ProtoReflect.Descriptor instead.
 func (*DescribeFeaturesRequest) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{100}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{102}
 }
 
 func (x *DescribeFeaturesRequest) GetConsistency() Consistency {
@@ -8727,7 +8888,7 @@ type DescribeFeaturesResponse struct {
 
 func (x *DescribeFeaturesResponse) Reset() {
 	*x = DescribeFeaturesResponse{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[101]
+	mi := &file_quorate_v1_admin_proto_msgTypes[103]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8739,7 +8900,7 @@ func (x *DescribeFeaturesResponse) String() string {
 func (*DescribeFeaturesResponse) ProtoMessage() {}
 
 func (x *DescribeFeaturesResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[101]
+	mi := &file_quorate_v1_admin_proto_msgTypes[103]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8752,7 +8913,7 @@ func (x *DescribeFeaturesResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribeFeaturesResponse.ProtoReflect.Descriptor instead.
 func (*DescribeFeaturesResponse) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{101}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{103}
 }
 
 func (x *DescribeFeaturesResponse) GetFeatures() []*DescribeFeaturesResponse_Feature {
@@ -8787,7 +8948,7 @@ type DescribeQuorumRequest struct {
 
 func (x *DescribeQuorumRequest) Reset() {
 	*x = DescribeQuorumRequest{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[102]
+	mi := &file_quorate_v1_admin_proto_msgTypes[104]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8799,7 +8960,7 @@ func (x *DescribeQuorumRequest) String() string {
 func (*DescribeQuorumRequest) ProtoMessage() {}
 
 func (x *DescribeQuorumRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[102]
+	mi := &file_quorate_v1_admin_proto_msgTypes[104]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8812,7 +8973,7 @@ func (x *DescribeQuorumRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribeQuorumRequest.ProtoReflect.Descriptor instead.
 func (*DescribeQuorumRequest) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{102}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{104}
 }
 
 func (x *DescribeQuorumRequest) GetConsistency() Consistency {
@@ -8849,7 +9010,7 @@ type DescribeQuorumResponse struct {
 
 func (x *DescribeQuorumResponse) Reset() {
 	*x = DescribeQuorumResponse{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[103]
+	mi := &file_quorate_v1_admin_proto_msgTypes[105]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8861,7 +9022,7 @@ func (x *DescribeQuorumResponse) String() string {
 func (*DescribeQuorumResponse) ProtoMessage() {}
 
 func (x *DescribeQuorumResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[103]
+	mi := &file_quorate_v1_admin_proto_msgTypes[105]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8874,7 +9035,7 @@ func (x *DescribeQuorumResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribeQuorumResponse.ProtoReflect.Descriptor instead.
 func (*DescribeQuorumResponse) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{103}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{105}
 }
 
 func (x *DescribeQuorumResponse) GetClusterId() string {
@@ -8949,7 +9110,7 @@ type StateAlarm struct {
 
 func (x *StateAlarm) Reset() {
 	*x = StateAlarm{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[104]
+	mi := &file_quorate_v1_admin_proto_msgTypes[106]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8961,7 +9122,7 @@ func (x *StateAlarm) String() string {
 func (*StateAlarm) ProtoMessage() {}
 
 func (x *StateAlarm) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[104]
+	mi := &file_quorate_v1_admin_proto_msgTypes[106]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8974,7 +9135,7 @@ func (x *StateAlarm) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use StateAlarm.ProtoReflect.Descriptor instead.
 func (*StateAlarm) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{104}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{106}
 }
 
 func (x *StateAlarm) GetOffset() uint64 {
@@ -9021,7 +9182,7 @@ type ChangeVotersRequest struct {
 
 func (x *ChangeVotersRequest) Reset() {
 	*x = ChangeVotersRequest{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[105]
+	mi := &file_quorate_v1_admin_proto_msgTypes[107]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9033,7 +9194,7 @@ func (x *ChangeVotersRequest) String() string {
 func (*ChangeVotersRequest) ProtoMessage() {}
 
 func (x *ChangeVotersRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[105]
+	mi := &file_quorate_v1_admin_proto_msgTypes[107]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9046,7 +9207,7 @@ func (x *ChangeVotersRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ChangeVotersRequest.ProtoReflect.Descriptor instead.
 func (*ChangeVotersRequest) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{105}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{107}
 }
 
 func (x *ChangeVotersRequest) GetChange() isChangeVotersRequest_Change {
@@ -9112,7 +9273,7 @@ type ChangeVotersResponse struct {
 
 func (x *ChangeVotersResponse) Reset() {
 	*x = ChangeVotersResponse{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[106]
+	mi := &file_quorate_v1_admin_proto_msgTypes[108]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9124,7 +9285,7 @@ func (x *ChangeVotersResponse) String() string {
 func (*ChangeVotersResponse) ProtoMessage() {}
 
 func (x *ChangeVotersResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[106]
+	mi := &file_quorate_v1_admin_proto_msgTypes[108]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9137,7 +9298,7 @@ func (x *ChangeVotersResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ChangeVotersResponse.ProtoReflect.Descriptor instead.
 func (*ChangeVotersResponse) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{106}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{108}
 }
 
 type TransferLeadershipRequest struct {
@@ -9153,7 +9314,7 @@ type TransferLeadershipRequest struct {
 
 func (x *TransferLeadershipRequest) Reset() {
 	*x = TransferLeadershipRequest{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[107]
+	mi := &file_quorate_v1_admin_proto_msgTypes[109]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9165,7 +9326,7 @@ func (x *TransferLeadershipRequest) String() string {
 func (*TransferLeadershipRequest) ProtoMessage() {}
 
 func (x *TransferLeadershipRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[107]
+	mi := &file_quorate_v1_admin_proto_msgTypes[109]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9178,7 +9339,7 @@ func (x *TransferLeadershipRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TransferLeadershipRequest.ProtoReflect.Descriptor instead.
 func (*TransferLeadershipRequest) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{107}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{109}
 }
 
 func (x *TransferLeadershipRequest) GetTo() int32 {
@@ -9212,7 +9373,7 @@ type TransferLeadershipResponse struct {
 
 func (x *TransferLeadershipResponse) Reset() {
 	*x = TransferLeadershipResponse{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[108]
+	mi := &file_quorate_v1_admin_proto_msgTypes[110]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9224,7 +9385,7 @@ func (x *TransferLeadershipResponse) String() string {
 func (*TransferLeadershipResponse) ProtoMessage() {}
 
 func (x *TransferLeadershipResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[108]
+	mi := &file_quorate_v1_admin_proto_msgTypes[110]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9237,7 +9398,7 @@ func (x *TransferLeadershipResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TransferLeadershipResponse.ProtoReflect.Descriptor instead.
 func (*TransferLeadershipResponse) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{108}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{110}
 }
 
 func (x *TransferLeadershipResponse) GetTo() int32 {
@@ -9256,7 +9417,7 @@ type DescribeClusterRequest struct {
 
 func (x *DescribeClusterRequest) Reset() {
 	*x = DescribeClusterRequest{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[109]
+	mi := &file_quorate_v1_admin_proto_msgTypes[111]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9268,7 +9429,7 @@ func (x *DescribeClusterRequest) String() string {
 func (*DescribeClusterRequest) ProtoMessage() {}
 
 func (x *DescribeClusterRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[109]
+	mi := &file_quorate_v1_admin_proto_msgTypes[111]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9281,7 +9442,7 @@ func (x *DescribeClusterRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribeClusterRequest.ProtoReflect.Descriptor instead.
 func (*DescribeClusterRequest) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{109}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{111}
 }
 
 func (x *DescribeClusterRequest) GetContext() *RequestContext {
@@ -9325,7 +9486,7 @@ type DescribeClusterResponse struct {
 
 func (x *DescribeClusterResponse) Reset() {
 	*x = DescribeClusterResponse{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[110]
+	mi := &file_quorate_v1_admin_proto_msgTypes[112]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9337,7 +9498,7 @@ func (x *DescribeClusterResponse) String() string {
 func (*DescribeClusterResponse) ProtoMessage() {}
 
 func (x *DescribeClusterResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[110]
+	mi := &file_quorate_v1_admin_proto_msgTypes[112]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9350,7 +9511,7 @@ func (x *DescribeClusterResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribeClusterResponse.ProtoReflect.Descriptor instead.
 func (*DescribeClusterResponse) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{110}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{112}
 }
 
 func (x *DescribeClusterResponse) GetClusterId() string {
@@ -9474,7 +9635,7 @@ type DescribeElectionHistoryRequest struct {
 
 func (x *DescribeElectionHistoryRequest) Reset() {
 	*x = DescribeElectionHistoryRequest{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[111]
+	mi := &file_quorate_v1_admin_proto_msgTypes[113]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9486,7 +9647,7 @@ func (x *DescribeElectionHistoryRequest) String() string {
 func (*DescribeElectionHistoryRequest) ProtoMessage() {}
 
 func (x *DescribeElectionHistoryRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[111]
+	mi := &file_quorate_v1_admin_proto_msgTypes[113]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9499,7 +9660,7 @@ func (x *DescribeElectionHistoryRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribeElectionHistoryRequest.ProtoReflect.Descriptor instead.
 func (*DescribeElectionHistoryRequest) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{111}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{113}
 }
 
 func (x *DescribeElectionHistoryRequest) GetContext() *RequestContext {
@@ -9523,7 +9684,7 @@ type DescribeElectionHistoryResponse struct {
 
 func (x *DescribeElectionHistoryResponse) Reset() {
 	*x = DescribeElectionHistoryResponse{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[112]
+	mi := &file_quorate_v1_admin_proto_msgTypes[114]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9535,7 +9696,7 @@ func (x *DescribeElectionHistoryResponse) String() string {
 func (*DescribeElectionHistoryResponse) ProtoMessage() {}
 
 func (x *DescribeElectionHistoryResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[112]
+	mi := &file_quorate_v1_admin_proto_msgTypes[114]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9548,7 +9709,7 @@ func (x *DescribeElectionHistoryResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribeElectionHistoryResponse.ProtoReflect.Descriptor instead.
 func (*DescribeElectionHistoryResponse) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{112}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{114}
 }
 
 func (x *DescribeElectionHistoryResponse) GetNodeId() int32 {
@@ -9590,7 +9751,7 @@ type DescribeAuditLogRequest struct {
 
 func (x *DescribeAuditLogRequest) Reset() {
 	*x = DescribeAuditLogRequest{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[113]
+	mi := &file_quorate_v1_admin_proto_msgTypes[115]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9602,7 +9763,7 @@ func (x *DescribeAuditLogRequest) String() string {
 func (*DescribeAuditLogRequest) ProtoMessage() {}
 
 func (x *DescribeAuditLogRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[113]
+	mi := &file_quorate_v1_admin_proto_msgTypes[115]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9615,7 +9776,7 @@ func (x *DescribeAuditLogRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribeAuditLogRequest.ProtoReflect.Descriptor instead.
 func (*DescribeAuditLogRequest) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{113}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{115}
 }
 
 func (x *DescribeAuditLogRequest) GetTopic() string {
@@ -9669,7 +9830,7 @@ type DescribeAuditLogResponse struct {
 
 func (x *DescribeAuditLogResponse) Reset() {
 	*x = DescribeAuditLogResponse{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[114]
+	mi := &file_quorate_v1_admin_proto_msgTypes[116]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9681,7 +9842,7 @@ func (x *DescribeAuditLogResponse) String() string {
 func (*DescribeAuditLogResponse) ProtoMessage() {}
 
 func (x *DescribeAuditLogResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[114]
+	mi := &file_quorate_v1_admin_proto_msgTypes[116]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9694,7 +9855,7 @@ func (x *DescribeAuditLogResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribeAuditLogResponse.ProtoReflect.Descriptor instead.
 func (*DescribeAuditLogResponse) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{114}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{116}
 }
 
 func (x *DescribeAuditLogResponse) GetNodeId() int32 {
@@ -9734,7 +9895,7 @@ type CheckHealthRequest struct {
 
 func (x *CheckHealthRequest) Reset() {
 	*x = CheckHealthRequest{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[115]
+	mi := &file_quorate_v1_admin_proto_msgTypes[117]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9746,7 +9907,7 @@ func (x *CheckHealthRequest) String() string {
 func (*CheckHealthRequest) ProtoMessage() {}
 
 func (x *CheckHealthRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[115]
+	mi := &file_quorate_v1_admin_proto_msgTypes[117]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9759,7 +9920,7 @@ func (x *CheckHealthRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CheckHealthRequest.ProtoReflect.Descriptor instead.
 func (*CheckHealthRequest) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{115}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{117}
 }
 
 func (x *CheckHealthRequest) GetContext() *RequestContext {
@@ -9780,7 +9941,7 @@ type FailedDirectory struct {
 
 func (x *FailedDirectory) Reset() {
 	*x = FailedDirectory{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[116]
+	mi := &file_quorate_v1_admin_proto_msgTypes[118]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9792,7 +9953,7 @@ func (x *FailedDirectory) String() string {
 func (*FailedDirectory) ProtoMessage() {}
 
 func (x *FailedDirectory) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[116]
+	mi := &file_quorate_v1_admin_proto_msgTypes[118]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9805,7 +9966,7 @@ func (x *FailedDirectory) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FailedDirectory.ProtoReflect.Descriptor instead.
 func (*FailedDirectory) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{116}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{118}
 }
 
 func (x *FailedDirectory) GetBrokerId() int32 {
@@ -9840,7 +10001,7 @@ type CheckHealthResponse struct {
 
 func (x *CheckHealthResponse) Reset() {
 	*x = CheckHealthResponse{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[117]
+	mi := &file_quorate_v1_admin_proto_msgTypes[119]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9852,7 +10013,7 @@ func (x *CheckHealthResponse) String() string {
 func (*CheckHealthResponse) ProtoMessage() {}
 
 func (x *CheckHealthResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[117]
+	mi := &file_quorate_v1_admin_proto_msgTypes[119]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9865,7 +10026,7 @@ func (x *CheckHealthResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CheckHealthResponse.ProtoReflect.Descriptor instead.
 func (*CheckHealthResponse) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{117}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{119}
 }
 
 func (x *CheckHealthResponse) GetPartitions() uint64 {
@@ -9913,7 +10074,7 @@ type NewTopic_Assignment struct {
 
 func (x *NewTopic_Assignment) Reset() {
 	*x = NewTopic_Assignment{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[118]
+	mi := &file_quorate_v1_admin_proto_msgTypes[120]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9925,7 +10086,7 @@ func (x *NewTopic_Assignment) String() string {
 func (*NewTopic_Assignment) ProtoMessage() {}
 
 func (x *NewTopic_Assignment) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[118]
+	mi := &file_quorate_v1_admin_proto_msgTypes[120]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9959,7 +10120,7 @@ type NewTopic_PartitionReplicas struct {
 
 func (x *NewTopic_PartitionReplicas) Reset() {
 	*x = NewTopic_PartitionReplicas{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[119]
+	mi := &file_quorate_v1_admin_proto_msgTypes[121]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9971,7 +10132,7 @@ func (x *NewTopic_PartitionReplicas) String() string {
 func (*NewTopic_PartitionReplicas) ProtoMessage() {}
 
 func (x *NewTopic_PartitionReplicas) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[119]
+	mi := &file_quorate_v1_admin_proto_msgTypes[121]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10015,7 +10176,7 @@ type CreateTopicsResponse_Topic struct {
 
 func (x *CreateTopicsResponse_Topic) Reset() {
 	*x = CreateTopicsResponse_Topic{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[120]
+	mi := &file_quorate_v1_admin_proto_msgTypes[122]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10027,7 +10188,7 @@ func (x *CreateTopicsResponse_Topic) String() string {
 func (*CreateTopicsResponse_Topic) ProtoMessage() {}
 
 func (x *CreateTopicsResponse_Topic) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[120]
+	mi := &file_quorate_v1_admin_proto_msgTypes[122]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10102,7 +10263,7 @@ type CreateTopicsResponse_Created struct {
 
 func (x *CreateTopicsResponse_Created) Reset() {
 	*x = CreateTopicsResponse_Created{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[121]
+	mi := &file_quorate_v1_admin_proto_msgTypes[123]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10114,7 +10275,7 @@ func (x *CreateTopicsResponse_Created) String() string {
 func (*CreateTopicsResponse_Created) ProtoMessage() {}
 
 func (x *CreateTopicsResponse_Created) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[121]
+	mi := &file_quorate_v1_admin_proto_msgTypes[123]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10163,7 +10324,7 @@ type DeleteTopicsResponse_Topic struct {
 
 func (x *DeleteTopicsResponse_Topic) Reset() {
 	*x = DeleteTopicsResponse_Topic{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[122]
+	mi := &file_quorate_v1_admin_proto_msgTypes[124]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10175,7 +10336,7 @@ func (x *DeleteTopicsResponse_Topic) String() string {
 func (*DeleteTopicsResponse_Topic) ProtoMessage() {}
 
 func (x *DeleteTopicsResponse_Topic) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[122]
+	mi := &file_quorate_v1_admin_proto_msgTypes[124]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10225,7 +10386,7 @@ type CreatePartitionsRequest_Topic struct {
 
 func (x *CreatePartitionsRequest_Topic) Reset() {
 	*x = CreatePartitionsRequest_Topic{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[123]
+	mi := &file_quorate_v1_admin_proto_msgTypes[125]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10237,7 +10398,7 @@ func (x *CreatePartitionsRequest_Topic) String() string {
 func (*CreatePartitionsRequest_Topic) ProtoMessage() {}
 
 func (x *CreatePartitionsRequest_Topic) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[123]
+	mi := &file_quorate_v1_admin_proto_msgTypes[125]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10284,7 +10445,7 @@ type CreatePartitionsRequest_Assignment struct {
 
 func (x *CreatePartitionsRequest_Assignment) Reset() {
 	*x = CreatePartitionsRequest_Assignment{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[124]
+	mi := &file_quorate_v1_admin_proto_msgTypes[126]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10296,7 +10457,7 @@ func (x *CreatePartitionsRequest_Assignment) String() string {
 func (*CreatePartitionsRequest_Assignment) ProtoMessage() {}
 
 func (x *CreatePartitionsRequest_Assignment) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[124]
+	mi := &file_quorate_v1_admin_proto_msgTypes[126]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10329,7 +10490,7 @@ type CreatePartitionsRequest_Replicas struct {
 
 func (x *CreatePartitionsRequest_Replicas) Reset() {
 	*x = CreatePartitionsRequest_Replicas{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[125]
+	mi := &file_quorate_v1_admin_proto_msgTypes[127]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10341,7 +10502,7 @@ func (x *CreatePartitionsRequest_Replicas) String() string {
 func (*CreatePartitionsRequest_Replicas) ProtoMessage() {}
 
 func (x *CreatePartitionsRequest_Replicas) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[125]
+	mi := &file_quorate_v1_admin_proto_msgTypes[127]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10375,7 +10536,7 @@ type CreatePartitionsResponse_Topic struct {
 
 func (x *CreatePartitionsResponse_Topic) Reset() {
 	*x = CreatePartitionsResponse_Topic{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[126]
+	mi := &file_quorate_v1_admin_proto_msgTypes[128]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10387,7 +10548,7 @@ func (x *CreatePartitionsResponse_Topic) String() string {
 func (*CreatePartitionsResponse_Topic) ProtoMessage() {}
 
 func (x *CreatePartitionsResponse_Topic) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[126]
+	mi := &file_quorate_v1_admin_proto_msgTypes[128]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10426,7 +10587,7 @@ type ElectLeadersRequest_Partitions struct {
 
 func (x *ElectLeadersRequest_Partitions) Reset() {
 	*x = ElectLeadersRequest_Partitions{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[127]
+	mi := &file_quorate_v1_admin_proto_msgTypes[129]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10438,7 +10599,7 @@ func (x *ElectLeadersRequest_Partitions) String() string {
 func (*ElectLeadersRequest_Partitions) ProtoMessage() {}
 
 func (x *ElectLeadersRequest_Partitions) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[127]
+	mi := &file_quorate_v1_admin_proto_msgTypes[129]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10473,7 +10634,7 @@ type ElectLeadersResponse_Partition struct {
 
 func (x *ElectLeadersResponse_Partition) Reset() {
 	*x = ElectLeadersResponse_Partition{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[128]
+	mi := &file_quorate_v1_admin_proto_msgTypes[130]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10485,7 +10646,7 @@ func (x *ElectLeadersResponse_Partition) String() string {
 func (*ElectLeadersResponse_Partition) ProtoMessage() {}
 
 func (x *ElectLeadersResponse_Partition) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[128]
+	mi := &file_quorate_v1_admin_proto_msgTypes[130]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10533,7 +10694,7 @@ type ListTopicsResponse_Topic struct {
 
 func (x *ListTopicsResponse_Topic) Reset() {
 	*x = ListTopicsResponse_Topic{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[129]
+	mi := &file_quorate_v1_admin_proto_msgTypes[131]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10545,7 +10706,7 @@ func (x *ListTopicsResponse_Topic) String() string {
 func (*ListTopicsResponse_Topic) ProtoMessage() {}
 
 func (x *ListTopicsResponse_Topic) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[129]
+	mi := &file_quorate_v1_admin_proto_msgTypes[131]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10591,7 +10752,7 @@ type DescribeTopicsRequest_Selection struct {
 
 func (x *DescribeTopicsRequest_Selection) Reset() {
 	*x = DescribeTopicsRequest_Selection{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[130]
+	mi := &file_quorate_v1_admin_proto_msgTypes[132]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10603,7 +10764,7 @@ func (x *DescribeTopicsRequest_Selection) String() string {
 func (*DescribeTopicsRequest_Selection) ProtoMessage() {}
 
 func (x *DescribeTopicsRequest_Selection) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[130]
+	mi := &file_quorate_v1_admin_proto_msgTypes[132]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10639,7 +10800,7 @@ type DescribeTopicsResponse_Topic struct {
 
 func (x *DescribeTopicsResponse_Topic) Reset() {
 	*x = DescribeTopicsResponse_Topic{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[131]
+	mi := &file_quorate_v1_admin_proto_msgTypes[133]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10651,7 +10812,7 @@ func (x *DescribeTopicsResponse_Topic) String() string {
 func (*DescribeTopicsResponse_Topic) ProtoMessage() {}
 
 func (x *DescribeTopicsResponse_Topic) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[131]
+	mi := &file_quorate_v1_admin_proto_msgTypes[133]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10718,7 +10879,7 @@ type DescribeTopicsResponse_Refused struct {
 
 func (x *DescribeTopicsResponse_Refused) Reset() {
 	*x = DescribeTopicsResponse_Refused{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[132]
+	mi := &file_quorate_v1_admin_proto_msgTypes[134]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10730,7 +10891,7 @@ func (x *DescribeTopicsResponse_Refused) String() string {
 func (*DescribeTopicsResponse_Refused) ProtoMessage() {}
 
 func (x *DescribeTopicsResponse_Refused) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[132]
+	mi := &file_quorate_v1_admin_proto_msgTypes[134]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10769,7 +10930,7 @@ type DescribeBrokersRequest_Selection struct {
 
 func (x *DescribeBrokersRequest_Selection) Reset() {
 	*x = DescribeBrokersRequest_Selection{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[133]
+	mi := &file_quorate_v1_admin_proto_msgTypes[135]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10781,7 +10942,7 @@ func (x *DescribeBrokersRequest_Selection) String() string {
 func (*DescribeBrokersRequest_Selection) ProtoMessage() {}
 
 func (x *DescribeBrokersRequest_Selection) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[133]
+	mi := &file_quorate_v1_admin_proto_msgTypes[135]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10817,7 +10978,7 @@ type DescribeBrokersResponse_Broker struct {
 
 func (x *DescribeBrokersResponse_Broker) Reset() {
 	*x = DescribeBrokersResponse_Broker{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[134]
+	mi := &file_quorate_v1_admin_proto_msgTypes[136]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10829,7 +10990,7 @@ func (x *DescribeBrokersResponse_Broker) String() string {
 func (*DescribeBrokersResponse_Broker) ProtoMessage() {}
 
 func (x *DescribeBrokersResponse_Broker) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[134]
+	mi := &file_quorate_v1_admin_proto_msgTypes[136]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10896,7 +11057,7 @@ type DescribeBrokersResponse_Refused struct {
 
 func (x *DescribeBrokersResponse_Refused) Reset() {
 	*x = DescribeBrokersResponse_Refused{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[135]
+	mi := &file_quorate_v1_admin_proto_msgTypes[137]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10908,7 +11069,7 @@ func (x *DescribeBrokersResponse_Refused) String() string {
 func (*DescribeBrokersResponse_Refused) ProtoMessage() {}
 
 func (x *DescribeBrokersResponse_Refused) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[135]
+	mi := &file_quorate_v1_admin_proto_msgTypes[137]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10949,7 +11110,7 @@ type AlterConfigsRequest_Resource struct {
 
 func (x *AlterConfigsRequest_Resource) Reset() {
 	*x = AlterConfigsRequest_Resource{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[136]
+	mi := &file_quorate_v1_admin_proto_msgTypes[138]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10961,7 +11122,7 @@ func (x *AlterConfigsRequest_Resource) String() string {
 func (*AlterConfigsRequest_Resource) ProtoMessage() {}
 
 func (x *AlterConfigsRequest_Resource) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[136]
+	mi := &file_quorate_v1_admin_proto_msgTypes[138]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10974,7 +11135,7 @@ func (x *AlterConfigsRequest_Resource) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AlterConfigsRequest_Resource.ProtoReflect.Descriptor instead.
 func (*AlterConfigsRequest_Resource) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{31, 0}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{33, 0}
 }
 
 func (x *AlterConfigsRequest_Resource) GetResource() *ConfigResource {
@@ -11002,7 +11163,7 @@ type AlterConfigsRequest_Config struct {
 
 func (x *AlterConfigsRequest_Config) Reset() {
 	*x = AlterConfigsRequest_Config{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[137]
+	mi := &file_quorate_v1_admin_proto_msgTypes[139]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11014,7 +11175,7 @@ func (x *AlterConfigsRequest_Config) String() string {
 func (*AlterConfigsRequest_Config) ProtoMessage() {}
 
 func (x *AlterConfigsRequest_Config) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[137]
+	mi := &file_quorate_v1_admin_proto_msgTypes[139]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11027,7 +11188,7 @@ func (x *AlterConfigsRequest_Config) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AlterConfigsRequest_Config.ProtoReflect.Descriptor instead.
 func (*AlterConfigsRequest_Config) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{31, 1}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{33, 1}
 }
 
 func (x *AlterConfigsRequest_Config) GetName() string {
@@ -11054,7 +11215,7 @@ type IncrementalAlterConfigsRequest_Resource struct {
 
 func (x *IncrementalAlterConfigsRequest_Resource) Reset() {
 	*x = IncrementalAlterConfigsRequest_Resource{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[138]
+	mi := &file_quorate_v1_admin_proto_msgTypes[140]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11066,7 +11227,7 @@ func (x *IncrementalAlterConfigsRequest_Resource) String() string {
 func (*IncrementalAlterConfigsRequest_Resource) ProtoMessage() {}
 
 func (x *IncrementalAlterConfigsRequest_Resource) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[138]
+	mi := &file_quorate_v1_admin_proto_msgTypes[140]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11079,7 +11240,7 @@ func (x *IncrementalAlterConfigsRequest_Resource) ProtoReflect() protoreflect.Me
 
 // Deprecated: Use IncrementalAlterConfigsRequest_Resource.ProtoReflect.Descriptor instead.
 func (*IncrementalAlterConfigsRequest_Resource) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{34, 0}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{36, 0}
 }
 
 func (x *IncrementalAlterConfigsRequest_Resource) GetResource() *ConfigResource {
@@ -11108,7 +11269,7 @@ type IncrementalAlterConfigsRequest_Change struct {
 
 func (x *IncrementalAlterConfigsRequest_Change) Reset() {
 	*x = IncrementalAlterConfigsRequest_Change{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[139]
+	mi := &file_quorate_v1_admin_proto_msgTypes[141]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11120,7 +11281,7 @@ func (x *IncrementalAlterConfigsRequest_Change) String() string {
 func (*IncrementalAlterConfigsRequest_Change) ProtoMessage() {}
 
 func (x *IncrementalAlterConfigsRequest_Change) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[139]
+	mi := &file_quorate_v1_admin_proto_msgTypes[141]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11133,7 +11294,7 @@ func (x *IncrementalAlterConfigsRequest_Change) ProtoReflect() protoreflect.Mess
 
 // Deprecated: Use IncrementalAlterConfigsRequest_Change.ProtoReflect.Descriptor instead.
 func (*IncrementalAlterConfigsRequest_Change) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{34, 1}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{36, 1}
 }
 
 func (x *IncrementalAlterConfigsRequest_Change) GetName() string {
@@ -11168,7 +11329,7 @@ type DescribeConfigsRequest_Resource struct {
 
 func (x *DescribeConfigsRequest_Resource) Reset() {
 	*x = DescribeConfigsRequest_Resource{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[140]
+	mi := &file_quorate_v1_admin_proto_msgTypes[142]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11180,7 +11341,7 @@ func (x *DescribeConfigsRequest_Resource) String() string {
 func (*DescribeConfigsRequest_Resource) ProtoMessage() {}
 
 func (x *DescribeConfigsRequest_Resource) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[140]
+	mi := &file_quorate_v1_admin_proto_msgTypes[142]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11193,7 +11354,7 @@ func (x *DescribeConfigsRequest_Resource) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribeConfigsRequest_Resource.ProtoReflect.Descriptor instead.
 func (*DescribeConfigsRequest_Resource) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{36, 0}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{38, 0}
 }
 
 func (x *DescribeConfigsRequest_Resource) GetResource() *ConfigResource {
@@ -11219,7 +11380,7 @@ type DescribeConfigsRequest_Names struct {
 
 func (x *DescribeConfigsRequest_Names) Reset() {
 	*x = DescribeConfigsRequest_Names{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[141]
+	mi := &file_quorate_v1_admin_proto_msgTypes[143]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11231,7 +11392,7 @@ func (x *DescribeConfigsRequest_Names) String() string {
 func (*DescribeConfigsRequest_Names) ProtoMessage() {}
 
 func (x *DescribeConfigsRequest_Names) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[141]
+	mi := &file_quorate_v1_admin_proto_msgTypes[143]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11244,7 +11405,7 @@ func (x *DescribeConfigsRequest_Names) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribeConfigsRequest_Names.ProtoReflect.Descriptor instead.
 func (*DescribeConfigsRequest_Names) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{36, 1}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{38, 1}
 }
 
 func (x *DescribeConfigsRequest_Names) GetNames() []string {
@@ -11267,7 +11428,7 @@ type DescribeConfigsResponse_Resource struct {
 
 func (x *DescribeConfigsResponse_Resource) Reset() {
 	*x = DescribeConfigsResponse_Resource{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[142]
+	mi := &file_quorate_v1_admin_proto_msgTypes[144]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11279,7 +11440,7 @@ func (x *DescribeConfigsResponse_Resource) String() string {
 func (*DescribeConfigsResponse_Resource) ProtoMessage() {}
 
 func (x *DescribeConfigsResponse_Resource) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[142]
+	mi := &file_quorate_v1_admin_proto_msgTypes[144]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11292,7 +11453,7 @@ func (x *DescribeConfigsResponse_Resource) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribeConfigsResponse_Resource.ProtoReflect.Descriptor instead.
 func (*DescribeConfigsResponse_Resource) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{37, 0}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{39, 0}
 }
 
 func (x *DescribeConfigsResponse_Resource) GetResource() *ConfigResource {
@@ -11332,7 +11493,7 @@ type DescribeConfigsResponse_Config struct {
 
 func (x *DescribeConfigsResponse_Config) Reset() {
 	*x = DescribeConfigsResponse_Config{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[143]
+	mi := &file_quorate_v1_admin_proto_msgTypes[145]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11344,7 +11505,7 @@ func (x *DescribeConfigsResponse_Config) String() string {
 func (*DescribeConfigsResponse_Config) ProtoMessage() {}
 
 func (x *DescribeConfigsResponse_Config) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[143]
+	mi := &file_quorate_v1_admin_proto_msgTypes[145]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11357,7 +11518,7 @@ func (x *DescribeConfigsResponse_Config) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribeConfigsResponse_Config.ProtoReflect.Descriptor instead.
 func (*DescribeConfigsResponse_Config) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{37, 1}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{39, 1}
 }
 
 func (x *DescribeConfigsResponse_Config) GetName() string {
@@ -11407,7 +11568,7 @@ type DescribeConfigsResponse_Synonym struct {
 
 func (x *DescribeConfigsResponse_Synonym) Reset() {
 	*x = DescribeConfigsResponse_Synonym{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[144]
+	mi := &file_quorate_v1_admin_proto_msgTypes[146]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11419,7 +11580,7 @@ func (x *DescribeConfigsResponse_Synonym) String() string {
 func (*DescribeConfigsResponse_Synonym) ProtoMessage() {}
 
 func (x *DescribeConfigsResponse_Synonym) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[144]
+	mi := &file_quorate_v1_admin_proto_msgTypes[146]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11432,7 +11593,7 @@ func (x *DescribeConfigsResponse_Synonym) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribeConfigsResponse_Synonym.ProtoReflect.Descriptor instead.
 func (*DescribeConfigsResponse_Synonym) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{37, 2}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{39, 2}
 }
 
 func (x *DescribeConfigsResponse_Synonym) GetName() string {
@@ -11466,7 +11627,7 @@ type AlterPartitionReassignmentsRequest_Topic struct {
 
 func (x *AlterPartitionReassignmentsRequest_Topic) Reset() {
 	*x = AlterPartitionReassignmentsRequest_Topic{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[145]
+	mi := &file_quorate_v1_admin_proto_msgTypes[147]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11478,7 +11639,7 @@ func (x *AlterPartitionReassignmentsRequest_Topic) String() string {
 func (*AlterPartitionReassignmentsRequest_Topic) ProtoMessage() {}
 
 func (x *AlterPartitionReassignmentsRequest_Topic) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[145]
+	mi := &file_quorate_v1_admin_proto_msgTypes[147]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11491,7 +11652,7 @@ func (x *AlterPartitionReassignmentsRequest_Topic) ProtoReflect() protoreflect.M
 
 // Deprecated: Use AlterPartitionReassignmentsRequest_Topic.ProtoReflect.Descriptor instead.
 func (*AlterPartitionReassignmentsRequest_Topic) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{40, 0}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{42, 0}
 }
 
 func (x *AlterPartitionReassignmentsRequest_Topic) GetName() string {
@@ -11519,7 +11680,7 @@ type AlterPartitionReassignmentsRequest_Partition struct {
 
 func (x *AlterPartitionReassignmentsRequest_Partition) Reset() {
 	*x = AlterPartitionReassignmentsRequest_Partition{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[146]
+	mi := &file_quorate_v1_admin_proto_msgTypes[148]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11531,7 +11692,7 @@ func (x *AlterPartitionReassignmentsRequest_Partition) String() string {
 func (*AlterPartitionReassignmentsRequest_Partition) ProtoMessage() {}
 
 func (x *AlterPartitionReassignmentsRequest_Partition) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[146]
+	mi := &file_quorate_v1_admin_proto_msgTypes[148]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11544,7 +11705,7 @@ func (x *AlterPartitionReassignmentsRequest_Partition) ProtoReflect() protorefle
 
 // Deprecated: Use AlterPartitionReassignmentsRequest_Partition.ProtoReflect.Descriptor instead.
 func (*AlterPartitionReassignmentsRequest_Partition) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{40, 1}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{42, 1}
 }
 
 func (x *AlterPartitionReassignmentsRequest_Partition) GetPartition() int32 {
@@ -11571,7 +11732,7 @@ type AlterPartitionReassignmentsRequest_Replicas struct {
 
 func (x *AlterPartitionReassignmentsRequest_Replicas) Reset() {
 	*x = AlterPartitionReassignmentsRequest_Replicas{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[147]
+	mi := &file_quorate_v1_admin_proto_msgTypes[149]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11583,7 +11744,7 @@ func (x *AlterPartitionReassignmentsRequest_Replicas) String() string {
 func (*AlterPartitionReassignmentsRequest_Replicas) ProtoMessage() {}
 
 func (x *AlterPartitionReassignmentsRequest_Replicas) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[147]
+	mi := &file_quorate_v1_admin_proto_msgTypes[149]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11596,7 +11757,7 @@ func (x *AlterPartitionReassignmentsRequest_Replicas) ProtoReflect() protoreflec
 
 // Deprecated: Use AlterPartitionReassignmentsRequest_Replicas.ProtoReflect.Descriptor instead.
 func (*AlterPartitionReassignmentsRequest_Replicas) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{40, 2}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{42, 2}
 }
 
 func (x *AlterPartitionReassignmentsRequest_Replicas) GetReplicas() []int32 {
@@ -11616,7 +11777,7 @@ type AlterPartitionReassignmentsResponse_Topic struct {
 
 func (x *AlterPartitionReassignmentsResponse_Topic) Reset() {
 	*x = AlterPartitionReassignmentsResponse_Topic{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[148]
+	mi := &file_quorate_v1_admin_proto_msgTypes[150]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11628,7 +11789,7 @@ func (x *AlterPartitionReassignmentsResponse_Topic) String() string {
 func (*AlterPartitionReassignmentsResponse_Topic) ProtoMessage() {}
 
 func (x *AlterPartitionReassignmentsResponse_Topic) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[148]
+	mi := &file_quorate_v1_admin_proto_msgTypes[150]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11641,7 +11802,7 @@ func (x *AlterPartitionReassignmentsResponse_Topic) ProtoReflect() protoreflect.
 
 // Deprecated: Use AlterPartitionReassignmentsResponse_Topic.ProtoReflect.Descriptor instead.
 func (*AlterPartitionReassignmentsResponse_Topic) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{41, 0}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{43, 0}
 }
 
 func (x *AlterPartitionReassignmentsResponse_Topic) GetName() string {
@@ -11669,7 +11830,7 @@ type AlterPartitionReassignmentsResponse_Partition struct {
 
 func (x *AlterPartitionReassignmentsResponse_Partition) Reset() {
 	*x = AlterPartitionReassignmentsResponse_Partition{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[149]
+	mi := &file_quorate_v1_admin_proto_msgTypes[151]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11681,7 +11842,7 @@ func (x *AlterPartitionReassignmentsResponse_Partition) String() string {
 func (*AlterPartitionReassignmentsResponse_Partition) ProtoMessage() {}
 
 func (x *AlterPartitionReassignmentsResponse_Partition) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[149]
+	mi := &file_quorate_v1_admin_proto_msgTypes[151]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11694,7 +11855,7 @@ func (x *AlterPartitionReassignmentsResponse_Partition) ProtoReflect() protorefl
 
 // Deprecated: Use AlterPartitionReassignmentsResponse_Partition.ProtoReflect.Descriptor instead.
 func (*AlterPartitionReassignmentsResponse_Partition) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{41, 1}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{43, 1}
 }
 
 func (x *AlterPartitionReassignmentsResponse_Partition) GetPartition() int32 {
@@ -11721,7 +11882,7 @@ type ListPartitionReassignmentsRequest_Selection struct {
 
 func (x *ListPartitionReassignmentsRequest_Selection) Reset() {
 	*x = ListPartitionReassignmentsRequest_Selection{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[150]
+	mi := &file_quorate_v1_admin_proto_msgTypes[152]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11733,7 +11894,7 @@ func (x *ListPartitionReassignmentsRequest_Selection) String() string {
 func (*ListPartitionReassignmentsRequest_Selection) ProtoMessage() {}
 
 func (x *ListPartitionReassignmentsRequest_Selection) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[150]
+	mi := &file_quorate_v1_admin_proto_msgTypes[152]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11746,7 +11907,7 @@ func (x *ListPartitionReassignmentsRequest_Selection) ProtoReflect() protoreflec
 
 // Deprecated: Use ListPartitionReassignmentsRequest_Selection.ProtoReflect.Descriptor instead.
 func (*ListPartitionReassignmentsRequest_Selection) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{42, 0}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{44, 0}
 }
 
 func (x *ListPartitionReassignmentsRequest_Selection) GetTopics() []*ListPartitionReassignmentsRequest_Topic {
@@ -11766,7 +11927,7 @@ type ListPartitionReassignmentsRequest_Topic struct {
 
 func (x *ListPartitionReassignmentsRequest_Topic) Reset() {
 	*x = ListPartitionReassignmentsRequest_Topic{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[151]
+	mi := &file_quorate_v1_admin_proto_msgTypes[153]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11778,7 +11939,7 @@ func (x *ListPartitionReassignmentsRequest_Topic) String() string {
 func (*ListPartitionReassignmentsRequest_Topic) ProtoMessage() {}
 
 func (x *ListPartitionReassignmentsRequest_Topic) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[151]
+	mi := &file_quorate_v1_admin_proto_msgTypes[153]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11791,7 +11952,7 @@ func (x *ListPartitionReassignmentsRequest_Topic) ProtoReflect() protoreflect.Me
 
 // Deprecated: Use ListPartitionReassignmentsRequest_Topic.ProtoReflect.Descriptor instead.
 func (*ListPartitionReassignmentsRequest_Topic) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{42, 1}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{44, 1}
 }
 
 func (x *ListPartitionReassignmentsRequest_Topic) GetName() string {
@@ -11818,7 +11979,7 @@ type ListPartitionReassignmentsResponse_Topic struct {
 
 func (x *ListPartitionReassignmentsResponse_Topic) Reset() {
 	*x = ListPartitionReassignmentsResponse_Topic{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[152]
+	mi := &file_quorate_v1_admin_proto_msgTypes[154]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11830,7 +11991,7 @@ func (x *ListPartitionReassignmentsResponse_Topic) String() string {
 func (*ListPartitionReassignmentsResponse_Topic) ProtoMessage() {}
 
 func (x *ListPartitionReassignmentsResponse_Topic) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[152]
+	mi := &file_quorate_v1_admin_proto_msgTypes[154]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11843,7 +12004,7 @@ func (x *ListPartitionReassignmentsResponse_Topic) ProtoReflect() protoreflect.M
 
 // Deprecated: Use ListPartitionReassignmentsResponse_Topic.ProtoReflect.Descriptor instead.
 func (*ListPartitionReassignmentsResponse_Topic) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{43, 0}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{45, 0}
 }
 
 func (x *ListPartitionReassignmentsResponse_Topic) GetName() string {
@@ -11873,7 +12034,7 @@ type ListPartitionReassignmentsResponse_Partition struct {
 
 func (x *ListPartitionReassignmentsResponse_Partition) Reset() {
 	*x = ListPartitionReassignmentsResponse_Partition{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[153]
+	mi := &file_quorate_v1_admin_proto_msgTypes[155]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11885,7 +12046,7 @@ func (x *ListPartitionReassignmentsResponse_Partition) String() string {
 func (*ListPartitionReassignmentsResponse_Partition) ProtoMessage() {}
 
 func (x *ListPartitionReassignmentsResponse_Partition) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[153]
+	mi := &file_quorate_v1_admin_proto_msgTypes[155]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11898,7 +12059,7 @@ func (x *ListPartitionReassignmentsResponse_Partition) ProtoReflect() protorefle
 
 // Deprecated: Use ListPartitionReassignmentsResponse_Partition.ProtoReflect.Descriptor instead.
 func (*ListPartitionReassignmentsResponse_Partition) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{43, 1}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{45, 1}
 }
 
 func (x *ListPartitionReassignmentsResponse_Partition) GetPartition() int32 {
@@ -11939,7 +12100,7 @@ type CreateAclsResponse_Result struct {
 
 func (x *CreateAclsResponse_Result) Reset() {
 	*x = CreateAclsResponse_Result{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[154]
+	mi := &file_quorate_v1_admin_proto_msgTypes[156]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11951,7 +12112,7 @@ func (x *CreateAclsResponse_Result) String() string {
 func (*CreateAclsResponse_Result) ProtoMessage() {}
 
 func (x *CreateAclsResponse_Result) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[154]
+	mi := &file_quorate_v1_admin_proto_msgTypes[156]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11964,7 +12125,7 @@ func (x *CreateAclsResponse_Result) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CreateAclsResponse_Result.ProtoReflect.Descriptor instead.
 func (*CreateAclsResponse_Result) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{47, 0}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{49, 0}
 }
 
 func (x *CreateAclsResponse_Result) GetError() *Error {
@@ -11984,7 +12145,7 @@ type DeleteAclsResponse_Result struct {
 
 func (x *DeleteAclsResponse_Result) Reset() {
 	*x = DeleteAclsResponse_Result{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[155]
+	mi := &file_quorate_v1_admin_proto_msgTypes[157]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11996,7 +12157,7 @@ func (x *DeleteAclsResponse_Result) String() string {
 func (*DeleteAclsResponse_Result) ProtoMessage() {}
 
 func (x *DeleteAclsResponse_Result) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[155]
+	mi := &file_quorate_v1_admin_proto_msgTypes[157]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12009,7 +12170,7 @@ func (x *DeleteAclsResponse_Result) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DeleteAclsResponse_Result.ProtoReflect.Descriptor instead.
 func (*DeleteAclsResponse_Result) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{49, 0}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{51, 0}
 }
 
 func (x *DeleteAclsResponse_Result) GetAcls() []*Acl {
@@ -12030,7 +12191,7 @@ type ReportNodeResponse_WatchedBroker struct {
 
 func (x *ReportNodeResponse_WatchedBroker) Reset() {
 	*x = ReportNodeResponse_WatchedBroker{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[156]
+	mi := &file_quorate_v1_admin_proto_msgTypes[158]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12042,7 +12203,7 @@ func (x *ReportNodeResponse_WatchedBroker) String() string {
 func (*ReportNodeResponse_WatchedBroker) ProtoMessage() {}
 
 func (x *ReportNodeResponse_WatchedBroker) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[156]
+	mi := &file_quorate_v1_admin_proto_msgTypes[158]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12055,7 +12216,7 @@ func (x *ReportNodeResponse_WatchedBroker) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReportNodeResponse_WatchedBroker.ProtoReflect.Descriptor instead.
 func (*ReportNodeResponse_WatchedBroker) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{70, 0}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{72, 0}
 }
 
 func (x *ReportNodeResponse_WatchedBroker) GetBrokerId() int32 {
@@ -12091,7 +12252,7 @@ type ReportNodeResponse_EndOrder struct {
 
 func (x *ReportNodeResponse_EndOrder) Reset() {
 	*x = ReportNodeResponse_EndOrder{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[157]
+	mi := &file_quorate_v1_admin_proto_msgTypes[159]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12103,7 +12264,7 @@ func (x *ReportNodeResponse_EndOrder) String() string {
 func (*ReportNodeResponse_EndOrder) ProtoMessage() {}
 
 func (x *ReportNodeResponse_EndOrder) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[157]
+	mi := &file_quorate_v1_admin_proto_msgTypes[159]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12116,7 +12277,7 @@ func (x *ReportNodeResponse_EndOrder) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReportNodeResponse_EndOrder.ProtoReflect.Descriptor instead.
 func (*ReportNodeResponse_EndOrder) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{70, 1}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{72, 1}
 }
 
 func (x *ReportNodeResponse_EndOrder) GetBrokerEpoch() uint64 {
@@ -12146,7 +12307,7 @@ type DescribeLeadershipsResponse_Topic struct {
 
 func (x *DescribeLeadershipsResponse_Topic) Reset() {
 	*x = DescribeLeadershipsResponse_Topic{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[158]
+	mi := &file_quorate_v1_admin_proto_msgTypes[160]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12158,7 +12319,7 @@ func (x *DescribeLeadershipsResponse_Topic) String() string {
 func (*DescribeLeadershipsResponse_Topic) ProtoMessage() {}
 
 func (x *DescribeLeadershipsResponse_Topic) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[158]
+	mi := &file_quorate_v1_admin_proto_msgTypes[160]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12171,7 +12332,7 @@ func (x *DescribeLeadershipsResponse_Topic) ProtoReflect() protoreflect.Message 
 
 // Deprecated: Use DescribeLeadershipsResponse_Topic.ProtoReflect.Descriptor instead.
 func (*DescribeLeadershipsResponse_Topic) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{72, 0}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{74, 0}
 }
 
 func (x *DescribeLeadershipsResponse_Topic) GetName() string {
@@ -12211,7 +12372,7 @@ type DescribeStopImpactResponse_Brokers struct {
 
 func (x *DescribeStopImpactResponse_Brokers) Reset() {
 	*x = DescribeStopImpactResponse_Brokers{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[159]
+	mi := &file_quorate_v1_admin_proto_msgTypes[161]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12223,7 +12384,7 @@ func (x *DescribeStopImpactResponse_Brokers) String() string {
 func (*DescribeStopImpactResponse_Brokers) ProtoMessage() {}
 
 func (x *DescribeStopImpactResponse_Brokers) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[159]
+	mi := &file_quorate_v1_admin_proto_msgTypes[161]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12236,7 +12397,7 @@ func (x *DescribeStopImpactResponse_Brokers) ProtoReflect() protoreflect.Message
 
 // Deprecated: Use DescribeStopImpactResponse_Brokers.ProtoReflect.Descriptor instead.
 func (*DescribeStopImpactResponse_Brokers) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{74, 0}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{76, 0}
 }
 
 func (x *DescribeStopImpactResponse_Brokers) GetBrokerIds() []int32 {
@@ -12260,7 +12421,7 @@ type DescribeStopImpactResponse_Topic struct {
 
 func (x *DescribeStopImpactResponse_Topic) Reset() {
 	*x = DescribeStopImpactResponse_Topic{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[160]
+	mi := &file_quorate_v1_admin_proto_msgTypes[162]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12272,7 +12433,7 @@ func (x *DescribeStopImpactResponse_Topic) String() string {
 func (*DescribeStopImpactResponse_Topic) ProtoMessage() {}
 
 func (x *DescribeStopImpactResponse_Topic) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[160]
+	mi := &file_quorate_v1_admin_proto_msgTypes[162]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12285,7 +12446,7 @@ func (x *DescribeStopImpactResponse_Topic) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribeStopImpactResponse_Topic.ProtoReflect.Descriptor instead.
 func (*DescribeStopImpactResponse_Topic) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{74, 1}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{76, 1}
 }
 
 func (x *DescribeStopImpactResponse_Topic) GetName() string {
@@ -12327,7 +12488,7 @@ type DescribeStopImpactResponse_Partitions struct {
 
 func (x *DescribeStopImpactResponse_Partitions) Reset() {
 	*x = DescribeStopImpactResponse_Partitions{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[161]
+	mi := &file_quorate_v1_admin_proto_msgTypes[163]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12339,7 +12500,7 @@ func (x *DescribeStopImpactResponse_Partitions) String() string {
 func (*DescribeStopImpactResponse_Partitions) ProtoMessage() {}
 
 func (x *DescribeStopImpactResponse_Partitions) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[161]
+	mi := &file_quorate_v1_admin_proto_msgTypes[163]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12352,7 +12513,7 @@ func (x *DescribeStopImpactResponse_Partitions) ProtoReflect() protoreflect.Mess
 
 // Deprecated: Use DescribeStopImpactResponse_Partitions.ProtoReflect.Descriptor instead.
 func (*DescribeStopImpactResponse_Partitions) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{74, 2}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{76, 2}
 }
 
 func (x *DescribeStopImpactResponse_Partitions) GetCount() uint32 {
@@ -12379,7 +12540,7 @@ type ExplainRequest_Partition struct {
 
 func (x *ExplainRequest_Partition) Reset() {
 	*x = ExplainRequest_Partition{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[162]
+	mi := &file_quorate_v1_admin_proto_msgTypes[164]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12391,7 +12552,7 @@ func (x *ExplainRequest_Partition) String() string {
 func (*ExplainRequest_Partition) ProtoMessage() {}
 
 func (x *ExplainRequest_Partition) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[162]
+	mi := &file_quorate_v1_admin_proto_msgTypes[164]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12404,7 +12565,7 @@ func (x *ExplainRequest_Partition) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ExplainRequest_Partition.ProtoReflect.Descriptor instead.
 func (*ExplainRequest_Partition) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{75, 0}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{77, 0}
 }
 
 func (x *ExplainRequest_Partition) GetTopic() string {
@@ -12435,7 +12596,7 @@ type ExplainResponse_Broker struct {
 
 func (x *ExplainResponse_Broker) Reset() {
 	*x = ExplainResponse_Broker{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[163]
+	mi := &file_quorate_v1_admin_proto_msgTypes[165]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12447,7 +12608,7 @@ func (x *ExplainResponse_Broker) String() string {
 func (*ExplainResponse_Broker) ProtoMessage() {}
 
 func (x *ExplainResponse_Broker) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[163]
+	mi := &file_quorate_v1_admin_proto_msgTypes[165]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12460,7 +12621,7 @@ func (x *ExplainResponse_Broker) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ExplainResponse_Broker.ProtoReflect.Descriptor instead.
 func (*ExplainResponse_Broker) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{76, 0}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{78, 0}
 }
 
 func (x *ExplainResponse_Broker) GetBrokerId() int32 {
@@ -12526,7 +12687,7 @@ type ExplainResponse_Partition struct {
 
 func (x *ExplainResponse_Partition) Reset() {
 	*x = ExplainResponse_Partition{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[164]
+	mi := &file_quorate_v1_admin_proto_msgTypes[166]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12538,7 +12699,7 @@ func (x *ExplainResponse_Partition) String() string {
 func (*ExplainResponse_Partition) ProtoMessage() {}
 
 func (x *ExplainResponse_Partition) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[164]
+	mi := &file_quorate_v1_admin_proto_msgTypes[166]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12551,7 +12712,7 @@ func (x *ExplainResponse_Partition) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ExplainResponse_Partition.ProtoReflect.Descriptor instead.
 func (*ExplainResponse_Partition) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{76, 1}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{78, 1}
 }
 
 func (x *ExplainResponse_Partition) GetTopic() string {
@@ -12625,7 +12786,7 @@ type PartitionExplanation_Replica struct {
 
 func (x *PartitionExplanation_Replica) Reset() {
 	*x = PartitionExplanation_Replica{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[165]
+	mi := &file_quorate_v1_admin_proto_msgTypes[167]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12637,7 +12798,7 @@ func (x *PartitionExplanation_Replica) String() string {
 func (*PartitionExplanation_Replica) ProtoMessage() {}
 
 func (x *PartitionExplanation_Replica) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[165]
+	mi := &file_quorate_v1_admin_proto_msgTypes[167]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12650,7 +12811,7 @@ func (x *PartitionExplanation_Replica) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PartitionExplanation_Replica.ProtoReflect.Descriptor instead.
 func (*PartitionExplanation_Replica) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{78, 0}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{80, 0}
 }
 
 func (x *PartitionExplanation_Replica) GetBrokerId() int32 {
@@ -12701,7 +12862,7 @@ type PartitionExplanation_LogEnd struct {
 
 func (x *PartitionExplanation_LogEnd) Reset() {
 	*x = PartitionExplanation_LogEnd{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[166]
+	mi := &file_quorate_v1_admin_proto_msgTypes[168]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12713,7 +12874,7 @@ func (x *PartitionExplanation_LogEnd) String() string {
 func (*PartitionExplanation_LogEnd) ProtoMessage() {}
 
 func (x *PartitionExplanation_LogEnd) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[166]
+	mi := &file_quorate_v1_admin_proto_msgTypes[168]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12726,7 +12887,7 @@ func (x *PartitionExplanation_LogEnd) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PartitionExplanation_LogEnd.ProtoReflect.Descriptor instead.
 func (*PartitionExplanation_LogEnd) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{78, 1}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{80, 1}
 }
 
 func (x *PartitionExplanation_LogEnd) GetOffset() uint64 {
@@ -12756,7 +12917,7 @@ type PartitionExplanation_Forecast struct {
 
 func (x *PartitionExplanation_Forecast) Reset() {
 	*x = PartitionExplanation_Forecast{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[167]
+	mi := &file_quorate_v1_admin_proto_msgTypes[169]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12768,7 +12929,7 @@ func (x *PartitionExplanation_Forecast) String() string {
 func (*PartitionExplanation_Forecast) ProtoMessage() {}
 
 func (x *PartitionExplanation_Forecast) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[167]
+	mi := &file_quorate_v1_admin_proto_msgTypes[169]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12781,7 +12942,7 @@ func (x *PartitionExplanation_Forecast) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PartitionExplanation_Forecast.ProtoReflect.Descriptor instead.
 func (*PartitionExplanation_Forecast) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{78, 2}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{80, 2}
 }
 
 func (x *PartitionExplanation_Forecast) GetLeader() int32 {
@@ -12816,7 +12977,7 @@ type AlterClientQuotasRequest_Entry struct {
 
 func (x *AlterClientQuotasRequest_Entry) Reset() {
 	*x = AlterClientQuotasRequest_Entry{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[168]
+	mi := &file_quorate_v1_admin_proto_msgTypes[170]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12828,7 +12989,7 @@ func (x *AlterClientQuotasRequest_Entry) String() string {
 func (*AlterClientQuotasRequest_Entry) ProtoMessage() {}
 
 func (x *AlterClientQuotasRequest_Entry) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[168]
+	mi := &file_quorate_v1_admin_proto_msgTypes[170]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12841,7 +13002,7 @@ func (x *AlterClientQuotasRequest_Entry) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AlterClientQuotasRequest_Entry.ProtoReflect.Descriptor instead.
 func (*AlterClientQuotasRequest_Entry) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{80, 0}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{82, 0}
 }
 
 func (x *AlterClientQuotasRequest_Entry) GetEntity() []*QuotaEntityPart {
@@ -12870,7 +13031,7 @@ type AlterClientQuotasRequest_Change struct {
 
 func (x *AlterClientQuotasRequest_Change) Reset() {
 	*x = AlterClientQuotasRequest_Change{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[169]
+	mi := &file_quorate_v1_admin_proto_msgTypes[171]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12882,7 +13043,7 @@ func (x *AlterClientQuotasRequest_Change) String() string {
 func (*AlterClientQuotasRequest_Change) ProtoMessage() {}
 
 func (x *AlterClientQuotasRequest_Change) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[169]
+	mi := &file_quorate_v1_admin_proto_msgTypes[171]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12895,7 +13056,7 @@ func (x *AlterClientQuotasRequest_Change) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AlterClientQuotasRequest_Change.ProtoReflect.Descriptor instead.
 func (*AlterClientQuotasRequest_Change) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{80, 1}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{82, 1}
 }
 
 func (x *AlterClientQuotasRequest_Change) GetKey() string {
@@ -12922,7 +13083,7 @@ type AlterClientQuotasResponse_Result struct {
 
 func (x *AlterClientQuotasResponse_Result) Reset() {
 	*x = AlterClientQuotasResponse_Result{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[170]
+	mi := &file_quorate_v1_admin_proto_msgTypes[172]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12934,7 +13095,7 @@ func (x *AlterClientQuotasResponse_Result) String() string {
 func (*AlterClientQuotasResponse_Result) ProtoMessage() {}
 
 func (x *AlterClientQuotasResponse_Result) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[170]
+	mi := &file_quorate_v1_admin_proto_msgTypes[172]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12947,7 +13108,7 @@ func (x *AlterClientQuotasResponse_Result) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AlterClientQuotasResponse_Result.ProtoReflect.Descriptor instead.
 func (*AlterClientQuotasResponse_Result) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{81, 0}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{83, 0}
 }
 
 func (x *AlterClientQuotasResponse_Result) GetError() *Error {
@@ -12970,7 +13131,7 @@ type DescribeClientQuotasRequest_Part struct {
 
 func (x *DescribeClientQuotasRequest_Part) Reset() {
 	*x = DescribeClientQuotasRequest_Part{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[171]
+	mi := &file_quorate_v1_admin_proto_msgTypes[173]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12982,7 +13143,7 @@ func (x *DescribeClientQuotasRequest_Part) String() string {
 func (*DescribeClientQuotasRequest_Part) ProtoMessage() {}
 
 func (x *DescribeClientQuotasRequest_Part) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[171]
+	mi := &file_quorate_v1_admin_proto_msgTypes[173]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12995,7 +13156,7 @@ func (x *DescribeClientQuotasRequest_Part) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribeClientQuotasRequest_Part.ProtoReflect.Descriptor instead.
 func (*DescribeClientQuotasRequest_Part) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{82, 0}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{84, 0}
 }
 
 func (x *DescribeClientQuotasRequest_Part) GetType() uint32 {
@@ -13029,7 +13190,7 @@ type DescribeClientQuotasResponse_Entry struct {
 
 func (x *DescribeClientQuotasResponse_Entry) Reset() {
 	*x = DescribeClientQuotasResponse_Entry{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[172]
+	mi := &file_quorate_v1_admin_proto_msgTypes[174]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13041,7 +13202,7 @@ func (x *DescribeClientQuotasResponse_Entry) String() string {
 func (*DescribeClientQuotasResponse_Entry) ProtoMessage() {}
 
 func (x *DescribeClientQuotasResponse_Entry) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[172]
+	mi := &file_quorate_v1_admin_proto_msgTypes[174]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13054,7 +13215,7 @@ func (x *DescribeClientQuotasResponse_Entry) ProtoReflect() protoreflect.Message
 
 // Deprecated: Use DescribeClientQuotasResponse_Entry.ProtoReflect.Descriptor instead.
 func (*DescribeClientQuotasResponse_Entry) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{83, 0}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{85, 0}
 }
 
 func (x *DescribeClientQuotasResponse_Entry) GetEntity() []*QuotaEntityPart {
@@ -13081,7 +13242,7 @@ type DescribeClientQuotasResponse_Value struct {
 
 func (x *DescribeClientQuotasResponse_Value) Reset() {
 	*x = DescribeClientQuotasResponse_Value{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[173]
+	mi := &file_quorate_v1_admin_proto_msgTypes[175]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13093,7 +13254,7 @@ func (x *DescribeClientQuotasResponse_Value) String() string {
 func (*DescribeClientQuotasResponse_Value) ProtoMessage() {}
 
 func (x *DescribeClientQuotasResponse_Value) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[173]
+	mi := &file_quorate_v1_admin_proto_msgTypes[175]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13106,7 +13267,7 @@ func (x *DescribeClientQuotasResponse_Value) ProtoReflect() protoreflect.Message
 
 // Deprecated: Use DescribeClientQuotasResponse_Value.ProtoReflect.Descriptor instead.
 func (*DescribeClientQuotasResponse_Value) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{83, 1}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{85, 1}
 }
 
 func (x *DescribeClientQuotasResponse_Value) GetKey() string {
@@ -13134,7 +13295,7 @@ type AlterUserScramCredentialsRequest_Deletion struct {
 
 func (x *AlterUserScramCredentialsRequest_Deletion) Reset() {
 	*x = AlterUserScramCredentialsRequest_Deletion{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[174]
+	mi := &file_quorate_v1_admin_proto_msgTypes[176]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13146,7 +13307,7 @@ func (x *AlterUserScramCredentialsRequest_Deletion) String() string {
 func (*AlterUserScramCredentialsRequest_Deletion) ProtoMessage() {}
 
 func (x *AlterUserScramCredentialsRequest_Deletion) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[174]
+	mi := &file_quorate_v1_admin_proto_msgTypes[176]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13159,7 +13320,7 @@ func (x *AlterUserScramCredentialsRequest_Deletion) ProtoReflect() protoreflect.
 
 // Deprecated: Use AlterUserScramCredentialsRequest_Deletion.ProtoReflect.Descriptor instead.
 func (*AlterUserScramCredentialsRequest_Deletion) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{84, 0}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{86, 0}
 }
 
 func (x *AlterUserScramCredentialsRequest_Deletion) GetName() string {
@@ -13191,7 +13352,7 @@ type AlterUserScramCredentialsRequest_Upsertion struct {
 
 func (x *AlterUserScramCredentialsRequest_Upsertion) Reset() {
 	*x = AlterUserScramCredentialsRequest_Upsertion{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[175]
+	mi := &file_quorate_v1_admin_proto_msgTypes[177]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13203,7 +13364,7 @@ func (x *AlterUserScramCredentialsRequest_Upsertion) String() string {
 func (*AlterUserScramCredentialsRequest_Upsertion) ProtoMessage() {}
 
 func (x *AlterUserScramCredentialsRequest_Upsertion) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[175]
+	mi := &file_quorate_v1_admin_proto_msgTypes[177]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13216,7 +13377,7 @@ func (x *AlterUserScramCredentialsRequest_Upsertion) ProtoReflect() protoreflect
 
 // Deprecated: Use AlterUserScramCredentialsRequest_Upsertion.ProtoReflect.Descriptor instead.
 func (*AlterUserScramCredentialsRequest_Upsertion) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{84, 1}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{86, 1}
 }
 
 func (x *AlterUserScramCredentialsRequest_Upsertion) GetName() string {
@@ -13272,7 +13433,7 @@ type AlterUserScramCredentialsResponse_Result struct {
 
 func (x *AlterUserScramCredentialsResponse_Result) Reset() {
 	*x = AlterUserScramCredentialsResponse_Result{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[176]
+	mi := &file_quorate_v1_admin_proto_msgTypes[178]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13284,7 +13445,7 @@ func (x *AlterUserScramCredentialsResponse_Result) String() string {
 func (*AlterUserScramCredentialsResponse_Result) ProtoMessage() {}
 
 func (x *AlterUserScramCredentialsResponse_Result) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[176]
+	mi := &file_quorate_v1_admin_proto_msgTypes[178]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13297,7 +13458,7 @@ func (x *AlterUserScramCredentialsResponse_Result) ProtoReflect() protoreflect.M
 
 // Deprecated: Use AlterUserScramCredentialsResponse_Result.ProtoReflect.Descriptor instead.
 func (*AlterUserScramCredentialsResponse_Result) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{85, 0}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{87, 0}
 }
 
 func (x *AlterUserScramCredentialsResponse_Result) GetUser() string {
@@ -13323,7 +13484,7 @@ type DescribeUserScramCredentialsRequest_Selection struct {
 
 func (x *DescribeUserScramCredentialsRequest_Selection) Reset() {
 	*x = DescribeUserScramCredentialsRequest_Selection{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[177]
+	mi := &file_quorate_v1_admin_proto_msgTypes[179]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13335,7 +13496,7 @@ func (x *DescribeUserScramCredentialsRequest_Selection) String() string {
 func (*DescribeUserScramCredentialsRequest_Selection) ProtoMessage() {}
 
 func (x *DescribeUserScramCredentialsRequest_Selection) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[177]
+	mi := &file_quorate_v1_admin_proto_msgTypes[179]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13348,7 +13509,7 @@ func (x *DescribeUserScramCredentialsRequest_Selection) ProtoReflect() protorefl
 
 // Deprecated: Use DescribeUserScramCredentialsRequest_Selection.ProtoReflect.Descriptor instead.
 func (*DescribeUserScramCredentialsRequest_Selection) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{86, 0}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{88, 0}
 }
 
 func (x *DescribeUserScramCredentialsRequest_Selection) GetUsers() []string {
@@ -13370,7 +13531,7 @@ type DescribeUserScramCredentialsResponse_User struct {
 
 func (x *DescribeUserScramCredentialsResponse_User) Reset() {
 	*x = DescribeUserScramCredentialsResponse_User{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[178]
+	mi := &file_quorate_v1_admin_proto_msgTypes[180]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13382,7 +13543,7 @@ func (x *DescribeUserScramCredentialsResponse_User) String() string {
 func (*DescribeUserScramCredentialsResponse_User) ProtoMessage() {}
 
 func (x *DescribeUserScramCredentialsResponse_User) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[178]
+	mi := &file_quorate_v1_admin_proto_msgTypes[180]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13395,7 +13556,7 @@ func (x *DescribeUserScramCredentialsResponse_User) ProtoReflect() protoreflect.
 
 // Deprecated: Use DescribeUserScramCredentialsResponse_User.ProtoReflect.Descriptor instead.
 func (*DescribeUserScramCredentialsResponse_User) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{87, 0}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{89, 0}
 }
 
 func (x *DescribeUserScramCredentialsResponse_User) GetUser() string {
@@ -13429,7 +13590,7 @@ type DescribeUserScramCredentialsResponse_Credential struct {
 
 func (x *DescribeUserScramCredentialsResponse_Credential) Reset() {
 	*x = DescribeUserScramCredentialsResponse_Credential{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[179]
+	mi := &file_quorate_v1_admin_proto_msgTypes[181]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13441,7 +13602,7 @@ func (x *DescribeUserScramCredentialsResponse_Credential) String() string {
 func (*DescribeUserScramCredentialsResponse_Credential) ProtoMessage() {}
 
 func (x *DescribeUserScramCredentialsResponse_Credential) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[179]
+	mi := &file_quorate_v1_admin_proto_msgTypes[181]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13454,7 +13615,7 @@ func (x *DescribeUserScramCredentialsResponse_Credential) ProtoReflect() protore
 
 // Deprecated: Use DescribeUserScramCredentialsResponse_Credential.ProtoReflect.Descriptor instead.
 func (*DescribeUserScramCredentialsResponse_Credential) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{87, 1}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{89, 1}
 }
 
 func (x *DescribeUserScramCredentialsResponse_Credential) GetMechanism() uint32 {
@@ -13481,7 +13642,7 @@ type DescribeDelegationTokenRequest_Selection struct {
 
 func (x *DescribeDelegationTokenRequest_Selection) Reset() {
 	*x = DescribeDelegationTokenRequest_Selection{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[180]
+	mi := &file_quorate_v1_admin_proto_msgTypes[182]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13493,7 +13654,7 @@ func (x *DescribeDelegationTokenRequest_Selection) String() string {
 func (*DescribeDelegationTokenRequest_Selection) ProtoMessage() {}
 
 func (x *DescribeDelegationTokenRequest_Selection) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[180]
+	mi := &file_quorate_v1_admin_proto_msgTypes[182]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13506,7 +13667,7 @@ func (x *DescribeDelegationTokenRequest_Selection) ProtoReflect() protoreflect.M
 
 // Deprecated: Use DescribeDelegationTokenRequest_Selection.ProtoReflect.Descriptor instead.
 func (*DescribeDelegationTokenRequest_Selection) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{96, 0}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{98, 0}
 }
 
 func (x *DescribeDelegationTokenRequest_Selection) GetOwners() []string {
@@ -13528,7 +13689,7 @@ type UpdateFeaturesRequest_Update struct {
 
 func (x *UpdateFeaturesRequest_Update) Reset() {
 	*x = UpdateFeaturesRequest_Update{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[181]
+	mi := &file_quorate_v1_admin_proto_msgTypes[183]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13540,7 +13701,7 @@ func (x *UpdateFeaturesRequest_Update) String() string {
 func (*UpdateFeaturesRequest_Update) ProtoMessage() {}
 
 func (x *UpdateFeaturesRequest_Update) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[181]
+	mi := &file_quorate_v1_admin_proto_msgTypes[183]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13553,7 +13714,7 @@ func (x *UpdateFeaturesRequest_Update) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use UpdateFeaturesRequest_Update.ProtoReflect.Descriptor instead.
 func (*UpdateFeaturesRequest_Update) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{98, 0}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{100, 0}
 }
 
 func (x *UpdateFeaturesRequest_Update) GetFeature() string {
@@ -13591,7 +13752,7 @@ type DescribeFeaturesResponse_Feature struct {
 
 func (x *DescribeFeaturesResponse_Feature) Reset() {
 	*x = DescribeFeaturesResponse_Feature{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[182]
+	mi := &file_quorate_v1_admin_proto_msgTypes[184]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13603,7 +13764,7 @@ func (x *DescribeFeaturesResponse_Feature) String() string {
 func (*DescribeFeaturesResponse_Feature) ProtoMessage() {}
 
 func (x *DescribeFeaturesResponse_Feature) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[182]
+	mi := &file_quorate_v1_admin_proto_msgTypes[184]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13616,7 +13777,7 @@ func (x *DescribeFeaturesResponse_Feature) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribeFeaturesResponse_Feature.ProtoReflect.Descriptor instead.
 func (*DescribeFeaturesResponse_Feature) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{101, 0}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{103, 0}
 }
 
 func (x *DescribeFeaturesResponse_Feature) GetName() string {
@@ -13663,7 +13824,7 @@ type DescribeQuorumResponse_Replica struct {
 
 func (x *DescribeQuorumResponse_Replica) Reset() {
 	*x = DescribeQuorumResponse_Replica{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[183]
+	mi := &file_quorate_v1_admin_proto_msgTypes[185]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13675,7 +13836,7 @@ func (x *DescribeQuorumResponse_Replica) String() string {
 func (*DescribeQuorumResponse_Replica) ProtoMessage() {}
 
 func (x *DescribeQuorumResponse_Replica) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[183]
+	mi := &file_quorate_v1_admin_proto_msgTypes[185]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13688,7 +13849,7 @@ func (x *DescribeQuorumResponse_Replica) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribeQuorumResponse_Replica.ProtoReflect.Descriptor instead.
 func (*DescribeQuorumResponse_Replica) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{103, 0}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{105, 0}
 }
 
 func (x *DescribeQuorumResponse_Replica) GetId() int32 {
@@ -13743,7 +13904,7 @@ type StateAlarm_Group struct {
 
 func (x *StateAlarm_Group) Reset() {
 	*x = StateAlarm_Group{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[184]
+	mi := &file_quorate_v1_admin_proto_msgTypes[186]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13755,7 +13916,7 @@ func (x *StateAlarm_Group) String() string {
 func (*StateAlarm_Group) ProtoMessage() {}
 
 func (x *StateAlarm_Group) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[184]
+	mi := &file_quorate_v1_admin_proto_msgTypes[186]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13768,7 +13929,7 @@ func (x *StateAlarm_Group) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use StateAlarm_Group.ProtoReflect.Descriptor instead.
 func (*StateAlarm_Group) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{104, 0}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{106, 0}
 }
 
 func (x *StateAlarm_Group) GetHash() string {
@@ -13795,7 +13956,7 @@ type StateAlarm_Member struct {
 
 func (x *StateAlarm_Member) Reset() {
 	*x = StateAlarm_Member{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[185]
+	mi := &file_quorate_v1_admin_proto_msgTypes[187]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13807,7 +13968,7 @@ func (x *StateAlarm_Member) String() string {
 func (*StateAlarm_Member) ProtoMessage() {}
 
 func (x *StateAlarm_Member) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[185]
+	mi := &file_quorate_v1_admin_proto_msgTypes[187]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13820,7 +13981,7 @@ func (x *StateAlarm_Member) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use StateAlarm_Member.ProtoReflect.Descriptor instead.
 func (*StateAlarm_Member) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{104, 1}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{106, 1}
 }
 
 func (x *StateAlarm_Member) GetId() int32 {
@@ -13852,7 +14013,7 @@ type ChangeVotersRequest_Add struct {
 
 func (x *ChangeVotersRequest_Add) Reset() {
 	*x = ChangeVotersRequest_Add{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[186]
+	mi := &file_quorate_v1_admin_proto_msgTypes[188]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13864,7 +14025,7 @@ func (x *ChangeVotersRequest_Add) String() string {
 func (*ChangeVotersRequest_Add) ProtoMessage() {}
 
 func (x *ChangeVotersRequest_Add) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[186]
+	mi := &file_quorate_v1_admin_proto_msgTypes[188]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13877,7 +14038,7 @@ func (x *ChangeVotersRequest_Add) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ChangeVotersRequest_Add.ProtoReflect.Descriptor instead.
 func (*ChangeVotersRequest_Add) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{105, 0}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{107, 0}
 }
 
 func (x *ChangeVotersRequest_Add) GetId() int32 {
@@ -13925,7 +14086,7 @@ type ChangeVotersRequest_Remove struct {
 
 func (x *ChangeVotersRequest_Remove) Reset() {
 	*x = ChangeVotersRequest_Remove{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[187]
+	mi := &file_quorate_v1_admin_proto_msgTypes[189]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13937,7 +14098,7 @@ func (x *ChangeVotersRequest_Remove) String() string {
 func (*ChangeVotersRequest_Remove) ProtoMessage() {}
 
 func (x *ChangeVotersRequest_Remove) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[187]
+	mi := &file_quorate_v1_admin_proto_msgTypes[189]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13950,7 +14111,7 @@ func (x *ChangeVotersRequest_Remove) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ChangeVotersRequest_Remove.ProtoReflect.Descriptor instead.
 func (*ChangeVotersRequest_Remove) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{105, 1}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{107, 1}
 }
 
 func (x *ChangeVotersRequest_Remove) GetId() int32 {
@@ -13981,7 +14142,7 @@ type DescribeClusterResponse_Bound struct {
 
 func (x *DescribeClusterResponse_Bound) Reset() {
 	*x = DescribeClusterResponse_Bound{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[188]
+	mi := &file_quorate_v1_admin_proto_msgTypes[190]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13993,7 +14154,7 @@ func (x *DescribeClusterResponse_Bound) String() string {
 func (*DescribeClusterResponse_Bound) ProtoMessage() {}
 
 func (x *DescribeClusterResponse_Bound) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[188]
+	mi := &file_quorate_v1_admin_proto_msgTypes[190]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14006,7 +14167,7 @@ func (x *DescribeClusterResponse_Bound) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribeClusterResponse_Bound.ProtoReflect.Descriptor instead.
 func (*DescribeClusterResponse_Bound) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{110, 0}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{112, 0}
 }
 
 func (x *DescribeClusterResponse_Bound) GetName() string {
@@ -14057,7 +14218,7 @@ type DescribeElectionHistoryResponse_Change struct {
 
 func (x *DescribeElectionHistoryResponse_Change) Reset() {
 	*x = DescribeElectionHistoryResponse_Change{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[189]
+	mi := &file_quorate_v1_admin_proto_msgTypes[191]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14069,7 +14230,7 @@ func (x *DescribeElectionHistoryResponse_Change) String() string {
 func (*DescribeElectionHistoryResponse_Change) ProtoMessage() {}
 
 func (x *DescribeElectionHistoryResponse_Change) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[189]
+	mi := &file_quorate_v1_admin_proto_msgTypes[191]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14082,7 +14243,7 @@ func (x *DescribeElectionHistoryResponse_Change) ProtoReflect() protoreflect.Mes
 
 // Deprecated: Use DescribeElectionHistoryResponse_Change.ProtoReflect.Descriptor instead.
 func (*DescribeElectionHistoryResponse_Change) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{112, 0}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{114, 0}
 }
 
 func (x *DescribeElectionHistoryResponse_Change) GetWallMs() uint64 {
@@ -14156,7 +14317,7 @@ type DescribeAuditLogResponse_Entry struct {
 
 func (x *DescribeAuditLogResponse_Entry) Reset() {
 	*x = DescribeAuditLogResponse_Entry{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[190]
+	mi := &file_quorate_v1_admin_proto_msgTypes[192]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14168,7 +14329,7 @@ func (x *DescribeAuditLogResponse_Entry) String() string {
 func (*DescribeAuditLogResponse_Entry) ProtoMessage() {}
 
 func (x *DescribeAuditLogResponse_Entry) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[190]
+	mi := &file_quorate_v1_admin_proto_msgTypes[192]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14181,7 +14342,7 @@ func (x *DescribeAuditLogResponse_Entry) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribeAuditLogResponse_Entry.ProtoReflect.Descriptor instead.
 func (*DescribeAuditLogResponse_Entry) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{114, 0}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{116, 0}
 }
 
 func (x *DescribeAuditLogResponse_Entry) GetWallMs() uint64 {
@@ -14514,7 +14675,7 @@ const file_quorate_v1_admin_proto_rawDesc = "" +
 	"\x06result\x1aO\n" +
 	"\aRefused\x12\x1b\n" +
 	"\tbroker_id\x18\x01 \x01(\x05R\bbrokerId\x12'\n" +
-	"\x05error\x18\x02 \x01(\v2\x11.quorate.v1.ErrorR\x05error\"\xac\x06\n" +
+	"\x05error\x18\x02 \x01(\v2\x11.quorate.v1.ErrorR\x05error\"\xe2\x06\n" +
 	"\x11BrokerDescription\x12\x1b\n" +
 	"\tbroker_id\x18\x01 \x01(\x05R\bbrokerId\x12!\n" +
 	"\fbroker_epoch\x18\x02 \x01(\x04R\vbrokerEpoch\x12%\n" +
@@ -14533,7 +14694,9 @@ const file_quorate_v1_admin_proto_rawDesc = "" +
 	"\x11cordoned_log_dirs\x18\x0e \x03(\fR\x0fcordonedLogDirs\x12S\n" +
 	"\x13min_insync_replicas\x18\x0f \x01(\v2#.quorate.v1.BrokerMinInsyncReplicasR\x11minInsyncReplicas\x120\n" +
 	"\bdemotion\x18\x10 \x01(\v2\x14.quorate.v1.DemotionR\bdemotion\x120\n" +
-	"\bsickness\x18\x11 \x01(\v2\x14.quorate.v1.SicknessR\bsicknessB\a\n" +
+	"\bsickness\x18\x11 \x01(\v2\x14.quorate.v1.SicknessR\bsickness\x124\n" +
+	"\n" +
+	"disk_space\x18\x12 \x01(\v2\x15.quorate.v1.DiskSpaceR\tdiskSpaceB\a\n" +
 	"\x05_rackB\x18\n" +
 	"\x16_ms_since_last_contactB\x10\n" +
 	"\x0e_fenced_reason\"\xd8\x01\n" +
@@ -14543,7 +14706,24 @@ const file_quorate_v1_admin_proto_rawDesc = "" +
 	"\x12since_timestamp_ms\x18\x03 \x01(\x04R\x10sinceTimestampMs\x12\x12\n" +
 	"\x04seen\x18\x04 \x03(\tR\x04seen\x12\x12\n" +
 	"\x04done\x18\x05 \x01(\tR\x04done\x12\x16\n" +
-	"\x06remedy\x18\x06 \x01(\tR\x06remedy\"\x8b\x01\n" +
+	"\x06remedy\x18\x06 \x01(\tR\x06remedy\"\xdd\x01\n" +
+	"\tDiskSpace\x12<\n" +
+	"\vdirectories\x18\x01 \x03(\v2\x1a.quorate.v1.DirectorySpaceR\vdirectories\x12,\n" +
+	"\x0freserve_percent\x18\x02 \x01(\rH\x00R\x0ereservePercent\x88\x01\x01\x12\x1d\n" +
+	"\aproblem\x18\x03 \x01(\tH\x01R\aproblem\x88\x01\x01\x12%\n" +
+	"\x0erequest_failed\x18\x04 \x01(\bR\rrequestFailedB\x12\n" +
+	"\x10_reserve_percentB\n" +
+	"\n" +
+	"\b_problem\"\xc5\x01\n" +
+	"\x0eDirectorySpace\x12\x12\n" +
+	"\x04path\x18\x01 \x01(\tR\x04path\x12\x1f\n" +
+	"\vtotal_bytes\x18\x02 \x01(\x04R\n" +
+	"totalBytes\x12\x1d\n" +
+	"\n" +
+	"free_bytes\x18\x03 \x01(\x04R\tfreeBytes\x12$\n" +
+	"\x0eis_nearly_full\x18\x04 \x01(\bR\fisNearlyFull\x12'\n" +
+	"\rms_until_full\x18\x05 \x01(\x04H\x00R\vmsUntilFull\x88\x01\x01B\x10\n" +
+	"\x0e_ms_until_full\"\x8b\x01\n" +
 	"\x17BrokerMinInsyncReplicas\x12\x19\n" +
 	"\x05value\x18\x01 \x01(\rH\x00R\x05value\x88\x01\x01\x12 \n" +
 	"\fis_from_file\x18\x02 \x01(\bR\n" +
@@ -15417,7 +15597,7 @@ func file_quorate_v1_admin_proto_rawDescGZIP() []byte {
 }
 
 var file_quorate_v1_admin_proto_enumTypes = make([]protoimpl.EnumInfo, 16)
-var file_quorate_v1_admin_proto_msgTypes = make([]protoimpl.MessageInfo, 191)
+var file_quorate_v1_admin_proto_msgTypes = make([]protoimpl.MessageInfo, 193)
 var file_quorate_v1_admin_proto_goTypes = []any{
 	(ElectionType)(0),                                       // 0: quorate.v1.ElectionType
 	(Consistency)(0),                                        // 1: quorate.v1.Consistency
@@ -15462,597 +15642,601 @@ var file_quorate_v1_admin_proto_goTypes = []any{
 	(*DescribeBrokersResponse)(nil),                         // 40: quorate.v1.DescribeBrokersResponse
 	(*BrokerDescription)(nil),                               // 41: quorate.v1.BrokerDescription
 	(*Sickness)(nil),                                        // 42: quorate.v1.Sickness
-	(*BrokerMinInsyncReplicas)(nil),                         // 43: quorate.v1.BrokerMinInsyncReplicas
-	(*UnregisterBrokerRequest)(nil),                         // 44: quorate.v1.UnregisterBrokerRequest
-	(*UnregisterBrokerResponse)(nil),                        // 45: quorate.v1.UnregisterBrokerResponse
-	(*ConfigResource)(nil),                                  // 46: quorate.v1.ConfigResource
-	(*AlterConfigsRequest)(nil),                             // 47: quorate.v1.AlterConfigsRequest
-	(*AlterConfigsResponse)(nil),                            // 48: quorate.v1.AlterConfigsResponse
-	(*AlteredResource)(nil),                                 // 49: quorate.v1.AlteredResource
-	(*IncrementalAlterConfigsRequest)(nil),                  // 50: quorate.v1.IncrementalAlterConfigsRequest
-	(*IncrementalAlterConfigsResponse)(nil),                 // 51: quorate.v1.IncrementalAlterConfigsResponse
-	(*DescribeConfigsRequest)(nil),                          // 52: quorate.v1.DescribeConfigsRequest
-	(*DescribeConfigsResponse)(nil),                         // 53: quorate.v1.DescribeConfigsResponse
-	(*ListConfigResourcesRequest)(nil),                      // 54: quorate.v1.ListConfigResourcesRequest
-	(*ListConfigResourcesResponse)(nil),                     // 55: quorate.v1.ListConfigResourcesResponse
-	(*AlterPartitionReassignmentsRequest)(nil),              // 56: quorate.v1.AlterPartitionReassignmentsRequest
-	(*AlterPartitionReassignmentsResponse)(nil),             // 57: quorate.v1.AlterPartitionReassignmentsResponse
-	(*ListPartitionReassignmentsRequest)(nil),               // 58: quorate.v1.ListPartitionReassignmentsRequest
-	(*ListPartitionReassignmentsResponse)(nil),              // 59: quorate.v1.ListPartitionReassignmentsResponse
-	(*Acl)(nil),                                             // 60: quorate.v1.Acl
-	(*AclFilter)(nil),                                       // 61: quorate.v1.AclFilter
-	(*CreateAclsRequest)(nil),                               // 62: quorate.v1.CreateAclsRequest
-	(*CreateAclsResponse)(nil),                              // 63: quorate.v1.CreateAclsResponse
-	(*DeleteAclsRequest)(nil),                               // 64: quorate.v1.DeleteAclsRequest
-	(*DeleteAclsResponse)(nil),                              // 65: quorate.v1.DeleteAclsResponse
-	(*DescribeAclsRequest)(nil),                             // 66: quorate.v1.DescribeAclsRequest
-	(*DescribeAclsResponse)(nil),                            // 67: quorate.v1.DescribeAclsResponse
-	(*PartitionMove)(nil),                                   // 68: quorate.v1.PartitionMove
-	(*StartMoveJobRequest)(nil),                             // 69: quorate.v1.StartMoveJobRequest
-	(*StartMoveJobResponse)(nil),                            // 70: quorate.v1.StartMoveJobResponse
-	(*CancelMoveJobRequest)(nil),                            // 71: quorate.v1.CancelMoveJobRequest
-	(*CancelMoveJobResponse)(nil),                           // 72: quorate.v1.CancelMoveJobResponse
-	(*RecommissionBrokerRequest)(nil),                       // 73: quorate.v1.RecommissionBrokerRequest
-	(*RecommissionBrokerResponse)(nil),                      // 74: quorate.v1.RecommissionBrokerResponse
-	(*DescribeMoveJobsRequest)(nil),                         // 75: quorate.v1.DescribeMoveJobsRequest
-	(*DescribeMoveJobsResponse)(nil),                        // 76: quorate.v1.DescribeMoveJobsResponse
-	(*HealingStatus)(nil),                                   // 77: quorate.v1.HealingStatus
-	(*MoveJobDescription)(nil),                              // 78: quorate.v1.MoveJobDescription
-	(*DemoteBrokersRequest)(nil),                            // 79: quorate.v1.DemoteBrokersRequest
-	(*DemoteBrokersResponse)(nil),                           // 80: quorate.v1.DemoteBrokersResponse
-	(*PromoteBrokersRequest)(nil),                           // 81: quorate.v1.PromoteBrokersRequest
-	(*PromoteBrokersResponse)(nil),                          // 82: quorate.v1.PromoteBrokersResponse
-	(*ReportNodeRequest)(nil),                               // 83: quorate.v1.ReportNodeRequest
-	(*DiskSighting)(nil),                                    // 84: quorate.v1.DiskSighting
-	(*BrokerSighting)(nil),                                  // 85: quorate.v1.BrokerSighting
-	(*ReportNodeResponse)(nil),                              // 86: quorate.v1.ReportNodeResponse
-	(*DescribeLeadershipsRequest)(nil),                      // 87: quorate.v1.DescribeLeadershipsRequest
-	(*DescribeLeadershipsResponse)(nil),                     // 88: quorate.v1.DescribeLeadershipsResponse
-	(*DescribeStopImpactRequest)(nil),                       // 89: quorate.v1.DescribeStopImpactRequest
-	(*DescribeStopImpactResponse)(nil),                      // 90: quorate.v1.DescribeStopImpactResponse
-	(*ExplainRequest)(nil),                                  // 91: quorate.v1.ExplainRequest
-	(*ExplainResponse)(nil),                                 // 92: quorate.v1.ExplainResponse
-	(*BrokerExplanation)(nil),                               // 93: quorate.v1.BrokerExplanation
-	(*PartitionExplanation)(nil),                            // 94: quorate.v1.PartitionExplanation
-	(*QuotaEntityPart)(nil),                                 // 95: quorate.v1.QuotaEntityPart
-	(*AlterClientQuotasRequest)(nil),                        // 96: quorate.v1.AlterClientQuotasRequest
-	(*AlterClientQuotasResponse)(nil),                       // 97: quorate.v1.AlterClientQuotasResponse
-	(*DescribeClientQuotasRequest)(nil),                     // 98: quorate.v1.DescribeClientQuotasRequest
-	(*DescribeClientQuotasResponse)(nil),                    // 99: quorate.v1.DescribeClientQuotasResponse
-	(*AlterUserScramCredentialsRequest)(nil),                // 100: quorate.v1.AlterUserScramCredentialsRequest
-	(*AlterUserScramCredentialsResponse)(nil),               // 101: quorate.v1.AlterUserScramCredentialsResponse
-	(*DescribeUserScramCredentialsRequest)(nil),             // 102: quorate.v1.DescribeUserScramCredentialsRequest
-	(*DescribeUserScramCredentialsResponse)(nil),            // 103: quorate.v1.DescribeUserScramCredentialsResponse
-	(*DelegationToken)(nil),                                 // 104: quorate.v1.DelegationToken
-	(*CreateDelegationTokenRequest)(nil),                    // 105: quorate.v1.CreateDelegationTokenRequest
-	(*CreateDelegationTokenResponse)(nil),                   // 106: quorate.v1.CreateDelegationTokenResponse
-	(*TokenSelector)(nil),                                   // 107: quorate.v1.TokenSelector
-	(*RenewDelegationTokenRequest)(nil),                     // 108: quorate.v1.RenewDelegationTokenRequest
-	(*RenewDelegationTokenResponse)(nil),                    // 109: quorate.v1.RenewDelegationTokenResponse
-	(*ExpireDelegationTokenRequest)(nil),                    // 110: quorate.v1.ExpireDelegationTokenRequest
-	(*ExpireDelegationTokenResponse)(nil),                   // 111: quorate.v1.ExpireDelegationTokenResponse
-	(*DescribeDelegationTokenRequest)(nil),                  // 112: quorate.v1.DescribeDelegationTokenRequest
-	(*DescribeDelegationTokenResponse)(nil),                 // 113: quorate.v1.DescribeDelegationTokenResponse
-	(*UpdateFeaturesRequest)(nil),                           // 114: quorate.v1.UpdateFeaturesRequest
-	(*UpdateFeaturesResponse)(nil),                          // 115: quorate.v1.UpdateFeaturesResponse
-	(*DescribeFeaturesRequest)(nil),                         // 116: quorate.v1.DescribeFeaturesRequest
-	(*DescribeFeaturesResponse)(nil),                        // 117: quorate.v1.DescribeFeaturesResponse
-	(*DescribeQuorumRequest)(nil),                           // 118: quorate.v1.DescribeQuorumRequest
-	(*DescribeQuorumResponse)(nil),                          // 119: quorate.v1.DescribeQuorumResponse
-	(*StateAlarm)(nil),                                      // 120: quorate.v1.StateAlarm
-	(*ChangeVotersRequest)(nil),                             // 121: quorate.v1.ChangeVotersRequest
-	(*ChangeVotersResponse)(nil),                            // 122: quorate.v1.ChangeVotersResponse
-	(*TransferLeadershipRequest)(nil),                       // 123: quorate.v1.TransferLeadershipRequest
-	(*TransferLeadershipResponse)(nil),                      // 124: quorate.v1.TransferLeadershipResponse
-	(*DescribeClusterRequest)(nil),                          // 125: quorate.v1.DescribeClusterRequest
-	(*DescribeClusterResponse)(nil),                         // 126: quorate.v1.DescribeClusterResponse
-	(*DescribeElectionHistoryRequest)(nil),                  // 127: quorate.v1.DescribeElectionHistoryRequest
-	(*DescribeElectionHistoryResponse)(nil),                 // 128: quorate.v1.DescribeElectionHistoryResponse
-	(*DescribeAuditLogRequest)(nil),                         // 129: quorate.v1.DescribeAuditLogRequest
-	(*DescribeAuditLogResponse)(nil),                        // 130: quorate.v1.DescribeAuditLogResponse
-	(*CheckHealthRequest)(nil),                              // 131: quorate.v1.CheckHealthRequest
-	(*FailedDirectory)(nil),                                 // 132: quorate.v1.FailedDirectory
-	(*CheckHealthResponse)(nil),                             // 133: quorate.v1.CheckHealthResponse
-	(*NewTopic_Assignment)(nil),                             // 134: quorate.v1.NewTopic.Assignment
-	(*NewTopic_PartitionReplicas)(nil),                      // 135: quorate.v1.NewTopic.PartitionReplicas
-	(*CreateTopicsResponse_Topic)(nil),                      // 136: quorate.v1.CreateTopicsResponse.Topic
-	(*CreateTopicsResponse_Created)(nil),                    // 137: quorate.v1.CreateTopicsResponse.Created
-	(*DeleteTopicsResponse_Topic)(nil),                      // 138: quorate.v1.DeleteTopicsResponse.Topic
-	(*CreatePartitionsRequest_Topic)(nil),                   // 139: quorate.v1.CreatePartitionsRequest.Topic
-	(*CreatePartitionsRequest_Assignment)(nil),              // 140: quorate.v1.CreatePartitionsRequest.Assignment
-	(*CreatePartitionsRequest_Replicas)(nil),                // 141: quorate.v1.CreatePartitionsRequest.Replicas
-	(*CreatePartitionsResponse_Topic)(nil),                  // 142: quorate.v1.CreatePartitionsResponse.Topic
-	(*ElectLeadersRequest_Partitions)(nil),                  // 143: quorate.v1.ElectLeadersRequest.Partitions
-	(*ElectLeadersResponse_Partition)(nil),                  // 144: quorate.v1.ElectLeadersResponse.Partition
-	(*ListTopicsResponse_Topic)(nil),                        // 145: quorate.v1.ListTopicsResponse.Topic
-	(*DescribeTopicsRequest_Selection)(nil),                 // 146: quorate.v1.DescribeTopicsRequest.Selection
-	(*DescribeTopicsResponse_Topic)(nil),                    // 147: quorate.v1.DescribeTopicsResponse.Topic
-	(*DescribeTopicsResponse_Refused)(nil),                  // 148: quorate.v1.DescribeTopicsResponse.Refused
-	(*DescribeBrokersRequest_Selection)(nil),                // 149: quorate.v1.DescribeBrokersRequest.Selection
-	(*DescribeBrokersResponse_Broker)(nil),                  // 150: quorate.v1.DescribeBrokersResponse.Broker
-	(*DescribeBrokersResponse_Refused)(nil),                 // 151: quorate.v1.DescribeBrokersResponse.Refused
-	(*AlterConfigsRequest_Resource)(nil),                    // 152: quorate.v1.AlterConfigsRequest.Resource
-	(*AlterConfigsRequest_Config)(nil),                      // 153: quorate.v1.AlterConfigsRequest.Config
-	(*IncrementalAlterConfigsRequest_Resource)(nil),         // 154: quorate.v1.IncrementalAlterConfigsRequest.Resource
-	(*IncrementalAlterConfigsRequest_Change)(nil),           // 155: quorate.v1.IncrementalAlterConfigsRequest.Change
-	(*DescribeConfigsRequest_Resource)(nil),                 // 156: quorate.v1.DescribeConfigsRequest.Resource
-	(*DescribeConfigsRequest_Names)(nil),                    // 157: quorate.v1.DescribeConfigsRequest.Names
-	(*DescribeConfigsResponse_Resource)(nil),                // 158: quorate.v1.DescribeConfigsResponse.Resource
-	(*DescribeConfigsResponse_Config)(nil),                  // 159: quorate.v1.DescribeConfigsResponse.Config
-	(*DescribeConfigsResponse_Synonym)(nil),                 // 160: quorate.v1.DescribeConfigsResponse.Synonym
-	(*AlterPartitionReassignmentsRequest_Topic)(nil),        // 161: quorate.v1.AlterPartitionReassignmentsRequest.Topic
-	(*AlterPartitionReassignmentsRequest_Partition)(nil),    // 162: quorate.v1.AlterPartitionReassignmentsRequest.Partition
-	(*AlterPartitionReassignmentsRequest_Replicas)(nil),     // 163: quorate.v1.AlterPartitionReassignmentsRequest.Replicas
-	(*AlterPartitionReassignmentsResponse_Topic)(nil),       // 164: quorate.v1.AlterPartitionReassignmentsResponse.Topic
-	(*AlterPartitionReassignmentsResponse_Partition)(nil),   // 165: quorate.v1.AlterPartitionReassignmentsResponse.Partition
-	(*ListPartitionReassignmentsRequest_Selection)(nil),     // 166: quorate.v1.ListPartitionReassignmentsRequest.Selection
-	(*ListPartitionReassignmentsRequest_Topic)(nil),         // 167: quorate.v1.ListPartitionReassignmentsRequest.Topic
-	(*ListPartitionReassignmentsResponse_Topic)(nil),        // 168: quorate.v1.ListPartitionReassignmentsResponse.Topic
-	(*ListPartitionReassignmentsResponse_Partition)(nil),    // 169: quorate.v1.ListPartitionReassignmentsResponse.Partition
-	(*CreateAclsResponse_Result)(nil),                       // 170: quorate.v1.CreateAclsResponse.Result
-	(*DeleteAclsResponse_Result)(nil),                       // 171: quorate.v1.DeleteAclsResponse.Result
-	(*ReportNodeResponse_WatchedBroker)(nil),                // 172: quorate.v1.ReportNodeResponse.WatchedBroker
-	(*ReportNodeResponse_EndOrder)(nil),                     // 173: quorate.v1.ReportNodeResponse.EndOrder
-	(*DescribeLeadershipsResponse_Topic)(nil),               // 174: quorate.v1.DescribeLeadershipsResponse.Topic
-	(*DescribeStopImpactResponse_Brokers)(nil),              // 175: quorate.v1.DescribeStopImpactResponse.Brokers
-	(*DescribeStopImpactResponse_Topic)(nil),                // 176: quorate.v1.DescribeStopImpactResponse.Topic
-	(*DescribeStopImpactResponse_Partitions)(nil),           // 177: quorate.v1.DescribeStopImpactResponse.Partitions
-	(*ExplainRequest_Partition)(nil),                        // 178: quorate.v1.ExplainRequest.Partition
-	(*ExplainResponse_Broker)(nil),                          // 179: quorate.v1.ExplainResponse.Broker
-	(*ExplainResponse_Partition)(nil),                       // 180: quorate.v1.ExplainResponse.Partition
-	(*PartitionExplanation_Replica)(nil),                    // 181: quorate.v1.PartitionExplanation.Replica
-	(*PartitionExplanation_LogEnd)(nil),                     // 182: quorate.v1.PartitionExplanation.LogEnd
-	(*PartitionExplanation_Forecast)(nil),                   // 183: quorate.v1.PartitionExplanation.Forecast
-	(*AlterClientQuotasRequest_Entry)(nil),                  // 184: quorate.v1.AlterClientQuotasRequest.Entry
-	(*AlterClientQuotasRequest_Change)(nil),                 // 185: quorate.v1.AlterClientQuotasRequest.Change
-	(*AlterClientQuotasResponse_Result)(nil),                // 186: quorate.v1.AlterClientQuotasResponse.Result
-	(*DescribeClientQuotasRequest_Part)(nil),                // 187: quorate.v1.DescribeClientQuotasRequest.Part
-	(*DescribeClientQuotasResponse_Entry)(nil),              // 188: quorate.v1.DescribeClientQuotasResponse.Entry
-	(*DescribeClientQuotasResponse_Value)(nil),              // 189: quorate.v1.DescribeClientQuotasResponse.Value
-	(*AlterUserScramCredentialsRequest_Deletion)(nil),       // 190: quorate.v1.AlterUserScramCredentialsRequest.Deletion
-	(*AlterUserScramCredentialsRequest_Upsertion)(nil),      // 191: quorate.v1.AlterUserScramCredentialsRequest.Upsertion
-	(*AlterUserScramCredentialsResponse_Result)(nil),        // 192: quorate.v1.AlterUserScramCredentialsResponse.Result
-	(*DescribeUserScramCredentialsRequest_Selection)(nil),   // 193: quorate.v1.DescribeUserScramCredentialsRequest.Selection
-	(*DescribeUserScramCredentialsResponse_User)(nil),       // 194: quorate.v1.DescribeUserScramCredentialsResponse.User
-	(*DescribeUserScramCredentialsResponse_Credential)(nil), // 195: quorate.v1.DescribeUserScramCredentialsResponse.Credential
-	(*DescribeDelegationTokenRequest_Selection)(nil),        // 196: quorate.v1.DescribeDelegationTokenRequest.Selection
-	(*UpdateFeaturesRequest_Update)(nil),                    // 197: quorate.v1.UpdateFeaturesRequest.Update
-	(*DescribeFeaturesResponse_Feature)(nil),                // 198: quorate.v1.DescribeFeaturesResponse.Feature
-	(*DescribeQuorumResponse_Replica)(nil),                  // 199: quorate.v1.DescribeQuorumResponse.Replica
-	(*StateAlarm_Group)(nil),                                // 200: quorate.v1.StateAlarm.Group
-	(*StateAlarm_Member)(nil),                               // 201: quorate.v1.StateAlarm.Member
-	(*ChangeVotersRequest_Add)(nil),                         // 202: quorate.v1.ChangeVotersRequest.Add
-	(*ChangeVotersRequest_Remove)(nil),                      // 203: quorate.v1.ChangeVotersRequest.Remove
-	(*DescribeClusterResponse_Bound)(nil),                   // 204: quorate.v1.DescribeClusterResponse.Bound
-	(*DescribeElectionHistoryResponse_Change)(nil),          // 205: quorate.v1.DescribeElectionHistoryResponse.Change
-	(*DescribeAuditLogResponse_Entry)(nil),                  // 206: quorate.v1.DescribeAuditLogResponse.Entry
-	(*RequestContext)(nil),                                  // 207: quorate.v1.RequestContext
-	(*Error)(nil),                                           // 208: quorate.v1.Error
-	(*BrokerEndpoint)(nil),                                  // 209: quorate.v1.BrokerEndpoint
-	(*SupportedFeature)(nil),                                // 210: quorate.v1.SupportedFeature
-	(*Demotion)(nil),                                        // 211: quorate.v1.Demotion
-	(MoveJobType)(0),                                        // 212: quorate.v1.MoveJobType
-	(MoveJobState)(0),                                       // 213: quorate.v1.MoveJobState
-	(*MoveProblem)(nil),                                     // 214: quorate.v1.MoveProblem
-	(*LeaderAddress)(nil),                                   // 215: quorate.v1.LeaderAddress
-	(*NodeEndpoint)(nil),                                    // 216: quorate.v1.NodeEndpoint
+	(*DiskSpace)(nil),                                       // 43: quorate.v1.DiskSpace
+	(*DirectorySpace)(nil),                                  // 44: quorate.v1.DirectorySpace
+	(*BrokerMinInsyncReplicas)(nil),                         // 45: quorate.v1.BrokerMinInsyncReplicas
+	(*UnregisterBrokerRequest)(nil),                         // 46: quorate.v1.UnregisterBrokerRequest
+	(*UnregisterBrokerResponse)(nil),                        // 47: quorate.v1.UnregisterBrokerResponse
+	(*ConfigResource)(nil),                                  // 48: quorate.v1.ConfigResource
+	(*AlterConfigsRequest)(nil),                             // 49: quorate.v1.AlterConfigsRequest
+	(*AlterConfigsResponse)(nil),                            // 50: quorate.v1.AlterConfigsResponse
+	(*AlteredResource)(nil),                                 // 51: quorate.v1.AlteredResource
+	(*IncrementalAlterConfigsRequest)(nil),                  // 52: quorate.v1.IncrementalAlterConfigsRequest
+	(*IncrementalAlterConfigsResponse)(nil),                 // 53: quorate.v1.IncrementalAlterConfigsResponse
+	(*DescribeConfigsRequest)(nil),                          // 54: quorate.v1.DescribeConfigsRequest
+	(*DescribeConfigsResponse)(nil),                         // 55: quorate.v1.DescribeConfigsResponse
+	(*ListConfigResourcesRequest)(nil),                      // 56: quorate.v1.ListConfigResourcesRequest
+	(*ListConfigResourcesResponse)(nil),                     // 57: quorate.v1.ListConfigResourcesResponse
+	(*AlterPartitionReassignmentsRequest)(nil),              // 58: quorate.v1.AlterPartitionReassignmentsRequest
+	(*AlterPartitionReassignmentsResponse)(nil),             // 59: quorate.v1.AlterPartitionReassignmentsResponse
+	(*ListPartitionReassignmentsRequest)(nil),               // 60: quorate.v1.ListPartitionReassignmentsRequest
+	(*ListPartitionReassignmentsResponse)(nil),              // 61: quorate.v1.ListPartitionReassignmentsResponse
+	(*Acl)(nil),                                             // 62: quorate.v1.Acl
+	(*AclFilter)(nil),                                       // 63: quorate.v1.AclFilter
+	(*CreateAclsRequest)(nil),                               // 64: quorate.v1.CreateAclsRequest
+	(*CreateAclsResponse)(nil),                              // 65: quorate.v1.CreateAclsResponse
+	(*DeleteAclsRequest)(nil),                               // 66: quorate.v1.DeleteAclsRequest
+	(*DeleteAclsResponse)(nil),                              // 67: quorate.v1.DeleteAclsResponse
+	(*DescribeAclsRequest)(nil),                             // 68: quorate.v1.DescribeAclsRequest
+	(*DescribeAclsResponse)(nil),                            // 69: quorate.v1.DescribeAclsResponse
+	(*PartitionMove)(nil),                                   // 70: quorate.v1.PartitionMove
+	(*StartMoveJobRequest)(nil),                             // 71: quorate.v1.StartMoveJobRequest
+	(*StartMoveJobResponse)(nil),                            // 72: quorate.v1.StartMoveJobResponse
+	(*CancelMoveJobRequest)(nil),                            // 73: quorate.v1.CancelMoveJobRequest
+	(*CancelMoveJobResponse)(nil),                           // 74: quorate.v1.CancelMoveJobResponse
+	(*RecommissionBrokerRequest)(nil),                       // 75: quorate.v1.RecommissionBrokerRequest
+	(*RecommissionBrokerResponse)(nil),                      // 76: quorate.v1.RecommissionBrokerResponse
+	(*DescribeMoveJobsRequest)(nil),                         // 77: quorate.v1.DescribeMoveJobsRequest
+	(*DescribeMoveJobsResponse)(nil),                        // 78: quorate.v1.DescribeMoveJobsResponse
+	(*HealingStatus)(nil),                                   // 79: quorate.v1.HealingStatus
+	(*MoveJobDescription)(nil),                              // 80: quorate.v1.MoveJobDescription
+	(*DemoteBrokersRequest)(nil),                            // 81: quorate.v1.DemoteBrokersRequest
+	(*DemoteBrokersResponse)(nil),                           // 82: quorate.v1.DemoteBrokersResponse
+	(*PromoteBrokersRequest)(nil),                           // 83: quorate.v1.PromoteBrokersRequest
+	(*PromoteBrokersResponse)(nil),                          // 84: quorate.v1.PromoteBrokersResponse
+	(*ReportNodeRequest)(nil),                               // 85: quorate.v1.ReportNodeRequest
+	(*DiskSighting)(nil),                                    // 86: quorate.v1.DiskSighting
+	(*BrokerSighting)(nil),                                  // 87: quorate.v1.BrokerSighting
+	(*ReportNodeResponse)(nil),                              // 88: quorate.v1.ReportNodeResponse
+	(*DescribeLeadershipsRequest)(nil),                      // 89: quorate.v1.DescribeLeadershipsRequest
+	(*DescribeLeadershipsResponse)(nil),                     // 90: quorate.v1.DescribeLeadershipsResponse
+	(*DescribeStopImpactRequest)(nil),                       // 91: quorate.v1.DescribeStopImpactRequest
+	(*DescribeStopImpactResponse)(nil),                      // 92: quorate.v1.DescribeStopImpactResponse
+	(*ExplainRequest)(nil),                                  // 93: quorate.v1.ExplainRequest
+	(*ExplainResponse)(nil),                                 // 94: quorate.v1.ExplainResponse
+	(*BrokerExplanation)(nil),                               // 95: quorate.v1.BrokerExplanation
+	(*PartitionExplanation)(nil),                            // 96: quorate.v1.PartitionExplanation
+	(*QuotaEntityPart)(nil),                                 // 97: quorate.v1.QuotaEntityPart
+	(*AlterClientQuotasRequest)(nil),                        // 98: quorate.v1.AlterClientQuotasRequest
+	(*AlterClientQuotasResponse)(nil),                       // 99: quorate.v1.AlterClientQuotasResponse
+	(*DescribeClientQuotasRequest)(nil),                     // 100: quorate.v1.DescribeClientQuotasRequest
+	(*DescribeClientQuotasResponse)(nil),                    // 101: quorate.v1.DescribeClientQuotasResponse
+	(*AlterUserScramCredentialsRequest)(nil),                // 102: quorate.v1.AlterUserScramCredentialsRequest
+	(*AlterUserScramCredentialsResponse)(nil),               // 103: quorate.v1.AlterUserScramCredentialsResponse
+	(*DescribeUserScramCredentialsRequest)(nil),             // 104: quorate.v1.DescribeUserScramCredentialsRequest
+	(*DescribeUserScramCredentialsResponse)(nil),            // 105: quorate.v1.DescribeUserScramCredentialsResponse
+	(*DelegationToken)(nil),                                 // 106: quorate.v1.DelegationToken
+	(*CreateDelegationTokenRequest)(nil),                    // 107: quorate.v1.CreateDelegationTokenRequest
+	(*CreateDelegationTokenResponse)(nil),                   // 108: quorate.v1.CreateDelegationTokenResponse
+	(*TokenSelector)(nil),                                   // 109: quorate.v1.TokenSelector
+	(*RenewDelegationTokenRequest)(nil),                     // 110: quorate.v1.RenewDelegationTokenRequest
+	(*RenewDelegationTokenResponse)(nil),                    // 111: quorate.v1.RenewDelegationTokenResponse
+	(*ExpireDelegationTokenRequest)(nil),                    // 112: quorate.v1.ExpireDelegationTokenRequest
+	(*ExpireDelegationTokenResponse)(nil),                   // 113: quorate.v1.ExpireDelegationTokenResponse
+	(*DescribeDelegationTokenRequest)(nil),                  // 114: quorate.v1.DescribeDelegationTokenRequest
+	(*DescribeDelegationTokenResponse)(nil),                 // 115: quorate.v1.DescribeDelegationTokenResponse
+	(*UpdateFeaturesRequest)(nil),                           // 116: quorate.v1.UpdateFeaturesRequest
+	(*UpdateFeaturesResponse)(nil),                          // 117: quorate.v1.UpdateFeaturesResponse
+	(*DescribeFeaturesRequest)(nil),                         // 118: quorate.v1.DescribeFeaturesRequest
+	(*DescribeFeaturesResponse)(nil),                        // 119: quorate.v1.DescribeFeaturesResponse
+	(*DescribeQuorumRequest)(nil),                           // 120: quorate.v1.DescribeQuorumRequest
+	(*DescribeQuorumResponse)(nil),                          // 121: quorate.v1.DescribeQuorumResponse
+	(*StateAlarm)(nil),                                      // 122: quorate.v1.StateAlarm
+	(*ChangeVotersRequest)(nil),                             // 123: quorate.v1.ChangeVotersRequest
+	(*ChangeVotersResponse)(nil),                            // 124: quorate.v1.ChangeVotersResponse
+	(*TransferLeadershipRequest)(nil),                       // 125: quorate.v1.TransferLeadershipRequest
+	(*TransferLeadershipResponse)(nil),                      // 126: quorate.v1.TransferLeadershipResponse
+	(*DescribeClusterRequest)(nil),                          // 127: quorate.v1.DescribeClusterRequest
+	(*DescribeClusterResponse)(nil),                         // 128: quorate.v1.DescribeClusterResponse
+	(*DescribeElectionHistoryRequest)(nil),                  // 129: quorate.v1.DescribeElectionHistoryRequest
+	(*DescribeElectionHistoryResponse)(nil),                 // 130: quorate.v1.DescribeElectionHistoryResponse
+	(*DescribeAuditLogRequest)(nil),                         // 131: quorate.v1.DescribeAuditLogRequest
+	(*DescribeAuditLogResponse)(nil),                        // 132: quorate.v1.DescribeAuditLogResponse
+	(*CheckHealthRequest)(nil),                              // 133: quorate.v1.CheckHealthRequest
+	(*FailedDirectory)(nil),                                 // 134: quorate.v1.FailedDirectory
+	(*CheckHealthResponse)(nil),                             // 135: quorate.v1.CheckHealthResponse
+	(*NewTopic_Assignment)(nil),                             // 136: quorate.v1.NewTopic.Assignment
+	(*NewTopic_PartitionReplicas)(nil),                      // 137: quorate.v1.NewTopic.PartitionReplicas
+	(*CreateTopicsResponse_Topic)(nil),                      // 138: quorate.v1.CreateTopicsResponse.Topic
+	(*CreateTopicsResponse_Created)(nil),                    // 139: quorate.v1.CreateTopicsResponse.Created
+	(*DeleteTopicsResponse_Topic)(nil),                      // 140: quorate.v1.DeleteTopicsResponse.Topic
+	(*CreatePartitionsRequest_Topic)(nil),                   // 141: quorate.v1.CreatePartitionsRequest.Topic
+	(*CreatePartitionsRequest_Assignment)(nil),              // 142: quorate.v1.CreatePartitionsRequest.Assignment
+	(*CreatePartitionsRequest_Replicas)(nil),                // 143: quorate.v1.CreatePartitionsRequest.Replicas
+	(*CreatePartitionsResponse_Topic)(nil),                  // 144: quorate.v1.CreatePartitionsResponse.Topic
+	(*ElectLeadersRequest_Partitions)(nil),                  // 145: quorate.v1.ElectLeadersRequest.Partitions
+	(*ElectLeadersResponse_Partition)(nil),                  // 146: quorate.v1.ElectLeadersResponse.Partition
+	(*ListTopicsResponse_Topic)(nil),                        // 147: quorate.v1.ListTopicsResponse.Topic
+	(*DescribeTopicsRequest_Selection)(nil),                 // 148: quorate.v1.DescribeTopicsRequest.Selection
+	(*DescribeTopicsResponse_Topic)(nil),                    // 149: quorate.v1.DescribeTopicsResponse.Topic
+	(*DescribeTopicsResponse_Refused)(nil),                  // 150: quorate.v1.DescribeTopicsResponse.Refused
+	(*DescribeBrokersRequest_Selection)(nil),                // 151: quorate.v1.DescribeBrokersRequest.Selection
+	(*DescribeBrokersResponse_Broker)(nil),                  // 152: quorate.v1.DescribeBrokersResponse.Broker
+	(*DescribeBrokersResponse_Refused)(nil),                 // 153: quorate.v1.DescribeBrokersResponse.Refused
+	(*AlterConfigsRequest_Resource)(nil),                    // 154: quorate.v1.AlterConfigsRequest.Resource
+	(*AlterConfigsRequest_Config)(nil),                      // 155: quorate.v1.AlterConfigsRequest.Config
+	(*IncrementalAlterConfigsRequest_Resource)(nil),         // 156: quorate.v1.IncrementalAlterConfigsRequest.Resource
+	(*IncrementalAlterConfigsRequest_Change)(nil),           // 157: quorate.v1.IncrementalAlterConfigsRequest.Change
+	(*DescribeConfigsRequest_Resource)(nil),                 // 158: quorate.v1.DescribeConfigsRequest.Resource
+	(*DescribeConfigsRequest_Names)(nil),                    // 159: quorate.v1.DescribeConfigsRequest.Names
+	(*DescribeConfigsResponse_Resource)(nil),                // 160: quorate.v1.DescribeConfigsResponse.Resource
+	(*DescribeConfigsResponse_Config)(nil),                  // 161: quorate.v1.DescribeConfigsResponse.Config
+	(*DescribeConfigsResponse_Synonym)(nil),                 // 162: quorate.v1.DescribeConfigsResponse.Synonym
+	(*AlterPartitionReassignmentsRequest_Topic)(nil),        // 163: quorate.v1.AlterPartitionReassignmentsRequest.Topic
+	(*AlterPartitionReassignmentsRequest_Partition)(nil),    // 164: quorate.v1.AlterPartitionReassignmentsRequest.Partition
+	(*AlterPartitionReassignmentsRequest_Replicas)(nil),     // 165: quorate.v1.AlterPartitionReassignmentsRequest.Replicas
+	(*AlterPartitionReassignmentsResponse_Topic)(nil),       // 166: quorate.v1.AlterPartitionReassignmentsResponse.Topic
+	(*AlterPartitionReassignmentsResponse_Partition)(nil),   // 167: quorate.v1.AlterPartitionReassignmentsResponse.Partition
+	(*ListPartitionReassignmentsRequest_Selection)(nil),     // 168: quorate.v1.ListPartitionReassignmentsRequest.Selection
+	(*ListPartitionReassignmentsRequest_Topic)(nil),         // 169: quorate.v1.ListPartitionReassignmentsRequest.Topic
+	(*ListPartitionReassignmentsResponse_Topic)(nil),        // 170: quorate.v1.ListPartitionReassignmentsResponse.Topic
+	(*ListPartitionReassignmentsResponse_Partition)(nil),    // 171: quorate.v1.ListPartitionReassignmentsResponse.Partition
+	(*CreateAclsResponse_Result)(nil),                       // 172: quorate.v1.CreateAclsResponse.Result
+	(*DeleteAclsResponse_Result)(nil),                       // 173: quorate.v1.DeleteAclsResponse.Result
+	(*ReportNodeResponse_WatchedBroker)(nil),                // 174: quorate.v1.ReportNodeResponse.WatchedBroker
+	(*ReportNodeResponse_EndOrder)(nil),                     // 175: quorate.v1.ReportNodeResponse.EndOrder
+	(*DescribeLeadershipsResponse_Topic)(nil),               // 176: quorate.v1.DescribeLeadershipsResponse.Topic
+	(*DescribeStopImpactResponse_Brokers)(nil),              // 177: quorate.v1.DescribeStopImpactResponse.Brokers
+	(*DescribeStopImpactResponse_Topic)(nil),                // 178: quorate.v1.DescribeStopImpactResponse.Topic
+	(*DescribeStopImpactResponse_Partitions)(nil),           // 179: quorate.v1.DescribeStopImpactResponse.Partitions
+	(*ExplainRequest_Partition)(nil),                        // 180: quorate.v1.ExplainRequest.Partition
+	(*ExplainResponse_Broker)(nil),                          // 181: quorate.v1.ExplainResponse.Broker
+	(*ExplainResponse_Partition)(nil),                       // 182: quorate.v1.ExplainResponse.Partition
+	(*PartitionExplanation_Replica)(nil),                    // 183: quorate.v1.PartitionExplanation.Replica
+	(*PartitionExplanation_LogEnd)(nil),                     // 184: quorate.v1.PartitionExplanation.LogEnd
+	(*PartitionExplanation_Forecast)(nil),                   // 185: quorate.v1.PartitionExplanation.Forecast
+	(*AlterClientQuotasRequest_Entry)(nil),                  // 186: quorate.v1.AlterClientQuotasRequest.Entry
+	(*AlterClientQuotasRequest_Change)(nil),                 // 187: quorate.v1.AlterClientQuotasRequest.Change
+	(*AlterClientQuotasResponse_Result)(nil),                // 188: quorate.v1.AlterClientQuotasResponse.Result
+	(*DescribeClientQuotasRequest_Part)(nil),                // 189: quorate.v1.DescribeClientQuotasRequest.Part
+	(*DescribeClientQuotasResponse_Entry)(nil),              // 190: quorate.v1.DescribeClientQuotasResponse.Entry
+	(*DescribeClientQuotasResponse_Value)(nil),              // 191: quorate.v1.DescribeClientQuotasResponse.Value
+	(*AlterUserScramCredentialsRequest_Deletion)(nil),       // 192: quorate.v1.AlterUserScramCredentialsRequest.Deletion
+	(*AlterUserScramCredentialsRequest_Upsertion)(nil),      // 193: quorate.v1.AlterUserScramCredentialsRequest.Upsertion
+	(*AlterUserScramCredentialsResponse_Result)(nil),        // 194: quorate.v1.AlterUserScramCredentialsResponse.Result
+	(*DescribeUserScramCredentialsRequest_Selection)(nil),   // 195: quorate.v1.DescribeUserScramCredentialsRequest.Selection
+	(*DescribeUserScramCredentialsResponse_User)(nil),       // 196: quorate.v1.DescribeUserScramCredentialsResponse.User
+	(*DescribeUserScramCredentialsResponse_Credential)(nil), // 197: quorate.v1.DescribeUserScramCredentialsResponse.Credential
+	(*DescribeDelegationTokenRequest_Selection)(nil),        // 198: quorate.v1.DescribeDelegationTokenRequest.Selection
+	(*UpdateFeaturesRequest_Update)(nil),                    // 199: quorate.v1.UpdateFeaturesRequest.Update
+	(*DescribeFeaturesResponse_Feature)(nil),                // 200: quorate.v1.DescribeFeaturesResponse.Feature
+	(*DescribeQuorumResponse_Replica)(nil),                  // 201: quorate.v1.DescribeQuorumResponse.Replica
+	(*StateAlarm_Group)(nil),                                // 202: quorate.v1.StateAlarm.Group
+	(*StateAlarm_Member)(nil),                               // 203: quorate.v1.StateAlarm.Member
+	(*ChangeVotersRequest_Add)(nil),                         // 204: quorate.v1.ChangeVotersRequest.Add
+	(*ChangeVotersRequest_Remove)(nil),                      // 205: quorate.v1.ChangeVotersRequest.Remove
+	(*DescribeClusterResponse_Bound)(nil),                   // 206: quorate.v1.DescribeClusterResponse.Bound
+	(*DescribeElectionHistoryResponse_Change)(nil),          // 207: quorate.v1.DescribeElectionHistoryResponse.Change
+	(*DescribeAuditLogResponse_Entry)(nil),                  // 208: quorate.v1.DescribeAuditLogResponse.Entry
+	(*RequestContext)(nil),                                  // 209: quorate.v1.RequestContext
+	(*Error)(nil),                                           // 210: quorate.v1.Error
+	(*BrokerEndpoint)(nil),                                  // 211: quorate.v1.BrokerEndpoint
+	(*SupportedFeature)(nil),                                // 212: quorate.v1.SupportedFeature
+	(*Demotion)(nil),                                        // 213: quorate.v1.Demotion
+	(MoveJobType)(0),                                        // 214: quorate.v1.MoveJobType
+	(MoveJobState)(0),                                       // 215: quorate.v1.MoveJobState
+	(*MoveProblem)(nil),                                     // 216: quorate.v1.MoveProblem
+	(*LeaderAddress)(nil),                                   // 217: quorate.v1.LeaderAddress
+	(*NodeEndpoint)(nil),                                    // 218: quorate.v1.NodeEndpoint
 }
 var file_quorate_v1_admin_proto_depIdxs = []int32{
 	17,  // 0: quorate.v1.CommandsRequest.commands:type_name -> quorate.v1.AdminCommand
-	207, // 1: quorate.v1.CommandsRequest.context:type_name -> quorate.v1.RequestContext
+	209, // 1: quorate.v1.CommandsRequest.context:type_name -> quorate.v1.RequestContext
 	22,  // 2: quorate.v1.AdminCommand.create_topics:type_name -> quorate.v1.CreateTopicsRequest
 	25,  // 3: quorate.v1.AdminCommand.delete_topics:type_name -> quorate.v1.DeleteTopicsRequest
 	27,  // 4: quorate.v1.AdminCommand.create_partitions:type_name -> quorate.v1.CreatePartitionsRequest
 	30,  // 5: quorate.v1.AdminCommand.elect_leaders:type_name -> quorate.v1.ElectLeadersRequest
-	44,  // 6: quorate.v1.AdminCommand.unregister_broker:type_name -> quorate.v1.UnregisterBrokerRequest
+	46,  // 6: quorate.v1.AdminCommand.unregister_broker:type_name -> quorate.v1.UnregisterBrokerRequest
 	33,  // 7: quorate.v1.AdminCommand.list_topics:type_name -> quorate.v1.ListTopicsRequest
 	35,  // 8: quorate.v1.AdminCommand.describe_topics:type_name -> quorate.v1.DescribeTopicsRequest
 	39,  // 9: quorate.v1.AdminCommand.describe_brokers:type_name -> quorate.v1.DescribeBrokersRequest
-	131, // 10: quorate.v1.AdminCommand.check_health:type_name -> quorate.v1.CheckHealthRequest
-	47,  // 11: quorate.v1.AdminCommand.alter_configs:type_name -> quorate.v1.AlterConfigsRequest
-	50,  // 12: quorate.v1.AdminCommand.incremental_alter_configs:type_name -> quorate.v1.IncrementalAlterConfigsRequest
-	52,  // 13: quorate.v1.AdminCommand.describe_configs:type_name -> quorate.v1.DescribeConfigsRequest
-	56,  // 14: quorate.v1.AdminCommand.alter_partition_reassignments:type_name -> quorate.v1.AlterPartitionReassignmentsRequest
-	58,  // 15: quorate.v1.AdminCommand.list_partition_reassignments:type_name -> quorate.v1.ListPartitionReassignmentsRequest
-	114, // 16: quorate.v1.AdminCommand.update_features:type_name -> quorate.v1.UpdateFeaturesRequest
-	62,  // 17: quorate.v1.AdminCommand.create_acls:type_name -> quorate.v1.CreateAclsRequest
-	64,  // 18: quorate.v1.AdminCommand.delete_acls:type_name -> quorate.v1.DeleteAclsRequest
-	66,  // 19: quorate.v1.AdminCommand.describe_acls:type_name -> quorate.v1.DescribeAclsRequest
-	91,  // 20: quorate.v1.AdminCommand.explain:type_name -> quorate.v1.ExplainRequest
-	116, // 21: quorate.v1.AdminCommand.describe_features:type_name -> quorate.v1.DescribeFeaturesRequest
-	96,  // 22: quorate.v1.AdminCommand.alter_client_quotas:type_name -> quorate.v1.AlterClientQuotasRequest
-	98,  // 23: quorate.v1.AdminCommand.describe_client_quotas:type_name -> quorate.v1.DescribeClientQuotasRequest
-	100, // 24: quorate.v1.AdminCommand.alter_user_scram_credentials:type_name -> quorate.v1.AlterUserScramCredentialsRequest
-	102, // 25: quorate.v1.AdminCommand.describe_user_scram_credentials:type_name -> quorate.v1.DescribeUserScramCredentialsRequest
-	105, // 26: quorate.v1.AdminCommand.create_delegation_token:type_name -> quorate.v1.CreateDelegationTokenRequest
-	108, // 27: quorate.v1.AdminCommand.renew_delegation_token:type_name -> quorate.v1.RenewDelegationTokenRequest
-	110, // 28: quorate.v1.AdminCommand.expire_delegation_token:type_name -> quorate.v1.ExpireDelegationTokenRequest
-	112, // 29: quorate.v1.AdminCommand.describe_delegation_token:type_name -> quorate.v1.DescribeDelegationTokenRequest
-	54,  // 30: quorate.v1.AdminCommand.list_config_resources:type_name -> quorate.v1.ListConfigResourcesRequest
-	89,  // 31: quorate.v1.AdminCommand.describe_stop_impact:type_name -> quorate.v1.DescribeStopImpactRequest
-	69,  // 32: quorate.v1.AdminCommand.start_move_job:type_name -> quorate.v1.StartMoveJobRequest
-	71,  // 33: quorate.v1.AdminCommand.cancel_move_job:type_name -> quorate.v1.CancelMoveJobRequest
-	73,  // 34: quorate.v1.AdminCommand.recommission_broker:type_name -> quorate.v1.RecommissionBrokerRequest
-	75,  // 35: quorate.v1.AdminCommand.describe_move_jobs:type_name -> quorate.v1.DescribeMoveJobsRequest
-	79,  // 36: quorate.v1.AdminCommand.demote_brokers:type_name -> quorate.v1.DemoteBrokersRequest
-	81,  // 37: quorate.v1.AdminCommand.promote_brokers:type_name -> quorate.v1.PromoteBrokersRequest
-	87,  // 38: quorate.v1.AdminCommand.describe_leaderships:type_name -> quorate.v1.DescribeLeadershipsRequest
-	83,  // 39: quorate.v1.AdminCommand.report_node:type_name -> quorate.v1.ReportNodeRequest
+	133, // 10: quorate.v1.AdminCommand.check_health:type_name -> quorate.v1.CheckHealthRequest
+	49,  // 11: quorate.v1.AdminCommand.alter_configs:type_name -> quorate.v1.AlterConfigsRequest
+	52,  // 12: quorate.v1.AdminCommand.incremental_alter_configs:type_name -> quorate.v1.IncrementalAlterConfigsRequest
+	54,  // 13: quorate.v1.AdminCommand.describe_configs:type_name -> quorate.v1.DescribeConfigsRequest
+	58,  // 14: quorate.v1.AdminCommand.alter_partition_reassignments:type_name -> quorate.v1.AlterPartitionReassignmentsRequest
+	60,  // 15: quorate.v1.AdminCommand.list_partition_reassignments:type_name -> quorate.v1.ListPartitionReassignmentsRequest
+	116, // 16: quorate.v1.AdminCommand.update_features:type_name -> quorate.v1.UpdateFeaturesRequest
+	64,  // 17: quorate.v1.AdminCommand.create_acls:type_name -> quorate.v1.CreateAclsRequest
+	66,  // 18: quorate.v1.AdminCommand.delete_acls:type_name -> quorate.v1.DeleteAclsRequest
+	68,  // 19: quorate.v1.AdminCommand.describe_acls:type_name -> quorate.v1.DescribeAclsRequest
+	93,  // 20: quorate.v1.AdminCommand.explain:type_name -> quorate.v1.ExplainRequest
+	118, // 21: quorate.v1.AdminCommand.describe_features:type_name -> quorate.v1.DescribeFeaturesRequest
+	98,  // 22: quorate.v1.AdminCommand.alter_client_quotas:type_name -> quorate.v1.AlterClientQuotasRequest
+	100, // 23: quorate.v1.AdminCommand.describe_client_quotas:type_name -> quorate.v1.DescribeClientQuotasRequest
+	102, // 24: quorate.v1.AdminCommand.alter_user_scram_credentials:type_name -> quorate.v1.AlterUserScramCredentialsRequest
+	104, // 25: quorate.v1.AdminCommand.describe_user_scram_credentials:type_name -> quorate.v1.DescribeUserScramCredentialsRequest
+	107, // 26: quorate.v1.AdminCommand.create_delegation_token:type_name -> quorate.v1.CreateDelegationTokenRequest
+	110, // 27: quorate.v1.AdminCommand.renew_delegation_token:type_name -> quorate.v1.RenewDelegationTokenRequest
+	112, // 28: quorate.v1.AdminCommand.expire_delegation_token:type_name -> quorate.v1.ExpireDelegationTokenRequest
+	114, // 29: quorate.v1.AdminCommand.describe_delegation_token:type_name -> quorate.v1.DescribeDelegationTokenRequest
+	56,  // 30: quorate.v1.AdminCommand.list_config_resources:type_name -> quorate.v1.ListConfigResourcesRequest
+	91,  // 31: quorate.v1.AdminCommand.describe_stop_impact:type_name -> quorate.v1.DescribeStopImpactRequest
+	71,  // 32: quorate.v1.AdminCommand.start_move_job:type_name -> quorate.v1.StartMoveJobRequest
+	73,  // 33: quorate.v1.AdminCommand.cancel_move_job:type_name -> quorate.v1.CancelMoveJobRequest
+	75,  // 34: quorate.v1.AdminCommand.recommission_broker:type_name -> quorate.v1.RecommissionBrokerRequest
+	77,  // 35: quorate.v1.AdminCommand.describe_move_jobs:type_name -> quorate.v1.DescribeMoveJobsRequest
+	81,  // 36: quorate.v1.AdminCommand.demote_brokers:type_name -> quorate.v1.DemoteBrokersRequest
+	83,  // 37: quorate.v1.AdminCommand.promote_brokers:type_name -> quorate.v1.PromoteBrokersRequest
+	89,  // 38: quorate.v1.AdminCommand.describe_leaderships:type_name -> quorate.v1.DescribeLeadershipsRequest
+	85,  // 39: quorate.v1.AdminCommand.report_node:type_name -> quorate.v1.ReportNodeRequest
 	19,  // 40: quorate.v1.CommandsResponse.answers:type_name -> quorate.v1.AdminAnswer
 	23,  // 41: quorate.v1.AdminAnswer.create_topics:type_name -> quorate.v1.CreateTopicsResponse
 	26,  // 42: quorate.v1.AdminAnswer.delete_topics:type_name -> quorate.v1.DeleteTopicsResponse
 	28,  // 43: quorate.v1.AdminAnswer.create_partitions:type_name -> quorate.v1.CreatePartitionsResponse
 	31,  // 44: quorate.v1.AdminAnswer.elect_leaders:type_name -> quorate.v1.ElectLeadersResponse
-	45,  // 45: quorate.v1.AdminAnswer.unregister_broker:type_name -> quorate.v1.UnregisterBrokerResponse
+	47,  // 45: quorate.v1.AdminAnswer.unregister_broker:type_name -> quorate.v1.UnregisterBrokerResponse
 	34,  // 46: quorate.v1.AdminAnswer.list_topics:type_name -> quorate.v1.ListTopicsResponse
 	36,  // 47: quorate.v1.AdminAnswer.describe_topics:type_name -> quorate.v1.DescribeTopicsResponse
 	40,  // 48: quorate.v1.AdminAnswer.describe_brokers:type_name -> quorate.v1.DescribeBrokersResponse
-	133, // 49: quorate.v1.AdminAnswer.check_health:type_name -> quorate.v1.CheckHealthResponse
-	48,  // 50: quorate.v1.AdminAnswer.alter_configs:type_name -> quorate.v1.AlterConfigsResponse
-	51,  // 51: quorate.v1.AdminAnswer.incremental_alter_configs:type_name -> quorate.v1.IncrementalAlterConfigsResponse
-	53,  // 52: quorate.v1.AdminAnswer.describe_configs:type_name -> quorate.v1.DescribeConfigsResponse
-	57,  // 53: quorate.v1.AdminAnswer.alter_partition_reassignments:type_name -> quorate.v1.AlterPartitionReassignmentsResponse
-	59,  // 54: quorate.v1.AdminAnswer.list_partition_reassignments:type_name -> quorate.v1.ListPartitionReassignmentsResponse
-	115, // 55: quorate.v1.AdminAnswer.update_features:type_name -> quorate.v1.UpdateFeaturesResponse
-	63,  // 56: quorate.v1.AdminAnswer.create_acls:type_name -> quorate.v1.CreateAclsResponse
-	65,  // 57: quorate.v1.AdminAnswer.delete_acls:type_name -> quorate.v1.DeleteAclsResponse
-	67,  // 58: quorate.v1.AdminAnswer.describe_acls:type_name -> quorate.v1.DescribeAclsResponse
-	92,  // 59: quorate.v1.AdminAnswer.explain:type_name -> quorate.v1.ExplainResponse
-	117, // 60: quorate.v1.AdminAnswer.describe_features:type_name -> quorate.v1.DescribeFeaturesResponse
-	97,  // 61: quorate.v1.AdminAnswer.alter_client_quotas:type_name -> quorate.v1.AlterClientQuotasResponse
-	99,  // 62: quorate.v1.AdminAnswer.describe_client_quotas:type_name -> quorate.v1.DescribeClientQuotasResponse
-	101, // 63: quorate.v1.AdminAnswer.alter_user_scram_credentials:type_name -> quorate.v1.AlterUserScramCredentialsResponse
-	103, // 64: quorate.v1.AdminAnswer.describe_user_scram_credentials:type_name -> quorate.v1.DescribeUserScramCredentialsResponse
-	106, // 65: quorate.v1.AdminAnswer.create_delegation_token:type_name -> quorate.v1.CreateDelegationTokenResponse
-	109, // 66: quorate.v1.AdminAnswer.renew_delegation_token:type_name -> quorate.v1.RenewDelegationTokenResponse
-	111, // 67: quorate.v1.AdminAnswer.expire_delegation_token:type_name -> quorate.v1.ExpireDelegationTokenResponse
-	113, // 68: quorate.v1.AdminAnswer.describe_delegation_token:type_name -> quorate.v1.DescribeDelegationTokenResponse
-	55,  // 69: quorate.v1.AdminAnswer.list_config_resources:type_name -> quorate.v1.ListConfigResourcesResponse
-	90,  // 70: quorate.v1.AdminAnswer.describe_stop_impact:type_name -> quorate.v1.DescribeStopImpactResponse
-	70,  // 71: quorate.v1.AdminAnswer.start_move_job:type_name -> quorate.v1.StartMoveJobResponse
-	72,  // 72: quorate.v1.AdminAnswer.cancel_move_job:type_name -> quorate.v1.CancelMoveJobResponse
-	74,  // 73: quorate.v1.AdminAnswer.recommission_broker:type_name -> quorate.v1.RecommissionBrokerResponse
-	76,  // 74: quorate.v1.AdminAnswer.describe_move_jobs:type_name -> quorate.v1.DescribeMoveJobsResponse
-	80,  // 75: quorate.v1.AdminAnswer.demote_brokers:type_name -> quorate.v1.DemoteBrokersResponse
-	82,  // 76: quorate.v1.AdminAnswer.promote_brokers:type_name -> quorate.v1.PromoteBrokersResponse
-	88,  // 77: quorate.v1.AdminAnswer.describe_leaderships:type_name -> quorate.v1.DescribeLeadershipsResponse
-	86,  // 78: quorate.v1.AdminAnswer.report_node:type_name -> quorate.v1.ReportNodeResponse
-	208, // 79: quorate.v1.AdminAnswer.error:type_name -> quorate.v1.Error
-	134, // 80: quorate.v1.NewTopic.assignment:type_name -> quorate.v1.NewTopic.Assignment
+	135, // 49: quorate.v1.AdminAnswer.check_health:type_name -> quorate.v1.CheckHealthResponse
+	50,  // 50: quorate.v1.AdminAnswer.alter_configs:type_name -> quorate.v1.AlterConfigsResponse
+	53,  // 51: quorate.v1.AdminAnswer.incremental_alter_configs:type_name -> quorate.v1.IncrementalAlterConfigsResponse
+	55,  // 52: quorate.v1.AdminAnswer.describe_configs:type_name -> quorate.v1.DescribeConfigsResponse
+	59,  // 53: quorate.v1.AdminAnswer.alter_partition_reassignments:type_name -> quorate.v1.AlterPartitionReassignmentsResponse
+	61,  // 54: quorate.v1.AdminAnswer.list_partition_reassignments:type_name -> quorate.v1.ListPartitionReassignmentsResponse
+	117, // 55: quorate.v1.AdminAnswer.update_features:type_name -> quorate.v1.UpdateFeaturesResponse
+	65,  // 56: quorate.v1.AdminAnswer.create_acls:type_name -> quorate.v1.CreateAclsResponse
+	67,  // 57: quorate.v1.AdminAnswer.delete_acls:type_name -> quorate.v1.DeleteAclsResponse
+	69,  // 58: quorate.v1.AdminAnswer.describe_acls:type_name -> quorate.v1.DescribeAclsResponse
+	94,  // 59: quorate.v1.AdminAnswer.explain:type_name -> quorate.v1.ExplainResponse
+	119, // 60: quorate.v1.AdminAnswer.describe_features:type_name -> quorate.v1.DescribeFeaturesResponse
+	99,  // 61: quorate.v1.AdminAnswer.alter_client_quotas:type_name -> quorate.v1.AlterClientQuotasResponse
+	101, // 62: quorate.v1.AdminAnswer.describe_client_quotas:type_name -> quorate.v1.DescribeClientQuotasResponse
+	103, // 63: quorate.v1.AdminAnswer.alter_user_scram_credentials:type_name -> quorate.v1.AlterUserScramCredentialsResponse
+	105, // 64: quorate.v1.AdminAnswer.describe_user_scram_credentials:type_name -> quorate.v1.DescribeUserScramCredentialsResponse
+	108, // 65: quorate.v1.AdminAnswer.create_delegation_token:type_name -> quorate.v1.CreateDelegationTokenResponse
+	111, // 66: quorate.v1.AdminAnswer.renew_delegation_token:type_name -> quorate.v1.RenewDelegationTokenResponse
+	113, // 67: quorate.v1.AdminAnswer.expire_delegation_token:type_name -> quorate.v1.ExpireDelegationTokenResponse
+	115, // 68: quorate.v1.AdminAnswer.describe_delegation_token:type_name -> quorate.v1.DescribeDelegationTokenResponse
+	57,  // 69: quorate.v1.AdminAnswer.list_config_resources:type_name -> quorate.v1.ListConfigResourcesResponse
+	92,  // 70: quorate.v1.AdminAnswer.describe_stop_impact:type_name -> quorate.v1.DescribeStopImpactResponse
+	72,  // 71: quorate.v1.AdminAnswer.start_move_job:type_name -> quorate.v1.StartMoveJobResponse
+	74,  // 72: quorate.v1.AdminAnswer.cancel_move_job:type_name -> quorate.v1.CancelMoveJobResponse
+	76,  // 73: quorate.v1.AdminAnswer.recommission_broker:type_name -> quorate.v1.RecommissionBrokerResponse
+	78,  // 74: quorate.v1.AdminAnswer.describe_move_jobs:type_name -> quorate.v1.DescribeMoveJobsResponse
+	82,  // 75: quorate.v1.AdminAnswer.demote_brokers:type_name -> quorate.v1.DemoteBrokersResponse
+	84,  // 76: quorate.v1.AdminAnswer.promote_brokers:type_name -> quorate.v1.PromoteBrokersResponse
+	90,  // 77: quorate.v1.AdminAnswer.describe_leaderships:type_name -> quorate.v1.DescribeLeadershipsResponse
+	88,  // 78: quorate.v1.AdminAnswer.report_node:type_name -> quorate.v1.ReportNodeResponse
+	210, // 79: quorate.v1.AdminAnswer.error:type_name -> quorate.v1.Error
+	136, // 80: quorate.v1.NewTopic.assignment:type_name -> quorate.v1.NewTopic.Assignment
 	21,  // 81: quorate.v1.NewTopic.configs:type_name -> quorate.v1.TopicConfig
 	20,  // 82: quorate.v1.CreateTopicsRequest.topics:type_name -> quorate.v1.NewTopic
-	207, // 83: quorate.v1.CreateTopicsRequest.context:type_name -> quorate.v1.RequestContext
-	136, // 84: quorate.v1.CreateTopicsResponse.topics:type_name -> quorate.v1.CreateTopicsResponse.Topic
+	209, // 83: quorate.v1.CreateTopicsRequest.context:type_name -> quorate.v1.RequestContext
+	138, // 84: quorate.v1.CreateTopicsResponse.topics:type_name -> quorate.v1.CreateTopicsResponse.Topic
 	24,  // 85: quorate.v1.DeleteTopicsRequest.topics:type_name -> quorate.v1.TopicSelector
-	207, // 86: quorate.v1.DeleteTopicsRequest.context:type_name -> quorate.v1.RequestContext
-	138, // 87: quorate.v1.DeleteTopicsResponse.topics:type_name -> quorate.v1.DeleteTopicsResponse.Topic
-	139, // 88: quorate.v1.CreatePartitionsRequest.topics:type_name -> quorate.v1.CreatePartitionsRequest.Topic
-	207, // 89: quorate.v1.CreatePartitionsRequest.context:type_name -> quorate.v1.RequestContext
-	142, // 90: quorate.v1.CreatePartitionsResponse.topics:type_name -> quorate.v1.CreatePartitionsResponse.Topic
+	209, // 86: quorate.v1.DeleteTopicsRequest.context:type_name -> quorate.v1.RequestContext
+	140, // 87: quorate.v1.DeleteTopicsResponse.topics:type_name -> quorate.v1.DeleteTopicsResponse.Topic
+	141, // 88: quorate.v1.CreatePartitionsRequest.topics:type_name -> quorate.v1.CreatePartitionsRequest.Topic
+	209, // 89: quorate.v1.CreatePartitionsRequest.context:type_name -> quorate.v1.RequestContext
+	144, // 90: quorate.v1.CreatePartitionsResponse.topics:type_name -> quorate.v1.CreatePartitionsResponse.Topic
 	0,   // 91: quorate.v1.ElectLeadersRequest.election_type:type_name -> quorate.v1.ElectionType
-	143, // 92: quorate.v1.ElectLeadersRequest.partitions:type_name -> quorate.v1.ElectLeadersRequest.Partitions
-	207, // 93: quorate.v1.ElectLeadersRequest.context:type_name -> quorate.v1.RequestContext
-	144, // 94: quorate.v1.ElectLeadersResponse.partitions:type_name -> quorate.v1.ElectLeadersResponse.Partition
+	145, // 92: quorate.v1.ElectLeadersRequest.partitions:type_name -> quorate.v1.ElectLeadersRequest.Partitions
+	209, // 93: quorate.v1.ElectLeadersRequest.context:type_name -> quorate.v1.RequestContext
+	146, // 94: quorate.v1.ElectLeadersResponse.partitions:type_name -> quorate.v1.ElectLeadersResponse.Partition
 	1,   // 95: quorate.v1.ListTopicsRequest.consistency:type_name -> quorate.v1.Consistency
-	207, // 96: quorate.v1.ListTopicsRequest.context:type_name -> quorate.v1.RequestContext
-	145, // 97: quorate.v1.ListTopicsResponse.topics:type_name -> quorate.v1.ListTopicsResponse.Topic
+	209, // 96: quorate.v1.ListTopicsRequest.context:type_name -> quorate.v1.RequestContext
+	147, // 97: quorate.v1.ListTopicsResponse.topics:type_name -> quorate.v1.ListTopicsResponse.Topic
 	32,  // 98: quorate.v1.ListTopicsResponse.read_from:type_name -> quorate.v1.ReadFrom
-	146, // 99: quorate.v1.DescribeTopicsRequest.topics:type_name -> quorate.v1.DescribeTopicsRequest.Selection
+	148, // 99: quorate.v1.DescribeTopicsRequest.topics:type_name -> quorate.v1.DescribeTopicsRequest.Selection
 	1,   // 100: quorate.v1.DescribeTopicsRequest.consistency:type_name -> quorate.v1.Consistency
-	207, // 101: quorate.v1.DescribeTopicsRequest.context:type_name -> quorate.v1.RequestContext
-	147, // 102: quorate.v1.DescribeTopicsResponse.topics:type_name -> quorate.v1.DescribeTopicsResponse.Topic
+	209, // 101: quorate.v1.DescribeTopicsRequest.context:type_name -> quorate.v1.RequestContext
+	149, // 102: quorate.v1.DescribeTopicsResponse.topics:type_name -> quorate.v1.DescribeTopicsResponse.Topic
 	32,  // 103: quorate.v1.DescribeTopicsResponse.read_from:type_name -> quorate.v1.ReadFrom
 	38,  // 104: quorate.v1.TopicDescription.partitions:type_name -> quorate.v1.PartitionDescription
 	21,  // 105: quorate.v1.TopicDescription.configs:type_name -> quorate.v1.TopicConfig
-	149, // 106: quorate.v1.DescribeBrokersRequest.brokers:type_name -> quorate.v1.DescribeBrokersRequest.Selection
+	151, // 106: quorate.v1.DescribeBrokersRequest.brokers:type_name -> quorate.v1.DescribeBrokersRequest.Selection
 	1,   // 107: quorate.v1.DescribeBrokersRequest.consistency:type_name -> quorate.v1.Consistency
-	207, // 108: quorate.v1.DescribeBrokersRequest.context:type_name -> quorate.v1.RequestContext
-	150, // 109: quorate.v1.DescribeBrokersResponse.brokers:type_name -> quorate.v1.DescribeBrokersResponse.Broker
+	209, // 108: quorate.v1.DescribeBrokersRequest.context:type_name -> quorate.v1.RequestContext
+	152, // 109: quorate.v1.DescribeBrokersResponse.brokers:type_name -> quorate.v1.DescribeBrokersResponse.Broker
 	32,  // 110: quorate.v1.DescribeBrokersResponse.read_from:type_name -> quorate.v1.ReadFrom
-	209, // 111: quorate.v1.BrokerDescription.listeners:type_name -> quorate.v1.BrokerEndpoint
-	210, // 112: quorate.v1.BrokerDescription.features:type_name -> quorate.v1.SupportedFeature
-	43,  // 113: quorate.v1.BrokerDescription.min_insync_replicas:type_name -> quorate.v1.BrokerMinInsyncReplicas
-	211, // 114: quorate.v1.BrokerDescription.demotion:type_name -> quorate.v1.Demotion
+	211, // 111: quorate.v1.BrokerDescription.listeners:type_name -> quorate.v1.BrokerEndpoint
+	212, // 112: quorate.v1.BrokerDescription.features:type_name -> quorate.v1.SupportedFeature
+	45,  // 113: quorate.v1.BrokerDescription.min_insync_replicas:type_name -> quorate.v1.BrokerMinInsyncReplicas
+	213, // 114: quorate.v1.BrokerDescription.demotion:type_name -> quorate.v1.Demotion
 	42,  // 115: quorate.v1.BrokerDescription.sickness:type_name -> quorate.v1.Sickness
-	2,   // 116: quorate.v1.Sickness.symptom:type_name -> quorate.v1.Symptom
-	3,   // 117: quorate.v1.Sickness.stage:type_name -> quorate.v1.SicknessStage
-	207, // 118: quorate.v1.UnregisterBrokerRequest.context:type_name -> quorate.v1.RequestContext
-	4,   // 119: quorate.v1.ConfigResource.type:type_name -> quorate.v1.ConfigResourceType
-	152, // 120: quorate.v1.AlterConfigsRequest.resources:type_name -> quorate.v1.AlterConfigsRequest.Resource
-	207, // 121: quorate.v1.AlterConfigsRequest.context:type_name -> quorate.v1.RequestContext
-	49,  // 122: quorate.v1.AlterConfigsResponse.resources:type_name -> quorate.v1.AlteredResource
-	46,  // 123: quorate.v1.AlteredResource.resource:type_name -> quorate.v1.ConfigResource
-	208, // 124: quorate.v1.AlteredResource.error:type_name -> quorate.v1.Error
-	154, // 125: quorate.v1.IncrementalAlterConfigsRequest.resources:type_name -> quorate.v1.IncrementalAlterConfigsRequest.Resource
-	207, // 126: quorate.v1.IncrementalAlterConfigsRequest.context:type_name -> quorate.v1.RequestContext
-	49,  // 127: quorate.v1.IncrementalAlterConfigsResponse.resources:type_name -> quorate.v1.AlteredResource
-	156, // 128: quorate.v1.DescribeConfigsRequest.resources:type_name -> quorate.v1.DescribeConfigsRequest.Resource
-	1,   // 129: quorate.v1.DescribeConfigsRequest.consistency:type_name -> quorate.v1.Consistency
-	207, // 130: quorate.v1.DescribeConfigsRequest.context:type_name -> quorate.v1.RequestContext
-	158, // 131: quorate.v1.DescribeConfigsResponse.resources:type_name -> quorate.v1.DescribeConfigsResponse.Resource
-	32,  // 132: quorate.v1.DescribeConfigsResponse.read_from:type_name -> quorate.v1.ReadFrom
-	4,   // 133: quorate.v1.ListConfigResourcesRequest.types:type_name -> quorate.v1.ConfigResourceType
-	1,   // 134: quorate.v1.ListConfigResourcesRequest.consistency:type_name -> quorate.v1.Consistency
-	207, // 135: quorate.v1.ListConfigResourcesRequest.context:type_name -> quorate.v1.RequestContext
-	46,  // 136: quorate.v1.ListConfigResourcesResponse.resources:type_name -> quorate.v1.ConfigResource
-	32,  // 137: quorate.v1.ListConfigResourcesResponse.read_from:type_name -> quorate.v1.ReadFrom
-	161, // 138: quorate.v1.AlterPartitionReassignmentsRequest.topics:type_name -> quorate.v1.AlterPartitionReassignmentsRequest.Topic
-	207, // 139: quorate.v1.AlterPartitionReassignmentsRequest.context:type_name -> quorate.v1.RequestContext
-	164, // 140: quorate.v1.AlterPartitionReassignmentsResponse.topics:type_name -> quorate.v1.AlterPartitionReassignmentsResponse.Topic
-	166, // 141: quorate.v1.ListPartitionReassignmentsRequest.topics:type_name -> quorate.v1.ListPartitionReassignmentsRequest.Selection
-	1,   // 142: quorate.v1.ListPartitionReassignmentsRequest.consistency:type_name -> quorate.v1.Consistency
-	207, // 143: quorate.v1.ListPartitionReassignmentsRequest.context:type_name -> quorate.v1.RequestContext
-	168, // 144: quorate.v1.ListPartitionReassignmentsResponse.topics:type_name -> quorate.v1.ListPartitionReassignmentsResponse.Topic
-	32,  // 145: quorate.v1.ListPartitionReassignmentsResponse.read_from:type_name -> quorate.v1.ReadFrom
-	8,   // 146: quorate.v1.Acl.resource_type:type_name -> quorate.v1.AclResourceType
-	9,   // 147: quorate.v1.Acl.pattern_type:type_name -> quorate.v1.AclPatternType
-	10,  // 148: quorate.v1.Acl.operation:type_name -> quorate.v1.AclOperation
-	11,  // 149: quorate.v1.Acl.permission_type:type_name -> quorate.v1.AclPermissionType
-	8,   // 150: quorate.v1.AclFilter.resource_type:type_name -> quorate.v1.AclResourceType
-	9,   // 151: quorate.v1.AclFilter.pattern_type:type_name -> quorate.v1.AclPatternType
-	10,  // 152: quorate.v1.AclFilter.operation:type_name -> quorate.v1.AclOperation
-	11,  // 153: quorate.v1.AclFilter.permission_type:type_name -> quorate.v1.AclPermissionType
-	60,  // 154: quorate.v1.CreateAclsRequest.acls:type_name -> quorate.v1.Acl
-	207, // 155: quorate.v1.CreateAclsRequest.context:type_name -> quorate.v1.RequestContext
-	170, // 156: quorate.v1.CreateAclsResponse.results:type_name -> quorate.v1.CreateAclsResponse.Result
-	61,  // 157: quorate.v1.DeleteAclsRequest.filters:type_name -> quorate.v1.AclFilter
-	207, // 158: quorate.v1.DeleteAclsRequest.context:type_name -> quorate.v1.RequestContext
-	171, // 159: quorate.v1.DeleteAclsResponse.results:type_name -> quorate.v1.DeleteAclsResponse.Result
-	61,  // 160: quorate.v1.DescribeAclsRequest.filter:type_name -> quorate.v1.AclFilter
-	1,   // 161: quorate.v1.DescribeAclsRequest.consistency:type_name -> quorate.v1.Consistency
-	207, // 162: quorate.v1.DescribeAclsRequest.context:type_name -> quorate.v1.RequestContext
-	60,  // 163: quorate.v1.DescribeAclsResponse.acls:type_name -> quorate.v1.Acl
-	32,  // 164: quorate.v1.DescribeAclsResponse.read_from:type_name -> quorate.v1.ReadFrom
-	212, // 165: quorate.v1.StartMoveJobRequest.type:type_name -> quorate.v1.MoveJobType
-	68,  // 166: quorate.v1.StartMoveJobRequest.moves:type_name -> quorate.v1.PartitionMove
-	207, // 167: quorate.v1.StartMoveJobRequest.context:type_name -> quorate.v1.RequestContext
-	207, // 168: quorate.v1.CancelMoveJobRequest.context:type_name -> quorate.v1.RequestContext
-	207, // 169: quorate.v1.RecommissionBrokerRequest.context:type_name -> quorate.v1.RequestContext
-	1,   // 170: quorate.v1.DescribeMoveJobsRequest.consistency:type_name -> quorate.v1.Consistency
-	207, // 171: quorate.v1.DescribeMoveJobsRequest.context:type_name -> quorate.v1.RequestContext
-	78,  // 172: quorate.v1.DescribeMoveJobsResponse.jobs:type_name -> quorate.v1.MoveJobDescription
-	32,  // 173: quorate.v1.DescribeMoveJobsResponse.read_from:type_name -> quorate.v1.ReadFrom
-	77,  // 174: quorate.v1.DescribeMoveJobsResponse.healing:type_name -> quorate.v1.HealingStatus
-	212, // 175: quorate.v1.MoveJobDescription.type:type_name -> quorate.v1.MoveJobType
-	213, // 176: quorate.v1.MoveJobDescription.state:type_name -> quorate.v1.MoveJobState
-	214, // 177: quorate.v1.MoveJobDescription.problems:type_name -> quorate.v1.MoveProblem
-	68,  // 178: quorate.v1.MoveJobDescription.moves_in_progress:type_name -> quorate.v1.PartitionMove
-	207, // 179: quorate.v1.DemoteBrokersRequest.context:type_name -> quorate.v1.RequestContext
-	207, // 180: quorate.v1.PromoteBrokersRequest.context:type_name -> quorate.v1.RequestContext
-	84,  // 181: quorate.v1.ReportNodeRequest.disks:type_name -> quorate.v1.DiskSighting
-	85,  // 182: quorate.v1.ReportNodeRequest.brokers:type_name -> quorate.v1.BrokerSighting
-	207, // 183: quorate.v1.ReportNodeRequest.context:type_name -> quorate.v1.RequestContext
-	12,  // 184: quorate.v1.DiskSighting.operation:type_name -> quorate.v1.DiskOperation
-	172, // 185: quorate.v1.ReportNodeResponse.watched:type_name -> quorate.v1.ReportNodeResponse.WatchedBroker
-	173, // 186: quorate.v1.ReportNodeResponse.end:type_name -> quorate.v1.ReportNodeResponse.EndOrder
-	1,   // 187: quorate.v1.DescribeLeadershipsRequest.consistency:type_name -> quorate.v1.Consistency
-	207, // 188: quorate.v1.DescribeLeadershipsRequest.context:type_name -> quorate.v1.RequestContext
-	174, // 189: quorate.v1.DescribeLeadershipsResponse.topics:type_name -> quorate.v1.DescribeLeadershipsResponse.Topic
-	32,  // 190: quorate.v1.DescribeLeadershipsResponse.read_from:type_name -> quorate.v1.ReadFrom
-	1,   // 191: quorate.v1.DescribeStopImpactRequest.consistency:type_name -> quorate.v1.Consistency
-	207, // 192: quorate.v1.DescribeStopImpactRequest.context:type_name -> quorate.v1.RequestContext
-	176, // 193: quorate.v1.DescribeStopImpactResponse.topics:type_name -> quorate.v1.DescribeStopImpactResponse.Topic
-	32,  // 194: quorate.v1.DescribeStopImpactResponse.read_from:type_name -> quorate.v1.ReadFrom
-	175, // 195: quorate.v1.DescribeStopImpactResponse.sick_brokers:type_name -> quorate.v1.DescribeStopImpactResponse.Brokers
-	178, // 196: quorate.v1.ExplainRequest.partitions:type_name -> quorate.v1.ExplainRequest.Partition
-	1,   // 197: quorate.v1.ExplainRequest.consistency:type_name -> quorate.v1.Consistency
-	207, // 198: quorate.v1.ExplainRequest.context:type_name -> quorate.v1.RequestContext
-	179, // 199: quorate.v1.ExplainResponse.brokers:type_name -> quorate.v1.ExplainResponse.Broker
-	180, // 200: quorate.v1.ExplainResponse.partitions:type_name -> quorate.v1.ExplainResponse.Partition
-	32,  // 201: quorate.v1.ExplainResponse.read_from:type_name -> quorate.v1.ReadFrom
-	181, // 202: quorate.v1.PartitionExplanation.replicas:type_name -> quorate.v1.PartitionExplanation.Replica
-	183, // 203: quorate.v1.PartitionExplanation.preferred_election:type_name -> quorate.v1.PartitionExplanation.Forecast
-	183, // 204: quorate.v1.PartitionExplanation.unclean_election:type_name -> quorate.v1.PartitionExplanation.Forecast
-	184, // 205: quorate.v1.AlterClientQuotasRequest.entries:type_name -> quorate.v1.AlterClientQuotasRequest.Entry
-	207, // 206: quorate.v1.AlterClientQuotasRequest.context:type_name -> quorate.v1.RequestContext
-	186, // 207: quorate.v1.AlterClientQuotasResponse.results:type_name -> quorate.v1.AlterClientQuotasResponse.Result
-	187, // 208: quorate.v1.DescribeClientQuotasRequest.parts:type_name -> quorate.v1.DescribeClientQuotasRequest.Part
-	1,   // 209: quorate.v1.DescribeClientQuotasRequest.consistency:type_name -> quorate.v1.Consistency
-	207, // 210: quorate.v1.DescribeClientQuotasRequest.context:type_name -> quorate.v1.RequestContext
-	188, // 211: quorate.v1.DescribeClientQuotasResponse.entries:type_name -> quorate.v1.DescribeClientQuotasResponse.Entry
-	32,  // 212: quorate.v1.DescribeClientQuotasResponse.read_from:type_name -> quorate.v1.ReadFrom
-	190, // 213: quorate.v1.AlterUserScramCredentialsRequest.deletions:type_name -> quorate.v1.AlterUserScramCredentialsRequest.Deletion
-	191, // 214: quorate.v1.AlterUserScramCredentialsRequest.upsertions:type_name -> quorate.v1.AlterUserScramCredentialsRequest.Upsertion
-	207, // 215: quorate.v1.AlterUserScramCredentialsRequest.context:type_name -> quorate.v1.RequestContext
-	192, // 216: quorate.v1.AlterUserScramCredentialsResponse.results:type_name -> quorate.v1.AlterUserScramCredentialsResponse.Result
-	193, // 217: quorate.v1.DescribeUserScramCredentialsRequest.selection:type_name -> quorate.v1.DescribeUserScramCredentialsRequest.Selection
-	1,   // 218: quorate.v1.DescribeUserScramCredentialsRequest.consistency:type_name -> quorate.v1.Consistency
-	207, // 219: quorate.v1.DescribeUserScramCredentialsRequest.context:type_name -> quorate.v1.RequestContext
-	194, // 220: quorate.v1.DescribeUserScramCredentialsResponse.users:type_name -> quorate.v1.DescribeUserScramCredentialsResponse.User
-	32,  // 221: quorate.v1.DescribeUserScramCredentialsResponse.read_from:type_name -> quorate.v1.ReadFrom
-	207, // 222: quorate.v1.CreateDelegationTokenRequest.context:type_name -> quorate.v1.RequestContext
-	104, // 223: quorate.v1.CreateDelegationTokenResponse.token:type_name -> quorate.v1.DelegationToken
-	107, // 224: quorate.v1.RenewDelegationTokenRequest.token:type_name -> quorate.v1.TokenSelector
-	207, // 225: quorate.v1.RenewDelegationTokenRequest.context:type_name -> quorate.v1.RequestContext
-	208, // 226: quorate.v1.RenewDelegationTokenResponse.error:type_name -> quorate.v1.Error
-	107, // 227: quorate.v1.ExpireDelegationTokenRequest.token:type_name -> quorate.v1.TokenSelector
-	207, // 228: quorate.v1.ExpireDelegationTokenRequest.context:type_name -> quorate.v1.RequestContext
-	208, // 229: quorate.v1.ExpireDelegationTokenResponse.error:type_name -> quorate.v1.Error
-	196, // 230: quorate.v1.DescribeDelegationTokenRequest.selection:type_name -> quorate.v1.DescribeDelegationTokenRequest.Selection
-	1,   // 231: quorate.v1.DescribeDelegationTokenRequest.consistency:type_name -> quorate.v1.Consistency
-	207, // 232: quorate.v1.DescribeDelegationTokenRequest.context:type_name -> quorate.v1.RequestContext
-	104, // 233: quorate.v1.DescribeDelegationTokenResponse.tokens:type_name -> quorate.v1.DelegationToken
-	32,  // 234: quorate.v1.DescribeDelegationTokenResponse.read_from:type_name -> quorate.v1.ReadFrom
-	197, // 235: quorate.v1.UpdateFeaturesRequest.updates:type_name -> quorate.v1.UpdateFeaturesRequest.Update
-	207, // 236: quorate.v1.UpdateFeaturesRequest.context:type_name -> quorate.v1.RequestContext
-	1,   // 237: quorate.v1.DescribeFeaturesRequest.consistency:type_name -> quorate.v1.Consistency
-	207, // 238: quorate.v1.DescribeFeaturesRequest.context:type_name -> quorate.v1.RequestContext
-	198, // 239: quorate.v1.DescribeFeaturesResponse.features:type_name -> quorate.v1.DescribeFeaturesResponse.Feature
-	32,  // 240: quorate.v1.DescribeFeaturesResponse.read_from:type_name -> quorate.v1.ReadFrom
-	1,   // 241: quorate.v1.DescribeQuorumRequest.consistency:type_name -> quorate.v1.Consistency
-	207, // 242: quorate.v1.DescribeQuorumRequest.context:type_name -> quorate.v1.RequestContext
-	199, // 243: quorate.v1.DescribeQuorumResponse.voters:type_name -> quorate.v1.DescribeQuorumResponse.Replica
-	199, // 244: quorate.v1.DescribeQuorumResponse.observers:type_name -> quorate.v1.DescribeQuorumResponse.Replica
-	120, // 245: quorate.v1.DescribeQuorumResponse.state_alarm:type_name -> quorate.v1.StateAlarm
-	200, // 246: quorate.v1.StateAlarm.groups:type_name -> quorate.v1.StateAlarm.Group
-	202, // 247: quorate.v1.ChangeVotersRequest.add:type_name -> quorate.v1.ChangeVotersRequest.Add
-	203, // 248: quorate.v1.ChangeVotersRequest.remove:type_name -> quorate.v1.ChangeVotersRequest.Remove
-	207, // 249: quorate.v1.ChangeVotersRequest.context:type_name -> quorate.v1.RequestContext
-	207, // 250: quorate.v1.TransferLeadershipRequest.context:type_name -> quorate.v1.RequestContext
-	207, // 251: quorate.v1.DescribeClusterRequest.context:type_name -> quorate.v1.RequestContext
-	215, // 252: quorate.v1.DescribeClusterResponse.leader:type_name -> quorate.v1.LeaderAddress
-	204, // 253: quorate.v1.DescribeClusterResponse.bounds:type_name -> quorate.v1.DescribeClusterResponse.Bound
-	207, // 254: quorate.v1.DescribeElectionHistoryRequest.context:type_name -> quorate.v1.RequestContext
-	205, // 255: quorate.v1.DescribeElectionHistoryResponse.changes:type_name -> quorate.v1.DescribeElectionHistoryResponse.Change
-	207, // 256: quorate.v1.DescribeAuditLogRequest.context:type_name -> quorate.v1.RequestContext
-	206, // 257: quorate.v1.DescribeAuditLogResponse.entries:type_name -> quorate.v1.DescribeAuditLogResponse.Entry
-	207, // 258: quorate.v1.CheckHealthRequest.context:type_name -> quorate.v1.RequestContext
-	132, // 259: quorate.v1.CheckHealthResponse.failed_directories:type_name -> quorate.v1.FailedDirectory
-	135, // 260: quorate.v1.NewTopic.Assignment.partitions:type_name -> quorate.v1.NewTopic.PartitionReplicas
-	137, // 261: quorate.v1.CreateTopicsResponse.Topic.created:type_name -> quorate.v1.CreateTopicsResponse.Created
-	208, // 262: quorate.v1.CreateTopicsResponse.Topic.error:type_name -> quorate.v1.Error
-	208, // 263: quorate.v1.DeleteTopicsResponse.Topic.error:type_name -> quorate.v1.Error
-	140, // 264: quorate.v1.CreatePartitionsRequest.Topic.assignment:type_name -> quorate.v1.CreatePartitionsRequest.Assignment
-	141, // 265: quorate.v1.CreatePartitionsRequest.Assignment.partitions:type_name -> quorate.v1.CreatePartitionsRequest.Replicas
-	208, // 266: quorate.v1.CreatePartitionsResponse.Topic.error:type_name -> quorate.v1.Error
-	29,  // 267: quorate.v1.ElectLeadersRequest.Partitions.partitions:type_name -> quorate.v1.TopicPartition
-	208, // 268: quorate.v1.ElectLeadersResponse.Partition.error:type_name -> quorate.v1.Error
-	24,  // 269: quorate.v1.DescribeTopicsRequest.Selection.topics:type_name -> quorate.v1.TopicSelector
-	37,  // 270: quorate.v1.DescribeTopicsResponse.Topic.description:type_name -> quorate.v1.TopicDescription
-	148, // 271: quorate.v1.DescribeTopicsResponse.Topic.refused:type_name -> quorate.v1.DescribeTopicsResponse.Refused
-	24,  // 272: quorate.v1.DescribeTopicsResponse.Refused.topic:type_name -> quorate.v1.TopicSelector
-	208, // 273: quorate.v1.DescribeTopicsResponse.Refused.error:type_name -> quorate.v1.Error
-	41,  // 274: quorate.v1.DescribeBrokersResponse.Broker.description:type_name -> quorate.v1.BrokerDescription
-	151, // 275: quorate.v1.DescribeBrokersResponse.Broker.refused:type_name -> quorate.v1.DescribeBrokersResponse.Refused
-	208, // 276: quorate.v1.DescribeBrokersResponse.Refused.error:type_name -> quorate.v1.Error
-	46,  // 277: quorate.v1.AlterConfigsRequest.Resource.resource:type_name -> quorate.v1.ConfigResource
-	153, // 278: quorate.v1.AlterConfigsRequest.Resource.configs:type_name -> quorate.v1.AlterConfigsRequest.Config
-	46,  // 279: quorate.v1.IncrementalAlterConfigsRequest.Resource.resource:type_name -> quorate.v1.ConfigResource
-	155, // 280: quorate.v1.IncrementalAlterConfigsRequest.Resource.changes:type_name -> quorate.v1.IncrementalAlterConfigsRequest.Change
-	5,   // 281: quorate.v1.IncrementalAlterConfigsRequest.Change.operation:type_name -> quorate.v1.ConfigOperation
-	46,  // 282: quorate.v1.DescribeConfigsRequest.Resource.resource:type_name -> quorate.v1.ConfigResource
-	157, // 283: quorate.v1.DescribeConfigsRequest.Resource.names:type_name -> quorate.v1.DescribeConfigsRequest.Names
-	46,  // 284: quorate.v1.DescribeConfigsResponse.Resource.resource:type_name -> quorate.v1.ConfigResource
-	159, // 285: quorate.v1.DescribeConfigsResponse.Resource.configs:type_name -> quorate.v1.DescribeConfigsResponse.Config
-	208, // 286: quorate.v1.DescribeConfigsResponse.Resource.error:type_name -> quorate.v1.Error
-	7,   // 287: quorate.v1.DescribeConfigsResponse.Config.type:type_name -> quorate.v1.ConfigType
-	160, // 288: quorate.v1.DescribeConfigsResponse.Config.synonyms:type_name -> quorate.v1.DescribeConfigsResponse.Synonym
-	6,   // 289: quorate.v1.DescribeConfigsResponse.Synonym.source:type_name -> quorate.v1.ConfigSource
-	162, // 290: quorate.v1.AlterPartitionReassignmentsRequest.Topic.partitions:type_name -> quorate.v1.AlterPartitionReassignmentsRequest.Partition
-	163, // 291: quorate.v1.AlterPartitionReassignmentsRequest.Partition.target:type_name -> quorate.v1.AlterPartitionReassignmentsRequest.Replicas
-	165, // 292: quorate.v1.AlterPartitionReassignmentsResponse.Topic.partitions:type_name -> quorate.v1.AlterPartitionReassignmentsResponse.Partition
-	208, // 293: quorate.v1.AlterPartitionReassignmentsResponse.Partition.error:type_name -> quorate.v1.Error
-	167, // 294: quorate.v1.ListPartitionReassignmentsRequest.Selection.topics:type_name -> quorate.v1.ListPartitionReassignmentsRequest.Topic
-	169, // 295: quorate.v1.ListPartitionReassignmentsResponse.Topic.partitions:type_name -> quorate.v1.ListPartitionReassignmentsResponse.Partition
-	208, // 296: quorate.v1.CreateAclsResponse.Result.error:type_name -> quorate.v1.Error
-	60,  // 297: quorate.v1.DeleteAclsResponse.Result.acls:type_name -> quorate.v1.Acl
-	209, // 298: quorate.v1.ReportNodeResponse.WatchedBroker.listeners:type_name -> quorate.v1.BrokerEndpoint
-	13,  // 299: quorate.v1.DescribeLeadershipsResponse.Topic.cause:type_name -> quorate.v1.KeptCause
-	177, // 300: quorate.v1.DescribeStopImpactResponse.Topic.offline:type_name -> quorate.v1.DescribeStopImpactResponse.Partitions
-	177, // 301: quorate.v1.DescribeStopImpactResponse.Topic.under_min_isr:type_name -> quorate.v1.DescribeStopImpactResponse.Partitions
-	93,  // 302: quorate.v1.ExplainResponse.Broker.explanation:type_name -> quorate.v1.BrokerExplanation
-	208, // 303: quorate.v1.ExplainResponse.Broker.error:type_name -> quorate.v1.Error
-	94,  // 304: quorate.v1.ExplainResponse.Partition.explanation:type_name -> quorate.v1.PartitionExplanation
-	208, // 305: quorate.v1.ExplainResponse.Partition.error:type_name -> quorate.v1.Error
-	182, // 306: quorate.v1.PartitionExplanation.Replica.log_end:type_name -> quorate.v1.PartitionExplanation.LogEnd
-	95,  // 307: quorate.v1.AlterClientQuotasRequest.Entry.entity:type_name -> quorate.v1.QuotaEntityPart
-	185, // 308: quorate.v1.AlterClientQuotasRequest.Entry.changes:type_name -> quorate.v1.AlterClientQuotasRequest.Change
-	208, // 309: quorate.v1.AlterClientQuotasResponse.Result.error:type_name -> quorate.v1.Error
-	14,  // 310: quorate.v1.DescribeClientQuotasRequest.Part.match:type_name -> quorate.v1.QuotaMatch
-	95,  // 311: quorate.v1.DescribeClientQuotasResponse.Entry.entity:type_name -> quorate.v1.QuotaEntityPart
-	189, // 312: quorate.v1.DescribeClientQuotasResponse.Entry.values:type_name -> quorate.v1.DescribeClientQuotasResponse.Value
-	208, // 313: quorate.v1.AlterUserScramCredentialsResponse.Result.error:type_name -> quorate.v1.Error
-	195, // 314: quorate.v1.DescribeUserScramCredentialsResponse.User.credentials:type_name -> quorate.v1.DescribeUserScramCredentialsResponse.Credential
-	208, // 315: quorate.v1.DescribeUserScramCredentialsResponse.User.error:type_name -> quorate.v1.Error
-	15,  // 316: quorate.v1.UpdateFeaturesRequest.Update.upgrade_type:type_name -> quorate.v1.FeatureUpgradeType
-	216, // 317: quorate.v1.DescribeQuorumResponse.Replica.endpoints:type_name -> quorate.v1.NodeEndpoint
-	201, // 318: quorate.v1.StateAlarm.Group.members:type_name -> quorate.v1.StateAlarm.Member
-	216, // 319: quorate.v1.ChangeVotersRequest.Add.endpoints:type_name -> quorate.v1.NodeEndpoint
-	22,  // 320: quorate.v1.AdminService.CreateTopics:input_type -> quorate.v1.CreateTopicsRequest
-	25,  // 321: quorate.v1.AdminService.DeleteTopics:input_type -> quorate.v1.DeleteTopicsRequest
-	33,  // 322: quorate.v1.AdminService.ListTopics:input_type -> quorate.v1.ListTopicsRequest
-	35,  // 323: quorate.v1.AdminService.DescribeTopics:input_type -> quorate.v1.DescribeTopicsRequest
-	27,  // 324: quorate.v1.AdminService.CreatePartitions:input_type -> quorate.v1.CreatePartitionsRequest
-	30,  // 325: quorate.v1.AdminService.ElectLeaders:input_type -> quorate.v1.ElectLeadersRequest
-	39,  // 326: quorate.v1.AdminService.DescribeBrokers:input_type -> quorate.v1.DescribeBrokersRequest
-	44,  // 327: quorate.v1.AdminService.UnregisterBroker:input_type -> quorate.v1.UnregisterBrokerRequest
-	47,  // 328: quorate.v1.AdminService.AlterConfigs:input_type -> quorate.v1.AlterConfigsRequest
-	50,  // 329: quorate.v1.AdminService.IncrementalAlterConfigs:input_type -> quorate.v1.IncrementalAlterConfigsRequest
-	52,  // 330: quorate.v1.AdminService.DescribeConfigs:input_type -> quorate.v1.DescribeConfigsRequest
-	54,  // 331: quorate.v1.AdminService.ListConfigResources:input_type -> quorate.v1.ListConfigResourcesRequest
-	56,  // 332: quorate.v1.AdminService.AlterPartitionReassignments:input_type -> quorate.v1.AlterPartitionReassignmentsRequest
-	58,  // 333: quorate.v1.AdminService.ListPartitionReassignments:input_type -> quorate.v1.ListPartitionReassignmentsRequest
-	62,  // 334: quorate.v1.AdminService.CreateAcls:input_type -> quorate.v1.CreateAclsRequest
-	64,  // 335: quorate.v1.AdminService.DeleteAcls:input_type -> quorate.v1.DeleteAclsRequest
-	66,  // 336: quorate.v1.AdminService.DescribeAcls:input_type -> quorate.v1.DescribeAclsRequest
-	96,  // 337: quorate.v1.AdminService.AlterClientQuotas:input_type -> quorate.v1.AlterClientQuotasRequest
-	98,  // 338: quorate.v1.AdminService.DescribeClientQuotas:input_type -> quorate.v1.DescribeClientQuotasRequest
-	100, // 339: quorate.v1.AdminService.AlterUserScramCredentials:input_type -> quorate.v1.AlterUserScramCredentialsRequest
-	102, // 340: quorate.v1.AdminService.DescribeUserScramCredentials:input_type -> quorate.v1.DescribeUserScramCredentialsRequest
-	105, // 341: quorate.v1.AdminService.CreateDelegationToken:input_type -> quorate.v1.CreateDelegationTokenRequest
-	108, // 342: quorate.v1.AdminService.RenewDelegationToken:input_type -> quorate.v1.RenewDelegationTokenRequest
-	110, // 343: quorate.v1.AdminService.ExpireDelegationToken:input_type -> quorate.v1.ExpireDelegationTokenRequest
-	112, // 344: quorate.v1.AdminService.DescribeDelegationToken:input_type -> quorate.v1.DescribeDelegationTokenRequest
-	91,  // 345: quorate.v1.AdminService.Explain:input_type -> quorate.v1.ExplainRequest
-	89,  // 346: quorate.v1.AdminService.DescribeStopImpact:input_type -> quorate.v1.DescribeStopImpactRequest
-	69,  // 347: quorate.v1.AdminService.StartMoveJob:input_type -> quorate.v1.StartMoveJobRequest
-	71,  // 348: quorate.v1.AdminService.CancelMoveJob:input_type -> quorate.v1.CancelMoveJobRequest
-	73,  // 349: quorate.v1.AdminService.RecommissionBroker:input_type -> quorate.v1.RecommissionBrokerRequest
-	75,  // 350: quorate.v1.AdminService.DescribeMoveJobs:input_type -> quorate.v1.DescribeMoveJobsRequest
-	116, // 351: quorate.v1.AdminService.DescribeFeatures:input_type -> quorate.v1.DescribeFeaturesRequest
-	114, // 352: quorate.v1.AdminService.UpdateFeatures:input_type -> quorate.v1.UpdateFeaturesRequest
-	118, // 353: quorate.v1.AdminService.DescribeQuorum:input_type -> quorate.v1.DescribeQuorumRequest
-	121, // 354: quorate.v1.AdminService.ChangeVoters:input_type -> quorate.v1.ChangeVotersRequest
-	123, // 355: quorate.v1.AdminService.TransferLeadership:input_type -> quorate.v1.TransferLeadershipRequest
-	125, // 356: quorate.v1.AdminService.DescribeCluster:input_type -> quorate.v1.DescribeClusterRequest
-	127, // 357: quorate.v1.AdminService.DescribeElectionHistory:input_type -> quorate.v1.DescribeElectionHistoryRequest
-	129, // 358: quorate.v1.AdminService.DescribeAuditLog:input_type -> quorate.v1.DescribeAuditLogRequest
-	131, // 359: quorate.v1.AdminService.CheckHealth:input_type -> quorate.v1.CheckHealthRequest
-	79,  // 360: quorate.v1.AdminService.DemoteBrokers:input_type -> quorate.v1.DemoteBrokersRequest
-	81,  // 361: quorate.v1.AdminService.PromoteBrokers:input_type -> quorate.v1.PromoteBrokersRequest
-	87,  // 362: quorate.v1.AdminService.DescribeLeaderships:input_type -> quorate.v1.DescribeLeadershipsRequest
-	83,  // 363: quorate.v1.AdminService.ReportNode:input_type -> quorate.v1.ReportNodeRequest
-	16,  // 364: quorate.v1.AdminService.Commands:input_type -> quorate.v1.CommandsRequest
-	23,  // 365: quorate.v1.AdminService.CreateTopics:output_type -> quorate.v1.CreateTopicsResponse
-	26,  // 366: quorate.v1.AdminService.DeleteTopics:output_type -> quorate.v1.DeleteTopicsResponse
-	34,  // 367: quorate.v1.AdminService.ListTopics:output_type -> quorate.v1.ListTopicsResponse
-	36,  // 368: quorate.v1.AdminService.DescribeTopics:output_type -> quorate.v1.DescribeTopicsResponse
-	28,  // 369: quorate.v1.AdminService.CreatePartitions:output_type -> quorate.v1.CreatePartitionsResponse
-	31,  // 370: quorate.v1.AdminService.ElectLeaders:output_type -> quorate.v1.ElectLeadersResponse
-	40,  // 371: quorate.v1.AdminService.DescribeBrokers:output_type -> quorate.v1.DescribeBrokersResponse
-	45,  // 372: quorate.v1.AdminService.UnregisterBroker:output_type -> quorate.v1.UnregisterBrokerResponse
-	48,  // 373: quorate.v1.AdminService.AlterConfigs:output_type -> quorate.v1.AlterConfigsResponse
-	51,  // 374: quorate.v1.AdminService.IncrementalAlterConfigs:output_type -> quorate.v1.IncrementalAlterConfigsResponse
-	53,  // 375: quorate.v1.AdminService.DescribeConfigs:output_type -> quorate.v1.DescribeConfigsResponse
-	55,  // 376: quorate.v1.AdminService.ListConfigResources:output_type -> quorate.v1.ListConfigResourcesResponse
-	57,  // 377: quorate.v1.AdminService.AlterPartitionReassignments:output_type -> quorate.v1.AlterPartitionReassignmentsResponse
-	59,  // 378: quorate.v1.AdminService.ListPartitionReassignments:output_type -> quorate.v1.ListPartitionReassignmentsResponse
-	63,  // 379: quorate.v1.AdminService.CreateAcls:output_type -> quorate.v1.CreateAclsResponse
-	65,  // 380: quorate.v1.AdminService.DeleteAcls:output_type -> quorate.v1.DeleteAclsResponse
-	67,  // 381: quorate.v1.AdminService.DescribeAcls:output_type -> quorate.v1.DescribeAclsResponse
-	97,  // 382: quorate.v1.AdminService.AlterClientQuotas:output_type -> quorate.v1.AlterClientQuotasResponse
-	99,  // 383: quorate.v1.AdminService.DescribeClientQuotas:output_type -> quorate.v1.DescribeClientQuotasResponse
-	101, // 384: quorate.v1.AdminService.AlterUserScramCredentials:output_type -> quorate.v1.AlterUserScramCredentialsResponse
-	103, // 385: quorate.v1.AdminService.DescribeUserScramCredentials:output_type -> quorate.v1.DescribeUserScramCredentialsResponse
-	106, // 386: quorate.v1.AdminService.CreateDelegationToken:output_type -> quorate.v1.CreateDelegationTokenResponse
-	109, // 387: quorate.v1.AdminService.RenewDelegationToken:output_type -> quorate.v1.RenewDelegationTokenResponse
-	111, // 388: quorate.v1.AdminService.ExpireDelegationToken:output_type -> quorate.v1.ExpireDelegationTokenResponse
-	113, // 389: quorate.v1.AdminService.DescribeDelegationToken:output_type -> quorate.v1.DescribeDelegationTokenResponse
-	92,  // 390: quorate.v1.AdminService.Explain:output_type -> quorate.v1.ExplainResponse
-	90,  // 391: quorate.v1.AdminService.DescribeStopImpact:output_type -> quorate.v1.DescribeStopImpactResponse
-	70,  // 392: quorate.v1.AdminService.StartMoveJob:output_type -> quorate.v1.StartMoveJobResponse
-	72,  // 393: quorate.v1.AdminService.CancelMoveJob:output_type -> quorate.v1.CancelMoveJobResponse
-	74,  // 394: quorate.v1.AdminService.RecommissionBroker:output_type -> quorate.v1.RecommissionBrokerResponse
-	76,  // 395: quorate.v1.AdminService.DescribeMoveJobs:output_type -> quorate.v1.DescribeMoveJobsResponse
-	117, // 396: quorate.v1.AdminService.DescribeFeatures:output_type -> quorate.v1.DescribeFeaturesResponse
-	115, // 397: quorate.v1.AdminService.UpdateFeatures:output_type -> quorate.v1.UpdateFeaturesResponse
-	119, // 398: quorate.v1.AdminService.DescribeQuorum:output_type -> quorate.v1.DescribeQuorumResponse
-	122, // 399: quorate.v1.AdminService.ChangeVoters:output_type -> quorate.v1.ChangeVotersResponse
-	124, // 400: quorate.v1.AdminService.TransferLeadership:output_type -> quorate.v1.TransferLeadershipResponse
-	126, // 401: quorate.v1.AdminService.DescribeCluster:output_type -> quorate.v1.DescribeClusterResponse
-	128, // 402: quorate.v1.AdminService.DescribeElectionHistory:output_type -> quorate.v1.DescribeElectionHistoryResponse
-	130, // 403: quorate.v1.AdminService.DescribeAuditLog:output_type -> quorate.v1.DescribeAuditLogResponse
-	133, // 404: quorate.v1.AdminService.CheckHealth:output_type -> quorate.v1.CheckHealthResponse
-	80,  // 405: quorate.v1.AdminService.DemoteBrokers:output_type -> quorate.v1.DemoteBrokersResponse
-	82,  // 406: quorate.v1.AdminService.PromoteBrokers:output_type -> quorate.v1.PromoteBrokersResponse
-	88,  // 407: quorate.v1.AdminService.DescribeLeaderships:output_type -> quorate.v1.DescribeLeadershipsResponse
-	86,  // 408: quorate.v1.AdminService.ReportNode:output_type -> quorate.v1.ReportNodeResponse
-	18,  // 409: quorate.v1.AdminService.Commands:output_type -> quorate.v1.CommandsResponse
-	365, // [365:410] is the sub-list for method output_type
-	320, // [320:365] is the sub-list for method input_type
-	320, // [320:320] is the sub-list for extension type_name
-	320, // [320:320] is the sub-list for extension extendee
-	0,   // [0:320] is the sub-list for field type_name
+	43,  // 116: quorate.v1.BrokerDescription.disk_space:type_name -> quorate.v1.DiskSpace
+	2,   // 117: quorate.v1.Sickness.symptom:type_name -> quorate.v1.Symptom
+	3,   // 118: quorate.v1.Sickness.stage:type_name -> quorate.v1.SicknessStage
+	44,  // 119: quorate.v1.DiskSpace.directories:type_name -> quorate.v1.DirectorySpace
+	209, // 120: quorate.v1.UnregisterBrokerRequest.context:type_name -> quorate.v1.RequestContext
+	4,   // 121: quorate.v1.ConfigResource.type:type_name -> quorate.v1.ConfigResourceType
+	154, // 122: quorate.v1.AlterConfigsRequest.resources:type_name -> quorate.v1.AlterConfigsRequest.Resource
+	209, // 123: quorate.v1.AlterConfigsRequest.context:type_name -> quorate.v1.RequestContext
+	51,  // 124: quorate.v1.AlterConfigsResponse.resources:type_name -> quorate.v1.AlteredResource
+	48,  // 125: quorate.v1.AlteredResource.resource:type_name -> quorate.v1.ConfigResource
+	210, // 126: quorate.v1.AlteredResource.error:type_name -> quorate.v1.Error
+	156, // 127: quorate.v1.IncrementalAlterConfigsRequest.resources:type_name -> quorate.v1.IncrementalAlterConfigsRequest.Resource
+	209, // 128: quorate.v1.IncrementalAlterConfigsRequest.context:type_name -> quorate.v1.RequestContext
+	51,  // 129: quorate.v1.IncrementalAlterConfigsResponse.resources:type_name -> quorate.v1.AlteredResource
+	158, // 130: quorate.v1.DescribeConfigsRequest.resources:type_name -> quorate.v1.DescribeConfigsRequest.Resource
+	1,   // 131: quorate.v1.DescribeConfigsRequest.consistency:type_name -> quorate.v1.Consistency
+	209, // 132: quorate.v1.DescribeConfigsRequest.context:type_name -> quorate.v1.RequestContext
+	160, // 133: quorate.v1.DescribeConfigsResponse.resources:type_name -> quorate.v1.DescribeConfigsResponse.Resource
+	32,  // 134: quorate.v1.DescribeConfigsResponse.read_from:type_name -> quorate.v1.ReadFrom
+	4,   // 135: quorate.v1.ListConfigResourcesRequest.types:type_name -> quorate.v1.ConfigResourceType
+	1,   // 136: quorate.v1.ListConfigResourcesRequest.consistency:type_name -> quorate.v1.Consistency
+	209, // 137: quorate.v1.ListConfigResourcesRequest.context:type_name -> quorate.v1.RequestContext
+	48,  // 138: quorate.v1.ListConfigResourcesResponse.resources:type_name -> quorate.v1.ConfigResource
+	32,  // 139: quorate.v1.ListConfigResourcesResponse.read_from:type_name -> quorate.v1.ReadFrom
+	163, // 140: quorate.v1.AlterPartitionReassignmentsRequest.topics:type_name -> quorate.v1.AlterPartitionReassignmentsRequest.Topic
+	209, // 141: quorate.v1.AlterPartitionReassignmentsRequest.context:type_name -> quorate.v1.RequestContext
+	166, // 142: quorate.v1.AlterPartitionReassignmentsResponse.topics:type_name -> quorate.v1.AlterPartitionReassignmentsResponse.Topic
+	168, // 143: quorate.v1.ListPartitionReassignmentsRequest.topics:type_name -> quorate.v1.ListPartitionReassignmentsRequest.Selection
+	1,   // 144: quorate.v1.ListPartitionReassignmentsRequest.consistency:type_name -> quorate.v1.Consistency
+	209, // 145: quorate.v1.ListPartitionReassignmentsRequest.context:type_name -> quorate.v1.RequestContext
+	170, // 146: quorate.v1.ListPartitionReassignmentsResponse.topics:type_name -> quorate.v1.ListPartitionReassignmentsResponse.Topic
+	32,  // 147: quorate.v1.ListPartitionReassignmentsResponse.read_from:type_name -> quorate.v1.ReadFrom
+	8,   // 148: quorate.v1.Acl.resource_type:type_name -> quorate.v1.AclResourceType
+	9,   // 149: quorate.v1.Acl.pattern_type:type_name -> quorate.v1.AclPatternType
+	10,  // 150: quorate.v1.Acl.operation:type_name -> quorate.v1.AclOperation
+	11,  // 151: quorate.v1.Acl.permission_type:type_name -> quorate.v1.AclPermissionType
+	8,   // 152: quorate.v1.AclFilter.resource_type:type_name -> quorate.v1.AclResourceType
+	9,   // 153: quorate.v1.AclFilter.pattern_type:type_name -> quorate.v1.AclPatternType
+	10,  // 154: quorate.v1.AclFilter.operation:type_name -> quorate.v1.AclOperation
+	11,  // 155: quorate.v1.AclFilter.permission_type:type_name -> quorate.v1.AclPermissionType
+	62,  // 156: quorate.v1.CreateAclsRequest.acls:type_name -> quorate.v1.Acl
+	209, // 157: quorate.v1.CreateAclsRequest.context:type_name -> quorate.v1.RequestContext
+	172, // 158: quorate.v1.CreateAclsResponse.results:type_name -> quorate.v1.CreateAclsResponse.Result
+	63,  // 159: quorate.v1.DeleteAclsRequest.filters:type_name -> quorate.v1.AclFilter
+	209, // 160: quorate.v1.DeleteAclsRequest.context:type_name -> quorate.v1.RequestContext
+	173, // 161: quorate.v1.DeleteAclsResponse.results:type_name -> quorate.v1.DeleteAclsResponse.Result
+	63,  // 162: quorate.v1.DescribeAclsRequest.filter:type_name -> quorate.v1.AclFilter
+	1,   // 163: quorate.v1.DescribeAclsRequest.consistency:type_name -> quorate.v1.Consistency
+	209, // 164: quorate.v1.DescribeAclsRequest.context:type_name -> quorate.v1.RequestContext
+	62,  // 165: quorate.v1.DescribeAclsResponse.acls:type_name -> quorate.v1.Acl
+	32,  // 166: quorate.v1.DescribeAclsResponse.read_from:type_name -> quorate.v1.ReadFrom
+	214, // 167: quorate.v1.StartMoveJobRequest.type:type_name -> quorate.v1.MoveJobType
+	70,  // 168: quorate.v1.StartMoveJobRequest.moves:type_name -> quorate.v1.PartitionMove
+	209, // 169: quorate.v1.StartMoveJobRequest.context:type_name -> quorate.v1.RequestContext
+	209, // 170: quorate.v1.CancelMoveJobRequest.context:type_name -> quorate.v1.RequestContext
+	209, // 171: quorate.v1.RecommissionBrokerRequest.context:type_name -> quorate.v1.RequestContext
+	1,   // 172: quorate.v1.DescribeMoveJobsRequest.consistency:type_name -> quorate.v1.Consistency
+	209, // 173: quorate.v1.DescribeMoveJobsRequest.context:type_name -> quorate.v1.RequestContext
+	80,  // 174: quorate.v1.DescribeMoveJobsResponse.jobs:type_name -> quorate.v1.MoveJobDescription
+	32,  // 175: quorate.v1.DescribeMoveJobsResponse.read_from:type_name -> quorate.v1.ReadFrom
+	79,  // 176: quorate.v1.DescribeMoveJobsResponse.healing:type_name -> quorate.v1.HealingStatus
+	214, // 177: quorate.v1.MoveJobDescription.type:type_name -> quorate.v1.MoveJobType
+	215, // 178: quorate.v1.MoveJobDescription.state:type_name -> quorate.v1.MoveJobState
+	216, // 179: quorate.v1.MoveJobDescription.problems:type_name -> quorate.v1.MoveProblem
+	70,  // 180: quorate.v1.MoveJobDescription.moves_in_progress:type_name -> quorate.v1.PartitionMove
+	209, // 181: quorate.v1.DemoteBrokersRequest.context:type_name -> quorate.v1.RequestContext
+	209, // 182: quorate.v1.PromoteBrokersRequest.context:type_name -> quorate.v1.RequestContext
+	86,  // 183: quorate.v1.ReportNodeRequest.disks:type_name -> quorate.v1.DiskSighting
+	87,  // 184: quorate.v1.ReportNodeRequest.brokers:type_name -> quorate.v1.BrokerSighting
+	209, // 185: quorate.v1.ReportNodeRequest.context:type_name -> quorate.v1.RequestContext
+	12,  // 186: quorate.v1.DiskSighting.operation:type_name -> quorate.v1.DiskOperation
+	174, // 187: quorate.v1.ReportNodeResponse.watched:type_name -> quorate.v1.ReportNodeResponse.WatchedBroker
+	175, // 188: quorate.v1.ReportNodeResponse.end:type_name -> quorate.v1.ReportNodeResponse.EndOrder
+	1,   // 189: quorate.v1.DescribeLeadershipsRequest.consistency:type_name -> quorate.v1.Consistency
+	209, // 190: quorate.v1.DescribeLeadershipsRequest.context:type_name -> quorate.v1.RequestContext
+	176, // 191: quorate.v1.DescribeLeadershipsResponse.topics:type_name -> quorate.v1.DescribeLeadershipsResponse.Topic
+	32,  // 192: quorate.v1.DescribeLeadershipsResponse.read_from:type_name -> quorate.v1.ReadFrom
+	1,   // 193: quorate.v1.DescribeStopImpactRequest.consistency:type_name -> quorate.v1.Consistency
+	209, // 194: quorate.v1.DescribeStopImpactRequest.context:type_name -> quorate.v1.RequestContext
+	178, // 195: quorate.v1.DescribeStopImpactResponse.topics:type_name -> quorate.v1.DescribeStopImpactResponse.Topic
+	32,  // 196: quorate.v1.DescribeStopImpactResponse.read_from:type_name -> quorate.v1.ReadFrom
+	177, // 197: quorate.v1.DescribeStopImpactResponse.sick_brokers:type_name -> quorate.v1.DescribeStopImpactResponse.Brokers
+	180, // 198: quorate.v1.ExplainRequest.partitions:type_name -> quorate.v1.ExplainRequest.Partition
+	1,   // 199: quorate.v1.ExplainRequest.consistency:type_name -> quorate.v1.Consistency
+	209, // 200: quorate.v1.ExplainRequest.context:type_name -> quorate.v1.RequestContext
+	181, // 201: quorate.v1.ExplainResponse.brokers:type_name -> quorate.v1.ExplainResponse.Broker
+	182, // 202: quorate.v1.ExplainResponse.partitions:type_name -> quorate.v1.ExplainResponse.Partition
+	32,  // 203: quorate.v1.ExplainResponse.read_from:type_name -> quorate.v1.ReadFrom
+	183, // 204: quorate.v1.PartitionExplanation.replicas:type_name -> quorate.v1.PartitionExplanation.Replica
+	185, // 205: quorate.v1.PartitionExplanation.preferred_election:type_name -> quorate.v1.PartitionExplanation.Forecast
+	185, // 206: quorate.v1.PartitionExplanation.unclean_election:type_name -> quorate.v1.PartitionExplanation.Forecast
+	186, // 207: quorate.v1.AlterClientQuotasRequest.entries:type_name -> quorate.v1.AlterClientQuotasRequest.Entry
+	209, // 208: quorate.v1.AlterClientQuotasRequest.context:type_name -> quorate.v1.RequestContext
+	188, // 209: quorate.v1.AlterClientQuotasResponse.results:type_name -> quorate.v1.AlterClientQuotasResponse.Result
+	189, // 210: quorate.v1.DescribeClientQuotasRequest.parts:type_name -> quorate.v1.DescribeClientQuotasRequest.Part
+	1,   // 211: quorate.v1.DescribeClientQuotasRequest.consistency:type_name -> quorate.v1.Consistency
+	209, // 212: quorate.v1.DescribeClientQuotasRequest.context:type_name -> quorate.v1.RequestContext
+	190, // 213: quorate.v1.DescribeClientQuotasResponse.entries:type_name -> quorate.v1.DescribeClientQuotasResponse.Entry
+	32,  // 214: quorate.v1.DescribeClientQuotasResponse.read_from:type_name -> quorate.v1.ReadFrom
+	192, // 215: quorate.v1.AlterUserScramCredentialsRequest.deletions:type_name -> quorate.v1.AlterUserScramCredentialsRequest.Deletion
+	193, // 216: quorate.v1.AlterUserScramCredentialsRequest.upsertions:type_name -> quorate.v1.AlterUserScramCredentialsRequest.Upsertion
+	209, // 217: quorate.v1.AlterUserScramCredentialsRequest.context:type_name -> quorate.v1.RequestContext
+	194, // 218: quorate.v1.AlterUserScramCredentialsResponse.results:type_name -> quorate.v1.AlterUserScramCredentialsResponse.Result
+	195, // 219: quorate.v1.DescribeUserScramCredentialsRequest.selection:type_name -> quorate.v1.DescribeUserScramCredentialsRequest.Selection
+	1,   // 220: quorate.v1.DescribeUserScramCredentialsRequest.consistency:type_name -> quorate.v1.Consistency
+	209, // 221: quorate.v1.DescribeUserScramCredentialsRequest.context:type_name -> quorate.v1.RequestContext
+	196, // 222: quorate.v1.DescribeUserScramCredentialsResponse.users:type_name -> quorate.v1.DescribeUserScramCredentialsResponse.User
+	32,  // 223: quorate.v1.DescribeUserScramCredentialsResponse.read_from:type_name -> quorate.v1.ReadFrom
+	209, // 224: quorate.v1.CreateDelegationTokenRequest.context:type_name -> quorate.v1.RequestContext
+	106, // 225: quorate.v1.CreateDelegationTokenResponse.token:type_name -> quorate.v1.DelegationToken
+	109, // 226: quorate.v1.RenewDelegationTokenRequest.token:type_name -> quorate.v1.TokenSelector
+	209, // 227: quorate.v1.RenewDelegationTokenRequest.context:type_name -> quorate.v1.RequestContext
+	210, // 228: quorate.v1.RenewDelegationTokenResponse.error:type_name -> quorate.v1.Error
+	109, // 229: quorate.v1.ExpireDelegationTokenRequest.token:type_name -> quorate.v1.TokenSelector
+	209, // 230: quorate.v1.ExpireDelegationTokenRequest.context:type_name -> quorate.v1.RequestContext
+	210, // 231: quorate.v1.ExpireDelegationTokenResponse.error:type_name -> quorate.v1.Error
+	198, // 232: quorate.v1.DescribeDelegationTokenRequest.selection:type_name -> quorate.v1.DescribeDelegationTokenRequest.Selection
+	1,   // 233: quorate.v1.DescribeDelegationTokenRequest.consistency:type_name -> quorate.v1.Consistency
+	209, // 234: quorate.v1.DescribeDelegationTokenRequest.context:type_name -> quorate.v1.RequestContext
+	106, // 235: quorate.v1.DescribeDelegationTokenResponse.tokens:type_name -> quorate.v1.DelegationToken
+	32,  // 236: quorate.v1.DescribeDelegationTokenResponse.read_from:type_name -> quorate.v1.ReadFrom
+	199, // 237: quorate.v1.UpdateFeaturesRequest.updates:type_name -> quorate.v1.UpdateFeaturesRequest.Update
+	209, // 238: quorate.v1.UpdateFeaturesRequest.context:type_name -> quorate.v1.RequestContext
+	1,   // 239: quorate.v1.DescribeFeaturesRequest.consistency:type_name -> quorate.v1.Consistency
+	209, // 240: quorate.v1.DescribeFeaturesRequest.context:type_name -> quorate.v1.RequestContext
+	200, // 241: quorate.v1.DescribeFeaturesResponse.features:type_name -> quorate.v1.DescribeFeaturesResponse.Feature
+	32,  // 242: quorate.v1.DescribeFeaturesResponse.read_from:type_name -> quorate.v1.ReadFrom
+	1,   // 243: quorate.v1.DescribeQuorumRequest.consistency:type_name -> quorate.v1.Consistency
+	209, // 244: quorate.v1.DescribeQuorumRequest.context:type_name -> quorate.v1.RequestContext
+	201, // 245: quorate.v1.DescribeQuorumResponse.voters:type_name -> quorate.v1.DescribeQuorumResponse.Replica
+	201, // 246: quorate.v1.DescribeQuorumResponse.observers:type_name -> quorate.v1.DescribeQuorumResponse.Replica
+	122, // 247: quorate.v1.DescribeQuorumResponse.state_alarm:type_name -> quorate.v1.StateAlarm
+	202, // 248: quorate.v1.StateAlarm.groups:type_name -> quorate.v1.StateAlarm.Group
+	204, // 249: quorate.v1.ChangeVotersRequest.add:type_name -> quorate.v1.ChangeVotersRequest.Add
+	205, // 250: quorate.v1.ChangeVotersRequest.remove:type_name -> quorate.v1.ChangeVotersRequest.Remove
+	209, // 251: quorate.v1.ChangeVotersRequest.context:type_name -> quorate.v1.RequestContext
+	209, // 252: quorate.v1.TransferLeadershipRequest.context:type_name -> quorate.v1.RequestContext
+	209, // 253: quorate.v1.DescribeClusterRequest.context:type_name -> quorate.v1.RequestContext
+	217, // 254: quorate.v1.DescribeClusterResponse.leader:type_name -> quorate.v1.LeaderAddress
+	206, // 255: quorate.v1.DescribeClusterResponse.bounds:type_name -> quorate.v1.DescribeClusterResponse.Bound
+	209, // 256: quorate.v1.DescribeElectionHistoryRequest.context:type_name -> quorate.v1.RequestContext
+	207, // 257: quorate.v1.DescribeElectionHistoryResponse.changes:type_name -> quorate.v1.DescribeElectionHistoryResponse.Change
+	209, // 258: quorate.v1.DescribeAuditLogRequest.context:type_name -> quorate.v1.RequestContext
+	208, // 259: quorate.v1.DescribeAuditLogResponse.entries:type_name -> quorate.v1.DescribeAuditLogResponse.Entry
+	209, // 260: quorate.v1.CheckHealthRequest.context:type_name -> quorate.v1.RequestContext
+	134, // 261: quorate.v1.CheckHealthResponse.failed_directories:type_name -> quorate.v1.FailedDirectory
+	137, // 262: quorate.v1.NewTopic.Assignment.partitions:type_name -> quorate.v1.NewTopic.PartitionReplicas
+	139, // 263: quorate.v1.CreateTopicsResponse.Topic.created:type_name -> quorate.v1.CreateTopicsResponse.Created
+	210, // 264: quorate.v1.CreateTopicsResponse.Topic.error:type_name -> quorate.v1.Error
+	210, // 265: quorate.v1.DeleteTopicsResponse.Topic.error:type_name -> quorate.v1.Error
+	142, // 266: quorate.v1.CreatePartitionsRequest.Topic.assignment:type_name -> quorate.v1.CreatePartitionsRequest.Assignment
+	143, // 267: quorate.v1.CreatePartitionsRequest.Assignment.partitions:type_name -> quorate.v1.CreatePartitionsRequest.Replicas
+	210, // 268: quorate.v1.CreatePartitionsResponse.Topic.error:type_name -> quorate.v1.Error
+	29,  // 269: quorate.v1.ElectLeadersRequest.Partitions.partitions:type_name -> quorate.v1.TopicPartition
+	210, // 270: quorate.v1.ElectLeadersResponse.Partition.error:type_name -> quorate.v1.Error
+	24,  // 271: quorate.v1.DescribeTopicsRequest.Selection.topics:type_name -> quorate.v1.TopicSelector
+	37,  // 272: quorate.v1.DescribeTopicsResponse.Topic.description:type_name -> quorate.v1.TopicDescription
+	150, // 273: quorate.v1.DescribeTopicsResponse.Topic.refused:type_name -> quorate.v1.DescribeTopicsResponse.Refused
+	24,  // 274: quorate.v1.DescribeTopicsResponse.Refused.topic:type_name -> quorate.v1.TopicSelector
+	210, // 275: quorate.v1.DescribeTopicsResponse.Refused.error:type_name -> quorate.v1.Error
+	41,  // 276: quorate.v1.DescribeBrokersResponse.Broker.description:type_name -> quorate.v1.BrokerDescription
+	153, // 277: quorate.v1.DescribeBrokersResponse.Broker.refused:type_name -> quorate.v1.DescribeBrokersResponse.Refused
+	210, // 278: quorate.v1.DescribeBrokersResponse.Refused.error:type_name -> quorate.v1.Error
+	48,  // 279: quorate.v1.AlterConfigsRequest.Resource.resource:type_name -> quorate.v1.ConfigResource
+	155, // 280: quorate.v1.AlterConfigsRequest.Resource.configs:type_name -> quorate.v1.AlterConfigsRequest.Config
+	48,  // 281: quorate.v1.IncrementalAlterConfigsRequest.Resource.resource:type_name -> quorate.v1.ConfigResource
+	157, // 282: quorate.v1.IncrementalAlterConfigsRequest.Resource.changes:type_name -> quorate.v1.IncrementalAlterConfigsRequest.Change
+	5,   // 283: quorate.v1.IncrementalAlterConfigsRequest.Change.operation:type_name -> quorate.v1.ConfigOperation
+	48,  // 284: quorate.v1.DescribeConfigsRequest.Resource.resource:type_name -> quorate.v1.ConfigResource
+	159, // 285: quorate.v1.DescribeConfigsRequest.Resource.names:type_name -> quorate.v1.DescribeConfigsRequest.Names
+	48,  // 286: quorate.v1.DescribeConfigsResponse.Resource.resource:type_name -> quorate.v1.ConfigResource
+	161, // 287: quorate.v1.DescribeConfigsResponse.Resource.configs:type_name -> quorate.v1.DescribeConfigsResponse.Config
+	210, // 288: quorate.v1.DescribeConfigsResponse.Resource.error:type_name -> quorate.v1.Error
+	7,   // 289: quorate.v1.DescribeConfigsResponse.Config.type:type_name -> quorate.v1.ConfigType
+	162, // 290: quorate.v1.DescribeConfigsResponse.Config.synonyms:type_name -> quorate.v1.DescribeConfigsResponse.Synonym
+	6,   // 291: quorate.v1.DescribeConfigsResponse.Synonym.source:type_name -> quorate.v1.ConfigSource
+	164, // 292: quorate.v1.AlterPartitionReassignmentsRequest.Topic.partitions:type_name -> quorate.v1.AlterPartitionReassignmentsRequest.Partition
+	165, // 293: quorate.v1.AlterPartitionReassignmentsRequest.Partition.target:type_name -> quorate.v1.AlterPartitionReassignmentsRequest.Replicas
+	167, // 294: quorate.v1.AlterPartitionReassignmentsResponse.Topic.partitions:type_name -> quorate.v1.AlterPartitionReassignmentsResponse.Partition
+	210, // 295: quorate.v1.AlterPartitionReassignmentsResponse.Partition.error:type_name -> quorate.v1.Error
+	169, // 296: quorate.v1.ListPartitionReassignmentsRequest.Selection.topics:type_name -> quorate.v1.ListPartitionReassignmentsRequest.Topic
+	171, // 297: quorate.v1.ListPartitionReassignmentsResponse.Topic.partitions:type_name -> quorate.v1.ListPartitionReassignmentsResponse.Partition
+	210, // 298: quorate.v1.CreateAclsResponse.Result.error:type_name -> quorate.v1.Error
+	62,  // 299: quorate.v1.DeleteAclsResponse.Result.acls:type_name -> quorate.v1.Acl
+	211, // 300: quorate.v1.ReportNodeResponse.WatchedBroker.listeners:type_name -> quorate.v1.BrokerEndpoint
+	13,  // 301: quorate.v1.DescribeLeadershipsResponse.Topic.cause:type_name -> quorate.v1.KeptCause
+	179, // 302: quorate.v1.DescribeStopImpactResponse.Topic.offline:type_name -> quorate.v1.DescribeStopImpactResponse.Partitions
+	179, // 303: quorate.v1.DescribeStopImpactResponse.Topic.under_min_isr:type_name -> quorate.v1.DescribeStopImpactResponse.Partitions
+	95,  // 304: quorate.v1.ExplainResponse.Broker.explanation:type_name -> quorate.v1.BrokerExplanation
+	210, // 305: quorate.v1.ExplainResponse.Broker.error:type_name -> quorate.v1.Error
+	96,  // 306: quorate.v1.ExplainResponse.Partition.explanation:type_name -> quorate.v1.PartitionExplanation
+	210, // 307: quorate.v1.ExplainResponse.Partition.error:type_name -> quorate.v1.Error
+	184, // 308: quorate.v1.PartitionExplanation.Replica.log_end:type_name -> quorate.v1.PartitionExplanation.LogEnd
+	97,  // 309: quorate.v1.AlterClientQuotasRequest.Entry.entity:type_name -> quorate.v1.QuotaEntityPart
+	187, // 310: quorate.v1.AlterClientQuotasRequest.Entry.changes:type_name -> quorate.v1.AlterClientQuotasRequest.Change
+	210, // 311: quorate.v1.AlterClientQuotasResponse.Result.error:type_name -> quorate.v1.Error
+	14,  // 312: quorate.v1.DescribeClientQuotasRequest.Part.match:type_name -> quorate.v1.QuotaMatch
+	97,  // 313: quorate.v1.DescribeClientQuotasResponse.Entry.entity:type_name -> quorate.v1.QuotaEntityPart
+	191, // 314: quorate.v1.DescribeClientQuotasResponse.Entry.values:type_name -> quorate.v1.DescribeClientQuotasResponse.Value
+	210, // 315: quorate.v1.AlterUserScramCredentialsResponse.Result.error:type_name -> quorate.v1.Error
+	197, // 316: quorate.v1.DescribeUserScramCredentialsResponse.User.credentials:type_name -> quorate.v1.DescribeUserScramCredentialsResponse.Credential
+	210, // 317: quorate.v1.DescribeUserScramCredentialsResponse.User.error:type_name -> quorate.v1.Error
+	15,  // 318: quorate.v1.UpdateFeaturesRequest.Update.upgrade_type:type_name -> quorate.v1.FeatureUpgradeType
+	218, // 319: quorate.v1.DescribeQuorumResponse.Replica.endpoints:type_name -> quorate.v1.NodeEndpoint
+	203, // 320: quorate.v1.StateAlarm.Group.members:type_name -> quorate.v1.StateAlarm.Member
+	218, // 321: quorate.v1.ChangeVotersRequest.Add.endpoints:type_name -> quorate.v1.NodeEndpoint
+	22,  // 322: quorate.v1.AdminService.CreateTopics:input_type -> quorate.v1.CreateTopicsRequest
+	25,  // 323: quorate.v1.AdminService.DeleteTopics:input_type -> quorate.v1.DeleteTopicsRequest
+	33,  // 324: quorate.v1.AdminService.ListTopics:input_type -> quorate.v1.ListTopicsRequest
+	35,  // 325: quorate.v1.AdminService.DescribeTopics:input_type -> quorate.v1.DescribeTopicsRequest
+	27,  // 326: quorate.v1.AdminService.CreatePartitions:input_type -> quorate.v1.CreatePartitionsRequest
+	30,  // 327: quorate.v1.AdminService.ElectLeaders:input_type -> quorate.v1.ElectLeadersRequest
+	39,  // 328: quorate.v1.AdminService.DescribeBrokers:input_type -> quorate.v1.DescribeBrokersRequest
+	46,  // 329: quorate.v1.AdminService.UnregisterBroker:input_type -> quorate.v1.UnregisterBrokerRequest
+	49,  // 330: quorate.v1.AdminService.AlterConfigs:input_type -> quorate.v1.AlterConfigsRequest
+	52,  // 331: quorate.v1.AdminService.IncrementalAlterConfigs:input_type -> quorate.v1.IncrementalAlterConfigsRequest
+	54,  // 332: quorate.v1.AdminService.DescribeConfigs:input_type -> quorate.v1.DescribeConfigsRequest
+	56,  // 333: quorate.v1.AdminService.ListConfigResources:input_type -> quorate.v1.ListConfigResourcesRequest
+	58,  // 334: quorate.v1.AdminService.AlterPartitionReassignments:input_type -> quorate.v1.AlterPartitionReassignmentsRequest
+	60,  // 335: quorate.v1.AdminService.ListPartitionReassignments:input_type -> quorate.v1.ListPartitionReassignmentsRequest
+	64,  // 336: quorate.v1.AdminService.CreateAcls:input_type -> quorate.v1.CreateAclsRequest
+	66,  // 337: quorate.v1.AdminService.DeleteAcls:input_type -> quorate.v1.DeleteAclsRequest
+	68,  // 338: quorate.v1.AdminService.DescribeAcls:input_type -> quorate.v1.DescribeAclsRequest
+	98,  // 339: quorate.v1.AdminService.AlterClientQuotas:input_type -> quorate.v1.AlterClientQuotasRequest
+	100, // 340: quorate.v1.AdminService.DescribeClientQuotas:input_type -> quorate.v1.DescribeClientQuotasRequest
+	102, // 341: quorate.v1.AdminService.AlterUserScramCredentials:input_type -> quorate.v1.AlterUserScramCredentialsRequest
+	104, // 342: quorate.v1.AdminService.DescribeUserScramCredentials:input_type -> quorate.v1.DescribeUserScramCredentialsRequest
+	107, // 343: quorate.v1.AdminService.CreateDelegationToken:input_type -> quorate.v1.CreateDelegationTokenRequest
+	110, // 344: quorate.v1.AdminService.RenewDelegationToken:input_type -> quorate.v1.RenewDelegationTokenRequest
+	112, // 345: quorate.v1.AdminService.ExpireDelegationToken:input_type -> quorate.v1.ExpireDelegationTokenRequest
+	114, // 346: quorate.v1.AdminService.DescribeDelegationToken:input_type -> quorate.v1.DescribeDelegationTokenRequest
+	93,  // 347: quorate.v1.AdminService.Explain:input_type -> quorate.v1.ExplainRequest
+	91,  // 348: quorate.v1.AdminService.DescribeStopImpact:input_type -> quorate.v1.DescribeStopImpactRequest
+	71,  // 349: quorate.v1.AdminService.StartMoveJob:input_type -> quorate.v1.StartMoveJobRequest
+	73,  // 350: quorate.v1.AdminService.CancelMoveJob:input_type -> quorate.v1.CancelMoveJobRequest
+	75,  // 351: quorate.v1.AdminService.RecommissionBroker:input_type -> quorate.v1.RecommissionBrokerRequest
+	77,  // 352: quorate.v1.AdminService.DescribeMoveJobs:input_type -> quorate.v1.DescribeMoveJobsRequest
+	118, // 353: quorate.v1.AdminService.DescribeFeatures:input_type -> quorate.v1.DescribeFeaturesRequest
+	116, // 354: quorate.v1.AdminService.UpdateFeatures:input_type -> quorate.v1.UpdateFeaturesRequest
+	120, // 355: quorate.v1.AdminService.DescribeQuorum:input_type -> quorate.v1.DescribeQuorumRequest
+	123, // 356: quorate.v1.AdminService.ChangeVoters:input_type -> quorate.v1.ChangeVotersRequest
+	125, // 357: quorate.v1.AdminService.TransferLeadership:input_type -> quorate.v1.TransferLeadershipRequest
+	127, // 358: quorate.v1.AdminService.DescribeCluster:input_type -> quorate.v1.DescribeClusterRequest
+	129, // 359: quorate.v1.AdminService.DescribeElectionHistory:input_type -> quorate.v1.DescribeElectionHistoryRequest
+	131, // 360: quorate.v1.AdminService.DescribeAuditLog:input_type -> quorate.v1.DescribeAuditLogRequest
+	133, // 361: quorate.v1.AdminService.CheckHealth:input_type -> quorate.v1.CheckHealthRequest
+	81,  // 362: quorate.v1.AdminService.DemoteBrokers:input_type -> quorate.v1.DemoteBrokersRequest
+	83,  // 363: quorate.v1.AdminService.PromoteBrokers:input_type -> quorate.v1.PromoteBrokersRequest
+	89,  // 364: quorate.v1.AdminService.DescribeLeaderships:input_type -> quorate.v1.DescribeLeadershipsRequest
+	85,  // 365: quorate.v1.AdminService.ReportNode:input_type -> quorate.v1.ReportNodeRequest
+	16,  // 366: quorate.v1.AdminService.Commands:input_type -> quorate.v1.CommandsRequest
+	23,  // 367: quorate.v1.AdminService.CreateTopics:output_type -> quorate.v1.CreateTopicsResponse
+	26,  // 368: quorate.v1.AdminService.DeleteTopics:output_type -> quorate.v1.DeleteTopicsResponse
+	34,  // 369: quorate.v1.AdminService.ListTopics:output_type -> quorate.v1.ListTopicsResponse
+	36,  // 370: quorate.v1.AdminService.DescribeTopics:output_type -> quorate.v1.DescribeTopicsResponse
+	28,  // 371: quorate.v1.AdminService.CreatePartitions:output_type -> quorate.v1.CreatePartitionsResponse
+	31,  // 372: quorate.v1.AdminService.ElectLeaders:output_type -> quorate.v1.ElectLeadersResponse
+	40,  // 373: quorate.v1.AdminService.DescribeBrokers:output_type -> quorate.v1.DescribeBrokersResponse
+	47,  // 374: quorate.v1.AdminService.UnregisterBroker:output_type -> quorate.v1.UnregisterBrokerResponse
+	50,  // 375: quorate.v1.AdminService.AlterConfigs:output_type -> quorate.v1.AlterConfigsResponse
+	53,  // 376: quorate.v1.AdminService.IncrementalAlterConfigs:output_type -> quorate.v1.IncrementalAlterConfigsResponse
+	55,  // 377: quorate.v1.AdminService.DescribeConfigs:output_type -> quorate.v1.DescribeConfigsResponse
+	57,  // 378: quorate.v1.AdminService.ListConfigResources:output_type -> quorate.v1.ListConfigResourcesResponse
+	59,  // 379: quorate.v1.AdminService.AlterPartitionReassignments:output_type -> quorate.v1.AlterPartitionReassignmentsResponse
+	61,  // 380: quorate.v1.AdminService.ListPartitionReassignments:output_type -> quorate.v1.ListPartitionReassignmentsResponse
+	65,  // 381: quorate.v1.AdminService.CreateAcls:output_type -> quorate.v1.CreateAclsResponse
+	67,  // 382: quorate.v1.AdminService.DeleteAcls:output_type -> quorate.v1.DeleteAclsResponse
+	69,  // 383: quorate.v1.AdminService.DescribeAcls:output_type -> quorate.v1.DescribeAclsResponse
+	99,  // 384: quorate.v1.AdminService.AlterClientQuotas:output_type -> quorate.v1.AlterClientQuotasResponse
+	101, // 385: quorate.v1.AdminService.DescribeClientQuotas:output_type -> quorate.v1.DescribeClientQuotasResponse
+	103, // 386: quorate.v1.AdminService.AlterUserScramCredentials:output_type -> quorate.v1.AlterUserScramCredentialsResponse
+	105, // 387: quorate.v1.AdminService.DescribeUserScramCredentials:output_type -> quorate.v1.DescribeUserScramCredentialsResponse
+	108, // 388: quorate.v1.AdminService.CreateDelegationToken:output_type -> quorate.v1.CreateDelegationTokenResponse
+	111, // 389: quorate.v1.AdminService.RenewDelegationToken:output_type -> quorate.v1.RenewDelegationTokenResponse
+	113, // 390: quorate.v1.AdminService.ExpireDelegationToken:output_type -> quorate.v1.ExpireDelegationTokenResponse
+	115, // 391: quorate.v1.AdminService.DescribeDelegationToken:output_type -> quorate.v1.DescribeDelegationTokenResponse
+	94,  // 392: quorate.v1.AdminService.Explain:output_type -> quorate.v1.ExplainResponse
+	92,  // 393: quorate.v1.AdminService.DescribeStopImpact:output_type -> quorate.v1.DescribeStopImpactResponse
+	72,  // 394: quorate.v1.AdminService.StartMoveJob:output_type -> quorate.v1.StartMoveJobResponse
+	74,  // 395: quorate.v1.AdminService.CancelMoveJob:output_type -> quorate.v1.CancelMoveJobResponse
+	76,  // 396: quorate.v1.AdminService.RecommissionBroker:output_type -> quorate.v1.RecommissionBrokerResponse
+	78,  // 397: quorate.v1.AdminService.DescribeMoveJobs:output_type -> quorate.v1.DescribeMoveJobsResponse
+	119, // 398: quorate.v1.AdminService.DescribeFeatures:output_type -> quorate.v1.DescribeFeaturesResponse
+	117, // 399: quorate.v1.AdminService.UpdateFeatures:output_type -> quorate.v1.UpdateFeaturesResponse
+	121, // 400: quorate.v1.AdminService.DescribeQuorum:output_type -> quorate.v1.DescribeQuorumResponse
+	124, // 401: quorate.v1.AdminService.ChangeVoters:output_type -> quorate.v1.ChangeVotersResponse
+	126, // 402: quorate.v1.AdminService.TransferLeadership:output_type -> quorate.v1.TransferLeadershipResponse
+	128, // 403: quorate.v1.AdminService.DescribeCluster:output_type -> quorate.v1.DescribeClusterResponse
+	130, // 404: quorate.v1.AdminService.DescribeElectionHistory:output_type -> quorate.v1.DescribeElectionHistoryResponse
+	132, // 405: quorate.v1.AdminService.DescribeAuditLog:output_type -> quorate.v1.DescribeAuditLogResponse
+	135, // 406: quorate.v1.AdminService.CheckHealth:output_type -> quorate.v1.CheckHealthResponse
+	82,  // 407: quorate.v1.AdminService.DemoteBrokers:output_type -> quorate.v1.DemoteBrokersResponse
+	84,  // 408: quorate.v1.AdminService.PromoteBrokers:output_type -> quorate.v1.PromoteBrokersResponse
+	90,  // 409: quorate.v1.AdminService.DescribeLeaderships:output_type -> quorate.v1.DescribeLeadershipsResponse
+	88,  // 410: quorate.v1.AdminService.ReportNode:output_type -> quorate.v1.ReportNodeResponse
+	18,  // 411: quorate.v1.AdminService.Commands:output_type -> quorate.v1.CommandsResponse
+	367, // [367:412] is the sub-list for method output_type
+	322, // [322:367] is the sub-list for method input_type
+	322, // [322:322] is the sub-list for extension type_name
+	322, // [322:322] is the sub-list for extension extendee
+	0,   // [0:322] is the sub-list for field type_name
 }
 
 func init() { file_quorate_v1_admin_proto_init() }
@@ -16155,63 +16339,65 @@ func file_quorate_v1_admin_proto_init() {
 	file_quorate_v1_admin_proto_msgTypes[22].OneofWrappers = []any{}
 	file_quorate_v1_admin_proto_msgTypes[25].OneofWrappers = []any{}
 	file_quorate_v1_admin_proto_msgTypes[27].OneofWrappers = []any{}
-	file_quorate_v1_admin_proto_msgTypes[45].OneofWrappers = []any{}
-	file_quorate_v1_admin_proto_msgTypes[61].OneofWrappers = []any{}
-	file_quorate_v1_admin_proto_msgTypes[77].OneofWrappers = []any{}
-	file_quorate_v1_admin_proto_msgTypes[78].OneofWrappers = []any{}
+	file_quorate_v1_admin_proto_msgTypes[28].OneofWrappers = []any{}
+	file_quorate_v1_admin_proto_msgTypes[29].OneofWrappers = []any{}
+	file_quorate_v1_admin_proto_msgTypes[47].OneofWrappers = []any{}
+	file_quorate_v1_admin_proto_msgTypes[63].OneofWrappers = []any{}
 	file_quorate_v1_admin_proto_msgTypes[79].OneofWrappers = []any{}
-	file_quorate_v1_admin_proto_msgTypes[89].OneofWrappers = []any{}
-	file_quorate_v1_admin_proto_msgTypes[91].OneofWrappers = []any{
+	file_quorate_v1_admin_proto_msgTypes[80].OneofWrappers = []any{}
+	file_quorate_v1_admin_proto_msgTypes[81].OneofWrappers = []any{}
+	file_quorate_v1_admin_proto_msgTypes[91].OneofWrappers = []any{}
+	file_quorate_v1_admin_proto_msgTypes[93].OneofWrappers = []any{
 		(*TokenSelector_Hmac)(nil),
 		(*TokenSelector_TokenId)(nil),
 	}
-	file_quorate_v1_admin_proto_msgTypes[92].OneofWrappers = []any{}
 	file_quorate_v1_admin_proto_msgTypes[94].OneofWrappers = []any{}
-	file_quorate_v1_admin_proto_msgTypes[103].OneofWrappers = []any{}
-	file_quorate_v1_admin_proto_msgTypes[105].OneofWrappers = []any{
+	file_quorate_v1_admin_proto_msgTypes[96].OneofWrappers = []any{}
+	file_quorate_v1_admin_proto_msgTypes[105].OneofWrappers = []any{}
+	file_quorate_v1_admin_proto_msgTypes[107].OneofWrappers = []any{
 		(*ChangeVotersRequest_Add_)(nil),
 		(*ChangeVotersRequest_Remove_)(nil),
 	}
-	file_quorate_v1_admin_proto_msgTypes[107].OneofWrappers = []any{}
-	file_quorate_v1_admin_proto_msgTypes[110].OneofWrappers = []any{}
-	file_quorate_v1_admin_proto_msgTypes[113].OneofWrappers = []any{}
-	file_quorate_v1_admin_proto_msgTypes[120].OneofWrappers = []any{
+	file_quorate_v1_admin_proto_msgTypes[109].OneofWrappers = []any{}
+	file_quorate_v1_admin_proto_msgTypes[112].OneofWrappers = []any{}
+	file_quorate_v1_admin_proto_msgTypes[115].OneofWrappers = []any{}
+	file_quorate_v1_admin_proto_msgTypes[122].OneofWrappers = []any{
 		(*CreateTopicsResponse_Topic_Created)(nil),
 		(*CreateTopicsResponse_Topic_Error)(nil),
 	}
-	file_quorate_v1_admin_proto_msgTypes[122].OneofWrappers = []any{}
-	file_quorate_v1_admin_proto_msgTypes[131].OneofWrappers = []any{
+	file_quorate_v1_admin_proto_msgTypes[124].OneofWrappers = []any{}
+	file_quorate_v1_admin_proto_msgTypes[133].OneofWrappers = []any{
 		(*DescribeTopicsResponse_Topic_Description)(nil),
 		(*DescribeTopicsResponse_Topic_Refused)(nil),
 	}
-	file_quorate_v1_admin_proto_msgTypes[134].OneofWrappers = []any{
+	file_quorate_v1_admin_proto_msgTypes[136].OneofWrappers = []any{
 		(*DescribeBrokersResponse_Broker_Description)(nil),
 		(*DescribeBrokersResponse_Broker_Refused)(nil),
 	}
-	file_quorate_v1_admin_proto_msgTypes[137].OneofWrappers = []any{}
 	file_quorate_v1_admin_proto_msgTypes[139].OneofWrappers = []any{}
-	file_quorate_v1_admin_proto_msgTypes[143].OneofWrappers = []any{}
-	file_quorate_v1_admin_proto_msgTypes[144].OneofWrappers = []any{}
-	file_quorate_v1_admin_proto_msgTypes[163].OneofWrappers = []any{
+	file_quorate_v1_admin_proto_msgTypes[141].OneofWrappers = []any{}
+	file_quorate_v1_admin_proto_msgTypes[145].OneofWrappers = []any{}
+	file_quorate_v1_admin_proto_msgTypes[146].OneofWrappers = []any{}
+	file_quorate_v1_admin_proto_msgTypes[165].OneofWrappers = []any{
 		(*ExplainResponse_Broker_Explanation)(nil),
 		(*ExplainResponse_Broker_Error)(nil),
 	}
-	file_quorate_v1_admin_proto_msgTypes[164].OneofWrappers = []any{
+	file_quorate_v1_admin_proto_msgTypes[166].OneofWrappers = []any{
 		(*ExplainResponse_Partition_Explanation)(nil),
 		(*ExplainResponse_Partition_Error)(nil),
 	}
-	file_quorate_v1_admin_proto_msgTypes[167].OneofWrappers = []any{}
 	file_quorate_v1_admin_proto_msgTypes[169].OneofWrappers = []any{}
-	file_quorate_v1_admin_proto_msgTypes[183].OneofWrappers = []any{}
-	file_quorate_v1_admin_proto_msgTypes[189].OneofWrappers = []any{}
-	file_quorate_v1_admin_proto_msgTypes[190].OneofWrappers = []any{}
+	file_quorate_v1_admin_proto_msgTypes[171].OneofWrappers = []any{}
+	file_quorate_v1_admin_proto_msgTypes[185].OneofWrappers = []any{}
+	file_quorate_v1_admin_proto_msgTypes[191].OneofWrappers = []any{}
+	file_quorate_v1_admin_proto_msgTypes[192].OneofWrappers = []any{}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
 		File: protoimpl.DescBuilder{
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_quorate_v1_admin_proto_rawDesc), len(file_quorate_v1_admin_proto_rawDesc)),
 			NumEnums:      16,
-			NumMessages:   191,
+			NumMessages:   193,
 			NumExtensions: 0,
 			NumServices:   1,
 		},
