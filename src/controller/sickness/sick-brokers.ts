@@ -9,6 +9,7 @@
  * 3. A case ends with the broker's registration. It also ends with its process, unless a disk is the cause.
  * 4. A node is told to end its broker only if that has hung for long, is fenced, and is in no ISR or ELR.
  * 5. While no node sees a delay and no broker is sick, nothing is due.
+ * 6. When a fault of too many brokers ends, the last one to recover is not blamed for it.
  */
 
 import type { BrokerRegistration } from '../../metadata/brokers.ts';
@@ -38,6 +39,8 @@ const MIN_PAUSE_MS = 25;
 const MAX_PAUSE_MS = 250;
 /** A new active controller waits this long for the reports of all nodes, so that it does not hear only one side. */
 const SETTLE_MS = 300;
+/** Brokers recover from a common fault within this time of each other. */
+const RECOVERY_SPREAD_MS = 2_000;
 const NEVER = Number.POSITIVE_INFINITY;
 
 type Context = LifeContext & { readonly returns: BrokerReturns };
@@ -51,6 +54,8 @@ export class SickBrokers {
   readonly #arrivedMs = new Map<number, number>();
   /** Brokers that have become well since {@link takeRecoveries}. */
   readonly #recovered: number[] = [];
+  /** Until then, a fault of too many brokers may not be over. */
+  #commonFaultUntilMs = 0;
   #notBeforeMs = 0;
   #dueMs = NEVER;
 
@@ -234,11 +239,12 @@ export class SickBrokers {
     const unwell = [...this.#cases.values()].filter(({ stage }) => stage === 'SIDELINED');
     const limit = Math.max(1, Math.floor(serving.length / 3));
     const affected = countOf([...findings, ...unwell].map(({ brokerId }) => brokerId));
+    const certainIds = findings.flatMap(({ brokerId, isCertain }) => (isCertain ? [brokerId] : []));
+    if (countOf(certainIds) > limit) this.#commonFaultUntilMs = nowMs + RECOVERY_SPREAD_MS; // invariant 6
+    const areTooMany = affected > limit || nowMs < this.#commonFaultUntilMs;
     for (const sick of waiting) {
       const isAlone = serving.length === 1 && servingIds.has(sick.brokerId);
-      sick.restraint = restraintOf(this.#context, isAlone, affected > limit);
-      const isCertain = findings.some((finding) => finding.brokerId === sick.brokerId && finding.isCertain);
-      if (sick.restraint === null && !isCertain) sick.restraint = 'TOO_MANY';
+      sick.restraint = restraintOf(this.#context, isAlone, areTooMany || !certainIds.includes(sick.brokerId));
       if (sick.restraint !== null) continue;
       sick.stage = 'SIDELINED';
       sick.stayWellMs = this.#relapses.stayWellMs(sick.brokerId, nowMs);

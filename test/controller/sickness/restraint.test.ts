@@ -34,6 +34,21 @@ test.each(['port', 'hung-disk', 'slow-disk'] as const)('%s: only reports if it h
   expect(nodes.sicknessOf(1)).toMatchObject({ stage: 'REPORTED', done: expect.stringContaining('too many brokers') });
 });
 
+test('does not blame the last broker to recover from a common fault, unless its own fault goes on', () => {
+  const sickAfter = (laterMs: number): readonly string[] => {
+    const nodes = new ReportingNodes(SPREAD);
+    const first: Fault = { kind: 'frozen', node: 1 };
+    nodes.inject(first, { kind: 'frozen', node: 2 });
+    nodes.pass(5_000);
+    nodes.mend(first);
+    nodes.pass(laterMs);
+    nodes.mend();
+    nodes.pass(2_000);
+    return nodes.sick;
+  };
+  expect([sickAfter(1_000), sickAfter(3_000)]).toEqual([[], ['2 FROZEN RECOVERING']]);
+});
+
 test('waits five times as long while most nodes are overloaded', () => {
   const nodes = new ReportingNodes(SPREAD);
   nodes.isOverloaded = true;
