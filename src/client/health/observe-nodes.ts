@@ -22,6 +22,7 @@ const NO_IMPACT: DescribeStopImpactReply = {
   offlinePartitions: 0,
   underMinIsrPartitions: 0,
   topics: [],
+  sickBrokerIds: [],
 };
 
 type Admin = Pick<HealthAdmin, 'execute' | 'describeQuorum'>;

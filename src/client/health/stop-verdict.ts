@@ -123,8 +123,7 @@ function remarksOn(
     if (sickness !== undefined && nodeIds.includes(id))
       remarks.push(`broker ${id} ${sicknessText(sickness)}. ${sickness.done}`);
   }
-  for (const id of impact.sickBrokerIds ?? [])
-    remarks.push(`the replicas on broker ${id} do not count while it is sick`);
+  for (const id of impact.sickBrokerIds) remarks.push(`the replicas on broker ${id} do not count while it is sick`);
   const listed = impact.topics.reduce((sum, { offline, underMinIsr }) => sum + offline.count + underMinIsr.count, 0);
   const unlisted = impact.offlinePartitions + impact.underMinIsrPartitions - listed;
   if (unlisted > 0) remarks.push(`the list leaves out ${counted(unlisted, 'partition')}`);

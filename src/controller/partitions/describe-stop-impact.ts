@@ -72,7 +72,7 @@ export function* describeStopImpact(context: ReadContext, command: DescribeStopI
     offlinePartitions: totals.offline,
     underMinIsrPartitions: totals.underMinIsr,
     topics: impacts,
-    ...(stop.sickBrokerIds.length > 0 && { sickBrokerIds: stop.sickBrokerIds }),
+    sickBrokerIds: stop.sickBrokerIds,
   };
   return null;
 }

@@ -1,5 +1,5 @@
 /** The query DescribeStopImpact: what happens to partitions if some brokers stop. */
-import { absentAs, int32, repeated, string, uint32, wrappedList } from '../fields.ts';
+import { int32, repeated, string, uint32 } from '../fields.ts';
 import { message } from '../message.ts';
 import { query } from './declared.ts';
 import { onCluster } from './needs.ts';
@@ -43,8 +43,8 @@ export interface DescribeStopImpactReply extends QueryReply {
   readonly underMinIsrPartitions: number;
   /** At most 1,000 of the affected topics, by name. Topics that the client may not describe are left out. */
   readonly topics: readonly TopicStopImpact[];
-  /** Other brokers whose replicas do not count, because they are sick. Left out: there is none. */
-  readonly sickBrokerIds?: readonly number[];
+  /** Other brokers whose replicas do not count, because they are sick. */
+  readonly sickBrokerIds: readonly number[];
 }
 
 const affectedPartitions = message<AffectedPartitions>({ count: [1, uint32], examples: [2, repeated(int32)] });
@@ -64,7 +64,7 @@ export const describeStopImpact = query<DescribeStopImpactCommand, DescribeStopI
     underMinIsrPartitions: [2, uint32],
     topics: [3, repeated(topicStopImpact)],
     readFrom: [4, readFrom],
-    sickBrokerIds: [5, absentAs(undefined, wrappedList(int32))],
+    sickBrokerIds: [5, repeated(int32)],
   },
   needs: () => [onCluster('DESCRIBE')],
 });

@@ -132,6 +132,9 @@ describe.skipIf(PROBLEM !== null)('a sick broker', { timeout: 300_000 }, () => {
     if (!(await isActive())) expect(await quorate(`quorum transfer-leader --to ${SICK}`)).toMatchObject({ code: 0 });
     await until(isActive, 'the node to become the active controller');
     await whileFailing({ kind: 'hung-disk', node: SICK }, async () => {
+      // The controller on that disk resigns, and the story passes to the next one.
+      const isKnownTo = (node: NodeId): boolean => nodes.machines.log(node).includes('"symptom":"DISK_HUNG"');
+      await until(() => NODE_IDS.some((node) => node !== SICK && isKnownTo(node)), 'the next controller to know it');
       await expectOneStory('DISK_HUNG', 'disk-hung', 'its disk hangs');
       await replicated.execute('settle');
     });

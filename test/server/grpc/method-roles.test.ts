@@ -33,7 +33,9 @@ describe('method roles', () => {
         .sort();
     expect(byRole('anyone')).toEqual(['Health.Check', 'Health.Watch']);
     expect(byRole('controller')).toEqual(['RaftService.Epoch', 'RaftService.Fetch']);
-    expect(byRole('broker').every((method) => method.startsWith('BrokerService.'))).toBe(true);
+    expect(byRole('broker').filter((method) => !method.startsWith('BrokerService.'))).toEqual([
+      'AdminService.ReportNode',
+    ]);
     // Every reader may call these; the controller checks who owns the token.
     const changes = byRole('readOnly').filter(
       (method) => !/\.(List|Describe|Explain|Follow|Commands|ServerRefl)/.test(method),

@@ -28,8 +28,6 @@ export class StopImpacts extends RecordOracle<{ readonly maxStalenessMs: number 
     const open = this.#open.get(number);
     this.#open.delete(number);
     if (open === undefined || result.kind !== 'reply' || result.reply.kind !== 'DescribeStopImpact') return;
-    // Sickness is not in the records, so these states cannot say what is correct.
-    if (result.reply.sickBrokerIds !== undefined) return;
     const { topics, offlinePartitions, underMinIsrPartitions } = result.reply;
     const offline = topics.flatMap(({ name, offline }) => offline.examples.map((number) => `${name}-${number}`));
     const under = topics.flatMap(({ name, underMinIsr }) => underMinIsr.examples.map((number) => `${name}-${number}`));

@@ -18,6 +18,8 @@ export function driverOptions(scenario: Scenario, nodeId: NodeId): Omit<DriverOp
   const { timers, limits, moveJobs } = scenario.config;
   const ids = controllerIds(scenario.config);
   return {
+    // Sickness is not in the records from which the oracles reason. `sickness/` has a world for it.
+    sickBrokers: { enabled: false, reportOnly: false, stallMs: 900, endAfterMs: 0 },
     nodeId,
     endpoints: [simEndpoint(nodeId)],
     bootstrapVoters: ids.map((id) => ({ id, endpoints: [simEndpoint(id)] })),
