@@ -8,7 +8,6 @@ import { QuorateError } from '../base/error.ts';
 import { addressText } from '../config/address.ts';
 import type { NodeConfig } from '../config/config.ts';
 import { configFlag } from '../config/environment/environment-source.ts';
-import { type KafkaBroker, withOnlyBootstrapServer, withOnlyController } from '../config/kafka/kafka-broker.ts';
 import { brokerHolder } from '../directories/broker-directories.ts';
 import { remove } from '../directories/file-tree.ts';
 import { readIdentity } from '../directories/format-node.ts';
@@ -17,13 +16,13 @@ import { ControllerPrograms } from '../migration/adoption/controller-programs.ts
 import { prepareGuardedBroker, withOwnCopy } from '../migration/adoption/kafka-guard.ts';
 import { brokerCopyOf, localLayout, type NodeLayout } from '../migration/adoption/node-layout.ts';
 import { brokerKnowsOnlyOwnNode, standInIdentity } from '../migration/adoption/stand-in-files.ts';
-import { idForBroker } from '../net/kafka/log/control-records.ts';
 import { serveBrokerProbes } from '../server/runtime/broker-probes.ts';
 import { ServiceManager } from '../server/runtime/service-manager.ts';
 import { writeStandardFilesInBackground } from '../server/runtime/standard-stream.ts';
 import type { Registration } from './broker/broker-process-state.ts';
 import { BrokerSupervisor, type SupervisorOptions } from './broker/broker-supervisor.ts';
 import { kafkaProgram } from './broker/kafka-program.ts';
+import { askingOwnNode, withOwnNodeOnly } from './broker/leader-search.ts';
 import { RegistrationWatch } from './broker/registration-watch.ts';
 import { chooseSocketShutdown } from './broker/socket-shutdown.ts';
 import type { ConfiguredNode, NodeBroker } from './configured-node.ts';
@@ -92,21 +91,6 @@ function runBoth(io: NodeHost, config: NodeConfig, broker: NodeBroker, program: 
       };
     },
   });
-}
-
-/** A stand-in relays the broker's requests to Kafka's leader. A controller names Quorate's. */
-function withOwnNodeOnly(broker: KafkaBroker, { nodeId, endpoints, kafkaListenerName }: NodeConfig): KafkaBroker {
-  const own = endpoints.find(({ name }) => name === kafkaListenerName);
-  return withOnlyController(broker, idForBroker(nodeId, nodeId), must(own, 'a controller has a listener for brokers'));
-}
-
-/**
- * A broker whose leader is silent asks a random bootstrap server for the next one. If that is the lost machine again,
- * it waits for two more timeouts. The controller of its own node is always there.
- */
-function askingOwnNode(broker: KafkaBroker, { endpoints, kafkaListenerName }: NodeConfig): KafkaBroker {
-  const own = endpoints.find(({ name }) => name === kafkaListenerName);
-  return own === undefined ? broker : withOnlyBootstrapServer(broker, own);
 }
 
 /** A broker that has stopped without a leader has stored an epoch that the quorum never had (`leaderless-stop.ts`). */

@@ -16,6 +16,7 @@ import { openKafkaFile } from './kafka-input.ts';
 import { isLikeKey } from './kafka-keys.ts';
 import { brokerItems, EARLY_START, readBrokerListeners } from './kafka-listeners.ts';
 import { readClusterId, readKafkaConfig, readNodeId } from './kafka-properties.ts';
+import { FETCH_TIMEOUT, REQUEST_TIMEOUT } from './kafka-settings.ts';
 import { readStopTimeout, warnOfUnusedOwnKeys } from './own-keys.ts';
 import { propertyLine } from './properties-text.ts';
 
@@ -27,6 +28,8 @@ export interface KafkaBroker {
   readonly hasController: boolean;
   /** The file has controller.quorum.voters. */
   readonly hasVoters: boolean;
+  /** The file says how long the broker waits for the metadata. */
+  readonly hasQuorumTimeout: boolean;
   /** The data directories: absolute paths, without duplicates. The first one has the broker's copy of the metadata. */
   readonly dirs: readonly [string, ...string[]];
   /** The addresses that it binds, except those with a port that the system chooses. */
@@ -42,6 +45,8 @@ export interface KafkaBroker {
 const VOTERS = 'controller.quorum.voters';
 const BOOTSTRAP_SERVERS = 'controller.quorum.bootstrap.servers';
 const AUTO_JOIN = 'controller.quorum.auto.join.enable';
+/** A broker looks for another leader when both have expired. */
+const QUORUM_TIMEOUTS = [FETCH_TIMEOUT, REQUEST_TIMEOUT];
 
 /**
  * The broker in the named file, or else in the variables of Kafka's container images; null: the configuration has no
@@ -88,6 +93,7 @@ export function readKafkaBroker(
     clusterId: readClusterId(file),
     hasController,
     hasVoters: file.isSet(VOTERS),
+    hasQuorumTimeout: QUORUM_TIMEOUTS.some((key) => file.isSet(key)),
     dirs: [home, ...new Set(logDirs.filter((dir) => dir !== home))],
     listeners: listeners.filter(({ port }) => port !== 0).map(({ host, port }) => ({ host, port })),
     stopTimeoutMs,
@@ -96,16 +102,25 @@ export function readKafkaBroker(
   };
 }
 
-/** The broker, with this one controller in place of those in its file. The last line for a key counts. */
+/** The broker, with this one controller in place of those in its file. */
 export function withOnlyController(broker: KafkaBroker, id: number, address: Address): KafkaBroker {
-  const lines = `${propertyLine(VOTERS, `${id}@${addressText(address)}`)}${propertyLine(BOOTSTRAP_SERVERS, '')}`;
-  return { ...broker, properties: concatenated([broker.properties, new TextEncoder().encode(lines)]) };
+  return withValues(broker, { [VOTERS]: `${id}@${addressText(address)}`, [BOOTSTRAP_SERVERS]: '' });
 }
 
 /** The broker, which asks only the controller at this address who leads. */
 export function withOnlyBootstrapServer(broker: KafkaBroker, address: Address): KafkaBroker {
-  const line = propertyLine(BOOTSTRAP_SERVERS, addressText(address));
-  return { ...broker, properties: concatenated([broker.properties, new TextEncoder().encode(line)]) };
+  return withValues(broker, { [BOOTSTRAP_SERVERS]: addressText(address) });
+}
+
+/** The broker, which looks for another leader when its own has been silent for this long. */
+export function withQuorumTimeout(broker: KafkaBroker, timeoutMs: number): KafkaBroker {
+  return withValues(broker, Object.fromEntries(QUORUM_TIMEOUTS.map((key) => [key, `${timeoutMs}`])));
+}
+
+/** The last line for a key counts. */
+function withValues(broker: KafkaBroker, values: Readonly<Record<string, string>>): KafkaBroker {
+  const lines = Object.entries(values).map(([key, value]) => propertyLine(key, value));
+  return { ...broker, properties: concatenated([broker.properties, new TextEncoder().encode(lines.join(''))]) };
 }
 
 /** A key and its value in the broker's file; null: that file does not have the key. */

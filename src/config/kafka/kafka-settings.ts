@@ -9,9 +9,9 @@ import type { KafkaFile } from './kafka-file.ts';
 /** Sections in the shape of cluster.yaml. */
 type Sections = Record<string, Record<string, unknown>>;
 
-const FETCH_TIMEOUT = 'controller.quorum.fetch.timeout.ms';
+export const FETCH_TIMEOUT = 'controller.quorum.fetch.timeout.ms';
 const ELECTION_TIMEOUT = 'controller.quorum.election.timeout.ms';
-const REQUEST_TIMEOUT = 'controller.quorum.request.timeout.ms';
+export const REQUEST_TIMEOUT = 'controller.quorum.request.timeout.ms';
 const SESSION_TIMEOUT = 'broker.session.timeout.ms';
 const HEARTBEAT_INTERVAL = 'broker.heartbeat.interval.ms';
 

@@ -2,6 +2,7 @@
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { FETCH_TIMEOUT, REQUEST_TIMEOUT } from '../../../src/config/kafka/kafka-settings.ts';
 import { readProperties } from '../../../src/config/kafka/properties-text.ts';
 import type { RunningController } from '../../../src/node/node-host.ts';
 import { until } from '../../e2e/until.ts';
@@ -14,7 +15,7 @@ const [file, data] = [join(dir, 'server.properties'), join(dir, 'data')];
 const [started, asked] = [join(dir, 'started'), join(dir, 'asked to stop')];
 
 /** Runs node 2 until its broker has started. Then its controller ends in this way. */
-async function runNode(end: Awaited<RunningController['stopped']>): Promise<void> {
+async function runNode(end: Awaited<RunningController['stopped']>, ...moreLines: string[]): Promise<void> {
   useFakeRelease(dir, `trap 'touch "${asked}"; exit 0' TERM; touch "${started}"; while :; do sleep 0.05; done`);
   const lines = [
     'process.roles=broker,controller',
@@ -23,6 +24,7 @@ async function runNode(end: Awaited<RunningController['stopped']>): Promise<void
     'listeners=PLAINTEXT://127.0.0.1:0,CONTROLLER://127.0.0.1:2',
     'controller.listener.names=CONTROLLER',
     `log.dirs=${data}`,
+    ...moreLines,
   ];
   writeFileSync(file, lines.join('\n'));
   await run(['storage', 'format', '-t', 'vPeOCWypqUOSepEvx0cbog', '-c', file]);
@@ -40,12 +42,31 @@ async function runNode(end: Awaited<RunningController['stopped']>): Promise<void
   expect(await run(['server', file], { startController })).toMatchObject({ exitCode: end.exitCode });
 }
 
-test('lets the broker ask only the controller of its own node who leads', async () => {
-  await runNode({ exitCode: 0, problem: null });
+/** Runs the node with these lines in its file, and returns the values that its broker has got. */
+async function brokerValues(...moreLines: string[]): Promise<ReadonlyMap<string, string>> {
+  await runNode({ exitCode: 0, problem: null }, ...moreLines);
   const lines = readProperties(readFileSync(join(data, 'broker.properties'), 'latin1'));
-  const keys = new Map(lines.map(({ key, value }) => [key, value]));
+  return new Map(lines.map(({ key, value }) => [key, value]));
+}
+
+test('lets the broker ask only the controller of its own node who leads', async () => {
+  const keys = await brokerValues();
   expect(keys.get('controller.quorum.bootstrap.servers')).toBe('127.0.0.1:2');
   expect(keys.get('controller.quorum.voters')).toBe('');
+});
+
+test('lets the broker look for another leader after a second of silence', async () => {
+  const keys = await brokerValues();
+  expect([keys.get(FETCH_TIMEOUT), keys.get(REQUEST_TIMEOUT)]).toEqual(['1000', '1000']);
+});
+
+test.each([
+  [`${FETCH_TIMEOUT}=300`, '300', undefined],
+  [`${REQUEST_TIMEOUT}=5000`, undefined, '5000'],
+  ['quorate.timers.fetchTimeoutMs=2000', undefined, undefined],
+])("leaves the broker's timeouts alone if the file has %s", async (line, fetch, request) => {
+  const keys = await brokerValues(line);
+  expect([keys.get(FETCH_TIMEOUT), keys.get(REQUEST_TIMEOUT)]).toEqual([fetch, request]);
 });
 
 test('stops the broker in order if its controller fails as a follower', async () => {

@@ -46,6 +46,7 @@ export class FollowingBroker {
   #isStopped = false;
   /** The number of responses that it has processed. */
   responses = 0;
+  largestResponseBytes = 0;
   /** Stops after this many responses, as if the connection had broken there. */
   pauseAfter: number = Number.POSITIVE_INFINITY;
 
@@ -127,6 +128,7 @@ export class FollowingBroker {
       }
       this.client.handleResponse(frame);
       this.responses++;
+      this.largestResponseBytes = Math.max(this.largestResponseBytes, frame.length);
       if (this.responses >= this.pauseAfter) this.stop();
       else this.#cluster.turns.after(ROUND_TRIP_MS, () => this.#ask());
     });

@@ -192,6 +192,16 @@ describe('snapshots for a Kafka broker', () => {
     expectSame(broker);
   });
 
+  test('gets at most 4 MiB of a large snapshot in one response', () => {
+    const cluster = trimmed();
+    const topics = Array.from({ length: 7 }, (_, at) => `large-${at}`);
+    for (const name of topics) createTopic(cluster, name, 10_000);
+    const broker = new FollowingBroker(cluster, { maxBytes: 8 * 2 ** 20 });
+    broker.catchUp();
+    expect(broker.client.counts.snapshots).toBe(1);
+    expect(broker.largestResponseBytes / 2 ** 20).toBeCloseTo(4, 2);
+  });
+
   test('resumes a snapshot on a new connection after a disconnect between two chunks', () => {
     const cluster = trimmed();
     const broker = new FollowingBroker(cluster, { maxBytes: 1_000 });

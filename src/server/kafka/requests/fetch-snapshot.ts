@@ -4,7 +4,7 @@ import { epoch, offset } from '../../../base/ids.ts';
 import type { ResponseFields } from '../../../net/kafka/wire/apis.ts';
 import type { Handler } from '../serving.ts';
 import { rejectIfTooOld } from './feature.ts';
-import { leaderFor } from './fetch.ts';
+import { leaderFor, responseBytesFor } from './fetch.ts';
 
 type ResponsePartition = ResponseFields<'FetchSnapshot'>['topics'][number]['partitions'][number];
 
@@ -35,7 +35,7 @@ export const fetchSnapshot: Handler<'FetchSnapshot'> = ({ body }, context, sendR
   }
   const wanted = { offset: offset(id.endOffset), epoch: epoch(id.epoch) };
   context.follower.brokerId = body.replicaId;
-  context.follower.snapshot(wanted, Math.max(0, partition.position), Math.max(1, body.maxBytes), (piece) => {
+  context.follower.snapshot(wanted, Math.max(0, partition.position), responseBytesFor(body.maxBytes), (piece) => {
     if (piece === null) respond(ERROR_NUMBERS.SNAPSHOT_NOT_FOUND);
     else if (rejectIfTooOld(context, piece.metadataVersion)) sendResponse(null);
     else respond(ERROR_NUMBERS.NONE, { size: piece.sizeBytes, unalignedRecords: piece.bytes });

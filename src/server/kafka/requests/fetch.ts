@@ -27,6 +27,11 @@ import { finalizedVersion, rejectIfTooOld, tooOldFor } from './feature.ts';
 const LOG_TOPIC_ID = 'AAAAAAAAAAAAAAAAAAAAAQ';
 /** Maximum time for which a request is held, whatever it asks for. */
 const MAX_WAIT_MS = 30_000;
+/**
+ * A response must arrive within the broker's timeout. That of a combined node is half of Kafka's (`leader-search.ts`),
+ * so this is half of Kafka's largest response, and the link need not be faster.
+ */
+const MAX_RESPONSE_BYTES = 4 * 1024 * 1024;
 /** How soon to check again whether there is another leader. */
 const LEAVING_RETRY_MS = 20;
 
@@ -77,9 +82,14 @@ export const fetch: Handler<'Fetch'> = ({ body, apiVersion }, context, sendRespo
     sendResponse({ responses: [{ topic: topic.topic, topicId: topic.topicId, partitions }], nodeEndpoints });
   };
   const untilMs = context.turns.nowMs() + Math.min(Math.max(0, body.maxWaitMs), MAX_WAIT_MS);
-  const maxBytes = Math.max(1, body.maxBytes);
+  const maxBytes = responseBytesFor(body.maxBytes);
   serve(context, { replicaId, partition, untilMs, maxBytes, respond, disconnect: () => sendResponse(null) });
 };
+
+/** How many bytes of records a broker gets that has asked for `maxBytes`. */
+export function responseBytesFor(maxBytes: number): number {
+  return Math.min(Math.max(1, maxBytes), MAX_RESPONSE_BYTES);
+}
 
 /**
  * Whether a broker has taken a higher epoch from a controller of Kafka that is left over. One with records of a higher
