@@ -143,6 +143,17 @@ sickBrokers:
   # A node ends its fenced broker when that has hung for this long. 0: a session, and at least 7 s.
   endAfterMs: 0 # default
 
+# Backups of the metadata on a schedule. See docs/disaster.md.
+backup:
+  # A directory that exists, on another disk or a file server. Controllers may share it. Default: none, and no backups.
+  dir:
+  # A controller saves a backup when its newest one is this old.
+  intervalMs: 3600000 # default
+  # How many backups each controller keeps. It deletes its older ones.
+  keep: 48 # default
+  # A backup that takes longer is given up, and tried again.
+  timeoutMs: 600000 # default
+
 # Limits for the settings of Kafka's groups. Set the same values in the brokers' own files.
 groups:
   # The shortest and the longest session timeout.

@@ -27,6 +27,7 @@ const TABLES = {
   policies: () => settingsTable('policies'),
   healing: () => settingsTable('healing'),
   sickBrokers: () => settingsTable('sickBrokers'),
+  backup: () => settingsTable('backup'),
   'ranges of groups': () => settingsTable('groups'),
   log: () => settingsTable('log'),
   topics: () =>

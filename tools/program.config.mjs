@@ -1,6 +1,6 @@
-// Bundles the program behind bin/quorate, and the thread with which the console asks Kafka's brokers: a few files
-// replace the hundreds of modules that Node would find, read and compile one by one. Dynamic imports stay separate
-// files, which only the commands that need them load.
+// Bundles the program behind bin/quorate, the process that saves backups, and the thread with which the console asks
+// Kafka's brokers: a few files replace the hundreds of modules that Node would find, read and compile one by one.
+// Dynamic imports stay separate files, which only the commands that need them load.
 import { fileURLToPath } from 'node:url';
 import { defineConfig } from 'vite';
 
@@ -34,6 +34,7 @@ export default defineConfig({
       input: {
         main: 'src/cli/program-loader.ts',
         cli: 'src/cli/main.ts',
+        'backup-worker': 'src/node/backup/scheduled/backup-worker.ts',
         'broker-worker': 'src/brokers/console/broker-worker.ts',
       },
       output: {

@@ -185,6 +185,13 @@ groups:
         annotations:
           summary: 'Controller {{ $labels.instance }} of {{ $labels.job }} could not write a snapshot.'
           description: Its log says why (snapshot-failed). Until one succeeds its log grows and its start takes longer.
+      - alert: QuorateBackupOld
+        expr: quorate_backup_age_seconds > 2 * quorate_backup_interval_seconds
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: 'Controller {{ $labels.instance }} of {{ $labels.job }} has no recent backup.'
+          description: Its log says why (backup-failed). See docs/disaster.md, "Back up on a schedule".
       - alert: QuorateMetadataErrors
         expr: increase(quorate_metadata_errors_total[1h]) > 0
         labels: {severity: critical}

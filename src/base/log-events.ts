@@ -17,6 +17,10 @@ export const LOG_EVENTS = {
     'A client sent a wrong password, or none in time: which user, why, and from where. Logged once for each address, user and reason, and at most ten times a second.',
   'audit-log-failed':
     'A file of the audit log is damaged, or could not be read or written. The controller continues, and keeps new entries in memory.',
+  'backup-damaged': 'A scheduled backup is damaged: which file, and how. It does not count as a recent backup.',
+  'backup-failed':
+    'A scheduled backup could not be saved, or old ones could not be deleted: why, and what to do. It is tried again.',
+  'backup-saved': 'A scheduled backup was saved and read back: its file, end offset and size.',
   'broker-awaited':
     'A new active controller has had no heartbeat from a broker for a session, but does not fence it yet, and why.',
   'broker-cut-off':

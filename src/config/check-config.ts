@@ -1,6 +1,7 @@
 /** Checks the values of a configuration against each other. */
 import { controllerProblems } from './check-controllers.ts';
 import { type ConfigProblem, problem } from './config-problem.ts';
+import { foreignPathProblem } from './environment/placeholders.ts';
 import { valueAt } from './plain-data.ts';
 import type { ClusterFile, FileKind } from './schema.ts';
 import { securityProblems } from './security-problems.ts';
@@ -8,7 +9,17 @@ import { HEADROOM_BYTES, type SettingPath } from './settings.ts';
 
 /** `base` is the directory for relative paths. */
 export function configProblems(file: ClusterFile, base: string, kind: FileKind): ConfigProblem[] {
-  return [...limitProblems(file, kind), ...controllerProblems(file, base, kind), ...securityProblems(file)];
+  return [
+    ...limitProblems(file, kind),
+    ...controllerProblems(file, base, kind),
+    ...backupProblems(file),
+    ...securityProblems(file),
+  ];
+}
+
+function backupProblems({ backup }: ClusterFile): ConfigProblem[] {
+  const foreign = backup.dir === null ? null : foreignPathProblem(backup.dir);
+  return foreign === null ? [] : [problem(['backup', 'dir'], foreign)];
 }
 
 /** Checks the numbers whose ranges depend on other numbers. */

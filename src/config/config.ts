@@ -35,6 +35,10 @@ export interface Sections {
   /** Whether and when the controller moves replicas by itself. */
   readonly healing: Values<'healing'>;
   readonly sickBrokers: Values<'sickBrokers'>;
+  readonly backup: Values<'backup'> & {
+    /** Where the controllers save backups on a schedule, as an absolute path; null: they save none. */
+    readonly dir: string | null;
+  };
   readonly groups: GroupRanges;
   /** Sizes of the metadata log, when to take snapshots, and the level of the process's log lines. */
   readonly log: Values<'log'> & { readonly level: LogLevel };

@@ -173,6 +173,7 @@ function finish(written: WrittenConfig | KafkaConfig, text: string, host: HostEn
       ...shape,
       clusterId: shape.clusterId?.trim() ?? null,
       controllers: shape.controllers.map((entry) => controller(entry, base)).sort((a, b) => a.id - b.id),
+      backup: { ...shape.backup, dir: shape.backup.dir === null ? null : resolve(base, shape.backup.dir) },
       security: {
         ...mapListeners(shape.security, (files) => withPaths(files, base)),
         client: withPaths(shape.security.client, base),

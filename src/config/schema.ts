@@ -204,6 +204,10 @@ function clusterFile(kind: FileKind) {
     }),
     healing: optionalSection(declared('healing')),
     sickBrokers: optionalSection(declared('sickBrokers')),
+    backup: optionalSection({
+      dir: text('the path of a directory, or nothing').nullable().default(null),
+      ...declared('backup'),
+    }),
     groups: optionalSection(declared('groups')),
     log: optionalSection({ ...declared('log'), level: oneOf(LOG_LEVELS).default('info') }),
     metrics: optionalSection({ compat: oneOf(METRICS_COMPAT).default('none') }),

@@ -242,6 +242,18 @@ const sickBrokers = {
   }),
 };
 
+const backup = {
+  intervalMs: milliseconds(HOUR_MS, 1000, 7 * 24 * HOUR_MS, {
+    what: 'A controller saves a backup when its newest one is this old.',
+  }),
+  keep: count(48, 1, 100_000, {
+    what: 'How many backups each controller keeps. It deletes its older ones.',
+  }),
+  timeoutMs: milliseconds(600_000, 1000, 24 * HOUR_MS, {
+    what: 'A backup that takes longer is given up, and tried again.',
+  }),
+};
+
 const SESSION = 'session timeout that a group may have.';
 const HEARTBEAT = 'time between heartbeats that a group may have.';
 const SHARE = 'The same for share groups.';
@@ -298,7 +310,7 @@ const log = {
 };
 
 /** By section of cluster.yaml, and by name. */
-export const SETTINGS = { defaults, timers, limits, policies, healing, sickBrokers, groups, log };
+export const SETTINGS = { defaults, timers, limits, policies, healing, sickBrokers, backup, groups, log };
 export type SectionName = keyof typeof SETTINGS;
 
 /** The values of the settings in a section. */

@@ -35,9 +35,15 @@ export function checkNewFile(path: string): void {
 
 /**
  * Writes the file under another name until it is complete and flushed. Only its owner can read it, because it may
- * contain secrets. Returns its size. Removes it after a failure.
+ * contain secrets. Returns its size. Removes it after a failure. `check` gets the path of the flushed file, and throws
+ * if that must not get its name.
  */
-export function writeNewLargeFile(path: string, bytes: Iterable<Uint8Array>, random: Random): number {
+export function writeNewLargeFile(
+  path: string,
+  bytes: Iterable<Uint8Array>,
+  random: Random,
+  check: (unfinished: string) => void = () => {},
+): number {
   // A unique name, because another process may save to the same file.
   const part = `${basename(path)}.${randomUuid(random)}.part`;
   const disk = new NodeDisk(dirname(path));
@@ -49,6 +55,7 @@ export function writeNewLargeFile(path: string, bytes: Iterable<Uint8Array>, ran
       position += chunk.length;
     }
     disk.runSync([{ kind: 'flush', path: part }]);
+    check(join(dirname(path), part));
     checkNewFile(path);
   } catch (thrown) {
     disk.runSync([{ kind: 'remove', path: part }]);

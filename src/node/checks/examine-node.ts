@@ -26,6 +26,7 @@ import {
 import type { NodeHost } from '../node-host.ts';
 import { clusterIdIn } from './check-directories.ts';
 import { checkNode } from './check-node.ts';
+import { examineBackups } from './doctor-backups.ts';
 import { examineDirectory } from './doctor-directory.ts';
 import { type Finding, ok, orProblem, problem, warning } from './doctor-finding.ts';
 import { examineControllers, examinePeers } from './doctor-network.ts';
@@ -50,6 +51,7 @@ export async function examineNode(
       ? await examineControllers(broker.controllers, timeoutMs)
       : [
           ...examineDirectory(controller, () => io.monotonicMs()),
+          ...(await examineBackups(controller, broker?.dirs ?? [])),
           ...(await examineOthers(io, options, controller, layoutOf(node, controller), timeoutMs)),
         ]),
     ...examineProcess(broker !== null),

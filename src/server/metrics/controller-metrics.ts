@@ -6,6 +6,7 @@ import type { FencingCause } from '../../controller/brokers/broker-sessions.ts';
 import { runningJob } from '../../metadata/moves/move-tables.ts';
 import { NO_LEADER } from '../../metadata/records.ts';
 import type { RoleName } from '../../raft/events.ts';
+import { BACKUP_METRICS } from './backup-metrics.ts';
 import type { Series } from './exposition.ts';
 import { PROCESS_METRICS } from './process-metrics.ts';
 import { type CommonScrape, counter, gauge, histogram } from './scrape.ts';
@@ -173,6 +174,7 @@ export const CONTROLLER_METRICS = {
     'Snapshots that could not be written.',
     ({ measures }) => measures.snapshotFailures,
   ),
+  ...BACKUP_METRICS,
   quorate_log_size_bytes: gauge('Size of the log on the disk, without snapshots.', ({ raft, log }) =>
     log.bytesFrom(raft.logStartOffset),
   ),

@@ -28,6 +28,14 @@ export interface CommonScrape extends Pick<DriverInspection, 'state'> {
   readonly version: string;
 }
 
+/** The scheduled backups of one controller. */
+export interface BackupStatus {
+  /** Of the newest one; Infinity: none is known. */
+  readonly ageMs: number;
+  readonly intervalMs: number;
+  readonly failures: number;
+}
+
 /** A controller at the moment of a scrape. */
 export interface Scrape extends CommonScrape, DriverInspection {
   readonly measures: Measures;
@@ -40,6 +48,8 @@ export interface Scrape extends CommonScrape, DriverInspection {
   readonly diskSpaces: ReadonlyMap<number, DiskSpace>;
   /** null: there is no snapshot. */
   readonly snapshotAgeMs: number | null;
+  /** null: it saves none. */
+  readonly backups: BackupStatus | null;
   readonly wallMs: number;
 }
 

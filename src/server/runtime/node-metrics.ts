@@ -13,6 +13,7 @@ import type { Driver } from '../../engine/driver/driver.ts';
 import { snapshotPath } from '../../engine/storage/layout.ts';
 import type { SnapshotFile } from '../../engine/storage/snapshot-files.ts';
 import type { PeerTransport } from '../../net/peer/peer-transport.ts';
+import type { BackupSchedule } from '../backups/backup-schedule.ts';
 import type { Samples } from '../console/api.ts';
 import { CONTROLLER_METRICS } from '../metrics/controller-metrics.ts';
 import { expose } from '../metrics/exposition.ts';
@@ -34,6 +35,7 @@ export interface NodeMetricsParts {
   readonly transport: Pick<PeerTransport, 'traffic'>;
   readonly ports: Pick<ControllerPorts, 'certificates'>;
   readonly bounds: () => readonly BoundUse[];
+  readonly backups: Pick<BackupSchedule, 'status'> | null;
   readonly clock: Clock;
 }
 
@@ -109,6 +111,7 @@ export class NodeMetrics {
       disk: this.#disk,
       diskSpaces: driver.diskSpaces(),
       snapshotAgeMs: this.snapshotMs === null ? null : Math.max(0, wallMs - this.snapshotMs),
+      backups: this.#parts.backups?.status() ?? null,
       wallMs,
       busyMs: busyMs(),
       version: this.#version,

@@ -36,6 +36,7 @@ import { areAllRecorded } from '../../raft/membership/voters.ts';
 import type { LeaderAddress } from '../../schema/descriptions.ts';
 import { AuditLog } from '../audit/audit-log.ts';
 import { withAudit } from '../audit/audited-service.ts';
+import { BackupSchedule } from '../backups/backup-schedule.ts';
 import { BrokerAccess } from '../brokers/broker-access.ts';
 import { OwnClient } from '../console/own-client.ts';
 import { createGrpcServer, type GrpcServer } from '../grpc/server.ts';
@@ -242,6 +243,7 @@ export async function startHoldingController(
   const readiness = new Readiness(SILENT_AFTER_TIMEOUTS * config.timers.fetchTimeoutMs, whyNoLeader);
   const ready = brokerProblem === undefined ? readiness : withBroker(readiness, brokerProblem);
   const { bounds, describe } = grpc;
+  const backups = backupSchedule(config, driver, log);
   const metrics = new NodeMetrics({
     config,
     driver,
@@ -250,6 +252,7 @@ export async function startHoldingController(
     transport,
     ports,
     bounds,
+    backups,
     clock: systemClock,
   });
   const routes = httpRoutes({
@@ -272,6 +275,7 @@ export async function startHoldingController(
   history.started(Date.now());
   audit.start();
   scheduler.start();
+  backups?.start();
   const listeners = config.timers.fastFencing ? new ListenerWatch((evidence) => driver.noteEvidence(evidence)) : null;
   const client = new OwnClient({ config, driver, stopped });
   const minimums = new MinimumLearner({
@@ -280,7 +284,7 @@ export async function startHoldingController(
     client: config.http === null ? null : client,
     log,
   });
-  ending.watch({ listeners, minimums, driver, logged, audit, grpc, kafka, http, readiness, ready, metrics });
+  ending.watch({ listeners, minimums, backups, driver, logged, audit, grpc, kafka, http, readiness, ready, metrics });
   const reportAccess: ReportAccess = {
     tls,
     addresses: () => client.addresses(),
@@ -317,6 +321,8 @@ interface Serving extends Servers {
   /** null: fast fencing is off. */
   readonly listeners: ListenerWatch | null;
   readonly minimums: MinimumLearner;
+  /** null: it saves no backups. */
+  readonly backups: BackupSchedule | null;
   readonly logged: LoggedService;
   readonly audit: AuditLog;
   readonly readiness: Readiness;
@@ -372,6 +378,7 @@ class Ending {
     this.#stopping = true;
     this.#parts.log('info', 'process-stopping', { reason });
     this.#serving?.grpc.setServing('', false);
+    this.#serving?.backups?.close();
     this.#serving?.driver.shutdown();
     await this.stopped;
   }
@@ -394,6 +401,7 @@ class Ending {
     transport.close();
     ports.close();
     this.#serving?.listeners?.close();
+    this.#serving?.backups?.close();
     this.#serving?.kafka.close();
     this.#serving?.http.close();
     const closed = this.#serving?.grpc.close() ?? Promise.resolve();
@@ -420,6 +428,13 @@ export const systemClock: Clock = {
   monotonicMs: () => performance.now(),
   wallMs: () => Date.now(),
 };
+
+function backupSchedule({ backup, nodeId }: NodeConfig, driver: Driver, log: Log): BackupSchedule | null {
+  const { dir, intervalMs, keep, timeoutMs } = backup;
+  if (dir === null) return null;
+  const task = { kind: 'backUp', dir, clusterId: driver.status().clusterId, nodeId, intervalMs, keep } as const;
+  return new BackupSchedule({ task, timeoutMs, service: driver, clock: systemClock, log });
+}
 
 /** Allowed ranges, by the names of the settings. */
 function groupRanges(groups: GroupRanges): NonNullable<DriverOptions['groupRanges']> {

@@ -72,6 +72,12 @@ describe('settings as quorate.PATH', () => {
     expect(rows.sort()).toEqual(['quorate.http.listener', ...OWN_SETTINGS.keys()].sort());
   });
 
+  test('makes the backup directory absolute, and rejects a path that only a shell would expand', () => {
+    expect(read([]).config.backup.dir).toBeNull();
+    expect(read(['quorate.backup.dir=saved/']).config.backup.dir).toBe(join(process.cwd(), 'saved'));
+    expect(() => read(['quorate.backup.dir=~/saved'])).toThrow('has ~, which is not expanded here');
+  });
+
   test('reads sizes, texts and lists', () => {
     const { config, warnings } = read([
       'quorate.healing.throttleBytesPerSecond=8 MiB',

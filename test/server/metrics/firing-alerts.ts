@@ -191,6 +191,17 @@ export const FIRING: Readonly<Record<string, Firing>> = {
     labels: ONE,
     summary: 'Controller a of quorate could not write a snapshot.',
   },
+  QuorateBackupOld: {
+    series: {
+      [`quorate_backup_age_seconds${A}`]: '7000+60x30',
+      [`quorate_backup_interval_seconds${A}`]: '3600x30',
+      [`quorate_backup_age_seconds${B}`]: '3600+60x30',
+      [`quorate_backup_interval_seconds${B}`]: '3600x30',
+    },
+    at: '20m',
+    labels: ONE,
+    summary: 'Controller a of quorate has no recent backup.',
+  },
   QuorateMetadataErrors: {
     series: { [`quorate_metadata_errors_total${A}`]: '0 0 1x10' },
     at: '5m',
