@@ -120,12 +120,13 @@ spec:
             timeoutSeconds: 5
           lifecycle:
             preStop:
-              # Delays the stop until all partitions and the quorum can do without this node.
+              # Delays the stop until all partitions and the quorum can do without this node. It does not wait for
+              # topics that never have a replica to spare.
               exec:
                 command:
                   - sh
                   - -c
-                  - node /app/dist/program/main.js cluster ok-to-stop --id $((${POD##*-} + QUORATE_NODE_ID_BASE)) --wait 300
+                  - node /app/dist/program/main.js cluster ok-to-stop --id $((${POD##*-} + QUORATE_NODE_ID_BASE)) --accept-no-spare all --wait 300
           resources:
             # The broker's heap is 1 GiB, unless KAFKA_HEAP_OPTS says otherwise.
             requests: { cpu: '1', memory: 2Gi }

@@ -40,6 +40,11 @@ export function neededInSync(brokers: Pick<BrokersView, 'clusterKind'>, minIsr: 
   return replicas < minIsr && brokers.clusterKind() === 'kafka' ? replicas : minIsr;
 }
 
+/** Whether a partition with this many replicas, all in sync, still takes writes with acks=all when it loses one. */
+export function hasReplicaToSpare(minIsr: number, replicas: number): boolean {
+  return replicas > Math.max(1, minIsr);
+}
+
 /** One text for each reason why values are not known. */
 export function unknownMinimumTexts(minimums: readonly BrokerMinimum[]): readonly string[] {
   const reasons = new Set(minimums.flatMap(([, value]) => (typeof value === 'string' ? [value] : [])));

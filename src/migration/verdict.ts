@@ -5,10 +5,14 @@
  * 2. Each obstacle has a cure.
  */
 import type { Failure } from '../base/error.ts';
+import { firstNames } from '../base/text/sentences.ts';
 import { KRAFT_VERSION, METADATA_VERSION, OLDEST_METADATA_VERSION, SUPPORTED_FEATURES } from '../metadata/features.ts';
+import type { BrokerMinimum } from '../metadata/min-isr.ts';
+import { majorityOf } from '../raft/majority.ts';
 import type { ReplayedLog } from './follower/kafka-replayer.ts';
 import type { FollowedQuorum } from './follower/ports.ts';
 import { LATER_RELEASE } from './follower/unusable-records.ts';
+import { findTopicsWithoutSpare } from './topics-without-spare.ts';
 import type { ComparedConfigs, ConfigDifference } from './voter-configs.ts';
 
 export interface Obstacle {
@@ -35,7 +39,11 @@ export interface Obstacle {
 export interface MigrationVerdict {
   /** Whether the cluster can migrate. The key is released, so it keeps its name. */
   readonly canMove: boolean;
+  /** The quorum has no voter to spare, so it cannot migrate in a rolling restart. */
+  readonly needsStop: boolean;
   readonly obstacles: readonly Obstacle[];
+  /** The topics that are offline, or refuse writes, while a node restarts. They are no obstacle. */
+  readonly topicsWithoutSpare: readonly string[];
   /** What the verdict cannot know, as clauses. */
   readonly unchecked: readonly string[];
 }
@@ -56,13 +64,23 @@ export interface VerdictFindings {
   readonly lateVoterIds: readonly number[];
   /** null: the voters were not compared, because of `failure`. */
   readonly configs: ComparedConfigs | null;
+  /** The min.insync.replicas of the brokers, if they were asked. */
+  readonly minimums?: readonly BrokerMinimum[];
 }
 
-const UNCHECKED = [
-  "each node's configuration, directories and Kafka release: run `quorate adopt --rolling --dry-run server.properties` on every controller's node",
+/** Waiting does not remove these. */
+const LASTING: readonly Obstacle['code'][] = [
+  'zookeeper-migration',
+  'old-metadata-version',
+  'unsupported-feature',
+  'old-brokers',
+  'unreadable-metadata',
+  'other-cluster',
+  'missing-right',
 ];
 
 const MAX_NAMED_DIFFERENCES = 10;
+const MAX_NAMED_TOPICS = 20;
 
 const VOTERS_CHANGED: Obstacle = {
   code: 'voters-changed',
@@ -88,7 +106,34 @@ export function migrationVerdict(findings: VerdictFindings): MigrationVerdict {
     const problem = `these voters are down or have not caught up: ${lateVoterIds.join(', ')}`;
     obstacles.push({ code: 'voters-behind', problem, cure: 'start them, and wait until they have caught up' });
   }
-  return { canMove: obstacles.length === 0, obstacles, unchecked: [...UNCHECKED, ...(configs?.unchecked ?? [])] };
+  const needsStop = voterIds.length > 0 && majorityOf(voterIds.length) === voterIds.length;
+  const spares =
+    log === null || needsStop ? null : findTopicsWithoutSpare(log.state, voterIds, findings.minimums ?? []);
+  return {
+    canMove: obstacles.length === 0,
+    needsStop,
+    obstacles,
+    topicsWithoutSpare: spares?.withoutSpare ?? [],
+    unchecked: [uncheckedNodes(needsStop), ...uncheckedTopics(spares?.undecided ?? []), ...(configs?.unchecked ?? [])],
+  };
+}
+
+/** Whether waiting does not remove the obstacle. */
+export function isLasting({ code }: Obstacle): boolean {
+  return LASTING.includes(code);
+}
+
+function uncheckedNodes(needsStop: boolean): string {
+  const command = `quorate adopt ${needsStop ? '' : '--rolling '}--dry-run server.properties`;
+  return `each node's configuration, directories and Kafka release: run \`${command}\` on every controller's node`;
+}
+
+function uncheckedTopics(names: readonly string[]): readonly string[] {
+  if (names.length === 0) return [];
+  const risk = `if it is 2 or more, these topics have no replica to spare: ${firstNames(names, MAX_NAMED_TOPICS)}`;
+  return [
+    `min.insync.replicas in the brokers' files, which \`quorate adopt --status server.properties\` asks for; ${risk}`,
+  ];
 }
 
 function differenceObstacles(differences: readonly ConfigDifference[]): Obstacle[] {

@@ -41,6 +41,10 @@ describe('the time that a node with a broker gets to stop', () => {
     expect(numberIn(file, pattern)).toBe(seconds);
   });
 
+  test('is not used up by a wait for topics that never have a replica to spare', () => {
+    expect(read('kubernetes/nodes.yaml')).toMatch(/ok-to-stop .* --accept-no-spare all /);
+  });
+
   test('includes the wait of the preStop hook in Kubernetes', () => {
     const file = 'kubernetes/nodes.yaml';
     const hookSeconds = numberIn(file, /ok-to-stop .* --wait (\d+)/);

@@ -12,6 +12,7 @@ const PURE = [
   'src/brokers/core',
   'src/client/core',
   'src/client/health/counted-nodes.ts',
+  'src/client/health/harm-problems.ts',
   'src/client/health/stop-verdict.ts',
   'src/client/health/voter-states.ts',
   'src/net/kafka/wire',

@@ -3,7 +3,13 @@
  */
 import type { ComponentChildren, JSX } from 'preact';
 import type { MigrationPage as Migration, NodeStatus } from '../../../src/migration/status/migration-description.ts';
-import { PROGRAM_NAMES, phaseText, stateText } from '../../../src/migration/status/migration-words.ts';
+import {
+  noSpareTexts,
+  PROGRAM_NAMES,
+  phaseText,
+  stateText,
+  yesText,
+} from '../../../src/migration/status/migration-words.ts';
 import type { MigrationVerdict } from '../../../src/migration/verdict.ts';
 import { useResponse } from '../live/responses.ts';
 import { followsKafka, tick } from '../live/ticks.ts';
@@ -61,9 +67,10 @@ function Verdict({ verdict }: { readonly verdict: MigrationVerdict }): JSX.Eleme
     <>
       <dt>Can migrate</dt>
       <dd>
-        <b>{verdict.canMove ? 'Yes.' : 'Not now.'}</b>
+        <b>{verdict.canMove ? sentence(yesText(verdict)) : 'Not now.'}</b>
       </dd>
       <Fact name="Obstacles" sentences={obstacles} />
+      <Fact name="No spare" sentences={noSpareTexts(verdict)} />
       <Fact name="Not checked" sentences={verdict.unchecked.map(sentence)} />
     </>
   );

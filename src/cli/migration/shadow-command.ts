@@ -10,6 +10,7 @@ import { clientCredentials } from '../../client/credentials.ts';
 import { addressText, parseAddress } from '../../config/address.ts';
 import { runShadow } from '../../migration/shadow/run-shadow.ts';
 import { defaultNode, shadowConfig } from '../../migration/shadow/shadow-config.ts';
+import { noSpareTexts, yesText } from '../../migration/status/migration-words.ts';
 import type { MigrationVerdict } from '../../migration/verdict.ts';
 import { readNode } from '../../node/read-config.ts';
 import type { CliContext } from '../cli-context.ts';
@@ -17,7 +18,7 @@ import { type OptionsOf, runs } from '../command.ts';
 import { EXIT_CODES } from '../exit-codes.ts';
 import { listenAddress } from '../node/controller-command.ts';
 import { NODE, option } from '../options.ts';
-import { VERDICT_LABEL } from './status-text.ts';
+import { NO_SPARE_LABEL, VERDICT_LABEL } from './status-text.ts';
 
 /** Not the usual ports of a node, so that a shadow can run beside one. */
 const DEFAULT_HTTP = { host: '127.0.0.1', port: 9180 };
@@ -63,9 +64,11 @@ async function run(context: CliContext, options: OptionsOf<typeof SHADOW>): Prom
   if (end.kind === 'failed' || (end.kind === 'checked' && !end.verdict.canMove)) context.exitWith(EXIT_CODES.unhealthy);
 }
 
-function verdictLines({ canMove, obstacles, unchecked }: MigrationVerdict): string[] {
-  const lines: [label: string, text: string][] = [[VERDICT_LABEL, canMove ? 'yes' : 'no']];
+export function verdictLines(verdict: MigrationVerdict): string[] {
+  const { canMove, obstacles, unchecked } = verdict;
+  const lines: [label: string, text: string][] = [[VERDICT_LABEL, canMove ? yesText(verdict) : 'no']];
   for (const { problem, cure } of obstacles) lines.push(['Obstacle:', `${problem}. ${sentence(cure)}`]);
+  for (const text of noSpareTexts(verdict)) lines.push([NO_SPARE_LABEL, text]);
   for (const text of unchecked) lines.push(['Not checked:', text]);
   return lines.map(([label, text]) => `${label.padEnd(13)}${text}`);
 }

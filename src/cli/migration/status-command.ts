@@ -10,7 +10,7 @@ import type { OptionsOf } from '../command.ts';
 import { BROKER_COMMAND_CONFIG } from '../connection/broker-login.ts';
 import { EXIT_CODES } from '../exit-codes.ts';
 import { idNumber, option } from '../options.ts';
-import { MIN_INSYNC_REPLICAS_OPTION } from '../quorum/ok-to-stop-command.ts';
+import { ACCEPT_NO_SPARE_OPTION, MIN_INSYNC_REPLICAS_OPTION } from '../quorum/ok-to-stop-command.ts';
 import { repeatCheck, WAIT } from '../quorum/wait-option.ts';
 import { migrationStatusLines } from './status-text.ts';
 
@@ -18,6 +18,7 @@ export const STATUS_OPTIONS = [
   option('--status', 'show where a rolling migration stands, and whether the next node may be stopped'),
   option('--id <id>', 'with --status: check whether this node may be stopped', idNumber),
   WAIT,
+  ACCEPT_NO_SPARE_OPTION,
   MIN_INSYNC_REPLICAS_OPTION,
   BROKER_COMMAND_CONFIG,
 ] as const;
@@ -27,11 +28,16 @@ export type StatusOptions = OptionsOf<typeof STATUS_OPTIONS>;
 export function checkStatusOptions(
   options: StatusOptions & Partial<Record<'back' | 'rolling' | 'dryRun', boolean>>,
 ): void {
-  const { status, back, rolling, dryRun, id, wait, minInsyncReplicas, brokerCommandConfig } = options;
+  const { status, back, rolling, dryRun, id, wait, acceptNoSpare, minInsyncReplicas, brokerCommandConfig } = options;
   if (status === true && [back, rolling, dryRun].includes(true))
     throw usageError('--status changes nothing, and cannot be used with --back, --rolling or --dry-run');
-  if (status !== true && [id, wait, minInsyncReplicas, brokerCommandConfig].some((value) => value !== undefined))
-    throw usageError('--id, --wait, --min-insync-replicas and --broker-command-config need --status');
+  if (
+    status !== true &&
+    [id, wait, acceptNoSpare, minInsyncReplicas, brokerCommandConfig].some((value) => value !== undefined)
+  )
+    throw usageError(
+      '--id, --wait, --accept-no-spare, --min-insync-replicas and --broker-command-config need --status',
+    );
 }
 
 export async function showMigrationStatus(

@@ -1,9 +1,12 @@
 /** `quorate cluster ok-to-stop`: says whether nodes can stop now without harm. Exit code 0: yes, 10: no. */
 
+import { InvalidArgumentError } from '@commander-js/extra-typings';
 import { MAX_INT32 } from '../../base/ids.ts';
 import { requestMinimums } from '../../client/broker-requests.ts';
 import { checkStop } from '../../client/health/check-stop.ts';
-import { partitionsText, type StopVerdict } from '../../client/health/stop-verdict.ts';
+import { type AcceptedTopics, parseAcceptedTopics } from '../../client/health/harm-problems.ts';
+import { awaitedMessage, partitionsText, type StopVerdict } from '../../client/health/stop-verdict.ts';
+import type { HarmedPartitions } from '../../schema/commands/commands.ts';
 import type { CliContext } from '../cli-context.ts';
 import { command, type OptionsOf } from '../command.ts';
 import { BROKER_COMMAND_CONFIG } from '../connection/broker-login.ts';
@@ -18,9 +21,16 @@ export const MIN_INSYNC_REPLICAS_OPTION = option(
   wholeNumber(1, MAX_INT32),
 );
 
+export const ACCEPT_NO_SPARE_OPTION = option(
+  '--accept-no-spare <topics>',
+  "accept the outage of these topics (a,b), or of 'all', if they never have a replica to spare",
+  gatherAccepted,
+);
+
 const OPTIONS = [
   option('--id <ids...>', 'the brokers and controllers that would stop together', gatherIds).makeOptionMandatory(),
   WAIT,
+  ACCEPT_NO_SPARE_OPTION,
   MIN_INSYNC_REPLICAS_OPTION,
   BROKER_COMMAND_CONFIG,
 ] as const;
@@ -36,6 +46,12 @@ function gatherIds(text: string, before: readonly number[] | undefined): readonl
   return [...new Set([...(before ?? []), ...text.split(',').map((id) => idNumber(id.trim()))])];
 }
 
+function gatherAccepted(text: string, before: AcceptedTopics | undefined): AcceptedTopics {
+  const parsed = parseAcceptedTopics(text);
+  if (typeof parsed === 'string') throw new InvalidArgumentError(parsed);
+  return before === 'all' || parsed.accepted === 'all' ? 'all' : [...(before ?? []), ...parsed.accepted];
+}
+
 async function okToStop({ io, print, exitWith }: CliContext, options: OptionsOf<typeof OPTIONS>): Promise<void> {
   const check = (): Promise<StopVerdict> =>
     withAdmin(io, options, (admin) =>
@@ -48,15 +64,15 @@ async function okToStop({ io, print, exitWith }: CliContext, options: OptionsOf<
           pause: (ms) => io.pause(ms),
         },
         options.id,
-        options.minInsyncReplicas,
+        options,
       ),
     );
-  const verdict = await repeatCheck(io, options.wait, check, ({ problems }) => problems[0]?.message);
+  const verdict = await repeatCheck(io, options.wait, check, ({ problems }) => awaitedMessage(problems));
   print(verdict, () => verdictLines(verdict));
   if (!verdict.okToStop) exitWith(EXIT_CODES.unhealthy);
 }
 
-function verdictLines({ okToStop: isOk, problems, remarks, voters, topics }: StopVerdict): string[] {
+function verdictLines({ okToStop: isOk, problems, remarks, voters, topics, acceptedTopics }: StopVerdict): string[] {
   const lines: [label: string, text: string][] = [['OK to stop:', isOk ? 'yes' : 'no']];
   for (const { message, remedy } of problems) lines.push(['Problem:', message], ['  To do:', remedy]);
   for (const remark of remarks) lines.push(['Remark:', remark]);
@@ -65,12 +81,13 @@ function verdictLines({ okToStop: isOk, problems, remarks, voters, topics }: Sto
     `${voters.remaining.join(', ') || 'none'} (${voters.majority} of ${voters.all.length} needed)`,
   ]);
   for (const { name, minInsyncReplicas, offline, underMinIsr } of topics) {
-    if (offline.count > 0) lines.push(['Offline:', `topic ${name}, partition ${partitionsText(offline)}`]);
+    const listed = (harmed: HarmedPartitions): string => {
+      const isAccepted = harmed.withoutSpare === harmed.count && acceptedTopics.includes(name);
+      return `partition ${partitionsText(harmed)}${isAccepted ? ' (accepted)' : ''}`;
+    };
+    if (offline.count > 0) lines.push(['Offline:', `topic ${name}, ${listed(offline)}`]);
     if (underMinIsr.count > 0)
-      lines.push([
-        'No writes:',
-        `topic ${name} (min.insync.replicas=${minInsyncReplicas}), partition ${partitionsText(underMinIsr)}`,
-      ]);
+      lines.push(['No writes:', `topic ${name} (min.insync.replicas=${minInsyncReplicas}), ${listed(underMinIsr)}`]);
   }
   return lines.map(([label, text]) => `${label.padEnd(13)}${text}`);
 }

@@ -2,18 +2,22 @@
 import { QuorateError } from '../../base/error.ts';
 import type { BrokerDescription } from '../../schema/commands/commands.ts';
 import type { QuorumDescription } from '../../schema/descriptions.ts';
+import type { AcceptedTopics } from './harm-problems.ts';
 import { describeBrokers, describeImpact, observeNodes, type StopCheckPorts } from './observe-nodes.ts';
 import { evaluateStop, type StopVerdict } from './stop-verdict.ts';
 import { voterStates } from './voter-states.ts';
 
-/**
- * With `givenMinimum`, the brokers are not asked for their min.insync.replicas. Throws INVALID_ARGUMENT for an id that
- * no broker or controller has, and the client's error if no leader responds.
- */
+export interface StopOptions {
+  /** The value in the brokers' files, so that they are not asked for it. */
+  readonly minInsyncReplicas?: number | undefined;
+  readonly acceptNoSpare?: AcceptedTopics | undefined;
+}
+
+/** Throws INVALID_ARGUMENT for an id that no broker or controller has, and the client's error if no leader responds. */
 export async function checkStop(
   ports: StopCheckPorts,
   nodeIds: readonly number[],
-  givenMinimum?: number,
+  { minInsyncReplicas: givenMinimum, acceptNoSpare }: StopOptions = {},
 ): Promise<StopVerdict> {
   const { admin } = ports;
   const first = await admin.describeQuorum();
@@ -29,7 +33,7 @@ export async function checkStop(
     probesBrokers: first.ledByKafka === true,
     asksMinimums: givenMinimum === undefined,
   });
-  return evaluateStop(findings, nodeIds, await describeImpact(admin, findings, nodeIds, givenMinimum));
+  return evaluateStop(findings, nodeIds, await describeImpact(admin, findings, nodeIds, givenMinimum), acceptNoSpare);
 }
 
 function rejectUnknownIds(

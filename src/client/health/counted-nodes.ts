@@ -103,9 +103,11 @@ export function impactQuery(
 ): DescribeStopImpactCommand | null {
   if (!stopsBroker(findings, nodeIds)) return null;
   const values = remainingMinimums(findings, nodeIds).map(([, value]) => (typeof value === 'number' ? value : 0));
+  const silentIds = silentBrokerIds(findings, nodeIds);
   return {
     kind: 'DescribeStopImpact',
-    brokerIds: [...nodeIds, ...silentBrokerIds(findings, nodeIds)],
+    brokerIds: [...nodeIds, ...silentIds],
+    silentBrokerIds: silentIds,
     brokerMinInsyncReplicas: Math.max(givenMinimum, ...values),
   };
 }

@@ -13,6 +13,7 @@ import {
   remainingVoterIds,
   silentBrokerIds,
 } from './counted-nodes.ts';
+import { ACCEPT_OPTION, type AcceptedTopics, acceptedTopicNames, harmProblems } from './harm-problems.ts';
 
 export interface StopVerdict {
   readonly okToStop: boolean;
@@ -28,21 +29,29 @@ export interface StopVerdict {
   readonly offlinePartitions: number;
   readonly underMinIsrPartitions: number;
   readonly topics: readonly TopicStopImpact[];
+  /** Those of `topics` whose partitions without a spare are no problem, because the operator accepts their outage. */
+  readonly acceptedTopics: readonly string[];
 }
 
-interface StopProblem {
+export interface StopProblem {
   readonly code: 'broker-sick' | 'no-majority' | 'offline-partitions' | 'under-min-isr-partitions' | 'min-isr-unknown';
   readonly message: string;
   /** The way out, in complete sentences. */
   readonly remedy: string;
+  /** Waiting does not remove it. */
+  readonly isLasting: boolean;
+  /** Of harmed partitions: some or all of their topics. */
+  readonly topics?: readonly string[];
+  /** Of harmed partitions: they never have a replica to spare, so the operator may accept their outage. */
+  readonly isAcceptable?: boolean;
 }
 
 const REMEDIES = {
   majority: 'Start the missing voters or wait until they have caught up, or add voters.',
-  offline:
-    'Wait until other replicas are in sync, or add replicas (quorate topics alter --replication-factor). ' +
-    'If the outage is acceptable, stop the node anyway.',
-  underMinIsr: 'Wait until other replicas are in sync. A topic needs more replicas than its min.insync.replicas.',
+  fewerVoters: 'Waiting does not help. Stop fewer voters at a time.',
+  noSpareVoter:
+    'Waiting does not help: a quorum needs 3 voters to have one to spare. Add voters, or stop the node anyway. ' +
+    'Changes of metadata then wait until it is back.',
   minimum: 'If the brokers cannot be asked, give the value with --min-insync-replicas.',
 } as const;
 
@@ -50,42 +59,32 @@ export function evaluateStop(
   findings: NodeFindings,
   nodeIds: readonly number[],
   impact: DescribeStopImpactReply,
+  accepted: AcceptedTopics = [],
 ): StopVerdict {
   const { offlinePartitions, underMinIsrPartitions, topics } = impact;
   const all = findings.quorum.voters.map(({ id }) => id);
   const voters = { all, remaining: remainingVoterIds(findings, nodeIds), majority: majorityOf(all.length) };
   const problems = awaitedBrokers(findings, nodeIds).map(sickProblem);
-  if (voters.remaining.length < voters.majority) {
-    const left = `${voters.remaining.length} of ${counted(voters.all.length, 'voter')} would be left`;
-    problems.push({
-      code: 'no-majority',
-      message: `${left}, and the quorum needs ${voters.majority}`,
-      remedy: REMEDIES.majority,
-    });
-  }
-  if (offlinePartitions > 0) {
-    problems.push({
-      code: 'offline-partitions',
-      message: `${counted(offlinePartitions, 'partition')} would be offline`,
-      remedy: REMEDIES.offline,
-    });
-  }
-  if (underMinIsrPartitions > 0) {
-    const message = `${counted(underMinIsrPartitions, 'partition')} would refuse writes with acks=all`;
-    problems.push({ code: 'under-min-isr-partitions', message, remedy: REMEDIES.underMinIsr });
-  }
+  if (voters.remaining.length < voters.majority) problems.push(majorityProblem(voters, nodeIds));
+  problems.push(...harmProblems(impact, accepted));
   problems.push(...unknownMinimums(remainingMinimums(findings, nodeIds)));
   const okToStop = problems.length === 0;
   return {
     okToStop,
     nodeIds,
     problems,
-    remarks: remarksOn(findings, nodeIds, impact),
+    remarks: [...remarksOn(findings, nodeIds, impact), ...earlierReleaseRemarks(impact, accepted)],
     voters,
     offlinePartitions,
     underMinIsrPartitions,
     topics,
+    acceptedTopics: acceptedTopicNames(impact, accepted),
   };
+}
+
+/** What `--wait` waits for; undefined: the verdict is yes, or waiting would not change it. */
+export function awaitedMessage(problems: readonly Pick<StopProblem, 'message' | 'isLasting'>[]): string | undefined {
+  return problems.some(({ isLasting }) => isLasting) ? undefined : problems[0]?.message;
 }
 
 /** For example "0, 3, 4 and 12 more". */
@@ -93,12 +92,19 @@ export function partitionsText({ count, examples }: AffectedPartitions): string 
   return examples.join(', ') + (count > examples.length ? ` and ${count - examples.length} more` : '');
 }
 
+function majorityProblem({ all, remaining, majority }: StopVerdict['voters'], nodeIds: readonly number[]): StopProblem {
+  const message = `${remaining.length} of ${counted(all.length, 'voter')} would be left, and the quorum needs ${majority}`;
+  const isLasting = all.filter((id) => !nodeIds.includes(id)).length < majority;
+  const lastingRemedy = majority === all.length ? REMEDIES.noSpareVoter : REMEDIES.fewerVoters;
+  return { code: 'no-majority', message, remedy: isLasting ? lastingRemedy : REMEDIES.majority, isLasting };
+}
+
 function sickProblem({ id, sickness }: Required<BrokerFinding>): StopProblem {
   const restart = `If it needs a restart, check: quorate cluster ok-to-stop --id ${id}`;
   const remedy = hasSymptom(sickness)
     ? `${sickness.remedy} ${restart}`
     : `Wait until it has returned (--wait), or run: quorate brokers promote ${id}`;
-  return { code: 'broker-sick', message: `broker ${id} ${sicknessText(sickness)}`, remedy };
+  return { code: 'broker-sick', message: `broker ${id} ${sicknessText(sickness)}`, remedy, isLasting: false };
 }
 
 /** A broker's file may have a higher value than the controllers, so a yes would be a guess. */
@@ -107,7 +113,15 @@ function unknownMinimums(minimums: readonly BrokerMinimum[]): readonly StopProbl
     code: 'min-isr-unknown',
     message,
     remedy: REMEDIES.minimum,
+    isLasting: false,
   }));
+}
+
+function earlierReleaseRemarks(impact: DescribeStopImpactReply, accepted: AcceptedTopics): readonly string[] {
+  const isHarmful = impact.offlinePartitions + impact.underMinIsrPartitions > 0;
+  if (!isHarmful || impact.lastingOffline !== undefined || (accepted !== 'all' && accepted.length === 0)) return [];
+  const why = `${ACCEPT_OPTION} has no effect, because the active controller runs an earlier release`;
+  return [`${why}. If 'quorate cluster health' passes and you accept the outage of these topics, stop the node anyway`];
 }
 
 function remarksOn(

@@ -1,5 +1,6 @@
 /** Collects the facts about a migration, from Kafka's leader before the take-over and from Quorate's after it. */
 import { type Failure, failure, QuorateError } from '../../base/error.ts';
+import type { AcceptedTopics } from '../../client/health/harm-problems.ts';
 import type { HealthAdmin } from '../../client/health/health-admin.ts';
 import {
   describeBrokers,
@@ -46,6 +47,7 @@ export interface MigrationSources {
   storedVoters?(): readonly KnownNode[];
   /** The name of the voters' endpoint for Kafka's protocol. */
   readonly listenerName: string;
+  readonly accepted: AcceptedTopics;
   kafka(): Promise<FollowedKafka>;
   /** Runs `work` with a client of Quorate's controllers at these addresses; null: there is no such client. */
   readonly withQuorate:
@@ -85,6 +87,7 @@ export async function inspectMigration(sources: MigrationSources): Promise<Migra
     configs: leader === null ? null : await kafka.voterConfigs.compare(comparable),
     log: kafka.quorum.committed(),
     voterIds,
+    minimums: leader?.minimums ?? [],
     // A change of the voters matters only to a stand-in that has seen it. The others report it as being blocked.
     haveVotersChanged: status.haveVotersChanged && status.isVoter,
     blockedIds: nodes.flatMap(({ id, runs, problem }) => (runs === 'stand-in' && problem !== null ? (id ?? []) : [])),
@@ -93,7 +96,7 @@ export async function inspectMigration(sources: MigrationSources): Promise<Migra
       id !== null && runs !== 'quorate' && caughtUpIds?.includes(id) === false ? [id] : [],
     ),
   });
-  return migrationStatus({ nodes, leader, verdict });
+  return migrationStatus({ nodes, leader, verdict, accepted: sources.accepted });
 }
 
 /** null: Quorate has no leader. */
@@ -104,13 +107,14 @@ async function afterTakeOver(
 ): Promise<MigrationStatus | null> {
   const addresses = nodes.flatMap(({ runs, address }) => (runs === 'quorate' ? [address] : []));
   if (addresses.length === 0) return null;
+  const { accepted } = sources;
   if (sources.withQuorate === null)
     return addresses.length >= majorityOf(nodes.length)
-      ? migrationStatus({ nodes, leader: null, verdict: null })
+      ? migrationStatus({ nodes, leader: null, verdict: null, accepted })
       : null;
   const { withQuorate } = sources;
   const led = await orFailure(() => withQuorate(addresses, (admin) => askLeader(sources, probe, admin, 'quorate')));
-  if ('leader' in led) return migrationStatus({ ...led, verdict: null });
+  if ('leader' in led) return migrationStatus({ ...led, verdict: null, accepted });
   if (led.code === 'CLUSTER_AUTHORIZATION_FAILED' || led.code === 'INCONSISTENT_CLUSTER_ID')
     throw new QuorateError(led.code, led.message);
   return null;

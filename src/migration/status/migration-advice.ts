@@ -7,6 +7,7 @@ import type { MigrationStatus, NodeProgram, NodeStatus } from './migration-descr
 type Facts = Omit<MigrationStatus, 'advice'>;
 
 const ADOPT = 'run `quorate adopt --rolling server.properties`, and start `quorate server -c server.properties`';
+const ADOPT_ALL = 'run `quorate adopt server.properties` on each, and start `quorate server -c server.properties`';
 const BACK = '`quorate adopt --back`';
 
 export function adviceFor(facts: Facts): readonly string[] {
@@ -40,11 +41,17 @@ function whileKafkaLeads(facts: Facts): readonly string[] {
   const advice: string[] = [];
   if (away.length > 0) advice.push(`Start ${named(away)}. To adopt a node that is stopped, ${ADOPT}.`);
   if (next === undefined) return advice;
+  const noSpareVoter = `A quorum of ${counted(nodes.length, 'voter')} has none to spare`;
+  if (verdict?.needsStop === true && facts.phase === 'not-started')
+    return [`${noSpareVoter}, so migrate with a stop: stop Kafka on all nodes with a controller, ${ADOPT_ALL}.`];
   if (next.okToStop) advice.push(`Adopt node ${nextId} next: stop Kafka there, ${ADOPT}.`);
-  else if (majorityOf(nodes.length) === nodes.length) {
-    const pause = 'so changes of metadata wait while a node is stopped, and this check never allows a stop';
-    advice.push(`A quorum of ${counted(nodes.length, 'voter')} has none to spare, ${pause}. Node ${nextId} is next.`);
-  } else advice.push(`Node ${nextId} is next, but may not be stopped yet.`);
+  else if (verdict?.needsStop === true)
+    advice.push(
+      `${noSpareVoter}, so changes of metadata wait while node ${nextId} is down. Stop Kafka there, ${ADOPT}.`,
+    );
+  else if (next.objections.some(({ isLasting }) => isLasting))
+    advice.push(`Node ${nextId} is next. First add the missing replicas, or accept the outage of those topics.`);
+  else advice.push(`Node ${nextId} is next, but may not be stopped yet.`);
   if (next.startsTakeOver) {
     const back = `From then on, ${BACK} needs all controllers stopped.`;
     advice.push(`It is the last Kafka controller: when it stops, Quorate takes over. ${back}`);

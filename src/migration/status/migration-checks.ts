@@ -9,6 +9,7 @@ import { type AdminAccess, withConnection } from '../../client/admin.ts';
 import { type BrokerClientAccess, type BrokerQueryOptions, requestMinimums } from '../../client/broker-requests.ts';
 import { ClientSecurity } from '../../client/client-tls.ts';
 import { type CredentialOptions, clientCredentials } from '../../client/credentials.ts';
+import type { AcceptedTopics } from '../../client/health/harm-problems.ts';
 import type { Address } from '../../config/address.ts';
 import type { NodeConfig } from '../../config/config.ts';
 import type { KafkaBroker } from '../../config/kafka/kafka-broker.ts';
@@ -41,6 +42,7 @@ export type CheckHost = Host & AdminAccess & BrokerClientAccess;
 export interface CheckOptions extends CredentialOptions, BrokerQueryOptions {
   /** The value of all brokers, so that they need not be asked. */
   readonly minInsyncReplicas?: number;
+  readonly acceptNoSpare?: AcceptedTopics;
 }
 
 /** The node on which the check runs. */
@@ -97,6 +99,7 @@ export async function withMigrationChecks<T>(
       known: known.length > 0 ? known : bootstrapServers.map((address) => ({ id: null, address })),
       storedVoters: () => (stored ??= votersInFiles(io, configured)),
       listenerName: config.kafkaListenerName,
+      accepted: options.acceptNoSpare ?? [],
       kafka: async () => {
         await untilRead(io, follower, () => stopped !== null);
         // A new service counts the partitions again.

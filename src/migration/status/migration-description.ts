@@ -32,6 +32,8 @@ export interface StopObjection {
     | 'under-min-isr-partitions'
     | 'min-isr-unknown';
   readonly message: string;
+  /** Waiting does not remove it. */
+  readonly isLasting: boolean;
 }
 
 export interface NodeStatus extends ProbedNode {
@@ -44,6 +46,8 @@ export interface NodeStatus extends ProbedNode {
   readonly okToStop: boolean;
   /** Why it may not be stopped. */
   readonly objections: readonly StopObjection[];
+  /** The topics without a replica to spare that its stop interrupts, and whose outage the operator accepts. */
+  readonly acceptedTopics: readonly string[];
   /** When it stops, Quorate takes over. */
   readonly startsTakeOver: boolean;
 }

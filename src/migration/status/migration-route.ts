@@ -5,6 +5,7 @@ import { findMinimums } from '../../client/minimums/find-minimums.ts';
 import { MAX_REPLICAS } from '../../metadata/partitions/isr-mask.ts';
 import { asOf, type ConsoleNode } from '../../server/console/console-node.ts';
 import { KafkaViews } from '../../server/console/kafka/kafka-views.ts';
+import { acceptedIn } from '../../server/console/ok-to-stop.ts';
 import { Query } from '../../server/console/query.ts';
 import type { HttpRequest, HttpResponse, Route } from '../../server/http/http-route.ts';
 import { json } from '../../server/http/json-response.ts';
@@ -18,17 +19,19 @@ import type { MigrationPage } from './migration-description.ts';
 /** The second is the former name, which is released. */
 const PATHS = ['/api/migration', '/api/move'];
 
-/** The parameter is named like the option of the command. Brokers are asked with the login of the console's user. */
+/** The parameters are named like the command's options. Brokers are asked with the login of the console's user. */
 export function migrationRoutes(node: ConsoleNode, quorum: FollowedQuorum, link: KafkaLink): readonly Route[] {
   const brokerViews = new KafkaViews(node);
   const voterConfigs = new VoterConfigs(quorum, link, { monotonicMs: () => performance.now(), pause });
   const handle = async (request: HttpRequest): Promise<HttpResponse> => {
-    const minimum = new Query(request.query, ['min-insync-replicas']).number('min-insync-replicas', 1, MAX_REPLICAS);
+    const query = new Query(request.query, ['min-insync-replicas', 'accept-no-spare']);
+    const minimum = query.number('min-insync-replicas', 1, MAX_REPLICAS);
     const { voters } = quorum.status();
     const status = await inspectMigration({
       link,
       known: voters.length > 0 ? voters : node.config.bootstrapServers.map((address) => ({ id: null, address })),
       listenerName: node.config.kafkaListenerName,
+      accepted: acceptedIn(query),
       kafka: () => Promise.resolve({ quorum, admin: adminOf(node.service), voterConfigs, failure: null }),
       withQuorate: null,
       isBrokerServing,

@@ -2,19 +2,20 @@
  * Says where a migration from Kafka's controllers to Quorate's stands. Pure.
  *
  * 1. A node may be stopped only if a leader is known, a majority that runs and is caught up remains, and no partition
- *    goes offline or refuses writes.
+ *    goes offline or refuses writes, except those without a replica to spare whose outage the operator accepts.
  * 2. A voter is caught up only if it responds with the leader's protocol, and meets the rule of `counted-nodes.ts`.
  * 3. A Kafka node may not be stopped while something stands in the way of the migration, because it could not be
  *    adopted.
  */
 
-import { counted } from '../../base/text/sentences.ts';
+import { counted, firstNames } from '../../base/text/sentences.ts';
 import { type NodeFindings, remainingVoterIds } from '../../client/health/counted-nodes.ts';
-import { evaluateStop, type StopVerdict } from '../../client/health/stop-verdict.ts';
+import type { AcceptedTopics } from '../../client/health/harm-problems.ts';
+import { evaluateStop, type StopProblem } from '../../client/health/stop-verdict.ts';
 import { lagOf } from '../../client/health/voter-states.ts';
 import { majorityOf } from '../../raft/majority.ts';
 import type { DescribeStopImpactReply } from '../../schema/commands/commands.ts';
-import type { MigrationVerdict } from '../verdict.ts';
+import { isLasting, type MigrationVerdict } from '../verdict.ts';
 import { adviceFor } from './migration-advice.ts';
 import type {
   MigrationPhase,
@@ -39,6 +40,7 @@ export interface MigrationFindings {
   readonly leader: LeaderFindings | null;
   /** null: Quorate has taken over. */
   readonly verdict: MigrationVerdict | null;
+  readonly accepted: AcceptedTopics;
 }
 
 export function migrationStatus(findings: MigrationFindings): MigrationStatus {
@@ -79,13 +81,15 @@ function phaseOf({ nodes, leader, verdict }: MigrationFindings): MigrationPhase 
 }
 
 function nodeStatus(node: ProbedNode, findings: MigrationFindings): NodeStatus {
-  const { leader, verdict, nodes } = findings;
+  const { leader, verdict, nodes, accepted } = findings;
   const voter = leader?.quorum.voters.find(({ id }) => id === node.id);
   const impact = voter === undefined ? undefined : leader?.impacts.get(voter.id);
   if (leader === null || voter === undefined || impact === undefined) {
-    const objections = [{ code: 'no-leader', message: 'no leader has described the quorum' } as const];
+    const objections = [
+      { code: 'no-leader', message: 'no leader has described the quorum', isLasting: false } as const,
+    ];
     const unknown = { isLeader: false, lag: null, isCaughtUp: false, broker: null };
-    return { ...node, ...unknown, okToStop: false, objections, startsTakeOver: false };
+    return { ...node, ...unknown, okToStop: false, objections, acceptedTopics: [], startsTakeOver: false };
   }
   const broker = leader.brokers.find(({ id }) => id === voter.id)?.state ?? null;
   const programOf = (id: number): NodeProgram | undefined => nodes.find((each) => each.id === id)?.runs;
@@ -94,8 +98,13 @@ function nodeStatus(node: ProbedNode, findings: MigrationFindings): NodeStatus {
     node.runs === 'kafka' && leader.program === 'kafka' && !staying.some((id) => programOf(id) === 'kafka');
   // Nodes that have already converted their log do not count for Kafka, but they do after the take-over.
   const converted = isLast ? nodes.flatMap(({ id, runs }) => (runs === 'quorate' && id !== null ? [id] : [])) : [];
-  const stop = evaluateStop({ ...leader, caughtUpIds: [...leader.caughtUpIds, ...converted] }, [voter.id], impact);
-  const objections = [...(node.runs === 'kafka' ? obstaclesOf(verdict) : []), ...objectionsOf(stop)];
+  const stop = evaluateStop(
+    { ...leader, caughtUpIds: [...leader.caughtUpIds, ...converted] },
+    [voter.id],
+    impact,
+    accepted,
+  );
+  const objections = [...(node.runs === 'kafka' ? obstaclesOf(verdict) : []), ...stop.problems.map(objectionOf)];
   return {
     ...node,
     isLeader: voter.id === leader.quorum.leaderId,
@@ -104,6 +113,7 @@ function nodeStatus(node: ProbedNode, findings: MigrationFindings): NodeStatus {
     broker,
     okToStop: objections.length === 0,
     objections,
+    acceptedTopics: stop.acceptedTopics,
     startsTakeOver: isLast && stop.voters.remaining.length >= stop.voters.majority,
   };
 }
@@ -112,21 +122,16 @@ function nodeStatus(node: ProbedNode, findings: MigrationFindings): NodeStatus {
 function obstaclesOf(verdict: MigrationVerdict | null): readonly StopObjection[] {
   return (verdict?.obstacles ?? [])
     .filter(({ code }) => code !== 'voters-behind')
-    .map(({ problem }) => ({ code: 'cannot-move', message: problem }));
+    .map((obstacle) => ({ code: 'cannot-move', message: obstacle.problem, isLasting: isLasting(obstacle) }));
 }
 
 const MAX_NAMED_TOPICS = 3;
 
-function objectionsOf({ problems, topics }: StopVerdict): readonly StopObjection[] {
-  return problems.map(({ code, message, remedy }) => {
-    if (code === 'no-majority') return { code, message };
-    if (code === 'broker-sick' || code === 'min-isr-unknown')
-      return { code, message: `${message}. ${remedy.replace(/\.$/, '')}` };
-    const harmed = topics.filter((topic) => topic[code === 'offline-partitions' ? 'offline' : 'underMinIsr'].count > 0);
-    const names = harmed.slice(0, MAX_NAMED_TOPICS).map(({ name }) => name);
-    const more = harmed.length > names.length ? ' and more' : '';
-    return { code, message: names.length === 0 ? message : `${message} (${names.join(', ')}${more})` };
-  });
+/** The advice has the remedy for a missing majority. Partitions that only have to catch up need none. */
+function objectionOf({ code, message, remedy, isLasting, topics }: StopProblem): StopObjection {
+  const named = topics === undefined || topics.length === 0 ? '' : ` (${firstNames(topics, MAX_NAMED_TOPICS)})`;
+  const needsRemedy = code !== 'no-majority' && (topics === undefined || isLasting);
+  return { code, message: `${message}${named}${needsRemedy ? `. ${remedy.replace(/\.$/, '')}` : ''}`, isLasting };
 }
 
 function pendingOf(nodes: readonly NodeStatus[], { leader }: MigrationFindings): readonly string[] {

@@ -1,4 +1,6 @@
 /** The words for a migration that the command line and the console share. */
+import { firstNames } from '../../base/text/sentences.ts';
+import type { MigrationVerdict } from '../verdict.ts';
 import type { MigrationStatus, NodeProgram, NodeStatus } from './migration-description.ts';
 
 export const PROGRAM_NAMES: Readonly<Record<NodeProgram, string>> = {
@@ -8,6 +10,21 @@ export const PROGRAM_NAMES: Readonly<Record<NodeProgram, string>> = {
   down: 'down',
   unreachable: 'unreachable',
 };
+
+const MAX_NAMED_TOPICS = 20;
+
+/** The verdict if nothing stands in the way. Scripts wait for its first word. */
+export function yesText({ needsStop }: MigrationVerdict): string {
+  return needsStop ? 'yes, but only with a stop: a rolling migration needs at least 3 voters' : 'yes';
+}
+
+/** What a rolling migration does to the topics without a replica to spare, as sentences; empty: there are none. */
+export function noSpareTexts({ topicsWithoutSpare: names }: MigrationVerdict): readonly string[] {
+  if (names.length === 0) return [];
+  const harm = 'These topics have no replica to spare, so they are offline or refuse writes while a node restarts';
+  const todo = 'Raise their replication factor, or give `quorate adopt --status` the option `--accept-no-spare all`';
+  return [`${harm}: ${firstNames(names, MAX_NAMED_TOPICS)}. ${todo}.`];
+}
 
 /** One or two sentences. */
 export function phaseText({ phase, nodes, leaderId, epoch }: MigrationStatus): string {

@@ -1,6 +1,6 @@
 /** Turns the status of a migration into the yes or no of `quorate adopt --status`. Pure. */
 import { usageError } from '../../base/common-errors.ts';
-import type { Obstacle } from '../verdict.ts';
+import { isLasting } from '../verdict.ts';
 import type { MigrationStatus } from './migration-description.ts';
 
 /** The options `--id` and `--wait`. */
@@ -8,17 +8,6 @@ export interface StatusQuery {
   readonly id?: number;
   readonly wait?: number | true;
 }
-
-/** Waiting does not remove these. */
-const LASTING: readonly Obstacle['code'][] = [
-  'zookeeper-migration',
-  'old-metadata-version',
-  'unsupported-feature',
-  'old-brokers',
-  'unreadable-metadata',
-  'other-cluster',
-  'missing-right',
-];
 
 /**
  * Why the result is no. With `--id` the check is about that node, and with `--wait` alone about the whole cluster.
@@ -39,6 +28,7 @@ export function problemOf(status: MigrationStatus, { id, wait }: StatusQuery): s
 
 /** What `--wait` waits for; undefined: the result is yes, or waiting would not change it. */
 export function awaitedProblem(status: MigrationStatus, query: StatusQuery): string | undefined {
-  const isLasting = status.verdict?.obstacles.some(({ code }) => LASTING.includes(code)) === true;
-  return isLasting ? undefined : problemOf(status, query);
+  const objections = status.nodes.find(({ id }) => id === query.id)?.objections ?? [];
+  const isFutile = status.verdict?.obstacles.some(isLasting) === true || objections.some((each) => each.isLasting);
+  return isFutile ? undefined : problemOf(status, query);
 }

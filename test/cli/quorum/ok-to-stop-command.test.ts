@@ -45,24 +45,80 @@ test('says yes if every partition and the quorum can do without the node', async
   });
 });
 
-test('names the partitions that would go offline or refuse writes', async () => {
+function withoutSpares(): KafkaWorld {
   const cluster = threeNodes();
   createTopic(cluster.world, 'pairs', [
     [2, 3],
     [1, 2],
   ]);
   createTopic(cluster.world, 'single', [[1], [2], [1]]);
-  const { exitCode, out } = await cluster.run('cluster ok-to-stop --id 1');
-  expect(exitCode).toBe(10);
+  return cluster;
+}
+
+test('does not wait for topics that never have a replica to spare, and names the remedy', async () => {
+  const { exitCode, out, err } = await withoutSpares().run('cluster ok-to-stop --id 1 --wait');
+  expect([exitCode, err]).toEqual([10, '']);
   expect(out).toBe(`OK to stop:  no
-Problem:     2 partitions would be offline
-  To do:     Wait until other replicas are in sync, or add replicas (quorate topics alter --replication-factor). If the outage is acceptable, stop the node anyway.
-Problem:     1 partition would refuse writes with acks=all
-  To do:     Wait until other replicas are in sync. A topic needs more replicas than its min.insync.replicas.
+Problem:     2 partitions would be offline, having no replica to spare
+  To do:     Waiting does not help. Raise the replication factor, or accept the outage with --accept-no-spare pairs,single
+Problem:     1 partition would refuse writes with acks=all, having no replica to spare
+  To do:     Waiting does not help. Raise the replication factor above min.insync.replicas, or accept the outage with --accept-no-spare pairs,single
 Voters left: 2, 3 (2 of 3 needed)
 No writes:   topic pairs (min.insync.replicas=2), partition 1
 Offline:     topic single, partition 0, 2
 `);
+});
+
+test.each(['all', 'pairs,single', 'pairs --accept-no-spare single'])(
+  'says yes with --accept-no-spare %s',
+  async (value) => {
+    const { exitCode, out } = await withoutSpares().run(`cluster ok-to-stop --id 1 --accept-no-spare ${value}`);
+    expect([exitCode, out]).toEqual([0, expect.stringContaining('topic single, partition 0, 2 (accepted)')]);
+  },
+);
+
+test('accepts only the topics that are named', async () => {
+  const { out } = await withoutSpares().run('cluster ok-to-stop --id 1 --accept-no-spare single -o json');
+  expect(JSON.parse(out)).toMatchObject({
+    okToStop: false,
+    problems: [{ topics: ['pairs'] }],
+    acceptedTopics: ['single'],
+  });
+});
+
+test.each([
+  ['orders', 0, 'under-min-isr-partitions', [1, 2]],
+  ['pairs', 1, 'offline-partitions', [1]],
+])('waits for the degraded topic %s, although it is accepted', async (topic, partition, code, isr) => {
+  const cluster = withoutSpares();
+  cluster.setIsr(topic, partition, isr);
+  for (const value of ['all', 'orders,pairs,single']) {
+    const { out } = await cluster.run(`cluster ok-to-stop --id 1 --accept-no-spare ${value} -o json`);
+    expect(JSON.parse(out)).toMatchObject({ okToStop: false, problems: [{ code, topics: [topic], isLasting: false }] });
+  }
+});
+
+test('waits for a silent broker, although it has a topic with one replica', async () => {
+  const cluster = threeNodes();
+  createTopic(cluster.world, 'single', [[3]]);
+  cluster.world.nowMs += 5_000;
+  for (const id of [1, 2]) cluster.world.run(heartbeat(cluster.world, id));
+  const { out } = await cluster.run('cluster ok-to-stop --id 1 --accept-no-spare all -o json');
+  expect(JSON.parse(out).problems).toMatchObject([
+    { code: 'offline-partitions', isLasting: false },
+    { code: 'under-min-isr-partitions', isLasting: false },
+  ]);
+});
+
+test('does not wait if too many nodes would stop together, and does not accept that', async () => {
+  const { exitCode, out } = await threeNodes().run('cluster ok-to-stop --id 1 3 --accept-no-spare all --wait');
+  expect(exitCode).toBe(10);
+  expect(out).toMatch(/Stop fewer voters at a time[\s\S]*Stop fewer nodes at a time/);
+});
+
+test('rejects a pattern in place of the names of topics', async () => {
+  const { exitCode, err } = await threeNodes().run('cluster ok-to-stop --id 1 --accept-no-spare tmp-*');
+  expect([exitCode, err]).toEqual([2, expect.stringContaining('allowed: all, or names of topics')]);
 });
 
 test.each(['--id 1 3', '--id 1,3', '--id 1 --id 3'])('checks several nodes together with %s', async (ids) => {

@@ -116,5 +116,42 @@ test('lists at most 1,000 topics and ten partitions of each, and counts all of t
   );
   const { offlinePartitions, topics } = impactOf(world, [1]);
   expect([offlinePartitions, topics.length]).toEqual([1_012, 1_000]);
-  expect(topics[0]?.offline).toEqual({ count: 12, examples: [0, 1, 2, 3, 4, 5, 6, 7, 8, 9] });
+  expect(topics[0]?.offline).toEqual({ count: 12, examples: [0, 1, 2, 3, 4, 5, 6, 7, 8, 9], withoutSpare: 12 });
+});
+
+test('counts as without a spare exactly the harmed partitions that are as well as they can be', () => {
+  const seen = new Set<number>();
+  fc.assert(
+    fc.property(randomTopic, ({ replicas, inSync, minimum }) => {
+      const world = activeWorld();
+      for (const id of BROKERS) startKafkaBroker(world, id);
+      createTopic(world, 't', [replicas]);
+      setMinimum(world, 't', minimum);
+      const whenHealthy = impactOf(world, [1]).topics.length;
+      const isr = replicas.slice(0, inSync);
+      setIsr(world, 't', isr);
+      const { lastingOffline, lastingUnderMinIsr } = impactOf(world, [1]);
+      const counted = (lastingOffline?.withoutSpare ?? 0) + (lastingUnderMinIsr?.withoutSpare ?? 0);
+      expect(counted).toBe(replicas.every((id) => id === 1 || isr.includes(id)) ? whenHealthy : 0);
+      seen.add(counted);
+    }),
+  );
+  expect(seen.size).toBe(2);
+});
+
+test('calls no harm lasting that ends when a silent broker is back, or when a move is done', () => {
+  const world = worldWith([null, null, null]);
+  createTopic(world, 'on-silent', [[2]]);
+  createTopic(world, 'pair', [[1, 2]]);
+  createTopic(world, 'moving', [[1]]);
+  setMinimum(world, 'pair', 2);
+  setMinimum(world, 'moving', 2);
+  const topics = [{ name: 'moving', partitions: [{ partition: 0, replicas: [2] }] }];
+  world.run({ kind: 'AlterPartitionReassignments', topics, allowReplicationFactorChange: true });
+  const query = { kind: 'DescribeStopImpact', brokerIds: [1, 2], brokerMinInsyncReplicas: 0 } as const;
+  expect(world.run({ ...query, silentBrokerIds: [2] }).reply).toMatchObject({
+    offlinePartitions: 3,
+    lastingOffline: { withoutSpare: 0, losingSeveral: 0 },
+  });
+  expect(world.run(query).reply).toMatchObject({ lastingOffline: { withoutSpare: 1, losingSeveral: 1 } });
 });

@@ -4,6 +4,7 @@
 import { type Failure, QuorateError } from '../../../src/base/error.ts';
 import { epoch, offset } from '../../../src/base/ids.ts';
 import { ONE_UUID, ZERO_UUID } from '../../../src/base/uuid.ts';
+import type { AcceptedTopics } from '../../../src/client/health/harm-problems.ts';
 import type { Address } from '../../../src/config/address.ts';
 import { parseConfig } from '../../../src/config/load-config.ts';
 import { nodeConfig } from '../../../src/config/node-config.ts';
@@ -97,7 +98,7 @@ export class MadeUpMigration {
     request: (_to, _api, _body, _timeoutMs, done) => queueMicrotask(() => done({ body: this.#describe() as never })),
   };
 
-  inspect(): Promise<MigrationStatus> {
+  inspect(accepted: AcceptedTopics = []): Promise<MigrationStatus> {
     const admin = adminOf(new ShadowService(new FollowedView(this.quorum, CONFIG, 'shadow'), this.link));
     const withQuorate = <T>(_addresses: unknown, work: (admin: MigrationAdmin) => Promise<T>): Promise<T> =>
       this.#programs.charAt((this.leaderId ?? 0) - 1) === 'Q'
@@ -110,6 +111,7 @@ export class MadeUpMigration {
       storedVoters: () => (this.votersFrom === 'files' ? this.#voters : []),
       listenerName: 'CONTROLLER',
       kafka: () => Promise.resolve({ quorum: this.quorum, admin, voterConfigs, failure: this.failure }),
+      accepted,
       withQuorate,
       isBrokerServing: ({ brokerId }) => Promise.resolve(!this.deadBrokers.has(brokerId)),
       requestMinimums: (_admin, brokers) => Promise.resolve(brokers.map(({ brokerId }) => [brokerId, this.minimum])),

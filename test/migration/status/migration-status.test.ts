@@ -81,7 +81,11 @@ describe('whether a node may be stopped', () => {
     const migration = new MadeUpMigration('KSK', 1, true).apply(partitionChange({ isr: [1, 3] }));
     const status = await migration.inspect();
     expect(status.nodes[2]?.objections).toEqual([
-      { code: 'under-min-isr-partitions', message: '1 partition would refuse writes with acks=all (orders)' },
+      {
+        code: 'under-min-isr-partitions',
+        message: '1 partition would refuse writes with acks=all (orders)',
+        isLasting: false,
+      },
     ]);
     expect(status.pending).toEqual(['replicas of 1 partition are not in sync']);
     migration.minimum = 1;
@@ -158,7 +162,13 @@ describe('the verdict', () => {
     const migration = new MadeUpMigration('KKK', 1, true).apply(feature('share.version', 2));
     migration.apply(registerRecord({ brokerId: 7, features: CURRENT }));
     const unchecked = [expect.stringContaining('adopt --rolling --dry-run')];
-    expect((await migration.inspect()).verdict).toEqual({ canMove: true, obstacles: [], unchecked });
+    expect((await migration.inspect()).verdict).toEqual({
+      canMove: true,
+      needsStop: false,
+      obstacles: [],
+      topicsWithoutSpare: [],
+      unchecked,
+    });
   });
 
   it("does not let a Kafka node stop while the voters' configs differ", async () => {

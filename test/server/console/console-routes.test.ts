@@ -73,6 +73,16 @@ describe('maintenance', () => {
     expect(reasons).toContainEqual(expect.stringContaining('would be offline'));
   });
 
+  test('says that a broker may stop if the outage of a topic with one replica is accepted', async () => {
+    const { reasons, command } = await get<StopCheck>('/api/stop-check/102');
+    expect(reasons).toContainEqual(expect.stringContaining('nothing else stands in the way'));
+    expect(command).toContain('--accept-no-spare all');
+    const statuses = ['', 'orders.us', 'a*'].map(
+      async (value) => (await shown.get(`/api/ok-to-stop?id=102&accept-no-spare=${value}`)).status,
+    );
+    expect(await Promise.all(statuses)).toEqual([503, 200, 400]);
+  });
+
   test('lists no jobs and no decommissioned brokers in a new cluster', async () => {
     expect(await get<Jobs>('/api/jobs')).toMatchObject({ jobs: [], decommissionedBrokerIds: [] });
   });
