@@ -1,6 +1,6 @@
 /** `quorate adopt`: gives a node of Kafka's own controller to Quorate, or hands it back. Its broker keeps its data. */
 
-import { targetOf } from '../../migration/adoption/adopted-target.ts';
+import { runningPid, targetOf } from '../../migration/adoption/adopted-target.ts';
 import { prepareAdoption } from '../../migration/adoption/prepare-adoption.ts';
 import { prepareHandBack } from '../../migration/adoption/prepare-hand-back.ts';
 import { requireStartable } from '../../node/checks/check-node.ts';
@@ -10,9 +10,9 @@ import type { CliIo } from '../cli-io.ts';
 import { type OptionsOf, runs } from '../command.ts';
 import { OVERRIDE } from '../config-options.ts';
 import { confirm, YES } from '../confirm.ts';
-import { argument, option } from '../options.ts';
+import { argument, option, outputFormat } from '../options.ts';
 import { adoptionReport } from './adoption-report.ts';
-import { handBackReport } from './hand-back-report.ts';
+import { handBackReport, withRunningNode } from './hand-back-report.ts';
 import { checkStatusOptions, STATUS_OPTIONS, showMigrationStatus } from './status-command.ts';
 import type { StepReport } from './step-report.ts';
 
@@ -24,7 +24,7 @@ const ADOPT = [
     "migrate one node at a time: it stands in for Kafka's controller until the last one stops",
   ).conflicts('back'),
   option('--back', "hand the node back to Kafka's own controller"),
-  option('--dry-run', 'read and check everything, write nothing; Kafka may be running'),
+  option('--dry-run', 'read and check everything, write nothing; the node may be running'),
   ...STATUS_OPTIONS,
   OVERRIDE,
 ] as const;
@@ -51,7 +51,7 @@ async function adopt(io: CliIo, options: AdoptCommandOptions, configured: Config
   const adoption = await prepareAdoption(io, target, { ...mode, checkStartable });
   const report = adoptionReport(adoption, target, mode);
   if (mode.dryRun) return report;
-  if (report.consequences !== null) await confirm(io, options, report.consequences);
+  await confirmStep(io, options, report);
   await adoption.carryOut();
   return report;
 }
@@ -59,9 +59,16 @@ async function adopt(io: CliIo, options: AdoptCommandOptions, configured: Config
 async function handBack(io: CliIo, options: AdoptCommandOptions, configured: ConfiguredNode): Promise<StepReport> {
   const target = targetOf(configured);
   const dryRun = options.dryRun === true;
-  const prepared = await prepareHandBack(io, target);
+  const prepared = await prepareHandBack(io, target, dryRun);
   const report = handBackReport(prepared, target, { dryRun, leftOut: [] });
-  if (dryRun) return report;
-  if (report.consequences !== null) await confirm(io, options, report.consequences);
+  if (dryRun) return withRunningNode(report, target, runningPid(target));
+  await confirmStep(io, options, report);
   return handBackReport(prepared, target, { dryRun, leftOut: prepared.carryOut() });
+}
+
+/** If nobody is asked, the text of the report is the notice of what has changed. */
+async function confirmStep(io: CliIo, options: AdoptCommandOptions, { consequences }: StepReport): Promise<void> {
+  const isOnlyNotice = io.ask === null && !io.mustConfirm;
+  if (consequences === null || (isOnlyNotice && outputFormat(options) === 'text')) return;
+  await confirm(io, options, consequences);
 }

@@ -33,6 +33,15 @@ export function handBackReport(handBack: HandBack, target: Target, outcome: Outc
   }
 }
 
+/** Adds to the report of a dry run that the node is running. `pid`: its process; null: it is stopped. */
+export function withRunningNode(report: StepReport, { node, file }: Target, pid: number | null): StepReport {
+  const data = { ...report.data, nodeRuns: pid !== null };
+  if (pid === null || report.consequences === null) return { ...report, data };
+  const status = `${adoptCommand(file, '--status')} --id ${node.nodeId}`;
+  const line = `This node is running (process ${pid}). Stop it before you hand it back. See whether it may be stopped: ${status}`;
+  return { ...report, data, lines: [...report.lines, line] };
+}
+
 function standInReport({ node, layout, file }: Target, isDone: boolean, { dryRun }: Outcome): StepReport {
   const { nodeId } = node;
   const { home } = layout;

@@ -67,6 +67,11 @@ export function kafkaPidOrStopped(target: Target, dryRun: boolean): number | nul
   return pid;
 }
 
+/** The process that runs the node: Quorate's, or else Kafka's; null: the node is stopped. */
+export function runningPid(target: Target): number | null {
+  return holderOf(target.layout.dir) ?? kafkaPid(target);
+}
+
 export function serverCommand(file: string): string {
   return `quorate server${file === ENVIRONMENT ? '' : ` -c ${shellWord(file)}`}`;
 }

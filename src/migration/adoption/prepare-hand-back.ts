@@ -10,6 +10,7 @@ import { loadKafkaIdentity } from '../../directories/kafka-identity.ts';
 import { holderOf, lockDirectory } from '../../engine/storage/directory-lock.ts';
 import { subReader } from '../../engine/storage/sub-disk.ts';
 import type { Voter } from '../../raft/membership/voters.ts';
+import { readBesideKafka } from '../follower/kafka-log.ts';
 import { refuseRestoredPartitions, unfinishedMoveWarnings } from '../kafka-files/unfinished-work.ts';
 import { type AdoptionHost, askOtherVoters, checkStopped, type Target, VOTERS_TIMEOUT_MS } from './adopted-target.ts';
 import {
@@ -41,12 +42,15 @@ export type PreparedHandBack = HandBack & {
   carryOut(): readonly string[];
 };
 
-/** Throws a QuorateError that names the way out, if the node cannot be handed back now. */
-export async function prepareHandBack(io: AdoptionHost, target: Target): Promise<PreparedHandBack> {
+/**
+ * Throws a QuorateError that names the way out, if the node cannot be handed back now. `dryRun`: nothing will be
+ * carried out, so the node may be running.
+ */
+export async function prepareHandBack(io: AdoptionHost, target: Target, dryRun: boolean): Promise<PreparedHandBack> {
   const { layout, broker } = target;
   if (wasStandIn(layout)) return { kind: 'formerStandIn', carryOut: () => flushHandedBack(target) };
-  if (hasStandInGuard(layout)) return fromStandIn(target);
-  return broker === null ? fromOnlyController(io, target) : fromController(io, target, broker);
+  if (hasStandInGuard(layout)) return fromStandIn(target, dryRun);
+  return broker === null ? fromOnlyController(io, target, dryRun) : fromController(io, target, broker, dryRun);
 }
 
 /** The command that has handed the node back may have been killed before its last step was durable. */
@@ -55,9 +59,9 @@ function flushHandedBack({ layout }: Target): readonly string[] {
   return [];
 }
 
-function fromStandIn(target: Target): PreparedHandBack {
+function fromStandIn(target: Target, dryRun: boolean): PreparedHandBack {
   const { node, layout } = target;
-  checkStopped(target);
+  if (!dryRun) checkStopped(target);
   checkWritable(layout.home, 'write to');
   const carryOut = (): readonly string[] => {
     whileLocked(layout.dir, () => {
@@ -72,12 +76,12 @@ function fromStandIn(target: Target): PreparedHandBack {
 }
 
 /** Without a broker, only Kafka's own log can be given back. */
-async function fromOnlyController(io: AdoptionHost, target: Target): Promise<PreparedHandBack> {
+async function fromOnlyController(io: AdoptionHost, target: Target, dryRun: boolean): Promise<PreparedHandBack> {
   const { layout, file } = target;
   refuseInterruptedStep(layout, file);
   const checkUnused = (): void => {
-    if (hasKeptKafkaLog(layout)) checkStopped(target);
-    if (isUnusedAdoption(layout)) return;
+    if (!dryRun && hasKeptKafkaLog(layout)) checkStopped(target);
+    if (readBesideKafka(() => isUnusedAdoption(layout))) return;
     const what = 'this file has no broker (process.roles=controller)';
     throw usageError(`${what}: use \`quorate snapshot export\` for it (docs/migrate.md)`);
   };
@@ -93,7 +97,12 @@ async function fromOnlyController(io: AdoptionHost, target: Target): Promise<Pre
   return { kind: 'unusedAdoption', others: await askWhatRuns(io, target), carryOut };
 }
 
-async function fromController(io: AdoptionHost, target: Target, broker: KafkaBroker): Promise<PreparedHandBack> {
+async function fromController(
+  io: AdoptionHost,
+  target: Target,
+  broker: KafkaBroker,
+  dryRun: boolean,
+): Promise<PreparedHandBack> {
   const { node, layout, file } = target;
   const { home, dir } = layout;
   refuseInterruptedStep(layout, file, 'handingBack');
@@ -107,8 +116,9 @@ async function fromController(io: AdoptionHost, target: Target, broker: KafkaBro
   if (source === null) throw stateError(`${dir} has no Quorate controller: there is nothing to hand back`);
   const checkUnused = (controller: number | null): void =>
     checkNotHeld(home, controller ?? brokerHolder(broker)?.pid ?? null, 'stop this node first');
-  checkUnused(holderOf(dir));
-  const plan = inDirectory(source, () => planHandBack(layout, source));
+  if (!dryRun) checkUnused(holderOf(dir));
+  const read = (): HandBackPlan => inDirectory(source, () => planHandBack(layout, source));
+  const plan = dryRun ? readBesideKafka(read) : read();
   refuseRestoredPartitions(plan.found.state);
   for (const warning of unfinishedMoveWarnings(plan.found.state)) io.err(warning);
   checkWritable(home, 'write to');

@@ -1,0 +1,46 @@
+import { join } from 'node:path';
+import { beforeEach, describe, expect, onTestFinished, test } from 'vitest';
+import { lockDirectory } from '../../../src/engine/storage/directory-lock.ts';
+import { freePorts } from '../../e2e/cluster.ts';
+import { scratchForEachTest } from '../../fixtures/scratch.ts';
+import { topic } from '../../migration/kafka-files/kafka-files.ts';
+import { LEVEL } from '../../migration/kafka-files/kafka-log-files.ts';
+import { useFakeRelease } from '../../node/broker/fake-release.ts';
+import { run } from '../run-in-process.ts';
+import { type KafkaNode, writeKafkaNode } from './kafka-node.ts';
+
+const dir = scratchForEachTest();
+let node: KafkaNode;
+
+beforeEach(async () => {
+  useFakeRelease(dir);
+  const log = [LEVEL, topic('a')].map((record) => ({ epoch: 4, record }));
+  node = writeKafkaNode(dir, { id: 1, ports: await freePorts(3), log, hasBroker: true });
+});
+
+describe.each([
+  ['an adopted node', []],
+  ['a stand-in', ['--rolling']],
+])('%s', (_name, flags) => {
+  test('passes the dry run of a hand-back while it runs, and is not handed back then', async () => {
+    expect(await run(['adopt', node.file, ...flags])).toMatchObject({ exitCode: 0 });
+    const lock = lockDirectory(join(node.home, '__cluster_metadata-1'));
+    onTestFinished(() => lock.release());
+    expect(await run(['adopt', '--back', '--dry-run', node.file])).toMatchObject({
+      exitCode: 0,
+      out: expect.stringMatching(/would continue[\s\S]*This node is running \(process \d+\)/),
+    });
+    expect((await run(['adopt', '--back', node.file])).exitCode).not.toBe(0);
+  });
+
+  test('is described only once without a terminal, on its way in and back', async () => {
+    for (const step of [flags, ['--back']]) {
+      const { exitCode, out, err } = await run(['adopt', node.file, ...step]);
+      expect([exitCode, out === '', err]).toEqual([0, false, expect.not.stringContaining('Node 1')]);
+    }
+  });
+
+  test('is not adopted without --yes if a confirmation is required', async () => {
+    expect(await run(['adopt', node.file, ...flags], { mustConfirm: true })).toMatchObject({ exitCode: 2, out: '' });
+  });
+});
