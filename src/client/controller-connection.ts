@@ -140,7 +140,7 @@ export class ControllerConnection {
   #broke(error: ServiceError): void {
     if (this.#over) return;
     const { failure: why, fromController } = callFailureOf(error);
-    const foreign = fromController ? null : foreignPort(this.#tls.isOn, error);
+    const foreign = fromController ? null : foreignPort(this.#tls.hasTls, error);
     if (foreign !== null) this.#lost(foreign, true);
     else if (!fromController && !this.#wasEstablished && isSilent(error)) void this.#askWhy(why);
     else this.#lost(why);
@@ -149,7 +149,7 @@ export class ControllerConnection {
   /** Only used if no connection was ever established. If a connection broke, its owner must be notified at once. */
   async #askWhy(why: Failure): Promise<void> {
     this.#end();
-    const foreign = await silentPort(this.#address, this.#tls.isOn);
+    const foreign = await silentPort(this.#address, this.#tls.hasTls);
     if (this.#isLeft) return;
     this.#events.lost(foreign === null ? why : failure('UNREACHABLE', foreign), foreign !== null);
   }

@@ -4,6 +4,7 @@ import { type AddressInfo, createServer, type Server as NetServer } from 'node:n
 import { createServer as createTlsServer } from 'node:tls';
 import { Server as GrpcServer, ServerCredentials } from '@grpc/grpc-js';
 import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest';
+import type { SaslUser } from '../../src/base/sasl.ts';
 import { AdminClient } from '../../src/client/admin-client.ts';
 import type { ClientTls } from '../../src/client/client-tls.ts';
 import { silentPort } from '../../src/client/foreign-port.ts';
@@ -46,12 +47,13 @@ describe('a client that connects to the wrong kind of port', () => {
     return ServerCredentials.createSsl(null, [{ cert_chain: Buffer.from(certificate), private_key: Buffer.from(key) }]);
   }
 
-  async function whyNot(port: number, tls?: ClientTls): Promise<unknown> {
+  async function whyNot(port: number, tls?: ClientTls, sasl?: SaslUser): Promise<unknown> {
     const admin = AdminClient.connect({
       bootstrap: [`127.0.0.1:${port}`],
       timeoutMs: TIMEOUT_MS,
       unreachableAfterMs: TIMEOUT_MS,
       ...(tls === undefined ? {} : { tls }),
+      ...(sasl === undefined ? {} : { sasl }),
     });
     cleanUps.push(() => admin.close());
     const topic = { name: 't', partitions: 1, replicationFactor: 1, assignments: null, configs: [] };
@@ -77,6 +79,16 @@ describe('a client that connects to the wrong kind of port', () => {
     const why = await whyNot(await listening(createServer(mockBroker())));
     expect(why).toEqual(reports('this is a Kafka broker'));
     expect(why).toEqual(reports('controller.quorum.bootstrap.servers'));
+  });
+
+  test('recognises a Kafka broker that has accepted its login', async () => {
+    const broker = mockBroker({
+      SaslHandshake: () => ({ errorCode: 0, mechanisms: ['PLAIN'] }),
+      SaslAuthenticate: () => ({ errorCode: 0, errorMessage: null, authBytes: new Uint8Array(), sessionLifetimeMs: 0 }),
+    });
+    const user = { mechanism: 'PLAIN', name: 'alice', password: 'secret' } as const;
+    const why = await whyNot(await listening(createServer(broker)), undefined, user);
+    expect(why).toEqual(reports('this is a Kafka broker'));
   });
 
   test('recognises a Kafka broker with TLS, whether or not the client has TLS', async () => {

@@ -42,6 +42,10 @@ export class ChannelTls {
     return this.#source !== null || this.user !== null;
   }
 
+  get hasTls(): boolean {
+    return this.#source !== null;
+  }
+
   /** The present certificates; null: plain text. */
   get context(): SecureContext | null {
     if (this.#source === null) return null;
