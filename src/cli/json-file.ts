@@ -5,13 +5,18 @@ import { usageError } from '../base/common-errors.ts';
 import { messageOf } from '../base/error.ts';
 import { fileText } from '../config/file-text.ts';
 
-/** `example` is a valid file, for the error message. */
-export function readJsonFile<T>(file: string, schema: ZodType<T>, example: string): T {
+/** `example` is a valid file, for the error message. `jsonIn` finds the JSON in the text of the file, or throws. */
+export function readJsonFile<T>(
+  file: string,
+  schema: ZodType<T>,
+  example: string,
+  jsonIn: (text: string) => string = (text) => text,
+): T {
   let data: unknown;
   try {
     const text = fileText(readFileSync(file), null);
     if (text === null) throw new Error('its text is neither UTF-8 nor UTF-16');
-    data = JSON.parse(text);
+    data = JSON.parse(jsonIn(text));
   } catch (thrown) {
     throw usageError(`cannot read ${file}: ${messageOf(thrown)}`);
   }

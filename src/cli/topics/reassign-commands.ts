@@ -21,7 +21,14 @@ import { CANCEL, cancelReassignments } from './reassign-cancel.ts';
 import { EXECUTE, executeReassignment } from './reassign-execute.ts';
 import { LIST, listReassignments, VERIFY, verifyReassignment } from './reassign-progress.ts';
 import { printedNotices } from './reassign-text.ts';
-import { byName, readTopicsToMove, reassignmentData, reassignmentJson } from './reassignment-file.ts';
+import {
+  byName,
+  CURRENT_HEADING,
+  PROPOSED_HEADING,
+  readTopicsToMove,
+  reassignmentData,
+  reassignmentJson,
+} from './reassignment-file.ts';
 import { parseBrokerList } from './replica-lists.ts';
 import { matchingTopics } from './topic-names.ts';
 
@@ -62,13 +69,7 @@ async function generate({ io, print }: CliContext, options: GenerateOptions): Pr
   });
   if (options.save !== undefined) writeNewFile(options.save, `${reassignmentJson(proposed)}\n`);
   const data = { current: reassignmentData(current), proposed: reassignmentData(proposed) };
-  print(data, () => [
-    'Current partition replica assignment',
-    reassignmentJson(current),
-    '',
-    'Proposed partition reassignment configuration',
-    reassignmentJson(proposed),
-  ]);
+  print(data, () => [CURRENT_HEADING, reassignmentJson(current), '', PROPOSED_HEADING, reassignmentJson(proposed)]);
   const differences = now.flatMap((partition, at) => differenceOf(partition, proposed[at]?.replicas ?? []) ?? []);
   io.err(`${summary(differences, now.length)}\n`);
 }

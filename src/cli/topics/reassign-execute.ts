@@ -16,7 +16,13 @@ import { BROKER_COMMAND_CONFIG } from '../connection/broker-login.ts';
 import { withAdmin } from '../connection/cluster-access.ts';
 import { option } from '../options.ts';
 import { differenceTable, printedNotices } from './reassign-text.ts';
-import { IGNORE_LOG_DIRS, PLAN_FILE, readReassignment, reassignmentJson } from './reassignment-file.ts';
+import {
+  CURRENT_HEADING,
+  IGNORE_LOG_DIRS,
+  PLAN_FILE,
+  readReassignment,
+  reassignmentJson,
+} from './reassignment-file.ts';
 
 export const EXECUTE = [
   YES,
@@ -62,7 +68,7 @@ export async function executeReassignment({ io, print }: CliContext, options: Ex
     io.err(`note: to undo this: quorate partitions reassign execute --reassignment-json-file ${rollbackFile}\n`);
     await startReassignment(admin, differences, allowsOtherFactor);
     print({ changes: data, rollbackFile, dryRun }, () => [
-      'Current partition replica assignment',
+      CURRENT_HEADING,
       '',
       reassignmentJson(before),
       '',

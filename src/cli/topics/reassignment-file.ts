@@ -33,6 +33,10 @@ const MOVE = z.object({
 const REASSIGNMENT = z.object({ version: VERSION, partitions: z.array(MOVE).min(1) });
 const REASSIGNMENT_EXAMPLE = '{"version":1,"partitions":[{"topic":"t","partition":0,"replicas":[1,2]}]}';
 
+/** The headings in the output of `generate` and `execute`, which are those of Kafka's tool. */
+export const CURRENT_HEADING = 'Current partition replica assignment';
+export const PROPOSED_HEADING = 'Proposed partition reassignment configuration';
+
 export function readTopicsToMove(file: string): readonly string[] {
   const names = readJsonFile(file, TOPICS, TOPICS_EXAMPLE).topics.map(({ topic }) => topic);
   const twice = firstDuplicate(names);
@@ -45,7 +49,7 @@ export function readReassignment(
   file: string,
   options: OptionsOf<[typeof IGNORE_LOG_DIRS]>,
 ): readonly PartitionReplicas[] {
-  const { partitions } = readJsonFile(file, REASSIGNMENT, REASSIGNMENT_EXAMPLE);
+  const { partitions } = readJsonFile(file, REASSIGNMENT, REASSIGNMENT_EXAMPLE, planIn);
   checkOnce(file, partitions);
   for (const { replicas, ...partition } of partitions) {
     const twice = firstDuplicate(replicas);
@@ -59,6 +63,17 @@ export function readReassignment(
     );
   }
   return partitions.map(({ topic, partition, replicas }) => ({ topic, partition, replicas })).sort(byName);
+}
+
+/** The plan in the saved output of `generate` is the proposal. Any other text must be a plan as a whole. */
+function planIn(text: string): string {
+  const lines = text.split('\n').map((line) => line.trim());
+  const proposal = lines.indexOf(PROPOSED_HEADING);
+  if (proposal >= 0) return lines.slice(proposal + 1).join('\n');
+  if (!lines.includes(CURRENT_HEADING)) return text;
+  throw new Error(
+    'it is saved output without a proposal. To go back to the replicas in it, keep only its line of JSON',
+  );
 }
 
 /** The partitions for an election. */

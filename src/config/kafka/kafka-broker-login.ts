@@ -1,7 +1,7 @@
 /** Reads from a Kafka server's .properties file how its broker connects to other brokers and to controllers. */
 import { isSaslMechanism, SASL_MECHANISMS, type SaslUser } from '../../base/sasl.ts';
 import type { CertificateFiles } from '../config.ts';
-import { configError, shown } from '../config-problem.ts';
+import { configError } from '../config-problem.ts';
 import { ENVIRONMENT } from '../environment/environment-source.ts';
 import { type HostEnvironment, thisMachine, workingDirectoryOf } from '../host-environment.ts';
 import { withPaths } from '../listeners.ts';
@@ -9,7 +9,7 @@ import { isKafkaFile, readConfigFile } from '../load-config.ts';
 import type { KafkaClient } from './kafka-client.ts';
 import type { KafkaFile } from './kafka-file.ts';
 import { openKafkaFile } from './kafka-input.ts';
-import { readLogins, requireUser, serverSections } from './kafka-logins.ts';
+import { mechanismText, readLogins, requireUser, serverSections } from './kafka-logins.ts';
 import { readHostCheck, readStores } from './kafka-stores.ts';
 
 const LISTENER_KEY = 'inter.broker.listener.name';
@@ -107,9 +107,9 @@ function prefixOf(listener: string): string {
 }
 
 function readUser(file: KafkaFile, listener: string, mechanismKey: string): SaslUser | null {
-  const mechanism = file.value(mechanismKey) ?? 'GSSAPI';
-  if (!isSaslMechanism(mechanism)) {
-    file.refuse(mechanismKey, `is ${shown(mechanism)}; Quorate can log in with ${SASL_MECHANISMS.join(', ')}`);
+  const mechanism = file.value(mechanismKey);
+  if (mechanism === null || !isSaslMechanism(mechanism)) {
+    file.refuse(mechanismKey, `${mechanismText(mechanism)}; Quorate can log in with ${SASL_MECHANISMS.join(', ')}`);
     return null;
   }
   const key = `${prefixOf(listener)}${mechanism.toLowerCase()}.sasl.jaas.config`;

@@ -1,4 +1,7 @@
-/** Reads the file that Kafka's tools take with `--command-config`: the TLS settings and the login of a client. */
+/**
+ * Reads the file that Kafka's tools take with `--command-config`: the TLS settings and the login of a client. Where
+ * Java's keys are missing, those of librdkafka count.
+ */
 
 import { readFileSync } from 'node:fs';
 import { messageOf, QuorateError } from '../../base/error.ts';
@@ -11,7 +14,7 @@ import { withPaths } from '../listeners.ts';
 import { findStores } from './kafka-directories.ts';
 import { KafkaFile } from './kafka-file.ts';
 import { PROTOCOLS } from './kafka-keys.ts';
-import { readLogins, requireUser } from './kafka-logins.ts';
+import { mechanismText, readLogins, requireUser } from './kafka-logins.ts';
 import { readHostCheck, readStores } from './kafka-stores.ts';
 import { readProperties } from './properties-text.ts';
 
@@ -45,17 +48,36 @@ export function readKafkaClient(path: string, environment: Environment): KafkaCl
 }
 
 function certificates(file: KafkaFile, base: string): KafkaClient['tls'] {
-  const { keys: _, ...files } = readStores(file);
+  const { certificateFile, keyFile, keyPassword, caFile } = readStores(file);
+  const authorities = file.value('ssl.ca.location');
+  const files = {
+    certificateFile: certificateFile ?? file.value('ssl.certificate.location'),
+    keyFile: keyFile ?? file.value('ssl.key.location'),
+    keyPassword,
+    // With `probe`, librdkafka trusts the system's authorities, as this client does without a file.
+    caFile: caFile ?? (authorities === 'probe' ? null : authorities),
+  };
   return { ...withPaths(files, base), checkHostName: readHostCheck(file).checkHostName };
 }
 
 function user(file: KafkaFile): SaslUser | null {
-  const mechanism = file.value('sasl.mechanism') ?? 'GSSAPI';
-  if (!isSaslMechanism(mechanism)) {
-    file.refuse('sasl.mechanism', `is ${shown(mechanism)}; allowed: ${SASL_MECHANISMS.join(', ')}`);
+  const mechanismKey =
+    !file.isSet('sasl.mechanism') && file.isSet('sasl.mechanisms') ? 'sasl.mechanisms' : 'sasl.mechanism';
+  const mechanism = file.value(mechanismKey);
+  if (mechanism === null || !isSaslMechanism(mechanism)) {
+    file.refuse(mechanismKey, `${mechanismText(mechanism)}; allowed: ${SASL_MECHANISMS.join(', ')}`);
     return null;
   }
   const key = 'sasl.jaas.config';
+  if (!file.isSet(key) && (file.isSet('sasl.username') || file.isSet('sasl.password'))) {
+    const [name, password] = [file.value('sasl.username'), file.value('sasl.password')];
+    if (name !== null && password !== null) return { mechanism, name, password };
+    file.refuse(
+      name === null ? 'sasl.username' : 'sasl.password',
+      'is missing; a login needs both a user and a password',
+    );
+    return null;
+  }
   const logins = readLogins(file, key, ['KafkaClient']);
   if (logins === null) return null;
   if (logins.modules.some(({ options }) => options.get('tokenauth') === 'true')) {

@@ -128,7 +128,12 @@ export class KafkaFile {
     // A placeholder that could not be replaced has already been reported.
     const filled = this.#filled.get(key);
     if (filled === null) return;
-    this.problems.push(problem([key], filled?.unfilled === undefined ? message : `${message} (${filled.unfilled})`));
+    const { cutOffLine, variable } = this.#properties.get(key) ?? {};
+    const cause =
+      cutOffLine === undefined || variable !== null
+        ? message
+        : `ends in line ${cutOffLine}, because a blank follows the backslash there; remove the blank`;
+    this.problems.push(problem([key], filled?.unfilled === undefined ? cause : `${cause} (${filled.unfilled})`));
   }
 
   warn(key: string, message: string): void {

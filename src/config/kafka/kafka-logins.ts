@@ -5,6 +5,7 @@
 import { readFileSync } from 'node:fs';
 import { messageOf } from '../../base/error.ts';
 import type { NamedPassword } from '../../base/sasl.ts';
+import { shown } from '../config-problem.ts';
 import type { Environment } from '../environment/placeholders.ts';
 import { type LoginModule, readJaas, readJaasSections } from './jaas.ts';
 import type { KafkaFile } from './kafka-file.ts';
@@ -28,6 +29,11 @@ export interface Logins {
   readonly modules: readonly LoginModule[];
   /** The section and the file that have them, for messages; null: they are not from a JAAS file. */
   readonly section: string | null;
+}
+
+/** What a key says about the mechanism of a login, for the message that rejects it. */
+export function mechanismText(mechanism: string | null): string {
+  return mechanism === null ? 'is not given, which means GSSAPI' : `is ${shown(mechanism)}`;
 }
 
 /** The sections of a JAAS file that count for a listener. */

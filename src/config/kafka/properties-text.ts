@@ -11,6 +11,8 @@ export interface Property {
   readonly valuePlace: Place;
   /** It has `\u` without four hexadecimal digits, for which Java rejects the whole file. */
   readonly hasBadEscape?: boolean;
+  /** Its last line, if that ends in a backslash and blanks. Such a line looks continued, but is not. */
+  readonly cutOffLine?: number;
 }
 
 /** Blanks, a key up to the first blank or separator that is not escaped, and the separator. */
@@ -38,6 +40,7 @@ export function readProperties(text: string): readonly Property[] {
       keyPlace: { line, column: indent + 1 },
       valuePlace: { line, column: beforeValue.length + 1 },
       hasBadEscape: /\\u(?![0-9A-Fa-f]{4})/.test(logical.replaceAll('\\\\', '')),
+      ...(looksContinued(logical) && { cutOffLine: index + 1 }),
     });
   }
   return properties;
@@ -63,6 +66,10 @@ function leadingBlanks(line: string): number {
 
 function endsWithOpenBackslash(line: string): boolean {
   return (/\\*$/.exec(line)?.[0].length ?? 0) % 2 === 1;
+}
+
+function looksContinued(line: string): boolean {
+  return endsWithOpenBackslash(line.trimEnd());
 }
 
 function unescaped(text: string): string {

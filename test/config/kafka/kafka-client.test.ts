@@ -37,7 +37,7 @@ test('reads client files for plaintext, certificates and passwords', () => {
 test('reports invalid settings with their position, without showing a password', () => {
   const sasl = 'security.protocol=SASL_PLAINTEXT';
   expect(() => read('security.protocol=TLS')).toThrow(/:1:19 security.protocol: is 'TLS'; allowed: PLAINTEXT, SSL/);
-  expect(() => read(sasl)).toThrow("sasl.mechanism: is 'GSSAPI'; allowed: PLAIN, SCRAM-SHA-256, SCRAM-SHA-512");
+  expect(() => read(sasl)).toThrow('sasl.mechanism: is not given, which means GSSAPI; allowed: PLAIN, SCRAM');
   expect(() => read(sasl, 'sasl.mechanism=PLAIN')).toThrow('sasl.jaas.config: names no login module');
   const broken = (): unknown => read(sasl, 'sasl.mechanism=PLAIN', `sasl.jaas.config=${PLAIN} password="hun"ter2";`);
   expect(broken).toThrow('sasl.jaas.config: cannot be read after password=…');
@@ -48,4 +48,26 @@ test('reports invalid settings with their position, without showing a password',
     "is 'BCFKS'",
   );
   expect(() => readKafkaClient(join(dir, 'none'), {})).toThrow('cannot read');
+});
+
+test("reads a client file with librdkafka's keys", () => {
+  const login = ['security.protocol=sasl_ssl', 'sasl.mechanisms=SCRAM-SHA-512', 'sasl.username=bob'];
+  const files = [
+    'ssl.ca.location=/tls/ca.pem',
+    'ssl.certificate.location=/tls/bob.pem',
+    'ssl.key.location=/tls/bob.key',
+  ];
+  expect(read(...login, 'sasl.password=hunter2', ...files)).toMatchObject({
+    tls: { caFile: '/tls/ca.pem', certificateFile: '/tls/bob.pem', keyFile: '/tls/bob.key' },
+    sasl: { mechanism: 'SCRAM-SHA-512', name: 'bob', password: 'hunter2' },
+  });
+  expect(() => read(...login)).toThrow('sasl.password: is missing');
+  expect(() => read(...login, 'sasl.mechanisms=OAUTHBEARER')).toThrow("sasl.mechanisms: is 'OAUTHBEARER'");
+});
+
+test('names the line in which a blank after a backslash has cut a value off', () => {
+  const lines = [`sasl.jaas.config=${PLAIN} \\`, '  username="bob" \\\t', '  password="hunter2";'];
+  expect(() => read('security.protocol=SASL_PLAINTEXT', 'sasl.mechanism=PLAIN', ...lines)).toThrow(
+    'sasl.jaas.config: ends in line 4, because a blank follows the backslash there',
+  );
 });
