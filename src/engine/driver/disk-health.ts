@@ -19,6 +19,8 @@ export class DiskHealth {
   readonly #context: Dependencies;
   readonly #flushes: FlushWatch;
   #spaceRetryMs = Number.POSITIVE_INFINITY;
+  /** A stall was logged, and no flush has ended since. */
+  #isStallLogged = false;
 
   constructor(context: Dependencies) {
     this.#context = context;
@@ -41,6 +43,7 @@ export class DiskHealth {
 
   /** Something has become durable. */
   flushProgressed(): void {
+    this.#isStallLogged = false;
     this.#flushes.progressed(this.#context.clock.monotonicMs(), this.#isDurable());
   }
 
@@ -80,7 +83,8 @@ export class DiskHealth {
     const { flushBoundMs } = options.timers;
     this.#flushes.progressed(now, false);
     if (!log.hasSpace) return; // A full disk is handled elsewhere.
-    report('warn', 'flush-stalled', { flushBoundMs, durableEndOffset: log.durableEndOffset });
+    if (!this.#isStallLogged) report('warn', 'flush-stalled', { flushBoundMs, durableEndOffset: log.durableEndOffset });
+    this.#isStallLogged = true;
     // Another voter may have a better disk.
     if (raft.ledEpoch === null || raft.status().voters.length <= 1) return;
     sometimes('driver: leader with a stalled disk resigns');

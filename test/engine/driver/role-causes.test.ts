@@ -85,6 +85,18 @@ test('a sole controller keeps leading when its disk stalls', () => {
   expect(node.events).toContain('flush-stalled');
 });
 
+test('a stall of the disk is logged once, and so is the next one', () => {
+  const node = new SingleNode();
+  node.addBroker(1);
+  for (const stalls of [1, 2]) {
+    node.submit({ kind: 'CheckHealth' });
+    node.settleWithoutDisk();
+    for (let step = 0; step < 3; step++) node.advanceWithoutDisk(10_000);
+    expect(node.events.filter((event) => event === 'flush-stalled')).toHaveLength(stalls);
+    node.settle();
+  }
+});
+
 test('a leader whose disk is full resigns with the cause no-space', () => {
   const node = new SingleNode();
   node.addBroker(1);

@@ -6,7 +6,7 @@ import { expect, test } from 'vitest';
 import type { Uuid } from '../../../src/base/uuid.ts';
 import { readBatches } from '../../../src/net/kafka/log/read-batches.ts';
 import { SmallCluster } from '../../engine/driver/small-cluster.ts';
-import { ask } from './following-broker.ts';
+import { ask, unfence } from './following-broker.ts';
 
 const LOG = 'AAAAAAAAAAAAAAAAAAAAAQ' as Uuid;
 
@@ -42,4 +42,16 @@ test('shows the leader under another id only to a broker that has the same id', 
   const other = 2_147_483_647 - leader;
   expect(fetched(leader)).toEqual({ named: other, reachedAs: [other], leaders: [other] });
   expect(fetched(101)).toEqual({ named: leader, reachedAs: [leader], leaders: [leader] });
+});
+
+test('lists the leader only once in Metadata, as a broker, if its node has one', () => {
+  const cluster = new SmallCluster([1], []);
+  const listed = (): unknown => {
+    const { brokers, controllerId } = ask(cluster, 'Metadata', 12, { topics: null });
+    return { ids: brokers.map(({ nodeId }) => nodeId).sort(), controllerId };
+  };
+  unfence(cluster, 2);
+  expect(listed()).toEqual({ ids: [1, 2], controllerId: 1 });
+  unfence(cluster, 1);
+  expect(listed()).toEqual({ ids: [1, 2], controllerId: 1 });
 });

@@ -109,7 +109,9 @@ export function withNodes(
       done(brokers, brokers[0]?.nodeId ?? -1);
       return;
     }
-    done([...brokers, { nodeId: leader.id, ...endpoint, rack: null, isFenced: false }], leader.id);
+    // Clients keep one address for each id. If the leader's node has a running broker, they need the broker's.
+    const isListed = brokers.some(({ nodeId }) => nodeId === leader.id);
+    done(isListed ? brokers : [...brokers, { nodeId: leader.id, ...endpoint, rack: null, isFenced: false }], leader.id);
   });
 }
 
