@@ -292,12 +292,13 @@ describe.skipIf(CHROMIUM === null)('console', () => {
     await page.getByRole('button', { name: 'Rebalance the partitions' }).click();
     await page.getByLabel('Throttle').fill('2.5');
     await page.keyboard.press('Enter');
-    await page.getByText('The plan changes 4 partitions and copies 4 replicas (4.0 GB).').waitFor();
+    await page.getByText('The plan changes 4 partitions and copies 4 replicas (3.7 GiB).').waitFor();
     await takePicture(page, 'rebalance');
     expect(await violations(page)).toEqual([]);
     await page.getByRole('button', { name: 'Start the job' }).click();
     await page.getByRole('dialog').getByRole('progressbar').waitFor();
-    const wanted = { kind: 'rebalance', throttle: 2_500_000, ignoresRacks: false };
+    await page.getByRole('dialog').getByText('about 12 min left').waitFor();
+    const wanted = { kind: 'rebalance', throttle: 2.5 * 2 ** 20, ignoresRacks: false };
     expect(server.changes).toEqual([
       { ...wanted, dryRun: true },
       { ...wanted, planId: 'shown', dryRun: false },

@@ -31,7 +31,7 @@ const FINAL: ReadonlySet<string> = new Set([
 const SPACING_MS = 1_000;
 /** How often to refresh responses that come from other controllers or brokers, or that the server caches briefly. */
 const OLDER_MS = 5_000;
-const MAY_BE_OLDER = /^\/api\/(audit|elections|kafka|move|partitions)\b/;
+const MAY_BE_OLDER = /^\/api\/(audit|elections|job-pace|kafka|move|partitions)\b/;
 const TIMEOUT_MS = 15_000;
 /** The plan of a move job in a large cluster takes longer. */
 const CHANGE_TIMEOUT_MS = 120_000;

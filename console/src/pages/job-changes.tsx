@@ -9,7 +9,7 @@ import { sentence } from '../words/verdict.ts';
 import { Change, type ChangeDraft, Field, type Fields } from './changes.tsx';
 import { JobProgress } from './job-progress.tsx';
 
-const MEGABYTE = 1_000_000;
+const MEBIBYTE = 2 ** 20;
 
 type JobFields = Pick<Extract<ChangeDraft, { readonly kind: 'rebalance' }>, 'throttle' | 'ignoresRacks'>;
 
@@ -22,13 +22,13 @@ function JobChange(props: {
 }): JSX.Element {
   const { read, children, ...dialog } = props;
   const readAll = (fields: Fields): ChangeDraft =>
-    read({ throttle: Math.round(Number(fields.throttle) * MEGABYTE), ignoresRacks: 'racks' in fields }, fields);
+    read({ throttle: Math.round(Number(fields.throttle) * MEBIBYTE), ignoresRacks: 'racks' in fields }, fields);
   return (
     <Change {...dialog} verb="Start the job" read={readAll} details={detailsOf}>
       {children}
       <Field label="Throttle" name="throttle" type="number" min="0.01" step="any" placeholder="no limit" />
       <p class="none">
-        MB per second for each broker. It must be more than producers write, times the number of replicas.
+        MiB per second for each broker. It must be more than producers write, times the number of replicas.
       </p>
       <Field label="Ignore racks" name="racks" type="checkbox" />
     </Change>

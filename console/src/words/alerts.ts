@@ -56,7 +56,7 @@ export function alertsOf({ partitions, brokers, verdict }: Overview): readonly A
     {
       count: fenced,
       what: `${fenced === 1 ? 'broker' : 'brokers'} fenced`,
-      meaning: 'Fenced brokers lead no partitions and serve no clients.',
+      meaning: fencedText(brokers),
       href: '/brokers?state=fenced',
       tone: 'bad',
     },
@@ -74,6 +74,13 @@ export function alertsOf({ partitions, brokers, verdict }: Overview): readonly A
 /** `3 partitions offline` */
 export function nameOf({ count, what }: Alert): string {
   return counted(count, what, what);
+}
+
+function fencedText({ fenced, fencedIds }: Overview['brokers']): string {
+  const ids = `${fencedIds.join(', ')}${fenced > fencedIds.length ? ' and more' : ''}`;
+  return fenced === 1
+    ? `Broker ${ids} leads no partitions and serves no clients.`
+    : `Brokers ${ids} lead no partitions and serve no clients.`;
 }
 
 function partition(count: number): string {

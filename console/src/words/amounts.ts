@@ -1,4 +1,5 @@
 /** Formats numbers and durations. Pure. */
+import { bytesText } from '../../../src/base/text/amount-text.ts';
 
 const WHOLE = new Intl.NumberFormat('en');
 const SECOND = 1_000;
@@ -16,12 +17,9 @@ export function counted(value: number, one: string, many: string = `${one}s`): s
   return `${count(value)} ${value === 1 ? one : many}`;
 }
 
-/** `583 B`, `1.2 MB`: in steps of 1,000 */
+/** `583 B`, `1.2 MiB`: as the command line prints it */
 export function size(bytes: number): string {
-  const units = ['B', 'kB', 'MB', 'GB', 'TB', 'PB'];
-  const step = Math.min(units.length - 1, Math.floor(Math.log10(Math.max(1, bytes)) / 3));
-  const value = bytes / 1_000 ** step;
-  return `${step === 0 || value >= 100 ? Math.round(value) : value.toFixed(1)} ${units[step]}`;
+  return bytesText(bytes);
 }
 
 /** A short time with its unit: `0.42 ms`, `3.1 ms`, `128 ms`, `2.4 s`. */

@@ -15,7 +15,11 @@ export interface Copy extends TopicPartition {
   readonly sizes: { readonly copied: number; readonly leader: number } | null;
 }
 
-export async function measureCopies(admin: Admin, job: MoveJobDescription, sizesOf: SizesOf): Promise<readonly Copy[]> {
+export async function measureCopies(
+  admin: Pick<Admin, 'execute'>,
+  job: MoveJobDescription,
+  sizesOf: SizesOf,
+): Promise<readonly Copy[]> {
   const copies = job.movesInProgress.flatMap((move) => {
     const { topic, partition, bytes } = move;
     const added = gainedBy(move);

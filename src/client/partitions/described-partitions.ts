@@ -26,7 +26,7 @@ export type NamedPartition = PartitionDescription & { readonly topic: string };
  * `mayBeMissing`.
  */
 export async function describedPartitions(
-  admin: Admin,
+  admin: Pick<Admin, 'execute'>,
   topics: Iterable<string>,
   mayBeMissing = false,
 ): Promise<ReadonlyMap<string, NamedPartition>> {

@@ -106,6 +106,8 @@ export interface Overview extends WithCommandLine {
   readonly brokers: {
     readonly registered: number;
     readonly fenced: number;
+    /** The first ten, in ascending order. */
+    readonly fencedIds: readonly number[];
     readonly kind: 'native' | 'kafka' | null;
   };
   readonly samples: Samples;
@@ -254,6 +256,14 @@ export interface Jobs extends WithCommandLine {
   /** Newest first. */
   readonly jobs: readonly Job[];
   readonly decommissionedBrokerIds: readonly number[];
+}
+
+/** GET /api/job-pace: how long the running job will take, from what it has done between such requests. */
+export interface JobPace extends WithCommandLine {
+  /** null: no job runs. */
+  readonly jobId: number | null;
+  /** null: not known yet, or the job does not end at this rate. */
+  readonly secondsLeft: number | null;
 }
 
 export interface Healing extends WithCommandLine {

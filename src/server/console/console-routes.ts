@@ -7,11 +7,13 @@ import * as admin from './admin-views.ts';
 import { auditRoute } from './audit-view.ts';
 import { BrokersView } from './brokers-view.ts';
 import { makeChange } from './changes.ts';
+import { withCommandLine } from './command-line.ts';
 import { ConsoleClient, type ConsoleReader } from './console-client.ts';
 import type { ControllerNode } from './console-node.ts';
 import { electionsView } from './elections-view.ts';
 import { KafkaViews } from './kafka/kafka-views.ts';
 import { logPage } from './log-view.ts';
+import { JobPaceMeter } from './maintenance/job-pace.ts';
 import { JobPlanner } from './maintenance/job-planner.ts';
 import { healingView, jobsView } from './maintenance/jobs-view.ts';
 import { replicasView } from './maintenance/replicas-view.ts';
@@ -35,9 +37,14 @@ export function consoleRoutes(node: ControllerNode): readonly Route[] {
   const slices = new Slices();
   const kafka = new KafkaViews(node);
   const planner = new JobPlanner(kafka);
+  const pace = new JobPaceMeter(client, () => performance.now());
   return [
     ...metadataRoutes(client, slices, kafka),
     reading('/api/healing', [], () => healingView(client)),
+    reading('/api/job-pace', [], async (_query, _named, request) => ({
+      ...(await pace.measure(kafka.sizesOf(request))),
+      ...withCommandLine(node, 'jobs', 'follow'),
+    })),
     auditRoute(client),
     reading('/api/elections', ['from', 'to'], electionsView(client)),
     reading('/api/log', ['before', 'after', 'limit', 'type', 'text', 'noOps'], (query) => logPage(node, slices, query)),

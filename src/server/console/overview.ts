@@ -3,9 +3,12 @@ import type { Overview, Verdict } from './api.ts';
 import { withCommandLine } from './command-line.ts';
 import { type ConsoleNode, leaderOf } from './console-node.ts';
 
+const MAX_FENCED_IDS = 10;
+
 export function overviewOf(node: ConsoleNode, verdict: Verdict | null): Overview {
   const { state, raft } = node.driver.inspect();
   const brokers = state.brokers.all();
+  const fencedIds = brokers.flatMap(({ brokerId, fenced }) => (fenced ? [brokerId] : [])).sort((a, b) => a - b);
   return {
     clusterId: node.service.status().clusterId,
     verdict,
@@ -15,7 +18,8 @@ export function overviewOf(node: ConsoleNode, verdict: Verdict | null): Overview
     partitions: node.metrics.survey.counts(),
     brokers: {
       registered: brokers.length,
-      fenced: brokers.filter(({ fenced }) => fenced).length,
+      fenced: fencedIds.length,
+      fencedIds: fencedIds.slice(0, MAX_FENCED_IDS),
       kind: state.brokers.clusterKind(),
     },
     samples: node.metrics.samples(),

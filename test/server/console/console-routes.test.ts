@@ -85,6 +85,7 @@ describe('maintenance', () => {
 
   test('lists no jobs and no decommissioned brokers in a new cluster', async () => {
     expect(await get<Jobs>('/api/jobs')).toMatchObject({ jobs: [], decommissionedBrokerIds: [] });
+    expect(await get('/api/job-pace')).toMatchObject({ jobId: null, secondsLeft: null });
   });
 
   test('finds no changes of an unknown topic, and says how far back the audit log reaches', async () => {
@@ -105,7 +106,7 @@ describe('overview, quorum and elections', () => {
 
   test('the overview counts brokers, topics and partitions, and names the leader and its start time', async () => {
     const body = await get<Overview>('/api/overview');
-    expect(body).toMatchObject({ voters: 1, topics: 3, brokers: { registered: 3, fenced: 1 } });
+    expect(body).toMatchObject({ voters: 1, topics: 3, brokers: { registered: 3, fenced: 1, fencedIds: [103] } });
     expect(body.partitions).toMatchObject({ total: 6, offline: 0 });
     expect(body.leader).toMatchObject({ id: 1, epoch: body.asOf.epoch });
     expect(body.leader?.sinceMs).toBeLessThanOrEqual(body.asOf.wallMs);

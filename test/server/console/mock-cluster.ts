@@ -139,7 +139,7 @@ export class MockCluster {
 
   overview(): Overview {
     const { leaderId, epoch, leaderSinceMs } = this;
-    const fenced = this.brokers.filter(({ state }) => state === 'fenced').length;
+    const fencedIds = this.brokers.flatMap(({ id, state }) => (state === 'fenced' ? [id] : []));
     const sum = (of: (topic: TopicRow) => number): number => this.topics.reduce((total, topic) => total + of(topic), 0);
     return {
       asOf: this.asOf(),
@@ -156,7 +156,7 @@ export class MockCluster {
         notPreferred: sum(({ notPreferred }) => notPreferred),
         countedMs: Date.now(),
       },
-      brokers: { registered: this.brokers.length, fenced, kind: 'kafka' },
+      brokers: { registered: this.brokers.length, fenced: fencedIds.length, fencedIds, kind: 'kafka' },
       samples: this.#samples(),
       command: 'quorate cluster health --bootstrap-server 127.0.0.1:19091',
     };

@@ -5,6 +5,7 @@ import type {
   ChangeResult,
   Healing,
   Job,
+  JobPace,
   Jobs,
   Page,
   StopCheck,
@@ -80,6 +81,7 @@ export function maintenanceResponses(
     get('/api/kafka/disks/:id', disks),
     get('/api/audit', audit),
     get('/api/jobs', (): Jobs => ({ ...about('jobs list'), jobs: [job], decommissionedBrokerIds: [103] })),
+    get('/api/job-pace', (): JobPace => ({ ...about('jobs follow'), jobId: 1, secondsLeft: 720 })),
     get('/api/stop-check/:id', check),
   ];
 }

@@ -6,7 +6,7 @@ import { placeOf, rowsOf, spanOf, stepsOf } from '../../../console/src/picture/l
 import { cellOf } from '../../../console/src/picture/partition-cells.ts';
 import { roundUp } from '../../../console/src/picture/round-up.ts';
 import { spanSince, timeSteps } from '../../../console/src/picture/time-axis.ts';
-import { count, counted, duration, shortTime } from '../../../console/src/words/amounts.ts';
+import { count, counted, duration, shortTime, size } from '../../../console/src/words/amounts.ts';
 import { groupsOf } from '../../../console/src/words/record-groups.ts';
 import { headlineOf, sentence } from '../../../console/src/words/verdict.ts';
 import type { Overview } from '../../../src/server/console/api.ts';
@@ -33,6 +33,20 @@ describe('text formatting', () => {
       '2 directories',
     ]);
     expect(['its disk is slow', 'Really?'].map(sentence)).toEqual(['Its disk is slow.', 'Really?']);
+  });
+
+  test('shows sizes in the units of the command line', () => {
+    expect([583, 300 * 1024].map(size)).toEqual(['583 B', '300.0 KiB']);
+  });
+
+  test('the overview names the fenced brokers', () => {
+    const cluster = new MockCluster({ controllers: 3, topics: 0 });
+    const meanings = (): string[] =>
+      headlineOf(cluster.overview(), cluster.tick(), null).alerts.map(({ meaning }) => meaning);
+    cluster.fenceBroker(102);
+    expect(meanings()).toEqual(['Broker 102 leads no partitions and serves no clients.']);
+    cluster.fenceBroker(101);
+    expect(meanings()).toEqual(['Brokers 101, 102 lead no partitions and serve no clients.']);
   });
 
   test('the headline prefers a lost connection, then a missing leader, then the last health check', () => {
