@@ -7,6 +7,7 @@ import { isatty } from 'node:tty';
 import { systemCodeOf } from '../base/error.ts';
 import type { Admin, OpenAdminOptions } from '../client/admin.ts';
 import { systemRandom } from '../client/system-random.ts';
+import { systemUser } from '../client/system-user.ts';
 import { ownVersion } from '../server/runtime/own-version.ts';
 import { standardStream } from '../server/runtime/standard-stream.ts';
 import { writeWhole } from '../server/runtime/write-whole.ts';
@@ -66,7 +67,14 @@ const UNREACHABLE_AFTER_MS = 5000;
 async function openAdmin({ bootstrap, timeoutMs, tls, sasl }: OpenAdminOptions): Promise<Admin> {
   const { AdminClient } = await import('../client/admin-client.ts');
   const unreachableAfterMs = Math.min(UNREACHABLE_AFTER_MS, timeoutMs);
-  return AdminClient.connect({ bootstrap, timeoutMs, unreachableAfterMs, ...(tls && { tls }), ...(sasl && { sasl }) });
+  return AdminClient.connect({
+    bootstrap,
+    timeoutMs,
+    unreachableAfterMs,
+    systemUser: systemUser(),
+    ...(tls && { tls }),
+    ...(sasl && { sasl }),
+  });
 }
 
 async function openBrokers(): ReturnType<CliIo['openBrokers']> {

@@ -1,8 +1,10 @@
 /** Carries the requests of an AdminClient: it runs `AdminCore` on real connections, and makes the single calls. */
+import { concatenated } from '../base/bytes.ts';
 import { type ErrorCode, errorOf, type Failure, isFailure, QuorateError, throwFailure } from '../base/error.ts';
 import type { BoundUse } from '../base/limiter.ts';
 import { withUpgradeAdvice } from '../schema/command-frames.ts';
 import type { CommandResult } from '../schema/descriptions.ts';
+import { encodeContext } from '../schema/request-context.ts';
 import { AdminConnection } from './admin-connection.ts';
 import type { ExecuteOptions } from './call-options.ts';
 import { ClientSecurity, type SecurityOptions } from './client-tls.ts';
@@ -35,10 +37,16 @@ export class AdminCalls {
   readonly #connections = new Map<LinkNumber, AdminConnection>();
   readonly #waiting = new Map<number, Waiting>();
   readonly #closing = new AbortController();
+  /** What this client says about itself; null: nothing. */
+  readonly #context: Uint8Array | null;
   #lastNumber = 0;
 
   /** `onProblem` is called for problems that make no request fail. Throws INVALID_ARGUMENT. */
-  constructor(options: AdminCoreOptions & SecurityOptions, onProblem: (problem: Failure) => void) {
+  constructor(
+    { systemUser, ...options }: AdminCoreOptions & SecurityOptions & { readonly systemUser?: string },
+    onProblem: (problem: Failure) => void,
+  ) {
+    this.#context = systemUser === undefined ? null : encodeContext(systemUser);
     this.#core = new AdminCore(options, systemRandom);
     this.#security = new ClientSecurity(options, onProblem);
   }
@@ -140,7 +148,10 @@ export class AdminCalls {
 
   #open(link: LinkNumber, address: string): void {
     const events = {
-      open: () => this.#loop.post({ kind: 'linkOpen', link }),
+      open: () => {
+        if (this.#context !== null) this.#connections.get(link)?.sendContext(this.#context);
+        this.#loop.post({ kind: 'linkOpen', link });
+      },
       lost: (why: Failure, isForeign: boolean) => this.#loop.post(lostLink(link, why, isForeign)),
       onResult: (number: number, result: CommandResult) => this.#loop.post({ kind: 'answer', link, number, result }),
     };
@@ -160,7 +171,8 @@ export class AdminCalls {
       response({ kind: 'failed', failure: call, leader: null });
       return;
     }
-    void connection?.call(call.method, call.bytes, this.#core.options.silenceTimeoutMs, (bytes) => {
+    const sent = this.#context === null ? call.bytes : concatenated([call.bytes, this.#context]);
+    void connection?.call(call.method, sent, this.#core.options.silenceTimeoutMs, (bytes) => {
       if ('failure' in bytes) {
         response({ kind: 'failed', ...lostOrRefused(request, bytes) });
         return;

@@ -81,6 +81,8 @@ import {
 export interface AdminClientOptions extends AdminCoreOptions, SecurityOptions {
   /** Called for problems that make no command fail, such as an invalid new certificate. For logs. */
   readonly onTrouble?: (failure: Failure) => void;
+  /** The person who runs this client, as a hint in the audit log. Nothing checks it. Default: none. */
+  readonly systemUser?: string;
 }
 
 /** A topic to create, like {@link NewTopic}, but only its name is required. */

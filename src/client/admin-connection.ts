@@ -23,7 +23,7 @@ export class AdminConnection {
   readonly #maxRequestBytes: number;
   readonly #frames: FramedConnection;
   /** Sends the commands: as frames, or else by gRPC. */
-  #commands: Pick<ControllerConnection, 'send' | 'close'>;
+  #commands: Pick<ControllerConnection, 'send' | 'sendContext' | 'close'>;
   /** null: not needed yet. */
   #grpc: ControllerConnection | null = null;
   #wasEstablished = false;
@@ -66,6 +66,11 @@ export class AdminConnection {
   /** Sends a command. Call this only after `open`. `number` must increase with every command. */
   send(number: number, command: Command): void {
     this.#commands.send(number, command);
+  }
+
+  /** Sends the client's context for the commands that follow. Call this only after `open`. */
+  sendContext(context: Uint8Array): void {
+    this.#commands.sendContext(context);
   }
 
   /** See {@link ControllerConnection.call}. */

@@ -69,6 +69,11 @@ export class ControllerConnection {
     this.#pipelines.send(number, command);
   }
 
+  /** See {@link Pipelines.sendContext}. */
+  sendContext(context: Uint8Array): void {
+    this.#pipelines.sendContext(context);
+  }
+
   /**
    * A single call with encoded messages. `done` is not called after the connection has ended: its owner is notified
    * instead.

@@ -73,6 +73,11 @@ export class Pipelines {
     queueMicrotask(() => this.#onResult(number, result));
   }
 
+  /** Sends the client's context, which holds for the commands that follow. */
+  sendContext(context: Uint8Array): void {
+    this.#streams.commands.sendAlone(context);
+  }
+
   /** Reads a frame of responses. */
   receive(name: CommandStreamName, frame: Uint8Array): void {
     const results = orFailure(() => decodeResultFrame(name, frame));
@@ -107,6 +112,11 @@ class Pipeline {
     this.#lastNumber = number;
     this.#frame.push(bytes);
     this.#frameBytes += bytes.length;
+  }
+
+  sendAlone(bytes: Uint8Array): void {
+    this.#flush();
+    this.#write(asBuffer(bytes));
   }
 
   #flush(): void {

@@ -1,5 +1,5 @@
 /** The audit log of a controller: who changed what, and when. */
-import { bool, nodeId, optional, repeated, string, uint32, uint64 } from './fields.ts';
+import { absentAs, bool, nodeId, optional, repeated, string, uint32, uint64 } from './fields.ts';
 import { message } from './message.ts';
 
 /** A change that a client made to one resource. */
@@ -18,6 +18,8 @@ export interface AuditEntry {
   readonly detail: string | null;
   /** The request timed out or the controller lost its leadership, so the change may not have been made. */
   readonly isUncertain: boolean;
+  /** The user of the operating system, if the client named one. It is a hint: nothing checks it. */
+  readonly systemUser?: string;
 }
 
 const auditEntry = message<AuditEntry>({
@@ -28,13 +30,14 @@ const auditEntry = message<AuditEntry>({
   resource: [5, string],
   detail: [6, optional(string)],
   isUncertain: [7, bool],
+  systemUser: [8, absentAs(undefined, string)],
 });
 
 /** Selects the entries that match all of its conditions. */
 export interface AuditFilter {
   /** The name of a topic. Default null: any resource. */
   readonly topic?: string | null;
-  /** `User:name`. Default null: any client. */
+  /** `User:name`, which also matches that name as `systemUser`. Default null: any client. */
   readonly principal?: string | null;
   /** The earliest time, in milliseconds since 1970. Default: 0. */
   readonly sinceMs?: number;

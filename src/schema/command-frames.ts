@@ -12,6 +12,7 @@ import type { CommandResult } from './descriptions.ts';
 import { toFailure, toWireError } from './failures.ts';
 import { type Reader, skip, type ValueCodec } from './message.ts';
 import { failureOf, readBytes, readResponse, refuse } from './refuse.ts';
+import { CONTEXT_TAG, readSystemUser } from './request-context.ts';
 import { errorWithLeader } from './shared.ts';
 import { LENGTH_DELIMITED, VARINT } from './wire-types.ts';
 
@@ -77,9 +78,13 @@ export function decodeCommandFrame(stream: CommandStreamName, bytes: Uint8Array)
 
 /**
  * Like {@link decodeCommandFrame}, in steps: each call of the result reads one command, or a part of a large one and
- * returns 'unfinished'. It returns null at the end.
+ * returns 'unfinished'. It returns null at the end. `onSystemUser` gets the user in the frame's context.
  */
-export function commandCursor(stream: CommandStreamName, bytes: Uint8Array): CommandCursor {
+export function commandCursor(
+  stream: CommandStreamName,
+  bytes: Uint8Array,
+  onSystemUser?: (name: string | null) => void,
+): CommandCursor {
   const reader = boundedReader(bytes);
   let open: { readonly item: Item; readonly read: () => Command | Failure | null } | null = null;
   const next: CommandCursor = () => {
@@ -89,7 +94,8 @@ export function commandCursor(stream: CommandStreamName, bytes: Uint8Array): Com
       if (tag === ITEM_TAG) {
         const item = openItem(reader);
         open = { item, read: commandSteps(stream, reader, item) };
-      } else skip(reader, tag, null);
+      } else if (tag === CONTEXT_TAG && onSystemUser !== undefined) onSystemUser(readSystemUser(reader));
+      else skip(reader, tag, null);
     }
     const command = open.read();
     if (command === null) return 'unfinished';

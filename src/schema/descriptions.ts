@@ -47,6 +47,8 @@ export interface Origin {
   readonly principal: string | null;
   /** host:port. */
   readonly address: string | null;
+  /** The user of the operating system, as the client names it. It is only a hint for logs. */
+  readonly systemUser?: string;
 }
 
 export interface FinalizedFeatures {

@@ -5,7 +5,7 @@ import { MAX_INT32 } from '../../base/ids.ts';
 import { textTable } from '../../base/text/text-table.ts';
 import { timeText } from '../../base/text/time-text.ts';
 import { collectAudit, type MergedAudit } from '../../client/collect-audit.ts';
-import type { AuditQuery } from '../../schema/audit.ts';
+import type { AuditEntry, AuditQuery } from '../../schema/audit.ts';
 import type { CliContext } from '../cli-context.ts';
 import { type Definition, type OptionsOf, runs } from '../command.ts';
 import { withAdmin } from '../connection/cluster-access.ts';
@@ -51,9 +51,11 @@ function parseSince(text: string): (nowMs: number) => number {
 function entryLines({ entries, warnings }: MergedAudit): string[] {
   if (entries.length === 0)
     return [`No changes found${warnings.length > 0 ? ' on the controllers that returned their log' : ''}.`];
+  const hasHints = entries.some(({ systemUser }) => systemUser !== undefined);
   return textTable(entries, {
     Time: (entry) => timeText(entry.wallMs),
     User: (entry) => printable(entry.principal),
+    ...(hasHints && { SystemUser: (entry: AuditEntry) => printable(entry.systemUser ?? null) }),
     Address: (entry) => printable(entry.address),
     Command: (entry) => `${entry.command}${entry.isUncertain ? ' (outcome unknown)' : ''}`,
     Resource: (entry) => printable(entry.resource),

@@ -24,6 +24,7 @@ const ENTRY = z.object({
   resource: z.string(),
   detail: TEXT,
   isUncertain: z.boolean(),
+  systemUser: z.string().exactOptional(),
 });
 
 export type AuditHeader = z.infer<typeof HEADER>;

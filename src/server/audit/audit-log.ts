@@ -94,7 +94,7 @@ export class AuditLog {
       (entry) =>
         entry.wallMs >= sinceMs &&
         (resource === null || entry.resource === resource) &&
-        (principal === null || entry.principal === principal),
+        (principal === null || isBy(entry, principal)),
     );
     const entries = limit === 0 ? matching : matching.slice(-limit);
     const omitted = matching.length - entries.length;
@@ -134,11 +134,12 @@ export class AuditLog {
     let [taken, finished] = [0, 0];
     for (const { wallMs, command, resources, origin, isUncertain } of this.#queue) {
       const [principal, address] = [cut(origin?.principal ?? null), cut(origin?.address ?? null)];
+      const hint = origin?.systemUser === undefined ? {} : { systemUser: origin.systemUser };
       for (; taken < limit; taken++) {
         const next = resources.next();
         if (next.done === true) break;
         const [resource, detail] = [cut(next.value.resource), cut(next.value.detail)];
-        this.#append({ wallMs, principal, address, command, resource, detail, isUncertain });
+        this.#append({ wallMs, principal, address, command, resource, detail, isUncertain, ...hint });
       }
       if (taken >= limit) break;
       finished++;
@@ -201,6 +202,10 @@ export class AuditLog {
   #warn(file: string, reason: string): void {
     this.#options.log('warn', 'audit-log-failed', { file, reason });
   }
+}
+
+function isBy({ principal, systemUser }: AuditEntry, wanted: string): boolean {
+  return principal === wanted || (systemUser !== undefined && `User:${systemUser}` === wanted);
 }
 
 /** Cuts between characters, so that the text stays valid Unicode. */

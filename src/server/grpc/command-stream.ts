@@ -70,7 +70,7 @@ export class CommandStream {
   readonly #broker: BrokerConnection;
   readonly #limits: GrpcLimits;
   readonly #caller: Caller | null;
-  readonly #origin: Origin;
+  #origin: Origin;
   readonly #shared: SharedByStreams;
   readonly #writer: StreamWriter;
   /** Each in one or more pieces. */
@@ -129,12 +129,19 @@ export class CommandStream {
 
   #receive(bytes: Buffer): void {
     if (this.#state !== 'open') return;
-    const frame = { next: commandCursor(this.#name, bytes), bytes: bytes.length + CHUNK_OVERHEAD_BYTES };
+    const frame = {
+      next: commandCursor(this.#name, bytes, this.#noteSystemUser),
+      bytes: bytes.length + CHUNK_OVERHEAD_BYTES,
+    };
     this.#frames.push(frame);
     this.#frameBytes += frame.bytes;
     this.#account.run(this.#step);
     this.#settle();
   }
+
+  readonly #noteSystemUser = (systemUser: string | null): void => {
+    if (systemUser !== null) this.#origin = { ...this.#origin, systemUser };
+  };
 
   /** Submits the next command. Returns whether more can follow at once. */
   readonly #step = (): boolean => {

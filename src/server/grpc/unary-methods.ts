@@ -26,6 +26,7 @@ import {
 import { type Message, message } from '../../schema/message.ts';
 import { changeVoters, describeQuorum, transferLeadership } from '../../schema/quorum-requests.ts';
 import { failureOf } from '../../schema/refuse.ts';
+import { systemUserOf } from '../../schema/request-context.ts';
 import { wholeOf } from '../access/allowed-part.ts';
 import { givenBy } from '../access/mutation-client.ts';
 import { withRequester } from '../access/requester.ts';
@@ -113,13 +114,15 @@ export class UnaryMethods {
         assert(result.reply.kind === kind, 'the reply is not of the same kind as its command');
         this.#reply(call, joinedReply(parts.end(result.reply)), result.reply);
       };
-      const principal = caller?.name ?? null;
-      this.#service.submit(givenBy(part.command, principal), respond, { principal, address: call.getPeer() }, parts);
+      const origin = this.#originOf(call);
+      this.#service.submit(givenBy(part.command, origin.principal), respond, origin, parts);
     });
   }
 
   #originOf(call: UnaryCall): Origin {
-    return { principal: this.#access?.callerOf(call)?.name ?? null, address: call.getPeer() };
+    const origin = { principal: this.#access?.callerOf(call)?.name ?? null, address: call.getPeer() };
+    const systemUser = systemUserOf(call.request);
+    return systemUser === null ? origin : { ...origin, systemUser };
   }
 
   /** Ends a call that is not a command with its result. */

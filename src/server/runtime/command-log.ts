@@ -55,13 +55,14 @@ export function withCommandLog(service: ControllerService, log: Log): LoggedServ
       service.changeVoters(change, dryRun, logAndFinish, origin);
     },
     transferLeadership(to, dryRun, done, origin) {
-      service.transferLeadership(to, dryRun, (result) => {
+      const logAndFinish: typeof done = (result) => {
         const refusal = isFailure(result) ? result : null;
         if (!isFailure(result) && !dryRun)
           log('info', 'leadership-transferred', { to: result.to, ...(origin ?? NO_CLIENT) });
         if (!dryRun) refusals.log('TransferLeadership', [{ name: null, failure: refusal }], origin ?? NO_CLIENT);
         done(result);
-      });
+      };
+      service.transferLeadership(to, dryRun, logAndFinish, origin);
     },
     follow: (request, sink) => service.follow(request, sink),
     noteEvidence: (evidence) => service.noteEvidence(evidence),

@@ -7089,11 +7089,13 @@ type DescribeStopImpactRequest struct {
 	BrokerIds []int32 `protobuf:"varint,1,rep,packed,name=broker_ids,json=brokerIds,proto3" json:"broker_ids,omitempty"`
 	// The highest min.insync.replicas that the caller has found on a broker that keeps running; 0: none. Topics without a value of
 	// their own need this many replicas, or what the controller knows or assumes if that is higher.
-	BrokerMinInsyncReplicas uint32          `protobuf:"varint,2,opt,name=broker_min_insync_replicas,json=brokerMinInsyncReplicas,proto3" json:"broker_min_insync_replicas,omitempty"`
-	Consistency             Consistency     `protobuf:"varint,3,opt,name=consistency,proto3,enum=quorate.v1.Consistency" json:"consistency,omitempty"`
-	Context                 *RequestContext `protobuf:"bytes,15,opt,name=context,proto3" json:"context,omitempty"`
-	unknownFields           protoimpl.UnknownFields
-	sizeCache               protoimpl.SizeCache
+	BrokerMinInsyncReplicas uint32      `protobuf:"varint,2,opt,name=broker_min_insync_replicas,json=brokerMinInsyncReplicas,proto3" json:"broker_min_insync_replicas,omitempty"`
+	Consistency             Consistency `protobuf:"varint,3,opt,name=consistency,proto3,enum=quorate.v1.Consistency" json:"consistency,omitempty"`
+	// Those of broker_ids that are not meant to stop, but count as stopped because they do not respond.
+	SilentBrokerIds *DescribeStopImpactRequest_Brokers `protobuf:"bytes,4,opt,name=silent_broker_ids,json=silentBrokerIds,proto3" json:"silent_broker_ids,omitempty"`
+	Context         *RequestContext                    `protobuf:"bytes,15,opt,name=context,proto3" json:"context,omitempty"`
+	unknownFields   protoimpl.UnknownFields
+	sizeCache       protoimpl.SizeCache
 }
 
 func (x *DescribeStopImpactRequest) Reset() {
@@ -7147,6 +7149,13 @@ func (x *DescribeStopImpactRequest) GetConsistency() Consistency {
 	return Consistency_CONSISTENCY_UNSPECIFIED
 }
 
+func (x *DescribeStopImpactRequest) GetSilentBrokerIds() *DescribeStopImpactRequest_Brokers {
+	if x != nil {
+		return x.SilentBrokerIds
+	}
+	return nil
+}
+
 func (x *DescribeStopImpactRequest) GetContext() *RequestContext {
 	if x != nil {
 		return x.Context
@@ -7165,8 +7174,12 @@ type DescribeStopImpactResponse struct {
 	ReadFrom *ReadFrom `protobuf:"bytes,4,opt,name=read_from,json=readFrom,proto3" json:"read_from,omitempty"`
 	// Other brokers whose replicas do not count, because they are sick.
 	SickBrokerIds []int32 `protobuf:"varint,5,rep,packed,name=sick_broker_ids,json=sickBrokerIds,proto3" json:"sick_broker_ids,omitempty"`
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
+	// Those of offline_partitions and of under_min_isr_partitions for which waiting does not help. Releases up to 0.3.0 leave
+	// them out.
+	LastingOffline     *DescribeStopImpactResponse_Lasting `protobuf:"bytes,6,opt,name=lasting_offline,json=lastingOffline,proto3" json:"lasting_offline,omitempty"`
+	LastingUnderMinIsr *DescribeStopImpactResponse_Lasting `protobuf:"bytes,7,opt,name=lasting_under_min_isr,json=lastingUnderMinIsr,proto3" json:"lasting_under_min_isr,omitempty"`
+	unknownFields      protoimpl.UnknownFields
+	sizeCache          protoimpl.SizeCache
 }
 
 func (x *DescribeStopImpactResponse) Reset() {
@@ -7230,6 +7243,20 @@ func (x *DescribeStopImpactResponse) GetReadFrom() *ReadFrom {
 func (x *DescribeStopImpactResponse) GetSickBrokerIds() []int32 {
 	if x != nil {
 		return x.SickBrokerIds
+	}
+	return nil
+}
+
+func (x *DescribeStopImpactResponse) GetLastingOffline() *DescribeStopImpactResponse_Lasting {
+	if x != nil {
+		return x.LastingOffline
+	}
+	return nil
+}
+
+func (x *DescribeStopImpactResponse) GetLastingUnderMinIsr() *DescribeStopImpactResponse_Lasting {
+	if x != nil {
+		return x.LastingUnderMinIsr
 	}
 	return nil
 }
@@ -12363,6 +12390,105 @@ func (x *DescribeLeadershipsResponse_Topic) GetExamples() []int32 {
 	return nil
 }
 
+type DescribeStopImpactRequest_Brokers struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Ids           []int32                `protobuf:"varint,1,rep,packed,name=ids,proto3" json:"ids,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *DescribeStopImpactRequest_Brokers) Reset() {
+	*x = DescribeStopImpactRequest_Brokers{}
+	mi := &file_quorate_v1_admin_proto_msgTypes[161]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *DescribeStopImpactRequest_Brokers) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*DescribeStopImpactRequest_Brokers) ProtoMessage() {}
+
+func (x *DescribeStopImpactRequest_Brokers) ProtoReflect() protoreflect.Message {
+	mi := &file_quorate_v1_admin_proto_msgTypes[161]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use DescribeStopImpactRequest_Brokers.ProtoReflect.Descriptor instead.
+func (*DescribeStopImpactRequest_Brokers) Descriptor() ([]byte, []int) {
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{75, 0}
+}
+
+func (x *DescribeStopImpactRequest_Brokers) GetIds() []int32 {
+	if x != nil {
+		return x.Ids
+	}
+	return nil
+}
+
+// Partitions that the stop would harm even if all of their replicas were in sync. None of them is being moved.
+type DescribeStopImpactResponse_Lasting struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// They never have a replica to spare, and lose one. All their other replicas are in sync.
+	WithoutSpare uint32 `protobuf:"varint,1,opt,name=without_spare,json=withoutSpare,proto3" json:"without_spare,omitempty"`
+	// They lose several replicas at once, and more than they can spare.
+	LosingSeveral uint32 `protobuf:"varint,2,opt,name=losing_several,json=losingSeveral,proto3" json:"losing_several,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *DescribeStopImpactResponse_Lasting) Reset() {
+	*x = DescribeStopImpactResponse_Lasting{}
+	mi := &file_quorate_v1_admin_proto_msgTypes[162]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *DescribeStopImpactResponse_Lasting) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*DescribeStopImpactResponse_Lasting) ProtoMessage() {}
+
+func (x *DescribeStopImpactResponse_Lasting) ProtoReflect() protoreflect.Message {
+	mi := &file_quorate_v1_admin_proto_msgTypes[162]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use DescribeStopImpactResponse_Lasting.ProtoReflect.Descriptor instead.
+func (*DescribeStopImpactResponse_Lasting) Descriptor() ([]byte, []int) {
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{76, 0}
+}
+
+func (x *DescribeStopImpactResponse_Lasting) GetWithoutSpare() uint32 {
+	if x != nil {
+		return x.WithoutSpare
+	}
+	return 0
+}
+
+func (x *DescribeStopImpactResponse_Lasting) GetLosingSeveral() uint32 {
+	if x != nil {
+		return x.LosingSeveral
+	}
+	return 0
+}
+
 type DescribeStopImpactResponse_Topic struct {
 	state             protoimpl.MessageState `protogen:"open.v1"`
 	Name              string                 `protobuf:"bytes,1,opt,name=name,proto3" json:"name,omitempty"`
@@ -12377,7 +12503,7 @@ type DescribeStopImpactResponse_Topic struct {
 
 func (x *DescribeStopImpactResponse_Topic) Reset() {
 	*x = DescribeStopImpactResponse_Topic{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[161]
+	mi := &file_quorate_v1_admin_proto_msgTypes[163]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12389,7 +12515,7 @@ func (x *DescribeStopImpactResponse_Topic) String() string {
 func (*DescribeStopImpactResponse_Topic) ProtoMessage() {}
 
 func (x *DescribeStopImpactResponse_Topic) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[161]
+	mi := &file_quorate_v1_admin_proto_msgTypes[163]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12402,7 +12528,7 @@ func (x *DescribeStopImpactResponse_Topic) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribeStopImpactResponse_Topic.ProtoReflect.Descriptor instead.
 func (*DescribeStopImpactResponse_Topic) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{76, 0}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{76, 1}
 }
 
 func (x *DescribeStopImpactResponse_Topic) GetName() string {
@@ -12437,14 +12563,16 @@ type DescribeStopImpactResponse_Partitions struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	Count uint32                 `protobuf:"varint,1,opt,name=count,proto3" json:"count,omitempty"`
 	// The numbers of at most ten of them, in ascending order.
-	Examples      []int32 `protobuf:"varint,2,rep,packed,name=examples,proto3" json:"examples,omitempty"`
+	Examples []int32 `protobuf:"varint,2,rep,packed,name=examples,proto3" json:"examples,omitempty"`
+	// How many of them count in Lasting.without_spare.
+	WithoutSpare  uint32 `protobuf:"varint,3,opt,name=without_spare,json=withoutSpare,proto3" json:"without_spare,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *DescribeStopImpactResponse_Partitions) Reset() {
 	*x = DescribeStopImpactResponse_Partitions{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[162]
+	mi := &file_quorate_v1_admin_proto_msgTypes[164]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12456,7 +12584,7 @@ func (x *DescribeStopImpactResponse_Partitions) String() string {
 func (*DescribeStopImpactResponse_Partitions) ProtoMessage() {}
 
 func (x *DescribeStopImpactResponse_Partitions) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[162]
+	mi := &file_quorate_v1_admin_proto_msgTypes[164]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12469,7 +12597,7 @@ func (x *DescribeStopImpactResponse_Partitions) ProtoReflect() protoreflect.Mess
 
 // Deprecated: Use DescribeStopImpactResponse_Partitions.ProtoReflect.Descriptor instead.
 func (*DescribeStopImpactResponse_Partitions) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{76, 1}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{76, 2}
 }
 
 func (x *DescribeStopImpactResponse_Partitions) GetCount() uint32 {
@@ -12486,6 +12614,13 @@ func (x *DescribeStopImpactResponse_Partitions) GetExamples() []int32 {
 	return nil
 }
 
+func (x *DescribeStopImpactResponse_Partitions) GetWithoutSpare() uint32 {
+	if x != nil {
+		return x.WithoutSpare
+	}
+	return 0
+}
+
 type ExplainRequest_Partition struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Topic         string                 `protobuf:"bytes,1,opt,name=topic,proto3" json:"topic,omitempty"`
@@ -12496,7 +12631,7 @@ type ExplainRequest_Partition struct {
 
 func (x *ExplainRequest_Partition) Reset() {
 	*x = ExplainRequest_Partition{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[163]
+	mi := &file_quorate_v1_admin_proto_msgTypes[165]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12508,7 +12643,7 @@ func (x *ExplainRequest_Partition) String() string {
 func (*ExplainRequest_Partition) ProtoMessage() {}
 
 func (x *ExplainRequest_Partition) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[163]
+	mi := &file_quorate_v1_admin_proto_msgTypes[165]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12552,7 +12687,7 @@ type ExplainResponse_Broker struct {
 
 func (x *ExplainResponse_Broker) Reset() {
 	*x = ExplainResponse_Broker{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[164]
+	mi := &file_quorate_v1_admin_proto_msgTypes[166]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12564,7 +12699,7 @@ func (x *ExplainResponse_Broker) String() string {
 func (*ExplainResponse_Broker) ProtoMessage() {}
 
 func (x *ExplainResponse_Broker) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[164]
+	mi := &file_quorate_v1_admin_proto_msgTypes[166]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12643,7 +12778,7 @@ type ExplainResponse_Partition struct {
 
 func (x *ExplainResponse_Partition) Reset() {
 	*x = ExplainResponse_Partition{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[165]
+	mi := &file_quorate_v1_admin_proto_msgTypes[167]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12655,7 +12790,7 @@ func (x *ExplainResponse_Partition) String() string {
 func (*ExplainResponse_Partition) ProtoMessage() {}
 
 func (x *ExplainResponse_Partition) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[165]
+	mi := &file_quorate_v1_admin_proto_msgTypes[167]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12742,7 +12877,7 @@ type PartitionExplanation_Replica struct {
 
 func (x *PartitionExplanation_Replica) Reset() {
 	*x = PartitionExplanation_Replica{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[166]
+	mi := &file_quorate_v1_admin_proto_msgTypes[168]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12754,7 +12889,7 @@ func (x *PartitionExplanation_Replica) String() string {
 func (*PartitionExplanation_Replica) ProtoMessage() {}
 
 func (x *PartitionExplanation_Replica) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[166]
+	mi := &file_quorate_v1_admin_proto_msgTypes[168]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12818,7 +12953,7 @@ type PartitionExplanation_LogEnd struct {
 
 func (x *PartitionExplanation_LogEnd) Reset() {
 	*x = PartitionExplanation_LogEnd{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[167]
+	mi := &file_quorate_v1_admin_proto_msgTypes[169]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12830,7 +12965,7 @@ func (x *PartitionExplanation_LogEnd) String() string {
 func (*PartitionExplanation_LogEnd) ProtoMessage() {}
 
 func (x *PartitionExplanation_LogEnd) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[167]
+	mi := &file_quorate_v1_admin_proto_msgTypes[169]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12873,7 +13008,7 @@ type PartitionExplanation_Forecast struct {
 
 func (x *PartitionExplanation_Forecast) Reset() {
 	*x = PartitionExplanation_Forecast{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[168]
+	mi := &file_quorate_v1_admin_proto_msgTypes[170]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12885,7 +13020,7 @@ func (x *PartitionExplanation_Forecast) String() string {
 func (*PartitionExplanation_Forecast) ProtoMessage() {}
 
 func (x *PartitionExplanation_Forecast) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[168]
+	mi := &file_quorate_v1_admin_proto_msgTypes[170]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12933,7 +13068,7 @@ type AlterClientQuotasRequest_Entry struct {
 
 func (x *AlterClientQuotasRequest_Entry) Reset() {
 	*x = AlterClientQuotasRequest_Entry{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[169]
+	mi := &file_quorate_v1_admin_proto_msgTypes[171]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12945,7 +13080,7 @@ func (x *AlterClientQuotasRequest_Entry) String() string {
 func (*AlterClientQuotasRequest_Entry) ProtoMessage() {}
 
 func (x *AlterClientQuotasRequest_Entry) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[169]
+	mi := &file_quorate_v1_admin_proto_msgTypes[171]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12987,7 +13122,7 @@ type AlterClientQuotasRequest_Change struct {
 
 func (x *AlterClientQuotasRequest_Change) Reset() {
 	*x = AlterClientQuotasRequest_Change{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[170]
+	mi := &file_quorate_v1_admin_proto_msgTypes[172]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12999,7 +13134,7 @@ func (x *AlterClientQuotasRequest_Change) String() string {
 func (*AlterClientQuotasRequest_Change) ProtoMessage() {}
 
 func (x *AlterClientQuotasRequest_Change) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[170]
+	mi := &file_quorate_v1_admin_proto_msgTypes[172]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13039,7 +13174,7 @@ type AlterClientQuotasResponse_Result struct {
 
 func (x *AlterClientQuotasResponse_Result) Reset() {
 	*x = AlterClientQuotasResponse_Result{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[171]
+	mi := &file_quorate_v1_admin_proto_msgTypes[173]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13051,7 +13186,7 @@ func (x *AlterClientQuotasResponse_Result) String() string {
 func (*AlterClientQuotasResponse_Result) ProtoMessage() {}
 
 func (x *AlterClientQuotasResponse_Result) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[171]
+	mi := &file_quorate_v1_admin_proto_msgTypes[173]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13087,7 +13222,7 @@ type DescribeClientQuotasRequest_Part struct {
 
 func (x *DescribeClientQuotasRequest_Part) Reset() {
 	*x = DescribeClientQuotasRequest_Part{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[172]
+	mi := &file_quorate_v1_admin_proto_msgTypes[174]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13099,7 +13234,7 @@ func (x *DescribeClientQuotasRequest_Part) String() string {
 func (*DescribeClientQuotasRequest_Part) ProtoMessage() {}
 
 func (x *DescribeClientQuotasRequest_Part) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[172]
+	mi := &file_quorate_v1_admin_proto_msgTypes[174]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13146,7 +13281,7 @@ type DescribeClientQuotasResponse_Entry struct {
 
 func (x *DescribeClientQuotasResponse_Entry) Reset() {
 	*x = DescribeClientQuotasResponse_Entry{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[173]
+	mi := &file_quorate_v1_admin_proto_msgTypes[175]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13158,7 +13293,7 @@ func (x *DescribeClientQuotasResponse_Entry) String() string {
 func (*DescribeClientQuotasResponse_Entry) ProtoMessage() {}
 
 func (x *DescribeClientQuotasResponse_Entry) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[173]
+	mi := &file_quorate_v1_admin_proto_msgTypes[175]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13198,7 +13333,7 @@ type DescribeClientQuotasResponse_Value struct {
 
 func (x *DescribeClientQuotasResponse_Value) Reset() {
 	*x = DescribeClientQuotasResponse_Value{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[174]
+	mi := &file_quorate_v1_admin_proto_msgTypes[176]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13210,7 +13345,7 @@ func (x *DescribeClientQuotasResponse_Value) String() string {
 func (*DescribeClientQuotasResponse_Value) ProtoMessage() {}
 
 func (x *DescribeClientQuotasResponse_Value) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[174]
+	mi := &file_quorate_v1_admin_proto_msgTypes[176]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13251,7 +13386,7 @@ type AlterUserScramCredentialsRequest_Deletion struct {
 
 func (x *AlterUserScramCredentialsRequest_Deletion) Reset() {
 	*x = AlterUserScramCredentialsRequest_Deletion{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[175]
+	mi := &file_quorate_v1_admin_proto_msgTypes[177]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13263,7 +13398,7 @@ func (x *AlterUserScramCredentialsRequest_Deletion) String() string {
 func (*AlterUserScramCredentialsRequest_Deletion) ProtoMessage() {}
 
 func (x *AlterUserScramCredentialsRequest_Deletion) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[175]
+	mi := &file_quorate_v1_admin_proto_msgTypes[177]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13308,7 +13443,7 @@ type AlterUserScramCredentialsRequest_Upsertion struct {
 
 func (x *AlterUserScramCredentialsRequest_Upsertion) Reset() {
 	*x = AlterUserScramCredentialsRequest_Upsertion{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[176]
+	mi := &file_quorate_v1_admin_proto_msgTypes[178]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13320,7 +13455,7 @@ func (x *AlterUserScramCredentialsRequest_Upsertion) String() string {
 func (*AlterUserScramCredentialsRequest_Upsertion) ProtoMessage() {}
 
 func (x *AlterUserScramCredentialsRequest_Upsertion) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[176]
+	mi := &file_quorate_v1_admin_proto_msgTypes[178]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13389,7 +13524,7 @@ type AlterUserScramCredentialsResponse_Result struct {
 
 func (x *AlterUserScramCredentialsResponse_Result) Reset() {
 	*x = AlterUserScramCredentialsResponse_Result{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[177]
+	mi := &file_quorate_v1_admin_proto_msgTypes[179]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13401,7 +13536,7 @@ func (x *AlterUserScramCredentialsResponse_Result) String() string {
 func (*AlterUserScramCredentialsResponse_Result) ProtoMessage() {}
 
 func (x *AlterUserScramCredentialsResponse_Result) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[177]
+	mi := &file_quorate_v1_admin_proto_msgTypes[179]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13440,7 +13575,7 @@ type DescribeUserScramCredentialsRequest_Selection struct {
 
 func (x *DescribeUserScramCredentialsRequest_Selection) Reset() {
 	*x = DescribeUserScramCredentialsRequest_Selection{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[178]
+	mi := &file_quorate_v1_admin_proto_msgTypes[180]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13452,7 +13587,7 @@ func (x *DescribeUserScramCredentialsRequest_Selection) String() string {
 func (*DescribeUserScramCredentialsRequest_Selection) ProtoMessage() {}
 
 func (x *DescribeUserScramCredentialsRequest_Selection) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[178]
+	mi := &file_quorate_v1_admin_proto_msgTypes[180]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13487,7 +13622,7 @@ type DescribeUserScramCredentialsResponse_User struct {
 
 func (x *DescribeUserScramCredentialsResponse_User) Reset() {
 	*x = DescribeUserScramCredentialsResponse_User{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[179]
+	mi := &file_quorate_v1_admin_proto_msgTypes[181]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13499,7 +13634,7 @@ func (x *DescribeUserScramCredentialsResponse_User) String() string {
 func (*DescribeUserScramCredentialsResponse_User) ProtoMessage() {}
 
 func (x *DescribeUserScramCredentialsResponse_User) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[179]
+	mi := &file_quorate_v1_admin_proto_msgTypes[181]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13546,7 +13681,7 @@ type DescribeUserScramCredentialsResponse_Credential struct {
 
 func (x *DescribeUserScramCredentialsResponse_Credential) Reset() {
 	*x = DescribeUserScramCredentialsResponse_Credential{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[180]
+	mi := &file_quorate_v1_admin_proto_msgTypes[182]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13558,7 +13693,7 @@ func (x *DescribeUserScramCredentialsResponse_Credential) String() string {
 func (*DescribeUserScramCredentialsResponse_Credential) ProtoMessage() {}
 
 func (x *DescribeUserScramCredentialsResponse_Credential) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[180]
+	mi := &file_quorate_v1_admin_proto_msgTypes[182]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13598,7 +13733,7 @@ type DescribeDelegationTokenRequest_Selection struct {
 
 func (x *DescribeDelegationTokenRequest_Selection) Reset() {
 	*x = DescribeDelegationTokenRequest_Selection{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[181]
+	mi := &file_quorate_v1_admin_proto_msgTypes[183]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13610,7 +13745,7 @@ func (x *DescribeDelegationTokenRequest_Selection) String() string {
 func (*DescribeDelegationTokenRequest_Selection) ProtoMessage() {}
 
 func (x *DescribeDelegationTokenRequest_Selection) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[181]
+	mi := &file_quorate_v1_admin_proto_msgTypes[183]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13645,7 +13780,7 @@ type UpdateFeaturesRequest_Update struct {
 
 func (x *UpdateFeaturesRequest_Update) Reset() {
 	*x = UpdateFeaturesRequest_Update{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[182]
+	mi := &file_quorate_v1_admin_proto_msgTypes[184]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13657,7 +13792,7 @@ func (x *UpdateFeaturesRequest_Update) String() string {
 func (*UpdateFeaturesRequest_Update) ProtoMessage() {}
 
 func (x *UpdateFeaturesRequest_Update) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[182]
+	mi := &file_quorate_v1_admin_proto_msgTypes[184]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13708,7 +13843,7 @@ type DescribeFeaturesResponse_Feature struct {
 
 func (x *DescribeFeaturesResponse_Feature) Reset() {
 	*x = DescribeFeaturesResponse_Feature{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[183]
+	mi := &file_quorate_v1_admin_proto_msgTypes[185]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13720,7 +13855,7 @@ func (x *DescribeFeaturesResponse_Feature) String() string {
 func (*DescribeFeaturesResponse_Feature) ProtoMessage() {}
 
 func (x *DescribeFeaturesResponse_Feature) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[183]
+	mi := &file_quorate_v1_admin_proto_msgTypes[185]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13780,7 +13915,7 @@ type DescribeQuorumResponse_Replica struct {
 
 func (x *DescribeQuorumResponse_Replica) Reset() {
 	*x = DescribeQuorumResponse_Replica{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[184]
+	mi := &file_quorate_v1_admin_proto_msgTypes[186]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13792,7 +13927,7 @@ func (x *DescribeQuorumResponse_Replica) String() string {
 func (*DescribeQuorumResponse_Replica) ProtoMessage() {}
 
 func (x *DescribeQuorumResponse_Replica) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[184]
+	mi := &file_quorate_v1_admin_proto_msgTypes[186]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13860,7 +13995,7 @@ type StateAlarm_Group struct {
 
 func (x *StateAlarm_Group) Reset() {
 	*x = StateAlarm_Group{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[185]
+	mi := &file_quorate_v1_admin_proto_msgTypes[187]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13872,7 +14007,7 @@ func (x *StateAlarm_Group) String() string {
 func (*StateAlarm_Group) ProtoMessage() {}
 
 func (x *StateAlarm_Group) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[185]
+	mi := &file_quorate_v1_admin_proto_msgTypes[187]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13912,7 +14047,7 @@ type StateAlarm_Member struct {
 
 func (x *StateAlarm_Member) Reset() {
 	*x = StateAlarm_Member{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[186]
+	mi := &file_quorate_v1_admin_proto_msgTypes[188]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13924,7 +14059,7 @@ func (x *StateAlarm_Member) String() string {
 func (*StateAlarm_Member) ProtoMessage() {}
 
 func (x *StateAlarm_Member) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[186]
+	mi := &file_quorate_v1_admin_proto_msgTypes[188]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13969,7 +14104,7 @@ type ChangeVotersRequest_Add struct {
 
 func (x *ChangeVotersRequest_Add) Reset() {
 	*x = ChangeVotersRequest_Add{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[187]
+	mi := &file_quorate_v1_admin_proto_msgTypes[189]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13981,7 +14116,7 @@ func (x *ChangeVotersRequest_Add) String() string {
 func (*ChangeVotersRequest_Add) ProtoMessage() {}
 
 func (x *ChangeVotersRequest_Add) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[187]
+	mi := &file_quorate_v1_admin_proto_msgTypes[189]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14042,7 +14177,7 @@ type ChangeVotersRequest_Remove struct {
 
 func (x *ChangeVotersRequest_Remove) Reset() {
 	*x = ChangeVotersRequest_Remove{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[188]
+	mi := &file_quorate_v1_admin_proto_msgTypes[190]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14054,7 +14189,7 @@ func (x *ChangeVotersRequest_Remove) String() string {
 func (*ChangeVotersRequest_Remove) ProtoMessage() {}
 
 func (x *ChangeVotersRequest_Remove) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[188]
+	mi := &file_quorate_v1_admin_proto_msgTypes[190]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14098,7 +14233,7 @@ type DescribeClusterResponse_Bound struct {
 
 func (x *DescribeClusterResponse_Bound) Reset() {
 	*x = DescribeClusterResponse_Bound{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[189]
+	mi := &file_quorate_v1_admin_proto_msgTypes[191]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14110,7 +14245,7 @@ func (x *DescribeClusterResponse_Bound) String() string {
 func (*DescribeClusterResponse_Bound) ProtoMessage() {}
 
 func (x *DescribeClusterResponse_Bound) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[189]
+	mi := &file_quorate_v1_admin_proto_msgTypes[191]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14174,7 +14309,7 @@ type DescribeElectionHistoryResponse_Change struct {
 
 func (x *DescribeElectionHistoryResponse_Change) Reset() {
 	*x = DescribeElectionHistoryResponse_Change{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[190]
+	mi := &file_quorate_v1_admin_proto_msgTypes[192]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14186,7 +14321,7 @@ func (x *DescribeElectionHistoryResponse_Change) String() string {
 func (*DescribeElectionHistoryResponse_Change) ProtoMessage() {}
 
 func (x *DescribeElectionHistoryResponse_Change) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[190]
+	mi := &file_quorate_v1_admin_proto_msgTypes[192]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14266,14 +14401,16 @@ type DescribeAuditLogResponse_Entry struct {
 	// For people. Never a password or the value of a setting.
 	Detail *string `protobuf:"bytes,6,opt,name=detail,proto3,oneof" json:"detail,omitempty"`
 	// The request timed out or the controller lost its leadership, so the change may not have been made.
-	IsUncertain   bool `protobuf:"varint,7,opt,name=is_uncertain,json=isUncertain,proto3" json:"is_uncertain,omitempty"`
+	IsUncertain bool `protobuf:"varint,7,opt,name=is_uncertain,json=isUncertain,proto3" json:"is_uncertain,omitempty"`
+	// What the client gave as RequestContext.system_user.
+	SystemUser    *string `protobuf:"bytes,8,opt,name=system_user,json=systemUser,proto3,oneof" json:"system_user,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *DescribeAuditLogResponse_Entry) Reset() {
 	*x = DescribeAuditLogResponse_Entry{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[191]
+	mi := &file_quorate_v1_admin_proto_msgTypes[193]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14285,7 +14422,7 @@ func (x *DescribeAuditLogResponse_Entry) String() string {
 func (*DescribeAuditLogResponse_Entry) ProtoMessage() {}
 
 func (x *DescribeAuditLogResponse_Entry) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[191]
+	mi := &file_quorate_v1_admin_proto_msgTypes[193]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14348,6 +14485,13 @@ func (x *DescribeAuditLogResponse_Entry) GetIsUncertain() bool {
 		return x.IsUncertain
 	}
 	return false
+}
+
+func (x *DescribeAuditLogResponse_Entry) GetSystemUser() string {
+	if x != nil && x.SystemUser != nil {
+		return *x.SystemUser
+	}
+	return ""
 }
 
 var File_quorate_v1_admin_proto protoreflect.FileDescriptor
@@ -14982,28 +15126,37 @@ const file_quorate_v1_admin_proto_rawDesc = "" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12+\n" +
 	"\x05cause\x18\x02 \x01(\x0e2\x15.quorate.v1.KeptCauseR\x05cause\x12\x14\n" +
 	"\x05count\x18\x03 \x01(\rR\x05count\x12\x1a\n" +
-	"\bexamples\x18\x04 \x03(\x05R\bexamples\"\xe8\x01\n" +
+	"\bexamples\x18\x04 \x03(\x05R\bexamples\"\xe0\x02\n" +
 	"\x19DescribeStopImpactRequest\x12\x1d\n" +
 	"\n" +
 	"broker_ids\x18\x01 \x03(\x05R\tbrokerIds\x12;\n" +
 	"\x1abroker_min_insync_replicas\x18\x02 \x01(\rR\x17brokerMinInsyncReplicas\x129\n" +
-	"\vconsistency\x18\x03 \x01(\x0e2\x17.quorate.v1.ConsistencyR\vconsistency\x124\n" +
-	"\acontext\x18\x0f \x01(\v2\x1a.quorate.v1.RequestContextR\acontext\"\xd7\x04\n" +
+	"\vconsistency\x18\x03 \x01(\x0e2\x17.quorate.v1.ConsistencyR\vconsistency\x12Y\n" +
+	"\x11silent_broker_ids\x18\x04 \x01(\v2-.quorate.v1.DescribeStopImpactRequest.BrokersR\x0fsilentBrokerIds\x124\n" +
+	"\acontext\x18\x0f \x01(\v2\x1a.quorate.v1.RequestContextR\acontext\x1a\x1b\n" +
+	"\aBrokers\x12\x10\n" +
+	"\x03ids\x18\x01 \x03(\x05R\x03ids\"\x8f\a\n" +
 	"\x1aDescribeStopImpactResponse\x12-\n" +
 	"\x12offline_partitions\x18\x01 \x01(\rR\x11offlinePartitions\x127\n" +
 	"\x18under_min_isr_partitions\x18\x02 \x01(\rR\x15underMinIsrPartitions\x12D\n" +
 	"\x06topics\x18\x03 \x03(\v2,.quorate.v1.DescribeStopImpactResponse.TopicR\x06topics\x121\n" +
 	"\tread_from\x18\x04 \x01(\v2\x14.quorate.v1.ReadFromR\breadFrom\x12&\n" +
-	"\x0fsick_broker_ids\x18\x05 \x03(\x05R\rsickBrokerIds\x1a\xef\x01\n" +
+	"\x0fsick_broker_ids\x18\x05 \x03(\x05R\rsickBrokerIds\x12W\n" +
+	"\x0flasting_offline\x18\x06 \x01(\v2..quorate.v1.DescribeStopImpactResponse.LastingR\x0elastingOffline\x12a\n" +
+	"\x15lasting_under_min_isr\x18\a \x01(\v2..quorate.v1.DescribeStopImpactResponse.LastingR\x12lastingUnderMinIsr\x1aU\n" +
+	"\aLasting\x12#\n" +
+	"\rwithout_spare\x18\x01 \x01(\rR\fwithoutSpare\x12%\n" +
+	"\x0elosing_several\x18\x02 \x01(\rR\rlosingSeveral\x1a\xef\x01\n" +
 	"\x05Topic\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12.\n" +
 	"\x13min_insync_replicas\x18\x02 \x01(\rR\x11minInsyncReplicas\x12K\n" +
 	"\aoffline\x18\x03 \x01(\v21.quorate.v1.DescribeStopImpactResponse.PartitionsR\aoffline\x12U\n" +
-	"\runder_min_isr\x18\x04 \x01(\v21.quorate.v1.DescribeStopImpactResponse.PartitionsR\vunderMinIsr\x1a>\n" +
+	"\runder_min_isr\x18\x04 \x01(\v21.quorate.v1.DescribeStopImpactResponse.PartitionsR\vunderMinIsr\x1ac\n" +
 	"\n" +
 	"Partitions\x12\x14\n" +
 	"\x05count\x18\x01 \x01(\rR\x05count\x12\x1a\n" +
-	"\bexamples\x18\x02 \x03(\x05R\bexamples\"\xa7\x02\n" +
+	"\bexamples\x18\x02 \x03(\x05R\bexamples\x12#\n" +
+	"\rwithout_spare\x18\x03 \x01(\rR\fwithoutSpare\"\xa7\x02\n" +
 	"\x0eExplainRequest\x12\x1d\n" +
 	"\n" +
 	"broker_ids\x18\x01 \x03(\x05R\tbrokerIds\x12D\n" +
@@ -15340,12 +15493,12 @@ const file_quorate_v1_admin_proto_rawDesc = "" +
 	"\acontext\x18\x0f \x01(\v2\x1a.quorate.v1.RequestContextR\acontextB\b\n" +
 	"\x06_topicB\f\n" +
 	"\n" +
-	"_principal\"\xae\x03\n" +
+	"_principal\"\xe4\x03\n" +
 	"\x18DescribeAuditLogResponse\x12\x17\n" +
 	"\anode_id\x18\x01 \x01(\x05R\x06nodeId\x12\x19\n" +
 	"\bsince_ms\x18\x02 \x01(\x04R\asinceMs\x12D\n" +
 	"\aentries\x18\x03 \x03(\v2*.quorate.v1.DescribeAuditLogResponse.EntryR\aentries\x12\x18\n" +
-	"\aomitted\x18\x04 \x01(\rR\aomitted\x1a\xfd\x01\n" +
+	"\aomitted\x18\x04 \x01(\rR\aomitted\x1a\xb3\x02\n" +
 	"\x05Entry\x12\x17\n" +
 	"\awall_ms\x18\x01 \x01(\x04R\x06wallMs\x12!\n" +
 	"\tprincipal\x18\x02 \x01(\tH\x00R\tprincipal\x88\x01\x01\x12\x1d\n" +
@@ -15353,12 +15506,15 @@ const file_quorate_v1_admin_proto_rawDesc = "" +
 	"\acommand\x18\x04 \x01(\tR\acommand\x12\x1a\n" +
 	"\bresource\x18\x05 \x01(\tR\bresource\x12\x1b\n" +
 	"\x06detail\x18\x06 \x01(\tH\x02R\x06detail\x88\x01\x01\x12!\n" +
-	"\fis_uncertain\x18\a \x01(\bR\visUncertainB\f\n" +
+	"\fis_uncertain\x18\a \x01(\bR\visUncertain\x12$\n" +
+	"\vsystem_user\x18\b \x01(\tH\x03R\n" +
+	"systemUser\x88\x01\x01B\f\n" +
 	"\n" +
 	"_principalB\n" +
 	"\n" +
 	"\b_addressB\t\n" +
-	"\a_detail\"J\n" +
+	"\a_detailB\x0e\n" +
+	"\f_system_user\"J\n" +
 	"\x12CheckHealthRequest\x124\n" +
 	"\acontext\x18\x0f \x01(\v2\x1a.quorate.v1.RequestContextR\acontext\"J\n" +
 	"\x0fFailedDirectory\x12\x1b\n" +
@@ -15550,7 +15706,7 @@ func file_quorate_v1_admin_proto_rawDescGZIP() []byte {
 }
 
 var file_quorate_v1_admin_proto_enumTypes = make([]protoimpl.EnumInfo, 16)
-var file_quorate_v1_admin_proto_msgTypes = make([]protoimpl.MessageInfo, 192)
+var file_quorate_v1_admin_proto_msgTypes = make([]protoimpl.MessageInfo, 194)
 var file_quorate_v1_admin_proto_goTypes = []any{
 	(ElectionType)(0),                                       // 0: quorate.v1.ElectionType
 	(Consistency)(0),                                        // 1: quorate.v1.Consistency
@@ -15729,51 +15885,53 @@ var file_quorate_v1_admin_proto_goTypes = []any{
 	(*ReportNodeResponse_WatchedBroker)(nil),                // 174: quorate.v1.ReportNodeResponse.WatchedBroker
 	(*ReportNodeResponse_EndOrder)(nil),                     // 175: quorate.v1.ReportNodeResponse.EndOrder
 	(*DescribeLeadershipsResponse_Topic)(nil),               // 176: quorate.v1.DescribeLeadershipsResponse.Topic
-	(*DescribeStopImpactResponse_Topic)(nil),                // 177: quorate.v1.DescribeStopImpactResponse.Topic
-	(*DescribeStopImpactResponse_Partitions)(nil),           // 178: quorate.v1.DescribeStopImpactResponse.Partitions
-	(*ExplainRequest_Partition)(nil),                        // 179: quorate.v1.ExplainRequest.Partition
-	(*ExplainResponse_Broker)(nil),                          // 180: quorate.v1.ExplainResponse.Broker
-	(*ExplainResponse_Partition)(nil),                       // 181: quorate.v1.ExplainResponse.Partition
-	(*PartitionExplanation_Replica)(nil),                    // 182: quorate.v1.PartitionExplanation.Replica
-	(*PartitionExplanation_LogEnd)(nil),                     // 183: quorate.v1.PartitionExplanation.LogEnd
-	(*PartitionExplanation_Forecast)(nil),                   // 184: quorate.v1.PartitionExplanation.Forecast
-	(*AlterClientQuotasRequest_Entry)(nil),                  // 185: quorate.v1.AlterClientQuotasRequest.Entry
-	(*AlterClientQuotasRequest_Change)(nil),                 // 186: quorate.v1.AlterClientQuotasRequest.Change
-	(*AlterClientQuotasResponse_Result)(nil),                // 187: quorate.v1.AlterClientQuotasResponse.Result
-	(*DescribeClientQuotasRequest_Part)(nil),                // 188: quorate.v1.DescribeClientQuotasRequest.Part
-	(*DescribeClientQuotasResponse_Entry)(nil),              // 189: quorate.v1.DescribeClientQuotasResponse.Entry
-	(*DescribeClientQuotasResponse_Value)(nil),              // 190: quorate.v1.DescribeClientQuotasResponse.Value
-	(*AlterUserScramCredentialsRequest_Deletion)(nil),       // 191: quorate.v1.AlterUserScramCredentialsRequest.Deletion
-	(*AlterUserScramCredentialsRequest_Upsertion)(nil),      // 192: quorate.v1.AlterUserScramCredentialsRequest.Upsertion
-	(*AlterUserScramCredentialsResponse_Result)(nil),        // 193: quorate.v1.AlterUserScramCredentialsResponse.Result
-	(*DescribeUserScramCredentialsRequest_Selection)(nil),   // 194: quorate.v1.DescribeUserScramCredentialsRequest.Selection
-	(*DescribeUserScramCredentialsResponse_User)(nil),       // 195: quorate.v1.DescribeUserScramCredentialsResponse.User
-	(*DescribeUserScramCredentialsResponse_Credential)(nil), // 196: quorate.v1.DescribeUserScramCredentialsResponse.Credential
-	(*DescribeDelegationTokenRequest_Selection)(nil),        // 197: quorate.v1.DescribeDelegationTokenRequest.Selection
-	(*UpdateFeaturesRequest_Update)(nil),                    // 198: quorate.v1.UpdateFeaturesRequest.Update
-	(*DescribeFeaturesResponse_Feature)(nil),                // 199: quorate.v1.DescribeFeaturesResponse.Feature
-	(*DescribeQuorumResponse_Replica)(nil),                  // 200: quorate.v1.DescribeQuorumResponse.Replica
-	(*StateAlarm_Group)(nil),                                // 201: quorate.v1.StateAlarm.Group
-	(*StateAlarm_Member)(nil),                               // 202: quorate.v1.StateAlarm.Member
-	(*ChangeVotersRequest_Add)(nil),                         // 203: quorate.v1.ChangeVotersRequest.Add
-	(*ChangeVotersRequest_Remove)(nil),                      // 204: quorate.v1.ChangeVotersRequest.Remove
-	(*DescribeClusterResponse_Bound)(nil),                   // 205: quorate.v1.DescribeClusterResponse.Bound
-	(*DescribeElectionHistoryResponse_Change)(nil),          // 206: quorate.v1.DescribeElectionHistoryResponse.Change
-	(*DescribeAuditLogResponse_Entry)(nil),                  // 207: quorate.v1.DescribeAuditLogResponse.Entry
-	(*RequestContext)(nil),                                  // 208: quorate.v1.RequestContext
-	(*Error)(nil),                                           // 209: quorate.v1.Error
-	(*BrokerEndpoint)(nil),                                  // 210: quorate.v1.BrokerEndpoint
-	(*SupportedFeature)(nil),                                // 211: quorate.v1.SupportedFeature
-	(*Demotion)(nil),                                        // 212: quorate.v1.Demotion
-	(MoveJobType)(0),                                        // 213: quorate.v1.MoveJobType
-	(MoveJobState)(0),                                       // 214: quorate.v1.MoveJobState
-	(*MoveProblem)(nil),                                     // 215: quorate.v1.MoveProblem
-	(*LeaderAddress)(nil),                                   // 216: quorate.v1.LeaderAddress
-	(*NodeEndpoint)(nil),                                    // 217: quorate.v1.NodeEndpoint
+	(*DescribeStopImpactRequest_Brokers)(nil),               // 177: quorate.v1.DescribeStopImpactRequest.Brokers
+	(*DescribeStopImpactResponse_Lasting)(nil),              // 178: quorate.v1.DescribeStopImpactResponse.Lasting
+	(*DescribeStopImpactResponse_Topic)(nil),                // 179: quorate.v1.DescribeStopImpactResponse.Topic
+	(*DescribeStopImpactResponse_Partitions)(nil),           // 180: quorate.v1.DescribeStopImpactResponse.Partitions
+	(*ExplainRequest_Partition)(nil),                        // 181: quorate.v1.ExplainRequest.Partition
+	(*ExplainResponse_Broker)(nil),                          // 182: quorate.v1.ExplainResponse.Broker
+	(*ExplainResponse_Partition)(nil),                       // 183: quorate.v1.ExplainResponse.Partition
+	(*PartitionExplanation_Replica)(nil),                    // 184: quorate.v1.PartitionExplanation.Replica
+	(*PartitionExplanation_LogEnd)(nil),                     // 185: quorate.v1.PartitionExplanation.LogEnd
+	(*PartitionExplanation_Forecast)(nil),                   // 186: quorate.v1.PartitionExplanation.Forecast
+	(*AlterClientQuotasRequest_Entry)(nil),                  // 187: quorate.v1.AlterClientQuotasRequest.Entry
+	(*AlterClientQuotasRequest_Change)(nil),                 // 188: quorate.v1.AlterClientQuotasRequest.Change
+	(*AlterClientQuotasResponse_Result)(nil),                // 189: quorate.v1.AlterClientQuotasResponse.Result
+	(*DescribeClientQuotasRequest_Part)(nil),                // 190: quorate.v1.DescribeClientQuotasRequest.Part
+	(*DescribeClientQuotasResponse_Entry)(nil),              // 191: quorate.v1.DescribeClientQuotasResponse.Entry
+	(*DescribeClientQuotasResponse_Value)(nil),              // 192: quorate.v1.DescribeClientQuotasResponse.Value
+	(*AlterUserScramCredentialsRequest_Deletion)(nil),       // 193: quorate.v1.AlterUserScramCredentialsRequest.Deletion
+	(*AlterUserScramCredentialsRequest_Upsertion)(nil),      // 194: quorate.v1.AlterUserScramCredentialsRequest.Upsertion
+	(*AlterUserScramCredentialsResponse_Result)(nil),        // 195: quorate.v1.AlterUserScramCredentialsResponse.Result
+	(*DescribeUserScramCredentialsRequest_Selection)(nil),   // 196: quorate.v1.DescribeUserScramCredentialsRequest.Selection
+	(*DescribeUserScramCredentialsResponse_User)(nil),       // 197: quorate.v1.DescribeUserScramCredentialsResponse.User
+	(*DescribeUserScramCredentialsResponse_Credential)(nil), // 198: quorate.v1.DescribeUserScramCredentialsResponse.Credential
+	(*DescribeDelegationTokenRequest_Selection)(nil),        // 199: quorate.v1.DescribeDelegationTokenRequest.Selection
+	(*UpdateFeaturesRequest_Update)(nil),                    // 200: quorate.v1.UpdateFeaturesRequest.Update
+	(*DescribeFeaturesResponse_Feature)(nil),                // 201: quorate.v1.DescribeFeaturesResponse.Feature
+	(*DescribeQuorumResponse_Replica)(nil),                  // 202: quorate.v1.DescribeQuorumResponse.Replica
+	(*StateAlarm_Group)(nil),                                // 203: quorate.v1.StateAlarm.Group
+	(*StateAlarm_Member)(nil),                               // 204: quorate.v1.StateAlarm.Member
+	(*ChangeVotersRequest_Add)(nil),                         // 205: quorate.v1.ChangeVotersRequest.Add
+	(*ChangeVotersRequest_Remove)(nil),                      // 206: quorate.v1.ChangeVotersRequest.Remove
+	(*DescribeClusterResponse_Bound)(nil),                   // 207: quorate.v1.DescribeClusterResponse.Bound
+	(*DescribeElectionHistoryResponse_Change)(nil),          // 208: quorate.v1.DescribeElectionHistoryResponse.Change
+	(*DescribeAuditLogResponse_Entry)(nil),                  // 209: quorate.v1.DescribeAuditLogResponse.Entry
+	(*RequestContext)(nil),                                  // 210: quorate.v1.RequestContext
+	(*Error)(nil),                                           // 211: quorate.v1.Error
+	(*BrokerEndpoint)(nil),                                  // 212: quorate.v1.BrokerEndpoint
+	(*SupportedFeature)(nil),                                // 213: quorate.v1.SupportedFeature
+	(*Demotion)(nil),                                        // 214: quorate.v1.Demotion
+	(MoveJobType)(0),                                        // 215: quorate.v1.MoveJobType
+	(MoveJobState)(0),                                       // 216: quorate.v1.MoveJobState
+	(*MoveProblem)(nil),                                     // 217: quorate.v1.MoveProblem
+	(*LeaderAddress)(nil),                                   // 218: quorate.v1.LeaderAddress
+	(*NodeEndpoint)(nil),                                    // 219: quorate.v1.NodeEndpoint
 }
 var file_quorate_v1_admin_proto_depIdxs = []int32{
 	17,  // 0: quorate.v1.CommandsRequest.commands:type_name -> quorate.v1.AdminCommand
-	208, // 1: quorate.v1.CommandsRequest.context:type_name -> quorate.v1.RequestContext
+	210, // 1: quorate.v1.CommandsRequest.context:type_name -> quorate.v1.RequestContext
 	22,  // 2: quorate.v1.AdminCommand.create_topics:type_name -> quorate.v1.CreateTopicsRequest
 	25,  // 3: quorate.v1.AdminCommand.delete_topics:type_name -> quorate.v1.DeleteTopicsRequest
 	27,  // 4: quorate.v1.AdminCommand.create_partitions:type_name -> quorate.v1.CreatePartitionsRequest
@@ -15851,73 +16009,73 @@ var file_quorate_v1_admin_proto_depIdxs = []int32{
 	84,  // 76: quorate.v1.AdminAnswer.promote_brokers:type_name -> quorate.v1.PromoteBrokersResponse
 	90,  // 77: quorate.v1.AdminAnswer.describe_leaderships:type_name -> quorate.v1.DescribeLeadershipsResponse
 	88,  // 78: quorate.v1.AdminAnswer.report_node:type_name -> quorate.v1.ReportNodeResponse
-	209, // 79: quorate.v1.AdminAnswer.error:type_name -> quorate.v1.Error
+	211, // 79: quorate.v1.AdminAnswer.error:type_name -> quorate.v1.Error
 	136, // 80: quorate.v1.NewTopic.assignment:type_name -> quorate.v1.NewTopic.Assignment
 	21,  // 81: quorate.v1.NewTopic.configs:type_name -> quorate.v1.TopicConfig
 	20,  // 82: quorate.v1.CreateTopicsRequest.topics:type_name -> quorate.v1.NewTopic
-	208, // 83: quorate.v1.CreateTopicsRequest.context:type_name -> quorate.v1.RequestContext
+	210, // 83: quorate.v1.CreateTopicsRequest.context:type_name -> quorate.v1.RequestContext
 	138, // 84: quorate.v1.CreateTopicsResponse.topics:type_name -> quorate.v1.CreateTopicsResponse.Topic
 	24,  // 85: quorate.v1.DeleteTopicsRequest.topics:type_name -> quorate.v1.TopicSelector
-	208, // 86: quorate.v1.DeleteTopicsRequest.context:type_name -> quorate.v1.RequestContext
+	210, // 86: quorate.v1.DeleteTopicsRequest.context:type_name -> quorate.v1.RequestContext
 	140, // 87: quorate.v1.DeleteTopicsResponse.topics:type_name -> quorate.v1.DeleteTopicsResponse.Topic
 	141, // 88: quorate.v1.CreatePartitionsRequest.topics:type_name -> quorate.v1.CreatePartitionsRequest.Topic
-	208, // 89: quorate.v1.CreatePartitionsRequest.context:type_name -> quorate.v1.RequestContext
+	210, // 89: quorate.v1.CreatePartitionsRequest.context:type_name -> quorate.v1.RequestContext
 	144, // 90: quorate.v1.CreatePartitionsResponse.topics:type_name -> quorate.v1.CreatePartitionsResponse.Topic
 	0,   // 91: quorate.v1.ElectLeadersRequest.election_type:type_name -> quorate.v1.ElectionType
 	145, // 92: quorate.v1.ElectLeadersRequest.partitions:type_name -> quorate.v1.ElectLeadersRequest.Partitions
-	208, // 93: quorate.v1.ElectLeadersRequest.context:type_name -> quorate.v1.RequestContext
+	210, // 93: quorate.v1.ElectLeadersRequest.context:type_name -> quorate.v1.RequestContext
 	146, // 94: quorate.v1.ElectLeadersResponse.partitions:type_name -> quorate.v1.ElectLeadersResponse.Partition
 	1,   // 95: quorate.v1.ListTopicsRequest.consistency:type_name -> quorate.v1.Consistency
-	208, // 96: quorate.v1.ListTopicsRequest.context:type_name -> quorate.v1.RequestContext
+	210, // 96: quorate.v1.ListTopicsRequest.context:type_name -> quorate.v1.RequestContext
 	147, // 97: quorate.v1.ListTopicsResponse.topics:type_name -> quorate.v1.ListTopicsResponse.Topic
 	32,  // 98: quorate.v1.ListTopicsResponse.read_from:type_name -> quorate.v1.ReadFrom
 	148, // 99: quorate.v1.DescribeTopicsRequest.topics:type_name -> quorate.v1.DescribeTopicsRequest.Selection
 	1,   // 100: quorate.v1.DescribeTopicsRequest.consistency:type_name -> quorate.v1.Consistency
-	208, // 101: quorate.v1.DescribeTopicsRequest.context:type_name -> quorate.v1.RequestContext
+	210, // 101: quorate.v1.DescribeTopicsRequest.context:type_name -> quorate.v1.RequestContext
 	149, // 102: quorate.v1.DescribeTopicsResponse.topics:type_name -> quorate.v1.DescribeTopicsResponse.Topic
 	32,  // 103: quorate.v1.DescribeTopicsResponse.read_from:type_name -> quorate.v1.ReadFrom
 	38,  // 104: quorate.v1.TopicDescription.partitions:type_name -> quorate.v1.PartitionDescription
 	21,  // 105: quorate.v1.TopicDescription.configs:type_name -> quorate.v1.TopicConfig
 	151, // 106: quorate.v1.DescribeBrokersRequest.brokers:type_name -> quorate.v1.DescribeBrokersRequest.Selection
 	1,   // 107: quorate.v1.DescribeBrokersRequest.consistency:type_name -> quorate.v1.Consistency
-	208, // 108: quorate.v1.DescribeBrokersRequest.context:type_name -> quorate.v1.RequestContext
+	210, // 108: quorate.v1.DescribeBrokersRequest.context:type_name -> quorate.v1.RequestContext
 	152, // 109: quorate.v1.DescribeBrokersResponse.brokers:type_name -> quorate.v1.DescribeBrokersResponse.Broker
 	32,  // 110: quorate.v1.DescribeBrokersResponse.read_from:type_name -> quorate.v1.ReadFrom
-	210, // 111: quorate.v1.BrokerDescription.listeners:type_name -> quorate.v1.BrokerEndpoint
-	211, // 112: quorate.v1.BrokerDescription.features:type_name -> quorate.v1.SupportedFeature
+	212, // 111: quorate.v1.BrokerDescription.listeners:type_name -> quorate.v1.BrokerEndpoint
+	213, // 112: quorate.v1.BrokerDescription.features:type_name -> quorate.v1.SupportedFeature
 	45,  // 113: quorate.v1.BrokerDescription.min_insync_replicas:type_name -> quorate.v1.BrokerMinInsyncReplicas
-	212, // 114: quorate.v1.BrokerDescription.demotion:type_name -> quorate.v1.Demotion
+	214, // 114: quorate.v1.BrokerDescription.demotion:type_name -> quorate.v1.Demotion
 	42,  // 115: quorate.v1.BrokerDescription.sickness:type_name -> quorate.v1.Sickness
 	43,  // 116: quorate.v1.BrokerDescription.disk_space:type_name -> quorate.v1.DiskSpace
 	2,   // 117: quorate.v1.Sickness.symptom:type_name -> quorate.v1.Symptom
 	3,   // 118: quorate.v1.Sickness.stage:type_name -> quorate.v1.SicknessStage
 	44,  // 119: quorate.v1.DiskSpace.directories:type_name -> quorate.v1.DirectorySpace
-	208, // 120: quorate.v1.UnregisterBrokerRequest.context:type_name -> quorate.v1.RequestContext
+	210, // 120: quorate.v1.UnregisterBrokerRequest.context:type_name -> quorate.v1.RequestContext
 	4,   // 121: quorate.v1.ConfigResource.type:type_name -> quorate.v1.ConfigResourceType
 	154, // 122: quorate.v1.AlterConfigsRequest.resources:type_name -> quorate.v1.AlterConfigsRequest.Resource
-	208, // 123: quorate.v1.AlterConfigsRequest.context:type_name -> quorate.v1.RequestContext
+	210, // 123: quorate.v1.AlterConfigsRequest.context:type_name -> quorate.v1.RequestContext
 	51,  // 124: quorate.v1.AlterConfigsResponse.resources:type_name -> quorate.v1.AlteredResource
 	48,  // 125: quorate.v1.AlteredResource.resource:type_name -> quorate.v1.ConfigResource
-	209, // 126: quorate.v1.AlteredResource.error:type_name -> quorate.v1.Error
+	211, // 126: quorate.v1.AlteredResource.error:type_name -> quorate.v1.Error
 	156, // 127: quorate.v1.IncrementalAlterConfigsRequest.resources:type_name -> quorate.v1.IncrementalAlterConfigsRequest.Resource
-	208, // 128: quorate.v1.IncrementalAlterConfigsRequest.context:type_name -> quorate.v1.RequestContext
+	210, // 128: quorate.v1.IncrementalAlterConfigsRequest.context:type_name -> quorate.v1.RequestContext
 	51,  // 129: quorate.v1.IncrementalAlterConfigsResponse.resources:type_name -> quorate.v1.AlteredResource
 	158, // 130: quorate.v1.DescribeConfigsRequest.resources:type_name -> quorate.v1.DescribeConfigsRequest.Resource
 	1,   // 131: quorate.v1.DescribeConfigsRequest.consistency:type_name -> quorate.v1.Consistency
-	208, // 132: quorate.v1.DescribeConfigsRequest.context:type_name -> quorate.v1.RequestContext
+	210, // 132: quorate.v1.DescribeConfigsRequest.context:type_name -> quorate.v1.RequestContext
 	160, // 133: quorate.v1.DescribeConfigsResponse.resources:type_name -> quorate.v1.DescribeConfigsResponse.Resource
 	32,  // 134: quorate.v1.DescribeConfigsResponse.read_from:type_name -> quorate.v1.ReadFrom
 	4,   // 135: quorate.v1.ListConfigResourcesRequest.types:type_name -> quorate.v1.ConfigResourceType
 	1,   // 136: quorate.v1.ListConfigResourcesRequest.consistency:type_name -> quorate.v1.Consistency
-	208, // 137: quorate.v1.ListConfigResourcesRequest.context:type_name -> quorate.v1.RequestContext
+	210, // 137: quorate.v1.ListConfigResourcesRequest.context:type_name -> quorate.v1.RequestContext
 	48,  // 138: quorate.v1.ListConfigResourcesResponse.resources:type_name -> quorate.v1.ConfigResource
 	32,  // 139: quorate.v1.ListConfigResourcesResponse.read_from:type_name -> quorate.v1.ReadFrom
 	163, // 140: quorate.v1.AlterPartitionReassignmentsRequest.topics:type_name -> quorate.v1.AlterPartitionReassignmentsRequest.Topic
-	208, // 141: quorate.v1.AlterPartitionReassignmentsRequest.context:type_name -> quorate.v1.RequestContext
+	210, // 141: quorate.v1.AlterPartitionReassignmentsRequest.context:type_name -> quorate.v1.RequestContext
 	166, // 142: quorate.v1.AlterPartitionReassignmentsResponse.topics:type_name -> quorate.v1.AlterPartitionReassignmentsResponse.Topic
 	168, // 143: quorate.v1.ListPartitionReassignmentsRequest.topics:type_name -> quorate.v1.ListPartitionReassignmentsRequest.Selection
 	1,   // 144: quorate.v1.ListPartitionReassignmentsRequest.consistency:type_name -> quorate.v1.Consistency
-	208, // 145: quorate.v1.ListPartitionReassignmentsRequest.context:type_name -> quorate.v1.RequestContext
+	210, // 145: quorate.v1.ListPartitionReassignmentsRequest.context:type_name -> quorate.v1.RequestContext
 	170, // 146: quorate.v1.ListPartitionReassignmentsResponse.topics:type_name -> quorate.v1.ListPartitionReassignmentsResponse.Topic
 	32,  // 147: quorate.v1.ListPartitionReassignmentsResponse.read_from:type_name -> quorate.v1.ReadFrom
 	8,   // 148: quorate.v1.Acl.resource_type:type_name -> quorate.v1.AclResourceType
@@ -15929,265 +16087,268 @@ var file_quorate_v1_admin_proto_depIdxs = []int32{
 	10,  // 154: quorate.v1.AclFilter.operation:type_name -> quorate.v1.AclOperation
 	11,  // 155: quorate.v1.AclFilter.permission_type:type_name -> quorate.v1.AclPermissionType
 	62,  // 156: quorate.v1.CreateAclsRequest.acls:type_name -> quorate.v1.Acl
-	208, // 157: quorate.v1.CreateAclsRequest.context:type_name -> quorate.v1.RequestContext
+	210, // 157: quorate.v1.CreateAclsRequest.context:type_name -> quorate.v1.RequestContext
 	172, // 158: quorate.v1.CreateAclsResponse.results:type_name -> quorate.v1.CreateAclsResponse.Result
 	63,  // 159: quorate.v1.DeleteAclsRequest.filters:type_name -> quorate.v1.AclFilter
-	208, // 160: quorate.v1.DeleteAclsRequest.context:type_name -> quorate.v1.RequestContext
+	210, // 160: quorate.v1.DeleteAclsRequest.context:type_name -> quorate.v1.RequestContext
 	173, // 161: quorate.v1.DeleteAclsResponse.results:type_name -> quorate.v1.DeleteAclsResponse.Result
 	63,  // 162: quorate.v1.DescribeAclsRequest.filter:type_name -> quorate.v1.AclFilter
 	1,   // 163: quorate.v1.DescribeAclsRequest.consistency:type_name -> quorate.v1.Consistency
-	208, // 164: quorate.v1.DescribeAclsRequest.context:type_name -> quorate.v1.RequestContext
+	210, // 164: quorate.v1.DescribeAclsRequest.context:type_name -> quorate.v1.RequestContext
 	62,  // 165: quorate.v1.DescribeAclsResponse.acls:type_name -> quorate.v1.Acl
 	32,  // 166: quorate.v1.DescribeAclsResponse.read_from:type_name -> quorate.v1.ReadFrom
-	213, // 167: quorate.v1.StartMoveJobRequest.type:type_name -> quorate.v1.MoveJobType
+	215, // 167: quorate.v1.StartMoveJobRequest.type:type_name -> quorate.v1.MoveJobType
 	70,  // 168: quorate.v1.StartMoveJobRequest.moves:type_name -> quorate.v1.PartitionMove
-	208, // 169: quorate.v1.StartMoveJobRequest.context:type_name -> quorate.v1.RequestContext
-	208, // 170: quorate.v1.CancelMoveJobRequest.context:type_name -> quorate.v1.RequestContext
-	208, // 171: quorate.v1.RecommissionBrokerRequest.context:type_name -> quorate.v1.RequestContext
+	210, // 169: quorate.v1.StartMoveJobRequest.context:type_name -> quorate.v1.RequestContext
+	210, // 170: quorate.v1.CancelMoveJobRequest.context:type_name -> quorate.v1.RequestContext
+	210, // 171: quorate.v1.RecommissionBrokerRequest.context:type_name -> quorate.v1.RequestContext
 	1,   // 172: quorate.v1.DescribeMoveJobsRequest.consistency:type_name -> quorate.v1.Consistency
-	208, // 173: quorate.v1.DescribeMoveJobsRequest.context:type_name -> quorate.v1.RequestContext
+	210, // 173: quorate.v1.DescribeMoveJobsRequest.context:type_name -> quorate.v1.RequestContext
 	80,  // 174: quorate.v1.DescribeMoveJobsResponse.jobs:type_name -> quorate.v1.MoveJobDescription
 	32,  // 175: quorate.v1.DescribeMoveJobsResponse.read_from:type_name -> quorate.v1.ReadFrom
 	79,  // 176: quorate.v1.DescribeMoveJobsResponse.healing:type_name -> quorate.v1.HealingStatus
-	213, // 177: quorate.v1.MoveJobDescription.type:type_name -> quorate.v1.MoveJobType
-	214, // 178: quorate.v1.MoveJobDescription.state:type_name -> quorate.v1.MoveJobState
-	215, // 179: quorate.v1.MoveJobDescription.problems:type_name -> quorate.v1.MoveProblem
+	215, // 177: quorate.v1.MoveJobDescription.type:type_name -> quorate.v1.MoveJobType
+	216, // 178: quorate.v1.MoveJobDescription.state:type_name -> quorate.v1.MoveJobState
+	217, // 179: quorate.v1.MoveJobDescription.problems:type_name -> quorate.v1.MoveProblem
 	70,  // 180: quorate.v1.MoveJobDescription.moves_in_progress:type_name -> quorate.v1.PartitionMove
-	208, // 181: quorate.v1.DemoteBrokersRequest.context:type_name -> quorate.v1.RequestContext
-	208, // 182: quorate.v1.PromoteBrokersRequest.context:type_name -> quorate.v1.RequestContext
+	210, // 181: quorate.v1.DemoteBrokersRequest.context:type_name -> quorate.v1.RequestContext
+	210, // 182: quorate.v1.PromoteBrokersRequest.context:type_name -> quorate.v1.RequestContext
 	86,  // 183: quorate.v1.ReportNodeRequest.disks:type_name -> quorate.v1.DiskSighting
 	87,  // 184: quorate.v1.ReportNodeRequest.brokers:type_name -> quorate.v1.BrokerSighting
-	208, // 185: quorate.v1.ReportNodeRequest.context:type_name -> quorate.v1.RequestContext
+	210, // 185: quorate.v1.ReportNodeRequest.context:type_name -> quorate.v1.RequestContext
 	12,  // 186: quorate.v1.DiskSighting.operation:type_name -> quorate.v1.DiskOperation
 	174, // 187: quorate.v1.ReportNodeResponse.watched:type_name -> quorate.v1.ReportNodeResponse.WatchedBroker
 	175, // 188: quorate.v1.ReportNodeResponse.end:type_name -> quorate.v1.ReportNodeResponse.EndOrder
 	1,   // 189: quorate.v1.DescribeLeadershipsRequest.consistency:type_name -> quorate.v1.Consistency
-	208, // 190: quorate.v1.DescribeLeadershipsRequest.context:type_name -> quorate.v1.RequestContext
+	210, // 190: quorate.v1.DescribeLeadershipsRequest.context:type_name -> quorate.v1.RequestContext
 	176, // 191: quorate.v1.DescribeLeadershipsResponse.topics:type_name -> quorate.v1.DescribeLeadershipsResponse.Topic
 	32,  // 192: quorate.v1.DescribeLeadershipsResponse.read_from:type_name -> quorate.v1.ReadFrom
 	1,   // 193: quorate.v1.DescribeStopImpactRequest.consistency:type_name -> quorate.v1.Consistency
-	208, // 194: quorate.v1.DescribeStopImpactRequest.context:type_name -> quorate.v1.RequestContext
-	177, // 195: quorate.v1.DescribeStopImpactResponse.topics:type_name -> quorate.v1.DescribeStopImpactResponse.Topic
-	32,  // 196: quorate.v1.DescribeStopImpactResponse.read_from:type_name -> quorate.v1.ReadFrom
-	179, // 197: quorate.v1.ExplainRequest.partitions:type_name -> quorate.v1.ExplainRequest.Partition
-	1,   // 198: quorate.v1.ExplainRequest.consistency:type_name -> quorate.v1.Consistency
-	208, // 199: quorate.v1.ExplainRequest.context:type_name -> quorate.v1.RequestContext
-	180, // 200: quorate.v1.ExplainResponse.brokers:type_name -> quorate.v1.ExplainResponse.Broker
-	181, // 201: quorate.v1.ExplainResponse.partitions:type_name -> quorate.v1.ExplainResponse.Partition
-	32,  // 202: quorate.v1.ExplainResponse.read_from:type_name -> quorate.v1.ReadFrom
-	182, // 203: quorate.v1.PartitionExplanation.replicas:type_name -> quorate.v1.PartitionExplanation.Replica
-	184, // 204: quorate.v1.PartitionExplanation.preferred_election:type_name -> quorate.v1.PartitionExplanation.Forecast
-	184, // 205: quorate.v1.PartitionExplanation.unclean_election:type_name -> quorate.v1.PartitionExplanation.Forecast
-	185, // 206: quorate.v1.AlterClientQuotasRequest.entries:type_name -> quorate.v1.AlterClientQuotasRequest.Entry
-	208, // 207: quorate.v1.AlterClientQuotasRequest.context:type_name -> quorate.v1.RequestContext
-	187, // 208: quorate.v1.AlterClientQuotasResponse.results:type_name -> quorate.v1.AlterClientQuotasResponse.Result
-	188, // 209: quorate.v1.DescribeClientQuotasRequest.parts:type_name -> quorate.v1.DescribeClientQuotasRequest.Part
-	1,   // 210: quorate.v1.DescribeClientQuotasRequest.consistency:type_name -> quorate.v1.Consistency
-	208, // 211: quorate.v1.DescribeClientQuotasRequest.context:type_name -> quorate.v1.RequestContext
-	189, // 212: quorate.v1.DescribeClientQuotasResponse.entries:type_name -> quorate.v1.DescribeClientQuotasResponse.Entry
-	32,  // 213: quorate.v1.DescribeClientQuotasResponse.read_from:type_name -> quorate.v1.ReadFrom
-	191, // 214: quorate.v1.AlterUserScramCredentialsRequest.deletions:type_name -> quorate.v1.AlterUserScramCredentialsRequest.Deletion
-	192, // 215: quorate.v1.AlterUserScramCredentialsRequest.upsertions:type_name -> quorate.v1.AlterUserScramCredentialsRequest.Upsertion
-	208, // 216: quorate.v1.AlterUserScramCredentialsRequest.context:type_name -> quorate.v1.RequestContext
-	193, // 217: quorate.v1.AlterUserScramCredentialsResponse.results:type_name -> quorate.v1.AlterUserScramCredentialsResponse.Result
-	194, // 218: quorate.v1.DescribeUserScramCredentialsRequest.selection:type_name -> quorate.v1.DescribeUserScramCredentialsRequest.Selection
-	1,   // 219: quorate.v1.DescribeUserScramCredentialsRequest.consistency:type_name -> quorate.v1.Consistency
-	208, // 220: quorate.v1.DescribeUserScramCredentialsRequest.context:type_name -> quorate.v1.RequestContext
-	195, // 221: quorate.v1.DescribeUserScramCredentialsResponse.users:type_name -> quorate.v1.DescribeUserScramCredentialsResponse.User
-	32,  // 222: quorate.v1.DescribeUserScramCredentialsResponse.read_from:type_name -> quorate.v1.ReadFrom
-	208, // 223: quorate.v1.CreateDelegationTokenRequest.context:type_name -> quorate.v1.RequestContext
-	106, // 224: quorate.v1.CreateDelegationTokenResponse.token:type_name -> quorate.v1.DelegationToken
-	109, // 225: quorate.v1.RenewDelegationTokenRequest.token:type_name -> quorate.v1.TokenSelector
-	208, // 226: quorate.v1.RenewDelegationTokenRequest.context:type_name -> quorate.v1.RequestContext
-	209, // 227: quorate.v1.RenewDelegationTokenResponse.error:type_name -> quorate.v1.Error
-	109, // 228: quorate.v1.ExpireDelegationTokenRequest.token:type_name -> quorate.v1.TokenSelector
-	208, // 229: quorate.v1.ExpireDelegationTokenRequest.context:type_name -> quorate.v1.RequestContext
-	209, // 230: quorate.v1.ExpireDelegationTokenResponse.error:type_name -> quorate.v1.Error
-	197, // 231: quorate.v1.DescribeDelegationTokenRequest.selection:type_name -> quorate.v1.DescribeDelegationTokenRequest.Selection
-	1,   // 232: quorate.v1.DescribeDelegationTokenRequest.consistency:type_name -> quorate.v1.Consistency
-	208, // 233: quorate.v1.DescribeDelegationTokenRequest.context:type_name -> quorate.v1.RequestContext
-	106, // 234: quorate.v1.DescribeDelegationTokenResponse.tokens:type_name -> quorate.v1.DelegationToken
-	32,  // 235: quorate.v1.DescribeDelegationTokenResponse.read_from:type_name -> quorate.v1.ReadFrom
-	198, // 236: quorate.v1.UpdateFeaturesRequest.updates:type_name -> quorate.v1.UpdateFeaturesRequest.Update
-	208, // 237: quorate.v1.UpdateFeaturesRequest.context:type_name -> quorate.v1.RequestContext
-	1,   // 238: quorate.v1.DescribeFeaturesRequest.consistency:type_name -> quorate.v1.Consistency
-	208, // 239: quorate.v1.DescribeFeaturesRequest.context:type_name -> quorate.v1.RequestContext
-	199, // 240: quorate.v1.DescribeFeaturesResponse.features:type_name -> quorate.v1.DescribeFeaturesResponse.Feature
-	32,  // 241: quorate.v1.DescribeFeaturesResponse.read_from:type_name -> quorate.v1.ReadFrom
-	1,   // 242: quorate.v1.DescribeQuorumRequest.consistency:type_name -> quorate.v1.Consistency
-	208, // 243: quorate.v1.DescribeQuorumRequest.context:type_name -> quorate.v1.RequestContext
-	200, // 244: quorate.v1.DescribeQuorumResponse.voters:type_name -> quorate.v1.DescribeQuorumResponse.Replica
-	200, // 245: quorate.v1.DescribeQuorumResponse.observers:type_name -> quorate.v1.DescribeQuorumResponse.Replica
-	122, // 246: quorate.v1.DescribeQuorumResponse.state_alarm:type_name -> quorate.v1.StateAlarm
-	201, // 247: quorate.v1.StateAlarm.groups:type_name -> quorate.v1.StateAlarm.Group
-	203, // 248: quorate.v1.ChangeVotersRequest.add:type_name -> quorate.v1.ChangeVotersRequest.Add
-	204, // 249: quorate.v1.ChangeVotersRequest.remove:type_name -> quorate.v1.ChangeVotersRequest.Remove
-	208, // 250: quorate.v1.ChangeVotersRequest.context:type_name -> quorate.v1.RequestContext
-	208, // 251: quorate.v1.TransferLeadershipRequest.context:type_name -> quorate.v1.RequestContext
-	208, // 252: quorate.v1.DescribeClusterRequest.context:type_name -> quorate.v1.RequestContext
-	216, // 253: quorate.v1.DescribeClusterResponse.leader:type_name -> quorate.v1.LeaderAddress
-	205, // 254: quorate.v1.DescribeClusterResponse.bounds:type_name -> quorate.v1.DescribeClusterResponse.Bound
-	208, // 255: quorate.v1.DescribeElectionHistoryRequest.context:type_name -> quorate.v1.RequestContext
-	206, // 256: quorate.v1.DescribeElectionHistoryResponse.changes:type_name -> quorate.v1.DescribeElectionHistoryResponse.Change
-	208, // 257: quorate.v1.DescribeAuditLogRequest.context:type_name -> quorate.v1.RequestContext
-	207, // 258: quorate.v1.DescribeAuditLogResponse.entries:type_name -> quorate.v1.DescribeAuditLogResponse.Entry
-	208, // 259: quorate.v1.CheckHealthRequest.context:type_name -> quorate.v1.RequestContext
-	134, // 260: quorate.v1.CheckHealthResponse.failed_directories:type_name -> quorate.v1.FailedDirectory
-	137, // 261: quorate.v1.NewTopic.Assignment.partitions:type_name -> quorate.v1.NewTopic.PartitionReplicas
-	139, // 262: quorate.v1.CreateTopicsResponse.Topic.created:type_name -> quorate.v1.CreateTopicsResponse.Created
-	209, // 263: quorate.v1.CreateTopicsResponse.Topic.error:type_name -> quorate.v1.Error
-	209, // 264: quorate.v1.DeleteTopicsResponse.Topic.error:type_name -> quorate.v1.Error
-	142, // 265: quorate.v1.CreatePartitionsRequest.Topic.assignment:type_name -> quorate.v1.CreatePartitionsRequest.Assignment
-	143, // 266: quorate.v1.CreatePartitionsRequest.Assignment.partitions:type_name -> quorate.v1.CreatePartitionsRequest.Replicas
-	209, // 267: quorate.v1.CreatePartitionsResponse.Topic.error:type_name -> quorate.v1.Error
-	29,  // 268: quorate.v1.ElectLeadersRequest.Partitions.partitions:type_name -> quorate.v1.TopicPartition
-	209, // 269: quorate.v1.ElectLeadersResponse.Partition.error:type_name -> quorate.v1.Error
-	24,  // 270: quorate.v1.DescribeTopicsRequest.Selection.topics:type_name -> quorate.v1.TopicSelector
-	37,  // 271: quorate.v1.DescribeTopicsResponse.Topic.description:type_name -> quorate.v1.TopicDescription
-	150, // 272: quorate.v1.DescribeTopicsResponse.Topic.refused:type_name -> quorate.v1.DescribeTopicsResponse.Refused
-	24,  // 273: quorate.v1.DescribeTopicsResponse.Refused.topic:type_name -> quorate.v1.TopicSelector
-	209, // 274: quorate.v1.DescribeTopicsResponse.Refused.error:type_name -> quorate.v1.Error
-	41,  // 275: quorate.v1.DescribeBrokersResponse.Broker.description:type_name -> quorate.v1.BrokerDescription
-	153, // 276: quorate.v1.DescribeBrokersResponse.Broker.refused:type_name -> quorate.v1.DescribeBrokersResponse.Refused
-	209, // 277: quorate.v1.DescribeBrokersResponse.Refused.error:type_name -> quorate.v1.Error
-	48,  // 278: quorate.v1.AlterConfigsRequest.Resource.resource:type_name -> quorate.v1.ConfigResource
-	155, // 279: quorate.v1.AlterConfigsRequest.Resource.configs:type_name -> quorate.v1.AlterConfigsRequest.Config
-	48,  // 280: quorate.v1.IncrementalAlterConfigsRequest.Resource.resource:type_name -> quorate.v1.ConfigResource
-	157, // 281: quorate.v1.IncrementalAlterConfigsRequest.Resource.changes:type_name -> quorate.v1.IncrementalAlterConfigsRequest.Change
-	5,   // 282: quorate.v1.IncrementalAlterConfigsRequest.Change.operation:type_name -> quorate.v1.ConfigOperation
-	48,  // 283: quorate.v1.DescribeConfigsRequest.Resource.resource:type_name -> quorate.v1.ConfigResource
-	159, // 284: quorate.v1.DescribeConfigsRequest.Resource.names:type_name -> quorate.v1.DescribeConfigsRequest.Names
-	48,  // 285: quorate.v1.DescribeConfigsResponse.Resource.resource:type_name -> quorate.v1.ConfigResource
-	161, // 286: quorate.v1.DescribeConfigsResponse.Resource.configs:type_name -> quorate.v1.DescribeConfigsResponse.Config
-	209, // 287: quorate.v1.DescribeConfigsResponse.Resource.error:type_name -> quorate.v1.Error
-	7,   // 288: quorate.v1.DescribeConfigsResponse.Config.type:type_name -> quorate.v1.ConfigType
-	162, // 289: quorate.v1.DescribeConfigsResponse.Config.synonyms:type_name -> quorate.v1.DescribeConfigsResponse.Synonym
-	6,   // 290: quorate.v1.DescribeConfigsResponse.Synonym.source:type_name -> quorate.v1.ConfigSource
-	164, // 291: quorate.v1.AlterPartitionReassignmentsRequest.Topic.partitions:type_name -> quorate.v1.AlterPartitionReassignmentsRequest.Partition
-	165, // 292: quorate.v1.AlterPartitionReassignmentsRequest.Partition.target:type_name -> quorate.v1.AlterPartitionReassignmentsRequest.Replicas
-	167, // 293: quorate.v1.AlterPartitionReassignmentsResponse.Topic.partitions:type_name -> quorate.v1.AlterPartitionReassignmentsResponse.Partition
-	209, // 294: quorate.v1.AlterPartitionReassignmentsResponse.Partition.error:type_name -> quorate.v1.Error
-	169, // 295: quorate.v1.ListPartitionReassignmentsRequest.Selection.topics:type_name -> quorate.v1.ListPartitionReassignmentsRequest.Topic
-	171, // 296: quorate.v1.ListPartitionReassignmentsResponse.Topic.partitions:type_name -> quorate.v1.ListPartitionReassignmentsResponse.Partition
-	209, // 297: quorate.v1.CreateAclsResponse.Result.error:type_name -> quorate.v1.Error
-	62,  // 298: quorate.v1.DeleteAclsResponse.Result.acls:type_name -> quorate.v1.Acl
-	210, // 299: quorate.v1.ReportNodeResponse.WatchedBroker.listeners:type_name -> quorate.v1.BrokerEndpoint
-	13,  // 300: quorate.v1.DescribeLeadershipsResponse.Topic.cause:type_name -> quorate.v1.KeptCause
-	178, // 301: quorate.v1.DescribeStopImpactResponse.Topic.offline:type_name -> quorate.v1.DescribeStopImpactResponse.Partitions
-	178, // 302: quorate.v1.DescribeStopImpactResponse.Topic.under_min_isr:type_name -> quorate.v1.DescribeStopImpactResponse.Partitions
-	95,  // 303: quorate.v1.ExplainResponse.Broker.explanation:type_name -> quorate.v1.BrokerExplanation
-	209, // 304: quorate.v1.ExplainResponse.Broker.error:type_name -> quorate.v1.Error
-	96,  // 305: quorate.v1.ExplainResponse.Partition.explanation:type_name -> quorate.v1.PartitionExplanation
-	209, // 306: quorate.v1.ExplainResponse.Partition.error:type_name -> quorate.v1.Error
-	183, // 307: quorate.v1.PartitionExplanation.Replica.log_end:type_name -> quorate.v1.PartitionExplanation.LogEnd
-	97,  // 308: quorate.v1.AlterClientQuotasRequest.Entry.entity:type_name -> quorate.v1.QuotaEntityPart
-	186, // 309: quorate.v1.AlterClientQuotasRequest.Entry.changes:type_name -> quorate.v1.AlterClientQuotasRequest.Change
-	209, // 310: quorate.v1.AlterClientQuotasResponse.Result.error:type_name -> quorate.v1.Error
-	14,  // 311: quorate.v1.DescribeClientQuotasRequest.Part.match:type_name -> quorate.v1.QuotaMatch
-	97,  // 312: quorate.v1.DescribeClientQuotasResponse.Entry.entity:type_name -> quorate.v1.QuotaEntityPart
-	190, // 313: quorate.v1.DescribeClientQuotasResponse.Entry.values:type_name -> quorate.v1.DescribeClientQuotasResponse.Value
-	209, // 314: quorate.v1.AlterUserScramCredentialsResponse.Result.error:type_name -> quorate.v1.Error
-	196, // 315: quorate.v1.DescribeUserScramCredentialsResponse.User.credentials:type_name -> quorate.v1.DescribeUserScramCredentialsResponse.Credential
-	209, // 316: quorate.v1.DescribeUserScramCredentialsResponse.User.error:type_name -> quorate.v1.Error
-	15,  // 317: quorate.v1.UpdateFeaturesRequest.Update.upgrade_type:type_name -> quorate.v1.FeatureUpgradeType
-	217, // 318: quorate.v1.DescribeQuorumResponse.Replica.endpoints:type_name -> quorate.v1.NodeEndpoint
-	202, // 319: quorate.v1.StateAlarm.Group.members:type_name -> quorate.v1.StateAlarm.Member
-	217, // 320: quorate.v1.ChangeVotersRequest.Add.endpoints:type_name -> quorate.v1.NodeEndpoint
-	22,  // 321: quorate.v1.AdminService.CreateTopics:input_type -> quorate.v1.CreateTopicsRequest
-	25,  // 322: quorate.v1.AdminService.DeleteTopics:input_type -> quorate.v1.DeleteTopicsRequest
-	33,  // 323: quorate.v1.AdminService.ListTopics:input_type -> quorate.v1.ListTopicsRequest
-	35,  // 324: quorate.v1.AdminService.DescribeTopics:input_type -> quorate.v1.DescribeTopicsRequest
-	27,  // 325: quorate.v1.AdminService.CreatePartitions:input_type -> quorate.v1.CreatePartitionsRequest
-	30,  // 326: quorate.v1.AdminService.ElectLeaders:input_type -> quorate.v1.ElectLeadersRequest
-	39,  // 327: quorate.v1.AdminService.DescribeBrokers:input_type -> quorate.v1.DescribeBrokersRequest
-	46,  // 328: quorate.v1.AdminService.UnregisterBroker:input_type -> quorate.v1.UnregisterBrokerRequest
-	49,  // 329: quorate.v1.AdminService.AlterConfigs:input_type -> quorate.v1.AlterConfigsRequest
-	52,  // 330: quorate.v1.AdminService.IncrementalAlterConfigs:input_type -> quorate.v1.IncrementalAlterConfigsRequest
-	54,  // 331: quorate.v1.AdminService.DescribeConfigs:input_type -> quorate.v1.DescribeConfigsRequest
-	56,  // 332: quorate.v1.AdminService.ListConfigResources:input_type -> quorate.v1.ListConfigResourcesRequest
-	58,  // 333: quorate.v1.AdminService.AlterPartitionReassignments:input_type -> quorate.v1.AlterPartitionReassignmentsRequest
-	60,  // 334: quorate.v1.AdminService.ListPartitionReassignments:input_type -> quorate.v1.ListPartitionReassignmentsRequest
-	64,  // 335: quorate.v1.AdminService.CreateAcls:input_type -> quorate.v1.CreateAclsRequest
-	66,  // 336: quorate.v1.AdminService.DeleteAcls:input_type -> quorate.v1.DeleteAclsRequest
-	68,  // 337: quorate.v1.AdminService.DescribeAcls:input_type -> quorate.v1.DescribeAclsRequest
-	98,  // 338: quorate.v1.AdminService.AlterClientQuotas:input_type -> quorate.v1.AlterClientQuotasRequest
-	100, // 339: quorate.v1.AdminService.DescribeClientQuotas:input_type -> quorate.v1.DescribeClientQuotasRequest
-	102, // 340: quorate.v1.AdminService.AlterUserScramCredentials:input_type -> quorate.v1.AlterUserScramCredentialsRequest
-	104, // 341: quorate.v1.AdminService.DescribeUserScramCredentials:input_type -> quorate.v1.DescribeUserScramCredentialsRequest
-	107, // 342: quorate.v1.AdminService.CreateDelegationToken:input_type -> quorate.v1.CreateDelegationTokenRequest
-	110, // 343: quorate.v1.AdminService.RenewDelegationToken:input_type -> quorate.v1.RenewDelegationTokenRequest
-	112, // 344: quorate.v1.AdminService.ExpireDelegationToken:input_type -> quorate.v1.ExpireDelegationTokenRequest
-	114, // 345: quorate.v1.AdminService.DescribeDelegationToken:input_type -> quorate.v1.DescribeDelegationTokenRequest
-	93,  // 346: quorate.v1.AdminService.Explain:input_type -> quorate.v1.ExplainRequest
-	91,  // 347: quorate.v1.AdminService.DescribeStopImpact:input_type -> quorate.v1.DescribeStopImpactRequest
-	71,  // 348: quorate.v1.AdminService.StartMoveJob:input_type -> quorate.v1.StartMoveJobRequest
-	73,  // 349: quorate.v1.AdminService.CancelMoveJob:input_type -> quorate.v1.CancelMoveJobRequest
-	75,  // 350: quorate.v1.AdminService.RecommissionBroker:input_type -> quorate.v1.RecommissionBrokerRequest
-	77,  // 351: quorate.v1.AdminService.DescribeMoveJobs:input_type -> quorate.v1.DescribeMoveJobsRequest
-	118, // 352: quorate.v1.AdminService.DescribeFeatures:input_type -> quorate.v1.DescribeFeaturesRequest
-	116, // 353: quorate.v1.AdminService.UpdateFeatures:input_type -> quorate.v1.UpdateFeaturesRequest
-	120, // 354: quorate.v1.AdminService.DescribeQuorum:input_type -> quorate.v1.DescribeQuorumRequest
-	123, // 355: quorate.v1.AdminService.ChangeVoters:input_type -> quorate.v1.ChangeVotersRequest
-	125, // 356: quorate.v1.AdminService.TransferLeadership:input_type -> quorate.v1.TransferLeadershipRequest
-	127, // 357: quorate.v1.AdminService.DescribeCluster:input_type -> quorate.v1.DescribeClusterRequest
-	129, // 358: quorate.v1.AdminService.DescribeElectionHistory:input_type -> quorate.v1.DescribeElectionHistoryRequest
-	131, // 359: quorate.v1.AdminService.DescribeAuditLog:input_type -> quorate.v1.DescribeAuditLogRequest
-	133, // 360: quorate.v1.AdminService.CheckHealth:input_type -> quorate.v1.CheckHealthRequest
-	81,  // 361: quorate.v1.AdminService.DemoteBrokers:input_type -> quorate.v1.DemoteBrokersRequest
-	83,  // 362: quorate.v1.AdminService.PromoteBrokers:input_type -> quorate.v1.PromoteBrokersRequest
-	89,  // 363: quorate.v1.AdminService.DescribeLeaderships:input_type -> quorate.v1.DescribeLeadershipsRequest
-	85,  // 364: quorate.v1.AdminService.ReportNode:input_type -> quorate.v1.ReportNodeRequest
-	16,  // 365: quorate.v1.AdminService.Commands:input_type -> quorate.v1.CommandsRequest
-	23,  // 366: quorate.v1.AdminService.CreateTopics:output_type -> quorate.v1.CreateTopicsResponse
-	26,  // 367: quorate.v1.AdminService.DeleteTopics:output_type -> quorate.v1.DeleteTopicsResponse
-	34,  // 368: quorate.v1.AdminService.ListTopics:output_type -> quorate.v1.ListTopicsResponse
-	36,  // 369: quorate.v1.AdminService.DescribeTopics:output_type -> quorate.v1.DescribeTopicsResponse
-	28,  // 370: quorate.v1.AdminService.CreatePartitions:output_type -> quorate.v1.CreatePartitionsResponse
-	31,  // 371: quorate.v1.AdminService.ElectLeaders:output_type -> quorate.v1.ElectLeadersResponse
-	40,  // 372: quorate.v1.AdminService.DescribeBrokers:output_type -> quorate.v1.DescribeBrokersResponse
-	47,  // 373: quorate.v1.AdminService.UnregisterBroker:output_type -> quorate.v1.UnregisterBrokerResponse
-	50,  // 374: quorate.v1.AdminService.AlterConfigs:output_type -> quorate.v1.AlterConfigsResponse
-	53,  // 375: quorate.v1.AdminService.IncrementalAlterConfigs:output_type -> quorate.v1.IncrementalAlterConfigsResponse
-	55,  // 376: quorate.v1.AdminService.DescribeConfigs:output_type -> quorate.v1.DescribeConfigsResponse
-	57,  // 377: quorate.v1.AdminService.ListConfigResources:output_type -> quorate.v1.ListConfigResourcesResponse
-	59,  // 378: quorate.v1.AdminService.AlterPartitionReassignments:output_type -> quorate.v1.AlterPartitionReassignmentsResponse
-	61,  // 379: quorate.v1.AdminService.ListPartitionReassignments:output_type -> quorate.v1.ListPartitionReassignmentsResponse
-	65,  // 380: quorate.v1.AdminService.CreateAcls:output_type -> quorate.v1.CreateAclsResponse
-	67,  // 381: quorate.v1.AdminService.DeleteAcls:output_type -> quorate.v1.DeleteAclsResponse
-	69,  // 382: quorate.v1.AdminService.DescribeAcls:output_type -> quorate.v1.DescribeAclsResponse
-	99,  // 383: quorate.v1.AdminService.AlterClientQuotas:output_type -> quorate.v1.AlterClientQuotasResponse
-	101, // 384: quorate.v1.AdminService.DescribeClientQuotas:output_type -> quorate.v1.DescribeClientQuotasResponse
-	103, // 385: quorate.v1.AdminService.AlterUserScramCredentials:output_type -> quorate.v1.AlterUserScramCredentialsResponse
-	105, // 386: quorate.v1.AdminService.DescribeUserScramCredentials:output_type -> quorate.v1.DescribeUserScramCredentialsResponse
-	108, // 387: quorate.v1.AdminService.CreateDelegationToken:output_type -> quorate.v1.CreateDelegationTokenResponse
-	111, // 388: quorate.v1.AdminService.RenewDelegationToken:output_type -> quorate.v1.RenewDelegationTokenResponse
-	113, // 389: quorate.v1.AdminService.ExpireDelegationToken:output_type -> quorate.v1.ExpireDelegationTokenResponse
-	115, // 390: quorate.v1.AdminService.DescribeDelegationToken:output_type -> quorate.v1.DescribeDelegationTokenResponse
-	94,  // 391: quorate.v1.AdminService.Explain:output_type -> quorate.v1.ExplainResponse
-	92,  // 392: quorate.v1.AdminService.DescribeStopImpact:output_type -> quorate.v1.DescribeStopImpactResponse
-	72,  // 393: quorate.v1.AdminService.StartMoveJob:output_type -> quorate.v1.StartMoveJobResponse
-	74,  // 394: quorate.v1.AdminService.CancelMoveJob:output_type -> quorate.v1.CancelMoveJobResponse
-	76,  // 395: quorate.v1.AdminService.RecommissionBroker:output_type -> quorate.v1.RecommissionBrokerResponse
-	78,  // 396: quorate.v1.AdminService.DescribeMoveJobs:output_type -> quorate.v1.DescribeMoveJobsResponse
-	119, // 397: quorate.v1.AdminService.DescribeFeatures:output_type -> quorate.v1.DescribeFeaturesResponse
-	117, // 398: quorate.v1.AdminService.UpdateFeatures:output_type -> quorate.v1.UpdateFeaturesResponse
-	121, // 399: quorate.v1.AdminService.DescribeQuorum:output_type -> quorate.v1.DescribeQuorumResponse
-	124, // 400: quorate.v1.AdminService.ChangeVoters:output_type -> quorate.v1.ChangeVotersResponse
-	126, // 401: quorate.v1.AdminService.TransferLeadership:output_type -> quorate.v1.TransferLeadershipResponse
-	128, // 402: quorate.v1.AdminService.DescribeCluster:output_type -> quorate.v1.DescribeClusterResponse
-	130, // 403: quorate.v1.AdminService.DescribeElectionHistory:output_type -> quorate.v1.DescribeElectionHistoryResponse
-	132, // 404: quorate.v1.AdminService.DescribeAuditLog:output_type -> quorate.v1.DescribeAuditLogResponse
-	135, // 405: quorate.v1.AdminService.CheckHealth:output_type -> quorate.v1.CheckHealthResponse
-	82,  // 406: quorate.v1.AdminService.DemoteBrokers:output_type -> quorate.v1.DemoteBrokersResponse
-	84,  // 407: quorate.v1.AdminService.PromoteBrokers:output_type -> quorate.v1.PromoteBrokersResponse
-	90,  // 408: quorate.v1.AdminService.DescribeLeaderships:output_type -> quorate.v1.DescribeLeadershipsResponse
-	88,  // 409: quorate.v1.AdminService.ReportNode:output_type -> quorate.v1.ReportNodeResponse
-	18,  // 410: quorate.v1.AdminService.Commands:output_type -> quorate.v1.CommandsResponse
-	366, // [366:411] is the sub-list for method output_type
-	321, // [321:366] is the sub-list for method input_type
-	321, // [321:321] is the sub-list for extension type_name
-	321, // [321:321] is the sub-list for extension extendee
-	0,   // [0:321] is the sub-list for field type_name
+	177, // 194: quorate.v1.DescribeStopImpactRequest.silent_broker_ids:type_name -> quorate.v1.DescribeStopImpactRequest.Brokers
+	210, // 195: quorate.v1.DescribeStopImpactRequest.context:type_name -> quorate.v1.RequestContext
+	179, // 196: quorate.v1.DescribeStopImpactResponse.topics:type_name -> quorate.v1.DescribeStopImpactResponse.Topic
+	32,  // 197: quorate.v1.DescribeStopImpactResponse.read_from:type_name -> quorate.v1.ReadFrom
+	178, // 198: quorate.v1.DescribeStopImpactResponse.lasting_offline:type_name -> quorate.v1.DescribeStopImpactResponse.Lasting
+	178, // 199: quorate.v1.DescribeStopImpactResponse.lasting_under_min_isr:type_name -> quorate.v1.DescribeStopImpactResponse.Lasting
+	181, // 200: quorate.v1.ExplainRequest.partitions:type_name -> quorate.v1.ExplainRequest.Partition
+	1,   // 201: quorate.v1.ExplainRequest.consistency:type_name -> quorate.v1.Consistency
+	210, // 202: quorate.v1.ExplainRequest.context:type_name -> quorate.v1.RequestContext
+	182, // 203: quorate.v1.ExplainResponse.brokers:type_name -> quorate.v1.ExplainResponse.Broker
+	183, // 204: quorate.v1.ExplainResponse.partitions:type_name -> quorate.v1.ExplainResponse.Partition
+	32,  // 205: quorate.v1.ExplainResponse.read_from:type_name -> quorate.v1.ReadFrom
+	184, // 206: quorate.v1.PartitionExplanation.replicas:type_name -> quorate.v1.PartitionExplanation.Replica
+	186, // 207: quorate.v1.PartitionExplanation.preferred_election:type_name -> quorate.v1.PartitionExplanation.Forecast
+	186, // 208: quorate.v1.PartitionExplanation.unclean_election:type_name -> quorate.v1.PartitionExplanation.Forecast
+	187, // 209: quorate.v1.AlterClientQuotasRequest.entries:type_name -> quorate.v1.AlterClientQuotasRequest.Entry
+	210, // 210: quorate.v1.AlterClientQuotasRequest.context:type_name -> quorate.v1.RequestContext
+	189, // 211: quorate.v1.AlterClientQuotasResponse.results:type_name -> quorate.v1.AlterClientQuotasResponse.Result
+	190, // 212: quorate.v1.DescribeClientQuotasRequest.parts:type_name -> quorate.v1.DescribeClientQuotasRequest.Part
+	1,   // 213: quorate.v1.DescribeClientQuotasRequest.consistency:type_name -> quorate.v1.Consistency
+	210, // 214: quorate.v1.DescribeClientQuotasRequest.context:type_name -> quorate.v1.RequestContext
+	191, // 215: quorate.v1.DescribeClientQuotasResponse.entries:type_name -> quorate.v1.DescribeClientQuotasResponse.Entry
+	32,  // 216: quorate.v1.DescribeClientQuotasResponse.read_from:type_name -> quorate.v1.ReadFrom
+	193, // 217: quorate.v1.AlterUserScramCredentialsRequest.deletions:type_name -> quorate.v1.AlterUserScramCredentialsRequest.Deletion
+	194, // 218: quorate.v1.AlterUserScramCredentialsRequest.upsertions:type_name -> quorate.v1.AlterUserScramCredentialsRequest.Upsertion
+	210, // 219: quorate.v1.AlterUserScramCredentialsRequest.context:type_name -> quorate.v1.RequestContext
+	195, // 220: quorate.v1.AlterUserScramCredentialsResponse.results:type_name -> quorate.v1.AlterUserScramCredentialsResponse.Result
+	196, // 221: quorate.v1.DescribeUserScramCredentialsRequest.selection:type_name -> quorate.v1.DescribeUserScramCredentialsRequest.Selection
+	1,   // 222: quorate.v1.DescribeUserScramCredentialsRequest.consistency:type_name -> quorate.v1.Consistency
+	210, // 223: quorate.v1.DescribeUserScramCredentialsRequest.context:type_name -> quorate.v1.RequestContext
+	197, // 224: quorate.v1.DescribeUserScramCredentialsResponse.users:type_name -> quorate.v1.DescribeUserScramCredentialsResponse.User
+	32,  // 225: quorate.v1.DescribeUserScramCredentialsResponse.read_from:type_name -> quorate.v1.ReadFrom
+	210, // 226: quorate.v1.CreateDelegationTokenRequest.context:type_name -> quorate.v1.RequestContext
+	106, // 227: quorate.v1.CreateDelegationTokenResponse.token:type_name -> quorate.v1.DelegationToken
+	109, // 228: quorate.v1.RenewDelegationTokenRequest.token:type_name -> quorate.v1.TokenSelector
+	210, // 229: quorate.v1.RenewDelegationTokenRequest.context:type_name -> quorate.v1.RequestContext
+	211, // 230: quorate.v1.RenewDelegationTokenResponse.error:type_name -> quorate.v1.Error
+	109, // 231: quorate.v1.ExpireDelegationTokenRequest.token:type_name -> quorate.v1.TokenSelector
+	210, // 232: quorate.v1.ExpireDelegationTokenRequest.context:type_name -> quorate.v1.RequestContext
+	211, // 233: quorate.v1.ExpireDelegationTokenResponse.error:type_name -> quorate.v1.Error
+	199, // 234: quorate.v1.DescribeDelegationTokenRequest.selection:type_name -> quorate.v1.DescribeDelegationTokenRequest.Selection
+	1,   // 235: quorate.v1.DescribeDelegationTokenRequest.consistency:type_name -> quorate.v1.Consistency
+	210, // 236: quorate.v1.DescribeDelegationTokenRequest.context:type_name -> quorate.v1.RequestContext
+	106, // 237: quorate.v1.DescribeDelegationTokenResponse.tokens:type_name -> quorate.v1.DelegationToken
+	32,  // 238: quorate.v1.DescribeDelegationTokenResponse.read_from:type_name -> quorate.v1.ReadFrom
+	200, // 239: quorate.v1.UpdateFeaturesRequest.updates:type_name -> quorate.v1.UpdateFeaturesRequest.Update
+	210, // 240: quorate.v1.UpdateFeaturesRequest.context:type_name -> quorate.v1.RequestContext
+	1,   // 241: quorate.v1.DescribeFeaturesRequest.consistency:type_name -> quorate.v1.Consistency
+	210, // 242: quorate.v1.DescribeFeaturesRequest.context:type_name -> quorate.v1.RequestContext
+	201, // 243: quorate.v1.DescribeFeaturesResponse.features:type_name -> quorate.v1.DescribeFeaturesResponse.Feature
+	32,  // 244: quorate.v1.DescribeFeaturesResponse.read_from:type_name -> quorate.v1.ReadFrom
+	1,   // 245: quorate.v1.DescribeQuorumRequest.consistency:type_name -> quorate.v1.Consistency
+	210, // 246: quorate.v1.DescribeQuorumRequest.context:type_name -> quorate.v1.RequestContext
+	202, // 247: quorate.v1.DescribeQuorumResponse.voters:type_name -> quorate.v1.DescribeQuorumResponse.Replica
+	202, // 248: quorate.v1.DescribeQuorumResponse.observers:type_name -> quorate.v1.DescribeQuorumResponse.Replica
+	122, // 249: quorate.v1.DescribeQuorumResponse.state_alarm:type_name -> quorate.v1.StateAlarm
+	203, // 250: quorate.v1.StateAlarm.groups:type_name -> quorate.v1.StateAlarm.Group
+	205, // 251: quorate.v1.ChangeVotersRequest.add:type_name -> quorate.v1.ChangeVotersRequest.Add
+	206, // 252: quorate.v1.ChangeVotersRequest.remove:type_name -> quorate.v1.ChangeVotersRequest.Remove
+	210, // 253: quorate.v1.ChangeVotersRequest.context:type_name -> quorate.v1.RequestContext
+	210, // 254: quorate.v1.TransferLeadershipRequest.context:type_name -> quorate.v1.RequestContext
+	210, // 255: quorate.v1.DescribeClusterRequest.context:type_name -> quorate.v1.RequestContext
+	218, // 256: quorate.v1.DescribeClusterResponse.leader:type_name -> quorate.v1.LeaderAddress
+	207, // 257: quorate.v1.DescribeClusterResponse.bounds:type_name -> quorate.v1.DescribeClusterResponse.Bound
+	210, // 258: quorate.v1.DescribeElectionHistoryRequest.context:type_name -> quorate.v1.RequestContext
+	208, // 259: quorate.v1.DescribeElectionHistoryResponse.changes:type_name -> quorate.v1.DescribeElectionHistoryResponse.Change
+	210, // 260: quorate.v1.DescribeAuditLogRequest.context:type_name -> quorate.v1.RequestContext
+	209, // 261: quorate.v1.DescribeAuditLogResponse.entries:type_name -> quorate.v1.DescribeAuditLogResponse.Entry
+	210, // 262: quorate.v1.CheckHealthRequest.context:type_name -> quorate.v1.RequestContext
+	134, // 263: quorate.v1.CheckHealthResponse.failed_directories:type_name -> quorate.v1.FailedDirectory
+	137, // 264: quorate.v1.NewTopic.Assignment.partitions:type_name -> quorate.v1.NewTopic.PartitionReplicas
+	139, // 265: quorate.v1.CreateTopicsResponse.Topic.created:type_name -> quorate.v1.CreateTopicsResponse.Created
+	211, // 266: quorate.v1.CreateTopicsResponse.Topic.error:type_name -> quorate.v1.Error
+	211, // 267: quorate.v1.DeleteTopicsResponse.Topic.error:type_name -> quorate.v1.Error
+	142, // 268: quorate.v1.CreatePartitionsRequest.Topic.assignment:type_name -> quorate.v1.CreatePartitionsRequest.Assignment
+	143, // 269: quorate.v1.CreatePartitionsRequest.Assignment.partitions:type_name -> quorate.v1.CreatePartitionsRequest.Replicas
+	211, // 270: quorate.v1.CreatePartitionsResponse.Topic.error:type_name -> quorate.v1.Error
+	29,  // 271: quorate.v1.ElectLeadersRequest.Partitions.partitions:type_name -> quorate.v1.TopicPartition
+	211, // 272: quorate.v1.ElectLeadersResponse.Partition.error:type_name -> quorate.v1.Error
+	24,  // 273: quorate.v1.DescribeTopicsRequest.Selection.topics:type_name -> quorate.v1.TopicSelector
+	37,  // 274: quorate.v1.DescribeTopicsResponse.Topic.description:type_name -> quorate.v1.TopicDescription
+	150, // 275: quorate.v1.DescribeTopicsResponse.Topic.refused:type_name -> quorate.v1.DescribeTopicsResponse.Refused
+	24,  // 276: quorate.v1.DescribeTopicsResponse.Refused.topic:type_name -> quorate.v1.TopicSelector
+	211, // 277: quorate.v1.DescribeTopicsResponse.Refused.error:type_name -> quorate.v1.Error
+	41,  // 278: quorate.v1.DescribeBrokersResponse.Broker.description:type_name -> quorate.v1.BrokerDescription
+	153, // 279: quorate.v1.DescribeBrokersResponse.Broker.refused:type_name -> quorate.v1.DescribeBrokersResponse.Refused
+	211, // 280: quorate.v1.DescribeBrokersResponse.Refused.error:type_name -> quorate.v1.Error
+	48,  // 281: quorate.v1.AlterConfigsRequest.Resource.resource:type_name -> quorate.v1.ConfigResource
+	155, // 282: quorate.v1.AlterConfigsRequest.Resource.configs:type_name -> quorate.v1.AlterConfigsRequest.Config
+	48,  // 283: quorate.v1.IncrementalAlterConfigsRequest.Resource.resource:type_name -> quorate.v1.ConfigResource
+	157, // 284: quorate.v1.IncrementalAlterConfigsRequest.Resource.changes:type_name -> quorate.v1.IncrementalAlterConfigsRequest.Change
+	5,   // 285: quorate.v1.IncrementalAlterConfigsRequest.Change.operation:type_name -> quorate.v1.ConfigOperation
+	48,  // 286: quorate.v1.DescribeConfigsRequest.Resource.resource:type_name -> quorate.v1.ConfigResource
+	159, // 287: quorate.v1.DescribeConfigsRequest.Resource.names:type_name -> quorate.v1.DescribeConfigsRequest.Names
+	48,  // 288: quorate.v1.DescribeConfigsResponse.Resource.resource:type_name -> quorate.v1.ConfigResource
+	161, // 289: quorate.v1.DescribeConfigsResponse.Resource.configs:type_name -> quorate.v1.DescribeConfigsResponse.Config
+	211, // 290: quorate.v1.DescribeConfigsResponse.Resource.error:type_name -> quorate.v1.Error
+	7,   // 291: quorate.v1.DescribeConfigsResponse.Config.type:type_name -> quorate.v1.ConfigType
+	162, // 292: quorate.v1.DescribeConfigsResponse.Config.synonyms:type_name -> quorate.v1.DescribeConfigsResponse.Synonym
+	6,   // 293: quorate.v1.DescribeConfigsResponse.Synonym.source:type_name -> quorate.v1.ConfigSource
+	164, // 294: quorate.v1.AlterPartitionReassignmentsRequest.Topic.partitions:type_name -> quorate.v1.AlterPartitionReassignmentsRequest.Partition
+	165, // 295: quorate.v1.AlterPartitionReassignmentsRequest.Partition.target:type_name -> quorate.v1.AlterPartitionReassignmentsRequest.Replicas
+	167, // 296: quorate.v1.AlterPartitionReassignmentsResponse.Topic.partitions:type_name -> quorate.v1.AlterPartitionReassignmentsResponse.Partition
+	211, // 297: quorate.v1.AlterPartitionReassignmentsResponse.Partition.error:type_name -> quorate.v1.Error
+	169, // 298: quorate.v1.ListPartitionReassignmentsRequest.Selection.topics:type_name -> quorate.v1.ListPartitionReassignmentsRequest.Topic
+	171, // 299: quorate.v1.ListPartitionReassignmentsResponse.Topic.partitions:type_name -> quorate.v1.ListPartitionReassignmentsResponse.Partition
+	211, // 300: quorate.v1.CreateAclsResponse.Result.error:type_name -> quorate.v1.Error
+	62,  // 301: quorate.v1.DeleteAclsResponse.Result.acls:type_name -> quorate.v1.Acl
+	212, // 302: quorate.v1.ReportNodeResponse.WatchedBroker.listeners:type_name -> quorate.v1.BrokerEndpoint
+	13,  // 303: quorate.v1.DescribeLeadershipsResponse.Topic.cause:type_name -> quorate.v1.KeptCause
+	180, // 304: quorate.v1.DescribeStopImpactResponse.Topic.offline:type_name -> quorate.v1.DescribeStopImpactResponse.Partitions
+	180, // 305: quorate.v1.DescribeStopImpactResponse.Topic.under_min_isr:type_name -> quorate.v1.DescribeStopImpactResponse.Partitions
+	95,  // 306: quorate.v1.ExplainResponse.Broker.explanation:type_name -> quorate.v1.BrokerExplanation
+	211, // 307: quorate.v1.ExplainResponse.Broker.error:type_name -> quorate.v1.Error
+	96,  // 308: quorate.v1.ExplainResponse.Partition.explanation:type_name -> quorate.v1.PartitionExplanation
+	211, // 309: quorate.v1.ExplainResponse.Partition.error:type_name -> quorate.v1.Error
+	185, // 310: quorate.v1.PartitionExplanation.Replica.log_end:type_name -> quorate.v1.PartitionExplanation.LogEnd
+	97,  // 311: quorate.v1.AlterClientQuotasRequest.Entry.entity:type_name -> quorate.v1.QuotaEntityPart
+	188, // 312: quorate.v1.AlterClientQuotasRequest.Entry.changes:type_name -> quorate.v1.AlterClientQuotasRequest.Change
+	211, // 313: quorate.v1.AlterClientQuotasResponse.Result.error:type_name -> quorate.v1.Error
+	14,  // 314: quorate.v1.DescribeClientQuotasRequest.Part.match:type_name -> quorate.v1.QuotaMatch
+	97,  // 315: quorate.v1.DescribeClientQuotasResponse.Entry.entity:type_name -> quorate.v1.QuotaEntityPart
+	192, // 316: quorate.v1.DescribeClientQuotasResponse.Entry.values:type_name -> quorate.v1.DescribeClientQuotasResponse.Value
+	211, // 317: quorate.v1.AlterUserScramCredentialsResponse.Result.error:type_name -> quorate.v1.Error
+	198, // 318: quorate.v1.DescribeUserScramCredentialsResponse.User.credentials:type_name -> quorate.v1.DescribeUserScramCredentialsResponse.Credential
+	211, // 319: quorate.v1.DescribeUserScramCredentialsResponse.User.error:type_name -> quorate.v1.Error
+	15,  // 320: quorate.v1.UpdateFeaturesRequest.Update.upgrade_type:type_name -> quorate.v1.FeatureUpgradeType
+	219, // 321: quorate.v1.DescribeQuorumResponse.Replica.endpoints:type_name -> quorate.v1.NodeEndpoint
+	204, // 322: quorate.v1.StateAlarm.Group.members:type_name -> quorate.v1.StateAlarm.Member
+	219, // 323: quorate.v1.ChangeVotersRequest.Add.endpoints:type_name -> quorate.v1.NodeEndpoint
+	22,  // 324: quorate.v1.AdminService.CreateTopics:input_type -> quorate.v1.CreateTopicsRequest
+	25,  // 325: quorate.v1.AdminService.DeleteTopics:input_type -> quorate.v1.DeleteTopicsRequest
+	33,  // 326: quorate.v1.AdminService.ListTopics:input_type -> quorate.v1.ListTopicsRequest
+	35,  // 327: quorate.v1.AdminService.DescribeTopics:input_type -> quorate.v1.DescribeTopicsRequest
+	27,  // 328: quorate.v1.AdminService.CreatePartitions:input_type -> quorate.v1.CreatePartitionsRequest
+	30,  // 329: quorate.v1.AdminService.ElectLeaders:input_type -> quorate.v1.ElectLeadersRequest
+	39,  // 330: quorate.v1.AdminService.DescribeBrokers:input_type -> quorate.v1.DescribeBrokersRequest
+	46,  // 331: quorate.v1.AdminService.UnregisterBroker:input_type -> quorate.v1.UnregisterBrokerRequest
+	49,  // 332: quorate.v1.AdminService.AlterConfigs:input_type -> quorate.v1.AlterConfigsRequest
+	52,  // 333: quorate.v1.AdminService.IncrementalAlterConfigs:input_type -> quorate.v1.IncrementalAlterConfigsRequest
+	54,  // 334: quorate.v1.AdminService.DescribeConfigs:input_type -> quorate.v1.DescribeConfigsRequest
+	56,  // 335: quorate.v1.AdminService.ListConfigResources:input_type -> quorate.v1.ListConfigResourcesRequest
+	58,  // 336: quorate.v1.AdminService.AlterPartitionReassignments:input_type -> quorate.v1.AlterPartitionReassignmentsRequest
+	60,  // 337: quorate.v1.AdminService.ListPartitionReassignments:input_type -> quorate.v1.ListPartitionReassignmentsRequest
+	64,  // 338: quorate.v1.AdminService.CreateAcls:input_type -> quorate.v1.CreateAclsRequest
+	66,  // 339: quorate.v1.AdminService.DeleteAcls:input_type -> quorate.v1.DeleteAclsRequest
+	68,  // 340: quorate.v1.AdminService.DescribeAcls:input_type -> quorate.v1.DescribeAclsRequest
+	98,  // 341: quorate.v1.AdminService.AlterClientQuotas:input_type -> quorate.v1.AlterClientQuotasRequest
+	100, // 342: quorate.v1.AdminService.DescribeClientQuotas:input_type -> quorate.v1.DescribeClientQuotasRequest
+	102, // 343: quorate.v1.AdminService.AlterUserScramCredentials:input_type -> quorate.v1.AlterUserScramCredentialsRequest
+	104, // 344: quorate.v1.AdminService.DescribeUserScramCredentials:input_type -> quorate.v1.DescribeUserScramCredentialsRequest
+	107, // 345: quorate.v1.AdminService.CreateDelegationToken:input_type -> quorate.v1.CreateDelegationTokenRequest
+	110, // 346: quorate.v1.AdminService.RenewDelegationToken:input_type -> quorate.v1.RenewDelegationTokenRequest
+	112, // 347: quorate.v1.AdminService.ExpireDelegationToken:input_type -> quorate.v1.ExpireDelegationTokenRequest
+	114, // 348: quorate.v1.AdminService.DescribeDelegationToken:input_type -> quorate.v1.DescribeDelegationTokenRequest
+	93,  // 349: quorate.v1.AdminService.Explain:input_type -> quorate.v1.ExplainRequest
+	91,  // 350: quorate.v1.AdminService.DescribeStopImpact:input_type -> quorate.v1.DescribeStopImpactRequest
+	71,  // 351: quorate.v1.AdminService.StartMoveJob:input_type -> quorate.v1.StartMoveJobRequest
+	73,  // 352: quorate.v1.AdminService.CancelMoveJob:input_type -> quorate.v1.CancelMoveJobRequest
+	75,  // 353: quorate.v1.AdminService.RecommissionBroker:input_type -> quorate.v1.RecommissionBrokerRequest
+	77,  // 354: quorate.v1.AdminService.DescribeMoveJobs:input_type -> quorate.v1.DescribeMoveJobsRequest
+	118, // 355: quorate.v1.AdminService.DescribeFeatures:input_type -> quorate.v1.DescribeFeaturesRequest
+	116, // 356: quorate.v1.AdminService.UpdateFeatures:input_type -> quorate.v1.UpdateFeaturesRequest
+	120, // 357: quorate.v1.AdminService.DescribeQuorum:input_type -> quorate.v1.DescribeQuorumRequest
+	123, // 358: quorate.v1.AdminService.ChangeVoters:input_type -> quorate.v1.ChangeVotersRequest
+	125, // 359: quorate.v1.AdminService.TransferLeadership:input_type -> quorate.v1.TransferLeadershipRequest
+	127, // 360: quorate.v1.AdminService.DescribeCluster:input_type -> quorate.v1.DescribeClusterRequest
+	129, // 361: quorate.v1.AdminService.DescribeElectionHistory:input_type -> quorate.v1.DescribeElectionHistoryRequest
+	131, // 362: quorate.v1.AdminService.DescribeAuditLog:input_type -> quorate.v1.DescribeAuditLogRequest
+	133, // 363: quorate.v1.AdminService.CheckHealth:input_type -> quorate.v1.CheckHealthRequest
+	81,  // 364: quorate.v1.AdminService.DemoteBrokers:input_type -> quorate.v1.DemoteBrokersRequest
+	83,  // 365: quorate.v1.AdminService.PromoteBrokers:input_type -> quorate.v1.PromoteBrokersRequest
+	89,  // 366: quorate.v1.AdminService.DescribeLeaderships:input_type -> quorate.v1.DescribeLeadershipsRequest
+	85,  // 367: quorate.v1.AdminService.ReportNode:input_type -> quorate.v1.ReportNodeRequest
+	16,  // 368: quorate.v1.AdminService.Commands:input_type -> quorate.v1.CommandsRequest
+	23,  // 369: quorate.v1.AdminService.CreateTopics:output_type -> quorate.v1.CreateTopicsResponse
+	26,  // 370: quorate.v1.AdminService.DeleteTopics:output_type -> quorate.v1.DeleteTopicsResponse
+	34,  // 371: quorate.v1.AdminService.ListTopics:output_type -> quorate.v1.ListTopicsResponse
+	36,  // 372: quorate.v1.AdminService.DescribeTopics:output_type -> quorate.v1.DescribeTopicsResponse
+	28,  // 373: quorate.v1.AdminService.CreatePartitions:output_type -> quorate.v1.CreatePartitionsResponse
+	31,  // 374: quorate.v1.AdminService.ElectLeaders:output_type -> quorate.v1.ElectLeadersResponse
+	40,  // 375: quorate.v1.AdminService.DescribeBrokers:output_type -> quorate.v1.DescribeBrokersResponse
+	47,  // 376: quorate.v1.AdminService.UnregisterBroker:output_type -> quorate.v1.UnregisterBrokerResponse
+	50,  // 377: quorate.v1.AdminService.AlterConfigs:output_type -> quorate.v1.AlterConfigsResponse
+	53,  // 378: quorate.v1.AdminService.IncrementalAlterConfigs:output_type -> quorate.v1.IncrementalAlterConfigsResponse
+	55,  // 379: quorate.v1.AdminService.DescribeConfigs:output_type -> quorate.v1.DescribeConfigsResponse
+	57,  // 380: quorate.v1.AdminService.ListConfigResources:output_type -> quorate.v1.ListConfigResourcesResponse
+	59,  // 381: quorate.v1.AdminService.AlterPartitionReassignments:output_type -> quorate.v1.AlterPartitionReassignmentsResponse
+	61,  // 382: quorate.v1.AdminService.ListPartitionReassignments:output_type -> quorate.v1.ListPartitionReassignmentsResponse
+	65,  // 383: quorate.v1.AdminService.CreateAcls:output_type -> quorate.v1.CreateAclsResponse
+	67,  // 384: quorate.v1.AdminService.DeleteAcls:output_type -> quorate.v1.DeleteAclsResponse
+	69,  // 385: quorate.v1.AdminService.DescribeAcls:output_type -> quorate.v1.DescribeAclsResponse
+	99,  // 386: quorate.v1.AdminService.AlterClientQuotas:output_type -> quorate.v1.AlterClientQuotasResponse
+	101, // 387: quorate.v1.AdminService.DescribeClientQuotas:output_type -> quorate.v1.DescribeClientQuotasResponse
+	103, // 388: quorate.v1.AdminService.AlterUserScramCredentials:output_type -> quorate.v1.AlterUserScramCredentialsResponse
+	105, // 389: quorate.v1.AdminService.DescribeUserScramCredentials:output_type -> quorate.v1.DescribeUserScramCredentialsResponse
+	108, // 390: quorate.v1.AdminService.CreateDelegationToken:output_type -> quorate.v1.CreateDelegationTokenResponse
+	111, // 391: quorate.v1.AdminService.RenewDelegationToken:output_type -> quorate.v1.RenewDelegationTokenResponse
+	113, // 392: quorate.v1.AdminService.ExpireDelegationToken:output_type -> quorate.v1.ExpireDelegationTokenResponse
+	115, // 393: quorate.v1.AdminService.DescribeDelegationToken:output_type -> quorate.v1.DescribeDelegationTokenResponse
+	94,  // 394: quorate.v1.AdminService.Explain:output_type -> quorate.v1.ExplainResponse
+	92,  // 395: quorate.v1.AdminService.DescribeStopImpact:output_type -> quorate.v1.DescribeStopImpactResponse
+	72,  // 396: quorate.v1.AdminService.StartMoveJob:output_type -> quorate.v1.StartMoveJobResponse
+	74,  // 397: quorate.v1.AdminService.CancelMoveJob:output_type -> quorate.v1.CancelMoveJobResponse
+	76,  // 398: quorate.v1.AdminService.RecommissionBroker:output_type -> quorate.v1.RecommissionBrokerResponse
+	78,  // 399: quorate.v1.AdminService.DescribeMoveJobs:output_type -> quorate.v1.DescribeMoveJobsResponse
+	119, // 400: quorate.v1.AdminService.DescribeFeatures:output_type -> quorate.v1.DescribeFeaturesResponse
+	117, // 401: quorate.v1.AdminService.UpdateFeatures:output_type -> quorate.v1.UpdateFeaturesResponse
+	121, // 402: quorate.v1.AdminService.DescribeQuorum:output_type -> quorate.v1.DescribeQuorumResponse
+	124, // 403: quorate.v1.AdminService.ChangeVoters:output_type -> quorate.v1.ChangeVotersResponse
+	126, // 404: quorate.v1.AdminService.TransferLeadership:output_type -> quorate.v1.TransferLeadershipResponse
+	128, // 405: quorate.v1.AdminService.DescribeCluster:output_type -> quorate.v1.DescribeClusterResponse
+	130, // 406: quorate.v1.AdminService.DescribeElectionHistory:output_type -> quorate.v1.DescribeElectionHistoryResponse
+	132, // 407: quorate.v1.AdminService.DescribeAuditLog:output_type -> quorate.v1.DescribeAuditLogResponse
+	135, // 408: quorate.v1.AdminService.CheckHealth:output_type -> quorate.v1.CheckHealthResponse
+	82,  // 409: quorate.v1.AdminService.DemoteBrokers:output_type -> quorate.v1.DemoteBrokersResponse
+	84,  // 410: quorate.v1.AdminService.PromoteBrokers:output_type -> quorate.v1.PromoteBrokersResponse
+	90,  // 411: quorate.v1.AdminService.DescribeLeaderships:output_type -> quorate.v1.DescribeLeadershipsResponse
+	88,  // 412: quorate.v1.AdminService.ReportNode:output_type -> quorate.v1.ReportNodeResponse
+	18,  // 413: quorate.v1.AdminService.Commands:output_type -> quorate.v1.CommandsResponse
+	369, // [369:414] is the sub-list for method output_type
+	324, // [324:369] is the sub-list for method input_type
+	324, // [324:324] is the sub-list for extension type_name
+	324, // [324:324] is the sub-list for extension extendee
+	0,   // [0:324] is the sub-list for field type_name
 }
 
 func init() { file_quorate_v1_admin_proto_init() }
@@ -16329,26 +16490,26 @@ func file_quorate_v1_admin_proto_init() {
 	file_quorate_v1_admin_proto_msgTypes[141].OneofWrappers = []any{}
 	file_quorate_v1_admin_proto_msgTypes[145].OneofWrappers = []any{}
 	file_quorate_v1_admin_proto_msgTypes[146].OneofWrappers = []any{}
-	file_quorate_v1_admin_proto_msgTypes[164].OneofWrappers = []any{
+	file_quorate_v1_admin_proto_msgTypes[166].OneofWrappers = []any{
 		(*ExplainResponse_Broker_Explanation)(nil),
 		(*ExplainResponse_Broker_Error)(nil),
 	}
-	file_quorate_v1_admin_proto_msgTypes[165].OneofWrappers = []any{
+	file_quorate_v1_admin_proto_msgTypes[167].OneofWrappers = []any{
 		(*ExplainResponse_Partition_Explanation)(nil),
 		(*ExplainResponse_Partition_Error)(nil),
 	}
-	file_quorate_v1_admin_proto_msgTypes[168].OneofWrappers = []any{}
 	file_quorate_v1_admin_proto_msgTypes[170].OneofWrappers = []any{}
-	file_quorate_v1_admin_proto_msgTypes[184].OneofWrappers = []any{}
-	file_quorate_v1_admin_proto_msgTypes[190].OneofWrappers = []any{}
-	file_quorate_v1_admin_proto_msgTypes[191].OneofWrappers = []any{}
+	file_quorate_v1_admin_proto_msgTypes[172].OneofWrappers = []any{}
+	file_quorate_v1_admin_proto_msgTypes[186].OneofWrappers = []any{}
+	file_quorate_v1_admin_proto_msgTypes[192].OneofWrappers = []any{}
+	file_quorate_v1_admin_proto_msgTypes[193].OneofWrappers = []any{}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
 		File: protoimpl.DescBuilder{
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_quorate_v1_admin_proto_rawDesc), len(file_quorate_v1_admin_proto_rawDesc)),
 			NumEnums:      16,
-			NumMessages:   192,
+			NumMessages:   194,
 			NumExtensions: 0,
 			NumServices:   1,
 		},

@@ -338,7 +338,10 @@ type RequestContext struct {
 	state     protoimpl.MessageState `protogen:"open.v1"`
 	Principal *Principal             `protobuf:"bytes,1,opt,name=principal,proto3" json:"principal,omitempty"`
 	// The client's name, for logs.
-	ClientId      string `protobuf:"bytes,2,opt,name=client_id,json=clientId,proto3" json:"client_id,omitempty"`
+	ClientId string `protobuf:"bytes,2,opt,name=client_id,json=clientId,proto3" json:"client_id,omitempty"`
+	// The user of the operating system who runs the client. The audit log records it as a hint: nothing checks it, and it
+	// grants nothing. On a stream of commands it holds for the later frames, so send it first, without commands.
+	SystemUser    string `protobuf:"bytes,3,opt,name=system_user,json=systemUser,proto3" json:"system_user,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -387,6 +390,13 @@ func (x *RequestContext) GetClientId() string {
 	return ""
 }
 
+func (x *RequestContext) GetSystemUser() string {
+	if x != nil {
+		return x.SystemUser
+	}
+	return ""
+}
+
 var File_quorate_v1_common_proto protoreflect.FileDescriptor
 
 const file_quorate_v1_common_proto_rawDesc = "" +
@@ -411,10 +421,12 @@ const file_quorate_v1_common_proto_rawDesc = "" +
 	"\x05epoch\x18\x02 \x01(\x04R\x05epoch\"3\n" +
 	"\tPrincipal\x12\x12\n" +
 	"\x04type\x18\x01 \x01(\tR\x04type\x12\x12\n" +
-	"\x04name\x18\x02 \x01(\tR\x04name\"b\n" +
+	"\x04name\x18\x02 \x01(\tR\x04name\"\x83\x01\n" +
 	"\x0eRequestContext\x123\n" +
 	"\tprincipal\x18\x01 \x01(\v2\x15.quorate.v1.PrincipalR\tprincipal\x12\x1b\n" +
-	"\tclient_id\x18\x02 \x01(\tR\bclientIdB\x9e\x01\n" +
+	"\tclient_id\x18\x02 \x01(\tR\bclientId\x12\x1f\n" +
+	"\vsystem_user\x18\x03 \x01(\tR\n" +
+	"systemUserB\x9e\x01\n" +
 	"\x0ecom.quorate.v1B\vCommonProtoP\x01Z6example.com/quorate/go-broker/gen/quorate/v1;quoratev1\xa2\x02\x03QXX\xaa\x02\n" +
 	"Quorate.V1\xca\x02\n" +
 	"Quorate\\V1\xe2\x02\x16Quorate\\V1\\GPBMetadata\xea\x02\vQuorate::V1b\x06proto3"
