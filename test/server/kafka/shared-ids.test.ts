@@ -2,8 +2,10 @@
  * A node's broker and controller share their id. A Kafka process stops when another one leads or votes under its own
  * id.
  */
+import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import type { Uuid } from '../../../src/base/uuid.ts';
+import { idForBroker } from '../../../src/net/kafka/log/control-records.ts';
 import { readBatches } from '../../../src/net/kafka/log/read-batches.ts';
 import { SmallCluster } from '../../engine/driver/small-cluster.ts';
 import { ask, unfence } from './following-broker.ts';
@@ -54,4 +56,8 @@ test('lists the leader only once in Metadata, as a broker, if its node has one',
   expect(listed()).toEqual({ ids: [1, 2], controllerId: 1 });
   unfence(cluster, 1);
   expect(listed()).toEqual({ ids: [1, 2], controllerId: 1 });
+});
+
+test('the manual explains the other id, which operators see in the configs of a broker', () => {
+  expect(readFileSync('docs/kafka.md', 'utf8')).toContain(`controller.quorum.voters=${idForBroker(1, 1)}@`);
 });
