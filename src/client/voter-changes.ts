@@ -33,6 +33,21 @@ export async function addVoter(
   return observer;
 }
 
+/** What the operator must know before the quorum loses one of its voters; null: it can still lose another. */
+export function fewVotersWarning({ voters }: QuorumDescription): string | null {
+  const add = 'add another voter first (quorate quorum add-controller)';
+  if (voters.length === 3)
+    return `two voters will be left, and the quorum stops if either fails; to avoid that, ${add}`;
+  if (voters.length === 2) return `one voter will be left, and the quorum stops if it fails; to avoid that, ${add}`;
+  return null;
+}
+
+/** For commands that remove only the broker of a node; null: it has no vote. */
+export function keptVoteNote({ voters }: QuorumDescription, id: number): string | null {
+  if (!voters.some((voter) => voter.id === id)) return null;
+  return `node ${id} is also a voter, and keeps its vote; to remove the whole node, run: quorate cluster remove-node ${id}`;
+}
+
 export async function removeVoter(
   admin: Admin,
   id: number,

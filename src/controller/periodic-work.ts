@@ -152,7 +152,7 @@ export class PeriodicWork {
       if (outcome !== null) return outcome;
     }
     if (this.#moves.dueMs <= nowMs) {
-      const outcome = this.#moves.tick(decision);
+      const outcome = this.#moves.tick(decision, this.#healer.acceptedOffline);
       if (outcome !== null) return outcome;
     }
     if (this.#healer.dueMs <= nowMs) {

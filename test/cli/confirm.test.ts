@@ -75,7 +75,7 @@ describe.each([
   ['tokens expire --hmac AAECAwQFBgc=', `Token ${TOPIC_ID} will be removed`, true],
   [`tokens expire ${TOPIC_ID} --expiry-time-period 0`, `Token ${TOPIC_ID} will expire`, false],
   ['features downgrade --feature metadata.version=20 --unsafe', 'metadata.version=20', true],
-  ['quorum remove-controller --controller-id 1', 'Controller 1 with directory', false],
+  ['quorum remove-controller --controller-id 1', 'Controller 1 with directory', true],
   ['quorum replace-controller --controller-id 1 --new-controller-id 4', 'the place of Controller 1', false],
 ])('%s', (line, named, asks) => {
   test('names what it affects and proceeds without a terminal', async () => {

@@ -15,9 +15,9 @@ export function unfinishedJob(state: MetadataState): string | null {
 export function unhealedPartition(state: MetadataState, deadBroker: number): string | null {
   const { partitions, brokers, configs, features } = state;
   const isPaused = configs.valueOf('BROKER', '', HEALING_PAUSED) === 'true';
-  if (isPaused || partitions.leaderless > 0 || features.levelOf(QUORATE_VERSION) === 0) return null;
+  if (isPaused || features.levelOf(QUORATE_VERSION) === 0) return null;
   for (const { topic, partition, row } of allPartitions(state)) {
-    if (!partitions.isReplica(row, deadBroker)) continue;
+    if (!partitions.isReplica(row, deadBroker) || partitions.leaderOf(row) < 0) continue;
     if (partitions.addingOf(row).length + partitions.removingOf(row).length > 0) continue;
     const spare = brokers
       .active()

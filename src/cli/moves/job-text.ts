@@ -101,7 +101,7 @@ export function endLines(job: MoveJobDescription): readonly string[] {
   const time = durationText(job.endTimestampMs - job.startTimestampMs);
   const size = completedBytes === 0 ? '' : ` (${bytesText(completedBytes)})`;
   const done = `${completedMoves} of ${counted(plannedMoves, 'move')}${size} in ${time}`;
-  const left = `Left on broker ${brokerIds.join(', ')}: ${counted(replicasLeft, 'replica')}. Run the command again.`;
+  const left = `Left on broker ${brokerIds.join(', ')}: ${counted(replicasLeft, 'replica')}. Solve these problems, and run the command again.`;
   if (state === 'CANCELLED') return [`Job ${jobId} was cancelled after ${done}.`, ...problemLines(job)];
   if (state === 'COMPLETED') {
     const emptied = brokerIds.map((id) => `Broker ${id} has no replicas, and can be stopped and unregistered.`);

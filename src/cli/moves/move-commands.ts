@@ -3,6 +3,7 @@
  */
 
 import type { Admin } from '../../client/admin.ts';
+import { keptVoteNote } from '../../client/voter-changes.ts';
 import type { TopicDescription } from '../../schema/commands/commands.ts';
 import type { CliContext } from '../cli-context.ts';
 import { command, type OptionsOf } from '../command.ts';
@@ -37,13 +38,14 @@ export const REBALANCE_COMMAND = command(
 
 function decommission(context: CliContext, options: JobOptions, ids: readonly number[] | undefined): Promise<void> {
   const brokerIds = [...new Set(ids)];
-  return withAdmin(context.io, options, (admin) =>
-    runJob(context, admin, options, {
-      type: 'DECOMMISSION',
-      brokerIds,
-      ignoresRacks: options.disableRackAware === true,
-    }),
-  );
+  return withAdmin(context.io, options, async (admin) => {
+    if (context.format === 'text') {
+      const quorum = await admin.describeQuorum();
+      for (const note of brokerIds.flatMap((id) => keptVoteNote(quorum, id) ?? [])) context.io.err(`note: ${note}\n`);
+    }
+    const ignoresRacks = options.disableRackAware === true;
+    await runJob(context, admin, options, { type: 'DECOMMISSION', brokerIds, ignoresRacks });
+  });
 }
 
 async function recommission(

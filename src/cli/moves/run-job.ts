@@ -3,9 +3,10 @@
 import type { Admin } from '../../client/admin.ts';
 import { defaultsRequests, diskRequests, sizeRequests } from '../../client/broker-requests.ts';
 import type { JobPlan, JobRequest } from '../../client/moves/plan-job.ts';
-import { nothingToDoText, prepareJob, startJob, stillRuns } from '../../client/moves/prepare-job.ts';
+import { type JobSources, nothingToDoText, prepareJob, startJob, stillRuns } from '../../client/moves/prepare-job.ts';
 import type { MoveJobDescription } from '../../schema/commands/commands.ts';
 import type { CliContext } from '../cli-context.ts';
+import type { CliIo } from '../cli-io.ts';
 import { confirm } from '../confirm.ts';
 import { EXIT_CODES } from '../exit-codes.ts';
 import { followJob } from './follow-job.ts';
@@ -21,12 +22,7 @@ export async function runJob(
 ): Promise<void> {
   const { io, print } = context;
   const dryRun = options.dryRun === true;
-  const sources = {
-    admin,
-    sizesOf: sizeRequests(io, admin, options),
-    disksOf: diskRequests(io, admin, options),
-    findDefaults: defaultsRequests(io, admin, options),
-  };
+  const sources = jobSources(io, admin, options);
   const { plan, command, lastJobId } = await prepareJob(sources, request, options.throttle ?? 0);
   if (command === null) {
     if (context.format === 'text') io.err(asLines(noteLines(plan)));
@@ -56,6 +52,15 @@ export async function runJob(
   });
   print({ dryRun, plan, jobId, job }, () => (job === null ? [] : resultLines(job, plan)));
   if (plan.movesLeftOut > 0) context.exitWith(EXIT_CODES.unhealthy);
+}
+
+export function jobSources(io: CliIo, admin: Admin, options: JobOptions): JobSources {
+  return {
+    admin,
+    sizesOf: sizeRequests(io, admin, options),
+    disksOf: diskRequests(io, admin, options),
+    findDefaults: defaultsRequests(io, admin, options),
+  };
 }
 
 function resultLines(job: MoveJobDescription, { movesLeftOut }: JobPlan): readonly string[] {

@@ -3,8 +3,10 @@
 import { usageError } from '../../base/common-errors.ts';
 import { QuorateError, succeeded } from '../../base/error.ts';
 import { textTable } from '../../base/text/text-table.ts';
+import { orWhy } from '../../client/health/survey.ts';
 import { type MarkedBroker, withMarks } from '../../client/moves/marked-brokers.ts';
 import { hostedReplicas } from '../../client/partitions/hosted-replicas.ts';
+import { keptVoteNote } from '../../client/voter-changes.ts';
 import { endpointText } from '../../config/address.ts';
 import { demotionText } from '../../metadata/demotions.ts';
 import type { BrokerDescription } from '../../schema/commands/commands.ts';
@@ -105,9 +107,13 @@ async function unregister(
   given: number | undefined,
 ): Promise<void> {
   const id = chosenId(options, given);
-  const hosted = await withAdmin(io, options, (admin) => hostedReplicas(admin, id));
-  const data = { id, ...(typeof hosted === 'string' ? { replicas: null, lastInSync: null } : hosted) };
-  const warnings = hostedLines(id, hosted);
+  const [hosted, quorum] = await withAdmin(io, options, (admin) =>
+    Promise.all([hostedReplicas(admin, id), orWhy(() => admin.describeQuorum())]),
+  );
+  const vote = typeof quorum === 'string' ? null : keptVoteNote(quorum, id);
+  const replicas = typeof hosted === 'string' ? { replicas: null, lastInSync: null } : hosted;
+  const data = { id, ...replicas, ...(vote !== null && { isVoter: true }) };
+  const warnings = [...hostedLines(id, hosted), ...(vote === null ? [] : [vote])];
   const warn = (): void => {
     // With JSON output, the warnings are part of the result, because scripts parse standard error.
     if (outputFormat(options) !== 'json') for (const line of warnings) io.err(`warning: ${line}\n`);

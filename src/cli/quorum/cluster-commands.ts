@@ -18,6 +18,7 @@ import { withAdmin } from '../connection/cluster-access.ts';
 import { EXIT_CODES } from '../exit-codes.ts';
 import type { GlobalOptions } from '../options.ts';
 import { OK_TO_STOP_COMMAND } from './ok-to-stop-command.ts';
+import { REMOVE_NODE_COMMAND } from './remove-node-command.ts';
 import { repeatCheck, WAIT } from './wait-option.ts';
 
 /** Short, so that a failed cluster is reported soon. */
@@ -30,6 +31,7 @@ export const CLUSTER_COMMANDS = group(
   command('id', "print the cluster's id", [], printId),
   command('health', 'check that the cluster can commit a record, and list all problems', [WAIT], health),
   OK_TO_STOP_COMMAND,
+  REMOVE_NODE_COMMAND,
 );
 
 async function printId({ io, print }: CliContext, options: GlobalOptions): Promise<void> {

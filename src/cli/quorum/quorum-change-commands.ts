@@ -2,7 +2,14 @@
 
 import { usageError } from '../../base/common-errors.ts';
 import { parseUuid, type Uuid } from '../../base/uuid.ts';
-import { addVoter, type ChangeOptions, removeVoter, replaceVoter, replicaName } from '../../client/voter-changes.ts';
+import {
+  addVoter,
+  type ChangeOptions,
+  fewVotersWarning,
+  removeVoter,
+  replaceVoter,
+  replicaName,
+} from '../../client/voter-changes.ts';
 import type { ReplicaDescription } from '../../schema/descriptions.ts';
 import type { CliContext } from '../cli-context.ts';
 import { command, group, type OptionsOf } from '../command.ts';
@@ -57,11 +64,26 @@ async function add(context: CliContext, options: OptionsOf<typeof ADD>): Promise
 }
 
 async function remove(context: CliContext, options: OptionsOf<typeof REMOVE>): Promise<void> {
-  const removed = await withAdmin(context.io, options, (admin) =>
-    removeVoter(admin, options.controllerId, options.controllerDirectoryId, changeOptions(context, options)),
-  );
-  const what = `${replicaName(removed)} ${options.dryRun ? 'may be removed' : 'is no longer a voter'}`;
-  report(context, options, { removed: keyOf(removed) }, what);
+  const { io } = context;
+  const dryRun = options.dryRun === true;
+  await withAdmin(io, options, async (admin) => {
+    const warning = fewVotersWarning(await admin.describeQuorum());
+    const asks = warning !== null && io.ask !== null && options.yes !== true;
+    const warn = (): void => {
+      // With JSON output, the warning is part of the result, because scripts parse standard error.
+      if (warning !== null && (asks || context.format === 'text')) io.err(`warning: ${warning}\n`);
+    };
+    const removed = await removeVoter(admin, options.controllerId, options.controllerDirectoryId, {
+      dryRun,
+      confirm: (what) => {
+        warn();
+        return confirm(io, options, what, !asks);
+      },
+    });
+    if (dryRun) warn();
+    const what = `${replicaName(removed)} ${dryRun ? 'may be removed' : 'is no longer a voter'}`;
+    report(context, options, { removed: keyOf(removed), warning }, what);
+  });
 }
 
 async function replace(context: CliContext, options: OptionsOf<typeof REPLACE>): Promise<void> {

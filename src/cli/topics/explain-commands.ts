@@ -62,6 +62,11 @@ function chosenPartition({ topic, partition }: OptionsOf<typeof PARTITION>, name
   if (name === undefined && topic !== undefined && partition !== undefined) return { topic, partition };
   if (name === undefined || topic !== undefined || partition !== undefined)
     throw usageError('name one partition: either as t-0, or with --topic t --partition 0');
+  return partitionNamed(name);
+}
+
+/** Parses topic-partition. */
+export function partitionNamed(name: string): TopicPartition {
   const [, named, number] = /^(.+)-(\d{1,10})$/.exec(name) ?? [];
   if (named === undefined)
     throw usageError(`'${name}' is not a partition: write the topic, '-' and a number, such as t-0`);

@@ -1,6 +1,6 @@
 /** Collects the facts about a cluster's health. Commits a no-op record, like any other change. */
 import { succeeded } from '../../base/error.ts';
-import type { BrokerDescription } from '../../schema/commands/commands.ts';
+import type { BrokerDescription, CheckHealthReply } from '../../schema/commands/commands.ts';
 import type { HealthAdmin } from './health-admin.ts';
 import type { HealthFindings, Proposal } from './health-verdict.ts';
 import { orWhy, refusedCaller, type Survey } from './survey.ts';
@@ -26,7 +26,14 @@ export async function findHealth(admin: HealthAdmin, survey: Survey, propose: Pr
   const brokers = await orWhy(() => describedBrokers(admin));
   // Asked after the commit, so that it shows which voters have the new record.
   const quorum = await orWhy(() => admin.describeQuorum());
-  return { controllers, quorum, proposal, brokers, histories };
+  const needsJobs = !survey.quorum.ledByKafka && mayNeedRepair(brokers, result.counts);
+  // Jobs only add remarks. A controller that cannot describe them changes no verdict.
+  const jobs = needsJobs ? await orWhy(() => admin.execute({ kind: 'DescribeMoveJobs' })) : undefined;
+  return { controllers, quorum, proposal, brokers, histories, ...(typeof jobs === 'object' && { jobs }) };
+}
+
+function mayNeedRepair(brokers: readonly BrokerDescription[] | string, counts: CheckHealthReply): boolean {
+  return counts.failedDirectories.length > 0 || (typeof brokers !== 'string' && brokers.some(({ fenced }) => fenced));
 }
 
 /** With so many offsets to load, a leader takes a while, and the command does not wait for it. */

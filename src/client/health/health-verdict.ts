@@ -10,7 +10,7 @@
  *    voter is not meant to have one.
  */
 import { majorityOf } from '../../raft/majority.ts';
-import type { BrokerDescription, CheckHealthReply } from '../../schema/commands/commands.ts';
+import type { BrokerDescription, CheckHealthReply, DescribeMoveJobsReply } from '../../schema/commands/commands.ts';
 import type { Sickness } from '../../schema/commands/sickness.ts';
 import type { ElectionHistory, QuorumDescription, ReplicaDescription } from '../../schema/descriptions.ts';
 import { DIRECTORY_REPAIR } from '../../schema/directory-repair.ts';
@@ -40,6 +40,8 @@ export interface HealthFindings {
   /** null: not requested, since no leader answers; a text: why the leader returned none. */
   readonly brokers: readonly BrokerDescription[] | string | null;
   readonly histories: readonly ElectionHistory[];
+  /** Left out unless a broker is fenced or a log directory has failed. */
+  readonly jobs?: DescribeMoveJobsReply;
 }
 
 /**
@@ -150,7 +152,9 @@ function voterProblems(
   // Invariant 3.
   if (spare(states) > 0 || states.length === 1) return problems;
   const needs = `the quorum needs ${majorityOf(states.length)} of its ${states.length} voters`;
-  const add = quorum.ledByKafka ? 'add a third' : 'add a third (quorate quorum add-controller)';
+  const add = quorum.ledByKafka
+    ? 'add a third'
+    : 'add a third: start a new node, and give it a vote (quorate quorum add-controller)';
   const message =
     problems.length > 0
       ? `no more voters can be lost: ${needs}, and only that many are caught up`
@@ -174,7 +178,7 @@ function silentMessage(
   }
   if (queried === undefined) return `${what}, and its address is not known`;
   if (typeof queried.status === 'string')
-    return `${what} and does not answer (${queried.status}): start it, or see its log`;
+    return `${what} and does not answer (${queried.status}): start it, or see its log; if it is gone for good, run: quorate cluster remove-node ${voter.id}`;
   const where = `although its process answers at ${queried.address}`;
   if (queried.status.followsKafka) return `${what} ${where}: it is still a stand-in; see its log`;
   const problem = directoryProblem(voter, queried.status);

@@ -6,6 +6,7 @@ import type { BrokerDescription } from '../../schema/commands/commands.ts';
 import type { ElectionHistory } from '../../schema/descriptions.ts';
 import { records, seconds } from './amounts.ts';
 import type { HealthFindings } from './health-verdict.ts';
+import { repairRemarks } from './repair-remarks.ts';
 import { recoveryRemarks } from './sick-brokers.ts';
 import { spaceRemarks } from './space-remarks.ts';
 import type { SurveyedController } from './survey.ts';
@@ -17,7 +18,7 @@ export const RECENT_MS: number = 10 * 60_000;
 /** Clocks are mentioned if they differ by more than this. The responses that are compared may be some seconds apart. */
 const SKEW_MS = 30_000;
 
-export function remarksOn({ controllers, quorum, brokers, histories }: HealthFindings): string[] {
+export function remarksOn({ controllers, quorum, proposal, brokers, histories, jobs }: HealthFindings): string[] {
   const remarks: string[] = [];
   const states = typeof quorum === 'string' ? [] : voterStates(quorum);
   const silent = new Set(states.filter(({ state }) => state === 'silent').map(({ id }) => id));
@@ -43,7 +44,9 @@ export function remarksOn({ controllers, quorum, brokers, histories }: HealthFin
         `broker ${brokerId} was ${demotionText(demotion)}; to let it lead again, run: quorate brokers promote ${brokerId}`,
       );
   }
+  const canRepair = typeof quorum !== 'string' && !quorum.ledByKafka && proposal !== null && 'counts' in proposal;
   return [
+    ...(canRepair ? repairRemarks(known, proposal.counts, jobs) : []),
     ...recoveryRemarks(known),
     ...remarks,
     ...spaceRemarks(known),
@@ -74,7 +77,9 @@ function soleVoterRemarks(controllers: readonly SurveyedController[], voters: re
   const others = voters.length === 1 ? withoutVote(controllers, voters) : 0;
   if (others === 0) return [];
   const what = `only 1 of the ${1 + others} controllers known here can vote, so it must not be lost`;
-  return [`${what}; make the others voters (quorate quorum add-controller)`];
+  return [
+    `${what}; make the others voters (quorate quorum add-controller), or take removed ones out of the configuration`,
+  ];
 }
 
 /** Number of controllers that are not voters. An unreachable one without an id may be a voter under another address. */

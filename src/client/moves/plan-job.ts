@@ -1,7 +1,11 @@
-/** Plans a move job for what the operator asks. Rejects a request that cannot be carried out completely. */
+/**
+ * Plans a move job for what the operator asks. Rejects a request that cannot be carried out completely. Only a
+ * decommission goes on without the partitions that have no leader, because the others must not wait for those.
+ */
 import { QuorateError } from '../../base/error.ts';
 import { counted } from '../../base/text/sentences.ts';
 import { acceptsNewReplicas } from '../../metadata/brokers.ts';
+import { noLeaderText } from '../../metadata/partitions/lost-partitions.ts';
 import { REASON_TEXTS, whyOffline } from '../../metadata/partitions/replica-availability.ts';
 import type { Steps } from '../../planner/draft.ts';
 import { type Plan, type PlanBroker, planMoves } from '../../planner/plan-moves.ts';
@@ -38,7 +42,7 @@ export interface JobPlan {
 type Brokers = ReadonlyMap<number, MarkedBroker>;
 
 /** Why a partition cannot move now. */
-type Obstacle = { readonly code: QuorateError['code']; readonly reason: string };
+type Obstacle = { readonly code: QuorateError['code']; readonly reason: string; readonly lacksLeader?: true };
 
 export async function planJob(
   admin: Pick<AdminClient, 'execute'>,
@@ -52,8 +56,9 @@ export async function planJob(
   const roles = planBrokers(brokers, leaving, request.ignoresRacks);
 
   const blocked = { count: 0, first: '' };
-  const choose = chooser(request, brokers, (name, { code, reason }) => {
-    if (request.type !== 'REBALANCE') throw new QuorateError(code, `partition ${name} cannot move: ${reason}`);
+  const choose = chooser(request, brokers, (name, { code, reason, lacksLeader }) => {
+    const isLeftOut = request.type === 'REBALANCE' || (request.type === 'DECOMMISSION' && lacksLeader === true);
+    if (!isLeftOut) throw new QuorateError(code, `partition ${name} cannot move: ${reason}`);
     if (blocked.count++ === 0) blocked.first = `${name}: ${reason}`;
   });
   const { topics } = await admin.execute({ kind: 'ListTopics' });
@@ -123,7 +128,7 @@ function* firstMoves(cluster: ClusterLayout, plan: Plan): Steps<FirstMoves> {
 }
 
 /** Why a broker gets no new replicas; null: it may. */
-function whyNoTarget(broker: MarkedBroker): string | null {
+export function whyNoTarget(broker: MarkedBroker): string | null {
   if (broker.decommissioned) return 'is decommissioned';
   if (broker.sickness !== undefined) return sicknessText(broker.sickness);
   const reason = whyOffline(broker);
@@ -160,7 +165,8 @@ function chooser(request: JobRequest, brokers: Brokers, onBlocked: (name: string
     // A move can keep an offline replica unless the factor falls. A rebalance is not urgent, and leaves it alone.
     const keepsOffline = request.type !== 'REBALANCE' && factor >= replicas.length;
     const offline = keepsOffline ? [] : offlineReplicas(partition, brokers);
-    const obstacle = obstacleOf(partition, offline[Math.max(0, replicas.length - factor)]);
+    const obstacle =
+      noLeader(name, partition, brokers) ?? obstacleOf(partition, offline[Math.max(0, replicas.length - factor)]);
     if (obstacle !== null) {
       onBlocked(`${name}-${partition.partition}`, obstacle);
       return { replicas, bytes, fixed: true };
@@ -190,15 +196,15 @@ function offlineReplicas({ replicas, directories }: PartitionDescription, broker
   return offline;
 }
 
+function noLeader(topic: string, partition: PartitionDescription, brokers: Brokers): Obstacle | null {
+  if (partition.leader >= 0) return null;
+  return { code: 'INVALID_REPLICA_ASSIGNMENT', reason: noLeaderText(brokers, topic, partition), lacksLeader: true };
+}
+
 /** `offline`: a replica that would stay, and that the move must not keep. */
 function obstacleOf(partition: PartitionDescription, offline: OfflineReplica | undefined): Obstacle | null {
   if (partition.addingReplicas.length + partition.removingReplicas.length > 0)
     return { code: 'REASSIGNMENT_IN_PROGRESS', reason: 'it is being moved already; wait for that, or cancel it' };
-  if (partition.leader < 0)
-    return {
-      code: 'INVALID_REPLICA_ASSIGNMENT',
-      reason: 'it has no leader to copy from; see quorate partitions explain',
-    };
   if (offline === undefined) return null;
   const reason = `broker ${offline.brokerId} ${offline.why}; bring that broker back, or decommission it`;
   return { code: 'INVALID_REPLICA_ASSIGNMENT', reason };
@@ -213,7 +219,7 @@ function rejectIfIncomplete(cluster: ClusterLayout, plan: Plan, roles: readonly 
   const [unplaced] = plan.unplaced;
   if (unplaced !== undefined) {
     const needs = `${subject(plan.unplaced)} needs ${counted(cluster.layout.factorOf(unplaced), 'broker')}`;
-    const message = `too few brokers: ${needs}, but only ${targets.length} can take replicas; add a broker, or choose a lower replication factor`;
+    const message = `too few brokers: ${needs}, but only ${targets.length} can take replicas; add a broker, or choose a lower replication factor (quorate topics alter --replication-factor)`;
     throw new QuorateError('INVALID_REPLICATION_FACTOR', message);
   }
   if (plan.fewerRacks.length === 0) return;

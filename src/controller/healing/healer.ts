@@ -4,9 +4,9 @@
  * state, so each active controller starts them again.
  *
  * Invariants:
- * 1. It starts no job while it is paused, while partitions are offline, or while many brokers are away. Its job is
- *    cancelled when it is paused or turned off.
- * 2. It never changes another's job, and plans no move for a partition that is being reassigned.
+ * 1. It starts no job while it is paused, while many brokers are away, or while partitions are offline because of a
+ *    broker that has not been gone for the delay yet. Its job is cancelled when it is paused or turned off.
+ * 2. It never changes another's job, and plans no move for a partition that is being reassigned or has no leader.
  * 3. A replica is replaced only after this controller has seen it missing in every check for the whole delay.
  * 4. A move keeps the number of replicas.
  * 5. After a job that did not complete, it waits for the delay. Each further healing job that fails doubles that time.
@@ -15,6 +15,7 @@
  */
 import { sometimes } from '../../base/coverage.ts';
 import { isFailure } from '../../base/error.ts';
+import { timeText } from '../../base/text/time-text.ts';
 import { MOVE_JOBS, QUORATE_VERSION } from '../../metadata/features.ts';
 import type { MoveJob } from '../../metadata/moves/move-records.ts';
 import { jobsNewestFirst, runningJob } from '../../metadata/moves/move-tables.ts';
@@ -29,7 +30,15 @@ import { type TickOutcome, unit } from '../outcome.ts';
 import { FullDisks } from './full-disks.ts';
 import { HealingDisks } from './healing-disks.ts';
 import { brokersText, describeGoal, HealingNeeds, listOf } from './healing-needs.ts';
-import { isPaused, missingRackOf, outageOf, skipWaitingMoves, unknownMinimumOf } from './healing-obstacles.ts';
+import {
+  isPaused,
+  largeOutageOf,
+  missingRackOf,
+  offlinePartitionOf,
+  outageOf,
+  skipWaitingMoves,
+  unknownMinimumOf,
+} from './healing-obstacles.ts';
 import { type HealingGoal, type HealingPlan, planHealing } from './plan-healing.ts';
 import { relieveDisks } from './relieve-disks.ts';
 import { type Survey, takeSurvey, targetIds } from './survey.ts';
@@ -64,6 +73,7 @@ export class Healer {
   /** The text stays the same while the reason does. */
   #waitReason: string | null = null;
   #noticedReason: string | null = null;
+  #acceptedOffline = 0;
 
   constructor(context: ControllerContext, nowMs: number) {
     const { enabled, delayMs } = context.options.healing;
@@ -76,6 +86,11 @@ export class Healer {
   /** Why healing does not do what it has found to do; null: it does, or has found nothing. */
   get waitReason(): string | null {
     return this.#waitReason;
+  }
+
+  /** How many partitions were offline at the last check, if that was no outage. With more, its job begins no move. */
+  get acceptedOffline(): number {
+    return this.#acceptedOffline;
   }
 
   get dueMs(): number {
@@ -118,6 +133,8 @@ export class Healer {
   #afterSurvey(decision: Decision, survey: Survey): TickOutcome | null {
     const { state, now } = decision;
     this.#needs.note(targetIds(decision), survey, now.monotonicMs);
+    this.#needs.noteDueTimes(now.wallMs);
+    this.#acceptedOffline = this.#outage(decision, survey) === null ? survey.offline.count : 0;
     this.#fullDisks.note(decision);
     const askedMs = this.#askedMs ?? now.monotonicMs;
     this.#askedMs = null;
@@ -125,7 +142,7 @@ export class Healer {
     if (job?.type === 'HEALING') return this.#supervise(decision, job, survey);
     if (job === null) this.#noteEndedJob(decision);
     const goal = this.#needs.goalAt(now.monotonicMs, this.#fullDisks.dueIds(decision));
-    const obstacle = goal === null ? this.#countdown() : this.#obstacleTo(decision, goal, survey);
+    const obstacle = goal === null ? this.#countdown(decision, survey) : this.#obstacleTo(decision, goal, survey);
     if (goal === null || obstacle !== null) this.#waitReason = obstacle;
     else if (this.#futile.inputs !== this.#inputsOf(goal) || now.monotonicMs >= this.#futile.untilMs)
       this.#beginPlan(decision, goal, survey, askedMs);
@@ -145,7 +162,7 @@ export class Healer {
     const [part, plan] = yield* this.#planPart(goal, disks);
     return (decision) => {
       const isCurrent = this.#inputsOf(goal) === inputs && this.#obstacleTo(decision, goal, survey) === null;
-      return isCurrent ? this.#startJob(decision, part, plan, inputs) : null;
+      return isCurrent ? this.#startJob(decision, part, plan, inputs, survey) : null;
     };
   }
 
@@ -158,7 +175,13 @@ export class Healer {
     return [{ ...goal, fullBrokerIds: [] }, yield* planHealing(this.#context, goal, disks)];
   }
 
-  #startJob(decision: Decision, goal: HealingGoal, plan: HealingPlan, inputs: string): TickOutcome | null {
+  #startJob(
+    decision: Decision,
+    goal: HealingGoal,
+    plan: HealingPlan,
+    inputs: string,
+    survey: Survey,
+  ): TickOutcome | null {
     const { moves, isCut, lacksBrokers, spaceProblem } = plan;
     const { throttleBytesPerSecond, delayMs } = decision.options.healing;
     const reason = describeGoal(goal);
@@ -172,7 +195,8 @@ export class Healer {
       if (!isCut && spaceProblem === null) this.#needs.noteSharePlanned(goal.newBrokerIds);
       const why = lacksBrokers
         ? 'there are too few brokers; add one'
-        : 'their partitions are being reassigned, or wait for another broker';
+        : (offlinePartitionOf(decision.state, survey) ??
+          'their partitions are being reassigned, or wait for another broker');
       this.#waitReason = outcome === null && goal.gone.length > 0 ? `cannot ${reason}: ${why}` : null;
       if (spaceProblem !== null) this.#waitReason = `cannot ${reason}: ${spaceProblem}`;
       if (outcome !== null) {
@@ -187,10 +211,11 @@ export class Healer {
   }
 
   /** Stops healing's own job if it must not continue. */
-  #supervise({ state, options }: Decision, job: MoveJob, { holders }: Survey): TickOutcome | null {
+  #supervise(decision: Decision, job: MoveJob, survey: Survey): TickOutcome | null {
+    const { state, options } = decision;
     if (job.state !== 'RUNNING') return null;
     if (isPaused(state)) return cancellation(job);
-    const outage = outageOf(state, holders);
+    const outage = this.#outage(decision, survey);
     if (outage === null || state.plannedMoves.size === 0) return null;
     return unit(
       `stop of move job ${job.jobId}`,
@@ -211,35 +236,47 @@ export class Healer {
     this.#lastJob = { jobId: last.jobId, waitUntilMs: now.monotonicMs + options.healing.delayMs * 2 ** doublings };
   }
 
-  #countdown(): string | null {
-    const { absences } = this.#needs;
-    if (absences.length > 0) return `replicas are missing on ${listOf(absences)}, but not yet for healing.delayMs`;
+  #outage({ state, now }: Decision, survey: Survey): string | null {
+    return outageOf(state, survey, this.#needs.goneAt(now.monotonicMs));
+  }
+
+  /** Names no time if an obstacle is known that will not pass by itself. */
+  #countdown({ state }: Decision, survey: Survey): string | null {
+    const { next, absences } = this.#needs;
+    if (next !== null) {
+      const obstacle = isPaused(state) ? `healing is paused by ${HEALING_PAUSED}` : largeOutageOf(state, survey);
+      if (obstacle !== null) return `cannot replace the replicas of ${listOf(absences)}: ${obstacle}`;
+      const when = timeText(next.timestampMs);
+      return `the replicas of ${listOf(next.absences)} will be replaced at ${when}, where other brokers can take them`;
+    }
     const { brokerIds } = this.#fullDisks;
     if (brokerIds.length === 0) return null;
     return `a disk is nearly full on ${brokersText(brokerIds)}, but retention or the last job may still free space`;
   }
 
-  #obstacleTo(decision: Decision, goal: HealingGoal, { holders }: Survey): string | null {
+  #obstacleTo(decision: Decision, goal: HealingGoal, survey: Survey): string | null {
     const { state, now } = decision;
     const because = (why: string): string => `cannot ${describeGoal(goal)}: ${why}`;
     if (isPaused(state)) return because(`healing is paused by ${HEALING_PAUSED}`);
-    const outage = outageOf(state, holders);
+    const outage = this.#outage(decision, survey);
     if (outage !== null) return because(outage);
     const job = runningJob(state);
     if (job !== null) return because(`job ${job.jobId} is running`);
     const isRepair = goal.gone.length > 0;
+    if (!isRepair && state.partitions.leaderless > 0) return because('partitions are offline');
     const risk = isRepair ? null : (missingRackOf(state, targetIds(decision)) ?? unknownMinimumOf(decision));
     if (risk !== null) return because(risk);
     const { jobId, waitUntilMs } = this.#lastJob;
     return now.monotonicMs < waitUntilMs ? because(`job ${jobId} did not complete; healing tries again later`) : null;
   }
 
-  /** What a plan depends on, besides the partitions. */
+  /** What a plan depends on, besides the replicas. */
   #inputsOf(goal: HealingGoal): string {
     const { state } = this.#context;
     const active = state.brokers.active().map(({ brokerId, logDirs }) => [brokerId, logDirs]);
     const targets = targetIds(this.#context);
-    return JSON.stringify([goal, active, targets, jobsNewestFirst(state)[0]?.jobId, reserveOf(this.#context)]);
+    const lastJobId = jobsNewestFirst(state)[0]?.jobId;
+    return JSON.stringify([goal, active, targets, lastJobId, state.partitions.leaderless, reserveOf(this.#context)]);
   }
 }
 

@@ -10,6 +10,8 @@ const MAX_NAMED = 5;
 export class HealingNeeds {
   readonly #delayMs: number;
   #absentSinceMs = new Map<string, number>();
+  /** By the wall clock, for people. It is computed once, so that a text with it stays the same. */
+  #dueTimestampsMs = new Map<string, number>();
   /**
    * A broker is new from when it is seen without replicas until its share is planned, even if it gets new topics
    * meanwhile.
@@ -29,6 +31,24 @@ export class HealingNeeds {
       if (!holders.has(brokerId) && !this.#newSinceMs.has(brokerId)) this.#newSinceMs.set(brokerId, nowMs);
   }
 
+  /** Call this after {@link note}. */
+  noteDueTimes(wallMs: number): void {
+    const before = this.#dueTimestampsMs;
+    this.#dueTimestampsMs = new Map(this.absences.map((name) => [name, before.get(name) ?? wallMs + this.#delayMs]));
+  }
+
+  /** The absences that are due first, and when; null: there are none. */
+  get next(): { readonly absences: readonly string[]; readonly timestampMs: number } | null {
+    if (this.#dueTimestampsMs.size === 0) return null;
+    const timestampMs = Math.min(...this.#dueTimestampsMs.values());
+    return { absences: this.absences.filter((name) => this.#dueTimestampsMs.get(name) === timestampMs), timestampMs };
+  }
+
+  /** The brokers and log directories that have been away for the whole delay. */
+  goneAt(nowMs: number): readonly string[] {
+    return [...this.#absentSinceMs].flatMap(([name, sinceMs]) => (nowMs - sinceMs >= this.#delayMs ? name : []));
+  }
+
   noteSharePlanned(brokerIds: readonly number[]): void {
     for (const brokerId of brokerIds) this.#newSinceMs.delete(brokerId);
   }
@@ -41,9 +61,7 @@ export class HealingNeeds {
   /** What is due, or null. Missing replicas come first, also those that are not due yet. */
   goalAt(nowMs: number, fullBrokerIds: readonly number[]): HealingGoal | null {
     if (this.#absentSinceMs.size > 0) {
-      const gone = [...this.#absentSinceMs].flatMap(([name, sinceMs]) =>
-        nowMs - sinceMs >= this.#delayMs ? name : [],
-      );
+      const gone = this.goneAt(nowMs);
       return gone.length === 0 ? null : { gone, newBrokerIds: [], fullBrokerIds: [] };
     }
     const delayMs = Math.min(this.#delayMs, NEW_BROKER_DELAY_MS);

@@ -1,28 +1,49 @@
 /** The conditions under which healing does nothing, and what becomes of its job when one arises. */
 
+import { counted } from '../../base/text/sentences.ts';
 import { DEFAULT_BROKER_RESOURCE } from '../../metadata/configs.ts';
 import { SET_MINIMUM_FOR_ALL, unknownMinimumTexts } from '../../metadata/min-isr.ts';
 import type { MoveJob } from '../../metadata/moves/move-records.ts';
+import { noLeaderText } from '../../metadata/partitions/lost-partitions.ts';
 import type { ReadonlyState } from '../../metadata/readonly-state.ts';
 import type { MetadataRecord } from '../../metadata/records.ts';
 import { HEALING_PAUSED } from '../configs/broker-configs.ts';
 import { brokerMinimums, type MinimumContext } from '../configs/known-minimums.ts';
+import { partitionAt } from '../lookups.ts';
 import { MAX_PROBLEMS } from '../moves/move-round.ts';
+import type { Survey } from './survey.ts';
 
 export function isPaused({ configs }: ReadonlyState): boolean {
   return configs.valueOf('BROKER', DEFAULT_BROKER_RESOURCE, HEALING_PAUSED)?.trim().toLowerCase() === 'true';
 }
 
 /**
- * Describes an outage in which copies could make things worse, or returns null. `holders`: the brokers that have
- * replicas. A third of the brokers counts as many, so that the replicas of one rack in three are not crowded into the
- * other two.
+ * Describes an outage in which copies could make things worse, or returns null. `gone`: what has been missing for the
+ * whole delay. Partitions that are offline only because of that may never return, so the others do not wait for them.
  */
-export function outageOf({ brokers, partitions }: ReadonlyState, holders: ReadonlySet<number>): string | null {
-  if (partitions.leaderless > 0) return 'partitions are offline';
+export function outageOf(state: ReadonlyState, survey: Survey, gone: readonly string[]): string | null {
+  const recent = [...survey.offline.absences].find((absence) => !gone.includes(absence));
+  return largeOutageOf(state, survey) ?? (recent === undefined ? null : `partitions are offline since ${recent} went`);
+}
+
+/** A third of the brokers counts as many, so that the replicas of one rack in three are not crowded into the others. */
+export function largeOutageOf({ brokers }: ReadonlyState, { holders }: Survey): string | null {
   const away = [...holders].filter((brokerId) => !brokers.isActive(brokerId)).length;
   const all = away + brokers.active().length;
   return away > 1 && 3 * away >= all ? `${away} of ${all} brokers are away` : null;
+}
+
+/** Names a partition that cannot be repaired because it has no leader, and the ways out; null: there is none. */
+export function offlinePartitionOf(state: ReadonlyState, { offline: { count, firstRow } }: Survey): string | null {
+  const { brokers, partitions, topics } = state;
+  // The survey is some steps old.
+  if (count === 0 || !partitions.isLive(firstRow) || partitions.leaderOf(firstRow) >= 0) return null;
+  const topic = topics.byNumber(partitions.topicNumberOf(firstRow));
+  if (topic === undefined) return null;
+  const partition = partitionAt(state, topic, firstRow);
+  const name = `${topic.name}-${partition.partition}`;
+  const what = count === 1 ? `${name} is offline` : `${counted(count, 'partition')} are offline, such as ${name}`;
+  return `${what}: ${noLeaderText(brokers, topic.name, partition)}`;
 }
 
 /** The planner ignores racks unless all targets have one, and might then put a partition into fewer. */

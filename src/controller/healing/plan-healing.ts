@@ -115,7 +115,8 @@ function layoutOf(state: ReadonlyState, row: number, gone: ReadonlySet<string>, 
   const { partitions } = state;
   const replicas = partitions.replicasOf(row);
   const lost: number[] = [];
-  let fixed = partitions.addingOf(row).length + partitions.removingOf(row).length > 0;
+  const isMoving = partitions.addingOf(row).length + partitions.removingOf(row).length > 0;
+  let fixed = isMoving || partitions.leaderOf(row) < 0;
   for (const [position, brokerId] of replicas.entries()) {
     const absence = absenceAt(state, row, position);
     if (absence === null) continue;

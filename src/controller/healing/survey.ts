@@ -1,4 +1,4 @@
-/** Finds the replicas that are missing, and the brokers that have none. */
+/** Finds the replicas that are missing, the brokers that have none, and the partitions without a leader. */
 import { whyOffline } from '../../metadata/partitions/replica-availability.ts';
 import type { ReadonlyState } from '../../metadata/readonly-state.ts';
 import type { Steps } from '../../planner/draft.ts';
@@ -12,20 +12,34 @@ export interface Survey {
   readonly absences: ReadonlySet<string>;
   /** The brokers that have replicas or had them during the survey, registered or not. */
   readonly holders: ReadonlySet<number>;
+  readonly offline: OfflinePartitions;
+}
+
+export interface OfflinePartitions {
+  count: number;
+  /** −1: there is none. */
+  firstRow: number;
+  /** What has their missing replicas. */
+  readonly absences: Set<string>;
 }
 
 export function* takeSurvey(state: ReadonlyState): Steps<Survey> {
   const { partitions } = state;
   const absences = new Set<string>();
   const holders = new Set<number>();
+  const offline: OfflinePartitions = { count: 0, firstRow: -1, absences: new Set() };
   yield* eachRow(state, (row) => {
+    const isOffline = partitions.leaderOf(row) < 0;
+    if (isOffline && offline.count++ === 0) offline.firstRow = row;
     for (let position = 0; position < partitions.replicaCountOf(row); position++) {
       holders.add(partitions.replicaAt(row, position));
       const absence = absenceAt(state, row, position);
-      if (absence !== null) absences.add(absence);
+      if (absence === null) continue;
+      absences.add(absence);
+      if (isOffline) offline.absences.add(absence);
     }
   });
-  return { absences, holders };
+  return { absences, holders, offline };
 }
 
 /** Names the broker or log directory because of which a replica is missing; null: it is not missing. */

@@ -1,9 +1,11 @@
 /** Ends a job that has no active moves: drops its waiting moves, restores the rates, and stores the outcome. */
 import type { MoveJob, MoveJobState, MoveProblem } from '../../metadata/moves/move-records.ts';
 import { throttleRemovals } from '../../metadata/moves/throttles.ts';
+import { noLeaderText } from '../../metadata/partitions/lost-partitions.ts';
 import type { MetadataRecord } from '../../metadata/records.ts';
 import { partitionOf } from '../../metadata/topics.ts';
 import type { Decision } from '../context.ts';
+import { partitionAt } from '../lookups.ts';
 import { type TickOutcome, unit } from '../outcome.ts';
 import { inMoveBatches } from './move-batches.ts';
 import { MAX_PROBLEMS } from './move-round.ts';
@@ -79,9 +81,14 @@ function isStillThere({ state }: Decision, { brokerIds }: MoveJob, { topic, part
   return row >= 0 && brokerIds.some((brokerId) => state.partitions.isReplica(row, brokerId));
 }
 
-function problemAt({ state: { topics, partitions } }: Decision, job: MoveJob, row: number): MoveProblem | null {
+function problemAt({ state }: Decision, job: MoveJob, row: number): MoveProblem | null {
+  const { brokers, topics, partitions } = state;
   const topic = topics.byNumber(partitions.topicNumberOf(row));
   if (topic === undefined) return null;
+  if (partitions.leaderOf(row) < 0) {
+    const described = partitionAt(state, topic, row);
+    return { topic: topic.name, partition: described.partition, reason: noLeaderText(brokers, topic.name, described) };
+  }
   const isMoving = partitions.addingOf(row).length + partitions.removingOf(row).length > 0;
   const unplanned =
     job.problems.length < MAX_PROBLEMS ? 'the plan did not move it' : 'its move was skipped, or not planned';

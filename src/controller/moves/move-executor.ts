@@ -52,8 +52,8 @@ export class MoveExecutor {
     return runningJob(this.#context.state) === null ? Number.POSITIVE_INFINITY : this.#dueMs;
   }
 
-  /** Does one round. Returns null if it changes nothing. */
-  tick(decision: Decision): TickOutcome | null {
+  /** Does one round. Returns null if it changes nothing. `acceptedOffline`: see the healer. */
+  tick(decision: Decision, acceptedOffline: number): TickOutcome | null {
     const nowMs = decision.now.monotonicMs;
     this.#dueMs = nowMs + ROUND_INTERVAL_MS;
     const job = runningJob(decision.state);
@@ -74,7 +74,7 @@ export class MoveExecutor {
     const round = new MoveRound(decision, job, CopySpace.of(decision, job, this.#ledger));
     this.#advanceActive(round, job, nowMs);
     // Healing looks for outages only every few seconds.
-    const isHeld = job.type === 'HEALING' && decision.state.partitions.leaderless > 0;
+    const isHeld = job.type === 'HEALING' && decision.state.partitions.leaderless > acceptedOffline;
     if (admitsMoves && !isHeld) this.#admitWaiting(round, nowMs);
     const records = round.records();
     if (records.length === 0) return null;

@@ -91,12 +91,15 @@ function runningJobProblem({ state }: Decision): Failure | null {
   return failure('REASSIGNMENT_IN_PROGRESS', message);
 }
 
-/** A broker that was unregistered can still be emptied. */
+/** A broker that was unregistered can still be emptied, even if none of its replicas can move now. */
 function unknownBrokerProblem({ state }: Decision, { brokerIds, moves }: MoveJobPlan): Failure | null {
   const unknown = brokerIds.filter((brokerId) => state.brokers.get(brokerId) === undefined);
   const sources = new Set<number>();
   for (const { from } of unknown.length === 0 ? [] : moves) for (const source of from) sources.add(source);
-  const brokerId = unknown.find((each) => !sources.has(each));
+  const { partitions } = state;
+  const hasReplicas = (id: number): boolean =>
+    sources.has(id) || partitions.scanReplicas(id, 0, partitions.rowEnd, new Int32Array(1)).found > 0;
+  const brokerId = unknown.find((each) => !hasReplicas(each));
   if (brokerId === undefined) return null;
   return failure('BROKER_ID_NOT_REGISTERED', `broker ${brokerId} is not registered; see the list of brokers`);
 }

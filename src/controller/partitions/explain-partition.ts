@@ -6,6 +6,7 @@
 import { counted } from '../../base/text/sentences.ts';
 import { isDemoted } from '../../metadata/demotions.ts';
 import { electionLoss, type ReplicaLog, withUnknownLogEnd } from '../../metadata/partitions/log-end.ts';
+import { lastResortText } from '../../metadata/partitions/lost-partitions.ts';
 import {
   type CannotLeadReason,
   REASON_TEXTS,
@@ -64,7 +65,7 @@ export function explainPartition(
   const wellReplicas = replicas.filter(({ brokerId }) => !isSick(brokerId));
   const ofMetadata =
     partition.leader < 0
-      ? explainOffline(name, partition, cannotLead)
+      ? explainOffline(name, partition, cannotLead, lastResortText(context.state.brokers, topic.name, partition))
       : explainLed(name, partition, needed, wellReplicas, offline);
   return {
     topic: topic.name,
@@ -234,15 +235,22 @@ function repairText(ids: readonly number[]): string {
   return `For ${brokers(ids).toLowerCase()}: ${DIRECTORY_REPAIR}.`;
 }
 
-function explainOffline(name: string, partition: PartitionRecord, cannotLead: HindranceOf): Explanation<'offline'> {
+function explainOffline(
+  name: string,
+  partition: PartitionRecord,
+  cannotLead: HindranceOf,
+  lastResort: string,
+): Explanation<'offline'> {
   const summary = `Partition ${name} is offline: it has no leader, so clients cannot write to it or read from it.`;
-  return { ...whyLeaderless(partition, cannotLead), state: 'offline', summary };
+  return { ...whyLeaderless(partition, cannotLead, lastResort), state: 'offline', summary };
 }
 
 function whyLeaderless(
   { isr, elr, lastKnownElr }: PartitionRecord,
   cannotLead: HindranceOf,
+  lastResort: string,
 ): Pick<Explanation<string>, 'reason' | 'remedy'> {
+  const otherwise = `If that cannot happen, ${lastResort}`;
   const complete = isr.length > 0 ? isr : elr;
   const list = complete.length > 0 ? complete : lastKnownElr;
   const away = list
@@ -254,13 +262,13 @@ function whyLeaderless(
     const lost = complete.filter((id) => cannotLead(id)?.reason === 'failed-directory');
     const remedy =
       lost.length === complete.length
-        ? `Repair the disk of ${brokers(lost, 'or').toLowerCase()} and restart the broker, and nothing is lost. If the disk is gone, use an unclean election before you replace it.`
-        : `It gets a leader, and loses nothing, as soon as ${brokers(complete, 'or').toLowerCase()} serves again.`;
+        ? `Repair the disk of ${brokers(lost, 'or').toLowerCase()} and restart the broker, and nothing is lost. If the disk is gone, then before you replace it, ${lastResort}`
+        : `It gets a leader, and loses nothing, as soon as ${brokers(complete, 'or').toLowerCase()} serves again. ${otherwise}`;
     return { reason: complete.length > 1 ? several : reason, remedy };
   }
   const reason = `No replica is known to have every committed record. ${away}`.trim();
-  if (list.length === 0) return { reason, remedy: 'Only an unclean election can give it a leader.' };
-  const remedy = `It gets a leader as soon as ${brokers(list, 'or').toLowerCase()}, which led last, serves again; some records may be lost.`;
+  if (list.length === 0) return { reason, remedy: `It gets no leader by itself. You can ${lastResort}` };
+  const remedy = `It gets a leader as soon as ${brokers(list, 'or').toLowerCase()}, which led last, serves again; some records may be lost. ${otherwise}`;
   return { reason, remedy };
 }
 

@@ -281,7 +281,12 @@ describe('a command that starts a job', () => {
     ['brokers decommission 1', 'too few racks: partition orders-0 (and 2 more)', ['a', 'b', 'b', 'b']],
     ['topics alter --topic wide --replication-factor 2', 'wide-0 cannot move: broker 4 is fenced', NONE, mostlyOffline],
     ['brokers decommission 1', 'orders-1 cannot move: it is being moved already', NONE, moveByHand],
-    ['brokers decommission 1', 'orders-0 cannot move: it has no leader', NONE, (one) => [fence(one, 2), fence(one, 1)]],
+    [
+      'topics alter --topic orders --replication-factor 1',
+      'orders-0 cannot move: it has no leader',
+      NONE,
+      (one) => [fence(one, 2), fence(one, 1)],
+    ],
     [
       'brokers decommission 1',
       'only one job runs at a time',

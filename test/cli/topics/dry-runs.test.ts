@@ -89,5 +89,8 @@ test.each(['--dry-run', '--yes'])('names the replicas of a broker that is unregi
 });
 
 test('says nothing about replicas of a broker that has none', async () => {
-  expect(await cluster.run('brokers unregister 3 --yes')).toMatchObject({ exitCode: 0, err: '' });
+  expect(await cluster.run('brokers unregister 3 --yes')).toMatchObject({
+    exitCode: 0,
+    err: expect.stringMatching(/^warning: node 3 is also a voter.*\n$/),
+  });
 });

@@ -245,10 +245,27 @@ const CASES: readonly (readonly [name: string, found: Partial<HealthFindings>, .
   ],
   [
     'lists offline partitions first if all brokers are fenced',
-    { brokers: [broker(101, { fenced: true })], proposal: { tookMs: 3, counts: counts(3, 3, 3) } },
+    {
+      brokers: [broker(101, { fenced: true, msSinceLastContact: null })],
+      proposal: { tookMs: 3, counts: counts(3, 3, 3) },
+    },
     'offline-partitions: 3 partitions without a leader',
     'under-min-isr-partitions: min.insync.replicas: brokers may refuse writes with acks=all',
     'under-replicated-partitions',
+    'broker-fenced',
+    'remark: broker 101 is away: start it, or if it is gone for good, run: quorate cluster remove-node 101',
+  ],
+  [
+    'does not advise to remove a broker that is starting',
+    {
+      brokers: [
+        broker(101, {
+          fenced: true,
+          msSinceLastContact: null,
+          fencedReason: 'it is starting, and is loading or recovering its logs',
+        }),
+      ],
+    },
     'broker-fenced',
   ],
   [
@@ -302,11 +319,12 @@ const CASES: readonly (readonly [name: string, found: Partial<HealthFindings>, .
     'reports a fenced broker, and only remarks on one that is shutting down',
     {
       brokers: [
-        broker(101, { fenced: true, fencedReason: 'it was shut down' }),
+        broker(101, { fenced: true, fencedReason: 'it was shut down', msSinceLastContact: 9000 }),
         broker(102, { inControlledShutdown: true }),
       ],
     },
     'broker-fenced: broker 101 is fenced: it was shut down',
+    'remark: broker 101 is away, and no partition needs it: start it, or run: quorate cluster remove-node 101',
     'remark: broker 102 is shutting down',
   ],
   [

@@ -197,15 +197,46 @@ test('leaves an uneven cluster and a decommissioned broker as they are', () => {
 });
 
 test.each([
-  ['partitions are offline', 3, lists('12', '13', '31'), [3, 1]],
-  ['2 of 6 brokers are away', 6, lists('12', '34', '56'), [2, 4]],
-  ['there are too few brokers; add one', 3, lists('123'), [3]],
-])('starts no job and says once that %s', (why, brokers, assignments, lost) => {
+  ['2 of 3 brokers are away', 3, lists('12', '13', '31'), [3, 1], []],
+  ['2 of 6 brokers are away', 6, lists('12', '34', '56'), [2, 4], []],
+  ['there are too few brokers; add one', 3, lists('123'), [3], ['will be replaced at']],
+  ['t-1 is offline: it has no leader to copy from', 3, lists('1', '3'), [3], ['will be replaced at']],
+])('starts no job and says once that %s', (why, brokers, assignments, lost, before) => {
   const cluster = new Cluster(brokers, assignments);
   cluster.fence(...lost);
   cluster.pass(10 * DELAY_MS);
   expect(cluster.jobs).toEqual([]);
-  expect(cluster.notices).toEqual([expect.stringContaining('but not yet'), expect.stringContaining(why)]);
+  expect(cluster.notices).toEqual([...before, why].map((text) => expect.stringContaining(text)));
+});
+
+test('repairs the other partitions of a broker that was lost with a sole replica', () => {
+  const cluster = new Cluster(4, lists('123', '312'));
+  cluster.create('alone', lists('3'));
+  cluster.fence(3);
+  cluster.pass(2 * DELAY_MS);
+  expect(cluster.replicas).toEqual(lists('124', '124'));
+  expect(cluster.jobs).toMatchObject([{ state: 'COMPLETED', plannedMoves: 2 }]);
+  expect(cluster.status?.waitReason).toMatch(/quorate partitions give-up alone-0$/);
+});
+
+test('waits while a partition is offline whose broker has only just gone', () => {
+  const cluster = new Cluster(7, lists('12', '45', '67'));
+  cluster.create('alone', lists('3'));
+  cluster.fence(2);
+  cluster.pass(0.9 * DELAY_MS);
+  cluster.fence(3);
+  cluster.pass(0.8 * DELAY_MS);
+  expect([cluster.jobs, cluster.status?.waitReason]).toEqual([[], expect.stringContaining('since broker 3 went')]);
+  cluster.pass(DELAY_MS);
+  expect(cluster.replicas[0]).not.toContain(2);
+});
+
+test('names no time for the repair while it is paused', () => {
+  const cluster = new Cluster(3, lists('12'));
+  cluster.pause(true);
+  cluster.fence(2);
+  cluster.pass(DELAY_MS / 2);
+  expect(cluster.notices).toEqual([expect.stringContaining('healing is paused')]);
 });
 
 test('does not count a broker as away once its replicas are replaced', () => {
