@@ -82,8 +82,12 @@ const COMMANDS: Readonly<Record<string, TopCommand>> = {
     load: async () => (await import('./quorum/brokers-commands.ts')).BROKERS_COMMANDS,
   },
   jobs: {
-    what: 'list, follow and cancel the jobs that move replicas',
+    what: 'list, follow, throttle and cancel the jobs that move replicas',
     load: async () => (await import('./moves/jobs-commands.ts')).JOBS_COMMANDS,
+  },
+  healing: {
+    what: 'turn the automatic repair of replicas on and off',
+    load: async () => (await import('./moves/healing-commands.ts')).HEALING_COMMANDS,
   },
   configs: {
     what: 'show and change settings of topics, brokers, groups and client metrics',

@@ -215,13 +215,13 @@ const policies = {
 
 const healing = {
   enabled: trueOrFalse(false, {
-    what: 'The controller replaces the replicas of lost brokers and log directories, and gives new brokers their share.',
+    what: 'The controller replaces the replicas of lost brokers and log directories, and gives new brokers their share. `quorate healing on` and `off` override this.',
   }),
   delayMs: milliseconds(30 * 60_000, 100, YEAR_MS, {
     what: 'How long a broker or log directory must be gone before its replicas are copied elsewhere.',
   }),
   throttleBytesPerSecond: bytes(0, 0, 1024 * GIB, {
-    what: 'How much each broker may send and receive for the partitions that are being copied, including followers in sync. 0: no limit.',
+    what: 'How much of the copies each broker may send and receive per second, on top of new messages. 0: no limit.',
   }),
 };
 

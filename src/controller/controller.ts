@@ -47,10 +47,12 @@ import { describeLeaderships } from './demotion/describe-leaderships.ts';
 import { explain } from './explain.ts';
 import { commonMinimum, describeFeatures, updateFeatures } from './features/update-features.ts';
 import { isPaused } from './healing/healing-obstacles.ts';
+import { healingOverride, isHealingOn } from './healing/healing-switch.ts';
 import { cancelMoveJob, recommissionBroker } from './moves/cancel-move-job.ts';
 import { describeMoveJobs } from './moves/describe-move-jobs.ts';
 import { DiskReports, type DiskRequest, type DiskResult } from './moves/disk-reports.ts';
 import { startMoveJob } from './moves/start-move-job.ts';
+import { throttleMoveJob } from './moves/throttle-move-job.ts';
 import type { ControllerOptions } from './options.ts';
 import { failed, type Now, type Outcome, replyOnly, type TickOutcome } from './outcome.ts';
 import { alterPartition } from './partitions/alter-partition.ts';
@@ -115,6 +117,7 @@ const DECIDERS: { readonly [C in WriteCommand as C['kind']]: Decide<C> } = {
   RenewDelegationToken: renewDelegationToken,
   ReportNode: reportNode,
   StartMoveJob: startMoveJob,
+  ThrottleMoveJob: throttleMoveJob,
   UnregisterBroker: unregisterBroker,
   UpdateFeatures: updateFeatures,
 };
@@ -385,7 +388,13 @@ export class ControllerCore {
   #healingStatus(): HealingStatus | null {
     if (this.#periodic === null) return null;
     const { state, options } = this.#context;
-    return { enabled: options.healing.enabled, paused: isPaused(state), waitReason: this.#periodic.healingWaitReason };
+    return {
+      enabled: isHealingOn(this.#context),
+      paused: isPaused(state),
+      waitReason: this.#periodic.healingWaitReason,
+      setting: options.healing.enabled,
+      override: healingOverride(state),
+    };
   }
 
   #queryContext(now: Now): QueryContext {

@@ -17,6 +17,7 @@ import { FailoverGrace } from './brokers/failover-grace.ts';
 import { electsUncleanly } from './configs/replication-rules.ts';
 import type { ControllerContext, Decision } from './context.ts';
 import { Healer } from './healing/healer.ts';
+import { isHealingOn } from './healing/healing-switch.ts';
 import { MoveExecutor } from './moves/move-executor.ts';
 import type { TickOutcome } from './outcome.ts';
 import { AcceptableReplicas } from './partitions/acceptable-replicas.ts';
@@ -52,7 +53,9 @@ export class PeriodicWork {
   readonly #unclean: Sweep;
   readonly #sidelining: Sidelining;
   readonly #moves: MoveExecutor;
-  readonly #healer: Healer;
+  /** It is replaced when healing is turned on or off, so that its times start again. */
+  #healer: Healer;
+  #isHealingOn: boolean;
   #lastAppendMs: number;
   /** Immediately for a new controller, because the previous one may not have done it. */
   #tokensDueMs: number;
@@ -66,6 +69,7 @@ export class PeriodicWork {
     this.#sidelining = new Sidelining(context);
     this.#moves = new MoveExecutor(context, nowMs);
     this.#healer = new Healer(context, nowMs);
+    this.#isHealingOn = isHealingOn(context);
     this.#lastAppendMs = nowMs;
     this.#tokensDueMs = nowMs;
     // The previous controller may have been waiting to hand partitions back to these.
@@ -112,7 +116,7 @@ export class PeriodicWork {
       this.#handBackDueMs(),
       this.#unclean.dueMs,
       this.#moves.dueMs,
-      this.#healer.dueMs,
+      isHealingOn(this.#context) === this.#isHealingOn ? this.#healer.dueMs : 0,
       this.#sweepOfTokensDueMs(),
       this.#noOpDueMs(),
     );
@@ -154,6 +158,10 @@ export class PeriodicWork {
     if (this.#moves.dueMs <= nowMs) {
       const outcome = this.#moves.tick(decision, this.#healer.acceptedOffline);
       if (outcome !== null) return outcome;
+    }
+    if (isHealingOn(decision) !== this.#isHealingOn) {
+      this.#isHealingOn = !this.#isHealingOn;
+      this.#healer = new Healer(this.#context, nowMs);
     }
     if (this.#healer.dueMs <= nowMs) {
       const outcome = this.#healer.tick(decision);

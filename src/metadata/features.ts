@@ -33,6 +33,9 @@ export const QUORATE_VERSION = 'quorate.version';
 /** The newest level of quorate.version that this release can read. At level 0, the log has only Kafka's records. */
 export const NEWEST_QUORATE_VERSION: number = 2;
 
+/** The newest level that the previous release can read. Only adjacent releases run together. */
+export const PREVIOUS_QUORATE_VERSION: number = 2;
+
 /** The level of quorate.version that introduced move jobs and decommissioned brokers. */
 export const MOVE_JOBS = 1;
 /** The level of quorate.version that introduced demoted brokers. */

@@ -114,6 +114,8 @@ export const adminOpSchemas = [
   }),
   /** Cancels the newest job. */
   timed('cancelMoveJob', {}),
+  /** Changes the throttle of the newest job. */
+  timed('throttleMoveJob', { throttleBytesPerSecond: whole }),
   timed('recommissionBroker', { brokerId: node }),
   timed('demoteBrokers', { brokerIds: z.array(node), force: z.boolean() }),
   timed('promoteBrokers', { brokerIds: z.array(node) }),

@@ -5,7 +5,7 @@ import type { MetadataState } from '../../src/metadata/metadata-state.ts';
 import { partitionOf, type Topic } from '../../src/metadata/topics.ts';
 import type { Command } from '../../src/schema/commands/commands.ts';
 import { type ASKED, adminOpSchemas, TRIED } from './admin-op-schema.ts';
-import { cancelJobCommand, pauseCommand, startJobCommand } from './move-ops.ts';
+import { cancelJobCommand, pauseCommand, startJobCommand, throttleJobCommand } from './move-ops.ts';
 import { allPartitions } from './oracles/oracle.ts';
 import type { ClientOp } from './scenario.ts';
 import { TOKENS } from './world/driver-options.ts';
@@ -51,6 +51,8 @@ export function adminOpCommand(op: AdminOp, state: MetadataState): Command | nul
       return startJobCommand(op, state);
     case 'cancelMoveJob':
       return cancelJobCommand(state);
+    case 'throttleMoveJob':
+      return throttleJobCommand(op, state);
     case 'recommissionBroker':
       return { kind: 'RecommissionBroker', brokerId: op.brokerId, validateOnly: false };
     case 'demoteBrokers':

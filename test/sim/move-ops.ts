@@ -1,10 +1,11 @@
 /** Converts the operations on move jobs into commands. Plans come from the planner, as they do for the command line. */
-import { HEALING_PAUSED } from '../../src/controller/configs/broker-configs.ts';
+
 import type { MetadataState } from '../../src/metadata/metadata-state.ts';
 import { isDecommissioned, jobsNewestFirst } from '../../src/metadata/moves/move-tables.ts';
 import { Layout } from '../../src/planner/layout.ts';
 import { type PlanBroker, planAtOnce } from '../../src/planner/plan-moves.ts';
 import type { Command } from '../../src/schema/commands/commands.ts';
+import { HEALING_PAUSED } from '../../src/schema/commands/move-jobs.ts';
 import { TRIED } from './admin-op-schema.ts';
 import { allPartitions } from './oracles/oracle.ts';
 import type { ClientOp } from './scenario.ts';
@@ -36,6 +37,11 @@ export function startJobCommand(op: OpOf<'startMoveJob'>, state: MetadataState):
 
 export function cancelJobCommand(state: MetadataState): Command {
   return { kind: 'CancelMoveJob', jobId: jobsNewestFirst(state)[0]?.jobId ?? 1, validateOnly: false };
+}
+
+export function throttleJobCommand({ throttleBytesPerSecond }: OpOf<'throttleMoveJob'>, state: MetadataState): Command {
+  const jobId = jobsNewestFirst(state)[0]?.jobId ?? 1;
+  return { kind: 'ThrottleMoveJob', jobId, throttleBytesPerSecond, validateOnly: false };
 }
 
 export function pauseCommand({ isPaused }: OpOf<'pauseHealing'>): Command {

@@ -1,8 +1,9 @@
 /** What move jobs and healing still have to do, once the faults have stopped. */
-import { HEALING_PAUSED } from '../../src/controller/configs/broker-configs.ts';
+
 import { QUORATE_VERSION } from '../../src/metadata/features.ts';
 import type { MetadataState } from '../../src/metadata/metadata-state.ts';
 import { isDecommissioned, runningJob } from '../../src/metadata/moves/move-tables.ts';
+import { HEALING_PAUSED } from '../../src/schema/commands/move-jobs.ts';
 import { allPartitions } from './oracles/oracle.ts';
 
 export function unfinishedJob(state: MetadataState): string | null {

@@ -27,9 +27,7 @@ function JobChange(props: {
     <Change {...dialog} verb="Start the job" read={readAll} details={detailsOf}>
       {children}
       <Field label="Throttle" name="throttle" type="number" min="0.01" step="any" placeholder="no limit" />
-      <p class="none">
-        MiB per second for each broker. It must be more than producers write, times the number of replicas.
-      </p>
+      <p class="none">MiB per second for each broker. The job adds what producers write.</p>
       <Field label="Ignore racks" name="racks" type="checkbox" />
     </Change>
   );

@@ -97,12 +97,13 @@ function HealingText(props: {
   return (
     <>
       <b class="healing-state">{state}</b> {text}
+      {status.override !== null && ' A command has overridden the setting healing.enabled.'}
     </>
   );
 }
 
 function healingWords(status: NonNullable<Healing['status']>, job: Job | null): readonly [state: string, text: string] {
-  if (!status.enabled) return ['Off.', 'The setting healing.enabled turns it on.'];
+  if (!status.enabled) return ['Off.', 'The command "quorate healing on" turns it on.'];
   const state = status.paused ? 'Paused.' : 'On.';
   const rest = status.waitReason === null ? '' : ` ${sentence(status.waitReason)}`;
   if (job !== null) return [state, `It has started job ${job.jobId} to ${job.reason}.${rest}`];

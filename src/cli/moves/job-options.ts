@@ -18,7 +18,7 @@ const UNIT_BYTES: Readonly<Record<string, number>> = {
 export const JOB_OPTIONS = [
   option(
     '--throttle <rate>',
-    'bytes per second that each broker may replicate for moving partitions, such as 50MiB (default: no limit)',
+    'bytes per second that each broker may copy, on top of new messages, such as 50MiB (default: no limit)',
     rate,
   ),
   option('--disable-rack-aware', 'ignore racks'),
@@ -29,11 +29,13 @@ export const JOB_OPTIONS = [
 ] as const;
 export type JobOptions = OptionsOf<typeof JOB_OPTIONS>;
 
-function rate(text: string): number {
+/** Bytes per second; 0: no limit. */
+export function rate(text: string): number {
+  if (text === 'none') return 0;
   const [, amount, unit = ''] = /^(\d+(?:\.\d+)?) ?([A-Za-z]*)(?:\/s)?$/.exec(text) ?? [];
   const bytes = Math.round(Number(amount) * Number(UNIT_BYTES[unit]));
   if (Number.isSafeInteger(bytes) && bytes >= 1024) return bytes;
   throw new InvalidArgumentError(
-    'allowed: at least 1024 bytes per second, as a number or with KB, MB, GB, KiB, MiB or GiB',
+    'allowed: at least 1024 bytes per second, as a number or with KB, MB, GB, KiB, MiB or GiB; or none',
   );
 }

@@ -32,7 +32,7 @@ export function planSummary({ moves, copiedReplicas, copiedBytes }: JobPlan, thr
   return `${changes} and copies ${counted(copiedReplicas, 'replica')}${size} ${limit}`;
 }
 
-function throttleText(bytesPerSecond: number): string {
+export function throttleText(bytesPerSecond: number): string {
   return `${bytesText(bytesPerSecond)}/s per broker`;
 }
 

@@ -7,10 +7,12 @@ import type { MoveJobDescription } from '../../schema/commands/commands.ts';
 
 export function progressText(progress: Progress): string {
   const { jobId, completedMoves, plannedMoves, copiedBytes, totalBytes, bytesPerSecond, secondsLeft } = progress;
+  const gained = progress.gainedBytesPerSecond ?? 0;
   const parts = [
     `${completedMoves} of ${counted(plannedMoves, 'move')}`,
     ...(totalBytes === 0 ? [] : [`${bytesText(copiedBytes)} of ${bytesText(totalBytes)}`]),
     ...(bytesPerSecond === null ? [] : [`${bytesText(bytesPerSecond)}/s`]),
+    ...(gained < (bytesPerSecond ?? 0) ? [`gaining ${bytesText(gained)}/s`] : []),
     ...(secondsLeft === null ? [] : [`about ${durationText(1_000 * secondsLeft)} left`]),
   ];
   return `Job ${jobId}: ${parts.join(', ')}${stallText(progress.stalledCopies)}`;
@@ -25,9 +27,8 @@ function stallText([first, ...others]: readonly StalledCopy[]): string {
 
 /** What the operator can do about a stalled copy. */
 export function stallAdvice({ jobId, throttleBytesPerSecond }: MoveJobDescription, copy: StalledCopy): string {
-  if (throttleBytesPerSecond === 0)
-    return `the job cannot end while a copy does not gain. To look for a cause, run: quorate partitions explain ${nameOf(copy)}`;
-  const rule =
-    'the throttle must be above the rate at which producers write to the moving partitions, times their number of replicas';
-  return `${rule}. Stop the job with 'quorate jobs cancel ${jobId}', and start it again with a higher --throttle`;
+  const advice = `the job cannot end while a copy does not gain. To look for a cause, run: quorate partitions explain ${nameOf(copy)}`;
+  if (throttleBytesPerSecond === 0) return advice;
+  const rule = "A throttle leaves room for producers only if the controller can ask the brokers for their logs' sizes";
+  return `${advice}. ${rule}. To raise it, run: quorate jobs throttle ${jobId} RATE`;
 }

@@ -3,7 +3,15 @@
 import type { Admin } from '../../client/admin.ts';
 import { defaultsRequests, diskRequests, sizeRequests } from '../../client/broker-requests.ts';
 import type { JobPlan, JobRequest } from '../../client/moves/plan-job.ts';
-import { type JobSources, nothingToDoText, prepareJob, startJob, stillRuns } from '../../client/moves/prepare-job.ts';
+import {
+  type JobSources,
+  nothingToDoText,
+  prepareJob,
+  RAISES_LEVEL_FOR_JOBS,
+  RAISES_VERSION,
+  startJob,
+  stillRuns,
+} from '../../client/moves/prepare-job.ts';
 import type { MoveJobDescription } from '../../schema/commands/commands.ts';
 import type { CliContext } from '../cli-context.ts';
 import type { CliIo } from '../cli-io.ts';
@@ -36,9 +44,13 @@ export async function runJob(
     return;
   }
   const isShown = context.format === 'text' || (io.ask !== null && options.yes !== true);
-  if (isShown) io.err(asLines([...planTable(plan), ...noteLines(plan), ...(options.yes === true ? [summary] : [])]));
+  // What cannot be undone is part of the question.
+  const notes = plan.notes.filter((note) => note !== RAISES_VERSION);
+  const what = notes.length === plan.notes.length ? summary : `${summary}. The job ${RAISES_LEVEL_FOR_JOBS}`;
+  if (isShown)
+    io.err(asLines([...planTable(plan), ...noteLines({ ...plan, notes }), ...(options.yes === true ? [what] : [])]));
   // With JSON output and no terminal, the plan is only in the result.
-  await confirm(io, options, summary, !isShown);
+  await confirm(io, options, what, !isShown);
 
   // From here on, Ctrl-C must not end the program before it has said that the job runs.
   void io.interrupted;

@@ -28,6 +28,8 @@ export interface Progress {
   readonly totalBytes: number;
   /** null: not known yet. */
   readonly bytesPerSecond: number | null;
+  /** The same without what was written meanwhile. A throttle limits this rate for each broker. null: not known yet. */
+  readonly gainedBytesPerSecond: number | null;
   /** null: not known, or the job does not end at this rate. */
   readonly secondsLeft: number | null;
   readonly stalledCopies: readonly StalledCopy[];
@@ -64,6 +66,8 @@ export class ProgressMeter {
     const stalledCopies = copies.flatMap((copy) => this.#stalled(copy, atMs) ?? []);
     const [gained, left] = [then.undone - undone, undone - (hasBytes ? job.skippedBytes : job.skippedMoves)];
     const isPredictable = gained > 0 && left > 0 && stalledCopies.length === 0;
+    const rateOf = (bytes: number): number | null =>
+      seconds === 0 || !hasBytes ? null : Math.round(Math.max(0, bytes) / seconds);
     return {
       jobId,
       completedMoves,
@@ -71,8 +75,8 @@ export class ProgressMeter {
       copiedBytes,
       plannedBytes,
       totalBytes,
-      bytesPerSecond:
-        seconds === 0 || !hasBytes ? null : Math.round(Math.max(0, copiedBytes - then.copiedBytes) / seconds),
+      bytesPerSecond: rateOf(copiedBytes - then.copiedBytes),
+      gainedBytesPerSecond: rateOf(gained),
       secondsLeft: isPredictable ? Math.ceil((left * seconds) / gained) : null,
       stalledCopies,
     };

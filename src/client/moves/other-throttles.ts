@@ -61,7 +61,8 @@ export async function runningThrottleNotes(
 }
 
 function limitNotes(configs: Configs, copies: readonly PartitionCopy[], throttle: number): readonly string[] {
-  const found = findThrottles(configs, copies).filter((each) => throttle === 0 || each.bytesPerSecond !== throttle);
+  // The job's own rates are never below its throttle.
+  const found = findThrottles(configs, copies).filter((each) => throttle === 0 || each.bytesPerSecond < throttle);
   if (found.length === 0) return [];
   const topics = topicsOf(found);
   const note = `another client's throttle limits the copies of topic ${firstOf(topics)}: ${limitsText(found)}`;

@@ -11,8 +11,10 @@ import { plannedThrottleNotes } from './other-throttles.ts';
 import { type JobPlan, type JobRequest, planJob } from './plan-job.ts';
 import { findTopicMinimums, refusedWritesNotes, rejectIfBelowMinIsr } from './refused-writes.ts';
 
-const RAISES_VERSION =
-  'the first job raises quorate.version, so earlier releases of Quorate can no longer run this cluster';
+/** Follows a subject. */
+export const RAISES_LEVEL_FOR_JOBS =
+  'raises quorate.version for good, so releases of Quorate before 0.2.0 can no longer run this cluster';
+export const RAISES_VERSION = `the first job ${RAISES_LEVEL_FOR_JOBS}`;
 const MAX_REASON_LENGTH = 200;
 
 type Admin = Pick<AdminClient, 'execute'>;

@@ -8,6 +8,7 @@ import { type Failure, failure } from '../../base/error.ts';
 import { isSecretConfig } from '../../base/secret-configs.ts';
 import { sortedByKey } from '../../base/text/text-order.ts';
 import type { BrokerKind } from '../../schema/commands/commands.ts';
+import { HEALING_ENABLED, HEALING_PAUSED } from '../../schema/commands/move-jobs.ts';
 import { valueSizeProblem } from '../kafka-size.ts';
 import { OWN_BROKER_CONFIGS, SINGLE_BROKER_CONFIGS } from './broker-config-definitions.ts';
 import {
@@ -36,11 +37,9 @@ const TOPIC_DEFAULTS: ConfigDefinitions = new Map(
 /** All known configs. */
 export const BROKER_CONFIGS: ConfigDefinitions = new Map(sortedByKey([...OWN_BROKER_CONFIGS, ...TOPIC_DEFAULTS]));
 
-/** Pauses healing. It is stored as a config of all brokers, which they ignore. */
-export const HEALING_PAUSED = 'quorate.healing.paused';
-
 /** Quorate's own configs, which are for the whole cluster. */
 const CLUSTER_CONFIGS: ReadonlyMap<string, ConfigValues> = new Map([
+  [HEALING_ENABLED, BOOLEAN],
   [HEALING_PAUSED, BOOLEAN],
   [DISK_RESERVE, int(NO_DISK_CHECKS, MAX_RESERVE_PERCENT)],
 ]);

@@ -20,7 +20,7 @@ import { MOVE_JOBS, QUORATE_VERSION } from '../../metadata/features.ts';
 import type { MoveJob } from '../../metadata/moves/move-records.ts';
 import { jobsNewestFirst, runningJob } from '../../metadata/moves/move-tables.ts';
 import type { Steps } from '../../planner/draft.ts';
-import { HEALING_PAUSED } from '../configs/broker-configs.ts';
+import { HEALING_PAUSED } from '../../schema/commands/move-jobs.ts';
 import type { ControllerContext, Decision } from '../context.ts';
 import { blockersOf } from '../features/feature-blockers.ts';
 import { reserveOf } from '../moves/disk-reports.ts';
@@ -39,6 +39,7 @@ import {
   skipWaitingMoves,
   unknownMinimumOf,
 } from './healing-obstacles.ts';
+import { isHealingOn } from './healing-switch.ts';
 import { type HealingGoal, type HealingPlan, planHealing } from './plan-healing.ts';
 import { relieveDisks } from './relieve-disks.ts';
 import { type Survey, takeSurvey, targetIds } from './survey.ts';
@@ -76,7 +77,8 @@ export class Healer {
   #acceptedOffline = 0;
 
   constructor(context: ControllerContext, nowMs: number) {
-    const { enabled, delayMs } = context.options.healing;
+    const enabled = isHealingOn(context);
+    const { delayMs } = context.options.healing;
     this.#context = context;
     this.#needs = new HealingNeeds(delayMs);
     // The previous active controller may have had healing on.
@@ -106,7 +108,7 @@ export class Healer {
 
   tick(decision: Decision): TickOutcome | null {
     const nowMs = decision.now.monotonicMs;
-    if (!decision.options.healing.enabled) return this.#cancelInheritedJob(decision);
+    if (!isHealingOn(decision)) return this.#cancelInheritedJob(decision);
     const work = this.#work ?? this.#surveying();
     let step = work.next();
     for (let taken = 1; taken < STEPS_PER_TICK && step.done !== true; taken++) step = work.next();
@@ -285,8 +287,8 @@ function cancellation(job: MoveJob): TickOutcome {
 }
 
 /**
- * A job needs a level of quorate.version, which can be raised only while all controllers answer. The node whose loss
- * calls for healing may be one of them.
+ * A job needs a level of quorate.version. It is raised while all controllers answer, so that none has to be taken on
+ * trust when a node is lost.
  */
 function raiseLevelEarly(decision: Decision): TickOutcome | null {
   if (decision.state.features.levelOf(QUORATE_VERSION) >= MOVE_JOBS) return null;

@@ -7,7 +7,7 @@ import type { MoveJob } from '../../metadata/moves/move-records.ts';
 import { noLeaderText } from '../../metadata/partitions/lost-partitions.ts';
 import type { ReadonlyState } from '../../metadata/readonly-state.ts';
 import type { MetadataRecord } from '../../metadata/records.ts';
-import { HEALING_PAUSED } from '../configs/broker-configs.ts';
+import { HEALING_PAUSED } from '../../schema/commands/move-jobs.ts';
 import { brokerMinimums, type MinimumContext } from '../configs/known-minimums.ts';
 import { partitionAt } from '../lookups.ts';
 import { MAX_PROBLEMS } from '../moves/move-round.ts';

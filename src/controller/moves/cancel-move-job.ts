@@ -1,5 +1,5 @@
 /** CancelMoveJob and RecommissionBroker. Both only mark the job; {@link ./move-executor.ts} then ends it. */
-import { failure } from '../../base/error.ts';
+import { type Failure, failure } from '../../base/error.ts';
 import type { MoveJob } from '../../metadata/moves/move-records.ts';
 import { isDecommissioned, jobsNewestFirst, runningJob } from '../../metadata/moves/move-tables.ts';
 import type { MetadataRecord } from '../../metadata/records.ts';
@@ -12,9 +12,14 @@ export function cancelMoveJob({ state }: Decision, { jobId, validateOnly }: Canc
   const job = runningJob(state);
   if (job?.jobId === jobId)
     return { kind: 'records', records: validateOnly ? [] : cancellation(job), reply: { kind: 'CancelMoveJob' } };
+  return failed(notRunning(state, jobId, 'nothing can be cancelled'));
+}
+
+/** For a command that names another job than the running one. */
+export function notRunning(state: Decision['state'], jobId: number, consequence: string): Failure {
   const hasRun = jobId >= 1 && jobId <= (jobsNewestFirst(state)[0]?.jobId ?? 0);
   const why = hasRun ? `job ${jobId} has ended already` : `there is no job ${jobId}`;
-  return failed(failure('NO_REASSIGNMENT_IN_PROGRESS', `${why}, so nothing can be cancelled`));
+  return failure('NO_REASSIGNMENT_IN_PROGRESS', `${why}, so ${consequence}`);
 }
 
 /** Decides that a broker is no longer decommissioned. */

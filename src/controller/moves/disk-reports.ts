@@ -42,14 +42,19 @@ interface Entry {
   failure: (LogEndFailure & { readonly sinceMs: number; readonly atMs: number }) | null;
 }
 
-/** The part of each disk that copies leave free; null: this controller does not check disk space. */
-export function reserveOf(context: {
+interface DiskContext {
   readonly state: ReadonlyState;
   readonly options: ControllerOptions;
-}): number | null {
-  const { brokers, configs } = context.state;
-  if (!context.options.requestsDisks || brokers.clusterKind() !== 'kafka') return null;
-  return reservePercentOf(configs.valueOf('BROKER', DEFAULT_BROKER_RESOURCE, DISK_RESERVE));
+}
+
+export function canRequestDisks({ state, options }: DiskContext): boolean {
+  return options.requestsDisks && state.brokers.clusterKind() === 'kafka';
+}
+
+/** The part of each disk that copies leave free; null: this controller does not check disk space. */
+export function reserveOf(context: DiskContext): number | null {
+  if (!canRequestDisks(context)) return null;
+  return reservePercentOf(context.state.configs.valueOf('BROKER', DEFAULT_BROKER_RESOURCE, DISK_RESERVE));
 }
 
 export class DiskReports {

@@ -1,6 +1,6 @@
 /**
  * Carries out the running move job, in rounds. All progress is in the metadata, so the next active controller continues
- * the job. Only the timers here are soft state.
+ * the job. Only the timers and the measurements here are soft state.
  *
  * Invariants:
  * 1. A move is an ordinary reassignment, so its old replicas stay until the added ones are in sync.
@@ -22,6 +22,7 @@ import { CopySpace } from './copy-space.ts';
 import { endMoveJob } from './end-move-job.ts';
 import { inMoveBatches } from './move-batches.ts';
 import { MoveRound } from './move-round.ts';
+import { ThrottleHeadroom } from './throttle-headroom.ts';
 
 const ROUND_INTERVAL_MS = 100;
 /** A round looks at about this many waiting moves. The next one continues after them. */
@@ -41,6 +42,7 @@ export class MoveExecutor {
   #blockedSinceMs = new Map<string, number>();
   /** When a move was last active and not blocked. Waiting moves are given up only when the whole job stands still. */
   #lastActiveMs: number;
+  #headroom: ThrottleHeadroom | null = null;
 
   constructor(context: ControllerContext, nowMs: number) {
     this.#context = context;
@@ -67,6 +69,7 @@ export class MoveExecutor {
     if (job.jobId !== this.#jobId) {
       this.#jobId = job.jobId;
       this.#blockedSinceMs = new Map();
+      this.#headroom = null;
       this.#lastActiveMs = nowMs;
     }
     const admitsMoves = job.state === 'RUNNING' && decision.state.plannedMoves.size > 0;
@@ -76,6 +79,9 @@ export class MoveExecutor {
     // Healing looks for outages only every few seconds.
     const isHeld = job.type === 'HEALING' && decision.state.partitions.leaderless > acceptedOffline;
     if (admitsMoves && !isHeld) this.#admitWaiting(round, nowMs);
+    if (this.#headroom?.throttle !== job.throttleBytesPerSecond)
+      this.#headroom = new ThrottleHeadroom(job.throttleBytesPerSecond, nowMs);
+    round.adjustRates(this.#headroom);
     const records = round.records();
     if (records.length === 0) return null;
     return unit(`progress of move job ${job.jobId}`, inMoveBatches(decision.options, records), () => null);

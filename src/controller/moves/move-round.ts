@@ -20,6 +20,7 @@ import { NewReplicas } from '../topics/new-partitions.ts';
 import type { CopySpace } from './copy-space.ts';
 import { MoveRules } from './move-checks.ts';
 import { canUndo, type MoveStatus, obstacleOf, type SettledStatus, statusOf } from './move-status.ts';
+import type { ThrottleHeadroom } from './throttle-headroom.ts';
 
 /** The most problems that a job keeps. Its record is written again in each round with progress. */
 export const MAX_PROBLEMS = 20;
@@ -79,14 +80,20 @@ export class MoveRound {
     return result;
   }
 
+  /** Adapts the brokers' rates to the traffic of the active moves. Call this after {@link admit}. */
+  adjustRates(headroom: ThrottleHeadroom): void {
+    headroom.adjust(this.#decision, this.#active, this.#throttles);
+  }
+
   /** Empty if nothing has changed. */
   records(): readonly MetadataRecord[] {
     const { activeMoves } = this.#before;
     const isSame =
       activeMoves.length === this.#active.length && activeMoves.every((move, at) => move === this.#active[at]);
-    if (isSame && this.#job === this.#before && this.#records.length === 0) return [];
+    const records = [...this.#throttles.records(), ...this.#records];
+    if (isSame && this.#job === this.#before && records.length === 0) return [];
     const job = { ...this.#job, activeMoves: this.#active, earlierRates: this.#throttles.earlierRates };
-    return [...this.#throttles.records(), ...this.#records, { kind: 'MoveJob', ...job }];
+    return [...records, { kind: 'MoveJob', ...job }];
   }
 
   #advance(move: ActiveMove, status: MoveStatus, isOverdue: boolean): MoveResult {

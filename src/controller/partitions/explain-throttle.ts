@@ -22,7 +22,7 @@ export function withThrottle<E extends Explanation<string>>(
     job.throttleBytesPerSecond > 0 &&
     job.activeMoves.some((move) => move.topic === topic && move.partition === partition);
   const remedy = isOfJob
-    ? `Job ${job.jobId} throttles this move. If it is too slow, cancel the job and start it with a higher throttle.`
+    ? `Job ${job.jobId} throttles this move. If it is too slow, run: quorate jobs throttle ${job.jobId} RATE`
     : `If the throttle was left behind, run: ${unthrottleCommand(topic)}`;
   return {
     ...explained,

@@ -39,6 +39,8 @@ export class DecisionLog {
   readonly #hasOneReplica: HasOneReplica;
   /** The decision of a transaction that has not ended. */
   #open: Decision | null = null;
+  /** A job whose throttle is changed before its first move looks like a new one. */
+  #startedJobId = 0;
   #waiting: { readonly endOffset: Offset; readonly decision: Decision }[] = [];
 
   /** `whyFenced` and `hasOneReplica` are called when the record is written. */
@@ -166,7 +168,10 @@ export class DecisionLog {
     } else if (state === 'RUNNING' && completedMoves + skippedMoves + job.activeMoves.length === 0) {
       const { brokerIds, plannedBytes, throttleBytesPerSecond } = job;
       const fields = { ...common, brokerIds, plannedBytes, throttleBytesPerSecond };
-      lines.push(() => this.#log('info', 'move-job-started', fields));
+      lines.push(() => {
+        if (this.#startedJobId !== jobId) this.#log('info', 'move-job-started', fields);
+        this.#startedJobId = jobId;
+      });
     }
   }
 

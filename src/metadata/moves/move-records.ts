@@ -26,7 +26,7 @@ export interface MoveJobSummary {
   readonly reason: string;
   /** The brokers that a decommission empties. */
   readonly brokerIds: readonly number[];
-  /** The limit for each broker, for sending and for receiving; 0: none. */
+  /** The rate of the copies that each broker sends, and that it receives, on top of new messages; 0: no limit. */
   readonly throttleBytesPerSecond: number;
   readonly state: MoveJobState;
   /** Milliseconds since 1970. */
@@ -78,7 +78,7 @@ export interface ActiveMove extends PlannedMove {
 /** A broker's throttled rate from before a job replaced it. */
 export interface EarlierRate {
   readonly brokerId: number;
-  /** The name of the setting. */
+  /** The name of the setting. With the prefix `raised:`, the value is the one to which the job has raised it. */
   readonly name: string;
   /** null: it was not set. */
   readonly value: string | null;

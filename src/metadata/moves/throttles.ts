@@ -1,11 +1,13 @@
 /**
  * Sets and removes Kafka's replication throttles for a job. A topic lists its throttled replicas as `partition:broker`,
- * and each broker has a rate for what it sends and for what it receives.
+ * and each broker has a rate for what it sends and for what it receives. The job's value of a rate is its throttle,
+ * plus a headroom for the traffic that is not part of the copy.
  *
  * Invariants:
- * 1. The job notes each entry that it adds and each rate that it replaces, in the same unit as the change.
+ * 1. The job notes each entry that it adds and each rate that it replaces or raises, in the same unit as the change.
  * 2. It removes only its own entries, and restores a rate only if that still has the job's value.
- * 3. It sets again what a client deletes of the throttle of an active move. It keeps a rate that a client changes.
+ * 3. It sets again what a client deletes of the throttle of an active move. It keeps a rate that a client changes,
+ *    until the job's throttle is changed.
  */
 import type { ConfigsView } from '../configs.ts';
 import type { ConfigRecord, ConfigResourceType } from '../records.ts';
@@ -18,6 +20,8 @@ export const FOLLOWER_REPLICAS = 'follower.replication.throttled.replicas';
 export const LEADER_RATE = 'leader.replication.throttled.rate';
 export const FOLLOWER_RATE = 'follower.replication.throttled.rate';
 const RATES: readonly string[] = [LEADER_RATE, FOLLOWER_RATE];
+/** Among the earlier rates, a name with this prefix has the job's value, if that is above its throttle. */
+const RAISED = 'raised:';
 
 type Throttled = Pick<ActiveMove, 'throttledLeaders' | 'throttledFollowers'>;
 /** Whether a setting may have this value. */
@@ -34,31 +38,35 @@ export function isListed(entries: ReadonlySet<string>, partition: number, broker
   return entries.has('*') || entries.has(`${partition}:${brokerId}`);
 }
 
+export function rateKey(brokerId: number, name: string): string {
+  return `${brokerId} ${name}`;
+}
+
 /** The changes of settings that would remove all throttles of a job now. */
 export function throttleRemovals({ configs, topics }: StateView, job: MoveJob): readonly ConfigRecord[] {
   const throttles = new Throttles(configs, job);
-  for (const move of job.activeMoves) if (topics.byId(move.topicId) !== undefined) throttles.remove(move);
-  throttles.restoreRates();
+  throttles.removeAll(job.activeMoves, topics);
   return throttles.records();
 }
 
 /** The changes of throttles in one unit. */
 export class Throttles {
   readonly #configs: ConfigsView;
-  readonly #bytesPerSecond: number;
+  #bytesPerSecond: number;
   readonly #changes = new Map<string, ConfigRecord>();
   /** The entries of lists, by their text. Each round looks up every active move. */
   readonly #parsedLists = new Map<string, ReadonlySet<string>>();
-  #earlierRates: readonly EarlierRate[];
+  /** The job's earlier rates, by {@link rateKey}. */
+  readonly #notes: Map<string, EarlierRate>;
 
   constructor(configs: ConfigsView, job: MoveJob) {
     this.#configs = configs;
     this.#bytesPerSecond = job.throttleBytesPerSecond;
-    this.#earlierRates = job.earlierRates;
+    this.#notes = new Map(job.earlierRates.map((note) => [rateKey(note.brokerId, note.name), note]));
   }
 
   get earlierRates(): readonly EarlierRate[] {
-    return this.#earlierRates;
+    return [...this.#notes.values()];
   }
 
   /** Whether the move needs a throttle. */
@@ -102,12 +110,39 @@ export class Throttles {
     this.#removeEntries(move, FOLLOWER_REPLICAS, move.throttledFollowers);
   }
 
-  restoreRates(): void {
-    for (const { brokerId, name, value } of this.#earlierRates) {
-      if (this.#get('BROKER', String(brokerId), name) === String(this.#bytesPerSecond))
-        this.#set('BROKER', String(brokerId), name, value);
+  /** Removes the entries of the job's active moves, and restores the rates. */
+  removeAll(activeMoves: readonly ActiveMove[], topics: Pick<StateView['topics'], 'byId'>): void {
+    for (const move of activeMoves) if (topics.byId(move.topicId) !== undefined) this.remove(move);
+    for (const { brokerId, name, value } of this.#replacedRates())
+      if (this.#headroomOf(brokerId, name) !== null) this.#set('BROKER', String(brokerId), name, value);
+    this.#notes.clear();
+  }
+
+  /** The rates that have the job's value, and by how many bytes per second each is above the throttle. */
+  headrooms(): readonly { readonly brokerId: number; readonly name: string; readonly bytes: number }[] {
+    return this.#replacedRates().flatMap(({ brokerId, name }) => {
+      const bytes = this.#headroomOf(brokerId, name);
+      return bytes === null ? [] : { brokerId, name, bytes };
+    });
+  }
+
+  /** For a rate that the job has replaced. */
+  setHeadroom(brokerId: number, name: string, bytes: number): void {
+    const value = String(Math.min(this.#bytesPerSecond + Math.round(bytes), Number.MAX_SAFE_INTEGER));
+    const key = rateKey(brokerId, RAISED + name);
+    if (value === String(this.#bytesPerSecond)) this.#notes.delete(key);
+    else this.#notes.set(key, { brokerId, name: RAISED + name, value });
+    this.#set('BROKER', String(brokerId), name, value);
+  }
+
+  /** Moves all rates to another throttle, which is not 0. A rate that a client has changed is replaced again. */
+  changeRate(bytesPerSecond: number): void {
+    const rates = this.#replacedRates().map((rate) => ({ ...rate, bytes: this.#headroomOf(rate.brokerId, rate.name) }));
+    this.#bytesPerSecond = bytesPerSecond;
+    for (const { brokerId, name, bytes } of rates) {
+      if (bytes === null) this.#replaceRate(brokerId, name);
+      else this.setHeadroom(brokerId, name, bytes);
     }
-    this.#earlierRates = [];
   }
 
   records(): ConfigRecord[] {
@@ -158,11 +193,24 @@ export class Throttles {
   }
 
   #setRate(brokerId: number, name: string): void {
+    if (!this.#notes.has(rateKey(brokerId, name)) || this.#get('BROKER', String(brokerId), name) === null)
+      this.#replaceRate(brokerId, name);
+  }
+
+  #replaceRate(brokerId: number, name: string): void {
     const value = this.#get('BROKER', String(brokerId), name);
-    const noted = this.#earlierRates.find((rate) => rate.brokerId === brokerId && rate.name === name);
-    if (noted !== undefined && value !== null) return;
-    this.#earlierRates = [...this.#earlierRates.filter((rate) => rate !== noted), { brokerId, name, value }];
-    this.#set('BROKER', String(brokerId), name, String(this.#bytesPerSecond));
+    this.#notes.set(rateKey(brokerId, name), { brokerId, name, value });
+    this.setHeadroom(brokerId, name, 0);
+  }
+
+  #replacedRates(): readonly EarlierRate[] {
+    return this.earlierRates.filter(({ name }) => RATES.includes(name));
+  }
+
+  /** null: a client has changed the rate. */
+  #headroomOf(brokerId: number, name: string): number | null {
+    const own = this.#notes.get(rateKey(brokerId, RAISED + name))?.value ?? String(this.#bytesPerSecond);
+    return this.#get('BROKER', String(brokerId), name) === own ? Number(own) - this.#bytesPerSecond : null;
   }
 
   #get(resourceType: ConfigResourceType, resourceName: string, name: string): string | null {

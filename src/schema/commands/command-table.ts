@@ -77,6 +77,9 @@ import {
   type StartMoveJobCommand,
   type StartMoveJobReply,
   startMoveJob,
+  type ThrottleMoveJobCommand,
+  type ThrottleMoveJobReply,
+  throttleMoveJob,
 } from './move-jobs.ts';
 import { type ReportNodeCommand, type ReportNodeReply, reportNode } from './node-reports.ts';
 import {
@@ -192,6 +195,7 @@ export type WriteCommand =
   | CancelMoveJobCommand
   | RecommissionBrokerCommand
   | StartMoveJobCommand
+  | ThrottleMoveJobCommand
   | ReportNodeCommand
   | AlterPartitionReassignmentsCommand
   | ElectLeadersCommand
@@ -238,6 +242,7 @@ export interface Replies {
   readonly DescribeMoveJobs: DescribeMoveJobsReply;
   readonly RecommissionBroker: RecommissionBrokerReply;
   readonly StartMoveJob: StartMoveJobReply;
+  readonly ThrottleMoveJob: ThrottleMoveJobReply;
   readonly ReportNode: ReportNodeReply;
   readonly AlterPartition: AlterPartitionReply;
   readonly AlterPartitionReassignments: AlterPartitionReassignmentsReply;
@@ -285,6 +290,7 @@ export const COMMANDS = {
   DescribeMoveJobs: describeMoveJobs,
   RecommissionBroker: recommissionBroker,
   StartMoveJob: startMoveJob,
+  ThrottleMoveJob: throttleMoveJob,
   ReportNode: reportNode,
   AlterPartition: alterPartition,
   AlterPartitionReassignments: alterPartitionReassignments,

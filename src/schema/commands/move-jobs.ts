@@ -18,6 +18,11 @@ export type {
 /** The most moves in one job. */
 export const MAX_MOVES_PER_JOB = 100_000;
 
+/** Turns healing on or off, whatever the controllers' setting of this name says. Brokers ignore this config. */
+export const HEALING_ENABLED = 'quorate.healing.enabled';
+/** Pauses healing. It is stored as a config of all brokers, which they ignore. */
+export const HEALING_PAUSED = 'quorate.healing.paused';
+
 const partitionMove = message<PartitionMove>(PARTITION_MOVE);
 
 /**
@@ -31,7 +36,7 @@ export interface StartMoveJobCommand {
   readonly reason: string;
   /** Only for a decommission: the brokers to empty. They are marked as decommissioned when the job starts. */
   readonly brokerIds: readonly number[];
-  /** The limit for each broker, for sending and for receiving; 0: none. */
+  /** The rate of the copies that each broker sends, and that it receives, on top of new messages; 0: no limit. */
   readonly throttleBytesPerSecond: number;
   /** At most 100,000. They are made in any order. */
   readonly moves: readonly PartitionMove[];
@@ -89,6 +94,32 @@ export const cancelMoveJob = change<CancelMoveJobCommand, CancelMoveJobReply>('C
   changes: (_reply, { jobId }) => ({ items: [done(`job ${jobId}`)] }),
 });
 
+/** Changes the throttle of the running job, also for its moves in progress. */
+export interface ThrottleMoveJobCommand {
+  readonly kind: 'ThrottleMoveJob';
+  readonly jobId: number;
+  /** As in {@link StartMoveJobCommand}; 0 removes the throttle. */
+  readonly throttleBytesPerSecond: number;
+  /** Checks everything, but changes nothing. */
+  readonly validateOnly: boolean;
+}
+
+/** The reply to {@link ThrottleMoveJobCommand}. */
+export interface ThrottleMoveJobReply {
+  readonly kind: 'ThrottleMoveJob';
+}
+
+export const throttleMoveJob = change<ThrottleMoveJobCommand, ThrottleMoveJobReply>('ThrottleMoveJob', {
+  field: 41,
+  request: { jobId: [1, uint32], throttleBytesPerSecond: [2, uint64], validateOnly: [3, bool] },
+  reply: {},
+  needs: () => [onCluster('ALTER')],
+  changes: (_reply, { jobId, throttleBytesPerSecond }) => ({
+    items: [done(`job ${jobId}`)],
+    more: { throttleBytesPerSecond },
+  }),
+});
+
 /** Lets a decommissioned broker get replicas again, and cancels the job that is emptying it. */
 export interface RecommissionBrokerCommand {
   readonly kind: 'RecommissionBroker';
@@ -124,12 +155,16 @@ export interface MoveJobDescription extends MoveJobSummary {
 
 /** The state of healing on the active controller. What it is doing shows as a job of the type HEALING. */
 export interface HealingStatus {
-  /** The setting healing.enabled. */
+  /** Whether healing is on: by the override if there is one, and otherwise by the setting. */
   readonly enabled: boolean;
   /** The config quorate.healing.paused. */
   readonly paused: boolean;
   /** Why healing does not do what it has found to do, for people; null: it does, or has found nothing. */
   readonly waitReason: string | null;
+  /** The active controller's setting healing.enabled; null: its release knows no override. */
+  readonly setting: boolean | null;
+  /** The cluster's config quorate.healing.enabled, which `quorate healing on` and `off` set; null: it is not set. */
+  readonly override: boolean | null;
 }
 
 /** The reply to {@link DescribeMoveJobsCommand}. */
@@ -152,6 +187,8 @@ const healingStatus = message<HealingStatus>({
   enabled: [1, bool],
   paused: [2, bool],
   waitReason: [3, optional(string)],
+  setting: [10, optional(bool)],
+  override: [11, optional(bool)],
 });
 
 export const describeMoveJobs = query<DescribeMoveJobsCommand, DescribeMoveJobsReply>('DescribeMoveJobs', {

@@ -103,9 +103,9 @@ describe('brokers decommission', () => {
     const { exitCode, out, err } = await cluster.run('brokers decommission 1', { inputs: 'y' });
     expect(err).toMatch(/^1 +- +3 -> 0 +2 -> 0 +-$/m);
     expect(err).toContain(
-      'The plan changes 3 partitions and copies 3 replicas without a throttle of its own. Go on? [y/N]',
+      'The plan changes 3 partitions and copies 3 replicas without a throttle of its own. The job raises quorate.version for good',
     );
-    expect(err).toContain('note: the first job raises quorate.version');
+    expect(err.match(/quorate.version.*/g)).toEqual([expect.stringContaining('this cluster. Go on? [y/N]')]);
     expect(out).toMatch(/^Job 1 is complete: 3 of 3 moves in \d s.\nBroker 1 has no replicas, and can be stopped/);
     expect(exitCode).toBe(0);
     expect((await cluster.replicas()).flat()).not.toContain(1);
@@ -195,7 +195,7 @@ describe('partitions rebalance', () => {
     const cluster = new Cluster(world);
     const { err } = await cluster.run('partitions rebalance --throttle 1.5MiB/s', { openBrokers });
     expect(err).toMatch(/^1 .* 12.0 GiB -> 6.0 GiB$/m);
-    expect(err).toMatch(/at up to 1.5 MiB\/s per broker\nJob 1: 0 of \d moves, 0 B of \d.0 GiB/);
+    expect(err).toMatch(/at up to 1.5 MiB\/s per broker.*\nJob 1: 0 of \d moves, 0 B of \d.0 GiB/);
     expect((await cluster.run('jobs describe')).out).toContain('Throttle:  1.5 MiB/s per broker');
   });
 
@@ -457,8 +457,44 @@ test('a job whose copy does not gain says so, and gives the advice once', async 
     onPause: () => (world.nowMs < 50_000 ? cluster.round() : user.abort()),
   });
   expect(err).toMatch(/the copy of orders-0 on broker \d is .* behind and does not gain on its leader/);
-  expect(err.match(/warning: the throttle must be above/g)).toHaveLength(1);
+  expect(err.match(/warning: the job cannot end .* quorate jobs throttle 1 RATE/g)).toHaveLength(1);
   expect(err).not.toContain(' left');
+});
+
+test('jobs throttle changes the rates of the running job', async () => {
+  const cluster = clusterOf();
+  const rate = (): string | null =>
+    cluster.world.state.configs.valueOf('BROKER', '4', 'follower.replication.throttled.rate');
+  await cluster.run('brokers decommission 1 --throttle 1MiB --no-follow');
+  cluster.round();
+  await cluster.run('jobs throttle 1 2MiB --dry-run');
+  expect((await cluster.run('jobs throttle 1 fast')).exitCode).toBe(2);
+  expect((await cluster.run('jobs throttle 2 2MiB')).err).toContain('there is no job 2');
+  expect(rate()).toBe('1048576');
+  expect((await cluster.run('jobs throttle 1 2MiB')).out).toBe(
+    'Throttle of job 1: 2.0 MiB/s per broker (before: 1.0 MiB/s per broker).\n',
+  );
+  expect(rate()).toBe('2097152');
+  await cluster.run('jobs throttle 1 none');
+  expect(rate()).toBeNull();
+  expect((await cluster.run('jobs follow')).exitCode).toBe(0);
+  expect((await cluster.run('jobs throttle 1 2MiB')).err).toContain('job 1 has ended already');
+});
+
+test('healing is turned on, off and back to the setting, and the status says which is in force', async () => {
+  const cluster = clusterOf();
+  const status = async (): Promise<string> => (await cluster.run('healing status')).out;
+  const bySetting = "Healing is off.\nIn force: the active controller's setting quorate.healing.enabled=false.\n";
+  await cluster.run('configs alter --broker-defaults --add-config quorate.healing.paused=true');
+  expect((await cluster.run('healing on --dry-run')).out).toContain('Healing would be on.');
+  expect((await cluster.run('healing on', { inputs: 'n' })).err).toMatch(/raises quorate.version for good.*Go on\?/);
+  expect(await status()).toBe(bySetting);
+  await cluster.run('healing on');
+  expect(await status()).toMatch(/^Healing is on.\nIn force: 'quorate healing on'. It overrides .*enabled=false/);
+  await cluster.run('healing off');
+  expect(await status()).toMatch(/^Healing is off.\nIn force: 'quorate healing off'/);
+  await cluster.run('healing reset');
+  expect(await status()).toBe(bySetting);
 });
 
 test('jobs cancel undoes the moves in progress, and says that the broker stays decommissioned', async () => {

@@ -43,7 +43,7 @@ test("measures a copy against the leader's present size, and takes the time left
   const one = job({ plannedMoves: 1, plannedBytes: 100 * MIB });
   meter.measure(one, [copy(0, 100, 0)], 0);
   expect(progressText(meter.measure(one, [copy(0, 100, 120, 180)], 20_000))).toBe(
-    'Job 3: 0 of 1 move, 120.0 MiB of 180.0 MiB, 6.0 MiB/s, about 30 s left',
+    'Job 3: 0 of 1 move, 120.0 MiB of 180.0 MiB, 6.0 MiB/s, gaining 2.0 MiB/s, about 30 s left',
   );
 });
 

@@ -101,6 +101,33 @@ function lists(...texts: string[]): number[][] {
   return texts.map((text) => [...text].map(Number));
 }
 
+test("an operator's choice overrides the setting of this controller and of the next", () => {
+  const healing = { enabled: false, delayMs: DELAY_MS, throttleBytesPerSecond: 0 };
+  const cluster = new Cluster(3, lists('12'), { healing });
+  const choose = (value: string): unknown =>
+    changeSettings(cluster.world, ALL_BROKERS, { 'quorate.healing.enabled': value });
+  cluster.copies = false;
+  cluster.fence(2);
+  cluster.pass(10 * DELAY_MS);
+  expect(choose('yes')).toMatchObject({ code: 'INVALID_CONFIG' });
+  choose('true');
+  cluster.pass(DELAY_MS / 2);
+  expect([cluster.jobs, cluster.status]).toMatchObject([[], { enabled: true, setting: false, override: true }]);
+  cluster.pass(DELAY_MS);
+  expect(cluster.jobs).toMatchObject([{ type: 'HEALING', state: 'RUNNING' }]);
+
+  const next = successorOf(cluster.world);
+  for (let round = 0; round < 10; round++) next.tick();
+  expect(jobsNewestFirst(next.state)).toMatchObject([{ state: 'RUNNING' }]);
+
+  choose('false');
+  cluster.pass(10 * DELAY_MS);
+  expect([cluster.jobs, cluster.status]).toMatchObject([
+    [{ state: 'CANCELLED' }],
+    { enabled: false, waitReason: null },
+  ]);
+});
+
 test('writes nothing while it is off', () => {
   const healing = { enabled: false, delayMs: DELAY_MS, throttleBytesPerSecond: 0 };
   const cluster = new Cluster(3, lists('12'), { healing });
@@ -356,7 +383,11 @@ test('gives no share to a broker without a rack if the others have one, and says
   cluster.add(4, undefined, 'east');
   cluster.pass(DUE_MS);
   expect(cluster.jobs).toEqual([]);
-  expect(cluster.status).toEqual({ enabled: true, paused: false, waitReason: expect.stringContaining('has no rack') });
+  expect(cluster.status).toMatchObject({
+    enabled: true,
+    paused: false,
+    waitReason: expect.stringContaining('has no rack'),
+  });
 });
 
 test('leaves a partition out of a share if it would refuse writes while it is copied', () => {

@@ -140,3 +140,13 @@ test.each([
   runToEnd(world, ['t'], 20);
   expect(jobsNewestFirst(world.state)).toMatchObject([job]);
 });
+
+test('a lost controller does not block the first job, but one of an older release does', () => {
+  const world = withTopic(moveWorld());
+  const voter = { id: 7, directoryId: null, isVoter: true, msSinceLastFetch: null, newestMetadataVersion: null };
+  world.otherControllers = [{ ...voter, newestQuorateVersion: 0 }];
+  expect(world.run(jobOf([MOVE])).reply).toMatchObject({ message: expect.stringContaining('(upgrade it, or') });
+  world.otherControllers = [{ ...voter, newestQuorateVersion: null }];
+  expect(world.run(jobOf([MOVE])).reply).toMatchObject({ jobId: 1, raisesQuorateVersion: true });
+  expect(runToEnd(world, ['t'], 10)).not.toBeNull();
+});

@@ -1,12 +1,12 @@
-/** Moves on real brokers that meet a throttle that is too low, other tools, and a broker that is down. */
+/** Moves on real brokers that meet busy producers, other tools, and a broker that is down. */
 import { randomBytes } from 'node:crypto';
 import { existsSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { kafkaProblem } from '../../../src/node/broker/kafka-release.ts';
 import type { MoveJobDescription, PartitionDescription } from '../../../src/schema/commands/commands.ts';
 import { quorate } from '../../e2e/cluster.ts';
-import { Program, run, runJson } from '../../e2e/program.ts';
+import { run, runJson } from '../../e2e/program.ts';
 import { until } from '../../e2e/until.ts';
 import { KafkaProcesses } from './kafka-processes.ts';
 import { readMessages, writeMessages } from './messages.ts';
@@ -46,19 +46,13 @@ describe.skipIf(kafkaProblem() !== null)('hindered moves with real brokers', { t
   }, 200_000);
   afterAll(() => cluster?.destroy());
 
-  test('a job says that a copy does not gain, keeps its throttle, and is stopped by reassign cancel', async () => {
+  test('a job keeps its throttle, takes a new one, and is stopped by reassign cancel', async () => {
     await quorate(...onCluster('topics create --topic busy --replica-assignment 101:102'));
     await write('busy', 24);
-    const command = Program.quorate(onCluster('topics alter --topic busy --replication-factor 3 --throttle 4KiB'));
-    onTestFinished(() => command.signal('SIGKILL'));
-    const hasWarned = async (): Promise<boolean> => {
-      await write('busy', 2);
-      return command.stderr.includes('warning: the throttle must be above');
-    };
-    await until(hasWarned, 'the warning', 120_000);
-    console.log(command.stderr);
-    expect(command.stderr).toMatch(/the copy of busy-0 on broker 103 is .* behind and does not gain on its leader/);
-    expect(command.stderr).not.toContain('about 0 s left');
+    await write('busy', 24);
+    await quorate(...onCluster('topics alter --topic busy --replication-factor 3 --throttle 2KiB --no-follow'));
+    await until(async () => (await partitionsOf('busy'))[0]?.addingReplicas.length === 1, 'the move to begin', 60_000);
+    await quorate(...onCluster('jobs throttle 1 4KiB'));
 
     await quorate(...onCluster(`configs alter --topic busy --delete-config ${LISTS}`));
     const isThrottled = async (): Promise<boolean> =>
@@ -69,6 +63,19 @@ describe.skipIf(kafkaProblem() !== null)('hindered moves with real brokers', { t
     expect([code, stderr]).toEqual([0, expect.stringContaining('Job 1 was cancelled.')]);
     expect(await partitionsOf('busy')).toMatchObject([{ replicas: [101, 102] }]);
     await quorate(...onCluster('topics delete --topic busy --yes'));
+  });
+
+  test('a job ends though producers write more than its throttle', async () => {
+    await quorate(...onCluster('topics create --topic hot --replica-assignment 101:102'));
+    await write('hot', 12);
+    await quorate(...onCluster('topics alter --topic hot --replication-factor 3 --throttle 32KiB --no-follow'));
+    const hasEnded = async (): Promise<boolean> => {
+      await write('hot', 2);
+      return (await job()).state === 'COMPLETED';
+    };
+    await until(hasEnded, 'the job to complete', 150_000);
+    expect(await quorate(...onCluster('configs describe --entity-type brokers'))).not.toContain('throttled');
+    await quorate(...onCluster('topics delete --topic hot --yes'));
   });
 
   test("Kafka's tool cancels a job with its reassignments", async () => {

@@ -57,7 +57,13 @@ export function maintenanceResponses(
   });
   const healing = (): Healing => ({
     ...about('jobs list'),
-    status: { enabled: true, paused: false, waitReason: 'cannot replace the replicas of broker 103: job 1 is running' },
+    status: {
+      enabled: true,
+      paused: false,
+      waitReason: 'cannot replace the replicas of broker 103: job 1 is running',
+      setting: true,
+      override: null,
+    },
     problem: null,
   });
   const items = HOSTILE_NAMES.map(

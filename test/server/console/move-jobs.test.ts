@@ -107,7 +107,7 @@ test.each([
 test('pauses and resumes healing', async () => {
   const status = async (): Promise<unknown> => (await shown.get<Healing>('/api/healing')).body.status;
   await change({ kind: 'pause-healing', paused: true }, true);
-  expect(await status()).toEqual({ enabled: true, paused: false, waitReason: null });
+  expect(await status()).toEqual({ enabled: true, paused: false, waitReason: null, setting: true, override: null });
   await change({ kind: 'pause-healing', paused: true }, false);
   expect(await status()).toMatchObject({ paused: true });
   await change({ kind: 'pause-healing', paused: false }, false);

@@ -1,7 +1,7 @@
 /**
- * The profile `moves`: operators start and cancel move jobs, and healing is on in half of the seeds. Others change
- * replicas, topics and throttles meanwhile. The faults are those of `lite`, and brokers that stay away for longer.
- * In a third of the seeds, operators also demote and promote brokers.
+ * The profile `moves`: operators start, throttle and cancel move jobs, and healing is on in half of the seeds. Others
+ * change replicas, topics and throttles meanwhile. The faults are those of `lite`, and brokers that stay away for
+ * longer. In a third of the seeds, operators also demote and promote brokers.
  */
 import { type Random, SeededRandom } from '../../../src/base/random.ts';
 import { brokerIds, type Scenario, type ScenarioConfig, scenarioSchema } from '../scenario.ts';
@@ -33,6 +33,7 @@ export function generateMovesScenario(seed: number): Scenario {
     absences.push({ kind: 'crash', atMs: soon(), node, trigger: { kind: 'now' }, power: null, silent: false, downMs });
   }
   ops.push(...drawThrottleChanges(jobTimes, brokers, new SeededRandom(seed, 'throttle changes')));
+  ops.push(...drawNewThrottles(jobTimes, new SeededRandom(seed, 'new throttles')));
   const faults = [
     ...generateFaults(config, [], new SeededRandom(seed, 'faults')),
     ...generateDirectoryLosses(config, new SeededRandom(seed, 'directories')),
@@ -101,6 +102,16 @@ function drawThrottleChanges(jobTimes: readonly number[], brokers: readonly numb
       return { kind: 'alterOtherSetting', atMs, isTried: false, ...drawChange() };
     }),
   );
+}
+
+function drawNewThrottles(jobTimes: readonly number[], random: Random): object[] {
+  return jobTimes
+    .filter(() => chance(random, 0.25))
+    .map((jobMs) => ({
+      kind: 'throttleMoveJob',
+      atMs: Math.min(jobMs + uniform(random, 50, 500), ACTIVE_MS - 1),
+      throttleBytesPerSecond: pick(random, [0, 1_000, 4_000]),
+    }));
 }
 
 function drawDemotions(brokers: readonly number[], random: Random): object[] {

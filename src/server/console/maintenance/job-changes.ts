@@ -1,10 +1,10 @@
 /** The changes that stop move jobs, or let them start again. */
 import { throwFailure } from '../../../base/error.ts';
-import { HEALING_PAUSED } from '../../../controller/configs/broker-configs.ts';
 import { endsWith } from '../../../controller/moves/client-cancellation.ts';
 import type { ActiveMove } from '../../../metadata/moves/move-records.ts';
 import { runningJob } from '../../../metadata/moves/move-tables.ts';
 import type { ReadonlyState } from '../../../metadata/readonly-state.ts';
+import { HEALING_PAUSED } from '../../../schema/commands/move-jobs.ts';
 import type { ChangeResult } from '../api.ts';
 import type { Change, ChangeContext } from '../change-context.ts';
 

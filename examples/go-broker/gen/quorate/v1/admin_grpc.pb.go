@@ -65,6 +65,7 @@ const (
 	AdminService_PromoteBrokers_FullMethodName               = "/quorate.v1.AdminService/PromoteBrokers"
 	AdminService_DescribeLeaderships_FullMethodName          = "/quorate.v1.AdminService/DescribeLeaderships"
 	AdminService_ReportNode_FullMethodName                   = "/quorate.v1.AdminService/ReportNode"
+	AdminService_ThrottleMoveJob_FullMethodName              = "/quorate.v1.AdminService/ThrottleMoveJob"
 	AdminService_Commands_FullMethodName                     = "/quorate.v1.AdminService/Commands"
 )
 
@@ -153,6 +154,8 @@ type AdminServiceClient interface {
 	DescribeLeaderships(ctx context.Context, in *DescribeLeadershipsRequest, opts ...grpc.CallOption) (*DescribeLeadershipsResponse, error)
 	// Replaces the node's last report.
 	ReportNode(ctx context.Context, in *ReportNodeRequest, opts ...grpc.CallOption) (*ReportNodeResponse, error)
+	// Changes the throttle of the running job, also for its moves in progress.
+	ThrottleMoveJob(ctx context.Context, in *ThrottleMoveJobRequest, opts ...grpc.CallOption) (*ThrottleMoveJobResponse, error)
 	// Commands in a pipeline: many in flight, several in a frame. They are carried out in order; answers come in any order.
 	Commands(ctx context.Context, opts ...grpc.CallOption) (grpc.BidiStreamingClient[CommandsRequest, CommandsResponse], error)
 }
@@ -605,6 +608,16 @@ func (c *adminServiceClient) ReportNode(ctx context.Context, in *ReportNodeReque
 	return out, nil
 }
 
+func (c *adminServiceClient) ThrottleMoveJob(ctx context.Context, in *ThrottleMoveJobRequest, opts ...grpc.CallOption) (*ThrottleMoveJobResponse, error) {
+	cOpts := append([]grpc.CallOption{grpc.StaticMethod()}, opts...)
+	out := new(ThrottleMoveJobResponse)
+	err := c.cc.Invoke(ctx, AdminService_ThrottleMoveJob_FullMethodName, in, out, cOpts...)
+	if err != nil {
+		return nil, err
+	}
+	return out, nil
+}
+
 func (c *adminServiceClient) Commands(ctx context.Context, opts ...grpc.CallOption) (grpc.BidiStreamingClient[CommandsRequest, CommandsResponse], error) {
 	cOpts := append([]grpc.CallOption{grpc.StaticMethod()}, opts...)
 	stream, err := c.cc.NewStream(ctx, &AdminService_ServiceDesc.Streams[0], AdminService_Commands_FullMethodName, cOpts...)
@@ -703,6 +716,8 @@ type AdminServiceServer interface {
 	DescribeLeaderships(context.Context, *DescribeLeadershipsRequest) (*DescribeLeadershipsResponse, error)
 	// Replaces the node's last report.
 	ReportNode(context.Context, *ReportNodeRequest) (*ReportNodeResponse, error)
+	// Changes the throttle of the running job, also for its moves in progress.
+	ThrottleMoveJob(context.Context, *ThrottleMoveJobRequest) (*ThrottleMoveJobResponse, error)
 	// Commands in a pipeline: many in flight, several in a frame. They are carried out in order; answers come in any order.
 	Commands(grpc.BidiStreamingServer[CommandsRequest, CommandsResponse]) error
 	mustEmbedUnimplementedAdminServiceServer()
@@ -846,6 +861,9 @@ func (UnimplementedAdminServiceServer) DescribeLeaderships(context.Context, *Des
 }
 func (UnimplementedAdminServiceServer) ReportNode(context.Context, *ReportNodeRequest) (*ReportNodeResponse, error) {
 	return nil, status.Error(codes.Unimplemented, "method ReportNode not implemented")
+}
+func (UnimplementedAdminServiceServer) ThrottleMoveJob(context.Context, *ThrottleMoveJobRequest) (*ThrottleMoveJobResponse, error) {
+	return nil, status.Error(codes.Unimplemented, "method ThrottleMoveJob not implemented")
 }
 func (UnimplementedAdminServiceServer) Commands(grpc.BidiStreamingServer[CommandsRequest, CommandsResponse]) error {
 	return status.Error(codes.Unimplemented, "method Commands not implemented")
@@ -1663,6 +1681,24 @@ func _AdminService_ReportNode_Handler(srv interface{}, ctx context.Context, dec 
 	return interceptor(ctx, in, info, handler)
 }
 
+func _AdminService_ThrottleMoveJob_Handler(srv interface{}, ctx context.Context, dec func(interface{}) error, interceptor grpc.UnaryServerInterceptor) (interface{}, error) {
+	in := new(ThrottleMoveJobRequest)
+	if err := dec(in); err != nil {
+		return nil, err
+	}
+	if interceptor == nil {
+		return srv.(AdminServiceServer).ThrottleMoveJob(ctx, in)
+	}
+	info := &grpc.UnaryServerInfo{
+		Server:     srv,
+		FullMethod: AdminService_ThrottleMoveJob_FullMethodName,
+	}
+	handler := func(ctx context.Context, req interface{}) (interface{}, error) {
+		return srv.(AdminServiceServer).ThrottleMoveJob(ctx, req.(*ThrottleMoveJobRequest))
+	}
+	return interceptor(ctx, in, info, handler)
+}
+
 func _AdminService_Commands_Handler(srv interface{}, stream grpc.ServerStream) error {
 	return srv.(AdminServiceServer).Commands(&grpc.GenericServerStream[CommandsRequest, CommandsResponse]{ServerStream: stream})
 }
@@ -1852,6 +1888,10 @@ var AdminService_ServiceDesc = grpc.ServiceDesc{
 		{
 			MethodName: "ReportNode",
 			Handler:    _AdminService_ReportNode_Handler,
+		},
+		{
+			MethodName: "ThrottleMoveJob",
+			Handler:    _AdminService_ThrottleMoveJob_Handler,
 		},
 	},
 	Streams: []grpc.StreamDesc{

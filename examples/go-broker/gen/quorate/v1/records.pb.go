@@ -3098,7 +3098,7 @@ type MoveJobRecord struct {
 	Reason string `protobuf:"bytes,3,opt,name=reason,proto3" json:"reason,omitempty"`
 	// The brokers that a decommission empties.
 	BrokerIds []int32 `protobuf:"varint,4,rep,packed,name=broker_ids,json=brokerIds,proto3" json:"broker_ids,omitempty"`
-	// The limit for each broker, for sending and for receiving; 0: none.
+	// The rate of the copies that each broker sends, and that it receives, on top of new messages; 0: no limit.
 	ThrottleBytesPerSecond uint64       `protobuf:"varint,5,opt,name=throttle_bytes_per_second,json=throttleBytesPerSecond,proto3" json:"throttle_bytes_per_second,omitempty"`
 	State                  MoveJobState `protobuf:"varint,6,opt,name=state,proto3,enum=quorate.v1.MoveJobState" json:"state,omitempty"`
 	// Milliseconds since 1970. The end is 0 until the job ends.
@@ -4026,7 +4026,7 @@ func (x *MoveJobRecord_ActiveMove) GetThrottledFollowers() []int32 {
 type MoveJobRecord_EarlierRate struct {
 	state    protoimpl.MessageState `protogen:"open.v1"`
 	BrokerId int32                  `protobuf:"varint,1,opt,name=broker_id,json=brokerId,proto3" json:"broker_id,omitempty"`
-	// The name of the setting.
+	// The name of the setting. With the prefix "raised:", the value is the one to which the job has raised it.
 	Name string `protobuf:"bytes,2,opt,name=name,proto3" json:"name,omitempty"`
 	// Left out: it was not set.
 	Value         *string `protobuf:"bytes,3,opt,name=value,proto3,oneof" json:"value,omitempty"`
