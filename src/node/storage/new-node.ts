@@ -9,7 +9,12 @@ import { readFeatures } from '../../directories/feature-levels.ts';
 import { LocalFiles } from '../../directories/file-tree.ts';
 import { inDirectory } from '../../directories/format-node.ts';
 import { type FormatOptions, type FormatPlan, planFormat } from '../../directories/format-plan.ts';
-import { METADATA_VERSION, NEWEST_METADATA_VERSION } from '../../metadata/features.ts';
+import {
+  METADATA_VERSION,
+  NEWEST_METADATA_VERSION,
+  NEWEST_QUORATE_VERSION,
+  QUORATE_VERSION,
+} from '../../metadata/features.ts';
 import type { RecordOf } from '../../metadata/records.ts';
 import { guardState } from '../../migration/adoption/kafka-guard.ts';
 import { type KafkaBootstrap, readKafkaBootstrap } from '../../migration/kafka-files/kafka-bootstrap.ts';
@@ -25,6 +30,9 @@ export interface NewNode {
  * Plans the directory of a controller that is not formatted yet. If Kafka's storage tool has formatted the broker's
  * directory, the node starts with the options that tool was given. Otherwise a node with a broker gets the feature
  * levels of that broker's release, as in Kafka. `broker` null: the node runs none.
+ *
+ * Kafka's brokers never see quorate.version, so a node with one begins at the newest level. A controller alone may get
+ * native brokers that read only level 0.
  */
 export function planNewNode(
   options: FormatOptions,
@@ -33,6 +41,12 @@ export function planNewNode(
   random: Random,
 ): NewNode {
   if (broker === null) return { plan: planFormat(options, node, random), users: [] };
+  const { plan, users } = planWithBroker(options, node, broker, random);
+  if (readFeatures(options.feature ?? []).has(QUORATE_VERSION)) return { plan, users };
+  return { plan: { ...plan, features: new Map(plan.features).set(QUORATE_VERSION, NEWEST_QUORATE_VERSION) }, users };
+}
+
+function planWithBroker(options: FormatOptions, node: NodeConfig, broker: KafkaBroker, random: Random): NewNode {
   const { users, levels } = formattedByKafka(broker.dirs[0], node.dir) ?? { users: [], levels: null };
   const given = readFeatures(options.feature ?? []);
   if (options.releaseVersion !== undefined || given.has(METADATA_VERSION))

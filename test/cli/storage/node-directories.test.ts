@@ -7,6 +7,7 @@ import { type KafkaBroker, loadKafkaBroker } from '../../../src/config/kafka/kaf
 import { brokerDirectoryIds, readBrokerDirectories } from '../../../src/directories/broker-directories.ts';
 import { readFormatted } from '../../../src/engine/storage/format.ts';
 import { NodeDisk } from '../../../src/engine/storage/node-disk.ts';
+import { NEWEST_QUORATE_VERSION, QUORATE_VERSION } from '../../../src/metadata/features.ts';
 import { firstUsers } from '../../../src/node/storage/first-users.ts';
 import { scratchForEachTest } from '../../fixtures/scratch.ts';
 import { segmentBytes } from '../../migration/kafka-files/kafka-log-files.ts';
@@ -96,6 +97,8 @@ describe("a broker's directories", () => {
 });
 
 describe('storage format on a node with a broker', () => {
+  const NEWEST = level(QUORATE_VERSION, NEWEST_QUORATE_VERSION);
+
   function installKafka(version: string): void {
     write(`kafka/libs/kafka_2.13-${version}.jar`, '');
     vi.stubEnv('KAFKA_HOME', join(dir, 'kafka'));
@@ -124,6 +127,11 @@ describe('storage format on a node with a broker', () => {
     ['--feature', 'metadata.version=21'],
   ])('lets %s override the release of the broker', async (...flags) => {
     await format('broker,controller', ...flags);
+    expect(firstRecords()).toEqual([level('metadata.version', 21), NEWEST]);
+  });
+
+  test('begins at the newest quorate.version unless --feature names another', async () => {
+    await format('broker,controller', '--release-version', '3.9', '--feature', 'quorate.version=0');
     expect(firstRecords()).toEqual([level('metadata.version', 21)]);
   });
 
@@ -138,7 +146,7 @@ describe('storage format on a node with a broker', () => {
     write('a/meta.properties', version1(ID_A));
     write('a/bootstrap.checkpoint', segmentBytes(records.map((record) => ({ epoch: 0, record }))));
     expect((await format('broker,controller', '-g', '-S', 'SCRAM-SHA-256=[name=bob,password=b]')).exitCode).toBe(0);
-    expect(firstRecords()).toEqual([...records, expect.objectContaining({ name: 'bob' })]);
+    expect(firstRecords()).toEqual([...records.toSpliced(1, 0, NEWEST), expect.objectContaining({ name: 'bob' })]);
   });
 
   test.each([
@@ -150,7 +158,7 @@ describe('storage format on a node with a broker', () => {
       exitCode: 0,
       err: '',
     });
-    expect(firstRecords()).toMatchObject([{ level: 21 }, { name: 'a' }]);
+    expect(firstRecords()).toMatchObject([{ level: 21 }, NEWEST, { name: 'a' }]);
     expect(readFileSync(join(dir, 'b', 'meta.properties'), 'utf8')).toContain(`cluster.id=${CLUSTER}\n`);
   });
 });
