@@ -1,52 +1,66 @@
-/** Orders the replicas of each partition. The first is the preferred leader. Another order copies nothing. */
-import { type Draft, eachPartition, type Steps } from './draft.ts';
-
-/** Limits the time. Hardly any plan needs half as many. */
-const MAX_PASSES = 16;
-
-/** Replicas that stay keep their position; new ones fill the free positions. */
-export function restoreOrder(draft: Draft, index: number): void {
-  const [before, after] = [draft.formerReplicasOf(index), draft.replicasOf(index)];
-  const fresh = after.filter((broker) => !before.includes(broker));
-  const ordered = before.map((broker) => (after.includes(broker) ? broker : fresh.shift()));
-  draft.reorder(index, [...ordered.filter((broker) => broker !== undefined), ...fresh]);
-}
-
 /**
- * Gives each broker its share of preferred leaders. It starts with the partitions that lose their preferred leader
- * anyway, and changes others only if `changesAny`.
+ * Chooses the preferred leaders. The goals have an order: each topic is spread evenly, then the bytes per second that
+ * producers send, then the number of all partitions. No change for a later goal harms an earlier one.
  */
+import { type Draft, eachPartition, type Steps } from './draft.ts';
+import { type Exchange, exchangeUntilEven, MIN_WRITES_YIELD } from './exchange.ts';
+import { Leaders } from './leaders.ts';
+import { spreadLeaders } from './spread-leaders.ts';
+import { runIfWorthwhile } from './worthwhile.ts';
+
+/** These limit the time. Hardly any plan needs half as many. */
+const MAX_PASSES = 16;
+const MAX_ROUNDS = 12;
+
+type MayChange = (index: number) => boolean;
+
+/** It starts with the partitions that lose their preferred leader anyway, and changes others only if `changesAny`. */
 export function* balanceLeaders(draft: Draft, changesAny: boolean): Steps {
   const { layout } = draft;
-  const counts = new Int32Array(draft.brokers.length);
-  const leaderOf = (index: number): number => draft.brokerAt(layout.startOf(index));
-  const ledBy = (broker: number): number => counts[broker] as number;
-  yield* eachPartition(layout, (index) => {
-    counts[leaderOf(index)] = ledBy(leaderOf(index)) + 1;
-  });
+  const leaders = yield* Leaders.of(draft);
+  const hasNewLeader: MayChange = (index) => leaders.leaderOf(index) !== layout.brokerAt(layout.startOf(index));
+  const tiers: readonly MayChange[] = changesAny
+    ? [hasNewLeader, (index) => draft.isTouched(index), () => true]
+    : [hasNewLeader];
+  yield* spreadLeaders(draft, leaders, tiers);
+  yield* runIfWorthwhile(draft, [leaders.totals, leaders.writes], (margin) =>
+    balanceInRounds(draft, leaders, tiers, margin),
+  );
+}
 
-  function* repeatPasses(mayChange: (index: number) => boolean): Steps {
-    for (let [pass, changes] = [0, 1]; pass < MAX_PASSES && changes > 0; pass++) {
-      changes = 0;
-      yield* eachPartition(layout, (index) => {
-        const leader = leaderOf(index);
-        if (draft.isFixed(index) || !draft.isTarget(leader) || !mayChange(index)) return;
-        let best = leader;
-        for (let slot = layout.startOf(index) + 1; slot < layout.endOf(index); slot++) {
-          const broker = draft.brokerAt(slot);
-          if (draft.isTarget(broker) && ledBy(broker) < ledBy(best)) best = broker;
-        }
-        if (ledBy(leader) - ledBy(best) < 2) return;
-        draft.reorder(index, [best, ...draft.replicasOf(index).filter((broker) => broker !== best)]);
-        counts[leader] = ledBy(leader) - 1;
-        counts[best] = ledBy(best) + 1;
-        changes++;
-      });
+function* balanceInRounds(draft: Draft, leaders: Leaders, tiers: readonly MayChange[], margin: number): Steps {
+  const task = { layout: draft.layout, holdings: leaders, gauge: leaders.writes, minYield: MIN_WRITES_YIELD + margin };
+  for (let round = 0; round < MAX_ROUNDS; round++) {
+    for (const mayChange of tiers) yield* balanceTotals(draft, leaders, mayChange, margin);
+    const { edits } = draft;
+    for (const mayChange of draft.isBusy ? tiers : []) {
+      const allows = ({ index, returned }: Exchange): boolean =>
+        mayChange(index) && (returned === null || mayChange(returned));
+      yield* exchangeUntilEven({ ...task, allows });
     }
+    if (draft.edits === edits) return;
   }
+}
 
-  yield* repeatPasses((index) => leaderOf(index) !== layout.brokerAt(layout.startOf(index)));
-  if (!changesAny) return;
-  yield* repeatPasses((index) => draft.isTouched(index));
-  yield* repeatPasses(() => true);
+function* balanceTotals(draft: Draft, leaders: Leaders, mayChange: MayChange, margin: number): Steps {
+  const { layout, isBusy } = draft;
+  const { counts, totals, writes } = leaders;
+  const ledBy = (broker: number): number => totals.loads.of(broker);
+  for (let [pass, changes] = [0, 1]; pass < MAX_PASSES && changes > 0; pass++) {
+    changes = 0;
+    yield* eachPartition(layout, (index) => {
+      if (!leaders.isMovable(index) || !mayChange(index)) return;
+      const leader = leaders.leaderOf(index);
+      let best = leader;
+      for (let slot = layout.startOf(index) + 1; slot < layout.endOf(index); slot++) {
+        const broker = draft.brokerAt(slot);
+        if (!draft.isTarget(broker) || ledBy(broker) >= ledBy(best) || ledBy(leader) - ledBy(broker) < 2) continue;
+        const keepsWrites = !isBusy || writes.staysEven(leader, broker, (1 + margin) * writes.weightOf(index));
+        if (keepsWrites && counts.staysEven(index, leader, broker)) best = broker;
+      }
+      if (best === leader) return;
+      leaders.move(index, leader, best);
+      changes++;
+    });
+  }
 }

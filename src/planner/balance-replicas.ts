@@ -1,5 +1,5 @@
 /**
- * Evens out the load of the brokers.
+ * Evens out the sizes or the numbers of replicas on the brokers, one replica at a time.
  *
  * Invariants:
  * 1. A move never makes a partition's spread over racks less even.
@@ -7,16 +7,18 @@
  *    the squared loads falls, and the passes end.
  */
 import { type Draft, eachPartition, type SizeClass, type Steps } from './draft.ts';
-import { fairShares } from './fair-shares.ts';
+import { type Gauge, TOLERANCE } from './gauge.ts';
 
-/** Sizes change all the time. Bytes count as even while no broker is further than this part from its share. */
-const BYTES_TOLERANCE = 0.05;
 /** Two brokers must differ by this many times the weight of a replica (invariant 2). */
 const MIN_GAP = 1.5;
 /** Limits the time. Hardly any plan needs half as many. */
 const MAX_PASSES = 16;
 
+/** Whether a move harms no goal that comes first. */
+type Allows = (index: number, from: number, to: number) => boolean;
+
 interface Pass {
+  readonly allows: Allows;
   /** Whether the broker offers its replica of this partition. */
   readonly offers: (index: number, broker: number) => boolean;
   readonly takes: (index: number, broker: number) => boolean;
@@ -24,16 +26,14 @@ interface Pass {
 }
 
 /** Moves any replica. Brokers above their share give to brokers below it first, so that little is copied. */
-export function* balanceReplicas(draft: Draft, sizeClass: SizeClass): Steps {
-  const loads = draft.loads[sizeClass];
-  const shares = yield* fairShares(draft, sizeClass);
-  const surplusOf = (broker: number): number => loads.of(broker) - (shares[broker] as number);
-  const tolerance = sizeClass === 'large' ? BYTES_TOLERANCE : 0;
-  if (draft.targets.every((broker) => Math.abs(surplusOf(broker)) <= tolerance * (shares[broker] as number))) return;
+export function* balanceReplicas(draft: Draft, sizeClass: SizeClass, gauge: Gauge, allows: Allows): Steps {
+  if (gauge.isWithin(sizeClass === 'large' ? TOLERANCE : 0)) return;
+  const { loads, shares } = gauge;
+  const surplusOf = (broker: number): number => gauge.surplusOf(broker);
 
   const hasTooMuch = (index: number, broker: number): boolean => surplusOf(broker) >= draft.weightOf(index) / 2;
   const takes = (index: number, broker: number): boolean => -surplusOf(broker) >= draft.weightOf(index) / 2;
-  // A broker with a fifth too much offers every fifth replica. So a new broker gets a part of each topic.
+  // A broker with a fifth too much offers every fifth replica. So a new broker gets some of every kind.
   const parts = shares.map((_, broker) => Math.max(0, surplusOf(broker)) / Math.max(1, loads.of(broker)));
   const due = new Float64Array(shares.length).fill(0.5);
   yield* movePass(draft, sizeClass, {
@@ -42,18 +42,19 @@ export function* balanceReplicas(draft: Draft, sizeClass: SizeClass): Steps {
       return (due[broker] as number) >= 1 && hasTooMuch(index, broker);
     },
     takes,
+    allows,
     onMove: (from) => {
       due[from] = (due[from] as number) - 1;
     },
   });
-  yield* movePass(draft, sizeClass, { offers: hasTooMuch, takes });
-  yield* repeatPasses(draft, sizeClass, { offers: () => true, takes: () => true });
+  yield* movePass(draft, sizeClass, { offers: hasTooMuch, takes, allows });
+  yield* repeatPasses(draft, sizeClass, { offers: () => true, takes: () => true, allows });
 }
 
 /** Moves only replicas that are copied anyway. */
-export function* balanceNewReplicas(draft: Draft, sizeClass: SizeClass): Steps {
+export function* balanceNewReplicas(draft: Draft, sizeClass: SizeClass, allows: Allows): Steps {
   const offers = (index: number, broker: number): boolean => draft.isTouched(index) && !draft.isHome(index, broker);
-  yield* repeatPasses(draft, sizeClass, { offers, takes: () => true });
+  yield* repeatPasses(draft, sizeClass, { offers, takes: () => true, allows });
 }
 
 function* repeatPasses(draft: Draft, sizeClass: SizeClass, pass: Pass): Steps {
@@ -89,7 +90,7 @@ function lighterBroker(draft: Draft, index: number, from: number, pass: Pass): n
     const rack = draft.racks[to] as number;
     if (rack === closedRack) continue;
     if (rack !== draft.racks[from] && draft.inRackOf(index, to) >= draft.inRackOf(index, from)) closedRack = rack;
-    else if (pass.takes(index, to) && draft.isFree(index, to)) {
+    else if (pass.takes(index, to) && draft.isFree(index, to) && pass.allows(index, from, to)) {
       if (draft.fits(index, to)) return to;
       draft.tooFull.add(to);
     }

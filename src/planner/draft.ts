@@ -5,6 +5,7 @@
 import type { Booking, BrokerSpace, Shortage } from './broker-space.ts';
 import { EMPTY, type Layout } from './layout.ts';
 import { Loads } from './loads.ts';
+import { TopicCounts } from './topic-counts.ts';
 
 export interface PlanBroker {
   readonly brokerId: number;
@@ -22,18 +23,27 @@ export type Steps<Result = void> = Generator<null, Result, void>;
 /** Small partitions are spread by number, large ones by bytes. So both are even in the end. */
 export type SizeClass = 'small' | 'large';
 
+/** The kinds of load that replicas put on a broker. `writes`: the bytes per second by which its logs grow. */
+export type Measure = SizeClass | 'writes';
+
 /** A partition is small below this size, and below this part of the mean size. */
 const SMALL_BYTES = 1024 * 1024;
 const SMALL_PART_OF_MEAN = 0.1;
+/** Below this many bytes per second for the average target, writes are not worth a move. */
+const BUSY_WRITE_RATE = 32 * 1024;
 const PARTITIONS_PER_STEP = 1_000;
 
 export class Draft {
   readonly layout: Layout;
   readonly brokers: readonly PlanBroker[];
   readonly targets: readonly number[];
+  readonly targetSet: ReadonlySet<number>;
   /** The rack of each broker, numbered from 0. */
   readonly racks: Int32Array;
-  readonly loads: Readonly<Record<SizeClass, Loads>>;
+  readonly loads: Readonly<Record<Measure, Loads>>;
+  readonly topicReplicas: TopicCounts;
+  /** Whether enough is written for the plan to go by it. */
+  readonly isBusy: boolean;
   /** The brokers to which balancing would have moved a replica, if it had fitted. */
   readonly tooFull = new Set<number>();
   /** One target of each rack that has any. */
@@ -45,20 +55,24 @@ export class Draft {
   readonly #smallBytes: number;
   /** For each broker: its new replicas, by the index of their partition. */
   readonly #bookings: readonly Map<number, Booking>[];
+  #edits = 0;
 
   /** A broker that has replicas but is not listed keeps them. */
   static *of(layout: Layout, listed: readonly PlanBroker[]): Steps<Draft> {
     const byId = new Map(listed.map((broker) => [broker.brokerId, broker]));
     const ids = [...new Set([...layout.brokerIds, ...byId.keys()])];
     const brokers = ids.map((brokerId): PlanBroker => byId.get(brokerId) ?? { brokerId, rack: null, role: 'keep' });
-    const sums = { small: new Float64Array(ids.length), large: new Float64Array(ids.length) };
+    const zeros = (): Float64Array => new Float64Array(ids.length);
+    const sums = { small: zeros(), large: zeros(), writes: zeros() };
     const smallBytes = Math.max(SMALL_BYTES, SMALL_PART_OF_MEAN * layout.meanBytes);
     yield* eachPartition(layout, (index) => {
       const bytes = layout.bytesOf(index);
       const [loads, weight] = bytes < smallBytes ? [sums.small, 1] : [sums.large, bytes];
       for (let slot = layout.startOf(index); slot < layout.endOf(index); slot++) {
         const broker = layout.brokerAt(slot);
-        if (broker !== EMPTY) loads[broker] = (loads[broker] as number) + weight;
+        if (broker === EMPTY) continue;
+        loads[broker] = (loads[broker] as number) + weight;
+        sums.writes[broker] = (sums.writes[broker] as number) + layout.writeRateOf(index);
       }
     });
     return new Draft(layout, brokers, sums, smallBytes);
@@ -67,14 +81,18 @@ export class Draft {
   private constructor(
     layout: Layout,
     brokers: readonly PlanBroker[],
-    sums: Record<SizeClass, Float64Array>,
+    sums: Record<Measure, Float64Array>,
     smallBytes: number,
   ) {
     this.layout = layout;
     this.brokers = brokers;
     this.targets = brokers.flatMap(({ role }, broker) => (role === 'target' ? [broker] : []));
     this.racks = rackNumbers(brokers);
-    this.loads = { small: new Loads(sums.small, this.targets), large: new Loads(sums.large, this.targets) };
+    this.targetSet = new Set(this.targets);
+    const loadsOf = (measure: Measure): Loads => new Loads(sums[measure], this.targets);
+    this.loads = { small: loadsOf('small'), large: loadsOf('large'), writes: loadsOf('writes') };
+    this.topicReplicas = new TopicCounts(layout, this, brokers.length, 'replicas');
+    this.isBusy = sums.writes.reduce((sum, rate) => sum + rate, 0) > BUSY_WRITE_RATE * this.targets.length;
     this.#rackTargets = [...new Map(this.targets.map((broker) => [this.racks[broker], broker])).values()];
     this.#slots = layout.copySlots();
     this.#isTarget = Uint8Array.from(brokers, ({ role }) => Number(role === 'target'));
@@ -84,12 +102,22 @@ export class Draft {
     this.#bookings = brokers.map(() => new Map());
   }
 
+  /** How often replicas were put or reordered. */
+  get edits(): number {
+    return this.#edits;
+  }
+
   classOf(index: number): SizeClass {
     return this.layout.bytesOf(index) < this.#smallBytes ? 'small' : 'large';
   }
 
   weightOf(index: number): number {
     return this.classOf(index) === 'small' ? 1 : this.layout.bytesOf(index);
+  }
+
+  weightIn(measure: Measure, index: number): number {
+    if (measure === 'writes') return this.layout.writeRateOf(index);
+    return this.classOf(index) === measure ? this.weightOf(index) : 0;
   }
 
   loadsOf(index: number): Loads {
@@ -119,12 +147,26 @@ export class Draft {
 
   put(index: number, slot: number, broker: number): void {
     const before = this.brokerAt(slot);
-    if (before !== EMPTY) this.loadsOf(index).add(before, -this.weightOf(index));
-    if (broker !== EMPTY) this.loadsOf(index).add(broker, this.weightOf(index));
+    if (before !== EMPTY) this.#addLoad(index, before, -1);
+    if (broker !== EMPTY) this.#addLoad(index, broker, 1);
     if (before !== EMPTY) this.#release(index, before);
     if (broker !== EMPTY) this.#book(index, broker);
+    this.topicReplicas.noteMove(index, before, broker);
     this.#slots[slot] = broker;
     this.#touched[index] = 1;
+    this.#edits++;
+  }
+
+  /** Undoes all edits. */
+  *reset(): Steps {
+    const { layout } = this;
+    yield* eachPartition(layout, (index) => {
+      if (!this.isTouched(index)) return;
+      for (let slot = layout.startOf(index); slot < layout.endOf(index); slot++)
+        this.put(index, slot, layout.brokerAt(slot));
+      this.#touched[index] = 0;
+    });
+    this.#edits = 0;
   }
 
   /** Whether the broker has space for a replica of the partition, or has that replica already. */
@@ -138,6 +180,12 @@ export class Draft {
     return this.brokers
       .flatMap(({ space }, broker) => space?.shortagesOf(this.#bookings[broker]?.values() ?? []) ?? [])
       .sort((a, b) => a.brokerId - b.brokerId);
+  }
+
+  #addLoad(index: number, broker: number, sign: 1 | -1): void {
+    this.loadsOf(index).add(broker, sign * this.weightOf(index));
+    const rate = this.layout.writeRateOf(index);
+    if (rate > 0) this.loads.writes.add(broker, sign * rate);
   }
 
   #book(index: number, broker: number): void {
@@ -158,6 +206,7 @@ export class Draft {
     const start = this.layout.startOf(index);
     for (let slot = start; slot < this.layout.endOf(index); slot++) this.#slots[slot] = brokers[slot - start] ?? EMPTY;
     this.#touched[index] = 1;
+    this.#edits++;
   }
 
   /** The brokers of the partition now. */

@@ -15,6 +15,12 @@ export interface LayoutPartition {
   readonly lagging?: readonly number[];
 }
 
+/** The indexes from `start` up to, but without, `end`. */
+export interface IndexRange {
+  readonly start: number;
+  readonly end: number;
+}
+
 /** The content of a slot without a replica. */
 export const EMPTY = -1;
 
@@ -35,6 +41,10 @@ export class Layout {
   #factors: Uint16Array;
   #slots: Int32Array;
   #marks: Uint8Array;
+  /** 1: the partition is in the same topic as the one before it. */
+  #continuesTopic: Uint8Array;
+  #lastTopic: string | number | null = null;
+  #writeRates: Float64Array | null = null;
 
   /** `partitions`: how many are expected. That saves copies of the columns; more may be added. */
   constructor(partitions = 0) {
@@ -43,6 +53,7 @@ export class Layout {
     this.#factors = new Uint16Array(partitions);
     this.#slots = new Int32Array(USUAL_FACTOR * partitions);
     this.#marks = new Uint8Array(USUAL_FACTOR * partitions);
+    this.#continuesTopic = new Uint8Array(partitions);
   }
 
   get size(): number {
@@ -53,8 +64,12 @@ export class Layout {
     return this.#totalBytes / Math.max(1, this.#size);
   }
 
-  /** Returns the index of the partition. Add partitions topic by topic: then a plan takes some of each topic. */
-  add({ replicas, bytes = 0, factor = replicas.length, fixed = false, lost, lagging }: LayoutPartition): number {
+  /**
+   * Returns the index of the partition. Partitions that follow each other with the same `topic` are spread as one
+   * topic. null: the partition is a topic of its own.
+   */
+  add(partition: LayoutPartition, topic: string | number | null = null): number {
+    const { replicas, bytes = 0, factor = replicas.length, fixed = false, lost, lagging } = partition;
     const index = this.#size++;
     const start = this.startOf(index);
     const end = start + Math.max(replicas.length, factor);
@@ -62,6 +77,8 @@ export class Layout {
     this.#ends[index] = end;
     this.#bytes[index] = bytes;
     this.#totalBytes += bytes;
+    this.#continuesTopic[index] = Number(topic !== null && topic === this.#lastTopic);
+    this.#lastTopic = topic;
     this.#factors[index] = fixed ? 0 : factor;
     for (let slot = start; slot < end; slot++) {
       const id = replicas[slot - start];
@@ -69,6 +86,36 @@ export class Layout {
       if (id !== undefined) this.#marks[slot] = (lost?.includes(id) ? LOST : 0) | (lagging?.includes(id) ? LAGGING : 0);
     }
     return index;
+  }
+
+  /** The bytes per second that are written to one replica of each partition, by index. Call it after the last `add`. */
+  setWriteRates(rates: Float64Array): void {
+    // Sums of whole numbers are exact, in whatever order the plan adds and subtracts.
+    this.#writeRates = rates.map(Math.round);
+  }
+
+  writeRateOf(index: number): number {
+    return this.#writeRates?.[index] ?? 0;
+  }
+
+  /** The partitions of the topic of this one. It takes as long as there are such partitions. */
+  topicOf(index: number): IndexRange {
+    let [start, end] = [index, index + 1];
+    while (this.#continuesTopic[start] === 1) start--;
+    while (end < this.#size && this.#continuesTopic[end] === 1) end++;
+    return { start, end };
+  }
+
+  *topics(): Generator<IndexRange> {
+    for (let start = 0; start < this.#size; ) {
+      const topic = this.topicOf(start);
+      yield topic;
+      start = topic.end;
+    }
+  }
+
+  isOnlyOfTopic(index: number): boolean {
+    return this.#continuesTopic[index] === 0 && this.#continuesTopic[index + 1] !== 1;
   }
 
   /** The broker ids that the partition was added with. */
@@ -127,6 +174,7 @@ export class Layout {
       this.#ends = filled(new Int32Array(2 * this.#size), this.#ends);
       this.#bytes = filled(new Float64Array(2 * this.#size), this.#bytes);
       this.#factors = filled(new Uint16Array(2 * this.#size), this.#factors);
+      this.#continuesTopic = filled(new Uint8Array(2 * this.#size), this.#continuesTopic);
     }
     if (slots > this.#slots.length) {
       this.#slots = filled(new Int32Array(2 * slots), this.#slots);

@@ -13,6 +13,11 @@ export class Loads {
     for (const [position, broker] of this.order.entries()) this.#positions[broker] = position;
   }
 
+  /** The sum for the brokers in `order`. */
+  get total(): number {
+    return this.order.reduce((sum, broker) => sum + this.of(broker), 0);
+  }
+
   of(broker: number): number {
     return this.#loads[broker] as number;
   }

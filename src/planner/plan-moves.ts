@@ -9,17 +9,18 @@
  * 4. The same input gives the same plan.
  * 5. The new replicas of a broker fit into its space, all at once. Required moves get the space first.
  */
-import { balanceLeaders, restoreOrder } from './balance-leaders.ts';
-import { balanceNewReplicas, balanceReplicas } from './balance-replicas.ts';
+import { balanceBrokers } from './balance-brokers.ts';
+import { balanceLeaders } from './balance-leaders.ts';
 import { Draft, eachPartition, type PlanBroker, type Steps } from './draft.ts';
 import type { Layout } from './layout.ts';
+import { restoreOrder } from './leaders.ts';
 import { type LeftOut, placeRequired } from './place-required.ts';
 import { spreadOverRacks } from './required-moves.ts';
 
 export type { PlanBroker };
 
 export interface PlanOptions {
-  /** Also even out racks, load and preferred leaders. */
+  /** Also even out racks, topics, load and preferred leaders. */
   readonly balance: boolean;
 }
 
@@ -41,11 +42,8 @@ export function* planMoves(layout: Layout, brokers: readonly PlanBroker[], { bal
     if (draft.isFixed(index)) return;
     if (balance || (draft.isTouched(index) && draft.hasFewerRacks(index))) spreadOverRacks(draft, index);
   });
-  for (const sizeClass of ['large', 'small'] as const) {
-    // What is missing was counted for the new replicas where they are now.
-    if (unfit.length === 0) yield* balanceNewReplicas(draft, sizeClass);
-    if (balance) yield* balanceReplicas(draft, sizeClass);
-  }
+  // What is missing was counted for the new replicas where they are now.
+  if (balance || unfit.length === 0) yield* balanceBrokers(draft, balance);
   yield* eachPartition(layout, (index) => {
     if (draft.isTouched(index)) restoreOrder(draft, index);
   });

@@ -10,14 +10,20 @@ const IDS = [11, 12, 13, 14, 15, 16, 17];
 
 type Lists = readonly (readonly number[])[];
 
-function layoutOf(partitions: readonly LayoutPartition[]): Layout {
+interface Partition extends LayoutPartition {
+  readonly topic?: number | null;
+  readonly rate?: number;
+}
+
+function layoutOf(partitions: readonly Partition[]): Layout {
   const layout = new Layout();
-  for (const partition of partitions) layout.add(partition);
+  for (const partition of partitions) layout.add(partition, partition.topic);
+  layout.setWriteRates(Float64Array.from(partitions, ({ rate = 0 }) => rate));
   return layout;
 }
 
 function planned(
-  partitions: readonly LayoutPartition[],
+  partitions: readonly Partition[],
   brokers: readonly PlanBroker[],
   balance: boolean,
 ): Plan & { readonly after: Lists; readonly copies: Lists } {
@@ -54,7 +60,18 @@ const anyBrokers = fc
   );
 const anyReplicas = fc.shuffledSubarray(IDS, { minLength: 1, maxLength: 4 });
 const anyBytes = fc.oneof(fc.constant(0), fc.integer({ min: 0, max: 50 * GIB }));
-const anyPartitions = fc.array(
+const anyRates = fc.array(fc.integer({ min: 0, max: 10_000_000 }), { maxLength: 7 });
+
+/** Up to 80 partitions, in topics of one size. The rates repeat, and there may be none. */
+function inTopics(partition: fc.Arbitrary<LayoutPartition>): fc.Arbitrary<readonly Partition[]> {
+  return fc
+    .tuple(fc.array(partition, { maxLength: 80, size: 'max' }), fc.constantFrom(1, 4, 12, 80), anyRates)
+    .map(([partitions, size, rates]) =>
+      partitions.map((one, at) => ({ ...one, topic: Math.floor(at / size), rate: rates[at % rates.length] ?? 0 })),
+    );
+}
+
+const anyPartitions = inTopics(
   fc.record(
     {
       replicas: anyReplicas,
@@ -66,9 +83,8 @@ const anyPartitions = fc.array(
     },
     { requiredKeys: ['replicas'] },
   ),
-  { maxLength: 80, size: 'max' },
 );
-const plainPartitions = fc.array(fc.record({ replicas: anyReplicas, bytes: anyBytes }), { maxLength: 80, size: 'max' });
+const plainPartitions = inTopics(fc.record({ replicas: anyReplicas, bytes: anyBytes }));
 
 describe('the plan of a move job', () => {
   test('gives each partition its factor on allowed brokers, or leaves it unchanged if there are too few', () => {
@@ -233,7 +249,7 @@ describe('a plan for brokers with limited space', () => {
         const brokers = IDS.map((brokerId): PlanBroker => ({ brokerId, rack: null, role: 'target' }));
         const { copies, unfit } = planned(partitions, withSpace(brokers, free), false);
         const spare = IDS.map((id, at) => ((free[at] ?? 0) - 10) * GIB - copiedTo(partitions, copies, id));
-        for (const { replicas, bytes } of partitions.filter((_, index) => unfit.includes(index)))
+        for (const { replicas, bytes = 0 } of partitions.filter((_, index) => unfit.includes(index)))
           expect(IDS.filter((id, at) => !replicas.includes(id) && bytes <= (spare[at] ?? 0))).toEqual([]);
       }),
     );

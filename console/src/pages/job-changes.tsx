@@ -83,13 +83,18 @@ function detailsOf({ plan, jobId }: ChangeResult): ComponentChildren {
 }
 
 function Plan({ plan }: { readonly plan: PlanPreview }): JSX.Element {
-  const { partitions, copiedReplicas, copiedBytes, brokers, notes } = plan;
+  const { partitions, copiedReplicas, copiedBytes, brokers, worstTopicLines, notes } = plan;
   const bytes = copiedBytes === null ? '' : ` (${size(copiedBytes)})`;
+  const writes = [
+    beforeAndAfter('Writes', (load) => `${size(load.writtenBytesPerSecond)}/s`),
+    beforeAndAfter('As leader', (load) => `${size(load.leaderBytesPerSecond)}/s`),
+  ];
   const columns: readonly Column<BrokerChange>[] = [
     { head: 'Broker', cell: ({ brokerId, rack }) => `b${brokerId}${rack === null ? '' : ` (${rack})`}` },
     beforeAndAfter('Replicas', ({ replicas }) => count(replicas)),
     beforeAndAfter('Preferred leaders', ({ preferredLeaders }) => count(preferredLeaders)),
     ...(copiedBytes === null ? [] : [beforeAndAfter('Size', (load) => size(load.bytes))]),
+    ...(brokers.some(({ before }) => before.writtenBytesPerSecond > 0) ? writes : []),
   ];
   return (
     <>
@@ -105,6 +110,9 @@ function Plan({ plan }: { readonly plan: PlanPreview }): JSX.Element {
         </p>
       ))}
       <Table items={brokers} columns={columns} keyOf={({ brokerId }) => brokerId} />
+      {worstTopicLines.map((line) => (
+        <p key={line}>{line}</p>
+      ))}
     </>
   );
 }

@@ -1,9 +1,10 @@
 /** The options of all commands that start a move job. */
 import { InvalidArgumentError } from '@commander-js/extra-typings';
+import { DEFAULT_MEASURE_SECONDS } from '../../client/moves/write-rates.ts';
 import type { OptionsOf } from '../command.ts';
 import { YES } from '../confirm.ts';
 import { BROKER_COMMAND_CONFIG } from '../connection/broker-login.ts';
-import { DRY_RUN, option } from '../options.ts';
+import { DRY_RUN, option, wholeNumber } from '../options.ts';
 
 const UNIT_BYTES: Readonly<Record<string, number>> = {
   '': 1,
@@ -15,6 +16,8 @@ const UNIT_BYTES: Readonly<Record<string, number>> = {
   GiB: 2 ** 30,
 };
 
+const MAX_MEASURE_SECONDS = 3_600;
+
 export const JOB_OPTIONS = [
   option(
     '--throttle <rate>',
@@ -22,6 +25,11 @@ export const JOB_OPTIONS = [
     rate,
   ),
   option('--disable-rack-aware', 'ignore racks'),
+  option(
+    '--measure <seconds>',
+    `how long to measure the writes for the plan; 0 ignores them (default: ${DEFAULT_MEASURE_SECONDS})`,
+    wholeNumber(0, MAX_MEASURE_SECONDS),
+  ),
   option('--no-follow', 'start the job, and do not wait for its end'),
   BROKER_COMMAND_CONFIG,
   YES,

@@ -5,22 +5,29 @@ import { textTable } from '../../base/text/text-table.ts';
 import { timeText } from '../../base/text/time-text.ts';
 import type { BrokerChange, BrokerLoad } from '../../client/moves/broker-changes.ts';
 import type { JobPlan } from '../../client/moves/plan-job.ts';
+import { worstTopicLines } from '../../client/moves/worst-topic-text.ts';
 import { nameOf } from '../../client/partitions/described-partitions.ts';
 import { hasEnded } from '../../metadata/moves/move-tables.ts';
 import type { HealingStatus, MoveJobDescription } from '../../schema/commands/commands.ts';
 
-export function planTable({ brokers, copiedBytes }: JobPlan): readonly string[] {
+export function planTable({ brokers, copiedBytes, worstTopic }: JobPlan): readonly string[] {
   const change =
     (text: (load: BrokerLoad) => string | number) =>
     ({ before, after }: BrokerChange): string =>
       text(before) === text(after) ? `${text(before)}` : `${text(before)} -> ${text(after)}`;
-  return textTable(brokers, {
+  const writes = {
+    Writes: change(({ writtenBytesPerSecond }) => `${bytesText(writtenBytesPerSecond)}/s`),
+    AsLeader: change(({ leaderBytesPerSecond }) => `${bytesText(leaderBytesPerSecond)}/s`),
+  };
+  const table = textTable(brokers, {
     Broker: ({ brokerId }) => brokerId,
     Rack: ({ rack }) => rack,
     Replicas: change(({ replicas }) => replicas),
     PreferredLeaders: change(({ preferredLeaders }) => preferredLeaders),
     Size: copiedBytes === null ? () => null : change(({ bytes }) => bytesText(bytes)),
+    ...(brokers.some(({ before }) => before.writtenBytesPerSecond > 0) && writes),
   });
+  return [...table, ...worstTopicLines(worstTopic)];
 }
 
 /** One sentence without its full stop. `throttle`: bytes per second; 0: none. */

@@ -12,9 +12,9 @@ import {
   startJob,
   stillRuns,
 } from '../../client/moves/prepare-job.ts';
+import { DEFAULT_MEASURE_SECONDS, type WriteMeter } from '../../client/moves/write-rates.ts';
 import type { MoveJobDescription } from '../../schema/commands/commands.ts';
 import type { CliContext } from '../cli-context.ts';
-import type { CliIo } from '../cli-io.ts';
 import { confirm } from '../confirm.ts';
 import { EXIT_CODES } from '../exit-codes.ts';
 import { followJob } from './follow-job.ts';
@@ -30,7 +30,7 @@ export async function runJob(
 ): Promise<void> {
   const { io, print } = context;
   const dryRun = options.dryRun === true;
-  const sources = jobSources(io, admin, options);
+  const sources = jobSources(context, admin, options);
   const { plan, command, lastJobId } = await prepareJob(sources, request, options.throttle ?? 0);
   if (command === null) {
     if (context.format === 'text') io.err(asLines(noteLines(plan)));
@@ -66,12 +66,25 @@ export async function runJob(
   if (plan.movesLeftOut > 0) context.exitWith(EXIT_CODES.unhealthy);
 }
 
-export function jobSources(io: CliIo, admin: Admin, options: JobOptions): JobSources {
+export function jobSources(context: CliContext, admin: Admin, options: JobOptions): JobSources {
+  const { io } = context;
   return {
     admin,
     sizesOf: sizeRequests(io, admin, options),
     disksOf: diskRequests(io, admin, options),
+    meter: meterOf(context, options),
     findDefaults: defaultsRequests(io, admin, options),
+  };
+}
+
+function meterOf({ io, format }: CliContext, { measure = DEFAULT_MEASURE_SECONDS }: JobOptions): WriteMeter {
+  return {
+    windowMs: 1_000 * measure,
+    monotonicMs: () => io.monotonicMs(),
+    pause: (ms) => io.pause(ms),
+    onStart: () => {
+      if (format === 'text') io.err(`Measuring the writes for ${measure} s.\n`);
+    },
   };
 }
 

@@ -55,7 +55,7 @@ async function removeNode(context: CliContext, admin: Admin, options: RemoveOpti
   const { io, print } = context;
   const dryRun = options.dryRun === true;
   const request = { nodeId, ignoresRacks: options.disableRackAware === true, throttle: options.throttle ?? 0 };
-  const removal = await planRemoval(admin, jobSources(io, admin, options), request);
+  const removal = await planRemoval(admin, jobSources(context, admin, options), request);
   const { steps, job, warning } = removal;
   const plan = typeof job === 'object' ? (job?.plan ?? null) : null;
   const report = (stepsLeft: readonly RemovalStep[], lines: readonly string[]): void =>

@@ -228,6 +228,7 @@ function alter(context: CliContext, options: AlterOptions): Promise<void> {
   if (partitions === undefined) throw usageError('give --partitions or --replication-factor');
   if (options.throttle !== undefined || options.disableRackAware === true || !options.follow)
     throw usageError('--throttle, --disable-rack-aware and --no-follow need --replication-factor');
+  if (options.measure !== undefined) throw usageError('--measure needs --replication-factor');
   return addPartitions(context, options, partitions);
 }
 

@@ -21,17 +21,31 @@ export type SizesOf = (places: readonly ReplicaPlace[]) => Promise<readonly (num
 /** What the planner may do with a partition of this size. */
 export type Choose = (topic: string, partition: PartitionDescription, bytes: number) => LayoutPartition;
 
+/** The sizes of the partitions from index `first` on were read at one time. */
+interface SizeReading {
+  readonly first: number;
+  readonly atMs: number;
+  /** For each partition, the broker that has reported its size; {@link NO_BROKER}: none has. */
+  readonly brokerIds: Int32Array;
+}
+
+export const NO_BROKER = -1;
+
 export class ClusterLayout {
   readonly layout: Layout;
+  /** In the order of their time. */
+  readonly readings: SizeReading[] = [];
   /** The number of partitions whose size is not known. They count as empty. */
   unsized = 0;
   /** Why the brokers report no sizes; null: they do. */
   sizeProblem: string | null = null;
   /** Each topic with the index of its first partition, in ascending order. */
   readonly #topics: { readonly name: string; readonly first: number }[] = [];
+  readonly #monotonicMs: () => number;
 
-  private constructor(partitions: number) {
+  private constructor(partitions: number, monotonicMs: () => number) {
     this.layout = new Layout(partitions);
+    this.#monotonicMs = monotonicMs;
   }
 
   /** A topic that is deleted meanwhile is left out. */
@@ -40,8 +54,10 @@ export class ClusterLayout {
     topics: readonly { readonly name: string; readonly partitions: number }[],
     sizesOf: SizesOf,
     choose: Choose,
+    monotonicMs: () => number = () => performance.now(),
   ): Promise<ClusterLayout> {
-    const cluster = new ClusterLayout(topics.reduce((sum, { partitions }) => sum + partitions, 0));
+    const count = topics.reduce((sum, { partitions }) => sum + partitions, 0);
+    const cluster = new ClusterLayout(count, monotonicMs);
     const add = async (described: readonly TopicDescription[]): Promise<void> =>
       inTurns(cluster.#add(described, await cluster.#leaderSizes(described, sizesOf), choose));
     let described: readonly TopicDescription[] = [];
@@ -70,12 +86,17 @@ export class ClusterLayout {
     );
     let sizes: readonly (number | null)[] = [];
     for (let from = 0; from < places.length; from += PARTITIONS_PER_REQUEST) {
-      const more = await sizesOf(places.slice(from, from + PARTITIONS_PER_REQUEST));
+      const asked = places.slice(from, from + PARTITIONS_PER_REQUEST);
+      const more = await sizesOf(asked);
       if (typeof more === 'string') {
         this.sizeProblem = more;
         break;
       }
       sizes = sizes.concat(more);
+      const brokerIds = Int32Array.from(asked, ({ brokerId }, at) =>
+        (more[at] ?? null) === null ? NO_BROKER : brokerId,
+      );
+      this.readings.push({ first: this.layout.size + from, atMs: this.#monotonicMs(), brokerIds });
     }
     return sizes;
   }
@@ -88,7 +109,7 @@ export class ClusterLayout {
       for (const partition of partitions) {
         const bytes = sizes[layout.size - start] ?? null;
         if (bytes === null) this.unsized++;
-        if (layout.add(choose(name, partition, bytes ?? 0)) % PARTITIONS_PER_STEP === 0) yield null;
+        if (layout.add(choose(name, partition, bytes ?? 0), name) % PARTITIONS_PER_STEP === 0) yield null;
       }
     }
   }

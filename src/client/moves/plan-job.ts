@@ -18,6 +18,8 @@ import { type Choose, ClusterLayout, type SizesOf } from './cluster-layout.ts';
 import { ClusterSpace, type DisksOf } from './cluster-space.ts';
 import { inTurns } from './in-turns.ts';
 import { type MarkedBroker, markedBrokers } from './marked-brokers.ts';
+import { type WorstTopics, worstTopics } from './worst-topics.ts';
+import { measureWrites, type WriteMeter } from './write-rates.ts';
 
 const MOVES_PER_STEP = 500;
 
@@ -35,6 +37,7 @@ export interface JobPlan {
   /** null: the brokers report no sizes. */
   readonly copiedBytes: number | null;
   readonly brokers: readonly BrokerChange[];
+  readonly worstTopic: WorstTopics;
   /** What the operator should know before the job starts. */
   readonly notes: readonly string[];
 }
@@ -49,6 +52,7 @@ export async function planJob(
   request: JobRequest,
   sizesOf: SizesOf,
   disksOf: DisksOf,
+  meter: WriteMeter,
 ): Promise<JobPlan> {
   const described = await markedBrokers(admin, null);
   const brokers: Brokers = new Map(described.map((broker) => [broker.brokerId, broker]));
@@ -62,12 +66,13 @@ export async function planJob(
     if (blocked.count++ === 0) blocked.first = `${name}: ${reason}`;
   });
   const { topics } = await admin.execute({ kind: 'ListTopics' });
-  const cluster = await ClusterLayout.read(admin, topics, sizesOf, choose);
+  const cluster = await ClusterLayout.read(admin, topics, sizesOf, choose, meter.monotonicMs);
   const { layout } = cluster;
   const unknown = leaving.find((id) => !brokers.has(id) && !layout.brokerIds.includes(id));
   if (unknown !== undefined)
     throw new QuorateError('BROKER_ID_NOT_REGISTERED', `broker ${unknown} is not registered, and has no replicas`);
 
+  const writeNotes = await measureWrites(cluster, sizesOf, meter);
   const space = await ClusterSpace.read(admin, disksOf);
   const withSpace = roles.map((role) => ({ ...role, space: space.of(role.brokerId) }));
   const plan = await inTurns(planMoves(layout, withSpace, { balance: request.type === 'REBALANCE' }));
@@ -78,6 +83,7 @@ export async function planJob(
   const notes = [
     ...unusedBrokerNotes(brokers, roles),
     ...sizeNotes(cluster),
+    ...writeNotes,
     ...space.uncheckedNotes(receivers),
     ...(request.type === 'REBALANCE' ? plan.tooFull : []).map(
       (brokerId) => `broker ${brokerId} lacks the disk space for some replicas that it would get`,
@@ -93,6 +99,7 @@ export async function planJob(
     copiedReplicas,
     copiedBytes: cluster.unsized > 0 && cluster.unsized === layout.size ? null : copiedBytes,
     brokers: await inTurns(brokerChanges(layout, described, targets)),
+    worstTopic: await inTurns(worstTopics(cluster, roles, targets)),
     notes,
   };
 }

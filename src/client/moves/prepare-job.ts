@@ -10,6 +10,7 @@ import type { DisksOf } from './cluster-space.ts';
 import { plannedThrottleNotes } from './other-throttles.ts';
 import { type JobPlan, type JobRequest, planJob } from './plan-job.ts';
 import { findTopicMinimums, refusedWritesNotes, rejectIfBelowMinIsr } from './refused-writes.ts';
+import type { WriteMeter } from './write-rates.ts';
 
 /** Follows a subject. */
 export const RAISES_LEVEL_FOR_JOBS =
@@ -24,6 +25,7 @@ export interface JobSources {
   readonly admin: Admin;
   readonly sizesOf: SizesOf;
   readonly disksOf: DisksOf;
+  readonly meter: WriteMeter;
   readonly findDefaults: FindDefaults;
 }
 
@@ -39,7 +41,7 @@ export interface PreparedJob {
 export async function prepareJob(sources: JobSources, request: JobRequest, throttle: number): Promise<PreparedJob> {
   const { admin } = sources;
   const lastJobId = await rejectIfJobRuns(admin);
-  const plan = await planJob(admin, request, sources.sizesOf, sources.disksOf);
+  const plan = await planJob(admin, request, sources.sizesOf, sources.disksOf, sources.meter);
   // A decommission also marks its brokers.
   if (plan.moves.length === 0 && request.type !== 'DECOMMISSION') return { plan, command: null, lastJobId };
   const minimums = await findTopicMinimums(admin, sources.findDefaults, plan.moves);

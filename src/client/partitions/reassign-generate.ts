@@ -57,7 +57,7 @@ function plan(
       const what = `partition ${nameOf(one)} has ${one.replicas.length} replicas, but there are only ${targets.length} brokers`;
       throw new QuorateError('INVALID_REPLICATION_FACTOR', `${what}; name more brokers`);
     }
-    layout.add({ replicas: one.replicas, bytes: space?.sizeOf(nameOf(one)) ?? 0 });
+    layout.add({ replicas: one.replicas, bytes: space?.sizeOf(nameOf(one)) ?? 0 }, one.topic);
   }
   const others = layout.brokerIds.filter((id) => !targets.some(({ brokerId }) => brokerId === id));
   const brokers = [

@@ -65,7 +65,8 @@ export function* planHealing(
     const bytes = disks === null ? 0 : disks.measure(state, row, spaces);
     const partition = layoutOf(state, row, gone, bytes ?? 0);
     const isFixed = bytes === null || (balance && refusesWrites(row));
-    rows[layout.add(isFixed ? { ...partition, fixed: true } : partition)] = row;
+    // The rows of a topic that has grown may lie apart. Each of its parts is then spread on its own.
+    rows[layout.add(isFixed ? { ...partition, fixed: true } : partition, state.partitions.topicNumberOf(row))] = row;
   });
   const plan = yield* planMoves(layout, brokers, { balance });
 

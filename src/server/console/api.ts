@@ -467,6 +467,8 @@ export interface PlanPreview {
   /** null: the brokers report no sizes. */
   readonly copiedBytes: number | null;
   readonly brokers: readonly BrokerChange[];
+  /** Sentences about the least even topic before and after the plan. */
+  readonly worstTopicLines: readonly string[];
   /** What the operator should know before the job starts. */
   readonly notes: readonly string[];
 }

@@ -8,6 +8,7 @@ import type { ReplicaPlace } from '../../../src/brokers/readings.ts';
 import type { CliIo } from '../../../src/cli/cli-io.ts';
 import { rowOf } from '../../../src/metadata/topics.ts';
 import type { Command, Replies } from '../../../src/schema/commands/commands.ts';
+import { partitionsNamed } from '../../controller/moves/move-world.ts';
 import { changeSettings, heartbeat, newIsr, startBroker } from '../../controller/requests.ts';
 import { activeWorld, type World } from '../../controller/world.ts';
 import { scratchForAllTests } from '../../fixtures/scratch.ts';
@@ -194,9 +195,37 @@ describe('partitions rebalance', () => {
     const openBrokers = async () => ({ ask }) as Awaited<ReturnType<CliIo['openBrokers']>>;
     const cluster = new Cluster(world);
     const { err } = await cluster.run('partitions rebalance --throttle 1.5MiB/s', { openBrokers });
-    expect(err).toMatch(/^1 .* 12.0 GiB -> 6.0 GiB$/m);
+    expect(err).toMatch(/^1 .* 12.0 GiB -> 7.0 GiB$/m);
     expect(err).toMatch(/at up to 1.5 MiB\/s per broker.*\nJob 1: 0 of \d moves, 0 B of \d.0 GiB/);
     expect((await cluster.run('jobs describe')).out).toContain('Throttle:  1.5 MiB/s per broker');
+  });
+
+  test('spreads the leaders of each topic, not only their sum, and shows the least even topic', async () => {
+    const world = worldWith([null, null, null, null]);
+    const names = ['a', 'b', 'c', 'd'];
+    const lists = Array.from({ length: 12 }, (_, at) => [0, 1, 2].map((position) => 1 + ((at + position) % 3)));
+    for (const name of names) createTopic(world, name, lists);
+    const cluster = new Cluster(world);
+    const { exitCode, err } = await cluster.run('partitions rebalance');
+    expect(err).toContain('Least even topic now: a, with 0 to 4 preferred leaders and 0 to 12 replicas per broker.');
+    expect(err).toContain('Least even topic afterwards: a, with 3 preferred leaders and 9 replicas per broker.');
+    expect(exitCode).toBe(0);
+    for (const name of names)
+      expect((await cluster.replicas(name)).map(([leader]) => leader).sort()).toEqual([
+        1, 1, 1, 2, 2, 2, 3, 3, 3, 4, 4, 4,
+      ]);
+  });
+
+  test('gives a demoted broker its share of the preferred leaders, but lets it lead none', async () => {
+    const { world } = new KafkaWorld();
+    createTopic(world, 'orders', Array(6).fill([1, 2]));
+    world.run({ kind: 'DemoteBrokers', brokerIds: [3], reason: '', force: false, validateOnly: false });
+    const cluster = new Cluster(world);
+    const openBrokers = async () => ({ ask: async () => [] }) as unknown as Awaited<ReturnType<CliIo['openBrokers']>>;
+    expect((await cluster.run('partitions rebalance', { openBrokers })).exitCode).toBe(0);
+    const partitions = partitionsNamed(world, 'orders');
+    expect(partitions.map(({ replicas }) => replicas[0]).sort()).toEqual([1, 1, 2, 2, 3, 3]);
+    expect(partitions.map(({ leader }) => leader)).not.toContain(3);
   });
 
   test('leaves out fenced brokers and their partitions, and says so', async () => {

@@ -211,8 +211,16 @@ test('gives a new broker its share once, even if it has got a new topic meanwhil
   cluster.pass(DELAY_MS / 2);
   cluster.create('other', lists('4'));
   cluster.pass(10 * DELAY_MS);
-  expect(cluster.replicas.filter((replicas) => replicas.includes(4))).toHaveLength(5);
+  expect(cluster.replicas.filter((replicas) => replicas.includes(4))).toHaveLength(6);
   expect(cluster.jobs).toMatchObject([{ reason: 'give a share of the replicas to broker 4', state: 'COMPLETED' }]);
+});
+
+test('spreads the new replicas of a topic, although another topic is lopsided', () => {
+  const cluster = new Cluster(4, lists('14', '14', '14', '14'));
+  cluster.create('other', [[3], ...new Array<number[]>(9).fill([2])]);
+  cluster.fence(4);
+  cluster.pass(DUE_MS);
+  expect(cluster.replicas.sort()).toEqual(lists('12', '12', '13', '13'));
 });
 
 test('leaves an uneven cluster and a decommissioned broker as they are', () => {
@@ -341,7 +349,7 @@ test('waits twice as long after each job that fails', () => {
 });
 
 test('finishes the copies in progress and skips the rest when an outage begins', () => {
-  const cluster = new Cluster(4, lists('13', '13', '13', '12'), { maxMovesPerBroker: 1 });
+  const cluster = new Cluster(4, lists('13', '13', '13', '12', '14', '14', '14', '14'), { maxMovesPerBroker: 1 });
   cluster.create('single', lists('4', '4', '4', '4', '4'));
   cluster.copies = false;
   cluster.fence(3);

@@ -13,7 +13,8 @@ import type { NodesByRole } from './faults.ts';
 import type { Operation } from './schedule.ts';
 
 const CONTROLLERS = NODE_IDS.map((node) => `${addressOf(node)}:${LISTENER_PORTS.CONTROLLER}`).join();
-const AS_JOB = '--throttle 1MiB --no-follow --yes';
+/** Without a measurement, the job starts while the faults of its episode last. */
+const AS_JOB = '--throttle 1MiB --measure 0 --no-follow --yes';
 
 /** An entry of `brokers list`. */
 export type ListedBroker = Omit<BrokerDescription, 'brokerId' | 'brokerEpoch'> & { readonly id: number };

@@ -17,11 +17,17 @@ import { HOSTILE_NAMES, type MockCluster } from './mock-cluster.ts';
 export function rebalanceResult(dryRun: boolean): ChangeResult {
   const command = 'quorate partitions rebalance';
   if (!dryRun) return { command, message: 'Job 1 has started.', jobId: 1 };
-  const load = (replicas: number) => ({ replicas, preferredLeaders: replicas / 2, bytes: replicas * 1e9 });
+  const load = (replicas: number) => ({
+    ...{ replicas, preferredLeaders: replicas / 2, bytes: replicas * 1e9 },
+    ...{ writtenBytesPerSecond: replicas * 1e6, leaderBytesPerSecond: replicas * 5e5 },
+  });
   const brokers = [101, 102].map((brokerId, at) => ({ brokerId, rack: null, before: load(8 * at), after: load(4) }));
   const notes = ['broker 103 is fenced, so it gets no replicas'];
+  const worstTopicLines = [
+    'Least even topic now: orders, with 0 to 4 preferred leaders and 0 to 8 replicas per broker.',
+  ];
   const plan = { id: 'shown', partitions: 4, copiedReplicas: 4, copiedBytes: 4e9, brokers, notes };
-  return { command, message: 'Replicas will be spread evenly.', plan };
+  return { command, message: 'Replicas will be spread evenly.', plan: { ...plan, worstTopicLines } };
 }
 
 export function maintenanceResponses(

@@ -6,6 +6,7 @@
  * 2. One plan is made at a time, and only the newest is kept, because a large one takes tens of megabytes.
  */
 import { randomUUID } from 'node:crypto';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { QuorateError, succeeded } from '../../../base/error.ts';
 import { counted } from '../../../base/text/sentences.ts';
 import { type FoundDefaults, findDefaults } from '../../../client/minimums/find-minimums.ts';
@@ -17,6 +18,8 @@ import {
   prepareJob,
   startJob,
 } from '../../../client/moves/prepare-job.ts';
+import { worstTopicLines } from '../../../client/moves/worst-topic-text.ts';
+import { DEFAULT_MEASURE_SECONDS, type WriteMeter } from '../../../client/moves/write-rates.ts';
 import { brokerKindOf } from '../../../metadata/brokers.ts';
 import type { Command } from '../../../schema/commands/commands.ts';
 import type { ChangeResult } from '../api.ts';
@@ -31,6 +34,13 @@ const LARGE_QUERIES: readonly Command['kind'][] = [
   'DescribeConfigs',
   'ListConfigResources',
 ];
+
+const METER: WriteMeter = {
+  windowMs: 1_000 * DEFAULT_MEASURE_SECONDS,
+  monotonicMs: () => performance.now(),
+  // It must not keep a controller from ending.
+  pause: (ms) => sleep(ms, undefined, { ref: false }),
+};
 
 type JobChange = Change<'decommission' | 'rebalance' | 'set-replication-factor'>;
 
@@ -62,10 +72,10 @@ export class JobPlanner {
       return { command, message: `${nothingToDoText(requestOf(change))}${notes}`, isNeedless: true };
     }
     if (change.dryRun) {
-      const { moves, copiedReplicas, copiedBytes, brokers, notes } = prepared.plan;
+      const { moves, copiedReplicas, copiedBytes, brokers, worstTopic, notes } = prepared.plan;
       const id = this.#keep(command, prepared);
       const plan = { id, partitions: moves.length, copiedReplicas, copiedBytes, brokers, notes };
-      return { command, message: purposeOf(change), plan };
+      return { command, message: purposeOf(change), plan: { ...plan, worstTopicLines: worstTopicLines(worstTopic) } };
     }
     const jobId = await startJob(context, prepared.command, prepared.lastJobId);
     this.#forget();
@@ -81,6 +91,7 @@ export class JobPlanner {
         admin: { execute: (each) => (LARGE_QUERIES.includes(each.kind) ? client.executeHere(each) : execute(each)) },
         sizesOf: this.#kafka.sizesOf(session),
         disksOf: this.#kafka.disksOf(session),
+        meter: METER,
         findDefaults: (topic) => this.#findDefaults(topic, context),
       };
       const { topics } = client.node.driver.inspect().state;
@@ -137,7 +148,7 @@ function wordsOf(change: JobChange): readonly string[] {
 }
 
 function purposeOf(change: JobChange): string {
-  if (change.kind === 'rebalance') return 'Replicas and preferred leaders will be spread evenly over the brokers.';
+  if (change.kind === 'rebalance') return 'Each topic and the writes will be spread evenly over the brokers.';
   if (change.kind === 'decommission')
     return `Broker ${change.brokerId} will get no new replicas, and those that it has will move to other brokers.`;
   return `Each partition of topic ${change.topic} will have ${counted(change.factor, 'replica')}.`;

@@ -1,0 +1,74 @@
+/** Finds the topic that is spread least evenly, before and after a plan. */
+import { eachPartition, type Steps } from '../../planner/draft.ts';
+import { EMPTY, type Layout } from '../../planner/layout.ts';
+import { Pace } from '../../planner/pace.ts';
+import type { PlanBroker } from '../../planner/plan-moves.ts';
+import { type CountRange, TopicCounts } from '../../planner/topic-counts.ts';
+import type { ClusterLayout } from './cluster-layout.ts';
+
+/** The fewest and the most that a broker has of a topic. Those count that have any replica, or may get one. */
+export interface TopicSpread {
+  readonly topic: string;
+  readonly preferredLeaders: CountRange;
+  readonly replicas: CountRange;
+}
+
+/** null: no topic has more than one partition. */
+export interface WorstTopics {
+  readonly before: TopicSpread | null;
+  readonly after: TopicSpread | null;
+}
+
+/** `targets`: the new replicas of the partitions that change, by their index in the layout. */
+export function* worstTopics(
+  cluster: ClusterLayout,
+  brokers: readonly PlanBroker[],
+  targets: ReadonlyMap<number, readonly number[]>,
+): Steps<WorstTopics> {
+  const { layout } = cluster;
+  const ids = new Set([...layout.brokerIds, ...brokers.map(({ brokerId }) => brokerId)]);
+  const numbers = new Map([...ids].map((brokerId, number) => [brokerId, number]));
+  const open = brokers.flatMap(({ brokerId, role }) => (role === 'target' ? [numbers.get(brokerId) as number] : []));
+  const before = yield* worstTopic(cluster, layout, ids.size, new Set([...open, ...layout.brokerIds.keys()]));
+
+  const slots = layout.copySlots();
+  const isUsed = new Uint8Array(ids.size);
+  yield* eachPartition(layout, (index) => {
+    const [start, target] = [layout.startOf(index), targets.get(index)];
+    for (let slot = start; slot < layout.endOf(index); slot++) {
+      if (target !== undefined) slots[slot] = numbers.get(target[slot - start] ?? EMPTY) ?? EMPTY;
+      if (slots[slot] !== EMPTY) isUsed[slots[slot] as number] = 1;
+    }
+  });
+  const used = [...numbers.values()].filter((number) => isUsed[number] === 1);
+  const moved = { brokerAt: (slot: number): number => slots[slot] as number };
+  return { before, after: yield* worstTopic(cluster, moved, ids.size, new Set([...open, ...used])) };
+}
+
+/** The one whose preferred leaders differ most; among equals, the one whose replicas do. */
+function* worstTopic(
+  cluster: ClusterLayout,
+  slots: Pick<Layout, 'brokerAt'>,
+  brokerCount: number,
+  compared: ReadonlySet<number>,
+): Steps<TopicSpread | null> {
+  const { layout } = cluster;
+  const leaderCounts = new TopicCounts(layout, slots, brokerCount, 'leaders');
+  const replicaCounts = new TopicCounts(layout, slots, brokerCount, 'replicas');
+  const widthOf = ({ min, max }: CountRange): number => max - min;
+  const pace = new Pace();
+  let worst: TopicSpread | null = null;
+  for (const { start, end } of layout.topics()) {
+    if (pace.spend(end - start)) yield null;
+    if (end - start === 1) continue;
+    const [preferredLeaders, replicas] = [
+      leaderCounts.rangeOf(start, compared),
+      replicaCounts.rangeOf(start, compared),
+    ];
+    const isWorse: boolean =
+      worst === null ||
+      (widthOf(preferredLeaders) - widthOf(worst.preferredLeaders) || widthOf(replicas) - widthOf(worst.replicas)) > 0;
+    if (isWorse) worst = { topic: cluster.partitionAt(start).topic, preferredLeaders, replicas };
+  }
+  return worst;
+}
