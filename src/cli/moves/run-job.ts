@@ -4,11 +4,10 @@ import type { Admin } from '../../client/admin.ts';
 import { defaultsRequests, diskRequests, sizeRequests } from '../../client/broker-requests.ts';
 import type { JobPlan, JobRequest } from '../../client/moves/plan-job.ts';
 import {
+  confirmationOf,
   type JobSources,
   nothingToDoText,
   prepareJob,
-  RAISES_LEVEL_FOR_JOBS,
-  RAISES_VERSION,
   startJob,
   stillRuns,
 } from '../../client/moves/prepare-job.ts';
@@ -44,9 +43,7 @@ export async function runJob(
     return;
   }
   const isShown = context.format === 'text' || (io.ask !== null && options.yes !== true);
-  // What cannot be undone is part of the question.
-  const notes = plan.notes.filter((note) => note !== RAISES_VERSION);
-  const what = notes.length === plan.notes.length ? summary : `${summary}. The job ${RAISES_LEVEL_FOR_JOBS}`;
+  const { what, notes } = confirmationOf(summary, plan);
   if (isShown)
     io.err(asLines([...planTable(plan), ...noteLines({ ...plan, notes }), ...(options.yes === true ? [what] : [])]));
   // With JSON output and no terminal, the plan is only in the result.

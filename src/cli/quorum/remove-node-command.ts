@@ -9,7 +9,7 @@ import {
   removeVote,
   unregisterEmptied,
 } from '../../client/moves/node-removal.ts';
-import { startJob, stillRuns } from '../../client/moves/prepare-job.ts';
+import { confirmationOf, startJob, stillRuns } from '../../client/moves/prepare-job.ts';
 import type { CliContext } from '../cli-context.ts';
 import { command, type OptionsOf } from '../command.ts';
 import { confirm } from '../confirm.ts';
@@ -65,7 +65,8 @@ async function removeNode(context: CliContext, admin: Admin, options: RemoveOpti
 
   const isShown = context.format === 'text' || (io.ask !== null && options.yes !== true);
   if (isShown) io.err(`${planLines(removal, request.throttle).join('\n')}\n`);
-  await confirm(io, options, `Node ${nodeId} will be removed from the cluster`, !isShown);
+  const { what } = confirmationOf(`Node ${nodeId} will be removed from the cluster`, plan);
+  await confirm(io, options, what, !isShown);
   // From here on, Ctrl-C must not end the program before it has said how far it has got.
   const { interrupted } = io;
   for (const [at, step] of steps.entries()) {

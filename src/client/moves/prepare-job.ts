@@ -15,7 +15,7 @@ import type { WriteMeter } from './write-rates.ts';
 /** Follows a subject. */
 export const RAISES_LEVEL_FOR_JOBS =
   'raises quorate.version for good, so releases of Quorate before 0.2.0 can no longer run this cluster';
-export const RAISES_VERSION = `the first job ${RAISES_LEVEL_FOR_JOBS}`;
+const RAISES_VERSION = `the first job ${RAISES_LEVEL_FOR_JOBS}`;
 const MAX_REASON_LENGTH = 200;
 
 type Admin = Pick<AdminClient, 'execute'>;
@@ -78,6 +78,14 @@ export async function startJob(admin: Admin, command: StartMoveJobCommand, lastJ
     if (started === undefined) throw thrown;
     return started.jobId;
   }
+}
+
+/**
+ * What cannot be undone belongs in the question to the operator. Returns `what` with that, and the plan's other notes.
+ */
+export function confirmationOf(what: string, plan: JobPlan | null): { what: string; notes: readonly string[] } {
+  const notes = plan?.notes.filter((note) => note !== RAISES_VERSION) ?? [];
+  return { what: plan?.notes.includes(RAISES_VERSION) ? `${what}. The job ${RAISES_LEVEL_FOR_JOBS}` : what, notes };
 }
 
 /** The sentence for a request that needs no job. */
