@@ -4,6 +4,7 @@
  */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
+import { ERROR_NUMBERS } from '../../../src/base/error.ts';
 import type { Uuid } from '../../../src/base/uuid.ts';
 import { idForBroker } from '../../../src/net/kafka/log/control-records.ts';
 import { readBatches } from '../../../src/net/kafka/log/read-batches.ts';
@@ -44,6 +45,26 @@ test('shows the leader under another id only to a broker that has the same id', 
   const other = 2_147_483_647 - leader;
   expect(fetched(leader)).toEqual({ named: other, reachedAs: [other], leaders: [other] });
   expect(fetched(101)).toEqual({ named: leader, reachedAs: [leader], leaders: [leader] });
+});
+
+test("a follower gives its own node's broker an empty fetch, so that the broker returns to the leader", () => {
+  const cluster = new SmallCluster([1, 2, 3], []);
+  unfence(cluster, 101);
+  const leader = cluster.leader ?? 0;
+  const follower = (leader % 3) + 1;
+  const { epoch } = cluster.driver(leader).status();
+  const fetched = (replicaId: number, currentLeaderEpoch: number) => {
+    const partition = { partition: 0, currentLeaderEpoch, fetchOffset: 0, lastFetchedEpoch: 0, partitionMaxBytes: 0 };
+    const topics = [{ topicId: LOG, partitions: [partition] }];
+    const request = { maxWaitMs: 0, minBytes: 0, maxBytes: 1 << 20, replicaState: { replicaId, replicaEpoch: -1 } };
+    return ask(cluster, 'Fetch', 17, { ...request, topics }, follower).responses[0]?.partitions[0];
+  };
+  const own = fetched(follower, epoch);
+  const currentLeader = { leaderId: leader, leaderEpoch: epoch };
+  expect(own).toMatchObject({ errorCode: ERROR_NUMBERS.NONE, highWatermark: -1, currentLeader });
+  expect(own?.records).toHaveLength(0);
+  expect(fetched(follower, epoch - 1)).toMatchObject({ errorCode: ERROR_NUMBERS.FENCED_LEADER_EPOCH, currentLeader });
+  expect(fetched(101, epoch)).toMatchObject({ errorCode: ERROR_NUMBERS.NOT_LEADER_OR_FOLLOWER, currentLeader });
 });
 
 test('lists the leader only once in Metadata, as a broker, if its node has one', () => {

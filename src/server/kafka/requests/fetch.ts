@@ -191,7 +191,16 @@ function sendToLeader(context: Context, fetch: PendingFetch, status: NodeStatus)
     });
   else if (currentLeaderEpoch < status.epoch) fetch.respond(ERROR_NUMBERS.FENCED_LEADER_EPOCH);
   else if (currentLeaderEpoch > status.epoch) fetch.respond(ERROR_NUMBERS.UNKNOWN_LEADER_EPOCH);
-  else fetch.respond(ERROR_NUMBERS.NOT_LEADER_OR_FOLLOWER);
+  else fetch.respond(needsEmptyFetch(fetch, status) ? ERROR_NUMBERS.NONE : ERROR_NUMBERS.NOT_LEADER_OR_FOLLOWER);
+}
+
+/**
+ * After a fetch timeout, older brokers ask only their bootstrap servers until a fetch succeeds or the epoch changes
+ * (KAFKA-19354). The broker of this node has no other bootstrap server. So it gets a fetch without records and without
+ * a high watermark, which sends it back to the leader.
+ */
+function needsEmptyFetch({ replicaId }: PendingFetch, { nodeId, leader }: NodeStatus): boolean {
+  return replicaId === nodeId && leader !== null && leader.id !== nodeId;
 }
 
 export interface NamedLeader {
