@@ -10,7 +10,7 @@ import { newProducer } from './kafka-client.ts';
 import { KafkaProcesses } from './kafka-processes.ts';
 
 const properties = ['min.insync.replicas=2'];
-/** The share of a third broker is five of these 15 replicas, and `pairs` can give it only three. */
+/** The share of a third broker is two replicas of `pairs`, and three of `singles`. */
 const ASSIGNMENTS = { pairs: '101:102,102:101,101:102', singles: '101,102,101,102,101,102,101,102,101' };
 const NEW_BROKER = 103;
 const POLL = { timeout: TIMEOUT_MS, interval: 200 };
@@ -63,7 +63,7 @@ describe.skipIf(kafkaProblem() !== null)("a minimum that is only in the brokers'
     await until(async () => (await inSyncOnNewBroker('pairs')) > 0, 'healing to move a replica');
     await quorate(...onCluster('jobs follow'));
     await quorate(...onCluster('configs alter --broker-defaults --add-config quorate.healing.paused=true'));
-    expect([await inSyncOnNewBroker('pairs'), await inSyncOnNewBroker('singles')]).toEqual([3, 0]);
+    expect([await inSyncOnNewBroker('pairs'), await inSyncOnNewBroker('singles')]).toEqual([2, 0]);
   });
 
   test('ok-to-stop predicts the count of cluster health, the metrics and the consoles', async () => {
@@ -71,16 +71,18 @@ describe.skipIf(kafkaProblem() !== null)("a minimum that is only in the brokers'
     const { stdout } = await run(onCluster(`cluster ok-to-stop --id ${NEW_BROKER} -o json`));
     expect(JSON.parse(stdout)).toMatchObject({
       problems: [{ code: 'under-min-isr-partitions' }],
-      underMinIsrPartitions: 3,
+      underMinIsrPartitions: 2,
     });
     await cluster.kill(`broker-${NEW_BROKER}`, 'SIGTERM');
-    await expect.poll(counts, POLL).toEqual(everywhere(3));
+    await expect.poll(counts, POLL).toEqual(everywhere(2));
   });
 
   test('the brokers do refuse writes to these partitions', async () => {
+    const partitions = (await cluster.describeTopics(['pairs'])).flatMap((each) => each.partitions);
+    const partition = partitions.findIndex(({ replicas }) => replicas.includes(NEW_BROKER));
     const write = async (): Promise<string> => {
       const producer = newProducer(cluster.brokers.slice(0, 2), { retries: 0 });
-      const sent = producer.send({ messages: [{ topic: 'pairs', value: 'refused', partition: 0 }], acks: -1 });
+      const sent = producer.send({ messages: [{ topic: 'pairs', value: 'refused', partition }], acks: -1 });
       const outcome = await sent.catch((error: unknown) => error);
       await producer.close();
       return inspect(outcome, { depth: null });
@@ -92,6 +94,6 @@ describe.skipIf(kafkaProblem() !== null)("a minimum that is only in the brokers'
   test('controllers that have restarted learn the minimum again', async () => {
     for (const id of cluster.controllerIds) await cluster.kill(`controller-${id}`);
     for (const id of cluster.controllerIds) cluster.startController(id);
-    await expect.poll(counts, POLL).toEqual(everywhere(3));
+    await expect.poll(counts, POLL).toEqual(everywhere(2));
   });
 });
