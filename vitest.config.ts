@@ -10,6 +10,8 @@ const LONG = 'test/**/*.long.test.ts';
 const KAFKA = 'test/kafka/real/**/*.test.ts';
 /** Damages files byte by byte: some bytes with every change, all of them in the long run. */
 const CORRUPTION = 'test/engine/storage/corruption*.test.ts';
+/** They need Helm and the servers of Kubernetes. */
+const KUBERNETES = 'test/kubernetes/real/**/*.test.ts';
 /** Gives the property tests the same seed in every run. */
 const SEED = 'test/seed.ts';
 
@@ -37,7 +39,7 @@ export default defineConfig({
           ...quick,
           name: 'unit',
           include: ['test/**/*.test.ts'],
-          exclude: ['test/e2e/**', KAFKA, LONG],
+          exclude: ['test/e2e/**', KAFKA, KUBERNETES, LONG],
           testTimeout: 300_000,
         },
       },
@@ -58,6 +60,7 @@ export default defineConfig({
           sequence: { groupOrder: 2 },
         },
       },
+      { test: { ...processTimeouts, name: 'kubernetes', include: [KUBERNETES], fileParallelism: false } },
       {
         resolve,
         test: {

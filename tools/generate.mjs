@@ -23,6 +23,10 @@ await runTask('npm run generate', {
     help: 'bin/socket-agent.jar, the Java agent of `quorate server` (needs a JDK)',
     steps: () => [['agent', 'node tools/build-agent.mjs']],
   },
+  manifests: {
+    help: 'the files in deploy/kubernetes, from the chart (needs Helm)',
+    steps: () => [['manifests', 'node tools/manifests.mjs']],
+  },
   'go-broker': {
     help: 'the messages of the Go broker (needs Go)',
     steps: () => [['Go broker', 'node examples/go-broker/generate.mjs']],

@@ -35,6 +35,7 @@ export const CHECKS = [
     // `npm run generate` updates these files. The API report shows reviewers every change of the public API.
     ['generated files', 'api-extractor run && node tools/generate-proto.mjs --check'],
     ['lists of commands', 'node tools/command-table.mjs --check'],
+    ['manifests', 'node tools/manifests.mjs --check'],
   ],
 ];
 

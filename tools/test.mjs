@@ -25,6 +25,10 @@ await runTask('npm test', {
     help: 'faults on real processes; the first argument is brokers, quorum or pauses',
     steps: (args) => [BUILD_FOR_TESTS, ['faults', `${program('faults/main')} ${args}`]],
   },
+  kubernetes: {
+    help: 'the Helm chart at a real API server; the arguments go to vitest (needs helm, kubectl, etcd and kube-apiserver)',
+    steps: (args) => [BUILD, ['Kubernetes', `vitest run --project kubernetes ${args}`]],
+  },
   mutants: {
     help: 'checks that the simulator finds every planted bug, or the one in a given patch',
     steps: (args) => [COMPILE_TESTS, ['planted bugs', `${program('sim/mutants/main')} ${args}`]],

@@ -1,6 +1,5 @@
-# Who reaches the pods of nodes.yaml and quorate.yaml: each other, pods with the label quorate-client, and for metrics the
-# namespace `monitoring`.
-# Probes of the kubelet always get through.
+# Written by `npm run generate -- manifests` from deploy/helm/quorate. Digest: cd6eb24edc189e2a
+# Who reaches the pods: each other, pods with the label quorate-client, and for metrics the namespace `monitoring`.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
@@ -8,14 +7,16 @@ metadata:
   labels: { app.kubernetes.io/name: quorate }
 spec:
   podSelector:
-    matchExpressions: [{ key: app.kubernetes.io/name, operator: In, values: [quorate, quorate-node] }]
-  policyTypes: [Ingress]
+    matchExpressions: [ { key: app.kubernetes.io/name, operator: In, values: [ quorate-broker, quorate, quorate-node ] } ]
+  policyTypes: [ Ingress ]
+  # Probes of the kubelet always get through.
   ingress:
     - from:
         - podSelector:
-            matchExpressions: [{ key: app.kubernetes.io/name, operator: In, values: [quorate, quorate-node] }]
+            matchExpressions: [ { key: app.kubernetes.io/name, operator: In, values: [ quorate-broker, quorate, quorate-node ] } ]
+    - from:
         - podSelector: { matchLabels: { quorate-client: 'true' } }
-      ports: [{ port: quorate }, { port: kafka }]
+      ports: [ { port: quorate }, { port: kafka } ]
     - from:
         - namespaceSelector: { matchLabels: { kubernetes.io/metadata.name: monitoring } }
-      ports: [{ port: http }]
+      ports: [ { port: http } ]

@@ -1,4 +1,5 @@
-# For clusters with the Prometheus operator. The alerts of deploy/prometheus look at every job with "quorate" in its name.
+# Written by `npm run generate -- manifests` from deploy/helm/quorate. Digest: bc5c2292fc7a98d5
+# For clusters with the Prometheus operator.
 apiVersion: monitoring.coreos.com/v1
 kind: ServiceMonitor
 metadata:
@@ -6,6 +7,8 @@ metadata:
   labels: { app.kubernetes.io/name: quorate }
 spec:
   selector:
-    matchExpressions: [{ key: app.kubernetes.io/name, operator: In, values: [quorate, quorate-node] }]
+    matchExpressions: [ { key: app.kubernetes.io/name, operator: In, values: [ quorate, quorate-node ] } ]
   endpoints:
-    - { port: http, path: /metrics, interval: 15s }
+    - port: http
+      path: /metrics
+      interval: 15s

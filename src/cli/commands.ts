@@ -125,6 +125,10 @@ const COMMANDS: Readonly<Record<string, TopCommand>> = {
     what: 'browse the metadata of a cluster',
     load: async () => (await import('./storage/metadata-commands.ts')).METADATA_COMMANDS,
   },
+  kubernetes: {
+    what: 'what the pods of the Helm chart run before they start, stop or are dropped',
+    load: async () => (await import('./node/kubernetes-commands.ts')).KUBERNETES_COMMANDS,
+  },
   audit: {
     isSingle: true,
     what: 'show who changed what, and when',

@@ -5,6 +5,8 @@ import type { BrokerLogin } from '../brokers/broker-login.ts';
 import type { BrokerQueries, BrokerQuery, QueryArguments, QueryResult } from '../brokers/broker-queries.ts';
 import type { Credentials } from '../brokers/choose-login.ts';
 import type { ConfigQuery, ConfigReport } from '../brokers/config-reader.ts';
+import { BOOTSTRAP_SERVER } from '../config/config.ts';
+import { ENVIRONMENT } from '../config/environment/environment-source.ts';
 import { thisMachine } from '../config/host-environment.ts';
 import { brokerKindOf } from '../metadata/brokers.ts';
 import { type BrokerMinimum, MIN_INSYNC_REPLICAS } from '../metadata/min-isr.ts';
@@ -18,6 +20,8 @@ import type { DisksOf } from './moves/cluster-space.ts';
 /** Where the user's login for the brokers may be, and how the controllers are read. */
 export interface BrokerQueryOptions extends Query {
   readonly config?: string;
+  readonly bootstrapServer?: readonly string[];
+  readonly bootstrapController?: readonly string[];
   readonly commandConfig?: string;
   readonly brokerCommandConfig?: string;
 }
@@ -135,9 +139,10 @@ async function chooseLogin(
     import('../brokers/choose-login.ts'),
   ]);
   const file = options.brokerCommandConfig ?? options.commandConfig;
+  const ofNode = options.config ?? (await defaultConfiguration(options));
   const candidates: readonly (() => Credentials | null)[] = [
     () => (file === undefined ? null : readKafkaClient(file, thisMachine.environment)),
-    () => (options.config === undefined ? null : loadInterBrokerLogin(options.config)),
+    () => (ofNode === null ? null : loadInterBrokerLogin(ofNode)),
     () => NO_CREDENTIALS,
   ];
   for (const read of candidates) {
@@ -147,4 +152,15 @@ async function chooseLogin(
     if (first !== undefined) return { ...first, brokers: logins.flatMap((login) => login.brokers) };
   }
   return null;
+}
+
+/**
+ * The configuration that a command uses without -c, as in a container. null: the user has named the controllers, which
+ * may be those of another cluster, so that the node's password must not go to their brokers.
+ */
+async function defaultConfiguration(options: BrokerQueryOptions): Promise<string | null> {
+  const named = options.bootstrapServer ?? options.bootstrapController ?? thisMachine.environment[BOOTSTRAP_SERVER];
+  if ((named ?? '').length > 0) return null;
+  const { defaultFile } = await import('../config/load-config.ts');
+  return defaultFile(thisMachine) ?? ENVIRONMENT;
 }

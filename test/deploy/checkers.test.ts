@@ -53,7 +53,7 @@ test.skipIf(without('kubernetes-validate'))('kubernetes-validate accepts the man
     'deploy/kubernetes/quorate.yaml',
     'deploy/kubernetes/network-policy.yaml',
   );
-  expect([status, text.match(/ passed /g)?.length]).toEqual([0, 7]);
+  expect([status, text.match(/ passed /g)?.length]).toEqual([0, 13]);
 });
 
 test.skipIf(without('systemd-analyze'))('systemd-analyze accepts the unit', () => {

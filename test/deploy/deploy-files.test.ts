@@ -1,8 +1,8 @@
 /** Checks that everything the files under deploy/ refer to exists: commands, settings, ports, paths and other files. */
 import { readdirSync, readFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { parse, parseAllDocuments } from 'yaml';
+import { parse } from 'yaml';
 import type { NodeConfig } from '../../src/config/config.ts';
 import { DEFAULT_DIRECTORY } from '../../src/config/environment/environment-value.ts';
 import { readKafkaBroker } from '../../src/config/kafka/kafka-broker.ts';
@@ -10,7 +10,6 @@ import { configOfEnvironment } from '../../src/config/load-config.ts';
 import { nodeConfig } from '../../src/config/node-config.ts';
 import { SETTINGS } from '../../src/config/settings.ts';
 import { checkOpenFiles } from '../../src/node/checks/doctor-process.ts';
-import { probeRoutes } from '../../src/server/http/probe-routes.ts';
 import { wrongCommands } from './named-commands.ts';
 
 const CLUSTER = 'vPeOCWypqUOSepEvx0cbog';
@@ -39,16 +38,6 @@ describe('the time that a node with a broker gets to stop', () => {
     ['../docs/deploy.md', /`--stop-timeout`\) \| (\d+) s/],
   ])('follows from the default of brokerStopTimeoutMs in %s', (file, pattern) => {
     expect(numberIn(file, pattern)).toBe(seconds);
-  });
-
-  test('is not used up by a wait for topics that never have a replica to spare', () => {
-    expect(read('kubernetes/nodes.yaml')).toMatch(/ok-to-stop .* --accept-no-spare all /);
-  });
-
-  test('includes the wait of the preStop hook in Kubernetes', () => {
-    const file = 'kubernetes/nodes.yaml';
-    const hookSeconds = numberIn(file, /ok-to-stop .* --wait (\d+)/);
-    expect(numberIn(file, /terminationGracePeriodSeconds: (\d+)/)).toBe(hookSeconds + seconds);
   });
 });
 
@@ -232,130 +221,5 @@ describe('deploy/systemd/quorate.service', () => {
     const command = /^ExecStart=(.*) \$SERVER_ARGS$/m.exec(unit)?.[1] ?? '';
     expect([command.startsWith('quorate '), await wrongCommands(command)]).toEqual([true, []]);
     expect(`/var/lib/${/^StateDirectory=(.*)$/m.exec(unit)?.[1]}`).toBe(DEFAULT_DIRECTORY);
-  });
-});
-
-interface Port {
-  readonly name: string;
-  readonly port?: number;
-  readonly containerPort?: number;
-}
-interface Probe {
-  readonly httpGet: { readonly path: string; readonly port: string };
-}
-interface Container {
-  readonly env: readonly { readonly name: string; readonly value?: string }[];
-  readonly ports: readonly Port[];
-  readonly volumeMounts: readonly { readonly mountPath: string }[];
-  readonly startupProbe: Probe;
-  readonly livenessProbe: Probe;
-  readonly readinessProbe: Probe;
-}
-
-describe('deploy/kubernetes', () => {
-  const [service, , set] = parseAllDocuments(read('kubernetes/quorate.yaml')).map((document) => document.toJS());
-  const container = set.spec.template.spec.containers[0] as Container;
-  const pods = Array.from({ length: set.spec.replicas as number }, (_, ordinal) => `${set.metadata.name}-${ordinal}`);
-  const nodes = pods.map((pod) => {
-    const values = container.env.map(({ name, value }) => [
-      name,
-      value?.replaceAll('$(NAMESPACE)', 'spaces') ?? CLUSTER,
-    ]);
-    return controllerOf(Object.fromEntries(values), pod);
-  });
-
-  test('each pod runs the controller that has its host name', () => {
-    for (const [index, node] of nodes.entries()) {
-      const host = `${pods[index]}.${service.metadata.name}.spaces.svc`;
-      expect(node.endpoints).toEqual([{ name: 'QUORATE', host, port: 9093 }]);
-      expect(container.volumeMounts).toEqual([{ name: 'data', mountPath: node.dir }]);
-    }
-    expect([set.spec.serviceName, set.spec.podManagementPolicy]).toEqual([service.metadata.name, 'Parallel']);
-    expect(service.spec).toMatchObject({ clusterIP: 'None', publishNotReadyAddresses: true });
-  });
-
-  test("ports, probes and metrics match the controllers' configuration", () => {
-    const ports = { quorate: nodes[0]?.ports[0]?.port, http: nodes[0]?.http?.port };
-    expect(Object.fromEntries(container.ports.map(({ name, containerPort }) => [name, containerPort]))).toEqual(ports);
-    expect(Object.fromEntries((service.spec.ports as Port[]).map(({ name, port }) => [name, port]))).toEqual(ports);
-    const paths = probeRoutes({ problem: null, checks: [] }).map(({ path }) => path);
-    for (const { httpGet } of [container.startupProbe, container.livenessProbe, container.readinessProbe])
-      expect([paths.includes(httpGet.path), httpGet.port]).toEqual([true, 'http']);
-    expect(container.livenessProbe.httpGet.path).toBe('/livez');
-    const [endpoint] = parse(read('kubernetes/service-monitor.yaml')).spec.endpoints;
-    expect(endpoint).toMatchObject({ port: 'http', path: '/metrics' });
-    expect(readFileSync('src/server/runtime/http-routes.ts', 'utf8')).toContain(`path: '${endpoint.path}'`);
-    const { ingress } = parse(read('kubernetes/network-policy.yaml')).spec;
-    expect(ingress.flatMap((rule: { readonly ports: readonly unknown[] }) => rule.ports)).toEqual([
-      { port: 'quorate' },
-      { port: 'kafka' },
-      { port: 'http' },
-    ]);
-  });
-
-  test('pods run as the user of the image', () => {
-    const { runAsUser, runAsGroup } = set.spec.template.spec.securityContext;
-    expect(`${runAsUser}:${runAsGroup}`).toBe(instruction('USER'));
-  });
-});
-
-describe('deploy/kubernetes/nodes.yaml', () => {
-  const [service, , set] = parseAllDocuments(read('kubernetes/nodes.yaml')).map((document) => document.toJS());
-  const container = set.spec.template.spec.containers[0] as Container;
-  const nodes = Array.from({ length: set.spec.replicas as number }, (_, ordinal) => {
-    const pod = `${set.metadata.name}-${ordinal}`;
-    const values = container.env.map(({ name, value }) => [
-      name,
-      value?.replaceAll('$(NAMESPACE)', 'spaces').replaceAll('$(POD)', pod) ?? CLUSTER,
-    ]);
-    const environment = Object.fromEntries(values);
-    const broker = readKafkaBroker('the environment', new Uint8Array(), null, { environment, hostname: pod });
-    return { host: `${pod}.${service.metadata.name}.spaces.svc`, node: controllerOf(environment, pod), broker };
-  });
-
-  test('each pod is a broker and a controller that others reach by its name', () => {
-    expect(nodes.map(({ node, broker }) => [node.nodeId, broker?.nodeId])).toEqual([1, 2, 3].map((id) => [id, id]));
-    for (const { host, node, broker } of nodes) {
-      expect([node.clusterId, node.endpoints[0]]).toMatchObject([CLUSTER, { host, port: 9093 }]);
-      expect(Buffer.from(broker?.properties ?? []).toString()).toContain(`//${host}:9092\n`);
-    }
-    expect([set.spec.serviceName, set.spec.podManagementPolicy]).toEqual([service.metadata.name, 'Parallel']);
-    expect(service.spec).toMatchObject({ clusterIP: 'None', publishNotReadyAddresses: true });
-  });
-
-  test('keeps the data in a folder of the volume, away from lost+found', () => {
-    const volume = container.volumeMounts[0]?.mountPath;
-    for (const { broker } of nodes) expect(broker?.dirs.map((dir) => dirname(dir))).toEqual([volume]);
-  });
-
-  test('names the ports that the node binds, and restarts no pod for lack of readiness', () => {
-    const [first] = nodes;
-    const ports = [first?.broker?.listeners[0]?.port, first?.node.ports[0]?.port, first?.node.http?.port];
-    expect(container.ports.map(({ containerPort }) => containerPort)).toEqual(ports);
-    expect((service.spec.ports as Port[]).map(({ port }) => port)).toEqual(ports);
-    const probes = [container.startupProbe, container.livenessProbe, container.readinessProbe];
-    expect(probes.map(({ httpGet }) => httpGet.path)).toEqual(['/livez', '/livez', '/readyz']);
-  });
-});
-
-describe.each(['nodes', 'quorate'])('deploy/kubernetes/%s.yaml', (file) => {
-  const [, , set] = parseAllDocuments(read(`kubernetes/${file}.yaml`)).map((document) => document.toJS());
-  const { metadata, spec } = set.spec.template;
-
-  test('never puts two of its three pods on one machine', () => {
-    expect(spec.topologySpreadConstraints[0]).toMatchObject({
-      topologyKey: 'kubernetes.io/hostname',
-      maxSkew: 1,
-      minDomains: set.spec.replicas,
-      whenUnsatisfiable: 'DoNotSchedule',
-      labelSelector: { matchLabels: metadata.labels },
-    });
-  });
-
-  test('is covered by the network policy and the service monitor', () => {
-    const { podSelector } = parse(read('kubernetes/network-policy.yaml')).spec;
-    const { selector } = parse(read('kubernetes/service-monitor.yaml')).spec;
-    for (const { matchExpressions } of [podSelector, selector])
-      expect(matchExpressions[0].values).toContain(metadata.labels[matchExpressions[0].key]);
   });
 });

@@ -14,6 +14,10 @@ test('the newest release in the changelog is the version of the package', () => 
   expect(/^## (\d.*)$/m.exec(read('CHANGELOG.md'))?.[1]).toBe(VERSION);
 });
 
+test('the chart has the version of the package', () => {
+  expect(read('deploy/helm/quorate/Chart.yaml')).toContain(`version: ${VERSION}\nappVersion: ${VERSION}\n`);
+});
+
 test('the image tags for Kubernetes are the version of the package', () => {
   const text = readdirSync('deploy/kubernetes').map((name) => read(`deploy/kubernetes/${name}`));
   const tags = [...text.join('\n').matchAll(/image: quorate[\w-]*:(\S+)/g)].map(([, tag]) => tag);

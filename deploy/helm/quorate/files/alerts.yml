@@ -1,0 +1,213 @@
+# Alerts for Quorate. What has the same job, and in Kubernetes the same namespace, is one cluster. "quorate" must be in the name of the job.
+groups:
+  - name: quorate-quorum
+    rules:
+      - alert: QuorateControllerDown
+        expr: up{job=~".*quorate.*"} == 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: 'Prometheus has not reached controller {{ $labels.instance }} of {{ $labels.job }} for 5 minutes.'
+          description: See whether it runs, and what its log says last. `quorate cluster health` says how many more can be lost.
+      - alert: QuorateMajorityDown
+        expr: sum by (namespace, job) (up{job=~".*quorate.*"}) <= count by (namespace, job) (up{job=~".*quorate.*"}) / 2
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: 'Only {{ $value }} controllers of {{ $labels.job }} can be reached, which is no majority.'
+          description: Without a majority of the voters nothing can be changed. Start the others; if they are lost for good, see docs/disaster.md.
+      - alert: QuorateNoLeader
+        expr: quorate_leader_id == -1
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: 'Controller {{ $labels.instance }} of {{ $labels.job }} knows no leader.'
+          description: Run `quorate cluster health`. If the others have a leader, this one cannot reach it.
+      - alert: QuorateActiveControllers
+        expr: sum by (namespace, job) (quorate_active_controller) != 1
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: '{{ $labels.job }} has {{ $value }} active controllers, not one.'
+          description: With none, nothing can be changed. With several, two clusters share a job, or one id.
+      - alert: QuorateLeaderChanges
+        expr: max by (namespace, job) (increase(quorate_leader_changes_total[15m])) >= 4
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: 'The leader of {{ $labels.job }} has changed {{ $value | printf "%.0f" }} times within 15 minutes.'
+          description: '`quorate quorum history` says why: slow disks, an overloaded machine or a bad network.'
+      - alert: QuorateStatesDiffer
+        expr: max by (namespace, job) (quorate_states_differ) > 0
+        labels: {severity: critical}
+        annotations:
+          summary: 'Controllers of {{ $labels.job }} hold different states.'
+          description: See docs/disaster.md, "A controller whose state differs".
+      - alert: QuorateControllerBehind
+        expr: max by (namespace, job) (quorate_high_watermark) - on (namespace, job) group_right () quorate_applied_offset > 10000
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: 'Controller {{ $labels.instance }} of {{ $labels.job }} is {{ $value }} records behind.'
+          description: If it does not catch up, look at its disk, its processor and its network.
+
+  - name: quorate-speed
+    rules:
+      - alert: QuorateFlushSlow
+        expr: histogram_quantile(0.99, rate(quorate_log_flush_seconds_bucket[5m])) > 0.1
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: 'The disk of {{ $labels.instance }} takes {{ $value | humanizeDuration }} for one flush in a hundred.'
+          description: A leader whose disk takes longer than timers.flushBoundMs hands leadership over. `quorate doctor` measures the disk.
+      - alert: QuorateCommitSlow
+        expr: histogram_quantile(0.99, rate(quorate_commit_latency_seconds_bucket[5m])) > 0.25
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: 'One command in a hundred takes {{ $value | humanizeDuration }} at {{ $labels.instance }}.'
+          description: Compare the flushes of a majority of the controllers, and how busy the active one is.
+      - alert: QuorateControllerBusy
+        expr: rate(quorate_event_loop_busy_seconds_total[5m]) > 0.9
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: 'Controller {{ $labels.instance }} of {{ $labels.job }} is busy {{ $value | humanizePercentage }} of the time.'
+          description: Its answers take longer, and it may lose its leadership. See who asks so much, and give it a faster processor.
+      - alert: QuorateBoundReached
+        expr: increase(quorate_bound_refused_total[5m]) > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: 'Controller {{ $labels.instance }} of {{ $labels.job }} refuses requests: {{ $labels.bound }} is at its limit.'
+          description: docs/operate.md says what the bound is for, and which setting raises it.
+
+  - name: quorate-partitions
+    rules:
+      - alert: QuorateOfflinePartitions
+        expr: max by (namespace, job) (quorate_partitions_offline) > 0
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: '{{ $value }} partitions of {{ $labels.job }} have no leader.'
+          description: Start the brokers that were in sync last. `quorate topics describe` names them.
+      - alert: QuorateUnderMinIsrPartitions
+        expr: max by (namespace, job) (quorate_partitions_under_min_isr) > 0
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: '{{ $value }} partitions of {{ $labels.job }} have too few replicas in sync to take writes.'
+          description: See which brokers are fenced or slow.
+      - alert: QuorateUnderReplicatedPartitions
+        expr: max by (namespace, job) (quorate_partitions_under_replicated) > 0
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: '{{ $value }} partitions of {{ $labels.job }} have replicas that are not in sync.'
+          description: See which brokers are fenced or slow.
+      - alert: QuorateBrokersFenced
+        expr: max by (namespace, job) (quorate_brokers{state="fenced"}) > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: '{{ $value }} brokers of {{ $labels.job }} are fenced.'
+          description: '`quorate brokers list` says why. A broker that is gone for good is removed with `quorate brokers unregister`.'
+      - alert: QuorateSickBrokerNotSidelined
+        expr: sum by (namespace, job, symptom) (quorate_brokers_sick{stage="reported"}) > 0
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: '{{ $value }} brokers of {{ $labels.job }} are sick ({{ $labels.symptom }}), and their clients may be stuck.'
+          description: '`quorate cluster health` says why the controller does not act, and what to fix.'
+      - alert: QuorateBrokerSidelined
+        expr: sum by (namespace, job, symptom) (quorate_brokers_sick{stage="sidelined"}) > 0
+        for: 2m
+        labels: {severity: warning}
+        annotations:
+          summary: '{{ $value }} brokers of {{ $labels.job }} are sick ({{ $labels.symptom }}) and sidelined.'
+          description: Other brokers lead their partitions where they can. `quorate cluster health` says what to fix.
+      - alert: QuorateFrequentSidelinings
+        expr: sum by (namespace, job) (increase(quorate_broker_sidelinings_total[1h])) >= 3
+        labels: {severity: warning}
+        annotations:
+          summary: 'Brokers of {{ $labels.job }} were sidelined {{ $value | printf "%.0f" }} times within an hour.'
+          description: The log event broker-sick of the active controller names each broker, and says who saw what.
+      - alert: QuorateUncleanElections
+        expr: sum by (namespace, job) (increase(quorate_unclean_elections_total[15m])) > 0
+        labels: {severity: warning}
+        annotations:
+          summary: 'Partitions of {{ $labels.job }} have got leaders that may lack records.'
+          description: No replica was known to be complete. Either the last leader has returned after all eligible replicas crashed, or unclean.leader.election.enable allows it, or somebody has asked for it.
+
+  - name: quorate-broker-disks
+    rules:
+      - alert: QuorateBrokerDiskNearlyFull
+        expr: max by (namespace, job, broker, path) (quorate_broker_disk_nearly_full) == 1
+        for: 5m
+        labels: {severity: critical}
+        annotations:
+          summary: 'The disk of {{ $labels.path }} on broker {{ $labels.broker }} of {{ $labels.job }} is nearly full.'
+          description: A broker stops when its disk is full. Lower the retention of large topics, enlarge the disk, or add a broker.
+      - alert: QuorateBrokerDiskFillsUp
+        expr: min by (namespace, job, broker, path) (quorate_broker_disk_until_full_seconds) <= 24 * 3600
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: 'The disk of {{ $labels.path }} on broker {{ $labels.broker }} of {{ $labels.job }} will be full in about {{ $value | humanizeDuration }}.'
+          description: Lower the retention of large topics, enlarge the disk, or add a broker.
+      - alert: QuorateBrokerDiskUnknown
+        expr: max by (namespace, job, broker) (quorate_broker_disk_unknown) == 1
+        for: 30m
+        labels: {severity: warning}
+        annotations:
+          summary: 'Broker {{ $labels.broker }} of {{ $labels.job }} does not report its free space.'
+          description: '`quorate brokers describe` says why. Its disks can fill up without an alert.'
+
+  - name: quorate-machine
+    rules:
+      - alert: QuorateDiskFull
+        expr: quorate_disk_full == 1
+        labels: {severity: critical}
+        annotations:
+          summary: 'The disk of controller {{ $labels.instance }} of {{ $labels.job }} is full.'
+          description: It neither leads nor votes until there is space.
+      - alert: QuorateDiskSpaceLow
+        expr: quorate_disk_free_bytes / quorate_disk_size_bytes < 0.15
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: 'The disk of {{ $labels.instance }} has {{ $value | humanizePercentage }} of its space left.'
+          description: Free some, or enlarge it. log.retentionBytes says how much log is kept.
+      - alert: QuorateSnapshotsFail
+        expr: increase(quorate_snapshot_failures_total[1h]) > 0
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: 'Controller {{ $labels.instance }} of {{ $labels.job }} could not write a snapshot.'
+          description: Its log says why (snapshot-failed). Until one succeeds its log grows and its start takes longer.
+      - alert: QuorateBackupOld
+        expr: quorate_backup_age_seconds > 2 * quorate_backup_interval_seconds
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: 'Controller {{ $labels.instance }} of {{ $labels.job }} has no recent backup.'
+          description: Its log says why (backup-failed). See docs/disaster.md, "Back up on a schedule".
+      - alert: QuorateMetadataErrors
+        expr: increase(quorate_metadata_errors_total[1h]) > 0
+        labels: {severity: critical}
+        annotations:
+          summary: 'Controller {{ $labels.instance }} of {{ $labels.job }} could not apply a record of its own.'
+          description: That is a bug. Keep its log lines (record-not-applicable) and report them.
+      - alert: QuorateCertificateExpires
+        expr: quorate_certificate_expiry_timestamp_seconds - time() < 14 * 86400
+        labels: {severity: warning}
+        annotations:
+          summary: 'The certificate of {{ $labels.instance }} ({{ $labels.listener }}) is valid for {{ $value | humanizeDuration }} more.'
+          description: Put a new one in its place; it is read without a restart. See docs/security.md.
+      - alert: QuorateOpenFiles
+        expr: process_open_fds{job=~".*quorate.*"} / process_max_fds{job=~".*quorate.*"} > 0.8
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: 'Controller {{ $labels.instance }} of {{ $labels.job }} has used {{ $value | humanizePercentage }} of its open files.'
+          description: Raise the limit (LimitNOFILE, ulimit -n). Without a free one it takes no more connections.

@@ -1,0 +1,84 @@
+{{- $voters := include "quorate.voters" . | fromJson }}
+{{- $ids := list }}
+{{- $sets := list }}
+{{- range $pool := include "quorate.pools" . | fromJson }}
+  {{- if $pool.replicas }}{{ $sets = append $sets $pool.name }}{{ end }}
+  {{- if or (eq $pool.key "brokers") (eq $pool.key $voters.key) }}
+    {{- range include "quorate.leftOut" (list $ $pool) | fromJsonArray }}{{ $ids = append $ids (add $pool.firstId .) }}{{ end }}
+  {{- end }}
+{{- end }}
+{{- if $ids }}
+{{- $args := list $ $voters }}
+# Fails the upgrade, before it changes anything, while a node that it would drop has replicas or a vote.
+apiVersion: batch/v1
+kind: Job
+metadata:
+  name: {{ .Release.Name }}-scale-down
+  annotations:
+    helm.sh/hook: pre-upgrade
+    helm.sh/hook-delete-policy: before-hook-creation,hook-succeeded
+    helm.sh/hook-output-log-policy: hook-failed
+spec:
+  backoffLimit: 0
+  ttlSecondsAfterFinished: 86400
+  template:
+    metadata:
+      labels: { quorate-client: 'true' }
+    spec:
+      restartPolicy: Never
+      {{- include "quorate.podSecurity" $args | nindent 6 }}
+      containers:
+        - name: check
+          {{- include "quorate.container" $args | nindent 10 }}
+          args: [kubernetes, check-scale-down{{ range $ids }}, "{{ . }}"{{ end }}]
+          # It logs in as the first voter does.
+          env:
+            - name: QUORATE_NODE_ID
+              value: "{{ int $voters.firstId }}"
+            {{- include "quorate.env" $args | nindent 12 }}
+          resources:
+            requests: { cpu: 100m, memory: 128Mi }
+            limits: { memory: 1Gi }
+          {{- with include "quorate.secretMounts" $args }}
+          volumeMounts: {{- trim . | nindent 12 }}
+      volumes: {{- include "quorate.secretVolumes" $args | trim | nindent 8 }}
+          {{- end }}
+{{- end }}
+{{- if and .Values.clusterObjects (not .Values.existing.adopt) (semverCompare ">=1.30.0-0" .Capabilities.KubeVersion.Version) }}
+{{- $global := include "quorate.globalName" . }}
+---
+# Refuses every other way to fewer pods, such as `kubectl scale` and `helm rollback`. Stopping all of them is allowed.
+# The annotation names a generation of the StatefulSet, so it allows one change only.
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  name: {{ $global }}
+  labels: {{ toJson $voters.labels }}
+spec:
+  matchConstraints:
+    namespaceSelector:
+      matchLabels: { kubernetes.io/metadata.name: {{ quote .Release.Namespace }} }
+    resourceRules:
+      - apiGroups: [apps]
+        apiVersions: [v1]
+        operations: [UPDATE]
+        resources: [statefulsets, statefulsets/scale]
+        resourceNames: {{ toJson $sets }}
+  validations:
+    - expression: >-
+        object.spec.?replicas.orValue(0) == 0 ||
+        object.spec.replicas >= oldObject.spec.?replicas.orValue(0) ||
+        object.metadata.?annotations[?'quorate/scale-down-checked'].orValue('') == string(oldObject.metadata.?generation.orValue(-1))
+      message: >-
+        fewer pods could drop replicas or voters. Run `quorate cluster remove-node` for the last nodes, and then
+        `helm upgrade` with fewer replicas. docs/kubernetes.md also has the way without Helm
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  name: {{ $global }}
+  labels: {{ toJson $voters.labels }}
+spec:
+  policyName: {{ $global }}
+  validationActions: [Deny]
+{{- end }}

@@ -1,0 +1,64 @@
+/** What Helm says about the chart and its values, without a cluster. */
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { parse } from 'yaml';
+import { scratchForAllTests } from '../../fixtures/scratch.ts';
+import { objectsIn } from '../objects.ts';
+import { CLUSTER_ID } from '../pod.ts';
+import { CHART, execute } from './api-server.ts';
+
+const NO_CLUSTER = join(scratchForAllTests(), 'kubeconfig');
+const helm = (...args: readonly string[]): Promise<string> => execute(NO_CLUSTER, ['helm', ...args]);
+const render = (values: string): Promise<string> =>
+  helm('template', 'kafka', CHART, '--set', `clusterId=${CLUSTER_ID}`, '--set', values);
+
+test('passes helm lint', async () => {
+  expect(await helm('lint', '--strict', CHART, '--set', `clusterId=${CLUSTER_ID}`)).toContain('0 chart(s) failed');
+});
+
+test('renders the same text each time', async () => {
+  const values = 'sasl.secret=s,tls.secret=t';
+  expect(await render(values)).toBe(await render(values));
+});
+
+test('has the alerts of deploy/prometheus, and gives the job a name that they match', async () => {
+  const text = await render('monitoring.alerts=true,monitoring.serviceMonitor=true');
+  expect(objectsIn(text, 'PrometheusRule')[0]?.spec).toEqual(
+    parse(readFileSync('deploy/prometheus/alerts.yml', 'utf8')),
+  );
+  expect(objectsIn(text, 'ServiceMonitor')[0]?.spec.endpoints).toMatchObject([
+    { relabelings: [{ targetLabel: 'job', replacement: 'quorate-kafka-node' }] },
+  ]);
+});
+
+test.each([
+  ['clusterId=', 'clusterId: is missing'],
+  ['clusterId=a b', 'clusterId'],
+  ['clusterIdSecret=s', 'clusterIdSecret'],
+  ['replicaCount=3', 'replicaCount'],
+  ['nodes.replica=3', "'replica'"],
+  ['nodes.replicas=-1', 'nodes.replicas'],
+  ['nodes.replicas=0', 'nodes.replicas'],
+  ['nodes.disks=0', 'nodes.disks'],
+  ['nodes.diskSize=100GB', 'nodes.diskSize'],
+  ['controllers.replicas=3', 'controllers.replicas'],
+  ['image.server=quorate-server:1', 'image.server'],
+  ['outside.type=Ingress', 'outside.type'],
+  ['outside.type=NodePort,nodes.replicas=0,controllers.replicas=3', 'outside.type'],
+  ['outside.domain=kafka.example', 'outside.domain'],
+  ['sasl.users={app}', 'sasl.users'],
+  ['sasl.secret=s,sasl.users={a b}', 'sasl.users'],
+  ['tls.issuer.name=ca', 'tls.issuer'],
+  ['tls.secret=t,tls.issuer.kind=Issuer', 'tls.issuer'],
+  ['tls.secret=t,tls.issuer.name=ca,outside.type=NodePort', 'outside.domain'],
+  ['config.log\\.dirs=/data', 'config.log.dirs'],
+  ['config.log.retention.hours=1', "'log'"],
+  ['rackLabel=shelf,clusterObjects=false', 'rackLabel'],
+  ['existing.adopt=rolling', 'existing.adopt'],
+  ['existing.configSecret=c,sasl.secret=s', 'sasl.secret'],
+])('refuses %s, and names the value', async (values, name) => {
+  const message = await render(values).then(String, (error: Error) => error.message);
+  // The schema's errors have slashes between the parts of a name. The command line is left out.
+  expect(/: Error: (.*)/s.exec(message)?.[1]?.replaceAll('/', '.')).toContain(name);
+});
