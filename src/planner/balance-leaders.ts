@@ -18,7 +18,8 @@ type MayChange = (index: number) => boolean;
 export function* balanceLeaders(draft: Draft, changesAny: boolean): Steps {
   const { layout } = draft;
   const leaders = yield* Leaders.of(draft);
-  const hasNewLeader: MayChange = (index) => leaders.leaderOf(index) !== layout.brokerAt(layout.startOf(index));
+  const hasNewLeader: MayChange = (index) =>
+    draft.isTouched(index) && leaders.leaderOf(index) !== layout.brokerAt(layout.startOf(index));
   const tiers: readonly MayChange[] = changesAny
     ? [hasNewLeader, (index) => draft.isTouched(index), () => true]
     : [hasNewLeader];
@@ -48,9 +49,10 @@ function* balanceTotals(draft: Draft, leaders: Leaders, mayChange: MayChange, ma
   const ledBy = (broker: number): number => totals.loads.of(broker);
   for (let [pass, changes] = [0, 1]; pass < MAX_PASSES && changes > 0; pass++) {
     changes = 0;
-    yield* eachPartition(layout, (index) => {
-      if (!leaders.isMovable(index) || !mayChange(index)) return;
+    const visit = (index: number): void => {
+      if (!mayChange(index) || !leaders.isMovable(index)) return;
       const leader = leaders.leaderOf(index);
+      if (ledBy(leader) - ledBy(totals.loads.order[0] as number) < 2) return;
       let best = leader;
       for (let slot = layout.startOf(index) + 1; slot < layout.endOf(index); slot++) {
         const broker = draft.brokerAt(slot);
@@ -61,6 +63,7 @@ function* balanceTotals(draft: Draft, leaders: Leaders, mayChange: MayChange, ma
       if (best === leader) return;
       leaders.move(index, leader, best);
       changes++;
-    });
+    };
+    yield* eachPartition(layout, visit, () => totals.loads.width < 2);
   }
 }

@@ -19,6 +19,8 @@ type Allows = (index: number, from: number, to: number) => boolean;
 
 interface Pass {
   readonly allows: Allows;
+  /** If left out, the pass looks at all partitions. */
+  readonly covers?: (index: number) => boolean;
   /** Whether the broker offers its replica of this partition. */
   readonly offers: (index: number, broker: number) => boolean;
   readonly takes: (index: number, broker: number) => boolean;
@@ -53,8 +55,9 @@ export function* balanceReplicas(draft: Draft, sizeClass: SizeClass, gauge: Gaug
 
 /** Moves only replicas that are copied anyway. */
 export function* balanceNewReplicas(draft: Draft, sizeClass: SizeClass, allows: Allows): Steps {
-  const offers = (index: number, broker: number): boolean => draft.isTouched(index) && !draft.isHome(index, broker);
-  yield* repeatPasses(draft, sizeClass, { offers, takes: () => true, allows });
+  const covers = (index: number): boolean => draft.isTouched(index);
+  const offers = (index: number, broker: number): boolean => !draft.isHome(index, broker);
+  yield* repeatPasses(draft, sizeClass, { covers, offers, takes: () => true, allows });
 }
 
 function* repeatPasses(draft: Draft, sizeClass: SizeClass, pass: Pass): Steps {
@@ -65,9 +68,9 @@ function* repeatPasses(draft: Draft, sizeClass: SizeClass, pass: Pass): Steps {
 function* movePass(draft: Draft, sizeClass: SizeClass, pass: Pass): Steps<number> {
   const { layout } = draft;
   let moves = 0;
-  yield* eachPartition(layout, (index) => {
-    if (draft.classOf(index) !== sizeClass || draft.isFixed(index)) return;
-    for (let slot = layout.startOf(index); slot < layout.endOf(index); slot++) {
+  const visit = (index: number): void => {
+    if (pass.covers?.(index) === false || draft.classOf(index) !== sizeClass || draft.isFixed(index)) return;
+    for (let slot = layout.startOf(index), end = layout.endOf(index); slot < end; slot++) {
       const from = draft.brokerAt(slot);
       if (!draft.isTarget(from) || !pass.offers(index, from)) continue;
       const to = lighterBroker(draft, index, from, pass);
@@ -76,7 +79,9 @@ function* movePass(draft: Draft, sizeClass: SizeClass, pass: Pass): Steps<number
       pass.onMove?.(from);
       moves++;
     }
-  });
+  };
+  // No replica weighs less than 1.
+  yield* eachPartition(layout, visit, () => draft.loads[sizeClass].width < MIN_GAP);
   return moves;
 }
 

@@ -107,6 +107,11 @@ export class Draft {
     return this.#edits;
   }
 
+  /** Whether the targets are in more than one rack. */
+  get hasRacks(): boolean {
+    return this.#rackTargets.length > 1;
+  }
+
   classOf(index: number): SizeClass {
     return this.layout.bytesOf(index) < this.#smallBytes ? 'small' : 'large';
   }
@@ -261,8 +266,9 @@ export class Draft {
   }
 }
 
-export function* eachPartition(layout: Layout, visit: (index: number) => void): Steps {
-  for (let start = 0; start < layout.size; start += PARTITIONS_PER_STEP) {
+/** `isDone` is asked before each step, and ends the pass early. */
+export function* eachPartition(layout: Layout, visit: (index: number) => void, isDone = (): boolean => false): Steps {
+  for (let start = 0; start < layout.size && !isDone(); start += PARTITIONS_PER_STEP) {
     const end = Math.min(layout.size, start + PARTITIONS_PER_STEP);
     for (let index = start; index < end; index++) visit(index);
     yield null;

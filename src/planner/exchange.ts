@@ -68,7 +68,7 @@ function* exchangePass(task: ExchangeTask, minGain: number): Steps<number> {
     if (gauge.weightOf(index) < minGain) continue;
     if (index >= topic.end) {
       topic = layout.topicOf(index);
-      held = yield* byHolder(holdings, topic, pace, () => true);
+      held = yield* byHolder(holdings, topic, pace);
     }
     for (const from of holdings.holdersOf(index)) {
       if (pace.spend(WORK_PER_SEARCH)) yield null;

@@ -15,16 +15,11 @@ export interface Holdings {
   move(index: number, from: number, to: number): void;
 }
 
-/** The chosen partitions in a range, by their holders. */
-export function* byHolder(
-  holdings: Holdings,
-  { start, end }: IndexRange,
-  pace: Pace,
-  isChosen: (index: number) => boolean,
-): Steps<Map<number, number[]>> {
+/** The partitions in a range, by their holders. */
+export function* byHolder(holdings: Holdings, { start, end }: IndexRange, pace: Pace): Steps<Map<number, number[]>> {
   const held = new Map<number, number[]>();
   for (let index = start; index < end; index++) {
-    if (isChosen(index)) for (const broker of holdings.holdersOf(index)) append(held, broker, index);
+    for (const broker of holdings.holdersOf(index)) append(held, broker, index);
     if (pace.spend(1)) yield null;
   }
   return held;

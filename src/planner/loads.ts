@@ -18,6 +18,12 @@ export class Loads {
     return this.order.reduce((sum, broker) => sum + this.of(broker), 0);
   }
 
+  /** By how much the heaviest and the lightest broker in `order` differ. */
+  get width(): number {
+    const { order } = this;
+    return order.length === 0 ? 0 : this.of(order[order.length - 1] as number) - this.of(order[0] as number);
+  }
+
   of(broker: number): number {
     return this.#loads[broker] as number;
   }

@@ -38,10 +38,12 @@ export interface Plan extends LeftOut {
 export function* planMoves(layout: Layout, brokers: readonly PlanBroker[], { balance }: PlanOptions): Steps<Plan> {
   const draft = yield* Draft.of(layout, brokers);
   const { unplaced, unfit, shortages } = yield* placeRequired(draft);
-  yield* eachPartition(layout, (index) => {
-    if (draft.isFixed(index)) return;
-    if (balance || (draft.isTouched(index) && draft.hasFewerRacks(index))) spreadOverRacks(draft, index);
-  });
+  if (draft.hasRacks) {
+    yield* eachPartition(layout, (index) => {
+      if (draft.isFixed(index)) return;
+      if (balance || (draft.isTouched(index) && draft.hasFewerRacks(index))) spreadOverRacks(draft, index);
+    });
+  }
   // What is missing was counted for the new replicas where they are now.
   if (balance || unfit.length === 0) yield* balanceBrokers(draft, balance);
   yield* eachPartition(layout, (index) => {
@@ -52,7 +54,7 @@ export function* planMoves(layout: Layout, brokers: readonly PlanBroker[], { bal
   const changed: number[] = [];
   const fewerRacks: number[] = [];
   yield* eachPartition(layout, (index) => {
-    if (!isChanged(draft, index)) return;
+    if (!draft.isTouched(index) || !isChanged(draft, index)) return;
     changed.push(index);
     if (draft.hasFewerRacks(index)) fewerRacks.push(index);
   });

@@ -52,7 +52,7 @@ class Chains {
   *spread(mayChange: (index: number) => boolean): Steps {
     const [leaders, { start, end }] = [this.#leaders, this.#topic];
     for (let index = start; index < end; index++) {
-      if (leaders.isMovable(index) && mayChange(index)) this.#offer(index);
+      if (mayChange(index) && leaders.isMovable(index)) this.#offer(index);
       if (this.#pace.spend(1)) yield null;
     }
     // The lowest count that a search hopes for. It rises if the brokers with fewer cannot be reached.

@@ -6,7 +6,7 @@
  * 2. The broker with the most gives to the one with the fewest. So a new broker fills, and the others get no copies.
  */
 import type { Draft, Steps } from './draft.ts';
-import { byHolder, fullestOf, Replicas } from './holdings.ts';
+import { fullestOf, Replicas } from './holdings.ts';
 import type { IndexRange } from './layout.ts';
 import { Pace } from './pace.ts';
 import type { CountRange } from './topic-counts.ts';
@@ -87,26 +87,39 @@ class Spreader {
     const draft = this.#draft;
     const [counts, loads] = [draft.topicReplicas, draft.loadsOf(topic.start)];
     const countOf = (broker: number): number => counts.of(topic.start, broker);
-    const held = yield* byHolder(
-      this.#replicas,
-      topic,
-      this.#pace,
-      (index) => this.#movesAny || draft.isTouched(index),
-    );
-    const sources = new Map<number, Source>();
-    for (const [broker, indexes] of held)
-      sources.set(broker, { broker, indexes, next: 0, closedBrokers: new Set(), closedRacks: new Set() });
-
+    const sources = yield* this.#sourcesOf(topic);
     for (let moves = 0; ; ) {
       const from = fullestOf(sources.keys(), counts, topic.start, loads);
       if (from === null) return moves;
-      const receivers = loads.order.filter((broker) => countOf(broker) <= countOf(from) - 2 && goal(from, broker));
+      const limit = countOf(from) - 2;
+      const receivers = loads.order.filter((broker) => countOf(broker) <= limit && goal(from, broker));
       if (receivers.length === 0) return moves;
       receivers.sort((a, b) => countOf(a) - countOf(b) || loads.of(a) - loads.of(b));
       if (this.#tryToGive(sources.get(from) as Source, receivers)) moves++;
       else sources.delete(from);
       if (this.#pace.spend(WORK_PER_MOVE)) yield null;
     }
+  }
+
+  /** By broker. This reads every replica of a large cluster, so it makes no list for each partition. */
+  *#sourcesOf({ start, end }: IndexRange): Steps<Map<number, Source>> {
+    const draft = this.#draft;
+    const { layout } = draft;
+    const sources = new Map<number, Source>();
+    const add = (index: number): void => {
+      for (let slot = layout.startOf(index), last = layout.endOf(index); slot < last; slot++) {
+        const broker = draft.brokerAt(slot);
+        const source = sources.get(broker);
+        if (source !== undefined) source.indexes.push(index);
+        else if (draft.isTarget(broker))
+          sources.set(broker, { broker, indexes: [index], next: 0, closedBrokers: new Set(), closedRacks: new Set() });
+      }
+    };
+    for (let index = start; index < end; index++) {
+      if ((this.#movesAny || draft.isTouched(index)) && !draft.isFixed(index)) add(index);
+      if (this.#pace.spend(1)) yield null;
+    }
+    return sources;
   }
 
   #tryToGive(source: Source, receivers: Iterable<number>): boolean {
