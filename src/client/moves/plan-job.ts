@@ -80,6 +80,7 @@ export async function planJob(
   space.rejectIfShort(plan.shortages);
   const { moves, targets, receivers, copiedReplicas, copiedBytes } = await inTurns(firstMoves(cluster, plan));
   const movesLeftOut = plan.changed.length - moves.length;
+  const decommissionedIds = described.filter((broker) => broker.decommissioned).map(({ brokerId }) => brokerId);
   const notes = [
     ...unusedBrokerNotes(brokers, roles),
     ...sizeNotes(cluster),
@@ -99,7 +100,7 @@ export async function planJob(
     copiedReplicas,
     copiedBytes: cluster.unsized > 0 && cluster.unsized === layout.size ? null : copiedBytes,
     brokers: await inTurns(brokerChanges(layout, described, targets)),
-    worstTopic: await inTurns(worstTopics(cluster, roles, targets)),
+    worstTopic: await inTurns(worstTopics(cluster, roles, targets, [...leaving, ...decommissionedIds])),
     notes,
   };
 }

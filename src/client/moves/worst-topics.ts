@@ -19,11 +19,15 @@ export interface WorstTopics {
   readonly after: TopicSpread | null;
 }
 
-/** `targets`: the new replicas of the partitions that change, by their index in the layout. */
+/**
+ * `targets`: the new replicas of the partitions that change, by their index in the layout. `leavingIds`: brokers that
+ * do not count afterwards, even if they keep a replica that cannot move.
+ */
 export function* worstTopics(
   cluster: ClusterLayout,
   brokers: readonly PlanBroker[],
   targets: ReadonlyMap<number, readonly number[]>,
+  leavingIds: readonly number[],
 ): Steps<WorstTopics> {
   const { layout } = cluster;
   const ids = new Set([...layout.brokerIds, ...brokers.map(({ brokerId }) => brokerId)]);
@@ -40,7 +44,9 @@ export function* worstTopics(
       if (slots[slot] !== EMPTY) isUsed[slots[slot] as number] = 1;
     }
   });
-  const used = [...numbers.values()].filter((number) => isUsed[number] === 1);
+  const used = [...numbers].flatMap(([id, number]) =>
+    isUsed[number] === 1 && !leavingIds.includes(id) ? [number] : [],
+  );
   const moved = { brokerAt: (slot: number): number => slots[slot] as number };
   return { before, after: yield* worstTopic(cluster, moved, ids.size, new Set([...open, ...used])) };
 }

@@ -98,6 +98,17 @@ describe('the advice leads to a healthy cluster', () => {
   });
 });
 
+test('the least even topic afterwards leaves out a broker that leaves but keeps a lost partition', async () => {
+  const cluster = new RepairCluster(4, 4);
+  cluster.create('orders', [1, 3], [2, 3], [4, 3]);
+  cluster.create('scratch', [3], [1], [2], [4]);
+  cluster.kill(3);
+  const even = 'Least even topic afterwards: orders, with 1 preferred leader and 2 replicas per broker.';
+  expect((await cluster.run('cluster remove-node 3')).err).toContain(even);
+  cluster.start(5);
+  expect((await cluster.run('brokers decommission 5 --dry-run')).out).toContain(even);
+});
+
 describe('partitions give-up', () => {
   const isWhole = ({
     replicas,
