@@ -13,6 +13,7 @@ import { type BrokerMinimum, MIN_INSYNC_REPLICAS } from '../metadata/min-isr.ts'
 import type { BrokerDescription, Query } from '../schema/commands/commands.ts';
 import { queryOptionsOf } from '../schema/commands/query.ts';
 import type { Admin } from './admin.ts';
+import type { ConfigsOf } from './health/internal-topics.ts';
 import { type FindDefaults, findDefaults, findMinimums, type RequestReports } from './minimums/find-minimums.ts';
 import type { SizesOf } from './moves/cluster-layout.ts';
 import type { DisksOf } from './moves/cluster-space.ts';
@@ -54,6 +55,10 @@ export function requestConfigs(
   query: ConfigQuery,
 ): Promise<readonly ConfigReport[] | string> {
   return request(io, options, brokers, 'DescribeConfigs', 'configs', query);
+}
+
+export function configRequests(io: BrokerClientAccess, options: BrokerQueryOptions): ConfigsOf {
+  return (brokers, query) => requestConfigs(io, options, brokers, query);
 }
 
 /** Requests the sizes of replicas from the brokers that are active at the first call. */

@@ -1,7 +1,7 @@
 /** What all commands that move replicas do: plan, check, confirm, start the job, and follow it. */
 
 import type { Admin } from '../../client/admin.ts';
-import { defaultsRequests, diskRequests, sizeRequests } from '../../client/broker-requests.ts';
+import { configRequests, defaultsRequests, diskRequests, sizeRequests } from '../../client/broker-requests.ts';
 import type { JobPlan, JobRequest } from '../../client/moves/plan-job.ts';
 import {
   confirmationOf,
@@ -69,6 +69,7 @@ export function jobSources(context: CliContext, admin: Admin, options: JobOption
     admin,
     sizesOf: sizeRequests(io, admin, options),
     disksOf: diskRequests(io, admin, options),
+    configsOf: configRequests(io, options),
     meter: meterOf(context, options),
     findDefaults: defaultsRequests(io, admin, options),
   };

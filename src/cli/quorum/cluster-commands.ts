@@ -2,6 +2,7 @@
  * `quorate cluster …`. `health` commits a no-op record through the quorum, as any change would be, and lists all
  * problems. Exit code 0: healthy, 10: not healthy, 3: no controller can be reached.
  */
+import { configRequests } from '../../client/broker-requests.ts';
 import { findHealth, proposed } from '../../client/health/find-health.ts';
 import {
   evaluateHealth,
@@ -45,7 +46,7 @@ async function health(context: CliContext, given: OptionsOf<[typeof WAIT]>): Pro
   const check = (): Promise<HealthFindings> =>
     withAdmin(io, options, async (admin, bootstrap) => {
       const survey = await surveyControllers(admin, bootstrap);
-      return findHealth(admin, survey, () => proposed(admin, () => io.monotonicMs()));
+      return findHealth(admin, survey, () => proposed(admin, () => io.monotonicMs()), configRequests(io, options));
     });
   const findings = await repeatCheck(
     io,

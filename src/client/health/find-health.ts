@@ -1,15 +1,28 @@
 /** Collects the facts about a cluster's health. Commits a no-op record, like any other change. */
 import { succeeded } from '../../base/error.ts';
+import { brokerKindOf } from '../../metadata/brokers.ts';
 import type { BrokerDescription, CheckHealthReply } from '../../schema/commands/commands.ts';
+import { withMarks } from '../moves/marked-brokers.ts';
 import type { HealthAdmin } from './health-admin.ts';
 import type { HealthFindings, Proposal } from './health-verdict.ts';
+import {
+  brokersForNewTopics,
+  type ConfigsOf,
+  DEFAULT_INTERNAL_FACTOR,
+  internalTopicWarnings,
+} from './internal-topics.ts';
 import { orWhy, refusedCaller, type Survey } from './survey.ts';
 
 /** Commits a record and returns the result. */
 export type Propose = () => Promise<NonNullable<Proposal>>;
 
-/** All other requests are sent through `admin`. */
-export async function findHealth(admin: HealthAdmin, survey: Survey, propose: Propose): Promise<HealthFindings> {
+/** All other requests are sent through `admin`. Without `configsOf`, no broker is asked. */
+export async function findHealth(
+  admin: HealthAdmin,
+  survey: Survey,
+  propose: Propose,
+  configsOf?: ConfigsOf,
+): Promise<HealthFindings> {
   const { controllers } = survey;
   const queried = controllers.filter(({ status }) => typeof status !== 'string' && !status.followsKafka);
   const statuses = await Promise.all(
@@ -29,7 +42,28 @@ export async function findHealth(admin: HealthAdmin, survey: Survey, propose: Pr
   const needsJobs = !survey.quorum.ledByKafka && mayNeedRepair(brokers, result.counts);
   // Jobs only add remarks. A controller that cannot describe them changes no verdict.
   const jobs = needsJobs ? await orWhy(() => admin.execute({ kind: 'DescribeMoveJobs' })) : undefined;
-  return { controllers, quorum, proposal, brokers, histories, ...(typeof jobs === 'object' && { jobs }) };
+  const canAsk = configsOf !== undefined && typeof brokers !== 'string' && !survey.quorum.ledByKafka;
+  const internalTopics = canAsk ? await orWhy(() => checkInternalTopics(admin, brokers, configsOf)) : undefined;
+  return {
+    controllers,
+    quorum,
+    proposal,
+    brokers,
+    histories,
+    ...(typeof jobs === 'object' && { jobs }),
+    ...(typeof internalTopics === 'object' && { internalTopics }),
+  };
+}
+
+/** It asks only the brokers of a small cluster, so that the usual check needs nothing but the controllers. */
+async function checkInternalTopics(
+  admin: HealthAdmin,
+  brokers: readonly BrokerDescription[],
+  configsOf: ConfigsOf,
+): Promise<readonly string[]> {
+  if (!brokers.some((broker) => brokerKindOf(broker) === 'kafka')) return [];
+  const usable = brokersForNewTopics(await withMarks(admin, brokers, {}));
+  return usable.length < DEFAULT_INTERNAL_FACTOR ? internalTopicWarnings(admin, usable, configsOf) : [];
 }
 
 function mayNeedRepair(brokers: readonly BrokerDescription[] | string, counts: CheckHealthReply): boolean {

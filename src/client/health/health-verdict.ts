@@ -42,6 +42,8 @@ export interface HealthFindings {
   readonly histories: readonly ElectionHistory[];
   /** Left out unless a broker is fenced or a log directory has failed. */
   readonly jobs?: DescribeMoveJobsReply;
+  /** Why the brokers cannot create the topics that they need themselves. */
+  readonly internalTopics?: readonly string[];
 }
 
 /**

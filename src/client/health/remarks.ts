@@ -18,7 +18,8 @@ export const RECENT_MS: number = 10 * 60_000;
 /** Clocks are mentioned if they differ by more than this. The responses that are compared may be some seconds apart. */
 const SKEW_MS = 30_000;
 
-export function remarksOn({ controllers, quorum, proposal, brokers, histories, jobs }: HealthFindings): string[] {
+export function remarksOn(findings: HealthFindings): string[] {
+  const { controllers, quorum, proposal, brokers, histories, jobs, internalTopics = [] } = findings;
   const remarks: string[] = [];
   const states = typeof quorum === 'string' ? [] : voterStates(quorum);
   const silent = new Set(states.filter(({ state }) => state === 'silent').map(({ id }) => id));
@@ -47,6 +48,7 @@ export function remarksOn({ controllers, quorum, proposal, brokers, histories, j
   const canRepair = typeof quorum !== 'string' && !quorum.ledByKafka && proposal !== null && 'counts' in proposal;
   return [
     ...(canRepair ? repairRemarks(known, proposal.counts, jobs) : []),
+    ...internalTopics,
     ...recoveryRemarks(known),
     ...remarks,
     ...spaceRemarks(known),

@@ -4,9 +4,11 @@ import { counted } from '../../base/text/sentences.ts';
 import { hasEnded } from '../../metadata/moves/move-tables.ts';
 import type { StartMoveJobCommand } from '../../schema/commands/commands.ts';
 import type { AdminClient } from '../admin-client.ts';
+import { brokersForNewTopics, type ConfigsOf, internalTopicWarnings } from '../health/internal-topics.ts';
 import type { FindDefaults } from '../minimums/find-minimums.ts';
 import type { SizesOf } from './cluster-layout.ts';
 import type { DisksOf } from './cluster-space.ts';
+import { markedBrokers } from './marked-brokers.ts';
 import { plannedThrottleNotes } from './other-throttles.ts';
 import { type JobPlan, type JobRequest, planJob } from './plan-job.ts';
 import { findTopicMinimums, refusedWritesNotes, rejectIfBelowMinIsr } from './refused-writes.ts';
@@ -25,6 +27,7 @@ export interface JobSources {
   readonly admin: Admin;
   readonly sizesOf: SizesOf;
   readonly disksOf: DisksOf;
+  readonly configsOf: ConfigsOf;
   readonly meter: WriteMeter;
   readonly findDefaults: FindDefaults;
 }
@@ -60,9 +63,19 @@ export async function prepareJob(sources: JobSources, request: JobRequest, throt
     ...plan.notes,
     ...refusedWritesNotes(plan.moves, minimums),
     ...(await plannedThrottleNotes(admin, plan.moves, throttle)),
+    ...(request.type === 'DECOMMISSION' ? await internalTopicNotes(sources, request.brokerIds) : []),
     ...(raisesQuorateVersion ? [RAISES_VERSION] : []),
   ];
   return { plan: { ...plan, notes }, command, lastJobId };
+}
+
+/** A topic that exists stops a plan that leaves too few brokers. One that does not exist yet would fail only later. */
+async function internalTopicNotes(
+  { admin, configsOf }: JobSources,
+  leaving: readonly number[],
+): Promise<readonly string[]> {
+  const staying = (await markedBrokers(admin, null)).filter(({ brokerId }) => !leaving.includes(brokerId));
+  return internalTopicWarnings(admin, brokersForNewTopics(staying), configsOf);
 }
 
 /** Returns the job's id. If a fail-over swallows the reply, the list of jobs shows whether the job has started. */

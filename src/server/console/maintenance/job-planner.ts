@@ -91,6 +91,8 @@ export class JobPlanner {
         admin: { execute: (each) => (LARGE_QUERIES.includes(each.kind) ? client.executeHere(each) : execute(each)) },
         sizesOf: this.#kafka.sizesOf(session),
         disksOf: this.#kafka.disksOf(session),
+        configsOf: async (_, { resources: [resource] }) =>
+          (resource && (await this.#kafka.configs(resource, session))) ?? [],
         meter: METER,
         findDefaults: (topic) => this.#findDefaults(topic, context),
       };
