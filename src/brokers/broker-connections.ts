@@ -19,7 +19,9 @@ const TIMEOUT_MS = 3_000;
 /** The connection to one broker. */
 export class BrokerConnection {
   readonly brokerId: number;
-  readonly #address: string;
+  readonly #addresses: readonly string[];
+  /** The one that was tried last. */
+  #address: string;
   /** One for each user to try. */
   readonly #attempts: readonly ChannelTls[];
   readonly #ended = new AbortController();
@@ -28,6 +30,7 @@ export class BrokerConnection {
   constructor(broker: BrokerAddress, attempts: readonly ChannelTls[]) {
     this.brokerId = broker.id;
     this.#address = addressText(broker);
+    this.#addresses = [broker, ...(broker.others ?? [])].map(addressText);
     this.#attempts = attempts;
   }
 
@@ -49,12 +52,16 @@ export class BrokerConnection {
 
   async #open(): Promise<OutgoingConnection> {
     let rejection: unknown;
-    for (const security of this.#attempts) {
-      try {
-        return await this.#withTimeout(OutgoingConnection.open(security, this.#address, CLIENT_ID, this.#ended.signal));
-      } catch (thrown) {
-        if (!isLoginFailure(thrown)) throw thrown;
-        rejection = thrown;
+    for (const address of this.#addresses) {
+      this.#address = address;
+      for (const security of this.#attempts) {
+        try {
+          return await this.#withTimeout(OutgoingConnection.open(security, address, CLIENT_ID, this.#ended.signal));
+        } catch (thrown) {
+          // If a further listener cannot be reached, the rejection at the first one says more.
+          if (!isLoginFailure(thrown) && address === this.#addresses[0]) throw thrown;
+          if (isLoginFailure(thrown)) rejection = thrown;
+        }
       }
     }
     throw rejection;

@@ -5,6 +5,8 @@ import type { Address } from '../config/address.ts';
 
 export interface BrokerAddress extends Address {
   readonly id: number;
+  /** Its other listeners with the same protocol. Each has its own mechanisms and users, so they are tried in turn. */
+  readonly others?: readonly Address[];
 }
 
 export interface BrokerLogin {

@@ -14,7 +14,7 @@ type Broker = Pick<BrokerRegistration, 'brokerId' | 'listeners'>;
 
 /** The certificate and the user of a client. */
 export interface Credentials extends KafkaClient {
-  /** The name of the listener to use. If left out, it is the first one with the protocol of these credentials. */
+  /** The name of the listener to use. If left out, it is the first one that accepts these credentials. */
   readonly listener?: string;
   /** Default true. */
   readonly checksHostName?: boolean;
@@ -29,12 +29,13 @@ export function loginWith({ brokerId: id, listeners }: Broker, credentials: Cred
   const { tls, sasl, listener: wanted, checksHostName = true } = credentials;
   const transport = tls === null ? 'PLAINTEXT' : 'SSL';
   const protocol: SecurityProtocol = sasl === null ? transport : `SASL_${transport}`;
-  const listener = listeners.find(
+  const [listener, ...rest] = listeners.filter(
     ({ name, securityProtocol }) => securityProtocol === protocol && name === (wanted ?? name),
   );
   if (listener === undefined) return null;
+  const others = sasl === null ? [] : rest.map(({ host, port }) => ({ host, port }));
   return {
-    brokers: [{ id, host: listener.host, port: listener.port }],
+    brokers: [{ id, host: listener.host, port: listener.port, ...(others.length === 0 ? {} : { others }) }],
     tls: tls === null ? null : { context: readTlsFiles(tls, Date.now()).context, checksHostName },
     users: sasl === null ? [] : [sasl],
   };

@@ -1,6 +1,6 @@
 /** Asks Kafka's brokers for what the controllers do not know, with the user's own login. */
 
-import { messageOf, QuorateError, succeeded } from '../base/error.ts';
+import { caught, messageOf, QuorateError, succeeded } from '../base/error.ts';
 import type { BrokerLogin } from '../brokers/broker-login.ts';
 import type { BrokerQueries, BrokerQuery, QueryArguments, QueryResult } from '../brokers/broker-queries.ts';
 import type { Credentials } from '../brokers/choose-login.ts';
@@ -94,7 +94,7 @@ async function request<K extends BrokerQuery>(
   if (serving.length === 0) return brokers.length === 1 ? 'the broker is fenced' : 'no broker is active';
   try {
     const login = await chooseLogin(options, serving);
-    if (login === null) return 'the brokers need a login: give a client file with --broker-command-config';
+    if (typeof login === 'string') return login;
     return await (await io.openBrokers()).ask(login, query, asked);
   } catch (thrown) {
     if (!(thrown instanceof QuorateError)) throw thrown;
@@ -132,12 +132,12 @@ function minimumReports(io: BrokerClientAccess, options: BrokerQueryOptions): Re
 
 /**
  * Chooses the first login that the brokers have a listener for: the user's client file, the brokers' login in the
- * node's file, or none.
+ * node's file, or none. A text: why there is none.
  */
 async function chooseLogin(
   options: BrokerQueryOptions,
   brokers: readonly BrokerDescription[],
-): Promise<BrokerLogin | null> {
+): Promise<BrokerLogin | string> {
   const [{ readKafkaClient }, { loadInterBrokerLogin }, { loginWith, NO_CREDENTIALS }] = await Promise.all([
     import('../config/kafka/kafka-client.ts'),
     import('../config/kafka/kafka-broker-login.ts'),
@@ -145,18 +145,21 @@ async function chooseLogin(
   ]);
   const file = options.brokerCommandConfig ?? options.commandConfig;
   const ofNode = options.config ?? (await defaultConfiguration(options));
-  const candidates: readonly (() => Credentials | null)[] = [
+  const candidates: readonly (() => Credentials | QuorateError | null)[] = [
     () => (file === undefined ? null : readKafkaClient(file, thisMachine.environment)),
-    () => (ofNode === null ? null : loadInterBrokerLogin(ofNode)),
+    () => (ofNode === null ? null : caught(() => loadInterBrokerLogin(ofNode))),
     () => NO_CREDENTIALS,
   ];
+  let problem = 'the brokers need a login: give a client file with --broker-command-config';
   for (const read of candidates) {
     const credentials = read();
-    const logins = credentials === null ? [] : brokers.flatMap((broker) => loginWith(broker, credentials) ?? []);
+    if (credentials instanceof QuorateError) problem += ` (${credentials.message})`;
+    if (credentials === null || credentials instanceof QuorateError) continue;
+    const logins = brokers.flatMap((broker) => loginWith(broker, credentials) ?? []);
     const [first] = logins;
     if (first !== undefined) return { ...first, brokers: logins.flatMap((login) => login.brokers) };
   }
-  return null;
+  return problem;
 }
 
 /**

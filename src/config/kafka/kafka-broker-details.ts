@@ -9,6 +9,7 @@ import { ENVIRONMENT } from '../environment/environment-source.ts';
 import { type HostEnvironment, workingDirectoryOf } from '../host-environment.ts';
 import { readConfigFile } from '../load-config.ts';
 import {
+  missingLoginWarning,
   type ReplicaListener,
   readListenerLogin,
   readListenerStores,
@@ -37,6 +38,8 @@ export interface BrokerDetails {
   readonly stores: readonly { readonly listener: string; readonly files: CertificateFiles }[];
   /** The listener that brokers use for each other. */
   readonly replicaListener: ReplicaListener | null;
+  /** Why Quorate cannot log in to the brokers with this file; null: it can, or the brokers use passwords. */
+  readonly loginWarning: string | null;
   /** How it connects to the controllers. Throws INVALID_ARGUMENT if Quorate cannot do the same. */
   controllerLogin(): KafkaClient;
   /** A message with the place of a key in the configuration; `key` null: with the name of the file. */
@@ -57,6 +60,7 @@ export function loadBrokerDetails(name: string, nodeId: number, host: HostEnviro
     http: parseAddress(file.value(HTTP_KEY) ?? ''),
     stores: readAllStores(file, base),
     replicaListener: readReplicaListener(openKafkaFile(input, host), base),
+    loginWarning: missingLoginWarning(openKafkaFile(input, host)),
     controllerLogin() {
       const own = openKafkaFile(input, host);
       const [listener = ''] = own.controllerListeners;

@@ -1,7 +1,7 @@
 /** Reads from a Kafka server's .properties file how its broker connects to other brokers and to controllers. */
 import { isSaslMechanism, SASL_MECHANISMS, type SaslUser } from '../../base/sasl.ts';
 import type { CertificateFiles } from '../config.ts';
-import { configError } from '../config-problem.ts';
+import { configError, problem, problemLines } from '../config-problem.ts';
 import { ENVIRONMENT } from '../environment/environment-source.ts';
 import { type HostEnvironment, thisMachine, workingDirectoryOf } from '../host-environment.ts';
 import { withPaths } from '../listeners.ts';
@@ -9,7 +9,16 @@ import { isKafkaFile, readConfigFile } from '../load-config.ts';
 import type { KafkaClient } from './kafka-client.ts';
 import type { KafkaFile } from './kafka-file.ts';
 import { openKafkaFile } from './kafka-input.ts';
-import { mechanismText, readLogins, requireUser, serverSections } from './kafka-logins.ts';
+import { brokerItems, listenerName } from './kafka-listeners.ts';
+import {
+  jaasKey,
+  loginUser,
+  mechanismsKey,
+  mechanismText,
+  readLogins,
+  requireUser,
+  serverSections,
+} from './kafka-logins.ts';
 import { readHostCheck, readStores } from './kafka-stores.ts';
 
 const LISTENER_KEY = 'inter.broker.listener.name';
@@ -17,7 +26,7 @@ const PROTOCOL_KEY = 'security.inter.broker.protocol';
 const MECHANISM_KEY = 'sasl.mechanism.inter.broker.protocol';
 
 export interface InterBrokerLogin extends KafkaClient {
-  /** The name of the listener that brokers use for each other. */
+  /** The listener that brokers use for each other. If that needs OAuth or Kerberos, one that has a password. */
   readonly listener: string;
   /** False if the file turns off the check of host names in certificates. */
   readonly checksHostName: boolean;
@@ -40,9 +49,54 @@ export function readInterBrokerLogin(
   const file = openKafkaFile({ name, text, bytes }, host);
   const listener = interBrokerListener(file);
   if (listener === null) return null;
-  const login = { listener, ...readListenerLogin(file, listener, MECHANISM_KEY, workingDirectoryOf(host)) };
+  const base = workingDirectoryOf(host);
+  const login = needsJava(file, listener)
+    ? otherLogin(file, listener, base)
+    : { listener, ...readListenerLogin(file, listener, MECHANISM_KEY, base) };
   if (file.problems.length > 0) throw configError(file.source(), file.problems);
   return login;
+}
+
+/** Why the file has no login for Quorate, if brokers use OAuth or Kerberos among each other; null: it has one. */
+export function missingLoginWarning(file: KafkaFile): string | null {
+  const listener = interBrokerListener(file);
+  if (listener === null || !needsJava(file, listener) || findUser(file, listener) !== null) return null;
+  const effect = "The controller may not learn the brokers' disk space, log ends and min.insync.replicas";
+  return problemLines(file.source(), [problem([MECHANISM_KEY], `${noLoginText(file)}. ${effect}`)]).join('');
+}
+
+/** Whether brokers log in to each other by a mechanism that Quorate lacks. */
+function needsJava(file: KafkaFile, listener: string): boolean {
+  return protocolOf(file, listener).startsWith('SASL') && !isSaslMechanism(file.value(MECHANISM_KEY) ?? '');
+}
+
+function noLoginText(file: KafkaFile): string {
+  const way = `enable one of ${SASL_MECHANISMS.join(', ')} on a listener of the brokers, with username and password in its sasl.jaas.config`;
+  return `${mechanismText(file.value(MECHANISM_KEY))}, with which Quorate cannot log in to the brokers; ${way}`;
+}
+
+/** Returns null after reporting a problem. */
+function otherLogin(file: KafkaFile, first: string, base: string): InterBrokerLogin | null {
+  const found = findUser(file, first);
+  if (found !== null) return { ...found, ...readTransport(file, found.listener, base) };
+  file.refuse(MECHANISM_KEY, noLoginText(file));
+  return null;
+}
+
+/** The first user with a password in the login modules of the broker's listeners, beginning with `first`. */
+function findUser(file: KafkaFile, first: string): { readonly listener: string; readonly sasl: SaslUser } | null {
+  const listeners = [first, ...brokerItems(file, 'listeners').map(listenerName)];
+  for (const listener of listeners.filter((name) => protocolOf(file, name).startsWith('SASL'))) {
+    for (const mechanism of file.list(mechanismsKey(file, listener)).filter(isSaslMechanism)) {
+      const problems = file.problems.length;
+      const logins = readLogins(file, jaasKey(listener, mechanism), serverSections(listener));
+      // An entry that only the broker can read is not an error.
+      file.problems.length = problems;
+      const user = logins === null ? null : loginUser(logins);
+      if (user !== null) return { listener, sasl: { mechanism, ...user } };
+    }
+  }
+  return null;
 }
 
 /** The listener that brokers use for each other. */
@@ -83,8 +137,18 @@ export function readListenerLogin(
   base: string,
 ): Omit<InterBrokerLogin, 'listener'> {
   return {
-    tls: readListenerStores(file, listener, base),
+    ...readTransport(file, listener, base),
     sasl: protocolOf(file, listener).startsWith('SASL') ? readUser(file, listener, mechanismKey) : null,
+  };
+}
+
+function readTransport(
+  file: KafkaFile,
+  listener: string,
+  base: string,
+): Pick<InterBrokerLogin, 'tls' | 'checksHostName'> {
+  return {
+    tls: readListenerStores(file, listener, base),
     checksHostName: readHostCheck(file, prefixOf(listener)).checkHostName,
   };
 }
@@ -112,7 +176,7 @@ function readUser(file: KafkaFile, listener: string, mechanismKey: string): Sasl
     file.refuse(mechanismKey, `${mechanismText(mechanism)}; Quorate can log in with ${SASL_MECHANISMS.join(', ')}`);
     return null;
   }
-  const key = `${prefixOf(listener)}${mechanism.toLowerCase()}.sasl.jaas.config`;
+  const key = jaasKey(listener, mechanism);
   const logins = readLogins(file, key, serverSections(listener));
   const user = logins === null ? null : requireUser(file, key, logins);
   return user === null ? null : { mechanism, ...user };

@@ -65,7 +65,8 @@ function user(file: KafkaFile): SaslUser | null {
     !file.isSet('sasl.mechanism') && file.isSet('sasl.mechanisms') ? 'sasl.mechanisms' : 'sasl.mechanism';
   const mechanism = file.value(mechanismKey);
   if (mechanism === null || !isSaslMechanism(mechanism)) {
-    file.refuse(mechanismKey, `${mechanismText(mechanism)}; allowed: ${SASL_MECHANISMS.join(', ')}`);
+    const way = "Quorate's commands cannot log in by OAuth or Kerberos: see docs/security.md";
+    file.refuse(mechanismKey, `${mechanismText(mechanism)}; allowed: ${SASL_MECHANISMS.join(', ')} (${way})`);
     return null;
   }
   const key = 'sasl.jaas.config';

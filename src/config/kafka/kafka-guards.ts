@@ -3,6 +3,7 @@
  * class. If the key were ignored, the controller would start without the protection. So the operator has to write
  * something else, or to name the key in `quorate.ignored.keys`.
  */
+import { isSaslMechanism } from '../../base/sasl.ts';
 import { shown } from '../config-problem.ts';
 import type { KafkaFile } from './kafka-file.ts';
 import { AUTHORIZER_KEY, IGNORED_KEYS_KEY } from './kafka-keys.ts';
@@ -27,6 +28,13 @@ interface Guard {
 const POLICY =
   'rules of Quorate, by variables such as QUORATE_POLICIES_MIN_REPLICATION_FACTOR (policies in docs/settings.md)';
 
+/** These check only the tokens of OAUTHBEARER, which a controller never accepts. */
+const TOKEN_HANDLERS = [
+  'org.apache.kafka.common.security.oauthbearer.OAuthBearerValidatorCallbackHandler',
+  'org.apache.kafka.common.security.oauthbearer.secured.OAuthBearerValidatorCallbackHandler',
+  'io.strimzi.kafka.oauth.server.JaasServerOauthValidatorCallbackHandler',
+];
+
 const GUARDS: readonly Guard[] = [
   {
     key: AUTHORIZER_KEY,
@@ -45,7 +53,11 @@ const GUARDS: readonly Guard[] = [
     key: 'principal.builder.class',
     task: 'decides which principal a client is',
     instead: 'ssl.principal.mapping.rules',
-    known: ['org.apache.kafka.common.security.authenticator.DefaultKafkaPrincipalBuilder'],
+    known: [
+      'org.apache.kafka.common.security.authenticator.DefaultKafkaPrincipalBuilder',
+      // It extends Kafka's class. To the principal of a forwarded request it adds the token, as a tagged field.
+      'io.strimzi.kafka.oauth.server.OAuthKafkaPrincipalBuilder',
+    ],
     protocol: /SSL|SASL/,
   },
   {
@@ -81,7 +93,7 @@ const GUARDS: readonly Guard[] = [
     key: 'sasl.server.callback.handler.class',
     task: 'checks the passwords of clients',
     instead: 'users in sasl.jaas.config (PLAIN), or in the metadata (SCRAM, quorate users add)',
-    known: ['org.apache.kafka.common.security.plain.internals.PlainServerCallbackHandler'],
+    known: ['org.apache.kafka.common.security.plain.internals.PlainServerCallbackHandler', ...TOKEN_HANDLERS],
     protocol: /SASL/,
   },
 ];
@@ -94,7 +106,7 @@ export function refuseGuards(file: KafkaFile, protocols: ReadonlyMap<string, str
     const guard = GUARDS.find(
       (each) => bare === each.key || (ofListener !== undefined && bare.endsWith(`.${each.key}`)),
     );
-    if (guard === undefined) continue;
+    if (guard === undefined || isForOtherMechanism(bare, guard)) continue;
     // A listener that has its own value does not use the one for all listeners.
     const isOverridden = (name: string): boolean =>
       guard.protocol !== undefined && file.has(`listener.name.${name}.${key}`);
@@ -110,6 +122,12 @@ export function refuseGuards(file: KafkaFile, protocols: ReadonlyMap<string, str
       `is ${shown(name)}, which ${guard.task}, but ${guard.why ?? 'Quorate runs no Java'}; allowed: ${guard.instead}, or ${way}`,
     );
   }
+}
+
+/** A controller rejects every login by such a mechanism, so there is nothing to protect. */
+function isForOtherMechanism(key: string, guard: Guard): boolean {
+  const mechanism = key.slice(0, -guard.key.length - 1);
+  return guard.key.startsWith('sasl.') && mechanism !== '' && !isSaslMechanism(mechanism.toUpperCase());
 }
 
 function isKnown(value: string, { known }: Guard): boolean {

@@ -24,6 +24,10 @@ const JAVA_OPTIONS = [
   'KAFKA_OPTS',
 ];
 
+/** The options that Quorate reads. Others, such as `keyTab`, may use properties that only Java knows. */
+const USED_OPTION = /^(username|password|tokenauth|user_.+)$/s;
+const ENABLED = 'sasl.enabled.mechanisms';
+
 export interface Logins {
   /** Empty: neither the key nor a JAAS file has any. */
   readonly modules: readonly LoginModule[];
@@ -34,6 +38,17 @@ export interface Logins {
 /** What a key says about the mechanism of a login, for the message that rejects it. */
 export function mechanismText(mechanism: string | null): string {
   return mechanism === null ? 'is not given, which means GSSAPI' : `is ${shown(mechanism)}`;
+}
+
+/** The key that lists the mechanisms of a listener: its own, or else the one for all listeners. */
+export function mechanismsKey(file: KafkaFile, listener: string): string {
+  const own = `listener.name.${listener.toLowerCase()}.${ENABLED}`;
+  return file.value(own) === null ? ENABLED : own;
+}
+
+/** The key that has the login module of a listener for a mechanism. */
+export function jaasKey(listener: string, mechanism: string): string {
+  return `listener.name.${listener.toLowerCase()}.${mechanism.toLowerCase()}.sasl.jaas.config`;
 }
 
 /** The sections of a JAAS file that count for a listener. */
@@ -92,7 +107,7 @@ function fromJaasFile(properties: ReadonlyMap<string, string>, wanted: readonly 
   for (const { name, options } of sections.get(section) ?? []) {
     const expanded = new Map<string, string>();
     for (const [option, value] of options) {
-      const filled = expand(value, properties);
+      const filled = USED_OPTION.test(option) ? expand(value, properties) : value;
       if (filled === null)
         return `${theFile} uses a system property in ${option} that is not set with -D in KAFKA_OPTS`;
       expanded.set(option, filled);

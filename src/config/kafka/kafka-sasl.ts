@@ -9,10 +9,20 @@ import {
 import type { SaslConfig } from '../config.ts';
 import { shown } from '../config-problem.ts';
 import type { KafkaFile } from './kafka-file.ts';
-import { type Logins, loginUser, OR_JAAS_FILE, readLogins, serverSections } from './kafka-logins.ts';
+import {
+  jaasKey,
+  type Logins,
+  loginUser,
+  mechanismsKey,
+  mechanismText,
+  OR_JAAS_FILE,
+  readLogins,
+  serverSections,
+} from './kafka-logins.ts';
 
 const ENABLED = 'sasl.enabled.mechanisms';
 const AMONG_CONTROLLERS = 'sasl.mechanism.controller.protocol';
+const SEE_DOCS = "only the brokers' listeners can use OAuth and Kerberos: see docs/security.md";
 const MODULES = {
   PLAIN: 'org.apache.kafka.common.security.plain.PlainLoginModule',
   SCRAM: 'org.apache.kafka.common.security.scram.ScramLoginModule',
@@ -20,13 +30,12 @@ const MODULES = {
 
 /** `as`: the listener's name in the configuration. Returns null if the settings are invalid. */
 export function readSasl(file: KafkaFile, name: string, as: string): SaslConfig | null {
-  const own = `listener.name.${name.toLowerCase()}.`;
-  const mechanisms = readMechanisms(file, file.value(own + ENABLED) === null ? ENABLED : own + ENABLED);
+  const mechanisms = readMechanisms(file, name);
   const at = `security.listeners.${as}.sasl`;
   const users: NamedPassword[] = [];
   const ways: SaslUser[] = [];
   for (const mechanism of mechanisms) {
-    const key = `${own}${mechanism.toLowerCase()}.sasl.jaas.config`;
+    const key = jaasKey(name, mechanism);
     const logins = readModules(file, key, name, mechanism);
     if (mechanism === 'PLAIN') file.setBy(`${at}.users`, key);
     if (logins === null) continue;
@@ -36,26 +45,40 @@ export function readSasl(file: KafkaFile, name: string, as: string): SaslConfig 
   }
   const wanted = file.value(AMONG_CONTROLLERS);
   const controller = ways.find(({ mechanism }) => mechanism === wanted) ?? ways[0] ?? null;
-  if (wanted !== null && ways.length > 0 && controller?.mechanism !== wanted) {
-    const why = `there are no username and password for it in ${own}${wanted.toLowerCase()}.sasl.jaas.config`;
+  if (mechanisms.length > 0 && needsJava(file, name, wanted)) {
+    file.refuse(AMONG_CONTROLLERS, `${mechanismText(wanted)}; allowed: ${mechanisms.join(', ')} (${SEE_DOCS})`);
+  } else if (wanted !== null && ways.length > 0 && controller?.mechanism !== wanted) {
+    const why = `there are no username and password for it in ${jaasKey(name, wanted)}`;
     file.refuse(AMONG_CONTROLLERS, `is ${shown(wanted)}, but ${why}`);
   }
-  const controllerKey = `${own}${(controller?.mechanism ?? 'PLAIN').toLowerCase()}.sasl.jaas.config`;
+  const controllerKey = jaasKey(name, controller?.mechanism ?? 'PLAIN');
   for (const part of ['', '.mechanism', '.name', '.password']) file.setBy(`${at}.controller${part}`, controllerKey);
   file.setBy(`${at}.mechanisms`, ENABLED);
   return mechanisms.length === 0 ? null : { mechanisms, controller, users };
 }
 
-function readMechanisms(file: KafkaFile, key: string): readonly SaslMechanism[] {
+/** Whether the nodes log in at this listener by a mechanism that only Kafka's controllers have. */
+function needsJava(file: KafkaFile, listener: string, wanted: string | null): boolean {
+  if (wanted !== null) return !isSaslMechanism(wanted);
+  const isUsedByBroker = file.isForBroker && listener === file.controllerListeners[0];
+  return isUsedByBroker && file.list(mechanismsKey(file, listener)).includes('GSSAPI');
+}
+
+function readMechanisms(file: KafkaFile, listener: string): readonly SaslMechanism[] {
+  const key = mechanismsKey(file, listener);
   const written = file.list(key);
   const known = written.filter(isSaslMechanism);
   const allowed = SASL_MECHANISMS.join(', ');
   if (known.length === 0) {
     const what = written.length === 0 ? 'is not given, which means GSSAPI' : `is ${shown(written.join(','))}`;
-    file.refuse(key, `${what}; allowed: ${allowed}`);
+    const where = key === ENABLED ? `, here or in listener.name.${listener.toLowerCase()}.${ENABLED}` : '';
+    file.refuse(key, `${what}; allowed: ${allowed}${where} (${SEE_DOCS})`);
   } else if (known.length < written.length) {
     const others = written.filter((name) => !isSaslMechanism(name));
-    file.warn(key, `${others.join(', ')} is ignored; the supported mechanisms are ${allowed}`);
+    file.warn(
+      key,
+      `${others.join(', ')} is ignored at the listener ${listener}, because controllers have only ${allowed}`,
+    );
   }
   return [...new Set(known)];
 }

@@ -11,7 +11,7 @@ import { checkDirectories } from './check-directories.ts';
 import { checkKafka } from './check-kafka.ts';
 import { checkListeners } from './check-listeners.ts';
 import { checkBrokerStores, checkControllerStores } from './check-stores.ts';
-import type { Finding } from './doctor-finding.ts';
+import { type Finding, warning } from './doctor-finding.ts';
 import { PURPOSES, type Purpose } from './purposes.ts';
 
 type CheckIo = Pick<Host, 'err' | 'wallMs'>;
@@ -22,6 +22,7 @@ export async function checkNode(io: CheckIo, node: ConfiguredNode, purpose: Purp
   const findings = [
     ...(controller === null ? [] : checkControllerStores(controller, io.wallMs())),
     ...(broker === null ? [] : checkBrokerStores(broker, io.wallMs())),
+    ...(controller !== null && broker?.loginWarning ? [warning('login', broker.loginWarning)] : []),
     ...checkDirectories(node, rules),
     ...(await checkListeners(node)),
     ...(broker === null ? [] : await checkKafka(io, broker, node.around.environment, rules)),

@@ -104,6 +104,20 @@ describe('configs describe --all', () => {
     expect(cluster.logins).toMatchObject([{ users: [{ name: 'alice' }] }]);
   });
 
+  test('uses a listener without a login if the brokers use Kerberos among each other', async () => {
+    const file = join(dir, 'server.properties');
+    const lines = [
+      'process.roles=controller',
+      'node.id=1',
+      'listeners=CONTROLLER://127.0.0.1:9093',
+      `log.dirs=${dir}`,
+      'security.inter.broker.protocol=SASL_PLAINTEXT',
+    ];
+    writeFileSync(file, lines.join('\n'));
+    await cluster.run(`configs describe --broker 1 --all -c ${file}`);
+    expect(cluster.logins).toMatchObject([{ users: [] }]);
+  });
+
   test('names the brokers if their files differ', async () => {
     cluster.settingsOf = (id) => ({ 'retention.ms': id === 3 ? '5' : '7' });
     const { err } = await cluster.run('configs describe --topic orders --all');

@@ -189,4 +189,11 @@ describe('principals', () => {
     bytes[1] = 1;
     expect(() => decodePrincipal(bytes)).toThrow('a principal: version 1 is not supported (byte 0 of 14)');
   });
+
+  it("reads a principal to which Strimzi's builder has added the token", () => {
+    // From OAuthKafkaPrincipalBuilder.serialize of strimzi-kafka-oauth 0.17.1.
+    const hex =
+      '0000055573657204626f620001bf046d7b226e223a22626f62222c227363223a5b5d2c2274223a22746f6b656e222c227374223a313030302c2265223a323030302c226a223a7b22737562223a22626f62222c22657870223a322c22696174223a317d2c2270223a6e756c6c2c227369223a313339323432353334367d';
+    expect(decodePrincipal(Buffer.from(hex, 'hex'))).toEqual({ type: 'User', name: 'bob', tokenAuthenticated: false });
+  });
 });
