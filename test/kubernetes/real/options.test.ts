@@ -1,5 +1,5 @@
 /** Installs the chart with each main option. Kubernetes must create its pods, and Quorate accept their settings. */
-import { existsSync } from 'node:fs';
+import { existsSync, mkdirSync, readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { ENVIRONMENT } from '../../../src/config/environment/environment-source.ts';
@@ -10,6 +10,7 @@ import { loadInterBrokerLogin } from '../../../src/config/kafka/kafka-broker-log
 import { readProperties } from '../../../src/config/kafka/properties-text.ts';
 import { configOfEnvironment, loadConfig, readConfigFile } from '../../../src/config/load-config.ts';
 import { checkNode } from '../../../src/node/checks/check-node.ts';
+import type { Finding } from '../../../src/node/checks/doctor-finding.ts';
 import { type ConfiguredNode, nodeOf } from '../../../src/node/configured-node.ts';
 import { freePorts } from '../../e2e/cluster.ts';
 import type { KubernetesObject, Texts } from '../objects.ts';
@@ -70,12 +71,8 @@ async function nodeIn(namespace: Namespace, { metadata, spec }: KubernetesObject
   return nodeOf({ file, around, warnings, config, broker }, null);
 }
 
-/** Makes the checks of `config validate`, which lets Kafka's own code read the broker's settings. */
-async function expectAccepted(node: ConfiguredNode): Promise<void> {
-  // A controller alone does not count the keys with which it logs in to brokers as used.
-  expect(node.warnings.filter((warning) => !/^KAFKA_INTER_BROKER_LISTENER_NAME: is not used/.test(warning))).toEqual(
-    [],
-  );
+/** Those of `config validate` too. They let Kafka's own code read the broker's settings. */
+async function checksOfStart(node: ConfiguredNode): Promise<readonly Finding[]> {
   // The checks bind the node's ports, and this machine may use the real ones.
   const [http = 0, ...ports] = await freePorts(2);
   const controller = node.controller && {
@@ -86,9 +83,17 @@ async function expectAccepted(node: ConfiguredNode): Promise<void> {
   const broker = node.broker && { ...node.broker, listeners: [], http: null };
   const around = { ...node.around, environment: { ...process.env, ...node.around.environment } };
   const local = { ...node, around, controller, broker } as ConfiguredNode;
-  const findings = await checkNode({ err: () => undefined, wallMs: Date.now }, local, 'formatAndStart');
+  return checkNode({ err: () => undefined, wallMs: Date.now }, local, 'formatAndStart');
+}
+
+async function expectAccepted(node: ConfiguredNode): Promise<void> {
+  // A controller alone does not count the keys with which it logs in to brokers as used.
+  expect(node.warnings.filter((warning) => !/^KAFKA_INTER_BROKER_LISTENER_NAME: is not used/.test(warning))).toEqual(
+    [],
+  );
+  const findings = await checksOfStart(node);
   expect(findings.filter(({ status }) => status !== 'ok')).toEqual([]);
-  if (broker !== null) expect(findings.map(({ check }) => check)).toContain('settings');
+  if (node.broker !== null) expect(findings.map(({ check }) => check)).toContain('settings');
 }
 
 function brokerSettings({ broker }: ConfiguredNode): Texts {
@@ -121,6 +126,7 @@ async function install(
 
 const settingsOf = ({ nodes }: Installed, name = 'node'): Texts => brokerSettings(nodes[name] as ConfiguredNode);
 const APART = { nodes: { replicas: 0 }, controllers: { replicas: 3 }, brokers: { replicas: 3 } };
+const OTHER_CLUSTER = 'b7gbKZSXTFmVmFBUUbJl0g';
 const SASL = { sasl: { secret: 'passwords', users: ['app'] } };
 
 test('the namespaces of these tests refuse a pod that is not restricted', async () => {
@@ -139,6 +145,18 @@ test("the defaults give three nodes whose rack is their machine's zone", async (
 test('a single node has one replica of everything', async () => {
   const installed = await install({ nodes: { replicas: 1 }, singleMachine: true, rackLabel: '' }, 1);
   expect(settingsOf(installed)).toMatchObject({ 'offsets.topic.replication.factor': '1', 'min.insync.replicas': '1' });
+});
+
+test("a broker's volume of another cluster fails the checks that come before any write", async () => {
+  const { nodes } = await install({ nodes: { replicas: 1, disks: 2 }, brokers: { replicas: 1, disks: 2 } }, 2);
+  for (const node of Object.values(nodes)) {
+    const dir = `${node.broker?.dirs[1]}`;
+    mkdirSync(dir);
+    writeFileSync(join(dir, 'meta.properties'), `version=1\ncluster.id=${OTHER_CLUSTER}\nnode.id=${node.nodeId}\n`);
+    const refusal = { status: 'problem', message: expect.stringContaining(OTHER_CLUSTER) };
+    expect(await checksOfStart(node)).toContainEqual(expect.objectContaining(refusal));
+    expect(readdirSync(dir)).toEqual(['meta.properties']);
+  }
 });
 
 test('controllers and brokers run apart', async () => {
