@@ -1,6 +1,6 @@
 /**
- * `npm run bench -- migration`: what a rolling migration from Kafka's controllers costs. docs/performance.md has the
- * method.
+ * `npm run bench -- migration`: what a rolling migration from Kafka's controllers costs, and the way back.
+ * docs/performance.md has the method.
  */
 import { kafkaProblem } from '../../src/node/broker/kafka-release.ts';
 import { Applications, type Outcome } from '../../test/kafka/real/applications.ts';
@@ -17,6 +17,7 @@ interface Round {
   /** The longest wait of the producer. */
   readonly restartMs: number;
   readonly migrationMs: number;
+  readonly handBackMs: number;
   readonly outcome: Outcome;
 }
 
@@ -38,6 +39,9 @@ export async function migration(note: Note): Promise<void> {
   note("rolling restart of Kafka: the producer's longest wait, median", withAll(restarts));
   note("rolling migration: the producer's longest wait, median", withAll(migrations));
   note('migration / restart', (quantile(migrations, 0.5) / quantile(restarts, 0.5)).toFixed(2), '≤ 2');
+  const handBacks = rounds.map(({ handBackMs }) => handBackMs);
+  note("rolling hand-back: the producer's longest wait, median", withAll(handBacks));
+  note('hand-back / restart', (quantile(handBacks, 0.5) / quantile(restarts, 0.5)).toFixed(2), '≤ 2');
   const counts = (['acknowledged', 'lost', 'failed'] as const).map((key) => sum(({ messages }) => messages[key]));
   note('messages: acknowledged / lost / failed', counts.join(' / '));
 
@@ -47,7 +51,7 @@ export async function migration(note: Note): Promise<void> {
   note(`${what} known to the broker`, ms(visibleMs), '≤ 5 s');
 }
 
-/** Restarts the nodes of a new cluster, and then adopts them. Both passes take the leader last, and wait alike. */
+/** Restarts the nodes of a new cluster, adopts them, and hands them back. All passes take the leader last. */
 async function restartAndMigrate(): Promise<Round> {
   const cluster = await MigratingCluster.start({ quorum: 'dynamic' });
   const steps = new RollingMigration(cluster);
@@ -55,11 +59,11 @@ async function restartAndMigrate(): Promise<Round> {
   try {
     const running = await Applications.start(cluster.brokers);
     applications = running;
-    const pass = async (start: (id: number) => Promise<void>): Promise<number> => {
+    const pass = async (start: (id: number) => Promise<void>, isBack = false): Promise<number> => {
       const leader = await running.untilBalanced();
       await running.longestWaitMs();
       for (const id of [...cluster.voterIds.filter((each) => each !== leader), leader]) {
-        await steps.untilMayStop(id);
+        await (isBack ? steps.untilMayHandBack(id) : steps.untilMayStop(id));
         await cluster.stop(id);
         await start(id);
       }
@@ -69,7 +73,11 @@ async function restartAndMigrate(): Promise<Round> {
     const restartMs = await pass((id) => cluster.startKafka(id));
     const migrationMs = await pass((id) => steps.adoptAndStart(id));
     await steps.untilMigrated();
-    return { restartMs, migrationMs, outcome: await running.verify() };
+    const handBackMs = await pass(async (id) => {
+      await steps.runHandBack(id);
+      await cluster.startKafka(id);
+    }, true);
+    return { restartMs, migrationMs, handBackMs, outcome: await running.verify() };
   } finally {
     applications?.stop();
     await cluster.destroy();

@@ -70,6 +70,9 @@ export const LOG_EVENTS = {
   'flush-stalled':
     'A flush took longer than `quorate.timers.flushBoundMs`. A leader then hands over leadership, if there are other voters.',
   'grpc-listening': 'The gRPC listener accepts connections at this address.',
+  'hand-back-failed': 'The node cannot become a stand-in: why. It tries again, and its broker keeps running.',
+  'hand-back-started':
+    "The controller has stopped for a rolling hand-back, and its log is converted: what Kafka's format could not hold.",
   'healing-waits':
     'Healing has found missing replicas or a new broker, and does not act yet, or lacks disk space: why. Logged once each time the reason changes.',
   'http-failed': 'A request to the HTTP listener failed because of a bug: path and stack.',

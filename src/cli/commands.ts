@@ -31,7 +31,7 @@ const COMMANDS: Readonly<Record<string, TopCommand>> = {
   },
   adopt: {
     isSingle: true,
-    what: "move a node from Kafka's own controller to Quorate's",
+    what: "move a node from Kafka's own controller to Quorate's, or back",
     load: async () => (await import('./migration/adopt-command.ts')).ADOPT_COMMAND,
   },
   controller: {

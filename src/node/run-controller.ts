@@ -6,23 +6,26 @@ import { QuorateError } from '../base/error.ts';
 import type { Log } from '../base/log.ts';
 import type { NodeConfig } from '../config/config.ts';
 import { hostEnvironmentOf } from '../config/host-environment.ts';
-import { loadKafkaBroker } from '../config/kafka/kafka-broker.ts';
+import { type KafkaBroker, loadKafkaBroker } from '../config/kafka/kafka-broker.ts';
 import { isFormatted } from '../directories/format-node.ts';
 import { BOOTSTRAP_CHECKPOINT } from '../engine/storage/layout.ts';
 import { settleConversion } from '../migration/adoption/adopt-node.ts';
-import { refuseKafkaMetadata } from '../migration/adoption/adopted-target.ts';
+import { refuseKafkaMetadata, type Target } from '../migration/adoption/adopted-target.ts';
 import { EarlyAdoptionWatch } from '../migration/adoption/early-adoption-watch.ts';
 import { earlyAdoptionProblem } from '../migration/adoption/kafka-quorum.ts';
 import { hasKeptKafkaLog, localLayout, type NodeLayout } from '../migration/adoption/node-layout.ts';
 import { isStandIn } from '../migration/adoption/stand-in-files.ts';
 import type { StandInOptions } from '../migration/stand-in/start-stand-in.ts';
+import type { PrepareHandBack } from '../schema/hand-back.ts';
 import type { NodeLogger } from '../server/runtime/logger.ts';
 import { ServiceManager } from '../server/runtime/service-manager.ts';
 import type { StartOptions } from '../server/runtime/start-controller.ts';
 import { CUT_OFF, RECONNECT } from './child-process.ts';
 import type { ConfigOptions } from './configured-node.ts';
+import { ExchangedController } from './exchanged-controller.ts';
 import type { NodeHost, RunningController } from './node-host.ts';
 import { type FirstStartOptions, prepareNode } from './prepare-node.ts';
+import { exchangeOf } from './rolling-hand-back.ts';
 import type { OwnBroker } from './watch/node-watch.ts';
 import { watchBesideController } from './watch/start-watch.ts';
 
@@ -44,6 +47,8 @@ export interface RunOptions {
   readonly exitWithParent?: boolean;
   /** The node's files decide whether it starts as a stand-in. */
   readonly layout: NodeLayout;
+  /** The node's broker; left out: none is started. */
+  readonly broker?: KafkaBroker;
   /** Called once the controller serves. The broker is stopped first, while the controller still responds to it. */
   startBroker?(node: {
     readonly logger: NodeLogger;
@@ -87,6 +92,26 @@ async function startUnlessInterrupted(
   }
 }
 
+/** Starts the controller or stand-in of a combined node, which takes part in a rolling hand-back. */
+async function startExchangeable(
+  io: NodeHost,
+  target: Target,
+  options: StartOptions,
+  asStandIn: Omit<StandInOptions, keyof StartOptions>,
+): Promise<RunningController | null> {
+  let controller: ExchangedController | null = null;
+  const prepareHandBack: PrepareHandBack = (request) => {
+    if (controller === null) throw new QuorateError('UNREACHABLE', 'it is starting');
+    return controller.prepareHandBack(request);
+  };
+  const start = (standIn: typeof asStandIn | null): Promise<RunningController | null> =>
+    startUnlessInterrupted(io, { ...options, prepareHandBack }, standIn);
+  const exchange = exchangeOf(io, target, options.logger, () => start({ ...asStandIn, isBrokerRunning: true }));
+  const first = await start(isStandIn(target.layout) ? asStandIn : null);
+  controller = first && new ExchangedController(first, exchange);
+  return controller;
+}
+
 /** Runs a controller that `prepareNode` has checked. Returns the exit code when it has stopped. */
 export async function runController(io: NodeHost, config: NodeConfig, options: RunOptions): Promise<number> {
   const { interrupted } = io;
@@ -100,9 +125,19 @@ export async function runController(io: NodeHost, config: NodeConfig, options: R
   const log: Log = (level, event, detail) => logger.log(level, event, detail);
   const manager = new ServiceManager(log);
   const onReady = options.startBroker === undefined ? () => manager.ready() : () => {};
-  const standIn = isStandIn(options.layout) ? { layout: options.layout, random: io.random, onReady } : null;
+  const asStandIn = { layout: options.layout, random: io.random, onReady };
+  const standIn = isStandIn(options.layout) ? asStandIn : null;
   if (standIn === null) settleConversion(options.layout);
-  const controller = await startUnlessInterrupted(io, { config, logger, interrupted, ...probes }, standIn);
+  const start = { config, logger, interrupted, ...probes };
+  const controller =
+    options.broker === undefined
+      ? await startUnlessInterrupted(io, start, standIn)
+      : await startExchangeable(
+          io,
+          { node: config, broker: options.broker, layout: options.layout, file: config.file },
+          start,
+          asStandIn,
+        );
   if (controller === null) return 0;
   if (standIn === null && hasKeptKafkaLog(options.layout)) adoption.start(() => controller.isReady());
   const onChange = (problem: string | null): void => manager.update(problem);

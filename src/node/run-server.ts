@@ -12,6 +12,7 @@ import { brokerHolder } from '../directories/broker-directories.ts';
 import { remove } from '../directories/file-tree.ts';
 import { readIdentity } from '../directories/format-node.ts';
 import { QUORUM_STATE } from '../engine/storage/layout.ts';
+import { targetOf } from '../migration/adoption/adopted-target.ts';
 import { ControllerPrograms } from '../migration/adoption/controller-programs.ts';
 import { prepareGuardedBroker, withOwnCopy } from '../migration/adoption/kafka-guard.ts';
 import { brokerCopyOf, localLayout, type NodeLayout } from '../migration/adoption/node-layout.ts';
@@ -28,6 +29,7 @@ import { chooseSocketShutdown } from './broker/socket-shutdown.ts';
 import type { ConfiguredNode, NodeBroker } from './configured-node.ts';
 import type { NodeHost, RunningController } from './node-host.ts';
 import { type FirstStartOptions, prepareNode } from './prepare-node.ts';
+import { finishExchange } from './rolling-hand-back.ts';
 import { runController } from './run-controller.ts';
 import { watchBroker } from './watch/start-watch.ts';
 
@@ -42,6 +44,7 @@ type BrokerProgram = Pick<SupervisorOptions, 'command' | 'sockets'>;
 /** Returns the exit code when the node has stopped. */
 export async function runServer(io: NodeHost, node: ConfiguredNode, options: FirstStartOptions): Promise<number> {
   if (node.broker !== null) await untilUnused(io, node.broker);
+  if (node.broker !== null && node.controller !== null) finishExchange(targetOf(node));
   await prepareNode(io, options, node);
   const program = async (): Promise<BrokerProgram> => {
     // The node must be able to end its broker while the disk of its own log hangs.
@@ -65,6 +68,7 @@ function runBoth(io: NodeHost, config: NodeConfig, broker: NodeBroker, program: 
   const alone = `To run only its controller until then, use \`quorate controller${configFlag(config.file)}\``;
   return runController(io, config, {
     layout,
+    broker,
     startBroker: ({ logger, controller, whyNoLeader, onChange }) => {
       const ownCopy = guarded ?? withOwnCopy(layout, broker, owner, random);
       const isAlone = brokerKnowsOnlyOwnNode(layout, controller.haveAllVotersJoined());

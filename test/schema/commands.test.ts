@@ -12,6 +12,7 @@ import {
   quorumDescription,
 } from '../../src/schema/descriptions.ts';
 import { followRequest } from '../../src/schema/follow-messages.ts';
+import { handBackProgress, handBackRequest } from '../../src/schema/hand-back.ts';
 import type { Message } from '../../src/schema/message.ts';
 import { changeVoters, describeQuorum, transferLeadership } from '../../src/schema/quorum-requests.ts';
 import { protoType } from './proto.ts';
@@ -30,6 +31,8 @@ const MESSAGES: readonly (readonly [string, Message<unknown>])[] = [
   ['DescribeElectionHistoryResponse', electionHistory as Message<unknown>],
   ['DescribeAuditLogRequest', auditFilter as Message<unknown>],
   ['DescribeAuditLogResponse', auditLogDescription as Message<unknown>],
+  ['PrepareHandBackRequest', handBackRequest as Message<unknown>],
+  ['PrepareHandBackResponse', handBackProgress as Message<unknown>],
   ['ChangeVotersRequest', changeVoters as Message<unknown>],
   ['TransferLeadershipRequest', transferLeadership as Message<unknown>],
   ['TransferLeadershipResponse', leadershipTransfer as Message<unknown>],

@@ -1,10 +1,12 @@
 /** `quorate adopt`: gives a node of Kafka's own controller to Quorate, or hands it back. Its broker keeps its data. */
 
+import { clientCredentials } from '../../client/credentials.ts';
 import { runningPid, targetOf } from '../../migration/adoption/adopted-target.ts';
 import { prepareAdoption } from '../../migration/adoption/prepare-adoption.ts';
 import { prepareHandBack } from '../../migration/adoption/prepare-hand-back.ts';
 import { requireStartable } from '../../node/checks/check-node.ts';
 import { type ConfiguredNode, readConfiguredNode } from '../../node/configured-node.ts';
+import { quorumEnding } from '../../node/rolling-hand-back.ts';
 import type { CliContext } from '../cli-context.ts';
 import type { CliIo } from '../cli-io.ts';
 import { type OptionsOf, runs } from '../command.ts';
@@ -19,10 +21,7 @@ import type { StepReport } from './step-report.ts';
 const ADOPT = [
   YES,
   argument('[file]', "the node's server.properties; default: -c, or the variables of Kafka's images"),
-  option(
-    '--rolling',
-    "migrate one node at a time: it stands in for Kafka's controller until the last one stops",
-  ).conflicts('back'),
+  option('--rolling', 'migrate or hand back one node at a time, while the other nodes keep running'),
   option('--back', "hand the node back to Kafka's own controller"),
   option('--dry-run', 'read and check everything, write nothing; the node may be running'),
   ...STATUS_OPTIONS,
@@ -59,11 +58,13 @@ async function adopt(io: CliIo, options: AdoptCommandOptions, configured: Config
 async function handBack(io: CliIo, options: AdoptCommandOptions, configured: ConfiguredNode): Promise<StepReport> {
   const target = targetOf(configured);
   const dryRun = options.dryRun === true;
-  const prepared = await prepareHandBack(io, target, dryRun);
+  const credentials = options.rolling === true ? await clientCredentials(options, target.node) : null;
+  const rolling = credentials && quorumEnding(io, target, credentials);
+  const prepared = await prepareHandBack(io, target, { dryRun, rolling });
   const report = handBackReport(prepared, target, { dryRun, leftOut: [] });
   if (dryRun) return withRunningNode(report, target, runningPid(target));
   await confirmStep(io, options, report);
-  return handBackReport(prepared, target, { dryRun, leftOut: prepared.carryOut() });
+  return handBackReport(prepared, target, { dryRun, leftOut: await prepared.carryOut() });
 }
 
 /** If nobody is asked, the text of the report is the notice of what has changed. */

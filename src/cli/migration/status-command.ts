@@ -15,7 +15,10 @@ import { repeatCheck, WAIT } from '../quorum/wait-option.ts';
 import { migrationStatusLines } from './status-text.ts';
 
 export const STATUS_OPTIONS = [
-  option('--status', 'show where a rolling migration stands, and whether the next node may be stopped'),
+  option(
+    '--status',
+    'show where a rolling migration (or with --back, a hand-back) stands, and whether the next node may be stopped',
+  ),
   option('--id <id>', 'with --status: check whether this node may be stopped', idNumber),
   WAIT,
   ACCEPT_NO_SPARE_OPTION,
@@ -29,8 +32,8 @@ export function checkStatusOptions(
   options: StatusOptions & Partial<Record<'back' | 'rolling' | 'dryRun', boolean>>,
 ): void {
   const { status, back, rolling, dryRun, id, wait, acceptNoSpare, minInsyncReplicas, brokerCommandConfig } = options;
-  if (status === true && [back, rolling, dryRun].includes(true))
-    throw usageError('--status changes nothing, and cannot be used with --back, --rolling or --dry-run');
+  if (status === true && (dryRun === true || (rolling === true && back !== true)))
+    throw usageError('--status changes nothing, and cannot be used with --rolling or --dry-run');
   if (
     status !== true &&
     [id, wait, acceptNoSpare, minInsyncReplicas, brokerCommandConfig].some((value) => value !== undefined)
@@ -42,7 +45,7 @@ export function checkStatusOptions(
 
 export async function showMigrationStatus(
   { io, print, exitWith }: CliContext,
-  options: StatusOptions,
+  options: StatusOptions & { readonly back?: boolean },
   configured: ConfiguredNode,
 ): Promise<void> {
   const { withMigrationChecks } = await import('../../migration/status/migration-checks.ts');

@@ -9,6 +9,6 @@ export interface StepReport {
   readonly lines: readonly string[];
 }
 
-export function waitLine(file: string): string {
-  return `Before you stop another node, wait for: ${adoptCommand(file, '--status')} --wait`;
+export function waitLine(file: string, flags: '--status' | '--back --status' = '--status'): string {
+  return `Before you stop another node, wait for: ${adoptCommand(file, flags)} --wait`;
 }

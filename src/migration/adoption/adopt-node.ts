@@ -24,9 +24,16 @@ import {
 import { isMadeHere, loadMetaProperties } from '../../engine/storage/meta-properties.ts';
 import { formatQuorumState, INITIAL_QUORUM_STATE, loadQuorumState } from '../../engine/storage/quorum-state-file.ts';
 import { subDisk, subReader } from '../../engine/storage/sub-disk.ts';
+import { idForBroker } from '../../net/kafka/log/control-records.ts';
 import { KafkaFiles } from '../follower/kafka-files.ts';
 import type { ReplayedLog } from '../follower/kafka-replayer.ts';
-import { type AdoptedNode, adoptionRequest, isFetchedFromQuorate, lastEpochOf } from '../kafka-files/kafka-adoption.ts';
+import {
+  type AdoptedNode,
+  adoptionRequest,
+  isFetchedFromQuorate,
+  lastEpochOf,
+  votersOfLastLeader,
+} from '../kafka-files/kafka-adoption.ts';
 import { type KafkaBootstrap, readKafkaBootstrap } from '../kafka-files/kafka-bootstrap.ts';
 import { checkLevel, type KafkaMetadata, readKafkaMetadata, splitKafkaLog } from '../kafka-files/kafka-metadata.ts';
 import { brokerObstacles } from '../verdict.ts';
@@ -136,21 +143,27 @@ export function settleConversion(layout: NodeLayout): void {
 /** Moves Kafka's log to the folder that keeps it, unless it is there. The guard must be set. */
 export function keepKafkaLog(layout: NodeLayout): void {
   const { files, home, dir } = layout;
-  const kept = join(dir, KAFKA_FOLDER);
   if (!hasKeptKafkaLog(layout)) {
     // An interrupted hand-back of a stand-in may have left a part of it.
     if (home !== dir) remove(files, brokerCopyOf(layout));
-    makeFolder(files, dir);
-    makeFolder(files, kept);
-    remove(files, join(kept, META_PROPERTIES));
-    copy(files, join(home, META_PROPERTIES), join(kept, META_PROPERTIES));
-    makeFolder(files, kafkaLogOf(layout));
-    move(files, kafkaLogOf(layout), join(kept, LOG_DIRECTORY));
+    moveKafkaLogAside(layout);
   }
   if (home === dir) return;
   // Kafka locks its directories seconds after it has passed the guard. Such a process must not create an empty log.
   remove(files, kafkaLogOf(layout));
   writeFile(files, kafkaLogOf(layout), '');
+}
+
+/** Makes the kept folder, with Kafka's identity. The log moves there in the last step. */
+export function moveKafkaLogAside(layout: NodeLayout): void {
+  const { files, home, dir } = layout;
+  const kept = join(dir, KAFKA_FOLDER);
+  makeFolder(files, dir);
+  makeFolder(files, kept);
+  remove(files, join(kept, META_PROPERTIES));
+  copy(files, join(home, META_PROPERTIES), join(kept, META_PROPERTIES));
+  makeFolder(files, kafkaLogOf(layout));
+  move(files, kafkaLogOf(layout), join(kept, LOG_DIRECTORY));
 }
 
 function writeController(layout: NodeLayout, staging: string, context: AdoptionContext): void {
@@ -185,7 +198,9 @@ export function isUnusedHandBack({ files, dir }: NodeLayout, kafka: Disk, found:
   if (firstKafkaEpoch === null || identity?.clusterId !== found.clusterId) return false;
   if (isFetchedFromQuorate(kafka, found))
     return found.voters?.some(({ directoryId }) => directoryId === identity.directoryId) === true;
-  return found.end.epoch < Number(new TextDecoder().decode(firstKafkaEpoch));
+  if (found.end.epoch < Number(new TextDecoder().decode(firstKafkaEpoch))) return true;
+  // Kafka may have started here while Quorate went on. It has then appended Quorate's records, without a snapshot.
+  return votersOfLastLeader(kafka).includes(idForBroker(found.nodeId, found.nodeId));
 }
 
 /** Files are replaced in one step. Without `meta.properties`, a service script would format the directory again. */

@@ -1,10 +1,11 @@
 /**
- * Moves the files of a node with a broker from Quorate's controller to Kafka's. It may be interrupted at any step, and
- * run again.
+ * Moves the files of a node with a broker from Quorate's controller to Kafka's, or to a stand-in for it. It may be
+ * interrupted at any step, and run again.
  *
  * Invariants:
  * 1. Quorate's controller loses its directory, in one step, before Kafka's log is made from it.
  * 2. The guard is removed last, when Kafka's log is complete and durable.
+ * 3. On the way to a stand-in the guard stays, and the files of the broker are not touched: it is running.
  */
 import { join } from 'node:path';
 import { stateError } from '../../base/common-errors.ts';
@@ -20,7 +21,7 @@ import { subDisk, subReader } from '../../engine/storage/sub-disk.ts';
 import type { Voter } from '../../raft/membership/voters.ts';
 import { firstKafkaEpochOf, writeKafkaQuorumState, writeLogForKafka } from '../kafka-files/kafka-controller.ts';
 import { readKafkaLog } from '../kafka-files/kafka-metadata.ts';
-import { hasQuorateController } from './adopt-node.ts';
+import { hasQuorateController, moveKafkaLogAside } from './adopt-node.ts';
 import { guardNode, guardState, removeGuard, setGuard, writeGuard } from './kafka-guard.ts';
 import {
   BROKER_PROPERTIES,
@@ -33,10 +34,11 @@ import {
   kafkaLogOf,
   type NodeLayout,
   QUORATE_FOLDER,
+  ROLLING_HAND_BACK,
   retiredDirOf,
   STAGING_FOLDER,
 } from './node-layout.ts';
-import { handBackStandIn } from './stand-in-files.ts';
+import { handBackStandIn, hasStandInGuard } from './stand-in-files.ts';
 
 /** What a hand-back needs from the configuration of a node. */
 export interface HandedBackNode extends Pick<NodeConfig, 'nodeId' | 'kafkaListenerName'> {
@@ -47,7 +49,8 @@ export interface HandedBackNode extends Pick<NodeConfig, 'nodeId' | 'kafkaListen
 /** The directory with the files of Quorate's controller, wherever a hand-back has moved them; null: there is none. */
 export function quorateFilesIn(layout: NodeLayout): string | null {
   const { files, dir } = layout;
-  const moved = guardState(layout) === 'handingBack' ? [retiredDirOf(layout)] : [];
+  const state = guardState(layout);
+  const moved = state === 'handingBack' || state === 'returning' ? [retiredDirOf(layout)] : [];
   return [dir, ...moved, join(dir, QUORATE_FOLDER)].find((each) => hasIdentity(files, each)) ?? null;
 }
 
@@ -111,25 +114,52 @@ function outrankQuorateVote({ files }: NodeLayout, source: string, { voters }: R
 
 /** Does the steps that are still missing. Returns what Kafka's format cannot hold. */
 export function handBackNode(layout: NodeLayout, node: HandedBackNode): readonly string[] {
-  const { files, home, dir } = layout;
-  const retired = retiredDirOf(layout);
+  const { files, home } = layout;
   flushLayout(layout);
   if (isHandedBack(layout)) return [];
   if (guardState(layout) !== 'handingBack') {
     guardNode(layout);
-    remove(files, retired);
+    remove(files, retiredDirOf(layout));
     setGuard(layout, 'handingBack');
   }
-  if (hasIdentity(files, dir)) move(files, dir, retired);
-  const leftOut = exists(files, kafkaLogOf(layout)) ? [] : writeKafkaLog(layout, retired, node);
-  if (exists(files, retired)) {
-    for (const older of [KAFKA_FOLDER, QUORATE_FOLDER, STAGING_FOLDER]) remove(files, join(retired, older));
-    makeFolder(files, dir);
-    move(files, retired, join(dir, QUORATE_FOLDER));
-  }
+  const leftOut = retireController(layout, node);
   remove(files, brokerCopyOf(layout));
   remove(files, join(home, BROKER_PROPERTIES));
   removeGuard(layout);
+  return leftOut;
+}
+
+/**
+ * Makes a stand-in of a node whose controller has stopped. Does the steps that are still missing. Returns what Kafka's
+ * format cannot hold.
+ */
+export function becomeStandIn(layout: NodeLayout, node: HandedBackNode): readonly string[] {
+  const { files, dir } = layout;
+  flushLayout(layout);
+  if (hasStandInGuard(layout)) return [];
+  if (guardState(layout) !== 'returning') {
+    remove(files, kafkaLogOf(layout));
+    remove(files, retiredDirOf(layout));
+    setGuard(layout, 'returning');
+  }
+  const leftOut = retireController(layout, node);
+  if (!hasKeptKafkaLog(layout)) moveKafkaLogAside(layout);
+  const firstKafkaEpoch = firstKafkaEpochOf(subDisk(files, join(dir, QUORATE_FOLDER)));
+  writeFile(files, join(dir, KAFKA_FOLDER, ROLLING_HAND_BACK), `${firstKafkaEpoch}\n`);
+  setGuard(layout, 'standingIn');
+  return leftOut;
+}
+
+/** Puts Kafka's log in its place, and Quorate's files into the folder that keeps them. */
+function retireController(layout: NodeLayout, node: HandedBackNode): readonly string[] {
+  const { files, dir } = layout;
+  const retired = retiredDirOf(layout);
+  if (hasIdentity(files, dir)) move(files, dir, retired);
+  if (!exists(files, retired)) return [];
+  const leftOut = exists(files, kafkaLogOf(layout)) ? [] : writeKafkaLog(layout, retired, node);
+  for (const older of [KAFKA_FOLDER, QUORATE_FOLDER, STAGING_FOLDER]) remove(files, join(retired, older));
+  makeFolder(files, dir);
+  move(files, retired, join(dir, QUORATE_FOLDER));
   return leftOut;
 }
 

@@ -27,6 +27,7 @@ const TEXTS = {
   adopting: 'This file keeps Kafka from starting here. `quorate adopt` has not finished: run it again.\n',
   adopted: 'This file keeps Kafka from starting here. Use `quorate server`, or `quorate adopt --back` first.\n',
   handingBack: 'This file keeps Kafka from starting here. `quorate adopt --back` has not finished: run it again.\n',
+  returning: 'This file keeps Kafka from starting here. This node is becoming a stand-in: start `quorate server`.\n',
   standingIn:
     'This file keeps Kafka from starting here. This node is a stand-in: use `quorate server`, or `quorate adopt --back` first.\n',
 } as const;
@@ -67,7 +68,10 @@ export function removeGuard({ files, home }: NodeLayout): void {
 }
 
 /** The command `adopt` for the node with this configuration, to suggest it. */
-export function adoptCommand(file: string, flag: '--back' | '--rolling' | '--status' | null = null): string {
+export function adoptCommand(
+  file: string,
+  flag: '--back' | '--rolling' | '--status' | '--back --rolling' | '--back --status' | null = null,
+): string {
   return `quorate adopt${flag === null ? '' : ` ${flag}`}${file === ENVIRONMENT ? '' : ` ${shellWord(file)}`}`;
 }
 
@@ -75,6 +79,10 @@ export function adoptCommand(file: string, flag: '--back' | '--rolling' | '--sta
 export function refuseInterruptedStep(layout: NodeLayout, file: string, resumed: GuardState | null = null): void {
   const state = guardState(layout);
   if (state === null || state === 'adopted' || state === resumed) return;
+  if (state === 'returning')
+    throw stateError(
+      `a rolling hand-back was interrupted in ${layout.home}. To finish the step, start \`quorate server\``,
+    );
   if (state === 'standingIn') {
     if (hasKeptKafkaLog(layout)) return;
     const either = `Run \`${adoptCommand(file, '--rolling')}\` or \`${adoptCommand(file, '--back')}\` again`;

@@ -15,6 +15,8 @@ export const QUORATE_FOLDER = 'quorate';
 export const STAGING_FOLDER = 'incomplete';
 /** Among the kept files of Quorate's controller, if its log was converted: the first epoch that is Kafka's. */
 export const HAND_BACK_EPOCH = 'hand-back-epoch';
+/** Among the files of a stand-in that a rolling hand-back has made: the first epoch that is Kafka's. */
+export const ROLLING_HAND_BACK = 'rolling-hand-back';
 
 export interface NodeLayout {
   readonly files: FileTree;

@@ -9,9 +9,12 @@ import { checkNotHeld, checkWritable, inDirectory, whileLocked } from '../../dir
 import { loadKafkaIdentity } from '../../directories/kafka-identity.ts';
 import { holderOf, lockDirectory } from '../../engine/storage/directory-lock.ts';
 import { subReader } from '../../engine/storage/sub-disk.ts';
+import { majorityOf } from '../../raft/majority.ts';
 import type { Voter } from '../../raft/membership/voters.ts';
 import { readBesideKafka } from '../follower/kafka-log.ts';
+import type { EndedQuorum } from '../hand-back/end-quorum.ts';
 import { refuseRestoredPartitions, unfinishedMoveWarnings } from '../kafka-files/unfinished-work.ts';
+import { knownVoters } from '../stand-in/configured-voters.ts';
 import { type AdoptionHost, askOtherVoters, checkStopped, type Target, VOTERS_TIMEOUT_MS } from './adopted-target.ts';
 import {
   type HandBackPlan,
@@ -22,35 +25,56 @@ import {
   quorateFilesIn,
   undoAdoption,
 } from './hand-back-node.ts';
-import { refuseInterruptedStep } from './kafka-guard.ts';
+import { adoptCommand, guardState, refuseInterruptedStep } from './kafka-guard.ts';
 import { signOfKafkaQuorum } from './kafka-quorum.ts';
 import { flushLayout, hasKeptKafkaLog } from './node-layout.ts';
 import { handBackStandIn, hasStandInGuard, wasStandIn } from './stand-in-files.ts';
+import { storedVoters } from './stored-voters.ts';
 
-/** What runs on the other voters: a quorum of Kafka, at least one controller of Quorate, or neither. */
-export type OtherVoters = 'kafka' | 'quorate' | 'neither';
+/**
+ * What runs on the other voters. `kafka`: a quorum of Kafka. `standIns`: stand-ins without a leader. `quorate`: a
+ * quorum of Quorate. `someQuorate`: a controller of Quorate that has no majority. `neither`: none of these.
+ */
+export type OtherVoters = 'kafka' | 'standIns' | 'quorate' | 'someQuorate' | 'neither';
+
+/** The part of a rolling hand-back that concerns the other voters. Its errors name the way out. */
+export interface QuorumEnding {
+  /** It changes nothing. */
+  check(quorum: EndedQuorum): Promise<void>;
+  /** When it resolves, Kafka may start on this node. */
+  end(quorum: EndedQuorum): Promise<void>;
+}
+
+export interface HandBackOptions {
+  /** Nothing will be carried out, so the node may be running. */
+  readonly dryRun: boolean;
+  /** null: `--rolling` was not given. */
+  readonly rolling: QuorumEnding | null;
+}
 
 export type HandBack =
   /** Kafka's files were never converted, so the other nodes need not stop. */
   | { readonly kind: 'standIn' | 'formerStandIn' }
   /** `unusedAdoption`: a node without a broker gets Kafka's own log back. */
   | { readonly kind: 'unusedAdoption' | 'alreadyHandedBack'; readonly others: OtherVoters }
-  | ({ readonly kind: 'controller'; readonly others: OtherVoters } & HandBackPlan);
+  | ({ readonly kind: 'controller'; readonly others: OtherVoters; readonly endsQuorum: boolean } & HandBackPlan);
 
 export type PreparedHandBack = HandBack & {
   /** Returns what Kafka's format cannot hold. */
-  carryOut(): readonly string[];
+  carryOut(): readonly string[] | Promise<readonly string[]>;
 };
 
-/**
- * Throws a QuorateError that names the way out, if the node cannot be handed back now. `dryRun`: nothing will be
- * carried out, so the node may be running.
- */
-export async function prepareHandBack(io: AdoptionHost, target: Target, dryRun: boolean): Promise<PreparedHandBack> {
+/** Throws a QuorateError that names the way out, if the node cannot be handed back now. */
+export async function prepareHandBack(
+  io: AdoptionHost,
+  target: Target,
+  options: HandBackOptions,
+): Promise<PreparedHandBack> {
+  const { dryRun } = options;
   const { layout, broker } = target;
   if (wasStandIn(layout)) return { kind: 'formerStandIn', carryOut: () => flushHandedBack(target) };
   if (hasStandInGuard(layout)) return fromStandIn(target, dryRun);
-  return broker === null ? fromOnlyController(io, target, dryRun) : fromController(io, target, broker, dryRun);
+  return broker === null ? fromOnlyController(io, target, dryRun) : fromController(io, target, broker, options);
 }
 
 /** The command that has handed the node back may have been killed before its last step was durable. */
@@ -101,7 +125,7 @@ async function fromController(
   io: AdoptionHost,
   target: Target,
   broker: KafkaBroker,
-  dryRun: boolean,
+  { dryRun, rolling }: HandBackOptions,
 ): Promise<PreparedHandBack> {
   const { node, layout, file } = target;
   const { home, dir } = layout;
@@ -109,7 +133,7 @@ async function fromController(
   if (isHandedBack(layout))
     return {
       kind: 'alreadyHandedBack',
-      others: await askWhatRuns(io, target),
+      others: await askWhatRuns(io, target, storedVoters(layout)),
       carryOut: () => flushHandedBack(target),
     };
   const source = quorateFilesIn(layout);
@@ -122,7 +146,14 @@ async function fromController(
   refuseRestoredPartitions(plan.found.state);
   for (const warning of unfinishedMoveWarnings(plan.found.state)) io.err(warning);
   checkWritable(home, 'write to');
-  const carryOut = (): readonly string[] => {
+  const others = await askWhatRuns(io, target, plan.found.voters);
+  // An interrupted conversion has nothing left to do with the other voters.
+  const mayEndQuorum = source === dir && guardState(layout) !== 'handingBack' && others !== 'kafka';
+  const quorum = mayEndQuorum && rolling !== null ? quorumOf(target, plan) : null;
+  if (quorum !== null) await rolling?.check(quorum);
+  else if (mayEndQuorum && !dryRun && !plan.restoresKafkaLog) refuseBesideQuorum(others, file);
+  const carryOut = async (): Promise<readonly string[]> => {
+    if (quorum !== null) await rolling?.end(quorum);
     // A service manager may start the node at any moment.
     const lock = lockDirectory(source);
     try {
@@ -132,7 +163,20 @@ async function fromController(
       lock.release();
     }
   };
-  return { kind: 'controller', ...plan, others: await askWhatRuns(io, target, plan.found.voters), carryOut };
+  return { kind: 'controller', ...plan, others, endsQuorum: quorum !== null, carryOut };
+}
+
+/** null: this node is the only voter. */
+function quorumOf({ node }: Target, { found }: HandBackPlan): EndedQuorum | null {
+  const others = knownVoters(node, found.voters).filter(({ id }) => id !== node.nodeId);
+  return others.length === 0 ? null : { clusterId: found.metaProperties.clusterId, nodeId: node.nodeId, others };
+}
+
+/** Kafka's controller would have no vote there, or would be counted together with the brokers of other voters. */
+function refuseBesideQuorum(others: OtherVoters, file: string): void {
+  if (others !== 'quorate' && others !== 'standIns') return;
+  const rolling = `To keep them running, use \`${adoptCommand(file, '--back --rolling')}\``;
+  throw stateError(`the other nodes still run \`quorate server\`. ${rolling}. Or stop them first. Nothing was changed`);
 }
 
 async function askWhatRuns(
@@ -144,5 +188,8 @@ async function askWhatRuns(
   if (identity === null) return 'neither';
   const responses = await askOtherVoters(io, node, { clusterId: identity.clusterId, voters }, VOTERS_TIMEOUT_MS);
   if (signOfKafkaQuorum(responses, node.nodeId) !== null) return 'kafka';
-  return responses.some(({ kind }) => kind === 'quorate') ? 'quorate' : 'neither';
+  const controllers = responses.filter(({ kind }) => kind === 'quorate').length;
+  if (controllers >= majorityOf(responses.length + 1)) return 'quorate';
+  if (responses.some((each) => each.kind === 'accepted' && each.isStandIn === true)) return 'standIns';
+  return controllers > 0 ? 'someQuorate' : 'neither';
 }

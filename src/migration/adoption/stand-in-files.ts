@@ -32,6 +32,7 @@ import {
   kafkaLogOf,
   type NodeLayout,
   QUORATE_FOLDER,
+  ROLLING_HAND_BACK,
   STAGING_FOLDER,
 } from './node-layout.ts';
 
@@ -68,6 +69,12 @@ export function brokerKnowsOnlyOwnNode(layout: NodeLayout, haveAllVotersJoined: 
   const found = caught(() => readKafkaQuorumState(subReader(files, brokerCopyOf(layout))));
   if (found === null || found instanceof QuorateError) return true;
   return found.state.epoch <= readFormatted(subDisk(files, dir)).adoptedEpoch;
+}
+
+/** The first epoch of Kafka, if a rolling hand-back has made the node a stand-in; null: none has. */
+export function rollingHandBackEpoch({ files, dir }: NodeLayout): number | null {
+  const bytes = readFile(files, join(dir, KAFKA_FOLDER, ROLLING_HAND_BACK));
+  return bytes === null ? null : Number(new TextDecoder().decode(bytes));
 }
 
 /** The files of Kafka's controller, which a stand-in goes on writing. */
@@ -116,6 +123,7 @@ export function handBackStandIn(layout: NodeLayout): void {
     move(files, join(kept, LOG_DIRECTORY), kafkaLogOf(layout));
   }
   remove(files, join(kept, META_PROPERTIES));
+  remove(files, join(kept, ROLLING_HAND_BACK));
   if (home !== dir) {
     remove(files, brokerCopyOf(layout));
     remove(files, join(home, BROKER_PROPERTIES));

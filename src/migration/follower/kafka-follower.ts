@@ -151,6 +151,11 @@ export class KafkaFollower implements FollowedQuorum {
     this.#serve({ kind: 'EndQuorumEpoch', id: ++this.#lastRequestId, body }, done);
   }
 
+  /** Gives Kafka's first controller of a rolling hand-back its time to start, from now on. */
+  awaitKafka(): void {
+    this.#handle({ kind: 'kafkaAwaited' });
+  }
+
   /** Leaves Kafka's quorum now, without asking `maySeal`. That is safe at any moment, which the simulator shows. */
   seal(): void {
     assert(this.#standIn !== null, 'a shadow cannot seal');

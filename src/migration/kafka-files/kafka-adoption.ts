@@ -106,12 +106,17 @@ export function isFetchedFromQuorate(disk: DiskReader, { nodeId, voters }: Kafka
   if (!voters.some(({ id }) => id === idForBroker(nodeId, nodeId)))
     return voters.some(({ endpoints }) => endpoints.some(({ name }) => name === QUORATE));
   // Only a leader of Kafka names this node by its real id: the others have been handed back since.
-  let isNamed = false;
+  return !votersOfLastLeader(disk).includes(nodeId);
+}
+
+/** The ids by which the last leader in the log has named the voters; empty: none has. It reads the whole log. */
+export function votersOfLastLeader(disk: DiskReader): readonly number[] {
+  let ids: readonly number[] = [];
   for (const batch of logBatches(disk)) {
     const change = batch.control ? batch.records.find((record) => record.name === 'LeaderChangeMessage') : undefined;
-    if (change !== undefined) isNamed = change.fields.voters.some(({ voterId }) => voterId === nodeId);
+    if (change !== undefined) ids = change.fields.voters.map(({ voterId }) => voterId);
   }
-  return !isNamed;
+  return ids;
 }
 
 /** Shifts a position above all that brokers know, by the same distance on each node. */

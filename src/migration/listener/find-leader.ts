@@ -7,6 +7,7 @@
  * 3. It names none to the node's own broker either, which must never fetch from Kafka's leader under its id.
  */
 import { ERROR_NUMBERS } from '../../base/error.ts';
+import type { ResponseFields } from '../../net/kafka/wire/apis.ts';
 import type { RequestOf } from '../../net/kafka/wire/frames.ts';
 import { leaderFor, type NamedLeader, NO_LEADER_DELAY_MS, noLeader } from '../../server/kafka/requests/fetch.ts';
 import type { Context, Handler } from '../../server/kafka/serving.ts';
@@ -44,6 +45,21 @@ export const fetchSnapshot: Handler<'FetchSnapshot'> = ({ body }, context, respo
       respond({ errorCode: ERROR_NUMBERS.NONE, topics: [{ name: topic.name, partitions }], nodeEndpoints });
     });
 };
+
+/** The one exception to invariant 1, for a rolling hand-back. If Quorate takes over again, it begins above `epoch`. */
+export function epochWithoutLeader({ body }: RequestOf<'Fetch'>, epoch: number): ResponseFields<'Fetch'> {
+  const content = { highWatermark: -1, abortedTransactions: [], records: new Uint8Array() };
+  const { currentLeader } = noLeader(epoch);
+  const responses = body.topics.map(({ topic, topicId, partitions }) => ({
+    topic,
+    topicId,
+    partitions: partitions.map(({ partition }) => ({
+      ...{ partitionIndex: partition, errorCode: ERROR_NUMBERS.FENCED_LEADER_EPOCH, currentLeader },
+      ...content,
+    })),
+  }));
+  return { responses };
+}
 
 export function isOfAnotherCluster(clusterId: string | null, { service }: Context): boolean {
   return clusterId !== null && clusterId !== service.status().clusterId;

@@ -16,12 +16,13 @@ import { endpointOf } from '../../server/kafka/serving.ts';
 import { PROCESS_TURNS } from '../../server/kafka/turns.ts';
 import { failureOf } from '../kafka-link.ts';
 import type { OpenLine, RelayLine } from './relay.ts';
-import { StandInRequests, type StandInVoter } from './stand-in-requests.ts';
+import { StandInRequests, type StandInRequestsOptions, type StandInVoter } from './stand-in-requests.ts';
 
 export interface StandInListenerOptions {
   readonly config: NodeConfig;
   readonly clusterId: string;
   readonly follower: StandInVoter;
+  readonly firstKafkaEpoch?: StandInRequestsOptions['firstKafkaEpoch'];
   /** How this node connects to Kafka's leader for its broker; null: it has no broker. */
   readonly relay: ChannelTls | null;
   readonly log: Log;
@@ -37,11 +38,11 @@ const NO_SETTINGS: OwnNode = {
 };
 
 export class StandInListener extends KafkaListener {
-  constructor({ config, clusterId, follower, relay, log }: StandInListenerOptions) {
+  constructor({ config, clusterId, follower, firstKafkaEpoch = null, relay, log }: StandInListenerOptions) {
     const { nodeId, kafkaListenerName: listenerName } = config;
     const address = must(endpointOf(config, listenerName), 'the node has no endpoint');
     const requests = new StandInRequests({
-      ...{ nodeId, clusterId, listenerName, follower, turns: PROCESS_TURNS },
+      ...{ nodeId, clusterId, listenerName, follower, firstKafkaEpoch, turns: PROCESS_TURNS },
       relay: relay && { address, open: linesOver(relay) },
     });
     const isOwn = ownPrincipalCheck(config, relay);

@@ -4,6 +4,8 @@
  * 1. The relay acts with the rights of this node. So it takes only requests of the node's own principal, and only if
  *    that client may act as a broker here too: ACLs can depend on the client's address.
  * 2. It takes only what a broker sends to the controller, and nothing that names another broker.
+ * 3. In a rolling hand-back, the node's broker first learns an epoch without a leader. It then forgets Quorate's
+ *    leader, at whose address Kafka is about to start.
  */
 import { ERROR_NUMBERS } from '../../base/error.ts';
 import type { Address } from '../../config/address.ts';
@@ -19,7 +21,7 @@ import type { Context, Handler, Handlers, Interceptor, Respond } from '../../ser
 import type { Turns } from '../../server/kafka/turns.ts';
 import type { FollowedQuorum } from '../follower/ports.ts';
 import { standInObstacles } from '../verdict.ts';
-import { fetch, fetcherOf, fetchSnapshot, isOfAnotherCluster } from './find-leader.ts';
+import { epochWithoutLeader, fetch, fetcherOf, fetchSnapshot, isOfAnotherCluster } from './find-leader.ts';
 import { type ApiRanges, type OpenLine, Relay } from './relay.ts';
 import { type StandInIdentity, standInService } from './stand-in-service.ts';
 
@@ -33,6 +35,8 @@ export interface StandInVoter extends FollowedQuorum {
 export interface StandInRequestsOptions extends StandInIdentity {
   readonly follower: StandInVoter;
   readonly turns: Turns;
+  /** The epoch in which a rolling hand-back has made this node a stand-in; null or left out: none has. */
+  readonly firstKafkaEpoch?: number | null;
   /** `address`: where the node's broker reaches this node. null: the node has no broker. */
   readonly relay: { readonly address: Address; readonly open: OpenLine } | null;
 }
@@ -67,7 +71,11 @@ export class StandInRequests {
       Vote: ({ body }, _context, respond) => follower.vote(body, respond),
       BeginQuorumEpoch: ({ body }, _context, respond) => follower.beginEpoch(body, respond),
       EndQuorumEpoch: ({ body }, _context, respond) => follower.endEpoch(body, respond),
-      Fetch: fetch,
+      Fetch: (request, context, respond) => {
+        const newEpoch = this.#epochToLearn(request, context);
+        if (newEpoch === null) fetch(request, context, respond);
+        else respond(epochWithoutLeader(request, newEpoch));
+      },
       FetchSnapshot: fetchSnapshot,
       Envelope: (_request, _context, respond) => respond({ errorCode: ERROR_NUMBERS.NOT_CONTROLLER }),
     };
@@ -79,7 +87,8 @@ export class StandInRequests {
     return {
       handlers: this.#handlers,
       route: (request, frame, context, done, serveHere) => {
-        if (relay === null || !this.#isOfOwnBroker(request, context) || !admitToRelay(request, context, isOwn)) {
+        const isRelayed = this.#isOfOwnBroker(request, context) && this.#epochToLearn(request, context) === null;
+        if (relay === null || !isRelayed || !admitToRelay(request, context, isOwn)) {
           serveHere();
           return;
         }
@@ -97,6 +106,14 @@ export class StandInRequests {
       this.#leaderApis = apiKeys;
     };
     return relay && new Relay({ ...relay, nodeId, turns, leader: () => follower.status().leader, reached });
+  }
+
+  /** Invariant 3. null: the request is not a Fetch of this node's broker in an epoch of Quorate. */
+  #epochToLearn(request: Request, context: Context): number | null {
+    const first = this.#options.firstKafkaEpoch ?? null;
+    if (first === null || request.api !== 'Fetch' || !this.#isOfOwnBroker(request, context)) return null;
+    const knownEpoch = request.body.topics[0]?.partitions[0]?.currentLeaderEpoch ?? first;
+    return knownEpoch < first ? first : null;
   }
 
   /** Invariant 2. */

@@ -8,6 +8,7 @@ import type { MetricsConfig, NodeConfig } from '../../config/config.ts';
 import { FileMinimums } from '../../controller/configs/file-minimums.ts';
 import type { ReadonlyState } from '../../metadata/readonly-state.ts';
 import { RaftStreams } from '../../net/peer/raft-streams.ts';
+import type { PrepareHandBack } from '../../schema/hand-back.ts';
 import type { KafkaFollowerKind } from '../../server/console/api.ts';
 import type { ConsoleNode } from '../../server/console/console-node.ts';
 import { createGrpcServer, type GrpcServer } from '../../server/grpc/server.ts';
@@ -42,6 +43,8 @@ export interface ShadowServersOptions {
   readonly program: KafkaFollowerKind;
   /** Makes the readiness of the whole node from that of the follower, for example with the node's broker. */
   readonly ready?: (own: Ready) => Ready;
+  /** For a stand-in: the metadata whose ACLs count, and its part in a rolling hand-back. */
+  readonly standIn?: { state(): ReadonlyState; readonly prepareHandBack: PrepareHandBack };
   /** More routes. They replace those with the same path. */
   readonly routes?: readonly Route[];
 }
@@ -64,7 +67,7 @@ export class ShadowServers {
     this.#settle = resolve;
   });
 
-  constructor({ quorum, link, config, ports, log, program, ready, routes = [] }: ShadowServersOptions) {
+  constructor({ quorum, link, config, ports, log, program, ready, standIn, routes = [] }: ShadowServersOptions) {
     const view = new FollowedView(quorum, config, program);
     this.#ports = ports;
     this.#view = view;
@@ -72,7 +75,7 @@ export class ShadowServers {
     this.service = new ShadowService(view, link, fileMinimums);
     this.#readiness = new Readiness(view.leaderSilentMs);
     this.#ready = ready?.(this.#readiness) ?? this.#readiness;
-    this.grpc = this.#grpcServer(log);
+    this.grpc = this.#grpcServer(log, standIn);
     this.http = new HttpListener({
       routes: [
         ...routes,
@@ -121,7 +124,7 @@ export class ShadowServers {
     await this.grpc.close();
   }
 
-  #grpcServer(log: Log): GrpcServer {
+  #grpcServer(log: Log, standIn: ShadowServersOptions['standIn']): GrpcServer {
     const view = this.#view;
     const ports = this.#ports;
     return createGrpcServer({
@@ -132,13 +135,14 @@ export class ShadowServers {
       auditLog: () => {
         throw errorOf(lacking(view, 'audit log'));
       },
+      prepareHandBack: standIn?.prepareHandBack,
       bounds: () => [...ports.budget.bounds(), ...this.http.bounds()],
       flushP99Ms: () => null,
       brokersWithNewerMetadata: () => [],
       // No driver is ever attached to these streams.
       raft: new RaftStreams(log),
       limits: { maxRequestBytes: view.config.limits.maxRequestBytes },
-      authorizer: ports.authorizerOf(ports.first, () => view.state()),
+      authorizer: ports.authorizerOf(ports.first, () => (standIn ?? view).state()),
     });
   }
 

@@ -17,6 +17,7 @@ import type { Disk } from '../../engine/storage/disk.ts';
 import type { ReadonlyState } from '../../metadata/readonly-state.ts';
 import type { Turns } from '../../server/kafka/turns.ts';
 import type { NodeLayout } from '../adoption/node-layout.ts';
+import { rollingHandBackEpoch } from '../adoption/stand-in-files.ts';
 import { followerLimits } from '../follower/follower-limits.ts';
 import { KafkaFollower } from '../follower/kafka-follower.ts';
 import type { ReplayedLog } from '../follower/kafka-replayer.ts';
@@ -86,6 +87,8 @@ export class StandIn {
   readonly identity: { readonly clusterId: string; readonly directoryId: Uuid };
   readonly follower: KafkaFollower;
   readonly #ports: StandInPorts;
+  /** null: no rolling hand-back has made this node a stand-in. */
+  readonly firstKafkaEpoch: number | null;
   /**
    * The whole log as it was at the start; null: the follower has applied as much, or has caught up. Without a leader, a
    * follower that has just started knows only its snapshot to be committed. The users and ACLs with which the other
@@ -100,6 +103,7 @@ export class StandIn {
     this.identity = { clusterId: log.clusterId, directoryId };
     this.#ports = ports;
     this.#atStart = log;
+    this.firstKafkaEpoch = rollingHandBackEpoch(ports.layout);
     this.follower = KafkaFollower.standIn({
       ...{ ...this.identity, nodeId, bootstrapServers, link, scheduler, clock },
       disk: ports.openDisk(dir),
@@ -121,6 +125,12 @@ export class StandIn {
     return must(this.#decidingLog(), 'a stand-in has applied its snapshot').state;
   }
 
+  /** The first epoch of Kafka, while the node waits for a leader in a rolling hand-back; null: it does not. */
+  get awaitedEpoch(): number | null {
+    const first = this.firstKafkaEpoch;
+    return first !== null && this.follower.status().end.epoch < first ? first : null;
+  }
+
   /**
    * Begins to follow Kafka's leader. Open the node's ports first, so that a process whose port is in use sends nothing.
    */
@@ -128,6 +138,7 @@ export class StandIn {
     const { log, turns } = this.#ports;
     this.#checkLater(new StandInLog(this.follower, log, turns.nowMs()));
     this.follower.start();
+    if (this.awaitedEpoch !== null) this.follower.awaitKafka();
   }
 
   /** `done`: the disk is idle. No port is called from now on. */

@@ -34,6 +34,7 @@ import {
 } from '../../server/runtime/start-controller.ts';
 import { onceThereIsSpace } from '../../server/runtime/wait-for-space.ts';
 import type { NodeLayout } from '../adoption/node-layout.ts';
+import { standInProgress } from '../hand-back/waiting-stand-in.ts';
 import { KafkaConnections } from '../kafka-link.ts';
 import { StandInListener } from '../listener/stand-in-listener.ts';
 import { ShadowServers } from '../shadow/shadow-servers.ts';
@@ -43,6 +44,8 @@ export interface StandInOptions extends StartOptions {
   /** Where the node's files are. If it has a broker, the requests of that broker are relayed. */
   readonly layout: NodeLayout;
   readonly random: Random;
+  /** The Java process in the node's directories is its own broker, and not Kafka with a controller. */
+  readonly isBrokerRunning?: boolean;
   /** Called when the node has caught up with Kafka's leader, or has taken over. It may be called again. */
   readonly onReady: () => void;
 }
@@ -152,11 +155,13 @@ class StandInProcess implements RunningNode {
   }
 
   #standInPorts(link: KafkaConnections, scheduler: NodeScheduler): StandInPorts {
-    const { layout, random, onReady } = this.#options;
+    const { layout, random, onReady, isBrokerRunning = false } = this.#options;
     return {
       ...{ layout, random, link, scheduler, onReady, turns: PROCESS_TURNS, clock: systemClock, log: this.#log },
       openDisk: (dir) => new NodeDisk(dir),
-      checkStopped: () => checkNotHeld(layout.home, javaHolderOf(layout.home), 'stop Kafka on this node first'),
+      checkStopped: () => {
+        if (!isBrokerRunning) checkNotHeld(layout.home, javaHolderOf(layout.home), 'stop Kafka on this node first');
+      },
       isReady: () => this.isReady(),
       changed: () => this.#parts?.servers.changed(),
       failed: (error) => this.#fail(error),
@@ -166,12 +171,29 @@ class StandInProcess implements RunningNode {
 
   async #serve(standIn: StandIn, link: KafkaConnections, tls: ChannelTls): Promise<void> {
     const { config, layout, brokerProblem } = this.#options;
-    const { follower, identity } = standIn;
+    const { follower, identity, firstKafkaEpoch } = standIn;
     const [log, { ports }] = [this.#log, this.#held];
     const ready = (own: Ready): Ready => (brokerProblem === undefined ? own : withBroker(own, brokerProblem));
-    const servers = new ShadowServers({ quorum: follower, link, config, ports, log, program: 'standIn', ready });
+    const own = { state: () => standIn.state, prepareHandBack: standInProgress(standIn, layout) };
+    const servers = new ShadowServers({
+      quorum: follower,
+      link,
+      config,
+      ports,
+      log,
+      program: 'standIn',
+      ready,
+      standIn: own,
+    });
     const relay = layout.home === layout.dir ? null : tls;
-    const listener = new StandInListener({ config, clusterId: identity.clusterId, follower, relay, log });
+    const listener = new StandInListener({
+      config,
+      clusterId: identity.clusterId,
+      follower,
+      firstKafkaEpoch,
+      relay,
+      log,
+    });
     this.#parts = { link, standIn, servers, listener };
     try {
       this.address = await ports.open({ grpc: servers.grpc, http: servers.http, kafka: listener }, () => standIn.state);

@@ -53,8 +53,7 @@ function whileKafkaLeads(facts: Facts): readonly string[] {
     advice.push(`Node ${nextId} is next. First add the missing replicas, or accept the outage of those topics.`);
   else advice.push(`Node ${nextId} is next, but may not be stopped yet.`);
   if (next.startsTakeOver) {
-    const back = `From then on, ${BACK} needs all controllers stopped.`;
-    advice.push(`It is the last Kafka controller: when it stops, Quorate takes over. ${back}`);
+    advice.push('It is the last Kafka controller: when it stops, Quorate takes over.');
   } else if (!next.isLeader) advice.push(`Adopt Kafka's leader, node ${facts.leaderId}, last.`);
   return advice;
 }
@@ -117,6 +116,6 @@ function running({ nodes }: Facts, ...programs: readonly NodeProgram[]): readonl
 }
 
 /** For example "node 1" or "nodes 1, 3". */
-function named(nodes: readonly NodeStatus[]): string {
+export function named(nodes: readonly NodeStatus[]): string {
   return `${nodes.length === 1 ? 'node' : 'nodes'} ${nodes.map(({ id, address }) => id ?? address).join(', ')}`;
 }

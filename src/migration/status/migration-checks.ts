@@ -1,5 +1,6 @@
 /** Connects `quorate adopt --status` to the cluster. It follows Kafka's log by itself, as long as it runs. */
 
+import { stateError } from '../../base/common-errors.ts';
 import { caught, type Failure, failure, QuorateError } from '../../base/error.ts';
 import type { Host } from '../../base/host.ts';
 import { sentence } from '../../base/text/sentences.ts';
@@ -24,6 +25,8 @@ import { hasKeptKafkaLog, localLayout } from '../adoption/node-layout.ts';
 import { storedVoters } from '../adoption/stored-voters.ts';
 import { KafkaFollower } from '../follower/kafka-follower.ts';
 import type { FollowedQuorum, KafkaVoter } from '../follower/ports.ts';
+import { type AskNode, withNodeRequests } from '../hand-back/ask-nodes.ts';
+import { type NodeResponses, wayBackStatus } from '../hand-back/way-back-status.ts';
 import { KafkaConnections } from '../kafka-link.ts';
 import { FollowedView } from '../shadow/followed-view.ts';
 import { defaultNode } from '../shadow/shadow-config.ts';
@@ -43,6 +46,8 @@ export interface CheckOptions extends CredentialOptions, BrokerQueryOptions {
   /** The value of all brokers, so that they need not be asked. */
   readonly minInsyncReplicas?: number;
   readonly acceptNoSpare?: AcceptedTopics;
+  /** The status is that of a rolling hand-back. */
+  readonly back?: boolean;
 }
 
 /** The node on which the check runs. */
@@ -122,12 +127,28 @@ export async function withMigrationChecks<T>(
   scheduler.start();
   follower.start();
   try {
-    return await work(async () => withOwnFiles(await check(), configured));
+    if (options.back !== true) return await work(async () => withOwnFiles(await check(), configured));
+    return await withNodeRequests(io, credentials, (ask) =>
+      work(async () => {
+        const status = await check();
+        return wayBackStatus(status, await askNodes(ask, status, clusterId ?? follower.status().clusterId));
+      }),
+    );
   } finally {
     follower.stop();
     link.close();
     security.close();
   }
+}
+
+/** Asks the nodes that run `quorate server` about their part in a hand-back. It changes nothing. */
+async function askNodes(ask: AskNode, { nodes }: MigrationStatus, clusterId: string | null): Promise<NodeResponses> {
+  if (clusterId === null) throw stateError('this node is not formatted: run the command on a node of the cluster');
+  const request = { clusterId, voterIds: nodes.flatMap(({ id }) => id ?? []), dryRun: true };
+  const asked = nodes.flatMap(({ id, address, runs }) =>
+    id !== null && (runs === 'quorate' || runs === 'stand-in') ? [{ id, address }] : [],
+  );
+  return new Map(await Promise.all(asked.map(async ({ id, address }) => [id, await ask(address, request)] as const)));
 }
 
 interface Access {

@@ -26,6 +26,7 @@ export interface StopObjection {
   readonly code:
     | 'no-leader'
     | 'cannot-move'
+    | 'cannot-hand-back'
     | 'broker-sick'
     | 'no-majority'
     | 'offline-partitions'

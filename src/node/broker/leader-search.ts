@@ -29,11 +29,17 @@ export function withOwnNodeOnly(
 /**
  * A broker whose leader is silent asks a random bootstrap server for the next one. If that is the lost machine again,
  * it waits for two more timeouts. The controller of its own node is always there.
+ *
+ * That controller is also its only configured voter. Quorate's log names the voters, so this counts only after a
+ * rolling hand-back, if the broker loads a snapshot of Kafka that has none.
  */
-export function askingOwnNode(broker: KafkaBroker, { endpoints, kafkaListenerName, timers }: NodeConfig): KafkaBroker {
+export function askingOwnNode(
+  broker: KafkaBroker,
+  { nodeId, endpoints, kafkaListenerName, timers }: NodeConfig,
+): KafkaBroker {
   const own = endpoints.find(({ name }) => name === kafkaListenerName);
   if (own === undefined) return broker;
-  const asking = withOnlyBootstrapServer(broker, own);
+  const asking = withOnlyBootstrapServer(withOnlyController(broker, idForBroker(nodeId, nodeId), own), own);
   // An operator who gives the controllers more time has a slow network.
   const isTuned = broker.hasQuorumTimeout || timers.fetchTimeoutMs > SETTINGS.timers.fetchTimeoutMs.default;
   return isTuned ? asking : withQuorumTimeout(asking, QUORUM_TIMEOUT_MS);

@@ -14,7 +14,7 @@ import {
   setLogVerbosity,
   type UntypedHandleCall,
 } from '@grpc/grpc-js';
-import { failure } from '../../base/error.ts';
+import { failure, QuorateError } from '../../base/error.ts';
 import type { BoundUse } from '../../base/limiter.ts';
 import { packageFile } from '../../base/package-files.ts';
 import { followedWithoutSecrets } from '../../engine/driver/follow-without-secrets.ts';
@@ -37,6 +37,7 @@ import { type RaftStreams, raftStreamLimiters } from '../../net/peer/raft-stream
 import { type Arrival, clientOf } from '../../net/port/port.ts';
 import type { AuditLogDescription, AuditQuery } from '../../schema/audit.ts';
 import type { ControllerDescription, ElectionHistory } from '../../schema/descriptions.ts';
+import type { PrepareHandBack } from '../../schema/hand-back.ts';
 import { failureOf } from '../../schema/refuse.ts';
 import type { Authorizer } from '../access/authorizer.ts';
 import type { Caller } from '../access/caller.ts';
@@ -55,6 +56,8 @@ export interface GrpcServerOptions {
   readonly electionHistory: () => ElectionHistory;
   /** The changes that clients have made through this node. */
   readonly auditLog: (filter: AuditQuery) => AuditLogDescription;
+  /** Left out: no broker runs beside this server. */
+  readonly prepareHandBack?: PrepareHandBack | undefined;
   /** The limits of the rest of the process, for the controller's description. */
   readonly bounds: () => readonly BoundUse[];
   /** The duration of disk flushes; see {@link ControllerDescription}. */
@@ -119,7 +122,12 @@ export function createGrpcServer(options: GrpcServerOptions): GrpcServer {
     flushP99Ms: options.flushP99Ms(),
     brokersWithNewerMetadata: options.brokersWithNewerMetadata(),
   });
-  const calls = unary.handlers(options.electionHistory, describe, options.auditLog);
+  const calls = unary.handlers(
+    options.electionHistory,
+    describe,
+    options.auditLog,
+    options.prepareHandBack ?? refuseHandBack,
+  );
   const callerOf = (call: Call): Caller | null => access?.callerOf(call) ?? null;
   /** The account of each connection, by `address:port`, which is all that a call knows of it. */
   const accounts = new Map<string, Account>();
@@ -175,6 +183,11 @@ export function createGrpcServer(options: GrpcServerOptions): GrpcServer {
       await Promise.all([framed.streams.close(graceMs), closed(servers, health, graceMs)]);
     },
   };
+}
+
+function refuseHandBack(): never {
+  const what = '`quorate server` runs no broker beside this controller';
+  throw new QuorateError('INVALID_REQUEST', `${what}: see "Controllers without a broker" in docs/migrate.md`);
 }
 
 /** Switches off grpc-js's own lines on stderr. Our log has the relevant errors, once and with an explanation. */

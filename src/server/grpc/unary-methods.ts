@@ -23,6 +23,7 @@ import {
   type Origin,
   quorumDescription,
 } from '../../schema/descriptions.ts';
+import { handBackProgress, handBackRequest, type PrepareHandBack } from '../../schema/hand-back.ts';
 import { type Message, message } from '../../schema/message.ts';
 import { changeVoters, describeQuorum, transferLeadership } from '../../schema/quorum-requests.ts';
 import { failureOf } from '../../schema/refuse.ts';
@@ -69,6 +70,7 @@ export class UnaryMethods {
     history: () => ElectionHistory,
     description: () => ControllerDescription,
     audit: (filter: AuditQuery) => AuditLogDescription,
+    prepareHandBack: PrepareHandBack,
   ): Readonly<Record<UnaryName, UnaryHandler>> {
     const kinds = Object.keys(COMMANDS) as Command['kind'][];
     const ofCommands = kinds.map((kind) => [kind, this.#command(declarationOf(kind))]);
@@ -78,6 +80,9 @@ export class UnaryMethods {
       DescribeElectionHistory: (call) => this.#send(call, electionHistory.encode(history())),
       DescribeAuditLog: this.#bounded((call) =>
         this.#reply(call, auditLogDescription.encode(audit(auditFilter.decode(call.request)))),
+      ),
+      PrepareHandBack: this.#bounded((call) =>
+        this.#reply(call, handBackProgress.encode(prepareHandBack(handBackRequest.decode(call.request)))),
       ),
       DescribeQuorum: this.#bounded((call) => {
         const { consistency } = describeQuorum.decode(call.request);

@@ -34,6 +34,7 @@ import { PeerTransport } from '../../net/peer/peer-transport.ts';
 import { tokenSigner } from '../../net/sasl/token-signer.ts';
 import { areAllRecorded } from '../../raft/membership/voters.ts';
 import type { LeaderAddress } from '../../schema/descriptions.ts';
+import type { PrepareHandBack } from '../../schema/hand-back.ts';
 import { AuditLog } from '../audit/audit-log.ts';
 import { withAudit } from '../audit/audited-service.ts';
 import { BackupSchedule } from '../backups/backup-schedule.ts';
@@ -129,6 +130,8 @@ export interface StartOptions {
   readonly mayBrokerStopAlone?: () => boolean;
   /** Why there is no leader, for the probes; null: that is not known. */
   readonly whyNoLeader?: () => string | null;
+  /** Left out: the node has no broker, so it takes no part in a rolling hand-back. */
+  readonly prepareHandBack?: PrepareHandBack;
 }
 
 /**
@@ -164,7 +167,7 @@ export async function withLockAndPorts<T>(config: NodeConfig, log: Log, start: (
 
 /** Like {@link startController}, for a process that has the lock. If it rejects, the caller still owns `Held`. */
 export async function startHoldingController(
-  { config, logger, interrupted, brokerProblem, mayBrokerStopAlone, whyNoLeader }: StartOptions,
+  { config, logger, interrupted, brokerProblem, mayBrokerStopAlone, whyNoLeader, prepareHandBack }: StartOptions,
   log: Log,
   { lock, ports }: Held,
 ): Promise<RunningController> {
@@ -223,6 +226,7 @@ export async function startHoldingController(
     service,
     electionHistory: () => ({ nodeId: config.nodeId, wallMs: Date.now(), changes: history.changes }),
     auditLog: (filter) => audit.describe(filter),
+    prepareHandBack,
     bounds: () => [
       ...driver.bounds(),
       ...transport.bounds(),

@@ -265,7 +265,7 @@ test('starts a broker that knows only its own node, until it has an epoch of Quo
     const keys = new Map(
       readProperties(filesOf(node)['broker.properties'] ?? '').map(({ key, value }) => [key, value]),
     );
-    expect(keys.get('controller.quorum.voters')).toBe(isAlone ? `2147483646@127.0.0.1:${ports[0]}` : '');
+    expect(keys.get('controller.quorum.voters')).toBe(`2147483646@127.0.0.1:${ports[0]}`);
     expect(keys.get('controller.quorum.bootstrap.servers')).toBe(isAlone ? '' : `127.0.0.1:${ports[0]}`);
     expect(keys.get('metadata.log.dir')).toBe(join(node.home, '__cluster_metadata-3'));
     expect(existsSync(join(node.home, '__cluster_metadata-0'))).toBe(false);
@@ -304,6 +304,8 @@ test('a plain adopt points to --rolling only while Kafka has a leader', async ()
   expect(await outputWith(null)).not.toContain('--rolling');
 });
 
-test('rejects --rolling together with --back', async () => {
-  expect((await run(['adopt', '--rolling', '--back', 'server.properties'])).err).toContain('cannot be used with');
+test('hands back a stand-in with the same command as the first node after a take-over', async () => {
+  const node = writeKafkaNode(dir, { id: 1, ports, log: LOG, hasBroker: true });
+  await rolling(node);
+  expect((await run(['adopt', '--back', '--rolling', node.file])).out).toContain("continues with the stand-in's log");
 });

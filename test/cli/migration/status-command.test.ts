@@ -25,7 +25,6 @@ describe('adopt --status', () => {
   });
 
   it.each([
-    ['--status --back', 'cannot be used with'],
     ['--status --rolling', 'cannot be used with'],
     ['--status --dry-run', 'cannot be used with'],
     ['--id 1', 'need --status'],

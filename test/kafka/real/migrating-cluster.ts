@@ -137,8 +137,16 @@ export class MigratingCluster {
   }
 
   /** Runs a command of Quorate with the variables of the nodes, and returns its output. Rejects if it fails. */
-  async quorate(...args: readonly string[]): Promise<string> {
-    const running = run(QUORATE, args, { env: this.environment, timeout: STEP_MS, killSignal: 'SIGKILL' });
+  quorate(...args: readonly string[]): Promise<string> {
+    return this.quorateWith({}, ...args);
+  }
+
+  async quorateWith(variables: NodeJS.ProcessEnv, ...args: readonly string[]): Promise<string> {
+    const running = run(QUORATE, args, {
+      env: { ...this.environment, ...variables },
+      timeout: STEP_MS,
+      killSignal: 'SIGKILL',
+    });
     const { stdout } = await running.catch((failure: Error & { readonly stdout: string }) => {
       throw new Error(`${failure.message}${failure.stdout}`, { cause: failure });
     });

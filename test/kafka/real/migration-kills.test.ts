@@ -8,6 +8,7 @@ import { must } from '../../../src/base/assert.ts';
 import { kafkaProblem } from '../../../src/node/broker/kafka-release.ts';
 import { QUORATE } from '../../e2e/program.ts';
 import { pause, until } from '../../e2e/until.ts';
+import { killedAfter } from './killed-after.ts';
 import { type ClusterShape, type MigratingCluster, STEP_MS } from './migrating-cluster.ts';
 import { expectUnharmed, MIGRATION_TIMEOUT, type MigrationFixture, startForMigration } from './migration-fixture.ts';
 
@@ -19,12 +20,6 @@ const SHAPES: readonly ClusterShape[] = [
 const FOUR_RECORDS_MS = 2_000;
 /** Kafka then deletes the beginning of its log at its next check, which comes once a minute. */
 const SHORT_LOG = ['metadata.log.segment.ms=1000', 'metadata.max.retention.ms=1', 'metadata.max.retention.bytes=1'];
-
-/** Variables with which Quorate is killed right after an operation on a file. */
-function killedAfter(operation: string): NodeJS.ProcessEnv {
-  const hook = join(process.cwd(), 'test', 'kafka', 'real', 'kill-after.cjs');
-  return { NODE_OPTIONS: `--require ${JSON.stringify(hook)}`, KILL_AFTER: operation };
-}
 
 function untilEnded(cluster: MigratingCluster, id: number): Promise<void> {
   return until(() => !cluster.isRunning(id), `node ${id} to be killed`, STEP_MS);

@@ -55,10 +55,10 @@ const open: OpenLine = ({ host }, done) => {
   return () => void openLines--;
 };
 
-function standIn(hasBroker: boolean): StandInRequests {
+function standIn(hasBroker: boolean, firstKafkaEpoch: number | null = null): StandInRequests {
   const relay = hasBroker ? { address: OWN_ADDRESS, open } : null;
   const identity = { nodeId: NODE, clusterId: CLUSTER_ID, listenerName: 'QUORATE' };
-  return new StandInRequests({ ...identity, follower, turns: clock.turns, relay });
+  return new StandInRequests({ ...identity, follower, turns: clock.turns, firstKafkaEpoch, relay });
 }
 
 beforeEach(() => {
@@ -129,6 +129,16 @@ describe('a stand-in', () => {
     follower.leaderId = null;
     const response = new Client().ask('ApiVersions', version, SOFTWARE);
     expect(response && programOf(response)).toBe('standIn');
+  });
+
+  test('of a rolling hand-back tells only its own broker an epoch without a leader', () => {
+    requests = standIn(true, EPOCH);
+    follower.leaderId = null;
+    const ask = (id: number, epoch: number) => new Client().ask('Fetch', 17, fetchOf({ id, epoch }));
+    const partition = { errorCode: FENCED_LEADER_EPOCH, currentLeader: { leaderId: -1, leaderEpoch: EPOCH } };
+    expect(ask(NODE, EPOCH - 1)).toMatchObject({ responses: [{ partitions: [partition] }] });
+    expectNothingNew(ask(NODE, EPOCH), EPOCH);
+    expectNothingNew(ask(NODE + 100, EPOCH - 1), EPOCH - 1);
   });
 
   test('says in ApiVersions that it would not take over', () => {

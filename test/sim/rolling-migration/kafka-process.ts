@@ -135,10 +135,11 @@ function newReplica(
         ledger.kafkaCommits(batches);
         if (ledger.isTakenOver) counters.add('kafka.commitAfterTakeOver');
       },
-      applied: (topics) => {
+      applied: (topics, end) => {
         for (const topic of topics) ledger.shown.add(topic);
         if (replica.leading !== null)
-          for (const topic of topics) if (!ledger.committed.has(topic)) ledger.commit(topic, 0);
+          for (const topic of topics)
+            if (!ledger.committed.has(topic)) ledger.commit(topic, ledger.isHandingBack ? end.epoch : 0);
       },
     },
   });

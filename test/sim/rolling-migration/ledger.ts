@@ -47,6 +47,8 @@ export class Ledger {
   /** By voter. A fetch that repeats it needs no second look at the disk. */
   readonly #lastFetches = new Map<number, string>();
   #isElected = false;
+  /** From then on, Kafka's epochs are ordered with Quorate's. */
+  isHandingBack = false;
 
   /** Whether Quorate has ever elected a leader. */
   get isTakenOver(): boolean {

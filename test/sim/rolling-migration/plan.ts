@@ -61,6 +61,8 @@ export interface Plan {
   readonly isDynamic: boolean;
   /** Each controller has a broker on its node. */
   readonly isCombined: boolean;
+  /** A rolling hand-back follows. It needs brokers that ask only their own node who leads. */
+  readonly handsBack?: boolean;
   readonly kafka: KafkaSettings;
   /** The mean time between two new topics. */
   readonly writeMs: number;
@@ -208,12 +210,12 @@ function drawTrigger(random: Random): Trigger {
   return { kind, lateMs: pick(random, [0, 500]) };
 }
 
-function drawCrash(random: Random, trigger: Trigger | null): Action {
+export function drawCrash(random: Random, trigger: Trigger | null): Action {
   const downMs = trigger === null ? [100, 3_000, 8_000, 20_000] : trigger.kind === 'vote' ? [20] : [100, 3_000];
   return { kind: 'crash', trigger, ...drawEnd(random, downMs) };
 }
 
-function drawFault(random: Random, ids: readonly number[]): Action {
+export function drawFault(random: Random, ids: readonly number[]): Action {
   const forMs = pick(random, [1_000, 4_000, 15_000]) * uniform(random, 0.3, 1);
   const kind = random.nextInt(10);
   if (kind < 4) return drawCrash(random, null);

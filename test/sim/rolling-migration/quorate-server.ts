@@ -3,6 +3,8 @@
  * production code simulated ports.
  */
 
+import { caught, type Failure, failure, QuorateError } from '../../../src/base/error.ts';
+import { ZERO_EPOCH, ZERO_OFFSET } from '../../../src/base/ids.ts';
 import { randomUuid } from '../../../src/base/uuid.ts';
 import { QUORATE } from '../../../src/config/config.ts';
 import { Driver } from '../../../src/engine/driver/driver.ts';
@@ -12,7 +14,7 @@ import { PART_SUFFIX } from '../../../src/engine/storage/layout.ts';
 import { subDisk } from '../../../src/engine/storage/sub-disk.ts';
 import type { ReadonlyState } from '../../../src/metadata/readonly-state.ts';
 import { type AdoptionContext, adoptNode } from '../../../src/migration/adoption/adopt-node.ts';
-import { handBackNode } from '../../../src/migration/adoption/hand-back-node.ts';
+import { becomeStandIn, handBackNode } from '../../../src/migration/adoption/hand-back-node.ts';
 import { guardState } from '../../../src/migration/adoption/kafka-guard.ts';
 import {
   brokerKnowsOnlyOwnNode,
@@ -21,6 +23,7 @@ import {
   makeStandIn,
 } from '../../../src/migration/adoption/stand-in-files.ts';
 import type { KafkaFollower } from '../../../src/migration/follower/kafka-follower.ts';
+import { standInProgress } from '../../../src/migration/hand-back/waiting-stand-in.ts';
 import type { AdoptedNode } from '../../../src/migration/kafka-files/kafka-adoption.ts';
 import { StandInRequests } from '../../../src/migration/listener/stand-in-requests.ts';
 import {
@@ -32,6 +35,7 @@ import {
 } from '../../../src/migration/stand-in/stand-in.ts';
 import type { PeerProgram } from '../../../src/net/kafka/peer-program.ts';
 import { areAllRecorded } from '../../../src/raft/membership/voters.ts';
+import type { HandBackProgress, HandBackRequest } from '../../../src/schema/hand-back.ts';
 import type { Context } from '../../../src/server/kafka/serving.ts';
 import { ServedConnection } from '../../server/kafka/served-connection.ts';
 import { driverOptions } from '../world/driver-options.ts';
@@ -76,6 +80,8 @@ export class QuorateServer {
   #follower: KafkaFollower | null = null;
   #driver: Driver | null = null;
   #broker: KafkaReplica | null = null;
+  #standIn: StandIn | null = null;
+  #isTurning = false;
 
   constructor(running: Running) {
     this.#running = running;
@@ -105,6 +111,7 @@ export class QuorateServer {
       machine.crash({ power: null, downMs: 0 });
       return;
     }
+    if (guard === 'returning') this.#convertToStandIn();
     if (guard === 'adopting') adoptNode(layout, adoptionContext(running));
     if (hasStandInGuard(layout) && !isStandIn(layout)) makeStandIn(layout, () => {});
     if (isStandIn(layout)) this.#startStandIn();
@@ -112,8 +119,42 @@ export class QuorateServer {
     if (!world.plan.isCombined) return;
     turnsOf(running).after(uniform(machine.random, 0, 1_000), () => {
       const haveAllJoined = areAllRecorded(this.#driver?.inspect().raft.voters ?? []);
-      this.#broker = startOwnBroker(running, brokerKnowsOnlyOwnNode(layout, haveAllJoined));
+      this.#broker = startOwnBroker(
+        running,
+        world.plan.handsBack === true || brokerKnowsOnlyOwnNode(layout, haveAllJoined),
+      );
     });
+  }
+
+  /** null: its ports are closed. */
+  prepareHandBack(request: HandBackRequest): HandBackProgress | Failure | null {
+    const [standIn, driver] = [this.#standIn, this.#driver];
+    if (standIn !== null) {
+      const progress = caught(() => standInProgress(standIn, this.#running.layout)(request));
+      return progress instanceof QuorateError ? failure(progress.code, progress.message) : progress;
+    }
+    if (driver === null || this.#isTurning) return null;
+    if (!request.dryRun) {
+      this.#isTurning = true;
+      driver.shutdown();
+    }
+    return { step: 'CONTROLLER', endOffset: ZERO_OFFSET, endEpoch: ZERO_EPOCH };
+  }
+
+  #convertToStandIn(): void {
+    const { world, machine, layout } = this.#running;
+    machine.isConverting = true;
+    becomeStandIn(layout, { nodeId: machine.id, kafkaListenerName: LISTENER, hasVoters: !world.plan.isDynamic });
+    machine.isConverting = false;
+  }
+
+  #turn(): void {
+    const { world, machine, process } = this.#running;
+    [this.#driver, this.#isTurning] = [null, false];
+    world.network.unlisten(machine.id);
+    world.peers.died(process, false);
+    this.#convertToStandIn();
+    this.#startStandIn();
   }
 
   /** Seals now, whatever the rule says. */
@@ -139,13 +180,14 @@ export class QuorateServer {
       this.#takeOver(standIn);
       return;
     }
-    const { follower, identity } = standIn;
+    const { follower, identity, firstKafkaEpoch } = standIn;
+    this.#standIn = standIn;
     this.#follower = follower;
     const relay = world.plan.isCombined
       ? { address: simEndpoint(machine.id), open: world.network.opener(process) }
       : null;
     const node = { nodeId: machine.id, clusterId: identity.clusterId, listenerName: LISTENER };
-    const requests = new StandInRequests({ ...node, follower, turns: turnsOf(running), relay });
+    const requests = new StandInRequests({ ...node, follower, firstKafkaEpoch, turns: turnsOf(running), relay });
     this.#listen('standIn', requests.service, () => ({ interceptor: requests.interceptor(() => true) }));
     world.note(machine.id, this.describe());
     standIn.start();
@@ -210,13 +252,13 @@ export class QuorateServer {
             if (process.alive && driver.status().role === 'leader') world.ledger.quorateElects();
           },
           fatal: (error) => process.alive && world.fail(id, error),
-          shutdownComplete: () => {},
+          shutdownComplete: () => void turnsOf(this.#running).after(1, () => this.#turn()),
         },
       },
       { ...options, endpoints: config.endpoints, incarnationId: randomUuid(random) },
     );
     this.#driver = driver;
-    this.#follower = null;
+    [this.#follower, this.#standIn] = [null, null];
     world.peers.listen(process, driver.inbox);
     this.#listen('quorate', driver, () => ({ noteEpoch: (epoch) => driver.noteEpoch(epoch) }));
   }

@@ -35,7 +35,7 @@ export function runMigration(plan: Plan, tracing: Tracing | null = null): Migrat
   return world;
 }
 
-function heal(world: MigrationWorld): void {
+export function heal(world: MigrationWorld): void {
   if (world.violation !== null) return;
   world.note(0, 'HEALING');
   world.links.healAll();
@@ -51,7 +51,7 @@ function heal(world: MigrationWorld): void {
 }
 
 /** Adopts the nodes that still run Kafka, one after the other. */
-function finish(world: MigrationWorld, order: readonly number[]): void {
+export function finish(world: MigrationWorld, order: readonly number[]): void {
   const stop = { isOrderly: true, power: null, downMs: 500 };
   for (const machine of order.map((id) => world.machine(id))) {
     if (world.violation !== null || machine.kafka === null) continue;
@@ -66,7 +66,7 @@ function finish(world: MigrationWorld, order: readonly number[]): void {
 }
 
 /** Waits until a new topic is committed, and has reached every process. */
-function settle(world: MigrationWorld): void {
+export function settle(world: MigrationWorld): void {
   const { committed, shown } = world.ledger;
   const count = committed.size;
   const problem = (): string | null => {

@@ -105,6 +105,8 @@ export type FollowerEvent =
   | { readonly kind: 'written' }
   /** A controller has described the quorum. */
   | { readonly kind: 'votersLearned'; readonly voters: readonly Peer[] }
+  /** A rolling hand-back has made this node a stand-in, or is still under way. */
+  | { readonly kind: 'kafkaAwaited' }
   | { readonly kind: 'clusterIdLearned'; readonly clusterId: string }
   | ElectionRequest;
 

@@ -176,6 +176,9 @@ export class FollowerCore {
       case 'probed':
         this.#sealRule.noteProbe(event.id, event.result, this.#nowMs);
         return;
+      case 'kafkaAwaited':
+        this.#sealRule.awaitKafka(this.#nowMs);
+        return;
       case 'written':
         this.#effects.push(...must(this.#writes.shift(), 'a write was reported that was not requested'));
         return;

@@ -6,11 +6,17 @@
  * - No Kafka voter answers, except one that has resigned.
  * - Another voter is sealed, and there was time to find a leader. Or a majority is sealed, so there can be none.
  * - Kafka's voters had their time for an election, and none of them rejects this node, which would hide their leader.
+ *
+ * In a rolling hand-back, Kafka's first controller has yet to start. A stand-in then waits for it first.
  */
 import type { NodeId } from '../../../base/ids.ts';
 import type { FollowerEffect, FollowerLimits, Peer, ProbeResult } from './events.ts';
 
 const INTERVALS_WITH_LEADER = 10;
+/** How long the stand-ins of a rolling hand-back wait for Kafka's first leader. */
+export const KAFKA_WAIT_MS = 120_000;
+/** How long they wait while another voter runs Quorate's controller. It may be about to become a stand-in too. */
+export const OTHER_VOTERS_WAIT_MS = 10_000;
 
 interface Probed {
   /** null: none since the leader was lost. */
@@ -31,6 +37,8 @@ export class SealRule {
    * counts as waiting: a slow start or a slow disk says nothing about Kafka.
    */
   #failures: { readonly firstAtMs: number; readonly lastAtMs: number } | null = null;
+  /** null: no first leader of Kafka is awaited. */
+  #awaitedSinceMs: number | null = null;
   /** The leader that has ended its epoch, and has not campaigned since. Its port may stay open for seconds. */
   resignedId: NodeId | null = null;
 
@@ -40,8 +48,14 @@ export class SealRule {
 
   noteLeaderHeard(): void {
     this.#hasLeader = true;
+    this.#awaitedSinceMs = null;
     this.#failures = null;
     this.resignedId = null;
+  }
+
+  /** Begins or renews the wait for Kafka's first leader. */
+  awaitKafka(nowMs: number): void {
+    if (!this.#hasLeader) this.#awaitedSinceMs = nowMs;
   }
 
   /** What was seen before says nothing about who runs now. */
@@ -93,6 +107,8 @@ export class SealRule {
     const isMajority = (count: number): boolean => 2 * count > others.length + 1;
     const resultOf = (id: NodeId): ProbeResult | null => this.#probed.get(id)?.result ?? null;
     const sealed = others.filter((id) => resultOf(id) === 'quorate').length;
+    const awaitedMs = nowMs - (this.#awaitedSinceMs ?? Number.NEGATIVE_INFINITY);
+    if (awaitedMs < (sealed > 0 ? OTHER_VOTERS_WAIT_MS : KAFKA_WAIT_MS)) return false;
     const rest = others.filter((id) => resultOf(id) !== 'quorate' && resultOf(id) !== 'standIn');
     const isStopped = (id: NodeId): boolean => id === this.resignedId || resultOf(id) === 'closed';
 

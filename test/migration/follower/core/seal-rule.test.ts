@@ -18,19 +18,29 @@ interface Story {
   readonly isRejected?: boolean;
   /** Default: a fetch fails at each moment without a leader. */
   readonly isDiskStalled?: boolean;
+  /** A rolling hand-back makes it a stand-in at this time, counted from the loss of the leader. */
+  readonly awaitsKafkaAtMs?: readonly number[];
 }
 
 /** The time from the loss of the leader until it is due. */
-function sealsAfterMs({ before, after, resigned, isRejected = false, isDiskStalled = false }: Story): number {
+function sealsAfterMs({
+  before,
+  after,
+  resigned,
+  isRejected = false,
+  isDiskStalled = false,
+  awaitsKafkaAtMs = [],
+}: Story): number {
   const rule = new SealRule(FOLLOWER_LIMITS);
   const ids = after.map((_, index) => index);
   let hanging: { readonly id: number; readonly endsAtMs: number }[] = [];
   rule.noteLeaderHeard();
-  for (let nowMs = 0; nowMs < 6 * LOST_AT_MS; nowMs += 100) {
+  for (let nowMs = 0; nowMs < 20 * LOST_AT_MS; nowMs += 100) {
     if (nowMs === LOST_AT_MS) {
       rule.noteLeaderLost(nowMs);
       rule.resignedId = resigned ?? null;
     }
+    if (awaitsKafkaAtMs.includes(nowMs - LOST_AT_MS)) rule.awaitKafka(nowMs);
     if (nowMs >= LOST_AT_MS && !isDiskStalled) rule.noteFetchFailed(nowMs);
     for (const { id, endsAtMs } of hanging) if (endsAtMs === nowMs) rule.noteProbe(id, 'silent', nowMs);
     hanging = hanging.filter(({ endsAtMs }) => endsAtMs > nowMs);
@@ -56,6 +66,22 @@ describe('a stand-in', () => {
     ['after a timeout when another node is sealed and Kafka answers', { after: ['quorate', 'kafka'] }, 2000],
     ['after the time for an election when Kafka answers', { after: ['standIn', 'standIn', 'kafka', 'closed'] }, 10_000],
     ['soon when the other is busy converting', { before: ['standIn'], after: ['hangs', 'closed'] }, 200],
+    [
+      'after two minutes when the Kafka of a hand-back does not come',
+      { after: ['standIn', 'closed'], awaitsKafkaAtMs: [0] },
+      120_000,
+    ],
+    ['later when that wait is renewed', { after: ['standIn', 'closed'], awaitsKafkaAtMs: [0, 5000] }, 125_000],
+    [
+      'after ten seconds when a hand-back leaves another voter with Quorate',
+      { after: ['quorate', 'closed'], awaitsKafkaAtMs: [0] },
+      10_000,
+    ],
+    [
+      'at once when the Kafka of a hand-back has led and stopped',
+      { after: ['standIn', 'closed'], awaitsKafkaAtMs: [-5000] },
+      0,
+    ],
   ])('seals %s', (_, story, ms) => {
     expect(sealsAfterMs(story)).toBe(ms);
   });

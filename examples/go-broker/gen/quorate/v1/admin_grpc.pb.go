@@ -60,6 +60,7 @@ const (
 	AdminService_DescribeCluster_FullMethodName              = "/quorate.v1.AdminService/DescribeCluster"
 	AdminService_DescribeElectionHistory_FullMethodName      = "/quorate.v1.AdminService/DescribeElectionHistory"
 	AdminService_DescribeAuditLog_FullMethodName             = "/quorate.v1.AdminService/DescribeAuditLog"
+	AdminService_PrepareHandBack_FullMethodName              = "/quorate.v1.AdminService/PrepareHandBack"
 	AdminService_CheckHealth_FullMethodName                  = "/quorate.v1.AdminService/CheckHealth"
 	AdminService_DemoteBrokers_FullMethodName                = "/quorate.v1.AdminService/DemoteBrokers"
 	AdminService_PromoteBrokers_FullMethodName               = "/quorate.v1.AdminService/PromoteBrokers"
@@ -144,6 +145,9 @@ type AdminServiceClient interface {
 	DescribeElectionHistory(ctx context.Context, in *DescribeElectionHistoryRequest, opts ...grpc.CallOption) (*DescribeElectionHistoryResponse, error)
 	// The changes that clients made while this controller was the active one. Any controller responds, even without a leader.
 	DescribeAuditLog(ctx context.Context, in *DescribeAuditLogRequest, opts ...grpc.CallOption) (*DescribeAuditLogResponse, error)
+	// Turns this one controller into a stand-in for Kafka's, while its broker keeps running. `quorate adopt --back --rolling`
+	// sends it to all other voters. Without a leader of Kafka, the stand-ins take over again.
+	PrepareHandBack(ctx context.Context, in *PrepareHandBackRequest, opts ...grpc.CallOption) (*PrepareHandBackResponse, error)
 	// Commits a record, which proves the disks of a majority, and counts what is not as it should be.
 	CheckHealth(ctx context.Context, in *CheckHealthRequest, opts ...grpc.CallOption) (*CheckHealthResponse, error)
 	// Marks brokers as demoted.
@@ -558,6 +562,16 @@ func (c *adminServiceClient) DescribeAuditLog(ctx context.Context, in *DescribeA
 	return out, nil
 }
 
+func (c *adminServiceClient) PrepareHandBack(ctx context.Context, in *PrepareHandBackRequest, opts ...grpc.CallOption) (*PrepareHandBackResponse, error) {
+	cOpts := append([]grpc.CallOption{grpc.StaticMethod()}, opts...)
+	out := new(PrepareHandBackResponse)
+	err := c.cc.Invoke(ctx, AdminService_PrepareHandBack_FullMethodName, in, out, cOpts...)
+	if err != nil {
+		return nil, err
+	}
+	return out, nil
+}
+
 func (c *adminServiceClient) CheckHealth(ctx context.Context, in *CheckHealthRequest, opts ...grpc.CallOption) (*CheckHealthResponse, error) {
 	cOpts := append([]grpc.CallOption{grpc.StaticMethod()}, opts...)
 	out := new(CheckHealthResponse)
@@ -706,6 +720,9 @@ type AdminServiceServer interface {
 	DescribeElectionHistory(context.Context, *DescribeElectionHistoryRequest) (*DescribeElectionHistoryResponse, error)
 	// The changes that clients made while this controller was the active one. Any controller responds, even without a leader.
 	DescribeAuditLog(context.Context, *DescribeAuditLogRequest) (*DescribeAuditLogResponse, error)
+	// Turns this one controller into a stand-in for Kafka's, while its broker keeps running. `quorate adopt --back --rolling`
+	// sends it to all other voters. Without a leader of Kafka, the stand-ins take over again.
+	PrepareHandBack(context.Context, *PrepareHandBackRequest) (*PrepareHandBackResponse, error)
 	// Commits a record, which proves the disks of a majority, and counts what is not as it should be.
 	CheckHealth(context.Context, *CheckHealthRequest) (*CheckHealthResponse, error)
 	// Marks brokers as demoted.
@@ -846,6 +863,9 @@ func (UnimplementedAdminServiceServer) DescribeElectionHistory(context.Context, 
 }
 func (UnimplementedAdminServiceServer) DescribeAuditLog(context.Context, *DescribeAuditLogRequest) (*DescribeAuditLogResponse, error) {
 	return nil, status.Error(codes.Unimplemented, "method DescribeAuditLog not implemented")
+}
+func (UnimplementedAdminServiceServer) PrepareHandBack(context.Context, *PrepareHandBackRequest) (*PrepareHandBackResponse, error) {
+	return nil, status.Error(codes.Unimplemented, "method PrepareHandBack not implemented")
 }
 func (UnimplementedAdminServiceServer) CheckHealth(context.Context, *CheckHealthRequest) (*CheckHealthResponse, error) {
 	return nil, status.Error(codes.Unimplemented, "method CheckHealth not implemented")
@@ -1591,6 +1611,24 @@ func _AdminService_DescribeAuditLog_Handler(srv interface{}, ctx context.Context
 	return interceptor(ctx, in, info, handler)
 }
 
+func _AdminService_PrepareHandBack_Handler(srv interface{}, ctx context.Context, dec func(interface{}) error, interceptor grpc.UnaryServerInterceptor) (interface{}, error) {
+	in := new(PrepareHandBackRequest)
+	if err := dec(in); err != nil {
+		return nil, err
+	}
+	if interceptor == nil {
+		return srv.(AdminServiceServer).PrepareHandBack(ctx, in)
+	}
+	info := &grpc.UnaryServerInfo{
+		Server:     srv,
+		FullMethod: AdminService_PrepareHandBack_FullMethodName,
+	}
+	handler := func(ctx context.Context, req interface{}) (interface{}, error) {
+		return srv.(AdminServiceServer).PrepareHandBack(ctx, req.(*PrepareHandBackRequest))
+	}
+	return interceptor(ctx, in, info, handler)
+}
+
 func _AdminService_CheckHealth_Handler(srv interface{}, ctx context.Context, dec func(interface{}) error, interceptor grpc.UnaryServerInterceptor) (interface{}, error) {
 	in := new(CheckHealthRequest)
 	if err := dec(in); err != nil {
@@ -1868,6 +1906,10 @@ var AdminService_ServiceDesc = grpc.ServiceDesc{
 		{
 			MethodName: "DescribeAuditLog",
 			Handler:    _AdminService_DescribeAuditLog_Handler,
+		},
+		{
+			MethodName: "PrepareHandBack",
+			Handler:    _AdminService_PrepareHandBack_Handler,
 		},
 		{
 			MethodName: "CheckHealth",
