@@ -14,7 +14,6 @@ import { freePorts, quorate } from '../../e2e/cluster.ts';
 const run = promisify(execFile);
 const QUORATE = join(process.cwd(), 'bin', 'quorate');
 const JVM = ['-Xmx224m', '-XX:+UseSerialGC', '-XX:TieredStopAtLevel=1'];
-const IDS = [1, 2, 3] as const;
 
 interface NodeAddress {
   readonly host: string;
@@ -26,21 +25,22 @@ interface NodeAddress {
 type MoreLines = (id: number, dir: string) => readonly string[];
 
 export class CombinedNodes {
-  readonly ids: readonly number[] = IDS;
+  readonly ids: readonly number[];
   readonly #dir = mkdtempSync(join(tmpdir(), 'quorate-nodes-'));
   readonly #classPath: string;
   readonly #addresses: ReadonlyMap<number, NodeAddress>;
   readonly #processes = new Map<number, ChildProcess>();
 
   /** Uses the files of Kafka's own release. Only addresses, replication and settings for small brokers differ. */
-  static async create(more: MoreLines = () => []): Promise<CombinedNodes> {
-    return new CombinedNodes(await freePorts(2 * IDS.length), await kafkaClassPath(KAFKA_VERSION), more);
+  static async create(more: MoreLines = () => [], count = 3): Promise<CombinedNodes> {
+    return new CombinedNodes(await freePorts(2 * count), await kafkaClassPath(KAFKA_VERSION), more);
   }
 
   private constructor(ports: readonly number[], classPath: string, more: MoreLines) {
+    this.ids = Array.from({ length: ports.length / 2 }, (_, index) => index + 1);
     this.#classPath = classPath;
     this.#addresses = new Map(
-      IDS.map((id, index) => {
+      this.ids.map((id, index) => {
         const [broker = 0, controller = 0] = ports.slice(2 * index, 2 * index + 2);
         return [id, { host: `127.0.0.${id}`, broker, controller }];
       }),
@@ -92,7 +92,7 @@ export class CombinedNodes {
       const tool = [...JVM, '-cp', this.#classPath, 'kafka.tools.StorageTool', ...args];
       return run('java', [...tool, '--release-version', '3.9-IV0']);
     };
-    await Promise.all(IDS.map(format));
+    await Promise.all(this.ids.map(format));
   }
 
   startByKafka(id: number): void {
@@ -133,7 +133,7 @@ export class CombinedNodes {
   }
 
   async destroy(): Promise<void> {
-    await Promise.all(IDS.map((id) => this.stop(id, 'SIGKILL')));
+    await Promise.all(this.ids.map((id) => this.stop(id, 'SIGKILL')));
     rmSync(this.#dir, { recursive: true, force: true, maxRetries: 10, retryDelay: 200 });
   }
 
