@@ -31,7 +31,8 @@ export class ServiceManager {
     this.#send('--ready');
     const watchdogMs = Number(this.#env.WATCHDOG_USEC ?? 0) / 1000;
     // Send twice as often as required, because a message may be late. A process that hangs sends none.
-    if (watchdogMs > 0) this.#timer = setInterval(() => this.#send('WATCHDOG=1'), watchdogMs / 2).unref();
+    // Before version 246, systemd may drop a message whose sender has ended. So each one says "ready" again.
+    if (watchdogMs > 0) this.#timer = setInterval(() => this.#send('WATCHDOG=1', '--ready'), watchdogMs / 2).unref();
   }
 
   stopping(): void {
@@ -40,9 +41,9 @@ export class ServiceManager {
     this.#send('STOPPING=1');
   }
 
-  #send(message: string): void {
+  #send(message: string, ...options: readonly string[]): void {
     const send = (done: () => void): void => {
-      execFile('systemd-notify', [message], { env: this.#env }, (error) => {
+      execFile('systemd-notify', [message, ...options], { env: this.#env }, (error) => {
         if (error !== null) this.#log('warn', 'notify-failed', { message, error: error.message });
         done();
       });

@@ -11,16 +11,17 @@ const linesOf = (): string[] => (existsSync(said) ? readFileSync(said, 'utf8').t
 afterEach(() => rmSync(folder, { recursive: true, force: true }));
 
 test('notifies systemd that the controller is ready, alive, and stopping', async () => {
-  writeFileSync(join(folder, 'systemd-notify'), `#!/bin/sh\necho "$1" >>${said}\n`);
+  writeFileSync(join(folder, 'systemd-notify'), `#!/bin/sh\necho "$*" >>${said}\n`);
   chmodSync(join(folder, 'systemd-notify'), 0o755);
   const problems: unknown[] = [];
   const env = { PATH: `${folder}:/usr/bin:/bin`, NOTIFY_SOCKET: '/run/none', WATCHDOG_USEC: '40000' };
   const manager = new ServiceManager((...line) => problems.push(line), env);
   manager.ready();
-  await until(() => linesOf().filter((line) => line === 'WATCHDOG=1').length > 1, 'two signs of life');
+  await until(() => linesOf().filter((line) => line.startsWith('WATCHDOG=1')).length > 1, 'two signs of life');
   manager.stopping();
   await until(() => linesOf().includes('STOPPING=1'), 'the last message');
-  expect(linesOf()).toContain('--ready');
+  // Each sign of life repeats the first message, which an old systemd may have dropped.
+  expect([...new Set(linesOf())]).toEqual(['--ready', 'WATCHDOG=1 --ready', 'STOPPING=1']);
   expect(problems).toEqual([]);
 });
 
