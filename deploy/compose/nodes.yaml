@@ -13,6 +13,9 @@ x-node: &node
   restart: unless-stopped
   # The broker gives its partitions other leaders, and closes its logs. Longer than QUORATE_TIMERS_BROKER_STOP_TIMEOUT_MS.
   stop_grace_period: 630s
+  read_only: true
+  # Java unpacks the libraries for compression here, and loads them.
+  tmpfs: ['/tmp:exec']
   cap_drop: [ALL]
   security_opt: ['no-new-privileges:true']
 

@@ -30,8 +30,10 @@ FROM ${NODE_IMAGE} AS controller
 ENV NODE_ENV=production UV_THREADPOOL_SIZE=16
 COPY --from=dependencies /app/node_modules /app/node_modules
 COPY --from=build /app /app
+# A container that is given only a user id runs in group 0. So any user can write to a new volume.
 RUN ln -s /app/bin/quorate /usr/local/bin/quorate \
-  && install -d -o 1000 -g 1000 /var/lib/quorate /etc/quorate
+  && install -d -o 1000 -g 0 -m 775 /var/lib/quorate \
+  && install -d -o 1000 -g 1000 /etc/quorate
 # A cluster.yaml that is mounted here is found without -c. Without one the environment says it all.
 WORKDIR /etc/quorate
 USER 1000:1000
