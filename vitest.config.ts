@@ -8,6 +8,8 @@ const resolve = { alias: { quorate: fileURLToPath(new URL('./src/index.ts', impo
 /** Slow files, which `npm run test:long` runs. CONTRIBUTING.md has the rule. */
 const LONG = 'test/**/*.long.test.ts';
 const KAFKA = 'test/kafka/real/**/*.test.ts';
+/** They need the images that test/containers/main.ts builds. */
+const CONTAINERS = 'test/containers/**/*.test.ts';
 /** Damages files byte by byte: some bytes with every change, all of them in the long run. */
 const CORRUPTION = 'test/engine/storage/corruption*.test.ts';
 /** They need Helm and the servers of Kubernetes. */
@@ -39,7 +41,7 @@ export default defineConfig({
           ...quick,
           name: 'unit',
           include: ['test/**/*.test.ts'],
-          exclude: ['test/e2e/**', KAFKA, KUBERNETES, LONG],
+          exclude: ['test/e2e/**', KAFKA, KUBERNETES, CONTAINERS, LONG],
           testTimeout: 300_000,
         },
       },
@@ -72,6 +74,7 @@ export default defineConfig({
           fileParallelism: false,
         },
       },
+      { test: { ...processTimeouts, name: 'containers', include: [CONTAINERS], fileParallelism: false } },
     ],
   },
 });

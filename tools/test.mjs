@@ -16,7 +16,10 @@ await runTask('npm test', {
     help: 'end-to-end tests; the arguments go to vitest',
     steps: (args) => [BUILD, ['end-to-end tests', `vitest run --project e2e ${args}`]],
   },
-  long: { help: 'the same as npm run test:long', steps: () => [BUILD_FOR_TESTS, ...LONG] },
+  long: {
+    help: 'the same as npm run test:long',
+    steps: () => [BUILD_FOR_TESTS, ...LONG, ['containers', `${program('containers/main')} --if-possible`]],
+  },
   releases: {
     help: 'the tests that depend on Node, on every supported release, on the given ones, or --short',
     steps: (args) => [BUILD, ['releases of Node', `node tools/test-releases.mjs ${args}`]],
@@ -40,6 +43,10 @@ await runTask('npm test', {
   machines: {
     help: "Kafka's clients on three nodes that fail at random; --help lists the options (needs root, Java and Maven)",
     steps: (args) => [BUILD_FOR_TESTS, ['random failures', `${program('machines/random-failures/main')} ${args}`]],
+  },
+  containers: {
+    help: 'builds the images and the archive, and runs them; --help lists the options (needs root and podman)',
+    steps: (args) => [BUILD_FOR_TESTS, ['containers', `${program('containers/main')} ${args}`]],
   },
   'kafka-smoke': {
     help: 'those of them that .ci/run runs',

@@ -52,3 +52,16 @@ jobs:
           name: sim-failures-${{ strategy.job-index }}
           path: sim-failures
           if-no-files-found: ignore
+
+  containers:
+    name: Images and archive
+    runs-on: ubuntu-24.04
+    timeout-minutes: 45
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - uses: ./.github/actions/install
+      - run: sudo apt-get install -yq --no-install-recommends podman runc nftables
+      # The tests create network namespaces and mount disks.
+      - run: sudo env "PATH=$PATH" npm test -- containers --pull

@@ -37,7 +37,12 @@ export class Network {
    * disks of other runs.
    */
   wrapper(place: Place): Command {
-    return ['nsenter', `--net=${this.#path(place)}`];
+    return ['nsenter', `--net=${this.path(place)}`];
+  }
+
+  /** The file of the namespace, by which a container joins it. */
+  path(place: Place): string {
+    return join(NAMESPACES, this.#namespace(place));
   }
 
   /** Replaces the switch's rules in one step. */
@@ -82,11 +87,7 @@ export class Network {
   }
 
   #existing(places: readonly Place[]): readonly string[] {
-    return places.filter((place) => existsSync(this.#path(place))).map((place) => this.#namespace(place));
-  }
-
-  #path(place: Place): string {
-    return join(NAMESPACES, this.#namespace(place));
+    return places.filter((place) => existsSync(this.path(place))).map((place) => this.#namespace(place));
   }
 
   #namespace(place: Place): string {

@@ -34,6 +34,6 @@ function kernelProblem(): string | null {
   return existsSync('/dev/loop-control') ? null : 'the machines need loop devices, but there is no /dev/loop-control';
 }
 
-function isOnPath(program: string): boolean {
+export function isOnPath(program: string): boolean {
   return (process.env.PATH ?? '').split(delimiter).some((folder) => existsSync(join(folder, program)));
 }

@@ -4,8 +4,6 @@ import { pause, until } from '../../e2e/until.ts';
 import { GroupReader } from './group-reader.ts';
 import { newProducer, type StringProducer, send, withClient } from './kafka-client.ts';
 
-/** At most 500 messages a second. */
-const BATCH_SIZE = 25;
 const PAUSE_MS = 50;
 
 /** The partitions take turns, and a failed one is tried again. So the load stalls if any partition takes no writes. */
@@ -15,9 +13,10 @@ export class NumberedLoad {
   #isStopped = false;
   #lastError: unknown = null;
 
-  constructor(brokers: readonly string[], topic: string, partitions: number) {
+  /** It sends at most 20 batches a second. */
+  constructor(brokers: readonly string[], topic: string, partitions: number, batchSize = 25) {
     const producer = newProducer(brokers, { retries: 0 });
-    this.#ended = withClient(producer, () => this.#run(producer, topic, partitions));
+    this.#ended = withClient(producer, () => this.#run(producer, topic, partitions, batchSize));
   }
 
   acknowledged(): ReadonlySet<number> {
@@ -39,11 +38,11 @@ export class NumberedLoad {
     return this.#ended;
   }
 
-  async #run(producer: StringProducer, topic: string, partitions: number): Promise<void> {
+  async #run(producer: StringProducer, topic: string, partitions: number, batchSize: number): Promise<void> {
     let partition = 0;
     // Every attempt has new numbers, so that a failed write cannot stand in for a lost one.
-    for (let first = 0; !this.#isStopped; first += BATCH_SIZE) {
-      const numbers = Array.from({ length: BATCH_SIZE }, (_, index) => first + index);
+    for (let first = 0; !this.#isStopped; first += batchSize) {
+      const numbers = Array.from({ length: batchSize }, (_, index) => first + index);
       try {
         await send(producer, topic, numbers.map(String), partition);
         for (const number of numbers) this.#acknowledged.add(number);
