@@ -52,7 +52,7 @@ async function brokerValues(...moreLines: string[]): Promise<ReadonlyMap<string,
 test('lets the broker ask only the controller of its own node who leads', async () => {
   const keys = await brokerValues();
   expect(keys.get('controller.quorum.bootstrap.servers')).toBe('127.0.0.1:2');
-  expect(keys.get('controller.quorum.voters')).toBe('');
+  expect(keys.get('controller.quorum.voters')).toBe('2147483645@127.0.0.1:2');
 });
 
 test('lets the broker look for another leader after a second of silence', async () => {
