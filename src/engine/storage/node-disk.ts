@@ -316,7 +316,7 @@ function carryOutSync(root: string, op: DiskOp): void {
       withFile(path, 'r', fs.fsyncSync);
       return;
     case 'flush':
-      withFile(path, WRITE_FLAGS, fs.fdatasyncSync);
+      flushSync(path);
       return;
     case 'truncate':
       withFile(path, WRITE_FLAGS, (fd) => fs.ftruncateSync(fd, op.size));
@@ -329,6 +329,16 @@ function carryOutSync(root: string, op: DiskOp): void {
       return;
     default:
       assertNever(op);
+  }
+}
+
+/** Kafka makes its snapshots read-only, so only root can open them for writing. A flush does not need that. */
+function flushSync(path: string): void {
+  try {
+    withFile(path, WRITE_FLAGS, fs.fdatasyncSync);
+  } catch (thrown) {
+    if (!hasCode(thrown, 'EACCES') || !fs.existsSync(path)) throw thrown;
+    withFile(path, 'r', fs.fdatasyncSync);
   }
 }
 
