@@ -105,8 +105,10 @@ describe.skipIf(kafkaProblem() !== null)('a rolling hand-back', MIGRATION_TIMEOU
     await cluster.stop(1);
     await migration.runHandBack(1);
     await until(() => [2, 3].every((id) => count(cluster, id, 'controller-started') === 2), 'the take-over', STEP_MS);
-    await cluster.startKafka(1);
-    expect(await migration.status(1)).toContain("Kafka's controller still runs on node 1, and has no vote");
+    cluster.launchKafka(1);
+    const isNamed = async (): Promise<boolean> =>
+      (await migration.status(1)).includes("Kafka's controller still runs on node 1, and has no vote");
+    await until(isNamed, 'the status to name the late node', STEP_MS);
     await migration.migrateNode(1);
     await migration.untilMigrated();
     await migration.handBackRolling(1);
