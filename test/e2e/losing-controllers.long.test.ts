@@ -178,6 +178,8 @@ test('every controller serves reads that include all acknowledged writes', async
 
 test('with one controller left, local reads work, other reads fail and the console says so', async () => {
   for (const id of cluster.ids) if (id !== watched) await cluster.kill(id);
+  // It may have led, and then takes a moment to resign.
+  await until(async () => (await getJson<Quorum>(at('quorum'))).body.leaderId === null, 'no leader');
   const only = ['--bootstrap-server', cluster.bootstrap[watched - 1] ?? ''];
   const local = await run(['brokers', 'list', '--json', '--consistency', 'local', ...only]);
   expect([local.code, JSON.parse(local.stdout)]).toMatchObject([0, [{ id: 1001, fenced: false }]]);
@@ -186,7 +188,6 @@ test('with one controller left, local reads work, other reads fail and the conso
   const linearizable = await run(['brokers', 'list', '--timeout', '2', ...only]);
   expect([linearizable.code, linearizable.stdout]).toEqual([124, '']);
 
-  await until(async () => (await getJson<Quorum>(at('quorum'))).body.leaderId === null, 'no leader');
   const problem = expect.stringContaining('no leader is known here');
   expect((await getJson<BrokerList>(at('brokers'))).body).toMatchObject({ total: 1, problem });
   const { body } = await getJson<Quorum>(at('quorum'));

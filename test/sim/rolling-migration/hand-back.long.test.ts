@@ -14,7 +14,7 @@ const MIN_COVERAGE: Readonly<Record<string, number>> = {
 
 test('rolling hand-backs keep all invariants, and reach the rare states', async () => {
   const counters = new Counters();
-  for (let seed = 1; seed <= 20; seed++) {
+  for (let seed = 1; seed <= 30; seed++) {
     const world = await runHandBack(seed);
     expect(reportOf(world)).toBeNull();
     counters.merge(world.counters);
