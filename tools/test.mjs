@@ -44,6 +44,10 @@ await runTask('npm test', {
     help: "Kafka's clients on three nodes that fail at random; --help lists the options (needs root, Java and Maven)",
     steps: (args) => [BUILD_FOR_TESTS, ['random failures', `${program('machines/random-failures/main')} ${args}`]],
   },
+  twins: {
+    help: "the same load and failures on Kafka's controllers and on Quorate's; --help lists the options (needs root, Java and Maven)",
+    steps: (args) => [BUILD_FOR_TESTS, ['twin runs', `${program('machines/twin-runs/main')} ${args}`]],
+  },
   containers: {
     help: 'builds the images and the archive, and runs them; --help lists the options (needs root and podman)',
     steps: (args) => [BUILD_FOR_TESTS, ['containers', `${program('containers/main')} ${args}`]],

@@ -106,7 +106,7 @@ export class LoadedMachines {
    */
   async measure(failure: Failure, maxLengthMs: number, isHeld: boolean): Promise<Measured> {
     const { machines } = this.#nodes;
-    const logLengths = new Map(NODE_IDS.map((node) => [node, machines.log(node).length]));
+    const logLengths = new Map<NodeId, number>(NODE_IDS.map((node) => [node, machines.log(node).length]));
     const before = await this.#executeAll('progress');
     const failedAtMs = Date.now();
     machines.inject(failure);

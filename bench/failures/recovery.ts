@@ -1,7 +1,7 @@
 /** Brings Quorate's brokers back after a failure, with the commands that an operator would use. */
 import type { BrokerDescription } from '../../src/schema/commands/commands.ts';
 import { run } from '../../test/e2e/program.ts';
-import { NODE_IDS, type NodeId } from '../../test/machines/addresses.ts';
+import type { NodeId } from '../../test/machines/addresses.ts';
 import type { KafkaNodes } from '../../test/machines/kafka-nodes.ts';
 
 type Listed = Pick<BrokerDescription, 'fenced' | 'sickness'> & { readonly id: number };
@@ -11,13 +11,14 @@ type Listed = Pick<BrokerDescription, 'fenced' | 'sickness'> & { readonly id: nu
  * yet; null: all do.
  */
 export async function promoteSick(nodes: KafkaNodes): Promise<string | null> {
+  const [voter = 1] = nodes.voters;
   // Both commands may fail during an election. The caller tries again.
-  const listed = await run(...onNode(nodes, 1, 'brokers', 'list', '--json'));
+  const listed = await run(...onNode(nodes, voter, 'brokers', 'list', '--json'));
   if (listed.code !== 0) return listed.stderr.trim();
   const brokers: readonly Listed[] = JSON.parse(listed.stdout);
   const ids = brokers.filter(({ sickness }) => sickness).map(({ id }) => `${id}`);
   const promoted =
-    ids.length === 0 ? null : await run(...onNode(nodes, 1, 'brokers', 'promote', ...ids, '--wait', '0'));
+    ids.length === 0 ? null : await run(...onNode(nodes, voter, 'brokers', 'promote', ...ids, '--wait', '0'));
   if (promoted !== null && promoted.code !== 0) return promoted.stderr.trim();
   const out = brokers.find(({ fenced, sickness }) => fenced || sickness);
   return out === undefined ? null : `broker ${out.id} is ${out.sickness?.symptom ?? 'fenced'}`;
@@ -25,19 +26,20 @@ export async function promoteSick(nodes: KafkaNodes): Promise<string | null> {
 
 /**
  * After the second end of its broker, a node waits longer before it starts the broker, and half a minute before it is
- * ready. This restarts such a node, so that it forgets.
+ * ready. This restarts such a node, so that it forgets. Returns whether it did.
  */
-export async function restartIfRelapsed({ machines }: KafkaNodes, node: NodeId): Promise<void> {
+export async function restartIfRelapsed({ machines }: KafkaNodes, node: NodeId): Promise<boolean> {
   const sinceStart = machines.log(node).split('"event":"process-started"').at(-1) ?? '';
-  if ([...sinceStart.matchAll(/"event":"kafka-broker-ended"/g)].length < 2) return;
+  if ([...sinceStart.matchAll(/"event":"kafka-broker-ended"/g)].length < 2) return false;
   const kill = { kind: 'killed-node', node } as const;
   machines.inject(kill);
   await machines.mend(kill);
+  return true;
 }
 
 /** Why a node is not ready; null: all are. */
 export async function readinessProblem(nodes: KafkaNodes): Promise<string | null> {
-  const outcomes = await Promise.all(NODE_IDS.map((node) => run(...onNode(nodes, node, 'ready'))));
+  const outcomes = await Promise.all(nodes.voters.map((node) => run(...onNode(nodes, node, 'ready'))));
   const failed = outcomes.find(({ code }) => code !== 0);
   return failed === undefined ? null : `${failed.stdout}${failed.stderr}`.trim();
 }

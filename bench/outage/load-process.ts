@@ -1,13 +1,11 @@
 /** A client process that writes numbered messages to 12 partitions, and responds to commands. */
-import { type ChildProcessWithoutNullStreams, spawn, spawnSync } from 'node:child_process';
+import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
-import { createInterface } from 'node:readline';
 import { KAFKA_VERSION, kafkaClassPath } from '../../src/node/broker/kafka-release.ts';
+import { ClientProcess } from './client-process.ts';
 
 const SOURCES = join(process.cwd(), 'bench', 'outage');
-const PYTHON = process.env.QUORATE_BENCH_PYTHON ?? 'python3';
-const COMMAND_TIMEOUT_MS = 300_000;
-const MAX_ERROR_CHARACTERS = 4_000;
+export const PYTHON: string = process.env.QUORATE_BENCH_PYTHON ?? 'python3';
 
 export const LOAD_PARTITIONS = 12;
 
@@ -70,12 +68,7 @@ export function librdkafkaProblem(): string | null {
   return `${PYTHON} cannot import confluent_kafka. Run "pip install confluent-kafka", or set QUORATE_BENCH_PYTHON`;
 }
 
-export class LoadProcess {
-  readonly name: string;
-  readonly #child: ChildProcessWithoutNullStreams;
-  readonly #lines: AsyncIterator<string>;
-  #errors = '';
-
+export class LoadProcess extends ClientProcess<Responses> {
   /** Kafka's own clients. `settings`: of the producer, as `key=value`. */
   static async java(
     brokers: string,
@@ -95,35 +88,5 @@ export class LoadProcess {
   /** A producer on librdkafka, on the topic `librdkafka`. */
   static librdkafka(brokers: string, isVerbose: boolean): LoadProcess {
     return new LoadProcess('librdkafka', [PYTHON, join(SOURCES, 'load.py'), brokers, 'librdkafka'], isVerbose);
-  }
-
-  private constructor(name: string, [command = '', ...args]: readonly string[], isVerbose: boolean) {
-    this.name = name;
-    this.#child = spawn(command, args);
-    this.#lines = createInterface({ input: this.#child.stdout })[Symbol.asyncIterator]();
-    const keep = (text: unknown): void => {
-      this.#errors = `${this.#errors}${text}`.slice(-MAX_ERROR_CHARACTERS);
-      if (isVerbose) process.stderr.write(`${text}`);
-    };
-    this.#child.stderr.on('data', keep);
-    this.#child.stdin.on('error', keep);
-  }
-
-  async execute<Name extends keyof Responses>(command: Name, ...args: (string | number)[]): Promise<Responses[Name]> {
-    this.#child.stdin.write(`${[command, ...args].join(' ')}\n`);
-    const timer = setTimeout(() => this.stop(), COMMAND_TIMEOUT_MS);
-    const line = await this.#lines.next();
-    clearTimeout(timer);
-    if (line.done === true) throw new Error(`the ${this.name} client did not complete "${command}":\n${this.#errors}`);
-    return JSON.parse(line.value);
-  }
-
-  /** The end of what the client has written to standard error. */
-  get errors(): string {
-    return this.#errors;
-  }
-
-  stop(): void {
-    this.#child.kill('SIGKILL');
   }
 }

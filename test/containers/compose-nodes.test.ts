@@ -2,7 +2,7 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { NODE_IDS, type NodeId } from '../machines/addresses.ts';
+import { NODE_IDS } from '../machines/addresses.ts';
 import { ComposeServices } from './compose.ts';
 import { Hosts } from './hosts.ts';
 import { SERVER_IMAGE } from './images.ts';
@@ -26,7 +26,7 @@ test('three nodes lose none of 100,000 messages when one is killed and all resta
   const producer = new Producer(hosts, brokers, quorate);
   await producer.goesOn(MESSAGES);
 
-  const leader: NodeId = JSON.parse(quorate('quorum', 'describe', '--status', '-o', 'json')).leaderId;
+  const leader: keyof typeof nodes = JSON.parse(quorate('quorum', 'describe', '--status', '-o', 'json')).leaderId;
   nodes[leader].kill();
   await producer.goesOn(MESSAGES);
   await nodes[leader].start().untilHealthy();

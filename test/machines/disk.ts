@@ -1,10 +1,16 @@
 /** An ext4 file system in a sparse file, mounted through a loop device. */
-import { appendFileSync, mkdirSync, rmSync, statSync, truncateSync, writeFileSync } from 'node:fs';
+import { appendFileSync, existsSync, mkdirSync, rmSync, statSync, truncateSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { runCommand, tryCommand } from './command.ts';
 
 const DISK_BYTES = 2 ** 30;
 const BLOCK = Buffer.alloc(4096);
+const WRITE_LIMITS = '/sys/fs/cgroup/blkio/blkio.throttle.write_bps_device';
+
+/** Why this host cannot limit the rate of a disk; null: it can. */
+export function diskLimitProblem(): string | null {
+  return existsSync(WRITE_LIMITS) ? null : 'a capped disk needs the controller blkio of cgroup v1';
+}
 
 export class Disk {
   /** The mount point. */
@@ -38,6 +44,20 @@ export class Disk {
     if (!isOk && !error.includes('Invalid argument')) throw new Error(`cannot thaw ${this.path}: ${error}`);
   }
 
+  /** Writes to the device queue up beyond this rate, as on a volume in a cloud. The page cache is not limited. */
+  limitRate(bytesPerSecond: number): void {
+    const device = runCommand(['mountpoint', '--fs-devno', this.#mountPoint]).trim();
+    writeFileSync(this.#limitMark, '');
+    writeFileSync(WRITE_LIMITS, `${device} ${bytesPerSecond}`);
+  }
+
+  /** Does nothing if the disk has no limit. */
+  removeRateLimit(): void {
+    if (!existsSync(this.#limitMark)) return;
+    this.limitRate(0);
+    rmSync(this.#limitMark);
+  }
+
   fill(): void {
     // This takes nearly all blocks at once, and then fails. Writes take the rest.
     const { error } = tryCommand(['fallocate', '--length', `${DISK_BYTES}`, this.#filler]);
@@ -56,6 +76,11 @@ export class Disk {
   /** Returns false while a process still uses the disk. The loop device ends with the mount. */
   tryUnmount(): boolean {
     return !this.isMounted || tryCommand(['umount', this.path]).isOk;
+  }
+
+  /** By this file, a later run finds the limit that a killed one has left. */
+  get #limitMark(): string {
+    return `${this.path}.limited`;
   }
 
   get #filler(): string {

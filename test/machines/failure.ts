@@ -11,6 +11,13 @@ export type Failure =
   /** Writes block in the kernel, where no signal ends them. */
   | { readonly kind: 'hung-disk'; readonly node: NodeId }
   | { readonly kind: 'full-disk'; readonly node: NodeId }
+  | { readonly kind: 'capped-disk'; readonly node: NodeId; readonly bytesPerSecond: number }
+  /** All processes share this part of one processor. */
+  | { readonly kind: 'cpu-limit'; readonly node: NodeId; readonly processors: number }
+  /** The node's program gets SIGSTOP. Its children go on. */
+  | { readonly kind: 'frozen-program'; readonly node: NodeId }
+  /** The node's program gets SIGKILL, but not its children. */
+  | { readonly kind: 'killed-program'; readonly node: NodeId }
   /** The JVM gets SIGSTOP. */
   | { readonly kind: 'frozen-jvm'; readonly node: NodeId }
   /** The JVM gets SIGTERM. */
@@ -38,7 +45,7 @@ export function droppedPackets(failures: readonly Failure[]): readonly string[] 
 
 /** Whether the node's program must stay down once it has ended. */
 export function preventsStart({ kind }: Failure): boolean {
-  return ['stopped-jvm', 'stopped-node', 'killed-jvm', 'killed-node', 'lost-machine', 'full-disk'].includes(kind);
+  return /^(stopped|killed)-/.test(kind) || kind === 'lost-machine' || kind === 'full-disk';
 }
 
 /** Why `failure` cannot begin during the `active` ones; null: it can. */

@@ -1,4 +1,4 @@
-/** A Kafka cluster on the machines: three nodes that are broker and controller in one, run by Quorate or by Kafka. */
+/** A Kafka cluster on the machines: three brokers, and three controllers of Quorate or of Kafka. */
 import { execFile } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -9,8 +9,10 @@ import { until } from '../e2e/until.ts';
 import { installKafka, startScriptIn } from '../kafka/real/kafka-home.ts';
 import { SecuredListener } from '../kafka/real/secured-listener.ts';
 import { addressOf, NODE_IDS, type NodeId } from './addresses.ts';
+import type { Command } from './command.ts';
 import { Machines } from './machines.ts';
-import { LISTENER_PORTS, LISTENERS, nodeProperties } from './node-properties.ts';
+import { type Layout, LISTENER_PORTS, LISTENERS, nodeProperties, votersOf } from './node-properties.ts';
+import { asOrdinaryUser, giveToOrdinaryUser, type OrdinaryUser } from './ordinary-user.ts';
 import { AS_BROKER, refuseProbes } from './probe-firewall.ts';
 
 const run = promisify(execFile);
@@ -21,8 +23,14 @@ const TAIL_LINES = 15;
 const TAIL_COLUMNS = 300;
 
 export interface NodeOptions {
-  /** `quorate`: each machine runs `quorate server`. `kafka`: it runs Kafka alone. */
+  /** `quorate`: each machine with a controller runs `quorate server`. All others run Kafka alone. */
   readonly controllers: 'quorate' | 'kafka';
+  /** Default: combined. */
+  readonly layout?: Layout;
+  /** The program `quorate`. Default: that of this checkout. */
+  readonly program?: string;
+  /** Default: the nodes run as root. */
+  readonly user?: OrdinaryUser;
   /** The release of Kafka. Default: the newest. */
   readonly release?: string;
   /** More lines for each server.properties, as `key=value`. */
@@ -39,16 +47,21 @@ export class KafkaNodes {
   readonly bootstrap: string = NODE_IDS.map((node) => `${addressOf(node)}:${LISTENER_PORTS.CLIENTS}`).join();
   /** A .properties file with which Kafka's clients and tools can connect. */
   readonly clientFile: string;
+  /** The nodes with a controller. */
+  readonly voters: readonly NodeId[];
+  /** All nodes. */
+  readonly ids: readonly NodeId[];
+  readonly #options: NodeOptions;
   readonly #home: string;
 
   /** Creates the machines, formats the nodes, and waits until every broker serves. */
   static async start(options: NodeOptions): Promise<KafkaNodes> {
-    const nodes = new KafkaNodes(Machines.create());
+    const nodes = new KafkaNodes(options);
     try {
-      await nodes.#writeFiles(options);
-      await Promise.all(NODE_IDS.map((node) => nodes.#format(node, options)));
+      await nodes.#writeFiles();
+      await Promise.all(nodes.ids.map((node) => nodes.#format(node)));
       if (options.refusesProbes) refuseProbes(nodes.machines);
-      for (const node of NODE_IDS) nodes.#startNode(node, options);
+      for (const node of nodes.ids) nodes.#startNode(node);
       await nodes.#untilServing();
       return nodes;
     } catch (thrown) {
@@ -57,10 +70,13 @@ export class KafkaNodes {
     }
   }
 
-  private constructor(machines: Machines) {
-    this.machines = machines;
-    this.clientFile = join(machines.dir, 'client.properties');
-    this.#home = join(machines.dir, 'kafka');
+  private constructor(options: NodeOptions) {
+    this.#options = options;
+    this.voters = votersOf(options.layout ?? 'combined');
+    this.ids = [...new Set([...NODE_IDS, ...this.voters])];
+    this.machines = Machines.create(this.ids);
+    this.clientFile = join(this.machines.dir, 'client.properties');
+    this.#home = join(this.machines.dir, 'kafka');
   }
 
   /** The node's server.properties. */
@@ -70,36 +86,57 @@ export class KafkaNodes {
 
   /** The last lines of each node's log, for an error message. */
   logTails(): string {
-    return NODE_IDS.flatMap((node) => {
-      const lines = this.machines.log(node).trimEnd().split('\n').slice(-TAIL_LINES);
-      return [`node ${node}:`, ...lines.map((line) => line.slice(0, TAIL_COLUMNS))];
-    }).join('\n');
+    return this.ids
+      .flatMap((node) => {
+        const lines = this.machines.log(node).trimEnd().split('\n').slice(-TAIL_LINES);
+        return [`node ${node}:`, ...lines.map((line) => line.slice(0, TAIL_COLUMNS))];
+      })
+      .join('\n');
   }
 
   destroy(): void {
     this.machines.destroy();
   }
 
-  async #writeFiles(options: NodeOptions): Promise<void> {
-    const { release = KAFKA_VERSION, settings = [], isSecured = false, refusesProbes = false } = options;
+  async #writeFiles(): Promise<void> {
+    const {
+      release = KAFKA_VERSION,
+      settings = [],
+      isSecured = false,
+      refusesProbes = false,
+      layout,
+      user,
+    } = this.#options;
     await installKafka(this.#home, release, JVM, refusesProbes ? AS_BROKER : []);
-    const secured = isSecured ? await SecuredListener.create(this.machines.dir, NODE_IDS.map(addressOf)) : null;
+    const secured = isSecured ? await SecuredListener.create(this.machines.dir, this.ids.map(addressOf)) : null;
     writeFileSync(this.clientFile, (secured?.clientLines('node') ?? []).join('\n'));
     const lines = [...(secured?.linesForAll(LISTENERS) ?? []), ...settings];
-    for (const node of NODE_IDS)
-      writeFileSync(this.file(node), nodeProperties(node, join(this.machines.diskOf(node), 'data'), lines));
+    for (const node of this.ids)
+      writeFileSync(this.file(node), nodeProperties(node, join(this.machines.diskOf(node), 'data'), lines, layout));
+    if (user !== undefined) giveToOrdinaryUser(this.machines.dir, join(this.#home, 'libs'));
   }
 
-  async #format(node: NodeId, { controllers }: NodeOptions): Promise<void> {
+  async #format(node: NodeId): Promise<void> {
     const kafkaTool = ['java', ...JVM, '-cp', join(this.#home, 'libs', '*'), 'kafka.tools.StorageTool'];
-    const tool = controllers === 'quorate' ? [QUORATE, 'storage'] : kafkaTool;
-    const [program = '', ...args] = [...this.machines.wrapper(node), ...tool];
+    const tool = this.#quorate(node, 'storage') ?? kafkaTool;
+    const [program = '', ...args] = [...this.machines.wrapper(node), ...this.#asUser, ...tool];
     await run(program, [...args, 'format', '-t', CLUSTER_ID, '-c', this.file(node)], { env: this.#env });
   }
 
-  #startNode(node: NodeId, { controllers }: NodeOptions): void {
-    const server = controllers === 'quorate' ? [QUORATE, 'server'] : [startScriptIn(this.#home)];
-    this.machines.start(node, [...server, this.file(node)], this.#env);
+  #startNode(node: NodeId): void {
+    const server = this.#quorate(node, 'server') ?? [startScriptIn(this.#home)];
+    this.machines.start(node, [...this.#asUser, ...server, this.file(node)], this.#env);
+  }
+
+  /** null: the node runs Kafka alone. */
+  #quorate(node: NodeId, command: string): Command | null {
+    const { controllers, program = QUORATE } = this.#options;
+    return controllers === 'quorate' && this.voters.includes(node) ? [program, command] : null;
+  }
+
+  get #asUser(): Command {
+    const { user } = this.#options;
+    return user === undefined ? [] : [...asOrdinaryUser(user), 'env', `HOME=${this.machines.dir}`];
   }
 
   /** Quorate starts its broker with the same script, so both systems run the same JVM. */
@@ -111,7 +148,7 @@ export class KafkaNodes {
     const { machines } = this;
     const hasServed = (node: NodeId): boolean => machines.log(node).includes('Kafka Server started');
     const haveStarted = (): boolean => NODE_IDS.every(hasServed);
-    const ended = (): NodeId | undefined => NODE_IDS.find((node) => !machines.isRunning(node));
+    const ended = (): NodeId | undefined => this.ids.find((node) => !machines.isRunning(node));
     try {
       await until(() => haveStarted() || ended() !== undefined, 'the brokers to start', START_TIMEOUT_MS);
       if (ended() !== undefined) throw new Error(`node ${ended()} has ended`);

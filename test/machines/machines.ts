@@ -2,7 +2,7 @@
 import { join } from 'node:path';
 import { assertNever } from '../../src/base/assert.ts';
 import { until } from '../e2e/until.ts';
-import type { MachineId, NodeId } from './addresses.ts';
+import { type MachineId, NODE_IDS, type NodeId } from './addresses.ts';
 import type { Command } from './command.ts';
 import { conflictOf, droppedPackets, type Failure, preventsStart } from './failure.ts';
 import { isJvm, signalAll } from './processes.ts';
@@ -21,10 +21,10 @@ export class Machines {
   readonly #failures = new Map<Failure, Undo>();
 
   /** Throws if the host lacks something, which {@link machinesProblem} reports beforehand. */
-  static create(): Machines {
+  static create(nodes: readonly NodeId[] = NODE_IDS): Machines {
     const problem = machinesProblem();
     if (problem !== null) throw new Error(problem);
-    return new Machines(Site.create());
+    return new Machines(Site.create(nodes));
   }
 
   private constructor(site: Site) {
@@ -116,15 +116,24 @@ export class Machines {
       case 'full-disk':
         disk.fill();
         return () => disk.removeFiller();
+      case 'capped-disk':
+        disk.limitRate(failure.bytesPerSecond);
+        return () => disk.removeRateLimit();
+      case 'cpu-limit':
+        this.#site.cpuLimit(node).impose(network.processes([node]), failure.processors);
+        return () => until(() => this.#site.cpuLimit(node).tryRemove(), `the CPU limit of node ${node} to end`);
       case 'frozen-jvm':
         signalAll(this.#jvms(node), 'SIGSTOP');
         return () => signalAll(network.processes([node]), 'SIGCONT');
       case 'stopped-jvm':
         return this.#end(node, this.#jvms(node), 'SIGTERM');
-      case 'stopped-node': {
-        const pid = this.#services.get(node)?.pid ?? null;
-        return this.#end(node, pid === null ? [] : [pid], 'SIGTERM');
-      }
+      case 'stopped-node':
+        return this.#end(node, this.#program(node), 'SIGTERM');
+      case 'killed-program':
+        return this.#end(node, this.#program(node), 'SIGKILL');
+      case 'frozen-program':
+        signalAll(this.#program(node), 'SIGSTOP');
+        return () => signalAll(this.#program(node), 'SIGCONT');
       case 'killed-jvm':
         return this.#end(node, this.#jvms(node), 'SIGKILL');
       case 'killed-node':
@@ -133,6 +142,12 @@ export class Machines {
       default:
         return assertNever(failure);
     }
+  }
+
+  /** Empty: the program has ended. */
+  #program(node: NodeId): readonly number[] {
+    const pid = this.#services.get(node)?.pid ?? null;
+    return pid === null ? [] : [pid];
   }
 
   #jvms(node: NodeId): readonly number[] {

@@ -4,7 +4,7 @@
  */
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { addressOf, MACHINE_IDS, type MachineId } from './addresses.ts';
+import { addressOf, MACHINE_IDS, type MachineId, type NodeId } from './addresses.ts';
 import { type Command, runCommand } from './command.ts';
 
 type Place = MachineId | 'switch';
@@ -21,14 +21,15 @@ export class Network {
     this.#name = name;
   }
 
-  create(): void {
-    for (const place of PLACES) runCommand(['ip', 'netns', 'add', this.#namespace(place)]);
-    const ports = MACHINE_IDS.flatMap((machine) => [
+  create(nodes: readonly NodeId[]): void {
+    const machines = [...nodes, 'clients'] as const;
+    for (const place of [...machines, 'switch'] as const) runCommand(['ip', 'netns', 'add', this.#namespace(place)]);
+    const ports = machines.flatMap((machine) => [
       `link add ${portOf(machine)} type veth peer name eth0 netns ${this.#namespace(machine)}`,
       `link set ${portOf(machine)} master lan up`,
     ]);
     this.#configure('switch', ['link add lan up type bridge', ...ports]);
-    for (const machine of MACHINE_IDS)
+    for (const machine of machines)
       this.#configure(machine, [`address add ${addressOf(machine)}/24 dev eth0`, 'link set eth0 up', 'link set lo up']);
   }
 

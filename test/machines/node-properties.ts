@@ -1,5 +1,5 @@
-/** The server.properties of a node that is broker and controller in one. Quorate and Kafka get the same file. */
-import { addressOf, NODE_IDS, type NodeId } from './addresses.ts';
+/** The server.properties of a node. Quorate and Kafka get the same file. */
+import { addressOf, CONTROLLER_IDS, NODE_IDS, type NodeId } from './addresses.ts';
 
 /** Clients and replicas have separate listeners, so that a test can block one of them. */
 export const LISTENER_PORTS = { CLIENTS: 9092, CONTROLLER: 9093, REPLICAS: 9094 } as const;
@@ -7,15 +7,32 @@ export const LISTENERS: readonly string[] = Object.keys(LISTENER_PORTS);
 /** Quorate's console and metrics. */
 export const HTTP_PORT = 9190;
 
+/** `combined`: each of three nodes is broker and controller. `separate`: the controllers have three more machines. */
+export const LAYOUTS = ['combined', 'separate'] as const;
+export type Layout = (typeof LAYOUTS)[number];
+
+export function votersOf(layout: Layout): readonly NodeId[] {
+  return layout === 'combined' ? NODE_IDS : CONTROLLER_IDS;
+}
+
 /** `settings`: more lines, as `key=value`. Each replaces an earlier line with the same key. */
-export function nodeProperties(node: NodeId, logDir: string, settings: readonly string[]): string {
+export function nodeProperties(
+  node: NodeId,
+  logDir: string,
+  settings: readonly string[],
+  layout: Layout = 'combined',
+): string {
   const host = addressOf(node);
-  const listeners = Object.entries(LISTENER_PORTS).map(([name, port]) => `${name}://${host}:${port}`);
+  const voters = votersOf(layout);
+  const [isBroker, isController] = [NODE_IDS.some((id) => id === node), voters.includes(node)];
+  const listeners = Object.entries(LISTENER_PORTS)
+    .filter(([name]) => (name === 'CONTROLLER' ? isController : isBroker))
+    .map(([name, port]) => `${name}://${host}:${port}`);
   const lines = [
-    'process.roles=broker,controller',
+    `process.roles=${[...(isBroker ? ['broker'] : []), ...(isController ? ['controller'] : [])].join()}`,
     `node.id=${node}`,
     `log.dirs=${logDir}`,
-    `controller.quorum.voters=${NODE_IDS.map((id) => `${id}@${addressOf(id)}:${LISTENER_PORTS.CONTROLLER}`).join()}`,
+    `controller.quorum.voters=${voters.map((id) => `${id}@${addressOf(id)}:${LISTENER_PORTS.CONTROLLER}`).join()}`,
     `listeners=${listeners.join()}`,
     `listener.security.protocol.map=${LISTENERS.map((name) => `${name}:PLAINTEXT`).join()}`,
     'controller.listener.names=CONTROLLER',

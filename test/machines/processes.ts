@@ -17,7 +17,8 @@ export function startTimeOf(pid: number): string | null {
   return fields[0] === 'Z' ? null : (fields[19] ?? null);
 }
 
-function unlessEnded<T>(action: () => T): T | null {
+/** null: the process has ended. */
+export function unlessEnded<T>(action: () => T): T | null {
   try {
     return action();
   } catch (thrown) {

@@ -6,8 +6,9 @@
 import { lstatSync, mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
-import { NODE_IDS, type NodeId } from './addresses.ts';
+import { ALL_NODE_IDS, NODE_IDS, type NodeId } from './addresses.ts';
 import { END_SIGNALS } from './command.ts';
+import { CpuLimit } from './cpu-limit.ts';
 import { Disk } from './disk.ts';
 import { Network } from './network.ts';
 import { signalAll, startTimeOf } from './processes.ts';
@@ -28,14 +29,14 @@ export class Site {
   readonly network: Network;
 
   /** The site is removed when this process exits, throws or gets a signal to end. */
-  static create(): Site {
+  static create(nodes: readonly NodeId[] = NODE_IDS): Site {
     Site.#removeAbandoned();
     const site = new Site(mkdtempSync(join(tmpdir(), `${PREFIX}-${process.pid}-${startTimeOf(process.pid)}-`)));
     process.on('exit', site.#onExit);
     for (const signal of END_SIGNALS) process.on(signal, site.#onSignal);
     try {
-      site.network.create();
-      for (const node of NODE_IDS) site.disk(node).create();
+      site.network.create(nodes);
+      for (const node of nodes) site.disk(node).create();
     } catch (thrown) {
       site.remove();
       throw thrown;
@@ -61,12 +62,19 @@ export class Site {
     return new Disk(join(this.dir, `disk-${node}`));
   }
 
+  cpuLimit(node: NodeId): CpuLimit {
+    return new CpuLimit(`${basename(this.dir)}-${node}`);
+  }
+
   /** Removes the parts that exist. If that fails, the directory stays, and the next run tries again. */
   remove(): void {
     try {
-      const disks = NODE_IDS.map((node) => this.disk(node)).filter(({ isMounted }) => isMounted);
+      const disks = ALL_NODE_IDS.map((node) => this.disk(node)).filter(({ isMounted }) => isMounted);
       // A process that writes to a frozen disk cannot end, and unmounting such a disk would leave it frozen for good.
       for (const disk of disks) disk.thaw();
+      // The limit belongs to the loop device, and would pass to its next user.
+      for (const disk of disks) disk.removeRateLimit();
+      for (const node of ALL_NODE_IDS) this.#retry('remove a CPU limit', () => this.cpuLimit(node).tryRemove());
       this.#retry('end its processes', () => this.#tryEndProcesses());
       for (const disk of disks) this.#retry(`unmount ${disk.path}`, () => disk.tryUnmount());
       this.network.remove();

@@ -10,7 +10,8 @@ export const ROLES = ['active', 'follower', 'other follower'] as const;
 export type Role = (typeof ROLES)[number];
 
 /** `isolation` cuts the links to both other nodes, and `blackout` also that to the clients. */
-export type FaultKind = Failure['kind'] | 'isolation' | 'blackout';
+export type FaultKind = Exclude<Failure['kind'], OfTwinRuns> | 'isolation' | 'blackout';
+type OfTwinRuns = 'capped-disk' | 'cpu-limit' | 'frozen-program' | 'killed-program';
 
 export interface Fault {
   readonly kind: FaultKind;

@@ -1,0 +1,187 @@
+/** One cluster under the steady loads. It goes through episodes, and recovers after each. */
+import { execFile } from 'node:child_process';
+import { copyFileSync, mkdirSync, writeFileSync } from 'node:fs';
+import { basename, join } from 'node:path';
+import { promisify } from 'node:util';
+import { finallyOrAtExit } from '../../../bench/failures/at-exit.ts';
+import { promoteSick, readinessProblem, restartIfRelapsed } from '../../../bench/failures/recovery.ts';
+import { pause } from '../../e2e/until.ts';
+import { NODE_IDS } from '../addresses.ts';
+import { KafkaNodes, type NodeOptions } from '../kafka-nodes.ts';
+import type { Layout } from '../node-properties.ts';
+import type { Target } from './cases.ts';
+import { Clients } from './clients.ts';
+import { type Figures, figuresOf, type Outcome, type Sent } from './figures.ts';
+import type { Load } from './loads.ts';
+import { metadataChanges } from './metadata-changes.ts';
+import { type Episode, nodesOf } from './schedule.ts';
+
+const run = promisify(execFile);
+const RECOVERY_TIMEOUT_MS = 180_000;
+const POLL_MS = 500;
+/** The JVMs compile their code, and the nodes get a first response from each other. */
+const WARM_UP_MS = 3000;
+/** The percentile and the rate include this time after the mend. */
+const AFTERMATH_MS = 3000;
+const SINGLE_REPLICAS = 'single-replicas';
+
+export interface ClusterOptions extends NodeOptions {
+  readonly layout: Layout;
+  readonly loads: readonly Load[];
+  /** It gets the logs of the nodes and of the clients. */
+  readonly logDir: string;
+  readonly report: (line: string) => void;
+}
+
+export class Cluster {
+  readonly #options: ClusterOptions;
+  readonly #nodes: KafkaNodes;
+  readonly #clients: Clients;
+  #activeController = -1;
+
+  static async run(options: ClusterOptions, use: (cluster: Cluster) => Promise<void>): Promise<void> {
+    const nodes = await KafkaNodes.start(options);
+    try {
+      const cluster = new Cluster(options, nodes, await Clients.start(nodes));
+      const loadAndUse = async (): Promise<void> => {
+        await cluster.#startLoads();
+        await use(cluster);
+      };
+      await finallyOrAtExit(loadAndUse, () => cluster.#keepLogs());
+    } finally {
+      nodes.destroy();
+    }
+  }
+
+  private constructor(options: ClusterOptions, nodes: KafkaNodes, clients: Clients) {
+    this.#options = options;
+    this.#nodes = nodes;
+    this.#clients = clients;
+  }
+
+  /** The loads go on until the preferred leaders are back, because their return can cost messages too. */
+  async measure(episode: Episode): Promise<Outcome> {
+    const { controllers, layout, loads } = this.#options;
+    const { java } = this.#clients;
+    const { load, hasSingleReplicas = false } = episode;
+    const target = { controllers, layout, ...nodesOf(episode, this.#nodes.voters, this.#activeController) };
+    if (hasSingleReplicas) await java.execute('create', SINGLE_REPLICAS, NODE_IDS.join(), 'min.insync.replicas=1');
+    if (load !== undefined) await this.#clients.createTopic(load, target.node);
+    await this.#take(loads);
+    const changes = (): ReturnType<typeof metadataChanges> =>
+      metadataChanges(join(this.#nodes.machines.diskOf(target.peer), 'data'));
+    const before = changes();
+
+    const fromMs = await this.#fail(episode, target);
+    const toMs = fromMs + episode.lengthMs + AFTERMATH_MS;
+    await pause(toMs - Date.now());
+    const ofOwnLoad = load === undefined ? {} : await this.#finishLoad(load, fromMs, toMs);
+    await this.#recover();
+    const figures = { ...(await this.#figures(loads, fromMs, toMs)), ...ofOwnLoad };
+    const after = changes();
+
+    if (hasSingleReplicas) await java.execute('delete', SINGLE_REPLICAS);
+    if (controllers === 'quorate' && layout === 'combined') await this.#forgetRelapses(target);
+    return { figures, moves: after.moves - before.moves, fencings: after.fencings - before.fencings };
+  }
+
+  async #startLoads(): Promise<void> {
+    const { loads } = this.#options;
+    for (const load of loads) await this.#clients.createTopic(load, NODE_IDS[0]);
+    for (const load of loads) await this.#clients.startLoad(load);
+    await pause(WARM_UP_MS);
+    await this.#take(loads);
+    await this.#recover();
+  }
+
+  /** Begins the episode, and mends it after its length. Returns the wall time of the beginning. */
+  async #fail(episode: Episode, target: Target): Promise<number> {
+    const { machines } = this.#nodes;
+    const { name, load, lengthMs, writebackMs } = episode;
+    const failures = episode.failures?.(target) ?? [];
+    this.#options.report(
+      `${name} begins: node ${target.node}, active controller ${this.#activeController}, ${JSON.stringify(failures)}`,
+    );
+    if (load !== undefined) await this.#clients.startLoad(load);
+    const fromMs = Date.now();
+    for (const failure of failures) machines.inject(failure);
+    await Promise.all([pause(lengthMs), writebackMs === undefined ? null : this.#writeBack(writebackMs, lengthMs)]);
+    if (load !== undefined) await this.#clients.java.execute('stop', load.name);
+    for (const failure of failures) await machines.mend(failure);
+    this.#options.report(`${name} is mended`);
+    return fromMs;
+  }
+
+  /** The disks take turns. */
+  async #writeBack(intervalMs: number, lengthMs: number): Promise<void> {
+    const stepMs = intervalMs / NODE_IDS.length;
+    const flushes = Array.from({ length: Math.floor(lengthMs / stepMs) }, async (_, step) => {
+      await pause((step + 0.5) * stepMs);
+      await run('sync', ['--file-system', this.#nodes.machines.diskOf(NODE_IDS[step % NODE_IDS.length] ?? 1)]);
+    });
+    await Promise.all(flushes);
+  }
+
+  /** Checks and deletes the topic of a load that has stopped. */
+  async #finishLoad(load: Load, fromMs: number, toMs: number): Promise<Outcome['figures']> {
+    const { java } = this.#clients;
+    const sent = await this.#take([load]);
+    // Slow followers would need an hour to catch up, and a leader shows nothing that too few replicas have.
+    await java.execute('configure', load.name, 'min.insync.replicas', 1);
+    const figures = await this.#figures([load], fromMs, toMs, sent);
+    await java.execute('delete', load.name);
+    return figures;
+  }
+
+  async #figures(
+    loads: readonly Load[],
+    fromMs: number,
+    toMs: number,
+    taken?: readonly (readonly Sent[])[],
+  ): Promise<Outcome['figures']> {
+    const sent = taken ?? (await this.#take(loads));
+    const read = await this.#clients.read(loads);
+    const of = (index: number): Figures => figuresOf(sent[index] ?? [], read[index] ?? new Set(), fromMs, toMs);
+    return Object.fromEntries(loads.map(({ name }, index) => [name, of(index)]));
+  }
+
+  #take(loads: readonly Load[]): Promise<readonly (readonly Sent[])[]> {
+    return Promise.all(loads.map((load) => this.#clients.take(load)));
+  }
+
+  /** A broker that has just woken up may describe the past, so the cluster must be whole twice in a row. */
+  async #recover(): Promise<void> {
+    const deadlineMs = performance.now() + RECOVERY_TIMEOUT_MS;
+    for (let last: string | null = ''; ; await pause(POLL_MS)) {
+      const problem = await this.#repair();
+      if (problem === null && last === null) return;
+      if (performance.now() > deadlineMs) throw new Error(`the cluster has not recovered: ${problem ?? last}`);
+      if (problem !== null && problem !== last) this.#options.report(`waiting: ${problem}`);
+      last = problem;
+    }
+  }
+
+  /** Does what a service manager and an operator would do. Returns what is still wrong; null: nothing. */
+  async #repair(): Promise<string | null> {
+    this.#nodes.machines.startEnded();
+    const isQuorate = this.#options.controllers === 'quorate';
+    const sickness = isQuorate ? await promoteSick(this.#nodes) : null;
+    if (sickness !== null) return sickness;
+    const { isBalanced, activeController } = await this.#clients.java.execute('balance');
+    this.#activeController = activeController;
+    if (!isBalanced) return 'a replica lags, or a preferred one does not lead';
+    return isQuorate ? readinessProblem(this.#nodes) : null;
+  }
+
+  async #forgetRelapses({ node }: Target): Promise<void> {
+    if (await restartIfRelapsed(this.#nodes, node)) await this.#recover();
+  }
+
+  #keepLogs(): void {
+    const { logDir } = this.#options;
+    mkdirSync(logDir, { recursive: true });
+    for (const file of this.#nodes.ids.map((node) => this.#nodes.machines.logFile(node)))
+      copyFileSync(file, join(logDir, basename(file)));
+    writeFileSync(join(logDir, 'clients.log'), this.#clients.errors);
+  }
+}

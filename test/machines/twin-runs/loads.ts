@@ -1,0 +1,77 @@
+/** The producers of the twin runs, as plain data. Each load writes to the topic of its name. */
+
+export interface Load {
+  readonly name: string;
+  readonly client: 'java' | 'librdkafka';
+  /**
+   * `paced`: one message to each partition in each interval, whatever happens. `transactions`: the same in a
+   * transaction, but not before the last one has ended. `serial`: the next message as soon as the last has its result.
+   */
+  readonly mode: 'paced' | 'transactions' | 'serial';
+  readonly producers: number;
+  readonly bytes: number;
+  readonly intervalMs: number;
+  /** Of the producers, as `key=value`. */
+  readonly settings: readonly string[];
+  /** Each broker leads one partition, or the topic has one partition, which the failing broker leads. */
+  readonly leaders: 'all' | 'one';
+  readonly topicConfigs: readonly string[];
+}
+
+const ACKS_1 = 'acks=1';
+const SMALL = {
+  client: 'java',
+  mode: 'paced',
+  producers: 1,
+  bytes: 10,
+  intervalMs: 50,
+  settings: [],
+  leaders: 'all',
+  topicConfigs: [],
+} as const;
+/** The three ids have three different coordinators, so it does not matter which broker fails. */
+const TRANSACTIONS = { ...SMALL, mode: 'transactions', producers: 3, intervalMs: 1000 } as const;
+
+/** These run during all cases. */
+export const STEADY_LOADS: readonly Load[] = [
+  { ...SMALL, name: 'java-acks1', settings: [ACKS_1] },
+  { ...SMALL, name: 'java-default' },
+  { ...SMALL, name: 'java-not-idempotent', settings: ['enable.idempotence=false'] },
+  { ...TRANSACTIONS, name: 'java-transactions' },
+  { ...SMALL, client: 'librdkafka', name: 'librdkafka-acks1', settings: [ACKS_1] },
+  { ...SMALL, client: 'librdkafka', name: 'librdkafka-default' },
+  { ...SMALL, client: 'librdkafka', name: 'librdkafka-idempotent', settings: ['enable.idempotence=true'] },
+  { ...TRANSACTIONS, client: 'librdkafka', name: 'librdkafka-transactions' },
+];
+
+/** The leader compresses each message, so its queue of requests is seconds long. */
+export const HEAVY: Load = {
+  ...SMALL,
+  name: 'heavy-acks1',
+  mode: 'serial',
+  producers: 45,
+  bytes: 100_000,
+  settings: [ACKS_1],
+  leaders: 'one',
+  topicConfigs: ['compression.type=gzip', 'compression.gzip.level=9'],
+};
+
+/** 100 kB a second. */
+export const BULK: Load = {
+  ...SMALL,
+  name: 'bulk-acks1',
+  bytes: 1000,
+  intervalMs: 10,
+  settings: [ACKS_1],
+  leaders: 'one',
+};
+
+/** 7 MB a second. */
+export const LARGE: Load = { ...SMALL, name: 'large', bytes: 100_000, intervalMs: 43 };
+
+/** Its topic has chosen Kafka's behaviour. */
+export const LOSSLESS: Load = { ...SMALL, name: 'lossless-acks1', settings: [ACKS_1] };
+
+export function hasAcks1({ settings }: Load): boolean {
+  return settings.includes(ACKS_1);
+}

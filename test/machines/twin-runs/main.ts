@@ -1,0 +1,85 @@
+/** `npm test -- twins`: the same load and failures on Kafka's controllers and on Quorate's. See README.md. */
+import { appendFileSync, existsSync, mkdirSync, mkdtempSync, rmSync } from 'node:fs';
+import { constants, tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { librdkafkaProblem } from '../../../bench/outage/load-process.ts';
+import { kafkaProblem } from '../../../src/node/broker/kafka-release.ts';
+import { END_SIGNALS } from '../command.ts';
+import { cpuLimitProblem } from '../cpu-limit.ts';
+import { diskLimitProblem } from '../disk.ts';
+import { ordinaryUserProblem } from '../ordinary-user.ts';
+import { machinesProblem } from '../requirements.ts';
+import { type Options, parseOptions, USAGE } from './options.ts';
+import { episodeText, runSeries } from './run.ts';
+import { scheduleOf } from './schedule.ts';
+
+async function main(args: string[]): Promise<number> {
+  let options: Options;
+  try {
+    options = parseOptions(args);
+    if (!existsSync(options.program)) throw new TypeError(`--checkout needs a folder that has ${options.program}`);
+  } catch (thrown) {
+    if (!(thrown instanceof TypeError)) throw thrown;
+    console.error(`${thrown.message}\n${USAGE}`);
+    return 2;
+  }
+  if (options.wantsHelp || options.isDryRun) {
+    const episodes = scheduleOf(options).flatMap((series) => series.episodes);
+    console.log(options.wantsHelp ? USAGE : episodes.map(episodeText).join('\n'));
+    return 0;
+  }
+  const problem = machinesProblem();
+  if (problem === null) return (await tryRun(possiblePartOf(options))) ? 0 : 1;
+  console.log(`SKIPPED: ${problem}`);
+  return 0;
+}
+
+/** Leaves out what this host cannot do, and says so. */
+function possiblePartOf(options: Options): Options {
+  const lacks = (consequence: string, problem: string | null): boolean => {
+    if (problem !== null) console.log(`${consequence}: ${problem}`);
+    return problem !== null;
+  };
+  const { loads, cases, user, program } = options;
+  const javaLoads = loads.filter(({ client }) => client === 'java');
+  const lacksPython = javaLoads.length < loads.length && lacks('SKIPPED: librdkafka', librdkafkaProblem());
+  const needsRoot =
+    user !== 'root' && lacks('The nodes run as root', ordinaryUserProblem({ canTrace: user === 'ptrace' }, program));
+  const problems: Readonly<Record<string, string | null>> = {
+    'cpu-limit': cpuLimitProblem(),
+    'busy-disks': diskLimitProblem(),
+  };
+  return {
+    ...options,
+    loads: lacksPython ? javaLoads : loads,
+    user: needsRoot ? 'root' : user,
+    cases: cases.filter(({ name }) => !lacks(`SKIPPED: ${name}`, problems[name] ?? null)),
+  };
+}
+
+async function tryRun(options: Options): Promise<boolean> {
+  // Unlike a signal, an exit keeps the logs.
+  for (const signal of END_SIGNALS) process.on(signal, () => process.exit(128 + constants.signals[signal]));
+  const dir = options.logDir ?? mkdtempSync(join(tmpdir(), 'quorate-twins-'));
+  mkdirSync(dir, { recursive: true });
+  const print = (line: string): void => {
+    console.log(line);
+    appendFileSync(join(dir, 'run.log'), `${line}\n`);
+  };
+  const missing = kafkaProblem(options.release) ?? kafkaProblem();
+  const schedule = missing === null ? scheduleOf(options) : [];
+  const problems = missing === null ? [] : [missing];
+  for (const series of schedule) problems.push(...(await runSeries(options, series, dir, print)));
+  print(['', ...problems.map((problem) => `PROBLEM: ${problem}`)].join('\n'));
+  if (problems.length > 0) {
+    print(`The run FAILED. Its files are in ${dir}`);
+    return false;
+  }
+  const hasCompared =
+    options.runs.kafka > 0 && options.runs.quorate > 0 && schedule.length > 0 && options.loads.length > 0;
+  print(hasCompared ? 'Quorate was no worse than Kafka.' : 'Nothing was compared, so there is no verdict.');
+  if (options.logDir === null) rmSync(dir, { recursive: true });
+  return true;
+}
+
+process.exit(await main(process.argv.slice(2)));

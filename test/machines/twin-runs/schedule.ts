@@ -1,0 +1,58 @@
+/** Draws from a seed the order of the cases, and whom they hit. Both kinds of controllers get the same schedule. */
+import { Draw } from '../../faults/draw.ts';
+import { NODE_IDS, type NodeId } from '../addresses.ts';
+import { type Case, ROLES, type Role, type Target } from './cases.ts';
+
+export interface Episode extends Case {
+  readonly role: Role;
+  /** Which of the nodes that have the role fails. */
+  readonly choice: number;
+}
+
+/** The episodes of one cluster. */
+export interface Series {
+  readonly settings: readonly string[];
+  readonly episodes: readonly Episode[];
+}
+
+export interface ScheduleOptions {
+  readonly seed: number;
+  readonly cases: readonly Case[];
+  /** For all clusters. */
+  readonly settings: readonly string[];
+  /** null: the seed decides. */
+  readonly role: Role | null;
+  /** null: each case has its own length. */
+  readonly lengthMs: number | null;
+  /** No two cases share a cluster. */
+  readonly isFresh: boolean;
+}
+
+export function scheduleOf({ seed, cases, settings, role, lengthMs, isFresh }: ScheduleOptions): readonly Series[] {
+  const clusters = new Map<string, Series>();
+  for (const one of new Draw(seed, 'twin runs').shuffled(cases)) {
+    // A case has its own stream, so it stays the same when it is repeated alone.
+    const draw = new Draw(seed, one.name);
+    const drawn = { choice: draw.below(6), role: draw.pick(ROLES) };
+    const episode = { ...one, ...drawn, role: one.role ?? role ?? drawn.role, lengthMs: lengthMs ?? one.lengthMs };
+    const lines = [...new Set([...(one.settings ?? []), ...settings])];
+    const key = isFresh ? one.name : lines.toSorted().join('\n');
+    clusters.set(key, { settings: lines, episodes: [...(clusters.get(key)?.episodes ?? []), episode] });
+  }
+  return [...clusters.values()];
+}
+
+export function nodesOf(
+  { role, choice }: Pick<Episode, 'role' | 'choice'>,
+  voters: readonly NodeId[],
+  activeController: number,
+): Pick<Target, 'node' | 'peer' | 'voter'> {
+  const choose = (nodes: readonly NodeId[]): NodeId => {
+    const chosen = nodes[choice % nodes.length];
+    if (chosen === undefined) throw new Error(`the active controller ${activeController} is none of the nodes`);
+    return chosen;
+  };
+  const voter = choose(voters.filter((id) => (id === activeController) === (role === 'active')));
+  const node = NODE_IDS.find((id) => id === voter) ?? choose(NODE_IDS);
+  return { voter, node, peer: choose(NODE_IDS.filter((id) => id !== node && id !== activeController)) };
+}

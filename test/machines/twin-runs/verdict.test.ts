@@ -1,0 +1,111 @@
+import { expect, test } from 'vitest';
+import type { Layout } from '../node-properties.ts';
+import { CASES } from './cases.ts';
+import type { Figures, Outcome } from './figures.ts';
+import { LOSSLESS, STEADY_LOADS } from './loads.ts';
+import { findingsOf } from './verdict.ts';
+
+type Run = Partial<Figures> & { readonly moves?: number };
+
+interface Setup {
+  readonly name?: string;
+  readonly load?: string;
+  readonly layout?: Layout;
+}
+
+const CALM: Figures = { acknowledged: 900, lost: 0, failed: 0, longestMs: 100, p99Ms: 50, rate: 60 };
+
+/** The measures that are beyond their limits. */
+function verdict(kafka: readonly Run[], quorate: readonly Run[], setup: Setup = {}): readonly string[] {
+  const { name = 'pause-2', load = 'java-acks1', layout = 'combined' } = setup;
+  const outcome = ({ moves = 0, ...own }: Run): Outcome => ({
+    figures: { [load]: { ...CALM, ...own } },
+    moves,
+    fencings: 0,
+  });
+  const loads = [...STEADY_LOADS, LOSSLESS].filter((one) => one.name === load);
+  const [rules] = CASES.filter((one) => one.name === name);
+  if (rules === undefined || loads.length === 0) throw new Error(`there is no ${name} or no ${load}`);
+  return findingsOf(rules, layout, loads, { kafka: kafka.map(outcome), quorate: quorate.map(outcome) }).map(
+    ({ measure, isExcused }) => (isExcused ? `${measure}, excused` : measure),
+  );
+}
+
+test('accepts figures that are equal or better', () => {
+  const slow = { lost: 9, failed: 3, longestMs: 30_000, p99Ms: 29_000, rate: 20 };
+  expect(verdict([slow, slow], [slow])).toEqual([]);
+  expect(verdict([slow, slow], [{}])).toEqual([]);
+});
+
+test('rejects a single lost message or failed send in any run, if Kafka has none', () => {
+  expect(verdict([{}, {}], [{}, { lost: 1 }, {}])).toEqual(['lost']);
+  expect(verdict([{}, {}], [{}, {}, { failed: 1 }])).toEqual(['failed']);
+});
+
+test("allows as much beyond Kafka's worst run as its runs differ", () => {
+  const kafka = [
+    { lost: 10, failed: 1, longestMs: 2000, p99Ms: 1000, rate: 48 },
+    { lost: 14, failed: 2, longestMs: 2500, p99Ms: 1100, rate: 40 },
+  ];
+  expect(verdict(kafka, [{ lost: 18, failed: 3, longestMs: 4000, p99Ms: 2200, rate: 22 }])).toEqual([]);
+  expect(verdict(kafka, [{ lost: 19, failed: 4, longestMs: 4001, p99Ms: 2201, rate: 21 }])).toEqual([
+    'lost',
+    'failed',
+    'longestMs',
+    'p99Ms',
+    'rate',
+  ]);
+});
+
+test('gives a long wait a margin of a quarter', () => {
+  const kafka = [{ longestMs: 12_000 }, { longestMs: 12_000 }];
+  expect(verdict(kafka, [{ longestMs: 15_000 }])).toEqual([]);
+  expect(verdict(kafka, [{ longestMs: 15_001 }])).toEqual(['longestMs']);
+});
+
+test('ignores one slow run of three, but not one of two', () => {
+  const slow = { longestMs: 5000, rate: 10 };
+  expect(verdict([{}, {}], [{}, slow, {}])).toEqual([]);
+  expect(verdict([{}, {}], [{}, slow])).toEqual(['longestMs', 'rate']);
+});
+
+test('allows the loss of messages in flight only if leaders have moved on Kafka too', () => {
+  expect(verdict([{ moves: 8 }, {}], [{ lost: 6 }])).toEqual([]);
+  expect(verdict([{ moves: 8 }, {}], [{ lost: 7 }])).toEqual(['lost']);
+  expect(verdict([{}, {}], [{ moves: 8, lost: 1 }])).toEqual(['lost']);
+});
+
+test('never allows a loss with acks=all', () => {
+  const kafka = [{ lost: 5, moves: 8 }, { lost: 1 }];
+  for (const load of ['java-default', 'librdkafka-default', 'java-transactions'])
+    expect(verdict(kafka, [{ lost: 1 }], { name: 'cut-link', load })).toEqual(['lost']);
+});
+
+test('excuses a loss with acks=1 only in a lasting failure of the network', () => {
+  const excused = CASES.filter(({ name }) => verdict([{}, {}], [{ lost: 20 }], { name }).includes('lost, excused'));
+  expect(new Set(excused.map(({ name }) => name.replace('-lossless', '')))).toEqual(
+    new Set(['replica-port', 'client-port', 'cut-link']),
+  );
+  expect(verdict([{}, {}], [{ failed: 1, longestMs: 9000 }], { name: 'cut-link' })).toEqual(['failed', 'longestMs']);
+});
+
+test("excuses no loss of a topic that has chosen Kafka's behaviour", () => {
+  expect(verdict([{}, {}], [{ lost: 1 }], { name: 'replica-port-lossless', load: LOSSLESS.name })).toEqual(['lost']);
+});
+
+test('allows three seconds for a paused server where Kafka has no such process', () => {
+  expect(verdict([{}, {}], [{ longestMs: 3000 }], { name: 'paused-server' })).toEqual([]);
+  expect(verdict([{}, {}], [{ longestMs: 3001 }], { name: 'paused-server' })).toEqual(['longestMs']);
+  expect(verdict([{}, {}], [{ longestMs: 3000 }], { name: 'paused-server', layout: 'separate' })).toEqual([
+    'longestMs',
+  ]);
+});
+
+test('takes a missing figure on either side for a failure', () => {
+  expect(verdict([{}, {}], [{}, { p99Ms: Number.NaN }, {}])).toEqual(['p99Ms']);
+  expect(verdict([{}, { p99Ms: Number.NaN }], [{}])).toEqual(['p99Ms']);
+});
+
+test('gives no verdict without two runs on Kafka', () => {
+  expect(() => verdict([{}], [{}])).toThrow('two runs on Kafka');
+});

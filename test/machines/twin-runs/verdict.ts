@@ -1,0 +1,87 @@
+/**
+ * Decides whether Quorate was worse than Kafka. Its figure may be worse than Kafka's worst by as much as Kafka's runs
+ * differ, and by a margin, because two runs can agree by chance.
+ */
+import { quantile } from '../../../bench/table.ts';
+import type { Layout } from '../node-properties.ts';
+import type { Case } from './cases.ts';
+import type { Figures, Outcome } from './figures.ts';
+import { hasAcks1, LOSSLESS, type Load } from './loads.ts';
+
+/** After any change of leaders, a follower or a client may back off for a second. */
+const WAIT_MARGIN_MS = 1000;
+/** The margin of the rate, and of long waits, as a share of Kafka's figure. */
+const MARGIN_SHARE = 0.25;
+/** Each change of leaders can cost the messages with acks=1 that are on their way, on Kafka too. */
+const MOVE_MARGIN_MS = 100;
+
+export const MEASURES = ['lost', 'failed', 'longestMs', 'p99Ms', 'rate'] as const;
+export type Measure = (typeof MEASURES)[number];
+
+export interface Twins {
+  readonly kafka: readonly Outcome[];
+  readonly quorate: readonly Outcome[];
+}
+
+export interface Finding {
+  readonly load: string;
+  readonly measure: Measure;
+  /** Quorate's figure. NaN: a run has none. */
+  readonly value: number;
+  readonly limit: number;
+  /** The loss of a forced choice. It is reported, and does not fail the run. */
+  readonly isExcused: boolean;
+}
+
+type Rules = Pick<Case, 'forcesChoice' | 'unmatchedWaitMs'>;
+
+/** The figures that are beyond their limits. */
+export function findingsOf(rules: Rules, layout: Layout, loads: readonly Load[], twins: Twins): readonly Finding[] {
+  if (twins.kafka.length < 2 || twins.quorate.length < 1)
+    throw new RangeError('a verdict needs two runs on Kafka, and one on Quorate');
+  const unmatchedWaitMs = layout === 'combined' ? (rules.unmatchedWaitMs ?? 0) : 0;
+  const hasKafkaMoved = twins.kafka.some(({ moves }) => moves > 0);
+  return loads.flatMap((load) =>
+    MEASURES.flatMap((measure) => {
+      const kafka = valuesOf(twins.kafka, load, measure);
+      const value = summaryOf(measure, valuesOf(twins.quorate, load, measure));
+      const isLossOfAcks1 = measure === 'lost' && hasAcks1(load);
+      const isChoice = isLossOfAcks1 && rules.forcesChoice === true;
+      const inFlight = isLossOfAcks1 && hasKafkaMoved ? messagesInFlight(valuesOf(twins.kafka, load, 'rate')) : 0;
+      // Kafka's own loss is no excuse where the promise is that nothing is lost.
+      const isPromised = measure === 'lost' && !hasAcks1(load);
+      const limit = isPromised ? 0 : limitOf(measure, kafka, unmatchedWaitMs) + inFlight;
+      const isWithin = measure === 'rate' ? value >= limit : value <= limit;
+      const isExcused = isChoice && load.name !== LOSSLESS.name && !Number.isNaN(value);
+      return isWithin ? [] : [{ load: load.name, measure, value, limit, isExcused }];
+    }),
+  );
+}
+
+export function valuesOf(runs: readonly Outcome[], { name }: Load, measure: keyof Figures): readonly number[] {
+  return runs.map(({ figures }) => figures[name]?.[measure] ?? Number.NaN);
+}
+
+/** One run with a loss or a failed send counts. One slow run does not, if most runs are faster. */
+function summaryOf(measure: Measure, values: readonly number[]): number {
+  if (values.some(Number.isNaN)) return Number.NaN;
+  if (measure === 'lost' || measure === 'failed') return Math.max(...values);
+  return measure === 'rate'
+    ? -quantile(
+        values.map((value) => -value),
+        0.5,
+      )
+    : quantile(values, 0.5);
+}
+
+function limitOf(measure: Measure, kafka: readonly number[], unmatchedWaitMs: number): number {
+  const [min, max] = [Math.min(...kafka), Math.max(...kafka)];
+  const noise = max - min;
+  if (measure === 'lost' || measure === 'failed') return max + noise;
+  if (measure === 'rate') return min - noise - MARGIN_SHARE * min;
+  return Math.max(unmatchedWaitMs, max + noise + Math.max(WAIT_MARGIN_MS, MARGIN_SHARE * max));
+}
+
+function messagesInFlight(rates: readonly number[]): number {
+  return Math.ceil((Math.max(...rates) * MOVE_MARGIN_MS) / 1000);
+}
