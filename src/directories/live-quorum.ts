@@ -35,19 +35,30 @@ export async function refuseIfLed(
   node: NodeConfig,
   { clusterId, todo, expects }: NewQuorum,
 ): Promise<boolean> {
+  const quorum = await findWorkingQuorum(io, options, node, clusterId);
+  if (quorum === null) return false;
+  if (expects?.(quorum) === true) return true;
+  const what = `controller ${quorum.leaderId} leads epoch ${quorum.leaderEpoch}`;
+  throw stateError(`${what}, so this quorum works; ${todo}`);
+}
+
+/** null: no other configured controller knows a leader of this cluster. */
+export async function findWorkingQuorum(
+  io: AdminAccess,
+  options: CredentialOptions,
+  node: NodeConfig,
+  clusterId: string,
+): Promise<QuorumDescription | null> {
   const shown = await clientCredentials(options, node);
   const bootstrap = otherControllers(node);
-  if (bootstrap.length === 0) return false;
+  if (bootstrap.length === 0) return null;
   const quorum = await withConnection(io, { bootstrap, timeoutMs: LEADER_WAIT_MS, ...shown }, (admin) =>
     admin.describeQuorum().catch((thrown: unknown) => {
       if (thrown instanceof QuorateError && NO_LEADER_CODES.includes(thrown.code)) return null;
       throw thrown;
     }),
   );
-  if (quorum?.clusterId !== clusterId) return false;
-  if (expects?.(quorum) === true) return true;
-  const what = `controller ${quorum.leaderId} leads epoch ${quorum.leaderEpoch}`;
-  throw stateError(`${what}, so this quorum works; ${todo}`);
+  return quorum?.clusterId === clusterId ? quorum : null;
 }
 
 /** The addresses of the other controllers in the configuration. */

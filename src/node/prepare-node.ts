@@ -5,6 +5,7 @@ import type { CredentialOptions } from '../client/credentials.ts';
 import type { NodeConfig } from '../config/config.ts';
 import { DEFAULT_CLUSTER_ID, isImageConfiguration } from '../config/kafka/image-variables.ts';
 import { formatBroker, readBrokerDirectories } from '../directories/broker-directories.ts';
+import { refuseEmptyCluster } from '../directories/empty-cluster.ts';
 import { formatNode, isFormatted } from '../directories/format-node.ts';
 import { type FormatOptions, warnOfClusterId } from '../directories/format-plan.ts';
 import { refuseSecondQuorum } from '../directories/second-quorum.ts';
@@ -72,6 +73,7 @@ async function formatController(
   const flags = { ...options, clusterId: chooseClusterId(io, node, controller.dir) };
   const { plan, users } = planNewNode(flags, controller, node.broker, io.random);
   await refuseSecondQuorum(io, flags, controller, plan);
+  await refuseEmptyCluster(io, flags, controller, plan);
   warnOfClusterId(io, plan);
   formatNode(plan, io.wallMs(), { users });
   io.err(`Formatted ${plan.dir} for controller ${plan.nodeId} of cluster ${plan.clusterId}.\n`);

@@ -1,6 +1,6 @@
 /** Connects a rolling hand-back to this machine: on the node that begins it, and on those that keep running. */
 import { must } from '../base/assert.ts';
-import { QuorateError } from '../base/error.ts';
+import { caught, QuorateError } from '../base/error.ts';
 import { type ClientCredentials, withConnection } from '../client/admin.ts';
 import { addressText } from '../config/address.ts';
 import { remove } from '../directories/file-tree.ts';
@@ -25,6 +25,7 @@ import { checkCluster, checkConvertible } from '../migration/hand-back/node-chec
 import type { NodeLogger } from '../server/runtime/logger.ts';
 import type { Exchange } from './exchanged-controller.ts';
 import type { NodeHost, RunningController } from './node-host.ts';
+import { refuseChangedDirectories } from './storage/changed-directories.ts';
 
 /** Longer than an election takes. */
 const LEADER_TIMEOUT_MS = 5_000;
@@ -115,7 +116,10 @@ export function exchangeOf(
 /** Finishes a conversion that a kill has interrupted. No broker may use the node's directories. */
 export function finishExchange(target: Target): void {
   const { layout } = target;
-  if (layout.files.isDirectory(layout.home) && guardState(layout) === 'returning') convert(target);
+  // A guard that this user cannot read is reported by the checks of the start.
+  if (caught(() => guardState(layout)) !== 'returning') return;
+  refuseChangedDirectories({ controller: target.node, broker: target.broker }, 'start');
+  convert(target);
 }
 
 function convert({ node, broker, layout }: Target): readonly string[] {

@@ -26,6 +26,7 @@ import { ExchangedController } from './exchanged-controller.ts';
 import type { NodeHost, RunningController } from './node-host.ts';
 import { type FirstStartOptions, prepareNode } from './prepare-node.ts';
 import { exchangeOf } from './rolling-hand-back.ts';
+import { refuseChangedDirectories } from './storage/changed-directories.ts';
 import type { OwnBroker } from './watch/node-watch.ts';
 import { watchBesideController } from './watch/start-watch.ts';
 
@@ -68,6 +69,7 @@ export async function runOnlyController(
 ): Promise<number> {
   const { file, dir, nodeId, clusterId } = controller;
   const around = hostEnvironmentOf(options);
+  refuseChangedDirectories({ controller, broker: null }, 'start');
   const isComplete = isFormatted(dir) && existsSync(join(dir, BOOTSTRAP_CHECKPOINT));
   const broker = isComplete ? null : loadKafkaBroker(options.config, around);
   const layout = localLayout(controller, broker);

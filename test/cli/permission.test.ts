@@ -1,7 +1,7 @@
 /** Tests with directories that are not writable. Root may write anywhere, so the built CLI runs as another user. */
 
 import { spawnSync } from 'node:child_process';
-import { chmodSync, existsSync, mkdirSync, readdirSync, writeFileSync } from 'node:fs';
+import { chmodSync, chownSync, existsSync, mkdirSync, readdirSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { beforeAll, expect, test } from 'vitest';
 import { LOG_DIRECTORY } from '../../src/engine/storage/layout.ts';
@@ -45,6 +45,7 @@ test('doctor reports a log directory that is not writable', () => {
   mkdirSync(log, { recursive: true });
   chmodSync(dir, 0o755);
   chmodSync(join(dir, 'c1'), 0o777);
+  if (process.getuid?.() === 0) chownSync(log, 65534, 65534);
   chmodSync(log, 0o555);
   const { status, stdout } = asNobody(file, 'doctor', '--timeout', '1');
   expect(stdout).toContain(`problem  directory  this user cannot read and write in ${log} (EACCES`);

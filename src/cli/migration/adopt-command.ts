@@ -7,6 +7,7 @@ import { prepareHandBack } from '../../migration/adoption/prepare-hand-back.ts';
 import { requireStartable } from '../../node/checks/check-node.ts';
 import { type ConfiguredNode, readConfiguredNode } from '../../node/configured-node.ts';
 import { quorumEnding } from '../../node/rolling-hand-back.ts';
+import { refuseChangedDirectories } from '../../node/storage/changed-directories.ts';
 import type { CliContext } from '../cli-context.ts';
 import type { CliIo } from '../cli-io.ts';
 import { type OptionsOf, runs } from '../command.ts';
@@ -37,6 +38,7 @@ async function run(context: CliContext, options: AdoptCommandOptions, named?: st
   const config = named ?? options.config;
   const configured = readConfiguredNode(context.io, config === undefined ? options : { ...options, config });
   if (options.status === true) return showMigrationStatus(context, options, configured);
+  refuseChangedDirectories(configured);
   const step = options.back === true ? handBack : adopt;
   const { data, lines } = await step(context.io, options, configured);
   context.print(data, () => lines);

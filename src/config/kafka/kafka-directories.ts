@@ -37,7 +37,7 @@ export interface NodeDirectories {
 }
 
 export function readDirectories(file: KafkaFile, nodeId: number | null, host: HostEnvironment): NodeDirectories {
-  const logKey = file.isSet('log.dirs') || !file.isSet('log.dir') ? 'log.dirs' : 'log.dir';
+  const logKey = logDirsKey(file);
   const hasMetadataDir = file.isSet('metadata.log.dir');
   const keys = [
     ...(hasMetadataDir ? ['metadata.log.dir'] : []),
@@ -49,6 +49,10 @@ export function readDirectories(file: KafkaFile, nodeId: number | null, host: Ho
   const named = keys.includes(logKey) ? pathsIn(logKey) : [];
   const logDirs = named.length === 0 && keys.includes(logKey) ? [defaultLogDir(file, nodeId, host)] : named;
   return { home: metadataDir ?? logDirs[0] ?? KAFKA_LOG_DIR, logDirs, metadataDir, pathsIn };
+}
+
+export function logDirsKey(file: KafkaFile): string {
+  return file.isSet('log.dirs') || !file.isSet('log.dir') ? 'log.dirs' : 'log.dir';
 }
 
 /** Kafka's reading of the `keys`, unless the node has its data where earlier releases looked. */
@@ -138,12 +142,12 @@ function earlierBase(file: KafkaFile, workingDirectory: string): string {
   return name === ENVIRONMENT ? workingDirectory : dirname(resolve(workingDirectory, name));
 }
 
-function isSamePath(a: string, b: string): boolean {
+export function isSamePath(a: string, b: string): boolean {
   return a === b || (existsSync(a) && existsSync(b) && realpathSync(a) === realpathSync(b));
 }
 
 /** Whether the directory has data of a node, and does not say that it is another one. Damaged data counts too. */
-function hasNode(dir: string, nodeId: number | null): boolean {
+export function hasNode(dir: string, nodeId: number | null): boolean {
   const identity = join(dir, 'meta.properties');
   if (!existsSync(identity))
     return ['__cluster_metadata-0', FOLDER_BESIDE_BROKER].some((name) => existsSync(join(dir, name)));

@@ -6,6 +6,7 @@ import { shellWord } from '../../base/text/shell-word.ts';
 import { timeText } from '../../base/text/time-text.ts';
 import { checkNotHeld, checkWritable, inDirectory } from '../../directories/format-node.ts';
 import { checkDirectory, isDirectory } from '../../directories/new-file.ts';
+import { checkOwner } from '../../directories/ownership.ts';
 import { baseSnapshotId, stateAfterRestore } from '../../engine/storage/base-snapshot.ts';
 import { holderOf, javaHolderOf } from '../../engine/storage/directory-lock.ts';
 import { loadQuorumState } from '../../engine/storage/quorum-state-file.ts';
@@ -37,6 +38,7 @@ export interface ExportPlan {
 /** `from`: the directory of a stopped controller, or a saved file. Checks everything, and writes nothing. */
 export function planExport(from: string, directory: string): ExportPlan {
   checkDirectory(directory);
+  checkOwner([directory]);
   const { clusterId, nodeId } = inDirectory(directory, exportTarget);
   checkNotHeld(directory, javaHolderOf(directory), 'stop it first');
   checkWritable(directory, 'write to');

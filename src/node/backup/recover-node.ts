@@ -14,6 +14,7 @@ import { planRecovery, type RecoveryPlan, recoverQuorum } from '../../engine/sto
 import { replayDirectory } from '../../engine/storage/replayed-directory.ts';
 import { localLayout } from '../../migration/adoption/node-layout.ts';
 import { refuseStandIn } from '../../migration/adoption/stand-in-files.ts';
+import { refuseChangedDirectories } from '../storage/changed-directories.ts';
 import { checkLocalBroker } from './local-broker.ts';
 
 export interface RecoverOptions extends CredentialOptions {
@@ -31,6 +32,7 @@ export async function recoverNode(
   confirm: (plan: RecoveryPlan) => Promise<void>,
 ): Promise<RecoveryPlan> {
   const broker = loadKafkaBroker(options.config);
+  refuseChangedDirectories({ controller: node, broker });
   refuseStandIn(localLayout(node, broker), node.file);
   const identity = readIdentity(node.dir);
   if (identity === null) throw stateError(`${node.dir} is not formatted: nothing to recover`);

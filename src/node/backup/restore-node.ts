@@ -30,6 +30,7 @@ import { refuseStandIn } from '../../migration/adoption/stand-in-files.ts';
 import type { QuorumDescription } from '../../schema/descriptions.ts';
 import type { ConfigOptions } from '../configured-node.ts';
 import { readNode } from '../read-config.ts';
+import { refuseChangedDirectories } from '../storage/changed-directories.ts';
 import { checkLocalBroker, positionText } from './local-broker.ts';
 import { brokersSource, fileSource, type RestoreSource } from './restore-source.ts';
 import { lackText } from './saved-file.ts';
@@ -67,6 +68,7 @@ export async function restoreNode(
 ): Promise<Restore> {
   const node = readNode(io, options);
   const broker = loadKafkaBroker(options.config);
+  refuseChangedDirectories({ controller: node, broker });
   refuseStandIn(localLayout(node, broker), node.file);
   const source = readSource(options, file, node);
   const { state } = source;

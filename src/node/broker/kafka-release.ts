@@ -4,7 +4,8 @@ import { existsSync, mkdirSync, mkdtempSync, readdirSync, renameSync, rmSync, wr
 import { homedir } from 'node:os';
 import { join } from 'node:path';
 import { usageError } from '../../base/common-errors.ts';
-import { messageOf, QuorateError } from '../../base/error.ts';
+import { caught, messageOf, QuorateError, systemCodeOf } from '../../base/error.ts';
+import { checkWritable } from '../../directories/format-node.ts';
 
 /** The release that `quorate dev --kafka` runs. */
 export const KAFKA_VERSION = '4.4.0';
@@ -13,7 +14,29 @@ const OLDEST_JAVA = 17;
 /** The folder for releases: `QUORATE_KAFKA_CACHE`, or else one in the user's cache. */
 function cacheFolder(): string {
   const { QUORATE_KAFKA_CACHE, XDG_CACHE_HOME } = process.env;
-  return QUORATE_KAFKA_CACHE || join(XDG_CACHE_HOME || join(homedir(), '.cache'), 'quorate', 'kafka');
+  return QUORATE_KAFKA_CACHE || join(XDG_CACHE_HOME || join(homeFolder(), '.cache'), 'quorate', 'kafka');
+}
+
+/** A user id that the system does not know has no home. `cacheProblem` then names the way out. */
+function homeFolder(): string {
+  try {
+    return homedir();
+  } catch (thrown) {
+    if (systemCodeOf(thrown) === null) throw thrown;
+    return '/nonexistent';
+  }
+}
+
+function canWrite(dir: string): boolean {
+  return !(caught(() => checkWritable(dir, 'write to')) instanceof QuorateError);
+}
+
+/** Why nothing can be fetched into the cache, as a sentence; null: it can. */
+function cacheProblem(): string | null {
+  const cache = cacheFolder();
+  if (canWrite(cache)) return null;
+  const what = `Kafka is fetched into ${cache}, but this user cannot write there`;
+  return `${what}. Give the user a home directory, or set QUORATE_KAFKA_CACHE to a directory that it can write to`;
 }
 
 /** The version of the Kafka release in a folder; null: it has none. */
@@ -57,7 +80,9 @@ export function isFetched(version: string = KAFKA_VERSION): boolean {
 
 /** Why a release is not here and cannot be fetched, as a sentence; null: it is, or it can. */
 export function mavenProblem(version: string = KAFKA_VERSION): string | null {
-  if (isFetched(version) || spawnSync('mvn', ['--version']).status === 0) return null;
+  if (isFetched(version)) return null;
+  const unwritable = cacheProblem();
+  if (unwritable !== null || spawnSync('mvn', ['--version']).status === 0) return unwritable;
   return `there is no mvn on the PATH. Kafka is fetched through Maven, once: install it (Debian: maven)`;
 }
 
@@ -94,6 +119,8 @@ export async function mavenClassPath(name: string, project: string, fetching: ()
   const cache = cacheFolder();
   const folder = join(cache, name);
   if (!existsSync(folder)) {
+    const unwritable = cacheProblem();
+    if (unwritable !== null) throw usageError(unwritable);
     fetching();
     mkdirSync(cache, { recursive: true });
     const part = mkdtempSync(join(cache, '.part-'));
@@ -110,6 +137,8 @@ export async function mavenClassPath(name: string, project: string, fetching: ()
 
 function copyDependencies(folder: string): Promise<void> {
   const args = ['-q', '-B', '-f', join(folder, 'pom.xml'), 'dependency:copy-dependencies', '-DincludeScope=runtime'];
+  // Maven keeps its downloads in the user's home.
+  if (!canWrite(join(homeFolder(), '.m2'))) args.push(`-Dmaven.repo.local=${join(folder, 'repository')}`);
   return new Promise((resolve, reject) => {
     execFile('mvn', [...args, `-DoutputDirectory=${join(folder, 'lib')}`], (error, stdout) => {
       if (error === null) resolve();

@@ -6,8 +6,11 @@ import { shellWord } from '../../base/text/shell-word.ts';
 import type { NodeConfig } from '../../config/config.ts';
 import { configFlag } from '../../config/environment/environment-source.ts';
 import { type BrokerDirectory, readBrokerDirectories } from '../../directories/broker-directories.ts';
+import { lostMetadataProblem } from '../../directories/empty-cluster.ts';
 import { checkIdentity, checkWritable, formatCommand, readIdentity } from '../../directories/format-node.ts';
+import { refuseMovedMetadata } from '../../directories/moved-metadata.ts';
 import { isDirectory } from '../../directories/new-file.ts';
+import { foreignFilesProblem, otherUserProblem } from '../../directories/ownership.ts';
 import { readFormatted } from '../../engine/storage/format.ts';
 import { LOG_DIRECTORY, QUORUM_STATE } from '../../engine/storage/layout.ts';
 import { NodeDisk, statIfThere } from '../../engine/storage/node-disk.ts';
@@ -17,6 +20,8 @@ import { refuseKafkaMetadata } from '../../migration/adoption/adopted-target.ts'
 import { KAFKA_FOLDER, type NodeLayout } from '../../migration/adoption/node-layout.ts';
 import { refuseStandIn, standInIdentity } from '../../migration/adoption/stand-in-files.ts';
 import { type ConfiguredNode, layoutOf, type NodeBroker } from '../configured-node.ts';
+import { directoriesOf, writtenDirectories } from '../storage/changed-directories.ts';
+import { lossByFormat, MOUNT_IT } from '../storage/missing-disk.ts';
 import { type Finding, ok, orProblem, problem, warning } from './doctor-finding.ts';
 import type { CheckRules } from './purposes.ts';
 
@@ -27,6 +32,25 @@ import type { CheckRules } from './purposes.ts';
 const BROKER_FOLDER = /^(.+-\d+(\.\S+-(delete|future|stray))?|remote-log-index-cache)$/;
 
 export function checkDirectories(node: ConfiguredNode, rules: CheckRules): readonly Finding[] {
+  // After one of these problems, the other checks would advise a format.
+  const changes = orProblem('directory', () => findChanges(node, rules));
+  return changes.length > 0 ? changes : checkContent(node, rules);
+}
+
+/** Finds directories that are moved, missing or of another owner. */
+function findChanges(node: ConfiguredNode, { starts }: CheckRules): readonly Finding[] {
+  const { controller, broker } = node;
+  refuseMovedMetadata(directoriesOf(node), controller?.dir ?? null);
+  // `checkContent` reports directories that Kafka rejects.
+  const loss = broker === null ? null : caught(() => lossByFormat(broker, broker.logDirs));
+  // A mount point without its disk belongs to root, and chown is no cure for that.
+  if (typeof loss === 'string') return [problem('log-dirs', `${loss}. ${MOUNT_IT}`, 'STORAGE_STATE')];
+  const dirs = writtenDirectories(node);
+  const foreign = (starts ? otherUserProblem(dirs, 'start') : null) ?? foreignFilesProblem(dirs);
+  return foreign === null ? [] : [problem('directory', foreign, 'STORAGE_STATE')];
+}
+
+function checkContent(node: ConfiguredNode, rules: CheckRules): readonly Finding[] {
   const { controller, broker } = node;
   const ofController =
     controller === null
@@ -84,6 +108,8 @@ function checkController(
       checkWritable(dir);
       return [...usable, ok('format', `${dir} can be formatted`)];
     }
+    const lost = lostMetadataProblem(config);
+    if (lost !== null) return [...usable, problem('format', lost, 'STORAGE_STATE')];
     const todo = `run \`${formatCommand(config)}\``;
     if (exists) return [...usable, problem('format', `${dir} is not formatted: ${todo}`, 'STORAGE_STATE')];
     return [problem('directory', `${dir} does not exist, so it is not formatted: ${todo}`, 'STORAGE_STATE')];

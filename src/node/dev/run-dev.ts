@@ -7,6 +7,7 @@ import { addressText } from '../../config/address.ts';
 import { nodeConfig } from '../../config/node-config.ts';
 import { formatNode, isFormatted } from '../../directories/format-node.ts';
 import { planFormat } from '../../directories/format-plan.ts';
+import { checkOwner } from '../../directories/ownership.ts';
 import { bindError, tryPort } from '../bind-error.ts';
 import { KAFKA_VERSION, kafkaClassPath, kafkaProblem } from '../broker/kafka-release.ts';
 import type { NodeHost } from '../node-host.ts';
@@ -30,6 +31,7 @@ export async function runDev(
   onReady: (cluster: DevCluster, consoleUrl: string) => Promise<void>,
 ): Promise<void> {
   checkPlaintext(layout);
+  checkOwner(layout.config.controllers.map(({ id }) => nodeConfig(layout.config, id).dir).filter(isFormatted), 'start');
   await checkPorts(layout);
   const classPath = flags.kafka === true ? await kafkaFor(io) : null;
   writeDevLayout(layout);

@@ -11,6 +11,7 @@ import {
   formattedDirs,
   readBrokerDirectories,
 } from '../../directories/broker-directories.ts';
+import { refuseEmptyCluster } from '../../directories/empty-cluster.ts';
 import { checkIdentity, checkWritable, formatNode, readIdentity } from '../../directories/format-node.ts';
 import { type FormatOptions, type FormatPlan, warnOfClusterId } from '../../directories/format-plan.ts';
 import { refuseSecondQuorum } from '../../directories/second-quorum.ts';
@@ -19,7 +20,9 @@ import { localLayout } from '../../migration/adoption/node-layout.ts';
 import { standInIdentity } from '../../migration/adoption/stand-in-files.ts';
 import type { ConfigOptions } from '../configured-node.ts';
 import { readNode } from '../read-config.ts';
+import { refuseChangedDirectories } from './changed-directories.ts';
 import { firstUsers } from './first-users.ts';
+import { lossByFormat, MOUNT_IT } from './missing-disk.ts';
 import { planNewNode } from './new-node.ts';
 
 export interface FormatRequest extends FormatOptions, ConfigOptions, CredentialOptions {
@@ -47,6 +50,7 @@ export async function formatDirectories(io: Host & AdminAccess, flags: FormatReq
   const broker = loadKafkaBroker(flags.config);
   if (broker !== null && !broker.hasController) return formatBrokerAlone(io, flags, broker);
   const node = readNode(io, flags);
+  refuseChangedDirectories({ controller: node, broker });
   const standIn = standInIdentity(localLayout(node, broker));
   const identity = standIn ?? readIdentity(node.dir);
   if (broker !== null && standIn === null) refuseKafkaMetadata(broker, node.dir, node.file);
@@ -55,18 +59,28 @@ export async function formatDirectories(io: Host & AdminAccess, flags: FormatReq
   if (identity !== null) checkIdentity(identity, plan);
   const ofBroker = broker === null ? [] : formattedDirs(broker, plan.clusterId);
   const alreadyFormatted = [...(identity === null ? [] : [plan.dir]), ...ofBroker];
-  checkNotFormatted(alreadyFormatted, flags);
+  checkNoLoss(io, flags, broker);
   const controller = identity === null ? plan : null;
   if (controller !== null) {
     await refuseSecondQuorum(io, flags, node, controller);
-    warnOfClusterId(io, controller);
+    await refuseEmptyCluster(io, flags, node, controller);
   }
+  checkNotFormatted(alreadyFormatted, flags);
+  if (controller !== null) warnOfClusterId(io, controller);
   const dataDirs = broker === null ? [] : formatDataDirs(io, flags, broker, plan.clusterId);
   if (controller !== null) {
     if (flags.dryRun === true) checkWritable(controller.dir);
     else formatNode(controller, io.wallMs(), { users });
   }
   return { controller, dataDirs, alreadyFormatted };
+}
+
+/** --ignore-formatted is how an operator replaces a lost disk, as in Kafka. It must not be advised for a missing one. */
+function checkNoLoss(io: Host, { ignoreFormatted }: FormatRequest, broker: KafkaBroker | null): void {
+  const loss = broker === null ? null : lossByFormat(broker);
+  if (loss === null) return;
+  if (ignoreFormatted !== true) throw stateError(`${loss}. ${MOUNT_IT}`);
+  io.err(`warning: ${loss}. If that disk still exists, mount it before you start the node\n`);
 }
 
 function checkNotFormatted([first]: readonly string[], { ignoreFormatted }: FormatRequest): void {
@@ -91,7 +105,9 @@ function formatBrokerAlone(io: Host, flags: FormatRequest, broker: KafkaBroker):
     );
   const clusterId = flags.clusterId?.trim() ?? '';
   if (clusterId === '') throw usageError('give the cluster id of the controllers with -t');
+  refuseChangedDirectories({ controller: null, broker });
   const already = formattedDirs(broker, clusterId);
+  checkNoLoss(io, flags, broker);
   checkNotFormatted(already, flags);
   return { controller: null, dataDirs: formatDataDirs(io, flags, broker, clusterId), alreadyFormatted: already };
 }

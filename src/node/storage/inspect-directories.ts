@@ -5,9 +5,11 @@ import { caught, QuorateError } from '../../base/error.ts';
 import type { Host } from '../../base/host.ts';
 import type { NodeConfig } from '../../config/config.ts';
 import { type KafkaBroker, loadKafkaBroker } from '../../config/kafka/kafka-broker.ts';
+import { namedDirectories } from '../../config/kafka/named-directories.ts';
 import { readBrokerDirectories } from '../../directories/broker-directories.ts';
 import { identityProblem, inDirectory, readIdentity } from '../../directories/format-node.ts';
 import { type KafkaIdentity, loadKafkaIdentity } from '../../directories/kafka-identity.ts';
+import { refuseMovedMetadata } from '../../directories/moved-metadata.ts';
 import { refuseKafkaMetadata } from '../../migration/adoption/adopted-target.ts';
 import { localLayout } from '../../migration/adoption/node-layout.ts';
 import { standInIdentity } from '../../migration/adoption/stand-in-files.ts';
@@ -37,6 +39,9 @@ export function inspectDirectories(io: Pick<Host, 'err'>, options: ConfigOptions
   const all = ofController === null ? ofBroker : [ofController, ...ofBroker];
   const directories = all.filter(({ isDirectory }) => isDirectory).map(({ dir }) => dir);
   const identity = all.find((each) => each.identity !== null)?.identity ?? null;
+  const named = broker?.dirs ?? (node && namedDirectories(node));
+  const moved = named && caught(() => refuseMovedMetadata(named, node?.dir ?? null));
+  if (moved instanceof QuorateError) return { directories, identity, problems: [moved.message] };
   const problems = all.flatMap(({ problem }) => problem ?? []);
   if (broker !== null && ofBroker[0]?.problem === null) {
     const checked = caught(() => readBrokerDirectories(broker, identity?.clusterId ?? null));

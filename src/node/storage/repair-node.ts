@@ -27,6 +27,7 @@ import type { VoterSet } from '../../raft/membership/voters.ts';
 import type { QuorumDescription } from '../../schema/descriptions.ts';
 import type { ConfigOptions } from '../configured-node.ts';
 import { readNode } from '../read-config.ts';
+import { refuseChangedDirectories } from './changed-directories.ts';
 
 /** How long to wait for the leader. */
 const LEADER_WAIT_MS = 5000;
@@ -50,6 +51,7 @@ export interface Repair {
 export async function repairNode(io: Host & AdminAccess, options: RepairRequest): Promise<Repair> {
   const node = readNode(io, options);
   const broker = loadKafkaBroker(options.config);
+  refuseChangedDirectories({ controller: node, broker });
   refuseStandIn(localLayout(node, broker), node.file);
   checkWritable(node.dir, 'repair');
   const lock = lockDirectory(node.dir);
