@@ -14,6 +14,7 @@ import type { LogEndReports } from './partitions/log-end-reports.ts';
 import type { TokenHmacs } from './security/token-hmacs.ts';
 import type { SickBrokers } from './sickness/sick-brokers.ts';
 import type { SpaceReports } from './space/space-reports.ts';
+import type { StrayReports } from './space/stray-reports.ts';
 import type { MutationQuotas } from './topics/mutation-quotas.ts';
 
 /** The parts of a controller that outlive a command. */
@@ -31,6 +32,7 @@ export interface ControllerContext {
   readonly logEnds: LogEndReports;
   readonly disks: DiskReports;
   readonly space: SpaceReports;
+  readonly strays: StrayReports;
   /** The shell fills it. null: nobody asks the brokers for the values in their files. */
   readonly fileMinimums: Pick<FileMinimums, 'get'> | null;
   /** Queries the consensus layer. Useful only while this controller is active. */

@@ -81,6 +81,7 @@ import { SickBrokers } from './sickness/sick-brokers.ts';
 import { type SicknessNotice, SicknessNotices } from './sickness/sickness-notices.ts';
 import { describeSpace } from './space/describe-space.ts';
 import { SpaceReports, type SpaceResult } from './space/space-reports.ts';
+import { StrayReports } from './space/stray-reports.ts';
 import { createPartitions } from './topics/create-partitions.ts';
 import { createTopics } from './topics/create-topics.ts';
 import { deleteTopics } from './topics/delete-topics.ts';
@@ -154,6 +155,7 @@ export class ControllerCore {
       logEnds: new LogEndReports(),
       disks: new DiskReports(),
       space: new SpaceReports(state),
+      strays: new StrayReports(),
       fileMinimums,
     };
     this.#context = { state, options, random, ...parts, otherControllers, isController };

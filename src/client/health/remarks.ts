@@ -9,6 +9,7 @@ import type { HealthFindings } from './health-verdict.ts';
 import { repairRemarks } from './repair-remarks.ts';
 import { recoveryRemarks } from './sick-brokers.ts';
 import { spaceRemarks } from './space-remarks.ts';
+import { strayRemarks } from './stray-remarks.ts';
 import type { SurveyedController } from './survey.ts';
 import { lagOf, type VoterCondition, voterStates } from './voter-states.ts';
 
@@ -52,6 +53,7 @@ export function remarksOn(findings: HealthFindings): string[] {
     ...recoveryRemarks(known),
     ...remarks,
     ...spaceRemarks(known),
+    ...strayRemarks(known),
     ...minimumRemarks(known),
     ...(typeof quorum === 'string' || quorum.ledByKafka ? [] : soleVoterRemarks(controllers, states)),
     ...staleRestore(controllers),

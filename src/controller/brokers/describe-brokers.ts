@@ -39,6 +39,7 @@ function describeBroker(context: QueryContext, broker: BrokerRegistration): Brok
   const { registrationOffset: _, ...registration } = broker;
   const minInsyncReplicas = describeMinimum(context, broker);
   const sickness = context.sickness.of(broker.brokerId);
+  const strayPartitions = context.isActive ? context.strays.of(broker) : null;
   const diskSpace = describeSpace(context, broker);
   return {
     ...registration,
@@ -50,5 +51,6 @@ function describeBroker(context: QueryContext, broker: BrokerRegistration): Brok
     ...(demotion !== null && { demotion }),
     ...(sickness !== null && { sickness }),
     ...(diskSpace !== null && { diskSpace }),
+    ...(strayPartitions !== null && { strayPartitions }),
   };
 }

@@ -75,7 +75,7 @@ export async function formatDirectories(io: Host & AdminAccess, flags: FormatReq
   return { controller, dataDirs, alreadyFormatted };
 }
 
-/** --ignore-formatted is how an operator replaces a lost disk, as in Kafka. It must not be advised for a missing one. */
+/** --ignore-formatted replaces a lost disk, as in Kafka. It must not be advised for a missing one. */
 function checkNoLoss(io: Host, { ignoreFormatted }: FormatRequest, broker: KafkaBroker | null): void {
   const loss = broker === null ? null : lossByFormat(broker);
   if (loss === null) return;

@@ -13,6 +13,7 @@
 import type { SecureContext } from 'node:tls';
 import type { Log } from '../../base/log.ts';
 import type { BrokerSighting, ReportNodeCommand, ReportNodeReply } from '../../schema/commands/node-reports.ts';
+import { StrayScan } from '../storage/stray-scan.ts';
 import type { BrokerProbeContext } from './broker-probe.ts';
 import { BrokerProbes } from './broker-probes.ts';
 import { DelayLog } from './delay-log.ts';
@@ -58,6 +59,7 @@ export class NodeWatch {
   readonly #brokers: BrokerProbes;
   readonly #reporter: Reporter;
   readonly #delayLog: DelayLog;
+  readonly #strays: StrayScan;
   readonly #timer: NodeJS.Timeout;
   #disks: readonly DiskProbe[] = [];
   #isEnabled = false;
@@ -75,6 +77,7 @@ export class NodeWatch {
     this.#brokers = new BrokerProbes({ name: listenerName, ownBrokerId: broker && nodeId }, this.#context);
     this.#reporter = new Reporter({ controllers, log, nowMs: () => clock.nowMs(), compose: () => this.#compose() });
     this.#delayLog = new DelayLog(log);
+    this.#strays = new StrayScan(broker?.dirs ?? [], log);
     this.#timer = setInterval(() => this.#afterReading(() => this.#tick()), TICK_MS).unref();
   }
 
@@ -113,6 +116,7 @@ export class NodeWatch {
       setTimeout(() => this.#afterReading(() => this.#searchAgain()), TICK_MS / 2).unref();
     for (const disk of this.#disks) disk.tick(nowMs);
     this.#brokers.tick(nowMs);
+    void this.#strays.tick(nowMs, this.#options.broker?.runningEpoch() ?? null);
     this.#delayLog.update(report, nowMs);
     this.#publishStall(unreadyStall(report));
   }
@@ -141,6 +145,7 @@ export class NodeWatch {
       nodeId: this.#options.nodeId,
       hasBroker: this.#options.broker !== null,
       isOverloaded: this.#isEnabled && this.#overload.isOverloaded,
+      ...(this.#strays.found && { strayPartitions: this.#strays.found }),
       disks: this.#disks.map((disk) => disk.sighting(nowMs)),
       brokers: this.#brokers.sightings(nowMs).filter((sighting) => !this.#hasEnded(sighting)),
     };

@@ -28,8 +28,10 @@ import { type DiskSpace, diskSpace } from './disk-space.ts';
 import { onCluster } from './needs.ts';
 import { consistency, type Query, type QueryReply, readFrom } from './query.ts';
 import { type Sickness, sickness } from './sickness.ts';
+import { type StrayPartitions, strayPartitions } from './stray-partitions.ts';
 
 export type { Sickness, SicknessStage, Symptom } from './sickness.ts';
+export type { StrayPartitions } from './stray-partitions.ts';
 
 /** The protocol of a broker. The first registration decides for the cluster. */
 export type BrokerKind = 'native' | 'kafka';
@@ -266,6 +268,8 @@ export interface BrokerDescription extends RegisteredBroker {
   readonly sickness?: Sickness;
   /** Left out for a native broker, and by controllers of release 0.3.0 and earlier. */
   readonly diskSpace?: DiskSpace;
+  /** Left out: its node has reported none, or the controller is not the active one. */
+  readonly strayPartitions?: StrayPartitions;
 }
 
 const brokerDescription = message<BrokerDescription>({
@@ -287,6 +291,7 @@ const brokerDescription = message<BrokerDescription>({
   demotion: [16, absentAs(undefined, demotion)],
   sickness: [17, absentAs(undefined, sickness)],
   diskSpace: [18, absentAs(undefined, diskSpace)],
+  strayPartitions: [21, absentAs(undefined, strayPartitions)],
 });
 
 /** Describes registered brokers. */

@@ -1,10 +1,11 @@
 /** The command with which a node reports what it sees of its disks, its broker and other brokers. */
 import type { BrokerListener } from '../../metadata/records.ts';
-import { bool, enumOf, nodeId, optional, repeated, string, uint32, uint64 } from '../fields.ts';
+import { absentAs, bool, enumOf, nodeId, optional, repeated, string, uint32, uint64 } from '../fields.ts';
 import { message } from '../message.ts';
 import { listener } from './broker-listener.ts';
 import { change } from './declared.ts';
 import { onCluster } from './needs.ts';
+import { type StrayPartitions, strayPartitions } from './stray-partitions.ts';
 
 /** How something has responded to a node's probes. Both are 0 while it responds promptly. */
 export interface Delay {
@@ -43,6 +44,8 @@ export interface ReportNodeCommand {
   readonly isOverloaded: boolean;
   readonly disks: readonly DiskSighting[];
   readonly brokers: readonly BrokerSighting[];
+  /** Left out: the node's broker has none. */
+  readonly strayPartitions?: StrayPartitions;
 }
 
 /** A broker for a node to probe. */
@@ -105,6 +108,7 @@ export const reportNode = change<ReportNodeCommand, ReportNodeReply>('ReportNode
     isOverloaded: [3, bool],
     disks: [4, repeated(diskSighting)],
     brokers: [5, repeated(brokerSighting)],
+    strayPartitions: [10, absentAs(undefined, strayPartitions)],
   },
   reply: {
     isEnabled: [1, bool],

@@ -15,6 +15,7 @@ import { RowElections } from '../../../src/controller/partitions/row-elections.t
 import { TokenHmacs } from '../../../src/controller/security/token-hmacs.ts';
 import { SickBrokers } from '../../../src/controller/sickness/sick-brokers.ts';
 import { SpaceReports } from '../../../src/controller/space/space-reports.ts';
+import { StrayReports } from '../../../src/controller/space/stray-reports.ts';
 import { MutationQuotas } from '../../../src/controller/topics/mutation-quotas.ts';
 import { expandRecord } from '../../../src/metadata/expand-record.ts';
 import { maskOf } from '../../../src/metadata/partitions/isr-mask.ts';
@@ -145,6 +146,7 @@ function contextOf({ state, options }: World) {
     logEnds: new LogEndReports(),
     disks: new DiskReports(),
     space: new SpaceReports(state),
+    strays: new StrayReports(),
     fileMinimums: null,
   };
 }

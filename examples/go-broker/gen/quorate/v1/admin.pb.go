@@ -3835,9 +3835,11 @@ type BrokerDescription struct {
 	// Left out: it is not sick, or the controller is not the active one.
 	Sickness *Sickness `protobuf:"bytes,17,opt,name=sickness,proto3" json:"sickness,omitempty"`
 	// Left out for a native broker.
-	DiskSpace     *DiskSpace `protobuf:"bytes,18,opt,name=disk_space,json=diskSpace,proto3" json:"disk_space,omitempty"`
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
+	DiskSpace *DiskSpace `protobuf:"bytes,18,opt,name=disk_space,json=diskSpace,proto3" json:"disk_space,omitempty"`
+	// Left out: its node has reported none, or the controller is not the active one.
+	StrayPartitions *StrayPartitions `protobuf:"bytes,21,opt,name=stray_partitions,json=strayPartitions,proto3" json:"stray_partitions,omitempty"`
+	unknownFields   protoimpl.UnknownFields
+	sizeCache       protoimpl.SizeCache
 }
 
 func (x *BrokerDescription) Reset() {
@@ -3992,6 +3994,13 @@ func (x *BrokerDescription) GetSickness() *Sickness {
 func (x *BrokerDescription) GetDiskSpace() *DiskSpace {
 	if x != nil {
 		return x.DiskSpace
+	}
+	return nil
+}
+
+func (x *BrokerDescription) GetStrayPartitions() *StrayPartitions {
+	if x != nil {
+		return x.StrayPartitions
 	}
 	return nil
 }
@@ -6836,10 +6845,12 @@ type ReportNodeRequest struct {
 	IsOverloaded bool            `protobuf:"varint,3,opt,name=is_overloaded,json=isOverloaded,proto3" json:"is_overloaded,omitempty"`
 	Disks        []*DiskSighting `protobuf:"bytes,4,rep,name=disks,proto3" json:"disks,omitempty"`
 	// Without addresses that have never responded to this node.
-	Brokers       []*BrokerSighting `protobuf:"bytes,5,rep,name=brokers,proto3" json:"brokers,omitempty"`
-	Context       *RequestContext   `protobuf:"bytes,15,opt,name=context,proto3" json:"context,omitempty"`
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
+	Brokers []*BrokerSighting `protobuf:"bytes,5,rep,name=brokers,proto3" json:"brokers,omitempty"`
+	// Left out: the node's broker has none.
+	StrayPartitions *StrayPartitions `protobuf:"bytes,10,opt,name=stray_partitions,json=strayPartitions,proto3" json:"stray_partitions,omitempty"`
+	Context         *RequestContext  `protobuf:"bytes,15,opt,name=context,proto3" json:"context,omitempty"`
+	unknownFields   protoimpl.UnknownFields
+	sizeCache       protoimpl.SizeCache
 }
 
 func (x *ReportNodeRequest) Reset() {
@@ -6907,9 +6918,70 @@ func (x *ReportNodeRequest) GetBrokers() []*BrokerSighting {
 	return nil
 }
 
+func (x *ReportNodeRequest) GetStrayPartitions() *StrayPartitions {
+	if x != nil {
+		return x.StrayPartitions
+	}
+	return nil
+}
+
 func (x *ReportNodeRequest) GetContext() *RequestContext {
 	if x != nil {
 		return x.Context
+	}
+	return nil
+}
+
+// Partitions in folders named *-stray. Kafka renames a folder if the metadata lacks its replica.
+type StrayPartitions struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	Count uint32                 `protobuf:"varint,1,opt,name=count,proto3" json:"count,omitempty"`
+	// The first ten, such as orders-0.
+	Names         []string `protobuf:"bytes,2,rep,name=names,proto3" json:"names,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *StrayPartitions) Reset() {
+	*x = StrayPartitions{}
+	mi := &file_quorate_v1_admin_proto_msgTypes[72]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *StrayPartitions) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*StrayPartitions) ProtoMessage() {}
+
+func (x *StrayPartitions) ProtoReflect() protoreflect.Message {
+	mi := &file_quorate_v1_admin_proto_msgTypes[72]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use StrayPartitions.ProtoReflect.Descriptor instead.
+func (*StrayPartitions) Descriptor() ([]byte, []int) {
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{72}
+}
+
+func (x *StrayPartitions) GetCount() uint32 {
+	if x != nil {
+		return x.Count
+	}
+	return 0
+}
+
+func (x *StrayPartitions) GetNames() []string {
+	if x != nil {
+		return x.Names
 	}
 	return nil
 }
@@ -6928,7 +7000,7 @@ type DiskSighting struct {
 
 func (x *DiskSighting) Reset() {
 	*x = DiskSighting{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[72]
+	mi := &file_quorate_v1_admin_proto_msgTypes[73]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6940,7 +7012,7 @@ func (x *DiskSighting) String() string {
 func (*DiskSighting) ProtoMessage() {}
 
 func (x *DiskSighting) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[72]
+	mi := &file_quorate_v1_admin_proto_msgTypes[73]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6953,7 +7025,7 @@ func (x *DiskSighting) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DiskSighting.ProtoReflect.Descriptor instead.
 func (*DiskSighting) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{72}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{73}
 }
 
 func (x *DiskSighting) GetPath() string {
@@ -7001,7 +7073,7 @@ type BrokerSighting struct {
 
 func (x *BrokerSighting) Reset() {
 	*x = BrokerSighting{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[73]
+	mi := &file_quorate_v1_admin_proto_msgTypes[74]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7013,7 +7085,7 @@ func (x *BrokerSighting) String() string {
 func (*BrokerSighting) ProtoMessage() {}
 
 func (x *BrokerSighting) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[73]
+	mi := &file_quorate_v1_admin_proto_msgTypes[74]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7026,7 +7098,7 @@ func (x *BrokerSighting) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BrokerSighting.ProtoReflect.Descriptor instead.
 func (*BrokerSighting) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{73}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{74}
 }
 
 func (x *BrokerSighting) GetBrokerId() int32 {
@@ -7087,7 +7159,7 @@ type ReportNodeResponse struct {
 
 func (x *ReportNodeResponse) Reset() {
 	*x = ReportNodeResponse{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[74]
+	mi := &file_quorate_v1_admin_proto_msgTypes[75]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7099,7 +7171,7 @@ func (x *ReportNodeResponse) String() string {
 func (*ReportNodeResponse) ProtoMessage() {}
 
 func (x *ReportNodeResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[74]
+	mi := &file_quorate_v1_admin_proto_msgTypes[75]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7112,7 +7184,7 @@ func (x *ReportNodeResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReportNodeResponse.ProtoReflect.Descriptor instead.
 func (*ReportNodeResponse) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{74}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{75}
 }
 
 func (x *ReportNodeResponse) GetIsEnabled() bool {
@@ -7154,7 +7226,7 @@ type DescribeLeadershipsRequest struct {
 
 func (x *DescribeLeadershipsRequest) Reset() {
 	*x = DescribeLeadershipsRequest{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[75]
+	mi := &file_quorate_v1_admin_proto_msgTypes[76]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7166,7 +7238,7 @@ func (x *DescribeLeadershipsRequest) String() string {
 func (*DescribeLeadershipsRequest) ProtoMessage() {}
 
 func (x *DescribeLeadershipsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[75]
+	mi := &file_quorate_v1_admin_proto_msgTypes[76]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7179,7 +7251,7 @@ func (x *DescribeLeadershipsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribeLeadershipsRequest.ProtoReflect.Descriptor instead.
 func (*DescribeLeadershipsRequest) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{75}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{76}
 }
 
 func (x *DescribeLeadershipsRequest) GetBrokerIds() []int32 {
@@ -7223,7 +7295,7 @@ type DescribeLeadershipsResponse struct {
 
 func (x *DescribeLeadershipsResponse) Reset() {
 	*x = DescribeLeadershipsResponse{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[76]
+	mi := &file_quorate_v1_admin_proto_msgTypes[77]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7235,7 +7307,7 @@ func (x *DescribeLeadershipsResponse) String() string {
 func (*DescribeLeadershipsResponse) ProtoMessage() {}
 
 func (x *DescribeLeadershipsResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[76]
+	mi := &file_quorate_v1_admin_proto_msgTypes[77]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7248,7 +7320,7 @@ func (x *DescribeLeadershipsResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribeLeadershipsResponse.ProtoReflect.Descriptor instead.
 func (*DescribeLeadershipsResponse) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{76}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{77}
 }
 
 func (x *DescribeLeadershipsResponse) GetMovablePartitions() uint32 {
@@ -7310,7 +7382,7 @@ type DescribeStopImpactRequest struct {
 
 func (x *DescribeStopImpactRequest) Reset() {
 	*x = DescribeStopImpactRequest{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[77]
+	mi := &file_quorate_v1_admin_proto_msgTypes[78]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7322,7 +7394,7 @@ func (x *DescribeStopImpactRequest) String() string {
 func (*DescribeStopImpactRequest) ProtoMessage() {}
 
 func (x *DescribeStopImpactRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[77]
+	mi := &file_quorate_v1_admin_proto_msgTypes[78]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7335,7 +7407,7 @@ func (x *DescribeStopImpactRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribeStopImpactRequest.ProtoReflect.Descriptor instead.
 func (*DescribeStopImpactRequest) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{77}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{78}
 }
 
 func (x *DescribeStopImpactRequest) GetBrokerIds() []int32 {
@@ -7394,7 +7466,7 @@ type DescribeStopImpactResponse struct {
 
 func (x *DescribeStopImpactResponse) Reset() {
 	*x = DescribeStopImpactResponse{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[78]
+	mi := &file_quorate_v1_admin_proto_msgTypes[79]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7406,7 +7478,7 @@ func (x *DescribeStopImpactResponse) String() string {
 func (*DescribeStopImpactResponse) ProtoMessage() {}
 
 func (x *DescribeStopImpactResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[78]
+	mi := &file_quorate_v1_admin_proto_msgTypes[79]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7419,7 +7491,7 @@ func (x *DescribeStopImpactResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribeStopImpactResponse.ProtoReflect.Descriptor instead.
 func (*DescribeStopImpactResponse) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{78}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{79}
 }
 
 func (x *DescribeStopImpactResponse) GetOfflinePartitions() uint32 {
@@ -7484,7 +7556,7 @@ type ExplainRequest struct {
 
 func (x *ExplainRequest) Reset() {
 	*x = ExplainRequest{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[79]
+	mi := &file_quorate_v1_admin_proto_msgTypes[80]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7496,7 +7568,7 @@ func (x *ExplainRequest) String() string {
 func (*ExplainRequest) ProtoMessage() {}
 
 func (x *ExplainRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[79]
+	mi := &file_quorate_v1_admin_proto_msgTypes[80]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7509,7 +7581,7 @@ func (x *ExplainRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ExplainRequest.ProtoReflect.Descriptor instead.
 func (*ExplainRequest) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{79}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{80}
 }
 
 func (x *ExplainRequest) GetBrokerIds() []int32 {
@@ -7553,7 +7625,7 @@ type ExplainResponse struct {
 
 func (x *ExplainResponse) Reset() {
 	*x = ExplainResponse{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[80]
+	mi := &file_quorate_v1_admin_proto_msgTypes[81]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7565,7 +7637,7 @@ func (x *ExplainResponse) String() string {
 func (*ExplainResponse) ProtoMessage() {}
 
 func (x *ExplainResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[80]
+	mi := &file_quorate_v1_admin_proto_msgTypes[81]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7578,7 +7650,7 @@ func (x *ExplainResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ExplainResponse.ProtoReflect.Descriptor instead.
 func (*ExplainResponse) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{80}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{81}
 }
 
 func (x *ExplainResponse) GetBrokers() []*ExplainResponse_Broker {
@@ -7617,7 +7689,7 @@ type BrokerExplanation struct {
 
 func (x *BrokerExplanation) Reset() {
 	*x = BrokerExplanation{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[81]
+	mi := &file_quorate_v1_admin_proto_msgTypes[82]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7629,7 +7701,7 @@ func (x *BrokerExplanation) String() string {
 func (*BrokerExplanation) ProtoMessage() {}
 
 func (x *BrokerExplanation) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[81]
+	mi := &file_quorate_v1_admin_proto_msgTypes[82]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7642,7 +7714,7 @@ func (x *BrokerExplanation) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BrokerExplanation.ProtoReflect.Descriptor instead.
 func (*BrokerExplanation) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{81}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{82}
 }
 
 func (x *BrokerExplanation) GetState() string {
@@ -7693,7 +7765,7 @@ type PartitionExplanation struct {
 
 func (x *PartitionExplanation) Reset() {
 	*x = PartitionExplanation{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[82]
+	mi := &file_quorate_v1_admin_proto_msgTypes[83]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7705,7 +7777,7 @@ func (x *PartitionExplanation) String() string {
 func (*PartitionExplanation) ProtoMessage() {}
 
 func (x *PartitionExplanation) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[82]
+	mi := &file_quorate_v1_admin_proto_msgTypes[83]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7718,7 +7790,7 @@ func (x *PartitionExplanation) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PartitionExplanation.ProtoReflect.Descriptor instead.
 func (*PartitionExplanation) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{82}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{83}
 }
 
 func (x *PartitionExplanation) GetState() string {
@@ -7783,7 +7855,7 @@ type QuotaEntityPart struct {
 
 func (x *QuotaEntityPart) Reset() {
 	*x = QuotaEntityPart{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[83]
+	mi := &file_quorate_v1_admin_proto_msgTypes[84]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7795,7 +7867,7 @@ func (x *QuotaEntityPart) String() string {
 func (*QuotaEntityPart) ProtoMessage() {}
 
 func (x *QuotaEntityPart) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[83]
+	mi := &file_quorate_v1_admin_proto_msgTypes[84]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7808,7 +7880,7 @@ func (x *QuotaEntityPart) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use QuotaEntityPart.ProtoReflect.Descriptor instead.
 func (*QuotaEntityPart) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{83}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{84}
 }
 
 func (x *QuotaEntityPart) GetType() uint32 {
@@ -7837,7 +7909,7 @@ type AlterClientQuotasRequest struct {
 
 func (x *AlterClientQuotasRequest) Reset() {
 	*x = AlterClientQuotasRequest{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[84]
+	mi := &file_quorate_v1_admin_proto_msgTypes[85]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7849,7 +7921,7 @@ func (x *AlterClientQuotasRequest) String() string {
 func (*AlterClientQuotasRequest) ProtoMessage() {}
 
 func (x *AlterClientQuotasRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[84]
+	mi := &file_quorate_v1_admin_proto_msgTypes[85]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7862,7 +7934,7 @@ func (x *AlterClientQuotasRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AlterClientQuotasRequest.ProtoReflect.Descriptor instead.
 func (*AlterClientQuotasRequest) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{84}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{85}
 }
 
 func (x *AlterClientQuotasRequest) GetEntries() []*AlterClientQuotasRequest_Entry {
@@ -7896,7 +7968,7 @@ type AlterClientQuotasResponse struct {
 
 func (x *AlterClientQuotasResponse) Reset() {
 	*x = AlterClientQuotasResponse{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[85]
+	mi := &file_quorate_v1_admin_proto_msgTypes[86]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7908,7 +7980,7 @@ func (x *AlterClientQuotasResponse) String() string {
 func (*AlterClientQuotasResponse) ProtoMessage() {}
 
 func (x *AlterClientQuotasResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[85]
+	mi := &file_quorate_v1_admin_proto_msgTypes[86]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7921,7 +7993,7 @@ func (x *AlterClientQuotasResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AlterClientQuotasResponse.ProtoReflect.Descriptor instead.
 func (*AlterClientQuotasResponse) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{85}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{86}
 }
 
 func (x *AlterClientQuotasResponse) GetResults() []*AlterClientQuotasResponse_Result {
@@ -7945,7 +8017,7 @@ type DescribeClientQuotasRequest struct {
 
 func (x *DescribeClientQuotasRequest) Reset() {
 	*x = DescribeClientQuotasRequest{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[86]
+	mi := &file_quorate_v1_admin_proto_msgTypes[87]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7957,7 +8029,7 @@ func (x *DescribeClientQuotasRequest) String() string {
 func (*DescribeClientQuotasRequest) ProtoMessage() {}
 
 func (x *DescribeClientQuotasRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[86]
+	mi := &file_quorate_v1_admin_proto_msgTypes[87]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7970,7 +8042,7 @@ func (x *DescribeClientQuotasRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribeClientQuotasRequest.ProtoReflect.Descriptor instead.
 func (*DescribeClientQuotasRequest) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{86}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{87}
 }
 
 func (x *DescribeClientQuotasRequest) GetParts() []*DescribeClientQuotasRequest_Part {
@@ -8012,7 +8084,7 @@ type DescribeClientQuotasResponse struct {
 
 func (x *DescribeClientQuotasResponse) Reset() {
 	*x = DescribeClientQuotasResponse{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[87]
+	mi := &file_quorate_v1_admin_proto_msgTypes[88]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8024,7 +8096,7 @@ func (x *DescribeClientQuotasResponse) String() string {
 func (*DescribeClientQuotasResponse) ProtoMessage() {}
 
 func (x *DescribeClientQuotasResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[87]
+	mi := &file_quorate_v1_admin_proto_msgTypes[88]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8037,7 +8109,7 @@ func (x *DescribeClientQuotasResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribeClientQuotasResponse.ProtoReflect.Descriptor instead.
 func (*DescribeClientQuotasResponse) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{87}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{88}
 }
 
 func (x *DescribeClientQuotasResponse) GetEntries() []*DescribeClientQuotasResponse_Entry {
@@ -8065,7 +8137,7 @@ type AlterUserScramCredentialsRequest struct {
 
 func (x *AlterUserScramCredentialsRequest) Reset() {
 	*x = AlterUserScramCredentialsRequest{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[88]
+	mi := &file_quorate_v1_admin_proto_msgTypes[89]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8077,7 +8149,7 @@ func (x *AlterUserScramCredentialsRequest) String() string {
 func (*AlterUserScramCredentialsRequest) ProtoMessage() {}
 
 func (x *AlterUserScramCredentialsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[88]
+	mi := &file_quorate_v1_admin_proto_msgTypes[89]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8090,7 +8162,7 @@ func (x *AlterUserScramCredentialsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AlterUserScramCredentialsRequest.ProtoReflect.Descriptor instead.
 func (*AlterUserScramCredentialsRequest) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{88}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{89}
 }
 
 func (x *AlterUserScramCredentialsRequest) GetDeletions() []*AlterUserScramCredentialsRequest_Deletion {
@@ -8124,7 +8196,7 @@ type AlterUserScramCredentialsResponse struct {
 
 func (x *AlterUserScramCredentialsResponse) Reset() {
 	*x = AlterUserScramCredentialsResponse{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[89]
+	mi := &file_quorate_v1_admin_proto_msgTypes[90]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8136,7 +8208,7 @@ func (x *AlterUserScramCredentialsResponse) String() string {
 func (*AlterUserScramCredentialsResponse) ProtoMessage() {}
 
 func (x *AlterUserScramCredentialsResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[89]
+	mi := &file_quorate_v1_admin_proto_msgTypes[90]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8149,7 +8221,7 @@ func (x *AlterUserScramCredentialsResponse) ProtoReflect() protoreflect.Message 
 
 // Deprecated: Use AlterUserScramCredentialsResponse.ProtoReflect.Descriptor instead.
 func (*AlterUserScramCredentialsResponse) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{89}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{90}
 }
 
 func (x *AlterUserScramCredentialsResponse) GetResults() []*AlterUserScramCredentialsResponse_Result {
@@ -8171,7 +8243,7 @@ type DescribeUserScramCredentialsRequest struct {
 
 func (x *DescribeUserScramCredentialsRequest) Reset() {
 	*x = DescribeUserScramCredentialsRequest{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[90]
+	mi := &file_quorate_v1_admin_proto_msgTypes[91]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8183,7 +8255,7 @@ func (x *DescribeUserScramCredentialsRequest) String() string {
 func (*DescribeUserScramCredentialsRequest) ProtoMessage() {}
 
 func (x *DescribeUserScramCredentialsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[90]
+	mi := &file_quorate_v1_admin_proto_msgTypes[91]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8196,7 +8268,7 @@ func (x *DescribeUserScramCredentialsRequest) ProtoReflect() protoreflect.Messag
 
 // Deprecated: Use DescribeUserScramCredentialsRequest.ProtoReflect.Descriptor instead.
 func (*DescribeUserScramCredentialsRequest) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{90}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{91}
 }
 
 func (x *DescribeUserScramCredentialsRequest) GetSelection() *DescribeUserScramCredentialsRequest_Selection {
@@ -8232,7 +8304,7 @@ type DescribeUserScramCredentialsResponse struct {
 
 func (x *DescribeUserScramCredentialsResponse) Reset() {
 	*x = DescribeUserScramCredentialsResponse{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[91]
+	mi := &file_quorate_v1_admin_proto_msgTypes[92]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8244,7 +8316,7 @@ func (x *DescribeUserScramCredentialsResponse) String() string {
 func (*DescribeUserScramCredentialsResponse) ProtoMessage() {}
 
 func (x *DescribeUserScramCredentialsResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[91]
+	mi := &file_quorate_v1_admin_proto_msgTypes[92]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8257,7 +8329,7 @@ func (x *DescribeUserScramCredentialsResponse) ProtoReflect() protoreflect.Messa
 
 // Deprecated: Use DescribeUserScramCredentialsResponse.ProtoReflect.Descriptor instead.
 func (*DescribeUserScramCredentialsResponse) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{91}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{92}
 }
 
 func (x *DescribeUserScramCredentialsResponse) GetUsers() []*DescribeUserScramCredentialsResponse_User {
@@ -8294,7 +8366,7 @@ type DelegationToken struct {
 
 func (x *DelegationToken) Reset() {
 	*x = DelegationToken{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[92]
+	mi := &file_quorate_v1_admin_proto_msgTypes[93]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8306,7 +8378,7 @@ func (x *DelegationToken) String() string {
 func (*DelegationToken) ProtoMessage() {}
 
 func (x *DelegationToken) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[92]
+	mi := &file_quorate_v1_admin_proto_msgTypes[93]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8319,7 +8391,7 @@ func (x *DelegationToken) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DelegationToken.ProtoReflect.Descriptor instead.
 func (*DelegationToken) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{92}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{93}
 }
 
 func (x *DelegationToken) GetTokenId() string {
@@ -8387,7 +8459,7 @@ type CreateDelegationTokenRequest struct {
 
 func (x *CreateDelegationTokenRequest) Reset() {
 	*x = CreateDelegationTokenRequest{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[93]
+	mi := &file_quorate_v1_admin_proto_msgTypes[94]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8399,7 +8471,7 @@ func (x *CreateDelegationTokenRequest) String() string {
 func (*CreateDelegationTokenRequest) ProtoMessage() {}
 
 func (x *CreateDelegationTokenRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[93]
+	mi := &file_quorate_v1_admin_proto_msgTypes[94]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8412,7 +8484,7 @@ func (x *CreateDelegationTokenRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CreateDelegationTokenRequest.ProtoReflect.Descriptor instead.
 func (*CreateDelegationTokenRequest) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{93}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{94}
 }
 
 func (x *CreateDelegationTokenRequest) GetOwner() string {
@@ -8461,7 +8533,7 @@ type CreateDelegationTokenResponse struct {
 
 func (x *CreateDelegationTokenResponse) Reset() {
 	*x = CreateDelegationTokenResponse{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[94]
+	mi := &file_quorate_v1_admin_proto_msgTypes[95]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8473,7 +8545,7 @@ func (x *CreateDelegationTokenResponse) String() string {
 func (*CreateDelegationTokenResponse) ProtoMessage() {}
 
 func (x *CreateDelegationTokenResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[94]
+	mi := &file_quorate_v1_admin_proto_msgTypes[95]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8486,7 +8558,7 @@ func (x *CreateDelegationTokenResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CreateDelegationTokenResponse.ProtoReflect.Descriptor instead.
 func (*CreateDelegationTokenResponse) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{94}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{95}
 }
 
 func (x *CreateDelegationTokenResponse) GetToken() *DelegationToken {
@@ -8517,7 +8589,7 @@ type TokenSelector struct {
 
 func (x *TokenSelector) Reset() {
 	*x = TokenSelector{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[95]
+	mi := &file_quorate_v1_admin_proto_msgTypes[96]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8529,7 +8601,7 @@ func (x *TokenSelector) String() string {
 func (*TokenSelector) ProtoMessage() {}
 
 func (x *TokenSelector) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[95]
+	mi := &file_quorate_v1_admin_proto_msgTypes[96]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8542,7 +8614,7 @@ func (x *TokenSelector) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TokenSelector.ProtoReflect.Descriptor instead.
 func (*TokenSelector) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{95}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{96}
 }
 
 func (x *TokenSelector) GetSelector() isTokenSelector_Selector {
@@ -8599,7 +8671,7 @@ type RenewDelegationTokenRequest struct {
 
 func (x *RenewDelegationTokenRequest) Reset() {
 	*x = RenewDelegationTokenRequest{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[96]
+	mi := &file_quorate_v1_admin_proto_msgTypes[97]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8611,7 +8683,7 @@ func (x *RenewDelegationTokenRequest) String() string {
 func (*RenewDelegationTokenRequest) ProtoMessage() {}
 
 func (x *RenewDelegationTokenRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[96]
+	mi := &file_quorate_v1_admin_proto_msgTypes[97]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8624,7 +8696,7 @@ func (x *RenewDelegationTokenRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RenewDelegationTokenRequest.ProtoReflect.Descriptor instead.
 func (*RenewDelegationTokenRequest) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{96}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{97}
 }
 
 func (x *RenewDelegationTokenRequest) GetToken() *TokenSelector {
@@ -8667,7 +8739,7 @@ type RenewDelegationTokenResponse struct {
 
 func (x *RenewDelegationTokenResponse) Reset() {
 	*x = RenewDelegationTokenResponse{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[97]
+	mi := &file_quorate_v1_admin_proto_msgTypes[98]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8679,7 +8751,7 @@ func (x *RenewDelegationTokenResponse) String() string {
 func (*RenewDelegationTokenResponse) ProtoMessage() {}
 
 func (x *RenewDelegationTokenResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[97]
+	mi := &file_quorate_v1_admin_proto_msgTypes[98]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8692,7 +8764,7 @@ func (x *RenewDelegationTokenResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RenewDelegationTokenResponse.ProtoReflect.Descriptor instead.
 func (*RenewDelegationTokenResponse) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{97}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{98}
 }
 
 func (x *RenewDelegationTokenResponse) GetTokenId() string {
@@ -8729,7 +8801,7 @@ type ExpireDelegationTokenRequest struct {
 
 func (x *ExpireDelegationTokenRequest) Reset() {
 	*x = ExpireDelegationTokenRequest{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[98]
+	mi := &file_quorate_v1_admin_proto_msgTypes[99]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8741,7 +8813,7 @@ func (x *ExpireDelegationTokenRequest) String() string {
 func (*ExpireDelegationTokenRequest) ProtoMessage() {}
 
 func (x *ExpireDelegationTokenRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[98]
+	mi := &file_quorate_v1_admin_proto_msgTypes[99]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8754,7 +8826,7 @@ func (x *ExpireDelegationTokenRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ExpireDelegationTokenRequest.ProtoReflect.Descriptor instead.
 func (*ExpireDelegationTokenRequest) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{98}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{99}
 }
 
 func (x *ExpireDelegationTokenRequest) GetToken() *TokenSelector {
@@ -8797,7 +8869,7 @@ type ExpireDelegationTokenResponse struct {
 
 func (x *ExpireDelegationTokenResponse) Reset() {
 	*x = ExpireDelegationTokenResponse{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[99]
+	mi := &file_quorate_v1_admin_proto_msgTypes[100]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8809,7 +8881,7 @@ func (x *ExpireDelegationTokenResponse) String() string {
 func (*ExpireDelegationTokenResponse) ProtoMessage() {}
 
 func (x *ExpireDelegationTokenResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[99]
+	mi := &file_quorate_v1_admin_proto_msgTypes[100]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8822,7 +8894,7 @@ func (x *ExpireDelegationTokenResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ExpireDelegationTokenResponse.ProtoReflect.Descriptor instead.
 func (*ExpireDelegationTokenResponse) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{99}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{100}
 }
 
 func (x *ExpireDelegationTokenResponse) GetTokenId() string {
@@ -8858,7 +8930,7 @@ type DescribeDelegationTokenRequest struct {
 
 func (x *DescribeDelegationTokenRequest) Reset() {
 	*x = DescribeDelegationTokenRequest{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[100]
+	mi := &file_quorate_v1_admin_proto_msgTypes[101]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8870,7 +8942,7 @@ func (x *DescribeDelegationTokenRequest) String() string {
 func (*DescribeDelegationTokenRequest) ProtoMessage() {}
 
 func (x *DescribeDelegationTokenRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[100]
+	mi := &file_quorate_v1_admin_proto_msgTypes[101]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8883,7 +8955,7 @@ func (x *DescribeDelegationTokenRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribeDelegationTokenRequest.ProtoReflect.Descriptor instead.
 func (*DescribeDelegationTokenRequest) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{100}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{101}
 }
 
 func (x *DescribeDelegationTokenRequest) GetSelection() *DescribeDelegationTokenRequest_Selection {
@@ -8919,7 +8991,7 @@ type DescribeDelegationTokenResponse struct {
 
 func (x *DescribeDelegationTokenResponse) Reset() {
 	*x = DescribeDelegationTokenResponse{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[101]
+	mi := &file_quorate_v1_admin_proto_msgTypes[102]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8931,7 +9003,7 @@ func (x *DescribeDelegationTokenResponse) String() string {
 func (*DescribeDelegationTokenResponse) ProtoMessage() {}
 
 func (x *DescribeDelegationTokenResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[101]
+	mi := &file_quorate_v1_admin_proto_msgTypes[102]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8944,7 +9016,7 @@ func (x *DescribeDelegationTokenResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribeDelegationTokenResponse.ProtoReflect.Descriptor instead.
 func (*DescribeDelegationTokenResponse) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{101}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{102}
 }
 
 func (x *DescribeDelegationTokenResponse) GetTokens() []*DelegationToken {
@@ -8974,7 +9046,7 @@ type UpdateFeaturesRequest struct {
 
 func (x *UpdateFeaturesRequest) Reset() {
 	*x = UpdateFeaturesRequest{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[102]
+	mi := &file_quorate_v1_admin_proto_msgTypes[103]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8986,7 +9058,7 @@ func (x *UpdateFeaturesRequest) String() string {
 func (*UpdateFeaturesRequest) ProtoMessage() {}
 
 func (x *UpdateFeaturesRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[102]
+	mi := &file_quorate_v1_admin_proto_msgTypes[103]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8999,7 +9071,7 @@ func (x *UpdateFeaturesRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use UpdateFeaturesRequest.ProtoReflect.Descriptor instead.
 func (*UpdateFeaturesRequest) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{102}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{103}
 }
 
 func (x *UpdateFeaturesRequest) GetUpdates() []*UpdateFeaturesRequest_Update {
@@ -9031,7 +9103,7 @@ type UpdateFeaturesResponse struct {
 
 func (x *UpdateFeaturesResponse) Reset() {
 	*x = UpdateFeaturesResponse{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[103]
+	mi := &file_quorate_v1_admin_proto_msgTypes[104]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9043,7 +9115,7 @@ func (x *UpdateFeaturesResponse) String() string {
 func (*UpdateFeaturesResponse) ProtoMessage() {}
 
 func (x *UpdateFeaturesResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[103]
+	mi := &file_quorate_v1_admin_proto_msgTypes[104]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9056,7 +9128,7 @@ func (x *UpdateFeaturesResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use UpdateFeaturesResponse.ProtoReflect.Descriptor instead.
 func (*UpdateFeaturesResponse) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{103}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{104}
 }
 
 type DescribeFeaturesRequest struct {
@@ -9069,7 +9141,7 @@ type DescribeFeaturesRequest struct {
 
 func (x *DescribeFeaturesRequest) Reset() {
 	*x = DescribeFeaturesRequest{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[104]
+	mi := &file_quorate_v1_admin_proto_msgTypes[105]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9081,7 +9153,7 @@ func (x *DescribeFeaturesRequest) String() string {
 func (*DescribeFeaturesRequest) ProtoMessage() {}
 
 func (x *DescribeFeaturesRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[104]
+	mi := &file_quorate_v1_admin_proto_msgTypes[105]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9094,7 +9166,7 @@ func (x *DescribeFeaturesRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribeFeaturesRequest.ProtoReflect.Descriptor instead.
 func (*DescribeFeaturesRequest) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{104}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{105}
 }
 
 func (x *DescribeFeaturesRequest) GetConsistency() Consistency {
@@ -9125,7 +9197,7 @@ type DescribeFeaturesResponse struct {
 
 func (x *DescribeFeaturesResponse) Reset() {
 	*x = DescribeFeaturesResponse{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[105]
+	mi := &file_quorate_v1_admin_proto_msgTypes[106]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9137,7 +9209,7 @@ func (x *DescribeFeaturesResponse) String() string {
 func (*DescribeFeaturesResponse) ProtoMessage() {}
 
 func (x *DescribeFeaturesResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[105]
+	mi := &file_quorate_v1_admin_proto_msgTypes[106]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9150,7 +9222,7 @@ func (x *DescribeFeaturesResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribeFeaturesResponse.ProtoReflect.Descriptor instead.
 func (*DescribeFeaturesResponse) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{105}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{106}
 }
 
 func (x *DescribeFeaturesResponse) GetFeatures() []*DescribeFeaturesResponse_Feature {
@@ -9185,7 +9257,7 @@ type DescribeQuorumRequest struct {
 
 func (x *DescribeQuorumRequest) Reset() {
 	*x = DescribeQuorumRequest{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[106]
+	mi := &file_quorate_v1_admin_proto_msgTypes[107]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9197,7 +9269,7 @@ func (x *DescribeQuorumRequest) String() string {
 func (*DescribeQuorumRequest) ProtoMessage() {}
 
 func (x *DescribeQuorumRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[106]
+	mi := &file_quorate_v1_admin_proto_msgTypes[107]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9210,7 +9282,7 @@ func (x *DescribeQuorumRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribeQuorumRequest.ProtoReflect.Descriptor instead.
 func (*DescribeQuorumRequest) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{106}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{107}
 }
 
 func (x *DescribeQuorumRequest) GetConsistency() Consistency {
@@ -9247,7 +9319,7 @@ type DescribeQuorumResponse struct {
 
 func (x *DescribeQuorumResponse) Reset() {
 	*x = DescribeQuorumResponse{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[107]
+	mi := &file_quorate_v1_admin_proto_msgTypes[108]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9259,7 +9331,7 @@ func (x *DescribeQuorumResponse) String() string {
 func (*DescribeQuorumResponse) ProtoMessage() {}
 
 func (x *DescribeQuorumResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[107]
+	mi := &file_quorate_v1_admin_proto_msgTypes[108]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9272,7 +9344,7 @@ func (x *DescribeQuorumResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribeQuorumResponse.ProtoReflect.Descriptor instead.
 func (*DescribeQuorumResponse) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{107}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{108}
 }
 
 func (x *DescribeQuorumResponse) GetClusterId() string {
@@ -9347,7 +9419,7 @@ type StateAlarm struct {
 
 func (x *StateAlarm) Reset() {
 	*x = StateAlarm{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[108]
+	mi := &file_quorate_v1_admin_proto_msgTypes[109]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9359,7 +9431,7 @@ func (x *StateAlarm) String() string {
 func (*StateAlarm) ProtoMessage() {}
 
 func (x *StateAlarm) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[108]
+	mi := &file_quorate_v1_admin_proto_msgTypes[109]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9372,7 +9444,7 @@ func (x *StateAlarm) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use StateAlarm.ProtoReflect.Descriptor instead.
 func (*StateAlarm) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{108}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{109}
 }
 
 func (x *StateAlarm) GetOffset() uint64 {
@@ -9419,7 +9491,7 @@ type ChangeVotersRequest struct {
 
 func (x *ChangeVotersRequest) Reset() {
 	*x = ChangeVotersRequest{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[109]
+	mi := &file_quorate_v1_admin_proto_msgTypes[110]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9431,7 +9503,7 @@ func (x *ChangeVotersRequest) String() string {
 func (*ChangeVotersRequest) ProtoMessage() {}
 
 func (x *ChangeVotersRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[109]
+	mi := &file_quorate_v1_admin_proto_msgTypes[110]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9444,7 +9516,7 @@ func (x *ChangeVotersRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ChangeVotersRequest.ProtoReflect.Descriptor instead.
 func (*ChangeVotersRequest) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{109}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{110}
 }
 
 func (x *ChangeVotersRequest) GetChange() isChangeVotersRequest_Change {
@@ -9510,7 +9582,7 @@ type ChangeVotersResponse struct {
 
 func (x *ChangeVotersResponse) Reset() {
 	*x = ChangeVotersResponse{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[110]
+	mi := &file_quorate_v1_admin_proto_msgTypes[111]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9522,7 +9594,7 @@ func (x *ChangeVotersResponse) String() string {
 func (*ChangeVotersResponse) ProtoMessage() {}
 
 func (x *ChangeVotersResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[110]
+	mi := &file_quorate_v1_admin_proto_msgTypes[111]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9535,7 +9607,7 @@ func (x *ChangeVotersResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ChangeVotersResponse.ProtoReflect.Descriptor instead.
 func (*ChangeVotersResponse) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{110}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{111}
 }
 
 type TransferLeadershipRequest struct {
@@ -9551,7 +9623,7 @@ type TransferLeadershipRequest struct {
 
 func (x *TransferLeadershipRequest) Reset() {
 	*x = TransferLeadershipRequest{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[111]
+	mi := &file_quorate_v1_admin_proto_msgTypes[112]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9563,7 +9635,7 @@ func (x *TransferLeadershipRequest) String() string {
 func (*TransferLeadershipRequest) ProtoMessage() {}
 
 func (x *TransferLeadershipRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[111]
+	mi := &file_quorate_v1_admin_proto_msgTypes[112]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9576,7 +9648,7 @@ func (x *TransferLeadershipRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TransferLeadershipRequest.ProtoReflect.Descriptor instead.
 func (*TransferLeadershipRequest) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{111}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{112}
 }
 
 func (x *TransferLeadershipRequest) GetTo() int32 {
@@ -9610,7 +9682,7 @@ type TransferLeadershipResponse struct {
 
 func (x *TransferLeadershipResponse) Reset() {
 	*x = TransferLeadershipResponse{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[112]
+	mi := &file_quorate_v1_admin_proto_msgTypes[113]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9622,7 +9694,7 @@ func (x *TransferLeadershipResponse) String() string {
 func (*TransferLeadershipResponse) ProtoMessage() {}
 
 func (x *TransferLeadershipResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[112]
+	mi := &file_quorate_v1_admin_proto_msgTypes[113]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9635,7 +9707,7 @@ func (x *TransferLeadershipResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TransferLeadershipResponse.ProtoReflect.Descriptor instead.
 func (*TransferLeadershipResponse) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{112}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{113}
 }
 
 func (x *TransferLeadershipResponse) GetTo() int32 {
@@ -9654,7 +9726,7 @@ type DescribeClusterRequest struct {
 
 func (x *DescribeClusterRequest) Reset() {
 	*x = DescribeClusterRequest{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[113]
+	mi := &file_quorate_v1_admin_proto_msgTypes[114]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9666,7 +9738,7 @@ func (x *DescribeClusterRequest) String() string {
 func (*DescribeClusterRequest) ProtoMessage() {}
 
 func (x *DescribeClusterRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[113]
+	mi := &file_quorate_v1_admin_proto_msgTypes[114]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9679,7 +9751,7 @@ func (x *DescribeClusterRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribeClusterRequest.ProtoReflect.Descriptor instead.
 func (*DescribeClusterRequest) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{113}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{114}
 }
 
 func (x *DescribeClusterRequest) GetContext() *RequestContext {
@@ -9723,7 +9795,7 @@ type DescribeClusterResponse struct {
 
 func (x *DescribeClusterResponse) Reset() {
 	*x = DescribeClusterResponse{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[114]
+	mi := &file_quorate_v1_admin_proto_msgTypes[115]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9735,7 +9807,7 @@ func (x *DescribeClusterResponse) String() string {
 func (*DescribeClusterResponse) ProtoMessage() {}
 
 func (x *DescribeClusterResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[114]
+	mi := &file_quorate_v1_admin_proto_msgTypes[115]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9748,7 +9820,7 @@ func (x *DescribeClusterResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribeClusterResponse.ProtoReflect.Descriptor instead.
 func (*DescribeClusterResponse) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{114}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{115}
 }
 
 func (x *DescribeClusterResponse) GetClusterId() string {
@@ -9872,7 +9944,7 @@ type DescribeElectionHistoryRequest struct {
 
 func (x *DescribeElectionHistoryRequest) Reset() {
 	*x = DescribeElectionHistoryRequest{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[115]
+	mi := &file_quorate_v1_admin_proto_msgTypes[116]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9884,7 +9956,7 @@ func (x *DescribeElectionHistoryRequest) String() string {
 func (*DescribeElectionHistoryRequest) ProtoMessage() {}
 
 func (x *DescribeElectionHistoryRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[115]
+	mi := &file_quorate_v1_admin_proto_msgTypes[116]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9897,7 +9969,7 @@ func (x *DescribeElectionHistoryRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribeElectionHistoryRequest.ProtoReflect.Descriptor instead.
 func (*DescribeElectionHistoryRequest) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{115}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{116}
 }
 
 func (x *DescribeElectionHistoryRequest) GetContext() *RequestContext {
@@ -9921,7 +9993,7 @@ type DescribeElectionHistoryResponse struct {
 
 func (x *DescribeElectionHistoryResponse) Reset() {
 	*x = DescribeElectionHistoryResponse{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[116]
+	mi := &file_quorate_v1_admin_proto_msgTypes[117]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9933,7 +10005,7 @@ func (x *DescribeElectionHistoryResponse) String() string {
 func (*DescribeElectionHistoryResponse) ProtoMessage() {}
 
 func (x *DescribeElectionHistoryResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[116]
+	mi := &file_quorate_v1_admin_proto_msgTypes[117]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9946,7 +10018,7 @@ func (x *DescribeElectionHistoryResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribeElectionHistoryResponse.ProtoReflect.Descriptor instead.
 func (*DescribeElectionHistoryResponse) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{116}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{117}
 }
 
 func (x *DescribeElectionHistoryResponse) GetNodeId() int32 {
@@ -9988,7 +10060,7 @@ type DescribeAuditLogRequest struct {
 
 func (x *DescribeAuditLogRequest) Reset() {
 	*x = DescribeAuditLogRequest{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[117]
+	mi := &file_quorate_v1_admin_proto_msgTypes[118]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10000,7 +10072,7 @@ func (x *DescribeAuditLogRequest) String() string {
 func (*DescribeAuditLogRequest) ProtoMessage() {}
 
 func (x *DescribeAuditLogRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[117]
+	mi := &file_quorate_v1_admin_proto_msgTypes[118]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10013,7 +10085,7 @@ func (x *DescribeAuditLogRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribeAuditLogRequest.ProtoReflect.Descriptor instead.
 func (*DescribeAuditLogRequest) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{117}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{118}
 }
 
 func (x *DescribeAuditLogRequest) GetTopic() string {
@@ -10067,7 +10139,7 @@ type DescribeAuditLogResponse struct {
 
 func (x *DescribeAuditLogResponse) Reset() {
 	*x = DescribeAuditLogResponse{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[118]
+	mi := &file_quorate_v1_admin_proto_msgTypes[119]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10079,7 +10151,7 @@ func (x *DescribeAuditLogResponse) String() string {
 func (*DescribeAuditLogResponse) ProtoMessage() {}
 
 func (x *DescribeAuditLogResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[118]
+	mi := &file_quorate_v1_admin_proto_msgTypes[119]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10092,7 +10164,7 @@ func (x *DescribeAuditLogResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribeAuditLogResponse.ProtoReflect.Descriptor instead.
 func (*DescribeAuditLogResponse) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{118}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{119}
 }
 
 func (x *DescribeAuditLogResponse) GetNodeId() int32 {
@@ -10137,7 +10209,7 @@ type PrepareHandBackRequest struct {
 
 func (x *PrepareHandBackRequest) Reset() {
 	*x = PrepareHandBackRequest{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[119]
+	mi := &file_quorate_v1_admin_proto_msgTypes[120]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10149,7 +10221,7 @@ func (x *PrepareHandBackRequest) String() string {
 func (*PrepareHandBackRequest) ProtoMessage() {}
 
 func (x *PrepareHandBackRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[119]
+	mi := &file_quorate_v1_admin_proto_msgTypes[120]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10162,7 +10234,7 @@ func (x *PrepareHandBackRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PrepareHandBackRequest.ProtoReflect.Descriptor instead.
 func (*PrepareHandBackRequest) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{119}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{120}
 }
 
 func (x *PrepareHandBackRequest) GetClusterId() string {
@@ -10205,7 +10277,7 @@ type PrepareHandBackResponse struct {
 
 func (x *PrepareHandBackResponse) Reset() {
 	*x = PrepareHandBackResponse{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[120]
+	mi := &file_quorate_v1_admin_proto_msgTypes[121]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10217,7 +10289,7 @@ func (x *PrepareHandBackResponse) String() string {
 func (*PrepareHandBackResponse) ProtoMessage() {}
 
 func (x *PrepareHandBackResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[120]
+	mi := &file_quorate_v1_admin_proto_msgTypes[121]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10230,7 +10302,7 @@ func (x *PrepareHandBackResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PrepareHandBackResponse.ProtoReflect.Descriptor instead.
 func (*PrepareHandBackResponse) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{120}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{121}
 }
 
 func (x *PrepareHandBackResponse) GetStep() HandBackStep {
@@ -10263,7 +10335,7 @@ type CheckHealthRequest struct {
 
 func (x *CheckHealthRequest) Reset() {
 	*x = CheckHealthRequest{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[121]
+	mi := &file_quorate_v1_admin_proto_msgTypes[122]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10275,7 +10347,7 @@ func (x *CheckHealthRequest) String() string {
 func (*CheckHealthRequest) ProtoMessage() {}
 
 func (x *CheckHealthRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[121]
+	mi := &file_quorate_v1_admin_proto_msgTypes[122]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10288,7 +10360,7 @@ func (x *CheckHealthRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CheckHealthRequest.ProtoReflect.Descriptor instead.
 func (*CheckHealthRequest) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{121}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{122}
 }
 
 func (x *CheckHealthRequest) GetContext() *RequestContext {
@@ -10309,7 +10381,7 @@ type FailedDirectory struct {
 
 func (x *FailedDirectory) Reset() {
 	*x = FailedDirectory{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[122]
+	mi := &file_quorate_v1_admin_proto_msgTypes[123]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10321,7 +10393,7 @@ func (x *FailedDirectory) String() string {
 func (*FailedDirectory) ProtoMessage() {}
 
 func (x *FailedDirectory) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[122]
+	mi := &file_quorate_v1_admin_proto_msgTypes[123]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10334,7 +10406,7 @@ func (x *FailedDirectory) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FailedDirectory.ProtoReflect.Descriptor instead.
 func (*FailedDirectory) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{122}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{123}
 }
 
 func (x *FailedDirectory) GetBrokerId() int32 {
@@ -10369,7 +10441,7 @@ type CheckHealthResponse struct {
 
 func (x *CheckHealthResponse) Reset() {
 	*x = CheckHealthResponse{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[123]
+	mi := &file_quorate_v1_admin_proto_msgTypes[124]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10381,7 +10453,7 @@ func (x *CheckHealthResponse) String() string {
 func (*CheckHealthResponse) ProtoMessage() {}
 
 func (x *CheckHealthResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[123]
+	mi := &file_quorate_v1_admin_proto_msgTypes[124]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10394,7 +10466,7 @@ func (x *CheckHealthResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CheckHealthResponse.ProtoReflect.Descriptor instead.
 func (*CheckHealthResponse) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{123}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{124}
 }
 
 func (x *CheckHealthResponse) GetPartitions() uint64 {
@@ -10442,7 +10514,7 @@ type NewTopic_Assignment struct {
 
 func (x *NewTopic_Assignment) Reset() {
 	*x = NewTopic_Assignment{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[124]
+	mi := &file_quorate_v1_admin_proto_msgTypes[125]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10454,7 +10526,7 @@ func (x *NewTopic_Assignment) String() string {
 func (*NewTopic_Assignment) ProtoMessage() {}
 
 func (x *NewTopic_Assignment) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[124]
+	mi := &file_quorate_v1_admin_proto_msgTypes[125]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10488,7 +10560,7 @@ type NewTopic_PartitionReplicas struct {
 
 func (x *NewTopic_PartitionReplicas) Reset() {
 	*x = NewTopic_PartitionReplicas{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[125]
+	mi := &file_quorate_v1_admin_proto_msgTypes[126]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10500,7 +10572,7 @@ func (x *NewTopic_PartitionReplicas) String() string {
 func (*NewTopic_PartitionReplicas) ProtoMessage() {}
 
 func (x *NewTopic_PartitionReplicas) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[125]
+	mi := &file_quorate_v1_admin_proto_msgTypes[126]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10544,7 +10616,7 @@ type CreateTopicsResponse_Topic struct {
 
 func (x *CreateTopicsResponse_Topic) Reset() {
 	*x = CreateTopicsResponse_Topic{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[126]
+	mi := &file_quorate_v1_admin_proto_msgTypes[127]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10556,7 +10628,7 @@ func (x *CreateTopicsResponse_Topic) String() string {
 func (*CreateTopicsResponse_Topic) ProtoMessage() {}
 
 func (x *CreateTopicsResponse_Topic) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[126]
+	mi := &file_quorate_v1_admin_proto_msgTypes[127]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10631,7 +10703,7 @@ type CreateTopicsResponse_Created struct {
 
 func (x *CreateTopicsResponse_Created) Reset() {
 	*x = CreateTopicsResponse_Created{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[127]
+	mi := &file_quorate_v1_admin_proto_msgTypes[128]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10643,7 +10715,7 @@ func (x *CreateTopicsResponse_Created) String() string {
 func (*CreateTopicsResponse_Created) ProtoMessage() {}
 
 func (x *CreateTopicsResponse_Created) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[127]
+	mi := &file_quorate_v1_admin_proto_msgTypes[128]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10692,7 +10764,7 @@ type DeleteTopicsResponse_Topic struct {
 
 func (x *DeleteTopicsResponse_Topic) Reset() {
 	*x = DeleteTopicsResponse_Topic{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[128]
+	mi := &file_quorate_v1_admin_proto_msgTypes[129]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10704,7 +10776,7 @@ func (x *DeleteTopicsResponse_Topic) String() string {
 func (*DeleteTopicsResponse_Topic) ProtoMessage() {}
 
 func (x *DeleteTopicsResponse_Topic) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[128]
+	mi := &file_quorate_v1_admin_proto_msgTypes[129]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10754,7 +10826,7 @@ type CreatePartitionsRequest_Topic struct {
 
 func (x *CreatePartitionsRequest_Topic) Reset() {
 	*x = CreatePartitionsRequest_Topic{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[129]
+	mi := &file_quorate_v1_admin_proto_msgTypes[130]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10766,7 +10838,7 @@ func (x *CreatePartitionsRequest_Topic) String() string {
 func (*CreatePartitionsRequest_Topic) ProtoMessage() {}
 
 func (x *CreatePartitionsRequest_Topic) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[129]
+	mi := &file_quorate_v1_admin_proto_msgTypes[130]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10813,7 +10885,7 @@ type CreatePartitionsRequest_Assignment struct {
 
 func (x *CreatePartitionsRequest_Assignment) Reset() {
 	*x = CreatePartitionsRequest_Assignment{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[130]
+	mi := &file_quorate_v1_admin_proto_msgTypes[131]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10825,7 +10897,7 @@ func (x *CreatePartitionsRequest_Assignment) String() string {
 func (*CreatePartitionsRequest_Assignment) ProtoMessage() {}
 
 func (x *CreatePartitionsRequest_Assignment) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[130]
+	mi := &file_quorate_v1_admin_proto_msgTypes[131]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10858,7 +10930,7 @@ type CreatePartitionsRequest_Replicas struct {
 
 func (x *CreatePartitionsRequest_Replicas) Reset() {
 	*x = CreatePartitionsRequest_Replicas{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[131]
+	mi := &file_quorate_v1_admin_proto_msgTypes[132]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10870,7 +10942,7 @@ func (x *CreatePartitionsRequest_Replicas) String() string {
 func (*CreatePartitionsRequest_Replicas) ProtoMessage() {}
 
 func (x *CreatePartitionsRequest_Replicas) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[131]
+	mi := &file_quorate_v1_admin_proto_msgTypes[132]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10904,7 +10976,7 @@ type CreatePartitionsResponse_Topic struct {
 
 func (x *CreatePartitionsResponse_Topic) Reset() {
 	*x = CreatePartitionsResponse_Topic{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[132]
+	mi := &file_quorate_v1_admin_proto_msgTypes[133]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10916,7 +10988,7 @@ func (x *CreatePartitionsResponse_Topic) String() string {
 func (*CreatePartitionsResponse_Topic) ProtoMessage() {}
 
 func (x *CreatePartitionsResponse_Topic) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[132]
+	mi := &file_quorate_v1_admin_proto_msgTypes[133]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10955,7 +11027,7 @@ type ElectLeadersRequest_Partitions struct {
 
 func (x *ElectLeadersRequest_Partitions) Reset() {
 	*x = ElectLeadersRequest_Partitions{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[133]
+	mi := &file_quorate_v1_admin_proto_msgTypes[134]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10967,7 +11039,7 @@ func (x *ElectLeadersRequest_Partitions) String() string {
 func (*ElectLeadersRequest_Partitions) ProtoMessage() {}
 
 func (x *ElectLeadersRequest_Partitions) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[133]
+	mi := &file_quorate_v1_admin_proto_msgTypes[134]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11002,7 +11074,7 @@ type ElectLeadersResponse_Partition struct {
 
 func (x *ElectLeadersResponse_Partition) Reset() {
 	*x = ElectLeadersResponse_Partition{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[134]
+	mi := &file_quorate_v1_admin_proto_msgTypes[135]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11014,7 +11086,7 @@ func (x *ElectLeadersResponse_Partition) String() string {
 func (*ElectLeadersResponse_Partition) ProtoMessage() {}
 
 func (x *ElectLeadersResponse_Partition) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[134]
+	mi := &file_quorate_v1_admin_proto_msgTypes[135]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11062,7 +11134,7 @@ type ListTopicsResponse_Topic struct {
 
 func (x *ListTopicsResponse_Topic) Reset() {
 	*x = ListTopicsResponse_Topic{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[135]
+	mi := &file_quorate_v1_admin_proto_msgTypes[136]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11074,7 +11146,7 @@ func (x *ListTopicsResponse_Topic) String() string {
 func (*ListTopicsResponse_Topic) ProtoMessage() {}
 
 func (x *ListTopicsResponse_Topic) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[135]
+	mi := &file_quorate_v1_admin_proto_msgTypes[136]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11120,7 +11192,7 @@ type DescribeTopicsRequest_Selection struct {
 
 func (x *DescribeTopicsRequest_Selection) Reset() {
 	*x = DescribeTopicsRequest_Selection{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[136]
+	mi := &file_quorate_v1_admin_proto_msgTypes[137]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11132,7 +11204,7 @@ func (x *DescribeTopicsRequest_Selection) String() string {
 func (*DescribeTopicsRequest_Selection) ProtoMessage() {}
 
 func (x *DescribeTopicsRequest_Selection) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[136]
+	mi := &file_quorate_v1_admin_proto_msgTypes[137]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11168,7 +11240,7 @@ type DescribeTopicsResponse_Topic struct {
 
 func (x *DescribeTopicsResponse_Topic) Reset() {
 	*x = DescribeTopicsResponse_Topic{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[137]
+	mi := &file_quorate_v1_admin_proto_msgTypes[138]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11180,7 +11252,7 @@ func (x *DescribeTopicsResponse_Topic) String() string {
 func (*DescribeTopicsResponse_Topic) ProtoMessage() {}
 
 func (x *DescribeTopicsResponse_Topic) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[137]
+	mi := &file_quorate_v1_admin_proto_msgTypes[138]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11247,7 +11319,7 @@ type DescribeTopicsResponse_Refused struct {
 
 func (x *DescribeTopicsResponse_Refused) Reset() {
 	*x = DescribeTopicsResponse_Refused{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[138]
+	mi := &file_quorate_v1_admin_proto_msgTypes[139]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11259,7 +11331,7 @@ func (x *DescribeTopicsResponse_Refused) String() string {
 func (*DescribeTopicsResponse_Refused) ProtoMessage() {}
 
 func (x *DescribeTopicsResponse_Refused) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[138]
+	mi := &file_quorate_v1_admin_proto_msgTypes[139]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11298,7 +11370,7 @@ type DescribeBrokersRequest_Selection struct {
 
 func (x *DescribeBrokersRequest_Selection) Reset() {
 	*x = DescribeBrokersRequest_Selection{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[139]
+	mi := &file_quorate_v1_admin_proto_msgTypes[140]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11310,7 +11382,7 @@ func (x *DescribeBrokersRequest_Selection) String() string {
 func (*DescribeBrokersRequest_Selection) ProtoMessage() {}
 
 func (x *DescribeBrokersRequest_Selection) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[139]
+	mi := &file_quorate_v1_admin_proto_msgTypes[140]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11346,7 +11418,7 @@ type DescribeBrokersResponse_Broker struct {
 
 func (x *DescribeBrokersResponse_Broker) Reset() {
 	*x = DescribeBrokersResponse_Broker{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[140]
+	mi := &file_quorate_v1_admin_proto_msgTypes[141]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11358,7 +11430,7 @@ func (x *DescribeBrokersResponse_Broker) String() string {
 func (*DescribeBrokersResponse_Broker) ProtoMessage() {}
 
 func (x *DescribeBrokersResponse_Broker) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[140]
+	mi := &file_quorate_v1_admin_proto_msgTypes[141]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11425,7 +11497,7 @@ type DescribeBrokersResponse_Refused struct {
 
 func (x *DescribeBrokersResponse_Refused) Reset() {
 	*x = DescribeBrokersResponse_Refused{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[141]
+	mi := &file_quorate_v1_admin_proto_msgTypes[142]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11437,7 +11509,7 @@ func (x *DescribeBrokersResponse_Refused) String() string {
 func (*DescribeBrokersResponse_Refused) ProtoMessage() {}
 
 func (x *DescribeBrokersResponse_Refused) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[141]
+	mi := &file_quorate_v1_admin_proto_msgTypes[142]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11478,7 +11550,7 @@ type AlterConfigsRequest_Resource struct {
 
 func (x *AlterConfigsRequest_Resource) Reset() {
 	*x = AlterConfigsRequest_Resource{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[142]
+	mi := &file_quorate_v1_admin_proto_msgTypes[143]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11490,7 +11562,7 @@ func (x *AlterConfigsRequest_Resource) String() string {
 func (*AlterConfigsRequest_Resource) ProtoMessage() {}
 
 func (x *AlterConfigsRequest_Resource) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[142]
+	mi := &file_quorate_v1_admin_proto_msgTypes[143]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11531,7 +11603,7 @@ type AlterConfigsRequest_Config struct {
 
 func (x *AlterConfigsRequest_Config) Reset() {
 	*x = AlterConfigsRequest_Config{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[143]
+	mi := &file_quorate_v1_admin_proto_msgTypes[144]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11543,7 +11615,7 @@ func (x *AlterConfigsRequest_Config) String() string {
 func (*AlterConfigsRequest_Config) ProtoMessage() {}
 
 func (x *AlterConfigsRequest_Config) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[143]
+	mi := &file_quorate_v1_admin_proto_msgTypes[144]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11583,7 +11655,7 @@ type IncrementalAlterConfigsRequest_Resource struct {
 
 func (x *IncrementalAlterConfigsRequest_Resource) Reset() {
 	*x = IncrementalAlterConfigsRequest_Resource{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[144]
+	mi := &file_quorate_v1_admin_proto_msgTypes[145]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11595,7 +11667,7 @@ func (x *IncrementalAlterConfigsRequest_Resource) String() string {
 func (*IncrementalAlterConfigsRequest_Resource) ProtoMessage() {}
 
 func (x *IncrementalAlterConfigsRequest_Resource) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[144]
+	mi := &file_quorate_v1_admin_proto_msgTypes[145]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11637,7 +11709,7 @@ type IncrementalAlterConfigsRequest_Change struct {
 
 func (x *IncrementalAlterConfigsRequest_Change) Reset() {
 	*x = IncrementalAlterConfigsRequest_Change{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[145]
+	mi := &file_quorate_v1_admin_proto_msgTypes[146]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11649,7 +11721,7 @@ func (x *IncrementalAlterConfigsRequest_Change) String() string {
 func (*IncrementalAlterConfigsRequest_Change) ProtoMessage() {}
 
 func (x *IncrementalAlterConfigsRequest_Change) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[145]
+	mi := &file_quorate_v1_admin_proto_msgTypes[146]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11697,7 +11769,7 @@ type DescribeConfigsRequest_Resource struct {
 
 func (x *DescribeConfigsRequest_Resource) Reset() {
 	*x = DescribeConfigsRequest_Resource{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[146]
+	mi := &file_quorate_v1_admin_proto_msgTypes[147]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11709,7 +11781,7 @@ func (x *DescribeConfigsRequest_Resource) String() string {
 func (*DescribeConfigsRequest_Resource) ProtoMessage() {}
 
 func (x *DescribeConfigsRequest_Resource) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[146]
+	mi := &file_quorate_v1_admin_proto_msgTypes[147]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11748,7 +11820,7 @@ type DescribeConfigsRequest_Names struct {
 
 func (x *DescribeConfigsRequest_Names) Reset() {
 	*x = DescribeConfigsRequest_Names{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[147]
+	mi := &file_quorate_v1_admin_proto_msgTypes[148]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11760,7 +11832,7 @@ func (x *DescribeConfigsRequest_Names) String() string {
 func (*DescribeConfigsRequest_Names) ProtoMessage() {}
 
 func (x *DescribeConfigsRequest_Names) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[147]
+	mi := &file_quorate_v1_admin_proto_msgTypes[148]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11796,7 +11868,7 @@ type DescribeConfigsResponse_Resource struct {
 
 func (x *DescribeConfigsResponse_Resource) Reset() {
 	*x = DescribeConfigsResponse_Resource{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[148]
+	mi := &file_quorate_v1_admin_proto_msgTypes[149]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11808,7 +11880,7 @@ func (x *DescribeConfigsResponse_Resource) String() string {
 func (*DescribeConfigsResponse_Resource) ProtoMessage() {}
 
 func (x *DescribeConfigsResponse_Resource) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[148]
+	mi := &file_quorate_v1_admin_proto_msgTypes[149]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11861,7 +11933,7 @@ type DescribeConfigsResponse_Config struct {
 
 func (x *DescribeConfigsResponse_Config) Reset() {
 	*x = DescribeConfigsResponse_Config{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[149]
+	mi := &file_quorate_v1_admin_proto_msgTypes[150]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11873,7 +11945,7 @@ func (x *DescribeConfigsResponse_Config) String() string {
 func (*DescribeConfigsResponse_Config) ProtoMessage() {}
 
 func (x *DescribeConfigsResponse_Config) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[149]
+	mi := &file_quorate_v1_admin_proto_msgTypes[150]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11936,7 +12008,7 @@ type DescribeConfigsResponse_Synonym struct {
 
 func (x *DescribeConfigsResponse_Synonym) Reset() {
 	*x = DescribeConfigsResponse_Synonym{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[150]
+	mi := &file_quorate_v1_admin_proto_msgTypes[151]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11948,7 +12020,7 @@ func (x *DescribeConfigsResponse_Synonym) String() string {
 func (*DescribeConfigsResponse_Synonym) ProtoMessage() {}
 
 func (x *DescribeConfigsResponse_Synonym) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[150]
+	mi := &file_quorate_v1_admin_proto_msgTypes[151]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11995,7 +12067,7 @@ type AlterPartitionReassignmentsRequest_Topic struct {
 
 func (x *AlterPartitionReassignmentsRequest_Topic) Reset() {
 	*x = AlterPartitionReassignmentsRequest_Topic{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[151]
+	mi := &file_quorate_v1_admin_proto_msgTypes[152]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12007,7 +12079,7 @@ func (x *AlterPartitionReassignmentsRequest_Topic) String() string {
 func (*AlterPartitionReassignmentsRequest_Topic) ProtoMessage() {}
 
 func (x *AlterPartitionReassignmentsRequest_Topic) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[151]
+	mi := &file_quorate_v1_admin_proto_msgTypes[152]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12048,7 +12120,7 @@ type AlterPartitionReassignmentsRequest_Partition struct {
 
 func (x *AlterPartitionReassignmentsRequest_Partition) Reset() {
 	*x = AlterPartitionReassignmentsRequest_Partition{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[152]
+	mi := &file_quorate_v1_admin_proto_msgTypes[153]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12060,7 +12132,7 @@ func (x *AlterPartitionReassignmentsRequest_Partition) String() string {
 func (*AlterPartitionReassignmentsRequest_Partition) ProtoMessage() {}
 
 func (x *AlterPartitionReassignmentsRequest_Partition) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[152]
+	mi := &file_quorate_v1_admin_proto_msgTypes[153]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12100,7 +12172,7 @@ type AlterPartitionReassignmentsRequest_Replicas struct {
 
 func (x *AlterPartitionReassignmentsRequest_Replicas) Reset() {
 	*x = AlterPartitionReassignmentsRequest_Replicas{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[153]
+	mi := &file_quorate_v1_admin_proto_msgTypes[154]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12112,7 +12184,7 @@ func (x *AlterPartitionReassignmentsRequest_Replicas) String() string {
 func (*AlterPartitionReassignmentsRequest_Replicas) ProtoMessage() {}
 
 func (x *AlterPartitionReassignmentsRequest_Replicas) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[153]
+	mi := &file_quorate_v1_admin_proto_msgTypes[154]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12145,7 +12217,7 @@ type AlterPartitionReassignmentsResponse_Topic struct {
 
 func (x *AlterPartitionReassignmentsResponse_Topic) Reset() {
 	*x = AlterPartitionReassignmentsResponse_Topic{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[154]
+	mi := &file_quorate_v1_admin_proto_msgTypes[155]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12157,7 +12229,7 @@ func (x *AlterPartitionReassignmentsResponse_Topic) String() string {
 func (*AlterPartitionReassignmentsResponse_Topic) ProtoMessage() {}
 
 func (x *AlterPartitionReassignmentsResponse_Topic) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[154]
+	mi := &file_quorate_v1_admin_proto_msgTypes[155]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12198,7 +12270,7 @@ type AlterPartitionReassignmentsResponse_Partition struct {
 
 func (x *AlterPartitionReassignmentsResponse_Partition) Reset() {
 	*x = AlterPartitionReassignmentsResponse_Partition{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[155]
+	mi := &file_quorate_v1_admin_proto_msgTypes[156]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12210,7 +12282,7 @@ func (x *AlterPartitionReassignmentsResponse_Partition) String() string {
 func (*AlterPartitionReassignmentsResponse_Partition) ProtoMessage() {}
 
 func (x *AlterPartitionReassignmentsResponse_Partition) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[155]
+	mi := &file_quorate_v1_admin_proto_msgTypes[156]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12250,7 +12322,7 @@ type ListPartitionReassignmentsRequest_Selection struct {
 
 func (x *ListPartitionReassignmentsRequest_Selection) Reset() {
 	*x = ListPartitionReassignmentsRequest_Selection{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[156]
+	mi := &file_quorate_v1_admin_proto_msgTypes[157]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12262,7 +12334,7 @@ func (x *ListPartitionReassignmentsRequest_Selection) String() string {
 func (*ListPartitionReassignmentsRequest_Selection) ProtoMessage() {}
 
 func (x *ListPartitionReassignmentsRequest_Selection) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[156]
+	mi := &file_quorate_v1_admin_proto_msgTypes[157]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12295,7 +12367,7 @@ type ListPartitionReassignmentsRequest_Topic struct {
 
 func (x *ListPartitionReassignmentsRequest_Topic) Reset() {
 	*x = ListPartitionReassignmentsRequest_Topic{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[157]
+	mi := &file_quorate_v1_admin_proto_msgTypes[158]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12307,7 +12379,7 @@ func (x *ListPartitionReassignmentsRequest_Topic) String() string {
 func (*ListPartitionReassignmentsRequest_Topic) ProtoMessage() {}
 
 func (x *ListPartitionReassignmentsRequest_Topic) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[157]
+	mi := &file_quorate_v1_admin_proto_msgTypes[158]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12347,7 +12419,7 @@ type ListPartitionReassignmentsResponse_Topic struct {
 
 func (x *ListPartitionReassignmentsResponse_Topic) Reset() {
 	*x = ListPartitionReassignmentsResponse_Topic{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[158]
+	mi := &file_quorate_v1_admin_proto_msgTypes[159]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12359,7 +12431,7 @@ func (x *ListPartitionReassignmentsResponse_Topic) String() string {
 func (*ListPartitionReassignmentsResponse_Topic) ProtoMessage() {}
 
 func (x *ListPartitionReassignmentsResponse_Topic) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[158]
+	mi := &file_quorate_v1_admin_proto_msgTypes[159]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12402,7 +12474,7 @@ type ListPartitionReassignmentsResponse_Partition struct {
 
 func (x *ListPartitionReassignmentsResponse_Partition) Reset() {
 	*x = ListPartitionReassignmentsResponse_Partition{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[159]
+	mi := &file_quorate_v1_admin_proto_msgTypes[160]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12414,7 +12486,7 @@ func (x *ListPartitionReassignmentsResponse_Partition) String() string {
 func (*ListPartitionReassignmentsResponse_Partition) ProtoMessage() {}
 
 func (x *ListPartitionReassignmentsResponse_Partition) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[159]
+	mi := &file_quorate_v1_admin_proto_msgTypes[160]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12468,7 +12540,7 @@ type CreateAclsResponse_Result struct {
 
 func (x *CreateAclsResponse_Result) Reset() {
 	*x = CreateAclsResponse_Result{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[160]
+	mi := &file_quorate_v1_admin_proto_msgTypes[161]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12480,7 +12552,7 @@ func (x *CreateAclsResponse_Result) String() string {
 func (*CreateAclsResponse_Result) ProtoMessage() {}
 
 func (x *CreateAclsResponse_Result) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[160]
+	mi := &file_quorate_v1_admin_proto_msgTypes[161]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12513,7 +12585,7 @@ type DeleteAclsResponse_Result struct {
 
 func (x *DeleteAclsResponse_Result) Reset() {
 	*x = DeleteAclsResponse_Result{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[161]
+	mi := &file_quorate_v1_admin_proto_msgTypes[162]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12525,7 +12597,7 @@ func (x *DeleteAclsResponse_Result) String() string {
 func (*DeleteAclsResponse_Result) ProtoMessage() {}
 
 func (x *DeleteAclsResponse_Result) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[161]
+	mi := &file_quorate_v1_admin_proto_msgTypes[162]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12559,7 +12631,7 @@ type ReportNodeResponse_WatchedBroker struct {
 
 func (x *ReportNodeResponse_WatchedBroker) Reset() {
 	*x = ReportNodeResponse_WatchedBroker{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[162]
+	mi := &file_quorate_v1_admin_proto_msgTypes[163]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12571,7 +12643,7 @@ func (x *ReportNodeResponse_WatchedBroker) String() string {
 func (*ReportNodeResponse_WatchedBroker) ProtoMessage() {}
 
 func (x *ReportNodeResponse_WatchedBroker) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[162]
+	mi := &file_quorate_v1_admin_proto_msgTypes[163]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12584,7 +12656,7 @@ func (x *ReportNodeResponse_WatchedBroker) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReportNodeResponse_WatchedBroker.ProtoReflect.Descriptor instead.
 func (*ReportNodeResponse_WatchedBroker) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{74, 0}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{75, 0}
 }
 
 func (x *ReportNodeResponse_WatchedBroker) GetBrokerId() int32 {
@@ -12620,7 +12692,7 @@ type ReportNodeResponse_EndOrder struct {
 
 func (x *ReportNodeResponse_EndOrder) Reset() {
 	*x = ReportNodeResponse_EndOrder{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[163]
+	mi := &file_quorate_v1_admin_proto_msgTypes[164]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12632,7 +12704,7 @@ func (x *ReportNodeResponse_EndOrder) String() string {
 func (*ReportNodeResponse_EndOrder) ProtoMessage() {}
 
 func (x *ReportNodeResponse_EndOrder) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[163]
+	mi := &file_quorate_v1_admin_proto_msgTypes[164]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12645,7 +12717,7 @@ func (x *ReportNodeResponse_EndOrder) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReportNodeResponse_EndOrder.ProtoReflect.Descriptor instead.
 func (*ReportNodeResponse_EndOrder) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{74, 1}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{75, 1}
 }
 
 func (x *ReportNodeResponse_EndOrder) GetBrokerEpoch() uint64 {
@@ -12675,7 +12747,7 @@ type DescribeLeadershipsResponse_Topic struct {
 
 func (x *DescribeLeadershipsResponse_Topic) Reset() {
 	*x = DescribeLeadershipsResponse_Topic{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[164]
+	mi := &file_quorate_v1_admin_proto_msgTypes[165]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12687,7 +12759,7 @@ func (x *DescribeLeadershipsResponse_Topic) String() string {
 func (*DescribeLeadershipsResponse_Topic) ProtoMessage() {}
 
 func (x *DescribeLeadershipsResponse_Topic) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[164]
+	mi := &file_quorate_v1_admin_proto_msgTypes[165]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12700,7 +12772,7 @@ func (x *DescribeLeadershipsResponse_Topic) ProtoReflect() protoreflect.Message 
 
 // Deprecated: Use DescribeLeadershipsResponse_Topic.ProtoReflect.Descriptor instead.
 func (*DescribeLeadershipsResponse_Topic) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{76, 0}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{77, 0}
 }
 
 func (x *DescribeLeadershipsResponse_Topic) GetName() string {
@@ -12740,7 +12812,7 @@ type DescribeStopImpactRequest_Brokers struct {
 
 func (x *DescribeStopImpactRequest_Brokers) Reset() {
 	*x = DescribeStopImpactRequest_Brokers{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[165]
+	mi := &file_quorate_v1_admin_proto_msgTypes[166]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12752,7 +12824,7 @@ func (x *DescribeStopImpactRequest_Brokers) String() string {
 func (*DescribeStopImpactRequest_Brokers) ProtoMessage() {}
 
 func (x *DescribeStopImpactRequest_Brokers) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[165]
+	mi := &file_quorate_v1_admin_proto_msgTypes[166]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12765,7 +12837,7 @@ func (x *DescribeStopImpactRequest_Brokers) ProtoReflect() protoreflect.Message 
 
 // Deprecated: Use DescribeStopImpactRequest_Brokers.ProtoReflect.Descriptor instead.
 func (*DescribeStopImpactRequest_Brokers) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{77, 0}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{78, 0}
 }
 
 func (x *DescribeStopImpactRequest_Brokers) GetIds() []int32 {
@@ -12788,7 +12860,7 @@ type DescribeStopImpactResponse_Lasting struct {
 
 func (x *DescribeStopImpactResponse_Lasting) Reset() {
 	*x = DescribeStopImpactResponse_Lasting{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[166]
+	mi := &file_quorate_v1_admin_proto_msgTypes[167]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12800,7 +12872,7 @@ func (x *DescribeStopImpactResponse_Lasting) String() string {
 func (*DescribeStopImpactResponse_Lasting) ProtoMessage() {}
 
 func (x *DescribeStopImpactResponse_Lasting) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[166]
+	mi := &file_quorate_v1_admin_proto_msgTypes[167]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12813,7 +12885,7 @@ func (x *DescribeStopImpactResponse_Lasting) ProtoReflect() protoreflect.Message
 
 // Deprecated: Use DescribeStopImpactResponse_Lasting.ProtoReflect.Descriptor instead.
 func (*DescribeStopImpactResponse_Lasting) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{78, 0}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{79, 0}
 }
 
 func (x *DescribeStopImpactResponse_Lasting) GetWithoutSpare() uint32 {
@@ -12844,7 +12916,7 @@ type DescribeStopImpactResponse_Topic struct {
 
 func (x *DescribeStopImpactResponse_Topic) Reset() {
 	*x = DescribeStopImpactResponse_Topic{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[167]
+	mi := &file_quorate_v1_admin_proto_msgTypes[168]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12856,7 +12928,7 @@ func (x *DescribeStopImpactResponse_Topic) String() string {
 func (*DescribeStopImpactResponse_Topic) ProtoMessage() {}
 
 func (x *DescribeStopImpactResponse_Topic) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[167]
+	mi := &file_quorate_v1_admin_proto_msgTypes[168]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12869,7 +12941,7 @@ func (x *DescribeStopImpactResponse_Topic) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribeStopImpactResponse_Topic.ProtoReflect.Descriptor instead.
 func (*DescribeStopImpactResponse_Topic) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{78, 1}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{79, 1}
 }
 
 func (x *DescribeStopImpactResponse_Topic) GetName() string {
@@ -12913,7 +12985,7 @@ type DescribeStopImpactResponse_Partitions struct {
 
 func (x *DescribeStopImpactResponse_Partitions) Reset() {
 	*x = DescribeStopImpactResponse_Partitions{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[168]
+	mi := &file_quorate_v1_admin_proto_msgTypes[169]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12925,7 +12997,7 @@ func (x *DescribeStopImpactResponse_Partitions) String() string {
 func (*DescribeStopImpactResponse_Partitions) ProtoMessage() {}
 
 func (x *DescribeStopImpactResponse_Partitions) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[168]
+	mi := &file_quorate_v1_admin_proto_msgTypes[169]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12938,7 +13010,7 @@ func (x *DescribeStopImpactResponse_Partitions) ProtoReflect() protoreflect.Mess
 
 // Deprecated: Use DescribeStopImpactResponse_Partitions.ProtoReflect.Descriptor instead.
 func (*DescribeStopImpactResponse_Partitions) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{78, 2}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{79, 2}
 }
 
 func (x *DescribeStopImpactResponse_Partitions) GetCount() uint32 {
@@ -12972,7 +13044,7 @@ type ExplainRequest_Partition struct {
 
 func (x *ExplainRequest_Partition) Reset() {
 	*x = ExplainRequest_Partition{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[169]
+	mi := &file_quorate_v1_admin_proto_msgTypes[170]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12984,7 +13056,7 @@ func (x *ExplainRequest_Partition) String() string {
 func (*ExplainRequest_Partition) ProtoMessage() {}
 
 func (x *ExplainRequest_Partition) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[169]
+	mi := &file_quorate_v1_admin_proto_msgTypes[170]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12997,7 +13069,7 @@ func (x *ExplainRequest_Partition) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ExplainRequest_Partition.ProtoReflect.Descriptor instead.
 func (*ExplainRequest_Partition) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{79, 0}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{80, 0}
 }
 
 func (x *ExplainRequest_Partition) GetTopic() string {
@@ -13028,7 +13100,7 @@ type ExplainResponse_Broker struct {
 
 func (x *ExplainResponse_Broker) Reset() {
 	*x = ExplainResponse_Broker{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[170]
+	mi := &file_quorate_v1_admin_proto_msgTypes[171]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13040,7 +13112,7 @@ func (x *ExplainResponse_Broker) String() string {
 func (*ExplainResponse_Broker) ProtoMessage() {}
 
 func (x *ExplainResponse_Broker) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[170]
+	mi := &file_quorate_v1_admin_proto_msgTypes[171]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13053,7 +13125,7 @@ func (x *ExplainResponse_Broker) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ExplainResponse_Broker.ProtoReflect.Descriptor instead.
 func (*ExplainResponse_Broker) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{80, 0}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{81, 0}
 }
 
 func (x *ExplainResponse_Broker) GetBrokerId() int32 {
@@ -13119,7 +13191,7 @@ type ExplainResponse_Partition struct {
 
 func (x *ExplainResponse_Partition) Reset() {
 	*x = ExplainResponse_Partition{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[171]
+	mi := &file_quorate_v1_admin_proto_msgTypes[172]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13131,7 +13203,7 @@ func (x *ExplainResponse_Partition) String() string {
 func (*ExplainResponse_Partition) ProtoMessage() {}
 
 func (x *ExplainResponse_Partition) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[171]
+	mi := &file_quorate_v1_admin_proto_msgTypes[172]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13144,7 +13216,7 @@ func (x *ExplainResponse_Partition) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ExplainResponse_Partition.ProtoReflect.Descriptor instead.
 func (*ExplainResponse_Partition) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{80, 1}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{81, 1}
 }
 
 func (x *ExplainResponse_Partition) GetTopic() string {
@@ -13218,7 +13290,7 @@ type PartitionExplanation_Replica struct {
 
 func (x *PartitionExplanation_Replica) Reset() {
 	*x = PartitionExplanation_Replica{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[172]
+	mi := &file_quorate_v1_admin_proto_msgTypes[173]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13230,7 +13302,7 @@ func (x *PartitionExplanation_Replica) String() string {
 func (*PartitionExplanation_Replica) ProtoMessage() {}
 
 func (x *PartitionExplanation_Replica) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[172]
+	mi := &file_quorate_v1_admin_proto_msgTypes[173]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13243,7 +13315,7 @@ func (x *PartitionExplanation_Replica) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PartitionExplanation_Replica.ProtoReflect.Descriptor instead.
 func (*PartitionExplanation_Replica) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{82, 0}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{83, 0}
 }
 
 func (x *PartitionExplanation_Replica) GetBrokerId() int32 {
@@ -13294,7 +13366,7 @@ type PartitionExplanation_LogEnd struct {
 
 func (x *PartitionExplanation_LogEnd) Reset() {
 	*x = PartitionExplanation_LogEnd{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[173]
+	mi := &file_quorate_v1_admin_proto_msgTypes[174]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13306,7 +13378,7 @@ func (x *PartitionExplanation_LogEnd) String() string {
 func (*PartitionExplanation_LogEnd) ProtoMessage() {}
 
 func (x *PartitionExplanation_LogEnd) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[173]
+	mi := &file_quorate_v1_admin_proto_msgTypes[174]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13319,7 +13391,7 @@ func (x *PartitionExplanation_LogEnd) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PartitionExplanation_LogEnd.ProtoReflect.Descriptor instead.
 func (*PartitionExplanation_LogEnd) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{82, 1}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{83, 1}
 }
 
 func (x *PartitionExplanation_LogEnd) GetOffset() uint64 {
@@ -13349,7 +13421,7 @@ type PartitionExplanation_Forecast struct {
 
 func (x *PartitionExplanation_Forecast) Reset() {
 	*x = PartitionExplanation_Forecast{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[174]
+	mi := &file_quorate_v1_admin_proto_msgTypes[175]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13361,7 +13433,7 @@ func (x *PartitionExplanation_Forecast) String() string {
 func (*PartitionExplanation_Forecast) ProtoMessage() {}
 
 func (x *PartitionExplanation_Forecast) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[174]
+	mi := &file_quorate_v1_admin_proto_msgTypes[175]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13374,7 +13446,7 @@ func (x *PartitionExplanation_Forecast) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PartitionExplanation_Forecast.ProtoReflect.Descriptor instead.
 func (*PartitionExplanation_Forecast) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{82, 2}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{83, 2}
 }
 
 func (x *PartitionExplanation_Forecast) GetLeader() int32 {
@@ -13409,7 +13481,7 @@ type AlterClientQuotasRequest_Entry struct {
 
 func (x *AlterClientQuotasRequest_Entry) Reset() {
 	*x = AlterClientQuotasRequest_Entry{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[175]
+	mi := &file_quorate_v1_admin_proto_msgTypes[176]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13421,7 +13493,7 @@ func (x *AlterClientQuotasRequest_Entry) String() string {
 func (*AlterClientQuotasRequest_Entry) ProtoMessage() {}
 
 func (x *AlterClientQuotasRequest_Entry) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[175]
+	mi := &file_quorate_v1_admin_proto_msgTypes[176]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13434,7 +13506,7 @@ func (x *AlterClientQuotasRequest_Entry) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AlterClientQuotasRequest_Entry.ProtoReflect.Descriptor instead.
 func (*AlterClientQuotasRequest_Entry) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{84, 0}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{85, 0}
 }
 
 func (x *AlterClientQuotasRequest_Entry) GetEntity() []*QuotaEntityPart {
@@ -13463,7 +13535,7 @@ type AlterClientQuotasRequest_Change struct {
 
 func (x *AlterClientQuotasRequest_Change) Reset() {
 	*x = AlterClientQuotasRequest_Change{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[176]
+	mi := &file_quorate_v1_admin_proto_msgTypes[177]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13475,7 +13547,7 @@ func (x *AlterClientQuotasRequest_Change) String() string {
 func (*AlterClientQuotasRequest_Change) ProtoMessage() {}
 
 func (x *AlterClientQuotasRequest_Change) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[176]
+	mi := &file_quorate_v1_admin_proto_msgTypes[177]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13488,7 +13560,7 @@ func (x *AlterClientQuotasRequest_Change) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AlterClientQuotasRequest_Change.ProtoReflect.Descriptor instead.
 func (*AlterClientQuotasRequest_Change) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{84, 1}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{85, 1}
 }
 
 func (x *AlterClientQuotasRequest_Change) GetKey() string {
@@ -13515,7 +13587,7 @@ type AlterClientQuotasResponse_Result struct {
 
 func (x *AlterClientQuotasResponse_Result) Reset() {
 	*x = AlterClientQuotasResponse_Result{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[177]
+	mi := &file_quorate_v1_admin_proto_msgTypes[178]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13527,7 +13599,7 @@ func (x *AlterClientQuotasResponse_Result) String() string {
 func (*AlterClientQuotasResponse_Result) ProtoMessage() {}
 
 func (x *AlterClientQuotasResponse_Result) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[177]
+	mi := &file_quorate_v1_admin_proto_msgTypes[178]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13540,7 +13612,7 @@ func (x *AlterClientQuotasResponse_Result) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AlterClientQuotasResponse_Result.ProtoReflect.Descriptor instead.
 func (*AlterClientQuotasResponse_Result) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{85, 0}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{86, 0}
 }
 
 func (x *AlterClientQuotasResponse_Result) GetError() *Error {
@@ -13563,7 +13635,7 @@ type DescribeClientQuotasRequest_Part struct {
 
 func (x *DescribeClientQuotasRequest_Part) Reset() {
 	*x = DescribeClientQuotasRequest_Part{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[178]
+	mi := &file_quorate_v1_admin_proto_msgTypes[179]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13575,7 +13647,7 @@ func (x *DescribeClientQuotasRequest_Part) String() string {
 func (*DescribeClientQuotasRequest_Part) ProtoMessage() {}
 
 func (x *DescribeClientQuotasRequest_Part) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[178]
+	mi := &file_quorate_v1_admin_proto_msgTypes[179]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13588,7 +13660,7 @@ func (x *DescribeClientQuotasRequest_Part) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribeClientQuotasRequest_Part.ProtoReflect.Descriptor instead.
 func (*DescribeClientQuotasRequest_Part) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{86, 0}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{87, 0}
 }
 
 func (x *DescribeClientQuotasRequest_Part) GetType() uint32 {
@@ -13622,7 +13694,7 @@ type DescribeClientQuotasResponse_Entry struct {
 
 func (x *DescribeClientQuotasResponse_Entry) Reset() {
 	*x = DescribeClientQuotasResponse_Entry{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[179]
+	mi := &file_quorate_v1_admin_proto_msgTypes[180]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13634,7 +13706,7 @@ func (x *DescribeClientQuotasResponse_Entry) String() string {
 func (*DescribeClientQuotasResponse_Entry) ProtoMessage() {}
 
 func (x *DescribeClientQuotasResponse_Entry) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[179]
+	mi := &file_quorate_v1_admin_proto_msgTypes[180]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13647,7 +13719,7 @@ func (x *DescribeClientQuotasResponse_Entry) ProtoReflect() protoreflect.Message
 
 // Deprecated: Use DescribeClientQuotasResponse_Entry.ProtoReflect.Descriptor instead.
 func (*DescribeClientQuotasResponse_Entry) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{87, 0}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{88, 0}
 }
 
 func (x *DescribeClientQuotasResponse_Entry) GetEntity() []*QuotaEntityPart {
@@ -13674,7 +13746,7 @@ type DescribeClientQuotasResponse_Value struct {
 
 func (x *DescribeClientQuotasResponse_Value) Reset() {
 	*x = DescribeClientQuotasResponse_Value{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[180]
+	mi := &file_quorate_v1_admin_proto_msgTypes[181]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13686,7 +13758,7 @@ func (x *DescribeClientQuotasResponse_Value) String() string {
 func (*DescribeClientQuotasResponse_Value) ProtoMessage() {}
 
 func (x *DescribeClientQuotasResponse_Value) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[180]
+	mi := &file_quorate_v1_admin_proto_msgTypes[181]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13699,7 +13771,7 @@ func (x *DescribeClientQuotasResponse_Value) ProtoReflect() protoreflect.Message
 
 // Deprecated: Use DescribeClientQuotasResponse_Value.ProtoReflect.Descriptor instead.
 func (*DescribeClientQuotasResponse_Value) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{87, 1}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{88, 1}
 }
 
 func (x *DescribeClientQuotasResponse_Value) GetKey() string {
@@ -13727,7 +13799,7 @@ type AlterUserScramCredentialsRequest_Deletion struct {
 
 func (x *AlterUserScramCredentialsRequest_Deletion) Reset() {
 	*x = AlterUserScramCredentialsRequest_Deletion{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[181]
+	mi := &file_quorate_v1_admin_proto_msgTypes[182]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13739,7 +13811,7 @@ func (x *AlterUserScramCredentialsRequest_Deletion) String() string {
 func (*AlterUserScramCredentialsRequest_Deletion) ProtoMessage() {}
 
 func (x *AlterUserScramCredentialsRequest_Deletion) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[181]
+	mi := &file_quorate_v1_admin_proto_msgTypes[182]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13752,7 +13824,7 @@ func (x *AlterUserScramCredentialsRequest_Deletion) ProtoReflect() protoreflect.
 
 // Deprecated: Use AlterUserScramCredentialsRequest_Deletion.ProtoReflect.Descriptor instead.
 func (*AlterUserScramCredentialsRequest_Deletion) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{88, 0}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{89, 0}
 }
 
 func (x *AlterUserScramCredentialsRequest_Deletion) GetName() string {
@@ -13784,7 +13856,7 @@ type AlterUserScramCredentialsRequest_Upsertion struct {
 
 func (x *AlterUserScramCredentialsRequest_Upsertion) Reset() {
 	*x = AlterUserScramCredentialsRequest_Upsertion{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[182]
+	mi := &file_quorate_v1_admin_proto_msgTypes[183]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13796,7 +13868,7 @@ func (x *AlterUserScramCredentialsRequest_Upsertion) String() string {
 func (*AlterUserScramCredentialsRequest_Upsertion) ProtoMessage() {}
 
 func (x *AlterUserScramCredentialsRequest_Upsertion) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[182]
+	mi := &file_quorate_v1_admin_proto_msgTypes[183]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13809,7 +13881,7 @@ func (x *AlterUserScramCredentialsRequest_Upsertion) ProtoReflect() protoreflect
 
 // Deprecated: Use AlterUserScramCredentialsRequest_Upsertion.ProtoReflect.Descriptor instead.
 func (*AlterUserScramCredentialsRequest_Upsertion) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{88, 1}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{89, 1}
 }
 
 func (x *AlterUserScramCredentialsRequest_Upsertion) GetName() string {
@@ -13865,7 +13937,7 @@ type AlterUserScramCredentialsResponse_Result struct {
 
 func (x *AlterUserScramCredentialsResponse_Result) Reset() {
 	*x = AlterUserScramCredentialsResponse_Result{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[183]
+	mi := &file_quorate_v1_admin_proto_msgTypes[184]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13877,7 +13949,7 @@ func (x *AlterUserScramCredentialsResponse_Result) String() string {
 func (*AlterUserScramCredentialsResponse_Result) ProtoMessage() {}
 
 func (x *AlterUserScramCredentialsResponse_Result) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[183]
+	mi := &file_quorate_v1_admin_proto_msgTypes[184]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13890,7 +13962,7 @@ func (x *AlterUserScramCredentialsResponse_Result) ProtoReflect() protoreflect.M
 
 // Deprecated: Use AlterUserScramCredentialsResponse_Result.ProtoReflect.Descriptor instead.
 func (*AlterUserScramCredentialsResponse_Result) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{89, 0}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{90, 0}
 }
 
 func (x *AlterUserScramCredentialsResponse_Result) GetUser() string {
@@ -13916,7 +13988,7 @@ type DescribeUserScramCredentialsRequest_Selection struct {
 
 func (x *DescribeUserScramCredentialsRequest_Selection) Reset() {
 	*x = DescribeUserScramCredentialsRequest_Selection{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[184]
+	mi := &file_quorate_v1_admin_proto_msgTypes[185]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13928,7 +14000,7 @@ func (x *DescribeUserScramCredentialsRequest_Selection) String() string {
 func (*DescribeUserScramCredentialsRequest_Selection) ProtoMessage() {}
 
 func (x *DescribeUserScramCredentialsRequest_Selection) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[184]
+	mi := &file_quorate_v1_admin_proto_msgTypes[185]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13941,7 +14013,7 @@ func (x *DescribeUserScramCredentialsRequest_Selection) ProtoReflect() protorefl
 
 // Deprecated: Use DescribeUserScramCredentialsRequest_Selection.ProtoReflect.Descriptor instead.
 func (*DescribeUserScramCredentialsRequest_Selection) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{90, 0}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{91, 0}
 }
 
 func (x *DescribeUserScramCredentialsRequest_Selection) GetUsers() []string {
@@ -13963,7 +14035,7 @@ type DescribeUserScramCredentialsResponse_User struct {
 
 func (x *DescribeUserScramCredentialsResponse_User) Reset() {
 	*x = DescribeUserScramCredentialsResponse_User{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[185]
+	mi := &file_quorate_v1_admin_proto_msgTypes[186]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13975,7 +14047,7 @@ func (x *DescribeUserScramCredentialsResponse_User) String() string {
 func (*DescribeUserScramCredentialsResponse_User) ProtoMessage() {}
 
 func (x *DescribeUserScramCredentialsResponse_User) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[185]
+	mi := &file_quorate_v1_admin_proto_msgTypes[186]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13988,7 +14060,7 @@ func (x *DescribeUserScramCredentialsResponse_User) ProtoReflect() protoreflect.
 
 // Deprecated: Use DescribeUserScramCredentialsResponse_User.ProtoReflect.Descriptor instead.
 func (*DescribeUserScramCredentialsResponse_User) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{91, 0}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{92, 0}
 }
 
 func (x *DescribeUserScramCredentialsResponse_User) GetUser() string {
@@ -14022,7 +14094,7 @@ type DescribeUserScramCredentialsResponse_Credential struct {
 
 func (x *DescribeUserScramCredentialsResponse_Credential) Reset() {
 	*x = DescribeUserScramCredentialsResponse_Credential{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[186]
+	mi := &file_quorate_v1_admin_proto_msgTypes[187]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14034,7 +14106,7 @@ func (x *DescribeUserScramCredentialsResponse_Credential) String() string {
 func (*DescribeUserScramCredentialsResponse_Credential) ProtoMessage() {}
 
 func (x *DescribeUserScramCredentialsResponse_Credential) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[186]
+	mi := &file_quorate_v1_admin_proto_msgTypes[187]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14047,7 +14119,7 @@ func (x *DescribeUserScramCredentialsResponse_Credential) ProtoReflect() protore
 
 // Deprecated: Use DescribeUserScramCredentialsResponse_Credential.ProtoReflect.Descriptor instead.
 func (*DescribeUserScramCredentialsResponse_Credential) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{91, 1}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{92, 1}
 }
 
 func (x *DescribeUserScramCredentialsResponse_Credential) GetMechanism() uint32 {
@@ -14074,7 +14146,7 @@ type DescribeDelegationTokenRequest_Selection struct {
 
 func (x *DescribeDelegationTokenRequest_Selection) Reset() {
 	*x = DescribeDelegationTokenRequest_Selection{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[187]
+	mi := &file_quorate_v1_admin_proto_msgTypes[188]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14086,7 +14158,7 @@ func (x *DescribeDelegationTokenRequest_Selection) String() string {
 func (*DescribeDelegationTokenRequest_Selection) ProtoMessage() {}
 
 func (x *DescribeDelegationTokenRequest_Selection) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[187]
+	mi := &file_quorate_v1_admin_proto_msgTypes[188]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14099,7 +14171,7 @@ func (x *DescribeDelegationTokenRequest_Selection) ProtoReflect() protoreflect.M
 
 // Deprecated: Use DescribeDelegationTokenRequest_Selection.ProtoReflect.Descriptor instead.
 func (*DescribeDelegationTokenRequest_Selection) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{100, 0}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{101, 0}
 }
 
 func (x *DescribeDelegationTokenRequest_Selection) GetOwners() []string {
@@ -14121,7 +14193,7 @@ type UpdateFeaturesRequest_Update struct {
 
 func (x *UpdateFeaturesRequest_Update) Reset() {
 	*x = UpdateFeaturesRequest_Update{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[188]
+	mi := &file_quorate_v1_admin_proto_msgTypes[189]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14133,7 +14205,7 @@ func (x *UpdateFeaturesRequest_Update) String() string {
 func (*UpdateFeaturesRequest_Update) ProtoMessage() {}
 
 func (x *UpdateFeaturesRequest_Update) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[188]
+	mi := &file_quorate_v1_admin_proto_msgTypes[189]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14146,7 +14218,7 @@ func (x *UpdateFeaturesRequest_Update) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use UpdateFeaturesRequest_Update.ProtoReflect.Descriptor instead.
 func (*UpdateFeaturesRequest_Update) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{102, 0}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{103, 0}
 }
 
 func (x *UpdateFeaturesRequest_Update) GetFeature() string {
@@ -14184,7 +14256,7 @@ type DescribeFeaturesResponse_Feature struct {
 
 func (x *DescribeFeaturesResponse_Feature) Reset() {
 	*x = DescribeFeaturesResponse_Feature{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[189]
+	mi := &file_quorate_v1_admin_proto_msgTypes[190]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14196,7 +14268,7 @@ func (x *DescribeFeaturesResponse_Feature) String() string {
 func (*DescribeFeaturesResponse_Feature) ProtoMessage() {}
 
 func (x *DescribeFeaturesResponse_Feature) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[189]
+	mi := &file_quorate_v1_admin_proto_msgTypes[190]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14209,7 +14281,7 @@ func (x *DescribeFeaturesResponse_Feature) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribeFeaturesResponse_Feature.ProtoReflect.Descriptor instead.
 func (*DescribeFeaturesResponse_Feature) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{105, 0}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{106, 0}
 }
 
 func (x *DescribeFeaturesResponse_Feature) GetName() string {
@@ -14256,7 +14328,7 @@ type DescribeQuorumResponse_Replica struct {
 
 func (x *DescribeQuorumResponse_Replica) Reset() {
 	*x = DescribeQuorumResponse_Replica{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[190]
+	mi := &file_quorate_v1_admin_proto_msgTypes[191]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14268,7 +14340,7 @@ func (x *DescribeQuorumResponse_Replica) String() string {
 func (*DescribeQuorumResponse_Replica) ProtoMessage() {}
 
 func (x *DescribeQuorumResponse_Replica) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[190]
+	mi := &file_quorate_v1_admin_proto_msgTypes[191]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14281,7 +14353,7 @@ func (x *DescribeQuorumResponse_Replica) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribeQuorumResponse_Replica.ProtoReflect.Descriptor instead.
 func (*DescribeQuorumResponse_Replica) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{107, 0}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{108, 0}
 }
 
 func (x *DescribeQuorumResponse_Replica) GetId() int32 {
@@ -14336,7 +14408,7 @@ type StateAlarm_Group struct {
 
 func (x *StateAlarm_Group) Reset() {
 	*x = StateAlarm_Group{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[191]
+	mi := &file_quorate_v1_admin_proto_msgTypes[192]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14348,7 +14420,7 @@ func (x *StateAlarm_Group) String() string {
 func (*StateAlarm_Group) ProtoMessage() {}
 
 func (x *StateAlarm_Group) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[191]
+	mi := &file_quorate_v1_admin_proto_msgTypes[192]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14361,7 +14433,7 @@ func (x *StateAlarm_Group) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use StateAlarm_Group.ProtoReflect.Descriptor instead.
 func (*StateAlarm_Group) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{108, 0}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{109, 0}
 }
 
 func (x *StateAlarm_Group) GetHash() string {
@@ -14388,7 +14460,7 @@ type StateAlarm_Member struct {
 
 func (x *StateAlarm_Member) Reset() {
 	*x = StateAlarm_Member{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[192]
+	mi := &file_quorate_v1_admin_proto_msgTypes[193]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14400,7 +14472,7 @@ func (x *StateAlarm_Member) String() string {
 func (*StateAlarm_Member) ProtoMessage() {}
 
 func (x *StateAlarm_Member) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[192]
+	mi := &file_quorate_v1_admin_proto_msgTypes[193]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14413,7 +14485,7 @@ func (x *StateAlarm_Member) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use StateAlarm_Member.ProtoReflect.Descriptor instead.
 func (*StateAlarm_Member) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{108, 1}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{109, 1}
 }
 
 func (x *StateAlarm_Member) GetId() int32 {
@@ -14445,7 +14517,7 @@ type ChangeVotersRequest_Add struct {
 
 func (x *ChangeVotersRequest_Add) Reset() {
 	*x = ChangeVotersRequest_Add{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[193]
+	mi := &file_quorate_v1_admin_proto_msgTypes[194]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14457,7 +14529,7 @@ func (x *ChangeVotersRequest_Add) String() string {
 func (*ChangeVotersRequest_Add) ProtoMessage() {}
 
 func (x *ChangeVotersRequest_Add) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[193]
+	mi := &file_quorate_v1_admin_proto_msgTypes[194]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14470,7 +14542,7 @@ func (x *ChangeVotersRequest_Add) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ChangeVotersRequest_Add.ProtoReflect.Descriptor instead.
 func (*ChangeVotersRequest_Add) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{109, 0}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{110, 0}
 }
 
 func (x *ChangeVotersRequest_Add) GetId() int32 {
@@ -14518,7 +14590,7 @@ type ChangeVotersRequest_Remove struct {
 
 func (x *ChangeVotersRequest_Remove) Reset() {
 	*x = ChangeVotersRequest_Remove{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[194]
+	mi := &file_quorate_v1_admin_proto_msgTypes[195]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14530,7 +14602,7 @@ func (x *ChangeVotersRequest_Remove) String() string {
 func (*ChangeVotersRequest_Remove) ProtoMessage() {}
 
 func (x *ChangeVotersRequest_Remove) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[194]
+	mi := &file_quorate_v1_admin_proto_msgTypes[195]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14543,7 +14615,7 @@ func (x *ChangeVotersRequest_Remove) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ChangeVotersRequest_Remove.ProtoReflect.Descriptor instead.
 func (*ChangeVotersRequest_Remove) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{109, 1}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{110, 1}
 }
 
 func (x *ChangeVotersRequest_Remove) GetId() int32 {
@@ -14574,7 +14646,7 @@ type DescribeClusterResponse_Bound struct {
 
 func (x *DescribeClusterResponse_Bound) Reset() {
 	*x = DescribeClusterResponse_Bound{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[195]
+	mi := &file_quorate_v1_admin_proto_msgTypes[196]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14586,7 +14658,7 @@ func (x *DescribeClusterResponse_Bound) String() string {
 func (*DescribeClusterResponse_Bound) ProtoMessage() {}
 
 func (x *DescribeClusterResponse_Bound) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[195]
+	mi := &file_quorate_v1_admin_proto_msgTypes[196]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14599,7 +14671,7 @@ func (x *DescribeClusterResponse_Bound) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribeClusterResponse_Bound.ProtoReflect.Descriptor instead.
 func (*DescribeClusterResponse_Bound) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{114, 0}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{115, 0}
 }
 
 func (x *DescribeClusterResponse_Bound) GetName() string {
@@ -14650,7 +14722,7 @@ type DescribeElectionHistoryResponse_Change struct {
 
 func (x *DescribeElectionHistoryResponse_Change) Reset() {
 	*x = DescribeElectionHistoryResponse_Change{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[196]
+	mi := &file_quorate_v1_admin_proto_msgTypes[197]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14662,7 +14734,7 @@ func (x *DescribeElectionHistoryResponse_Change) String() string {
 func (*DescribeElectionHistoryResponse_Change) ProtoMessage() {}
 
 func (x *DescribeElectionHistoryResponse_Change) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[196]
+	mi := &file_quorate_v1_admin_proto_msgTypes[197]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14675,7 +14747,7 @@ func (x *DescribeElectionHistoryResponse_Change) ProtoReflect() protoreflect.Mes
 
 // Deprecated: Use DescribeElectionHistoryResponse_Change.ProtoReflect.Descriptor instead.
 func (*DescribeElectionHistoryResponse_Change) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{116, 0}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{117, 0}
 }
 
 func (x *DescribeElectionHistoryResponse_Change) GetWallMs() uint64 {
@@ -14751,7 +14823,7 @@ type DescribeAuditLogResponse_Entry struct {
 
 func (x *DescribeAuditLogResponse_Entry) Reset() {
 	*x = DescribeAuditLogResponse_Entry{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[197]
+	mi := &file_quorate_v1_admin_proto_msgTypes[198]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14763,7 +14835,7 @@ func (x *DescribeAuditLogResponse_Entry) String() string {
 func (*DescribeAuditLogResponse_Entry) ProtoMessage() {}
 
 func (x *DescribeAuditLogResponse_Entry) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[197]
+	mi := &file_quorate_v1_admin_proto_msgTypes[198]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14776,7 +14848,7 @@ func (x *DescribeAuditLogResponse_Entry) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribeAuditLogResponse_Entry.ProtoReflect.Descriptor instead.
 func (*DescribeAuditLogResponse_Entry) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{118, 0}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{119, 0}
 }
 
 func (x *DescribeAuditLogResponse_Entry) GetWallMs() uint64 {
@@ -15118,7 +15190,7 @@ const file_quorate_v1_admin_proto_rawDesc = "" +
 	"\x06result\x1aO\n" +
 	"\aRefused\x12\x1b\n" +
 	"\tbroker_id\x18\x01 \x01(\x05R\bbrokerId\x12'\n" +
-	"\x05error\x18\x02 \x01(\v2\x11.quorate.v1.ErrorR\x05error\"\xe2\x06\n" +
+	"\x05error\x18\x02 \x01(\v2\x11.quorate.v1.ErrorR\x05error\"\xaa\a\n" +
 	"\x11BrokerDescription\x12\x1b\n" +
 	"\tbroker_id\x18\x01 \x01(\x05R\bbrokerId\x12!\n" +
 	"\fbroker_epoch\x18\x02 \x01(\x04R\vbrokerEpoch\x12%\n" +
@@ -15139,7 +15211,8 @@ const file_quorate_v1_admin_proto_rawDesc = "" +
 	"\bdemotion\x18\x10 \x01(\v2\x14.quorate.v1.DemotionR\bdemotion\x120\n" +
 	"\bsickness\x18\x11 \x01(\v2\x14.quorate.v1.SicknessR\bsickness\x124\n" +
 	"\n" +
-	"disk_space\x18\x12 \x01(\v2\x15.quorate.v1.DiskSpaceR\tdiskSpaceB\a\n" +
+	"disk_space\x18\x12 \x01(\v2\x15.quorate.v1.DiskSpaceR\tdiskSpace\x12F\n" +
+	"\x10stray_partitions\x18\x15 \x01(\v2\x1b.quorate.v1.StrayPartitionsR\x0fstrayPartitionsB\a\n" +
 	"\x05_rackB\x18\n" +
 	"\x16_ms_since_last_contactB\x10\n" +
 	"\x0e_fenced_reason\"\xd8\x01\n" +
@@ -15428,15 +15501,20 @@ const file_quorate_v1_admin_proto_rawDesc = "" +
 	"broker_ids\x18\x01 \x03(\x05R\tbrokerIds\x12#\n" +
 	"\rvalidate_only\x18\x02 \x01(\bR\fvalidateOnly\x124\n" +
 	"\acontext\x18\x0f \x01(\v2\x1a.quorate.v1.RequestContextR\acontext\"\x18\n" +
-	"\x16PromoteBrokersResponse\"\x8c\x02\n" +
+	"\x16PromoteBrokersResponse\"\xd4\x02\n" +
 	"\x11ReportNodeRequest\x12\x17\n" +
 	"\anode_id\x18\x01 \x01(\x05R\x06nodeId\x12\x1d\n" +
 	"\n" +
 	"has_broker\x18\x02 \x01(\bR\thasBroker\x12#\n" +
 	"\ris_overloaded\x18\x03 \x01(\bR\fisOverloaded\x12.\n" +
 	"\x05disks\x18\x04 \x03(\v2\x18.quorate.v1.DiskSightingR\x05disks\x124\n" +
-	"\abrokers\x18\x05 \x03(\v2\x1a.quorate.v1.BrokerSightingR\abrokers\x124\n" +
-	"\acontext\x18\x0f \x01(\v2\x1a.quorate.v1.RequestContextR\acontext\"\x9a\x01\n" +
+	"\abrokers\x18\x05 \x03(\v2\x1a.quorate.v1.BrokerSightingR\abrokers\x12F\n" +
+	"\x10stray_partitions\x18\n" +
+	" \x01(\v2\x1b.quorate.v1.StrayPartitionsR\x0fstrayPartitions\x124\n" +
+	"\acontext\x18\x0f \x01(\v2\x1a.quorate.v1.RequestContextR\acontext\"=\n" +
+	"\x0fStrayPartitions\x12\x14\n" +
+	"\x05count\x18\x01 \x01(\rR\x05count\x12\x14\n" +
+	"\x05names\x18\x02 \x03(\tR\x05names\"\x9a\x01\n" +
 	"\fDiskSighting\x12\x12\n" +
 	"\x04path\x18\x01 \x01(\tR\x04path\x127\n" +
 	"\toperation\x18\x02 \x01(\x0e2\x19.quorate.v1.DiskOperationR\toperation\x12\x1d\n" +
@@ -16079,7 +16157,7 @@ func file_quorate_v1_admin_proto_rawDescGZIP() []byte {
 }
 
 var file_quorate_v1_admin_proto_enumTypes = make([]protoimpl.EnumInfo, 17)
-var file_quorate_v1_admin_proto_msgTypes = make([]protoimpl.MessageInfo, 198)
+var file_quorate_v1_admin_proto_msgTypes = make([]protoimpl.MessageInfo, 199)
 var file_quorate_v1_admin_proto_goTypes = []any{
 	(ElectionType)(0),                                       // 0: quorate.v1.ElectionType
 	(Consistency)(0),                                        // 1: quorate.v1.Consistency
@@ -16170,146 +16248,147 @@ var file_quorate_v1_admin_proto_goTypes = []any{
 	(*PromoteBrokersRequest)(nil),                           // 86: quorate.v1.PromoteBrokersRequest
 	(*PromoteBrokersResponse)(nil),                          // 87: quorate.v1.PromoteBrokersResponse
 	(*ReportNodeRequest)(nil),                               // 88: quorate.v1.ReportNodeRequest
-	(*DiskSighting)(nil),                                    // 89: quorate.v1.DiskSighting
-	(*BrokerSighting)(nil),                                  // 90: quorate.v1.BrokerSighting
-	(*ReportNodeResponse)(nil),                              // 91: quorate.v1.ReportNodeResponse
-	(*DescribeLeadershipsRequest)(nil),                      // 92: quorate.v1.DescribeLeadershipsRequest
-	(*DescribeLeadershipsResponse)(nil),                     // 93: quorate.v1.DescribeLeadershipsResponse
-	(*DescribeStopImpactRequest)(nil),                       // 94: quorate.v1.DescribeStopImpactRequest
-	(*DescribeStopImpactResponse)(nil),                      // 95: quorate.v1.DescribeStopImpactResponse
-	(*ExplainRequest)(nil),                                  // 96: quorate.v1.ExplainRequest
-	(*ExplainResponse)(nil),                                 // 97: quorate.v1.ExplainResponse
-	(*BrokerExplanation)(nil),                               // 98: quorate.v1.BrokerExplanation
-	(*PartitionExplanation)(nil),                            // 99: quorate.v1.PartitionExplanation
-	(*QuotaEntityPart)(nil),                                 // 100: quorate.v1.QuotaEntityPart
-	(*AlterClientQuotasRequest)(nil),                        // 101: quorate.v1.AlterClientQuotasRequest
-	(*AlterClientQuotasResponse)(nil),                       // 102: quorate.v1.AlterClientQuotasResponse
-	(*DescribeClientQuotasRequest)(nil),                     // 103: quorate.v1.DescribeClientQuotasRequest
-	(*DescribeClientQuotasResponse)(nil),                    // 104: quorate.v1.DescribeClientQuotasResponse
-	(*AlterUserScramCredentialsRequest)(nil),                // 105: quorate.v1.AlterUserScramCredentialsRequest
-	(*AlterUserScramCredentialsResponse)(nil),               // 106: quorate.v1.AlterUserScramCredentialsResponse
-	(*DescribeUserScramCredentialsRequest)(nil),             // 107: quorate.v1.DescribeUserScramCredentialsRequest
-	(*DescribeUserScramCredentialsResponse)(nil),            // 108: quorate.v1.DescribeUserScramCredentialsResponse
-	(*DelegationToken)(nil),                                 // 109: quorate.v1.DelegationToken
-	(*CreateDelegationTokenRequest)(nil),                    // 110: quorate.v1.CreateDelegationTokenRequest
-	(*CreateDelegationTokenResponse)(nil),                   // 111: quorate.v1.CreateDelegationTokenResponse
-	(*TokenSelector)(nil),                                   // 112: quorate.v1.TokenSelector
-	(*RenewDelegationTokenRequest)(nil),                     // 113: quorate.v1.RenewDelegationTokenRequest
-	(*RenewDelegationTokenResponse)(nil),                    // 114: quorate.v1.RenewDelegationTokenResponse
-	(*ExpireDelegationTokenRequest)(nil),                    // 115: quorate.v1.ExpireDelegationTokenRequest
-	(*ExpireDelegationTokenResponse)(nil),                   // 116: quorate.v1.ExpireDelegationTokenResponse
-	(*DescribeDelegationTokenRequest)(nil),                  // 117: quorate.v1.DescribeDelegationTokenRequest
-	(*DescribeDelegationTokenResponse)(nil),                 // 118: quorate.v1.DescribeDelegationTokenResponse
-	(*UpdateFeaturesRequest)(nil),                           // 119: quorate.v1.UpdateFeaturesRequest
-	(*UpdateFeaturesResponse)(nil),                          // 120: quorate.v1.UpdateFeaturesResponse
-	(*DescribeFeaturesRequest)(nil),                         // 121: quorate.v1.DescribeFeaturesRequest
-	(*DescribeFeaturesResponse)(nil),                        // 122: quorate.v1.DescribeFeaturesResponse
-	(*DescribeQuorumRequest)(nil),                           // 123: quorate.v1.DescribeQuorumRequest
-	(*DescribeQuorumResponse)(nil),                          // 124: quorate.v1.DescribeQuorumResponse
-	(*StateAlarm)(nil),                                      // 125: quorate.v1.StateAlarm
-	(*ChangeVotersRequest)(nil),                             // 126: quorate.v1.ChangeVotersRequest
-	(*ChangeVotersResponse)(nil),                            // 127: quorate.v1.ChangeVotersResponse
-	(*TransferLeadershipRequest)(nil),                       // 128: quorate.v1.TransferLeadershipRequest
-	(*TransferLeadershipResponse)(nil),                      // 129: quorate.v1.TransferLeadershipResponse
-	(*DescribeClusterRequest)(nil),                          // 130: quorate.v1.DescribeClusterRequest
-	(*DescribeClusterResponse)(nil),                         // 131: quorate.v1.DescribeClusterResponse
-	(*DescribeElectionHistoryRequest)(nil),                  // 132: quorate.v1.DescribeElectionHistoryRequest
-	(*DescribeElectionHistoryResponse)(nil),                 // 133: quorate.v1.DescribeElectionHistoryResponse
-	(*DescribeAuditLogRequest)(nil),                         // 134: quorate.v1.DescribeAuditLogRequest
-	(*DescribeAuditLogResponse)(nil),                        // 135: quorate.v1.DescribeAuditLogResponse
-	(*PrepareHandBackRequest)(nil),                          // 136: quorate.v1.PrepareHandBackRequest
-	(*PrepareHandBackResponse)(nil),                         // 137: quorate.v1.PrepareHandBackResponse
-	(*CheckHealthRequest)(nil),                              // 138: quorate.v1.CheckHealthRequest
-	(*FailedDirectory)(nil),                                 // 139: quorate.v1.FailedDirectory
-	(*CheckHealthResponse)(nil),                             // 140: quorate.v1.CheckHealthResponse
-	(*NewTopic_Assignment)(nil),                             // 141: quorate.v1.NewTopic.Assignment
-	(*NewTopic_PartitionReplicas)(nil),                      // 142: quorate.v1.NewTopic.PartitionReplicas
-	(*CreateTopicsResponse_Topic)(nil),                      // 143: quorate.v1.CreateTopicsResponse.Topic
-	(*CreateTopicsResponse_Created)(nil),                    // 144: quorate.v1.CreateTopicsResponse.Created
-	(*DeleteTopicsResponse_Topic)(nil),                      // 145: quorate.v1.DeleteTopicsResponse.Topic
-	(*CreatePartitionsRequest_Topic)(nil),                   // 146: quorate.v1.CreatePartitionsRequest.Topic
-	(*CreatePartitionsRequest_Assignment)(nil),              // 147: quorate.v1.CreatePartitionsRequest.Assignment
-	(*CreatePartitionsRequest_Replicas)(nil),                // 148: quorate.v1.CreatePartitionsRequest.Replicas
-	(*CreatePartitionsResponse_Topic)(nil),                  // 149: quorate.v1.CreatePartitionsResponse.Topic
-	(*ElectLeadersRequest_Partitions)(nil),                  // 150: quorate.v1.ElectLeadersRequest.Partitions
-	(*ElectLeadersResponse_Partition)(nil),                  // 151: quorate.v1.ElectLeadersResponse.Partition
-	(*ListTopicsResponse_Topic)(nil),                        // 152: quorate.v1.ListTopicsResponse.Topic
-	(*DescribeTopicsRequest_Selection)(nil),                 // 153: quorate.v1.DescribeTopicsRequest.Selection
-	(*DescribeTopicsResponse_Topic)(nil),                    // 154: quorate.v1.DescribeTopicsResponse.Topic
-	(*DescribeTopicsResponse_Refused)(nil),                  // 155: quorate.v1.DescribeTopicsResponse.Refused
-	(*DescribeBrokersRequest_Selection)(nil),                // 156: quorate.v1.DescribeBrokersRequest.Selection
-	(*DescribeBrokersResponse_Broker)(nil),                  // 157: quorate.v1.DescribeBrokersResponse.Broker
-	(*DescribeBrokersResponse_Refused)(nil),                 // 158: quorate.v1.DescribeBrokersResponse.Refused
-	(*AlterConfigsRequest_Resource)(nil),                    // 159: quorate.v1.AlterConfigsRequest.Resource
-	(*AlterConfigsRequest_Config)(nil),                      // 160: quorate.v1.AlterConfigsRequest.Config
-	(*IncrementalAlterConfigsRequest_Resource)(nil),         // 161: quorate.v1.IncrementalAlterConfigsRequest.Resource
-	(*IncrementalAlterConfigsRequest_Change)(nil),           // 162: quorate.v1.IncrementalAlterConfigsRequest.Change
-	(*DescribeConfigsRequest_Resource)(nil),                 // 163: quorate.v1.DescribeConfigsRequest.Resource
-	(*DescribeConfigsRequest_Names)(nil),                    // 164: quorate.v1.DescribeConfigsRequest.Names
-	(*DescribeConfigsResponse_Resource)(nil),                // 165: quorate.v1.DescribeConfigsResponse.Resource
-	(*DescribeConfigsResponse_Config)(nil),                  // 166: quorate.v1.DescribeConfigsResponse.Config
-	(*DescribeConfigsResponse_Synonym)(nil),                 // 167: quorate.v1.DescribeConfigsResponse.Synonym
-	(*AlterPartitionReassignmentsRequest_Topic)(nil),        // 168: quorate.v1.AlterPartitionReassignmentsRequest.Topic
-	(*AlterPartitionReassignmentsRequest_Partition)(nil),    // 169: quorate.v1.AlterPartitionReassignmentsRequest.Partition
-	(*AlterPartitionReassignmentsRequest_Replicas)(nil),     // 170: quorate.v1.AlterPartitionReassignmentsRequest.Replicas
-	(*AlterPartitionReassignmentsResponse_Topic)(nil),       // 171: quorate.v1.AlterPartitionReassignmentsResponse.Topic
-	(*AlterPartitionReassignmentsResponse_Partition)(nil),   // 172: quorate.v1.AlterPartitionReassignmentsResponse.Partition
-	(*ListPartitionReassignmentsRequest_Selection)(nil),     // 173: quorate.v1.ListPartitionReassignmentsRequest.Selection
-	(*ListPartitionReassignmentsRequest_Topic)(nil),         // 174: quorate.v1.ListPartitionReassignmentsRequest.Topic
-	(*ListPartitionReassignmentsResponse_Topic)(nil),        // 175: quorate.v1.ListPartitionReassignmentsResponse.Topic
-	(*ListPartitionReassignmentsResponse_Partition)(nil),    // 176: quorate.v1.ListPartitionReassignmentsResponse.Partition
-	(*CreateAclsResponse_Result)(nil),                       // 177: quorate.v1.CreateAclsResponse.Result
-	(*DeleteAclsResponse_Result)(nil),                       // 178: quorate.v1.DeleteAclsResponse.Result
-	(*ReportNodeResponse_WatchedBroker)(nil),                // 179: quorate.v1.ReportNodeResponse.WatchedBroker
-	(*ReportNodeResponse_EndOrder)(nil),                     // 180: quorate.v1.ReportNodeResponse.EndOrder
-	(*DescribeLeadershipsResponse_Topic)(nil),               // 181: quorate.v1.DescribeLeadershipsResponse.Topic
-	(*DescribeStopImpactRequest_Brokers)(nil),               // 182: quorate.v1.DescribeStopImpactRequest.Brokers
-	(*DescribeStopImpactResponse_Lasting)(nil),              // 183: quorate.v1.DescribeStopImpactResponse.Lasting
-	(*DescribeStopImpactResponse_Topic)(nil),                // 184: quorate.v1.DescribeStopImpactResponse.Topic
-	(*DescribeStopImpactResponse_Partitions)(nil),           // 185: quorate.v1.DescribeStopImpactResponse.Partitions
-	(*ExplainRequest_Partition)(nil),                        // 186: quorate.v1.ExplainRequest.Partition
-	(*ExplainResponse_Broker)(nil),                          // 187: quorate.v1.ExplainResponse.Broker
-	(*ExplainResponse_Partition)(nil),                       // 188: quorate.v1.ExplainResponse.Partition
-	(*PartitionExplanation_Replica)(nil),                    // 189: quorate.v1.PartitionExplanation.Replica
-	(*PartitionExplanation_LogEnd)(nil),                     // 190: quorate.v1.PartitionExplanation.LogEnd
-	(*PartitionExplanation_Forecast)(nil),                   // 191: quorate.v1.PartitionExplanation.Forecast
-	(*AlterClientQuotasRequest_Entry)(nil),                  // 192: quorate.v1.AlterClientQuotasRequest.Entry
-	(*AlterClientQuotasRequest_Change)(nil),                 // 193: quorate.v1.AlterClientQuotasRequest.Change
-	(*AlterClientQuotasResponse_Result)(nil),                // 194: quorate.v1.AlterClientQuotasResponse.Result
-	(*DescribeClientQuotasRequest_Part)(nil),                // 195: quorate.v1.DescribeClientQuotasRequest.Part
-	(*DescribeClientQuotasResponse_Entry)(nil),              // 196: quorate.v1.DescribeClientQuotasResponse.Entry
-	(*DescribeClientQuotasResponse_Value)(nil),              // 197: quorate.v1.DescribeClientQuotasResponse.Value
-	(*AlterUserScramCredentialsRequest_Deletion)(nil),       // 198: quorate.v1.AlterUserScramCredentialsRequest.Deletion
-	(*AlterUserScramCredentialsRequest_Upsertion)(nil),      // 199: quorate.v1.AlterUserScramCredentialsRequest.Upsertion
-	(*AlterUserScramCredentialsResponse_Result)(nil),        // 200: quorate.v1.AlterUserScramCredentialsResponse.Result
-	(*DescribeUserScramCredentialsRequest_Selection)(nil),   // 201: quorate.v1.DescribeUserScramCredentialsRequest.Selection
-	(*DescribeUserScramCredentialsResponse_User)(nil),       // 202: quorate.v1.DescribeUserScramCredentialsResponse.User
-	(*DescribeUserScramCredentialsResponse_Credential)(nil), // 203: quorate.v1.DescribeUserScramCredentialsResponse.Credential
-	(*DescribeDelegationTokenRequest_Selection)(nil),        // 204: quorate.v1.DescribeDelegationTokenRequest.Selection
-	(*UpdateFeaturesRequest_Update)(nil),                    // 205: quorate.v1.UpdateFeaturesRequest.Update
-	(*DescribeFeaturesResponse_Feature)(nil),                // 206: quorate.v1.DescribeFeaturesResponse.Feature
-	(*DescribeQuorumResponse_Replica)(nil),                  // 207: quorate.v1.DescribeQuorumResponse.Replica
-	(*StateAlarm_Group)(nil),                                // 208: quorate.v1.StateAlarm.Group
-	(*StateAlarm_Member)(nil),                               // 209: quorate.v1.StateAlarm.Member
-	(*ChangeVotersRequest_Add)(nil),                         // 210: quorate.v1.ChangeVotersRequest.Add
-	(*ChangeVotersRequest_Remove)(nil),                      // 211: quorate.v1.ChangeVotersRequest.Remove
-	(*DescribeClusterResponse_Bound)(nil),                   // 212: quorate.v1.DescribeClusterResponse.Bound
-	(*DescribeElectionHistoryResponse_Change)(nil),          // 213: quorate.v1.DescribeElectionHistoryResponse.Change
-	(*DescribeAuditLogResponse_Entry)(nil),                  // 214: quorate.v1.DescribeAuditLogResponse.Entry
-	(*RequestContext)(nil),                                  // 215: quorate.v1.RequestContext
-	(*Error)(nil),                                           // 216: quorate.v1.Error
-	(*BrokerEndpoint)(nil),                                  // 217: quorate.v1.BrokerEndpoint
-	(*SupportedFeature)(nil),                                // 218: quorate.v1.SupportedFeature
-	(*Demotion)(nil),                                        // 219: quorate.v1.Demotion
-	(MoveJobType)(0),                                        // 220: quorate.v1.MoveJobType
-	(MoveJobState)(0),                                       // 221: quorate.v1.MoveJobState
-	(*MoveProblem)(nil),                                     // 222: quorate.v1.MoveProblem
-	(*LeaderAddress)(nil),                                   // 223: quorate.v1.LeaderAddress
-	(*NodeEndpoint)(nil),                                    // 224: quorate.v1.NodeEndpoint
+	(*StrayPartitions)(nil),                                 // 89: quorate.v1.StrayPartitions
+	(*DiskSighting)(nil),                                    // 90: quorate.v1.DiskSighting
+	(*BrokerSighting)(nil),                                  // 91: quorate.v1.BrokerSighting
+	(*ReportNodeResponse)(nil),                              // 92: quorate.v1.ReportNodeResponse
+	(*DescribeLeadershipsRequest)(nil),                      // 93: quorate.v1.DescribeLeadershipsRequest
+	(*DescribeLeadershipsResponse)(nil),                     // 94: quorate.v1.DescribeLeadershipsResponse
+	(*DescribeStopImpactRequest)(nil),                       // 95: quorate.v1.DescribeStopImpactRequest
+	(*DescribeStopImpactResponse)(nil),                      // 96: quorate.v1.DescribeStopImpactResponse
+	(*ExplainRequest)(nil),                                  // 97: quorate.v1.ExplainRequest
+	(*ExplainResponse)(nil),                                 // 98: quorate.v1.ExplainResponse
+	(*BrokerExplanation)(nil),                               // 99: quorate.v1.BrokerExplanation
+	(*PartitionExplanation)(nil),                            // 100: quorate.v1.PartitionExplanation
+	(*QuotaEntityPart)(nil),                                 // 101: quorate.v1.QuotaEntityPart
+	(*AlterClientQuotasRequest)(nil),                        // 102: quorate.v1.AlterClientQuotasRequest
+	(*AlterClientQuotasResponse)(nil),                       // 103: quorate.v1.AlterClientQuotasResponse
+	(*DescribeClientQuotasRequest)(nil),                     // 104: quorate.v1.DescribeClientQuotasRequest
+	(*DescribeClientQuotasResponse)(nil),                    // 105: quorate.v1.DescribeClientQuotasResponse
+	(*AlterUserScramCredentialsRequest)(nil),                // 106: quorate.v1.AlterUserScramCredentialsRequest
+	(*AlterUserScramCredentialsResponse)(nil),               // 107: quorate.v1.AlterUserScramCredentialsResponse
+	(*DescribeUserScramCredentialsRequest)(nil),             // 108: quorate.v1.DescribeUserScramCredentialsRequest
+	(*DescribeUserScramCredentialsResponse)(nil),            // 109: quorate.v1.DescribeUserScramCredentialsResponse
+	(*DelegationToken)(nil),                                 // 110: quorate.v1.DelegationToken
+	(*CreateDelegationTokenRequest)(nil),                    // 111: quorate.v1.CreateDelegationTokenRequest
+	(*CreateDelegationTokenResponse)(nil),                   // 112: quorate.v1.CreateDelegationTokenResponse
+	(*TokenSelector)(nil),                                   // 113: quorate.v1.TokenSelector
+	(*RenewDelegationTokenRequest)(nil),                     // 114: quorate.v1.RenewDelegationTokenRequest
+	(*RenewDelegationTokenResponse)(nil),                    // 115: quorate.v1.RenewDelegationTokenResponse
+	(*ExpireDelegationTokenRequest)(nil),                    // 116: quorate.v1.ExpireDelegationTokenRequest
+	(*ExpireDelegationTokenResponse)(nil),                   // 117: quorate.v1.ExpireDelegationTokenResponse
+	(*DescribeDelegationTokenRequest)(nil),                  // 118: quorate.v1.DescribeDelegationTokenRequest
+	(*DescribeDelegationTokenResponse)(nil),                 // 119: quorate.v1.DescribeDelegationTokenResponse
+	(*UpdateFeaturesRequest)(nil),                           // 120: quorate.v1.UpdateFeaturesRequest
+	(*UpdateFeaturesResponse)(nil),                          // 121: quorate.v1.UpdateFeaturesResponse
+	(*DescribeFeaturesRequest)(nil),                         // 122: quorate.v1.DescribeFeaturesRequest
+	(*DescribeFeaturesResponse)(nil),                        // 123: quorate.v1.DescribeFeaturesResponse
+	(*DescribeQuorumRequest)(nil),                           // 124: quorate.v1.DescribeQuorumRequest
+	(*DescribeQuorumResponse)(nil),                          // 125: quorate.v1.DescribeQuorumResponse
+	(*StateAlarm)(nil),                                      // 126: quorate.v1.StateAlarm
+	(*ChangeVotersRequest)(nil),                             // 127: quorate.v1.ChangeVotersRequest
+	(*ChangeVotersResponse)(nil),                            // 128: quorate.v1.ChangeVotersResponse
+	(*TransferLeadershipRequest)(nil),                       // 129: quorate.v1.TransferLeadershipRequest
+	(*TransferLeadershipResponse)(nil),                      // 130: quorate.v1.TransferLeadershipResponse
+	(*DescribeClusterRequest)(nil),                          // 131: quorate.v1.DescribeClusterRequest
+	(*DescribeClusterResponse)(nil),                         // 132: quorate.v1.DescribeClusterResponse
+	(*DescribeElectionHistoryRequest)(nil),                  // 133: quorate.v1.DescribeElectionHistoryRequest
+	(*DescribeElectionHistoryResponse)(nil),                 // 134: quorate.v1.DescribeElectionHistoryResponse
+	(*DescribeAuditLogRequest)(nil),                         // 135: quorate.v1.DescribeAuditLogRequest
+	(*DescribeAuditLogResponse)(nil),                        // 136: quorate.v1.DescribeAuditLogResponse
+	(*PrepareHandBackRequest)(nil),                          // 137: quorate.v1.PrepareHandBackRequest
+	(*PrepareHandBackResponse)(nil),                         // 138: quorate.v1.PrepareHandBackResponse
+	(*CheckHealthRequest)(nil),                              // 139: quorate.v1.CheckHealthRequest
+	(*FailedDirectory)(nil),                                 // 140: quorate.v1.FailedDirectory
+	(*CheckHealthResponse)(nil),                             // 141: quorate.v1.CheckHealthResponse
+	(*NewTopic_Assignment)(nil),                             // 142: quorate.v1.NewTopic.Assignment
+	(*NewTopic_PartitionReplicas)(nil),                      // 143: quorate.v1.NewTopic.PartitionReplicas
+	(*CreateTopicsResponse_Topic)(nil),                      // 144: quorate.v1.CreateTopicsResponse.Topic
+	(*CreateTopicsResponse_Created)(nil),                    // 145: quorate.v1.CreateTopicsResponse.Created
+	(*DeleteTopicsResponse_Topic)(nil),                      // 146: quorate.v1.DeleteTopicsResponse.Topic
+	(*CreatePartitionsRequest_Topic)(nil),                   // 147: quorate.v1.CreatePartitionsRequest.Topic
+	(*CreatePartitionsRequest_Assignment)(nil),              // 148: quorate.v1.CreatePartitionsRequest.Assignment
+	(*CreatePartitionsRequest_Replicas)(nil),                // 149: quorate.v1.CreatePartitionsRequest.Replicas
+	(*CreatePartitionsResponse_Topic)(nil),                  // 150: quorate.v1.CreatePartitionsResponse.Topic
+	(*ElectLeadersRequest_Partitions)(nil),                  // 151: quorate.v1.ElectLeadersRequest.Partitions
+	(*ElectLeadersResponse_Partition)(nil),                  // 152: quorate.v1.ElectLeadersResponse.Partition
+	(*ListTopicsResponse_Topic)(nil),                        // 153: quorate.v1.ListTopicsResponse.Topic
+	(*DescribeTopicsRequest_Selection)(nil),                 // 154: quorate.v1.DescribeTopicsRequest.Selection
+	(*DescribeTopicsResponse_Topic)(nil),                    // 155: quorate.v1.DescribeTopicsResponse.Topic
+	(*DescribeTopicsResponse_Refused)(nil),                  // 156: quorate.v1.DescribeTopicsResponse.Refused
+	(*DescribeBrokersRequest_Selection)(nil),                // 157: quorate.v1.DescribeBrokersRequest.Selection
+	(*DescribeBrokersResponse_Broker)(nil),                  // 158: quorate.v1.DescribeBrokersResponse.Broker
+	(*DescribeBrokersResponse_Refused)(nil),                 // 159: quorate.v1.DescribeBrokersResponse.Refused
+	(*AlterConfigsRequest_Resource)(nil),                    // 160: quorate.v1.AlterConfigsRequest.Resource
+	(*AlterConfigsRequest_Config)(nil),                      // 161: quorate.v1.AlterConfigsRequest.Config
+	(*IncrementalAlterConfigsRequest_Resource)(nil),         // 162: quorate.v1.IncrementalAlterConfigsRequest.Resource
+	(*IncrementalAlterConfigsRequest_Change)(nil),           // 163: quorate.v1.IncrementalAlterConfigsRequest.Change
+	(*DescribeConfigsRequest_Resource)(nil),                 // 164: quorate.v1.DescribeConfigsRequest.Resource
+	(*DescribeConfigsRequest_Names)(nil),                    // 165: quorate.v1.DescribeConfigsRequest.Names
+	(*DescribeConfigsResponse_Resource)(nil),                // 166: quorate.v1.DescribeConfigsResponse.Resource
+	(*DescribeConfigsResponse_Config)(nil),                  // 167: quorate.v1.DescribeConfigsResponse.Config
+	(*DescribeConfigsResponse_Synonym)(nil),                 // 168: quorate.v1.DescribeConfigsResponse.Synonym
+	(*AlterPartitionReassignmentsRequest_Topic)(nil),        // 169: quorate.v1.AlterPartitionReassignmentsRequest.Topic
+	(*AlterPartitionReassignmentsRequest_Partition)(nil),    // 170: quorate.v1.AlterPartitionReassignmentsRequest.Partition
+	(*AlterPartitionReassignmentsRequest_Replicas)(nil),     // 171: quorate.v1.AlterPartitionReassignmentsRequest.Replicas
+	(*AlterPartitionReassignmentsResponse_Topic)(nil),       // 172: quorate.v1.AlterPartitionReassignmentsResponse.Topic
+	(*AlterPartitionReassignmentsResponse_Partition)(nil),   // 173: quorate.v1.AlterPartitionReassignmentsResponse.Partition
+	(*ListPartitionReassignmentsRequest_Selection)(nil),     // 174: quorate.v1.ListPartitionReassignmentsRequest.Selection
+	(*ListPartitionReassignmentsRequest_Topic)(nil),         // 175: quorate.v1.ListPartitionReassignmentsRequest.Topic
+	(*ListPartitionReassignmentsResponse_Topic)(nil),        // 176: quorate.v1.ListPartitionReassignmentsResponse.Topic
+	(*ListPartitionReassignmentsResponse_Partition)(nil),    // 177: quorate.v1.ListPartitionReassignmentsResponse.Partition
+	(*CreateAclsResponse_Result)(nil),                       // 178: quorate.v1.CreateAclsResponse.Result
+	(*DeleteAclsResponse_Result)(nil),                       // 179: quorate.v1.DeleteAclsResponse.Result
+	(*ReportNodeResponse_WatchedBroker)(nil),                // 180: quorate.v1.ReportNodeResponse.WatchedBroker
+	(*ReportNodeResponse_EndOrder)(nil),                     // 181: quorate.v1.ReportNodeResponse.EndOrder
+	(*DescribeLeadershipsResponse_Topic)(nil),               // 182: quorate.v1.DescribeLeadershipsResponse.Topic
+	(*DescribeStopImpactRequest_Brokers)(nil),               // 183: quorate.v1.DescribeStopImpactRequest.Brokers
+	(*DescribeStopImpactResponse_Lasting)(nil),              // 184: quorate.v1.DescribeStopImpactResponse.Lasting
+	(*DescribeStopImpactResponse_Topic)(nil),                // 185: quorate.v1.DescribeStopImpactResponse.Topic
+	(*DescribeStopImpactResponse_Partitions)(nil),           // 186: quorate.v1.DescribeStopImpactResponse.Partitions
+	(*ExplainRequest_Partition)(nil),                        // 187: quorate.v1.ExplainRequest.Partition
+	(*ExplainResponse_Broker)(nil),                          // 188: quorate.v1.ExplainResponse.Broker
+	(*ExplainResponse_Partition)(nil),                       // 189: quorate.v1.ExplainResponse.Partition
+	(*PartitionExplanation_Replica)(nil),                    // 190: quorate.v1.PartitionExplanation.Replica
+	(*PartitionExplanation_LogEnd)(nil),                     // 191: quorate.v1.PartitionExplanation.LogEnd
+	(*PartitionExplanation_Forecast)(nil),                   // 192: quorate.v1.PartitionExplanation.Forecast
+	(*AlterClientQuotasRequest_Entry)(nil),                  // 193: quorate.v1.AlterClientQuotasRequest.Entry
+	(*AlterClientQuotasRequest_Change)(nil),                 // 194: quorate.v1.AlterClientQuotasRequest.Change
+	(*AlterClientQuotasResponse_Result)(nil),                // 195: quorate.v1.AlterClientQuotasResponse.Result
+	(*DescribeClientQuotasRequest_Part)(nil),                // 196: quorate.v1.DescribeClientQuotasRequest.Part
+	(*DescribeClientQuotasResponse_Entry)(nil),              // 197: quorate.v1.DescribeClientQuotasResponse.Entry
+	(*DescribeClientQuotasResponse_Value)(nil),              // 198: quorate.v1.DescribeClientQuotasResponse.Value
+	(*AlterUserScramCredentialsRequest_Deletion)(nil),       // 199: quorate.v1.AlterUserScramCredentialsRequest.Deletion
+	(*AlterUserScramCredentialsRequest_Upsertion)(nil),      // 200: quorate.v1.AlterUserScramCredentialsRequest.Upsertion
+	(*AlterUserScramCredentialsResponse_Result)(nil),        // 201: quorate.v1.AlterUserScramCredentialsResponse.Result
+	(*DescribeUserScramCredentialsRequest_Selection)(nil),   // 202: quorate.v1.DescribeUserScramCredentialsRequest.Selection
+	(*DescribeUserScramCredentialsResponse_User)(nil),       // 203: quorate.v1.DescribeUserScramCredentialsResponse.User
+	(*DescribeUserScramCredentialsResponse_Credential)(nil), // 204: quorate.v1.DescribeUserScramCredentialsResponse.Credential
+	(*DescribeDelegationTokenRequest_Selection)(nil),        // 205: quorate.v1.DescribeDelegationTokenRequest.Selection
+	(*UpdateFeaturesRequest_Update)(nil),                    // 206: quorate.v1.UpdateFeaturesRequest.Update
+	(*DescribeFeaturesResponse_Feature)(nil),                // 207: quorate.v1.DescribeFeaturesResponse.Feature
+	(*DescribeQuorumResponse_Replica)(nil),                  // 208: quorate.v1.DescribeQuorumResponse.Replica
+	(*StateAlarm_Group)(nil),                                // 209: quorate.v1.StateAlarm.Group
+	(*StateAlarm_Member)(nil),                               // 210: quorate.v1.StateAlarm.Member
+	(*ChangeVotersRequest_Add)(nil),                         // 211: quorate.v1.ChangeVotersRequest.Add
+	(*ChangeVotersRequest_Remove)(nil),                      // 212: quorate.v1.ChangeVotersRequest.Remove
+	(*DescribeClusterResponse_Bound)(nil),                   // 213: quorate.v1.DescribeClusterResponse.Bound
+	(*DescribeElectionHistoryResponse_Change)(nil),          // 214: quorate.v1.DescribeElectionHistoryResponse.Change
+	(*DescribeAuditLogResponse_Entry)(nil),                  // 215: quorate.v1.DescribeAuditLogResponse.Entry
+	(*RequestContext)(nil),                                  // 216: quorate.v1.RequestContext
+	(*Error)(nil),                                           // 217: quorate.v1.Error
+	(*BrokerEndpoint)(nil),                                  // 218: quorate.v1.BrokerEndpoint
+	(*SupportedFeature)(nil),                                // 219: quorate.v1.SupportedFeature
+	(*Demotion)(nil),                                        // 220: quorate.v1.Demotion
+	(MoveJobType)(0),                                        // 221: quorate.v1.MoveJobType
+	(MoveJobState)(0),                                       // 222: quorate.v1.MoveJobState
+	(*MoveProblem)(nil),                                     // 223: quorate.v1.MoveProblem
+	(*LeaderAddress)(nil),                                   // 224: quorate.v1.LeaderAddress
+	(*NodeEndpoint)(nil),                                    // 225: quorate.v1.NodeEndpoint
 }
 var file_quorate_v1_admin_proto_depIdxs = []int32{
 	18,  // 0: quorate.v1.CommandsRequest.commands:type_name -> quorate.v1.AdminCommand
-	215, // 1: quorate.v1.CommandsRequest.context:type_name -> quorate.v1.RequestContext
+	216, // 1: quorate.v1.CommandsRequest.context:type_name -> quorate.v1.RequestContext
 	23,  // 2: quorate.v1.AdminCommand.create_topics:type_name -> quorate.v1.CreateTopicsRequest
 	26,  // 3: quorate.v1.AdminCommand.delete_topics:type_name -> quorate.v1.DeleteTopicsRequest
 	28,  // 4: quorate.v1.AdminCommand.create_partitions:type_name -> quorate.v1.CreatePartitionsRequest
@@ -16318,35 +16397,35 @@ var file_quorate_v1_admin_proto_depIdxs = []int32{
 	34,  // 7: quorate.v1.AdminCommand.list_topics:type_name -> quorate.v1.ListTopicsRequest
 	36,  // 8: quorate.v1.AdminCommand.describe_topics:type_name -> quorate.v1.DescribeTopicsRequest
 	40,  // 9: quorate.v1.AdminCommand.describe_brokers:type_name -> quorate.v1.DescribeBrokersRequest
-	138, // 10: quorate.v1.AdminCommand.check_health:type_name -> quorate.v1.CheckHealthRequest
+	139, // 10: quorate.v1.AdminCommand.check_health:type_name -> quorate.v1.CheckHealthRequest
 	50,  // 11: quorate.v1.AdminCommand.alter_configs:type_name -> quorate.v1.AlterConfigsRequest
 	53,  // 12: quorate.v1.AdminCommand.incremental_alter_configs:type_name -> quorate.v1.IncrementalAlterConfigsRequest
 	55,  // 13: quorate.v1.AdminCommand.describe_configs:type_name -> quorate.v1.DescribeConfigsRequest
 	59,  // 14: quorate.v1.AdminCommand.alter_partition_reassignments:type_name -> quorate.v1.AlterPartitionReassignmentsRequest
 	61,  // 15: quorate.v1.AdminCommand.list_partition_reassignments:type_name -> quorate.v1.ListPartitionReassignmentsRequest
-	119, // 16: quorate.v1.AdminCommand.update_features:type_name -> quorate.v1.UpdateFeaturesRequest
+	120, // 16: quorate.v1.AdminCommand.update_features:type_name -> quorate.v1.UpdateFeaturesRequest
 	65,  // 17: quorate.v1.AdminCommand.create_acls:type_name -> quorate.v1.CreateAclsRequest
 	67,  // 18: quorate.v1.AdminCommand.delete_acls:type_name -> quorate.v1.DeleteAclsRequest
 	69,  // 19: quorate.v1.AdminCommand.describe_acls:type_name -> quorate.v1.DescribeAclsRequest
-	96,  // 20: quorate.v1.AdminCommand.explain:type_name -> quorate.v1.ExplainRequest
-	121, // 21: quorate.v1.AdminCommand.describe_features:type_name -> quorate.v1.DescribeFeaturesRequest
-	101, // 22: quorate.v1.AdminCommand.alter_client_quotas:type_name -> quorate.v1.AlterClientQuotasRequest
-	103, // 23: quorate.v1.AdminCommand.describe_client_quotas:type_name -> quorate.v1.DescribeClientQuotasRequest
-	105, // 24: quorate.v1.AdminCommand.alter_user_scram_credentials:type_name -> quorate.v1.AlterUserScramCredentialsRequest
-	107, // 25: quorate.v1.AdminCommand.describe_user_scram_credentials:type_name -> quorate.v1.DescribeUserScramCredentialsRequest
-	110, // 26: quorate.v1.AdminCommand.create_delegation_token:type_name -> quorate.v1.CreateDelegationTokenRequest
-	113, // 27: quorate.v1.AdminCommand.renew_delegation_token:type_name -> quorate.v1.RenewDelegationTokenRequest
-	115, // 28: quorate.v1.AdminCommand.expire_delegation_token:type_name -> quorate.v1.ExpireDelegationTokenRequest
-	117, // 29: quorate.v1.AdminCommand.describe_delegation_token:type_name -> quorate.v1.DescribeDelegationTokenRequest
+	97,  // 20: quorate.v1.AdminCommand.explain:type_name -> quorate.v1.ExplainRequest
+	122, // 21: quorate.v1.AdminCommand.describe_features:type_name -> quorate.v1.DescribeFeaturesRequest
+	102, // 22: quorate.v1.AdminCommand.alter_client_quotas:type_name -> quorate.v1.AlterClientQuotasRequest
+	104, // 23: quorate.v1.AdminCommand.describe_client_quotas:type_name -> quorate.v1.DescribeClientQuotasRequest
+	106, // 24: quorate.v1.AdminCommand.alter_user_scram_credentials:type_name -> quorate.v1.AlterUserScramCredentialsRequest
+	108, // 25: quorate.v1.AdminCommand.describe_user_scram_credentials:type_name -> quorate.v1.DescribeUserScramCredentialsRequest
+	111, // 26: quorate.v1.AdminCommand.create_delegation_token:type_name -> quorate.v1.CreateDelegationTokenRequest
+	114, // 27: quorate.v1.AdminCommand.renew_delegation_token:type_name -> quorate.v1.RenewDelegationTokenRequest
+	116, // 28: quorate.v1.AdminCommand.expire_delegation_token:type_name -> quorate.v1.ExpireDelegationTokenRequest
+	118, // 29: quorate.v1.AdminCommand.describe_delegation_token:type_name -> quorate.v1.DescribeDelegationTokenRequest
 	57,  // 30: quorate.v1.AdminCommand.list_config_resources:type_name -> quorate.v1.ListConfigResourcesRequest
-	94,  // 31: quorate.v1.AdminCommand.describe_stop_impact:type_name -> quorate.v1.DescribeStopImpactRequest
+	95,  // 31: quorate.v1.AdminCommand.describe_stop_impact:type_name -> quorate.v1.DescribeStopImpactRequest
 	72,  // 32: quorate.v1.AdminCommand.start_move_job:type_name -> quorate.v1.StartMoveJobRequest
 	74,  // 33: quorate.v1.AdminCommand.cancel_move_job:type_name -> quorate.v1.CancelMoveJobRequest
 	78,  // 34: quorate.v1.AdminCommand.recommission_broker:type_name -> quorate.v1.RecommissionBrokerRequest
 	80,  // 35: quorate.v1.AdminCommand.describe_move_jobs:type_name -> quorate.v1.DescribeMoveJobsRequest
 	84,  // 36: quorate.v1.AdminCommand.demote_brokers:type_name -> quorate.v1.DemoteBrokersRequest
 	86,  // 37: quorate.v1.AdminCommand.promote_brokers:type_name -> quorate.v1.PromoteBrokersRequest
-	92,  // 38: quorate.v1.AdminCommand.describe_leaderships:type_name -> quorate.v1.DescribeLeadershipsRequest
+	93,  // 38: quorate.v1.AdminCommand.describe_leaderships:type_name -> quorate.v1.DescribeLeadershipsRequest
 	88,  // 39: quorate.v1.AdminCommand.report_node:type_name -> quorate.v1.ReportNodeRequest
 	76,  // 40: quorate.v1.AdminCommand.throttle_move_job:type_name -> quorate.v1.ThrottleMoveJobRequest
 	20,  // 41: quorate.v1.CommandsResponse.answers:type_name -> quorate.v1.AdminAnswer
@@ -16358,384 +16437,386 @@ var file_quorate_v1_admin_proto_depIdxs = []int32{
 	35,  // 47: quorate.v1.AdminAnswer.list_topics:type_name -> quorate.v1.ListTopicsResponse
 	37,  // 48: quorate.v1.AdminAnswer.describe_topics:type_name -> quorate.v1.DescribeTopicsResponse
 	41,  // 49: quorate.v1.AdminAnswer.describe_brokers:type_name -> quorate.v1.DescribeBrokersResponse
-	140, // 50: quorate.v1.AdminAnswer.check_health:type_name -> quorate.v1.CheckHealthResponse
+	141, // 50: quorate.v1.AdminAnswer.check_health:type_name -> quorate.v1.CheckHealthResponse
 	51,  // 51: quorate.v1.AdminAnswer.alter_configs:type_name -> quorate.v1.AlterConfigsResponse
 	54,  // 52: quorate.v1.AdminAnswer.incremental_alter_configs:type_name -> quorate.v1.IncrementalAlterConfigsResponse
 	56,  // 53: quorate.v1.AdminAnswer.describe_configs:type_name -> quorate.v1.DescribeConfigsResponse
 	60,  // 54: quorate.v1.AdminAnswer.alter_partition_reassignments:type_name -> quorate.v1.AlterPartitionReassignmentsResponse
 	62,  // 55: quorate.v1.AdminAnswer.list_partition_reassignments:type_name -> quorate.v1.ListPartitionReassignmentsResponse
-	120, // 56: quorate.v1.AdminAnswer.update_features:type_name -> quorate.v1.UpdateFeaturesResponse
+	121, // 56: quorate.v1.AdminAnswer.update_features:type_name -> quorate.v1.UpdateFeaturesResponse
 	66,  // 57: quorate.v1.AdminAnswer.create_acls:type_name -> quorate.v1.CreateAclsResponse
 	68,  // 58: quorate.v1.AdminAnswer.delete_acls:type_name -> quorate.v1.DeleteAclsResponse
 	70,  // 59: quorate.v1.AdminAnswer.describe_acls:type_name -> quorate.v1.DescribeAclsResponse
-	97,  // 60: quorate.v1.AdminAnswer.explain:type_name -> quorate.v1.ExplainResponse
-	122, // 61: quorate.v1.AdminAnswer.describe_features:type_name -> quorate.v1.DescribeFeaturesResponse
-	102, // 62: quorate.v1.AdminAnswer.alter_client_quotas:type_name -> quorate.v1.AlterClientQuotasResponse
-	104, // 63: quorate.v1.AdminAnswer.describe_client_quotas:type_name -> quorate.v1.DescribeClientQuotasResponse
-	106, // 64: quorate.v1.AdminAnswer.alter_user_scram_credentials:type_name -> quorate.v1.AlterUserScramCredentialsResponse
-	108, // 65: quorate.v1.AdminAnswer.describe_user_scram_credentials:type_name -> quorate.v1.DescribeUserScramCredentialsResponse
-	111, // 66: quorate.v1.AdminAnswer.create_delegation_token:type_name -> quorate.v1.CreateDelegationTokenResponse
-	114, // 67: quorate.v1.AdminAnswer.renew_delegation_token:type_name -> quorate.v1.RenewDelegationTokenResponse
-	116, // 68: quorate.v1.AdminAnswer.expire_delegation_token:type_name -> quorate.v1.ExpireDelegationTokenResponse
-	118, // 69: quorate.v1.AdminAnswer.describe_delegation_token:type_name -> quorate.v1.DescribeDelegationTokenResponse
+	98,  // 60: quorate.v1.AdminAnswer.explain:type_name -> quorate.v1.ExplainResponse
+	123, // 61: quorate.v1.AdminAnswer.describe_features:type_name -> quorate.v1.DescribeFeaturesResponse
+	103, // 62: quorate.v1.AdminAnswer.alter_client_quotas:type_name -> quorate.v1.AlterClientQuotasResponse
+	105, // 63: quorate.v1.AdminAnswer.describe_client_quotas:type_name -> quorate.v1.DescribeClientQuotasResponse
+	107, // 64: quorate.v1.AdminAnswer.alter_user_scram_credentials:type_name -> quorate.v1.AlterUserScramCredentialsResponse
+	109, // 65: quorate.v1.AdminAnswer.describe_user_scram_credentials:type_name -> quorate.v1.DescribeUserScramCredentialsResponse
+	112, // 66: quorate.v1.AdminAnswer.create_delegation_token:type_name -> quorate.v1.CreateDelegationTokenResponse
+	115, // 67: quorate.v1.AdminAnswer.renew_delegation_token:type_name -> quorate.v1.RenewDelegationTokenResponse
+	117, // 68: quorate.v1.AdminAnswer.expire_delegation_token:type_name -> quorate.v1.ExpireDelegationTokenResponse
+	119, // 69: quorate.v1.AdminAnswer.describe_delegation_token:type_name -> quorate.v1.DescribeDelegationTokenResponse
 	58,  // 70: quorate.v1.AdminAnswer.list_config_resources:type_name -> quorate.v1.ListConfigResourcesResponse
-	95,  // 71: quorate.v1.AdminAnswer.describe_stop_impact:type_name -> quorate.v1.DescribeStopImpactResponse
+	96,  // 71: quorate.v1.AdminAnswer.describe_stop_impact:type_name -> quorate.v1.DescribeStopImpactResponse
 	73,  // 72: quorate.v1.AdminAnswer.start_move_job:type_name -> quorate.v1.StartMoveJobResponse
 	75,  // 73: quorate.v1.AdminAnswer.cancel_move_job:type_name -> quorate.v1.CancelMoveJobResponse
 	79,  // 74: quorate.v1.AdminAnswer.recommission_broker:type_name -> quorate.v1.RecommissionBrokerResponse
 	81,  // 75: quorate.v1.AdminAnswer.describe_move_jobs:type_name -> quorate.v1.DescribeMoveJobsResponse
 	85,  // 76: quorate.v1.AdminAnswer.demote_brokers:type_name -> quorate.v1.DemoteBrokersResponse
 	87,  // 77: quorate.v1.AdminAnswer.promote_brokers:type_name -> quorate.v1.PromoteBrokersResponse
-	93,  // 78: quorate.v1.AdminAnswer.describe_leaderships:type_name -> quorate.v1.DescribeLeadershipsResponse
-	91,  // 79: quorate.v1.AdminAnswer.report_node:type_name -> quorate.v1.ReportNodeResponse
+	94,  // 78: quorate.v1.AdminAnswer.describe_leaderships:type_name -> quorate.v1.DescribeLeadershipsResponse
+	92,  // 79: quorate.v1.AdminAnswer.report_node:type_name -> quorate.v1.ReportNodeResponse
 	77,  // 80: quorate.v1.AdminAnswer.throttle_move_job:type_name -> quorate.v1.ThrottleMoveJobResponse
-	216, // 81: quorate.v1.AdminAnswer.error:type_name -> quorate.v1.Error
-	141, // 82: quorate.v1.NewTopic.assignment:type_name -> quorate.v1.NewTopic.Assignment
+	217, // 81: quorate.v1.AdminAnswer.error:type_name -> quorate.v1.Error
+	142, // 82: quorate.v1.NewTopic.assignment:type_name -> quorate.v1.NewTopic.Assignment
 	22,  // 83: quorate.v1.NewTopic.configs:type_name -> quorate.v1.TopicConfig
 	21,  // 84: quorate.v1.CreateTopicsRequest.topics:type_name -> quorate.v1.NewTopic
-	215, // 85: quorate.v1.CreateTopicsRequest.context:type_name -> quorate.v1.RequestContext
-	143, // 86: quorate.v1.CreateTopicsResponse.topics:type_name -> quorate.v1.CreateTopicsResponse.Topic
+	216, // 85: quorate.v1.CreateTopicsRequest.context:type_name -> quorate.v1.RequestContext
+	144, // 86: quorate.v1.CreateTopicsResponse.topics:type_name -> quorate.v1.CreateTopicsResponse.Topic
 	25,  // 87: quorate.v1.DeleteTopicsRequest.topics:type_name -> quorate.v1.TopicSelector
-	215, // 88: quorate.v1.DeleteTopicsRequest.context:type_name -> quorate.v1.RequestContext
-	145, // 89: quorate.v1.DeleteTopicsResponse.topics:type_name -> quorate.v1.DeleteTopicsResponse.Topic
-	146, // 90: quorate.v1.CreatePartitionsRequest.topics:type_name -> quorate.v1.CreatePartitionsRequest.Topic
-	215, // 91: quorate.v1.CreatePartitionsRequest.context:type_name -> quorate.v1.RequestContext
-	149, // 92: quorate.v1.CreatePartitionsResponse.topics:type_name -> quorate.v1.CreatePartitionsResponse.Topic
+	216, // 88: quorate.v1.DeleteTopicsRequest.context:type_name -> quorate.v1.RequestContext
+	146, // 89: quorate.v1.DeleteTopicsResponse.topics:type_name -> quorate.v1.DeleteTopicsResponse.Topic
+	147, // 90: quorate.v1.CreatePartitionsRequest.topics:type_name -> quorate.v1.CreatePartitionsRequest.Topic
+	216, // 91: quorate.v1.CreatePartitionsRequest.context:type_name -> quorate.v1.RequestContext
+	150, // 92: quorate.v1.CreatePartitionsResponse.topics:type_name -> quorate.v1.CreatePartitionsResponse.Topic
 	0,   // 93: quorate.v1.ElectLeadersRequest.election_type:type_name -> quorate.v1.ElectionType
-	150, // 94: quorate.v1.ElectLeadersRequest.partitions:type_name -> quorate.v1.ElectLeadersRequest.Partitions
-	215, // 95: quorate.v1.ElectLeadersRequest.context:type_name -> quorate.v1.RequestContext
-	151, // 96: quorate.v1.ElectLeadersResponse.partitions:type_name -> quorate.v1.ElectLeadersResponse.Partition
+	151, // 94: quorate.v1.ElectLeadersRequest.partitions:type_name -> quorate.v1.ElectLeadersRequest.Partitions
+	216, // 95: quorate.v1.ElectLeadersRequest.context:type_name -> quorate.v1.RequestContext
+	152, // 96: quorate.v1.ElectLeadersResponse.partitions:type_name -> quorate.v1.ElectLeadersResponse.Partition
 	1,   // 97: quorate.v1.ListTopicsRequest.consistency:type_name -> quorate.v1.Consistency
-	215, // 98: quorate.v1.ListTopicsRequest.context:type_name -> quorate.v1.RequestContext
-	152, // 99: quorate.v1.ListTopicsResponse.topics:type_name -> quorate.v1.ListTopicsResponse.Topic
+	216, // 98: quorate.v1.ListTopicsRequest.context:type_name -> quorate.v1.RequestContext
+	153, // 99: quorate.v1.ListTopicsResponse.topics:type_name -> quorate.v1.ListTopicsResponse.Topic
 	33,  // 100: quorate.v1.ListTopicsResponse.read_from:type_name -> quorate.v1.ReadFrom
-	153, // 101: quorate.v1.DescribeTopicsRequest.topics:type_name -> quorate.v1.DescribeTopicsRequest.Selection
+	154, // 101: quorate.v1.DescribeTopicsRequest.topics:type_name -> quorate.v1.DescribeTopicsRequest.Selection
 	1,   // 102: quorate.v1.DescribeTopicsRequest.consistency:type_name -> quorate.v1.Consistency
-	215, // 103: quorate.v1.DescribeTopicsRequest.context:type_name -> quorate.v1.RequestContext
-	154, // 104: quorate.v1.DescribeTopicsResponse.topics:type_name -> quorate.v1.DescribeTopicsResponse.Topic
+	216, // 103: quorate.v1.DescribeTopicsRequest.context:type_name -> quorate.v1.RequestContext
+	155, // 104: quorate.v1.DescribeTopicsResponse.topics:type_name -> quorate.v1.DescribeTopicsResponse.Topic
 	33,  // 105: quorate.v1.DescribeTopicsResponse.read_from:type_name -> quorate.v1.ReadFrom
 	39,  // 106: quorate.v1.TopicDescription.partitions:type_name -> quorate.v1.PartitionDescription
 	22,  // 107: quorate.v1.TopicDescription.configs:type_name -> quorate.v1.TopicConfig
-	156, // 108: quorate.v1.DescribeBrokersRequest.brokers:type_name -> quorate.v1.DescribeBrokersRequest.Selection
+	157, // 108: quorate.v1.DescribeBrokersRequest.brokers:type_name -> quorate.v1.DescribeBrokersRequest.Selection
 	1,   // 109: quorate.v1.DescribeBrokersRequest.consistency:type_name -> quorate.v1.Consistency
-	215, // 110: quorate.v1.DescribeBrokersRequest.context:type_name -> quorate.v1.RequestContext
-	157, // 111: quorate.v1.DescribeBrokersResponse.brokers:type_name -> quorate.v1.DescribeBrokersResponse.Broker
+	216, // 110: quorate.v1.DescribeBrokersRequest.context:type_name -> quorate.v1.RequestContext
+	158, // 111: quorate.v1.DescribeBrokersResponse.brokers:type_name -> quorate.v1.DescribeBrokersResponse.Broker
 	33,  // 112: quorate.v1.DescribeBrokersResponse.read_from:type_name -> quorate.v1.ReadFrom
-	217, // 113: quorate.v1.BrokerDescription.listeners:type_name -> quorate.v1.BrokerEndpoint
-	218, // 114: quorate.v1.BrokerDescription.features:type_name -> quorate.v1.SupportedFeature
+	218, // 113: quorate.v1.BrokerDescription.listeners:type_name -> quorate.v1.BrokerEndpoint
+	219, // 114: quorate.v1.BrokerDescription.features:type_name -> quorate.v1.SupportedFeature
 	46,  // 115: quorate.v1.BrokerDescription.min_insync_replicas:type_name -> quorate.v1.BrokerMinInsyncReplicas
-	219, // 116: quorate.v1.BrokerDescription.demotion:type_name -> quorate.v1.Demotion
+	220, // 116: quorate.v1.BrokerDescription.demotion:type_name -> quorate.v1.Demotion
 	43,  // 117: quorate.v1.BrokerDescription.sickness:type_name -> quorate.v1.Sickness
 	44,  // 118: quorate.v1.BrokerDescription.disk_space:type_name -> quorate.v1.DiskSpace
-	2,   // 119: quorate.v1.Sickness.symptom:type_name -> quorate.v1.Symptom
-	3,   // 120: quorate.v1.Sickness.stage:type_name -> quorate.v1.SicknessStage
-	45,  // 121: quorate.v1.DiskSpace.directories:type_name -> quorate.v1.DirectorySpace
-	215, // 122: quorate.v1.UnregisterBrokerRequest.context:type_name -> quorate.v1.RequestContext
-	4,   // 123: quorate.v1.ConfigResource.type:type_name -> quorate.v1.ConfigResourceType
-	159, // 124: quorate.v1.AlterConfigsRequest.resources:type_name -> quorate.v1.AlterConfigsRequest.Resource
-	215, // 125: quorate.v1.AlterConfigsRequest.context:type_name -> quorate.v1.RequestContext
-	52,  // 126: quorate.v1.AlterConfigsResponse.resources:type_name -> quorate.v1.AlteredResource
-	49,  // 127: quorate.v1.AlteredResource.resource:type_name -> quorate.v1.ConfigResource
-	216, // 128: quorate.v1.AlteredResource.error:type_name -> quorate.v1.Error
-	161, // 129: quorate.v1.IncrementalAlterConfigsRequest.resources:type_name -> quorate.v1.IncrementalAlterConfigsRequest.Resource
-	215, // 130: quorate.v1.IncrementalAlterConfigsRequest.context:type_name -> quorate.v1.RequestContext
-	52,  // 131: quorate.v1.IncrementalAlterConfigsResponse.resources:type_name -> quorate.v1.AlteredResource
-	163, // 132: quorate.v1.DescribeConfigsRequest.resources:type_name -> quorate.v1.DescribeConfigsRequest.Resource
-	1,   // 133: quorate.v1.DescribeConfigsRequest.consistency:type_name -> quorate.v1.Consistency
-	215, // 134: quorate.v1.DescribeConfigsRequest.context:type_name -> quorate.v1.RequestContext
-	165, // 135: quorate.v1.DescribeConfigsResponse.resources:type_name -> quorate.v1.DescribeConfigsResponse.Resource
-	33,  // 136: quorate.v1.DescribeConfigsResponse.read_from:type_name -> quorate.v1.ReadFrom
-	4,   // 137: quorate.v1.ListConfigResourcesRequest.types:type_name -> quorate.v1.ConfigResourceType
-	1,   // 138: quorate.v1.ListConfigResourcesRequest.consistency:type_name -> quorate.v1.Consistency
-	215, // 139: quorate.v1.ListConfigResourcesRequest.context:type_name -> quorate.v1.RequestContext
-	49,  // 140: quorate.v1.ListConfigResourcesResponse.resources:type_name -> quorate.v1.ConfigResource
-	33,  // 141: quorate.v1.ListConfigResourcesResponse.read_from:type_name -> quorate.v1.ReadFrom
-	168, // 142: quorate.v1.AlterPartitionReassignmentsRequest.topics:type_name -> quorate.v1.AlterPartitionReassignmentsRequest.Topic
-	215, // 143: quorate.v1.AlterPartitionReassignmentsRequest.context:type_name -> quorate.v1.RequestContext
-	171, // 144: quorate.v1.AlterPartitionReassignmentsResponse.topics:type_name -> quorate.v1.AlterPartitionReassignmentsResponse.Topic
-	173, // 145: quorate.v1.ListPartitionReassignmentsRequest.topics:type_name -> quorate.v1.ListPartitionReassignmentsRequest.Selection
-	1,   // 146: quorate.v1.ListPartitionReassignmentsRequest.consistency:type_name -> quorate.v1.Consistency
-	215, // 147: quorate.v1.ListPartitionReassignmentsRequest.context:type_name -> quorate.v1.RequestContext
-	175, // 148: quorate.v1.ListPartitionReassignmentsResponse.topics:type_name -> quorate.v1.ListPartitionReassignmentsResponse.Topic
-	33,  // 149: quorate.v1.ListPartitionReassignmentsResponse.read_from:type_name -> quorate.v1.ReadFrom
-	8,   // 150: quorate.v1.Acl.resource_type:type_name -> quorate.v1.AclResourceType
-	9,   // 151: quorate.v1.Acl.pattern_type:type_name -> quorate.v1.AclPatternType
-	10,  // 152: quorate.v1.Acl.operation:type_name -> quorate.v1.AclOperation
-	11,  // 153: quorate.v1.Acl.permission_type:type_name -> quorate.v1.AclPermissionType
-	8,   // 154: quorate.v1.AclFilter.resource_type:type_name -> quorate.v1.AclResourceType
-	9,   // 155: quorate.v1.AclFilter.pattern_type:type_name -> quorate.v1.AclPatternType
-	10,  // 156: quorate.v1.AclFilter.operation:type_name -> quorate.v1.AclOperation
-	11,  // 157: quorate.v1.AclFilter.permission_type:type_name -> quorate.v1.AclPermissionType
-	63,  // 158: quorate.v1.CreateAclsRequest.acls:type_name -> quorate.v1.Acl
-	215, // 159: quorate.v1.CreateAclsRequest.context:type_name -> quorate.v1.RequestContext
-	177, // 160: quorate.v1.CreateAclsResponse.results:type_name -> quorate.v1.CreateAclsResponse.Result
-	64,  // 161: quorate.v1.DeleteAclsRequest.filters:type_name -> quorate.v1.AclFilter
-	215, // 162: quorate.v1.DeleteAclsRequest.context:type_name -> quorate.v1.RequestContext
-	178, // 163: quorate.v1.DeleteAclsResponse.results:type_name -> quorate.v1.DeleteAclsResponse.Result
-	64,  // 164: quorate.v1.DescribeAclsRequest.filter:type_name -> quorate.v1.AclFilter
-	1,   // 165: quorate.v1.DescribeAclsRequest.consistency:type_name -> quorate.v1.Consistency
-	215, // 166: quorate.v1.DescribeAclsRequest.context:type_name -> quorate.v1.RequestContext
-	63,  // 167: quorate.v1.DescribeAclsResponse.acls:type_name -> quorate.v1.Acl
-	33,  // 168: quorate.v1.DescribeAclsResponse.read_from:type_name -> quorate.v1.ReadFrom
-	220, // 169: quorate.v1.StartMoveJobRequest.type:type_name -> quorate.v1.MoveJobType
-	71,  // 170: quorate.v1.StartMoveJobRequest.moves:type_name -> quorate.v1.PartitionMove
-	215, // 171: quorate.v1.StartMoveJobRequest.context:type_name -> quorate.v1.RequestContext
-	215, // 172: quorate.v1.CancelMoveJobRequest.context:type_name -> quorate.v1.RequestContext
-	215, // 173: quorate.v1.ThrottleMoveJobRequest.context:type_name -> quorate.v1.RequestContext
-	215, // 174: quorate.v1.RecommissionBrokerRequest.context:type_name -> quorate.v1.RequestContext
-	1,   // 175: quorate.v1.DescribeMoveJobsRequest.consistency:type_name -> quorate.v1.Consistency
-	215, // 176: quorate.v1.DescribeMoveJobsRequest.context:type_name -> quorate.v1.RequestContext
-	83,  // 177: quorate.v1.DescribeMoveJobsResponse.jobs:type_name -> quorate.v1.MoveJobDescription
-	33,  // 178: quorate.v1.DescribeMoveJobsResponse.read_from:type_name -> quorate.v1.ReadFrom
-	82,  // 179: quorate.v1.DescribeMoveJobsResponse.healing:type_name -> quorate.v1.HealingStatus
-	220, // 180: quorate.v1.MoveJobDescription.type:type_name -> quorate.v1.MoveJobType
-	221, // 181: quorate.v1.MoveJobDescription.state:type_name -> quorate.v1.MoveJobState
-	222, // 182: quorate.v1.MoveJobDescription.problems:type_name -> quorate.v1.MoveProblem
-	71,  // 183: quorate.v1.MoveJobDescription.moves_in_progress:type_name -> quorate.v1.PartitionMove
-	215, // 184: quorate.v1.DemoteBrokersRequest.context:type_name -> quorate.v1.RequestContext
-	215, // 185: quorate.v1.PromoteBrokersRequest.context:type_name -> quorate.v1.RequestContext
-	89,  // 186: quorate.v1.ReportNodeRequest.disks:type_name -> quorate.v1.DiskSighting
-	90,  // 187: quorate.v1.ReportNodeRequest.brokers:type_name -> quorate.v1.BrokerSighting
-	215, // 188: quorate.v1.ReportNodeRequest.context:type_name -> quorate.v1.RequestContext
-	12,  // 189: quorate.v1.DiskSighting.operation:type_name -> quorate.v1.DiskOperation
-	179, // 190: quorate.v1.ReportNodeResponse.watched:type_name -> quorate.v1.ReportNodeResponse.WatchedBroker
-	180, // 191: quorate.v1.ReportNodeResponse.end:type_name -> quorate.v1.ReportNodeResponse.EndOrder
-	1,   // 192: quorate.v1.DescribeLeadershipsRequest.consistency:type_name -> quorate.v1.Consistency
-	215, // 193: quorate.v1.DescribeLeadershipsRequest.context:type_name -> quorate.v1.RequestContext
-	181, // 194: quorate.v1.DescribeLeadershipsResponse.topics:type_name -> quorate.v1.DescribeLeadershipsResponse.Topic
-	33,  // 195: quorate.v1.DescribeLeadershipsResponse.read_from:type_name -> quorate.v1.ReadFrom
-	1,   // 196: quorate.v1.DescribeStopImpactRequest.consistency:type_name -> quorate.v1.Consistency
-	182, // 197: quorate.v1.DescribeStopImpactRequest.silent_broker_ids:type_name -> quorate.v1.DescribeStopImpactRequest.Brokers
-	215, // 198: quorate.v1.DescribeStopImpactRequest.context:type_name -> quorate.v1.RequestContext
-	184, // 199: quorate.v1.DescribeStopImpactResponse.topics:type_name -> quorate.v1.DescribeStopImpactResponse.Topic
-	33,  // 200: quorate.v1.DescribeStopImpactResponse.read_from:type_name -> quorate.v1.ReadFrom
-	183, // 201: quorate.v1.DescribeStopImpactResponse.lasting_offline:type_name -> quorate.v1.DescribeStopImpactResponse.Lasting
-	183, // 202: quorate.v1.DescribeStopImpactResponse.lasting_under_min_isr:type_name -> quorate.v1.DescribeStopImpactResponse.Lasting
-	186, // 203: quorate.v1.ExplainRequest.partitions:type_name -> quorate.v1.ExplainRequest.Partition
-	1,   // 204: quorate.v1.ExplainRequest.consistency:type_name -> quorate.v1.Consistency
-	215, // 205: quorate.v1.ExplainRequest.context:type_name -> quorate.v1.RequestContext
-	187, // 206: quorate.v1.ExplainResponse.brokers:type_name -> quorate.v1.ExplainResponse.Broker
-	188, // 207: quorate.v1.ExplainResponse.partitions:type_name -> quorate.v1.ExplainResponse.Partition
-	33,  // 208: quorate.v1.ExplainResponse.read_from:type_name -> quorate.v1.ReadFrom
-	189, // 209: quorate.v1.PartitionExplanation.replicas:type_name -> quorate.v1.PartitionExplanation.Replica
-	191, // 210: quorate.v1.PartitionExplanation.preferred_election:type_name -> quorate.v1.PartitionExplanation.Forecast
-	191, // 211: quorate.v1.PartitionExplanation.unclean_election:type_name -> quorate.v1.PartitionExplanation.Forecast
-	192, // 212: quorate.v1.AlterClientQuotasRequest.entries:type_name -> quorate.v1.AlterClientQuotasRequest.Entry
-	215, // 213: quorate.v1.AlterClientQuotasRequest.context:type_name -> quorate.v1.RequestContext
-	194, // 214: quorate.v1.AlterClientQuotasResponse.results:type_name -> quorate.v1.AlterClientQuotasResponse.Result
-	195, // 215: quorate.v1.DescribeClientQuotasRequest.parts:type_name -> quorate.v1.DescribeClientQuotasRequest.Part
-	1,   // 216: quorate.v1.DescribeClientQuotasRequest.consistency:type_name -> quorate.v1.Consistency
-	215, // 217: quorate.v1.DescribeClientQuotasRequest.context:type_name -> quorate.v1.RequestContext
-	196, // 218: quorate.v1.DescribeClientQuotasResponse.entries:type_name -> quorate.v1.DescribeClientQuotasResponse.Entry
-	33,  // 219: quorate.v1.DescribeClientQuotasResponse.read_from:type_name -> quorate.v1.ReadFrom
-	198, // 220: quorate.v1.AlterUserScramCredentialsRequest.deletions:type_name -> quorate.v1.AlterUserScramCredentialsRequest.Deletion
-	199, // 221: quorate.v1.AlterUserScramCredentialsRequest.upsertions:type_name -> quorate.v1.AlterUserScramCredentialsRequest.Upsertion
-	215, // 222: quorate.v1.AlterUserScramCredentialsRequest.context:type_name -> quorate.v1.RequestContext
-	200, // 223: quorate.v1.AlterUserScramCredentialsResponse.results:type_name -> quorate.v1.AlterUserScramCredentialsResponse.Result
-	201, // 224: quorate.v1.DescribeUserScramCredentialsRequest.selection:type_name -> quorate.v1.DescribeUserScramCredentialsRequest.Selection
-	1,   // 225: quorate.v1.DescribeUserScramCredentialsRequest.consistency:type_name -> quorate.v1.Consistency
-	215, // 226: quorate.v1.DescribeUserScramCredentialsRequest.context:type_name -> quorate.v1.RequestContext
-	202, // 227: quorate.v1.DescribeUserScramCredentialsResponse.users:type_name -> quorate.v1.DescribeUserScramCredentialsResponse.User
-	33,  // 228: quorate.v1.DescribeUserScramCredentialsResponse.read_from:type_name -> quorate.v1.ReadFrom
-	215, // 229: quorate.v1.CreateDelegationTokenRequest.context:type_name -> quorate.v1.RequestContext
-	109, // 230: quorate.v1.CreateDelegationTokenResponse.token:type_name -> quorate.v1.DelegationToken
-	112, // 231: quorate.v1.RenewDelegationTokenRequest.token:type_name -> quorate.v1.TokenSelector
-	215, // 232: quorate.v1.RenewDelegationTokenRequest.context:type_name -> quorate.v1.RequestContext
-	216, // 233: quorate.v1.RenewDelegationTokenResponse.error:type_name -> quorate.v1.Error
-	112, // 234: quorate.v1.ExpireDelegationTokenRequest.token:type_name -> quorate.v1.TokenSelector
-	215, // 235: quorate.v1.ExpireDelegationTokenRequest.context:type_name -> quorate.v1.RequestContext
-	216, // 236: quorate.v1.ExpireDelegationTokenResponse.error:type_name -> quorate.v1.Error
-	204, // 237: quorate.v1.DescribeDelegationTokenRequest.selection:type_name -> quorate.v1.DescribeDelegationTokenRequest.Selection
-	1,   // 238: quorate.v1.DescribeDelegationTokenRequest.consistency:type_name -> quorate.v1.Consistency
-	215, // 239: quorate.v1.DescribeDelegationTokenRequest.context:type_name -> quorate.v1.RequestContext
-	109, // 240: quorate.v1.DescribeDelegationTokenResponse.tokens:type_name -> quorate.v1.DelegationToken
-	33,  // 241: quorate.v1.DescribeDelegationTokenResponse.read_from:type_name -> quorate.v1.ReadFrom
-	205, // 242: quorate.v1.UpdateFeaturesRequest.updates:type_name -> quorate.v1.UpdateFeaturesRequest.Update
-	215, // 243: quorate.v1.UpdateFeaturesRequest.context:type_name -> quorate.v1.RequestContext
-	1,   // 244: quorate.v1.DescribeFeaturesRequest.consistency:type_name -> quorate.v1.Consistency
-	215, // 245: quorate.v1.DescribeFeaturesRequest.context:type_name -> quorate.v1.RequestContext
-	206, // 246: quorate.v1.DescribeFeaturesResponse.features:type_name -> quorate.v1.DescribeFeaturesResponse.Feature
-	33,  // 247: quorate.v1.DescribeFeaturesResponse.read_from:type_name -> quorate.v1.ReadFrom
-	1,   // 248: quorate.v1.DescribeQuorumRequest.consistency:type_name -> quorate.v1.Consistency
-	215, // 249: quorate.v1.DescribeQuorumRequest.context:type_name -> quorate.v1.RequestContext
-	207, // 250: quorate.v1.DescribeQuorumResponse.voters:type_name -> quorate.v1.DescribeQuorumResponse.Replica
-	207, // 251: quorate.v1.DescribeQuorumResponse.observers:type_name -> quorate.v1.DescribeQuorumResponse.Replica
-	125, // 252: quorate.v1.DescribeQuorumResponse.state_alarm:type_name -> quorate.v1.StateAlarm
-	208, // 253: quorate.v1.StateAlarm.groups:type_name -> quorate.v1.StateAlarm.Group
-	210, // 254: quorate.v1.ChangeVotersRequest.add:type_name -> quorate.v1.ChangeVotersRequest.Add
-	211, // 255: quorate.v1.ChangeVotersRequest.remove:type_name -> quorate.v1.ChangeVotersRequest.Remove
-	215, // 256: quorate.v1.ChangeVotersRequest.context:type_name -> quorate.v1.RequestContext
-	215, // 257: quorate.v1.TransferLeadershipRequest.context:type_name -> quorate.v1.RequestContext
-	215, // 258: quorate.v1.DescribeClusterRequest.context:type_name -> quorate.v1.RequestContext
-	223, // 259: quorate.v1.DescribeClusterResponse.leader:type_name -> quorate.v1.LeaderAddress
-	212, // 260: quorate.v1.DescribeClusterResponse.bounds:type_name -> quorate.v1.DescribeClusterResponse.Bound
-	215, // 261: quorate.v1.DescribeElectionHistoryRequest.context:type_name -> quorate.v1.RequestContext
-	213, // 262: quorate.v1.DescribeElectionHistoryResponse.changes:type_name -> quorate.v1.DescribeElectionHistoryResponse.Change
-	215, // 263: quorate.v1.DescribeAuditLogRequest.context:type_name -> quorate.v1.RequestContext
-	214, // 264: quorate.v1.DescribeAuditLogResponse.entries:type_name -> quorate.v1.DescribeAuditLogResponse.Entry
-	215, // 265: quorate.v1.PrepareHandBackRequest.context:type_name -> quorate.v1.RequestContext
-	16,  // 266: quorate.v1.PrepareHandBackResponse.step:type_name -> quorate.v1.HandBackStep
-	215, // 267: quorate.v1.CheckHealthRequest.context:type_name -> quorate.v1.RequestContext
-	139, // 268: quorate.v1.CheckHealthResponse.failed_directories:type_name -> quorate.v1.FailedDirectory
-	142, // 269: quorate.v1.NewTopic.Assignment.partitions:type_name -> quorate.v1.NewTopic.PartitionReplicas
-	144, // 270: quorate.v1.CreateTopicsResponse.Topic.created:type_name -> quorate.v1.CreateTopicsResponse.Created
-	216, // 271: quorate.v1.CreateTopicsResponse.Topic.error:type_name -> quorate.v1.Error
-	216, // 272: quorate.v1.DeleteTopicsResponse.Topic.error:type_name -> quorate.v1.Error
-	147, // 273: quorate.v1.CreatePartitionsRequest.Topic.assignment:type_name -> quorate.v1.CreatePartitionsRequest.Assignment
-	148, // 274: quorate.v1.CreatePartitionsRequest.Assignment.partitions:type_name -> quorate.v1.CreatePartitionsRequest.Replicas
-	216, // 275: quorate.v1.CreatePartitionsResponse.Topic.error:type_name -> quorate.v1.Error
-	30,  // 276: quorate.v1.ElectLeadersRequest.Partitions.partitions:type_name -> quorate.v1.TopicPartition
-	216, // 277: quorate.v1.ElectLeadersResponse.Partition.error:type_name -> quorate.v1.Error
-	25,  // 278: quorate.v1.DescribeTopicsRequest.Selection.topics:type_name -> quorate.v1.TopicSelector
-	38,  // 279: quorate.v1.DescribeTopicsResponse.Topic.description:type_name -> quorate.v1.TopicDescription
-	155, // 280: quorate.v1.DescribeTopicsResponse.Topic.refused:type_name -> quorate.v1.DescribeTopicsResponse.Refused
-	25,  // 281: quorate.v1.DescribeTopicsResponse.Refused.topic:type_name -> quorate.v1.TopicSelector
-	216, // 282: quorate.v1.DescribeTopicsResponse.Refused.error:type_name -> quorate.v1.Error
-	42,  // 283: quorate.v1.DescribeBrokersResponse.Broker.description:type_name -> quorate.v1.BrokerDescription
-	158, // 284: quorate.v1.DescribeBrokersResponse.Broker.refused:type_name -> quorate.v1.DescribeBrokersResponse.Refused
-	216, // 285: quorate.v1.DescribeBrokersResponse.Refused.error:type_name -> quorate.v1.Error
-	49,  // 286: quorate.v1.AlterConfigsRequest.Resource.resource:type_name -> quorate.v1.ConfigResource
-	160, // 287: quorate.v1.AlterConfigsRequest.Resource.configs:type_name -> quorate.v1.AlterConfigsRequest.Config
-	49,  // 288: quorate.v1.IncrementalAlterConfigsRequest.Resource.resource:type_name -> quorate.v1.ConfigResource
-	162, // 289: quorate.v1.IncrementalAlterConfigsRequest.Resource.changes:type_name -> quorate.v1.IncrementalAlterConfigsRequest.Change
-	5,   // 290: quorate.v1.IncrementalAlterConfigsRequest.Change.operation:type_name -> quorate.v1.ConfigOperation
-	49,  // 291: quorate.v1.DescribeConfigsRequest.Resource.resource:type_name -> quorate.v1.ConfigResource
-	164, // 292: quorate.v1.DescribeConfigsRequest.Resource.names:type_name -> quorate.v1.DescribeConfigsRequest.Names
-	49,  // 293: quorate.v1.DescribeConfigsResponse.Resource.resource:type_name -> quorate.v1.ConfigResource
-	166, // 294: quorate.v1.DescribeConfigsResponse.Resource.configs:type_name -> quorate.v1.DescribeConfigsResponse.Config
-	216, // 295: quorate.v1.DescribeConfigsResponse.Resource.error:type_name -> quorate.v1.Error
-	7,   // 296: quorate.v1.DescribeConfigsResponse.Config.type:type_name -> quorate.v1.ConfigType
-	167, // 297: quorate.v1.DescribeConfigsResponse.Config.synonyms:type_name -> quorate.v1.DescribeConfigsResponse.Synonym
-	6,   // 298: quorate.v1.DescribeConfigsResponse.Synonym.source:type_name -> quorate.v1.ConfigSource
-	169, // 299: quorate.v1.AlterPartitionReassignmentsRequest.Topic.partitions:type_name -> quorate.v1.AlterPartitionReassignmentsRequest.Partition
-	170, // 300: quorate.v1.AlterPartitionReassignmentsRequest.Partition.target:type_name -> quorate.v1.AlterPartitionReassignmentsRequest.Replicas
-	172, // 301: quorate.v1.AlterPartitionReassignmentsResponse.Topic.partitions:type_name -> quorate.v1.AlterPartitionReassignmentsResponse.Partition
-	216, // 302: quorate.v1.AlterPartitionReassignmentsResponse.Partition.error:type_name -> quorate.v1.Error
-	174, // 303: quorate.v1.ListPartitionReassignmentsRequest.Selection.topics:type_name -> quorate.v1.ListPartitionReassignmentsRequest.Topic
-	176, // 304: quorate.v1.ListPartitionReassignmentsResponse.Topic.partitions:type_name -> quorate.v1.ListPartitionReassignmentsResponse.Partition
-	216, // 305: quorate.v1.CreateAclsResponse.Result.error:type_name -> quorate.v1.Error
-	63,  // 306: quorate.v1.DeleteAclsResponse.Result.acls:type_name -> quorate.v1.Acl
-	217, // 307: quorate.v1.ReportNodeResponse.WatchedBroker.listeners:type_name -> quorate.v1.BrokerEndpoint
-	13,  // 308: quorate.v1.DescribeLeadershipsResponse.Topic.cause:type_name -> quorate.v1.KeptCause
-	185, // 309: quorate.v1.DescribeStopImpactResponse.Topic.offline:type_name -> quorate.v1.DescribeStopImpactResponse.Partitions
-	185, // 310: quorate.v1.DescribeStopImpactResponse.Topic.under_min_isr:type_name -> quorate.v1.DescribeStopImpactResponse.Partitions
-	98,  // 311: quorate.v1.ExplainResponse.Broker.explanation:type_name -> quorate.v1.BrokerExplanation
-	216, // 312: quorate.v1.ExplainResponse.Broker.error:type_name -> quorate.v1.Error
-	99,  // 313: quorate.v1.ExplainResponse.Partition.explanation:type_name -> quorate.v1.PartitionExplanation
-	216, // 314: quorate.v1.ExplainResponse.Partition.error:type_name -> quorate.v1.Error
-	190, // 315: quorate.v1.PartitionExplanation.Replica.log_end:type_name -> quorate.v1.PartitionExplanation.LogEnd
-	100, // 316: quorate.v1.AlterClientQuotasRequest.Entry.entity:type_name -> quorate.v1.QuotaEntityPart
-	193, // 317: quorate.v1.AlterClientQuotasRequest.Entry.changes:type_name -> quorate.v1.AlterClientQuotasRequest.Change
-	216, // 318: quorate.v1.AlterClientQuotasResponse.Result.error:type_name -> quorate.v1.Error
-	14,  // 319: quorate.v1.DescribeClientQuotasRequest.Part.match:type_name -> quorate.v1.QuotaMatch
-	100, // 320: quorate.v1.DescribeClientQuotasResponse.Entry.entity:type_name -> quorate.v1.QuotaEntityPart
-	197, // 321: quorate.v1.DescribeClientQuotasResponse.Entry.values:type_name -> quorate.v1.DescribeClientQuotasResponse.Value
-	216, // 322: quorate.v1.AlterUserScramCredentialsResponse.Result.error:type_name -> quorate.v1.Error
-	203, // 323: quorate.v1.DescribeUserScramCredentialsResponse.User.credentials:type_name -> quorate.v1.DescribeUserScramCredentialsResponse.Credential
-	216, // 324: quorate.v1.DescribeUserScramCredentialsResponse.User.error:type_name -> quorate.v1.Error
-	15,  // 325: quorate.v1.UpdateFeaturesRequest.Update.upgrade_type:type_name -> quorate.v1.FeatureUpgradeType
-	224, // 326: quorate.v1.DescribeQuorumResponse.Replica.endpoints:type_name -> quorate.v1.NodeEndpoint
-	209, // 327: quorate.v1.StateAlarm.Group.members:type_name -> quorate.v1.StateAlarm.Member
-	224, // 328: quorate.v1.ChangeVotersRequest.Add.endpoints:type_name -> quorate.v1.NodeEndpoint
-	23,  // 329: quorate.v1.AdminService.CreateTopics:input_type -> quorate.v1.CreateTopicsRequest
-	26,  // 330: quorate.v1.AdminService.DeleteTopics:input_type -> quorate.v1.DeleteTopicsRequest
-	34,  // 331: quorate.v1.AdminService.ListTopics:input_type -> quorate.v1.ListTopicsRequest
-	36,  // 332: quorate.v1.AdminService.DescribeTopics:input_type -> quorate.v1.DescribeTopicsRequest
-	28,  // 333: quorate.v1.AdminService.CreatePartitions:input_type -> quorate.v1.CreatePartitionsRequest
-	31,  // 334: quorate.v1.AdminService.ElectLeaders:input_type -> quorate.v1.ElectLeadersRequest
-	40,  // 335: quorate.v1.AdminService.DescribeBrokers:input_type -> quorate.v1.DescribeBrokersRequest
-	47,  // 336: quorate.v1.AdminService.UnregisterBroker:input_type -> quorate.v1.UnregisterBrokerRequest
-	50,  // 337: quorate.v1.AdminService.AlterConfigs:input_type -> quorate.v1.AlterConfigsRequest
-	53,  // 338: quorate.v1.AdminService.IncrementalAlterConfigs:input_type -> quorate.v1.IncrementalAlterConfigsRequest
-	55,  // 339: quorate.v1.AdminService.DescribeConfigs:input_type -> quorate.v1.DescribeConfigsRequest
-	57,  // 340: quorate.v1.AdminService.ListConfigResources:input_type -> quorate.v1.ListConfigResourcesRequest
-	59,  // 341: quorate.v1.AdminService.AlterPartitionReassignments:input_type -> quorate.v1.AlterPartitionReassignmentsRequest
-	61,  // 342: quorate.v1.AdminService.ListPartitionReassignments:input_type -> quorate.v1.ListPartitionReassignmentsRequest
-	65,  // 343: quorate.v1.AdminService.CreateAcls:input_type -> quorate.v1.CreateAclsRequest
-	67,  // 344: quorate.v1.AdminService.DeleteAcls:input_type -> quorate.v1.DeleteAclsRequest
-	69,  // 345: quorate.v1.AdminService.DescribeAcls:input_type -> quorate.v1.DescribeAclsRequest
-	101, // 346: quorate.v1.AdminService.AlterClientQuotas:input_type -> quorate.v1.AlterClientQuotasRequest
-	103, // 347: quorate.v1.AdminService.DescribeClientQuotas:input_type -> quorate.v1.DescribeClientQuotasRequest
-	105, // 348: quorate.v1.AdminService.AlterUserScramCredentials:input_type -> quorate.v1.AlterUserScramCredentialsRequest
-	107, // 349: quorate.v1.AdminService.DescribeUserScramCredentials:input_type -> quorate.v1.DescribeUserScramCredentialsRequest
-	110, // 350: quorate.v1.AdminService.CreateDelegationToken:input_type -> quorate.v1.CreateDelegationTokenRequest
-	113, // 351: quorate.v1.AdminService.RenewDelegationToken:input_type -> quorate.v1.RenewDelegationTokenRequest
-	115, // 352: quorate.v1.AdminService.ExpireDelegationToken:input_type -> quorate.v1.ExpireDelegationTokenRequest
-	117, // 353: quorate.v1.AdminService.DescribeDelegationToken:input_type -> quorate.v1.DescribeDelegationTokenRequest
-	96,  // 354: quorate.v1.AdminService.Explain:input_type -> quorate.v1.ExplainRequest
-	94,  // 355: quorate.v1.AdminService.DescribeStopImpact:input_type -> quorate.v1.DescribeStopImpactRequest
-	72,  // 356: quorate.v1.AdminService.StartMoveJob:input_type -> quorate.v1.StartMoveJobRequest
-	74,  // 357: quorate.v1.AdminService.CancelMoveJob:input_type -> quorate.v1.CancelMoveJobRequest
-	78,  // 358: quorate.v1.AdminService.RecommissionBroker:input_type -> quorate.v1.RecommissionBrokerRequest
-	80,  // 359: quorate.v1.AdminService.DescribeMoveJobs:input_type -> quorate.v1.DescribeMoveJobsRequest
-	121, // 360: quorate.v1.AdminService.DescribeFeatures:input_type -> quorate.v1.DescribeFeaturesRequest
-	119, // 361: quorate.v1.AdminService.UpdateFeatures:input_type -> quorate.v1.UpdateFeaturesRequest
-	123, // 362: quorate.v1.AdminService.DescribeQuorum:input_type -> quorate.v1.DescribeQuorumRequest
-	126, // 363: quorate.v1.AdminService.ChangeVoters:input_type -> quorate.v1.ChangeVotersRequest
-	128, // 364: quorate.v1.AdminService.TransferLeadership:input_type -> quorate.v1.TransferLeadershipRequest
-	130, // 365: quorate.v1.AdminService.DescribeCluster:input_type -> quorate.v1.DescribeClusterRequest
-	132, // 366: quorate.v1.AdminService.DescribeElectionHistory:input_type -> quorate.v1.DescribeElectionHistoryRequest
-	134, // 367: quorate.v1.AdminService.DescribeAuditLog:input_type -> quorate.v1.DescribeAuditLogRequest
-	136, // 368: quorate.v1.AdminService.PrepareHandBack:input_type -> quorate.v1.PrepareHandBackRequest
-	138, // 369: quorate.v1.AdminService.CheckHealth:input_type -> quorate.v1.CheckHealthRequest
-	84,  // 370: quorate.v1.AdminService.DemoteBrokers:input_type -> quorate.v1.DemoteBrokersRequest
-	86,  // 371: quorate.v1.AdminService.PromoteBrokers:input_type -> quorate.v1.PromoteBrokersRequest
-	92,  // 372: quorate.v1.AdminService.DescribeLeaderships:input_type -> quorate.v1.DescribeLeadershipsRequest
-	88,  // 373: quorate.v1.AdminService.ReportNode:input_type -> quorate.v1.ReportNodeRequest
-	76,  // 374: quorate.v1.AdminService.ThrottleMoveJob:input_type -> quorate.v1.ThrottleMoveJobRequest
-	17,  // 375: quorate.v1.AdminService.Commands:input_type -> quorate.v1.CommandsRequest
-	24,  // 376: quorate.v1.AdminService.CreateTopics:output_type -> quorate.v1.CreateTopicsResponse
-	27,  // 377: quorate.v1.AdminService.DeleteTopics:output_type -> quorate.v1.DeleteTopicsResponse
-	35,  // 378: quorate.v1.AdminService.ListTopics:output_type -> quorate.v1.ListTopicsResponse
-	37,  // 379: quorate.v1.AdminService.DescribeTopics:output_type -> quorate.v1.DescribeTopicsResponse
-	29,  // 380: quorate.v1.AdminService.CreatePartitions:output_type -> quorate.v1.CreatePartitionsResponse
-	32,  // 381: quorate.v1.AdminService.ElectLeaders:output_type -> quorate.v1.ElectLeadersResponse
-	41,  // 382: quorate.v1.AdminService.DescribeBrokers:output_type -> quorate.v1.DescribeBrokersResponse
-	48,  // 383: quorate.v1.AdminService.UnregisterBroker:output_type -> quorate.v1.UnregisterBrokerResponse
-	51,  // 384: quorate.v1.AdminService.AlterConfigs:output_type -> quorate.v1.AlterConfigsResponse
-	54,  // 385: quorate.v1.AdminService.IncrementalAlterConfigs:output_type -> quorate.v1.IncrementalAlterConfigsResponse
-	56,  // 386: quorate.v1.AdminService.DescribeConfigs:output_type -> quorate.v1.DescribeConfigsResponse
-	58,  // 387: quorate.v1.AdminService.ListConfigResources:output_type -> quorate.v1.ListConfigResourcesResponse
-	60,  // 388: quorate.v1.AdminService.AlterPartitionReassignments:output_type -> quorate.v1.AlterPartitionReassignmentsResponse
-	62,  // 389: quorate.v1.AdminService.ListPartitionReassignments:output_type -> quorate.v1.ListPartitionReassignmentsResponse
-	66,  // 390: quorate.v1.AdminService.CreateAcls:output_type -> quorate.v1.CreateAclsResponse
-	68,  // 391: quorate.v1.AdminService.DeleteAcls:output_type -> quorate.v1.DeleteAclsResponse
-	70,  // 392: quorate.v1.AdminService.DescribeAcls:output_type -> quorate.v1.DescribeAclsResponse
-	102, // 393: quorate.v1.AdminService.AlterClientQuotas:output_type -> quorate.v1.AlterClientQuotasResponse
-	104, // 394: quorate.v1.AdminService.DescribeClientQuotas:output_type -> quorate.v1.DescribeClientQuotasResponse
-	106, // 395: quorate.v1.AdminService.AlterUserScramCredentials:output_type -> quorate.v1.AlterUserScramCredentialsResponse
-	108, // 396: quorate.v1.AdminService.DescribeUserScramCredentials:output_type -> quorate.v1.DescribeUserScramCredentialsResponse
-	111, // 397: quorate.v1.AdminService.CreateDelegationToken:output_type -> quorate.v1.CreateDelegationTokenResponse
-	114, // 398: quorate.v1.AdminService.RenewDelegationToken:output_type -> quorate.v1.RenewDelegationTokenResponse
-	116, // 399: quorate.v1.AdminService.ExpireDelegationToken:output_type -> quorate.v1.ExpireDelegationTokenResponse
-	118, // 400: quorate.v1.AdminService.DescribeDelegationToken:output_type -> quorate.v1.DescribeDelegationTokenResponse
-	97,  // 401: quorate.v1.AdminService.Explain:output_type -> quorate.v1.ExplainResponse
-	95,  // 402: quorate.v1.AdminService.DescribeStopImpact:output_type -> quorate.v1.DescribeStopImpactResponse
-	73,  // 403: quorate.v1.AdminService.StartMoveJob:output_type -> quorate.v1.StartMoveJobResponse
-	75,  // 404: quorate.v1.AdminService.CancelMoveJob:output_type -> quorate.v1.CancelMoveJobResponse
-	79,  // 405: quorate.v1.AdminService.RecommissionBroker:output_type -> quorate.v1.RecommissionBrokerResponse
-	81,  // 406: quorate.v1.AdminService.DescribeMoveJobs:output_type -> quorate.v1.DescribeMoveJobsResponse
-	122, // 407: quorate.v1.AdminService.DescribeFeatures:output_type -> quorate.v1.DescribeFeaturesResponse
-	120, // 408: quorate.v1.AdminService.UpdateFeatures:output_type -> quorate.v1.UpdateFeaturesResponse
-	124, // 409: quorate.v1.AdminService.DescribeQuorum:output_type -> quorate.v1.DescribeQuorumResponse
-	127, // 410: quorate.v1.AdminService.ChangeVoters:output_type -> quorate.v1.ChangeVotersResponse
-	129, // 411: quorate.v1.AdminService.TransferLeadership:output_type -> quorate.v1.TransferLeadershipResponse
-	131, // 412: quorate.v1.AdminService.DescribeCluster:output_type -> quorate.v1.DescribeClusterResponse
-	133, // 413: quorate.v1.AdminService.DescribeElectionHistory:output_type -> quorate.v1.DescribeElectionHistoryResponse
-	135, // 414: quorate.v1.AdminService.DescribeAuditLog:output_type -> quorate.v1.DescribeAuditLogResponse
-	137, // 415: quorate.v1.AdminService.PrepareHandBack:output_type -> quorate.v1.PrepareHandBackResponse
-	140, // 416: quorate.v1.AdminService.CheckHealth:output_type -> quorate.v1.CheckHealthResponse
-	85,  // 417: quorate.v1.AdminService.DemoteBrokers:output_type -> quorate.v1.DemoteBrokersResponse
-	87,  // 418: quorate.v1.AdminService.PromoteBrokers:output_type -> quorate.v1.PromoteBrokersResponse
-	93,  // 419: quorate.v1.AdminService.DescribeLeaderships:output_type -> quorate.v1.DescribeLeadershipsResponse
-	91,  // 420: quorate.v1.AdminService.ReportNode:output_type -> quorate.v1.ReportNodeResponse
-	77,  // 421: quorate.v1.AdminService.ThrottleMoveJob:output_type -> quorate.v1.ThrottleMoveJobResponse
-	19,  // 422: quorate.v1.AdminService.Commands:output_type -> quorate.v1.CommandsResponse
-	376, // [376:423] is the sub-list for method output_type
-	329, // [329:376] is the sub-list for method input_type
-	329, // [329:329] is the sub-list for extension type_name
-	329, // [329:329] is the sub-list for extension extendee
-	0,   // [0:329] is the sub-list for field type_name
+	89,  // 119: quorate.v1.BrokerDescription.stray_partitions:type_name -> quorate.v1.StrayPartitions
+	2,   // 120: quorate.v1.Sickness.symptom:type_name -> quorate.v1.Symptom
+	3,   // 121: quorate.v1.Sickness.stage:type_name -> quorate.v1.SicknessStage
+	45,  // 122: quorate.v1.DiskSpace.directories:type_name -> quorate.v1.DirectorySpace
+	216, // 123: quorate.v1.UnregisterBrokerRequest.context:type_name -> quorate.v1.RequestContext
+	4,   // 124: quorate.v1.ConfigResource.type:type_name -> quorate.v1.ConfigResourceType
+	160, // 125: quorate.v1.AlterConfigsRequest.resources:type_name -> quorate.v1.AlterConfigsRequest.Resource
+	216, // 126: quorate.v1.AlterConfigsRequest.context:type_name -> quorate.v1.RequestContext
+	52,  // 127: quorate.v1.AlterConfigsResponse.resources:type_name -> quorate.v1.AlteredResource
+	49,  // 128: quorate.v1.AlteredResource.resource:type_name -> quorate.v1.ConfigResource
+	217, // 129: quorate.v1.AlteredResource.error:type_name -> quorate.v1.Error
+	162, // 130: quorate.v1.IncrementalAlterConfigsRequest.resources:type_name -> quorate.v1.IncrementalAlterConfigsRequest.Resource
+	216, // 131: quorate.v1.IncrementalAlterConfigsRequest.context:type_name -> quorate.v1.RequestContext
+	52,  // 132: quorate.v1.IncrementalAlterConfigsResponse.resources:type_name -> quorate.v1.AlteredResource
+	164, // 133: quorate.v1.DescribeConfigsRequest.resources:type_name -> quorate.v1.DescribeConfigsRequest.Resource
+	1,   // 134: quorate.v1.DescribeConfigsRequest.consistency:type_name -> quorate.v1.Consistency
+	216, // 135: quorate.v1.DescribeConfigsRequest.context:type_name -> quorate.v1.RequestContext
+	166, // 136: quorate.v1.DescribeConfigsResponse.resources:type_name -> quorate.v1.DescribeConfigsResponse.Resource
+	33,  // 137: quorate.v1.DescribeConfigsResponse.read_from:type_name -> quorate.v1.ReadFrom
+	4,   // 138: quorate.v1.ListConfigResourcesRequest.types:type_name -> quorate.v1.ConfigResourceType
+	1,   // 139: quorate.v1.ListConfigResourcesRequest.consistency:type_name -> quorate.v1.Consistency
+	216, // 140: quorate.v1.ListConfigResourcesRequest.context:type_name -> quorate.v1.RequestContext
+	49,  // 141: quorate.v1.ListConfigResourcesResponse.resources:type_name -> quorate.v1.ConfigResource
+	33,  // 142: quorate.v1.ListConfigResourcesResponse.read_from:type_name -> quorate.v1.ReadFrom
+	169, // 143: quorate.v1.AlterPartitionReassignmentsRequest.topics:type_name -> quorate.v1.AlterPartitionReassignmentsRequest.Topic
+	216, // 144: quorate.v1.AlterPartitionReassignmentsRequest.context:type_name -> quorate.v1.RequestContext
+	172, // 145: quorate.v1.AlterPartitionReassignmentsResponse.topics:type_name -> quorate.v1.AlterPartitionReassignmentsResponse.Topic
+	174, // 146: quorate.v1.ListPartitionReassignmentsRequest.topics:type_name -> quorate.v1.ListPartitionReassignmentsRequest.Selection
+	1,   // 147: quorate.v1.ListPartitionReassignmentsRequest.consistency:type_name -> quorate.v1.Consistency
+	216, // 148: quorate.v1.ListPartitionReassignmentsRequest.context:type_name -> quorate.v1.RequestContext
+	176, // 149: quorate.v1.ListPartitionReassignmentsResponse.topics:type_name -> quorate.v1.ListPartitionReassignmentsResponse.Topic
+	33,  // 150: quorate.v1.ListPartitionReassignmentsResponse.read_from:type_name -> quorate.v1.ReadFrom
+	8,   // 151: quorate.v1.Acl.resource_type:type_name -> quorate.v1.AclResourceType
+	9,   // 152: quorate.v1.Acl.pattern_type:type_name -> quorate.v1.AclPatternType
+	10,  // 153: quorate.v1.Acl.operation:type_name -> quorate.v1.AclOperation
+	11,  // 154: quorate.v1.Acl.permission_type:type_name -> quorate.v1.AclPermissionType
+	8,   // 155: quorate.v1.AclFilter.resource_type:type_name -> quorate.v1.AclResourceType
+	9,   // 156: quorate.v1.AclFilter.pattern_type:type_name -> quorate.v1.AclPatternType
+	10,  // 157: quorate.v1.AclFilter.operation:type_name -> quorate.v1.AclOperation
+	11,  // 158: quorate.v1.AclFilter.permission_type:type_name -> quorate.v1.AclPermissionType
+	63,  // 159: quorate.v1.CreateAclsRequest.acls:type_name -> quorate.v1.Acl
+	216, // 160: quorate.v1.CreateAclsRequest.context:type_name -> quorate.v1.RequestContext
+	178, // 161: quorate.v1.CreateAclsResponse.results:type_name -> quorate.v1.CreateAclsResponse.Result
+	64,  // 162: quorate.v1.DeleteAclsRequest.filters:type_name -> quorate.v1.AclFilter
+	216, // 163: quorate.v1.DeleteAclsRequest.context:type_name -> quorate.v1.RequestContext
+	179, // 164: quorate.v1.DeleteAclsResponse.results:type_name -> quorate.v1.DeleteAclsResponse.Result
+	64,  // 165: quorate.v1.DescribeAclsRequest.filter:type_name -> quorate.v1.AclFilter
+	1,   // 166: quorate.v1.DescribeAclsRequest.consistency:type_name -> quorate.v1.Consistency
+	216, // 167: quorate.v1.DescribeAclsRequest.context:type_name -> quorate.v1.RequestContext
+	63,  // 168: quorate.v1.DescribeAclsResponse.acls:type_name -> quorate.v1.Acl
+	33,  // 169: quorate.v1.DescribeAclsResponse.read_from:type_name -> quorate.v1.ReadFrom
+	221, // 170: quorate.v1.StartMoveJobRequest.type:type_name -> quorate.v1.MoveJobType
+	71,  // 171: quorate.v1.StartMoveJobRequest.moves:type_name -> quorate.v1.PartitionMove
+	216, // 172: quorate.v1.StartMoveJobRequest.context:type_name -> quorate.v1.RequestContext
+	216, // 173: quorate.v1.CancelMoveJobRequest.context:type_name -> quorate.v1.RequestContext
+	216, // 174: quorate.v1.ThrottleMoveJobRequest.context:type_name -> quorate.v1.RequestContext
+	216, // 175: quorate.v1.RecommissionBrokerRequest.context:type_name -> quorate.v1.RequestContext
+	1,   // 176: quorate.v1.DescribeMoveJobsRequest.consistency:type_name -> quorate.v1.Consistency
+	216, // 177: quorate.v1.DescribeMoveJobsRequest.context:type_name -> quorate.v1.RequestContext
+	83,  // 178: quorate.v1.DescribeMoveJobsResponse.jobs:type_name -> quorate.v1.MoveJobDescription
+	33,  // 179: quorate.v1.DescribeMoveJobsResponse.read_from:type_name -> quorate.v1.ReadFrom
+	82,  // 180: quorate.v1.DescribeMoveJobsResponse.healing:type_name -> quorate.v1.HealingStatus
+	221, // 181: quorate.v1.MoveJobDescription.type:type_name -> quorate.v1.MoveJobType
+	222, // 182: quorate.v1.MoveJobDescription.state:type_name -> quorate.v1.MoveJobState
+	223, // 183: quorate.v1.MoveJobDescription.problems:type_name -> quorate.v1.MoveProblem
+	71,  // 184: quorate.v1.MoveJobDescription.moves_in_progress:type_name -> quorate.v1.PartitionMove
+	216, // 185: quorate.v1.DemoteBrokersRequest.context:type_name -> quorate.v1.RequestContext
+	216, // 186: quorate.v1.PromoteBrokersRequest.context:type_name -> quorate.v1.RequestContext
+	90,  // 187: quorate.v1.ReportNodeRequest.disks:type_name -> quorate.v1.DiskSighting
+	91,  // 188: quorate.v1.ReportNodeRequest.brokers:type_name -> quorate.v1.BrokerSighting
+	89,  // 189: quorate.v1.ReportNodeRequest.stray_partitions:type_name -> quorate.v1.StrayPartitions
+	216, // 190: quorate.v1.ReportNodeRequest.context:type_name -> quorate.v1.RequestContext
+	12,  // 191: quorate.v1.DiskSighting.operation:type_name -> quorate.v1.DiskOperation
+	180, // 192: quorate.v1.ReportNodeResponse.watched:type_name -> quorate.v1.ReportNodeResponse.WatchedBroker
+	181, // 193: quorate.v1.ReportNodeResponse.end:type_name -> quorate.v1.ReportNodeResponse.EndOrder
+	1,   // 194: quorate.v1.DescribeLeadershipsRequest.consistency:type_name -> quorate.v1.Consistency
+	216, // 195: quorate.v1.DescribeLeadershipsRequest.context:type_name -> quorate.v1.RequestContext
+	182, // 196: quorate.v1.DescribeLeadershipsResponse.topics:type_name -> quorate.v1.DescribeLeadershipsResponse.Topic
+	33,  // 197: quorate.v1.DescribeLeadershipsResponse.read_from:type_name -> quorate.v1.ReadFrom
+	1,   // 198: quorate.v1.DescribeStopImpactRequest.consistency:type_name -> quorate.v1.Consistency
+	183, // 199: quorate.v1.DescribeStopImpactRequest.silent_broker_ids:type_name -> quorate.v1.DescribeStopImpactRequest.Brokers
+	216, // 200: quorate.v1.DescribeStopImpactRequest.context:type_name -> quorate.v1.RequestContext
+	185, // 201: quorate.v1.DescribeStopImpactResponse.topics:type_name -> quorate.v1.DescribeStopImpactResponse.Topic
+	33,  // 202: quorate.v1.DescribeStopImpactResponse.read_from:type_name -> quorate.v1.ReadFrom
+	184, // 203: quorate.v1.DescribeStopImpactResponse.lasting_offline:type_name -> quorate.v1.DescribeStopImpactResponse.Lasting
+	184, // 204: quorate.v1.DescribeStopImpactResponse.lasting_under_min_isr:type_name -> quorate.v1.DescribeStopImpactResponse.Lasting
+	187, // 205: quorate.v1.ExplainRequest.partitions:type_name -> quorate.v1.ExplainRequest.Partition
+	1,   // 206: quorate.v1.ExplainRequest.consistency:type_name -> quorate.v1.Consistency
+	216, // 207: quorate.v1.ExplainRequest.context:type_name -> quorate.v1.RequestContext
+	188, // 208: quorate.v1.ExplainResponse.brokers:type_name -> quorate.v1.ExplainResponse.Broker
+	189, // 209: quorate.v1.ExplainResponse.partitions:type_name -> quorate.v1.ExplainResponse.Partition
+	33,  // 210: quorate.v1.ExplainResponse.read_from:type_name -> quorate.v1.ReadFrom
+	190, // 211: quorate.v1.PartitionExplanation.replicas:type_name -> quorate.v1.PartitionExplanation.Replica
+	192, // 212: quorate.v1.PartitionExplanation.preferred_election:type_name -> quorate.v1.PartitionExplanation.Forecast
+	192, // 213: quorate.v1.PartitionExplanation.unclean_election:type_name -> quorate.v1.PartitionExplanation.Forecast
+	193, // 214: quorate.v1.AlterClientQuotasRequest.entries:type_name -> quorate.v1.AlterClientQuotasRequest.Entry
+	216, // 215: quorate.v1.AlterClientQuotasRequest.context:type_name -> quorate.v1.RequestContext
+	195, // 216: quorate.v1.AlterClientQuotasResponse.results:type_name -> quorate.v1.AlterClientQuotasResponse.Result
+	196, // 217: quorate.v1.DescribeClientQuotasRequest.parts:type_name -> quorate.v1.DescribeClientQuotasRequest.Part
+	1,   // 218: quorate.v1.DescribeClientQuotasRequest.consistency:type_name -> quorate.v1.Consistency
+	216, // 219: quorate.v1.DescribeClientQuotasRequest.context:type_name -> quorate.v1.RequestContext
+	197, // 220: quorate.v1.DescribeClientQuotasResponse.entries:type_name -> quorate.v1.DescribeClientQuotasResponse.Entry
+	33,  // 221: quorate.v1.DescribeClientQuotasResponse.read_from:type_name -> quorate.v1.ReadFrom
+	199, // 222: quorate.v1.AlterUserScramCredentialsRequest.deletions:type_name -> quorate.v1.AlterUserScramCredentialsRequest.Deletion
+	200, // 223: quorate.v1.AlterUserScramCredentialsRequest.upsertions:type_name -> quorate.v1.AlterUserScramCredentialsRequest.Upsertion
+	216, // 224: quorate.v1.AlterUserScramCredentialsRequest.context:type_name -> quorate.v1.RequestContext
+	201, // 225: quorate.v1.AlterUserScramCredentialsResponse.results:type_name -> quorate.v1.AlterUserScramCredentialsResponse.Result
+	202, // 226: quorate.v1.DescribeUserScramCredentialsRequest.selection:type_name -> quorate.v1.DescribeUserScramCredentialsRequest.Selection
+	1,   // 227: quorate.v1.DescribeUserScramCredentialsRequest.consistency:type_name -> quorate.v1.Consistency
+	216, // 228: quorate.v1.DescribeUserScramCredentialsRequest.context:type_name -> quorate.v1.RequestContext
+	203, // 229: quorate.v1.DescribeUserScramCredentialsResponse.users:type_name -> quorate.v1.DescribeUserScramCredentialsResponse.User
+	33,  // 230: quorate.v1.DescribeUserScramCredentialsResponse.read_from:type_name -> quorate.v1.ReadFrom
+	216, // 231: quorate.v1.CreateDelegationTokenRequest.context:type_name -> quorate.v1.RequestContext
+	110, // 232: quorate.v1.CreateDelegationTokenResponse.token:type_name -> quorate.v1.DelegationToken
+	113, // 233: quorate.v1.RenewDelegationTokenRequest.token:type_name -> quorate.v1.TokenSelector
+	216, // 234: quorate.v1.RenewDelegationTokenRequest.context:type_name -> quorate.v1.RequestContext
+	217, // 235: quorate.v1.RenewDelegationTokenResponse.error:type_name -> quorate.v1.Error
+	113, // 236: quorate.v1.ExpireDelegationTokenRequest.token:type_name -> quorate.v1.TokenSelector
+	216, // 237: quorate.v1.ExpireDelegationTokenRequest.context:type_name -> quorate.v1.RequestContext
+	217, // 238: quorate.v1.ExpireDelegationTokenResponse.error:type_name -> quorate.v1.Error
+	205, // 239: quorate.v1.DescribeDelegationTokenRequest.selection:type_name -> quorate.v1.DescribeDelegationTokenRequest.Selection
+	1,   // 240: quorate.v1.DescribeDelegationTokenRequest.consistency:type_name -> quorate.v1.Consistency
+	216, // 241: quorate.v1.DescribeDelegationTokenRequest.context:type_name -> quorate.v1.RequestContext
+	110, // 242: quorate.v1.DescribeDelegationTokenResponse.tokens:type_name -> quorate.v1.DelegationToken
+	33,  // 243: quorate.v1.DescribeDelegationTokenResponse.read_from:type_name -> quorate.v1.ReadFrom
+	206, // 244: quorate.v1.UpdateFeaturesRequest.updates:type_name -> quorate.v1.UpdateFeaturesRequest.Update
+	216, // 245: quorate.v1.UpdateFeaturesRequest.context:type_name -> quorate.v1.RequestContext
+	1,   // 246: quorate.v1.DescribeFeaturesRequest.consistency:type_name -> quorate.v1.Consistency
+	216, // 247: quorate.v1.DescribeFeaturesRequest.context:type_name -> quorate.v1.RequestContext
+	207, // 248: quorate.v1.DescribeFeaturesResponse.features:type_name -> quorate.v1.DescribeFeaturesResponse.Feature
+	33,  // 249: quorate.v1.DescribeFeaturesResponse.read_from:type_name -> quorate.v1.ReadFrom
+	1,   // 250: quorate.v1.DescribeQuorumRequest.consistency:type_name -> quorate.v1.Consistency
+	216, // 251: quorate.v1.DescribeQuorumRequest.context:type_name -> quorate.v1.RequestContext
+	208, // 252: quorate.v1.DescribeQuorumResponse.voters:type_name -> quorate.v1.DescribeQuorumResponse.Replica
+	208, // 253: quorate.v1.DescribeQuorumResponse.observers:type_name -> quorate.v1.DescribeQuorumResponse.Replica
+	126, // 254: quorate.v1.DescribeQuorumResponse.state_alarm:type_name -> quorate.v1.StateAlarm
+	209, // 255: quorate.v1.StateAlarm.groups:type_name -> quorate.v1.StateAlarm.Group
+	211, // 256: quorate.v1.ChangeVotersRequest.add:type_name -> quorate.v1.ChangeVotersRequest.Add
+	212, // 257: quorate.v1.ChangeVotersRequest.remove:type_name -> quorate.v1.ChangeVotersRequest.Remove
+	216, // 258: quorate.v1.ChangeVotersRequest.context:type_name -> quorate.v1.RequestContext
+	216, // 259: quorate.v1.TransferLeadershipRequest.context:type_name -> quorate.v1.RequestContext
+	216, // 260: quorate.v1.DescribeClusterRequest.context:type_name -> quorate.v1.RequestContext
+	224, // 261: quorate.v1.DescribeClusterResponse.leader:type_name -> quorate.v1.LeaderAddress
+	213, // 262: quorate.v1.DescribeClusterResponse.bounds:type_name -> quorate.v1.DescribeClusterResponse.Bound
+	216, // 263: quorate.v1.DescribeElectionHistoryRequest.context:type_name -> quorate.v1.RequestContext
+	214, // 264: quorate.v1.DescribeElectionHistoryResponse.changes:type_name -> quorate.v1.DescribeElectionHistoryResponse.Change
+	216, // 265: quorate.v1.DescribeAuditLogRequest.context:type_name -> quorate.v1.RequestContext
+	215, // 266: quorate.v1.DescribeAuditLogResponse.entries:type_name -> quorate.v1.DescribeAuditLogResponse.Entry
+	216, // 267: quorate.v1.PrepareHandBackRequest.context:type_name -> quorate.v1.RequestContext
+	16,  // 268: quorate.v1.PrepareHandBackResponse.step:type_name -> quorate.v1.HandBackStep
+	216, // 269: quorate.v1.CheckHealthRequest.context:type_name -> quorate.v1.RequestContext
+	140, // 270: quorate.v1.CheckHealthResponse.failed_directories:type_name -> quorate.v1.FailedDirectory
+	143, // 271: quorate.v1.NewTopic.Assignment.partitions:type_name -> quorate.v1.NewTopic.PartitionReplicas
+	145, // 272: quorate.v1.CreateTopicsResponse.Topic.created:type_name -> quorate.v1.CreateTopicsResponse.Created
+	217, // 273: quorate.v1.CreateTopicsResponse.Topic.error:type_name -> quorate.v1.Error
+	217, // 274: quorate.v1.DeleteTopicsResponse.Topic.error:type_name -> quorate.v1.Error
+	148, // 275: quorate.v1.CreatePartitionsRequest.Topic.assignment:type_name -> quorate.v1.CreatePartitionsRequest.Assignment
+	149, // 276: quorate.v1.CreatePartitionsRequest.Assignment.partitions:type_name -> quorate.v1.CreatePartitionsRequest.Replicas
+	217, // 277: quorate.v1.CreatePartitionsResponse.Topic.error:type_name -> quorate.v1.Error
+	30,  // 278: quorate.v1.ElectLeadersRequest.Partitions.partitions:type_name -> quorate.v1.TopicPartition
+	217, // 279: quorate.v1.ElectLeadersResponse.Partition.error:type_name -> quorate.v1.Error
+	25,  // 280: quorate.v1.DescribeTopicsRequest.Selection.topics:type_name -> quorate.v1.TopicSelector
+	38,  // 281: quorate.v1.DescribeTopicsResponse.Topic.description:type_name -> quorate.v1.TopicDescription
+	156, // 282: quorate.v1.DescribeTopicsResponse.Topic.refused:type_name -> quorate.v1.DescribeTopicsResponse.Refused
+	25,  // 283: quorate.v1.DescribeTopicsResponse.Refused.topic:type_name -> quorate.v1.TopicSelector
+	217, // 284: quorate.v1.DescribeTopicsResponse.Refused.error:type_name -> quorate.v1.Error
+	42,  // 285: quorate.v1.DescribeBrokersResponse.Broker.description:type_name -> quorate.v1.BrokerDescription
+	159, // 286: quorate.v1.DescribeBrokersResponse.Broker.refused:type_name -> quorate.v1.DescribeBrokersResponse.Refused
+	217, // 287: quorate.v1.DescribeBrokersResponse.Refused.error:type_name -> quorate.v1.Error
+	49,  // 288: quorate.v1.AlterConfigsRequest.Resource.resource:type_name -> quorate.v1.ConfigResource
+	161, // 289: quorate.v1.AlterConfigsRequest.Resource.configs:type_name -> quorate.v1.AlterConfigsRequest.Config
+	49,  // 290: quorate.v1.IncrementalAlterConfigsRequest.Resource.resource:type_name -> quorate.v1.ConfigResource
+	163, // 291: quorate.v1.IncrementalAlterConfigsRequest.Resource.changes:type_name -> quorate.v1.IncrementalAlterConfigsRequest.Change
+	5,   // 292: quorate.v1.IncrementalAlterConfigsRequest.Change.operation:type_name -> quorate.v1.ConfigOperation
+	49,  // 293: quorate.v1.DescribeConfigsRequest.Resource.resource:type_name -> quorate.v1.ConfigResource
+	165, // 294: quorate.v1.DescribeConfigsRequest.Resource.names:type_name -> quorate.v1.DescribeConfigsRequest.Names
+	49,  // 295: quorate.v1.DescribeConfigsResponse.Resource.resource:type_name -> quorate.v1.ConfigResource
+	167, // 296: quorate.v1.DescribeConfigsResponse.Resource.configs:type_name -> quorate.v1.DescribeConfigsResponse.Config
+	217, // 297: quorate.v1.DescribeConfigsResponse.Resource.error:type_name -> quorate.v1.Error
+	7,   // 298: quorate.v1.DescribeConfigsResponse.Config.type:type_name -> quorate.v1.ConfigType
+	168, // 299: quorate.v1.DescribeConfigsResponse.Config.synonyms:type_name -> quorate.v1.DescribeConfigsResponse.Synonym
+	6,   // 300: quorate.v1.DescribeConfigsResponse.Synonym.source:type_name -> quorate.v1.ConfigSource
+	170, // 301: quorate.v1.AlterPartitionReassignmentsRequest.Topic.partitions:type_name -> quorate.v1.AlterPartitionReassignmentsRequest.Partition
+	171, // 302: quorate.v1.AlterPartitionReassignmentsRequest.Partition.target:type_name -> quorate.v1.AlterPartitionReassignmentsRequest.Replicas
+	173, // 303: quorate.v1.AlterPartitionReassignmentsResponse.Topic.partitions:type_name -> quorate.v1.AlterPartitionReassignmentsResponse.Partition
+	217, // 304: quorate.v1.AlterPartitionReassignmentsResponse.Partition.error:type_name -> quorate.v1.Error
+	175, // 305: quorate.v1.ListPartitionReassignmentsRequest.Selection.topics:type_name -> quorate.v1.ListPartitionReassignmentsRequest.Topic
+	177, // 306: quorate.v1.ListPartitionReassignmentsResponse.Topic.partitions:type_name -> quorate.v1.ListPartitionReassignmentsResponse.Partition
+	217, // 307: quorate.v1.CreateAclsResponse.Result.error:type_name -> quorate.v1.Error
+	63,  // 308: quorate.v1.DeleteAclsResponse.Result.acls:type_name -> quorate.v1.Acl
+	218, // 309: quorate.v1.ReportNodeResponse.WatchedBroker.listeners:type_name -> quorate.v1.BrokerEndpoint
+	13,  // 310: quorate.v1.DescribeLeadershipsResponse.Topic.cause:type_name -> quorate.v1.KeptCause
+	186, // 311: quorate.v1.DescribeStopImpactResponse.Topic.offline:type_name -> quorate.v1.DescribeStopImpactResponse.Partitions
+	186, // 312: quorate.v1.DescribeStopImpactResponse.Topic.under_min_isr:type_name -> quorate.v1.DescribeStopImpactResponse.Partitions
+	99,  // 313: quorate.v1.ExplainResponse.Broker.explanation:type_name -> quorate.v1.BrokerExplanation
+	217, // 314: quorate.v1.ExplainResponse.Broker.error:type_name -> quorate.v1.Error
+	100, // 315: quorate.v1.ExplainResponse.Partition.explanation:type_name -> quorate.v1.PartitionExplanation
+	217, // 316: quorate.v1.ExplainResponse.Partition.error:type_name -> quorate.v1.Error
+	191, // 317: quorate.v1.PartitionExplanation.Replica.log_end:type_name -> quorate.v1.PartitionExplanation.LogEnd
+	101, // 318: quorate.v1.AlterClientQuotasRequest.Entry.entity:type_name -> quorate.v1.QuotaEntityPart
+	194, // 319: quorate.v1.AlterClientQuotasRequest.Entry.changes:type_name -> quorate.v1.AlterClientQuotasRequest.Change
+	217, // 320: quorate.v1.AlterClientQuotasResponse.Result.error:type_name -> quorate.v1.Error
+	14,  // 321: quorate.v1.DescribeClientQuotasRequest.Part.match:type_name -> quorate.v1.QuotaMatch
+	101, // 322: quorate.v1.DescribeClientQuotasResponse.Entry.entity:type_name -> quorate.v1.QuotaEntityPart
+	198, // 323: quorate.v1.DescribeClientQuotasResponse.Entry.values:type_name -> quorate.v1.DescribeClientQuotasResponse.Value
+	217, // 324: quorate.v1.AlterUserScramCredentialsResponse.Result.error:type_name -> quorate.v1.Error
+	204, // 325: quorate.v1.DescribeUserScramCredentialsResponse.User.credentials:type_name -> quorate.v1.DescribeUserScramCredentialsResponse.Credential
+	217, // 326: quorate.v1.DescribeUserScramCredentialsResponse.User.error:type_name -> quorate.v1.Error
+	15,  // 327: quorate.v1.UpdateFeaturesRequest.Update.upgrade_type:type_name -> quorate.v1.FeatureUpgradeType
+	225, // 328: quorate.v1.DescribeQuorumResponse.Replica.endpoints:type_name -> quorate.v1.NodeEndpoint
+	210, // 329: quorate.v1.StateAlarm.Group.members:type_name -> quorate.v1.StateAlarm.Member
+	225, // 330: quorate.v1.ChangeVotersRequest.Add.endpoints:type_name -> quorate.v1.NodeEndpoint
+	23,  // 331: quorate.v1.AdminService.CreateTopics:input_type -> quorate.v1.CreateTopicsRequest
+	26,  // 332: quorate.v1.AdminService.DeleteTopics:input_type -> quorate.v1.DeleteTopicsRequest
+	34,  // 333: quorate.v1.AdminService.ListTopics:input_type -> quorate.v1.ListTopicsRequest
+	36,  // 334: quorate.v1.AdminService.DescribeTopics:input_type -> quorate.v1.DescribeTopicsRequest
+	28,  // 335: quorate.v1.AdminService.CreatePartitions:input_type -> quorate.v1.CreatePartitionsRequest
+	31,  // 336: quorate.v1.AdminService.ElectLeaders:input_type -> quorate.v1.ElectLeadersRequest
+	40,  // 337: quorate.v1.AdminService.DescribeBrokers:input_type -> quorate.v1.DescribeBrokersRequest
+	47,  // 338: quorate.v1.AdminService.UnregisterBroker:input_type -> quorate.v1.UnregisterBrokerRequest
+	50,  // 339: quorate.v1.AdminService.AlterConfigs:input_type -> quorate.v1.AlterConfigsRequest
+	53,  // 340: quorate.v1.AdminService.IncrementalAlterConfigs:input_type -> quorate.v1.IncrementalAlterConfigsRequest
+	55,  // 341: quorate.v1.AdminService.DescribeConfigs:input_type -> quorate.v1.DescribeConfigsRequest
+	57,  // 342: quorate.v1.AdminService.ListConfigResources:input_type -> quorate.v1.ListConfigResourcesRequest
+	59,  // 343: quorate.v1.AdminService.AlterPartitionReassignments:input_type -> quorate.v1.AlterPartitionReassignmentsRequest
+	61,  // 344: quorate.v1.AdminService.ListPartitionReassignments:input_type -> quorate.v1.ListPartitionReassignmentsRequest
+	65,  // 345: quorate.v1.AdminService.CreateAcls:input_type -> quorate.v1.CreateAclsRequest
+	67,  // 346: quorate.v1.AdminService.DeleteAcls:input_type -> quorate.v1.DeleteAclsRequest
+	69,  // 347: quorate.v1.AdminService.DescribeAcls:input_type -> quorate.v1.DescribeAclsRequest
+	102, // 348: quorate.v1.AdminService.AlterClientQuotas:input_type -> quorate.v1.AlterClientQuotasRequest
+	104, // 349: quorate.v1.AdminService.DescribeClientQuotas:input_type -> quorate.v1.DescribeClientQuotasRequest
+	106, // 350: quorate.v1.AdminService.AlterUserScramCredentials:input_type -> quorate.v1.AlterUserScramCredentialsRequest
+	108, // 351: quorate.v1.AdminService.DescribeUserScramCredentials:input_type -> quorate.v1.DescribeUserScramCredentialsRequest
+	111, // 352: quorate.v1.AdminService.CreateDelegationToken:input_type -> quorate.v1.CreateDelegationTokenRequest
+	114, // 353: quorate.v1.AdminService.RenewDelegationToken:input_type -> quorate.v1.RenewDelegationTokenRequest
+	116, // 354: quorate.v1.AdminService.ExpireDelegationToken:input_type -> quorate.v1.ExpireDelegationTokenRequest
+	118, // 355: quorate.v1.AdminService.DescribeDelegationToken:input_type -> quorate.v1.DescribeDelegationTokenRequest
+	97,  // 356: quorate.v1.AdminService.Explain:input_type -> quorate.v1.ExplainRequest
+	95,  // 357: quorate.v1.AdminService.DescribeStopImpact:input_type -> quorate.v1.DescribeStopImpactRequest
+	72,  // 358: quorate.v1.AdminService.StartMoveJob:input_type -> quorate.v1.StartMoveJobRequest
+	74,  // 359: quorate.v1.AdminService.CancelMoveJob:input_type -> quorate.v1.CancelMoveJobRequest
+	78,  // 360: quorate.v1.AdminService.RecommissionBroker:input_type -> quorate.v1.RecommissionBrokerRequest
+	80,  // 361: quorate.v1.AdminService.DescribeMoveJobs:input_type -> quorate.v1.DescribeMoveJobsRequest
+	122, // 362: quorate.v1.AdminService.DescribeFeatures:input_type -> quorate.v1.DescribeFeaturesRequest
+	120, // 363: quorate.v1.AdminService.UpdateFeatures:input_type -> quorate.v1.UpdateFeaturesRequest
+	124, // 364: quorate.v1.AdminService.DescribeQuorum:input_type -> quorate.v1.DescribeQuorumRequest
+	127, // 365: quorate.v1.AdminService.ChangeVoters:input_type -> quorate.v1.ChangeVotersRequest
+	129, // 366: quorate.v1.AdminService.TransferLeadership:input_type -> quorate.v1.TransferLeadershipRequest
+	131, // 367: quorate.v1.AdminService.DescribeCluster:input_type -> quorate.v1.DescribeClusterRequest
+	133, // 368: quorate.v1.AdminService.DescribeElectionHistory:input_type -> quorate.v1.DescribeElectionHistoryRequest
+	135, // 369: quorate.v1.AdminService.DescribeAuditLog:input_type -> quorate.v1.DescribeAuditLogRequest
+	137, // 370: quorate.v1.AdminService.PrepareHandBack:input_type -> quorate.v1.PrepareHandBackRequest
+	139, // 371: quorate.v1.AdminService.CheckHealth:input_type -> quorate.v1.CheckHealthRequest
+	84,  // 372: quorate.v1.AdminService.DemoteBrokers:input_type -> quorate.v1.DemoteBrokersRequest
+	86,  // 373: quorate.v1.AdminService.PromoteBrokers:input_type -> quorate.v1.PromoteBrokersRequest
+	93,  // 374: quorate.v1.AdminService.DescribeLeaderships:input_type -> quorate.v1.DescribeLeadershipsRequest
+	88,  // 375: quorate.v1.AdminService.ReportNode:input_type -> quorate.v1.ReportNodeRequest
+	76,  // 376: quorate.v1.AdminService.ThrottleMoveJob:input_type -> quorate.v1.ThrottleMoveJobRequest
+	17,  // 377: quorate.v1.AdminService.Commands:input_type -> quorate.v1.CommandsRequest
+	24,  // 378: quorate.v1.AdminService.CreateTopics:output_type -> quorate.v1.CreateTopicsResponse
+	27,  // 379: quorate.v1.AdminService.DeleteTopics:output_type -> quorate.v1.DeleteTopicsResponse
+	35,  // 380: quorate.v1.AdminService.ListTopics:output_type -> quorate.v1.ListTopicsResponse
+	37,  // 381: quorate.v1.AdminService.DescribeTopics:output_type -> quorate.v1.DescribeTopicsResponse
+	29,  // 382: quorate.v1.AdminService.CreatePartitions:output_type -> quorate.v1.CreatePartitionsResponse
+	32,  // 383: quorate.v1.AdminService.ElectLeaders:output_type -> quorate.v1.ElectLeadersResponse
+	41,  // 384: quorate.v1.AdminService.DescribeBrokers:output_type -> quorate.v1.DescribeBrokersResponse
+	48,  // 385: quorate.v1.AdminService.UnregisterBroker:output_type -> quorate.v1.UnregisterBrokerResponse
+	51,  // 386: quorate.v1.AdminService.AlterConfigs:output_type -> quorate.v1.AlterConfigsResponse
+	54,  // 387: quorate.v1.AdminService.IncrementalAlterConfigs:output_type -> quorate.v1.IncrementalAlterConfigsResponse
+	56,  // 388: quorate.v1.AdminService.DescribeConfigs:output_type -> quorate.v1.DescribeConfigsResponse
+	58,  // 389: quorate.v1.AdminService.ListConfigResources:output_type -> quorate.v1.ListConfigResourcesResponse
+	60,  // 390: quorate.v1.AdminService.AlterPartitionReassignments:output_type -> quorate.v1.AlterPartitionReassignmentsResponse
+	62,  // 391: quorate.v1.AdminService.ListPartitionReassignments:output_type -> quorate.v1.ListPartitionReassignmentsResponse
+	66,  // 392: quorate.v1.AdminService.CreateAcls:output_type -> quorate.v1.CreateAclsResponse
+	68,  // 393: quorate.v1.AdminService.DeleteAcls:output_type -> quorate.v1.DeleteAclsResponse
+	70,  // 394: quorate.v1.AdminService.DescribeAcls:output_type -> quorate.v1.DescribeAclsResponse
+	103, // 395: quorate.v1.AdminService.AlterClientQuotas:output_type -> quorate.v1.AlterClientQuotasResponse
+	105, // 396: quorate.v1.AdminService.DescribeClientQuotas:output_type -> quorate.v1.DescribeClientQuotasResponse
+	107, // 397: quorate.v1.AdminService.AlterUserScramCredentials:output_type -> quorate.v1.AlterUserScramCredentialsResponse
+	109, // 398: quorate.v1.AdminService.DescribeUserScramCredentials:output_type -> quorate.v1.DescribeUserScramCredentialsResponse
+	112, // 399: quorate.v1.AdminService.CreateDelegationToken:output_type -> quorate.v1.CreateDelegationTokenResponse
+	115, // 400: quorate.v1.AdminService.RenewDelegationToken:output_type -> quorate.v1.RenewDelegationTokenResponse
+	117, // 401: quorate.v1.AdminService.ExpireDelegationToken:output_type -> quorate.v1.ExpireDelegationTokenResponse
+	119, // 402: quorate.v1.AdminService.DescribeDelegationToken:output_type -> quorate.v1.DescribeDelegationTokenResponse
+	98,  // 403: quorate.v1.AdminService.Explain:output_type -> quorate.v1.ExplainResponse
+	96,  // 404: quorate.v1.AdminService.DescribeStopImpact:output_type -> quorate.v1.DescribeStopImpactResponse
+	73,  // 405: quorate.v1.AdminService.StartMoveJob:output_type -> quorate.v1.StartMoveJobResponse
+	75,  // 406: quorate.v1.AdminService.CancelMoveJob:output_type -> quorate.v1.CancelMoveJobResponse
+	79,  // 407: quorate.v1.AdminService.RecommissionBroker:output_type -> quorate.v1.RecommissionBrokerResponse
+	81,  // 408: quorate.v1.AdminService.DescribeMoveJobs:output_type -> quorate.v1.DescribeMoveJobsResponse
+	123, // 409: quorate.v1.AdminService.DescribeFeatures:output_type -> quorate.v1.DescribeFeaturesResponse
+	121, // 410: quorate.v1.AdminService.UpdateFeatures:output_type -> quorate.v1.UpdateFeaturesResponse
+	125, // 411: quorate.v1.AdminService.DescribeQuorum:output_type -> quorate.v1.DescribeQuorumResponse
+	128, // 412: quorate.v1.AdminService.ChangeVoters:output_type -> quorate.v1.ChangeVotersResponse
+	130, // 413: quorate.v1.AdminService.TransferLeadership:output_type -> quorate.v1.TransferLeadershipResponse
+	132, // 414: quorate.v1.AdminService.DescribeCluster:output_type -> quorate.v1.DescribeClusterResponse
+	134, // 415: quorate.v1.AdminService.DescribeElectionHistory:output_type -> quorate.v1.DescribeElectionHistoryResponse
+	136, // 416: quorate.v1.AdminService.DescribeAuditLog:output_type -> quorate.v1.DescribeAuditLogResponse
+	138, // 417: quorate.v1.AdminService.PrepareHandBack:output_type -> quorate.v1.PrepareHandBackResponse
+	141, // 418: quorate.v1.AdminService.CheckHealth:output_type -> quorate.v1.CheckHealthResponse
+	85,  // 419: quorate.v1.AdminService.DemoteBrokers:output_type -> quorate.v1.DemoteBrokersResponse
+	87,  // 420: quorate.v1.AdminService.PromoteBrokers:output_type -> quorate.v1.PromoteBrokersResponse
+	94,  // 421: quorate.v1.AdminService.DescribeLeaderships:output_type -> quorate.v1.DescribeLeadershipsResponse
+	92,  // 422: quorate.v1.AdminService.ReportNode:output_type -> quorate.v1.ReportNodeResponse
+	77,  // 423: quorate.v1.AdminService.ThrottleMoveJob:output_type -> quorate.v1.ThrottleMoveJobResponse
+	19,  // 424: quorate.v1.AdminService.Commands:output_type -> quorate.v1.CommandsResponse
+	378, // [378:425] is the sub-list for method output_type
+	331, // [331:378] is the sub-list for method input_type
+	331, // [331:331] is the sub-list for extension type_name
+	331, // [331:331] is the sub-list for extension extendee
+	0,   // [0:331] is the sub-list for field type_name
 }
 
 func init() { file_quorate_v1_admin_proto_init() }
@@ -16844,61 +16925,61 @@ func file_quorate_v1_admin_proto_init() {
 	file_quorate_v1_admin_proto_msgTypes[29].OneofWrappers = []any{}
 	file_quorate_v1_admin_proto_msgTypes[47].OneofWrappers = []any{}
 	file_quorate_v1_admin_proto_msgTypes[65].OneofWrappers = []any{}
-	file_quorate_v1_admin_proto_msgTypes[81].OneofWrappers = []any{}
 	file_quorate_v1_admin_proto_msgTypes[82].OneofWrappers = []any{}
 	file_quorate_v1_admin_proto_msgTypes[83].OneofWrappers = []any{}
-	file_quorate_v1_admin_proto_msgTypes[93].OneofWrappers = []any{}
-	file_quorate_v1_admin_proto_msgTypes[95].OneofWrappers = []any{
+	file_quorate_v1_admin_proto_msgTypes[84].OneofWrappers = []any{}
+	file_quorate_v1_admin_proto_msgTypes[94].OneofWrappers = []any{}
+	file_quorate_v1_admin_proto_msgTypes[96].OneofWrappers = []any{
 		(*TokenSelector_Hmac)(nil),
 		(*TokenSelector_TokenId)(nil),
 	}
-	file_quorate_v1_admin_proto_msgTypes[96].OneofWrappers = []any{}
-	file_quorate_v1_admin_proto_msgTypes[98].OneofWrappers = []any{}
-	file_quorate_v1_admin_proto_msgTypes[107].OneofWrappers = []any{}
-	file_quorate_v1_admin_proto_msgTypes[109].OneofWrappers = []any{
+	file_quorate_v1_admin_proto_msgTypes[97].OneofWrappers = []any{}
+	file_quorate_v1_admin_proto_msgTypes[99].OneofWrappers = []any{}
+	file_quorate_v1_admin_proto_msgTypes[108].OneofWrappers = []any{}
+	file_quorate_v1_admin_proto_msgTypes[110].OneofWrappers = []any{
 		(*ChangeVotersRequest_Add_)(nil),
 		(*ChangeVotersRequest_Remove_)(nil),
 	}
-	file_quorate_v1_admin_proto_msgTypes[111].OneofWrappers = []any{}
-	file_quorate_v1_admin_proto_msgTypes[114].OneofWrappers = []any{}
-	file_quorate_v1_admin_proto_msgTypes[117].OneofWrappers = []any{}
-	file_quorate_v1_admin_proto_msgTypes[126].OneofWrappers = []any{
+	file_quorate_v1_admin_proto_msgTypes[112].OneofWrappers = []any{}
+	file_quorate_v1_admin_proto_msgTypes[115].OneofWrappers = []any{}
+	file_quorate_v1_admin_proto_msgTypes[118].OneofWrappers = []any{}
+	file_quorate_v1_admin_proto_msgTypes[127].OneofWrappers = []any{
 		(*CreateTopicsResponse_Topic_Created)(nil),
 		(*CreateTopicsResponse_Topic_Error)(nil),
 	}
-	file_quorate_v1_admin_proto_msgTypes[128].OneofWrappers = []any{}
-	file_quorate_v1_admin_proto_msgTypes[137].OneofWrappers = []any{
+	file_quorate_v1_admin_proto_msgTypes[129].OneofWrappers = []any{}
+	file_quorate_v1_admin_proto_msgTypes[138].OneofWrappers = []any{
 		(*DescribeTopicsResponse_Topic_Description)(nil),
 		(*DescribeTopicsResponse_Topic_Refused)(nil),
 	}
-	file_quorate_v1_admin_proto_msgTypes[140].OneofWrappers = []any{
+	file_quorate_v1_admin_proto_msgTypes[141].OneofWrappers = []any{
 		(*DescribeBrokersResponse_Broker_Description)(nil),
 		(*DescribeBrokersResponse_Broker_Refused)(nil),
 	}
-	file_quorate_v1_admin_proto_msgTypes[143].OneofWrappers = []any{}
-	file_quorate_v1_admin_proto_msgTypes[145].OneofWrappers = []any{}
-	file_quorate_v1_admin_proto_msgTypes[149].OneofWrappers = []any{}
+	file_quorate_v1_admin_proto_msgTypes[144].OneofWrappers = []any{}
+	file_quorate_v1_admin_proto_msgTypes[146].OneofWrappers = []any{}
 	file_quorate_v1_admin_proto_msgTypes[150].OneofWrappers = []any{}
-	file_quorate_v1_admin_proto_msgTypes[170].OneofWrappers = []any{
+	file_quorate_v1_admin_proto_msgTypes[151].OneofWrappers = []any{}
+	file_quorate_v1_admin_proto_msgTypes[171].OneofWrappers = []any{
 		(*ExplainResponse_Broker_Explanation)(nil),
 		(*ExplainResponse_Broker_Error)(nil),
 	}
-	file_quorate_v1_admin_proto_msgTypes[171].OneofWrappers = []any{
+	file_quorate_v1_admin_proto_msgTypes[172].OneofWrappers = []any{
 		(*ExplainResponse_Partition_Explanation)(nil),
 		(*ExplainResponse_Partition_Error)(nil),
 	}
-	file_quorate_v1_admin_proto_msgTypes[174].OneofWrappers = []any{}
-	file_quorate_v1_admin_proto_msgTypes[176].OneofWrappers = []any{}
-	file_quorate_v1_admin_proto_msgTypes[190].OneofWrappers = []any{}
-	file_quorate_v1_admin_proto_msgTypes[196].OneofWrappers = []any{}
+	file_quorate_v1_admin_proto_msgTypes[175].OneofWrappers = []any{}
+	file_quorate_v1_admin_proto_msgTypes[177].OneofWrappers = []any{}
+	file_quorate_v1_admin_proto_msgTypes[191].OneofWrappers = []any{}
 	file_quorate_v1_admin_proto_msgTypes[197].OneofWrappers = []any{}
+	file_quorate_v1_admin_proto_msgTypes[198].OneofWrappers = []any{}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
 		File: protoimpl.DescBuilder{
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_quorate_v1_admin_proto_rawDesc), len(file_quorate_v1_admin_proto_rawDesc)),
 			NumEnums:      17,
-			NumMessages:   198,
+			NumMessages:   199,
 			NumExtensions: 0,
 			NumServices:   1,
 		},
