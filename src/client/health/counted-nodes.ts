@@ -8,6 +8,7 @@
  * 3. A broker counts only if it is active, and has neither failed a check nor fallen silent.
  * 4. No healthy node may stop while another broker is sick or recovering.
  */
+import { HEARTBEATS_MISSED_MS } from '../../base/broker-silence.ts';
 import { whyInactive } from '../../metadata/brokers.ts';
 import type { BrokerMinimum } from '../../metadata/min-isr.ts';
 import type { BrokerDescription, DescribeStopImpactCommand } from '../../schema/commands/commands.ts';
@@ -15,9 +16,6 @@ import type { Sickness } from '../../schema/commands/sickness.ts';
 import type { QuorumDescription } from '../../schema/descriptions.ts';
 import { hasSymptom } from '../../schema/sickness-text.ts';
 import { msSince, replicaState } from './voter-states.ts';
-
-/** Two of Kafka's default heartbeat intervals, and some slack. */
-const BROKER_SILENT_MS = 4_500;
 
 export interface BrokerFinding {
   readonly id: number;
@@ -125,7 +123,7 @@ export function isSilent(
   quorum: QuorumDescription,
 ): boolean {
   const silentMs = quorum.ledByKafka ? msSinceFetch(brokerId, quorum) : msSinceLastContact;
-  return !fenced && (silentMs === null || silentMs > BROKER_SILENT_MS);
+  return !fenced && (silentMs === null || silentMs > HEARTBEATS_MISSED_MS);
 }
 
 /** A combined node fetches as a voter. A broker with a new directory is listed twice for a while. */

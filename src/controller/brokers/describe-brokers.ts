@@ -12,7 +12,7 @@ import { describeMinimum } from '../configs/known-minimums.ts';
 import type { QueryContext } from '../context.ts';
 import { ResponseSizeBudget } from '../response-size-budget.ts';
 import { describeSpace } from '../space/describe-space.ts';
-import { fencingOf } from './explain-broker.ts';
+import { fencingOf, isRunningWhileFenced } from './explain-broker.ts';
 
 /** Describes brokers. Only the active controller knows about their sessions. */
 export function describeBrokers(
@@ -41,6 +41,7 @@ function describeBroker(context: QueryContext, broker: BrokerRegistration): Brok
   const sickness = context.sickness.of(broker.brokerId);
   const strayPartitions = context.isActive ? context.strays.of(broker) : null;
   const diskSpace = describeSpace(context, broker);
+  const runsWhileFenced = isRunningWhileFenced(context, broker);
   return {
     ...registration,
     leaderCount: partitions.leadsOf(broker.brokerId),
@@ -52,5 +53,6 @@ function describeBroker(context: QueryContext, broker: BrokerRegistration): Brok
     ...(sickness !== null && { sickness }),
     ...(diskSpace !== null && { diskSpace }),
     ...(strayPartitions !== null && { strayPartitions }),
+    ...(runsWhileFenced !== null && { runsWhileFenced }),
   };
 }

@@ -1,5 +1,6 @@
 /** Explains why a broker does not serve, and what to do about it. */
 
+import { PRESUMED_STOPPED_MS, STILL_FETCHING_MS } from '../../base/broker-silence.ts';
 import { counted, sentence } from '../../base/text/sentences.ts';
 import { timeText } from '../../base/text/time-text.ts';
 import type { BrokerRegistration } from '../../metadata/brokers.ts';
@@ -25,8 +26,6 @@ export const REMEDIES = {
 /** The fencing reason of a broker that must be started again. */
 export const WAS_SHUT_DOWN = 'it was shut down';
 
-/** A running Kafka broker fetches twice a second. */
-const FETCHING_MS = 3_000;
 /** The last fetch of a dying process may arrive this long after the first sign of its crash. */
 const LAST_FETCH_MS = 500;
 
@@ -50,7 +49,7 @@ export function fencingOf(context: QueryContext, broker: BrokerRegistration): Fe
   }
   const session = context.sessions.get(broker.brokerId);
   const crash = context.crashes.crashOf(broker);
-  const running = session?.ended === true ? null : fencingOfRunning(context, broker);
+  const running = fencingOfRunning(context, broker);
   if (running !== null) return running;
   if (crash !== null && session?.ended !== true) {
     const fencing = session?.fencing ?? null;
@@ -90,8 +89,9 @@ function fencingOfRunning(context: QueryContext, broker: BrokerRegistration): Fe
   const { sessions, crashes, state, options, now } = context;
   if (state.brokers.clusterKind() !== 'kafka') return null;
   const session = sessions.get(broker.brokerId);
+  if (session?.ended === true) return null;
   const fetchedMs = sessions.fetchedMs(broker.brokerId) ?? Number.NEGATIVE_INFINITY;
-  const isFetching = now.monotonicMs - fetchedMs < FETCHING_MS;
+  const isFetching = now.monotonicMs - fetchedMs < STILL_FETCHING_MS;
   const crash = crashes.crashOf(broker);
   if (crash !== null) {
     if (!isFetching || fetchedMs <= crash.sinceMs + LAST_FETCH_MS) return null;
@@ -113,6 +113,14 @@ function fencingOfRunning(context: QueryContext, broker: BrokerRegistration): Fe
       remedy: REMEDIES.catchUp,
     };
   return { why: `${starting}, and is loading or recovering its logs`, remedy: REMEDIES.recover };
+}
+
+/** Whether the process of a fenced broker runs; null: it is not fenced, or this controller gets no heartbeats. */
+export function isRunningWhileFenced(context: QueryContext, broker: BrokerRegistration): boolean | null {
+  if (!broker.fenced || !context.isActive || context.options.followsKafka) return null;
+  const session = context.sessions.get(broker.brokerId);
+  if (session?.heard === true && context.now.monotonicMs - session.lastContactMs < PRESUMED_STOPPED_MS) return true;
+  return fencingOfRunning(context, broker) !== null;
 }
 
 /** `failedReplicas`: how many of its replicas are in failed log directories. */

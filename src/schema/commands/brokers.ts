@@ -270,6 +270,11 @@ export interface BrokerDescription extends RegisteredBroker {
   readonly diskSpace?: DiskSpace;
   /** Left out: its node has reported none, or the controller is not the active one. */
   readonly strayPartitions?: StrayPartitions;
+  /**
+   * Whether the process of a fenced broker has lately sent a heartbeat or fetched the metadata. Left out for a broker
+   * that is not fenced, by a controller that is not the active one, and by release 0.3.0 and earlier.
+   */
+  readonly runsWhileFenced?: boolean;
 }
 
 const brokerDescription = message<BrokerDescription>({
@@ -292,6 +297,7 @@ const brokerDescription = message<BrokerDescription>({
   sickness: [17, absentAs(undefined, sickness)],
   diskSpace: [18, absentAs(undefined, diskSpace)],
   strayPartitions: [21, absentAs(undefined, strayPartitions)],
+  runsWhileFenced: [19, absentAs(undefined, bool)],
 });
 
 /** Describes registered brokers. */

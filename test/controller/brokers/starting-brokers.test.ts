@@ -87,3 +87,20 @@ test('names failed directories rather than the start', () => {
   world.run(heartbeat(world, 1, { wantFence: true, offlineLogDirs: DIRECTORIES }));
   expectExplanation(world, { reason: 'All of its log directories are offline.' });
 });
+
+test('describes a fenced broker as running for as long as it sends heartbeats or fetches', () => {
+  const world = restarted();
+  const expectRunning = (runsWhileFenced: boolean): void =>
+    expect(world.run({ kind: 'DescribeBrokers', brokerIds: [1] }).reply).toMatchObject({
+      brokers: [{ runsWhileFenced }],
+    });
+  world.run(heartbeat(world, 1, { wantFence: true, offlineLogDirs: DIRECTORIES }));
+  pass(world, 4_500, false);
+  expectRunning(true);
+  pass(world, 500, false);
+  expectRunning(false);
+  pass(world, 60_000, true);
+  expectRunning(true);
+  pass(world, 3_000, false);
+  expectRunning(false);
+});

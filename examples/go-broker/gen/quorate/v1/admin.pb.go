@@ -3838,6 +3838,9 @@ type BrokerDescription struct {
 	DiskSpace *DiskSpace `protobuf:"bytes,18,opt,name=disk_space,json=diskSpace,proto3" json:"disk_space,omitempty"`
 	// Left out: its node has reported none, or the controller is not the active one.
 	StrayPartitions *StrayPartitions `protobuf:"bytes,21,opt,name=stray_partitions,json=strayPartitions,proto3" json:"stray_partitions,omitempty"`
+	// Whether its process has lately sent a heartbeat or fetched the metadata.
+	// Left out: it is not fenced, or the controller is not the active one.
+	RunsWhileFenced *bool `protobuf:"varint,19,opt,name=runs_while_fenced,json=runsWhileFenced,proto3,oneof" json:"runs_while_fenced,omitempty"`
 	unknownFields   protoimpl.UnknownFields
 	sizeCache       protoimpl.SizeCache
 }
@@ -4003,6 +4006,13 @@ func (x *BrokerDescription) GetStrayPartitions() *StrayPartitions {
 		return x.StrayPartitions
 	}
 	return nil
+}
+
+func (x *BrokerDescription) GetRunsWhileFenced() bool {
+	if x != nil && x.RunsWhileFenced != nil {
+		return *x.RunsWhileFenced
+	}
+	return false
 }
 
 // The story of a sick broker. The texts are complete sentences.
@@ -15190,7 +15200,7 @@ const file_quorate_v1_admin_proto_rawDesc = "" +
 	"\x06result\x1aO\n" +
 	"\aRefused\x12\x1b\n" +
 	"\tbroker_id\x18\x01 \x01(\x05R\bbrokerId\x12'\n" +
-	"\x05error\x18\x02 \x01(\v2\x11.quorate.v1.ErrorR\x05error\"\xaa\a\n" +
+	"\x05error\x18\x02 \x01(\v2\x11.quorate.v1.ErrorR\x05error\"\xf1\a\n" +
 	"\x11BrokerDescription\x12\x1b\n" +
 	"\tbroker_id\x18\x01 \x01(\x05R\bbrokerId\x12!\n" +
 	"\fbroker_epoch\x18\x02 \x01(\x04R\vbrokerEpoch\x12%\n" +
@@ -15212,10 +15222,12 @@ const file_quorate_v1_admin_proto_rawDesc = "" +
 	"\bsickness\x18\x11 \x01(\v2\x14.quorate.v1.SicknessR\bsickness\x124\n" +
 	"\n" +
 	"disk_space\x18\x12 \x01(\v2\x15.quorate.v1.DiskSpaceR\tdiskSpace\x12F\n" +
-	"\x10stray_partitions\x18\x15 \x01(\v2\x1b.quorate.v1.StrayPartitionsR\x0fstrayPartitionsB\a\n" +
+	"\x10stray_partitions\x18\x15 \x01(\v2\x1b.quorate.v1.StrayPartitionsR\x0fstrayPartitions\x12/\n" +
+	"\x11runs_while_fenced\x18\x13 \x01(\bH\x03R\x0frunsWhileFenced\x88\x01\x01B\a\n" +
 	"\x05_rackB\x18\n" +
 	"\x16_ms_since_last_contactB\x10\n" +
-	"\x0e_fenced_reason\"\xd8\x01\n" +
+	"\x0e_fenced_reasonB\x14\n" +
+	"\x12_runs_while_fenced\"\xd8\x01\n" +
 	"\bSickness\x12-\n" +
 	"\asymptom\x18\x01 \x01(\x0e2\x13.quorate.v1.SymptomR\asymptom\x12/\n" +
 	"\x05stage\x18\x02 \x01(\x0e2\x19.quorate.v1.SicknessStageR\x05stage\x12,\n" +
