@@ -2,14 +2,11 @@
  * Decides when a broker that was away may lead its partitions again. It must have stayed up for a while, and for longer
  * after each further crash. This is soft state, which each active controller starts again.
  */
+import { probationMs, recentCount, type Setbacks, withSetback } from '../../base/backoff.ts';
 import type { ControllerOptions } from '../options.ts';
 
 /** How long a broker must be up after a stop or a single crash. */
 const STAY_UP_MS = 5_000;
-/** The same after a second crash. It doubles with each further one, up to the interval of the regular balancing. */
-const STAY_UP_AGAIN_MS = 30_000;
-/** Crashes are forgotten after this long without one. */
-const FORGET_MS = 900_000;
 /** Replicas that catch up within this time share one search for their partitions. */
 const GATHER_MS = 1_000;
 /** Without the regular balancing, a promoted broker gets the partitions in which it catches up within this time. */
@@ -18,7 +15,7 @@ const NEVER = Number.POSITIVE_INFINITY;
 
 export class BrokerReturns {
   readonly #options: Pick<ControllerOptions, 'autoLeaderRebalance' | 'leaderImbalanceCheckIntervalMs'>;
-  readonly #crashes = new Map<number, { readonly count: number; readonly lastMs: number }>();
+  readonly #crashes = new Map<number, Setbacks>();
   /** Brokers that have never led anything. */
   readonly #newBrokers = new Set<number>();
   /** When each broker that has returned may lead again. */
@@ -48,7 +45,7 @@ export class BrokerReturns {
 
   /** Notes that an unfenced broker has gone without a controlled shutdown. */
   noteCrash(brokerId: number, nowMs: number): void {
-    this.#crashes.set(brokerId, { count: this.#crashCount(brokerId, nowMs) + 1, lastMs: nowMs });
+    this.#crashes.set(brokerId, withSetback(this.#crashes.get(brokerId), nowMs));
     this.#readyMs.delete(brokerId);
   }
 
@@ -56,8 +53,7 @@ export class BrokerReturns {
   noteArrival(brokerId: number, nowMs: number): void {
     if (this.#newBrokers.delete(brokerId) || !this.#options.autoLeaderRebalance) return;
     const crashes = this.#crashCount(brokerId, nowMs);
-    const stayUpMs = crashes < 2 ? STAY_UP_MS : STAY_UP_AGAIN_MS * 2 ** (crashes - 2);
-    const readyMs = nowMs + Math.min(stayUpMs, this.#options.leaderImbalanceCheckIntervalMs);
+    const readyMs = nowMs + probationMs(crashes, STAY_UP_MS, this.#options.leaderImbalanceCheckIntervalMs);
     this.#readyMs.set(brokerId, readyMs);
     this.#dueMs = Math.min(this.#dueMs, readyMs);
   }
@@ -98,7 +94,6 @@ export class BrokerReturns {
   }
 
   #crashCount(brokerId: number, nowMs: number): number {
-    const crashes = this.#crashes.get(brokerId);
-    return crashes === undefined || nowMs - crashes.lastMs > FORGET_MS ? 0 : crashes.count;
+    return recentCount(this.#crashes.get(brokerId), nowMs);
   }
 }

@@ -17,6 +17,7 @@ import type { Uuid } from '../../base/uuid.ts';
 import type { BrokerRegistration, BrokerTable } from '../../metadata/brokers.ts';
 import type { ControllerOptions } from '../options.ts';
 import { type BrokerEvidence, DROPS_AS_REFUSAL, HELD_AFTER_MS, type ListenerEvidence } from './broker-evidence.ts';
+import { areMostAway } from './common-faults.ts';
 
 /** The connections of a dying process close within this time of each other, also through proxies. */
 const TOGETHER_MS = 500;
@@ -226,7 +227,7 @@ export class CrashDetector {
     const active = brokers.active();
     let missing = 0;
     for (const { brokerId } of active) if ((this.#observed.get(brokerId)?.missingSinceMs ?? null) !== null) missing++;
-    return missing > 1 && 2 * missing > active.length;
+    return areMostAway(missing, active.length);
   }
 
   /** Puts the broker under suspicion if there is evidence against it, and ends the suspicion if it is connected. */

@@ -15,6 +15,7 @@
 import { sometimes } from '../../base/coverage.ts';
 import type { RegisterBrokerCommand } from '../../schema/commands/commands.ts';
 import type { ControllerContext } from '../context.ts';
+import { areMostAway } from './common-faults.ts';
 
 const MAX_SESSIONS = 3;
 /** A controller is in contact if it has fetched within this part of a session. */
@@ -117,7 +118,7 @@ export class FailoverGrace {
     let silent = 0;
     for (const id of this.#awaited.keys())
       if (this.#context.sessions.fetchedMs(id) === null && !this.#isHeard(id)) silent++;
-    const areMostSilent = silent > 1 && 2 * silent > this.#awaited.size; // invariant 4
+    const areMostSilent = areMostAway(silent, this.#awaited.size); // invariant 4
     return areMostSilent ? 'most brokers have not reached this controller' : null;
   }
 

@@ -5,12 +5,15 @@
  * Invariants:
  * 1. A value counts only for the registration that it was requested for.
  * 2. A value is requested only while the broker is unfenced, the value is not known, and the log does not override it.
- * 3. A registration has at most one request in flight. After each failure, the next request waits twice as long.
+ * 3. A broker has at most one request in flight. After each failure, the next request waits twice as long.
  */
+import { backoffMs } from '../../base/backoff.ts';
 import { type BrokerRegistration, brokerKindOf } from '../../metadata/brokers.ts';
 import { type ConfigsView, DEFAULT_BROKER_RESOURCE } from '../../metadata/configs.ts';
 import { MIN_INSYNC_REPLICAS } from '../../metadata/min-isr.ts';
 import type { StateView } from '../../metadata/state-view.ts';
+import { ByRegistration } from '../brokers/by-registration.ts';
+import { RequestsInFlight } from '../brokers/requests-in-flight.ts';
 
 const FIRST_BACKOFF_MS = 250;
 const MAX_BACKOFF_MS = 60_000;
@@ -18,7 +21,6 @@ const MAX_REQUESTS_IN_FLIGHT = 4;
 const NOT_REPORTED = 'it has not reported the value in its file yet';
 
 interface Entry {
-  readonly brokerEpoch: number;
   /** The value, or why it is not known. */
   value: number | string;
   /** Infinity: a request is in flight, or the value is known. */
@@ -36,8 +38,8 @@ export function minimumInLog(configs: Pick<ConfigsView, 'valueOf'>, brokerId: nu
 }
 
 export class FileMinimums {
-  readonly #entries = new Map<number, Entry>();
-  #inFlight = 0;
+  readonly #entries = new ByRegistration<Entry>();
+  readonly #inFlight = new RequestsInFlight<BrokerRegistration, Entry>(MAX_REQUESTS_IN_FLIGHT);
   #changes = 0;
 
   /** Increases whenever a value becomes known. */
@@ -47,24 +49,23 @@ export class FileMinimums {
 
   /** The value in the broker's file, or why it is not known. */
   get(broker: BrokerRegistration): number | string {
-    return this.#entryOf(broker)?.value ?? NOT_REPORTED;
+    return this.#entries.get(broker)?.value ?? NOT_REPORTED;
   }
 
   /** The brokers whose values to request now. Each request must end with a call of {@link complete}. */
   takeRequests(state: Pick<StateView, 'brokers' | 'configs'>, nowMs: number): readonly BrokerRegistration[] {
     const { brokers, configs } = state;
-    for (const brokerId of this.#entries.keys())
-      if (brokers.get(brokerId) === undefined) this.#entries.delete(brokerId);
+    this.#entries.forgetUnregistered(brokers);
     const requests: BrokerRegistration[] = [];
     for (const broker of brokers.all()) {
-      if (this.#inFlight === MAX_REQUESTS_IN_FLIGHT) break;
-      const { brokerId, brokerEpoch, fenced } = broker;
-      const entry = this.#entryOf(broker) ?? { brokerEpoch, value: NOT_REPORTED, dueMs: nowMs, failures: 0 };
+      if (this.#inFlight.isFull) break;
+      const { brokerId, fenced } = broker;
+      const entry = this.#entries.get(broker) ?? { value: NOT_REPORTED, dueMs: nowMs, failures: 0 };
       if (entry.dueMs > nowMs || fenced || brokerKindOf(broker) !== 'kafka') continue;
-      if (minimumInLog(configs, brokerId) !== null) continue;
+      if (this.#inFlight.has(brokerId) || minimumInLog(configs, brokerId) !== null) continue;
       entry.dueMs = Number.POSITIVE_INFINITY;
-      this.#entries.set(brokerId, entry);
-      this.#inFlight++;
+      this.#entries.set(broker, entry);
+      this.#inFlight.begin(brokerId, broker, entry);
       requests.push(broker);
     }
     return requests;
@@ -72,16 +73,15 @@ export class FileMinimums {
 
   /** `result`: the value, or why the request has failed. Returns how many requests in a row have failed. */
   complete(broker: BrokerRegistration, result: number | string, nowMs: number): number {
-    this.#inFlight--;
-    const entry = this.#entryOf(broker);
-    if (entry === undefined) return 0;
+    const entry = this.#inFlight.end(broker.brokerId, broker);
+    if (entry === null || entry !== this.#entries.get(broker)) return 0;
     entry.value = result;
     if (typeof result === 'number') {
       this.#changes++;
       return 0;
     }
-    entry.dueMs = nowMs + Math.min(FIRST_BACKOFF_MS * 2 ** entry.failures, MAX_BACKOFF_MS);
-    return ++entry.failures;
+    entry.dueMs = nowMs + backoffMs(++entry.failures, FIRST_BACKOFF_MS, MAX_BACKOFF_MS);
+    return entry.failures;
   }
 
   /** Makes the requests that have failed due again, because they now go to another node. */
@@ -90,10 +90,5 @@ export class FileMinimums {
       entry.failures = 0;
       if (Number.isFinite(entry.dueMs)) entry.dueMs = nowMs;
     }
-  }
-
-  #entryOf({ brokerId, brokerEpoch }: BrokerRegistration): Entry | undefined {
-    const entry = this.#entries.get(brokerId);
-    return entry?.brokerEpoch === brokerEpoch ? entry : undefined;
   }
 }

@@ -8,6 +8,7 @@ import { noLeaderText } from '../../metadata/partitions/lost-partitions.ts';
 import type { ReadonlyState } from '../../metadata/readonly-state.ts';
 import type { MetadataRecord } from '../../metadata/records.ts';
 import { HEALING_PAUSED } from '../../schema/commands/move-jobs.ts';
+import { isLargeOutage } from '../brokers/common-faults.ts';
 import { brokerMinimums, type MinimumContext } from '../configs/known-minimums.ts';
 import { partitionAt } from '../lookups.ts';
 import { MAX_PROBLEMS } from '../moves/move-round.ts';
@@ -26,11 +27,10 @@ export function outageOf(state: ReadonlyState, survey: Survey, gone: readonly st
   return largeOutageOf(state, survey) ?? (recent === undefined ? null : `partitions are offline since ${recent} went`);
 }
 
-/** A third of the brokers counts as many, so that the replicas of one rack in three are not crowded into the others. */
 export function largeOutageOf({ brokers }: ReadonlyState, { holders }: Survey): string | null {
   const away = [...holders].filter((brokerId) => !brokers.isActive(brokerId)).length;
   const all = away + brokers.active().length;
-  return away > 1 && 3 * away >= all ? `${away} of ${all} brokers are away` : null;
+  return isLargeOutage(away, all) ? `${away} of ${all} brokers are away` : null;
 }
 
 /** Names a partition that cannot be repaired because it has no leader, and the ways out; null: there is none. */

@@ -12,6 +12,8 @@ import type { BrokerRegistration } from '../../metadata/brokers.ts';
 import { DEFAULT_BROKER_RESOURCE } from '../../metadata/configs.ts';
 import type { ReadonlyState } from '../../metadata/readonly-state.ts';
 import type { DiskReport } from '../../planner/broker-space.ts';
+import { ByRegistration } from '../brokers/by-registration.ts';
+import { RequestsInFlight } from '../brokers/requests-in-flight.ts';
 import type { ControllerOptions } from '../options.ts';
 import type { LogEndFailure } from '../partitions/log-end-reports.ts';
 
@@ -34,8 +36,6 @@ export type DiskStatus =
 
 interface Entry {
   readonly request: DiskRequest;
-  /** null: no request is in flight. */
-  sentMs: number | null;
   dueMs: number;
   known: Extract<DiskStatus, { kind: 'known' }> | null;
   /** Of the last request. `sinceMs`: when the first of the failed requests in a row was sent. */
@@ -58,19 +58,18 @@ export function reserveOf(context: DiskContext): number | null {
 }
 
 export class DiskReports {
-  readonly #entries = new Map<number, Entry>();
+  readonly #entries = new ByRegistration<Entry>();
   readonly #wanted = new Set<Entry>();
-  #inFlight = 0;
+  /** With the time at which each was sent. */
+  readonly #inFlight = new RequestsInFlight<DiskRequest, number>(MAX_REQUESTS_IN_FLIGHT);
 
   /** What the broker has answered to a request since `sinceMs`. Also has it asked again, if that is due. */
   request(broker: BrokerRegistration, sinceMs: number, nowMs: number): DiskStatus {
-    let entry = this.#entries.get(broker.brokerId);
-    if (entry?.request.broker.brokerEpoch !== broker.brokerEpoch) {
-      if (entry !== undefined && entry.sentMs !== null) return { kind: 'pending' };
-      entry = { request: { broker }, sentMs: null, dueMs: nowMs, known: null, failure: null };
-      this.#entries.set(broker.brokerId, entry);
-    }
-    if (entry.sentMs === null && entry.dueMs <= nowMs) this.#wanted.add(entry);
+    const isAsked = this.#inFlight.has(broker.brokerId);
+    let entry = this.#entries.get(broker);
+    if (entry === undefined && isAsked) return { kind: 'pending' };
+    entry ??= this.#entries.set(broker, { request: { broker }, dueMs: nowMs, known: null, failure: null });
+    if (!isAsked && entry.dueMs <= nowMs) this.#wanted.add(entry);
     const { known, failure } = entry;
     if (known !== null && known.requestedMs >= sinceMs) return known;
     if (failure === null || failure.atMs < sinceMs) return { kind: 'pending' };
@@ -82,11 +81,11 @@ export class DiskReports {
   takeRequests(nowMs: number): readonly DiskRequest[] {
     const requests: DiskRequest[] = [];
     for (const entry of this.#wanted) {
-      if (this.#inFlight >= MAX_REQUESTS_IN_FLIGHT) break;
+      if (this.#inFlight.isFull) break;
       this.#wanted.delete(entry);
-      if (this.#entries.get(entry.request.broker.brokerId) !== entry) continue;
-      entry.sentMs = nowMs;
-      this.#inFlight++;
+      const { broker } = entry.request;
+      if (this.#entries.get(broker) !== entry) continue;
+      this.#inFlight.begin(broker.brokerId, entry.request, nowMs);
       requests.push(entry.request);
     }
     return requests;
@@ -94,11 +93,9 @@ export class DiskReports {
 
   /** Ignores the result of a request from before {@link clear}. */
   complete(request: DiskRequest, result: DiskResult, nowMs: number): void {
-    const entry = this.#entries.get(request.broker.brokerId);
-    if (entry?.request !== request || entry.sentMs === null) return;
-    const { sentMs } = entry;
-    this.#inFlight--;
-    entry.sentMs = null;
+    const sentMs = this.#inFlight.end(request.broker.brokerId, request);
+    const entry = this.#entries.get(request.broker);
+    if (sentMs === null || entry === undefined) return;
     entry.dueMs = nowMs + REFRESH_MS;
     entry.failure = 'reason' in result ? { ...result, sinceMs: entry.failure?.sinceMs ?? sentMs, atMs: nowMs } : null;
     if (!('reason' in result)) entry.known = { kind: 'known', report: result, requestedMs: sentMs };
@@ -107,6 +104,6 @@ export class DiskReports {
   clear(): void {
     this.#entries.clear();
     this.#wanted.clear();
-    this.#inFlight = 0;
+    this.#inFlight.clear();
   }
 }

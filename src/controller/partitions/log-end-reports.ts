@@ -7,10 +7,13 @@
  *    does not change, unless its broker restarts.
  * 2. A broker has at most one request in flight.
  */
+import { backoffMs } from '../../base/backoff.ts';
 import type { Uuid } from '../../base/uuid.ts';
 import type { BrokerRegistration } from '../../metadata/brokers.ts';
 import type { LogEnd } from '../../metadata/partitions/log-end.ts';
 import type { PartitionRecord } from '../../metadata/records.ts';
+import { ByRegistration } from '../brokers/by-registration.ts';
+import { RequestsInFlight } from '../brokers/requests-in-flight.ts';
 
 const MAX_PARTITIONS_PER_REQUEST = 1_000;
 const MAX_REQUESTS_IN_FLIGHT = 8;
@@ -43,7 +46,6 @@ export type LogEndResult = LogEnd | LogEndFailure;
 
 /** What is known of one replica. */
 export interface Report {
-  readonly brokerEpoch: number;
   /** When it was first requested. */
   readonly sinceMs: number;
   logEnd: LogEnd | null;
@@ -55,7 +57,7 @@ export interface Report {
 
 interface PartitionReports {
   readonly leaderEpoch: number;
-  readonly byBroker: Map<number, Report>;
+  readonly byBroker: ByRegistration<Report>;
   isInUse: boolean;
 }
 
@@ -72,7 +74,7 @@ interface BrokerQueue {
 export class LogEndReports {
   readonly #partitions = new Map<string, PartitionReports>();
   readonly #queues = new Map<number, BrokerQueue>();
-  readonly #inFlight = new Map<number, { readonly request: LogEndRequest; readonly wanted: readonly Wanted[] }>();
+  readonly #inFlight = new RequestsInFlight<LogEndRequest, readonly Wanted[]>(MAX_REQUESTS_IN_FLIGHT);
 
   get isEmpty(): boolean {
     return this.#partitions.size === 0;
@@ -81,19 +83,16 @@ export class LogEndReports {
   /** null: this replica was not requested in the present epochs. */
   get(partition: PartitionRecord, broker: BrokerRegistration): Readonly<Report> | null {
     const reports = this.#partitions.get(keyOf(partition));
-    const report = reports?.leaderEpoch === partition.leaderEpoch ? reports.byBroker.get(broker.brokerId) : undefined;
-    return report?.brokerEpoch === broker.brokerEpoch ? report : null;
+    return reports?.leaderEpoch === partition.leaderEpoch ? (reports.byBroker.get(broker) ?? null) : null;
   }
 
   /** Queues a request for this replica, unless its log end is known, requested, or has failed a moment ago. */
   request(topic: string, partition: PartitionRecord, broker: BrokerRegistration, nowMs: number): Readonly<Report> {
     const { byBroker } = this.#getOrCreateReports(partition);
     const { brokerId, brokerEpoch } = broker;
-    let report = byBroker.get(brokerId);
-    if (report?.brokerEpoch !== brokerEpoch) {
-      report = { brokerEpoch, sinceMs: nowMs, logEnd: null, failure: null, failures: 0, retryAtMs: nowMs };
-      byBroker.set(brokerId, report);
-    }
+    const report =
+      byBroker.get(broker) ??
+      byBroker.set(broker, { sinceMs: nowMs, logEnd: null, failure: null, failures: 0, retryAtMs: nowMs });
     if (report.retryAtMs > nowMs) return report;
     report.retryAtMs = Number.POSITIVE_INFINITY;
     let queue = this.#queues.get(brokerId);
@@ -110,12 +109,12 @@ export class LogEndReports {
   takeRequests(): readonly LogEndRequest[] {
     const requests: LogEndRequest[] = [];
     for (const [brokerId, { broker, wanted: queued }] of this.#queues) {
-      if (this.#inFlight.size >= MAX_REQUESTS_IN_FLIGHT) break;
+      if (this.#inFlight.isFull) break;
       if (this.#inFlight.has(brokerId)) continue;
       const wanted = queued.splice(0, MAX_PARTITIONS_PER_REQUEST);
       if (queued.length === 0) this.#queues.delete(brokerId);
       const request = { broker, partitions: wanted.map(({ partition }) => partition) };
-      this.#inFlight.set(brokerId, { request, wanted });
+      this.#inFlight.begin(brokerId, request, wanted);
       requests.push(request);
     }
     return requests;
@@ -123,17 +122,14 @@ export class LogEndReports {
 
   /** `results`: one for each partition of the request. Those of a request from before {@link clear} are ignored. */
   complete(request: LogEndRequest, results: readonly LogEndResult[], nowMs: number): void {
-    const sent = this.#inFlight.get(request.broker.brokerId);
-    if (sent?.request !== request) return;
-    this.#inFlight.delete(request.broker.brokerId);
-    for (const [index, { report }] of sent.wanted.entries()) {
+    const wanted = this.#inFlight.end(request.broker.brokerId, request);
+    if (wanted === null) return;
+    for (const [index, { report }] of wanted.entries()) {
       const result = results[index] ?? { reason: 'the broker left it out of its response', isPermanent: false };
       report.failure = 'reason' in result ? result : null;
       if (!('reason' in result)) report.logEnd = result;
-      else {
-        const backoffMs = result.isPermanent ? MAX_BACKOFF_MS : FIRST_BACKOFF_MS * 2 ** report.failures++;
-        report.retryAtMs = nowMs + Math.min(backoffMs, MAX_BACKOFF_MS);
-      }
+      else if (result.isPermanent) report.retryAtMs = nowMs + MAX_BACKOFF_MS;
+      else report.retryAtMs = nowMs + backoffMs(++report.failures, FIRST_BACKOFF_MS, MAX_BACKOFF_MS);
     }
   }
 
@@ -161,7 +157,7 @@ export class LogEndReports {
     const key = keyOf(partition);
     let reports = this.#partitions.get(key);
     if (reports?.leaderEpoch !== partition.leaderEpoch) {
-      reports = { leaderEpoch: partition.leaderEpoch, byBroker: new Map(), isInUse: true };
+      reports = { leaderEpoch: partition.leaderEpoch, byBroker: new ByRegistration(), isInUse: true };
       this.#partitions.set(key, reports);
     }
     reports.isInUse = true;

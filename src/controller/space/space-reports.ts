@@ -7,9 +7,12 @@
  * 2. The number of requests in a second does not grow with the cluster. A large cluster is asked less often.
  * 3. A broker has at most one request in flight. After each failure, the next request waits twice as long.
  */
+import { backoffMs } from '../../base/backoff.ts';
 import type { BrokerRegistration } from '../../metadata/brokers.ts';
 import type { ReadonlyState } from '../../metadata/readonly-state.ts';
 import type { DiskTotals } from '../../planner/broker-space.ts';
+import { ByRegistration } from '../brokers/by-registration.ts';
+import { RequestsInFlight } from '../brokers/requests-in-flight.ts';
 import { SpaceTrend } from './space-trend.ts';
 
 const INTERVAL_MS = 15_000;
@@ -34,12 +37,9 @@ export type SpaceStatus =
   | { readonly kind: 'failed' | 'unknown'; readonly reason: string };
 
 interface Entry {
-  brokerEpoch: number;
   status: SpaceStatus;
   expiresMs: number;
   dueMs: number;
-  /** null: no request is in flight. */
-  request: { readonly broker: BrokerRegistration; readonly sentMs: number } | null;
   /** The number of requests in a row that have failed. */
   failures: number;
   /** Until when a move of replicas may change the free space; null: none has since the last sample. */
@@ -54,7 +54,9 @@ const FENCED: SpaceStatus = { kind: 'unknown', reason: 'it is fenced' };
 
 export class SpaceReports {
   readonly #state: ReadonlyState;
-  readonly #entries = new Map<number, Entry>();
+  readonly #entries = new ByRegistration<Entry>();
+  /** With the time at which each was sent. */
+  readonly #inFlight = new RequestsInFlight<BrokerRegistration, number>(MAX_REQUESTS_IN_FLIGHT);
   #nextRequestMs = Number.NEGATIVE_INFINITY;
   #nextScanMs = Number.NEGATIVE_INFINITY;
 
@@ -62,10 +64,10 @@ export class SpaceReports {
     this.#state = state;
   }
 
-  statusOf({ brokerId, brokerEpoch, fenced }: BrokerRegistration, nowMs: number): SpaceStatus {
-    if (fenced) return FENCED;
-    const entry = this.#entries.get(brokerId);
-    if (entry?.brokerEpoch !== brokerEpoch) return NOT_ASKED;
+  statusOf(broker: BrokerRegistration, nowMs: number): SpaceStatus {
+    if (broker.fenced) return FENCED;
+    const entry = this.#entries.get(broker);
+    if (entry === undefined) return NOT_ASKED;
     return nowMs < entry.expiresMs ? entry.status : TOO_OLD;
   }
 
@@ -74,24 +76,20 @@ export class SpaceReports {
     if (nowMs < this.#nextRequestMs || this.#state.brokers.clusterKind() !== 'kafka') return null;
     this.#nextRequestMs = nowMs + SPACING_MS;
     if (nowMs >= this.#nextScanMs) this.#scan(nowMs);
-    let inFlight = 0;
-    for (const { request } of this.#entries.values()) if (request !== null) inFlight++;
-    const broker = inFlight < MAX_REQUESTS_IN_FLIGHT ? this.#longestDue(nowMs) : null;
-    if (broker !== null) this.#entryOf(broker, nowMs).request = { broker, sentMs: nowMs };
+    const broker = this.#inFlight.isFull ? null : this.#longestDue(nowMs);
+    if (broker !== null) this.#inFlight.begin(broker.brokerId, broker, nowMs);
     return broker;
   }
 
   /** Ignores a result that is not awaited, as after {@link clear}. */
   complete(broker: BrokerRegistration, result: SpaceResult, nowMs: number): void {
-    const entry = this.#entries.get(broker.brokerId);
-    if (entry?.request?.broker !== broker) return;
-    const { sentMs } = entry.request;
-    entry.request = null;
-    if (entry.brokerEpoch !== broker.brokerEpoch) return;
+    const sentMs = this.#inFlight.end(broker.brokerId, broker);
+    const entry = this.#entries.get(broker);
+    if (sentMs === null || entry === undefined) return;
     if ('reason' in result) {
       entry.status = { kind: 'failed', reason: result.reason };
       entry.expiresMs = Number.POSITIVE_INFINITY;
-      entry.dueMs = nowMs + Math.min(FIRST_BACKOFF_MS * 2 ** entry.failures++, MAX_BACKOFF_MS);
+      entry.dueMs = nowMs + backoffMs(++entry.failures, FIRST_BACKOFF_MS, MAX_BACKOFF_MS);
       return;
     }
     const minMs = result.hasFailedDirectory ? FAILED_DIRECTORY_INTERVAL_MS : INTERVAL_MS;
@@ -104,45 +102,41 @@ export class SpaceReports {
 
   clear(): void {
     this.#entries.clear();
+    this.#inFlight.clear();
   }
 
   #longestDue(nowMs: number): BrokerRegistration | null {
     let [found, dueMs] = [null as BrokerRegistration | null, Number.POSITIVE_INFINITY];
     for (const broker of this.#state.brokers.active()) {
       const entry = this.#entryOf(broker, nowMs);
-      if (entry.request === null && entry.dueMs < dueMs) [found, dueMs] = [broker, entry.dueMs];
+      if (!this.#inFlight.has(broker.brokerId) && entry.dueMs < dueMs) [found, dueMs] = [broker, entry.dueMs];
     }
     return dueMs <= nowMs ? found : null;
   }
 
-  #entryOf({ brokerId, brokerEpoch }: BrokerRegistration, nowMs: number): Entry {
-    const before = this.#entries.get(brokerId);
-    if (before?.brokerEpoch === brokerEpoch) return before;
-    const entry: Entry = {
-      brokerEpoch,
+  #entryOf(broker: BrokerRegistration, nowMs: number): Entry {
+    const known = this.#entries.get(broker);
+    if (known !== undefined) return known;
+    return this.#entries.set(broker, {
       status: NOT_ASKED,
       expiresMs: Number.POSITIVE_INFINITY,
       dueMs: nowMs,
-      request: before?.request ?? null,
       failures: 0,
       // A broker that has started copies what it has missed.
       movingUntilMs: nowMs,
-      trends: before?.trends ?? new Map(),
-    };
-    this.#entries.set(brokerId, entry);
-    return entry;
+      trends: this.#entries.latest(broker.brokerId)?.trends ?? new Map(),
+    });
   }
 
   /** Forgets unregistered brokers, and notes those that gain or lose replicas. */
   #scan(nowMs: number): void {
     const { brokers, partitions } = this.#state;
     this.#nextScanMs = nowMs + INTERVAL_MS;
-    for (const [brokerId, { request }] of this.#entries)
-      if (request === null && brokers.get(brokerId) === undefined) this.#entries.delete(brokerId);
+    this.#entries.forgetUnregistered(brokers);
     for (const row of partitions.rowsWithExtras()) {
       if (!partitions.isLive(row)) continue;
       for (const brokerId of [...partitions.addingOf(row), ...partitions.removingOf(row)]) {
-        const entry = this.#entries.get(brokerId);
+        const entry = this.#entries.latest(brokerId);
         if (entry !== undefined) entry.movingUntilMs = nowMs + DELETION_MS;
       }
     }

@@ -9,18 +9,15 @@
  *    leader does not count, or the first nodes of a cluster would be gone before the last one comes.
  * 5. A process that was killed because it hung is no failed start. The pause after it grows with each further hang.
  */
+import { backoffMs, NO_SETBACKS, probationMs, withSetback } from '../../base/backoff.ts';
 
 const FIRST_PAUSE_MS = 1_000;
 const MAX_PAUSE_MS = 60_000;
 /** After a broker has run this long, the next pause is the first one again. */
 const SETTLED_MS = 60_000;
 export const MAX_FAILED_STARTS = 3;
-/** How long it must stay up after a second crash. This doubles with each further one. */
-const STAY_UP_MS = 30_000;
 const MAX_STAY_UP_MS = 300_000;
-/** Crashes are forgotten after this long without one. */
-const FORGET_MS = 900_000;
-/** The pause after a second hang. This doubles with each further one. Hangs are forgotten like crashes. */
+/** The pause after a second hang. This doubles with each further one. */
 const HANG_PAUSE_MS = 5_000;
 /** A killed process or a write that takes longer than this waits for a disk. */
 export const STUCK_MS = 3_000;
@@ -52,11 +49,9 @@ export class BrokerProcessState {
   #lastEnd: string | null = null;
   #hasServed = false;
   #failedStarts = 0;
-  #crashes = 0;
-  #crashedMs = Number.NEGATIVE_INFINITY;
+  #crashes = NO_SETBACKS;
   #diskWait: { readonly dir: string; readonly sinceMs: number } | null = null;
-  #hangs = 0;
-  #hungMs = Number.NEGATIVE_INFINITY;
+  #hangs = NO_SETBACKS;
   #pauseMs = FIRST_PAUSE_MS;
   /** The last registration that the controllers have named since the process finished its start. */
   #runningEpoch: number | null = null;
@@ -101,7 +96,7 @@ export class BrokerProcessState {
     const phase = this.#phase;
     if (phase.kind !== 'starting' || registrationProblem(registration) !== null) return;
     if (registration.kind === 'registered' && registration.brokerEpoch === phase.formerEpoch) return;
-    const stayUpMs = this.#crashes < 2 ? 0 : Math.min(STAY_UP_MS * 2 ** (this.#crashes - 2), MAX_STAY_UP_MS);
+    const stayUpMs = probationMs(this.#crashes.count, 0, MAX_STAY_UP_MS);
     this.#phase = { kind: 'up', startedMs: phase.startedMs, readyMs: nowMs + stayUpMs };
     this.#hasServed = true;
   }
@@ -109,8 +104,7 @@ export class BrokerProcessState {
   /** Notes that the process is killed because it hangs. */
   noteHung(reason: string, nowMs: number): void {
     this.#phase = { kind: 'hung', reason, killedMs: nowMs };
-    this.#hangs = nowMs - this.#hungMs > FORGET_MS ? 1 : this.#hangs + 1;
-    this.#hungMs = nowMs;
+    this.#hangs = withSetback(this.#hangs, nowMs);
   }
 
   /** Notes that the process has ended. Returns the pause before the next start; null: give up. */
@@ -120,13 +114,10 @@ export class BrokerProcessState {
     this.#phase = { kind: 'ended' };
     if (phase.kind === 'hung') {
       this.#lastEnd = killedFor(phase.reason);
-      return this.#hangs < 2 ? FIRST_PAUSE_MS : Math.min(HANG_PAUSE_MS * 2 ** (this.#hangs - 2), MAX_PAUSE_MS);
+      return this.#hangs.count < 2 ? FIRST_PAUSE_MS : backoffMs(this.#hangs.count - 1, HANG_PAUSE_MS, MAX_PAUSE_MS);
     }
     this.#lastEnd = how;
-    if (phase.kind === 'up') {
-      this.#crashes = nowMs - this.#crashedMs > FORGET_MS ? 1 : this.#crashes + 1;
-      this.#crashedMs = nowMs;
-    }
+    if (phase.kind === 'up') this.#crashes = withSetback(this.#crashes, nowMs);
     const hasNoLeader = registration.kind === 'unavailable' || registration.kind === 'unknown';
     const hasWaited = hasNoLeader && ranMs >= this.#registrationTimeoutMs;
     if (!this.#hasServed && !hasWaited && ++this.#failedStarts >= MAX_FAILED_STARTS) return null;
@@ -151,7 +142,7 @@ export class BrokerProcessState {
     }
     const problem = registrationProblem(registration);
     if (problem !== null || nowMs >= phase.readyMs) return problem;
-    return `the broker has crashed ${this.#crashes} times, and has not stayed up for long enough since`;
+    return `the broker has crashed ${this.#crashes.count} times, and has not stayed up for long enough since`;
   }
 }
 

@@ -32,8 +32,9 @@ test('ignores the value of an earlier registration that arrives late', () => {
   const earlier = broker();
   requested();
   registerAgain();
-  requested();
+  expect(requested()).toEqual([]);
   files.complete(earlier, 3, 0);
+  expect(requested()).toEqual([1]);
   expect(files.get(broker())).toContain('not reported');
 });
 
