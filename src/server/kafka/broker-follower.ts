@@ -269,8 +269,10 @@ class FollowedStream implements FollowSink {
       this.#encoding = false;
       if (this.#closed) return;
       this.#released.shift();
-      if (batch instanceof Error) this.#end = { kind: 'failed', failure: failure('CORRUPT', batch.message) };
-      else this.#made.push(batch);
+      if (batch instanceof Error) {
+        this.#end = { kind: 'failed', failure: failure('CORRUPT', batch.message) };
+        this.#released = []; // invariant 1
+      } else this.#made.push(batch);
       this.#goOn();
     });
   }

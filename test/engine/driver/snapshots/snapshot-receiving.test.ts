@@ -73,6 +73,29 @@ test('requests a snapshot chunk by chunk, and publishes it once it is complete',
   expect(fixture.disk.crash(null).list(LOG_DIRECTORY)).toHaveLength(1);
 });
 
+test('has flushed all pieces of a snapshot when it reports it', () => {
+  const fixture = new Fixture();
+  const id = idOf(90);
+  // Two full pieces, and a rest.
+  const bytes = snapshot(id, 5, 'x'.repeat(500_000));
+  fixture.receiving.begin(id);
+  for (let at = 0; at < bytes.length; at += 100_000) fixture.give(id, bytes, at, at + 100_000);
+  fixture.disk.pump();
+  expect(fixture.received).toEqual([id]);
+  expect(Buffer.compare(fixture.disk.crash(null).raw(snapshotPath(id)), bytes)).toBe(0);
+});
+
+test.each(['write', 'flush', 'rename'])('does not report a snapshot of several pieces if one %s fails', (kind) => {
+  const fixture = new Fixture();
+  const id = idOf(90);
+  const bytes = snapshot(id, 3, 'x'.repeat(500_000));
+  let count = 0;
+  fixture.disk.fault = (op) => (op.kind === kind && count++ === 0 ? { code: 'NO_SPACE', message: 'full' } : null);
+  fixture.receiving.begin(id);
+  for (let at = 0; at < bytes.length; at += 100_000) fixture.give(id, bytes, at, at + 100_000);
+  expect([fixture.files, fixture.received]).toEqual([[], []]);
+});
+
 test('resumes an interrupted download, even from another leader', () => {
   const fixture = new Fixture();
   const id = idOf(90);

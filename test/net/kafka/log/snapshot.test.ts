@@ -61,3 +61,22 @@ it('rejects a truncated snapshot file', () => {
   expect([...conversion.push(encoder.start())]).toHaveLength(1);
   expect(() => conversion.end()).toThrow('the file ends before its footer');
 });
+
+it.each([
+  [999, [999]],
+  [1000, [1000]],
+  [1001, [1000, 1]],
+  [2001, [1000, 1000, 1]],
+])('keeps all of %i records where a batch ends', (count, sizes) => {
+  const records = Array.from(
+    { length: count },
+    (_, at) => ({ kind: 'FeatureLevel', name: `f${at}`, level: 1 }) as const,
+  );
+  const encoder = new SnapshotEncoder({ ...HEAD, kraftVersion: null, voters: null });
+  const batches = converted(Buffer.concat([encoder.start(), encoder.add(records), encoder.finish()]), 5000);
+  expect(batches.slice(1, -1).map((batch) => batch.records.length)).toEqual(sizes);
+  expect(batches.flatMap((batch) => (batch.control ? [] : batch.records.map(metadataRecordOf)))).toEqual(records);
+  expect(batches.slice(1).map(({ baseOffset }) => baseOffset)).toEqual(
+    batches.slice(0, -1).map(({ endOffset }) => endOffset),
+  );
+});
