@@ -9,6 +9,7 @@ import { printFingerprints } from './cli/second-process.ts';
 import { serveBatches } from './cli/seed-pool.ts';
 import { shrink } from './cli/shrink.ts';
 import { subjectOf } from './cli/subject.ts';
+import { isProfile } from './scenario.ts';
 
 /** Returns whether everything succeeded. */
 async function main(argv: readonly string[]): Promise<boolean> {
@@ -25,6 +26,7 @@ async function main(argv: readonly string[]): Promise<boolean> {
   if (args.nightly) return nightly(args);
   if (args.bench) return runBenchmark();
   if (args.corpus) return runCorpus();
+  if (!isProfile(args.profile)) return runSeeds(args);
   if (args.shrink !== null) return shrink(subjectOf(args.shrink, args.profile), args.withinMs, args.out);
   if (args.replay !== null) return runOne(subjectOf(args.replay, args.profile), args);
   if (args.count === 1) return runOne(subjectOf(String(args.first), args.profile), args);

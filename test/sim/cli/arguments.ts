@@ -2,14 +2,16 @@
 import { availableParallelism } from 'node:os';
 import { parseArgs } from 'node:util';
 import { CHECKED_FROM_SEEDS, isCoverageChecked } from '../coverage/profile-coverage.ts';
-import { isProfile, PROFILES, type Profile } from '../scenario.ts';
+import { isProfile, PROFILES } from '../scenario.ts';
+import { ALL_PROFILES, type AnyProfile } from './profiles.ts';
 
 export const USAGE = `usage: npm run sim -- [options]
 
 seeds
   --seeds N            how many seeds to run (default 100)
   --seed S             the first seed, or the only one without --seeds (default 1)
-  --profile P          ${PROFILES.join(', ')} (default lite)
+  --profile P          ${PROFILES.join(', ')} (default lite),
+                       or one without scenarios: ${ALL_PROFILES.filter((profile) => !isProfile(profile)).join(', ')}
   --swarm N            so many swarm seeds besides
   --keep-going         do not stop at the first failure
   --shrink-failures    shrink each failure and write its scenario to a file
@@ -21,6 +23,7 @@ seeds
 one run; WHAT is a token, a scenario file or a seed
   --replay WHAT        run it
   --trace              print every event and log line
+  --messages           with rolling-migration or hand-back: also print Kafka's requests and responses
   --until N            stop after event N
   --break N            stop after event N and print the state of all nodes
   --shrink WHAT        make a smaller scenario that breaks the same invariant, and write it to a file
@@ -33,11 +36,14 @@ one run; WHAT is a token, a scenario file or a seed
   --corpus             run all scenarios of test/sim/corpus
   --bench              measure the speed`;
 
+const NEED_SCENARIO = ['replay', 'until', 'break', 'shrink', 'shrink-failures', 'check-determinism', 'canary'];
+
 export type Arguments = Readonly<ReturnType<typeof readArguments>>;
 
 /** Throws a TypeError with the problem. */
 export function readArguments(argv: readonly string[]) {
-  const { values } = parseArgs({
+  const { values, tokens } = parseArgs({
+    tokens: true,
     args: [...argv],
     options: {
       seeds: { type: 'string' },
@@ -52,6 +58,7 @@ export function readArguments(argv: readonly string[]) {
       counters: { type: 'boolean', default: false },
       replay: { type: 'string' },
       trace: { type: 'boolean', default: false },
+      messages: { type: 'boolean', default: false },
       until: { type: 'string', default: '0' },
       break: { type: 'string', default: '0' },
       shrink: { type: 'string' },
@@ -68,8 +75,10 @@ export function readArguments(argv: readonly string[]) {
       fingerprints: { type: 'string' },
     },
   });
-  const { profile } = values;
-  if (!isProfile(profile)) throw new TypeError(`--profile is one of ${PROFILES.join(', ')}, not ${profile}`);
+  const profile = profileOf(
+    values.profile,
+    tokens.flatMap((token) => (token.kind === 'option' ? [token.name] : [])),
+  );
   const count = wholeNumber('--seeds', values.seeds ?? (values.seed === undefined ? '100' : '1'));
   if (values['require-coverage']) rejectUncheckedRun(profile, count);
   return {
@@ -84,6 +93,7 @@ export function readArguments(argv: readonly string[]) {
     counters: values.counters,
     replay: values.replay ?? null,
     trace: values.trace,
+    messages: values.messages,
     until: wholeNumber('--until', values.until),
     breakAt: wholeNumber('--break', values.break),
     shrink: values.shrink ?? null,
@@ -104,9 +114,24 @@ export function readArguments(argv: readonly string[]) {
   };
 }
 
-function rejectUncheckedRun(profile: Profile, count: number): void {
+/** `given`: the names of the options on the command line. The profile must support them all. */
+function profileOf(name: string, given: readonly string[]): AnyProfile {
+  const profile = ALL_PROFILES.find((each) => each === name);
+  if (profile === undefined) throw new TypeError(`--profile is one of ${ALL_PROFILES.join(', ')}, not ${name}`);
+  const unsupported = isProfile(profile) ? undefined : given.find((option) => NEED_SCENARIO.includes(option));
+  if (unsupported !== undefined)
+    throw new TypeError(
+      `--${unsupported} needs a scenario, and ${profile} has none: repeat a run with --seed S --trace`,
+    );
+  if (given.includes('messages') && profile !== 'rolling-migration' && profile !== 'hand-back')
+    throw new TypeError('--messages needs the profile rolling-migration or hand-back');
+  return profile;
+}
+
+function rejectUncheckedRun(profile: AnyProfile, count: number): void {
+  if (!isProfile(profile) || CHECKED_FROM_SEEDS[profile] === null)
+    throw new TypeError(`--require-coverage: the profile ${profile} has no minimum coverage`);
   const needed = CHECKED_FROM_SEEDS[profile];
-  if (needed === null) throw new TypeError(`--require-coverage: the profile ${profile} has no minimum coverage`);
   if (!isCoverageChecked(profile, count))
     throw new TypeError(`--require-coverage needs at least ${needed} seeds of ${profile}, not ${count}`);
 }

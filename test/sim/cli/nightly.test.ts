@@ -1,9 +1,12 @@
 import { expect, test } from 'vitest';
-import { byProfile } from '../scenario.ts';
 import { type Progress, remainingBatches } from './nightly.ts';
+import { byAnyProfile } from './profiles.ts';
 import { NO_SEEDS } from './seed-batch.ts';
 
-const PROGRESS: Progress = { first: 5000, done: { ...byProfile(() => NO_SEEDS), lite: { ...NO_SEEDS, seeds: 100 } } };
+const PROGRESS: Progress = {
+  first: 5000,
+  done: { ...byAnyProfile(() => NO_SEEDS), lite: { ...NO_SEEDS, seeds: 100 } },
+};
 
 function outline(share: number, hasTime: () => boolean): string[] {
   const batches = [...remainingBatches(PROGRESS, share, hasTime)];
@@ -18,6 +21,9 @@ test('a nightly run continues after the finished seeds and alternates between th
     'kafka 5000-5004',
     'narrow 5000-5004',
     'moves 5000-5009',
+    'sickness 5000-5009',
+    'rolling-migration 5000-5009',
+    'hand-back 5000-5004',
     'swarm 5005-5009',
   ]);
 });

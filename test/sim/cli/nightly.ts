@@ -4,9 +4,9 @@
  */
 import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
-import { byProfile, type Profile } from '../scenario.ts';
 import type { Arguments } from './arguments.ts';
 import { print } from './print.ts';
+import { type AnyProfile, byAnyProfile } from './profiles.ts';
 import { printTotals } from './run-seeds.ts';
 import { type Batch, type BatchResult, merged, NO_SEEDS } from './seed-batch.ts';
 import { batchesOf, runBatches } from './seed-pool.ts';
@@ -20,12 +20,15 @@ const PARTS = [
   { profile: 'kafka', seeds: 500, batch: 10 },
   { profile: 'narrow', seeds: 500, batch: 10 },
   { profile: 'moves', seeds: 1_000, batch: 10 },
+  { profile: 'sickness', seeds: 1_000, batch: 10 },
+  { profile: 'rolling-migration', seeds: 1_000, batch: 10 },
+  { profile: 'hand-back', seeds: 500, batch: 5 },
 ] as const;
 
 export interface Progress {
   /** The first seed. It is chosen at random once for each commit. */
   readonly first: number;
-  readonly done: Readonly<Record<Profile, BatchResult>>;
+  readonly done: Readonly<Record<AnyProfile, BatchResult>>;
 }
 
 /**
@@ -40,7 +43,14 @@ export async function nightly(args: Pick<Arguments, 'jobs' | 'withinMs' | 'share
   }
   const deadlineMs = performance.now() + args.minutes * 60_000;
   const batches = remainingBatches(progress, args.share, () => performance.now() < deadlineMs);
-  const options = { keepGoing: true, shrinkFailures: true, checkDeterminism: false, canary: false };
+  const options = {
+    keepGoing: true,
+    shrinkFailures: true,
+    checkDeterminism: false,
+    canary: false,
+    trace: false,
+    messages: false,
+  };
   // A batch counts when it is done. Batches may end out of order, so after an interruption at most a few are repeated.
   await runBatches(batches, { ...options, jobs: args.jobs, withinMs: args.withinMs }, (result, profile) => {
     progress = { ...progress, done: { ...progress.done, [profile]: merged(progress.done[profile], result) } };
@@ -49,7 +59,7 @@ export async function nightly(args: Pick<Arguments, 'jobs' | 'withinMs' | 'share
   return PARTS.map(({ profile }) => verdict(profile, progress.done[profile])).every(Boolean);
 }
 
-/** The batches that are still to run, while there is time. The profiles alternate, so that a short run has both. */
+/** The batches that are still to run, while there is time. The profiles alternate, so that a short run has all. */
 export function* remainingBatches({ first, done }: Progress, share: number, hasTime: () => boolean): Generator<Batch> {
   const queues = PARTS.map(({ profile, seeds, batch }) => {
     const from = done[profile].seeds;
@@ -63,7 +73,7 @@ export function* remainingBatches({ first, done }: Progress, share: number, hasT
   }
 }
 
-function verdict(profile: Profile, done: BatchResult): boolean {
+function verdict(profile: AnyProfile, done: BatchResult): boolean {
   const isWhole = printTotals(profile, done, true);
   const { seeds, failures, runTwice, differing, events } = done;
   print(
@@ -74,7 +84,7 @@ function verdict(profile: Profile, done: BatchResult): boolean {
 
 function load(file: string): Progress {
   if (existsSync(file)) return JSON.parse(readFileSync(file, 'utf8')) as Progress;
-  return { first: Date.now() % 2 ** 40, done: byProfile(() => NO_SEEDS) };
+  return { first: Date.now() % 2 ** 40, done: byAnyProfile(() => NO_SEEDS) };
 }
 
 /** Writes the file completely or not at all. */

@@ -12,7 +12,7 @@ test('--break stops at the event and shows all nodes, and warns if the token is 
     return true;
   });
   const args = readArguments(['--replay', 'sim:v1:0123abc:lite:7', '--break', '300']);
-  expect(runOne(subjectOf(args.replay ?? '', args.profile), args)).toBe(true);
+  expect(runOne(subjectOf(args.replay ?? '', 'lite'), args)).toBe(true);
   expect(said).toMatch(/^WARNING {2}the token is of commit 0123abc/);
   expect(said).toContain('after event 300,');
   expect(said.match(/^[123] {5}\S+/gm)).toHaveLength(3);

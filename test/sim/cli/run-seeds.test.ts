@@ -53,6 +53,21 @@ test('rejects --require-coverage for a run whose coverage would not be checked',
   expect(reading('--profile moves --seeds 100')).not.toThrow();
 });
 
+test.each(['sickness', 'rolling-migration'])('runs a seed of %s in its own world', async (profile) => {
+  const write = vi.spyOn(process.stdout, 'write').mockReturnValue(true);
+  expect(await runSeeds(readArguments(['--profile', profile, '--seed', '1', '--jobs', '1']))).toBe(true);
+  expect(write.mock.calls.join('')).toMatch(new RegExp(`^1 ${profile} seeds from 1: 0 failed.*\n[1-9]\\d+ events`));
+});
+
+test.each([
+  ['--profile sickness --shrink 7', '--shrink needs a scenario, and sickness has none'],
+  ['--profile hand-back --require-coverage', 'has no minimum coverage'],
+  ['--messages', 'needs the profile rolling-migration or hand-back'],
+  ['--profile sick', 'sickness, rolling-migration, hand-back, not sick'],
+])('rejects %s', (line, message) => {
+  expect(() => readArguments(line.split(' '))).toThrow(message);
+});
+
 test('finds the first position at which two fingerprints differ', () => {
   expect(firstDifference(['a', 'b'], ['a', 'b'])).toBeNull();
   expect(firstDifference(['a', 'b'], ['a', 'c'])).toBe(1);

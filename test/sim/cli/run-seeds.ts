@@ -4,29 +4,33 @@ import { formatUnreached } from '../coverage/marks.ts';
 import { shortfalls, wantedCount } from '../coverage/minimums.ts';
 import { coverageOf, isCoverageChecked } from '../coverage/profile-coverage.ts';
 import { formatTotals } from '../report.ts';
-import { byProfile, PROFILES, type Profile } from '../scenario.ts';
+import { isProfile } from '../scenario.ts';
 import type { Arguments } from './arguments.ts';
 import { print } from './print.ts';
+import { ALL_PROFILES, type AnyProfile, byAnyProfile } from './profiles.ts';
 import { type BatchResult, merged, NO_SEEDS } from './seed-batch.ts';
 import { batchesOf, runBatches } from './seed-pool.ts';
 
 /** Long enough to make the start of the second process negligible, short enough to distribute. */
-const BATCH: Readonly<Record<Profile, number>> = {
+const BATCH: Readonly<Record<AnyProfile, number>> = {
   lite: 500,
   swarm: 1,
   evidence: 100,
   kafka: 50,
   narrow: 50,
   moves: 50,
+  sickness: 10,
+  'rolling-migration': 10,
+  'hand-back': 10,
 };
 
 /** Returns whether all seeds passed. */
 export async function runSeeds(args: Arguments): Promise<boolean> {
   const { first } = args;
-  const counts = { ...byProfile(() => 0), swarm: args.swarm };
+  const counts = { ...byAnyProfile(() => 0), swarm: args.swarm };
   counts[args.profile] += args.count;
-  const profiles = PROFILES.filter((profile) => counts[profile] > 0);
-  const totals = byProfile(() => NO_SEEDS);
+  const profiles = ALL_PROFILES.filter((profile) => counts[profile] > 0);
+  const totals = byAnyProfile(() => NO_SEEDS);
   const startedAt = performance.now();
   const batches = profiles.flatMap((profile) => {
     const size = Math.min(BATCH[profile], Math.ceil(counts[profile] / args.jobs));
@@ -53,10 +57,12 @@ export async function runSeeds(args: Arguments): Promise<boolean> {
 }
 
 /** Prints the counters, if wanted, and those that are too low. Returns whether none is. */
-export function printTotals(profile: Profile, total: BatchResult, wantsCounters: boolean): boolean {
+export function printTotals(profile: AnyProfile, total: BatchResult, wantsCounters: boolean): boolean {
   const counters = new Counters();
   for (const [name, count] of total.counts) counters.add(name, count);
-  if (wantsCounters) print(`${formatTotals(counters)}\n${formatUnreached(counters)}`);
+  if (wantsCounters) print(formatTotals(counters));
+  if (!isProfile(profile)) return true;
+  if (wantsCounters) print(formatUnreached(counters));
   // A seed that fails ends early, and so reaches less.
   if (!isCoverageChecked(profile, total.seeds) || total.failures > 0) return true;
   const minimums = coverageOf(profile).filter((minimum) => wantedCount(minimum, total.seeds) > 0);

@@ -2,18 +2,23 @@
 import { Counters } from '../counters.ts';
 import { formatFailure } from '../report.ts';
 import { run } from '../run.ts';
-import type { Profile } from '../scenario.ts';
+import { isProfile } from '../scenario.ts';
 import type { Arguments } from './arguments.ts';
 import { print } from './print.ts';
+import type { AnyProfile } from './profiles.ts';
 import { determinismProblems, fingerprintOf, isSampledSeed, type SeedFingerprint } from './second-process.ts';
+import { runSeparateWorld } from './separate-worlds.ts';
 import { shrink } from './shrink.ts';
 import { drawn, offerShrinking, replayLine } from './subject.ts';
 
-export type BatchOptions = Pick<Arguments, 'keepGoing' | 'shrinkFailures' | 'withinMs' | 'checkDeterminism' | 'canary'>;
+export type BatchOptions = Pick<
+  Arguments,
+  'keepGoing' | 'shrinkFailures' | 'withinMs' | 'checkDeterminism' | 'canary' | 'trace' | 'messages'
+>;
 
-/** Consecutive seeds, and the profile of their scenarios. */
+/** Consecutive seeds, and their profile. */
 export interface Batch {
-  readonly profile: Profile;
+  readonly profile: AnyProfile;
   readonly seeds: readonly number[];
 }
 
@@ -40,7 +45,8 @@ export const NO_SEEDS: BatchResult = {
 };
 
 /** Stops at the first failure, unless the options say otherwise. */
-export function runBatch({ profile, seeds }: Batch, options: BatchOptions): BatchResult {
+export async function runBatch({ profile, seeds }: Batch, options: BatchOptions): Promise<BatchResult> {
+  if (!isProfile(profile)) return runSeparateWorld(profile, seeds, options);
   const counters = new Counters();
   const twice: SeedFingerprint[] = [];
   let [done, failures, events, simulatedMs] = [0, 0, 0, 0];

@@ -3,7 +3,7 @@
  * depends on nothing else, so neither the order nor the number of processes changes a result.
  */
 import { type ChildProcess, fork } from 'node:child_process';
-import type { Profile } from '../scenario.ts';
+import type { AnyProfile } from './profiles.ts';
 import { type Batch, type BatchOptions, type BatchResult, runBatch } from './seed-batch.ts';
 
 /**
@@ -25,7 +25,7 @@ export interface PoolOptions extends BatchOptions {
 export async function runBatches(
   batches: Iterable<Batch>,
   { jobs, ...options }: PoolOptions,
-  onResult: (result: BatchResult, profile: Profile) => void,
+  onResult: (result: BatchResult, profile: AnyProfile) => void,
 ): Promise<void> {
   const queue = batches[Symbol.iterator]();
   let isOver = false;
@@ -38,7 +38,7 @@ export async function runBatches(
     isOver ||= result.failures > 0 && !options.keepGoing;
   };
   if (jobs === 1) {
-    for (let batch = next(); batch !== null; batch = next()) take(runBatch(batch, options), batch);
+    for (let batch = next(); batch !== null; batch = next()) take(await runBatch(batch, options), batch);
     return;
   }
   await Promise.all(Array.from({ length: jobs }, () => work(options, next, take)));
@@ -79,14 +79,14 @@ function describeEnd(child: ChildProcess, code: number | null): string {
 
 /** The child process: runs batches until the parent has no more. */
 export function serveBatches(): Promise<void> {
-  process.on('message', ({ batch, options }: BatchOrder) => {
-    process.send?.(runBatch(batch, options));
+  process.on('message', async ({ batch, options }: BatchOrder) => {
+    process.send?.(await runBatch(batch, options));
   });
   return new Promise((resolve) => process.once('disconnect', resolve));
 }
 
 /** Splits `count` consecutive seeds into batches. */
-export function* batchesOf(profile: Profile, first: number, count: number, size: number): Generator<Batch> {
+export function* batchesOf(profile: AnyProfile, first: number, count: number, size: number): Generator<Batch> {
   for (let at = 0; at < count; at += size) {
     yield { profile, seeds: Array.from({ length: Math.min(size, count - at) }, (_, index) => first + at + index) };
   }

@@ -1,4 +1,4 @@
-/** To repeat one seed with a trace, see `main.ts`. */
+/** To repeat one seed: `npm run sim -- --profile hand-back --seed 4711 --trace`. */
 import { expect, test } from 'vitest';
 import { Counters } from '../counters.ts';
 import { reportOf } from './report.ts';
