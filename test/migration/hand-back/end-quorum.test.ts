@@ -7,11 +7,16 @@ import type { QuorumDescription } from '../../../src/schema/descriptions.ts';
 import type { HandBackProgress } from '../../../src/schema/hand-back.ts';
 
 const OWN_END = 100;
+const OWN_EPOCH = 7;
 
 interface Voter {
   step: HandBackProgress['step'];
   endOffset?: number;
+  endEpoch?: number;
+  turnsAtMs?: number;
   refusal?: Failure;
+  /** Its response to all but dry runs. */
+  lateFailure?: Failure;
   /** Its broker keeps Quorate's leader. */
   isBrokerStuck?: boolean;
 }
@@ -21,6 +26,9 @@ class Cluster {
   readonly story: string[] = [];
   readonly voters: readonly Voter[];
   observerIds: readonly number[] = [];
+  /** null: the leader names the same voters as the files of node 1. */
+  voterIds: readonly number[] | null = null;
+  transferError: Error | null = null;
   #leaderId = 2;
   #isOwnRunning = false;
   #nowMs = 0;
@@ -43,12 +51,13 @@ class Cluster {
     pause: async (ms) => {
       this.#nowMs += ms;
     },
-    ownEnd: () => ({ offset: offset(OWN_END), epoch: epoch(7) }),
+    ownEnd: () => ({ offset: offset(OWN_END), epoch: epoch(OWN_EPOCH) }),
     ask: async (address, { dryRun }) => this.#serve(Number(address.split(':')[1]), dryRun),
     withAdmin: (work) =>
       work({
         describeQuorum: async () => this.#describe(),
         transferLeadership: async () => {
+          if (this.transferError !== null) throw this.transferError;
           if (this.#nowMs < 300) throw new QuorateError('INVALID_REQUEST', 'voter 1 has not caught up');
           this.#leaderId = 1;
           this.story.push('1 leads');
@@ -64,21 +73,28 @@ class Cluster {
   };
 
   #describe(): QuorumDescription {
-    const voters = [1, ...this.voters.map((_, index) => index + 2)].map((id) => ({ id }));
+    const running = this.voters.filter(({ step }) => step === 'CONTROLLER').length + (this.#isOwnRunning ? 1 : 0);
+    if (2 * running <= this.voters.length + 1) throw new QuorateError('REQUEST_TIMED_OUT', 'no leader');
+    const voters = (this.voterIds ?? [1, ...this.voters.map((_, index) => index + 2)]).map((id) => ({ id }));
     return { leaderId: this.#leaderId, voters, observers: this.observerIds.map((id) => ({ id })) } as never;
   }
 
   #serve(id: number, dryRun: boolean): HandBackProgress | Failure {
     const voter = this.voters[id - 2] as Voter;
     if (voter.refusal !== undefined) return voter.refusal;
+    if (voter.lateFailure !== undefined && !dryRun) return voter.lateFailure;
     // A broker asks its own node only when it has lost the leader.
     if (voter.step === 'STAND_IN' && !this.#isOwnRunning && voter.isBrokerStuck !== true) voter.step = 'READY';
-    if (voter.step === 'CONTROLLER' && !dryRun) {
+    if (voter.step === 'CONTROLLER' && !dryRun && this.#nowMs >= (voter.turnsAtMs ?? 0)) {
       voter.step = 'STAND_IN';
       this.story.push(`${id} turns`);
       return failure('UNREACHABLE', 'its ports are closed');
     }
-    return { step: voter.step, endOffset: offset(voter.endOffset ?? OWN_END), endEpoch: epoch(7) };
+    return {
+      step: voter.step,
+      endOffset: offset(voter.endOffset ?? OWN_END),
+      endEpoch: epoch(voter.endEpoch ?? OWN_EPOCH),
+    };
   }
 }
 
@@ -130,5 +146,67 @@ describe('the first node of a rolling hand-back', () => {
     const ahead = (): Voter => ({ step: 'READY', endOffset: OWN_END + 1 });
     await expect(new Cluster(ahead(), { step: 'READY' }).end()).resolves.toBeUndefined();
     await expect(new Cluster(ahead(), ahead()).end()).rejects.toThrow('these nodes have newer records: 2, 3');
+  });
+
+  test('compares the epochs of two logs before their offsets', async () => {
+    const shorterButNewer: Voter = { step: 'READY', endEpoch: OWN_EPOCH + 1, endOffset: OWN_END - 1 };
+    const longerButOlder: Voter = { step: 'READY', endEpoch: OWN_EPOCH - 1, endOffset: OWN_END + 1 };
+    await expect(new Cluster(shorterButNewer, shorterButNewer).end()).rejects.toThrow('have newer records: 2, 3');
+    await expect(new Cluster(longerButOlder, longerButOlder).end()).resolves.toBeUndefined();
+  });
+
+  test('does not take half of the votes for a majority', async () => {
+    const ahead: Voter = { step: 'READY', endOffset: OWN_END + 1 };
+    await expect(new Cluster(ahead, ahead, { step: 'READY' }).end()).rejects.toThrow('have newer records: 2, 3');
+  });
+
+  test.each([[[1, 2]], [[1, 2, 4]]])('changes nothing if the voters have become %j', async (voterIds) => {
+    const cluster = new Cluster({ step: 'CONTROLLER' }, { step: 'CONTROLLER' });
+    cluster.voterIds = voterIds;
+    await expect(cluster.end()).rejects.toThrow('but the files of this node name others');
+    expect(cluster.story).toEqual([]);
+  });
+
+  test('ends a quorum of two, which has no leader without it', async () => {
+    const cluster = new Cluster({ step: 'CONTROLLER' });
+    await cluster.end();
+    expect(cluster.story).toEqual(['1 leads', '2 turns', '1 stops']);
+  });
+
+  test.each([
+    [new QuorateError('INVALID_REQUEST', 'it lags'), STEP_TIMEOUT_MS],
+    [new QuorateError('CLUSTER_AUTHORIZATION_FAILED', 'it may not'), 0],
+    [new TypeError('a bug'), 0],
+  ])('changes nothing if it cannot take the lead because of %s', async (error, waitedMs) => {
+    const cluster = new Cluster({ step: 'CONTROLLER' }, { step: 'CONTROLLER' });
+    cluster.transferError = error;
+    await expect(cluster.end()).rejects.toThrow(error.message);
+    expect([cluster.story, cluster.elapsedMs]).toEqual([[], waitedMs]);
+  });
+
+  test('stops at once if a voter refuses after it has agreed', async () => {
+    const cluster = new Cluster({ step: 'READY' }, { step: 'READY', lateFailure: failure('NO_SPACE', 'make room') });
+    await expect(cluster.end()).rejects.toThrow('node 3: make room. Run this command again');
+    expect(cluster.elapsedMs).toBe(0);
+  });
+
+  test.each(['UNREACHABLE', 'REQUEST_TIMED_OUT', 'SHUTTING_DOWN', 'OUTCOME_UNKNOWN', 'OVERLOADED'] as const)(
+    'waits for a voter whose requests end with %s, and does not go on without it',
+    async (code) => {
+      const cluster = new Cluster({ step: 'READY' }, { step: 'CONTROLLER', lateFailure: failure(code, 'busy') });
+      await expect(cluster.end()).rejects.toThrow('node 3 has not become a stand-in');
+    },
+  );
+
+  test('names the voter that has not turned, also when the quorum has ended already', async () => {
+    const ready: Voter = { step: 'READY' };
+    const cluster = new Cluster(ready, ready, { step: 'CONTROLLER', turnsAtMs: Number.POSITIVE_INFINITY });
+    await expect(cluster.end()).rejects.toThrow('node 4 has not become a stand-in');
+  });
+
+  test('keeps the lead until a slow voter has left the quorum', async () => {
+    const cluster = new Cluster({ step: 'READY' }, { step: 'CONTROLLER', turnsAtMs: 5_000 });
+    await cluster.end();
+    expect(cluster.story).toEqual(['1 leads', '3 turns', '1 stops']);
   });
 });

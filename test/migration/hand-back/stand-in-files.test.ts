@@ -1,5 +1,5 @@
 /** The files of a running node move from Quorate's controller to a stand-in. */
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { offset } from '../../../src/base/ids.ts';
 import { SeededRandom } from '../../../src/base/random.ts';
 import { makeFolder, writeFile } from '../../../src/directories/file-tree.ts';
@@ -15,7 +15,7 @@ import {
   makeStandIn,
   rollingHandBackEpoch,
 } from '../../../src/migration/adoption/stand-in-files.ts';
-import { hasBrokerForgottenLeader } from '../../../src/migration/hand-back/waiting-stand-in.ts';
+import { hasBrokerForgottenLeader, standInProgress } from '../../../src/migration/hand-back/waiting-stand-in.ts';
 import { readKafkaLog } from '../../../src/migration/kafka-files/kafka-metadata.ts';
 import { idForBroker } from '../../../src/net/kafka/log/control-records.ts';
 import {
@@ -92,6 +92,41 @@ test("says that the broker has forgotten its leader only when it has stored Kafk
   expect(hasBrokerForgottenLeader(node, FIRST_KAFKA_EPOCH)).toBe(false);
   setBrokerEpoch(node, FIRST_KAFKA_EPOCH);
   expect(hasBrokerForgottenLeader(node, FIRST_KAFKA_EPOCH)).toBe(true);
+});
+
+test('waits for a broker whose quorum state is damaged, but not for one that has none', () => {
+  const node = withBroker();
+  writeFile(node.files, `${BROKER_LOG}/quorum-state`, '{');
+  expect(hasBrokerForgottenLeader(node, FIRST_KAFKA_EPOCH)).toBe(false);
+  expect(hasBrokerForgottenLeader(onQuorate(), FIRST_KAFKA_EPOCH)).toBe(true);
+});
+
+function standInOn(node: Node, awaitedEpoch: number | null) {
+  const follower = { awaitKafka: vi.fn(), status: () => ({ end: END }) };
+  const prepare = standInProgress({ identity: { clusterId: 'c' }, awaitedEpoch, follower } as never, node);
+  return { follower, ask: (dryRun: boolean, clusterId = 'c') => prepare({ clusterId, voterIds: [1, 2, 3], dryRun }) };
+}
+
+test('reports a stand-in as ready only when its broker has forgotten the leader', () => {
+  const node = withBroker();
+  const { ask } = standInOn(node, FIRST_KAFKA_EPOCH);
+  setBrokerEpoch(node, FIRST_KAFKA_EPOCH - 1);
+  expect(ask(false)).toEqual({ step: 'STAND_IN', endOffset: END.offset, endEpoch: END.epoch });
+  setBrokerEpoch(node, FIRST_KAFKA_EPOCH + 1);
+  expect(ask(false)).toMatchObject({ step: 'READY' });
+});
+
+test('renews the wait for Kafka with each request, but not for a dry run or another cluster', () => {
+  const { ask, follower } = standInOn(withBroker(), FIRST_KAFKA_EPOCH);
+  ask(true);
+  expect(() => ask(false, 'other')).toThrow('it belongs to cluster c, and not to other');
+  expect(follower.awaitKafka).not.toHaveBeenCalled();
+  ask(false);
+  expect(follower.awaitKafka).toHaveBeenCalledOnce();
+});
+
+test('refuses to prepare a hand-back at a stand-in that follows Kafka', () => {
+  expect(() => standInOn(withBroker(), null).ask(true)).toThrow("it is a stand-in in Kafka's quorum");
 });
 
 test.each([

@@ -53,6 +53,37 @@ test('says no at once to the first stop if another node cannot become a stand-in
   expect(awaitedProblem(status, { id: 1 })).toBeUndefined();
 });
 
+test('waits for a voter that does not respond to the dry run', async () => {
+  const status = await statusOf('QQQ', 2, failure('UNREACHABLE', 'closed'));
+  expect(awaitedProblem(status, { id: 1 })).toContain('node 3 does not respond');
+});
+
+test("does not take an election among Quorate's controllers for a hand-back", async () => {
+  expect(await statusOf('QQQ', null, failure('UNREACHABLE', 'closed'))).toMatchObject({
+    handBack: 'unknown',
+    nextId: null,
+  });
+});
+
+test('lets no stand-in stop while the quorum needs it', async () => {
+  const { nodes, advice } = await statusOf('KS-', 1);
+  expect(nodes[1]?.okToStop).toBe(false);
+  expect(advice).toEqual([expect.stringContaining('Start node 3'), 'Node 2 is next, but may not be stopped yet.']);
+});
+
+test('prefers a node that may stop, and ignores obstacles on the way to Quorate', async () => {
+  const status = await new MadeUpMigration('KSS', 1, true).inspect();
+  const nodes = status.nodes.map((node) => {
+    const code = node.id === 2 ? 'cannot-hand-back' : 'cannot-move';
+    return { ...node, objections: [{ code, message: 'no', isLasting: true } as const] };
+  });
+  expect(wayBackStatus({ ...status, nodes }, new Map()).nextId).toBe(3);
+});
+
+test('does not advise to begin while a node is down', async () => {
+  expect((await statusOf('QQQQ-', 2)).advice[0]).toBe('A rolling hand-back begins when all nodes run Quorate.');
+});
+
 test('waits for a voter that is down, although the quorum could spare another one', async () => {
   expect(awaitedProblem(await statusOf('QQQQ-', 2), { id: 1 })).toBe("node 5 does not run Quorate's controller");
 });
