@@ -1,7 +1,9 @@
 /** Runs in the console's thread. Each query has its own connections, with the login of the user who asks. */
+
 import type { ConnectionOptions } from 'node:tls';
 import { parentPort } from 'node:worker_threads';
 import { QuorateError } from '../../base/error.ts';
+import { checkHost } from '../../net/tls/host-check.ts';
 import { BrokerRejection, loginRejected, notAvailable } from '../broker-errors.ts';
 import type { BrokerLogin } from '../broker-login.ts';
 import { BrokerReader } from './broker-reader.ts';
@@ -26,7 +28,7 @@ async function execute({ id, login, query, args }: WorkerRequest): Promise<Worke
 }
 
 function tlsOptions({ context, checksHostName }: NonNullable<BrokerLogin['tls']>): ConnectionOptions {
-  return checksHostName ? context : { ...context, checkServerIdentity: () => undefined };
+  return { ...context, checkServerIdentity: checksHostName ? checkHost : () => undefined };
 }
 
 async function withConnections<T>(

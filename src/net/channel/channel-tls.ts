@@ -2,10 +2,10 @@
  * How outgoing connections are secured: with the present certificates of a {@link TlsSource}, or in plain text. Also
  * logs in, if there is a user.
  */
+
 import { once } from 'node:events';
 import { connect as connectPlain, isIP, type LookupFunction, type Socket } from 'node:net';
 import {
-  checkServerIdentity,
   connect as connectTls,
   createSecureContext,
   type PeerCertificate,
@@ -14,6 +14,7 @@ import {
 } from 'node:tls';
 import { messageOf, QuorateError } from '../../base/error.ts';
 import type { SaslUser } from '../../base/sasl.ts';
+import { checkHost } from '../tls/host-check.ts';
 import type { TlsSource } from '../tls/tls-source.ts';
 import { isLookedUp, type Names, nameLookups } from './name-lookups.ts';
 
@@ -59,7 +60,7 @@ export class ChannelTls {
    * checked.
    */
   checkHost(host: string, certificate: PeerCertificate): Error | undefined {
-    return this.#source?.checkHostName === false ? undefined : checkServerIdentity(host, certificate);
+    return this.#source?.checkHostName === false ? undefined : checkHost(host, certificate);
   }
 
   /**

@@ -200,7 +200,8 @@ function bindError(host: string, port: number, reason: string): QuorateError {
 /** All addresses of a name, so that the port can be reached at each of them; null: every interface. */
 export async function addressesToBind(host: string): Promise<readonly (string | null)[]> {
   if (host === '') return [null];
-  if (isIP(host) !== 0 || host.includes('%')) return [host];
-  const found = await lookup(host, { all: true });
-  return [...new Set(found.map(({ address }) => address))];
+  const isLiteral = isIP(host) !== 0 || host.includes('%');
+  const found = isLiteral ? [host] : (await lookup(host, { all: true })).map(({ address }) => address);
+  // Java binds 0.0.0.0 for IPv6 too, and Kafka's files rely on that.
+  return found.includes('0.0.0.0') ? [null] : [...new Set(found)];
 }

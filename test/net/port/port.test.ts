@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { connect as connectTcp, type Socket } from 'node:net';
+import { networkInterfaces } from 'node:os';
 import { connect } from 'node:tls';
 import { afterAll, afterEach, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { type Arrival, Port, type PortOptions } from '../../../src/net/port/port.ts';
@@ -89,7 +90,17 @@ function end(socket: Socket): Promise<string> {
 const KAFKA = '\x00\x00\x00\x20\x00\x12\x00\x05 and so on, for long';
 const HTTP2 = 'PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n';
 
+const HAS_IPV6 = Object.values(networkInterfaces())
+  .flat()
+  .some((each) => each?.address === '::1');
+
 describe('a plaintext port', () => {
+  test.runIf(HAS_IPV6).each(['127.0.0.1', '::1'])('at 0.0.0.0 accepts a client of %s, as in Java', async (host) => {
+    const { port, taken } = await open({ host: '0.0.0.0' });
+    (await connected(port, host)).end(KAFKA);
+    expect((await taken).handler).toBe('kafka');
+  });
+
   test.each([
     ['grpc', HTTP2],
     ['kafka', KAFKA],
