@@ -3,7 +3,7 @@ import { QuorateError } from '../base/error.ts';
 import type { NodeId } from '../base/ids.ts';
 import type { SaslUser } from '../base/sasl.ts';
 import type { Endpoint } from '../raft/membership/voters.ts';
-import { type Address, addressText, isLoopbackHost } from './address.ts';
+import { type Address, addressText, isLoopbackHost, isWildcardHost } from './address.ts';
 import {
   type Config,
   type ControllerConfig,
@@ -70,8 +70,15 @@ export function ownUser({ listeners }: SecurityConfig): SaslUser | null {
 function isOwnAddress({ host, port }: Address, endpoints: readonly Endpoint[], ports: readonly PortConfig[]): boolean {
   return (
     endpoints.some((endpoint) => endpoint.port === port && endpoint.host.toLowerCase() === host.toLowerCase()) ||
-    (isLoopbackHost(host) && ports.some((bound) => bound.port === port))
+    (isLoopbackHost(host) && ports.some((bound) => bound.port === port && acceptsLoopback(bound.host, host)))
   );
+}
+
+/** Several nodes of one machine can have the same port, each at a loopback address of its own. */
+function acceptsLoopback(boundHost: string, loopbackHost: string): boolean {
+  const addressesOf = (host: string): readonly string[] =>
+    host.toLowerCase() === 'localhost' ? ['127.0.0.1', '::1'] : [host];
+  return isWildcardHost(boundHost) || addressesOf(boundHost).some((each) => addressesOf(loopbackHost).includes(each));
 }
 
 /** Each address once, with the names of its listeners. */
