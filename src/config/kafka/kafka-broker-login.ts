@@ -1,4 +1,5 @@
 /** Reads from a Kafka server's .properties file how its broker connects to other brokers and to controllers. */
+
 import { isSaslMechanism, SASL_MECHANISMS, type SaslUser } from '../../base/sasl.ts';
 import type { CertificateFiles } from '../config.ts';
 import { configError, problem, problemLines } from '../config-problem.ts';
@@ -6,6 +7,7 @@ import { ENVIRONMENT } from '../environment/environment-source.ts';
 import { type HostEnvironment, thisMachine, workingDirectoryOf } from '../host-environment.ts';
 import { withPaths } from '../listeners.ts';
 import { isKafkaFile, readConfigFile } from '../load-config.ts';
+import { interBrokerListener, MECHANISM_KEY, prefixOf, protocolOf } from './inter-broker-keys.ts';
 import type { KafkaClient } from './kafka-client.ts';
 import type { KafkaFile } from './kafka-file.ts';
 import { openKafkaFile } from './kafka-input.ts';
@@ -20,10 +22,6 @@ import {
   serverSections,
 } from './kafka-logins.ts';
 import { readHostCheck, readStores } from './kafka-stores.ts';
-
-const LISTENER_KEY = 'inter.broker.listener.name';
-const PROTOCOL_KEY = 'security.inter.broker.protocol';
-const MECHANISM_KEY = 'sasl.mechanism.inter.broker.protocol';
 
 export interface InterBrokerLogin extends KafkaClient {
   /** The listener that brokers use for each other. If that needs OAuth or Kerberos, one that has a password. */
@@ -122,11 +120,6 @@ export function readReplicaListener(file: KafkaFile, base: string): ReplicaListe
   return { name, tls: file.problems.length > problems ? null : tls };
 }
 
-function interBrokerListener(file: KafkaFile): string | null {
-  const named = file.value(LISTENER_KEY) ?? file.value(PROTOCOL_KEY);
-  return named?.toUpperCase() ?? (file.isForBroker ? 'PLAINTEXT' : null);
-}
-
 /**
  * How the broker connects to a listener. `mechanismKey` names its SASL mechanism, and relative paths start at `base`.
  */
@@ -159,15 +152,6 @@ export function readListenerStores(file: KafkaFile, listener: string, base: stri
   const prefix = prefixOf(listener);
   const { keys: _, ...stores } = readStores(file, (key) => (file.has(prefix + key) ? prefix + key : key));
   return withPaths(stores, base);
-}
-
-function protocolOf(file: KafkaFile, listener: string): string {
-  const mappings = file.list('listener.security.protocol.map').map((mapping) => mapping.toUpperCase().split(':'));
-  return mappings.find(([mapped]) => mapped?.trim() === listener)?.[1]?.trim() ?? listener;
-}
-
-function prefixOf(listener: string): string {
-  return `listener.name.${listener.toLowerCase()}.`;
 }
 
 function readUser(file: KafkaFile, listener: string, mechanismKey: string): SaslUser | null {

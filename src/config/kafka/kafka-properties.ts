@@ -8,6 +8,7 @@ import type { Address } from '../address.ts';
 import { type ConfigProblem, shown, type WrittenConfig } from '../config-problem.ts';
 import type { HostEnvironment } from '../host-environment.ts';
 import { CLUSTER_ID_KEY } from './image-variables.ts';
+import { isInterBrokerKey } from './inter-broker-keys.ts';
 import { readKafkaControllers } from './kafka-controllers.ts';
 import type { KafkaFile } from './kafka-file.ts';
 import {
@@ -123,7 +124,7 @@ export function readNodeId(file: KafkaFile): number | null {
 function sortKeys(file: KafkaFile, isSecured: boolean, used: readonly string[]): void {
   const ignored: string[] = [];
   for (const key of file.keys()) {
-    if (isOwnKey(key)) continue;
+    if (isOwnKey(key) || isInterBrokerKey(file, key)) continue;
     if (used.includes(key) || (isSecured && isSecurityKey(key)) || key.startsWith('config.providers')) continue;
     // No other key of Kafka's is that close to one of these.
     const intended = closestName(key, USED_KEYS, Math.min(3, Math.floor(key.length / 4)));
