@@ -1,11 +1,10 @@
 /** The stories of sick brokers on the overview: who saw what, what was done, and what to fix. */
 import type { JSX } from 'preact';
 import type { Sickness } from '../../../src/schema/commands/sickness.ts';
-import { sicknessText } from '../../../src/schema/sickness-text.ts';
 import type { Verdict } from '../../../src/server/console/api.ts';
 import { Time } from '../look/bits.tsx';
 
-/** The verdict on top of the page names them all. */
+/** The verdict on top of the page names them all, each with its symptom. */
 const MAX_STORIES = 3;
 
 export function SickBrokers({ verdict }: { readonly verdict: Verdict | null }): JSX.Element {
@@ -21,7 +20,7 @@ function Story({ id, sickness }: { readonly id: number; readonly sickness: Sickn
   return (
     <section class="sick-broker" aria-label={`Sick broker ${id}`}>
       <p class="lead">
-        <a href={`/brokers/${id}`}>Broker {id}</a> {sicknessText(sickness)}.
+        What happened to <a href={`/brokers/${id}`}>broker {id}</a>
       </p>
       <dl class="facts">
         <dt>Since</dt>

@@ -2,8 +2,8 @@
  * GET /api/kafka/…: consumer groups, sizes, messages and settings. This controller asks the brokers, with the login of
  * the console's user.
  */
+
 import { QuorateError } from '../../../base/error.ts';
-import { shellWord } from '../../../base/text/shell-word.ts';
 import type { BrokerLogin } from '../../../brokers/broker-login.ts';
 import { BrokerQueries } from '../../../brokers/broker-queries.ts';
 import type { ConfigReport } from '../../../brokers/config-reader.ts';
@@ -12,10 +12,10 @@ import type { ReplicaPlace } from '../../../brokers/readings.ts';
 import { orWhy } from '../../../client/health/survey.ts';
 import type { SizesOf } from '../../../client/moves/cluster-layout.ts';
 import type { DisksOf } from '../../../client/moves/cluster-space.ts';
-import { addressText } from '../../../config/address.ts';
 import type { ConfigResource } from '../../../schema/commands/commands.ts';
 import type { HttpRequest } from '../../http/http-route.ts';
 import type { TopicRow } from '../api.ts';
+import { toolLine } from '../command-line.ts';
 import { asOf, type ConsoleNode } from '../console-node.ts';
 import type { Query } from '../query.ts';
 import { brokerLogin } from './broker-login.ts';
@@ -148,9 +148,4 @@ export class KafkaViews {
       );
     return brokerLogin(login, brokers.all(), this.#node.config);
   }
-}
-
-/** The command line of Kafka's own tool that prints the same. */
-function toolLine({ brokers }: BrokerLogin, tool: string, ...words: readonly string[]): string {
-  return [tool, '--bootstrap-server', brokers.map(addressText).join(','), ...words].map(shellWord).join(' ');
 }
