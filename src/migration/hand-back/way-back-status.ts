@@ -24,8 +24,8 @@ const HAND_BACK =
   'stop `quorate server` there, run `quorate adopt --back --rolling server.properties`, and start Kafka';
 export const KAFKA_WAIT_TEXT = `${KAFKA_WAIT_MS / 60_000} minutes`;
 
-/** `status`: the same facts, for the way to Quorate. */
-export function wayBackStatus(status: MigrationStatus, responses: NodeResponses): WayBackStatus {
+/** `status`: the same facts, for the way to Quorate. `askedId`: the node that the operator wants to take next. */
+export function wayBackStatus(status: MigrationStatus, responses: NodeResponses, askedId?: number): WayBackStatus {
   const handBack = stageOf(status, responses);
   const nodes = status.nodes.map((node) => {
     const own = node.objections.filter(({ code }) => code !== 'cannot-move');
@@ -33,7 +33,8 @@ export function wayBackStatus(status: MigrationStatus, responses: NodeResponses)
     return { ...node, objections, okToStop: objections.length === 0, startsTakeOver: false };
   });
   const left = nodes.filter(({ runs }) => runs === 'quorate' || runs === 'stand-in');
-  const next = status.leaderId === null ? undefined : (left.find(({ okToStop }) => okToStop) ?? left[0]);
+  const asked = left.find(({ id }) => id === askedId);
+  const next = status.leaderId === null ? undefined : (asked ?? left.find(({ okToStop }) => okToStop) ?? left[0]);
   const facts = { ...status, handBack, nodes, nextId: next?.id ?? null, verdict: null };
   return { ...facts, advice: adviceFor(facts, next) };
 }
@@ -92,10 +93,7 @@ function adviceFor(facts: Omit<WayBackStatus, 'advice'> & MigrationStatus, next?
   if (handBack === 'done') return ['The hand-back is done.'];
   if (handBack === 'unknown') return facts.advice;
   if (handBack === 'waiting-for-kafka') {
-    const todo =
-      away.length === 0
-        ? 'Kafka is starting. Stop no node.'
-        : `On ${named(away)}, run \`quorate adopt --back --rolling server.properties\`, and start Kafka.`;
+    const todo = adviceWhileWaiting(nodes, away);
     return [`${todo} Changes of metadata wait meanwhile. After ${KAFKA_WAIT_TEXT}, Quorate takes over again.`];
   }
   const hasAllJoined = nodes.every(({ runs }) => runs === 'quorate');
@@ -108,4 +106,12 @@ function adviceFor(facts: Omit<WayBackStatus, 'advice'> & MigrationStatus, next?
   const first =
     handBack === 'not-started' ? ['The other nodes then become stand-ins. Their brokers keep running.'] : [];
   return [...start, sentence(`hand back node ${next.id} next: ${HAND_BACK}`), ...first];
+}
+
+/** The first command may have been interrupted at any step, so only a Kafka that responds counts as starting. */
+function adviceWhileWaiting(nodes: readonly NodeStatus[], away: readonly NodeStatus[]): string {
+  if (nodes.some(({ runs }) => runs === 'kafka')) return 'Kafka is starting. Stop no node.';
+  const where = away.length === 1 ? named(away) : 'the node on which you began';
+  const command = '`quorate adopt --back --rolling server.properties`';
+  return `On ${where}, run ${command} again unless it has finished or still runs, and start Kafka.`;
 }

@@ -48,6 +48,8 @@ export interface MigrationSources {
   /** The name of the voters' endpoint for Kafka's protocol. */
   readonly listenerName: string;
   readonly accepted: AcceptedTopics;
+  /** The node that the operator wants to take next. */
+  readonly askedId?: number | undefined;
   kafka(): Promise<FollowedKafka>;
   /** Runs `work` with a client of Quorate's controllers at these addresses; null: there is no such client. */
   readonly withQuorate:
@@ -96,7 +98,7 @@ export async function inspectMigration(sources: MigrationSources): Promise<Migra
       id !== null && runs !== 'quorate' && caughtUpIds?.includes(id) === false ? [id] : [],
     ),
   });
-  return migrationStatus({ nodes, leader, verdict, accepted: sources.accepted });
+  return migrationStatus({ nodes, leader, verdict, accepted: sources.accepted }, sources.askedId);
 }
 
 /** null: Quorate has no leader. */

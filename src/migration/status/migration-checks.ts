@@ -48,6 +48,8 @@ export interface CheckOptions extends CredentialOptions, BrokerQueryOptions {
   readonly acceptNoSpare?: AcceptedTopics;
   /** The status is that of a rolling hand-back. */
   readonly back?: boolean;
+  /** The node that the operator asks about. */
+  readonly id?: number;
 }
 
 /** The node on which the check runs. */
@@ -104,6 +106,7 @@ export async function withMigrationChecks<T>(
       known: known.length > 0 ? known : bootstrapServers.map((address) => ({ id: null, address })),
       storedVoters: () => (stored ??= votersInFiles(io, configured)),
       listenerName: config.kafkaListenerName,
+      askedId: options.id,
       accepted: options.acceptNoSpare ?? [],
       kafka: async () => {
         await untilRead(io, follower, () => stopped !== null);
@@ -131,7 +134,7 @@ export async function withMigrationChecks<T>(
     return await withNodeRequests(io, credentials, (ask) =>
       work(async () => {
         const status = await check();
-        return wayBackStatus(status, await askNodes(ask, status, clusterId ?? follower.status().clusterId));
+        return wayBackStatus(status, await askNodes(ask, status, clusterId ?? follower.status().clusterId), options.id);
       }),
     );
   } finally {

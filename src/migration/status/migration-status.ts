@@ -43,11 +43,13 @@ export interface MigrationFindings {
   readonly accepted: AcceptedTopics;
 }
 
-export function migrationStatus(findings: MigrationFindings): MigrationStatus {
+/** `askedId`: the node that the operator wants to take next. Kafka's leader stays the last one. */
+export function migrationStatus(findings: MigrationFindings, askedId?: number): MigrationStatus {
   const { leader, verdict } = findings;
   const nodes = findings.nodes.map((node) => nodeStatus(node, findings));
   const kafkaNodes = nodes.filter(({ runs }) => runs === 'kafka');
-  const rank = ({ isLeader, okToStop }: NodeStatus): number => (isLeader ? 2 : okToStop ? 0 : 1);
+  const rank = ({ id, isLeader, okToStop }: NodeStatus): number =>
+    isLeader ? 3 : !okToStop ? 2 : id === askedId ? 0 : 1;
   const pending = pendingOf(nodes, findings);
   const phase = phaseOf(findings);
   // A node that was adopted too early comes before the next adoption.

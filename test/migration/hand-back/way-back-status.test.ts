@@ -47,6 +47,21 @@ test('names the next node at each step, and never one that runs Kafka', async ()
   ]);
 });
 
+test('advises the node that was asked about, on both ways', async () => {
+  const back = wayBackStatus(await new MadeUpMigration('KSS', 1, true).inspect(), new Map(), 3);
+  expect(back.advice[0]).toContain('Hand back node 3 next');
+  const { advice } = await new MadeUpMigration('KKK', 1, true).inspect([], 3);
+  expect(advice[0]).toContain('Adopt node 3 next');
+});
+
+test.each([
+  ['QSS', 'run `quorate adopt --back --rolling server.properties` again'],
+  ['SSS', 'run `quorate adopt --back --rolling server.properties` again'],
+  ['KSS', 'Kafka is starting'],
+])('says that Kafka is starting only if a node runs it (%s)', async (programs, text) => {
+  expect((await statusOf(programs, null)).advice).toEqual([expect.stringContaining(text)]);
+});
+
 test('says no at once to the first stop if another node cannot become a stand-in', async () => {
   const status = await statusOf('QQQ', 2, failure('UNSUPPORTED_VERSION', 'no such method'));
   expect(problemOf(status, { id: 1 })).toContain('node 3 runs a release without the rolling hand-back');

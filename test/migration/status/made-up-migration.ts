@@ -98,7 +98,7 @@ export class MadeUpMigration {
     request: (_to, _api, _body, _timeoutMs, done) => queueMicrotask(() => done({ body: this.#describe() as never })),
   };
 
-  inspect(accepted: AcceptedTopics = []): Promise<MigrationStatus> {
+  inspect(accepted: AcceptedTopics = [], askedId?: number): Promise<MigrationStatus> {
     const admin = adminOf(new ShadowService(new FollowedView(this.quorum, CONFIG, 'shadow'), this.link));
     const withQuorate = <T>(_addresses: unknown, work: (admin: MigrationAdmin) => Promise<T>): Promise<T> =>
       this.#programs.charAt((this.leaderId ?? 0) - 1) === 'Q'
@@ -112,6 +112,7 @@ export class MadeUpMigration {
       listenerName: 'CONTROLLER',
       kafka: () => Promise.resolve({ quorum: this.quorum, admin, voterConfigs, failure: this.failure }),
       accepted,
+      askedId,
       withQuorate,
       isBrokerServing: ({ brokerId }) => Promise.resolve(!this.deadBrokers.has(brokerId)),
       requestMinimums: (_admin, brokers) => Promise.resolve(brokers.map(({ brokerId }) => [brokerId, this.minimum])),
