@@ -24,6 +24,7 @@ import {
   stringEnum,
   uint64,
   uuid,
+  wrappedList,
 } from './fields.ts';
 import { message } from './message.ts';
 import { endpoints, type LeaderAddress, leaderAddress } from './shared.ts';
@@ -111,6 +112,10 @@ export interface ControllerDescription extends NodeStatus {
   readonly flushP99Ms: number | null;
   /** After a restore: the brokers that came to this process with newer metadata than the restored one. */
   readonly brokersWithNewerMetadata: readonly number[];
+  /** Why its last scheduled backup has failed. Left out if that has succeeded, or if it saves none. */
+  readonly backupProblem?: string;
+  /** Why the Kafka broker that this node runs does not serve. Left out if it serves, or if the node runs none. */
+  readonly brokerProblem?: string;
 }
 
 export const controllerDescription = message<ControllerDescription>({
@@ -133,6 +138,8 @@ export const controllerDescription = message<ControllerDescription>({
   diskIsFull: [14, absentAs(undefined, onlyTrue)],
   brokersWithNewerMetadata: [15, repeated(nodeId)],
   followsKafka: [16, absentAs(undefined, onlyTrue)],
+  backupProblem: [17, absentAs(undefined, string)],
+  brokerProblem: [18, absentAs(undefined, string)],
 });
 
 /** A change of role, epoch or known leader on a node. */
@@ -234,6 +241,8 @@ export interface QuorumDescription {
   readonly stateAlarm: StateAlarm | null;
   /** A shadow or a stand-in reports this quorum of Kafka's controllers. Its observers include the brokers. */
   readonly ledByKafka?: true;
+  /** The voters that an operator has recently removed. Left out if there are none. */
+  readonly removedVoterIds?: readonly number[];
 }
 
 export const quorumDescription = message<QuorumDescription>({
@@ -245,6 +254,7 @@ export const quorumDescription = message<QuorumDescription>({
   observers: [6, repeated(replica)],
   stateAlarm: [7, optional(stateAlarm)],
   ledByKafka: [8, absentAs(undefined, onlyTrue)],
+  removedVoterIds: [9, absentAs(undefined, wrappedList(int32))],
 });
 
 /** A request to follow the metadata. */

@@ -1,4 +1,4 @@
-/** `quorate cluster remove-node`. Exit code 0: the node is out of the cluster, 10: steps are left. */
+/** `quorate cluster remove-node`. Exit code 0: the node is out of the cluster, 4: it is not known, 10: steps are left. */
 import { assertNever } from '../../base/assert.ts';
 import type { Admin } from '../../client/admin.ts';
 import {
@@ -30,6 +30,7 @@ const REMOVE_NODE = [
     `how long to wait until you have stopped the node (default: ${DEFAULT_WAIT_SECONDS})`,
     wholeNumber(0, MAX_WAIT_SECONDS),
   ),
+  option('--if-exists', 'do nothing if the cluster does not know the node'),
   argument('<id>', "the node's id").argParser(idNumber),
 ] as const;
 type RemoveOptions = OptionsOf<typeof REMOVE_NODE>;
@@ -54,7 +55,12 @@ type Unfinished = readonly string[] | null;
 async function removeNode(context: CliContext, admin: Admin, options: RemoveOptions, nodeId: number): Promise<void> {
   const { io, print } = context;
   const dryRun = options.dryRun === true;
-  const request = { nodeId, ignoresRacks: options.disableRackAware === true, throttle: options.throttle ?? 0 };
+  const request = {
+    nodeId,
+    ignoresRacks: options.disableRackAware === true,
+    throttle: options.throttle ?? 0,
+    ifExists: options.ifExists === true,
+  };
   const removal = await planRemoval(admin, jobSources(context, admin, options), request);
   const { steps, job, warning } = removal;
   const plan = typeof job === 'object' ? (job?.plan ?? null) : null;

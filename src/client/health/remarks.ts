@@ -48,7 +48,7 @@ export function remarksOn(findings: HealthFindings): string[] {
   }
   const canRepair = typeof quorum !== 'string' && !quorum.ledByKafka && proposal !== null && 'counts' in proposal;
   return [
-    ...(canRepair ? repairRemarks(known, proposal.counts, jobs) : []),
+    ...(canRepair ? repairRemarks(known, proposal.counts, jobs, controllers) : []),
     ...internalTopics,
     ...recoveryRemarks(known),
     ...remarks,
@@ -56,6 +56,7 @@ export function remarksOn(findings: HealthFindings): string[] {
     ...strayRemarks(known),
     ...minimumRemarks(known),
     ...(typeof quorum === 'string' || quorum.ledByKafka ? [] : soleVoterRemarks(controllers, states)),
+    ...controllers.flatMap(backupRemarks),
     ...staleRestore(controllers),
     ...limitRemarks(controllers),
     ...histories.flatMap(diskRemarks),
@@ -93,6 +94,11 @@ function withoutVote(controllers: readonly SurveyedController[], voters: readonl
   const named = controllers.filter(({ id }) => id !== null && !isVoter(id)).length;
   const reachable = controllers.filter(({ id, status }) => isVoter(id) && typeof status !== 'string').length;
   return named + Math.max(0, unnamed - (voters.length - reachable));
+}
+
+function backupRemarks({ status }: SurveyedController): string[] {
+  if (typeof status === 'string' || status.backupProblem === undefined) return [];
+  return [`the last backup of controller ${status.nodeId} has failed: ${status.backupProblem}`];
 }
 
 /** A cluster can work well after a restore, and still lack topics that its brokers had. */

@@ -1,20 +1,27 @@
 /** What healing does about missing replicas, and what the operator can do about brokers that are away. Pure. */
+
 import { hasEnded } from '../../metadata/moves/move-tables.ts';
 import type { BrokerDescription, CheckHealthReply, DescribeMoveJobsReply } from '../../schema/commands/commands.ts';
 import { isRunning } from './broker-life.ts';
+import type { SurveyedController } from './survey.ts';
 
 /** `jobs` undefined: they are not known. */
 export function repairRemarks(
   brokers: readonly BrokerDescription[],
   counts: CheckHealthReply,
   jobs: DescribeMoveJobsReply | undefined,
+  controllers: readonly SurveyedController[],
 ): readonly string[] {
   const areAllInSync = counts.offlinePartitions + counts.underReplicatedPartitions === 0;
   const advice = brokers.filter(isAway).map(({ brokerId }) => {
+    // Until a JVM that starts has contacted the leader, only its node knows of it.
+    const node = controllers.find(({ id }) => id === brokerId)?.status;
+    if (typeof node === 'object' && node.brokerProblem !== undefined)
+      return `node ${brokerId} is running, and starts its broker itself: ${node.brokerProblem}; if that lasts, see its log`;
     const remove = `quorate cluster remove-node ${brokerId}`;
     return areAllInSync
-      ? `broker ${brokerId} is away, and no partition needs it: start it, or run: ${remove}`
-      : `broker ${brokerId} is away: start it, or if it is gone for good, run: ${remove}`;
+      ? `broker ${brokerId} is away, and no partition needs it: start it unless it is starting, or run: ${remove}`
+      : `broker ${brokerId} is away: start it unless it is starting, or if it is gone for good, run: ${remove}`;
   });
   return [...(jobs === undefined || areAllInSync ? [] : jobRemarks(jobs)), ...advice];
 }

@@ -24,7 +24,7 @@ export type RemovalStep = 'move-replicas' | 'remove-vote' | 'await-stop' | 'unre
 
 export interface NodeRemoval {
   readonly nodeId: number;
-  /** In order. Empty: the node is not in the cluster. */
+  /** In order. Empty: the node has been removed, or it is only an observer. */
   readonly steps: readonly RemovalStep[];
   /** The job to start, or the id of the one that is emptying the broker already; null: there is no broker. */
   readonly job: PreparedJob | number | null;
@@ -37,6 +37,8 @@ export interface RemovalRequest {
   readonly ignoresRacks: boolean;
   /** Bytes per second; 0: none. */
   readonly throttle: number;
+  /** An id that the cluster does not know is no error. */
+  readonly ifExists: boolean;
 }
 
 /** The whole removal is confirmed at its beginning. */
@@ -56,8 +58,20 @@ export async function planRemoval(admin: Admin, sources: JobSources, request: Re
   else if (voter !== undefined) steps.push('remove-vote');
   if (broker !== undefined && isRunning(broker)) steps.push('await-stop');
   if (broker !== undefined) steps.push('unregister');
+  if (steps.length === 0 && !request.ifExists) await rejectIfUnknown(admin, quorum, nodeId);
   const warning = voter === undefined ? null : fewVotersWarning(quorum);
   return { nodeId, steps, job, voterIds: voterIdsOf(quorum), warning };
+}
+
+/** A mistyped id must not look like a success. A finished removal has left a removed voter, or a job. */
+async function rejectIfUnknown(admin: Admin, quorum: QuorumDescription, nodeId: number): Promise<void> {
+  if (quorum.removedVoterIds?.includes(nodeId) || quorum.observers.some(({ id }) => id === nodeId)) return;
+  const { jobs } = await admin.execute({ kind: 'DescribeMoveJobs' });
+  if (jobs.some(({ brokerIds }) => brokerIds.includes(nodeId))) return;
+  const brokerIds = (await markedBrokers(admin, null)).map(({ brokerId }) => brokerId);
+  const ids = [...new Set([...voterIdsOf(quorum), ...brokerIds])].sort((a, b) => a - b);
+  const what = `there is no node ${nodeId}, and no recent removal of it is known; the nodes are ${ids.join(', ')}`;
+  throw new QuorateError('RESOURCE_NOT_FOUND', `${what}. Check the id, or add --if-exists`);
 }
 
 /** Moving the replicas can take hours, and the operator has agreed only to the quorum that the plan has shown. */

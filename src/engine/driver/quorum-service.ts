@@ -126,6 +126,7 @@ export class QuorumService {
     const { clusterId, raft, clock } = this.#context;
     const { leaderId, leaderEpoch, highWatermark, voters, observers } = raft.describe(clock.monotonicMs());
     const wallMs = clock.wallMs();
+    const removedVoterIds = raft.status().removedVoters.map(({ id }) => id);
     return {
       clusterId,
       leaderId: leaderId ?? -1,
@@ -134,6 +135,7 @@ export class QuorumService {
       voters: voters.map((replica) => describeReplica(replica, wallMs)),
       observers: observers.map((replica) => describeReplica(replica, wallMs)),
       stateAlarm: this.#stateWatch.alarm,
+      ...(removedVoterIds.length > 0 && { removedVoterIds }),
     };
   }
 

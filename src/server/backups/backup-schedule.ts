@@ -33,6 +33,7 @@ export class BackupSchedule {
   #timer: NodeJS.Timeout | undefined;
   #savedMs: number | null = null;
   #failures = 0;
+  #problem: string | null = null;
   #isClosed = false;
 
   constructor(parts: BackupScheduleParts) {
@@ -41,6 +42,11 @@ export class BackupSchedule {
 
   start(): void {
     this.#runAfter(0);
+  }
+
+  /** Why the last attempt has failed; null: it has not. */
+  get problem(): string | null {
+    return this.#problem;
   }
 
   status(): BackupStatus {
@@ -64,6 +70,7 @@ export class BackupSchedule {
     const { task, log } = this.#parts;
     const reason = await this.#attempt().catch(messageOf);
     if (this.#isClosed) return;
+    this.#problem = reason;
     if (reason === null) {
       this.#runAfter(Math.max(MIN_PAUSE_MS, task.intervalMs - this.status().ageMs));
       return;

@@ -63,6 +63,9 @@ export interface GrpcServerOptions {
   /** The duration of disk flushes; see {@link ControllerDescription}. */
   readonly flushP99Ms: () => number | null;
   readonly brokersWithNewerMetadata: () => readonly number[];
+  /** Left out by a server without backups, or without a broker; see {@link ControllerDescription}. */
+  readonly backupProblem?: () => string | null;
+  readonly brokerProblem?: (() => string | null) | undefined;
   /** Receives the raft requests of other controllers: the transport's `incoming`. */
   readonly raft: RaftStreams;
   readonly limits?: Partial<GrpcLimits>;
@@ -121,6 +124,7 @@ export function createGrpcServer(options: GrpcServerOptions): GrpcServer {
     bounds: bounds(),
     flushP99Ms: options.flushP99Ms(),
     brokersWithNewerMetadata: options.brokersWithNewerMetadata(),
+    ...nodeProblems(options),
   });
   const calls = unary.handlers(
     options.electionHistory,
@@ -275,4 +279,9 @@ function closed(servers: readonly Server[], health: Health, graceMs: number): Pr
       resolve();
     });
   });
+}
+
+function nodeProblems(options: GrpcServerOptions): Pick<ControllerDescription, 'backupProblem' | 'brokerProblem'> {
+  const [backupProblem, brokerProblem] = [options.backupProblem?.(), options.brokerProblem?.()];
+  return { ...(backupProblem && { backupProblem }), ...(brokerProblem && { brokerProblem }) };
 }

@@ -236,6 +236,8 @@ export async function startHoldingController(
     ],
     flushP99Ms: () => metrics.flushP99Ms,
     brokersWithNewerMetadata: () => brokers.restore?.guard.brokersWithNewerMetadata() ?? [],
+    backupProblem: () => backups?.problem ?? null,
+    brokerProblem,
     raft: transport.incoming,
     limits: {
       maxRequestBytes: config.limits.maxRequestBytes,

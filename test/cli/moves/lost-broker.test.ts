@@ -57,7 +57,7 @@ describe('the advice leads to a healthy cluster', () => {
     expect(cluster.replicas('orders').flat()).not.toContain(3);
     const giveUp = adviceOf(await cluster.run('cluster health'), /healing waits/);
     expect((await cluster.run(giveUp, { inputs: 'y' })).exitCode).toBe(0);
-    const remove = adviceOf(await cluster.run('cluster health'), /no partition needs it: start it, or run/);
+    const remove = adviceOf(await cluster.run('cluster health'), /no partition needs it: .*, or run/);
     expect((await cluster.run(remove)).exitCode).toBe(0);
     await expectRepaired(cluster);
   });

@@ -39,6 +39,23 @@ test('empties a running node, takes its vote, and unregisters it once it is stop
   });
 });
 
+test('rejects an id that the cluster does not know, unless --if-exists is given', async () => {
+  const cluster = clusterOf(3);
+  const { exitCode, err } = await cluster.run('cluster remove-node 33');
+  expect([exitCode, err]).toEqual([4, expect.stringContaining('the nodes are 1, 2, 3, 4')]);
+  expect((await cluster.run('cluster remove-node 33 --if-exists')).exitCode).toBe(0);
+});
+
+test.each([
+  ['broker', 3, 4],
+  ['controller', 5, 5],
+])('succeeds again for a node with only a %s that it has removed', async (_role, voters, id) => {
+  const cluster = clusterOf(voters);
+  cluster.kill(id);
+  expect((await cluster.run(`cluster remove-node ${id}`)).out).toContain('is removed');
+  expect((await cluster.run(`cluster remove-node ${id}`)).exitCode).toBe(0);
+});
+
 test('takes the vote of a lost node first', async () => {
   const cluster = clusterOf(4);
   cluster.kill(3);

@@ -22,6 +22,7 @@ export class RepairCluster extends WorldAdmin {
   /** The command's process ends before the change with this number, counted from 0; null: it does not. */
   killAt: number | null = null;
   readonly #running = new Set<number>();
+  readonly #removedVoterIds: number[] = [];
   #voterIds: readonly number[];
 
   /** Nodes 1, 2, …, of which the first `voters` vote. Node 2 leads. */
@@ -113,6 +114,7 @@ export class RepairCluster extends WorldAdmin {
     if (dryRun) return;
     this.#countChange();
     this.#voterIds = left;
+    this.#removedVoterIds.push(change.id);
     this.#describe();
   }
 
@@ -136,7 +138,7 @@ export class RepairCluster extends WorldAdmin {
         lastCaughtUpTimestampMs: atMs,
       };
     });
-    this.quorum = { ...QUORUM, voters, observers: [] };
+    this.quorum = { ...QUORUM, voters, observers: [], removedVoterIds: this.#removedVoterIds };
     this.nodes = new Map([...this.#running].map((id) => [`127.0.0.1:${19_090 + id}`, { id, leader: 2, changes: [] }]));
   }
 }

@@ -253,7 +253,7 @@ const CASES: readonly (readonly [name: string, found: Partial<HealthFindings>, .
     'under-min-isr-partitions: min.insync.replicas: brokers may refuse writes with acks=all',
     'under-replicated-partitions',
     'broker-fenced',
-    'remark: broker 101 is away: start it, or if it is gone for good, run: quorate cluster remove-node 101',
+    'remark: broker 101 is away: start it unless it is starting, or if it is gone for good, run: quorate cluster remove-node 101',
   ],
   [
     'does not advise to remove a broker that is starting',
@@ -324,8 +324,22 @@ const CASES: readonly (readonly [name: string, found: Partial<HealthFindings>, .
       ],
     },
     'broker-fenced: broker 101 is fenced: it was shut down',
-    'remark: broker 101 is away, and no partition needs it: start it, or run: quorate cluster remove-node 101',
+    'remark: broker 101 is away, and no partition needs it: start it unless it is starting, or run: quorate cluster remove-node 101',
     'remark: broker 102 is shutting down',
+  ],
+  [
+    'does not advise to start or remove a broker that its node is starting',
+    {
+      controllers: [responses(1), on(responses(2), { brokerProblem: 'the broker is starting' }), responses(3)],
+      brokers: [broker(2, { fenced: true, fencedReason: 'it was shut down', msSinceLastContact: 9000 })],
+    },
+    'broker-fenced: broker 2 is fenced: it was shut down',
+    'remark: node 2 is running, and starts its broker itself: the broker is starting; if that lasts, see its log',
+  ],
+  [
+    'remarks on a backup that has failed',
+    { controllers: [responses(1), on(responses(2), { backupProblem: 'the disk is full' }), responses(3)] },
+    'remark: the last backup of controller 2 has failed: the disk is full',
   ],
   [
     'only remarks on a demoted broker',

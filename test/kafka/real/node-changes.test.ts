@@ -149,7 +149,7 @@ describe.skipIf(kafkaProblem() !== null)('a cluster of combined nodes under load
     expect(lost).not.toEqual([]);
     await cluster.nodes.stop(lostId, 'SIGKILL');
     const remove = `cluster remove-node ${lostId}`;
-    const advice = `broker ${lostId} is away: start it, or if it is gone for good, run: quorate ${remove}`;
+    const advice = `broker ${lostId} is away: start it unless it is starting, or if it is gone for good, run: quorate ${remove}`;
     await until(async () => (await cluster.run('cluster health')).stdout.includes(advice), 'the advice');
     rmSync(cluster.logDir(lostId), { recursive: true });
 
