@@ -7,8 +7,7 @@ import { MIN_INSYNC_REPLICAS } from '../metadata/min-isr.ts';
 import type { StateView } from '../metadata/state-view.ts';
 import { requestFailure } from './broker-errors.ts';
 import type { BrokerQueries } from './broker-queries.ts';
-import { controllerLogin } from './choose-login.ts';
-import { isDynamic } from './effective-configs.ts';
+import { requestFileConfigs } from './request-file-configs.ts';
 
 /** The first requests may fail because the broker has not opened its listeners yet. This many take about 8 s. */
 const FAILURES_TO_LOG = 6;
@@ -41,16 +40,11 @@ export class MinimumWatch {
 /** Asks the broker itself, with the login of the node that has this `config`. */
 export function requestFromBroker(
   brokers: Pick<BrokerQueries, 'ask'>,
-  config: Parameters<typeof controllerLogin>[1],
+  config: Parameters<typeof requestFileConfigs>[1],
 ): RequestMinimum {
+  const request = requestFileConfigs(brokers, config);
   return async (broker) => {
-    const resources = [{ resourceType: 'BROKER', resourceName: String(broker.brokerId) }] as const;
-    const query = { resources, names: [MIN_INSYNC_REPLICAS] };
-    const login = { ...controllerLogin(broker, config), skipsLinkLocal: true } as const;
-    const [report] = await brokers.ask(login, 'configs', query);
-    // The value in force may come from the log. The synonyms list the value of each source, the strongest first.
-    const sources = (report?.resources[0] ?? []).flatMap((config) => [config, ...config.synonyms]);
-    const inFile = sources.find((source) => !isDynamic(source))?.value;
+    const inFile = (await request(broker, [MIN_INSYNC_REPLICAS])).get(MIN_INSYNC_REPLICAS);
     return inFile ? Number(inFile) : 'the response did not contain it';
   };
 }

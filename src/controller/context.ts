@@ -6,6 +6,7 @@ import type { ReadonlyState } from '../metadata/readonly-state.ts';
 import type { BrokerReturns } from './brokers/broker-returns.ts';
 import type { BrokerSessions } from './brokers/broker-sessions.ts';
 import type { CrashDetector } from './brokers/crash-detector.ts';
+import type { FileDefaults } from './configs/file-defaults.ts';
 import type { FileMinimums } from './configs/file-minimums.ts';
 import type { DiskReports } from './moves/disk-reports.ts';
 import type { ControllerOptions } from './options.ts';
@@ -35,6 +36,8 @@ export interface ControllerContext {
   readonly strays: StrayReports;
   /** The shell fills it. null: nobody asks the brokers for the values in their files. */
   readonly fileMinimums: Pick<FileMinimums, 'get'> | null;
+  /** The same for the other defaults for topics. */
+  readonly fileDefaults: FileDefaults | null;
   /** Queries the consensus layer. Useful only while this controller is active. */
   readonly otherControllers: () => readonly OtherController[];
   /** Whether this id belongs to a member of the quorum, as far as this controller knows. */

@@ -141,6 +141,7 @@ export class ControllerCore {
     isController: ControllerContext['isController'] = () => false,
     crashes: CrashDetector = new CrashDetector(options),
     fileMinimums: ControllerContext['fileMinimums'] = null,
+    fileDefaults: ControllerContext['fileDefaults'] = null,
   ) {
     const sessions = new BrokerSessions(options.brokerSessionTimeoutMs);
     const mutations = new MutationQuotas(options.quotaBurstSeconds);
@@ -157,6 +158,7 @@ export class ControllerCore {
       space: new SpaceReports(state),
       strays: new StrayReports(),
       fileMinimums,
+      fileDefaults,
     };
     this.#context = { state, options, random, ...parts, otherControllers, isController };
     this.#decisionTemplate = { ...this.#context, now: { monotonicMs: 0, wallMs: 0 }, nextOffset: 0 };

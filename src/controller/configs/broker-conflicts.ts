@@ -1,6 +1,6 @@
 /**
  * Checks whether Kafka's brokers can apply their configs together while they run. If a broker cannot, it applies none
- * of the configs for all brokers. The brokers' own files are not known here, so only stored configs are compared.
+ * of the configs for all brokers. Only stored configs are compared, not those in the brokers' files.
  */
 
 import { type Failure, failure } from '../../base/error.ts';

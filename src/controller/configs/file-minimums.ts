@@ -1,33 +1,7 @@
-/**
- * The min.insync.replicas in the files of Kafka's brokers, and the requests for it. A broker reads its file only when
- * it starts, so one report for each registration is enough. This is soft state: it is not in the log.
- *
- * Invariants:
- * 1. A value counts only for the registration that it was requested for.
- * 2. A value is requested only while the broker is unfenced, the value is not known, and the log does not override it.
- * 3. A broker has at most one request in flight. After each failure, the next request waits twice as long.
- */
-import { backoffMs } from '../../base/backoff.ts';
-import { type BrokerRegistration, brokerKindOf } from '../../metadata/brokers.ts';
+/** The min.insync.replicas in the files of Kafka's brokers. */
 import { type ConfigsView, DEFAULT_BROKER_RESOURCE } from '../../metadata/configs.ts';
 import { MIN_INSYNC_REPLICAS } from '../../metadata/min-isr.ts';
-import type { StateView } from '../../metadata/state-view.ts';
-import { ByRegistration } from '../brokers/by-registration.ts';
-import { RequestsInFlight } from '../brokers/requests-in-flight.ts';
-
-const FIRST_BACKOFF_MS = 250;
-const MAX_BACKOFF_MS = 60_000;
-const MAX_REQUESTS_IN_FLIGHT = 4;
-const NOT_REPORTED = 'it has not reported the value in its file yet';
-
-interface Entry {
-  /** The value, or why it is not known. */
-  value: number | string;
-  /** Infinity: a request is in flight, or the value is known. */
-  dueMs: number;
-  /** The number of requests in a row that have failed. */
-  failures: number;
-}
+import { FileValues } from './file-values.ts';
 
 /** The value that the log has for a Kafka broker: its own, or that of all brokers. It overrides the broker's file. */
 export function minimumInLog(configs: Pick<ConfigsView, 'valueOf'>, brokerId: number): number | null {
@@ -37,58 +11,8 @@ export function minimumInLog(configs: Pick<ConfigsView, 'valueOf'>, brokerId: nu
   return value === null ? null : Number(value);
 }
 
-export class FileMinimums {
-  readonly #entries = new ByRegistration<Entry>();
-  readonly #inFlight = new RequestsInFlight<BrokerRegistration, Entry>(MAX_REQUESTS_IN_FLIGHT);
-  #changes = 0;
-
-  /** Increases whenever a value becomes known. */
-  get changes(): number {
-    return this.#changes;
-  }
-
-  /** The value in the broker's file, or why it is not known. */
-  get(broker: BrokerRegistration): number | string {
-    return this.#entries.get(broker)?.value ?? NOT_REPORTED;
-  }
-
-  /** The brokers whose values to request now. Each request must end with a call of {@link complete}. */
-  takeRequests(state: Pick<StateView, 'brokers' | 'configs'>, nowMs: number): readonly BrokerRegistration[] {
-    const { brokers, configs } = state;
-    this.#entries.forgetUnregistered(brokers);
-    const requests: BrokerRegistration[] = [];
-    for (const broker of brokers.all()) {
-      if (this.#inFlight.isFull) break;
-      const { brokerId, fenced } = broker;
-      const entry = this.#entries.get(broker) ?? { value: NOT_REPORTED, dueMs: nowMs, failures: 0 };
-      if (entry.dueMs > nowMs || fenced || brokerKindOf(broker) !== 'kafka') continue;
-      if (this.#inFlight.has(brokerId) || minimumInLog(configs, brokerId) !== null) continue;
-      entry.dueMs = Number.POSITIVE_INFINITY;
-      this.#entries.set(broker, entry);
-      this.#inFlight.begin(brokerId, broker, entry);
-      requests.push(broker);
-    }
-    return requests;
-  }
-
-  /** `result`: the value, or why the request has failed. Returns how many requests in a row have failed. */
-  complete(broker: BrokerRegistration, result: number | string, nowMs: number): number {
-    const entry = this.#inFlight.end(broker.brokerId, broker);
-    if (entry === null || entry !== this.#entries.get(broker)) return 0;
-    entry.value = result;
-    if (typeof result === 'number') {
-      this.#changes++;
-      return 0;
-    }
-    entry.dueMs = nowMs + backoffMs(++entry.failures, FIRST_BACKOFF_MS, MAX_BACKOFF_MS);
-    return entry.failures;
-  }
-
-  /** Makes the requests that have failed due again, because they now go to another node. */
-  resetBackoffs(nowMs: number): void {
-    for (const entry of this.#entries.values()) {
-      entry.failures = 0;
-      if (Number.isFinite(entry.dueMs)) entry.dueMs = nowMs;
-    }
+export class FileMinimums extends FileValues<number> {
+  constructor() {
+    super((configs, brokerId) => minimumInLog(configs, brokerId) !== null);
   }
 }

@@ -3,11 +3,13 @@
  * and some also hold for the brokers' defaults. If a broker finds a conflict, it applies no changes to the topic until
  * that is resolved.
  */
+
 import { type Failure, failure } from '../../base/error.ts';
 import { DEFAULT_BROKER_RESOURCE } from '../../metadata/configs.ts';
 import type { ConfigRecord } from '../../metadata/records.ts';
 import type { ControllerContext } from '../context.ts';
 import { itemsOf } from './config-types.ts';
+import type { DefaultsInFile } from './file-defaults.ts';
 import { TOPIC_CONFIGS } from './topic-configs.ts';
 
 /** Returns the effective value of a topic's config, or of the brokers' config that is its default. */
@@ -27,15 +29,51 @@ const AS_RETENTION = -2n;
 const UNLIMITED = -1n;
 const REMOTE_STORAGE = 'remote.storage.enable';
 
-/** Returns why these changes conflict with each other or with the topic's configs `before`, or null. */
+type Context = Pick<ControllerContext, 'options' | 'state' | 'fileDefaults'>;
+
+/** A broker that has reported its file. */
+interface KnownBroker {
+  readonly brokerId: number;
+  readonly file: DefaultsInFile;
+}
+
+/**
+ * Returns why these changes conflict with each other or with the topic's configs `before`, or null. Any broker may get
+ * a replica, so they must fit the defaults of each one whose file is known.
+ */
 export function topicConfigConflict(
-  context: Pick<ControllerContext, 'options' | 'state'>,
+  context: Context,
   before: ReadonlyMap<string, string>,
   changes: readonly Pick<ConfigRecord, 'name' | 'value'>[],
 ): Failure | null {
   const own = new Map<string, string | null>(before);
   for (const { name, value } of changes) own.set(name, value);
-  const inForce: InForce = (name) => own.get(name) ?? defaultOf(context, name);
+  const conflictAt = (broker: KnownBroker | null): Failure | null =>
+    conflictOf(context, before, (name) => own.get(name) ?? defaultOf(context, broker, name));
+  const { fileDefaults, state } = context;
+  if (fileDefaults === null || state.brokers.clusterKind() !== 'kafka') return conflictAt(null);
+  let unknown = '';
+  let isAnyKnown = false;
+  for (const broker of state.brokers.all()) {
+    const { brokerId } = broker;
+    const file = fileDefaults.get(broker);
+    if (typeof file === 'string') {
+      unknown = `, because the file of broker ${brokerId} is not known: ${file}`;
+      continue;
+    }
+    isAnyKnown = true;
+    const conflict = conflictAt({ brokerId, file });
+    if (conflict !== null) return withSource(conflict, `the defaults of broker ${brokerId}`);
+  }
+  const conflict = isAnyKnown ? null : conflictAt(null);
+  return conflict === null ? null : withSource(conflict, `Kafka's defaults${unknown}`);
+}
+
+function withSource({ code, message }: Failure, defaults: string): Failure {
+  return failure(code, `${message} (checked with ${defaults})`);
+}
+
+function conflictOf(context: Context, before: ReadonlyMap<string, string>, inForce: InForce): Failure | null {
   const conflict = compactionConflict(inForce);
   if (conflict !== null) return refusal(inForce, conflict);
   // Other brokers have their own ways of tiered storage.
@@ -49,12 +87,13 @@ export function topicConfigConflict(
   );
 }
 
-/** The default for topics: the value set for all brokers, or Kafka's own default. */
-function defaultOf({ state }: Pick<ControllerContext, 'state'>, name: string): string {
+/** The default for topics is the first of: the value for this broker, for all brokers, in its file, and Kafka's own. */
+function defaultOf({ state: { configs } }: Context, broker: KnownBroker | null, name: string): string {
   const { brokerConfig = null, defaultValue } = TOPIC_CONFIGS.get(name) ?? {};
-  const ofBrokers =
-    brokerConfig === null ? null : state.configs.valueOf('BROKER', DEFAULT_BROKER_RESOURCE, brokerConfig);
-  return ofBrokers ?? defaultValue ?? '';
+  if (brokerConfig === null) return defaultValue ?? '';
+  const ofBroker = broker === null ? null : configs.valueOf('BROKER', String(broker.brokerId), brokerConfig);
+  const inLog = ofBroker ?? configs.valueOf('BROKER', DEFAULT_BROKER_RESOURCE, brokerConfig);
+  return inLog ?? broker?.file.get(brokerConfig) ?? defaultValue ?? '';
 }
 
 function remoteStorageProblem(inForce: InForce, isEnabled: boolean): Failure | null {

@@ -137,6 +137,7 @@ export class Driver implements ControllerService {
       observer,
       replicaLogs: ports.replicaLogs,
       fileMinimums: ports.fileMinimums,
+      fileDefaults: ports.fileDefaults,
       options,
       raft: this.#raft,
       limiters: {

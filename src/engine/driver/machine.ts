@@ -12,7 +12,7 @@ import { Standby, type StandbyDependencies } from './standby.ts';
 
 type Dependencies = ActiveControllerDependencies &
   StandbyDependencies &
-  Pick<DriverContext, 'controllerOptions' | 'crashes' | 'fileMinimums' | 'options' | 'random'>;
+  Pick<DriverContext, 'controllerOptions' | 'crashes' | 'fileDefaults' | 'fileMinimums' | 'options' | 'random'>;
 
 export interface Machine {
   readonly state: MetadataState;
@@ -34,6 +34,7 @@ export function buildMachine(context: Dependencies, state: MetadataState, { hash
     isController,
     context.crashes,
     context.fileMinimums,
+    context.fileDefaults,
   );
   return {
     state,

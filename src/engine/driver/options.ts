@@ -5,6 +5,7 @@ import type { NodeId } from '../../base/ids.ts';
 import type { Log } from '../../base/log.ts';
 import type { Random } from '../../base/random.ts';
 import type { Uuid } from '../../base/uuid.ts';
+import type { FileDefaults } from '../../controller/configs/file-defaults.ts';
 import type { FileMinimums } from '../../controller/configs/file-minimums.ts';
 import type { ControllerOptions, TokenOptions } from '../../controller/options.ts';
 import type { Endpoint } from '../../raft/membership/voters.ts';
@@ -24,6 +25,8 @@ export interface DriverPorts {
   readonly replicaLogs?: ReplicaLogs | undefined;
   /** The min.insync.replicas in the brokers' files. If left out, they are taken to have the controller's setting. */
   readonly fileMinimums?: Pick<FileMinimums, 'get'> | undefined;
+  /** The defaults for topics in the brokers' files. If left out, they are taken to be Kafka's. */
+  readonly fileDefaults?: FileDefaults | undefined;
 }
 
 /**

@@ -6,7 +6,9 @@ import { requestFailure } from '../../brokers/broker-errors.ts';
 import type { BrokerLogin } from '../../brokers/broker-login.ts';
 import { BrokerQueries } from '../../brokers/broker-queries.ts';
 import { controllerLogin } from '../../brokers/choose-login.ts';
+import { DefaultsWatch } from '../../brokers/defaults-watch.ts';
 import { type RequestMinimum, requestFromBroker } from '../../brokers/minimum-watch.ts';
+import { requestFileConfigs } from '../../brokers/request-file-configs.ts';
 import { requestLogEnds } from '../../brokers/request-log-ends.ts';
 import type { NodeConfig } from '../../config/config.ts';
 import type { DiskRequest, DiskResult } from '../../controller/moves/disk-reports.ts';
@@ -32,6 +34,8 @@ export class BrokerAccess implements ReplicaLogs {
   /** null: all brokers may have the metadata. */
   readonly restore: RestoreWatch | null;
   readonly requestMinimum: RequestMinimum;
+  /** null: the cluster has no tiered storage, so the brokers are not asked for their defaults. */
+  readonly defaultsWatch: DefaultsWatch | null;
   readonly #options: BrokerAccessOptions;
   readonly #brokers: BrokerQueries;
   /** Separate, so that regular requests to hung brokers never use up the limit of those for elections. */
@@ -49,6 +53,9 @@ export class BrokerAccess implements ReplicaLogs {
     this.#brokers = new BrokerQueries(stopped);
     this.#spaceQueries = new BrokerQueries(stopped);
     this.requestMinimum = requestFromBroker(this.#brokers, config);
+    this.defaultsWatch = config.defaults.remoteStorageEnable
+      ? new DefaultsWatch(requestFileConfigs(new BrokerQueries(stopped), config))
+      : null;
     this.restore =
       point &&
       new RestoreWatch({

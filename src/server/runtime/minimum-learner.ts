@@ -2,8 +2,10 @@
  * Learns the min.insync.replicas in the brokers' files. The active controller asks the brokers. Another controller asks
  * the active one, and only if it serves metrics and the console. It keeps what it has learnt when it becomes active.
  */
+
 import { succeeded } from '../../base/error.ts';
 import type { Log } from '../../base/log.ts';
+import type { DefaultsWatch } from '../../brokers/defaults-watch.ts';
 import { MinimumWatch, type RequestMinimum } from '../../brokers/minimum-watch.ts';
 import type { AdminClient } from '../../client/admin-client.ts';
 import type { FileMinimums } from '../../controller/configs/file-minimums.ts';
@@ -15,6 +17,8 @@ export interface MinimumLearnerParts {
   readonly requestFromBroker: RequestMinimum;
   /** The client for the active controller; null: this controller needs no values until it is active. */
   readonly client: { get(): Pick<AdminClient, 'execute'> } | null;
+  /** The active controller also asks for the other defaults in the files, if it needs them. */
+  readonly defaultsWatch?: DefaultsWatch | null;
   readonly log: Log;
 }
 
@@ -37,6 +41,7 @@ export class MinimumLearner {
     const { minimums, requestFromBroker, client } = this.#parts;
     if (raft.epoch !== this.#epoch) minimums.resetBackoffs(performance.now());
     this.#epoch = raft.epoch;
+    if (active) this.#parts.defaultsWatch?.update(state);
     if (active) this.#watch.update(state, requestFromBroker);
     else if (client !== null && raft.leader !== null && raft.role !== 'leader')
       this.#watch.update(state, async (broker) => requestFromLeader(client.get(), broker));

@@ -196,7 +196,7 @@ export async function startHoldingController(
   const fileMinimums = new FileMinimums();
   const parts = { transport, scheduler, clock: systemClock, random, observer, replicaLogs: brokers, fileMinimums };
   const driver: Driver = await onceThereIsSpace(
-    () => Driver.start({ ...parts, disk }, driverOptions(config)),
+    () => Driver.start({ ...parts, disk, fileDefaults: brokers.defaultsWatch?.defaults }, driverOptions(config)),
     logger,
     interrupted,
   );
@@ -287,6 +287,7 @@ export async function startHoldingController(
   const minimums = new MinimumLearner({
     minimums: fileMinimums,
     requestFromBroker: brokers.requestMinimum,
+    defaultsWatch: brokers.defaultsWatch,
     client: config.http === null ? null : client,
     log,
   });

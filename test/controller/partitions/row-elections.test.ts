@@ -148,6 +148,7 @@ function contextOf({ state, options }: World) {
     space: new SpaceReports(state),
     strays: new StrayReports(),
     fileMinimums: null,
+    fileDefaults: null,
   };
 }
 

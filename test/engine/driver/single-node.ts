@@ -55,6 +55,8 @@ export const OPTIONS: DriverOptions = {
 };
 
 export class SingleNode {
+  /** The defaults for topics that every Kafka broker has in its file. */
+  readonly brokerFile: Map<string, string> = new Map();
   disk = new MemoryDisk();
   readonly random = new SeededRandom(1, 'single-node');
   readonly events: string[] = [];
@@ -181,6 +183,7 @@ export class SingleNode {
     return Driver.start(
       {
         disk: this.disk,
+        fileDefaults: { get: () => this.brokerFile },
         transport: { request: () => {}, respond: () => {} },
         scheduler: {
           wakeAt: (atMs, callback) => {

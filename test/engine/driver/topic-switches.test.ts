@@ -79,3 +79,13 @@ test.each([
   const { topics } = node.run({ kind: 'DescribeTopics', topics: [{ name: 't' }] });
   expect(topics).toMatchObject([{ partitions: [{ leader }] }]);
 });
+
+test("a tiered topic is rejected if it conflicts with a broker's file", () => {
+  const node = nodeWith('remoteStorageEnable: true');
+  node.brokerFile.set('log.local.retention.ms', '-1');
+  node.run(node.registerBroker(1, 'kafka'));
+  const configs = [{ name: 'remote.storage.enable', value: 'true' }];
+  const topic = { name: 't', partitions: 1, replicationFactor: 1, assignments: null, configs };
+  const { topics } = node.run({ kind: 'CreateTopics', validateOnly: false, topics: [topic] });
+  expect(topics[0]?.result).toMatchObject({ message: expect.stringContaining('the defaults of broker 1') });
+});
