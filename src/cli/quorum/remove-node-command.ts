@@ -1,4 +1,4 @@
-/** `quorate cluster remove-node`. Exit code 0: the node is out of the cluster, 4: it is not known, 10: steps are left. */
+/** `quorate cluster remove-node`. Exit code 0: the node is removed, 4: it is not known, 10: steps are left. */
 import { assertNever } from '../../base/assert.ts';
 import type { Admin } from '../../client/admin.ts';
 import {

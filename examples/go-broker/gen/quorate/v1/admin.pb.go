@@ -9322,9 +9322,11 @@ type DescribeQuorumResponse struct {
 	// Left out: the states of the controllers agree, as far as they have been compared.
 	StateAlarm *StateAlarm `protobuf:"bytes,7,opt,name=state_alarm,json=stateAlarm,proto3" json:"state_alarm,omitempty"`
 	// This is a quorum of Kafka's controllers, as a shadow or a stand-in reports it. Its observers include the brokers.
-	LedByKafka    bool `protobuf:"varint,8,opt,name=led_by_kafka,json=ledByKafka,proto3" json:"led_by_kafka,omitempty"`
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
+	LedByKafka bool `protobuf:"varint,8,opt,name=led_by_kafka,json=ledByKafka,proto3" json:"led_by_kafka,omitempty"`
+	// The voters that an operator has recently removed. Left out if there are none.
+	RemovedVoterIds *BrokerIds `protobuf:"bytes,9,opt,name=removed_voter_ids,json=removedVoterIds,proto3" json:"removed_voter_ids,omitempty"`
+	unknownFields   protoimpl.UnknownFields
+	sizeCache       protoimpl.SizeCache
 }
 
 func (x *DescribeQuorumResponse) Reset() {
@@ -9411,6 +9413,13 @@ func (x *DescribeQuorumResponse) GetLedByKafka() bool {
 		return x.LedByKafka
 	}
 	return false
+}
+
+func (x *DescribeQuorumResponse) GetRemovedVoterIds() *BrokerIds {
+	if x != nil {
+		return x.RemovedVoterIds
+	}
+	return nil
 }
 
 // Controllers hold different states at one offset, which must never be.
@@ -9798,7 +9807,11 @@ type DescribeClusterResponse struct {
 	// After a restore: the brokers that came to this process with metadata that is newer than the restored one.
 	BrokersWithNewerMetadata []int32 `protobuf:"varint,15,rep,packed,name=brokers_with_newer_metadata,json=brokersWithNewerMetadata,proto3" json:"brokers_with_newer_metadata,omitempty"`
 	// It is a shadow or a stand-in. Epoch, leader and offsets are those of Kafka's controllers.
-	FollowsKafka  bool `protobuf:"varint,16,opt,name=follows_kafka,json=followsKafka,proto3" json:"follows_kafka,omitempty"`
+	FollowsKafka bool `protobuf:"varint,16,opt,name=follows_kafka,json=followsKafka,proto3" json:"follows_kafka,omitempty"`
+	// Why its last scheduled backup has failed. Left out if that has succeeded, or if it saves none.
+	BackupProblem *string `protobuf:"bytes,17,opt,name=backup_problem,json=backupProblem,proto3,oneof" json:"backup_problem,omitempty"`
+	// Why the Kafka broker that this node runs does not serve. Left out if it serves, or if the node runs none.
+	BrokerProblem *string `protobuf:"bytes,18,opt,name=broker_problem,json=brokerProblem,proto3,oneof" json:"broker_problem,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -9943,6 +9956,20 @@ func (x *DescribeClusterResponse) GetFollowsKafka() bool {
 		return x.FollowsKafka
 	}
 	return false
+}
+
+func (x *DescribeClusterResponse) GetBackupProblem() string {
+	if x != nil && x.BackupProblem != nil {
+		return *x.BackupProblem
+	}
+	return ""
+}
+
+func (x *DescribeClusterResponse) GetBrokerProblem() string {
+	if x != nil && x.BrokerProblem != nil {
+		return *x.BrokerProblem
+	}
+	return ""
 }
 
 type DescribeElectionHistoryRequest struct {
@@ -15823,7 +15850,7 @@ const file_quorate_v1_admin_proto_rawDesc = "" +
 	"\x05level\x18\x04 \x01(\rR\x05level\"\x88\x01\n" +
 	"\x15DescribeQuorumRequest\x129\n" +
 	"\vconsistency\x18\x01 \x01(\x0e2\x17.quorate.v1.ConsistencyR\vconsistency\x124\n" +
-	"\acontext\x18\x0f \x01(\v2\x1a.quorate.v1.RequestContextR\acontext\"\xa5\x06\n" +
+	"\acontext\x18\x0f \x01(\v2\x1a.quorate.v1.RequestContextR\acontext\"\xe8\x06\n" +
 	"\x16DescribeQuorumResponse\x12\x1d\n" +
 	"\n" +
 	"cluster_id\x18\x01 \x01(\tR\tclusterId\x12\x1b\n" +
@@ -15835,7 +15862,8 @@ const file_quorate_v1_admin_proto_rawDesc = "" +
 	"\vstate_alarm\x18\a \x01(\v2\x16.quorate.v1.StateAlarmR\n" +
 	"stateAlarm\x12 \n" +
 	"\fled_by_kafka\x18\b \x01(\bR\n" +
-	"ledByKafka\x1a\x83\x03\n" +
+	"ledByKafka\x12A\n" +
+	"\x11removed_voter_ids\x18\t \x01(\v2\x15.quorate.v1.BrokerIdsR\x0fremovedVoterIds\x1a\x83\x03\n" +
 	"\aReplica\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\x05R\x02id\x12&\n" +
 	"\fdirectory_id\x18\x02 \x01(\fH\x00R\vdirectoryId\x88\x01\x01\x126\n" +
@@ -15884,7 +15912,7 @@ const file_quorate_v1_admin_proto_rawDesc = "" +
 	"\x1aTransferLeadershipResponse\x12\x0e\n" +
 	"\x02to\x18\x01 \x01(\x05R\x02to\"N\n" +
 	"\x16DescribeClusterRequest\x124\n" +
-	"\acontext\x18\x0f \x01(\v2\x1a.quorate.v1.RequestContextR\acontext\"\xff\x05\n" +
+	"\acontext\x18\x0f \x01(\v2\x1a.quorate.v1.RequestContextR\acontext\"\xfd\x06\n" +
 	"\x17DescribeClusterResponse\x12\x1d\n" +
 	"\n" +
 	"cluster_id\x18\x01 \x01(\tR\tclusterId\x12\x17\n" +
@@ -15905,14 +15933,18 @@ const file_quorate_v1_admin_proto_rawDesc = "" +
 	"\fdisk_is_full\x18\x0e \x01(\bR\n" +
 	"diskIsFull\x12=\n" +
 	"\x1bbrokers_with_newer_metadata\x18\x0f \x03(\x05R\x18brokersWithNewerMetadata\x12#\n" +
-	"\rfollows_kafka\x18\x10 \x01(\bR\ffollowsKafka\x1ab\n" +
+	"\rfollows_kafka\x18\x10 \x01(\bR\ffollowsKafka\x12*\n" +
+	"\x0ebackup_problem\x18\x11 \x01(\tH\x02R\rbackupProblem\x88\x01\x01\x12*\n" +
+	"\x0ebroker_problem\x18\x12 \x01(\tH\x03R\rbrokerProblem\x88\x01\x01\x1ab\n" +
 	"\x05Bound\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12\x15\n" +
 	"\x06in_use\x18\x02 \x01(\x04R\x05inUse\x12\x14\n" +
 	"\x05limit\x18\x03 \x01(\x04R\x05limit\x12\x18\n" +
 	"\arefused\x18\x04 \x01(\x04R\arefusedB\x11\n" +
 	"\x0f_high_watermarkB\x0f\n" +
-	"\r_flush_p99_ms\"V\n" +
+	"\r_flush_p99_msB\x11\n" +
+	"\x0f_backup_problemB\x11\n" +
+	"\x0f_broker_problem\"V\n" +
 	"\x1eDescribeElectionHistoryRequest\x124\n" +
 	"\acontext\x18\x0f \x01(\v2\x1a.quorate.v1.RequestContextR\acontext\"\xeb\x02\n" +
 	"\x1fDescribeElectionHistoryResponse\x12\x17\n" +
@@ -16395,8 +16427,9 @@ var file_quorate_v1_admin_proto_goTypes = []any{
 	(MoveJobType)(0),                                        // 221: quorate.v1.MoveJobType
 	(MoveJobState)(0),                                       // 222: quorate.v1.MoveJobState
 	(*MoveProblem)(nil),                                     // 223: quorate.v1.MoveProblem
-	(*LeaderAddress)(nil),                                   // 224: quorate.v1.LeaderAddress
-	(*NodeEndpoint)(nil),                                    // 225: quorate.v1.NodeEndpoint
+	(*BrokerIds)(nil),                                       // 224: quorate.v1.BrokerIds
+	(*LeaderAddress)(nil),                                   // 225: quorate.v1.LeaderAddress
+	(*NodeEndpoint)(nil),                                    // 226: quorate.v1.NodeEndpoint
 }
 var file_quorate_v1_admin_proto_depIdxs = []int32{
 	18,  // 0: quorate.v1.CommandsRequest.commands:type_name -> quorate.v1.AdminCommand
@@ -16654,181 +16687,182 @@ var file_quorate_v1_admin_proto_depIdxs = []int32{
 	208, // 252: quorate.v1.DescribeQuorumResponse.voters:type_name -> quorate.v1.DescribeQuorumResponse.Replica
 	208, // 253: quorate.v1.DescribeQuorumResponse.observers:type_name -> quorate.v1.DescribeQuorumResponse.Replica
 	126, // 254: quorate.v1.DescribeQuorumResponse.state_alarm:type_name -> quorate.v1.StateAlarm
-	209, // 255: quorate.v1.StateAlarm.groups:type_name -> quorate.v1.StateAlarm.Group
-	211, // 256: quorate.v1.ChangeVotersRequest.add:type_name -> quorate.v1.ChangeVotersRequest.Add
-	212, // 257: quorate.v1.ChangeVotersRequest.remove:type_name -> quorate.v1.ChangeVotersRequest.Remove
-	216, // 258: quorate.v1.ChangeVotersRequest.context:type_name -> quorate.v1.RequestContext
-	216, // 259: quorate.v1.TransferLeadershipRequest.context:type_name -> quorate.v1.RequestContext
-	216, // 260: quorate.v1.DescribeClusterRequest.context:type_name -> quorate.v1.RequestContext
-	224, // 261: quorate.v1.DescribeClusterResponse.leader:type_name -> quorate.v1.LeaderAddress
-	213, // 262: quorate.v1.DescribeClusterResponse.bounds:type_name -> quorate.v1.DescribeClusterResponse.Bound
-	216, // 263: quorate.v1.DescribeElectionHistoryRequest.context:type_name -> quorate.v1.RequestContext
-	214, // 264: quorate.v1.DescribeElectionHistoryResponse.changes:type_name -> quorate.v1.DescribeElectionHistoryResponse.Change
-	216, // 265: quorate.v1.DescribeAuditLogRequest.context:type_name -> quorate.v1.RequestContext
-	215, // 266: quorate.v1.DescribeAuditLogResponse.entries:type_name -> quorate.v1.DescribeAuditLogResponse.Entry
-	216, // 267: quorate.v1.PrepareHandBackRequest.context:type_name -> quorate.v1.RequestContext
-	16,  // 268: quorate.v1.PrepareHandBackResponse.step:type_name -> quorate.v1.HandBackStep
-	216, // 269: quorate.v1.CheckHealthRequest.context:type_name -> quorate.v1.RequestContext
-	140, // 270: quorate.v1.CheckHealthResponse.failed_directories:type_name -> quorate.v1.FailedDirectory
-	143, // 271: quorate.v1.NewTopic.Assignment.partitions:type_name -> quorate.v1.NewTopic.PartitionReplicas
-	145, // 272: quorate.v1.CreateTopicsResponse.Topic.created:type_name -> quorate.v1.CreateTopicsResponse.Created
-	217, // 273: quorate.v1.CreateTopicsResponse.Topic.error:type_name -> quorate.v1.Error
-	217, // 274: quorate.v1.DeleteTopicsResponse.Topic.error:type_name -> quorate.v1.Error
-	148, // 275: quorate.v1.CreatePartitionsRequest.Topic.assignment:type_name -> quorate.v1.CreatePartitionsRequest.Assignment
-	149, // 276: quorate.v1.CreatePartitionsRequest.Assignment.partitions:type_name -> quorate.v1.CreatePartitionsRequest.Replicas
-	217, // 277: quorate.v1.CreatePartitionsResponse.Topic.error:type_name -> quorate.v1.Error
-	30,  // 278: quorate.v1.ElectLeadersRequest.Partitions.partitions:type_name -> quorate.v1.TopicPartition
-	217, // 279: quorate.v1.ElectLeadersResponse.Partition.error:type_name -> quorate.v1.Error
-	25,  // 280: quorate.v1.DescribeTopicsRequest.Selection.topics:type_name -> quorate.v1.TopicSelector
-	38,  // 281: quorate.v1.DescribeTopicsResponse.Topic.description:type_name -> quorate.v1.TopicDescription
-	156, // 282: quorate.v1.DescribeTopicsResponse.Topic.refused:type_name -> quorate.v1.DescribeTopicsResponse.Refused
-	25,  // 283: quorate.v1.DescribeTopicsResponse.Refused.topic:type_name -> quorate.v1.TopicSelector
-	217, // 284: quorate.v1.DescribeTopicsResponse.Refused.error:type_name -> quorate.v1.Error
-	42,  // 285: quorate.v1.DescribeBrokersResponse.Broker.description:type_name -> quorate.v1.BrokerDescription
-	159, // 286: quorate.v1.DescribeBrokersResponse.Broker.refused:type_name -> quorate.v1.DescribeBrokersResponse.Refused
-	217, // 287: quorate.v1.DescribeBrokersResponse.Refused.error:type_name -> quorate.v1.Error
-	49,  // 288: quorate.v1.AlterConfigsRequest.Resource.resource:type_name -> quorate.v1.ConfigResource
-	161, // 289: quorate.v1.AlterConfigsRequest.Resource.configs:type_name -> quorate.v1.AlterConfigsRequest.Config
-	49,  // 290: quorate.v1.IncrementalAlterConfigsRequest.Resource.resource:type_name -> quorate.v1.ConfigResource
-	163, // 291: quorate.v1.IncrementalAlterConfigsRequest.Resource.changes:type_name -> quorate.v1.IncrementalAlterConfigsRequest.Change
-	5,   // 292: quorate.v1.IncrementalAlterConfigsRequest.Change.operation:type_name -> quorate.v1.ConfigOperation
-	49,  // 293: quorate.v1.DescribeConfigsRequest.Resource.resource:type_name -> quorate.v1.ConfigResource
-	165, // 294: quorate.v1.DescribeConfigsRequest.Resource.names:type_name -> quorate.v1.DescribeConfigsRequest.Names
-	49,  // 295: quorate.v1.DescribeConfigsResponse.Resource.resource:type_name -> quorate.v1.ConfigResource
-	167, // 296: quorate.v1.DescribeConfigsResponse.Resource.configs:type_name -> quorate.v1.DescribeConfigsResponse.Config
-	217, // 297: quorate.v1.DescribeConfigsResponse.Resource.error:type_name -> quorate.v1.Error
-	7,   // 298: quorate.v1.DescribeConfigsResponse.Config.type:type_name -> quorate.v1.ConfigType
-	168, // 299: quorate.v1.DescribeConfigsResponse.Config.synonyms:type_name -> quorate.v1.DescribeConfigsResponse.Synonym
-	6,   // 300: quorate.v1.DescribeConfigsResponse.Synonym.source:type_name -> quorate.v1.ConfigSource
-	170, // 301: quorate.v1.AlterPartitionReassignmentsRequest.Topic.partitions:type_name -> quorate.v1.AlterPartitionReassignmentsRequest.Partition
-	171, // 302: quorate.v1.AlterPartitionReassignmentsRequest.Partition.target:type_name -> quorate.v1.AlterPartitionReassignmentsRequest.Replicas
-	173, // 303: quorate.v1.AlterPartitionReassignmentsResponse.Topic.partitions:type_name -> quorate.v1.AlterPartitionReassignmentsResponse.Partition
-	217, // 304: quorate.v1.AlterPartitionReassignmentsResponse.Partition.error:type_name -> quorate.v1.Error
-	175, // 305: quorate.v1.ListPartitionReassignmentsRequest.Selection.topics:type_name -> quorate.v1.ListPartitionReassignmentsRequest.Topic
-	177, // 306: quorate.v1.ListPartitionReassignmentsResponse.Topic.partitions:type_name -> quorate.v1.ListPartitionReassignmentsResponse.Partition
-	217, // 307: quorate.v1.CreateAclsResponse.Result.error:type_name -> quorate.v1.Error
-	63,  // 308: quorate.v1.DeleteAclsResponse.Result.acls:type_name -> quorate.v1.Acl
-	218, // 309: quorate.v1.ReportNodeResponse.WatchedBroker.listeners:type_name -> quorate.v1.BrokerEndpoint
-	13,  // 310: quorate.v1.DescribeLeadershipsResponse.Topic.cause:type_name -> quorate.v1.KeptCause
-	186, // 311: quorate.v1.DescribeStopImpactResponse.Topic.offline:type_name -> quorate.v1.DescribeStopImpactResponse.Partitions
-	186, // 312: quorate.v1.DescribeStopImpactResponse.Topic.under_min_isr:type_name -> quorate.v1.DescribeStopImpactResponse.Partitions
-	99,  // 313: quorate.v1.ExplainResponse.Broker.explanation:type_name -> quorate.v1.BrokerExplanation
-	217, // 314: quorate.v1.ExplainResponse.Broker.error:type_name -> quorate.v1.Error
-	100, // 315: quorate.v1.ExplainResponse.Partition.explanation:type_name -> quorate.v1.PartitionExplanation
-	217, // 316: quorate.v1.ExplainResponse.Partition.error:type_name -> quorate.v1.Error
-	191, // 317: quorate.v1.PartitionExplanation.Replica.log_end:type_name -> quorate.v1.PartitionExplanation.LogEnd
-	101, // 318: quorate.v1.AlterClientQuotasRequest.Entry.entity:type_name -> quorate.v1.QuotaEntityPart
-	194, // 319: quorate.v1.AlterClientQuotasRequest.Entry.changes:type_name -> quorate.v1.AlterClientQuotasRequest.Change
-	217, // 320: quorate.v1.AlterClientQuotasResponse.Result.error:type_name -> quorate.v1.Error
-	14,  // 321: quorate.v1.DescribeClientQuotasRequest.Part.match:type_name -> quorate.v1.QuotaMatch
-	101, // 322: quorate.v1.DescribeClientQuotasResponse.Entry.entity:type_name -> quorate.v1.QuotaEntityPart
-	198, // 323: quorate.v1.DescribeClientQuotasResponse.Entry.values:type_name -> quorate.v1.DescribeClientQuotasResponse.Value
-	217, // 324: quorate.v1.AlterUserScramCredentialsResponse.Result.error:type_name -> quorate.v1.Error
-	204, // 325: quorate.v1.DescribeUserScramCredentialsResponse.User.credentials:type_name -> quorate.v1.DescribeUserScramCredentialsResponse.Credential
-	217, // 326: quorate.v1.DescribeUserScramCredentialsResponse.User.error:type_name -> quorate.v1.Error
-	15,  // 327: quorate.v1.UpdateFeaturesRequest.Update.upgrade_type:type_name -> quorate.v1.FeatureUpgradeType
-	225, // 328: quorate.v1.DescribeQuorumResponse.Replica.endpoints:type_name -> quorate.v1.NodeEndpoint
-	210, // 329: quorate.v1.StateAlarm.Group.members:type_name -> quorate.v1.StateAlarm.Member
-	225, // 330: quorate.v1.ChangeVotersRequest.Add.endpoints:type_name -> quorate.v1.NodeEndpoint
-	23,  // 331: quorate.v1.AdminService.CreateTopics:input_type -> quorate.v1.CreateTopicsRequest
-	26,  // 332: quorate.v1.AdminService.DeleteTopics:input_type -> quorate.v1.DeleteTopicsRequest
-	34,  // 333: quorate.v1.AdminService.ListTopics:input_type -> quorate.v1.ListTopicsRequest
-	36,  // 334: quorate.v1.AdminService.DescribeTopics:input_type -> quorate.v1.DescribeTopicsRequest
-	28,  // 335: quorate.v1.AdminService.CreatePartitions:input_type -> quorate.v1.CreatePartitionsRequest
-	31,  // 336: quorate.v1.AdminService.ElectLeaders:input_type -> quorate.v1.ElectLeadersRequest
-	40,  // 337: quorate.v1.AdminService.DescribeBrokers:input_type -> quorate.v1.DescribeBrokersRequest
-	47,  // 338: quorate.v1.AdminService.UnregisterBroker:input_type -> quorate.v1.UnregisterBrokerRequest
-	50,  // 339: quorate.v1.AdminService.AlterConfigs:input_type -> quorate.v1.AlterConfigsRequest
-	53,  // 340: quorate.v1.AdminService.IncrementalAlterConfigs:input_type -> quorate.v1.IncrementalAlterConfigsRequest
-	55,  // 341: quorate.v1.AdminService.DescribeConfigs:input_type -> quorate.v1.DescribeConfigsRequest
-	57,  // 342: quorate.v1.AdminService.ListConfigResources:input_type -> quorate.v1.ListConfigResourcesRequest
-	59,  // 343: quorate.v1.AdminService.AlterPartitionReassignments:input_type -> quorate.v1.AlterPartitionReassignmentsRequest
-	61,  // 344: quorate.v1.AdminService.ListPartitionReassignments:input_type -> quorate.v1.ListPartitionReassignmentsRequest
-	65,  // 345: quorate.v1.AdminService.CreateAcls:input_type -> quorate.v1.CreateAclsRequest
-	67,  // 346: quorate.v1.AdminService.DeleteAcls:input_type -> quorate.v1.DeleteAclsRequest
-	69,  // 347: quorate.v1.AdminService.DescribeAcls:input_type -> quorate.v1.DescribeAclsRequest
-	102, // 348: quorate.v1.AdminService.AlterClientQuotas:input_type -> quorate.v1.AlterClientQuotasRequest
-	104, // 349: quorate.v1.AdminService.DescribeClientQuotas:input_type -> quorate.v1.DescribeClientQuotasRequest
-	106, // 350: quorate.v1.AdminService.AlterUserScramCredentials:input_type -> quorate.v1.AlterUserScramCredentialsRequest
-	108, // 351: quorate.v1.AdminService.DescribeUserScramCredentials:input_type -> quorate.v1.DescribeUserScramCredentialsRequest
-	111, // 352: quorate.v1.AdminService.CreateDelegationToken:input_type -> quorate.v1.CreateDelegationTokenRequest
-	114, // 353: quorate.v1.AdminService.RenewDelegationToken:input_type -> quorate.v1.RenewDelegationTokenRequest
-	116, // 354: quorate.v1.AdminService.ExpireDelegationToken:input_type -> quorate.v1.ExpireDelegationTokenRequest
-	118, // 355: quorate.v1.AdminService.DescribeDelegationToken:input_type -> quorate.v1.DescribeDelegationTokenRequest
-	97,  // 356: quorate.v1.AdminService.Explain:input_type -> quorate.v1.ExplainRequest
-	95,  // 357: quorate.v1.AdminService.DescribeStopImpact:input_type -> quorate.v1.DescribeStopImpactRequest
-	72,  // 358: quorate.v1.AdminService.StartMoveJob:input_type -> quorate.v1.StartMoveJobRequest
-	74,  // 359: quorate.v1.AdminService.CancelMoveJob:input_type -> quorate.v1.CancelMoveJobRequest
-	78,  // 360: quorate.v1.AdminService.RecommissionBroker:input_type -> quorate.v1.RecommissionBrokerRequest
-	80,  // 361: quorate.v1.AdminService.DescribeMoveJobs:input_type -> quorate.v1.DescribeMoveJobsRequest
-	122, // 362: quorate.v1.AdminService.DescribeFeatures:input_type -> quorate.v1.DescribeFeaturesRequest
-	120, // 363: quorate.v1.AdminService.UpdateFeatures:input_type -> quorate.v1.UpdateFeaturesRequest
-	124, // 364: quorate.v1.AdminService.DescribeQuorum:input_type -> quorate.v1.DescribeQuorumRequest
-	127, // 365: quorate.v1.AdminService.ChangeVoters:input_type -> quorate.v1.ChangeVotersRequest
-	129, // 366: quorate.v1.AdminService.TransferLeadership:input_type -> quorate.v1.TransferLeadershipRequest
-	131, // 367: quorate.v1.AdminService.DescribeCluster:input_type -> quorate.v1.DescribeClusterRequest
-	133, // 368: quorate.v1.AdminService.DescribeElectionHistory:input_type -> quorate.v1.DescribeElectionHistoryRequest
-	135, // 369: quorate.v1.AdminService.DescribeAuditLog:input_type -> quorate.v1.DescribeAuditLogRequest
-	137, // 370: quorate.v1.AdminService.PrepareHandBack:input_type -> quorate.v1.PrepareHandBackRequest
-	139, // 371: quorate.v1.AdminService.CheckHealth:input_type -> quorate.v1.CheckHealthRequest
-	84,  // 372: quorate.v1.AdminService.DemoteBrokers:input_type -> quorate.v1.DemoteBrokersRequest
-	86,  // 373: quorate.v1.AdminService.PromoteBrokers:input_type -> quorate.v1.PromoteBrokersRequest
-	93,  // 374: quorate.v1.AdminService.DescribeLeaderships:input_type -> quorate.v1.DescribeLeadershipsRequest
-	88,  // 375: quorate.v1.AdminService.ReportNode:input_type -> quorate.v1.ReportNodeRequest
-	76,  // 376: quorate.v1.AdminService.ThrottleMoveJob:input_type -> quorate.v1.ThrottleMoveJobRequest
-	17,  // 377: quorate.v1.AdminService.Commands:input_type -> quorate.v1.CommandsRequest
-	24,  // 378: quorate.v1.AdminService.CreateTopics:output_type -> quorate.v1.CreateTopicsResponse
-	27,  // 379: quorate.v1.AdminService.DeleteTopics:output_type -> quorate.v1.DeleteTopicsResponse
-	35,  // 380: quorate.v1.AdminService.ListTopics:output_type -> quorate.v1.ListTopicsResponse
-	37,  // 381: quorate.v1.AdminService.DescribeTopics:output_type -> quorate.v1.DescribeTopicsResponse
-	29,  // 382: quorate.v1.AdminService.CreatePartitions:output_type -> quorate.v1.CreatePartitionsResponse
-	32,  // 383: quorate.v1.AdminService.ElectLeaders:output_type -> quorate.v1.ElectLeadersResponse
-	41,  // 384: quorate.v1.AdminService.DescribeBrokers:output_type -> quorate.v1.DescribeBrokersResponse
-	48,  // 385: quorate.v1.AdminService.UnregisterBroker:output_type -> quorate.v1.UnregisterBrokerResponse
-	51,  // 386: quorate.v1.AdminService.AlterConfigs:output_type -> quorate.v1.AlterConfigsResponse
-	54,  // 387: quorate.v1.AdminService.IncrementalAlterConfigs:output_type -> quorate.v1.IncrementalAlterConfigsResponse
-	56,  // 388: quorate.v1.AdminService.DescribeConfigs:output_type -> quorate.v1.DescribeConfigsResponse
-	58,  // 389: quorate.v1.AdminService.ListConfigResources:output_type -> quorate.v1.ListConfigResourcesResponse
-	60,  // 390: quorate.v1.AdminService.AlterPartitionReassignments:output_type -> quorate.v1.AlterPartitionReassignmentsResponse
-	62,  // 391: quorate.v1.AdminService.ListPartitionReassignments:output_type -> quorate.v1.ListPartitionReassignmentsResponse
-	66,  // 392: quorate.v1.AdminService.CreateAcls:output_type -> quorate.v1.CreateAclsResponse
-	68,  // 393: quorate.v1.AdminService.DeleteAcls:output_type -> quorate.v1.DeleteAclsResponse
-	70,  // 394: quorate.v1.AdminService.DescribeAcls:output_type -> quorate.v1.DescribeAclsResponse
-	103, // 395: quorate.v1.AdminService.AlterClientQuotas:output_type -> quorate.v1.AlterClientQuotasResponse
-	105, // 396: quorate.v1.AdminService.DescribeClientQuotas:output_type -> quorate.v1.DescribeClientQuotasResponse
-	107, // 397: quorate.v1.AdminService.AlterUserScramCredentials:output_type -> quorate.v1.AlterUserScramCredentialsResponse
-	109, // 398: quorate.v1.AdminService.DescribeUserScramCredentials:output_type -> quorate.v1.DescribeUserScramCredentialsResponse
-	112, // 399: quorate.v1.AdminService.CreateDelegationToken:output_type -> quorate.v1.CreateDelegationTokenResponse
-	115, // 400: quorate.v1.AdminService.RenewDelegationToken:output_type -> quorate.v1.RenewDelegationTokenResponse
-	117, // 401: quorate.v1.AdminService.ExpireDelegationToken:output_type -> quorate.v1.ExpireDelegationTokenResponse
-	119, // 402: quorate.v1.AdminService.DescribeDelegationToken:output_type -> quorate.v1.DescribeDelegationTokenResponse
-	98,  // 403: quorate.v1.AdminService.Explain:output_type -> quorate.v1.ExplainResponse
-	96,  // 404: quorate.v1.AdminService.DescribeStopImpact:output_type -> quorate.v1.DescribeStopImpactResponse
-	73,  // 405: quorate.v1.AdminService.StartMoveJob:output_type -> quorate.v1.StartMoveJobResponse
-	75,  // 406: quorate.v1.AdminService.CancelMoveJob:output_type -> quorate.v1.CancelMoveJobResponse
-	79,  // 407: quorate.v1.AdminService.RecommissionBroker:output_type -> quorate.v1.RecommissionBrokerResponse
-	81,  // 408: quorate.v1.AdminService.DescribeMoveJobs:output_type -> quorate.v1.DescribeMoveJobsResponse
-	123, // 409: quorate.v1.AdminService.DescribeFeatures:output_type -> quorate.v1.DescribeFeaturesResponse
-	121, // 410: quorate.v1.AdminService.UpdateFeatures:output_type -> quorate.v1.UpdateFeaturesResponse
-	125, // 411: quorate.v1.AdminService.DescribeQuorum:output_type -> quorate.v1.DescribeQuorumResponse
-	128, // 412: quorate.v1.AdminService.ChangeVoters:output_type -> quorate.v1.ChangeVotersResponse
-	130, // 413: quorate.v1.AdminService.TransferLeadership:output_type -> quorate.v1.TransferLeadershipResponse
-	132, // 414: quorate.v1.AdminService.DescribeCluster:output_type -> quorate.v1.DescribeClusterResponse
-	134, // 415: quorate.v1.AdminService.DescribeElectionHistory:output_type -> quorate.v1.DescribeElectionHistoryResponse
-	136, // 416: quorate.v1.AdminService.DescribeAuditLog:output_type -> quorate.v1.DescribeAuditLogResponse
-	138, // 417: quorate.v1.AdminService.PrepareHandBack:output_type -> quorate.v1.PrepareHandBackResponse
-	141, // 418: quorate.v1.AdminService.CheckHealth:output_type -> quorate.v1.CheckHealthResponse
-	85,  // 419: quorate.v1.AdminService.DemoteBrokers:output_type -> quorate.v1.DemoteBrokersResponse
-	87,  // 420: quorate.v1.AdminService.PromoteBrokers:output_type -> quorate.v1.PromoteBrokersResponse
-	94,  // 421: quorate.v1.AdminService.DescribeLeaderships:output_type -> quorate.v1.DescribeLeadershipsResponse
-	92,  // 422: quorate.v1.AdminService.ReportNode:output_type -> quorate.v1.ReportNodeResponse
-	77,  // 423: quorate.v1.AdminService.ThrottleMoveJob:output_type -> quorate.v1.ThrottleMoveJobResponse
-	19,  // 424: quorate.v1.AdminService.Commands:output_type -> quorate.v1.CommandsResponse
-	378, // [378:425] is the sub-list for method output_type
-	331, // [331:378] is the sub-list for method input_type
-	331, // [331:331] is the sub-list for extension type_name
-	331, // [331:331] is the sub-list for extension extendee
-	0,   // [0:331] is the sub-list for field type_name
+	224, // 255: quorate.v1.DescribeQuorumResponse.removed_voter_ids:type_name -> quorate.v1.BrokerIds
+	209, // 256: quorate.v1.StateAlarm.groups:type_name -> quorate.v1.StateAlarm.Group
+	211, // 257: quorate.v1.ChangeVotersRequest.add:type_name -> quorate.v1.ChangeVotersRequest.Add
+	212, // 258: quorate.v1.ChangeVotersRequest.remove:type_name -> quorate.v1.ChangeVotersRequest.Remove
+	216, // 259: quorate.v1.ChangeVotersRequest.context:type_name -> quorate.v1.RequestContext
+	216, // 260: quorate.v1.TransferLeadershipRequest.context:type_name -> quorate.v1.RequestContext
+	216, // 261: quorate.v1.DescribeClusterRequest.context:type_name -> quorate.v1.RequestContext
+	225, // 262: quorate.v1.DescribeClusterResponse.leader:type_name -> quorate.v1.LeaderAddress
+	213, // 263: quorate.v1.DescribeClusterResponse.bounds:type_name -> quorate.v1.DescribeClusterResponse.Bound
+	216, // 264: quorate.v1.DescribeElectionHistoryRequest.context:type_name -> quorate.v1.RequestContext
+	214, // 265: quorate.v1.DescribeElectionHistoryResponse.changes:type_name -> quorate.v1.DescribeElectionHistoryResponse.Change
+	216, // 266: quorate.v1.DescribeAuditLogRequest.context:type_name -> quorate.v1.RequestContext
+	215, // 267: quorate.v1.DescribeAuditLogResponse.entries:type_name -> quorate.v1.DescribeAuditLogResponse.Entry
+	216, // 268: quorate.v1.PrepareHandBackRequest.context:type_name -> quorate.v1.RequestContext
+	16,  // 269: quorate.v1.PrepareHandBackResponse.step:type_name -> quorate.v1.HandBackStep
+	216, // 270: quorate.v1.CheckHealthRequest.context:type_name -> quorate.v1.RequestContext
+	140, // 271: quorate.v1.CheckHealthResponse.failed_directories:type_name -> quorate.v1.FailedDirectory
+	143, // 272: quorate.v1.NewTopic.Assignment.partitions:type_name -> quorate.v1.NewTopic.PartitionReplicas
+	145, // 273: quorate.v1.CreateTopicsResponse.Topic.created:type_name -> quorate.v1.CreateTopicsResponse.Created
+	217, // 274: quorate.v1.CreateTopicsResponse.Topic.error:type_name -> quorate.v1.Error
+	217, // 275: quorate.v1.DeleteTopicsResponse.Topic.error:type_name -> quorate.v1.Error
+	148, // 276: quorate.v1.CreatePartitionsRequest.Topic.assignment:type_name -> quorate.v1.CreatePartitionsRequest.Assignment
+	149, // 277: quorate.v1.CreatePartitionsRequest.Assignment.partitions:type_name -> quorate.v1.CreatePartitionsRequest.Replicas
+	217, // 278: quorate.v1.CreatePartitionsResponse.Topic.error:type_name -> quorate.v1.Error
+	30,  // 279: quorate.v1.ElectLeadersRequest.Partitions.partitions:type_name -> quorate.v1.TopicPartition
+	217, // 280: quorate.v1.ElectLeadersResponse.Partition.error:type_name -> quorate.v1.Error
+	25,  // 281: quorate.v1.DescribeTopicsRequest.Selection.topics:type_name -> quorate.v1.TopicSelector
+	38,  // 282: quorate.v1.DescribeTopicsResponse.Topic.description:type_name -> quorate.v1.TopicDescription
+	156, // 283: quorate.v1.DescribeTopicsResponse.Topic.refused:type_name -> quorate.v1.DescribeTopicsResponse.Refused
+	25,  // 284: quorate.v1.DescribeTopicsResponse.Refused.topic:type_name -> quorate.v1.TopicSelector
+	217, // 285: quorate.v1.DescribeTopicsResponse.Refused.error:type_name -> quorate.v1.Error
+	42,  // 286: quorate.v1.DescribeBrokersResponse.Broker.description:type_name -> quorate.v1.BrokerDescription
+	159, // 287: quorate.v1.DescribeBrokersResponse.Broker.refused:type_name -> quorate.v1.DescribeBrokersResponse.Refused
+	217, // 288: quorate.v1.DescribeBrokersResponse.Refused.error:type_name -> quorate.v1.Error
+	49,  // 289: quorate.v1.AlterConfigsRequest.Resource.resource:type_name -> quorate.v1.ConfigResource
+	161, // 290: quorate.v1.AlterConfigsRequest.Resource.configs:type_name -> quorate.v1.AlterConfigsRequest.Config
+	49,  // 291: quorate.v1.IncrementalAlterConfigsRequest.Resource.resource:type_name -> quorate.v1.ConfigResource
+	163, // 292: quorate.v1.IncrementalAlterConfigsRequest.Resource.changes:type_name -> quorate.v1.IncrementalAlterConfigsRequest.Change
+	5,   // 293: quorate.v1.IncrementalAlterConfigsRequest.Change.operation:type_name -> quorate.v1.ConfigOperation
+	49,  // 294: quorate.v1.DescribeConfigsRequest.Resource.resource:type_name -> quorate.v1.ConfigResource
+	165, // 295: quorate.v1.DescribeConfigsRequest.Resource.names:type_name -> quorate.v1.DescribeConfigsRequest.Names
+	49,  // 296: quorate.v1.DescribeConfigsResponse.Resource.resource:type_name -> quorate.v1.ConfigResource
+	167, // 297: quorate.v1.DescribeConfigsResponse.Resource.configs:type_name -> quorate.v1.DescribeConfigsResponse.Config
+	217, // 298: quorate.v1.DescribeConfigsResponse.Resource.error:type_name -> quorate.v1.Error
+	7,   // 299: quorate.v1.DescribeConfigsResponse.Config.type:type_name -> quorate.v1.ConfigType
+	168, // 300: quorate.v1.DescribeConfigsResponse.Config.synonyms:type_name -> quorate.v1.DescribeConfigsResponse.Synonym
+	6,   // 301: quorate.v1.DescribeConfigsResponse.Synonym.source:type_name -> quorate.v1.ConfigSource
+	170, // 302: quorate.v1.AlterPartitionReassignmentsRequest.Topic.partitions:type_name -> quorate.v1.AlterPartitionReassignmentsRequest.Partition
+	171, // 303: quorate.v1.AlterPartitionReassignmentsRequest.Partition.target:type_name -> quorate.v1.AlterPartitionReassignmentsRequest.Replicas
+	173, // 304: quorate.v1.AlterPartitionReassignmentsResponse.Topic.partitions:type_name -> quorate.v1.AlterPartitionReassignmentsResponse.Partition
+	217, // 305: quorate.v1.AlterPartitionReassignmentsResponse.Partition.error:type_name -> quorate.v1.Error
+	175, // 306: quorate.v1.ListPartitionReassignmentsRequest.Selection.topics:type_name -> quorate.v1.ListPartitionReassignmentsRequest.Topic
+	177, // 307: quorate.v1.ListPartitionReassignmentsResponse.Topic.partitions:type_name -> quorate.v1.ListPartitionReassignmentsResponse.Partition
+	217, // 308: quorate.v1.CreateAclsResponse.Result.error:type_name -> quorate.v1.Error
+	63,  // 309: quorate.v1.DeleteAclsResponse.Result.acls:type_name -> quorate.v1.Acl
+	218, // 310: quorate.v1.ReportNodeResponse.WatchedBroker.listeners:type_name -> quorate.v1.BrokerEndpoint
+	13,  // 311: quorate.v1.DescribeLeadershipsResponse.Topic.cause:type_name -> quorate.v1.KeptCause
+	186, // 312: quorate.v1.DescribeStopImpactResponse.Topic.offline:type_name -> quorate.v1.DescribeStopImpactResponse.Partitions
+	186, // 313: quorate.v1.DescribeStopImpactResponse.Topic.under_min_isr:type_name -> quorate.v1.DescribeStopImpactResponse.Partitions
+	99,  // 314: quorate.v1.ExplainResponse.Broker.explanation:type_name -> quorate.v1.BrokerExplanation
+	217, // 315: quorate.v1.ExplainResponse.Broker.error:type_name -> quorate.v1.Error
+	100, // 316: quorate.v1.ExplainResponse.Partition.explanation:type_name -> quorate.v1.PartitionExplanation
+	217, // 317: quorate.v1.ExplainResponse.Partition.error:type_name -> quorate.v1.Error
+	191, // 318: quorate.v1.PartitionExplanation.Replica.log_end:type_name -> quorate.v1.PartitionExplanation.LogEnd
+	101, // 319: quorate.v1.AlterClientQuotasRequest.Entry.entity:type_name -> quorate.v1.QuotaEntityPart
+	194, // 320: quorate.v1.AlterClientQuotasRequest.Entry.changes:type_name -> quorate.v1.AlterClientQuotasRequest.Change
+	217, // 321: quorate.v1.AlterClientQuotasResponse.Result.error:type_name -> quorate.v1.Error
+	14,  // 322: quorate.v1.DescribeClientQuotasRequest.Part.match:type_name -> quorate.v1.QuotaMatch
+	101, // 323: quorate.v1.DescribeClientQuotasResponse.Entry.entity:type_name -> quorate.v1.QuotaEntityPart
+	198, // 324: quorate.v1.DescribeClientQuotasResponse.Entry.values:type_name -> quorate.v1.DescribeClientQuotasResponse.Value
+	217, // 325: quorate.v1.AlterUserScramCredentialsResponse.Result.error:type_name -> quorate.v1.Error
+	204, // 326: quorate.v1.DescribeUserScramCredentialsResponse.User.credentials:type_name -> quorate.v1.DescribeUserScramCredentialsResponse.Credential
+	217, // 327: quorate.v1.DescribeUserScramCredentialsResponse.User.error:type_name -> quorate.v1.Error
+	15,  // 328: quorate.v1.UpdateFeaturesRequest.Update.upgrade_type:type_name -> quorate.v1.FeatureUpgradeType
+	226, // 329: quorate.v1.DescribeQuorumResponse.Replica.endpoints:type_name -> quorate.v1.NodeEndpoint
+	210, // 330: quorate.v1.StateAlarm.Group.members:type_name -> quorate.v1.StateAlarm.Member
+	226, // 331: quorate.v1.ChangeVotersRequest.Add.endpoints:type_name -> quorate.v1.NodeEndpoint
+	23,  // 332: quorate.v1.AdminService.CreateTopics:input_type -> quorate.v1.CreateTopicsRequest
+	26,  // 333: quorate.v1.AdminService.DeleteTopics:input_type -> quorate.v1.DeleteTopicsRequest
+	34,  // 334: quorate.v1.AdminService.ListTopics:input_type -> quorate.v1.ListTopicsRequest
+	36,  // 335: quorate.v1.AdminService.DescribeTopics:input_type -> quorate.v1.DescribeTopicsRequest
+	28,  // 336: quorate.v1.AdminService.CreatePartitions:input_type -> quorate.v1.CreatePartitionsRequest
+	31,  // 337: quorate.v1.AdminService.ElectLeaders:input_type -> quorate.v1.ElectLeadersRequest
+	40,  // 338: quorate.v1.AdminService.DescribeBrokers:input_type -> quorate.v1.DescribeBrokersRequest
+	47,  // 339: quorate.v1.AdminService.UnregisterBroker:input_type -> quorate.v1.UnregisterBrokerRequest
+	50,  // 340: quorate.v1.AdminService.AlterConfigs:input_type -> quorate.v1.AlterConfigsRequest
+	53,  // 341: quorate.v1.AdminService.IncrementalAlterConfigs:input_type -> quorate.v1.IncrementalAlterConfigsRequest
+	55,  // 342: quorate.v1.AdminService.DescribeConfigs:input_type -> quorate.v1.DescribeConfigsRequest
+	57,  // 343: quorate.v1.AdminService.ListConfigResources:input_type -> quorate.v1.ListConfigResourcesRequest
+	59,  // 344: quorate.v1.AdminService.AlterPartitionReassignments:input_type -> quorate.v1.AlterPartitionReassignmentsRequest
+	61,  // 345: quorate.v1.AdminService.ListPartitionReassignments:input_type -> quorate.v1.ListPartitionReassignmentsRequest
+	65,  // 346: quorate.v1.AdminService.CreateAcls:input_type -> quorate.v1.CreateAclsRequest
+	67,  // 347: quorate.v1.AdminService.DeleteAcls:input_type -> quorate.v1.DeleteAclsRequest
+	69,  // 348: quorate.v1.AdminService.DescribeAcls:input_type -> quorate.v1.DescribeAclsRequest
+	102, // 349: quorate.v1.AdminService.AlterClientQuotas:input_type -> quorate.v1.AlterClientQuotasRequest
+	104, // 350: quorate.v1.AdminService.DescribeClientQuotas:input_type -> quorate.v1.DescribeClientQuotasRequest
+	106, // 351: quorate.v1.AdminService.AlterUserScramCredentials:input_type -> quorate.v1.AlterUserScramCredentialsRequest
+	108, // 352: quorate.v1.AdminService.DescribeUserScramCredentials:input_type -> quorate.v1.DescribeUserScramCredentialsRequest
+	111, // 353: quorate.v1.AdminService.CreateDelegationToken:input_type -> quorate.v1.CreateDelegationTokenRequest
+	114, // 354: quorate.v1.AdminService.RenewDelegationToken:input_type -> quorate.v1.RenewDelegationTokenRequest
+	116, // 355: quorate.v1.AdminService.ExpireDelegationToken:input_type -> quorate.v1.ExpireDelegationTokenRequest
+	118, // 356: quorate.v1.AdminService.DescribeDelegationToken:input_type -> quorate.v1.DescribeDelegationTokenRequest
+	97,  // 357: quorate.v1.AdminService.Explain:input_type -> quorate.v1.ExplainRequest
+	95,  // 358: quorate.v1.AdminService.DescribeStopImpact:input_type -> quorate.v1.DescribeStopImpactRequest
+	72,  // 359: quorate.v1.AdminService.StartMoveJob:input_type -> quorate.v1.StartMoveJobRequest
+	74,  // 360: quorate.v1.AdminService.CancelMoveJob:input_type -> quorate.v1.CancelMoveJobRequest
+	78,  // 361: quorate.v1.AdminService.RecommissionBroker:input_type -> quorate.v1.RecommissionBrokerRequest
+	80,  // 362: quorate.v1.AdminService.DescribeMoveJobs:input_type -> quorate.v1.DescribeMoveJobsRequest
+	122, // 363: quorate.v1.AdminService.DescribeFeatures:input_type -> quorate.v1.DescribeFeaturesRequest
+	120, // 364: quorate.v1.AdminService.UpdateFeatures:input_type -> quorate.v1.UpdateFeaturesRequest
+	124, // 365: quorate.v1.AdminService.DescribeQuorum:input_type -> quorate.v1.DescribeQuorumRequest
+	127, // 366: quorate.v1.AdminService.ChangeVoters:input_type -> quorate.v1.ChangeVotersRequest
+	129, // 367: quorate.v1.AdminService.TransferLeadership:input_type -> quorate.v1.TransferLeadershipRequest
+	131, // 368: quorate.v1.AdminService.DescribeCluster:input_type -> quorate.v1.DescribeClusterRequest
+	133, // 369: quorate.v1.AdminService.DescribeElectionHistory:input_type -> quorate.v1.DescribeElectionHistoryRequest
+	135, // 370: quorate.v1.AdminService.DescribeAuditLog:input_type -> quorate.v1.DescribeAuditLogRequest
+	137, // 371: quorate.v1.AdminService.PrepareHandBack:input_type -> quorate.v1.PrepareHandBackRequest
+	139, // 372: quorate.v1.AdminService.CheckHealth:input_type -> quorate.v1.CheckHealthRequest
+	84,  // 373: quorate.v1.AdminService.DemoteBrokers:input_type -> quorate.v1.DemoteBrokersRequest
+	86,  // 374: quorate.v1.AdminService.PromoteBrokers:input_type -> quorate.v1.PromoteBrokersRequest
+	93,  // 375: quorate.v1.AdminService.DescribeLeaderships:input_type -> quorate.v1.DescribeLeadershipsRequest
+	88,  // 376: quorate.v1.AdminService.ReportNode:input_type -> quorate.v1.ReportNodeRequest
+	76,  // 377: quorate.v1.AdminService.ThrottleMoveJob:input_type -> quorate.v1.ThrottleMoveJobRequest
+	17,  // 378: quorate.v1.AdminService.Commands:input_type -> quorate.v1.CommandsRequest
+	24,  // 379: quorate.v1.AdminService.CreateTopics:output_type -> quorate.v1.CreateTopicsResponse
+	27,  // 380: quorate.v1.AdminService.DeleteTopics:output_type -> quorate.v1.DeleteTopicsResponse
+	35,  // 381: quorate.v1.AdminService.ListTopics:output_type -> quorate.v1.ListTopicsResponse
+	37,  // 382: quorate.v1.AdminService.DescribeTopics:output_type -> quorate.v1.DescribeTopicsResponse
+	29,  // 383: quorate.v1.AdminService.CreatePartitions:output_type -> quorate.v1.CreatePartitionsResponse
+	32,  // 384: quorate.v1.AdminService.ElectLeaders:output_type -> quorate.v1.ElectLeadersResponse
+	41,  // 385: quorate.v1.AdminService.DescribeBrokers:output_type -> quorate.v1.DescribeBrokersResponse
+	48,  // 386: quorate.v1.AdminService.UnregisterBroker:output_type -> quorate.v1.UnregisterBrokerResponse
+	51,  // 387: quorate.v1.AdminService.AlterConfigs:output_type -> quorate.v1.AlterConfigsResponse
+	54,  // 388: quorate.v1.AdminService.IncrementalAlterConfigs:output_type -> quorate.v1.IncrementalAlterConfigsResponse
+	56,  // 389: quorate.v1.AdminService.DescribeConfigs:output_type -> quorate.v1.DescribeConfigsResponse
+	58,  // 390: quorate.v1.AdminService.ListConfigResources:output_type -> quorate.v1.ListConfigResourcesResponse
+	60,  // 391: quorate.v1.AdminService.AlterPartitionReassignments:output_type -> quorate.v1.AlterPartitionReassignmentsResponse
+	62,  // 392: quorate.v1.AdminService.ListPartitionReassignments:output_type -> quorate.v1.ListPartitionReassignmentsResponse
+	66,  // 393: quorate.v1.AdminService.CreateAcls:output_type -> quorate.v1.CreateAclsResponse
+	68,  // 394: quorate.v1.AdminService.DeleteAcls:output_type -> quorate.v1.DeleteAclsResponse
+	70,  // 395: quorate.v1.AdminService.DescribeAcls:output_type -> quorate.v1.DescribeAclsResponse
+	103, // 396: quorate.v1.AdminService.AlterClientQuotas:output_type -> quorate.v1.AlterClientQuotasResponse
+	105, // 397: quorate.v1.AdminService.DescribeClientQuotas:output_type -> quorate.v1.DescribeClientQuotasResponse
+	107, // 398: quorate.v1.AdminService.AlterUserScramCredentials:output_type -> quorate.v1.AlterUserScramCredentialsResponse
+	109, // 399: quorate.v1.AdminService.DescribeUserScramCredentials:output_type -> quorate.v1.DescribeUserScramCredentialsResponse
+	112, // 400: quorate.v1.AdminService.CreateDelegationToken:output_type -> quorate.v1.CreateDelegationTokenResponse
+	115, // 401: quorate.v1.AdminService.RenewDelegationToken:output_type -> quorate.v1.RenewDelegationTokenResponse
+	117, // 402: quorate.v1.AdminService.ExpireDelegationToken:output_type -> quorate.v1.ExpireDelegationTokenResponse
+	119, // 403: quorate.v1.AdminService.DescribeDelegationToken:output_type -> quorate.v1.DescribeDelegationTokenResponse
+	98,  // 404: quorate.v1.AdminService.Explain:output_type -> quorate.v1.ExplainResponse
+	96,  // 405: quorate.v1.AdminService.DescribeStopImpact:output_type -> quorate.v1.DescribeStopImpactResponse
+	73,  // 406: quorate.v1.AdminService.StartMoveJob:output_type -> quorate.v1.StartMoveJobResponse
+	75,  // 407: quorate.v1.AdminService.CancelMoveJob:output_type -> quorate.v1.CancelMoveJobResponse
+	79,  // 408: quorate.v1.AdminService.RecommissionBroker:output_type -> quorate.v1.RecommissionBrokerResponse
+	81,  // 409: quorate.v1.AdminService.DescribeMoveJobs:output_type -> quorate.v1.DescribeMoveJobsResponse
+	123, // 410: quorate.v1.AdminService.DescribeFeatures:output_type -> quorate.v1.DescribeFeaturesResponse
+	121, // 411: quorate.v1.AdminService.UpdateFeatures:output_type -> quorate.v1.UpdateFeaturesResponse
+	125, // 412: quorate.v1.AdminService.DescribeQuorum:output_type -> quorate.v1.DescribeQuorumResponse
+	128, // 413: quorate.v1.AdminService.ChangeVoters:output_type -> quorate.v1.ChangeVotersResponse
+	130, // 414: quorate.v1.AdminService.TransferLeadership:output_type -> quorate.v1.TransferLeadershipResponse
+	132, // 415: quorate.v1.AdminService.DescribeCluster:output_type -> quorate.v1.DescribeClusterResponse
+	134, // 416: quorate.v1.AdminService.DescribeElectionHistory:output_type -> quorate.v1.DescribeElectionHistoryResponse
+	136, // 417: quorate.v1.AdminService.DescribeAuditLog:output_type -> quorate.v1.DescribeAuditLogResponse
+	138, // 418: quorate.v1.AdminService.PrepareHandBack:output_type -> quorate.v1.PrepareHandBackResponse
+	141, // 419: quorate.v1.AdminService.CheckHealth:output_type -> quorate.v1.CheckHealthResponse
+	85,  // 420: quorate.v1.AdminService.DemoteBrokers:output_type -> quorate.v1.DemoteBrokersResponse
+	87,  // 421: quorate.v1.AdminService.PromoteBrokers:output_type -> quorate.v1.PromoteBrokersResponse
+	94,  // 422: quorate.v1.AdminService.DescribeLeaderships:output_type -> quorate.v1.DescribeLeadershipsResponse
+	92,  // 423: quorate.v1.AdminService.ReportNode:output_type -> quorate.v1.ReportNodeResponse
+	77,  // 424: quorate.v1.AdminService.ThrottleMoveJob:output_type -> quorate.v1.ThrottleMoveJobResponse
+	19,  // 425: quorate.v1.AdminService.Commands:output_type -> quorate.v1.CommandsResponse
+	379, // [379:426] is the sub-list for method output_type
+	332, // [332:379] is the sub-list for method input_type
+	332, // [332:332] is the sub-list for extension type_name
+	332, // [332:332] is the sub-list for extension extendee
+	0,   // [0:332] is the sub-list for field type_name
 }
 
 func init() { file_quorate_v1_admin_proto_init() }
