@@ -65,7 +65,7 @@ function lookOf({ state, sickness }: BrokerRow): string {
   return hasSymptom(sickness) ? `${state} sick` : state;
 }
 
-function columnsOf(asOf: AsOf, brokers: readonly BrokerRow[]): readonly Column<BrokerRow>[] {
+function columnsOf(asOf: AsOf, brokers: readonly BrokerRow[], showsReasons = true): readonly Column<BrokerRow>[] {
   const session: Column<BrokerRow> = { head: 'Session', cell: (broker) => <Session broker={broker} asOf={asOf} /> };
   return [
     {
@@ -83,8 +83,8 @@ function columnsOf(asOf: AsOf, brokers: readonly BrokerRow[]): readonly Column<B
       cell: ({ state, reason, demotion, sickness }) => (
         <>
           <Changing value={stateText(state, sickness)}>{stateText(state, sickness)}</Changing>
-          {sickness !== undefined && <span class="reason">{sentence(symptomText(sickness))}</span>}
-          {reason !== null && !hasSymptom(sickness) && <span class="reason">{sentence(reason)}</span>}
+          {showsReasons && sickness !== undefined && <span class="reason">{sentence(symptomText(sickness))}</span>}
+          {showsReasons && reason !== null && !hasSymptom(sickness) && <span class="reason">{sentence(reason)}</span>}
           {demotion !== undefined && <span class="reason">{sentence(demotion)}</span>}
         </>
       ),
@@ -152,12 +152,7 @@ function Detail({ detail }: { readonly detail: BrokerDetail }): JSX.Element {
     <>
       {problem !== null && <p class="failure">{sentence(problem)}</p>}
       {/* The explanation above has the reason. */}
-      <Table
-        items={[{ ...broker, reason: null }]}
-        columns={columnsOf(asOf, [broker])}
-        keyOf={({ id }) => id}
-        lookOf={lookOf}
-      />
+      <Table items={[broker]} columns={columnsOf(asOf, [broker], false)} keyOf={({ id }) => id} lookOf={lookOf} />
       <dl class="facts">
         <dt>Incarnation</dt>
         <dd>{incarnationId}</dd>
