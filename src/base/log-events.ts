@@ -68,7 +68,7 @@ export const LOG_EVENTS = {
   'fetch-size-reduced':
     'This follower requests less with each fetch, because a fetch timed out or the link to the leader is slow. At most once a minute for each cause.',
   'flush-stalled':
-    'A flush took longer than `quorate.timers.flushBoundMs`. A leader then hands over leadership, if there are other voters.',
+    'A flush took longer than `quorate.timers.flushBoundMs`. A leader then hands over leadership, if the other voters are faster.',
   'grpc-listening': 'The gRPC listener accepts connections at this address.',
   'hand-back-failed': 'The node cannot become a stand-in: why. It tries again, and its broker keeps running.',
   'hand-back-started':
@@ -144,6 +144,8 @@ export const LOG_EVENTS = {
   'process-stopping': 'The controller is shutting down: why.',
   'quorum-stands-still':
     'No leader can be elected, for a reason that may not pass by itself: why, and what to do. Logged once for each reason.',
+  'quorum-timeouts-changed':
+    'The timeouts between controllers are now `factor` times as long as configured. They grow while machines or links are slow.',
   'raft-stream-refused':
     'A stream from another controller was rejected. Logged once for each address and error code, and at most ten times a second.',
   'record-not-applicable':

@@ -114,7 +114,7 @@ const timers = {
   }),
   // Tolerate short stalls: the other voters continue to commit, and a change of leader costs more.
   flushBoundMs: milliseconds(2000, 10, HOUR_MS, {
-    what: 'A leader hands over leadership when one flush takes longer than this, if there are other voters.',
+    what: 'A leader hands over leadership when one flush takes longer than this, if the other voters are faster.',
   }),
   noOpIntervalMs: milliseconds(500, 0, HOUR_MS, {
     what: 'How often an idle leader writes a no-op record, to check disk and quorum. 0: never.',

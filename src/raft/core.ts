@@ -28,6 +28,7 @@ import { FetchSize } from './replication/fetch-size.ts';
 import type { RoleChangeReason } from './role-change-reason.ts';
 import { LEGAL_TRANSITIONS, type Role, VOTERS_ONLY } from './roles.ts';
 import { Streak } from './streak.ts';
+import { Timeouts } from './timeouts.ts';
 
 /** Errors that only another node returns: another replica, this node itself, or a node of another cluster. */
 const IS_ANOTHER: ReadonlySet<ErrorCode> = new Set<ErrorCode>([
@@ -48,6 +49,7 @@ export class Core {
   readonly limiters: Readonly<Record<'parkedFetches' | 'observers' | 'readOffsets', Limiter>>;
   readonly locations: Locations;
   readonly backoff = new ElectionBackoff();
+  readonly timeouts: Timeouts;
   nowMs: number;
   /** Refusals by leaders that serve another process with this node's identity. */
   readonly refusals: Streak;
@@ -55,6 +57,8 @@ export class Core {
   votedIncarnationId: Uuid | null = null;
   /** When a leader last answered this node, or when this node last led; null: never. */
   leaderRespondedMs: number | null = null;
+  /** When a leader last served a fetch from the end of this node's log. A flush that is pending began then. */
+  fetchedMs: number = Number.NEGATIVE_INFINITY;
   /** What other voters said about their logs while this node's log was empty. */
   readonly otherLogs: OtherLogs;
   /** The leader of another log under the same cluster id, or null if none is known. */
@@ -71,6 +75,9 @@ export class Core {
     this.options = options;
     this.random = random;
     this.nowMs = nowMs;
+    this.timeouts = new Timeouts(options, () =>
+      this.outbox.emit({ kind: 'timeoutsChanged', factor: this.timeouts.factor }),
+    );
     this.refusals = new Streak(options.fetchTimeoutMs);
     this.log = new LogView(restored);
     this.otherLogs = new OtherLogs(nowMs);
@@ -172,6 +179,7 @@ export class Core {
   /** Writes the quorum state if it changed. All later messages wait until its epoch and vote are durable. */
   changeQuorumState(next: QuorumState): void {
     const now = this.#quorumState;
+    if (!this.outbox.isHolding) this.backoff.noteWriteBegun(this.nowMs);
     assert(
       next.leaderEpoch >= now.leaderEpoch,
       `core invariant 1: the epoch cannot go back from ${now.leaderEpoch} to ${next.leaderEpoch}`,
@@ -212,8 +220,9 @@ export class Core {
 
   send(to: NodeId, request: RaftRequest): CorrelationId {
     const endpoints = this.locations.ask(to, this.#knownPlacesOf(to), this.nowMs);
-    const deadlineMs = this.nowMs + this.options.requestTimeoutMs;
-    const correlationId = this.pending.add({ to, endpoints, request, deadlineMs });
+    const deadlineMs = this.nowMs + this.timeouts.requestMs;
+    const dueMs = this.nowMs + (request.kind === 'Fetch' ? request.maxWaitMs : 0);
+    const correlationId = this.pending.add({ to, endpoints, request, dueMs, deadlineMs });
     this.outbox.post({ kind: 'request', to, endpoints, correlationId, request });
     return correlationId;
   }
@@ -268,14 +277,18 @@ export class Core {
     return min + this.random.nextInt(Math.floor((max - min) * 10) + 1) / 10;
   }
 
+  get #electionFactor(): number {
+    return Math.max(this.backoff.factor, this.timeouts.factor);
+  }
+
   randomElectionTimeoutMs(): number {
     const { electionTimeoutMs, electionJitterMs } = this.options;
-    return this.backoff.factor * this.randomMs(electionTimeoutMs, electionTimeoutMs + electionJitterMs);
+    return this.#electionFactor * this.randomMs(electionTimeoutMs, electionTimeoutMs + electionJitterMs);
   }
 
   randomLostRoundDelayMs(): number {
     const { lostRoundDelayMinMs, lostRoundDelayMaxMs } = this.options;
-    return this.backoff.factor * this.randomMs(lostRoundDelayMinMs, lostRoundDelayMaxMs);
+    return this.#electionFactor * this.randomMs(lostRoundDelayMinMs, lostRoundDelayMaxMs);
   }
 }
 

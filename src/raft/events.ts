@@ -144,6 +144,8 @@ export type RaftEffect =
       readonly cause: 'timeout' | 'slow-link';
       readonly maxBytes: number;
     }
+  /** The timeouts are now this many times as long as usual. To be logged. */
+  | { readonly kind: 'timeoutsChanged'; readonly factor: number }
   /** No leader can be elected, and this will not change by itself. To be logged once. */
   | { readonly kind: 'standstill'; readonly why: string }
   /**

@@ -58,7 +58,7 @@ export function beginLeadership(core: Core, candidate: Candidate): void {
     reads: new ReadRounds(),
     readOffsets: new ParkedRequests(),
     heardOf: new Set(),
-    checkQuorumDeadlineMs: nowMs + options.checkQuorumTimeoutMs,
+    majorityHeardMs: nowMs,
     announceAtMs: nowMs,
     hasMoved: core.log.history.hasMoved(options.self.id, options.endpoints),
     handOver: null,
@@ -183,7 +183,9 @@ function flushedEndOf(core: Core, leader: Leader, voter: Voter): Offset {
 export function noteVoterHeard(core: Core, leader: Leader, id: NodeId): void {
   leader.heardOf.add(id);
   const others = majorityOf(core.voters.length) - (core.isVoter ? 1 : 0);
-  if (leader.heardOf.size >= others) restartCheckQuorum(core, leader);
+  if (leader.heardOf.size < others) return;
+  core.timeouts.noteDelay(leader.majorityHeardMs + core.options.fetchMaxWaitMs, core.nowMs);
+  restartCheckQuorum(core, leader);
 }
 
 /**
@@ -208,7 +210,11 @@ export function confirmReads(core: Core, leader: Leader): void {
 
 function restartCheckQuorum(core: Core, leader: Leader): void {
   leader.heardOf.clear();
-  leader.checkQuorumDeadlineMs = core.nowMs + core.options.checkQuorumTimeoutMs;
+  leader.majorityHeardMs = core.nowMs;
+}
+
+function checkQuorumDeadlineMs(core: Core, leader: Leader): number {
+  return leader.majorityHeardMs + core.timeouts.checkQuorumMs;
 }
 
 /** Records a voter's directory id on its first contact, and its endpoints when they change (invariant 3). */
@@ -226,7 +232,7 @@ export function maybeRecordVoter(core: Core, leader: Leader, request: FetchReque
 }
 
 export function pollLeader(core: Core, leader: Leader): void {
-  if (core.hasOtherVoters && leader.checkQuorumDeadlineMs <= core.nowMs) {
+  if (core.hasOtherVoters && checkQuorumDeadlineMs(core, leader) <= core.nowMs) {
     sometimes('raft: leader without a majority resigns');
     const reason = because('no-majority', 'no majority of the voters has fetched in time');
     resign(core, leader, reason, core.stop !== 'no');
@@ -266,7 +272,7 @@ export function deadlineOfLeader(core: Core, leader: Leader): number {
     const announceAtMs = leader.hasMoved ? leader.announceAtMs : Number.POSITIVE_INFINITY;
     return Math.min(handOverMs, parkedMs, announceAtMs);
   }
-  return Math.min(handOverMs, parkedMs, leader.checkQuorumDeadlineMs, leader.announceAtMs);
+  return Math.min(handOverMs, parkedMs, checkQuorumDeadlineMs(core, leader), leader.announceAtMs);
 }
 
 /** Announces the leader to voters that did not fetch recently. */

@@ -31,6 +31,11 @@ export class Outbox {
     return this.#held.length;
   }
 
+  /** Whether the epoch or the vote is not durable yet, so that no message can leave. */
+  get isHolding(): boolean {
+    return !this.isDurable(this.#neededVersion);
+  }
+
   isDurable(version: number): boolean {
     return version <= this.#durableVersion;
   }

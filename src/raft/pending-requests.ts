@@ -3,7 +3,7 @@
  * taken for that to a later request. Of a late response only a newer epoch still counts, if the request was of the
  * present one.
  */
-import type { Epoch, NodeId } from '../base/ids.ts';
+import type { NodeId } from '../base/ids.ts';
 import type { CorrelationId } from './events.ts';
 import type { Endpoint } from './membership/voters.ts';
 import type { RaftRequest } from './messages.ts';
@@ -14,6 +14,8 @@ export interface PendingRequest {
   /** The endpoints it was sent to. */
   readonly endpoints: readonly Endpoint[];
   readonly request: RaftRequest;
+  /** When the response would arrive at the latest, if machines and links took no time. */
+  readonly dueMs: number;
   readonly deadlineMs: number;
 }
 
@@ -52,10 +54,10 @@ export class PendingRequests {
     return pending;
   }
 
-  /** Whether `from` answers a request of this epoch that was cancelled or has timed out. */
-  isLate(id: CorrelationId, from: NodeId, epoch: Epoch): boolean {
+  /** The request `id` to `from`, if it was cancelled or has timed out. */
+  givenUp(id: CorrelationId, from: NodeId): PendingRequest | undefined {
     const late = this.#givenUp.get(id);
-    return late?.to === from && late.request.epoch === epoch;
+    return late?.to === from ? late : undefined;
   }
 
   /** Whether a request of this kind is waiting. */
@@ -74,10 +76,11 @@ export class PendingRequests {
     return false;
   }
 
-  /** Lets no request to this node time out before `deadlineMs`. */
+  /** Lets no request to this node time out before `deadlineMs`, or count as delayed. */
   postpone(to: NodeId, deadlineMs: number): void {
     for (const [id, pending] of this.#pending) {
-      if (pending.to === to && pending.deadlineMs < deadlineMs) this.#pending.set(id, { ...pending, deadlineMs });
+      if (pending.to === to && pending.deadlineMs < deadlineMs)
+        this.#pending.set(id, { ...pending, dueMs: deadlineMs, deadlineMs });
     }
   }
 

@@ -10,9 +10,10 @@ import type { Epoch, NodeId, Offset, OffsetAndEpoch } from '../base/ids.ts';
 import type { BoundUse } from '../base/limiter.ts';
 import type { Random } from '../base/random.ts';
 import { Core } from './core.ts';
+import { advanceClock, noteResponseDelay } from './delays.ts';
 import { handleBeginQuorumEpoch, handleEndQuorumEpoch } from './elections/announcements.ts';
 import { onDiscoveryFailed, onDiscoveryResponse } from './elections/discovery.ts';
-import { onVoteFailed, onVoteResponse } from './elections/election.ts';
+import { onStatePersisted, onVoteFailed, onVoteResponse, onVoteTimeout } from './elections/election.ts';
 import { handleVote } from './elections/voting.ts';
 import type { BatchDraft, RaftEffect, RaftEvent, ReplyTo } from './events.ts';
 import { beginStop, onEndQuorumEpochFailed, onEndQuorumEpochResponse, resign } from './handover.ts';
@@ -205,15 +206,17 @@ export class Raft {
   }
 
   #advance(nowMs: number): void {
-    this.#core.nowMs = Math.max(this.#core.nowMs, nowMs);
+    advanceClock(this.#core, nowMs);
   }
 
   #poll(): void {
     for (const expired of this.#core.pending.takeExpired(this.#core.nowMs)) {
       this.#core.noteSilence(expired);
       const isFetch = expired.request.kind === 'Fetch' || expired.request.kind === 'FetchSnapshot';
-      if (isFetch && this.#core.role.kind === 'follower') onFetchTimeout(this.#core, expired.to);
-      this.#onFailed(expired);
+      const { role } = this.#core;
+      if (isFetch && role.kind === 'follower') onFetchTimeout(this.#core, expired.to);
+      if (role.kind === 'candidate') onVoteTimeout(this.#core, role, expired.to);
+      else this.#onFailed(expired);
     }
     poll(this.#core);
   }
@@ -238,13 +241,15 @@ export class Raft {
       case 'response': {
         const pending = core.pending.settle(event.correlationId, event.from);
         if (pending === undefined) {
-          if (core.pending.isLate(event.correlationId, event.from, core.epoch))
-            handleLateResponse(core, event.from, event.response);
+          const late = core.pending.givenUp(event.correlationId, event.from);
+          if (late !== undefined) noteResponseDelay(core, late);
+          if (late?.request.epoch === core.epoch) handleLateResponse(core, event.from, event.response);
           return;
         }
+        noteResponseDelay(core, pending);
         core.noteResponse(pending, event.response);
         const isSound = pending.request.kind === event.response.kind;
-        if (isSound && validateResponse(core, event.from, event.response)) this.#onResponse(event.from, event.response);
+        if (isSound && validateResponse(core, event.from, event.response)) this.#onResponse(pending, event.response);
         else this.#onFailed(pending);
         return;
       }
@@ -265,7 +270,7 @@ export class Raft {
         if (role.kind === 'follower' && role.leaderId === event.to) onConnectionLost(core, role);
         return;
       case 'statePersisted':
-        core.outbox.notePersisted(event.version);
+        onStatePersisted(core, event.version);
         return;
       case 'persisted': {
         const isNewer = core.log.notePersisted(event.generation, event.endOffset);
@@ -320,7 +325,7 @@ export class Raft {
     }
   }
 
-  #onResponse(from: NodeId, response: RaftResponse): void {
+  #onResponse({ to: from, request }: PendingRequest, response: RaftResponse): void {
     const core = this.#core;
     const { role } = core;
     switch (response.kind) {
@@ -334,7 +339,8 @@ export class Raft {
         onEndQuorumEpochResponse(core, from, response);
         return;
       case 'Fetch':
-        if (role.kind === 'follower') onFetchResponse(core, role, response);
+        if (role.kind === 'follower' && request.kind === 'Fetch')
+          onFetchResponse(core, role, request.fetchOffset, response);
         else if (role.kind === 'unattached') onDiscoveryResponse(core, role, response);
         return;
       case 'FetchSnapshot':

@@ -21,7 +21,7 @@ export type Role = Unattached | Prospective | Candidate | Follower | Leader | Re
 export interface Unattached {
   readonly kind: 'unattached';
   /** When to pre-vote; infinite for an observer. */
-  readonly electionDeadlineMs: number;
+  electionDeadlineMs: number;
   /** When to ask the next node for the leader. */
   discoverAtMs: number;
 }
@@ -54,8 +54,8 @@ export interface Follower {
   readonly kind: 'follower';
   readonly leaderId: NodeId;
   leaderEndpoints: readonly Endpoint[];
-  /** Without a response until then, the leader counts as dead. */
-  fetchDeadlineMs: number;
+  /** Without a response for a fetch timeout from then on, the leader counts as dead. */
+  silentSinceMs: number;
   /** How long after that it campaigns. Random, so that the followers of one leader do not campaign together. */
   readonly electionJitterMs: number;
   /**
@@ -99,7 +99,8 @@ export interface Leader {
   readonly readOffsets: ParkedRequests<ParkedReadOffset>;
   /** Voters that fetched since the check-quorum timer was last set. */
   readonly heardOf: Set<NodeId>;
-  checkQuorumDeadlineMs: number;
+  /** When that was. */
+  majorityHeardMs: number;
   announceAtMs: number;
   /** The log has a former address of this node, which others may still use. */
   readonly hasMoved: boolean;

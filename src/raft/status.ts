@@ -36,6 +36,8 @@ export interface RaftStatus {
   readonly kraftVersion: number;
   /** The generation of the log: only flushes of this generation count. */
   readonly generation: number;
+  /** The timeouts are this many times as long as usual. */
+  readonly timeoutFactor: number;
   /** When to send `tick` at the latest; infinite: never. */
   readonly nextDeadlineMs: number;
 }
@@ -79,6 +81,7 @@ export function statusOf(core: Core, nextDeadlineMs: number): RaftStatus {
     isVoter: core.isVoter,
     kraftVersion: log.history.kraftVersion,
     generation: log.generation,
+    timeoutFactor: core.timeouts.factor,
     nextDeadlineMs,
   };
 }

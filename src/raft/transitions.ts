@@ -95,7 +95,7 @@ export function enterFollower(
     kind: 'follower',
     leaderId: leader.id,
     leaderEndpoints: leader.endpoints,
-    fetchDeadlineMs: core.nowMs + core.options.fetchTimeoutMs,
+    silentSinceMs: core.nowMs,
     electionJitterMs: core.randomMs(0, core.options.lostLeaderDelayMs),
     electionDeadlineMs: doubt?.electionDeadlineMs ?? NEVER,
     campaignReason: doubt?.reason ?? null,

@@ -6,14 +6,20 @@ import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { BROKERS } from './brokers/brokers.ts';
 import { DATA_INVARIANTS, formatVerdict } from './invariants.ts';
+import { OVERLOAD } from './overload.ts';
 import { PAUSES } from './pauses.ts';
 import { QUORUM } from './quorum/quorum.ts';
 import { type RunOutcome, type Scenario, seconds } from './scenario.ts';
 
-const SCENARIOS: Readonly<Record<string, Scenario>> = { brokers: BROKERS, quorum: QUORUM, pauses: PAUSES };
+const SCENARIOS: Readonly<Record<string, Scenario>> = {
+  brokers: BROKERS,
+  quorum: QUORUM,
+  pauses: PAUSES,
+  overload: OVERLOAD,
+};
 const USAGE = `usage: npm test -- faults ${Object.keys(SCENARIOS).join('|')} [options]
-  --runs N         how many runs (default: brokers 1, quorum 6, pauses 5 side by side)
-  --minutes M      how long faults go on in each run (default: brokers 5, pauses 2; quorum: always three windows)
+  --runs N         how many runs (default: brokers 1, quorum 6, overload 2, pauses 5 side by side)
+  --minutes M      how long faults go on in each run (default: brokers 5, pauses 2, overload 0.5; quorum: always three windows)
   --seed N         the first seed; each run has the next one (default: 1)
   --build DIR      run the programs of this build (default: this checkout)
   --keep           leave data and logs, whatever the verdict

@@ -293,6 +293,8 @@ function effectText(effect: RaftEffect): string | null {
       return `refuses node ${effect.replica.id}: ${effect.why.replaceAll(/[\w-]{22}/g, '<uuid>')}`;
     case 'fetchSizeReduced':
       return `fetches at most ${effect.maxBytes} bytes from now on (${effect.cause})`;
+    case 'timeoutsChanged':
+      return `multiplies its timeouts by ${effect.factor}`;
     case 'standstill':
       return `says: ${effect.why.replaceAll(/[\w-]{22}/g, '<uuid>')}`;
     case 'anotherProcess':

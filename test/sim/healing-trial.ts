@@ -87,7 +87,8 @@ export class HealingTrial {
     if (trial === null) return;
     const { timeline, links } = this.#host.world;
     const elapsedMs = timeline.nowMs - trial.beganMs;
-    const { fetchTimeoutMs } = this.#host.world.scenario.config.timers;
+    const factor = trial.victim.view()?.raft.timeoutFactor ?? 1;
+    const fetchTimeoutMs = factor * this.#host.world.scenario.config.timers.fetchTimeoutMs;
     const isLeading = trial.victim.view()?.raft.role === 'leader' && trial.victim.view()?.raft.epoch === trial.epoch;
     if (trial.kind === 'cutLeader' && isLeading && elapsedMs > 2 * fetchTimeoutMs * CLOCK_MARGIN + TURN_SLACK_MS) {
       this.#host.fail('L8', `node ${trial.victim.id} still leads, ${elapsedMs.toFixed(0)} ms after it was cut off`);

@@ -6,6 +6,7 @@
 import { sometimes } from '../../base/coverage.ts';
 import type { Raft } from '../../raft/raft.ts';
 import { because } from '../../raft/role-change-reason.ts';
+import { HUNG_FLUSH_MS } from '../../raft/timeouts.ts';
 import type { DriverContext } from './context.ts';
 
 interface Dependencies extends Pick<DriverContext, 'clock' | 'log' | 'options' | 'quorumState' | 'report' | 'resign'> {
@@ -19,8 +20,10 @@ export class DiskHealth {
   readonly #context: Dependencies;
   readonly #flushes: FlushWatch;
   #spaceRetryMs = Number.POSITIVE_INFINITY;
-  /** A stall was logged, and no flush has ended since. */
-  #isStallLogged = false;
+  /** How often the limit has passed since a flush last ended. */
+  #stalls = 0;
+  /** A high watermark from here on shows that the other voters have flushed within the limit. */
+  #fasterOffset = 0;
 
   constructor(context: Dependencies) {
     this.#context = context;
@@ -38,12 +41,14 @@ export class DiskHealth {
 
   /** A flush was requested. */
   flushRequested(): void {
+    if (this.#flushes.deadlineMs === Number.POSITIVE_INFINITY) this.#fasterOffset = this.#context.log.endOffset;
     this.#flushes.asked(this.#context.clock.monotonicMs(), this.#isDurable());
   }
 
   /** Something has become durable. */
   flushProgressed(): void {
-    this.#isStallLogged = false;
+    this.#stalls = 0;
+    this.#fasterOffset = this.#context.log.endOffset;
     this.#flushes.progressed(this.#context.clock.monotonicMs(), this.#isDurable());
   }
 
@@ -83,12 +88,17 @@ export class DiskHealth {
     const { flushBoundMs } = options.timers;
     this.#flushes.progressed(now, false);
     if (!log.hasSpace) return; // A full disk is handled elsewhere.
-    if (!this.#isStallLogged) report('warn', 'flush-stalled', { flushBoundMs, durableEndOffset: log.durableEndOffset });
-    this.#isStallLogged = true;
-    // Another voter may have a better disk.
-    if (raft.ledEpoch === null || raft.status().voters.length <= 1) return;
+    if (this.#stalls === 0) report('warn', 'flush-stalled', { flushBoundMs, durableEndOffset: log.durableEndOffset });
+    this.#stalls++;
+    const stalledMs = this.#stalls * flushBoundMs;
+    const { voters, highWatermark } = raft.status();
+    const areOthersFaster = (highWatermark ?? -1) >= this.#fasterOffset;
+    this.#fasterOffset = log.endOffset + 1;
+    if (raft.ledEpoch === null || voters.length <= 1) return;
+    // If all disks are slow, an election costs several flushes and brings no better leader.
+    if (!areOthersFaster && stalledMs < HUNG_FLUSH_MS) return;
     sometimes('driver: leader with a stalled disk resigns');
-    resign(because('slow-flush', `the disk has not flushed for ${flushBoundMs} ms`));
+    resign(because('slow-flush', `the disk has not flushed for ${stalledMs} ms`));
   }
 }
 

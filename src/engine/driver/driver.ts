@@ -441,6 +441,9 @@ export class Driver implements ControllerService {
       case 'fetchSizeReduced':
         this.#warnings.fetchSizeReduced(effect, this.#ports.clock.monotonicMs());
         return;
+      case 'timeoutsChanged':
+        this.#warnings.timeoutsChanged(effect);
+        return;
       case 'standstill':
         this.#warnings.electionStalled(effect);
         return;

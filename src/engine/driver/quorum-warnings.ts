@@ -33,6 +33,10 @@ export class QuorumWarnings {
     if (this.#noteIfNew(why)) this.#report('warn', 'quorum-stands-still', { why });
   }
 
+  timeoutsChanged({ factor }: Extract<RaftEffect, { kind: 'timeoutsChanged' }>): void {
+    this.#report('info', 'quorum-timeouts-changed', { factor });
+  }
+
   fetchSizeReduced(
     { leaderId, cause, maxBytes }: Extract<RaftEffect, { kind: 'fetchSizeReduced' }>,
     nowMs: number,

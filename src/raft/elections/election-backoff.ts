@@ -6,7 +6,10 @@
  * 1. The first two elections after a working leader have their usual times, so that fail-over does not become slower.
  * 2. The factor is bounded. It is 1 again as soon as a leader answers this node, or this node commits a record as
  *    leader.
+ * 3. A vote must be flushed. Once a vote was slow, elections wait for the next ones twice as long as it took. A leader
+ *    ends that too.
  */
+import { HUNG_FLUSH_MS } from '../timeouts.ts';
 
 /** The number of elections with their usual times. */
 const USUAL = 2;
@@ -20,6 +23,8 @@ const OFTEN_WITHIN_MS = 60_000;
 
 export class ElectionBackoff {
   #failedEpochs = 0;
+  #writeBegunMs = 0;
+  #slowestVoteMs = 0;
   /** When this node last lost elections, oldest first. */
   #lostMs: readonly number[] = [];
 
@@ -33,6 +38,25 @@ export class ElectionBackoff {
 
   noteLeader(): void {
     this.#failedEpochs = 0;
+    this.#slowestVoteMs = 0;
+  }
+
+  noteWriteBegun(nowMs: number): void {
+    this.#writeBegunMs = nowMs;
+  }
+
+  /** This node's epoch and vote are durable. The disks of the others may be just as slow. */
+  noteWriteEnded(nowMs: number): void {
+    this.noteVoteTook(nowMs - this.#writeBegunMs);
+  }
+
+  noteVoteTook(durationMs: number): void {
+    this.#slowestVoteMs = Math.max(this.#slowestVoteMs, Math.min(durationMs, HUNG_FLUSH_MS));
+  }
+
+  /** How much longer than `usualMs` the votes of an election may take (invariant 3). */
+  extraVoteMs(usualMs: number): number {
+    return Math.max(0, 2 * this.#slowestVoteMs - usualMs);
   }
 
   /** All election times are multiplied by this. */

@@ -4,6 +4,7 @@
  * Invariants:
  * 1. A node begins an epoch only after a majority said that it would vote for this node.
  * 2. A node's own vote counts only once it is durable.
+ * 3. The time that a voter gives a candidate begins when its vote has left.
  */
 
 import { sometimes } from '../../base/coverage.ts';
@@ -28,12 +29,30 @@ import { reportElectionStall, reportSlowElections } from './election-stall.ts';
 const IN_FLIGHT_GRACE_MS = 5;
 
 export function pollUnattached(core: Core, role: Unattached): void {
+  if (core.outbox.isHolding) return;
   if (role.electionDeadlineMs <= core.nowMs) enterProspective(core, because('no-leader', 'no leader found'));
   else discover(core, role);
 }
 
 export function deadlineOfUnattached(core: Core, role: Unattached): number {
+  if (core.outbox.isHolding) return Number.POSITIVE_INFINITY;
   return Math.min(role.electionDeadlineMs, nextDiscoveryMs(core, role));
+}
+
+/** Releases the messages that waited for this version of the quorum state. */
+export function onStatePersisted(core: Core, version: number): void {
+  const { outbox, role, nowMs } = core;
+  const wasHolding = outbox.isHolding;
+  outbox.notePersisted(version);
+  if (!wasHolding || outbox.isHolding) return;
+  core.backoff.noteWriteEnded(nowMs);
+  if (role.kind !== 'unattached' || core.quorumState.votedId === null) return;
+  const decidedMs = nowMs + core.options.electionTimeoutMs + extraVoteMs(core);
+  role.electionDeadlineMs = Math.max(role.electionDeadlineMs, decidedMs);
+}
+
+function extraVoteMs({ backoff, options }: Core): number {
+  return backoff.extraVoteMs(options.electionTimeoutMs);
 }
 
 export function pollProspective(core: Core, role: Prospective): void {
@@ -73,7 +92,7 @@ function loseProspective(core: Core, role: Prospective, why: string): void {
 export function pollCandidate(core: Core, role: Candidate): void {
   if (!core.outbox.isDurable(role.ownVoteVersion)) return;
   if (role.deadlineMs === Number.POSITIVE_INFINITY) {
-    role.deadlineMs = core.nowMs + core.randomElectionTimeoutMs();
+    role.deadlineMs = core.nowMs + core.randomElectionTimeoutMs() + extraVoteMs(core);
     role.tally.settle(core.options.self.id, 'granted');
   }
   if (role.tally.isWon()) {
@@ -133,6 +152,11 @@ function noticeLoss(core: Core, role: Candidate): void {
   role.noticedLoss = true;
   sometimes('raft: candidate sees that it cannot win');
   role.deadlineMs = Math.min(role.deadlineMs, core.nowMs + core.randomLostRoundDelayMs());
+}
+
+/** A silent voter may still be flushing its vote, so the election is not lost yet. */
+export function onVoteTimeout(core: Core, role: Candidate, to: NodeId): void {
+  role.tally.askAgain(to, core.nowMs);
 }
 
 /** A failed request counts at once in a pre-vote, because the next round comes soon. A candidate keeps asking. */

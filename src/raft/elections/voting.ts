@@ -123,7 +123,7 @@ export function hasLiveLeader(core: Core, role: Follower): boolean {
 }
 
 function doubtsLeader(core: Core, role: Follower): boolean {
-  return role.leaderLost || core.nowMs >= role.fetchDeadlineMs;
+  return role.leaderLost || core.nowMs >= role.silentSinceMs + core.timeouts.fetchMs;
 }
 
 function isUpToDate(core: Core, request: VoteRequest): boolean {

@@ -27,7 +27,7 @@ export function handleReadOffset(core: Core, replyTo: ReplyTo, request: ReadOffs
     core.refuse(replyTo, request, 'OVERLOADED');
     return;
   }
-  const deadlineMs = core.nowMs + core.options.requestTimeoutMs;
+  const deadlineMs = core.nowMs + core.timeouts.requestMs;
   const older = readOffsets.park({ replica: name, replyTo, request, deadlineMs, proof: null });
   if (older !== undefined) core.refuse(older.replyTo, older.request, 'REQUEST_TIMED_OUT');
 }

@@ -8,6 +8,8 @@
  * 3. Nothing below the high watermark is ever truncated.
  * 4. A follower adopts the leader's high watermark only from a response that confirms its log up to the offset of the
  *    fetch.
+ * 5. During a slow flush it repeats its fetch, so that it and the leader keep hearing each other. It takes neither
+ *    records nor a high watermark from the responses. In KRaft, a slow disk looks like a lost node.
  */
 
 import { assertNever, must } from '../../base/assert.ts';
@@ -23,13 +25,14 @@ import { processResponseHead } from '../message-checks.ts';
 import type { FetchResponse, ResponseHead, StoredBatch } from '../messages.ts';
 import { because, type RoleChangeReason } from '../role-change-reason.ts';
 import type { Follower } from '../roles.ts';
+import { HUNG_FLUSH_MS } from '../timeouts.ts';
 import { enterProspective, enterUnattached } from '../transitions.ts';
 import { noteFetched } from './slow-links.ts';
 
 const FETCH_TIMEOUT: RoleChangeReason = because('fetch-timeout', 'the leader did not answer in time');
 
 export function pollFollower(core: Core, role: Follower): void {
-  if (campaignsAtMs(role) <= core.nowMs) {
+  if (campaignsAtMs(core, role) <= core.nowMs) {
     const isKnown = role.electionDeadlineMs <= core.nowMs;
     const reason = isKnown
       ? must(role.campaignReason, 'follower: the election deadline is set without a reason')
@@ -44,20 +47,31 @@ export function pollFollower(core: Core, role: Follower): void {
     const maxWaitMs = role.hasFetched && !role.leaderLost ? core.options.fetchMaxWaitMs : 0;
     core.fetchSize.noteSent(core.nowMs);
     core.send(role.leaderId, fetchRequest(core, maxWaitMs));
+  } else if (repeatsFetchAtMs(core, role) <= core.nowMs) {
+    sometimes('raft: fetch repeated during a slow flush');
+    core.send(role.leaderId, { ...fetchRequest(core, 0), maxBytes: 1 });
   }
 }
 
-function campaignsAtMs(role: Follower): number {
-  return Math.min(role.fetchDeadlineMs + role.electionJitterMs, role.electionDeadlineMs);
+/** When to repeat the fetch (invariant 5); infinite: not in this state. */
+function repeatsFetchAtMs(core: Core, role: Follower): number {
+  const { log, fetchedMs } = core;
+  if (log.durableEnd === log.end || core.pending.isFetching || role.receiving !== null) return Number.POSITIVE_INFINITY;
+  const atMs = Math.max(role.retryAtMs, (core.leaderRespondedMs ?? fetchedMs) + core.options.fetchMaxWaitMs);
+  return atMs < fetchedMs + HUNG_FLUSH_MS ? atMs : Number.POSITIVE_INFINITY;
+}
+
+function campaignsAtMs(core: Core, role: Follower): number {
+  return Math.min(role.silentSinceMs + core.timeouts.fetchMs + role.electionJitterMs, role.electionDeadlineMs);
 }
 
 export function deadlineOfFollower(core: Core, role: Follower): number {
   const asks = isReadyToFetch(core, role) || (!core.pending.isFetching && role.receiving?.nextPosition != null);
   const retryAtMs = asks ? role.retryAtMs : core.pending.earliestDeadlineMs();
-  return Math.min(campaignsAtMs(role), retryAtMs);
+  return Math.min(campaignsAtMs(core, role), retryAtMs, repeatsFetchAtMs(core, role));
 }
 
-/** One fetch at a time, and none while a part of the log is not on disk yet. */
+/** One fetch at a time, and no new records while a part of the log is not on disk yet. */
 function isReadyToFetch(core: Core, role: Follower): boolean {
   return !core.pending.isFetching && core.log.durableEnd === core.log.end && role.receiving === null;
 }
@@ -92,7 +106,7 @@ export function noteServed(core: Core, role: Follower): void {
 function noteLeaderResponded(core: Core, role: Follower): void {
   core.leaderRespondedMs = core.nowMs;
   core.backoff.noteLeader();
-  role.fetchDeadlineMs = core.nowMs + core.options.fetchTimeoutMs;
+  role.silentSinceMs = core.nowMs;
   role.hasFetched = true;
   if (role.epochEnded) return;
   role.leaderLost = false;
@@ -104,11 +118,16 @@ export function onFetchFailed(core: Core, role: Follower): void {
   role.retryAtMs = core.nowMs + core.options.retryBackoffMs;
 }
 
-export function onFetchResponse(core: Core, role: Follower, response: FetchResponse): void {
+export function onFetchResponse(core: Core, role: Follower, fetchOffset: Offset, response: FetchResponse): void {
   const isOfEpoch = processResponseHead(core, response);
   if (core.role !== role) return;
   if (!isOfEpoch || response.error !== 'NONE') {
     refusedByLeader(core, role, response);
+    return;
+  }
+  if (fetchOffset < core.log.end) {
+    noteServed(core, role);
+    role.readRound = response.readRound;
     return;
   }
   if (!takeContent(core, role, response)) {
@@ -120,6 +139,7 @@ export function onFetchResponse(core: Core, role: Follower, response: FetchRespo
   noteServed(core, role);
   const { content, highWatermark, readRound } = response;
   role.readRound = readRound;
+  core.fetchedMs = core.nowMs;
   if (content.kind === 'batches') noteFetched(core, role.leaderId, sizeOf(content.batches));
   // Only a response to a fetch that matched the leader's log shows that our records are those committed (invariant 4).
   const isOnLeadersLog = content.kind === 'none' || content.kind === 'batches';

@@ -14,12 +14,12 @@ import type { RequestHead } from '../messages.ts';
 
 /** At the receiver: a part of a response has arrived. All requests to that node wait behind it. */
 export function onResponseArriving(core: Core, from: NodeId): void {
-  const { role, nowMs, options } = core;
-  core.pending.postpone(from, nowMs + options.requestTimeoutMs);
+  const { role, nowMs, timeouts } = core;
+  core.pending.postpone(from, nowMs + timeouts.requestMs);
   if (role.kind !== 'follower' || role.leaderId !== from) return;
   sometimes('raft: response arrives slowly');
   core.fetchSize.noteArriving(nowMs);
-  role.fetchDeadlineMs = nowMs + options.fetchTimeoutMs;
+  role.silentSinceMs = nowMs;
   if (role.epochEnded) return;
   role.leaderLost = false;
   role.electionDeadlineMs = Number.POSITIVE_INFINITY;

@@ -35,15 +35,19 @@ export class Readiness {
     return CHECKS.slice(0, failed + 1).map((name, at) => ({ name, isOk: at < failed }));
   }
 
-  /** `msSinceLeader`: time since the leader's last response; null: there was none. */
-  update(status: NodeStatus, msSinceLeader: number | null): void {
-    this.#problem = this.#evaluate(status, msSinceLeader);
+  /**
+   * `msSinceLeader`: time since the leader's last response; null: there was none.
+   * `timeoutFactor`: how much the quorum's timeouts have grown.
+   */
+  update(status: NodeStatus, msSinceLeader: number | null, timeoutFactor = 1): void {
+    this.#problem = this.#evaluate(status, msSinceLeader, timeoutFactor * this.#timeoutMs);
     this.#committed = status.highWatermark;
   }
 
   #evaluate(
     { leader, role, active, appliedOffset }: NodeStatus,
     msSinceLeader: number | null,
+    timeoutMs: number,
   ): { readonly check: Check; readonly why: string } | null {
     const [knows, hears, applied] = CHECKS;
     if (leader === null) {
@@ -52,7 +56,7 @@ export class Readiness {
     }
     if (role === 'leader')
       return active ? null : { check: applied, why: 'it has been elected and is not the active controller yet' };
-    if (msSinceLeader !== null && msSinceLeader > this.#timeoutMs) {
+    if (msSinceLeader !== null && msSinceLeader > timeoutMs) {
       this.#hasCaughtUp = false;
       return { check: hears, why: `leader ${leader.id} has not responded for ${(msSinceLeader / 1000).toFixed(1)} s` };
     }

@@ -74,6 +74,17 @@ test('a leader whose disk stalls resigns with the cause slow-flush, and another 
   expect(causes).toContain('slow-flush');
 });
 
+test('a leader whose disk stalls keeps leading if the disks of the others stall too', () => {
+  const cluster = new SmallCluster([1, 2, 3], []);
+  cluster.until('a leader', () => cluster.leader !== null);
+  const leader = cluster.leader ?? 0;
+  const { epoch } = cluster.driver(leader).status();
+  for (const id of [1, 2, 3]) cluster.stalledDisks.add(id);
+  cluster.driver(leader).submit({ kind: 'CheckHealth' }, () => undefined);
+  cluster.until('a stall', () => cluster.events(leader).some(({ event }) => event === 'flush-stalled'));
+  expect(cluster.driver(leader).status()).toMatchObject({ role: 'leader', epoch });
+});
+
 test('a sole controller keeps leading when its disk stalls', () => {
   const node = new SingleNode();
   node.addBroker(1);

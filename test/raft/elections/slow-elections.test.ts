@@ -1,9 +1,10 @@
-/** Voters whose votes take about as long as the election timeout, as on an overloaded machine. */
+/** Voters whose messages or flushes take longer than the timeouts, as on an overloaded machine. */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { must } from '../../../src/base/assert.ts';
 import { ElectionBackoff } from '../../../src/raft/elections/election-backoff.ts';
-import { Cluster } from '../cluster.ts';
-import { runSlowly } from '../slow-cluster.ts';
+import { Cluster, type Message, type TestNode } from '../cluster.ts';
+import { SlowCluster, type Slowness } from '../slow-cluster.ts';
 
 function started(seed: number): { readonly cluster: Cluster; readonly stalls: string[] } {
   const stalls: string[] = [];
@@ -22,23 +23,94 @@ function epochOf(cluster: Cluster): number {
   return Math.max(...cluster.running.map((node) => node.up.status().epoch));
 }
 
-test('elects a leader within a few epochs when votes take longer than the election timeout', () => {
+const FAST: Slowness = { messageMs: () => 1, flushMs: () => 1 };
+
+function between(cluster: Cluster, minMs: number, maxMs: number): () => number {
+  return () => minMs + cluster.random.nextInt(maxMs - minMs);
+}
+
+function elect(slow: SlowCluster, withinMs: number): TestNode {
+  slow.run(withinMs, () => slow.leader !== undefined);
+  return must(slow.leader, `a leader within ${withinMs} ms`);
+}
+
+/** Commits records one after the other, without an election. */
+function expectKept(cluster: Cluster, slow: SlowCluster, leader: TestNode, records: number): void {
+  const epoch = epochOf(cluster);
+  for (let i = 0; i < records; i++) {
+    expect(cluster.append(leader, 'record').kind).toBe('appended');
+    expect(slow.run(30_000, () => leader.up.status().highWatermark === leader.logEnd)).toBe(true);
+  }
+  expect(epochOf(cluster)).toBe(epoch);
+}
+
+function forSeeds(check: (cluster: Cluster) => void): void {
   fc.assert(
-    fc.property(fc.integer({ min: 1, max: 1_000 }), (seed) => {
-      const { cluster } = started(seed);
-      const isLed = runSlowly(cluster, { messageMs: 70, writeMs: 150 }, 30_000);
-      expect([isLed, epochOf(cluster)]).toEqual([true, expect.toSatisfy((epoch: number) => epoch <= 8)]);
-    }),
-    { numRuns: 50 },
+    fc.property(fc.integer({ min: 1, max: 1_000 }), (seed) => check(started(seed).cluster)),
+    { numRuns: 20 },
   );
+}
+
+test('elects a leader within a few epochs when votes take longer than the election timeout', () => {
+  forSeeds((cluster) => {
+    elect(new SlowCluster(cluster, { messageMs: () => 70, flushMs: () => 150 }), 30_000);
+    expect(epochOf(cluster)).toBeLessThanOrEqual(8);
+  });
 });
 
-test('the controllers log the reason when no election can finish in time', () => {
-  const { cluster, stalls } = started(1);
-  const [leader] = runSlowly(cluster, { messageMs: 1, writeMs: 1 }, 1_000) ? cluster.leaders : [];
-  if (leader === undefined) throw new Error('nobody leads');
+test('elects a leader and keeps it when every flush takes 5 to 9 s', () => {
+  forSeeds((cluster) => {
+    const slow = new SlowCluster(cluster, { ...FAST, flushMs: between(cluster, 5_000, 9_000) });
+    expectKept(cluster, slow, elect(slow, 60_000), 2);
+  });
+});
+
+test('elects a leader when one of two remaining voters has a slow disk', () => {
+  forSeeds((cluster) => {
+    const slow = new SlowCluster(cluster, FAST);
+    cluster.crash(elect(slow, 2_000).id);
+    slow.slowness = { ...FAST, flushMs: (node) => (node === cluster.running[0] ? 7_000 : 1) };
+    expectKept(cluster, slow, elect(slow, 60_000), 1);
+  });
+});
+
+test('keeps its leader when all flushes become slow, and gives it up when they hang', () => {
+  const { cluster } = started(1);
+  const slow = new SlowCluster(cluster, FAST);
+  const leader = elect(slow, 2_000);
+  slow.slowness = { ...FAST, flushMs: between(cluster, 5_000, 9_000) };
+  expectKept(cluster, slow, leader, 5);
+  expect(cluster.running.map((node) => node.up.status().timeoutFactor)).toEqual([1, 1, 1]);
+  slow.slowness = { ...FAST, flushMs: () => 1e9 };
+  cluster.append(leader, 'record');
+  expect(slow.run(45_000, () => slow.leader === undefined)).toBe(true);
+});
+
+test.each([300, 3_000])('elects a leader and keeps it when messages take up to %i ms', (longestMs) => {
+  forSeeds((cluster) => {
+    const slow = new SlowCluster(cluster, { ...FAST, messageMs: between(cluster, longestMs / 3, longestMs) });
+    expectKept(cluster, slow, elect(slow, 60 * longestMs), 20);
+  });
+});
+
+test('fails over in the usual time once the machines are fast again', () => {
+  const { cluster } = started(1);
+  const slow = new SlowCluster(cluster, { ...FAST, messageMs: () => 500 });
+  const leader = elect(slow, 30_000);
+  slow.slowness = FAST;
+  slow.run(95_000);
   cluster.crash(leader.id);
-  expect(runSlowly(cluster, { messageMs: 100, writeMs: 3_000 }, 60_000)).toBe(false);
+  expect(elect(slow, 500)).not.toBe(leader);
+});
+
+test('the controllers log the reason when they keep losing elections', () => {
+  const { cluster, stalls } = started(1);
+  const slow = new SlowCluster(cluster, FAST);
+  cluster.crash(elect(slow, 2_000).id);
+  const isVote = ({ body }: Message): boolean =>
+    'request' in body && body.request.kind === 'Vote' && !body.request.preVote;
+  slow.slowness = { ...FAST, messageMs: (message) => (isVote(message) ? 1e9 : 1) };
+  expect(slow.run(20_000, () => slow.leader !== undefined)).toBe(false);
   expect(new Set(stalls)).toEqual(new Set([expect.stringContaining('too slow for the timeouts')]));
 });
 

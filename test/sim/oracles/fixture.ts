@@ -96,6 +96,7 @@ export function node(id: number, raft: Partial<RaftStatus>, epochs: readonly num
     isVoter: true,
     kraftVersion: 1,
     generation: 0,
+    timeoutFactor: 1,
     nextDeadlineMs: 0,
     ...raft,
   };

@@ -254,7 +254,7 @@ export class CutOffLeaders extends Oracle<{ readonly now: () => number; readonly
   }
 
   override afterEvent(node: NodeView): void {
-    const { role, epoch, voters, votersOffset } = node.raft;
+    const { role, epoch, voters, votersOffset, timeoutFactor } = node.raft;
     if (role !== 'leader') {
       this.#terms.delete(node.id);
       return;
@@ -270,7 +270,7 @@ export class CutOffLeaders extends Oracle<{ readonly now: () => number; readonly
       this.#terms.set(node.id, term);
     }
     const timeouts = others === 1 && voters.length === 3 ? 2 : 3;
-    const timeoutMs = timeouts * this.given.fetchTimeoutMs * CLOCK_MARGIN + TURN_SLACK_MS;
+    const timeoutMs = timeouts * timeoutFactor * this.given.fetchTimeoutMs * CLOCK_MARGIN + TURN_SLACK_MS;
     const oldest = this.given.now() - timeoutMs;
     // It could do nothing during a pause.
     const sinceMs = Math.max(term.sinceMs, node.pausedUntilMs);

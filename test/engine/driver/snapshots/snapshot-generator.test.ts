@@ -103,6 +103,7 @@ function statusOf({ log }: LogHarness): RaftStatus {
     isVoter: true,
     kraftVersion: 1,
     generation: 0,
+    timeoutFactor: 1,
     nextDeadlineMs: Number.POSITIVE_INFINITY,
   };
 }

@@ -1,0 +1,32 @@
+import { expect, test } from 'vitest';
+import { Timeouts } from '../../src/raft/timeouts.ts';
+
+/** Each delay is the time when something was due, and the time when it happened. */
+function after(...delays: readonly (readonly [number, number])[]): Timeouts {
+  const timeouts = new Timeouts({ fetchTimeoutMs: 400, requestTimeoutMs: 300, checkQuorumTimeoutMs: 600 }, () => {});
+  for (const [dueMs, nowMs] of delays) timeouts.noteDelay(dueMs, nowMs);
+  return timeouts;
+}
+
+test('one pause changes nothing, however many responses it delays', () => {
+  expect(after([0, 60_000], [300, 60_001], [59_000, 60_002]).factor).toBe(1);
+});
+
+test('delays that are short or far apart change nothing', () => {
+  expect(after([0, 150], [200, 350], [400, 550]).factor).toBe(1);
+  expect(after([0, 500], [11_000, 11_500], [22_000, 22_500]).factor).toBe(1);
+});
+
+test('repeated delays double the timeouts until they are long enough', () => {
+  const { fetchMs, requestMs, checkQuorumMs } = after([0, 500], [500, 1000], [1000, 1500], [1500, 2000]);
+  expect([fetchMs, requestMs, checkQuorumMs]).toEqual([1600, 1200, 2400]);
+});
+
+test('the timeouts halve after each 30 s without a delay that needs them', () => {
+  const timeouts = after([0, 500], [500, 1000], [1000, 1500], [4500, 5000], [9000, 9200]);
+  const factors = [34_999, 35_000, 64_999, 65_000, 99_000].map((nowMs) => {
+    timeouts.shrinkIfCalm(nowMs);
+    return timeouts.factor;
+  });
+  expect(factors).toEqual([4, 2, 2, 1, 1]);
+});
