@@ -36,6 +36,7 @@ export default defineConfig({
         cli: 'src/cli/main.ts',
         'backup-worker': 'src/node/backup/scheduled/backup-worker.ts',
         'broker-worker': 'src/brokers/console/broker-worker.ts',
+        'relay-worker': 'src/node/broker/relay/relay-worker.ts',
       },
       output: {
         format: 'cjs',

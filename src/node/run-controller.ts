@@ -50,6 +50,8 @@ export interface RunOptions {
   readonly layout: NodeLayout;
   /** The node's broker; left out: none is started. */
   readonly broker?: KafkaBroker;
+  /** Called when the controller has stopped for a rolling hand-back, before its stand-in starts. */
+  readonly onHandBack?: () => void;
   /** Called once the controller serves. The broker is stopped first, while the controller still responds to it. */
   startBroker?(node: {
     readonly logger: NodeLogger;
@@ -100,6 +102,7 @@ async function startExchangeable(
   target: Target,
   options: StartOptions,
   asStandIn: Omit<StandInOptions, keyof StartOptions>,
+  onHandBack: RunOptions['onHandBack'],
 ): Promise<RunningController | null> {
   let controller: ExchangedController | null = null;
   const prepareHandBack: PrepareHandBack = (request) => {
@@ -108,7 +111,10 @@ async function startExchangeable(
   };
   const start = (standIn: typeof asStandIn | null): Promise<RunningController | null> =>
     startUnlessInterrupted(io, { ...options, prepareHandBack }, standIn);
-  const exchange = exchangeOf(io, target, options.logger, () => start({ ...asStandIn, isBrokerRunning: true }));
+  const exchange = exchangeOf(io, target, options.logger, () => {
+    onHandBack?.();
+    return start({ ...asStandIn, isBrokerRunning: true });
+  });
   const first = await start(isStandIn(target.layout) ? asStandIn : null);
   controller = first && new ExchangedController(first, exchange);
   return controller;
@@ -139,6 +145,7 @@ export async function runController(io: NodeHost, config: NodeConfig, options: R
           { node: config, broker: options.broker, layout: options.layout, file: config.file },
           start,
           asStandIn,
+          options.onHandBack,
         );
   if (controller === null) return 0;
   if (standIn === null && hasKeptKafkaLog(options.layout)) adoption.start(() => controller.isReady());

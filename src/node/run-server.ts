@@ -23,8 +23,9 @@ import { writeStandardFilesInBackground } from '../server/runtime/standard-strea
 import type { Registration } from './broker/broker-process-state.ts';
 import { BrokerSupervisor, type SupervisorOptions } from './broker/broker-supervisor.ts';
 import { kafkaProgram } from './broker/kafka-program.ts';
-import { askingOwnNode, withOwnNodeOnly } from './broker/leader-search.ts';
+import { askingOwnNode, relayHeartbeat, relayOptions, withOwnNodeOnly } from './broker/leader-search.ts';
 import { RegistrationWatch } from './broker/registration-watch.ts';
+import { RelayProcess } from './broker/relay/relay-process.ts';
 import { chooseSocketShutdown } from './broker/socket-shutdown.ts';
 import type { ConfiguredNode, NodeBroker } from './configured-node.ts';
 import type { NodeHost, RunningController } from './node-host.ts';
@@ -57,7 +58,7 @@ export async function runServer(io: NodeHost, node: ConfiguredNode, options: Fir
   return runBoth(io, node.controller, node.broker, await program());
 }
 
-function runBoth(io: NodeHost, config: NodeConfig, broker: NodeBroker, program: BrokerProgram): Promise<number> {
+async function runBoth(io: NodeHost, config: NodeConfig, broker: NodeBroker, program: BrokerProgram): Promise<number> {
   const layout = localLayout(config, broker);
   const { random } = io;
   const standIn = standInIdentity(layout);
@@ -66,13 +67,21 @@ function runBoth(io: NodeHost, config: NodeConfig, broker: NodeBroker, program: 
   const guarded = standIn === null ? prepareGuardedBroker(layout, broker, owner, random) : null;
   const { nodeId: brokerId, registrationTimeoutMs } = broker;
   const alone = `To run only its controller until then, use \`quorate controller${configFlag(config.file)}\``;
+  const relay = await RelayProcess.start(relayOptions(config));
   return runController(io, config, {
     layout,
     broker,
+    onHandBack: () => relay.sendHeartbeat(),
     startBroker: ({ logger, controller, whyNoLeader, onChange }) => {
       const ownCopy = guarded ?? withOwnCopy(layout, broker, owner, random);
       const isAlone = brokerKnowsOnlyOwnNode(layout, controller.haveAllVotersJoined());
-      const started = isAlone ? withOwnNodeOnly(ownCopy, config) : askingOwnNode(ownCopy, config);
+      const started = isAlone ? withOwnNodeOnly(ownCopy, config) : askingOwnNode(ownCopy, config, relay.addresses);
+      if (isAlone) relay.stop();
+      else
+        relay.serve(
+          () => relayHeartbeat(controller, config),
+          (problem) => logger.log('warn', 'kafka-relay-failed', { problem }),
+        );
       const supervisor = new BrokerSupervisor({
         ...{ broker: started, ...program, logger, registrationTimeoutMs, onChange },
         registration: () => registrationAt(controller, brokerId, whyNoLeader()),
@@ -94,7 +103,7 @@ function runBoth(io: NodeHost, config: NodeConfig, broker: NodeBroker, program: 
         ),
       };
     },
-  });
+  }).finally(() => relay.stop());
 }
 
 /** A broker that has stopped without a leader has stored an epoch that the quorum never had (`leaderless-stop.ts`). */

@@ -107,9 +107,9 @@ export function withOnlyController(broker: KafkaBroker, id: number, address: Add
   return withValues(broker, { [VOTERS]: `${id}@${addressText(address)}`, [BOOTSTRAP_SERVERS]: '' });
 }
 
-/** The broker, which asks only the controller at this address who leads. */
-export function withOnlyBootstrapServer(broker: KafkaBroker, address: Address): KafkaBroker {
-  return withValues(broker, { [BOOTSTRAP_SERVERS]: addressText(address) });
+/** The broker, which asks only at these addresses who leads. */
+export function withBootstrapServers(broker: KafkaBroker, addresses: readonly Address[]): KafkaBroker {
+  return withValues(broker, { [BOOTSTRAP_SERVERS]: addresses.map(addressText).join(',') });
 }
 
 /** The broker, which looks for another leader when its own has been silent for this long. */

@@ -18,7 +18,7 @@ import { checkHost } from '../tls/host-check.ts';
 import type { TlsSource } from '../tls/tls-source.ts';
 import { isLookedUp, type Names, nameLookups } from './name-lookups.ts';
 
-type Certificates = Pick<TlsSource, 'context' | 'checkHostName'>;
+export type Certificates = Pick<TlsSource, 'context' | 'checkHostName'>;
 
 /**
  * Secures each new connection. If `source` is null, connections are in plain text. `channel-credentials.ts` does it for
@@ -45,6 +45,11 @@ export class ChannelTls {
 
   get hasTls(): boolean {
     return this.#source !== null;
+  }
+
+  /** The present certificates as plain data, for another process; null: plain text. */
+  get certificates(): Certificates | null {
+    return this.#source && { context: this.#source.context, checkHostName: this.#source.checkHostName };
   }
 
   /** The present certificates; null: plain text. */

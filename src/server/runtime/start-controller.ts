@@ -106,6 +106,7 @@ export interface ReportAccess {
   /** host:port of the controllers that it knows. */
   addresses(): readonly string[];
   leader(): LeaderAddress | null;
+  voters(): readonly Omit<LeaderAddress, 'epoch'>[];
   readonly submit: ControllerService['submit'];
 }
 
@@ -296,6 +297,7 @@ export async function startHoldingController(
     tls,
     addresses: () => client.addresses(),
     leader: () => driver.status().leader,
+    voters: () => driver.inspect().raft.voters,
     submit: (command, done) => driver.submit(command, done),
   };
   return {
@@ -362,7 +364,8 @@ class Ending {
     const { log, monitor } = this.#parts;
     const look = (): void => {
       if (this.#stopping) return;
-      readiness.update(driver.status(), driver.inspect().msSinceLeader);
+      const { msSinceLeader, raft } = driver.inspect();
+      readiness.update(driver.status(), msSinceLeader, raft.timeoutFactor);
       grpc.setServing('', ready.problem === null);
       serving.listeners?.update(driver.inspect().state.brokers.active());
       serving.minimums.update(driver.inspect());

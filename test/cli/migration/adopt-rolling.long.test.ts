@@ -266,7 +266,7 @@ test('starts a broker that knows only its own node, until it has an epoch of Quo
       readProperties(filesOf(node)['broker.properties'] ?? '').map(({ key, value }) => [key, value]),
     );
     expect(keys.get('controller.quorum.voters')).toBe(`2147483646@127.0.0.1:${ports[0]}`);
-    expect(keys.get('controller.quorum.bootstrap.servers')).toBe(isAlone ? '' : `127.0.0.1:${ports[0]}`);
+    expect(keys.get('controller.quorum.bootstrap.servers')?.split(',')[0]).toBe(isAlone ? '' : `127.0.0.1:${ports[0]}`);
     expect(keys.get('metadata.log.dir')).toBe(join(node.home, '__cluster_metadata-3'));
     expect(existsSync(join(node.home, '__cluster_metadata-0'))).toBe(false);
   };

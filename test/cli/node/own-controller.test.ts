@@ -49,9 +49,9 @@ async function brokerValues(...moreLines: string[]): Promise<ReadonlyMap<string,
   return new Map(lines.map(({ key, value }) => [key, value]));
 }
 
-test('lets the broker ask only the controller of its own node who leads', async () => {
+test('lets the broker ask only the controller and the relay of its own node who leads', async () => {
   const keys = await brokerValues();
-  expect(keys.get('controller.quorum.bootstrap.servers')).toBe('127.0.0.1:2');
+  expect(keys.get('controller.quorum.bootstrap.servers')).toMatch(/^127\.0\.0\.1:2(,127\.0\.0\.1:\d{4,5}){4}$/);
   expect(keys.get('controller.quorum.voters')).toBe('2147483645@127.0.0.1:2');
 });
 

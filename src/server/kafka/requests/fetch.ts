@@ -196,8 +196,8 @@ function sendToLeader(context: Context, fetch: PendingFetch, status: NodeStatus)
 
 /**
  * After a fetch timeout, older brokers ask only their bootstrap servers until a fetch succeeds or the epoch changes
- * (KAFKA-19354). The broker of this node has no other bootstrap server. So it gets a fetch without records and without
- * a high watermark, which sends it back to the leader.
+ * (KAFKA-19354). The broker of this node reaches no other controller that way. So it gets a fetch without records and
+ * without a high watermark, which sends it back to the leader.
  */
 function needsEmptyFetch({ replicaId }: PendingFetch, { nodeId, leader }: NodeStatus): boolean {
   return replicaId === nodeId && leader !== null && leader.id !== nodeId;

@@ -1,0 +1,33 @@
+/** The program of the relay's process. It ends with its parent. */
+import { messageOf } from '../../../base/error.ts';
+import { BootstrapRelay, type Heartbeat, SILENT_AFTER_MS } from './bootstrap-relay.ts';
+
+export type RelayOutput =
+  | { readonly kind: 'listening'; readonly ports: readonly number[] }
+  | { readonly kind: 'problem'; readonly problem: string };
+
+/** A paused parent reads nothing, so only one problem waits for it. */
+let hasReported = false;
+
+function send(output: RelayOutput): void {
+  process.send?.(output);
+}
+
+function report(problem: string): void {
+  if (!hasReported) send({ kind: 'problem', problem });
+  hasReported = true;
+}
+
+const [host = '', ownAddress = ''] = process.argv.slice(2);
+const relay = new BootstrapRelay(ownAddress, report);
+const silence = setTimeout(() => relay.noteSilence(), SILENT_AFTER_MS);
+process.on('disconnect', () => process.exit());
+process.on('message', (heartbeat: Heartbeat) => {
+  hasReported = false;
+  silence.refresh();
+  relay.noteHeartbeat(heartbeat);
+});
+relay.listen(host).then(
+  (ports) => send({ kind: 'listening', ports }),
+  (thrown: unknown) => report(`cannot listen at ${host}: ${messageOf(thrown)}`),
+);
