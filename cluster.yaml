@@ -137,7 +137,7 @@ sickBrokers:
   # Nodes probe their disks and the brokers, and the controller takes a sick broker out of leaderships and ISRs.
   enabled: true # default
   # The controller reports a sick broker, but does not act.
-  reportOnly: false # default
+  reportOnly: true # default
   # A broker is sick when it or its disk has not responded for this long.
   stallMs: 900 # default
   # A node ends its fenced broker when that has hung for this long. 0: a session, and at least 7 s.

@@ -229,7 +229,7 @@ const sickBrokers = {
   enabled: trueOrFalse(true, {
     what: 'Nodes probe their disks and the brokers, and the controller takes a sick broker out of leaderships and ISRs.',
   }),
-  reportOnly: trueOrFalse(false, {
+  reportOnly: trueOrFalse(true, {
     what: 'The controller reports a sick broker, but does not act.',
   }),
   // A network that is gone for half a second delays a response by up to 0.7 s, because TCP doubles its pauses.

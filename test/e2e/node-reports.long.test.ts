@@ -40,7 +40,8 @@ async function register(admin: AdminClient, clusterId: string, brokerId: number)
 }
 
 test('each controller probes the brokers, and reports to the next active one when the first is silent', async () => {
-  const cluster = await Cluster.create({ controllers: 3, yaml: `${PAPER_YAML}${STEADY_LEADER}` });
+  const yaml = `${PAPER_YAML}${STEADY_LEADER}sickBrokers:\n  reportOnly: false\n`;
+  const cluster = await Cluster.create({ controllers: 3, yaml });
   onTestFinished(() => cluster.destroy());
   cluster.startAll();
   const admin = cluster.admin();
