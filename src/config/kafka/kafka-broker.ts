@@ -46,6 +46,11 @@ const VOTERS = 'controller.quorum.voters';
 const BOOTSTRAP_SERVERS = 'controller.quorum.bootstrap.servers';
 const AUTO_JOIN = 'controller.quorum.auto.join.enable';
 /** A broker looks for another leader when both have expired. */
+/**
+ * A follower pauses for this long when it is disconnected, or asks a new leader too early. With Kafka's second, the
+ * sidelining of a paused broker could cost producers more than the pause.
+ */
+const FETCH_BACKOFF = ['replica.fetch.backoff.ms', '200'] as const;
 const QUORUM_TIMEOUTS = [FETCH_TIMEOUT, REQUEST_TIMEOUT];
 
 /**
@@ -80,6 +85,7 @@ export function readKafkaBroker(
   const changes = [
     ['process.roles', 'broker'] as const,
     ...directoryChanges(file, directories, workingDirectoryOf(host)),
+    ...(file.isSet(FETCH_BACKOFF[0]) ? [] : [FETCH_BACKOFF]),
     ...(hasController ? besideController(file) : []),
   ];
   if (file.problems.length > 0) throw configError(file.source(), file.problems);

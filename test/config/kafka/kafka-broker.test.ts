@@ -37,6 +37,7 @@ describe('the broker in a server.properties', () => {
     expect(brokerValues(broker)).toEqual({
       'process.roles': 'broker',
       'node.id': '1',
+      'replica.fetch.backoff.ms': '200',
       'controller.quorum.voters': '',
       'controller.quorum.bootstrap.servers': 'c1:9093,c2:9093',
       listeners: 'PLAINTEXT://:9092,SSL://[::1]:9094',
@@ -45,6 +46,10 @@ describe('the broker in a server.properties', () => {
       'log.dirs': '/etc/kafka/data/a,/b',
       'listener.security.protocol.map': 'PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT,SSL:SSL',
     });
+  });
+
+  test('keeps the backoff for followers that the file sets', () => {
+    expect(brokerValues(read([...COMBINED, 'replica.fetch.backoff.ms=1000']))['replica.fetch.backoff.ms']).toBe('1000');
   });
 
   test('keeps the other values of the file, whatever its last line is', () => {
