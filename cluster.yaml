@@ -137,10 +137,10 @@ sickBrokers:
   # Nodes probe their disks and the brokers, and the controller takes a sick broker out of leaderships and ISRs.
   enabled: true # default
   # The controller reports a sick broker, but does not act.
-  reportOnly: true # default
-  # A broker is sick when it or its disk has not responded for this long.
+  reportOnly: false # default
+  # A broker is sick when it has been unreachable for this long. A process or a disk that hangs gets 1.5 times as long.
   stallMs: 900 # default
-  # A node ends its fenced broker when that has hung for this long. 0: a session, and at least 7 s.
+  # A broker that has hung for this long loses all leaderships, and its node ends it. 0: a session, and at least 30 s.
   endAfterMs: 0 # default
 
 # Backups of the metadata on a schedule. See docs/disaster.md.

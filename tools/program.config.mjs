@@ -1,5 +1,5 @@
-// Bundles the program behind bin/quorate, the process that saves backups, and the thread with which the console asks
-// Kafka's brokers: a few files replace the hundreds of modules that Node would find, read and compile one by one.
+// Bundles the program behind bin/quorate, and the processes and threads that it starts: a few files replace the
+// hundreds of modules that Node would find, read and compile one by one.
 // Dynamic imports stay separate files, which only the commands that need them load.
 import { fileURLToPath } from 'node:url';
 import { defineConfig } from 'vite';
@@ -35,6 +35,7 @@ export default defineConfig({
         main: 'src/cli/program-loader.ts',
         cli: 'src/cli/main.ts',
         'backup-worker': 'src/node/backup/scheduled/backup-worker.ts',
+        'log-reading-worker': 'src/node/watch/log-reading-worker.ts',
         'broker-worker': 'src/brokers/console/broker-worker.ts',
         'relay-worker': 'src/node/broker/relay/relay-worker.ts',
       },

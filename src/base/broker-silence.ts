@@ -3,6 +3,8 @@
  * and by default sends a heartbeat every two seconds.
  */
 
+/** After this long, its next fetch is overdue. If it responds to no probe either, it may be paused and not busy. */
+export const FETCH_OVERDUE_MS = 700;
 /** Without a fetch or a heartbeat for this long, it is out of contact. That only supports other evidence. */
 export const OUT_OF_CONTACT_MS = 1_000;
 /** For this long, a fetch shows that the process of a fenced broker runs. */

@@ -94,6 +94,10 @@ export const LOG_EVENTS = {
     'The killed Kafka broker has not ended, because a thread waits for a disk. It is started again when that disk responds.',
   'kafka-broker-stops-alone':
     'The quorum has had no leader for a broker session, so the stopping broker of this node closes its logs without handing over its partitions.',
+  'kafka-clients-disconnected':
+    'The node has disconnected the clients of its sick broker, so that they ask for the new leaders: by which means.',
+  'kafka-clients-not-disconnected':
+    'The node could not disconnect the clients of its sick broker, so they wait for their timeouts: why, and what to do.',
   'kafka-controller-left-over':
     "A node still runs Kafka's controller, although Quorate has taken over: which, and what to do. Logged once for each node.",
   'kafka-listening': 'A port only for Kafka brokers accepts connections at this address.',

@@ -229,16 +229,16 @@ const sickBrokers = {
   enabled: trueOrFalse(true, {
     what: 'Nodes probe their disks and the brokers, and the controller takes a sick broker out of leaderships and ISRs.',
   }),
-  reportOnly: trueOrFalse(true, {
+  reportOnly: trueOrFalse(false, {
     what: 'The controller reports a sick broker, but does not act.',
   }),
   // A network that is gone for half a second delays a response by up to 0.7 s, because TCP doubles its pauses.
   // A client with a timeout of 1.5 s must find the new leaders in its first attempt, or it returns to the sick broker.
   stallMs: milliseconds(900, 500, HOUR_MS, {
-    what: 'A broker is sick when it or its disk has not responded for this long.',
+    what: 'A broker is sick when it has been unreachable for this long. A process or a disk that hangs gets 1.5 times as long.',
   }),
   endAfterMs: milliseconds(0, 0, YEAR_MS, {
-    what: 'A node ends its fenced broker when that has hung for this long, to free its clients. 0: a session, and at least 7 s.',
+    what: 'A broker that has hung for this long loses all leaderships, and its node ends it. 0: a session, and at least 30 s.',
   }),
 };
 

@@ -97,7 +97,7 @@ const DEFAULTS = {
   healing: { enabled: false, delayMs: 1_800_000, throttleBytesPerSecond: 0 },
   /**
    * Whether the controller looks for sick brokers, and whether it only reports them. `stallMs`: how long a broker or
-   * disk may fail to respond. `endAfterMs`: how long a broker may hang before its node ends it; 0: about a session.
+   * disk may fail to respond. `endAfterMs`: how long a broker may hang before its node ends it; 0: 30 s or a session.
    */
   sickBrokers: { enabled: true, reportOnly: false, stallMs: 900, endAfterMs: 0 },
   ...TOKEN_DEFAULTS,

@@ -10,6 +10,7 @@
  */
 
 import { sometimes } from '../base/coverage.ts';
+import { isDemoted } from '../metadata/demotions.ts';
 import type { ScanStep } from '../metadata/partitions/partition-rows.ts';
 import { BatchBuilder } from './batch-builder.ts';
 import { fenceCrashed, fenceSilent } from './brokers/broker-fencing.ts';
@@ -256,14 +257,15 @@ export class PeriodicWork {
     const { state, sessions, sickness } = this.#context;
     const { partitions } = state;
     const acceptable = new AcceptableReplicas(state, null, sickness.sidelinedIds);
+    // Which leaderships a sidelined broker loses is decided in `sickness/move-risk.ts`.
     if (sweep === this.#handOver) {
       return (row) =>
-        acceptable.isDemoted(partitions.leaderOf(row)) &&
+        isDemoted(state, partitions.leaderOf(row)) &&
         sessions.get(acceptable.successorOf(row, acceptable.isDemoted))?.heard === true;
     }
     return (row) => {
       const preferred = partitions.replicaAt(row, 0);
-      if (partitions.leaderOf(row) === preferred) return false;
+      if (partitions.leaderOf(row) === preferred || sickness.isSidelined(partitions.leaderOf(row))) return false;
       return acceptable.acceptsPreferred(row) && this.#mayLead(sweep, preferred, nowMs);
     };
   }

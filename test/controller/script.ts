@@ -35,7 +35,7 @@
  *   job <topic-partition>:<from>:<to>… [decommission=1,2] [throttle=n] [validate]
  *   cancel-job <job> | recommission <id>
  *   demote <id>… [reason=x] [force] [validate] | promote <id>… [validate] | leaderships <id>…
- *   report <node> [disk=ms] [waits=<broker>:<ms>,…]
+ *   report <node> [disk=ms] [waits=<broker>:<ms>,…] [idempotent=<topic>,…]
  */
 
 import { isFailure } from '../../src/base/error.ts';

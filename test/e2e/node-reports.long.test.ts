@@ -40,8 +40,7 @@ async function register(admin: AdminClient, clusterId: string, brokerId: number)
 }
 
 test('each controller probes the brokers, and reports to the next active one when the first is silent', async () => {
-  const yaml = `${PAPER_YAML}${STEADY_LEADER}sickBrokers:\n  reportOnly: false\n`;
-  const cluster = await Cluster.create({ controllers: 3, yaml });
+  const cluster = await Cluster.create({ controllers: 3, yaml: `${PAPER_YAML}${STEADY_LEADER}` });
   onTestFinished(() => cluster.destroy());
   cluster.startAll();
   const admin = cluster.admin();

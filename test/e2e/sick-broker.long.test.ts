@@ -31,8 +31,7 @@ async function registerBrokers(admin: AdminClient, clusterId: string): Promise<v
 }
 
 test('every controller has the story of a sick broker, which only the active one knows', async () => {
-  const yaml = `${PAPER_YAML}${STEADY_LEADER}sickBrokers:\n  reportOnly: false\n`;
-  const cluster = await Cluster.create({ controllers: 3, http: true, yaml });
+  const cluster = await Cluster.create({ controllers: 3, http: true, yaml: `${PAPER_YAML}${STEADY_LEADER}` });
   let [isBlocked, isOver] = [false, false];
   let reporting = Promise.resolve();
   onTestFailed(() => console.error(cluster.logTails()));

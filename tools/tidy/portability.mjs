@@ -20,6 +20,7 @@ const PURE = [
   'src/migration/follower/core',
   'src/node/backup/choose-copy.ts',
   'src/node/watch/delay-meter.ts',
+  'src/node/watch/disconnections.ts',
   'src/node/watch/overload-meter.ts',
   'src/node/watch/own-stall.ts',
   'src/node/watch/report-pace.ts',

@@ -35,6 +35,8 @@ const REQUESTS = { valid: requestOf(VALID_VERSION), unknown: requestOf(UNKNOWN_V
 export type PingEnding = 'unreachable' | 'closed' | 'rejected';
 
 export interface PingEvents {
+  /** The other machine has accepted the connection. */
+  accepted(): void;
   /** `throttleMs`: because of a quota, the broker reads no further request for this long. */
   responded(throttleMs: number): void;
   /** Called once, and nothing follows. */
@@ -86,6 +88,7 @@ export class PingConnection {
     const plain = dialled.socket.setNoDelay(true);
     const socket = hasTls(listener) ? startTls(plain, listener.host, secureContext) : plain;
     this.#socket = socket;
+    this.#events.accepted();
     socket.on('data', (chunk: Buffer) => this.#receive(chunk));
     socket.on('error', (error) => this.#end(TLS_REJECTION.test(systemCodeOf(error) ?? '') ? 'rejected' : 'closed'));
     socket.on('close', () => this.#end('closed'));

@@ -4,6 +4,7 @@
  */
 
 import { DISK_RESERVE } from '../../base/disk-reserve.ts';
+import { LOSSLESS_TOPICS } from '../../base/lossless-topics.ts';
 import { closestName } from '../../base/text/closest-name.ts';
 import { variableName } from '../environment/environment-names.ts';
 import { readVariable } from '../environment/environment-value.ts';
@@ -66,6 +67,7 @@ export function warnOfUnusedOwnKeys(file: KafkaFile, hasController: boolean): vo
 function hintFor(key: string, variable: string | null): string {
   if (key === HEALING_PAUSED) return `; run \`quorate configs alter --broker-defaults --add-config ${key}=true\``;
   if (key === DISK_RESERVE) return `; run \`quorate configs alter --broker-defaults --add-config ${key}=PERCENT\``;
+  if (key === LOSSLESS_TOPICS) return `; run \`quorate configs alter --broker-defaults --add-config ${key}=TOPIC\``;
   const typed = key.slice(OWN_PREFIX.length);
   const paths = KNOWN_KEYS.map((known) => known.slice(OWN_PREFIX.length));
   const path = closestName(typed, paths) ?? paths.find((each) => each.endsWith(`.${typed.split('.').at(-1)}`));

@@ -11,6 +11,8 @@
  * 5. Invariant 4 does not apply to a broker whose node's controller has been silent: that machine was lost.
  * 6. A broker gets no more time once another process asks for its id, because the signs may come from that one.
  * 7. No wait lasts beyond the third session.
+ * 8. A broker also gets up to a second session while it responds to other nodes. It may be too starved to find this
+ *    controller, and still acknowledge messages.
  */
 import { sometimes } from '../../base/coverage.ts';
 import type { RegisterBrokerCommand } from '../../schema/commands/commands.ts';
@@ -20,6 +22,8 @@ import { areMostAway } from './common-faults.ts';
 const MAX_SESSIONS = 3;
 /** A controller is in contact if it has fetched within this part of a session. */
 const CONTACT_SHARE = 1 / 3;
+/** A broker responds if a probe has waited for less than this part of a session. */
+const RESPONSE_SHARE = 2 / 3;
 /** A second session is given in parts of this size, so that it ends soon after its reason. */
 const STEP_SHARE = 1 / 9;
 const NEVER = Number.POSITIVE_INFINITY;
@@ -40,7 +44,10 @@ interface Awaited {
   reason: string | null;
 }
 
-type Context = Pick<ControllerContext, 'state' | 'options' | 'sessions' | 'otherControllers' | 'isController'>;
+type Context = Pick<
+  ControllerContext,
+  'state' | 'options' | 'sessions' | 'sickness' | 'otherControllers' | 'isController'
+>;
 
 export class FailoverGrace {
   readonly #context: Context;
@@ -106,7 +113,8 @@ export class FailoverGrace {
       if (untilMs > nowMs) return { untilMs, reason: 'it fetches the metadata' }; // invariant 2
     }
     const untilMs = Math.min(nowMs + STEP_SHARE * sessionMs, this.#startMs + 2 * sessionMs);
-    const reason = untilMs > nowMs ? this.#whySecondSession(brokerId, awaited) : null;
+    const reason =
+      untilMs > nowMs ? (this.#whySecondSession(brokerId, awaited) ?? this.#whyAlive(brokerId, nowMs)) : null;
     return reason === null ? null : { untilMs, reason };
   }
 
@@ -120,6 +128,13 @@ export class FailoverGrace {
       if (this.#context.sessions.fetchedMs(id) === null && !this.#isHeard(id)) silent++;
     const areMostSilent = areMostAway(silent, this.#awaited.size); // invariant 4
     return areMostSilent ? 'most brokers have not reached this controller' : null;
+  }
+
+  /** Invariant 8. One whose disk hangs responds too, but takes no messages. */
+  #whyAlive(brokerId: number, nowMs: number): string | null {
+    const { sickness, options } = this.#context;
+    const responds = sickness.reports.hasResponded(brokerId, RESPONSE_SHARE * options.brokerSessionTimeoutMs, nowMs);
+    return responds && sickness.caseOf(brokerId)?.finding.symptom !== 'DISK_HUNG' ? 'it responds to other nodes' : null;
   }
 
   #isHeard(brokerId: number): boolean {

@@ -5,6 +5,7 @@
  */
 import { DISK_RESERVE, MAX_RESERVE_PERCENT, NO_DISK_CHECKS } from '../../base/disk-reserve.ts';
 import { type Failure, failure } from '../../base/error.ts';
+import { isTopicPattern, LOSSLESS_TOPICS } from '../../base/lossless-topics.ts';
 import { isSecretConfig } from '../../base/secret-configs.ts';
 import { sortedByKey } from '../../base/text/text-order.ts';
 import type { BrokerKind } from '../../schema/commands/commands.ts';
@@ -19,6 +20,7 @@ import {
   DISTINCT_LIST,
   defineConfig,
   int,
+  itemsOf,
   listOf,
   long,
   missingValue,
@@ -37,11 +39,18 @@ const TOPIC_DEFAULTS: ConfigDefinitions = new Map(
 /** All known configs. */
 export const BROKER_CONFIGS: ConfigDefinitions = new Map(sortedByKey([...OWN_BROKER_CONFIGS, ...TOPIC_DEFAULTS]));
 
+const TOPIC_PATTERNS: ConfigValues = {
+  type: 'LIST',
+  problemOf: (value) =>
+    itemsOf(value).every(isTopicPattern) ? null : 'a list of topic names, each of which may end with *',
+};
+
 /** Quorate's own configs, which are for the whole cluster. */
 const CLUSTER_CONFIGS: ReadonlyMap<string, ConfigValues> = new Map([
   [HEALING_ENABLED, BOOLEAN],
   [HEALING_PAUSED, BOOLEAN],
   [DISK_RESERVE, int(NO_DISK_CHECKS, MAX_RESERVE_PERCENT)],
+  [LOSSLESS_TOPICS, TOPIC_PATTERNS],
 ]);
 
 /** A config of one listener, such as listener.name.internal.max.connections. */

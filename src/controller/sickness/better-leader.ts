@@ -2,8 +2,9 @@
  * Finds a controller that should be the active one instead. A broker whose link to the active controller's node is
  * broken learns of no new leaders, and holds its clients. It learns of them from a controller that both nodes reach.
  */
+import { OUT_OF_CONTACT_MS } from '../../base/broker-silence.ts';
 import type { ControllerContext } from '../context.ts';
-import { isSilent, SILENT_MS } from './circumstances.ts';
+import { silentMs } from './circumstances.ts';
 import { isDelayed } from './node-reports.ts';
 
 export interface BetterLeader {
@@ -22,10 +23,12 @@ export function findBetterLeader(context: ControllerContext, nowMs: number): Bet
   if (broken.length === 0) return null;
   const ends = new Set(broken.flatMap(({ brokerId, finding }) => [brokerId, ...finding.peers]));
   const others = context.otherControllers();
-  const inContact = others.filter(({ msSinceLastFetch }) => (msSinceLastFetch ?? SILENT_MS) < SILENT_MS);
+  const inContact = others.filter(
+    ({ msSinceLastFetch }) => (msSinceLastFetch ?? OUT_OF_CONTACT_MS) < OUT_OF_CONTACT_MS,
+  );
   const ownId = [...ends].find((id) => context.isController(id) && !others.some((other) => other.id === id));
   const isCutOff = (id: number): boolean =>
-    id !== ownId && isSilent(context, id, nowMs) && !inContact.some((other) => other.id === id);
+    id !== ownId && silentMs(context, id, nowMs) >= OUT_OF_CONTACT_MS && !inContact.some((other) => other.id === id);
   const cutOffId = ownId === undefined ? undefined : [...ends].find(isCutOff);
   if (cutOffId === undefined) return null;
   const better = sickness.reports

@@ -13,19 +13,51 @@ const VALID_INTERVALS = 3;
 /** A node also reports a probe that has only just begun. */
 const NOTABLE_MS = 150;
 
+interface Entry {
+  readonly report: ReportNodeCommand;
+  readonly idempotentTopics: ReadonlySet<string>;
+  readonly untilMs: number;
+}
+
 export class NodeReports {
-  readonly #entries = new Map<number, { readonly report: ReportNodeCommand; readonly untilMs: number }>();
+  readonly #entries = new Map<number, Entry>();
+  #readings = 0;
+
+  /** Increases whenever a node names more idempotent topics than before. */
+  get readings(): number {
+    return this.#readings;
+  }
 
   /** `intervalMs`: when the node reports again if it sees no delay. */
   note(report: ReportNodeCommand, intervalMs: number, nowMs: number): void {
     const validMs = hasDelay(report) ? DELAY_VALID_MS : VALID_INTERVALS * intervalMs;
-    this.#entries.set(report.nodeId, { report, untilMs: nowMs + validMs });
+    const idempotentTopics = new Set(report.hasBroker ? report.idempotentTopics : []);
+    if (idempotentTopics.size > (this.#entries.get(report.nodeId)?.idempotentTopics.size ?? 0)) this.#readings++;
+    this.#entries.set(report.nodeId, { report, idempotentTopics, untilMs: nowMs + validMs });
   }
 
   /** The reports that have not expired. */
   current(nowMs: number): readonly ReportNodeCommand[] {
+    return [...this.#entries.values()].flatMap(({ report, untilMs }) => (untilMs > nowMs ? [report] : []));
+  }
+
+  /** Whether the node has found only batches of idempotent producers at the ends of its replicas of the topic. */
+  isIdempotent(nodeId: number, topic: string): boolean {
+    return this.#entries.get(nodeId)?.idempotentTopics.has(topic) === true;
+  }
+
+  /** Whether another node has had a response from the broker within this time, and can still connect to it. */
+  hasResponded(brokerId: number, withinMs: number, nowMs: number): boolean {
+    return this.current(nowMs)
+      .flatMap(({ nodeId, brokers }) => (nodeId === brokerId ? [] : brokers))
+      .some(
+        (one) =>
+          one.brokerId === brokerId && one.hasResponded && one.isUnreachable !== true && one.waitingMs < withinMs,
+      );
+  }
+
+  dropExpired(nowMs: number): void {
     for (const [nodeId, { untilMs }] of this.#entries) if (untilMs <= nowMs) this.#entries.delete(nodeId);
-    return Array.from(this.#entries.values(), ({ report }) => report);
   }
 
   clear(): void {
@@ -33,8 +65,8 @@ export class NodeReports {
   }
 }
 
-export function hasDelay({ disks, brokers }: ReportNodeCommand): boolean {
-  return disks.some(isDelayed) || brokers.some(isDelayed);
+export function hasDelay({ disks, brokers, clientPorts = [] }: ReportNodeCommand): boolean {
+  return disks.some(isDelayed) || brokers.some(isDelayed) || clientPorts.some(isDelayed);
 }
 
 export function isDelayed({ waitingMs, slowForMs }: Delay): boolean {

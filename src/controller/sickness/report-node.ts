@@ -1,7 +1,9 @@
-/** ReportNode: takes what a node sees, and tells it what to probe and whether to end its broker. It writes nothing. */
+/** ReportNode: takes what a node sees, and tells it what to probe and what to do with its broker. It writes nothing. */
 import type { ReportNodeCommand } from '../../schema/commands/commands.ts';
 import type { Decision } from '../context.ts';
 import { type Outcome, replyOnly } from '../outcome.ts';
+import { isFetchOverdue } from './circumstances.ts';
+import { hasDelay } from './node-reports.ts';
 import { reportIntervalMs, watchedBy } from './watch-plan.ts';
 
 export function reportNode(decision: Decision, report: ReportNodeCommand): Outcome {
@@ -13,7 +15,11 @@ export function reportNode(decision: Decision, report: ReportNodeCommand): Outco
   const planned = isEnabled ? watchedBy(state.brokers, report) : [];
   // A client can name any id, so only the reports of the cluster's nodes are kept.
   const isKept = planned.length > 0 && (hasBroker || decision.isController(nodeId));
-  if (isKept) sickness.noteReport(report, now.monotonicMs);
+  if (isKept) sickness.noteReport(report, now);
+  const sick = isKept && hasBroker ? sickness.caseOf(nodeId) : null;
+  const disconnect = sick?.disconnectOrder ?? null;
+  const needsReading = isKept && hasBroker && sickness.needsReadingOf(nodeId, now.monotonicMs);
+  const showsLife = isKept && hasBroker && hasDelay(report) && !isFetchOverdue(decision, nodeId, now.monotonicMs);
   // Nobody expects a response from a broker that is down.
   const watched = planned.filter(
     ({ brokerId, fenced }) => !fenced || sickness.caseOf(brokerId) !== null || (hasBroker && brokerId === nodeId),
@@ -21,8 +27,12 @@ export function reportNode(decision: Decision, report: ReportNodeCommand): Outco
   return replyOnly({
     kind: 'ReportNode',
     isEnabled,
-    intervalMs: reportIntervalMs(state.brokers),
+    // A node that sees nothing wrong must still get its orders soon.
+    intervalMs: sickness.isSuspect(nodeId, now.monotonicMs) ? 0 : reportIntervalMs(state.brokers),
     watched: watched.map(({ brokerId, brokerEpoch, listeners }) => ({ brokerId, brokerEpoch, listeners })),
-    end: isKept ? sickness.endOrderFor(report, now) : null,
+    end: sick?.endOrder ?? null,
+    ...(disconnect !== null && { disconnect }),
+    ...(needsReading && { needsReading }),
+    ...(showsLife && { showsLife }),
   });
 }

@@ -4,34 +4,35 @@
  *
  * Invariants:
  * 1. At most a third of the brokers are sidelined, or one. If more show symptoms, none is added.
- * 2. A broker returns only when it has stayed well, and later after each relapse. It returns early to make room for a
- *    broker that is sick now.
+ * 2. A broker returns only when it has stayed well, and later after each relapse. It returns early for a broker whose
+ *    sickness the load cannot have caused.
  * 3. A case ends with the broker's registration. It also ends with its process, unless a disk is the cause.
- * 4. A node is told to end its broker only if that has hung for long, is fenced, and is in no ISR or ELR.
+ * 4. If a symptom follows the leaderships to the next broker, the load is its cause, and no broker is sidelined for it.
  * 5. While no node sees a delay and no broker is sick, nothing is due.
  * 6. When a fault of too many brokers ends, the last one to recover is not blamed for it.
  */
 
 import type { BrokerRegistration } from '../../metadata/brokers.ts';
-import type { EndOrder, ReportNodeCommand, Sickness } from '../../schema/commands/commands.ts';
+import type { ReportNodeCommand, Sickness } from '../../schema/commands/commands.ts';
 import type { BrokerReturns } from '../brokers/broker-returns.ts';
+import { maxSidelined } from '../brokers/common-faults.ts';
 import type { Now } from '../outcome.ts';
-import { circumstancesOf, isGone, type LifeContext, limitFactorOf, wouldServe } from './circumstances.ts';
+import {
+  circumstancesOf,
+  isFetchOverdue,
+  isGone,
+  type LifeContext,
+  limitFactorOf,
+  wouldServe,
+} from './circumstances.ts';
 import { diagnose } from './diagnosis.ts';
 import { hasDelay, NodeReports } from './node-reports.ts';
 import { OutsideSigns } from './outside-signs.ts';
+import { RecentPast } from './recent-past.ts';
 import { Relapses } from './relapses.ts';
-import {
-  endAfterMs,
-  isSidelined,
-  QUIET_MS,
-  type Restraint,
-  type SickCase,
-  shouldBeFenced,
-  updateCase,
-} from './sick-case.ts';
+import { endAfterMs, type Restraint, SickCase, type Treatment } from './sick-case.ts';
 import { storyOf } from './story.ts';
-import { type Finding, secondsText } from './symptoms.ts';
+import { type Finding, MANDATES } from './symptoms.ts';
 import { reportIntervalMs } from './watch-plan.ts';
 
 /** The shortest time between two examinations, and the longest while a broker is sick. */
@@ -46,12 +47,12 @@ const NEVER = Number.POSITIVE_INFINITY;
 type Context = LifeContext & { readonly returns: BrokerReturns };
 
 export class SickBrokers {
-  readonly signs: OutsideSigns;
   readonly reports = new NodeReports();
+  readonly #signs: OutsideSigns;
   readonly #context: Context;
   readonly #cases = new Map<number, SickCase>();
   readonly #relapses = new Relapses();
-  readonly #arrivedMs = new Map<number, number>();
+  #past = new RecentPast(0);
   /** Brokers that have become well since {@link takeRecoveries}. */
   readonly #recovered: number[] = [];
   /** Until then, a fault of too many brokers may not be over. */
@@ -61,7 +62,7 @@ export class SickBrokers {
 
   constructor(context: Context) {
     this.#context = context;
-    this.signs = new OutsideSigns(context);
+    this.#signs = new OutsideSigns(context);
   }
 
   /** When to call {@link examine}. */
@@ -92,47 +93,64 @@ export class SickBrokers {
   }
 
   isSidelined(brokerId: number): boolean {
-    const sick = this.caseOf(brokerId);
-    return sick !== null && isSidelined(sick);
+    return this.caseOf(brokerId)?.isSidelined === true;
   }
 
   /** Whether a heartbeat must not unfence the broker. */
   isHeldFenced(brokerId: number): boolean {
-    const sick = this.caseOf(brokerId);
-    return sick !== null && shouldBeFenced(sick, this.#context.options);
+    return this.caseOf(brokerId)?.shouldBeFenced === true;
+  }
+
+  /** Whether the broker has a new symptom, for which it may lose leaderships. */
+  isSuspect(brokerId: number, nowMs: number): boolean {
+    return this.#past.suspects(nowMs).includes(brokerId);
+  }
+
+  /** Whether this node's broker may have to take leaderships, so that the node must read its logs. */
+  needsReadingOf(nodeId: number, nowMs: number): boolean {
+    const { state, options } = this.#context;
+    const leads = (brokerId: number): boolean => brokerId !== nodeId && state.partitions.leadsOf(brokerId) > 0;
+    return settingRestraintOf(options) === null && this.#past.suspects(nowMs).some(leads);
   }
 
   activate(nowMs: number): void {
     this.#notBeforeMs = nowMs + SETTLE_MS;
+    this.#past = new RecentPast(nowMs);
   }
 
   deactivate(): void {
-    for (const part of [this.signs, this.reports, this.#cases, this.#relapses, this.#arrivedMs]) part.clear();
+    for (const part of [this.#signs, this.reports, this.#cases, this.#relapses]) part.clear();
     this.#recovered.length = 0;
     this.#dueMs = NEVER;
   }
 
-  noteReport(report: ReportNodeCommand, nowMs: number): void {
+  noteReport(report: ReportNodeCommand, now: Now): void {
+    const nowMs = now.monotonicMs;
     this.reports.note(report, reportIntervalMs(this.#context.state.brokers), nowMs);
-    if (hasDelay(report)) this.#examineSoon(nowMs);
+    this.#past.noteReport(report, nowMs);
+    const isDelayed = hasDelay(report);
+    // The reply has the orders for the node. They must not be older than what the node has just seen.
+    if (this.isSidelined(report.nodeId) || (isDelayed && nowMs >= this.#notBeforeMs)) this.examine(now);
+    else if (isDelayed) this.#examineSoon(nowMs);
   }
 
   noteHeartbeat(broker: BrokerRegistration, nowMs: number): void {
-    if (this.#context.options.sickBrokers.enabled && this.signs.noteHeartbeat(broker, nowMs)) this.#examineSoon(nowMs);
+    if (this.#context.options.sickBrokers.enabled && this.#signs.noteHeartbeat(broker, nowMs)) this.#examineSoon(nowMs);
   }
 
   /** Notes that a broker was unfenced. */
   noteArrival(brokerId: number, nowMs: number): void {
-    this.#arrivedMs.set(brokerId, nowMs);
+    this.#past.noteArrival(brokerId, nowMs);
   }
 
   /** The operator vouches for the broker: it returns as soon as no node sees its symptom. */
   notePromotion(brokerId: number, nowMs: number): void {
     this.#relapses.forget(brokerId);
-    this.signs.forget(brokerId);
+    this.#signs.forget(brokerId);
+    this.#past.forgetLoad();
     const sick = this.#cases.get(brokerId);
     if (sick === undefined) return;
-    sick.stayWellMs = 0;
+    sick.notePromotion();
     this.#examineSoon(nowMs);
   }
 
@@ -140,29 +158,22 @@ export class SickBrokers {
     return this.#recovered.splice(0);
   }
 
-  /** Invariant 4. `report`: the one that the node has just sent. */
-  endOrderFor(report: ReportNodeCommand, now: Now): EndOrder | null {
-    const { state, options } = this.#context;
-    const sick = report.hasBroker ? this.caseOf(report.nodeId) : null;
-    if (sick?.dependents?.wasFenced !== true || sick.dependents.complete.count > 0) return null;
-    if (state.brokers.get(sick.brokerId)?.fenced !== true || state.partitions.inIsrOf(sick.brokerId) > 0) return null;
-    // The last examination may be older than the end of the hang.
-    this.examine(now);
-    const { hungMs } = sick.finding;
-    const limitMs = limitFactorOf(this.reports.current(now.monotonicMs)) * endAfterMs(options);
-    if (sick.seenMs < now.monotonicMs || !isSidelined(sick) || hungMs < limitMs) return null;
-    sick.isEnded = true;
-    return { brokerEpoch: sick.brokerEpoch, reason: `it has hung for ${secondsText(hungMs)}, and may hold clients` };
-  }
-
   /** Weighs all reports and signs, and updates the cases. */
   examine(now: Now): void {
     const nowMs = now.monotonicMs;
     this.#dropEndedCases(nowMs);
-    const findings = this.#find(nowMs);
-    for (const finding of findings) this.#noteFinding(finding, now);
-    for (const sick of this.#cases.values()) this.#noteQuiet(sick, nowMs);
-    this.#sidelineWithinLimit(findings, nowMs);
+    this.reports.dropExpired(nowMs);
+    const reports = this.reports.current(nowMs);
+    for (const { brokerId } of this.#context.state.brokers.all())
+      if (isFetchOverdue(this.#context, brokerId, nowMs)) this.#past.noteSilence(brokerId, nowMs);
+    const findings = this.#find(reports, nowMs);
+    this.#past.noteFindings([...findings.values()], nowMs);
+    for (const sick of this.#cases.values()) {
+      sick.update(findings.get(sick.brokerId) ?? null, limitFactorOf(reports), now);
+      if (sick.isOver(nowMs)) this.#release(sick, nowMs);
+      else if (sick.mandate !== 'NOTHING' && !sick.isPromoted) this.#past.noteRelief(sick.finding, nowMs);
+    }
+    this.#sidelineWithinLimit([...findings.values()], now);
     this.#notBeforeMs = Math.max(this.#notBeforeMs, nowMs + MIN_PAUSE_MS);
     this.#dueMs = this.#cases.size === 0 ? NEVER : nowMs + MAX_PAUSE_MS; // invariant 5
   }
@@ -171,17 +182,20 @@ export class SickBrokers {
     this.#dueMs = Math.min(this.#dueMs, Math.max(nowMs, this.#notBeforeMs));
   }
 
-  /** One finding for each broker. Those of the probes say more than the signs. */
-  #find(nowMs: number): readonly Finding[] {
-    const reports = this.reports.current(nowMs);
+  /** One finding for each broker: the one that permits most. Among equals, the probes say more than the signs. */
+  #find(reports: readonly ReportNodeCommand[], nowMs: number): ReadonlyMap<number, Finding> {
     const memory = {
       isSick: (brokerId: number) => this.#cases.has(brokerId),
       isSidelined: (brokerId: number) => this.isSidelined(brokerId),
-      arrivedMs: (brokerId: number) => this.#arrivedMs.get(brokerId) ?? null,
+      past: this.#past,
     };
-    const probed = diagnose(reports, circumstancesOf(this.#context, memory, limitFactorOf(reports), nowMs));
-    const all = [...this.signs.findings(nowMs), ...probed].sort((a, b) => Number(a.isCertain) - Number(b.isCertain));
-    return [...new Map(all.map((finding) => [finding.brokerId, finding])).values()];
+    const probed = diagnose(reports, circumstancesOf(this.#context, memory, limitFactorOf(reports), nowMs)).map(
+      (finding): Finding =>
+        finding.hungMs < endAfterMs(this.#context.options) ? finding : { ...finding, mandate: 'FORCED_MOVES' },
+    );
+    const weightOf = ({ isCertain, mandate }: Finding): number => (isCertain ? MANDATES.indexOf(mandate) : -1);
+    const all = [...this.#signs.findings(reports, nowMs), ...probed].sort((a, b) => weightOf(a) - weightOf(b));
+    return new Map(all.map((finding) => [finding.brokerId, finding]));
   }
 
   /** Invariant 3. A broker whose session has expired is simply gone, unless its own node still sees it hang. */
@@ -195,68 +209,66 @@ export class SickBrokers {
     }
   }
 
-  #noteFinding(finding: Finding, { monotonicMs: nowMs, wallMs }: Now): void {
-    const { brokerId, isCertain, forMs } = finding;
-    const sick = this.#cases.get(brokerId);
-    const broker = this.#context.state.brokers.get(brokerId);
-    if (sick !== undefined) updateCase(sick, finding, nowMs);
-    else if (isCertain && broker !== undefined) {
-      this.#cases.set(brokerId, {
-        ...{ brokerId, brokerEpoch: broker.brokerEpoch, finding, seenMs: nowMs },
-        ...{ sinceMs: nowMs - forMs, sinceTimestampMs: Math.max(0, Math.floor(wallMs - forMs)) },
-        ...{ stage: 'REPORTED', restraint: 'TOO_MANY', stayWellMs: 0, mustLeave: true },
-        ...{ dependents: null, isEnded: false, differsSinceMs: null },
-      });
-    }
-  }
-
-  /** Invariant 2. */
-  #noteQuiet(sick: SickCase, nowMs: number): void {
-    const quietMs = nowMs - sick.seenMs;
-    if (quietMs > 0) sick.finding = { ...sick.finding, hungMs: 0, stuckMs: 0 };
-    if (quietMs >= Math.max(QUIET_MS, sick.stayWellMs)) this.#release(sick, nowMs);
-    else if (quietMs >= QUIET_MS) sick.stage = 'RECOVERING';
-  }
-
   #release(sick: SickCase, nowMs: number): void {
     const { brokerId } = sick;
     const { state, returns } = this.#context;
     this.#cases.delete(brokerId);
     const broker = state.brokers.get(brokerId);
     if (broker !== undefined && !isGone(this.#context, broker)) this.#recovered.push(brokerId);
-    if (!isSidelined(sick)) return;
-    if (sick.stayWellMs > 0) this.#relapses.noteReturn(brokerId, nowMs);
+    if (!sick.isSidelined) return;
+    if (!sick.isPromoted) this.#relapses.noteReturn(brokerId, nowMs);
     returns.notePromotion(brokerId, nowMs);
   }
 
   /** Invariant 1. Brokers that would not serve anyway do not count. */
-  #sidelineWithinLimit(findings: readonly Finding[], nowMs: number): void {
-    const waiting = [...this.#cases.values()].filter((sick) => !isSidelined(sick) && sick.seenMs === nowMs);
+  #sidelineWithinLimit(findings: readonly Finding[], now: Now): void {
+    const nowMs = now.monotonicMs;
+    const waiting = findings.filter(({ brokerId, isCertain }) => isCertain && !this.isSidelined(brokerId));
     if (waiting.length === 0) return;
     const serving = this.#context.state.brokers.all().filter((broker) => wouldServe(this.#context, broker, nowMs));
     const servingIds = new Set(serving.map(({ brokerId }) => brokerId));
     const countOf = (ids: readonly number[]): number => new Set(ids.filter((id) => servingIds.has(id))).size;
     const unwell = [...this.#cases.values()].filter(({ stage }) => stage === 'SIDELINED');
-    const limit = Math.max(1, Math.floor(serving.length / 3));
+    const limit = maxSidelined(serving.length);
     const affected = countOf([...findings, ...unwell].map(({ brokerId }) => brokerId));
     const certainIds = findings.flatMap(({ brokerId, isCertain }) => (isCertain ? [brokerId] : []));
     if (countOf(certainIds) > limit) this.#commonFaultUntilMs = nowMs + RECOVERY_SPREAD_MS; // invariant 6
     const areTooMany = affected > limit || nowMs < this.#commonFaultUntilMs;
-    for (const sick of waiting) {
-      const isAlone = serving.length === 1 && servingIds.has(sick.brokerId);
-      sick.restraint = restraintOf(this.#context, isAlone, areTooMany || !certainIds.includes(sick.brokerId));
-      if (sick.restraint !== null) continue;
-      sick.stage = 'SIDELINED';
-      sick.stayWellMs = this.#relapses.stayWellMs(sick.brokerId, nowMs);
+    for (const finding of waiting) {
+      const isAlone = serving.length === 1 && servingIds.has(finding.brokerId);
+      this.#treat(finding, this.#restraintOf(finding, { isAlone, areTooMany }, nowMs), now);
     }
     for (const sick of this.#cases.values())
       if (sick.stage === 'RECOVERING' && countOf(this.sidelinedIds) > limit) this.#release(sick, nowMs);
   }
+
+  #restraintOf(finding: Finding, others: { isAlone: boolean; areTooMany: boolean }, nowMs: number): Restraint | null {
+    const { state, options } = this.#context;
+    const bySetting = settingRestraintOf(options);
+    if (bySetting !== null) return bySetting;
+    if (finding.mandate === 'NOTHING') return 'SHOWS_LIFE';
+    if (others.isAlone) return 'ONLY_BROKER';
+    if (others.areTooMany) return 'TOO_MANY';
+    const hasLoad = state.brokers.get(finding.brokerId)?.fenced === false;
+    return hasLoad && this.#past.followsLoad(finding, nowMs) ? 'FOLLOWS_LOAD' : null; // invariant 4
+  }
+
+  #treat(finding: Finding, restraint: Restraint | null, now: Now): void {
+    const { brokerId } = finding;
+    const treatment: Treatment =
+      restraint === null
+        ? { stage: 'SIDELINED', stayWellMs: this.#relapses.stayWellMs(brokerId, now.monotonicMs) }
+        : { stage: 'REPORTED', restraint };
+    if (restraint === 'FOLLOWS_LOAD') this.#past.noteLoad(now.monotonicMs);
+    const sick = this.#cases.get(brokerId);
+    const broker = this.#context.state.brokers.get(brokerId);
+    if (sick !== undefined) sick.treat(treatment);
+    else if (broker !== undefined)
+      this.#cases.set(brokerId, new SickCase(this.#context, broker.brokerEpoch, finding, treatment, now));
+  }
 }
 
-function restraintOf({ options }: Context, isAlone: boolean, areTooMany: boolean): Restraint | null {
-  if (options.sickBrokers.reportOnly) return 'REPORT_ONLY';
-  if (!options.fastFencing) return 'NO_FAST_FENCING';
-  if (isAlone) return 'ONLY_BROKER';
-  return areTooMany ? 'TOO_MANY' : null;
+function settingRestraintOf({ sickBrokers, fastFencing }: Context['options']): Restraint | null {
+  if (sickBrokers.reportOnly) return 'REPORT_ONLY';
+  return fastFencing ? null : 'NO_FAST_FENCING';
 }

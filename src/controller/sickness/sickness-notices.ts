@@ -1,7 +1,7 @@
 /** Says when the story of a sick broker has a new chapter, so that the log has each chapter once. */
 import type { Sickness } from '../../schema/commands/commands.ts';
 import type { ControllerContext } from '../context.ts';
-import { isSidelined, type SickCase } from './sick-case.ts';
+import type { SickCase } from './sick-case.ts';
 
 export interface SicknessNotice {
   readonly brokerId: number;
@@ -16,9 +16,11 @@ export class SicknessNotices {
     const notices: SicknessNotice[] = sickness.takeRecoveries().map((brokerId) => ({ brokerId, sickness: null }));
     for (const [brokerId, sick] of sickness.cases) {
       // Until the first pass has ended, it is not known what the controller does.
-      if (sickness.caseOf(brokerId) === null || (isSidelined(sick) && sick.dependents === null)) continue;
+      if (sickness.caseOf(brokerId) === null || (sick.isSidelined && sick.dependents === null)) continue;
       const isFenced = state.brokers.get(brokerId)?.fenced === true;
-      const chapter = [sick.finding.symptom, sick.stage, sick.restraint, sick.isEnded, isFenced].join();
+      const { finding, treatment, isEnded, risk } = sick;
+      const step = treatment.stage === 'REPORTED' ? treatment.restraint : treatment.stage;
+      const chapter = [finding.symptom, step, isEnded, isFenced, risk?.count].join();
       if (this.#logged.get(sick) === chapter) continue;
       this.#logged.set(sick, chapter);
       notices.push({ brokerId, sickness: sickness.of(brokerId) });

@@ -6,14 +6,16 @@
  * 1. Fencing is tried before a pass. It frees the leaders without a new leader epoch, which would pause their
  *    followers.
  * 2. When `tick` returns null, `dueMs` is in the future.
+ * 3. News about the broker, or about the topics, starts the next pass at once.
  */
 
 import { MAX_REPLICAS } from '../../metadata/partitions/isr-mask.ts';
+import type { Symptom } from '../../schema/commands/commands.ts';
 import { BatchBuilder } from '../batch-builder.ts';
 import type { ControllerContext, Decision } from '../context.ts';
 import { leaderAndIsrBytes } from '../kafka-size.ts';
 import type { TickOutcome } from '../outcome.ts';
-import { type Dependents, isSidelined, type Partitions, type SickCase } from './sick-case.ts';
+import type { Dependents, Partitions, SickCase } from './sick-case.ts';
 import { fenceIfSpare } from './sick-fencing.ts';
 import { SickReplicas } from './sick-replicas.ts';
 
@@ -22,14 +24,29 @@ const PASS_INTERVAL_MS = 1_000;
 const STEP_PAUSE_MS = 2;
 const NEVER = Number.POSITIVE_INFINITY;
 
-interface Pass {
-  /** null: the pass has not begun. */
-  found: Dependents | null;
-  hasTriedFencing: boolean;
-  mustLeave: boolean;
-  nextRow: number;
-  dueMs: number;
+/** What a pass was based on. */
+interface Basis {
+  readonly symptom: Symptom | null;
+  readonly news: string;
 }
+
+interface Visit {
+  readonly kind: 'visiting';
+  readonly basis: Basis;
+  readonly dueMs: number;
+  readonly nextRow: number;
+  /** Whether the broker must leave the ISRs under all leaders, because its symptom is new. */
+  readonly mustLeave: boolean;
+  readonly found: Dependents;
+  readonly risked: Partitions;
+}
+
+type Pass =
+  | { readonly kind: 'waiting'; readonly basis: Basis; readonly dueMs: number }
+  | { readonly kind: 'fencingTried'; readonly basis: Basis; readonly mustLeave: boolean }
+  | Visit;
+
+const NO_PASS: Pass = { kind: 'waiting', basis: { symptom: null, news: '' }, dueMs: 0 };
 
 export class Sidelining {
   readonly #context: ControllerContext;
@@ -52,7 +69,7 @@ export class Sidelining {
     if (sickness.dueMs <= now.monotonicMs) sickness.examine(now);
     for (const sick of sickness.cases.values()) {
       while (this.#dueMsOf(sick) <= now.monotonicMs) {
-        const outcome = this.#step(decision, sick, this.#passOf(sick));
+        const outcome = this.#step(decision, sick);
         if (outcome !== null) return outcome;
       }
     }
@@ -60,69 +77,67 @@ export class Sidelining {
   }
 
   #dueMsOf(sick: SickCase): number {
-    if (!isSidelined(sick) || this.#context.sickness.caseOf(sick.brokerId) === null) return NEVER;
-    const pass = this.#passOf(sick);
-    return sick.mustLeave && pass.found === null ? 0 : pass.dueMs;
+    if (!sick.isSidelined || this.#context.sickness.caseOf(sick.brokerId) === null) return NEVER;
+    const pass = this.#passes.get(sick) ?? NO_PASS;
+    if (pass.kind === 'fencingTried') return 0;
+    return pass.kind === 'waiting' && pass.basis.news !== this.#basisOf(sick).news ? 0 : pass.dueMs; // invariant 3
   }
 
-  #passOf(sick: SickCase): Pass {
-    const pass = this.#passes.get(sick) ?? {
-      found: null,
-      hasTriedFencing: false,
-      mustLeave: false,
-      nextRow: 0,
-      dueMs: 0,
-    };
-    this.#passes.set(sick, pass);
-    return pass;
+  #basisOf({ finding: { symptom }, mandate }: SickCase): Basis {
+    return { symptom, news: `${symptom} ${mandate} ${this.#context.sickness.reports.readings}` };
   }
 
-  #step(decision: Decision, sick: SickCase, pass: Pass): TickOutcome | null {
+  #step(decision: Decision, sick: SickCase): TickOutcome | null {
     const { state, now } = decision;
-    if (pass.found === null && !pass.hasTriedFencing) {
-      pass.hasTriedFencing = true;
+    const pass = this.#passes.get(sick) ?? NO_PASS;
+    if (pass.kind === 'waiting') {
+      const basis = this.#basisOf(sick);
+      this.#passes.set(sick, { kind: 'fencingTried', basis, mustLeave: basis.symptom !== pass.basis.symptom });
       return fenceIfSpare(decision, sick); // invariant 1
     }
-    if (pass.found === null) {
+    if (pass.kind === 'fencingTried') {
       const wasFenced = state.brokers.get(sick.brokerId)?.fenced === true;
-      pass.found = { needing: { count: 0, example: '' }, complete: { count: 0, example: '' }, wasFenced };
-      pass.mustLeave = sick.mustLeave;
-      pass.nextRow = 0;
-      sick.mustLeave = false;
+      const found = { needing: none(), complete: none(), staying: none(), wasFenced };
+      this.#passes.set(sick, { ...pass, kind: 'visiting', dueMs: 0, nextRow: 0, found, risked: none() });
+      return null;
     }
     if (pass.nextRow < state.partitions.rowEnd) {
-      const outcome = visitSome(decision, sick, pass, pass.found);
-      pass.dueMs = now.monotonicMs + (pass.nextRow < state.partitions.rowEnd ? STEP_PAUSE_MS : 0);
-      return outcome;
+      const builder = new BatchBuilder(decision.options);
+      const nextRow = visitSome(decision, sick, pass, builder);
+      const dueMs = now.monotonicMs + (nextRow < state.partitions.rowEnd ? STEP_PAUSE_MS : 0);
+      this.#passes.set(sick, { ...pass, nextRow, dueMs });
+      return builder.isEmpty ? null : { kind: 'records', records: builder.take(), reply: null };
     }
-    sick.dependents = pass.found;
-    pass.found = null;
-    pass.hasTriedFencing = false;
-    pass.dueMs = now.monotonicMs + PASS_INTERVAL_MS;
+    sick.notePass(pass.found);
+    sick.noteRisk(pass.risked, now);
+    this.#passes.set(sick, { kind: 'waiting', basis: pass.basis, dueMs: now.monotonicMs + PASS_INTERVAL_MS });
     return null;
   }
 }
 
-function visitSome(decision: Decision, sick: SickCase, pass: Pass, found: Dependents): TickOutcome | null {
+function none(): Partitions {
+  return { count: 0, example: '' };
+}
+
+/** Returns the row at which the next step begins. */
+function visitSome(decision: Decision, sick: SickCase, visit: Visit, builder: BatchBuilder): number {
   const { state, options } = decision;
   const { partitions } = state;
-  const builder = new BatchBuilder(options);
+  const { found } = visit;
   const replicas = new SickReplicas(decision);
   const rows = new Int32Array(
     Math.min(options.maxElectionsPerTick, builder.capacityFor(leaderAndIsrBytes(MAX_REPLICAS))),
   );
-  const step = partitions.scanReplicas(sick.brokerId, pass.nextRow, options.maxScanRowsPerStep, rows);
-  pass.nextRow = step.nextRow;
-  const count = (partitionsOfKind: Partitions, row: number): void => {
-    if (partitionsOfKind.count++ === 0) partitionsOfKind.example = replicas.nameAt(row);
-  };
+  const step = partitions.scanReplicas(sick.brokerId, visit.nextRow, options.maxScanRowsPerStep, rows);
   for (const row of rows.subarray(0, step.found)) {
-    const change = replicas.changeAt(row, sick, pass.mustLeave);
+    const { change, verdict } = replicas.decideAt(row, sick, visit.mustLeave);
     if (change !== null) builder.addChange(change);
+    if (verdict === 'STAYS') replicas.addTo(found.staying, row);
+    if (verdict === 'FORCED') replicas.addTo(visit.risked, row);
     const isNeeded = !replicas.canSpareSick(row);
     const isEligible = (partitions.elrMaskOf(row) & partitions.replicaBitOf(row, sick.brokerId)) !== 0;
-    if (isNeeded) count(found.needing, row);
-    if (isEligible || (isNeeded && partitions.isInIsr(row, sick.brokerId))) count(found.complete, row);
+    if (isNeeded) replicas.addTo(found.needing, row);
+    if (isEligible || (isNeeded && partitions.isInIsr(row, sick.brokerId))) replicas.addTo(found.complete, row);
   }
-  return builder.isEmpty ? null : { kind: 'records', records: builder.take(), reply: null };
+  return step.nextRow;
 }

@@ -1,15 +1,17 @@
 /** Tells the story of a sick broker. The log, `brokers explain`, health and the console all use these words. */
 
+import { LOSSLESS_TOPICS } from '../../base/lossless-topics.ts';
 import { durationText } from '../../base/text/amount-text.ts';
 import { counted } from '../../base/text/sentences.ts';
-import type { Sickness, Symptom } from '../../schema/commands/commands.ts';
+import { timeText } from '../../base/text/time-text.ts';
+import type { Sickness } from '../../schema/commands/commands.ts';
 import type { LifeContext } from './circumstances.ts';
 import { endAfterMs, type Partitions, type Restraint, type SickCase } from './sick-case.ts';
 import { callsForFencing, type Finding, isHang } from './symptoms.ts';
 
 type Context = Pick<LifeContext, 'state' | 'options'>;
 
-const REMEDIES: Readonly<Record<Symptom, (finding: Finding) => string>> = {
+const REMEDIES: Readonly<Record<Finding['symptom'], (finding: Finding) => string>> = {
   DISK_HUNG: ({ brokerId }) => `Check that disk on node ${brokerId}, and the kernel's log there.`,
   DISK_SLOW: ({ brokerId }) => `Check that disk on node ${brokerId}, and what else uses it.`,
   FROZEN: ({ brokerId }) =>
@@ -19,8 +21,6 @@ const REMEDIES: Readonly<Record<Symptom, (finding: Finding) => string>> = {
   LINK_BROKEN: ({ brokerId, peers }) =>
     `Check the network between node ${brokerId} and node ${peers.join(', ')}. The fault may be at either end.`,
   LINK_SLOW: ({ brokerId }) => `Check the speed, load and errors of the network link of node ${brokerId}.`,
-  FOLLOWERS_LOST: ({ brokerId }) =>
-    `Read in the followers' logs why they cannot fetch from broker ${brokerId}. After the repair, run: quorate brokers promote ${brokerId}`,
   METADATA_STALLED: ({ brokerId }) => `Check the disk of the metadata directory of broker ${brokerId}, and its log.`,
 };
 
@@ -28,45 +28,83 @@ const RESTRAINTS: Readonly<Record<Restraint, string>> = {
   REPORT_ONLY: 'The controller does not act, because quorate.sickBrokers.reportOnly is true.',
   NO_FAST_FENCING: 'The controller does not act, because quorate.timers.fastFencing is false.',
   TOO_MANY: 'The controller does not act, because too many brokers have problems at once. Look for a common cause.',
+  SHOWS_LIFE:
+    'The controller does not act, because the broker may only be busy. Other leaders could lose its last messages.',
+  FOLLOWS_LOAD:
+    'The controller does not act, because the symptom has followed the leaderships from another broker. The load is the cause.',
   ONLY_BROKER: 'The controller does not act, because no other broker serves.',
 };
 
+const LESS_LOAD = 'Lower the load, as with a quota, or give the brokers more capacity.';
+
 export function storyOf(context: Context, sick: SickCase): Sickness {
-  const { brokerId, finding, stage, sinceTimestampMs, restraint } = sick;
+  const { brokerId, finding, treatment, sinceTimestampMs } = sick;
   const { symptom, seen } = finding;
-  const common = { symptom, stage, sinceTimestampMs, seen };
+  const common = { symptom, stage: treatment.stage, sinceTimestampMs, seen };
   const repair = REMEDIES[symptom](finding);
-  if (restraint !== null) return { ...common, done: RESTRAINTS[restraint], remedy: repair };
-  if (stage === 'RECOVERING') {
-    const done = `The symptom is gone. The broker returns when it has stayed well for ${durationText(sick.stayWellMs)}.`;
-    return { ...common, done, remedy: `To let it return now, run: quorate brokers promote ${brokerId}` };
+  const demotion = `To move its leaderships all the same, run: quorate brokers demote ${brokerId}`;
+  if (treatment.stage === 'REPORTED') {
+    const { restraint } = treatment;
+    const mayBeLoad = restraint === 'SHOWS_LIFE' || restraint === 'FOLLOWS_LOAD';
+    return {
+      ...common,
+      done: RESTRAINTS[restraint],
+      remedy: mayBeLoad ? `${repair} ${LESS_LOAD} ${demotion}` : repair,
+    };
   }
-  const returns = symptom === 'FOLLOWERS_LOST' ? '' : ' The broker returns by itself when it is well.';
-  return { ...common, done: actionsOf(context, sick).join(' '), remedy: `${repair}${returns}` };
+  if (treatment.stage === 'RECOVERING') {
+    const wait = `The symptom is gone. The broker returns when it has stayed well for ${durationText(treatment.stayWellMs)}.`;
+    const remedy = `To let it return now, run: quorate brokers promote ${brokerId}`;
+    return { ...common, done: [wait, ...riskOf(sick)].join(' '), remedy };
+  }
+  const done = [...movesOf(context, sick), ...riskOf(sick), ...ordersOf(context, sick)].join(' ');
+  const keepsLeaders = (sick.dependents?.staying.count ?? 0) > 0 && context.state.partitions.leadsOf(brokerId) > 0;
+  const wayOut = keepsLeaders ? ` ${demotion}` : '';
+  return { ...common, done, remedy: `${repair} The broker returns by itself when it is well.${wayOut}` };
 }
 
-function actionsOf({ state, options }: Context, { brokerId, finding, dependents, isEnded }: SickCase): string[] {
-  const isFenced = state.brokers.get(brokerId)?.fenced === true;
-  const leads = state.partitions.leadsOf(brokerId);
-  const actions: string[] = [];
-  if (isFenced) actions.push('The controller has taken it out of leaderships and ISRs, and keeps it fenced.');
-  else if (dependents === null) actions.push('The controller is moving its leaderships to other brokers.');
-  else {
-    const kept = leads === 0 ? '' : ` It still leads ${counted(leads, 'partition')} that no other replica can lead.`;
-    actions.push(`The controller has moved its leaderships, and taken it out of ISRs that it would delay.${kept}`);
-    if (callsForFencing(finding) && dependents.needing.count > 0)
-      actions.push(`It is not fenced, because it is needed by ${partitionsText(dependents.needing)}.`);
-  }
-  if (!isHang(finding)) return actions;
-  if (isEnded) actions.push('Its node was told to end its process, to free its clients.');
-  else if (dependents !== null && dependents.complete.count > 0) {
-    const why = `it may have the only complete copy of ${partitionsText(dependents.complete)}`;
-    actions.push(`Its node does not end it, because ${why}. Its clients wait for their request timeout.`);
-  } else
-    actions.push(
-      `Its node ends it after a hang of ${durationText(endAfterMs(options))}, or later if most nodes are overloaded.`,
+function movesOf({ state }: Context, { brokerId, finding, dependents }: SickCase): readonly string[] {
+  if (state.brokers.get(brokerId)?.fenced === true)
+    return ['The controller has taken it out of leaderships and ISRs, and keeps it fenced.'];
+  if (dependents === null) return ['The controller is moving its leaderships to other brokers.'];
+  const { staying, needing } = dependents;
+  const which = staying.count === 0 ? 'its leaderships' : 'the leaderships that may move';
+  const moves = [`The controller has moved ${which}, and taken it out of ISRs that it would delay.`];
+  if (staying.count > 0)
+    moves.push(
+      `It keeps the leader of ${partitionsText(staying)}, because another could lose messages sent with acks=1.`,
     );
-  return actions;
+  const alone = state.partitions.leadsOf(brokerId) - staying.count;
+  if (alone > 0) moves.push(`It still leads ${counted(alone, 'partition')} that no other replica can lead.`);
+  if (callsForFencing(finding) && needing.count > 0)
+    moves.push(`It is not fenced, because it is needed by ${partitionsText(needing)}.`);
+  return moves;
+}
+
+function riskOf({ risk, sinceTimestampMs }: SickCase): readonly string[] {
+  if (risk === null) return [];
+  const when = `from about ${timeText(sinceTimestampMs)} to ${timeText(risk.untilTimestampMs)}`;
+  return [
+    `Messages sent with acks=1 ${when} may be lost in ${partitionsText(risk)}.`,
+    `Topics in the config ${LOSSLESS_TOPICS} keep their leaders instead.`,
+  ];
+}
+
+function ordersOf(
+  { options }: Context,
+  { finding, dependents, isEnded, disconnectOrder }: SickCase,
+): readonly string[] {
+  const orders = disconnectOrder === null ? [] : ['Its node was told to disconnect its clients.'];
+  if (!isHang(finding)) return orders;
+  if (isEnded) return ['Its node was told to end its process.'];
+  if (dependents !== null && dependents.complete.count > 0) {
+    const why = `it may have the only complete copy of ${partitionsText(dependents.complete)}`;
+    return [...orders, `Its node does not end it, because ${why}.`];
+  }
+  return [
+    ...orders,
+    `Its node ends it when it is fenced, and has hung for at least ${durationText(endAfterMs(options))}.`,
+  ];
 }
 
 function partitionsText({ count, example }: Partitions): string {

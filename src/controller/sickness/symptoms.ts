@@ -1,5 +1,15 @@
 /** What each symptom means for the treatment of a broker. */
-import type { Symptom } from '../../schema/commands/commands.ts';
+import type { Symptom as AnySymptom } from '../../schema/commands/commands.ts';
+
+/** The symptoms that this release finds. */
+export type Symptom = Exclude<AnySymptom, 'FOLLOWERS_LOST'>;
+
+/**
+ * What the evidence lets the controller do. NOTHING: the broker shows life, and is probably only busy. SAFE_MOVES: the
+ * fault may pass by itself, so no message may be put at risk. FORCED_MOVES: it does not pass, and producers are stuck.
+ */
+export const MANDATES = ['NOTHING', 'SAFE_MOVES', 'FORCED_MOVES'] as const;
+export type Mandate = (typeof MANDATES)[number];
 
 /** The verdict about one broker at one moment. */
 export interface Finding {
@@ -7,6 +17,9 @@ export interface Finding {
   readonly symptom: Symptom;
   /** False: the delay is too short to act on. It only shows that this broker has a problem too. */
   readonly isCertain: boolean;
+  readonly mandate: Mandate;
+  /** At which of its ports connections fail; null: at none, so the load could be the cause. */
+  readonly blocked: 'REPLICAS' | 'CLIENTS' | null;
   /** For how long the symptom has lasted. */
   readonly forMs: number;
   /** Who saw what, in complete sentences. */
@@ -21,13 +34,25 @@ export interface Finding {
   readonly stuckMs: number;
 }
 
-/** A finding of which its own node knows nothing. */
-export function seenFromOutside(brokerId: number, symptom: Symptom, forMs: number, seen: readonly string[]): Finding {
-  return { brokerId, symptom, isCertain: true, forMs, seen, peers: [], reached: [], hungMs: 0, stuckMs: 0 };
+/** A certain finding that permits nothing. The others are made from it. */
+export function observation(brokerId: number, symptom: Symptom, forMs: number, seen: readonly string[]): Finding {
+  return {
+    brokerId,
+    symptom,
+    isCertain: true,
+    mandate: 'NOTHING',
+    blocked: null,
+    forMs,
+    seen,
+    peers: [],
+    reached: [],
+    hungMs: 0,
+    stuckMs: 0,
+  };
 }
 
 /** A broker with one of these still copies from the leaders that it reaches, and still tells clients who leads. */
-const ONLY_CANNOT_LEAD: ReadonlySet<Symptom> = new Set<Symptom>(['UNREACHABLE', 'LINK_BROKEN', 'FOLLOWERS_LOST']);
+const ONLY_CANNOT_LEAD: ReadonlySet<Symptom> = new Set<Symptom>(['UNREACHABLE', 'LINK_BROKEN']);
 
 /** Whether clients should not contact the broker at all. Fencing removes it from their metadata. */
 export function callsForFencing({ symptom }: Finding): boolean {
@@ -41,7 +66,7 @@ export function isHang({ symptom }: Finding): boolean {
 
 /** Orders symptoms by how much the controller does about them. */
 export function gravityOf(finding: Finding): number {
-  return Number(callsForFencing(finding)) + Number(isHang(finding));
+  return finding.mandate === 'NOTHING' ? -1 : Number(callsForFencing(finding)) + Number(isHang(finding));
 }
 
 /** Whether the broker can be in an ISR under this leader without delaying writes. */

@@ -55,6 +55,16 @@ export class BrokerProcess {
     await this.kill();
   }
 
+  /** Ends the connections to these ports. A repetition is logged only for debugging. */
+  async disconnectClients(ports: readonly number[], isRepetition: boolean): Promise<void> {
+    const { logger, sockets } = this.#options;
+    const { means } = sockets;
+    if (this.isKilled) return;
+    const problem = await sockets.run(this.#child, ports);
+    if (problem === null) logger.log(isRepetition ? 'debug' : 'info', 'kafka-clients-disconnected', { means });
+    else logger.log(isRepetition ? 'debug' : 'warn', 'kafka-clients-not-disconnected', { means, problem });
+  }
+
   /** Shuts down its sockets and kills it, once. Resolves when it has ended or is stuck. */
   kill(): Promise<void> {
     this.#killed ??= this.#kill();

@@ -117,6 +117,12 @@ export class BrokerSupervisor {
     return this.stop();
   }
 
+  /** The other brokers are among the clients: their requests about transactions wait for this one too. */
+  disconnectClients(isRepetition: boolean): void {
+    const ports = this.#options.broker.listeners.map(({ port }) => port);
+    void this.#child?.disconnectClients(ports, isRepetition);
+  }
+
   /** Ends a broker that hangs, and starts it again. Does nothing if its process has been ended already. */
   endHung(reason: string): void {
     const child = this.#child;

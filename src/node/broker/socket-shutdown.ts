@@ -1,6 +1,6 @@
 /**
- * Chooses how the node shuts down the sockets of its broker before it kills it. A thread that waits for a disk keeps
- * all sockets of a killed process open, so clients would wait for their own timeouts.
+ * Chooses how the node disconnects the clients of its broker. It also shuts down all sockets before a kill, because a
+ * thread that waits for a disk keeps those of a killed process open.
  *
  * `pidfd-shutdown.ts` works whatever the JVM does. Where it is forbidden, as in most containers, the JVM gets an agent
  * (`agent/SocketAgent.java`). That cannot run while the JVM has stopped all its threads, for example for a garbage
@@ -26,8 +26,11 @@ export interface SocketShutdown {
   readonly limit: string | null;
   /** The broker's JVM must be started with this option; null: with none. */
   readonly javaOption: string | null;
-  /** Resolves with why the sockets may still be open, and what to do; null: they are shut down. */
-  run(child: SupervisedProcess): Promise<string | null>;
+  /**
+   * With `ports`, ends only the connections to these. Resolves with why the sockets may still be open, and what to do;
+   * null: they are shut down.
+   */
+  run(child: SupervisedProcess, ports?: readonly number[]): Promise<string | null>;
 }
 
 export async function chooseSocketShutdown(): Promise<SocketShutdown> {
@@ -44,9 +47,10 @@ export function noShutdown(limit: string): SocketShutdown {
 
 function pidfdShutdown(): SocketShutdown {
   const pidfd = new PidfdShutdown();
-  const run = async ({ runningPid }: SupervisedProcess): Promise<string | null> => {
+  const run = async ({ runningPid }: SupervisedProcess, ports?: readonly number[]): Promise<string | null> => {
     try {
-      if (runningPid !== null) await pidfd.shutDown(runningPid);
+      if (runningPid !== null)
+        await (ports === undefined ? pidfd.shutDown(runningPid) : pidfd.disconnect(runningPid, ports));
       return null;
     } catch (thrown) {
       return `${messageOf(thrown)}. Java must still run, as the node's user and without capabilities of its own`;
@@ -58,8 +62,10 @@ function pidfdShutdown(): SocketShutdown {
 /** `noPidfd`: why the better means cannot be used. */
 export function agentShutdown(noPidfd: string): SocketShutdown {
   const limit = `${noPidfd}. ${WAY_OUT}`;
-  const run = async (child: SupervisedProcess): Promise<string | null> =>
-    (await child.signalOnChannel(AGENT_TIMEOUT_MS)) ? null : `the agent in the JVM did not respond, and ${limit}`;
+  const run = async (child: SupervisedProcess, ports?: readonly number[]): Promise<string | null> =>
+    (await child.requestOnChannel(ports?.join() ?? 'all', AGENT_TIMEOUT_MS))
+      ? null
+      : `the agent in the JVM did not respond, and ${limit}`;
   return { means: 'agent', limit, javaOption: `-javaagent:${AGENT_JAR}`, run };
 }
 

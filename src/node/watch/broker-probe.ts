@@ -8,6 +8,7 @@
  * 3. While a probe waits, fresh connections are tried beside it, because TCP retries too rarely to show a mended link.
  *    The old connection stays, because on a slow link it is the one that gets a response. There are at most two.
  * 4. No probe waits for a name to be looked up, once the name has had an address.
+ * 5. A broker is unreachable only from a connection that fails until one that is accepted.
  */
 import type { SecureContext } from 'node:tls';
 import { brokerAddressesOf } from '../../brokers/broker-addresses.ts';
@@ -42,6 +43,8 @@ export interface ProbedBroker {
   readonly listener: BrokerListener;
   /** Whether an earlier registration has responded at this address. */
   readonly isKnown: boolean;
+  /** The pause after a response. */
+  readonly pauseMs: number;
 }
 
 export interface BrokerProbeContext extends ProbeContext {
@@ -67,6 +70,7 @@ export class BrokerProbe {
   #lookUpDueMs = 0;
   #isKnown: boolean;
   #hasResponded = false;
+  #isUnreachable = false;
   /** When the broker last responded, or else when this probe began. */
   #heardMs: number;
   #dueMs = 0;
@@ -91,10 +95,12 @@ export class BrokerProbe {
     if (!this.#isKnown) return null;
     const { brokerId, brokerEpoch } = this.broker;
     const delay = this.#meter.delay(nowMs);
-    return { brokerId, brokerEpoch, address: this.address, hasResponded: this.#hasResponded, ...delay };
+    const sighting = { brokerId, brokerEpoch, address: this.address, hasResponded: this.#hasResponded, ...delay };
+    return this.#isUnreachable || this.#isDialOverdue(nowMs) ? { ...sighting, isUnreachable: true } : sighting;
   }
 
   tick(nowMs: number): void {
+    this.#isUnreachable ||= this.#isDialOverdue(nowMs);
     if (nowMs < this.#dueMs) return;
     const [first, second] = this.#attempts;
     if (first === undefined) this.#connect(nowMs);
@@ -113,6 +119,11 @@ export class BrokerProbe {
     for (const attempt of this.#attempts) this.#drop(attempt);
   }
 
+  #isDialOverdue(nowMs: number): boolean {
+    const newest = this.#attempts.at(-1);
+    return newest !== undefined && !newest.connection.isConnected && isOverdue(newest, false, nowMs);
+  }
+
   #connect(nowMs: number): void {
     if (nowMs >= this.#lookUpDueMs) void this.#lookUp();
     const [ip] = this.#ips;
@@ -120,6 +131,9 @@ export class BrokerProbe {
     this.#meter.noteStart(nowMs);
     const target = { listener: this.broker.listener, ip, secureContext: this.#context.secureContext() };
     const connection = new PingConnection(target, {
+      accepted: () => {
+        this.#isUnreachable = false;
+      },
       responded: (throttleMs) => this.#noteResponse(attempt, ip, throttleMs),
       ended: (how) => this.#noteEnd(attempt, how),
     });
@@ -147,12 +161,14 @@ export class BrokerProbe {
     this.#rejections = 0;
     this.#isKnown = true;
     this.#hasResponded = true;
+    this.#isUnreachable = false;
     this.#heardMs = this.#context.clock.nowMs();
-    this.#dueMs = this.#heardMs + Math.min(throttleMs, MAX_THROTTLE_MS);
+    this.#dueMs = this.#heardMs + Math.max(this.broker.pauseMs, Math.min(throttleMs, MAX_THROTTLE_MS));
     this.#context.noteSuccess(this.#meter);
   }
 
   #noteEnd(attempt: Attempt, how: PingEnding): void {
+    this.#isUnreachable ||= attempt === this.#attempts.at(-1) && !attempt.connection.isConnected;
     this.#drop(attempt);
     const nowMs = this.#context.clock.nowMs();
     if (how === 'rejected') this.#noteRejection(nowMs);

@@ -1,37 +1,51 @@
 /** The probes of the brokers that the active controller has named, and the memory of which addresses have responded. */
 import { addressText } from '../../config/address.ts';
 import type { BrokerSighting, WatchedBroker } from '../../schema/commands/node-reports.ts';
-import { BrokerProbe, type BrokerProbeContext } from './broker-probe.ts';
-import { type ListenerChoice, replicaListeners } from './replica-listeners.ts';
+import { BrokerProbe, type BrokerProbeContext, type ProbedBroker } from './broker-probe.ts';
+import { clientListeners, type ListenerChoice, replicaListeners } from './replica-listeners.ts';
+
+/** A port for clients is probed at every third tick, because there may be several. */
+const PAUSES_MS = { replicas: 0, clients: 500 };
+
+type Users = keyof typeof PAUSES_MS;
 
 export class BrokerProbes {
   readonly #choice: ListenerChoice;
   readonly #context: BrokerProbeContext;
-  readonly #probes = new Map<number, BrokerProbe>();
-  /** The address at which each broker responded to a probe that has ended. */
-  readonly #known = new Map<number, string>();
+  readonly #users: Users;
+  /** By the id of the broker and the name of the listener. */
+  readonly #probes = new Map<string, BrokerProbe>();
+  /** The address at which each of these responded to a probe that has ended. */
+  readonly #known = new Map<string, string>();
 
-  constructor(choice: ListenerChoice, context: BrokerProbeContext) {
+  /** `users`: of the listeners to probe. */
+  constructor(choice: ListenerChoice, context: BrokerProbeContext, users: Users = 'replicas') {
     this.#choice = choice;
     this.#context = context;
+    this.#users = users;
   }
 
   /** Probes exactly these brokers from now on. */
   update(watched: readonly WatchedBroker[]): void {
-    const listeners = replicaListeners(watched, this.#choice);
-    const epochs = new Map(watched.map(({ brokerId, brokerEpoch }) => [brokerId, brokerEpoch]));
-    for (const [brokerId, probe] of this.#probes) {
-      if (listeners.has(brokerId) && epochs.get(brokerId) === probe.broker.brokerEpoch) continue;
-      probe.close();
-      this.#probes.delete(brokerId);
-      if (probe.isKnown) this.#known.set(brokerId, probe.address);
-      else this.#known.delete(brokerId);
+    const forReplicas = replicaListeners(watched, this.#choice);
+    const wanted = new Map<string, Pick<ProbedBroker, 'brokerId' | 'brokerEpoch' | 'listener'>>();
+    for (const { brokerId, brokerEpoch, listeners } of watched) {
+      const first = forReplicas.get(brokerId);
+      if (first === undefined) continue;
+      for (const listener of this.#users === 'replicas' ? [first] : clientListeners(listeners, first))
+        wanted.set(`${brokerId} ${listener.name}`, { brokerId, brokerEpoch, listener });
     }
-    for (const { brokerId, brokerEpoch } of watched) {
-      const listener = listeners.get(brokerId);
-      if (listener === undefined || this.#probes.has(brokerId)) continue;
-      const isKnown = this.#known.get(brokerId) === addressText(listener);
-      this.#probes.set(brokerId, new BrokerProbe({ brokerId, brokerEpoch, listener, isKnown }, this.#context));
+    for (const [key, probe] of this.#probes) {
+      if (wanted.get(key)?.brokerEpoch === probe.broker.brokerEpoch) continue;
+      probe.close();
+      this.#probes.delete(key);
+      if (probe.isKnown) this.#known.set(key, probe.address);
+      else this.#known.delete(key);
+    }
+    for (const [key, broker] of wanted) {
+      if (this.#probes.has(key)) continue;
+      const isKnown = this.#known.get(key) === addressText(broker.listener);
+      this.#probes.set(key, new BrokerProbe({ ...broker, isKnown, pauseMs: PAUSES_MS[this.#users] }, this.#context));
     }
   }
 

@@ -2,12 +2,14 @@
 import { messageOf } from '../../base/error.ts';
 import type { DiskOperation, DiskSighting } from '../../schema/commands/node-reports.ts';
 import { DelayMeter } from './delay-meter.ts';
+import { DeviceActivity, sectorCounterOf } from './device-activity.ts';
 import { DiskWriter } from './disk-writer.ts';
 import type { ProbeContext } from './probe-context.ts';
 
 const TIMES: Readonly<Record<DiskOperation, { readonly intervalMs: number; readonly slowMs: number }>> = {
   APPEND: { intervalMs: 0, slowMs: 250 },
-  FLUSH: { intervalMs: 900, slowMs: 1_000 },
+  // Only a very long flush is reported, and each one costs the disk time.
+  FLUSH: { intervalMs: 5_000, slowMs: 1_000 },
 };
 const REOPEN_MS = 1_000;
 
@@ -20,8 +22,9 @@ export class DiskProbe {
   readonly #context: ProbeContext;
   readonly #meter: DelayMeter;
   #writer: DiskWriter | null = null;
+  #activity: DeviceActivity | null = null;
   /** A file is being opened or written. */
-  #isBusy = false;
+  #isWaiting = false;
   #dueMs = 0;
   #hasLoggedError = false;
   #isClosed = false;
@@ -34,12 +37,14 @@ export class DiskProbe {
   }
 
   sighting(nowMs: number): DiskSighting {
-    return { path: this.#path, operation: this.#operation, ...this.#meter.delay(nowMs) };
+    const sighting = { path: this.#path, operation: this.#operation, ...this.#meter.delay(nowMs) };
+    return this.#activity?.isBusy === true ? { ...sighting, isBusy: true } : sighting;
   }
 
   tick(nowMs: number): void {
-    if (this.#isBusy || nowMs < this.#dueMs) return;
-    this.#isBusy = true;
+    this.#activity?.sample(this.#meter.delay(nowMs), nowMs);
+    if (this.#isWaiting || nowMs < this.#dueMs) return;
+    this.#isWaiting = true;
     if (this.#writer === null) {
       opening = opening.then(() => this.#open());
       return;
@@ -60,6 +65,7 @@ export class DiskProbe {
     try {
       if (this.#isClosed || !(await DiskWriter.isInUse(this.#path))) return this.#reopenLater();
       this.#meter.noteStart(clock.nowMs());
+      this.#activity = new DeviceActivity(await sectorCounterOf(this.#path));
       const events = { written: () => this.#noteWritten(), ended: () => this.#reopenLater() };
       const writer = await DiskWriter.open(this.#path, this.#operation, events);
       if (this.#isClosed || writer.isClosed) return writer.close();
@@ -74,13 +80,13 @@ export class DiskProbe {
   }
 
   #noteWritten(): void {
-    this.#isBusy = false;
+    this.#isWaiting = false;
     this.#context.noteSuccess(this.#meter);
   }
 
   #reopenLater(): void {
     this.#writer = null;
-    this.#isBusy = false;
+    this.#isWaiting = false;
     this.#dueMs = this.#context.clock.nowMs() + REOPEN_MS;
     this.#meter.reset();
   }

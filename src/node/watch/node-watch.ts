@@ -18,11 +18,13 @@ import type { BrokerProbeContext } from './broker-probe.ts';
 import { BrokerProbes } from './broker-probes.ts';
 import { DelayLog } from './delay-log.ts';
 import type { DelayMeter } from './delay-meter.ts';
+import { Disconnections, FIRST_AFTER_MS } from './disconnections.ts';
 import { DiskProbe } from './disk-probe.ts';
+import { LogReading } from './log-reading.ts';
 import { OverloadMeter } from './overload-meter.ts';
 import { isStillStalled, unreadyStall } from './own-stall.ts';
 import { ProcessorLoad } from './processor-load.ts';
-import { hasNews, isNotable, paceOf } from './report-pace.ts';
+import { hasNews, isNotable, paceOf, sightingsOf } from './report-pace.ts';
 import { type KnownControllers, Reporter } from './reporter.ts';
 import { RunningClock, TICK_MS } from './running-clock.ts';
 
@@ -32,6 +34,8 @@ export interface OwnBroker {
   /** The registration of its running process; null: none has finished its start. */
   runningEpoch(): number | null;
   endHung(reason: string): void;
+  /** `isRepetition`: an earlier call had the same cause. */
+  disconnectClients(isRepetition: boolean): void;
   /** Called when the stall has changed. `stall`: a clause; null: there is none. */
   noteStall(stall: string | null): void;
 }
@@ -57,12 +61,16 @@ export class NodeWatch {
   readonly #overload = new OverloadMeter();
   readonly #context: BrokerProbeContext;
   readonly #brokers: BrokerProbes;
+  readonly #clientPorts: BrokerProbes;
+  readonly #reading: LogReading;
+  readonly #disconnections = new Disconnections();
   readonly #reporter: Reporter;
   readonly #delayLog: DelayLog;
   readonly #strays: StrayScan;
   readonly #timer: NodeJS.Timeout;
   #disks: readonly DiskProbe[] = [];
   #isEnabled = false;
+  #showsLife = false;
   #sent: ReportNodeCommand | null = null;
   #stall: string | null = null;
   /** The registration of the last process that the node has seen running. */
@@ -74,7 +82,10 @@ export class NodeWatch {
     const clock = this.#clock;
     this.#options = options;
     this.#context = { clock, log, secureContext, noteSuccess: (meter) => this.#noteSuccess(meter) };
-    this.#brokers = new BrokerProbes({ name: listenerName, ownBrokerId: broker && nodeId }, this.#context);
+    const choice = { name: listenerName, ownBrokerId: broker && nodeId };
+    this.#brokers = new BrokerProbes(choice, this.#context);
+    this.#clientPorts = new BrokerProbes(choice, this.#context, 'clients');
+    this.#reading = new LogReading(broker?.dirs ?? [], log, () => this.#afterReading(() => this.#reporter.reportNow()));
     this.#reporter = new Reporter({ controllers, log, nowMs: () => clock.nowMs(), compose: () => this.#compose() });
     this.#delayLog = new DelayLog(log);
     this.#strays = new StrayScan(broker?.dirs ?? [], log);
@@ -117,8 +128,16 @@ export class NodeWatch {
     for (const disk of this.#disks) disk.tick(nowMs);
     this.#brokers.tick(nowMs);
     void this.#strays.tick(nowMs, this.#options.broker?.runningEpoch() ?? null);
-    this.#delayLog.update(report, nowMs);
-    this.#publishStall(unreadyStall(report));
+    this.#clientPorts.tick(nowMs);
+    this.#delayLog.update({ disks: report.disks, brokers: sightingsOf(report) }, nowMs);
+    this.#publishStall(unreadyStall(report, this.#showsLife));
+    this.#disconnectIfDue();
+  }
+
+  #disconnectIfDue(): void {
+    const { broker } = this.#options;
+    const due = this.#disconnections.take(broker?.runningEpoch() ?? null, this.#clock.nowMs());
+    if (due !== null) broker?.disconnectClients(due === 'repetition');
   }
 
   #searchAgain(): void {
@@ -148,6 +167,8 @@ export class NodeWatch {
       ...(this.#strays.found && { strayPartitions: this.#strays.found }),
       disks: this.#disks.map((disk) => disk.sighting(nowMs)),
       brokers: this.#brokers.sightings(nowMs).filter((sighting) => !this.#hasEnded(sighting)),
+      clientPorts: this.#clientPorts.sightings(nowMs).filter((sighting) => !this.#hasEnded(sighting)),
+      idempotentTopics: this.#reading.topics,
     };
   }
 
@@ -164,7 +185,8 @@ export class NodeWatch {
     return { report, onReply: (reply) => this.#follow(reply, epochBefore) };
   }
 
-  #follow({ isEnabled, watched, end }: ReportNodeReply, epochBefore: number | null): void {
+  #follow(reply: ReportNodeReply, epochBefore: number | null): void {
+    const { isEnabled, watched, end, disconnect = null, needsReading = false, showsLife = false } = reply;
     const { broker } = this.#options;
     if (!isEnabled) {
       this.#stopProbes();
@@ -177,7 +199,14 @@ export class NodeWatch {
       );
     }
     this.#isEnabled = true;
+    this.#showsLife = showsLife;
     this.#brokers.update(watched);
+    this.#clientPorts.update(watched);
+    this.#reading.update(needsReading && !isStillStalled(this.#report()));
+    this.#disconnections.note(disconnect, this.#clock.nowMs());
+    // A timer may fire a millisecond early.
+    if (disconnect !== null)
+      setTimeout(() => this.#afterReading(() => this.#disconnectIfDue()), FIRST_AFTER_MS + 2).unref();
     if (end === null || broker === null || end.brokerEpoch !== epochBefore) return;
     this.#afterReading(() => {
       if (broker.runningEpoch() === end.brokerEpoch && isStillStalled(this.#report())) broker.endHung(end.reason);
@@ -189,5 +218,6 @@ export class NodeWatch {
     for (const disk of this.#disks) disk.close();
     this.#disks = [];
     this.#brokers.update([]);
+    this.#clientPorts.update([]);
   }
 }

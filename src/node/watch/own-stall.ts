@@ -1,5 +1,6 @@
 /** Decides from what a node sees whether its own broker has stalled. */
 import type { ReportNodeCommand } from '../../schema/commands/node-reports.ts';
+import { isStallOfDisk, LASTING_MS } from '../../schema/stalls.ts';
 
 /** The active controller has waited for much longer before it orders an end. */
 const STILL_STALLED_MS = 1_000;
@@ -8,17 +9,27 @@ const UNREADY_AFTER_MS = { usual: 3_000, overloaded: 15_000 };
 
 /** Whether the node still sees the stall for which it was ordered to end its broker. */
 export function isStillStalled(report: ReportNodeCommand): boolean {
-  return stallOf(report, STILL_STALLED_MS) !== null;
+  return stallOf(report, STILL_STALLED_MS, false) !== null;
 }
 
-/** Why the broker is not ready, as a clause that stays the same while the stall lasts; null: there is no stall. */
-export function unreadyStall(report: ReportNodeCommand): string | null {
-  return stallOf(report, report.isOverloaded ? UNREADY_AFTER_MS.overloaded : UNREADY_AFTER_MS.usual);
+/**
+ * Why the broker is not ready, as a clause that stays the same while the stall lasts; null: there is no stall.
+ * `showsLife`: the active controller gets requests from it.
+ */
+export function unreadyStall(report: ReportNodeCommand, showsLife: boolean): string | null {
+  return stallOf(report, report.isOverloaded ? UNREADY_AFTER_MS.overloaded : UNREADY_AFTER_MS.usual, showsLife);
 }
 
-function stallOf({ nodeId, hasBroker, disks, brokers }: ReportNodeCommand, minMs: number): string | null {
-  const disk = disks.find(({ waitingMs }) => waitingMs >= minMs);
+/** What is only busy counts much later. */
+function stallOf(
+  { nodeId, hasBroker, disks, brokers }: ReportNodeCommand,
+  minMs: number,
+  showsLife: boolean,
+): string | null {
+  const disk = disks.find((one) => one.waitingMs >= (isStallOfDisk(one) ? minMs : LASTING_MS));
   if (disk !== undefined) return `writes to ${disk.path} hang`;
   const own = brokers.find(({ brokerId }) => hasBroker && brokerId === nodeId);
-  return own?.hasResponded && own.waitingMs >= minMs ? `the broker does not respond at ${own.address}` : null;
+  const isBusy = showsLife || disks.some((one) => one.isBusy === true);
+  const hasStalled = own?.hasResponded === true && own.waitingMs >= (isBusy ? LASTING_MS : minMs);
+  return hasStalled ? `the broker does not respond at ${own.address}` : null;
 }

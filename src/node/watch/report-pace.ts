@@ -1,5 +1,5 @@
 /** Decides from a node's report how soon the active controller needs it. */
-import type { Delay, ReportNodeCommand } from '../../schema/commands/node-reports.ts';
+import type { BrokerSighting, Delay, ReportNodeCommand } from '../../schema/commands/node-reports.ts';
 
 /** A shorter wait is not worth a report. */
 const NOTABLE_MS = 400;
@@ -15,8 +15,8 @@ export function isNotable({ waitingMs, slowForMs }: Delay): boolean {
   return waitingMs >= NOTABLE_MS || slowForMs > 0;
 }
 
-export function paceOf({ disks, brokers }: ReportNodeCommand): Pace {
-  const delays = [...disks, ...brokers].filter(isNotable);
+export function paceOf(report: ReportNodeCommand): Pace {
+  const delays = [...report.disks, ...sightingsOf(report)].filter(isNotable);
   if (delays.length === 0) return 'calm';
   return delays.some(({ waitingMs, slowForMs }) => Math.max(waitingMs, slowForMs) < URGENT_FOR_MS)
     ? 'urgent'
@@ -26,15 +26,21 @@ export function paceOf({ disks, brokers }: ReportNodeCommand): Pace {
 /** Whether `current` says something that the controller, which has `sent`, must learn at once. */
 export function hasNews(sent: ReportNodeCommand, current: ReportNodeCommand): boolean {
   if (sent.isOverloaded !== current.isOverloaded) return true;
-  if (sent.disks.length !== current.disks.length || sent.brokers.length !== current.brokers.length) return true;
+  const [sentBrokers, brokers] = [sightingsOf(sent), sightingsOf(current)];
+  if (sent.disks.length !== current.disks.length || sentBrokers.length !== brokers.length) return true;
   return (
     current.disks.some((disk, index) => hasChanged(sent.disks[index], disk)) ||
-    current.brokers.some((broker, index) => {
-      const before = sent.brokers[index];
+    brokers.some((broker, index) => {
+      const before = sentBrokers[index];
       const isSame = before?.brokerEpoch === broker.brokerEpoch && before.hasResponded === broker.hasResponded;
       return !isSame || hasChanged(before, broker);
     })
   );
+}
+
+/** At all listeners. */
+export function sightingsOf({ brokers, clientPorts = [] }: ReportNodeCommand): readonly BrokerSighting[] {
+  return [...brokers, ...clientPorts];
 }
 
 function hasChanged(sent: Delay | undefined, current: Delay): boolean {

@@ -1,6 +1,6 @@
 /** The command with which a node reports what it sees of its disks, its broker and other brokers. */
 import type { BrokerListener } from '../../metadata/records.ts';
-import { absentAs, bool, enumOf, nodeId, optional, repeated, string, uint32, uint64 } from '../fields.ts';
+import { absentAs, bool, enumOf, nodeId, optional, repeated, string, uint32, uint64, wrappedList } from '../fields.ts';
 import { message } from '../message.ts';
 import { listener } from './broker-listener.ts';
 import { change } from './declared.ts';
@@ -22,6 +22,8 @@ export type DiskOperation = 'APPEND' | 'FLUSH';
 export interface DiskSighting extends Delay {
   readonly path: string;
   readonly operation: DiskOperation;
+  /** True: the device completes other work while the probe waits. */
+  readonly isBusy?: boolean | undefined;
 }
 
 /** What a node sees of a broker. It leaves out an address that has never responded to it. */
@@ -32,6 +34,8 @@ export interface BrokerSighting extends Delay {
   readonly address: string;
   /** False: only an earlier registration of the broker has responded. */
   readonly hasResponded: boolean;
+  /** True: new connections fail too. The machine of a busy or paused broker accepts them. */
+  readonly isUnreachable?: boolean | undefined;
 }
 
 /** Replaces the node's last report. The active controller keeps it in memory, and writes nothing. */
@@ -43,9 +47,14 @@ export interface ReportNodeCommand {
   /** Whether far more work waits for the node's processors than they can do. */
   readonly isOverloaded: boolean;
   readonly disks: readonly DiskSighting[];
+  /** At the listener for replicas. */
   readonly brokers: readonly BrokerSighting[];
   /** Left out: the node's broker has none. */
   readonly strayPartitions?: StrayPartitions;
+  /** At the other listeners. */
+  readonly clientPorts?: readonly BrokerSighting[] | undefined;
+  /** The topics whose newest batches on this node are all of idempotent producers. Sent only on request. */
+  readonly idempotentTopics?: readonly string[] | undefined;
 }
 
 /** A broker for a node to probe. */
@@ -63,6 +72,16 @@ export interface EndOrder {
   readonly reason: string;
 }
 
+/** The order to disconnect the clients of the node's broker, so that they ask for the new leaders. */
+export interface DisconnectOrder {
+  /** The order is only for the process with this registration. */
+  readonly brokerEpoch: number;
+  /** When the broker last lost a leadership. An order with another time is a new one. */
+  readonly movedTimestampMs: number;
+  /** True: no client has a reason to wait for the broker, so the node disconnects them again and again. */
+  readonly isRepeated: boolean;
+}
+
 /** The reply to {@link ReportNodeCommand}. */
 export interface ReportNodeReply {
   readonly kind: 'ReportNode';
@@ -74,6 +93,12 @@ export interface ReportNodeReply {
   readonly watched: readonly WatchedBroker[];
   /** null: the node's broker goes on running. */
   readonly end: EndOrder | null;
+  /** Left out: the broker's clients stay connected. */
+  readonly disconnect?: DisconnectOrder | undefined;
+  /** True: the node must read the ends of its broker's logs, and report `idempotentTopics`. */
+  readonly needsReading?: boolean | undefined;
+  /** True: the node has reported a delay, but the controller gets requests from its broker. */
+  readonly showsLife?: boolean | undefined;
 }
 
 const diskSighting = message<DiskSighting>({
@@ -81,6 +106,7 @@ const diskSighting = message<DiskSighting>({
   operation: [2, enumOf<DiskOperation>({ APPEND: 1, FLUSH: 2 }, { noun: 'operation' })],
   waitingMs: [3, uint64],
   slowForMs: [4, uint64],
+  isBusy: [5, absentAs(undefined, bool)],
 });
 
 const brokerSighting = message<BrokerSighting>({
@@ -90,6 +116,7 @@ const brokerSighting = message<BrokerSighting>({
   hasResponded: [4, bool],
   waitingMs: [5, uint64],
   slowForMs: [6, uint64],
+  isUnreachable: [7, absentAs(undefined, bool)],
 });
 
 const watchedBroker = message<WatchedBroker>({
@@ -100,6 +127,12 @@ const watchedBroker = message<WatchedBroker>({
 
 const endOrder = message<EndOrder>({ brokerEpoch: [1, uint64], reason: [2, string] });
 
+const disconnectOrder = message<DisconnectOrder>({
+  brokerEpoch: [1, uint64],
+  movedTimestampMs: [2, uint64],
+  isRepeated: [3, bool],
+});
+
 export const reportNode = change<ReportNodeCommand, ReportNodeReply>('ReportNode', {
   field: 40,
   request: {
@@ -109,12 +142,17 @@ export const reportNode = change<ReportNodeCommand, ReportNodeReply>('ReportNode
     disks: [4, repeated(diskSighting)],
     brokers: [5, repeated(brokerSighting)],
     strayPartitions: [10, absentAs(undefined, strayPartitions)],
+    clientPorts: [6, absentAs(undefined, wrappedList(brokerSighting))],
+    idempotentTopics: [7, absentAs(undefined, wrappedList(string))],
   },
   reply: {
     isEnabled: [1, bool],
     intervalMs: [2, uint32],
     watched: [3, repeated(watchedBroker)],
     end: [4, optional(endOrder)],
+    disconnect: [5, absentAs(undefined, disconnectOrder)],
+    needsReading: [6, absentAs(undefined, bool)],
+    showsLife: [7, absentAs(undefined, bool)],
   },
   role: 'broker',
   needs: () => [onCluster('CLUSTER_ACTION')],

@@ -5,8 +5,8 @@ import { message } from '../message.ts';
 /**
  * What is wrong with a broker. FROZEN: not even its own node gets a response. LOST: nothing comes from its machine.
  * UNREACHABLE: it runs, but other nodes get no response. LINK_BROKEN: it has no contact with some other brokers.
- * FOLLOWERS_LOST: all its followers have stopped copying from it. METADATA_STALLED: it sends heartbeats, but has
- * stopped fetching the metadata.
+ * METADATA_STALLED: it sends heartbeats, but has stopped fetching the metadata. FOLLOWERS_LOST: only controllers of an
+ * earlier release report that all its followers have stopped copying from it.
  */
 export type Symptom =
   | 'DISK_HUNG'
@@ -21,7 +21,7 @@ export type Symptom =
 
 /**
  * REPORTED: the controller does not act, so clients may be stuck. SIDELINED: the broker leads only what no other
- * replica can. RECOVERING: the same, but the symptom is gone, and the broker returns if it stays well.
+ * replica can take safely. RECOVERING: the same, but the symptom is gone, and the broker returns if it stays well.
  */
 export type SicknessStage = 'REPORTED' | 'SIDELINED' | 'RECOVERING';
 

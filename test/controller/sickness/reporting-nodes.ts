@@ -27,8 +27,15 @@ export const SICK_BROKERS: ControllerOptions['sickBrokers'] = {
 
 /** What is wrong with a node. `cut` names the other end of the link. */
 export type Fault =
-  | { readonly kind: 'port' | 'frozen' | 'lost' | 'slow-link' | 'busy'; readonly node: number }
-  | { readonly kind: 'hung-disk' | 'slow-disk'; readonly node: number; readonly operation?: DiskOperation }
+  | {
+      readonly kind: 'port' | 'frozen' | 'lost' | 'slow-link' | 'busy' | 'long-queue' | 'client-port';
+      readonly node: number;
+    }
+  | {
+      readonly kind: 'hung-disk' | 'slow-disk' | 'busy-disk';
+      readonly node: number;
+      readonly operation?: DiskOperation;
+    }
   | { readonly kind: 'cut'; readonly node: number; readonly other: number };
 
 export class ReportingNodes {
@@ -42,7 +49,11 @@ export class ReportingNodes {
   readonly silent = new Set<number>();
   /** Brokers that load their logs. */
   readonly starting = new Set<number>();
+  /** Topics with producers that are not idempotent. */
+  readonly plainTopics = new Set<string>();
   isOverloaded = false;
+  /** The last reply to each node. */
+  readonly replies = new Map<number, ReportNodeReply>();
   readonly endOrders: (EndOrder & { readonly node: number; readonly atMs: number })[] = [];
   readonly notices: SicknessNotice[] = [];
   readonly #topics: readonly string[];
@@ -117,13 +128,31 @@ export class ReportingNodes {
     const disks = (['APPEND', 'FLUSH'] as const).map((operation) => {
       const ofKind = (kind: Fault['kind']): number =>
         this.#ageOf((f) => f.kind === kind && own(f) && ('operation' in f ? f.operation : operation) === operation);
-      return { path: '/data', operation, waitingMs: ofKind('hung-disk'), slowForMs: ofKind('slow-disk') };
+      const waitingMs = Math.max(ofKind('hung-disk'), ofKind('busy-disk'));
+      return { path: '/data', operation, waitingMs, slowForMs: ofKind('slow-disk'), isBusy: ofKind('busy-disk') > 0 };
     });
     const brokers = this.ids.map((brokerId) => ({
       ...{ brokerId, brokerEpoch: brokerEpochOf(this.world, brokerId), address: `broker${brokerId}:9092` },
       ...{ hasResponded: !this.starting.has(brokerId), ...this.#delay(nodeId, brokerId) },
     }));
-    return { kind: 'ReportNode', nodeId, hasBroker: true, isOverloaded: this.isOverloaded, disks, brokers };
+    const clientPorts = brokers.map((each) => {
+      const waitingMs = this.#ageOf(
+        ({ kind, node }) => kind === 'client-port' && node === each.brokerId && node !== nodeId,
+      );
+      return { ...each, address: `broker${each.brokerId}:443`, waitingMs, slowForMs: 0, isUnreachable: waitingMs > 0 };
+    });
+    const isAsked = this.replies.get(nodeId)?.needsReading === true;
+    const idempotentTopics = this.#topics.filter((name) => isAsked && !this.plainTopics.has(name));
+    return {
+      kind: 'ReportNode',
+      nodeId,
+      hasBroker: true,
+      isOverloaded: this.isOverloaded,
+      disks,
+      brokers,
+      clientPorts,
+      idempotentTopics,
+    };
   }
 
   #act(id: number): void {
@@ -137,21 +166,24 @@ export class ReportingNodes {
     }
     // The nodes do not report at the same moments.
     if (this.mute.has(id) || (world.nowMs / STEP_MS + id) % 2 === 0) return;
-    const { end } = world.run(this.reportOf(id)).reply as ReportNodeReply;
+    const reply = world.run(this.reportOf(id)).reply as ReportNodeReply;
+    const { end } = reply;
+    this.replies.set(id, reply);
     if (end !== null) this.endOrders.push({ ...end, node: id, atMs: world.nowMs });
   }
 
-  #delay(from: number, to: number): Delay {
+  #delay(from: number, to: number): Delay & { readonly isUnreachable: boolean } {
     const isLink = (a: number, b: number): boolean => (a === from && b === to) || (a === to && b === from);
-    const waitingMs = this.#ageOf((fault) => {
+    const unreachableMs = this.#ageOf((fault) => {
       if (fault.kind === 'cut') return isLink(fault.node, fault.other);
-      return fault.node === to && (fault.kind === 'frozen' || (from !== to && ['port', 'lost'].includes(fault.kind)));
+      return fault.node === to && from !== to && ['port', 'lost'].includes(fault.kind);
     });
+    const queuedMs = this.#ageOf(({ kind, node }) => node === to && ['frozen', 'long-queue'].includes(kind));
     const slowForMs = this.#ageOf(
       ({ kind, node }) =>
         (kind === 'busy' && node === to) || (kind === 'slow-link' && from !== to && (node === from || node === to)),
     );
-    return { waitingMs, slowForMs };
+    return { waitingMs: Math.max(unreachableMs, queuedMs), slowForMs, isUnreachable: unreachableMs > 0 };
   }
 
   #ageOf(matches: (fault: Fault) => boolean): number {

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { watchedBy } from '../../../src/controller/sickness/watch-plan.ts';
-import type { AlterPartitionReply, ReportNodeReply } from '../../../src/schema/commands/commands.ts';
+import type { ReportNodeReply } from '../../../src/schema/commands/commands.ts';
 import { brokerEpochOf, heartbeat, named, newIsr, startKafkaBroker } from '../requests.ts';
 import { activeWorld } from '../world.ts';
 import { ALL_IN_SYNC, type Fault, ReportingNodes, SICK_BROKERS, SPREAD, WITHOUT_1 } from './reporting-nodes.ts';
@@ -53,9 +53,9 @@ test('waits five times as long while most nodes are overloaded', () => {
   const nodes = new ReportingNodes(SPREAD);
   nodes.isOverloaded = true;
   nodes.inject({ kind: 'hung-disk', node: 1 });
-  nodes.pass(5_800);
+  nodes.pass(8_800);
   expectUntouched(nodes);
-  nodes.pass(20_000);
+  nodes.pass(30_000);
   expect([nodes.layout, nodes.endOrders]).toEqual([WITHOUT_1, []]);
 });
 
@@ -83,7 +83,11 @@ test('believes a controller without a broker only if nobody contradicts it and a
     const voter = { directoryId: null, isVoter: true, newestMetadataVersion: 30, newestQuorateVersion: 2 };
     nodes.world.otherControllers = [101, 102].map((id) => ({ ...voter, id, msSinceLastFetch: 0 }));
     for (const id of mute) nodes.mute.add(id);
-    const brokers = nodes.reportOf(2).brokers.map((each) => ({ ...each, waitingMs: each.brokerId === 1 ? 5_000 : 0 }));
+    const brokers = nodes.reportOf(2).brokers.map((each) => ({
+      ...each,
+      waitingMs: each.brokerId === 1 ? 5_000 : 0,
+      isUnreachable: each.brokerId === 1,
+    }));
     nodes.pass(5_000, () => {
       for (const nodeId of witnesses) nodes.world.run({ ...nodes.reportOf(2), nodeId, hasBroker: false, brokers });
     });
@@ -165,41 +169,33 @@ test('never sidelines the only broker', () => {
   expect([nodes.sick, nodes.layout]).toEqual([['1 DISK_HUNG REPORTED'], ['1: 1']]);
 });
 
-test('fences a broker that sends heartbeats but has stopped fetching, without any probe', () => {
+test('reports a broker that has stopped fetching, and fences it only when it has long responded to nobody', () => {
   const nodes = new ReportingNodes(SPREAD);
-  for (const id of nodes.ids) nodes.mute.add(id);
+  nodes.mute.add(1);
   nodes.notFetching.add(1);
   nodes.pass(9_500);
   expect(nodes.sick).toEqual([]);
-  nodes.pass(1_000);
+  nodes.pass(40_000);
+  nodes.inject({ kind: 'long-queue', node: 1 });
+  nodes.pass(29_000);
+  expect(nodes.sick).toEqual(['1 METADATA_STALLED REPORTED']);
+  expectUntouched(nodes);
+  nodes.pass(2_000);
   expect([nodes.sick, nodes.layout, nodes.fenced]).toEqual([['1 METADATA_STALLED SIDELINED'], WITHOUT_1, [1]]);
+  nodes.mend();
   nodes.notFetching.clear();
   nodes.pass(7_000);
   expect([nodes.sick, nodes.fenced]).toEqual([[], []]);
 });
 
-test('replaces a leader that drops all its followers, unless they reach it or are not well', () => {
-  const afterShrink = (prepare: (nodes: ReportingNodes) => void, minInsyncReplicas = 2): string[] => {
-    const nodes = new ReportingNodes(SPREAD, { minInsyncReplicas });
-    prepare(nodes);
-    nodes.pass(4_000);
-    const isr = [{ brokerId: 1, brokerEpoch: brokerEpochOf(nodes.world, 1) }];
-    const { topics } = nodes.world.run(newIsr(nodes.world, 1, 't0', 0, { isr })).reply as AlterPartitionReply;
-    nodes.pass(20_000);
-    const result = topics[0]?.partitions[0]?.result ?? expect.unreachable();
-    return ['code' in result ? result.code : 'done', ...nodes.layout.slice(0, 1), ...nodes.sick];
-  };
-  const withoutProbes = ({ ids, mute }: ReportingNodes): void => {
-    for (const id of ids) mute.add(id);
-  };
-  const withSilentFollower = (nodes: ReportingNodes): void => {
-    withoutProbes(nodes);
-    nodes.silent.add(2);
-  };
-  expect(afterShrink(withoutProbes)).toEqual(['INELIGIBLE_REPLICA', '2: 2,3', '1 FOLLOWERS_LOST SIDELINED']);
-  expect(afterShrink(withoutProbes, 1)).toEqual(['done', '1: 1']);
-  expect(afterShrink(withSilentFollower)).toEqual(['done', '1: 1']);
-  expect(afterShrink(() => {})).toEqual(['done', '1: 1']);
+test.each([[[]], [[1, 2, 3]]])('lets a leader drop its slow followers while nodes %j send no reports', (mute) => {
+  const nodes = new ReportingNodes(SPREAD);
+  for (const id of mute) nodes.mute.add(id);
+  nodes.pass(4_000);
+  const isr = [{ brokerId: 1, brokerEpoch: brokerEpochOf(nodes.world, 1) }];
+  nodes.world.run(newIsr(nodes.world, 1, 't0', 0, { isr }));
+  nodes.pass(20_000);
+  expect([nodes.layout[0], nodes.sick]).toEqual(['1: 1', []]);
 });
 
 test('under any faults that leave brokers working, keeps partitions online and most brokers in service', () => {

@@ -4,7 +4,7 @@ import type { ReportNodeCommand, ReportNodeReply } from '../../../src/schema/com
 import type { Words } from '../../fixtures/script-words.ts';
 import type { World } from '../world.ts';
 
-/** The node has responses from all brokers that `waits` does not name. */
+/** The node reaches all brokers that `waits` does not name. */
 export function nodeReport({ state }: World, words: Words): ReportNodeCommand {
   const waits = new Map(words.list('waits').map((text) => text.split(':').map(Number) as [number, number]));
   return {
@@ -15,13 +15,19 @@ export function nodeReport({ state }: World, words: Words): ReportNodeCommand {
     disks: [{ path: '/data', operation: 'APPEND', waitingMs: words.number('disk', 0), slowForMs: 0 }],
     brokers: state.brokers.all().map(({ brokerId, brokerEpoch }) => ({
       ...{ brokerId, brokerEpoch, address: `broker${brokerId}:9092`, hasResponded: true },
-      ...{ waitingMs: waits.get(brokerId) ?? 0, slowForMs: 0 },
+      ...{ waitingMs: waits.get(brokerId) ?? 0, slowForMs: 0, isUnreachable: waits.has(brokerId) },
     })),
+    idempotentTopics: words.list('idempotent'),
   };
 }
 
-export function reportReplyText({ watched, end }: ReportNodeReply): string {
-  return `reply probe ${watched.map(({ brokerId }) => brokerId).join()}${end === null ? '' : `; end it: ${end.reason}`}`;
+export function reportReplyText({ watched, end, needsReading, disconnect }: ReportNodeReply): string {
+  return [
+    `reply probe ${watched.map(({ brokerId }) => brokerId).join()}`,
+    ...(needsReading === true ? ['read the logs'] : []),
+    ...(disconnect === undefined ? [] : ['disconnect its clients']),
+    ...(end === null ? [] : [`end it: ${end.reason}`]),
+  ].join('; ');
 }
 
 export function noticeLines({ brokerId, sickness }: SicknessNotice, nowMs: number): string[] {

@@ -8,8 +8,8 @@ import { ALL_IN_SYNC, type Fault, ReportingNodes, SICK_BROKERS, SPREAD, WITHOUT_
 const promote = { kind: 'PromoteBrokers', brokerIds: [1], validateOnly: false } as const;
 
 test.each<[Fault['kind'], number, string, number[]]>([
-  ['hung-disk', 1_400, 'DISK_HUNG', [1]],
-  ['frozen', 1_400, 'FROZEN', [1]],
+  ['hung-disk', 2_000, 'DISK_HUNG', [1]],
+  ['frozen', 2_000, 'FROZEN', [1]],
   ['lost', 1_400, 'LOST', [1]],
   ['slow-link', 3_200, 'LINK_SLOW', [1]],
   ['slow-disk', 3_200, 'DISK_SLOW', [1]],
@@ -131,14 +131,17 @@ test('prefers a demoted broker to a sick one', () => {
   expect([nodes.layout, nodes.partitions[0]?.leaderEpoch]).toEqual([['2: 1,2'], 1]);
 });
 
-test.each<Fault['kind']>(['hung-disk', 'frozen'])('%s: has the broker ended after a session, not before', (kind) => {
-  const nodes = new ReportingNodes(SPREAD);
-  const startMs = nodes.world.nowMs;
-  nodes.inject({ kind, node: 1 } as Fault);
-  nodes.pass(9_300);
-  expect(nodes.endOrders[0]).toMatchObject({ node: 1, atMs: startMs + 9_000 });
-  expect(nodes.sicknessOf(1)?.done).toContain('Its node was told to end its process');
-});
+test.each<Fault['kind']>(['hung-disk', 'frozen'])(
+  '%s: has the broker ended after half a minute, not before',
+  (kind) => {
+    const nodes = new ReportingNodes(SPREAD);
+    const startMs = nodes.world.nowMs;
+    nodes.inject({ kind, node: 1 } as Fault);
+    nodes.pass(30_300);
+    expect(nodes.endOrders[0]).toMatchObject({ node: 1, atMs: startMs + 30_000 });
+    expect(nodes.sicknessOf(1)?.done).toContain('Its node was told to end its process');
+  },
+);
 
 test('ends no broker for a pause of 5 s, even with a short session, unless the setting says so', () => {
   const ended = [0, 2_000].map((endAfterMs) => {
@@ -155,17 +158,8 @@ test('ends no broker for a pause of 5 s, even with a short session, unless the s
   expect(ended).toEqual([false, true]);
 });
 
-test('ends no broker whose flushes hang while its writes succeed', () => {
-  const nodes = new ReportingNodes(SPREAD);
-  nodes.inject({ kind: 'hung-disk', node: 1, operation: 'FLUSH' });
-  nodes.pass(5_000);
-  expect(nodes.sick).toEqual([]);
-  nodes.pass(20_000);
-  expect([nodes.sick, nodes.endOrders]).toEqual([['1 DISK_HUNG SIDELINED'], []]);
-});
-
 test.each([false, true])(
-  'fences the only copy of a partition after a session, and never ends it (ELR: %s)',
+  'fences the only copy of a partition after half a minute, and never ends it (ELR: %s)',
   (hasElr) => {
     const nodes = new ReportingNodes([[1, 2, 3], [1]]);
     if (hasElr)
@@ -174,7 +168,7 @@ test.each([false, true])(
         { kind: 'FeatureLevel', name: ELR_FEATURE, level: 1 },
       ]);
     nodes.inject({ kind: 'hung-disk', node: 1 });
-    nodes.pass(8_800);
+    nodes.pass(29_800);
     expect([nodes.layout, nodes.fenced]).toEqual([['2: 2,3', '1: 1'], []]);
     nodes.pass(20_000);
     expect([nodes.fenced, nodes.endOrders]).toEqual([[1], []]);
@@ -197,7 +191,7 @@ test('makes a broker wait longer after a relapse, unless an operator promotes it
     return seconds;
   };
   const waits = [sickFor(), sickFor(), sickFor(), sickFor(() => nodes.world.run(promote)), sickFor()];
-  expect(waits).toEqual([6, 30, 60, 2, 6]);
+  expect(waits).toEqual([6, 31, 61, 2, 6]);
 });
 
 test('releases a recovering broker early when another one is sick', () => {
@@ -217,7 +211,7 @@ test('a new active controller learns the symptom from the next reports, and has 
   const { nowMs } = nodes.world;
   nodes.world = successorOf(nodes.world);
   nodes.world.nowMs = nowMs;
-  nodes.pass(6_200);
+  nodes.pass(27_200);
   expect([nodes.sick, nodes.endOrders[0]?.node]).toEqual([['1 FROZEN SIDELINED'], 1]);
 });
 
@@ -237,6 +231,14 @@ test('moves many leaders in steps of a limited size', () => {
   nodes.inject({ kind: 'port', node: 1 });
   nodes.pass(2_000, () => leads.push(nodes.world.state.partitions.leadsOf(1)));
   expect([[...new Set(leads)], nodes.fenced]).toEqual([[35, 25, 15, 5, 0], []]);
+});
+
+test.each([0, 20, 40])('does not fence a broker that only partition %i of many needs', (needed) => {
+  const replicas = Array.from({ length: 41 }, (_, at) => (at === needed ? [2, 1] : [2, 3, 1]));
+  const nodes = new ReportingNodes(replicas, { maxScanRowsPerStep: 100, maxElectionsPerTick: 10 });
+  nodes.inject({ kind: 'hung-disk', node: 1 });
+  nodes.pass(4_000, () => expect(nodes.fenced).toEqual([]));
+  expect(nodes.sicknessOf(1)?.done).toContain(`needed by partition t${needed}-0`);
 });
 
 test('hands over to a controller that reaches the node which the active one has lost', () => {
@@ -272,7 +274,7 @@ test('explains who saw what, what was done, and what to fix', () => {
   expect(brokers[0]).toMatchInlineSnapshot(`
     {
       "brokerId": 1,
-      "reason": "Node 2 has had no response from broker 1 at broker1:9092 for 1.9 s. Node 3 has had no response from broker 1 at broker1:9092 for 2.0 s. The controller has moved its leaderships, and taken it out of ISRs that it would delay.",
+      "reason": "Node 2 has had no response from broker 1 at broker1:9092 for 1.9 s. Node 3 has had no response from broker 1 at broker1:9092 for 1.8 s. The controller has moved its leaderships, and taken it out of ISRs that it would delay.",
       "remedy": "Check the firewalls and routes on the way to that address of broker 1. The broker returns by itself when it is well.",
       "state": "unfenced",
       "summary": "Broker 1 has been sick since 2023-11-14T22:13:22.000Z: other nodes cannot reach it. It leads 0 partitions, and is in sync for 2.",

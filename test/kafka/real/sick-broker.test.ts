@@ -98,7 +98,7 @@ describe.skipIf(PROBLEM !== null)('a sick broker', { timeout: 300_000 }, () => {
   }
 
   beforeAll(async () => {
-    nodes = await KafkaNodes.start({ controllers: 'quorate', settings: ['quorate.sickBrokers.reportOnly=false'] });
+    nodes = await KafkaNodes.start({ controllers: 'quorate' });
     const access = { wrapper: nodes.machines.wrapper('clients'), clientFile: nodes.clientFile };
     const load = (topic: string): Promise<LoadProcess> =>
       LoadProcess.java(nodes.bootstrap, PRODUCER, false, topic, access);

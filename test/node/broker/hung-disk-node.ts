@@ -11,7 +11,7 @@ import { agentShutdown, chooseSocketShutdown, noShutdown } from '../../../src/no
 import { createLogger, type NodeLogger } from '../../../src/server/runtime/logger.ts';
 import { writeStandardFilesInBackground } from '../../../src/server/runtime/standard-stream.ts';
 
-export type Order = 'write' | 'end' | 'connect' | 'stop';
+export type Order = 'write' | 'disconnect' | 'end' | 'connect' | 'stop';
 
 const [dir = '', classPath = '', means] = process.argv.slice(2);
 /** The process has a network namespace of its own. */
@@ -49,9 +49,11 @@ const ORDERS: Readonly<Record<Order, () => unknown>> = {
   write: () =>
     connect(ADDRESS)
       .on('error', ({ message }) => send('client-failed', { message }))
+      .on('connect', () => send('client-connected'))
       .on('close', () => send('client-disconnected'))
       .resume()
       .write('a message'),
+  disconnect: () => supervisor.disconnectClients(false),
   end: () => supervisor.endHung('its disk hangs'),
   connect: async () => send('connect', { isAccepted: await isListening(broker) }),
   stop: () => supervisor.stop().then(() => send('stopped')),

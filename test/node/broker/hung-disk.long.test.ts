@@ -54,6 +54,13 @@ describe.skipIf(problem !== null).concurrent('a broker whose disk hangs', () => 
     disk.freeze();
     order('write');
     await until(() => waitsForDisk(named('kafka-broker-started')[0]?.pid), 'the write to hang');
+    if (means !== 'none') {
+      // A disconnection frees the client, and leaves the listener open for the next one.
+      order('disconnect');
+      await Promise.all([untilEvent('client-disconnected'), untilEvent('kafka-clients-disconnected')]);
+      order('write');
+      await untilEvent('client-connected', 2);
+    }
     order('end');
     await untilEvent('kafka-broker-stuck');
     order('connect');
@@ -69,7 +76,7 @@ describe.skipIf(problem !== null).concurrent('a broker whose disk hangs', () => 
     if (noPidfd !== null) skip(noPidfd);
     const { disk, logFile, named, untilEvent } = await endHungBroker(node, means);
     expect(named('kafka-broker-started')).toMatchObject([{ socketShutdown: means }]);
-    expect(named('client-disconnected')).toHaveLength(1);
+    expect(named('client-disconnected')).toHaveLength(2);
     expect(named('connect')).toMatchObject([{ isAccepted: false }]);
     await until(() => /until its disk responds/.test(`${named('problem').at(-1)?.problem}`), 'the problem');
     expect(named('kafka-broker-started')).toHaveLength(1);

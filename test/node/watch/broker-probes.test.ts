@@ -74,6 +74,7 @@ test('keeps the first connection for a late response, and opens few more to a fr
   await until(() => broker.versions.length === 3, 'the second connection');
   for (let count = 0; count < 10; count++) tick();
   expect(seen()).toMatchObject([{ waitingMs: 2_400 }]);
+  expect(seen()[0]?.isUnreachable).toBeUndefined();
   broker.respondLate();
   await until(() => context.successes === 2 && broker.openConnections === 1, 'the late response');
   expect([broker.sockets.length, broker.sockets[0]?.destroyed]).toEqual([2, false]);
@@ -88,6 +89,7 @@ test('a refused port is a wait, also for the next registration, until the broker
   broker.closeConnections();
   for (let count = 0; count < 4; count++) tick();
   expect(seen()).toMatchObject([{ hasResponded: true, waitingMs: 600 }]);
+  await settle(() => seen()[0]?.isUnreachable === true, 'a refused connection');
   register(8);
   expect(seen()).toMatchObject([{ brokerEpoch: 8, hasResponded: false, waitingMs: 0 }]);
   await once(server.listen(listener.port, listener.host), 'listening');

@@ -1,5 +1,6 @@
 import { createServer } from 'node:net';
 import { expect, onTestFinished, test, vi } from 'vitest';
+import { Disconnections } from '../../../src/node/watch/disconnections.ts';
 import { NodeWatch } from '../../../src/node/watch/node-watch.ts';
 import { unreadyStall } from '../../../src/node/watch/own-stall.ts';
 import { TICK_MS } from '../../../src/node/watch/running-clock.ts';
@@ -20,7 +21,13 @@ async function watching() {
   ];
   const controllers = new FakeControllers();
   controllers.ownLeader = leaderAt('a', 1);
-  const node = { epoch: 7 as number | null, mayReport: true, ended: [] as string[], stalls: [] as (string | null)[] };
+  const node = {
+    epoch: 7 as number | null,
+    mayReport: true,
+    ended: [] as string[],
+    disconnections: [] as boolean[],
+    stalls: [] as (string | null)[],
+  };
   const events: string[] = [];
   // `until` keeps the real setTimeout.
   vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval', 'performance'] });
@@ -31,6 +38,7 @@ async function watching() {
       dirs: [],
       runningEpoch: () => node.epoch,
       endHung: (reason) => node.ended.push(reason),
+      disconnectClients: (isRepetition) => node.disconnections.push(isRepetition),
       noteStall: (stall) => node.stalls.push(stall),
     },
   });
@@ -87,6 +95,46 @@ test.each([
   expect(node.ended).toEqual([]);
 });
 
+test.each([
+  ['twice', { brokerEpoch: 7, isRepeated: false }, [false, true]],
+  ['each second if the broker leads nothing', { brokerEpoch: 7, isRepeated: true }, [false, true, true, true]],
+  ['never for another registration', { brokerEpoch: 6, isRepeated: true }, []],
+])('disconnects the clients %s', async (_, order, rounds) => {
+  const { node, tick } = await watching();
+  await tick(18, { disconnect: { ...order, movedTimestampMs: 1 } });
+  await tick(10);
+  expect(node.disconnections).toEqual(rounds);
+  await tick(18, { disconnect: { ...order, movedTimestampMs: 2 } });
+  expect([node.disconnections, node.ended]).toEqual([[...rounds, ...rounds], []]);
+});
+
+test('gives the other brokers time before it disconnects, and stops when no controller replies', () => {
+  const disconnections = new Disconnections();
+  disconnections.note({ brokerEpoch: 7, movedTimestampMs: 1, isRepeated: true }, 0);
+  expect([40, 50, 1_000].map((nowMs) => disconnections.take(7, nowMs))).toEqual([null, 'first', null]);
+});
+
+test('stays ready while its broker is only busy', async () => {
+  const { broker, node, tick } = await watching();
+  broker.isSilent = true;
+  await tick(100, { showsLife: true });
+  expect(node.stalls).toEqual([]);
+});
+
+test.each([{ operation: 'FLUSH' }, { operation: 'APPEND', isBusy: true }] as const)(
+  'stays ready for half a minute while a probe with %j waits',
+  (kind) => {
+    const stall = (waitingMs: number): string | null => {
+      const disks = [{ path: '/data', waitingMs, slowForMs: 0, ...kind }];
+      return unreadyStall(
+        { kind: 'ReportNode', nodeId: 1, hasBroker: true, isOverloaded: false, disks, brokers: [] },
+        false,
+      );
+    };
+    expect([stall(29_000), stall(30_000)]).toEqual([null, 'writes to /data hang']);
+  },
+);
+
 test('does not report the silence of a process that has ended', async () => {
   const { broker, controllers, node, tick } = await watching();
   broker.isSilent = true;
@@ -140,7 +188,7 @@ test('an overloaded node stays ready for longer while its disk stalls', () => {
       disks,
       brokers: [],
     };
-    return unreadyStall(report);
+    return unreadyStall(report, false);
   };
   const hangs = 'writes to /data hang';
   expect([stall(2_999, false), stall(3_000, false)]).toEqual([null, hangs]);

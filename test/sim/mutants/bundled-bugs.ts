@@ -36,7 +36,7 @@ export async function findBug(bug: Bug): Promise<{ readonly killer: string | und
   try {
     const args = [await plant(bug, directory), `${MAX_SEEDS}`, `${bug.seed}`, '--bail'];
     const { stdout, stderr } = spawnSync(process.execPath, args, { encoding: 'utf8' });
-    return { killer: /^seed \d+: ([A-Z]\d)/.exec(stdout)?.[1], output: stdout + stderr };
+    return { killer: /^seed \d+: ([A-Z]\d+)/.exec(stdout)?.[1], output: stdout + stderr };
   } finally {
     rmSync(directory, { recursive: true });
   }

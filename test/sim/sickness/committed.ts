@@ -20,6 +20,7 @@ export interface PartitionView {
   readonly partitionEpoch: number;
   /** Its leader takes writes with this many replicas in sync. */
   readonly minIsr: number;
+  readonly producers: PlannedTopic['producers'];
 }
 
 /** The metadata at one offset. It never changes. */
@@ -76,9 +77,9 @@ export class Committed {
   #viewNow(): View {
     const rows = this.state.partitions;
     const partitions = allPartitions(this.state).map(({ topic, partition, row }): PartitionView => {
-      const minIsr = this.#topics.find(({ name }) => name === topic.name)?.minIsr ?? 1;
+      const { minIsr = 1, producers = 'idempotent' } = this.#topics.find(({ name }) => name === topic.name) ?? {};
       return {
-        ...{ name: `${topic.name}-${partition}`, topicId: topic.id, partition, minIsr },
+        ...{ name: `${topic.name}-${partition}`, topicId: topic.id, partition, minIsr, producers },
         ...{ replicas: rows.replicasOf(row), isr: rows.isrOf(row), elr: rows.elrOf(row), leader: rows.leaderOf(row) },
         ...{ leaderEpoch: rows.leaderEpochOf(row), partitionEpoch: rows.partitionEpochOf(row) },
       };

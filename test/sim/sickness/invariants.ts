@@ -7,6 +7,7 @@ import type {
   EndOrder,
   Reply,
 } from '../../../src/schema/commands/commands.ts';
+import { LASTING_MS } from '../../../src/schema/stalls.ts';
 import { Violation } from '../oracles/oracle.ts';
 import { describePartition, type PartitionView, type View } from './committed.ts';
 import { FIRST_FAULT_MS, SESSION_MS } from './plan.ts';
@@ -16,13 +17,15 @@ import type { SicknessWorld } from './sickness-world.ts';
 const INVARIANTS = {
   W1: 'no partition that works goes offline or below its minimum because a broker is sick',
   W2: 'at most a third of the brokers are sidelined',
-  W3: 'hiccups and an overload of all nodes sideline nobody',
+  W3: 'hiccups, busy brokers and disks, and slow followers sideline nobody',
   W4: 'only a broker that has hung for endAfterMs is ended, so a pause of 5 s ends none',
   W5: 'only a fenced broker is ended, and never the last complete replica',
   W6: 'a controller that only reports, or does not look, changes nothing',
   W7: 'with one sick broker, every partition that can work soon works again',
   W8: 'after the mend, every broker returns',
   W9: 'no controller ends',
+  W10: "no message with acks=1 is lost that Kafka's controllers keep, unless a lasting fault forces that",
+  W11: 'a symptom that follows the load sidelines at most one broker',
 } as const;
 
 /** What the controllers know of the truth may be this old. */
@@ -33,6 +36,8 @@ const PROBE_MS = 1_000;
 const CHANGE_MS = 500;
 /** From a fault until its partitions work again: detection, a fail-over or hand-over, and detection again. */
 const CURE_MS = 5_000;
+/** The messages of three seconds. */
+const MAX_FORCED_LOSS = 30;
 
 export class Invariants {
   violation: Violation | null = null;
@@ -47,6 +52,7 @@ export class Invariants {
   readonly #promptMs = new Map<string, number>();
   /** When the limit of sidelined brokers was last kept. */
   #fewSidelinedMs = 0;
+  readonly #everSidelined = new Set<number>();
 
   constructor(world: SicknessWorld) {
     this.#world = world;
@@ -99,12 +105,24 @@ export class Invariants {
       if (old === undefined || old.partitionEpoch === next.partitionEpoch) continue;
       const change = `${describePartition(old)} became ${describePartition(next)}`;
       trace(change);
+      const lost = this.#world.messages.truncate(old, next);
       if (this.#hasOtherCause(old, next, before)) continue;
+      if (lost > 0 && !this.#isGone(old.leader, before)) this.#checkLoss(old, lost, change);
       this.#noteAction(change);
       const worked = this.#nowMs - (this.#downMs.get(name) ?? 0) > STALE_MS && serviceOf(this.#world, old) !== 'none';
       if (worked) this.#world.counters.add('check.W1');
       if (worked && (next.leader < 0 || next.isr.length < next.minIsr)) this.fail('W1', change);
     }
+  }
+
+  #checkLoss({ leader, producers }: PartitionView, lost: number, change: string): void {
+    const { plan, truth, counters } = this.#world;
+    const hasHungLong = truth.hungForMs(leader, PROBE_MS, STALE_MS) >= (plan.endAfterMs || LASTING_MS) - PROBE_MS;
+    const isBlocked = plan.faults.some(({ kind }) => kind === 'blockedPort' || kind === 'cutLink');
+    // Several faults at once can look like a lasting one.
+    const isForced = hasHungLong || plan.story === 'chaos' || (isBlocked && lost <= MAX_FORCED_LOSS);
+    counters.add('check.W10');
+    if (producers === 'lossless' || !isForced) this.fail('W10', `${lost} messages are lost: ${change}`);
   }
 
   #noteIsrs({ topics }: AlterPartitionCommand): void {
@@ -139,7 +157,8 @@ export class Invariants {
     if (this.#nowMs < FIRST_FAULT_MS) return;
     counters.add('action');
     if (plan.mode !== 'on') this.fail('W6', what);
-    if (plan.story === 'hiccups' || plan.story === 'overload') this.fail('W3', what);
+    const isOnlyBusy = plan.story === 'load' && plan.faults[0]?.kind !== 'longCollections';
+    if (plan.story === 'hiccups' || plan.story === 'overload' || isOnlyBusy) this.fail('W3', what);
   }
 
   #checkSidelined({ brokers }: DescribeBrokersReply): void {
@@ -148,6 +167,8 @@ export class Invariants {
       isFailure(broker) || (broker.sickness?.stage ?? 'REPORTED') === 'REPORTED' ? [] : broker.brokerId,
     );
     if (ids.length > 0) this.#noteAction(`broker ${ids} is sidelined`);
+    for (const id of ids) this.#everSidelined.add(id);
+    if (plan.story === 'load' && this.#everSidelined.size > 1) this.fail('W11', `brokers ${[...this.#everSidelined]}`);
     // Those that are gone would not serve anyway.
     const kept = ids.filter((id) => !this.#isGone(id, committed.view));
     if (kept.length > 1) counters.add('sidelined.several');
@@ -163,7 +184,7 @@ export class Invariants {
     this.#noteAction(what);
     const hungMs = truth.hungForMs(id, PROBE_MS, STALE_MS);
     const isRunning = this.#world.brokers.get(id)?.epoch === brokerEpoch;
-    if (isRunning && hungMs < (plan.endAfterMs || SESSION_MS) - PROBE_MS)
+    if (isRunning && hungMs < (plan.endAfterMs || LASTING_MS) - PROBE_MS)
       this.fail('W4', `${what} after ${Math.round(hungMs)} ms`);
     const broker = committed.view.brokers.get(id);
     if (broker?.brokerEpoch !== brokerEpoch || !broker.fenced) this.fail('W5', `${what}, but is not fenced`);

@@ -74,8 +74,9 @@ export class KafkaBroker {
     return this.responds && !this.#world.truth.isDiskHung(this.id);
   }
 
-  /** Whether this broker leads the partition, and `followerId` copies from it now. */
-  isCopiedBy(followerId: number, { name, leaderEpoch }: PartitionView): boolean {
+  /** Whether this broker leads the partition, and `followerId` keeps up with it now. */
+  isCopiedBy(followerId: number, { name, leaderEpoch, producers }: PartitionView): boolean {
+    if (producers !== 'idempotent' && this.#world.truth.has(this.id, 'slowFollowers')) return false;
     const follower = this.#world.brokers.get(followerId);
     if (!this.canAppend || follower?.canAppend !== true) return false;
     const known = follower.view.partitions.get(name);

@@ -12,6 +12,7 @@ import { Watch } from './watch.ts';
 /** The range of times from the end of a broker's process to the start of the next, and then to its recovered logs. */
 const RESTART_MS = [1_000, 4_000] as const;
 const RECOVERY_MS = [500, 6_000] as const;
+const COLLECTION_MS = [2_000, 4_000] as const;
 /** A message on a slow link takes from 0.1 to 1 s. */
 const SLOW_LINK_FACTOR = 500;
 
@@ -67,6 +68,12 @@ export class Machines {
       case 'slowDisk':
       case 'blockedPort':
       case 'overload':
+      case 'longQueue':
+      case 'slowFollowers':
+      case 'busyDisk':
+        return null;
+      case 'longCollections':
+        this.#collectGarbage();
         return null;
       case 'hungDisks':
         controller?.disk.hangUntil(atMs + durationMs);
@@ -119,6 +126,14 @@ export class Machines {
       default:
         return assertNever(kind);
     }
+  }
+
+  #collectGarbage(): void {
+    const { truth, brokers, timeline, streams, loadedBroker } = this.#world;
+    if (!truth.isPresent('longCollections')) return;
+    const pauseMs = between(streams.stream('collections'), ...COLLECTION_MS);
+    brokers.get(loadedBroker)?.process.pauseFor(pauseMs);
+    timeline.after(2 * pauseMs, 'collection', loadedBroker, () => this.#collectGarbage());
   }
 
   /** An operator tries once. The command may fail, because no controller is active, or because of the other faults. */

@@ -21,14 +21,20 @@ export const SICKNESSES = [
   'frozenBroker',
   'lostMachine',
 ] as const;
-/** These last half a second in a hiccup, and 5 s in a pause. */
+/** These last half a second in a hiccup, and up to 5 s in a pause. */
 const STALLS = ['hungDisk', 'hungDisks', 'frozenBroker', 'pausedMachine', 'noNetwork'] as const;
+/**
+ * Nothing fails. `longQueue` and `longCollections` hit whichever broker leads the first partition: its requests wait
+ * for seconds, or its JVM pauses again and again. `slowFollowers` copy less than a producer with acks=1 writes. On a
+ * `busyDisk`, flushes and some writes wait for seconds.
+ */
+export const LOADS = ['longQueue', 'longCollections', 'slowFollowers', 'busyDisk'] as const;
 const CRASHES = ['crashedBroker', 'crashedNode'] as const;
 /** What an operator does. A demotion ends with a promotion. */
 const OPERATIONS = ['handOver', 'demotion', 'promotion', 'moveJob'] as const;
 
 export type FaultKind =
-  | (typeof SICKNESSES | typeof STALLS | typeof CRASHES | typeof OPERATIONS)[number]
+  | (typeof SICKNESSES | typeof STALLS | typeof LOADS | typeof CRASHES | typeof OPERATIONS)[number]
   /** Of all nodes. */
   | 'overload';
 
@@ -45,10 +51,12 @@ export interface PlannedTopic {
   readonly name: string;
   readonly replicationFactor: number;
   readonly minIsr: number;
+  /** `lossless`: acks=1, and the operator has chosen Kafka's behaviour for the topic. */
+  readonly producers: 'idempotent' | 'acks1' | 'lossless';
 }
 
 /** What happens in a run. Each story has invariants of its own (`invariants.ts`). */
-export type Story = 'hiccups' | 'overload' | 'pause' | 'oneSick' | 'chaos';
+export type Story = 'hiccups' | 'overload' | 'load' | 'pause' | 'oneSick' | 'chaos';
 
 export interface Plan {
   readonly seed: number;
@@ -82,6 +90,8 @@ export function drawPlan(seed: number): Plan {
   const story = pick<Story>(random, [
     'hiccups',
     'overload',
+    'load',
+    'load',
     'pause',
     'oneSick',
     'oneSick',
@@ -93,6 +103,16 @@ export function drawPlan(seed: number): Plan {
   const isOdd = chance(random, 0.5);
   const shapes = SHAPES.filter((_, index) => index === 0 || (isOdd && chance(random, 0.4)));
   const some = (): readonly number[] => (story !== 'oneSick' && chance(random, 0.2) ? [pick(random, nodes)] : []);
+  const topicOf = (
+    producers: PlannedTopic['producers'],
+    [replicationFactor, minIsr]: (typeof SHAPES)[number],
+  ): PlannedTopic => ({
+    name: `${producers}-r${replicationFactor}m${minIsr}`,
+    replicationFactor,
+    minIsr,
+    producers,
+  });
+  const hasAcks1 = story === 'load' || story === 'pause' || chance(random, 0.5);
   return {
     seed,
     story,
@@ -100,9 +120,13 @@ export function drawPlan(seed: number): Plan {
     mode: story === 'chaos' && chance(random, 0.25) ? pick(random, ['reportOnly', 'off'] as const) : 'on',
     endAfterMs: (story === 'oneSick' || story === 'chaos') && chance(random, 0.3) ? 2_000 : 0,
     hasElr: chance(random, 0.5),
-    silentNodes: some(),
+    silentNodes: story === 'load' && chance(random, 0.3) ? nodes : some(),
     firewalledNodes: some(),
-    topics: shapes.map(([factor, minIsr]) => ({ name: `r${factor}m${minIsr}`, replicationFactor: factor, minIsr })),
+    topics: [
+      ...shapes.map((shape) => topicOf('idempotent', shape)),
+      ...(hasAcks1 ? [topicOf('acks1', isOdd ? pick(random, SHAPES) : SHAPES[0])] : []),
+      ...(hasAcks1 && chance(random, 0.4) ? [topicOf('lossless', SHAPES[0])] : []),
+    ],
     faults: drawFaults(story, nodes, random),
   };
 }
@@ -128,8 +152,16 @@ function drawFaults(story: Story, nodes: readonly number[], random: Random): rea
       );
       return [fault('overload', 0, 27_000), ...stalls];
     }
+    case 'load':
+      return [fault(pick(random, LOADS), random.nextInt(2_000), 45_000)];
     case 'pause':
-      return series(3, (index) => fault(pick(random, STALLS), 12_000 * index + random.nextInt(2_000), 5_000));
+      return series(3, (index) =>
+        fault(
+          pick(random, STALLS),
+          12_000 * index + random.nextInt(2_000),
+          pick(random, [5_000, between(random, 600, 2_000)]),
+        ),
+      );
     case 'oneSick':
       return [fault(pick(random, SICKNESSES), random.nextInt(2_000), between(random, 20_000, 50_000))];
     case 'chaos':

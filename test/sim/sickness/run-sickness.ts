@@ -1,5 +1,6 @@
 /** Runs one plan: builds the cluster, injects the faults, and waits until every broker has returned. */
 import { isFailure } from '../../../src/base/error.ts';
+import { LOSSLESS_TOPICS } from '../../../src/base/lossless-topics.ts';
 import { isDemoted } from '../../../src/metadata/demotions.ts';
 import type { NewTopic } from '../../../src/schema/commands/commands.ts';
 import { describePartition } from './committed.ts';
@@ -34,6 +35,7 @@ export function runSickness(plan: Plan, print: (line: string) => void = () => {}
   let sick: string | null = null;
   for (let nowMs = LOOK_MS; invariants.violation === null; nowMs += LOOK_MS) {
     playUntil(world, nowMs);
+    world.messages.produce();
     invariants.checkService();
     if (nowMs % DESCRIBE_MS === 0)
       describeSick(world, (found) => {
@@ -63,6 +65,9 @@ function createTopics(world: SicknessWorld): void {
     return { name, partitions: world.plan.nodes.length, replicationFactor, assignments: null, configs };
   });
   world.submit(world.active?.id ?? 1, { kind: 'CreateTopics', topics, validateOnly: false }, () => {});
+  const configs = [{ name: LOSSLESS_TOPICS, operation: 'SET', value: 'lossless-*' }] as const;
+  const resources = [{ resourceType: 'BROKER', resourceName: '', configs }] as const;
+  world.submit(world.active?.id ?? 1, { kind: 'IncrementalAlterConfigs', resources, validateOnly: false }, () => {});
 }
 
 /** Calls `done` if the active controller replies: with a text about a sick broker, or with null. */

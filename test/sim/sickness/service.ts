@@ -16,7 +16,12 @@ export function serviceOf({ brokers, truth }: SicknessWorld, { name, leader: lea
 }
 
 /** Whether some leader and ISR give prompt service during this fault, if it is the only one. */
-export function canWork({ replicas, minIsr }: PartitionView, { kind, node, peer }: Fault): boolean {
+export function canWork({ replicas, minIsr, producers }: PartitionView, { kind, node, peer }: Fault): boolean {
+  // The messages of other producers come first. Only the usual shape has a cure that is lossless or forced.
+  if (producers !== 'idempotent') {
+    const isCured = kind === 'cutLink' || (kind === 'blockedPort' && producers === 'acks1') || replicas[0] !== node;
+    if (!isCured || replicas.length !== 3 || minIsr !== 2) return false;
+  }
   if (kind === 'cutLink') {
     const hasBoth = replicas.includes(node) && replicas.includes(peer);
     return !hasBoth || replicas.length > 2 || minIsr === 1;

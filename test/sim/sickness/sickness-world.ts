@@ -28,6 +28,7 @@ import { Committed } from './committed.ts';
 import { Invariants } from './invariants.ts';
 import type { KafkaBroker } from './kafka-broker.ts';
 import { Machines } from './machines.ts';
+import { Messages } from './messages.ts';
 import { type Plan, SESSION_MS, VOTERS } from './plan.ts';
 import { Truth } from './truth.ts';
 
@@ -43,6 +44,7 @@ export class SicknessWorld implements NodeHost {
   /** The brokers whose process exists. */
   readonly brokers = new Map<number, KafkaBroker>();
   readonly machines: Machines = new Machines(this);
+  readonly messages: Messages = new Messages(this);
   readonly invariants: Invariants = new Invariants(this);
   readonly committed: Committed;
   /** Gets a line for each fault, log event and change of the metadata. */
@@ -86,6 +88,11 @@ export class SicknessWorld implements NodeHost {
       if (status?.active === true && status.epoch > newest && !node.isPaused) [found, newest] = [node, status.epoch];
     }
     return found;
+  }
+
+  /** The broker that has the heavy load, which follows the leader of the first partition. */
+  get loadedBroker(): number {
+    return this.committed.view.partitions.get(`${this.plan.topics[0]?.name}-0`)?.leader ?? -1;
   }
 
   /** A command arrives at a controller's address. */

@@ -1,14 +1,14 @@
 /** To repeat one seed with a trace, see `main.ts`. */
 import { expect, test } from 'vitest';
 import { Counters } from '../counters.ts';
-import { drawPlan, SICKNESSES } from './plan.ts';
+import { drawPlan, LOADS, SICKNESSES } from './plan.ts';
 import { runSickness } from './run-sickness.ts';
 
-/** A link of the active controller is cut, and a topic needs all three replicas. */
-const CUT_OFF_SEED = 70;
+/** A link of the active controller is cut, and a topic has producers with acks=1. */
+const CUT_OFF_SEED = 79;
 /** All seeds together must reach these. Otherwise the runs test less than they seem to. */
 const REACHED = [
-  ...[...SICKNESSES, 'overload', 'pausedMachine', 'crashedNode'].map((kind) => `fault.${kind}`),
+  ...[...SICKNESSES, ...LOADS, 'overload', 'pausedMachine', 'crashedNode'].map((kind) => `fault.${kind}`),
   ...['broker-sick', 'broker-recovering', 'broker-well', 'broker-cut-off'].map((event) => `log.${event}`),
   ...['check.W1', 'check.W7', 'order'],
 ];
@@ -18,7 +18,7 @@ function seedsOfEachKind(): readonly number[] {
   const seeds = new Map<string, number>();
   for (let seed = 200; seed > 0; seed--) {
     const { story, mode, faults } = drawPlan(seed);
-    seeds.set(`${story} ${story === 'oneSick' ? faults[0]?.kind : mode}`, seed);
+    seeds.set(`${story} ${story === 'oneSick' || story === 'load' ? faults[0]?.kind : mode}`, seed);
     if (mode === 'on' && faults.some(({ kind }) => kind === 'crashedNode')) seeds.set('crash', seed);
   }
   return [...new Set(seeds.values())];

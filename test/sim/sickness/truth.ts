@@ -24,8 +24,9 @@ export class Truth {
     return this.#present.some((fault) => fault.node === node && kinds.includes(fault.kind));
   }
 
-  get isOverloaded(): boolean {
-    return this.#present.some(({ kind }) => kind === 'overload');
+  /** For the faults that belong to no node. */
+  isPresent(kind: FaultKind): boolean {
+    return this.#present.some((fault) => fault.kind === kind);
   }
 
   isDiskHung(node: number): boolean {

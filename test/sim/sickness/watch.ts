@@ -26,12 +26,22 @@ const RETRY_MS = 400;
 /** The range of a probe's time on a slow disk or link. */
 const SLOW_PROBE_MS = [300, 1_000] as const;
 
-/** What a probe meets now. */
-type Condition = 'prompt' | 'slow' | 'blocked';
+/** The same behind the work of a busy broker or disk. */
+const QUEUED_PROBE_MS = [0, 9_000] as const;
+/** A probe learns that new connections fail when it has waited for this long. */
+const UNREACHABLE_MS = 750;
+const BUSY_MS = 2_000;
+
+/** What a probe meets now. `unreachable`: not even a connection is accepted. */
+type Condition = 'prompt' | 'slow' | 'queued' | 'blocked' | 'unreachable';
 
 interface Probe {
   readonly meter: DelayMeter;
   readonly condition: () => Condition;
+  /** What its last attempt has met. */
+  met: Condition;
+  /** Until then, the node has seen the device do other work. */
+  busyUntilMs: number;
   isWaiting: boolean;
   hasResponded: boolean;
 }
@@ -46,6 +56,7 @@ export class Watch {
   #brokers = new Map<number, { readonly brokerEpoch: number; readonly probe: Probe }>();
   /** The brokers of which some registration has responded. */
   readonly #known = new Set<number>();
+  #needsReading = false;
   #sent: ReportNodeCommand | null = null;
 
   constructor(world: SicknessWorld, process: SimProcess) {
@@ -77,6 +88,7 @@ export class Watch {
   }
 
   #start(probe: Probe): void {
+    if (probe.met === 'queued') probe.busyUntilMs = this.#clock.nowMs() + BUSY_MS;
     if (probe.isWaiting) return;
     probe.isWaiting = true;
     probe.meter.noteStart(this.#clock.nowMs());
@@ -94,8 +106,10 @@ export class Watch {
     };
     const attempt = (): void => {
       const condition = probe.condition();
+      probe.met = condition;
       if (condition === 'prompt') succeed();
       else if (condition === 'slow') later(...SLOW_PROBE_MS, succeed);
+      else if (condition === 'queued') later(...QUEUED_PROBE_MS, succeed);
       else later(0, RETRY_MS, attempt);
     };
     attempt();
@@ -107,19 +121,32 @@ export class Watch {
       const { hasResponded, meter } = probe;
       if (hasResponded) this.#known.add(brokerId);
       if (!this.#known.has(brokerId)) return [];
-      return [{ brokerId, brokerEpoch, address: `node-${brokerId}:9092`, hasResponded, ...meter.delay(nowMs) }];
+      const delay = meter.delay(nowMs);
+      const isUnreachable = probe.met === 'unreachable' && delay.waitingMs >= UNREACHABLE_MS;
+      return [{ brokerId, brokerEpoch, address: `node-${brokerId}:9092`, hasResponded, isUnreachable, ...delay }];
     });
     return {
       kind: 'ReportNode',
       nodeId: this.#process.nodeId,
       hasBroker: true,
-      isOverloaded: this.#world.truth.isOverloaded,
-      disks: this.#disks.map(({ operation, probe }) => ({ path: '/data', operation, ...probe.meter.delay(nowMs) })),
+      isOverloaded: this.#world.truth.isPresent('overload'),
+      disks: this.#disks.map(({ operation, probe }) => ({
+        path: '/data',
+        operation,
+        isBusy: nowMs < probe.busyUntilMs,
+        ...probe.meter.delay(nowMs),
+      })),
       brokers,
+      idempotentTopics: this.#world.plan.topics.flatMap(({ name, producers }) =>
+        this.#needsReading && producers === 'idempotent' ? name : [],
+      ),
     };
   }
 
-  #follow({ isEnabled, watched, end }: ReportNodeReply): void {
+  #follow({ isEnabled, watched, end, needsReading = false }: ReportNodeReply): void {
+    const hasRead = needsReading && !this.#needsReading;
+    this.#needsReading = needsReading;
+    if (hasRead) this.#reporter.reportNow();
     const { nodeId } = this.#process;
     if (isEnabled && this.#disks.length === 0)
       this.#disks = (['APPEND', 'FLUSH'] as const).map((operation) => {
@@ -141,14 +168,18 @@ export class Watch {
     const { truth } = this.#world;
     const { nodeId } = this.#process;
     if (truth.isDiskHung(nodeId)) return 'blocked';
+    if (truth.has(nodeId, 'busyDisk')) return 'queued';
     return truth.has(nodeId, 'slowDisk') ? 'slow' : 'prompt';
   }
 
   #brokerCondition(brokerId: number): Condition {
     const { truth, brokers, plan } = this.#world;
     const { nodeId } = this.#process;
-    if (brokerId !== nodeId && plan.firewalledNodes.includes(nodeId)) return 'blocked';
-    if (brokers.get(brokerId)?.responds !== true || !truth.reachesPort(nodeId, brokerId)) return 'blocked';
+    if (brokerId !== nodeId && plan.firewalledNodes.includes(nodeId)) return 'unreachable';
+    const listens = brokers.get(brokerId)?.hasOpened === true && !truth.has(brokerId, 'pausedMachine');
+    if (!listens || !truth.reachesPort(nodeId, brokerId)) return 'unreachable';
+    if (brokers.get(brokerId)?.responds !== true) return 'blocked';
+    if (truth.isPresent('longQueue') && brokerId === this.#world.loadedBroker) return 'queued';
     // In half of the runs, a hung disk has blocked all of the broker's threads.
     if (plan.seed % 2 === 0 && truth.isDiskHung(brokerId)) return 'blocked';
     return truth.isLinkSlow(nodeId, brokerId) ? 'slow' : 'prompt';
@@ -156,5 +187,12 @@ export class Watch {
 }
 
 function newProbe(kind: keyof typeof SLOW_MS, condition: () => Condition): Probe {
-  return { meter: new DelayMeter(SLOW_MS[kind]), condition, isWaiting: false, hasResponded: false };
+  return {
+    meter: new DelayMeter(SLOW_MS[kind]),
+    condition,
+    met: 'prompt',
+    busyUntilMs: 0,
+    isWaiting: false,
+    hasResponded: false,
+  };
 }

@@ -8,6 +8,7 @@ import { PREFIX_BYTES, readFollowedBatch, type UnreadableRecord } from './read-b
 const EPOCH_AT = 12;
 const MAGIC_AT = 16;
 const LAST_OFFSET_DELTA_AT = 23;
+const PRODUCER_ID_AT = 43;
 
 /** A whole batch with the right checksum. */
 export interface CheckedBatch {
@@ -23,6 +24,11 @@ export interface CheckedBatch {
 export function batchSize(bytes: Uint8Array): number | null {
   if (bytes.length < PREFIX_BYTES) return null;
   return PREFIX_BYTES + Math.max(0, new DataView(bytes.buffer, bytes.byteOffset).getInt32(8));
+}
+
+/** Whether `bytes` begin with the whole header of a batch that an idempotent producer has sent. */
+export function hasProducerId(bytes: Uint8Array): boolean {
+  return bytes.length >= HEADER_BYTES && bytes[MAGIC_AT] === MAGIC && ((bytes[PRODUCER_ID_AT] ?? 0) & 0x80) === 0;
 }
 
 /** `bytes` are one batch of the size that it states. If it is damaged, returns the reason as a string. */

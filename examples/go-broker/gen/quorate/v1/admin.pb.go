@@ -6858,9 +6858,13 @@ type ReportNodeRequest struct {
 	Brokers []*BrokerSighting `protobuf:"bytes,5,rep,name=brokers,proto3" json:"brokers,omitempty"`
 	// Left out: the node's broker has none.
 	StrayPartitions *StrayPartitions `protobuf:"bytes,10,opt,name=stray_partitions,json=strayPartitions,proto3" json:"stray_partitions,omitempty"`
-	Context         *RequestContext  `protobuf:"bytes,15,opt,name=context,proto3" json:"context,omitempty"`
-	unknownFields   protoimpl.UnknownFields
-	sizeCache       protoimpl.SizeCache
+	// The same at the listeners that replicas do not use.
+	ClientPorts *ReportNodeRequest_Sightings `protobuf:"bytes,6,opt,name=client_ports,json=clientPorts,proto3" json:"client_ports,omitempty"`
+	// The topics whose newest batches on this node are all of idempotent producers. Sent only on request.
+	IdempotentTopics *ReportNodeRequest_Topics `protobuf:"bytes,7,opt,name=idempotent_topics,json=idempotentTopics,proto3" json:"idempotent_topics,omitempty"`
+	Context          *RequestContext           `protobuf:"bytes,15,opt,name=context,proto3" json:"context,omitempty"`
+	unknownFields    protoimpl.UnknownFields
+	sizeCache        protoimpl.SizeCache
 }
 
 func (x *ReportNodeRequest) Reset() {
@@ -6935,6 +6939,20 @@ func (x *ReportNodeRequest) GetStrayPartitions() *StrayPartitions {
 	return nil
 }
 
+func (x *ReportNodeRequest) GetClientPorts() *ReportNodeRequest_Sightings {
+	if x != nil {
+		return x.ClientPorts
+	}
+	return nil
+}
+
+func (x *ReportNodeRequest) GetIdempotentTopics() *ReportNodeRequest_Topics {
+	if x != nil {
+		return x.IdempotentTopics
+	}
+	return nil
+}
+
 func (x *ReportNodeRequest) GetContext() *RequestContext {
 	if x != nil {
 		return x.Context
@@ -7003,7 +7021,9 @@ type DiskSighting struct {
 	// For how long no probe has succeeded. Pauses of the node itself do not count.
 	WaitingMs uint64 `protobuf:"varint,3,opt,name=waiting_ms,json=waitingMs,proto3" json:"waiting_ms,omitempty"`
 	// For how long most probes have been slow.
-	SlowForMs     uint64 `protobuf:"varint,4,opt,name=slow_for_ms,json=slowForMs,proto3" json:"slow_for_ms,omitempty"`
+	SlowForMs uint64 `protobuf:"varint,4,opt,name=slow_for_ms,json=slowForMs,proto3" json:"slow_for_ms,omitempty"`
+	// True: the device completes other work while the probe waits.
+	IsBusy        *bool `protobuf:"varint,5,opt,name=is_busy,json=isBusy,proto3,oneof" json:"is_busy,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -7066,6 +7086,13 @@ func (x *DiskSighting) GetSlowForMs() uint64 {
 	return 0
 }
 
+func (x *DiskSighting) GetIsBusy() bool {
+	if x != nil && x.IsBusy != nil {
+		return *x.IsBusy
+	}
+	return false
+}
+
 type BrokerSighting struct {
 	state       protoimpl.MessageState `protogen:"open.v1"`
 	BrokerId    int32                  `protobuf:"varint,1,opt,name=broker_id,json=brokerId,proto3" json:"broker_id,omitempty"`
@@ -7075,8 +7102,10 @@ type BrokerSighting struct {
 	// False: only an earlier registration of the broker has responded.
 	HasResponded bool `protobuf:"varint,4,opt,name=has_responded,json=hasResponded,proto3" json:"has_responded,omitempty"`
 	// As in DiskSighting.
-	WaitingMs     uint64 `protobuf:"varint,5,opt,name=waiting_ms,json=waitingMs,proto3" json:"waiting_ms,omitempty"`
-	SlowForMs     uint64 `protobuf:"varint,6,opt,name=slow_for_ms,json=slowForMs,proto3" json:"slow_for_ms,omitempty"`
+	WaitingMs uint64 `protobuf:"varint,5,opt,name=waiting_ms,json=waitingMs,proto3" json:"waiting_ms,omitempty"`
+	SlowForMs uint64 `protobuf:"varint,6,opt,name=slow_for_ms,json=slowForMs,proto3" json:"slow_for_ms,omitempty"`
+	// True: new connections fail too. The machine of a busy or paused broker accepts them.
+	IsUnreachable *bool `protobuf:"varint,7,opt,name=is_unreachable,json=isUnreachable,proto3,oneof" json:"is_unreachable,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -7153,6 +7182,13 @@ func (x *BrokerSighting) GetSlowForMs() uint64 {
 	return 0
 }
 
+func (x *BrokerSighting) GetIsUnreachable() bool {
+	if x != nil && x.IsUnreachable != nil {
+		return *x.IsUnreachable
+	}
+	return false
+}
+
 type ReportNodeResponse struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// False: the node must probe nothing, not even its disks.
@@ -7162,7 +7198,13 @@ type ReportNodeResponse struct {
 	// The brokers to probe. The node's own is among them.
 	Watched []*ReportNodeResponse_WatchedBroker `protobuf:"bytes,3,rep,name=watched,proto3" json:"watched,omitempty"`
 	// Left out: the node's broker goes on running.
-	End           *ReportNodeResponse_EndOrder `protobuf:"bytes,4,opt,name=end,proto3" json:"end,omitempty"`
+	End *ReportNodeResponse_EndOrder `protobuf:"bytes,4,opt,name=end,proto3" json:"end,omitempty"`
+	// Left out: the broker's clients stay connected.
+	Disconnect *ReportNodeResponse_DisconnectOrder `protobuf:"bytes,5,opt,name=disconnect,proto3" json:"disconnect,omitempty"`
+	// True: the node must read the ends of its broker's logs, and report idempotent_topics.
+	NeedsReading *bool `protobuf:"varint,6,opt,name=needs_reading,json=needsReading,proto3,oneof" json:"needs_reading,omitempty"`
+	// True: the node has reported a delay, but the controller gets requests from its broker.
+	ShowsLife     *bool `protobuf:"varint,7,opt,name=shows_life,json=showsLife,proto3,oneof" json:"shows_life,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -7223,6 +7265,27 @@ func (x *ReportNodeResponse) GetEnd() *ReportNodeResponse_EndOrder {
 		return x.End
 	}
 	return nil
+}
+
+func (x *ReportNodeResponse) GetDisconnect() *ReportNodeResponse_DisconnectOrder {
+	if x != nil {
+		return x.Disconnect
+	}
+	return nil
+}
+
+func (x *ReportNodeResponse) GetNeedsReading() bool {
+	if x != nil && x.NeedsReading != nil {
+		return *x.NeedsReading
+	}
+	return false
+}
+
+func (x *ReportNodeResponse) GetShowsLife() bool {
+	if x != nil && x.ShowsLife != nil {
+		return *x.ShowsLife
+	}
+	return false
 }
 
 type DescribeLeadershipsRequest struct {
@@ -12657,6 +12720,158 @@ func (x *DeleteAclsResponse_Result) GetAcls() []*Acl {
 	return nil
 }
 
+type ReportNodeRequest_Sightings struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Sightings     []*BrokerSighting      `protobuf:"bytes,1,rep,name=sightings,proto3" json:"sightings,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *ReportNodeRequest_Sightings) Reset() {
+	*x = ReportNodeRequest_Sightings{}
+	mi := &file_quorate_v1_admin_proto_msgTypes[163]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *ReportNodeRequest_Sightings) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*ReportNodeRequest_Sightings) ProtoMessage() {}
+
+func (x *ReportNodeRequest_Sightings) ProtoReflect() protoreflect.Message {
+	mi := &file_quorate_v1_admin_proto_msgTypes[163]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use ReportNodeRequest_Sightings.ProtoReflect.Descriptor instead.
+func (*ReportNodeRequest_Sightings) Descriptor() ([]byte, []int) {
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{71, 0}
+}
+
+func (x *ReportNodeRequest_Sightings) GetSightings() []*BrokerSighting {
+	if x != nil {
+		return x.Sightings
+	}
+	return nil
+}
+
+type ReportNodeRequest_Topics struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Names         []string               `protobuf:"bytes,1,rep,name=names,proto3" json:"names,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *ReportNodeRequest_Topics) Reset() {
+	*x = ReportNodeRequest_Topics{}
+	mi := &file_quorate_v1_admin_proto_msgTypes[164]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *ReportNodeRequest_Topics) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*ReportNodeRequest_Topics) ProtoMessage() {}
+
+func (x *ReportNodeRequest_Topics) ProtoReflect() protoreflect.Message {
+	mi := &file_quorate_v1_admin_proto_msgTypes[164]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use ReportNodeRequest_Topics.ProtoReflect.Descriptor instead.
+func (*ReportNodeRequest_Topics) Descriptor() ([]byte, []int) {
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{71, 1}
+}
+
+func (x *ReportNodeRequest_Topics) GetNames() []string {
+	if x != nil {
+		return x.Names
+	}
+	return nil
+}
+
+// The order to disconnect the clients of the node's broker, so that they ask for the new leaders.
+type ReportNodeResponse_DisconnectOrder struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// The order is only for the process with this registration.
+	BrokerEpoch uint64 `protobuf:"varint,1,opt,name=broker_epoch,json=brokerEpoch,proto3" json:"broker_epoch,omitempty"`
+	// When the broker last lost a leadership. An order with another time is a new one.
+	MovedTimestampMs uint64 `protobuf:"varint,2,opt,name=moved_timestamp_ms,json=movedTimestampMs,proto3" json:"moved_timestamp_ms,omitempty"`
+	// True: the node disconnects the clients again and again.
+	IsRepeated    bool `protobuf:"varint,3,opt,name=is_repeated,json=isRepeated,proto3" json:"is_repeated,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *ReportNodeResponse_DisconnectOrder) Reset() {
+	*x = ReportNodeResponse_DisconnectOrder{}
+	mi := &file_quorate_v1_admin_proto_msgTypes[165]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *ReportNodeResponse_DisconnectOrder) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*ReportNodeResponse_DisconnectOrder) ProtoMessage() {}
+
+func (x *ReportNodeResponse_DisconnectOrder) ProtoReflect() protoreflect.Message {
+	mi := &file_quorate_v1_admin_proto_msgTypes[165]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use ReportNodeResponse_DisconnectOrder.ProtoReflect.Descriptor instead.
+func (*ReportNodeResponse_DisconnectOrder) Descriptor() ([]byte, []int) {
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{75, 0}
+}
+
+func (x *ReportNodeResponse_DisconnectOrder) GetBrokerEpoch() uint64 {
+	if x != nil {
+		return x.BrokerEpoch
+	}
+	return 0
+}
+
+func (x *ReportNodeResponse_DisconnectOrder) GetMovedTimestampMs() uint64 {
+	if x != nil {
+		return x.MovedTimestampMs
+	}
+	return 0
+}
+
+func (x *ReportNodeResponse_DisconnectOrder) GetIsRepeated() bool {
+	if x != nil {
+		return x.IsRepeated
+	}
+	return false
+}
+
 type ReportNodeResponse_WatchedBroker struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	BrokerId      int32                  `protobuf:"varint,1,opt,name=broker_id,json=brokerId,proto3" json:"broker_id,omitempty"`
@@ -12668,7 +12883,7 @@ type ReportNodeResponse_WatchedBroker struct {
 
 func (x *ReportNodeResponse_WatchedBroker) Reset() {
 	*x = ReportNodeResponse_WatchedBroker{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[163]
+	mi := &file_quorate_v1_admin_proto_msgTypes[166]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12680,7 +12895,7 @@ func (x *ReportNodeResponse_WatchedBroker) String() string {
 func (*ReportNodeResponse_WatchedBroker) ProtoMessage() {}
 
 func (x *ReportNodeResponse_WatchedBroker) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[163]
+	mi := &file_quorate_v1_admin_proto_msgTypes[166]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12693,7 +12908,7 @@ func (x *ReportNodeResponse_WatchedBroker) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReportNodeResponse_WatchedBroker.ProtoReflect.Descriptor instead.
 func (*ReportNodeResponse_WatchedBroker) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{75, 0}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{75, 1}
 }
 
 func (x *ReportNodeResponse_WatchedBroker) GetBrokerId() int32 {
@@ -12729,7 +12944,7 @@ type ReportNodeResponse_EndOrder struct {
 
 func (x *ReportNodeResponse_EndOrder) Reset() {
 	*x = ReportNodeResponse_EndOrder{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[164]
+	mi := &file_quorate_v1_admin_proto_msgTypes[167]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12741,7 +12956,7 @@ func (x *ReportNodeResponse_EndOrder) String() string {
 func (*ReportNodeResponse_EndOrder) ProtoMessage() {}
 
 func (x *ReportNodeResponse_EndOrder) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[164]
+	mi := &file_quorate_v1_admin_proto_msgTypes[167]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12754,7 +12969,7 @@ func (x *ReportNodeResponse_EndOrder) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReportNodeResponse_EndOrder.ProtoReflect.Descriptor instead.
 func (*ReportNodeResponse_EndOrder) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{75, 1}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{75, 2}
 }
 
 func (x *ReportNodeResponse_EndOrder) GetBrokerEpoch() uint64 {
@@ -12784,7 +12999,7 @@ type DescribeLeadershipsResponse_Topic struct {
 
 func (x *DescribeLeadershipsResponse_Topic) Reset() {
 	*x = DescribeLeadershipsResponse_Topic{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[165]
+	mi := &file_quorate_v1_admin_proto_msgTypes[168]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12796,7 +13011,7 @@ func (x *DescribeLeadershipsResponse_Topic) String() string {
 func (*DescribeLeadershipsResponse_Topic) ProtoMessage() {}
 
 func (x *DescribeLeadershipsResponse_Topic) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[165]
+	mi := &file_quorate_v1_admin_proto_msgTypes[168]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12849,7 +13064,7 @@ type DescribeStopImpactRequest_Brokers struct {
 
 func (x *DescribeStopImpactRequest_Brokers) Reset() {
 	*x = DescribeStopImpactRequest_Brokers{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[166]
+	mi := &file_quorate_v1_admin_proto_msgTypes[169]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12861,7 +13076,7 @@ func (x *DescribeStopImpactRequest_Brokers) String() string {
 func (*DescribeStopImpactRequest_Brokers) ProtoMessage() {}
 
 func (x *DescribeStopImpactRequest_Brokers) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[166]
+	mi := &file_quorate_v1_admin_proto_msgTypes[169]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12897,7 +13112,7 @@ type DescribeStopImpactResponse_Lasting struct {
 
 func (x *DescribeStopImpactResponse_Lasting) Reset() {
 	*x = DescribeStopImpactResponse_Lasting{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[167]
+	mi := &file_quorate_v1_admin_proto_msgTypes[170]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12909,7 +13124,7 @@ func (x *DescribeStopImpactResponse_Lasting) String() string {
 func (*DescribeStopImpactResponse_Lasting) ProtoMessage() {}
 
 func (x *DescribeStopImpactResponse_Lasting) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[167]
+	mi := &file_quorate_v1_admin_proto_msgTypes[170]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12953,7 +13168,7 @@ type DescribeStopImpactResponse_Topic struct {
 
 func (x *DescribeStopImpactResponse_Topic) Reset() {
 	*x = DescribeStopImpactResponse_Topic{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[168]
+	mi := &file_quorate_v1_admin_proto_msgTypes[171]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12965,7 +13180,7 @@ func (x *DescribeStopImpactResponse_Topic) String() string {
 func (*DescribeStopImpactResponse_Topic) ProtoMessage() {}
 
 func (x *DescribeStopImpactResponse_Topic) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[168]
+	mi := &file_quorate_v1_admin_proto_msgTypes[171]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13022,7 +13237,7 @@ type DescribeStopImpactResponse_Partitions struct {
 
 func (x *DescribeStopImpactResponse_Partitions) Reset() {
 	*x = DescribeStopImpactResponse_Partitions{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[169]
+	mi := &file_quorate_v1_admin_proto_msgTypes[172]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13034,7 +13249,7 @@ func (x *DescribeStopImpactResponse_Partitions) String() string {
 func (*DescribeStopImpactResponse_Partitions) ProtoMessage() {}
 
 func (x *DescribeStopImpactResponse_Partitions) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[169]
+	mi := &file_quorate_v1_admin_proto_msgTypes[172]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13081,7 +13296,7 @@ type ExplainRequest_Partition struct {
 
 func (x *ExplainRequest_Partition) Reset() {
 	*x = ExplainRequest_Partition{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[170]
+	mi := &file_quorate_v1_admin_proto_msgTypes[173]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13093,7 +13308,7 @@ func (x *ExplainRequest_Partition) String() string {
 func (*ExplainRequest_Partition) ProtoMessage() {}
 
 func (x *ExplainRequest_Partition) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[170]
+	mi := &file_quorate_v1_admin_proto_msgTypes[173]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13137,7 +13352,7 @@ type ExplainResponse_Broker struct {
 
 func (x *ExplainResponse_Broker) Reset() {
 	*x = ExplainResponse_Broker{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[171]
+	mi := &file_quorate_v1_admin_proto_msgTypes[174]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13149,7 +13364,7 @@ func (x *ExplainResponse_Broker) String() string {
 func (*ExplainResponse_Broker) ProtoMessage() {}
 
 func (x *ExplainResponse_Broker) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[171]
+	mi := &file_quorate_v1_admin_proto_msgTypes[174]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13228,7 +13443,7 @@ type ExplainResponse_Partition struct {
 
 func (x *ExplainResponse_Partition) Reset() {
 	*x = ExplainResponse_Partition{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[172]
+	mi := &file_quorate_v1_admin_proto_msgTypes[175]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13240,7 +13455,7 @@ func (x *ExplainResponse_Partition) String() string {
 func (*ExplainResponse_Partition) ProtoMessage() {}
 
 func (x *ExplainResponse_Partition) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[172]
+	mi := &file_quorate_v1_admin_proto_msgTypes[175]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13327,7 +13542,7 @@ type PartitionExplanation_Replica struct {
 
 func (x *PartitionExplanation_Replica) Reset() {
 	*x = PartitionExplanation_Replica{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[173]
+	mi := &file_quorate_v1_admin_proto_msgTypes[176]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13339,7 +13554,7 @@ func (x *PartitionExplanation_Replica) String() string {
 func (*PartitionExplanation_Replica) ProtoMessage() {}
 
 func (x *PartitionExplanation_Replica) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[173]
+	mi := &file_quorate_v1_admin_proto_msgTypes[176]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13403,7 +13618,7 @@ type PartitionExplanation_LogEnd struct {
 
 func (x *PartitionExplanation_LogEnd) Reset() {
 	*x = PartitionExplanation_LogEnd{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[174]
+	mi := &file_quorate_v1_admin_proto_msgTypes[177]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13415,7 +13630,7 @@ func (x *PartitionExplanation_LogEnd) String() string {
 func (*PartitionExplanation_LogEnd) ProtoMessage() {}
 
 func (x *PartitionExplanation_LogEnd) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[174]
+	mi := &file_quorate_v1_admin_proto_msgTypes[177]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13458,7 +13673,7 @@ type PartitionExplanation_Forecast struct {
 
 func (x *PartitionExplanation_Forecast) Reset() {
 	*x = PartitionExplanation_Forecast{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[175]
+	mi := &file_quorate_v1_admin_proto_msgTypes[178]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13470,7 +13685,7 @@ func (x *PartitionExplanation_Forecast) String() string {
 func (*PartitionExplanation_Forecast) ProtoMessage() {}
 
 func (x *PartitionExplanation_Forecast) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[175]
+	mi := &file_quorate_v1_admin_proto_msgTypes[178]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13518,7 +13733,7 @@ type AlterClientQuotasRequest_Entry struct {
 
 func (x *AlterClientQuotasRequest_Entry) Reset() {
 	*x = AlterClientQuotasRequest_Entry{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[176]
+	mi := &file_quorate_v1_admin_proto_msgTypes[179]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13530,7 +13745,7 @@ func (x *AlterClientQuotasRequest_Entry) String() string {
 func (*AlterClientQuotasRequest_Entry) ProtoMessage() {}
 
 func (x *AlterClientQuotasRequest_Entry) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[176]
+	mi := &file_quorate_v1_admin_proto_msgTypes[179]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13572,7 +13787,7 @@ type AlterClientQuotasRequest_Change struct {
 
 func (x *AlterClientQuotasRequest_Change) Reset() {
 	*x = AlterClientQuotasRequest_Change{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[177]
+	mi := &file_quorate_v1_admin_proto_msgTypes[180]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13584,7 +13799,7 @@ func (x *AlterClientQuotasRequest_Change) String() string {
 func (*AlterClientQuotasRequest_Change) ProtoMessage() {}
 
 func (x *AlterClientQuotasRequest_Change) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[177]
+	mi := &file_quorate_v1_admin_proto_msgTypes[180]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13624,7 +13839,7 @@ type AlterClientQuotasResponse_Result struct {
 
 func (x *AlterClientQuotasResponse_Result) Reset() {
 	*x = AlterClientQuotasResponse_Result{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[178]
+	mi := &file_quorate_v1_admin_proto_msgTypes[181]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13636,7 +13851,7 @@ func (x *AlterClientQuotasResponse_Result) String() string {
 func (*AlterClientQuotasResponse_Result) ProtoMessage() {}
 
 func (x *AlterClientQuotasResponse_Result) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[178]
+	mi := &file_quorate_v1_admin_proto_msgTypes[181]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13672,7 +13887,7 @@ type DescribeClientQuotasRequest_Part struct {
 
 func (x *DescribeClientQuotasRequest_Part) Reset() {
 	*x = DescribeClientQuotasRequest_Part{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[179]
+	mi := &file_quorate_v1_admin_proto_msgTypes[182]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13684,7 +13899,7 @@ func (x *DescribeClientQuotasRequest_Part) String() string {
 func (*DescribeClientQuotasRequest_Part) ProtoMessage() {}
 
 func (x *DescribeClientQuotasRequest_Part) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[179]
+	mi := &file_quorate_v1_admin_proto_msgTypes[182]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13731,7 +13946,7 @@ type DescribeClientQuotasResponse_Entry struct {
 
 func (x *DescribeClientQuotasResponse_Entry) Reset() {
 	*x = DescribeClientQuotasResponse_Entry{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[180]
+	mi := &file_quorate_v1_admin_proto_msgTypes[183]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13743,7 +13958,7 @@ func (x *DescribeClientQuotasResponse_Entry) String() string {
 func (*DescribeClientQuotasResponse_Entry) ProtoMessage() {}
 
 func (x *DescribeClientQuotasResponse_Entry) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[180]
+	mi := &file_quorate_v1_admin_proto_msgTypes[183]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13783,7 +13998,7 @@ type DescribeClientQuotasResponse_Value struct {
 
 func (x *DescribeClientQuotasResponse_Value) Reset() {
 	*x = DescribeClientQuotasResponse_Value{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[181]
+	mi := &file_quorate_v1_admin_proto_msgTypes[184]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13795,7 +14010,7 @@ func (x *DescribeClientQuotasResponse_Value) String() string {
 func (*DescribeClientQuotasResponse_Value) ProtoMessage() {}
 
 func (x *DescribeClientQuotasResponse_Value) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[181]
+	mi := &file_quorate_v1_admin_proto_msgTypes[184]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13836,7 +14051,7 @@ type AlterUserScramCredentialsRequest_Deletion struct {
 
 func (x *AlterUserScramCredentialsRequest_Deletion) Reset() {
 	*x = AlterUserScramCredentialsRequest_Deletion{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[182]
+	mi := &file_quorate_v1_admin_proto_msgTypes[185]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13848,7 +14063,7 @@ func (x *AlterUserScramCredentialsRequest_Deletion) String() string {
 func (*AlterUserScramCredentialsRequest_Deletion) ProtoMessage() {}
 
 func (x *AlterUserScramCredentialsRequest_Deletion) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[182]
+	mi := &file_quorate_v1_admin_proto_msgTypes[185]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13893,7 +14108,7 @@ type AlterUserScramCredentialsRequest_Upsertion struct {
 
 func (x *AlterUserScramCredentialsRequest_Upsertion) Reset() {
 	*x = AlterUserScramCredentialsRequest_Upsertion{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[183]
+	mi := &file_quorate_v1_admin_proto_msgTypes[186]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13905,7 +14120,7 @@ func (x *AlterUserScramCredentialsRequest_Upsertion) String() string {
 func (*AlterUserScramCredentialsRequest_Upsertion) ProtoMessage() {}
 
 func (x *AlterUserScramCredentialsRequest_Upsertion) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[183]
+	mi := &file_quorate_v1_admin_proto_msgTypes[186]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13974,7 +14189,7 @@ type AlterUserScramCredentialsResponse_Result struct {
 
 func (x *AlterUserScramCredentialsResponse_Result) Reset() {
 	*x = AlterUserScramCredentialsResponse_Result{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[184]
+	mi := &file_quorate_v1_admin_proto_msgTypes[187]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13986,7 +14201,7 @@ func (x *AlterUserScramCredentialsResponse_Result) String() string {
 func (*AlterUserScramCredentialsResponse_Result) ProtoMessage() {}
 
 func (x *AlterUserScramCredentialsResponse_Result) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[184]
+	mi := &file_quorate_v1_admin_proto_msgTypes[187]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14025,7 +14240,7 @@ type DescribeUserScramCredentialsRequest_Selection struct {
 
 func (x *DescribeUserScramCredentialsRequest_Selection) Reset() {
 	*x = DescribeUserScramCredentialsRequest_Selection{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[185]
+	mi := &file_quorate_v1_admin_proto_msgTypes[188]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14037,7 +14252,7 @@ func (x *DescribeUserScramCredentialsRequest_Selection) String() string {
 func (*DescribeUserScramCredentialsRequest_Selection) ProtoMessage() {}
 
 func (x *DescribeUserScramCredentialsRequest_Selection) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[185]
+	mi := &file_quorate_v1_admin_proto_msgTypes[188]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14072,7 +14287,7 @@ type DescribeUserScramCredentialsResponse_User struct {
 
 func (x *DescribeUserScramCredentialsResponse_User) Reset() {
 	*x = DescribeUserScramCredentialsResponse_User{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[186]
+	mi := &file_quorate_v1_admin_proto_msgTypes[189]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14084,7 +14299,7 @@ func (x *DescribeUserScramCredentialsResponse_User) String() string {
 func (*DescribeUserScramCredentialsResponse_User) ProtoMessage() {}
 
 func (x *DescribeUserScramCredentialsResponse_User) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[186]
+	mi := &file_quorate_v1_admin_proto_msgTypes[189]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14131,7 +14346,7 @@ type DescribeUserScramCredentialsResponse_Credential struct {
 
 func (x *DescribeUserScramCredentialsResponse_Credential) Reset() {
 	*x = DescribeUserScramCredentialsResponse_Credential{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[187]
+	mi := &file_quorate_v1_admin_proto_msgTypes[190]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14143,7 +14358,7 @@ func (x *DescribeUserScramCredentialsResponse_Credential) String() string {
 func (*DescribeUserScramCredentialsResponse_Credential) ProtoMessage() {}
 
 func (x *DescribeUserScramCredentialsResponse_Credential) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[187]
+	mi := &file_quorate_v1_admin_proto_msgTypes[190]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14183,7 +14398,7 @@ type DescribeDelegationTokenRequest_Selection struct {
 
 func (x *DescribeDelegationTokenRequest_Selection) Reset() {
 	*x = DescribeDelegationTokenRequest_Selection{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[188]
+	mi := &file_quorate_v1_admin_proto_msgTypes[191]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14195,7 +14410,7 @@ func (x *DescribeDelegationTokenRequest_Selection) String() string {
 func (*DescribeDelegationTokenRequest_Selection) ProtoMessage() {}
 
 func (x *DescribeDelegationTokenRequest_Selection) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[188]
+	mi := &file_quorate_v1_admin_proto_msgTypes[191]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14230,7 +14445,7 @@ type UpdateFeaturesRequest_Update struct {
 
 func (x *UpdateFeaturesRequest_Update) Reset() {
 	*x = UpdateFeaturesRequest_Update{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[189]
+	mi := &file_quorate_v1_admin_proto_msgTypes[192]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14242,7 +14457,7 @@ func (x *UpdateFeaturesRequest_Update) String() string {
 func (*UpdateFeaturesRequest_Update) ProtoMessage() {}
 
 func (x *UpdateFeaturesRequest_Update) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[189]
+	mi := &file_quorate_v1_admin_proto_msgTypes[192]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14293,7 +14508,7 @@ type DescribeFeaturesResponse_Feature struct {
 
 func (x *DescribeFeaturesResponse_Feature) Reset() {
 	*x = DescribeFeaturesResponse_Feature{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[190]
+	mi := &file_quorate_v1_admin_proto_msgTypes[193]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14305,7 +14520,7 @@ func (x *DescribeFeaturesResponse_Feature) String() string {
 func (*DescribeFeaturesResponse_Feature) ProtoMessage() {}
 
 func (x *DescribeFeaturesResponse_Feature) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[190]
+	mi := &file_quorate_v1_admin_proto_msgTypes[193]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14365,7 +14580,7 @@ type DescribeQuorumResponse_Replica struct {
 
 func (x *DescribeQuorumResponse_Replica) Reset() {
 	*x = DescribeQuorumResponse_Replica{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[191]
+	mi := &file_quorate_v1_admin_proto_msgTypes[194]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14377,7 +14592,7 @@ func (x *DescribeQuorumResponse_Replica) String() string {
 func (*DescribeQuorumResponse_Replica) ProtoMessage() {}
 
 func (x *DescribeQuorumResponse_Replica) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[191]
+	mi := &file_quorate_v1_admin_proto_msgTypes[194]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14445,7 +14660,7 @@ type StateAlarm_Group struct {
 
 func (x *StateAlarm_Group) Reset() {
 	*x = StateAlarm_Group{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[192]
+	mi := &file_quorate_v1_admin_proto_msgTypes[195]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14457,7 +14672,7 @@ func (x *StateAlarm_Group) String() string {
 func (*StateAlarm_Group) ProtoMessage() {}
 
 func (x *StateAlarm_Group) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[192]
+	mi := &file_quorate_v1_admin_proto_msgTypes[195]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14497,7 +14712,7 @@ type StateAlarm_Member struct {
 
 func (x *StateAlarm_Member) Reset() {
 	*x = StateAlarm_Member{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[193]
+	mi := &file_quorate_v1_admin_proto_msgTypes[196]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14509,7 +14724,7 @@ func (x *StateAlarm_Member) String() string {
 func (*StateAlarm_Member) ProtoMessage() {}
 
 func (x *StateAlarm_Member) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[193]
+	mi := &file_quorate_v1_admin_proto_msgTypes[196]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14554,7 +14769,7 @@ type ChangeVotersRequest_Add struct {
 
 func (x *ChangeVotersRequest_Add) Reset() {
 	*x = ChangeVotersRequest_Add{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[194]
+	mi := &file_quorate_v1_admin_proto_msgTypes[197]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14566,7 +14781,7 @@ func (x *ChangeVotersRequest_Add) String() string {
 func (*ChangeVotersRequest_Add) ProtoMessage() {}
 
 func (x *ChangeVotersRequest_Add) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[194]
+	mi := &file_quorate_v1_admin_proto_msgTypes[197]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14627,7 +14842,7 @@ type ChangeVotersRequest_Remove struct {
 
 func (x *ChangeVotersRequest_Remove) Reset() {
 	*x = ChangeVotersRequest_Remove{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[195]
+	mi := &file_quorate_v1_admin_proto_msgTypes[198]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14639,7 +14854,7 @@ func (x *ChangeVotersRequest_Remove) String() string {
 func (*ChangeVotersRequest_Remove) ProtoMessage() {}
 
 func (x *ChangeVotersRequest_Remove) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[195]
+	mi := &file_quorate_v1_admin_proto_msgTypes[198]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14683,7 +14898,7 @@ type DescribeClusterResponse_Bound struct {
 
 func (x *DescribeClusterResponse_Bound) Reset() {
 	*x = DescribeClusterResponse_Bound{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[196]
+	mi := &file_quorate_v1_admin_proto_msgTypes[199]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14695,7 +14910,7 @@ func (x *DescribeClusterResponse_Bound) String() string {
 func (*DescribeClusterResponse_Bound) ProtoMessage() {}
 
 func (x *DescribeClusterResponse_Bound) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[196]
+	mi := &file_quorate_v1_admin_proto_msgTypes[199]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14759,7 +14974,7 @@ type DescribeElectionHistoryResponse_Change struct {
 
 func (x *DescribeElectionHistoryResponse_Change) Reset() {
 	*x = DescribeElectionHistoryResponse_Change{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[197]
+	mi := &file_quorate_v1_admin_proto_msgTypes[200]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14771,7 +14986,7 @@ func (x *DescribeElectionHistoryResponse_Change) String() string {
 func (*DescribeElectionHistoryResponse_Change) ProtoMessage() {}
 
 func (x *DescribeElectionHistoryResponse_Change) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[197]
+	mi := &file_quorate_v1_admin_proto_msgTypes[200]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14860,7 +15075,7 @@ type DescribeAuditLogResponse_Entry struct {
 
 func (x *DescribeAuditLogResponse_Entry) Reset() {
 	*x = DescribeAuditLogResponse_Entry{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[198]
+	mi := &file_quorate_v1_admin_proto_msgTypes[201]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14872,7 +15087,7 @@ func (x *DescribeAuditLogResponse_Entry) String() string {
 func (*DescribeAuditLogResponse_Entry) ProtoMessage() {}
 
 func (x *DescribeAuditLogResponse_Entry) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[198]
+	mi := &file_quorate_v1_admin_proto_msgTypes[201]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15540,7 +15755,7 @@ const file_quorate_v1_admin_proto_rawDesc = "" +
 	"broker_ids\x18\x01 \x03(\x05R\tbrokerIds\x12#\n" +
 	"\rvalidate_only\x18\x02 \x01(\bR\fvalidateOnly\x124\n" +
 	"\acontext\x18\x0f \x01(\v2\x1a.quorate.v1.RequestContextR\acontext\"\x18\n" +
-	"\x16PromoteBrokersResponse\"\xd4\x02\n" +
+	"\x16PromoteBrokersResponse\"\xda\x04\n" +
 	"\x11ReportNodeRequest\x12\x17\n" +
 	"\anode_id\x18\x01 \x01(\x05R\x06nodeId\x12\x1d\n" +
 	"\n" +
@@ -15549,17 +15764,26 @@ const file_quorate_v1_admin_proto_rawDesc = "" +
 	"\x05disks\x18\x04 \x03(\v2\x18.quorate.v1.DiskSightingR\x05disks\x124\n" +
 	"\abrokers\x18\x05 \x03(\v2\x1a.quorate.v1.BrokerSightingR\abrokers\x12F\n" +
 	"\x10stray_partitions\x18\n" +
-	" \x01(\v2\x1b.quorate.v1.StrayPartitionsR\x0fstrayPartitions\x124\n" +
-	"\acontext\x18\x0f \x01(\v2\x1a.quorate.v1.RequestContextR\acontext\"=\n" +
+	" \x01(\v2\x1b.quorate.v1.StrayPartitionsR\x0fstrayPartitions\x12J\n" +
+	"\fclient_ports\x18\x06 \x01(\v2'.quorate.v1.ReportNodeRequest.SightingsR\vclientPorts\x12Q\n" +
+	"\x11idempotent_topics\x18\a \x01(\v2$.quorate.v1.ReportNodeRequest.TopicsR\x10idempotentTopics\x124\n" +
+	"\acontext\x18\x0f \x01(\v2\x1a.quorate.v1.RequestContextR\acontext\x1aE\n" +
+	"\tSightings\x128\n" +
+	"\tsightings\x18\x01 \x03(\v2\x1a.quorate.v1.BrokerSightingR\tsightings\x1a\x1e\n" +
+	"\x06Topics\x12\x14\n" +
+	"\x05names\x18\x01 \x03(\tR\x05names\"=\n" +
 	"\x0fStrayPartitions\x12\x14\n" +
 	"\x05count\x18\x01 \x01(\rR\x05count\x12\x14\n" +
-	"\x05names\x18\x02 \x03(\tR\x05names\"\x9a\x01\n" +
+	"\x05names\x18\x02 \x03(\tR\x05names\"\xc4\x01\n" +
 	"\fDiskSighting\x12\x12\n" +
 	"\x04path\x18\x01 \x01(\tR\x04path\x127\n" +
 	"\toperation\x18\x02 \x01(\x0e2\x19.quorate.v1.DiskOperationR\toperation\x12\x1d\n" +
 	"\n" +
 	"waiting_ms\x18\x03 \x01(\x04R\twaitingMs\x12\x1e\n" +
-	"\vslow_for_ms\x18\x04 \x01(\x04R\tslowForMs\"\xce\x01\n" +
+	"\vslow_for_ms\x18\x04 \x01(\x04R\tslowForMs\x12\x1c\n" +
+	"\ais_busy\x18\x05 \x01(\bH\x00R\x06isBusy\x88\x01\x01B\n" +
+	"\n" +
+	"\b_is_busy\"\x8d\x02\n" +
 	"\x0eBrokerSighting\x12\x1b\n" +
 	"\tbroker_id\x18\x01 \x01(\x05R\bbrokerId\x12!\n" +
 	"\fbroker_epoch\x18\x02 \x01(\x04R\vbrokerEpoch\x12\x18\n" +
@@ -15567,21 +15791,36 @@ const file_quorate_v1_admin_proto_rawDesc = "" +
 	"\rhas_responded\x18\x04 \x01(\bR\fhasResponded\x12\x1d\n" +
 	"\n" +
 	"waiting_ms\x18\x05 \x01(\x04R\twaitingMs\x12\x1e\n" +
-	"\vslow_for_ms\x18\x06 \x01(\x04R\tslowForMs\"\xaa\x03\n" +
+	"\vslow_for_ms\x18\x06 \x01(\x04R\tslowForMs\x12*\n" +
+	"\x0eis_unreachable\x18\a \x01(\bH\x00R\risUnreachable\x88\x01\x01B\x11\n" +
+	"\x0f_is_unreachable\"\xef\x05\n" +
 	"\x12ReportNodeResponse\x12\x1d\n" +
 	"\n" +
 	"is_enabled\x18\x01 \x01(\bR\tisEnabled\x12\x1f\n" +
 	"\vinterval_ms\x18\x02 \x01(\rR\n" +
 	"intervalMs\x12F\n" +
 	"\awatched\x18\x03 \x03(\v2,.quorate.v1.ReportNodeResponse.WatchedBrokerR\awatched\x129\n" +
-	"\x03end\x18\x04 \x01(\v2'.quorate.v1.ReportNodeResponse.EndOrderR\x03end\x1a\x89\x01\n" +
+	"\x03end\x18\x04 \x01(\v2'.quorate.v1.ReportNodeResponse.EndOrderR\x03end\x12N\n" +
+	"\n" +
+	"disconnect\x18\x05 \x01(\v2..quorate.v1.ReportNodeResponse.DisconnectOrderR\n" +
+	"disconnect\x12(\n" +
+	"\rneeds_reading\x18\x06 \x01(\bH\x00R\fneedsReading\x88\x01\x01\x12\"\n" +
+	"\n" +
+	"shows_life\x18\a \x01(\bH\x01R\tshowsLife\x88\x01\x01\x1a\x83\x01\n" +
+	"\x0fDisconnectOrder\x12!\n" +
+	"\fbroker_epoch\x18\x01 \x01(\x04R\vbrokerEpoch\x12,\n" +
+	"\x12moved_timestamp_ms\x18\x02 \x01(\x04R\x10movedTimestampMs\x12\x1f\n" +
+	"\vis_repeated\x18\x03 \x01(\bR\n" +
+	"isRepeated\x1a\x89\x01\n" +
 	"\rWatchedBroker\x12\x1b\n" +
 	"\tbroker_id\x18\x01 \x01(\x05R\bbrokerId\x12!\n" +
 	"\fbroker_epoch\x18\x02 \x01(\x04R\vbrokerEpoch\x128\n" +
 	"\tlisteners\x18\x03 \x03(\v2\x1a.quorate.v1.BrokerEndpointR\tlisteners\x1aE\n" +
 	"\bEndOrder\x12!\n" +
 	"\fbroker_epoch\x18\x01 \x01(\x04R\vbrokerEpoch\x12\x16\n" +
-	"\x06reason\x18\x02 \x01(\tR\x06reason\"\xac\x01\n" +
+	"\x06reason\x18\x02 \x01(\tR\x06reasonB\x10\n" +
+	"\x0e_needs_readingB\r\n" +
+	"\v_shows_life\"\xac\x01\n" +
 	"\x1aDescribeLeadershipsRequest\x12\x1d\n" +
 	"\n" +
 	"broker_ids\x18\x01 \x03(\x05R\tbrokerIds\x129\n" +
@@ -16201,7 +16440,7 @@ func file_quorate_v1_admin_proto_rawDescGZIP() []byte {
 }
 
 var file_quorate_v1_admin_proto_enumTypes = make([]protoimpl.EnumInfo, 17)
-var file_quorate_v1_admin_proto_msgTypes = make([]protoimpl.MessageInfo, 199)
+var file_quorate_v1_admin_proto_msgTypes = make([]protoimpl.MessageInfo, 202)
 var file_quorate_v1_admin_proto_goTypes = []any{
 	(ElectionType)(0),                                       // 0: quorate.v1.ElectionType
 	(Consistency)(0),                                        // 1: quorate.v1.Consistency
@@ -16383,57 +16622,60 @@ var file_quorate_v1_admin_proto_goTypes = []any{
 	(*ListPartitionReassignmentsResponse_Partition)(nil),    // 177: quorate.v1.ListPartitionReassignmentsResponse.Partition
 	(*CreateAclsResponse_Result)(nil),                       // 178: quorate.v1.CreateAclsResponse.Result
 	(*DeleteAclsResponse_Result)(nil),                       // 179: quorate.v1.DeleteAclsResponse.Result
-	(*ReportNodeResponse_WatchedBroker)(nil),                // 180: quorate.v1.ReportNodeResponse.WatchedBroker
-	(*ReportNodeResponse_EndOrder)(nil),                     // 181: quorate.v1.ReportNodeResponse.EndOrder
-	(*DescribeLeadershipsResponse_Topic)(nil),               // 182: quorate.v1.DescribeLeadershipsResponse.Topic
-	(*DescribeStopImpactRequest_Brokers)(nil),               // 183: quorate.v1.DescribeStopImpactRequest.Brokers
-	(*DescribeStopImpactResponse_Lasting)(nil),              // 184: quorate.v1.DescribeStopImpactResponse.Lasting
-	(*DescribeStopImpactResponse_Topic)(nil),                // 185: quorate.v1.DescribeStopImpactResponse.Topic
-	(*DescribeStopImpactResponse_Partitions)(nil),           // 186: quorate.v1.DescribeStopImpactResponse.Partitions
-	(*ExplainRequest_Partition)(nil),                        // 187: quorate.v1.ExplainRequest.Partition
-	(*ExplainResponse_Broker)(nil),                          // 188: quorate.v1.ExplainResponse.Broker
-	(*ExplainResponse_Partition)(nil),                       // 189: quorate.v1.ExplainResponse.Partition
-	(*PartitionExplanation_Replica)(nil),                    // 190: quorate.v1.PartitionExplanation.Replica
-	(*PartitionExplanation_LogEnd)(nil),                     // 191: quorate.v1.PartitionExplanation.LogEnd
-	(*PartitionExplanation_Forecast)(nil),                   // 192: quorate.v1.PartitionExplanation.Forecast
-	(*AlterClientQuotasRequest_Entry)(nil),                  // 193: quorate.v1.AlterClientQuotasRequest.Entry
-	(*AlterClientQuotasRequest_Change)(nil),                 // 194: quorate.v1.AlterClientQuotasRequest.Change
-	(*AlterClientQuotasResponse_Result)(nil),                // 195: quorate.v1.AlterClientQuotasResponse.Result
-	(*DescribeClientQuotasRequest_Part)(nil),                // 196: quorate.v1.DescribeClientQuotasRequest.Part
-	(*DescribeClientQuotasResponse_Entry)(nil),              // 197: quorate.v1.DescribeClientQuotasResponse.Entry
-	(*DescribeClientQuotasResponse_Value)(nil),              // 198: quorate.v1.DescribeClientQuotasResponse.Value
-	(*AlterUserScramCredentialsRequest_Deletion)(nil),       // 199: quorate.v1.AlterUserScramCredentialsRequest.Deletion
-	(*AlterUserScramCredentialsRequest_Upsertion)(nil),      // 200: quorate.v1.AlterUserScramCredentialsRequest.Upsertion
-	(*AlterUserScramCredentialsResponse_Result)(nil),        // 201: quorate.v1.AlterUserScramCredentialsResponse.Result
-	(*DescribeUserScramCredentialsRequest_Selection)(nil),   // 202: quorate.v1.DescribeUserScramCredentialsRequest.Selection
-	(*DescribeUserScramCredentialsResponse_User)(nil),       // 203: quorate.v1.DescribeUserScramCredentialsResponse.User
-	(*DescribeUserScramCredentialsResponse_Credential)(nil), // 204: quorate.v1.DescribeUserScramCredentialsResponse.Credential
-	(*DescribeDelegationTokenRequest_Selection)(nil),        // 205: quorate.v1.DescribeDelegationTokenRequest.Selection
-	(*UpdateFeaturesRequest_Update)(nil),                    // 206: quorate.v1.UpdateFeaturesRequest.Update
-	(*DescribeFeaturesResponse_Feature)(nil),                // 207: quorate.v1.DescribeFeaturesResponse.Feature
-	(*DescribeQuorumResponse_Replica)(nil),                  // 208: quorate.v1.DescribeQuorumResponse.Replica
-	(*StateAlarm_Group)(nil),                                // 209: quorate.v1.StateAlarm.Group
-	(*StateAlarm_Member)(nil),                               // 210: quorate.v1.StateAlarm.Member
-	(*ChangeVotersRequest_Add)(nil),                         // 211: quorate.v1.ChangeVotersRequest.Add
-	(*ChangeVotersRequest_Remove)(nil),                      // 212: quorate.v1.ChangeVotersRequest.Remove
-	(*DescribeClusterResponse_Bound)(nil),                   // 213: quorate.v1.DescribeClusterResponse.Bound
-	(*DescribeElectionHistoryResponse_Change)(nil),          // 214: quorate.v1.DescribeElectionHistoryResponse.Change
-	(*DescribeAuditLogResponse_Entry)(nil),                  // 215: quorate.v1.DescribeAuditLogResponse.Entry
-	(*RequestContext)(nil),                                  // 216: quorate.v1.RequestContext
-	(*Error)(nil),                                           // 217: quorate.v1.Error
-	(*BrokerEndpoint)(nil),                                  // 218: quorate.v1.BrokerEndpoint
-	(*SupportedFeature)(nil),                                // 219: quorate.v1.SupportedFeature
-	(*Demotion)(nil),                                        // 220: quorate.v1.Demotion
-	(MoveJobType)(0),                                        // 221: quorate.v1.MoveJobType
-	(MoveJobState)(0),                                       // 222: quorate.v1.MoveJobState
-	(*MoveProblem)(nil),                                     // 223: quorate.v1.MoveProblem
-	(*BrokerIds)(nil),                                       // 224: quorate.v1.BrokerIds
-	(*LeaderAddress)(nil),                                   // 225: quorate.v1.LeaderAddress
-	(*NodeEndpoint)(nil),                                    // 226: quorate.v1.NodeEndpoint
+	(*ReportNodeRequest_Sightings)(nil),                     // 180: quorate.v1.ReportNodeRequest.Sightings
+	(*ReportNodeRequest_Topics)(nil),                        // 181: quorate.v1.ReportNodeRequest.Topics
+	(*ReportNodeResponse_DisconnectOrder)(nil),              // 182: quorate.v1.ReportNodeResponse.DisconnectOrder
+	(*ReportNodeResponse_WatchedBroker)(nil),                // 183: quorate.v1.ReportNodeResponse.WatchedBroker
+	(*ReportNodeResponse_EndOrder)(nil),                     // 184: quorate.v1.ReportNodeResponse.EndOrder
+	(*DescribeLeadershipsResponse_Topic)(nil),               // 185: quorate.v1.DescribeLeadershipsResponse.Topic
+	(*DescribeStopImpactRequest_Brokers)(nil),               // 186: quorate.v1.DescribeStopImpactRequest.Brokers
+	(*DescribeStopImpactResponse_Lasting)(nil),              // 187: quorate.v1.DescribeStopImpactResponse.Lasting
+	(*DescribeStopImpactResponse_Topic)(nil),                // 188: quorate.v1.DescribeStopImpactResponse.Topic
+	(*DescribeStopImpactResponse_Partitions)(nil),           // 189: quorate.v1.DescribeStopImpactResponse.Partitions
+	(*ExplainRequest_Partition)(nil),                        // 190: quorate.v1.ExplainRequest.Partition
+	(*ExplainResponse_Broker)(nil),                          // 191: quorate.v1.ExplainResponse.Broker
+	(*ExplainResponse_Partition)(nil),                       // 192: quorate.v1.ExplainResponse.Partition
+	(*PartitionExplanation_Replica)(nil),                    // 193: quorate.v1.PartitionExplanation.Replica
+	(*PartitionExplanation_LogEnd)(nil),                     // 194: quorate.v1.PartitionExplanation.LogEnd
+	(*PartitionExplanation_Forecast)(nil),                   // 195: quorate.v1.PartitionExplanation.Forecast
+	(*AlterClientQuotasRequest_Entry)(nil),                  // 196: quorate.v1.AlterClientQuotasRequest.Entry
+	(*AlterClientQuotasRequest_Change)(nil),                 // 197: quorate.v1.AlterClientQuotasRequest.Change
+	(*AlterClientQuotasResponse_Result)(nil),                // 198: quorate.v1.AlterClientQuotasResponse.Result
+	(*DescribeClientQuotasRequest_Part)(nil),                // 199: quorate.v1.DescribeClientQuotasRequest.Part
+	(*DescribeClientQuotasResponse_Entry)(nil),              // 200: quorate.v1.DescribeClientQuotasResponse.Entry
+	(*DescribeClientQuotasResponse_Value)(nil),              // 201: quorate.v1.DescribeClientQuotasResponse.Value
+	(*AlterUserScramCredentialsRequest_Deletion)(nil),       // 202: quorate.v1.AlterUserScramCredentialsRequest.Deletion
+	(*AlterUserScramCredentialsRequest_Upsertion)(nil),      // 203: quorate.v1.AlterUserScramCredentialsRequest.Upsertion
+	(*AlterUserScramCredentialsResponse_Result)(nil),        // 204: quorate.v1.AlterUserScramCredentialsResponse.Result
+	(*DescribeUserScramCredentialsRequest_Selection)(nil),   // 205: quorate.v1.DescribeUserScramCredentialsRequest.Selection
+	(*DescribeUserScramCredentialsResponse_User)(nil),       // 206: quorate.v1.DescribeUserScramCredentialsResponse.User
+	(*DescribeUserScramCredentialsResponse_Credential)(nil), // 207: quorate.v1.DescribeUserScramCredentialsResponse.Credential
+	(*DescribeDelegationTokenRequest_Selection)(nil),        // 208: quorate.v1.DescribeDelegationTokenRequest.Selection
+	(*UpdateFeaturesRequest_Update)(nil),                    // 209: quorate.v1.UpdateFeaturesRequest.Update
+	(*DescribeFeaturesResponse_Feature)(nil),                // 210: quorate.v1.DescribeFeaturesResponse.Feature
+	(*DescribeQuorumResponse_Replica)(nil),                  // 211: quorate.v1.DescribeQuorumResponse.Replica
+	(*StateAlarm_Group)(nil),                                // 212: quorate.v1.StateAlarm.Group
+	(*StateAlarm_Member)(nil),                               // 213: quorate.v1.StateAlarm.Member
+	(*ChangeVotersRequest_Add)(nil),                         // 214: quorate.v1.ChangeVotersRequest.Add
+	(*ChangeVotersRequest_Remove)(nil),                      // 215: quorate.v1.ChangeVotersRequest.Remove
+	(*DescribeClusterResponse_Bound)(nil),                   // 216: quorate.v1.DescribeClusterResponse.Bound
+	(*DescribeElectionHistoryResponse_Change)(nil),          // 217: quorate.v1.DescribeElectionHistoryResponse.Change
+	(*DescribeAuditLogResponse_Entry)(nil),                  // 218: quorate.v1.DescribeAuditLogResponse.Entry
+	(*RequestContext)(nil),                                  // 219: quorate.v1.RequestContext
+	(*Error)(nil),                                           // 220: quorate.v1.Error
+	(*BrokerEndpoint)(nil),                                  // 221: quorate.v1.BrokerEndpoint
+	(*SupportedFeature)(nil),                                // 222: quorate.v1.SupportedFeature
+	(*Demotion)(nil),                                        // 223: quorate.v1.Demotion
+	(MoveJobType)(0),                                        // 224: quorate.v1.MoveJobType
+	(MoveJobState)(0),                                       // 225: quorate.v1.MoveJobState
+	(*MoveProblem)(nil),                                     // 226: quorate.v1.MoveProblem
+	(*BrokerIds)(nil),                                       // 227: quorate.v1.BrokerIds
+	(*LeaderAddress)(nil),                                   // 228: quorate.v1.LeaderAddress
+	(*NodeEndpoint)(nil),                                    // 229: quorate.v1.NodeEndpoint
 }
 var file_quorate_v1_admin_proto_depIdxs = []int32{
 	18,  // 0: quorate.v1.CommandsRequest.commands:type_name -> quorate.v1.AdminCommand
-	216, // 1: quorate.v1.CommandsRequest.context:type_name -> quorate.v1.RequestContext
+	219, // 1: quorate.v1.CommandsRequest.context:type_name -> quorate.v1.RequestContext
 	23,  // 2: quorate.v1.AdminCommand.create_topics:type_name -> quorate.v1.CreateTopicsRequest
 	26,  // 3: quorate.v1.AdminCommand.delete_topics:type_name -> quorate.v1.DeleteTopicsRequest
 	28,  // 4: quorate.v1.AdminCommand.create_partitions:type_name -> quorate.v1.CreatePartitionsRequest
@@ -16513,74 +16755,74 @@ var file_quorate_v1_admin_proto_depIdxs = []int32{
 	94,  // 78: quorate.v1.AdminAnswer.describe_leaderships:type_name -> quorate.v1.DescribeLeadershipsResponse
 	92,  // 79: quorate.v1.AdminAnswer.report_node:type_name -> quorate.v1.ReportNodeResponse
 	77,  // 80: quorate.v1.AdminAnswer.throttle_move_job:type_name -> quorate.v1.ThrottleMoveJobResponse
-	217, // 81: quorate.v1.AdminAnswer.error:type_name -> quorate.v1.Error
+	220, // 81: quorate.v1.AdminAnswer.error:type_name -> quorate.v1.Error
 	142, // 82: quorate.v1.NewTopic.assignment:type_name -> quorate.v1.NewTopic.Assignment
 	22,  // 83: quorate.v1.NewTopic.configs:type_name -> quorate.v1.TopicConfig
 	21,  // 84: quorate.v1.CreateTopicsRequest.topics:type_name -> quorate.v1.NewTopic
-	216, // 85: quorate.v1.CreateTopicsRequest.context:type_name -> quorate.v1.RequestContext
+	219, // 85: quorate.v1.CreateTopicsRequest.context:type_name -> quorate.v1.RequestContext
 	144, // 86: quorate.v1.CreateTopicsResponse.topics:type_name -> quorate.v1.CreateTopicsResponse.Topic
 	25,  // 87: quorate.v1.DeleteTopicsRequest.topics:type_name -> quorate.v1.TopicSelector
-	216, // 88: quorate.v1.DeleteTopicsRequest.context:type_name -> quorate.v1.RequestContext
+	219, // 88: quorate.v1.DeleteTopicsRequest.context:type_name -> quorate.v1.RequestContext
 	146, // 89: quorate.v1.DeleteTopicsResponse.topics:type_name -> quorate.v1.DeleteTopicsResponse.Topic
 	147, // 90: quorate.v1.CreatePartitionsRequest.topics:type_name -> quorate.v1.CreatePartitionsRequest.Topic
-	216, // 91: quorate.v1.CreatePartitionsRequest.context:type_name -> quorate.v1.RequestContext
+	219, // 91: quorate.v1.CreatePartitionsRequest.context:type_name -> quorate.v1.RequestContext
 	150, // 92: quorate.v1.CreatePartitionsResponse.topics:type_name -> quorate.v1.CreatePartitionsResponse.Topic
 	0,   // 93: quorate.v1.ElectLeadersRequest.election_type:type_name -> quorate.v1.ElectionType
 	151, // 94: quorate.v1.ElectLeadersRequest.partitions:type_name -> quorate.v1.ElectLeadersRequest.Partitions
-	216, // 95: quorate.v1.ElectLeadersRequest.context:type_name -> quorate.v1.RequestContext
+	219, // 95: quorate.v1.ElectLeadersRequest.context:type_name -> quorate.v1.RequestContext
 	152, // 96: quorate.v1.ElectLeadersResponse.partitions:type_name -> quorate.v1.ElectLeadersResponse.Partition
 	1,   // 97: quorate.v1.ListTopicsRequest.consistency:type_name -> quorate.v1.Consistency
-	216, // 98: quorate.v1.ListTopicsRequest.context:type_name -> quorate.v1.RequestContext
+	219, // 98: quorate.v1.ListTopicsRequest.context:type_name -> quorate.v1.RequestContext
 	153, // 99: quorate.v1.ListTopicsResponse.topics:type_name -> quorate.v1.ListTopicsResponse.Topic
 	33,  // 100: quorate.v1.ListTopicsResponse.read_from:type_name -> quorate.v1.ReadFrom
 	154, // 101: quorate.v1.DescribeTopicsRequest.topics:type_name -> quorate.v1.DescribeTopicsRequest.Selection
 	1,   // 102: quorate.v1.DescribeTopicsRequest.consistency:type_name -> quorate.v1.Consistency
-	216, // 103: quorate.v1.DescribeTopicsRequest.context:type_name -> quorate.v1.RequestContext
+	219, // 103: quorate.v1.DescribeTopicsRequest.context:type_name -> quorate.v1.RequestContext
 	155, // 104: quorate.v1.DescribeTopicsResponse.topics:type_name -> quorate.v1.DescribeTopicsResponse.Topic
 	33,  // 105: quorate.v1.DescribeTopicsResponse.read_from:type_name -> quorate.v1.ReadFrom
 	39,  // 106: quorate.v1.TopicDescription.partitions:type_name -> quorate.v1.PartitionDescription
 	22,  // 107: quorate.v1.TopicDescription.configs:type_name -> quorate.v1.TopicConfig
 	157, // 108: quorate.v1.DescribeBrokersRequest.brokers:type_name -> quorate.v1.DescribeBrokersRequest.Selection
 	1,   // 109: quorate.v1.DescribeBrokersRequest.consistency:type_name -> quorate.v1.Consistency
-	216, // 110: quorate.v1.DescribeBrokersRequest.context:type_name -> quorate.v1.RequestContext
+	219, // 110: quorate.v1.DescribeBrokersRequest.context:type_name -> quorate.v1.RequestContext
 	158, // 111: quorate.v1.DescribeBrokersResponse.brokers:type_name -> quorate.v1.DescribeBrokersResponse.Broker
 	33,  // 112: quorate.v1.DescribeBrokersResponse.read_from:type_name -> quorate.v1.ReadFrom
-	218, // 113: quorate.v1.BrokerDescription.listeners:type_name -> quorate.v1.BrokerEndpoint
-	219, // 114: quorate.v1.BrokerDescription.features:type_name -> quorate.v1.SupportedFeature
+	221, // 113: quorate.v1.BrokerDescription.listeners:type_name -> quorate.v1.BrokerEndpoint
+	222, // 114: quorate.v1.BrokerDescription.features:type_name -> quorate.v1.SupportedFeature
 	46,  // 115: quorate.v1.BrokerDescription.min_insync_replicas:type_name -> quorate.v1.BrokerMinInsyncReplicas
-	220, // 116: quorate.v1.BrokerDescription.demotion:type_name -> quorate.v1.Demotion
+	223, // 116: quorate.v1.BrokerDescription.demotion:type_name -> quorate.v1.Demotion
 	43,  // 117: quorate.v1.BrokerDescription.sickness:type_name -> quorate.v1.Sickness
 	44,  // 118: quorate.v1.BrokerDescription.disk_space:type_name -> quorate.v1.DiskSpace
 	89,  // 119: quorate.v1.BrokerDescription.stray_partitions:type_name -> quorate.v1.StrayPartitions
 	2,   // 120: quorate.v1.Sickness.symptom:type_name -> quorate.v1.Symptom
 	3,   // 121: quorate.v1.Sickness.stage:type_name -> quorate.v1.SicknessStage
 	45,  // 122: quorate.v1.DiskSpace.directories:type_name -> quorate.v1.DirectorySpace
-	216, // 123: quorate.v1.UnregisterBrokerRequest.context:type_name -> quorate.v1.RequestContext
+	219, // 123: quorate.v1.UnregisterBrokerRequest.context:type_name -> quorate.v1.RequestContext
 	4,   // 124: quorate.v1.ConfigResource.type:type_name -> quorate.v1.ConfigResourceType
 	160, // 125: quorate.v1.AlterConfigsRequest.resources:type_name -> quorate.v1.AlterConfigsRequest.Resource
-	216, // 126: quorate.v1.AlterConfigsRequest.context:type_name -> quorate.v1.RequestContext
+	219, // 126: quorate.v1.AlterConfigsRequest.context:type_name -> quorate.v1.RequestContext
 	52,  // 127: quorate.v1.AlterConfigsResponse.resources:type_name -> quorate.v1.AlteredResource
 	49,  // 128: quorate.v1.AlteredResource.resource:type_name -> quorate.v1.ConfigResource
-	217, // 129: quorate.v1.AlteredResource.error:type_name -> quorate.v1.Error
+	220, // 129: quorate.v1.AlteredResource.error:type_name -> quorate.v1.Error
 	162, // 130: quorate.v1.IncrementalAlterConfigsRequest.resources:type_name -> quorate.v1.IncrementalAlterConfigsRequest.Resource
-	216, // 131: quorate.v1.IncrementalAlterConfigsRequest.context:type_name -> quorate.v1.RequestContext
+	219, // 131: quorate.v1.IncrementalAlterConfigsRequest.context:type_name -> quorate.v1.RequestContext
 	52,  // 132: quorate.v1.IncrementalAlterConfigsResponse.resources:type_name -> quorate.v1.AlteredResource
 	164, // 133: quorate.v1.DescribeConfigsRequest.resources:type_name -> quorate.v1.DescribeConfigsRequest.Resource
 	1,   // 134: quorate.v1.DescribeConfigsRequest.consistency:type_name -> quorate.v1.Consistency
-	216, // 135: quorate.v1.DescribeConfigsRequest.context:type_name -> quorate.v1.RequestContext
+	219, // 135: quorate.v1.DescribeConfigsRequest.context:type_name -> quorate.v1.RequestContext
 	166, // 136: quorate.v1.DescribeConfigsResponse.resources:type_name -> quorate.v1.DescribeConfigsResponse.Resource
 	33,  // 137: quorate.v1.DescribeConfigsResponse.read_from:type_name -> quorate.v1.ReadFrom
 	4,   // 138: quorate.v1.ListConfigResourcesRequest.types:type_name -> quorate.v1.ConfigResourceType
 	1,   // 139: quorate.v1.ListConfigResourcesRequest.consistency:type_name -> quorate.v1.Consistency
-	216, // 140: quorate.v1.ListConfigResourcesRequest.context:type_name -> quorate.v1.RequestContext
+	219, // 140: quorate.v1.ListConfigResourcesRequest.context:type_name -> quorate.v1.RequestContext
 	49,  // 141: quorate.v1.ListConfigResourcesResponse.resources:type_name -> quorate.v1.ConfigResource
 	33,  // 142: quorate.v1.ListConfigResourcesResponse.read_from:type_name -> quorate.v1.ReadFrom
 	169, // 143: quorate.v1.AlterPartitionReassignmentsRequest.topics:type_name -> quorate.v1.AlterPartitionReassignmentsRequest.Topic
-	216, // 144: quorate.v1.AlterPartitionReassignmentsRequest.context:type_name -> quorate.v1.RequestContext
+	219, // 144: quorate.v1.AlterPartitionReassignmentsRequest.context:type_name -> quorate.v1.RequestContext
 	172, // 145: quorate.v1.AlterPartitionReassignmentsResponse.topics:type_name -> quorate.v1.AlterPartitionReassignmentsResponse.Topic
 	174, // 146: quorate.v1.ListPartitionReassignmentsRequest.topics:type_name -> quorate.v1.ListPartitionReassignmentsRequest.Selection
 	1,   // 147: quorate.v1.ListPartitionReassignmentsRequest.consistency:type_name -> quorate.v1.Consistency
-	216, // 148: quorate.v1.ListPartitionReassignmentsRequest.context:type_name -> quorate.v1.RequestContext
+	219, // 148: quorate.v1.ListPartitionReassignmentsRequest.context:type_name -> quorate.v1.RequestContext
 	176, // 149: quorate.v1.ListPartitionReassignmentsResponse.topics:type_name -> quorate.v1.ListPartitionReassignmentsResponse.Topic
 	33,  // 150: quorate.v1.ListPartitionReassignmentsResponse.read_from:type_name -> quorate.v1.ReadFrom
 	8,   // 151: quorate.v1.Acl.resource_type:type_name -> quorate.v1.AclResourceType
@@ -16592,277 +16834,281 @@ var file_quorate_v1_admin_proto_depIdxs = []int32{
 	10,  // 157: quorate.v1.AclFilter.operation:type_name -> quorate.v1.AclOperation
 	11,  // 158: quorate.v1.AclFilter.permission_type:type_name -> quorate.v1.AclPermissionType
 	63,  // 159: quorate.v1.CreateAclsRequest.acls:type_name -> quorate.v1.Acl
-	216, // 160: quorate.v1.CreateAclsRequest.context:type_name -> quorate.v1.RequestContext
+	219, // 160: quorate.v1.CreateAclsRequest.context:type_name -> quorate.v1.RequestContext
 	178, // 161: quorate.v1.CreateAclsResponse.results:type_name -> quorate.v1.CreateAclsResponse.Result
 	64,  // 162: quorate.v1.DeleteAclsRequest.filters:type_name -> quorate.v1.AclFilter
-	216, // 163: quorate.v1.DeleteAclsRequest.context:type_name -> quorate.v1.RequestContext
+	219, // 163: quorate.v1.DeleteAclsRequest.context:type_name -> quorate.v1.RequestContext
 	179, // 164: quorate.v1.DeleteAclsResponse.results:type_name -> quorate.v1.DeleteAclsResponse.Result
 	64,  // 165: quorate.v1.DescribeAclsRequest.filter:type_name -> quorate.v1.AclFilter
 	1,   // 166: quorate.v1.DescribeAclsRequest.consistency:type_name -> quorate.v1.Consistency
-	216, // 167: quorate.v1.DescribeAclsRequest.context:type_name -> quorate.v1.RequestContext
+	219, // 167: quorate.v1.DescribeAclsRequest.context:type_name -> quorate.v1.RequestContext
 	63,  // 168: quorate.v1.DescribeAclsResponse.acls:type_name -> quorate.v1.Acl
 	33,  // 169: quorate.v1.DescribeAclsResponse.read_from:type_name -> quorate.v1.ReadFrom
-	221, // 170: quorate.v1.StartMoveJobRequest.type:type_name -> quorate.v1.MoveJobType
+	224, // 170: quorate.v1.StartMoveJobRequest.type:type_name -> quorate.v1.MoveJobType
 	71,  // 171: quorate.v1.StartMoveJobRequest.moves:type_name -> quorate.v1.PartitionMove
-	216, // 172: quorate.v1.StartMoveJobRequest.context:type_name -> quorate.v1.RequestContext
-	216, // 173: quorate.v1.CancelMoveJobRequest.context:type_name -> quorate.v1.RequestContext
-	216, // 174: quorate.v1.ThrottleMoveJobRequest.context:type_name -> quorate.v1.RequestContext
-	216, // 175: quorate.v1.RecommissionBrokerRequest.context:type_name -> quorate.v1.RequestContext
+	219, // 172: quorate.v1.StartMoveJobRequest.context:type_name -> quorate.v1.RequestContext
+	219, // 173: quorate.v1.CancelMoveJobRequest.context:type_name -> quorate.v1.RequestContext
+	219, // 174: quorate.v1.ThrottleMoveJobRequest.context:type_name -> quorate.v1.RequestContext
+	219, // 175: quorate.v1.RecommissionBrokerRequest.context:type_name -> quorate.v1.RequestContext
 	1,   // 176: quorate.v1.DescribeMoveJobsRequest.consistency:type_name -> quorate.v1.Consistency
-	216, // 177: quorate.v1.DescribeMoveJobsRequest.context:type_name -> quorate.v1.RequestContext
+	219, // 177: quorate.v1.DescribeMoveJobsRequest.context:type_name -> quorate.v1.RequestContext
 	83,  // 178: quorate.v1.DescribeMoveJobsResponse.jobs:type_name -> quorate.v1.MoveJobDescription
 	33,  // 179: quorate.v1.DescribeMoveJobsResponse.read_from:type_name -> quorate.v1.ReadFrom
 	82,  // 180: quorate.v1.DescribeMoveJobsResponse.healing:type_name -> quorate.v1.HealingStatus
-	221, // 181: quorate.v1.MoveJobDescription.type:type_name -> quorate.v1.MoveJobType
-	222, // 182: quorate.v1.MoveJobDescription.state:type_name -> quorate.v1.MoveJobState
-	223, // 183: quorate.v1.MoveJobDescription.problems:type_name -> quorate.v1.MoveProblem
+	224, // 181: quorate.v1.MoveJobDescription.type:type_name -> quorate.v1.MoveJobType
+	225, // 182: quorate.v1.MoveJobDescription.state:type_name -> quorate.v1.MoveJobState
+	226, // 183: quorate.v1.MoveJobDescription.problems:type_name -> quorate.v1.MoveProblem
 	71,  // 184: quorate.v1.MoveJobDescription.moves_in_progress:type_name -> quorate.v1.PartitionMove
-	216, // 185: quorate.v1.DemoteBrokersRequest.context:type_name -> quorate.v1.RequestContext
-	216, // 186: quorate.v1.PromoteBrokersRequest.context:type_name -> quorate.v1.RequestContext
+	219, // 185: quorate.v1.DemoteBrokersRequest.context:type_name -> quorate.v1.RequestContext
+	219, // 186: quorate.v1.PromoteBrokersRequest.context:type_name -> quorate.v1.RequestContext
 	90,  // 187: quorate.v1.ReportNodeRequest.disks:type_name -> quorate.v1.DiskSighting
 	91,  // 188: quorate.v1.ReportNodeRequest.brokers:type_name -> quorate.v1.BrokerSighting
 	89,  // 189: quorate.v1.ReportNodeRequest.stray_partitions:type_name -> quorate.v1.StrayPartitions
-	216, // 190: quorate.v1.ReportNodeRequest.context:type_name -> quorate.v1.RequestContext
-	12,  // 191: quorate.v1.DiskSighting.operation:type_name -> quorate.v1.DiskOperation
-	180, // 192: quorate.v1.ReportNodeResponse.watched:type_name -> quorate.v1.ReportNodeResponse.WatchedBroker
-	181, // 193: quorate.v1.ReportNodeResponse.end:type_name -> quorate.v1.ReportNodeResponse.EndOrder
-	1,   // 194: quorate.v1.DescribeLeadershipsRequest.consistency:type_name -> quorate.v1.Consistency
-	216, // 195: quorate.v1.DescribeLeadershipsRequest.context:type_name -> quorate.v1.RequestContext
-	182, // 196: quorate.v1.DescribeLeadershipsResponse.topics:type_name -> quorate.v1.DescribeLeadershipsResponse.Topic
-	33,  // 197: quorate.v1.DescribeLeadershipsResponse.read_from:type_name -> quorate.v1.ReadFrom
-	1,   // 198: quorate.v1.DescribeStopImpactRequest.consistency:type_name -> quorate.v1.Consistency
-	183, // 199: quorate.v1.DescribeStopImpactRequest.silent_broker_ids:type_name -> quorate.v1.DescribeStopImpactRequest.Brokers
-	216, // 200: quorate.v1.DescribeStopImpactRequest.context:type_name -> quorate.v1.RequestContext
-	185, // 201: quorate.v1.DescribeStopImpactResponse.topics:type_name -> quorate.v1.DescribeStopImpactResponse.Topic
-	33,  // 202: quorate.v1.DescribeStopImpactResponse.read_from:type_name -> quorate.v1.ReadFrom
-	184, // 203: quorate.v1.DescribeStopImpactResponse.lasting_offline:type_name -> quorate.v1.DescribeStopImpactResponse.Lasting
-	184, // 204: quorate.v1.DescribeStopImpactResponse.lasting_under_min_isr:type_name -> quorate.v1.DescribeStopImpactResponse.Lasting
-	187, // 205: quorate.v1.ExplainRequest.partitions:type_name -> quorate.v1.ExplainRequest.Partition
-	1,   // 206: quorate.v1.ExplainRequest.consistency:type_name -> quorate.v1.Consistency
-	216, // 207: quorate.v1.ExplainRequest.context:type_name -> quorate.v1.RequestContext
-	188, // 208: quorate.v1.ExplainResponse.brokers:type_name -> quorate.v1.ExplainResponse.Broker
-	189, // 209: quorate.v1.ExplainResponse.partitions:type_name -> quorate.v1.ExplainResponse.Partition
-	33,  // 210: quorate.v1.ExplainResponse.read_from:type_name -> quorate.v1.ReadFrom
-	190, // 211: quorate.v1.PartitionExplanation.replicas:type_name -> quorate.v1.PartitionExplanation.Replica
-	192, // 212: quorate.v1.PartitionExplanation.preferred_election:type_name -> quorate.v1.PartitionExplanation.Forecast
-	192, // 213: quorate.v1.PartitionExplanation.unclean_election:type_name -> quorate.v1.PartitionExplanation.Forecast
-	193, // 214: quorate.v1.AlterClientQuotasRequest.entries:type_name -> quorate.v1.AlterClientQuotasRequest.Entry
-	216, // 215: quorate.v1.AlterClientQuotasRequest.context:type_name -> quorate.v1.RequestContext
-	195, // 216: quorate.v1.AlterClientQuotasResponse.results:type_name -> quorate.v1.AlterClientQuotasResponse.Result
-	196, // 217: quorate.v1.DescribeClientQuotasRequest.parts:type_name -> quorate.v1.DescribeClientQuotasRequest.Part
-	1,   // 218: quorate.v1.DescribeClientQuotasRequest.consistency:type_name -> quorate.v1.Consistency
-	216, // 219: quorate.v1.DescribeClientQuotasRequest.context:type_name -> quorate.v1.RequestContext
-	197, // 220: quorate.v1.DescribeClientQuotasResponse.entries:type_name -> quorate.v1.DescribeClientQuotasResponse.Entry
-	33,  // 221: quorate.v1.DescribeClientQuotasResponse.read_from:type_name -> quorate.v1.ReadFrom
-	199, // 222: quorate.v1.AlterUserScramCredentialsRequest.deletions:type_name -> quorate.v1.AlterUserScramCredentialsRequest.Deletion
-	200, // 223: quorate.v1.AlterUserScramCredentialsRequest.upsertions:type_name -> quorate.v1.AlterUserScramCredentialsRequest.Upsertion
-	216, // 224: quorate.v1.AlterUserScramCredentialsRequest.context:type_name -> quorate.v1.RequestContext
-	201, // 225: quorate.v1.AlterUserScramCredentialsResponse.results:type_name -> quorate.v1.AlterUserScramCredentialsResponse.Result
-	202, // 226: quorate.v1.DescribeUserScramCredentialsRequest.selection:type_name -> quorate.v1.DescribeUserScramCredentialsRequest.Selection
-	1,   // 227: quorate.v1.DescribeUserScramCredentialsRequest.consistency:type_name -> quorate.v1.Consistency
-	216, // 228: quorate.v1.DescribeUserScramCredentialsRequest.context:type_name -> quorate.v1.RequestContext
-	203, // 229: quorate.v1.DescribeUserScramCredentialsResponse.users:type_name -> quorate.v1.DescribeUserScramCredentialsResponse.User
-	33,  // 230: quorate.v1.DescribeUserScramCredentialsResponse.read_from:type_name -> quorate.v1.ReadFrom
-	216, // 231: quorate.v1.CreateDelegationTokenRequest.context:type_name -> quorate.v1.RequestContext
-	110, // 232: quorate.v1.CreateDelegationTokenResponse.token:type_name -> quorate.v1.DelegationToken
-	113, // 233: quorate.v1.RenewDelegationTokenRequest.token:type_name -> quorate.v1.TokenSelector
-	216, // 234: quorate.v1.RenewDelegationTokenRequest.context:type_name -> quorate.v1.RequestContext
-	217, // 235: quorate.v1.RenewDelegationTokenResponse.error:type_name -> quorate.v1.Error
-	113, // 236: quorate.v1.ExpireDelegationTokenRequest.token:type_name -> quorate.v1.TokenSelector
-	216, // 237: quorate.v1.ExpireDelegationTokenRequest.context:type_name -> quorate.v1.RequestContext
-	217, // 238: quorate.v1.ExpireDelegationTokenResponse.error:type_name -> quorate.v1.Error
-	205, // 239: quorate.v1.DescribeDelegationTokenRequest.selection:type_name -> quorate.v1.DescribeDelegationTokenRequest.Selection
-	1,   // 240: quorate.v1.DescribeDelegationTokenRequest.consistency:type_name -> quorate.v1.Consistency
-	216, // 241: quorate.v1.DescribeDelegationTokenRequest.context:type_name -> quorate.v1.RequestContext
-	110, // 242: quorate.v1.DescribeDelegationTokenResponse.tokens:type_name -> quorate.v1.DelegationToken
-	33,  // 243: quorate.v1.DescribeDelegationTokenResponse.read_from:type_name -> quorate.v1.ReadFrom
-	206, // 244: quorate.v1.UpdateFeaturesRequest.updates:type_name -> quorate.v1.UpdateFeaturesRequest.Update
-	216, // 245: quorate.v1.UpdateFeaturesRequest.context:type_name -> quorate.v1.RequestContext
-	1,   // 246: quorate.v1.DescribeFeaturesRequest.consistency:type_name -> quorate.v1.Consistency
-	216, // 247: quorate.v1.DescribeFeaturesRequest.context:type_name -> quorate.v1.RequestContext
-	207, // 248: quorate.v1.DescribeFeaturesResponse.features:type_name -> quorate.v1.DescribeFeaturesResponse.Feature
-	33,  // 249: quorate.v1.DescribeFeaturesResponse.read_from:type_name -> quorate.v1.ReadFrom
-	1,   // 250: quorate.v1.DescribeQuorumRequest.consistency:type_name -> quorate.v1.Consistency
-	216, // 251: quorate.v1.DescribeQuorumRequest.context:type_name -> quorate.v1.RequestContext
-	208, // 252: quorate.v1.DescribeQuorumResponse.voters:type_name -> quorate.v1.DescribeQuorumResponse.Replica
-	208, // 253: quorate.v1.DescribeQuorumResponse.observers:type_name -> quorate.v1.DescribeQuorumResponse.Replica
-	126, // 254: quorate.v1.DescribeQuorumResponse.state_alarm:type_name -> quorate.v1.StateAlarm
-	224, // 255: quorate.v1.DescribeQuorumResponse.removed_voter_ids:type_name -> quorate.v1.BrokerIds
-	209, // 256: quorate.v1.StateAlarm.groups:type_name -> quorate.v1.StateAlarm.Group
-	211, // 257: quorate.v1.ChangeVotersRequest.add:type_name -> quorate.v1.ChangeVotersRequest.Add
-	212, // 258: quorate.v1.ChangeVotersRequest.remove:type_name -> quorate.v1.ChangeVotersRequest.Remove
-	216, // 259: quorate.v1.ChangeVotersRequest.context:type_name -> quorate.v1.RequestContext
-	216, // 260: quorate.v1.TransferLeadershipRequest.context:type_name -> quorate.v1.RequestContext
-	216, // 261: quorate.v1.DescribeClusterRequest.context:type_name -> quorate.v1.RequestContext
-	225, // 262: quorate.v1.DescribeClusterResponse.leader:type_name -> quorate.v1.LeaderAddress
-	213, // 263: quorate.v1.DescribeClusterResponse.bounds:type_name -> quorate.v1.DescribeClusterResponse.Bound
-	216, // 264: quorate.v1.DescribeElectionHistoryRequest.context:type_name -> quorate.v1.RequestContext
-	214, // 265: quorate.v1.DescribeElectionHistoryResponse.changes:type_name -> quorate.v1.DescribeElectionHistoryResponse.Change
-	216, // 266: quorate.v1.DescribeAuditLogRequest.context:type_name -> quorate.v1.RequestContext
-	215, // 267: quorate.v1.DescribeAuditLogResponse.entries:type_name -> quorate.v1.DescribeAuditLogResponse.Entry
-	216, // 268: quorate.v1.PrepareHandBackRequest.context:type_name -> quorate.v1.RequestContext
-	16,  // 269: quorate.v1.PrepareHandBackResponse.step:type_name -> quorate.v1.HandBackStep
-	216, // 270: quorate.v1.CheckHealthRequest.context:type_name -> quorate.v1.RequestContext
-	140, // 271: quorate.v1.CheckHealthResponse.failed_directories:type_name -> quorate.v1.FailedDirectory
-	143, // 272: quorate.v1.NewTopic.Assignment.partitions:type_name -> quorate.v1.NewTopic.PartitionReplicas
-	145, // 273: quorate.v1.CreateTopicsResponse.Topic.created:type_name -> quorate.v1.CreateTopicsResponse.Created
-	217, // 274: quorate.v1.CreateTopicsResponse.Topic.error:type_name -> quorate.v1.Error
-	217, // 275: quorate.v1.DeleteTopicsResponse.Topic.error:type_name -> quorate.v1.Error
-	148, // 276: quorate.v1.CreatePartitionsRequest.Topic.assignment:type_name -> quorate.v1.CreatePartitionsRequest.Assignment
-	149, // 277: quorate.v1.CreatePartitionsRequest.Assignment.partitions:type_name -> quorate.v1.CreatePartitionsRequest.Replicas
-	217, // 278: quorate.v1.CreatePartitionsResponse.Topic.error:type_name -> quorate.v1.Error
-	30,  // 279: quorate.v1.ElectLeadersRequest.Partitions.partitions:type_name -> quorate.v1.TopicPartition
-	217, // 280: quorate.v1.ElectLeadersResponse.Partition.error:type_name -> quorate.v1.Error
-	25,  // 281: quorate.v1.DescribeTopicsRequest.Selection.topics:type_name -> quorate.v1.TopicSelector
-	38,  // 282: quorate.v1.DescribeTopicsResponse.Topic.description:type_name -> quorate.v1.TopicDescription
-	156, // 283: quorate.v1.DescribeTopicsResponse.Topic.refused:type_name -> quorate.v1.DescribeTopicsResponse.Refused
-	25,  // 284: quorate.v1.DescribeTopicsResponse.Refused.topic:type_name -> quorate.v1.TopicSelector
-	217, // 285: quorate.v1.DescribeTopicsResponse.Refused.error:type_name -> quorate.v1.Error
-	42,  // 286: quorate.v1.DescribeBrokersResponse.Broker.description:type_name -> quorate.v1.BrokerDescription
-	159, // 287: quorate.v1.DescribeBrokersResponse.Broker.refused:type_name -> quorate.v1.DescribeBrokersResponse.Refused
-	217, // 288: quorate.v1.DescribeBrokersResponse.Refused.error:type_name -> quorate.v1.Error
-	49,  // 289: quorate.v1.AlterConfigsRequest.Resource.resource:type_name -> quorate.v1.ConfigResource
-	161, // 290: quorate.v1.AlterConfigsRequest.Resource.configs:type_name -> quorate.v1.AlterConfigsRequest.Config
-	49,  // 291: quorate.v1.IncrementalAlterConfigsRequest.Resource.resource:type_name -> quorate.v1.ConfigResource
-	163, // 292: quorate.v1.IncrementalAlterConfigsRequest.Resource.changes:type_name -> quorate.v1.IncrementalAlterConfigsRequest.Change
-	5,   // 293: quorate.v1.IncrementalAlterConfigsRequest.Change.operation:type_name -> quorate.v1.ConfigOperation
-	49,  // 294: quorate.v1.DescribeConfigsRequest.Resource.resource:type_name -> quorate.v1.ConfigResource
-	165, // 295: quorate.v1.DescribeConfigsRequest.Resource.names:type_name -> quorate.v1.DescribeConfigsRequest.Names
-	49,  // 296: quorate.v1.DescribeConfigsResponse.Resource.resource:type_name -> quorate.v1.ConfigResource
-	167, // 297: quorate.v1.DescribeConfigsResponse.Resource.configs:type_name -> quorate.v1.DescribeConfigsResponse.Config
-	217, // 298: quorate.v1.DescribeConfigsResponse.Resource.error:type_name -> quorate.v1.Error
-	7,   // 299: quorate.v1.DescribeConfigsResponse.Config.type:type_name -> quorate.v1.ConfigType
-	168, // 300: quorate.v1.DescribeConfigsResponse.Config.synonyms:type_name -> quorate.v1.DescribeConfigsResponse.Synonym
-	6,   // 301: quorate.v1.DescribeConfigsResponse.Synonym.source:type_name -> quorate.v1.ConfigSource
-	170, // 302: quorate.v1.AlterPartitionReassignmentsRequest.Topic.partitions:type_name -> quorate.v1.AlterPartitionReassignmentsRequest.Partition
-	171, // 303: quorate.v1.AlterPartitionReassignmentsRequest.Partition.target:type_name -> quorate.v1.AlterPartitionReassignmentsRequest.Replicas
-	173, // 304: quorate.v1.AlterPartitionReassignmentsResponse.Topic.partitions:type_name -> quorate.v1.AlterPartitionReassignmentsResponse.Partition
-	217, // 305: quorate.v1.AlterPartitionReassignmentsResponse.Partition.error:type_name -> quorate.v1.Error
-	175, // 306: quorate.v1.ListPartitionReassignmentsRequest.Selection.topics:type_name -> quorate.v1.ListPartitionReassignmentsRequest.Topic
-	177, // 307: quorate.v1.ListPartitionReassignmentsResponse.Topic.partitions:type_name -> quorate.v1.ListPartitionReassignmentsResponse.Partition
-	217, // 308: quorate.v1.CreateAclsResponse.Result.error:type_name -> quorate.v1.Error
-	63,  // 309: quorate.v1.DeleteAclsResponse.Result.acls:type_name -> quorate.v1.Acl
-	218, // 310: quorate.v1.ReportNodeResponse.WatchedBroker.listeners:type_name -> quorate.v1.BrokerEndpoint
-	13,  // 311: quorate.v1.DescribeLeadershipsResponse.Topic.cause:type_name -> quorate.v1.KeptCause
-	186, // 312: quorate.v1.DescribeStopImpactResponse.Topic.offline:type_name -> quorate.v1.DescribeStopImpactResponse.Partitions
-	186, // 313: quorate.v1.DescribeStopImpactResponse.Topic.under_min_isr:type_name -> quorate.v1.DescribeStopImpactResponse.Partitions
-	99,  // 314: quorate.v1.ExplainResponse.Broker.explanation:type_name -> quorate.v1.BrokerExplanation
-	217, // 315: quorate.v1.ExplainResponse.Broker.error:type_name -> quorate.v1.Error
-	100, // 316: quorate.v1.ExplainResponse.Partition.explanation:type_name -> quorate.v1.PartitionExplanation
-	217, // 317: quorate.v1.ExplainResponse.Partition.error:type_name -> quorate.v1.Error
-	191, // 318: quorate.v1.PartitionExplanation.Replica.log_end:type_name -> quorate.v1.PartitionExplanation.LogEnd
-	101, // 319: quorate.v1.AlterClientQuotasRequest.Entry.entity:type_name -> quorate.v1.QuotaEntityPart
-	194, // 320: quorate.v1.AlterClientQuotasRequest.Entry.changes:type_name -> quorate.v1.AlterClientQuotasRequest.Change
-	217, // 321: quorate.v1.AlterClientQuotasResponse.Result.error:type_name -> quorate.v1.Error
-	14,  // 322: quorate.v1.DescribeClientQuotasRequest.Part.match:type_name -> quorate.v1.QuotaMatch
-	101, // 323: quorate.v1.DescribeClientQuotasResponse.Entry.entity:type_name -> quorate.v1.QuotaEntityPart
-	198, // 324: quorate.v1.DescribeClientQuotasResponse.Entry.values:type_name -> quorate.v1.DescribeClientQuotasResponse.Value
-	217, // 325: quorate.v1.AlterUserScramCredentialsResponse.Result.error:type_name -> quorate.v1.Error
-	204, // 326: quorate.v1.DescribeUserScramCredentialsResponse.User.credentials:type_name -> quorate.v1.DescribeUserScramCredentialsResponse.Credential
-	217, // 327: quorate.v1.DescribeUserScramCredentialsResponse.User.error:type_name -> quorate.v1.Error
-	15,  // 328: quorate.v1.UpdateFeaturesRequest.Update.upgrade_type:type_name -> quorate.v1.FeatureUpgradeType
-	226, // 329: quorate.v1.DescribeQuorumResponse.Replica.endpoints:type_name -> quorate.v1.NodeEndpoint
-	210, // 330: quorate.v1.StateAlarm.Group.members:type_name -> quorate.v1.StateAlarm.Member
-	226, // 331: quorate.v1.ChangeVotersRequest.Add.endpoints:type_name -> quorate.v1.NodeEndpoint
-	23,  // 332: quorate.v1.AdminService.CreateTopics:input_type -> quorate.v1.CreateTopicsRequest
-	26,  // 333: quorate.v1.AdminService.DeleteTopics:input_type -> quorate.v1.DeleteTopicsRequest
-	34,  // 334: quorate.v1.AdminService.ListTopics:input_type -> quorate.v1.ListTopicsRequest
-	36,  // 335: quorate.v1.AdminService.DescribeTopics:input_type -> quorate.v1.DescribeTopicsRequest
-	28,  // 336: quorate.v1.AdminService.CreatePartitions:input_type -> quorate.v1.CreatePartitionsRequest
-	31,  // 337: quorate.v1.AdminService.ElectLeaders:input_type -> quorate.v1.ElectLeadersRequest
-	40,  // 338: quorate.v1.AdminService.DescribeBrokers:input_type -> quorate.v1.DescribeBrokersRequest
-	47,  // 339: quorate.v1.AdminService.UnregisterBroker:input_type -> quorate.v1.UnregisterBrokerRequest
-	50,  // 340: quorate.v1.AdminService.AlterConfigs:input_type -> quorate.v1.AlterConfigsRequest
-	53,  // 341: quorate.v1.AdminService.IncrementalAlterConfigs:input_type -> quorate.v1.IncrementalAlterConfigsRequest
-	55,  // 342: quorate.v1.AdminService.DescribeConfigs:input_type -> quorate.v1.DescribeConfigsRequest
-	57,  // 343: quorate.v1.AdminService.ListConfigResources:input_type -> quorate.v1.ListConfigResourcesRequest
-	59,  // 344: quorate.v1.AdminService.AlterPartitionReassignments:input_type -> quorate.v1.AlterPartitionReassignmentsRequest
-	61,  // 345: quorate.v1.AdminService.ListPartitionReassignments:input_type -> quorate.v1.ListPartitionReassignmentsRequest
-	65,  // 346: quorate.v1.AdminService.CreateAcls:input_type -> quorate.v1.CreateAclsRequest
-	67,  // 347: quorate.v1.AdminService.DeleteAcls:input_type -> quorate.v1.DeleteAclsRequest
-	69,  // 348: quorate.v1.AdminService.DescribeAcls:input_type -> quorate.v1.DescribeAclsRequest
-	102, // 349: quorate.v1.AdminService.AlterClientQuotas:input_type -> quorate.v1.AlterClientQuotasRequest
-	104, // 350: quorate.v1.AdminService.DescribeClientQuotas:input_type -> quorate.v1.DescribeClientQuotasRequest
-	106, // 351: quorate.v1.AdminService.AlterUserScramCredentials:input_type -> quorate.v1.AlterUserScramCredentialsRequest
-	108, // 352: quorate.v1.AdminService.DescribeUserScramCredentials:input_type -> quorate.v1.DescribeUserScramCredentialsRequest
-	111, // 353: quorate.v1.AdminService.CreateDelegationToken:input_type -> quorate.v1.CreateDelegationTokenRequest
-	114, // 354: quorate.v1.AdminService.RenewDelegationToken:input_type -> quorate.v1.RenewDelegationTokenRequest
-	116, // 355: quorate.v1.AdminService.ExpireDelegationToken:input_type -> quorate.v1.ExpireDelegationTokenRequest
-	118, // 356: quorate.v1.AdminService.DescribeDelegationToken:input_type -> quorate.v1.DescribeDelegationTokenRequest
-	97,  // 357: quorate.v1.AdminService.Explain:input_type -> quorate.v1.ExplainRequest
-	95,  // 358: quorate.v1.AdminService.DescribeStopImpact:input_type -> quorate.v1.DescribeStopImpactRequest
-	72,  // 359: quorate.v1.AdminService.StartMoveJob:input_type -> quorate.v1.StartMoveJobRequest
-	74,  // 360: quorate.v1.AdminService.CancelMoveJob:input_type -> quorate.v1.CancelMoveJobRequest
-	78,  // 361: quorate.v1.AdminService.RecommissionBroker:input_type -> quorate.v1.RecommissionBrokerRequest
-	80,  // 362: quorate.v1.AdminService.DescribeMoveJobs:input_type -> quorate.v1.DescribeMoveJobsRequest
-	122, // 363: quorate.v1.AdminService.DescribeFeatures:input_type -> quorate.v1.DescribeFeaturesRequest
-	120, // 364: quorate.v1.AdminService.UpdateFeatures:input_type -> quorate.v1.UpdateFeaturesRequest
-	124, // 365: quorate.v1.AdminService.DescribeQuorum:input_type -> quorate.v1.DescribeQuorumRequest
-	127, // 366: quorate.v1.AdminService.ChangeVoters:input_type -> quorate.v1.ChangeVotersRequest
-	129, // 367: quorate.v1.AdminService.TransferLeadership:input_type -> quorate.v1.TransferLeadershipRequest
-	131, // 368: quorate.v1.AdminService.DescribeCluster:input_type -> quorate.v1.DescribeClusterRequest
-	133, // 369: quorate.v1.AdminService.DescribeElectionHistory:input_type -> quorate.v1.DescribeElectionHistoryRequest
-	135, // 370: quorate.v1.AdminService.DescribeAuditLog:input_type -> quorate.v1.DescribeAuditLogRequest
-	137, // 371: quorate.v1.AdminService.PrepareHandBack:input_type -> quorate.v1.PrepareHandBackRequest
-	139, // 372: quorate.v1.AdminService.CheckHealth:input_type -> quorate.v1.CheckHealthRequest
-	84,  // 373: quorate.v1.AdminService.DemoteBrokers:input_type -> quorate.v1.DemoteBrokersRequest
-	86,  // 374: quorate.v1.AdminService.PromoteBrokers:input_type -> quorate.v1.PromoteBrokersRequest
-	93,  // 375: quorate.v1.AdminService.DescribeLeaderships:input_type -> quorate.v1.DescribeLeadershipsRequest
-	88,  // 376: quorate.v1.AdminService.ReportNode:input_type -> quorate.v1.ReportNodeRequest
-	76,  // 377: quorate.v1.AdminService.ThrottleMoveJob:input_type -> quorate.v1.ThrottleMoveJobRequest
-	17,  // 378: quorate.v1.AdminService.Commands:input_type -> quorate.v1.CommandsRequest
-	24,  // 379: quorate.v1.AdminService.CreateTopics:output_type -> quorate.v1.CreateTopicsResponse
-	27,  // 380: quorate.v1.AdminService.DeleteTopics:output_type -> quorate.v1.DeleteTopicsResponse
-	35,  // 381: quorate.v1.AdminService.ListTopics:output_type -> quorate.v1.ListTopicsResponse
-	37,  // 382: quorate.v1.AdminService.DescribeTopics:output_type -> quorate.v1.DescribeTopicsResponse
-	29,  // 383: quorate.v1.AdminService.CreatePartitions:output_type -> quorate.v1.CreatePartitionsResponse
-	32,  // 384: quorate.v1.AdminService.ElectLeaders:output_type -> quorate.v1.ElectLeadersResponse
-	41,  // 385: quorate.v1.AdminService.DescribeBrokers:output_type -> quorate.v1.DescribeBrokersResponse
-	48,  // 386: quorate.v1.AdminService.UnregisterBroker:output_type -> quorate.v1.UnregisterBrokerResponse
-	51,  // 387: quorate.v1.AdminService.AlterConfigs:output_type -> quorate.v1.AlterConfigsResponse
-	54,  // 388: quorate.v1.AdminService.IncrementalAlterConfigs:output_type -> quorate.v1.IncrementalAlterConfigsResponse
-	56,  // 389: quorate.v1.AdminService.DescribeConfigs:output_type -> quorate.v1.DescribeConfigsResponse
-	58,  // 390: quorate.v1.AdminService.ListConfigResources:output_type -> quorate.v1.ListConfigResourcesResponse
-	60,  // 391: quorate.v1.AdminService.AlterPartitionReassignments:output_type -> quorate.v1.AlterPartitionReassignmentsResponse
-	62,  // 392: quorate.v1.AdminService.ListPartitionReassignments:output_type -> quorate.v1.ListPartitionReassignmentsResponse
-	66,  // 393: quorate.v1.AdminService.CreateAcls:output_type -> quorate.v1.CreateAclsResponse
-	68,  // 394: quorate.v1.AdminService.DeleteAcls:output_type -> quorate.v1.DeleteAclsResponse
-	70,  // 395: quorate.v1.AdminService.DescribeAcls:output_type -> quorate.v1.DescribeAclsResponse
-	103, // 396: quorate.v1.AdminService.AlterClientQuotas:output_type -> quorate.v1.AlterClientQuotasResponse
-	105, // 397: quorate.v1.AdminService.DescribeClientQuotas:output_type -> quorate.v1.DescribeClientQuotasResponse
-	107, // 398: quorate.v1.AdminService.AlterUserScramCredentials:output_type -> quorate.v1.AlterUserScramCredentialsResponse
-	109, // 399: quorate.v1.AdminService.DescribeUserScramCredentials:output_type -> quorate.v1.DescribeUserScramCredentialsResponse
-	112, // 400: quorate.v1.AdminService.CreateDelegationToken:output_type -> quorate.v1.CreateDelegationTokenResponse
-	115, // 401: quorate.v1.AdminService.RenewDelegationToken:output_type -> quorate.v1.RenewDelegationTokenResponse
-	117, // 402: quorate.v1.AdminService.ExpireDelegationToken:output_type -> quorate.v1.ExpireDelegationTokenResponse
-	119, // 403: quorate.v1.AdminService.DescribeDelegationToken:output_type -> quorate.v1.DescribeDelegationTokenResponse
-	98,  // 404: quorate.v1.AdminService.Explain:output_type -> quorate.v1.ExplainResponse
-	96,  // 405: quorate.v1.AdminService.DescribeStopImpact:output_type -> quorate.v1.DescribeStopImpactResponse
-	73,  // 406: quorate.v1.AdminService.StartMoveJob:output_type -> quorate.v1.StartMoveJobResponse
-	75,  // 407: quorate.v1.AdminService.CancelMoveJob:output_type -> quorate.v1.CancelMoveJobResponse
-	79,  // 408: quorate.v1.AdminService.RecommissionBroker:output_type -> quorate.v1.RecommissionBrokerResponse
-	81,  // 409: quorate.v1.AdminService.DescribeMoveJobs:output_type -> quorate.v1.DescribeMoveJobsResponse
-	123, // 410: quorate.v1.AdminService.DescribeFeatures:output_type -> quorate.v1.DescribeFeaturesResponse
-	121, // 411: quorate.v1.AdminService.UpdateFeatures:output_type -> quorate.v1.UpdateFeaturesResponse
-	125, // 412: quorate.v1.AdminService.DescribeQuorum:output_type -> quorate.v1.DescribeQuorumResponse
-	128, // 413: quorate.v1.AdminService.ChangeVoters:output_type -> quorate.v1.ChangeVotersResponse
-	130, // 414: quorate.v1.AdminService.TransferLeadership:output_type -> quorate.v1.TransferLeadershipResponse
-	132, // 415: quorate.v1.AdminService.DescribeCluster:output_type -> quorate.v1.DescribeClusterResponse
-	134, // 416: quorate.v1.AdminService.DescribeElectionHistory:output_type -> quorate.v1.DescribeElectionHistoryResponse
-	136, // 417: quorate.v1.AdminService.DescribeAuditLog:output_type -> quorate.v1.DescribeAuditLogResponse
-	138, // 418: quorate.v1.AdminService.PrepareHandBack:output_type -> quorate.v1.PrepareHandBackResponse
-	141, // 419: quorate.v1.AdminService.CheckHealth:output_type -> quorate.v1.CheckHealthResponse
-	85,  // 420: quorate.v1.AdminService.DemoteBrokers:output_type -> quorate.v1.DemoteBrokersResponse
-	87,  // 421: quorate.v1.AdminService.PromoteBrokers:output_type -> quorate.v1.PromoteBrokersResponse
-	94,  // 422: quorate.v1.AdminService.DescribeLeaderships:output_type -> quorate.v1.DescribeLeadershipsResponse
-	92,  // 423: quorate.v1.AdminService.ReportNode:output_type -> quorate.v1.ReportNodeResponse
-	77,  // 424: quorate.v1.AdminService.ThrottleMoveJob:output_type -> quorate.v1.ThrottleMoveJobResponse
-	19,  // 425: quorate.v1.AdminService.Commands:output_type -> quorate.v1.CommandsResponse
-	379, // [379:426] is the sub-list for method output_type
-	332, // [332:379] is the sub-list for method input_type
-	332, // [332:332] is the sub-list for extension type_name
-	332, // [332:332] is the sub-list for extension extendee
-	0,   // [0:332] is the sub-list for field type_name
+	180, // 190: quorate.v1.ReportNodeRequest.client_ports:type_name -> quorate.v1.ReportNodeRequest.Sightings
+	181, // 191: quorate.v1.ReportNodeRequest.idempotent_topics:type_name -> quorate.v1.ReportNodeRequest.Topics
+	219, // 192: quorate.v1.ReportNodeRequest.context:type_name -> quorate.v1.RequestContext
+	12,  // 193: quorate.v1.DiskSighting.operation:type_name -> quorate.v1.DiskOperation
+	183, // 194: quorate.v1.ReportNodeResponse.watched:type_name -> quorate.v1.ReportNodeResponse.WatchedBroker
+	184, // 195: quorate.v1.ReportNodeResponse.end:type_name -> quorate.v1.ReportNodeResponse.EndOrder
+	182, // 196: quorate.v1.ReportNodeResponse.disconnect:type_name -> quorate.v1.ReportNodeResponse.DisconnectOrder
+	1,   // 197: quorate.v1.DescribeLeadershipsRequest.consistency:type_name -> quorate.v1.Consistency
+	219, // 198: quorate.v1.DescribeLeadershipsRequest.context:type_name -> quorate.v1.RequestContext
+	185, // 199: quorate.v1.DescribeLeadershipsResponse.topics:type_name -> quorate.v1.DescribeLeadershipsResponse.Topic
+	33,  // 200: quorate.v1.DescribeLeadershipsResponse.read_from:type_name -> quorate.v1.ReadFrom
+	1,   // 201: quorate.v1.DescribeStopImpactRequest.consistency:type_name -> quorate.v1.Consistency
+	186, // 202: quorate.v1.DescribeStopImpactRequest.silent_broker_ids:type_name -> quorate.v1.DescribeStopImpactRequest.Brokers
+	219, // 203: quorate.v1.DescribeStopImpactRequest.context:type_name -> quorate.v1.RequestContext
+	188, // 204: quorate.v1.DescribeStopImpactResponse.topics:type_name -> quorate.v1.DescribeStopImpactResponse.Topic
+	33,  // 205: quorate.v1.DescribeStopImpactResponse.read_from:type_name -> quorate.v1.ReadFrom
+	187, // 206: quorate.v1.DescribeStopImpactResponse.lasting_offline:type_name -> quorate.v1.DescribeStopImpactResponse.Lasting
+	187, // 207: quorate.v1.DescribeStopImpactResponse.lasting_under_min_isr:type_name -> quorate.v1.DescribeStopImpactResponse.Lasting
+	190, // 208: quorate.v1.ExplainRequest.partitions:type_name -> quorate.v1.ExplainRequest.Partition
+	1,   // 209: quorate.v1.ExplainRequest.consistency:type_name -> quorate.v1.Consistency
+	219, // 210: quorate.v1.ExplainRequest.context:type_name -> quorate.v1.RequestContext
+	191, // 211: quorate.v1.ExplainResponse.brokers:type_name -> quorate.v1.ExplainResponse.Broker
+	192, // 212: quorate.v1.ExplainResponse.partitions:type_name -> quorate.v1.ExplainResponse.Partition
+	33,  // 213: quorate.v1.ExplainResponse.read_from:type_name -> quorate.v1.ReadFrom
+	193, // 214: quorate.v1.PartitionExplanation.replicas:type_name -> quorate.v1.PartitionExplanation.Replica
+	195, // 215: quorate.v1.PartitionExplanation.preferred_election:type_name -> quorate.v1.PartitionExplanation.Forecast
+	195, // 216: quorate.v1.PartitionExplanation.unclean_election:type_name -> quorate.v1.PartitionExplanation.Forecast
+	196, // 217: quorate.v1.AlterClientQuotasRequest.entries:type_name -> quorate.v1.AlterClientQuotasRequest.Entry
+	219, // 218: quorate.v1.AlterClientQuotasRequest.context:type_name -> quorate.v1.RequestContext
+	198, // 219: quorate.v1.AlterClientQuotasResponse.results:type_name -> quorate.v1.AlterClientQuotasResponse.Result
+	199, // 220: quorate.v1.DescribeClientQuotasRequest.parts:type_name -> quorate.v1.DescribeClientQuotasRequest.Part
+	1,   // 221: quorate.v1.DescribeClientQuotasRequest.consistency:type_name -> quorate.v1.Consistency
+	219, // 222: quorate.v1.DescribeClientQuotasRequest.context:type_name -> quorate.v1.RequestContext
+	200, // 223: quorate.v1.DescribeClientQuotasResponse.entries:type_name -> quorate.v1.DescribeClientQuotasResponse.Entry
+	33,  // 224: quorate.v1.DescribeClientQuotasResponse.read_from:type_name -> quorate.v1.ReadFrom
+	202, // 225: quorate.v1.AlterUserScramCredentialsRequest.deletions:type_name -> quorate.v1.AlterUserScramCredentialsRequest.Deletion
+	203, // 226: quorate.v1.AlterUserScramCredentialsRequest.upsertions:type_name -> quorate.v1.AlterUserScramCredentialsRequest.Upsertion
+	219, // 227: quorate.v1.AlterUserScramCredentialsRequest.context:type_name -> quorate.v1.RequestContext
+	204, // 228: quorate.v1.AlterUserScramCredentialsResponse.results:type_name -> quorate.v1.AlterUserScramCredentialsResponse.Result
+	205, // 229: quorate.v1.DescribeUserScramCredentialsRequest.selection:type_name -> quorate.v1.DescribeUserScramCredentialsRequest.Selection
+	1,   // 230: quorate.v1.DescribeUserScramCredentialsRequest.consistency:type_name -> quorate.v1.Consistency
+	219, // 231: quorate.v1.DescribeUserScramCredentialsRequest.context:type_name -> quorate.v1.RequestContext
+	206, // 232: quorate.v1.DescribeUserScramCredentialsResponse.users:type_name -> quorate.v1.DescribeUserScramCredentialsResponse.User
+	33,  // 233: quorate.v1.DescribeUserScramCredentialsResponse.read_from:type_name -> quorate.v1.ReadFrom
+	219, // 234: quorate.v1.CreateDelegationTokenRequest.context:type_name -> quorate.v1.RequestContext
+	110, // 235: quorate.v1.CreateDelegationTokenResponse.token:type_name -> quorate.v1.DelegationToken
+	113, // 236: quorate.v1.RenewDelegationTokenRequest.token:type_name -> quorate.v1.TokenSelector
+	219, // 237: quorate.v1.RenewDelegationTokenRequest.context:type_name -> quorate.v1.RequestContext
+	220, // 238: quorate.v1.RenewDelegationTokenResponse.error:type_name -> quorate.v1.Error
+	113, // 239: quorate.v1.ExpireDelegationTokenRequest.token:type_name -> quorate.v1.TokenSelector
+	219, // 240: quorate.v1.ExpireDelegationTokenRequest.context:type_name -> quorate.v1.RequestContext
+	220, // 241: quorate.v1.ExpireDelegationTokenResponse.error:type_name -> quorate.v1.Error
+	208, // 242: quorate.v1.DescribeDelegationTokenRequest.selection:type_name -> quorate.v1.DescribeDelegationTokenRequest.Selection
+	1,   // 243: quorate.v1.DescribeDelegationTokenRequest.consistency:type_name -> quorate.v1.Consistency
+	219, // 244: quorate.v1.DescribeDelegationTokenRequest.context:type_name -> quorate.v1.RequestContext
+	110, // 245: quorate.v1.DescribeDelegationTokenResponse.tokens:type_name -> quorate.v1.DelegationToken
+	33,  // 246: quorate.v1.DescribeDelegationTokenResponse.read_from:type_name -> quorate.v1.ReadFrom
+	209, // 247: quorate.v1.UpdateFeaturesRequest.updates:type_name -> quorate.v1.UpdateFeaturesRequest.Update
+	219, // 248: quorate.v1.UpdateFeaturesRequest.context:type_name -> quorate.v1.RequestContext
+	1,   // 249: quorate.v1.DescribeFeaturesRequest.consistency:type_name -> quorate.v1.Consistency
+	219, // 250: quorate.v1.DescribeFeaturesRequest.context:type_name -> quorate.v1.RequestContext
+	210, // 251: quorate.v1.DescribeFeaturesResponse.features:type_name -> quorate.v1.DescribeFeaturesResponse.Feature
+	33,  // 252: quorate.v1.DescribeFeaturesResponse.read_from:type_name -> quorate.v1.ReadFrom
+	1,   // 253: quorate.v1.DescribeQuorumRequest.consistency:type_name -> quorate.v1.Consistency
+	219, // 254: quorate.v1.DescribeQuorumRequest.context:type_name -> quorate.v1.RequestContext
+	211, // 255: quorate.v1.DescribeQuorumResponse.voters:type_name -> quorate.v1.DescribeQuorumResponse.Replica
+	211, // 256: quorate.v1.DescribeQuorumResponse.observers:type_name -> quorate.v1.DescribeQuorumResponse.Replica
+	126, // 257: quorate.v1.DescribeQuorumResponse.state_alarm:type_name -> quorate.v1.StateAlarm
+	227, // 258: quorate.v1.DescribeQuorumResponse.removed_voter_ids:type_name -> quorate.v1.BrokerIds
+	212, // 259: quorate.v1.StateAlarm.groups:type_name -> quorate.v1.StateAlarm.Group
+	214, // 260: quorate.v1.ChangeVotersRequest.add:type_name -> quorate.v1.ChangeVotersRequest.Add
+	215, // 261: quorate.v1.ChangeVotersRequest.remove:type_name -> quorate.v1.ChangeVotersRequest.Remove
+	219, // 262: quorate.v1.ChangeVotersRequest.context:type_name -> quorate.v1.RequestContext
+	219, // 263: quorate.v1.TransferLeadershipRequest.context:type_name -> quorate.v1.RequestContext
+	219, // 264: quorate.v1.DescribeClusterRequest.context:type_name -> quorate.v1.RequestContext
+	228, // 265: quorate.v1.DescribeClusterResponse.leader:type_name -> quorate.v1.LeaderAddress
+	216, // 266: quorate.v1.DescribeClusterResponse.bounds:type_name -> quorate.v1.DescribeClusterResponse.Bound
+	219, // 267: quorate.v1.DescribeElectionHistoryRequest.context:type_name -> quorate.v1.RequestContext
+	217, // 268: quorate.v1.DescribeElectionHistoryResponse.changes:type_name -> quorate.v1.DescribeElectionHistoryResponse.Change
+	219, // 269: quorate.v1.DescribeAuditLogRequest.context:type_name -> quorate.v1.RequestContext
+	218, // 270: quorate.v1.DescribeAuditLogResponse.entries:type_name -> quorate.v1.DescribeAuditLogResponse.Entry
+	219, // 271: quorate.v1.PrepareHandBackRequest.context:type_name -> quorate.v1.RequestContext
+	16,  // 272: quorate.v1.PrepareHandBackResponse.step:type_name -> quorate.v1.HandBackStep
+	219, // 273: quorate.v1.CheckHealthRequest.context:type_name -> quorate.v1.RequestContext
+	140, // 274: quorate.v1.CheckHealthResponse.failed_directories:type_name -> quorate.v1.FailedDirectory
+	143, // 275: quorate.v1.NewTopic.Assignment.partitions:type_name -> quorate.v1.NewTopic.PartitionReplicas
+	145, // 276: quorate.v1.CreateTopicsResponse.Topic.created:type_name -> quorate.v1.CreateTopicsResponse.Created
+	220, // 277: quorate.v1.CreateTopicsResponse.Topic.error:type_name -> quorate.v1.Error
+	220, // 278: quorate.v1.DeleteTopicsResponse.Topic.error:type_name -> quorate.v1.Error
+	148, // 279: quorate.v1.CreatePartitionsRequest.Topic.assignment:type_name -> quorate.v1.CreatePartitionsRequest.Assignment
+	149, // 280: quorate.v1.CreatePartitionsRequest.Assignment.partitions:type_name -> quorate.v1.CreatePartitionsRequest.Replicas
+	220, // 281: quorate.v1.CreatePartitionsResponse.Topic.error:type_name -> quorate.v1.Error
+	30,  // 282: quorate.v1.ElectLeadersRequest.Partitions.partitions:type_name -> quorate.v1.TopicPartition
+	220, // 283: quorate.v1.ElectLeadersResponse.Partition.error:type_name -> quorate.v1.Error
+	25,  // 284: quorate.v1.DescribeTopicsRequest.Selection.topics:type_name -> quorate.v1.TopicSelector
+	38,  // 285: quorate.v1.DescribeTopicsResponse.Topic.description:type_name -> quorate.v1.TopicDescription
+	156, // 286: quorate.v1.DescribeTopicsResponse.Topic.refused:type_name -> quorate.v1.DescribeTopicsResponse.Refused
+	25,  // 287: quorate.v1.DescribeTopicsResponse.Refused.topic:type_name -> quorate.v1.TopicSelector
+	220, // 288: quorate.v1.DescribeTopicsResponse.Refused.error:type_name -> quorate.v1.Error
+	42,  // 289: quorate.v1.DescribeBrokersResponse.Broker.description:type_name -> quorate.v1.BrokerDescription
+	159, // 290: quorate.v1.DescribeBrokersResponse.Broker.refused:type_name -> quorate.v1.DescribeBrokersResponse.Refused
+	220, // 291: quorate.v1.DescribeBrokersResponse.Refused.error:type_name -> quorate.v1.Error
+	49,  // 292: quorate.v1.AlterConfigsRequest.Resource.resource:type_name -> quorate.v1.ConfigResource
+	161, // 293: quorate.v1.AlterConfigsRequest.Resource.configs:type_name -> quorate.v1.AlterConfigsRequest.Config
+	49,  // 294: quorate.v1.IncrementalAlterConfigsRequest.Resource.resource:type_name -> quorate.v1.ConfigResource
+	163, // 295: quorate.v1.IncrementalAlterConfigsRequest.Resource.changes:type_name -> quorate.v1.IncrementalAlterConfigsRequest.Change
+	5,   // 296: quorate.v1.IncrementalAlterConfigsRequest.Change.operation:type_name -> quorate.v1.ConfigOperation
+	49,  // 297: quorate.v1.DescribeConfigsRequest.Resource.resource:type_name -> quorate.v1.ConfigResource
+	165, // 298: quorate.v1.DescribeConfigsRequest.Resource.names:type_name -> quorate.v1.DescribeConfigsRequest.Names
+	49,  // 299: quorate.v1.DescribeConfigsResponse.Resource.resource:type_name -> quorate.v1.ConfigResource
+	167, // 300: quorate.v1.DescribeConfigsResponse.Resource.configs:type_name -> quorate.v1.DescribeConfigsResponse.Config
+	220, // 301: quorate.v1.DescribeConfigsResponse.Resource.error:type_name -> quorate.v1.Error
+	7,   // 302: quorate.v1.DescribeConfigsResponse.Config.type:type_name -> quorate.v1.ConfigType
+	168, // 303: quorate.v1.DescribeConfigsResponse.Config.synonyms:type_name -> quorate.v1.DescribeConfigsResponse.Synonym
+	6,   // 304: quorate.v1.DescribeConfigsResponse.Synonym.source:type_name -> quorate.v1.ConfigSource
+	170, // 305: quorate.v1.AlterPartitionReassignmentsRequest.Topic.partitions:type_name -> quorate.v1.AlterPartitionReassignmentsRequest.Partition
+	171, // 306: quorate.v1.AlterPartitionReassignmentsRequest.Partition.target:type_name -> quorate.v1.AlterPartitionReassignmentsRequest.Replicas
+	173, // 307: quorate.v1.AlterPartitionReassignmentsResponse.Topic.partitions:type_name -> quorate.v1.AlterPartitionReassignmentsResponse.Partition
+	220, // 308: quorate.v1.AlterPartitionReassignmentsResponse.Partition.error:type_name -> quorate.v1.Error
+	175, // 309: quorate.v1.ListPartitionReassignmentsRequest.Selection.topics:type_name -> quorate.v1.ListPartitionReassignmentsRequest.Topic
+	177, // 310: quorate.v1.ListPartitionReassignmentsResponse.Topic.partitions:type_name -> quorate.v1.ListPartitionReassignmentsResponse.Partition
+	220, // 311: quorate.v1.CreateAclsResponse.Result.error:type_name -> quorate.v1.Error
+	63,  // 312: quorate.v1.DeleteAclsResponse.Result.acls:type_name -> quorate.v1.Acl
+	91,  // 313: quorate.v1.ReportNodeRequest.Sightings.sightings:type_name -> quorate.v1.BrokerSighting
+	221, // 314: quorate.v1.ReportNodeResponse.WatchedBroker.listeners:type_name -> quorate.v1.BrokerEndpoint
+	13,  // 315: quorate.v1.DescribeLeadershipsResponse.Topic.cause:type_name -> quorate.v1.KeptCause
+	189, // 316: quorate.v1.DescribeStopImpactResponse.Topic.offline:type_name -> quorate.v1.DescribeStopImpactResponse.Partitions
+	189, // 317: quorate.v1.DescribeStopImpactResponse.Topic.under_min_isr:type_name -> quorate.v1.DescribeStopImpactResponse.Partitions
+	99,  // 318: quorate.v1.ExplainResponse.Broker.explanation:type_name -> quorate.v1.BrokerExplanation
+	220, // 319: quorate.v1.ExplainResponse.Broker.error:type_name -> quorate.v1.Error
+	100, // 320: quorate.v1.ExplainResponse.Partition.explanation:type_name -> quorate.v1.PartitionExplanation
+	220, // 321: quorate.v1.ExplainResponse.Partition.error:type_name -> quorate.v1.Error
+	194, // 322: quorate.v1.PartitionExplanation.Replica.log_end:type_name -> quorate.v1.PartitionExplanation.LogEnd
+	101, // 323: quorate.v1.AlterClientQuotasRequest.Entry.entity:type_name -> quorate.v1.QuotaEntityPart
+	197, // 324: quorate.v1.AlterClientQuotasRequest.Entry.changes:type_name -> quorate.v1.AlterClientQuotasRequest.Change
+	220, // 325: quorate.v1.AlterClientQuotasResponse.Result.error:type_name -> quorate.v1.Error
+	14,  // 326: quorate.v1.DescribeClientQuotasRequest.Part.match:type_name -> quorate.v1.QuotaMatch
+	101, // 327: quorate.v1.DescribeClientQuotasResponse.Entry.entity:type_name -> quorate.v1.QuotaEntityPart
+	201, // 328: quorate.v1.DescribeClientQuotasResponse.Entry.values:type_name -> quorate.v1.DescribeClientQuotasResponse.Value
+	220, // 329: quorate.v1.AlterUserScramCredentialsResponse.Result.error:type_name -> quorate.v1.Error
+	207, // 330: quorate.v1.DescribeUserScramCredentialsResponse.User.credentials:type_name -> quorate.v1.DescribeUserScramCredentialsResponse.Credential
+	220, // 331: quorate.v1.DescribeUserScramCredentialsResponse.User.error:type_name -> quorate.v1.Error
+	15,  // 332: quorate.v1.UpdateFeaturesRequest.Update.upgrade_type:type_name -> quorate.v1.FeatureUpgradeType
+	229, // 333: quorate.v1.DescribeQuorumResponse.Replica.endpoints:type_name -> quorate.v1.NodeEndpoint
+	213, // 334: quorate.v1.StateAlarm.Group.members:type_name -> quorate.v1.StateAlarm.Member
+	229, // 335: quorate.v1.ChangeVotersRequest.Add.endpoints:type_name -> quorate.v1.NodeEndpoint
+	23,  // 336: quorate.v1.AdminService.CreateTopics:input_type -> quorate.v1.CreateTopicsRequest
+	26,  // 337: quorate.v1.AdminService.DeleteTopics:input_type -> quorate.v1.DeleteTopicsRequest
+	34,  // 338: quorate.v1.AdminService.ListTopics:input_type -> quorate.v1.ListTopicsRequest
+	36,  // 339: quorate.v1.AdminService.DescribeTopics:input_type -> quorate.v1.DescribeTopicsRequest
+	28,  // 340: quorate.v1.AdminService.CreatePartitions:input_type -> quorate.v1.CreatePartitionsRequest
+	31,  // 341: quorate.v1.AdminService.ElectLeaders:input_type -> quorate.v1.ElectLeadersRequest
+	40,  // 342: quorate.v1.AdminService.DescribeBrokers:input_type -> quorate.v1.DescribeBrokersRequest
+	47,  // 343: quorate.v1.AdminService.UnregisterBroker:input_type -> quorate.v1.UnregisterBrokerRequest
+	50,  // 344: quorate.v1.AdminService.AlterConfigs:input_type -> quorate.v1.AlterConfigsRequest
+	53,  // 345: quorate.v1.AdminService.IncrementalAlterConfigs:input_type -> quorate.v1.IncrementalAlterConfigsRequest
+	55,  // 346: quorate.v1.AdminService.DescribeConfigs:input_type -> quorate.v1.DescribeConfigsRequest
+	57,  // 347: quorate.v1.AdminService.ListConfigResources:input_type -> quorate.v1.ListConfigResourcesRequest
+	59,  // 348: quorate.v1.AdminService.AlterPartitionReassignments:input_type -> quorate.v1.AlterPartitionReassignmentsRequest
+	61,  // 349: quorate.v1.AdminService.ListPartitionReassignments:input_type -> quorate.v1.ListPartitionReassignmentsRequest
+	65,  // 350: quorate.v1.AdminService.CreateAcls:input_type -> quorate.v1.CreateAclsRequest
+	67,  // 351: quorate.v1.AdminService.DeleteAcls:input_type -> quorate.v1.DeleteAclsRequest
+	69,  // 352: quorate.v1.AdminService.DescribeAcls:input_type -> quorate.v1.DescribeAclsRequest
+	102, // 353: quorate.v1.AdminService.AlterClientQuotas:input_type -> quorate.v1.AlterClientQuotasRequest
+	104, // 354: quorate.v1.AdminService.DescribeClientQuotas:input_type -> quorate.v1.DescribeClientQuotasRequest
+	106, // 355: quorate.v1.AdminService.AlterUserScramCredentials:input_type -> quorate.v1.AlterUserScramCredentialsRequest
+	108, // 356: quorate.v1.AdminService.DescribeUserScramCredentials:input_type -> quorate.v1.DescribeUserScramCredentialsRequest
+	111, // 357: quorate.v1.AdminService.CreateDelegationToken:input_type -> quorate.v1.CreateDelegationTokenRequest
+	114, // 358: quorate.v1.AdminService.RenewDelegationToken:input_type -> quorate.v1.RenewDelegationTokenRequest
+	116, // 359: quorate.v1.AdminService.ExpireDelegationToken:input_type -> quorate.v1.ExpireDelegationTokenRequest
+	118, // 360: quorate.v1.AdminService.DescribeDelegationToken:input_type -> quorate.v1.DescribeDelegationTokenRequest
+	97,  // 361: quorate.v1.AdminService.Explain:input_type -> quorate.v1.ExplainRequest
+	95,  // 362: quorate.v1.AdminService.DescribeStopImpact:input_type -> quorate.v1.DescribeStopImpactRequest
+	72,  // 363: quorate.v1.AdminService.StartMoveJob:input_type -> quorate.v1.StartMoveJobRequest
+	74,  // 364: quorate.v1.AdminService.CancelMoveJob:input_type -> quorate.v1.CancelMoveJobRequest
+	78,  // 365: quorate.v1.AdminService.RecommissionBroker:input_type -> quorate.v1.RecommissionBrokerRequest
+	80,  // 366: quorate.v1.AdminService.DescribeMoveJobs:input_type -> quorate.v1.DescribeMoveJobsRequest
+	122, // 367: quorate.v1.AdminService.DescribeFeatures:input_type -> quorate.v1.DescribeFeaturesRequest
+	120, // 368: quorate.v1.AdminService.UpdateFeatures:input_type -> quorate.v1.UpdateFeaturesRequest
+	124, // 369: quorate.v1.AdminService.DescribeQuorum:input_type -> quorate.v1.DescribeQuorumRequest
+	127, // 370: quorate.v1.AdminService.ChangeVoters:input_type -> quorate.v1.ChangeVotersRequest
+	129, // 371: quorate.v1.AdminService.TransferLeadership:input_type -> quorate.v1.TransferLeadershipRequest
+	131, // 372: quorate.v1.AdminService.DescribeCluster:input_type -> quorate.v1.DescribeClusterRequest
+	133, // 373: quorate.v1.AdminService.DescribeElectionHistory:input_type -> quorate.v1.DescribeElectionHistoryRequest
+	135, // 374: quorate.v1.AdminService.DescribeAuditLog:input_type -> quorate.v1.DescribeAuditLogRequest
+	137, // 375: quorate.v1.AdminService.PrepareHandBack:input_type -> quorate.v1.PrepareHandBackRequest
+	139, // 376: quorate.v1.AdminService.CheckHealth:input_type -> quorate.v1.CheckHealthRequest
+	84,  // 377: quorate.v1.AdminService.DemoteBrokers:input_type -> quorate.v1.DemoteBrokersRequest
+	86,  // 378: quorate.v1.AdminService.PromoteBrokers:input_type -> quorate.v1.PromoteBrokersRequest
+	93,  // 379: quorate.v1.AdminService.DescribeLeaderships:input_type -> quorate.v1.DescribeLeadershipsRequest
+	88,  // 380: quorate.v1.AdminService.ReportNode:input_type -> quorate.v1.ReportNodeRequest
+	76,  // 381: quorate.v1.AdminService.ThrottleMoveJob:input_type -> quorate.v1.ThrottleMoveJobRequest
+	17,  // 382: quorate.v1.AdminService.Commands:input_type -> quorate.v1.CommandsRequest
+	24,  // 383: quorate.v1.AdminService.CreateTopics:output_type -> quorate.v1.CreateTopicsResponse
+	27,  // 384: quorate.v1.AdminService.DeleteTopics:output_type -> quorate.v1.DeleteTopicsResponse
+	35,  // 385: quorate.v1.AdminService.ListTopics:output_type -> quorate.v1.ListTopicsResponse
+	37,  // 386: quorate.v1.AdminService.DescribeTopics:output_type -> quorate.v1.DescribeTopicsResponse
+	29,  // 387: quorate.v1.AdminService.CreatePartitions:output_type -> quorate.v1.CreatePartitionsResponse
+	32,  // 388: quorate.v1.AdminService.ElectLeaders:output_type -> quorate.v1.ElectLeadersResponse
+	41,  // 389: quorate.v1.AdminService.DescribeBrokers:output_type -> quorate.v1.DescribeBrokersResponse
+	48,  // 390: quorate.v1.AdminService.UnregisterBroker:output_type -> quorate.v1.UnregisterBrokerResponse
+	51,  // 391: quorate.v1.AdminService.AlterConfigs:output_type -> quorate.v1.AlterConfigsResponse
+	54,  // 392: quorate.v1.AdminService.IncrementalAlterConfigs:output_type -> quorate.v1.IncrementalAlterConfigsResponse
+	56,  // 393: quorate.v1.AdminService.DescribeConfigs:output_type -> quorate.v1.DescribeConfigsResponse
+	58,  // 394: quorate.v1.AdminService.ListConfigResources:output_type -> quorate.v1.ListConfigResourcesResponse
+	60,  // 395: quorate.v1.AdminService.AlterPartitionReassignments:output_type -> quorate.v1.AlterPartitionReassignmentsResponse
+	62,  // 396: quorate.v1.AdminService.ListPartitionReassignments:output_type -> quorate.v1.ListPartitionReassignmentsResponse
+	66,  // 397: quorate.v1.AdminService.CreateAcls:output_type -> quorate.v1.CreateAclsResponse
+	68,  // 398: quorate.v1.AdminService.DeleteAcls:output_type -> quorate.v1.DeleteAclsResponse
+	70,  // 399: quorate.v1.AdminService.DescribeAcls:output_type -> quorate.v1.DescribeAclsResponse
+	103, // 400: quorate.v1.AdminService.AlterClientQuotas:output_type -> quorate.v1.AlterClientQuotasResponse
+	105, // 401: quorate.v1.AdminService.DescribeClientQuotas:output_type -> quorate.v1.DescribeClientQuotasResponse
+	107, // 402: quorate.v1.AdminService.AlterUserScramCredentials:output_type -> quorate.v1.AlterUserScramCredentialsResponse
+	109, // 403: quorate.v1.AdminService.DescribeUserScramCredentials:output_type -> quorate.v1.DescribeUserScramCredentialsResponse
+	112, // 404: quorate.v1.AdminService.CreateDelegationToken:output_type -> quorate.v1.CreateDelegationTokenResponse
+	115, // 405: quorate.v1.AdminService.RenewDelegationToken:output_type -> quorate.v1.RenewDelegationTokenResponse
+	117, // 406: quorate.v1.AdminService.ExpireDelegationToken:output_type -> quorate.v1.ExpireDelegationTokenResponse
+	119, // 407: quorate.v1.AdminService.DescribeDelegationToken:output_type -> quorate.v1.DescribeDelegationTokenResponse
+	98,  // 408: quorate.v1.AdminService.Explain:output_type -> quorate.v1.ExplainResponse
+	96,  // 409: quorate.v1.AdminService.DescribeStopImpact:output_type -> quorate.v1.DescribeStopImpactResponse
+	73,  // 410: quorate.v1.AdminService.StartMoveJob:output_type -> quorate.v1.StartMoveJobResponse
+	75,  // 411: quorate.v1.AdminService.CancelMoveJob:output_type -> quorate.v1.CancelMoveJobResponse
+	79,  // 412: quorate.v1.AdminService.RecommissionBroker:output_type -> quorate.v1.RecommissionBrokerResponse
+	81,  // 413: quorate.v1.AdminService.DescribeMoveJobs:output_type -> quorate.v1.DescribeMoveJobsResponse
+	123, // 414: quorate.v1.AdminService.DescribeFeatures:output_type -> quorate.v1.DescribeFeaturesResponse
+	121, // 415: quorate.v1.AdminService.UpdateFeatures:output_type -> quorate.v1.UpdateFeaturesResponse
+	125, // 416: quorate.v1.AdminService.DescribeQuorum:output_type -> quorate.v1.DescribeQuorumResponse
+	128, // 417: quorate.v1.AdminService.ChangeVoters:output_type -> quorate.v1.ChangeVotersResponse
+	130, // 418: quorate.v1.AdminService.TransferLeadership:output_type -> quorate.v1.TransferLeadershipResponse
+	132, // 419: quorate.v1.AdminService.DescribeCluster:output_type -> quorate.v1.DescribeClusterResponse
+	134, // 420: quorate.v1.AdminService.DescribeElectionHistory:output_type -> quorate.v1.DescribeElectionHistoryResponse
+	136, // 421: quorate.v1.AdminService.DescribeAuditLog:output_type -> quorate.v1.DescribeAuditLogResponse
+	138, // 422: quorate.v1.AdminService.PrepareHandBack:output_type -> quorate.v1.PrepareHandBackResponse
+	141, // 423: quorate.v1.AdminService.CheckHealth:output_type -> quorate.v1.CheckHealthResponse
+	85,  // 424: quorate.v1.AdminService.DemoteBrokers:output_type -> quorate.v1.DemoteBrokersResponse
+	87,  // 425: quorate.v1.AdminService.PromoteBrokers:output_type -> quorate.v1.PromoteBrokersResponse
+	94,  // 426: quorate.v1.AdminService.DescribeLeaderships:output_type -> quorate.v1.DescribeLeadershipsResponse
+	92,  // 427: quorate.v1.AdminService.ReportNode:output_type -> quorate.v1.ReportNodeResponse
+	77,  // 428: quorate.v1.AdminService.ThrottleMoveJob:output_type -> quorate.v1.ThrottleMoveJobResponse
+	19,  // 429: quorate.v1.AdminService.Commands:output_type -> quorate.v1.CommandsResponse
+	383, // [383:430] is the sub-list for method output_type
+	336, // [336:383] is the sub-list for method input_type
+	336, // [336:336] is the sub-list for extension type_name
+	336, // [336:336] is the sub-list for extension extendee
+	0,   // [0:336] is the sub-list for field type_name
 }
 
 func init() { file_quorate_v1_admin_proto_init() }
@@ -16971,6 +17217,9 @@ func file_quorate_v1_admin_proto_init() {
 	file_quorate_v1_admin_proto_msgTypes[29].OneofWrappers = []any{}
 	file_quorate_v1_admin_proto_msgTypes[47].OneofWrappers = []any{}
 	file_quorate_v1_admin_proto_msgTypes[65].OneofWrappers = []any{}
+	file_quorate_v1_admin_proto_msgTypes[73].OneofWrappers = []any{}
+	file_quorate_v1_admin_proto_msgTypes[74].OneofWrappers = []any{}
+	file_quorate_v1_admin_proto_msgTypes[75].OneofWrappers = []any{}
 	file_quorate_v1_admin_proto_msgTypes[82].OneofWrappers = []any{}
 	file_quorate_v1_admin_proto_msgTypes[83].OneofWrappers = []any{}
 	file_quorate_v1_admin_proto_msgTypes[84].OneofWrappers = []any{}
@@ -17006,26 +17255,26 @@ func file_quorate_v1_admin_proto_init() {
 	file_quorate_v1_admin_proto_msgTypes[146].OneofWrappers = []any{}
 	file_quorate_v1_admin_proto_msgTypes[150].OneofWrappers = []any{}
 	file_quorate_v1_admin_proto_msgTypes[151].OneofWrappers = []any{}
-	file_quorate_v1_admin_proto_msgTypes[171].OneofWrappers = []any{
+	file_quorate_v1_admin_proto_msgTypes[174].OneofWrappers = []any{
 		(*ExplainResponse_Broker_Explanation)(nil),
 		(*ExplainResponse_Broker_Error)(nil),
 	}
-	file_quorate_v1_admin_proto_msgTypes[172].OneofWrappers = []any{
+	file_quorate_v1_admin_proto_msgTypes[175].OneofWrappers = []any{
 		(*ExplainResponse_Partition_Explanation)(nil),
 		(*ExplainResponse_Partition_Error)(nil),
 	}
-	file_quorate_v1_admin_proto_msgTypes[175].OneofWrappers = []any{}
-	file_quorate_v1_admin_proto_msgTypes[177].OneofWrappers = []any{}
-	file_quorate_v1_admin_proto_msgTypes[191].OneofWrappers = []any{}
-	file_quorate_v1_admin_proto_msgTypes[197].OneofWrappers = []any{}
-	file_quorate_v1_admin_proto_msgTypes[198].OneofWrappers = []any{}
+	file_quorate_v1_admin_proto_msgTypes[178].OneofWrappers = []any{}
+	file_quorate_v1_admin_proto_msgTypes[180].OneofWrappers = []any{}
+	file_quorate_v1_admin_proto_msgTypes[194].OneofWrappers = []any{}
+	file_quorate_v1_admin_proto_msgTypes[200].OneofWrappers = []any{}
+	file_quorate_v1_admin_proto_msgTypes[201].OneofWrappers = []any{}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
 		File: protoimpl.DescBuilder{
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_quorate_v1_admin_proto_rawDesc), len(file_quorate_v1_admin_proto_rawDesc)),
 			NumEnums:      17,
-			NumMessages:   199,
+			NumMessages:   202,
 			NumExtensions: 0,
 			NumServices:   1,
 		},

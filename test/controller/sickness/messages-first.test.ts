@@ -1,0 +1,249 @@
+/** What the controller does, and leaves undone, for producers that may use acks=1. */
+import { expect, test } from 'vitest';
+import { LOSSLESS_TOPICS } from '../../../src/base/lossless-topics.ts';
+import { successorOf } from '../moves/move-world.ts';
+import { changeSettings, demotion } from '../requests.ts';
+import { ALL_IN_SYNC, type Fault, ReportingNodes, SPREAD, WITHOUT_1 } from './reporting-nodes.ts';
+
+/** Broker 1 leads t0 and t1, and follows in t2. Only t0 has producers that are not idempotent. */
+function mixed(minInsyncReplicas = 2, size = 3): ReportingNodes {
+  const nodes = new ReportingNodes(
+    [
+      [1, 2, 3],
+      [1, 2, 3],
+      [2, 1, 3],
+    ],
+    { minInsyncReplicas },
+    size,
+  );
+  nodes.plainTopics.add('t0');
+  return nodes;
+}
+
+const ALL_BROKERS = { resourceType: 'BROKER', resourceName: '' } as const;
+const T0_STAYS = ['1: 1,2,3', '2: 2,3', '2: 2,3'];
+
+test.each(['frozen', 'lost', 'hung-disk', 'slow-disk', 'slow-link'] as const)(
+  '%s: moves only idempotent topics while the fault may pass',
+  (kind) => {
+    const nodes = mixed();
+    nodes.inject({ kind, node: 1 });
+    nodes.pass(8_000);
+    expect([nodes.layout, nodes.fenced]).toEqual([T0_STAYS, []]);
+    expect(nodes.sicknessOf(1)).toMatchObject({
+      done: expect.stringContaining('keeps the leader of partition t0-0'),
+      remedy: expect.stringContaining('quorate brokers demote 1'),
+    });
+    nodes.mend();
+    nodes.pass(10_000, () => nodes.catchUp());
+    expect([nodes.sick, nodes.partitions.map(({ leader }) => leader)]).toEqual([[], [1, 1, 2]]);
+    expect(nodes.partitions[0]?.leaderEpoch).toBe(0);
+  },
+);
+
+test('moves no leadership to a broker whose node has not read its logs', () => {
+  const nodes = mixed();
+  nodes.mute.add(2);
+  nodes.pass(4_000);
+  nodes.inject({ kind: 'frozen', node: 1 });
+  nodes.pass(5_000);
+  expect(nodes.layout).toEqual(['1: 1,2,3', '1: 1,2,3', '2: 2,3']);
+  expect(nodes.replies.get(1)?.disconnect).toBeUndefined();
+});
+
+test('moves no leadership once the symptom is gone', () => {
+  const nodes = mixed();
+  nodes.inject({ kind: 'frozen', node: 1 });
+  nodes.pass(3_000);
+  nodes.mend();
+  nodes.pass(600);
+  nodes.pass(2_000, () => nodes.world.run({ ...nodes.reportOf(2), idempotentTopics: ['t0'] }));
+  expect(nodes.layout).toEqual(T0_STAYS);
+});
+
+test('keeps those leaders when another broker is demoted, but not when the sick one is', () => {
+  const nodes = mixed(2, 4);
+  nodes.inject({ kind: 'hung-disk', node: 1 });
+  nodes.pass(3_000);
+  nodes.world.run(demotion([2]));
+  nodes.pass(3_000);
+  expect(nodes.partitions[0]?.leader).toBe(1);
+  nodes.world.run(demotion([1]));
+  nodes.pass(3_000);
+  expect(nodes.partitions[0]?.leader).toBe(3);
+});
+
+test.each<[Fault['kind'], number]>([
+  ['port', 1_400],
+  ['client-port', 1_400],
+  ['hung-disk', 30_200],
+])('%s: moves all topics after %i ms, and says which messages may be lost', (kind, ms) => {
+  const nodes = mixed();
+  nodes.inject({ kind, node: 1 } as Fault);
+  nodes.pass(ms - 400);
+  expect(nodes.partitions[0]?.leader).toBe(1);
+  nodes.pass(400);
+  expect(nodes.partitions[0]?.leader).toBe(2);
+  expect(nodes.notices.at(-1)?.sickness?.done).toMatch(/acks=1 from about \S+ to \S+ may be lost in partition t0-0\./);
+});
+
+test.each(['port', 'client-port', 'hung-disk'] as const)('%s: never moves a lossless topic', (kind) => {
+  const nodes = mixed();
+  expect(changeSettings(nodes.world, ALL_BROKERS, { [LOSSLESS_TOPICS]: 't, t0*' })).toBeNull();
+  nodes.inject({ kind, node: 1 });
+  nodes.pass(40_000);
+  expect([nodes.partitions.map(({ leader }) => leader), nodes.fenced, nodes.endOrders]).toEqual([[1, 2, 2], [], []]);
+});
+
+test.each(['a b', 'a,,b', '*a', 'a;b'])('rejects "%s" as the lossless topics', (value) => {
+  const { world } = mixed();
+  expect(changeSettings(world, ALL_BROKERS, { [LOSSLESS_TOPICS]: value })).toMatchObject({ code: 'INVALID_CONFIG' });
+});
+
+test('forces no move at a blocked port if the leader may go on alone', () => {
+  const nodes = mixed(1);
+  nodes.inject({ kind: 'port', node: 1 });
+  nodes.pass(5_000);
+  expect(nodes.layout.slice(0, 2)).toEqual(['1: 1,2,3', '2: 2,3']);
+});
+
+test('cures a broken link by smaller ISRs, without another leader', () => {
+  const nodes = new ReportingNodes(SPREAD);
+  for (const name of ['t0', 't1', 't2']) nodes.plainTopics.add(name);
+  nodes.inject({ kind: 'cut', node: 2, other: 3 });
+  nodes.pass(5_000);
+  expect(nodes.layout).toEqual(['1: 1,2,3', '2: 1,2', '3: 1,3']);
+});
+
+test('does not take a machine that wakes up for a blocked port', () => {
+  const nodes = mixed();
+  const pause: Fault = { kind: 'lost', node: 1 };
+  // The probes succeed later than its requests arrive.
+  nodes.inject(pause, { kind: 'port', node: 1 });
+  nodes.pass(900);
+  nodes.mend(pause);
+  nodes.pass(800);
+  expect([nodes.sick, nodes.partitions[0]?.leader]).toEqual([['1 UNREACHABLE SIDELINED'], 1]);
+});
+
+test.each<[Fault, string]>([
+  [{ kind: 'long-queue', node: 1 }, 'FROZEN'],
+  [{ kind: 'busy-disk', node: 1 }, 'DISK_SLOW'],
+  [{ kind: 'hung-disk', node: 1, operation: 'FLUSH' }, 'DISK_SLOW'],
+])('leaves a broker with %j alone, and reports it after half a minute', (fault, symptom) => {
+  const nodes = new ReportingNodes(SPREAD);
+  nodes.inject(fault);
+  nodes.pass(29_000);
+  expect([nodes.notices, nodes.replies.get(2)?.needsReading, nodes.replies.get(1)?.showsLife]).toEqual([
+    [],
+    undefined,
+    true,
+  ]);
+  nodes.pass(10_000);
+  expect([nodes.sick, nodes.layout, nodes.endOrders]).toEqual([[`1 ${symptom} REPORTED`], ALL_IN_SYNC, []]);
+});
+
+test.each(['long-queue', 'busy'] as const)('%s: leaves the broker alone if its node sends no reports', (kind) => {
+  const nodes = new ReportingNodes(SPREAD);
+  nodes.mute.add(1);
+  nodes.pass(4_000);
+  nodes.inject({ kind, node: 1 });
+  nodes.pass(20_000);
+  expect([nodes.notices, nodes.layout]).toEqual([[], ALL_IN_SYNC]);
+});
+
+test('leaves a JVM alone that stands still while its disk is busy', () => {
+  const nodes = new ReportingNodes(SPREAD);
+  nodes.inject({ kind: 'busy-disk', node: 1 }, { kind: 'frozen', node: 1 });
+  nodes.pass(8_000);
+  expect([nodes.notices, nodes.layout]).toEqual([[], ALL_IN_SYNC]);
+});
+
+test('does not call a busy broker frozen while it looks for a new active controller', () => {
+  const nodes = new ReportingNodes(SPREAD);
+  nodes.inject({ kind: 'long-queue', node: 1 });
+  nodes.pass(3_000);
+  nodes.world = successorOf(nodes.world);
+  nodes.inject({ kind: 'frozen', node: 1 });
+  nodes.pass(2_800);
+  expect(nodes.sick).toEqual([]);
+  nodes.pass(600);
+  expect(nodes.sick).toEqual(['1 FROZEN SIDELINED']);
+});
+
+test('stops when a symptom follows the leaderships, and says that the load is the cause', () => {
+  const nodes = new ReportingNodes(SPREAD);
+  const pause = (node: number, ms: number): void => {
+    nodes.inject({ kind: 'frozen', node });
+    nodes.pass(ms);
+    nodes.mend();
+  };
+  pause(1, 3_000);
+  pause(2, 3_000);
+  expect([nodes.sick, nodes.layout]).toEqual([['1 FROZEN RECOVERING', '2 FROZEN REPORTED'], WITHOUT_1]);
+  expect(nodes.sicknessOf(2)?.done).toContain('The load is the cause.');
+  nodes.pass(60_000, () => nodes.catchUp());
+  pause(1, 3_000);
+  expect([nodes.sick, nodes.layout]).toEqual([['1 FROZEN REPORTED'], ALL_IN_SYNC]);
+  nodes.pass(2_000);
+  // After its session, it has no load.
+  pause(1, 10_000);
+  expect(nodes.replies.get(1)?.disconnect).toMatchObject({ isRepeated: true });
+});
+
+test('has the clients of a frozen broker disconnected after each move, also beside a topic with one replica', () => {
+  const nodes = new ReportingNodes([[1, 2, 3], [1]]);
+  const orders = new Set<string>();
+  nodes.inject({ kind: 'frozen', node: 1 });
+  nodes.pass(12_000, () => {
+    const order = nodes.replies.get(1)?.disconnect;
+    if (order !== undefined) orders.add(`${order.movedTimestampMs} ${order.isRepeated}`);
+  });
+  expect([...orders]).toEqual([expect.stringContaining('false'), expect.stringContaining('true')]);
+  nodes.mend();
+  nodes.pass(200);
+  expect([nodes.replies.get(1)?.disconnect, nodes.endOrders]).toEqual([undefined, []]);
+});
+
+test.each([
+  ['port', false],
+  ['client-port', true],
+] as const)('%s: whether the clients are disconnected is %s', (kind, expected) => {
+  const nodes = new ReportingNodes(SPREAD);
+  nodes.inject({ kind, node: 1 });
+  nodes.pass(2_000);
+  expect([nodes.sick, nodes.replies.get(1)?.disconnect !== undefined]).toEqual([['1 UNREACHABLE SIDELINED'], expected]);
+});
+
+test('does not wait longer at a blocked port while the nodes are overloaded', () => {
+  const nodes = mixed();
+  nodes.isOverloaded = true;
+  nodes.inject({ kind: 'port', node: 1 });
+  nodes.pass(1_400);
+  expect(nodes.partitions[0]?.leader).toBe(2);
+});
+
+test('does not take a node without processor time, which notices no delay itself, for a slow link', () => {
+  const nodes = new ReportingNodes(SPREAD);
+  const calm = nodes.reportOf(1);
+  nodes.mute.add(1);
+  nodes.inject({ kind: 'busy', node: 1 });
+  nodes.pass(10_000, () => nodes.world.run(calm));
+  expect([nodes.notices, nodes.layout]).toEqual([[], ALL_IN_SYNC]);
+});
+
+test.each([
+  ['busy', []],
+  ['frozen', [1]],
+  ['lost', [1]],
+  ['hung-disk', [1]],
+] as const)('after a fail-over, a silent broker that is %s leaves %j fenced in the second session', (kind, fenced) => {
+  const nodes = mixed();
+  nodes.world = successorOf(nodes.world);
+  nodes.silent.add(1);
+  nodes.inject({ kind, node: 1 });
+  nodes.pass(10_000);
+  expect(nodes.fenced).toEqual(fenced);
+  nodes.pass(9_000);
+  expect(nodes.fenced).toEqual([1]);
+});
