@@ -1,6 +1,6 @@
 // The steps of `.ci/run`. It builds once, and runs first what fails most often. This file and those that it imports
 // must run before `npm ci`.
-import { FETCH_KAFKA, KAFKA_SMOKE, RANDOM_FAILURES } from './kafka-steps.mjs';
+import { FETCH_KAFKA, KAFKA_SMOKE, RANDOM_FAILURES, TWIN_RUN } from './kafka-steps.mjs';
 import { runSteps } from './run-steps.mjs';
 import { LONG, program, QUICK } from './steps.mjs';
 
@@ -15,6 +15,7 @@ await runSteps([
   ...LONG,
   ...KAFKA_SMOKE,
   RANDOM_FAILURES,
+  TWIN_RUN,
   ['another release of Node', 'node tools/test-releases.mjs --short'],
   ["Kafka's own tests", `${program('kafka/own/main')} --short`],
 ]);

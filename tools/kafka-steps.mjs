@@ -41,3 +41,13 @@ export const RANDOM_FAILURES = [
   'Kafka: random failures',
   `${program('machines/random-failures/main')} --seed 579 --minutes 1.15`,
 ];
+
+/**
+ * A pause that loses messages with acks=1 if their leaders move. The median of three runs outlasts a slow moment of the
+ * host. The step has the same needs as the one above.
+ * @type {import('./run-steps.mjs').Step}
+ */
+export const TWIN_RUN = [
+  'Kafka: twin run',
+  `${program('machines/twin-runs/main')} --cases pause-5 --runs 3 --producers java-acks1,java-default,java-not-idempotent`,
+];

@@ -1,4 +1,5 @@
 /** Brings Quorate's brokers back after a failure, with the commands that an operator would use. */
+import { LOSSLESS_TOPICS } from '../../src/base/lossless-topics.ts';
 import type { BrokerDescription } from '../../src/schema/commands/commands.ts';
 import { run } from '../../test/e2e/program.ts';
 import type { NodeId } from '../../test/machines/addresses.ts';
@@ -42,6 +43,21 @@ export async function readinessProblem(nodes: KafkaNodes): Promise<string | null
   const outcomes = await Promise.all(nodes.voters.map((node) => run(...onNode(nodes, node, 'ready'))));
   const failed = outcomes.find(({ code }) => code !== 0);
   return failed === undefined ? null : `${failed.stdout}${failed.stderr}`.trim();
+}
+
+/** Lets a topic keep its leaders on a sick broker. */
+export function chooseLossless(nodes: KafkaNodes, topic: string): Promise<void> {
+  return operate(nodes, 'configs', 'alter', '--broker-defaults', '--add-config', `${LOSSLESS_TOPICS}=${topic}`);
+}
+
+/** Makes the controller forget the broker's last failure. It would take the next one for a relapse, or for the load. */
+export function forgive(nodes: KafkaNodes, node: NodeId): Promise<void> {
+  return operate(nodes, 'brokers', 'promote', `${node}`, '--wait', '0');
+}
+
+async function operate(nodes: KafkaNodes, ...words: readonly string[]): Promise<void> {
+  const { code, stderr } = await run(...onNode(nodes, nodes.voters[0] ?? 1, ...words));
+  if (code !== 0) throw new Error(stderr);
 }
 
 function onNode(nodes: KafkaNodes, node: NodeId, ...words: readonly string[]): Parameters<typeof run> {

@@ -38,7 +38,8 @@ export class Service {
   #spawn(): ChildProcess {
     const [program = '', ...args] = this.#command;
     const log = openSync(this.#logFile, 'a');
-    const child = spawn(program, args, { stdio: ['ignore', log, log], env: this.#env });
+    // Linux may share the processors among sessions. A machine must not share its part with the clients.
+    const child = spawn(program, args, { stdio: ['ignore', log, log], env: this.#env, detached: true });
     closeSync(log);
     return child;
   }

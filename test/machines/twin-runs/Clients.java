@@ -95,7 +95,8 @@ public class Clients {
   String read(List<String> topics) throws Exception {
     var partitions = readUpTo.keySet().stream().filter(one -> topics.contains(one.topic())).toList();
     var markers = new HashMap<TopicPartition, Future<RecordMetadata>>();
-    try (var producer = newProducer(Map.of("enable.idempotence", false))) {
+    // The marker must be idempotent, or no topic would have only such producers.
+    try (var producer = newProducer(Map.of())) {
       for (var one : partitions) markers.put(one, producer.send(new ProducerRecord<>(one.topic(), one.partition(), MARKER, null)));
     }
     var numbers = new HashMap<String, List<Integer>>();

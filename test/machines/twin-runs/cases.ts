@@ -38,6 +38,8 @@ export interface Case {
   readonly writebackMs?: number;
   /** A lasting failure of the network. Producers with acks=all can go on only at the cost of messages with acks=1. */
   readonly forcesChoice?: boolean;
+  /** Nothing fails, so no more leaderships may move than on Kafka. */
+  readonly isOnlyLoad?: boolean;
   /** On combined nodes, Kafka has no such process, so nothing fails there. Quorate's producers may wait this long. */
   readonly unmatchedWaitMs?: number;
 }
@@ -107,7 +109,6 @@ export const CASES: readonly Case[] = [
     name: `${one.name}-lossless`,
     title: `${one.title}, beside a topic that has chosen Kafka's behaviour`,
     load: LOSSLESS,
-    settings: [`quorate.sickBrokers.losslessTopics=${LOSSLESS.name}`],
   })),
   {
     name: 'lost-machine',
@@ -131,10 +132,18 @@ export const CASES: readonly Case[] = [
     { ...one, role: 'follower' },
     { ...one, name: `${one.name}-active`, title: one.title.replace(/^a /, 'the active '), role: 'active' },
   ]),
-  { name: 'busy-broker', title: 'one broker is overloaded', lengthMs: LASTING_MS, load: HEAVY, settings: ONE_THREAD },
+  {
+    name: 'busy-broker',
+    title: 'one broker is overloaded',
+    isOnlyLoad: true,
+    lengthMs: LASTING_MS,
+    load: HEAVY,
+    settings: ONE_THREAD,
+  },
   {
     name: 'overload',
     title: 'all brokers are overloaded',
+    isOnlyLoad: true,
     lengthMs: LASTING_MS,
     load: { ...HEAVY, leaders: 'all' },
     settings: ONE_THREAD,
@@ -142,6 +151,7 @@ export const CASES: readonly Case[] = [
   {
     name: 'slow-followers',
     title: 'followers fetch less than their leader takes',
+    isOnlyLoad: true,
     // A leader drops a follower from the ISR after 30 to 45 s.
     lengthMs: 52_000,
     load: BULK,
@@ -150,6 +160,7 @@ export const CASES: readonly Case[] = [
   {
     name: 'busy-disks',
     title: 'all disks are capped at 20 MiB a second, and a third busy',
+    isOnlyLoad: true,
     lengthMs: 65_000,
     failures: () => NODE_IDS.map((node) => ({ kind: 'capped-disk', node, bytesPerSecond: 20 * 2 ** 20 })),
     load: LARGE,

@@ -4,7 +4,13 @@ import { copyFileSync, mkdirSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { promisify } from 'node:util';
 import { finallyOrAtExit } from '../../../bench/failures/at-exit.ts';
-import { promoteSick, readinessProblem, restartIfRelapsed } from '../../../bench/failures/recovery.ts';
+import {
+  chooseLossless,
+  forgive,
+  promoteSick,
+  readinessProblem,
+  restartIfRelapsed,
+} from '../../../bench/failures/recovery.ts';
 import { pause } from '../../e2e/until.ts';
 import { NODE_IDS } from '../addresses.ts';
 import { KafkaNodes, type NodeOptions } from '../kafka-nodes.ts';
@@ -12,7 +18,7 @@ import type { Layout } from '../node-properties.ts';
 import type { Target } from './cases.ts';
 import { Clients } from './clients.ts';
 import { type Figures, figuresOf, type Outcome, type Sent } from './figures.ts';
-import type { Load } from './loads.ts';
+import { LOSSLESS, type Load } from './loads.ts';
 import { metadataChanges } from './metadata-changes.ts';
 import { type Episode, nodesOf } from './schedule.ts';
 
@@ -66,6 +72,7 @@ export class Cluster {
     const { load, hasSingleReplicas = false } = episode;
     const target = { controllers, layout, ...nodesOf(episode, this.#nodes.voters, this.#activeController) };
     if (hasSingleReplicas) await java.execute('create', SINGLE_REPLICAS, NODE_IDS.join(), 'min.insync.replicas=1');
+    if (load === LOSSLESS && controllers === 'quorate') await chooseLossless(this.#nodes, load.name);
     if (load !== undefined) await this.#clients.createTopic(load, target.node);
     await this.#take(loads);
     const changes = (): ReturnType<typeof metadataChanges> =>
@@ -81,7 +88,7 @@ export class Cluster {
     const after = changes();
 
     if (hasSingleReplicas) await java.execute('delete', SINGLE_REPLICAS);
-    if (controllers === 'quorate' && layout === 'combined') await this.#forgetRelapses(target);
+    if (controllers === 'quorate') await this.#forgetRelapses(target);
     return { figures, moves: after.moves - before.moves, fencings: after.fencings - before.fencings };
   }
 
@@ -173,8 +180,9 @@ export class Cluster {
     return isQuorate ? readinessProblem(this.#nodes) : null;
   }
 
-  async #forgetRelapses({ node }: Target): Promise<void> {
-    if (await restartIfRelapsed(this.#nodes, node)) await this.#recover();
+  async #forgetRelapses({ node, layout }: Target): Promise<void> {
+    await forgive(this.#nodes, node);
+    if (layout === 'combined' && (await restartIfRelapsed(this.#nodes, node))) await this.#recover();
   }
 
   #keepLogs(): void {

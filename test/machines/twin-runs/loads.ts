@@ -24,13 +24,14 @@ const SMALL = {
   mode: 'paced',
   producers: 1,
   bytes: 10,
-  intervalMs: 50,
+  // At twice this rate, the steady loads alone can overload two cores.
+  intervalMs: 100,
   settings: [],
   leaders: 'all',
   topicConfigs: [],
 } as const;
 /** The three ids have three different coordinators, so it does not matter which broker fails. */
-const TRANSACTIONS = { ...SMALL, mode: 'transactions', producers: 3, intervalMs: 1000 } as const;
+const TRANSACTIONS = { ...SMALL, mode: 'transactions', producers: 3, intervalMs: 2000 } as const;
 
 /** These run during all cases. */
 export const STEADY_LOADS: readonly Load[] = [

@@ -7,7 +7,7 @@ import type { Outcome } from './figures.ts';
 import type { Options } from './options.ts';
 import { findingText, tableLines } from './report.ts';
 import type { Episode, Series } from './schedule.ts';
-import { findingsOf, type Twins } from './verdict.ts';
+import { findingsOf, needlessMoves, type Twins } from './verdict.ts';
 
 type Print = (line: string) => void;
 
@@ -55,8 +55,10 @@ function compare(options: Options, episode: Episode, twins: Twins, print: Print)
   print(['', episodeText(episode), ...tableLines(loads, twins)].join('\n'));
   if (twins.kafka.length < 2 || twins.quorate.length === 0) return [];
   const findings = findingsOf(episode, options.layout, loads, twins);
-  for (const finding of findings) print(`${finding.isExcused ? 'note' : 'WORSE'}: ${findingText(finding)}`);
-  return findings.filter(({ isExcused }) => !isExcused).map((finding) => `${episode.name}: ${findingText(finding)}`);
+  const worse = [...findings.filter(({ isExcused }) => !isExcused).map(findingText), ...needlessMoves(episode, twins)];
+  for (const finding of findings) if (finding.isExcused) print(`note: ${findingText(finding)}`);
+  for (const text of worse) print(`WORSE: ${text}`);
+  return worse.map((text) => `${episode.name}: ${text}`);
 }
 
 function outcomeText({ figures, moves, fencings }: Outcome): string {

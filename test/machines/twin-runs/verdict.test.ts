@@ -3,7 +3,7 @@ import type { Layout } from '../node-properties.ts';
 import { CASES } from './cases.ts';
 import type { Figures, Outcome } from './figures.ts';
 import { LOSSLESS, STEADY_LOADS } from './loads.ts';
-import { findingsOf } from './verdict.ts';
+import { findingsOf, needlessMoves } from './verdict.ts';
 
 type Run = Partial<Figures> & { readonly moves?: number };
 
@@ -108,4 +108,12 @@ test('takes a missing figure on either side for a failure', () => {
 
 test('gives no verdict without two runs on Kafka', () => {
   expect(() => verdict([{}], [{}])).toThrow('two runs on Kafka');
+});
+
+test('a mere load may move no more leaderships than on Kafka', () => {
+  const runs = (...counts: number[]) => counts.map((moves) => ({ figures: {}, moves, fencings: 0 }));
+  const twins = { kafka: runs(0, 2), quorate: runs(0, 3) };
+  expect(needlessMoves({ isOnlyLoad: true }, twins)).toEqual(['3 leaderships moved, and the limit is 2']);
+  expect(needlessMoves({ isOnlyLoad: true }, { ...twins, quorate: runs(2) })).toEqual([]);
+  expect(needlessMoves({}, twins)).toEqual([]);
 });

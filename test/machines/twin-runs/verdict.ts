@@ -58,6 +58,13 @@ export function findingsOf(rules: Rules, layout: Layout, loads: readonly Load[],
   );
 }
 
+/** Says so if a mere load has moved more leaderships on Quorate than in any run on Kafka. */
+export function needlessMoves({ isOnlyLoad = false }: Pick<Case, 'isOnlyLoad'>, twins: Twins): readonly string[] {
+  const maxOf = (runs: readonly Outcome[]): number => Math.max(...runs.map(({ moves }) => moves));
+  const [value, limit] = [maxOf(twins.quorate), maxOf(twins.kafka)];
+  return isOnlyLoad && value > limit ? [`${value} leaderships moved, and the limit is ${limit}`] : [];
+}
+
 export function valuesOf(runs: readonly Outcome[], { name }: Load, measure: keyof Figures): readonly number[] {
   return runs.map(({ figures }) => figures[name]?.[measure] ?? Number.NaN);
 }
