@@ -58,16 +58,13 @@ export function findOnLinks(views: Views, around: Circumstances): Finding {
 
 /** A port for clients is blocked if at least two nodes cannot connect to it, and only its own node gets responses. */
 export function findOnClientPorts(reports: readonly ReportNodeCommand[], around: Circumstances): readonly Finding[] {
-  const addresses = new Set(
-    reports.flatMap(({ clientPorts = [] }) =>
-      clientPorts.filter((sighting) => isWaiting(sighting, around)).map(({ address }) => address),
-    ),
-  );
-  return [...addresses].flatMap((address) => {
-    const atAddress = reports.flatMap((report) => {
-      const brokers = (report.clientPorts ?? []).filter((sighting) => sighting.address === address);
-      return brokers.length === 0 ? [] : [{ ...report, brokers }];
-    });
+  const byAddress = new Map<string, ReportNodeCommand[]>();
+  for (const { clientPorts = [] } of reports)
+    for (const sighting of clientPorts) if (isWaiting(sighting, around)) byAddress.set(sighting.address, []);
+  for (const report of reports)
+    for (const sighting of report.clientPorts ?? [])
+      byAddress.get(sighting.address)?.push({ ...report, brokers: [sighting] });
+  return [...byAddress.values()].flatMap((atAddress) => {
     return [...collectViews(atAddress, around).values()].flatMap((views): Finding[] => {
       const { brokerId, incoming, defenders, own } = views;
       if (incoming.length < 2 || defenders.length > 0 || isWaiting(own, around) || around.isSilent(brokerId)) return [];

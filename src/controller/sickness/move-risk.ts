@@ -9,6 +9,8 @@
  * 1. A move is safe only if the new leader's node has seen that the topic's producers are idempotent.
  * 2. Any other move needs a lasting fault, under which the partition takes no write with acks=all.
  * 3. A topic that the operator has called lossless keeps its leaders.
+ * 4. The brokers' own topics move only along with others. A move makes the node disconnect all clients, which old
+ *    producers may not retry. A cluster that has only those gains nothing from it.
  */
 import { LOSSLESS_TOPICS, matchesTopic } from '../../base/lossless-topics.ts';
 import { DEFAULT_BROKER_RESOURCE } from '../../metadata/configs.ts';
@@ -31,7 +33,7 @@ export interface Move {
 
 /** Valid for one unit. */
 export class MoveRisk {
-  readonly #reports: Pick<NodeReports, 'isIdempotent'>;
+  readonly #reports: NodeReports;
   readonly #lossless: readonly string[];
 
   constructor({ configs }: ReadonlyState, reports: NodeReports) {
@@ -42,7 +44,9 @@ export class MoveRisk {
   verdictOf({ topic, successor, mandate, isStuck }: Move): MoveVerdict {
     if (mandate === 'NOTHING') return 'STAYS';
     if (this.#lossless.some((pattern) => matchesTopic(pattern, topic))) return 'STAYS'; // invariant 3
-    if (isTopicOfBrokers(topic) || this.#reports.isIdempotent(successor, topic)) return 'SAFE'; // invariant 1
+    const doOthersMove = mandate === 'FORCED_MOVES' || this.#reports.hasIdempotentTopics(successor);
+    if (isTopicOfBrokers(topic)) return doOthersMove ? 'SAFE' : 'STAYS'; // invariant 4
+    if (this.#reports.isIdempotent(successor, topic)) return 'SAFE'; // invariant 1
     return mandate === 'FORCED_MOVES' && isStuck ? 'FORCED' : 'STAYS'; // invariant 2
   }
 }

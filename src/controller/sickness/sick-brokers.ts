@@ -32,7 +32,7 @@ import { RecentPast } from './recent-past.ts';
 import { Relapses } from './relapses.ts';
 import { endAfterMs, type Restraint, SickCase, type Treatment } from './sick-case.ts';
 import { storyOf } from './story.ts';
-import { type Finding, MANDATES } from './symptoms.ts';
+import { type Finding, isHang, MANDATES } from './symptoms.ts';
 import { reportIntervalMs } from './watch-plan.ts';
 
 /** The shortest time between two examinations, and the longest while a broker is sick. */
@@ -130,7 +130,9 @@ export class SickBrokers {
     this.#past.noteReport(report, nowMs);
     const isDelayed = hasDelay(report);
     // The reply has the orders for the node. They must not be older than what the node has just seen.
-    if (this.isSidelined(report.nodeId) || (isDelayed && nowMs >= this.#notBeforeMs)) this.examine(now);
+    const sick = this.caseOf(report.nodeId);
+    if ((sick?.isSidelined === true && isHang(sick.finding)) || (isDelayed && nowMs >= this.#notBeforeMs))
+      this.examine(now);
     else if (isDelayed) this.#examineSoon(nowMs);
   }
 

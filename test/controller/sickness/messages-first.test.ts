@@ -1,8 +1,8 @@
 /** What the controller does, and leaves undone, for producers that may use acks=1. */
 import { expect, test } from 'vitest';
 import { LOSSLESS_TOPICS } from '../../../src/base/lossless-topics.ts';
-import { successorOf } from '../moves/move-world.ts';
-import { changeSettings, demotion } from '../requests.ts';
+import { partitionsNamed, successorOf } from '../moves/move-world.ts';
+import { changeSettings, createTopics, demotion, topic } from '../requests.ts';
 import { ALL_IN_SYNC, type Fault, ReportingNodes, SPREAD, WITHOUT_1 } from './reporting-nodes.ts';
 
 /** Broker 1 leads t0 and t1, and follows in t2. Only t0 has producers that are not idempotent. */
@@ -246,4 +246,18 @@ test.each([
   expect(nodes.fenced).toEqual(fenced);
   nodes.pass(9_000);
   expect(nodes.fenced).toEqual([1]);
+});
+
+test.each([
+  ['frozen', ['t0', 't1', 't2'], 1],
+  ['frozen', ['t0'], 2],
+  ['client-port', ['t0', 't1', 't2'], 2],
+] as const)('%s: with old producers on %j, broker %i coordinates the groups', (kind, plainTopics, leader) => {
+  const nodes = mixed();
+  createTopics(nodes.world, [topic('__consumer_offsets', { assignments: [{ partition: 0, replicas: [1, 2, 3] }] })]);
+  for (const name of plainTopics) nodes.plainTopics.add(name);
+  nodes.inject({ kind, node: 1 });
+  nodes.pass(5_000);
+  expect(partitionsNamed(nodes.world, '__consumer_offsets')[0]?.leader).toBe(leader);
+  expect(nodes.replies.get(1)?.disconnect === undefined).toBe(leader === 1);
 });

@@ -191,7 +191,7 @@ test('makes a broker wait longer after a relapse, unless an operator promotes it
     return seconds;
   };
   const waits = [sickFor(), sickFor(), sickFor(), sickFor(() => nodes.world.run(promote)), sickFor()];
-  expect(waits).toEqual([6, 31, 61, 2, 6]);
+  expect(waits).toEqual([6, 30, 60, 2, 6]);
 });
 
 test('releases a recovering broker early when another one is sick', () => {
@@ -274,7 +274,7 @@ test('explains who saw what, what was done, and what to fix', () => {
   expect(brokers[0]).toMatchInlineSnapshot(`
     {
       "brokerId": 1,
-      "reason": "Node 2 has had no response from broker 1 at broker1:9092 for 1.9 s. Node 3 has had no response from broker 1 at broker1:9092 for 1.8 s. The controller has moved its leaderships, and taken it out of ISRs that it would delay.",
+      "reason": "Node 2 has had no response from broker 1 at broker1:9092 for 1.9 s. Node 3 has had no response from broker 1 at broker1:9092 for 2.0 s. The controller has moved its leaderships, and taken it out of ISRs that it would delay.",
       "remedy": "Check the firewalls and routes on the way to that address of broker 1. The broker returns by itself when it is well.",
       "state": "unfenced",
       "summary": "Broker 1 has been sick since 2023-11-14T22:13:22.000Z: other nodes cannot reach it. It leads 0 partitions, and is in sync for 2.",

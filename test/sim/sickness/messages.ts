@@ -11,7 +11,7 @@ export class Messages {
     this.#world = world;
   }
 
-  /** Sends one message to each partition. A paused leader acknowledges it when it wakes up, whoever leads. */
+  /** Sends one message to each partition. A paused leader acknowledges it when it wakes up, even if it is too late. */
   produce(): void {
     const { committed, brokers } = this.#world;
     for (const partition of committed.view.partitions.values()) {
