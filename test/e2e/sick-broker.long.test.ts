@@ -47,9 +47,9 @@ test('every controller has the story of a sick broker, which only the active one
     const beats = brokers.map(({ brokerId, brokerEpoch }) =>
       heartbeatCommand({ brokerId, brokerEpoch, metadataEndOffset: 2 ** 50 }),
     );
-    await Promise.all(
-      [...beats, ...blockedPortReports(brokers, 103, isBlocked ? 5_000 : 0)].map((one) => admin.execute(one)),
-    );
+    const reports = blockedPortReports(brokers, 103, isBlocked ? 5_000 : 0);
+    const commands = [...beats, ...reports.map((one) => ({ ...one, idempotentTopics: ['orders'] }))];
+    await Promise.all(commands.map((one) => admin.execute(one)));
   };
   await report();
   reporting = (async () => {

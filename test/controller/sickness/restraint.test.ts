@@ -241,6 +241,7 @@ test('gives each node at most nine brokers to probe, and two nodes probe each ot
       expect(new Set(watched).size).toBe(Math.min(size, 9));
       expect(watched.every(({ brokerId }) => plan.get(brokerId)?.some((back) => back.brokerId === nodeId))).toBe(true);
     }
+    expect(watchedBy(brokers, { nodeId: 100, hasBroker: true })).toEqual([]);
     expect(watchedBy(brokers, { nodeId: 100, hasBroker: false })).toHaveLength(size <= 16 ? size : 0);
   }
 });

@@ -281,3 +281,33 @@ test('explains who saw what, what was done, and what to fix', () => {
     }
   `);
 });
+
+test.each<[Fault, number, number[], string]>([
+  [{ kind: 'slow-link', node: 1 }, 2, [2, 3, 1], '2: 2,3'],
+  [{ kind: 'port', node: 1 }, 2, [2, 3, 1], '2: 1,2,3'],
+  [{ kind: 'cut', node: 1, other: 2 }, 4, [4, 3, 2, 1], '4: 1,2,3,4'],
+])('leaves a partition alone once %j delays it no more', (fault, minInsyncReplicas, replicas, layout) => {
+  const nodes = new ReportingNodes([replicas, [1]], { minInsyncReplicas }, 4);
+  nodes.inject(fault);
+  nodes.pass(4_000);
+  const before = nodes.partitions;
+  nodes.pass(4_000);
+  expect([nodes.partitions, nodes.layout[0]]).toEqual([before, layout]);
+  expect(nodes.notices.map(({ sickness }) => sickness?.done)).toEqual([expect.not.stringContaining('acks=1')]);
+});
+
+test('keeps the leader at one end of a broken link if the other end is not in sync', () => {
+  const nodes = new ReportingNodes([[2, 3, 1]], { minInsyncReplicas: 3 }, 4);
+  nodes.world.run(heartbeat(nodes.world, 3, { wantFence: true }));
+  nodes.pass(1_000);
+  nodes.inject({ kind: 'cut', node: 2, other: 3 });
+  nodes.pass(4_000);
+  expect([nodes.sick, nodes.layout]).toEqual([['3 LINK_BROKEN SIDELINED'], ['2: 1,2']]);
+});
+
+test('logs the story of a broker with many leaderships when they have moved', () => {
+  const nodes = new ReportingNodes(new Array<number[]>(35).fill([1, 2, 3]), { maxElectionsPerTick: 10 });
+  nodes.inject({ kind: 'port', node: 1 });
+  nodes.pass(2_000);
+  expect(nodes.notices.map(({ sickness }) => sickness?.done)).toEqual([expect.stringContaining('has moved')]);
+});

@@ -114,7 +114,8 @@ test("gives the broker a file in which Kafka reads the same values as in the nod
     expect(derived.error, text).toBeUndefined();
     // To Kafka, a byte order mark and the comment behind it are a key.
     const { '\u00ef\u00bb\u00bf#': _, ...values } = node.values ?? {};
-    expect(derived.values, text).toEqual(values);
+    // None of the files sets the one key that has another default.
+    expect(derived.values, text).toEqual({ ...values, 'replica.fetch.backoff.ms': '200' });
   }
 });
 

@@ -43,8 +43,12 @@ test.each([
   ['SASL_PLAINTEXT', 0x7fff],
 ] as const)('keeps one connection to a listener with %s, and sends version %i', async (protocol, version) => {
   const broker = new PingedBroker();
-  const { listener, succeed, seen } = await probing(createServer(broker.accept), protocol);
-  for (let count = 0; count < 3; count++) await succeed();
+  const { listener, register, succeed, seen } = await probing(createServer(broker.accept), protocol);
+  for (let count = 0; count < 3; count++) {
+    // Each reply names the broker again.
+    register(7);
+    await succeed();
+  }
   const address = `127.0.0.1:${listener.port}`;
   expect(seen()).toEqual([{ brokerId: 1, brokerEpoch: 7, address, hasResponded: true, waitingMs: 0, slowForMs: 0 }]);
   expect([broker.sockets.length, broker.versions]).toEqual([1, [version, version, version]]);
