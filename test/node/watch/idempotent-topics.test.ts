@@ -1,5 +1,5 @@
 /** The edges of the files. In the twin runs and in `test/kafka/real/sick-broker.test.ts`, real brokers write them. */
-import { appendFileSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { appendFileSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import fc from 'fast-check';
@@ -63,4 +63,12 @@ test('takes no empty, idle, deleted or damaged log for evidence', () => {
   appendFileSync(`${segment('damaged-0', [1])}.log`, Buffer.alloc(200));
   appendFileSync(`${segment('growing-0', [1])}.log`, Buffer.alloc(20));
   expect([found(), found(700_000)]).toEqual([['growing'], []]);
+});
+
+test('gives up a log whose index is far behind', () => {
+  for (let partition = 0; partition < 256; partition++) segment(`small-${partition}`, [1]);
+  const path = segment('large-0', new Array<number>(1_500).fill(1), { bytes: 4_200 });
+  const log = readFileSync(`${path}.log`);
+  appendFileSync(`${path}.log`, Buffer.concat([log, log, log]));
+  expect(found()).toEqual(['small']);
 });
