@@ -2,7 +2,7 @@
  * Checks a leader's request for another ISR against what is known about sick brokers.
  *
  * Invariants:
- * 1. A sidelined broker joins an ISR if it can follow that leader, or if the partition needs it.
+ * 1. A sidelined broker joins an ISR if its symptom is gone, if it can follow that leader, or if the partition needs it.
  * 2. A leader may always drop followers. They may only be slow, and as leaders they would lose what they lack.
  */
 import { type Failure, failure } from '../../base/error.ts';
@@ -39,7 +39,7 @@ export class IsrRequestCheck {
     if (sickness.cases.size === 0) return null;
     const joining = isr.find((brokerId) => {
       const sick = before.includes(brokerId) ? null : sickness.caseOf(brokerId);
-      return sick?.isSidelined === true && !mayFollow(sick.finding, leader);
+      return sick?.delaysLeaders === true && !mayFollow(sick.finding, leader);
     });
     if (joining === undefined || !this.#replicas.canSpareSick(row)) return null;
     return `broker ${joining} cannot be in the ISR: it is sick; see quorate brokers explain ${joining}`;

@@ -122,6 +122,14 @@ export class SickCase {
     return this.isSidelined && this.#latest.kind === 'confirmed' ? this.#finding.mandate : 'NOTHING';
   }
 
+  /**
+   * Whether it is kept out of ISRs. That ends with the symptom: a Kafka leader waits for an unfenced follower that has
+   * caught up anyway, and would repeat its request at each fetch.
+   */
+  get delaysLeaders(): boolean {
+    return this.stage === 'SIDELINED' && !(isHang(this.#finding) && this.#latest.kind === 'nothing');
+  }
+
   /** Whether the broker has taken no message for a session. By then, no partition that needs it works. */
   get isStuck(): boolean {
     return this.#finding.stuckMs >= this.#context.options.brokerSessionTimeoutMs;

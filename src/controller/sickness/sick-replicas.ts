@@ -74,7 +74,8 @@ export class SickReplicas {
     if (leader === brokerId) return { change: this.#withoutCutOff(row, sick), verdict };
     // A follower whose node reaches the leader delays nothing.
     const isInDoubt = mustLeave && (leader !== oldLeader || !finding.reached.includes(leader));
-    const leaves = (isInDoubt || !mayFollow(finding, leader)) && this.canSpareSick(row); // invariant 1
+    const delays = sick.delaysLeaders && (isInDoubt || !mayFollow(finding, leader));
+    const leaves = delays && this.canSpareSick(row); // invariant 1
     if (!leaves && leader === oldLeader) return { change: null, verdict };
     const isr = partitions.isrOf(row).filter((id) => !leaves || id !== brokerId);
     return { change: this.#changeTo(row, leader, isr), verdict };

@@ -261,3 +261,18 @@ test.each([
   expect(partitionsNamed(nodes.world, '__consumer_offsets')[0]?.leader).toBe(leader);
   expect(nodes.replies.get(1)?.disconnect === undefined).toBe(leader === 1);
 });
+
+test.each([
+  ['frozen', 600],
+  ['slow-link', 1_400],
+] as const)('%s: lets an unfenced broker into the ISRs %i ms after the mend, but not lead yet', (kind, ms) => {
+  const nodes = mixed();
+  nodes.inject({ kind, node: 1 });
+  nodes.pass(4_000, () => nodes.catchUp());
+  expect(nodes.layout).toEqual(T0_STAYS);
+  nodes.mend();
+  nodes.pass(ms);
+  nodes.catchUp();
+  nodes.pass(3_000);
+  expect(nodes.layout).toEqual(['1: 1,2,3', '2: 1,2,3', '2: 1,2,3']);
+});
