@@ -9,8 +9,8 @@
  * 1. A move is safe only if the new leader's node has seen that the topic's producers are idempotent.
  * 2. Any other move needs a lasting fault, under which the partition takes no write with acks=all.
  * 3. A topic that the operator has called lossless keeps its leaders.
- * 4. The brokers' own topics move only along with others. A move makes the node disconnect all clients, which old
- *    producers may not retry. A cluster that has only those gains nothing from it.
+ * 4. The brokers' own topics stay while the fault may pass. A coordinator that wakes up responds from its old state
+ *    until it has read the change, and that fails transactions.
  */
 import { LOSSLESS_TOPICS, matchesTopic } from '../../base/lossless-topics.ts';
 import { DEFAULT_BROKER_RESOURCE } from '../../metadata/configs.ts';
@@ -44,8 +44,7 @@ export class MoveRisk {
   verdictOf({ topic, successor, mandate, isStuck }: Move): MoveVerdict {
     if (mandate === 'NOTHING') return 'STAYS';
     if (this.#lossless.some((pattern) => matchesTopic(pattern, topic))) return 'STAYS'; // invariant 3
-    const doOthersMove = mandate === 'FORCED_MOVES' || this.#reports.hasIdempotentTopics(successor);
-    if (isTopicOfBrokers(topic)) return doOthersMove ? 'SAFE' : 'STAYS'; // invariant 4
+    if (isTopicOfBrokers(topic)) return mandate === 'FORCED_MOVES' ? 'SAFE' : 'STAYS'; // invariant 4
     if (this.#reports.isIdempotent(successor, topic)) return 'SAFE'; // invariant 1
     return mandate === 'FORCED_MOVES' && isStuck ? 'FORCED' : 'STAYS'; // invariant 2
   }

@@ -46,10 +46,6 @@ export class NodeReports {
     return this.#entries.get(nodeId)?.idempotentTopics.has(topic) === true;
   }
 
-  hasIdempotentTopics(nodeId: number): boolean {
-    return (this.#entries.get(nodeId)?.idempotentTopics.size ?? 0) > 0;
-  }
-
   /** Whether another node has had a response from the broker within this time, and can still connect to it. */
   hasResponded(brokerId: number, withinMs: number, nowMs: number): boolean {
     return this.current(nowMs)

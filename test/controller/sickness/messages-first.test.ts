@@ -249,17 +249,15 @@ test.each([
 });
 
 test.each([
-  ['frozen', ['t0', 't1', 't2'], 1],
-  ['frozen', ['t0'], 2],
-  ['client-port', ['t0', 't1', 't2'], 2],
-] as const)('%s: with old producers on %j, broker %i coordinates the groups', (kind, plainTopics, leader) => {
+  ['frozen', 1],
+  ['hung-disk', 1],
+  ['port', 2],
+] as const)('%s: broker %i coordinates the transactions', (kind, leader) => {
   const nodes = mixed();
-  createTopics(nodes.world, [topic('__consumer_offsets', { assignments: [{ partition: 0, replicas: [1, 2, 3] }] })]);
-  for (const name of plainTopics) nodes.plainTopics.add(name);
+  createTopics(nodes.world, [topic('__transaction_state', { assignments: [{ partition: 0, replicas: [1, 2, 3] }] })]);
   nodes.inject({ kind, node: 1 });
   nodes.pass(5_000);
-  expect(partitionsNamed(nodes.world, '__consumer_offsets')[0]?.leader).toBe(leader);
-  expect(nodes.replies.get(1)?.disconnect === undefined).toBe(leader === 1);
+  expect(partitionsNamed(nodes.world, '__transaction_state')[0]?.leader).toBe(leader);
 });
 
 test.each([
