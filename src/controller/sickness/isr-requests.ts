@@ -2,7 +2,7 @@
  * Checks a leader's request for another ISR against what is known about sick brokers.
  *
  * Invariants:
- * 1. A sidelined broker joins an ISR if its symptom is gone, if it can follow that leader, or if the partition needs it.
+ * 1. A sidelined broker joins an ISR if its symptom is gone, it can follow that leader, or the partition needs it.
  * 2. A leader may always drop followers. They may only be slow, and as leaders they would lose what they lack.
  */
 import { type Failure, failure } from '../../base/error.ts';

@@ -61,7 +61,7 @@ test.each([
   ['one of them gets responses', [2, 3], [1, 4], false],
   ['only one probes it', [2], [1], false],
   ['its own node fails too, as at a full backlog', [1, 2, 3, 4], [], false],
-])('judges a port for clients if %s', (_, failing, prompt, isSick) => {
+])('evaluates a port for clients if %s', (_, failing, prompt, isSick) => {
   const sick = sickWith(({ nodeId, clientPorts = [] }) => {
     if (failing.includes(nodeId)) return { clientPorts: withBroker1(clientPorts, BLOCKED) };
     return { clientPorts: prompt.some((id) => id === nodeId) ? clientPorts : [] };
