@@ -7,6 +7,9 @@ import type { ReleasedBatch } from '../../net/kafka/log/transactions.ts';
 import { readBatchHeader } from '../../schema/bytes/batch.ts';
 import type { Turns } from './turns.ts';
 
+/** The objects around a small batch take several times its bytes, and an idle cluster writes no others. */
+const MAX_BATCHES = 2_048;
+
 type Done = (batch: KafkaBatch | Error) => void;
 
 export class EncodedBatches {
@@ -65,7 +68,7 @@ export class EncodedBatches {
     this.#kept.set(id, batch);
     this.#bytes += batch.bytes.length;
     for (const [oldest, { bytes }] of this.#kept) {
-      if (this.#bytes <= this.#maxBytes) break;
+      if (this.#bytes <= this.#maxBytes && this.#kept.size <= MAX_BATCHES) break;
       this.#kept.delete(oldest);
       this.#bytes -= bytes.length;
     }

@@ -18,6 +18,7 @@
  *    flush they are only in the system's cache. So the part that nothing proves to be durable is written again
  *    (unproven-tail.ts).
  */
+import { ArrayPool } from '../../../base/bytes.ts';
 import { sometimes } from '../../../base/coverage.ts';
 import { QuorateError } from '../../../base/error.ts';
 import type { Epoch, Offset, OffsetAndEpoch } from '../../../base/ids.ts';
@@ -182,6 +183,7 @@ class Scan {
   cutBytes = 0;
   /** The end of the log at its clean stop; null: it was not stopped cleanly, or was written since. */
   readonly markedEnd: number | null;
+  readonly #pool = new ArrayPool();
   readonly #disk: Disk;
   readonly #options: ResolvedLogOptions;
 
@@ -251,7 +253,7 @@ class Scan {
     this.batches++;
     // All earlier segments were flushed before the last one was begun.
     if (!isLast) return null;
-    const kept = bytes.slice();
+    const kept = this.#pool.copy(bytes);
     this.unproven.add(segment.path, position, header, kept);
     this.cache.add({ baseOffset, endOffset, bodyCrc, bytes: kept });
     this.cache.trim(endOffset);

@@ -1,6 +1,6 @@
 /**
- * Keeps the newest batches in memory: all that are not durable yet, and as many durable ones before them as the limit
- * allows.
+ * Keeps the newest batches in memory: all that are not durable yet, and as many durable ones before them as the limits
+ * allow.
  *
  * Invariants:
  * 1. Batches are contiguous and end at the log end.
@@ -9,6 +9,12 @@
 import { assert } from '../../../base/assert.ts';
 import type { Offset } from '../../../base/ids.ts';
 import { Queue } from '../../../base/queue.ts';
+
+/**
+ * The number of batches is limited too. The objects around a no-op take several times its bytes, and an idle cluster
+ * would collect half a million of them. The minimum exceeds the commands that may wait by default.
+ */
+const BATCH_LIMIT = { min: 16_384, bytesPerBatch: 2_048 };
 
 /** A batch in memory. */
 export interface CachedBatch {
@@ -22,11 +28,13 @@ export interface CachedBatch {
 /** The newest batches. */
 export class TailCache {
   readonly #maxBytes: number;
+  readonly #maxBatches: number;
   #batches = new Queue<CachedBatch>();
   #bytes = 0;
 
   constructor(maxBytes: number) {
     this.#maxBytes = maxBytes;
+    this.#maxBatches = Math.max(BATCH_LIMIT.min, maxBytes / BATCH_LIMIT.bytesPerBatch);
   }
 
   /** The first offset in memory; null: empty. */
@@ -44,9 +52,9 @@ export class TailCache {
     this.#bytes += batch.bytes.length;
   }
 
-  /** Drops the oldest batches while there are too many bytes, but only those below `durableEndOffset`. */
+  /** Drops the oldest batches while a limit is exceeded, but only those below `durableEndOffset`. */
   trim(durableEndOffset: Offset): void {
-    while (this.#bytes > this.#maxBytes) {
+    while (this.#bytes > this.#maxBytes || this.#batches.size > this.#maxBatches) {
       const oldest = this.#batches.first;
       if (oldest === undefined || oldest.endOffset > durableEndOffset) break;
       this.#bytes -= oldest.bytes.length;

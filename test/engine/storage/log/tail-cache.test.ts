@@ -30,3 +30,16 @@ test('the tail cache drops data beyond its size limit, even if it holds few batc
   expect(seen.filter((bytes) => bytes.deref() !== undefined)).toHaveLength(4);
   expect(cache.startOffset).toBe(BATCHES - 4);
 });
+
+test.each([
+  [32, 40_000, 16_384],
+  [64, 40_000, 32_768],
+  [32, 100, 39_900],
+])('of 40,000 no-ops, a tail cache of %i MiB with %i durable ones keeps %i', (mib, durable, kept) => {
+  const cache = new TailCache(mib * 2 ** 20);
+  const bytes = new Uint8Array(60);
+  for (let base = 0; base < 40_000; base++)
+    cache.add({ baseOffset: at(base), endOffset: at(base + 1), bodyCrc: 1, bytes });
+  cache.trim(at(durable));
+  expect(cache.startOffset).toBe(40_000 - kept);
+});
