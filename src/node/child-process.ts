@@ -2,15 +2,7 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { createWriteStream, type WriteStream } from 'node:fs';
 import { Duplex } from 'node:stream';
-
-/**
- * Kills the child when its standard input ends. That happens when the parent process ends, for whatever reason. The
- * child keeps the process id.
- */
-const WITH_PARENT = 'exec 4<&0; (cat <&4; kill -9 $$) >/dev/null 2>&1 3<&- & exec "$@" </dev/null 4<&-';
-
-/** The first words of a command whose process must end with its parent. */
-export const FOLLOWING_PARENT: readonly string[] = ['sh', '-c', WITH_PARENT, 'sh'];
+import { guardChild, WAITING_FOR_GUARD } from './child-guard.ts';
 
 /** The child's descriptor of the channel to its parent. The standard streams are below it. */
 export const CHANNEL_FD = 3;
@@ -22,7 +14,7 @@ export const RECONNECT = 'reconnect';
 export interface SupervisedProcessOptions {
   /** The command, program first. For JavaScript, the program is a file that Node runs. */
   readonly args: readonly string[];
-  /** The program is not JavaScript. */
+  /** The program is not JavaScript. It has no input, and is killed when this process ends. */
   readonly foreign: boolean;
   /** The child gets {@link CHANNEL_FD}. */
   readonly hasChannel?: boolean;
@@ -47,7 +39,7 @@ export class SupervisedProcess {
     // `detached`: Ctrl-C in the terminal must reach only dev, which then stops all processes in order.
     // `execArgv`: the flags that bin/quorate gives to Node.
     const [command = '', ...args] = options.foreign
-      ? options.args
+      ? [...WAITING_FOR_GUARD, ...options.args]
       : [process.execPath, ...process.execArgv, ...options.args];
     const channel = options.hasChannel === true ? 'pipe' : 'ignore';
     this.#process = spawn(command, args, { detached: true, stdio: ['pipe', 'pipe', 'pipe', channel] });
@@ -58,12 +50,13 @@ export class SupervisedProcess {
     log?.on('error', () => undefined);
     for (const stream of [this.#process.stdout, this.#process.stderr]) stream?.on('data', lineSplitter(log, options));
     for (const input of [this.#process.stdin, this.#channel]) input?.on('error', () => undefined);
+    let guardProblem: string | null = null;
     this.ended = new Promise((resolve) => {
       const end = (how: string): void => {
         if (this.#hasEnded) return;
         this.#hasEnded = true;
         log?.end();
-        options.onEnd(how);
+        options.onEnd(guardProblem === null ? how : `could not be started: ${guardProblem}`);
         resolve();
       };
       this.#process.once('error', (error) => end(`could not be started: ${error.message}`));
@@ -71,6 +64,10 @@ export class SupervisedProcess {
         end(signal === null ? `ended with exit code ${code}` : `was ended by ${signal}`),
       );
     });
+    if (options.foreign)
+      guardChild(this.#process, (problem) => {
+        guardProblem = problem;
+      });
   }
 
   get pid(): number | undefined {

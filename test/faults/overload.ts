@@ -4,7 +4,7 @@
  */
 import { spawn } from 'node:child_process';
 import { AdminClient } from '../../src/client/admin-client.ts';
-import { FOLLOWING_PARENT } from '../../src/node/child-process.ts';
+import { guardChild, WAITING_FOR_GUARD } from '../../src/node/child-guard.ts';
 import { pause, until } from '../e2e/until.ts';
 import { FaultCluster } from './cluster.ts';
 import { Findings } from './invariants.ts';
@@ -21,9 +21,10 @@ function run(options: RunOptions): Promise<RunOutcome> {
   return FaultCluster.with(options, { brokers: 0, timers: {}, isTampered: false }, async (cluster) => {
     await until(async () => (await cluster.leader()) !== null, 'a first leader', START_MS);
     const admin = AdminClient.connect({ bootstrap: cluster.bootstrap, timeoutMs: 5_000 });
-    const [shell = '', ...args] = [...FOLLOWING_PARENT, 'sh', '-c', 'while :; do :; done'];
+    const [shell = '', ...args] = [...WAITING_FOR_GUARD, 'sh', '-c', 'while :; do :; done'];
     const leader = await cluster.leader();
     const loops = Array.from({ length: LOOPS }, () => spawn(shell, args, { stdio: ['pipe', 'ignore', 'ignore'] }));
+    for (const loop of loops) guardChild(loop, options.report);
     try {
       await leader?.process.stop('SIGKILL');
       cluster.startAll();

@@ -1,6 +1,6 @@
 /** One process of a Kafka broker. It is killed so that its clients notice, and a stop never waits for its disk. */
 import type { NodeLogger } from '../../server/runtime/logger.ts';
-import { FOLLOWING_PARENT, SupervisedProcess, settlesWithin } from '../child-process.ts';
+import { SupervisedProcess, settlesWithin } from '../child-process.ts';
 import { BrokerOutput } from './broker-output.ts';
 import { STUCK_MS } from './broker-process-state.ts';
 import type { SocketShutdown } from './socket-shutdown.ts';
@@ -28,7 +28,7 @@ export class BrokerProcess {
     const output = new BrokerOutput();
     this.#options = options;
     this.#child = new SupervisedProcess({
-      args: [...FOLLOWING_PARENT, ...options.args],
+      args: options.args,
       foreign: true,
       hasChannel: options.sockets.means === 'agent',
       logFile: null,

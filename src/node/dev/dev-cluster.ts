@@ -10,7 +10,6 @@ import { packageFile } from '../../base/package-files.ts';
 import type { Admin } from '../../client/admin.ts';
 import { withConnection } from '../../client/admin.ts';
 import { addressText } from '../../config/address.ts';
-import { FOLLOWING_PARENT } from '../child-process.ts';
 import type { NodeHost } from '../node-host.ts';
 import { kafkaBrokerCommand, writeKafkaBroker } from './dev-kafka.ts';
 import type { DevBroker, DevLayout } from './dev-layout.ts';
@@ -116,7 +115,7 @@ export class DevCluster {
       onLine: isVerbose ? (line) => io.err(`[${name}] ${line}\n`) : null,
       onLost: (how) => {
         if (this.#isStopping) return;
-        const own = foreign ? args.slice(FOLLOWING_PARENT.length) : args.filter((arg) => arg !== '--exit-with-parent');
+        const own = args.filter((arg) => arg !== '--exit-with-parent');
         const where = `its output is in ${layout.logFile(name)}`;
         io.err(`${name} ${how}; ${where}; start it again with: ${commandLine(own)}\n`);
       },

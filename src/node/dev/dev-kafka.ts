@@ -6,7 +6,6 @@ import type { Random } from '../../base/random.ts';
 import { formatForBroker } from '../../directories/broker-directories.ts';
 import { isFormatted } from '../../directories/format-node.ts';
 import { javaProgram } from '../broker/kafka-release.ts';
-import { FOLLOWING_PARENT } from '../child-process.ts';
 import type { DevBroker, DevLayout } from './dev-layout.ts';
 
 /** Enough for a few thousand partitions; Kafka's own default is 1 GiB. */
@@ -45,5 +44,5 @@ export function writeKafkaBroker(layout: DevLayout, broker: DevBroker, random: R
 
 /** The command that runs a broker, program first. */
 export function kafkaBrokerCommand(classPath: string, propertiesFile: string): readonly string[] {
-  return [...FOLLOWING_PARENT, javaProgram(), HEAP, ...JVM, '-cp', classPath, 'kafka.Kafka', propertiesFile];
+  return [javaProgram(), HEAP, ...JVM, '-cp', classPath, 'kafka.Kafka', propertiesFile];
 }
