@@ -47,7 +47,9 @@ export default defineConfig({
         // import.
         codeSplitting: {
           groups: [
-            { name: 'base', test: /src\/base\//, priority: 3 },
+            { name: 'base', test: /src\/base\//, priority: 4 },
+            // The relay's process needs this, and nothing else of the client.
+            { name: 'channel-tls', test: /src\/net\/channel\/channel-tls\.ts$/, priority: 3 },
             { name: 'commands', test: /src\/cli\/(run-cli|process-io|consistency)\.ts$/, priority: 2 },
             { name: 'client', test: /src\/client\/admin-client\.ts$/, priority: 1 },
           ],

@@ -3,11 +3,13 @@ import { once } from 'node:events';
 import { type AddressInfo, connect, createServer, type Server, type Socket } from 'node:net';
 import { connect as connectTls, createServer as createTlsServer } from 'node:tls';
 import { expect, onTestFinished, test } from 'vitest';
+import { must } from '../../../src/base/assert.ts';
 import { ChannelTls } from '../../../src/net/channel/channel-tls.ts';
 import { relayHeartbeat } from '../../../src/node/broker/leader-search.ts';
 import { BootstrapRelay, type Heartbeat } from '../../../src/node/broker/relay/bootstrap-relay.ts';
 import { RelayProcess } from '../../../src/node/broker/relay/relay-process.ts';
 import type { ReportAccess } from '../../../src/server/runtime/start-controller.ts';
+import { TIMEOUT_MS, until } from '../../e2e/until.ts';
 import { issued, KEYS_TIMEOUT_MS, newAuthority } from '../../net/tls/test-certificates.ts';
 
 const HOST = '127.0.0.1';
@@ -25,7 +27,7 @@ function voter(name: string): Promise<string> {
 async function relayFor(heartbeat: Heartbeat): Promise<{ relay: BootstrapRelay; port: number }> {
   const relay = new BootstrapRelay(await voter('own'), expect.unreachable);
   onTestFinished(() => relay.close());
-  const [port = 0] = await relay.listen(HOST);
+  const port = await relay.listen(HOST, 0);
   relay.noteHeartbeat(heartbeat);
   return { relay, port };
 }
@@ -104,4 +106,35 @@ test('reports a relay that cannot listen, and gives the broker no address of it'
   );
   relay.stop();
   expect([relay.addresses, problems]).toEqual([[], [expect.stringContaining('cannot listen at fe80::1')]]);
+});
+
+test('starts a relay that has died again, at those of its ports that are free', { timeout: TIMEOUT_MS }, async () => {
+  const own = { host: HOST, port: Number((await voter('own')).split(':')[1]) };
+  const relay = await RelayProcess.start({ host: HOST, own });
+  const [taken = 0, ...free] = relay.addresses.map(({ port }) => port);
+  const otherProgram = createServer();
+  onTestFinished(() => {
+    relay.stop();
+    otherProgram.close();
+  });
+  const problems: string[] = [];
+  relay.serve(
+    () => ({ voters: [], certificates: null }),
+    (problem) => {
+      if (problems.push(problem) === 1) otherProgram.listen(taken, HOST);
+    },
+  );
+  const killAndReach = async (problemCount: number, ports: readonly number[]): Promise<void> => {
+    process.kill(must(relay.pid, 'the relay runs'), 'SIGKILL');
+    await until(() => problems.length === problemCount, 'the reports');
+    for (const port of ports) await until(async () => (await greeting(connect(port, HOST))) === 'own', `port ${port}`);
+  };
+  await killAndReach(2, free);
+  otherProgram.close();
+  await killAndReach(3, [taken, ...free]);
+  expect(problems).toEqual([
+    'it has ended with SIGKILL; it starts again in 100 ms',
+    expect.stringContaining('EADDRINUSE'),
+    'it has ended with SIGKILL; it starts again in 200 ms',
+  ]);
 });

@@ -23,8 +23,6 @@ export interface Heartbeat {
 export const HEARTBEAT_INTERVAL_MS = 150;
 /** A broker needs at least 500 ms to give up its leader. */
 export const SILENT_AFTER_MS = 400;
-/** The broker chooses at random, and each choice of its silent controller costs a timeout. */
-const PORTS = 4;
 const MAX_CONNECTIONS_PER_PORT = 8;
 
 export class BootstrapRelay {
@@ -42,15 +40,13 @@ export class BootstrapRelay {
     this.#onProblem = onProblem;
   }
 
-  /** Returns the ports, which the system chooses. */
-  async listen(host: string): Promise<readonly number[]> {
-    while (this.#servers.length < PORTS) {
-      const server = createServer({ noDelay: true }, (client) => this.#accept(client));
-      server.maxConnections = MAX_CONNECTIONS_PER_PORT;
-      await once(server.listen(0, host), 'listening');
-      this.#servers.push(server);
-    }
-    return this.#servers.map((server) => (server.address() as AddressInfo).port);
+  /** Adds a port, and returns it. 0: the system chooses. */
+  async listen(host: string, port: number): Promise<number> {
+    const server = createServer({ noDelay: true }, (client) => this.#accept(client));
+    server.maxConnections = MAX_CONNECTIONS_PER_PORT;
+    await once(server.listen(port, host), 'listening');
+    this.#servers.push(server);
+    return (server.address() as AddressInfo).port;
   }
 
   noteHeartbeat(heartbeat: Heartbeat): void {

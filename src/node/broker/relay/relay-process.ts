@@ -1,6 +1,11 @@
-/** Runs the relay as a process, because a thread would be paused together with the controller. */
+/**
+ * Runs the relay as a process, because a thread would be paused together with the controller. A relay that has ended
+ * is started again at the same ports, because the broker cannot learn others.
+ */
 import { type ChildProcess, fork } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
+import { backoffMs, NO_SETBACKS, type Setbacks, withSetback } from '../../../base/backoff.ts';
+import { messageOf } from '../../../base/error.ts';
 import { packageFile } from '../../../base/package-files.ts';
 import { type Address, addressText } from '../../../config/address.ts';
 import { settlesWithin } from '../../child-process.ts';
@@ -10,6 +15,10 @@ import type { RelayOutput } from './relay-worker.ts';
 /** Built by `tools/program.config.mjs`. */
 const PROGRAM = fileURLToPath(packageFile('dist/program/relay-worker.js'));
 const START_TIMEOUT_MS = 10_000;
+const FIRST_RESTART_MS = 100;
+const MAX_RESTART_MS = 30_000;
+/** The broker chooses at random, and each choice of its silent controller costs a timeout. */
+const PORTS = 4;
 
 export interface RelayOptions {
   /** Where it listens. */
@@ -19,8 +28,13 @@ export interface RelayOptions {
 }
 
 export class RelayProcess {
-  readonly #child: ChildProcess;
-  #addresses: readonly Address[] = [];
+  readonly #options: RelayOptions;
+  /** null: none runs. */
+  #child: ChildProcess | null = null;
+  /** Those of the first process. */
+  #ports: readonly number[] = [];
+  #ends: Setbacks = NO_SETBACKS;
+  #restart: NodeJS.Timeout | undefined;
   /** The problem from before `serve`; null: there was none. */
   #problem: string | null = null;
   #onProblem = (problem: string): void => {
@@ -33,8 +47,8 @@ export class RelayProcess {
   /** A relay that cannot start has no addresses, and `serve` reports why. The node works without it. */
   static async start(options: RelayOptions): Promise<RelayProcess> {
     const relay = new RelayProcess(options);
-    const started = new Promise((resolve) => {
-      for (const event of ['message', 'error', 'exit']) relay.#child.once(event, resolve);
+    const started = relay.#run(new Array<number>(PORTS).fill(0)).then((ports) => {
+      relay.#ports = ports;
     });
     if (!(await settlesWithin(started, START_TIMEOUT_MS)))
       relay.#onProblem(`it has not started within ${START_TIMEOUT_MS} ms`);
@@ -42,27 +56,16 @@ export class RelayProcess {
     return relay;
   }
 
-  private constructor({ host, own }: RelayOptions) {
-    // `detached`: Ctrl-Z in a terminal must not pause it too.
-    this.#child = fork(PROGRAM, [host, addressText(own)], {
-      cwd: '/',
-      detached: true,
-      execArgv: ['--max-semi-space-size=1', '--v8-pool-size=1'],
-      serialization: 'advanced',
-      stdio: ['ignore', 'ignore', 'ignore', 'ipc'],
-    });
-    this.#child.on('error', (error) => this.#onProblem(`it cannot run: ${error.message}`));
-    this.#child.on('exit', (code, signal) => {
-      if (!this.#child.killed) this.#onProblem(`it has ended with ${signal ?? `exit code ${code}`}; restart the node`);
-    });
-    this.#child.on('message', (output: RelayOutput) => {
-      if (output.kind === 'problem') this.#onProblem(output.problem);
-      else this.#addresses = output.ports.map((port) => ({ host, port }));
-    });
+  private constructor(options: RelayOptions) {
+    this.#options = options;
   }
 
   get addresses(): readonly Address[] {
-    return this.#addresses;
+    return this.#ports.map((port) => ({ host: this.#options.host, port }));
+  }
+
+  get pid(): number | undefined {
+    return this.#child?.pid;
   }
 
   /** Begins the heartbeats. */
@@ -76,7 +79,7 @@ export class RelayProcess {
   }
 
   sendHeartbeat(): void {
-    if (this.#heartbeat === null || !this.#child.connected) return;
+    if (this.#heartbeat === null || this.#child?.connected !== true) return;
     this.#unsent++;
     // This fails only if the process has ended, which is reported.
     this.#child.send(this.#heartbeat(), () => this.#unsent--);
@@ -84,6 +87,62 @@ export class RelayProcess {
 
   stop(): void {
     clearInterval(this.#timer);
-    this.#child.kill('SIGKILL');
+    clearTimeout(this.#restart);
+    this.#kill();
+  }
+
+  #kill(): void {
+    // A process that could not be created has no id.
+    if (this.pid !== undefined) this.#child?.kill('SIGKILL');
+    this.#child = null;
+  }
+
+  /** Returns the ports at which the new process listens. Never rejects. */
+  async #run(ports: readonly number[]): Promise<readonly number[]> {
+    const { host, own } = this.#options;
+    try {
+      // `detached`: Ctrl-Z in a terminal must not pause it too.
+      this.#child = fork(PROGRAM, [host, addressText(own), ...ports.map(String)], {
+        cwd: '/',
+        detached: true,
+        execArgv: ['--max-semi-space-size=1', '--v8-pool-size=1'],
+        serialization: 'advanced',
+        stdio: ['ignore', 'ignore', 'ignore', 'ipc'],
+      });
+    } catch (thrown) {
+      // Node throws some errors, such as a lack of memory, and emits the others.
+      this.#restartLater(`it cannot run: ${messageOf(thrown)}`);
+      return [];
+    }
+    return this.#watch(this.#child);
+  }
+
+  #watch(child: ChildProcess): Promise<readonly number[]> {
+    return new Promise((resolve) => {
+      const fail = (problem: string): void => {
+        if (child === this.#child) this.#restartLater(problem);
+        resolve([]);
+      };
+      child.on('error', (error) => fail(`it cannot run: ${error.message}`));
+      child.on('exit', (code, signal) => fail(`it has ended with ${signal ?? `exit code ${code}`}`));
+      child.on('message', (output: RelayOutput) => {
+        if (child !== this.#child) return;
+        if (output.kind === 'problem') this.#onProblem(output.problem);
+        else if (output.ports.length === 0) fail('it has no port');
+        else resolve(output.ports);
+      });
+    });
+  }
+
+  #restartLater(problem: string): void {
+    this.#kill();
+    if (this.#ports.length === 0) {
+      this.#onProblem(`${problem}; restart the node`);
+      return;
+    }
+    this.#ends = withSetback(this.#ends, performance.now());
+    const waitMs = backoffMs(this.#ends.count, FIRST_RESTART_MS, MAX_RESTART_MS);
+    this.#restart = setTimeout(() => void this.#run(this.#ports), waitMs);
+    this.#onProblem(`${problem}; it starts again in ${waitMs} ms`);
   }
 }

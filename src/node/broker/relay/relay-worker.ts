@@ -18,7 +18,17 @@ function report(problem: string): void {
   hasReported = true;
 }
 
-const [host = '', ownAddress = ''] = process.argv.slice(2);
+/** Returns the port, or none. Another program may have taken one since the last relay ended. The others still help. */
+async function listen(port: number): Promise<readonly number[]> {
+  try {
+    return [await relay.listen(host, port)];
+  } catch (thrown) {
+    report(`cannot listen at ${host}: ${messageOf(thrown)}`);
+    return [];
+  }
+}
+
+const [host = '', ownAddress = '', ...wantedPorts] = process.argv.slice(2);
 const relay = new BootstrapRelay(ownAddress, report);
 const silence = setTimeout(() => relay.noteSilence(), SILENT_AFTER_MS);
 process.on('disconnect', () => process.exit());
@@ -27,7 +37,4 @@ process.on('message', (heartbeat: Heartbeat) => {
   silence.refresh();
   relay.noteHeartbeat(heartbeat);
 });
-relay.listen(host).then(
-  (ports) => send({ kind: 'listening', ports }),
-  (thrown: unknown) => report(`cannot listen at ${host}: ${messageOf(thrown)}`),
-);
+void Promise.all(wantedPorts.map(Number).map(listen)).then((ports) => send({ kind: 'listening', ports: ports.flat() }));
