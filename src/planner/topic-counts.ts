@@ -75,10 +75,15 @@ export class TopicCounts {
     for (const broker of this.#holders) this.#counts[broker] = 0;
     this.#holders.clear();
     this.#topic = layout.topicOf(member);
-    for (let index = this.#topic.start; index < this.#topic.end; index++) {
-      const start = layout.startOf(index);
-      const end = Math.min(layout.endOf(index), this.#counted === 'leaders' ? start + 1 : Number.POSITIVE_INFINITY);
-      for (let slot = start; slot < end; slot++) this.#add(this.#slots.brokerAt(slot), 1);
+    const { start, end } = this.#topic;
+    if (this.#counted === 'replicas') {
+      for (let slot = layout.startOf(start), last = layout.startOf(end); slot < last; slot++)
+        this.#add(this.#slots.brokerAt(slot), 1);
+      return;
+    }
+    for (let index = start; index < end; index++) {
+      const slot = layout.startOf(index);
+      if (slot < layout.endOf(index)) this.#add(this.#slots.brokerAt(slot), 1);
     }
   }
 

@@ -138,14 +138,19 @@ function plainBytes({ buffer, byteOffset, length }: Uint8Array): Uint8Array {
 /** Reused, because the writer copies bytes at once. */
 const UUID_BYTES = new Uint8Array(16);
 
-function uuidCodec(read: (bytes: Uint8Array, at: number) => Uuid): ValueCodec<Uuid> {
+function reusedBytesOf(value: Uuid): Uint8Array {
+  writeUuid(value, UUID_BYTES, 0);
+  return UUID_BYTES;
+}
+
+function uuidCodec(
+  read: (bytes: Uint8Array, at: number) => Uuid,
+  bytesOf: (value: Uuid) => Uint8Array,
+): ValueCodec<Uuid> {
   return valueCodec({
     proto: { kind: 'uuid' },
     wireType: LENGTH_DELIMITED,
-    writeValue: (writer, value) => {
-      writeUuid(value, UUID_BYTES, 0);
-      writer.bytes(UUID_BYTES);
-    },
+    writeValue: (writer, value) => writer.bytes(bytesOf(value)),
     readValue: (reader, label) => {
       const size = reader.size();
       const at = reader.pos;
@@ -158,12 +163,15 @@ function uuidCodec(read: (bytes: Uint8Array, at: number) => Uuid): ValueCodec<Uu
 }
 
 /** 16 bytes. */
-export const uuid: ValueCodec<Uuid> = uuidCodec(uuidFromBytes);
+export const uuid: ValueCodec<Uuid> = uuidCodec(uuidFromBytes, reusedBytesOf);
 
 const KNOWN_UUIDS = new KnownUuids();
 
 /** A uuid that occurs many times in a message, such as that of a log directory. Equal ones share their string. */
-export const frequentUuid: ValueCodec<Uuid> = uuidCodec((bytes, at) => KNOWN_UUIDS.read(bytes, at));
+export const frequentUuid: ValueCodec<Uuid> = uuidCodec(
+  (bytes, at) => KNOWN_UUIDS.read(bytes, at),
+  (value) => KNOWN_UUIDS.bytesOf(value),
+);
 
 /** Encodes a value as `inner` does, and converts it to and from another type. */
 export function mapped<A, B>(
@@ -303,17 +311,22 @@ export function repeated<T>(inner: ValueCodec<T>, max: number = MAX_ITEMS): Fiel
       fields: [field],
       write: (writer, values, label) => {
         if (values.length === 0) return;
+        const tag = (field << 3) | LENGTH_DELIMITED;
+        // Arrays of all kinds get here, so `for of` would create an iterator for each.
         if (isPacked) {
-          writer.uint32((field << 3) | LENGTH_DELIMITED).fork();
-          for (const value of values) inner.writeValue(writer, value, label);
+          writer.uint32(tag).fork();
+          for (let i = 0; i < values.length; i++) inner.writeValue(writer, values[i] as T, label);
           writer.ldelim();
         } else {
-          for (const value of values) inner.writeValue(writer.uint32((field << 3) | LENGTH_DELIMITED), value, label);
+          for (let i = 0; i < values.length; i++) inner.writeValue(writer.uint32(tag), values[i] as T, label);
         }
       },
       read: (reader, tag, found, label) => {
-        const values = (found as T[] | undefined) ?? [];
         const wireType = tag & 7;
+        // An array literal of its own lets V8 keep these lists as arrays of integers.
+        if (found === undefined && isPacked && wireType === LENGTH_DELIMITED)
+          return readPacked(inner, reader, [], label);
+        const values = (found as T[] | undefined) ?? [];
         if (values.length >= max) {
           // Only counted, for the error message: the items take far more memory than their bytes.
           skip(reader, tag, null);
@@ -321,15 +334,13 @@ export function repeated<T>(inner: ValueCodec<T>, max: number = MAX_ITEMS): Fiel
           return values;
         }
         if (wireType === inner.wireType) values.push(inner.readValue(reader, label));
-        else if (isPacked && wireType === LENGTH_DELIMITED) {
-          const size = reader.size();
-          const end = reader.pos + size;
-          while (reader.pos < end) values.push(inner.readValue(reader, label));
-        } else skip(reader, tag, null);
+        else if (isPacked && wireType === LENGTH_DELIMITED) readPacked(inner, reader, values, label);
+        else skip(reader, tag, null);
         return values;
       },
       finish: (found, label) => {
-        const values = (found as T[] | undefined) ?? EMPTY;
+        if (found === undefined) return EMPTY;
+        const values = found as T[];
         if (values.length > max) refuse(`${label}: ${values.length} items, at most ${max} are allowed in one message`);
         // An array that has grown has room for 16 more items. For a short list, that is most of its memory.
         return values.length > 0 && values.length <= SHORT_LIST ? values.slice() : values;
@@ -337,6 +348,14 @@ export function repeated<T>(inner: ValueCodec<T>, max: number = MAX_ITEMS): Fiel
       sample: (random) => Array.from({ length: random.nextInt(4) }, () => inner.sample(random)),
     }),
   };
+}
+
+/** Appends the items of a packed field to `values`, and returns that. */
+function readPacked<T>(inner: ValueCodec<T>, reader: Reader, values: T[], label: string): T[] {
+  const size = reader.size();
+  const end = reader.pos + size;
+  while (reader.pos < end) values.push(inner.readValue(reader, label));
+  return values;
 }
 
 /** A repeated message with these fields. */

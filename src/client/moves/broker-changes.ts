@@ -1,6 +1,7 @@
 /** Sums up what each broker has before and after a plan. */
 import { eachPartition, type Steps } from '../../planner/draft.ts';
 import { EMPTY, type Layout } from '../../planner/layout.ts';
+import { Pace } from '../../planner/pace.ts';
 import type { PlanBroker } from '../../planner/plan-moves.ts';
 
 export interface BrokerLoad {
@@ -37,27 +38,33 @@ export function* brokerChanges(
   for (const { brokerId, rack } of [...layout.brokerIds.map((id) => ({ brokerId: id, rack: null })), ...brokers])
     changes.set(brokerId, { brokerId, rack, before: none(), after: none() });
 
-  const byNumber = layout.brokerIds.map((brokerId) => changes.get(brokerId) as BrokerChange);
+  const byNumber = layout.brokerIds.map((brokerId) => (changes.get(brokerId) as BrokerChange).before);
   yield* eachPartition(layout, (index) => {
     const start = layout.startOf(index);
-    const target = targets.get(index);
-    for (let slot = start; slot < layout.endOf(index) && layout.brokerAt(slot) !== EMPTY; slot++) {
-      const { before, after } = byNumber[layout.brokerAt(slot)] as BrokerChange;
-      addReplica(before, layout, index, slot === start);
-      if (target === undefined) addReplica(after, layout, index, slot === start);
-    }
-    if (target === undefined) return;
-    for (const brokerId of target)
-      addReplica((changes.get(brokerId) as BrokerChange).after, layout, index, brokerId === target[0]);
+    for (let slot = start, end = layout.endOf(index); slot < end && layout.brokerAt(slot) !== EMPTY; slot++)
+      addReplica(byNumber[layout.brokerAt(slot)] as BrokerLoad, layout, index, slot === start, 1);
   });
+
+  for (const { before, after } of changes.values()) Object.assign(after, before);
+  const addAfter = (index: number, brokerIds: readonly number[], sign: 1 | -1): void => {
+    for (const brokerId of brokerIds)
+      addReplica((changes.get(brokerId) as BrokerChange).after, layout, index, brokerId === brokerIds[0], sign);
+  };
+  const pace = new Pace();
+  for (const [index, target] of targets) {
+    addAfter(index, layout.replicasOf(index), -1);
+    addAfter(index, target, 1);
+    if (pace.spend(target.length)) yield null;
+  }
   return [...changes.values()].sort((a, b) => a.brokerId - b.brokerId);
 }
 
-function addReplica(load: BrokerLoad, layout: Layout, index: number, isPreferredLeader: boolean): void {
-  load.replicas++;
-  load.bytes += layout.bytesOf(index);
-  load.writtenBytesPerSecond += layout.writeRateOf(index);
+function addReplica(load: BrokerLoad, layout: Layout, index: number, isPreferredLeader: boolean, sign: 1 | -1): void {
+  const rate = sign * layout.writeRateOf(index);
+  load.replicas += sign;
+  load.bytes += sign * layout.bytesOf(index);
+  load.writtenBytesPerSecond += rate;
   if (!isPreferredLeader) return;
-  load.preferredLeaders++;
-  load.leaderBytesPerSecond += layout.writeRateOf(index);
+  load.preferredLeaders += sign;
+  load.leaderBytesPerSecond += rate;
 }

@@ -58,12 +58,18 @@ export class ClusterLayout {
   ): Promise<ClusterLayout> {
     const count = topics.reduce((sum, { partitions }) => sum + partitions, 0);
     const cluster = new ClusterLayout(count, monotonicMs);
-    const add = async (described: readonly TopicDescription[]): Promise<void> =>
-      inTurns(cluster.#add(described, await cluster.#leaderSizes(described, sizesOf), choose));
-    let described: readonly TopicDescription[] = [];
+    // Nothing keeps topics that are added. Otherwise they would live long enough to need a full garbage collection.
+    const waiting: TopicDescription[] = [];
+    const addWaiting = async (): Promise<void> => {
+      const described = waiting.splice(0);
+      await inTurns(cluster.#add(described, await cluster.#leaderSizes(described, sizesOf), choose));
+    };
+    const request = async (names: readonly { readonly name: string }[]): Promise<void> => {
+      for (const topic of await describe(admin, names)) waiting.push(topic);
+    };
     // The controller describes the next topics while these are added.
-    for (const names of inRequests(topics)) [described] = await Promise.all([describe(admin, names), add(described)]);
-    await add(described);
+    for (const names of inRequests(topics)) await Promise.all([request(names), addWaiting()]);
+    await addWaiting();
     return cluster;
   }
 

@@ -179,6 +179,7 @@ function chooser(request: JobRequest, brokers: Brokers, onBlocked: (name: string
       onBlocked(`${name}-${partition.partition}`, obstacle);
       return { replicas, bytes, fixed: true };
     }
+    if (offline.length === 0 && partition.isr.length === replicas.length) return { replicas, bytes, factor };
     // Offline replicas get here only if the factor falls, which drops them.
     const lost = offline.map(({ brokerId }) => brokerId);
     return { replicas, bytes, factor, lost, lagging: without(replicas, partition.isr) };

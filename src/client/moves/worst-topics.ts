@@ -36,13 +36,17 @@ export function* worstTopics(
   const before = yield* worstTopic(cluster, layout, ids.size, new Set([...open, ...layout.brokerIds.keys()]));
 
   const slots = layout.copySlots();
+  const pace = new Pace();
+  for (const [index, target] of targets) {
+    const start = layout.startOf(index);
+    for (let slot = start; slot < layout.endOf(index); slot++)
+      slots[slot] = numbers.get(target[slot - start] ?? EMPTY) ?? EMPTY;
+    if (pace.spend(target.length)) yield null;
+  }
   const isUsed = new Uint8Array(ids.size);
   yield* eachPartition(layout, (index) => {
-    const [start, target] = [layout.startOf(index), targets.get(index)];
-    for (let slot = start; slot < layout.endOf(index); slot++) {
-      if (target !== undefined) slots[slot] = numbers.get(target[slot - start] ?? EMPTY) ?? EMPTY;
+    for (let slot = layout.startOf(index), end = layout.endOf(index); slot < end; slot++)
       if (slots[slot] !== EMPTY) isUsed[slots[slot] as number] = 1;
-    }
   });
   const used = [...numbers].flatMap(([id, number]) =>
     isUsed[number] === 1 && !leavingIds.includes(id) ? [number] : [],

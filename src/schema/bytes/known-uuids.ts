@@ -2,15 +2,18 @@
  * Caches uuids that occur often, such as those of log directories in every topic. Equal bytes give the same string,
  * which saves memory and, as the key of a map, another hash.
  */
-import { type Uuid, uuidFromBytes } from '../../base/uuid.ts';
+import { type Uuid, uuidFromBytes, uuidToBytes } from '../../base/uuid.ts';
 
 /** A power of two. Each uuid has one slot, and a later uuid with the same slot replaces it. */
 const SLOTS = 1024;
 const BYTES = 16;
+/** More than a large cluster has directories. */
+const MAX_ENCODED = 16_384;
 
 export class KnownUuids {
   readonly #bytes = new Uint8Array(SLOTS * BYTES);
   readonly #uuids: (Uuid | undefined)[] = new Array(SLOTS).fill(undefined);
+  readonly #encoded = new Map<Uuid, Uint8Array>();
 
   /** The uuid in the 16 bytes at `at`. */
   read(bytes: Uint8Array, at: number): Uuid {
@@ -23,6 +26,16 @@ export class KnownUuids {
     this.#bytes.set(bytes.subarray(at, at + BYTES), start);
     this.#uuids[slot] = uuid;
     return uuid;
+  }
+
+  /** The caller must not change the result. */
+  bytesOf(uuid: Uuid): Uint8Array {
+    const known = this.#encoded.get(uuid);
+    if (known !== undefined) return known;
+    if (this.#encoded.size === MAX_ENCODED) this.#encoded.clear();
+    const bytes = uuidToBytes(uuid);
+    this.#encoded.set(uuid, bytes);
+    return bytes;
   }
 
   #isAt(start: number, bytes: Uint8Array, at: number): boolean {
