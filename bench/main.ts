@@ -25,9 +25,11 @@ import { idle } from './idle.ts';
 import { kafka } from './kafka.ts';
 import { metrics } from './metrics.ts';
 import { migration } from './migration/migration.ts';
+import { nodeCost } from './node-cost.ts';
 import { OUTAGE_USAGE, outage, parseOutageOptions } from './outage/outage.ts';
 import { probes } from './probes.ts';
 import { rebalance } from './rebalance.ts';
+import { sizes } from './sizes.ts';
 import { SNAPSHOT_YAML, snapshots } from './snapshots.ts';
 import { type Figure, ms, perSecond, printTable, quantile, spread } from './table.ts';
 import { topics } from './topics.ts';
@@ -56,9 +58,11 @@ const BENCHMARKS: Readonly<Record<string, () => Promise<void>>> = {
   kafka: () => kafka(note),
   metrics: () => withCluster((cluster, admin) => metrics(cluster, admin, note)),
   migration: () => migration(note),
+  node: () => nodeCost(note),
   outage: () => outage(outageOptions, note),
   probes: () => probes(note),
   rebalance: () => withCluster((cluster, admin) => rebalance(cluster, admin, note)),
+  sizes: () => sizes(withCluster, note),
   snapshots: () => withCluster((cluster, admin) => snapshots(cluster, admin, note), SNAPSHOT_YAML),
   topics: () => withCluster((cluster, admin) => topics(cluster, admin, note)),
 };

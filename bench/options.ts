@@ -23,6 +23,12 @@ export function positiveInteger(option: string, text: string): number {
   return value;
 }
 
+/** How long idle processes settle, and how long they are then measured. */
+export function idleMs(defaultSeconds: number): number {
+  const variable = 'QUORATE_BENCH_IDLE_SECONDS';
+  return 1000 * positiveInteger(variable, process.env[variable] ?? `${defaultSeconds}`);
+}
+
 export function keyValues(option: string, settings: readonly string[]): readonly string[] {
   if (settings.some((setting) => !setting.includes('='))) throw new TypeError(`${option} needs KEY=VALUE`);
   return settings;

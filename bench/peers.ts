@@ -12,6 +12,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { promisify } from 'node:util';
 import { Cluster, freePorts } from '../test/e2e/cluster.ts';
 import { BENCH_YAML, comparedClones, createTopic, inFlight, processorMs, registerPaperBrokers } from './fixture.ts';
+import { idleMs } from './options.ts';
 import { quantile } from './table.ts';
 
 const run = promisify(execFile);
@@ -19,7 +20,7 @@ const ROUNDS = Number(process.env.QUORATE_BENCH_ROUNDS ?? 5);
 const ONE_CLIENT = 2_000;
 const IN_FLIGHT = 10_000;
 const WIDTH = 64;
-const IDLE_MS = 5_000;
+const IDLE_MS = idleMs(5);
 /** If other processes use more processors than this, the figures are not reliable. */
 const BUSY = 0.2;
 /** Nor are they if the host of a virtual machine takes away more than this share of the processor time. */

@@ -11,7 +11,7 @@ import {
   registerPaperBrokers,
   residentBytes,
 } from './fixture.ts';
-import { ms, quantile } from './table.ts';
+import { mib, ms, quantile } from './table.ts';
 
 const BROKERS = 100;
 const TOPICS = 100;
@@ -20,7 +20,6 @@ const CHECKS = 7;
 /** The snapshot and the hash that follow so many records are not part of the measurement. */
 const SETTLE_MS = 5_000;
 const SAMPLE_MS = 20;
-const MIB = 1024 * 1024;
 
 type Note = (what: string, value: string, goal?: string) => void;
 
@@ -78,8 +77,4 @@ async function plan(cluster: Cluster, line: string, note: Note): Promise<void> {
 
 function residentOf(cluster: Cluster): number[] {
   return cluster.ids.map((id) => residentBytes(cluster.pid(id) ?? 0));
-}
-
-function mib(bytes: number): string {
-  return `${(bytes / MIB).toFixed(0)} MiB`;
 }

@@ -29,6 +29,11 @@ export function ms(value: number): string {
   return `${value < 10 ? value.toFixed(2) : value.toFixed(0)} ms`;
 }
 
+export function mib(bytes: number): string {
+  const value = bytes / 1024 ** 2;
+  return `${value.toFixed(value < 10 ? 1 : 0)} MiB`;
+}
+
 /** The median and the range of these milliseconds. */
 export function spread(values: readonly number[]): string {
   return `${ms(quantile(values, 0.5))} (${Math.round(Math.min(...values))} to ${Math.round(Math.max(...values))})`;

@@ -5,7 +5,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { ZERO_UUID } from '../../src/base/uuid.ts';
 import type { OutgoingConnection } from '../../src/net/kafka/outgoing-connection.ts';
-import { MigratingCluster } from '../../test/kafka/real/migrating-cluster.ts';
+import { MigratingCluster, RARE_SNAPSHOTS } from '../../test/kafka/real/migrating-cluster.ts';
 import { RollingMigration } from '../../test/kafka/real/rolling-migration.ts';
 import { connectTo, PAPER_BROKER_IDS, PaperBrokers } from './paper-brokers.ts';
 
@@ -15,8 +15,6 @@ const TOPIC_PARTITIONS = 5_000;
 const REAL_BROKER = 101;
 const PAUSE_MS = 50;
 const TOPIC_ALREADY_EXISTS = 36;
-/** Kafka's default. All partitions are then in the log after the newest snapshot, which is the most to convert. */
-const RARE_SNAPSHOTS = `metadata.log.max.record.bytes.between.snapshots=${20 * 1024 * 1024}`;
 
 export interface Waits {
   readonly acknowledgedMs: number;
@@ -28,6 +26,7 @@ export async function measureTakeOver(): Promise<Waits> {
     quorum: 'dynamic',
     separateBrokers: 1,
     heap: '1g',
+    // All partitions are then in the log after the newest snapshot, which is the most to convert.
     lines: [RARE_SNAPSHOTS],
   });
   const ended = new AbortController();

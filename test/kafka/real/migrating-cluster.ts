@@ -22,6 +22,8 @@ const KAFKA_STARTED = 'Kafka Server started';
 export const CLUSTER_ID = 'vPeOCWypqUOSepEvx0cbog';
 /** The time limit for each step. Several JVMs start at once. */
 export const STEP_MS = 240_000;
+/** A line with Kafka's default. Without it, the nodes take a snapshot every few kilobytes. */
+export const RARE_SNAPSHOTS: string = `metadata.log.max.record.bytes.between.snapshots=${20 * 1024 * 1024}`;
 
 export interface ClusterShape {
   /** The release of Kafka. Default: the newest. */
@@ -179,6 +181,10 @@ export class MigratingCluster {
 
   launchQuorate(id: number, variables: NodeJS.ProcessEnv = {}): void {
     this.#spawn(id, QUORATE, ['server', '-c', this.file(id)], variables);
+  }
+
+  pid(id: number): number {
+    return must(this.#processes.get(id)?.pid, `node ${id} was not started`);
   }
 
   isRunning(id: number): boolean {
