@@ -28,6 +28,10 @@ await runTask('npm test', {
     help: 'faults on real processes; the first argument is brokers, quorum or pauses',
     steps: (args) => [BUILD_FOR_TESTS, ['faults', `${program('faults/main')} ${args}`]],
   },
+  'long-life': {
+    help: 'checks that the resources of real nodes level off; --help lists the options (needs Linux)',
+    steps: (args) => [BUILD_FOR_TESTS, ['a long life', `${program('long-life/main')} ${args}`]],
+  },
   kubernetes: {
     help: 'the Helm chart at a real API server; the arguments go to vitest (needs helm, kubectl, etcd and kube-apiserver)',
     steps: (args) => [BUILD, ['Kubernetes', `vitest run --project kubernetes ${args}`]],

@@ -13,13 +13,17 @@ exit 1`;
 /**
  * Sets JAVA_HOME and KAFKA_HOME to `dir` until the test ends. `broker`: the shell script that stands for the broker.
  */
-export function useFakeRelease(dir: string, broker = 'exit 0', version = '4.0.0'): void {
+export function useFakeRelease(dir: string, broker = 'exit 0', version?: string): void {
+  writeFakeRelease(dir, broker, version);
+  vi.stubEnv('JAVA_HOME', dir);
+  vi.stubEnv('KAFKA_HOME', dir);
+  onTestFinished(() => void vi.unstubAllEnvs());
+}
+
+export function writeFakeRelease(dir: string, broker: string, version = '4.0.0'): void {
   const files = { 'bin/java': JAVA, 'bin/kafka-server-start.sh': broker, [`libs/kafka_2.13-${version}.jar`]: '' };
   for (const [name, script] of Object.entries(files)) {
     mkdirSync(dirname(join(dir, name)), { recursive: true });
     writeFileSync(join(dir, name), `#!/bin/sh\n${script}\n`, { mode: 0o755 });
   }
-  vi.stubEnv('JAVA_HOME', dir);
-  vi.stubEnv('KAFKA_HOME', dir);
-  onTestFinished(() => void vi.unstubAllEnvs());
 }
