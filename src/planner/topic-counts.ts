@@ -15,8 +15,8 @@ export class TopicCounts {
   readonly #counted: 'replicas' | 'leaders';
   /** By broker number. */
   readonly #counts: Int32Array;
-  /** The brokers whose count is not 0. */
-  readonly #holders = new Set<number>();
+  /** The brokers whose count is not 0. It is filled again for each topic, which takes much longer with a set. */
+  #holders: number[] = [];
   #topic: IndexRange = { start: 0, end: 0 };
 
   /** `slots`: the present replicas, in the slots of the layout. `brokers`: how many there are. */
@@ -73,7 +73,7 @@ export class TopicCounts {
   #count(member: number): void {
     const layout = this.#layout;
     for (const broker of this.#holders) this.#counts[broker] = 0;
-    this.#holders.clear();
+    this.#holders = [];
     this.#topic = layout.topicOf(member);
     const { start, end } = this.#topic;
     if (this.#counted === 'replicas') {
@@ -91,7 +91,7 @@ export class TopicCounts {
     if (broker === EMPTY) return;
     const before = this.#counts[broker] as number;
     this.#counts[broker] = before + change;
-    if (before === 0) this.#holders.add(broker);
-    else if (before + change === 0) this.#holders.delete(broker);
+    if (before === 0) this.#holders.push(broker);
+    else if (before + change === 0) this.#holders.splice(this.#holders.indexOf(broker), 1);
   }
 }
