@@ -10,7 +10,7 @@ export async function resourcesOf(node: ServerProcess): Promise<Readonly<Record<
   const heapBytes = await node.request({ kind: 'heapBytes' });
   const children = withoutOneBackup(descendantsOf(node.pid));
   const all = [node.pid, ...children];
-  const sizes = fileSizes(node.dir);
+  const files = filesIn(node.dir);
   return {
     'heap and buffers, MiB': heapBytes / MIB,
     'resident memory, MiB': statusOf(node.pid, 'VmRSS') / 1024,
@@ -18,8 +18,9 @@ export async function resourcesOf(node: ServerProcess): Promise<Readonly<Record<
     'open files': sum(all.map((pid) => unlessGone(() => readdirSync(`/proc/${pid}/fd`).length, 0))),
     threads: sum(all.map((pid) => statusOf(pid, 'Threads'))),
     'child processes': children.length,
-    'files on disk': sizes.length,
-    'disk space, MiB': sum(sizes) / MIB,
+    // Old snapshots are removed by the clock, so their number follows the machine's speed. Their space counts.
+    'files other than snapshots': files.filter(({ path }) => !path.endsWith('.checkpoint')).length,
+    'disk space, MiB': sum(files.map(({ size }) => size)) / MIB,
   };
 }
 
@@ -43,10 +44,12 @@ function procFile(pid: number, name: string): string {
   return unlessGone(() => readFileSync(`/proc/${pid}/${name}`, 'utf8'), '');
 }
 
-function fileSizes(path: string): readonly number[] {
+function filesIn(path: string): readonly { readonly path: string; readonly size: number }[] {
   return unlessGone(() => {
     const stats = statSync(path);
-    return stats.isDirectory() ? readdirSync(path).flatMap((name) => fileSizes(join(path, name))) : [stats.size];
+    return stats.isDirectory()
+      ? readdirSync(path).flatMap((name) => filesIn(join(path, name)))
+      : [{ path, size: stats.size }];
   }, []);
 }
 
