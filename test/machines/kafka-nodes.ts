@@ -17,7 +17,8 @@ import { AS_BROKER, refuseProbes } from './probe-firewall.ts';
 
 const run = promisify(execFile);
 const CLUSTER_ID = 'bWFjaGluZXMtY2x1c3Rlcg';
-const JVM = ['-Xmx384m', '-XX:+UseSerialGC', '-XX:TieredStopAtLevel=1', '-Dorg.slf4j.simpleLogger.showDateTime=true'];
+export const HEAP_MIB = 384;
+const JVM = ['-XX:+UseSerialGC', '-XX:TieredStopAtLevel=1', '-Dorg.slf4j.simpleLogger.showDateTime=true'];
 const START_TIMEOUT_MS = 240_000;
 const TAIL_LINES = 15;
 const TAIL_COLUMNS = 300;
@@ -33,6 +34,8 @@ export interface NodeOptions {
   readonly user?: OrdinaryUser;
   /** The release of Kafka. Default: the newest. */
   readonly release?: string;
+  /** Of each JVM. Default: {@link HEAP_MIB}. */
+  readonly heapMiB?: number;
   /** More lines for each server.properties, as `key=value`. */
   readonly settings?: readonly string[];
   /** All listeners use SASL over TLS, and the nodes have an authorizer. */
@@ -101,13 +104,14 @@ export class KafkaNodes {
   async #writeFiles(): Promise<void> {
     const {
       release = KAFKA_VERSION,
+      heapMiB = HEAP_MIB,
       settings = [],
       isSecured = false,
       refusesProbes = false,
       layout,
       user,
     } = this.#options;
-    await installKafka(this.#home, release, JVM, refusesProbes ? AS_BROKER : []);
+    await installKafka(this.#home, release, [`-Xmx${heapMiB}m`, ...JVM], refusesProbes ? AS_BROKER : []);
     const secured = isSecured ? await SecuredListener.create(this.machines.dir, this.ids.map(addressOf)) : null;
     writeFileSync(this.clientFile, (secured?.clientLines('node') ?? []).join('\n'));
     const lines = [...(secured?.linesForAll(LISTENERS) ?? []), ...settings];

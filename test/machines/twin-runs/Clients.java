@@ -17,11 +17,13 @@ import org.apache.kafka.common.serialization.*;
  */
 public class Clients {
   static final int MARKER = -1;
+  static final int PARTITIONS_PER_IDLE_TOPIC = 20;
 
   final String brokers;
   final Admin admin;
   final Map<String, Writer> writers = new HashMap<>();
   final Map<TopicPartition, Long> readUpTo = new HashMap<>();
+  final List<NewTopic> idleTopics = new ArrayList<>();
 
   Clients(String brokers) {
     this.brokers = brokers;
@@ -48,7 +50,9 @@ public class Clients {
       case "stop" -> writers.get(words[1]).isStopping = true;
       case "take" -> { return writers.get(words[1]).take(); }
       case "read" -> { return read(Arrays.asList(words).subList(1, words.length)); }
-      case "balance" -> { return balance(); }
+      case "grow" -> grow(Integer.parseInt(words[1]));
+      case "shrink" -> admin.deleteTopics(idleTopics.stream().map(NewTopic::name).toList()).all().get();
+      case "balance" -> { return balance(words[1].equals("elect")); }
       default -> throw new IllegalArgumentException("unknown command " + words[0]);
     }
     return "{}";
@@ -70,8 +74,9 @@ public class Clients {
     return new KafkaProducer<>(settings(own), new IntegerSerializer(), new ByteArraySerializer());
   }
 
-  Consumer<Integer, byte[]> newConsumer() {
-    var own = Map.of("isolation.level", "read_committed", "allow.auto.create.topics", false, "fetch.max.wait.ms", 50);
+  Consumer<Integer, byte[]> newConsumer(Map<String, ?> more) {
+    var own = new HashMap<String, Object>(more);
+    own.putAll(Map.of("isolation.level", "read_committed", "allow.auto.create.topics", false, "fetch.max.wait.ms", 50));
     return new KafkaConsumer<>(settings(own), new IntegerDeserializer(), new ByteArrayDeserializer());
   }
 
@@ -80,9 +85,22 @@ public class Clients {
     for (String ids : assignment.split(",")) replicas.put(replicas.size(), Arrays.stream(ids.split(":")).map(Integer::valueOf).toList());
     admin.createTopics(List.of(new NewTopic(topic, replicas).configs(configs))).all().get();
     // A leader that is still creating its partition would reject a producer's first batch.
-    try (var consumer = newConsumer()) {
+    try (var consumer = newConsumer(Map.of())) {
       var partitions = replicas.keySet().stream().map(partition -> new TopicPartition(topic, partition)).toList();
       readUpTo.putAll(consumer.endOffsets(partitions, Duration.ofMinutes(2)));
+    }
+  }
+
+  void grow(int count) throws Exception {
+    var partitions = new ArrayList<TopicPartition>();
+    while (partitions.size() < count) {
+      var topic = new NewTopic("idle-" + idleTopics.size(), Math.min(PARTITIONS_PER_IDLE_TOPIC, count - partitions.size()), (short) 3);
+      idleTopics.add(topic);
+      for (int at = 0; at < topic.numPartitions(); at++) partitions.add(new TopicPartition(topic.name(), at));
+    }
+    admin.createTopics(idleTopics).all().get();
+    try (var consumer = newConsumer(Map.of("retry.backoff.ms", 1000))) {
+      consumer.endOffsets(partitions, Duration.ofMinutes(4));
     }
   }
 
@@ -101,7 +119,7 @@ public class Clients {
     }
     var numbers = new HashMap<String, List<Integer>>();
     for (String topic : topics) numbers.put(topic, new ArrayList<>());
-    try (var consumer = newConsumer()) {
+    try (var consumer = newConsumer(Map.of())) {
       consumer.assign(partitions);
       for (var one : partitions) consumer.seek(one, readUpTo.get(one));
       for (var one : partitions)
@@ -113,7 +131,7 @@ public class Clients {
     return topics.stream().map(numbers::get).toList().toString();
   }
 
-  String balance() throws InterruptedException {
+  String balance(boolean mayElect) throws InterruptedException {
     try {
       var quorum = admin.describeMetadataQuorum().quorumInfo().get();
       var names = admin.listTopics(new ListTopicsOptions().listInternal(true)).names().get();
@@ -126,7 +144,7 @@ public class Clients {
             misplaced.add(new TopicPartition(topic.name(), partition.partition()));
         }
       }
-      if (isWhole && !misplaced.isEmpty()) admin.electLeaders(ElectionType.PREFERRED, misplaced).partitions().get();
+      if (mayElect && isWhole && !misplaced.isEmpty()) admin.electLeaders(ElectionType.PREFERRED, misplaced).partitions().get();
       return "{\"isBalanced\":" + (isWhole && misplaced.isEmpty()) + ",\"activeController\":" + quorum.leaderId() + "}";
     } catch (ExecutionException error) {
       System.err.println("the cluster is not ready: " + error.getCause());

@@ -123,6 +123,18 @@ export const CASES: readonly Case[] = [
     failures: ({ node }) => [{ kind: 'killed-jvm', node }],
   },
   {
+    name: 'killed-node',
+    title: 'all processes of a node are killed',
+    lengthMs: LASTING_MS,
+    failures: ({ node }) => [{ kind: 'killed-node', node }],
+  },
+  {
+    name: 'restart',
+    title: 'a node is stopped in order, and started again',
+    lengthMs: 1000,
+    failures: ({ node }) => [{ kind: 'stopped-node', node }],
+  },
+  {
     name: 'cpu-limit',
     title: 'a node gets a twentieth of a processor',
     lengthMs: LASTING_MS,

@@ -24,7 +24,11 @@ interface Responses {
   readonly take: readonly Sent[];
   /** Takes any number of topics. Returns for each the numbers of its messages since the last `read`. */
   readonly read: readonly (readonly number[])[];
-  /** Takes no topic. Elects the preferred leaders once all replicas are in sync. */
+  /** Takes no topic, but a number of partitions. Creates them in one request, and waits until all take reads. */
+  readonly grow: unknown;
+  /** Takes no topic. Deletes what `grow` has created, in one request. */
+  readonly shrink: unknown;
+  /** Takes no topic. With `elect`, it elects the preferred leaders once all replicas are in sync. */
   readonly balance: { readonly isBalanced: boolean; readonly activeController: number };
 }
 

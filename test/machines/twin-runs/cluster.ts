@@ -1,6 +1,6 @@
 /** One cluster under the steady loads. It goes through episodes, and recovers after each. */
 import { execFile } from 'node:child_process';
-import { copyFileSync, mkdirSync, writeFileSync } from 'node:fs';
+import { appendFileSync, copyFileSync, mkdirSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { promisify } from 'node:util';
 import { finallyOrAtExit } from '../../../bench/failures/at-exit.ts';
@@ -13,13 +13,14 @@ import {
 } from '../../../bench/failures/recovery.ts';
 import { pause } from '../../e2e/until.ts';
 import { NODE_IDS } from '../addresses.ts';
-import { KafkaNodes, type NodeOptions } from '../kafka-nodes.ts';
+import { HEAP_MIB, KafkaNodes, type NodeOptions } from '../kafka-nodes.ts';
 import type { Layout } from '../node-properties.ts';
 import type { Target } from './cases.ts';
 import { Clients } from './clients.ts';
-import { type Figures, figuresOf, type Outcome, type Sent } from './figures.ts';
+import { type Figures, figuresOf, longWaits, type Outcome, type Sent } from './figures.ts';
 import { LOSSLESS, type Load } from './loads.ts';
 import { metadataChanges } from './metadata-changes.ts';
+import { figuresText } from './report.ts';
 import { type Episode, nodesOf } from './schedule.ts';
 
 const run = promisify(execFile);
@@ -29,11 +30,14 @@ const POLL_MS = 500;
 const WARM_UP_MS = 3000;
 /** The percentile and the rate include this time after the mend. */
 const AFTERMATH_MS = 3000;
+const PARTITIONS_PER_MIB = 10;
 const SINGLE_REPLICAS = 'single-replicas';
 
 export interface ClusterOptions extends NodeOptions {
   readonly layout: Layout;
   readonly loads: readonly Load[];
+  /** They are created before the first episode, and deleted after the last. */
+  readonly idlePartitions: number;
   /** It gets the logs of the nodes and of the clients. */
   readonly logDir: string;
   readonly report: (line: string) => void;
@@ -46,12 +50,17 @@ export class Cluster {
   #activeController = -1;
 
   static async run(options: ClusterOptions, use: (cluster: Cluster) => Promise<void>): Promise<void> {
-    const nodes = await KafkaNodes.start(options);
+    const { idlePartitions, logDir } = options;
+    mkdirSync(logDir, { recursive: true });
+    const heapMiB = HEAP_MIB + Math.ceil(idlePartitions / PARTITIONS_PER_MIB);
+    const nodes = await KafkaNodes.start({ ...options, heapMiB });
     try {
       const cluster = new Cluster(options, nodes, await Clients.start(nodes));
       const loadAndUse = async (): Promise<void> => {
         await cluster.#startLoads();
+        if (idlePartitions > 0) await cluster.#resize('grow');
         await use(cluster);
+        if (idlePartitions > 0) await cluster.#resize('shrink');
       };
       await finallyOrAtExit(loadAndUse, () => cluster.#keepLogs());
     } finally {
@@ -101,6 +110,22 @@ export class Cluster {
     await this.#recover();
   }
 
+  /** Creates or deletes all idle partitions at once. This happens once in a cluster, so it gets no verdict. */
+  async #resize(command: 'grow' | 'shrink'): Promise<void> {
+    const { loads, idlePartitions, report } = this.#options;
+    const { java } = this.#clients;
+    const fromMs = Date.now();
+    await java.execute(command, idlePartitions);
+    // Each broker leads a partition of this topic only after it has applied all that came before.
+    await java.execute('create', `after-${command}`, '1:2:3,2:3:1,3:1:2');
+    const toMs = Date.now();
+    await this.#recover();
+    const figures = figuresText(await this.#figures(loads, fromMs, toMs));
+    report(
+      `${idlePartitions} partitions are ${command === 'grow' ? 'created' : 'deleted'} after ${toMs - fromMs} ms; ${figures}`,
+    );
+  }
+
   /** Begins the episode, and mends it after its length. Returns the wall time of the beginning. */
   async #fail(episode: Episode, target: Target): Promise<number> {
     const { machines } = this.#nodes;
@@ -148,6 +173,8 @@ export class Cluster {
   ): Promise<Outcome['figures']> {
     const sent = taken ?? (await this.#take(loads));
     const read = await this.#clients.read(loads);
+    const waits = loads.flatMap(({ name }, index) => longWaits(sent[index] ?? []).map((line) => `${line} ${name}\n`));
+    appendFileSync(join(this.#options.logDir, 'waits.log'), waits.sort().join(''));
     const of = (index: number): Figures => figuresOf(sent[index] ?? [], read[index] ?? new Set(), fromMs, toMs);
     return Object.fromEntries(loads.map(({ name }, index) => [name, of(index)]));
   }
@@ -159,7 +186,9 @@ export class Cluster {
   /** A broker that has just woken up may describe the past, so the cluster must be whole twice in a row. */
   async #recover(): Promise<void> {
     const deadlineMs = performance.now() + RECOVERY_TIMEOUT_MS;
-    for (let last: string | null = ''; ; await pause(POLL_MS)) {
+    // Describing thousands of partitions is a load itself.
+    const pollMs = POLL_MS + this.#options.idlePartitions / 2;
+    for (let last: string | null = ''; ; await pause(pollMs)) {
       const problem = await this.#repair();
       if (problem === null && last === null) return;
       if (performance.now() > deadlineMs) throw new Error(`the cluster has not recovered: ${problem ?? last}`);
@@ -174,7 +203,9 @@ export class Cluster {
     const isQuorate = this.#options.controllers === 'quorate';
     const sickness = isQuorate ? await promoteSick(this.#nodes) : null;
     if (sickness !== null) return sickness;
-    const { isBalanced, activeController } = await this.#clients.java.execute('balance');
+    // With many partitions, the way in which Quorate returns them matters. Kafka would wait for five minutes.
+    const mode = isQuorate && this.#options.idlePartitions > 0 ? 'wait' : 'elect';
+    const { isBalanced, activeController } = await this.#clients.java.execute('balance', mode);
     this.#activeController = activeController;
     if (!isBalanced) return 'a replica lags, or a preferred one does not lead';
     return isQuorate ? readinessProblem(this.#nodes) : null;
@@ -187,7 +218,6 @@ export class Cluster {
 
   #keepLogs(): void {
     const { logDir } = this.#options;
-    mkdirSync(logDir, { recursive: true });
     for (const file of this.#nodes.ids.map((node) => this.#nodes.machines.logFile(node)))
       copyFileSync(file, join(logDir, basename(file)));
     writeFileSync(join(logDir, 'clients.log'), this.#clients.errors);

@@ -1,6 +1,8 @@
 /** What one run of a case has cost the producers of one load. */
 import { quantile } from '../../../bench/table.ts';
 
+const LONG_WAIT_MS = 400;
+
 /** The result of one message. The times are wall times. */
 export type Sent = readonly [number: number, dueMs: number, doneMs: number, isAcknowledged: boolean];
 
@@ -41,4 +43,15 @@ export function figuresOf(sent: readonly Sent[], read: ReadonlySet<number>, from
     p99Ms: quantile(affected.filter(([, dueMs]) => dueMs < toMs).map(waitOf), 0.99),
     rate: (1000 * acknowledged.filter(([, , doneMs]) => doneMs < toMs).length) / (toMs - fromMs),
   };
+}
+
+/** For each second in which a message was due that waited for long: the time, and the longest wait. */
+export function longWaits(sent: readonly Sent[]): readonly string[] {
+  const bySecond = new Map<string, number>();
+  for (const [, dueMs, doneMs] of sent) {
+    if (doneMs - dueMs < LONG_WAIT_MS) continue;
+    const second = new Date(dueMs).toISOString().slice(11, 19);
+    bySecond.set(second, Math.max(bySecond.get(second) ?? 0, doneMs - dueMs));
+  }
+  return [...bySecond].map(([second, waitMs]) => `${second} ${waitMs} ms`);
 }

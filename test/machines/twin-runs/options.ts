@@ -19,6 +19,7 @@ ${STEADY_LOADS.map(({ name }) => `      ${name}`).join('\n')}
   --runs N             of each case (default: 1); for a verdict, Kafka has at least 2
   --kafka-runs N       the same for Kafka's controllers (default: --runs)
   --layout LAYOUT      combined nodes (the default), or plain brokers beside separate controllers
+  --partitions N       add so many idle partitions, with a replica on each broker
   --seed N             decides the order of the cases, and which node fails (default: 1)
   --role ROLE          ${ROLES.join(' or ')}: the controller on the node that fails (default: the seed decides)
   --seconds N          the time until each failure is mended (default: the case decides)
@@ -36,6 +37,7 @@ export interface Options extends ScheduleOptions {
   /** 0: these controllers do not run. */
   readonly runs: Readonly<Record<Controllers, number>>;
   readonly layout: Layout;
+  readonly idlePartitions: number;
   /** The program `quorate`. */
   readonly program: string;
   readonly release: string;
@@ -56,6 +58,7 @@ export function parseOptions(args: string[]): Options {
       runs: { type: 'string', default: '1' },
       'kafka-runs': { type: 'string' },
       layout: { type: 'string', default: 'combined' },
+      partitions: { type: 'string' },
       seed: { type: 'string', default: '1' },
       role: { type: 'string' },
       seconds: { type: 'string' },
@@ -82,6 +85,7 @@ export function parseOptions(args: string[]): Options {
       kafka: { quorate: 0, kafka: kafkaRuns, both: Math.max(2, kafkaRuns) }[controllers],
     },
     layout: oneOf('--layout', values.layout, LAYOUTS),
+    idlePartitions: values.partitions === undefined ? 0 : positiveInteger('--partitions', values.partitions),
     seed: positiveInteger('--seed', values.seed),
     role: values.role === undefined ? null : oneOf('--role', values.role, ROLES),
     lengthMs: values.seconds === undefined ? null : 1000 * positiveInteger('--seconds', values.seconds),

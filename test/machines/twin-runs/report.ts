@@ -33,6 +33,12 @@ export function findingText({ load, measure, value, limit, isExcused }: Finding)
   return `${load}: ${TITLES[measure]} is ${cell([value])}, and the limit is ${cell([limit])}`;
 }
 
+export function figuresText(figures: Outcome['figures']): string {
+  return Object.entries(figures)
+    .map(([name, { lost, longestMs }]) => `${name} ${lost} lost, ${longestMs} ms`)
+    .join('; ');
+}
+
 function cell(values: readonly number[]): string {
   return values.map((value) => (Number.isNaN(value) ? 'unknown' : Math.round(value))).join(' ');
 }

@@ -5,7 +5,7 @@ import { messageOf } from '../../../src/base/error.ts';
 import { Cluster } from './cluster.ts';
 import type { Outcome } from './figures.ts';
 import type { Options } from './options.ts';
-import { findingText, tableLines } from './report.ts';
+import { figuresText, findingText, tableLines } from './report.ts';
 import type { Episode, Series } from './schedule.ts';
 import { findingsOf, needlessMoves, type Twins } from './verdict.ts';
 
@@ -18,7 +18,7 @@ export async function runSeries(
   dir: string,
   print: Print,
 ): Promise<readonly string[]> {
-  const { layout, program, release, user, loads, runs } = options;
+  const { layout, program, release, user, loads, runs, idlePartitions } = options;
   const problems: string[] = [];
   const measured: { readonly controllers: Controllers; readonly episode: Episode; readonly outcome: Outcome }[] = [];
   for (const controllers of (['kafka', 'quorate'] as const).filter((one) => runs[one] > 0)) {
@@ -27,10 +27,10 @@ export async function runSeries(
     const asUser = user === 'root' ? {} : { user: { canTrace: user === 'ptrace' } };
     const nodes = { controllers, layout, program, release, settings: series.settings, ...asUser };
     report(`starting a cluster; its logs go to ${logDir}`);
-    await Cluster.run({ ...nodes, loads, logDir, report }, async (cluster) => {
+    await Cluster.run({ ...nodes, loads, idlePartitions, logDir, report }, async (cluster) => {
       for (let run = 0; run < runs[controllers]; run++)
         for (const episode of series.episodes) {
-          const outcome = await cluster.measure(episode);
+          const outcome = await cluster.measure({ ...episode, choice: episode.choice + run });
           measured.push({ controllers, episode, outcome });
           report(`${episode.name} is over: ${outcomeText(outcome)}`);
         }
@@ -62,6 +62,5 @@ function compare(options: Options, episode: Episode, twins: Twins, print: Print)
 }
 
 function outcomeText({ figures, moves, fencings }: Outcome): string {
-  const loads = Object.entries(figures).map(([name, { lost, longestMs }]) => `${name} ${lost} lost, ${longestMs} ms`);
-  return [`${moves} moves, ${fencings} fencings`, ...loads].join('; ');
+  return `${moves} moves, ${fencings} fencings; ${figuresText(figures)}`;
 }
