@@ -87,6 +87,7 @@ export type {
   TopicSelector,
 } from './schema/commands/commands.ts';
 export type { DirectorySpace, DiskSpace } from './schema/commands/disk-space.ts';
+export type { RackRemedy, RackRisk } from './schema/commands/rack-risk.ts';
 export type {
   ControllerDescription,
   ElectionHistory,
@@ -96,6 +97,7 @@ export type {
   ReplicaDescription,
   RoleChange,
 } from './schema/descriptions.ts';
+export type { LimitUse } from './schema/machine-limits.ts';
 export type { StateAlarm, StateGroup } from './schema/state-alarm.ts';
 export { Controller, type ControllerStart } from './server/runtime/controller.ts';
 export type { Logger } from './server/runtime/logger.ts';

@@ -3,25 +3,30 @@
  * majority work. It also counts partitions with problems. In a large table it counts in steps within a transaction, so
  * that all counts are from the same moment.
  */
+
 import { maskSize } from '../metadata/partitions/isr-mask.ts';
 import type { CheckHealthReply } from '../schema/commands/commands.ts';
 import { FailedDirectories } from './brokers/failed-directories.ts';
 import { knownDefaults, RowMinimums } from './configs/known-minimums.ts';
 import type { Decision } from './context.ts';
 import { type Outcome, type Steps, unit } from './outcome.ts';
+import { RackRisks } from './partitions/rack-risks.ts';
 
 /** The cost of reading a row, compared to the table's own scans. */
 const ROW_COST = 16;
+const ROW_COST_WITH_RACKS = 32;
 
 interface Counts {
   underReplicated: number;
   underMinIsr: number;
   readonly failed: FailedDirectories;
+  readonly racks: RackRisks;
 }
 
 export function checkHealth(decision: Decision): Outcome {
   const { partitions } = decision.state;
-  const counts: Counts = { underReplicated: 0, underMinIsr: 0, failed: new FailedDirectories() };
+  const racks = new RackRisks(decision.state, knownDefaults(decision));
+  const counts: Counts = { underReplicated: 0, underMinIsr: 0, failed: new FailedDirectories(), racks };
   return unit(
     'health check',
     countAndProbe(decision, counts),
@@ -32,6 +37,7 @@ export function checkHealth(decision: Decision): Outcome {
       underReplicatedPartitions: counts.underReplicated,
       underMinIsrPartitions: counts.underMinIsr,
       failedDirectories: counts.failed.list(),
+      ...racks.result(),
     }),
   );
 }
@@ -39,7 +45,9 @@ export function checkHealth(decision: Decision): Outcome {
 function* countAndProbe(decision: Decision, counts: Counts): Steps {
   const { partitions } = decision.state;
   const minimums = new RowMinimums(decision.state, knownDefaults(decision));
-  const rowsPerStep = Math.ceil(decision.options.maxScanRowsPerStep / ROW_COST);
+  const rowsPerStep = Math.ceil(
+    decision.options.maxScanRowsPerStep / (counts.racks.hasRacks ? ROW_COST_WITH_RACKS : ROW_COST),
+  );
   for (let row = 0; row < partitions.rowEnd; row += rowsPerStep) {
     if (row > 0) yield [];
     countRows(decision, minimums, row, Math.min(partitions.rowEnd, row + rowsPerStep), counts);
@@ -50,6 +58,7 @@ function* countAndProbe(decision: Decision, counts: Counts): Steps {
 function countRows(decision: Decision, minimums: RowMinimums, from: number, to: number, counts: Counts): void {
   const { partitions } = decision.state;
   counts.failed.addRows(decision.state, from, to);
+  counts.racks.addRows(from, to);
   for (let row = from; row < to; row++) {
     if (!partitions.isLive(row)) continue;
     const isrSize = maskSize(partitions.isrMaskOf(row));

@@ -14,8 +14,8 @@ import type { Now } from './outcome.ts';
 import type { LogEndReports } from './partitions/log-end-reports.ts';
 import type { TokenHmacs } from './security/token-hmacs.ts';
 import type { SickBrokers } from './sickness/sick-brokers.ts';
+import type { MachineReports } from './space/machine-reports.ts';
 import type { SpaceReports } from './space/space-reports.ts';
-import type { StrayReports } from './space/stray-reports.ts';
 import type { MutationQuotas } from './topics/mutation-quotas.ts';
 
 /** The parts of a controller that outlive a command. */
@@ -33,7 +33,7 @@ export interface ControllerContext {
   readonly logEnds: LogEndReports;
   readonly disks: DiskReports;
   readonly space: SpaceReports;
-  readonly strays: StrayReports;
+  readonly machines: MachineReports;
   /** The shell fills it. null: nobody asks the brokers for the values in their files. */
   readonly fileMinimums: Pick<FileMinimums, 'get'> | null;
   /** The same for the other defaults for topics. */

@@ -80,8 +80,8 @@ import { reportNode } from './sickness/report-node.ts';
 import { SickBrokers } from './sickness/sick-brokers.ts';
 import { type SicknessNotice, SicknessNotices } from './sickness/sickness-notices.ts';
 import { describeSpace } from './space/describe-space.ts';
+import { MachineReports } from './space/machine-reports.ts';
 import { SpaceReports, type SpaceResult } from './space/space-reports.ts';
-import { StrayReports } from './space/stray-reports.ts';
 import { createPartitions } from './topics/create-partitions.ts';
 import { createTopics } from './topics/create-topics.ts';
 import { deleteTopics } from './topics/delete-topics.ts';
@@ -156,7 +156,7 @@ export class ControllerCore {
       logEnds: new LogEndReports(),
       disks: new DiskReports(),
       space: new SpaceReports(state),
-      strays: new StrayReports(),
+      machines: new MachineReports(),
       fileMinimums,
       fileDefaults,
     };

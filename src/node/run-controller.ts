@@ -23,6 +23,7 @@ import type { StartOptions } from '../server/runtime/start-controller.ts';
 import { CUT_OFF, RECONNECT } from './child-process.ts';
 import type { ConfigOptions } from './configured-node.ts';
 import { ExchangedController } from './exchanged-controller.ts';
+import { LimitWatch } from './limits/limit-watch.ts';
 import type { NodeHost, RunningController } from './node-host.ts';
 import { type FirstStartOptions, prepareNode } from './prepare-node.ts';
 import { exchangeOf } from './rolling-hand-back.ts';
@@ -136,7 +137,8 @@ export async function runController(io: NodeHost, config: NodeConfig, options: R
   const asStandIn = { layout: options.layout, random: io.random, onReady };
   const standIn = isStandIn(options.layout) ? asStandIn : null;
   if (standIn === null) settleConversion(options.layout);
-  const start = { config, logger, interrupted, ...probes };
+  const limits = LimitWatch.withController();
+  const start = { config, logger, interrupted, nearLimits: () => limits.near, ...probes };
   const controller =
     options.broker === undefined
       ? await startUnlessInterrupted(io, start, standIn)
@@ -151,7 +153,13 @@ export async function runController(io: NodeHost, config: NodeConfig, options: R
   if (standIn === null && hasKeptKafkaLog(options.layout)) adoption.start(() => controller.isReady());
   const onChange = (problem: string | null): void => manager.update(problem);
   broker = options.startBroker?.({ logger, controller, whyNoLeader, onChange }) ?? null;
-  const stopWatch = watchBesideController(config, () => controller.reportAccess(), broker?.watched ?? null, log);
+  const stopWatch = watchBesideController(
+    config,
+    () => controller.reportAccess(),
+    broker?.watched ?? null,
+    limits,
+    log,
+  );
   // A controller cannot wait for a leader, because it may be needed to elect one. A stand-in joins a running quorum.
   if (standIn === null) onReady();
   const stop = (reason: string): void => {

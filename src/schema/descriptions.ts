@@ -26,6 +26,7 @@ import {
   uuid,
   wrappedList,
 } from './fields.ts';
+import { type LimitUse, limitUses } from './machine-limits.ts';
 import { message } from './message.ts';
 import { endpoints, type LeaderAddress, leaderAddress } from './shared.ts';
 import type { StateAlarm } from './state-alarm.ts';
@@ -116,6 +117,8 @@ export interface ControllerDescription extends NodeStatus {
   readonly backupProblem?: string;
   /** Why the Kafka broker that this node runs does not serve. Left out if it serves, or if the node runs none. */
   readonly brokerProblem?: string;
+  /** The limits of its machine that the node is near. Left out: none is known. */
+  readonly nearLimits?: readonly LimitUse[];
 }
 
 export const controllerDescription = message<ControllerDescription>({
@@ -140,6 +143,7 @@ export const controllerDescription = message<ControllerDescription>({
   followsKafka: [16, absentAs(undefined, onlyTrue)],
   backupProblem: [17, absentAs(undefined, string)],
   brokerProblem: [18, absentAs(undefined, string)],
+  nearLimits: [19, limitUses],
 });
 
 /** A change of role, epoch or known leader on a node. */

@@ -20,7 +20,7 @@ const dir = scratchForEachTest();
 const CLUSTER_ID = 'vPeOCWypqUOSepEvx0cbog';
 const MIB = 2 ** 20;
 /** Checks whose result depends on the test machine. */
-const OF_THE_MACHINE = ['space', 'open-files', 'node'];
+const OF_THE_MACHINE = ['space', 'open-files', 'limits', 'node'];
 
 describe('the thresholds of doctor', () => {
   const log = { segmentBytes: 64 * MIB, preallocateBytes: 4 * MIB, retentionBytes: 100 * MIB };

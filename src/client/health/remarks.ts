@@ -6,6 +6,8 @@ import type { BrokerDescription } from '../../schema/commands/commands.ts';
 import type { ElectionHistory } from '../../schema/descriptions.ts';
 import { records, seconds } from './amounts.ts';
 import type { HealthFindings } from './health-verdict.ts';
+import { machineRemarks } from './machine-remarks.ts';
+import { rackRemarks } from './rack-remarks.ts';
 import { repairRemarks } from './repair-remarks.ts';
 import { recoveryRemarks } from './sick-brokers.ts';
 import { spaceRemarks } from './space-remarks.ts';
@@ -46,6 +48,8 @@ export function remarksOn(findings: HealthFindings): string[] {
         `broker ${brokerId} was ${demotionText(demotion)}; to let it lead again, run: quorate brokers promote ${brokerId}`,
       );
   }
+  const voterIds = states.map(({ id }) => id);
+  const rackRisks = proposal !== null && 'counts' in proposal ? proposal.counts.rackRisks : undefined;
   const canRepair = typeof quorum !== 'string' && !quorum.ledByKafka && proposal !== null && 'counts' in proposal;
   return [
     ...(canRepair ? repairRemarks(known, proposal.counts, jobs, controllers) : []),
@@ -53,6 +57,8 @@ export function remarksOn(findings: HealthFindings): string[] {
     ...recoveryRemarks(known),
     ...remarks,
     ...spaceRemarks(known),
+    ...machineRemarks(controllers, known),
+    ...rackRemarks(known, voterIds, rackRisks ?? []),
     ...strayRemarks(known),
     ...minimumRemarks(known),
     ...(typeof quorum === 'string' || quorum.ledByKafka ? [] : soleVoterRemarks(controllers, states)),

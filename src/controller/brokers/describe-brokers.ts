@@ -39,7 +39,6 @@ function describeBroker(context: QueryContext, broker: BrokerRegistration): Brok
   const { registrationOffset: _, ...registration } = broker;
   const minInsyncReplicas = describeMinimum(context, broker);
   const sickness = context.sickness.of(broker.brokerId);
-  const strayPartitions = context.isActive ? context.strays.of(broker) : null;
   const diskSpace = describeSpace(context, broker);
   const runsWhileFenced = isRunningWhileFenced(context, broker);
   return {
@@ -52,7 +51,7 @@ function describeBroker(context: QueryContext, broker: BrokerRegistration): Brok
     ...(demotion !== null && { demotion }),
     ...(sickness !== null && { sickness }),
     ...(diskSpace !== null && { diskSpace }),
-    ...(strayPartitions !== null && { strayPartitions }),
+    ...(context.isActive && context.machines.of(broker)),
     ...(runsWhileFenced !== null && { runsWhileFenced }),
   };
 }

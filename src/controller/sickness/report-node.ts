@@ -10,7 +10,7 @@ export function reportNode(decision: Decision, report: ReportNodeCommand): Outco
   const { state, options, sickness, now } = decision;
   const { nodeId, hasBroker } = report;
   const own = hasBroker ? state.brokers.get(nodeId) : undefined;
-  if (own !== undefined) decision.strays.note(own, report.strayPartitions);
+  if (own !== undefined) decision.machines.note(own, report);
   const isEnabled = options.sickBrokers.enabled;
   const planned = isEnabled ? watchedBy(state.brokers, report) : [];
   // A client can name any id, so only the reports of the cluster's nodes are kept.

@@ -95,6 +95,10 @@ export class BrokerSupervisor {
     return this.#state.runningEpoch;
   }
 
+  runningPid(): number | null {
+    return this.runningEpoch() === null ? null : (this.#child?.pid ?? null);
+  }
+
   /** A broker that has stalled is not ready. `stall`: a clause; null: it has ended. */
   noteStall(stall: string | null): void {
     this.#stall = stall;

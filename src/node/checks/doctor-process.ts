@@ -1,5 +1,7 @@
 /** Checks the version of Node and the limit of open files. */
+
 import { openFilesLimit } from '../../net/budget/process-limits.ts';
+import { GOOD_OPEN_FILES, GOOD_OPEN_FILES_OF_BROKER } from '../../schema/machine-limits.ts';
 import { type Finding, ok, problem, warning } from './doctor-finding.ts';
 
 /** The minimum version in package.json. */
@@ -8,10 +10,6 @@ const MIN_NODE = [20, 19] as const;
 const RECOMMENDED_NODE = 24;
 /** Major versions that get no more fixes from the Node project. */
 const WITHOUT_FIXES: ReadonlySet<number> = new Set([20, 21, 23, 25]);
-/** Enough for connections of brokers and tools, and for open segments and snapshots. */
-const GOOD_OPEN_FILES = 4096;
-/** Kafka's recommendation. A broker keeps every segment of every partition open. */
-const GOOD_OPEN_FILES_OF_BROKER = 100_000;
 
 export function examineProcess(hasBroker: boolean): readonly Finding[] {
   const limit = openFilesLimit();

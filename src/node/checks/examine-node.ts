@@ -13,6 +13,7 @@ import { adoptCommand } from '../../migration/adoption/kafka-guard.ts';
 import { earlyAdoptionProblem } from '../../migration/adoption/kafka-quorum.ts';
 import type { NodeLayout } from '../../migration/adoption/node-layout.ts';
 import { standInIdentity } from '../../migration/adoption/stand-in-files.ts';
+import type { LimitUse } from '../../schema/machine-limits.ts';
 import { readBrokerStatus } from '../broker/broker-status.ts';
 import { chooseSocketShutdown } from '../broker/socket-shutdown.ts';
 import {
@@ -29,6 +30,7 @@ import { checkNode } from './check-node.ts';
 import { examineBackups } from './doctor-backups.ts';
 import { examineDirectory } from './doctor-directory.ts';
 import { type Finding, ok, orProblem, problem, warning } from './doctor-finding.ts';
+import { examineLimits } from './doctor-limits.ts';
 import { examineControllers, examinePeers } from './doctor-network.ts';
 import { examineProcess } from './doctor-process.ts';
 
@@ -55,6 +57,7 @@ export async function examineNode(
           ...(await examineOthers(io, options, controller, layoutOf(node, controller), timeoutMs)),
         ]),
     ...examineProcess(broker !== null),
+    ...(await examineLimits(node, (config) => askNearLimits(io, options, config, timeoutMs))),
   ];
 }
 
@@ -115,6 +118,26 @@ async function askPeers(
   } finally {
     if (typeof admin !== 'string') await admin.close();
   }
+}
+
+/** Empty if the node's controller cannot be asked from here. */
+async function askNearLimits(
+  io: NodeHost,
+  options: CredentialOptions,
+  config: NodeConfig,
+  timeoutMs: number,
+): Promise<readonly LimitUse[]> {
+  const [address] = quorateAddresses(config.endpoints);
+  if (address === undefined) return [];
+  const status = await orWhy(async () => {
+    const admin = await io.openAdmin({
+      bootstrap: [address],
+      timeoutMs,
+      ...(await clientCredentials(options, config)),
+    });
+    return admin.describeCluster({ address }).finally(() => admin.close());
+  });
+  return typeof status === 'string' ? [] : (status.nearLimits ?? []);
 }
 
 /** The peers of a stand-in speak Kafka's protocol. Its log is not read, because it may be written to. */

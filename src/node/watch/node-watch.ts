@@ -13,6 +13,7 @@
 import type { SecureContext } from 'node:tls';
 import type { Log } from '../../base/log.ts';
 import type { BrokerSighting, ReportNodeCommand, ReportNodeReply } from '../../schema/commands/node-reports.ts';
+import type { LimitWatch } from '../limits/limit-watch.ts';
 import { StrayScan } from '../storage/stray-scan.ts';
 import type { BrokerProbeContext } from './broker-probe.ts';
 import { BrokerProbes } from './broker-probes.ts';
@@ -33,6 +34,8 @@ export interface OwnBroker {
   readonly dirs: readonly string[];
   /** The registration of its running process; null: none has finished its start. */
   runningEpoch(): number | null;
+  /** The id of that process. */
+  runningPid(): number | null;
   endHung(reason: string): void;
   /** `isRepetition`: an earlier call had the same cause. */
   disconnectClients(isRepetition: boolean): void;
@@ -51,6 +54,7 @@ export interface NodeWatchOptions {
   readonly controllers: KnownControllers;
   /** False while Kafka's controllers run the cluster. */
   mayReport(): boolean;
+  readonly limits: LimitWatch;
   readonly log: Log;
 }
 
@@ -127,6 +131,7 @@ export class NodeWatch {
       setTimeout(() => this.#afterReading(() => this.#searchAgain()), TICK_MS / 2).unref();
     for (const disk of this.#disks) disk.tick(nowMs);
     this.#brokers.tick(nowMs);
+    void this.#options.limits.tick(nowMs, this.#options.broker?.runningPid() ?? null);
     void this.#strays.tick(nowMs, this.#options.broker?.runningEpoch() ?? null);
     this.#clientPorts.tick(nowMs);
     this.#delayLog.update({ disks: report.disks, brokers: sightingsOf(report) }, nowMs);
@@ -165,6 +170,7 @@ export class NodeWatch {
       hasBroker: this.#options.broker !== null,
       isOverloaded: this.#isEnabled && this.#overload.isOverloaded,
       ...(this.#strays.found && { strayPartitions: this.#strays.found }),
+      ...(this.#options.limits.near && { nearLimits: this.#options.limits.near }),
       disks: this.#disks.map((disk) => disk.sighting(nowMs)),
       brokers: this.#brokers.sightings(nowMs).filter((sighting) => !this.#hasEnded(sighting)),
       clientPorts: this.#clientPorts.sightings(nowMs).filter((sighting) => !this.#hasEnded(sighting)),

@@ -1,4 +1,5 @@
 /** Starts the watch of a node with the addresses, logins and certificates of its configuration. */
+
 import { must } from '../../base/assert.ts';
 import { caught, QuorateError } from '../../base/error.ts';
 import type { Log } from '../../base/log.ts';
@@ -10,6 +11,7 @@ import { loadReplicaListener, type ReplicaListener } from '../../config/kafka/ka
 import { quorateAddresses } from '../../config/listeners.ts';
 import type { ReportAccess } from '../../server/runtime/start-controller.ts';
 import type { NodeBroker } from '../configured-node.ts';
+import { LimitWatch } from '../limits/limit-watch.ts';
 import { NodeWatch, type NodeWatchOptions, type OwnBroker } from './node-watch.ts';
 import { LocalLink, RemoteLink } from './report-link.ts';
 import type { KnownControllers } from './reporter.ts';
@@ -22,6 +24,7 @@ export function watchBesideController(
   config: NodeConfig,
   own: () => ReportAccess | null,
   broker: OwnBroker | null,
+  limits: LimitWatch,
   log: Log,
 ): StopWatch {
   const ownAddresses = quorateAddresses(config.endpoints);
@@ -35,7 +38,7 @@ export function watchBesideController(
   };
   const named = caught(() => loadReplicaListener(config.file, hostEnvironmentOf({ override: config.overrides })));
   const listener = named instanceof QuorateError ? null : named;
-  const options = { nodeId: config.nodeId, broker, controllers, mayReport: () => own() !== null, log };
+  const options = { nodeId: config.nodeId, broker, controllers, mayReport: () => own() !== null, limits, log };
   return start(options, listener, () => own()?.tls.context ?? null);
 }
 
@@ -55,7 +58,8 @@ export function watchBroker(node: NodeBroker, broker: OwnBroker, areQuorate: () 
     leader: () => null,
     openLink: (address) => new RemoteLink(address, security.channels),
   };
-  const options = { nodeId: node.nodeId, broker, controllers, mayReport: areQuorate, log };
+  const limits = LimitWatch.withoutController();
+  const options = { nodeId: node.nodeId, broker, controllers, mayReport: areQuorate, limits, log };
   const stop = start(options, node.replicaListener, () => null);
   return () => {
     stop();

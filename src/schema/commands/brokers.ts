@@ -21,12 +21,14 @@ import {
   uuid,
   wrappedList,
 } from '../fields.ts';
+import { type LimitUse, limitUses } from '../machine-limits.ts';
 import { message } from '../message.ts';
 import { listener } from './broker-listener.ts';
 import { change, done, ofBroker, query } from './declared.ts';
 import { type DiskSpace, diskSpace } from './disk-space.ts';
 import { onCluster } from './needs.ts';
 import { consistency, type Query, type QueryReply, readFrom } from './query.ts';
+import { type RackRisk, rackRisk } from './rack-risk.ts';
 import { type Sickness, sickness } from './sickness.ts';
 import { type StrayPartitions, strayPartitions } from './stray-partitions.ts';
 
@@ -216,6 +218,8 @@ export interface CheckHealthReply {
   readonly underMinIsrPartitions: number;
   /** Brokers that serve, but have a failed log directory with replicas. */
   readonly failedDirectories: readonly FailedDirectory[];
+  /** Left out unless every broker has a rack, and there are at least two. */
+  readonly rackRisks?: readonly RackRisk[];
 }
 
 export const checkHealth = change<CheckHealthCommand, CheckHealthReply>('CheckHealth', {
@@ -227,6 +231,7 @@ export const checkHealth = change<CheckHealthCommand, CheckHealthReply>('CheckHe
     underReplicatedPartitions: [3, uint64],
     underMinIsrPartitions: [4, uint64],
     failedDirectories: [6, repeated(failedDirectory)],
+    rackRisks: [7, absentAs(undefined, wrappedList(rackRisk))],
   },
   needs: () => [onCluster('ALTER')],
   // Another no-op record does no harm.
@@ -270,6 +275,8 @@ export interface BrokerDescription extends RegisteredBroker {
   readonly diskSpace?: DiskSpace;
   /** Left out: its node has reported none, or the controller is not the active one. */
   readonly strayPartitions?: StrayPartitions;
+  /** The limits of its machine that the node is near. Left out: none is known. */
+  readonly nearLimits?: readonly LimitUse[];
   /**
    * Whether the process of a fenced broker has lately sent a heartbeat or fetched the metadata. Left out for a broker
    * that is not fenced, by a controller that is not the active one, and by release 0.3.0 and earlier.
@@ -297,6 +304,7 @@ const brokerDescription = message<BrokerDescription>({
   sickness: [17, absentAs(undefined, sickness)],
   diskSpace: [18, absentAs(undefined, diskSpace)],
   strayPartitions: [21, absentAs(undefined, strayPartitions)],
+  nearLimits: [22, limitUses],
   runsWhileFenced: [19, absentAs(undefined, bool)],
 });
 

@@ -1,6 +1,8 @@
 /** The command with which a node reports what it sees of its disks, its broker and other brokers. */
+
 import type { BrokerListener } from '../../metadata/records.ts';
 import { absentAs, bool, enumOf, nodeId, optional, repeated, string, uint32, uint64, wrappedList } from '../fields.ts';
+import { type LimitUse, limitUses } from '../machine-limits.ts';
 import { message } from '../message.ts';
 import { listener } from './broker-listener.ts';
 import { change } from './declared.ts';
@@ -51,6 +53,8 @@ export interface ReportNodeCommand {
   readonly brokers: readonly BrokerSighting[];
   /** Left out: the node's broker has none. */
   readonly strayPartitions?: StrayPartitions;
+  /** The limits of its machine that the node is near. Left out: none is known. */
+  readonly nearLimits?: readonly LimitUse[];
   /** At the other listeners. */
   readonly clientPorts?: readonly BrokerSighting[] | undefined;
   /** The topics whose newest batches on this node are all of idempotent producers. Sent only on request. */
@@ -142,6 +146,7 @@ export const reportNode = change<ReportNodeCommand, ReportNodeReply>('ReportNode
     disks: [4, repeated(diskSighting)],
     brokers: [5, repeated(brokerSighting)],
     strayPartitions: [10, absentAs(undefined, strayPartitions)],
+    nearLimits: [11, limitUses],
     clientPorts: [6, absentAs(undefined, wrappedList(brokerSighting))],
     idempotentTopics: [7, absentAs(undefined, wrappedList(string))],
   },

@@ -38,6 +38,7 @@ import { type Arrival, clientOf } from '../../net/port/port.ts';
 import type { AuditLogDescription, AuditQuery } from '../../schema/audit.ts';
 import type { ControllerDescription, ElectionHistory } from '../../schema/descriptions.ts';
 import type { PrepareHandBack } from '../../schema/hand-back.ts';
+import type { LimitUse } from '../../schema/machine-limits.ts';
 import { failureOf } from '../../schema/refuse.ts';
 import type { Authorizer } from '../access/authorizer.ts';
 import type { Caller } from '../access/caller.ts';
@@ -66,6 +67,7 @@ export interface GrpcServerOptions {
   /** Left out by a server without backups, or without a broker; see {@link ControllerDescription}. */
   readonly backupProblem?: () => string | null;
   readonly brokerProblem?: (() => string | null) | undefined;
+  readonly nearLimits?: (() => readonly LimitUse[] | null) | undefined;
   /** Receives the raft requests of other controllers: the transport's `incoming`. */
   readonly raft: RaftStreams;
   readonly limits?: Partial<GrpcLimits>;
@@ -281,7 +283,14 @@ function closed(servers: readonly Server[], health: Health, graceMs: number): Pr
   });
 }
 
-function nodeProblems(options: GrpcServerOptions): Pick<ControllerDescription, 'backupProblem' | 'brokerProblem'> {
+function nodeProblems(
+  options: GrpcServerOptions,
+): Pick<ControllerDescription, 'backupProblem' | 'brokerProblem' | 'nearLimits'> {
   const [backupProblem, brokerProblem] = [options.backupProblem?.(), options.brokerProblem?.()];
-  return { ...(backupProblem && { backupProblem }), ...(brokerProblem && { brokerProblem }) };
+  const nearLimits = options.nearLimits?.();
+  return {
+    ...(backupProblem && { backupProblem }),
+    ...(brokerProblem && { brokerProblem }),
+    ...(nearLimits && { nearLimits }),
+  };
 }

@@ -12,6 +12,7 @@ import type { Clock } from '../../base/clock.ts';
 import { FailedDirectories } from '../../controller/brokers/failed-directories.ts';
 import type { FileMinimums } from '../../controller/configs/file-minimums.ts';
 import { knownDefaults, type MinimumContext } from '../../controller/configs/known-minimums.ts';
+import { RackRisks } from '../../controller/partitions/rack-risks.ts';
 import type { DefaultMinimums } from '../../metadata/min-isr.ts';
 import type { ReadonlyState } from '../../metadata/readonly-state.ts';
 import type { Topic } from '../../metadata/topics.ts';
@@ -43,6 +44,7 @@ interface Walk {
   readonly minimums: DefaultMinimums;
   readonly counts: RowCounts;
   readonly failed: FailedDirectories;
+  readonly racks: RackRisks;
   /** By topic number: the problems of any of its partitions. */
   problems: Uint8Array;
   row: number;
@@ -102,6 +104,7 @@ export class PartitionSurvey {
       underReplicatedPartitions: underReplicated,
       underMinIsrPartitions: underMinIsr,
       failedDirectories: this.failedDirectories(),
+      ...this.#last?.racks.result(),
     };
   }
 
@@ -121,12 +124,14 @@ export class PartitionSurvey {
     const state = this.#parts.state();
     const changes = state.changes + (this.#parts.fileMinimums?.changes ?? 0);
     if (this.#last?.state === state && this.#last.changes === changes) return;
+    const minimums = this.minimums();
     this.#walk = {
       state,
       changes,
-      minimums: this.minimums(),
+      minimums,
       counts: noCounts(),
       failed: new FailedDirectories(),
+      racks: new RackRisks(state, minimums),
       problems: new Uint8Array(64),
       row: 0,
       workedMs: 0,
@@ -157,6 +162,7 @@ export class PartitionSurvey {
       const to = Math.min(partitions.rowEnd, walk.row + ROWS_AT_ONCE);
       countRows(walk.state, walk.minimums, walk.row, to, walk.counts, note);
       walk.failed.addRows(walk.state, walk.row, to);
+      walk.racks.addRows(walk.row, to);
       walk.row = to;
       nowMs = clock.monotonicMs();
     }

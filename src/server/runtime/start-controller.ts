@@ -35,6 +35,7 @@ import { tokenSigner } from '../../net/sasl/token-signer.ts';
 import { areAllRecorded } from '../../raft/membership/voters.ts';
 import type { LeaderAddress } from '../../schema/descriptions.ts';
 import type { PrepareHandBack } from '../../schema/hand-back.ts';
+import type { LimitUse } from '../../schema/machine-limits.ts';
 import { AuditLog } from '../audit/audit-log.ts';
 import { withAudit } from '../audit/audited-service.ts';
 import { BackupSchedule } from '../backups/backup-schedule.ts';
@@ -127,6 +128,8 @@ export interface StartOptions {
   readonly interrupted?: AbortSignal;
   /** If the node has a broker, the probes report it too. */
   readonly brokerProblem?: BrokerProblem;
+  /** The limits of its machine that the node is near; null: none. */
+  readonly nearLimits?: () => readonly LimitUse[] | null;
   /** Whether the node's broker is stopping, and need not wait for a leader any longer. */
   readonly mayBrokerStopAlone?: () => boolean;
   /** Why there is no leader, for the probes; null: that is not known. */
@@ -168,7 +171,16 @@ export async function withLockAndPorts<T>(config: NodeConfig, log: Log, start: (
 
 /** Like {@link startController}, for a process that has the lock. If it rejects, the caller still owns `Held`. */
 export async function startHoldingController(
-  { config, logger, interrupted, brokerProblem, mayBrokerStopAlone, whyNoLeader, prepareHandBack }: StartOptions,
+  {
+    config,
+    logger,
+    interrupted,
+    brokerProblem,
+    nearLimits,
+    mayBrokerStopAlone,
+    whyNoLeader,
+    prepareHandBack,
+  }: StartOptions,
   log: Log,
   { lock, ports }: Held,
 ): Promise<RunningController> {
@@ -239,6 +251,7 @@ export async function startHoldingController(
     brokersWithNewerMetadata: () => brokers.restore?.guard.brokersWithNewerMetadata() ?? [],
     backupProblem: () => backups?.problem ?? null,
     brokerProblem,
+    nearLimits,
     raft: transport.incoming,
     limits: {
       maxRequestBytes: config.limits.maxRequestBytes,

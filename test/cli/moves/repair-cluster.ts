@@ -40,8 +40,8 @@ export class RepairCluster extends WorldAdmin {
     return this.world.state.brokers.all().map(({ brokerId }) => brokerId);
   }
 
-  start(id: number): void {
-    startBroker(this.world, id, { features: FEATURES });
+  start(id: number, rack: string | null = null): void {
+    startBroker(this.world, id, { features: FEATURES, rack });
     this.#running.add(id);
     this.#describe();
   }

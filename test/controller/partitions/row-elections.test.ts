@@ -14,8 +14,8 @@ import { buildPartitionChange, type Election, goalOf } from '../../../src/contro
 import { RowElections } from '../../../src/controller/partitions/row-elections.ts';
 import { TokenHmacs } from '../../../src/controller/security/token-hmacs.ts';
 import { SickBrokers } from '../../../src/controller/sickness/sick-brokers.ts';
+import { MachineReports } from '../../../src/controller/space/machine-reports.ts';
 import { SpaceReports } from '../../../src/controller/space/space-reports.ts';
-import { StrayReports } from '../../../src/controller/space/stray-reports.ts';
 import { MutationQuotas } from '../../../src/controller/topics/mutation-quotas.ts';
 import { expandRecord } from '../../../src/metadata/expand-record.ts';
 import { maskOf } from '../../../src/metadata/partitions/isr-mask.ts';
@@ -146,7 +146,7 @@ function contextOf({ state, options }: World) {
     logEnds: new LogEndReports(),
     disks: new DiskReports(),
     space: new SpaceReports(state),
-    strays: new StrayReports(),
+    machines: new MachineReports(),
     fileMinimums: null,
     fileDefaults: null,
   };

@@ -1,5 +1,6 @@
 import { createServer } from 'node:net';
 import { expect, onTestFinished, test, vi } from 'vitest';
+import { LimitWatch } from '../../../src/node/limits/limit-watch.ts';
 import { Disconnections } from '../../../src/node/watch/disconnections.ts';
 import { NodeWatch } from '../../../src/node/watch/node-watch.ts';
 import { unreadyStall } from '../../../src/node/watch/own-stall.ts';
@@ -34,8 +35,10 @@ async function watching() {
   const watch = new NodeWatch({
     ...{ nodeId: 1, listenerName: 'A', controllers, secureContext: () => null, mayReport: () => node.mayReport },
     log: (_level, event) => events.push(event),
+    limits: new LimitWatch(async (pid) => [{ name: 'broker-files', used: pid ?? 0, limit: 100 }]),
     broker: {
       dirs: [],
+      runningPid: () => 90,
       runningEpoch: () => node.epoch,
       endHung: (reason) => node.ended.push(reason),
       disconnectClients: (isRepetition) => node.disconnections.push(isRepetition),
@@ -193,4 +196,10 @@ test('an overloaded node stays ready for longer while its disk stalls', () => {
   const hangs = 'writes to /data hang';
   expect([stall(2_999, false), stall(3_000, false)]).toEqual([null, hangs]);
   expect([stall(3_000, true), stall(15_000, true)]).toEqual([null, hangs]);
+});
+
+test('reports a limit that the process of its broker is near', async () => {
+  const { controllers, tick } = await watching();
+  await tick(2);
+  expect(controllers.reports.at(-1)?.nearLimits).toEqual([{ name: 'broker-files', used: 90, limit: 100 }]);
 });

@@ -1,0 +1,60 @@
+/** Says what would not survive the loss of a rack. Nothing has failed yet, so this is no problem. Pure. */
+import { assertNever } from '../../base/assert.ts';
+import { counted, firstNames } from '../../base/text/sentences.ts';
+import { brokerKindOf } from '../../metadata/brokers.ts';
+import { majorityOf } from '../../raft/majority.ts';
+import type { BrokerDescription } from '../../schema/commands/commands.ts';
+import type { RackRisk } from '../../schema/commands/rack-risk.ts';
+
+const MAX_NAMED = 5;
+const REBALANCE = 'quorate partitions rebalance';
+
+export function rackRemarks(
+  brokers: readonly BrokerDescription[],
+  voterIds: readonly number[],
+  risks: readonly RackRisk[],
+): string[] {
+  if (new Set(brokers.map(({ rack }) => rack)).size < 2) return [];
+  const rackless = brokers.flatMap(({ brokerId, rack }) => (rack === null ? String(brokerId) : []));
+  if (rackless.length === 0) return [...quorumRemarks(brokers, voterIds), ...risks.map(riskText)];
+  const cause = `broker ${firstNames(rackless, MAX_NAMED)} has no rack, but others do`;
+  return [`what would survive the loss of a rack is not known: ${cause}; set broker.rack`];
+}
+
+/** A voter is in the rack of the Kafka broker with its id. The ids of native brokers say nothing about their nodes. */
+function quorumRemarks(brokers: readonly BrokerDescription[], voterIds: readonly number[]): string[] {
+  const voters = brokers.filter((broker) => brokerKindOf(broker) === 'kafka' && voterIds.includes(broker.brokerId));
+  return [...new Set(voters.map(({ rack }) => rack))].flatMap((rack) => {
+    const lost = voters.flatMap((voter) => (voter.rack === rack ? voter.brokerId : []));
+    if (voterIds.length - lost.length >= majorityOf(voterIds.length)) return [];
+    const cause = `it has ${lost.length} of ${counted(voterIds.length, 'voter')} (${lost.join(', ')})`;
+    const remedy =
+      'spread the voters over three racks, with fewer than half in each (quorate quorum add-controller, then remove-controller)';
+    return `the quorum would not survive the loss of rack ${rack}: ${cause}; ${remedy}`;
+  });
+}
+
+function riskText(risk: RackRisk): string {
+  const { racks, offlinePartitions, underMinIsrPartitions, examples } = risk;
+  const count = offlinePartitions + underMinIsrPartitions;
+  const which = `${counted(count, 'partition')} (${examples.join(', ')}${count > examples.length ? ', …' : ''})`;
+  const where = `${racks.length === 1 ? 'rack' : 'one of the racks'} ${firstNames(racks, MAX_NAMED)}`;
+  const harms = [
+    ...(offlinePartitions > 0 ? [`${offlinePartitions} would be offline`] : []),
+    ...(underMinIsrPartitions > 0 ? [`${underMinIsrPartitions} would be under min ISR`] : []),
+  ];
+  return `${which} would not survive the loss of ${where}: ${harms.join(', and ')}; ${remedyText(risk)}`;
+}
+
+function remedyText({ remedy, replicationFactor }: RackRisk): string {
+  switch (remedy) {
+    case 'REBALANCE':
+      return `run ${REBALANCE}`;
+    case 'MORE_REPLICAS':
+      return `run quorate topics alter --topic NAME --replication-factor ${replicationFactor}, then ${REBALANCE}`;
+    case 'MORE_RACKS':
+      return 'too few brokers are in other racks, so add one in a new rack, and check again';
+    default:
+      return assertNever(remedy);
+  }
+}
