@@ -29,7 +29,7 @@ export interface RunEnvironment {
   /** The lines on standard input. */
   readonly lines?: readonly string[];
   /** The cluster responds so slowly that the command explains why it waits. */
-  readonly isSlow?: true;
+  readonly isSlow?: boolean;
   /** QUORATE_CONFIRM=always. */
   readonly mustConfirm?: true;
   /** The width of the terminal. By default there is no terminal. */
