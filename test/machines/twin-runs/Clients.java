@@ -45,7 +45,7 @@ public class Clients {
     switch (words[0]) {
       case "create" -> create(words[1], words[2], pairs(words, 3));
       case "configure" -> configure(words[1], words[2], words[3]);
-      case "delete" -> admin.deleteTopics(List.of(words[1])).all().get();
+      case "delete" -> delete(words[1]);
       case "start" -> writers.put(words[1], new Writer(words));
       case "stop" -> writers.get(words[1]).isStopping = true;
       case "take" -> { return writers.get(words[1]).take(); }
@@ -89,6 +89,12 @@ public class Clients {
       var partitions = replicas.keySet().stream().map(partition -> new TopicPartition(topic, partition)).toList();
       readUpTo.putAll(consumer.endOffsets(partitions, Duration.ofMinutes(2)));
     }
+  }
+
+  /** The next topic with this name may have fewer partitions. */
+  void delete(String topic) throws Exception {
+    admin.deleteTopics(List.of(topic)).all().get();
+    readUpTo.keySet().removeIf(one -> one.topic().equals(topic));
   }
 
   void grow(int count) throws Exception {
