@@ -57,7 +57,7 @@ export async function examineNode(
           ...(await examineOthers(io, options, controller, layoutOf(node, controller), timeoutMs)),
         ]),
     ...examineProcess(broker !== null),
-    ...(await examineLimits(node, (config) => askNearLimits(io, options, config, timeoutMs))),
+    ...(await examineLimits(node, (config) => askNearLimits(io, options, config, layoutOf(node, config), timeoutMs))),
   ];
 }
 
@@ -120,15 +120,16 @@ async function askPeers(
   }
 }
 
-/** Empty if the node's controller cannot be asked from here. */
+/** Empty if the node's controller cannot be asked from here, or is still a stand-in. */
 async function askNearLimits(
   io: NodeHost,
   options: CredentialOptions,
   config: NodeConfig,
+  layout: NodeLayout,
   timeoutMs: number,
 ): Promise<readonly LimitUse[]> {
   const [address] = quorateAddresses(config.endpoints);
-  if (address === undefined) return [];
+  if (address === undefined || caught(() => standInIdentity(layout)) !== null) return [];
   const status = await orWhy(async () => {
     const admin = await io.openAdmin({
       bootstrap: [address],
