@@ -11,6 +11,7 @@ import type { FileMinimums } from './configs/file-minimums.ts';
 import type { DiskReports } from './moves/disk-reports.ts';
 import type { ControllerOptions } from './options.ts';
 import type { Now } from './outcome.ts';
+import type { BusyTopics } from './partitions/busy-topics.ts';
 import type { LogEndReports } from './partitions/log-end-reports.ts';
 import type { TokenHmacs } from './security/token-hmacs.ts';
 import type { SickBrokers } from './sickness/sick-brokers.ts';
@@ -28,6 +29,7 @@ export interface ControllerContext {
   readonly crashes: CrashDetector;
   readonly returns: BrokerReturns;
   readonly sickness: SickBrokers;
+  readonly busyTopics: BusyTopics;
   readonly mutations: MutationQuotas;
   readonly tokenHmacs: TokenHmacs;
   readonly logEnds: LogEndReports;

@@ -57,6 +57,7 @@ import type { ControllerOptions } from './options.ts';
 import { failed, type Now, type Outcome, replyOnly, type TickOutcome } from './outcome.ts';
 import { alterPartition } from './partitions/alter-partition.ts';
 import { alterPartitionReassignments } from './partitions/alter-partition-reassignments.ts';
+import { BusyTopics } from './partitions/busy-topics.ts';
 import { describeStopImpact } from './partitions/describe-stop-impact.ts';
 import { electLeaders } from './partitions/elect-leaders.ts';
 import { listPartitionReassignments } from './partitions/list-partition-reassignments.ts';
@@ -151,6 +152,7 @@ export class ControllerCore {
       crashes,
       returns,
       sickness: new SickBrokers({ state, options, sessions, crashes, returns }),
+      busyTopics: new BusyTopics(state, options),
       mutations,
       tokenHmacs: new TokenHmacs(),
       logEnds: new LogEndReports(),
@@ -314,6 +316,11 @@ export class ControllerCore {
   noteFetch(brokerId: number, nowMs: number): void {
     const { state, sessions } = this.#context;
     if (this.#periodic !== null && state.brokers.get(brokerId) !== undefined) sessions.noteFetch(brokerId, nowMs);
+  }
+
+  /** Notes which topics get the most messages on this node, the busiest first. */
+  noteBusyTopics(names: readonly string[]): void {
+    this.#context.busyTopics.note(names);
   }
 
   /** Notes that records were appended, so no no-op record is due for a while. */

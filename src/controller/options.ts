@@ -6,6 +6,7 @@ import { NO_POLICIES } from './topics/policies.ts';
 
 /** Kafka's limit for records in an atomic batch. */
 const MAX_BATCH_OFFSETS = 10_000;
+export const MAX_CHANGES_PER_BROKER = 100;
 const HOUR_MS = 3_600_000;
 
 const TOKEN_DEFAULTS = {
@@ -86,6 +87,8 @@ const DEFAULTS = {
   requestsDisks: false,
   /** The most elections in one periodic unit, so that commands can run in between. */
   maxElectionsPerTick: 1000,
+  /** How many partitions one step of periodic work changes for a Kafka broker. */
+  maxChangesPerBroker: MAX_CHANGES_PER_BROKER,
   /** How many partitions a broker sends or receives at a time in a move job. */
   maxMovesPerBroker: 5,
   /** Milliseconds for which a move waits for a broker or a leader, before it is given up. */

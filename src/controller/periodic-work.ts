@@ -13,7 +13,8 @@ import { sometimes } from '../base/coverage.ts';
 import { isDemoted } from '../metadata/demotions.ts';
 import type { ScanStep } from '../metadata/partitions/partition-rows.ts';
 import { BatchBuilder } from './batch-builder.ts';
-import { fenceCrashed, fenceSilent } from './brokers/broker-fencing.ts';
+import { fenceSilent } from './brokers/broker-fencing.ts';
+import { CrashFencing } from './brokers/crash-fencing.ts';
 import { FailoverGrace } from './brokers/failover-grace.ts';
 import { electsUncleanly } from './configs/replication-rules.ts';
 import type { ControllerContext, Decision } from './context.ts';
@@ -25,10 +26,11 @@ import { AcceptableReplicas } from './partitions/acceptable-replicas.ts';
 import type { Election } from './partitions/partition-change.ts';
 import { RowElections } from './partitions/row-elections.ts';
 import { LED_BY_OTHERS_COST } from './partitions/row-scan.ts';
+import { StepBudget } from './partitions/step-budget.ts';
 import { sweepDelegationTokens } from './security/delegation-tokens.ts';
 import { Sidelining } from './sickness/sidelining.ts';
 
-/** The pause between two units of a sweep over the partitions. */
+/** The shortest pause between two units of a sweep over the partitions. */
 const SWEEP_PAUSE_MS = 10;
 /** How often a demoted broker that still leads looks for successors. */
 const HAND_OVER_INTERVAL_MS = 1_000;
@@ -46,6 +48,7 @@ interface Sweep {
 export class PeriodicWork {
   readonly failover: FailoverGrace;
   readonly #context: ControllerContext;
+  readonly #crashes: CrashFencing;
   readonly #balance: Sweep;
   /** Runs only when brokers have returned, and only for their partitions. */
   readonly #handBack: Sweep = { dueMs: NEVER, nextRow: 0, intervalMs: NEVER };
@@ -65,6 +68,7 @@ export class PeriodicWork {
     const { options } = context;
     this.#context = context;
     this.failover = new FailoverGrace(context, nowMs);
+    this.#crashes = new CrashFencing(context);
     this.#balance = sweep(options.autoLeaderRebalance ? options.leaderImbalanceCheckIntervalMs : 0, nowMs);
     this.#unclean = sweep(options.uncleanElectionIntervalMs, nowMs);
     this.#sidelining = new Sidelining(context);
@@ -108,7 +112,7 @@ export class PeriodicWork {
 
   nextDeadlineMs(): number {
     return Math.min(
-      this.#context.crashes.dueMs,
+      this.#crashes.dueMs,
       this.failover.dueMs,
       this.#fencingDueMs(),
       this.#sidelining.dueMs,
@@ -126,8 +130,8 @@ export class PeriodicWork {
   /** Does one unit of the work that is due, or returns null. */
   tick(decision: Decision): TickOutcome | null {
     const nowMs = decision.now.monotonicMs;
-    if (decision.crashes.dueMs <= nowMs) {
-      const outcome = fenceCrashed(decision);
+    if (this.#crashes.dueMs <= nowMs) {
+      const outcome = this.#crashes.tick(decision);
       if (outcome !== null) return outcome;
     }
     if (this.failover.dueMs <= nowMs) this.failover.checkNodes();
@@ -232,16 +236,17 @@ export class PeriodicWork {
     const builder = new BatchBuilder(decision.options);
     const max = Math.min(maxElectionsPerTick, maxBatchOffsets);
     const found = new Int32Array(max);
+    const budget = new StepBudget(decision);
     const step =
       election === 'ONLINE'
         ? this.#scanUncleanlyElectable(sweep.nextRow, maxScanRowsPerStep, found)
-        : this.#scanRows(sweep.nextRow, maxScanRowsPerStep, found, this.#needsElection(sweep, nowMs));
+        : this.#scanRows(sweep, found, budget, this.#needsElection(sweep, nowMs));
     const plan = { changed: null, leaving: -1, unclean: false, election };
     new RowElections(decision, plan, builder).decide(found, step.found);
     if (!builder.isEmpty) sometimes(`controller: sweep elects, ${election}`);
     const isOver = step.nextRow >= partitions.rowEnd;
     sweep.nextRow = isOver ? 0 : step.nextRow;
-    sweep.dueMs = nowMs + (isOver ? sweep.intervalMs : SWEEP_PAUSE_MS);
+    sweep.dueMs = nowMs + (isOver ? sweep.intervalMs : Math.max(SWEEP_PAUSE_MS, budget.pauseMs));
     return builder.isEmpty ? null : { kind: 'records', records: builder.take(), reply: null };
   }
 
@@ -270,12 +275,17 @@ export class PeriodicWork {
     };
   }
 
-  #scanRows(fromRow: number, maxRows: number, out: Int32Array, isWanted: (row: number) => boolean): ScanStep {
+  #scanRows(sweep: Sweep, out: Int32Array, budget: StepBudget, isWanted: (row: number) => boolean): ScanStep {
     const { partitions } = this.#context.state;
-    const end = Math.min(partitions.rowEnd, fromRow + Math.ceil(maxRows / LED_BY_OTHERS_COST));
+    const maxRows = Math.ceil(this.#context.options.maxScanRowsPerStep / LED_BY_OTHERS_COST);
+    const end = Math.min(partitions.rowEnd, sweep.nextRow + maxRows);
     let found = 0;
-    let row = fromRow;
-    for (; row < end && found < out.length; row++) if (partitions.isLive(row) && isWanted(row)) out[found++] = row;
+    let row = sweep.nextRow;
+    for (; row < end && found < out.length && !budget.isSpent; row++) {
+      if (!partitions.isLive(row) || !isWanted(row)) continue;
+      out[found++] = row;
+      budget.charge(sweep === this.#handOver ? partitions.leaderOf(row) : partitions.replicaAt(row, 0));
+    }
     return { found, nextRow: row };
   }
 

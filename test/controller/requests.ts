@@ -55,12 +55,17 @@ export function startBroker(world: World, brokerId: number, fields: Partial<Regi
   world.run(heartbeat(world, brokerId));
 }
 
-/** A Kafka broker, registered and unfenced. `newestVersion`: the highest metadata.version that it supports. */
-export function startKafkaBroker(world: World, brokerId: number, newestVersion = 30): void {
-  const features = [
+/** `newestVersion`: the highest metadata.version that the Kafka broker supports. */
+export function kafkaFeatures(newestVersion = 30): RegisterBrokerCommand['features'] {
+  return [
     { name: 'metadata.version', minVersion: 7, maxVersion: newestVersion },
     { name: 'kraft.version', minVersion: 0, maxVersion: 1 },
   ];
+}
+
+/** A Kafka broker, registered and unfenced. */
+export function startKafkaBroker(world: World, brokerId: number, newestVersion?: number): void {
+  const features = kafkaFeatures(newestVersion);
   startBroker(world, brokerId, { brokerKind: 'kafka', logDirs: [named(`directory of ${brokerId}`)], features });
 }
 

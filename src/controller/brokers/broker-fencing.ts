@@ -8,13 +8,13 @@ import { type Steps, type TickOutcome, unit } from '../outcome.ts';
 import { registrationChange } from './broker-heartbeat.ts';
 import { departureSteps } from './broker-moves.ts';
 import type { FencingDecision } from './broker-sessions.ts';
+import type { Crash } from './crash-detector.ts';
 
-/** Fences one broker whose process is gone; null: there is none. */
-export function fenceCrashed(decision: Decision): TickOutcome | null {
-  const { crashes, now, state } = decision;
-  const crash = crashes.takeCrash(now.monotonicMs);
-  const broker = crash === null ? undefined : state.brokers.get(crash.brokerId);
-  if (crash === null || broker === undefined) return null;
+/** Fences a broker whose process is gone; null: that registration is fenced already, or is no more. */
+export function fenceCrashed(decision: Decision, crash: Crash): TickOutcome | null {
+  const { now, state } = decision;
+  const broker = state.brokers.get(crash.brokerId);
+  if (broker?.brokerEpoch !== crash.brokerEpoch || broker.fenced) return null;
   const { cause, evidence, sinceMs } = crash;
   sometimes('controller: crashed broker fenced');
   const tookMs = Math.round(now.monotonicMs - sinceMs);

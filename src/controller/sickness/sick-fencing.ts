@@ -5,6 +5,7 @@
  * 1. No partition needs it, or it has taken no message for a session.
  * 2. The check and the fencing are one unit, so no ISR changes in between.
  * 3. Each of its leaderships may move (`move-risk.ts`).
+ * 4. While its fault may pass, a broker with many partitions leaves them in steps, which end when it wakes up.
  */
 
 import { timeText } from '../../base/text/time-text.ts';
@@ -25,6 +26,7 @@ const VISIT_COST = 30;
 export function fenceIfSpare(decision: Decision, sick: SickCase): TickOutcome | null {
   const broker = decision.state.brokers.get(sick.brokerId);
   if (broker?.fenced !== false || sick.mandate === 'NOTHING' || !sick.shouldBeFenced) return null;
+  if (sick.mandate === 'SAFE_MOVES' && decision.busyTopics.hasManyPartitions(sick.brokerId)) return null; // invariant 4
   const outcome = unit(`fencing of sick broker ${sick.brokerId}`, steps(decision, broker, sick), () => null);
   return outcome.kind === 'records' && outcome.records.length === 0 ? null : outcome;
 }

@@ -8,6 +8,8 @@
  * 4. When it leaves an ISR, the leader epoch increases. Within an epoch, a Kafka leader goes on waiting for an unfenced
  *    replica that was in sync within replica.lag.time.max.ms, even outside the ISR.
  * 5. A leadership moves only if `move-risk.ts` permits it. A leader that stays drops the other end of a broken link.
+ * 6. While its fault may pass, a broker with many partitions leaves only topics that are known to be in use. The
+ *    brokers would need longer for the others, and for the way back, than a pause lasts.
  */
 import { must } from '../../base/assert.ts';
 import { neededInSync } from '../../metadata/min-isr.ts';
@@ -76,7 +78,7 @@ export class SickReplicas {
     const isInDoubt = mustLeave && (leader !== oldLeader || !finding.reached.includes(leader));
     const delays = sick.delaysLeaders && (isInDoubt || !mayFollow(finding, leader));
     const leaves = delays && this.canSpareSick(row); // invariant 1
-    if (!leaves && leader === oldLeader) return { change: null, verdict };
+    if (leader === oldLeader && !(leaves && this.#isWorthLeaving(row, sick))) return { change: null, verdict };
     const isr = partitions.isrOf(row).filter((id) => !leaves || id !== brokerId);
     return { change: this.#changeTo(row, leader, isr), verdict };
   }
@@ -97,6 +99,14 @@ export class SickReplicas {
 
   addTo(partitions: Partitions, row: number): void {
     if (partitions.count++ === 0) partitions.example = this.nameAt(row);
+  }
+
+  /** Invariant 6. */
+  #isWorthLeaving(row: number, { brokerId, mandate }: SickCase): boolean {
+    const { busyTopics, sickness, state } = this.#context;
+    if (mandate === 'FORCED_MOVES' || !busyTopics.hasManyPartitions(brokerId)) return true;
+    const { name } = this.#topicAt(row);
+    return busyTopics.has(name) || sickness.reports.isIdempotent(state.partitions.leaderOf(row), name);
   }
 
   /** The leader, and the followers in sync that reach it despite a fault of the network. */

@@ -248,6 +248,11 @@ export class Driver implements ControllerService {
     });
   }
 
+  /** Notes which topics get the most messages on this node, the busiest first. */
+  noteBusyTopics(names: readonly string[]): void {
+    this.#machine.controller.noteBusyTopics(names);
+  }
+
   /** Notes that a Kafka controller or broker is in a higher epoch. If that lasts, the leader goes beyond it. */
   noteEpoch(epoch: Epoch): void {
     this.#post({ kind: 'epochSeen', epoch });

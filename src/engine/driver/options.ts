@@ -116,6 +116,7 @@ export interface DriverOptions {
     readonly quotaWindows?: number;
     /** Default 5. */
     readonly maxMovesPerBroker?: number;
+    readonly maxChangesPerBroker?: number;
     /** Default 10,000. */
     readonly maxPartitionsPerRequest?: number;
     /**

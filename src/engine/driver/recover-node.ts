@@ -6,7 +6,7 @@
 import { QuorateError } from '../../base/error.ts';
 import { compareOffsetAndEpoch, type Epoch, type OffsetAndEpoch } from '../../base/ids.ts';
 import type { Uuid } from '../../base/uuid.ts';
-import { type ControllerOptions, resolveControllerOptions } from '../../controller/options.ts';
+import { type ControllerOptions, MAX_CHANGES_PER_BROKER, resolveControllerOptions } from '../../controller/options.ts';
 import { NO_POLICIES } from '../../controller/topics/policies.ts';
 import type { MetadataState } from '../../metadata/metadata-state.ts';
 import { type RaftOptions, resolveRaftOptions } from '../../raft/options.ts';
@@ -112,6 +112,7 @@ export function recoverNode(
       leaderImbalanceCheckIntervalMs: Math.max(1, options.timers.leaderImbalanceCheckIntervalMs),
       moveWaitTimeoutMs: options.timers.moveWaitTimeoutMs ?? 300_000,
       maxMovesPerBroker: options.limits.maxMovesPerBroker ?? 5,
+      maxChangesPerBroker: options.limits.maxChangesPerBroker ?? MAX_CHANGES_PER_BROKER,
       groupRanges: options.groupRanges ?? new Map(),
       quotaBurstSeconds: Math.ceil(
         ((options.limits.quotaWindows ?? 11) * (options.timers.quotaWindowMs ?? 1000)) / 1000,

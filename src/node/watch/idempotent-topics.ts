@@ -6,6 +6,7 @@
  * 1. Missing evidence is no evidence: a topic is left out if nobody has written to it lately, or a log is unreadable.
  * 2. One batch without a producer id, in any partition, excludes the topic.
  * 3. The more partitions there are, the less is read of each.
+ * 4. All logs of a topic are read in the same round.
  */
 import { closeSync, openSync, readdirSync, readSync, statSync } from 'node:fs';
 import { join } from 'node:path';
@@ -23,15 +24,50 @@ const ENTRY_BYTES = 8;
 const CHUNK_BYTES = 4_096 + HEADER_BYTES;
 /** An index that is far behind its log must not make the thread read gigabytes. */
 const MAX_READS_PER_ENTRY = 64;
+/** Looking into thousands of folders takes seconds on a busy machine. So this many get a round of their own. */
+const FIRST_LOGS = 200;
+
+interface Partition {
+  readonly topic: string;
+  readonly folder: string;
+}
 
 interface Segment {
   readonly path: string;
   readonly size: number;
 }
 
-export function findIdempotentTopics(dirs: readonly string[], nowTimestampMs: number): readonly string[] {
-  const logs = dirs
-    .flatMap(partitionsIn)
+/** Yields all topics that it has found so far, after each round. `busyTopics`: the busiest first. */
+export function* findIdempotentTopics(
+  dirs: readonly string[],
+  busyTopics: readonly string[],
+  nowTimestampMs: number,
+): Generator<readonly string[]> {
+  const partitions = dirs.flatMap(partitionsIn);
+  const first = firstTopics(partitions, partitions.length > FIRST_LOGS ? busyTopics : []);
+  const round = (isFirst: boolean): readonly string[] =>
+    idempotentAmong(partitions.filter(({ topic }) => first.has(topic) === isFirst), nowTimestampMs);
+  const found = round(true);
+  if (found.length > 0) yield found;
+  yield [...found, ...round(false)];
+}
+
+function firstTopics(partitions: readonly Partition[], busyTopics: readonly string[]): ReadonlySet<string> {
+  const counts = new Map<string, number>();
+  for (const { topic } of partitions) counts.set(topic, (counts.get(topic) ?? 0) + 1);
+  const first = new Set<string>();
+  let left = FIRST_LOGS;
+  for (const topic of busyTopics) {
+    const count = counts.get(topic) ?? 0;
+    if (count > left) continue; // invariant 4
+    left -= count;
+    first.add(topic);
+  }
+  return first;
+}
+
+function idempotentAmong(partitions: readonly Partition[], nowTimestampMs: number): readonly string[] {
+  const logs = partitions
     .map(({ topic, folder }) => ({
       topic,
       segments: unlessGone(() => recentSegments(folder, nowTimestampMs - RECENT_MS)),
@@ -56,7 +92,7 @@ function unlessGone<T>(read: () => T): T | null {
   }
 }
 
-function partitionsIn(dir: string): readonly { readonly topic: string; readonly folder: string }[] {
+function partitionsIn(dir: string): readonly Partition[] {
   return readdirSync(dir, { withFileTypes: true }).flatMap((entry) => {
     const topic = entry.isFile() ? undefined : PARTITION_FOLDER.exec(entry.name)?.[1];
     return topic === undefined ? [] : [{ topic, folder: join(dir, entry.name) }];

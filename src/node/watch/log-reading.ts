@@ -10,10 +10,16 @@ const PROGRAM = fileURLToPath(packageFile('dist/program/log-reading-worker.js'))
 /** A result is used for this long. So the logs are not read more often, however many symptoms there are. */
 const VALID_MS = 5_000;
 
+export interface ReadingOrder {
+  readonly dirs: readonly string[];
+  readonly busyTopics: readonly string[];
+}
+
 export class LogReading {
   readonly #dirs: readonly string[];
   readonly #log: Log;
   readonly #onNews: () => void;
+  #busyTopics: readonly string[] = [];
   #isWanted = false;
   #topics: readonly string[] | undefined;
   /** Infinite while a thread reads, so that a disk that hangs takes only one. */
@@ -31,6 +37,11 @@ export class LogReading {
     return this.#isWanted && performance.now() < this.#dueMs ? this.#topics : undefined;
   }
 
+  /** `names`: the busiest first. */
+  noteBusyTopics(names: readonly string[]): void {
+    this.#busyTopics = names;
+  }
+
   update(isWanted: boolean): void {
     const isNew = isWanted && !this.#isWanted;
     this.#isWanted = isWanted;
@@ -45,12 +56,15 @@ export class LogReading {
     };
     this.#topics = undefined;
     this.#dueMs = Number.POSITIVE_INFINITY;
+    const startMs = performance.now();
+    const workerData: ReadingOrder = { dirs: this.#dirs, busyTopics: this.#busyTopics };
     try {
-      const worker = new Worker(PROGRAM, { workerData: this.#dirs, execArgv: [] });
+      const worker = new Worker(PROGRAM, { workerData, execArgv: [] });
       worker.on('error', logError).on('exit', noteEnd);
       worker.on('message', (topics: readonly string[]) => {
         this.#topics = topics;
         this.#onNews();
+        this.#log('info', 'logs-read', { idempotentTopics: topics.length, tookMs: Math.round(performance.now() - startMs) });
       });
       worker.unref();
     } catch (thrown) {

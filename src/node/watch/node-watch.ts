@@ -28,6 +28,7 @@ import { ProcessorLoad } from './processor-load.ts';
 import { hasNews, isNotable, paceOf, sightingsOf } from './report-pace.ts';
 import { type KnownControllers, Reporter } from './reporter.ts';
 import { RunningClock, TICK_MS } from './running-clock.ts';
+import { TopicTraffic } from './topic-traffic.ts';
 
 /** The Kafka broker that a node runs. */
 export interface OwnBroker {
@@ -54,6 +55,8 @@ export interface NodeWatchOptions {
   readonly controllers: KnownControllers;
   /** False while Kafka's controllers run the cluster. */
   mayReport(): boolean;
+  /** Gets the topics that have had messages lately, the busiest first. */
+  onBusyTopics?(names: readonly string[]): void;
   readonly limits: LimitWatch;
   readonly log: Log;
 }
@@ -67,6 +70,7 @@ export class NodeWatch {
   readonly #brokers: BrokerProbes;
   readonly #clientPorts: BrokerProbes;
   readonly #reading: LogReading;
+  readonly #traffic: TopicTraffic;
   readonly #disconnections = new Disconnections();
   readonly #reporter: Reporter;
   readonly #delayLog: DelayLog;
@@ -90,6 +94,10 @@ export class NodeWatch {
     this.#brokers = new BrokerProbes(choice, this.#context);
     this.#clientPorts = new BrokerProbes(choice, this.#context, 'clients');
     this.#reading = new LogReading(broker?.dirs ?? [], log, () => this.#afterReading(() => this.#reporter.reportNow()));
+    this.#traffic = new TopicTraffic(broker?.dirs ?? [], log, (names) => {
+      this.#reading.noteBusyTopics(names);
+      options.onBusyTopics?.(names);
+    });
     this.#reporter = new Reporter({ controllers, log, nowMs: () => clock.nowMs(), compose: () => this.#compose() });
     this.#delayLog = new DelayLog(log);
     this.#strays = new StrayScan(broker?.dirs ?? [], log);
@@ -133,6 +141,7 @@ export class NodeWatch {
     this.#brokers.tick(nowMs);
     void this.#options.limits.tick(nowMs, this.#options.broker?.runningPid() ?? null);
     void this.#strays.tick(nowMs, this.#options.broker?.runningEpoch() ?? null);
+    this.#traffic.tick(nowMs);
     this.#clientPorts.tick(nowMs);
     this.#delayLog.update({ disks: report.disks, brokers: sightingsOf(report) }, nowMs);
     this.#publishStall(unreadyStall(report, this.#showsLife));

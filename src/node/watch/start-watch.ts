@@ -38,8 +38,9 @@ export function watchBesideController(
   };
   const named = caught(() => loadReplicaListener(config.file, hostEnvironmentOf({ override: config.overrides })));
   const listener = named instanceof QuorateError ? null : named;
+  const onBusyTopics = (names: readonly string[]): void => own()?.noteBusyTopics(names);
   const options = { nodeId: config.nodeId, broker, controllers, mayReport: () => own() !== null, limits, log };
-  return start(options, listener, () => own()?.tls.context ?? null);
+  return start({ ...options, onBusyTopics }, listener, () => own()?.tls.context ?? null);
 }
 
 /** `areQuorate`: whether Quorate's controllers have responded. Kafka's would log each report as an invalid request. */

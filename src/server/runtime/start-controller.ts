@@ -109,6 +109,8 @@ export interface ReportAccess {
   leader(): LeaderAddress | null;
   voters(): readonly Omit<LeaderAddress, 'epoch'>[];
   readonly submit: ControllerService['submit'];
+  /** This stays on the node, so that its controller knows it at once after a fail-over. */
+  readonly noteBusyTopics: Driver['noteBusyTopics'];
 }
 
 /** How a controller ended. */
@@ -312,6 +314,7 @@ export async function startHoldingController(
     leader: () => driver.status().leader,
     voters: () => driver.inspect().raft.voters,
     submit: (command, done) => driver.submit(command, done),
+    noteBusyTopics: (names) => driver.noteBusyTopics(names),
   };
   return {
     address,

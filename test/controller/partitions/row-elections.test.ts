@@ -9,6 +9,7 @@ import { CrashDetector } from '../../../src/controller/brokers/crash-detector.ts
 import { partitionAt } from '../../../src/controller/lookups.ts';
 import { DiskReports } from '../../../src/controller/moves/disk-reports.ts';
 import { AcceptableReplicas } from '../../../src/controller/partitions/acceptable-replicas.ts';
+import { BusyTopics } from '../../../src/controller/partitions/busy-topics.ts';
 import { LogEndReports } from '../../../src/controller/partitions/log-end-reports.ts';
 import { buildPartitionChange, type Election, goalOf } from '../../../src/controller/partitions/partition-change.ts';
 import { RowElections } from '../../../src/controller/partitions/row-elections.ts';
@@ -138,6 +139,7 @@ function contextOf({ state, options }: World) {
   return {
     ...lives,
     sickness: new SickBrokers(lives),
+    busyTopics: new BusyTopics(state, options),
     random: new SeededRandom(1),
     mutations: new MutationQuotas(11),
     otherControllers: () => [],

@@ -1,9 +1,11 @@
 /** A broker whose port for replicas is blocked, and whose disk then hangs: what clients and operators see. */
+import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, onTestFailed, test } from 'vitest';
 import { LOAD_PARTITIONS, LoadProcess } from '../../../bench/outage/load-process.ts';
 import type { HealthReport } from '../../../src/client/health/health-verdict.ts';
 import type { StopVerdict } from '../../../src/client/health/stop-verdict.ts';
 import { kafkaProblem } from '../../../src/node/broker/kafka-release.ts';
+import { TopicTraffic } from '../../../src/node/watch/topic-traffic.ts';
 import type { BrokerDescription } from '../../../src/schema/commands/commands.ts';
 import type { Symptom } from '../../../src/schema/commands/sickness.ts';
 import { type Outcome, Program, run } from '../../e2e/program.ts';
@@ -112,6 +114,24 @@ describe.skipIf(PROBLEM !== null)('a sick broker', { timeout: 300_000 }, () => {
   }, 400_000);
 
   afterAll(() => nodes?.destroy());
+
+  test('has busy topics, which its node finds in the files of Kafka', async () => {
+    let busy: readonly string[] = [];
+    const dirs = [join(nodes.machines.diskOf(SICK), 'data')];
+    const traffic = new TopicTraffic(
+      dirs,
+      (_, event) => expect.unreachable(event),
+      (names) => {
+        busy = names;
+      },
+    );
+    const findsBoth = async (): Promise<boolean> => {
+      await traffic.read();
+      return busy.includes('replicated') && busy.includes('single');
+    };
+    await until(findsBoth, 'the node to find the busy topics', 30_000);
+    expect(busy.slice(0, 2).sort()).toEqual(['replicated', 'single']);
+  });
 
   test('with a blocked port is sidelined, goes on serving its only replicas, and returns by itself', async () => {
     await whileFailing({ kind: 'blocked-port', node: SICK, port: LISTENER_PORTS.REPLICAS }, async () => {

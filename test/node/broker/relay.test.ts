@@ -88,6 +88,7 @@ test('names the other voters only while no controller of Kafka can be among them
     addresses: () => [],
     leader: () => null,
     submit: () => {},
+    noteBusyTopics: () => {},
   };
   const named = (access: ReportAccess | null, haveJoined: boolean): readonly string[] =>
     relayHeartbeat(

@@ -33,7 +33,7 @@ function segment(folder: string, producerIds: readonly number[], { bytes = 100, 
   return path;
 }
 
-const found = (laterMs = 0): readonly string[] => findIdempotentTopics([dir], Date.now() + laterMs).toSorted();
+const found = (laterMs = 0): readonly string[] | undefined => [...findIdempotentTopics([dir], [], Date.now() + laterMs)].at(-1)?.toSorted();
 
 test('one batch without a producer id excludes a topic, wherever it is among the newest', () => {
   segment('a-1-0', [7]);
@@ -71,4 +71,14 @@ test('gives up a log whose index is far behind', () => {
   const log = readFileSync(`${path}.log`);
   appendFileSync(`${path}.log`, Buffer.concat([log, log, log]));
   expect(found()).toEqual(['small']);
+});
+
+test('among many logs, names the busy topics before it looks at the others', () => {
+  for (let partition = 0; partition < 200; partition++) segment(`wide-${partition}`, [1]);
+  for (const folder of ['busy-0', 'mixed-0', 'quiet-0']) segment(folder, [1]);
+  segment('mixed-1', [NO_PRODUCER]);
+  const rounds = findIdempotentTopics([dir], ['mixed', 'wide', 'deleted', 'busy'], Date.now());
+  expect(rounds.next().value).toEqual(['busy']);
+  segment('quiet-0', [NO_PRODUCER]);
+  expect([...rounds]).toEqual([['busy', 'wide']]);
 });

@@ -73,6 +73,8 @@ export interface Plan {
   readonly firewalledNodes: readonly number[];
   readonly topics: readonly PlannedTopic[];
   readonly faults: readonly Fault[];
+  /** If there are any, ten partitions count as many: these topics go first, and the others in steps. */
+  readonly busyTopics: readonly string[];
 }
 
 /** Replication factor and min.insync.replicas. The first is that of most clusters. */
@@ -113,7 +115,7 @@ export function drawPlan(seed: number): Plan {
     producers,
   });
   const hasAcks1 = story === 'load' || story === 'pause' || chance(random, 0.5);
-  return {
+  const plan: Plan = {
     seed,
     story,
     nodes,
@@ -128,7 +130,13 @@ export function drawPlan(seed: number): Plan {
       ...(hasAcks1 && chance(random, 0.4) ? [topicOf('lossless', SHAPES[0])] : []),
     ],
     faults: drawFaults(story, nodes, random),
+    busyTopics: [],
   };
+  // The other stories have time limits that leave no room for a head start.
+  if (story !== 'chaos' || !chance(random, 0.3)) return plan;
+  const more = [1, 2, 3].map((number) => ({ ...topicOf('idempotent', SHAPES[0]), name: `more-${number}` }));
+  const topics = [...plan.topics, ...more];
+  return { ...plan, topics, busyTopics: shuffled(random, topics).map(({ name }) => name) };
 }
 
 function drawFaults(story: Story, nodes: readonly number[], random: Random): readonly Fault[] {

@@ -131,6 +131,7 @@ export class SicknessWorld implements NodeHost {
   }
 
   started({ driver, process }: SimNode): void {
+    driver?.noteBusyTopics(this.plan.busyTopics);
     process?.run(() => driver?.follow({ position: null, followerName: 'ledger' }, this.committed.sink));
   }
 
@@ -156,11 +157,16 @@ export class SicknessWorld implements NodeHost {
   }
 }
 
-function optionsOf({ mode, endAfterMs }: Plan, scenario: Scenario, id: number): Omit<DriverOptions, 'incarnationId'> {
+function optionsOf(
+  { mode, endAfterMs, busyTopics }: Plan,
+  scenario: Scenario,
+  id: number,
+): Omit<DriverOptions, 'incarnationId'> {
   const options = driverOptions(scenario, id);
   return {
     ...options,
     timers: { ...options.timers, brokerHeartbeatIntervalMs: 2_000, flushBoundMs: 2_000 },
+    limits: { ...options.limits, ...(busyTopics.length > 0 && { maxChangesPerBroker: 2 }) },
     sickBrokers: {
       enabled: mode !== 'off',
       reportOnly: mode === 'reportOnly',

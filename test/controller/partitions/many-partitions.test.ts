@@ -1,0 +1,185 @@
+import fc from 'fast-check';
+import { describe, expect, test } from 'vitest';
+import { HEAD_START_MS } from '../../../src/controller/partitions/busy-topics.ts';
+import { partitionsNamed } from '../moves/move-world.ts';
+import { createTopics, kafkaFeatures, named, registration, topic } from '../requests.ts';
+import { ALL_IN_SYNC, ReportingNodes, SPREAD, WITHOUT_1 } from '../sickness/reporting-nodes.ts';
+
+const DIRECTORIES = [named('directory of 1')];
+const MANY = Array.from({ length: 6 }, () => SPREAD).flat();
+
+/** With these options, ten partitions are many, and four go first. */
+function nodesWith(replicas: readonly (readonly number[])[], busy: readonly string[]): ReportingNodes {
+  const nodes = new ReportingNodes(replicas, { maxChangesPerBroker: 2 });
+  nodes.world.controller.noteBusyTopics(busy);
+  return nodes;
+}
+
+/** Broker 1 crashes, and the controller does what is due at once. */
+function crash(nodes: ReportingNodes): void {
+  const { crashes, state, endOffset, nowMs } = nodes.world;
+  nodes.silent.add(1);
+  crashes.note({ kind: 'processEnded', brokerId: 1, directories: DIRECTORIES }, state.brokers, endOffset, nowMs);
+  while (nodes.world.controller.nextDeadlineMs() <= nowMs) nodes.world.tick();
+}
+
+/** The topics whose ISR lacks broker 1. */
+function left({ partitions }: ReportingNodes): readonly string[] {
+  return partitions.flatMap(({ isr }, at) => (isr.includes(1) ? [] : `t${at}`));
+}
+
+/** The different numbers of partitions that broker 1 leads during this time. */
+function leadsDuring(nodes: ReportingNodes, ms: number): readonly number[] {
+  const leads = new Set([nodes.world.state.partitions.leadsOf(1)]);
+  nodes.pass(ms, () => leads.add(nodes.world.state.partitions.leadsOf(1)));
+  return [...leads];
+}
+
+describe('a crashed broker with many partitions', () => {
+  test('leaves the busy topics at once with new leader epochs, and is fenced after the head start', () => {
+    const nodes = nodesWith(MANY, ['t17', 'deleted', 't15', 't16']);
+    crash(nodes);
+    nodes.pass(HEAD_START_MS - 100);
+    expect([nodes.layout.slice(12), nodes.fenced]).toEqual([[...ALL_IN_SYNC, ...WITHOUT_1], []]);
+    nodes.pass(100);
+    expect([left(nodes).length, nodes.fenced]).toEqual([MANY.length, [1]]);
+    expect(nodes.partitions.slice(12).map(({ leaderEpoch }) => leaderEpoch)).toEqual([1, 0, 0, 1, 1, 1]);
+  });
+
+  test.each([
+    ['it has few partitions', MANY.slice(0, 9), ['t0']],
+    ['no topic is known to be busy', MANY, []],
+    ['it has the only replica of the busy topic', [[1], ...MANY], ['t0']],
+  ])('is fenced at once if %s', (_, replicas, busy) => {
+    const nodes = nodesWith(replicas, busy);
+    crash(nodes);
+    expect(nodes.fenced).toEqual([1]);
+  });
+
+  test('first leaves the busiest topics that fit as a whole', () => {
+    const nodes = nodesWith(MANY, ['t9', 'wide', 't8', 't7', 't6', 't5']);
+    const assignments = MANY.slice(0, 4).map((replicas, partition) => ({ partition, replicas }));
+    createTopics(nodes.world, [topic('wide', { assignments })]);
+    crash(nodes);
+    expect(left(nodes)).toEqual(['t6', 't7', 't8', 't9']);
+    expect(partitionsNamed(nodes.world, 'wide').map(({ isr }) => isr.length)).toEqual([3, 3, 3, 3]);
+  });
+
+  test('is not fenced if its next process has started during the head start', () => {
+    const nodes = nodesWith(MANY, ['t0']);
+    nodes.pass(300);
+    crash(nodes);
+    const fields = { incarnationId: named('next'), logDirs: DIRECTORIES, features: kafkaFeatures() };
+    nodes.world.run(registration(1, { ...fields, brokerKind: 'kafka' }));
+    nodes.silent.clear();
+    nodes.pass(200);
+    nodes.pass(2_000, () => expect(nodes.fenced).toEqual([]));
+  });
+
+  test('leaves the same leaders and ISRs behind, whichever topics are busy', () => {
+    const replicas = fc.array(fc.shuffledSubarray([1, 2, 3], { minLength: 1 }), { minLength: 20, maxLength: 20 });
+    const busy = fc.shuffledSubarray(MANY.map((_, at) => `t${at}`));
+    fc.assert(
+      fc.property(replicas, busy, fc.subarray([2]), (lists, names, brokerIds) => {
+        const [first, plain] = [names, []].map((known) => {
+          const nodes = nodesWith(lists, known);
+          nodes.world.run({ kind: 'DemoteBrokers', brokerIds, reason: '', force: true, validateOnly: false });
+          nodes.pass(1_000);
+          crash(nodes);
+          nodes.pass(HEAD_START_MS);
+          return [nodes.layout, nodes.fenced];
+        });
+        expect(first).toEqual(plain);
+      }),
+      { numRuns: 20 },
+    );
+  });
+});
+
+describe('a sick broker with many partitions', () => {
+  function untilFirstChange(nodes: ReportingNodes): void {
+    for (let steps = 0; steps < 50 && left(nodes).length === 0; steps++) nodes.pass(100);
+  }
+
+  test('leaves the busy topics first, and the others after the head start', () => {
+    const nodes = nodesWith(MANY, ['t15', 't16']);
+    nodes.inject({ kind: 'frozen', node: 1 });
+    untilFirstChange(nodes);
+    nodes.pass(HEAD_START_MS - 100);
+    expect(left(nodes)).toEqual(['t15', 't16']);
+    nodes.pass(1_500);
+    expect(left(nodes)).toHaveLength(MANY.length);
+  });
+
+  test('keeps the others if it wakes up during the head start', () => {
+    const nodes = nodesWith(MANY, ['t15', 't16']);
+    nodes.inject({ kind: 'frozen', node: 1 });
+    untilFirstChange(nodes);
+    nodes.mend();
+    nodes.pass(3_000);
+    expect([left(nodes), nodes.fenced]).toEqual([['t15', 't16'], []]);
+  });
+
+  test('leaves only the topics in use while its fault may pass, and all when it lasts', () => {
+    const nodes = nodesWith(MANY, ['t16']);
+    for (const at of MANY.keys()) if (at !== 1) nodes.plainTopics.add(`t${at}`);
+    nodes.inject({ kind: 'hung-disk', node: 1 });
+    nodes.pass(20_000);
+    expect(left(nodes)).toEqual(['t1', 't16']);
+    nodes.pass(15_000);
+    expect(left(nodes)).toHaveLength(MANY.length);
+  });
+
+  test('is not fenced for a pause before it has left most of them in steps', () => {
+    const nodes = nodesWith(MANY, []);
+    nodes.inject({ kind: 'frozen', node: 1 });
+    untilFirstChange(nodes);
+    expect(left(nodes).length).toBeLessThan(5);
+    expect(nodes.fenced).toEqual([]);
+  });
+
+  test('keeps the leadership of a busy topic whose producers are not idempotent', () => {
+    const nodes = nodesWith(MANY, ['t15', 't16']);
+    nodes.plainTopics.add('t15');
+    nodes.inject({ kind: 'frozen', node: 1 });
+    untilFirstChange(nodes);
+    expect(left(nodes)).toEqual(['t16']);
+  });
+
+  test('has the forced move of a busy topic in its story', () => {
+    const nodes = nodesWith(MANY, ['t15']);
+    nodes.plainTopics.add('t15');
+    nodes.inject({ kind: 'port', node: 1 });
+    nodes.pass(4_000);
+    expect(nodes.sicknessOf(1)?.done).toContain('t15-0');
+  });
+});
+
+describe('leaderships move in small steps', () => {
+  const LED_BY_1 = new Array<number[]>(5).fill([1, 2, 3]);
+
+  test('away from a sick broker', () => {
+    const nodes = nodesWith(LED_BY_1, []);
+    nodes.inject({ kind: 'port', node: 1 });
+    expect(leadsDuring(nodes, 3_000)).toEqual([5, 3, 1, 0]);
+  });
+
+  test('away from a demoted broker, and back to it', () => {
+    const nodes = nodesWith(LED_BY_1, []);
+    nodes.world.run({ kind: 'DemoteBrokers', brokerIds: [1], reason: '', force: false, validateOnly: false });
+    expect(leadsDuring(nodes, 1_000)).toEqual([5, 3, 1, 0]);
+    nodes.world.run({ kind: 'PromoteBrokers', brokerIds: [1], validateOnly: false });
+    expect(leadsDuring(nodes, 1_000)).toEqual([0, 2, 4, 5]);
+  });
+
+  test('with time for the brokers to apply each step', () => {
+    const nodes = new ReportingNodes([]);
+    const assignments = Array.from({ length: 150 }, (_, partition) => ({ partition, replicas: [1, 2, 3] }));
+    createTopics(nodes.world, [topic('wide', { assignments })]);
+    nodes.world.run({ kind: 'DemoteBrokers', brokerIds: [1], reason: '', force: false, validateOnly: false });
+    expect([leadsDuring(nodes, 500), leadsDuring(nodes, 100)]).toEqual([
+      [150, 50],
+      [50, 0],
+    ]);
+  });
+});
