@@ -8,6 +8,7 @@ import type { BrokerSessions } from './brokers/broker-sessions.ts';
 import type { CrashDetector } from './brokers/crash-detector.ts';
 import type { FileDefaults } from './configs/file-defaults.ts';
 import type { FileMinimums } from './configs/file-minimums.ts';
+import type { OtherMovers } from './healing/other-movers.ts';
 import type { DiskReports } from './moves/disk-reports.ts';
 import type { ControllerOptions } from './options.ts';
 import type { Now } from './outcome.ts';
@@ -36,6 +37,7 @@ export interface ControllerContext {
   readonly disks: DiskReports;
   readonly space: SpaceReports;
   readonly machines: MachineReports;
+  readonly otherMovers: OtherMovers;
   /** The shell fills it. null: nobody asks the brokers for the values in their files. */
   readonly fileMinimums: Pick<FileMinimums, 'get'> | null;
   /** The same for the other defaults for topics. */

@@ -48,6 +48,7 @@ import { explain } from './explain.ts';
 import { commonMinimum, describeFeatures, updateFeatures } from './features/update-features.ts';
 import { isPaused } from './healing/healing-obstacles.ts';
 import { healingOverride, isHealingOn } from './healing/healing-switch.ts';
+import { OtherMovers } from './healing/other-movers.ts';
 import { cancelMoveJob, recommissionBroker } from './moves/cancel-move-job.ts';
 import { describeMoveJobs } from './moves/describe-move-jobs.ts';
 import { DiskReports, type DiskRequest, type DiskResult } from './moves/disk-reports.ts';
@@ -159,6 +160,7 @@ export class ControllerCore {
       disks: new DiskReports(),
       space: new SpaceReports(state),
       machines: new MachineReports(),
+      otherMovers: new OtherMovers(options.healing.delayMs),
       fileMinimums,
       fileDefaults,
     };
@@ -182,6 +184,8 @@ export class ControllerCore {
     );
     this.#context.crashes.activate(state.brokers, now.monotonicMs);
     this.#context.sickness.activate(now.monotonicMs);
+    // Brokers may have been replaced under another active controller.
+    this.#context.otherMovers.forgetBrokers(() => true);
     this.#periodic = new PeriodicWork(this.#context, now.monotonicMs);
     this.#logEndElections = new LogEndElections(this.#context, now.monotonicMs);
     const batches: (readonly MetadataRecord[])[] = [];

@@ -22,6 +22,7 @@ export function unregisterBroker(decision: Decision, command: UnregisterBrokerCo
   }
   sometimes('controller: broker unregistered');
   const { brokerId, brokerEpoch } = broker;
+  decision.otherMovers.forgetBrokers((id) => id === brokerId);
   const last = { kind: 'UnregisterBroker', brokerId, brokerEpoch } as const;
   const steps = departureSteps(decision, { broker, unclean: true, last });
   const all = followedBy(steps, removalOfMarks(decision, brokerId));

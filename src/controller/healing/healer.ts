@@ -12,6 +12,7 @@
  * 5. After a job that did not complete, it waits for the delay. Each further healing job that fails doubles that time.
  * 6. A relief or a new broker's share costs no partition a rack, and none its writes.
  * 7. It plans only copies that fit, by reports that it has requested for this plan. It says what does not fit.
+ * 8. It gives no share to a broker that a client fills or has emptied. Only a relief never waits for such a client.
  */
 import { sometimes } from '../../base/coverage.ts';
 import { isFailure } from '../../base/error.ts';
@@ -35,6 +36,7 @@ import {
   largeOutageOf,
   missingRackOf,
   offlinePartitionOf,
+  otherMoverOf,
   outageOf,
   skipWaitingMoves,
   unknownMinimumOf,
@@ -42,7 +44,7 @@ import {
 import { isHealingOn } from './healing-switch.ts';
 import { type HealingGoal, type HealingPlan, planHealing } from './plan-healing.ts';
 import { relieveDisks } from './relieve-disks.ts';
-import { type Survey, takeSurvey, targetIds } from './survey.ts';
+import { absenceOf, type Survey, takeSurvey, targetIds } from './survey.ts';
 
 /** The time between two checks is a tenth of the delay, within these limits. */
 const MIN_INTERVAL_MS = 50;
@@ -134,8 +136,7 @@ export class Healer {
 
   #afterSurvey(decision: Decision, survey: Survey): TickOutcome | null {
     const { state, now } = decision;
-    this.#needs.note(targetIds(decision), survey, now.monotonicMs);
-    this.#needs.noteDueTimes(now.wallMs);
+    this.#noteNeeds(decision, survey);
     this.#acceptedOffline = this.#outage(decision, survey) === null ? survey.offline.count : 0;
     this.#fullDisks.note(decision);
     const askedMs = this.#askedMs ?? now.monotonicMs;
@@ -143,12 +144,30 @@ export class Healer {
     const job = runningJob(state);
     if (job?.type === 'HEALING') return this.#supervise(decision, job, survey);
     if (job === null) this.#noteEndedJob(decision);
-    const goal = this.#needs.goalAt(now.monotonicMs, this.#fullDisks.dueIds(decision));
+    const goal = this.#goalOf(decision);
     const obstacle = goal === null ? this.#countdown(decision, survey) : this.#obstacleTo(decision, goal, survey);
     if (goal === null || obstacle !== null) this.#waitReason = obstacle;
     else if (this.#futile.inputs !== this.#inputsOf(goal) || now.monotonicMs >= this.#futile.untilMs)
       this.#beginPlan(decision, goal, survey, askedMs);
     return raiseLevelEarly(decision);
+  }
+
+  #noteNeeds(decision: Decision, survey: Survey): void {
+    const { state, now, otherMovers } = decision;
+    const mayBeNew = targetIds(decision).filter((brokerId) => !otherMovers.hasPlaced(brokerId));
+    this.#needs.note(mayBeNew, survey, now.monotonicMs);
+    this.#needs.noteDueTimes(now.wallMs);
+    const gone = this.#needs.goneAt(now.monotonicMs);
+    otherMovers.forgetBrokers((brokerId) => gone.includes(absenceOf(brokerId)));
+    if (survey.isCopying && runningJob(state) === null) otherMovers.noteMoving(now.monotonicMs);
+  }
+
+  /** While a client moves replicas, a relief goes ahead without the shares (invariant 8). */
+  #goalOf(decision: Decision): HealingGoal | null {
+    const nowMs = decision.now.monotonicMs;
+    const goal = this.#needs.goalAt(nowMs, this.#fullDisks.dueIds(decision));
+    if (goal === null || goal.fullBrokerIds.length === 0) return goal;
+    return decision.otherMovers.isMoving(nowMs) ? { ...goal, newBrokerIds: [] } : goal;
   }
 
   /** Plans if all brokers have reported their disks. Otherwise a later check does. */
@@ -163,7 +182,7 @@ export class Healer {
     const inputs = this.#inputsOf(goal);
     const [part, plan] = yield* this.#planPart(goal, disks);
     return (decision) => {
-      const isCurrent = this.#inputsOf(goal) === inputs && this.#obstacleTo(decision, goal, survey) === null;
+      const isCurrent = this.#inputsOf(goal) === inputs && this.#obstacleTo(decision, part, survey) === null;
       return isCurrent ? this.#startJob(decision, part, plan, inputs, survey) : null;
     };
   }
@@ -268,6 +287,8 @@ export class Healer {
     if (!isRepair && state.partitions.leaderless > 0) return because('partitions are offline');
     const risk = isRepair ? null : (missingRackOf(state, targetIds(decision)) ?? unknownMinimumOf(decision));
     if (risk !== null) return because(risk);
+    const mover = otherMoverOf(decision, goal);
+    if (mover !== null) return because(mover);
     const { jobId, waitUntilMs } = this.#lastJob;
     return now.monotonicMs < waitUntilMs ? because(`job ${jobId} did not complete; healing tries again later`) : null;
   }

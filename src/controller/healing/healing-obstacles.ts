@@ -10,8 +10,10 @@ import type { MetadataRecord } from '../../metadata/records.ts';
 import { HEALING_PAUSED } from '../../schema/commands/move-jobs.ts';
 import { isLargeOutage } from '../brokers/common-faults.ts';
 import { brokerMinimums, type MinimumContext } from '../configs/known-minimums.ts';
+import type { Decision } from '../context.ts';
 import { partitionAt } from '../lookups.ts';
 import { MAX_PROBLEMS } from '../moves/move-round.ts';
+import type { HealingGoal } from './plan-healing.ts';
 import type { Survey } from './survey.ts';
 
 export function isPaused({ configs }: ReadonlyState): boolean {
@@ -51,6 +53,13 @@ export function missingRackOf({ brokers }: ReadonlyState, targets: readonly numb
   const rackless = targets.filter((brokerId) => brokers.get(brokerId)?.rack === null);
   if (rackless.length === 0 || rackless.length === targets.length) return null;
   return `broker ${rackless[0]} has no rack, but others do; set broker.rack`;
+}
+
+/** Two plans at once would undo each other's moves. */
+export function otherMoverOf({ otherMovers, now }: Decision, { gone, newBrokerIds }: HealingGoal): string | null {
+  if (gone.length > 0 && otherMovers.isRepairing(now.monotonicMs))
+    return 'another client is replacing missing replicas';
+  return newBrokerIds.length > 0 && otherMovers.isMoving(now.monotonicMs) ? 'another client is moving replicas' : null;
 }
 
 /** Without every broker's min.insync.replicas, a plan cannot tell which partitions would refuse writes. */

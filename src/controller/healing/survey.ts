@@ -13,6 +13,8 @@ export interface Survey {
   /** The brokers that have replicas or had them during the survey, registered or not. */
   readonly holders: ReadonlySet<number>;
   readonly offline: OfflinePartitions;
+  /** Whether a reassignment is adding a replica. */
+  readonly isCopying: boolean;
 }
 
 export interface OfflinePartitions {
@@ -28,7 +30,9 @@ export function* takeSurvey(state: ReadonlyState): Steps<Survey> {
   const absences = new Set<string>();
   const holders = new Set<number>();
   const offline: OfflinePartitions = { count: 0, firstRow: -1, absences: new Set() };
+  let isCopying = false;
   yield* eachRow(state, (row) => {
+    isCopying ||= partitions.addingOf(row).length > 0;
     const isOffline = partitions.leaderOf(row) < 0;
     if (isOffline && offline.count++ === 0) offline.firstRow = row;
     for (let position = 0; position < partitions.replicaCountOf(row); position++) {
@@ -39,7 +43,7 @@ export function* takeSurvey(state: ReadonlyState): Steps<Survey> {
       if (isOffline) offline.absences.add(absence);
     }
   });
-  return { absences, holders, offline };
+  return { absences, holders, offline, isCopying };
 }
 
 /** Names the broker or log directory because of which a replica is missing; null: it is not missing. */
@@ -48,7 +52,11 @@ export function absenceAt({ brokers, partitions }: ReadonlyState, row: number, p
   const directory = partitions.directoryAt(row, position);
   const reason = whyOffline(brokers.get(brokerId), directory);
   if (reason === null) return null;
-  return reason === 'failed-directory' ? `log directory ${directory} of broker ${brokerId}` : `broker ${brokerId}`;
+  return reason === 'failed-directory' ? `log directory ${directory} of broker ${brokerId}` : absenceOf(brokerId);
+}
+
+export function absenceOf(brokerId: number): string {
+  return `broker ${brokerId}`;
 }
 
 export interface TargetContext {

@@ -20,6 +20,7 @@ import { NewReplicas } from '../topics/new-partitions.ts';
 import type { CopySpace } from './copy-space.ts';
 import { MoveRules } from './move-checks.ts';
 import { canUndo, type MoveStatus, obstacleOf, type SettledStatus, statusOf } from './move-status.ts';
+import { brokersThrottledByOthers } from './shared-throttles.ts';
 import type { ThrottleHeadroom } from './throttle-headroom.ts';
 
 /** The most problems that a job keeps. Its record is written again in each round with progress. */
@@ -53,7 +54,7 @@ export class MoveRound {
     this.#before = job;
     this.#job = job;
     this.#rules = new MoveRules(decision);
-    this.#throttles = new Throttles(decision.state.configs, job);
+    this.#throttles = new Throttles(decision.state.configs, job, () => brokersThrottledByOthers(decision.state, job));
     this.#acceptable = new AcceptableReplicas(decision.state, null);
     this.#newReplicas = new NewReplicas(decision);
   }

@@ -101,6 +101,8 @@ class Reassignment {
       rulesFor(this.#decision, topic.name, this.#acceptable.accepts),
     );
     if (change !== null) this.#builder.addChange(change);
+    const { otherMovers, state, now } = this.#decision;
+    if (change !== null && replicas !== null) otherMovers.noteRequest(state, partition, replicas, now.monotonicMs);
     return null;
   }
 }

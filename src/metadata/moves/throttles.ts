@@ -7,7 +7,7 @@
  * 1. The job notes each entry that it adds and each rate that it replaces or raises, in the same unit as the change.
  * 2. It removes only its own entries, and restores a rate only if that still has the job's value.
  * 3. It sets again what a client deletes of the throttle of an active move. It keeps a rate that a client changes,
- *    until the job's throttle is changed.
+ *    until the job's throttle is changed. It also keeps a lower rate that another client's copy uses.
  */
 import type { ConfigsView } from '../configs.ts';
 import type { ConfigRecord, ConfigResourceType } from '../records.ts';
@@ -58,8 +58,12 @@ export class Throttles {
   readonly #parsedLists = new Map<string, ReadonlySet<string>>();
   /** The job's earlier rates, by {@link rateKey}. */
   readonly #notes: Map<string, EarlierRate>;
+  readonly #findUsedByOthers: () => ReadonlySet<number>;
+  #usedByOthers: ReadonlySet<number> | null = null;
 
-  constructor(configs: ConfigsView, job: MoveJob) {
+  /** `findUsedByOthers` returns the brokers whose rates limit another client's copies. It is called at most once. */
+  constructor(configs: ConfigsView, job: MoveJob, findUsedByOthers: () => ReadonlySet<number> = () => new Set()) {
+    this.#findUsedByOthers = findUsedByOthers;
     this.#configs = configs;
     this.#bytesPerSecond = job.throttleBytesPerSecond;
     this.#notes = new Map(job.earlierRates.map((note) => [rateKey(note.brokerId, note.name), note]));
@@ -193,8 +197,17 @@ export class Throttles {
   }
 
   #setRate(brokerId: number, name: string): void {
-    if (!this.#notes.has(rateKey(brokerId, name)) || this.#get('BROKER', String(brokerId), name) === null)
-      this.#replaceRate(brokerId, name);
+    const [key, value] = [rateKey(brokerId, name), this.#get('BROKER', String(brokerId), name)];
+    if (value !== null && this.#notes.has(key)) return;
+    const isLower = value !== null && Number(value) < this.#bytesPerSecond;
+    // With the note, the rate counts as one that a client has changed.
+    if (isLower && this.#isUsedByOthers(brokerId)) this.#notes.set(key, { brokerId, name, value });
+    else this.#replaceRate(brokerId, name);
+  }
+
+  #isUsedByOthers(brokerId: number): boolean {
+    this.#usedByOthers ??= this.#findUsedByOthers();
+    return this.#usedByOthers.has(brokerId);
   }
 
   #replaceRate(brokerId: number, name: string): void {

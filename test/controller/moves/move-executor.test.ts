@@ -24,6 +24,8 @@ class Run {
   readonly configsBefore: ReturnType<typeof describeState>['configs'];
   readonly #random: SeededRandom;
   readonly #throttle: number;
+  /** The rates at which the job may copy. It keeps a lower one if another client's copy uses it. */
+  readonly #rates = ['1000'];
 
   constructor(seed: number) {
     this.#random = new SeededRandom(seed, 'moves');
@@ -66,6 +68,7 @@ class Run {
     else if (choice === 22) world.run({ kind: 'CancelMoveJob', jobId: 1, validateOnly: false });
     else if (choice === 23) world.run({ kind: 'DeleteTopics', topics: [{ name: 'b' }] });
     else if (view !== undefined) {
+      if (name === 'a') this.#rates.push('77');
       const partitions = [{ partition: view.partition, replicas: choice < 26 ? null : this.#replicas() }];
       world.run({
         kind: 'AlterPartitionReassignments',
@@ -90,7 +93,7 @@ class Run {
       expect(now.leader).toBeGreaterThanOrEqual(0);
       const isOwn = before.moveJobs?.[0]?.activeMoves.some((each) => isSame(each, move) && each.isStarted);
       if (isOwn !== true) expect([was.replicas, was.addingReplicas, was.removingReplicas]).toEqual([move.from, [], []]);
-      if (isOwn !== true && this.#throttle > 0) expectThrottled(before.configs, move, now.addingReplicas);
+      if (isOwn !== true && this.#throttle > 0) expectThrottled(before.configs, move, now.addingReplicas, this.#rates);
     }
     const active = runningJob(world.state)?.activeMoves ?? [];
     for (const id of BROKERS) {
@@ -120,13 +123,18 @@ function isSame(a: PartitionMove, b: PartitionMove): boolean {
   return a.topic === b.topic && a.partition === b.partition;
 }
 
-function expectThrottled(configs: Run['configsBefore'], move: PartitionMove, adding: readonly number[]): void {
+function expectThrottled(
+  configs: Run['configsBefore'],
+  move: PartitionMove,
+  adding: readonly number[],
+  rates: readonly string[],
+): void {
   const isListed = (name: string, id: number): boolean =>
     (configs[`TOPIC ${move.topic}`]?.[name] ?? '')
       .split(',')
       .some((each) => ['*', `${move.partition}:${id}`].includes(each));
   const throttled = (ids: readonly number[], list: string, rate: string): boolean =>
-    ids.every((id) => isListed(list, id) && configs[`BROKER ${id}`]?.[rate] === '1000');
+    ids.every((id) => isListed(list, id) && rates.includes(configs[`BROKER ${id}`]?.[rate] ?? ''));
   expect(throttled(adding, FOLLOWER_REPLICAS, FOLLOWER_RATE)).toBe(true);
   if (adding.length > 0) expect(throttled(move.from, LEADER_REPLICAS, LEADER_RATE)).toBe(true);
 }

@@ -6,6 +6,7 @@ import { departureSteps } from '../../../src/controller/brokers/broker-moves.ts'
 import { BrokerReturns } from '../../../src/controller/brokers/broker-returns.ts';
 import { BrokerSessions } from '../../../src/controller/brokers/broker-sessions.ts';
 import { CrashDetector } from '../../../src/controller/brokers/crash-detector.ts';
+import { OtherMovers } from '../../../src/controller/healing/other-movers.ts';
 import { partitionAt } from '../../../src/controller/lookups.ts';
 import { DiskReports } from '../../../src/controller/moves/disk-reports.ts';
 import { AcceptableReplicas } from '../../../src/controller/partitions/acceptable-replicas.ts';
@@ -149,6 +150,7 @@ function contextOf({ state, options }: World) {
     disks: new DiskReports(),
     space: new SpaceReports(state),
     machines: new MachineReports(),
+    otherMovers: new OtherMovers(0),
     fileMinimums: null,
     fileDefaults: null,
   };
