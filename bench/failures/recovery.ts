@@ -46,18 +46,20 @@ export async function readinessProblem(nodes: KafkaNodes): Promise<string | null
 }
 
 /** Lets a topic keep its leaders on a sick broker. */
-export function chooseLossless(nodes: KafkaNodes, topic: string): Promise<void> {
-  return operate(nodes, 'configs', 'alter', '--broker-defaults', '--add-config', `${LOSSLESS_TOPICS}=${topic}`);
+export async function chooseLossless(nodes: KafkaNodes, topic: string): Promise<void> {
+  await operate(nodes, 'configs', 'alter', '--broker-defaults', '--add-config', `${LOSSLESS_TOPICS}=${topic}`);
 }
 
 /** Makes the controller forget the broker's last failure. It would take the next one for a relapse, or for the load. */
-export function forgive(nodes: KafkaNodes, node: NodeId): Promise<void> {
-  return operate(nodes, 'brokers', 'promote', `${node}`, '--wait', '0');
+export async function forgive(nodes: KafkaNodes, ...ids: readonly NodeId[]): Promise<void> {
+  await operate(nodes, 'brokers', 'promote', ...ids.map(String), '--wait', '0');
 }
 
-async function operate(nodes: KafkaNodes, ...words: readonly string[]): Promise<void> {
-  const { code, stderr } = await run(...onNode(nodes, nodes.voters[0] ?? 1, ...words));
-  if (code !== 0) throw new Error(stderr);
+/** Runs a command of Quorate, and returns its output. */
+export async function operate(nodes: KafkaNodes, ...words: readonly string[]): Promise<string> {
+  const { code, stdout, stderr } = await run(...onNode(nodes, nodes.voters[0] ?? 1, ...words));
+  if (code !== 0) throw new Error(`${stderr}${stdout}`);
+  return stdout;
 }
 
 function onNode(nodes: KafkaNodes, node: NodeId, ...words: readonly string[]): Parameters<typeof run> {

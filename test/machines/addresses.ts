@@ -1,9 +1,10 @@
 /** The machines and their addresses. */
 
 export const NODE_IDS = [1, 2, 3] as const;
-/** These machines exist only in a cluster whose controllers run apart from its brokers. */
+/** The machines of the controllers, if they run apart from the brokers. */
 export const CONTROLLER_IDS = [4, 5, 6] as const;
-export const ALL_NODE_IDS = [...NODE_IDS, ...CONTROLLER_IDS] as const;
+/** A cluster in racks has a broker on each of these. */
+export const ALL_NODE_IDS = [...NODE_IDS, ...CONTROLLER_IDS, 7, 8, 9, 10, 11, 12] as const;
 export type NodeId = (typeof ALL_NODE_IDS)[number];
 
 /** The applications run on `clients`, which has no disk of its own. */

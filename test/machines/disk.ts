@@ -3,9 +3,9 @@ import { appendFileSync, existsSync, mkdirSync, rmSync, statSync, truncateSync, 
 import { dirname, join } from 'node:path';
 import { runCommand, tryCommand } from './command.ts';
 
-const DISK_BYTES = 2 ** 30;
 const BLOCK = Buffer.alloc(4096);
 const WRITE_LIMITS = '/sys/fs/cgroup/blkio/blkio.throttle.write_bps_device';
+const READ_LIMITS = '/sys/fs/cgroup/blkio/blkio.throttle.read_bps_device';
 
 /** Why this host cannot limit the rate of a disk; null: it can. */
 export function diskLimitProblem(): string | null {
@@ -20,10 +20,10 @@ export class Disk {
     this.path = path;
   }
 
-  create(): void {
-    const image = `${this.path}.img`;
+  create(gibibytes: number): void {
+    const image = this.#image;
     writeFileSync(image, '');
-    truncateSync(image, DISK_BYTES);
+    truncateSync(image, gibibytes * 2 ** 30);
     runCommand(['mkfs.ext4', '-q', '-m', '0', image]);
     mkdirSync(this.path);
     runCommand(['mount', '-o', 'loop', image, this.path]);
@@ -45,10 +45,11 @@ export class Disk {
   }
 
   /** Writes to the device queue up beyond this rate, as on a volume in a cloud. The page cache is not limited. */
-  limitRate(bytesPerSecond: number): void {
+  limitRate(bytesPerSecond: number, readBytesPerSecond = 0): void {
     const device = runCommand(['mountpoint', '--fs-devno', this.#mountPoint]).trim();
     writeFileSync(this.#limitMark, '');
     writeFileSync(WRITE_LIMITS, `${device} ${bytesPerSecond}`);
+    writeFileSync(READ_LIMITS, `${device} ${readBytesPerSecond}`);
   }
 
   /** Does nothing if the disk has no limit. */
@@ -60,7 +61,7 @@ export class Disk {
 
   fill(): void {
     // This takes nearly all blocks at once, and then fails. Writes take the rest.
-    const { error } = tryCommand(['fallocate', '--length', `${DISK_BYTES}`, this.#filler]);
+    const { error } = tryCommand(['fallocate', '--length', `${statSync(this.#image).size}`, this.#filler]);
     if (!error.includes('No space left')) throw new Error(`cannot fill ${this.path}: ${error}`);
     try {
       for (;;) appendFileSync(this.#filler, BLOCK);
@@ -76,6 +77,10 @@ export class Disk {
   /** Returns false while a process still uses the disk. The loop device ends with the mount. */
   tryUnmount(): boolean {
     return !this.isMounted || tryCommand(['umount', this.path]).isOk;
+  }
+
+  get #image(): string {
+    return `${this.path}.img`;
   }
 
   /** By this file, a later run finds the limit that a killed one has left. */

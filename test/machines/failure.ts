@@ -11,7 +11,12 @@ export type Failure =
   /** Writes block in the kernel, where no signal ends them. */
   | { readonly kind: 'hung-disk'; readonly node: NodeId }
   | { readonly kind: 'full-disk'; readonly node: NodeId }
-  | { readonly kind: 'capped-disk'; readonly node: NodeId; readonly bytesPerSecond: number }
+  | {
+      readonly kind: 'capped-disk';
+      readonly node: NodeId;
+      readonly bytesPerSecond: number;
+      readonly readBytesPerSecond?: number;
+    }
   /** All processes share this part of one processor. */
   | { readonly kind: 'cpu-limit'; readonly node: NodeId; readonly processors: number }
   /** The node's program gets SIGSTOP. Its children go on. */

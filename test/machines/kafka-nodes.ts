@@ -1,4 +1,4 @@
-/** A Kafka cluster on the machines: three brokers, and three controllers of Quorate or of Kafka. */
+/** A Kafka cluster on the machines: brokers, and three controllers of Quorate or of Kafka. */
 import { execFile } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -11,7 +11,7 @@ import { SecuredListener } from '../kafka/real/secured-listener.ts';
 import { addressOf, NODE_IDS, type NodeId } from './addresses.ts';
 import type { Command } from './command.ts';
 import { Machines } from './machines.ts';
-import { type Layout, LISTENER_PORTS, LISTENERS, nodeProperties, votersOf } from './node-properties.ts';
+import { brokersOf, type Layout, LISTENER_PORTS, LISTENERS, nodeProperties, votersOf } from './node-properties.ts';
 import { asOrdinaryUser, giveToOrdinaryUser, type OrdinaryUser } from './ordinary-user.ts';
 import { AS_BROKER, refuseProbes } from './probe-firewall.ts';
 
@@ -24,7 +24,7 @@ const TAIL_LINES = 15;
 const TAIL_COLUMNS = 300;
 
 export interface NodeOptions {
-  /** `quorate`: each machine with a controller runs `quorate server`. All others run Kafka alone. */
+  /** `quorate`: the machines run `quorate server`, except the brokers beside separate controllers. */
   readonly controllers: 'quorate' | 'kafka';
   /** Default: combined. */
   readonly layout?: Layout;
@@ -36,6 +36,8 @@ export interface NodeOptions {
   readonly release?: string;
   /** Of each JVM. Default: {@link HEAP_MIB}. */
   readonly heapMiB?: number;
+  /** Each disk has this size, and two log directories. Default: 1 GiB, and one. */
+  readonly largeDiskGiB?: number;
   /** More lines for each server.properties, as `key=value`. */
   readonly settings?: readonly string[];
   /** All listeners use SASL over TLS, and the nodes have an authorizer. */
@@ -52,6 +54,7 @@ export class KafkaNodes {
   readonly clientFile: string;
   /** The nodes with a controller. */
   readonly voters: readonly NodeId[];
+  readonly layout: Layout;
   /** All nodes. */
   readonly ids: readonly NodeId[];
   readonly #options: NodeOptions;
@@ -62,7 +65,7 @@ export class KafkaNodes {
     const nodes = new KafkaNodes(options);
     try {
       await nodes.#writeFiles();
-      await Promise.all(nodes.ids.map((node) => nodes.#format(node)));
+      await Promise.all(nodes.ids.map((node) => nodes.format(node)));
       if (options.refusesProbes) refuseProbes(nodes.machines);
       for (const node of nodes.ids) nodes.#startNode(node);
       await nodes.#untilServing();
@@ -75,9 +78,10 @@ export class KafkaNodes {
 
   private constructor(options: NodeOptions) {
     this.#options = options;
-    this.voters = votersOf(options.layout ?? 'combined');
-    this.ids = [...new Set([...NODE_IDS, ...this.voters])];
-    this.machines = Machines.create(this.ids);
+    this.layout = options.layout ?? 'combined';
+    this.voters = votersOf(this.layout);
+    this.ids = [...new Set([...brokersOf(this.layout), ...this.voters])];
+    this.machines = Machines.create(this.ids, options.largeDiskGiB);
     this.clientFile = join(this.machines.dir, 'client.properties');
     this.#home = join(this.machines.dir, 'kafka');
   }
@@ -85,6 +89,12 @@ export class KafkaNodes {
   /** The node's server.properties. */
   file(node: NodeId): string {
     return join(this.machines.dir, `server-${node}.properties`);
+  }
+
+  /** The first one has the metadata. */
+  logDirs(node: NodeId): readonly string[] {
+    const names = this.#options.largeDiskGiB === undefined ? ['data'] : ['data', 'data-2'];
+    return names.map((name) => join(this.machines.diskOf(node), name));
   }
 
   /** The last lines of each node's log, for an error message. */
@@ -116,15 +126,15 @@ export class KafkaNodes {
     writeFileSync(this.clientFile, (secured?.clientLines('node') ?? []).join('\n'));
     const lines = [...(secured?.linesForAll(LISTENERS) ?? []), ...settings];
     for (const node of this.ids)
-      writeFileSync(this.file(node), nodeProperties(node, join(this.machines.diskOf(node), 'data'), lines, layout));
+      writeFileSync(this.file(node), nodeProperties(node, this.logDirs(node).join(), lines, layout));
     if (user !== undefined) giveToOrdinaryUser(this.machines.dir, join(this.#home, 'libs'));
   }
 
-  async #format(node: NodeId): Promise<void> {
+  async format(node: NodeId, ...flags: readonly string[]): Promise<void> {
     const kafkaTool = ['java', ...JVM, '-cp', join(this.#home, 'libs', '*'), 'kafka.tools.StorageTool'];
     const tool = this.#quorate(node, 'storage') ?? kafkaTool;
     const [program = '', ...args] = [...this.machines.wrapper(node), ...this.#asUser, ...tool];
-    await run(program, [...args, 'format', '-t', CLUSTER_ID, '-c', this.file(node)], { env: this.#env });
+    await run(program, [...args, 'format', '-t', CLUSTER_ID, '-c', this.file(node), ...flags], { env: this.#env });
   }
 
   #startNode(node: NodeId): void {
@@ -135,7 +145,8 @@ export class KafkaNodes {
   /** null: the node runs Kafka alone. */
   #quorate(node: NodeId, command: string): Command | null {
     const { controllers, program = QUORATE } = this.#options;
-    return controllers === 'quorate' && this.voters.includes(node) ? [program, command] : null;
+    const isPlain = this.layout === 'separate' && !this.voters.includes(node);
+    return controllers === 'quorate' && !isPlain ? [program, command] : null;
   }
 
   get #asUser(): Command {
@@ -151,7 +162,7 @@ export class KafkaNodes {
   async #untilServing(): Promise<void> {
     const { machines } = this;
     const hasServed = (node: NodeId): boolean => machines.log(node).includes('Kafka Server started');
-    const haveStarted = (): boolean => NODE_IDS.every(hasServed);
+    const haveStarted = (): boolean => brokersOf(this.layout).every(hasServed);
     const ended = (): NodeId | undefined => this.ids.find((node) => !machines.isRunning(node));
     try {
       await until(() => haveStarted() || ended() !== undefined, 'the brokers to start', START_TIMEOUT_MS);

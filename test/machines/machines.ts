@@ -1,4 +1,4 @@
-/** Three machines with an address and a disk each, and one for clients. They run any program, and fail on request. */
+/** Machines with an address and a disk each, and one for clients. They run any program, and fail on request. */
 import { join } from 'node:path';
 import { assertNever } from '../../src/base/assert.ts';
 import { until } from '../e2e/until.ts';
@@ -21,10 +21,10 @@ export class Machines {
   readonly #failures = new Map<Failure, Undo>();
 
   /** Throws if the host lacks something, which {@link machinesProblem} reports beforehand. */
-  static create(nodes: readonly NodeId[] = NODE_IDS): Machines {
+  static create(nodes: readonly NodeId[] = NODE_IDS, diskGiB = 1): Machines {
     const problem = machinesProblem();
     if (problem !== null) throw new Error(problem);
-    return new Machines(Site.create(nodes));
+    return new Machines(Site.create(nodes, diskGiB));
   }
 
   private constructor(site: Site) {
@@ -71,22 +71,27 @@ export class Machines {
     for (const [node, service] of this.#services) if (!down.includes(node)) service.startIfEnded();
   }
 
-  /** The failure is in effect when this returns. It lasts until the same object is passed to {@link mend}. */
-  inject(failure: Failure): void {
+  /** The failures are in effect when this returns. Each lasts until the same object is passed to {@link mend}. */
+  inject(...failures: readonly Failure[]): void {
     const active = [...this.#failures.keys()];
-    const conflict = conflictOf(failure, active);
-    if (conflict !== null) throw new Error(conflict);
+    for (const failure of failures) {
+      const conflict = conflictOf(failure, active);
+      if (conflict !== null) throw new Error(conflict);
+      active.push(failure);
+    }
     // The rules come first, so that the resets of a lost machine reach no peer.
-    this.#site.network.drop(droppedPackets([...active, failure]));
-    this.#failures.set(failure, this.#begin(failure));
+    this.#site.network.drop(droppedPackets(active));
+    for (const failure of failures) this.#failures.set(failure, this.#begin(failure));
   }
 
-  /** Ends one failure, and leaves the others. A killed process cannot end while its disk hangs: mend the disk first. */
-  async mend(failure: Failure): Promise<void> {
-    const undo = this.#failures.get(failure);
-    if (undo === undefined) throw new Error(`the failure ${JSON.stringify(failure)} is not in effect`);
-    await undo();
-    this.#failures.delete(failure);
+  /** Ends only these failures. A killed process cannot end while its disk hangs: mend the disk first. */
+  async mend(...failures: readonly Failure[]): Promise<void> {
+    for (const failure of failures) {
+      const undo = this.#failures.get(failure);
+      if (undo === undefined) throw new Error(`the failure ${JSON.stringify(failure)} is not in effect`);
+      await undo();
+      this.#failures.delete(failure);
+    }
     this.#site.network.drop(droppedPackets([...this.#failures.keys()]));
     this.startEnded();
   }
@@ -117,7 +122,7 @@ export class Machines {
         disk.fill();
         return () => disk.removeFiller();
       case 'capped-disk':
-        disk.limitRate(failure.bytesPerSecond);
+        disk.limitRate(failure.bytesPerSecond, failure.readBytesPerSecond);
         return () => disk.removeRateLimit();
       case 'cpu-limit':
         this.#site.cpuLimit(node).impose(network.processes([node]), failure.processors);

@@ -1,5 +1,5 @@
 /** The server.properties of a node. Quorate and Kafka get the same file. */
-import { addressOf, CONTROLLER_IDS, NODE_IDS, type NodeId } from './addresses.ts';
+import { ALL_NODE_IDS, addressOf, CONTROLLER_IDS, NODE_IDS, type NodeId } from './addresses.ts';
 
 /** Clients and replicas have separate listeners, so that a test can block one of them. */
 export const LISTENER_PORTS = { CLIENTS: 9092, CONTROLLER: 9093, REPLICAS: 9094 } as const;
@@ -9,10 +9,30 @@ export const HTTP_PORT = 9190;
 
 /** `combined`: each of three nodes is broker and controller. `separate`: the controllers have three more machines. */
 export const LAYOUTS = ['combined', 'separate'] as const;
-export type Layout = (typeof LAYOUTS)[number];
+/** `racks`: each of three racks has one combined node and three with only a broker. */
+export type Layout = (typeof LAYOUTS)[number] | 'racks';
 
 export function votersOf(layout: Layout): readonly NodeId[] {
-  return layout === 'combined' ? NODE_IDS : CONTROLLER_IDS;
+  return layout === 'separate' ? CONTROLLER_IDS : NODE_IDS;
+}
+
+export function brokersOf(layout: Layout): readonly NodeId[] {
+  return layout === 'racks' ? ALL_NODE_IDS : NODE_IDS;
+}
+
+export function rackOf(node: NodeId): string {
+  return `rack-${((node - 1) % NODE_IDS.length) + 1}`;
+}
+
+export function rackMatesOf(node: NodeId): readonly NodeId[] {
+  return ALL_NODE_IDS.filter((other) => rackOf(other) === rackOf(node));
+}
+
+/** Three brokers, beginning with `leader`. In racks, each is in another one, and the first two do not probe each other. */
+export function replicasFrom(leader: NodeId, layout: Layout): readonly NodeId[] {
+  const brokers = brokersOf(layout);
+  const distance = layout === 'racks' ? 5 : 1;
+  return [0, 1, 2].flatMap((at) => brokers[(brokers.indexOf(leader) + at * distance) % brokers.length] ?? []);
 }
 
 /** `settings`: more lines, as `key=value`. Each replaces an earlier line with the same key. */
@@ -24,13 +44,14 @@ export function nodeProperties(
 ): string {
   const host = addressOf(node);
   const voters = votersOf(layout);
-  const [isBroker, isController] = [NODE_IDS.some((id) => id === node), voters.includes(node)];
+  const [isBroker, isController] = [brokersOf(layout).includes(node), voters.includes(node)];
   const listeners = Object.entries(LISTENER_PORTS)
     .filter(([name]) => (name === 'CONTROLLER' ? isController : isBroker))
     .map(([name, port]) => `${name}://${host}:${port}`);
   const lines = [
     `process.roles=${[...(isBroker ? ['broker'] : []), ...(isController ? ['controller'] : [])].join()}`,
     `node.id=${node}`,
+    ...(layout === 'racks' ? [`broker.rack=${rackOf(node)}`] : []),
     `log.dirs=${logDir}`,
     `controller.quorum.voters=${voters.map((id) => `${id}@${addressOf(id)}:${LISTENER_PORTS.CONTROLLER}`).join()}`,
     `listeners=${listeners.join()}`,

@@ -29,14 +29,14 @@ export class Site {
   readonly network: Network;
 
   /** The site is removed when this process exits, throws or gets a signal to end. */
-  static create(nodes: readonly NodeId[] = NODE_IDS): Site {
+  static create(nodes: readonly NodeId[] = NODE_IDS, diskGiB = 1): Site {
     Site.#removeAbandoned();
     const site = new Site(mkdtempSync(join(tmpdir(), `${PREFIX}-${process.pid}-${startTimeOf(process.pid)}-`)));
     process.on('exit', site.#onExit);
     for (const signal of END_SIGNALS) process.on(signal, site.#onSignal);
     try {
       site.network.create(nodes);
-      for (const node of nodes) site.disk(node).create();
+      for (const node of nodes) site.disk(node).create(diskGiB);
     } catch (thrown) {
       site.remove();
       throw thrown;

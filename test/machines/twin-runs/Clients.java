@@ -50,6 +50,8 @@ public class Clients {
       case "stop" -> writers.get(words[1]).isStopping = true;
       case "take" -> { return writers.get(words[1]).take(); }
       case "read" -> { return read(Arrays.asList(words).subList(1, words.length)); }
+      case "store" -> store(words[1], Integer.parseInt(words[2]), new byte[Integer.parseInt(words[3])]);
+      case "count" -> { return count(words[1]); }
       case "grow" -> grow(Integer.parseInt(words[1]));
       case "shrink" -> admin.deleteTopics(idleTopics.stream().map(NewTopic::name).toList()).all().get();
       case "balance" -> { return balance(words[1].equals("elect")); }
@@ -108,6 +110,24 @@ public class Clients {
     try (var consumer = newConsumer(Map.of("retry.backoff.ms", 1000))) {
       consumer.endOffsets(partitions, Duration.ofMinutes(4));
     }
+  }
+
+  void store(String topic, int count, byte[] value) throws Exception {
+    var results = new ArrayList<Future<RecordMetadata>>();
+    try (var producer = newProducer(Map.of())) {
+      for (int number = 0; number < count; number++) results.add(producer.send(new ProducerRecord<>(topic, number, value)));
+    }
+    for (var result : results) result.get();
+  }
+
+  int count(String topic) {
+    int count = 0;
+    try (var consumer = newConsumer(Map.of("auto.offset.reset", "earliest"))) {
+      consumer.assign(readUpTo.keySet().stream().filter(one -> one.topic().equals(topic)).toList());
+      for (var end : consumer.endOffsets(consumer.assignment()).entrySet())
+        while (consumer.position(end.getKey()) < end.getValue()) count += consumer.poll(Duration.ofMillis(50)).count();
+    }
+    return count;
   }
 
   void configure(String topic, String key, String value) throws Exception {

@@ -3,7 +3,7 @@ import type { Controllers } from '../../../bench/options.ts';
 import { NODE_IDS, type NodeId } from '../addresses.ts';
 import type { Failure } from '../failure.ts';
 import { type Layout, LISTENER_PORTS } from '../node-properties.ts';
-import { BULK, HEAVY, LARGE, LOSSLESS, type Load } from './loads.ts';
+import { BULK, FULL, HEAVY, LARGE, LOSSLESS, type Load } from './loads.ts';
 
 export const ROLES = ['follower', 'active'] as const;
 export type Role = (typeof ROLES)[number];
@@ -26,6 +26,10 @@ export interface Case {
   /** The time until the mend. */
   readonly lengthMs: number;
   readonly failures?: (target: Target) => readonly Failure[];
+  /** The large cluster that it needs. */
+  readonly size?: 'racks' | 'much-data';
+  /** What happens to the stored data of the node until the mend. */
+  readonly incident?: 'recovery' | 'replacement' | 'reading';
   /** It runs until the mend, beside the steady loads. */
   readonly load?: Load;
   /** More lines for each server.properties. Cases with the same lines share a cluster. */
@@ -159,6 +163,13 @@ export const CASES: readonly Case[] = [
     lengthMs: LASTING_MS,
     load: { ...HEAVY, leaders: 'all' },
     settings: ONE_THREAD,
+  },
+  {
+    name: 'full-load',
+    title: 'producers write as fast as they can',
+    isOnlyLoad: true,
+    lengthMs: LASTING_MS,
+    load: FULL,
   },
   {
     name: 'slow-followers',

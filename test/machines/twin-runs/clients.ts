@@ -3,8 +3,9 @@ import { join } from 'node:path';
 import { ClientProcess } from '../../../bench/outage/client-process.ts';
 import { PYTHON } from '../../../bench/outage/load-process.ts';
 import { KAFKA_VERSION, kafkaClassPath } from '../../../src/node/broker/kafka-release.ts';
-import { NODE_IDS, type NodeId } from '../addresses.ts';
+import type { NodeId } from '../addresses.ts';
 import type { KafkaNodes } from '../kafka-nodes.ts';
+import { brokersOf, type Layout, replicasFrom } from '../node-properties.ts';
 import type { Sent } from './figures.ts';
 import type { Load } from './loads.ts';
 
@@ -24,6 +25,10 @@ interface Responses {
   readonly take: readonly Sent[];
   /** Takes any number of topics. Returns for each the numbers of its messages since the last `read`. */
   readonly read: readonly (readonly number[])[];
+  /** Takes a number of messages and their size, and writes them. */
+  readonly store: unknown;
+  /** Reads all messages from the start. */
+  readonly count: number;
   /** Takes no topic, but a number of partitions. Creates them in one request, and waits until all take reads. */
   readonly grow: unknown;
   /** Takes no topic. Deletes what `grow` has created, in one request. */
@@ -34,6 +39,7 @@ interface Responses {
 
 export class Clients {
   readonly java: ClientProcess<Responses>;
+  readonly #layout: Layout;
   readonly #startPython: () => ClientProcess<Responses>;
   #python: ClientProcess<Responses> | null = null;
   /** By topic. A read runs ahead of the results, so a case also needs what the last one has read. */
@@ -44,7 +50,8 @@ export class Clients {
     return new Clients(nodes, await kafkaClassPath(KAFKA_VERSION));
   }
 
-  private constructor({ machines, bootstrap }: KafkaNodes, classPath: string) {
+  private constructor({ machines, bootstrap, layout }: KafkaNodes, classPath: string) {
+    this.#layout = layout;
     const start = (name: string, ...command: readonly string[]): ClientProcess<Responses> =>
       new ClientProcess(name, [...machines.wrapper('clients'), ...command, bootstrap], false);
     this.java = start('java', 'java', ...JVM, '-cp', classPath, join(SOURCES, 'Clients.java'));
@@ -58,16 +65,15 @@ export class Clients {
 
   /** `node`: the leader, if the load has only one. */
   async createTopic(load: Load, node: NodeId): Promise<void> {
-    const replicasFrom = (leader: NodeId): string =>
-      [...NODE_IDS.filter((id) => id >= leader), ...NODE_IDS.filter((id) => id < leader)].join(':');
-    const leaders = load.leaders === 'all' ? NODE_IDS : [node];
-    await this.java.execute('create', load.name, leaders.map(replicasFrom).join(), ...load.topicConfigs);
+    const leaders = load.leaders === 'all' ? brokersOf(this.#layout) : [node];
+    const replicas = leaders.map((leader) => replicasFrom(leader, this.#layout).join(':'));
+    await this.java.execute('create', load.name, replicas.join(), ...load.topicConfigs);
     this.#read.delete(load.name);
   }
 
   async startLoad(load: Load): Promise<void> {
     const { name, mode, leaders, producers, bytes, intervalMs, settings } = load;
-    const partitions = leaders === 'all' ? NODE_IDS.length : 1;
+    const partitions = leaders === 'all' ? brokersOf(this.#layout).length : 1;
     await this.#processOf(load).execute('start', name, mode, partitions, producers, bytes, intervalMs, ...settings);
   }
 

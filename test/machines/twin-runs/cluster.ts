@@ -7,6 +7,7 @@ import { finallyOrAtExit } from '../../../bench/failures/at-exit.ts';
 import {
   chooseLossless,
   forgive,
+  operate,
   promoteSick,
   readinessProblem,
   restartIfRelapsed,
@@ -14,7 +15,8 @@ import {
 import { pause } from '../../e2e/until.ts';
 import { NODE_IDS } from '../addresses.ts';
 import { HEAP_MIB, KafkaNodes, type NodeOptions } from '../kafka-nodes.ts';
-import type { Layout } from '../node-properties.ts';
+import { type Layout, rackMatesOf, rackOf } from '../node-properties.ts';
+import { blamedIn } from './blame.ts';
 import type { Target } from './cases.ts';
 import { Clients } from './clients.ts';
 import { type Figures, figuresOf, longWaits, type Outcome, type Sent } from './figures.ts';
@@ -22,6 +24,7 @@ import { LOSSLESS, type Load } from './loads.ts';
 import { metadataChanges } from './metadata-changes.ts';
 import { figuresText } from './report.ts';
 import { type Episode, nodesOf } from './schedule.ts';
+import { LARGE_DISK_GIB, StoredData } from './stored-data.ts';
 
 const run = promisify(execFile);
 const RECOVERY_TIMEOUT_MS = 180_000;
@@ -38,6 +41,7 @@ export interface ClusterOptions extends NodeOptions {
   readonly loads: readonly Load[];
   /** They are created before the first episode, and deleted after the last. */
   readonly idlePartitions: number;
+  readonly hasMuchData: boolean;
   /** It gets the logs of the nodes and of the clients. */
   readonly logDir: string;
   readonly report: (line: string) => void;
@@ -47,16 +51,19 @@ export class Cluster {
   readonly #options: ClusterOptions;
   readonly #nodes: KafkaNodes;
   readonly #clients: Clients;
+  readonly #stored: StoredData;
   #activeController = -1;
 
   static async run(options: ClusterOptions, use: (cluster: Cluster) => Promise<void>): Promise<void> {
-    const { idlePartitions, logDir } = options;
+    const { controllers, layout, idlePartitions, hasMuchData, logDir } = options;
     mkdirSync(logDir, { recursive: true });
     const heapMiB = HEAP_MIB + Math.ceil(idlePartitions / PARTITIONS_PER_MIB);
-    const nodes = await KafkaNodes.start({ ...options, heapMiB });
+    const nodes = await KafkaNodes.start({ ...options, heapMiB, ...(hasMuchData && { largeDiskGiB: LARGE_DISK_GIB }) });
     try {
       const cluster = new Cluster(options, nodes, await Clients.start(nodes));
       const loadAndUse = async (): Promise<void> => {
+        if (hasMuchData) await cluster.#stored.write();
+        if (layout === 'racks' && controllers === 'quorate') await cluster.#checkRackRemark();
         await cluster.#startLoads();
         if (idlePartitions > 0) await cluster.#resize('grow');
         await use(cluster);
@@ -72,6 +79,7 @@ export class Cluster {
     this.#options = options;
     this.#nodes = nodes;
     this.#clients = clients;
+    this.#stored = new StoredData(nodes, clients);
   }
 
   /** The loads go on until the preferred leaders are back, because their return can cost messages too. */
@@ -83,10 +91,13 @@ export class Cluster {
     if (hasSingleReplicas) await java.execute('create', SINGLE_REPLICAS, NODE_IDS.join(), 'min.insync.replicas=1');
     if (load === LOSSLESS && controllers === 'quorate') await chooseLossless(this.#nodes, load.name);
     if (load !== undefined) await this.#clients.createTopic(load, target.node);
+    if (this.#options.hasMuchData) await this.#stored.evict();
     await this.#take(loads);
     const changes = (): ReturnType<typeof metadataChanges> =>
       metadataChanges(join(this.#nodes.machines.diskOf(target.peer), 'data'));
     const before = changes();
+    const logs = (): readonly string[] => this.#nodes.voters.map((node) => this.#nodes.machines.log(node));
+    const logEnds = logs().map(({ length }) => length);
 
     const fromMs = await this.#fail(episode, target);
     const toMs = fromMs + episode.lengthMs + AFTERMATH_MS;
@@ -95,10 +106,19 @@ export class Cluster {
     await this.#recover();
     const figures = { ...(await this.#figures(loads, fromMs, toMs)), ...ofOwnLoad };
     const after = changes();
+    const blamed = logs().flatMap((log, at) => blamedIn(log.slice(logEnds[at]), episode, target));
 
     if (hasSingleReplicas) await java.execute('delete', SINGLE_REPLICAS);
     if (controllers === 'quorate') await this.#forgetRelapses(target);
-    return { figures, moves: after.moves - before.moves, fencings: after.fencings - before.fencings };
+    return { figures, moves: after.moves - before.moves, fencings: after.fencings - before.fencings, blamed };
+  }
+
+  async #checkRackRemark(): Promise<void> {
+    await this.#clients.java.execute('create', 'one-rack', rackMatesOf(1).join(':'));
+    const health = await operate(this.#nodes, 'cluster', 'health', '--wait');
+    const remark = `1 partition (one-rack-0) would not survive the loss of rack ${rackOf(1)}`;
+    if (!health.replace(/\s+/g, ' ').includes(remark)) throw new Error(`health does not say "${remark}":\n${health}`);
+    await this.#clients.java.execute('delete', 'one-rack');
   }
 
   async #startLoads(): Promise<void> {
@@ -136,10 +156,14 @@ export class Cluster {
     );
     if (load !== undefined) await this.#clients.startLoad(load);
     const fromMs = Date.now();
-    for (const failure of failures) machines.inject(failure);
-    await Promise.all([pause(lengthMs), writebackMs === undefined ? null : this.#writeBack(writebackMs, lengthMs)]);
+    machines.inject(...failures);
+    await Promise.all([
+      pause(lengthMs),
+      this.#stored.cause(episode.incident, target.node),
+      writebackMs === undefined ? null : this.#writeBack(writebackMs, lengthMs),
+    ]);
     if (load !== undefined) await this.#clients.java.execute('stop', load.name);
-    for (const failure of failures) await machines.mend(failure);
+    await machines.mend(...failures);
     this.#options.report(`${name} is mended`);
     return fromMs;
   }
@@ -212,7 +236,7 @@ export class Cluster {
   }
 
   async #forgetRelapses({ node, layout }: Target): Promise<void> {
-    await forgive(this.#nodes, node);
+    await forgive(this.#nodes, ...(layout === 'racks' ? rackMatesOf(node) : [node]));
     if (layout === 'combined' && (await restartIfRelapsed(this.#nodes, node))) await this.#recover();
   }
 

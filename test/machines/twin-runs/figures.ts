@@ -24,6 +24,8 @@ export interface Outcome {
   /** Changes of a partition's leader, including those back to the preferred one. */
   readonly moves: number;
   readonly fencings: number;
+  /** The brokers that were sidelined although nothing was wrong with them. */
+  readonly blamed?: readonly number[];
 }
 
 /**

@@ -45,6 +45,16 @@ export const STEADY_LOADS: readonly Load[] = [
   { ...TRANSACTIONS, client: 'librdkafka', name: 'librdkafka-transactions' },
 ];
 
+/** It has the timeouts that the manual advises for a lost machine. It runs only if it is named. */
+export const TUNED: Load = {
+  ...SMALL,
+  name: 'java-tuned',
+  settings: ['request.timeout.ms=1500', 'socket.connection.setup.timeout.ms=2000'],
+};
+
+/** It takes all processor time that is left. */
+export const FULL: Load = { ...SMALL, name: 'full', mode: 'serial', producers: 12, bytes: 1000 };
+
 /** The leader compresses each message, so its queue of requests is seconds long. */
 export const HEAVY: Load = {
   ...SMALL,

@@ -47,13 +47,14 @@ function possiblePartOf(options: Options): Options {
     user !== 'root' && lacks('The nodes run as root', ordinaryUserProblem({ canTrace: user === 'ptrace' }, program));
   const problems: Readonly<Record<string, string | null>> = {
     'cpu-limit': cpuLimitProblem(),
+    'much-data': diskLimitProblem(),
     'busy-disks': diskLimitProblem(),
   };
   return {
     ...options,
     loads: lacksPython ? javaLoads : loads,
     user: needsRoot ? 'root' : user,
-    cases: cases.filter(({ name }) => !lacks(`SKIPPED: ${name}`, problems[name] ?? null)),
+    cases: cases.filter(({ name, size }) => !lacks(`SKIPPED: ${name}`, problems[size ?? name] ?? null)),
   };
 }
 

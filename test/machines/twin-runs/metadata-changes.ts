@@ -9,7 +9,7 @@ import { readBatches } from '../../../src/net/kafka/log/read-batches.ts';
 import type { Outcome } from './figures.ts';
 
 /** The counts since the cluster began. `logDir`: that of a broker that has caught up. */
-export function metadataChanges(logDir: string): Omit<Outcome, 'figures'> {
+export function metadataChanges(logDir: string): Pick<Outcome, 'moves' | 'fencings'> {
   const besideQuorate = join(logDir, BROKER_COPY_FOLDER);
   const dir = join(existsSync(besideQuorate) ? besideQuorate : logDir, `${LOG_TOPIC}-0`);
   const records = readdirSync(dir)

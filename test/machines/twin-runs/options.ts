@@ -5,16 +5,20 @@ import { CONTROLLERS, type Controllers, keyValues, positiveInteger, select } fro
 import { KAFKA_VERSION } from '../../../src/node/broker/kafka-release.ts';
 import { LAYOUTS, type Layout } from '../node-properties.ts';
 import { CASES, ROLES } from './cases.ts';
-import { type Load, STEADY_LOADS } from './loads.ts';
+import { LARGE_CASES } from './large-cases.ts';
+import { type Load, STEADY_LOADS, TUNED } from './loads.ts';
 import type { ScheduleOptions } from './schedule.ts';
 
 const USERS = ['ordinary', 'ptrace', 'root'] as const;
+const ALL_CASES = [...CASES, ...LARGE_CASES];
+const PRODUCERS = [...STEADY_LOADS, TUNED];
 
 export const USAGE: string = `usage: npm test -- twins [options]
-  --cases LIST         default: all
-${CASES.map(({ name, title }) => `      ${name.padEnd(23)}${title}`).join('\n')}
-  --producers LIST     default: all
-${STEADY_LOADS.map(({ name }) => `      ${name}`).join('\n')}
+  --cases LIST         default: all that need no large cluster
+${ALL_CASES.map(({ name, title }) => `      ${name.padEnd(23)}${title}`).join('\n')}
+  --producers LIST     default: all but the last
+${PRODUCERS.map(({ name }) => `      ${name}`).join('\n')}
+  --slower N           those producers send N times as rarely
   --controllers WHICH  quorate, kafka or both (the default); only both give a verdict
   --runs N             of each case (default: 1); for a verdict, Kafka has at least 2
   --kafka-runs N       the same for Kafka's controllers (default: --runs)
@@ -54,6 +58,7 @@ export function parseOptions(args: string[]): Options {
     options: {
       cases: { type: 'string' },
       producers: { type: 'string' },
+      slower: { type: 'string', default: '1' },
       controllers: { type: 'string', default: 'both' },
       runs: { type: 'string', default: '1' },
       'kafka-runs': { type: 'string' },
@@ -77,9 +82,12 @@ export function parseOptions(args: string[]): Options {
   const controllers = oneOf('--controllers', values.controllers, [...CONTROLLERS, 'both']);
   const runs = positiveInteger('--runs', values.runs);
   const kafkaRuns = positiveInteger('--kafka-runs', values['kafka-runs'] ?? values.runs);
+  const slower = positiveInteger('--slower', values.slower);
+  const offered = values.producers === undefined ? STEADY_LOADS : PRODUCERS;
+  const loads = select('--producers', values.producers, offered, ({ name }) => name);
   return {
-    cases: select('--cases', values.cases, CASES, ({ name }) => name),
-    loads: select('--producers', values.producers, STEADY_LOADS, ({ name }) => name),
+    cases: select('--cases', values.cases, values.cases === undefined ? CASES : ALL_CASES, ({ name }) => name),
+    loads: loads.map((load) => ({ ...load, intervalMs: slower * load.intervalMs })),
     runs: {
       quorate: controllers === 'kafka' ? 0 : runs,
       kafka: { quorate: 0, kafka: kafkaRuns, both: Math.max(2, kafkaRuns) }[controllers],

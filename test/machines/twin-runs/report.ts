@@ -20,7 +20,7 @@ export function tableLines(loads: readonly Load[], twins: Twins): readonly strin
   const rows = loads.flatMap((load) =>
     sides.map((side) => [load.name, side, ...COLUMNS.map((column) => cell(valuesOf(twins[side], load, column)))]),
   );
-  const counts = (count: Exclude<keyof Outcome, 'figures'>): string =>
+  const counts = (count: 'moves' | 'fencings'): string =>
     sides.map((side) => `${side} ${cell(twins[side].map((run) => run[count]))}`).join(', ');
   return [
     ...aligned([['producer', 'controllers', ...COLUMNS.map((column) => TITLES[column])], ...rows]),

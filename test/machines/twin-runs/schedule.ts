@@ -36,7 +36,7 @@ export function scheduleOf({ seed, cases, settings, role, lengthMs, isFresh }: S
     const drawn = { choice: draw.below(6), role: draw.pick(ROLES) };
     const episode = { ...one, ...drawn, role: one.role ?? role ?? drawn.role, lengthMs: lengthMs ?? one.lengthMs };
     const lines = [...new Set([...(one.settings ?? []), ...settings])];
-    const key = isFresh ? one.name : lines.toSorted().join('\n');
+    const key = isFresh ? one.name : [one.size, ...lines.toSorted()].join('\n');
     clusters.set(key, { settings: lines, episodes: [...(clusters.get(key)?.episodes ?? []), episode] });
   }
   return [...clusters.values()];

@@ -65,6 +65,12 @@ export function needlessMoves({ isOnlyLoad = false }: Pick<Case, 'isOnlyLoad'>, 
   return isOnlyLoad && value > limit ? [`${value} leaderships moved, and the limit is ${limit}`] : [];
 }
 
+export function blamedBrokers({ quorate }: Twins): readonly string[] {
+  return [...new Set(quorate.flatMap(({ blamed = [] }) => blamed))].map(
+    (id) => `the healthy broker ${id} was sidelined`,
+  );
+}
+
 export function valuesOf(runs: readonly Outcome[], { name }: Load, measure: keyof Figures): readonly number[] {
   return runs.map(({ figures }) => figures[name]?.[measure] ?? Number.NaN);
 }

@@ -33,7 +33,8 @@ function segment(folder: string, producerIds: readonly number[], { bytes = 100, 
   return path;
 }
 
-const found = (laterMs = 0): readonly string[] | undefined => [...findIdempotentTopics([dir], [], Date.now() + laterMs)].at(-1)?.toSorted();
+const found = (laterMs = 0): readonly string[] | undefined =>
+  [...findIdempotentTopics([dir], [], Date.now() + laterMs)].at(-1)?.toSorted();
 
 test('one batch without a producer id excludes a topic, wherever it is among the newest', () => {
   segment('a-1-0', [7]);

@@ -1,0 +1,15 @@
+/** Finds the brokers that Quorate has sidelined without a cause. */
+import type { Case, Target } from './cases.ts';
+
+const SIDELINING = /"event":"broker-sick","brokerId":(\d+),"symptom":"\w+","stage":"(?!REPORTED)/g;
+
+/** `log`: what the controllers have logged during the case. */
+export function blamedIn(log: string, { failures, isOnlyLoad = false }: Case, target: Target): readonly number[] {
+  // All disks have the same cap. Either end of a single link may be sidelined.
+  const faults = (failures?.(target) ?? []).filter(({ kind }) => kind !== 'capped-disk');
+  const ends = faults.flatMap((fault) =>
+    'peer' in fault && faults.length === 1 ? [fault.node, fault.peer] : [fault.node],
+  );
+  const failing: readonly unknown[] = isOnlyLoad ? [] : [target.node, ...ends];
+  return [...log.matchAll(SIDELINING)].map(([, id]) => Number(id)).filter((id) => !failing.includes(id));
+}
