@@ -123,6 +123,8 @@ export const LOG_EVENTS = {
   'log-recovered': 'The log was read at the start: batches, bytes, and whether an incomplete end was cut off.',
   'log-trimmed': 'Old log that a snapshot covers was deleted: where the log begins now.',
   'log-truncated': 'The end of the log was removed because the leader has other records there.',
+  'logs-read':
+    'Another broker has a symptom, so this node has read its logs: how many topics it could lead without a loss, and after how long.',
   'loop-stalled': 'The event loop was blocked for too long: the longest time.',
   'min-isr-unknown':
     "Repeated requests for the min.insync.replicas in a broker's file have failed: which broker, and why. The controller keeps asking.",

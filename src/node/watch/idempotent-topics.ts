@@ -46,7 +46,10 @@ export function* findIdempotentTopics(
   const partitions = dirs.flatMap(partitionsIn);
   const first = firstTopics(partitions, partitions.length > FIRST_LOGS ? busyTopics : []);
   const round = (isFirst: boolean): readonly string[] =>
-    idempotentAmong(partitions.filter(({ topic }) => first.has(topic) === isFirst), nowTimestampMs);
+    idempotentAmong(
+      partitions.filter(({ topic }) => first.has(topic) === isFirst),
+      nowTimestampMs,
+    );
   const found = round(true);
   if (found.length > 0) yield found;
   yield [...found, ...round(false)];

@@ -64,7 +64,10 @@ export class LogReading {
       worker.on('message', (topics: readonly string[]) => {
         this.#topics = topics;
         this.#onNews();
-        this.#log('info', 'logs-read', { idempotentTopics: topics.length, tookMs: Math.round(performance.now() - startMs) });
+        this.#log('info', 'logs-read', {
+          idempotentTopics: topics.length,
+          tookMs: Math.round(performance.now() - startMs),
+        });
       });
       worker.unref();
     } catch (thrown) {
