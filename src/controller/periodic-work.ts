@@ -7,6 +7,8 @@
  * Invariants:
  * 1. When `tick` returns null, the next deadline is in the future.
  * 2. A demoted leader hands over only to a broker from which this controller has had a heartbeat.
+ * 3. A sweep over many partitions begins with a step for the busy topics alone.
+ * 4. Leaderships return no faster than the brokers apply that.
  */
 
 import { sometimes } from '../base/coverage.ts';
@@ -23,6 +25,8 @@ import { isHealingOn } from './healing/healing-switch.ts';
 import { MoveExecutor } from './moves/move-executor.ts';
 import type { TickOutcome } from './outcome.ts';
 import { AcceptableReplicas } from './partitions/acceptable-replicas.ts';
+import { BACKLOG_POLL_MS, BrokerBacklog } from './partitions/broker-backlog.ts';
+import { HEAD_START_MS } from './partitions/busy-topics.ts';
 import type { Election } from './partitions/partition-change.ts';
 import { RowElections } from './partitions/row-elections.ts';
 import { LED_BY_OTHERS_COST } from './partitions/row-scan.ts';
@@ -41,7 +45,10 @@ const NEVER = Number.POSITIVE_INFINITY;
 interface Sweep {
   dueMs: number;
   nextRow: number;
+  /** Whether the busy topics have had their step. */
+  hasBegun: boolean;
   readonly intervalMs: number;
+  readonly backlog: BrokerBacklog;
 }
 
 /** The timers of one active controller. */
@@ -51,9 +58,9 @@ export class PeriodicWork {
   readonly #crashes: CrashFencing;
   readonly #balance: Sweep;
   /** Runs only when brokers have returned, and only for their partitions. */
-  readonly #handBack: Sweep = { dueMs: NEVER, nextRow: 0, intervalMs: NEVER };
+  readonly #handBack: Sweep = sweep(NEVER, 0);
   /** Runs only while a demoted broker leads. */
-  readonly #handOver: Sweep = { dueMs: 0, nextRow: 0, intervalMs: HAND_OVER_INTERVAL_MS };
+  readonly #handOver: Sweep = { ...sweep(HAND_OVER_INTERVAL_MS, 0), dueMs: 0 };
   readonly #unclean: Sweep;
   readonly #sidelining: Sidelining;
   readonly #moves: MoveExecutor;
@@ -108,6 +115,7 @@ export class PeriodicWork {
   handOverSoon(nowMs: number): void {
     this.#handOver.dueMs = nowMs;
     this.#handOver.nextRow = 0;
+    this.#handOver.hasBegun = false;
   }
 
   nextDeadlineMs(): number {
@@ -241,12 +249,19 @@ export class PeriodicWork {
       election === 'ONLINE'
         ? this.#scanUncleanlyElectable(sweep.nextRow, maxScanRowsPerStep, found)
         : this.#scanRows(sweep, found, budget, this.#needsElection(sweep, nowMs));
+    if (step.found === 0) sweep.backlog.cancel();
+    else if (election === 'PREFERRED' && !sweep.backlog.tryBeginStep(decision)) {
+      sweep.dueMs = nowMs + BACKLOG_POLL_MS; // invariant 4
+      return null;
+    }
     const plan = { changed: null, leaving: -1, unclean: false, election };
     new RowElections(decision, plan, builder).decide(found, step.found);
     if (!builder.isEmpty) sometimes(`controller: sweep elects, ${election}`);
     const isOver = step.nextRow >= partitions.rowEnd;
     sweep.nextRow = isOver ? 0 : step.nextRow;
-    sweep.dueMs = nowMs + (isOver ? sweep.intervalMs : Math.max(SWEEP_PAUSE_MS, budget.pauseMs));
+    sweep.hasBegun = !isOver;
+    const pauseMs = step.nextRow === 0 ? HEAD_START_MS : Math.max(SWEEP_PAUSE_MS, budget.pauseMs);
+    sweep.dueMs = nowMs + (isOver ? sweep.intervalMs : pauseMs);
     return builder.isEmpty ? null : { kind: 'records', records: builder.take(), reply: null };
   }
 
@@ -277,6 +292,9 @@ export class PeriodicWork {
 
   #scanRows(sweep: Sweep, out: Int32Array, budget: StepBudget, isWanted: (row: number) => boolean): ScanStep {
     const { partitions } = this.#context.state;
+    const first = sweep.hasBegun ? [] : this.#context.busyTopics.firstToElect(isWanted).slice(0, out.length);
+    out.set(first);
+    if (first.length > 0) return { found: first.length, nextRow: 0 }; // invariant 3
     const maxRows = Math.ceil(this.#context.options.maxScanRowsPerStep / LED_BY_OTHERS_COST);
     const end = Math.min(partitions.rowEnd, sweep.nextRow + maxRows);
     let found = 0;
@@ -304,5 +322,6 @@ export class PeriodicWork {
 }
 
 function sweep(intervalMs: number, nowMs: number): Sweep {
-  return { dueMs: intervalMs === 0 ? NEVER : nowMs + intervalMs, nextRow: 0, intervalMs };
+  const dueMs = intervalMs === 0 ? NEVER : nowMs + intervalMs;
+  return { dueMs, nextRow: 0, hasBegun: false, intervalMs, backlog: new BrokerBacklog() };
 }

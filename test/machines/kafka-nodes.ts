@@ -121,7 +121,9 @@ export class KafkaNodes {
       layout,
       user,
     } = this.#options;
-    await installKafka(this.#home, release, [`-Xmx${heapMiB}m`, ...JVM], refusesProbes ? AS_BROKER : []);
+    // A heap that has to grow costs a full collection each time.
+    const heap = [`-Xmx${heapMiB}m`, ...(heapMiB > HEAP_MIB ? [`-Xms${heapMiB}m`, '-Xlog:gc'] : [])];
+    await installKafka(this.#home, release, [...heap, ...JVM], refusesProbes ? AS_BROKER : []);
     const secured = isSecured ? await SecuredListener.create(this.machines.dir, this.ids.map(addressOf)) : null;
     writeFileSync(this.clientFile, (secured?.clientLines('node') ?? []).join('\n'));
     const lines = [...(secured?.linesForAll(LISTENERS) ?? []), ...settings];

@@ -47,18 +47,30 @@ export class BusyTopics {
 
   /** The rows to change first among those that have the broker in their ISR. They fit into one batch. */
   firstRowsOf(brokerId: number): readonly number[] {
-    const { partitions, topics } = this.#state;
-    const { maxChangesPerBroker } = this.#options;
     if (!this.hasManyPartitions(brokerId)) return [];
-    const capacity = new BatchBuilder(this.#options).capacityFor(leaderAndIsrBytes(MAX_REPLICAS));
-    const maxRows = Math.min(capacity, FIRST * maxChangesPerBroker);
+    return this.#busyRows(FIRST * this.#options.maxChangesPerBroker, (row) =>
+      this.#state.partitions.isInIsr(row, brokerId),
+    );
+  }
+
+  /** The same among the rows that should get another leader, if the present one has many partitions. */
+  firstToElect(isWanted: (row: number) => boolean): readonly number[] {
+    const { partitions } = this.#state;
+    const isOneOfMany = (row: number): boolean =>
+      partitions.leaderOf(row) >= 0 && this.hasManyPartitions(partitions.leaderOf(row));
+    return this.#busyRows(this.#options.maxChangesPerBroker, (row) => isWanted(row) && isOneOfMany(row));
+  }
+
+  #busyRows(limit: number, isWanted: (row: number) => boolean): readonly number[] {
+    const { topics } = this.#state;
+    const maxRows = Math.min(limit, new BatchBuilder(this.#options).capacityFor(leaderAndIsrBytes(MAX_REPLICAS)));
     const first: number[] = [];
     let unread = SCAN_FACTOR * maxRows;
     for (const name of this.#names) {
       const topic = topics.byName(name);
       if (topic === undefined || topic.partitionCount > unread) continue;
       unread -= topic.partitionCount;
-      const rows = rowsOf(topic).filter((row) => partitions.isInIsr(row, brokerId));
+      const rows = rowsOf(topic).filter(isWanted);
       if (first.length + rows.length <= maxRows) first.push(...rows); // invariant 2
     }
     return first;

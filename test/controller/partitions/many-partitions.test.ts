@@ -172,6 +172,29 @@ describe('leaderships move in small steps', () => {
     expect(leadsDuring(nodes, 1_000)).toEqual([0, 2, 4, 5]);
   });
 
+  test('with a first one for the busy topics, in both directions', () => {
+    const nodes = nodesWith(MANY, ['t15']);
+    const ledBy1 = (): readonly number[] => nodes.partitions.flatMap(({ leader }, at) => (leader === 1 ? at : []));
+    nodes.world.run({ kind: 'DemoteBrokers', brokerIds: [1], reason: '', force: false, validateOnly: false });
+    nodes.pass(HEAD_START_MS);
+    expect(ledBy1()).toEqual([0, 3, 6, 9, 12]);
+    nodes.pass(1_500);
+    nodes.world.run({ kind: 'PromoteBrokers', brokerIds: [1], validateOnly: false });
+    nodes.pass(HEAD_START_MS);
+    expect(ledBy1()).toEqual([15]);
+  });
+
+  test('and wait with their return for a broker that lags, for a session each', () => {
+    const nodes = nodesWith(MANY, []);
+    nodes.lagging.add(3);
+    nodes.world.run({ kind: 'DemoteBrokers', brokerIds: [1], reason: '', force: false, validateOnly: false });
+    nodes.pass(1_000);
+    nodes.world.run({ kind: 'PromoteBrokers', brokerIds: [1], validateOnly: false });
+    expect([leadsDuring(nodes, 8_000), leadsDuring(nodes, 3_000)]).toEqual([[0], [0, 2]]);
+    nodes.lagging.clear();
+    expect(leadsDuring(nodes, 1_500)).toEqual([2, 4, 6]);
+  });
+
   test('with time for the brokers to apply each step', () => {
     const nodes = new ReportingNodes([]);
     const assignments = Array.from({ length: 150 }, (_, partition) => ({ partition, replicas: [1, 2, 3] }));

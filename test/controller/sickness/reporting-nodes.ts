@@ -45,6 +45,8 @@ export class ReportingNodes {
   readonly mute = new Set<number>();
   /** Brokers that send heartbeats, but do not fetch. */
   readonly notFetching = new Set<number>();
+  /** Brokers that fetch, but apply nothing. */
+  readonly lagging = new Set<number>();
   /** Brokers that send nothing. */
   readonly silent = new Set<number>();
   /** Brokers that load their logs. */
@@ -161,7 +163,12 @@ export class ReportingNodes {
       [...this.#faults.keys()].some((f) => f.kind === kind && f.node === id);
     if (has('lost')) return;
     if (!has('frozen') && !this.silent.has(id) && world.nowMs % 500 === 0) {
-      world.run(heartbeat(world, id, { wantFence: this.starting.has(id) }));
+      world.run(
+        heartbeat(world, id, {
+          wantFence: this.starting.has(id),
+          ...(this.lagging.has(id) && { metadataEndOffset: 0 }),
+        }),
+      );
       if (!this.notFetching.has(id)) world.controller.noteFetch(id, world.nowMs);
     }
     // The nodes do not report at the same moments.
