@@ -3,14 +3,15 @@
  *
  * Invariants:
  * 1. What a node sees of its own disks and broker comes first, and explains the delays on its links.
- * 2. Each other delay between two nodes is blamed on one of them. The broker with the most such links is taken first.
+ * 2. Each other delay between two nodes is blamed on one of them. A lost broker is taken first, and then the one with
+ *    the most such links.
  * 3. Between equals, the broker that is sidelined already is blamed, so the blame does not wander.
  */
 import type { ReportNodeCommand } from '../../schema/commands/commands.ts';
 import { findOnClientPorts, findOnLinks, isCredible, peersOf } from './link-faults.ts';
 import { findLongWait, findOnOwnNode } from './node-faults.ts';
 import type { Finding } from './symptoms.ts';
-import { type Circumstances, collectViews, type Link, type Views } from './views.ts';
+import { type Circumstances, collectViews, isMissing, type Link, type Views } from './views.ts';
 
 export function diagnose(reports: readonly ReportNodeCommand[], around: Circumstances): readonly Finding[] {
   const views = collectViews(reports, around);
@@ -42,7 +43,15 @@ function inOrderOfBlame(all: readonly Views[], isOpen: (link: Link) => boolean, 
       const [incoming, outgoing] = [views.incoming.filter(isOpen), views.outgoing.filter(isOpen)];
       const { brokerId } = views;
       const peers = peersOf({ incoming, outgoing }).length;
-      const rank = [peers, Number(around.isSidelined(brokerId)), incoming.length, -around.leadsOf(brokerId), brokerId];
+      const isLost = isMissing(views, around) && views.defenders.length === 0;
+      const rank = [
+        Number(isLost),
+        peers,
+        Number(around.isSidelined(brokerId)),
+        incoming.length,
+        -around.leadsOf(brokerId),
+        brokerId,
+      ];
       return { views, rank };
     })
     .sort((a, b) => b.rank.map((value, at) => value - (a.rank[at] ?? 0)).find((gap) => gap !== 0) ?? 0)

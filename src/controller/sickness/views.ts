@@ -47,7 +47,7 @@ export interface Views {
   readonly incoming: Link[];
   readonly outgoing: Link[];
   /** Other nodes that get prompt responses from it. */
-  readonly defenders: number[];
+  defenders: number[];
   /** Brokers from which its node gets prompt responses. */
   readonly reached: number[];
 }
@@ -87,7 +87,16 @@ export function collectViews(reports: readonly ReportNodeCommand[], around: Circ
       }
     }
   }
+  // The last reports of nodes that were lost together still say that they reach each other.
+  const missing = [...views.values()].filter((each) => isMissing(each, around));
+  const missingIds = new Set(missing.map(({ brokerId }) => brokerId));
+  for (const each of missing) each.defenders = each.defenders.filter((nodeId) => !missingIds.has(nodeId));
   return views;
+}
+
+/** Whether the controller hears nothing of the broker, and a node cannot connect to it. */
+export function isMissing({ brokerId, incoming }: Views, around: Circumstances): boolean {
+  return incoming.some(({ sighting }) => sighting.isUnreachable === true) && around.isSilent(brokerId);
 }
 
 export function linkText({ witness, sighting, severity }: Link): string {
