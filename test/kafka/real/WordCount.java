@@ -9,7 +9,7 @@ import org.apache.kafka.streams.kstream.Materialized;
 import org.apache.kafka.streams.kstream.Produced;
 import org.apache.kafka.streams.state.Stores;
 
-/** Counts the words of one topic into another: java -cp … WordCount.java BOOTSTRAP FROM TO DIRECTORY */
+/** Counts the words of one topic into another: java -cp … WordCount.java BOOTSTRAP FROM TO DIRECTORY [SETTING=VALUE ...] */
 public class WordCount {
   public static void main(String[] args) {
     var settings = new Properties();
@@ -18,6 +18,7 @@ public class WordCount {
     settings.put("auto.offset.reset", "earliest");
     settings.put("commit.interval.ms", "100");
     settings.put("state.dir", args[3]);
+    for (int at = 4; at < args.length; at++) settings.put(args[at].split("=", 2)[0], args[at].split("=", 2)[1]);
     var text = Serdes.String();
     var builder = new StreamsBuilder();
     builder.stream(args[1], Consumed.with(text, text))

@@ -35,7 +35,7 @@ export async function startOnQuorate(
   return withApplications(cluster);
 }
 
-function destroyAfterTest(cluster: MigratingCluster): void {
+export function destroyAfterTest(cluster: MigratingCluster): void {
   onTestFinished(async ({ task }) => {
     if (task.result?.state === 'fail')
       for (const id of cluster.ids) console.error(`node ${id}:\n${cluster.logTail(id)}`);
