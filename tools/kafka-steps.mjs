@@ -49,5 +49,5 @@ export const RANDOM_FAILURES = [
  */
 export const TWIN_RUN = [
   'Kafka: twin run',
-  `${program('machines/twin-runs/main')} --cases pause-5 --runs 3 --producers java-acks1,java-default,java-not-idempotent`,
+  `${program('machines/twin-runs/main')} --cases pause-5 --runs 3 --producers java-acks1-fast,java-default,java-not-idempotent`,
 ];

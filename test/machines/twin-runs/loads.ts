@@ -52,6 +52,9 @@ export const TUNED: Load = {
   settings: ['request.timeout.ms=1500', 'socket.connection.setup.timeout.ms=2000'],
 };
 
+/** At this rate, a change of leaders mostly finds a message that no follower has. It runs only if it is named. */
+export const FAST: Load = { ...SMALL, name: 'java-acks1-fast', intervalMs: 10, settings: [ACKS_1] };
+
 /** It takes all processor time that is left. */
 export const FULL: Load = { ...SMALL, name: 'full', mode: 'serial', producers: 12, bytes: 1000 };
 

@@ -6,17 +6,17 @@ import { KAFKA_VERSION } from '../../../src/node/broker/kafka-release.ts';
 import { LAYOUTS, type Layout } from '../node-properties.ts';
 import { CASES, ROLES } from './cases.ts';
 import { LARGE_CASES } from './large-cases.ts';
-import { type Load, STEADY_LOADS, TUNED } from './loads.ts';
+import { FAST, type Load, STEADY_LOADS, TUNED } from './loads.ts';
 import type { ScheduleOptions } from './schedule.ts';
 
 const USERS = ['ordinary', 'ptrace', 'root'] as const;
 const ALL_CASES = [...CASES, ...LARGE_CASES];
-const PRODUCERS = [...STEADY_LOADS, TUNED];
+const PRODUCERS = [...STEADY_LOADS, TUNED, FAST];
 
 export const USAGE: string = `usage: npm test -- twins [options]
   --cases LIST         default: all that need no large cluster
 ${ALL_CASES.map(({ name, title }) => `      ${name.padEnd(23)}${title}`).join('\n')}
-  --producers LIST     default: all but the last
+  --producers LIST     default: all but the last two
 ${PRODUCERS.map(({ name }) => `      ${name}`).join('\n')}
   --slower N           those producers send N times as rarely
   --controllers WHICH  quorate, kafka or both (the default); only both give a verdict
