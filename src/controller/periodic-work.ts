@@ -9,6 +9,7 @@
  * 2. A demoted leader hands over only to a broker from which this controller has had a heartbeat.
  * 3. A sweep over many partitions begins with a step for the busy topics alone.
  * 4. Leaderships return no faster than the brokers apply that.
+ * 5. A restarted broker that still copies logs gets none before the regular balancing.
  */
 
 import { sometimes } from '../base/coverage.ts';
@@ -16,6 +17,7 @@ import { isDemoted } from '../metadata/demotions.ts';
 import type { ScanStep } from '../metadata/partitions/partition-rows.ts';
 import { BatchBuilder } from './batch-builder.ts';
 import { fenceSilent } from './brokers/broker-fencing.ts';
+import { CopyingBrokers } from './brokers/copying-brokers.ts';
 import { CrashFencing } from './brokers/crash-fencing.ts';
 import { FailoverGrace } from './brokers/failover-grace.ts';
 import { electsUncleanly } from './configs/replication-rules.ts';
@@ -59,6 +61,7 @@ export class PeriodicWork {
   readonly #balance: Sweep;
   /** Runs only when brokers have returned, and only for their partitions. */
   readonly #handBack: Sweep = sweep(NEVER, 0);
+  #copying = new CopyingBrokers();
   /** Runs only while a demoted broker leads. */
   readonly #handOver: Sweep = { ...sweep(HAND_OVER_INTERVAL_MS, 0), dueMs: 0 };
   readonly #unclean: Sweep;
@@ -160,8 +163,7 @@ export class PeriodicWork {
       if (outcome !== null) return outcome;
     }
     if (this.#handBackDueMs() <= nowMs) {
-      if (this.#handBack.dueMs === NEVER) decision.returns.beginSearch(nowMs);
-      const outcome = this.#sweepOn(this.#handBack, decision, 'PREFERRED');
+      const outcome = this.#handBackSome(decision);
       if (outcome !== null) return outcome;
     }
     if (this.#unclean.dueMs <= nowMs) {
@@ -236,6 +238,17 @@ export class PeriodicWork {
 
   // --- sweeps over the partitions ------------------------------------------------------------------------------------
 
+  #handBackSome(decision: Decision): TickOutcome | null {
+    const nowMs = decision.now.monotonicMs;
+    if (this.#handBack.dueMs === NEVER) {
+      decision.returns.beginSearch(nowMs);
+      this.#copying = new CopyingBrokers();
+    }
+    if (this.#copying.tryFinish(decision)) return this.#sweepOn(this.#handBack, decision, 'PREFERRED');
+    this.#handBack.dueMs = nowMs + SWEEP_PAUSE_MS;
+    return null;
+  }
+
   /** Continues a sweep. Limits both the rows to scan and the elections to decide. */
   #sweepOn(sweep: Sweep, decision: Decision, election: Election): TickOutcome | null {
     const { partitions } = decision.state;
@@ -269,6 +282,7 @@ export class PeriodicWork {
   #mayLead(sweep: Sweep, brokerId: number, nowMs: number): boolean {
     const { returns, sessions } = this.#context;
     if (sweep !== this.#handBack) return !returns.isUnstable(brokerId, nowMs);
+    if (this.#copying.has(brokerId) && !returns.isPromoted(brokerId)) return false; // invariant 5
     return returns.isReady(brokerId, nowMs) && sessions.get(brokerId)?.heard === true;
   }
 

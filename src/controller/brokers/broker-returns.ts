@@ -20,6 +20,7 @@ export class BrokerReturns {
   readonly #newBrokers = new Set<number>();
   /** When each broker that has returned may lead again. */
   readonly #readyMs = new Map<number, number>();
+  readonly #promoted = new Set<number>();
   #dueMs = NEVER;
 
   constructor(options: ControllerOptions) {
@@ -35,6 +36,7 @@ export class BrokerReturns {
     this.#crashes.clear();
     this.#newBrokers.clear();
     this.#readyMs.clear();
+    this.#promoted.clear();
     this.#dueMs = NEVER;
   }
 
@@ -52,6 +54,7 @@ export class BrokerReturns {
   /** Notes that a broker was unfenced. */
   noteArrival(brokerId: number, nowMs: number): void {
     if (this.#newBrokers.delete(brokerId) || !this.#options.autoLeaderRebalance) return;
+    this.#promoted.delete(brokerId);
     const crashes = this.#crashCount(brokerId, nowMs);
     const readyMs = nowMs + probationMs(crashes, STAY_UP_MS, this.#options.leaderImbalanceCheckIntervalMs);
     this.#readyMs.set(brokerId, readyMs);
@@ -60,6 +63,7 @@ export class BrokerReturns {
 
   /** Notes that an operator wants the broker to lead again. One that has just returned must still stay up first. */
   notePromotion(brokerId: number, nowMs: number): void {
+    this.#promoted.add(brokerId);
     const readyMs = Math.max(nowMs, this.#readyMs.get(brokerId) ?? nowMs);
     this.#readyMs.set(brokerId, readyMs);
     this.#dueMs = Math.min(this.#dueMs, readyMs);
@@ -86,6 +90,11 @@ export class BrokerReturns {
   /** Whether the broker has returned lately, and has stayed up for long enough. */
   isReady(brokerId: number, nowMs: number): boolean {
     return (this.#readyMs.get(brokerId) ?? NEVER) <= nowMs;
+  }
+
+  /** Whether a promotion has followed its last start. */
+  isPromoted(brokerId: number): boolean {
+    return this.#promoted.has(brokerId);
   }
 
   /** Whether the broker has crashed repeatedly, and has not stayed up long enough since. */

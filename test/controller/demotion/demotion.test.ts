@@ -68,7 +68,7 @@ test('moves many leaders in steps of a limited size', () => {
   create(world, new Array<number[]>(35).fill([1, 2]));
   world.run(demotion([1]));
   const sizes = [0, 1, 2, 3, 4].map(() => {
-    world.nowMs += 10;
+    world.nowMs += 50;
     return totalOffsetSpan(world.tick()?.batches.flat() ?? []);
   });
   expect(sizes).toEqual([10, 10, 10, 5, 0]);
