@@ -28,7 +28,7 @@ export function rackMatesOf(node: NodeId): readonly NodeId[] {
   return ALL_NODE_IDS.filter((other) => rackOf(other) === rackOf(node));
 }
 
-/** Three brokers, beginning with `leader`. In racks, each is in another one, and the first two do not probe each other. */
+/** Three brokers from `leader` on. They are in different racks, if any. Then the first two do not probe each other. */
 export function replicasFrom(leader: NodeId, layout: Layout): readonly NodeId[] {
   const brokers = brokersOf(layout);
   const distance = layout === 'racks' ? 5 : 1;

@@ -168,12 +168,24 @@ export class Cluster {
     return fromMs;
   }
 
-  /** The disks take turns. */
+  /** The disks take turns. Like Linux, this only starts the writes. `sync` would also lock pages while it waits. */
   async #writeBack(intervalMs: number, lengthMs: number): Promise<void> {
     const stepMs = intervalMs / NODE_IDS.length;
     const flushes = Array.from({ length: Math.floor(lengthMs / stepMs) }, async (_, step) => {
       await pause((step + 0.5) * stepMs);
-      await run('sync', ['--file-system', this.#nodes.machines.diskOf(NODE_IDS[step % NODE_IDS.length] ?? 1)]);
+      const disk = this.#nodes.machines.diskOf(NODE_IDS[step % NODE_IDS.length] ?? 1);
+      const eachLog = [
+        '-ignore_readdir_race',
+        '-name',
+        '*.log',
+        '-exec',
+        'dd',
+        'if={}',
+        'iflag=nocache',
+        'count=0',
+        ';',
+      ];
+      await run('find', [disk, ...eachLog]);
     });
     await Promise.all(flushes);
   }
