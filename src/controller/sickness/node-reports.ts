@@ -3,6 +3,7 @@
  *
  * Invariants:
  * 1. A report expires, so a node that is gone neither accuses nor defends a broker.
+ * 2. A response that a node has seen stays a fact. Reports pause while slow disks delay the replies to them.
  */
 import type { Delay, ReportNodeCommand } from '../../schema/commands/commands.ts';
 
@@ -12,6 +13,8 @@ const DELAY_VALID_MS = 2_000;
 const VALID_INTERVALS = 3;
 /** A node also reports a probe that has only just begun. */
 const NOTABLE_MS = 150;
+/** An expired report is kept for this long (invariant 2). */
+const KEEP_MS = 60_000;
 
 interface Entry {
   readonly report: ReportNodeCommand;
@@ -21,6 +24,7 @@ interface Entry {
 
 export class NodeReports {
   readonly #entries = new Map<number, Entry>();
+  readonly #last = new Map<number, { readonly report: ReportNodeCommand; readonly atMs: number }>();
   #readings = 0;
 
   /** Increases whenever a node names more idempotent topics than before. */
@@ -34,6 +38,7 @@ export class NodeReports {
     const idempotentTopics = new Set(report.hasBroker ? report.idempotentTopics : []);
     if (idempotentTopics.size > (this.#entries.get(report.nodeId)?.idempotentTopics.size ?? 0)) this.#readings++;
     this.#entries.set(report.nodeId, { report, idempotentTopics, untilMs: nowMs + validMs });
+    this.#last.set(report.nodeId, { report, atMs: nowMs });
   }
 
   /** The reports that have not expired. */
@@ -46,22 +51,22 @@ export class NodeReports {
     return this.#entries.get(nodeId)?.idempotentTopics.has(topic) === true;
   }
 
-  /** Whether another node has had a response from the broker within this time, and can still connect to it. */
+  /** Whether another node has had a response from the broker within this time, and could still connect to it. */
   hasResponded(brokerId: number, withinMs: number, nowMs: number): boolean {
-    return this.current(nowMs)
-      .flatMap(({ nodeId, brokers }) => (nodeId === brokerId ? [] : brokers))
-      .some(
-        (one) =>
-          one.brokerId === brokerId && one.hasResponded && one.isUnreachable !== true && one.waitingMs < withinMs,
-      );
+    return [...this.#last.values()].some(({ report: { nodeId, brokers }, atMs }) => {
+      const seen = nodeId === brokerId ? undefined : brokers.find((one) => one.brokerId === brokerId);
+      return seen?.hasResponded === true && seen.isUnreachable !== true && seen.waitingMs + nowMs - atMs < withinMs;
+    });
   }
 
   dropExpired(nowMs: number): void {
     for (const [nodeId, { untilMs }] of this.#entries) if (untilMs <= nowMs) this.#entries.delete(nodeId);
+    for (const [nodeId, { atMs }] of this.#last) if (nowMs - atMs >= KEEP_MS) this.#last.delete(nodeId);
   }
 
   clear(): void {
     this.#entries.clear();
+    this.#last.clear();
   }
 }
 

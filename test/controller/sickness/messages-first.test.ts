@@ -248,6 +248,18 @@ test.each([
   expect(nodes.fenced).toEqual([1]);
 });
 
+test('after a fail-over, a pause of the reports does not end the wait for a broker that has just responded', () => {
+  const nodes = mixed();
+  nodes.world = successorOf(nodes.world);
+  nodes.silent.add(1);
+  nodes.pass(7_000);
+  for (const id of nodes.ids) nodes.mute.add(id);
+  nodes.pass(5_000);
+  expect(nodes.fenced).toEqual([]);
+  nodes.pass(2_500);
+  expect(nodes.fenced).toEqual([1]);
+});
+
 test.each([
   ['frozen', 1],
   ['hung-disk', 1],
