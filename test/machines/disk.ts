@@ -60,11 +60,12 @@ export class Disk {
   }
 
   fill(): void {
+    const filler = this.#filler;
     // This takes nearly all blocks at once, and then fails. Writes take the rest.
-    const { error } = tryCommand(['fallocate', '--length', `${statSync(this.#image).size}`, this.#filler]);
+    const { error } = tryCommand(['fallocate', '--length', `${statSync(this.#image).size}`, filler]);
     if (!error.includes('No space left')) throw new Error(`cannot fill ${this.path}: ${error}`);
     try {
-      for (;;) appendFileSync(this.#filler, BLOCK);
+      for (;;) appendFileSync(filler, BLOCK);
     } catch (thrown) {
       if ((thrown as NodeJS.ErrnoException).code !== 'ENOSPC') throw thrown;
     }
