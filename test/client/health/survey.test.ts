@@ -17,7 +17,7 @@ async function statusesAfter(firstMs: number, secondMs: number): Promise<readonl
     return controllerDescription(0, { nodeId, leader: null });
   };
   const survey = surveyControllers(admin, ['a:1', 'b:1']);
-  await vi.runAllTimersAsync();
+  await vi.advanceTimersByTimeAsync(Math.max(firstMs, secondMs));
   return (await survey).controllers.map(({ status }) => (typeof status === 'string' ? status : status.nodeId));
 }
 
