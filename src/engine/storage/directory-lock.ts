@@ -63,16 +63,15 @@ export function javaHolderOf(directory: string, proc: string = '/proc'): number 
  */
 function mayHaveOpen(descriptors: string, file: string): boolean {
   const { dev, ino } = fs.statSync(file);
-  let names: readonly string[];
   try {
-    names = fs.readdirSync(descriptors);
+    return fs.readdirSync(descriptors).some((name) => {
+      const open = fs.statSync(join(descriptors, name), { throwIfNoEntry: false });
+      return open?.dev === dev && open.ino === ino;
+    });
   } catch {
+    // Without CAP_SYS_PTRACE, root can list the descriptors of another user, but not follow them.
     return true;
   }
-  return names.some((name) => {
-    const open = fs.statSync(join(descriptors, name), { throwIfNoEntry: false });
-    return open?.dev === dev && open.ino === ino;
-  });
 }
 
 /** null: there is no `flock` program. */

@@ -32,3 +32,9 @@ test('finds the process that locks the directory, and ignores the same inode num
   hasLock(13, null);
   expect(javaHolderOf(dir, dir)).toBe(13);
 });
+
+test('counts a process whose descriptors can be listed but not followed, as for root in a container', () => {
+  // No user can follow a link to itself.
+  hasLock(14, '14/fd/3');
+  expect(javaHolderOf(dir, dir)).toBe(14);
+});
