@@ -98,6 +98,7 @@ export type {
   RoleChange,
 } from './schema/descriptions.ts';
 export type { LimitUse } from './schema/machine-limits.ts';
+export type { NodeDescription, NodeSetting, PortProtection } from './schema/node-description.ts';
 export type { StateAlarm, StateGroup } from './schema/state-alarm.ts';
 export { Controller, type ControllerStart } from './server/runtime/controller.ts';
 export type { Logger } from './server/runtime/logger.ts';

@@ -21,6 +21,10 @@ export class Queue<T> {
     return this.#items[this.#head + index];
   }
 
+  *[Symbol.iterator](): Iterator<T> {
+    yield* this.#items.slice(this.#head) as T[];
+  }
+
   push(item: T): void {
     this.#items.push(item);
   }

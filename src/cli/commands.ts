@@ -58,7 +58,7 @@ const COMMANDS: Readonly<Record<string, TopCommand>> = {
   },
   doctor: {
     isSingle: true,
-    what: "check a node's configuration, Java, disks and network; changes nothing",
+    what: "check a node's configuration, Java, disks and network, or a whole cluster; changes nothing",
     load: async () => (await import('./node/doctor-command.ts')).DOCTOR_COMMAND,
   },
   cluster: {

@@ -61,6 +61,7 @@ import type {
   LeadershipTransfer,
   QuorumDescription,
 } from '../schema/descriptions.ts';
+import type { NodeDescription } from '../schema/node-description.ts';
 import { AdminCalls } from './admin-calls.ts';
 import { type ChangeOptions, type ExecuteOptions, queryOptionsOf, type ReadOptions } from './call-options.ts';
 import type { SecurityOptions } from './client-tls.ts';
@@ -75,6 +76,7 @@ import {
   DESCRIBE_ELECTION_HISTORY,
   DESCRIBE_QUORUM_LOCALLY,
   localRead,
+  nodeCall,
 } from './single-calls.ts';
 
 /** See {@link AdminCoreOptions} for times and limits. Only `bootstrap` is required. */
@@ -388,6 +390,19 @@ export class AdminClient {
     readAddress(address);
     const { topic = null, principal = null, sinceMs = 0, limit = 0 } = filter;
     const call = auditLogCall({ topic, principal, sinceMs, limit });
+    return succeeded(await this.#calls.ask(call, address, options.timeoutMs ?? this.#calls.options.timeoutMs));
+  }
+
+  /**
+   * How the node of the controller at `address` is set up, and with `includeLog` its newest log lines. It responds even
+   * without a quorum. Throws UNSUPPORTED_VERSION for release 0.3.0 and earlier.
+   */
+  async describeNode(
+    address: string,
+    options: ExecuteOptions & { readonly includeLog?: boolean } = {},
+  ): Promise<NodeDescription> {
+    readAddress(address);
+    const call = nodeCall({ includeLog: options.includeLog ?? false });
     return succeeded(await this.#calls.ask(call, address, options.timeoutMs ?? this.#calls.options.timeoutMs));
   }
 

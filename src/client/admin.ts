@@ -31,6 +31,7 @@ export type Admin = Pick<
   | 'describeCluster'
   | 'describeElectionHistory'
   | 'describeAuditLog'
+  | 'describeNode'
   | 'follow'
   | 'close'
 >;

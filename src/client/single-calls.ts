@@ -1,4 +1,5 @@
 /** Requests that are not sent in a stream of commands, but as single gRPC calls. */
+
 import { assertNever } from '../base/assert.ts';
 import type { Failure } from '../base/error.ts';
 import { ADMIN_SERVICE } from '../net/channel/service-definitions.ts';
@@ -14,6 +15,7 @@ import {
   type QuorumDescription,
   quorumDescription,
 } from '../schema/descriptions.ts';
+import { type NodeDescription, type NodeQuery, nodeDescription, nodeQuery } from '../schema/node-description.ts';
 import { changeVoters, describeQuorum, transferLeadership } from '../schema/quorum-requests.ts';
 import type { AdminReplies, AdminRequest, QuorumRequest } from './core/admin-events.ts';
 import { unknownOutcome } from './core/request-effects.ts';
@@ -45,6 +47,10 @@ export function auditLogCall(filter: AuditQuery): SingleCall<AuditLogDescription
     bytes: auditFilter.encode(filter),
     read: auditLogDescription.decode,
   };
+}
+
+export function nodeCall(query: NodeQuery): SingleCall<NodeDescription> {
+  return { method: ADMIN_SERVICE.DescribeNode, bytes: nodeQuery.encode(query), read: nodeDescription.decode };
 }
 
 /** Asks one controller what it knows about the quorum, even without a leader. */

@@ -20,8 +20,10 @@ import type { PrepareHandBack } from '../schema/hand-back.ts';
 import type { NodeLogger } from '../server/runtime/logger.ts';
 import { ServiceManager } from '../server/runtime/service-manager.ts';
 import type { StartOptions } from '../server/runtime/start-controller.ts';
+import type { SocketShutdown } from './broker/socket-shutdown.ts';
 import { CUT_OFF, RECONNECT } from './child-process.ts';
 import type { ConfigOptions } from './configured-node.ts';
+import { nodeDescriber } from './description/describe-node.ts';
 import { ExchangedController } from './exchanged-controller.ts';
 import { LimitWatch } from './limits/limit-watch.ts';
 import type { NodeHost, RunningController } from './node-host.ts';
@@ -51,6 +53,8 @@ export interface RunOptions {
   readonly layout: NodeLayout;
   /** The node's broker; left out: none is started. */
   readonly broker?: KafkaBroker;
+  /** How the node disconnects the clients of that broker. */
+  readonly sockets?: SocketShutdown;
   /** Called when the controller has stopped for a rolling hand-back, before its stand-in starts. */
   readonly onHandBack?: () => void;
   /** Called once the controller serves. The broker is stopped first, while the controller still responds to it. */
@@ -138,7 +142,8 @@ export async function runController(io: NodeHost, config: NodeConfig, options: R
   const standIn = isStandIn(options.layout) ? asStandIn : null;
   if (standIn === null) settleConversion(options.layout);
   const limits = LimitWatch.withController();
-  const start = { config, logger, interrupted, nearLimits: () => limits.near, ...probes };
+  const describeNode = nodeDescriber({ ...options, config, logger, limits });
+  const start = { config, logger, interrupted, describeNode, nearLimits: () => limits.near, ...probes };
   const controller =
     options.broker === undefined
       ? await startUnlessInterrupted(io, start, standIn)

@@ -71,6 +71,7 @@ async function runBoth(io: NodeHost, config: NodeConfig, broker: NodeBroker, pro
   return runController(io, config, {
     layout,
     broker,
+    sockets: program.sockets,
     onHandBack: () => relay.sendHeartbeat(),
     startBroker: ({ logger, controller, whyNoLeader, onChange }) => {
       const ownCopy = guarded ?? withOwnCopy(layout, broker, owner, random);

@@ -12,10 +12,8 @@ export interface LimitUse {
   readonly limit: number;
 }
 
-export const limitUses = absentAs(
-  undefined,
-  wrappedList(message<LimitUse>({ name: [1, string], used: [2, uint64], limit: [3, uint64] })),
-);
+export const limitUse = message<LimitUse>({ name: [1, string], used: [2, uint64], limit: [3, uint64] });
+export const limitUses = absentAs(undefined, wrappedList(limitUse));
 
 /** Enough for connections of brokers and tools, and for open segments and snapshots. */
 export const GOOD_OPEN_FILES = 4096;

@@ -25,6 +25,7 @@ import type {
   ReplicaDescription,
   RoleChange,
 } from '../../src/schema/descriptions.ts';
+import type { NodeDescription } from '../../src/schema/node-description.ts';
 import type { StateAlarm } from '../../src/schema/state-alarm.ts';
 import { controllerDescription } from '../fixtures/descriptions.ts';
 import { type Outcome, run } from './run-in-process.ts';
@@ -95,6 +96,11 @@ export class FakeAdmin implements Admin {
 
   async describeAuditLog(address: string, _filter?: AuditFilter): Promise<AuditLogDescription> {
     return { nodeId: this.#nodeAt(address).id, sinceMs: 0, entries: [], omitted: 0 };
+  }
+
+  /** Like a controller of release 0.3.0. */
+  async describeNode(address: string): Promise<NodeDescription> {
+    throw new QuorateError('UNSUPPORTED_VERSION', `controller ${this.#nodeAt(address).id} does not know DescribeNode`);
   }
 
   #nodeAt(address: string): FakeNode {

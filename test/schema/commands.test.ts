@@ -1,4 +1,5 @@
 /** Compares the declaration of each command with the .proto files and with protobufjs. */
+
 import fc from 'fast-check';
 import type { Type } from 'protobufjs';
 import { describe, expect, test } from 'vitest';
@@ -14,6 +15,7 @@ import {
 import { followRequest } from '../../src/schema/follow-messages.ts';
 import { handBackProgress, handBackRequest } from '../../src/schema/hand-back.ts';
 import type { Message } from '../../src/schema/message.ts';
+import { nodeDescription, nodeQuery } from '../../src/schema/node-description.ts';
 import { changeVoters, describeQuorum, transferLeadership } from '../../src/schema/quorum-requests.ts';
 import { protoType } from './proto.ts';
 import { KINDS, samples } from './samples.ts';
@@ -29,6 +31,8 @@ const MESSAGES: readonly (readonly [string, Message<unknown>])[] = [
   ['DescribeQuorumResponse', quorumDescription as Message<unknown>],
   ['DescribeClusterResponse', controllerDescription as Message<unknown>],
   ['DescribeElectionHistoryResponse', electionHistory as Message<unknown>],
+  ['DescribeNodeRequest', nodeQuery as Message<unknown>],
+  ['DescribeNodeResponse', nodeDescription as Message<unknown>],
   ['DescribeAuditLogRequest', auditFilter as Message<unknown>],
   ['DescribeAuditLogResponse', auditLogDescription as Message<unknown>],
   ['PrepareHandBackRequest', handBackRequest as Message<unknown>],

@@ -1,30 +1,86 @@
-/** `quorate doctor`: checks one node, running or not. Exit code 0, or 10 if there are problems. */
+/** `quorate doctor`: checks one node or a running cluster. Exit code 0, or 10 if there are problems. */
+import { usageError } from '../../base/common-errors.ts';
+import { counted } from '../../base/text/sentences.ts';
+import { timeText } from '../../base/text/time-text.ts';
+import { configRequests } from '../../client/broker-requests.ts';
+import { bugReport } from '../../node/checks/cluster/bug-report.ts';
+import { collectFacts } from '../../node/checks/cluster/collect-facts.ts';
+import { examineCluster, notesOn } from '../../node/checks/cluster/examine-cluster.ts';
+import { writeArchive } from '../../node/checks/cluster/write-archive.ts';
+import type { Finding } from '../../node/checks/doctor-finding.ts';
 import { examineNode } from '../../node/checks/examine-node.ts';
-import type { ConfigOptions } from '../../node/configured-node.ts';
 import type { CliContext } from '../cli-context.ts';
-import { runs } from '../command.ts';
+import { type OptionsOf, runs } from '../command.ts';
 import { CONFIG_FILE, OVERRIDE, withFile } from '../config-options.ts';
+import { BROKER_COMMAND_CONFIG } from '../connection/broker-login.ts';
+import { withAdmin } from '../connection/cluster-access.ts';
 import { EXIT_CODES } from '../exit-codes.ts';
-import { type GlobalOptions, NODE } from '../options.ts';
+import { NODE, option } from '../options.ts';
 
-/** How long another controller may take to answer. */
-const DEFAULT_TIMEOUT_SECONDS = 5;
+/** How long a controller may take to respond. */
+const NODE_TIMEOUT_SECONDS = 5;
+const CLUSTER_TIMEOUT_SECONDS = 10;
 
-export const DOCTOR_COMMAND = runs([CONFIG_FILE, NODE, OVERRIDE], doctor);
+const DOCTOR = [
+  CONFIG_FILE,
+  NODE,
+  OVERRIDE,
+  option('--cluster', 'check whether the running cluster is fit for production'),
+  option('--archive <file>', 'with --cluster: also write a .tar.gz for a bug report, without secrets or messages'),
+  BROKER_COMMAND_CONFIG,
+] as const;
+type Options = OptionsOf<typeof DOCTOR>;
 
-async function doctor(context: CliContext, options: ConfigOptions & GlobalOptions, named?: string): Promise<void> {
-  const timeoutMs = (options.timeout ?? DEFAULT_TIMEOUT_SECONDS) * 1000;
-  const findings = await examineNode(context.io, withFile(options, named), timeoutMs);
-  const problems = findings.filter(({ status }) => status === 'problem').length;
-  const warnings = findings.filter(({ status }) => status === 'warning').length;
-  const shown = findings.map(({ check, status, message }) => ({ check, status, message }));
-  context.print({ problems, warnings, findings: shown }, () => [
-    ...findings.map(({ check, status, message }) => `${status.padEnd(8)} ${check.padEnd(10)} ${message}`),
-    `${count(problems, 'problem')}, ${count(warnings, 'warning')}`,
-  ]);
-  if (problems > 0) context.exitWith(EXIT_CODES.unhealthy);
+export const DOCTOR_COMMAND = runs(DOCTOR, (context, options, named) =>
+  (options.cluster ? checkCluster : checkNode)(context, withFile(options, named)),
+);
+
+async function checkNode(context: CliContext, options: Options): Promise<void> {
+  if (options.archive !== undefined || options.brokerCommandConfig !== undefined)
+    throw usageError('--archive and --broker-command-config are for a running cluster: add --cluster');
+  const timeoutMs = (options.timeout ?? NODE_TIMEOUT_SECONDS) * 1000;
+  printReport(context, reportOf(await examineNode(context.io, options, timeoutMs)), []);
 }
 
-function count(number: number, what: string): string {
-  return `${number} ${what}${number === 1 ? '' : 's'}`;
+async function checkCluster(context: CliContext, options: Options): Promise<void> {
+  if (options.nodeId !== undefined || options.override !== undefined)
+    throw usageError('--cluster checks all nodes as they run: leave out --node-id and --override');
+  const { io } = context;
+  const { archive = null, timeout = CLUSTER_TIMEOUT_SECONDS } = options;
+  await withAdmin(io, { ...options, timeout }, async (admin, bootstrap) => {
+    const sources = { admin, bootstrap, configsOf: configRequests(io, options), monotonicMs: () => io.monotonicMs() };
+    const facts = await collectFacts(sources, archive !== null);
+    const report = { ...reportOf(examineCluster(facts)), notes: notesOn(facts), archive };
+    const summary = { release: io.version, time: timeText(io.wallMs()), ...report };
+    if (archive !== null) await writeArchive(archive, await bugReport(sources, facts, summary));
+    printReport(context, report, [
+      ...report.notes.map((note) => `Note: ${note}`),
+      ...(archive === null
+        ? []
+        : [`Wrote ${archive}. It names hosts, topics and users, so read it before you share it.`]),
+    ]);
+  });
+}
+
+interface Report {
+  readonly problems: number;
+  readonly warnings: number;
+  readonly findings: readonly Finding[];
+}
+
+function reportOf(findings: readonly Finding[]): Report {
+  return {
+    problems: findings.filter(({ status }) => status === 'problem').length,
+    warnings: findings.filter(({ status }) => status === 'warning').length,
+    findings: findings.map(({ check, status, message }) => ({ check, status, message })),
+  };
+}
+
+function printReport(context: CliContext, report: Report, lastLines: readonly string[]): void {
+  context.print(report, () => [
+    ...report.findings.map(({ check, status, message }) => `${status.padEnd(8)} ${check.padEnd(10)} ${message}`),
+    `${counted(report.problems, 'problem')}, ${counted(report.warnings, 'warning')}`,
+    ...lastLines,
+  ]);
+  if (report.problems > 0) context.exitWith(EXIT_CODES.unhealthy);
 }

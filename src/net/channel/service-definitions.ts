@@ -72,6 +72,7 @@ export const ADMIN_SERVICE = service(SERVICE_NAMES.admin, {
   TransferLeadership: ['unary', 'admin'],
   DescribeElectionHistory: ['unary', 'readOnly'],
   DescribeAuditLog: ['unary', 'admin'],
+  DescribeNode: ['unary', 'admin'],
   PrepareHandBack: ['unary', 'admin'],
   Commands: ['duplex', 'readOnly'],
 });

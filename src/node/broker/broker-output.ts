@@ -18,6 +18,11 @@ const STACK_FRAME = /^\s+(at |\.\.\. )/;
 const LAST_LINES = 4;
 const MAX_LINE_LENGTH = 500;
 
+/** Kafka's word for the level of a line; null: it has none. */
+export function findLevel(line: string): RegExpExecArray | null {
+  return /\b(TRACE|DEBUG|INFO|WARN|ERROR|FATAL)\b/.exec(line.slice(0, LEVEL_WITHIN));
+}
+
 export class BrokerOutput {
   /** Lines of a stack trace have the level of the line above. */
   #level: LogLevel = 'info';
@@ -33,7 +38,7 @@ export class BrokerOutput {
 
   /** Takes the next line, and returns its level. */
   add(line: string): LogLevel {
-    const word = /\b(TRACE|DEBUG|INFO|WARN|ERROR|FATAL)\b/.exec(line.slice(0, LEVEL_WITHIN));
+    const word = findLevel(line);
     this.#level = LEVELS[word?.[1] ?? ''] ?? this.#level;
     if (STACK_FRAME.test(line)) return this.#level;
     const text = line.slice(0, MAX_LINE_LENGTH).trim();

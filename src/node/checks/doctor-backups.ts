@@ -13,12 +13,16 @@ export async function examineBackups(
 ): Promise<readonly Finding[]> {
   const { dir, keep } = config.backup;
   if (dir === null) return [];
-  const around = [...brokerDirs, config.dir].find((data) => (dir + sep).startsWith(data + sep));
-  if (around !== undefined)
-    return [
-      warning('backups', `${dir} is in ${around}, and would be lost with it: choose a directory on another disk`),
-    ];
+  const misplaced = misplacedBackups(dir, [...brokerDirs, config.dir]);
+  if (misplaced.length > 0) return misplaced;
   const unusable = await new BackupProcess({ kind: 'check', dir }, TIMEOUT_MS).outcome;
   if (unusable !== null) return [problem('backups', `no backup can be saved: ${unusable}`)];
   return [ok('backups', `${dir} is writable, and keeps the last ${keep} backups of this controller`)];
+}
+
+/** A warning if `dir` is in one of the node's `dataDirs`. */
+export function misplacedBackups(dir: string, dataDirs: readonly string[]): readonly Finding[] {
+  const around = dataDirs.find((data) => (dir + sep).startsWith(data + sep));
+  if (around === undefined) return [];
+  return [warning('backups', `${dir} is in ${around}, and would be lost with it: choose a directory on another disk`)];
 }

@@ -35,6 +35,6 @@ export function checkOpenFiles(limit: number, hasBroker = false): Finding {
   if (limit >= good) return ok('open-files', what);
   return warning(
     'open-files',
-    `${what}; each connection and each segment needs one: raise the limit (ulimit -n) to ${good} or more`,
+    `${what}; each connection and each segment needs one: raise the limit (LimitNOFILE, ulimit -n) to ${good} or more`,
   );
 }

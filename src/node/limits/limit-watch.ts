@@ -8,6 +8,7 @@ type Measure = (brokerPid: number | null) => Promise<readonly LimitUse[]>;
 
 export class LimitWatch {
   readonly #measure: Measure;
+  #measured: readonly LimitUse[] = [];
   #near: readonly LimitUse[] | null = null;
   #brokerPid: number | null = null;
   #dueMs = 0;
@@ -26,6 +27,11 @@ export class LimitWatch {
     return new LimitWatch((broker) => measureLimits({ controller: null, broker }));
   }
 
+  /** All limits at the last measurement. */
+  get measured(): readonly LimitUse[] {
+    return this.#measured;
+  }
+
   /** The limits that were near at the last measurement; null: none. */
   get near(): readonly LimitUse[] | null {
     return this.#near;
@@ -37,7 +43,8 @@ export class LimitWatch {
     this.#isBusy = true;
     this.#brokerPid = brokerPid;
     this.#dueMs = nowMs + INTERVAL_MS;
-    const near = nearLimitsOf(await this.#measure(brokerPid));
+    this.#measured = await this.#measure(brokerPid);
+    const near = nearLimitsOf(this.#measured);
     this.#near = near.length === 0 ? null : near;
     this.#isBusy = false;
   }

@@ -39,6 +39,7 @@ import type { AuditLogDescription, AuditQuery } from '../../schema/audit.ts';
 import type { ControllerDescription, ElectionHistory } from '../../schema/descriptions.ts';
 import type { PrepareHandBack } from '../../schema/hand-back.ts';
 import type { LimitUse } from '../../schema/machine-limits.ts';
+import type { DescribeNode } from '../../schema/node-description.ts';
 import { failureOf } from '../../schema/refuse.ts';
 import type { Authorizer } from '../access/authorizer.ts';
 import type { Caller } from '../access/caller.ts';
@@ -57,6 +58,8 @@ export interface GrpcServerOptions {
   readonly electionHistory: () => ElectionHistory;
   /** The changes that clients have made through this node. */
   readonly auditLog: (filter: AuditQuery) => AuditLogDescription;
+  /** Left out: the command `quorate` does not run this server as a controller. */
+  readonly describeNode?: DescribeNode | undefined;
   /** Left out: no broker runs beside this server. */
   readonly prepareHandBack?: PrepareHandBack | undefined;
   /** The limits of the rest of the process, for the controller's description. */
@@ -133,6 +136,7 @@ export function createGrpcServer(options: GrpcServerOptions): GrpcServer {
     describe,
     options.auditLog,
     options.prepareHandBack ?? refuseHandBack,
+    options.describeNode ?? refuseDescription,
   );
   const callerOf = (call: Call): Caller | null => access?.callerOf(call) ?? null;
   /** The account of each connection, by `address:port`, which is all that a call knows of it. */
@@ -189,6 +193,10 @@ export function createGrpcServer(options: GrpcServerOptions): GrpcServer {
       await Promise.all([framed.streams.close(graceMs), closed(servers, health, graceMs)]);
     },
   };
+}
+
+function refuseDescription(): never {
+  throw new QuorateError('INVALID_REQUEST', 'only a controller that the command `quorate` runs describes its node');
 }
 
 function refuseHandBack(): never {

@@ -1,4 +1,5 @@
 /** Unary methods: one command, one response. For other languages and tools; our own client uses the streams. */
+
 import type { ServerWritableStream } from '@grpc/grpc-js';
 import { assert } from '../../base/assert.ts';
 import { type Failure, failure, isFailure, QuorateError } from '../../base/error.ts';
@@ -25,6 +26,7 @@ import {
 } from '../../schema/descriptions.ts';
 import { handBackProgress, handBackRequest, type PrepareHandBack } from '../../schema/hand-back.ts';
 import { type Message, message } from '../../schema/message.ts';
+import { type DescribeNode, nodeDescription, nodeQuery } from '../../schema/node-description.ts';
 import { changeVoters, describeQuorum, transferLeadership } from '../../schema/quorum-requests.ts';
 import { failureOf } from '../../schema/refuse.ts';
 import { systemUserOf } from '../../schema/request-context.ts';
@@ -71,6 +73,7 @@ export class UnaryMethods {
     description: () => ControllerDescription,
     audit: (filter: AuditQuery) => AuditLogDescription,
     prepareHandBack: PrepareHandBack,
+    describeNode: DescribeNode,
   ): Readonly<Record<UnaryName, UnaryHandler>> {
     const kinds = Object.keys(COMMANDS) as Command['kind'][];
     const ofCommands = kinds.map((kind) => [kind, this.#command(declarationOf(kind))]);
@@ -81,6 +84,14 @@ export class UnaryMethods {
       DescribeAuditLog: this.#bounded((call) =>
         this.#reply(call, auditLogDescription.encode(audit(auditFilter.decode(call.request)))),
       ),
+      DescribeNode: this.#bounded((call) => {
+        describeNode(nodeQuery.decode(call.request))
+          .then((node) => nodeDescription.encode(node))
+          .then(
+            (bytes) => this.#reply(call, bytes),
+            (thrown: unknown) => this.#fail(call, failureOf(thrown)),
+          );
+      }),
       PrepareHandBack: this.#bounded((call) =>
         this.#reply(call, handBackProgress.encode(prepareHandBack(handBackRequest.decode(call.request)))),
       ),

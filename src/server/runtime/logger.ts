@@ -9,6 +9,7 @@ import type { LogEventName } from '../../base/log-events.ts';
 import { SECRET_KEYS } from '../../config/config.ts';
 import { NonBlockingOutput } from './non-blocking-output.ts';
 import { prettyLine } from './pretty-line.ts';
+import { RecentLines } from './recent-lines.ts';
 import { standardStream } from './standard-stream.ts';
 
 export interface LoggerOptions {
@@ -37,6 +38,8 @@ export interface Logger {
 /** A logger as Quorate's own code uses it: it accepts only the events that are listed in `log-events.ts`. */
 export interface NodeLogger extends Logger {
   log(level: LogLevel, event: LogEventName, detail?: LogDetail): void;
+  /** The newest lines in JSON, oldest first. */
+  recentLines?(): readonly string[];
 }
 
 /**
@@ -46,6 +49,7 @@ export interface NodeLogger extends Logger {
 export function createLogger(options: LoggerOptions): NodeLogger {
   let epochNow: () => number | null = () => null;
   const target = options.destination ?? standardStream(1);
+  const recent = new RecentLines();
   const lines: PinoLogger = pino(
     {
       level: options.level,
@@ -54,7 +58,12 @@ export function createLogger(options: LoggerOptions): NodeLogger {
       formatters: { level: (label) => ({ level: label }), log: (line) => withoutSecrets(line) as typeof line },
       mixin: () => ({ epoch: epochNow() }),
     },
-    options.pretty ? { write: (line) => target.write(prettyLine(line)) } : target,
+    {
+      write(line) {
+        recent.add(line);
+        target.write(options.pretty ? prettyLine(line) : line);
+      },
+    },
   );
   const logger: NodeLogger = {
     get level() {
@@ -66,6 +75,7 @@ export function createLogger(options: LoggerOptions): NodeLogger {
     log(level, event, detail) {
       lines[level]({ event, ...detail });
     },
+    recentLines: () => recent.all(),
     setEpochSource(epoch) {
       epochNow = epoch;
     },

@@ -36,6 +36,7 @@ import { areAllRecorded } from '../../raft/membership/voters.ts';
 import type { LeaderAddress } from '../../schema/descriptions.ts';
 import type { PrepareHandBack } from '../../schema/hand-back.ts';
 import type { LimitUse } from '../../schema/machine-limits.ts';
+import type { DescribeNode } from '../../schema/node-description.ts';
 import { AuditLog } from '../audit/audit-log.ts';
 import { withAudit } from '../audit/audited-service.ts';
 import { BackupSchedule } from '../backups/backup-schedule.ts';
@@ -138,6 +139,8 @@ export interface StartOptions {
   readonly whyNoLeader?: () => string | null;
   /** Left out: the node has no broker, so it takes no part in a rolling hand-back. */
   readonly prepareHandBack?: PrepareHandBack;
+  /** Left out: another program embeds the controller. */
+  readonly describeNode?: DescribeNode;
 }
 
 /**
@@ -182,6 +185,7 @@ export async function startHoldingController(
     mayBrokerStopAlone,
     whyNoLeader,
     prepareHandBack,
+    describeNode,
   }: StartOptions,
   log: Log,
   { lock, ports }: Held,
@@ -241,6 +245,7 @@ export async function startHoldingController(
     service,
     electionHistory: () => ({ nodeId: config.nodeId, wallMs: Date.now(), changes: history.changes }),
     auditLog: (filter) => audit.describe(filter),
+    describeNode,
     prepareHandBack,
     bounds: () => [
       ...driver.bounds(),

@@ -41,8 +41,8 @@ describe('method roles', () => {
       (method) => !/\.(List|Describe|Explain|Follow|Commands|ServerRefl)/.test(method),
     );
     expect(changes).toEqual(['AdminService.ExpireDelegationToken', 'AdminService.RenewDelegationToken']);
-    // The audit log shows what other users did, and from where.
+    // The audit log and a node's log show what other users did, and from where.
     const reads = byRole('admin').filter((method) => /\.(List|Describe)/.test(method));
-    expect(reads).toEqual(['AdminService.DescribeAuditLog']);
+    expect(reads).toEqual(['AdminService.DescribeAuditLog', 'AdminService.DescribeNode']);
   });
 });

@@ -60,6 +60,7 @@ const (
 	AdminService_DescribeCluster_FullMethodName              = "/quorate.v1.AdminService/DescribeCluster"
 	AdminService_DescribeElectionHistory_FullMethodName      = "/quorate.v1.AdminService/DescribeElectionHistory"
 	AdminService_DescribeAuditLog_FullMethodName             = "/quorate.v1.AdminService/DescribeAuditLog"
+	AdminService_DescribeNode_FullMethodName                 = "/quorate.v1.AdminService/DescribeNode"
 	AdminService_PrepareHandBack_FullMethodName              = "/quorate.v1.AdminService/PrepareHandBack"
 	AdminService_CheckHealth_FullMethodName                  = "/quorate.v1.AdminService/CheckHealth"
 	AdminService_DemoteBrokers_FullMethodName                = "/quorate.v1.AdminService/DemoteBrokers"
@@ -145,6 +146,8 @@ type AdminServiceClient interface {
 	DescribeElectionHistory(ctx context.Context, in *DescribeElectionHistoryRequest, opts ...grpc.CallOption) (*DescribeElectionHistoryResponse, error)
 	// The changes that clients made while this controller was the active one. Any controller responds, even without a leader.
 	DescribeAuditLog(ctx context.Context, in *DescribeAuditLogRequest, opts ...grpc.CallOption) (*DescribeAuditLogResponse, error)
+	// How the node of this controller is set up, without secrets. Any controller responds, even without a leader.
+	DescribeNode(ctx context.Context, in *DescribeNodeRequest, opts ...grpc.CallOption) (*DescribeNodeResponse, error)
 	// Turns this one controller into a stand-in for Kafka's, while its broker keeps running. `quorate adopt --back --rolling`
 	// sends it to all other voters. Without a leader of Kafka, the stand-ins take over again.
 	PrepareHandBack(ctx context.Context, in *PrepareHandBackRequest, opts ...grpc.CallOption) (*PrepareHandBackResponse, error)
@@ -562,6 +565,16 @@ func (c *adminServiceClient) DescribeAuditLog(ctx context.Context, in *DescribeA
 	return out, nil
 }
 
+func (c *adminServiceClient) DescribeNode(ctx context.Context, in *DescribeNodeRequest, opts ...grpc.CallOption) (*DescribeNodeResponse, error) {
+	cOpts := append([]grpc.CallOption{grpc.StaticMethod()}, opts...)
+	out := new(DescribeNodeResponse)
+	err := c.cc.Invoke(ctx, AdminService_DescribeNode_FullMethodName, in, out, cOpts...)
+	if err != nil {
+		return nil, err
+	}
+	return out, nil
+}
+
 func (c *adminServiceClient) PrepareHandBack(ctx context.Context, in *PrepareHandBackRequest, opts ...grpc.CallOption) (*PrepareHandBackResponse, error) {
 	cOpts := append([]grpc.CallOption{grpc.StaticMethod()}, opts...)
 	out := new(PrepareHandBackResponse)
@@ -720,6 +733,8 @@ type AdminServiceServer interface {
 	DescribeElectionHistory(context.Context, *DescribeElectionHistoryRequest) (*DescribeElectionHistoryResponse, error)
 	// The changes that clients made while this controller was the active one. Any controller responds, even without a leader.
 	DescribeAuditLog(context.Context, *DescribeAuditLogRequest) (*DescribeAuditLogResponse, error)
+	// How the node of this controller is set up, without secrets. Any controller responds, even without a leader.
+	DescribeNode(context.Context, *DescribeNodeRequest) (*DescribeNodeResponse, error)
 	// Turns this one controller into a stand-in for Kafka's, while its broker keeps running. `quorate adopt --back --rolling`
 	// sends it to all other voters. Without a leader of Kafka, the stand-ins take over again.
 	PrepareHandBack(context.Context, *PrepareHandBackRequest) (*PrepareHandBackResponse, error)
@@ -863,6 +878,9 @@ func (UnimplementedAdminServiceServer) DescribeElectionHistory(context.Context, 
 }
 func (UnimplementedAdminServiceServer) DescribeAuditLog(context.Context, *DescribeAuditLogRequest) (*DescribeAuditLogResponse, error) {
 	return nil, status.Error(codes.Unimplemented, "method DescribeAuditLog not implemented")
+}
+func (UnimplementedAdminServiceServer) DescribeNode(context.Context, *DescribeNodeRequest) (*DescribeNodeResponse, error) {
+	return nil, status.Error(codes.Unimplemented, "method DescribeNode not implemented")
 }
 func (UnimplementedAdminServiceServer) PrepareHandBack(context.Context, *PrepareHandBackRequest) (*PrepareHandBackResponse, error) {
 	return nil, status.Error(codes.Unimplemented, "method PrepareHandBack not implemented")
@@ -1611,6 +1629,24 @@ func _AdminService_DescribeAuditLog_Handler(srv interface{}, ctx context.Context
 	return interceptor(ctx, in, info, handler)
 }
 
+func _AdminService_DescribeNode_Handler(srv interface{}, ctx context.Context, dec func(interface{}) error, interceptor grpc.UnaryServerInterceptor) (interface{}, error) {
+	in := new(DescribeNodeRequest)
+	if err := dec(in); err != nil {
+		return nil, err
+	}
+	if interceptor == nil {
+		return srv.(AdminServiceServer).DescribeNode(ctx, in)
+	}
+	info := &grpc.UnaryServerInfo{
+		Server:     srv,
+		FullMethod: AdminService_DescribeNode_FullMethodName,
+	}
+	handler := func(ctx context.Context, req interface{}) (interface{}, error) {
+		return srv.(AdminServiceServer).DescribeNode(ctx, req.(*DescribeNodeRequest))
+	}
+	return interceptor(ctx, in, info, handler)
+}
+
 func _AdminService_PrepareHandBack_Handler(srv interface{}, ctx context.Context, dec func(interface{}) error, interceptor grpc.UnaryServerInterceptor) (interface{}, error) {
 	in := new(PrepareHandBackRequest)
 	if err := dec(in); err != nil {
@@ -1906,6 +1942,10 @@ var AdminService_ServiceDesc = grpc.ServiceDesc{
 		{
 			MethodName: "DescribeAuditLog",
 			Handler:    _AdminService_DescribeAuditLog_Handler,
+		},
+		{
+			MethodName: "DescribeNode",
+			Handler:    _AdminService_DescribeNode_Handler,
 		},
 		{
 			MethodName: "PrepareHandBack",

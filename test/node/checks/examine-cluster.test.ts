@@ -1,0 +1,139 @@
+import { readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { must } from '../../../src/base/assert.ts';
+import { readProperties } from '../../../src/config/kafka/properties-text.ts';
+import { parseConfig } from '../../../src/config/load-config.ts';
+import { nodeConfig } from '../../../src/config/node-config.ts';
+import type { ClusterFacts, TopicSummary } from '../../../src/node/checks/cluster/cluster-facts.ts';
+import { examineCluster, notesOn } from '../../../src/node/checks/cluster/examine-cluster.ts';
+import { nodeDescriber } from '../../../src/node/description/describe-node.ts';
+import { type CheckHealthReply, declarationOf } from '../../../src/schema/commands/commands.ts';
+import type { NodeDescription } from '../../../src/schema/node-description.ts';
+import { FakeAdmin } from '../../cli/fake-admin.ts';
+import { brokerDescription, controllerDescription } from '../../fixtures/descriptions.ts';
+
+const IDS = [1, 2, 3];
+
+interface Change {
+  /** One more line in the file of node 2. */
+  readonly line?: string;
+  readonly node?: Partial<NodeDescription>;
+  readonly topic?: Partial<TopicSummary>;
+  /** The host of each voter. */
+  readonly hosts?: readonly string[];
+  readonly gaps?: readonly string[];
+}
+
+/** The cluster of docs/production.md. */
+async function factsWith({
+  line = '',
+  node,
+  topic,
+  hosts = ['a', 'b', 'c'],
+  gaps = [],
+}: Change): Promise<ClusterFacts> {
+  const fileOf = (id: number): string =>
+    readFileSync('deploy/systemd/server.properties', 'utf8')
+      .replace('@ID@', `${id}`)
+      .replace(/@HOST(\d?)@/g, (_, n) => `kafka-${n || id}`) + (id === 2 ? line : '');
+  const { quorum } = new FakeAdmin();
+  const leader = must(
+    quorum.voters.find(({ id }) => id === quorum.leaderId),
+    'the leader votes',
+  );
+  const voters = hosts.map((host, at) => ({
+    ...leader,
+    id: at + 1,
+    endpoints: [{ name: 'QUORATE', host, port: 9093 + at }],
+  }));
+  const listeners = [{ name: 'REPLICAS', host: 'a', port: 9094, securityProtocol: 'SSL' }] as const;
+  const brokers = IDS.map((brokerId) => brokerDescription({ brokerId, listeners }));
+  const counts = declarationOf('CheckHealth').reply.decode(new Uint8Array()) as CheckHealthReply;
+  const controllers = IDS.map((id) => ({
+    id,
+    address: `kafka-${id}:9093`,
+    status: controllerDescription(1, { nodeId: id }),
+  }));
+  return {
+    health: {
+      controllers,
+      quorum: { ...quorum, voters, observers: [] },
+      proposal: { tookMs: 1, counts },
+      brokers,
+      histories: [],
+    },
+    brokers,
+    gaps,
+    nodes: await Promise.all(IDS.map(async (id) => ({ ...(await described(fileOf(id))), ...(id === 2 && node) }))),
+    brokerConfigs: IDS.map((nodeId) => ({
+      nodeId,
+      configs: readProperties(fileOf(nodeId))
+        .map(({ key, value }) => ({ name: key, value, source: 'STATIC_BROKER_CONFIG' as const }))
+        .reverse(),
+    })),
+    topics: [{ name: 'orders', configs: [], partitions: 1, replicationFactor: 3, degraded: [], ...topic }],
+  };
+}
+
+async function described(file: string): Promise<NodeDescription> {
+  const { config } = parseConfig('server.properties', file, { environment: {}, hostname: 'kafka' });
+  const describe = nodeDescriber({
+    config: nodeConfig(config, null),
+    logger: {},
+    limits: { measured: [{ name: 'broker-files', used: 200, limit: 524_288 }] },
+    broker: { properties: Buffer.from(file), dirs: ['/var/lib/quorate/data'] },
+  });
+  return { ...(await describe({ includeLog: false })), runsAsRoot: false };
+}
+
+async function examine(change: Change): Promise<readonly string[]> {
+  return examineCluster(await factsWith(change)).map(({ status, check, message }) => `${status} ${check} ${message}`);
+}
+
+const withMinimum = (value: string): Change => ({ topic: { configs: [{ name: 'min.insync.replicas', value }] } });
+
+test('is silent on the cluster of the manual', async () => {
+  expect([await examine({}), notesOn(await factsWith({}))]).toEqual([[], []]);
+});
+
+test.each<readonly [string, Change]>([
+  ['problem unchecked node 3 is silent', { gaps: ['node 3 is silent'] }],
+  ['problem voters a quorum of 2 voters', { hosts: ['a', 'b'] }],
+  ['warning voters 4 voters', { hosts: ['a', 'b', 'c', 'd'] }],
+  ['problem voters voters 1, 3 share the host a', { hosts: ['a', 'b', 'a'] }],
+  ['problem replicas node 2: default.replication.factor is 1', { line: 'default.replication.factor=1' }],
+  ['problem replicas node 2: default.replication.factor is 2', { line: 'quorate.defaults.replicationFactor=2' }],
+  ['warning replicas topic orders: with 2 replicas', { topic: { replicationFactor: 2 } }],
+  ['problem replicas topic __consumer_offsets', { topic: { name: '__consumer_offsets', replicationFactor: 1 } }],
+  ['problem min-isr node 2: min.insync.replicas is 1', { line: 'min.insync.replicas=1' }],
+  ['problem min-isr node 2: min.insync.replicas is 3', { line: 'min.insync.replicas=3' }],
+  ['problem min-isr node 2: transaction.state', { line: 'transaction.state.log.min.isr=1' }],
+  ['warning min-isr topic orders: min.insync.replicas is 1', withMinimum('1')],
+  ['warning min-isr topic orders: min.insync.replicas needs every', withMinimum('3')],
+  ['warning elections node 2', { line: 'unclean.leader.election.enable=true' }],
+  ['problem logins node 2: listener CONTROLLER', { line: 'listener.name.controller.ssl.client.auth=none' }],
+  ['problem logins node 2: listener REPLICAS', { line: 'listener.name.replicas.ssl.client.auth=requested' }],
+  ['warning logins node 2', { node: { ports: [{ listener: 'C', isEncrypted: false, needsLogin: true }] } }],
+  ['warning acls node 2: every client', { line: 'authorizer.class.name=\nsuper.users=' }],
+  ['warning backups node 2: no backups', { line: 'quorate.backup.dir=' }],
+  ['warning backups node 2: /var/lib/quorate/data/b is in', { line: 'quorate.backup.dir=/var/lib/quorate/data/b' }],
+  ['warning metrics node 2', { line: 'quorate.http.listener=' }],
+  ['problem disks node 2: data is in /tmp', { line: 'log.dirs=/tmp/kraft-combined-logs' }],
+  ['warning open-files node 2: 1024', { node: { limits: [{ name: 'broker-files', used: 1, limit: 1024 }] } }],
+  ['warning unchecked node 2: the limits', { node: { limits: [] } }],
+  ['warning sockets node 2', { node: { disconnectProblem: 'no means' } }],
+  ['warning user node 2', { node: { runsAsRoot: true } }],
+  ['warning releases', { node: { release: '9.9.9' } }],
+  ['warning files default.replication.factor is 3 (nodes 1, 3), 4 (node 2)', { line: 'default.replication.factor=4' }],
+  ['warning files quorate.healing.enabled', { line: 'quorate.healing.enabled=true' }],
+])('reports once "%s"', async (beginning, change) => {
+  const found = await examine(change);
+  expect(
+    found.filter((each) => each.startsWith(beginning)),
+    found.join('\n'),
+  ).toHaveLength(1);
+});
+
+test('names the brokers whose machines it cannot see', async () => {
+  expect(notesOn(await factsWith({ node: { brokerSettings: [] } }))).toEqual([expect.stringMatching(/on node 2$/)]);
+});
