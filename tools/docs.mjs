@@ -17,10 +17,14 @@ import { CONTROLLER_METRICS } from '../dist/server/metrics/controller-metrics.js
 import { SHADOW_METRICS } from '../dist/server/metrics/shadow-metrics.js';
 import { STRIMZI_METRICS } from '../dist/server/metrics/strimzi-metrics.js';
 import { LIMIT_DESCRIPTIONS } from '../dist/server/runtime/limit-descriptions.js';
+import { commandReference } from './command-reference.mjs';
 import { membersOf } from './declared-members.mjs';
+
+const COMMANDS = await commandReference(table);
 
 /** @type {Readonly<Record<string, () => string>>} */
 const TABLES = {
+  commands: () => COMMANDS,
   defaults: () => settingsTable('defaults'),
   timers: () => settingsTable('timers'),
   limits: () => settingsTable('limits'),
@@ -32,7 +36,7 @@ const TABLES = {
   log: () => settingsTable('log'),
   topics: () =>
     table(
-      ['setting', 'what it does', 'default', 'allowed', "brokers' setting"],
+      ['config', 'what it does', 'default', 'allowed', "brokers' config"],
       [...TOPIC_CONFIGS].map(([name, { values, defaultValue, brokerConfig, what }]) => [
         code(name),
         what,
@@ -127,7 +131,7 @@ function settingsTable(section) {
 /** @param {import('../dist/controller/configs/config-types.js').ConfigDefinitions} settings */
 function otherSettingsTable(settings) {
   return table(
-    ['setting', 'what it does', 'default', 'allowed'],
+    ['config', 'what it does', 'default', 'allowed'],
     [...settings].map(([name, { values, defaultValue, what }]) => [
       code(name),
       what,

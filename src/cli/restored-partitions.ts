@@ -27,6 +27,6 @@ export function restoredPartitionsText(
     `If a broker does not come back, see what an election would lose: ${decide} --dry-run`,
     ...(listsAllBrokers(state)
       ? []
-      : ['This cluster is too large to look for moved partitions on every broker: see docs/partitions.md.']),
+      : ['This cluster is too large to look for moved partitions on every broker: see docs/offline-partitions.md.']),
   ];
 }

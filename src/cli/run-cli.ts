@@ -26,7 +26,8 @@ export async function runCli(given: readonly string[], io: CliIo): Promise<numbe
   }
 }
 
-async function buildProgram(args: readonly string[], context: CliContext): Promise<Command> {
+/** Only the commands that `args` names get their options and subcommands. */
+export async function buildProgram(args: readonly string[], context: CliContext): Promise<Command> {
   const program = new Command('quorate');
   addParts(program, []);
   program

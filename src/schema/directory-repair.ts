@@ -2,4 +2,4 @@
 export const DIRECTORY_REPAIR: string =
   "find the directory in the broker's log, stop the broker, repair the disk and start the broker again; " +
   'before you replace the disk with an empty one, make sure that all its partitions have a leader ' +
-  '(docs/partitions.md, "A failed log directory")';
+  '(docs/offline-partitions.md, "A failed log directory")';

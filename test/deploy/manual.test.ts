@@ -5,7 +5,9 @@ import { parseConfig } from '../../src/config/load-config.ts';
 import { KAFKA_VERSION } from '../../src/node/broker/kafka-release.ts';
 import { wrongCommands } from './named-commands.ts';
 
-const PAGES = ['README.md', ...readdirSync('docs').flatMap((name) => (name.endsWith('.md') ? [`docs/${name}`] : []))];
+/** The reference of commands is generated from their declarations. */
+const WRITTEN = readdirSync('docs').filter((name) => name.endsWith('.md') && name !== 'commands.md');
+const PAGES = ['README.md', ...WRITTEN.map((name) => `docs/${name}`)];
 
 test.each(PAGES)('%s names only commands and options that exist', async (page) => {
   expect(await wrongCommands(readFileSync(page, 'utf8'))).toEqual([]);

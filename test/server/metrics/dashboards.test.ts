@@ -54,6 +54,13 @@ test('the dashboard file matches the output of its generator', () => {
   execFileSync(process.execPath, ['tools/grafana-dashboard.mjs', '--check']);
 });
 
+test('every alert links to a runbook of its own', () => {
+  const headings = readFileSync('docs/runbooks.md', 'utf8').match(/(?<=^## ).*/gm) ?? [];
+  expect(alerts).toMatchObject(
+    headings.map((alert) => ({ alert, annotations: { runbook: `docs/runbooks.md#${alert.toLowerCase()}` } })),
+  );
+});
+
 test('every alert has a test case in which it fires', () => {
   expect(Object.keys(FIRING)).toEqual(alerts.map(({ alert }) => alert));
 });
@@ -72,7 +79,7 @@ test.skipIf(!hasPromtool)("the dashboard's queries are valid", () => {
 });
 
 test.skipIf(!hasPromtool)('every alert fires and describes the problem', () => {
-  const tests = alerts.map(({ alert, labels, annotations: { description } }) => {
+  const tests = alerts.map(({ alert, labels, annotations }) => {
     const { series, at, labels: expected, summary }: Firing = FIRING[alert] as Firing;
     return {
       interval: '1m',
@@ -81,7 +88,7 @@ test.skipIf(!hasPromtool)('every alert fires and describes the problem', () => {
         {
           eval_time: at,
           alertname: alert,
-          exp_alerts: [{ exp_labels: { ...labels, ...expected }, exp_annotations: { summary, description } }],
+          exp_alerts: [{ exp_labels: { ...labels, ...expected }, exp_annotations: { ...annotations, summary } }],
         },
       ],
     };

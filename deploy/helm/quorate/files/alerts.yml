@@ -1,4 +1,5 @@
 # Alerts for Quorate. What has the same job, and in Kubernetes the same namespace, is one cluster. "quorate" must be in the name of the job.
+# Each `runbook` is a place in the manual. The last line of `quorate --help` says where that is installed.
 groups:
   - name: quorate-quorum
     rules:
@@ -9,6 +10,7 @@ groups:
         annotations:
           summary: 'Prometheus has not reached controller {{ $labels.instance }} of {{ $labels.job }} for 5 minutes.'
           description: See whether it runs, and what its log says last. `quorate cluster health` says how many more can be lost.
+          runbook: docs/runbooks.md#quoratecontrollerdown
       - alert: QuorateMajorityDown
         expr: sum by (namespace, job) (up{job=~".*quorate.*"}) <= count by (namespace, job) (up{job=~".*quorate.*"}) / 2
         for: 1m
@@ -16,6 +18,7 @@ groups:
         annotations:
           summary: 'Only {{ $value }} controllers of {{ $labels.job }} can be reached, which is no majority.'
           description: Without a majority of the voters nothing can be changed. Start the others; if they are lost for good, see docs/disaster.md.
+          runbook: docs/runbooks.md#quoratemajoritydown
       - alert: QuorateNoLeader
         expr: quorate_leader_id == -1
         for: 1m
@@ -23,6 +26,7 @@ groups:
         annotations:
           summary: 'Controller {{ $labels.instance }} of {{ $labels.job }} knows no leader.'
           description: Run `quorate cluster health`. If the others have a leader, this one cannot reach it.
+          runbook: docs/runbooks.md#quoratenoleader
       - alert: QuorateActiveControllers
         expr: sum by (namespace, job) (quorate_active_controller) != 1
         for: 1m
@@ -30,6 +34,7 @@ groups:
         annotations:
           summary: '{{ $labels.job }} has {{ $value }} active controllers, not one.'
           description: With none, nothing can be changed. With several, two clusters share a job, or one id.
+          runbook: docs/runbooks.md#quorateactivecontrollers
       - alert: QuorateLeaderChanges
         expr: max by (namespace, job) (increase(quorate_leader_changes_total[15m])) >= 4
         for: 5m
@@ -37,12 +42,14 @@ groups:
         annotations:
           summary: 'The leader of {{ $labels.job }} has changed {{ $value | printf "%.0f" }} times within 15 minutes.'
           description: '`quorate quorum history` says why: slow disks, an overloaded machine or a bad network.'
+          runbook: docs/runbooks.md#quorateleaderchanges
       - alert: QuorateStatesDiffer
         expr: max by (namespace, job) (quorate_states_differ) > 0
         labels: {severity: critical}
         annotations:
           summary: 'Controllers of {{ $labels.job }} hold different states.'
           description: See docs/disaster.md, "A controller whose state differs".
+          runbook: docs/runbooks.md#quoratestatesdiffer
       - alert: QuorateControllerBehind
         expr: max by (namespace, job) (quorate_high_watermark) - on (namespace, job) group_right () quorate_applied_offset > 10000
         for: 5m
@@ -50,6 +57,7 @@ groups:
         annotations:
           summary: 'Controller {{ $labels.instance }} of {{ $labels.job }} is {{ $value }} records behind.'
           description: If it does not catch up, look at its disk, its processor and its network.
+          runbook: docs/runbooks.md#quoratecontrollerbehind
 
   - name: quorate-speed
     rules:
@@ -60,6 +68,7 @@ groups:
         annotations:
           summary: 'The disk of {{ $labels.instance }} takes {{ $value | humanizeDuration }} for one flush in a hundred.'
           description: A leader whose disk takes longer than timers.flushBoundMs hands leadership over. `quorate doctor` measures the disk.
+          runbook: docs/runbooks.md#quorateflushslow
       - alert: QuorateCommitSlow
         expr: histogram_quantile(0.99, rate(quorate_commit_latency_seconds_bucket[5m])) > 0.25
         for: 10m
@@ -67,6 +76,7 @@ groups:
         annotations:
           summary: 'One command in a hundred takes {{ $value | humanizeDuration }} at {{ $labels.instance }}.'
           description: Compare the flushes of a majority of the controllers, and how busy the active one is.
+          runbook: docs/runbooks.md#quoratecommitslow
       - alert: QuorateControllerBusy
         expr: rate(quorate_event_loop_busy_seconds_total[5m]) > 0.9
         for: 10m
@@ -74,13 +84,15 @@ groups:
         annotations:
           summary: 'Controller {{ $labels.instance }} of {{ $labels.job }} is busy {{ $value | humanizePercentage }} of the time.'
           description: Its answers take longer, and it may lose its leadership. See who asks so much, and give it a faster processor.
+          runbook: docs/runbooks.md#quoratecontrollerbusy
       - alert: QuorateBoundReached
         expr: increase(quorate_bound_refused_total[5m]) > 0
         for: 5m
         labels: {severity: warning}
         annotations:
           summary: 'Controller {{ $labels.instance }} of {{ $labels.job }} refuses requests: {{ $labels.bound }} is at its limit.'
-          description: docs/operate.md says what the bound is for, and which setting raises it.
+          description: docs/settings.md, "Queues and connections", says what this limit counts.
+          runbook: docs/runbooks.md#quorateboundreached
 
   - name: quorate-partitions
     rules:
@@ -91,6 +103,7 @@ groups:
         annotations:
           summary: '{{ $value }} partitions of {{ $labels.job }} have no leader.'
           description: Start the brokers that were in sync last. `quorate topics describe` names them.
+          runbook: docs/runbooks.md#quorateofflinepartitions
       - alert: QuorateUnderMinIsrPartitions
         expr: max by (namespace, job) (quorate_partitions_under_min_isr) > 0
         for: 1m
@@ -98,6 +111,7 @@ groups:
         annotations:
           summary: '{{ $value }} partitions of {{ $labels.job }} have too few replicas in sync to take writes.'
           description: See which brokers are fenced or slow.
+          runbook: docs/runbooks.md#quorateunderminisrpartitions
       - alert: QuorateUnderReplicatedPartitions
         expr: max by (namespace, job) (quorate_partitions_under_replicated) > 0
         for: 10m
@@ -105,13 +119,15 @@ groups:
         annotations:
           summary: '{{ $value }} partitions of {{ $labels.job }} have replicas that are not in sync.'
           description: See which brokers are fenced or slow.
+          runbook: docs/runbooks.md#quorateunderreplicatedpartitions
       - alert: QuorateBrokersFenced
         expr: max by (namespace, job) (quorate_brokers{state="fenced"}) > 0
         for: 5m
         labels: {severity: warning}
         annotations:
           summary: '{{ $value }} brokers of {{ $labels.job }} are fenced.'
-          description: '`quorate brokers list` says why. A broker that is gone for good is removed with `quorate brokers unregister`.'
+          description: '`quorate brokers explain` says why. A broker that is gone for good is removed with `quorate cluster remove-node`.'
+          runbook: docs/runbooks.md#quoratebrokersfenced
       - alert: QuorateSickBrokerNotSidelined
         expr: sum by (namespace, job, symptom) (quorate_brokers_sick{stage="reported"}) > 0
         for: 1m
@@ -119,6 +135,7 @@ groups:
         annotations:
           summary: '{{ $value }} brokers of {{ $labels.job }} are sick ({{ $labels.symptom }}), and their clients may be stuck.'
           description: '`quorate cluster health` says why the controller does not act, and what to fix.'
+          runbook: docs/runbooks.md#quoratesickbrokernotsidelined
       - alert: QuorateBrokerSidelined
         expr: sum by (namespace, job, symptom) (quorate_brokers_sick{stage="sidelined"}) > 0
         for: 2m
@@ -126,18 +143,21 @@ groups:
         annotations:
           summary: '{{ $value }} brokers of {{ $labels.job }} are sick ({{ $labels.symptom }}) and sidelined.'
           description: Other brokers lead their partitions where they can. `quorate cluster health` says what to fix.
+          runbook: docs/runbooks.md#quoratebrokersidelined
       - alert: QuorateFrequentSidelinings
         expr: sum by (namespace, job) (increase(quorate_broker_sidelinings_total[1h])) >= 3
         labels: {severity: warning}
         annotations:
           summary: 'Brokers of {{ $labels.job }} were sidelined {{ $value | printf "%.0f" }} times within an hour.'
           description: The log event broker-sick of the active controller names each broker, and says who saw what.
+          runbook: docs/runbooks.md#quoratefrequentsidelinings
       - alert: QuorateUncleanElections
         expr: sum by (namespace, job) (increase(quorate_unclean_elections_total[15m])) > 0
         labels: {severity: warning}
         annotations:
           summary: 'Partitions of {{ $labels.job }} have got leaders that may lack records.'
           description: No replica was known to be complete. Either the last leader has returned after all eligible replicas crashed, or unclean.leader.election.enable allows it, or somebody has asked for it.
+          runbook: docs/runbooks.md#quorateuncleanelections
 
   - name: quorate-broker-disks
     rules:
@@ -148,6 +168,7 @@ groups:
         annotations:
           summary: 'The disk of {{ $labels.path }} on broker {{ $labels.broker }} of {{ $labels.job }} is nearly full.'
           description: A broker stops when its disk is full. Lower the retention of large topics, enlarge the disk, or add a broker.
+          runbook: docs/runbooks.md#quoratebrokerdisknearlyfull
       - alert: QuorateBrokerDiskFillsUp
         expr: min by (namespace, job, broker, path) (quorate_broker_disk_until_full_seconds) <= 24 * 3600
         for: 15m
@@ -155,6 +176,7 @@ groups:
         annotations:
           summary: 'The disk of {{ $labels.path }} on broker {{ $labels.broker }} of {{ $labels.job }} will be full in about {{ $value | humanizeDuration }}.'
           description: Lower the retention of large topics, enlarge the disk, or add a broker.
+          runbook: docs/runbooks.md#quoratebrokerdiskfillsup
       - alert: QuorateBrokerDiskUnknown
         expr: max by (namespace, job, broker) (quorate_broker_disk_unknown) == 1
         for: 30m
@@ -162,6 +184,7 @@ groups:
         annotations:
           summary: 'Broker {{ $labels.broker }} of {{ $labels.job }} does not report its free space.'
           description: '`quorate brokers describe` says why. Its disks can fill up without an alert.'
+          runbook: docs/runbooks.md#quoratebrokerdiskunknown
 
   - name: quorate-machine
     rules:
@@ -171,6 +194,7 @@ groups:
         annotations:
           summary: 'The disk of controller {{ $labels.instance }} of {{ $labels.job }} is full.'
           description: It neither leads nor votes until there is space.
+          runbook: docs/runbooks.md#quoratediskfull
       - alert: QuorateDiskSpaceLow
         expr: quorate_disk_free_bytes / quorate_disk_size_bytes < 0.15
         for: 5m
@@ -178,6 +202,7 @@ groups:
         annotations:
           summary: 'The disk of {{ $labels.instance }} has {{ $value | humanizePercentage }} of its space left.'
           description: Free some, or enlarge it. log.retentionBytes says how much log is kept.
+          runbook: docs/runbooks.md#quoratediskspacelow
       - alert: QuorateSnapshotsFail
         expr: increase(quorate_snapshot_failures_total[1h]) > 0
         for: 10m
@@ -185,6 +210,7 @@ groups:
         annotations:
           summary: 'Controller {{ $labels.instance }} of {{ $labels.job }} could not write a snapshot.'
           description: Its log says why (snapshot-failed). Until one succeeds its log grows and its start takes longer.
+          runbook: docs/runbooks.md#quoratesnapshotsfail
       - alert: QuorateBackupOld
         expr: quorate_backup_age_seconds > 2 * quorate_backup_interval_seconds
         for: 15m
@@ -192,18 +218,21 @@ groups:
         annotations:
           summary: 'Controller {{ $labels.instance }} of {{ $labels.job }} has no recent backup.'
           description: Its log says why (backup-failed). See docs/disaster.md, "Back up on a schedule".
+          runbook: docs/runbooks.md#quoratebackupold
       - alert: QuorateMetadataErrors
         expr: increase(quorate_metadata_errors_total[1h]) > 0
         labels: {severity: critical}
         annotations:
           summary: 'Controller {{ $labels.instance }} of {{ $labels.job }} could not apply a record of its own.'
           description: That is a bug. Keep its log lines (record-not-applicable) and report them.
+          runbook: docs/runbooks.md#quoratemetadataerrors
       - alert: QuorateCertificateExpires
         expr: quorate_certificate_expiry_timestamp_seconds - time() < 14 * 86400
         labels: {severity: warning}
         annotations:
           summary: 'The certificate of {{ $labels.instance }} ({{ $labels.listener }}) is valid for {{ $value | humanizeDuration }} more.'
-          description: Put a new one in its place; it is read without a restart. See docs/security.md.
+          description: Put a new one in its place; the controller reads it at once, the broker at its next start.
+          runbook: docs/runbooks.md#quoratecertificateexpires
       - alert: QuorateOpenFiles
         expr: process_open_fds{job=~".*quorate.*"} / process_max_fds{job=~".*quorate.*"} > 0.8
         for: 5m
@@ -211,3 +240,4 @@ groups:
         annotations:
           summary: 'Controller {{ $labels.instance }} of {{ $labels.job }} has used {{ $value | humanizePercentage }} of its open files.'
           description: Raise the limit (LimitNOFILE, ulimit -n). Without a free one it takes no more connections.
+          runbook: docs/runbooks.md#quorateopenfiles

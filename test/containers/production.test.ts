@@ -1,0 +1,128 @@
+/** Follows docs/production.md and docs/runbooks.md on three machines, and examines them with `doctor --cluster`. */
+import { readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import type { Finding } from '../../src/node/checks/doctor-finding.ts';
+import { GOOD_OPEN_FILES_OF_BROKER } from '../../src/schema/machine-limits.ts';
+import { until } from '../e2e/until.ts';
+import { isOnPath } from '../machines/requirements.ts';
+import { ManualCluster, stepsOf } from './manual-cluster.ts';
+
+const FILE = '/etc/quorate/server.properties';
+/** Every password of the test begins like this. */
+const SECRET = 'xyzzy';
+
+const quorate = (args: string): string => `KAFKA_HOME=/opt/kafka quorate ${args} -c ${FILE}`;
+const append = (file: string, ...lines: readonly string[]): string => `printf '%s\\n' '${lines.join("' '")}' >>${file}`;
+
+test.skipIf(!isOnPath('prometheus'))(
+  'the manual leads to a sound cluster, and doctor finds mistakes in it',
+  async () => {
+    const steps = stepsOf('From fresh machines');
+    expect(steps.flatMap(({ commands }) => commands).length).toBeLessThanOrEqual(15);
+    const cluster = await ManualCluster.boot();
+    await cluster.follow(steps);
+    await useAsClient(cluster);
+    await expectSound(cluster);
+    await followRunbooks(cluster);
+    await until(() => cluster.queryPrometheus('sum(up)').includes('=> 3 '), 'Prometheus to scrape all nodes');
+    await plantSecrets(cluster);
+    await expectMistakesFound(cluster);
+    await expectNoSecrets(cluster);
+  },
+  900_000,
+);
+
+async function useAsClient(cluster: ManualCluster): Promise<void> {
+  await cluster.shell(1, `echo ${SECRET}-app >app.txt`);
+  await cluster.follow(stepsOf('The first client'));
+  const login = [
+    'security.protocol=SASL_SSL',
+    'sasl.mechanism=SCRAM-SHA-512',
+    `sasl.jaas.config=org.apache.kafka.common.security.scram.ScramLoginModule required username="app" password="${SECRET}-app";`,
+    'ssl.truststore.type=PEM',
+    'ssl.truststore.location=certs/ca.crt',
+  ];
+  await cluster.shell(1, append('app.properties', ...login));
+  const producer = 'java -XX:TieredStopAtLevel=1 -cp "/opt/kafka/libs/*" org.apache.kafka.tools.ConsoleProducer --sync';
+  await cluster.shell(
+    1,
+    `echo ${SECRET}-message | ${producer} --bootstrap-server kafka-1:9092 --topic orders --command-config app.properties`,
+  );
+  await cluster.shell(2, `grep -q ${SECRET}-message /var/lib/quorate/data/orders-*/*.log`);
+}
+
+async function findings(cluster: ManualCluster): Promise<readonly string[]> {
+  const { stdout } = await cluster.tryShell(1, quorate('doctor --cluster --json'));
+  const report: { readonly findings: readonly Finding[] } = JSON.parse(stdout);
+  return report.findings.map(({ check, message }) => `${check} ${message}`);
+}
+
+/** No container gets more open files than its host allows. If those are too few, doctor must say so. */
+async function expectSound(cluster: ManualCluster): Promise<void> {
+  const limits = await cluster.shell(1, 'cat /proc/$(systemctl show --value --property=MainPID quorate)/limits');
+  const files = Number(/open files +(\d+)/.exec(limits)?.[1]);
+  const ofHost = expect.stringContaining(`open-files nodes 1, 2, 3: ${files} open files`);
+  expect.soft(await findings(cluster)).toEqual(files < GOOD_OPEN_FILES_OF_BROKER ? [ofHost] : []);
+}
+
+async function followRunbooks(cluster: ManualCluster): Promise<void> {
+  const commands = new Set(
+    readFileSync('docs/runbooks.md', 'utf8').match(/(?<=`)(quorate|systemctl|journalctl) [^`]+/g),
+  );
+  expect(commands.size).toBeGreaterThan(20);
+  for (const command of commands) {
+    const script = command.replace(/^quorate (.*)/, (_, args) => quorate(args));
+    const { code, stdout, stderr } = await cluster.tryShell(1, script);
+    // A search of the journal that finds nothing ends with 1.
+    expect.soft(code, `${command}: ${stdout}${stderr}`).toBe(stdout.includes('-- No entries --') ? 1 : 0);
+  }
+}
+
+/** In the file, in a variable that Java prints, and in the metadata. */
+async function plantSecrets(cluster: ManualCluster): Promise<void> {
+  const lines = [
+    'listener.name.clients.sasl.enabled.mechanisms=SCRAM-SHA-512,PLAIN',
+    `listener.name.clients.plain.sasl.jaas.config=org.apache.kafka.common.security.plain.PlainLoginModule required user_old="${SECRET}-plain";`,
+    `delegation.token.secret.key=${SECRET}-tokens`,
+    `reporter.basic.auth.user.info=me:${SECRET}-plug-in`,
+    `sasl.oauthbearer.jwks.endpoint.url=https://me:${SECRET}-url@kafka-1/keys`,
+  ];
+  await cluster.shell(3, append(FILE, ...lines));
+  await cluster.shell(3, append('/etc/quorate/environment', `JAVA_TOOL_OPTIONS=-Dreporter.password=${SECRET}-java`));
+  await cluster.shell(1, quorate(`configs alter --broker 1 --add-config reporter.password=${SECRET}-dynamic`));
+}
+
+async function expectMistakesFound(cluster: ManualCluster): Promise<void> {
+  const unit = (line: string): string => append('/etc/systemd/system/quorate.service.d/test.conf', '[Service]', line);
+  const mistakes = [
+    [quorate('topics create --topic single --replication-factor 1'), 'replicas topic single: with 1 replica'],
+    [quorate('topics create --topic tight --config min.insync.replicas=3'), 'min-isr topic tight: '],
+    [quorate('topics create --topic lossy --config unclean.leader.election.enable=true'), 'elections topic lossy: '],
+    [quorate('quorum remove-controller --controller-id 3 --yes'), 'voters a quorum of 2 voters'],
+    [append(FILE, 'broker.rack=a'), 'racks what would survive'],
+    [append(FILE, 'allow.everyone.if.no.acl.found=true'), 'acls node 3: '],
+    [append(FILE, 'offsets.topic.replication.factor=1'), 'replicas node 3: offsets.topic.replication.factor is 1'],
+    [
+      append(FILE, 'listener.security.protocol.map=CLIENTS:PLAINTEXT,CONTROLLER:SSL,REPLICAS:SSL'),
+      'logins node 3: listener CLIENTS',
+    ],
+    [`sed -i /backup.dir/d ${FILE}`, 'backups node 3: no backups'],
+    [unit('LimitNOFILE=4096'), 'open-files node 3: 4096'],
+    [`sed -i /http.listener/d ${FILE}`, 'metrics node 3: '],
+    [append(FILE, 'log.retention.hours=1'), 'files log.retention.hours is 168 (nodes 1, 2), 1 (node 3)'],
+    [`rm /opt/quorate/bin/socket-agent.jar; ${unit('SystemCallFilter=~pidfd_getfd')}`, 'sockets node 3: '],
+  ] as const;
+  await cluster.shell(3, mistakes.map(([script]) => script).join('\n'));
+  await cluster.shell(3, 'systemctl daemon-reload; systemctl restart quorate');
+  const found = (await findings(cluster)).join('\n');
+  for (const [, finding] of mistakes) expect.soft(found).toContain(finding);
+}
+
+async function expectNoSecrets(cluster: ManualCluster): Promise<void> {
+  expect(await cluster.tryShell(1, quorate('doctor --cluster --archive secured.tar.gz'))).toMatchObject({ code: 10 });
+  const lines = (await cluster.shell(1, 'tar -xzOf secured.tar.gz')).split('\n');
+  const keys = (await cluster.shell(1, 'cat certs/*.key')).split('\n').filter(({ length }) => length > 20);
+  expect(lines.filter((line) => [SECRET, ...keys].some((secret) => line.includes(secret)))).toEqual([]);
+  expect(lines.filter((line) => line.includes('-Dreporter.password=(hidden)'))).toHaveLength(1);
+  expect(await cluster.shell(3, `journalctl -u quorate -g ${SECRET}`)).toContain(`${SECRET}-java`);
+}
