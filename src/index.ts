@@ -35,6 +35,7 @@ export type {
   MetadataRecord,
   SecurityProtocol,
 } from './metadata/records.ts';
+export type { RestartedNode, RestartJob, RestartStage, RestartState, StopTerms } from './metadata/restart-job.ts';
 export type {
   Acl,
   AclOperation,
@@ -87,7 +88,9 @@ export type {
   TopicSelector,
 } from './schema/commands/commands.ts';
 export type { DirectorySpace, DiskSpace } from './schema/commands/disk-space.ts';
+export type { NodeRun, OutdatedNode, StartCheck } from './schema/commands/node-run.ts';
 export type { RackRemedy, RackRisk } from './schema/commands/rack-risk.ts';
+export type { PlannedNode } from './schema/commands/restarts.ts';
 export type {
   ControllerDescription,
   ElectionHistory,

@@ -52,6 +52,10 @@ await runTask('npm test', {
     help: "the same load and failures on Kafka's controllers and on Quorate's; --help lists the options (needs root, Java and Maven)",
     steps: (args) => [BUILD_FOR_TESTS, ['twin runs', `${program('machines/twin-runs/main')} ${args}`]],
   },
+  restarts: {
+    help: 'rolling restarts and upgrades of real brokers under load; takes names of cases (needs root, Java and Maven)',
+    steps: (args) => [BUILD_FOR_TESTS, ['restarts', `${program('machines/restarts/main')} ${args}`]],
+  },
   containers: {
     help: 'builds the images and the archive, and runs them; --help lists the options (needs root and podman)',
     steps: (args) => [BUILD_FOR_TESTS, ['containers', `${program('containers/main')} ${args}`]],

@@ -136,6 +136,7 @@ export const LOG_EVENTS = {
     'The disk is full. The controller rejects writes and hands over leadership until there is space. At the start, it waits for space.',
   'node-report-failed':
     'This node cannot report what its probes show, because its login or its rights are wrong: why. The controllers then notice fewer failures of its broker.',
+  'node-restarting': 'The node stops for a rolling restart, and then starts again: what has changed on its machine.',
   'notify-failed': 'systemd could not be told that the controller is ready or alive: why.',
   'partitions-created': 'Partitions were added to topics: which, by whom, and from where.',
   'peer-reachable': 'Another controller can be reached again.',
@@ -158,6 +159,9 @@ export const LOG_EVENTS = {
     'A stream from another controller was rejected. Logged once for each address and error code, and at most ten times a second.',
   'record-not-applicable':
     'Records could not be applied or encoded because of a bug. They were discarded, and this controller gave up leadership.',
+  'restart-check-failed': 'The node was asked whether it could start again, and could not: why. It keeps running.',
+  'restart-job-changed':
+    'A rolling restart has begun, gone on or ended: its state, the nodes whose turn it is, and why it has failed.',
   'role-changed':
     'The role in the quorum changed: from, to, and the cause as a name and in words. Repeats within an epoch are at level debug.',
   'snapshot-failed': 'A snapshot could not be written. It is tried again.',

@@ -30,6 +30,7 @@ export function processIo(): CliIo {
     color: isatty(1) && isatty(2) && !process.env.NO_COLOR,
     random: systemRandom,
     version: ownVersion(),
+    argv: process.argv.slice(1),
     wallMs: () => Date.now(),
     monotonicMs: () => performance.now(),
     pause: (ms, over) => sleep(ms, undefined, over && { signal: over }).catch(() => undefined),

@@ -27,6 +27,7 @@ export function checkHealth(decision: Decision): Outcome {
   const { partitions } = decision.state;
   const racks = new RackRisks(decision.state, knownDefaults(decision));
   const counts: Counts = { underReplicated: 0, underMinIsr: 0, failed: new FailedDirectories(), racks };
+  const outdatedNodes = decision.runs.outdated(decision.now.monotonicMs);
   return unit(
     'health check',
     countAndProbe(decision, counts),
@@ -38,6 +39,7 @@ export function checkHealth(decision: Decision): Outcome {
       underMinIsrPartitions: counts.underMinIsr,
       failedDirectories: counts.failed.list(),
       ...racks.result(),
+      ...(outdatedNodes.length > 0 && { outdatedNodes }),
     }),
   );
 }

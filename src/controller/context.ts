@@ -14,6 +14,7 @@ import type { ControllerOptions } from './options.ts';
 import type { Now } from './outcome.ts';
 import type { BusyTopics } from './partitions/busy-topics.ts';
 import type { LogEndReports } from './partitions/log-end-reports.ts';
+import type { NodeRuns } from './restart/node-runs.ts';
 import type { TokenHmacs } from './security/token-hmacs.ts';
 import type { SickBrokers } from './sickness/sick-brokers.ts';
 import type { MachineReports } from './space/machine-reports.ts';
@@ -37,6 +38,7 @@ export interface ControllerContext {
   readonly disks: DiskReports;
   readonly space: SpaceReports;
   readonly machines: MachineReports;
+  readonly runs: NodeRuns;
   readonly otherMovers: OtherMovers;
   /** The shell fills it. null: nobody asks the brokers for the values in their files. */
   readonly fileMinimums: Pick<FileMinimums, 'get'> | null;

@@ -17,6 +17,7 @@ import type { BrokerRegistration } from '../metadata/brokers.ts';
 import { ELR_FEATURE } from '../metadata/features.ts';
 import type { ReadonlyState } from '../metadata/readonly-state.ts';
 import type { MetadataRecord } from '../metadata/records.ts';
+import { newestRestart } from '../metadata/restart-job.ts';
 import type { StateView } from '../metadata/state-view.ts';
 import {
   type Command,
@@ -66,6 +67,9 @@ import { LogEndElections } from './partitions/log-end-elections.ts';
 import { LogEndReports, type LogEndRequest, type LogEndResult } from './partitions/log-end-reports.ts';
 import { PeriodicWork } from './periodic-work.ts';
 import { inOnePart, type QuerySteps, type ReadReply, runToEnd } from './query-steps.ts';
+import { NodeRuns } from './restart/node-runs.ts';
+import type { RestartTurn } from './restart/restart-turn.ts';
+import { cancelRestart, startRestart } from './restart/start-restart.ts';
 import { createAcls, deleteAcls, describeAcls } from './security/acls.ts';
 import { alterClientQuotas } from './security/alter-client-quotas.ts';
 import { alterScramCredentials } from './security/alter-scram-credentials.ts';
@@ -103,6 +107,7 @@ const DECIDERS: { readonly [C in WriteCommand as C['kind']]: Decide<C> } = {
   AssignReplicasToDirs: assignReplicasToDirs,
   BrokerHeartbeat: brokerHeartbeat,
   CancelMoveJob: cancelMoveJob,
+  CancelRestart: cancelRestart,
   CheckHealth: checkHealth,
   CreateAcls: createAcls,
   CreateDelegationToken: createDelegationToken,
@@ -120,6 +125,7 @@ const DECIDERS: { readonly [C in WriteCommand as C['kind']]: Decide<C> } = {
   RenewDelegationToken: renewDelegationToken,
   ReportNode: reportNode,
   StartMoveJob: startMoveJob,
+  StartRestart: startRestart,
   ThrottleMoveJob: throttleMoveJob,
   UnregisterBroker: unregisterBroker,
   UpdateFeatures: updateFeatures,
@@ -160,6 +166,7 @@ export class ControllerCore {
       disks: new DiskReports(),
       space: new SpaceReports(state),
       machines: new MachineReports(),
+      runs: new NodeRuns(state),
       otherMovers: new OtherMovers(options.healing.delayMs),
       fileMinimums,
       fileDefaults,
@@ -184,6 +191,7 @@ export class ControllerCore {
     );
     this.#context.crashes.activate(state.brokers, now.monotonicMs);
     this.#context.sickness.activate(now.monotonicMs);
+    this.#context.runs.activate(now.monotonicMs);
     // Brokers may have been replaced under another active controller.
     this.#context.otherMovers.forgetBrokers(() => true);
     this.#periodic = new PeriodicWork(this.#context, now.monotonicMs);
@@ -216,6 +224,11 @@ export class ControllerCore {
   /** Why {@link tick} has begun to wait longer for brokers. The caller logs it. */
   takeGraces(): readonly Grace[] {
     return this.#periodic?.failover.takeNotices() ?? [];
+  }
+
+  /** The turn of a rolling restart. The caller answers its requests. */
+  get restartTurn(): Pick<RestartTurn, 'takeRequest' | 'noteResult'> | null {
+    return this.#periodic?.restart.current?.turn ?? null;
   }
 
   sickBrokers(): readonly Sickness[] {
@@ -290,6 +303,10 @@ export class ControllerCore {
         return listPartitionReassignments(context, command);
       case 'DescribeMoveJobs':
         return inOnePart(describeMoveJobs(state, this.#healingStatus()));
+      case 'DescribeRestart': {
+        const activity = this.#periodic?.restart.current?.activity ?? null;
+        return inOnePart({ kind: 'DescribeRestart', job: newestRestart(state), activity });
+      }
       case 'DescribeStopImpact':
         return describeStopImpact(context, command);
       case 'DescribeLeaderships':

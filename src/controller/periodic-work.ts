@@ -33,6 +33,7 @@ import type { Election } from './partitions/partition-change.ts';
 import { RowElections } from './partitions/row-elections.ts';
 import { LED_BY_OTHERS_COST } from './partitions/row-scan.ts';
 import { StepBudget } from './partitions/step-budget.ts';
+import { RestartExecutor } from './restart/restart-executor.ts';
 import { sweepDelegationTokens } from './security/delegation-tokens.ts';
 import { Sidelining } from './sickness/sidelining.ts';
 
@@ -56,6 +57,7 @@ interface Sweep {
 /** The timers of one active controller. */
 export class PeriodicWork {
   readonly failover: FailoverGrace;
+  readonly restart: RestartExecutor;
   readonly #context: ControllerContext;
   readonly #crashes: CrashFencing;
   readonly #balance: Sweep;
@@ -78,6 +80,7 @@ export class PeriodicWork {
     const { options } = context;
     this.#context = context;
     this.failover = new FailoverGrace(context, nowMs);
+    this.restart = new RestartExecutor(context.state);
     this.#crashes = new CrashFencing(context);
     this.#balance = sweep(options.autoLeaderRebalance ? options.leaderImbalanceCheckIntervalMs : 0, nowMs);
     this.#unclean = sweep(options.uncleanElectionIntervalMs, nowMs);
@@ -132,6 +135,7 @@ export class PeriodicWork {
       this.#handBackDueMs(),
       this.#unclean.dueMs,
       this.#moves.dueMs,
+      this.restart.dueMs,
       isHealingOn(this.#context) === this.#isHealingOn ? this.#healer.dueMs : 0,
       this.#sweepOfTokensDueMs(),
       this.#noOpDueMs(),
@@ -172,6 +176,10 @@ export class PeriodicWork {
     }
     if (this.#moves.dueMs <= nowMs) {
       const outcome = this.#moves.tick(decision, this.#healer.acceptedOffline);
+      if (outcome !== null) return outcome;
+    }
+    if (this.restart.dueMs <= nowMs) {
+      const outcome = this.restart.tick(decision);
       if (outcome !== null) return outcome;
     }
     if (isHealingOn(decision) !== this.#isHealingOn) {

@@ -6,7 +6,7 @@ import { timeText } from '../base/text/time-text.ts';
 import type { MapView } from './cow-map.ts';
 import { EntityTable } from './entity-tables.ts';
 
-/** Who has demoted a broker. CONTROLLER: the active controller, without a command. */
+/** Who has demoted a broker. CONTROLLER: the active controller, in a rolling restart. */
 export type DemotedBy = 'OPERATOR' | 'CONTROLLER';
 
 /** Who has demoted a broker, why, and when. */

@@ -10,6 +10,7 @@ import { type DemotedBroker, demotionsInOrder } from './demotions.ts';
 import { type PartitionView, partitionsOf } from './image-readers.ts';
 import type { MoveJob, PlannedMove } from './moves/move-records.ts';
 import { decommissionedBrokerIds, jobsNewestFirst } from './moves/move-tables.ts';
+import type { RestartJob } from './restart-job.ts';
 import type { StoredAcl } from './security/acls.ts';
 import type { DelegationToken, ScramCredential } from './security/security-records.ts';
 import type { TableName } from './state-parts.ts';
@@ -42,6 +43,8 @@ export interface StateDescription {
   readonly decommissionedBrokers?: readonly number[];
   /** Ascending; omitted like `acls`. */
   readonly demotedBrokers?: readonly DemotedBroker[];
+  /** Omitted like `acls`. */
+  readonly restartJobs?: readonly RestartJob[];
 }
 
 /** Dumps everything in one step, so not for large clusters. */
@@ -72,6 +75,7 @@ export function describeState(view: StateView): StateDescription {
     decommissionedBrokers:
       view.decommissionedBrokers.size === 0 ? {} : { decommissionedBrokers: decommissionedBrokerIds(view) },
     demotedBrokers: view.demotedBrokers.size === 0 ? {} : { demotedBrokers: demotionsInOrder(view) },
+    restartJobs: view.restartJobs.size === 0 ? {} : { restartJobs: [...view.restartJobs.values()] },
   };
   return Object.assign({}, ...Object.values(tables));
 }

@@ -31,7 +31,7 @@ export const KRAFT_VERSION = 'kraft.version';
 export const QUORATE_VERSION = 'quorate.version';
 
 /** The newest level of quorate.version that this release can read. At level 0, the log has only Kafka's records. */
-export const NEWEST_QUORATE_VERSION: number = 2;
+export const NEWEST_QUORATE_VERSION: number = 3;
 
 /** The newest level that the previous release can read. Only adjacent releases run together. */
 export const PREVIOUS_QUORATE_VERSION: number = 2;
@@ -40,6 +40,8 @@ export const PREVIOUS_QUORATE_VERSION: number = 2;
 export const MOVE_JOBS = 1;
 /** The level of quorate.version that introduced demoted brokers. */
 export const DEMOTIONS = 2;
+/** The level of quorate.version that introduced rolling restarts. */
+export const RESTARTS = 3;
 
 interface FeatureLevels {
   readonly min: number;

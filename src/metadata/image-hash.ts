@@ -14,6 +14,7 @@ import { valuesOfJob, valuesOfMove } from './moves/move-values.ts';
 import type { ReadonlyDirectories } from './partitions/directory-table.ts';
 import type { PartitionRows } from './partitions/partition-rows.ts';
 import { CONFIG_RESOURCE_TYPES } from './records.ts';
+import { valuesOfRestart } from './restart-job.ts';
 import {
   ACL_OPERATIONS,
   ACL_PATTERN_TYPES,
@@ -52,6 +53,7 @@ const TAG = {
   plannedMove: 12,
   decommissionedBroker: 13,
   demotedBroker: 14,
+  restartJob: 15,
 } as const;
 /** The number of partitions or other entities between two points where the work may pause. */
 const STEP = 1_024;
@@ -89,6 +91,7 @@ const HASH_STEPS: Readonly<Record<TableName, AddTable>> = {
   decommissionedBrokers: (sum, view) =>
     addEntities(sum, TAG.decommissionedBroker, view.decommissionedBrokers, ({ brokerId }) => [brokerId]),
   demotedBrokers: (sum, view) => addEntities(sum, TAG.demotedBroker, view.demotedBrokers, valuesOfDemotion),
+  restartJobs: (sum, view) => addEntities(sum, TAG.restartJob, view.restartJobs, valuesOfRestart),
 };
 
 /** The result for a table that is too small to need a pause. */

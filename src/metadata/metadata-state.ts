@@ -119,6 +119,7 @@ export class MetadataState extends StateParts implements StateView {
       plannedMoves: this.plannedMoves.freeze(),
       decommissionedBrokers: this.decommissionedBrokers.freeze(),
       demotedBrokers: this.demotedBrokers.freeze(),
+      restartJobs: this.restartJobs.freeze(),
       release: frozen.release,
     };
   }

@@ -4,7 +4,14 @@
  * level only when all controllers and brokers support it.
  */
 import { type Failure, failure } from '../base/error.ts';
-import { DEMOTIONS, type FeaturesView, type METADATA_VERSION, MOVE_JOBS, QUORATE_VERSION } from './features.ts';
+import {
+  DEMOTIONS,
+  type FeaturesView,
+  type METADATA_VERSION,
+  MOVE_JOBS,
+  QUORATE_VERSION,
+  RESTARTS,
+} from './features.ts';
 import type { MetadataRecord, SingleKind } from './records.ts';
 
 /** The kinds that need no level. This list is closed: releases that are in use would stop at any other kind. */
@@ -45,6 +52,7 @@ const DECLARED = {
   RemovePlannedMove: { feature: QUORATE_VERSION, level: MOVE_JOBS },
   BrokerDecommission: { feature: QUORATE_VERSION, level: MOVE_JOBS },
   BrokerDemotion: { feature: QUORATE_VERSION, level: DEMOTIONS },
+  RestartJob: { feature: QUORATE_VERSION, level: RESTARTS },
 } as const satisfies Record<Exclude<SingleKind, BaseKind>, RequiredLevel>;
 
 export const REQUIRED_LEVELS: ReadonlyMap<string, RequiredLevel> = new Map(Object.entries<RequiredLevel>(DECLARED));

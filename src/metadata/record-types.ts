@@ -8,6 +8,7 @@ import type {
   PlannedMoveRecord,
   RemovePlannedMoveRecord,
 } from './moves/move-records.ts';
+import type { RestartJobRecord } from './restart-job.ts';
 import type {
   Acl,
   DelegationToken,
@@ -44,6 +45,7 @@ export type SingleRecord =
   | RemovePlannedMoveRecord
   | BrokerDecommissionRecord
   | BrokerDemotionRecord
+  | RestartJobRecord
   | BeginTransactionRecord
   | EndTransactionRecord
   | AbortTransactionRecord

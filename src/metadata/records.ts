@@ -83,6 +83,7 @@ export function lengthOf(record: MetadataRecord): number {
     case 'RemovePlannedMove':
     case 'BrokerDecommission':
     case 'BrokerDemotion':
+    case 'RestartJob':
     case 'RegisterBroker':
     case 'UnregisterBroker':
     case 'BrokerRegistrationChange':

@@ -89,6 +89,7 @@ const SNAPSHOT_STEPS: Readonly<Record<TableName, (view: StateView, space: Column
       { kind: 'BrokerDecommission', brokerId, decommissioned: true },
     ]),
   demotedBrokers: (view) => entitySteps(view.demotedBrokers, (broker) => [{ kind: 'BrokerDemotion', ...broker }]),
+  restartJobs: (view) => entitySteps(view.restartJobs, (job) => [{ kind: 'RestartJob', job }]),
 };
 
 function* snapshotSteps(view: StateView, space: ColumnSpace): Steps {

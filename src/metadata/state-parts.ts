@@ -8,6 +8,7 @@ import { ClientQuotaTable, DelegationTokenTable, ScramCredentialTable } from './
 import { FeatureTable } from './features.ts';
 import { DecommissionedBrokerTable, MoveJobTable, PlannedMoveTable } from './moves/move-tables.ts';
 import { PartitionTable } from './partitions/partition-table.ts';
+import { RestartJobTable } from './restart-job.ts';
 import { AclTable } from './security/acls.ts';
 import { type Topic, TopicTable } from './topics.ts';
 
@@ -54,6 +55,7 @@ export class StateParts {
   readonly plannedMoves = new PlannedMoveTable();
   readonly decommissionedBrokers = new DecommissionedBrokerTable();
   readonly demotedBrokers = new DemotedBrokerTable();
+  readonly restartJobs = new RestartJobTable();
   readonly undo: UndoLog;
   /** Oldest first. */
   readonly pendingRemovals: PendingRemoval[] = [];

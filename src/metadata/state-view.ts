@@ -9,6 +9,7 @@ import type { FeaturesView } from './features.ts';
 import type { MoveJob, PlannedMove } from './moves/move-records.ts';
 import type { DecommissionedBroker } from './moves/move-tables.ts';
 import type { PartitionRows } from './partitions/partition-rows.ts';
+import type { RestartJob } from './restart-job.ts';
 import type { StoredAcl } from './security/acls.ts';
 import type { DelegationToken, ScramCredential } from './security/security-records.ts';
 import type { TableName } from './state-parts.ts';
@@ -28,6 +29,7 @@ interface TableViews {
   readonly plannedMoves: MapView<PlannedMove>;
   readonly decommissionedBrokers: MapView<DecommissionedBroker>;
   readonly demotedBrokers: MapView<DemotedBroker>;
+  readonly restartJobs: MapView<RestartJob>;
 }
 
 export interface StateView extends Pick<TableViews, TableName> {

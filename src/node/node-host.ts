@@ -9,6 +9,8 @@ import type { RunningController as NodeController, StartOptions } from '../serve
 
 /** What a node needs of its process, and the connections that it opens. Tests replace it. */
 export interface NodeHost extends Host, AdminAccess, VoterAccess {
+  /** The program and its arguments. Left out: the node shares its process, and cannot restart it. */
+  readonly argv?: readonly string[];
   /** Whether one controller serves. Throws UNREACHABLE when it does not answer. */
   isServing(prompt: ServingProbe): Promise<boolean>;
   /** A logger for a node that runs in this process. */

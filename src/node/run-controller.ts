@@ -27,7 +27,9 @@ import { nodeDescriber } from './description/describe-node.ts';
 import { ExchangedController } from './exchanged-controller.ts';
 import { LimitWatch } from './limits/limit-watch.ts';
 import type { NodeHost, RunningController } from './node-host.ts';
-import { type FirstStartOptions, prepareNode } from './prepare-node.ts';
+import { prepareNode } from './prepare-node.ts';
+import type { OwnRun } from './restart/own-run.ts';
+import { runRestartable, type StartOrCheck } from './restart/run-restartable.ts';
 import { exchangeOf } from './rolling-hand-back.ts';
 import { refuseChangedDirectories } from './storage/changed-directories.ts';
 import type { OwnBroker } from './watch/node-watch.ts';
@@ -44,11 +46,14 @@ export interface LocalBroker {
   kill(): Promise<void>;
   /** Whether it is stopping, and need not wait for a leader any longer. */
   mayStopAlone(): boolean;
+  hasFailedStart(): boolean;
   readonly watched: OwnBroker;
 }
 
 export interface RunOptions {
   readonly exitWithParent?: boolean;
+  /** Without it, the node takes no part in rolling restarts. */
+  readonly own?: OwnRun | null;
   /** The node's files decide whether it starts as a stand-in. */
   readonly layout: NodeLayout;
   /** The node's broker; left out: none is started. */
@@ -72,7 +77,7 @@ export interface RunOptions {
 export async function runOnlyController(
   io: NodeHost,
   controller: NodeConfig,
-  options: ConfigOptions & FirstStartOptions & Pick<RunOptions, 'exitWithParent'>,
+  options: ConfigOptions & StartOrCheck & Pick<RunOptions, 'exitWithParent'>,
 ): Promise<number> {
   const { file, dir, nodeId, clusterId } = controller;
   const around = hostEnvironmentOf(options);
@@ -82,8 +87,11 @@ export async function runOnlyController(
   const layout = localLayout(controller, broker);
   if (broker !== null && !isStandIn(layout)) refuseKafkaMetadata(broker, dir, file);
   const node = { file, around, warnings: [], nodeId, clusterId, controller, broker: null };
-  await prepareNode(io, options, isStandIn(layout) ? { ...node, home: layout.home } : node);
-  return runController(io, controller, { layout, exitWithParent: options.exitWithParent === true });
+  const started = isStandIn(layout) ? { ...node, home: layout.home } : node;
+  return runRestartable(io, started, options, async (own) => {
+    await prepareNode(io, options, started);
+    return runController(io, controller, { layout, exitWithParent: options.exitWithParent === true, own });
+  });
 }
 
 /** null: the controller was stopped while it waited for disk space. */
@@ -158,20 +166,36 @@ export async function runController(io: NodeHost, config: NodeConfig, options: R
   if (standIn === null && hasKeptKafkaLog(options.layout)) adoption.start(() => controller.isReady());
   const onChange = (problem: string | null): void => manager.update(problem);
   broker = options.startBroker?.({ logger, controller, whyNoLeader, onChange }) ?? null;
+  let isStopping = false;
+  const stopNode = (reason: string): void => {
+    if (isStopping) return;
+    isStopping = true;
+    stopBoth(broker, controller, reason).catch((thrown: unknown) => {
+      logger.log('error', 'process-failed', { during: 'stop', error: String(thrown) });
+    });
+  };
+  const run = options.own?.of({
+    condition: () => ({
+      problem: broker?.problem() ?? (controller.isReady() ? null : 'the controller is catching up'),
+      isStopping,
+      hasFailedStart: broker?.hasFailedStart() ?? false,
+    }),
+    stopForRestart: () => stopNode('rolling restart'),
+    log,
+  });
   const stopWatch = watchBesideController(
     config,
     () => controller.reportAccess(),
     broker?.watched ?? null,
     limits,
     log,
+    run,
   );
   // A controller cannot wait for a leader, because it may be needed to elect one. A stand-in joins a running quorum.
   if (standIn === null) onReady();
   const stop = (reason: string): void => {
     manager.stopping();
-    stopBoth(broker, controller, reason).catch((thrown: unknown) => {
-      logger.log('error', 'process-failed', { during: 'stop', error: String(thrown) });
-    });
+    stopNode(reason);
   };
   const failures: QuorateError[] = [];
   void broker?.failed.then((failure) => {

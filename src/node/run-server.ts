@@ -30,6 +30,8 @@ import { chooseSocketShutdown } from './broker/socket-shutdown.ts';
 import type { ConfiguredNode, NodeBroker } from './configured-node.ts';
 import type { NodeHost, RunningController } from './node-host.ts';
 import { type FirstStartOptions, prepareNode } from './prepare-node.ts';
+import type { OwnRun } from './restart/own-run.ts';
+import { runRestartable, type StartOrCheck } from './restart/run-restartable.ts';
 import { finishExchange } from './rolling-hand-back.ts';
 import { runController } from './run-controller.ts';
 import { watchBroker } from './watch/start-watch.ts';
@@ -43,7 +45,16 @@ const DESCRIBE_TIMEOUT_MS = 5_000;
 type BrokerProgram = Pick<SupervisorOptions, 'command' | 'sockets'>;
 
 /** Returns the exit code when the node has stopped. */
-export async function runServer(io: NodeHost, node: ConfiguredNode, options: FirstStartOptions): Promise<number> {
+export function runServer(io: NodeHost, node: ConfiguredNode, options: StartOrCheck): Promise<number> {
+  return runRestartable(io, node, options, (own) => runNode(io, node, options, own));
+}
+
+async function runNode(
+  io: NodeHost,
+  node: ConfiguredNode,
+  options: FirstStartOptions,
+  own: OwnRun | null,
+): Promise<number> {
   if (node.broker !== null) await untilUnused(io, node.broker);
   if (node.broker !== null && node.controller !== null) finishExchange(targetOf(node));
   await prepareNode(io, options, node);
@@ -53,12 +64,19 @@ export async function runServer(io: NodeHost, node: ConfiguredNode, options: Fir
     const sockets = await chooseSocketShutdown();
     return { sockets, command: await kafkaProgram(io, node.around.environment, sockets.javaOption) };
   };
-  if (node.controller === null) return runBroker(io, node.broker, await program());
-  if (node.broker === null) return runController(io, node.controller, { layout: localLayout(node.controller, null) });
-  return runBoth(io, node.controller, node.broker, await program());
+  if (node.controller === null) return runBroker(io, node.broker, await program(), own);
+  if (node.broker === null)
+    return runController(io, node.controller, { layout: localLayout(node.controller, null), own });
+  return runBoth(io, node.controller, node.broker, await program(), own);
 }
 
-async function runBoth(io: NodeHost, config: NodeConfig, broker: NodeBroker, program: BrokerProgram): Promise<number> {
+async function runBoth(
+  io: NodeHost,
+  config: NodeConfig,
+  broker: NodeBroker,
+  program: BrokerProgram,
+  own: OwnRun | null,
+): Promise<number> {
   const layout = localLayout(config, broker);
   const { random } = io;
   const standIn = standInIdentity(layout);
@@ -72,6 +90,7 @@ async function runBoth(io: NodeHost, config: NodeConfig, broker: NodeBroker, pro
     layout,
     broker,
     sockets: program.sockets,
+    own,
     onHandBack: () => relay.sendHeartbeat(),
     startBroker: ({ logger, controller, whyNoLeader, onChange }) => {
       const ownCopy = guarded ?? withOwnCopy(layout, broker, owner, random);
@@ -98,6 +117,7 @@ async function runBoth(io: NodeHost, config: NodeConfig, broker: NodeBroker, pro
         stop: () => supervisor.stop(),
         kill: () => supervisor.kill(),
         mayStopAlone: () => supervisor.mayStopAlone,
+        hasFailedStart: () => supervisor.hasFailedStart,
         watched: supervisor,
         failed: supervisor.failed.then(
           ({ code, message }) => new QuorateError(code, `${message}\nCorrect that, and start the node again. ${alone}`),
@@ -121,7 +141,12 @@ function registrationAt(controller: RunningController, brokerId: number, whyNoLe
   return { kind: 'registered', brokerEpoch, fenced, inControlledShutdown };
 }
 
-async function runBroker(io: NodeHost, broker: NodeBroker, program: BrokerProgram): Promise<number> {
+async function runBroker(
+  io: NodeHost,
+  broker: NodeBroker,
+  program: BrokerProgram,
+  own: OwnRun | null,
+): Promise<number> {
   const { interrupted } = io;
   const { nodeId, http, registrationTimeoutMs } = broker;
   const logger = await io.openLogger({ nodeId, log: { level: 'info' } });
@@ -142,10 +167,22 @@ async function runBroker(io: NodeHost, broker: NodeBroker, program: BrokerProgra
     onGone: () => undefined,
     onChange: (changed) => manager.update(changed),
   });
-  const stopWatch = watchBroker(broker, supervisor, () => watch.registration.kind !== 'unknown', log);
-  const stopRequested = interrupted.aborted ? Promise.resolve() : once(interrupted, 'abort');
+  const restart = new AbortController();
+  const run = own?.of({
+    condition: () => ({
+      problem: problem(),
+      isStopping: interrupted.aborted || restart.signal.aborted,
+      hasFailedStart: supervisor.hasFailedStart,
+    }),
+    stopForRestart: () => restart.abort(),
+    log,
+  });
+  const stopWatch = watchBroker(broker, supervisor, () => watch.registration.kind !== 'unknown', log, run);
+  const stopRequested = interrupted.aborted
+    ? Promise.resolve()
+    : Promise.race([once(interrupted, 'abort'), once(restart.signal, 'abort')]);
   const failure = await Promise.race([stopRequested.then(() => null), supervisor.failed]);
-  manager.stopping();
+  if (!restart.signal.aborted) manager.stopping();
   await supervisor.stop();
   stopWatch();
   closeProbes?.();

@@ -9,6 +9,7 @@ import type { PartitionView } from '../../src/metadata/image-readers.ts';
 import type { MoveJob, PlannedMove } from '../../src/metadata/moves/move-records.ts';
 import { DIRECTORY_UNASSIGNED } from '../../src/metadata/partitions/directory-table.ts';
 import type { MetadataRecord, SingleRecord } from '../../src/metadata/records.ts';
+import type { RestartJob } from '../../src/metadata/restart-job.ts';
 import type { StoredAcl } from '../../src/metadata/security/acls.ts';
 import type { DelegationToken, ScramCredential } from '../../src/metadata/security/security-records.ts';
 
@@ -31,6 +32,7 @@ export interface NaiveState {
   plannedMoves: Record<string, PlannedMove>;
   decommissioned: number[];
   demoted: DemotedBroker[];
+  restartJobs: RestartJob[];
   tokens: DelegationToken[];
 }
 
@@ -48,6 +50,7 @@ export class NaiveModel {
     plannedMoves: {},
     decommissioned: [],
     demoted: [],
+    restartJobs: [],
     tokens: [],
   };
   /** The state at the begin marker of the open transaction. */
@@ -86,6 +89,7 @@ export class NaiveModel {
       ...(this.state.demoted.length === 0
         ? {}
         : { demotedBrokers: this.state.demoted.toSorted((a, b) => a.brokerId - b.brokerId) }),
+      ...(this.state.restartJobs.length === 0 ? {} : { restartJobs: this.state.restartJobs }),
       ...(this.state.acls.length === 0 ? {} : { acls: [...this.state.acls].sort((a, b) => byText(a.id, b.id)) }),
     });
   }
@@ -210,6 +214,9 @@ export class NaiveModel {
       }
       case 'RemovePlannedMove':
         delete state.plannedMoves[`${record.topicId} ${record.partition}`];
+        break;
+      case 'RestartJob':
+        state.restartJobs = [record.job];
         break;
       case 'BrokerDemotion':
         state.demoted = state.demoted.filter(({ brokerId }) => brokerId !== record.brokerId);

@@ -294,9 +294,17 @@ export class RecordSource {
   #mark(): MetadataRecord {
     const [brokerId, isMarked] = [this.#one(BROKERS), !this.#chance(3)];
     if (this.#chance(2)) return { kind: 'BrokerDecommission', brokerId, decommissioned: isMarked };
+    if (this.#chance(3)) return this.#restart(brokerId);
     const by = this.#one(['OPERATOR', 'CONTROLLER'] as const);
     const demotion = { by, reason: this.#one(['', 'why']), sinceTimestampMs: this.random.nextInt(9) };
     return { kind: 'BrokerDemotion', brokerId, demotion: isMarked ? demotion : null };
+  }
+
+  #restart(nodeId: number): MetadataRecord {
+    const nodes = [{ nodeId, runId: 'run', group: 0, stage: this.#one(['PENDING', 'DONE'] as const) }];
+    const terms = { acceptsAllTopics: this.#chance(2), acceptedTopics: ['t'], assumedMinimum: 2 };
+    const state = this.#one(['COMPLETED', 'FAILED'] as const);
+    return { kind: 'RestartJob', job: { restartId: 1, state, nodes, terms, problem: '', startTimestampMs: 1 } };
   }
 
   #moves(): MetadataRecord {

@@ -72,7 +72,7 @@ export async function followJob(
 }
 
 /** A request may wait long for a leader, and the user should not. */
-function unlessAborted<T>(work: Promise<T>, signal: AbortSignal): Promise<T | null> {
+export function unlessAborted<T>(work: Promise<T>, signal: AbortSignal): Promise<T | null> {
   return new Promise((resolve, reject) => {
     const onAbort = (): void => resolve(null);
     signal.addEventListener('abort', onAbort);

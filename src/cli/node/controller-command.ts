@@ -15,6 +15,8 @@ export const RUN = [
   ...FIRST_START,
   OVERRIDE,
   option('--http <host:port>', 'serve the console, metrics and probes at this address', listenAddress),
+  // The previous release runs this before a rolling restart, so its name and its output must stay.
+  option('--check-restart', 'only check that the running node could start again').hideHelp(),
 ] as const;
 
 const CONTROLLER = [

@@ -20,6 +20,7 @@ import { EXIT_CODES } from '../exit-codes.ts';
 import type { GlobalOptions } from '../options.ts';
 import { OK_TO_STOP_COMMAND } from './ok-to-stop-command.ts';
 import { REMOVE_NODE_COMMAND } from './remove-node-command.ts';
+import { RESTART_COMMAND } from './restart-command.ts';
 import { repeatCheck, WAIT } from './wait-option.ts';
 
 /** Short, so that a failed cluster is reported soon. */
@@ -32,6 +33,7 @@ export const CLUSTER_COMMANDS = group(
   command('id', "print the cluster's id", [], printId),
   command('health', 'check that the cluster can commit a record, and list all problems', [WAIT], health),
   OK_TO_STOP_COMMAND,
+  RESTART_COMMAND,
   REMOVE_NODE_COMMAND,
 );
 
@@ -61,7 +63,11 @@ async function health(context: CliContext, given: OptionsOf<[typeof WAIT]>): Pro
 
 function healthData({ quorum, proposal, brokers, controllers }: HealthFindings, report: HealthReport): unknown {
   const isCommitted = proposal !== null && !('failed' in proposal);
-  const { kind: _, ...partitions } = isCommitted ? proposal.counts : { kind: null };
+  const {
+    kind: _,
+    outdatedNodes,
+    ...partitions
+  } = isCommitted ? proposal.counts : { kind: null, outdatedNodes: undefined };
   return {
     healthy: report.healthy,
     problems: report.problems,
@@ -76,6 +82,7 @@ function healthData({ quorum, proposal, brokers, controllers }: HealthFindings, 
     observers: typeof quorum === 'string' ? null : quorum.observers.map(({ id }) => id),
     brokers: !isKnown(brokers) ? null : { registered: brokers.length, fenced: fencedOf(brokers) },
     partitions: isCommitted ? partitions : null,
+    ...(outdatedNodes && { outdatedNodes }),
   };
 }
 

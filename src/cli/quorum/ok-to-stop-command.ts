@@ -2,9 +2,10 @@
 
 import { InvalidArgumentError } from '@commander-js/extra-typings';
 import { MAX_INT32 } from '../../base/ids.ts';
-import { requestMinimums } from '../../client/broker-requests.ts';
+import { type BrokerQueryOptions, requestMinimums } from '../../client/broker-requests.ts';
 import { checkStop } from '../../client/health/check-stop.ts';
 import { type AcceptedTopics, parseAcceptedTopics } from '../../client/health/harm-problems.ts';
+import type { StopCheckPorts } from '../../client/health/observe-nodes.ts';
 import { awaitedMessage, partitionsText, type StopVerdict } from '../../client/health/stop-verdict.ts';
 import type { HarmedPartitions } from '../../schema/commands/commands.ts';
 import type { CliContext } from '../cli-context.ts';
@@ -42,7 +43,7 @@ export const OK_TO_STOP_COMMAND = command(
   okToStop,
 );
 
-function gatherIds(text: string, before: readonly number[] | undefined): readonly number[] {
+export function gatherIds(text: string, before: readonly number[] | undefined): readonly number[] {
   return [...new Set([...(before ?? []), ...text.split(',').map((id) => idNumber(id.trim()))])];
 }
 
@@ -52,21 +53,22 @@ function gatherAccepted(text: string, before: AcceptedTopics | undefined): Accep
   return before === 'all' || parsed.accepted === 'all' ? 'all' : [...(before ?? []), ...parsed.accepted];
 }
 
+export function stopCheckPorts(
+  io: CliContext['io'],
+  admin: StopCheckPorts['admin'],
+  options: BrokerQueryOptions,
+): StopCheckPorts {
+  return {
+    admin,
+    requestMinimums: (brokers) => requestMinimums(io, admin, options, brokers),
+    isBrokerServing: async (broker) => (await import('../../brokers/probe/is-serving.ts')).isBrokerServing(broker),
+    pause: (ms) => io.pause(ms),
+  };
+}
+
 async function okToStop({ io, print, exitWith }: CliContext, options: OptionsOf<typeof OPTIONS>): Promise<void> {
   const check = (): Promise<StopVerdict> =>
-    withAdmin(io, options, (admin) =>
-      checkStop(
-        {
-          admin,
-          requestMinimums: (brokers) => requestMinimums(io, admin, options, brokers),
-          isBrokerServing: async (broker) =>
-            (await import('../../brokers/probe/is-serving.ts')).isBrokerServing(broker),
-          pause: (ms) => io.pause(ms),
-        },
-        options.id,
-        options,
-      ),
-    );
+    withAdmin(io, options, (admin) => checkStop(stopCheckPorts(io, admin, options), options.id, options));
   const verdict = await repeatCheck(io, options.wait, check, ({ problems }) => awaitedMessage(problems));
   print(verdict, () => verdictLines(verdict));
   if (!verdict.okToStop) exitWith(EXIT_CODES.unhealthy);

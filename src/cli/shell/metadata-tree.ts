@@ -13,6 +13,7 @@ import { partitionView } from '../../metadata/image-readers.ts';
 import type { MetadataState } from '../../metadata/metadata-state.ts';
 import { decommissionedBrokerIds, jobsNewestFirst } from '../../metadata/moves/move-tables.ts';
 import { CONFIG_RESOURCE_TYPES, type ConfigResourceType } from '../../metadata/records.ts';
+import { newestRestart } from '../../metadata/restart-job.ts';
 import { withoutSecrets } from '../../metadata/security/record-secrets.ts';
 import { type QuotaEntity, SCRAM_MECHANISMS, type ScramMechanism } from '../../metadata/security/security-records.ts';
 import type { TableName } from '../../metadata/state-parts.ts';
@@ -29,7 +30,13 @@ import {
   textOfName,
 } from './tree-node.ts';
 
-const OWN_TABLES: readonly TableName[] = ['decommissionedBrokers', 'demotedBrokers', 'moveJobs', 'plannedMoves'];
+const OWN_TABLES: readonly TableName[] = [
+  'decommissionedBrokers',
+  'demotedBrokers',
+  'moveJobs',
+  'plannedMoves',
+  'restartJobs',
+];
 
 /** `version` is the version of this program. */
 export function metadataTree(metadata: ShownMetadata, version: string): TreeDirectory {
@@ -59,6 +66,7 @@ function imageOf({ state, voters, ...position }: ShownMetadata): TreeDirectory {
       'producerIds',
       () => directoryOf({ nextProducerId: () => file(state.producerIds.nextProducerId ?? -1) }),
     ],
+    restartJobs: ['restartJob', () => fields(() => ({ ...newestRestart(state) }))],
     scramCredentials: ['scram', () => usersOf(state)],
     topics: ['topics', () => directoryOf({ byId: () => topicsById(state), byName: () => topicsByName(state) })],
   };

@@ -7,6 +7,7 @@ import type { ElectionHistory } from '../../schema/descriptions.ts';
 import { records, seconds } from './amounts.ts';
 import type { HealthFindings } from './health-verdict.ts';
 import { machineRemarks } from './machine-remarks.ts';
+import { outdatedRemarks } from './outdated-remarks.ts';
 import { rackRemarks } from './rack-remarks.ts';
 import { repairRemarks } from './repair-remarks.ts';
 import { recoveryRemarks } from './sick-brokers.ts';
@@ -43,7 +44,9 @@ export function remarksOn(findings: HealthFindings): string[] {
   for (const { brokerId } of known.filter(({ inControlledShutdown }) => inControlledShutdown))
     remarks.push(`broker ${brokerId} is shutting down`);
   for (const { brokerId, demotion } of known) {
-    if (demotion !== undefined)
+    if (demotion?.by === 'CONTROLLER')
+      remarks.push(`broker ${brokerId} has its turn in a rolling restart; see: quorate cluster restart --status`);
+    else if (demotion !== undefined)
       remarks.push(
         `broker ${brokerId} was ${demotionText(demotion)}; to let it lead again, run: quorate brokers promote ${brokerId}`,
       );
@@ -54,6 +57,7 @@ export function remarksOn(findings: HealthFindings): string[] {
   return [
     ...(canRepair ? repairRemarks(known, proposal.counts, jobs, controllers) : []),
     ...internalTopics,
+    ...(canRepair ? outdatedRemarks(proposal.counts.outdatedNodes ?? []) : []),
     ...recoveryRemarks(known),
     ...remarks,
     ...spaceRemarks(known),

@@ -1,4 +1,6 @@
 /** ReportNode: takes what a node sees, and tells it what to probe and what to do with its broker. It writes nothing. */
+
+import { runningRestart } from '../../metadata/restart-job.ts';
 import type { ReportNodeCommand } from '../../schema/commands/commands.ts';
 import type { Decision } from '../context.ts';
 import { type Outcome, replyOnly } from '../outcome.ts';
@@ -24,15 +26,20 @@ export function reportNode(decision: Decision, report: ReportNodeCommand): Outco
   const watched = planned.filter(
     ({ brokerId, fenced }) => !fenced || sickness.caseOf(brokerId) !== null || (hasBroker && brokerId === nodeId),
   );
+  // A controller cannot restart a broker that only shares its id.
+  const isWholeNode = state.brokers.get(nodeId) === undefined ? decision.isController(nodeId) : hasBroker;
+  const orders = isWholeNode && report.run ? decision.runs.note(nodeId, report.run, now.monotonicMs) : {};
+  const hasTurn = runningRestart(state)?.nodes.some((node) => node.nodeId === nodeId && node.stage === 'CURRENT');
   return replyOnly({
     kind: 'ReportNode',
     isEnabled,
     // A node that sees nothing wrong must still get its orders soon.
-    intervalMs: sickness.isSuspect(nodeId, now.monotonicMs) ? 0 : reportIntervalMs(state.brokers),
+    intervalMs: hasTurn || sickness.isSuspect(nodeId, now.monotonicMs) ? 0 : reportIntervalMs(state.brokers),
     watched: watched.map(({ brokerId, brokerEpoch, listeners }) => ({ brokerId, brokerEpoch, listeners })),
     end: sick?.endOrder ?? null,
     ...(disconnect !== null && { disconnect }),
     ...(needsReading && { needsReading }),
     ...(showsLife && { showsLife }),
+    ...orders,
   });
 }

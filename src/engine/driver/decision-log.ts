@@ -16,6 +16,7 @@ import {
   NO_LEADER,
   NO_LEADER_CHANGE,
 } from '../../metadata/records.ts';
+import { idsOf, nodesAt } from '../../metadata/restart-job.ts';
 
 /** Logs what a decision did to a broker, and how many leaders it changed. */
 type Line = (leaders: Readonly<Record<string, number>>) => void;
@@ -132,6 +133,17 @@ export class DecisionLog {
           if (demotion === null) this.#log('info', 'broker-promoted', { brokerId });
           else this.#log('info', 'broker-demoted', { brokerId, by: demotion.by, reason: demotion.reason });
         });
+        return;
+      }
+      case 'RestartJob': {
+        const { restartId, state, problem } = record.job;
+        const detail = {
+          restartId,
+          state,
+          nodeIds: idsOf(nodesAt(record.job, 'CURRENT')),
+          ...(problem && { problem }),
+        };
+        decision.lines.push(() => this.#log(state === 'FAILED' ? 'error' : 'info', 'restart-job-changed', detail));
         return;
       }
       case 'MoveJob':

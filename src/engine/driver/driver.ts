@@ -19,6 +19,7 @@ import { type Epoch, type Offset, offset } from '../../base/ids.ts';
 import { type BoundUse, Limiter } from '../../base/limiter.ts';
 import type { BrokerEvidence, FetchEvidence } from '../../controller/brokers/broker-evidence.ts';
 import { CrashDetector } from '../../controller/brokers/crash-detector.ts';
+import type { StopRequest, StopResult } from '../../controller/restart/restart-turn.ts';
 import { MetadataState } from '../../metadata/metadata-state.ts';
 import type { RaftEffect, RaftEvent } from '../../raft/events.ts';
 import { Raft } from '../../raft/raft.ts';
@@ -246,6 +247,15 @@ export class Driver implements ControllerService {
       crashes.note(evidence, this.#machine.state.brokers, this.#raft.logEndOffset, clock.monotonicMs());
       if (crashes.dueMs < dueMs) this.#turns.request();
     });
+  }
+
+  /** The check that a rolling restart needs now, or null. The caller passes its result to {@link noteStopResult}. */
+  takeStopRequest(nowMs: number): StopRequest | null {
+    return this.#machine.controller.restartTurn?.takeRequest(nowMs) ?? null;
+  }
+
+  noteStopResult(request: StopRequest, result: StopResult, nowMs: number): void {
+    this.#machine.controller.restartTurn?.noteResult(request, result, nowMs);
   }
 
   /** Notes which topics get the most messages on this node, the busiest first. */

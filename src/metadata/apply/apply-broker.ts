@@ -109,3 +109,8 @@ export function applyBrokerDemotion(
   if (demotion === null) state.demotedBrokers.remove({ brokerId });
   else state.demotedBrokers.put({ brokerId, demotion });
 }
+
+export function applyRestartJob(state: StateParts, { job }: RecordOf<'RestartJob'>, offset: number): void {
+  state.onUndo(offset, state.restartJobs.restorer(job));
+  state.restartJobs.put(job);
+}

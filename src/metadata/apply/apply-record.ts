@@ -5,6 +5,7 @@ import {
   applyBrokerDemotion,
   applyBrokerRegistrationChange,
   applyRegisterBroker,
+  applyRestartJob,
   applyUnregisterBroker,
 } from './apply-broker.ts';
 import { applyConfig, applyFeatureLevel, applyNoOp, applyProducerIds } from './apply-cluster.ts';
@@ -53,6 +54,7 @@ const APPLIERS: { readonly [R in MetadataRecord as R['kind']]: Apply<R> } = {
   RemovePlannedMove: applyRemovePlannedMove,
   BrokerDecommission: applyBrokerDecommission,
   BrokerDemotion: applyBrokerDemotion,
+  RestartJob: applyRestartJob,
   BeginTransaction: applyBeginTransaction,
   EndTransaction: applyEndTransaction,
   AbortTransaction: applyAbortTransaction,

@@ -68,6 +68,11 @@ export class BrokerProcessState {
     return this.#phase.kind === 'starting';
   }
 
+  /** A start has failed, and none has succeeded. */
+  get hasFailedStart(): boolean {
+    return !this.#hasServed && this.#failedStarts > 0;
+  }
+
   /** The registration of the running process, also while the controllers are unavailable; null: it is not known. */
   get runningEpoch(): number | null {
     return this.#phase.kind === 'up' ? this.#runningEpoch : null;

@@ -86,6 +86,10 @@ export class BrokerSupervisor {
     return this.#state.problem(this.#options.registration(), performance.now()) ?? this.#stall;
   }
 
+  get hasFailedStart(): boolean {
+    return this.#state.hasFailedStart;
+  }
+
   get dirs(): readonly string[] {
     return this.#options.broker.dirs;
   }

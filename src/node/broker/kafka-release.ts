@@ -42,7 +42,11 @@ function cacheProblem(): string | null {
 /** The version of the Kafka release in a folder; null: it has none. */
 export function releaseIn(home: string): string | null {
   const libs = join(home, 'libs');
-  const names = existsSync(libs) ? readdirSync(libs) : [];
+  return releaseAmong(existsSync(libs) ? readdirSync(libs) : []);
+}
+
+/** The same for the names of the files in its folder `libs`. */
+export function releaseAmong(names: readonly string[]): string | null {
   return /kafka_[\d.]+-(\d+\.\d+\.\d+)[^/]*\.jar/.exec(names.join('/'))?.[1] ?? null;
 }
 

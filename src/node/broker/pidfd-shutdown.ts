@@ -37,9 +37,11 @@ const errno = isRefused ? koffi.errno() : 0;
 process.stdout.write(String(errno), () => process.exit());`;
 
 /** What is used of koffi. Its own types are missing where it is not installed. */
-interface Koffi {
+export interface Koffi {
   load(path: null): {
-    func(declaration: string): (...args: readonly (number | string | ArrayBufferView | null)[]) => number;
+    func(
+      declaration: string,
+    ): (...args: readonly (number | string | ArrayBufferView | readonly (string | null)[] | null)[]) => number;
   };
   /** Any later call into Node may overwrite it. */
   errno(): number;

@@ -57,7 +57,9 @@ export async function checkKafka(
     java,
     ok('kafka', `the broker is Kafka ${version}${KAFKA_HOME ? ` in ${KAFKA_HOME}` : ''}`),
     ...(KAFKA_HOME ? checkScript(KAFKA_HOME, version, env) : []),
-    ...(rules.starts && hasStartedWith(broker) ? [] : [await checkSettings(broker, classPath, env)]),
+    ...(rules.starts && !rules.isRestart && hasStartedWith(broker)
+      ? []
+      : [await checkSettings(broker, classPath, env, rules)]),
   ];
 }
 
@@ -87,7 +89,12 @@ function hasStartedWith({ dirs: [dir], properties }: NodeBroker): boolean {
 }
 
 /** Lets Kafka's storage tool load the broker's file, which it does exactly like the broker. */
-async function checkSettings(broker: NodeBroker, classPath: string, env: Environment): Promise<Finding> {
+async function checkSettings(
+  broker: NodeBroker,
+  classPath: string,
+  env: Environment,
+  rules: CheckRules,
+): Promise<Finding> {
   // Providers of values may need system properties. Agents and JMX would take the ports of a running broker.
   const properties = words(env.KAFKA_OPTS).filter((word) => /^-D(?!com\.sun\.management)/.test(word));
   const tool = [javaProgram(), ...SMALL_JAVA, ...properties, '-cp', classPath, 'kafka.tools.StorageTool'];
@@ -101,6 +108,7 @@ async function checkSettings(broker: NodeBroker, classPath: string, env: Environ
   if (hasEnded && exception === undefined && !output.startsWith('Error'))
     return ok('settings', "Kafka accepts the broker's settings");
   const why = hasEnded ? (exception ?? output.split('\n', 1)[0]) : "Kafka's storage tool did not finish";
+  if (rules.isRestart) return problem('kafka', `Kafka does not run (${why}): check Java and KAFKA_HOME`);
   return warning('settings', `the broker's settings were not checked: ${why}`);
 }
 

@@ -17,15 +17,19 @@ interface Listener {
   readonly holder: number | null;
 }
 
-export async function checkListeners(node: ConfiguredNode): Promise<readonly Finding[]> {
+/** `knownPid`: the process in which the node is known to run. Only Linux shows who has the lock of a broker. */
+export async function checkListeners(
+  node: ConfiguredNode,
+  knownPid: number | null = null,
+): Promise<readonly Finding[]> {
   const findings: Finding[] = [];
   // One after the other, or two listeners could take the same port from each other.
-  for (const listener of listenersOf(node)) findings.push(await checkListener(listener));
+  for (const listener of listenersOf(node, knownPid)) findings.push(await checkListener(listener));
   return findings;
 }
 
-function listenersOf({ controller, broker, around }: ConfiguredNode): readonly Listener[] {
-  const kafka = broker === null ? null : (brokerHolder(broker)?.pid ?? null);
+function listenersOf({ controller, broker, around }: ConfiguredNode, knownPid: number | null): readonly Listener[] {
+  const kafka = broker === null ? null : (brokerHolder(broker)?.pid ?? knownPid);
   const listeners: Listener[] = [];
   if (controller !== null) {
     const { dir, ports, http } = controller;

@@ -12,19 +12,19 @@ import { checkKafka } from './check-kafka.ts';
 import { checkListeners } from './check-listeners.ts';
 import { checkBrokerStores, checkControllerStores } from './check-stores.ts';
 import { type Finding, warning } from './doctor-finding.ts';
-import { PURPOSES, type Purpose } from './purposes.ts';
+import { type CheckRules, PURPOSES, type Purpose } from './purposes.ts';
 
 type CheckIo = Pick<Host, 'err' | 'wallMs'>;
 
 export async function checkNode(io: CheckIo, node: ConfiguredNode, purpose: Purpose): Promise<readonly Finding[]> {
-  const rules = PURPOSES[purpose];
+  const rules: CheckRules = PURPOSES[purpose];
   const { controller, broker } = node;
   const findings = [
     ...(controller === null ? [] : checkControllerStores(controller, io.wallMs())),
     ...(broker === null ? [] : checkBrokerStores(broker, io.wallMs())),
     ...(controller !== null && broker?.loginWarning ? [warning('login', broker.loginWarning)] : []),
     ...checkDirectories(node, rules),
-    ...(await checkListeners(node)),
+    ...(await checkListeners(node, rules.isRestart ? process.ppid : null)),
     ...(broker === null ? [] : await checkKafka(io, broker, node.around.environment, rules)),
   ];
   // Listeners often share their stores.

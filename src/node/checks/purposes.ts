@@ -9,6 +9,8 @@ export interface CheckRules {
   readonly fetchesKafka: boolean;
   /** The node starts right afterwards. Files that it reads anyway, and has started with before, are not read twice. */
   readonly starts: boolean;
+  /** The parent process is the node, which stops if the checks pass. So Kafka must have accepted the settings. */
+  readonly isRestart?: boolean;
 }
 
 export const PURPOSES = {
@@ -17,5 +19,7 @@ export const PURPOSES = {
   adopt: { needsFormat: true, runBy: 'kafka', fetchesKafka: true, starts: false },
   start: { needsFormat: true, runBy: 'quorate', fetchesKafka: true, starts: true },
   formatAndStart: { needsFormat: false, runBy: 'quorate', fetchesKafka: true, starts: true },
+  restart: { needsFormat: true, runBy: 'quorate', fetchesKafka: true, starts: true, isRestart: true },
+  formatAndRestart: { needsFormat: false, runBy: 'quorate', fetchesKafka: true, starts: true, isRestart: true },
 } as const satisfies Record<string, CheckRules>;
 export type Purpose = keyof typeof PURPOSES;

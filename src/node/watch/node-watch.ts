@@ -14,6 +14,7 @@ import type { SecureContext } from 'node:tls';
 import type { Log } from '../../base/log.ts';
 import type { BrokerSighting, ReportNodeCommand, ReportNodeReply } from '../../schema/commands/node-reports.ts';
 import type { LimitWatch } from '../limits/limit-watch.ts';
+import type { ReportedRun } from '../restart/own-run.ts';
 import { StrayScan } from '../storage/stray-scan.ts';
 import type { BrokerProbeContext } from './broker-probe.ts';
 import { BrokerProbes } from './broker-probes.ts';
@@ -58,6 +59,8 @@ export interface NodeWatchOptions {
   /** Gets the topics that have had messages lately, the busiest first. */
   onBusyTopics?(names: readonly string[]): void;
   readonly limits: LimitWatch;
+  /** Left out: the node takes no part in rolling restarts. */
+  readonly run?: ReportedRun | undefined;
   readonly log: Log;
 }
 
@@ -184,6 +187,7 @@ export class NodeWatch {
       brokers: this.#brokers.sightings(nowMs).filter((sighting) => !this.#hasEnded(sighting)),
       clientPorts: this.#clientPorts.sightings(nowMs).filter((sighting) => !this.#hasEnded(sighting)),
       idempotentTopics: this.#reading.topics,
+      ...(this.#options.run && { run: this.#options.run.report() }),
     };
   }
 
@@ -197,7 +201,12 @@ export class NodeWatch {
     const report = this.#report();
     const epochBefore = this.#options.broker?.runningEpoch() ?? null;
     this.#sent = report;
-    return { report, onReply: (reply) => this.#follow(reply, epochBefore) };
+    const sentMs = performance.now();
+    const onReply = (reply: ReportNodeReply): void => {
+      this.#follow(reply, epochBefore);
+      void this.#options.run?.follow(reply, sentMs);
+    };
+    return { report, onReply };
   }
 
   #follow(reply: ReportNodeReply, epochBefore: number | null): void {

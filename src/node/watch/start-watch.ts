@@ -12,6 +12,7 @@ import { quorateAddresses } from '../../config/listeners.ts';
 import type { ReportAccess } from '../../server/runtime/start-controller.ts';
 import type { NodeBroker } from '../configured-node.ts';
 import { LimitWatch } from '../limits/limit-watch.ts';
+import type { ReportedRun } from '../restart/own-run.ts';
 import { NodeWatch, type NodeWatchOptions, type OwnBroker } from './node-watch.ts';
 import { LocalLink, RemoteLink } from './report-link.ts';
 import type { KnownControllers } from './reporter.ts';
@@ -26,6 +27,7 @@ export function watchBesideController(
   broker: OwnBroker | null,
   limits: LimitWatch,
   log: Log,
+  run?: ReportedRun,
 ): StopWatch {
   const ownAddresses = quorateAddresses(config.endpoints);
   const controllers: KnownControllers = {
@@ -40,11 +42,17 @@ export function watchBesideController(
   const listener = named instanceof QuorateError ? null : named;
   const onBusyTopics = (names: readonly string[]): void => own()?.noteBusyTopics(names);
   const options = { nodeId: config.nodeId, broker, controllers, mayReport: () => own() !== null, limits, log };
-  return start({ ...options, onBusyTopics }, listener, () => own()?.tls.context ?? null);
+  return start({ ...options, onBusyTopics, run }, listener, () => own()?.tls.context ?? null);
 }
 
 /** `areQuorate`: whether Quorate's controllers have responded. Kafka's would log each report as an invalid request. */
-export function watchBroker(node: NodeBroker, broker: OwnBroker, areQuorate: () => boolean, log: Log): StopWatch {
+export function watchBroker(
+  node: NodeBroker,
+  broker: OwnBroker,
+  areQuorate: () => boolean,
+  log: Log,
+  run?: ReportedRun,
+): StopWatch {
   const security = caught(() => {
     const { tls, sasl } = node.controllerLogin();
     const onRefused = ({ message }: QuorateError): void => log('warn', 'node-report-failed', { error: message });
@@ -60,7 +68,7 @@ export function watchBroker(node: NodeBroker, broker: OwnBroker, areQuorate: () 
     openLink: (address) => new RemoteLink(address, security.channels),
   };
   const limits = LimitWatch.withoutController();
-  const options = { nodeId: node.nodeId, broker, controllers, mayReport: areQuorate, limits, log };
+  const options = { nodeId: node.nodeId, broker, controllers, mayReport: areQuorate, limits, log, run };
   const stop = start(options, node.replicaListener, () => null);
   return () => {
     stop();

@@ -39,6 +39,7 @@ import {
 import { type Message, message } from '../message.ts';
 import { demotion } from './demotion-fields.ts';
 import { MOVE_JOB_SUMMARY, PARTITION_MOVE } from './move-fields.ts';
+import { restartJob } from './restart-fields.ts';
 
 const securityProtocol = enumOf(SECURITY_PROTOCOLS, { noun: 'security protocol' });
 const configResourceType = enumOf(CONFIG_RESOURCE_TYPES, { noun: 'config resource type' });
@@ -247,4 +248,5 @@ export const RECORDS: { readonly [Kind in SingleKind]: readonly [field: number, 
     104,
     message<Content<'BrokerDemotion'>>({ brokerId: [1, nodeId], demotion: [2, optional(demotion)] }),
   ],
+  RestartJob: [105, message<Content<'RestartJob'>>({ job: [1, restartJob] })],
 };

@@ -27,6 +27,7 @@ import { listener } from './broker-listener.ts';
 import { change, done, ofBroker, query } from './declared.ts';
 import { type DiskSpace, diskSpace } from './disk-space.ts';
 import { onCluster } from './needs.ts';
+import { type OutdatedNode, outdatedNode } from './node-run.ts';
 import { consistency, type Query, type QueryReply, readFrom } from './query.ts';
 import { type RackRisk, rackRisk } from './rack-risk.ts';
 import { type Sickness, sickness } from './sickness.ts';
@@ -220,6 +221,8 @@ export interface CheckHealthReply {
   readonly failedDirectories: readonly FailedDirectory[];
   /** Left out unless every broker has a rack, and there are at least two. */
   readonly rackRisks?: readonly RackRisk[];
+  /** Left out: none is known. */
+  readonly outdatedNodes?: readonly OutdatedNode[];
 }
 
 export const checkHealth = change<CheckHealthCommand, CheckHealthReply>('CheckHealth', {
@@ -232,6 +235,7 @@ export const checkHealth = change<CheckHealthCommand, CheckHealthReply>('CheckHe
     underMinIsrPartitions: [4, uint64],
     failedDirectories: [6, repeated(failedDirectory)],
     rackRisks: [7, absentAs(undefined, wrappedList(rackRisk))],
+    outdatedNodes: [8, absentAs(undefined, wrappedList(outdatedNode))],
   },
   needs: () => [onCluster('ALTER')],
   // Another no-op record does no harm.

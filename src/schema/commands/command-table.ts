@@ -107,6 +107,17 @@ import {
   type DescribeClientQuotasReply,
   describeClientQuotas,
 } from './quotas.ts';
+import {
+  type CancelRestartCommand,
+  type CancelRestartReply,
+  cancelRestart,
+  type DescribeRestartCommand,
+  type DescribeRestartReply,
+  describeRestart,
+  type StartRestartCommand,
+  type StartRestartReply,
+  startRestart,
+} from './restarts.ts';
 import { type DescribeStopImpactCommand, type DescribeStopImpactReply, describeStopImpact } from './stop-impact.ts';
 import {
   type CreateDelegationTokenCommand,
@@ -158,6 +169,7 @@ export type * from './move-jobs.ts';
 export type * from './node-reports.ts';
 export type * from './partitions.ts';
 export type * from './quotas.ts';
+export type * from './restarts.ts';
 export type * from './stop-impact.ts';
 export type * from './tokens.ts';
 export type * from './topics.ts';
@@ -175,6 +187,7 @@ export type ReadCommand =
   | DescribeMoveJobsCommand
   | ListPartitionReassignmentsCommand
   | DescribeClientQuotasCommand
+  | DescribeRestartCommand
   | DescribeStopImpactCommand
   | DescribeDelegationTokenCommand
   | DescribeTopicsCommand
@@ -200,6 +213,8 @@ export type WriteCommand =
   | AlterPartitionReassignmentsCommand
   | ElectLeadersCommand
   | AlterClientQuotasCommand
+  | CancelRestartCommand
+  | StartRestartCommand
   | CreateDelegationTokenCommand
   | ExpireDelegationTokenCommand
   | RenewDelegationTokenCommand
@@ -251,6 +266,9 @@ export interface Replies {
   readonly ListPartitionReassignments: ListPartitionReassignmentsReply;
   readonly AlterClientQuotas: AlterClientQuotasReply;
   readonly DescribeClientQuotas: DescribeClientQuotasReply;
+  readonly CancelRestart: CancelRestartReply;
+  readonly DescribeRestart: DescribeRestartReply;
+  readonly StartRestart: StartRestartReply;
   readonly DescribeStopImpact: DescribeStopImpactReply;
   readonly CreateDelegationToken: CreateDelegationTokenReply;
   readonly DescribeDelegationToken: DescribeDelegationTokenReply;
@@ -299,6 +317,9 @@ export const COMMANDS = {
   ListPartitionReassignments: listPartitionReassignments,
   AlterClientQuotas: alterClientQuotas,
   DescribeClientQuotas: describeClientQuotas,
+  CancelRestart: cancelRestart,
+  DescribeRestart: describeRestart,
+  StartRestart: startRestart,
   DescribeStopImpact: describeStopImpact,
   CreateDelegationToken: createDelegationToken,
   DescribeDelegationToken: describeDelegationToken,

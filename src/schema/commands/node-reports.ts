@@ -7,6 +7,7 @@ import { message } from '../message.ts';
 import { listener } from './broker-listener.ts';
 import { change } from './declared.ts';
 import { onCluster } from './needs.ts';
+import { type NodeRun, nodeRun } from './node-run.ts';
 import { type StrayPartitions, strayPartitions } from './stray-partitions.ts';
 
 /** How something has responded to a node's probes. Both are 0 while it responds promptly. */
@@ -59,6 +60,8 @@ export interface ReportNodeCommand {
   readonly clientPorts?: readonly BrokerSighting[] | undefined;
   /** The topics whose newest batches on this node are all of idempotent producers. Sent only on request. */
   readonly idempotentTopics?: readonly string[] | undefined;
+  /** Left out: the node takes no part in rolling restarts. */
+  readonly run?: NodeRun | undefined;
 }
 
 /** A broker for a node to probe. */
@@ -103,6 +106,10 @@ export interface ReportNodeReply {
   readonly needsReading?: boolean | undefined;
   /** True: the node has reported a delay, but the controller gets requests from its broker. */
   readonly showsLife?: boolean | undefined;
+  /** The node must check whether it could start again, and report the result with this id. */
+  readonly checkId?: number | undefined;
+  /** The node must restart if this is its run. */
+  readonly restartRunId?: string | undefined;
 }
 
 const diskSighting = message<DiskSighting>({
@@ -149,6 +156,7 @@ export const reportNode = change<ReportNodeCommand, ReportNodeReply>('ReportNode
     nearLimits: [11, limitUses],
     clientPorts: [6, absentAs(undefined, wrappedList(brokerSighting))],
     idempotentTopics: [7, absentAs(undefined, wrappedList(string))],
+    run: [12, absentAs(undefined, nodeRun)],
   },
   reply: {
     isEnabled: [1, bool],
@@ -158,6 +166,8 @@ export const reportNode = change<ReportNodeCommand, ReportNodeReply>('ReportNode
     disconnect: [5, absentAs(undefined, disconnectOrder)],
     needsReading: [6, absentAs(undefined, bool)],
     showsLife: [7, absentAs(undefined, bool)],
+    checkId: [8, absentAs(undefined, uint64)],
+    restartRunId: [9, absentAs(undefined, string)],
   },
   role: 'broker',
   needs: () => [onCluster('CLUSTER_ACTION')],

@@ -90,6 +90,12 @@ export function withoutHidden<R extends Reply>(reply: R, maySee: (topic: string)
       }));
       return { ...reply, jobs };
     }
+    case 'DescribeRestart': {
+      const { job } = reply;
+      if (job === null) return reply;
+      const terms = { ...job.terms, acceptedTopics: job.terms.acceptedTopics.filter(maySee) };
+      return { ...reply, job: { ...job, terms } };
+    }
     case 'ElectLeaders':
       return { ...reply, partitions: reply.partitions.filter(({ topic }) => maySee(topic)) };
     default:

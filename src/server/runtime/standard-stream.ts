@@ -42,6 +42,12 @@ export async function standardFilesWritten(): Promise<void> {
   await Promise.all(FILES.map((file) => file.written()));
 }
 
+/** Writes what is buffered. Call this before the process is replaced, which is no exit. */
+export async function finishStandardStreams(): Promise<void> {
+  for (const output of OUTPUTS.values()) output.finish();
+  await standardFilesWritten();
+}
+
 function withoutWaiting(fd: 1 | 2): WriteSome {
   const own = ownDescription(fd);
   return (bytes) => {

@@ -63,6 +63,7 @@ import { NodeScheduler } from './node-scheduler.ts';
 import { ownNode } from './own-node.ts';
 import { withQuotaHosts } from './quota-hosts.ts';
 import { Readiness } from './readiness.ts';
+import { serveRestartCheck } from './restart-checks.ts';
 import { onceThereIsSpace } from './wait-for-space.ts';
 
 /** How often to check for stalls of the event loop, and the shortest stall that is logged. */
@@ -390,6 +391,7 @@ class Ending {
       grpc.setServing('', ready.problem === null);
       serving.listeners?.update(driver.inspect().state.brokers.active());
       serving.minimums.update(driver.inspect());
+      serveRestartCheck(driver);
     };
     look();
     const checkLimits = limitWatch(grpc.bounds, log);

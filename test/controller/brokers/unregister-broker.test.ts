@@ -15,6 +15,8 @@ const ENTRIES: Readonly<Record<TableName, 'removed' | 'kept' | 'none'>> = {
   brokers: 'removed',
   decommissionedBrokers: 'removed',
   demotedBrokers: 'removed',
+  // A rolling restart ends when the node does not report.
+  restartJobs: 'kept',
   // As in Kafka, its replicas stay assigned to it, and its configs stay.
   topics: 'kept',
   configs: 'kept',
@@ -38,6 +40,10 @@ function worldWithBroker(): World {
   const move = { topic: 't', partition: 0, from: [GONE, 1], to: [2, 1], bytes: 0 };
   world.run(jobOf([move], { type: 'DECOMMISSION', brokerIds: [GONE] }));
   world.run(demotion([GONE]));
+  const nodes = [{ nodeId: GONE, runId: 'run', group: 0, stage: 'PENDING' }] as const;
+  const terms = { acceptsAllTopics: false, acceptedTopics: [], assumedMinimum: 0 };
+  const job = { restartId: 1, state: 'RUNNING', nodes, terms, problem: '', startTimestampMs: 0 } as const;
+  world.write([{ kind: 'RestartJob', job }]);
   return world;
 }
 

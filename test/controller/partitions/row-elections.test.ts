@@ -14,6 +14,7 @@ import { BusyTopics } from '../../../src/controller/partitions/busy-topics.ts';
 import { LogEndReports } from '../../../src/controller/partitions/log-end-reports.ts';
 import { buildPartitionChange, type Election, goalOf } from '../../../src/controller/partitions/partition-change.ts';
 import { RowElections } from '../../../src/controller/partitions/row-elections.ts';
+import { NodeRuns } from '../../../src/controller/restart/node-runs.ts';
 import { TokenHmacs } from '../../../src/controller/security/token-hmacs.ts';
 import { SickBrokers } from '../../../src/controller/sickness/sick-brokers.ts';
 import { MachineReports } from '../../../src/controller/space/machine-reports.ts';
@@ -150,6 +151,7 @@ function contextOf({ state, options }: World) {
     disks: new DiskReports(),
     space: new SpaceReports(state),
     machines: new MachineReports(),
+    runs: new NodeRuns(state),
     otherMovers: new OtherMovers(0),
     fileMinimums: null,
     fileDefaults: null,

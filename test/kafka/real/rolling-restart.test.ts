@@ -18,7 +18,7 @@ import { until } from '../../e2e/until.ts';
 import { scratchForAllTests } from '../../fixtures/scratch.ts';
 import { CombinedNodes } from './combined-nodes.ts';
 
-const LOOP = /^```sh\n(for id in [^`]+)```$/m.exec(readFileSync('docs/operate.md', 'utf8'))?.[1] ?? 'false';
+const LOOP = /^```sh\n(for id in [^`]+)```$/m.exec(readFileSync('docs/restart.md', 'utf8'))?.[1] ?? 'false';
 
 describe.skipIf(kafkaProblem() !== null)('a rolling restart', () => {
   const dir = scratchForAllTests();

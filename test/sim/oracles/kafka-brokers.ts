@@ -69,6 +69,7 @@ function visibleToKafka(state: MetadataState): StateDescription {
     plannedMoves: _moves,
     decommissionedBrokers: _marks,
     demotedBrokers: _demoted,
+    restartJobs: _restarts,
     ...visible
   } = describeState(state);
   const { 'quorate.version': _level, ...features } = visible.features;

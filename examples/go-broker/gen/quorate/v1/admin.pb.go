@@ -1190,6 +1190,9 @@ type AdminCommand struct {
 	//	*AdminCommand_DescribeLeaderships
 	//	*AdminCommand_ReportNode
 	//	*AdminCommand_ThrottleMoveJob
+	//	*AdminCommand_StartRestart
+	//	*AdminCommand_CancelRestart
+	//	*AdminCommand_DescribeRestart
 	Request       isAdminCommand_Request `protobuf_oneof:"request"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -1590,6 +1593,33 @@ func (x *AdminCommand) GetThrottleMoveJob() *ThrottleMoveJobRequest {
 	return nil
 }
 
+func (x *AdminCommand) GetStartRestart() *StartRestartRequest {
+	if x != nil {
+		if x, ok := x.Request.(*AdminCommand_StartRestart); ok {
+			return x.StartRestart
+		}
+	}
+	return nil
+}
+
+func (x *AdminCommand) GetCancelRestart() *CancelRestartRequest {
+	if x != nil {
+		if x, ok := x.Request.(*AdminCommand_CancelRestart); ok {
+			return x.CancelRestart
+		}
+	}
+	return nil
+}
+
+func (x *AdminCommand) GetDescribeRestart() *DescribeRestartRequest {
+	if x != nil {
+		if x, ok := x.Request.(*AdminCommand_DescribeRestart); ok {
+			return x.DescribeRestart
+		}
+	}
+	return nil
+}
+
 type isAdminCommand_Request interface {
 	isAdminCommand_Request()
 }
@@ -1750,6 +1780,18 @@ type AdminCommand_ThrottleMoveJob struct {
 	ThrottleMoveJob *ThrottleMoveJobRequest `protobuf:"bytes,41,opt,name=throttle_move_job,json=throttleMoveJob,proto3,oneof"`
 }
 
+type AdminCommand_StartRestart struct {
+	StartRestart *StartRestartRequest `protobuf:"bytes,42,opt,name=start_restart,json=startRestart,proto3,oneof"`
+}
+
+type AdminCommand_CancelRestart struct {
+	CancelRestart *CancelRestartRequest `protobuf:"bytes,43,opt,name=cancel_restart,json=cancelRestart,proto3,oneof"`
+}
+
+type AdminCommand_DescribeRestart struct {
+	DescribeRestart *DescribeRestartRequest `protobuf:"bytes,44,opt,name=describe_restart,json=describeRestart,proto3,oneof"`
+}
+
 func (*AdminCommand_CreateTopics) isAdminCommand_Request() {}
 
 func (*AdminCommand_DeleteTopics) isAdminCommand_Request() {}
@@ -1827,6 +1869,12 @@ func (*AdminCommand_DescribeLeaderships) isAdminCommand_Request() {}
 func (*AdminCommand_ReportNode) isAdminCommand_Request() {}
 
 func (*AdminCommand_ThrottleMoveJob) isAdminCommand_Request() {}
+
+func (*AdminCommand_StartRestart) isAdminCommand_Request() {}
+
+func (*AdminCommand_CancelRestart) isAdminCommand_Request() {}
+
+func (*AdminCommand_DescribeRestart) isAdminCommand_Request() {}
 
 type CommandsResponse struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -1917,6 +1965,9 @@ type AdminAnswer struct {
 	//	*AdminAnswer_DescribeLeaderships
 	//	*AdminAnswer_ReportNode
 	//	*AdminAnswer_ThrottleMoveJob
+	//	*AdminAnswer_StartRestart
+	//	*AdminAnswer_CancelRestart
+	//	*AdminAnswer_DescribeRestart
 	//	*AdminAnswer_Error
 	Outcome       isAdminAnswer_Outcome `protobuf_oneof:"outcome"`
 	unknownFields protoimpl.UnknownFields
@@ -2318,6 +2369,33 @@ func (x *AdminAnswer) GetThrottleMoveJob() *ThrottleMoveJobResponse {
 	return nil
 }
 
+func (x *AdminAnswer) GetStartRestart() *StartRestartResponse {
+	if x != nil {
+		if x, ok := x.Outcome.(*AdminAnswer_StartRestart); ok {
+			return x.StartRestart
+		}
+	}
+	return nil
+}
+
+func (x *AdminAnswer) GetCancelRestart() *CancelRestartResponse {
+	if x != nil {
+		if x, ok := x.Outcome.(*AdminAnswer_CancelRestart); ok {
+			return x.CancelRestart
+		}
+	}
+	return nil
+}
+
+func (x *AdminAnswer) GetDescribeRestart() *DescribeRestartResponse {
+	if x != nil {
+		if x, ok := x.Outcome.(*AdminAnswer_DescribeRestart); ok {
+			return x.DescribeRestart
+		}
+	}
+	return nil
+}
+
 func (x *AdminAnswer) GetError() *Error {
 	if x != nil {
 		if x, ok := x.Outcome.(*AdminAnswer_Error); ok {
@@ -2487,6 +2565,18 @@ type AdminAnswer_ThrottleMoveJob struct {
 	ThrottleMoveJob *ThrottleMoveJobResponse `protobuf:"bytes,41,opt,name=throttle_move_job,json=throttleMoveJob,proto3,oneof"`
 }
 
+type AdminAnswer_StartRestart struct {
+	StartRestart *StartRestartResponse `protobuf:"bytes,42,opt,name=start_restart,json=startRestart,proto3,oneof"`
+}
+
+type AdminAnswer_CancelRestart struct {
+	CancelRestart *CancelRestartResponse `protobuf:"bytes,43,opt,name=cancel_restart,json=cancelRestart,proto3,oneof"`
+}
+
+type AdminAnswer_DescribeRestart struct {
+	DescribeRestart *DescribeRestartResponse `protobuf:"bytes,44,opt,name=describe_restart,json=describeRestart,proto3,oneof"`
+}
+
 type AdminAnswer_Error struct {
 	Error *Error `protobuf:"bytes,15,opt,name=error,proto3,oneof"`
 }
@@ -2568,6 +2658,12 @@ func (*AdminAnswer_DescribeLeaderships) isAdminAnswer_Outcome() {}
 func (*AdminAnswer_ReportNode) isAdminAnswer_Outcome() {}
 
 func (*AdminAnswer_ThrottleMoveJob) isAdminAnswer_Outcome() {}
+
+func (*AdminAnswer_StartRestart) isAdminAnswer_Outcome() {}
+
+func (*AdminAnswer_CancelRestart) isAdminAnswer_Outcome() {}
+
+func (*AdminAnswer_DescribeRestart) isAdminAnswer_Outcome() {}
 
 func (*AdminAnswer_Error) isAdminAnswer_Outcome() {}
 
@@ -6910,6 +7006,458 @@ func (*PromoteBrokersResponse) Descriptor() ([]byte, []int) {
 	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{70}
 }
 
+// Starts a job that restarts nodes in turn. Send it with validate_only until no node is awaited, and then without.
+type StartRestartRequest struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// Empty: all brokers and controllers.
+	NodeIds []int32 `protobuf:"varint,1,rep,packed,name=node_ids,json=nodeIds,proto3" json:"node_ids,omitempty"`
+	// The nodes of a rack restart together.
+	ByRack bool       `protobuf:"varint,2,opt,name=by_rack,json=byRack,proto3" json:"by_rack,omitempty"`
+	Terms  *StopTerms `protobuf:"bytes,3,opt,name=terms,proto3" json:"terms,omitempty"`
+	// The nodes check again whether they could start, even if they have done so before.
+	ChecksAgain   bool            `protobuf:"varint,4,opt,name=checks_again,json=checksAgain,proto3" json:"checks_again,omitempty"`
+	ValidateOnly  bool            `protobuf:"varint,5,opt,name=validate_only,json=validateOnly,proto3" json:"validate_only,omitempty"`
+	Context       *RequestContext `protobuf:"bytes,15,opt,name=context,proto3" json:"context,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *StartRestartRequest) Reset() {
+	*x = StartRestartRequest{}
+	mi := &file_quorate_v1_admin_proto_msgTypes[71]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *StartRestartRequest) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*StartRestartRequest) ProtoMessage() {}
+
+func (x *StartRestartRequest) ProtoReflect() protoreflect.Message {
+	mi := &file_quorate_v1_admin_proto_msgTypes[71]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use StartRestartRequest.ProtoReflect.Descriptor instead.
+func (*StartRestartRequest) Descriptor() ([]byte, []int) {
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{71}
+}
+
+func (x *StartRestartRequest) GetNodeIds() []int32 {
+	if x != nil {
+		return x.NodeIds
+	}
+	return nil
+}
+
+func (x *StartRestartRequest) GetByRack() bool {
+	if x != nil {
+		return x.ByRack
+	}
+	return false
+}
+
+func (x *StartRestartRequest) GetTerms() *StopTerms {
+	if x != nil {
+		return x.Terms
+	}
+	return nil
+}
+
+func (x *StartRestartRequest) GetChecksAgain() bool {
+	if x != nil {
+		return x.ChecksAgain
+	}
+	return false
+}
+
+func (x *StartRestartRequest) GetValidateOnly() bool {
+	if x != nil {
+		return x.ValidateOnly
+	}
+	return false
+}
+
+func (x *StartRestartRequest) GetContext() *RequestContext {
+	if x != nil {
+		return x.Context
+	}
+	return nil
+}
+
+type StartRestartResponse struct {
+	state     protoimpl.MessageState `protogen:"open.v1"`
+	RestartId uint32                 `protobuf:"varint,1,opt,name=restart_id,json=restartId,proto3" json:"restart_id,omitempty"`
+	// In the expected order.
+	Nodes []*StartRestartResponse_Node `protobuf:"bytes,2,rep,name=nodes,proto3" json:"nodes,omitempty"`
+	// Whether the job raises quorate.version to 3.
+	RaisesQuorateVersion bool `protobuf:"varint,3,opt,name=raises_quorate_version,json=raisesQuorateVersion,proto3" json:"raises_quorate_version,omitempty"`
+	unknownFields        protoimpl.UnknownFields
+	sizeCache            protoimpl.SizeCache
+}
+
+func (x *StartRestartResponse) Reset() {
+	*x = StartRestartResponse{}
+	mi := &file_quorate_v1_admin_proto_msgTypes[72]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *StartRestartResponse) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*StartRestartResponse) ProtoMessage() {}
+
+func (x *StartRestartResponse) ProtoReflect() protoreflect.Message {
+	mi := &file_quorate_v1_admin_proto_msgTypes[72]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use StartRestartResponse.ProtoReflect.Descriptor instead.
+func (*StartRestartResponse) Descriptor() ([]byte, []int) {
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{72}
+}
+
+func (x *StartRestartResponse) GetRestartId() uint32 {
+	if x != nil {
+		return x.RestartId
+	}
+	return 0
+}
+
+func (x *StartRestartResponse) GetNodes() []*StartRestartResponse_Node {
+	if x != nil {
+		return x.Nodes
+	}
+	return nil
+}
+
+func (x *StartRestartResponse) GetRaisesQuorateVersion() bool {
+	if x != nil {
+		return x.RaisesQuorateVersion
+	}
+	return false
+}
+
+// Ends the rolling restart that runs. A node that is stopping still starts again.
+type CancelRestartRequest struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	ValidateOnly  bool                   `protobuf:"varint,1,opt,name=validate_only,json=validateOnly,proto3" json:"validate_only,omitempty"`
+	Context       *RequestContext        `protobuf:"bytes,15,opt,name=context,proto3" json:"context,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *CancelRestartRequest) Reset() {
+	*x = CancelRestartRequest{}
+	mi := &file_quorate_v1_admin_proto_msgTypes[73]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *CancelRestartRequest) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*CancelRestartRequest) ProtoMessage() {}
+
+func (x *CancelRestartRequest) ProtoReflect() protoreflect.Message {
+	mi := &file_quorate_v1_admin_proto_msgTypes[73]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use CancelRestartRequest.ProtoReflect.Descriptor instead.
+func (*CancelRestartRequest) Descriptor() ([]byte, []int) {
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{73}
+}
+
+func (x *CancelRestartRequest) GetValidateOnly() bool {
+	if x != nil {
+		return x.ValidateOnly
+	}
+	return false
+}
+
+func (x *CancelRestartRequest) GetContext() *RequestContext {
+	if x != nil {
+		return x.Context
+	}
+	return nil
+}
+
+type CancelRestartResponse struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	RestartId     uint32                 `protobuf:"varint,1,opt,name=restart_id,json=restartId,proto3" json:"restart_id,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *CancelRestartResponse) Reset() {
+	*x = CancelRestartResponse{}
+	mi := &file_quorate_v1_admin_proto_msgTypes[74]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *CancelRestartResponse) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*CancelRestartResponse) ProtoMessage() {}
+
+func (x *CancelRestartResponse) ProtoReflect() protoreflect.Message {
+	mi := &file_quorate_v1_admin_proto_msgTypes[74]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use CancelRestartResponse.ProtoReflect.Descriptor instead.
+func (*CancelRestartResponse) Descriptor() ([]byte, []int) {
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{74}
+}
+
+func (x *CancelRestartResponse) GetRestartId() uint32 {
+	if x != nil {
+		return x.RestartId
+	}
+	return 0
+}
+
+// Describes the rolling restart that runs, or else the last one.
+type DescribeRestartRequest struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Consistency   Consistency            `protobuf:"varint,1,opt,name=consistency,proto3,enum=quorate.v1.Consistency" json:"consistency,omitempty"`
+	Context       *RequestContext        `protobuf:"bytes,15,opt,name=context,proto3" json:"context,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *DescribeRestartRequest) Reset() {
+	*x = DescribeRestartRequest{}
+	mi := &file_quorate_v1_admin_proto_msgTypes[75]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *DescribeRestartRequest) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*DescribeRestartRequest) ProtoMessage() {}
+
+func (x *DescribeRestartRequest) ProtoReflect() protoreflect.Message {
+	mi := &file_quorate_v1_admin_proto_msgTypes[75]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use DescribeRestartRequest.ProtoReflect.Descriptor instead.
+func (*DescribeRestartRequest) Descriptor() ([]byte, []int) {
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{75}
+}
+
+func (x *DescribeRestartRequest) GetConsistency() Consistency {
+	if x != nil {
+		return x.Consistency
+	}
+	return Consistency_CONSISTENCY_UNSPECIFIED
+}
+
+func (x *DescribeRestartRequest) GetContext() *RequestContext {
+	if x != nil {
+		return x.Context
+	}
+	return nil
+}
+
+type DescribeRestartResponse struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// Left out: there has been none.
+	Job *RestartJob `protobuf:"bytes,1,opt,name=job,proto3" json:"job,omitempty"`
+	// What the job does or waits for.
+	Activity *string `protobuf:"bytes,2,opt,name=activity,proto3,oneof" json:"activity,omitempty"`
+	// Of a local answer. Left out: the active controller's newest state.
+	ReadFrom      *ReadFrom `protobuf:"bytes,3,opt,name=read_from,json=readFrom,proto3" json:"read_from,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *DescribeRestartResponse) Reset() {
+	*x = DescribeRestartResponse{}
+	mi := &file_quorate_v1_admin_proto_msgTypes[76]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *DescribeRestartResponse) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*DescribeRestartResponse) ProtoMessage() {}
+
+func (x *DescribeRestartResponse) ProtoReflect() protoreflect.Message {
+	mi := &file_quorate_v1_admin_proto_msgTypes[76]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use DescribeRestartResponse.ProtoReflect.Descriptor instead.
+func (*DescribeRestartResponse) Descriptor() ([]byte, []int) {
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{76}
+}
+
+func (x *DescribeRestartResponse) GetJob() *RestartJob {
+	if x != nil {
+		return x.Job
+	}
+	return nil
+}
+
+func (x *DescribeRestartResponse) GetActivity() string {
+	if x != nil && x.Activity != nil {
+		return *x.Activity
+	}
+	return ""
+}
+
+func (x *DescribeRestartResponse) GetReadFrom() *ReadFrom {
+	if x != nil {
+		return x.ReadFrom
+	}
+	return nil
+}
+
+// A node from one start to its end.
+type NodeRun struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// Each start has another one.
+	RunId string `protobuf:"bytes,1,opt,name=run_id,json=runId,proto3" json:"run_id,omitempty"`
+	// What has changed on the machine since the start.
+	Changes []string `protobuf:"bytes,2,rep,name=changes,proto3" json:"changes,omitempty"`
+	// Why the node is not ready.
+	Problem    *string `protobuf:"bytes,3,opt,name=problem,proto3,oneof" json:"problem,omitempty"`
+	IsStopping bool    `protobuf:"varint,4,opt,name=is_stopping,json=isStopping,proto3" json:"is_stopping,omitempty"`
+	// Its broker has ended before it served for the first time.
+	HasFailedStart bool                `protobuf:"varint,5,opt,name=has_failed_start,json=hasFailedStart,proto3" json:"has_failed_start,omitempty"`
+	Check          *NodeRun_StartCheck `protobuf:"bytes,6,opt,name=check,proto3" json:"check,omitempty"`
+	unknownFields  protoimpl.UnknownFields
+	sizeCache      protoimpl.SizeCache
+}
+
+func (x *NodeRun) Reset() {
+	*x = NodeRun{}
+	mi := &file_quorate_v1_admin_proto_msgTypes[77]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *NodeRun) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*NodeRun) ProtoMessage() {}
+
+func (x *NodeRun) ProtoReflect() protoreflect.Message {
+	mi := &file_quorate_v1_admin_proto_msgTypes[77]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use NodeRun.ProtoReflect.Descriptor instead.
+func (*NodeRun) Descriptor() ([]byte, []int) {
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{77}
+}
+
+func (x *NodeRun) GetRunId() string {
+	if x != nil {
+		return x.RunId
+	}
+	return ""
+}
+
+func (x *NodeRun) GetChanges() []string {
+	if x != nil {
+		return x.Changes
+	}
+	return nil
+}
+
+func (x *NodeRun) GetProblem() string {
+	if x != nil && x.Problem != nil {
+		return *x.Problem
+	}
+	return ""
+}
+
+func (x *NodeRun) GetIsStopping() bool {
+	if x != nil {
+		return x.IsStopping
+	}
+	return false
+}
+
+func (x *NodeRun) GetHasFailedStart() bool {
+	if x != nil {
+		return x.HasFailedStart
+	}
+	return false
+}
+
+func (x *NodeRun) GetCheck() *NodeRun_StartCheck {
+	if x != nil {
+		return x.Check
+	}
+	return nil
+}
+
 // What a node sees of its disks, its broker and other brokers. It replaces the node's last report.
 type ReportNodeRequest struct {
 	state  protoimpl.MessageState `protogen:"open.v1"`
@@ -6929,14 +7477,16 @@ type ReportNodeRequest struct {
 	ClientPorts *ReportNodeRequest_Sightings `protobuf:"bytes,6,opt,name=client_ports,json=clientPorts,proto3" json:"client_ports,omitempty"`
 	// The topics whose newest batches on this node are all of idempotent producers. Sent only on request.
 	IdempotentTopics *ReportNodeRequest_Topics `protobuf:"bytes,7,opt,name=idempotent_topics,json=idempotentTopics,proto3" json:"idempotent_topics,omitempty"`
-	Context          *RequestContext           `protobuf:"bytes,15,opt,name=context,proto3" json:"context,omitempty"`
-	unknownFields    protoimpl.UnknownFields
-	sizeCache        protoimpl.SizeCache
+	// Left out: the node takes no part in rolling restarts.
+	Run           *NodeRun        `protobuf:"bytes,12,opt,name=run,proto3" json:"run,omitempty"`
+	Context       *RequestContext `protobuf:"bytes,15,opt,name=context,proto3" json:"context,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
 }
 
 func (x *ReportNodeRequest) Reset() {
 	*x = ReportNodeRequest{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[71]
+	mi := &file_quorate_v1_admin_proto_msgTypes[78]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6948,7 +7498,7 @@ func (x *ReportNodeRequest) String() string {
 func (*ReportNodeRequest) ProtoMessage() {}
 
 func (x *ReportNodeRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[71]
+	mi := &file_quorate_v1_admin_proto_msgTypes[78]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6961,7 +7511,7 @@ func (x *ReportNodeRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReportNodeRequest.ProtoReflect.Descriptor instead.
 func (*ReportNodeRequest) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{71}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{78}
 }
 
 func (x *ReportNodeRequest) GetNodeId() int32 {
@@ -7027,6 +7577,13 @@ func (x *ReportNodeRequest) GetIdempotentTopics() *ReportNodeRequest_Topics {
 	return nil
 }
 
+func (x *ReportNodeRequest) GetRun() *NodeRun {
+	if x != nil {
+		return x.Run
+	}
+	return nil
+}
+
 func (x *ReportNodeRequest) GetContext() *RequestContext {
 	if x != nil {
 		return x.Context
@@ -7048,7 +7605,7 @@ type LimitUse struct {
 
 func (x *LimitUse) Reset() {
 	*x = LimitUse{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[72]
+	mi := &file_quorate_v1_admin_proto_msgTypes[79]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7060,7 +7617,7 @@ func (x *LimitUse) String() string {
 func (*LimitUse) ProtoMessage() {}
 
 func (x *LimitUse) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[72]
+	mi := &file_quorate_v1_admin_proto_msgTypes[79]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7073,7 +7630,7 @@ func (x *LimitUse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LimitUse.ProtoReflect.Descriptor instead.
 func (*LimitUse) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{72}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{79}
 }
 
 func (x *LimitUse) GetName() string {
@@ -7106,7 +7663,7 @@ type LimitUses struct {
 
 func (x *LimitUses) Reset() {
 	*x = LimitUses{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[73]
+	mi := &file_quorate_v1_admin_proto_msgTypes[80]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7118,7 +7675,7 @@ func (x *LimitUses) String() string {
 func (*LimitUses) ProtoMessage() {}
 
 func (x *LimitUses) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[73]
+	mi := &file_quorate_v1_admin_proto_msgTypes[80]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7131,7 +7688,7 @@ func (x *LimitUses) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LimitUses.ProtoReflect.Descriptor instead.
 func (*LimitUses) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{73}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{80}
 }
 
 func (x *LimitUses) GetUses() []*LimitUse {
@@ -7153,7 +7710,7 @@ type StrayPartitions struct {
 
 func (x *StrayPartitions) Reset() {
 	*x = StrayPartitions{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[74]
+	mi := &file_quorate_v1_admin_proto_msgTypes[81]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7165,7 +7722,7 @@ func (x *StrayPartitions) String() string {
 func (*StrayPartitions) ProtoMessage() {}
 
 func (x *StrayPartitions) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[74]
+	mi := &file_quorate_v1_admin_proto_msgTypes[81]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7178,7 +7735,7 @@ func (x *StrayPartitions) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use StrayPartitions.ProtoReflect.Descriptor instead.
 func (*StrayPartitions) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{74}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{81}
 }
 
 func (x *StrayPartitions) GetCount() uint32 {
@@ -7211,7 +7768,7 @@ type DiskSighting struct {
 
 func (x *DiskSighting) Reset() {
 	*x = DiskSighting{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[75]
+	mi := &file_quorate_v1_admin_proto_msgTypes[82]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7223,7 +7780,7 @@ func (x *DiskSighting) String() string {
 func (*DiskSighting) ProtoMessage() {}
 
 func (x *DiskSighting) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[75]
+	mi := &file_quorate_v1_admin_proto_msgTypes[82]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7236,7 +7793,7 @@ func (x *DiskSighting) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DiskSighting.ProtoReflect.Descriptor instead.
 func (*DiskSighting) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{75}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{82}
 }
 
 func (x *DiskSighting) GetPath() string {
@@ -7293,7 +7850,7 @@ type BrokerSighting struct {
 
 func (x *BrokerSighting) Reset() {
 	*x = BrokerSighting{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[76]
+	mi := &file_quorate_v1_admin_proto_msgTypes[83]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7305,7 +7862,7 @@ func (x *BrokerSighting) String() string {
 func (*BrokerSighting) ProtoMessage() {}
 
 func (x *BrokerSighting) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[76]
+	mi := &file_quorate_v1_admin_proto_msgTypes[83]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7318,7 +7875,7 @@ func (x *BrokerSighting) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BrokerSighting.ProtoReflect.Descriptor instead.
 func (*BrokerSighting) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{76}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{83}
 }
 
 func (x *BrokerSighting) GetBrokerId() int32 {
@@ -7385,14 +7942,18 @@ type ReportNodeResponse struct {
 	// True: the node must read the ends of its broker's logs, and report idempotent_topics.
 	NeedsReading *bool `protobuf:"varint,6,opt,name=needs_reading,json=needsReading,proto3,oneof" json:"needs_reading,omitempty"`
 	// True: the node has reported a delay, but the controller gets requests from its broker.
-	ShowsLife     *bool `protobuf:"varint,7,opt,name=shows_life,json=showsLife,proto3,oneof" json:"shows_life,omitempty"`
+	ShowsLife *bool `protobuf:"varint,7,opt,name=shows_life,json=showsLife,proto3,oneof" json:"shows_life,omitempty"`
+	// The node must check whether it could start again, and report the result with this id.
+	CheckId *uint64 `protobuf:"varint,8,opt,name=check_id,json=checkId,proto3,oneof" json:"check_id,omitempty"`
+	// The node must restart if this is its run.
+	RestartRunId  *string `protobuf:"bytes,9,opt,name=restart_run_id,json=restartRunId,proto3,oneof" json:"restart_run_id,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *ReportNodeResponse) Reset() {
 	*x = ReportNodeResponse{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[77]
+	mi := &file_quorate_v1_admin_proto_msgTypes[84]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7404,7 +7965,7 @@ func (x *ReportNodeResponse) String() string {
 func (*ReportNodeResponse) ProtoMessage() {}
 
 func (x *ReportNodeResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[77]
+	mi := &file_quorate_v1_admin_proto_msgTypes[84]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7417,7 +7978,7 @@ func (x *ReportNodeResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReportNodeResponse.ProtoReflect.Descriptor instead.
 func (*ReportNodeResponse) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{77}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{84}
 }
 
 func (x *ReportNodeResponse) GetIsEnabled() bool {
@@ -7469,6 +8030,20 @@ func (x *ReportNodeResponse) GetShowsLife() bool {
 	return false
 }
 
+func (x *ReportNodeResponse) GetCheckId() uint64 {
+	if x != nil && x.CheckId != nil {
+		return *x.CheckId
+	}
+	return 0
+}
+
+func (x *ReportNodeResponse) GetRestartRunId() string {
+	if x != nil && x.RestartRunId != nil {
+		return *x.RestartRunId
+	}
+	return ""
+}
+
 type DescribeLeadershipsRequest struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	BrokerIds     []int32                `protobuf:"varint,1,rep,packed,name=broker_ids,json=brokerIds,proto3" json:"broker_ids,omitempty"`
@@ -7480,7 +8055,7 @@ type DescribeLeadershipsRequest struct {
 
 func (x *DescribeLeadershipsRequest) Reset() {
 	*x = DescribeLeadershipsRequest{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[78]
+	mi := &file_quorate_v1_admin_proto_msgTypes[85]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7492,7 +8067,7 @@ func (x *DescribeLeadershipsRequest) String() string {
 func (*DescribeLeadershipsRequest) ProtoMessage() {}
 
 func (x *DescribeLeadershipsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[78]
+	mi := &file_quorate_v1_admin_proto_msgTypes[85]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7505,7 +8080,7 @@ func (x *DescribeLeadershipsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribeLeadershipsRequest.ProtoReflect.Descriptor instead.
 func (*DescribeLeadershipsRequest) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{78}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{85}
 }
 
 func (x *DescribeLeadershipsRequest) GetBrokerIds() []int32 {
@@ -7549,7 +8124,7 @@ type DescribeLeadershipsResponse struct {
 
 func (x *DescribeLeadershipsResponse) Reset() {
 	*x = DescribeLeadershipsResponse{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[79]
+	mi := &file_quorate_v1_admin_proto_msgTypes[86]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7561,7 +8136,7 @@ func (x *DescribeLeadershipsResponse) String() string {
 func (*DescribeLeadershipsResponse) ProtoMessage() {}
 
 func (x *DescribeLeadershipsResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[79]
+	mi := &file_quorate_v1_admin_proto_msgTypes[86]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7574,7 +8149,7 @@ func (x *DescribeLeadershipsResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribeLeadershipsResponse.ProtoReflect.Descriptor instead.
 func (*DescribeLeadershipsResponse) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{79}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{86}
 }
 
 func (x *DescribeLeadershipsResponse) GetMovablePartitions() uint32 {
@@ -7636,7 +8211,7 @@ type DescribeStopImpactRequest struct {
 
 func (x *DescribeStopImpactRequest) Reset() {
 	*x = DescribeStopImpactRequest{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[80]
+	mi := &file_quorate_v1_admin_proto_msgTypes[87]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7648,7 +8223,7 @@ func (x *DescribeStopImpactRequest) String() string {
 func (*DescribeStopImpactRequest) ProtoMessage() {}
 
 func (x *DescribeStopImpactRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[80]
+	mi := &file_quorate_v1_admin_proto_msgTypes[87]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7661,7 +8236,7 @@ func (x *DescribeStopImpactRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribeStopImpactRequest.ProtoReflect.Descriptor instead.
 func (*DescribeStopImpactRequest) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{80}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{87}
 }
 
 func (x *DescribeStopImpactRequest) GetBrokerIds() []int32 {
@@ -7720,7 +8295,7 @@ type DescribeStopImpactResponse struct {
 
 func (x *DescribeStopImpactResponse) Reset() {
 	*x = DescribeStopImpactResponse{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[81]
+	mi := &file_quorate_v1_admin_proto_msgTypes[88]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7732,7 +8307,7 @@ func (x *DescribeStopImpactResponse) String() string {
 func (*DescribeStopImpactResponse) ProtoMessage() {}
 
 func (x *DescribeStopImpactResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[81]
+	mi := &file_quorate_v1_admin_proto_msgTypes[88]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7745,7 +8320,7 @@ func (x *DescribeStopImpactResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribeStopImpactResponse.ProtoReflect.Descriptor instead.
 func (*DescribeStopImpactResponse) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{81}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{88}
 }
 
 func (x *DescribeStopImpactResponse) GetOfflinePartitions() uint32 {
@@ -7810,7 +8385,7 @@ type ExplainRequest struct {
 
 func (x *ExplainRequest) Reset() {
 	*x = ExplainRequest{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[82]
+	mi := &file_quorate_v1_admin_proto_msgTypes[89]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7822,7 +8397,7 @@ func (x *ExplainRequest) String() string {
 func (*ExplainRequest) ProtoMessage() {}
 
 func (x *ExplainRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[82]
+	mi := &file_quorate_v1_admin_proto_msgTypes[89]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7835,7 +8410,7 @@ func (x *ExplainRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ExplainRequest.ProtoReflect.Descriptor instead.
 func (*ExplainRequest) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{82}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{89}
 }
 
 func (x *ExplainRequest) GetBrokerIds() []int32 {
@@ -7879,7 +8454,7 @@ type ExplainResponse struct {
 
 func (x *ExplainResponse) Reset() {
 	*x = ExplainResponse{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[83]
+	mi := &file_quorate_v1_admin_proto_msgTypes[90]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7891,7 +8466,7 @@ func (x *ExplainResponse) String() string {
 func (*ExplainResponse) ProtoMessage() {}
 
 func (x *ExplainResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[83]
+	mi := &file_quorate_v1_admin_proto_msgTypes[90]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7904,7 +8479,7 @@ func (x *ExplainResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ExplainResponse.ProtoReflect.Descriptor instead.
 func (*ExplainResponse) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{83}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{90}
 }
 
 func (x *ExplainResponse) GetBrokers() []*ExplainResponse_Broker {
@@ -7943,7 +8518,7 @@ type BrokerExplanation struct {
 
 func (x *BrokerExplanation) Reset() {
 	*x = BrokerExplanation{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[84]
+	mi := &file_quorate_v1_admin_proto_msgTypes[91]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7955,7 +8530,7 @@ func (x *BrokerExplanation) String() string {
 func (*BrokerExplanation) ProtoMessage() {}
 
 func (x *BrokerExplanation) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[84]
+	mi := &file_quorate_v1_admin_proto_msgTypes[91]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7968,7 +8543,7 @@ func (x *BrokerExplanation) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BrokerExplanation.ProtoReflect.Descriptor instead.
 func (*BrokerExplanation) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{84}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{91}
 }
 
 func (x *BrokerExplanation) GetState() string {
@@ -8019,7 +8594,7 @@ type PartitionExplanation struct {
 
 func (x *PartitionExplanation) Reset() {
 	*x = PartitionExplanation{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[85]
+	mi := &file_quorate_v1_admin_proto_msgTypes[92]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8031,7 +8606,7 @@ func (x *PartitionExplanation) String() string {
 func (*PartitionExplanation) ProtoMessage() {}
 
 func (x *PartitionExplanation) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[85]
+	mi := &file_quorate_v1_admin_proto_msgTypes[92]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8044,7 +8619,7 @@ func (x *PartitionExplanation) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PartitionExplanation.ProtoReflect.Descriptor instead.
 func (*PartitionExplanation) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{85}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{92}
 }
 
 func (x *PartitionExplanation) GetState() string {
@@ -8109,7 +8684,7 @@ type QuotaEntityPart struct {
 
 func (x *QuotaEntityPart) Reset() {
 	*x = QuotaEntityPart{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[86]
+	mi := &file_quorate_v1_admin_proto_msgTypes[93]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8121,7 +8696,7 @@ func (x *QuotaEntityPart) String() string {
 func (*QuotaEntityPart) ProtoMessage() {}
 
 func (x *QuotaEntityPart) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[86]
+	mi := &file_quorate_v1_admin_proto_msgTypes[93]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8134,7 +8709,7 @@ func (x *QuotaEntityPart) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use QuotaEntityPart.ProtoReflect.Descriptor instead.
 func (*QuotaEntityPart) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{86}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{93}
 }
 
 func (x *QuotaEntityPart) GetType() uint32 {
@@ -8163,7 +8738,7 @@ type AlterClientQuotasRequest struct {
 
 func (x *AlterClientQuotasRequest) Reset() {
 	*x = AlterClientQuotasRequest{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[87]
+	mi := &file_quorate_v1_admin_proto_msgTypes[94]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8175,7 +8750,7 @@ func (x *AlterClientQuotasRequest) String() string {
 func (*AlterClientQuotasRequest) ProtoMessage() {}
 
 func (x *AlterClientQuotasRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[87]
+	mi := &file_quorate_v1_admin_proto_msgTypes[94]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8188,7 +8763,7 @@ func (x *AlterClientQuotasRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AlterClientQuotasRequest.ProtoReflect.Descriptor instead.
 func (*AlterClientQuotasRequest) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{87}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{94}
 }
 
 func (x *AlterClientQuotasRequest) GetEntries() []*AlterClientQuotasRequest_Entry {
@@ -8222,7 +8797,7 @@ type AlterClientQuotasResponse struct {
 
 func (x *AlterClientQuotasResponse) Reset() {
 	*x = AlterClientQuotasResponse{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[88]
+	mi := &file_quorate_v1_admin_proto_msgTypes[95]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8234,7 +8809,7 @@ func (x *AlterClientQuotasResponse) String() string {
 func (*AlterClientQuotasResponse) ProtoMessage() {}
 
 func (x *AlterClientQuotasResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[88]
+	mi := &file_quorate_v1_admin_proto_msgTypes[95]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8247,7 +8822,7 @@ func (x *AlterClientQuotasResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AlterClientQuotasResponse.ProtoReflect.Descriptor instead.
 func (*AlterClientQuotasResponse) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{88}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{95}
 }
 
 func (x *AlterClientQuotasResponse) GetResults() []*AlterClientQuotasResponse_Result {
@@ -8271,7 +8846,7 @@ type DescribeClientQuotasRequest struct {
 
 func (x *DescribeClientQuotasRequest) Reset() {
 	*x = DescribeClientQuotasRequest{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[89]
+	mi := &file_quorate_v1_admin_proto_msgTypes[96]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8283,7 +8858,7 @@ func (x *DescribeClientQuotasRequest) String() string {
 func (*DescribeClientQuotasRequest) ProtoMessage() {}
 
 func (x *DescribeClientQuotasRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[89]
+	mi := &file_quorate_v1_admin_proto_msgTypes[96]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8296,7 +8871,7 @@ func (x *DescribeClientQuotasRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribeClientQuotasRequest.ProtoReflect.Descriptor instead.
 func (*DescribeClientQuotasRequest) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{89}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{96}
 }
 
 func (x *DescribeClientQuotasRequest) GetParts() []*DescribeClientQuotasRequest_Part {
@@ -8338,7 +8913,7 @@ type DescribeClientQuotasResponse struct {
 
 func (x *DescribeClientQuotasResponse) Reset() {
 	*x = DescribeClientQuotasResponse{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[90]
+	mi := &file_quorate_v1_admin_proto_msgTypes[97]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8350,7 +8925,7 @@ func (x *DescribeClientQuotasResponse) String() string {
 func (*DescribeClientQuotasResponse) ProtoMessage() {}
 
 func (x *DescribeClientQuotasResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[90]
+	mi := &file_quorate_v1_admin_proto_msgTypes[97]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8363,7 +8938,7 @@ func (x *DescribeClientQuotasResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribeClientQuotasResponse.ProtoReflect.Descriptor instead.
 func (*DescribeClientQuotasResponse) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{90}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{97}
 }
 
 func (x *DescribeClientQuotasResponse) GetEntries() []*DescribeClientQuotasResponse_Entry {
@@ -8391,7 +8966,7 @@ type AlterUserScramCredentialsRequest struct {
 
 func (x *AlterUserScramCredentialsRequest) Reset() {
 	*x = AlterUserScramCredentialsRequest{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[91]
+	mi := &file_quorate_v1_admin_proto_msgTypes[98]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8403,7 +8978,7 @@ func (x *AlterUserScramCredentialsRequest) String() string {
 func (*AlterUserScramCredentialsRequest) ProtoMessage() {}
 
 func (x *AlterUserScramCredentialsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[91]
+	mi := &file_quorate_v1_admin_proto_msgTypes[98]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8416,7 +8991,7 @@ func (x *AlterUserScramCredentialsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AlterUserScramCredentialsRequest.ProtoReflect.Descriptor instead.
 func (*AlterUserScramCredentialsRequest) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{91}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{98}
 }
 
 func (x *AlterUserScramCredentialsRequest) GetDeletions() []*AlterUserScramCredentialsRequest_Deletion {
@@ -8450,7 +9025,7 @@ type AlterUserScramCredentialsResponse struct {
 
 func (x *AlterUserScramCredentialsResponse) Reset() {
 	*x = AlterUserScramCredentialsResponse{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[92]
+	mi := &file_quorate_v1_admin_proto_msgTypes[99]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8462,7 +9037,7 @@ func (x *AlterUserScramCredentialsResponse) String() string {
 func (*AlterUserScramCredentialsResponse) ProtoMessage() {}
 
 func (x *AlterUserScramCredentialsResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[92]
+	mi := &file_quorate_v1_admin_proto_msgTypes[99]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8475,7 +9050,7 @@ func (x *AlterUserScramCredentialsResponse) ProtoReflect() protoreflect.Message 
 
 // Deprecated: Use AlterUserScramCredentialsResponse.ProtoReflect.Descriptor instead.
 func (*AlterUserScramCredentialsResponse) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{92}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{99}
 }
 
 func (x *AlterUserScramCredentialsResponse) GetResults() []*AlterUserScramCredentialsResponse_Result {
@@ -8497,7 +9072,7 @@ type DescribeUserScramCredentialsRequest struct {
 
 func (x *DescribeUserScramCredentialsRequest) Reset() {
 	*x = DescribeUserScramCredentialsRequest{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[93]
+	mi := &file_quorate_v1_admin_proto_msgTypes[100]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8509,7 +9084,7 @@ func (x *DescribeUserScramCredentialsRequest) String() string {
 func (*DescribeUserScramCredentialsRequest) ProtoMessage() {}
 
 func (x *DescribeUserScramCredentialsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[93]
+	mi := &file_quorate_v1_admin_proto_msgTypes[100]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8522,7 +9097,7 @@ func (x *DescribeUserScramCredentialsRequest) ProtoReflect() protoreflect.Messag
 
 // Deprecated: Use DescribeUserScramCredentialsRequest.ProtoReflect.Descriptor instead.
 func (*DescribeUserScramCredentialsRequest) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{93}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{100}
 }
 
 func (x *DescribeUserScramCredentialsRequest) GetSelection() *DescribeUserScramCredentialsRequest_Selection {
@@ -8558,7 +9133,7 @@ type DescribeUserScramCredentialsResponse struct {
 
 func (x *DescribeUserScramCredentialsResponse) Reset() {
 	*x = DescribeUserScramCredentialsResponse{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[94]
+	mi := &file_quorate_v1_admin_proto_msgTypes[101]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8570,7 +9145,7 @@ func (x *DescribeUserScramCredentialsResponse) String() string {
 func (*DescribeUserScramCredentialsResponse) ProtoMessage() {}
 
 func (x *DescribeUserScramCredentialsResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[94]
+	mi := &file_quorate_v1_admin_proto_msgTypes[101]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8583,7 +9158,7 @@ func (x *DescribeUserScramCredentialsResponse) ProtoReflect() protoreflect.Messa
 
 // Deprecated: Use DescribeUserScramCredentialsResponse.ProtoReflect.Descriptor instead.
 func (*DescribeUserScramCredentialsResponse) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{94}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{101}
 }
 
 func (x *DescribeUserScramCredentialsResponse) GetUsers() []*DescribeUserScramCredentialsResponse_User {
@@ -8620,7 +9195,7 @@ type DelegationToken struct {
 
 func (x *DelegationToken) Reset() {
 	*x = DelegationToken{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[95]
+	mi := &file_quorate_v1_admin_proto_msgTypes[102]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8632,7 +9207,7 @@ func (x *DelegationToken) String() string {
 func (*DelegationToken) ProtoMessage() {}
 
 func (x *DelegationToken) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[95]
+	mi := &file_quorate_v1_admin_proto_msgTypes[102]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8645,7 +9220,7 @@ func (x *DelegationToken) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DelegationToken.ProtoReflect.Descriptor instead.
 func (*DelegationToken) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{95}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{102}
 }
 
 func (x *DelegationToken) GetTokenId() string {
@@ -8713,7 +9288,7 @@ type CreateDelegationTokenRequest struct {
 
 func (x *CreateDelegationTokenRequest) Reset() {
 	*x = CreateDelegationTokenRequest{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[96]
+	mi := &file_quorate_v1_admin_proto_msgTypes[103]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8725,7 +9300,7 @@ func (x *CreateDelegationTokenRequest) String() string {
 func (*CreateDelegationTokenRequest) ProtoMessage() {}
 
 func (x *CreateDelegationTokenRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[96]
+	mi := &file_quorate_v1_admin_proto_msgTypes[103]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8738,7 +9313,7 @@ func (x *CreateDelegationTokenRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CreateDelegationTokenRequest.ProtoReflect.Descriptor instead.
 func (*CreateDelegationTokenRequest) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{96}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{103}
 }
 
 func (x *CreateDelegationTokenRequest) GetOwner() string {
@@ -8787,7 +9362,7 @@ type CreateDelegationTokenResponse struct {
 
 func (x *CreateDelegationTokenResponse) Reset() {
 	*x = CreateDelegationTokenResponse{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[97]
+	mi := &file_quorate_v1_admin_proto_msgTypes[104]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8799,7 +9374,7 @@ func (x *CreateDelegationTokenResponse) String() string {
 func (*CreateDelegationTokenResponse) ProtoMessage() {}
 
 func (x *CreateDelegationTokenResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[97]
+	mi := &file_quorate_v1_admin_proto_msgTypes[104]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8812,7 +9387,7 @@ func (x *CreateDelegationTokenResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CreateDelegationTokenResponse.ProtoReflect.Descriptor instead.
 func (*CreateDelegationTokenResponse) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{97}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{104}
 }
 
 func (x *CreateDelegationTokenResponse) GetToken() *DelegationToken {
@@ -8843,7 +9418,7 @@ type TokenSelector struct {
 
 func (x *TokenSelector) Reset() {
 	*x = TokenSelector{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[98]
+	mi := &file_quorate_v1_admin_proto_msgTypes[105]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8855,7 +9430,7 @@ func (x *TokenSelector) String() string {
 func (*TokenSelector) ProtoMessage() {}
 
 func (x *TokenSelector) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[98]
+	mi := &file_quorate_v1_admin_proto_msgTypes[105]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8868,7 +9443,7 @@ func (x *TokenSelector) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TokenSelector.ProtoReflect.Descriptor instead.
 func (*TokenSelector) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{98}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{105}
 }
 
 func (x *TokenSelector) GetSelector() isTokenSelector_Selector {
@@ -8925,7 +9500,7 @@ type RenewDelegationTokenRequest struct {
 
 func (x *RenewDelegationTokenRequest) Reset() {
 	*x = RenewDelegationTokenRequest{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[99]
+	mi := &file_quorate_v1_admin_proto_msgTypes[106]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8937,7 +9512,7 @@ func (x *RenewDelegationTokenRequest) String() string {
 func (*RenewDelegationTokenRequest) ProtoMessage() {}
 
 func (x *RenewDelegationTokenRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[99]
+	mi := &file_quorate_v1_admin_proto_msgTypes[106]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8950,7 +9525,7 @@ func (x *RenewDelegationTokenRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RenewDelegationTokenRequest.ProtoReflect.Descriptor instead.
 func (*RenewDelegationTokenRequest) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{99}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{106}
 }
 
 func (x *RenewDelegationTokenRequest) GetToken() *TokenSelector {
@@ -8993,7 +9568,7 @@ type RenewDelegationTokenResponse struct {
 
 func (x *RenewDelegationTokenResponse) Reset() {
 	*x = RenewDelegationTokenResponse{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[100]
+	mi := &file_quorate_v1_admin_proto_msgTypes[107]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9005,7 +9580,7 @@ func (x *RenewDelegationTokenResponse) String() string {
 func (*RenewDelegationTokenResponse) ProtoMessage() {}
 
 func (x *RenewDelegationTokenResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[100]
+	mi := &file_quorate_v1_admin_proto_msgTypes[107]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9018,7 +9593,7 @@ func (x *RenewDelegationTokenResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RenewDelegationTokenResponse.ProtoReflect.Descriptor instead.
 func (*RenewDelegationTokenResponse) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{100}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{107}
 }
 
 func (x *RenewDelegationTokenResponse) GetTokenId() string {
@@ -9055,7 +9630,7 @@ type ExpireDelegationTokenRequest struct {
 
 func (x *ExpireDelegationTokenRequest) Reset() {
 	*x = ExpireDelegationTokenRequest{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[101]
+	mi := &file_quorate_v1_admin_proto_msgTypes[108]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9067,7 +9642,7 @@ func (x *ExpireDelegationTokenRequest) String() string {
 func (*ExpireDelegationTokenRequest) ProtoMessage() {}
 
 func (x *ExpireDelegationTokenRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[101]
+	mi := &file_quorate_v1_admin_proto_msgTypes[108]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9080,7 +9655,7 @@ func (x *ExpireDelegationTokenRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ExpireDelegationTokenRequest.ProtoReflect.Descriptor instead.
 func (*ExpireDelegationTokenRequest) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{101}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{108}
 }
 
 func (x *ExpireDelegationTokenRequest) GetToken() *TokenSelector {
@@ -9123,7 +9698,7 @@ type ExpireDelegationTokenResponse struct {
 
 func (x *ExpireDelegationTokenResponse) Reset() {
 	*x = ExpireDelegationTokenResponse{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[102]
+	mi := &file_quorate_v1_admin_proto_msgTypes[109]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9135,7 +9710,7 @@ func (x *ExpireDelegationTokenResponse) String() string {
 func (*ExpireDelegationTokenResponse) ProtoMessage() {}
 
 func (x *ExpireDelegationTokenResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[102]
+	mi := &file_quorate_v1_admin_proto_msgTypes[109]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9148,7 +9723,7 @@ func (x *ExpireDelegationTokenResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ExpireDelegationTokenResponse.ProtoReflect.Descriptor instead.
 func (*ExpireDelegationTokenResponse) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{102}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{109}
 }
 
 func (x *ExpireDelegationTokenResponse) GetTokenId() string {
@@ -9184,7 +9759,7 @@ type DescribeDelegationTokenRequest struct {
 
 func (x *DescribeDelegationTokenRequest) Reset() {
 	*x = DescribeDelegationTokenRequest{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[103]
+	mi := &file_quorate_v1_admin_proto_msgTypes[110]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9196,7 +9771,7 @@ func (x *DescribeDelegationTokenRequest) String() string {
 func (*DescribeDelegationTokenRequest) ProtoMessage() {}
 
 func (x *DescribeDelegationTokenRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[103]
+	mi := &file_quorate_v1_admin_proto_msgTypes[110]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9209,7 +9784,7 @@ func (x *DescribeDelegationTokenRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribeDelegationTokenRequest.ProtoReflect.Descriptor instead.
 func (*DescribeDelegationTokenRequest) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{103}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{110}
 }
 
 func (x *DescribeDelegationTokenRequest) GetSelection() *DescribeDelegationTokenRequest_Selection {
@@ -9245,7 +9820,7 @@ type DescribeDelegationTokenResponse struct {
 
 func (x *DescribeDelegationTokenResponse) Reset() {
 	*x = DescribeDelegationTokenResponse{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[104]
+	mi := &file_quorate_v1_admin_proto_msgTypes[111]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9257,7 +9832,7 @@ func (x *DescribeDelegationTokenResponse) String() string {
 func (*DescribeDelegationTokenResponse) ProtoMessage() {}
 
 func (x *DescribeDelegationTokenResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[104]
+	mi := &file_quorate_v1_admin_proto_msgTypes[111]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9270,7 +9845,7 @@ func (x *DescribeDelegationTokenResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribeDelegationTokenResponse.ProtoReflect.Descriptor instead.
 func (*DescribeDelegationTokenResponse) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{104}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{111}
 }
 
 func (x *DescribeDelegationTokenResponse) GetTokens() []*DelegationToken {
@@ -9300,7 +9875,7 @@ type UpdateFeaturesRequest struct {
 
 func (x *UpdateFeaturesRequest) Reset() {
 	*x = UpdateFeaturesRequest{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[105]
+	mi := &file_quorate_v1_admin_proto_msgTypes[112]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9312,7 +9887,7 @@ func (x *UpdateFeaturesRequest) String() string {
 func (*UpdateFeaturesRequest) ProtoMessage() {}
 
 func (x *UpdateFeaturesRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[105]
+	mi := &file_quorate_v1_admin_proto_msgTypes[112]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9325,7 +9900,7 @@ func (x *UpdateFeaturesRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use UpdateFeaturesRequest.ProtoReflect.Descriptor instead.
 func (*UpdateFeaturesRequest) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{105}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{112}
 }
 
 func (x *UpdateFeaturesRequest) GetUpdates() []*UpdateFeaturesRequest_Update {
@@ -9357,7 +9932,7 @@ type UpdateFeaturesResponse struct {
 
 func (x *UpdateFeaturesResponse) Reset() {
 	*x = UpdateFeaturesResponse{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[106]
+	mi := &file_quorate_v1_admin_proto_msgTypes[113]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9369,7 +9944,7 @@ func (x *UpdateFeaturesResponse) String() string {
 func (*UpdateFeaturesResponse) ProtoMessage() {}
 
 func (x *UpdateFeaturesResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[106]
+	mi := &file_quorate_v1_admin_proto_msgTypes[113]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9382,7 +9957,7 @@ func (x *UpdateFeaturesResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use UpdateFeaturesResponse.ProtoReflect.Descriptor instead.
 func (*UpdateFeaturesResponse) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{106}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{113}
 }
 
 type DescribeFeaturesRequest struct {
@@ -9395,7 +9970,7 @@ type DescribeFeaturesRequest struct {
 
 func (x *DescribeFeaturesRequest) Reset() {
 	*x = DescribeFeaturesRequest{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[107]
+	mi := &file_quorate_v1_admin_proto_msgTypes[114]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9407,7 +9982,7 @@ func (x *DescribeFeaturesRequest) String() string {
 func (*DescribeFeaturesRequest) ProtoMessage() {}
 
 func (x *DescribeFeaturesRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[107]
+	mi := &file_quorate_v1_admin_proto_msgTypes[114]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9420,7 +9995,7 @@ func (x *DescribeFeaturesRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribeFeaturesRequest.ProtoReflect.Descriptor instead.
 func (*DescribeFeaturesRequest) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{107}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{114}
 }
 
 func (x *DescribeFeaturesRequest) GetConsistency() Consistency {
@@ -9451,7 +10026,7 @@ type DescribeFeaturesResponse struct {
 
 func (x *DescribeFeaturesResponse) Reset() {
 	*x = DescribeFeaturesResponse{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[108]
+	mi := &file_quorate_v1_admin_proto_msgTypes[115]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9463,7 +10038,7 @@ func (x *DescribeFeaturesResponse) String() string {
 func (*DescribeFeaturesResponse) ProtoMessage() {}
 
 func (x *DescribeFeaturesResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[108]
+	mi := &file_quorate_v1_admin_proto_msgTypes[115]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9476,7 +10051,7 @@ func (x *DescribeFeaturesResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribeFeaturesResponse.ProtoReflect.Descriptor instead.
 func (*DescribeFeaturesResponse) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{108}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{115}
 }
 
 func (x *DescribeFeaturesResponse) GetFeatures() []*DescribeFeaturesResponse_Feature {
@@ -9511,7 +10086,7 @@ type DescribeQuorumRequest struct {
 
 func (x *DescribeQuorumRequest) Reset() {
 	*x = DescribeQuorumRequest{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[109]
+	mi := &file_quorate_v1_admin_proto_msgTypes[116]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9523,7 +10098,7 @@ func (x *DescribeQuorumRequest) String() string {
 func (*DescribeQuorumRequest) ProtoMessage() {}
 
 func (x *DescribeQuorumRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[109]
+	mi := &file_quorate_v1_admin_proto_msgTypes[116]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9536,7 +10111,7 @@ func (x *DescribeQuorumRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribeQuorumRequest.ProtoReflect.Descriptor instead.
 func (*DescribeQuorumRequest) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{109}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{116}
 }
 
 func (x *DescribeQuorumRequest) GetConsistency() Consistency {
@@ -9575,7 +10150,7 @@ type DescribeQuorumResponse struct {
 
 func (x *DescribeQuorumResponse) Reset() {
 	*x = DescribeQuorumResponse{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[110]
+	mi := &file_quorate_v1_admin_proto_msgTypes[117]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9587,7 +10162,7 @@ func (x *DescribeQuorumResponse) String() string {
 func (*DescribeQuorumResponse) ProtoMessage() {}
 
 func (x *DescribeQuorumResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[110]
+	mi := &file_quorate_v1_admin_proto_msgTypes[117]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9600,7 +10175,7 @@ func (x *DescribeQuorumResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribeQuorumResponse.ProtoReflect.Descriptor instead.
 func (*DescribeQuorumResponse) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{110}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{117}
 }
 
 func (x *DescribeQuorumResponse) GetClusterId() string {
@@ -9682,7 +10257,7 @@ type StateAlarm struct {
 
 func (x *StateAlarm) Reset() {
 	*x = StateAlarm{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[111]
+	mi := &file_quorate_v1_admin_proto_msgTypes[118]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9694,7 +10269,7 @@ func (x *StateAlarm) String() string {
 func (*StateAlarm) ProtoMessage() {}
 
 func (x *StateAlarm) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[111]
+	mi := &file_quorate_v1_admin_proto_msgTypes[118]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9707,7 +10282,7 @@ func (x *StateAlarm) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use StateAlarm.ProtoReflect.Descriptor instead.
 func (*StateAlarm) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{111}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{118}
 }
 
 func (x *StateAlarm) GetOffset() uint64 {
@@ -9754,7 +10329,7 @@ type ChangeVotersRequest struct {
 
 func (x *ChangeVotersRequest) Reset() {
 	*x = ChangeVotersRequest{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[112]
+	mi := &file_quorate_v1_admin_proto_msgTypes[119]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9766,7 +10341,7 @@ func (x *ChangeVotersRequest) String() string {
 func (*ChangeVotersRequest) ProtoMessage() {}
 
 func (x *ChangeVotersRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[112]
+	mi := &file_quorate_v1_admin_proto_msgTypes[119]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9779,7 +10354,7 @@ func (x *ChangeVotersRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ChangeVotersRequest.ProtoReflect.Descriptor instead.
 func (*ChangeVotersRequest) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{112}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{119}
 }
 
 func (x *ChangeVotersRequest) GetChange() isChangeVotersRequest_Change {
@@ -9845,7 +10420,7 @@ type ChangeVotersResponse struct {
 
 func (x *ChangeVotersResponse) Reset() {
 	*x = ChangeVotersResponse{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[113]
+	mi := &file_quorate_v1_admin_proto_msgTypes[120]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9857,7 +10432,7 @@ func (x *ChangeVotersResponse) String() string {
 func (*ChangeVotersResponse) ProtoMessage() {}
 
 func (x *ChangeVotersResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[113]
+	mi := &file_quorate_v1_admin_proto_msgTypes[120]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9870,7 +10445,7 @@ func (x *ChangeVotersResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ChangeVotersResponse.ProtoReflect.Descriptor instead.
 func (*ChangeVotersResponse) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{113}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{120}
 }
 
 type TransferLeadershipRequest struct {
@@ -9886,7 +10461,7 @@ type TransferLeadershipRequest struct {
 
 func (x *TransferLeadershipRequest) Reset() {
 	*x = TransferLeadershipRequest{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[114]
+	mi := &file_quorate_v1_admin_proto_msgTypes[121]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9898,7 +10473,7 @@ func (x *TransferLeadershipRequest) String() string {
 func (*TransferLeadershipRequest) ProtoMessage() {}
 
 func (x *TransferLeadershipRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[114]
+	mi := &file_quorate_v1_admin_proto_msgTypes[121]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9911,7 +10486,7 @@ func (x *TransferLeadershipRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TransferLeadershipRequest.ProtoReflect.Descriptor instead.
 func (*TransferLeadershipRequest) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{114}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{121}
 }
 
 func (x *TransferLeadershipRequest) GetTo() int32 {
@@ -9945,7 +10520,7 @@ type TransferLeadershipResponse struct {
 
 func (x *TransferLeadershipResponse) Reset() {
 	*x = TransferLeadershipResponse{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[115]
+	mi := &file_quorate_v1_admin_proto_msgTypes[122]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9957,7 +10532,7 @@ func (x *TransferLeadershipResponse) String() string {
 func (*TransferLeadershipResponse) ProtoMessage() {}
 
 func (x *TransferLeadershipResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[115]
+	mi := &file_quorate_v1_admin_proto_msgTypes[122]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9970,7 +10545,7 @@ func (x *TransferLeadershipResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TransferLeadershipResponse.ProtoReflect.Descriptor instead.
 func (*TransferLeadershipResponse) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{115}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{122}
 }
 
 func (x *TransferLeadershipResponse) GetTo() int32 {
@@ -9989,7 +10564,7 @@ type DescribeClusterRequest struct {
 
 func (x *DescribeClusterRequest) Reset() {
 	*x = DescribeClusterRequest{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[116]
+	mi := &file_quorate_v1_admin_proto_msgTypes[123]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10001,7 +10576,7 @@ func (x *DescribeClusterRequest) String() string {
 func (*DescribeClusterRequest) ProtoMessage() {}
 
 func (x *DescribeClusterRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[116]
+	mi := &file_quorate_v1_admin_proto_msgTypes[123]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10014,7 +10589,7 @@ func (x *DescribeClusterRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribeClusterRequest.ProtoReflect.Descriptor instead.
 func (*DescribeClusterRequest) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{116}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{123}
 }
 
 func (x *DescribeClusterRequest) GetContext() *RequestContext {
@@ -10064,7 +10639,7 @@ type DescribeClusterResponse struct {
 
 func (x *DescribeClusterResponse) Reset() {
 	*x = DescribeClusterResponse{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[117]
+	mi := &file_quorate_v1_admin_proto_msgTypes[124]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10076,7 +10651,7 @@ func (x *DescribeClusterResponse) String() string {
 func (*DescribeClusterResponse) ProtoMessage() {}
 
 func (x *DescribeClusterResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[117]
+	mi := &file_quorate_v1_admin_proto_msgTypes[124]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10089,7 +10664,7 @@ func (x *DescribeClusterResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribeClusterResponse.ProtoReflect.Descriptor instead.
 func (*DescribeClusterResponse) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{117}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{124}
 }
 
 func (x *DescribeClusterResponse) GetClusterId() string {
@@ -10234,7 +10809,7 @@ type DescribeElectionHistoryRequest struct {
 
 func (x *DescribeElectionHistoryRequest) Reset() {
 	*x = DescribeElectionHistoryRequest{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[118]
+	mi := &file_quorate_v1_admin_proto_msgTypes[125]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10246,7 +10821,7 @@ func (x *DescribeElectionHistoryRequest) String() string {
 func (*DescribeElectionHistoryRequest) ProtoMessage() {}
 
 func (x *DescribeElectionHistoryRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[118]
+	mi := &file_quorate_v1_admin_proto_msgTypes[125]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10259,7 +10834,7 @@ func (x *DescribeElectionHistoryRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribeElectionHistoryRequest.ProtoReflect.Descriptor instead.
 func (*DescribeElectionHistoryRequest) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{118}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{125}
 }
 
 func (x *DescribeElectionHistoryRequest) GetContext() *RequestContext {
@@ -10283,7 +10858,7 @@ type DescribeElectionHistoryResponse struct {
 
 func (x *DescribeElectionHistoryResponse) Reset() {
 	*x = DescribeElectionHistoryResponse{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[119]
+	mi := &file_quorate_v1_admin_proto_msgTypes[126]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10295,7 +10870,7 @@ func (x *DescribeElectionHistoryResponse) String() string {
 func (*DescribeElectionHistoryResponse) ProtoMessage() {}
 
 func (x *DescribeElectionHistoryResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[119]
+	mi := &file_quorate_v1_admin_proto_msgTypes[126]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10308,7 +10883,7 @@ func (x *DescribeElectionHistoryResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribeElectionHistoryResponse.ProtoReflect.Descriptor instead.
 func (*DescribeElectionHistoryResponse) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{119}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{126}
 }
 
 func (x *DescribeElectionHistoryResponse) GetNodeId() int32 {
@@ -10343,7 +10918,7 @@ type DescribeNodeRequest struct {
 
 func (x *DescribeNodeRequest) Reset() {
 	*x = DescribeNodeRequest{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[120]
+	mi := &file_quorate_v1_admin_proto_msgTypes[127]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10355,7 +10930,7 @@ func (x *DescribeNodeRequest) String() string {
 func (*DescribeNodeRequest) ProtoMessage() {}
 
 func (x *DescribeNodeRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[120]
+	mi := &file_quorate_v1_admin_proto_msgTypes[127]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10368,7 +10943,7 @@ func (x *DescribeNodeRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribeNodeRequest.ProtoReflect.Descriptor instead.
 func (*DescribeNodeRequest) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{120}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{127}
 }
 
 func (x *DescribeNodeRequest) GetIncludeLog() bool {
@@ -10412,7 +10987,7 @@ type DescribeNodeResponse struct {
 
 func (x *DescribeNodeResponse) Reset() {
 	*x = DescribeNodeResponse{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[121]
+	mi := &file_quorate_v1_admin_proto_msgTypes[128]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10424,7 +10999,7 @@ func (x *DescribeNodeResponse) String() string {
 func (*DescribeNodeResponse) ProtoMessage() {}
 
 func (x *DescribeNodeResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[121]
+	mi := &file_quorate_v1_admin_proto_msgTypes[128]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10437,7 +11012,7 @@ func (x *DescribeNodeResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribeNodeResponse.ProtoReflect.Descriptor instead.
 func (*DescribeNodeResponse) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{121}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{128}
 }
 
 func (x *DescribeNodeResponse) GetNodeId() int32 {
@@ -10535,7 +11110,7 @@ type DescribeAuditLogRequest struct {
 
 func (x *DescribeAuditLogRequest) Reset() {
 	*x = DescribeAuditLogRequest{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[122]
+	mi := &file_quorate_v1_admin_proto_msgTypes[129]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10547,7 +11122,7 @@ func (x *DescribeAuditLogRequest) String() string {
 func (*DescribeAuditLogRequest) ProtoMessage() {}
 
 func (x *DescribeAuditLogRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[122]
+	mi := &file_quorate_v1_admin_proto_msgTypes[129]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10560,7 +11135,7 @@ func (x *DescribeAuditLogRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribeAuditLogRequest.ProtoReflect.Descriptor instead.
 func (*DescribeAuditLogRequest) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{122}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{129}
 }
 
 func (x *DescribeAuditLogRequest) GetTopic() string {
@@ -10614,7 +11189,7 @@ type DescribeAuditLogResponse struct {
 
 func (x *DescribeAuditLogResponse) Reset() {
 	*x = DescribeAuditLogResponse{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[123]
+	mi := &file_quorate_v1_admin_proto_msgTypes[130]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10626,7 +11201,7 @@ func (x *DescribeAuditLogResponse) String() string {
 func (*DescribeAuditLogResponse) ProtoMessage() {}
 
 func (x *DescribeAuditLogResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[123]
+	mi := &file_quorate_v1_admin_proto_msgTypes[130]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10639,7 +11214,7 @@ func (x *DescribeAuditLogResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribeAuditLogResponse.ProtoReflect.Descriptor instead.
 func (*DescribeAuditLogResponse) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{123}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{130}
 }
 
 func (x *DescribeAuditLogResponse) GetNodeId() int32 {
@@ -10684,7 +11259,7 @@ type PrepareHandBackRequest struct {
 
 func (x *PrepareHandBackRequest) Reset() {
 	*x = PrepareHandBackRequest{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[124]
+	mi := &file_quorate_v1_admin_proto_msgTypes[131]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10696,7 +11271,7 @@ func (x *PrepareHandBackRequest) String() string {
 func (*PrepareHandBackRequest) ProtoMessage() {}
 
 func (x *PrepareHandBackRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[124]
+	mi := &file_quorate_v1_admin_proto_msgTypes[131]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10709,7 +11284,7 @@ func (x *PrepareHandBackRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PrepareHandBackRequest.ProtoReflect.Descriptor instead.
 func (*PrepareHandBackRequest) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{124}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{131}
 }
 
 func (x *PrepareHandBackRequest) GetClusterId() string {
@@ -10752,7 +11327,7 @@ type PrepareHandBackResponse struct {
 
 func (x *PrepareHandBackResponse) Reset() {
 	*x = PrepareHandBackResponse{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[125]
+	mi := &file_quorate_v1_admin_proto_msgTypes[132]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10764,7 +11339,7 @@ func (x *PrepareHandBackResponse) String() string {
 func (*PrepareHandBackResponse) ProtoMessage() {}
 
 func (x *PrepareHandBackResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[125]
+	mi := &file_quorate_v1_admin_proto_msgTypes[132]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10777,7 +11352,7 @@ func (x *PrepareHandBackResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PrepareHandBackResponse.ProtoReflect.Descriptor instead.
 func (*PrepareHandBackResponse) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{125}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{132}
 }
 
 func (x *PrepareHandBackResponse) GetStep() HandBackStep {
@@ -10810,7 +11385,7 @@ type CheckHealthRequest struct {
 
 func (x *CheckHealthRequest) Reset() {
 	*x = CheckHealthRequest{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[126]
+	mi := &file_quorate_v1_admin_proto_msgTypes[133]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10822,7 +11397,7 @@ func (x *CheckHealthRequest) String() string {
 func (*CheckHealthRequest) ProtoMessage() {}
 
 func (x *CheckHealthRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[126]
+	mi := &file_quorate_v1_admin_proto_msgTypes[133]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10835,7 +11410,7 @@ func (x *CheckHealthRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CheckHealthRequest.ProtoReflect.Descriptor instead.
 func (*CheckHealthRequest) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{126}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{133}
 }
 
 func (x *CheckHealthRequest) GetContext() *RequestContext {
@@ -10856,7 +11431,7 @@ type FailedDirectory struct {
 
 func (x *FailedDirectory) Reset() {
 	*x = FailedDirectory{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[127]
+	mi := &file_quorate_v1_admin_proto_msgTypes[134]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10868,7 +11443,7 @@ func (x *FailedDirectory) String() string {
 func (*FailedDirectory) ProtoMessage() {}
 
 func (x *FailedDirectory) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[127]
+	mi := &file_quorate_v1_admin_proto_msgTypes[134]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10881,7 +11456,7 @@ func (x *FailedDirectory) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FailedDirectory.ProtoReflect.Descriptor instead.
 func (*FailedDirectory) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{127}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{134}
 }
 
 func (x *FailedDirectory) GetBrokerId() int32 {
@@ -10911,14 +11486,16 @@ type CheckHealthResponse struct {
 	// Brokers that serve, but have a failed log directory with replicas.
 	FailedDirectories []*FailedDirectory `protobuf:"bytes,6,rep,name=failed_directories,json=failedDirectories,proto3" json:"failed_directories,omitempty"`
 	// Left out unless every broker has a rack, and there are at least two.
-	RackRisks     *CheckHealthResponse_RackRisks `protobuf:"bytes,7,opt,name=rack_risks,json=rackRisks,proto3" json:"rack_risks,omitempty"`
+	RackRisks *CheckHealthResponse_RackRisks `protobuf:"bytes,7,opt,name=rack_risks,json=rackRisks,proto3" json:"rack_risks,omitempty"`
+	// Nodes whose file or installation has changed since their start. Left out: none is known.
+	OutdatedNodes *CheckHealthResponse_OutdatedNodes `protobuf:"bytes,8,opt,name=outdated_nodes,json=outdatedNodes,proto3" json:"outdated_nodes,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *CheckHealthResponse) Reset() {
 	*x = CheckHealthResponse{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[128]
+	mi := &file_quorate_v1_admin_proto_msgTypes[135]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10930,7 +11507,7 @@ func (x *CheckHealthResponse) String() string {
 func (*CheckHealthResponse) ProtoMessage() {}
 
 func (x *CheckHealthResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[128]
+	mi := &file_quorate_v1_admin_proto_msgTypes[135]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10943,7 +11520,7 @@ func (x *CheckHealthResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CheckHealthResponse.ProtoReflect.Descriptor instead.
 func (*CheckHealthResponse) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{128}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{135}
 }
 
 func (x *CheckHealthResponse) GetPartitions() uint64 {
@@ -10988,6 +11565,13 @@ func (x *CheckHealthResponse) GetRackRisks() *CheckHealthResponse_RackRisks {
 	return nil
 }
 
+func (x *CheckHealthResponse) GetOutdatedNodes() *CheckHealthResponse_OutdatedNodes {
+	if x != nil {
+		return x.OutdatedNodes
+	}
+	return nil
+}
+
 // Partitions that would not survive the loss of a rack even with all replicas in sync, and have the same remedy.
 type RackRisk struct {
 	state  protoimpl.MessageState `protogen:"open.v1"`
@@ -11008,7 +11592,7 @@ type RackRisk struct {
 
 func (x *RackRisk) Reset() {
 	*x = RackRisk{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[129]
+	mi := &file_quorate_v1_admin_proto_msgTypes[136]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11020,7 +11604,7 @@ func (x *RackRisk) String() string {
 func (*RackRisk) ProtoMessage() {}
 
 func (x *RackRisk) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[129]
+	mi := &file_quorate_v1_admin_proto_msgTypes[136]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11033,7 +11617,7 @@ func (x *RackRisk) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RackRisk.ProtoReflect.Descriptor instead.
 func (*RackRisk) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{129}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{136}
 }
 
 func (x *RackRisk) GetRemedy() RackRemedy {
@@ -11088,7 +11672,7 @@ type NewTopic_Assignment struct {
 
 func (x *NewTopic_Assignment) Reset() {
 	*x = NewTopic_Assignment{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[130]
+	mi := &file_quorate_v1_admin_proto_msgTypes[137]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11100,7 +11684,7 @@ func (x *NewTopic_Assignment) String() string {
 func (*NewTopic_Assignment) ProtoMessage() {}
 
 func (x *NewTopic_Assignment) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[130]
+	mi := &file_quorate_v1_admin_proto_msgTypes[137]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11134,7 +11718,7 @@ type NewTopic_PartitionReplicas struct {
 
 func (x *NewTopic_PartitionReplicas) Reset() {
 	*x = NewTopic_PartitionReplicas{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[131]
+	mi := &file_quorate_v1_admin_proto_msgTypes[138]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11146,7 +11730,7 @@ func (x *NewTopic_PartitionReplicas) String() string {
 func (*NewTopic_PartitionReplicas) ProtoMessage() {}
 
 func (x *NewTopic_PartitionReplicas) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[131]
+	mi := &file_quorate_v1_admin_proto_msgTypes[138]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11190,7 +11774,7 @@ type CreateTopicsResponse_Topic struct {
 
 func (x *CreateTopicsResponse_Topic) Reset() {
 	*x = CreateTopicsResponse_Topic{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[132]
+	mi := &file_quorate_v1_admin_proto_msgTypes[139]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11202,7 +11786,7 @@ func (x *CreateTopicsResponse_Topic) String() string {
 func (*CreateTopicsResponse_Topic) ProtoMessage() {}
 
 func (x *CreateTopicsResponse_Topic) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[132]
+	mi := &file_quorate_v1_admin_proto_msgTypes[139]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11277,7 +11861,7 @@ type CreateTopicsResponse_Created struct {
 
 func (x *CreateTopicsResponse_Created) Reset() {
 	*x = CreateTopicsResponse_Created{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[133]
+	mi := &file_quorate_v1_admin_proto_msgTypes[140]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11289,7 +11873,7 @@ func (x *CreateTopicsResponse_Created) String() string {
 func (*CreateTopicsResponse_Created) ProtoMessage() {}
 
 func (x *CreateTopicsResponse_Created) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[133]
+	mi := &file_quorate_v1_admin_proto_msgTypes[140]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11338,7 +11922,7 @@ type DeleteTopicsResponse_Topic struct {
 
 func (x *DeleteTopicsResponse_Topic) Reset() {
 	*x = DeleteTopicsResponse_Topic{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[134]
+	mi := &file_quorate_v1_admin_proto_msgTypes[141]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11350,7 +11934,7 @@ func (x *DeleteTopicsResponse_Topic) String() string {
 func (*DeleteTopicsResponse_Topic) ProtoMessage() {}
 
 func (x *DeleteTopicsResponse_Topic) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[134]
+	mi := &file_quorate_v1_admin_proto_msgTypes[141]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11400,7 +11984,7 @@ type CreatePartitionsRequest_Topic struct {
 
 func (x *CreatePartitionsRequest_Topic) Reset() {
 	*x = CreatePartitionsRequest_Topic{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[135]
+	mi := &file_quorate_v1_admin_proto_msgTypes[142]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11412,7 +11996,7 @@ func (x *CreatePartitionsRequest_Topic) String() string {
 func (*CreatePartitionsRequest_Topic) ProtoMessage() {}
 
 func (x *CreatePartitionsRequest_Topic) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[135]
+	mi := &file_quorate_v1_admin_proto_msgTypes[142]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11459,7 +12043,7 @@ type CreatePartitionsRequest_Assignment struct {
 
 func (x *CreatePartitionsRequest_Assignment) Reset() {
 	*x = CreatePartitionsRequest_Assignment{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[136]
+	mi := &file_quorate_v1_admin_proto_msgTypes[143]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11471,7 +12055,7 @@ func (x *CreatePartitionsRequest_Assignment) String() string {
 func (*CreatePartitionsRequest_Assignment) ProtoMessage() {}
 
 func (x *CreatePartitionsRequest_Assignment) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[136]
+	mi := &file_quorate_v1_admin_proto_msgTypes[143]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11504,7 +12088,7 @@ type CreatePartitionsRequest_Replicas struct {
 
 func (x *CreatePartitionsRequest_Replicas) Reset() {
 	*x = CreatePartitionsRequest_Replicas{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[137]
+	mi := &file_quorate_v1_admin_proto_msgTypes[144]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11516,7 +12100,7 @@ func (x *CreatePartitionsRequest_Replicas) String() string {
 func (*CreatePartitionsRequest_Replicas) ProtoMessage() {}
 
 func (x *CreatePartitionsRequest_Replicas) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[137]
+	mi := &file_quorate_v1_admin_proto_msgTypes[144]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11550,7 +12134,7 @@ type CreatePartitionsResponse_Topic struct {
 
 func (x *CreatePartitionsResponse_Topic) Reset() {
 	*x = CreatePartitionsResponse_Topic{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[138]
+	mi := &file_quorate_v1_admin_proto_msgTypes[145]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11562,7 +12146,7 @@ func (x *CreatePartitionsResponse_Topic) String() string {
 func (*CreatePartitionsResponse_Topic) ProtoMessage() {}
 
 func (x *CreatePartitionsResponse_Topic) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[138]
+	mi := &file_quorate_v1_admin_proto_msgTypes[145]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11601,7 +12185,7 @@ type ElectLeadersRequest_Partitions struct {
 
 func (x *ElectLeadersRequest_Partitions) Reset() {
 	*x = ElectLeadersRequest_Partitions{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[139]
+	mi := &file_quorate_v1_admin_proto_msgTypes[146]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11613,7 +12197,7 @@ func (x *ElectLeadersRequest_Partitions) String() string {
 func (*ElectLeadersRequest_Partitions) ProtoMessage() {}
 
 func (x *ElectLeadersRequest_Partitions) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[139]
+	mi := &file_quorate_v1_admin_proto_msgTypes[146]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11648,7 +12232,7 @@ type ElectLeadersResponse_Partition struct {
 
 func (x *ElectLeadersResponse_Partition) Reset() {
 	*x = ElectLeadersResponse_Partition{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[140]
+	mi := &file_quorate_v1_admin_proto_msgTypes[147]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11660,7 +12244,7 @@ func (x *ElectLeadersResponse_Partition) String() string {
 func (*ElectLeadersResponse_Partition) ProtoMessage() {}
 
 func (x *ElectLeadersResponse_Partition) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[140]
+	mi := &file_quorate_v1_admin_proto_msgTypes[147]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11708,7 +12292,7 @@ type ListTopicsResponse_Topic struct {
 
 func (x *ListTopicsResponse_Topic) Reset() {
 	*x = ListTopicsResponse_Topic{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[141]
+	mi := &file_quorate_v1_admin_proto_msgTypes[148]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11720,7 +12304,7 @@ func (x *ListTopicsResponse_Topic) String() string {
 func (*ListTopicsResponse_Topic) ProtoMessage() {}
 
 func (x *ListTopicsResponse_Topic) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[141]
+	mi := &file_quorate_v1_admin_proto_msgTypes[148]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11766,7 +12350,7 @@ type DescribeTopicsRequest_Selection struct {
 
 func (x *DescribeTopicsRequest_Selection) Reset() {
 	*x = DescribeTopicsRequest_Selection{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[142]
+	mi := &file_quorate_v1_admin_proto_msgTypes[149]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11778,7 +12362,7 @@ func (x *DescribeTopicsRequest_Selection) String() string {
 func (*DescribeTopicsRequest_Selection) ProtoMessage() {}
 
 func (x *DescribeTopicsRequest_Selection) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[142]
+	mi := &file_quorate_v1_admin_proto_msgTypes[149]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11814,7 +12398,7 @@ type DescribeTopicsResponse_Topic struct {
 
 func (x *DescribeTopicsResponse_Topic) Reset() {
 	*x = DescribeTopicsResponse_Topic{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[143]
+	mi := &file_quorate_v1_admin_proto_msgTypes[150]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11826,7 +12410,7 @@ func (x *DescribeTopicsResponse_Topic) String() string {
 func (*DescribeTopicsResponse_Topic) ProtoMessage() {}
 
 func (x *DescribeTopicsResponse_Topic) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[143]
+	mi := &file_quorate_v1_admin_proto_msgTypes[150]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11893,7 +12477,7 @@ type DescribeTopicsResponse_Refused struct {
 
 func (x *DescribeTopicsResponse_Refused) Reset() {
 	*x = DescribeTopicsResponse_Refused{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[144]
+	mi := &file_quorate_v1_admin_proto_msgTypes[151]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11905,7 +12489,7 @@ func (x *DescribeTopicsResponse_Refused) String() string {
 func (*DescribeTopicsResponse_Refused) ProtoMessage() {}
 
 func (x *DescribeTopicsResponse_Refused) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[144]
+	mi := &file_quorate_v1_admin_proto_msgTypes[151]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11944,7 +12528,7 @@ type DescribeBrokersRequest_Selection struct {
 
 func (x *DescribeBrokersRequest_Selection) Reset() {
 	*x = DescribeBrokersRequest_Selection{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[145]
+	mi := &file_quorate_v1_admin_proto_msgTypes[152]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11956,7 +12540,7 @@ func (x *DescribeBrokersRequest_Selection) String() string {
 func (*DescribeBrokersRequest_Selection) ProtoMessage() {}
 
 func (x *DescribeBrokersRequest_Selection) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[145]
+	mi := &file_quorate_v1_admin_proto_msgTypes[152]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11992,7 +12576,7 @@ type DescribeBrokersResponse_Broker struct {
 
 func (x *DescribeBrokersResponse_Broker) Reset() {
 	*x = DescribeBrokersResponse_Broker{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[146]
+	mi := &file_quorate_v1_admin_proto_msgTypes[153]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12004,7 +12588,7 @@ func (x *DescribeBrokersResponse_Broker) String() string {
 func (*DescribeBrokersResponse_Broker) ProtoMessage() {}
 
 func (x *DescribeBrokersResponse_Broker) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[146]
+	mi := &file_quorate_v1_admin_proto_msgTypes[153]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12071,7 +12655,7 @@ type DescribeBrokersResponse_Refused struct {
 
 func (x *DescribeBrokersResponse_Refused) Reset() {
 	*x = DescribeBrokersResponse_Refused{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[147]
+	mi := &file_quorate_v1_admin_proto_msgTypes[154]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12083,7 +12667,7 @@ func (x *DescribeBrokersResponse_Refused) String() string {
 func (*DescribeBrokersResponse_Refused) ProtoMessage() {}
 
 func (x *DescribeBrokersResponse_Refused) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[147]
+	mi := &file_quorate_v1_admin_proto_msgTypes[154]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12124,7 +12708,7 @@ type AlterConfigsRequest_Resource struct {
 
 func (x *AlterConfigsRequest_Resource) Reset() {
 	*x = AlterConfigsRequest_Resource{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[148]
+	mi := &file_quorate_v1_admin_proto_msgTypes[155]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12136,7 +12720,7 @@ func (x *AlterConfigsRequest_Resource) String() string {
 func (*AlterConfigsRequest_Resource) ProtoMessage() {}
 
 func (x *AlterConfigsRequest_Resource) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[148]
+	mi := &file_quorate_v1_admin_proto_msgTypes[155]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12177,7 +12761,7 @@ type AlterConfigsRequest_Config struct {
 
 func (x *AlterConfigsRequest_Config) Reset() {
 	*x = AlterConfigsRequest_Config{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[149]
+	mi := &file_quorate_v1_admin_proto_msgTypes[156]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12189,7 +12773,7 @@ func (x *AlterConfigsRequest_Config) String() string {
 func (*AlterConfigsRequest_Config) ProtoMessage() {}
 
 func (x *AlterConfigsRequest_Config) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[149]
+	mi := &file_quorate_v1_admin_proto_msgTypes[156]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12229,7 +12813,7 @@ type IncrementalAlterConfigsRequest_Resource struct {
 
 func (x *IncrementalAlterConfigsRequest_Resource) Reset() {
 	*x = IncrementalAlterConfigsRequest_Resource{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[150]
+	mi := &file_quorate_v1_admin_proto_msgTypes[157]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12241,7 +12825,7 @@ func (x *IncrementalAlterConfigsRequest_Resource) String() string {
 func (*IncrementalAlterConfigsRequest_Resource) ProtoMessage() {}
 
 func (x *IncrementalAlterConfigsRequest_Resource) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[150]
+	mi := &file_quorate_v1_admin_proto_msgTypes[157]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12283,7 +12867,7 @@ type IncrementalAlterConfigsRequest_Change struct {
 
 func (x *IncrementalAlterConfigsRequest_Change) Reset() {
 	*x = IncrementalAlterConfigsRequest_Change{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[151]
+	mi := &file_quorate_v1_admin_proto_msgTypes[158]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12295,7 +12879,7 @@ func (x *IncrementalAlterConfigsRequest_Change) String() string {
 func (*IncrementalAlterConfigsRequest_Change) ProtoMessage() {}
 
 func (x *IncrementalAlterConfigsRequest_Change) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[151]
+	mi := &file_quorate_v1_admin_proto_msgTypes[158]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12343,7 +12927,7 @@ type DescribeConfigsRequest_Resource struct {
 
 func (x *DescribeConfigsRequest_Resource) Reset() {
 	*x = DescribeConfigsRequest_Resource{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[152]
+	mi := &file_quorate_v1_admin_proto_msgTypes[159]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12355,7 +12939,7 @@ func (x *DescribeConfigsRequest_Resource) String() string {
 func (*DescribeConfigsRequest_Resource) ProtoMessage() {}
 
 func (x *DescribeConfigsRequest_Resource) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[152]
+	mi := &file_quorate_v1_admin_proto_msgTypes[159]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12394,7 +12978,7 @@ type DescribeConfigsRequest_Names struct {
 
 func (x *DescribeConfigsRequest_Names) Reset() {
 	*x = DescribeConfigsRequest_Names{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[153]
+	mi := &file_quorate_v1_admin_proto_msgTypes[160]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12406,7 +12990,7 @@ func (x *DescribeConfigsRequest_Names) String() string {
 func (*DescribeConfigsRequest_Names) ProtoMessage() {}
 
 func (x *DescribeConfigsRequest_Names) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[153]
+	mi := &file_quorate_v1_admin_proto_msgTypes[160]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12442,7 +13026,7 @@ type DescribeConfigsResponse_Resource struct {
 
 func (x *DescribeConfigsResponse_Resource) Reset() {
 	*x = DescribeConfigsResponse_Resource{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[154]
+	mi := &file_quorate_v1_admin_proto_msgTypes[161]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12454,7 +13038,7 @@ func (x *DescribeConfigsResponse_Resource) String() string {
 func (*DescribeConfigsResponse_Resource) ProtoMessage() {}
 
 func (x *DescribeConfigsResponse_Resource) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[154]
+	mi := &file_quorate_v1_admin_proto_msgTypes[161]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12507,7 +13091,7 @@ type DescribeConfigsResponse_Config struct {
 
 func (x *DescribeConfigsResponse_Config) Reset() {
 	*x = DescribeConfigsResponse_Config{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[155]
+	mi := &file_quorate_v1_admin_proto_msgTypes[162]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12519,7 +13103,7 @@ func (x *DescribeConfigsResponse_Config) String() string {
 func (*DescribeConfigsResponse_Config) ProtoMessage() {}
 
 func (x *DescribeConfigsResponse_Config) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[155]
+	mi := &file_quorate_v1_admin_proto_msgTypes[162]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12582,7 +13166,7 @@ type DescribeConfigsResponse_Synonym struct {
 
 func (x *DescribeConfigsResponse_Synonym) Reset() {
 	*x = DescribeConfigsResponse_Synonym{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[156]
+	mi := &file_quorate_v1_admin_proto_msgTypes[163]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12594,7 +13178,7 @@ func (x *DescribeConfigsResponse_Synonym) String() string {
 func (*DescribeConfigsResponse_Synonym) ProtoMessage() {}
 
 func (x *DescribeConfigsResponse_Synonym) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[156]
+	mi := &file_quorate_v1_admin_proto_msgTypes[163]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12641,7 +13225,7 @@ type AlterPartitionReassignmentsRequest_Topic struct {
 
 func (x *AlterPartitionReassignmentsRequest_Topic) Reset() {
 	*x = AlterPartitionReassignmentsRequest_Topic{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[157]
+	mi := &file_quorate_v1_admin_proto_msgTypes[164]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12653,7 +13237,7 @@ func (x *AlterPartitionReassignmentsRequest_Topic) String() string {
 func (*AlterPartitionReassignmentsRequest_Topic) ProtoMessage() {}
 
 func (x *AlterPartitionReassignmentsRequest_Topic) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[157]
+	mi := &file_quorate_v1_admin_proto_msgTypes[164]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12694,7 +13278,7 @@ type AlterPartitionReassignmentsRequest_Partition struct {
 
 func (x *AlterPartitionReassignmentsRequest_Partition) Reset() {
 	*x = AlterPartitionReassignmentsRequest_Partition{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[158]
+	mi := &file_quorate_v1_admin_proto_msgTypes[165]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12706,7 +13290,7 @@ func (x *AlterPartitionReassignmentsRequest_Partition) String() string {
 func (*AlterPartitionReassignmentsRequest_Partition) ProtoMessage() {}
 
 func (x *AlterPartitionReassignmentsRequest_Partition) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[158]
+	mi := &file_quorate_v1_admin_proto_msgTypes[165]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12746,7 +13330,7 @@ type AlterPartitionReassignmentsRequest_Replicas struct {
 
 func (x *AlterPartitionReassignmentsRequest_Replicas) Reset() {
 	*x = AlterPartitionReassignmentsRequest_Replicas{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[159]
+	mi := &file_quorate_v1_admin_proto_msgTypes[166]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12758,7 +13342,7 @@ func (x *AlterPartitionReassignmentsRequest_Replicas) String() string {
 func (*AlterPartitionReassignmentsRequest_Replicas) ProtoMessage() {}
 
 func (x *AlterPartitionReassignmentsRequest_Replicas) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[159]
+	mi := &file_quorate_v1_admin_proto_msgTypes[166]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12791,7 +13375,7 @@ type AlterPartitionReassignmentsResponse_Topic struct {
 
 func (x *AlterPartitionReassignmentsResponse_Topic) Reset() {
 	*x = AlterPartitionReassignmentsResponse_Topic{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[160]
+	mi := &file_quorate_v1_admin_proto_msgTypes[167]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12803,7 +13387,7 @@ func (x *AlterPartitionReassignmentsResponse_Topic) String() string {
 func (*AlterPartitionReassignmentsResponse_Topic) ProtoMessage() {}
 
 func (x *AlterPartitionReassignmentsResponse_Topic) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[160]
+	mi := &file_quorate_v1_admin_proto_msgTypes[167]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12844,7 +13428,7 @@ type AlterPartitionReassignmentsResponse_Partition struct {
 
 func (x *AlterPartitionReassignmentsResponse_Partition) Reset() {
 	*x = AlterPartitionReassignmentsResponse_Partition{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[161]
+	mi := &file_quorate_v1_admin_proto_msgTypes[168]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12856,7 +13440,7 @@ func (x *AlterPartitionReassignmentsResponse_Partition) String() string {
 func (*AlterPartitionReassignmentsResponse_Partition) ProtoMessage() {}
 
 func (x *AlterPartitionReassignmentsResponse_Partition) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[161]
+	mi := &file_quorate_v1_admin_proto_msgTypes[168]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12896,7 +13480,7 @@ type ListPartitionReassignmentsRequest_Selection struct {
 
 func (x *ListPartitionReassignmentsRequest_Selection) Reset() {
 	*x = ListPartitionReassignmentsRequest_Selection{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[162]
+	mi := &file_quorate_v1_admin_proto_msgTypes[169]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12908,7 +13492,7 @@ func (x *ListPartitionReassignmentsRequest_Selection) String() string {
 func (*ListPartitionReassignmentsRequest_Selection) ProtoMessage() {}
 
 func (x *ListPartitionReassignmentsRequest_Selection) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[162]
+	mi := &file_quorate_v1_admin_proto_msgTypes[169]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12941,7 +13525,7 @@ type ListPartitionReassignmentsRequest_Topic struct {
 
 func (x *ListPartitionReassignmentsRequest_Topic) Reset() {
 	*x = ListPartitionReassignmentsRequest_Topic{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[163]
+	mi := &file_quorate_v1_admin_proto_msgTypes[170]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12953,7 +13537,7 @@ func (x *ListPartitionReassignmentsRequest_Topic) String() string {
 func (*ListPartitionReassignmentsRequest_Topic) ProtoMessage() {}
 
 func (x *ListPartitionReassignmentsRequest_Topic) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[163]
+	mi := &file_quorate_v1_admin_proto_msgTypes[170]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12993,7 +13577,7 @@ type ListPartitionReassignmentsResponse_Topic struct {
 
 func (x *ListPartitionReassignmentsResponse_Topic) Reset() {
 	*x = ListPartitionReassignmentsResponse_Topic{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[164]
+	mi := &file_quorate_v1_admin_proto_msgTypes[171]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13005,7 +13589,7 @@ func (x *ListPartitionReassignmentsResponse_Topic) String() string {
 func (*ListPartitionReassignmentsResponse_Topic) ProtoMessage() {}
 
 func (x *ListPartitionReassignmentsResponse_Topic) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[164]
+	mi := &file_quorate_v1_admin_proto_msgTypes[171]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13048,7 +13632,7 @@ type ListPartitionReassignmentsResponse_Partition struct {
 
 func (x *ListPartitionReassignmentsResponse_Partition) Reset() {
 	*x = ListPartitionReassignmentsResponse_Partition{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[165]
+	mi := &file_quorate_v1_admin_proto_msgTypes[172]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13060,7 +13644,7 @@ func (x *ListPartitionReassignmentsResponse_Partition) String() string {
 func (*ListPartitionReassignmentsResponse_Partition) ProtoMessage() {}
 
 func (x *ListPartitionReassignmentsResponse_Partition) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[165]
+	mi := &file_quorate_v1_admin_proto_msgTypes[172]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13114,7 +13698,7 @@ type CreateAclsResponse_Result struct {
 
 func (x *CreateAclsResponse_Result) Reset() {
 	*x = CreateAclsResponse_Result{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[166]
+	mi := &file_quorate_v1_admin_proto_msgTypes[173]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13126,7 +13710,7 @@ func (x *CreateAclsResponse_Result) String() string {
 func (*CreateAclsResponse_Result) ProtoMessage() {}
 
 func (x *CreateAclsResponse_Result) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[166]
+	mi := &file_quorate_v1_admin_proto_msgTypes[173]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13159,7 +13743,7 @@ type DeleteAclsResponse_Result struct {
 
 func (x *DeleteAclsResponse_Result) Reset() {
 	*x = DeleteAclsResponse_Result{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[167]
+	mi := &file_quorate_v1_admin_proto_msgTypes[174]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13171,7 +13755,7 @@ func (x *DeleteAclsResponse_Result) String() string {
 func (*DeleteAclsResponse_Result) ProtoMessage() {}
 
 func (x *DeleteAclsResponse_Result) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[167]
+	mi := &file_quorate_v1_admin_proto_msgTypes[174]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13194,6 +13778,147 @@ func (x *DeleteAclsResponse_Result) GetAcls() []*Acl {
 	return nil
 }
 
+type StartRestartResponse_Node struct {
+	state  protoimpl.MessageState `protogen:"open.v1"`
+	NodeId int32                  `protobuf:"varint,1,opt,name=node_id,json=nodeId,proto3" json:"node_id,omitempty"`
+	Group  uint32                 `protobuf:"varint,2,opt,name=group,proto3" json:"group,omitempty"`
+	// What takes effect with its restart.
+	Changes []string `protobuf:"bytes,3,rep,name=changes,proto3" json:"changes,omitempty"`
+	// It has not said yet whether it could start.
+	IsAwaited bool `protobuf:"varint,4,opt,name=is_awaited,json=isAwaited,proto3" json:"is_awaited,omitempty"`
+	// Why it cannot be restarted.
+	Problem       *string `protobuf:"bytes,5,opt,name=problem,proto3,oneof" json:"problem,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *StartRestartResponse_Node) Reset() {
+	*x = StartRestartResponse_Node{}
+	mi := &file_quorate_v1_admin_proto_msgTypes[175]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *StartRestartResponse_Node) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*StartRestartResponse_Node) ProtoMessage() {}
+
+func (x *StartRestartResponse_Node) ProtoReflect() protoreflect.Message {
+	mi := &file_quorate_v1_admin_proto_msgTypes[175]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use StartRestartResponse_Node.ProtoReflect.Descriptor instead.
+func (*StartRestartResponse_Node) Descriptor() ([]byte, []int) {
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{72, 0}
+}
+
+func (x *StartRestartResponse_Node) GetNodeId() int32 {
+	if x != nil {
+		return x.NodeId
+	}
+	return 0
+}
+
+func (x *StartRestartResponse_Node) GetGroup() uint32 {
+	if x != nil {
+		return x.Group
+	}
+	return 0
+}
+
+func (x *StartRestartResponse_Node) GetChanges() []string {
+	if x != nil {
+		return x.Changes
+	}
+	return nil
+}
+
+func (x *StartRestartResponse_Node) GetIsAwaited() bool {
+	if x != nil {
+		return x.IsAwaited
+	}
+	return false
+}
+
+func (x *StartRestartResponse_Node) GetProblem() string {
+	if x != nil && x.Problem != nil {
+		return *x.Problem
+	}
+	return ""
+}
+
+// Whether the node could start with the file and the installation that it has now.
+type NodeRun_StartCheck struct {
+	state   protoimpl.MessageState `protogen:"open.v1"`
+	CheckId uint64                 `protobuf:"varint,1,opt,name=check_id,json=checkId,proto3" json:"check_id,omitempty"`
+	Problem *string                `protobuf:"bytes,2,opt,name=problem,proto3,oneof" json:"problem,omitempty"`
+	// The highest metadata.version of the installed Kafka. 0: it is not known.
+	MaxMetadataVersion uint32 `protobuf:"varint,3,opt,name=max_metadata_version,json=maxMetadataVersion,proto3" json:"max_metadata_version,omitempty"`
+	unknownFields      protoimpl.UnknownFields
+	sizeCache          protoimpl.SizeCache
+}
+
+func (x *NodeRun_StartCheck) Reset() {
+	*x = NodeRun_StartCheck{}
+	mi := &file_quorate_v1_admin_proto_msgTypes[176]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *NodeRun_StartCheck) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*NodeRun_StartCheck) ProtoMessage() {}
+
+func (x *NodeRun_StartCheck) ProtoReflect() protoreflect.Message {
+	mi := &file_quorate_v1_admin_proto_msgTypes[176]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use NodeRun_StartCheck.ProtoReflect.Descriptor instead.
+func (*NodeRun_StartCheck) Descriptor() ([]byte, []int) {
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{77, 0}
+}
+
+func (x *NodeRun_StartCheck) GetCheckId() uint64 {
+	if x != nil {
+		return x.CheckId
+	}
+	return 0
+}
+
+func (x *NodeRun_StartCheck) GetProblem() string {
+	if x != nil && x.Problem != nil {
+		return *x.Problem
+	}
+	return ""
+}
+
+func (x *NodeRun_StartCheck) GetMaxMetadataVersion() uint32 {
+	if x != nil {
+		return x.MaxMetadataVersion
+	}
+	return 0
+}
+
 type ReportNodeRequest_Sightings struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Sightings     []*BrokerSighting      `protobuf:"bytes,1,rep,name=sightings,proto3" json:"sightings,omitempty"`
@@ -13203,7 +13928,7 @@ type ReportNodeRequest_Sightings struct {
 
 func (x *ReportNodeRequest_Sightings) Reset() {
 	*x = ReportNodeRequest_Sightings{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[168]
+	mi := &file_quorate_v1_admin_proto_msgTypes[177]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13215,7 +13940,7 @@ func (x *ReportNodeRequest_Sightings) String() string {
 func (*ReportNodeRequest_Sightings) ProtoMessage() {}
 
 func (x *ReportNodeRequest_Sightings) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[168]
+	mi := &file_quorate_v1_admin_proto_msgTypes[177]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13228,7 +13953,7 @@ func (x *ReportNodeRequest_Sightings) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReportNodeRequest_Sightings.ProtoReflect.Descriptor instead.
 func (*ReportNodeRequest_Sightings) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{71, 0}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{78, 0}
 }
 
 func (x *ReportNodeRequest_Sightings) GetSightings() []*BrokerSighting {
@@ -13247,7 +13972,7 @@ type ReportNodeRequest_Topics struct {
 
 func (x *ReportNodeRequest_Topics) Reset() {
 	*x = ReportNodeRequest_Topics{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[169]
+	mi := &file_quorate_v1_admin_proto_msgTypes[178]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13259,7 +13984,7 @@ func (x *ReportNodeRequest_Topics) String() string {
 func (*ReportNodeRequest_Topics) ProtoMessage() {}
 
 func (x *ReportNodeRequest_Topics) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[169]
+	mi := &file_quorate_v1_admin_proto_msgTypes[178]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13272,7 +13997,7 @@ func (x *ReportNodeRequest_Topics) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReportNodeRequest_Topics.ProtoReflect.Descriptor instead.
 func (*ReportNodeRequest_Topics) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{71, 1}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{78, 1}
 }
 
 func (x *ReportNodeRequest_Topics) GetNames() []string {
@@ -13297,7 +14022,7 @@ type ReportNodeResponse_DisconnectOrder struct {
 
 func (x *ReportNodeResponse_DisconnectOrder) Reset() {
 	*x = ReportNodeResponse_DisconnectOrder{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[170]
+	mi := &file_quorate_v1_admin_proto_msgTypes[179]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13309,7 +14034,7 @@ func (x *ReportNodeResponse_DisconnectOrder) String() string {
 func (*ReportNodeResponse_DisconnectOrder) ProtoMessage() {}
 
 func (x *ReportNodeResponse_DisconnectOrder) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[170]
+	mi := &file_quorate_v1_admin_proto_msgTypes[179]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13322,7 +14047,7 @@ func (x *ReportNodeResponse_DisconnectOrder) ProtoReflect() protoreflect.Message
 
 // Deprecated: Use ReportNodeResponse_DisconnectOrder.ProtoReflect.Descriptor instead.
 func (*ReportNodeResponse_DisconnectOrder) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{77, 0}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{84, 0}
 }
 
 func (x *ReportNodeResponse_DisconnectOrder) GetBrokerEpoch() uint64 {
@@ -13357,7 +14082,7 @@ type ReportNodeResponse_WatchedBroker struct {
 
 func (x *ReportNodeResponse_WatchedBroker) Reset() {
 	*x = ReportNodeResponse_WatchedBroker{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[171]
+	mi := &file_quorate_v1_admin_proto_msgTypes[180]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13369,7 +14094,7 @@ func (x *ReportNodeResponse_WatchedBroker) String() string {
 func (*ReportNodeResponse_WatchedBroker) ProtoMessage() {}
 
 func (x *ReportNodeResponse_WatchedBroker) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[171]
+	mi := &file_quorate_v1_admin_proto_msgTypes[180]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13382,7 +14107,7 @@ func (x *ReportNodeResponse_WatchedBroker) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReportNodeResponse_WatchedBroker.ProtoReflect.Descriptor instead.
 func (*ReportNodeResponse_WatchedBroker) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{77, 1}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{84, 1}
 }
 
 func (x *ReportNodeResponse_WatchedBroker) GetBrokerId() int32 {
@@ -13418,7 +14143,7 @@ type ReportNodeResponse_EndOrder struct {
 
 func (x *ReportNodeResponse_EndOrder) Reset() {
 	*x = ReportNodeResponse_EndOrder{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[172]
+	mi := &file_quorate_v1_admin_proto_msgTypes[181]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13430,7 +14155,7 @@ func (x *ReportNodeResponse_EndOrder) String() string {
 func (*ReportNodeResponse_EndOrder) ProtoMessage() {}
 
 func (x *ReportNodeResponse_EndOrder) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[172]
+	mi := &file_quorate_v1_admin_proto_msgTypes[181]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13443,7 +14168,7 @@ func (x *ReportNodeResponse_EndOrder) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReportNodeResponse_EndOrder.ProtoReflect.Descriptor instead.
 func (*ReportNodeResponse_EndOrder) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{77, 2}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{84, 2}
 }
 
 func (x *ReportNodeResponse_EndOrder) GetBrokerEpoch() uint64 {
@@ -13473,7 +14198,7 @@ type DescribeLeadershipsResponse_Topic struct {
 
 func (x *DescribeLeadershipsResponse_Topic) Reset() {
 	*x = DescribeLeadershipsResponse_Topic{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[173]
+	mi := &file_quorate_v1_admin_proto_msgTypes[182]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13485,7 +14210,7 @@ func (x *DescribeLeadershipsResponse_Topic) String() string {
 func (*DescribeLeadershipsResponse_Topic) ProtoMessage() {}
 
 func (x *DescribeLeadershipsResponse_Topic) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[173]
+	mi := &file_quorate_v1_admin_proto_msgTypes[182]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13498,7 +14223,7 @@ func (x *DescribeLeadershipsResponse_Topic) ProtoReflect() protoreflect.Message 
 
 // Deprecated: Use DescribeLeadershipsResponse_Topic.ProtoReflect.Descriptor instead.
 func (*DescribeLeadershipsResponse_Topic) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{79, 0}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{86, 0}
 }
 
 func (x *DescribeLeadershipsResponse_Topic) GetName() string {
@@ -13538,7 +14263,7 @@ type DescribeStopImpactRequest_Brokers struct {
 
 func (x *DescribeStopImpactRequest_Brokers) Reset() {
 	*x = DescribeStopImpactRequest_Brokers{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[174]
+	mi := &file_quorate_v1_admin_proto_msgTypes[183]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13550,7 +14275,7 @@ func (x *DescribeStopImpactRequest_Brokers) String() string {
 func (*DescribeStopImpactRequest_Brokers) ProtoMessage() {}
 
 func (x *DescribeStopImpactRequest_Brokers) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[174]
+	mi := &file_quorate_v1_admin_proto_msgTypes[183]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13563,7 +14288,7 @@ func (x *DescribeStopImpactRequest_Brokers) ProtoReflect() protoreflect.Message 
 
 // Deprecated: Use DescribeStopImpactRequest_Brokers.ProtoReflect.Descriptor instead.
 func (*DescribeStopImpactRequest_Brokers) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{80, 0}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{87, 0}
 }
 
 func (x *DescribeStopImpactRequest_Brokers) GetIds() []int32 {
@@ -13586,7 +14311,7 @@ type DescribeStopImpactResponse_Lasting struct {
 
 func (x *DescribeStopImpactResponse_Lasting) Reset() {
 	*x = DescribeStopImpactResponse_Lasting{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[175]
+	mi := &file_quorate_v1_admin_proto_msgTypes[184]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13598,7 +14323,7 @@ func (x *DescribeStopImpactResponse_Lasting) String() string {
 func (*DescribeStopImpactResponse_Lasting) ProtoMessage() {}
 
 func (x *DescribeStopImpactResponse_Lasting) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[175]
+	mi := &file_quorate_v1_admin_proto_msgTypes[184]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13611,7 +14336,7 @@ func (x *DescribeStopImpactResponse_Lasting) ProtoReflect() protoreflect.Message
 
 // Deprecated: Use DescribeStopImpactResponse_Lasting.ProtoReflect.Descriptor instead.
 func (*DescribeStopImpactResponse_Lasting) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{81, 0}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{88, 0}
 }
 
 func (x *DescribeStopImpactResponse_Lasting) GetWithoutSpare() uint32 {
@@ -13642,7 +14367,7 @@ type DescribeStopImpactResponse_Topic struct {
 
 func (x *DescribeStopImpactResponse_Topic) Reset() {
 	*x = DescribeStopImpactResponse_Topic{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[176]
+	mi := &file_quorate_v1_admin_proto_msgTypes[185]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13654,7 +14379,7 @@ func (x *DescribeStopImpactResponse_Topic) String() string {
 func (*DescribeStopImpactResponse_Topic) ProtoMessage() {}
 
 func (x *DescribeStopImpactResponse_Topic) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[176]
+	mi := &file_quorate_v1_admin_proto_msgTypes[185]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13667,7 +14392,7 @@ func (x *DescribeStopImpactResponse_Topic) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribeStopImpactResponse_Topic.ProtoReflect.Descriptor instead.
 func (*DescribeStopImpactResponse_Topic) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{81, 1}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{88, 1}
 }
 
 func (x *DescribeStopImpactResponse_Topic) GetName() string {
@@ -13711,7 +14436,7 @@ type DescribeStopImpactResponse_Partitions struct {
 
 func (x *DescribeStopImpactResponse_Partitions) Reset() {
 	*x = DescribeStopImpactResponse_Partitions{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[177]
+	mi := &file_quorate_v1_admin_proto_msgTypes[186]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13723,7 +14448,7 @@ func (x *DescribeStopImpactResponse_Partitions) String() string {
 func (*DescribeStopImpactResponse_Partitions) ProtoMessage() {}
 
 func (x *DescribeStopImpactResponse_Partitions) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[177]
+	mi := &file_quorate_v1_admin_proto_msgTypes[186]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13736,7 +14461,7 @@ func (x *DescribeStopImpactResponse_Partitions) ProtoReflect() protoreflect.Mess
 
 // Deprecated: Use DescribeStopImpactResponse_Partitions.ProtoReflect.Descriptor instead.
 func (*DescribeStopImpactResponse_Partitions) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{81, 2}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{88, 2}
 }
 
 func (x *DescribeStopImpactResponse_Partitions) GetCount() uint32 {
@@ -13770,7 +14495,7 @@ type ExplainRequest_Partition struct {
 
 func (x *ExplainRequest_Partition) Reset() {
 	*x = ExplainRequest_Partition{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[178]
+	mi := &file_quorate_v1_admin_proto_msgTypes[187]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13782,7 +14507,7 @@ func (x *ExplainRequest_Partition) String() string {
 func (*ExplainRequest_Partition) ProtoMessage() {}
 
 func (x *ExplainRequest_Partition) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[178]
+	mi := &file_quorate_v1_admin_proto_msgTypes[187]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13795,7 +14520,7 @@ func (x *ExplainRequest_Partition) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ExplainRequest_Partition.ProtoReflect.Descriptor instead.
 func (*ExplainRequest_Partition) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{82, 0}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{89, 0}
 }
 
 func (x *ExplainRequest_Partition) GetTopic() string {
@@ -13826,7 +14551,7 @@ type ExplainResponse_Broker struct {
 
 func (x *ExplainResponse_Broker) Reset() {
 	*x = ExplainResponse_Broker{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[179]
+	mi := &file_quorate_v1_admin_proto_msgTypes[188]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13838,7 +14563,7 @@ func (x *ExplainResponse_Broker) String() string {
 func (*ExplainResponse_Broker) ProtoMessage() {}
 
 func (x *ExplainResponse_Broker) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[179]
+	mi := &file_quorate_v1_admin_proto_msgTypes[188]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13851,7 +14576,7 @@ func (x *ExplainResponse_Broker) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ExplainResponse_Broker.ProtoReflect.Descriptor instead.
 func (*ExplainResponse_Broker) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{83, 0}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{90, 0}
 }
 
 func (x *ExplainResponse_Broker) GetBrokerId() int32 {
@@ -13917,7 +14642,7 @@ type ExplainResponse_Partition struct {
 
 func (x *ExplainResponse_Partition) Reset() {
 	*x = ExplainResponse_Partition{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[180]
+	mi := &file_quorate_v1_admin_proto_msgTypes[189]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13929,7 +14654,7 @@ func (x *ExplainResponse_Partition) String() string {
 func (*ExplainResponse_Partition) ProtoMessage() {}
 
 func (x *ExplainResponse_Partition) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[180]
+	mi := &file_quorate_v1_admin_proto_msgTypes[189]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13942,7 +14667,7 @@ func (x *ExplainResponse_Partition) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ExplainResponse_Partition.ProtoReflect.Descriptor instead.
 func (*ExplainResponse_Partition) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{83, 1}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{90, 1}
 }
 
 func (x *ExplainResponse_Partition) GetTopic() string {
@@ -14016,7 +14741,7 @@ type PartitionExplanation_Replica struct {
 
 func (x *PartitionExplanation_Replica) Reset() {
 	*x = PartitionExplanation_Replica{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[181]
+	mi := &file_quorate_v1_admin_proto_msgTypes[190]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14028,7 +14753,7 @@ func (x *PartitionExplanation_Replica) String() string {
 func (*PartitionExplanation_Replica) ProtoMessage() {}
 
 func (x *PartitionExplanation_Replica) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[181]
+	mi := &file_quorate_v1_admin_proto_msgTypes[190]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14041,7 +14766,7 @@ func (x *PartitionExplanation_Replica) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PartitionExplanation_Replica.ProtoReflect.Descriptor instead.
 func (*PartitionExplanation_Replica) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{85, 0}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{92, 0}
 }
 
 func (x *PartitionExplanation_Replica) GetBrokerId() int32 {
@@ -14092,7 +14817,7 @@ type PartitionExplanation_LogEnd struct {
 
 func (x *PartitionExplanation_LogEnd) Reset() {
 	*x = PartitionExplanation_LogEnd{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[182]
+	mi := &file_quorate_v1_admin_proto_msgTypes[191]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14104,7 +14829,7 @@ func (x *PartitionExplanation_LogEnd) String() string {
 func (*PartitionExplanation_LogEnd) ProtoMessage() {}
 
 func (x *PartitionExplanation_LogEnd) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[182]
+	mi := &file_quorate_v1_admin_proto_msgTypes[191]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14117,7 +14842,7 @@ func (x *PartitionExplanation_LogEnd) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PartitionExplanation_LogEnd.ProtoReflect.Descriptor instead.
 func (*PartitionExplanation_LogEnd) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{85, 1}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{92, 1}
 }
 
 func (x *PartitionExplanation_LogEnd) GetOffset() uint64 {
@@ -14147,7 +14872,7 @@ type PartitionExplanation_Forecast struct {
 
 func (x *PartitionExplanation_Forecast) Reset() {
 	*x = PartitionExplanation_Forecast{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[183]
+	mi := &file_quorate_v1_admin_proto_msgTypes[192]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14159,7 +14884,7 @@ func (x *PartitionExplanation_Forecast) String() string {
 func (*PartitionExplanation_Forecast) ProtoMessage() {}
 
 func (x *PartitionExplanation_Forecast) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[183]
+	mi := &file_quorate_v1_admin_proto_msgTypes[192]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14172,7 +14897,7 @@ func (x *PartitionExplanation_Forecast) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PartitionExplanation_Forecast.ProtoReflect.Descriptor instead.
 func (*PartitionExplanation_Forecast) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{85, 2}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{92, 2}
 }
 
 func (x *PartitionExplanation_Forecast) GetLeader() int32 {
@@ -14207,7 +14932,7 @@ type AlterClientQuotasRequest_Entry struct {
 
 func (x *AlterClientQuotasRequest_Entry) Reset() {
 	*x = AlterClientQuotasRequest_Entry{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[184]
+	mi := &file_quorate_v1_admin_proto_msgTypes[193]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14219,7 +14944,7 @@ func (x *AlterClientQuotasRequest_Entry) String() string {
 func (*AlterClientQuotasRequest_Entry) ProtoMessage() {}
 
 func (x *AlterClientQuotasRequest_Entry) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[184]
+	mi := &file_quorate_v1_admin_proto_msgTypes[193]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14232,7 +14957,7 @@ func (x *AlterClientQuotasRequest_Entry) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AlterClientQuotasRequest_Entry.ProtoReflect.Descriptor instead.
 func (*AlterClientQuotasRequest_Entry) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{87, 0}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{94, 0}
 }
 
 func (x *AlterClientQuotasRequest_Entry) GetEntity() []*QuotaEntityPart {
@@ -14261,7 +14986,7 @@ type AlterClientQuotasRequest_Change struct {
 
 func (x *AlterClientQuotasRequest_Change) Reset() {
 	*x = AlterClientQuotasRequest_Change{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[185]
+	mi := &file_quorate_v1_admin_proto_msgTypes[194]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14273,7 +14998,7 @@ func (x *AlterClientQuotasRequest_Change) String() string {
 func (*AlterClientQuotasRequest_Change) ProtoMessage() {}
 
 func (x *AlterClientQuotasRequest_Change) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[185]
+	mi := &file_quorate_v1_admin_proto_msgTypes[194]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14286,7 +15011,7 @@ func (x *AlterClientQuotasRequest_Change) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AlterClientQuotasRequest_Change.ProtoReflect.Descriptor instead.
 func (*AlterClientQuotasRequest_Change) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{87, 1}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{94, 1}
 }
 
 func (x *AlterClientQuotasRequest_Change) GetKey() string {
@@ -14313,7 +15038,7 @@ type AlterClientQuotasResponse_Result struct {
 
 func (x *AlterClientQuotasResponse_Result) Reset() {
 	*x = AlterClientQuotasResponse_Result{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[186]
+	mi := &file_quorate_v1_admin_proto_msgTypes[195]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14325,7 +15050,7 @@ func (x *AlterClientQuotasResponse_Result) String() string {
 func (*AlterClientQuotasResponse_Result) ProtoMessage() {}
 
 func (x *AlterClientQuotasResponse_Result) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[186]
+	mi := &file_quorate_v1_admin_proto_msgTypes[195]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14338,7 +15063,7 @@ func (x *AlterClientQuotasResponse_Result) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AlterClientQuotasResponse_Result.ProtoReflect.Descriptor instead.
 func (*AlterClientQuotasResponse_Result) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{88, 0}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{95, 0}
 }
 
 func (x *AlterClientQuotasResponse_Result) GetError() *Error {
@@ -14361,7 +15086,7 @@ type DescribeClientQuotasRequest_Part struct {
 
 func (x *DescribeClientQuotasRequest_Part) Reset() {
 	*x = DescribeClientQuotasRequest_Part{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[187]
+	mi := &file_quorate_v1_admin_proto_msgTypes[196]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14373,7 +15098,7 @@ func (x *DescribeClientQuotasRequest_Part) String() string {
 func (*DescribeClientQuotasRequest_Part) ProtoMessage() {}
 
 func (x *DescribeClientQuotasRequest_Part) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[187]
+	mi := &file_quorate_v1_admin_proto_msgTypes[196]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14386,7 +15111,7 @@ func (x *DescribeClientQuotasRequest_Part) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribeClientQuotasRequest_Part.ProtoReflect.Descriptor instead.
 func (*DescribeClientQuotasRequest_Part) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{89, 0}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{96, 0}
 }
 
 func (x *DescribeClientQuotasRequest_Part) GetType() uint32 {
@@ -14420,7 +15145,7 @@ type DescribeClientQuotasResponse_Entry struct {
 
 func (x *DescribeClientQuotasResponse_Entry) Reset() {
 	*x = DescribeClientQuotasResponse_Entry{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[188]
+	mi := &file_quorate_v1_admin_proto_msgTypes[197]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14432,7 +15157,7 @@ func (x *DescribeClientQuotasResponse_Entry) String() string {
 func (*DescribeClientQuotasResponse_Entry) ProtoMessage() {}
 
 func (x *DescribeClientQuotasResponse_Entry) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[188]
+	mi := &file_quorate_v1_admin_proto_msgTypes[197]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14445,7 +15170,7 @@ func (x *DescribeClientQuotasResponse_Entry) ProtoReflect() protoreflect.Message
 
 // Deprecated: Use DescribeClientQuotasResponse_Entry.ProtoReflect.Descriptor instead.
 func (*DescribeClientQuotasResponse_Entry) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{90, 0}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{97, 0}
 }
 
 func (x *DescribeClientQuotasResponse_Entry) GetEntity() []*QuotaEntityPart {
@@ -14472,7 +15197,7 @@ type DescribeClientQuotasResponse_Value struct {
 
 func (x *DescribeClientQuotasResponse_Value) Reset() {
 	*x = DescribeClientQuotasResponse_Value{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[189]
+	mi := &file_quorate_v1_admin_proto_msgTypes[198]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14484,7 +15209,7 @@ func (x *DescribeClientQuotasResponse_Value) String() string {
 func (*DescribeClientQuotasResponse_Value) ProtoMessage() {}
 
 func (x *DescribeClientQuotasResponse_Value) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[189]
+	mi := &file_quorate_v1_admin_proto_msgTypes[198]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14497,7 +15222,7 @@ func (x *DescribeClientQuotasResponse_Value) ProtoReflect() protoreflect.Message
 
 // Deprecated: Use DescribeClientQuotasResponse_Value.ProtoReflect.Descriptor instead.
 func (*DescribeClientQuotasResponse_Value) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{90, 1}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{97, 1}
 }
 
 func (x *DescribeClientQuotasResponse_Value) GetKey() string {
@@ -14525,7 +15250,7 @@ type AlterUserScramCredentialsRequest_Deletion struct {
 
 func (x *AlterUserScramCredentialsRequest_Deletion) Reset() {
 	*x = AlterUserScramCredentialsRequest_Deletion{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[190]
+	mi := &file_quorate_v1_admin_proto_msgTypes[199]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14537,7 +15262,7 @@ func (x *AlterUserScramCredentialsRequest_Deletion) String() string {
 func (*AlterUserScramCredentialsRequest_Deletion) ProtoMessage() {}
 
 func (x *AlterUserScramCredentialsRequest_Deletion) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[190]
+	mi := &file_quorate_v1_admin_proto_msgTypes[199]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14550,7 +15275,7 @@ func (x *AlterUserScramCredentialsRequest_Deletion) ProtoReflect() protoreflect.
 
 // Deprecated: Use AlterUserScramCredentialsRequest_Deletion.ProtoReflect.Descriptor instead.
 func (*AlterUserScramCredentialsRequest_Deletion) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{91, 0}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{98, 0}
 }
 
 func (x *AlterUserScramCredentialsRequest_Deletion) GetName() string {
@@ -14582,7 +15307,7 @@ type AlterUserScramCredentialsRequest_Upsertion struct {
 
 func (x *AlterUserScramCredentialsRequest_Upsertion) Reset() {
 	*x = AlterUserScramCredentialsRequest_Upsertion{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[191]
+	mi := &file_quorate_v1_admin_proto_msgTypes[200]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14594,7 +15319,7 @@ func (x *AlterUserScramCredentialsRequest_Upsertion) String() string {
 func (*AlterUserScramCredentialsRequest_Upsertion) ProtoMessage() {}
 
 func (x *AlterUserScramCredentialsRequest_Upsertion) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[191]
+	mi := &file_quorate_v1_admin_proto_msgTypes[200]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14607,7 +15332,7 @@ func (x *AlterUserScramCredentialsRequest_Upsertion) ProtoReflect() protoreflect
 
 // Deprecated: Use AlterUserScramCredentialsRequest_Upsertion.ProtoReflect.Descriptor instead.
 func (*AlterUserScramCredentialsRequest_Upsertion) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{91, 1}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{98, 1}
 }
 
 func (x *AlterUserScramCredentialsRequest_Upsertion) GetName() string {
@@ -14663,7 +15388,7 @@ type AlterUserScramCredentialsResponse_Result struct {
 
 func (x *AlterUserScramCredentialsResponse_Result) Reset() {
 	*x = AlterUserScramCredentialsResponse_Result{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[192]
+	mi := &file_quorate_v1_admin_proto_msgTypes[201]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14675,7 +15400,7 @@ func (x *AlterUserScramCredentialsResponse_Result) String() string {
 func (*AlterUserScramCredentialsResponse_Result) ProtoMessage() {}
 
 func (x *AlterUserScramCredentialsResponse_Result) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[192]
+	mi := &file_quorate_v1_admin_proto_msgTypes[201]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14688,7 +15413,7 @@ func (x *AlterUserScramCredentialsResponse_Result) ProtoReflect() protoreflect.M
 
 // Deprecated: Use AlterUserScramCredentialsResponse_Result.ProtoReflect.Descriptor instead.
 func (*AlterUserScramCredentialsResponse_Result) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{92, 0}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{99, 0}
 }
 
 func (x *AlterUserScramCredentialsResponse_Result) GetUser() string {
@@ -14714,7 +15439,7 @@ type DescribeUserScramCredentialsRequest_Selection struct {
 
 func (x *DescribeUserScramCredentialsRequest_Selection) Reset() {
 	*x = DescribeUserScramCredentialsRequest_Selection{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[193]
+	mi := &file_quorate_v1_admin_proto_msgTypes[202]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14726,7 +15451,7 @@ func (x *DescribeUserScramCredentialsRequest_Selection) String() string {
 func (*DescribeUserScramCredentialsRequest_Selection) ProtoMessage() {}
 
 func (x *DescribeUserScramCredentialsRequest_Selection) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[193]
+	mi := &file_quorate_v1_admin_proto_msgTypes[202]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14739,7 +15464,7 @@ func (x *DescribeUserScramCredentialsRequest_Selection) ProtoReflect() protorefl
 
 // Deprecated: Use DescribeUserScramCredentialsRequest_Selection.ProtoReflect.Descriptor instead.
 func (*DescribeUserScramCredentialsRequest_Selection) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{93, 0}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{100, 0}
 }
 
 func (x *DescribeUserScramCredentialsRequest_Selection) GetUsers() []string {
@@ -14761,7 +15486,7 @@ type DescribeUserScramCredentialsResponse_User struct {
 
 func (x *DescribeUserScramCredentialsResponse_User) Reset() {
 	*x = DescribeUserScramCredentialsResponse_User{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[194]
+	mi := &file_quorate_v1_admin_proto_msgTypes[203]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14773,7 +15498,7 @@ func (x *DescribeUserScramCredentialsResponse_User) String() string {
 func (*DescribeUserScramCredentialsResponse_User) ProtoMessage() {}
 
 func (x *DescribeUserScramCredentialsResponse_User) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[194]
+	mi := &file_quorate_v1_admin_proto_msgTypes[203]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14786,7 +15511,7 @@ func (x *DescribeUserScramCredentialsResponse_User) ProtoReflect() protoreflect.
 
 // Deprecated: Use DescribeUserScramCredentialsResponse_User.ProtoReflect.Descriptor instead.
 func (*DescribeUserScramCredentialsResponse_User) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{94, 0}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{101, 0}
 }
 
 func (x *DescribeUserScramCredentialsResponse_User) GetUser() string {
@@ -14820,7 +15545,7 @@ type DescribeUserScramCredentialsResponse_Credential struct {
 
 func (x *DescribeUserScramCredentialsResponse_Credential) Reset() {
 	*x = DescribeUserScramCredentialsResponse_Credential{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[195]
+	mi := &file_quorate_v1_admin_proto_msgTypes[204]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14832,7 +15557,7 @@ func (x *DescribeUserScramCredentialsResponse_Credential) String() string {
 func (*DescribeUserScramCredentialsResponse_Credential) ProtoMessage() {}
 
 func (x *DescribeUserScramCredentialsResponse_Credential) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[195]
+	mi := &file_quorate_v1_admin_proto_msgTypes[204]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14845,7 +15570,7 @@ func (x *DescribeUserScramCredentialsResponse_Credential) ProtoReflect() protore
 
 // Deprecated: Use DescribeUserScramCredentialsResponse_Credential.ProtoReflect.Descriptor instead.
 func (*DescribeUserScramCredentialsResponse_Credential) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{94, 1}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{101, 1}
 }
 
 func (x *DescribeUserScramCredentialsResponse_Credential) GetMechanism() uint32 {
@@ -14872,7 +15597,7 @@ type DescribeDelegationTokenRequest_Selection struct {
 
 func (x *DescribeDelegationTokenRequest_Selection) Reset() {
 	*x = DescribeDelegationTokenRequest_Selection{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[196]
+	mi := &file_quorate_v1_admin_proto_msgTypes[205]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14884,7 +15609,7 @@ func (x *DescribeDelegationTokenRequest_Selection) String() string {
 func (*DescribeDelegationTokenRequest_Selection) ProtoMessage() {}
 
 func (x *DescribeDelegationTokenRequest_Selection) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[196]
+	mi := &file_quorate_v1_admin_proto_msgTypes[205]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14897,7 +15622,7 @@ func (x *DescribeDelegationTokenRequest_Selection) ProtoReflect() protoreflect.M
 
 // Deprecated: Use DescribeDelegationTokenRequest_Selection.ProtoReflect.Descriptor instead.
 func (*DescribeDelegationTokenRequest_Selection) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{103, 0}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{110, 0}
 }
 
 func (x *DescribeDelegationTokenRequest_Selection) GetOwners() []string {
@@ -14919,7 +15644,7 @@ type UpdateFeaturesRequest_Update struct {
 
 func (x *UpdateFeaturesRequest_Update) Reset() {
 	*x = UpdateFeaturesRequest_Update{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[197]
+	mi := &file_quorate_v1_admin_proto_msgTypes[206]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14931,7 +15656,7 @@ func (x *UpdateFeaturesRequest_Update) String() string {
 func (*UpdateFeaturesRequest_Update) ProtoMessage() {}
 
 func (x *UpdateFeaturesRequest_Update) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[197]
+	mi := &file_quorate_v1_admin_proto_msgTypes[206]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14944,7 +15669,7 @@ func (x *UpdateFeaturesRequest_Update) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use UpdateFeaturesRequest_Update.ProtoReflect.Descriptor instead.
 func (*UpdateFeaturesRequest_Update) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{105, 0}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{112, 0}
 }
 
 func (x *UpdateFeaturesRequest_Update) GetFeature() string {
@@ -14982,7 +15707,7 @@ type DescribeFeaturesResponse_Feature struct {
 
 func (x *DescribeFeaturesResponse_Feature) Reset() {
 	*x = DescribeFeaturesResponse_Feature{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[198]
+	mi := &file_quorate_v1_admin_proto_msgTypes[207]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14994,7 +15719,7 @@ func (x *DescribeFeaturesResponse_Feature) String() string {
 func (*DescribeFeaturesResponse_Feature) ProtoMessage() {}
 
 func (x *DescribeFeaturesResponse_Feature) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[198]
+	mi := &file_quorate_v1_admin_proto_msgTypes[207]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15007,7 +15732,7 @@ func (x *DescribeFeaturesResponse_Feature) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribeFeaturesResponse_Feature.ProtoReflect.Descriptor instead.
 func (*DescribeFeaturesResponse_Feature) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{108, 0}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{115, 0}
 }
 
 func (x *DescribeFeaturesResponse_Feature) GetName() string {
@@ -15054,7 +15779,7 @@ type DescribeQuorumResponse_Replica struct {
 
 func (x *DescribeQuorumResponse_Replica) Reset() {
 	*x = DescribeQuorumResponse_Replica{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[199]
+	mi := &file_quorate_v1_admin_proto_msgTypes[208]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15066,7 +15791,7 @@ func (x *DescribeQuorumResponse_Replica) String() string {
 func (*DescribeQuorumResponse_Replica) ProtoMessage() {}
 
 func (x *DescribeQuorumResponse_Replica) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[199]
+	mi := &file_quorate_v1_admin_proto_msgTypes[208]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15079,7 +15804,7 @@ func (x *DescribeQuorumResponse_Replica) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribeQuorumResponse_Replica.ProtoReflect.Descriptor instead.
 func (*DescribeQuorumResponse_Replica) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{110, 0}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{117, 0}
 }
 
 func (x *DescribeQuorumResponse_Replica) GetId() int32 {
@@ -15134,7 +15859,7 @@ type StateAlarm_Group struct {
 
 func (x *StateAlarm_Group) Reset() {
 	*x = StateAlarm_Group{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[200]
+	mi := &file_quorate_v1_admin_proto_msgTypes[209]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15146,7 +15871,7 @@ func (x *StateAlarm_Group) String() string {
 func (*StateAlarm_Group) ProtoMessage() {}
 
 func (x *StateAlarm_Group) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[200]
+	mi := &file_quorate_v1_admin_proto_msgTypes[209]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15159,7 +15884,7 @@ func (x *StateAlarm_Group) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use StateAlarm_Group.ProtoReflect.Descriptor instead.
 func (*StateAlarm_Group) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{111, 0}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{118, 0}
 }
 
 func (x *StateAlarm_Group) GetHash() string {
@@ -15186,7 +15911,7 @@ type StateAlarm_Member struct {
 
 func (x *StateAlarm_Member) Reset() {
 	*x = StateAlarm_Member{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[201]
+	mi := &file_quorate_v1_admin_proto_msgTypes[210]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15198,7 +15923,7 @@ func (x *StateAlarm_Member) String() string {
 func (*StateAlarm_Member) ProtoMessage() {}
 
 func (x *StateAlarm_Member) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[201]
+	mi := &file_quorate_v1_admin_proto_msgTypes[210]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15211,7 +15936,7 @@ func (x *StateAlarm_Member) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use StateAlarm_Member.ProtoReflect.Descriptor instead.
 func (*StateAlarm_Member) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{111, 1}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{118, 1}
 }
 
 func (x *StateAlarm_Member) GetId() int32 {
@@ -15243,7 +15968,7 @@ type ChangeVotersRequest_Add struct {
 
 func (x *ChangeVotersRequest_Add) Reset() {
 	*x = ChangeVotersRequest_Add{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[202]
+	mi := &file_quorate_v1_admin_proto_msgTypes[211]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15255,7 +15980,7 @@ func (x *ChangeVotersRequest_Add) String() string {
 func (*ChangeVotersRequest_Add) ProtoMessage() {}
 
 func (x *ChangeVotersRequest_Add) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[202]
+	mi := &file_quorate_v1_admin_proto_msgTypes[211]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15268,7 +15993,7 @@ func (x *ChangeVotersRequest_Add) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ChangeVotersRequest_Add.ProtoReflect.Descriptor instead.
 func (*ChangeVotersRequest_Add) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{112, 0}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{119, 0}
 }
 
 func (x *ChangeVotersRequest_Add) GetId() int32 {
@@ -15316,7 +16041,7 @@ type ChangeVotersRequest_Remove struct {
 
 func (x *ChangeVotersRequest_Remove) Reset() {
 	*x = ChangeVotersRequest_Remove{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[203]
+	mi := &file_quorate_v1_admin_proto_msgTypes[212]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15328,7 +16053,7 @@ func (x *ChangeVotersRequest_Remove) String() string {
 func (*ChangeVotersRequest_Remove) ProtoMessage() {}
 
 func (x *ChangeVotersRequest_Remove) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[203]
+	mi := &file_quorate_v1_admin_proto_msgTypes[212]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15341,7 +16066,7 @@ func (x *ChangeVotersRequest_Remove) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ChangeVotersRequest_Remove.ProtoReflect.Descriptor instead.
 func (*ChangeVotersRequest_Remove) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{112, 1}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{119, 1}
 }
 
 func (x *ChangeVotersRequest_Remove) GetId() int32 {
@@ -15372,7 +16097,7 @@ type DescribeClusterResponse_Bound struct {
 
 func (x *DescribeClusterResponse_Bound) Reset() {
 	*x = DescribeClusterResponse_Bound{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[204]
+	mi := &file_quorate_v1_admin_proto_msgTypes[213]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15384,7 +16109,7 @@ func (x *DescribeClusterResponse_Bound) String() string {
 func (*DescribeClusterResponse_Bound) ProtoMessage() {}
 
 func (x *DescribeClusterResponse_Bound) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[204]
+	mi := &file_quorate_v1_admin_proto_msgTypes[213]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15397,7 +16122,7 @@ func (x *DescribeClusterResponse_Bound) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribeClusterResponse_Bound.ProtoReflect.Descriptor instead.
 func (*DescribeClusterResponse_Bound) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{117, 0}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{124, 0}
 }
 
 func (x *DescribeClusterResponse_Bound) GetName() string {
@@ -15448,7 +16173,7 @@ type DescribeElectionHistoryResponse_Change struct {
 
 func (x *DescribeElectionHistoryResponse_Change) Reset() {
 	*x = DescribeElectionHistoryResponse_Change{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[205]
+	mi := &file_quorate_v1_admin_proto_msgTypes[214]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15460,7 +16185,7 @@ func (x *DescribeElectionHistoryResponse_Change) String() string {
 func (*DescribeElectionHistoryResponse_Change) ProtoMessage() {}
 
 func (x *DescribeElectionHistoryResponse_Change) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[205]
+	mi := &file_quorate_v1_admin_proto_msgTypes[214]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15473,7 +16198,7 @@ func (x *DescribeElectionHistoryResponse_Change) ProtoReflect() protoreflect.Mes
 
 // Deprecated: Use DescribeElectionHistoryResponse_Change.ProtoReflect.Descriptor instead.
 func (*DescribeElectionHistoryResponse_Change) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{119, 0}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{126, 0}
 }
 
 func (x *DescribeElectionHistoryResponse_Change) GetWallMs() uint64 {
@@ -15536,7 +16261,7 @@ type DescribeNodeResponse_Setting struct {
 
 func (x *DescribeNodeResponse_Setting) Reset() {
 	*x = DescribeNodeResponse_Setting{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[206]
+	mi := &file_quorate_v1_admin_proto_msgTypes[215]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15548,7 +16273,7 @@ func (x *DescribeNodeResponse_Setting) String() string {
 func (*DescribeNodeResponse_Setting) ProtoMessage() {}
 
 func (x *DescribeNodeResponse_Setting) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[206]
+	mi := &file_quorate_v1_admin_proto_msgTypes[215]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15561,7 +16286,7 @@ func (x *DescribeNodeResponse_Setting) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribeNodeResponse_Setting.ProtoReflect.Descriptor instead.
 func (*DescribeNodeResponse_Setting) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{121, 0}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{128, 0}
 }
 
 func (x *DescribeNodeResponse_Setting) GetName() string {
@@ -15591,7 +16316,7 @@ type DescribeNodeResponse_Port struct {
 
 func (x *DescribeNodeResponse_Port) Reset() {
 	*x = DescribeNodeResponse_Port{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[207]
+	mi := &file_quorate_v1_admin_proto_msgTypes[216]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15603,7 +16328,7 @@ func (x *DescribeNodeResponse_Port) String() string {
 func (*DescribeNodeResponse_Port) ProtoMessage() {}
 
 func (x *DescribeNodeResponse_Port) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[207]
+	mi := &file_quorate_v1_admin_proto_msgTypes[216]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15616,7 +16341,7 @@ func (x *DescribeNodeResponse_Port) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribeNodeResponse_Port.ProtoReflect.Descriptor instead.
 func (*DescribeNodeResponse_Port) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{121, 1}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{128, 1}
 }
 
 func (x *DescribeNodeResponse_Port) GetListener() string {
@@ -15664,7 +16389,7 @@ type DescribeAuditLogResponse_Entry struct {
 
 func (x *DescribeAuditLogResponse_Entry) Reset() {
 	*x = DescribeAuditLogResponse_Entry{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[208]
+	mi := &file_quorate_v1_admin_proto_msgTypes[217]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15676,7 +16401,7 @@ func (x *DescribeAuditLogResponse_Entry) String() string {
 func (*DescribeAuditLogResponse_Entry) ProtoMessage() {}
 
 func (x *DescribeAuditLogResponse_Entry) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[208]
+	mi := &file_quorate_v1_admin_proto_msgTypes[217]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15689,7 +16414,7 @@ func (x *DescribeAuditLogResponse_Entry) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribeAuditLogResponse_Entry.ProtoReflect.Descriptor instead.
 func (*DescribeAuditLogResponse_Entry) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{123, 0}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{130, 0}
 }
 
 func (x *DescribeAuditLogResponse_Entry) GetWallMs() uint64 {
@@ -15748,6 +16473,102 @@ func (x *DescribeAuditLogResponse_Entry) GetSystemUser() string {
 	return ""
 }
 
+type CheckHealthResponse_OutdatedNodes struct {
+	state         protoimpl.MessageState              `protogen:"open.v1"`
+	Nodes         []*CheckHealthResponse_OutdatedNode `protobuf:"bytes,1,rep,name=nodes,proto3" json:"nodes,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *CheckHealthResponse_OutdatedNodes) Reset() {
+	*x = CheckHealthResponse_OutdatedNodes{}
+	mi := &file_quorate_v1_admin_proto_msgTypes[218]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *CheckHealthResponse_OutdatedNodes) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*CheckHealthResponse_OutdatedNodes) ProtoMessage() {}
+
+func (x *CheckHealthResponse_OutdatedNodes) ProtoReflect() protoreflect.Message {
+	mi := &file_quorate_v1_admin_proto_msgTypes[218]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use CheckHealthResponse_OutdatedNodes.ProtoReflect.Descriptor instead.
+func (*CheckHealthResponse_OutdatedNodes) Descriptor() ([]byte, []int) {
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{135, 0}
+}
+
+func (x *CheckHealthResponse_OutdatedNodes) GetNodes() []*CheckHealthResponse_OutdatedNode {
+	if x != nil {
+		return x.Nodes
+	}
+	return nil
+}
+
+type CheckHealthResponse_OutdatedNode struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	NodeId        int32                  `protobuf:"varint,1,opt,name=node_id,json=nodeId,proto3" json:"node_id,omitempty"`
+	Changes       []string               `protobuf:"bytes,2,rep,name=changes,proto3" json:"changes,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *CheckHealthResponse_OutdatedNode) Reset() {
+	*x = CheckHealthResponse_OutdatedNode{}
+	mi := &file_quorate_v1_admin_proto_msgTypes[219]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *CheckHealthResponse_OutdatedNode) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*CheckHealthResponse_OutdatedNode) ProtoMessage() {}
+
+func (x *CheckHealthResponse_OutdatedNode) ProtoReflect() protoreflect.Message {
+	mi := &file_quorate_v1_admin_proto_msgTypes[219]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use CheckHealthResponse_OutdatedNode.ProtoReflect.Descriptor instead.
+func (*CheckHealthResponse_OutdatedNode) Descriptor() ([]byte, []int) {
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{135, 1}
+}
+
+func (x *CheckHealthResponse_OutdatedNode) GetNodeId() int32 {
+	if x != nil {
+		return x.NodeId
+	}
+	return 0
+}
+
+func (x *CheckHealthResponse_OutdatedNode) GetChanges() []string {
+	if x != nil {
+		return x.Changes
+	}
+	return nil
+}
+
 type CheckHealthResponse_RackRisks struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Risks         []*RackRisk            `protobuf:"bytes,1,rep,name=risks,proto3" json:"risks,omitempty"`
@@ -15757,7 +16578,7 @@ type CheckHealthResponse_RackRisks struct {
 
 func (x *CheckHealthResponse_RackRisks) Reset() {
 	*x = CheckHealthResponse_RackRisks{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[209]
+	mi := &file_quorate_v1_admin_proto_msgTypes[220]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15769,7 +16590,7 @@ func (x *CheckHealthResponse_RackRisks) String() string {
 func (*CheckHealthResponse_RackRisks) ProtoMessage() {}
 
 func (x *CheckHealthResponse_RackRisks) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[209]
+	mi := &file_quorate_v1_admin_proto_msgTypes[220]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15782,7 +16603,7 @@ func (x *CheckHealthResponse_RackRisks) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CheckHealthResponse_RackRisks.ProtoReflect.Descriptor instead.
 func (*CheckHealthResponse_RackRisks) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{128, 0}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{135, 2}
 }
 
 func (x *CheckHealthResponse_RackRisks) GetRisks() []*RackRisk {
@@ -15800,7 +16621,7 @@ const file_quorate_v1_admin_proto_rawDesc = "" +
 	"quorate.v1\x1a\x17quorate/v1/broker.proto\x1a\x17quorate/v1/common.proto\x1a\x18quorate/v1/records.proto\"}\n" +
 	"\x0fCommandsRequest\x124\n" +
 	"\bcommands\x18\x01 \x03(\v2\x18.quorate.v1.AdminCommandR\bcommands\x124\n" +
-	"\acontext\x18\x0f \x01(\v2\x1a.quorate.v1.RequestContextR\acontext\"\xa7\x1a\n" +
+	"\acontext\x18\x0f \x01(\v2\x1a.quorate.v1.RequestContextR\acontext\"\x8b\x1c\n" +
 	"\fAdminCommand\x12\x16\n" +
 	"\x06number\x18\x01 \x01(\rR\x06number\x12F\n" +
 	"\rcreate_topics\x18\x02 \x01(\v2\x1f.quorate.v1.CreateTopicsRequestH\x00R\fcreateTopics\x12F\n" +
@@ -15846,10 +16667,13 @@ const file_quorate_v1_admin_proto_rawDesc = "" +
 	"\x14describe_leaderships\x18' \x01(\v2&.quorate.v1.DescribeLeadershipsRequestH\x00R\x13describeLeaderships\x12@\n" +
 	"\vreport_node\x18( \x01(\v2\x1d.quorate.v1.ReportNodeRequestH\x00R\n" +
 	"reportNode\x12P\n" +
-	"\x11throttle_move_job\x18) \x01(\v2\".quorate.v1.ThrottleMoveJobRequestH\x00R\x0fthrottleMoveJobB\t\n" +
+	"\x11throttle_move_job\x18) \x01(\v2\".quorate.v1.ThrottleMoveJobRequestH\x00R\x0fthrottleMoveJob\x12F\n" +
+	"\rstart_restart\x18* \x01(\v2\x1f.quorate.v1.StartRestartRequestH\x00R\fstartRestart\x12I\n" +
+	"\x0ecancel_restart\x18+ \x01(\v2 .quorate.v1.CancelRestartRequestH\x00R\rcancelRestart\x12O\n" +
+	"\x10describe_restart\x18, \x01(\v2\".quorate.v1.DescribeRestartRequestH\x00R\x0fdescribeRestartB\t\n" +
 	"\arequest\"E\n" +
 	"\x10CommandsResponse\x121\n" +
-	"\aanswers\x18\x01 \x03(\v2\x17.quorate.v1.AdminAnswerR\aanswers\"\xf8\x1a\n" +
+	"\aanswers\x18\x01 \x03(\v2\x17.quorate.v1.AdminAnswerR\aanswers\"\xdf\x1c\n" +
 	"\vAdminAnswer\x12\x16\n" +
 	"\x06number\x18\x01 \x01(\rR\x06number\x12G\n" +
 	"\rcreate_topics\x18\x02 \x01(\v2 .quorate.v1.CreateTopicsResponseH\x00R\fcreateTopics\x12G\n" +
@@ -15895,7 +16719,10 @@ const file_quorate_v1_admin_proto_rawDesc = "" +
 	"\x14describe_leaderships\x18' \x01(\v2'.quorate.v1.DescribeLeadershipsResponseH\x00R\x13describeLeaderships\x12A\n" +
 	"\vreport_node\x18( \x01(\v2\x1e.quorate.v1.ReportNodeResponseH\x00R\n" +
 	"reportNode\x12Q\n" +
-	"\x11throttle_move_job\x18) \x01(\v2#.quorate.v1.ThrottleMoveJobResponseH\x00R\x0fthrottleMoveJob\x12)\n" +
+	"\x11throttle_move_job\x18) \x01(\v2#.quorate.v1.ThrottleMoveJobResponseH\x00R\x0fthrottleMoveJob\x12G\n" +
+	"\rstart_restart\x18* \x01(\v2 .quorate.v1.StartRestartResponseH\x00R\fstartRestart\x12J\n" +
+	"\x0ecancel_restart\x18+ \x01(\v2!.quorate.v1.CancelRestartResponseH\x00R\rcancelRestart\x12P\n" +
+	"\x10describe_restart\x18, \x01(\v2#.quorate.v1.DescribeRestartResponseH\x00R\x0fdescribeRestart\x12)\n" +
 	"\x05error\x18\x0f \x01(\v2\x11.quorate.v1.ErrorH\x00R\x05errorB\t\n" +
 	"\aoutcome\"\xb6\x03\n" +
 	"\bNewTopic\x12\x12\n" +
@@ -16390,7 +17217,59 @@ const file_quorate_v1_admin_proto_rawDesc = "" +
 	"broker_ids\x18\x01 \x03(\x05R\tbrokerIds\x12#\n" +
 	"\rvalidate_only\x18\x02 \x01(\bR\fvalidateOnly\x124\n" +
 	"\acontext\x18\x0f \x01(\v2\x1a.quorate.v1.RequestContextR\acontext\"\x18\n" +
-	"\x16PromoteBrokersResponse\"\x92\x05\n" +
+	"\x16PromoteBrokersResponse\"\xf4\x01\n" +
+	"\x13StartRestartRequest\x12\x19\n" +
+	"\bnode_ids\x18\x01 \x03(\x05R\anodeIds\x12\x17\n" +
+	"\aby_rack\x18\x02 \x01(\bR\x06byRack\x12+\n" +
+	"\x05terms\x18\x03 \x01(\v2\x15.quorate.v1.StopTermsR\x05terms\x12!\n" +
+	"\fchecks_again\x18\x04 \x01(\bR\vchecksAgain\x12#\n" +
+	"\rvalidate_only\x18\x05 \x01(\bR\fvalidateOnly\x124\n" +
+	"\acontext\x18\x0f \x01(\v2\x1a.quorate.v1.RequestContextR\acontext\"\xc4\x02\n" +
+	"\x14StartRestartResponse\x12\x1d\n" +
+	"\n" +
+	"restart_id\x18\x01 \x01(\rR\trestartId\x12;\n" +
+	"\x05nodes\x18\x02 \x03(\v2%.quorate.v1.StartRestartResponse.NodeR\x05nodes\x124\n" +
+	"\x16raises_quorate_version\x18\x03 \x01(\bR\x14raisesQuorateVersion\x1a\x99\x01\n" +
+	"\x04Node\x12\x17\n" +
+	"\anode_id\x18\x01 \x01(\x05R\x06nodeId\x12\x14\n" +
+	"\x05group\x18\x02 \x01(\rR\x05group\x12\x18\n" +
+	"\achanges\x18\x03 \x03(\tR\achanges\x12\x1d\n" +
+	"\n" +
+	"is_awaited\x18\x04 \x01(\bR\tisAwaited\x12\x1d\n" +
+	"\aproblem\x18\x05 \x01(\tH\x00R\aproblem\x88\x01\x01B\n" +
+	"\n" +
+	"\b_problem\"q\n" +
+	"\x14CancelRestartRequest\x12#\n" +
+	"\rvalidate_only\x18\x01 \x01(\bR\fvalidateOnly\x124\n" +
+	"\acontext\x18\x0f \x01(\v2\x1a.quorate.v1.RequestContextR\acontext\"6\n" +
+	"\x15CancelRestartResponse\x12\x1d\n" +
+	"\n" +
+	"restart_id\x18\x01 \x01(\rR\trestartId\"\x89\x01\n" +
+	"\x16DescribeRestartRequest\x129\n" +
+	"\vconsistency\x18\x01 \x01(\x0e2\x17.quorate.v1.ConsistencyR\vconsistency\x124\n" +
+	"\acontext\x18\x0f \x01(\v2\x1a.quorate.v1.RequestContextR\acontext\"\xa4\x01\n" +
+	"\x17DescribeRestartResponse\x12(\n" +
+	"\x03job\x18\x01 \x01(\v2\x16.quorate.v1.RestartJobR\x03job\x12\x1f\n" +
+	"\bactivity\x18\x02 \x01(\tH\x00R\bactivity\x88\x01\x01\x121\n" +
+	"\tread_from\x18\x03 \x01(\v2\x14.quorate.v1.ReadFromR\breadFromB\v\n" +
+	"\t_activity\"\xed\x02\n" +
+	"\aNodeRun\x12\x15\n" +
+	"\x06run_id\x18\x01 \x01(\tR\x05runId\x12\x18\n" +
+	"\achanges\x18\x02 \x03(\tR\achanges\x12\x1d\n" +
+	"\aproblem\x18\x03 \x01(\tH\x00R\aproblem\x88\x01\x01\x12\x1f\n" +
+	"\vis_stopping\x18\x04 \x01(\bR\n" +
+	"isStopping\x12(\n" +
+	"\x10has_failed_start\x18\x05 \x01(\bR\x0ehasFailedStart\x124\n" +
+	"\x05check\x18\x06 \x01(\v2\x1e.quorate.v1.NodeRun.StartCheckR\x05check\x1a\x84\x01\n" +
+	"\n" +
+	"StartCheck\x12\x19\n" +
+	"\bcheck_id\x18\x01 \x01(\x04R\acheckId\x12\x1d\n" +
+	"\aproblem\x18\x02 \x01(\tH\x00R\aproblem\x88\x01\x01\x120\n" +
+	"\x14max_metadata_version\x18\x03 \x01(\rR\x12maxMetadataVersionB\n" +
+	"\n" +
+	"\b_problemB\n" +
+	"\n" +
+	"\b_problem\"\xb9\x05\n" +
 	"\x11ReportNodeRequest\x12\x17\n" +
 	"\anode_id\x18\x01 \x01(\x05R\x06nodeId\x12\x1d\n" +
 	"\n" +
@@ -16403,7 +17282,8 @@ const file_quorate_v1_admin_proto_rawDesc = "" +
 	"\vnear_limits\x18\v \x01(\v2\x15.quorate.v1.LimitUsesR\n" +
 	"nearLimits\x12J\n" +
 	"\fclient_ports\x18\x06 \x01(\v2'.quorate.v1.ReportNodeRequest.SightingsR\vclientPorts\x12Q\n" +
-	"\x11idempotent_topics\x18\a \x01(\v2$.quorate.v1.ReportNodeRequest.TopicsR\x10idempotentTopics\x124\n" +
+	"\x11idempotent_topics\x18\a \x01(\v2$.quorate.v1.ReportNodeRequest.TopicsR\x10idempotentTopics\x12%\n" +
+	"\x03run\x18\f \x01(\v2\x13.quorate.v1.NodeRunR\x03run\x124\n" +
 	"\acontext\x18\x0f \x01(\v2\x1a.quorate.v1.RequestContextR\acontext\x1aE\n" +
 	"\tSightings\x128\n" +
 	"\tsightings\x18\x01 \x03(\v2\x1a.quorate.v1.BrokerSightingR\tsightings\x1a\x1e\n" +
@@ -16436,7 +17316,7 @@ const file_quorate_v1_admin_proto_rawDesc = "" +
 	"waiting_ms\x18\x05 \x01(\x04R\twaitingMs\x12\x1e\n" +
 	"\vslow_for_ms\x18\x06 \x01(\x04R\tslowForMs\x12*\n" +
 	"\x0eis_unreachable\x18\a \x01(\bH\x00R\risUnreachable\x88\x01\x01B\x11\n" +
-	"\x0f_is_unreachable\"\xef\x05\n" +
+	"\x0f_is_unreachable\"\xda\x06\n" +
 	"\x12ReportNodeResponse\x12\x1d\n" +
 	"\n" +
 	"is_enabled\x18\x01 \x01(\bR\tisEnabled\x12\x1f\n" +
@@ -16449,7 +17329,9 @@ const file_quorate_v1_admin_proto_rawDesc = "" +
 	"disconnect\x12(\n" +
 	"\rneeds_reading\x18\x06 \x01(\bH\x00R\fneedsReading\x88\x01\x01\x12\"\n" +
 	"\n" +
-	"shows_life\x18\a \x01(\bH\x01R\tshowsLife\x88\x01\x01\x1a\x83\x01\n" +
+	"shows_life\x18\a \x01(\bH\x01R\tshowsLife\x88\x01\x01\x12\x1e\n" +
+	"\bcheck_id\x18\b \x01(\x04H\x02R\acheckId\x88\x01\x01\x12)\n" +
+	"\x0erestart_run_id\x18\t \x01(\tH\x03R\frestartRunId\x88\x01\x01\x1a\x83\x01\n" +
 	"\x0fDisconnectOrder\x12!\n" +
 	"\fbroker_epoch\x18\x01 \x01(\x04R\vbrokerEpoch\x12,\n" +
 	"\x12moved_timestamp_ms\x18\x02 \x01(\x04R\x10movedTimestampMs\x12\x1f\n" +
@@ -16463,7 +17345,9 @@ const file_quorate_v1_admin_proto_rawDesc = "" +
 	"\fbroker_epoch\x18\x01 \x01(\x04R\vbrokerEpoch\x12\x16\n" +
 	"\x06reason\x18\x02 \x01(\tR\x06reasonB\x10\n" +
 	"\x0e_needs_readingB\r\n" +
-	"\v_shows_life\"\xac\x01\n" +
+	"\v_shows_lifeB\v\n" +
+	"\t_check_idB\x11\n" +
+	"\x0f_restart_run_id\"\xac\x01\n" +
 	"\x1aDescribeLeadershipsRequest\x12\x1d\n" +
 	"\n" +
 	"broker_ids\x18\x01 \x03(\x05R\tbrokerIds\x129\n" +
@@ -16918,7 +17802,7 @@ const file_quorate_v1_admin_proto_rawDesc = "" +
 	"\acontext\x18\x0f \x01(\v2\x1a.quorate.v1.RequestContextR\acontext\"J\n" +
 	"\x0fFailedDirectory\x12\x1b\n" +
 	"\tbroker_id\x18\x01 \x01(\x05R\bbrokerId\x12\x1a\n" +
-	"\breplicas\x18\x02 \x01(\x04R\breplicas\"\xac\x03\n" +
+	"\breplicas\x18\x02 \x01(\x04R\breplicas\"\x9a\x05\n" +
 	"\x13CheckHealthResponse\x12\x1e\n" +
 	"\n" +
 	"partitions\x18\x01 \x01(\x04R\n" +
@@ -16928,7 +17812,13 @@ const file_quorate_v1_admin_proto_rawDesc = "" +
 	"\x18under_min_isr_partitions\x18\x04 \x01(\x04R\x15underMinIsrPartitions\x12J\n" +
 	"\x12failed_directories\x18\x06 \x03(\v2\x1b.quorate.v1.FailedDirectoryR\x11failedDirectories\x12H\n" +
 	"\n" +
-	"rack_risks\x18\a \x01(\v2).quorate.v1.CheckHealthResponse.RackRisksR\trackRisks\x1a7\n" +
+	"rack_risks\x18\a \x01(\v2).quorate.v1.CheckHealthResponse.RackRisksR\trackRisks\x12T\n" +
+	"\x0eoutdated_nodes\x18\b \x01(\v2-.quorate.v1.CheckHealthResponse.OutdatedNodesR\routdatedNodes\x1aS\n" +
+	"\rOutdatedNodes\x12B\n" +
+	"\x05nodes\x18\x01 \x03(\v2,.quorate.v1.CheckHealthResponse.OutdatedNodeR\x05nodes\x1aA\n" +
+	"\fOutdatedNode\x12\x17\n" +
+	"\anode_id\x18\x01 \x01(\x05R\x06nodeId\x12\x18\n" +
+	"\achanges\x18\x02 \x03(\tR\achanges\x1a7\n" +
 	"\tRackRisks\x12*\n" +
 	"\x05risks\x18\x01 \x03(\v2\x14.quorate.v1.RackRiskR\x05risks\"\x83\x02\n" +
 	"\bRackRisk\x12.\n" +
@@ -17058,7 +17948,7 @@ const file_quorate_v1_admin_proto_rawDesc = "" +
 	"\x17RACK_REMEDY_UNSPECIFIED\x10\x00\x12\x19\n" +
 	"\x15RACK_REMEDY_REBALANCE\x10\x01\x12\x1d\n" +
 	"\x19RACK_REMEDY_MORE_REPLICAS\x10\x02\x12\x1a\n" +
-	"\x16RACK_REMEDY_MORE_RACKS\x10\x032\xda#\n" +
+	"\x16RACK_REMEDY_MORE_RACKS\x10\x032\xdf%\n" +
 	"\fAdminService\x12Q\n" +
 	"\fCreateTopics\x12\x1f.quorate.v1.CreateTopicsRequest\x1a .quorate.v1.CreateTopicsResponse\x12Q\n" +
 	"\fDeleteTopics\x12\x1f.quorate.v1.DeleteTopicsRequest\x1a .quorate.v1.DeleteTopicsResponse\x12K\n" +
@@ -17110,7 +18000,10 @@ const file_quorate_v1_admin_proto_rawDesc = "" +
 	"\x13DescribeLeaderships\x12&.quorate.v1.DescribeLeadershipsRequest\x1a'.quorate.v1.DescribeLeadershipsResponse\x12K\n" +
 	"\n" +
 	"ReportNode\x12\x1d.quorate.v1.ReportNodeRequest\x1a\x1e.quorate.v1.ReportNodeResponse\x12Z\n" +
-	"\x0fThrottleMoveJob\x12\".quorate.v1.ThrottleMoveJobRequest\x1a#.quorate.v1.ThrottleMoveJobResponse\x12I\n" +
+	"\x0fThrottleMoveJob\x12\".quorate.v1.ThrottleMoveJobRequest\x1a#.quorate.v1.ThrottleMoveJobResponse\x12Q\n" +
+	"\fStartRestart\x12\x1f.quorate.v1.StartRestartRequest\x1a .quorate.v1.StartRestartResponse\x12T\n" +
+	"\rCancelRestart\x12 .quorate.v1.CancelRestartRequest\x1a!.quorate.v1.CancelRestartResponse\x12Z\n" +
+	"\x0fDescribeRestart\x12\".quorate.v1.DescribeRestartRequest\x1a#.quorate.v1.DescribeRestartResponse\x12I\n" +
 	"\bCommands\x12\x1b.quorate.v1.CommandsRequest\x1a\x1c.quorate.v1.CommandsResponse(\x010\x01B\x9d\x01\n" +
 	"\x0ecom.quorate.v1B\n" +
 	"AdminProtoP\x01Z6example.com/quorate/go-broker/gen/quorate/v1;quoratev1\xa2\x02\x03QXX\xaa\x02\n" +
@@ -17130,7 +18023,7 @@ func file_quorate_v1_admin_proto_rawDescGZIP() []byte {
 }
 
 var file_quorate_v1_admin_proto_enumTypes = make([]protoimpl.EnumInfo, 18)
-var file_quorate_v1_admin_proto_msgTypes = make([]protoimpl.MessageInfo, 210)
+var file_quorate_v1_admin_proto_msgTypes = make([]protoimpl.MessageInfo, 221)
 var file_quorate_v1_admin_proto_goTypes = []any{
 	(ElectionType)(0),                                       // 0: quorate.v1.ElectionType
 	(Consistency)(0),                                        // 1: quorate.v1.Consistency
@@ -17221,160 +18114,173 @@ var file_quorate_v1_admin_proto_goTypes = []any{
 	(*DemoteBrokersResponse)(nil),                           // 86: quorate.v1.DemoteBrokersResponse
 	(*PromoteBrokersRequest)(nil),                           // 87: quorate.v1.PromoteBrokersRequest
 	(*PromoteBrokersResponse)(nil),                          // 88: quorate.v1.PromoteBrokersResponse
-	(*ReportNodeRequest)(nil),                               // 89: quorate.v1.ReportNodeRequest
-	(*LimitUse)(nil),                                        // 90: quorate.v1.LimitUse
-	(*LimitUses)(nil),                                       // 91: quorate.v1.LimitUses
-	(*StrayPartitions)(nil),                                 // 92: quorate.v1.StrayPartitions
-	(*DiskSighting)(nil),                                    // 93: quorate.v1.DiskSighting
-	(*BrokerSighting)(nil),                                  // 94: quorate.v1.BrokerSighting
-	(*ReportNodeResponse)(nil),                              // 95: quorate.v1.ReportNodeResponse
-	(*DescribeLeadershipsRequest)(nil),                      // 96: quorate.v1.DescribeLeadershipsRequest
-	(*DescribeLeadershipsResponse)(nil),                     // 97: quorate.v1.DescribeLeadershipsResponse
-	(*DescribeStopImpactRequest)(nil),                       // 98: quorate.v1.DescribeStopImpactRequest
-	(*DescribeStopImpactResponse)(nil),                      // 99: quorate.v1.DescribeStopImpactResponse
-	(*ExplainRequest)(nil),                                  // 100: quorate.v1.ExplainRequest
-	(*ExplainResponse)(nil),                                 // 101: quorate.v1.ExplainResponse
-	(*BrokerExplanation)(nil),                               // 102: quorate.v1.BrokerExplanation
-	(*PartitionExplanation)(nil),                            // 103: quorate.v1.PartitionExplanation
-	(*QuotaEntityPart)(nil),                                 // 104: quorate.v1.QuotaEntityPart
-	(*AlterClientQuotasRequest)(nil),                        // 105: quorate.v1.AlterClientQuotasRequest
-	(*AlterClientQuotasResponse)(nil),                       // 106: quorate.v1.AlterClientQuotasResponse
-	(*DescribeClientQuotasRequest)(nil),                     // 107: quorate.v1.DescribeClientQuotasRequest
-	(*DescribeClientQuotasResponse)(nil),                    // 108: quorate.v1.DescribeClientQuotasResponse
-	(*AlterUserScramCredentialsRequest)(nil),                // 109: quorate.v1.AlterUserScramCredentialsRequest
-	(*AlterUserScramCredentialsResponse)(nil),               // 110: quorate.v1.AlterUserScramCredentialsResponse
-	(*DescribeUserScramCredentialsRequest)(nil),             // 111: quorate.v1.DescribeUserScramCredentialsRequest
-	(*DescribeUserScramCredentialsResponse)(nil),            // 112: quorate.v1.DescribeUserScramCredentialsResponse
-	(*DelegationToken)(nil),                                 // 113: quorate.v1.DelegationToken
-	(*CreateDelegationTokenRequest)(nil),                    // 114: quorate.v1.CreateDelegationTokenRequest
-	(*CreateDelegationTokenResponse)(nil),                   // 115: quorate.v1.CreateDelegationTokenResponse
-	(*TokenSelector)(nil),                                   // 116: quorate.v1.TokenSelector
-	(*RenewDelegationTokenRequest)(nil),                     // 117: quorate.v1.RenewDelegationTokenRequest
-	(*RenewDelegationTokenResponse)(nil),                    // 118: quorate.v1.RenewDelegationTokenResponse
-	(*ExpireDelegationTokenRequest)(nil),                    // 119: quorate.v1.ExpireDelegationTokenRequest
-	(*ExpireDelegationTokenResponse)(nil),                   // 120: quorate.v1.ExpireDelegationTokenResponse
-	(*DescribeDelegationTokenRequest)(nil),                  // 121: quorate.v1.DescribeDelegationTokenRequest
-	(*DescribeDelegationTokenResponse)(nil),                 // 122: quorate.v1.DescribeDelegationTokenResponse
-	(*UpdateFeaturesRequest)(nil),                           // 123: quorate.v1.UpdateFeaturesRequest
-	(*UpdateFeaturesResponse)(nil),                          // 124: quorate.v1.UpdateFeaturesResponse
-	(*DescribeFeaturesRequest)(nil),                         // 125: quorate.v1.DescribeFeaturesRequest
-	(*DescribeFeaturesResponse)(nil),                        // 126: quorate.v1.DescribeFeaturesResponse
-	(*DescribeQuorumRequest)(nil),                           // 127: quorate.v1.DescribeQuorumRequest
-	(*DescribeQuorumResponse)(nil),                          // 128: quorate.v1.DescribeQuorumResponse
-	(*StateAlarm)(nil),                                      // 129: quorate.v1.StateAlarm
-	(*ChangeVotersRequest)(nil),                             // 130: quorate.v1.ChangeVotersRequest
-	(*ChangeVotersResponse)(nil),                            // 131: quorate.v1.ChangeVotersResponse
-	(*TransferLeadershipRequest)(nil),                       // 132: quorate.v1.TransferLeadershipRequest
-	(*TransferLeadershipResponse)(nil),                      // 133: quorate.v1.TransferLeadershipResponse
-	(*DescribeClusterRequest)(nil),                          // 134: quorate.v1.DescribeClusterRequest
-	(*DescribeClusterResponse)(nil),                         // 135: quorate.v1.DescribeClusterResponse
-	(*DescribeElectionHistoryRequest)(nil),                  // 136: quorate.v1.DescribeElectionHistoryRequest
-	(*DescribeElectionHistoryResponse)(nil),                 // 137: quorate.v1.DescribeElectionHistoryResponse
-	(*DescribeNodeRequest)(nil),                             // 138: quorate.v1.DescribeNodeRequest
-	(*DescribeNodeResponse)(nil),                            // 139: quorate.v1.DescribeNodeResponse
-	(*DescribeAuditLogRequest)(nil),                         // 140: quorate.v1.DescribeAuditLogRequest
-	(*DescribeAuditLogResponse)(nil),                        // 141: quorate.v1.DescribeAuditLogResponse
-	(*PrepareHandBackRequest)(nil),                          // 142: quorate.v1.PrepareHandBackRequest
-	(*PrepareHandBackResponse)(nil),                         // 143: quorate.v1.PrepareHandBackResponse
-	(*CheckHealthRequest)(nil),                              // 144: quorate.v1.CheckHealthRequest
-	(*FailedDirectory)(nil),                                 // 145: quorate.v1.FailedDirectory
-	(*CheckHealthResponse)(nil),                             // 146: quorate.v1.CheckHealthResponse
-	(*RackRisk)(nil),                                        // 147: quorate.v1.RackRisk
-	(*NewTopic_Assignment)(nil),                             // 148: quorate.v1.NewTopic.Assignment
-	(*NewTopic_PartitionReplicas)(nil),                      // 149: quorate.v1.NewTopic.PartitionReplicas
-	(*CreateTopicsResponse_Topic)(nil),                      // 150: quorate.v1.CreateTopicsResponse.Topic
-	(*CreateTopicsResponse_Created)(nil),                    // 151: quorate.v1.CreateTopicsResponse.Created
-	(*DeleteTopicsResponse_Topic)(nil),                      // 152: quorate.v1.DeleteTopicsResponse.Topic
-	(*CreatePartitionsRequest_Topic)(nil),                   // 153: quorate.v1.CreatePartitionsRequest.Topic
-	(*CreatePartitionsRequest_Assignment)(nil),              // 154: quorate.v1.CreatePartitionsRequest.Assignment
-	(*CreatePartitionsRequest_Replicas)(nil),                // 155: quorate.v1.CreatePartitionsRequest.Replicas
-	(*CreatePartitionsResponse_Topic)(nil),                  // 156: quorate.v1.CreatePartitionsResponse.Topic
-	(*ElectLeadersRequest_Partitions)(nil),                  // 157: quorate.v1.ElectLeadersRequest.Partitions
-	(*ElectLeadersResponse_Partition)(nil),                  // 158: quorate.v1.ElectLeadersResponse.Partition
-	(*ListTopicsResponse_Topic)(nil),                        // 159: quorate.v1.ListTopicsResponse.Topic
-	(*DescribeTopicsRequest_Selection)(nil),                 // 160: quorate.v1.DescribeTopicsRequest.Selection
-	(*DescribeTopicsResponse_Topic)(nil),                    // 161: quorate.v1.DescribeTopicsResponse.Topic
-	(*DescribeTopicsResponse_Refused)(nil),                  // 162: quorate.v1.DescribeTopicsResponse.Refused
-	(*DescribeBrokersRequest_Selection)(nil),                // 163: quorate.v1.DescribeBrokersRequest.Selection
-	(*DescribeBrokersResponse_Broker)(nil),                  // 164: quorate.v1.DescribeBrokersResponse.Broker
-	(*DescribeBrokersResponse_Refused)(nil),                 // 165: quorate.v1.DescribeBrokersResponse.Refused
-	(*AlterConfigsRequest_Resource)(nil),                    // 166: quorate.v1.AlterConfigsRequest.Resource
-	(*AlterConfigsRequest_Config)(nil),                      // 167: quorate.v1.AlterConfigsRequest.Config
-	(*IncrementalAlterConfigsRequest_Resource)(nil),         // 168: quorate.v1.IncrementalAlterConfigsRequest.Resource
-	(*IncrementalAlterConfigsRequest_Change)(nil),           // 169: quorate.v1.IncrementalAlterConfigsRequest.Change
-	(*DescribeConfigsRequest_Resource)(nil),                 // 170: quorate.v1.DescribeConfigsRequest.Resource
-	(*DescribeConfigsRequest_Names)(nil),                    // 171: quorate.v1.DescribeConfigsRequest.Names
-	(*DescribeConfigsResponse_Resource)(nil),                // 172: quorate.v1.DescribeConfigsResponse.Resource
-	(*DescribeConfigsResponse_Config)(nil),                  // 173: quorate.v1.DescribeConfigsResponse.Config
-	(*DescribeConfigsResponse_Synonym)(nil),                 // 174: quorate.v1.DescribeConfigsResponse.Synonym
-	(*AlterPartitionReassignmentsRequest_Topic)(nil),        // 175: quorate.v1.AlterPartitionReassignmentsRequest.Topic
-	(*AlterPartitionReassignmentsRequest_Partition)(nil),    // 176: quorate.v1.AlterPartitionReassignmentsRequest.Partition
-	(*AlterPartitionReassignmentsRequest_Replicas)(nil),     // 177: quorate.v1.AlterPartitionReassignmentsRequest.Replicas
-	(*AlterPartitionReassignmentsResponse_Topic)(nil),       // 178: quorate.v1.AlterPartitionReassignmentsResponse.Topic
-	(*AlterPartitionReassignmentsResponse_Partition)(nil),   // 179: quorate.v1.AlterPartitionReassignmentsResponse.Partition
-	(*ListPartitionReassignmentsRequest_Selection)(nil),     // 180: quorate.v1.ListPartitionReassignmentsRequest.Selection
-	(*ListPartitionReassignmentsRequest_Topic)(nil),         // 181: quorate.v1.ListPartitionReassignmentsRequest.Topic
-	(*ListPartitionReassignmentsResponse_Topic)(nil),        // 182: quorate.v1.ListPartitionReassignmentsResponse.Topic
-	(*ListPartitionReassignmentsResponse_Partition)(nil),    // 183: quorate.v1.ListPartitionReassignmentsResponse.Partition
-	(*CreateAclsResponse_Result)(nil),                       // 184: quorate.v1.CreateAclsResponse.Result
-	(*DeleteAclsResponse_Result)(nil),                       // 185: quorate.v1.DeleteAclsResponse.Result
-	(*ReportNodeRequest_Sightings)(nil),                     // 186: quorate.v1.ReportNodeRequest.Sightings
-	(*ReportNodeRequest_Topics)(nil),                        // 187: quorate.v1.ReportNodeRequest.Topics
-	(*ReportNodeResponse_DisconnectOrder)(nil),              // 188: quorate.v1.ReportNodeResponse.DisconnectOrder
-	(*ReportNodeResponse_WatchedBroker)(nil),                // 189: quorate.v1.ReportNodeResponse.WatchedBroker
-	(*ReportNodeResponse_EndOrder)(nil),                     // 190: quorate.v1.ReportNodeResponse.EndOrder
-	(*DescribeLeadershipsResponse_Topic)(nil),               // 191: quorate.v1.DescribeLeadershipsResponse.Topic
-	(*DescribeStopImpactRequest_Brokers)(nil),               // 192: quorate.v1.DescribeStopImpactRequest.Brokers
-	(*DescribeStopImpactResponse_Lasting)(nil),              // 193: quorate.v1.DescribeStopImpactResponse.Lasting
-	(*DescribeStopImpactResponse_Topic)(nil),                // 194: quorate.v1.DescribeStopImpactResponse.Topic
-	(*DescribeStopImpactResponse_Partitions)(nil),           // 195: quorate.v1.DescribeStopImpactResponse.Partitions
-	(*ExplainRequest_Partition)(nil),                        // 196: quorate.v1.ExplainRequest.Partition
-	(*ExplainResponse_Broker)(nil),                          // 197: quorate.v1.ExplainResponse.Broker
-	(*ExplainResponse_Partition)(nil),                       // 198: quorate.v1.ExplainResponse.Partition
-	(*PartitionExplanation_Replica)(nil),                    // 199: quorate.v1.PartitionExplanation.Replica
-	(*PartitionExplanation_LogEnd)(nil),                     // 200: quorate.v1.PartitionExplanation.LogEnd
-	(*PartitionExplanation_Forecast)(nil),                   // 201: quorate.v1.PartitionExplanation.Forecast
-	(*AlterClientQuotasRequest_Entry)(nil),                  // 202: quorate.v1.AlterClientQuotasRequest.Entry
-	(*AlterClientQuotasRequest_Change)(nil),                 // 203: quorate.v1.AlterClientQuotasRequest.Change
-	(*AlterClientQuotasResponse_Result)(nil),                // 204: quorate.v1.AlterClientQuotasResponse.Result
-	(*DescribeClientQuotasRequest_Part)(nil),                // 205: quorate.v1.DescribeClientQuotasRequest.Part
-	(*DescribeClientQuotasResponse_Entry)(nil),              // 206: quorate.v1.DescribeClientQuotasResponse.Entry
-	(*DescribeClientQuotasResponse_Value)(nil),              // 207: quorate.v1.DescribeClientQuotasResponse.Value
-	(*AlterUserScramCredentialsRequest_Deletion)(nil),       // 208: quorate.v1.AlterUserScramCredentialsRequest.Deletion
-	(*AlterUserScramCredentialsRequest_Upsertion)(nil),      // 209: quorate.v1.AlterUserScramCredentialsRequest.Upsertion
-	(*AlterUserScramCredentialsResponse_Result)(nil),        // 210: quorate.v1.AlterUserScramCredentialsResponse.Result
-	(*DescribeUserScramCredentialsRequest_Selection)(nil),   // 211: quorate.v1.DescribeUserScramCredentialsRequest.Selection
-	(*DescribeUserScramCredentialsResponse_User)(nil),       // 212: quorate.v1.DescribeUserScramCredentialsResponse.User
-	(*DescribeUserScramCredentialsResponse_Credential)(nil), // 213: quorate.v1.DescribeUserScramCredentialsResponse.Credential
-	(*DescribeDelegationTokenRequest_Selection)(nil),        // 214: quorate.v1.DescribeDelegationTokenRequest.Selection
-	(*UpdateFeaturesRequest_Update)(nil),                    // 215: quorate.v1.UpdateFeaturesRequest.Update
-	(*DescribeFeaturesResponse_Feature)(nil),                // 216: quorate.v1.DescribeFeaturesResponse.Feature
-	(*DescribeQuorumResponse_Replica)(nil),                  // 217: quorate.v1.DescribeQuorumResponse.Replica
-	(*StateAlarm_Group)(nil),                                // 218: quorate.v1.StateAlarm.Group
-	(*StateAlarm_Member)(nil),                               // 219: quorate.v1.StateAlarm.Member
-	(*ChangeVotersRequest_Add)(nil),                         // 220: quorate.v1.ChangeVotersRequest.Add
-	(*ChangeVotersRequest_Remove)(nil),                      // 221: quorate.v1.ChangeVotersRequest.Remove
-	(*DescribeClusterResponse_Bound)(nil),                   // 222: quorate.v1.DescribeClusterResponse.Bound
-	(*DescribeElectionHistoryResponse_Change)(nil),          // 223: quorate.v1.DescribeElectionHistoryResponse.Change
-	(*DescribeNodeResponse_Setting)(nil),                    // 224: quorate.v1.DescribeNodeResponse.Setting
-	(*DescribeNodeResponse_Port)(nil),                       // 225: quorate.v1.DescribeNodeResponse.Port
-	(*DescribeAuditLogResponse_Entry)(nil),                  // 226: quorate.v1.DescribeAuditLogResponse.Entry
-	(*CheckHealthResponse_RackRisks)(nil),                   // 227: quorate.v1.CheckHealthResponse.RackRisks
-	(*RequestContext)(nil),                                  // 228: quorate.v1.RequestContext
-	(*Error)(nil),                                           // 229: quorate.v1.Error
-	(*BrokerEndpoint)(nil),                                  // 230: quorate.v1.BrokerEndpoint
-	(*SupportedFeature)(nil),                                // 231: quorate.v1.SupportedFeature
-	(*Demotion)(nil),                                        // 232: quorate.v1.Demotion
-	(MoveJobType)(0),                                        // 233: quorate.v1.MoveJobType
-	(MoveJobState)(0),                                       // 234: quorate.v1.MoveJobState
-	(*MoveProblem)(nil),                                     // 235: quorate.v1.MoveProblem
-	(*BrokerIds)(nil),                                       // 236: quorate.v1.BrokerIds
-	(*LeaderAddress)(nil),                                   // 237: quorate.v1.LeaderAddress
-	(*NodeEndpoint)(nil),                                    // 238: quorate.v1.NodeEndpoint
+	(*StartRestartRequest)(nil),                             // 89: quorate.v1.StartRestartRequest
+	(*StartRestartResponse)(nil),                            // 90: quorate.v1.StartRestartResponse
+	(*CancelRestartRequest)(nil),                            // 91: quorate.v1.CancelRestartRequest
+	(*CancelRestartResponse)(nil),                           // 92: quorate.v1.CancelRestartResponse
+	(*DescribeRestartRequest)(nil),                          // 93: quorate.v1.DescribeRestartRequest
+	(*DescribeRestartResponse)(nil),                         // 94: quorate.v1.DescribeRestartResponse
+	(*NodeRun)(nil),                                         // 95: quorate.v1.NodeRun
+	(*ReportNodeRequest)(nil),                               // 96: quorate.v1.ReportNodeRequest
+	(*LimitUse)(nil),                                        // 97: quorate.v1.LimitUse
+	(*LimitUses)(nil),                                       // 98: quorate.v1.LimitUses
+	(*StrayPartitions)(nil),                                 // 99: quorate.v1.StrayPartitions
+	(*DiskSighting)(nil),                                    // 100: quorate.v1.DiskSighting
+	(*BrokerSighting)(nil),                                  // 101: quorate.v1.BrokerSighting
+	(*ReportNodeResponse)(nil),                              // 102: quorate.v1.ReportNodeResponse
+	(*DescribeLeadershipsRequest)(nil),                      // 103: quorate.v1.DescribeLeadershipsRequest
+	(*DescribeLeadershipsResponse)(nil),                     // 104: quorate.v1.DescribeLeadershipsResponse
+	(*DescribeStopImpactRequest)(nil),                       // 105: quorate.v1.DescribeStopImpactRequest
+	(*DescribeStopImpactResponse)(nil),                      // 106: quorate.v1.DescribeStopImpactResponse
+	(*ExplainRequest)(nil),                                  // 107: quorate.v1.ExplainRequest
+	(*ExplainResponse)(nil),                                 // 108: quorate.v1.ExplainResponse
+	(*BrokerExplanation)(nil),                               // 109: quorate.v1.BrokerExplanation
+	(*PartitionExplanation)(nil),                            // 110: quorate.v1.PartitionExplanation
+	(*QuotaEntityPart)(nil),                                 // 111: quorate.v1.QuotaEntityPart
+	(*AlterClientQuotasRequest)(nil),                        // 112: quorate.v1.AlterClientQuotasRequest
+	(*AlterClientQuotasResponse)(nil),                       // 113: quorate.v1.AlterClientQuotasResponse
+	(*DescribeClientQuotasRequest)(nil),                     // 114: quorate.v1.DescribeClientQuotasRequest
+	(*DescribeClientQuotasResponse)(nil),                    // 115: quorate.v1.DescribeClientQuotasResponse
+	(*AlterUserScramCredentialsRequest)(nil),                // 116: quorate.v1.AlterUserScramCredentialsRequest
+	(*AlterUserScramCredentialsResponse)(nil),               // 117: quorate.v1.AlterUserScramCredentialsResponse
+	(*DescribeUserScramCredentialsRequest)(nil),             // 118: quorate.v1.DescribeUserScramCredentialsRequest
+	(*DescribeUserScramCredentialsResponse)(nil),            // 119: quorate.v1.DescribeUserScramCredentialsResponse
+	(*DelegationToken)(nil),                                 // 120: quorate.v1.DelegationToken
+	(*CreateDelegationTokenRequest)(nil),                    // 121: quorate.v1.CreateDelegationTokenRequest
+	(*CreateDelegationTokenResponse)(nil),                   // 122: quorate.v1.CreateDelegationTokenResponse
+	(*TokenSelector)(nil),                                   // 123: quorate.v1.TokenSelector
+	(*RenewDelegationTokenRequest)(nil),                     // 124: quorate.v1.RenewDelegationTokenRequest
+	(*RenewDelegationTokenResponse)(nil),                    // 125: quorate.v1.RenewDelegationTokenResponse
+	(*ExpireDelegationTokenRequest)(nil),                    // 126: quorate.v1.ExpireDelegationTokenRequest
+	(*ExpireDelegationTokenResponse)(nil),                   // 127: quorate.v1.ExpireDelegationTokenResponse
+	(*DescribeDelegationTokenRequest)(nil),                  // 128: quorate.v1.DescribeDelegationTokenRequest
+	(*DescribeDelegationTokenResponse)(nil),                 // 129: quorate.v1.DescribeDelegationTokenResponse
+	(*UpdateFeaturesRequest)(nil),                           // 130: quorate.v1.UpdateFeaturesRequest
+	(*UpdateFeaturesResponse)(nil),                          // 131: quorate.v1.UpdateFeaturesResponse
+	(*DescribeFeaturesRequest)(nil),                         // 132: quorate.v1.DescribeFeaturesRequest
+	(*DescribeFeaturesResponse)(nil),                        // 133: quorate.v1.DescribeFeaturesResponse
+	(*DescribeQuorumRequest)(nil),                           // 134: quorate.v1.DescribeQuorumRequest
+	(*DescribeQuorumResponse)(nil),                          // 135: quorate.v1.DescribeQuorumResponse
+	(*StateAlarm)(nil),                                      // 136: quorate.v1.StateAlarm
+	(*ChangeVotersRequest)(nil),                             // 137: quorate.v1.ChangeVotersRequest
+	(*ChangeVotersResponse)(nil),                            // 138: quorate.v1.ChangeVotersResponse
+	(*TransferLeadershipRequest)(nil),                       // 139: quorate.v1.TransferLeadershipRequest
+	(*TransferLeadershipResponse)(nil),                      // 140: quorate.v1.TransferLeadershipResponse
+	(*DescribeClusterRequest)(nil),                          // 141: quorate.v1.DescribeClusterRequest
+	(*DescribeClusterResponse)(nil),                         // 142: quorate.v1.DescribeClusterResponse
+	(*DescribeElectionHistoryRequest)(nil),                  // 143: quorate.v1.DescribeElectionHistoryRequest
+	(*DescribeElectionHistoryResponse)(nil),                 // 144: quorate.v1.DescribeElectionHistoryResponse
+	(*DescribeNodeRequest)(nil),                             // 145: quorate.v1.DescribeNodeRequest
+	(*DescribeNodeResponse)(nil),                            // 146: quorate.v1.DescribeNodeResponse
+	(*DescribeAuditLogRequest)(nil),                         // 147: quorate.v1.DescribeAuditLogRequest
+	(*DescribeAuditLogResponse)(nil),                        // 148: quorate.v1.DescribeAuditLogResponse
+	(*PrepareHandBackRequest)(nil),                          // 149: quorate.v1.PrepareHandBackRequest
+	(*PrepareHandBackResponse)(nil),                         // 150: quorate.v1.PrepareHandBackResponse
+	(*CheckHealthRequest)(nil),                              // 151: quorate.v1.CheckHealthRequest
+	(*FailedDirectory)(nil),                                 // 152: quorate.v1.FailedDirectory
+	(*CheckHealthResponse)(nil),                             // 153: quorate.v1.CheckHealthResponse
+	(*RackRisk)(nil),                                        // 154: quorate.v1.RackRisk
+	(*NewTopic_Assignment)(nil),                             // 155: quorate.v1.NewTopic.Assignment
+	(*NewTopic_PartitionReplicas)(nil),                      // 156: quorate.v1.NewTopic.PartitionReplicas
+	(*CreateTopicsResponse_Topic)(nil),                      // 157: quorate.v1.CreateTopicsResponse.Topic
+	(*CreateTopicsResponse_Created)(nil),                    // 158: quorate.v1.CreateTopicsResponse.Created
+	(*DeleteTopicsResponse_Topic)(nil),                      // 159: quorate.v1.DeleteTopicsResponse.Topic
+	(*CreatePartitionsRequest_Topic)(nil),                   // 160: quorate.v1.CreatePartitionsRequest.Topic
+	(*CreatePartitionsRequest_Assignment)(nil),              // 161: quorate.v1.CreatePartitionsRequest.Assignment
+	(*CreatePartitionsRequest_Replicas)(nil),                // 162: quorate.v1.CreatePartitionsRequest.Replicas
+	(*CreatePartitionsResponse_Topic)(nil),                  // 163: quorate.v1.CreatePartitionsResponse.Topic
+	(*ElectLeadersRequest_Partitions)(nil),                  // 164: quorate.v1.ElectLeadersRequest.Partitions
+	(*ElectLeadersResponse_Partition)(nil),                  // 165: quorate.v1.ElectLeadersResponse.Partition
+	(*ListTopicsResponse_Topic)(nil),                        // 166: quorate.v1.ListTopicsResponse.Topic
+	(*DescribeTopicsRequest_Selection)(nil),                 // 167: quorate.v1.DescribeTopicsRequest.Selection
+	(*DescribeTopicsResponse_Topic)(nil),                    // 168: quorate.v1.DescribeTopicsResponse.Topic
+	(*DescribeTopicsResponse_Refused)(nil),                  // 169: quorate.v1.DescribeTopicsResponse.Refused
+	(*DescribeBrokersRequest_Selection)(nil),                // 170: quorate.v1.DescribeBrokersRequest.Selection
+	(*DescribeBrokersResponse_Broker)(nil),                  // 171: quorate.v1.DescribeBrokersResponse.Broker
+	(*DescribeBrokersResponse_Refused)(nil),                 // 172: quorate.v1.DescribeBrokersResponse.Refused
+	(*AlterConfigsRequest_Resource)(nil),                    // 173: quorate.v1.AlterConfigsRequest.Resource
+	(*AlterConfigsRequest_Config)(nil),                      // 174: quorate.v1.AlterConfigsRequest.Config
+	(*IncrementalAlterConfigsRequest_Resource)(nil),         // 175: quorate.v1.IncrementalAlterConfigsRequest.Resource
+	(*IncrementalAlterConfigsRequest_Change)(nil),           // 176: quorate.v1.IncrementalAlterConfigsRequest.Change
+	(*DescribeConfigsRequest_Resource)(nil),                 // 177: quorate.v1.DescribeConfigsRequest.Resource
+	(*DescribeConfigsRequest_Names)(nil),                    // 178: quorate.v1.DescribeConfigsRequest.Names
+	(*DescribeConfigsResponse_Resource)(nil),                // 179: quorate.v1.DescribeConfigsResponse.Resource
+	(*DescribeConfigsResponse_Config)(nil),                  // 180: quorate.v1.DescribeConfigsResponse.Config
+	(*DescribeConfigsResponse_Synonym)(nil),                 // 181: quorate.v1.DescribeConfigsResponse.Synonym
+	(*AlterPartitionReassignmentsRequest_Topic)(nil),        // 182: quorate.v1.AlterPartitionReassignmentsRequest.Topic
+	(*AlterPartitionReassignmentsRequest_Partition)(nil),    // 183: quorate.v1.AlterPartitionReassignmentsRequest.Partition
+	(*AlterPartitionReassignmentsRequest_Replicas)(nil),     // 184: quorate.v1.AlterPartitionReassignmentsRequest.Replicas
+	(*AlterPartitionReassignmentsResponse_Topic)(nil),       // 185: quorate.v1.AlterPartitionReassignmentsResponse.Topic
+	(*AlterPartitionReassignmentsResponse_Partition)(nil),   // 186: quorate.v1.AlterPartitionReassignmentsResponse.Partition
+	(*ListPartitionReassignmentsRequest_Selection)(nil),     // 187: quorate.v1.ListPartitionReassignmentsRequest.Selection
+	(*ListPartitionReassignmentsRequest_Topic)(nil),         // 188: quorate.v1.ListPartitionReassignmentsRequest.Topic
+	(*ListPartitionReassignmentsResponse_Topic)(nil),        // 189: quorate.v1.ListPartitionReassignmentsResponse.Topic
+	(*ListPartitionReassignmentsResponse_Partition)(nil),    // 190: quorate.v1.ListPartitionReassignmentsResponse.Partition
+	(*CreateAclsResponse_Result)(nil),                       // 191: quorate.v1.CreateAclsResponse.Result
+	(*DeleteAclsResponse_Result)(nil),                       // 192: quorate.v1.DeleteAclsResponse.Result
+	(*StartRestartResponse_Node)(nil),                       // 193: quorate.v1.StartRestartResponse.Node
+	(*NodeRun_StartCheck)(nil),                              // 194: quorate.v1.NodeRun.StartCheck
+	(*ReportNodeRequest_Sightings)(nil),                     // 195: quorate.v1.ReportNodeRequest.Sightings
+	(*ReportNodeRequest_Topics)(nil),                        // 196: quorate.v1.ReportNodeRequest.Topics
+	(*ReportNodeResponse_DisconnectOrder)(nil),              // 197: quorate.v1.ReportNodeResponse.DisconnectOrder
+	(*ReportNodeResponse_WatchedBroker)(nil),                // 198: quorate.v1.ReportNodeResponse.WatchedBroker
+	(*ReportNodeResponse_EndOrder)(nil),                     // 199: quorate.v1.ReportNodeResponse.EndOrder
+	(*DescribeLeadershipsResponse_Topic)(nil),               // 200: quorate.v1.DescribeLeadershipsResponse.Topic
+	(*DescribeStopImpactRequest_Brokers)(nil),               // 201: quorate.v1.DescribeStopImpactRequest.Brokers
+	(*DescribeStopImpactResponse_Lasting)(nil),              // 202: quorate.v1.DescribeStopImpactResponse.Lasting
+	(*DescribeStopImpactResponse_Topic)(nil),                // 203: quorate.v1.DescribeStopImpactResponse.Topic
+	(*DescribeStopImpactResponse_Partitions)(nil),           // 204: quorate.v1.DescribeStopImpactResponse.Partitions
+	(*ExplainRequest_Partition)(nil),                        // 205: quorate.v1.ExplainRequest.Partition
+	(*ExplainResponse_Broker)(nil),                          // 206: quorate.v1.ExplainResponse.Broker
+	(*ExplainResponse_Partition)(nil),                       // 207: quorate.v1.ExplainResponse.Partition
+	(*PartitionExplanation_Replica)(nil),                    // 208: quorate.v1.PartitionExplanation.Replica
+	(*PartitionExplanation_LogEnd)(nil),                     // 209: quorate.v1.PartitionExplanation.LogEnd
+	(*PartitionExplanation_Forecast)(nil),                   // 210: quorate.v1.PartitionExplanation.Forecast
+	(*AlterClientQuotasRequest_Entry)(nil),                  // 211: quorate.v1.AlterClientQuotasRequest.Entry
+	(*AlterClientQuotasRequest_Change)(nil),                 // 212: quorate.v1.AlterClientQuotasRequest.Change
+	(*AlterClientQuotasResponse_Result)(nil),                // 213: quorate.v1.AlterClientQuotasResponse.Result
+	(*DescribeClientQuotasRequest_Part)(nil),                // 214: quorate.v1.DescribeClientQuotasRequest.Part
+	(*DescribeClientQuotasResponse_Entry)(nil),              // 215: quorate.v1.DescribeClientQuotasResponse.Entry
+	(*DescribeClientQuotasResponse_Value)(nil),              // 216: quorate.v1.DescribeClientQuotasResponse.Value
+	(*AlterUserScramCredentialsRequest_Deletion)(nil),       // 217: quorate.v1.AlterUserScramCredentialsRequest.Deletion
+	(*AlterUserScramCredentialsRequest_Upsertion)(nil),      // 218: quorate.v1.AlterUserScramCredentialsRequest.Upsertion
+	(*AlterUserScramCredentialsResponse_Result)(nil),        // 219: quorate.v1.AlterUserScramCredentialsResponse.Result
+	(*DescribeUserScramCredentialsRequest_Selection)(nil),   // 220: quorate.v1.DescribeUserScramCredentialsRequest.Selection
+	(*DescribeUserScramCredentialsResponse_User)(nil),       // 221: quorate.v1.DescribeUserScramCredentialsResponse.User
+	(*DescribeUserScramCredentialsResponse_Credential)(nil), // 222: quorate.v1.DescribeUserScramCredentialsResponse.Credential
+	(*DescribeDelegationTokenRequest_Selection)(nil),        // 223: quorate.v1.DescribeDelegationTokenRequest.Selection
+	(*UpdateFeaturesRequest_Update)(nil),                    // 224: quorate.v1.UpdateFeaturesRequest.Update
+	(*DescribeFeaturesResponse_Feature)(nil),                // 225: quorate.v1.DescribeFeaturesResponse.Feature
+	(*DescribeQuorumResponse_Replica)(nil),                  // 226: quorate.v1.DescribeQuorumResponse.Replica
+	(*StateAlarm_Group)(nil),                                // 227: quorate.v1.StateAlarm.Group
+	(*StateAlarm_Member)(nil),                               // 228: quorate.v1.StateAlarm.Member
+	(*ChangeVotersRequest_Add)(nil),                         // 229: quorate.v1.ChangeVotersRequest.Add
+	(*ChangeVotersRequest_Remove)(nil),                      // 230: quorate.v1.ChangeVotersRequest.Remove
+	(*DescribeClusterResponse_Bound)(nil),                   // 231: quorate.v1.DescribeClusterResponse.Bound
+	(*DescribeElectionHistoryResponse_Change)(nil),          // 232: quorate.v1.DescribeElectionHistoryResponse.Change
+	(*DescribeNodeResponse_Setting)(nil),                    // 233: quorate.v1.DescribeNodeResponse.Setting
+	(*DescribeNodeResponse_Port)(nil),                       // 234: quorate.v1.DescribeNodeResponse.Port
+	(*DescribeAuditLogResponse_Entry)(nil),                  // 235: quorate.v1.DescribeAuditLogResponse.Entry
+	(*CheckHealthResponse_OutdatedNodes)(nil),               // 236: quorate.v1.CheckHealthResponse.OutdatedNodes
+	(*CheckHealthResponse_OutdatedNode)(nil),                // 237: quorate.v1.CheckHealthResponse.OutdatedNode
+	(*CheckHealthResponse_RackRisks)(nil),                   // 238: quorate.v1.CheckHealthResponse.RackRisks
+	(*RequestContext)(nil),                                  // 239: quorate.v1.RequestContext
+	(*Error)(nil),                                           // 240: quorate.v1.Error
+	(*BrokerEndpoint)(nil),                                  // 241: quorate.v1.BrokerEndpoint
+	(*SupportedFeature)(nil),                                // 242: quorate.v1.SupportedFeature
+	(*Demotion)(nil),                                        // 243: quorate.v1.Demotion
+	(MoveJobType)(0),                                        // 244: quorate.v1.MoveJobType
+	(MoveJobState)(0),                                       // 245: quorate.v1.MoveJobState
+	(*MoveProblem)(nil),                                     // 246: quorate.v1.MoveProblem
+	(*StopTerms)(nil),                                       // 247: quorate.v1.StopTerms
+	(*RestartJob)(nil),                                      // 248: quorate.v1.RestartJob
+	(*BrokerIds)(nil),                                       // 249: quorate.v1.BrokerIds
+	(*LeaderAddress)(nil),                                   // 250: quorate.v1.LeaderAddress
+	(*NodeEndpoint)(nil),                                    // 251: quorate.v1.NodeEndpoint
 }
 var file_quorate_v1_admin_proto_depIdxs = []int32{
 	19,  // 0: quorate.v1.CommandsRequest.commands:type_name -> quorate.v1.AdminCommand
-	228, // 1: quorate.v1.CommandsRequest.context:type_name -> quorate.v1.RequestContext
+	239, // 1: quorate.v1.CommandsRequest.context:type_name -> quorate.v1.RequestContext
 	24,  // 2: quorate.v1.AdminCommand.create_topics:type_name -> quorate.v1.CreateTopicsRequest
 	27,  // 3: quorate.v1.AdminCommand.delete_topics:type_name -> quorate.v1.DeleteTopicsRequest
 	29,  // 4: quorate.v1.AdminCommand.create_partitions:type_name -> quorate.v1.CreatePartitionsRequest
@@ -17383,445 +18289,469 @@ var file_quorate_v1_admin_proto_depIdxs = []int32{
 	35,  // 7: quorate.v1.AdminCommand.list_topics:type_name -> quorate.v1.ListTopicsRequest
 	37,  // 8: quorate.v1.AdminCommand.describe_topics:type_name -> quorate.v1.DescribeTopicsRequest
 	41,  // 9: quorate.v1.AdminCommand.describe_brokers:type_name -> quorate.v1.DescribeBrokersRequest
-	144, // 10: quorate.v1.AdminCommand.check_health:type_name -> quorate.v1.CheckHealthRequest
+	151, // 10: quorate.v1.AdminCommand.check_health:type_name -> quorate.v1.CheckHealthRequest
 	51,  // 11: quorate.v1.AdminCommand.alter_configs:type_name -> quorate.v1.AlterConfigsRequest
 	54,  // 12: quorate.v1.AdminCommand.incremental_alter_configs:type_name -> quorate.v1.IncrementalAlterConfigsRequest
 	56,  // 13: quorate.v1.AdminCommand.describe_configs:type_name -> quorate.v1.DescribeConfigsRequest
 	60,  // 14: quorate.v1.AdminCommand.alter_partition_reassignments:type_name -> quorate.v1.AlterPartitionReassignmentsRequest
 	62,  // 15: quorate.v1.AdminCommand.list_partition_reassignments:type_name -> quorate.v1.ListPartitionReassignmentsRequest
-	123, // 16: quorate.v1.AdminCommand.update_features:type_name -> quorate.v1.UpdateFeaturesRequest
+	130, // 16: quorate.v1.AdminCommand.update_features:type_name -> quorate.v1.UpdateFeaturesRequest
 	66,  // 17: quorate.v1.AdminCommand.create_acls:type_name -> quorate.v1.CreateAclsRequest
 	68,  // 18: quorate.v1.AdminCommand.delete_acls:type_name -> quorate.v1.DeleteAclsRequest
 	70,  // 19: quorate.v1.AdminCommand.describe_acls:type_name -> quorate.v1.DescribeAclsRequest
-	100, // 20: quorate.v1.AdminCommand.explain:type_name -> quorate.v1.ExplainRequest
-	125, // 21: quorate.v1.AdminCommand.describe_features:type_name -> quorate.v1.DescribeFeaturesRequest
-	105, // 22: quorate.v1.AdminCommand.alter_client_quotas:type_name -> quorate.v1.AlterClientQuotasRequest
-	107, // 23: quorate.v1.AdminCommand.describe_client_quotas:type_name -> quorate.v1.DescribeClientQuotasRequest
-	109, // 24: quorate.v1.AdminCommand.alter_user_scram_credentials:type_name -> quorate.v1.AlterUserScramCredentialsRequest
-	111, // 25: quorate.v1.AdminCommand.describe_user_scram_credentials:type_name -> quorate.v1.DescribeUserScramCredentialsRequest
-	114, // 26: quorate.v1.AdminCommand.create_delegation_token:type_name -> quorate.v1.CreateDelegationTokenRequest
-	117, // 27: quorate.v1.AdminCommand.renew_delegation_token:type_name -> quorate.v1.RenewDelegationTokenRequest
-	119, // 28: quorate.v1.AdminCommand.expire_delegation_token:type_name -> quorate.v1.ExpireDelegationTokenRequest
-	121, // 29: quorate.v1.AdminCommand.describe_delegation_token:type_name -> quorate.v1.DescribeDelegationTokenRequest
+	107, // 20: quorate.v1.AdminCommand.explain:type_name -> quorate.v1.ExplainRequest
+	132, // 21: quorate.v1.AdminCommand.describe_features:type_name -> quorate.v1.DescribeFeaturesRequest
+	112, // 22: quorate.v1.AdminCommand.alter_client_quotas:type_name -> quorate.v1.AlterClientQuotasRequest
+	114, // 23: quorate.v1.AdminCommand.describe_client_quotas:type_name -> quorate.v1.DescribeClientQuotasRequest
+	116, // 24: quorate.v1.AdminCommand.alter_user_scram_credentials:type_name -> quorate.v1.AlterUserScramCredentialsRequest
+	118, // 25: quorate.v1.AdminCommand.describe_user_scram_credentials:type_name -> quorate.v1.DescribeUserScramCredentialsRequest
+	121, // 26: quorate.v1.AdminCommand.create_delegation_token:type_name -> quorate.v1.CreateDelegationTokenRequest
+	124, // 27: quorate.v1.AdminCommand.renew_delegation_token:type_name -> quorate.v1.RenewDelegationTokenRequest
+	126, // 28: quorate.v1.AdminCommand.expire_delegation_token:type_name -> quorate.v1.ExpireDelegationTokenRequest
+	128, // 29: quorate.v1.AdminCommand.describe_delegation_token:type_name -> quorate.v1.DescribeDelegationTokenRequest
 	58,  // 30: quorate.v1.AdminCommand.list_config_resources:type_name -> quorate.v1.ListConfigResourcesRequest
-	98,  // 31: quorate.v1.AdminCommand.describe_stop_impact:type_name -> quorate.v1.DescribeStopImpactRequest
+	105, // 31: quorate.v1.AdminCommand.describe_stop_impact:type_name -> quorate.v1.DescribeStopImpactRequest
 	73,  // 32: quorate.v1.AdminCommand.start_move_job:type_name -> quorate.v1.StartMoveJobRequest
 	75,  // 33: quorate.v1.AdminCommand.cancel_move_job:type_name -> quorate.v1.CancelMoveJobRequest
 	79,  // 34: quorate.v1.AdminCommand.recommission_broker:type_name -> quorate.v1.RecommissionBrokerRequest
 	81,  // 35: quorate.v1.AdminCommand.describe_move_jobs:type_name -> quorate.v1.DescribeMoveJobsRequest
 	85,  // 36: quorate.v1.AdminCommand.demote_brokers:type_name -> quorate.v1.DemoteBrokersRequest
 	87,  // 37: quorate.v1.AdminCommand.promote_brokers:type_name -> quorate.v1.PromoteBrokersRequest
-	96,  // 38: quorate.v1.AdminCommand.describe_leaderships:type_name -> quorate.v1.DescribeLeadershipsRequest
-	89,  // 39: quorate.v1.AdminCommand.report_node:type_name -> quorate.v1.ReportNodeRequest
+	103, // 38: quorate.v1.AdminCommand.describe_leaderships:type_name -> quorate.v1.DescribeLeadershipsRequest
+	96,  // 39: quorate.v1.AdminCommand.report_node:type_name -> quorate.v1.ReportNodeRequest
 	77,  // 40: quorate.v1.AdminCommand.throttle_move_job:type_name -> quorate.v1.ThrottleMoveJobRequest
-	21,  // 41: quorate.v1.CommandsResponse.answers:type_name -> quorate.v1.AdminAnswer
-	25,  // 42: quorate.v1.AdminAnswer.create_topics:type_name -> quorate.v1.CreateTopicsResponse
-	28,  // 43: quorate.v1.AdminAnswer.delete_topics:type_name -> quorate.v1.DeleteTopicsResponse
-	30,  // 44: quorate.v1.AdminAnswer.create_partitions:type_name -> quorate.v1.CreatePartitionsResponse
-	33,  // 45: quorate.v1.AdminAnswer.elect_leaders:type_name -> quorate.v1.ElectLeadersResponse
-	49,  // 46: quorate.v1.AdminAnswer.unregister_broker:type_name -> quorate.v1.UnregisterBrokerResponse
-	36,  // 47: quorate.v1.AdminAnswer.list_topics:type_name -> quorate.v1.ListTopicsResponse
-	38,  // 48: quorate.v1.AdminAnswer.describe_topics:type_name -> quorate.v1.DescribeTopicsResponse
-	42,  // 49: quorate.v1.AdminAnswer.describe_brokers:type_name -> quorate.v1.DescribeBrokersResponse
-	146, // 50: quorate.v1.AdminAnswer.check_health:type_name -> quorate.v1.CheckHealthResponse
-	52,  // 51: quorate.v1.AdminAnswer.alter_configs:type_name -> quorate.v1.AlterConfigsResponse
-	55,  // 52: quorate.v1.AdminAnswer.incremental_alter_configs:type_name -> quorate.v1.IncrementalAlterConfigsResponse
-	57,  // 53: quorate.v1.AdminAnswer.describe_configs:type_name -> quorate.v1.DescribeConfigsResponse
-	61,  // 54: quorate.v1.AdminAnswer.alter_partition_reassignments:type_name -> quorate.v1.AlterPartitionReassignmentsResponse
-	63,  // 55: quorate.v1.AdminAnswer.list_partition_reassignments:type_name -> quorate.v1.ListPartitionReassignmentsResponse
-	124, // 56: quorate.v1.AdminAnswer.update_features:type_name -> quorate.v1.UpdateFeaturesResponse
-	67,  // 57: quorate.v1.AdminAnswer.create_acls:type_name -> quorate.v1.CreateAclsResponse
-	69,  // 58: quorate.v1.AdminAnswer.delete_acls:type_name -> quorate.v1.DeleteAclsResponse
-	71,  // 59: quorate.v1.AdminAnswer.describe_acls:type_name -> quorate.v1.DescribeAclsResponse
-	101, // 60: quorate.v1.AdminAnswer.explain:type_name -> quorate.v1.ExplainResponse
-	126, // 61: quorate.v1.AdminAnswer.describe_features:type_name -> quorate.v1.DescribeFeaturesResponse
-	106, // 62: quorate.v1.AdminAnswer.alter_client_quotas:type_name -> quorate.v1.AlterClientQuotasResponse
-	108, // 63: quorate.v1.AdminAnswer.describe_client_quotas:type_name -> quorate.v1.DescribeClientQuotasResponse
-	110, // 64: quorate.v1.AdminAnswer.alter_user_scram_credentials:type_name -> quorate.v1.AlterUserScramCredentialsResponse
-	112, // 65: quorate.v1.AdminAnswer.describe_user_scram_credentials:type_name -> quorate.v1.DescribeUserScramCredentialsResponse
-	115, // 66: quorate.v1.AdminAnswer.create_delegation_token:type_name -> quorate.v1.CreateDelegationTokenResponse
-	118, // 67: quorate.v1.AdminAnswer.renew_delegation_token:type_name -> quorate.v1.RenewDelegationTokenResponse
-	120, // 68: quorate.v1.AdminAnswer.expire_delegation_token:type_name -> quorate.v1.ExpireDelegationTokenResponse
-	122, // 69: quorate.v1.AdminAnswer.describe_delegation_token:type_name -> quorate.v1.DescribeDelegationTokenResponse
-	59,  // 70: quorate.v1.AdminAnswer.list_config_resources:type_name -> quorate.v1.ListConfigResourcesResponse
-	99,  // 71: quorate.v1.AdminAnswer.describe_stop_impact:type_name -> quorate.v1.DescribeStopImpactResponse
-	74,  // 72: quorate.v1.AdminAnswer.start_move_job:type_name -> quorate.v1.StartMoveJobResponse
-	76,  // 73: quorate.v1.AdminAnswer.cancel_move_job:type_name -> quorate.v1.CancelMoveJobResponse
-	80,  // 74: quorate.v1.AdminAnswer.recommission_broker:type_name -> quorate.v1.RecommissionBrokerResponse
-	82,  // 75: quorate.v1.AdminAnswer.describe_move_jobs:type_name -> quorate.v1.DescribeMoveJobsResponse
-	86,  // 76: quorate.v1.AdminAnswer.demote_brokers:type_name -> quorate.v1.DemoteBrokersResponse
-	88,  // 77: quorate.v1.AdminAnswer.promote_brokers:type_name -> quorate.v1.PromoteBrokersResponse
-	97,  // 78: quorate.v1.AdminAnswer.describe_leaderships:type_name -> quorate.v1.DescribeLeadershipsResponse
-	95,  // 79: quorate.v1.AdminAnswer.report_node:type_name -> quorate.v1.ReportNodeResponse
-	78,  // 80: quorate.v1.AdminAnswer.throttle_move_job:type_name -> quorate.v1.ThrottleMoveJobResponse
-	229, // 81: quorate.v1.AdminAnswer.error:type_name -> quorate.v1.Error
-	148, // 82: quorate.v1.NewTopic.assignment:type_name -> quorate.v1.NewTopic.Assignment
-	23,  // 83: quorate.v1.NewTopic.configs:type_name -> quorate.v1.TopicConfig
-	22,  // 84: quorate.v1.CreateTopicsRequest.topics:type_name -> quorate.v1.NewTopic
-	228, // 85: quorate.v1.CreateTopicsRequest.context:type_name -> quorate.v1.RequestContext
-	150, // 86: quorate.v1.CreateTopicsResponse.topics:type_name -> quorate.v1.CreateTopicsResponse.Topic
-	26,  // 87: quorate.v1.DeleteTopicsRequest.topics:type_name -> quorate.v1.TopicSelector
-	228, // 88: quorate.v1.DeleteTopicsRequest.context:type_name -> quorate.v1.RequestContext
-	152, // 89: quorate.v1.DeleteTopicsResponse.topics:type_name -> quorate.v1.DeleteTopicsResponse.Topic
-	153, // 90: quorate.v1.CreatePartitionsRequest.topics:type_name -> quorate.v1.CreatePartitionsRequest.Topic
-	228, // 91: quorate.v1.CreatePartitionsRequest.context:type_name -> quorate.v1.RequestContext
-	156, // 92: quorate.v1.CreatePartitionsResponse.topics:type_name -> quorate.v1.CreatePartitionsResponse.Topic
-	0,   // 93: quorate.v1.ElectLeadersRequest.election_type:type_name -> quorate.v1.ElectionType
-	157, // 94: quorate.v1.ElectLeadersRequest.partitions:type_name -> quorate.v1.ElectLeadersRequest.Partitions
-	228, // 95: quorate.v1.ElectLeadersRequest.context:type_name -> quorate.v1.RequestContext
-	158, // 96: quorate.v1.ElectLeadersResponse.partitions:type_name -> quorate.v1.ElectLeadersResponse.Partition
-	1,   // 97: quorate.v1.ListTopicsRequest.consistency:type_name -> quorate.v1.Consistency
-	228, // 98: quorate.v1.ListTopicsRequest.context:type_name -> quorate.v1.RequestContext
-	159, // 99: quorate.v1.ListTopicsResponse.topics:type_name -> quorate.v1.ListTopicsResponse.Topic
-	34,  // 100: quorate.v1.ListTopicsResponse.read_from:type_name -> quorate.v1.ReadFrom
-	160, // 101: quorate.v1.DescribeTopicsRequest.topics:type_name -> quorate.v1.DescribeTopicsRequest.Selection
-	1,   // 102: quorate.v1.DescribeTopicsRequest.consistency:type_name -> quorate.v1.Consistency
-	228, // 103: quorate.v1.DescribeTopicsRequest.context:type_name -> quorate.v1.RequestContext
-	161, // 104: quorate.v1.DescribeTopicsResponse.topics:type_name -> quorate.v1.DescribeTopicsResponse.Topic
-	34,  // 105: quorate.v1.DescribeTopicsResponse.read_from:type_name -> quorate.v1.ReadFrom
-	40,  // 106: quorate.v1.TopicDescription.partitions:type_name -> quorate.v1.PartitionDescription
-	23,  // 107: quorate.v1.TopicDescription.configs:type_name -> quorate.v1.TopicConfig
-	163, // 108: quorate.v1.DescribeBrokersRequest.brokers:type_name -> quorate.v1.DescribeBrokersRequest.Selection
-	1,   // 109: quorate.v1.DescribeBrokersRequest.consistency:type_name -> quorate.v1.Consistency
-	228, // 110: quorate.v1.DescribeBrokersRequest.context:type_name -> quorate.v1.RequestContext
-	164, // 111: quorate.v1.DescribeBrokersResponse.brokers:type_name -> quorate.v1.DescribeBrokersResponse.Broker
-	34,  // 112: quorate.v1.DescribeBrokersResponse.read_from:type_name -> quorate.v1.ReadFrom
-	230, // 113: quorate.v1.BrokerDescription.listeners:type_name -> quorate.v1.BrokerEndpoint
-	231, // 114: quorate.v1.BrokerDescription.features:type_name -> quorate.v1.SupportedFeature
-	47,  // 115: quorate.v1.BrokerDescription.min_insync_replicas:type_name -> quorate.v1.BrokerMinInsyncReplicas
-	232, // 116: quorate.v1.BrokerDescription.demotion:type_name -> quorate.v1.Demotion
-	44,  // 117: quorate.v1.BrokerDescription.sickness:type_name -> quorate.v1.Sickness
-	45,  // 118: quorate.v1.BrokerDescription.disk_space:type_name -> quorate.v1.DiskSpace
-	92,  // 119: quorate.v1.BrokerDescription.stray_partitions:type_name -> quorate.v1.StrayPartitions
-	91,  // 120: quorate.v1.BrokerDescription.near_limits:type_name -> quorate.v1.LimitUses
-	2,   // 121: quorate.v1.Sickness.symptom:type_name -> quorate.v1.Symptom
-	3,   // 122: quorate.v1.Sickness.stage:type_name -> quorate.v1.SicknessStage
-	46,  // 123: quorate.v1.DiskSpace.directories:type_name -> quorate.v1.DirectorySpace
-	228, // 124: quorate.v1.UnregisterBrokerRequest.context:type_name -> quorate.v1.RequestContext
-	4,   // 125: quorate.v1.ConfigResource.type:type_name -> quorate.v1.ConfigResourceType
-	166, // 126: quorate.v1.AlterConfigsRequest.resources:type_name -> quorate.v1.AlterConfigsRequest.Resource
-	228, // 127: quorate.v1.AlterConfigsRequest.context:type_name -> quorate.v1.RequestContext
-	53,  // 128: quorate.v1.AlterConfigsResponse.resources:type_name -> quorate.v1.AlteredResource
-	50,  // 129: quorate.v1.AlteredResource.resource:type_name -> quorate.v1.ConfigResource
-	229, // 130: quorate.v1.AlteredResource.error:type_name -> quorate.v1.Error
-	168, // 131: quorate.v1.IncrementalAlterConfigsRequest.resources:type_name -> quorate.v1.IncrementalAlterConfigsRequest.Resource
-	228, // 132: quorate.v1.IncrementalAlterConfigsRequest.context:type_name -> quorate.v1.RequestContext
-	53,  // 133: quorate.v1.IncrementalAlterConfigsResponse.resources:type_name -> quorate.v1.AlteredResource
-	170, // 134: quorate.v1.DescribeConfigsRequest.resources:type_name -> quorate.v1.DescribeConfigsRequest.Resource
-	1,   // 135: quorate.v1.DescribeConfigsRequest.consistency:type_name -> quorate.v1.Consistency
-	228, // 136: quorate.v1.DescribeConfigsRequest.context:type_name -> quorate.v1.RequestContext
-	172, // 137: quorate.v1.DescribeConfigsResponse.resources:type_name -> quorate.v1.DescribeConfigsResponse.Resource
-	34,  // 138: quorate.v1.DescribeConfigsResponse.read_from:type_name -> quorate.v1.ReadFrom
-	4,   // 139: quorate.v1.ListConfigResourcesRequest.types:type_name -> quorate.v1.ConfigResourceType
-	1,   // 140: quorate.v1.ListConfigResourcesRequest.consistency:type_name -> quorate.v1.Consistency
-	228, // 141: quorate.v1.ListConfigResourcesRequest.context:type_name -> quorate.v1.RequestContext
-	50,  // 142: quorate.v1.ListConfigResourcesResponse.resources:type_name -> quorate.v1.ConfigResource
-	34,  // 143: quorate.v1.ListConfigResourcesResponse.read_from:type_name -> quorate.v1.ReadFrom
-	175, // 144: quorate.v1.AlterPartitionReassignmentsRequest.topics:type_name -> quorate.v1.AlterPartitionReassignmentsRequest.Topic
-	228, // 145: quorate.v1.AlterPartitionReassignmentsRequest.context:type_name -> quorate.v1.RequestContext
-	178, // 146: quorate.v1.AlterPartitionReassignmentsResponse.topics:type_name -> quorate.v1.AlterPartitionReassignmentsResponse.Topic
-	180, // 147: quorate.v1.ListPartitionReassignmentsRequest.topics:type_name -> quorate.v1.ListPartitionReassignmentsRequest.Selection
-	1,   // 148: quorate.v1.ListPartitionReassignmentsRequest.consistency:type_name -> quorate.v1.Consistency
-	228, // 149: quorate.v1.ListPartitionReassignmentsRequest.context:type_name -> quorate.v1.RequestContext
-	182, // 150: quorate.v1.ListPartitionReassignmentsResponse.topics:type_name -> quorate.v1.ListPartitionReassignmentsResponse.Topic
-	34,  // 151: quorate.v1.ListPartitionReassignmentsResponse.read_from:type_name -> quorate.v1.ReadFrom
-	8,   // 152: quorate.v1.Acl.resource_type:type_name -> quorate.v1.AclResourceType
-	9,   // 153: quorate.v1.Acl.pattern_type:type_name -> quorate.v1.AclPatternType
-	10,  // 154: quorate.v1.Acl.operation:type_name -> quorate.v1.AclOperation
-	11,  // 155: quorate.v1.Acl.permission_type:type_name -> quorate.v1.AclPermissionType
-	8,   // 156: quorate.v1.AclFilter.resource_type:type_name -> quorate.v1.AclResourceType
-	9,   // 157: quorate.v1.AclFilter.pattern_type:type_name -> quorate.v1.AclPatternType
-	10,  // 158: quorate.v1.AclFilter.operation:type_name -> quorate.v1.AclOperation
-	11,  // 159: quorate.v1.AclFilter.permission_type:type_name -> quorate.v1.AclPermissionType
-	64,  // 160: quorate.v1.CreateAclsRequest.acls:type_name -> quorate.v1.Acl
-	228, // 161: quorate.v1.CreateAclsRequest.context:type_name -> quorate.v1.RequestContext
-	184, // 162: quorate.v1.CreateAclsResponse.results:type_name -> quorate.v1.CreateAclsResponse.Result
-	65,  // 163: quorate.v1.DeleteAclsRequest.filters:type_name -> quorate.v1.AclFilter
-	228, // 164: quorate.v1.DeleteAclsRequest.context:type_name -> quorate.v1.RequestContext
-	185, // 165: quorate.v1.DeleteAclsResponse.results:type_name -> quorate.v1.DeleteAclsResponse.Result
-	65,  // 166: quorate.v1.DescribeAclsRequest.filter:type_name -> quorate.v1.AclFilter
-	1,   // 167: quorate.v1.DescribeAclsRequest.consistency:type_name -> quorate.v1.Consistency
-	228, // 168: quorate.v1.DescribeAclsRequest.context:type_name -> quorate.v1.RequestContext
-	64,  // 169: quorate.v1.DescribeAclsResponse.acls:type_name -> quorate.v1.Acl
-	34,  // 170: quorate.v1.DescribeAclsResponse.read_from:type_name -> quorate.v1.ReadFrom
-	233, // 171: quorate.v1.StartMoveJobRequest.type:type_name -> quorate.v1.MoveJobType
-	72,  // 172: quorate.v1.StartMoveJobRequest.moves:type_name -> quorate.v1.PartitionMove
-	228, // 173: quorate.v1.StartMoveJobRequest.context:type_name -> quorate.v1.RequestContext
-	228, // 174: quorate.v1.CancelMoveJobRequest.context:type_name -> quorate.v1.RequestContext
-	228, // 175: quorate.v1.ThrottleMoveJobRequest.context:type_name -> quorate.v1.RequestContext
-	228, // 176: quorate.v1.RecommissionBrokerRequest.context:type_name -> quorate.v1.RequestContext
-	1,   // 177: quorate.v1.DescribeMoveJobsRequest.consistency:type_name -> quorate.v1.Consistency
-	228, // 178: quorate.v1.DescribeMoveJobsRequest.context:type_name -> quorate.v1.RequestContext
-	84,  // 179: quorate.v1.DescribeMoveJobsResponse.jobs:type_name -> quorate.v1.MoveJobDescription
-	34,  // 180: quorate.v1.DescribeMoveJobsResponse.read_from:type_name -> quorate.v1.ReadFrom
-	83,  // 181: quorate.v1.DescribeMoveJobsResponse.healing:type_name -> quorate.v1.HealingStatus
-	233, // 182: quorate.v1.MoveJobDescription.type:type_name -> quorate.v1.MoveJobType
-	234, // 183: quorate.v1.MoveJobDescription.state:type_name -> quorate.v1.MoveJobState
-	235, // 184: quorate.v1.MoveJobDescription.problems:type_name -> quorate.v1.MoveProblem
-	72,  // 185: quorate.v1.MoveJobDescription.moves_in_progress:type_name -> quorate.v1.PartitionMove
-	228, // 186: quorate.v1.DemoteBrokersRequest.context:type_name -> quorate.v1.RequestContext
-	228, // 187: quorate.v1.PromoteBrokersRequest.context:type_name -> quorate.v1.RequestContext
-	93,  // 188: quorate.v1.ReportNodeRequest.disks:type_name -> quorate.v1.DiskSighting
-	94,  // 189: quorate.v1.ReportNodeRequest.brokers:type_name -> quorate.v1.BrokerSighting
-	92,  // 190: quorate.v1.ReportNodeRequest.stray_partitions:type_name -> quorate.v1.StrayPartitions
-	91,  // 191: quorate.v1.ReportNodeRequest.near_limits:type_name -> quorate.v1.LimitUses
-	186, // 192: quorate.v1.ReportNodeRequest.client_ports:type_name -> quorate.v1.ReportNodeRequest.Sightings
-	187, // 193: quorate.v1.ReportNodeRequest.idempotent_topics:type_name -> quorate.v1.ReportNodeRequest.Topics
-	228, // 194: quorate.v1.ReportNodeRequest.context:type_name -> quorate.v1.RequestContext
-	90,  // 195: quorate.v1.LimitUses.uses:type_name -> quorate.v1.LimitUse
-	12,  // 196: quorate.v1.DiskSighting.operation:type_name -> quorate.v1.DiskOperation
-	189, // 197: quorate.v1.ReportNodeResponse.watched:type_name -> quorate.v1.ReportNodeResponse.WatchedBroker
-	190, // 198: quorate.v1.ReportNodeResponse.end:type_name -> quorate.v1.ReportNodeResponse.EndOrder
-	188, // 199: quorate.v1.ReportNodeResponse.disconnect:type_name -> quorate.v1.ReportNodeResponse.DisconnectOrder
-	1,   // 200: quorate.v1.DescribeLeadershipsRequest.consistency:type_name -> quorate.v1.Consistency
-	228, // 201: quorate.v1.DescribeLeadershipsRequest.context:type_name -> quorate.v1.RequestContext
-	191, // 202: quorate.v1.DescribeLeadershipsResponse.topics:type_name -> quorate.v1.DescribeLeadershipsResponse.Topic
-	34,  // 203: quorate.v1.DescribeLeadershipsResponse.read_from:type_name -> quorate.v1.ReadFrom
-	1,   // 204: quorate.v1.DescribeStopImpactRequest.consistency:type_name -> quorate.v1.Consistency
-	192, // 205: quorate.v1.DescribeStopImpactRequest.silent_broker_ids:type_name -> quorate.v1.DescribeStopImpactRequest.Brokers
-	228, // 206: quorate.v1.DescribeStopImpactRequest.context:type_name -> quorate.v1.RequestContext
-	194, // 207: quorate.v1.DescribeStopImpactResponse.topics:type_name -> quorate.v1.DescribeStopImpactResponse.Topic
-	34,  // 208: quorate.v1.DescribeStopImpactResponse.read_from:type_name -> quorate.v1.ReadFrom
-	193, // 209: quorate.v1.DescribeStopImpactResponse.lasting_offline:type_name -> quorate.v1.DescribeStopImpactResponse.Lasting
-	193, // 210: quorate.v1.DescribeStopImpactResponse.lasting_under_min_isr:type_name -> quorate.v1.DescribeStopImpactResponse.Lasting
-	196, // 211: quorate.v1.ExplainRequest.partitions:type_name -> quorate.v1.ExplainRequest.Partition
-	1,   // 212: quorate.v1.ExplainRequest.consistency:type_name -> quorate.v1.Consistency
-	228, // 213: quorate.v1.ExplainRequest.context:type_name -> quorate.v1.RequestContext
-	197, // 214: quorate.v1.ExplainResponse.brokers:type_name -> quorate.v1.ExplainResponse.Broker
-	198, // 215: quorate.v1.ExplainResponse.partitions:type_name -> quorate.v1.ExplainResponse.Partition
-	34,  // 216: quorate.v1.ExplainResponse.read_from:type_name -> quorate.v1.ReadFrom
-	199, // 217: quorate.v1.PartitionExplanation.replicas:type_name -> quorate.v1.PartitionExplanation.Replica
-	201, // 218: quorate.v1.PartitionExplanation.preferred_election:type_name -> quorate.v1.PartitionExplanation.Forecast
-	201, // 219: quorate.v1.PartitionExplanation.unclean_election:type_name -> quorate.v1.PartitionExplanation.Forecast
-	202, // 220: quorate.v1.AlterClientQuotasRequest.entries:type_name -> quorate.v1.AlterClientQuotasRequest.Entry
-	228, // 221: quorate.v1.AlterClientQuotasRequest.context:type_name -> quorate.v1.RequestContext
-	204, // 222: quorate.v1.AlterClientQuotasResponse.results:type_name -> quorate.v1.AlterClientQuotasResponse.Result
-	205, // 223: quorate.v1.DescribeClientQuotasRequest.parts:type_name -> quorate.v1.DescribeClientQuotasRequest.Part
-	1,   // 224: quorate.v1.DescribeClientQuotasRequest.consistency:type_name -> quorate.v1.Consistency
-	228, // 225: quorate.v1.DescribeClientQuotasRequest.context:type_name -> quorate.v1.RequestContext
-	206, // 226: quorate.v1.DescribeClientQuotasResponse.entries:type_name -> quorate.v1.DescribeClientQuotasResponse.Entry
-	34,  // 227: quorate.v1.DescribeClientQuotasResponse.read_from:type_name -> quorate.v1.ReadFrom
-	208, // 228: quorate.v1.AlterUserScramCredentialsRequest.deletions:type_name -> quorate.v1.AlterUserScramCredentialsRequest.Deletion
-	209, // 229: quorate.v1.AlterUserScramCredentialsRequest.upsertions:type_name -> quorate.v1.AlterUserScramCredentialsRequest.Upsertion
-	228, // 230: quorate.v1.AlterUserScramCredentialsRequest.context:type_name -> quorate.v1.RequestContext
-	210, // 231: quorate.v1.AlterUserScramCredentialsResponse.results:type_name -> quorate.v1.AlterUserScramCredentialsResponse.Result
-	211, // 232: quorate.v1.DescribeUserScramCredentialsRequest.selection:type_name -> quorate.v1.DescribeUserScramCredentialsRequest.Selection
-	1,   // 233: quorate.v1.DescribeUserScramCredentialsRequest.consistency:type_name -> quorate.v1.Consistency
-	228, // 234: quorate.v1.DescribeUserScramCredentialsRequest.context:type_name -> quorate.v1.RequestContext
-	212, // 235: quorate.v1.DescribeUserScramCredentialsResponse.users:type_name -> quorate.v1.DescribeUserScramCredentialsResponse.User
-	34,  // 236: quorate.v1.DescribeUserScramCredentialsResponse.read_from:type_name -> quorate.v1.ReadFrom
-	228, // 237: quorate.v1.CreateDelegationTokenRequest.context:type_name -> quorate.v1.RequestContext
-	113, // 238: quorate.v1.CreateDelegationTokenResponse.token:type_name -> quorate.v1.DelegationToken
-	116, // 239: quorate.v1.RenewDelegationTokenRequest.token:type_name -> quorate.v1.TokenSelector
-	228, // 240: quorate.v1.RenewDelegationTokenRequest.context:type_name -> quorate.v1.RequestContext
-	229, // 241: quorate.v1.RenewDelegationTokenResponse.error:type_name -> quorate.v1.Error
-	116, // 242: quorate.v1.ExpireDelegationTokenRequest.token:type_name -> quorate.v1.TokenSelector
-	228, // 243: quorate.v1.ExpireDelegationTokenRequest.context:type_name -> quorate.v1.RequestContext
-	229, // 244: quorate.v1.ExpireDelegationTokenResponse.error:type_name -> quorate.v1.Error
-	214, // 245: quorate.v1.DescribeDelegationTokenRequest.selection:type_name -> quorate.v1.DescribeDelegationTokenRequest.Selection
-	1,   // 246: quorate.v1.DescribeDelegationTokenRequest.consistency:type_name -> quorate.v1.Consistency
-	228, // 247: quorate.v1.DescribeDelegationTokenRequest.context:type_name -> quorate.v1.RequestContext
-	113, // 248: quorate.v1.DescribeDelegationTokenResponse.tokens:type_name -> quorate.v1.DelegationToken
-	34,  // 249: quorate.v1.DescribeDelegationTokenResponse.read_from:type_name -> quorate.v1.ReadFrom
-	215, // 250: quorate.v1.UpdateFeaturesRequest.updates:type_name -> quorate.v1.UpdateFeaturesRequest.Update
-	228, // 251: quorate.v1.UpdateFeaturesRequest.context:type_name -> quorate.v1.RequestContext
-	1,   // 252: quorate.v1.DescribeFeaturesRequest.consistency:type_name -> quorate.v1.Consistency
-	228, // 253: quorate.v1.DescribeFeaturesRequest.context:type_name -> quorate.v1.RequestContext
-	216, // 254: quorate.v1.DescribeFeaturesResponse.features:type_name -> quorate.v1.DescribeFeaturesResponse.Feature
-	34,  // 255: quorate.v1.DescribeFeaturesResponse.read_from:type_name -> quorate.v1.ReadFrom
-	1,   // 256: quorate.v1.DescribeQuorumRequest.consistency:type_name -> quorate.v1.Consistency
-	228, // 257: quorate.v1.DescribeQuorumRequest.context:type_name -> quorate.v1.RequestContext
-	217, // 258: quorate.v1.DescribeQuorumResponse.voters:type_name -> quorate.v1.DescribeQuorumResponse.Replica
-	217, // 259: quorate.v1.DescribeQuorumResponse.observers:type_name -> quorate.v1.DescribeQuorumResponse.Replica
-	129, // 260: quorate.v1.DescribeQuorumResponse.state_alarm:type_name -> quorate.v1.StateAlarm
-	236, // 261: quorate.v1.DescribeQuorumResponse.removed_voter_ids:type_name -> quorate.v1.BrokerIds
-	218, // 262: quorate.v1.StateAlarm.groups:type_name -> quorate.v1.StateAlarm.Group
-	220, // 263: quorate.v1.ChangeVotersRequest.add:type_name -> quorate.v1.ChangeVotersRequest.Add
-	221, // 264: quorate.v1.ChangeVotersRequest.remove:type_name -> quorate.v1.ChangeVotersRequest.Remove
-	228, // 265: quorate.v1.ChangeVotersRequest.context:type_name -> quorate.v1.RequestContext
-	228, // 266: quorate.v1.TransferLeadershipRequest.context:type_name -> quorate.v1.RequestContext
-	228, // 267: quorate.v1.DescribeClusterRequest.context:type_name -> quorate.v1.RequestContext
-	237, // 268: quorate.v1.DescribeClusterResponse.leader:type_name -> quorate.v1.LeaderAddress
-	222, // 269: quorate.v1.DescribeClusterResponse.bounds:type_name -> quorate.v1.DescribeClusterResponse.Bound
-	91,  // 270: quorate.v1.DescribeClusterResponse.near_limits:type_name -> quorate.v1.LimitUses
-	228, // 271: quorate.v1.DescribeElectionHistoryRequest.context:type_name -> quorate.v1.RequestContext
-	223, // 272: quorate.v1.DescribeElectionHistoryResponse.changes:type_name -> quorate.v1.DescribeElectionHistoryResponse.Change
-	228, // 273: quorate.v1.DescribeNodeRequest.context:type_name -> quorate.v1.RequestContext
-	224, // 274: quorate.v1.DescribeNodeResponse.settings:type_name -> quorate.v1.DescribeNodeResponse.Setting
-	224, // 275: quorate.v1.DescribeNodeResponse.broker_settings:type_name -> quorate.v1.DescribeNodeResponse.Setting
-	225, // 276: quorate.v1.DescribeNodeResponse.ports:type_name -> quorate.v1.DescribeNodeResponse.Port
-	90,  // 277: quorate.v1.DescribeNodeResponse.limits:type_name -> quorate.v1.LimitUse
-	228, // 278: quorate.v1.DescribeAuditLogRequest.context:type_name -> quorate.v1.RequestContext
-	226, // 279: quorate.v1.DescribeAuditLogResponse.entries:type_name -> quorate.v1.DescribeAuditLogResponse.Entry
-	228, // 280: quorate.v1.PrepareHandBackRequest.context:type_name -> quorate.v1.RequestContext
-	16,  // 281: quorate.v1.PrepareHandBackResponse.step:type_name -> quorate.v1.HandBackStep
-	228, // 282: quorate.v1.CheckHealthRequest.context:type_name -> quorate.v1.RequestContext
-	145, // 283: quorate.v1.CheckHealthResponse.failed_directories:type_name -> quorate.v1.FailedDirectory
-	227, // 284: quorate.v1.CheckHealthResponse.rack_risks:type_name -> quorate.v1.CheckHealthResponse.RackRisks
-	17,  // 285: quorate.v1.RackRisk.remedy:type_name -> quorate.v1.RackRemedy
-	149, // 286: quorate.v1.NewTopic.Assignment.partitions:type_name -> quorate.v1.NewTopic.PartitionReplicas
-	151, // 287: quorate.v1.CreateTopicsResponse.Topic.created:type_name -> quorate.v1.CreateTopicsResponse.Created
-	229, // 288: quorate.v1.CreateTopicsResponse.Topic.error:type_name -> quorate.v1.Error
-	229, // 289: quorate.v1.DeleteTopicsResponse.Topic.error:type_name -> quorate.v1.Error
-	154, // 290: quorate.v1.CreatePartitionsRequest.Topic.assignment:type_name -> quorate.v1.CreatePartitionsRequest.Assignment
-	155, // 291: quorate.v1.CreatePartitionsRequest.Assignment.partitions:type_name -> quorate.v1.CreatePartitionsRequest.Replicas
-	229, // 292: quorate.v1.CreatePartitionsResponse.Topic.error:type_name -> quorate.v1.Error
-	31,  // 293: quorate.v1.ElectLeadersRequest.Partitions.partitions:type_name -> quorate.v1.TopicPartition
-	229, // 294: quorate.v1.ElectLeadersResponse.Partition.error:type_name -> quorate.v1.Error
-	26,  // 295: quorate.v1.DescribeTopicsRequest.Selection.topics:type_name -> quorate.v1.TopicSelector
-	39,  // 296: quorate.v1.DescribeTopicsResponse.Topic.description:type_name -> quorate.v1.TopicDescription
-	162, // 297: quorate.v1.DescribeTopicsResponse.Topic.refused:type_name -> quorate.v1.DescribeTopicsResponse.Refused
-	26,  // 298: quorate.v1.DescribeTopicsResponse.Refused.topic:type_name -> quorate.v1.TopicSelector
-	229, // 299: quorate.v1.DescribeTopicsResponse.Refused.error:type_name -> quorate.v1.Error
-	43,  // 300: quorate.v1.DescribeBrokersResponse.Broker.description:type_name -> quorate.v1.BrokerDescription
-	165, // 301: quorate.v1.DescribeBrokersResponse.Broker.refused:type_name -> quorate.v1.DescribeBrokersResponse.Refused
-	229, // 302: quorate.v1.DescribeBrokersResponse.Refused.error:type_name -> quorate.v1.Error
-	50,  // 303: quorate.v1.AlterConfigsRequest.Resource.resource:type_name -> quorate.v1.ConfigResource
-	167, // 304: quorate.v1.AlterConfigsRequest.Resource.configs:type_name -> quorate.v1.AlterConfigsRequest.Config
-	50,  // 305: quorate.v1.IncrementalAlterConfigsRequest.Resource.resource:type_name -> quorate.v1.ConfigResource
-	169, // 306: quorate.v1.IncrementalAlterConfigsRequest.Resource.changes:type_name -> quorate.v1.IncrementalAlterConfigsRequest.Change
-	5,   // 307: quorate.v1.IncrementalAlterConfigsRequest.Change.operation:type_name -> quorate.v1.ConfigOperation
-	50,  // 308: quorate.v1.DescribeConfigsRequest.Resource.resource:type_name -> quorate.v1.ConfigResource
-	171, // 309: quorate.v1.DescribeConfigsRequest.Resource.names:type_name -> quorate.v1.DescribeConfigsRequest.Names
-	50,  // 310: quorate.v1.DescribeConfigsResponse.Resource.resource:type_name -> quorate.v1.ConfigResource
-	173, // 311: quorate.v1.DescribeConfigsResponse.Resource.configs:type_name -> quorate.v1.DescribeConfigsResponse.Config
-	229, // 312: quorate.v1.DescribeConfigsResponse.Resource.error:type_name -> quorate.v1.Error
-	7,   // 313: quorate.v1.DescribeConfigsResponse.Config.type:type_name -> quorate.v1.ConfigType
-	174, // 314: quorate.v1.DescribeConfigsResponse.Config.synonyms:type_name -> quorate.v1.DescribeConfigsResponse.Synonym
-	6,   // 315: quorate.v1.DescribeConfigsResponse.Synonym.source:type_name -> quorate.v1.ConfigSource
-	176, // 316: quorate.v1.AlterPartitionReassignmentsRequest.Topic.partitions:type_name -> quorate.v1.AlterPartitionReassignmentsRequest.Partition
-	177, // 317: quorate.v1.AlterPartitionReassignmentsRequest.Partition.target:type_name -> quorate.v1.AlterPartitionReassignmentsRequest.Replicas
-	179, // 318: quorate.v1.AlterPartitionReassignmentsResponse.Topic.partitions:type_name -> quorate.v1.AlterPartitionReassignmentsResponse.Partition
-	229, // 319: quorate.v1.AlterPartitionReassignmentsResponse.Partition.error:type_name -> quorate.v1.Error
-	181, // 320: quorate.v1.ListPartitionReassignmentsRequest.Selection.topics:type_name -> quorate.v1.ListPartitionReassignmentsRequest.Topic
-	183, // 321: quorate.v1.ListPartitionReassignmentsResponse.Topic.partitions:type_name -> quorate.v1.ListPartitionReassignmentsResponse.Partition
-	229, // 322: quorate.v1.CreateAclsResponse.Result.error:type_name -> quorate.v1.Error
-	64,  // 323: quorate.v1.DeleteAclsResponse.Result.acls:type_name -> quorate.v1.Acl
-	94,  // 324: quorate.v1.ReportNodeRequest.Sightings.sightings:type_name -> quorate.v1.BrokerSighting
-	230, // 325: quorate.v1.ReportNodeResponse.WatchedBroker.listeners:type_name -> quorate.v1.BrokerEndpoint
-	13,  // 326: quorate.v1.DescribeLeadershipsResponse.Topic.cause:type_name -> quorate.v1.KeptCause
-	195, // 327: quorate.v1.DescribeStopImpactResponse.Topic.offline:type_name -> quorate.v1.DescribeStopImpactResponse.Partitions
-	195, // 328: quorate.v1.DescribeStopImpactResponse.Topic.under_min_isr:type_name -> quorate.v1.DescribeStopImpactResponse.Partitions
-	102, // 329: quorate.v1.ExplainResponse.Broker.explanation:type_name -> quorate.v1.BrokerExplanation
-	229, // 330: quorate.v1.ExplainResponse.Broker.error:type_name -> quorate.v1.Error
-	103, // 331: quorate.v1.ExplainResponse.Partition.explanation:type_name -> quorate.v1.PartitionExplanation
-	229, // 332: quorate.v1.ExplainResponse.Partition.error:type_name -> quorate.v1.Error
-	200, // 333: quorate.v1.PartitionExplanation.Replica.log_end:type_name -> quorate.v1.PartitionExplanation.LogEnd
-	104, // 334: quorate.v1.AlterClientQuotasRequest.Entry.entity:type_name -> quorate.v1.QuotaEntityPart
-	203, // 335: quorate.v1.AlterClientQuotasRequest.Entry.changes:type_name -> quorate.v1.AlterClientQuotasRequest.Change
-	229, // 336: quorate.v1.AlterClientQuotasResponse.Result.error:type_name -> quorate.v1.Error
-	14,  // 337: quorate.v1.DescribeClientQuotasRequest.Part.match:type_name -> quorate.v1.QuotaMatch
-	104, // 338: quorate.v1.DescribeClientQuotasResponse.Entry.entity:type_name -> quorate.v1.QuotaEntityPart
-	207, // 339: quorate.v1.DescribeClientQuotasResponse.Entry.values:type_name -> quorate.v1.DescribeClientQuotasResponse.Value
-	229, // 340: quorate.v1.AlterUserScramCredentialsResponse.Result.error:type_name -> quorate.v1.Error
-	213, // 341: quorate.v1.DescribeUserScramCredentialsResponse.User.credentials:type_name -> quorate.v1.DescribeUserScramCredentialsResponse.Credential
-	229, // 342: quorate.v1.DescribeUserScramCredentialsResponse.User.error:type_name -> quorate.v1.Error
-	15,  // 343: quorate.v1.UpdateFeaturesRequest.Update.upgrade_type:type_name -> quorate.v1.FeatureUpgradeType
-	238, // 344: quorate.v1.DescribeQuorumResponse.Replica.endpoints:type_name -> quorate.v1.NodeEndpoint
-	219, // 345: quorate.v1.StateAlarm.Group.members:type_name -> quorate.v1.StateAlarm.Member
-	238, // 346: quorate.v1.ChangeVotersRequest.Add.endpoints:type_name -> quorate.v1.NodeEndpoint
-	147, // 347: quorate.v1.CheckHealthResponse.RackRisks.risks:type_name -> quorate.v1.RackRisk
-	24,  // 348: quorate.v1.AdminService.CreateTopics:input_type -> quorate.v1.CreateTopicsRequest
-	27,  // 349: quorate.v1.AdminService.DeleteTopics:input_type -> quorate.v1.DeleteTopicsRequest
-	35,  // 350: quorate.v1.AdminService.ListTopics:input_type -> quorate.v1.ListTopicsRequest
-	37,  // 351: quorate.v1.AdminService.DescribeTopics:input_type -> quorate.v1.DescribeTopicsRequest
-	29,  // 352: quorate.v1.AdminService.CreatePartitions:input_type -> quorate.v1.CreatePartitionsRequest
-	32,  // 353: quorate.v1.AdminService.ElectLeaders:input_type -> quorate.v1.ElectLeadersRequest
-	41,  // 354: quorate.v1.AdminService.DescribeBrokers:input_type -> quorate.v1.DescribeBrokersRequest
-	48,  // 355: quorate.v1.AdminService.UnregisterBroker:input_type -> quorate.v1.UnregisterBrokerRequest
-	51,  // 356: quorate.v1.AdminService.AlterConfigs:input_type -> quorate.v1.AlterConfigsRequest
-	54,  // 357: quorate.v1.AdminService.IncrementalAlterConfigs:input_type -> quorate.v1.IncrementalAlterConfigsRequest
-	56,  // 358: quorate.v1.AdminService.DescribeConfigs:input_type -> quorate.v1.DescribeConfigsRequest
-	58,  // 359: quorate.v1.AdminService.ListConfigResources:input_type -> quorate.v1.ListConfigResourcesRequest
-	60,  // 360: quorate.v1.AdminService.AlterPartitionReassignments:input_type -> quorate.v1.AlterPartitionReassignmentsRequest
-	62,  // 361: quorate.v1.AdminService.ListPartitionReassignments:input_type -> quorate.v1.ListPartitionReassignmentsRequest
-	66,  // 362: quorate.v1.AdminService.CreateAcls:input_type -> quorate.v1.CreateAclsRequest
-	68,  // 363: quorate.v1.AdminService.DeleteAcls:input_type -> quorate.v1.DeleteAclsRequest
-	70,  // 364: quorate.v1.AdminService.DescribeAcls:input_type -> quorate.v1.DescribeAclsRequest
-	105, // 365: quorate.v1.AdminService.AlterClientQuotas:input_type -> quorate.v1.AlterClientQuotasRequest
-	107, // 366: quorate.v1.AdminService.DescribeClientQuotas:input_type -> quorate.v1.DescribeClientQuotasRequest
-	109, // 367: quorate.v1.AdminService.AlterUserScramCredentials:input_type -> quorate.v1.AlterUserScramCredentialsRequest
-	111, // 368: quorate.v1.AdminService.DescribeUserScramCredentials:input_type -> quorate.v1.DescribeUserScramCredentialsRequest
-	114, // 369: quorate.v1.AdminService.CreateDelegationToken:input_type -> quorate.v1.CreateDelegationTokenRequest
-	117, // 370: quorate.v1.AdminService.RenewDelegationToken:input_type -> quorate.v1.RenewDelegationTokenRequest
-	119, // 371: quorate.v1.AdminService.ExpireDelegationToken:input_type -> quorate.v1.ExpireDelegationTokenRequest
-	121, // 372: quorate.v1.AdminService.DescribeDelegationToken:input_type -> quorate.v1.DescribeDelegationTokenRequest
-	100, // 373: quorate.v1.AdminService.Explain:input_type -> quorate.v1.ExplainRequest
-	98,  // 374: quorate.v1.AdminService.DescribeStopImpact:input_type -> quorate.v1.DescribeStopImpactRequest
-	73,  // 375: quorate.v1.AdminService.StartMoveJob:input_type -> quorate.v1.StartMoveJobRequest
-	75,  // 376: quorate.v1.AdminService.CancelMoveJob:input_type -> quorate.v1.CancelMoveJobRequest
-	79,  // 377: quorate.v1.AdminService.RecommissionBroker:input_type -> quorate.v1.RecommissionBrokerRequest
-	81,  // 378: quorate.v1.AdminService.DescribeMoveJobs:input_type -> quorate.v1.DescribeMoveJobsRequest
-	125, // 379: quorate.v1.AdminService.DescribeFeatures:input_type -> quorate.v1.DescribeFeaturesRequest
-	123, // 380: quorate.v1.AdminService.UpdateFeatures:input_type -> quorate.v1.UpdateFeaturesRequest
-	127, // 381: quorate.v1.AdminService.DescribeQuorum:input_type -> quorate.v1.DescribeQuorumRequest
-	130, // 382: quorate.v1.AdminService.ChangeVoters:input_type -> quorate.v1.ChangeVotersRequest
-	132, // 383: quorate.v1.AdminService.TransferLeadership:input_type -> quorate.v1.TransferLeadershipRequest
-	134, // 384: quorate.v1.AdminService.DescribeCluster:input_type -> quorate.v1.DescribeClusterRequest
-	136, // 385: quorate.v1.AdminService.DescribeElectionHistory:input_type -> quorate.v1.DescribeElectionHistoryRequest
-	140, // 386: quorate.v1.AdminService.DescribeAuditLog:input_type -> quorate.v1.DescribeAuditLogRequest
-	138, // 387: quorate.v1.AdminService.DescribeNode:input_type -> quorate.v1.DescribeNodeRequest
-	142, // 388: quorate.v1.AdminService.PrepareHandBack:input_type -> quorate.v1.PrepareHandBackRequest
-	144, // 389: quorate.v1.AdminService.CheckHealth:input_type -> quorate.v1.CheckHealthRequest
-	85,  // 390: quorate.v1.AdminService.DemoteBrokers:input_type -> quorate.v1.DemoteBrokersRequest
-	87,  // 391: quorate.v1.AdminService.PromoteBrokers:input_type -> quorate.v1.PromoteBrokersRequest
-	96,  // 392: quorate.v1.AdminService.DescribeLeaderships:input_type -> quorate.v1.DescribeLeadershipsRequest
-	89,  // 393: quorate.v1.AdminService.ReportNode:input_type -> quorate.v1.ReportNodeRequest
-	77,  // 394: quorate.v1.AdminService.ThrottleMoveJob:input_type -> quorate.v1.ThrottleMoveJobRequest
-	18,  // 395: quorate.v1.AdminService.Commands:input_type -> quorate.v1.CommandsRequest
-	25,  // 396: quorate.v1.AdminService.CreateTopics:output_type -> quorate.v1.CreateTopicsResponse
-	28,  // 397: quorate.v1.AdminService.DeleteTopics:output_type -> quorate.v1.DeleteTopicsResponse
-	36,  // 398: quorate.v1.AdminService.ListTopics:output_type -> quorate.v1.ListTopicsResponse
-	38,  // 399: quorate.v1.AdminService.DescribeTopics:output_type -> quorate.v1.DescribeTopicsResponse
-	30,  // 400: quorate.v1.AdminService.CreatePartitions:output_type -> quorate.v1.CreatePartitionsResponse
-	33,  // 401: quorate.v1.AdminService.ElectLeaders:output_type -> quorate.v1.ElectLeadersResponse
-	42,  // 402: quorate.v1.AdminService.DescribeBrokers:output_type -> quorate.v1.DescribeBrokersResponse
-	49,  // 403: quorate.v1.AdminService.UnregisterBroker:output_type -> quorate.v1.UnregisterBrokerResponse
-	52,  // 404: quorate.v1.AdminService.AlterConfigs:output_type -> quorate.v1.AlterConfigsResponse
-	55,  // 405: quorate.v1.AdminService.IncrementalAlterConfigs:output_type -> quorate.v1.IncrementalAlterConfigsResponse
-	57,  // 406: quorate.v1.AdminService.DescribeConfigs:output_type -> quorate.v1.DescribeConfigsResponse
-	59,  // 407: quorate.v1.AdminService.ListConfigResources:output_type -> quorate.v1.ListConfigResourcesResponse
-	61,  // 408: quorate.v1.AdminService.AlterPartitionReassignments:output_type -> quorate.v1.AlterPartitionReassignmentsResponse
-	63,  // 409: quorate.v1.AdminService.ListPartitionReassignments:output_type -> quorate.v1.ListPartitionReassignmentsResponse
-	67,  // 410: quorate.v1.AdminService.CreateAcls:output_type -> quorate.v1.CreateAclsResponse
-	69,  // 411: quorate.v1.AdminService.DeleteAcls:output_type -> quorate.v1.DeleteAclsResponse
-	71,  // 412: quorate.v1.AdminService.DescribeAcls:output_type -> quorate.v1.DescribeAclsResponse
-	106, // 413: quorate.v1.AdminService.AlterClientQuotas:output_type -> quorate.v1.AlterClientQuotasResponse
-	108, // 414: quorate.v1.AdminService.DescribeClientQuotas:output_type -> quorate.v1.DescribeClientQuotasResponse
-	110, // 415: quorate.v1.AdminService.AlterUserScramCredentials:output_type -> quorate.v1.AlterUserScramCredentialsResponse
-	112, // 416: quorate.v1.AdminService.DescribeUserScramCredentials:output_type -> quorate.v1.DescribeUserScramCredentialsResponse
-	115, // 417: quorate.v1.AdminService.CreateDelegationToken:output_type -> quorate.v1.CreateDelegationTokenResponse
-	118, // 418: quorate.v1.AdminService.RenewDelegationToken:output_type -> quorate.v1.RenewDelegationTokenResponse
-	120, // 419: quorate.v1.AdminService.ExpireDelegationToken:output_type -> quorate.v1.ExpireDelegationTokenResponse
-	122, // 420: quorate.v1.AdminService.DescribeDelegationToken:output_type -> quorate.v1.DescribeDelegationTokenResponse
-	101, // 421: quorate.v1.AdminService.Explain:output_type -> quorate.v1.ExplainResponse
-	99,  // 422: quorate.v1.AdminService.DescribeStopImpact:output_type -> quorate.v1.DescribeStopImpactResponse
-	74,  // 423: quorate.v1.AdminService.StartMoveJob:output_type -> quorate.v1.StartMoveJobResponse
-	76,  // 424: quorate.v1.AdminService.CancelMoveJob:output_type -> quorate.v1.CancelMoveJobResponse
-	80,  // 425: quorate.v1.AdminService.RecommissionBroker:output_type -> quorate.v1.RecommissionBrokerResponse
-	82,  // 426: quorate.v1.AdminService.DescribeMoveJobs:output_type -> quorate.v1.DescribeMoveJobsResponse
-	126, // 427: quorate.v1.AdminService.DescribeFeatures:output_type -> quorate.v1.DescribeFeaturesResponse
-	124, // 428: quorate.v1.AdminService.UpdateFeatures:output_type -> quorate.v1.UpdateFeaturesResponse
-	128, // 429: quorate.v1.AdminService.DescribeQuorum:output_type -> quorate.v1.DescribeQuorumResponse
-	131, // 430: quorate.v1.AdminService.ChangeVoters:output_type -> quorate.v1.ChangeVotersResponse
-	133, // 431: quorate.v1.AdminService.TransferLeadership:output_type -> quorate.v1.TransferLeadershipResponse
-	135, // 432: quorate.v1.AdminService.DescribeCluster:output_type -> quorate.v1.DescribeClusterResponse
-	137, // 433: quorate.v1.AdminService.DescribeElectionHistory:output_type -> quorate.v1.DescribeElectionHistoryResponse
-	141, // 434: quorate.v1.AdminService.DescribeAuditLog:output_type -> quorate.v1.DescribeAuditLogResponse
-	139, // 435: quorate.v1.AdminService.DescribeNode:output_type -> quorate.v1.DescribeNodeResponse
-	143, // 436: quorate.v1.AdminService.PrepareHandBack:output_type -> quorate.v1.PrepareHandBackResponse
-	146, // 437: quorate.v1.AdminService.CheckHealth:output_type -> quorate.v1.CheckHealthResponse
-	86,  // 438: quorate.v1.AdminService.DemoteBrokers:output_type -> quorate.v1.DemoteBrokersResponse
-	88,  // 439: quorate.v1.AdminService.PromoteBrokers:output_type -> quorate.v1.PromoteBrokersResponse
-	97,  // 440: quorate.v1.AdminService.DescribeLeaderships:output_type -> quorate.v1.DescribeLeadershipsResponse
-	95,  // 441: quorate.v1.AdminService.ReportNode:output_type -> quorate.v1.ReportNodeResponse
-	78,  // 442: quorate.v1.AdminService.ThrottleMoveJob:output_type -> quorate.v1.ThrottleMoveJobResponse
-	20,  // 443: quorate.v1.AdminService.Commands:output_type -> quorate.v1.CommandsResponse
-	396, // [396:444] is the sub-list for method output_type
-	348, // [348:396] is the sub-list for method input_type
-	348, // [348:348] is the sub-list for extension type_name
-	348, // [348:348] is the sub-list for extension extendee
-	0,   // [0:348] is the sub-list for field type_name
+	89,  // 41: quorate.v1.AdminCommand.start_restart:type_name -> quorate.v1.StartRestartRequest
+	91,  // 42: quorate.v1.AdminCommand.cancel_restart:type_name -> quorate.v1.CancelRestartRequest
+	93,  // 43: quorate.v1.AdminCommand.describe_restart:type_name -> quorate.v1.DescribeRestartRequest
+	21,  // 44: quorate.v1.CommandsResponse.answers:type_name -> quorate.v1.AdminAnswer
+	25,  // 45: quorate.v1.AdminAnswer.create_topics:type_name -> quorate.v1.CreateTopicsResponse
+	28,  // 46: quorate.v1.AdminAnswer.delete_topics:type_name -> quorate.v1.DeleteTopicsResponse
+	30,  // 47: quorate.v1.AdminAnswer.create_partitions:type_name -> quorate.v1.CreatePartitionsResponse
+	33,  // 48: quorate.v1.AdminAnswer.elect_leaders:type_name -> quorate.v1.ElectLeadersResponse
+	49,  // 49: quorate.v1.AdminAnswer.unregister_broker:type_name -> quorate.v1.UnregisterBrokerResponse
+	36,  // 50: quorate.v1.AdminAnswer.list_topics:type_name -> quorate.v1.ListTopicsResponse
+	38,  // 51: quorate.v1.AdminAnswer.describe_topics:type_name -> quorate.v1.DescribeTopicsResponse
+	42,  // 52: quorate.v1.AdminAnswer.describe_brokers:type_name -> quorate.v1.DescribeBrokersResponse
+	153, // 53: quorate.v1.AdminAnswer.check_health:type_name -> quorate.v1.CheckHealthResponse
+	52,  // 54: quorate.v1.AdminAnswer.alter_configs:type_name -> quorate.v1.AlterConfigsResponse
+	55,  // 55: quorate.v1.AdminAnswer.incremental_alter_configs:type_name -> quorate.v1.IncrementalAlterConfigsResponse
+	57,  // 56: quorate.v1.AdminAnswer.describe_configs:type_name -> quorate.v1.DescribeConfigsResponse
+	61,  // 57: quorate.v1.AdminAnswer.alter_partition_reassignments:type_name -> quorate.v1.AlterPartitionReassignmentsResponse
+	63,  // 58: quorate.v1.AdminAnswer.list_partition_reassignments:type_name -> quorate.v1.ListPartitionReassignmentsResponse
+	131, // 59: quorate.v1.AdminAnswer.update_features:type_name -> quorate.v1.UpdateFeaturesResponse
+	67,  // 60: quorate.v1.AdminAnswer.create_acls:type_name -> quorate.v1.CreateAclsResponse
+	69,  // 61: quorate.v1.AdminAnswer.delete_acls:type_name -> quorate.v1.DeleteAclsResponse
+	71,  // 62: quorate.v1.AdminAnswer.describe_acls:type_name -> quorate.v1.DescribeAclsResponse
+	108, // 63: quorate.v1.AdminAnswer.explain:type_name -> quorate.v1.ExplainResponse
+	133, // 64: quorate.v1.AdminAnswer.describe_features:type_name -> quorate.v1.DescribeFeaturesResponse
+	113, // 65: quorate.v1.AdminAnswer.alter_client_quotas:type_name -> quorate.v1.AlterClientQuotasResponse
+	115, // 66: quorate.v1.AdminAnswer.describe_client_quotas:type_name -> quorate.v1.DescribeClientQuotasResponse
+	117, // 67: quorate.v1.AdminAnswer.alter_user_scram_credentials:type_name -> quorate.v1.AlterUserScramCredentialsResponse
+	119, // 68: quorate.v1.AdminAnswer.describe_user_scram_credentials:type_name -> quorate.v1.DescribeUserScramCredentialsResponse
+	122, // 69: quorate.v1.AdminAnswer.create_delegation_token:type_name -> quorate.v1.CreateDelegationTokenResponse
+	125, // 70: quorate.v1.AdminAnswer.renew_delegation_token:type_name -> quorate.v1.RenewDelegationTokenResponse
+	127, // 71: quorate.v1.AdminAnswer.expire_delegation_token:type_name -> quorate.v1.ExpireDelegationTokenResponse
+	129, // 72: quorate.v1.AdminAnswer.describe_delegation_token:type_name -> quorate.v1.DescribeDelegationTokenResponse
+	59,  // 73: quorate.v1.AdminAnswer.list_config_resources:type_name -> quorate.v1.ListConfigResourcesResponse
+	106, // 74: quorate.v1.AdminAnswer.describe_stop_impact:type_name -> quorate.v1.DescribeStopImpactResponse
+	74,  // 75: quorate.v1.AdminAnswer.start_move_job:type_name -> quorate.v1.StartMoveJobResponse
+	76,  // 76: quorate.v1.AdminAnswer.cancel_move_job:type_name -> quorate.v1.CancelMoveJobResponse
+	80,  // 77: quorate.v1.AdminAnswer.recommission_broker:type_name -> quorate.v1.RecommissionBrokerResponse
+	82,  // 78: quorate.v1.AdminAnswer.describe_move_jobs:type_name -> quorate.v1.DescribeMoveJobsResponse
+	86,  // 79: quorate.v1.AdminAnswer.demote_brokers:type_name -> quorate.v1.DemoteBrokersResponse
+	88,  // 80: quorate.v1.AdminAnswer.promote_brokers:type_name -> quorate.v1.PromoteBrokersResponse
+	104, // 81: quorate.v1.AdminAnswer.describe_leaderships:type_name -> quorate.v1.DescribeLeadershipsResponse
+	102, // 82: quorate.v1.AdminAnswer.report_node:type_name -> quorate.v1.ReportNodeResponse
+	78,  // 83: quorate.v1.AdminAnswer.throttle_move_job:type_name -> quorate.v1.ThrottleMoveJobResponse
+	90,  // 84: quorate.v1.AdminAnswer.start_restart:type_name -> quorate.v1.StartRestartResponse
+	92,  // 85: quorate.v1.AdminAnswer.cancel_restart:type_name -> quorate.v1.CancelRestartResponse
+	94,  // 86: quorate.v1.AdminAnswer.describe_restart:type_name -> quorate.v1.DescribeRestartResponse
+	240, // 87: quorate.v1.AdminAnswer.error:type_name -> quorate.v1.Error
+	155, // 88: quorate.v1.NewTopic.assignment:type_name -> quorate.v1.NewTopic.Assignment
+	23,  // 89: quorate.v1.NewTopic.configs:type_name -> quorate.v1.TopicConfig
+	22,  // 90: quorate.v1.CreateTopicsRequest.topics:type_name -> quorate.v1.NewTopic
+	239, // 91: quorate.v1.CreateTopicsRequest.context:type_name -> quorate.v1.RequestContext
+	157, // 92: quorate.v1.CreateTopicsResponse.topics:type_name -> quorate.v1.CreateTopicsResponse.Topic
+	26,  // 93: quorate.v1.DeleteTopicsRequest.topics:type_name -> quorate.v1.TopicSelector
+	239, // 94: quorate.v1.DeleteTopicsRequest.context:type_name -> quorate.v1.RequestContext
+	159, // 95: quorate.v1.DeleteTopicsResponse.topics:type_name -> quorate.v1.DeleteTopicsResponse.Topic
+	160, // 96: quorate.v1.CreatePartitionsRequest.topics:type_name -> quorate.v1.CreatePartitionsRequest.Topic
+	239, // 97: quorate.v1.CreatePartitionsRequest.context:type_name -> quorate.v1.RequestContext
+	163, // 98: quorate.v1.CreatePartitionsResponse.topics:type_name -> quorate.v1.CreatePartitionsResponse.Topic
+	0,   // 99: quorate.v1.ElectLeadersRequest.election_type:type_name -> quorate.v1.ElectionType
+	164, // 100: quorate.v1.ElectLeadersRequest.partitions:type_name -> quorate.v1.ElectLeadersRequest.Partitions
+	239, // 101: quorate.v1.ElectLeadersRequest.context:type_name -> quorate.v1.RequestContext
+	165, // 102: quorate.v1.ElectLeadersResponse.partitions:type_name -> quorate.v1.ElectLeadersResponse.Partition
+	1,   // 103: quorate.v1.ListTopicsRequest.consistency:type_name -> quorate.v1.Consistency
+	239, // 104: quorate.v1.ListTopicsRequest.context:type_name -> quorate.v1.RequestContext
+	166, // 105: quorate.v1.ListTopicsResponse.topics:type_name -> quorate.v1.ListTopicsResponse.Topic
+	34,  // 106: quorate.v1.ListTopicsResponse.read_from:type_name -> quorate.v1.ReadFrom
+	167, // 107: quorate.v1.DescribeTopicsRequest.topics:type_name -> quorate.v1.DescribeTopicsRequest.Selection
+	1,   // 108: quorate.v1.DescribeTopicsRequest.consistency:type_name -> quorate.v1.Consistency
+	239, // 109: quorate.v1.DescribeTopicsRequest.context:type_name -> quorate.v1.RequestContext
+	168, // 110: quorate.v1.DescribeTopicsResponse.topics:type_name -> quorate.v1.DescribeTopicsResponse.Topic
+	34,  // 111: quorate.v1.DescribeTopicsResponse.read_from:type_name -> quorate.v1.ReadFrom
+	40,  // 112: quorate.v1.TopicDescription.partitions:type_name -> quorate.v1.PartitionDescription
+	23,  // 113: quorate.v1.TopicDescription.configs:type_name -> quorate.v1.TopicConfig
+	170, // 114: quorate.v1.DescribeBrokersRequest.brokers:type_name -> quorate.v1.DescribeBrokersRequest.Selection
+	1,   // 115: quorate.v1.DescribeBrokersRequest.consistency:type_name -> quorate.v1.Consistency
+	239, // 116: quorate.v1.DescribeBrokersRequest.context:type_name -> quorate.v1.RequestContext
+	171, // 117: quorate.v1.DescribeBrokersResponse.brokers:type_name -> quorate.v1.DescribeBrokersResponse.Broker
+	34,  // 118: quorate.v1.DescribeBrokersResponse.read_from:type_name -> quorate.v1.ReadFrom
+	241, // 119: quorate.v1.BrokerDescription.listeners:type_name -> quorate.v1.BrokerEndpoint
+	242, // 120: quorate.v1.BrokerDescription.features:type_name -> quorate.v1.SupportedFeature
+	47,  // 121: quorate.v1.BrokerDescription.min_insync_replicas:type_name -> quorate.v1.BrokerMinInsyncReplicas
+	243, // 122: quorate.v1.BrokerDescription.demotion:type_name -> quorate.v1.Demotion
+	44,  // 123: quorate.v1.BrokerDescription.sickness:type_name -> quorate.v1.Sickness
+	45,  // 124: quorate.v1.BrokerDescription.disk_space:type_name -> quorate.v1.DiskSpace
+	99,  // 125: quorate.v1.BrokerDescription.stray_partitions:type_name -> quorate.v1.StrayPartitions
+	98,  // 126: quorate.v1.BrokerDescription.near_limits:type_name -> quorate.v1.LimitUses
+	2,   // 127: quorate.v1.Sickness.symptom:type_name -> quorate.v1.Symptom
+	3,   // 128: quorate.v1.Sickness.stage:type_name -> quorate.v1.SicknessStage
+	46,  // 129: quorate.v1.DiskSpace.directories:type_name -> quorate.v1.DirectorySpace
+	239, // 130: quorate.v1.UnregisterBrokerRequest.context:type_name -> quorate.v1.RequestContext
+	4,   // 131: quorate.v1.ConfigResource.type:type_name -> quorate.v1.ConfigResourceType
+	173, // 132: quorate.v1.AlterConfigsRequest.resources:type_name -> quorate.v1.AlterConfigsRequest.Resource
+	239, // 133: quorate.v1.AlterConfigsRequest.context:type_name -> quorate.v1.RequestContext
+	53,  // 134: quorate.v1.AlterConfigsResponse.resources:type_name -> quorate.v1.AlteredResource
+	50,  // 135: quorate.v1.AlteredResource.resource:type_name -> quorate.v1.ConfigResource
+	240, // 136: quorate.v1.AlteredResource.error:type_name -> quorate.v1.Error
+	175, // 137: quorate.v1.IncrementalAlterConfigsRequest.resources:type_name -> quorate.v1.IncrementalAlterConfigsRequest.Resource
+	239, // 138: quorate.v1.IncrementalAlterConfigsRequest.context:type_name -> quorate.v1.RequestContext
+	53,  // 139: quorate.v1.IncrementalAlterConfigsResponse.resources:type_name -> quorate.v1.AlteredResource
+	177, // 140: quorate.v1.DescribeConfigsRequest.resources:type_name -> quorate.v1.DescribeConfigsRequest.Resource
+	1,   // 141: quorate.v1.DescribeConfigsRequest.consistency:type_name -> quorate.v1.Consistency
+	239, // 142: quorate.v1.DescribeConfigsRequest.context:type_name -> quorate.v1.RequestContext
+	179, // 143: quorate.v1.DescribeConfigsResponse.resources:type_name -> quorate.v1.DescribeConfigsResponse.Resource
+	34,  // 144: quorate.v1.DescribeConfigsResponse.read_from:type_name -> quorate.v1.ReadFrom
+	4,   // 145: quorate.v1.ListConfigResourcesRequest.types:type_name -> quorate.v1.ConfigResourceType
+	1,   // 146: quorate.v1.ListConfigResourcesRequest.consistency:type_name -> quorate.v1.Consistency
+	239, // 147: quorate.v1.ListConfigResourcesRequest.context:type_name -> quorate.v1.RequestContext
+	50,  // 148: quorate.v1.ListConfigResourcesResponse.resources:type_name -> quorate.v1.ConfigResource
+	34,  // 149: quorate.v1.ListConfigResourcesResponse.read_from:type_name -> quorate.v1.ReadFrom
+	182, // 150: quorate.v1.AlterPartitionReassignmentsRequest.topics:type_name -> quorate.v1.AlterPartitionReassignmentsRequest.Topic
+	239, // 151: quorate.v1.AlterPartitionReassignmentsRequest.context:type_name -> quorate.v1.RequestContext
+	185, // 152: quorate.v1.AlterPartitionReassignmentsResponse.topics:type_name -> quorate.v1.AlterPartitionReassignmentsResponse.Topic
+	187, // 153: quorate.v1.ListPartitionReassignmentsRequest.topics:type_name -> quorate.v1.ListPartitionReassignmentsRequest.Selection
+	1,   // 154: quorate.v1.ListPartitionReassignmentsRequest.consistency:type_name -> quorate.v1.Consistency
+	239, // 155: quorate.v1.ListPartitionReassignmentsRequest.context:type_name -> quorate.v1.RequestContext
+	189, // 156: quorate.v1.ListPartitionReassignmentsResponse.topics:type_name -> quorate.v1.ListPartitionReassignmentsResponse.Topic
+	34,  // 157: quorate.v1.ListPartitionReassignmentsResponse.read_from:type_name -> quorate.v1.ReadFrom
+	8,   // 158: quorate.v1.Acl.resource_type:type_name -> quorate.v1.AclResourceType
+	9,   // 159: quorate.v1.Acl.pattern_type:type_name -> quorate.v1.AclPatternType
+	10,  // 160: quorate.v1.Acl.operation:type_name -> quorate.v1.AclOperation
+	11,  // 161: quorate.v1.Acl.permission_type:type_name -> quorate.v1.AclPermissionType
+	8,   // 162: quorate.v1.AclFilter.resource_type:type_name -> quorate.v1.AclResourceType
+	9,   // 163: quorate.v1.AclFilter.pattern_type:type_name -> quorate.v1.AclPatternType
+	10,  // 164: quorate.v1.AclFilter.operation:type_name -> quorate.v1.AclOperation
+	11,  // 165: quorate.v1.AclFilter.permission_type:type_name -> quorate.v1.AclPermissionType
+	64,  // 166: quorate.v1.CreateAclsRequest.acls:type_name -> quorate.v1.Acl
+	239, // 167: quorate.v1.CreateAclsRequest.context:type_name -> quorate.v1.RequestContext
+	191, // 168: quorate.v1.CreateAclsResponse.results:type_name -> quorate.v1.CreateAclsResponse.Result
+	65,  // 169: quorate.v1.DeleteAclsRequest.filters:type_name -> quorate.v1.AclFilter
+	239, // 170: quorate.v1.DeleteAclsRequest.context:type_name -> quorate.v1.RequestContext
+	192, // 171: quorate.v1.DeleteAclsResponse.results:type_name -> quorate.v1.DeleteAclsResponse.Result
+	65,  // 172: quorate.v1.DescribeAclsRequest.filter:type_name -> quorate.v1.AclFilter
+	1,   // 173: quorate.v1.DescribeAclsRequest.consistency:type_name -> quorate.v1.Consistency
+	239, // 174: quorate.v1.DescribeAclsRequest.context:type_name -> quorate.v1.RequestContext
+	64,  // 175: quorate.v1.DescribeAclsResponse.acls:type_name -> quorate.v1.Acl
+	34,  // 176: quorate.v1.DescribeAclsResponse.read_from:type_name -> quorate.v1.ReadFrom
+	244, // 177: quorate.v1.StartMoveJobRequest.type:type_name -> quorate.v1.MoveJobType
+	72,  // 178: quorate.v1.StartMoveJobRequest.moves:type_name -> quorate.v1.PartitionMove
+	239, // 179: quorate.v1.StartMoveJobRequest.context:type_name -> quorate.v1.RequestContext
+	239, // 180: quorate.v1.CancelMoveJobRequest.context:type_name -> quorate.v1.RequestContext
+	239, // 181: quorate.v1.ThrottleMoveJobRequest.context:type_name -> quorate.v1.RequestContext
+	239, // 182: quorate.v1.RecommissionBrokerRequest.context:type_name -> quorate.v1.RequestContext
+	1,   // 183: quorate.v1.DescribeMoveJobsRequest.consistency:type_name -> quorate.v1.Consistency
+	239, // 184: quorate.v1.DescribeMoveJobsRequest.context:type_name -> quorate.v1.RequestContext
+	84,  // 185: quorate.v1.DescribeMoveJobsResponse.jobs:type_name -> quorate.v1.MoveJobDescription
+	34,  // 186: quorate.v1.DescribeMoveJobsResponse.read_from:type_name -> quorate.v1.ReadFrom
+	83,  // 187: quorate.v1.DescribeMoveJobsResponse.healing:type_name -> quorate.v1.HealingStatus
+	244, // 188: quorate.v1.MoveJobDescription.type:type_name -> quorate.v1.MoveJobType
+	245, // 189: quorate.v1.MoveJobDescription.state:type_name -> quorate.v1.MoveJobState
+	246, // 190: quorate.v1.MoveJobDescription.problems:type_name -> quorate.v1.MoveProblem
+	72,  // 191: quorate.v1.MoveJobDescription.moves_in_progress:type_name -> quorate.v1.PartitionMove
+	239, // 192: quorate.v1.DemoteBrokersRequest.context:type_name -> quorate.v1.RequestContext
+	239, // 193: quorate.v1.PromoteBrokersRequest.context:type_name -> quorate.v1.RequestContext
+	247, // 194: quorate.v1.StartRestartRequest.terms:type_name -> quorate.v1.StopTerms
+	239, // 195: quorate.v1.StartRestartRequest.context:type_name -> quorate.v1.RequestContext
+	193, // 196: quorate.v1.StartRestartResponse.nodes:type_name -> quorate.v1.StartRestartResponse.Node
+	239, // 197: quorate.v1.CancelRestartRequest.context:type_name -> quorate.v1.RequestContext
+	1,   // 198: quorate.v1.DescribeRestartRequest.consistency:type_name -> quorate.v1.Consistency
+	239, // 199: quorate.v1.DescribeRestartRequest.context:type_name -> quorate.v1.RequestContext
+	248, // 200: quorate.v1.DescribeRestartResponse.job:type_name -> quorate.v1.RestartJob
+	34,  // 201: quorate.v1.DescribeRestartResponse.read_from:type_name -> quorate.v1.ReadFrom
+	194, // 202: quorate.v1.NodeRun.check:type_name -> quorate.v1.NodeRun.StartCheck
+	100, // 203: quorate.v1.ReportNodeRequest.disks:type_name -> quorate.v1.DiskSighting
+	101, // 204: quorate.v1.ReportNodeRequest.brokers:type_name -> quorate.v1.BrokerSighting
+	99,  // 205: quorate.v1.ReportNodeRequest.stray_partitions:type_name -> quorate.v1.StrayPartitions
+	98,  // 206: quorate.v1.ReportNodeRequest.near_limits:type_name -> quorate.v1.LimitUses
+	195, // 207: quorate.v1.ReportNodeRequest.client_ports:type_name -> quorate.v1.ReportNodeRequest.Sightings
+	196, // 208: quorate.v1.ReportNodeRequest.idempotent_topics:type_name -> quorate.v1.ReportNodeRequest.Topics
+	95,  // 209: quorate.v1.ReportNodeRequest.run:type_name -> quorate.v1.NodeRun
+	239, // 210: quorate.v1.ReportNodeRequest.context:type_name -> quorate.v1.RequestContext
+	97,  // 211: quorate.v1.LimitUses.uses:type_name -> quorate.v1.LimitUse
+	12,  // 212: quorate.v1.DiskSighting.operation:type_name -> quorate.v1.DiskOperation
+	198, // 213: quorate.v1.ReportNodeResponse.watched:type_name -> quorate.v1.ReportNodeResponse.WatchedBroker
+	199, // 214: quorate.v1.ReportNodeResponse.end:type_name -> quorate.v1.ReportNodeResponse.EndOrder
+	197, // 215: quorate.v1.ReportNodeResponse.disconnect:type_name -> quorate.v1.ReportNodeResponse.DisconnectOrder
+	1,   // 216: quorate.v1.DescribeLeadershipsRequest.consistency:type_name -> quorate.v1.Consistency
+	239, // 217: quorate.v1.DescribeLeadershipsRequest.context:type_name -> quorate.v1.RequestContext
+	200, // 218: quorate.v1.DescribeLeadershipsResponse.topics:type_name -> quorate.v1.DescribeLeadershipsResponse.Topic
+	34,  // 219: quorate.v1.DescribeLeadershipsResponse.read_from:type_name -> quorate.v1.ReadFrom
+	1,   // 220: quorate.v1.DescribeStopImpactRequest.consistency:type_name -> quorate.v1.Consistency
+	201, // 221: quorate.v1.DescribeStopImpactRequest.silent_broker_ids:type_name -> quorate.v1.DescribeStopImpactRequest.Brokers
+	239, // 222: quorate.v1.DescribeStopImpactRequest.context:type_name -> quorate.v1.RequestContext
+	203, // 223: quorate.v1.DescribeStopImpactResponse.topics:type_name -> quorate.v1.DescribeStopImpactResponse.Topic
+	34,  // 224: quorate.v1.DescribeStopImpactResponse.read_from:type_name -> quorate.v1.ReadFrom
+	202, // 225: quorate.v1.DescribeStopImpactResponse.lasting_offline:type_name -> quorate.v1.DescribeStopImpactResponse.Lasting
+	202, // 226: quorate.v1.DescribeStopImpactResponse.lasting_under_min_isr:type_name -> quorate.v1.DescribeStopImpactResponse.Lasting
+	205, // 227: quorate.v1.ExplainRequest.partitions:type_name -> quorate.v1.ExplainRequest.Partition
+	1,   // 228: quorate.v1.ExplainRequest.consistency:type_name -> quorate.v1.Consistency
+	239, // 229: quorate.v1.ExplainRequest.context:type_name -> quorate.v1.RequestContext
+	206, // 230: quorate.v1.ExplainResponse.brokers:type_name -> quorate.v1.ExplainResponse.Broker
+	207, // 231: quorate.v1.ExplainResponse.partitions:type_name -> quorate.v1.ExplainResponse.Partition
+	34,  // 232: quorate.v1.ExplainResponse.read_from:type_name -> quorate.v1.ReadFrom
+	208, // 233: quorate.v1.PartitionExplanation.replicas:type_name -> quorate.v1.PartitionExplanation.Replica
+	210, // 234: quorate.v1.PartitionExplanation.preferred_election:type_name -> quorate.v1.PartitionExplanation.Forecast
+	210, // 235: quorate.v1.PartitionExplanation.unclean_election:type_name -> quorate.v1.PartitionExplanation.Forecast
+	211, // 236: quorate.v1.AlterClientQuotasRequest.entries:type_name -> quorate.v1.AlterClientQuotasRequest.Entry
+	239, // 237: quorate.v1.AlterClientQuotasRequest.context:type_name -> quorate.v1.RequestContext
+	213, // 238: quorate.v1.AlterClientQuotasResponse.results:type_name -> quorate.v1.AlterClientQuotasResponse.Result
+	214, // 239: quorate.v1.DescribeClientQuotasRequest.parts:type_name -> quorate.v1.DescribeClientQuotasRequest.Part
+	1,   // 240: quorate.v1.DescribeClientQuotasRequest.consistency:type_name -> quorate.v1.Consistency
+	239, // 241: quorate.v1.DescribeClientQuotasRequest.context:type_name -> quorate.v1.RequestContext
+	215, // 242: quorate.v1.DescribeClientQuotasResponse.entries:type_name -> quorate.v1.DescribeClientQuotasResponse.Entry
+	34,  // 243: quorate.v1.DescribeClientQuotasResponse.read_from:type_name -> quorate.v1.ReadFrom
+	217, // 244: quorate.v1.AlterUserScramCredentialsRequest.deletions:type_name -> quorate.v1.AlterUserScramCredentialsRequest.Deletion
+	218, // 245: quorate.v1.AlterUserScramCredentialsRequest.upsertions:type_name -> quorate.v1.AlterUserScramCredentialsRequest.Upsertion
+	239, // 246: quorate.v1.AlterUserScramCredentialsRequest.context:type_name -> quorate.v1.RequestContext
+	219, // 247: quorate.v1.AlterUserScramCredentialsResponse.results:type_name -> quorate.v1.AlterUserScramCredentialsResponse.Result
+	220, // 248: quorate.v1.DescribeUserScramCredentialsRequest.selection:type_name -> quorate.v1.DescribeUserScramCredentialsRequest.Selection
+	1,   // 249: quorate.v1.DescribeUserScramCredentialsRequest.consistency:type_name -> quorate.v1.Consistency
+	239, // 250: quorate.v1.DescribeUserScramCredentialsRequest.context:type_name -> quorate.v1.RequestContext
+	221, // 251: quorate.v1.DescribeUserScramCredentialsResponse.users:type_name -> quorate.v1.DescribeUserScramCredentialsResponse.User
+	34,  // 252: quorate.v1.DescribeUserScramCredentialsResponse.read_from:type_name -> quorate.v1.ReadFrom
+	239, // 253: quorate.v1.CreateDelegationTokenRequest.context:type_name -> quorate.v1.RequestContext
+	120, // 254: quorate.v1.CreateDelegationTokenResponse.token:type_name -> quorate.v1.DelegationToken
+	123, // 255: quorate.v1.RenewDelegationTokenRequest.token:type_name -> quorate.v1.TokenSelector
+	239, // 256: quorate.v1.RenewDelegationTokenRequest.context:type_name -> quorate.v1.RequestContext
+	240, // 257: quorate.v1.RenewDelegationTokenResponse.error:type_name -> quorate.v1.Error
+	123, // 258: quorate.v1.ExpireDelegationTokenRequest.token:type_name -> quorate.v1.TokenSelector
+	239, // 259: quorate.v1.ExpireDelegationTokenRequest.context:type_name -> quorate.v1.RequestContext
+	240, // 260: quorate.v1.ExpireDelegationTokenResponse.error:type_name -> quorate.v1.Error
+	223, // 261: quorate.v1.DescribeDelegationTokenRequest.selection:type_name -> quorate.v1.DescribeDelegationTokenRequest.Selection
+	1,   // 262: quorate.v1.DescribeDelegationTokenRequest.consistency:type_name -> quorate.v1.Consistency
+	239, // 263: quorate.v1.DescribeDelegationTokenRequest.context:type_name -> quorate.v1.RequestContext
+	120, // 264: quorate.v1.DescribeDelegationTokenResponse.tokens:type_name -> quorate.v1.DelegationToken
+	34,  // 265: quorate.v1.DescribeDelegationTokenResponse.read_from:type_name -> quorate.v1.ReadFrom
+	224, // 266: quorate.v1.UpdateFeaturesRequest.updates:type_name -> quorate.v1.UpdateFeaturesRequest.Update
+	239, // 267: quorate.v1.UpdateFeaturesRequest.context:type_name -> quorate.v1.RequestContext
+	1,   // 268: quorate.v1.DescribeFeaturesRequest.consistency:type_name -> quorate.v1.Consistency
+	239, // 269: quorate.v1.DescribeFeaturesRequest.context:type_name -> quorate.v1.RequestContext
+	225, // 270: quorate.v1.DescribeFeaturesResponse.features:type_name -> quorate.v1.DescribeFeaturesResponse.Feature
+	34,  // 271: quorate.v1.DescribeFeaturesResponse.read_from:type_name -> quorate.v1.ReadFrom
+	1,   // 272: quorate.v1.DescribeQuorumRequest.consistency:type_name -> quorate.v1.Consistency
+	239, // 273: quorate.v1.DescribeQuorumRequest.context:type_name -> quorate.v1.RequestContext
+	226, // 274: quorate.v1.DescribeQuorumResponse.voters:type_name -> quorate.v1.DescribeQuorumResponse.Replica
+	226, // 275: quorate.v1.DescribeQuorumResponse.observers:type_name -> quorate.v1.DescribeQuorumResponse.Replica
+	136, // 276: quorate.v1.DescribeQuorumResponse.state_alarm:type_name -> quorate.v1.StateAlarm
+	249, // 277: quorate.v1.DescribeQuorumResponse.removed_voter_ids:type_name -> quorate.v1.BrokerIds
+	227, // 278: quorate.v1.StateAlarm.groups:type_name -> quorate.v1.StateAlarm.Group
+	229, // 279: quorate.v1.ChangeVotersRequest.add:type_name -> quorate.v1.ChangeVotersRequest.Add
+	230, // 280: quorate.v1.ChangeVotersRequest.remove:type_name -> quorate.v1.ChangeVotersRequest.Remove
+	239, // 281: quorate.v1.ChangeVotersRequest.context:type_name -> quorate.v1.RequestContext
+	239, // 282: quorate.v1.TransferLeadershipRequest.context:type_name -> quorate.v1.RequestContext
+	239, // 283: quorate.v1.DescribeClusterRequest.context:type_name -> quorate.v1.RequestContext
+	250, // 284: quorate.v1.DescribeClusterResponse.leader:type_name -> quorate.v1.LeaderAddress
+	231, // 285: quorate.v1.DescribeClusterResponse.bounds:type_name -> quorate.v1.DescribeClusterResponse.Bound
+	98,  // 286: quorate.v1.DescribeClusterResponse.near_limits:type_name -> quorate.v1.LimitUses
+	239, // 287: quorate.v1.DescribeElectionHistoryRequest.context:type_name -> quorate.v1.RequestContext
+	232, // 288: quorate.v1.DescribeElectionHistoryResponse.changes:type_name -> quorate.v1.DescribeElectionHistoryResponse.Change
+	239, // 289: quorate.v1.DescribeNodeRequest.context:type_name -> quorate.v1.RequestContext
+	233, // 290: quorate.v1.DescribeNodeResponse.settings:type_name -> quorate.v1.DescribeNodeResponse.Setting
+	233, // 291: quorate.v1.DescribeNodeResponse.broker_settings:type_name -> quorate.v1.DescribeNodeResponse.Setting
+	234, // 292: quorate.v1.DescribeNodeResponse.ports:type_name -> quorate.v1.DescribeNodeResponse.Port
+	97,  // 293: quorate.v1.DescribeNodeResponse.limits:type_name -> quorate.v1.LimitUse
+	239, // 294: quorate.v1.DescribeAuditLogRequest.context:type_name -> quorate.v1.RequestContext
+	235, // 295: quorate.v1.DescribeAuditLogResponse.entries:type_name -> quorate.v1.DescribeAuditLogResponse.Entry
+	239, // 296: quorate.v1.PrepareHandBackRequest.context:type_name -> quorate.v1.RequestContext
+	16,  // 297: quorate.v1.PrepareHandBackResponse.step:type_name -> quorate.v1.HandBackStep
+	239, // 298: quorate.v1.CheckHealthRequest.context:type_name -> quorate.v1.RequestContext
+	152, // 299: quorate.v1.CheckHealthResponse.failed_directories:type_name -> quorate.v1.FailedDirectory
+	238, // 300: quorate.v1.CheckHealthResponse.rack_risks:type_name -> quorate.v1.CheckHealthResponse.RackRisks
+	236, // 301: quorate.v1.CheckHealthResponse.outdated_nodes:type_name -> quorate.v1.CheckHealthResponse.OutdatedNodes
+	17,  // 302: quorate.v1.RackRisk.remedy:type_name -> quorate.v1.RackRemedy
+	156, // 303: quorate.v1.NewTopic.Assignment.partitions:type_name -> quorate.v1.NewTopic.PartitionReplicas
+	158, // 304: quorate.v1.CreateTopicsResponse.Topic.created:type_name -> quorate.v1.CreateTopicsResponse.Created
+	240, // 305: quorate.v1.CreateTopicsResponse.Topic.error:type_name -> quorate.v1.Error
+	240, // 306: quorate.v1.DeleteTopicsResponse.Topic.error:type_name -> quorate.v1.Error
+	161, // 307: quorate.v1.CreatePartitionsRequest.Topic.assignment:type_name -> quorate.v1.CreatePartitionsRequest.Assignment
+	162, // 308: quorate.v1.CreatePartitionsRequest.Assignment.partitions:type_name -> quorate.v1.CreatePartitionsRequest.Replicas
+	240, // 309: quorate.v1.CreatePartitionsResponse.Topic.error:type_name -> quorate.v1.Error
+	31,  // 310: quorate.v1.ElectLeadersRequest.Partitions.partitions:type_name -> quorate.v1.TopicPartition
+	240, // 311: quorate.v1.ElectLeadersResponse.Partition.error:type_name -> quorate.v1.Error
+	26,  // 312: quorate.v1.DescribeTopicsRequest.Selection.topics:type_name -> quorate.v1.TopicSelector
+	39,  // 313: quorate.v1.DescribeTopicsResponse.Topic.description:type_name -> quorate.v1.TopicDescription
+	169, // 314: quorate.v1.DescribeTopicsResponse.Topic.refused:type_name -> quorate.v1.DescribeTopicsResponse.Refused
+	26,  // 315: quorate.v1.DescribeTopicsResponse.Refused.topic:type_name -> quorate.v1.TopicSelector
+	240, // 316: quorate.v1.DescribeTopicsResponse.Refused.error:type_name -> quorate.v1.Error
+	43,  // 317: quorate.v1.DescribeBrokersResponse.Broker.description:type_name -> quorate.v1.BrokerDescription
+	172, // 318: quorate.v1.DescribeBrokersResponse.Broker.refused:type_name -> quorate.v1.DescribeBrokersResponse.Refused
+	240, // 319: quorate.v1.DescribeBrokersResponse.Refused.error:type_name -> quorate.v1.Error
+	50,  // 320: quorate.v1.AlterConfigsRequest.Resource.resource:type_name -> quorate.v1.ConfigResource
+	174, // 321: quorate.v1.AlterConfigsRequest.Resource.configs:type_name -> quorate.v1.AlterConfigsRequest.Config
+	50,  // 322: quorate.v1.IncrementalAlterConfigsRequest.Resource.resource:type_name -> quorate.v1.ConfigResource
+	176, // 323: quorate.v1.IncrementalAlterConfigsRequest.Resource.changes:type_name -> quorate.v1.IncrementalAlterConfigsRequest.Change
+	5,   // 324: quorate.v1.IncrementalAlterConfigsRequest.Change.operation:type_name -> quorate.v1.ConfigOperation
+	50,  // 325: quorate.v1.DescribeConfigsRequest.Resource.resource:type_name -> quorate.v1.ConfigResource
+	178, // 326: quorate.v1.DescribeConfigsRequest.Resource.names:type_name -> quorate.v1.DescribeConfigsRequest.Names
+	50,  // 327: quorate.v1.DescribeConfigsResponse.Resource.resource:type_name -> quorate.v1.ConfigResource
+	180, // 328: quorate.v1.DescribeConfigsResponse.Resource.configs:type_name -> quorate.v1.DescribeConfigsResponse.Config
+	240, // 329: quorate.v1.DescribeConfigsResponse.Resource.error:type_name -> quorate.v1.Error
+	7,   // 330: quorate.v1.DescribeConfigsResponse.Config.type:type_name -> quorate.v1.ConfigType
+	181, // 331: quorate.v1.DescribeConfigsResponse.Config.synonyms:type_name -> quorate.v1.DescribeConfigsResponse.Synonym
+	6,   // 332: quorate.v1.DescribeConfigsResponse.Synonym.source:type_name -> quorate.v1.ConfigSource
+	183, // 333: quorate.v1.AlterPartitionReassignmentsRequest.Topic.partitions:type_name -> quorate.v1.AlterPartitionReassignmentsRequest.Partition
+	184, // 334: quorate.v1.AlterPartitionReassignmentsRequest.Partition.target:type_name -> quorate.v1.AlterPartitionReassignmentsRequest.Replicas
+	186, // 335: quorate.v1.AlterPartitionReassignmentsResponse.Topic.partitions:type_name -> quorate.v1.AlterPartitionReassignmentsResponse.Partition
+	240, // 336: quorate.v1.AlterPartitionReassignmentsResponse.Partition.error:type_name -> quorate.v1.Error
+	188, // 337: quorate.v1.ListPartitionReassignmentsRequest.Selection.topics:type_name -> quorate.v1.ListPartitionReassignmentsRequest.Topic
+	190, // 338: quorate.v1.ListPartitionReassignmentsResponse.Topic.partitions:type_name -> quorate.v1.ListPartitionReassignmentsResponse.Partition
+	240, // 339: quorate.v1.CreateAclsResponse.Result.error:type_name -> quorate.v1.Error
+	64,  // 340: quorate.v1.DeleteAclsResponse.Result.acls:type_name -> quorate.v1.Acl
+	101, // 341: quorate.v1.ReportNodeRequest.Sightings.sightings:type_name -> quorate.v1.BrokerSighting
+	241, // 342: quorate.v1.ReportNodeResponse.WatchedBroker.listeners:type_name -> quorate.v1.BrokerEndpoint
+	13,  // 343: quorate.v1.DescribeLeadershipsResponse.Topic.cause:type_name -> quorate.v1.KeptCause
+	204, // 344: quorate.v1.DescribeStopImpactResponse.Topic.offline:type_name -> quorate.v1.DescribeStopImpactResponse.Partitions
+	204, // 345: quorate.v1.DescribeStopImpactResponse.Topic.under_min_isr:type_name -> quorate.v1.DescribeStopImpactResponse.Partitions
+	109, // 346: quorate.v1.ExplainResponse.Broker.explanation:type_name -> quorate.v1.BrokerExplanation
+	240, // 347: quorate.v1.ExplainResponse.Broker.error:type_name -> quorate.v1.Error
+	110, // 348: quorate.v1.ExplainResponse.Partition.explanation:type_name -> quorate.v1.PartitionExplanation
+	240, // 349: quorate.v1.ExplainResponse.Partition.error:type_name -> quorate.v1.Error
+	209, // 350: quorate.v1.PartitionExplanation.Replica.log_end:type_name -> quorate.v1.PartitionExplanation.LogEnd
+	111, // 351: quorate.v1.AlterClientQuotasRequest.Entry.entity:type_name -> quorate.v1.QuotaEntityPart
+	212, // 352: quorate.v1.AlterClientQuotasRequest.Entry.changes:type_name -> quorate.v1.AlterClientQuotasRequest.Change
+	240, // 353: quorate.v1.AlterClientQuotasResponse.Result.error:type_name -> quorate.v1.Error
+	14,  // 354: quorate.v1.DescribeClientQuotasRequest.Part.match:type_name -> quorate.v1.QuotaMatch
+	111, // 355: quorate.v1.DescribeClientQuotasResponse.Entry.entity:type_name -> quorate.v1.QuotaEntityPart
+	216, // 356: quorate.v1.DescribeClientQuotasResponse.Entry.values:type_name -> quorate.v1.DescribeClientQuotasResponse.Value
+	240, // 357: quorate.v1.AlterUserScramCredentialsResponse.Result.error:type_name -> quorate.v1.Error
+	222, // 358: quorate.v1.DescribeUserScramCredentialsResponse.User.credentials:type_name -> quorate.v1.DescribeUserScramCredentialsResponse.Credential
+	240, // 359: quorate.v1.DescribeUserScramCredentialsResponse.User.error:type_name -> quorate.v1.Error
+	15,  // 360: quorate.v1.UpdateFeaturesRequest.Update.upgrade_type:type_name -> quorate.v1.FeatureUpgradeType
+	251, // 361: quorate.v1.DescribeQuorumResponse.Replica.endpoints:type_name -> quorate.v1.NodeEndpoint
+	228, // 362: quorate.v1.StateAlarm.Group.members:type_name -> quorate.v1.StateAlarm.Member
+	251, // 363: quorate.v1.ChangeVotersRequest.Add.endpoints:type_name -> quorate.v1.NodeEndpoint
+	237, // 364: quorate.v1.CheckHealthResponse.OutdatedNodes.nodes:type_name -> quorate.v1.CheckHealthResponse.OutdatedNode
+	154, // 365: quorate.v1.CheckHealthResponse.RackRisks.risks:type_name -> quorate.v1.RackRisk
+	24,  // 366: quorate.v1.AdminService.CreateTopics:input_type -> quorate.v1.CreateTopicsRequest
+	27,  // 367: quorate.v1.AdminService.DeleteTopics:input_type -> quorate.v1.DeleteTopicsRequest
+	35,  // 368: quorate.v1.AdminService.ListTopics:input_type -> quorate.v1.ListTopicsRequest
+	37,  // 369: quorate.v1.AdminService.DescribeTopics:input_type -> quorate.v1.DescribeTopicsRequest
+	29,  // 370: quorate.v1.AdminService.CreatePartitions:input_type -> quorate.v1.CreatePartitionsRequest
+	32,  // 371: quorate.v1.AdminService.ElectLeaders:input_type -> quorate.v1.ElectLeadersRequest
+	41,  // 372: quorate.v1.AdminService.DescribeBrokers:input_type -> quorate.v1.DescribeBrokersRequest
+	48,  // 373: quorate.v1.AdminService.UnregisterBroker:input_type -> quorate.v1.UnregisterBrokerRequest
+	51,  // 374: quorate.v1.AdminService.AlterConfigs:input_type -> quorate.v1.AlterConfigsRequest
+	54,  // 375: quorate.v1.AdminService.IncrementalAlterConfigs:input_type -> quorate.v1.IncrementalAlterConfigsRequest
+	56,  // 376: quorate.v1.AdminService.DescribeConfigs:input_type -> quorate.v1.DescribeConfigsRequest
+	58,  // 377: quorate.v1.AdminService.ListConfigResources:input_type -> quorate.v1.ListConfigResourcesRequest
+	60,  // 378: quorate.v1.AdminService.AlterPartitionReassignments:input_type -> quorate.v1.AlterPartitionReassignmentsRequest
+	62,  // 379: quorate.v1.AdminService.ListPartitionReassignments:input_type -> quorate.v1.ListPartitionReassignmentsRequest
+	66,  // 380: quorate.v1.AdminService.CreateAcls:input_type -> quorate.v1.CreateAclsRequest
+	68,  // 381: quorate.v1.AdminService.DeleteAcls:input_type -> quorate.v1.DeleteAclsRequest
+	70,  // 382: quorate.v1.AdminService.DescribeAcls:input_type -> quorate.v1.DescribeAclsRequest
+	112, // 383: quorate.v1.AdminService.AlterClientQuotas:input_type -> quorate.v1.AlterClientQuotasRequest
+	114, // 384: quorate.v1.AdminService.DescribeClientQuotas:input_type -> quorate.v1.DescribeClientQuotasRequest
+	116, // 385: quorate.v1.AdminService.AlterUserScramCredentials:input_type -> quorate.v1.AlterUserScramCredentialsRequest
+	118, // 386: quorate.v1.AdminService.DescribeUserScramCredentials:input_type -> quorate.v1.DescribeUserScramCredentialsRequest
+	121, // 387: quorate.v1.AdminService.CreateDelegationToken:input_type -> quorate.v1.CreateDelegationTokenRequest
+	124, // 388: quorate.v1.AdminService.RenewDelegationToken:input_type -> quorate.v1.RenewDelegationTokenRequest
+	126, // 389: quorate.v1.AdminService.ExpireDelegationToken:input_type -> quorate.v1.ExpireDelegationTokenRequest
+	128, // 390: quorate.v1.AdminService.DescribeDelegationToken:input_type -> quorate.v1.DescribeDelegationTokenRequest
+	107, // 391: quorate.v1.AdminService.Explain:input_type -> quorate.v1.ExplainRequest
+	105, // 392: quorate.v1.AdminService.DescribeStopImpact:input_type -> quorate.v1.DescribeStopImpactRequest
+	73,  // 393: quorate.v1.AdminService.StartMoveJob:input_type -> quorate.v1.StartMoveJobRequest
+	75,  // 394: quorate.v1.AdminService.CancelMoveJob:input_type -> quorate.v1.CancelMoveJobRequest
+	79,  // 395: quorate.v1.AdminService.RecommissionBroker:input_type -> quorate.v1.RecommissionBrokerRequest
+	81,  // 396: quorate.v1.AdminService.DescribeMoveJobs:input_type -> quorate.v1.DescribeMoveJobsRequest
+	132, // 397: quorate.v1.AdminService.DescribeFeatures:input_type -> quorate.v1.DescribeFeaturesRequest
+	130, // 398: quorate.v1.AdminService.UpdateFeatures:input_type -> quorate.v1.UpdateFeaturesRequest
+	134, // 399: quorate.v1.AdminService.DescribeQuorum:input_type -> quorate.v1.DescribeQuorumRequest
+	137, // 400: quorate.v1.AdminService.ChangeVoters:input_type -> quorate.v1.ChangeVotersRequest
+	139, // 401: quorate.v1.AdminService.TransferLeadership:input_type -> quorate.v1.TransferLeadershipRequest
+	141, // 402: quorate.v1.AdminService.DescribeCluster:input_type -> quorate.v1.DescribeClusterRequest
+	143, // 403: quorate.v1.AdminService.DescribeElectionHistory:input_type -> quorate.v1.DescribeElectionHistoryRequest
+	147, // 404: quorate.v1.AdminService.DescribeAuditLog:input_type -> quorate.v1.DescribeAuditLogRequest
+	145, // 405: quorate.v1.AdminService.DescribeNode:input_type -> quorate.v1.DescribeNodeRequest
+	149, // 406: quorate.v1.AdminService.PrepareHandBack:input_type -> quorate.v1.PrepareHandBackRequest
+	151, // 407: quorate.v1.AdminService.CheckHealth:input_type -> quorate.v1.CheckHealthRequest
+	85,  // 408: quorate.v1.AdminService.DemoteBrokers:input_type -> quorate.v1.DemoteBrokersRequest
+	87,  // 409: quorate.v1.AdminService.PromoteBrokers:input_type -> quorate.v1.PromoteBrokersRequest
+	103, // 410: quorate.v1.AdminService.DescribeLeaderships:input_type -> quorate.v1.DescribeLeadershipsRequest
+	96,  // 411: quorate.v1.AdminService.ReportNode:input_type -> quorate.v1.ReportNodeRequest
+	77,  // 412: quorate.v1.AdminService.ThrottleMoveJob:input_type -> quorate.v1.ThrottleMoveJobRequest
+	89,  // 413: quorate.v1.AdminService.StartRestart:input_type -> quorate.v1.StartRestartRequest
+	91,  // 414: quorate.v1.AdminService.CancelRestart:input_type -> quorate.v1.CancelRestartRequest
+	93,  // 415: quorate.v1.AdminService.DescribeRestart:input_type -> quorate.v1.DescribeRestartRequest
+	18,  // 416: quorate.v1.AdminService.Commands:input_type -> quorate.v1.CommandsRequest
+	25,  // 417: quorate.v1.AdminService.CreateTopics:output_type -> quorate.v1.CreateTopicsResponse
+	28,  // 418: quorate.v1.AdminService.DeleteTopics:output_type -> quorate.v1.DeleteTopicsResponse
+	36,  // 419: quorate.v1.AdminService.ListTopics:output_type -> quorate.v1.ListTopicsResponse
+	38,  // 420: quorate.v1.AdminService.DescribeTopics:output_type -> quorate.v1.DescribeTopicsResponse
+	30,  // 421: quorate.v1.AdminService.CreatePartitions:output_type -> quorate.v1.CreatePartitionsResponse
+	33,  // 422: quorate.v1.AdminService.ElectLeaders:output_type -> quorate.v1.ElectLeadersResponse
+	42,  // 423: quorate.v1.AdminService.DescribeBrokers:output_type -> quorate.v1.DescribeBrokersResponse
+	49,  // 424: quorate.v1.AdminService.UnregisterBroker:output_type -> quorate.v1.UnregisterBrokerResponse
+	52,  // 425: quorate.v1.AdminService.AlterConfigs:output_type -> quorate.v1.AlterConfigsResponse
+	55,  // 426: quorate.v1.AdminService.IncrementalAlterConfigs:output_type -> quorate.v1.IncrementalAlterConfigsResponse
+	57,  // 427: quorate.v1.AdminService.DescribeConfigs:output_type -> quorate.v1.DescribeConfigsResponse
+	59,  // 428: quorate.v1.AdminService.ListConfigResources:output_type -> quorate.v1.ListConfigResourcesResponse
+	61,  // 429: quorate.v1.AdminService.AlterPartitionReassignments:output_type -> quorate.v1.AlterPartitionReassignmentsResponse
+	63,  // 430: quorate.v1.AdminService.ListPartitionReassignments:output_type -> quorate.v1.ListPartitionReassignmentsResponse
+	67,  // 431: quorate.v1.AdminService.CreateAcls:output_type -> quorate.v1.CreateAclsResponse
+	69,  // 432: quorate.v1.AdminService.DeleteAcls:output_type -> quorate.v1.DeleteAclsResponse
+	71,  // 433: quorate.v1.AdminService.DescribeAcls:output_type -> quorate.v1.DescribeAclsResponse
+	113, // 434: quorate.v1.AdminService.AlterClientQuotas:output_type -> quorate.v1.AlterClientQuotasResponse
+	115, // 435: quorate.v1.AdminService.DescribeClientQuotas:output_type -> quorate.v1.DescribeClientQuotasResponse
+	117, // 436: quorate.v1.AdminService.AlterUserScramCredentials:output_type -> quorate.v1.AlterUserScramCredentialsResponse
+	119, // 437: quorate.v1.AdminService.DescribeUserScramCredentials:output_type -> quorate.v1.DescribeUserScramCredentialsResponse
+	122, // 438: quorate.v1.AdminService.CreateDelegationToken:output_type -> quorate.v1.CreateDelegationTokenResponse
+	125, // 439: quorate.v1.AdminService.RenewDelegationToken:output_type -> quorate.v1.RenewDelegationTokenResponse
+	127, // 440: quorate.v1.AdminService.ExpireDelegationToken:output_type -> quorate.v1.ExpireDelegationTokenResponse
+	129, // 441: quorate.v1.AdminService.DescribeDelegationToken:output_type -> quorate.v1.DescribeDelegationTokenResponse
+	108, // 442: quorate.v1.AdminService.Explain:output_type -> quorate.v1.ExplainResponse
+	106, // 443: quorate.v1.AdminService.DescribeStopImpact:output_type -> quorate.v1.DescribeStopImpactResponse
+	74,  // 444: quorate.v1.AdminService.StartMoveJob:output_type -> quorate.v1.StartMoveJobResponse
+	76,  // 445: quorate.v1.AdminService.CancelMoveJob:output_type -> quorate.v1.CancelMoveJobResponse
+	80,  // 446: quorate.v1.AdminService.RecommissionBroker:output_type -> quorate.v1.RecommissionBrokerResponse
+	82,  // 447: quorate.v1.AdminService.DescribeMoveJobs:output_type -> quorate.v1.DescribeMoveJobsResponse
+	133, // 448: quorate.v1.AdminService.DescribeFeatures:output_type -> quorate.v1.DescribeFeaturesResponse
+	131, // 449: quorate.v1.AdminService.UpdateFeatures:output_type -> quorate.v1.UpdateFeaturesResponse
+	135, // 450: quorate.v1.AdminService.DescribeQuorum:output_type -> quorate.v1.DescribeQuorumResponse
+	138, // 451: quorate.v1.AdminService.ChangeVoters:output_type -> quorate.v1.ChangeVotersResponse
+	140, // 452: quorate.v1.AdminService.TransferLeadership:output_type -> quorate.v1.TransferLeadershipResponse
+	142, // 453: quorate.v1.AdminService.DescribeCluster:output_type -> quorate.v1.DescribeClusterResponse
+	144, // 454: quorate.v1.AdminService.DescribeElectionHistory:output_type -> quorate.v1.DescribeElectionHistoryResponse
+	148, // 455: quorate.v1.AdminService.DescribeAuditLog:output_type -> quorate.v1.DescribeAuditLogResponse
+	146, // 456: quorate.v1.AdminService.DescribeNode:output_type -> quorate.v1.DescribeNodeResponse
+	150, // 457: quorate.v1.AdminService.PrepareHandBack:output_type -> quorate.v1.PrepareHandBackResponse
+	153, // 458: quorate.v1.AdminService.CheckHealth:output_type -> quorate.v1.CheckHealthResponse
+	86,  // 459: quorate.v1.AdminService.DemoteBrokers:output_type -> quorate.v1.DemoteBrokersResponse
+	88,  // 460: quorate.v1.AdminService.PromoteBrokers:output_type -> quorate.v1.PromoteBrokersResponse
+	104, // 461: quorate.v1.AdminService.DescribeLeaderships:output_type -> quorate.v1.DescribeLeadershipsResponse
+	102, // 462: quorate.v1.AdminService.ReportNode:output_type -> quorate.v1.ReportNodeResponse
+	78,  // 463: quorate.v1.AdminService.ThrottleMoveJob:output_type -> quorate.v1.ThrottleMoveJobResponse
+	90,  // 464: quorate.v1.AdminService.StartRestart:output_type -> quorate.v1.StartRestartResponse
+	92,  // 465: quorate.v1.AdminService.CancelRestart:output_type -> quorate.v1.CancelRestartResponse
+	94,  // 466: quorate.v1.AdminService.DescribeRestart:output_type -> quorate.v1.DescribeRestartResponse
+	20,  // 467: quorate.v1.AdminService.Commands:output_type -> quorate.v1.CommandsResponse
+	417, // [417:468] is the sub-list for method output_type
+	366, // [366:417] is the sub-list for method input_type
+	366, // [366:366] is the sub-list for extension type_name
+	366, // [366:366] is the sub-list for extension extendee
+	0,   // [0:366] is the sub-list for field type_name
 }
 
 func init() { file_quorate_v1_admin_proto_init() }
@@ -17872,6 +18802,9 @@ func file_quorate_v1_admin_proto_init() {
 		(*AdminCommand_DescribeLeaderships)(nil),
 		(*AdminCommand_ReportNode)(nil),
 		(*AdminCommand_ThrottleMoveJob)(nil),
+		(*AdminCommand_StartRestart)(nil),
+		(*AdminCommand_CancelRestart)(nil),
+		(*AdminCommand_DescribeRestart)(nil),
 	}
 	file_quorate_v1_admin_proto_msgTypes[3].OneofWrappers = []any{
 		(*AdminAnswer_CreateTopics)(nil),
@@ -17913,6 +18846,9 @@ func file_quorate_v1_admin_proto_init() {
 		(*AdminAnswer_DescribeLeaderships)(nil),
 		(*AdminAnswer_ReportNode)(nil),
 		(*AdminAnswer_ThrottleMoveJob)(nil),
+		(*AdminAnswer_StartRestart)(nil),
+		(*AdminAnswer_CancelRestart)(nil),
+		(*AdminAnswer_DescribeRestart)(nil),
 		(*AdminAnswer_Error)(nil),
 	}
 	file_quorate_v1_admin_proto_msgTypes[4].OneofWrappers = []any{}
@@ -17930,65 +18866,69 @@ func file_quorate_v1_admin_proto_init() {
 	file_quorate_v1_admin_proto_msgTypes[29].OneofWrappers = []any{}
 	file_quorate_v1_admin_proto_msgTypes[47].OneofWrappers = []any{}
 	file_quorate_v1_admin_proto_msgTypes[65].OneofWrappers = []any{}
-	file_quorate_v1_admin_proto_msgTypes[75].OneofWrappers = []any{}
 	file_quorate_v1_admin_proto_msgTypes[76].OneofWrappers = []any{}
 	file_quorate_v1_admin_proto_msgTypes[77].OneofWrappers = []any{}
+	file_quorate_v1_admin_proto_msgTypes[82].OneofWrappers = []any{}
+	file_quorate_v1_admin_proto_msgTypes[83].OneofWrappers = []any{}
 	file_quorate_v1_admin_proto_msgTypes[84].OneofWrappers = []any{}
-	file_quorate_v1_admin_proto_msgTypes[85].OneofWrappers = []any{}
-	file_quorate_v1_admin_proto_msgTypes[86].OneofWrappers = []any{}
-	file_quorate_v1_admin_proto_msgTypes[96].OneofWrappers = []any{}
-	file_quorate_v1_admin_proto_msgTypes[98].OneofWrappers = []any{
+	file_quorate_v1_admin_proto_msgTypes[91].OneofWrappers = []any{}
+	file_quorate_v1_admin_proto_msgTypes[92].OneofWrappers = []any{}
+	file_quorate_v1_admin_proto_msgTypes[93].OneofWrappers = []any{}
+	file_quorate_v1_admin_proto_msgTypes[103].OneofWrappers = []any{}
+	file_quorate_v1_admin_proto_msgTypes[105].OneofWrappers = []any{
 		(*TokenSelector_Hmac)(nil),
 		(*TokenSelector_TokenId)(nil),
 	}
-	file_quorate_v1_admin_proto_msgTypes[99].OneofWrappers = []any{}
-	file_quorate_v1_admin_proto_msgTypes[101].OneofWrappers = []any{}
-	file_quorate_v1_admin_proto_msgTypes[110].OneofWrappers = []any{}
-	file_quorate_v1_admin_proto_msgTypes[112].OneofWrappers = []any{
+	file_quorate_v1_admin_proto_msgTypes[106].OneofWrappers = []any{}
+	file_quorate_v1_admin_proto_msgTypes[108].OneofWrappers = []any{}
+	file_quorate_v1_admin_proto_msgTypes[117].OneofWrappers = []any{}
+	file_quorate_v1_admin_proto_msgTypes[119].OneofWrappers = []any{
 		(*ChangeVotersRequest_Add_)(nil),
 		(*ChangeVotersRequest_Remove_)(nil),
 	}
-	file_quorate_v1_admin_proto_msgTypes[114].OneofWrappers = []any{}
-	file_quorate_v1_admin_proto_msgTypes[117].OneofWrappers = []any{}
 	file_quorate_v1_admin_proto_msgTypes[121].OneofWrappers = []any{}
-	file_quorate_v1_admin_proto_msgTypes[122].OneofWrappers = []any{}
-	file_quorate_v1_admin_proto_msgTypes[132].OneofWrappers = []any{
+	file_quorate_v1_admin_proto_msgTypes[124].OneofWrappers = []any{}
+	file_quorate_v1_admin_proto_msgTypes[128].OneofWrappers = []any{}
+	file_quorate_v1_admin_proto_msgTypes[129].OneofWrappers = []any{}
+	file_quorate_v1_admin_proto_msgTypes[139].OneofWrappers = []any{
 		(*CreateTopicsResponse_Topic_Created)(nil),
 		(*CreateTopicsResponse_Topic_Error)(nil),
 	}
-	file_quorate_v1_admin_proto_msgTypes[134].OneofWrappers = []any{}
-	file_quorate_v1_admin_proto_msgTypes[143].OneofWrappers = []any{
+	file_quorate_v1_admin_proto_msgTypes[141].OneofWrappers = []any{}
+	file_quorate_v1_admin_proto_msgTypes[150].OneofWrappers = []any{
 		(*DescribeTopicsResponse_Topic_Description)(nil),
 		(*DescribeTopicsResponse_Topic_Refused)(nil),
 	}
-	file_quorate_v1_admin_proto_msgTypes[146].OneofWrappers = []any{
+	file_quorate_v1_admin_proto_msgTypes[153].OneofWrappers = []any{
 		(*DescribeBrokersResponse_Broker_Description)(nil),
 		(*DescribeBrokersResponse_Broker_Refused)(nil),
 	}
-	file_quorate_v1_admin_proto_msgTypes[149].OneofWrappers = []any{}
-	file_quorate_v1_admin_proto_msgTypes[151].OneofWrappers = []any{}
-	file_quorate_v1_admin_proto_msgTypes[155].OneofWrappers = []any{}
 	file_quorate_v1_admin_proto_msgTypes[156].OneofWrappers = []any{}
-	file_quorate_v1_admin_proto_msgTypes[179].OneofWrappers = []any{
+	file_quorate_v1_admin_proto_msgTypes[158].OneofWrappers = []any{}
+	file_quorate_v1_admin_proto_msgTypes[162].OneofWrappers = []any{}
+	file_quorate_v1_admin_proto_msgTypes[163].OneofWrappers = []any{}
+	file_quorate_v1_admin_proto_msgTypes[175].OneofWrappers = []any{}
+	file_quorate_v1_admin_proto_msgTypes[176].OneofWrappers = []any{}
+	file_quorate_v1_admin_proto_msgTypes[188].OneofWrappers = []any{
 		(*ExplainResponse_Broker_Explanation)(nil),
 		(*ExplainResponse_Broker_Error)(nil),
 	}
-	file_quorate_v1_admin_proto_msgTypes[180].OneofWrappers = []any{
+	file_quorate_v1_admin_proto_msgTypes[189].OneofWrappers = []any{
 		(*ExplainResponse_Partition_Explanation)(nil),
 		(*ExplainResponse_Partition_Error)(nil),
 	}
-	file_quorate_v1_admin_proto_msgTypes[183].OneofWrappers = []any{}
-	file_quorate_v1_admin_proto_msgTypes[185].OneofWrappers = []any{}
-	file_quorate_v1_admin_proto_msgTypes[199].OneofWrappers = []any{}
-	file_quorate_v1_admin_proto_msgTypes[205].OneofWrappers = []any{}
+	file_quorate_v1_admin_proto_msgTypes[192].OneofWrappers = []any{}
+	file_quorate_v1_admin_proto_msgTypes[194].OneofWrappers = []any{}
 	file_quorate_v1_admin_proto_msgTypes[208].OneofWrappers = []any{}
+	file_quorate_v1_admin_proto_msgTypes[214].OneofWrappers = []any{}
+	file_quorate_v1_admin_proto_msgTypes[217].OneofWrappers = []any{}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
 		File: protoimpl.DescBuilder{
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_quorate_v1_admin_proto_rawDesc), len(file_quorate_v1_admin_proto_rawDesc)),
 			NumEnums:      18,
-			NumMessages:   210,
+			NumMessages:   221,
 			NumExtensions: 0,
 			NumServices:   1,
 		},

@@ -68,6 +68,9 @@ const (
 	AdminService_DescribeLeaderships_FullMethodName          = "/quorate.v1.AdminService/DescribeLeaderships"
 	AdminService_ReportNode_FullMethodName                   = "/quorate.v1.AdminService/ReportNode"
 	AdminService_ThrottleMoveJob_FullMethodName              = "/quorate.v1.AdminService/ThrottleMoveJob"
+	AdminService_StartRestart_FullMethodName                 = "/quorate.v1.AdminService/StartRestart"
+	AdminService_CancelRestart_FullMethodName                = "/quorate.v1.AdminService/CancelRestart"
+	AdminService_DescribeRestart_FullMethodName              = "/quorate.v1.AdminService/DescribeRestart"
 	AdminService_Commands_FullMethodName                     = "/quorate.v1.AdminService/Commands"
 )
 
@@ -163,6 +166,12 @@ type AdminServiceClient interface {
 	ReportNode(ctx context.Context, in *ReportNodeRequest, opts ...grpc.CallOption) (*ReportNodeResponse, error)
 	// Changes the throttle of the running job, also for its moves in progress.
 	ThrottleMoveJob(ctx context.Context, in *ThrottleMoveJobRequest, opts ...grpc.CallOption) (*ThrottleMoveJobResponse, error)
+	// Starts a job that restarts nodes in turn.
+	StartRestart(ctx context.Context, in *StartRestartRequest, opts ...grpc.CallOption) (*StartRestartResponse, error)
+	// Ends the rolling restart that runs.
+	CancelRestart(ctx context.Context, in *CancelRestartRequest, opts ...grpc.CallOption) (*CancelRestartResponse, error)
+	// Describes the rolling restart that runs, or else the last one.
+	DescribeRestart(ctx context.Context, in *DescribeRestartRequest, opts ...grpc.CallOption) (*DescribeRestartResponse, error)
 	// Commands in a pipeline: many in flight, several in a frame. They are carried out in order; answers come in any order.
 	Commands(ctx context.Context, opts ...grpc.CallOption) (grpc.BidiStreamingClient[CommandsRequest, CommandsResponse], error)
 }
@@ -645,6 +654,36 @@ func (c *adminServiceClient) ThrottleMoveJob(ctx context.Context, in *ThrottleMo
 	return out, nil
 }
 
+func (c *adminServiceClient) StartRestart(ctx context.Context, in *StartRestartRequest, opts ...grpc.CallOption) (*StartRestartResponse, error) {
+	cOpts := append([]grpc.CallOption{grpc.StaticMethod()}, opts...)
+	out := new(StartRestartResponse)
+	err := c.cc.Invoke(ctx, AdminService_StartRestart_FullMethodName, in, out, cOpts...)
+	if err != nil {
+		return nil, err
+	}
+	return out, nil
+}
+
+func (c *adminServiceClient) CancelRestart(ctx context.Context, in *CancelRestartRequest, opts ...grpc.CallOption) (*CancelRestartResponse, error) {
+	cOpts := append([]grpc.CallOption{grpc.StaticMethod()}, opts...)
+	out := new(CancelRestartResponse)
+	err := c.cc.Invoke(ctx, AdminService_CancelRestart_FullMethodName, in, out, cOpts...)
+	if err != nil {
+		return nil, err
+	}
+	return out, nil
+}
+
+func (c *adminServiceClient) DescribeRestart(ctx context.Context, in *DescribeRestartRequest, opts ...grpc.CallOption) (*DescribeRestartResponse, error) {
+	cOpts := append([]grpc.CallOption{grpc.StaticMethod()}, opts...)
+	out := new(DescribeRestartResponse)
+	err := c.cc.Invoke(ctx, AdminService_DescribeRestart_FullMethodName, in, out, cOpts...)
+	if err != nil {
+		return nil, err
+	}
+	return out, nil
+}
+
 func (c *adminServiceClient) Commands(ctx context.Context, opts ...grpc.CallOption) (grpc.BidiStreamingClient[CommandsRequest, CommandsResponse], error) {
 	cOpts := append([]grpc.CallOption{grpc.StaticMethod()}, opts...)
 	stream, err := c.cc.NewStream(ctx, &AdminService_ServiceDesc.Streams[0], AdminService_Commands_FullMethodName, cOpts...)
@@ -750,6 +789,12 @@ type AdminServiceServer interface {
 	ReportNode(context.Context, *ReportNodeRequest) (*ReportNodeResponse, error)
 	// Changes the throttle of the running job, also for its moves in progress.
 	ThrottleMoveJob(context.Context, *ThrottleMoveJobRequest) (*ThrottleMoveJobResponse, error)
+	// Starts a job that restarts nodes in turn.
+	StartRestart(context.Context, *StartRestartRequest) (*StartRestartResponse, error)
+	// Ends the rolling restart that runs.
+	CancelRestart(context.Context, *CancelRestartRequest) (*CancelRestartResponse, error)
+	// Describes the rolling restart that runs, or else the last one.
+	DescribeRestart(context.Context, *DescribeRestartRequest) (*DescribeRestartResponse, error)
 	// Commands in a pipeline: many in flight, several in a frame. They are carried out in order; answers come in any order.
 	Commands(grpc.BidiStreamingServer[CommandsRequest, CommandsResponse]) error
 	mustEmbedUnimplementedAdminServiceServer()
@@ -902,6 +947,15 @@ func (UnimplementedAdminServiceServer) ReportNode(context.Context, *ReportNodeRe
 }
 func (UnimplementedAdminServiceServer) ThrottleMoveJob(context.Context, *ThrottleMoveJobRequest) (*ThrottleMoveJobResponse, error) {
 	return nil, status.Error(codes.Unimplemented, "method ThrottleMoveJob not implemented")
+}
+func (UnimplementedAdminServiceServer) StartRestart(context.Context, *StartRestartRequest) (*StartRestartResponse, error) {
+	return nil, status.Error(codes.Unimplemented, "method StartRestart not implemented")
+}
+func (UnimplementedAdminServiceServer) CancelRestart(context.Context, *CancelRestartRequest) (*CancelRestartResponse, error) {
+	return nil, status.Error(codes.Unimplemented, "method CancelRestart not implemented")
+}
+func (UnimplementedAdminServiceServer) DescribeRestart(context.Context, *DescribeRestartRequest) (*DescribeRestartResponse, error) {
+	return nil, status.Error(codes.Unimplemented, "method DescribeRestart not implemented")
 }
 func (UnimplementedAdminServiceServer) Commands(grpc.BidiStreamingServer[CommandsRequest, CommandsResponse]) error {
 	return status.Error(codes.Unimplemented, "method Commands not implemented")
@@ -1773,6 +1827,60 @@ func _AdminService_ThrottleMoveJob_Handler(srv interface{}, ctx context.Context,
 	return interceptor(ctx, in, info, handler)
 }
 
+func _AdminService_StartRestart_Handler(srv interface{}, ctx context.Context, dec func(interface{}) error, interceptor grpc.UnaryServerInterceptor) (interface{}, error) {
+	in := new(StartRestartRequest)
+	if err := dec(in); err != nil {
+		return nil, err
+	}
+	if interceptor == nil {
+		return srv.(AdminServiceServer).StartRestart(ctx, in)
+	}
+	info := &grpc.UnaryServerInfo{
+		Server:     srv,
+		FullMethod: AdminService_StartRestart_FullMethodName,
+	}
+	handler := func(ctx context.Context, req interface{}) (interface{}, error) {
+		return srv.(AdminServiceServer).StartRestart(ctx, req.(*StartRestartRequest))
+	}
+	return interceptor(ctx, in, info, handler)
+}
+
+func _AdminService_CancelRestart_Handler(srv interface{}, ctx context.Context, dec func(interface{}) error, interceptor grpc.UnaryServerInterceptor) (interface{}, error) {
+	in := new(CancelRestartRequest)
+	if err := dec(in); err != nil {
+		return nil, err
+	}
+	if interceptor == nil {
+		return srv.(AdminServiceServer).CancelRestart(ctx, in)
+	}
+	info := &grpc.UnaryServerInfo{
+		Server:     srv,
+		FullMethod: AdminService_CancelRestart_FullMethodName,
+	}
+	handler := func(ctx context.Context, req interface{}) (interface{}, error) {
+		return srv.(AdminServiceServer).CancelRestart(ctx, req.(*CancelRestartRequest))
+	}
+	return interceptor(ctx, in, info, handler)
+}
+
+func _AdminService_DescribeRestart_Handler(srv interface{}, ctx context.Context, dec func(interface{}) error, interceptor grpc.UnaryServerInterceptor) (interface{}, error) {
+	in := new(DescribeRestartRequest)
+	if err := dec(in); err != nil {
+		return nil, err
+	}
+	if interceptor == nil {
+		return srv.(AdminServiceServer).DescribeRestart(ctx, in)
+	}
+	info := &grpc.UnaryServerInfo{
+		Server:     srv,
+		FullMethod: AdminService_DescribeRestart_FullMethodName,
+	}
+	handler := func(ctx context.Context, req interface{}) (interface{}, error) {
+		return srv.(AdminServiceServer).DescribeRestart(ctx, req.(*DescribeRestartRequest))
+	}
+	return interceptor(ctx, in, info, handler)
+}
+
 func _AdminService_Commands_Handler(srv interface{}, stream grpc.ServerStream) error {
 	return srv.(AdminServiceServer).Commands(&grpc.GenericServerStream[CommandsRequest, CommandsResponse]{ServerStream: stream})
 }
@@ -1974,6 +2082,18 @@ var AdminService_ServiceDesc = grpc.ServiceDesc{
 		{
 			MethodName: "ThrottleMoveJob",
 			Handler:    _AdminService_ThrottleMoveJob_Handler,
+		},
+		{
+			MethodName: "StartRestart",
+			Handler:    _AdminService_StartRestart_Handler,
+		},
+		{
+			MethodName: "CancelRestart",
+			Handler:    _AdminService_CancelRestart_Handler,
+		},
+		{
+			MethodName: "DescribeRestart",
+			Handler:    _AdminService_DescribeRestart_Handler,
 		},
 	},
 	Streams: []grpc.StreamDesc{

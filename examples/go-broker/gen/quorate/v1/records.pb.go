@@ -196,6 +196,117 @@ func (DemotedBy) EnumDescriptor() ([]byte, []int) {
 	return file_quorate_v1_records_proto_rawDescGZIP(), []int{2}
 }
 
+type RestartState int32
+
+const (
+	// Refused.
+	RestartState_RESTART_STATE_UNSPECIFIED RestartState = 0
+	RestartState_RESTART_STATE_RUNNING     RestartState = 1
+	RestartState_RESTART_STATE_COMPLETED   RestartState = 2
+	RestartState_RESTART_STATE_CANCELLED   RestartState = 3
+	// The job has stopped at a node, and has left the later ones alone.
+	RestartState_RESTART_STATE_FAILED RestartState = 4
+)
+
+// Enum value maps for RestartState.
+var (
+	RestartState_name = map[int32]string{
+		0: "RESTART_STATE_UNSPECIFIED",
+		1: "RESTART_STATE_RUNNING",
+		2: "RESTART_STATE_COMPLETED",
+		3: "RESTART_STATE_CANCELLED",
+		4: "RESTART_STATE_FAILED",
+	}
+	RestartState_value = map[string]int32{
+		"RESTART_STATE_UNSPECIFIED": 0,
+		"RESTART_STATE_RUNNING":     1,
+		"RESTART_STATE_COMPLETED":   2,
+		"RESTART_STATE_CANCELLED":   3,
+		"RESTART_STATE_FAILED":      4,
+	}
+)
+
+func (x RestartState) Enum() *RestartState {
+	p := new(RestartState)
+	*p = x
+	return p
+}
+
+func (x RestartState) String() string {
+	return protoimpl.X.EnumStringOf(x.Descriptor(), protoreflect.EnumNumber(x))
+}
+
+func (RestartState) Descriptor() protoreflect.EnumDescriptor {
+	return file_quorate_v1_records_proto_enumTypes[3].Descriptor()
+}
+
+func (RestartState) Type() protoreflect.EnumType {
+	return &file_quorate_v1_records_proto_enumTypes[3]
+}
+
+func (x RestartState) Number() protoreflect.EnumNumber {
+	return protoreflect.EnumNumber(x)
+}
+
+// Deprecated: Use RestartState.Descriptor instead.
+func (RestartState) EnumDescriptor() ([]byte, []int) {
+	return file_quorate_v1_records_proto_rawDescGZIP(), []int{3}
+}
+
+type RestartStage int32
+
+const (
+	// Refused.
+	RestartStage_RESTART_STAGE_UNSPECIFIED RestartStage = 0
+	RestartStage_RESTART_STAGE_PENDING     RestartStage = 1
+	RestartStage_RESTART_STAGE_CURRENT     RestartStage = 2
+	// The node has started again, and has caught up.
+	RestartStage_RESTART_STAGE_DONE RestartStage = 3
+)
+
+// Enum value maps for RestartStage.
+var (
+	RestartStage_name = map[int32]string{
+		0: "RESTART_STAGE_UNSPECIFIED",
+		1: "RESTART_STAGE_PENDING",
+		2: "RESTART_STAGE_CURRENT",
+		3: "RESTART_STAGE_DONE",
+	}
+	RestartStage_value = map[string]int32{
+		"RESTART_STAGE_UNSPECIFIED": 0,
+		"RESTART_STAGE_PENDING":     1,
+		"RESTART_STAGE_CURRENT":     2,
+		"RESTART_STAGE_DONE":        3,
+	}
+)
+
+func (x RestartStage) Enum() *RestartStage {
+	p := new(RestartStage)
+	*p = x
+	return p
+}
+
+func (x RestartStage) String() string {
+	return protoimpl.X.EnumStringOf(x.Descriptor(), protoreflect.EnumNumber(x))
+}
+
+func (RestartStage) Descriptor() protoreflect.EnumDescriptor {
+	return file_quorate_v1_records_proto_enumTypes[4].Descriptor()
+}
+
+func (RestartStage) Type() protoreflect.EnumType {
+	return &file_quorate_v1_records_proto_enumTypes[4]
+}
+
+func (x RestartStage) Number() protoreflect.EnumNumber {
+	return protoreflect.EnumNumber(x)
+}
+
+// Deprecated: Use RestartStage.Descriptor instead.
+func (RestartStage) EnumDescriptor() ([]byte, []int) {
+	return file_quorate_v1_records_proto_rawDescGZIP(), []int{4}
+}
+
 // The payload of one batch. A batch holds either metadata records or control records.
 type Records struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -285,6 +396,7 @@ type Record struct {
 	//	*Record_RemovePlannedMove
 	//	*Record_BrokerDecommission
 	//	*Record_BrokerDemotion
+	//	*Record_RestartJob
 	Kind          isRecord_Kind `protobuf_oneof:"kind"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -633,6 +745,15 @@ func (x *Record) GetBrokerDemotion() *BrokerDemotionRecord {
 	return nil
 }
 
+func (x *Record) GetRestartJob() *RestartJobRecord {
+	if x != nil {
+		if x, ok := x.Kind.(*Record_RestartJob); ok {
+			return x.RestartJob
+		}
+	}
+	return nil
+}
+
 type isRecord_Kind interface {
 	isRecord_Kind()
 }
@@ -773,6 +894,10 @@ type Record_BrokerDemotion struct {
 	BrokerDemotion *BrokerDemotionRecord `protobuf:"bytes,104,opt,name=broker_demotion,json=brokerDemotion,proto3,oneof"`
 }
 
+type Record_RestartJob struct {
+	RestartJob *RestartJobRecord `protobuf:"bytes,105,opt,name=restart_job,json=restartJob,proto3,oneof"`
+}
+
 func (*Record_RegisterBroker) isRecord_Kind() {}
 
 func (*Record_UnregisterBroker) isRecord_Kind() {}
@@ -840,6 +965,8 @@ func (*Record_RemovePlannedMove) isRecord_Kind() {}
 func (*Record_BrokerDecommission) isRecord_Kind() {}
 
 func (*Record_BrokerDemotion) isRecord_Kind() {}
+
+func (*Record_RestartJob) isRecord_Kind() {}
 
 // A broker's registration; a later one of the same id replaces it.
 type RegisterBrokerRecord struct {
@@ -3588,6 +3715,200 @@ func (x *BrokerDemotionRecord) GetDemotion() *Demotion {
 	return nil
 }
 
+// What the operator has said for the check before each stop.
+type StopTerms struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// The outage of all topics without a replica to spare is accepted, or else that of the named ones.
+	AcceptsAllTopics bool     `protobuf:"varint,1,opt,name=accepts_all_topics,json=acceptsAllTopics,proto3" json:"accepts_all_topics,omitempty"`
+	AcceptedTopics   []string `protobuf:"bytes,2,rep,name=accepted_topics,json=acceptedTopics,proto3" json:"accepted_topics,omitempty"`
+	// The min.insync.replicas of brokers that the controller cannot ask. 0: the job waits for them.
+	AssumedMinimum uint32 `protobuf:"varint,3,opt,name=assumed_minimum,json=assumedMinimum,proto3" json:"assumed_minimum,omitempty"`
+	unknownFields  protoimpl.UnknownFields
+	sizeCache      protoimpl.SizeCache
+}
+
+func (x *StopTerms) Reset() {
+	*x = StopTerms{}
+	mi := &file_quorate_v1_records_proto_msgTypes[41]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *StopTerms) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*StopTerms) ProtoMessage() {}
+
+func (x *StopTerms) ProtoReflect() protoreflect.Message {
+	mi := &file_quorate_v1_records_proto_msgTypes[41]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use StopTerms.ProtoReflect.Descriptor instead.
+func (*StopTerms) Descriptor() ([]byte, []int) {
+	return file_quorate_v1_records_proto_rawDescGZIP(), []int{41}
+}
+
+func (x *StopTerms) GetAcceptsAllTopics() bool {
+	if x != nil {
+		return x.AcceptsAllTopics
+	}
+	return false
+}
+
+func (x *StopTerms) GetAcceptedTopics() []string {
+	if x != nil {
+		return x.AcceptedTopics
+	}
+	return nil
+}
+
+func (x *StopTerms) GetAssumedMinimum() uint32 {
+	if x != nil {
+		return x.AssumedMinimum
+	}
+	return 0
+}
+
+type RestartJob struct {
+	state     protoimpl.MessageState `protogen:"open.v1"`
+	RestartId uint32                 `protobuf:"varint,1,opt,name=restart_id,json=restartId,proto3" json:"restart_id,omitempty"`
+	State     RestartState           `protobuf:"varint,2,opt,name=state,proto3,enum=quorate.v1.RestartState" json:"state,omitempty"`
+	Nodes     []*RestartJob_Node     `protobuf:"bytes,3,rep,name=nodes,proto3" json:"nodes,omitempty"`
+	Terms     *StopTerms             `protobuf:"bytes,4,opt,name=terms,proto3" json:"terms,omitempty"`
+	// Why it has failed.
+	Problem string `protobuf:"bytes,5,opt,name=problem,proto3" json:"problem,omitempty"`
+	// Milliseconds since 1970.
+	StartTimestampMs uint64 `protobuf:"varint,6,opt,name=start_timestamp_ms,json=startTimestampMs,proto3" json:"start_timestamp_ms,omitempty"`
+	unknownFields    protoimpl.UnknownFields
+	sizeCache        protoimpl.SizeCache
+}
+
+func (x *RestartJob) Reset() {
+	*x = RestartJob{}
+	mi := &file_quorate_v1_records_proto_msgTypes[42]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *RestartJob) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*RestartJob) ProtoMessage() {}
+
+func (x *RestartJob) ProtoReflect() protoreflect.Message {
+	mi := &file_quorate_v1_records_proto_msgTypes[42]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use RestartJob.ProtoReflect.Descriptor instead.
+func (*RestartJob) Descriptor() ([]byte, []int) {
+	return file_quorate_v1_records_proto_rawDescGZIP(), []int{42}
+}
+
+func (x *RestartJob) GetRestartId() uint32 {
+	if x != nil {
+		return x.RestartId
+	}
+	return 0
+}
+
+func (x *RestartJob) GetState() RestartState {
+	if x != nil {
+		return x.State
+	}
+	return RestartState_RESTART_STATE_UNSPECIFIED
+}
+
+func (x *RestartJob) GetNodes() []*RestartJob_Node {
+	if x != nil {
+		return x.Nodes
+	}
+	return nil
+}
+
+func (x *RestartJob) GetTerms() *StopTerms {
+	if x != nil {
+		return x.Terms
+	}
+	return nil
+}
+
+func (x *RestartJob) GetProblem() string {
+	if x != nil {
+		return x.Problem
+	}
+	return ""
+}
+
+func (x *RestartJob) GetStartTimestampMs() uint64 {
+	if x != nil {
+		return x.StartTimestampMs
+	}
+	return 0
+}
+
+// Replaces the rolling restart.
+type RestartJobRecord struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Job           *RestartJob            `protobuf:"bytes,1,opt,name=job,proto3" json:"job,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *RestartJobRecord) Reset() {
+	*x = RestartJobRecord{}
+	mi := &file_quorate_v1_records_proto_msgTypes[43]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *RestartJobRecord) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*RestartJobRecord) ProtoMessage() {}
+
+func (x *RestartJobRecord) ProtoReflect() protoreflect.Message {
+	mi := &file_quorate_v1_records_proto_msgTypes[43]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use RestartJobRecord.ProtoReflect.Descriptor instead.
+func (*RestartJobRecord) Descriptor() ([]byte, []int) {
+	return file_quorate_v1_records_proto_rawDescGZIP(), []int{43}
+}
+
+func (x *RestartJobRecord) GetJob() *RestartJob {
+	if x != nil {
+		return x.Job
+	}
+	return nil
+}
+
 // Where clients reach the broker.
 type RegisterBrokerRecord_Listener struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
@@ -3602,7 +3923,7 @@ type RegisterBrokerRecord_Listener struct {
 
 func (x *RegisterBrokerRecord_Listener) Reset() {
 	*x = RegisterBrokerRecord_Listener{}
-	mi := &file_quorate_v1_records_proto_msgTypes[41]
+	mi := &file_quorate_v1_records_proto_msgTypes[44]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3614,7 +3935,7 @@ func (x *RegisterBrokerRecord_Listener) String() string {
 func (*RegisterBrokerRecord_Listener) ProtoMessage() {}
 
 func (x *RegisterBrokerRecord_Listener) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_records_proto_msgTypes[41]
+	mi := &file_quorate_v1_records_proto_msgTypes[44]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3670,7 +3991,7 @@ type RegisterBrokerRecord_Feature struct {
 
 func (x *RegisterBrokerRecord_Feature) Reset() {
 	*x = RegisterBrokerRecord_Feature{}
-	mi := &file_quorate_v1_records_proto_msgTypes[42]
+	mi := &file_quorate_v1_records_proto_msgTypes[45]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3682,7 +4003,7 @@ func (x *RegisterBrokerRecord_Feature) String() string {
 func (*RegisterBrokerRecord_Feature) ProtoMessage() {}
 
 func (x *RegisterBrokerRecord_Feature) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_records_proto_msgTypes[42]
+	mi := &file_quorate_v1_records_proto_msgTypes[45]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3731,7 +4052,7 @@ type ClientQuotaRecord_EntityPart struct {
 
 func (x *ClientQuotaRecord_EntityPart) Reset() {
 	*x = ClientQuotaRecord_EntityPart{}
-	mi := &file_quorate_v1_records_proto_msgTypes[43]
+	mi := &file_quorate_v1_records_proto_msgTypes[46]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3743,7 +4064,7 @@ func (x *ClientQuotaRecord_EntityPart) String() string {
 func (*ClientQuotaRecord_EntityPart) ProtoMessage() {}
 
 func (x *ClientQuotaRecord_EntityPart) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_records_proto_msgTypes[43]
+	mi := &file_quorate_v1_records_proto_msgTypes[46]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3788,7 +4109,7 @@ type VotersRecord_Voter struct {
 
 func (x *VotersRecord_Voter) Reset() {
 	*x = VotersRecord_Voter{}
-	mi := &file_quorate_v1_records_proto_msgTypes[44]
+	mi := &file_quorate_v1_records_proto_msgTypes[47]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3800,7 +4121,7 @@ func (x *VotersRecord_Voter) String() string {
 func (*VotersRecord_Voter) ProtoMessage() {}
 
 func (x *VotersRecord_Voter) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_records_proto_msgTypes[44]
+	mi := &file_quorate_v1_records_proto_msgTypes[47]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3863,7 +4184,7 @@ type VotersRecord_Endpoint struct {
 
 func (x *VotersRecord_Endpoint) Reset() {
 	*x = VotersRecord_Endpoint{}
-	mi := &file_quorate_v1_records_proto_msgTypes[45]
+	mi := &file_quorate_v1_records_proto_msgTypes[48]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3875,7 +4196,7 @@ func (x *VotersRecord_Endpoint) String() string {
 func (*VotersRecord_Endpoint) ProtoMessage() {}
 
 func (x *VotersRecord_Endpoint) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_records_proto_msgTypes[45]
+	mi := &file_quorate_v1_records_proto_msgTypes[48]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3932,7 +4253,7 @@ type MoveJobRecord_ActiveMove struct {
 
 func (x *MoveJobRecord_ActiveMove) Reset() {
 	*x = MoveJobRecord_ActiveMove{}
-	mi := &file_quorate_v1_records_proto_msgTypes[46]
+	mi := &file_quorate_v1_records_proto_msgTypes[49]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3944,7 +4265,7 @@ func (x *MoveJobRecord_ActiveMove) String() string {
 func (*MoveJobRecord_ActiveMove) ProtoMessage() {}
 
 func (x *MoveJobRecord_ActiveMove) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_records_proto_msgTypes[46]
+	mi := &file_quorate_v1_records_proto_msgTypes[49]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4036,7 +4357,7 @@ type MoveJobRecord_EarlierRate struct {
 
 func (x *MoveJobRecord_EarlierRate) Reset() {
 	*x = MoveJobRecord_EarlierRate{}
-	mi := &file_quorate_v1_records_proto_msgTypes[47]
+	mi := &file_quorate_v1_records_proto_msgTypes[50]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4048,7 +4369,7 @@ func (x *MoveJobRecord_EarlierRate) String() string {
 func (*MoveJobRecord_EarlierRate) ProtoMessage() {}
 
 func (x *MoveJobRecord_EarlierRate) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_records_proto_msgTypes[47]
+	mi := &file_quorate_v1_records_proto_msgTypes[50]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4085,6 +4406,76 @@ func (x *MoveJobRecord_EarlierRate) GetValue() string {
 	return ""
 }
 
+type RestartJob_Node struct {
+	state  protoimpl.MessageState `protogen:"open.v1"`
+	NodeId int32                  `protobuf:"varint,1,opt,name=node_id,json=nodeId,proto3" json:"node_id,omitempty"`
+	// The run of the node when the job began. A node that reports another one has restarted.
+	RunId string `protobuf:"bytes,2,opt,name=run_id,json=runId,proto3" json:"run_id,omitempty"`
+	// Nodes with the same number restart together.
+	Group         uint32       `protobuf:"varint,3,opt,name=group,proto3" json:"group,omitempty"`
+	Stage         RestartStage `protobuf:"varint,4,opt,name=stage,proto3,enum=quorate.v1.RestartStage" json:"stage,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *RestartJob_Node) Reset() {
+	*x = RestartJob_Node{}
+	mi := &file_quorate_v1_records_proto_msgTypes[51]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *RestartJob_Node) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*RestartJob_Node) ProtoMessage() {}
+
+func (x *RestartJob_Node) ProtoReflect() protoreflect.Message {
+	mi := &file_quorate_v1_records_proto_msgTypes[51]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use RestartJob_Node.ProtoReflect.Descriptor instead.
+func (*RestartJob_Node) Descriptor() ([]byte, []int) {
+	return file_quorate_v1_records_proto_rawDescGZIP(), []int{42, 0}
+}
+
+func (x *RestartJob_Node) GetNodeId() int32 {
+	if x != nil {
+		return x.NodeId
+	}
+	return 0
+}
+
+func (x *RestartJob_Node) GetRunId() string {
+	if x != nil {
+		return x.RunId
+	}
+	return ""
+}
+
+func (x *RestartJob_Node) GetGroup() uint32 {
+	if x != nil {
+		return x.Group
+	}
+	return 0
+}
+
+func (x *RestartJob_Node) GetStage() RestartStage {
+	if x != nil {
+		return x.Stage
+	}
+	return RestartStage_RESTART_STAGE_UNSPECIFIED
+}
+
 var File_quorate_v1_records_proto protoreflect.FileDescriptor
 
 const file_quorate_v1_records_proto_rawDesc = "" +
@@ -4092,7 +4483,7 @@ const file_quorate_v1_records_proto_rawDesc = "" +
 	"\x18quorate/v1/records.proto\x12\n" +
 	"quorate.v1\"7\n" +
 	"\aRecords\x12,\n" +
-	"\arecords\x18\x01 \x03(\v2\x12.quorate.v1.RecordR\arecords\"\xad\x14\n" +
+	"\arecords\x18\x01 \x03(\v2\x12.quorate.v1.RecordR\arecords\"\xee\x14\n" +
 	"\x06Record\x12K\n" +
 	"\x0fregister_broker\x18\x01 \x01(\v2 .quorate.v1.RegisterBrokerRecordH\x00R\x0eregisterBroker\x12Q\n" +
 	"\x11unregister_broker\x18\x02 \x01(\v2\".quorate.v1.UnregisterBrokerRecordH\x00R\x10unregisterBroker\x12/\n" +
@@ -4130,7 +4521,9 @@ const file_quorate_v1_records_proto_rawDesc = "" +
 	"\fplanned_move\x18e \x01(\v2\x1d.quorate.v1.PlannedMoveRecordH\x00R\vplannedMove\x12U\n" +
 	"\x13remove_planned_move\x18f \x01(\v2#.quorate.v1.RemovePlannedMoveRecordH\x00R\x11removePlannedMove\x12W\n" +
 	"\x13broker_decommission\x18g \x01(\v2$.quorate.v1.BrokerDecommissionRecordH\x00R\x12brokerDecommission\x12K\n" +
-	"\x0fbroker_demotion\x18h \x01(\v2 .quorate.v1.BrokerDemotionRecordH\x00R\x0ebrokerDemotionB\x06\n" +
+	"\x0fbroker_demotion\x18h \x01(\v2 .quorate.v1.BrokerDemotionRecordH\x00R\x0ebrokerDemotion\x12?\n" +
+	"\vrestart_job\x18i \x01(\v2\x1c.quorate.v1.RestartJobRecordH\x00R\n" +
+	"restartJobB\x06\n" +
 	"\x04kind\"\x99\x05\n" +
 	"\x14RegisterBrokerRecord\x12\x1b\n" +
 	"\tbroker_id\x18\x01 \x01(\x05R\bbrokerId\x12%\n" +
@@ -4405,7 +4798,27 @@ const file_quorate_v1_records_proto_rawDesc = "" +
 	"\x12since_timestamp_ms\x18\x03 \x01(\x04R\x10sinceTimestampMs\"e\n" +
 	"\x14BrokerDemotionRecord\x12\x1b\n" +
 	"\tbroker_id\x18\x01 \x01(\x05R\bbrokerId\x120\n" +
-	"\bdemotion\x18\x02 \x01(\v2\x14.quorate.v1.DemotionR\bdemotion*\xaa\x01\n" +
+	"\bdemotion\x18\x02 \x01(\v2\x14.quorate.v1.DemotionR\bdemotion\"\x8b\x01\n" +
+	"\tStopTerms\x12,\n" +
+	"\x12accepts_all_topics\x18\x01 \x01(\bR\x10acceptsAllTopics\x12'\n" +
+	"\x0faccepted_topics\x18\x02 \x03(\tR\x0eacceptedTopics\x12'\n" +
+	"\x0fassumed_minimum\x18\x03 \x01(\rR\x0eassumedMinimum\"\x81\x03\n" +
+	"\n" +
+	"RestartJob\x12\x1d\n" +
+	"\n" +
+	"restart_id\x18\x01 \x01(\rR\trestartId\x12.\n" +
+	"\x05state\x18\x02 \x01(\x0e2\x18.quorate.v1.RestartStateR\x05state\x121\n" +
+	"\x05nodes\x18\x03 \x03(\v2\x1b.quorate.v1.RestartJob.NodeR\x05nodes\x12+\n" +
+	"\x05terms\x18\x04 \x01(\v2\x15.quorate.v1.StopTermsR\x05terms\x12\x18\n" +
+	"\aproblem\x18\x05 \x01(\tR\aproblem\x12,\n" +
+	"\x12start_timestamp_ms\x18\x06 \x01(\x04R\x10startTimestampMs\x1a|\n" +
+	"\x04Node\x12\x17\n" +
+	"\anode_id\x18\x01 \x01(\x05R\x06nodeId\x12\x15\n" +
+	"\x06run_id\x18\x02 \x01(\tR\x05runId\x12\x14\n" +
+	"\x05group\x18\x03 \x01(\rR\x05group\x12.\n" +
+	"\x05stage\x18\x04 \x01(\x0e2\x18.quorate.v1.RestartStageR\x05stage\"<\n" +
+	"\x10RestartJobRecord\x12(\n" +
+	"\x03job\x18\x01 \x01(\v2\x16.quorate.v1.RestartJobR\x03job*\xaa\x01\n" +
 	"\vMoveJobType\x12\x1d\n" +
 	"\x19MOVE_JOB_TYPE_UNSPECIFIED\x10\x00\x12\x1e\n" +
 	"\x1aMOVE_JOB_TYPE_DECOMMISSION\x10\x01\x12\x1b\n" +
@@ -4422,7 +4835,18 @@ const file_quorate_v1_records_proto_rawDesc = "" +
 	"\tDemotedBy\x12\x1a\n" +
 	"\x16DEMOTED_BY_UNSPECIFIED\x10\x00\x12\x17\n" +
 	"\x13DEMOTED_BY_OPERATOR\x10\x01\x12\x19\n" +
-	"\x15DEMOTED_BY_CONTROLLER\x10\x02B\x9f\x01\n" +
+	"\x15DEMOTED_BY_CONTROLLER\x10\x02*\x9c\x01\n" +
+	"\fRestartState\x12\x1d\n" +
+	"\x19RESTART_STATE_UNSPECIFIED\x10\x00\x12\x19\n" +
+	"\x15RESTART_STATE_RUNNING\x10\x01\x12\x1b\n" +
+	"\x17RESTART_STATE_COMPLETED\x10\x02\x12\x1b\n" +
+	"\x17RESTART_STATE_CANCELLED\x10\x03\x12\x18\n" +
+	"\x14RESTART_STATE_FAILED\x10\x04*{\n" +
+	"\fRestartStage\x12\x1d\n" +
+	"\x19RESTART_STAGE_UNSPECIFIED\x10\x00\x12\x19\n" +
+	"\x15RESTART_STAGE_PENDING\x10\x01\x12\x19\n" +
+	"\x15RESTART_STAGE_CURRENT\x10\x02\x12\x16\n" +
+	"\x12RESTART_STAGE_DONE\x10\x03B\x9f\x01\n" +
 	"\x0ecom.quorate.v1B\fRecordsProtoP\x01Z6example.com/quorate/go-broker/gen/quorate/v1;quoratev1\xa2\x02\x03QXX\xaa\x02\n" +
 	"Quorate.V1\xca\x02\n" +
 	"Quorate\\V1\xe2\x02\x16Quorate\\V1\\GPBMetadata\xea\x02\vQuorate::V1b\x06proto3"
@@ -4439,126 +4863,138 @@ func file_quorate_v1_records_proto_rawDescGZIP() []byte {
 	return file_quorate_v1_records_proto_rawDescData
 }
 
-var file_quorate_v1_records_proto_enumTypes = make([]protoimpl.EnumInfo, 3)
-var file_quorate_v1_records_proto_msgTypes = make([]protoimpl.MessageInfo, 48)
+var file_quorate_v1_records_proto_enumTypes = make([]protoimpl.EnumInfo, 5)
+var file_quorate_v1_records_proto_msgTypes = make([]protoimpl.MessageInfo, 52)
 var file_quorate_v1_records_proto_goTypes = []any{
 	(MoveJobType)(0),                        // 0: quorate.v1.MoveJobType
 	(MoveJobState)(0),                       // 1: quorate.v1.MoveJobState
 	(DemotedBy)(0),                          // 2: quorate.v1.DemotedBy
-	(*Records)(nil),                         // 3: quorate.v1.Records
-	(*Record)(nil),                          // 4: quorate.v1.Record
-	(*RegisterBrokerRecord)(nil),            // 5: quorate.v1.RegisterBrokerRecord
-	(*UnregisterBrokerRecord)(nil),          // 6: quorate.v1.UnregisterBrokerRecord
-	(*BrokerRegistrationChangeRecord)(nil),  // 7: quorate.v1.BrokerRegistrationChangeRecord
-	(*DirectoryIds)(nil),                    // 8: quorate.v1.DirectoryIds
-	(*TopicRecord)(nil),                     // 9: quorate.v1.TopicRecord
-	(*RemoveTopicRecord)(nil),               // 10: quorate.v1.RemoveTopicRecord
-	(*ClearElrRecord)(nil),                  // 11: quorate.v1.ClearElrRecord
-	(*PartitionRecord)(nil),                 // 12: quorate.v1.PartitionRecord
-	(*PartitionChangeRecord)(nil),           // 13: quorate.v1.PartitionChangeRecord
-	(*BrokerIds)(nil),                       // 14: quorate.v1.BrokerIds
-	(*PartitionsRecord)(nil),                // 15: quorate.v1.PartitionsRecord
-	(*PartitionChangesRecord)(nil),          // 16: quorate.v1.PartitionChangesRecord
-	(*ConfigRecord)(nil),                    // 17: quorate.v1.ConfigRecord
-	(*FeatureLevelRecord)(nil),              // 18: quorate.v1.FeatureLevelRecord
-	(*ProducerIdsRecord)(nil),               // 19: quorate.v1.ProducerIdsRecord
-	(*AccessControlEntryRecord)(nil),        // 20: quorate.v1.AccessControlEntryRecord
-	(*RemoveAccessControlEntryRecord)(nil),  // 21: quorate.v1.RemoveAccessControlEntryRecord
-	(*ClientQuotaRecord)(nil),               // 22: quorate.v1.ClientQuotaRecord
-	(*UserScramCredentialRecord)(nil),       // 23: quorate.v1.UserScramCredentialRecord
-	(*RemoveUserScramCredentialRecord)(nil), // 24: quorate.v1.RemoveUserScramCredentialRecord
-	(*DelegationTokenRecord)(nil),           // 25: quorate.v1.DelegationTokenRecord
-	(*RemoveDelegationTokenRecord)(nil),     // 26: quorate.v1.RemoveDelegationTokenRecord
-	(*NoOpRecord)(nil),                      // 27: quorate.v1.NoOpRecord
-	(*BeginTransactionRecord)(nil),          // 28: quorate.v1.BeginTransactionRecord
-	(*EndTransactionRecord)(nil),            // 29: quorate.v1.EndTransactionRecord
-	(*AbortTransactionRecord)(nil),          // 30: quorate.v1.AbortTransactionRecord
-	(*VoterKey)(nil),                        // 31: quorate.v1.VoterKey
-	(*LeaderChangeRecord)(nil),              // 32: quorate.v1.LeaderChangeRecord
-	(*SnapshotHeaderRecord)(nil),            // 33: quorate.v1.SnapshotHeaderRecord
-	(*SnapshotFooterRecord)(nil),            // 34: quorate.v1.SnapshotFooterRecord
-	(*KRaftVersionRecord)(nil),              // 35: quorate.v1.KRaftVersionRecord
-	(*VotersRecord)(nil),                    // 36: quorate.v1.VotersRecord
-	(*MoveProblem)(nil),                     // 37: quorate.v1.MoveProblem
-	(*MoveJobRecord)(nil),                   // 38: quorate.v1.MoveJobRecord
-	(*PlannedMoveRecord)(nil),               // 39: quorate.v1.PlannedMoveRecord
-	(*RemovePlannedMoveRecord)(nil),         // 40: quorate.v1.RemovePlannedMoveRecord
-	(*BrokerDecommissionRecord)(nil),        // 41: quorate.v1.BrokerDecommissionRecord
-	(*Demotion)(nil),                        // 42: quorate.v1.Demotion
-	(*BrokerDemotionRecord)(nil),            // 43: quorate.v1.BrokerDemotionRecord
-	(*RegisterBrokerRecord_Listener)(nil),   // 44: quorate.v1.RegisterBrokerRecord.Listener
-	(*RegisterBrokerRecord_Feature)(nil),    // 45: quorate.v1.RegisterBrokerRecord.Feature
-	(*ClientQuotaRecord_EntityPart)(nil),    // 46: quorate.v1.ClientQuotaRecord.EntityPart
-	(*VotersRecord_Voter)(nil),              // 47: quorate.v1.VotersRecord.Voter
-	(*VotersRecord_Endpoint)(nil),           // 48: quorate.v1.VotersRecord.Endpoint
-	(*MoveJobRecord_ActiveMove)(nil),        // 49: quorate.v1.MoveJobRecord.ActiveMove
-	(*MoveJobRecord_EarlierRate)(nil),       // 50: quorate.v1.MoveJobRecord.EarlierRate
+	(RestartState)(0),                       // 3: quorate.v1.RestartState
+	(RestartStage)(0),                       // 4: quorate.v1.RestartStage
+	(*Records)(nil),                         // 5: quorate.v1.Records
+	(*Record)(nil),                          // 6: quorate.v1.Record
+	(*RegisterBrokerRecord)(nil),            // 7: quorate.v1.RegisterBrokerRecord
+	(*UnregisterBrokerRecord)(nil),          // 8: quorate.v1.UnregisterBrokerRecord
+	(*BrokerRegistrationChangeRecord)(nil),  // 9: quorate.v1.BrokerRegistrationChangeRecord
+	(*DirectoryIds)(nil),                    // 10: quorate.v1.DirectoryIds
+	(*TopicRecord)(nil),                     // 11: quorate.v1.TopicRecord
+	(*RemoveTopicRecord)(nil),               // 12: quorate.v1.RemoveTopicRecord
+	(*ClearElrRecord)(nil),                  // 13: quorate.v1.ClearElrRecord
+	(*PartitionRecord)(nil),                 // 14: quorate.v1.PartitionRecord
+	(*PartitionChangeRecord)(nil),           // 15: quorate.v1.PartitionChangeRecord
+	(*BrokerIds)(nil),                       // 16: quorate.v1.BrokerIds
+	(*PartitionsRecord)(nil),                // 17: quorate.v1.PartitionsRecord
+	(*PartitionChangesRecord)(nil),          // 18: quorate.v1.PartitionChangesRecord
+	(*ConfigRecord)(nil),                    // 19: quorate.v1.ConfigRecord
+	(*FeatureLevelRecord)(nil),              // 20: quorate.v1.FeatureLevelRecord
+	(*ProducerIdsRecord)(nil),               // 21: quorate.v1.ProducerIdsRecord
+	(*AccessControlEntryRecord)(nil),        // 22: quorate.v1.AccessControlEntryRecord
+	(*RemoveAccessControlEntryRecord)(nil),  // 23: quorate.v1.RemoveAccessControlEntryRecord
+	(*ClientQuotaRecord)(nil),               // 24: quorate.v1.ClientQuotaRecord
+	(*UserScramCredentialRecord)(nil),       // 25: quorate.v1.UserScramCredentialRecord
+	(*RemoveUserScramCredentialRecord)(nil), // 26: quorate.v1.RemoveUserScramCredentialRecord
+	(*DelegationTokenRecord)(nil),           // 27: quorate.v1.DelegationTokenRecord
+	(*RemoveDelegationTokenRecord)(nil),     // 28: quorate.v1.RemoveDelegationTokenRecord
+	(*NoOpRecord)(nil),                      // 29: quorate.v1.NoOpRecord
+	(*BeginTransactionRecord)(nil),          // 30: quorate.v1.BeginTransactionRecord
+	(*EndTransactionRecord)(nil),            // 31: quorate.v1.EndTransactionRecord
+	(*AbortTransactionRecord)(nil),          // 32: quorate.v1.AbortTransactionRecord
+	(*VoterKey)(nil),                        // 33: quorate.v1.VoterKey
+	(*LeaderChangeRecord)(nil),              // 34: quorate.v1.LeaderChangeRecord
+	(*SnapshotHeaderRecord)(nil),            // 35: quorate.v1.SnapshotHeaderRecord
+	(*SnapshotFooterRecord)(nil),            // 36: quorate.v1.SnapshotFooterRecord
+	(*KRaftVersionRecord)(nil),              // 37: quorate.v1.KRaftVersionRecord
+	(*VotersRecord)(nil),                    // 38: quorate.v1.VotersRecord
+	(*MoveProblem)(nil),                     // 39: quorate.v1.MoveProblem
+	(*MoveJobRecord)(nil),                   // 40: quorate.v1.MoveJobRecord
+	(*PlannedMoveRecord)(nil),               // 41: quorate.v1.PlannedMoveRecord
+	(*RemovePlannedMoveRecord)(nil),         // 42: quorate.v1.RemovePlannedMoveRecord
+	(*BrokerDecommissionRecord)(nil),        // 43: quorate.v1.BrokerDecommissionRecord
+	(*Demotion)(nil),                        // 44: quorate.v1.Demotion
+	(*BrokerDemotionRecord)(nil),            // 45: quorate.v1.BrokerDemotionRecord
+	(*StopTerms)(nil),                       // 46: quorate.v1.StopTerms
+	(*RestartJob)(nil),                      // 47: quorate.v1.RestartJob
+	(*RestartJobRecord)(nil),                // 48: quorate.v1.RestartJobRecord
+	(*RegisterBrokerRecord_Listener)(nil),   // 49: quorate.v1.RegisterBrokerRecord.Listener
+	(*RegisterBrokerRecord_Feature)(nil),    // 50: quorate.v1.RegisterBrokerRecord.Feature
+	(*ClientQuotaRecord_EntityPart)(nil),    // 51: quorate.v1.ClientQuotaRecord.EntityPart
+	(*VotersRecord_Voter)(nil),              // 52: quorate.v1.VotersRecord.Voter
+	(*VotersRecord_Endpoint)(nil),           // 53: quorate.v1.VotersRecord.Endpoint
+	(*MoveJobRecord_ActiveMove)(nil),        // 54: quorate.v1.MoveJobRecord.ActiveMove
+	(*MoveJobRecord_EarlierRate)(nil),       // 55: quorate.v1.MoveJobRecord.EarlierRate
+	(*RestartJob_Node)(nil),                 // 56: quorate.v1.RestartJob.Node
 }
 var file_quorate_v1_records_proto_depIdxs = []int32{
-	4,  // 0: quorate.v1.Records.records:type_name -> quorate.v1.Record
-	5,  // 1: quorate.v1.Record.register_broker:type_name -> quorate.v1.RegisterBrokerRecord
-	6,  // 2: quorate.v1.Record.unregister_broker:type_name -> quorate.v1.UnregisterBrokerRecord
-	9,  // 3: quorate.v1.Record.topic:type_name -> quorate.v1.TopicRecord
-	12, // 4: quorate.v1.Record.partition:type_name -> quorate.v1.PartitionRecord
-	17, // 5: quorate.v1.Record.config:type_name -> quorate.v1.ConfigRecord
-	13, // 6: quorate.v1.Record.partition_change:type_name -> quorate.v1.PartitionChangeRecord
-	10, // 7: quorate.v1.Record.remove_topic:type_name -> quorate.v1.RemoveTopicRecord
-	25, // 8: quorate.v1.Record.delegation_token:type_name -> quorate.v1.DelegationTokenRecord
-	23, // 9: quorate.v1.Record.user_scram_credential:type_name -> quorate.v1.UserScramCredentialRecord
-	18, // 10: quorate.v1.Record.feature_level:type_name -> quorate.v1.FeatureLevelRecord
-	22, // 11: quorate.v1.Record.client_quota:type_name -> quorate.v1.ClientQuotaRecord
-	19, // 12: quorate.v1.Record.producer_ids:type_name -> quorate.v1.ProducerIdsRecord
-	7,  // 13: quorate.v1.Record.broker_registration_change:type_name -> quorate.v1.BrokerRegistrationChangeRecord
-	20, // 14: quorate.v1.Record.access_control_entry:type_name -> quorate.v1.AccessControlEntryRecord
-	21, // 15: quorate.v1.Record.remove_access_control_entry:type_name -> quorate.v1.RemoveAccessControlEntryRecord
-	27, // 16: quorate.v1.Record.no_op:type_name -> quorate.v1.NoOpRecord
-	24, // 17: quorate.v1.Record.remove_user_scram_credential:type_name -> quorate.v1.RemoveUserScramCredentialRecord
-	28, // 18: quorate.v1.Record.begin_transaction:type_name -> quorate.v1.BeginTransactionRecord
-	29, // 19: quorate.v1.Record.end_transaction:type_name -> quorate.v1.EndTransactionRecord
-	30, // 20: quorate.v1.Record.abort_transaction:type_name -> quorate.v1.AbortTransactionRecord
-	26, // 21: quorate.v1.Record.remove_delegation_token:type_name -> quorate.v1.RemoveDelegationTokenRecord
-	11, // 22: quorate.v1.Record.clear_elr:type_name -> quorate.v1.ClearElrRecord
-	15, // 23: quorate.v1.Record.partitions:type_name -> quorate.v1.PartitionsRecord
-	16, // 24: quorate.v1.Record.partition_changes:type_name -> quorate.v1.PartitionChangesRecord
-	32, // 25: quorate.v1.Record.leader_change:type_name -> quorate.v1.LeaderChangeRecord
-	33, // 26: quorate.v1.Record.snapshot_header:type_name -> quorate.v1.SnapshotHeaderRecord
-	34, // 27: quorate.v1.Record.snapshot_footer:type_name -> quorate.v1.SnapshotFooterRecord
-	35, // 28: quorate.v1.Record.kraft_version:type_name -> quorate.v1.KRaftVersionRecord
-	36, // 29: quorate.v1.Record.voters:type_name -> quorate.v1.VotersRecord
-	38, // 30: quorate.v1.Record.move_job:type_name -> quorate.v1.MoveJobRecord
-	39, // 31: quorate.v1.Record.planned_move:type_name -> quorate.v1.PlannedMoveRecord
-	40, // 32: quorate.v1.Record.remove_planned_move:type_name -> quorate.v1.RemovePlannedMoveRecord
-	41, // 33: quorate.v1.Record.broker_decommission:type_name -> quorate.v1.BrokerDecommissionRecord
-	43, // 34: quorate.v1.Record.broker_demotion:type_name -> quorate.v1.BrokerDemotionRecord
-	44, // 35: quorate.v1.RegisterBrokerRecord.listeners:type_name -> quorate.v1.RegisterBrokerRecord.Listener
-	45, // 36: quorate.v1.RegisterBrokerRecord.features:type_name -> quorate.v1.RegisterBrokerRecord.Feature
-	8,  // 37: quorate.v1.BrokerRegistrationChangeRecord.log_dirs:type_name -> quorate.v1.DirectoryIds
-	8,  // 38: quorate.v1.BrokerRegistrationChangeRecord.cordoned_log_dirs:type_name -> quorate.v1.DirectoryIds
-	14, // 39: quorate.v1.PartitionChangeRecord.isr:type_name -> quorate.v1.BrokerIds
-	14, // 40: quorate.v1.PartitionChangeRecord.replicas:type_name -> quorate.v1.BrokerIds
-	14, // 41: quorate.v1.PartitionChangeRecord.removing_replicas:type_name -> quorate.v1.BrokerIds
-	14, // 42: quorate.v1.PartitionChangeRecord.adding_replicas:type_name -> quorate.v1.BrokerIds
-	8,  // 43: quorate.v1.PartitionChangeRecord.directories:type_name -> quorate.v1.DirectoryIds
-	14, // 44: quorate.v1.PartitionChangeRecord.elr:type_name -> quorate.v1.BrokerIds
-	14, // 45: quorate.v1.PartitionChangeRecord.last_known_elr:type_name -> quorate.v1.BrokerIds
-	46, // 46: quorate.v1.ClientQuotaRecord.entity:type_name -> quorate.v1.ClientQuotaRecord.EntityPart
-	31, // 47: quorate.v1.LeaderChangeRecord.voters:type_name -> quorate.v1.VoterKey
-	31, // 48: quorate.v1.LeaderChangeRecord.granting_voters:type_name -> quorate.v1.VoterKey
-	47, // 49: quorate.v1.VotersRecord.voters:type_name -> quorate.v1.VotersRecord.Voter
-	31, // 50: quorate.v1.VotersRecord.removed:type_name -> quorate.v1.VoterKey
-	0,  // 51: quorate.v1.MoveJobRecord.type:type_name -> quorate.v1.MoveJobType
-	1,  // 52: quorate.v1.MoveJobRecord.state:type_name -> quorate.v1.MoveJobState
-	37, // 53: quorate.v1.MoveJobRecord.problems:type_name -> quorate.v1.MoveProblem
-	49, // 54: quorate.v1.MoveJobRecord.active_moves:type_name -> quorate.v1.MoveJobRecord.ActiveMove
-	50, // 55: quorate.v1.MoveJobRecord.earlier_rates:type_name -> quorate.v1.MoveJobRecord.EarlierRate
-	2,  // 56: quorate.v1.Demotion.by:type_name -> quorate.v1.DemotedBy
-	42, // 57: quorate.v1.BrokerDemotionRecord.demotion:type_name -> quorate.v1.Demotion
-	48, // 58: quorate.v1.VotersRecord.Voter.endpoints:type_name -> quorate.v1.VotersRecord.Endpoint
-	59, // [59:59] is the sub-list for method output_type
-	59, // [59:59] is the sub-list for method input_type
-	59, // [59:59] is the sub-list for extension type_name
-	59, // [59:59] is the sub-list for extension extendee
-	0,  // [0:59] is the sub-list for field type_name
+	6,  // 0: quorate.v1.Records.records:type_name -> quorate.v1.Record
+	7,  // 1: quorate.v1.Record.register_broker:type_name -> quorate.v1.RegisterBrokerRecord
+	8,  // 2: quorate.v1.Record.unregister_broker:type_name -> quorate.v1.UnregisterBrokerRecord
+	11, // 3: quorate.v1.Record.topic:type_name -> quorate.v1.TopicRecord
+	14, // 4: quorate.v1.Record.partition:type_name -> quorate.v1.PartitionRecord
+	19, // 5: quorate.v1.Record.config:type_name -> quorate.v1.ConfigRecord
+	15, // 6: quorate.v1.Record.partition_change:type_name -> quorate.v1.PartitionChangeRecord
+	12, // 7: quorate.v1.Record.remove_topic:type_name -> quorate.v1.RemoveTopicRecord
+	27, // 8: quorate.v1.Record.delegation_token:type_name -> quorate.v1.DelegationTokenRecord
+	25, // 9: quorate.v1.Record.user_scram_credential:type_name -> quorate.v1.UserScramCredentialRecord
+	20, // 10: quorate.v1.Record.feature_level:type_name -> quorate.v1.FeatureLevelRecord
+	24, // 11: quorate.v1.Record.client_quota:type_name -> quorate.v1.ClientQuotaRecord
+	21, // 12: quorate.v1.Record.producer_ids:type_name -> quorate.v1.ProducerIdsRecord
+	9,  // 13: quorate.v1.Record.broker_registration_change:type_name -> quorate.v1.BrokerRegistrationChangeRecord
+	22, // 14: quorate.v1.Record.access_control_entry:type_name -> quorate.v1.AccessControlEntryRecord
+	23, // 15: quorate.v1.Record.remove_access_control_entry:type_name -> quorate.v1.RemoveAccessControlEntryRecord
+	29, // 16: quorate.v1.Record.no_op:type_name -> quorate.v1.NoOpRecord
+	26, // 17: quorate.v1.Record.remove_user_scram_credential:type_name -> quorate.v1.RemoveUserScramCredentialRecord
+	30, // 18: quorate.v1.Record.begin_transaction:type_name -> quorate.v1.BeginTransactionRecord
+	31, // 19: quorate.v1.Record.end_transaction:type_name -> quorate.v1.EndTransactionRecord
+	32, // 20: quorate.v1.Record.abort_transaction:type_name -> quorate.v1.AbortTransactionRecord
+	28, // 21: quorate.v1.Record.remove_delegation_token:type_name -> quorate.v1.RemoveDelegationTokenRecord
+	13, // 22: quorate.v1.Record.clear_elr:type_name -> quorate.v1.ClearElrRecord
+	17, // 23: quorate.v1.Record.partitions:type_name -> quorate.v1.PartitionsRecord
+	18, // 24: quorate.v1.Record.partition_changes:type_name -> quorate.v1.PartitionChangesRecord
+	34, // 25: quorate.v1.Record.leader_change:type_name -> quorate.v1.LeaderChangeRecord
+	35, // 26: quorate.v1.Record.snapshot_header:type_name -> quorate.v1.SnapshotHeaderRecord
+	36, // 27: quorate.v1.Record.snapshot_footer:type_name -> quorate.v1.SnapshotFooterRecord
+	37, // 28: quorate.v1.Record.kraft_version:type_name -> quorate.v1.KRaftVersionRecord
+	38, // 29: quorate.v1.Record.voters:type_name -> quorate.v1.VotersRecord
+	40, // 30: quorate.v1.Record.move_job:type_name -> quorate.v1.MoveJobRecord
+	41, // 31: quorate.v1.Record.planned_move:type_name -> quorate.v1.PlannedMoveRecord
+	42, // 32: quorate.v1.Record.remove_planned_move:type_name -> quorate.v1.RemovePlannedMoveRecord
+	43, // 33: quorate.v1.Record.broker_decommission:type_name -> quorate.v1.BrokerDecommissionRecord
+	45, // 34: quorate.v1.Record.broker_demotion:type_name -> quorate.v1.BrokerDemotionRecord
+	48, // 35: quorate.v1.Record.restart_job:type_name -> quorate.v1.RestartJobRecord
+	49, // 36: quorate.v1.RegisterBrokerRecord.listeners:type_name -> quorate.v1.RegisterBrokerRecord.Listener
+	50, // 37: quorate.v1.RegisterBrokerRecord.features:type_name -> quorate.v1.RegisterBrokerRecord.Feature
+	10, // 38: quorate.v1.BrokerRegistrationChangeRecord.log_dirs:type_name -> quorate.v1.DirectoryIds
+	10, // 39: quorate.v1.BrokerRegistrationChangeRecord.cordoned_log_dirs:type_name -> quorate.v1.DirectoryIds
+	16, // 40: quorate.v1.PartitionChangeRecord.isr:type_name -> quorate.v1.BrokerIds
+	16, // 41: quorate.v1.PartitionChangeRecord.replicas:type_name -> quorate.v1.BrokerIds
+	16, // 42: quorate.v1.PartitionChangeRecord.removing_replicas:type_name -> quorate.v1.BrokerIds
+	16, // 43: quorate.v1.PartitionChangeRecord.adding_replicas:type_name -> quorate.v1.BrokerIds
+	10, // 44: quorate.v1.PartitionChangeRecord.directories:type_name -> quorate.v1.DirectoryIds
+	16, // 45: quorate.v1.PartitionChangeRecord.elr:type_name -> quorate.v1.BrokerIds
+	16, // 46: quorate.v1.PartitionChangeRecord.last_known_elr:type_name -> quorate.v1.BrokerIds
+	51, // 47: quorate.v1.ClientQuotaRecord.entity:type_name -> quorate.v1.ClientQuotaRecord.EntityPart
+	33, // 48: quorate.v1.LeaderChangeRecord.voters:type_name -> quorate.v1.VoterKey
+	33, // 49: quorate.v1.LeaderChangeRecord.granting_voters:type_name -> quorate.v1.VoterKey
+	52, // 50: quorate.v1.VotersRecord.voters:type_name -> quorate.v1.VotersRecord.Voter
+	33, // 51: quorate.v1.VotersRecord.removed:type_name -> quorate.v1.VoterKey
+	0,  // 52: quorate.v1.MoveJobRecord.type:type_name -> quorate.v1.MoveJobType
+	1,  // 53: quorate.v1.MoveJobRecord.state:type_name -> quorate.v1.MoveJobState
+	39, // 54: quorate.v1.MoveJobRecord.problems:type_name -> quorate.v1.MoveProblem
+	54, // 55: quorate.v1.MoveJobRecord.active_moves:type_name -> quorate.v1.MoveJobRecord.ActiveMove
+	55, // 56: quorate.v1.MoveJobRecord.earlier_rates:type_name -> quorate.v1.MoveJobRecord.EarlierRate
+	2,  // 57: quorate.v1.Demotion.by:type_name -> quorate.v1.DemotedBy
+	44, // 58: quorate.v1.BrokerDemotionRecord.demotion:type_name -> quorate.v1.Demotion
+	3,  // 59: quorate.v1.RestartJob.state:type_name -> quorate.v1.RestartState
+	56, // 60: quorate.v1.RestartJob.nodes:type_name -> quorate.v1.RestartJob.Node
+	46, // 61: quorate.v1.RestartJob.terms:type_name -> quorate.v1.StopTerms
+	47, // 62: quorate.v1.RestartJobRecord.job:type_name -> quorate.v1.RestartJob
+	53, // 63: quorate.v1.VotersRecord.Voter.endpoints:type_name -> quorate.v1.VotersRecord.Endpoint
+	4,  // 64: quorate.v1.RestartJob.Node.stage:type_name -> quorate.v1.RestartStage
+	65, // [65:65] is the sub-list for method output_type
+	65, // [65:65] is the sub-list for method input_type
+	65, // [65:65] is the sub-list for extension type_name
+	65, // [65:65] is the sub-list for extension extendee
+	0,  // [0:65] is the sub-list for field type_name
 }
 
 func init() { file_quorate_v1_records_proto_init() }
@@ -4601,6 +5037,7 @@ func file_quorate_v1_records_proto_init() {
 		(*Record_RemovePlannedMove)(nil),
 		(*Record_BrokerDecommission)(nil),
 		(*Record_BrokerDemotion)(nil),
+		(*Record_RestartJob)(nil),
 	}
 	file_quorate_v1_records_proto_msgTypes[2].OneofWrappers = []any{}
 	file_quorate_v1_records_proto_msgTypes[4].OneofWrappers = []any{}
@@ -4612,16 +5049,16 @@ func file_quorate_v1_records_proto_init() {
 	file_quorate_v1_records_proto_msgTypes[27].OneofWrappers = []any{}
 	file_quorate_v1_records_proto_msgTypes[28].OneofWrappers = []any{}
 	file_quorate_v1_records_proto_msgTypes[30].OneofWrappers = []any{}
-	file_quorate_v1_records_proto_msgTypes[43].OneofWrappers = []any{}
-	file_quorate_v1_records_proto_msgTypes[44].OneofWrappers = []any{}
+	file_quorate_v1_records_proto_msgTypes[46].OneofWrappers = []any{}
 	file_quorate_v1_records_proto_msgTypes[47].OneofWrappers = []any{}
+	file_quorate_v1_records_proto_msgTypes[50].OneofWrappers = []any{}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
 		File: protoimpl.DescBuilder{
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_quorate_v1_records_proto_rawDesc), len(file_quorate_v1_records_proto_rawDesc)),
-			NumEnums:      3,
-			NumMessages:   48,
+			NumEnums:      5,
+			NumMessages:   52,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

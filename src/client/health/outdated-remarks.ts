@@ -1,0 +1,16 @@
+/** Names the nodes that run with an outdated file or release. Pure. */
+import { nodesText } from '../../metadata/restart-job.ts';
+import type { OutdatedNode } from '../../schema/commands/node-run.ts';
+
+/** Nodes with the same changes share a remark. */
+export function outdatedRemarks(nodes: readonly OutdatedNode[]): readonly string[] {
+  const byChanges = new Map<string, readonly number[]>();
+  for (const { nodeId, changes } of nodes) {
+    const text = changes.join(', and ');
+    byChanges.set(text, [...(byChanges.get(text) ?? []), nodeId]);
+  }
+  return [...byChanges].map(([text, ids]) => {
+    const what = `${nodesText(ids)} ${ids.length === 1 ? 'is' : 'are'} outdated: ${text}`;
+    return `${what}; to apply that, run: quorate cluster restart --id ${ids.join()}`;
+  });
+}

@@ -1,0 +1,91 @@
+/**
+ * The command that started this process. A node restarts by replacing its process with that command, as installed now.
+ * The process keeps its id and its output, so systemd, a container and a shell need not start anything.
+ */
+import { execFile } from 'node:child_process';
+import { existsSync, readFileSync } from 'node:fs';
+import { createRequire } from 'node:module';
+import { setTimeout as pause } from 'node:timers/promises';
+import { getSystemErrorName } from 'node:util';
+import { messageOf, QuorateError } from '../../base/error.ts';
+import type { Environment } from '../../config/environment/placeholders.ts';
+import { finishStandardStreams } from '../../server/runtime/standard-stream.ts';
+import type { Koffi } from '../broker/pidfd-shutdown.ts';
+
+/** The check may have to fetch Kafka. */
+const CHECK_TIMEOUT_MS = 300_000;
+const CHILDREN = { timeoutMs: 3_000, pollMs: 20 };
+const F_SETFD = 2;
+/** What `--check-restart` prints. An empty or foreign program may end with 0 too. */
+export const CAN_RESTART = 'This node could start again.';
+
+type Execve = (file: string, args: readonly string[], env: Environment) => void;
+
+export class OwnProgram {
+  /** As it was named, so a link is followed again each time. */
+  readonly path: string;
+  readonly #command: readonly string[];
+  #execve: Execve | undefined = (process as { execve?: Execve }).execve;
+
+  /** `argv`: the program and its arguments. */
+  constructor(argv: readonly string[]) {
+    this.path = argv[0] ?? '';
+    // bin/quorate chooses its Node and that one's flags.
+    this.#command = /\.[jt]s$/.test(this.path) ? [process.execPath, ...process.execArgv, ...argv] : argv;
+  }
+
+  /** Lets the installed release check the node. Returns why it could not start; null: it could. */
+  check(env: Environment): Promise<string | null> {
+    try {
+      this.#execve ??= execveOfKoffi();
+    } catch (thrown) {
+      const what = `Node ${process.version} needs the package koffi to replace its process`;
+      const [why] = messageOf(thrown).split('\n', 1);
+      return Promise.resolve(`${what} (${why}): install Node 24, and restart this node by hand once`);
+    }
+    const [file = '', ...args] = this.#command;
+    const options = { env, timeout: CHECK_TIMEOUT_MS, killSignal: 'SIGKILL' } as const;
+    return new Promise((resolve) => {
+      execFile(file, [...args, '--check-restart'], options, (error, _out, errors) => {
+        if (error === null && errors.includes(CAN_RESTART)) return resolve(null);
+        const lines = errors.split('\n').filter((line) => line.trim() !== '' && !/^(warning:|\s+at )/.test(line));
+        const silent = `${this.path} did not check the node (${error?.signal ?? error?.code ?? 0}): install it again`;
+        resolve(lines.map((line) => line.trim().replace(/^error: /, '')).join('; ') || silent);
+      });
+    });
+  }
+
+  /** Call this after a check, when the node has stopped. It returns only if `interrupted` was aborted. */
+  async replace(env: Environment, interrupted: AbortSignal): Promise<void> {
+    await untilChildless();
+    await finishStandardStreams();
+    if (interrupted.aborted) return;
+    // Node has a handler for the signal that nohup ignored, and a new program would get the default action.
+    const nohup = env.QUORATE_SIGHUP === 'ignored' ? ['/bin/sh', '-c', 'trap "" HUP; exec "$@"', 'sh'] : [];
+    const command = [...nohup, ...this.#command];
+    (this.#execve ?? execveOfKoffi())(command[0] ?? '', command, env);
+  }
+}
+
+/** The next program would not know them, so they would stay as zombies. */
+async function untilChildless(): Promise<void> {
+  const list = `/proc/self/task/${process.pid}/children`;
+  for (let waitedMs = 0; waitedMs < CHILDREN.timeoutMs; waitedMs += CHILDREN.pollMs) {
+    if (existsSync(list) && readFileSync(list, 'utf8') === '') return;
+    await pause(CHILDREN.pollMs);
+  }
+}
+
+/** Node has its own from 22.15 on. */
+function execveOfKoffi(): Execve {
+  const koffi = createRequire(import.meta.url)('koffi') as Koffi;
+  const fcntl = koffi.load(null).func('int fcntl(int, int, ...)');
+  const execve = koffi.load(null).func('int execve(const char *, const char **, const char **)');
+  return (file, args, env) => {
+    // Node has marked the standard streams to be closed.
+    for (const fd of [0, 1, 2]) fcntl(fd, F_SETFD, 'int', 0);
+    execve(file, [...args, null], [...Object.entries(env).map(([name, value]) => `${name}=${value}`), null]);
+    const code = getSystemErrorName(-koffi.errno());
+    throw new QuorateError('UNKNOWN_SERVER_ERROR', `${file} cannot be run (${code}): install it, and start the node`);
+  };
+}

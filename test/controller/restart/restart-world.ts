@@ -1,0 +1,128 @@
+/** A controller and four nodes that report and follow its orders. The active controller is on node 2. */
+import type { StopResult } from '../../../src/controller/restart/restart-turn.ts';
+import { newestRestart, type RestartJob } from '../../../src/metadata/restart-job.ts';
+import type { ReportNodeReply, StartRestartCommand } from '../../../src/schema/commands/commands.ts';
+import type { NodeRun } from '../../../src/schema/commands/node-run.ts';
+import { catchUp, partitionsNamed, successorOf } from '../moves/move-world.ts';
+import { createTopics, heartbeat, kafkaFeatures, named, startBroker, topic } from '../requests.ts';
+import { activeWorld, type World } from '../world.ts';
+
+export const IDS = [1, 2, 3, 4];
+const STEP_MS = 500;
+const DOWN_MS = 3_000;
+
+class FakeNode {
+  run: NodeRun = { runId: 'first', changes: [], problem: null, isStopping: false, hasFailedStart: false, check: null };
+  check: { problem: string | null; maxMetadataVersion: number } = { problem: null, maxMetadataVersion: 0 };
+  nextRun: Partial<NodeRun> = {};
+  backMs: number | null = null;
+  isSilent = false;
+}
+
+export class RestartWorld {
+  world: World = activeWorld({ brokerSessionTimeoutMs: 1e9 });
+  /** What was true when each node stopped. */
+  readonly stops: { id: number; leads: number; lagging: number[]; wasAllowed: boolean }[] = [];
+  refusal: StopResult | null = null;
+  catchesUp = true;
+  readonly #nodes = IDS.map(() => new FakeNode());
+  #allowedMs = Number.NEGATIVE_INFINITY;
+
+  constructor() {
+    const { world } = this;
+    world.nodeId = 2;
+    for (const id of IDS)
+      startBroker(world, id, {
+        brokerKind: 'kafka',
+        logDirs: [named(`d${id}`)],
+        features: kafkaFeatures(),
+        rack: `r${id % 2}`,
+      });
+    const assignments = IDS.map((id, partition) => ({
+      partition,
+      replicas: [id, ...IDS.filter((other) => other !== id)],
+    }));
+    createTopics(world, [topic('t', { assignments })]);
+    this.pass(1);
+  }
+
+  get job(): RestartJob | null {
+    return newestRestart(this.world.state);
+  }
+
+  get stopped(): number[] {
+    return this.stops.map(({ id }) => id);
+  }
+
+  node(id: number): FakeNode {
+    return this.#nodes[id - 1] as FakeNode;
+  }
+
+  send(fields: Partial<StartRestartCommand> = {}): unknown {
+    const terms = { acceptsAllTopics: false, acceptedTopics: [], assumedMinimum: 0 };
+    const command = {
+      kind: 'StartRestart',
+      nodeIds: [],
+      byRack: false,
+      terms,
+      checksAgain: false,
+      validateOnly: false,
+    } as const;
+    return this.world.run({ ...command, ...fields }).reply;
+  }
+
+  start(fields: Partial<StartRestartCommand> = {}): unknown {
+    this.send({ ...fields, checksAgain: true, validateOnly: true });
+    this.pass(1);
+    return this.send(fields);
+  }
+
+  failOver(): void {
+    this.world = successorOf(this.world);
+    this.world.nodeId = 2;
+  }
+
+  pass(seconds: number, isOver: () => boolean = () => false): void {
+    const { world } = this;
+    for (let ms = 0; ms < 1_000 * seconds && !isOver(); ms += STEP_MS) {
+      world.nowMs += STEP_MS;
+      this.#checkStop();
+      while (world.tick() !== null);
+      for (const id of IDS) this.#report(id);
+      if (this.catchesUp) for (const view of partitionsNamed(world, 't')) catchUp(world, 't', view);
+    }
+  }
+
+  #checkStop(): void {
+    const { controller, state, nowMs } = this.world;
+    const request = controller.restartTurn?.takeRequest(nowMs);
+    if (!request) return;
+    const movablePartitions = request.nodeIds.reduce((sum, id) => sum + state.partitions.leadsOf(id), 0);
+    if (this.refusal === null) this.#allowedMs = nowMs;
+    controller.restartTurn?.noteResult(request, this.refusal ?? { kind: 'yes', movablePartitions }, nowMs);
+  }
+
+  #report(id: number): void {
+    const [{ world }, node] = [this, this.node(id)];
+    if (node.isSilent || (node.backMs ?? 0) > world.nowMs) return;
+    if (node.backMs !== null) node.run = { ...node.run, runId: `at ${world.nowMs}`, check: null, ...node.nextRun };
+    node.backMs = null;
+    world.run(heartbeat(world, id));
+    const report = {
+      kind: 'ReportNode',
+      nodeId: id,
+      hasBroker: true,
+      isOverloaded: false,
+      disks: [],
+      brokers: [],
+    } as const;
+    const { checkId, restartRunId } = world.run({ ...report, run: node.run }).reply as ReportNodeReply;
+    if (checkId !== undefined) node.run = { ...node.run, check: { checkId, ...node.check } };
+    if (restartRunId === undefined) return;
+    const { partitions } = world.state;
+    const lagging = IDS.filter((other) => partitions.inIsrOf(other) < IDS.length);
+    this.stops.push({ id, leads: partitions.leadsOf(id), lagging, wasAllowed: world.nowMs - this.#allowedMs <= 1_000 });
+    node.backMs = world.nowMs + DOWN_MS;
+    world.run({ ...heartbeat(world, id), wantFence: true });
+  }
+}
