@@ -2,6 +2,7 @@
  * Checks on real controllers that no interface shows secrets to clients with the role readOnly, and that others get
  * them.
  */
+import { execFileSync } from 'node:child_process';
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { connect } from 'node:tls';
@@ -132,6 +133,19 @@ function fetched(name: string): Promise<Buffer> {
     });
   }).finally(() => socket.destroy());
 }
+
+test('only an admin gets the archive for a bug report, and it has no secrets', async () => {
+  const archive = join(cluster.dir, 'report.tar.gz');
+  const doctor = ['doctor', '--cluster', '--archive', archive];
+  expect((await run([...doctor, ...at('dashboard')])).stderr).toContain('CLUSTER_AUTHORIZATION_FAILED');
+  expect((await run([...doctor, ...at('admin')])).stdout).toContain('Wrote');
+  const content = execFileSync('tar', ['-xzOf', archive]);
+  expect(content.includes('listener.name.a.ssl.key.password')).toBe(true);
+  expect(countSecrets(content)).toBe(0);
+  const keyLines = readFileSync(file('controller-1.key'), 'utf8').match(/\S{64}/g) ?? [];
+  const texts = ['the-password-of', ...secrets.map((secret) => secret.toString('base64')), ...keyLines];
+  expect(texts.filter((text) => content.includes(text))).toEqual([]);
+});
 
 test("over Kafka's protocol, a read-only client gets no secrets, but brokers and admins do", async () => {
   expect(countSecrets(await fetched('dashboard'))).toBe(0);
