@@ -8,6 +8,7 @@ import type { ClusterFacts, TopicSummary } from '../../../src/node/checks/cluste
 import { examineCluster, notesOn } from '../../../src/node/checks/cluster/examine-cluster.ts';
 import { nodeDescriber } from '../../../src/node/description/describe-node.ts';
 import { type CheckHealthReply, declarationOf } from '../../../src/schema/commands/commands.ts';
+import type { OutdatedNode } from '../../../src/schema/commands/node-run.ts';
 import type { NodeDescription } from '../../../src/schema/node-description.ts';
 import { FakeAdmin } from '../../cli/fake-admin.ts';
 import { brokerDescription, controllerDescription } from '../../fixtures/descriptions.ts';
@@ -21,6 +22,7 @@ interface Change {
   readonly topic?: Partial<TopicSummary>;
   /** The host of each voter. */
   readonly hosts?: readonly string[];
+  readonly outdatedNodes?: readonly OutdatedNode[];
   readonly gaps?: readonly string[];
 }
 
@@ -31,6 +33,7 @@ async function factsWith({
   topic,
   hosts = ['a', 'b', 'c'],
   gaps = [],
+  outdatedNodes = [],
 }: Change): Promise<ClusterFacts> {
   const fileOf = (id: number): string =>
     readFileSync('deploy/systemd/server.properties', 'utf8')
@@ -58,7 +61,7 @@ async function factsWith({
     health: {
       controllers,
       quorum: { ...quorum, voters, observers: [] },
-      proposal: { tookMs: 1, counts },
+      proposal: { tookMs: 1, counts: { ...counts, outdatedNodes } },
       brokers,
       histories: [],
     },
@@ -123,6 +126,7 @@ test.each<readonly [string, Change]>([
   ['warning unchecked node 2: the limits', { node: { limits: [] } }],
   ['warning sockets node 2', { node: { disconnectProblem: 'no means' } }],
   ['warning user node 2', { node: { runsAsRoot: true } }],
+  ['warning files node 2 is outdated', { outdatedNodes: [{ nodeId: 2, changes: ['its file has changed'] }] }],
   ['warning releases', { node: { release: '9.9.9' } }],
   ['warning files default.replication.factor is 3 (nodes 1, 3), 4 (node 2)', { line: 'default.replication.factor=4' }],
   ['warning files quorate.healing.enabled', { line: 'quorate.healing.enabled=true' }],

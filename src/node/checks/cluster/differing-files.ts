@@ -1,5 +1,7 @@
 /** Finds settings that should be the same on all nodes, but are not. Secrets are not compared. */
+
 import { firstNames } from '../../../base/text/sentences.ts';
+import { outdatedRemarks } from '../../../client/health/outdated-remarks.ts';
 import { KAFKA_SYNONYMS, SETTINGS } from '../../../config/settings.ts';
 import type { NodeDescription } from '../../../schema/node-description.ts';
 import { type Finding, warning } from '../doctor-finding.ts';
@@ -18,7 +20,10 @@ const SECURITY_KEYS: ReadonlyMap<string, string> = new Map([
 
 type NodeValues = readonly { readonly nodeId: number; readonly value: string | null }[];
 
-export function* differingFiles({ nodes, brokerConfigs }: ClusterFacts): Iterable<Finding> {
+export function* differingFiles({ nodes, brokerConfigs, health: { proposal } }: ClusterFacts): Iterable<Finding> {
+  // All other findings are about what the nodes run with. Their files may have changed since.
+  const outdated = proposal !== null && 'counts' in proposal ? proposal.counts.outdatedNodes : undefined;
+  for (const remark of outdatedRemarks(outdated ?? [])) yield warning('files', remark);
   const releases = difference(nodes.map(({ nodeId, release }) => ({ nodeId, value: release })));
   if (releases !== null) yield warning('releases', `Quorate is ${releases}; finish the upgrade`);
   // The broker and the controller of a node may read the same key.
@@ -27,7 +32,7 @@ export function* differingFiles({ nodes, brokerConfigs }: ClusterFacts): Iterabl
     const text = difference(values);
     if (text === null || reported.has(key)) continue;
     reported.add(key);
-    yield warning('files', `${key} is ${text}; write one value into all files, and restart the changed nodes`);
+    yield warning('files', `${key} is ${text}; write one value into all files, and run quorate cluster restart`);
   }
 }
 
