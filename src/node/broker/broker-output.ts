@@ -29,8 +29,10 @@ export class BrokerOutput {
   #firstError: string | null = null;
   #exception: string | null = null;
   #lastLines: readonly string[] = [];
+  /** The shutdown after a fatal error may fail too. Its exceptions must not replace the cause. */
+  #fatal: 'none' | 'logged' | 'explained' | 'over' = 'none';
 
-  /** The first error and the last exception, or else the last lines; empty if the process has printed nothing. */
+  /** The first error and the fatal exception, or else the last lines; empty if the process has printed nothing. */
   get failure(): string {
     const found = [this.#firstError, this.#exception].filter((line) => line !== null);
     return found.length > 0 ? found.join(': ') : this.#lastLines.join(' ');
@@ -44,8 +46,16 @@ export class BrokerOutput {
     const text = line.slice(0, MAX_LINE_LENGTH).trim();
     this.#lastLines = [...this.#lastLines, text].slice(-LAST_LINES);
     if (this.#level === 'error' && word !== null) this.#firstError ??= text.slice(text.indexOf(word[0]));
-    if (this.#level === 'error' || text.startsWith('Exception in thread'))
-      this.#exception = EXCEPTION.exec(text)?.[1] ?? this.#exception;
+    if (this.#level === 'error' || text.startsWith('Exception in thread')) this.#noteError(text, word !== null);
     return this.#level;
+  }
+
+  #noteError(text: string, beginsEntry: boolean): void {
+    if (beginsEntry && this.#fatal === 'explained') this.#fatal = 'over';
+    if (beginsEntry && this.#fatal === 'none' && /\bfatal\b/i.test(text)) this.#fatal = 'logged';
+    const exception = EXCEPTION.exec(text)?.[1];
+    if (exception === undefined || this.#fatal === 'over') return;
+    this.#exception = exception;
+    if (this.#fatal === 'logged') this.#fatal = 'explained';
   }
 }

@@ -29,3 +29,14 @@ test('reports the last output of Java if Kafka logged no error', () => {
 test("the node's log keeps the broker's debug lines if the operator has enabled them", () => {
   expect(read('[main] DEBUG a.B - detail').levels).toEqual(['info']);
 });
+
+test('keeps the cause of a fatal error if the shutdown after it fails too', () => {
+  const { failure } = read(
+    '[main] ERROR a.B - Fatal error in the start',
+    'a.OuterException: outer',
+    'Caused by: java.lang.ClassNotFoundException: a.Missing',
+    '[main] ERROR a.B - Fatal error in the shutdown',
+    'a.LaterException: not installed',
+  );
+  expect(failure).toBe('ERROR a.B - Fatal error in the start: java.lang.ClassNotFoundException: a.Missing');
+});
