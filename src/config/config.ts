@@ -62,6 +62,8 @@ export interface Config extends Sections {
   readonly bootstrapServers: readonly Address[];
   /** The values of `--override`, if there are any, for reading the file again. Secret: never logged or printed. */
   readonly overrides?: readonly string[];
+  /** Only for a Kafka file without a broker: Kafka's keys as they are written, without secrets. */
+  readonly kafkaConfigs?: Readonly<Record<string, string>>;
 }
 
 /** One controller of the cluster. */
@@ -208,4 +210,6 @@ export interface NodeConfig extends Sections {
   readonly bootstrapServers: readonly Address[];
   /** The values of `--override`, if there are any. Secret: never logged or printed. */
   readonly overrides?: readonly string[];
+  /** Only for a Kafka file without a broker: Kafka's keys as they are written, without secrets. */
+  readonly kafkaConfigs?: Readonly<Record<string, string>>;
 }

@@ -15,6 +15,7 @@ import { ownId } from './environment/own-id.ts';
 import { mentionedIn } from './environment/placeholders.ts';
 import { fileText } from './file-text.ts';
 import { type HostEnvironment, thisMachine, workingDirectoryOf } from './host-environment.ts';
+import { describedConfigs } from './kafka/described-configs.ts';
 import { describesNode, mountedFile, unusedVariablesWarning } from './kafka/image-variables.ts';
 import type { KafkaFile } from './kafka/kafka-file.ts';
 import { type KafkaInput, openKafkaFile } from './kafka/kafka-input.ts';
@@ -118,7 +119,11 @@ function finishKafka(input: KafkaInput, host: HostEnvironment): LoadedConfig {
   const earlier = hasTwoReadings ? unlessInvalid(() => load(file.inUtf8())) : null;
   const security = earlier === null ? config.security : withUtf8Logins(config.security, earlier.config.security);
   const { overrides = [] } = host;
-  return { ...loaded, config: deepFreeze({ ...config, security, ...(overrides.length > 0 ? { overrides } : {}) }) };
+  const written = {
+    ...(overrides.length > 0 && { overrides }),
+    ...(!file.isForBroker && { kafkaConfigs: describedConfigs(file) }),
+  };
+  return { ...loaded, config: deepFreeze({ ...config, security, ...written }) };
 }
 
 function unlessInvalid(load: () => LoadedConfig): LoadedConfig | null {

@@ -6,6 +6,7 @@ import { QuorateError } from '../../base/error.ts';
 import type { Log } from '../../base/log.ts';
 import { addressText } from '../../config/address.ts';
 import type { NodeConfig } from '../../config/config.ts';
+import type { ControllerService } from '../../engine/driver/ports.ts';
 import type { ChannelTls } from '../../net/channel/channel-tls.ts';
 import { OutgoingConnection } from '../../net/kafka/outgoing-connection.ts';
 import type { Caller } from '../../server/access/caller.ts';
@@ -14,6 +15,7 @@ import { KafkaListener } from '../../server/kafka/listener.ts';
 import type { OwnNode } from '../../server/kafka/own-node.ts';
 import { endpointOf } from '../../server/kafka/serving.ts';
 import { PROCESS_TURNS } from '../../server/kafka/turns.ts';
+import { ownConfigs } from '../../server/runtime/own-node.ts';
 import { failureOf } from '../kafka-link.ts';
 import type { OpenLine, RelayLine } from './relay.ts';
 import { StandInRequests, type StandInRequestsOptions, type StandInVoter } from './stand-in-requests.ts';
@@ -25,12 +27,13 @@ export interface StandInListenerOptions {
   readonly firstKafkaEpoch?: StandInRequestsOptions['firstKafkaEpoch'];
   /** How this node connects to Kafka's leader for its broker; null: it has no broker. */
   readonly relay: ChannelTls | null;
+  /** Serves queries from the followed metadata. */
+  readonly queries: Pick<ControllerService, 'submit'>;
   readonly log: Log;
 }
 
-/** Kafka's tools can neither read nor change the settings of a stand-in. */
-const NO_SETTINGS: OwnNode = {
-  configs: [],
+/** Kafka's tools can neither read nor change the log level of a stand-in. */
+const FIXED_NODE: Omit<OwnNode, 'configs'> = {
   takesAcls: true,
   logLevels: [],
   logLevel: () => null,
@@ -38,7 +41,7 @@ const NO_SETTINGS: OwnNode = {
 };
 
 export class StandInListener extends KafkaListener {
-  constructor({ config, clusterId, follower, firstKafkaEpoch = null, relay, log }: StandInListenerOptions) {
+  constructor({ config, clusterId, follower, firstKafkaEpoch = null, relay, queries, log }: StandInListenerOptions) {
     const { nodeId, kafkaListenerName: listenerName } = config;
     const address = must(endpointOf(config, listenerName), 'the node has no endpoint');
     const requests = new StandInRequests({
@@ -47,8 +50,15 @@ export class StandInListener extends KafkaListener {
     });
     const isOwn = ownPrincipalCheck(config, relay);
     super({
-      service: requests.service,
-      node: NO_SETTINGS,
+      service: {
+        ...requests.service,
+        // Tools ask each controller for its own configs, and cannot be sent to the leader for them.
+        submit: (command, ...rest) =>
+          command.kind === 'DescribeConfigs'
+            ? queries.submit({ ...command, consistency: 'local' }, ...rest)
+            : requests.service.submit(command, ...rest),
+      },
+      node: { ...FIXED_NODE, configs: ownConfigs(config) },
       listenerName,
       maxRequestBytes: config.limits.maxRequestBytes,
       log,

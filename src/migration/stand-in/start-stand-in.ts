@@ -192,6 +192,7 @@ class StandInProcess implements RunningNode {
       follower,
       firstKafkaEpoch,
       relay,
+      queries: servers.service,
       log,
     });
     this.#parts = { link, standIn, servers, listener };

@@ -6,15 +6,8 @@ import type { OwnConfig, OwnNode } from '../kafka/own-node.ts';
 import type { NodeLogger } from './logger.ts';
 
 export function ownNode(config: NodeConfig, logger: NodeLogger): OwnNode {
-  const given = (name: string, value: string): OwnConfig => ({ name, value, isDefault: false });
   return {
-    configs: [
-      given('process.roles', 'controller'),
-      given('node.id', String(config.nodeId)),
-      given('log.dirs', config.dir),
-      given('controller.listener.names', config.kafkaListenerName),
-      ...knownToKafka(config),
-    ],
+    configs: ownConfigs(config),
     // With a cluster.yaml, brokers may enforce ACLs although the controllers do not.
     takesAcls: config.security.authorizer === 'acls' || !config.file.endsWith('.properties'),
     logLevels: LOG_LEVELS,
@@ -24,6 +17,27 @@ export function ownNode(config: NodeConfig, logger: NodeLogger): OwnNode {
       if (known !== undefined) logger.level = known;
     },
   };
+}
+
+/**
+ * With a Kafka file, exactly its keys count as set, as in Kafka. Strimzi's operator compares them with the file that it
+ * wants, and restarts the controller as long as they differ.
+ */
+export function ownConfigs(config: NodeConfig): readonly OwnConfig[] {
+  const given = (name: string, value: string): OwnConfig => ({ name, value, isDefault: false });
+  const used = [
+    given('process.roles', 'controller'),
+    given('node.id', String(config.nodeId)),
+    given('log.dirs', config.dir),
+    given('controller.listener.names', config.kafkaListenerName),
+    ...knownToKafka(config),
+  ];
+  const { kafkaConfigs } = config;
+  if (kafkaConfigs === undefined) return used;
+  return [
+    ...used.filter(({ name }) => !(name in kafkaConfigs)).map((each) => ({ ...each, isDefault: true })),
+    ...Object.entries(kafkaConfigs).map(([name, value]) => given(name, value)),
+  ];
 }
 
 function knownToKafka(config: NodeConfig): readonly OwnConfig[] {

@@ -70,7 +70,7 @@ async function openNode(id: number, lines: readonly string[], log: Log, listener
     log,
     program: 'standIn',
   });
-  const kafka = listenerOf(config, tls);
+  const kafka = listenerOf(config, tls, servers.service);
   cleanUps.push(
     () => servers.close(),
     () => kafka.close(),
@@ -80,7 +80,11 @@ async function openNode(id: number, lines: readonly string[], log: Log, listener
   return { port, otherPort, kafka };
 }
 
-type Listening = (config: ReturnType<typeof nodeConfig>, tls: ChannelTls) => KafkaListener;
+type Listening = (
+  config: ReturnType<typeof nodeConfig>,
+  tls: ChannelTls,
+  queries: ShadowServers['service'],
+) => KafkaListener;
 
 /** A stand-in, and a leader with the same protection that notes each request with its principal. */
 async function start(lines: readonly string[]) {
@@ -107,7 +111,7 @@ async function start(lines: readonly string[]) {
     NODE,
     lines,
     log,
-    (config, relay) => new StandInListener({ config, clusterId: CLUSTER_ID, follower, relay, log }),
+    (config, relay, queries) => new StandInListener({ config, clusterId: CLUSTER_ID, follower, relay, queries, log }),
   );
   return { ...standIn, leader, follower, atLeader, messages };
 }
@@ -136,6 +140,15 @@ test("relays the node's broker, and closes all connections at the take-over", as
   expect(atLeader).toMatchObject([{ request: { body: { replicaState: { replicaId: -1 } } } }]);
   kafka.close();
   await until(() => !broker.isUsable && leader.kafka.bounds()[0]?.inUse === 0, 'the connections to end');
+});
+
+test('describes its own configs, but only to a client that may see them', async () => {
+  const { port } = await start([...WITH_PASSWORDS, 'super.users=User:node;User:admin', 'num.io.threads=4']);
+  const resources = [{ resourceType: 4, resourceName: `${NODE}`, configurationKeys: ['num.io.threads'] }];
+  const describeAs = async (name: string) =>
+    (await (await client(port, user(name))).request('DescribeConfigs', { resources })).results;
+  expect(await describeAs('admin')).toMatchObject([{ errorCode: 0, configs: [{ value: '4' }] }]);
+  expect(await describeAs('nobody')).toMatchObject([{ errorCode: CLUSTER_AUTHORIZATION_FAILED, configs: [] }]);
 });
 
 test("relays only for the node's own user, and only on the listener between the controllers", async () => {

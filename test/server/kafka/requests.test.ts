@@ -185,6 +185,14 @@ describe('configs of the controller itself', () => {
     expect(describeOne(BROKER_TYPE, '9')).toMatchObject([{ errorCode: 102 }]);
   });
 
+  test('describes a config for all brokers in place of the value in its own file', () => {
+    const configs = [{ name: 'num.partitions', operation: 'SET', value: '5' }] as const;
+    const resources = [{ resourceType: 'BROKER', resourceName: '', configs }] as const;
+    cluster.run({ kind: 'IncrementalAlterConfigs', resources, validateOnly: false });
+    const found = describeOne(BROKER_TYPE, '1')[0]?.configs.find(({ name }) => name === 'num.partitions');
+    expect(found).toMatchObject({ value: '5', configSource: 3 });
+  });
+
   test('describes and changes its log level', () => {
     expect(describeOne(LOGGER, '1')).toMatchObject([{ errorCode: 0, configs: [{ name: 'root', value: 'INFO' }] }]);
     expect(alterOne(LOGGER, '1', 'root', 'DEBUG')).toMatchObject([{ errorCode: 0, resourceType: LOGGER }]);

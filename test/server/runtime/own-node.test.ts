@@ -1,7 +1,9 @@
 import { rmSync } from 'node:fs';
 import { expect, test } from 'vitest';
+import { parseConfig } from '../../../src/config/load-config.ts';
+import { nodeConfig } from '../../../src/config/node-config.ts';
 import { createLogger } from '../../../src/server/runtime/logger.ts';
-import { ownNode } from '../../../src/server/runtime/own-node.ts';
+import { ownConfigs, ownNode } from '../../../src/server/runtime/own-node.ts';
 import { formattedNode } from './formatted-node.ts';
 
 test("a controller describes its configuration under Kafka's names and obeys the log level", () => {
@@ -31,4 +33,21 @@ test("a controller describes its configuration under Kafka's names and obeys the
   expect(node.logLevel()).toBe('debug');
   logger.log('debug', 'process-stopped');
   expect(lines.map((line) => JSON.parse(line).event)).toEqual(['process-stopped']);
+});
+
+test("describes exactly Kafka's keys of a Kafka file as set, without secrets and the keys of plug-ins", () => {
+  const shown = [
+    'process.roles=controller',
+    'node.id=1',
+    'log.dirs=/a,/b',
+    'listeners=C://0.0.0.0:9090',
+    'controller.listener.names=C',
+    'controller.quorum.voters=1@host:9090',
+    'min.insync.replicas=1',
+    'num.io.threads=4',
+  ];
+  const others = ['ssl.key.password=x', 'plugin.login=x', 'quorate.defaults.partitions=3'];
+  const configs = ownConfigs(nodeConfig(parseConfig('c.properties', [...shown, ...others].join('\n')).config, 1));
+  expect(configs.filter(({ isDefault }) => !isDefault).map(({ name, value }) => `${name}=${value}`)).toEqual(shown);
+  expect(configs).toContainEqual({ name: 'num.partitions', value: '3', isDefault: true });
 });

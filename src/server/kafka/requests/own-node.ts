@@ -33,7 +33,9 @@ export function withOwnConfigs(
   const merged = new Map(configs.map((config) => [config.name, config]));
   for (const { name, value, isDefault } of ownConfigs) {
     if (names !== null && !names.includes(name)) continue;
-    if (merged.get(name)?.configSource === CONFIG_SOURCES.DYNAMIC_BROKER_CONFIG) continue;
+    const source = merged.get(name)?.configSource;
+    if (source === CONFIG_SOURCES.DYNAMIC_BROKER_CONFIG || source === CONFIG_SOURCES.DYNAMIC_DEFAULT_BROKER_CONFIG)
+      continue;
     const configSource = CONFIG_SOURCES[isDefault ? 'DEFAULT_CONFIG' : 'STATIC_BROKER_CONFIG'];
     const synonyms = includeSynonyms ? [{ name, value, source: configSource }] : [];
     merged.set(name, { name, value, readOnly: true, isDefault, configSource, isSensitive: false, synonyms });

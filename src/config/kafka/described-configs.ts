@@ -1,0 +1,23 @@
+/** The part of a Kafka file that a controller shows to Kafka's tools, as Kafka's own controller does. */
+import { isSecretConfig } from '../../base/secret-configs.ts';
+import type { KafkaFile } from './kafka-file.ts';
+import { trimLikeJava } from './properties-text.ts';
+
+/** How Kafka's own keys begin. Any key of a plug-in may hold a secret. */
+const KAFKA_PREFIXES: readonly string[] = `
+  advertised.listeners alter.config.policy.class.name authorizer.class.name auto background.threads broker connection
+  connections controlled.shutdown controller create.topic.policy.class.name default.replication.factor delete early.start
+  kafka.metrics leader listener.security.protocol.map listeners log max metadata metric.reporters metrics min node.id num
+  offsets principal.builder.class process.roles queued replica reserved sasl security.providers server.max socket ssl
+  transaction unclean`
+  .trim()
+  .split(/\s+/);
+
+/** Placeholders are not replaced, because a provider may hold secrets. */
+export function describedConfigs(file: KafkaFile): Readonly<Record<string, string>> {
+  const isShown = (key: string): boolean =>
+    !isSecretConfig(key) && KAFKA_PREFIXES.some((prefix) => key === prefix || key.startsWith(`${prefix}.`));
+  return Object.fromEntries(
+    file.written().flatMap(({ key, value }) => (isShown(key) ? [[key, trimLikeJava(value)]] : [])),
+  );
+}
