@@ -129,11 +129,11 @@ export function inDirectory<T>(dir: string, work: (disk: NodeDisk) => T): T {
 }
 
 /** Creates the directory if needed. Throws STORAGE_STATE if it is in use. */
-export function whileLocked(dir: string, work: () => void): void {
+export function whileLocked<T>(dir: string, work: () => T): T {
   mkdirSync(dir, { recursive: true });
   const lock = lockDirectory(dir);
   try {
-    work();
+    return work();
   } finally {
     lock.release();
   }

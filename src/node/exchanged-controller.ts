@@ -1,5 +1,5 @@
 /**
- * The controller of a combined node, which a rolling hand-back replaces by a stand-in. The node's broker keeps running.
+ * The controller of a node, which a rolling hand-back replaces by a stand-in. The node's broker keeps running.
  *
  * Invariants:
  * 1. The files are converted only after the controller has stopped normally.

@@ -8,7 +8,7 @@ import { readIdentity } from '../directories/format-node.ts';
 import { lockDirectory } from '../engine/storage/directory-lock.ts';
 import { replayDirectory } from '../engine/storage/replayed-directory.ts';
 import { subDisk } from '../engine/storage/sub-disk.ts';
-import type { Target } from '../migration/adoption/adopted-target.ts';
+import { hasStaticVoters, type Target } from '../migration/adoption/adopted-target.ts';
 import { becomeStandIn, quorateFilesIn } from '../migration/adoption/hand-back-node.ts';
 import { guardState } from '../migration/adoption/kafka-guard.ts';
 import { kafkaLogOf } from '../migration/adoption/node-layout.ts';
@@ -90,7 +90,7 @@ export function exchangeOf(
       return await start();
     } finally {
       // The broker may have to start again, and does not with anything in the place of Kafka's log.
-      remove(layout.files, kafkaLogOf(layout));
+      if (target.broker !== null) remove(layout.files, kafkaLogOf(layout));
     }
   };
   return {
@@ -122,10 +122,11 @@ export function finishExchange(target: Target): void {
   convert(target);
 }
 
-function convert({ node, broker, layout }: Target): readonly string[] {
+function convert(target: Target): readonly string[] {
+  const { node, layout } = target;
   const lock = lockDirectory(must(quorateFilesIn(layout), "a node that is handed back keeps Quorate's files"));
   try {
-    return becomeStandIn(layout, { ...node, hasVoters: broker?.hasVoters === true });
+    return becomeStandIn(layout, { ...node, hasVoters: hasStaticVoters(target) });
   } finally {
     lock.release();
   }

@@ -10,7 +10,7 @@ import { type KafkaBroker, loadKafkaBroker } from '../config/kafka/kafka-broker.
 import { isFormatted } from '../directories/format-node.ts';
 import { BOOTSTRAP_CHECKPOINT } from '../engine/storage/layout.ts';
 import { settleConversion } from '../migration/adoption/adopt-node.ts';
-import { refuseKafkaMetadata, type Target } from '../migration/adoption/adopted-target.ts';
+import { refuseKafkaMetadata, type Target, targetOf } from '../migration/adoption/adopted-target.ts';
 import { EarlyAdoptionWatch } from '../migration/adoption/early-adoption-watch.ts';
 import { earlyAdoptionProblem } from '../migration/adoption/kafka-quorum.ts';
 import { hasKeptKafkaLog, localLayout, type NodeLayout } from '../migration/adoption/node-layout.ts';
@@ -30,7 +30,7 @@ import type { NodeHost, RunningController } from './node-host.ts';
 import { prepareNode } from './prepare-node.ts';
 import type { OwnRun } from './restart/own-run.ts';
 import { runRestartable, type StartOrCheck } from './restart/run-restartable.ts';
-import { exchangeOf } from './rolling-hand-back.ts';
+import { exchangeOf, finishExchange } from './rolling-hand-back.ts';
 import { refuseChangedDirectories } from './storage/changed-directories.ts';
 import type { OwnBroker } from './watch/node-watch.ts';
 import { watchBesideController } from './watch/start-watch.ts';
@@ -89,6 +89,7 @@ export async function runOnlyController(
   const node = { file, around, warnings: [], nodeId, clusterId, controller, broker: null };
   const started = isStandIn(layout) ? { ...node, home: layout.home } : node;
   return runRestartable(io, started, options, async (own) => {
+    if (controller.kafkaConfigs !== undefined) finishExchange(targetOf(node));
     await prepareNode(io, options, started);
     return runController(io, controller, { layout, exitWithParent: options.exitWithParent === true, own });
   });
@@ -109,7 +110,7 @@ async function startUnlessInterrupted(
   }
 }
 
-/** Starts the controller or stand-in of a combined node, which takes part in a rolling hand-back. */
+/** Starts the controller or stand-in of a node that takes part in a rolling hand-back. */
 async function startExchangeable(
   io: NodeHost,
   target: Target,
@@ -126,7 +127,7 @@ async function startExchangeable(
     startUnlessInterrupted(io, { ...options, prepareHandBack }, standIn);
   const exchange = exchangeOf(io, target, options.logger, () => {
     onHandBack?.();
-    return start({ ...asStandIn, isBrokerRunning: true });
+    return start({ ...asStandIn, isBrokerRunning: target.broker !== null });
   });
   const first = await start(isStandIn(target.layout) ? asStandIn : null);
   controller = first && new ExchangedController(first, exchange);
@@ -153,11 +154,11 @@ export async function runController(io: NodeHost, config: NodeConfig, options: R
   const describeNode = nodeDescriber({ ...options, config, logger, limits });
   const start = { config, logger, interrupted, describeNode, nearLimits: () => limits.near, ...probes };
   const controller =
-    options.broker === undefined
+    options.broker === undefined && config.kafkaConfigs === undefined
       ? await startUnlessInterrupted(io, start, standIn)
       : await startExchangeable(
           io,
-          { node: config, broker: options.broker, layout: options.layout, file: config.file },
+          { node: config, broker: options.broker ?? null, layout: options.layout, file: config.file },
           start,
           asStandIn,
           options.onHandBack,

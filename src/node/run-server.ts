@@ -56,7 +56,7 @@ async function runNode(
   own: OwnRun | null,
 ): Promise<number> {
   if (node.broker !== null) await untilUnused(io, node.broker);
-  if (node.broker !== null && node.controller !== null) finishExchange(targetOf(node));
+  if (node.controller !== null) finishExchange(targetOf(node));
   await prepareNode(io, options, node);
   const program = async (): Promise<BrokerProgram> => {
     // The node must be able to end its broker while the disk of its own log hangs.

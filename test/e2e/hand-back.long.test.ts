@@ -1,4 +1,4 @@
-/** A rolling hand-back of three combined nodes. Their brokers are scripts, and Kafka never comes. */
+/** A rolling hand-back of three nodes. Their brokers are scripts, and Kafka never comes. */
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { writeKafkaNode } from '../cli/migration/kafka-node.ts';
@@ -80,4 +80,22 @@ test('the other nodes become stand-ins beside their brokers, and take over again
   expect(await succeed('topics', 'list', '-c', two)).toBe('a\nb\n');
   expect(second.stdout.match(/"kafka-broker-(started|ended)"/g)).toEqual(['"kafka-broker-started"']);
   expect(await second.stop()).toEqual({ code: 0, signal: null });
+});
+
+test('controllers without a broker become stand-ins too, and take over again', async () => {
+  const ports = await freePorts(3);
+  const [one = '', two = '', three = ''] = [1, 2, 3].map((id) => writeKafkaNode(dir, { id, ports, log: LOG }).file);
+  await Promise.all([one, two, three].map((file) => succeed('adopt', file)));
+  const [first, second, third] = [start(one), start(two), start(three)];
+  await succeed('adopt', one, '--back', '--status', '--id', '1', '--wait');
+  await succeed('topics', 'delete', '--topic', 'a', '--yes', '-c', two);
+  await first.stop();
+  expect(await fail('adopt', one, '--back')).toContain('Nothing was changed');
+  expect(await succeed('adopt', one, '--back', '--rolling')).toContain('Start this node now');
+  await Promise.all([second, third].map((node) => node.prints(/stand-in-started/)));
+
+  await succeed('adopt', one, '--rolling');
+  start(one);
+  await succeed('adopt', one, '--status', '--wait');
+  expect(await succeed('topics', 'list', '-c', two)).toBe('b\n');
 });

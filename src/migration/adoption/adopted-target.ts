@@ -47,6 +47,11 @@ export function targetOf(
   return { node, broker, layout: localLayout(node, broker), file };
 }
 
+/** Whether the node's file has controller.quorum.voters. */
+export function hasStaticVoters({ node, broker }: Target): boolean {
+  return broker?.hasVoters ?? Boolean(node.kafkaConfigs?.['controller.quorum.voters']);
+}
+
 /** The Java process that uses the node's directories; null: there is none. */
 function kafkaPid({ broker, layout }: Target): number | null {
   return broker === null ? javaHolderOf(layout.home) : (brokerHolder(broker)?.pid ?? null);

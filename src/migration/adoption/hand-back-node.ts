@@ -1,20 +1,23 @@
 /**
- * Moves the files of a node with a broker from Quorate's controller to Kafka's, or to a stand-in for it. It may be
+ * Moves the files of a node from Quorate's controller to Kafka's, or to a stand-in for it. It may be
  * interrupted at any step, and run again.
  *
  * Invariants:
  * 1. Quorate's controller loses its directory, in one step, before Kafka's log is made from it.
  * 2. The guard is removed last, when Kafka's log is complete and durable.
  * 3. On the way to a stand-in the guard stays, and the files of the broker are not touched: it is running.
+ * 4. Without a broker, both controllers use the same directory. There, in place of invariant 1, the guard is set when a
+ *    copy of Quorate's files and its conversion are durable. A conversion from before the guard is never used again.
  */
 import { join } from 'node:path';
 import { stateError } from '../../base/common-errors.ts';
 import type { NodeConfig } from '../../config/config.ts';
-import { exists, makeFolder, move, remove, writeFile } from '../../directories/file-tree.ts';
+import { copy, exists, flushFolders, makeFolder, move, remove, writeFile } from '../../directories/file-tree.ts';
 import { loadKafkaIdentity } from '../../directories/kafka-identity.ts';
 import type { Disk } from '../../engine/storage/disk.ts';
 import { readFormatted } from '../../engine/storage/format.ts';
-import { LOG_DIRECTORY } from '../../engine/storage/layout.ts';
+import { BOOTSTRAP_CHECKPOINT, LOG_DIRECTORY, META_PROPERTIES } from '../../engine/storage/layout.ts';
+import { kafkaMetaProperties } from '../../engine/storage/meta-properties.ts';
 import { loadQuorumState } from '../../engine/storage/quorum-state-file.ts';
 import { type ReplayedDirectory, replayDirectory } from '../../engine/storage/replayed-directory.ts';
 import { subDisk, subReader } from '../../engine/storage/sub-disk.ts';
@@ -38,7 +41,7 @@ import {
   retiredDirOf,
   STAGING_FOLDER,
 } from './node-layout.ts';
-import { handBackStandIn, hasStandInGuard } from './stand-in-files.ts';
+import { handBackStandIn, hasStandInGuard, wasStandIn } from './stand-in-files.ts';
 
 /** What a hand-back needs from the configuration of a node. */
 export interface HandedBackNode extends Pick<NodeConfig, 'nodeId' | 'kafkaListenerName'> {
@@ -116,6 +119,11 @@ function outrankQuorateVote({ files }: NodeLayout, source: string, { voters }: R
 export function handBackNode(layout: NodeLayout, node: HandedBackNode): readonly string[] {
   const { files, home } = layout;
   flushLayout(layout);
+  if (home === layout.dir) {
+    const leftOut = wasStandIn(layout) ? [] : becomeStandIn(layout, node);
+    handBackStandIn(layout);
+    return leftOut;
+  }
   if (isHandedBack(layout)) return [];
   if (guardState(layout) !== 'handingBack') {
     guardNode(layout);
@@ -137,6 +145,15 @@ export function becomeStandIn(layout: NodeLayout, node: HandedBackNode): readonl
   const { files, dir } = layout;
   flushLayout(layout);
   if (hasStandInGuard(layout)) return [];
+  const leftOut = layout.home === dir ? convertInPlace(layout, node) : convertBesideBroker(layout, node);
+  const firstKafkaEpoch = firstKafkaEpochOf(subDisk(files, join(dir, QUORATE_FOLDER)));
+  writeFile(files, join(dir, KAFKA_FOLDER, ROLLING_HAND_BACK), `${firstKafkaEpoch}\n`);
+  setGuard(layout, 'standingIn');
+  return leftOut;
+}
+
+function convertBesideBroker(layout: NodeLayout, node: HandedBackNode): readonly string[] {
+  const { files } = layout;
   if (guardState(layout) !== 'returning') {
     remove(files, kafkaLogOf(layout));
     remove(files, retiredDirOf(layout));
@@ -144,10 +161,41 @@ export function becomeStandIn(layout: NodeLayout, node: HandedBackNode): readonl
   }
   const leftOut = retireController(layout, node);
   if (!hasKeptKafkaLog(layout)) moveKafkaLogAside(layout);
-  const firstKafkaEpoch = firstKafkaEpochOf(subDisk(files, join(dir, QUORATE_FOLDER)));
-  writeFile(files, join(dir, KAFKA_FOLDER, ROLLING_HAND_BACK), `${firstKafkaEpoch}\n`);
-  setGuard(layout, 'standingIn');
   return leftOut;
+}
+
+/** Invariant 4. A stand-in takes the files that Quorate's controller leaves for an unfinished conversion. */
+function convertInPlace(layout: NodeLayout, node: HandedBackNode): readonly string[] {
+  const { files, dir } = layout;
+  const leftOut = guardState(layout) === 'returning' ? [] : stageInPlace(layout, node);
+  writeGuard(layout, 'returning');
+  const staging = join(dir, QUORATE_FOLDER, STAGING_FOLDER);
+  const [staged, kept] = [join(staging, LOG_DIRECTORY), join(dir, KAFKA_FOLDER, LOG_DIRECTORY)];
+  // A killed process may have moved the log without a flush.
+  flushFolders(files, staging);
+  if (exists(files, staged)) {
+    remove(files, kept);
+    move(files, staged, kept);
+  }
+  remove(files, staging);
+  return leftOut;
+}
+
+/** Changes nothing that Quorate's controller needs for a start. */
+function stageInPlace(layout: NodeLayout, node: HandedBackNode): readonly string[] {
+  const { files, dir } = layout;
+  const [copied, kept] = [join(dir, QUORATE_FOLDER), join(dir, KAFKA_FOLDER)];
+  const { found, restoresKafkaLog } = planHandBack(layout, dir);
+  remove(files, copied);
+  makeFolder(files, copied);
+  for (const name of [LOG_DIRECTORY, META_PROPERTIES, BOOTSTRAP_CHECKPOINT])
+    copy(files, join(dir, name), join(copied, name));
+  makeFolder(files, kept);
+  if (!hasIdentity(files, kept))
+    writeFile(files, join(kept, META_PROPERTIES), kafkaMetaProperties(found.metaProperties));
+  if (!restoresKafkaLog) return stageKafkaLog(layout, copied, kafkaVoters(layout, dir, found, node), found.voters);
+  outrankQuorateVote(layout, dir, found);
+  return [];
 }
 
 /** Puts Kafka's log in its place, and Quorate's files into the folder that keeps them. */
@@ -165,21 +213,31 @@ function retireController(layout: NodeLayout, node: HandedBackNode): readonly st
 
 function writeKafkaLog(layout: NodeLayout, source: string, node: HandedBackNode): readonly string[] {
   const { files } = layout;
-  const quorate = subDisk(files, source);
   const { found, restoresKafkaLog } = planHandBack(layout, source);
   if (restoresKafkaLog) {
     outrankQuorateVote(layout, source, found);
     move(files, join(source, KAFKA_FOLDER, LOG_DIRECTORY), kafkaLogOf(layout));
     return [];
   }
+  const leftOut = stageKafkaLog(layout, source, kafkaVoters(layout, source, found, node), found.voters);
+  move(files, join(source, STAGING_FOLDER, LOG_DIRECTORY), kafkaLogOf(layout));
+  return leftOut;
+}
+
+/** Converts the log in `source`, into the staging folder there. */
+function stageKafkaLog(
+  { files }: NodeLayout,
+  source: string,
+  voters: readonly Voter[] | null,
+  current: readonly Voter[],
+): readonly string[] {
+  const quorate = subDisk(files, source);
   const staging = join(source, STAGING_FOLDER);
   remove(files, staging);
   makeFolder(files, staging);
   makeFolder(files, join(staging, LOG_DIRECTORY));
-  const voters = kafkaVoters(layout, source, found, node);
-  const leftOut = writeLogForKafka(subDisk(files, staging), quorate, voters, found.voters);
+  const leftOut = writeLogForKafka(subDisk(files, staging), quorate, voters, current);
   writeFile(files, join(source, HAND_BACK_EPOCH), `${firstKafkaEpochOf(quorate)}\n`);
-  move(files, join(staging, LOG_DIRECTORY), kafkaLogOf(layout));
   return leftOut;
 }
 
@@ -194,7 +252,7 @@ function hasTakenPart(quorate: Disk): boolean {
  * metadata.log.dir, which only that node knows for sure. Without an id, Kafka accepts any directory of the node.
  */
 function kafkaVoters(
-  { files, home }: NodeLayout,
+  { files, home, dir }: NodeLayout,
   source: string,
   { voters, state }: ReplayedDirectory,
   node: HandedBackNode,
@@ -203,7 +261,7 @@ function kafkaVoters(
   const former = exists(files, join(kept, LOG_DIRECTORY)) ? readKafkaLog(subReader(files, kept)).voters : null;
   if (former === null && node.hasVoters) return null;
   const directoryIdOf = (id: number): Voter['directoryId'] => {
-    if (id === node.nodeId) return loadKafkaIdentity(subReader(files, home))?.directoryId ?? null;
+    if (id === node.nodeId) return loadKafkaIdentity(subReader(files, home === dir ? kept : home))?.directoryId ?? null;
     const before = former?.find((voter) => voter.id === id)?.directoryId;
     // The node may have got a new disk since, unless its broker still reports that directory.
     return state.brokers.get(id)?.logDirs.find((directoryId) => directoryId === before) ?? null;

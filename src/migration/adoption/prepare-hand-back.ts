@@ -3,7 +3,6 @@
  * called, so the operator can be asked in between.
  */
 import { stateError, usageError } from '../../base/common-errors.ts';
-import type { KafkaBroker } from '../../config/kafka/kafka-broker.ts';
 import { brokerHolder } from '../../directories/broker-directories.ts';
 import { checkNotHeld, checkWritable, inDirectory, whileLocked } from '../../directories/format-node.ts';
 import { loadKafkaIdentity } from '../../directories/kafka-identity.ts';
@@ -15,7 +14,15 @@ import { readBesideKafka } from '../follower/kafka-log.ts';
 import type { EndedQuorum } from '../hand-back/end-quorum.ts';
 import { refuseRestoredPartitions, unfinishedMoveWarnings } from '../kafka-files/unfinished-work.ts';
 import { knownVoters } from '../stand-in/configured-voters.ts';
-import { type AdoptionHost, askOtherVoters, checkStopped, type Target, VOTERS_TIMEOUT_MS } from './adopted-target.ts';
+import { hasQuorateController } from './adopt-node.ts';
+import {
+  type AdoptionHost,
+  askOtherVoters,
+  checkStopped,
+  hasStaticVoters,
+  type Target,
+  VOTERS_TIMEOUT_MS,
+} from './adopted-target.ts';
 import {
   type HandBackPlan,
   handBackNode,
@@ -27,7 +34,7 @@ import {
 } from './hand-back-node.ts';
 import { adoptCommand, guardState, refuseInterruptedStep } from './kafka-guard.ts';
 import { signOfKafkaQuorum } from './kafka-quorum.ts';
-import { flushLayout, hasKeptKafkaLog } from './node-layout.ts';
+import { flushLayout } from './node-layout.ts';
 import { handBackStandIn, hasStandInGuard, wasStandIn } from './stand-in-files.ts';
 import { storedVoters } from './stored-voters.ts';
 
@@ -74,7 +81,7 @@ export async function prepareHandBack(
   const { layout, broker } = target;
   if (wasStandIn(layout)) return { kind: 'formerStandIn', carryOut: () => flushHandedBack(target) };
   if (hasStandInGuard(layout)) return fromStandIn(target, dryRun);
-  return broker === null ? fromOnlyController(io, target, dryRun) : fromController(io, target, broker, options);
+  return broker === null ? fromOnlyController(io, target, options) : fromController(io, target, options);
 }
 
 /** The command that has handed the node back may have been killed before its last step was durable. */
@@ -99,21 +106,34 @@ function fromStandIn(target: Target, dryRun: boolean): PreparedHandBack {
   return { kind: 'standIn', carryOut };
 }
 
-/** Without a broker, only Kafka's own log can be given back. */
-async function fromOnlyController(io: AdoptionHost, target: Target, dryRun: boolean): Promise<PreparedHandBack> {
-  const { layout, file } = target;
-  refuseInterruptedStep(layout, file);
-  const checkUnused = (): void => {
-    if (!dryRun && hasKeptKafkaLog(layout)) checkStopped(target);
-    if (readBesideKafka(() => isUnusedAdoption(layout))) return;
-    const what = 'this file has no broker (process.roles=controller)';
-    throw usageError(`${what}: use \`quorate snapshot export\` for it (docs/migrate.md)`);
-  };
-  checkUnused();
+async function fromOnlyController(
+  io: AdoptionHost,
+  target: Target,
+  options: HandBackOptions,
+): Promise<PreparedHandBack> {
+  const { node, layout, file } = target;
+  refuseInterruptedStep(layout, file, 'returning');
+  if (!options.dryRun) checkStopped(target);
+  if (guardState(layout) === 'returning') {
+    const finish = (): readonly string[] => handBackNode(layout, { ...node, hasVoters: hasStaticVoters(target) });
+    return { kind: 'standIn', carryOut: () => whileLocked(layout.dir, finish) };
+  }
+  if (readBesideKafka(() => isUnusedAdoption(layout))) return fromUnusedAdoption(io, target);
+  if (node.kafkaConfigs === undefined)
+    throw usageError(
+      `Kafka cannot read ${file}: name its .properties file, or use \`quorate snapshot export\` (docs/migrate.md)`,
+    );
+  if (!hasQuorateController(layout)) throw nothingToHandBack(layout.dir);
+  return fromController(io, target, options);
+}
+
+async function fromUnusedAdoption(io: AdoptionHost, target: Target): Promise<PreparedHandBack> {
+  const { node, layout } = target;
   checkWritable(layout.dir, 'write to');
   const carryOut = (): readonly string[] => {
     whileLocked(layout.dir, () => {
-      checkUnused();
+      checkStopped(target);
+      if (!isUnusedAdoption(layout)) throw stateError(`node ${node.nodeId} has run meanwhile. Run this command again`);
       undoAdoption(layout);
     });
     return [];
@@ -121,13 +141,16 @@ async function fromOnlyController(io: AdoptionHost, target: Target, dryRun: bool
   return { kind: 'unusedAdoption', others: await askWhatRuns(io, target), carryOut };
 }
 
+function nothingToHandBack(dir: string): Error {
+  return stateError(`${dir} has no Quorate controller: there is nothing to hand back`);
+}
+
 async function fromController(
   io: AdoptionHost,
   target: Target,
-  broker: KafkaBroker,
   { dryRun, rolling }: HandBackOptions,
 ): Promise<PreparedHandBack> {
-  const { node, layout, file } = target;
+  const { node, broker, layout, file } = target;
   const { home, dir } = layout;
   refuseInterruptedStep(layout, file, 'handingBack');
   if (isHandedBack(layout))
@@ -137,9 +160,9 @@ async function fromController(
       carryOut: () => flushHandedBack(target),
     };
   const source = quorateFilesIn(layout);
-  if (source === null) throw stateError(`${dir} has no Quorate controller: there is nothing to hand back`);
+  if (source === null) throw nothingToHandBack(dir);
   const checkUnused = (controller: number | null): void =>
-    checkNotHeld(home, controller ?? brokerHolder(broker)?.pid ?? null, 'stop this node first');
+    checkNotHeld(home, controller ?? (broker && brokerHolder(broker))?.pid ?? null, 'stop this node first');
   if (!dryRun) checkUnused(holderOf(dir));
   const read = (): HandBackPlan => inDirectory(source, () => planHandBack(layout, source));
   const plan = dryRun ? readBesideKafka(read) : read();
@@ -158,7 +181,7 @@ async function fromController(
     const lock = lockDirectory(source);
     try {
       checkUnused(null);
-      return handBackNode(layout, { ...node, hasVoters: broker.hasVoters });
+      return handBackNode(layout, { ...node, hasVoters: hasStaticVoters(target) });
     } finally {
       lock.release();
     }

@@ -60,7 +60,7 @@ export interface GrpcServerOptions {
   readonly auditLog: (filter: AuditQuery) => AuditLogDescription;
   /** Left out: the command `quorate` does not run this server as a controller. */
   readonly describeNode?: DescribeNode | undefined;
-  /** Left out: no broker runs beside this server. */
+  /** Left out: the node takes no part in a rolling hand-back. */
   readonly prepareHandBack?: PrepareHandBack | undefined;
   /** The limits of the rest of the process, for the controller's description. */
   readonly bounds: () => readonly BoundUse[];
@@ -200,8 +200,8 @@ function refuseDescription(): never {
 }
 
 function refuseHandBack(): never {
-  const what = '`quorate server` runs no broker beside this controller';
-  throw new QuorateError('INVALID_REQUEST', `${what}: see "Controllers without a broker" in docs/migrate.md`);
+  const what = 'this controller runs with a cluster.yaml, or without the broker in its file';
+  throw new QuorateError('INVALID_REQUEST', `${what}: start \`quorate server\` there, with the file for Kafka`);
 }
 
 /** Switches off grpc-js's own lines on stderr. Our log has the relevant errors, once and with an explanation. */

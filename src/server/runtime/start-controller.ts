@@ -138,7 +138,7 @@ export interface StartOptions {
   readonly mayBrokerStopAlone?: () => boolean;
   /** Why there is no leader, for the probes; null: that is not known. */
   readonly whyNoLeader?: () => string | null;
-  /** Left out: the node has no broker, so it takes no part in a rolling hand-back. */
+  /** Left out: the node takes no part in a rolling hand-back. */
   readonly prepareHandBack?: PrepareHandBack;
   /** Left out: another program embeds the controller. */
   readonly describeNode?: DescribeNode;

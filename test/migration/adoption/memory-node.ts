@@ -48,8 +48,8 @@ export function enterEpoch({ files, dir }: Node, leaderEpoch: number): void {
 }
 
 /** A node that has fetched a snapshot with the topic c from a leader of Quorate. */
-export function onQuorate(): Node {
-  const node = adopt(onKafka());
+export function onQuorate(dir?: string): Node {
+  const node = adopt(onKafka(dir));
   const disk = subDisk(node.files, node.dir);
   const { voters } = replayDirectory(disk);
   const state = stateOf([...LOG, { epoch: 4, record: topic('c') }]);

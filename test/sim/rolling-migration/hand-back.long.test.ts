@@ -22,3 +22,13 @@ test('rolling hand-backs keep all invariants, and reach the rare states', async 
   for (const [name, min] of Object.entries(MIN_COVERAGE)) expect(counters.get(name), name).toBeGreaterThanOrEqual(min);
   expect(counters.get('handBack.logsApart')).toBeLessThanOrEqual(1);
 });
+
+test('rolling hand-backs of controllers without a broker keep all invariants', async () => {
+  const counters = new Counters();
+  for (let seed = 1; seed <= 10; seed++) {
+    const world = await runHandBack(seed, null, false);
+    expect(reportOf(world)).toBeNull();
+    counters.merge(world.counters);
+  }
+  for (const name of ['handBack.complete', 'crash.at.conversion']) expect(counters.get(name), name).toBeGreaterThan(0);
+});

@@ -22,11 +22,15 @@ const KAFKA_START_MS = [300, 300, 3_000, 3_000, 3_000, 130_000];
 /** The stand-ins have then stopped waiting, and all faults are over. */
 const WAIT_OVER_MS = 140_000;
 
-export async function runHandBack(seed: number, tracing: Tracing | null = null): Promise<MigrationWorld> {
+export async function runHandBack(
+  seed: number,
+  tracing: Tracing | null = null,
+  isCombined = true,
+): Promise<MigrationWorld> {
   const drawn = drawPlan(seed);
   const voters = Math.max(3, drawn.voters);
   const order = Array.from({ length: voters }, (_, index) => index + 1);
-  const plan = { ...drawn, voters, order, isCombined: true, handsBack: true, steps: [], absent: null };
+  const plan = { ...drawn, voters, order, isCombined, handsBack: true, steps: [], absent: null };
   const world = runMigration(plan, tracing);
   if (world.violation !== null) return world;
   const before = world.controllers.map(directoryOf);
