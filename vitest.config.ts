@@ -14,6 +14,8 @@ const CONTAINERS = 'test/containers/**/*.test.ts';
 const CORRUPTION = 'test/engine/storage/corruption*.test.ts';
 /** They need Helm and the servers of Kubernetes. */
 const KUBERNETES = 'test/kubernetes/real/**/*.test.ts';
+/** They need a Kubernetes in which Strimzi's operator runs. */
+const STRIMZI = 'test/strimzi/**/*.test.ts';
 /** Gives the property tests the same seed in every run. */
 const SEED = 'test/seed.ts';
 
@@ -41,7 +43,7 @@ export default defineConfig({
           ...quick,
           name: 'unit',
           include: ['test/**/*.test.ts'],
-          exclude: ['test/e2e/**', KAFKA, KUBERNETES, CONTAINERS, LONG],
+          exclude: ['test/e2e/**', KAFKA, KUBERNETES, CONTAINERS, STRIMZI, LONG],
           testTimeout: 300_000,
         },
       },
@@ -75,6 +77,7 @@ export default defineConfig({
         },
       },
       { test: { ...processTimeouts, name: 'containers', include: [CONTAINERS], fileParallelism: false } },
+      { test: { name: 'strimzi', include: [STRIMZI], testTimeout: 1_800_000, hookTimeout: 900_000 } },
     ],
   },
 });

@@ -36,6 +36,10 @@ await runTask('npm test', {
     help: 'the Helm chart at a real API server; the arguments go to vitest (needs helm, kubectl, etcd and kube-apiserver)',
     steps: (args) => [BUILD, ['Kubernetes', `vitest run --project kubernetes ${args}`]],
   },
+  strimzi: {
+    help: 'the image for Strimzi under its operator; the arguments go to vitest (needs what test/strimzi/README.md says)',
+    steps: (args) => [['Strimzi', `vitest run --project strimzi --bail 1 ${args}`]],
+  },
   mutants: {
     help: 'checks that the simulator finds every planted bug, or the one in a given patch',
     steps: (args) => [COMPILE_TESTS, ['planted bugs', `${program('sim/mutants/main')} ${args}`]],

@@ -1,8 +1,8 @@
-/** `quorate kubernetes …`: the commands that the pods of the Helm chart run. */
+/** `quorate kubernetes …`: the commands that the pods of the Helm chart and of Strimzi run. */
 import { existsSync } from 'node:fs';
 import { usageError } from '../../base/common-errors.ts';
 import { thisMachine } from '../../config/host-environment.ts';
-import { ACCOUNT_DIRECTORY, openKubernetes } from '../../node/kubernetes/kubernetes-api.ts';
+import { ACCOUNT_DIRECTORY, type KubernetesApi, openKubernetes } from '../../node/kubernetes/kubernetes-api.ts';
 import { findNeeds, whyNotStop } from '../../node/kubernetes/node-need.ts';
 import { findPodSettings, writePodSettings } from '../../node/kubernetes/pod-settings.ts';
 import { stopHook } from '../../node/kubernetes/stop-hook.ts';
@@ -25,6 +25,14 @@ const PREPARE_POD = [
   ACCOUNT,
 ] as const;
 
+const PREPARE_STRIMZI = [
+  argument('<file>', "the operator's file for this node"),
+  option('--into <dir>', 'where to write the file and the certificates for `quorate server`').makeOptionMandatory(),
+  option('--cluster-id <id>', 'the id of the cluster').makeOptionMandatory(),
+  option('--back', "hand the node back to Kafka's own controller"),
+  ACCOUNT,
+] as const;
+
 const PRE_STOP = [
   option(
     '--stateful-set <name>',
@@ -44,17 +52,19 @@ const CHECK_SCALE_DOWN = [
 
 export const KUBERNETES_COMMANDS = group(
   command('prepare-pod', "write a broker's rack and outside address to a file", PREPARE_POD, preparePod),
+  command(
+    'prepare-strimzi',
+    'adopt or hand back a Strimzi pod, and print what it starts',
+    PREPARE_STRIMZI,
+    prepareStrimzi,
+  ),
   command('pre-stop', "wait until this pod's node may stop, and it is its turn", PRE_STOP, preStop),
   command('check-scale-down', 'check that nodes have no replicas and no vote', CHECK_SCALE_DOWN, checkScaleDown),
 );
 
 async function preparePod(context: CliContext, options: OptionsOf<typeof PREPARE_POD>, file: string): Promise<void> {
   const { io, print, exitWith } = context;
-  const api = openKubernetes(thisMachine.environment, options.accountDir);
-  if (api === null)
-    throw usageError(
-      `this is no pod: it needs KUBERNETES_SERVICE_HOST, and a service account in ${options.accountDir}`,
-    );
+  const api = requireKubernetes(options.accountDir);
   const find = () => findPodSettings(api, options);
   const { settings, notes, awaited } = await repeatCheck(io, true, find, (found) => found.awaited ?? undefined);
   for (const note of notes) io.err(`note: ${note}\n`);
@@ -64,6 +74,29 @@ async function preparePod(context: CliContext, options: OptionsOf<typeof PREPARE
   }
   writePodSettings(file, settings);
   print({ file, settings }, () => Object.entries(settings).map(([key, value]) => `${key}=${value}`));
+}
+
+async function prepareStrimzi(
+  { io, print }: CliContext,
+  options: OptionsOf<typeof PREPARE_STRIMZI>,
+  file: string,
+): Promise<void> {
+  const { prepareStrimziPod } = await import('../../node/strimzi/prepare-strimzi-pod.ts');
+  const { into, clusterId, back, accountDir } = options;
+  const start = await prepareStrimziPod(io, requireKubernetes(accountDir), {
+    file,
+    into,
+    clusterId,
+    handsBack: back === true,
+  });
+  print({ start }, () => [start]);
+}
+
+function requireKubernetes(accountDir: string): KubernetesApi {
+  const api = openKubernetes(thisMachine.environment, accountDir);
+  if (api === null)
+    throw usageError(`this is no pod: it needs KUBERNETES_SERVICE_HOST, and a service account in ${accountDir}`);
+  return api;
 }
 
 async function preStop({ io, print, exitWith }: CliContext, options: OptionsOf<typeof PRE_STOP>): Promise<void> {

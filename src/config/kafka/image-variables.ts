@@ -23,7 +23,8 @@ const CLUSTER_IDS = ['KAFKA_KRAFT_CLUSTER_ID', 'CLUSTER_ID'];
 const PREFIX = /^KAFKA_(?:CFG_)?/;
 const SEPARATORS = ['.', '_', '-'];
 /** Variables for the Java process, and for the scripts of the images. */
-const FOR_SCRIPTS = /_OPTS$|^KAFKA_(VERSION|HOME|DEBUG|ENABLE_KRAFT|KRAFT_CLUSTER_ID|(TOOLS_)?LOG4J_.*|JMX_.*)$/;
+const FOR_SCRIPTS =
+  /_OPTS$|^KAFKA_(VERSION|HOME|CLUSTER_NAME|DEBUG|ENABLE_KRAFT|KRAFT_CLUSTER_ID|(TOOLS_)?LOG4J_.*|JMX_.*)$/;
 /** Variables that Kubernetes sets in each container for a service named kafka or kafka-…, as `NAME=value`. */
 const SERVICE_LINK = /^\w+_(SERVICE_HOST=|SERVICE_PORT(_\w+)?=|PORT_\d+_(TCP|UDP|SCTP)\w*=|PORT=(tcp|udp|sctp):)/;
 /** Variables from which only the script of Bitnami's image makes settings. */

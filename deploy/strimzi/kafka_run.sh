@@ -1,0 +1,37 @@
+#!/usr/bin/env bash
+# What the operator starts in each pod. install.sh makes the two scripts strimzi_*.sh.
+set -euo pipefail
+cd /opt/kafka
+
+# /tmp is in memory. Strimzi's scripts empty it, except for hidden files.
+own=/tmp/.quorate
+wanted=$own/operator.properties
+cluster=--cluster-id=$(cat custom-config/cluster.id)
+
+# A broker works with either controller.
+grep -q '^process\.roles=.*controller' custom-config/server.config || exec ./strimzi_run.sh
+
+case ${QUORATE_HAND_BACK:-false} in
+  true) direction=(--back) ;;
+  false) direction=() ;;
+  *)
+    echo "error: QUORATE_HAND_BACK is '$QUORATE_HAND_BACK'; allowed: true or false" >&2
+    exit 2
+    ;;
+esac
+
+# The operator's file changes while the pod runs. The node must go on describing the one that it started with.
+mkdir -p $own
+cat custom-config/server.config >$wanted
+
+start=$(LOG_DIR=/tmp quorate kubernetes prepare-strimzi $wanted --into $own "$cluster" "${direction[@]}")
+case $start in
+  strimzi) exec ./strimzi_run.sh ;;
+  kafka) exec ./strimzi_exec.sh bin/kafka-server-start.sh /tmp/strimzi.properties ;;
+  quorate)
+    export KAFKA_OPTS="${KAFKA_OPTS:-} -javaagent:/opt/quorate/strimzi/config-agent.jar=$wanted"
+    exec ./strimzi_exec.sh quorate server $own/server.properties --format-if-empty "$cluster"
+    ;;
+esac
+echo "error: prepare-strimzi has printed '$start'" >&2
+exit 1
