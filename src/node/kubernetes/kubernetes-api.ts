@@ -28,13 +28,13 @@ export interface KubernetesApi {
 }
 
 export class ApiError extends QuorateError {
-  /** Kubernetes rejects a token that has not expired. It does so when the account has been deleted. */
-  readonly isAccountGone: boolean;
+  /** Kubernetes rejects a token that has not expired, as it does when the account has been deleted. */
+  readonly isTokenRejected: boolean;
 
-  constructor(status: number, message: string, isAccountGone: boolean) {
+  constructor(status: number, message: string, isTokenRejected: boolean) {
     const code = status === 401 || status === 403 ? 'CLUSTER_AUTHORIZATION_FAILED' : 'UNREACHABLE';
     super(code, `Kubernetes responds with status ${status}: ${message}`);
-    this.isAccountGone = isAccountGone;
+    this.isTokenRejected = isTokenRejected;
   }
 }
 

@@ -7,7 +7,7 @@ import type { Host } from '../../base/host.ts';
 import { ApiError, type KubernetesApi, type ObjectMetadata } from './kubernetes-api.ts';
 import { checkInTurn, type StopCheck } from './stop-turn.ts';
 
-/** How long Kubernetes must have failed before a pod stops without the lease. */
+/** How long Kubernetes must have failed before a pod stops without the lease, or takes its account for deleted. */
 export const API_FAILURE_MS = 30_000;
 
 export interface StopHookOptions {
@@ -39,17 +39,22 @@ export function stopHook(
     return (await check()) ?? checkInTurn(io, { api, lease, pod, owner: set.metadata }, check);
   };
   let failingSinceMs: number | null = null;
+  let rejectedSinceMs: number | null = null;
   return async () => {
     try {
       const reason = await withKubernetes();
       failingSinceMs = null;
+      rejectedSinceMs = null;
       return reason;
     } catch (thrown) {
-      // `helm uninstall` deletes the account together with the StatefulSet.
-      if (thrown instanceof ApiError && thrown.isAccountGone) return null;
       const failure = reasonOf(thrown);
-      failingSinceMs ??= io.monotonicMs();
-      if (io.monotonicMs() - failingSinceMs < API_FAILURE_MS) return failure;
+      const nowMs = io.monotonicMs();
+      // `helm uninstall` deletes the account together with the StatefulSet. But an API server also rejects a token
+      // when it fails to look the account up, as during its own upgrade.
+      rejectedSinceMs = thrown instanceof ApiError && thrown.isTokenRejected ? (rejectedSinceMs ?? nowMs) : null;
+      if (rejectedSinceMs !== null && nowMs - rejectedSinceMs >= API_FAILURE_MS) return null;
+      failingSinceMs ??= nowMs;
+      if (nowMs - failingSinceMs < API_FAILURE_MS) return failure;
       const reason = await check();
       if (reason === null) io.err(`warning: this pod stops without the lease ${lease}. ${failure}\n`);
       return reason;

@@ -77,12 +77,25 @@ test.each([
   expect(await world.hook('a', no)()).toBeNull();
 });
 
-test('does not wait if its account is gone, but does if only its token has expired', async () => {
+test('believes that its account is gone only when its token has been rejected for a while without a break', async () => {
   const world = new World();
-  world.api.failure = new ApiError(401, 'Unauthorized', true);
-  expect(await world.hook('a', no)()).toBeNull();
+  const hook = world.hook('a', no);
+  const rejection = new ApiError(401, 'Unauthorized', true);
+  for (const failure of [rejection, null, rejection, new ApiError(503, 'starting', false), rejection]) {
+    world.api.failure = failure;
+    expect(await hook()).not.toBeNull();
+    world.nowMs += API_FAILURE_MS;
+  }
+  expect(await hook()).toBeNull();
+});
+
+test('goes on waiting if only its token has expired', async () => {
+  const world = new World();
+  const hook = world.hook('a', no);
   world.api.failure = new ApiError(401, 'Unauthorized', false);
-  expect(await world.hook('a', no)()).toContain('status 401');
+  expect(await hook()).toContain('status 401');
+  world.nowMs += API_FAILURE_MS;
+  expect(await hook()).toBe('it is needed');
 });
 
 test('relies on the controllers alone when Kubernetes has failed for a while', async () => {
