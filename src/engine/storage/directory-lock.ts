@@ -216,6 +216,14 @@ function startTimeOf(pid: number): number | null {
 }
 
 function inUse(directory: string, holder: string | null): QuorateError {
-  const who = holder === null ? 'another process' : `process ${holder.split(' ')[0]}`;
+  const who = describeHolder(holder);
   return new QuorateError('STORAGE_STATE', `${directory} is in use by ${who}: stop it first, or use another directory`);
+}
+
+/** The id of a process in another container means nothing here, and is often the id of this very process. */
+function describeHolder(holder: string | null): string {
+  if (holder === null) return 'another process';
+  if (!isAlive(holder)) return 'a process in another container or on another machine';
+  const [pid] = holder.split(' ');
+  return pid === '1' ? 'the main process of this container' : `process ${pid}`;
 }
