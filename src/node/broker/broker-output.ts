@@ -23,6 +23,14 @@ export function findLevel(line: string): RegExpExecArray | null {
   return /\b(TRACE|DEBUG|INFO|WARN|ERROR|FATAL)\b/.exec(line.slice(0, LEVEL_WITHIN));
 }
 
+/**
+ * Kafka repeats this warning for `default.replication.factor` and `num.partitions`. It is wrong in a combined node,
+ * whose controller reads the same file. The broker must keep the keys, because older releases create topics with them.
+ */
+export function asksToMoveKeyToController(line: string): boolean {
+  return line.includes('is defined in broker. It should be defined in the controller role.');
+}
+
 export class BrokerOutput {
   /** Lines of a stack trace have the level of the line above. */
   #level: LogLevel = 'info';

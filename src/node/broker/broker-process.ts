@@ -1,13 +1,15 @@
 /** One process of a Kafka broker. It is killed so that its clients notice, and a stop never waits for its disk. */
 import type { NodeLogger } from '../../server/runtime/logger.ts';
 import { SupervisedProcess, settlesWithin } from '../child-process.ts';
-import { BrokerOutput } from './broker-output.ts';
+import { asksToMoveKeyToController, BrokerOutput } from './broker-output.ts';
 import { STUCK_MS } from './broker-process-state.ts';
 import type { SocketShutdown } from './socket-shutdown.ts';
 
 export interface BrokerProcessOptions {
   /** The command, program first. */
   readonly args: readonly string[];
+  /** The same node has a controller. */
+  readonly hasController: boolean;
   readonly logger: NodeLogger;
   readonly sockets: SocketShutdown;
   /** Called when its last thread has ended. `failure`: the reason according to its output. */
@@ -33,6 +35,7 @@ export class BrokerProcess {
       hasChannel: options.sockets.means === 'agent',
       logFile: null,
       onLine: (line) => {
+        if (options.hasController && asksToMoveKeyToController(line)) return;
         if (line.trim() !== '') options.logger.log(output.add(line), 'kafka-log', { line });
       },
       onEnd: (how) => options.onEnd(how, output.failure),

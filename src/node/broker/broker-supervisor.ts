@@ -172,7 +172,13 @@ export class BrokerSupervisor {
       return;
     }
     this.#state.noteStart(this.#options.registration(), performance.now());
-    this.#child = new BrokerProcess({ args, logger, sockets, onEnd: (how, failure) => this.#ended(how, failure) });
+    this.#child = new BrokerProcess({
+      args,
+      hasController: this.#options.broker.hasController,
+      logger,
+      sockets,
+      onEnd: (how, failure) => this.#ended(how, failure),
+    });
     logger.log('info', 'kafka-broker-started', { pid: this.#child.pid, file, socketShutdown: sockets.means });
     this.#publish();
   }
