@@ -33,7 +33,7 @@ controllers:
       QUORATE: 127.0.0.1:19093
 
 quorum:
-  # An observer becomes a voter when it has caught up, unless an operator has removed it. [controller.quorum.auto.join.enable]
+  # An observer becomes a voter when it has caught up, also in place of its own lost disk, unless an operator has removed it. [controller.quorum.auto.join.enable]
   autoJoin: false # default
 
 # Defaults for new topics.

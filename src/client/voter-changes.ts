@@ -19,15 +19,22 @@ export interface ChangeOptions {
   readonly confirm: (what: string) => Promise<void>;
 }
 
-/** `directory`: needed if several controllers have the id. Returns the new voter. */
+/**
+ * `directory`: needed if several controllers have the id. `autoJoin`: the controller may have become a voter by itself,
+ * which is no error. Returns the new voter.
+ */
 export async function addVoter(
   admin: Admin,
   id: number,
   directory: Uuid | undefined,
-  { dryRun }: Pick<ChangeOptions, 'dryRun'>,
+  { dryRun, autoJoin }: { readonly dryRun: boolean; readonly autoJoin: boolean },
 ): Promise<ReplicaDescription> {
   const quorum = await admin.describeQuorum();
-  refuseIfVoter(quorum, id, directory);
+  const voter = findVoter(quorum, id, directory);
+  if (voter !== undefined && autoJoin) return voter;
+  // Otherwise the search among observers would fail, and advise to format the voter's directory.
+  if (voter !== undefined)
+    throw new QuorateError('DUPLICATE_VOTER', `${replicaName(voter)} is already a voter: there is nothing to do`);
   const observer = observerNamed(quorum, id, directory);
   await admin.changeVoters(addition(observer), { dryRun });
   return observer;
@@ -138,11 +145,14 @@ function observerNamed(quorum: QuorumDescription, id: number, directory: Uuid | 
   return only(quorum.observers, id, directory, what);
 }
 
-/** Otherwise the search among observers would fail, and advise to format the voter's directory. */
-function refuseIfVoter({ voters, observers }: QuorumDescription, id: number, directory: Uuid | undefined): void {
-  const voter = voters.find((each) => each.id === id && (directory ?? each.directoryId) === each.directoryId);
-  if (voter === undefined || (directory === undefined && observers.some((each) => each.id === id))) return;
-  throw new QuorateError('DUPLICATE_VOTER', `${replicaName(voter)} is already a voter: there is nothing to do`);
+/** Without a directory, an id that an observer has too means the observer. */
+function findVoter(
+  { voters, observers }: QuorumDescription,
+  id: number,
+  directory: Uuid | undefined,
+): ReplicaDescription | undefined {
+  if (directory === undefined && observers.some((each) => each.id === id)) return undefined;
+  return voters.find((each) => each.id === id && (directory ?? each.directoryId) === each.directoryId);
 }
 
 function voterNamed(quorum: QuorumDescription, id: number, directory: Uuid | undefined): ReplicaDescription {

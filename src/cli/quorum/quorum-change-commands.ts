@@ -14,7 +14,7 @@ import type { ReplicaDescription } from '../../schema/descriptions.ts';
 import type { CliContext } from '../cli-context.ts';
 import { command, group, type OptionsOf } from '../command.ts';
 import { confirm, YES } from '../confirm.ts';
-import { withAdmin } from '../connection/cluster-access.ts';
+import { whereToAsk, withAdmin } from '../connection/cluster-access.ts';
 import { idNumber, option } from '../options.ts';
 
 const TRIAL = option('--dry-run', 'check whether the change is allowed, change nothing');
@@ -52,8 +52,9 @@ function parseDirectoryId(text: string): Uuid {
 }
 
 async function add(context: CliContext, options: OptionsOf<typeof ADD>): Promise<void> {
+  const autoJoin = (await whereToAsk(options)).config?.quorum.autoJoin === true;
   const added = await withAdmin(context.io, options, (admin) =>
-    addVoter(admin, options.controllerId, options.controllerDirectoryId, changeOptions(context, options)),
+    addVoter(admin, options.controllerId, options.controllerDirectoryId, { dryRun: options.dryRun === true, autoJoin }),
   );
   report(
     context,

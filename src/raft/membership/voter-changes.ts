@@ -8,6 +8,8 @@
  *    could commit it, as far as the leader has heard from them.
  * 4. A replica that an operator removed gets no vote until an operator adds it.
  * 5. A leader that removed itself leads until that is committed, does not count itself meanwhile, and then resigns.
+ * 6. Without an operator, a voter loses its vote only if it is silent, and only to a replica with its id and address
+ *    that has caught up.
  */
 import { sometimes } from '../../base/coverage.ts';
 import { type Failure, failure } from '../../base/error.ts';
@@ -26,6 +28,7 @@ import {
   matches,
   type ReplicaKey,
   SUPPORTED_KRAFT_VERSIONS,
+  sameEndpoints,
   type Voter,
   type VoterSet,
   voterWithId,
@@ -64,16 +67,32 @@ function removedAfter({ voters, log }: Core, change: VoterChange): readonly Repl
 }
 
 /** Makes a replica that asks for it a voter, if nothing prevents this now. It will ask again. */
-export function maybeAdmit(core: Core, leader: Leader, { id, directoryId, endpoints }: ReplicaProgress): void {
+export function maybeAdmit(core: Core, leader: Leader, replica: ReplicaProgress): void {
+  const { id, directoryId, endpoints } = replica;
   const { history } = core.log;
   if (history.removed.some((key) => matches(key, { id, directoryId }))) {
     sometimes('raft: removed voter wants its vote back');
     return;
   }
+  const former = voterWithId(core.voters, id);
+  if (former !== undefined) {
+    maybeRemoveLostDisk(core, leader, former, replica);
+    return;
+  }
   const voter = { id, directoryId, endpoints, kraftVersion: SUPPORTED_KRAFT_VERSIONS };
-  if (voterWithId(core.voters, id) !== undefined || problemOfNew(core, leader, voter) !== null) return;
+  if (problemOfNew(core, leader, voter) !== null) return;
   if (changeVoters(core, { kind: 'add', voter }, false).kind === 'appended')
     sometimes('raft: voter has joined by itself');
+}
+
+/** Makes way for the same node on a new disk (invariant 6), which a later fetch then adds. */
+function maybeRemoveLostDisk(core: Core, leader: Leader, former: Voter, replica: ReplicaProgress): void {
+  const { id, directoryId } = former;
+  if (directoryId === null || !sameEndpoints(former.endpoints, replica.endpoints)) return;
+  // A new leader has heard from nobody yet.
+  if (isLive(core, replica.firstFetchMs) || isVoterLive(core, leader, former)) return;
+  if (problemOfProgress(core, leader, id, replica.directoryId) !== null) return;
+  changeVoters(core, { kind: 'remove', id, directoryId }, false);
 }
 
 function after(voters: VoterSet, change: VoterChange): VoterSet {

@@ -24,6 +24,7 @@ export interface ReplicaProgress {
   readonly directoryId: Uuid;
   /** The end of what it has acknowledged; null: no valid fetch yet. */
   endOffset: Offset | null;
+  readonly firstFetchMs: number;
   lastFetchMs: number;
   /** When it last had the whole log; null: never. */
   lastCaughtUpMs: number | null;
@@ -74,6 +75,7 @@ export class ReplicaTable {
       id,
       directoryId,
       endOffset: null,
+      firstFetchMs: nowMs,
       lastFetchMs: nowMs,
       lastCaughtUpMs: null,
       leaderEndAtLastFetch: null,
