@@ -24,7 +24,7 @@ import {
 import { idle } from './idle.ts';
 import { kafka } from './kafka.ts';
 import { metrics } from './metrics.ts';
-import { migration } from './migration/migration.ts';
+import { largeMigration, migration } from './migration/migration.ts';
 import { nodeCost } from './node-cost.ts';
 import { OUTAGE_USAGE, outage, parseOutageOptions } from './outage/outage.ts';
 import { probes } from './probes.ts';
@@ -56,6 +56,7 @@ const BENCHMARKS: Readonly<Record<string, () => Promise<void>>> = {
   idle: () => idle(note),
   million,
   kafka: () => kafka(note),
+  'large-migration': () => largeMigration(note),
   metrics: () => withCluster((cluster, admin) => metrics(cluster, admin, note)),
   migration: () => migration(note),
   node: () => nodeCost(note),
@@ -67,7 +68,7 @@ const BENCHMARKS: Readonly<Record<string, () => Promise<void>>> = {
   topics: () => withCluster((cluster, admin) => topics(cluster, admin, note)),
 };
 /** These take from ten minutes to more than an hour, and `failures` needs root. They run only when they are named. */
-const ON_REQUEST = ['failures', 'migration', 'outage'];
+const ON_REQUEST = ['failures', 'large-migration', 'migration', 'outage'];
 
 async function startup(): Promise<void> {
   const elapsed: number[] = [];

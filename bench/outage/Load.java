@@ -18,7 +18,7 @@ import org.apache.kafka.common.serialization.*;
  * The system property load.clientFile names a file with settings for all clients.
  */
 public class Load {
-  static final int PARTITIONS = 12, ROUND_MS = 20, SETTLE_MESSAGES = 25 * PARTITIONS, CATCH_UP_MS = 60_000, DELAYED_MS = 1000;
+  static final int PARTITIONS = 12, SETTLE_MS = 500, CATCH_UP_MS = 60_000, DELAYED_MS = 1000;
 
   final String topic;
   final Admin admin;
@@ -30,6 +30,8 @@ public class Load {
   int sent, failed;
   long longestAckMs, resumedAtMs, longestReadMs, promptSinceMs = System.currentTimeMillis();
   volatile boolean stopping;
+  /** The time between two messages to a partition. */
+  int roundMs = 20;
   final Transactions transactions = new Transactions();
   final Topics topics = new Topics();
 
@@ -72,9 +74,13 @@ public class Load {
         admin.createTopics(List.of(created.configs(Map.of("min.insync.replicas", "2")))).all().get();
         return "{}";
       case "start":
+        if (command.length > 1) roundMs = Integer.parseInt(command[1]);
         awaitLeaders();
         new Thread(this::produce).start();
         new Thread(this::consume).start();
+        return "{}";
+      case "startTransactions":
+        transactions.start();
         return "{}";
       case "startMore":
         transactions.start();
@@ -117,7 +123,7 @@ public class Load {
         int number = nextNumber();
         producer.send(new ProducerRecord<>(topic, partition, null, number), (where, error) -> complete(number, error));
       }
-      java.util.concurrent.locks.LockSupport.parkNanos(ROUND_MS * 1_000_000L);
+      java.util.concurrent.locks.LockSupport.parkNanos(roundMs * 1_000_000L);
     }
   }
 
@@ -162,7 +168,7 @@ public class Load {
   }
 
   synchronized String settle() throws InterruptedException {
-    for (int end = sent + SETTLE_MESSAGES; completed.nextClearBit(0) < end; ) wait();
+    for (int end = sent + Math.max(1, SETTLE_MS / roundMs) * PARTITIONS; completed.nextClearBit(0) < end; ) wait();
     String response = String.format(Locale.ROOT,
         "{\"longestAckMs\":%d,\"resumedAtMs\":%d,\"longestReadMs\":%d}", longestAckMs, resumedAtMs, longestReadMs);
     longestAckMs = longestReadMs = 0;
@@ -253,7 +259,7 @@ public class Load {
 
   /** Writes to three partitions in each transaction, and aborts every fifth one. */
   class Transactions extends Thread {
-    static final int WIDTH = 3, PAUSE_MS = 200;
+    static final int WIDTH = 3, PAUSE_ROUNDS = 10;
     final BitSet committed = new BitSet(), aborted = new BitSet();
     int failures;
 
@@ -274,7 +280,7 @@ public class Load {
           failures++;
           producer.abortTransaction();
         }
-        java.util.concurrent.locks.LockSupport.parkNanos(PAUSE_MS * 1_000_000L);
+        java.util.concurrent.locks.LockSupport.parkNanos(PAUSE_ROUNDS * roundMs * 1_000_000L);
       }
     }
 

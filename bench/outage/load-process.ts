@@ -23,9 +23,11 @@ type Counts<Name extends string> = Readonly<Record<Name, number>>;
 export interface Responses {
   /** Java only: creates a topic with three replicas. Takes its name and number of partitions. */
   readonly create: unknown;
-  /** Starts to write. */
+  /** Starts to write. Java takes the milliseconds between two messages to a partition, by default 20. */
   readonly start: unknown;
-  /** Java only: starts to write transactions to the topic `TOPIC-transactions`, and to create topics. */
+  /** Java only: starts to write transactions to the topic `TOPIC-transactions`. */
+  readonly startTransactions: unknown;
+  /** Java only: starts to write transactions, and to create topics. */
   readonly startMore: unknown;
   /** Java only: stops the load, and checks what the group has read, the transactions and the created topics. */
   readonly verifyMore: {

@@ -3,10 +3,11 @@
  * a client that creates topics. All are Kafka's own clients with their default settings.
  */
 import { LOAD_PARTITIONS, LoadProcess, type Responses } from '../../../bench/outage/load-process.ts';
-import { until } from '../../e2e/until.ts';
+import { pause, until } from '../../e2e/until.ts';
 import { STEP_MS } from './migrating-cluster.ts';
 
-const TOPIC = 'orders';
+export const TOPIC = 'orders';
+const POLL_MS = 500;
 
 export type Outcome = Responses['verifyMore'] & { readonly messages: Responses['verify'] };
 
@@ -15,10 +16,18 @@ export class Applications {
 
   static async start(brokers: string): Promise<Applications> {
     const load = await LoadProcess.java(brokers, [], false, TOPIC);
-    await load.execute('create', TOPIC, LOAD_PARTITIONS);
-    await load.execute('create', `${TOPIC}-transactions`, 3);
+    await createTopics(load);
     await load.execute('start');
     await load.execute('startMore');
+    await load.execute('settle');
+    return new Applications(load);
+  }
+
+  /** For a machine that has little time left: each partition gets a message every `roundMs`, and no topics are created. */
+  static async startLight(load: LoadProcess, roundMs: number): Promise<Applications> {
+    await createTopics(load);
+    await load.execute('start', roundMs);
+    await load.execute('startTransactions');
     await load.execute('settle');
     return new Applications(load);
   }
@@ -33,6 +42,8 @@ export class Applications {
     const isBalanced = async (): Promise<boolean> => {
       const found = await this.#load.execute('balance');
       leader = found.activeController;
+      // Describing thousands of partitions is a load itself.
+      if (!found.isBalanced) await pause(POLL_MS);
       return found.isBalanced;
     };
     await until(isBalanced, 'all replicas and controllers to catch up', STEP_MS);
@@ -58,6 +69,11 @@ export class Applications {
   stop(): void {
     this.#load.stop();
   }
+}
+
+async function createTopics(load: LoadProcess): Promise<void> {
+  await load.execute('create', TOPIC, LOAD_PARTITIONS);
+  await load.execute('create', `${TOPIC}-transactions`, 3);
 }
 
 /** The part of an outcome in which no application has lost anything or seen an error. */

@@ -2,9 +2,19 @@
 import { type ChildProcess, execFile, spawn } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
 import { once } from 'node:events';
-import { closeSync, mkdtempSync, openSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import {
+  closeSync,
+  createReadStream,
+  mkdtempSync,
+  openSync,
+  readFileSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { buffer } from 'node:stream/consumers';
 import { promisify } from 'node:util';
 import { must } from '../../../src/base/assert.ts';
 import { KAFKA_VERSION } from '../../../src/node/broker/kafka-release.ts';
@@ -168,10 +178,17 @@ export class MigratingCluster {
 
   /** Starts Kafka on a node, and waits until it serves. */
   async startKafka(id: number): Promise<void> {
-    const starts = (): number => this.log(id).split(KAFKA_STARTED).length;
     this.launchKafka(id);
-    const before = starts();
-    await until(() => starts() > before || !this.isRunning(id), `Kafka to start on node ${id}`, STEP_MS);
+    // With thousands of partitions, the log is too long to read it again and again.
+    let end = statSync(this.#logFile(id)).size;
+    const first = end;
+    const hasStarted = async (): Promise<boolean> => {
+      const start = Math.max(first, end - KAFKA_STARTED.length);
+      const added = await buffer(createReadStream(this.#logFile(id), { start }));
+      end = start + added.length;
+      return added.includes(KAFKA_STARTED);
+    };
+    await until(() => !this.isRunning(id) || hasStarted(), `Kafka to start on node ${id}`, STEP_MS);
     if (!this.isRunning(id)) throw new Error(`Kafka has ended on node ${id}:\n${this.logTail(id)}`);
   }
 
