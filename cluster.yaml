@@ -73,6 +73,8 @@ timers:
   fastFencing: true # default
   # How often partitions get their preferred leaders back. 0: never. [leader.imbalance.check.interval.seconds]
   leaderImbalanceCheckIntervalMs: 300000 # default
+  # How long a restarted broker must be up before it gets its leaderships back. Raise it if brokers return with new addresses.
+  leaderReturnDelayMs: 5000 # default
   # A move job gives up a partition that has waited this long for a broker or a leader.
   moveWaitTimeoutMs: 300000 # default
   # Length of a window for the quota controller_mutation_rate. See limits.quotaWindows. [controller.quota.window.size.seconds]

@@ -29,5 +29,5 @@ export function withSetback(setbacks: Setbacks | undefined, nowMs: number): Setb
 
 /** How long a broker must stay well after `count` setbacks. `firstMs` holds until it has a relapse. */
 export function probationMs(count: number, firstMs: number, maxMs: number): number {
-  return count < 2 ? Math.min(firstMs, maxMs) : backoffMs(count - 1, AFTER_RELAPSE_MS, maxMs);
+  return count < 2 ? Math.min(firstMs, maxMs) : backoffMs(count - 1, Math.max(firstMs, AFTER_RELAPSE_MS), maxMs);
 }

@@ -140,6 +140,9 @@ const timers = {
     what: 'How often partitions get their preferred leaders back. 0: never.',
     kafka: { key: 'leader.imbalance.check.interval.seconds', factor: 1000, min: 1 },
   }),
+  leaderReturnDelayMs: milliseconds(5000, 1, HOUR_MS, {
+    what: 'How long a restarted broker must be up before it gets its leaderships back. Raise it if brokers return with new addresses.',
+  }),
   moveWaitTimeoutMs: milliseconds(300_000, 100, 24 * HOUR_MS, {
     what: 'A move job gives up a partition that has waited this long for a broker or a leader.',
   }),

@@ -77,6 +77,8 @@ const DEFAULTS = {
   autoLeaderRebalance: true,
   /** Milliseconds between those checks [leader.imbalance.check.interval.seconds]. */
   leaderImbalanceCheckIntervalMs: 300_000,
+  /** How long a broker must be up after a stop or a single crash, before it gets its leaderships back. */
+  leaderReturnDelayMs: 5_000,
   /** Milliseconds between checks for leaderless partitions that may elect uncleanly; 0: never. */
   uncleanElectionIntervalMs: 300_000,
   /** Whether the state is that of Kafka's controllers, so that this core only answers queries. */

@@ -5,8 +5,6 @@
 import { probationMs, recentCount, type Setbacks, withSetback } from '../../base/backoff.ts';
 import type { ControllerOptions } from '../options.ts';
 
-/** How long a broker must be up after a stop or a single crash. */
-const STAY_UP_MS = 5_000;
 /** Replicas that catch up within this time share one search for their partitions. */
 const GATHER_MS = 1_000;
 /** Without the regular balancing, a promoted broker gets the partitions in which it catches up within this time. */
@@ -14,7 +12,10 @@ const CATCH_UP_MS = 300_000;
 const NEVER = Number.POSITIVE_INFINITY;
 
 export class BrokerReturns {
-  readonly #options: Pick<ControllerOptions, 'autoLeaderRebalance' | 'leaderImbalanceCheckIntervalMs'>;
+  readonly #options: Pick<
+    ControllerOptions,
+    'autoLeaderRebalance' | 'leaderImbalanceCheckIntervalMs' | 'leaderReturnDelayMs'
+  >;
   readonly #crashes = new Map<number, Setbacks>();
   /** Brokers that have never led anything. */
   readonly #newBrokers = new Set<number>();
@@ -56,7 +57,8 @@ export class BrokerReturns {
     if (this.#newBrokers.delete(brokerId) || !this.#options.autoLeaderRebalance) return;
     this.#promoted.delete(brokerId);
     const crashes = this.#crashCount(brokerId, nowMs);
-    const readyMs = nowMs + probationMs(crashes, STAY_UP_MS, this.#options.leaderImbalanceCheckIntervalMs);
+    const { leaderReturnDelayMs, leaderImbalanceCheckIntervalMs } = this.#options;
+    const readyMs = nowMs + probationMs(crashes, leaderReturnDelayMs, leaderImbalanceCheckIntervalMs);
     this.#readyMs.set(brokerId, readyMs);
     this.#dueMs = Math.min(this.#dueMs, readyMs);
   }

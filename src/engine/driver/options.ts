@@ -94,6 +94,8 @@ export interface DriverOptions {
     readonly noOpIntervalMs: number;
     /** 0: never. */
     readonly leaderImbalanceCheckIntervalMs: number;
+    /** Default 5,000. */
+    readonly leaderReturnDelayMs?: number;
     /** Default 300,000. */
     readonly moveWaitTimeoutMs?: number;
     /** Default 1000. */

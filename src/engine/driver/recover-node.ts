@@ -110,6 +110,7 @@ export function recoverNode(
       noOpIntervalMs: options.timers.noOpIntervalMs,
       autoLeaderRebalance: options.timers.leaderImbalanceCheckIntervalMs > 0,
       leaderImbalanceCheckIntervalMs: Math.max(1, options.timers.leaderImbalanceCheckIntervalMs),
+      leaderReturnDelayMs: options.timers.leaderReturnDelayMs ?? 5_000,
       moveWaitTimeoutMs: options.timers.moveWaitTimeoutMs ?? 300_000,
       maxMovesPerBroker: options.limits.maxMovesPerBroker ?? 5,
       maxChangesPerBroker: options.limits.maxChangesPerBroker ?? MAX_CHANGES_PER_BROKER,

@@ -273,6 +273,15 @@ describe('a broker that returns', () => {
     expect(cluster.leader).toBe(1);
   });
 
+  test('waits as long as the operator has set, so that clients learn its new address', () => {
+    const cluster = returned({ leaderReturnDelayMs: 60_000 });
+    cluster.catchUp();
+    cluster.pass(59_900);
+    expect(cluster.leader).toBe(2);
+    cluster.pass(100);
+    expect(cluster.leader).toBe(1);
+  });
+
   test('leads again a second after it has caught up, if that takes longer', () => {
     const cluster = returned();
     cluster.pass(20_000);
