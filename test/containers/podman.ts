@@ -30,6 +30,8 @@ export function configurePodman(): void {
     'events_logger = "file"',
     `tmp_dir = ${path('tmp')}`,
     '[network]',
+    // Compose needs its name service.
+    'network_backend = "netavark"',
     `network_config_dir = ${path('networks')}`,
   ];
   const storage = ['[storage]', 'driver = "overlay"', `graphroot = ${path('store')}`, `runroot = ${path('run')}`];

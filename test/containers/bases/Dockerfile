@@ -1,6 +1,7 @@
 # Images that only the tests use. bases.ts prepares the context of each stage.
 ARG DEBIAN_IMAGE=debian:bookworm-slim
-ARG KAFKA_IMAGE
+ARG KAFKA_IMAGE=scratch
+ARG SERVER_IMAGE=scratch
 
 # In place of Node's image.
 FROM ${DEBIAN_IMAGE} AS node
@@ -12,6 +13,18 @@ RUN ln -s /opt/node/bin/node /opt/node/bin/npm /usr/local/bin/
 # In place of Kafka's image.
 FROM scratch AS kafka
 COPY kafka /opt/kafka
+
+# In place of Kafka's image where it runs a broker. As there, Kafka's own class reads the variables and formats.
+FROM ${SERVER_IMAGE} AS broker
+USER 0
+RUN install -d -o 1000 /var/lib/kafka/data /etc/kafka/final \
+  && touch /etc/kafka/server.properties \
+  && echo 'Configuration: { Loggers: { Root: { level: INFO }, Logger: [] } }' | tee /etc/kafka/log4j2.yaml /etc/kafka/tools-log4j2.yaml
+USER 1000
+HEALTHCHECK NONE
+ENTRYPOINT java -XX:TieredStopAtLevel=1 -cp '/opt/kafka/libs/*' kafka.docker.KafkaDockerWrapper setup \
+  --default-configs-dir /etc/kafka --mounted-configs-dir /mnt/shared/config --final-configs-dir /etc/kafka/final \
+  && exec /opt/kafka/bin/kafka-server-start.sh /etc/kafka/final/server.properties
 
 FROM ${KAFKA_IMAGE} AS release
 
