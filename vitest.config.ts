@@ -16,6 +16,8 @@ const CORRUPTION = 'test/engine/storage/corruption*.test.ts';
 const KUBERNETES = 'test/kubernetes/real/**/*.test.ts';
 /** They need a Kubernetes in which Strimzi's operator runs. */
 const STRIMZI = 'test/strimzi/**/*.test.ts';
+/** They need a cluster of Kubernetes that has the images. */
+const PODS = 'test/kubernetes/pods/**/*.test.ts';
 /** Gives the property tests the same seed in every run. */
 const SEED = 'test/seed.ts';
 
@@ -43,7 +45,7 @@ export default defineConfig({
           ...quick,
           name: 'unit',
           include: ['test/**/*.test.ts'],
-          exclude: ['test/e2e/**', KAFKA, KUBERNETES, CONTAINERS, STRIMZI, LONG],
+          exclude: ['test/e2e/**', KAFKA, KUBERNETES, PODS, CONTAINERS, STRIMZI, LONG],
           testTimeout: 300_000,
         },
       },
@@ -65,6 +67,7 @@ export default defineConfig({
         },
       },
       { test: { ...processTimeouts, name: 'kubernetes', include: [KUBERNETES], fileParallelism: false } },
+      { test: { name: 'pods', include: [PODS], testTimeout: 1_200_000, hookTimeout: 600_000, fileParallelism: false } },
       {
         resolve,
         test: {

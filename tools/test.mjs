@@ -40,6 +40,10 @@ await runTask('npm test', {
     help: 'the image for Strimzi under its operator; the arguments go to vitest (needs what test/strimzi/README.md says)',
     steps: (args) => [['Strimzi', `vitest run --project strimzi --bail 1 ${args}`]],
   },
+  pods: {
+    help: 'real pods of the Helm chart in the cluster of KUBECONFIG; the arguments go to vitest (needs helm, kubectl and Java)',
+    steps: (args) => [BUILD, FETCH_KAFKA, ['pods', `vitest run --project pods ${args}`]],
+  },
   mutants: {
     help: 'checks that the simulator finds every planted bug, or the one in a given patch',
     steps: (args) => [COMPILE_TESTS, ['planted bugs', `${program('sim/mutants/main')} ${args}`]],

@@ -1,4 +1,4 @@
-# Written by `npm run generate -- manifests` from deploy/helm/quorate. Digest: cd6eb24edc189e2a
+# Written by `npm run generate -- manifests` from deploy/helm/quorate. Digest: 7e3f9d68cc6e9047
 # Who reaches the pods: each other, pods with the label quorate-client, and for metrics the namespace `monitoring`.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy

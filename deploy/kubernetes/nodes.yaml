@@ -1,4 +1,4 @@
-# Written by `npm run generate -- manifests` from deploy/helm/quorate. Digest: be1e2e061fc35278
+# Written by `npm run generate -- manifests` from deploy/helm/quorate. Digest: 75802834f2bb4d0c
 # Three nodes that are broker and controller in one. Clients use quorate-node.NAMESPACE.svc:9092.
 # The cluster id is in a Secret that you create once, so that no upgrade can change it:
 #
@@ -74,6 +74,7 @@ spec:
   replicas: 3
   # A single voter never becomes ready, so the second must not wait for the first.
   podManagementPolicy: Parallel
+  minReadySeconds: 60
   updateStrategy: { type: RollingUpdate, rollingUpdate: { partition: 0 } }
   selector:
     matchLabels: { app.kubernetes.io/name: quorate-node }
@@ -81,6 +82,7 @@ spec:
   template:
     metadata:
       labels: { app.kubernetes.io/name: quorate-node }
+      annotations: { kubectl.kubernetes.io/default-container: node }
     spec:
       serviceAccountName: quorate-node
       automountServiceAccountToken: false
@@ -109,6 +111,25 @@ spec:
           whenUnsatisfiable: ScheduleAnyway
           labelSelector:
             matchLabels: { app.kubernetes.io/name: quorate-node }
+      initContainers:
+        # For a while, the cluster's DNS still gives this pod's name the address of the former pod.
+        - name: hosts
+          image: quorate-server:0.3.0
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities: { drop: [ ALL ] }
+          command: [ sh, -c, 'printf "\n%s %s\n" "$POD_IP" "$POD.quorate-node.$NAMESPACE.svc" | cat /etc/hosts - >/mnt/hosts/hosts' ]
+          env:
+            - name: NAMESPACE
+              valueFrom: { fieldRef: { fieldPath: metadata.namespace } }
+            - name: POD
+              valueFrom: { fieldRef: { fieldPath: metadata.name } }
+            - name: POD_IP
+              valueFrom: { fieldRef: { fieldPath: status.podIP } }
+          resources: { limits: { memory: 4Gi }, requests: { cpu: '1', memory: 2Gi } }
+          volumeMounts:
+            - { name: hosts, mountPath: /mnt/hosts }
       containers:
         - name: node
           image: quorate-server:0.3.0
@@ -133,6 +154,8 @@ spec:
               value: PLAINTEXT://$(POD).quorate-node.$(NAMESPACE).svc:9092
             - name: KAFKA_CONTROLLER_LISTENER_NAMES
               value: CONTROLLER
+            - name: KAFKA_CONTROLLER_QUORUM_AUTO_JOIN_ENABLE
+              value: 'true'
             - name: KAFKA_CONTROLLER_QUORUM_VOTERS
               value: 1@quorate-node-0.quorate-node.$(NAMESPACE).svc:9093,2@quorate-node-1.quorate-node.$(NAMESPACE).svc:9093,3@quorate-node-2.quorate-node.$(NAMESPACE).svc:9093
             - name: KAFKA_DEFAULT_REPLICATION_FACTOR
@@ -151,11 +174,14 @@ spec:
               value: broker,controller
             - name: QUORATE_HTTP_LISTENER
               value: :9190
+            - name: QUORATE_TIMERS_LEADER_RETURN_DELAY_MS
+              value: '60000'
           resources: { limits: { memory: 4Gi }, requests: { cpu: '1', memory: 2Gi } }
           volumeMounts:
             - { name: data, mountPath: /var/lib/quorate }
             - { name: tmp, mountPath: /tmp }
             - { name: kubernetes, mountPath: /var/run/secrets/kubernetes.io/serviceaccount, readOnly: true }
+            - { name: hosts, mountPath: /etc/hosts, subPath: hosts, readOnly: true }
           ports:
             - { name: kafka, containerPort: 9092 }
             - { name: quorate, containerPort: 9093 }
@@ -196,6 +222,7 @@ spec:
               - serviceAccountToken: { path: token, expirationSeconds: 259200 }
               - configMap: { name: kube-root-ca.crt, items: [ { key: ca.crt, path: ca.crt } ] }
               - downwardAPI: { items: [ { path: namespace, fieldRef: { fieldPath: metadata.namespace } } ] }
+        - { name: hosts, emptyDir: {} }
   volumeClaimTemplates:
     - metadata: { name: data }
       spec:

@@ -1,4 +1,4 @@
-# Written by `npm run generate -- manifests` from deploy/helm/quorate. Digest: f6b2bb38b54b3abb
+# Written by `npm run generate -- manifests` from deploy/helm/quorate. Digest: b84201daba51dd01
 # Three controllers without brokers. Brokers and clients use quorate.NAMESPACE.svc:9093.
 # The cluster id is in a Secret that you create once, so that no upgrade can change it:
 #
@@ -73,6 +73,7 @@ spec:
   replicas: 3
   # A single voter never becomes ready, so the second must not wait for the first.
   podManagementPolicy: Parallel
+  minReadySeconds: 60
   updateStrategy: { type: RollingUpdate, rollingUpdate: { partition: 0 } }
   selector:
     matchLabels: { app.kubernetes.io/name: quorate }
@@ -80,6 +81,7 @@ spec:
   template:
     metadata:
       labels: { app.kubernetes.io/name: quorate }
+      annotations: { kubectl.kubernetes.io/default-container: controller }
     spec:
       serviceAccountName: quorate
       automountServiceAccountToken: false
@@ -127,6 +129,8 @@ spec:
               valueFrom: { secretKeyRef: { name: quorate, key: cluster-id } }
             - name: KAFKA_CONTROLLER_LISTENER_NAMES
               value: QUORATE
+            - name: KAFKA_CONTROLLER_QUORUM_AUTO_JOIN_ENABLE
+              value: 'true'
             - name: KAFKA_CONTROLLER_QUORUM_VOTERS
               value: 1@quorate-0.quorate.$(NAMESPACE).svc:9093,2@quorate-1.quorate.$(NAMESPACE).svc:9093,3@quorate-2.quorate.$(NAMESPACE).svc:9093
             - name: KAFKA_DEFAULT_REPLICATION_FACTOR
@@ -143,6 +147,8 @@ spec:
               value: controller
             - name: QUORATE_HTTP_LISTENER
               value: :9190
+            - name: QUORATE_TIMERS_LEADER_RETURN_DELAY_MS
+              value: '60000'
           resources: { limits: { memory: 1Gi }, requests: { cpu: 250m, memory: 256Mi } }
           volumeMounts:
             - { name: data, mountPath: /var/lib/quorate }

@@ -1,4 +1,4 @@
-# Written by `npm run generate -- manifests` from deploy/helm/quorate. Digest: bc5c2292fc7a98d5
+# Written by `npm run generate -- manifests` from deploy/helm/quorate. Digest: bea03f4879597c22
 # For clusters with the Prometheus operator.
 apiVersion: monitoring.coreos.com/v1
 kind: ServiceMonitor

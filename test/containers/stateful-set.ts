@@ -21,6 +21,12 @@ const VARIABLE = z.union([
   z.object({ name: z.string(), valueFrom: z.object({ fieldRef: z.object({ fieldPath: z.string() }) }) }),
   z.object({ name: z.string(), valueFrom: z.object({ secretKeyRef: z.object({ key: z.literal('cluster-id') }) }) }),
 ]);
+const MOUNT = z.strictObject({
+  name: z.string(),
+  mountPath: z.string(),
+  subPath: z.literal('hosts').optional(),
+  readOnly: z.boolean().optional(),
+});
 const CONTAINER = z.strictObject({
   name: z.string(),
   image: z.string(),
@@ -32,7 +38,7 @@ const CONTAINER = z.strictObject({
     readOnlyRootFilesystem: z.boolean(),
     capabilities: z.strictObject({ drop: z.array(z.string()) }),
   }),
-  volumeMounts: z.array(z.strictObject({ name: z.string(), mountPath: z.string(), readOnly: z.boolean().optional() })),
+  volumeMounts: z.array(MOUNT).transform((mounts) => mounts.filter(({ name }) => name !== 'hosts')),
   startupProbe: PROBE,
   livenessProbe: PROBE,
   readinessProbe: PROBE,
@@ -41,7 +47,8 @@ const CONTAINER = z.strictObject({
 const POD = z.object({
   terminationGracePeriodSeconds: z.number(),
   securityContext: z.object({ runAsUser: z.number(), runAsGroup: z.number(), fsGroup: z.number() }),
-  initContainers: z.never().optional(),
+  // The machines have the names in /etc/hosts already.
+  initContainers: z.tuple([z.object({ name: z.literal('hosts') })]).optional(),
   containers: z.tuple([CONTAINER]),
 });
 const STATEFUL_SET = z.object({

@@ -35,7 +35,7 @@ export interface Container {
 
 export interface PodSpec {
   readonly containers: readonly [Container];
-  readonly initContainers?: readonly [Container];
+  readonly initContainers?: readonly Container[];
   readonly serviceAccountName: string;
   readonly terminationGracePeriodSeconds: number;
   readonly securityContext: { readonly runAsUser: number; readonly runAsGroup: number };

@@ -11,6 +11,7 @@ image:
   controller: quorate
   # Default: the version of the chart.
   tag: ''
+  pullPolicy: ''
   pullSecrets: []
 
 # Pods that are broker and controller in one: RELEASE-node-0 is node 1.
@@ -26,6 +27,16 @@ nodes:
   env: []
   nodeSelector: {}
   tolerations: []
+  # The other pools take these too. Each has the form that Kubernetes gives it.
+  affinity: {}
+  priorityClassName: ''
+  podAnnotations: {}
+  podLabels: {}
+  # For plug-ins, agents or a keytab.
+  volumes: []
+  volumeMounts: []
+  initContainers: []
+  sidecars: []
 
 # Controllers alone, instead of `nodes`: RELEASE-0 is node 1.
 controllers:
@@ -94,6 +105,12 @@ networkPolicy: false
 
 # How long a pod delays its stop while the quorum or a partition needs it.
 stopWaitSeconds: 3600
+
+# How long clients may still dial the former address of a pod: 30 s for the cluster's DNS, and 30 s for Java.
+# For this long, a new broker gets no leaderships back, and an update does not stop the next pod.
+dnsCacheSeconds: 60
+
+serviceAccountAnnotations: {}
 
 # Lets several pods share a machine even if there are fewer than three. Only for trials.
 singleMachine: false

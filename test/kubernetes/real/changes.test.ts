@@ -200,13 +200,15 @@ describe('scaling down', () => {
     await eventually(() => patch(4, '--dry-run=server').then(() => false, Boolean), 'the policy');
     await expect(scale(4)).rejects.toThrow(REFUSAL);
     await expect(patch(4)).rejects.toThrow(REFUSAL);
+    await scale(0);
+    await expect(scale(3)).rejects.toThrow(REFUSAL);
+    await expect(patch(3)).rejects.toThrow(REFUSAL);
+    await scale(5);
     await expect(namespace.helm('rollback', 'quorate', '1')).rejects.toThrow(REFUSAL);
 
     const generation = (await namespace.list('StatefulSet'))[0]?.metadata.generation;
     await namespace.kubectl('annotate', '--overwrite', 'sts/quorate-node', `quorate/scale-down-checked=${generation}`);
     await patch(4);
     await expect(patch(3)).rejects.toThrow(REFUSAL);
-    await scale(0);
-    await scale(4);
   });
 });

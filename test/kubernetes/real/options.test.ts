@@ -55,7 +55,7 @@ async function nodeIn(namespace: Namespace, { metadata, spec }: KubernetesObject
   const [certificate] = await namespace.list('Certificate');
   const hosts = ['quorate', 'quorate-node', 'quorate-broker'].map((name) => `*.${name}.${namespace.name}.svc`);
   (await createSecrets(certificate?.spec.dnsNames ?? hosts))(root);
-  for (const container of spec.initContainers ?? []) {
+  for (const container of spec.initContainers?.filter(({ name }) => name === 'prepare') ?? []) {
     await namespace.mountAccount(spec.serviceAccountName, root);
     const program = new LocalContainer(container, place).run(container.args ?? []);
     expect((await program.ended).code, program.stderr).toBe(0);

@@ -32,9 +32,47 @@ test('has the alerts of deploy/prometheus, and gives the job a name that they ma
   ]);
 });
 
+const renderFile = (text: string): Promise<string> =>
+  execute(NO_CLUSTER, ['helm', 'template', 'kafka', CHART, '--set', `clusterId=${CLUSTER_ID}`, '-f', '-'], text);
+
+test('refuses a number that Helm would round, and takes it in quotes', async () => {
+  const withNumber = (text: string): Promise<string> => renderFile(`config: { log.retention.bytes: ${text} }`);
+  for (const number of ['9223372036854775807', '9007199254740993', '-9007199254740993'])
+    await expect(withNumber(number)).rejects.toThrow('config.log.retention.bytes: is so large');
+  expect(await withNumber('9007199254740991')).toContain('"9007199254740991"');
+  expect(await withNumber("'9223372036854775807'")).toContain('"9223372036854775807"');
+});
+
+test("gives a pool's pods the user's own parts", async () => {
+  const [mount, volume] = [
+    { name: 'agent', mountPath: '/agent' },
+    { name: 'agent', emptyDir: {} },
+  ];
+  const container = (name: string): object => ({ name, image: 'agent', volumeMounts: [mount] });
+  const same = { affinity: { nodeAffinity: {} }, priorityClassName: 'high' };
+  const nodes = {
+    ...same,
+    podAnnotations: { note: '{{ "a": b }}' },
+    podLabels: { team: 'streams' },
+    volumes: [volume],
+    volumeMounts: [mount],
+    initContainers: [container('copy')],
+    sidecars: [container('export')],
+  };
+  expect(objectsIn(await renderFile(JSON.stringify({ nodes })), 'StatefulSet')[0]?.spec.template).toMatchObject({
+    metadata: { annotations: nodes.podAnnotations, labels: nodes.podLabels },
+    spec: {
+      ...same,
+      initContainers: [container('copy'), { name: 'hosts' }, { name: 'prepare' }],
+      containers: [{ volumeMounts: expect.arrayContaining([mount]) }, container('export')],
+      volumes: expect.arrayContaining([volume]),
+    },
+  });
+});
+
 test.each([
   ['clusterId=', 'clusterId: is missing'],
-  ['clusterId=a b', 'clusterId'],
+  ['clusterId=a b', 'clusterId: is "a b"; allowed: letters'],
   ['clusterIdSecret=s', 'clusterIdSecret'],
   ['replicaCount=3', 'replicaCount'],
   ['nodes.replica=3', "'replica'"],
@@ -43,7 +81,7 @@ test.each([
   ['nodes.disks=0', 'nodes.disks'],
   ['nodes.diskSize=100GB', 'nodes.diskSize'],
   ['controllers.replicas=3', 'controllers.replicas'],
-  ['image.server=quorate-server:1', 'image.server'],
+  ['image.server=quorate-server:1', 'Put its tag into image.tag'],
   ['outside.type=Ingress', 'outside.type'],
   ['outside.type=NodePort,nodes.replicas=0,controllers.replicas=3', 'outside.type'],
   ['outside.domain=kafka.example', 'outside.domain'],
@@ -53,7 +91,12 @@ test.each([
   ['tls.secret=t,tls.issuer.kind=Issuer', 'tls.issuer'],
   ['tls.secret=t,tls.issuer.name=ca,outside.type=NodePort', 'outside.domain'],
   ['config.log\\.dirs=/data', 'config.log.dirs'],
-  ['config.log.retention.hours=1', "'log'"],
+  ['config.log.retention.hours=1', 'config.log: is a map'],
+  ['config.KAFKA_OPTS=x', 'Variables belong in the env'],
+  ['config.super\\.users={a,b}', 'Write a list as text'],
+  ['nodes.volumes[0].name=data', 'nodes.volumes: the name data is taken'],
+  ['brokers.volumeMounts[0].name=keytab', 'brokers.volumes: lacks keytab'],
+  ['nodes.podLabels.app\\.kubernetes\\.io/name=x', 'nodes.podLabels: remove'],
   ['rackLabel=shelf,clusterObjects=false', 'rackLabel'],
   ['existing.adopt=rolling', 'existing.adopt'],
   ['existing.configSecret=c,sasl.secret=s', 'sasl.secret'],

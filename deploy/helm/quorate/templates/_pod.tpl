@@ -32,6 +32,9 @@
 {{- end }}
 {{- end }}
 {{- $_ := set $settings "quorate.http.listener" ":9190" }}
+{{- if and $pool.hasController $values.dnsCacheSeconds }}
+{{- $_ := set $settings "quorate.timers.leaderReturnDelayMs" (mul $values.dnsCacheSeconds 1000) }}
+{{- end }}
 {{- if and $pool.hasController $values.backup.claim }}{{ $_ := set $settings "quorate.backup.dir" "/var/backups/quorate" }}{{ end }}
 {{- range $key, $value := $values.config }}{{ $_ := set $settings $key $value }}{{ end }}
 {{- range $key, $value := $settings }}
@@ -72,6 +75,9 @@ tolerations: {{ toJson . }}
 
 {{- define "quorate.container" -}}
 image: {{ include "quorate.image" . }}
+{{- with (first .).Values.image.pullPolicy }}
+imagePullPolicy: {{ . }}
+{{- end }}
 securityContext:
   allowPrivilegeEscalation: false
   readOnlyRootFilesystem: true
@@ -87,13 +93,20 @@ securityContext:
 {{- toJson $secrets }}
 {{- end }}
 
-{{- define "quorate.secretMounts" -}}
+{{/* The user's Secrets and volumes. The settings may refer to files in both. */}}
+{{- define "quorate.userMounts" -}}
+{{- range (last .).volumeMounts }}
+- {{ toJson . }}
+{{- end }}
 {{- range include "quorate.secrets" (first .) | fromJsonArray }}
 - { name: {{ .name }}, mountPath: {{ .path }}, readOnly: true }
 {{- end }}
 {{- end }}
 
-{{- define "quorate.secretVolumes" -}}
+{{- define "quorate.userVolumes" -}}
+{{- range (last .).volumes }}
+- {{ toJson . }}
+{{- end }}
 {{- range include "quorate.secrets" (first .) | fromJsonArray }}
 - { name: {{ .name }}, secret: { secretName: {{ quote .secret }} } }
 {{- end }}
@@ -115,13 +128,16 @@ volumeMounts:
   {{- end }}
   - { name: tmp, mountPath: /tmp }
   - { name: kubernetes, mountPath: /var/run/secrets/kubernetes.io/serviceaccount, readOnly: true }
+  {{- if include "quorate.hasOwnHosts" . }}
+  - { name: hosts, mountPath: /etc/hosts, subPath: hosts, readOnly: true }
+  {{- end }}
   {{- if include "quorate.isPrepared" . }}
   - { name: config, mountPath: /mnt/shared/config, readOnly: true }
   {{- end }}
   {{- if and $pool.hasController $.Values.backup.claim }}
   - { name: backups, mountPath: /var/backups/quorate }
   {{- end }}
-  {{- with include "quorate.secretMounts" . }}{{ trim . | nindent 2 }}{{ end }}
+  {{- with include "quorate.userMounts" . }}{{ trim . | nindent 2 }}{{ end }}
 {{- end }}
 
 {{/* Not empty if an init container asks Kubernetes for some of the broker's settings. */}}
@@ -162,4 +178,58 @@ resources: {{ toJson (last .).resources }}
 volumeMounts:
   - { name: config, mountPath: /mnt/shared/config }
   - { name: kubernetes, mountPath: /var/run/secrets/kubernetes.io/serviceaccount, readOnly: true }
+{{- end }}
+
+{{/* Not empty if the pod dials itself by a name that the kubelet does not write into /etc/hosts. */}}
+{{- define "quorate.hasOwnHosts" -}}
+{{- if and (last .).hasBroker (not (first .).Values.existing.configSecret) }}yes{{ end }}
+{{- end }}
+
+{{- define "quorate.initContainers" -}}
+{{- $ := first . }}{{ $pool := last . }}
+{{- range $pool.initContainers }}
+- {{ toJson . }}
+{{- end }}
+{{- if include "quorate.hasOwnHosts" . }}
+# For a while, the cluster's DNS still gives this pod's name the address of the former pod.
+- name: hosts
+  {{- include "quorate.container" . | nindent 2 }}
+  command: [sh, -c, 'printf "\n%s %s\n" "$POD_IP" "$POD.{{ $pool.service }}.$NAMESPACE.svc" | cat /etc/hosts - >/mnt/hosts/hosts']
+  env:
+    {{- include "quorate.podEnv" . | nindent 4 }}
+    - name: POD_IP
+      valueFrom: { fieldRef: { fieldPath: status.podIP } }
+  resources: {{ toJson $pool.resources }}
+  volumeMounts:
+    - { name: hosts, mountPath: /mnt/hosts }
+{{- end }}
+{{- if include "quorate.isPrepared" . }}
+- {{ include "quorate.prepareContainer" . | indent 2 | trim }}
+{{- else if $.Values.existing.adopt }}
+- name: adopt
+  args: [adopt, --{{ $.Values.existing.adopt }}, --yes]
+  {{- include "quorate.nodeContainer" . | nindent 2 }}
+{{- end }}
+{{- end }}
+
+{{/* Takes (list $ ARGUMENTS). The spec of a pod that runs one command, and logs in as the first voter does. */}}
+{{- define "quorate.commandPod" -}}
+{{- $ := first . }}{{ $voters := include "quorate.voters" $ | fromJson }}{{ $args := list $ $voters -}}
+restartPolicy: Never
+{{ include "quorate.podSecurity" $args }}
+containers:
+  - name: check
+    {{- include "quorate.container" $args | nindent 4 }}
+    args: {{ toStrings (last .) | toJson }}
+    env:
+      - name: QUORATE_NODE_ID
+        value: "{{ int $voters.firstId }}"
+      {{- include "quorate.env" $args | nindent 6 }}
+    resources:
+      requests: { cpu: 100m, memory: 128Mi }
+      limits: { memory: 1Gi }
+    {{- with include "quorate.userMounts" $args }}
+    volumeMounts: {{- trim . | nindent 6 }}
+volumes: {{- include "quorate.userVolumes" $args | trim | nindent 2 }}
+    {{- end }}
 {{- end }}

@@ -16,6 +16,8 @@
     {{- $list = append $list (printf "%d@%s-%d.%s.$(NAMESPACE).svc:9093" (add $voters.firstId .) $voters.name . $voters.service) }}
   {{- end }}
   {{- $_ := set $s "controller.quorum.voters" (join "," $list) }}
+  {{- /* A new pod becomes a voter, also in place of itself after the loss of its volume. */}}
+  {{- $_ := set $s "controller.quorum.auto.join.enable" true }}
 {{- else }}
   {{- /* The first three are enough, so that brokers need no restart when the quorum grows. */}}
   {{- $list := list }}

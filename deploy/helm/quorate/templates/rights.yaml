@@ -10,6 +10,9 @@ kind: ServiceAccount
 metadata:
   name: {{ $name }}
   labels: {{ toJson $labels }}
+  {{- with .Values.serviceAccountAnnotations }}
+  annotations: {{ toJson . }}
+  {{- end }}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role

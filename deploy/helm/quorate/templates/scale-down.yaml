@@ -1,14 +1,13 @@
 {{- $voters := include "quorate.voters" . | fromJson }}
 {{- $ids := list }}
-{{- $sets := list }}
+{{- $replicas := dict }}
 {{- range $pool := include "quorate.pools" . | fromJson }}
-  {{- if $pool.replicas }}{{ $sets = append $sets $pool.name }}{{ end }}
+  {{- if $pool.replicas }}{{ $_ := set $replicas $pool.name (int $pool.replicas) }}{{ end }}
   {{- if or (eq $pool.key "brokers") (eq $pool.key $voters.key) }}
     {{- range include "quorate.leftOut" (list $ $pool) | fromJsonArray }}{{ $ids = append $ids (add $pool.firstId .) }}{{ end }}
   {{- end }}
 {{- end }}
 {{- if $ids }}
-{{- $args := list $ $voters }}
 # Fails the upgrade, before it changes anything, while a node that it would drop has replicas or a vote.
 apiVersion: batch/v1
 kind: Job
@@ -25,24 +24,7 @@ spec:
     metadata:
       labels: { quorate-client: 'true' }
     spec:
-      restartPolicy: Never
-      {{- include "quorate.podSecurity" $args | nindent 6 }}
-      containers:
-        - name: check
-          {{- include "quorate.container" $args | nindent 10 }}
-          args: [kubernetes, check-scale-down{{ range $ids }}, "{{ . }}"{{ end }}]
-          # It logs in as the first voter does.
-          env:
-            - name: QUORATE_NODE_ID
-              value: "{{ int $voters.firstId }}"
-            {{- include "quorate.env" $args | nindent 12 }}
-          resources:
-            requests: { cpu: 100m, memory: 128Mi }
-            limits: { memory: 1Gi }
-          {{- with include "quorate.secretMounts" $args }}
-          volumeMounts: {{- trim . | nindent 12 }}
-      volumes: {{- include "quorate.secretVolumes" $args | trim | nindent 8 }}
-          {{- end }}
+      {{- include "quorate.commandPod" (list $ (concat (list "kubernetes" "check-scale-down") $ids)) | nindent 6 }}
 {{- end }}
 {{- if and .Values.clusterObjects (not .Values.existing.adopt) (semverCompare ">=1.30.0-0" .Capabilities.KubeVersion.Version) }}
 {{- $global := include "quorate.globalName" . }}
@@ -63,14 +45,20 @@ spec:
         apiVersions: [v1]
         operations: [UPDATE]
         resources: [statefulsets, statefulsets/scale]
-        resourceNames: {{ toJson $sets }}
+        resourceNames: {{ keys $replicas | sortAlpha | toJson }}
+  variables:
+    # After a stop of all pods, only the chart knows how many there were.
+    - name: before
+      expression: >-
+        oldObject.spec.?replicas.orValue(0) > 0 ? oldObject.spec.replicas : {{ toJson $replicas }}[request.name]
   validations:
     - expression: >-
         object.spec.?replicas.orValue(0) == 0 ||
-        object.spec.replicas >= oldObject.spec.?replicas.orValue(0) ||
+        object.spec.replicas >= variables.before ||
         object.metadata.?annotations[?'quorate/scale-down-checked'].orValue('') == string(oldObject.metadata.?generation.orValue(-1))
       message: >-
-        fewer pods could drop replicas or voters. Run `quorate cluster remove-node` for the last nodes, and then
+        fewer pods could drop replicas or voters. After a stop, start as many as before. To shrink, run
+        `quorate cluster remove-node` for the last nodes, and then
         `helm upgrade` with fewer replicas. docs/kubernetes.md also has the way without Helm
 ---
 apiVersion: admissionregistration.k8s.io/v1

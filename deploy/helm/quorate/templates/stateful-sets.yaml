@@ -27,6 +27,7 @@ spec:
   replicas: {{ int $pool.replicas }}
   # A single voter never becomes ready, so the second must not wait for the first.
   podManagementPolicy: Parallel
+  minReadySeconds: {{ int $values.dnsCacheSeconds }}
   {{- if $adopt }}
   updateStrategy: { type: OnDelete }
   {{- else }}
@@ -38,7 +39,8 @@ spec:
   persistentVolumeClaimRetentionPolicy: { whenDeleted: Retain, whenScaled: Retain }
   template:
     metadata:
-      labels: {{ toJson $pool.labels }}
+      labels: {{ merge (dict) $pool.labels ($pool.podLabels | default dict) | toJson }}
+      annotations: {{ merge (dict) ($pool.podAnnotations | default dict) (dict "kubectl.kubernetes.io/default-container" $pool.role) | toJson }}
     spec:
       serviceAccountName: {{ include "quorate.name" $ }}
       {{- include "quorate.podSecurity" $args | nindent 6 }}
@@ -49,30 +51,34 @@ spec:
       # The wait of the preStop hook, and then the time that the node needs to stop.
       terminationGracePeriodSeconds: {{ add $values.stopWaitSeconds (ternary (add (div $brokerStopMs 1000) 30) 60 $pool.hasBroker) }}
       {{- end }}
+      {{- with $pool.priorityClassName }}
+      priorityClassName: {{ quote . }}
+      {{- end }}
+      {{- with $pool.affinity }}
+      affinity: {{ toJson . }}
+      {{- end }}
+      {{- /* Another chart may have put two pods on one machine, to which their volumes now bind them. */}}
+      {{- $isPlaced := and (eq $pool.key "nodes") (ne $values.existing.statefulSet "") }}
       topologySpreadConstraints:
         - maxSkew: 1
-          {{- if not $values.singleMachine }}
+          {{- if not (or $values.singleMachine $isPlaced) }}
           # Without this line, a cluster of one or two machines would put a majority on one.
           minDomains: 3
           {{- end }}
           nodeTaintsPolicy: Honor
           topologyKey: kubernetes.io/hostname
-          whenUnsatisfiable: DoNotSchedule
+          whenUnsatisfiable: {{ ternary "ScheduleAnyway" "DoNotSchedule" $isPlaced }}
           labelSelector:
             matchLabels: {{ toJson $pool.selector }}
+        {{- if ne $values.rackLabel "kubernetes.io/hostname" }}
         - maxSkew: 1
           topologyKey: {{ $values.rackLabel | default "topology.kubernetes.io/zone" }}
           whenUnsatisfiable: ScheduleAnyway
           labelSelector:
             matchLabels: {{ toJson $pool.selector }}
-      {{- if include "quorate.isPrepared" $args }}
-      initContainers:
-        - {{ include "quorate.prepareContainer" $args | indent 10 | trim }}
-      {{- else if $adopt }}
-      initContainers:
-        - name: adopt
-          args: [adopt, --{{ $adopt }}, --yes]
-          {{- include "quorate.nodeContainer" $args | nindent 10 }}
+        {{- end }}
+      {{- with include "quorate.initContainers" $args }}
+      initContainers: {{- trim . | nindent 8 }}
       {{- end }}
       containers:
         - name: {{ $pool.role }}
@@ -118,6 +124,9 @@ spec:
                   - --wait={{ int $values.stopWaitSeconds }}
                   - --unless-file=/tmp/stop-now
           {{- end }}
+        {{- range $pool.sidecars }}
+        - {{ toJson . }}
+        {{- end }}
       volumes:
         # Java unpacks the libraries for compression here.
         - { name: tmp, emptyDir: {} }
@@ -128,13 +137,16 @@ spec:
               - serviceAccountToken: { path: token, expirationSeconds: 259200 }
               - configMap: { name: kube-root-ca.crt, items: [{ key: ca.crt, path: ca.crt }] }
               - downwardAPI: { items: [{ path: namespace, fieldRef: { fieldPath: metadata.namespace } }] }
+        {{- if include "quorate.hasOwnHosts" $args }}
+        - { name: hosts, emptyDir: {} }
+        {{- end }}
         {{- if include "quorate.isPrepared" $args }}
         - { name: config, emptyDir: {} }
         {{- end }}
         {{- if and $pool.hasController $values.backup.claim }}
         - { name: backups, persistentVolumeClaim: { claimName: {{ quote $values.backup.claim }} } }
         {{- end }}
-        {{- with include "quorate.secretVolumes" $args }}{{ trim . | nindent 8 }}{{ end }}
+        {{- with include "quorate.userVolumes" $args }}{{ trim . | nindent 8 }}{{ end }}
   volumeClaimTemplates:
     {{- range until (int $pool.disks) }}
     - metadata: { name: {{ include "quorate.disk" . }} }
