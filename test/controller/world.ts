@@ -7,11 +7,11 @@ import type { OtherController } from '../../src/controller/context.ts';
 import { ControllerCore } from '../../src/controller/controller.ts';
 import { type ControllerOptions, resolveControllerOptions } from '../../src/controller/options.ts';
 import type { Now, Outcome, TickOutcome } from '../../src/controller/outcome.ts';
-import { HistoryWatch } from '../../src/metadata/history-watch.ts';
-import { violations } from '../../src/metadata/invariants.ts';
 import { MetadataState } from '../../src/metadata/metadata-state.ts';
 import { type MetadataRecord, totalOffsetSpan } from '../../src/metadata/records.ts';
 import type { Command } from '../../src/schema/commands/commands.ts';
+import { HistoryWatch } from '../metadata/history-watch.ts';
+import { violations } from '../metadata/invariants.ts';
 
 export const CLUSTER_ID = 'test-cluster';
 

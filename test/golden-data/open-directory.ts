@@ -7,10 +7,10 @@ import type { DriverOptions } from '../../src/engine/driver/options.ts';
 import { LOG_DIRECTORY } from '../../src/engine/storage/layout.ts';
 import { loadMetaProperties, type MetaProperties } from '../../src/engine/storage/meta-properties.ts';
 import { loadQuorumState } from '../../src/engine/storage/quorum-state-file.ts';
-import { describeState, type StateDescription } from '../../src/metadata/describe-state.ts';
 import type { Voter } from '../../src/raft/membership/voters.ts';
 import { OPTIONS } from '../engine/driver/single-node.ts';
 import { MemoryDisk } from '../engine/storage/memory-disk.ts';
+import { describeState, type StateDescription } from '../metadata/describe-state.ts';
 
 /** The contents of a directory. They are recorded when it is made, and every later release must find the same. */
 export interface Opened {

@@ -3,7 +3,6 @@
  * job.
  */
 import { describe, expect, test } from 'vitest';
-import { describeState } from '../../src/metadata/describe-state.ts';
 import { imageHash } from '../../src/metadata/image-hash.ts';
 import { MetadataState } from '../../src/metadata/metadata-state.ts';
 import { snapshotContent } from '../../src/metadata/snapshot-content.ts';
@@ -11,6 +10,7 @@ import type { TableName } from '../../src/metadata/state-parts.ts';
 import type { StateView } from '../../src/metadata/state-view.ts';
 import { RECORDS } from '../../src/schema/bytes/metadata-records.ts';
 import { decodeRecords, encodeRecords } from '../../src/schema/bytes/records.ts';
+import { describeState } from './describe-state.ts';
 import { RecordSource } from './random-records.ts';
 
 const SEEDS: readonly number[] = Array.from({ length: 30 }, (_, seed) => seed);

@@ -1,10 +1,10 @@
 /** The invariants that replay itself does not enforce: the smallest state that breaks each. */
 
 import { expect, test } from 'vitest';
-import { violations } from '../../src/metadata/invariants.ts';
 import { MetadataState } from '../../src/metadata/metadata-state.ts';
 import type { FeatureRange, RegisterBrokerRecord } from '../../src/metadata/records.ts';
 import { registerRecord } from '../fixtures/records.ts';
+import { violations } from './invariants.ts';
 
 function register(features: readonly FeatureRange[]): RegisterBrokerRecord {
   return registerRecord({ brokerEpoch: 1, features });

@@ -3,7 +3,6 @@
 import { assertNever } from '../../src/base/assert.ts';
 import type { BrokerRegistration } from '../../src/metadata/brokers.ts';
 import type { DemotedBroker } from '../../src/metadata/demotions.ts';
-import type { StateDescription } from '../../src/metadata/describe-state.ts';
 import { expandRecord } from '../../src/metadata/expand-record.ts';
 import type { PartitionView } from '../../src/metadata/image-readers.ts';
 import type { MoveJob, PlannedMove } from '../../src/metadata/moves/move-records.ts';
@@ -12,6 +11,7 @@ import type { MetadataRecord, SingleRecord } from '../../src/metadata/records.ts
 import type { RestartJob } from '../../src/metadata/restart-job.ts';
 import type { StoredAcl } from '../../src/metadata/security/acls.ts';
 import type { DelegationToken, ScramCredential } from '../../src/metadata/security/security-records.ts';
+import type { StateDescription } from './describe-state.ts';
 
 export interface NaiveTopic {
   name: string;

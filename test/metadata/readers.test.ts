@@ -5,12 +5,12 @@ import { randomUuid } from '../../src/base/uuid.ts';
 import { brokerKindOf } from '../../src/metadata/brokers.ts';
 import { CowMap } from '../../src/metadata/cow-map.ts';
 import { effectiveBrokerConfig, effectiveTopicConfig, partitionsOf } from '../../src/metadata/image-readers.ts';
-import { violations } from '../../src/metadata/invariants.ts';
 import { MetadataState } from '../../src/metadata/metadata-state.ts';
 import type { RegisterBrokerRecord } from '../../src/metadata/records.ts';
 import { RunMerge } from '../../src/metadata/run-merge.ts';
 import { rowOf, Topic } from '../../src/metadata/topics.ts';
 import { partitionsRecord, registerRecord } from '../fixtures/records.ts';
+import { violations } from './invariants.ts';
 
 const random = new SeededRandom(3);
 const topicId = randomUuid(random);

@@ -1,8 +1,8 @@
 /** A later broker with the id of an unregistered one must not inherit a mark that says how to treat the old one. */
 import { expect, test } from 'vitest';
-import { describeState } from '../../../src/metadata/describe-state.ts';
 import { MetadataState } from '../../../src/metadata/metadata-state.ts';
 import type { TableName } from '../../../src/metadata/state-parts.ts';
+import { describeState } from '../../metadata/describe-state.ts';
 import { jobOf, moveWorld, partitionsNamed } from '../moves/move-world.ts';
 import { changeSettings, createTopics, demotion, startKafkaBroker, topic } from '../requests.ts';
 import type { World } from '../world.ts';

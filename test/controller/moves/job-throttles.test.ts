@@ -1,7 +1,7 @@
 /** The throttles of a job while other clients change them. */
 import { expect, test } from 'vitest';
-import { describeState } from '../../../src/metadata/describe-state.ts';
 import { jobsNewestFirst } from '../../../src/metadata/moves/move-tables.ts';
+import { describeState } from '../../metadata/describe-state.ts';
 import { changeSettings, createTopics, topic } from '../requests.ts';
 import type { World } from '../world.ts';
 import { jobOf, moveWorld, partitionsNamed, runToEnd, successorOf } from './move-world.ts';

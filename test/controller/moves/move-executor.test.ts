@@ -2,10 +2,10 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { SeededRandom } from '../../../src/base/random.ts';
-import { describeState } from '../../../src/metadata/describe-state.ts';
 import { ELR_FEATURE } from '../../../src/metadata/features.ts';
 import type { PartitionMove } from '../../../src/metadata/moves/move-records.ts';
 import { jobsNewestFirst, runningJob } from '../../../src/metadata/moves/move-tables.ts';
+import { describeState } from '../../metadata/describe-state.ts';
 import { changeSettings, createTopics, heartbeat, topic } from '../requests.ts';
 import type { World } from '../world.ts';
 import { BROKERS, catchUp, jobOf, moveWorld, partitionsNamed, runToEnd, successorOf } from './move-world.ts';

@@ -1,9 +1,9 @@
 /** Jobs, healing and the return of leaderships beside another tool that moves replicas. */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { describeState } from '../../../src/metadata/describe-state.ts';
 import { jobsNewestFirst, runningJob } from '../../../src/metadata/moves/move-tables.ts';
 import { LEADER_RATE } from '../../../src/metadata/moves/throttles.ts';
+import { describeState } from '../../metadata/describe-state.ts';
 import { createTopics, heartbeat, startKafkaBroker, topic } from '../requests.ts';
 import type { World } from '../world.ts';
 import { BROKERS, catchUp, jobOf, moveWorld, partitionsNamed, runToEnd } from './move-world.ts';

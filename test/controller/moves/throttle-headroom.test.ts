@@ -1,7 +1,7 @@
 /** A job's throttle is the rate at which its copies gain, while producers write. Rates are in MiB/s. */
 import { expect, test } from 'vitest';
-import { describeState } from '../../../src/metadata/describe-state.ts';
 import { jobsNewestFirst } from '../../../src/metadata/moves/move-tables.ts';
+import { describeState } from '../../metadata/describe-state.ts';
 import { changeSettings } from '../requests.ts';
 import { type BusyPartition, MIB, ThrottledBrokers } from './throttled-brokers.ts';
 

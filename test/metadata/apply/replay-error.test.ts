@@ -2,7 +2,6 @@ import { expect, test } from 'vitest';
 import { SeededRandom } from '../../../src/base/random.ts';
 import { ONE_UUID, randomUuid, type Uuid, ZERO_UUID } from '../../../src/base/uuid.ts';
 import { ReplayError } from '../../../src/metadata/apply/replay-error.ts';
-import { describeState } from '../../../src/metadata/describe-state.ts';
 import { imageHash } from '../../../src/metadata/image-hash.ts';
 import { MetadataState } from '../../../src/metadata/metadata-state.ts';
 import type {
@@ -20,6 +19,7 @@ import {
   registerRecord,
   registrationChange,
 } from '../../fixtures/records.ts';
+import { describeState } from '../describe-state.ts';
 
 const random = new SeededRandom(7);
 const [T1, T2, D1, D2, I1, I2] = Array.from({ length: 6 }, () => randomUuid(random)) as [

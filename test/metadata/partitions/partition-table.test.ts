@@ -4,12 +4,12 @@ import { SeededRandom } from '../../../src/base/random.ts';
 import { randomUuid, type Uuid, ZERO_UUID } from '../../../src/base/uuid.ts';
 import { formatImageHash, imageHash } from '../../../src/metadata/image-hash.ts';
 import { locate, partitionsOf } from '../../../src/metadata/image-readers.ts';
-import { countsAreRecounts } from '../../../src/metadata/invariants.ts';
 import { MetadataState } from '../../../src/metadata/metadata-state.ts';
 import type { PartitionRows, ScanStep } from '../../../src/metadata/partitions/partition-rows.ts';
 import { PartitionTable } from '../../../src/metadata/partitions/partition-table.ts';
 import type { FrozenState } from '../../../src/metadata/state-view.ts';
 import { partitionsRecord } from '../../fixtures/records.ts';
+import { countsAreRecounts } from '../invariants.ts';
 import { RecordSource } from '../random-records.ts';
 
 function scanAll(

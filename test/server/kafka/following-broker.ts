@@ -1,10 +1,10 @@
 import { expect } from 'vitest';
 import { randomUuid } from '../../../src/base/uuid.ts';
-import { describeState } from '../../../src/metadata/describe-state.ts';
 import type { ApiName, RequestFields, ResponseBody } from '../../../src/net/kafka/wire/apis.ts';
 import { decodeResponse, encodeRequest } from '../../../src/net/kafka/wire/frames.ts';
 import type { OwnNode } from '../../../src/server/kafka/own-node.ts';
 import { CLUSTER_ID, type SmallCluster } from '../../engine/driver/small-cluster.ts';
+import { describeState } from '../../metadata/describe-state.ts';
 import { LogClient, type LogClientOptions } from '../../sim/kafka/log-client.ts';
 import { ownNode } from './own-node.ts';
 import { ServedConnection } from './served-connection.ts';

@@ -7,7 +7,6 @@
  */
 import type { Uuid } from '../../../src/base/uuid.ts';
 import type { BrokerRegistration } from '../../../src/metadata/brokers.ts';
-import type { StateDescription } from '../../../src/metadata/describe-state.ts';
 import type { PartitionView } from '../../../src/metadata/image-readers.ts';
 import { CONFIG_RESOURCE_TYPES, SECURITY_PROTOCOLS } from '../../../src/metadata/records.ts';
 import type { StoredAcl } from '../../../src/metadata/security/acls.ts';
@@ -19,6 +18,7 @@ import {
   type DelegationToken,
 } from '../../../src/metadata/security/security-records.ts';
 import type { KafkaRecord, RecordName } from '../../../src/net/kafka/wire/records.ts';
+import type { StateDescription } from '../../metadata/describe-state.ts';
 import { die } from './broker-death.ts';
 import { KafkaUsers } from './kafka-users.ts';
 

@@ -1,8 +1,8 @@
 /** A Kafka broker's knowledge of its clients: quotas and password data. */
 
-import type { StateDescription } from '../../../src/metadata/describe-state.ts';
 import type { ScramCredential, ScramMechanism } from '../../../src/metadata/security/security-records.ts';
 import type { KafkaRecord, RecordName } from '../../../src/net/kafka/wire/records.ts';
+import type { StateDescription } from '../../metadata/describe-state.ts';
 import { die } from './broker-death.ts';
 
 type Fields<N extends RecordName> = Extract<KafkaRecord, { readonly name: N }>['fields'];

@@ -5,12 +5,12 @@
 import { messageOf } from '../../../src/base/error.ts';
 import type { NodeId, OffsetAndEpoch } from '../../../src/base/ids.ts';
 import { expandRecord } from '../../../src/metadata/expand-record.ts';
-import { violations } from '../../../src/metadata/invariants.ts';
 import { MetadataState } from '../../../src/metadata/metadata-state.ts';
 import { type MetadataRecord, offsetSpan } from '../../../src/metadata/records.ts';
 import { transactionMarkOf } from '../../../src/metadata/transaction-filter.ts';
 import { decodeBatch } from '../../../src/schema/bytes/batch.ts';
 import type { AnyControlRecord } from '../../../src/schema/bytes/control-records.ts';
+import { violations } from '../../metadata/invariants.ts';
 import type { EqualImages } from './equal-images.ts';
 import type { History, KnownBatch } from './history.ts';
 import { isSampled, type NodeView, Oracle, type PlacedRecord, RecordOracle, Violation } from './oracle.ts';

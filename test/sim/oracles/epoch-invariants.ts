@@ -1,6 +1,6 @@
-import { HistoryWatch } from '../../../src/metadata/history-watch.ts';
 import type { MetadataState } from '../../../src/metadata/metadata-state.ts';
 import type { MetadataRecord } from '../../../src/metadata/records.ts';
+import { HistoryWatch } from '../../metadata/history-watch.ts';
 import { type CompletedCommand, type PlacedRecord, RecordOracle, Violation } from './oracle.ts';
 
 /**

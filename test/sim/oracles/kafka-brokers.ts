@@ -1,6 +1,6 @@
-import { describeState, type StateDescription } from '../../../src/metadata/describe-state.ts';
 import type { MetadataState } from '../../../src/metadata/metadata-state.ts';
 import type { MetadataRecord } from '../../../src/metadata/records.ts';
+import { describeState, type StateDescription } from '../../metadata/describe-state.ts';
 import type { LogClient } from '../kafka/log-client.ts';
 import { firstEndingPast } from './log-mirror.ts';
 import { isSampled, RecordOracle } from './oracle.ts';

@@ -7,12 +7,12 @@ import type { BrokerEvidence, FetchEvidence } from '../../../src/controller/brok
 import { MIN_DISCONNECT_TIMEOUT_MS } from '../../../src/engine/driver/options.ts';
 import type { FollowSink } from '../../../src/engine/driver/ports.ts';
 import type { DiskOp } from '../../../src/engine/storage/disk.ts';
-import { violations } from '../../../src/metadata/invariants.ts';
 import type { MetadataState } from '../../../src/metadata/metadata-state.ts';
 import type { VoterChange } from '../../../src/raft/membership/voter-changes.ts';
 import type { RaftRequest, RaftResponse } from '../../../src/raft/messages.ts';
 import type { Command } from '../../../src/schema/commands/commands.ts';
 import type { CommandResult } from '../../../src/schema/descriptions.ts';
+import { violations } from '../../metadata/invariants.ts';
 import type { Counters } from '../counters.ts';
 import { firstVoters, type Scenario } from '../scenario.ts';
 import type { NetworkTap } from '../world/connection.ts';

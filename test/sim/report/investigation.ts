@@ -1,6 +1,7 @@
 /** Runs a failing scenario again, and collects data for the report that normal runs do not keep. */
-import { describeState, type StateDescription } from '../../../src/metadata/describe-state.ts';
+
 import type { MetadataState } from '../../../src/metadata/metadata-state.ts';
+import { describeState, type StateDescription } from '../../metadata/describe-state.ts';
 import type { RunOutcome } from '../run.ts';
 import { RECENT_EVENTS } from '../world/timeline.ts';
 import type { World } from '../world/world.ts';

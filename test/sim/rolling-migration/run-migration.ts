@@ -1,5 +1,5 @@
 /** Runs one plan: Kafka's start, the steps, the healing, and the rest of the migration. */
-import { describeState } from '../../../src/metadata/describe-state.ts';
+import { describeState } from '../../metadata/describe-state.ts';
 import { uniform } from '../world/random-streams.ts';
 import { violation } from './ledger.ts';
 import type { Machine } from './machine.ts';

@@ -10,7 +10,6 @@ import { snapshotPath } from '../../../../../src/engine/storage/layout.ts';
 import { NodeDisk } from '../../../../../src/engine/storage/node-disk.ts';
 import { replayDirectory } from '../../../../../src/engine/storage/replayed-directory.ts';
 import { formatImageHash, imageHash } from '../../../../../src/metadata/image-hash.ts';
-import { violations } from '../../../../../src/metadata/invariants.ts';
 import { CommittedReplay } from '../../../../../src/migration/follower/committed-replay.ts';
 import { KafkaFiles } from '../../../../../src/migration/follower/kafka-files.ts';
 import { newestSnapshotId } from '../../../../../src/migration/follower/kafka-log.ts';
@@ -20,6 +19,7 @@ import { writeForKafka, writeLogForKafka } from '../../../../../src/migration/ka
 import { splitKafkaLog } from '../../../../../src/migration/kafka-files/kafka-metadata.ts';
 import { levelObstacles } from '../../../../../src/migration/verdict.ts';
 import type { MemoryDisk } from '../../../../engine/storage/memory-disk.ts';
+import { violations } from '../../../../metadata/invariants.ts';
 import { adoptedNode } from '../../../../migration/kafka-files/kafka-log-files.ts';
 import { type RunPlan, type RunReport, VOTER_IDS, voterDirectory } from '../run-plan.ts';
 import { type Facts, factsOf, partsOf } from './facts.ts';

@@ -3,11 +3,11 @@
  * reused. It follows the records with its own rules, written independently of the code that applies them, and compares
  * after each batch. For the simulator and tests.
  */
-import type { Uuid } from '../base/uuid.ts';
-import { expandRecord } from './expand-record.ts';
-import type { MetadataRecord, PartitionChangeRecord } from './records.ts';
-import type { StateView } from './state-view.ts';
-import { rowOf } from './topics.ts';
+import type { Uuid } from '../../src/base/uuid.ts';
+import { expandRecord } from '../../src/metadata/expand-record.ts';
+import type { MetadataRecord, PartitionChangeRecord } from '../../src/metadata/records.ts';
+import type { StateView } from '../../src/metadata/state-view.ts';
+import { rowOf } from '../../src/metadata/topics.ts';
 
 interface Epochs {
   readonly leaderEpoch: number;

@@ -3,18 +3,18 @@
  * tools.
  */
 
-import { compareText, sortedByKey } from '../base/text/text-order.ts';
-import type { BrokerRegistration } from './brokers.ts';
-import type { MapView } from './cow-map.ts';
-import { type DemotedBroker, demotionsInOrder } from './demotions.ts';
-import { type PartitionView, partitionsOf } from './image-readers.ts';
-import type { MoveJob, PlannedMove } from './moves/move-records.ts';
-import { decommissionedBrokerIds, jobsNewestFirst } from './moves/move-tables.ts';
-import type { RestartJob } from './restart-job.ts';
-import type { StoredAcl } from './security/acls.ts';
-import type { DelegationToken, ScramCredential } from './security/security-records.ts';
-import type { TableName } from './state-parts.ts';
-import type { StateView } from './state-view.ts';
+import { compareText, sortedByKey } from '../../src/base/text/text-order.ts';
+import type { BrokerRegistration } from '../../src/metadata/brokers.ts';
+import type { MapView } from '../../src/metadata/cow-map.ts';
+import { type DemotedBroker, demotionsInOrder } from '../../src/metadata/demotions.ts';
+import { type PartitionView, partitionsOf } from '../../src/metadata/image-readers.ts';
+import type { MoveJob, PlannedMove } from '../../src/metadata/moves/move-records.ts';
+import { decommissionedBrokerIds, jobsNewestFirst } from '../../src/metadata/moves/move-tables.ts';
+import type { RestartJob } from '../../src/metadata/restart-job.ts';
+import type { StoredAcl } from '../../src/metadata/security/acls.ts';
+import type { DelegationToken, ScramCredential } from '../../src/metadata/security/security-records.ts';
+import type { TableName } from '../../src/metadata/state-parts.ts';
+import type { StateView } from '../../src/metadata/state-view.ts';
 
 /** The result of {@link describeState}. It covers the same data as the image hash. */
 export interface StateDescription {

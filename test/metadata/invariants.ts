@@ -1,16 +1,16 @@
 /**
  * Checks the numbered invariants of a state, independently of the code that changes it. For the simulator and tests.
  */
-import { isReservedDirectoryId } from '../base/uuid.ts';
-import { NATIVE_BROKER_FEATURE } from './brokers.ts';
-import { ELR_FEATURE, KRAFT_VERSION } from './features.ts';
-import { effectiveTopicConfig } from './image-readers.ts';
-import { maskSize } from './partitions/isr-mask.ts';
-import { isRestored } from './partitions/restored-partitions.ts';
-import { NO_LEADER } from './records.ts';
-import type { StateParts } from './state-parts.ts';
-import type { StateView } from './state-view.ts';
-import { collisionKey, type Topic } from './topics.ts';
+import { isReservedDirectoryId } from '../../src/base/uuid.ts';
+import { NATIVE_BROKER_FEATURE } from '../../src/metadata/brokers.ts';
+import { ELR_FEATURE, KRAFT_VERSION } from '../../src/metadata/features.ts';
+import { effectiveTopicConfig } from '../../src/metadata/image-readers.ts';
+import { maskSize } from '../../src/metadata/partitions/isr-mask.ts';
+import { isRestored } from '../../src/metadata/partitions/restored-partitions.ts';
+import { NO_LEADER } from '../../src/metadata/records.ts';
+import type { StateParts } from '../../src/metadata/state-parts.ts';
+import type { StateView } from '../../src/metadata/state-view.ts';
+import { collisionKey, type Topic } from '../../src/metadata/topics.ts';
 
 /** A state whose derived values can be checked too. */
 export type CheckedState = StateParts & StateView;
