@@ -1,12 +1,12 @@
 /**
- * Applies `whyCannotLead` to many replicas. If a unit makes a broker leave or arrive, this uses the broker's future
+ * Applies `whyOffline` to many replicas. If a unit makes a broker leave or arrive, this uses the broker's future
  * state, because the records of the unit are not applied yet.
  */
 
 import type { Uuid } from '../../base/uuid.ts';
 import type { BrokerRegistration } from '../../metadata/brokers.ts';
 import { demotedBrokerIds } from '../../metadata/demotions.ts';
-import { whyCannotLead } from '../../metadata/partitions/replica-availability.ts';
+import { whyOffline } from '../../metadata/partitions/replica-availability.ts';
 import { NO_LEADER } from '../../metadata/records.ts';
 import type { StateView } from '../../metadata/state-view.ts';
 
@@ -33,7 +33,7 @@ export class AcceptableReplicas {
 
   /** Whether a replica could lead, by directory id. */
   readonly accepts = (brokerId: number, directory: Uuid): boolean =>
-    whyCannotLead(this.#registrationOf(brokerId), directory) === null;
+    whyOffline(this.#registrationOf(brokerId), directory) === null;
 
   /** Whether a replica could lead, by the directory's number in the partition table. */
   acceptsAt(brokerId: number, directoryIndex: number): boolean {

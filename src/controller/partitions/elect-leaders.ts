@@ -1,7 +1,7 @@
 /** ElectLeaders: elects the preferred leaders, or any available leader at the risk of losing records. */
 import { type Failure, failure } from '../../base/error.ts';
 import { compareText } from '../../base/text/text-order.ts';
-import { REASON_TEXTS, whyCannotLead } from '../../metadata/partitions/replica-availability.ts';
+import { REASON_TEXTS, whyOffline } from '../../metadata/partitions/replica-availability.ts';
 import { isRestored } from '../../metadata/partitions/restored-partitions.ts';
 import { partitionOf, rowOf, type Topic } from '../../metadata/topics.ts';
 import type { ElectionType, ElectLeadersCommand, ElectLeadersReply } from '../../schema/commands/commands.ts';
@@ -119,7 +119,7 @@ class LeaderElections {
       const message = `partition ${name}: ${leader === undefined ? 'no leader is designated' : `broker ${leader} has no replica`}; name one of ${replicas}`;
       return failure('INVALID_REQUEST', message);
     }
-    const reason = whyCannotLead(state.brokers.get(leader), directory);
+    const reason = whyOffline(state.brokers.get(leader), directory);
     if (reason !== null)
       return failure('ELIGIBLE_LEADERS_NOT_AVAILABLE', `partition ${name}: broker ${leader} ${REASON_TEXTS[reason]}`);
     const logs = replicaLogs(this.#decision, partition, this.#acceptable.accepts);

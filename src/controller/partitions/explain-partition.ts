@@ -7,12 +7,7 @@ import { counted } from '../../base/text/sentences.ts';
 import { isDemoted } from '../../metadata/demotions.ts';
 import { electionLoss, type ReplicaLog, withUnknownLogEnd } from '../../metadata/partitions/log-end.ts';
 import { lastResortText } from '../../metadata/partitions/lost-partitions.ts';
-import {
-  type CannotLeadReason,
-  REASON_TEXTS,
-  whyCannotLead,
-  whyOffline,
-} from '../../metadata/partitions/replica-availability.ts';
+import { type OfflineReason, REASON_TEXTS, whyOffline } from '../../metadata/partitions/replica-availability.ts';
 import { isRestored } from '../../metadata/partitions/restored-partitions.ts';
 import type { PartitionRecord } from '../../metadata/records.ts';
 import type { Topic } from '../../metadata/topics.ts';
@@ -37,7 +32,7 @@ import { buildPartitionChange, type ElectionRules, goalOf } from './partition-ch
 
 /** Why a replica does not serve, or may not lead. The texts continue "Broker 1 …". */
 interface Hindrance {
-  readonly reason: CannotLeadReason;
+  readonly reason: OfflineReason;
   readonly text: string;
   /** With the cause of a fencing. */
   readonly fullText: string;
@@ -55,8 +50,7 @@ export function explainPartition(
   const partition = partitionAt(context.state, topic, row);
   const rules = rulesFor(context, topic.name, new AcceptableReplicas(context.state, null).accepts);
   const needed = minimums.neededAt(row);
-  const offline = hindrances(context, partition, whyOffline);
-  const cannotLead = hindrances(context, partition, whyCannotLead);
+  const offline = hindrances(context, partition);
   const logs = replicaLogs(context, partition, rules.isAcceptable);
   const replicas = logs.map((log) => explainReplica(context, partition, log, offline(log.brokerId)?.text ?? null));
   const name = `${topic.name}-${partition.partition}`;
@@ -65,7 +59,7 @@ export function explainPartition(
   const wellReplicas = replicas.filter(({ brokerId }) => !isSick(brokerId));
   const ofMetadata =
     partition.leader < 0
-      ? explainOffline(name, partition, cannotLead, lastResortText(context.state.brokers, topic.name, partition))
+      ? explainOffline(name, partition, offline, lastResortText(context.state.brokers, topic.name, partition))
       : explainLed(name, partition, needed, wellReplicas, offline);
   return {
     topic: topic.name,
@@ -73,15 +67,15 @@ export function explainPartition(
     ...withSickReplicas(withThrottle(ofMetadata, context.state, topic.name, partition, copying), context, partition),
     ...(isRestored(partition) && explainRestored(context, partition, logs)),
     replicas,
-    preferredElection: preferredElection(context, partition, rules, cannotLead),
+    preferredElection: preferredElection(context, partition, rules, offline),
     uncleanElection: uncleanElection(partition, rules, logs),
   };
 }
 
-function hindrances(context: QueryContext, partition: PartitionRecord, rule: typeof whyCannotLead): HindranceOf {
+function hindrances(context: QueryContext, partition: PartitionRecord): HindranceOf {
   return (brokerId) => {
     const broker = context.state.brokers.get(brokerId);
-    const reason = rule(broker, partition.directories[partition.replicas.indexOf(brokerId)]);
+    const reason = whyOffline(broker, partition.directories[partition.replicas.indexOf(brokerId)]);
     if (reason === null) return null;
     const text = REASON_TEXTS[reason];
     const fencing = broker === undefined ? null : fencingOf(context, broker);

@@ -36,7 +36,7 @@ export interface ElectionRules {
   readonly elrEnabled: boolean;
   /** The topic's min.insync.replicas. */
   readonly minIsr: number;
-  /** Whether the replica may lead; see `whyCannotLead`. */
+  /** Whether the replica may lead; see `whyOffline`. */
   readonly isAcceptable: (brokerId: number, directory: Uuid) => boolean;
   readonly isDemoted: (brokerId: number) => boolean;
 }

@@ -3,7 +3,7 @@
 import { type Failure, failure } from '../../base/error.ts';
 import { decommissionProblem } from '../../metadata/moves/move-tables.ts';
 import { replicaListProblem } from '../../metadata/partitions/reassignment-checks.ts';
-import { whyCannotLead } from '../../metadata/partitions/replica-availability.ts';
+import { whyOffline } from '../../metadata/partitions/replica-availability.ts';
 import type { ReadonlyState } from '../../metadata/readonly-state.ts';
 
 /** Partition ids with their replica lists, as in a request. */
@@ -49,7 +49,7 @@ function listProblem(state: ReadonlyState, replicas: readonly number[], wanted: 
     return `${replicas.length} replica(s) where the others have ${wanted}`;
   const problem = replicaListProblem(state.brokers, replicas) ?? decommissionProblem(state, replicas);
   if (problem !== null) return problem;
-  if (replicas.every((broker) => whyCannotLead(state.brokers.get(broker)) !== null)) {
+  if (replicas.every((broker) => whyOffline(state.brokers.get(broker)) !== null)) {
     return `all of its brokers (${replicas.join(', ')}) are fenced or shutting down, so none could lead`;
   }
   return null;

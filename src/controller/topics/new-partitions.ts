@@ -7,7 +7,7 @@ import { SHORT_LIVED } from '../../base/bytes.ts';
 import type { Uuid } from '../../base/uuid.ts';
 import { isDemoted } from '../../metadata/demotions.ts';
 import { DIRECTORY_MIGRATING, DIRECTORY_UNASSIGNED } from '../../metadata/partitions/directory-table.ts';
-import { whyCannotLead } from '../../metadata/partitions/replica-availability.ts';
+import { whyOffline } from '../../metadata/partitions/replica-availability.ts';
 import type { ReadonlyState } from '../../metadata/readonly-state.ts';
 import { MAX_BULK_REPLICAS, NO_LEADER, type PartitionsRecord } from '../../metadata/records.ts';
 import type { BatchBuilder } from '../batch-builder.ts';
@@ -63,7 +63,7 @@ export class NewReplicas {
     if (replica === undefined) {
       const directory = this.#directoryOn(brokerId);
       replica = {
-        mayLead: whyCannotLead(this.#state.brokers.get(brokerId), directory) === null,
+        mayLead: whyOffline(this.#state.brokers.get(brokerId), directory) === null,
         isDemoted: isDemoted(this.#state, brokerId) || this.#sidelined.includes(brokerId),
         directory,
       };

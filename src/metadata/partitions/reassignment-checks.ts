@@ -4,7 +4,7 @@ import { acceptsNewReplicas, type BrokerRegistration } from '../brokers.ts';
 import { type DecommissionMarks, decommissionProblem } from '../moves/move-tables.ts';
 import type { PartitionRecord } from '../records.ts';
 import { MAX_REPLICAS } from './isr-mask.ts';
-import { whyCannotLead } from './replica-availability.ts';
+import { whyOffline } from './replica-availability.ts';
 import { isRestored } from './restored-partitions.ts';
 
 /** The registered brokers, by id. */
@@ -112,7 +112,7 @@ export function cancelProblem(
     return reject(
       'so cancelling could lose records; let it complete, or set unclean.leader.election.enable for the topic',
     );
-  const canLead = (id: number): boolean => whyCannotLead(brokers.get(id), directories[replicas.indexOf(id)]) === null;
+  const canLead = (id: number): boolean => whyOffline(brokers.get(id), directories[replicas.indexOf(id)]) === null;
   const successors = (losesRecords ? replicas : elr).filter(isOld);
   return successors.some(canLead)
     ? null

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { Uuid } from '../../../src/base/uuid.ts';
 import { DIRECTORY_LOST } from '../../../src/metadata/partitions/directory-table.ts';
-import { whyCannotLead, whyOffline } from '../../../src/metadata/partitions/replica-availability.ts';
+import { whyOffline } from '../../../src/metadata/partitions/replica-availability.ts';
 
 const ONLINE = 'b25saW5lLWRpcmVjdG9yeQ' as Uuid;
 const FAILED = 'ZmFpbGVkLWRpcmVjdG9yeQ' as Uuid;
@@ -15,10 +15,10 @@ test.each([
   ['a failed disk', ACTIVE, FAILED, 'failed-directory'],
   ['a disk that the broker has reported as lost', ACTIVE, DIRECTORY_LOST, 'failed-directory'],
   ['a failed disk of a fenced broker', { ...ACTIVE, fenced: true }, FAILED, 'fenced'],
-])('a replica on %s is offline, and may not lead for the same reason', (_, broker, directory, reason) => {
-  expect([whyOffline(broker, directory), whyCannotLead(broker, directory)]).toEqual([reason, reason]);
+])('a replica on %s is offline', (_, broker, directory, reason) => {
+  expect(whyOffline(broker, directory)).toBe(reason);
 });
 
 test('a replica on an active broker may lead, also before it has a directory', () => {
-  expect([whyCannotLead(ACTIVE, ONLINE), whyCannotLead(ACTIVE)]).toEqual([null, null]);
+  expect([whyOffline(ACTIVE, ONLINE), whyOffline(ACTIVE)]).toEqual([null, null]);
 });
