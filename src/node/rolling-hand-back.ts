@@ -12,7 +12,7 @@ import { hasStaticVoters, type Target } from '../migration/adoption/adopted-targ
 import { becomeStandIn, quorateFilesIn } from '../migration/adoption/hand-back-node.ts';
 import { guardState } from '../migration/adoption/kafka-guard.ts';
 import { kafkaLogOf } from '../migration/adoption/node-layout.ts';
-import type { QuorumEnding } from '../migration/adoption/prepare-hand-back.ts';
+import type { RollingHandBack } from '../migration/adoption/prepare-hand-back.ts';
 import { standInIdentity } from '../migration/adoption/stand-in-files.ts';
 import { withNodeRequests } from '../migration/hand-back/ask-nodes.ts';
 import {
@@ -23,7 +23,7 @@ import {
 } from '../migration/hand-back/end-quorum.ts';
 import { checkCluster, checkConvertible } from '../migration/hand-back/node-checks.ts';
 import type { NodeLogger } from '../server/runtime/logger.ts';
-import type { Exchange } from './exchanged-controller.ts';
+import type { HandBackSteps } from './hand-back-controller.ts';
 import type { NodeHost, RunningController } from './node-host.ts';
 import { refuseChangedDirectories } from './storage/changed-directories.ts';
 
@@ -32,7 +32,7 @@ const LEADER_TIMEOUT_MS = 5_000;
 const RETRY_MS = 2_000;
 
 /** For the stopped node that runs Kafka first. */
-export function quorumEnding(io: NodeHost, target: Target, credentials: ClientCredentials): QuorumEnding {
+export function rollingHandBack(io: NodeHost, target: Target, credentials: ClientCredentials): RollingHandBack {
   const withPorts = (quorum: EndedQuorum, work: (ports: EndQuorumPorts) => Promise<unknown>): Promise<void> =>
     withNodeRequests(io, credentials, async (ask) => {
       const own = target.node.endpoints.filter(({ name }) => name === target.node.kafkaListenerName);
@@ -74,12 +74,12 @@ async function withOwnController(io: NodeHost, { node }: Target, work: () => Pro
 }
 
 /** For a running node. `start` starts a stand-in on the converted files. */
-export function exchangeOf(
+export function handBackStepsOf(
   io: Pick<NodeHost, 'interrupted' | 'pause'>,
   target: Target,
   logger: NodeLogger,
   start: () => Promise<RunningController | null>,
-): Exchange {
+): HandBackSteps {
   const { layout } = target;
   const { clusterId } = must(standInIdentity(layout) ?? readIdentity(layout.dir), 'a running node is formatted');
   const convertAndStart = async (): Promise<RunningController | null> => {
@@ -114,10 +114,10 @@ export function exchangeOf(
 }
 
 /** Finishes a conversion that a kill has interrupted. No broker may use the node's directories. */
-export function finishExchange(target: Target): void {
+export function finishHandBackToStandIn(target: Target): void {
   const { layout } = target;
   // A guard that this user cannot read is reported by the checks of the start.
-  if (caught(() => guardState(layout)) !== 'returning') return;
+  if (caught(() => guardState(layout)) !== 'handingBackToStandIn') return;
   refuseChangedDirectories({ controller: target.node, broker: target.broker }, 'start');
   convert(target);
 }

@@ -24,13 +24,13 @@ import type { SocketShutdown } from './broker/socket-shutdown.ts';
 import { CUT_OFF, RECONNECT } from './child-process.ts';
 import type { ConfigOptions } from './configured-node.ts';
 import { nodeDescriber } from './description/describe-node.ts';
-import { ExchangedController } from './exchanged-controller.ts';
+import { HandBackController } from './hand-back-controller.ts';
 import { LimitWatch } from './limits/limit-watch.ts';
 import type { NodeHost, RunningController } from './node-host.ts';
 import { prepareNode } from './prepare-node.ts';
 import type { OwnRun } from './restart/own-run.ts';
 import { runRestartable, type StartOrCheck } from './restart/run-restartable.ts';
-import { exchangeOf, finishExchange } from './rolling-hand-back.ts';
+import { finishHandBackToStandIn, handBackStepsOf } from './rolling-hand-back.ts';
 import { refuseChangedDirectories } from './storage/changed-directories.ts';
 import type { OwnBroker } from './watch/node-watch.ts';
 import { watchBesideController } from './watch/start-watch.ts';
@@ -89,7 +89,7 @@ export async function runOnlyController(
   const node = { file, around, warnings: [], nodeId, clusterId, controller, broker: null };
   const started = isStandIn(layout) ? { ...node, home: layout.home } : node;
   return runRestartable(io, started, options, async (own) => {
-    if (controller.kafkaConfigs !== undefined) finishExchange(targetOf(node));
+    if (controller.kafkaConfigs !== undefined) finishHandBackToStandIn(targetOf(node));
     await prepareNode(io, options, started);
     return runController(io, controller, { layout, exitWithParent: options.exitWithParent === true, own });
   });
@@ -111,26 +111,26 @@ async function startUnlessInterrupted(
 }
 
 /** Starts the controller or stand-in of a node that takes part in a rolling hand-back. */
-async function startExchangeable(
+async function startWithHandBack(
   io: NodeHost,
   target: Target,
   options: StartOptions,
   asStandIn: Omit<StandInOptions, keyof StartOptions>,
   onHandBack: RunOptions['onHandBack'],
 ): Promise<RunningController | null> {
-  let controller: ExchangedController | null = null;
+  let controller: HandBackController | null = null;
   const prepareHandBack: PrepareHandBack = (request) => {
     if (controller === null) throw new QuorateError('UNREACHABLE', 'it is starting');
     return controller.prepareHandBack(request);
   };
   const start = (standIn: typeof asStandIn | null): Promise<RunningController | null> =>
     startUnlessInterrupted(io, { ...options, prepareHandBack }, standIn);
-  const exchange = exchangeOf(io, target, options.logger, () => {
+  const steps = handBackStepsOf(io, target, options.logger, () => {
     onHandBack?.();
     return start({ ...asStandIn, isBrokerRunning: target.broker !== null });
   });
   const first = await start(isStandIn(target.layout) ? asStandIn : null);
-  controller = first && new ExchangedController(first, exchange);
+  controller = first && new HandBackController(first, steps);
   return controller;
 }
 
@@ -156,7 +156,7 @@ export async function runController(io: NodeHost, config: NodeConfig, options: R
   const controller =
     options.broker === undefined && config.kafkaConfigs === undefined
       ? await startUnlessInterrupted(io, start, standIn)
-      : await startExchangeable(
+      : await startWithHandBack(
           io,
           { node: config, broker: options.broker ?? null, layout: options.layout, file: config.file },
           start,

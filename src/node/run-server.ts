@@ -32,7 +32,7 @@ import type { NodeHost, RunningController } from './node-host.ts';
 import { type FirstStartOptions, prepareNode } from './prepare-node.ts';
 import type { OwnRun } from './restart/own-run.ts';
 import { runRestartable, type StartOrCheck } from './restart/run-restartable.ts';
-import { finishExchange } from './rolling-hand-back.ts';
+import { finishHandBackToStandIn } from './rolling-hand-back.ts';
 import { runController } from './run-controller.ts';
 import { watchBroker } from './watch/start-watch.ts';
 
@@ -56,7 +56,7 @@ async function runNode(
   own: OwnRun | null,
 ): Promise<number> {
   if (node.broker !== null) await untilUnused(io, node.broker);
-  if (node.controller !== null) finishExchange(targetOf(node));
+  if (node.controller !== null) finishHandBackToStandIn(targetOf(node));
   await prepareNode(io, options, node);
   const program = async (): Promise<BrokerProgram> => {
     // The node must be able to end its broker while the disk of its own log hangs.

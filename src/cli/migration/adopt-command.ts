@@ -6,7 +6,7 @@ import { prepareAdoption } from '../../migration/adoption/prepare-adoption.ts';
 import { prepareHandBack } from '../../migration/adoption/prepare-hand-back.ts';
 import { requireStartable } from '../../node/checks/check-node.ts';
 import { type ConfiguredNode, readConfiguredNode } from '../../node/configured-node.ts';
-import { quorumEnding } from '../../node/rolling-hand-back.ts';
+import { rollingHandBack } from '../../node/rolling-hand-back.ts';
 import { refuseChangedDirectories } from '../../node/storage/changed-directories.ts';
 import type { CliContext } from '../cli-context.ts';
 import type { CliIo } from '../cli-io.ts';
@@ -61,7 +61,7 @@ async function handBack(io: CliIo, options: AdoptCommandOptions, configured: Con
   const target = targetOf(configured);
   const dryRun = options.dryRun === true;
   const credentials = options.rolling === true ? await clientCredentials(options, target.node) : null;
-  const rolling = credentials && quorumEnding(io, target, credentials);
+  const rolling = credentials && rollingHandBack(io, target, credentials);
   const prepared = await prepareHandBack(io, target, { dryRun, rolling });
   const report = handBackReport(prepared, target, { dryRun, leftOut: [] });
   if (dryRun) return withRunningNode(report, target, runningPid(target));

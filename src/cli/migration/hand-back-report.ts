@@ -4,7 +4,7 @@ import { kafkaCommand, serverCommand, type Target } from '../../migration/adopti
 import { adoptCommand } from '../../migration/adoption/kafka-guard.ts';
 import { QUORATE_FOLDER } from '../../migration/adoption/node-layout.ts';
 import type { HandBack, OtherVoters } from '../../migration/adoption/prepare-hand-back.ts';
-import { KAFKA_WAIT_TEXT } from '../../migration/hand-back/way-back-status.ts';
+import { KAFKA_WAIT_TEXT } from '../../migration/hand-back/hand-back-status.ts';
 import { nodeLines } from '../storage/state-text.ts';
 import { type StepReport, waitLine } from './step-report.ts';
 

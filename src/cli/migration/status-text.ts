@@ -1,7 +1,7 @@
 /** The text of `quorate adopt --status`. */
 import { firstNames, sentence } from '../../base/text/sentences.ts';
 import { textTable } from '../../base/text/text-table.ts';
-import { type WayBackStatus, wayBackText } from '../../migration/hand-back/way-back-status.ts';
+import { type HandBackStatus, handBackText } from '../../migration/hand-back/hand-back-status.ts';
 import type { MigrationStatus, NodeStatus } from '../../migration/status/migration-description.ts';
 import { noSpareTexts, PROGRAM_NAMES, phaseText, stateText, yesText } from '../../migration/status/migration-words.ts';
 
@@ -11,7 +11,7 @@ export const NO_SPARE_LABEL = 'No spare:';
 const MAX_NAMED_TOPICS = 3;
 
 /** `id`: the node that was asked about; null: the next one. */
-export function migrationStatusLines(status: MigrationStatus | WayBackStatus, id: number | null): readonly string[] {
+export function migrationStatusLines(status: MigrationStatus | HandBackStatus, id: number | null): readonly string[] {
   const { nodes, verdict, nextId, advice } = status;
   const asked = nodes.find((node) => node.id !== null && node.id === (id ?? nextId));
   const isBefore = status.phase === 'not-started' && verdict !== null;
@@ -34,7 +34,7 @@ export function migrationStatusLines(status: MigrationStatus | WayBackStatus, id
     ...(nodes.some(({ broker }) => broker !== null) && { BROKER: ({ broker }: NodeStatus) => broker }),
     'OK TO STOP': ({ okToStop }) => (okToStop ? 'yes' : 'no'),
   });
-  const headline = 'handBack' in status ? wayBackText(status) : phaseText(status);
+  const headline = 'handBack' in status ? handBackText(status) : phaseText(status);
   const parts = [[headline], table, facts.map(([label, text]) => `${label.padEnd(width)}${text}`), advice];
   return parts.filter((lines) => lines.length > 0).flatMap((lines, index) => (index === 0 ? lines : ['', ...lines]));
 }

@@ -53,7 +53,7 @@ export interface HandedBackNode extends Pick<NodeConfig, 'nodeId' | 'kafkaListen
 export function quorateFilesIn(layout: NodeLayout): string | null {
   const { files, dir } = layout;
   const state = guardState(layout);
-  const moved = state === 'handingBack' || state === 'returning' ? [retiredDirOf(layout)] : [];
+  const moved = state === 'handingBack' || state === 'handingBackToStandIn' ? [retiredDirOf(layout)] : [];
   return [dir, ...moved, join(dir, QUORATE_FOLDER)].find((each) => hasIdentity(files, each)) ?? null;
 }
 
@@ -154,10 +154,10 @@ export function becomeStandIn(layout: NodeLayout, node: HandedBackNode): readonl
 
 function convertBesideBroker(layout: NodeLayout, node: HandedBackNode): readonly string[] {
   const { files } = layout;
-  if (guardState(layout) !== 'returning') {
+  if (guardState(layout) !== 'handingBackToStandIn') {
     remove(files, kafkaLogOf(layout));
     remove(files, retiredDirOf(layout));
-    setGuard(layout, 'returning');
+    setGuard(layout, 'handingBackToStandIn');
   }
   const leftOut = retireController(layout, node);
   if (!hasKeptKafkaLog(layout)) moveKafkaLogAside(layout);
@@ -167,8 +167,8 @@ function convertBesideBroker(layout: NodeLayout, node: HandedBackNode): readonly
 /** Invariant 4. A stand-in takes the files that Quorate's controller leaves for an unfinished conversion. */
 function convertInPlace(layout: NodeLayout, node: HandedBackNode): readonly string[] {
   const { files, dir } = layout;
-  const leftOut = guardState(layout) === 'returning' ? [] : stageInPlace(layout, node);
-  writeGuard(layout, 'returning');
+  const leftOut = guardState(layout) === 'handingBackToStandIn' ? [] : stageInPlace(layout, node);
+  writeGuard(layout, 'handingBackToStandIn');
   const staging = join(dir, QUORATE_FOLDER, STAGING_FOLDER);
   const [staged, kept] = [join(staging, LOG_DIRECTORY), join(dir, KAFKA_FOLDER, LOG_DIRECTORY)];
   // A killed process may have moved the log without a flush.

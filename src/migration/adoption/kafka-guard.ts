@@ -27,7 +27,8 @@ const TEXTS = {
   adopting: 'This file keeps Kafka from starting here. `quorate adopt` has not finished: run it again.\n',
   adopted: 'This file keeps Kafka from starting here. Use `quorate server`, or `quorate adopt --back` first.\n',
   handingBack: 'This file keeps Kafka from starting here. `quorate adopt --back` has not finished: run it again.\n',
-  returning: 'This file keeps Kafka from starting here. This node is becoming a stand-in: start `quorate server`.\n',
+  handingBackToStandIn:
+    'This file keeps Kafka from starting here. This node is becoming a stand-in: start `quorate server`.\n',
   standingIn:
     'This file keeps Kafka from starting here. This node is a stand-in: use `quorate server`, or `quorate adopt --back` first.\n',
 } as const;
@@ -79,7 +80,7 @@ export function adoptCommand(
 export function refuseInterruptedStep(layout: NodeLayout, file: string, resumed: GuardState | null = null): void {
   const state = guardState(layout);
   if (state === null || state === 'adopted' || state === resumed) return;
-  if (state === 'returning')
+  if (state === 'handingBackToStandIn')
     throw stateError(
       `a rolling hand-back was interrupted in ${layout.home}. To finish the step, start \`quorate server\``,
     );

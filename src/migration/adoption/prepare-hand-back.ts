@@ -45,7 +45,7 @@ import { storedVoters } from './stored-voters.ts';
 export type OtherVoters = 'kafka' | 'standIns' | 'quorate' | 'someQuorate' | 'neither';
 
 /** The part of a rolling hand-back that concerns the other voters. Its errors name the way out. */
-export interface QuorumEnding {
+export interface RollingHandBack {
   /** It changes nothing. */
   check(quorum: EndedQuorum): Promise<void>;
   /** When it resolves, Kafka may start on this node. */
@@ -56,7 +56,7 @@ export interface HandBackOptions {
   /** Nothing will be carried out, so the node may be running. */
   readonly dryRun: boolean;
   /** null: `--rolling` was not given. */
-  readonly rolling: QuorumEnding | null;
+  readonly rolling: RollingHandBack | null;
 }
 
 export type HandBack =
@@ -112,9 +112,9 @@ async function fromOnlyController(
   options: HandBackOptions,
 ): Promise<PreparedHandBack> {
   const { node, layout, file } = target;
-  refuseInterruptedStep(layout, file, 'returning');
+  refuseInterruptedStep(layout, file, 'handingBackToStandIn');
   if (!options.dryRun) checkStopped(target);
-  if (guardState(layout) === 'returning') {
+  if (guardState(layout) === 'handingBackToStandIn') {
     const finish = (): readonly string[] => handBackNode(layout, { ...node, hasVoters: hasStaticVoters(target) });
     return { kind: 'standIn', carryOut: () => whileLocked(layout.dir, finish) };
   }

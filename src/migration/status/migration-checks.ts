@@ -26,7 +26,7 @@ import { storedVoters } from '../adoption/stored-voters.ts';
 import { KafkaFollower } from '../follower/kafka-follower.ts';
 import type { FollowedQuorum, KafkaVoter } from '../follower/ports.ts';
 import { type AskNode, withNodeRequests } from '../hand-back/ask-nodes.ts';
-import { type NodeResponses, wayBackStatus } from '../hand-back/way-back-status.ts';
+import { handBackStatus, type NodeResponses } from '../hand-back/hand-back-status.ts';
 import { KafkaConnections } from '../kafka-link.ts';
 import { FollowedView } from '../shadow/followed-view.ts';
 import { defaultNode } from '../shadow/shadow-config.ts';
@@ -134,7 +134,11 @@ export async function withMigrationChecks<T>(
     return await withNodeRequests(io, credentials, (ask) =>
       work(async () => {
         const status = await check();
-        return wayBackStatus(status, await askNodes(ask, status, clusterId ?? follower.status().clusterId), options.id);
+        return handBackStatus(
+          status,
+          await askNodes(ask, status, clusterId ?? follower.status().clusterId),
+          options.id,
+        );
       }),
     );
   } finally {

@@ -25,7 +25,7 @@ import { requireStartable } from '../checks/check-node.ts';
 import { type ConfiguredNode, loadConfiguration, nodeOf } from '../configured-node.ts';
 import type { KubernetesApi } from '../kubernetes/kubernetes-api.ts';
 import type { NodeHost } from '../node-host.ts';
-import { finishExchange, quorumEnding } from '../rolling-hand-back.ts';
+import { finishHandBackToStandIn, rollingHandBack } from '../rolling-hand-back.ts';
 import { refuseChangedDirectories } from '../storage/changed-directories.ts';
 import { untilOwnName } from './own-name.ts';
 import { writePodFile } from './pod-file.ts';
@@ -53,7 +53,7 @@ export async function prepareStrimziPod(io: NodeHost, api: KubernetesApi, pod: S
     const node = nodeOf(loadConfiguration({ config }), null);
     refuseChangedDirectories(node);
     const target = targetOf(node);
-    finishExchange(target);
+    finishHandBackToStandIn(target);
     // In a hand-back, the other voters must follow this node. And a broker's relay binds the name only once.
     if (hasQuorateController(target.layout) && (pod.handsBack || node.broker !== null))
       await untilOwnName(io, relayOptions(target.node).own.host);
@@ -93,7 +93,7 @@ async function adopt(io: NodeHost, node: ConfiguredNode, clusterId: string): Pro
 
 async function handBack(io: NodeHost, node: ConfiguredNode): Promise<void> {
   const target = targetOf(node);
-  const rolling = quorumEnding(io, target, await clientCredentials({}, target.node));
+  const rolling = rollingHandBack(io, target, await clientCredentials({}, target.node));
   const leftOut = await (await prepareHandBack(io, target, { dryRun: false, rolling })).carryOut();
   for (const what of leftOut) io.err(`Left out: ${what}.\n`);
   io.err(`Node ${node.nodeId} is handed back to Kafka.\n`);

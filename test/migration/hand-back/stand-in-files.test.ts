@@ -60,7 +60,7 @@ test("is finished after a kill or a power loss at any step, and leaves the broke
     if (steps % 2 === 0) interrupt(node, turn, random.nextInt(30));
     node.files.losePower(random);
     expect(whatStarts(node).kafka).toBeNull();
-    if (guardState(node) === 'returning')
+    if (guardState(node) === 'handingBackToStandIn')
       expect(() => refuseInterruptedStep(node, 'f')).toThrow('start `quorate server`');
     turn(node).files.losePower(random);
     makeStandIn(node, () => {});

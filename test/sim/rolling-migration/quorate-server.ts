@@ -111,7 +111,7 @@ export class QuorateServer {
       machine.crash({ power: null, downMs: 0 });
       return;
     }
-    if (guard === 'returning') this.#convertToStandIn();
+    if (guard === 'handingBackToStandIn') this.#convertToStandIn();
     if (guard === 'adopting') adoptNode(layout, adoptionContext(running));
     if (hasStandInGuard(layout) && !isStandIn(layout)) makeStandIn(layout, () => {});
     if (isStandIn(layout)) this.#startStandIn();

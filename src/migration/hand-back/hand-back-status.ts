@@ -15,7 +15,7 @@ import { isSilence, refusalText } from './ask-nodes.ts';
 /** What the nodes that run Quorate or a stand-in have said to a dry run of PrepareHandBack, by id. */
 export type NodeResponses = ReadonlyMap<number, HandBackProgress | Failure>;
 
-export interface WayBackStatus extends MigrationStatus {
+export interface HandBackStatus extends MigrationStatus {
   /** `waiting-for-kafka`: stand-ins wait for Kafka's first leader. `unknown`: there is no leader for another reason. */
   readonly handBack: 'not-started' | 'waiting-for-kafka' | 'under-way' | 'done' | 'unknown';
 }
@@ -25,7 +25,7 @@ const HAND_BACK =
 export const KAFKA_WAIT_TEXT = `${KAFKA_WAIT_MS / 60_000} minutes`;
 
 /** `status`: the same facts, for the way to Quorate. `askedId`: the node that the operator wants to take next. */
-export function wayBackStatus(status: MigrationStatus, responses: NodeResponses, askedId?: number): WayBackStatus {
+export function handBackStatus(status: MigrationStatus, responses: NodeResponses, askedId?: number): HandBackStatus {
   const handBack = stageOf(status, responses);
   const nodes = status.nodes.map((node) => {
     const own = node.objections.filter(({ code }) => code !== 'cannot-move');
@@ -40,7 +40,7 @@ export function wayBackStatus(status: MigrationStatus, responses: NodeResponses,
 }
 
 /** One or two sentences. */
-export function wayBackText({ handBack, nodes, leaderId, epoch }: WayBackStatus): string {
+export function handBackText({ handBack, nodes, leaderId, epoch }: HandBackStatus): string {
   const leads = `node ${leaderId} leads in epoch ${epoch}`;
   const onKafka = nodes.filter(({ runs }) => runs === 'kafka').length;
   switch (handBack) {
@@ -57,7 +57,7 @@ export function wayBackText({ handBack, nodes, leaderId, epoch }: WayBackStatus)
   }
 }
 
-function stageOf({ phase, nodes, leaderId }: MigrationStatus, responses: NodeResponses): WayBackStatus['handBack'] {
+function stageOf({ phase, nodes, leaderId }: MigrationStatus, responses: NodeResponses): HandBackStatus['handBack'] {
   if (leaderId === null) {
     const isWaiting = [...responses.values()].some((each) => !isFailure(each) && each.step !== 'CONTROLLER');
     return isWaiting ? 'waiting-for-kafka' : 'unknown';
@@ -68,7 +68,7 @@ function stageOf({ phase, nodes, leaderId }: MigrationStatus, responses: NodeRes
 
 function objectionsTo(
   { id, runs }: NodeStatus,
-  stage: WayBackStatus['handBack'],
+  stage: HandBackStatus['handBack'],
   { nodes }: MigrationStatus,
   responses: NodeResponses,
 ): readonly StopObjection[] {
@@ -87,7 +87,7 @@ function objectionsTo(
   });
 }
 
-function adviceFor(facts: Omit<WayBackStatus, 'advice'> & MigrationStatus, next?: NodeStatus): readonly string[] {
+function adviceFor(facts: Omit<HandBackStatus, 'advice'> & MigrationStatus, next?: NodeStatus): readonly string[] {
   const { handBack, nodes } = facts;
   const away = nodes.filter(({ runs }) => runs === 'down' || runs === 'unreachable');
   if (handBack === 'done') return ['The hand-back is done.'];

@@ -3,7 +3,7 @@
  *
  * Invariants:
  * 1. The files are converted only after the controller has stopped normally.
- * 2. A stop waits for an exchange that has begun. If the process is killed, its next start finishes the exchange.
+ * 2. A stop waits for a hand-back that has begun. If the process is killed, its next start finishes the hand-back.
  */
 import { QuorateError } from '../base/error.ts';
 import { ZERO_EPOCH, ZERO_OFFSET } from '../base/ids.ts';
@@ -12,26 +12,26 @@ import type { HandBackProgress, HandBackRequest } from '../schema/hand-back.ts';
 import type { ReportAccess, Stopped } from '../server/runtime/start-controller.ts';
 import type { RunningController } from './node-host.ts';
 
-export interface Exchange {
+export interface HandBackSteps {
   /** Throws if the node cannot take part. */
   check(request: HandBackRequest): void;
   /** Converts the files, and starts the stand-in; null: the node was stopped meanwhile. */
   startStandIn(): Promise<RunningController | null>;
 }
 
-export class ExchangedController implements RunningController {
+export class HandBackController implements RunningController {
   #settle: (result: Stopped | Promise<Stopped>) => void = () => {};
   readonly stopped = new Promise<Stopped>((resolve) => {
     this.#settle = resolve;
   });
-  readonly #exchange: Exchange;
+  readonly #steps: HandBackSteps;
   #current: RunningController;
-  /** Never rejects; null: no exchange is under way. */
-  #exchanging: Promise<void> | null = null;
+  /** Never rejects; null: no hand-back is under way. */
+  #handingBack: Promise<void> | null = null;
   #isStopping = false;
 
-  constructor(first: RunningController, exchange: Exchange) {
-    this.#exchange = exchange;
+  constructor(first: RunningController, steps: HandBackSteps) {
+    this.#steps = steps;
     this.#current = first;
     this.#watch(first);
   }
@@ -39,9 +39,9 @@ export class ExchangedController implements RunningController {
   /** Serves PrepareHandBack while Quorate's controller runs. */
   prepareHandBack(request: HandBackRequest): HandBackProgress {
     if (this.#isStopping) throw new QuorateError('SHUTTING_DOWN', 'it is stopping');
-    if (this.#exchanging === null) {
-      this.#exchange.check(request);
-      if (!request.dryRun) this.#exchanging = this.#replace();
+    if (this.#handingBack === null) {
+      this.#steps.check(request);
+      if (!request.dryRun) this.#handingBack = this.#replace();
     }
     return { step: 'CONTROLLER', endOffset: ZERO_OFFSET, endEpoch: ZERO_EPOCH };
   }
@@ -51,7 +51,7 @@ export class ExchangedController implements RunningController {
   }
 
   isReady(): boolean {
-    return this.#exchanging === null && this.#current.isReady();
+    return this.#handingBack === null && this.#current.isReady();
   }
 
   haveAllVotersJoined(): boolean {
@@ -63,11 +63,11 @@ export class ExchangedController implements RunningController {
   }
 
   noteBrokerEnded(evidence: Parameters<RunningController['noteBrokerEnded']>[0]): void {
-    if (this.#exchanging === null) this.#current.noteBrokerEnded(evidence);
+    if (this.#handingBack === null) this.#current.noteBrokerEnded(evidence);
   }
 
   reportAccess(): ReportAccess | null {
-    return this.#exchanging === null ? this.#current.reportAccess() : null;
+    return this.#handingBack === null ? this.#current.reportAccess() : null;
   }
 
   cutOff(isCutOff: boolean): void {
@@ -76,13 +76,13 @@ export class ExchangedController implements RunningController {
 
   async stop(reason: string): Promise<void> {
     this.#isStopping = true;
-    await this.#exchanging;
+    await this.#handingBack;
     await this.#current.stop(reason);
   }
 
   #watch(controller: RunningController): void {
     void controller.stopped.then((result) => {
-      if (this.#exchanging === null && controller === this.#current) this.#settle(result);
+      if (this.#handingBack === null && controller === this.#current) this.#settle(result);
     });
   }
 
@@ -92,11 +92,11 @@ export class ExchangedController implements RunningController {
       await new Promise(setImmediate);
       await this.#current.stop('a rolling hand-back has begun');
       const result = await this.#current.stopped;
-      const standIn = result.exitCode === 0 ? await this.#exchange.startStandIn() : null;
+      const standIn = result.exitCode === 0 ? await this.#steps.startStandIn() : null;
       if (standIn === null) this.#settle(result);
       else {
         this.#current = standIn;
-        this.#exchanging = null;
+        this.#handingBack = null;
         this.#watch(standIn);
       }
     } catch (thrown) {

@@ -1,13 +1,17 @@
 import { expect, test } from 'vitest';
 import { type Failure, failure } from '../../../src/base/error.ts';
 import { ZERO_EPOCH, ZERO_OFFSET } from '../../../src/base/ids.ts';
-import { type WayBackStatus, wayBackStatus, wayBackText } from '../../../src/migration/hand-back/way-back-status.ts';
+import {
+  type HandBackStatus,
+  handBackStatus,
+  handBackText,
+} from '../../../src/migration/hand-back/hand-back-status.ts';
 import { awaitedProblem, problemOf } from '../../../src/migration/status/status-result.ts';
 import type { HandBackProgress } from '../../../src/schema/hand-back.ts';
 import { MadeUpMigration } from '../status/made-up-migration.ts';
 
 /** `programs`: see MadeUpMigration. Stand-ins wait for Kafka while there is no leader. */
-async function statusOf(programs: string, leaderId: number | null, refusal?: Failure): Promise<WayBackStatus> {
+async function statusOf(programs: string, leaderId: number | null, refusal?: Failure): Promise<HandBackStatus> {
   const at = (step: HandBackProgress['step']): HandBackProgress => ({
     step,
     endOffset: ZERO_OFFSET,
@@ -20,7 +24,7 @@ async function statusOf(programs: string, leaderId: number | null, refusal?: Fai
       responses.set(index + 1, leaderId === null ? at('READY') : failure('INVALID_REQUEST', 'it follows'));
   }
   if (refusal !== undefined) responses.set(3, refusal);
-  return wayBackStatus(await new MadeUpMigration(programs, leaderId, true).inspect(), responses);
+  return handBackStatus(await new MadeUpMigration(programs, leaderId, true).inspect(), responses);
 }
 
 test('names the next node at each step, and never one that runs Kafka', async () => {
@@ -39,7 +43,7 @@ test('names the next node at each step, and never one that runs Kafka', async ()
     ],
   );
   expect(steps.map((status) => problemOf(status, {}))).toEqual(Array(4).fill(undefined));
-  expect(steps.map(wayBackText)).toEqual([
+  expect(steps.map(handBackText)).toEqual([
     "The hand-back has not begun. Quorate's node 2 leads in epoch 5.",
     "The hand-back is under way: 1 of 3 nodes run Kafka. Kafka's node 1 leads in epoch 5.",
     "The hand-back is under way: 2 of 3 nodes run Kafka. Kafka's node 1 leads in epoch 5.",
@@ -48,7 +52,7 @@ test('names the next node at each step, and never one that runs Kafka', async ()
 });
 
 test('advises the node that was asked about, on both ways', async () => {
-  const back = wayBackStatus(await new MadeUpMigration('KSS', 1, true).inspect(), new Map(), 3);
+  const back = handBackStatus(await new MadeUpMigration('KSS', 1, true).inspect(), new Map(), 3);
   expect(back.advice[0]).toContain('Hand back node 3 next');
   const { advice } = await new MadeUpMigration('KKK', 1, true).inspect([], 3);
   expect(advice[0]).toContain('Adopt node 3 next');
@@ -92,7 +96,7 @@ test('prefers a node that may stop, and ignores obstacles on the way to Quorate'
     const code = node.id === 2 ? 'cannot-hand-back' : 'cannot-move';
     return { ...node, objections: [{ code, message: 'no', isLasting: true } as const] };
   });
-  expect(wayBackStatus({ ...status, nodes }, new Map()).nextId).toBe(3);
+  expect(handBackStatus({ ...status, nodes }, new Map()).nextId).toBe(3);
 });
 
 test('does not advise to begin while a node is down', async () => {
