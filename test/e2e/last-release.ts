@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { isDeepStrictEqual, promisify } from 'node:util';
 import { messageOf } from '../../src/base/error.ts';
 
-const LAST_RELEASE = '5ac8aaaf0588d4c9a8d08ebaf572f05f947ed8ec';
+const LAST_RELEASE = '2a915b8c74968788aa468e83aa16be8dcc7230f9';
 
 const run = promisify(execFile);
 

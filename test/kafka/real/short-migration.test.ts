@@ -1,4 +1,4 @@
-/** One rolling migration of the most common cluster, with the loop in the manual. */
+/** One rolling migration of the most common cluster and its hand-back, with the loops in the manual. */
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
@@ -35,7 +35,7 @@ function hasRecordWithStrayElr(cluster: MigratingCluster, id: number): boolean {
 }
 
 describe.skipIf(kafkaProblem() !== null)('a short rolling migration', MIGRATION_TIMEOUT, () => {
-  test('three combined nodes of a dynamic quorum migrate during a reassignment, while applications run', async () => {
+  test('three combined nodes of a dynamic quorum migrate during a reassignment and go back, while applications run', async () => {
     const { cluster, applications, migration } = await startForMigration({ quorum: 'dynamic' });
     for (const id of [1, 2]) await migration.migrateNode(id);
     await migration.untilMayStop(3);
@@ -47,6 +47,8 @@ describe.skipIf(kafkaProblem() !== null)('a short rolling migration', MIGRATION_
     await withClient(newProducer(cluster.brokers.split(',')), (producer) =>
       send(producer, LONELY, ['after the migration']),
     );
+    for (const id of cluster.voterIds) await migration.handBackRolling(id);
+    await migration.untilHandBackSettled();
     await expectUnharmed(applications);
     for (const id of cluster.voterIds) expect(cluster.log(id).match(/"kafka-broker-started"/g)).toHaveLength(1);
   });
