@@ -23,7 +23,7 @@ export class Applications {
     return new Applications(load);
   }
 
-  /** For a machine that has little time left: each partition gets a message every `roundMs`, and no topics are created. */
+  /** For a busy machine: each partition gets a message every `roundMs`, and no topics are created. */
   static async startLight(load: LoadProcess, roundMs: number): Promise<Applications> {
     await createTopics(load);
     await load.execute('start', roundMs);
