@@ -32,7 +32,9 @@ describe.skipIf(CHART === '')("a release of Bitnami's chart", () => {
       overrideConfiguration: Object.fromEntries(Object.entries(CONFIG).map(([key, value]) => [key, `${value}`])),
     });
     await operator.run(`helm install kafka ${shellWord(CHART)} -f bitnami.json --wait`);
-    await operator.until('test "$(kubectl logs -l app.kubernetes.io/name=kafka --tail=-1 | grep -c "Server started")" = 3');
+    await operator.until(
+      'test "$(kubectl logs -l app.kubernetes.io/name=kafka --tail=-1 | grep -c "Server started")" = 3',
+    );
     const password = await operator.readSecret('kafka-user-passwords', 'client-passwords');
     const settings = ['security.protocol=SASL_PLAINTEXT', ...plainLogin('user1', password)];
     clients = await ClientPod.start(operator, 'kafka:9092', settings);
@@ -64,7 +66,9 @@ describe.skipIf(CHART === '')("a release of Bitnami's chart", () => {
   test("goes back to Bitnami's pods", async () => {
     const steps = operator.quote('pods="', 'helm rollback kafka REVISION\nkubectl delete pod $pods');
     await clients.during('way back', () => operator.run(`${steps.replace('REVISION', '1')}\n${ROLLOUT}`));
-    expect(await operator.run("kubectl get pods -l app.kubernetes.io/name=kafka -o jsonpath='{..containers[*].name}'")).toBe('kafka kafka kafka');
+    expect(
+      await operator.run("kubectl get pods -l app.kubernetes.io/name=kafka -o jsonpath='{..containers[*].name}'"),
+    ).toBe('kafka kafka kafka');
   });
 
   test('has lost no message', () => clients.expectUnharmed());

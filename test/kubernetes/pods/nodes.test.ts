@@ -13,7 +13,6 @@ let config: object = CONFIG;
 const quorate = (args: string): Promise<string> => operator.run(`kubectl exec quorate-node-0 -- quorate ${args}`);
 const untilHealthy = (): Promise<string> => quorate('cluster health --wait 180');
 
-
 /** Also waits until the new pod counts as available. It then leads again. */
 async function untilReplaced(pod: string): Promise<void> {
   await operator.untilReady(pod);
@@ -38,7 +37,9 @@ async function upgrade(changedNodes: object): Promise<void> {
 
 function evict(pod: string): Promise<string> {
   operator.write('eviction.json', { apiVersion: 'policy/v1', kind: 'Eviction', metadata: { name: pod } });
-  return operator.run(`kubectl create --raw /api/v1/namespaces/${operator.namespace}/pods/${pod}/eviction -f eviction.json`);
+  return operator.run(
+    `kubectl create --raw /api/v1/namespaces/${operator.namespace}/pods/${pod}/eviction -f eviction.json`,
+  );
 }
 
 const fieldOf = (pod: string, path: string): Promise<string> =>
@@ -92,14 +93,20 @@ test('gives a pod its vote and its replicas back after the loss of its volume', 
     await untilReplaced('quorate-node-2');
   });
   const { voters } = await describeQuorum();
-  expect(voters.map(({ directoryId }, index) => directoryId === before[index]?.directoryId)).toEqual([true, true, false]);
+  expect(voters.map(({ directoryId }, index) => directoryId === before[index]?.directoryId)).toEqual([
+    true,
+    true,
+    false,
+  ]);
 });
 
 test('updates a setting, and mounts a further volume', async () => {
   config = { ...config, 'log.retention.hours': 900, 'log.flush.interval.messages': '9223372036854775807' };
   await operator.run('kubectl create configmap extra --from-literal=file=content');
   const volumes = [{ name: 'extra', configMap: { name: 'extra' } }];
-  await clients.during('update', () => upgrade({ volumes, volumeMounts: [{ name: 'extra', mountPath: '/mnt/extra' }] }));
+  await clients.during('update', () =>
+    upgrade({ volumes, volumeMounts: [{ name: 'extra', mountPath: '/mnt/extra' }] }),
+  );
   expect(await quorate('configs describe --topic orders --all')).toContain(`retention.ms=${900 * 3_600_000} `);
   expect(await operator.run('kubectl exec quorate-node-0 -- cat /mnt/extra/file')).toBe('content');
 });
@@ -133,7 +140,9 @@ test('comes back on its volumes after a new installation', async () => {
 
 test('starts and serves under a CPU limit, and sidelines no broker for it', async () => {
   await clients.during('CPU limit', () => upgrade({ resources: { ...RESOURCES, limits: { cpu: '400m' } } }));
-  const stat = await operator.run("kubectl exec quorate-node-0 -- sh -c 'cat /sys/fs/cgroup/cpu.stat || cat /sys/fs/cgroup/cpu/cpu.stat'");
+  const stat = await operator.run(
+    "kubectl exec quorate-node-0 -- sh -c 'cat /sys/fs/cgroup/cpu.stat || cat /sys/fs/cgroup/cpu/cpu.stat'",
+  );
   expect(stat).toMatch(/nr_throttled [1-9]/);
   const logs = await operator.run('kubectl logs -l app.kubernetes.io/name=quorate-node --tail=-1');
   expect(logs.split('\n').filter((line) => line.includes('"broker-sick"'))).toEqual([]);

@@ -61,7 +61,9 @@ beforeAll(async () => {
 });
 
 test("serves while the active controller's pod is replaced", async () => {
-  const { leaderId } = JSON.parse(await operator.run('kubectl exec quorate-0 -- quorate quorum describe --status -o json'));
+  const { leaderId } = JSON.parse(
+    await operator.run('kubectl exec quorate-0 -- quorate quorum describe --status -o json'),
+  );
   await clients.during('separate controllers', () =>
     operator.run(`kubectl delete pod quorate-${leaderId - 1}; helm test quorate`),
   );
