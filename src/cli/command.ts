@@ -6,8 +6,16 @@
  *     function remove(context: CliContext, options: OptionsOf<typeof DELETE>, name: string) { … options.wait … }
  */
 import type { Argument, CommandUnknownOpts, InferArgument } from '@commander-js/extra-typings';
+import { must } from '../base/assert.ts';
 import type { CliContext } from './cli-context.ts';
-import { COMMON_HEADING, COMMON_OPTIONS, type GlobalOptions, type Parts, type ValuesOf } from './options.ts';
+import {
+  COMMON_HEADING,
+  COMMON_OPTIONS,
+  type GlobalOptions,
+  isConnectionOption,
+  type Parts,
+  type ValuesOf,
+} from './options.ts';
 
 /** The options that the function of a command gets: those in `P`, and the common ones. */
 export type OptionsOf<P extends Parts> = GlobalOptions & ValuesOf<P>;
@@ -46,6 +54,19 @@ export function command<const P extends Parts>(
   work: NoInfer<Work<P>>,
 ): Definition {
   return named(name, what, runs(parts, work));
+}
+
+/** For a command that connects to nothing. It accepts the options of a connection, but its help leaves them out. */
+export function offline(definition: Definition): Definition {
+  return (parent, context) => {
+    definition(parent, context);
+    const added = must(parent.commands.at(-1), 'the definition adds a command');
+    const usual = added.createHelp();
+    added.configureHelp({
+      ...added.configureHelp(),
+      visibleOptions: (shown) => usual.visibleOptions(shown).filter((each) => !isConnectionOption(each)),
+    });
+  };
 }
 
 /** Several commands, in the order of the help. */

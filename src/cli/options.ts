@@ -46,13 +46,7 @@ export type OutputFormat = (typeof OUTPUT_FORMATS)[number];
 
 export const DEFAULT_TIMEOUT_SECONDS = 30;
 
-/** The options of every command. They may come before or after the command's name. */
-export const COMMON_OPTIONS = [
-  option('-o, --output <format>', 'format of the results').choices(OUTPUT_FORMATS),
-  option('--json', 'the same as -o json'),
-  option('--timeout <seconds>', `how long to wait for a response (default: ${DEFAULT_TIMEOUT_SECONDS})`, seconds),
-  option('--debug', 'print stack traces of errors'),
-  option('-c, --config <file>', `cluster.yaml or a Kafka .properties file (default: ${DEFAULT_CONFIG_FILE})`),
+const CONNECTION_OPTIONS = [
   option('--bootstrap-server <host:port,…>', 'controllers to connect to, instead of those in the configuration')
     .argParser(addresses)
     .conflicts('bootstrapController'),
@@ -61,6 +55,20 @@ export const COMMON_OPTIONS = [
   option('--tls-cert <file>', 'PEM file with the client certificate'),
   option('--tls-key <file>', "PEM file with the certificate's private key"),
   option('--command-config <file>', 'take certificates and user from the .properties file of a Kafka client'),
+] as const;
+
+export function isConnectionOption(given: object): boolean {
+  return CONNECTION_OPTIONS.some((each) => each === given);
+}
+
+/** The options of every command. They may come before or after the command's name. */
+export const COMMON_OPTIONS = [
+  option('-o, --output <format>', 'format of the results').choices(OUTPUT_FORMATS),
+  option('--json', 'the same as -o json'),
+  option('--timeout <seconds>', `how long to wait for a response (default: ${DEFAULT_TIMEOUT_SECONDS})`, seconds),
+  option('--debug', 'print stack traces of errors'),
+  option('-c, --config <file>', `cluster.yaml or a Kafka .properties file (default: ${DEFAULT_CONFIG_FILE})`),
+  ...CONNECTION_OPTIONS,
 ] as const;
 export type GlobalOptions = ValuesOf<typeof COMMON_OPTIONS>;
 

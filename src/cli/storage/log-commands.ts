@@ -15,7 +15,7 @@ import {
   walkNewestSnapshot,
 } from '../../node/storage/read-log.ts';
 import type { CliContext } from '../cli-context.ts';
-import { command, group, type OptionsOf } from '../command.ts';
+import { command, group, type OptionsOf, offline } from '../command.ts';
 import { EXIT_CODES } from '../exit-codes.ts';
 import { option, wholeNumber } from '../options.ts';
 import { batchText, damageText, dumpedBatch, tailText, verificationLines } from './log-text.ts';
@@ -35,8 +35,8 @@ const DUMP = [
 type DumpOptions = OptionsOf<typeof DUMP>;
 
 export const LOG_COMMANDS = group(
-  command('dump', 'print the batches and records of the log or a snapshot', DUMP, dump),
-  command('verify', 'check each file, and that the files are consistent with each other', DIRECTORY, verify),
+  offline(command('dump', 'print the batches and records of the log or a snapshot', DUMP, dump)),
+  offline(command('verify', 'check each file, and that the files are consistent with each other', DIRECTORY, verify)),
 );
 
 function dump(context: CliContext, options: DumpOptions): void {

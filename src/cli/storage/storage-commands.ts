@@ -5,15 +5,15 @@ import { metadataVersionName } from '../../config/metadata-versions.ts';
 import type { FormatPlan } from '../../directories/format-plan.ts';
 import { formatDirectories } from '../../node/storage/format-directories.ts';
 import type { CliContext } from '../cli-context.ts';
-import { command, group, type OptionsOf } from '../command.ts';
+import { command, group, type OptionsOf, offline } from '../command.ts';
 import { NODE } from '../options.ts';
 import { FORMAT } from './format-options.ts';
 import { info } from './storage-info.ts';
 import { REPAIR, repair } from './storage-repair-command.ts';
 
 export const STORAGE_COMMANDS = group(
-  command('random-uuid', 'print a new cluster id', [], printRandomUuid),
-  command('info', "show which cluster and node a node's directories belong to", [NODE], info),
+  offline(command('random-uuid', 'print a new cluster id', [], printRandomUuid)),
+  offline(command('info', "show which cluster and node a node's directories belong to", [NODE], info)),
   command('format', "format a node's directories before its first start", FORMAT, format),
   command(
     'repair',
