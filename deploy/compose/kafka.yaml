@@ -15,7 +15,7 @@ x-broker: &broker
   restart: unless-stopped
   stop_grace_period: 60s
   # Otherwise `up --wait` ends before the brokers serve. A broker opens its port when it is unfenced.
-  healthcheck: { test: [CMD, bash, -c, ': </dev/tcp/127.0.0.1/9092'], interval: 5s, start_period: 10m }
+  healthcheck: { test: [CMD, bash, -c, ':</dev/tcp/127.0.0.1/9092'], interval: 5s, start_period: 10m }
   depends_on:
     controller-1: { condition: service_healthy }
     controller-2: { condition: service_healthy }
