@@ -14,7 +14,7 @@ const VARIABLES = {
   QUORATE_SERVER_IMAGE: SERVER_IMAGE,
   QUORATE_CLUSTER_ID: 'vPeOCWypqUOSepEvx0cbog',
   KAFKA_HOST: HOST,
-  KAFKA_BIND: '0.0.0.0',
+  KAFKA_BIND: HOST,
 };
 const BROKERS = [29101, 29102, 29103].map((port) => `${HOST}:${port}`);
 const MESSAGES = 5_000;
