@@ -177,6 +177,8 @@ export const LOG_EVENTS = {
     "The stand-in has caught up with a leader of Kafka's quorum. Logged once for each epoch, and after each interruption.",
   'stand-in-has-no-leader':
     "The stand-in follows no leader of Kafka's quorum: why, and what to do. Logged after 3 s, then every 30 s.",
+  'stand-in-not-registered':
+    "Kafka's leader has not registered the stand-in in a hand-back, so Kafka's tools cannot reach it. It tries again.",
   'stand-in-started': 'The node has started as a stand-in for its Kafka controller: cluster, directory, address.',
   'state-hash-taken': "A hash of this controller's state was taken, to compare it with the others.",
   'states-agree-again': 'Controllers whose states differed hold the same state again.',

@@ -10,7 +10,7 @@ import { type Address, addressText } from '../config/address.ts';
 import type { ChannelTls } from '../net/channel/channel-tls.ts';
 import { OutgoingConnection } from '../net/kafka/outgoing-connection.ts';
 import { BLOCKED_FEATURE, type PeerProgram } from '../net/kafka/peer-program.ts';
-import type { ApiName, RequestFields, ResponseBody } from '../net/kafka/wire/apis.ts';
+import type { ApiName, KnownApiName, RequestFields, ResponseBody } from '../net/kafka/wire/apis.ts';
 
 /** Why there is no response. */
 export interface LinkFailure {
@@ -69,7 +69,7 @@ export class KafkaConnections implements KafkaLink {
     this.#clientId = clientId;
   }
 
-  request<A extends ApiName>(
+  request<A extends KnownApiName>(
     to: Address,
     api: A,
     body: RequestFields<A>,

@@ -11,6 +11,7 @@
 import { messageOf, QuorateError } from '../../base/error.ts';
 import type { Log } from '../../base/log.ts';
 import type { Random } from '../../base/random.ts';
+import { randomUuid } from '../../base/uuid.ts';
 import { ownUser } from '../../config/node-config.ts';
 import type { ProcessEvidence } from '../../controller/brokers/broker-evidence.ts';
 import { checkNotHeld } from '../../directories/format-node.ts';
@@ -38,6 +39,7 @@ import { standInProgress } from '../hand-back/waiting-stand-in.ts';
 import { KafkaConnections } from '../kafka-link.ts';
 import { StandInListener } from '../listener/stand-in-listener.ts';
 import { ShadowServers } from '../shadow/shadow-servers.ts';
+import { registerWithKafka } from './controller-registration.ts';
 import { openStandIn, StandIn, type StandInPorts, type TakeOver } from './stand-in.ts';
 
 export interface StandInOptions extends StartOptions {
@@ -98,6 +100,7 @@ class StandInProcess implements RunningNode {
   #takingOver: Promise<void> | null = null;
   #controller: RunningController | null = null;
   #isEnding = false;
+  #stopRegistering: () => void = () => {};
 
   constructor(options: StandInOptions, log: Log, held: Held) {
     [this.#options, this.#log, this.#held] = [options, log, held];
@@ -117,6 +120,10 @@ class StandInProcess implements RunningNode {
     this.#log('info', 'stand-in-started', { ...standIn.identity, address: this.address });
     process.on('SIGUSR2', this.#diagnose);
     standIn.start();
+    if (standIn.firstKafkaEpoch !== null) {
+      const registration = { quorum: standIn.follower, link, turns: PROCESS_TURNS, log: this.#log };
+      this.#stopRegistering = registerWithKafka(config, randomUuid(ports.random), registration);
+    }
     return this;
   }
 
@@ -242,6 +249,7 @@ class StandInProcess implements RunningNode {
     if (this.#parts === null) return;
     const { link, standIn, servers, listener } = this.#parts;
     this.#parts = null;
+    this.#stopRegistering();
     process.off('SIGUSR2', this.#diagnose);
     const isIdle = new Promise<void>((resolve) => standIn.stop(resolve));
     listener.close();

@@ -47,7 +47,13 @@ describe.skipIf(kafkaProblem() !== null)('a short rolling migration', MIGRATION_
     await withClient(newProducer(cluster.brokers.split(',')), (producer) =>
       send(producer, LONELY, ['after the migration']),
     );
-    for (const id of cluster.voterIds) await migration.handBackRolling(id);
+    await migration.handBackRolling(1);
+    await migration.untilMayHandBack(2);
+    // Kafka's tools reach a stand-in only if it has registered with Kafka's leader.
+    const ofStandIn = ['--describe', '--all', '--entity-type', 'brokers', '--entity-name', '3'];
+    const atKafka = ['--bootstrap-controller', cluster.address(1, 'controller')];
+    expect(await cluster.tool('org.apache.kafka.tools.ConfigCommand', ...atKafka, ...ofStandIn)).toContain('node.id=3');
+    for (const id of [2, 3]) await migration.handBackRolling(id);
     await migration.untilHandBackSettled();
     await expectUnharmed(applications);
     for (const id of cluster.voterIds) expect(cluster.log(id).match(/"kafka-broker-started"/g)).toHaveLength(1);

@@ -27,12 +27,13 @@ const ALL: readonly Vector[] = readFileSync(new URL('vectors.txt', import.meta.u
   });
 
 const isServed = ({ name }: Vector): boolean => ![...NOT_SERVED.values()].includes(name);
-const isRequestToBroker = ({ kind, name }: Vector): boolean =>
-  kind === 'request' && name in KNOWN_APIS && !(name in APIS);
+const isOnlySent = ({ kind, name }: Vector): boolean => kind === 'request' && name in KNOWN_APIS && !(name in APIS);
 
-export const VECTORS: readonly Vector[] = ALL.filter((vector) => isServed(vector) && !isRequestToBroker(vector));
+export const VECTORS: readonly Vector[] = ALL.filter(
+  (vector) => (isServed(vector) || vector.name in KNOWN_APIS) && !isOnlySent(vector),
+);
 /** Requests that Quorate only sends. */
-export const REQUESTS_TO_BROKERS: readonly Vector[] = ALL.filter(isRequestToBroker);
+export const REQUESTS_ONLY_SENT: readonly Vector[] = ALL.filter(isOnlySent);
 /** Requests that Kafka's controllers serve, and Quorate's do not. */
 export const REQUESTS_NOT_SERVED: readonly Vector[] = ALL.filter(
   (vector) => vector.kind === 'request' && !isServed(vector),

@@ -25,7 +25,7 @@ import {
 } from '../../../src/net/kafka/wire/records.ts';
 import type { Schema } from '../../../src/net/kafka/wire/schema.ts';
 import { WireWriter } from '../../../src/net/kafka/wire/writer.ts';
-import { REQUESTS_NOT_SERVED, REQUESTS_TO_BROKERS, VECTORS, type Vector } from './read-vectors.ts';
+import { REQUESTS_NOT_SERVED, REQUESTS_ONLY_SENT, VECTORS, type Vector } from './read-vectors.ts';
 import { filled } from './vector-values.ts';
 
 /** The vectors of one kind, by name, so that a failure names the message. */
@@ -73,15 +73,18 @@ describe("the bytes of Kafka's own classes", () => {
     }
   });
 
-  it.each(['ListOffsets', 'DescribeLogDirs'] as const)('writes %s requests as Kafka does, in every version', (api) => {
-    const { versions, request: schema } = KNOWN_APIS[api];
-    const vectors = REQUESTS_TO_BROKERS.filter(({ name, isFilled }) => name === api && isFilled);
-    expect(vectors.map(({ version }) => version)).toEqual(range(versions));
-    for (const { version, bytes } of vectors) {
-      const fields = filled(schema, version) as RequestFields<typeof api>;
-      expect(encodeRequest(api, version, 1_234_567, '101', fields)).toEqual(bytes);
-    }
-  });
+  it.each(['ListOffsets', 'DescribeLogDirs', 'ControllerRegistration'] as const)(
+    'writes %s requests as Kafka does, in every version',
+    (api) => {
+      const { versions, request: schema } = KNOWN_APIS[api];
+      const vectors = REQUESTS_ONLY_SENT.filter(({ name, isFilled }) => name === api && isFilled);
+      expect(vectors.map(({ version }) => version)).toEqual(range(versions));
+      for (const { version, bytes } of vectors) {
+        const fields = filled(schema, version) as RequestFields<typeof api>;
+        expect(encodeRequest(api, version, 1_234_567, '101', fields)).toEqual(bytes);
+      }
+    },
+  );
 
   it('rejects unsupported requests by name, in every version', () => {
     expect(new Set(REQUESTS_NOT_SERVED.map(({ name }) => name))).toEqual(new Set(NOT_SERVED.values()));

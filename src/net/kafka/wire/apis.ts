@@ -2,6 +2,7 @@
 import * as brokerApis from './messages/broker.ts';
 import * as clusterApis from './messages/cluster.ts';
 import * as configApis from './messages/config.ts';
+import * as registrationApis from './messages/controller-registration.ts';
 import * as electionApis from './messages/election.ts';
 import * as logApis from './messages/log.ts';
 import * as replicaApis from './messages/replicas.ts';
@@ -26,10 +27,10 @@ type Apis = typeof brokerApis &
   typeof logApis &
   typeof securityApis &
   typeof topicApis;
-type KnownApis = Apis & typeof replicaApis;
+type KnownApis = Apis & typeof replicaApis & typeof registrationApis;
 /** The APIs that a controller serves, by Kafka's names: 'Fetch', 'BrokerHeartbeat', … */
 export type ApiName = keyof Apis;
-/** These, and the APIs that only brokers serve. */
+/** These, and the APIs that only brokers or Kafka's own controllers serve. */
 export type KnownApiName = keyof KnownApis;
 /** The APIs that only the voters of Kafka's own quorum send. */
 export type ElectionApiName = keyof typeof electionApis;
@@ -46,7 +47,7 @@ export const APIS: { readonly [A in ApiName]: Api } = {
 };
 
 /** All APIs that can be sent, by name. */
-export const KNOWN_APIS: { readonly [A in KnownApiName]: Api } = { ...APIS, ...replicaApis };
+export const KNOWN_APIS: { readonly [A in KnownApiName]: Api } = { ...APIS, ...replicaApis, ...registrationApis };
 
 /** The APIs that a controller serves, by key. */
 export const API_NAMES: ReadonlyMap<number, ApiName> = new Map(
@@ -59,7 +60,7 @@ export const API_NAMES: ReadonlyMap<number, ApiName> = new Map(
  */
 export const NOT_SERVED: ReadonlyMap<number, string> = new Map([
   [41, 'DescribeDelegationToken'],
-  [70, 'ControllerRegistration'],
+  [registrationApis.ControllerRegistration.key, 'ControllerRegistration'],
   [82, 'UpdateRaftVoter'],
 ]);
 
