@@ -8,9 +8,6 @@ own=/tmp/.quorate
 wanted=$own/operator.properties
 cluster=--cluster-id=$(cat custom-config/cluster.id)
 
-# A broker works with either controller.
-grep -q '^process\.roles=.*controller' custom-config/server.config || exec ./strimzi_run.sh
-
 case ${QUORATE_HAND_BACK:-false} in
   true) direction=(--back) ;;
   false) direction=() ;;

@@ -7,6 +7,11 @@ import { tryPort } from '../bind-error.ts';
 const TIMEOUT_MS = 45_000;
 const POLL_MS = 500;
 
+/** The pod's name in the cluster's DNS. The operator lists its internal listeners first. null: the file has none. */
+export function advertisedHostOf(file: ReadonlyMap<string, string>): string | null {
+  return /^[^,]*:\/\/([^,]+):\d+/.exec(file.get('advertised.listeners') ?? '')?.[1] ?? null;
+}
+
 /** Waits until the name is an address of this pod. After the timeout it only warns. */
 export async function untilOwnName(
   io: Pick<Host, 'err' | 'monotonicMs' | 'pause'>,

@@ -9,6 +9,9 @@ const ALIAS = 'quoratesecrets';
 /** Namespace, name and entry. */
 const IN_SECRET = /^\$\{strimzisecrets:([\w-]+)\/([\w.-]+):([\w.-]+)\}$/;
 
+/** A client's JVM keeps a pod's old address for up to 30 s after the cluster's DNS has the new one. */
+const DEFAULTS = [['quorate.timers.leaderReturnDelayMs', '30000']] as const;
+
 interface Secret {
   readonly data?: Readonly<Record<string, string>>;
 }
@@ -20,7 +23,7 @@ export async function writePodFile(
   dir: string,
 ): Promise<string> {
   mkdirSync(dir, { recursive: true, mode: 0o700 });
-  const values = new Map(wanted);
+  const values = new Map<string, string>([...DEFAULTS, ...wanted]);
   // A key and its certificate must come from the same version of their Secret.
   const secrets = new Map<string, Secret | null>();
   for (const [key, value] of wanted) {

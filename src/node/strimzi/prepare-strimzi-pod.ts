@@ -5,6 +5,7 @@
  * Invariants:
  * 1. A step that is refused leaves the pod with the program that it had.
  * 2. Strimzi's own script never runs on files of Quorate or a stand-in, because it deletes `quorum-state`.
+ * 3. A pod starts only when DNS has its new address. The operator stops the next pod as soon as this one is ready.
  */
 import { join } from 'node:path';
 import { stateError } from '../../base/common-errors.ts';
@@ -20,14 +21,13 @@ import { guardState } from '../../migration/adoption/kafka-guard.ts';
 import { prepareAdoption } from '../../migration/adoption/prepare-adoption.ts';
 import { prepareHandBack } from '../../migration/adoption/prepare-hand-back.ts';
 import { isStandIn } from '../../migration/adoption/stand-in-files.ts';
-import { relayOptions } from '../broker/leader-search.ts';
 import { requireStartable } from '../checks/check-node.ts';
 import { type ConfiguredNode, loadConfiguration, nodeOf } from '../configured-node.ts';
 import type { KubernetesApi } from '../kubernetes/kubernetes-api.ts';
 import type { NodeHost } from '../node-host.ts';
 import { finishHandBackToStandIn, rollingHandBack } from '../rolling-hand-back.ts';
 import { refuseChangedDirectories } from '../storage/changed-directories.ts';
-import { untilOwnName } from './own-name.ts';
+import { advertisedHostOf, untilOwnName } from './own-name.ts';
 import { writePodFile } from './pod-file.ts';
 
 export interface StrimziPod {
@@ -45,6 +45,10 @@ export type PodStart = 'quorate' | 'strimzi' | 'kafka';
 /** Rejects if the pod's Secrets cannot be read. Kafka would not start either. */
 export async function prepareStrimziPod(io: NodeHost, api: KubernetesApi, pod: StrimziPod): Promise<PodStart> {
   const wanted = new Map(readProperties(readConfigFile(pod.file).text).map(({ key, value }) => [key, value]));
+  const ownHost = advertisedHostOf(wanted);
+  if (ownHost !== null) await untilOwnName(io, ownHost);
+  // A broker works with either controller.
+  if (!wanted.get('process.roles')?.includes('controller')) return 'strimzi';
   // The file may be one that Quorate refuses, so only its directories are read here.
   const isAdopted = (): boolean => (wanted.get('log.dirs') ?? '').split(',').some(isQuorates);
   const config = await writePodFile(api, wanted, pod.into);
@@ -52,11 +56,7 @@ export async function prepareStrimziPod(io: NodeHost, api: KubernetesApi, pod: S
   try {
     const node = nodeOf(loadConfiguration({ config }), null);
     refuseChangedDirectories(node);
-    const target = targetOf(node);
-    finishHandBackToStandIn(target);
-    // In a hand-back, the other voters must follow this node. And a broker's relay binds the name only once.
-    if (hasQuorateController(target.layout) && (pod.handsBack || node.broker !== null))
-      await untilOwnName(io, relayOptions(target.node).own.host);
+    finishHandBackToStandIn(targetOf(node));
     await (pod.handsBack ? handBack(io, node) : adopt(io, node, pod.clusterId));
     return pod.handsBack ? 'kafka' : 'quorate';
   } catch (thrown) {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { untilOwnName } from '../../../src/node/strimzi/own-name.ts';
+import { advertisedHostOf, untilOwnName } from '../../../src/node/strimzi/own-name.ts';
 
 test.each([
   ['waits until the name can be bound', 2_000, 2_000, /^$/],
@@ -16,4 +16,10 @@ test.each([
     nowMs < staleMs ? new Error('not here') : 1,
   );
   expect([nowMs, said]).toEqual([waitedMs, expect.stringMatching(warning)]);
+});
+
+test("takes the pod's name from the first listener, and not from one for outside clients", () => {
+  const listeners = 'REPLICATION-9091://pod-0.brokers.n.svc:9091,OUTSIDE-9094://kafka.example.com:31234';
+  expect(advertisedHostOf(new Map([['advertised.listeners', listeners]]))).toBe('pod-0.brokers.n.svc');
+  expect(advertisedHostOf(new Map())).toBeNull();
 });

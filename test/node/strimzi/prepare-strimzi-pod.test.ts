@@ -36,6 +36,7 @@ describe.each([
         err: (text) => void said.push(text),
         random: new SeededRandom(1),
         wallMs: () => 1,
+        monotonicMs: () => 1,
         askVoters: async () => others,
       };
       return prepareStrimziPod(io as NodeHost, new FakeKubernetes(), {
@@ -68,6 +69,12 @@ describe.each([
     await start();
     appendFileSync(file, JAVA_AUTHORIZER);
     expect([await start(), await start(true)]).toEqual(['quorate', 'quorate']);
+  });
+
+  test("leaves a pod that has only a broker to Strimzi's script", async () => {
+    const { file, start, said, canKafkaStart } = await newPod();
+    appendFileSync(file, 'process.roles=broker\n');
+    expect([await start(), said, canKafkaStart()]).toEqual(['strimzi', [], true]);
   });
 
   test('starts the program of the other controllers on an empty volume', async () => {
