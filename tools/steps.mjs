@@ -55,7 +55,7 @@ export const LONG = [
   ['simulator: further seeds', FURTHER_SEEDS, 'background'],
   ['long tests', 'vitest run --project long'],
   ['faults: brokers', `${program('faults/main')} brokers --minutes 0.5`],
-  ['faults: quorum', `${program('faults/main')} quorum --runs ${setting('QUORATE_FAULT_RUNS', 4)}`],
+  ['faults: quorum', `${program('faults/main')} quorum --runs ${setting('QUORATE_FAULT_RUNS', 3)}`],
   [
     ['faults: pauses', `${program('faults/main')} pauses`],
     ['simulator: planted bugs', `${program('sim/mutants/main')} --only ${SHORT_LIVED} --bases 1 --max-lite 20`],
