@@ -2,6 +2,7 @@
 
 import { QuorateError } from '../../base/error.ts';
 import { MAX_INT32 } from '../../base/ids.ts';
+import type { Admin } from '../../client/admin.ts';
 import { runningThrottleNotes } from '../../client/moves/other-throttles.ts';
 import { queryOptionsOf } from '../../schema/commands/query.ts';
 import type { CliContext } from '../cli-context.ts';
@@ -9,7 +10,7 @@ import { command, group, type OptionsOf } from '../command.ts';
 import { confirm, YES } from '../confirm.ts';
 import { BROKER_COMMAND_CONFIG } from '../connection/broker-login.ts';
 import { withAdmin } from '../connection/cluster-access.ts';
-import { ask, askOn, CONSISTENCY, type ReadOptions } from '../connection/consistency.ts';
+import { askOn, CONSISTENCY, type ReadOptions } from '../connection/consistency.ts';
 import { argument, DRY_RUN, wholeNumber } from '../options.ts';
 import { followJob, jobWithId } from './follow-job.ts';
 import { rate } from './job-options.ts';
@@ -40,13 +41,30 @@ export const JOBS_COMMANDS = group(
   command('cancel', 'stop a job: moves in progress are undone, finished ones stay', CANCEL, cancel),
 );
 
-async function list({ io, print }: CliContext, options: ReadOptions): Promise<void> {
-  const { jobs, healing } = await ask(io, options, { kind: 'DescribeMoveJobs' });
-  print(jobs, () => [
-    ...(jobs.length === 0 ? ['There are no jobs.'] : jobTable(jobs)),
-    ...newestProblemLines(jobs),
-    ...healingLines(healing),
-  ]);
+function list({ io, print }: CliContext, options: ReadOptions): Promise<void> {
+  return withAdmin(io, options, async (admin) => {
+    const { jobs, healing } = await askOn(io, admin, options, { kind: 'DescribeMoveJobs' });
+    const restart = await runningRestartLines(admin, options);
+    const none = restart.length === 0 ? ['There are no jobs.'] : [];
+    print(jobs, () => [
+      ...(jobs.length === 0 ? none : jobTable(jobs)),
+      ...newestProblemLines(jobs),
+      ...restart,
+      ...healingLines(healing),
+    ]);
+  });
+}
+
+async function runningRestartLines(admin: Admin, options: ReadOptions): Promise<readonly string[]> {
+  try {
+    const { job } = await admin.execute({ kind: 'DescribeRestart', ...queryOptionsOf(options) });
+    if (job?.state !== 'RUNNING') return [];
+    return ['A rolling restart runs. Use quorate cluster restart with --status, --follow or --cancel.'];
+  } catch (thrown) {
+    // Releases up to 0.3.0 have no rolling restarts.
+    if (thrown instanceof QuorateError && thrown.code === 'UNSUPPORTED_VERSION') return [];
+    throw thrown;
+  }
 }
 
 function describe({ io, print }: CliContext, options: ReadOptions, id: number | undefined): Promise<void> {

@@ -8,7 +8,7 @@ import { KafkaWorld } from '../kafka-world.ts';
 import { createTopic, WorldAdmin } from '../world-admin.ts';
 
 /** Three nodes that report before each command. Another operator cancels a restart as soon as it is followed. */
-function threeNodes(): KafkaWorld {
+function threeNodes(isCancelled = true): KafkaWorld {
   const cluster = new KafkaWorld();
   const { world } = cluster;
   const execute = world.run.bind(world);
@@ -34,7 +34,7 @@ function threeNodes(): KafkaWorld {
       const { checkId = 0 } = execute({ ...report, run }).reply as ReportNodeReply;
       execute({ ...report, run: { ...run, check: { checkId, problem: null, maxMetadataVersion: 0 } } });
     }
-    if (command.kind === 'DescribeRestart') execute({ kind: 'CancelRestart', validateOnly: false });
+    if (command.kind === 'DescribeRestart' && isCancelled) execute({ kind: 'CancelRestart', validateOnly: false });
     return execute(command);
   };
   createTopic(world, 'orders', [[2, 1, 3]]);
@@ -81,4 +81,14 @@ test("describes an operator's demotion as the manual's loop expects it", async (
   await cluster.run('brokers demote 1 --wait 0');
   expect((await cluster.run('brokers describe 1 -o json')).out).toContain('"by":"OPERATOR"');
   expect((await cluster.run('brokers describe 2 -o json')).out).not.toContain('"by":"OPERATOR"');
+});
+
+test('is listed among the jobs while it runs', async () => {
+  const cluster = threeNodes(false);
+  const terms = { acceptsAllTopics: true, acceptedTopics: [], assumedMinimum: 0 };
+  const start = { kind: 'StartRestart', nodeIds: [], byRack: false, terms, checksAgain: false } as const;
+  for (const validateOnly of [true, false]) cluster.world.run({ ...start, validateOnly });
+  expect((await cluster.run('jobs list')).out).toMatch(/^A rolling restart runs/);
+  await cluster.run('cluster restart --cancel');
+  expect((await cluster.run('jobs list')).out).toMatch(/^There are no jobs/);
 });
