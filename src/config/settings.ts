@@ -134,7 +134,7 @@ const timers = {
     what: '`quorate server` kills its broker if that takes longer to stop. The broker then recovers its logs at the next start.',
   }),
   fastFencing: trueOrFalse(true, {
-    what: 'A broker is fenced as soon as there is evidence that its process is gone. false: only its session decides.',
+    what: 'A broker is fenced as soon as there is evidence that its process is gone. false: only its session decides, also if it is sick.',
   }),
   leaderImbalanceCheckIntervalMs: milliseconds(300_000, 0, 24 * HOUR_MS, {
     what: 'How often partitions get their preferred leaders back. 0: never.',

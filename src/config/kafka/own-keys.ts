@@ -65,7 +65,7 @@ export function warnOfUnusedOwnKeys(file: KafkaFile, hasController: boolean): vo
 }
 
 function hintFor(key: string, variable: string | null): string {
-  if (key === HEALING_PAUSED) return `; run \`quorate configs alter --broker-defaults --add-config ${key}=true\``;
+  if (key === HEALING_PAUSED) return '; run `quorate healing off`';
   if (key === DISK_RESERVE) return `; run \`quorate configs alter --broker-defaults --add-config ${key}=PERCENT\``;
   if (key === LOSSLESS_TOPICS) return `; run \`quorate configs alter --broker-defaults --add-config ${key}=TOPIC\``;
   const typed = key.slice(OWN_PREFIX.length);

@@ -146,7 +146,7 @@ describe('unknown quorate.* keys', () => {
 
   test('does not suggest turning healing on to someone who wants to pause it', () => {
     const [warning] = read(['quorate.healing.paused=true']).warnings;
-    expect(warning).toContain('quorate configs alter --broker-defaults --add-config quorate.healing.paused=true');
+    expect(warning).toContain('quorate healing off');
   });
 
   test('names the command that sets the reserve of the disks', () => {
