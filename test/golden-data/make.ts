@@ -67,6 +67,7 @@ async function writeSnapshot(admin: AdminClient): Promise<void> {
   );
   await admin.deleteTopics([{ name: 'gone' }]);
   await command('brokers', 'demote', '1001', '--reason', 'new disks', '--wait', '0', '--yes');
+  await tryRestart(admin);
   await startDecommission(admin, 1005);
   const end = (await admin.describeQuorum()).highWatermark ?? Number.POSITIVE_INFINITY;
   const files = (): string[] => readdirSync(join(cluster.controllerDir(1), '__cluster_metadata-0'));
@@ -81,6 +82,7 @@ async function writeLog(admin: AdminClient): Promise<void> {
   await admin.createPartitions([{ name: 'plain', count: 12, assignments: null }]);
   await command('brokers', 'promote', '1001', '--wait', '0');
   await command('brokers', 'demote', '1002', '--wait', '0', '--yes');
+  await tryRestart(admin);
   await startDecommission(admin, 1004);
   await command('quorum', 'remove-controller', '--controller-id', '2');
 }
@@ -96,6 +98,21 @@ async function addUser(name: string): Promise<void> {
   await command('users', 'add', name, '--password-file', passwordFile);
   await command('acls', 'add', '--allow-principal', `User:${name}`, '--operation', 'Read', '--topic', 'plain');
   await command('quotas', 'alter', '--user', name, '--add-config', 'producer_byte_rate=1048576');
+}
+
+/** The job fails at its first turn, because two voters cannot spare one. */
+async function tryRestart(admin: AdminClient): Promise<void> {
+  const terms = { acceptsAllTopics: false, acceptedTopics: ['plain'], assumedMinimum: 2 };
+  const start = { kind: 'StartRestart', nodeIds: [1, 2], byRack: false, terms, checksAgain: false } as const;
+  await until(async () => {
+    const { nodes } = await admin.execute({ ...start, validateOnly: true });
+    return nodes.every(({ isAwaited, problem }) => !isAwaited && problem === null);
+  }, 'both nodes to check their files');
+  await admin.execute({ ...start, validateOnly: false });
+  await until(
+    async () => (await admin.execute({ kind: 'DescribeRestart' })).job?.state === 'FAILED',
+    'the restart to fail',
+  );
 }
 
 /** The job stays at its first move, because paper brokers copy nothing. */
