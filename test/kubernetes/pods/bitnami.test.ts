@@ -65,7 +65,10 @@ describe.skipIf(CHART === '')("a release of Bitnami's chart", () => {
 
   test("goes back to Bitnami's pods", async () => {
     const steps = operator.quote('pods="', 'helm rollback kafka REVISION\nkubectl delete pod $pods');
-    await clients.during('way back', () => operator.run(`${steps.replace('REVISION', '1')}\n${ROLLOUT}`));
+    await clients.during('way back', async () => {
+      await operator.run(steps.replace('REVISION', '1'));
+      for (const id of [0, 1, 2]) await operator.untilReady(`kafka-controller-${id}`);
+    });
     expect(
       await operator.run("kubectl get pods -l app.kubernetes.io/name=kafka -o jsonpath='{..containers[*].name}'"),
     ).toBe('kafka kafka kafka');
