@@ -51,11 +51,17 @@ for (const kind of Object.keys(COMMANDS) as Command['kind'][]) {
   BY_FIELD[declaration.stream][declaration.field] = declaration;
 }
 
+const EARLIER_RELEASE = 'the controller runs an earlier release of Quorate, which does not know the request';
+
 /** If the controller does not know the command, returns a failure that says what to do. Others stay as they are. */
 export function withUpgradeAdvice(kind: string, received: Failure): Failure {
   if (received.code !== UNKNOWN_COMMAND.code || received.message !== UNKNOWN_COMMAND.message) return received;
-  const what = `the controller runs an earlier release of Quorate, which does not know the request ${kind}`;
-  return { ...received, message: `${what}: upgrade all controllers, then try again` };
+  return { ...received, message: `${EARLIER_RELEASE} ${kind}: upgrade all controllers, then try again` };
+}
+
+/** Whether {@link withUpgradeAdvice} has made this failure. Its code alone does not tell. */
+export function needsUpgrade({ code, message }: { readonly code: string; readonly message: string }): boolean {
+  return code === UNKNOWN_COMMAND.code && message.startsWith(EARLIER_RELEASE);
 }
 
 /** A frame with one command for the stream of its kind. Concatenated frames are one valid frame. */

@@ -1,5 +1,7 @@
 /** Controllers of the last release and of the working tree in one cluster, during an upgrade and on the way back. */
+import { execFile } from 'node:child_process';
 import { readFileSync } from 'node:fs';
+import { promisify } from 'node:util';
 import { beforeAll, expect, onTestFinished, test } from 'vitest';
 import { isFailure, QuorateError } from '../../src/base/error.ts';
 import type { AdminClient } from '../../src/client/admin-client.ts';
@@ -52,6 +54,9 @@ test('two releases have the same state under a leader of each, and an upgrade lo
   };
 
   await expectSameStateUnder(1);
+  // The new command line is installed before the first restart.
+  const { stdout } = await promisify(execFile)(QUORATE, ['jobs', 'list', '-c', running.config]);
+  expect(stdout).toContain('There are no jobs.');
   await restart(1, QUORATE);
   await expectSameStateUnder(2);
   await expectSameStateUnder(1);

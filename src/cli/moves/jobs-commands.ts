@@ -4,6 +4,7 @@ import { QuorateError } from '../../base/error.ts';
 import { MAX_INT32 } from '../../base/ids.ts';
 import type { Admin } from '../../client/admin.ts';
 import { runningThrottleNotes } from '../../client/moves/other-throttles.ts';
+import { needsUpgrade } from '../../schema/command-frames.ts';
 import { queryOptionsOf } from '../../schema/commands/query.ts';
 import type { CliContext } from '../cli-context.ts';
 import { command, group, type OptionsOf } from '../command.ts';
@@ -62,7 +63,7 @@ async function runningRestartLines(admin: Admin, options: ReadOptions): Promise<
     return ['A rolling restart runs. Use quorate cluster restart with --status, --follow or --cancel.'];
   } catch (thrown) {
     // Releases up to 0.3.0 have no rolling restarts.
-    if (thrown instanceof QuorateError && thrown.code === 'UNSUPPORTED_VERSION') return [];
+    if (thrown instanceof QuorateError && needsUpgrade(thrown)) return [];
     throw thrown;
   }
 }
