@@ -17,6 +17,7 @@ import { isDemoted } from '../metadata/demotions.ts';
 import type { ScanStep } from '../metadata/partitions/partition-rows.ts';
 import { BatchBuilder } from './batch-builder.ts';
 import { fenceSilent } from './brokers/broker-fencing.ts';
+import { beginDelayedShutdown } from './brokers/broker-heartbeat.ts';
 import { CopyingBrokers } from './brokers/copying-brokers.ts';
 import { CrashFencing } from './brokers/crash-fencing.ts';
 import { FailoverGrace } from './brokers/failover-grace.ts';
@@ -127,6 +128,7 @@ export class PeriodicWork {
   nextDeadlineMs(): number {
     return Math.min(
       this.#crashes.dueMs,
+      this.#context.shutdowns.dueMs,
       this.failover.dueMs,
       this.#fencingDueMs(),
       this.#sidelining.dueMs,
@@ -149,6 +151,8 @@ export class PeriodicWork {
       const outcome = this.#crashes.tick(decision);
       if (outcome !== null) return outcome;
     }
+    const stopping = decision.shutdowns.takeDue(decision.state, nowMs);
+    if (stopping !== null) return beginDelayedShutdown(decision, stopping);
     if (this.failover.dueMs <= nowMs) this.failover.checkNodes();
     while (this.#fencingDueMs() <= nowMs) {
       const outcome = this.#fenceSilent(decision);

@@ -11,6 +11,7 @@
  *   controllers <id>:<newest metadata.version>|<id>:silent… [observers]    the other ones
  *   heartbeat <id>… [end=n] [epoch=n] [fence] [shutdown] [offline=x,y] [cordoned=x,y|none]
  *   space <id>:<free GiB of each disk>|<id>:silent…    they are asked for 20 s; needs the option requestsDisks
+ *   busy <topic>…                 these get the most messages
  *   unregister <id>
  *   create <name>… [partitions=n] [rf=n] [assign=1,2/2,3] [config=key:value] [validate]
  *   grow <name> <total> [assign=1,2/2,3] [validate]
@@ -132,6 +133,9 @@ export class Script {
         return world.activate().flatMap((batch) => this.#batch(batch));
       case 'space':
         reportSpace(world, words.plain);
+        return [];
+      case 'busy':
+        world.controller.noteBusyTopics(words.plain);
         return [];
       case 'time':
         return this.#time(Number(words.plain[0]));
@@ -491,6 +495,7 @@ const OPTION_NAMES = [
   'leaderImbalanceCheckIntervalMs',
   'uncleanElectionIntervalMs',
   'maxElectionsPerTick',
+  'maxChangesPerBroker',
   'maxPartitionsPerRequest',
   'quotaBurstSeconds',
   'defaultReplicationFactor',

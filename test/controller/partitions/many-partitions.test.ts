@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { HEAD_START_MS } from '../../../src/controller/partitions/busy-topics.ts';
 import { partitionsNamed } from '../moves/move-world.ts';
-import { createTopics, kafkaFeatures, named, registration, topic } from '../requests.ts';
+import { createTopics, heartbeat, kafkaFeatures, named, registration, topic } from '../requests.ts';
 import { ALL_IN_SYNC, ReportingNodes, SPREAD, WITHOUT_1 } from '../sickness/reporting-nodes.ts';
 
 const DIRECTORIES = [named('directory of 1')];
@@ -93,6 +93,67 @@ describe('a crashed broker with many partitions', () => {
       }),
       { numRuns: 20 },
     );
+  });
+});
+
+describe('a stopping broker with many partitions', () => {
+  function askToStop({ world, silent }: ReportingNodes): unknown {
+    silent.add(1);
+    return world.run(heartbeat(world, 1, { wantShutDown: true })).reply;
+  }
+  const isShuttingDown = ({ world }: ReportingNodes): unknown => world.state.brokers.get(1)?.inControlledShutdown;
+
+  test('leaves the busy topics at once, and the others after the head start', () => {
+    const nodes = nodesWith(MANY, ['t15', 't16', 't17', 't0', 't1']);
+    askToStop(nodes);
+    nodes.pass(HEAD_START_MS - 100, () => askToStop(nodes));
+    expect([left(nodes), isShuttingDown(nodes)]).toEqual([['t0', 't15', 't16', 't17'], false]);
+    nodes.pass(100);
+    expect([left(nodes).length, isShuttingDown(nodes)]).toEqual([MANY.length, true]);
+    nodes.pass(500);
+    expect(askToStop(nodes)).toMatchObject({ shouldShutDown: true });
+  });
+
+  test('stays until the others know, even if it has led only busy topics', () => {
+    const nodes = nodesWith([[1, 2, 3], ...MANY.map(() => [2, 3, 1])], ['t0']);
+    nodes.lagging.add(3);
+    nodes.pass(2_000, () => expect(askToStop(nodes)).toMatchObject({ shouldShutDown: false }));
+  });
+
+  test.each([
+    ['it has few partitions', MANY.slice(0, 9), ['t0']],
+    ['no topic is known to be busy', MANY, []],
+    ['it leads nothing', MANY.map(() => [2, 3, 1]), ['t0']],
+  ])('leaves all at once if %s', (_, replicas, busy) => {
+    const nodes = nodesWith(replicas, busy);
+    askToStop(nodes);
+    expect(left(nodes)).toHaveLength(replicas.length);
+  });
+
+  test('does not pass its shutdown on to a process that has started during the head start', () => {
+    const nodes = nodesWith(MANY, ['t0']);
+    nodes.pass(300);
+    askToStop(nodes);
+    crash(nodes);
+    const fields = { incarnationId: named('next'), logDirs: DIRECTORIES, features: kafkaFeatures() };
+    nodes.world.run(registration(1, { ...fields, brokerKind: 'kafka' }));
+    nodes.silent.clear();
+    nodes.pass(1_000);
+    expect([nodes.fenced, isShuttingDown(nodes)]).toEqual([[], false]);
+  });
+
+  test('leaves the same leaders and ISRs behind, whichever topics are busy', () => {
+    const replicas = fc.array(fc.shuffledSubarray([1, 2, 3], { minLength: 1 }), { minLength: 20, maxLength: 20 });
+    const property = fc.property(replicas, fc.shuffledSubarray(MANY.map((_, at) => `t${at}`)), (lists, names) => {
+      const [first, plain] = [names, []].map((known) => {
+        const nodes = nodesWith(lists, known);
+        askToStop(nodes);
+        nodes.pass(HEAD_START_MS);
+        return nodes.layout;
+      });
+      expect(first).toEqual(plain);
+    });
+    fc.assert(property, { numRuns: 20 });
   });
 });
 

@@ -6,6 +6,7 @@ import { departureSteps } from '../../../src/controller/brokers/broker-moves.ts'
 import { BrokerReturns } from '../../../src/controller/brokers/broker-returns.ts';
 import { BrokerSessions } from '../../../src/controller/brokers/broker-sessions.ts';
 import { CrashDetector } from '../../../src/controller/brokers/crash-detector.ts';
+import { ShutdownHeadStarts } from '../../../src/controller/brokers/shutdown-head-starts.ts';
 import { OtherMovers } from '../../../src/controller/healing/other-movers.ts';
 import { partitionAt } from '../../../src/controller/lookups.ts';
 import { DiskReports } from '../../../src/controller/moves/disk-reports.ts';
@@ -141,6 +142,7 @@ function contextOf({ state, options }: World) {
   return {
     ...lives,
     sickness: new SickBrokers(lives),
+    shutdowns: new ShutdownHeadStarts(),
     busyTopics: new BusyTopics(state, options),
     random: new SeededRandom(1),
     mutations: new MutationQuotas(11),
