@@ -26,6 +26,8 @@ const MAX_CHECK_MS = 5_000;
 
 export interface StopRequest {
   readonly nodeIds: readonly number[];
+  /** Those of them that have yet to stop. The others have restarted, and may keep their leaderships. */
+  readonly runningIds: readonly number[];
   readonly terms: StopTerms;
 }
 
@@ -94,7 +96,7 @@ export class RestartTurn {
     if (other !== undefined) return wait(`waiting, because node ${other.nodeId} is stopping`);
     const query = this.#query;
     if (query.kind === 'idle' && query.untilMs <= nowMs)
-      this.#query = { kind: 'wanted', request: { nodeIds, terms: this.#terms } };
+      this.#query = { kind: 'wanted', request: { nodeIds, runningIds: idsOf(running), terms: this.#terms } };
     if (query.kind !== 'ended') return wait(null);
     this.#query = { kind: 'idle', untilMs: query.sentMs + ASK_INTERVAL_MS };
     const { result, sentMs, endedMs } = query;

@@ -25,7 +25,7 @@ import {
 import type { OwnProgram } from './own-program.ts';
 
 const LOOK_INTERVAL_MS = 5_000;
-const MAX_ORDER_AGE_MS = 2_000;
+export const MAX_ORDER_AGE_MS = 2_000;
 
 type Orders = Pick<ReportNodeReply, 'checkId' | 'restartRunId'>;
 

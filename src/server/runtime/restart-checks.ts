@@ -1,5 +1,5 @@
 /** Answers the active controller's "may these nodes stop?" during a rolling restart, as `cluster ok-to-stop` would. */
-import { setTimeout as pause } from 'node:timers/promises';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { errorOf, isFailure, messageOf } from '../../base/error.ts';
 import { isBrokerServing } from '../../brokers/probe/is-serving.ts';
 import { checkStop } from '../../client/health/check-stop.ts';
@@ -11,23 +11,34 @@ import type { Command, Replies } from '../../schema/commands/commands.ts';
 
 type Admin = StopCheckPorts['admin'];
 
-/** Call this several times a second. */
-export function serveRestartCheck(driver: Driver): void {
-  const request = driver.takeStopRequest(performance.now());
-  if (request === null) return;
-  void checkRestartStop(adminOf(driver), request)
-    .catch((thrown: unknown): StopResult => ({ kind: 'no', why: messageOf(thrown), isLasting: false }))
-    .then((result) => driver.noteStopResult(request, result, performance.now()));
+interface Time extends Pick<StopCheckPorts, 'pause'> {
+  /** On the driver's monotonic clock. */
+  nowMs(): number;
 }
 
-export async function checkRestartStop(admin: Admin, { nodeIds, terms }: StopRequest): Promise<StopResult> {
+const REAL_TIME: Time = { nowMs: () => performance.now(), pause: sleep };
+
+/** Call this several times a second. Returns the check that it has begun, if any. That never rejects. */
+export function serveRestartCheck(driver: Driver, time: Time = REAL_TIME): Promise<void> | null {
+  const request = driver.takeStopRequest(time.nowMs());
+  if (request === null) return null;
+  return checkRestartStop(adminOf(driver), request, time)
+    .catch((thrown: unknown): StopResult => ({ kind: 'no', why: messageOf(thrown), isLasting: false }))
+    .then((result) => driver.noteStopResult(request, result, time.nowMs()));
+}
+
+export async function checkRestartStop(
+  admin: Admin,
+  { nodeIds, runningIds, terms }: StopRequest,
+  { pause }: Time = REAL_TIME,
+): Promise<StopResult> {
   const requestMinimums: StopCheckPorts['requestMinimums'] = async (brokers) =>
     brokers.map(({ brokerId, minInsyncReplicas: known }) => [
       brokerId,
       known?.value ?? (terms.assumedMinimum || (known?.problem ?? 'the broker has not been asked yet')),
     ]);
   const acceptNoSpare = terms.acceptsAllTopics ? 'all' : terms.acceptedTopics;
-  const { movablePartitions } = await leadershipsOf(admin, nodeIds);
+  const { movablePartitions } = await leadershipsOf(admin, runningIds);
   const { problems } = await checkStop({ admin, requestMinimums, isBrokerServing, pause }, nodeIds, { acceptNoSpare });
   const problem = problems.find(({ isLasting }) => isLasting) ?? problems[0];
   if (problem === undefined) return { kind: 'yes', movablePartitions };

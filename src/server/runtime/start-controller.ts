@@ -391,7 +391,7 @@ class Ending {
       grpc.setServing('', ready.problem === null);
       serving.listeners?.update(driver.inspect().state.brokers.active());
       serving.minimums.update(driver.inspect());
-      serveRestartCheck(driver);
+      void serveRestartCheck(driver);
     };
     look();
     const checkLimits = limitWatch(grpc.bounds, log);

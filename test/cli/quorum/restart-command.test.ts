@@ -65,7 +65,7 @@ test("gives the job the operator's terms, by which the controller checks each st
   const admin = new WorldAdmin(cluster.world);
   admin.describeQuorum = must(cluster.describeQuorum, 'the quorum is described');
   const check = (changed: object): Promise<unknown> =>
-    checkRestartStop(admin, { nodeIds: [2], terms: { ...terms, ...changed } });
+    checkRestartStop(admin, { nodeIds: [2], runningIds: [2], terms: { ...terms, ...changed } });
   expect(await check({})).toEqual({ kind: 'yes', movablePartitions: 1 });
   expect(await check({ acceptedTopics: [] })).toMatchObject({ kind: 'no', isLasting: true });
   expect(await check({ assumedMinimum: 0 })).toMatchObject({ kind: 'no', isLasting: false });

@@ -97,7 +97,7 @@ export class RestartWorld {
     const { controller, state, nowMs } = this.world;
     const request = controller.restartTurn?.takeRequest(nowMs);
     if (!request) return;
-    const movablePartitions = request.nodeIds.reduce((sum, id) => sum + state.partitions.leadsOf(id), 0);
+    const movablePartitions = request.runningIds.reduce((sum, id) => sum + state.partitions.leadsOf(id), 0);
     if (this.refusal === null) this.#allowedMs = nowMs;
     controller.restartTurn?.noteResult(request, this.refusal ?? { kind: 'yes', movablePartitions }, nowMs);
   }

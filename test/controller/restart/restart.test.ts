@@ -47,6 +47,14 @@ test('restarts the nodes of a rack together, and gives the leaderships back', ()
   expect(partitionsNamed(nodes.world, 't').map(({ leader }) => leader)).toEqual(IDS);
 });
 
+test('restarts the rest of a rack in which one node has restarted by itself, and leads again', () => {
+  const nodes = new RestartWorld();
+  nodes.start({ byRack: true });
+  nodes.node(3).run = { ...nodes.node(3).run, runId: 'by hand' };
+  nodes.pass(60);
+  expect([nodes.job?.state, nodes.stopped]).toEqual(['COMPLETED', [1, 2, 4]]);
+});
+
 test("keeps an operator's demotion, whether it came before or during the turn", () => {
   const nodes = started();
   nodes.world.run(demotion([3], { reason: 'bad fan' }));
