@@ -21,6 +21,7 @@ test('a nightly run continues after the finished seeds and alternates between th
     'kafka 5000-5004',
     'narrow 5000-5004',
     'moves 5000-5009',
+    'restart 5000-5004',
     'sickness 5000-5009',
     'rolling-migration 5000-5009',
     'hand-back 5000-5004',

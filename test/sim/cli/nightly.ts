@@ -20,6 +20,7 @@ const PARTS = [
   { profile: 'kafka', seeds: 500, batch: 10 },
   { profile: 'narrow', seeds: 500, batch: 10 },
   { profile: 'moves', seeds: 1_000, batch: 10 },
+  { profile: 'restart', seeds: 500, batch: 5 },
   { profile: 'sickness', seeds: 1_000, batch: 10 },
   { profile: 'rolling-migration', seeds: 1_000, batch: 10 },
   { profile: 'hand-back', seeds: 500, batch: 5 },

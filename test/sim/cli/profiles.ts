@@ -1,7 +1,7 @@
 /** The values of `--profile`. Most draw a scenario for the main world. The others have a world of their own. */
 import { PROFILES } from '../scenario.ts';
 
-export const ALL_PROFILES = [...PROFILES, 'sickness', 'rolling-migration', 'hand-back'] as const;
+export const ALL_PROFILES = [...PROFILES, 'restart', 'sickness', 'rolling-migration', 'hand-back'] as const;
 
 export type AnyProfile = (typeof ALL_PROFILES)[number];
 

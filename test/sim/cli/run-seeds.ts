@@ -19,6 +19,7 @@ const BATCH: Readonly<Record<AnyProfile, number>> = {
   kafka: 50,
   narrow: 50,
   moves: 50,
+  restart: 5,
   sickness: 10,
   'rolling-migration': 10,
   'hand-back': 10,

@@ -1,6 +1,9 @@
 /** Runs the profiles that have a world of their own. They have no scenario, so a seed is all that names a run. */
 import { parseArgs } from 'node:util';
 import { Counters } from '../counters.ts';
+import type { Violation } from '../oracles/oracle.ts';
+import { drawPlan as drawRestart } from '../restart/plan.ts';
+import { runRestart } from '../restart/run-restart.ts';
 import type { MigrationWorld } from '../rolling-migration/migration-world.ts';
 import { drawPlan as drawMigration } from '../rolling-migration/plan.ts';
 import { reportOf } from '../rolling-migration/report.ts';
@@ -62,6 +65,7 @@ export async function runAsProgram(profile: SeparateProfile): Promise<void> {
 
 async function runSeed(profile: SeparateProfile, seed: number, { trace, messages }: Options): Promise<Run> {
   if (profile === 'sickness') return runSicknessSeed(seed, trace);
+  if (profile === 'restart') return runRestartSeed(seed, trace);
   const tracing = trace || messages ? { write: print, messages } : null;
   const world = profile === 'hand-back' ? await runHandBack(seed, tracing) : runMigration(drawMigration(seed), tracing);
   return { world, report: reportOf(world) };
@@ -71,10 +75,16 @@ function runSicknessSeed(seed: number, trace: boolean): Run {
   const plan = drawSickness(seed);
   if (trace) print(JSON.stringify(plan));
   const world = runSickness(plan, trace ? print : undefined);
-  const { violation } = world.invariants;
-  if (violation === null) return { world, report: null };
-  return {
-    world,
-    report: `seed ${seed}: ${violation.oracle} (${plan.story}): ${violation.invariant}: ${violation.message}`,
-  };
+  return { world, report: violationText(seed, plan.story, world.invariants.violation) };
+}
+
+async function runRestartSeed(seed: number, trace: boolean): Promise<Run> {
+  const plan = drawRestart(seed);
+  if (trace) print(JSON.stringify(plan));
+  const { cluster, violation } = await runRestart(plan, trace ? print : undefined);
+  return { world: cluster, report: violationText(seed, `obstacle: ${plan.obstacle.kind}`, violation) };
+}
+
+function violationText(seed: number, story: string, violation: Violation | null): string | null {
+  return violation && `seed ${seed}: ${violation.oracle} (${story}): ${violation.invariant}: ${violation.message}`;
 }

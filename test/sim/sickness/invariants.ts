@@ -1,5 +1,6 @@
 /** Checks what the controllers do about sick brokers against the truth. */
 import { isFailure } from '../../../src/base/error.ts';
+import { isDemoted } from '../../../src/metadata/demotions.ts';
 import type {
   AlterPartitionCommand,
   Command,
@@ -142,13 +143,15 @@ export class Invariants {
     if (!isRequested && !left.every((id) => this.#isGone(id, before))) return false;
     if (old.leader === next.leader || old.leader < 0 || this.#isGone(old.leader, before)) return true;
     // A demotion, a promotion, a move, or the return of the preferred leader.
+    if (isDemoted(this.#world.committed.state, old.leader)) return true;
     const { faults } = this.#world.plan;
     return next.leader === next.replicas[0] || faults.some(({ kind }) => kind === 'demotion' || kind === 'moveJob');
   }
 
-  /** Whether the registered process has ended, or its session has. */
+  /** Whether the registered process is stopping or has ended, or its session has. */
   #isGone(id: number, view: View): boolean {
-    if (this.#world.brokers.get(id)?.epoch !== view.brokers.get(id)?.brokerEpoch) return true;
+    const broker = this.#world.brokers.get(id);
+    if (broker?.isStopping === true || broker?.epoch !== view.brokers.get(id)?.brokerEpoch) return true;
     return this.#nowMs - (this.#heardMs.get(id) ?? 0) >= SESSION_MS - 1;
   }
 

@@ -38,7 +38,10 @@ export class KafkaBroker {
   readonly #lifecycle: Channel;
   readonly #isrChanges: Channel;
   readonly #recoveredAtMs: number;
-  readonly #identity: Pick<ReturnType<typeof registerCommand>, 'incarnationId' | 'logDirs'>;
+  readonly #identity: Pick<
+    ReturnType<typeof registerCommand>,
+    'incarnationId' | 'logDirs' | 'rack' | 'previousBrokerEpoch'
+  >;
   /** The controllers' processes that have connections with it. */
   readonly #watchers = new Map<SimNode, SimProcess>();
   /** The controller from which it has last fetched. */
@@ -46,10 +49,13 @@ export class KafkaBroker {
   #metadataEndOffset = 0;
   #nextHeartbeatMs = 0;
   #nextFetchMs = 0;
+  /** null: it has not been asked to stop. */
+  #onStopAllowed: (() => void) | null = null;
   /** For each follower of a partition that it leads: since when it has copied, or has not. */
   #followers = new Map<string, { readonly copies: boolean; readonly sinceMs: number }>();
 
-  constructor(world: SicknessWorld, process: SimProcess, recoveryMs: number) {
+  /** `previousBrokerEpoch`: that of the last process, if it has stopped cleanly. */
+  constructor(world: SicknessWorld, process: SimProcess, recoveryMs: number, previousBrokerEpoch: number | null) {
     this.id = process.nodeId;
     this.process = process;
     this.#world = world;
@@ -57,7 +63,9 @@ export class KafkaBroker {
     this.#isrChanges = new Channel(world, process);
     this.#recoveredAtMs = world.timeline.nowMs + recoveryMs;
     const logDirs = [randomUuid(new RandomStreams(this.id).stream('directory'))];
-    this.#identity = { incarnationId: randomUuid(world.streams.stream('incarnations')), logDirs };
+    const incarnationId = randomUuid(world.streams.stream('incarnations'));
+    const rack = world.plan.racks === 0 ? null : `rack-${this.id % world.plan.racks}`;
+    this.#identity = { incarnationId, logDirs, rack, previousBrokerEpoch };
     world.repeat(process, TICK_MS, () => this.#tick());
   }
 
@@ -68,6 +76,10 @@ export class KafkaBroker {
   /** Whether it responds to requests that need no disk. */
   get responds(): boolean {
     return this.hasOpened && this.process.alive && !this.process.paused;
+  }
+
+  get isStopping(): boolean {
+    return this.#onStopAllowed !== null;
   }
 
   get canAppend(): boolean {
@@ -83,8 +95,16 @@ export class KafkaBroker {
     return (
       known?.leader === this.id &&
       known.leaderEpoch === leaderEpoch &&
+      // A stopping broker no longer fetches a partition whose ISR it has left.
+      (!follower.isStopping || known.isr.includes(followerId)) &&
       this.#world.truth.reachesPort(followerId, this.id)
     );
+  }
+
+  /** Asks for a controlled shutdown. */
+  stop(onAllowed: () => void): void {
+    this.#onStopAllowed = onAllowed;
+    this.#nextHeartbeatMs = 0;
   }
 
   /** Ends the process. Unless its machine is cut off, the controllers that watch its listener see that. */
@@ -149,8 +169,9 @@ export class KafkaBroker {
 
   #sendHeartbeat(brokerEpoch: number, wantFence: boolean): void {
     const fields = { brokerId: this.id, brokerEpoch, metadataEndOffset: this.#metadataEndOffset, wantFence };
-    this.#lifecycle.call(this.#controller, heartbeatCommand(fields), (reply) => {
+    this.#lifecycle.call(this.#controller, heartbeatCommand({ ...fields, wantShutDown: this.isStopping }), (reply) => {
       if (reply === null) return;
+      if (reply.shouldShutDown) this.#onStopAllowed?.();
       this.hasOpened ||= !reply.isFenced;
       this.#nextHeartbeatMs = this.#world.timeline.nowMs + (this.hasOpened ? HEARTBEAT_MS : FETCH_MS);
     });

@@ -1,5 +1,5 @@
 /** Injects the faults, and starts and ends processes as `quorate server` and its service manager do. */
-import { assertNever } from '../../../src/base/assert.ts';
+import { assertNever, must } from '../../../src/base/assert.ts';
 import type { Command } from '../../../src/schema/commands/commands.ts';
 import { startJobCommand } from '../move-ops.ts';
 import { SimProcess } from '../world/process.ts';
@@ -20,6 +20,10 @@ export class Machines {
   readonly #world: SicknessWorld;
   /** The process that watches and supervises the broker. On a voter's node, it stands for the controller's too. */
   readonly #nodes = new Map<number, SimProcess>();
+  /** The nodes that are stopping in order, and for how long each stays down. */
+  readonly #downMs = new Map<number, number>();
+  /** The epochs of the brokers that have stopped cleanly, until their next starts. */
+  readonly #cleanEpochs = new Map<number, number | null>();
 
   constructor(world: SicknessWorld) {
     this.#world = world;
@@ -35,7 +39,34 @@ export class Machines {
     this.#startBrokerLater(id, process, 0);
   }
 
-  /** Ends the broker's process. Its node starts the next one when the disk works. */
+  isStopping(id: number): boolean {
+    return this.#downMs.has(id);
+  }
+
+  /** Stops the node's broker in order, and then its controller. The node starts again `downMs` later. */
+  restartNode(id: number, downMs: number): void {
+    if (!this.#nodes.has(id) || this.isStopping(id)) return;
+    this.#downMs.set(id, downMs);
+    const broker = this.#world.brokers.get(id);
+    if (broker?.hasOpened !== true) {
+      this.#killBroker(id);
+      this.#stopController(id);
+      return;
+    }
+    broker.stop(() => {
+      this.#cleanEpochs.set(id, broker.epoch);
+      this.endBroker(id);
+    });
+  }
+
+  /** The broker and the controller of a stopping node have ended. */
+  finishStop(id: number): void {
+    const downMs = must(this.#downMs.get(id), 'the node is stopping');
+    this.#killNode(id, false);
+    this.#world.timeline.after(downMs, 'start', id, () => this.startNode(id));
+  }
+
+  /** Ends the broker's process. Unless its node is stopping, that starts the next one when the disk works. */
   endBroker(id: number): void {
     const world = this.#world;
     const [node, broker] = [this.#nodes.get(id), this.#killBroker(id)];
@@ -43,7 +74,8 @@ export class Machines {
     const controller = world.controllers.get(id);
     const evidence = { kind: 'processEnded', brokerId: id, directories: broker.logDirs } as const;
     controller?.process?.run(() => controller.driver?.noteEvidence(evidence));
-    this.#startBrokerLater(id, node, between(world.streams.stream('restarts'), ...RESTART_MS));
+    if (this.isStopping(id)) this.#stopController(id);
+    else this.#startBrokerLater(id, node, between(world.streams.stream('restarts'), ...RESTART_MS));
   }
 
   inject(fault: Fault): void {
@@ -103,6 +135,9 @@ export class Machines {
       case 'crashedNode':
         this.#killNode(node, false);
         return () => this.startNode(node);
+      case 'stoppedNode':
+        this.restartNode(node, durationMs);
+        return null;
       case 'crashedBroker':
         this.endBroker(node);
         return null;
@@ -112,15 +147,15 @@ export class Machines {
         return null;
       }
       case 'demotion':
-        this.#operate({ kind: 'DemoteBrokers', brokerIds: [node], reason: '', force: false, validateOnly: false });
-        return () => this.#operate({ kind: 'PromoteBrokers', brokerIds: [node], validateOnly: false });
+        this.operate({ kind: 'DemoteBrokers', brokerIds: [node], reason: '', force: false, validateOnly: false });
+        return () => this.operate({ kind: 'PromoteBrokers', brokerIds: [node], validateOnly: false });
       case 'promotion':
-        this.#operate({ kind: 'PromoteBrokers', brokerIds: [node], validateOnly: false });
+        this.operate({ kind: 'PromoteBrokers', brokerIds: [node], validateOnly: false });
         return null;
       case 'moveJob': {
         const type = world.plan.nodes.length > 3 ? 'DECOMMISSION' : 'REPLICATION_FACTOR';
         const op = { kind: 'startMoveJob', atMs, type, brokerId: node, factor: 3 } as const;
-        this.#operate(startJobCommand({ ...op, throttleBytesPerSecond: 0, isTried: false }, world.committed.state));
+        this.operate(startJobCommand({ ...op, throttleBytesPerSecond: 0, isTried: false }, world.committed.state));
         return null;
       }
       default:
@@ -137,7 +172,7 @@ export class Machines {
   }
 
   /** An operator tries once. The command may fail, because no controller is active, or because of the other faults. */
-  #operate(command: Command): void {
+  operate(command: Command): void {
     const { active, counters } = this.#world;
     if (active !== null) this.#world.submit(active.id, command, ({ kind }) => counters.add(`${command.kind}.${kind}`));
   }
@@ -160,13 +195,22 @@ export class Machines {
   #startBrokerLater(id: number, node: SimProcess, delayMs: number): void {
     const { timeline, truth, streams, brokers } = this.#world;
     const start = (): void => {
+      if (this.isStopping(id)) return;
       if (truth.isDiskHung(id)) this.#startBrokerLater(id, node, RESTART_MS[0]);
       else {
         const recoveryMs = timeline.nowMs < FIRST_FAULT_MS ? 0 : between(streams.stream('restarts'), ...RECOVERY_MS);
-        brokers.set(id, new KafkaBroker(this.#world, new SimProcess(timeline, id, 0), recoveryMs));
+        const cleanEpoch = this.#cleanEpochs.get(id) ?? null;
+        this.#cleanEpochs.delete(id);
+        brokers.set(id, new KafkaBroker(this.#world, new SimProcess(timeline, id, 0), recoveryMs, cleanEpoch));
       }
     };
     timeline.after(delayMs, 'start', id, () => node.run(start));
+  }
+
+  #stopController(id: number): void {
+    const controller = this.#world.controllers.get(id);
+    if (controller === undefined) this.finishStop(id);
+    else controller.shutdown();
   }
 
   #killBroker(id: number): KafkaBroker | undefined {
@@ -180,6 +224,7 @@ export class Machines {
     this.#killBroker(id);
     this.#nodes.get(id)?.die();
     this.#nodes.delete(id);
+    this.#downMs.delete(id);
     this.#world.controllers.get(id)?.kill(null, silently);
   }
 }

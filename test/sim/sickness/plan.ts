@@ -35,6 +35,8 @@ const OPERATIONS = ['handOver', 'demotion', 'promotion', 'moveJob'] as const;
 
 export type FaultKind =
   | (typeof SICKNESSES | typeof STALLS | typeof LOADS | typeof CRASHES | typeof OPERATIONS)[number]
+  /** In order, as by SIGTERM. */
+  | 'stoppedNode'
   /** Of all nodes. */
   | 'overload';
 
@@ -63,6 +65,8 @@ export interface Plan {
   readonly story: Story;
   /** Each has a broker. The first three also have a controller. */
   readonly nodes: readonly number[];
+  /** The nodes are spread over this many racks; 0: they have none. */
+  readonly racks: number;
   readonly mode: 'on' | 'reportOnly' | 'off';
   /** The setting; 0: the default. */
   readonly endAfterMs: number;
@@ -119,6 +123,7 @@ export function drawPlan(seed: number): Plan {
     seed,
     story,
     nodes,
+    racks: 0,
     mode: story === 'chaos' && chance(random, 0.25) ? pick(random, ['reportOnly', 'off'] as const) : 'on',
     endAfterMs: (story === 'oneSick' || story === 'chaos') && chance(random, 0.3) ? 2_000 : 0,
     hasElr: chance(random, 0.5),

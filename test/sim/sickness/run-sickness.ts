@@ -9,10 +9,10 @@ import { serviceOf } from './service.ts';
 import { SicknessWorld } from './sickness-world.ts';
 
 const TOPICS_MS = 5_000;
-const LOOK_MS = 100;
+export const LOOK_MS = 100;
 const DESCRIBE_MS = 500;
 /** The longest time from the last mend until the cluster is whole. */
-const RETURN_MS = {
+export const RETURN_MS = {
   /** A restart, and the wait of a broker that was sick once. */
   once: 40_000,
   /** Also the longer waits after relapses, and the regular election of preferred leaders. */
@@ -22,15 +22,8 @@ const RETURN_MS = {
 /** `print` gets the lines of a trace. */
 export function runSickness(plan: Plan, print: (line: string) => void = () => {}): SicknessWorld {
   const world = new SicknessWorld(plan, print);
-  const { timeline, machines, invariants } = world;
-  for (const id of plan.nodes) machines.startNode(id);
-  timeline.at(TOPICS_MS, 'topics', 0, () => createTopics(world));
-  for (const fault of plan.faults)
-    timeline.at(fault.atMs, 'fault', fault.node, () => {
-      world.trace(`✗ ${JSON.stringify(fault)}`);
-      machines.inject(fault);
-    });
-  const mendedMs = Math.max(FIRST_FAULT_MS, ...plan.faults.map(({ atMs, durationMs }) => atMs + durationMs));
+  const { invariants } = world;
+  const mendedMs = schedulePlan(world);
   const deadlineMs = mendedMs + (returnsAtOnce(plan) ? RETURN_MS.once : RETURN_MS.otherwise);
   let sick: string | null = null;
   for (let nowMs = LOOK_MS; invariants.violation === null; nowMs += LOOK_MS) {
@@ -47,6 +40,19 @@ export function runSickness(plan: Plan, print: (line: string) => void = () => {}
     if (problem !== null && (nowMs > deadlineMs || nowMs < FIRST_FAULT_MS)) invariants.fail('W8', problem);
   }
   return world;
+}
+
+/** Starts the nodes, and schedules the topics and the faults. Returns the time of the last mend. */
+export function schedulePlan(world: SicknessWorld): number {
+  const { plan, timeline, machines } = world;
+  for (const id of plan.nodes) machines.startNode(id);
+  timeline.at(TOPICS_MS, 'topics', 0, () => createTopics(world));
+  for (const fault of plan.faults)
+    timeline.at(fault.atMs, 'fault', fault.node, () => {
+      world.trace(`✗ ${JSON.stringify(fault)}`);
+      machines.inject(fault);
+    });
+  return Math.max(FIRST_FAULT_MS, ...plan.faults.map(({ atMs, durationMs }) => atMs + durationMs));
 }
 
 /** The well end of a cut link hands over partitions that need all three replicas, until that regular election. */
@@ -81,7 +87,7 @@ function describeSick(world: SicknessWorld, done: (sick: string | null) => void)
   });
 }
 
-function whyNotWhole(world: SicknessWorld): string | null {
+export function whyNotWhole(world: SicknessWorld): string | null {
   const { view, state } = world.committed;
   const fenced = world.plan.nodes.find((id) => view.brokers.get(id)?.fenced !== false);
   if (fenced !== undefined) return `broker ${fenced} is fenced`;

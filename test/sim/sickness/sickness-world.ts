@@ -31,6 +31,7 @@ import { Machines } from './machines.ts';
 import { Messages } from './messages.ts';
 import { type Plan, SESSION_MS, VOTERS } from './plan.ts';
 import { Truth } from './truth.ts';
+import type { WatchedRun } from './watch.ts';
 
 export class SicknessWorld implements NodeHost {
   readonly plan: Plan;
@@ -49,10 +50,13 @@ export class SicknessWorld implements NodeHost {
   readonly committed: Committed;
   /** Gets a line for each fault, log event and change of the metadata. */
   readonly trace: (line: string) => void;
+  /** Called at each start of a node; null: it takes no part in rolling restarts. */
+  readonly beginRun: (process: SimProcess) => WatchedRun | null;
 
-  constructor(plan: Plan, print: (line: string) => void) {
+  constructor(plan: Plan, print: (line: string) => void, beginRun: SicknessWorld['beginRun'] = () => null) {
     const { timeline, counters } = this;
     this.plan = plan;
+    this.beginRun = beginRun;
     this.trace = (line) => print(`${(timeline.nowMs / 1000).toFixed(3).padStart(8)} ${line}`);
     const streams = new RandomStreams(plan.seed);
     this.streams = streams;
@@ -140,7 +144,8 @@ export class SicknessWorld implements NodeHost {
   powerLost(): void {}
 
   stopped(node: SimNode): void {
-    this.failed(node, 'it has stopped');
+    if (node.isStopping) this.machines.finishStop(node.id);
+    else this.failed(node, 'it has stopped');
   }
 
   fatal(node: SimNode, error: Error): void {

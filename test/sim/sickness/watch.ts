@@ -13,6 +13,7 @@ import type {
   ReportNodeCommand,
   ReportNodeReply,
 } from '../../../src/schema/commands/commands.ts';
+import type { NodeRun } from '../../../src/schema/commands/node-run.ts';
 import { addressOf } from '../world/network.ts';
 import type { SimProcess } from '../world/process.ts';
 import { uniform } from '../world/random-streams.ts';
@@ -46,7 +47,14 @@ interface Probe {
   hasResponded: boolean;
 }
 
+/** A node's part in a rolling restart. */
+export interface WatchedRun {
+  report(): NodeRun;
+  follow(reply: ReportNodeReply, sentMs: number): void;
+}
+
 export class Watch {
+  readonly #run: WatchedRun | null;
   readonly #world: SicknessWorld;
   readonly #process: SimProcess;
   readonly #clock: RunningClock;
@@ -62,6 +70,7 @@ export class Watch {
   constructor(world: SicknessWorld, process: SimProcess) {
     this.#world = world;
     this.#process = process;
+    this.#run = world.beginRun(process);
     this.#clock = new RunningClock(() => world.timeline.nowMs);
     this.#reporter = new Reporter({
       controllers: {
@@ -74,7 +83,12 @@ export class Watch {
       compose: () => {
         const report = this.#report();
         this.#sent = report;
-        return { report, onReply: (reply) => this.#follow(reply) };
+        const sentMs = world.timeline.nowMs;
+        const onReply = (reply: ReportNodeReply): void => {
+          this.#follow(reply);
+          this.#run?.follow(reply, sentMs);
+        };
+        return { report, onReply };
       },
     });
     world.repeat(process, TICK_MS, () => this.#tick());
@@ -137,6 +151,7 @@ export class Watch {
         ...probe.meter.delay(nowMs),
       })),
       brokers,
+      ...(this.#run !== null && { run: this.#run.report() }),
       idempotentTopics: this.#world.plan.topics.flatMap(({ name, producers }) =>
         this.#needsReading && producers === 'idempotent' ? name : [],
       ),
