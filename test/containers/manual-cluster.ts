@@ -13,7 +13,7 @@ import { ARCHIVE, MACHINE_IMAGE, VERSION } from './images.ts';
 import { podman, WITH_PODMAN } from './podman.ts';
 
 export type Id = (typeof NODE_IDS)[number];
-const COMMAND_TIMEOUT_MS = 120_000;
+const COMMAND_TIMEOUT_MS = 300_000;
 
 export interface Step {
   /** The sentence above the commands. */

@@ -4,6 +4,7 @@ import { expect, test } from 'vitest';
 import type { Finding } from '../../src/node/checks/doctor-finding.ts';
 import { GOOD_OPEN_FILES_OF_BROKER } from '../../src/schema/machine-limits.ts';
 import { until } from '../e2e/until.ts';
+import { NODE_IDS } from '../machines/addresses.ts';
 import { isOnPath } from '../machines/requirements.ts';
 import { ManualCluster, stepsOf } from './manual-cluster.ts';
 
@@ -23,6 +24,7 @@ test.skipIf(!isOnPath('prometheus'))(
     await cluster.follow(steps);
     await useAsClient(cluster);
     await expectSound(cluster);
+    await upgradeWithOneCommand(cluster);
     await followRunbooks(cluster);
     await until(() => cluster.queryPrometheus('sum(up)').includes('=> 3 '), 'Prometheus to scrape all nodes');
     await plantSecrets(cluster);
@@ -63,6 +65,28 @@ async function expectSound(cluster: ManualCluster): Promise<void> {
   const files = Number(/open files +(\d+)/.exec(limits)?.[1]);
   const ofHost = expect.stringContaining(`open-files nodes 1, 2, 3: ${files} open files`);
   expect.soft(await findings(cluster)).toEqual(files < GOOD_OPEN_FILES_OF_BROKER ? [ofHost] : []);
+}
+
+/** Each node gets another installation, a new setting and a new variable. The unit's sandbox and TLS stay in force. */
+async function upgradeWithOneCommand(cluster: ManualCluster): Promise<void> {
+  const changes = [
+    'old=$(readlink /opt/quorate); cp -a $old /opt/next; ln -sfn /opt/next /opt/quorate; ln -s $old /root/old',
+    append(FILE, 'num.io.threads=5'),
+    append('/etc/quorate/environment', 'KAFKA_HEAP_OPTS=-Xmx777m'),
+  ];
+  for (const id of NODE_IDS) await cluster.shell(id, changes.join('\n'));
+  expect(await cluster.shell(1, quorate('cluster restart --yes'))).toContain('is complete: 3 of 3 nodes done.');
+  const property = (name: string): string => `$(systemctl show --value --property=${name} quorate)`;
+  for (const id of NODE_IDS) {
+    const program = `$(runuser -u quorate -- readlink /proc/${property('MainPID')}/exe)`;
+    expect(await cluster.shell(id, `echo ${property('ActiveState')} ${property('NRestarts')} ${program}`)).toMatch(
+      /^active 0 \/opt\/next\//,
+    );
+    await cluster.shell(id, 'grep -qs -e "-Xmx77[7]m" /proc/[0-9]*/cmdline');
+    // The later steps show that nothing needs the old installation.
+    await cluster.shell(id, 'rm -r $(readlink old)');
+  }
+  expect(await cluster.shell(1, quorate('cluster health --wait 60'))).not.toContain('outdated');
 }
 
 async function followRunbooks(cluster: ManualCluster): Promise<void> {
