@@ -12,7 +12,7 @@ import { NODE_IDS, type NodeId } from '../addresses.ts';
 import type { KafkaNodes } from '../kafka-nodes.ts';
 import { FIRST_RELEASE, type LoadedNodes } from './loaded-nodes.ts';
 
-const TIMEOUT_MS = 240_000;
+const TIMEOUT_MS = 480_000;
 const POLL_MS = 250;
 const STARTED = 'Kafka Server started';
 
@@ -98,7 +98,21 @@ export const CASES: Readonly<Record<string, Case>> = {
   },
 };
 
-export async function restartByHand(loaded: LoadedNodes, order: readonly NodeId[]): Promise<void> {
+/** With Kafka's own controllers. */
+export const KAFKA_CASES: Readonly<Record<string, typeof restartByHand>> = {
+  kafka: restartByHand,
+
+  async 'kafka-killed'(loaded, [first = 1, second = 2, active = 3]) {
+    await restartByHand(loaded, [first]);
+    const failure = { kind: 'killed-node', node: active } as const;
+    loaded.nodes.machines.inject(failure);
+    await Promise.all([untilNext(loaded.nodes, active, STARTED), loaded.nodes.machines.mend(failure)]);
+    await loaded.untilBalanced();
+    await restartByHand(loaded, [second]);
+  },
+};
+
+async function restartByHand(loaded: LoadedNodes, order: readonly NodeId[]): Promise<void> {
   const { machines } = loaded.nodes;
   for (const node of order) {
     const failure = { kind: 'stopped-node', node } as const;

@@ -57,7 +57,7 @@ export class Cluster {
   static async run(options: ClusterOptions, use: (cluster: Cluster) => Promise<void>): Promise<void> {
     const { controllers, layout, idlePartitions, hasMuchData, logDir } = options;
     mkdirSync(logDir, { recursive: true });
-    const heapMiB = HEAP_MIB + Math.ceil(idlePartitions / PARTITIONS_PER_MIB);
+    const heapMiB = heapMiBFor(idlePartitions);
     const nodes = await KafkaNodes.start({ ...options, heapMiB, ...(hasMuchData && { largeDiskGiB: LARGE_DISK_GIB }) });
     try {
       const cluster = new Cluster(options, nodes, await Clients.start(nodes));
@@ -258,4 +258,8 @@ export class Cluster {
       copyFileSync(file, join(logDir, basename(file)));
     writeFileSync(join(logDir, 'clients.log'), this.#clients.errors);
   }
+}
+
+export function heapMiBFor(idlePartitions: number): number {
+  return HEAP_MIB + Math.ceil(idlePartitions / PARTITIONS_PER_MIB);
 }
