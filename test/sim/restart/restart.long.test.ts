@@ -32,6 +32,15 @@ test('rolling restarts keep all invariants through faults', async () => {
   expect(REACHED.filter((name) => counters.get(name) === 0)).toEqual([]);
 });
 
+test('a restart completes after a node with many partitions has stopped beside a slow link', async () => {
+  const faults = [
+    { kind: 'stoppedNode', node: 1, peer: 2, atMs: 10_000, durationMs: 3_000 },
+    { kind: 'slowLink', node: 2, peer: 3, atMs: 10_650, durationMs: 20_000 },
+  ] as const;
+  const world = await runRestart({ ...drawPlan(1009), faults, demotedNodes: [], obstacle: { kind: 'none' } });
+  expect([world.violation, world.job?.state]).toEqual([null, 'COMPLETED']);
+});
+
 test('the same seed generates the same events of a restart', async () => {
   const [one, other] = [await runRestart(drawPlan(4)), await runRestart(drawPlan(4))];
   expect(one.cluster.timeline.trace.hash()).toBe(other.cluster.timeline.trace.hash());

@@ -17,6 +17,8 @@ export async function runRestart(plan: RestartPlan, print: (line: string) => voi
     await world.playUntil(nowMs);
     cluster.invariants.checkService();
     invariants.look();
+    // The invariants learn from the reply which brokers are sidelined.
+    if (nowMs % OPERATOR_MS === 0) cluster.machines.operate({ kind: 'DescribeBrokers', brokerIds: null });
     const command = nowMs >= FIRST_FAULT_MS && nowMs % OPERATOR_MS === 0 ? nextCommand(world) : null;
     if (command !== null) cluster.machines.operate(command);
     const { job } = world;

@@ -42,6 +42,8 @@ const MAX_FORCED_LOSS = 30;
 
 export class Invariants {
   violation: Violation | null = null;
+  /** From the last description of the brokers. */
+  sidelinedIds: readonly number[] = [];
   readonly #world: SicknessWorld;
   /** When a controller that replied has last got each broker's heartbeat. */
   readonly #heardMs = new Map<number, number>();
@@ -169,6 +171,7 @@ export class Invariants {
     const ids = brokers.flatMap((broker) =>
       isFailure(broker) || (broker.sickness?.stage ?? 'REPORTED') === 'REPORTED' ? [] : broker.brokerId,
     );
+    this.sidelinedIds = ids;
     if (ids.length > 0) this.#noteAction(`broker ${ids} is sidelined`);
     for (const id of ids) this.#everSidelined.add(id);
     if (plan.story === 'load' && this.#everSidelined.size > 1) this.fail('W11', `brokers ${[...this.#everSidelined]}`);
