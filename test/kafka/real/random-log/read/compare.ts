@@ -24,7 +24,7 @@ import { adoptedNode } from '../../../../migration/kafka-files/kafka-log-files.t
 import { type RunPlan, type RunReport, VOTER_IDS, voterDirectory } from '../run-plan.ts';
 import { type Facts, factsOf, partsOf } from './facts.ts';
 import { Findings } from './findings.ts';
-import { INVARIANTS_THAT_KAFKA_BREAKS, type KafkaState, unusablePartitions } from './known-differences.ts';
+import { causeInKafka, type KafkaState, unusablePartitions } from './known-differences.ts';
 import { kafkaFacts } from './oracle.ts';
 import { filesUpTo, type Reading, readingsOf } from './readings.ts';
 import { runController } from './run-controller.ts';
@@ -128,10 +128,9 @@ class Comparison {
     if (unusable !== null) this.findings.fault(where, unusable.problem);
     this.findings.compare(CHECKS.follow, where, factsOf(state), kafka);
     for (const violation of violations(state)) {
-      const known = INVARIANTS_THAT_KAFKA_BREAKS.find(({ pattern }) => pattern.test(violation));
-      if (known === undefined)
-        this.findings.fault(where, violation, violation.replace(/: .*?: |\[.*?\]|\d+\b(?!:)/g, ''));
-      else this.findings.count(`known: ${known.name}`);
+      const cause = causeInKafka(violation, kafka.now);
+      if (cause === null) this.findings.fault(where, violation, violation.replace(/: .*?: |\[.*?\]|\d+\b(?!:)/g, ''));
+      else this.findings.count(`known: ${cause}`);
     }
   }
 

@@ -80,7 +80,7 @@ const KNOWN_DIFFERENCES: readonly KnownDifference[] = [
 ];
 
 /** The rules of Quorate's controllers that Kafka's do not keep, as `violations` reports them. */
-export const INVARIANTS_THAT_KAFKA_BREAKS: readonly { readonly name: string; readonly pattern: RegExp }[] = [
+const INVARIANTS_THAT_KAFKA_BREAKS: readonly { readonly name: string; readonly pattern: RegExp }[] = [
   { name: 'a second reassignment keeps a list of the first', pattern: /^M13: .*: a replica is added or removed twice/ },
   { name: 'one request can create topics whose names collide', pattern: /^M14: .* collide$/ },
   {
@@ -92,6 +92,21 @@ export const INVARIANTS_THAT_KAFKA_BREAKS: readonly { readonly name: string; rea
     pattern: /^M3: .*: it has an ELR though the ISR is large enough/,
   },
 ];
+
+/** Why Kafka's own state has this violation; null: that is not known. */
+export function causeInKafka(violation: string, kafka: Facts): string | null {
+  if (isAboutLeaderOutsideIsr(violation, kafka))
+    return 'Kafka overlooks a leader outside its ISR when that broker leaves';
+  return INVARIANTS_THAT_KAFKA_BREAKS.find(({ pattern }) => pattern.test(violation))?.name ?? null;
+}
+
+function isAboutLeaderOutsideIsr(violation: string, kafka: Facts): boolean {
+  const [, topic, partition, brokerId] = /^M2: (.+)-(\d+): (?:the leader |\[)(\d+)[ \]]/.exec(violation) ?? [];
+  const value = kafka.get(JSON.stringify(['partition', topic, Number(partition)]));
+  if (value === undefined) return false;
+  const { leader, isr } = JSON.parse(value) as PartitionFact;
+  return leader === Number(brokerId) && !isr.includes(leader);
+}
 
 /** The ids of the partitions that Quorate cannot hold. While there is one, it must name an obstacle. */
 export function unusablePartitions(kafka: Facts): string[] {
