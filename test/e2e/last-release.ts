@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { isDeepStrictEqual, promisify } from 'node:util';
 import { messageOf } from '../../src/base/error.ts';
 
-const LAST_RELEASE = '2a915b8c74968788aa468e83aa16be8dcc7230f9';
+const LAST_RELEASE = '34b155b72b772436bb95240d89e3595aec182ef0';
 
 const run = promisify(execFile);
 
