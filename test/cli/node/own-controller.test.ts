@@ -5,11 +5,13 @@ import { expect, test } from 'vitest';
 import { FETCH_TIMEOUT, REQUEST_TIMEOUT } from '../../../src/config/kafka/kafka-settings.ts';
 import { readProperties } from '../../../src/config/kafka/properties-text.ts';
 import type { RunningController } from '../../../src/node/node-host.ts';
+import { freePortBlock } from '../../e2e/cluster.ts';
 import { until } from '../../e2e/until.ts';
 import { scratchForEachTest } from '../../fixtures/scratch.ts';
 import { useFakeRelease } from '../../node/broker/fake-release.ts';
 import { run } from '../run-in-process.ts';
 
+const own = `127.0.0.1:${await freePortBlock(1)}`;
 const dir = scratchForEachTest();
 const [file, data] = [join(dir, 'server.properties'), join(dir, 'data')];
 const [started, asked] = [join(dir, 'started'), join(dir, 'asked to stop')];
@@ -20,8 +22,8 @@ async function runNode(end: Awaited<RunningController['stopped']>, ...moreLines:
   const lines = [
     'process.roles=broker,controller',
     'node.id=2',
-    'controller.quorum.voters=1@127.0.0.1:1,2@127.0.0.1:2,3@127.0.0.1:3',
-    'listeners=PLAINTEXT://127.0.0.1:0,CONTROLLER://127.0.0.1:2',
+    `controller.quorum.voters=1@127.0.0.1:1,2@${own},3@127.0.0.1:3`,
+    `listeners=PLAINTEXT://127.0.0.1:0,CONTROLLER://${own}`,
     'controller.listener.names=CONTROLLER',
     `log.dirs=${data}`,
     ...moreLines,
@@ -51,8 +53,8 @@ async function brokerValues(...moreLines: string[]): Promise<ReadonlyMap<string,
 
 test('lets the broker ask only the controller and the relay of its own node who leads', async () => {
   const keys = await brokerValues();
-  expect(keys.get('controller.quorum.bootstrap.servers')).toMatch(/^127\.0\.0\.1:2(,127\.0\.0\.1:\d{4,5}){4}$/);
-  expect(keys.get('controller.quorum.voters')).toBe('2147483645@127.0.0.1:2');
+  expect(keys.get('controller.quorum.bootstrap.servers')).toMatch(new RegExp(`^${own}(,127.0.0.1:\\d{4,5}){4}$`));
+  expect(keys.get('controller.quorum.voters')).toBe(`2147483645@${own}`);
 });
 
 test('lets the broker look for another leader after a second of silence', async () => {
