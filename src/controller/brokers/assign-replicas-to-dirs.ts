@@ -59,10 +59,7 @@ function* assignments(
       isr: isDirectoryOnline(logDirs, directory) ? isr : isr.filter((member) => member !== brokerId),
     };
     const change = buildPartitionChange(partition, goal, rulesFor(decision, topic.name, accepts));
-    if (change === null) return null;
-    // The same reason as for `renewsEpochs` in `row-elections.ts`.
-    const isRenewed = change.isr !== null && partition.leader >= 0 && state.brokers.clusterKind() === 'kafka';
-    builder.addChange(isRenewed ? { ...change, leader: change.leader ?? partition.leader } : change);
+    if (change !== null) builder.addChange(change);
     return null;
   };
 

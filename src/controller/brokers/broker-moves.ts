@@ -67,8 +67,7 @@ export function* directoryLossSteps(
   const builder = new BatchBuilder(context.options);
   const active = context.state.brokers.isActive(brokerId);
   const changed = { brokerId, registration: active ? after : null };
-  const renewsEpochs = context.state.brokers.clusterKind() === 'kafka';
-  const plan = { changed, leaving: brokerId, unclean: false, election: 'ONLINE', renewsEpochs } as const;
+  const plan = { changed, leaving: brokerId, unclean: false, election: 'ONLINE' } as const;
   const elections = new RowElections(context, plan, builder);
   /** By the number of the directory. There are few. */
   const losses = new Map<number, boolean>();

@@ -28,11 +28,6 @@ export interface RowElectionsPlan {
   readonly unclean: boolean;
   /** PREFERRED and UNCLEAN were requested. ONLINE becomes UNCLEAN if the topic allows it. */
   readonly election: Election;
-  /**
-   * The leaving broker stays unfenced. Kafka's leaders would then wait for it for replica.lag.time.max.ms, unless they
-   * get a new leader epoch.
-   */
-  readonly renewsEpochs?: boolean;
 }
 
 /** Decides row by row, and adds changes to the builder. */
@@ -143,7 +138,7 @@ export class RowElections {
   ): void {
     if (leader === oldLeader && isr === oldIsr && recovery === NO_RECOVERY_CHANGE) return;
     const topic = this.#topicOf(row);
-    const newLeader = leader === oldLeader && !this.#renewsEpochOf(leader) ? NO_LEADER_CHANGE : leader;
+    const newLeader = leader === oldLeader ? NO_LEADER_CHANGE : leader;
     const newIsr = isr === oldIsr ? 0 : isr;
     this.#builder.addRow(topic.id, partitionOf(topic, row), newLeader, this.#replicas, count, newIsr, recovery);
   }
@@ -169,13 +164,7 @@ export class RowElections {
         isDemoted: this.#acceptable.isDemoted,
       },
     );
-    if (change === null) return;
-    const isRenewed = change.leader === null && this.#renewsEpochOf(partition.leader);
-    this.#builder.addChange(isRenewed ? { ...change, leader: partition.leader } : change);
-  }
-
-  #renewsEpochOf(leader: number): boolean {
-    return this.#plan.renewsEpochs === true && leader !== NO_LEADER;
+    if (change !== null) this.#builder.addChange(change);
   }
 
   #mayBeUnclean(row: number): boolean {

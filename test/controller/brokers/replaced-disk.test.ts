@@ -12,7 +12,7 @@ test.each([
   { hasElr: false, isAssignedLate: false },
   { hasElr: true, isAssignedLate: false },
   { hasElr: true, isAssignedLate: true },
-])('a leader gets a new epoch when the directory of its follower fails: %j', ({ hasElr, isAssignedLate }) => {
+])('a leader keeps its epoch when the directory of its follower fails: %j', ({ hasElr, isAssignedLate }) => {
   const world = worldOf('kafka');
   startBroker(world, 2, { brokerKind: 'kafka', logDirs: [GOOD, BAD], features: kafkaFeatures() });
   if (hasElr) world.write([{ kind: 'FeatureLevel', name: ELR_FEATURE, level: 1 }]);
@@ -29,7 +29,7 @@ test.each([
   for (const command of isAssignedLate ? [failure, assignment] : [assignment, failure]) world.run(command);
   expect(partitionsNamed(world, 't')).toMatchObject([
     { leader: 1, leaderEpoch: 0, isr: [1, 2] },
-    { leader: 1, leaderEpoch: 1, isr: [1] },
+    { leader: 1, leaderEpoch: 0, isr: [1] },
   ]);
 });
 
