@@ -6,7 +6,7 @@ import type { ReadonlyState } from '../metadata/readonly-state.ts';
 import type { BrokerReturns } from './brokers/broker-returns.ts';
 import type { BrokerSessions } from './brokers/broker-sessions.ts';
 import type { CrashDetector } from './brokers/crash-detector.ts';
-import type { ShutdownHeadStarts } from './brokers/shutdown-head-starts.ts';
+import type { OpenDepartures } from './brokers/open-departures.ts';
 import type { FileDefaults } from './configs/file-defaults.ts';
 import type { FileMinimums } from './configs/file-minimums.ts';
 import type { OtherMovers } from './healing/other-movers.ts';
@@ -30,7 +30,7 @@ export interface ControllerContext {
   readonly random: Random;
   readonly sessions: BrokerSessions;
   readonly crashes: CrashDetector;
-  readonly shutdowns: ShutdownHeadStarts;
+  readonly departures: OpenDepartures;
   readonly returns: BrokerReturns;
   readonly sickness: SickBrokers;
   readonly busyTopics: BusyTopics;

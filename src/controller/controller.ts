@@ -36,8 +36,8 @@ import { BrokerSessions, type FencingDecision } from './brokers/broker-sessions.
 import { CrashDetector } from './brokers/crash-detector.ts';
 import { describeBrokers } from './brokers/describe-brokers.ts';
 import type { Grace } from './brokers/failover-grace.ts';
+import { OpenDepartures } from './brokers/open-departures.ts';
 import { registerBroker } from './brokers/register-broker.ts';
-import { ShutdownHeadStarts } from './brokers/shutdown-head-starts.ts';
 import { unregisterBroker } from './brokers/unregister-broker.ts';
 import { checkHealth } from './check-health.ts';
 import { alterConfigs, mayAllowUncleanElections } from './configs/alter-configs.ts';
@@ -160,7 +160,7 @@ export class ControllerCore {
       crashes,
       returns,
       sickness: new SickBrokers({ state, options, sessions, crashes, returns }),
-      shutdowns: new ShutdownHeadStarts(),
+      departures: new OpenDepartures(),
       busyTopics: new BusyTopics(state, options),
       mutations,
       tokenHmacs: new TokenHmacs(),
@@ -193,7 +193,7 @@ export class ControllerCore {
     );
     this.#context.crashes.activate(state.brokers, now.monotonicMs);
     this.#context.sickness.activate(now.monotonicMs);
-    this.#context.shutdowns.clear();
+    this.#context.departures.clear();
     this.#context.runs.activate(now.monotonicMs);
     // Brokers may have been replaced under another active controller.
     this.#context.otherMovers.forgetBrokers(() => true);

@@ -16,10 +16,9 @@ import { sometimes } from '../base/coverage.ts';
 import { isDemoted } from '../metadata/demotions.ts';
 import type { ScanStep } from '../metadata/partitions/partition-rows.ts';
 import { BatchBuilder } from './batch-builder.ts';
-import { fenceSilent } from './brokers/broker-fencing.ts';
-import { beginDelayedShutdown } from './brokers/broker-heartbeat.ts';
+import { fenceCrashed, fenceSilent } from './brokers/broker-fencing.ts';
 import { CopyingBrokers } from './brokers/copying-brokers.ts';
-import { CrashFencing } from './brokers/crash-fencing.ts';
+import { completeDeparture, resumeDepartures } from './brokers/departures.ts';
 import { FailoverGrace } from './brokers/failover-grace.ts';
 import { electsUncleanly } from './configs/replication-rules.ts';
 import type { ControllerContext, Decision } from './context.ts';
@@ -60,7 +59,6 @@ export class PeriodicWork {
   readonly failover: FailoverGrace;
   readonly restart: RestartExecutor;
   readonly #context: ControllerContext;
-  readonly #crashes: CrashFencing;
   readonly #balance: Sweep;
   /** Runs only when brokers have returned, and only for their partitions. */
   readonly #handBack: Sweep = sweep(NEVER, 0);
@@ -82,7 +80,7 @@ export class PeriodicWork {
     this.#context = context;
     this.failover = new FailoverGrace(context, nowMs);
     this.restart = new RestartExecutor(context.state);
-    this.#crashes = new CrashFencing(context);
+    resumeDepartures(context, nowMs);
     this.#balance = sweep(options.autoLeaderRebalance ? options.leaderImbalanceCheckIntervalMs : 0, nowMs);
     this.#unclean = sweep(options.uncleanElectionIntervalMs, nowMs);
     this.#sidelining = new Sidelining(context);
@@ -127,8 +125,8 @@ export class PeriodicWork {
 
   nextDeadlineMs(): number {
     return Math.min(
-      this.#crashes.dueMs,
-      this.#context.shutdowns.dueMs,
+      this.#context.crashes.dueMs,
+      this.#context.departures.dueMs,
       this.failover.dueMs,
       this.#fencingDueMs(),
       this.#sidelining.dueMs,
@@ -147,12 +145,12 @@ export class PeriodicWork {
   /** Does one unit of the work that is due, or returns null. */
   tick(decision: Decision): TickOutcome | null {
     const nowMs = decision.now.monotonicMs;
-    if (this.#crashes.dueMs <= nowMs) {
-      const outcome = this.#crashes.tick(decision);
+    if (this.#context.crashes.dueMs <= nowMs) {
+      const outcome = fenceCrashed(decision);
       if (outcome !== null) return outcome;
     }
-    const stopping = decision.shutdowns.takeDue(decision.state, nowMs);
-    if (stopping !== null) return beginDelayedShutdown(decision, stopping);
+    const departure = completeDeparture(decision);
+    if (departure !== null) return departure;
     if (this.failover.dueMs <= nowMs) this.failover.checkNodes();
     while (this.#fencingDueMs() <= nowMs) {
       const outcome = this.#fenceSilent(decision);

@@ -42,6 +42,7 @@
 import { isFailure } from '../../src/base/error.ts';
 import type { Uuid } from '../../src/base/uuid.ts';
 import type { ControllerOptions } from '../../src/controller/options.ts';
+import { HEAD_START_MS } from '../../src/controller/partitions/busy-topics.ts';
 import { expandRecord } from '../../src/metadata/expand-record.ts';
 import { DIRECTORY_UNASSIGNED } from '../../src/metadata/partitions/directory-table.ts';
 import type { MetadataRecord } from '../../src/metadata/records.ts';
@@ -136,6 +137,7 @@ export class Script {
         return [];
       case 'busy':
         world.controller.noteBusyTopics(words.plain);
+        world.maxDepartureMs = HEAD_START_MS + 1;
         return [];
       case 'time':
         return this.#time(Number(words.plain[0]));

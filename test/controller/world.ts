@@ -31,6 +31,9 @@ export class World {
   watch = new HistoryWatch();
   nowMs = 0;
   endOffset = 0;
+  /** For how long a broker that is not active may keep partitions. */
+  maxDepartureMs = 0;
+  #departingSinceMs: number | null = null;
   readonly #random: SeededRandom;
 
   /** The id of this controller; null: no broker has it. */
@@ -110,7 +113,10 @@ export class World {
   }
 
   #check(): void {
-    const wrong = violations(this.state);
+    const all = violations(this.state);
+    const others = all.filter((violation) => !violation.startsWith('M2:'));
+    this.#departingSinceMs = others.length === all.length ? null : (this.#departingSinceMs ?? this.nowMs);
+    const wrong = this.nowMs - (this.#departingSinceMs ?? this.nowMs) < this.maxDepartureMs ? others : all;
     if (wrong.length > 0) throw new Error(wrong.join('; '));
   }
 }

@@ -8,18 +8,21 @@ import { type Steps, type TickOutcome, unit } from '../outcome.ts';
 import { registrationChange } from './broker-heartbeat.ts';
 import { departureSteps } from './broker-moves.ts';
 import type { FencingDecision } from './broker-sessions.ts';
-import type { Crash } from './crash-detector.ts';
+import { beginDeparture } from './departures.ts';
 
-/** Fences a broker whose process is gone; null: that registration is fenced already, or is no more. */
-export function fenceCrashed(decision: Decision, crash: Crash): TickOutcome | null {
-  const { now, state } = decision;
+/** Fences a broker whose process is gone; null: none is due. */
+export function fenceCrashed(decision: Decision): TickOutcome | null {
+  const { now, state, crashes } = decision;
+  const crash = crashes.takeCrash(now.monotonicMs);
+  if (crash === null) return null;
   const broker = state.brokers.get(crash.brokerId);
   if (broker?.brokerEpoch !== crash.brokerEpoch || broker.fenced) return null;
   const { cause, evidence, sinceMs } = crash;
   sometimes('controller: crashed broker fenced');
   const tookMs = Math.round(now.monotonicMs - sinceMs);
   const reason = `${evidence}; it was fenced ${tookMs} ms later, at ${timeText(now.wallMs)}`;
-  return fence(decision, broker, { cause, reason, sinceMs });
+  decision.sessions.noteFencing(broker.brokerId, { cause, reason, sinceMs }, now.monotonicMs);
+  return fence(decision, broker, beginDeparture(decision, broker, registrationChange(broker, { fenced: true })));
 }
 
 /** Fences a broker whose session has expired. */
@@ -28,12 +31,12 @@ export function fenceSilent(decision: Decision, broker: BrokerRegistration): Tic
   const sinceMs = sessions.get(broker.brokerId)?.lastContactMs ?? now.monotonicMs;
   const silentMs = Math.round(now.monotonicMs - sinceMs);
   const reason = `its session expired at ${timeText(now.wallMs)} after ${silentMs} ms without a heartbeat`;
-  return fence(decision, broker, { cause: 'session-expired', reason, sinceMs });
+  return fence(decision, broker, fencingSteps(decision, broker, { cause: 'session-expired', reason, sinceMs }));
 }
 
-function fence(decision: Decision, broker: BrokerRegistration, fencing: FencingDecision): TickOutcome {
+function fence(decision: Decision, broker: BrokerRegistration, steps: Steps): TickOutcome {
   decision.returns.noteCrash(broker.brokerId, decision.now.monotonicMs);
-  return unit(`fencing of broker ${broker.brokerId}`, fencingSteps(decision, broker, fencing), () => null);
+  return unit(`fencing of broker ${broker.brokerId}`, steps, () => null);
 }
 
 /** The records that fence a broker. Remembers the reason. */

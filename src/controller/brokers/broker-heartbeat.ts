@@ -1,6 +1,6 @@
 /**
  * BrokerHeartbeat: keeps the session alive, and moves the broker between fenced, unfenced, controlled shutdown and shut
- * down. A move changes all affected partitions in the same atomic unit. Nearly all heartbeats change nothing.
+ * down. A move also changes the broker's partitions. Nearly all heartbeats change nothing.
  */
 
 import { assertNever } from '../../base/assert.ts';
@@ -10,16 +10,16 @@ import { timeText } from '../../base/text/time-text.ts';
 import type { Uuid } from '../../base/uuid.ts';
 import type { BrokerRegistration } from '../../metadata/brokers.ts';
 import { CORDONED_DIRECTORIES } from '../../metadata/features.ts';
-import { type BrokerRegistrationChangeRecord, type MetadataRecord, totalOffsetSpan } from '../../metadata/records.ts';
+import type { BrokerRegistrationChangeRecord } from '../../metadata/records.ts';
 import type { BrokerHeartbeatCommand, BrokerHeartbeatReply } from '../../schema/commands/commands.ts';
 import type { ControllerContext, Decision } from '../context.ts';
 import { findSender } from '../lookups.ts';
-import { failed, type Outcome, replyOnly, type Steps, type TickOutcome, unit } from '../outcome.ts';
+import { failed, type Outcome, replyOnly, type Steps, unit } from '../outcome.ts';
 import { arrivalSteps, departureSteps, directoryLossSteps } from './broker-moves.ts';
 import type { BrokerSession } from './broker-sessions.ts';
 import { type BrokerState, type NextBrokerState, nextBrokerState } from './broker-state.ts';
+import { beginDeparture } from './departures.ts';
 import { WAS_SHUT_DOWN } from './explain-broker.ts';
-import { leaveBusyTopics } from './leave-busy-topics.ts';
 
 /** Decides a heartbeat. */
 export function brokerHeartbeat(decision: Decision, command: BrokerHeartbeatCommand): Outcome {
@@ -38,15 +38,14 @@ export function brokerHeartbeat(decision: Decision, command: BrokerHeartbeatComm
   const state = brokerStateOf(broker);
   if (state === 'CONTROLLED_SHUTDOWN') session.shutdownEndOffset ??= decision.nextOffset;
   const isReady = hasDirectory && !broker.inControlledShutdown && isCaughtUp(broker, session);
-  const isOrderlyStop = state === 'UNFENCED' && command.wantShutDown && !command.wantFence && lost.size === 0;
-  const headStart = isOrderlyStop ? tryDelayShutdown(decision, broker) : null;
+  const isDeparting = decision.departures.isInHeadStart(broker.brokerId);
   const next = nextBrokerState({
     state,
     wantFence: command.wantFence || !hasDirectory,
-    wantShutDown: command.wantShutDown && headStart === null,
-    mayUnfence: isReady && !decision.sickness.isHeldFenced(broker.brokerId),
+    wantShutDown: command.wantShutDown,
+    mayUnfence: isReady && !isDeparting && !decision.sickness.isHeldFenced(broker.brokerId),
     leadsPartitions: decision.state.partitions.leadsOf(broker.brokerId) > 0,
-    othersKnow: othersKnow(decision, session),
+    othersKnow: !isDeparting && othersKnow(decision, session),
   });
   const reply: BrokerHeartbeatReply = {
     kind: 'BrokerHeartbeat',
@@ -54,7 +53,6 @@ export function brokerHeartbeat(decision: Decision, command: BrokerHeartbeatComm
     isFenced: next === 'FENCED' || next === 'SHUTDOWN_NOW',
     shouldShutDown: next === 'SHUTDOWN_NOW',
   };
-  if (headStart !== null) return { kind: 'records', records: headStart, reply };
   noteMove(decision, session, state, next, hasDirectory);
   if (state === 'FENCED' && next === 'UNFENCED') {
     decision.returns.noteArrival(broker.brokerId, decision.now.monotonicMs);
@@ -69,35 +67,9 @@ export function brokerHeartbeat(decision: Decision, command: BrokerHeartbeatComm
   const steps = moveSteps(decision, broker, state, next, logDirs, cordonedBy(decision, broker, command));
   if (steps === null) return replyOnly(reply);
   const whole = unit(`broker ${broker.brokerId}: ${state} to ${next}`, steps, () => reply);
-  if (next === 'CONTROLLED_SHUTDOWN' && state !== next) noteShutdownEnd(decision, broker.brokerId, whole);
+  if (next === 'CONTROLLED_SHUTDOWN' && state !== next)
+    decision.sessions.noteDeparture(broker.brokerId, whole, decision.nextOffset);
   return whole;
-}
-
-/** Returns what to write during the broker's head start, or null if it gets none. */
-function tryDelayShutdown(decision: Decision, broker: BrokerRegistration): readonly MetadataRecord[] | null {
-  const { shutdowns, state, now } = decision;
-  if (shutdowns.has(broker)) return []; // invariant 1 of `shutdown-head-starts.ts`
-  // Without leaderships, the broker may stop at once.
-  const records = state.partitions.leadsOf(broker.brokerId) === 0 ? [] : leaveBusyTopics(decision, broker.brokerId);
-  if (records.length === 0) return null;
-  shutdowns.begin(broker, now.monotonicMs);
-  return records;
-}
-
-/** Begins the controlled shutdown of a broker whose head start is over. */
-export function beginDelayedShutdown(decision: Decision, broker: BrokerRegistration): TickOutcome {
-  const last = registrationChange(broker, { inControlledShutdown: true });
-  const steps = departureSteps(decision, { broker, unclean: false, last });
-  const outcome = unit(`controlled shutdown of broker ${broker.brokerId}`, steps, () => null);
-  noteShutdownEnd(decision, broker.brokerId, outcome);
-  return outcome;
-}
-
-/** `begin` is the unit that begins a controlled shutdown. The end of a transaction is known at the next heartbeat. */
-function noteShutdownEnd(decision: Decision, brokerId: number, begin: Outcome | TickOutcome): void {
-  const session = decision.sessions.get(brokerId);
-  if (session === undefined) return;
-  session.shutdownEndOffset = begin.kind === 'records' ? decision.nextOffset + totalOffsetSpan(begin.records) : null;
 }
 
 /** The broker's state according to its registration. */
@@ -190,7 +162,7 @@ function moveSteps(
       return arrivalSteps(decision, arrived, change({ fenced: false }));
     }
     case 'CONTROLLED_SHUTDOWN':
-      return departureSteps(decision, { broker, unclean: false, last: change({ inControlledShutdown: true }) });
+      return beginDeparture(decision, broker, change({ inControlledShutdown: true }));
     case 'FENCED':
     case 'SHUTDOWN_NOW':
       return departureSteps(decision, { broker, unclean: false, last: change({ fenced: true }) });

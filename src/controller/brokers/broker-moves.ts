@@ -1,6 +1,7 @@
 /**
  * Changes partitions when a broker leaves (fenced, shut down, unregistered, restarted, lost directories) or arrives
- * (unfenced). All its partitions change together with the broker's own record, in one atomic unit.
+ * (unfenced). All its partitions change together with the broker's own record, in one atomic unit. Only
+ * `departures.ts` splits that unit.
  *
  * Partitions come before the record of a leaving broker and after that of an arriving one. So even between the batches
  * of a transaction, no fenced broker leads. (KRaft writes a controlled shutdown first, which makes no difference within
@@ -8,7 +9,8 @@
  */
 import type { BrokerRegistration } from '../../metadata/brokers.ts';
 import { isDirectoryOnline } from '../../metadata/partitions/directory-table.ts';
-import type { MetadataRecord } from '../../metadata/records.ts';
+import { maskSize } from '../../metadata/partitions/isr-mask.ts';
+import { type MetadataRecord, NO_LEADER } from '../../metadata/records.ts';
 import { BatchBuilder } from '../batch-builder.ts';
 import { elrEnabled } from '../configs/replication-rules.ts';
 import type { ControllerContext } from '../context.ts';
@@ -30,26 +32,39 @@ export interface Departure {
 
 /** Removes the broker from every ISR and leadership. */
 export function* departureSteps(context: ControllerContext, departure: Departure): Steps {
-  const { partitions, brokers } = context.state;
-  const brokerId = departure.broker.brokerId;
   const builder = new BatchBuilder(context.options);
-  // A broker that is not active is in an ISR only as the last member, without leading. So there is nothing to look for
-  // (M2).
-  const withElr = elrEnabled(context);
-  if (brokers.isActive(brokerId) || (withElr && departure.unclean)) {
-    const changed = { brokerId, registration: null };
-    const plan = { changed, leaving: brokerId, unclean: departure.unclean, election: 'ONLINE' } as const;
-    const elections = new RowElections(context, plan, builder);
-    const everywhere = withElr && departure.unclean;
-    const scan: Scan = (from, max, out) =>
-      everywhere ? partitions.scanReplicas(brokerId, from, max, out) : partitions.scanBroker(brokerId, from, max, out);
-    const expected = everywhere ? partitions.liveRows : partitions.inIsrOf(brokerId);
-    const search = { scan, rowCost: 1, visitCost: VISIT_COST, expected };
-    yield* visitRows(context, builder, search, (rows, count) => elections.decide(rows, count));
-  }
+  yield* leavePartitions(context, builder, departure.broker.brokerId, departure.unclean);
   if (builder.isFull) yield builder.take();
   builder.add(departure.last);
   yield* lastBatch(builder);
+}
+
+/** Returns how many rows it has decided. The last changes stay in the builder. */
+export function* leavePartitions(
+  context: ControllerContext,
+  builder: BatchBuilder,
+  brokerId: number,
+  unclean: boolean,
+): Generator<readonly MetadataRecord[], number, void> {
+  const { partitions, brokers } = context.state;
+  const plan = { changed: { brokerId, registration: null }, leaving: brokerId, unclean, election: 'ONLINE' } as const;
+  const elections = new RowElections(context, plan, builder);
+  const withElr = elrEnabled(context);
+  const everywhere = withElr && unclean;
+  const scan: Scan = (from, max, out) =>
+    everywhere ? partitions.scanReplicas(brokerId, from, max, out) : partitions.scanBroker(brokerId, from, max, out);
+  const expected = everywhere ? partitions.liveRows : partitions.inIsrOf(brokerId);
+  // Without ELR, a broker that has left stays the last member of an ISR.
+  const mayHaveLeft = !withElr && !brokers.isActive(brokerId);
+  const mustLeave = (row: number): boolean =>
+    partitions.leaderOf(row) !== NO_LEADER || maskSize(partitions.isrMaskOf(row)) > 1;
+  let decided = 0;
+  yield* visitRows(context, builder, { scan, rowCost: 1, visitCost: VISIT_COST, expected }, (rows, count) => {
+    const found = mayHaveLeft ? rows.subarray(0, count).filter(mustLeave) : rows.subarray(0, count);
+    elections.decide(found, found.length);
+    decided += found.length;
+  });
+  return decided;
 }
 
 /**

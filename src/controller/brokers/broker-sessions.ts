@@ -6,7 +6,8 @@
  * 1. The map is in the order of contact times, oldest first.
  * 2. A session does not say whether its broker is registered or fenced; the metadata does.
  */
-import type { Now } from '../outcome.ts';
+import { totalOffsetSpan } from '../../metadata/records.ts';
+import type { Now, Outcome, TickOutcome } from '../outcome.ts';
 import type { CrashCause } from './crash-detector.ts';
 
 /** `requested`: the broker asked for it, is shutting down, or has lost all its directories. */
@@ -159,6 +160,13 @@ export class BrokerSessions {
     if (session === undefined) return;
     session.fencing = fencing;
     session.notBeforeMs = nowMs + RETRY_MS;
+  }
+
+  /** The others must apply this unit before the broker stops. A transaction's end is known at the next heartbeat. */
+  noteDeparture(brokerId: number, unit: Outcome | TickOutcome, startOffset: number): void {
+    const session = this.#sessions.get(brokerId);
+    if (session === undefined) return;
+    session.shutdownEndOffset = unit.kind === 'records' ? startOffset + totalOffsetSpan(unit.records) : null;
   }
 
   /** Drops the sessions of unregistered brokers. */

@@ -3,7 +3,6 @@
  *
  * Invariants:
  * 1. It changes only partitions that another in-sync replica can lead. The broker's departure decides all others.
- * 2. It increases their leader epochs. Otherwise Kafka's leaders would wait for the broker until its departure.
  */
 import { must } from '../../base/assert.ts';
 import { type MetadataRecord, NO_LEADER } from '../../metadata/records.ts';
@@ -26,7 +25,7 @@ export function leaveBusyTopics(context: ControllerContext, brokerId: number): r
     const goal = { ...goalOf(partition, 'ONLINE'), isr: partition.isr.filter((id) => id !== brokerId) };
     const rules = { ...rulesFor(context, topic.name, acceptable.accepts), isDemoted: acceptable.isDemoted };
     const change = buildPartitionChange(partition, goal, rules);
-    if (change !== null) builder.addChange({ ...change, leader: change.leader ?? partition.leader }); // invariant 2
+    if (change !== null) builder.addChange(change);
   }
   return builder.take();
 }

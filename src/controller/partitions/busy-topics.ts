@@ -63,7 +63,8 @@ export class BusyTopics {
 
   #busyRows(limit: number, isWanted: (row: number) => boolean): readonly number[] {
     const { topics } = this.#state;
-    const maxRows = Math.min(limit, new BatchBuilder(this.#options).capacityFor(leaderAndIsrBytes(MAX_REPLICAS)));
+    // The batch also has the broker's own record.
+    const maxRows = Math.min(limit, new BatchBuilder(this.#options).capacityFor(leaderAndIsrBytes(MAX_REPLICAS)) - 1);
     const first: number[] = [];
     let unread = SCAN_FACTOR * maxRows;
     for (const name of this.#names) {

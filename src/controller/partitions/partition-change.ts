@@ -180,6 +180,8 @@ function lastKnownAfter(
 ): readonly number[] {
   if (!rules.elrEnabled || enough || leader >= 0) return [];
   if (isr.length === 0 && partition.isr.length > 0 && partition.leader >= 0) return [partition.leader];
+  // The last member of an ISR does not lead if it was fenced before the others left.
+  if (isr.length === 0 && partition.isr.length === 1) return partition.isr;
   return partition.lastKnownElr;
 }
 

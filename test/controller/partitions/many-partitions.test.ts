@@ -12,6 +12,7 @@ const MANY = Array.from({ length: 6 }, () => SPREAD).flat();
 function nodesWith(replicas: readonly (readonly number[])[], busy: readonly string[]): ReportingNodes {
   const nodes = new ReportingNodes(replicas, { maxChangesPerBroker: 2 });
   nodes.world.controller.noteBusyTopics(busy);
+  nodes.world.maxDepartureMs = HEAD_START_MS + 1;
   return nodes;
 }
 
@@ -36,24 +37,43 @@ function leadsDuring(nodes: ReportingNodes, ms: number): readonly number[] {
 }
 
 describe('a crashed broker with many partitions', () => {
-  test('leaves the busy topics at once with new leader epochs, and is fenced after the head start', () => {
+  test('is fenced with the busy topics, leaves the others after the head start, and only new leaders get an epoch', () => {
     const nodes = nodesWith(MANY, ['t17', 'deleted', 't15', 't16']);
     crash(nodes);
     nodes.pass(HEAD_START_MS - 100);
-    expect([nodes.layout.slice(12), nodes.fenced]).toEqual([[...ALL_IN_SYNC, ...WITHOUT_1], []]);
+    expect([nodes.layout.slice(12), nodes.fenced]).toEqual([[...ALL_IN_SYNC, ...WITHOUT_1], [1]]);
     nodes.pass(100);
     expect([left(nodes).length, nodes.fenced]).toEqual([MANY.length, [1]]);
-    expect(nodes.partitions.slice(12).map(({ leaderEpoch }) => leaderEpoch)).toEqual([1, 0, 0, 1, 1, 1]);
+    expect(nodes.partitions.slice(12).map(({ leaderEpoch }) => leaderEpoch)).toEqual([1, 0, 0, 1, 0, 0]);
+  });
+
+  test('leaves the others under a controller that takes over during the head start', () => {
+    const nodes = nodesWith(MANY, ['t0']);
+    crash(nodes);
+    nodes.world.controller.deactivate();
+    nodes.world.activate();
+    nodes.world.tick();
+    expect(left(nodes)).toHaveLength(MANY.length);
+  });
+
+  test('leaves the others later if the first write is rejected', () => {
+    const nodes = nodesWith(MANY, ['t0']);
+    const { world } = nodes;
+    crash(nodes);
+    world.nowMs += HEAD_START_MS;
+    expect(world.controller.tick(world.now, world.endOffset)).not.toBeNull();
+    nodes.pass(1_000);
+    expect(left(nodes)).toHaveLength(MANY.length);
   });
 
   test.each([
     ['it has few partitions', MANY.slice(0, 9), ['t0']],
     ['no topic is known to be busy', MANY, []],
     ['it has the only replica of the busy topic', [[1], ...MANY], ['t0']],
-  ])('is fenced at once if %s', (_, replicas, busy) => {
+  ])('leaves all at once if %s', (_, replicas, busy) => {
     const nodes = nodesWith(replicas, busy);
     crash(nodes);
-    expect(nodes.fenced).toEqual([1]);
+    expect([nodes.fenced, nodes.world.state.partitions.leadsOf(1)]).toEqual([[1], 0]);
   });
 
   test('first leaves the busiest topics that fit as a whole', () => {
@@ -65,14 +85,15 @@ describe('a crashed broker with many partitions', () => {
     expect(partitionsNamed(nodes.world, 'wide').map(({ isr }) => isr.length)).toEqual([3, 3, 3, 3]);
   });
 
-  test('is not fenced if its next process has started during the head start', () => {
+  test('leaves the others at once if its next process starts during the head start', () => {
     const nodes = nodesWith(MANY, ['t0']);
     nodes.pass(300);
     crash(nodes);
     const fields = { incarnationId: named('next'), logDirs: DIRECTORIES, features: kafkaFeatures() };
     nodes.world.run(registration(1, { ...fields, brokerKind: 'kafka' }));
+    expect(left(nodes)).toHaveLength(MANY.length);
     nodes.silent.clear();
-    nodes.pass(200);
+    nodes.pass(HEAD_START_MS + 200);
     nodes.pass(2_000, () => expect(nodes.fenced).toEqual([]));
   });
 
@@ -107,7 +128,7 @@ describe('a stopping broker with many partitions', () => {
     const nodes = nodesWith(MANY, ['t15', 't16', 't17', 't0', 't1']);
     askToStop(nodes);
     nodes.pass(HEAD_START_MS - 100, () => askToStop(nodes));
-    expect([left(nodes), isShuttingDown(nodes)]).toEqual([['t0', 't15', 't16', 't17'], false]);
+    expect([left(nodes), isShuttingDown(nodes)]).toEqual([['t0', 't15', 't16', 't17'], true]);
     nodes.pass(100);
     expect([left(nodes).length, isShuttingDown(nodes)]).toEqual([MANY.length, true]);
     nodes.pass(500);

@@ -6,7 +6,7 @@ import { departureSteps } from '../../../src/controller/brokers/broker-moves.ts'
 import { BrokerReturns } from '../../../src/controller/brokers/broker-returns.ts';
 import { BrokerSessions } from '../../../src/controller/brokers/broker-sessions.ts';
 import { CrashDetector } from '../../../src/controller/brokers/crash-detector.ts';
-import { ShutdownHeadStarts } from '../../../src/controller/brokers/shutdown-head-starts.ts';
+import { OpenDepartures } from '../../../src/controller/brokers/open-departures.ts';
 import { OtherMovers } from '../../../src/controller/healing/other-movers.ts';
 import { partitionAt } from '../../../src/controller/lookups.ts';
 import { DiskReports } from '../../../src/controller/moves/disk-reports.ts';
@@ -142,7 +142,7 @@ function contextOf({ state, options }: World) {
   return {
     ...lives,
     sickness: new SickBrokers(lives),
-    shutdowns: new ShutdownHeadStarts(),
+    departures: new OpenDepartures(),
     busyTopics: new BusyTopics(state, options),
     random: new SeededRandom(1),
     mutations: new MutationQuotas(11),
