@@ -22,25 +22,19 @@ import type { MachineReports } from './space/machine-reports.ts';
 import type { SpaceReports } from './space/space-reports.ts';
 import type { MutationQuotas } from './topics/mutation-quotas.ts';
 
-/** The parts of a controller that outlive a command. */
-export interface ControllerContext {
+/** The parts of a controller that outlive a term of office. */
+export interface LastingContext {
   /** The newest state, including uncommitted records. */
   readonly state: ReadonlyState;
   readonly options: ControllerOptions;
   readonly random: Random;
-  readonly sessions: BrokerSessions;
+  /** A standby controller collects evidence too, so that it can fence as soon as it takes over. */
   readonly crashes: CrashDetector;
-  readonly departures: OpenDepartures;
-  readonly returns: BrokerReturns;
-  readonly sickness: SickBrokers;
+  /** The node reports them rarely, and a new active controller needs them at once. */
   readonly busyTopics: BusyTopics;
-  readonly mutations: MutationQuotas;
+  /** A cache that depends only on the state. */
   readonly tokenHmacs: TokenHmacs;
-  readonly logEnds: LogEndReports;
-  readonly disks: DiskReports;
-  readonly space: SpaceReports;
-  readonly machines: MachineReports;
-  readonly runs: NodeRuns;
+  /** A client's reassignments go on after a fail-over. */
   readonly otherMovers: OtherMovers;
   /** The shell fills it. null: nobody asks the brokers for the values in their files. */
   readonly fileMinimums: Pick<FileMinimums, 'get'> | null;
@@ -50,6 +44,20 @@ export interface ControllerContext {
   readonly otherControllers: () => readonly OtherController[];
   /** Whether this id belongs to a member of the quorum, as far as this controller knows. */
   readonly isController: (id: number) => boolean;
+}
+
+/** Adds the soft state of one term of office. On a standby controller, that is empty. */
+export interface ControllerContext extends LastingContext {
+  readonly sessions: BrokerSessions;
+  readonly departures: OpenDepartures;
+  readonly returns: BrokerReturns;
+  readonly sickness: SickBrokers;
+  readonly mutations: MutationQuotas;
+  readonly logEnds: LogEndReports;
+  readonly disks: DiskReports;
+  readonly space: SpaceReports;
+  readonly machines: MachineReports;
+  readonly runs: NodeRuns;
 }
 
 /** Another member of the quorum. */

@@ -2,7 +2,7 @@
  * The controller: commands and time in, records and replies out. It reads the newest metadata state and never changes
  * it. Its caller applies and appends the records, and sends the reply once they are stable.
  *
- * It has the soft state of one active controller: sessions and timers.
+ * While it is active, it has a term of office (`term.ts`), with sessions and timers.
  *
  * Invariants:
  * 1. The same state, options, random stream and calls give the same records.
@@ -31,21 +31,19 @@ import type { DiskSpace } from '../schema/commands/disk-space.ts';
 import { allocateProducerIds } from './brokers/allocate-producer-ids.ts';
 import { assignReplicasToDirs } from './brokers/assign-replicas-to-dirs.ts';
 import { brokerHeartbeat } from './brokers/broker-heartbeat.ts';
-import { BrokerReturns } from './brokers/broker-returns.ts';
-import { BrokerSessions, type FencingDecision } from './brokers/broker-sessions.ts';
+import type { FencingDecision } from './brokers/broker-sessions.ts';
 import { CrashDetector } from './brokers/crash-detector.ts';
 import { describeBrokers } from './brokers/describe-brokers.ts';
-import type { Grace } from './brokers/failover-grace.ts';
-import { OpenDepartures } from './brokers/open-departures.ts';
 import { registerBroker } from './brokers/register-broker.ts';
 import { unregisterBroker } from './brokers/unregister-broker.ts';
 import { checkHealth } from './check-health.ts';
-import { alterConfigs, mayAllowUncleanElections } from './configs/alter-configs.ts';
+import { alterConfigs } from './configs/alter-configs.ts';
 import { describeConfigs, listConfigResources } from './configs/describe-configs.ts';
 import { canRequestLogEnds } from './configs/replication-rules.ts';
-import type { ControllerContext, Decision, QueryContext } from './context.ts';
+import type { ControllerContext, Decision, LastingContext, QueryContext } from './context.ts';
 import { demoteBrokers, promoteBrokers } from './demotion/demote-brokers.ts';
 import { describeLeaderships } from './demotion/describe-leaderships.ts';
+import type { ControllerEffect } from './effects.ts';
 import { explain } from './explain.ts';
 import { commonMinimum, describeFeatures, updateFeatures } from './features/update-features.ts';
 import { isPaused } from './healing/healing-obstacles.ts';
@@ -53,7 +51,7 @@ import { healingOverride, isHealingOn } from './healing/healing-switch.ts';
 import { OtherMovers } from './healing/other-movers.ts';
 import { cancelMoveJob, recommissionBroker } from './moves/cancel-move-job.ts';
 import { describeMoveJobs } from './moves/describe-move-jobs.ts';
-import { DiskReports, type DiskRequest, type DiskResult } from './moves/disk-reports.ts';
+import type { DiskRequest, DiskResult } from './moves/disk-reports.ts';
 import { startMoveJob } from './moves/start-move-job.ts';
 import { throttleMoveJob } from './moves/throttle-move-job.ts';
 import type { ControllerOptions } from './options.ts';
@@ -64,12 +62,10 @@ import { BusyTopics } from './partitions/busy-topics.ts';
 import { describeStopImpact } from './partitions/describe-stop-impact.ts';
 import { electLeaders } from './partitions/elect-leaders.ts';
 import { listPartitionReassignments } from './partitions/list-partition-reassignments.ts';
-import { LogEndElections } from './partitions/log-end-elections.ts';
-import { LogEndReports, type LogEndRequest, type LogEndResult } from './partitions/log-end-reports.ts';
-import { PeriodicWork } from './periodic-work.ts';
+import type { LogEndRequest, LogEndResult } from './partitions/log-end-reports.ts';
 import { inOnePart, type QuerySteps, type ReadReply, runToEnd } from './query-steps.ts';
-import { NodeRuns } from './restart/node-runs.ts';
-import type { RestartTurn } from './restart/restart-turn.ts';
+import { reportNode } from './report-node.ts';
+import type { StopCheck, StopRequest } from './restart/restart-turn.ts';
 import { cancelRestart, startRestart } from './restart/start-restart.ts';
 import { createAcls, deleteAcls, describeAcls } from './security/acls.ts';
 import { alterClientQuotas } from './security/alter-client-quotas.ts';
@@ -82,18 +78,13 @@ import {
 } from './security/delegation-tokens.ts';
 import { describeClientQuotas, describeScramCredentials } from './security/describe-users.ts';
 import { TokenHmacs } from './security/token-hmacs.ts';
-import { type BetterLeader, findBetterLeader } from './sickness/better-leader.ts';
-import { reportNode } from './sickness/report-node.ts';
-import { SickBrokers } from './sickness/sick-brokers.ts';
-import { type SicknessNotice, SicknessNotices } from './sickness/sickness-notices.ts';
 import { describeSpace } from './space/describe-space.ts';
-import { MachineReports } from './space/machine-reports.ts';
-import { SpaceReports, type SpaceResult } from './space/space-reports.ts';
+import type { SpaceResult } from './space/space-reports.ts';
+import { newContext, Term } from './term.ts';
 import { createPartitions } from './topics/create-partitions.ts';
 import { createTopics } from './topics/create-topics.ts';
 import { deleteTopics } from './topics/delete-topics.ts';
 import { describeTopics, listTopics } from './topics/describe-topics.ts';
-import { MutationQuotas } from './topics/mutation-quotas.ts';
 
 type Decide<C> = (decision: Decision, command: C) => Outcome;
 
@@ -134,13 +125,10 @@ const DECIDERS: { readonly [C in WriteCommand as C['kind']]: Decide<C> } = {
 
 /** Decides what the active controller writes and replies. */
 export class ControllerCore {
-  readonly #context: ControllerContext;
-  /** Has every field of a decision already: in Node 20, a spread that adds a field creates a hidden class each time. */
-  readonly #decisionTemplate: Decision;
+  readonly #lasting: LastingContext;
+  readonly #standbyContext: ControllerContext;
   /** null while another node is the active controller. */
-  #periodic: PeriodicWork | null = null;
-  #logEndElections: LogEndElections | null = null;
-  readonly #sicknessNotices = new SicknessNotices();
+  #term: Term | null = null;
 
   constructor(
     state: ReadonlyState,
@@ -152,29 +140,24 @@ export class ControllerCore {
     fileMinimums: ControllerContext['fileMinimums'] = null,
     fileDefaults: ControllerContext['fileDefaults'] = null,
   ) {
-    const sessions = new BrokerSessions(options.brokerSessionTimeoutMs);
-    const mutations = new MutationQuotas(options.quotaBurstSeconds);
-    const returns = new BrokerReturns(options);
-    const parts = {
-      sessions,
+    this.#lasting = {
+      state,
+      options,
+      random,
       crashes,
-      returns,
-      sickness: new SickBrokers({ state, options, sessions, crashes, returns }),
-      departures: new OpenDepartures(),
       busyTopics: new BusyTopics(state, options),
-      mutations,
       tokenHmacs: new TokenHmacs(),
-      logEnds: new LogEndReports(),
-      disks: new DiskReports(),
-      space: new SpaceReports(state),
-      machines: new MachineReports(),
-      runs: new NodeRuns(state),
       otherMovers: new OtherMovers(options.healing.delayMs),
       fileMinimums,
       fileDefaults,
+      otherControllers,
+      isController,
     };
-    this.#context = { state, options, random, ...parts, otherControllers, isController };
-    this.#decisionTemplate = { ...this.#context, now: { monotonicMs: 0, wallMs: 0 }, nextOffset: 0 };
+    this.#standbyContext = newContext(this.#lasting, 0);
+  }
+
+  get #context(): ControllerContext {
+    return this.#term?.context ?? this.#standbyContext;
   }
 
   /**
@@ -183,22 +166,11 @@ export class ControllerCore {
    * is empty.
    */
   activate(now: Now, openTransaction: boolean): readonly (readonly MetadataRecord[])[] {
-    const { state, sessions, options } = this.#context;
-    // A fenced broker that is alive will send a heartbeat. A session for a cleanly stopped one would block its
-    // successor.
-    const alive = state.brokers.all().filter((broker) => !broker.fenced);
-    sessions.restart(
-      alive.map((broker) => broker.brokerId),
-      now.monotonicMs,
-    );
-    this.#context.crashes.activate(state.brokers, now.monotonicMs);
-    this.#context.sickness.activate(now.monotonicMs);
-    this.#context.departures.clear();
-    this.#context.runs.activate(now.monotonicMs);
+    const { state, options, crashes, otherMovers } = this.#lasting;
+    crashes.activate(state.brokers, now.monotonicMs);
     // Brokers may have been replaced under another active controller.
-    this.#context.otherMovers.forgetBrokers(() => true);
-    this.#periodic = new PeriodicWork(this.#context, now.monotonicMs);
-    this.#logEndElections = new LogEndElections(this.#context, now.monotonicMs);
+    otherMovers.forgetBrokers(() => true);
+    this.#term = new Term(this.#lasting, now);
     const batches: (readonly MetadataRecord[])[] = [];
     if (openTransaction) {
       batches.push([{ kind: 'AbortTransaction', reason: 'the controller that began it lost the leadership' }]);
@@ -219,19 +191,9 @@ export class ControllerCore {
     return this.#context.sessions.get(brokerId)?.fencing ?? null;
   }
 
-  /** Why healing waits, if the last {@link tick} has found a new reason. The caller logs it. */
-  takeHealingNotice(): string | null {
-    return this.#periodic?.takeHealingNotice() ?? null;
-  }
-
-  /** Why {@link tick} has begun to wait longer for brokers. The caller logs it. */
-  takeGraces(): readonly Grace[] {
-    return this.#periodic?.failover.takeNotices() ?? [];
-  }
-
-  /** The turn of a rolling restart. The caller answers its requests. */
-  get restartTurn(): Pick<RestartTurn, 'takeRequest' | 'noteResult'> | null {
-    return this.#periodic?.restart.current?.turn ?? null;
+  /** What the caller must do now. Call it in each turn, after the records of that turn are applied. */
+  takeEffects(nowMs: number): readonly ControllerEffect[] {
+    return this.#term?.takeEffects(nowMs) ?? [];
   }
 
   sickBrokers(): readonly Sickness[] {
@@ -239,28 +201,10 @@ export class ControllerCore {
     return [...sickness.cases.keys()].flatMap((brokerId) => sickness.of(brokerId) ?? []);
   }
 
-  /** What is new about sick brokers after a {@link tick}. The caller logs it. */
-  takeSicknessNotices(): readonly SicknessNotice[] {
-    return this.#sicknessNotices.take(this.#context);
-  }
-
-  /** The controller to which the caller should transfer the leadership after a {@link tick}; null: none. */
-  betterLeader(nowMs: number): BetterLeader | null {
-    return findBetterLeader(this.#context, nowMs);
-  }
-
-  /** Another node is the active controller: discards what was known from heartbeats. */
+  /** Another node is the active controller: ends the term. */
   deactivate(): void {
-    this.#periodic = null;
-    this.#context.sessions.clear();
-    this.#context.crashes.deactivate();
-    this.#context.returns.clear();
-    this.#context.sickness.deactivate();
-    this.#context.mutations.clear();
-    this.#logEndElections = null;
-    this.#context.logEnds.clear();
-    this.#context.disks.clear();
-    this.#context.space.clear();
+    this.#term = null;
+    this.#lasting.crashes.deactivate();
   }
 
   /**
@@ -272,12 +216,10 @@ export class ControllerCore {
       const reply = this.read(command, now);
       return isFailure(reply) ? failed(reply) : replyOnly(reply);
     }
-    if (mayAllowUncleanElections(command)) this.#periodic?.electUncleanlySoon(now.monotonicMs);
-    if (command.kind === 'AlterPartition') this.#context.returns.noteIsrChange(now.monotonicMs);
-    if (command.kind === 'DemoteBrokers' && !command.validateOnly) this.#periodic?.handOverSoon(now.monotonicMs);
-    if (command.kind === 'RegisterBroker') this.#periodic?.failover.noteRegistration(command);
+    const term = must(this.#term, 'only the active controller decides commands');
+    term.work.noteCommand(command, now.monotonicMs);
     const decide = DECIDERS[command.kind] as Decide<WriteCommand>;
-    return decide(this.#decision(now, nextOffset), command);
+    return decide(term.decision(now, nextOffset), command);
   }
 
   /** Answers a query from the current state in one step, on any controller. */
@@ -307,7 +249,7 @@ export class ControllerCore {
       case 'DescribeMoveJobs':
         return inOnePart(describeMoveJobs(state, this.#healingStatus()));
       case 'DescribeRestart': {
-        const activity = this.#periodic?.restart.current?.activity ?? null;
+        const activity = this.#term?.work.restart.current?.activity ?? null;
         return inOnePart({ kind: 'DescribeRestart', job: newestRestart(state), activity });
       }
       case 'DescribeStopImpact':
@@ -333,13 +275,13 @@ export class ControllerCore {
 
   /** Notes a sign of life from a broker whose heartbeat has to wait, so that it is not fenced because of the wait. */
   noteContact(brokerId: number, nowMs: number): void {
-    if (this.#context.state.brokers.get(brokerId) !== undefined) this.#context.sessions.touch(brokerId, nowMs);
+    if (this.#context.state.brokers.get(brokerId) !== undefined) this.#term?.context.sessions.touch(brokerId, nowMs);
   }
 
   /** Notes that a broker has asked for metadata. */
   noteFetch(brokerId: number, nowMs: number): void {
     const { state, sessions } = this.#context;
-    if (this.#periodic !== null && state.brokers.get(brokerId) !== undefined) sessions.noteFetch(brokerId, nowMs);
+    if (this.#term !== null && state.brokers.get(brokerId) !== undefined) sessions.noteFetch(brokerId, nowMs);
   }
 
   /** Notes which topics get the most messages on this node, the busiest first. */
@@ -349,33 +291,21 @@ export class ControllerCore {
 
   /** Notes that records were appended, so no no-op record is due for a while. */
   noteAppend(now: Now): void {
-    this.#periodic?.noteAppend(now.monotonicMs);
-    this.#logEndElections?.noteChange(now.monotonicMs);
-  }
-
-  /** The requests for log ends that the caller must send. It passes each result to {@link noteLogEnds}. */
-  takeLogEndRequests(): readonly LogEndRequest[] {
-    return this.#context.logEnds.takeRequests();
+    this.#term?.work.noteAppend(now.monotonicMs);
   }
 
   /** `results`: one for each partition of the request. */
   noteLogEnds(request: LogEndRequest, results: readonly LogEndResult[], nowMs: number): void {
     this.#context.logEnds.complete(request, results, nowMs);
-    this.#logEndElections?.noteChange(nowMs);
-  }
-
-  /** The requests for disk reports that the caller must send. It passes each result to {@link noteDisks}. */
-  takeDiskRequests(nowMs: number): readonly DiskRequest[] {
-    return this.#context.disks.takeRequests(nowMs);
+    this.#term?.work.logEndElections.noteChange(nowMs);
   }
 
   noteDisks(request: DiskRequest, result: DiskResult, nowMs: number): void {
     this.#context.disks.complete(request, result, nowMs);
   }
 
-  /** The broker that the caller must ask for its free space, or null. It passes the result to {@link noteSpace}. */
-  takeSpaceRequest(nowMs: number): BrokerRegistration | null {
-    return this.#periodic === null ? null : this.#context.space.takeRequest(nowMs);
+  noteStopCheck(request: StopRequest, check: StopCheck): void {
+    this.#term?.work.restart.current?.turn.noteCheck(request, check);
   }
 
   noteSpace(broker: BrokerRegistration, result: SpaceResult, nowMs: number): void {
@@ -399,13 +329,12 @@ export class ControllerCore {
    */
   refreshLogEnds(nowMs: number): (() => boolean) | null {
     if (this.#context.state.partitions.leaderless === 0 || !canRequestLogEnds(this.#context)) return null;
-    return this.#logEndElections?.refresh(nowMs) ?? null;
+    return this.#term?.work.logEndElections.refresh(nowMs) ?? null;
   }
 
   /** When {@link tick} has something to do, on the monotonic clock; Infinity while not active. */
   nextDeadlineMs(): number {
-    const never = Number.POSITIVE_INFINITY;
-    return Math.min(this.#periodic?.nextDeadlineMs() ?? never, this.#logEndElections?.nextDeadlineMs ?? never);
+    return this.#term?.work.dueMs ?? Number.POSITIVE_INFINITY;
   }
 
   /**
@@ -413,30 +342,22 @@ export class ControllerCore {
    * future.
    */
   tick(now: Now, nextOffset: number): TickOutcome | null {
-    const periodic = must(this.#periodic, 'only the active controller runs periodic work');
-    const decision = this.#decision(now, nextOffset);
-    const elections = this.#logEndElections;
-    const isDue = elections !== null && elections.nextDeadlineMs <= now.monotonicMs;
-    return periodic.tick(decision) ?? (isDue ? elections.tick(decision) : null);
+    return must(this.#term, 'only the active controller runs periodic work').tick(now, nextOffset);
   }
 
   #healingStatus(): HealingStatus | null {
-    if (this.#periodic === null) return null;
+    if (this.#term === null) return null;
     const { state, options } = this.#context;
     return {
       enabled: isHealingOn(this.#context),
       paused: isPaused(state),
-      waitReason: this.#periodic.healingWaitReason,
+      waitReason: this.#term.work.healing.healer.waitReason,
       setting: options.healing.enabled,
       override: healingOverride(state),
     };
   }
 
   #queryContext(now: Now): QueryContext {
-    return { ...this.#context, now, isActive: this.#periodic !== null };
-  }
-
-  #decision(now: Now, nextOffset: number): Decision {
-    return { ...this.#decisionTemplate, now, nextOffset };
+    return { ...this.#context, now, isActive: this.#term !== null };
   }
 }

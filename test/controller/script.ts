@@ -155,10 +155,15 @@ export class Script {
     while (world.controller.nextDeadlineMs() <= until) {
       world.nowMs = Math.max(world.nowMs, world.controller.nextDeadlineMs());
       const done = world.tick();
-      const notice = world.controller.takeHealingNotice();
+      const notice = world.take('logHealingWait').at(-1)?.reason ?? null;
       if (notice !== null) lines.push(`at ${world.nowMs}: healing waits: ${notice}`);
       if (done !== null) lines.push(`at ${world.nowMs}:`, ...this.#outcome(done));
-      lines.push(...world.controller.takeSicknessNotices().flatMap((each) => noticeLines(each, world.nowMs)));
+      lines.push(
+        ...world
+          .take('logSickness')
+          .map(({ notice }) => notice)
+          .flatMap((each) => noticeLines(each, world.nowMs)),
+      );
     }
     world.nowMs = until;
     return lines;

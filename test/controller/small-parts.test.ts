@@ -41,7 +41,7 @@ test('a controlled shutdown ends when the broker leads nothing and the other bro
 
 test('orders broker sessions by their last heartbeat, oldest first', () => {
   const sessions = new BrokerSessions(100);
-  sessions.restart([1, 2, 3], 0);
+  sessions.inherit([1, 2, 3], 0);
   sessions.touch(1, 10);
   sessions.touch(3, 20);
   expect(sessions.nextSilent(() => true)).toEqual({ brokerId: 2, dueMs: 100 });

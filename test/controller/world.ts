@@ -5,6 +5,7 @@ import { CrashDetector } from '../../src/controller/brokers/crash-detector.ts';
 import type { FileMinimums } from '../../src/controller/configs/file-minimums.ts';
 import type { OtherController } from '../../src/controller/context.ts';
 import { ControllerCore } from '../../src/controller/controller.ts';
+import type { ControllerEffect } from '../../src/controller/effects.ts';
 import { type ControllerOptions, resolveControllerOptions } from '../../src/controller/options.ts';
 import type { Now, Outcome, TickOutcome } from '../../src/controller/outcome.ts';
 import { MetadataState } from '../../src/metadata/metadata-state.ts';
@@ -34,6 +35,7 @@ export class World {
   /** For how long a broker that is not active may keep partitions. */
   maxDepartureMs = 0;
   #departingSinceMs: number | null = null;
+  #effects: readonly ControllerEffect[] = [];
   readonly #random: SeededRandom;
 
   /** The id of this controller; null: no broker has it. */
@@ -61,6 +63,7 @@ export class World {
   }
 
   activate(): readonly (readonly MetadataRecord[])[] {
+    this.#effects = [];
     const batches = this.controller.activate(this.now, this.state.openTransactionOffset !== null);
     for (const batch of batches) this.write(batch);
     this.#check();
@@ -78,6 +81,13 @@ export class World {
     if (this.controller.nextDeadlineMs() > this.nowMs) return null;
     const outcome = this.controller.tick(this.now, this.endOffset);
     return outcome === null ? null : this.#perform(outcome);
+  }
+
+  /** Takes the controller's effects of one kind. The others wait for their own call. */
+  take<K extends ControllerEffect['kind']>(kind: K): Extract<ControllerEffect, { kind: K }>[] {
+    const all = [...this.#effects, ...this.controller.takeEffects(this.nowMs)];
+    this.#effects = all.filter((effect) => effect.kind !== kind);
+    return all.filter((effect): effect is Extract<ControllerEffect, { kind: K }> => effect.kind === kind);
   }
 
   #perform(outcome: Exclude<Outcome | TickOutcome, { kind: 'failed' }>): Done {

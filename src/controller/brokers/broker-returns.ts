@@ -33,14 +33,6 @@ export class BrokerReturns {
     return this.#dueMs;
   }
 
-  clear(): void {
-    this.#crashes.clear();
-    this.#newBrokers.clear();
-    this.#readyMs.clear();
-    this.#promoted.clear();
-    this.#dueMs = NEVER;
-  }
-
   noteNewBroker(brokerId: number): void {
     this.#newBrokers.add(brokerId);
     this.#crashes.delete(brokerId);

@@ -71,15 +71,9 @@ export class BrokerSessions {
     this.#timeoutMs = timeoutMs;
   }
 
-  /** Discards all sessions, and starts a full session for each of these brokers. */
-  restart(brokerIds: Iterable<number>, nowMs: number): void {
-    this.clear();
+  /** Starts a full session for each broker that the previous controller has left unfenced. */
+  inherit(brokerIds: Iterable<number>, nowMs: number): void {
     for (const brokerId of brokerIds) this.#sessions.set(brokerId, newSession(nowMs));
-  }
-
-  clear(): void {
-    this.#sessions.clear();
-    this.#fetchedMs.clear();
   }
 
   get(brokerId: number): BrokerSession | undefined {

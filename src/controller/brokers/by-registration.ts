@@ -34,8 +34,4 @@ export class ByRegistration<T> {
     for (const brokerId of this.#byBroker.keys())
       if (brokers.get(brokerId) === undefined) this.#byBroker.delete(brokerId);
   }
-
-  clear(): void {
-    this.#byBroker.clear();
-  }
 }

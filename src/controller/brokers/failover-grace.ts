@@ -66,15 +66,16 @@ export class FailoverGrace {
     this.#dueMs = hasNodes ? nowMs + CONTACT_SHARE * options.brokerSessionTimeoutMs : NEVER;
   }
 
-  /** When to call {@link checkNodes}. */
+  /** When to call {@link tick}. */
   get dueMs(): number {
     return this.#dueMs;
   }
 
   /** Notes which nodes have outlived the fail-over. */
-  checkNodes(): void {
+  tick(): null {
     this.#dueMs = NEVER;
     for (const [brokerId, awaited] of this.#awaited) awaited.wasNodeInContact = this.#isNodeInContact(brokerId);
+    return null;
   }
 
   /** Notes a request to register, whatever its result. */

@@ -26,8 +26,4 @@ export class OpenDepartures {
   delete(brokerId: number): void {
     this.#byBroker.delete(brokerId);
   }
-
-  clear(): void {
-    this.#byBroker.clear();
-  }
 }

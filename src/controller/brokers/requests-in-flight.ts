@@ -4,7 +4,7 @@
  * Invariants:
  * 1. A broker has at most one request in flight, also if it has registered again since.
  * 2. The number of requests in flight is limited.
- * 3. A request ends only once, and not after `clear`.
+ * 3. A request ends only once.
  */
 import { assert } from '../../base/assert.ts';
 
@@ -37,9 +37,5 @@ export class RequestsInFlight<Request, Note> {
     if (sent === undefined || sent.request !== request) return null;
     this.#byBroker.delete(brokerId);
     return sent.note;
-  }
-
-  clear(): void {
-    this.#byBroker.clear();
   }
 }

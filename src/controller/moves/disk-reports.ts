@@ -91,7 +91,7 @@ export class DiskReports {
     return requests;
   }
 
-  /** Ignores the result of a request from before {@link clear}. */
+  /** Ignores the result of a request from an earlier term. */
   complete(request: DiskRequest, result: DiskResult, nowMs: number): void {
     const sentMs = this.#inFlight.end(request.broker.brokerId, request);
     const entry = this.#entries.get(request.broker);
@@ -99,11 +99,5 @@ export class DiskReports {
     entry.dueMs = nowMs + REFRESH_MS;
     entry.failure = 'reason' in result ? { ...result, sinceMs: entry.failure?.sinceMs ?? sentMs, atMs: nowMs } : null;
     if (!('reason' in result)) entry.known = { kind: 'known', report: result, requestedMs: sentMs };
-  }
-
-  clear(): void {
-    this.#entries.clear();
-    this.#wanted.clear();
-    this.#inFlight.clear();
   }
 }

@@ -30,6 +30,8 @@ const MOVES_PER_ROUND = 1000;
 
 export class MoveExecutor {
   readonly #context: ControllerContext;
+  /** See the healer. */
+  readonly #acceptedOffline: () => number;
   readonly #ledger = new CopyLedger();
   #dueMs: number;
   #jobId = 0;
@@ -44,7 +46,8 @@ export class MoveExecutor {
   #lastActiveMs: number;
   #headroom: ThrottleHeadroom | null = null;
 
-  constructor(context: ControllerContext, nowMs: number) {
+  constructor(context: ControllerContext, acceptedOffline: () => number, nowMs: number) {
+    this.#acceptedOffline = acceptedOffline;
     this.#context = context;
     this.#dueMs = nowMs;
     this.#lastActiveMs = nowMs;
@@ -54,8 +57,9 @@ export class MoveExecutor {
     return runningJob(this.#context.state) === null ? Number.POSITIVE_INFINITY : this.#dueMs;
   }
 
-  /** Does one round. Returns null if it changes nothing. `acceptedOffline`: see the healer. */
-  tick(decision: Decision, acceptedOffline: number): TickOutcome | null {
+  /** Does one round. Returns null if it changes nothing. */
+  tick(decision: Decision): TickOutcome | null {
+    const acceptedOffline = this.#acceptedOffline();
     const nowMs = decision.now.monotonicMs;
     this.#dueMs = nowMs + ROUND_INTERVAL_MS;
     const job = runningJob(decision.state);

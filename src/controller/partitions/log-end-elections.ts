@@ -37,7 +37,7 @@ export class LogEndElections {
     this.noteChange(nowMs);
   }
 
-  get nextDeadlineMs(): number {
+  get dueMs(): number {
     return Math.max(this.#dueMs, this.#earliestMs);
   }
 

@@ -120,7 +120,7 @@ export class LogEndReports {
     return requests;
   }
 
-  /** `results`: one for each partition of the request. Those of a request from before {@link clear} are ignored. */
+  /** `results`: one for each partition of the request. Those of a request from an earlier term are ignored. */
   complete(request: LogEndRequest, results: readonly LogEndResult[], nowMs: number): void {
     const wanted = this.#inFlight.end(request.broker.brokerId, request);
     if (wanted === null) return;
@@ -145,12 +145,6 @@ export class LogEndReports {
       if (!reports.isInUse) this.#partitions.delete(key);
       reports.isInUse = false;
     }
-  }
-
-  clear(): void {
-    this.#partitions.clear();
-    this.#queues.clear();
-    this.#inFlight.clear();
   }
 
   #getOrCreateReports(partition: PartitionRecord): PartitionReports {

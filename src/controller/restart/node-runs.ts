@@ -23,17 +23,11 @@ export class NodeRuns {
   readonly #reports = new Map<number, { readonly run: NodeRun; readonly atMs: number }>();
   readonly #checks = new Map<number, { readonly runId: string; readonly checkId: number }>();
   readonly #orders = new Map<number, { readonly runId: string; readonly untilMs: number }>();
-  #activeSinceMs = 0;
+  readonly #activeSinceMs: number;
 
-  constructor(state: ReadonlyState) {
+  constructor(state: ReadonlyState, nowMs: number) {
     this.#state = state;
-  }
-
-  activate(nowMs: number): void {
     this.#activeSinceMs = nowMs;
-    this.#reports.clear();
-    this.#checks.clear();
-    this.#orders.clear();
   }
 
   /** Returns the orders for the node. */

@@ -35,6 +35,13 @@ export type StopResult =
   | { readonly kind: 'yes'; readonly movablePartitions: number }
   | { readonly kind: 'no'; readonly why: string; readonly isLasting: boolean };
 
+/** A check that the shell has made. */
+export interface StopCheck {
+  readonly result: StopResult;
+  readonly sentMs: number;
+  readonly endedMs: number;
+}
+
 export type TurnStep =
   /** `activity` null: it has not changed. */
   | { readonly kind: 'wait'; readonly activity: string | null }
@@ -45,8 +52,8 @@ export type TurnStep =
 type StopQuery =
   | { readonly kind: 'idle'; readonly untilMs: number }
   | { readonly kind: 'wanted'; readonly request: StopRequest }
-  | { readonly kind: 'sent'; readonly request: StopRequest; readonly sentMs: number }
-  | { readonly kind: 'ended'; readonly result: StopResult; readonly sentMs: number; readonly endedMs: number };
+  | { readonly kind: 'sent'; readonly request: StopRequest }
+  | ({ readonly kind: 'ended' } & StopCheck);
 
 export class RestartTurn {
   readonly #terms: StopTerms;
@@ -59,15 +66,14 @@ export class RestartTurn {
     this.#terms = terms;
   }
 
-  takeRequest(nowMs: number): StopRequest | null {
+  takeRequest(): StopRequest | null {
     if (this.#query.kind !== 'wanted') return null;
-    this.#query = { kind: 'sent', request: this.#query.request, sentMs: nowMs };
+    this.#query = { kind: 'sent', request: this.#query.request };
     return this.#query.request;
   }
 
-  noteResult(request: StopRequest, result: StopResult, nowMs: number): void {
-    if (this.#query.kind === 'sent' && this.#query.request === request)
-      this.#query = { kind: 'ended', result, sentMs: this.#query.sentMs, endedMs: nowMs };
+  noteCheck(request: StopRequest, check: StopCheck): void {
+    if (this.#query.kind === 'sent' && this.#query.request === request) this.#query = { kind: 'ended', ...check };
   }
 
   step(decision: Decision, nodes: readonly RestartedNode[]): TurnStep {

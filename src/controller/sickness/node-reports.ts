@@ -63,11 +63,6 @@ export class NodeReports {
     for (const [nodeId, { untilMs }] of this.#entries) if (untilMs <= nowMs) this.#entries.delete(nodeId);
     for (const [nodeId, { atMs }] of this.#last) if (nowMs - atMs >= KEEP_MS) this.#last.delete(nodeId);
   }
-
-  clear(): void {
-    this.#entries.clear();
-    this.#last.clear();
-  }
 }
 
 export function hasDelay({ disks, brokers, clientPorts = [] }: ReportNodeCommand): boolean {

@@ -37,10 +37,6 @@ export class OutsideSigns {
     this.#noticedMs.delete(brokerId);
   }
 
-  clear(): void {
-    this.#noticedMs.clear();
-  }
-
   findings(reports: readonly ReportNodeCommand[], nowMs: number): readonly Finding[] {
     const { state, sessions } = this.#context;
     return [...this.#noticedMs].flatMap(([brokerId, noticedMs]): Finding[] => {

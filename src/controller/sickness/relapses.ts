@@ -25,8 +25,4 @@ export class Relapses {
   forget(brokerId: number): void {
     this.#returns.delete(brokerId);
   }
-
-  clear(): void {
-    this.#returns.clear();
-  }
 }

@@ -52,15 +52,17 @@ export class SickBrokers {
   readonly #context: Context;
   readonly #cases = new Map<number, SickCase>();
   readonly #relapses = new Relapses();
-  #past = new RecentPast(0);
+  readonly #past: RecentPast;
   /** Brokers that have become well since {@link takeRecoveries}. */
   readonly #recovered: number[] = [];
   /** Until then, a fault of too many brokers may not be over. */
   #commonFaultUntilMs = 0;
-  #notBeforeMs = 0;
+  #notBeforeMs: number;
   #dueMs = NEVER;
 
-  constructor(context: Context) {
+  constructor(context: Context, nowMs: number) {
+    this.#notBeforeMs = nowMs + SETTLE_MS;
+    this.#past = new RecentPast(nowMs);
     this.#context = context;
     this.#signs = new OutsideSigns(context);
   }
@@ -111,17 +113,6 @@ export class SickBrokers {
     const { state, options } = this.#context;
     const leads = (brokerId: number): boolean => brokerId !== nodeId && state.partitions.leadsOf(brokerId) > 0;
     return settingRestraintOf(options) === null && this.#past.suspects(nowMs).some(leads);
-  }
-
-  activate(nowMs: number): void {
-    this.#notBeforeMs = nowMs + SETTLE_MS;
-    this.#past = new RecentPast(nowMs);
-  }
-
-  deactivate(): void {
-    for (const part of [this.#signs, this.reports, this.#cases, this.#relapses]) part.clear();
-    this.#recovered.length = 0;
-    this.#dueMs = NEVER;
   }
 
   noteReport(report: ReportNodeCommand, now: Now): void {

@@ -3,6 +3,7 @@ import type { BrokerRegistration } from '../../metadata/brokers.ts';
 import type { ReportNodeCommand } from '../../schema/commands/node-reports.ts';
 import { MAX_STRAY_NAMES, type StrayPartitions } from '../../schema/commands/stray-partitions.ts';
 import { nearLimitsOf } from '../../schema/machine-limits.ts';
+import { ByRegistration } from '../brokers/by-registration.ts';
 
 /** The limit of file systems for the name of a folder. */
 const MAX_NAME_LENGTH = 255;
@@ -10,22 +11,19 @@ const MAX_NAME_LENGTH = 255;
 type MachineReport = Pick<ReportNodeCommand, 'strayPartitions' | 'nearLimits'>;
 
 export class MachineReports {
-  readonly #entries = new Map<number, { readonly brokerEpoch: number; readonly report: MachineReport }>();
+  readonly #entries = new ByRegistration<MachineReport>();
 
-  note({ brokerId, brokerEpoch }: BrokerRegistration, { strayPartitions, nearLimits }: MachineReport): void {
-    this.#entries.delete(brokerId);
-    if (strayPartitions === undefined && nearLimits === undefined) return;
+  note(broker: BrokerRegistration, { strayPartitions, nearLimits }: MachineReport): void {
     const report = {
       ...(strayPartitions && { strayPartitions: shortened(strayPartitions) }),
       ...(nearLimits && { nearLimits: nearLimitsOf(nearLimits) }),
     };
-    this.#entries.set(brokerId, { brokerEpoch, report });
+    this.#entries.set(broker, report);
   }
 
-  /** null: there are none, or nothing was reported since the broker registered. */
-  of({ brokerId, brokerEpoch }: BrokerRegistration): MachineReport | null {
-    const entry = this.#entries.get(brokerId);
-    return entry?.brokerEpoch === brokerEpoch ? entry.report : null;
+  /** null: nothing was reported since the broker registered. */
+  of(broker: BrokerRegistration): MachineReport | null {
+    return this.#entries.get(broker) ?? null;
   }
 }
 

@@ -81,7 +81,7 @@ export class SpaceReports {
     return broker;
   }
 
-  /** Ignores a result that is not awaited, as after {@link clear}. */
+  /** Ignores a result that is not awaited. */
   complete(broker: BrokerRegistration, result: SpaceResult, nowMs: number): void {
     const sentMs = this.#inFlight.end(broker.brokerId, broker);
     const entry = this.#entries.get(broker);
@@ -98,11 +98,6 @@ export class SpaceReports {
     entry.failures = 0;
     entry.dueMs = sentMs + intervalMs;
     entry.expiresMs = sentMs + 3 * intervalMs;
-  }
-
-  clear(): void {
-    this.#entries.clear();
-    this.#inFlight.clear();
   }
 
   #longestDue(nowMs: number): BrokerRegistration | null {

@@ -52,11 +52,6 @@ export class MutationQuotas {
     return this.#buckets.size;
   }
 
-  clear(): void {
-    this.#buckets.clear();
-    this.#sweepAt = MANY_BUCKETS;
-  }
-
   /** The allowance for one command of a client. Without a client (`undefined`), it is unlimited. */
   allowanceOf(quotas: ReadonlyState['clientQuotas'], client: MutationClient | undefined, nowMs: number): Allowance {
     const quota = client !== undefined && quotas.isUsed(KEY) ? quotaOf(quotas, client) : null;

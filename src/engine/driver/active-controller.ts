@@ -33,7 +33,6 @@ import { type Done, failed, lost, PendingReplies } from './pending-replies.ts';
 import type { ReplyParts } from './ports.ts';
 import { LongQueries } from './reads/long-queries.ts';
 import { RunningQuery, runShortQuery } from './reads/running-query.ts';
-import { SicknessActions } from './sickness-actions.ts';
 import { UncommittedUnits } from './uncommitted-units.ts';
 
 export interface ActiveControllerDependencies
@@ -41,7 +40,7 @@ export interface ActiveControllerDependencies
     DriverContext,
     'limiters' | 'clock' | 'now' | 'observer' | 'options' | 'report' | 'resign' | 'runEffects'
   > {
-  readonly raft: Pick<Raft, 'append' | 'beginRead' | 'logEndOffset' | 'transferLeadership'>;
+  readonly raft: Pick<Raft, 'append' | 'beginRead' | 'logEndOffset'>;
 }
 
 interface RunningTransaction {
@@ -90,7 +89,6 @@ export class ActiveController {
   readonly #pendingCount = { commands: 0, heartbeats: 0 };
   readonly #units = new UncommittedUnits();
   readonly #decisions: DecisionLog;
-  readonly #sickness: SicknessActions;
   #active = false;
   #transaction: RunningTransaction | null = null;
   /** This node still leads until the turn ends, but decides nothing more. */
@@ -117,7 +115,6 @@ export class ActiveController {
       ({ command, parts }) => new RunningQuery(controller, state, command, context.now(), parts),
     );
     this.#stableOffset = offset(state.appliedEndOffset);
-    this.#sickness = new SicknessActions(context, controller);
     this.#decisions = new DecisionLog(
       context.report,
       (brokerId) => controller.whyFenced(brokerId),
@@ -302,11 +299,7 @@ export class ActiveController {
     const now = this.#context.now();
     if (this.#controller.nextDeadlineMs() <= now.monotonicMs) {
       const outcome = this.#controller.tick(now, this.#context.raft.logEndOffset);
-      const reason = this.#controller.takeHealingNotice();
-      if (reason !== null) this.#context.report('info', 'healing-waits', { reason });
-      for (const grace of this.#controller.takeGraces()) this.#context.report('warn', 'broker-awaited', { ...grace });
       if (outcome !== null) this.#performPeriodic(outcome);
-      if (this.#transaction === null) this.#sickness.run();
       return true;
     }
     const next = this.#commands.take();

@@ -19,7 +19,7 @@ import { type Epoch, type Offset, offset } from '../../base/ids.ts';
 import { type BoundUse, Limiter } from '../../base/limiter.ts';
 import type { BrokerEvidence, FetchEvidence } from '../../controller/brokers/broker-evidence.ts';
 import { CrashDetector } from '../../controller/brokers/crash-detector.ts';
-import type { StopRequest, StopResult } from '../../controller/restart/restart-turn.ts';
+import type { StopCheck, StopRequest } from '../../controller/restart/restart-turn.ts';
 import { MetadataState } from '../../metadata/metadata-state.ts';
 import type { RaftEffect, RaftEvent } from '../../raft/events.ts';
 import { Raft } from '../../raft/raft.ts';
@@ -32,12 +32,13 @@ import type { MetadataLog } from '../storage/log/log.ts';
 import { anotherProcess } from './another-process.ts';
 import { notController } from './command-queue.ts';
 import type { DriverContext } from './context.ts';
+import { ControllerEffects } from './controller-effects.ts';
 import { DiskHealth } from './disk-health.ts';
 import { FollowStreams } from './follow-streams.ts';
 import { StateWatch } from './hashes/state-watch.ts';
 import { HeldCommands } from './held-commands.ts';
+import { HeldElections } from './held-elections.ts';
 import { type DriverInspection, type DriverLoad, nodeStatus } from './inspection.ts';
-import { LogEndRequests } from './log-end-requests.ts';
 import { buildMachine, type Machine } from './machine.ts';
 import type { DriverOptions, DriverPorts } from './options.ts';
 import { type Done, failed } from './pending-replies.ts';
@@ -76,7 +77,8 @@ export class Driver implements ControllerService {
   readonly #log: MetadataLog;
   #machine: Machine;
   readonly #held: HeldCommands;
-  readonly #logEnds: LogEndRequests;
+  readonly #heldElections: HeldElections;
+  readonly #controllerEffects: ControllerEffects;
   readonly #stateReads: StateReads;
   readonly #follow: FollowStreams;
   readonly #snapshots: Snapshots;
@@ -163,7 +165,8 @@ export class Driver implements ControllerService {
     };
     this.#context = context;
     this.#held = new HeldCommands(clock, maxWaitingCommands);
-    this.#logEnds = new LogEndRequests(context);
+    this.#heldElections = new HeldElections(context);
+    this.#controllerEffects = new ControllerEffects(context);
     this.#warnings = new QuorumWarnings(context.report);
     this.#diskHealth = new DiskHealth(context);
     this.#stateWatch = new StateWatch(context);
@@ -188,7 +191,7 @@ export class Driver implements ControllerService {
   // --- the service ---------------------------------------------------------------------------------------------------
 
   submit(command: Command, done: Done, _origin?: unknown, parts: ReplyParts | null = null): void {
-    if (!this.#turns.isStopped && this.#logEnds.hold(command, () => this.#route(command, done, parts)))
+    if (!this.#turns.isStopped && this.#heldElections.hold(command, () => this.#route(command, done, parts)))
       this.#turns.request();
     else this.#route(command, done, parts);
   }
@@ -249,13 +252,13 @@ export class Driver implements ControllerService {
     });
   }
 
-  /** The check that a rolling restart needs now, or null. The caller passes its result to {@link noteStopResult}. */
-  takeStopRequest(nowMs: number): StopRequest | null {
-    return this.#machine.controller.restartTurn?.takeRequest(nowMs) ?? null;
+  /** The check that a rolling restart needs now, or null. The caller passes its result to {@link noteStopCheck}. */
+  takeStopRequest(): StopRequest | null {
+    return this.#controllerEffects.takeStopRequest();
   }
 
-  noteStopResult(request: StopRequest, result: StopResult, nowMs: number): void {
-    this.#machine.controller.restartTurn?.noteResult(request, result, nowMs);
+  noteStopCheck(request: StopRequest, check: StopCheck): void {
+    this.#machine.controller.noteStopCheck(request, check);
   }
 
   /** Notes which topics get the most messages on this node, the busiest first. */
@@ -368,7 +371,8 @@ export class Driver implements ControllerService {
     this.#activateIfReady();
     this.#held.run(this.#stopping || this.#raft.hasLeader, this);
     if (this.#machine.active.run(now + STEP_MS)) more = true;
-    this.#logEnds.run();
+    this.#controllerEffects.run(this.#machine.controller);
+    this.#heldElections.run();
     this.#resignIfRequested();
     if (this.#stateReads.run(now + STEP_MS)) more = true;
     if (this.#snapshots.run(now + STEP_MS, this.#stableOffset())) more = true;
@@ -388,7 +392,7 @@ export class Driver implements ControllerService {
       this.#raft.nextDeadlineMs,
       this.#machine.active.nextDeadlineMs,
       this.#held.nextDeadlineMs,
-      this.#logEnds.nextDeadlineMs,
+      this.#heldElections.nextDeadlineMs,
       this.#diskHealth.nextDeadlineMs,
       this.#snapshots.nextDeadlineMs,
       this.#quorum.nextDeadlineMs,
@@ -547,7 +551,7 @@ export class Driver implements ControllerService {
 
   #close(): void {
     this.#held.run(true, this);
-    this.#logEnds.releaseAll();
+    this.#heldElections.releaseAll();
     this.#machine.active.deactivate(this.#leader());
     this.#stateReads.failAll(failed(STOPPING, this.#leader()));
     // From here on `#queueResult` waits for no turn, so requests that one of the last answers causes are answered too.

@@ -20,11 +20,12 @@ const REAL_TIME: Time = { nowMs: () => performance.now(), pause: sleep };
 
 /** Call this several times a second. Returns the check that it has begun, if any. That never rejects. */
 export function serveRestartCheck(driver: Driver, time: Time = REAL_TIME): Promise<void> | null {
-  const request = driver.takeStopRequest(time.nowMs());
+  const request = driver.takeStopRequest();
   if (request === null) return null;
+  const sentMs = time.nowMs();
   return checkRestartStop(adminOf(driver), request, time)
     .catch((thrown: unknown): StopResult => ({ kind: 'no', why: messageOf(thrown), isLasting: false }))
-    .then((result) => driver.noteStopResult(request, result, time.nowMs()));
+    .then((result) => driver.noteStopCheck(request, { result, sentMs, endedMs: time.nowMs() }));
 }
 
 export async function checkRestartStop(

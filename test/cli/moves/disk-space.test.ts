@@ -91,7 +91,7 @@ test('jobs list says what the newest job has skipped', async () => {
   for (let round = 0; round < 5; round++) {
     world.nowMs += 100;
     world.tick();
-    for (const request of world.controller.takeDiskRequests(world.nowMs))
+    for (const { request } of world.take('requestDisks'))
       world.controller.noteDisks(request, diskReport(request.broker.brokerId, 9), world.nowMs);
   }
   expect((await quorate('jobs list')).out).toContain(

@@ -39,7 +39,7 @@ function play(story: Story): { readonly fencedMs: Record<number, number>; readon
     while (world.controller.nextDeadlineMs() <= nowMs) world.tick();
     for (const { brokerId, fenced } of world.state.brokers.all()) if (fenced) fencedMs[brokerId] ??= nowMs;
   }
-  return { fencedMs, graces: world.controller.takeGraces() };
+  return { fencedMs, graces: world.take('logGrace').map(({ grace }) => grace) };
 }
 
 function activeAt(spans: Story['fetches'], nowMs: number): readonly number[] {

@@ -72,7 +72,7 @@ test('renews the session of a process that registers again', () => {
 
 test("does not let a successor's new session hide an older one that expires", () => {
   const sessions = new BrokerSessions(9_000);
-  sessions.restart([1, 2], 0);
+  sessions.inherit([1, 2], 0);
   sessions.begin(1, { monotonicMs: 5_000, wallMs: 0 });
   expect(sessions.nextSilent(() => true)).toMatchObject({ brokerId: 2 });
 });

@@ -73,7 +73,7 @@ class Cluster {
     while (world.controller.nextDeadlineMs() <= untilMs) {
       world.nowMs = Math.max(world.nowMs, world.controller.nextDeadlineMs());
       world.tick();
-      const notice = world.controller.takeHealingNotice();
+      const notice = world.take('logHealingWait').at(-1)?.reason ?? null;
       if (notice !== null) this.notices.push(notice);
       if (this.copies) this.#catchUp();
     }

@@ -40,10 +40,7 @@ test('asks a broker again only a second after it has answered', () => {
 });
 
 test('ignores the response to a request from an earlier time as the active controller', () => {
-  const { reports, respond } = asked();
-  reports.clear();
-  reports.request(broker, 0, 100);
-  reports.takeRequests(100);
-  respond(200);
+  const { reports } = asked();
+  reports.complete({ broker }, { reason: 'it was sent in the last term', isPermanent: false }, 200);
   expect(reports.request(broker, 0, 200).kind).toBe('pending');
 });

@@ -89,7 +89,7 @@ export class DiskWorld {
       const { world } = this;
       world.nowMs += STEP_MS;
       while (world.controller.nextDeadlineMs() <= world.nowMs) world.tick();
-      const notice = world.controller.takeHealingNotice();
+      const notice = world.take('logHealingWait').at(-1)?.reason ?? null;
       if (notice !== null) this.notices.push(notice);
       this.#report();
       this.#copy();
@@ -98,7 +98,7 @@ export class DiskWorld {
 
   #report(): void {
     const { world } = this;
-    for (const request of world.controller.takeDiskRequests(world.nowMs)) {
+    for (const { request } of world.take('requestDisks')) {
       const { brokerId } = request.broker;
       const stored = this.#disks.get(brokerId)?.stored;
       const result = this.failures.get(brokerId) ?? diskReport(brokerId, this.freeOf(brokerId), stored);
@@ -106,7 +106,7 @@ export class DiskWorld {
       this.#arriving.push({ steps: this.reportSteps, deliver });
       this.requests++;
     }
-    const broker = this.reportsSpace ? world.controller.takeSpaceRequest(world.nowMs) : null;
+    const broker = this.reportsSpace ? (world.take('requestSpace')[0]?.broker ?? null) : null;
     if (broker !== null) world.controller.noteSpace(broker, diskTotals(this.freeOf(broker.brokerId)), world.nowMs);
     for (const one of this.#arriving) if (one.steps-- === 0) one.deliver();
     this.#arriving = this.#arriving.filter(({ steps }) => steps >= 0);

@@ -78,7 +78,7 @@ test('healing gives a new broker its share only after the last batch of the move
   const { world, mover } = clusterOf(RING);
   startKafkaBroker(world, 6);
   runBatches(world, mover, { 0: [1, 3] }, { 1: [2, 4] });
-  expect(world.controller.takeHealingNotice()).toContain('another client is moving replicas');
+  expect(world.take('logHealingWait').at(-1)?.reason ?? null).toContain('another client is moving replicas');
   expect(reasonsOf(world)).toEqual([]);
   pass(world, 7 * POLL_MS);
   expect(reasonsOf(world)).toEqual(['give a share of the replicas to broker 6']);

@@ -120,7 +120,7 @@ export class ThrottledBrokers {
         this.rateChanges.push(world.nowMs);
     }
     const views = partitionsNamed(world, 't');
-    for (const request of world.controller.takeDiskRequests(world.nowMs)) {
+    for (const { request } of world.take('requestDisks')) {
       const { brokerId } = request.broker;
       const sizes = views
         .filter(({ replicas }) => replicas.includes(brokerId))

@@ -48,7 +48,7 @@ function restore(old: World, trustIsr = false, options: Partial<ControllerOption
 function pass(world: World, results: Readonly<Record<number, LogEndResult>>, ms = 1_000): void {
   for (const endMs = world.nowMs + ms; world.nowMs < endMs; world.nowMs += 10) {
     while (world.controller.nextDeadlineMs() <= world.nowMs) world.tick();
-    for (const request of world.controller.takeLogEndRequests()) {
+    for (const { request } of world.take('requestLogEnds')) {
       const responses = request.partitions.map(() => results[request.broker.brokerId] ?? AWAY);
       world.controller.noteLogEnds(request, responses, world.nowMs);
     }

@@ -42,10 +42,9 @@ test('sends a queued request to the present process of a broker, not to the one 
 });
 
 test('does not take the late response to an earlier request for that to the present one', () => {
-  const reports = new LogEndReports();
-  reports.request('t', PARTITION, BROKER, 0);
-  const earlier = onlyRequest(reports);
-  reports.clear();
+  const [ofLastTerm, reports] = [new LogEndReports(), new LogEndReports()];
+  ofLastTerm.request('t', PARTITION, BROKER, 0);
+  const earlier = onlyRequest(ofLastTerm);
   reports.request('t', PARTITION, RESTARTED, 0);
   const present = onlyRequest(reports);
   reports.complete(earlier, [LONG], 0);

@@ -3,24 +3,15 @@ import { expect, test } from 'vitest';
 import { SeededRandom } from '../../../src/base/random.ts';
 import { BatchBuilder } from '../../../src/controller/batch-builder.ts';
 import { departureSteps } from '../../../src/controller/brokers/broker-moves.ts';
-import { BrokerReturns } from '../../../src/controller/brokers/broker-returns.ts';
-import { BrokerSessions } from '../../../src/controller/brokers/broker-sessions.ts';
 import { CrashDetector } from '../../../src/controller/brokers/crash-detector.ts';
-import { OpenDepartures } from '../../../src/controller/brokers/open-departures.ts';
 import { OtherMovers } from '../../../src/controller/healing/other-movers.ts';
 import { partitionAt } from '../../../src/controller/lookups.ts';
-import { DiskReports } from '../../../src/controller/moves/disk-reports.ts';
 import { AcceptableReplicas } from '../../../src/controller/partitions/acceptable-replicas.ts';
 import { BusyTopics } from '../../../src/controller/partitions/busy-topics.ts';
-import { LogEndReports } from '../../../src/controller/partitions/log-end-reports.ts';
 import { buildPartitionChange, type Election, goalOf } from '../../../src/controller/partitions/partition-change.ts';
 import { RowElections } from '../../../src/controller/partitions/row-elections.ts';
-import { NodeRuns } from '../../../src/controller/restart/node-runs.ts';
 import { TokenHmacs } from '../../../src/controller/security/token-hmacs.ts';
-import { SickBrokers } from '../../../src/controller/sickness/sick-brokers.ts';
-import { MachineReports } from '../../../src/controller/space/machine-reports.ts';
-import { SpaceReports } from '../../../src/controller/space/space-reports.ts';
-import { MutationQuotas } from '../../../src/controller/topics/mutation-quotas.ts';
+import { newContext } from '../../../src/controller/term.ts';
 import { expandRecord } from '../../../src/metadata/expand-record.ts';
 import { maskOf } from '../../../src/metadata/partitions/isr-mask.ts';
 import type { MetadataRecord, PartitionRecord } from '../../../src/metadata/records.ts';
@@ -132,32 +123,20 @@ function oneByOne(world: World, leaving: number, election: Election, uncleanTopi
 }
 
 function contextOf({ state, options }: World) {
-  const lives = {
+  const lasting = {
     state,
     options,
-    sessions: new BrokerSessions(9000),
     crashes: new CrashDetector(options),
-    returns: new BrokerReturns(options),
-  };
-  return {
-    ...lives,
-    sickness: new SickBrokers(lives),
-    departures: new OpenDepartures(),
     busyTopics: new BusyTopics(state, options),
     random: new SeededRandom(1),
-    mutations: new MutationQuotas(11),
     otherControllers: () => [],
     isController: () => false,
     tokenHmacs: new TokenHmacs(),
-    logEnds: new LogEndReports(),
-    disks: new DiskReports(),
-    space: new SpaceReports(state),
-    machines: new MachineReports(),
-    runs: new NodeRuns(state),
     otherMovers: new OtherMovers(0),
     fileMinimums: null,
     fileDefaults: null,
   };
+  return newContext(lasting, 0);
 }
 
 const scenario = fc.record({

@@ -95,11 +95,12 @@ export class RestartWorld {
 
   #checkStop(): void {
     const { controller, state, nowMs } = this.world;
-    const request = controller.restartTurn?.takeRequest(nowMs);
+    const request = this.world.take('checkStop').at(-1)?.request;
     if (!request) return;
     const movablePartitions = request.runningIds.reduce((sum, id) => sum + state.partitions.leadsOf(id), 0);
     if (this.refusal === null) this.#allowedMs = nowMs;
-    controller.restartTurn?.noteResult(request, this.refusal ?? { kind: 'yes', movablePartitions }, nowMs);
+    const result = this.refusal ?? { kind: 'yes', movablePartitions };
+    controller.noteStopCheck(request, { result, sentMs: nowMs, endedMs: nowMs });
   }
 
   #report(id: number): void {

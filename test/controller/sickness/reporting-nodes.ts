@@ -120,7 +120,7 @@ export class ReportingNodes {
       this.world.nowMs += STEP_MS;
       for (const id of this.ids) this.#act(id);
       while (this.world.controller.nextDeadlineMs() <= this.world.nowMs) this.world.tick();
-      this.notices.push(...this.world.controller.takeSicknessNotices());
+      this.notices.push(...this.world.take('logSickness').map(({ notice }) => notice));
       afterStep();
     }
   }

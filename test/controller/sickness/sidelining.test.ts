@@ -251,19 +251,24 @@ test('hands over to a controller that reaches the node which the active one has 
       msSinceLastFetch: id === 2 ? msSinceLastFetch : 0,
     }));
   };
+  const betterLeader = (): unknown => {
+    nodes.world.take('transferLeadership');
+    nodes.world.controller.tick(nodes.world.now, nodes.world.endOffset);
+    return nodes.world.take('transferLeadership')[0]?.to ?? null;
+  };
   nodes.world.nodeId = 1;
   nodes.inject({ kind: 'cut', node: 1, other: 2 });
   nodes.mute.add(2);
   nodes.silent.add(2);
   nodes.pass(1_400);
   contact(0);
-  expect(nodes.world.controller.betterLeader(nodes.world.nowMs)).toBeNull();
+  expect(betterLeader()).toBeNull();
   contact(1_400);
-  expect(nodes.world.controller.betterLeader(nodes.world.nowMs)).toEqual({ nodeId: 3, cutOffId: 2 });
+  expect(betterLeader()).toEqual({ nodeId: 3, cutOffId: 2 });
   expect(nodes.sick).toEqual(['2 LINK_BROKEN SIDELINED']);
   // The same for a node that has only a broker.
   nodes.world.otherControllers = nodes.world.otherControllers.filter(({ id }) => id !== 2);
-  expect(nodes.world.controller.betterLeader(nodes.world.nowMs)).toEqual({ nodeId: 3, cutOffId: 2 });
+  expect(betterLeader()).toEqual({ nodeId: 3, cutOffId: 2 });
 });
 
 test('explains who saw what, what was done, and what to fix', () => {

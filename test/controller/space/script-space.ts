@@ -9,7 +9,7 @@ const STEP_MS = 250;
 /** `words`: `<id>:<free GiB of each disk>` or `<id>:silent`. No other periodic work is done meanwhile. */
 export function reportSpace(world: World, words: readonly string[]): void {
   for (const endMs = world.nowMs + SPAN_MS; world.nowMs < endMs; world.nowMs += STEP_MS) {
-    const broker = world.controller.takeSpaceRequest(world.nowMs);
+    const broker = world.take('requestSpace')[0]?.broker ?? null;
     if (broker === null) continue;
     const [, free = 'silent'] = words.find((word) => word.startsWith(`${broker.brokerId}:`))?.split(':') ?? [];
     const result = free === 'silent' ? { reason: 'it does not respond' } : diskTotals(...free.split(',').map(Number));

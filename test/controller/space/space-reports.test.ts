@@ -25,7 +25,7 @@ class Cluster {
   pass(ms: number, stepMs = STEP_MS): void {
     const { world } = this;
     for (const endMs = world.nowMs + ms; world.nowMs < endMs; world.nowMs += stepMs) {
-      const broker = world.controller.takeSpaceRequest(world.nowMs);
+      const broker = world.take('requestSpace')[0]?.broker ?? null;
       if (broker === null) continue;
       this.requests.push({ broker, atMs: world.nowMs });
       const result = this.respond(broker.brokerId);

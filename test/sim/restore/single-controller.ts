@@ -50,7 +50,7 @@ export class SingleController implements Controllers {
     for (const { request, results } of this.#responses) world.controller.noteLogEnds(request, results, world.nowMs);
     while (world.controller.nextDeadlineMs() <= world.nowMs) this.#written.push(...(world.tick()?.batches ?? []));
     for (const broker of brokers) this.sendMetadata(broker);
-    this.#responses = world.controller.takeLogEndRequests().map((request) => {
+    this.#responses = world.take('requestLogEnds').map(({ request }) => {
       const broker = brokers.find((each) => each.id === request.broker.brokerId && mayReport(each));
       return { request, results: this.requestLogEnds(request, broker) };
     });

@@ -1,14 +1,11 @@
-/**
- * Sends the controller's requests for log ends and disk reports to the brokers, and holds unclean elections until the
- * log ends have arrived.
- */
+/** Holds unclean elections until the brokers have reported their log ends. */
 
 import { LOG_END_TIMEOUT_MS } from '../../controller/partitions/log-end-elections.ts';
 import type { Command } from '../../schema/commands/commands.ts';
 import type { DriverContext } from './context.ts';
 import type { Machine } from './machine.ts';
 
-interface Dependencies extends Pick<DriverContext, 'clock' | 'guard' | 'options' | 'replicaLogs' | 'wake'> {
+interface Dependencies extends Pick<DriverContext, 'clock' | 'options'> {
   readonly machine: () => Pick<Machine, 'active' | 'controller'>;
 }
 
@@ -18,7 +15,7 @@ interface HeldElection {
   readonly submit: () => void;
 }
 
-export class LogEndRequests {
+export class HeldElections {
   readonly #context: Dependencies;
   #held: readonly HeldElection[] = [];
 
@@ -42,34 +39,11 @@ export class LogEndRequests {
     return true;
   }
 
-  /** Sends the requests that are due, and submits the elections that need not wait any longer. */
+  /** Submits the elections that need not wait any longer. */
   run(): void {
-    const { clock, guard, machine, replicaLogs, wake } = this.#context;
-    if (replicaLogs === undefined) return;
-    const { controller, active } = machine();
-    for (const request of controller.takeLogEndRequests()) {
-      replicaLogs.requestLogEnds(request, (results) =>
-        guard(() => {
-          controller.noteLogEnds(request, results, clock.monotonicMs());
-          wake();
-        }),
-      );
-    }
-    for (const request of controller.takeDiskRequests(clock.monotonicMs())) {
-      replicaLogs.requestDisks(request, (result) =>
-        guard(() => {
-          controller.noteDisks(request, result, clock.monotonicMs());
-          wake();
-        }),
-      );
-    }
-    // This needs no timer, because the heartbeats of the brokers start turns.
-    const broker = controller.takeSpaceRequest(clock.monotonicMs());
-    if (broker !== null)
-      replicaLogs.requestSpace(broker, (result) =>
-        guard(() => controller.noteSpace(broker, result, clock.monotonicMs())),
-      );
     if (this.#held.length === 0) return;
+    const { clock, machine } = this.#context;
+    const { active } = machine();
     const nowMs = clock.monotonicMs();
     this.#release(({ isReady, deadlineMs }) => !active.active || deadlineMs <= nowMs || isReady());
   }

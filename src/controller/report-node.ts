@@ -1,12 +1,12 @@
 /** ReportNode: takes what a node sees, and tells it what to probe and what to do with its broker. It writes nothing. */
 
-import { runningRestart } from '../../metadata/restart-job.ts';
-import type { ReportNodeCommand } from '../../schema/commands/commands.ts';
-import type { Decision } from '../context.ts';
-import { type Outcome, replyOnly } from '../outcome.ts';
-import { isFetchOverdue } from './circumstances.ts';
-import { hasDelay } from './node-reports.ts';
-import { reportIntervalMs, watchedBy } from './watch-plan.ts';
+import { runningRestart } from '../metadata/restart-job.ts';
+import type { ReportNodeCommand } from '../schema/commands/commands.ts';
+import type { Decision } from './context.ts';
+import { type Outcome, replyOnly } from './outcome.ts';
+import { isFetchOverdue } from './sickness/circumstances.ts';
+import { hasDelay } from './sickness/node-reports.ts';
+import { reportIntervalMs, watchedBy } from './sickness/watch-plan.ts';
 
 export function reportNode(decision: Decision, report: ReportNodeCommand): Outcome {
   const { state, options, sickness, now } = decision;

@@ -1,0 +1,24 @@
+/** What the active controller asks of its shell, apart from writing records. */
+import type { BrokerRegistration } from '../metadata/brokers.ts';
+import type { Grace } from './brokers/failover-grace.ts';
+import type { DiskRequest } from './moves/disk-reports.ts';
+import type { LogEndRequest } from './partitions/log-end-reports.ts';
+import type { StopRequest } from './restart/restart-turn.ts';
+import type { BetterLeader } from './sickness/better-leader.ts';
+import type { SicknessNotice } from './sickness/sickness-notices.ts';
+
+export type ControllerEffect =
+  /** Healing has a new reason to wait. */
+  | { readonly kind: 'logHealingWait'; readonly reason: string }
+  | { readonly kind: 'logGrace'; readonly grace: Grace }
+  | { readonly kind: 'logSickness'; readonly notice: SicknessNotice }
+  /** It is repeated for as long as the other controller is the better one. */
+  | { readonly kind: 'transferLeadership'; readonly to: BetterLeader }
+  /** The result goes to `noteLogEnds`. */
+  | { readonly kind: 'requestLogEnds'; readonly request: LogEndRequest }
+  /** The result goes to `noteDisks`. */
+  | { readonly kind: 'requestDisks'; readonly request: DiskRequest }
+  /** The result goes to `noteSpace`. */
+  | { readonly kind: 'requestSpace'; readonly broker: BrokerRegistration }
+  /** A rolling restart asks whether nodes may stop. The result goes to `noteStopCheck`. */
+  | { readonly kind: 'checkStop'; readonly request: StopRequest };

@@ -1,0 +1,101 @@
+/**
+ * What the active controller does without a command. It does one unit at a time, so that commands can run in between.
+ *
+ * Invariants:
+ * 1. When `tick` returns null, `dueMs` is in the future.
+ * 2. A task gets its turn only if none before it in the list has anything to write.
+ */
+
+import type { WriteCommand } from '../../schema/commands/commands.ts';
+import { fenceCrashed } from '../brokers/broker-fencing.ts';
+import { completeDeparture } from '../brokers/departures.ts';
+import { FailoverGrace } from '../brokers/failover-grace.ts';
+import { mayAllowUncleanElections } from '../configs/alter-configs.ts';
+import type { ControllerContext, Decision } from '../context.ts';
+import { MoveExecutor } from '../moves/move-executor.ts';
+import type { TickOutcome } from '../outcome.ts';
+import { LogEndElections } from '../partitions/log-end-elections.ts';
+import { RestartExecutor } from '../restart/restart-executor.ts';
+import { Sidelining } from '../sickness/sidelining.ts';
+import { HealingTask } from './healing-task.ts';
+import { LeaderReturn } from './leader-return.ts';
+import { NoOps } from './no-ops.ts';
+import { SessionExpiry } from './session-expiry.ts';
+import { Sweep } from './sweep.ts';
+import { handOverRule, preferredRule, uncleanRule } from './sweep-rules.ts';
+import { NEVER, type Task, TimedTask } from './task.ts';
+import { TokenExpiry } from './token-expiry.ts';
+
+/** How often a demoted broker that still leads looks for successors. */
+const HAND_OVER_INTERVAL_MS = 1_000;
+
+export class PeriodicWork implements Task {
+  readonly failover: FailoverGrace;
+  readonly restart: RestartExecutor;
+  readonly healing: HealingTask;
+  readonly logEndElections: LogEndElections;
+  readonly #context: ControllerContext;
+  readonly #handOver: Sweep;
+  readonly #unclean: Sweep;
+  readonly #noOps: NoOps;
+  readonly #tasks: readonly Task[];
+
+  constructor(context: ControllerContext, nowMs: number) {
+    const { options, returns } = context;
+    const balanceMs = (options.autoLeaderRebalance && options.leaderImbalanceCheckIntervalMs) || NEVER;
+    const uncleanMs = options.uncleanElectionIntervalMs || NEVER;
+    const balanceRule = preferredRule(context, (brokerId, atMs) => !returns.isUnstable(brokerId, atMs));
+    this.#context = context;
+    this.failover = new FailoverGrace(context, nowMs);
+    this.restart = new RestartExecutor(context.state);
+    this.healing = new HealingTask(context, nowMs);
+    this.logEndElections = new LogEndElections(context, nowMs);
+    this.#handOver = new Sweep(handOverRule(context), HAND_OVER_INTERVAL_MS, 0);
+    this.#unclean = new Sweep(uncleanRule(context), uncleanMs, nowMs + uncleanMs);
+    this.#noOps = new NoOps(options.noOpIntervalMs || NEVER, nowMs);
+    this.#tasks = [
+      new TimedTask(context.crashes, fenceCrashed),
+      new TimedTask(context.departures, completeDeparture),
+      this.failover,
+      new SessionExpiry(context, this.failover),
+      new Sidelining(context),
+      this.#handOver,
+      new Sweep(balanceRule, balanceMs, nowMs + balanceMs),
+      new LeaderReturn(context, nowMs),
+      this.#unclean,
+      new MoveExecutor(context, () => this.healing.healer.acceptedOffline, nowMs),
+      this.restart,
+      this.healing,
+      new TokenExpiry(context, nowMs),
+      this.#noOps,
+      this.logEndElections,
+    ];
+  }
+
+  get dueMs(): number {
+    let dueMs = NEVER;
+    for (const task of this.#tasks) dueMs = Math.min(dueMs, task.dueMs);
+    return dueMs;
+  }
+
+  tick(decision: Decision): TickOutcome | null {
+    for (const task of this.#tasks) {
+      const outcome = task.dueMs <= decision.now.monotonicMs ? task.tick(decision) : null;
+      if (outcome !== null) return outcome;
+    }
+    return null;
+  }
+
+  /** Notifies the tasks that a command concerns, whatever its result. */
+  noteCommand(command: WriteCommand, nowMs: number): void {
+    if (mayAllowUncleanElections(command)) this.#unclean.restart(nowMs);
+    if (command.kind === 'AlterPartition') this.#context.returns.noteIsrChange(nowMs);
+    if (command.kind === 'DemoteBrokers' && !command.validateOnly) this.#handOver.restart(nowMs);
+    if (command.kind === 'RegisterBroker') this.failover.noteRegistration(command);
+  }
+
+  noteAppend(nowMs: number): void {
+    this.#noOps.noteAppend(nowMs);
+    this.logEndElections.noteChange(nowMs);
+  }
+}

@@ -1,0 +1,98 @@
+/**
+ * One term of office of the active controller: its soft state and its periodic work. It is made at the activation and
+ * dropped with the leadership, so nothing has to be reset.
+ */
+import { BrokerReturns } from './brokers/broker-returns.ts';
+import { BrokerSessions } from './brokers/broker-sessions.ts';
+import { resumeDepartures } from './brokers/departures.ts';
+import { OpenDepartures } from './brokers/open-departures.ts';
+import type { ControllerContext, Decision, LastingContext } from './context.ts';
+import type { ControllerEffect } from './effects.ts';
+import { DiskReports } from './moves/disk-reports.ts';
+import type { Now, TickOutcome } from './outcome.ts';
+import { LogEndReports } from './partitions/log-end-reports.ts';
+import { PeriodicWork } from './periodic/periodic-work.ts';
+import { NodeRuns } from './restart/node-runs.ts';
+import { findBetterLeader } from './sickness/better-leader.ts';
+import { SickBrokers } from './sickness/sick-brokers.ts';
+import { SicknessNotices } from './sickness/sickness-notices.ts';
+import { MachineReports } from './space/machine-reports.ts';
+import { SpaceReports } from './space/space-reports.ts';
+import { MutationQuotas } from './topics/mutation-quotas.ts';
+
+/** A context whose soft state is empty. */
+export function newContext(lasting: LastingContext, nowMs: number): ControllerContext {
+  const { state, options, crashes } = lasting;
+  const sessions = new BrokerSessions(options.brokerSessionTimeoutMs);
+  const returns = new BrokerReturns(options);
+  return {
+    sessions,
+    returns,
+    departures: new OpenDepartures(),
+    sickness: new SickBrokers({ state, options, sessions, crashes, returns }, nowMs),
+    mutations: new MutationQuotas(options.quotaBurstSeconds),
+    logEnds: new LogEndReports(),
+    disks: new DiskReports(),
+    space: new SpaceReports(state),
+    machines: new MachineReports(),
+    runs: new NodeRuns(state, nowMs),
+    ...lasting,
+  };
+}
+
+export class Term {
+  readonly context: ControllerContext;
+  readonly work: PeriodicWork;
+  /** Has every field of a decision already: in Node 20, a spread that adds a field creates a hidden class each time. */
+  readonly #decisionTemplate: Decision;
+  readonly #sicknessNotices = new SicknessNotices();
+  #hasTicked = false;
+
+  constructor(lasting: LastingContext, now: Now) {
+    const nowMs = now.monotonicMs;
+    const context = newContext(lasting, nowMs);
+    // A fenced broker that is alive will send a heartbeat. A session for a cleanly stopped one would block its
+    // successor.
+    const aliveIds = context.state.brokers.all().flatMap(({ brokerId, fenced }) => (fenced ? [] : [brokerId]));
+    context.sessions.inherit(aliveIds, nowMs);
+    resumeDepartures(context, nowMs);
+    this.context = context;
+    this.work = new PeriodicWork(context, nowMs);
+    this.#decisionTemplate = { now, nextOffset: 0, ...context };
+  }
+
+  decision(now: Now, nextOffset: number): Decision {
+    return { ...this.#decisionTemplate, now, nextOffset };
+  }
+
+  tick(now: Now, nextOffset: number): TickOutcome | null {
+    this.#hasTicked = true;
+    return this.work.tick(this.decision(now, nextOffset));
+  }
+
+  takeEffects(nowMs: number): readonly ControllerEffect[] {
+    const { logEnds, disks, space } = this.context;
+    const effects = this.#hasTicked ? [...this.#takeEffectsOfTicks(nowMs)] : [];
+    this.#hasTicked = false;
+    for (const request of logEnds.takeRequests()) effects.push({ kind: 'requestLogEnds', request });
+    for (const request of disks.takeRequests(nowMs)) effects.push({ kind: 'requestDisks', request });
+    // This needs no timer, because the heartbeats of the brokers start turns.
+    const broker = space.takeRequest(nowMs);
+    if (broker !== null) effects.push({ kind: 'requestSpace', broker });
+    return effects;
+  }
+
+  *#takeEffectsOfTicks(nowMs: number): Generator<ControllerEffect> {
+    const { context, work } = this;
+    const reason = work.healing.healer.takeNotice();
+    if (reason !== null) yield { kind: 'logHealingWait', reason };
+    for (const grace of work.failover.takeNotices()) yield { kind: 'logGrace', grace };
+    const request = work.restart.current?.turn.takeRequest() ?? null;
+    if (request !== null) yield { kind: 'checkStop', request };
+    // The rest reads the state, which an open transaction has changed only in part.
+    if (context.state.openTransactionOffset !== null) return;
+    for (const notice of this.#sicknessNotices.take(context)) yield { kind: 'logSickness', notice };
+    const to = findBetterLeader(context, nowMs);
+    if (to !== null) yield { kind: 'transferLeadership', to };
+  }
+}

@@ -1,0 +1,103 @@
+/** Carries out the effects of the active controller, and passes their results back. */
+import { assertNever } from '../../base/assert.ts';
+import type { ControllerCore } from '../../controller/controller.ts';
+import type { ControllerEffect } from '../../controller/effects.ts';
+import type { StopRequest } from '../../controller/restart/restart-turn.ts';
+import type { BetterLeader } from '../../controller/sickness/better-leader.ts';
+import type { SicknessNotice } from '../../controller/sickness/sickness-notices.ts';
+import type { Raft } from '../../raft/raft.ts';
+import type { DriverContext } from './context.ts';
+
+/** If several links are broken, no controller may reach all nodes. The leadership must not circle between them. */
+const TRANSFER_PAUSE_MS = 10_000;
+
+interface Dependencies
+  extends Pick<DriverContext, 'clock' | 'guard' | 'replicaLogs' | 'report' | 'runEffects' | 'wake'> {
+  readonly raft: Pick<Raft, 'transferLeadership'>;
+}
+
+export class ControllerEffects {
+  readonly #context: Dependencies;
+  #transferNotBeforeMs = Number.NEGATIVE_INFINITY;
+  #stopRequest: StopRequest | null = null;
+
+  constructor(context: Dependencies) {
+    this.#context = context;
+  }
+
+  run(controller: ControllerCore): void {
+    for (const effect of controller.takeEffects(this.#context.clock.monotonicMs())) this.#perform(effect, controller);
+  }
+
+  /** The server makes this check, because it needs the client's rules. */
+  takeStopRequest(): StopRequest | null {
+    const request = this.#stopRequest;
+    this.#stopRequest = null;
+    return request;
+  }
+
+  #perform(effect: ControllerEffect, controller: ControllerCore): void {
+    const { clock, guard, replicaLogs, report } = this.#context;
+    switch (effect.kind) {
+      case 'logHealingWait':
+        report('info', 'healing-waits', { reason: effect.reason });
+        return;
+      case 'logGrace':
+        report('warn', 'broker-awaited', { ...effect.grace });
+        return;
+      case 'logSickness':
+        this.#logSickness(effect.notice);
+        return;
+      case 'transferLeadership':
+        this.#transferLeadership(effect.to);
+        return;
+      case 'requestLogEnds':
+        replicaLogs?.requestLogEnds(effect.request, (results) =>
+          this.#noteAndWake((nowMs) => controller.noteLogEnds(effect.request, results, nowMs)),
+        );
+        return;
+      case 'requestDisks':
+        replicaLogs?.requestDisks(effect.request, (result) =>
+          this.#noteAndWake((nowMs) => controller.noteDisks(effect.request, result, nowMs)),
+        );
+        return;
+      case 'requestSpace':
+        replicaLogs?.requestSpace(effect.broker, (result) =>
+          guard(() => controller.noteSpace(effect.broker, result, clock.monotonicMs())),
+        );
+        return;
+      case 'checkStop':
+        this.#stopRequest = effect.request;
+        return;
+      default:
+        assertNever(effect);
+    }
+  }
+
+  #noteAndWake(note: (nowMs: number) => void): void {
+    const { clock, guard, wake } = this.#context;
+    guard(() => {
+      note(clock.monotonicMs());
+      wake();
+    });
+  }
+
+  #logSickness({ brokerId, sickness }: SicknessNotice): void {
+    const { report } = this.#context;
+    if (sickness === null) report('info', 'broker-well', { brokerId });
+    else if (sickness.stage === 'RECOVERING') report('info', 'broker-recovering', { brokerId, done: sickness.done });
+    else report('warn', 'broker-sick', { brokerId, ...sickness });
+  }
+
+  #transferLeadership({ nodeId, cutOffId }: BetterLeader): void {
+    const { clock, raft, report, runEffects } = this.#context;
+    const nowMs = clock.monotonicMs();
+    if (nowMs < this.#transferNotBeforeMs) return;
+    // A voter that is behind for a moment is asked again at the next effect.
+    if (raft.transferLeadership(nodeId, false, nowMs).kind === 'transfer') {
+      this.#transferNotBeforeMs = nowMs + TRANSFER_PAUSE_MS;
+      report('warn', 'broker-cut-off', { brokerId: cutOffId, nextLeaderId: nodeId });
+    }
+    runEffects();
+  }
+}
