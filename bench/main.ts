@@ -8,8 +8,6 @@ import type { AdminClient } from '../src/client/admin-client.ts';
 import type { Cluster } from '../test/e2e/cluster.ts';
 import { acls } from './acls.ts';
 import { attached } from './attached.ts';
-import { failures } from './failures/failures.ts';
-import { FAILURES_USAGE, parseFailureOptions } from './failures/options.ts';
 import {
   BENCH_YAML,
   createTopic,
@@ -26,7 +24,6 @@ import { kafka } from './kafka.ts';
 import { metrics } from './metrics.ts';
 import { largeMigration, migration } from './migration/migration.ts';
 import { nodeCost } from './node-cost.ts';
-import { OUTAGE_USAGE, outage, parseOutageOptions } from './outage/outage.ts';
 import { probes } from './probes.ts';
 import { rebalance } from './rebalance.ts';
 import { sizes } from './sizes.ts';
@@ -34,10 +31,13 @@ import { SNAPSHOT_YAML, snapshots } from './snapshots.ts';
 import { type Figure, ms, perSecond, printTable, quantile, spread } from './table.ts';
 import { topics } from './topics.ts';
 
-const args = process.argv.slice(2);
-// `failures` has its own options, so it runs alone.
-const outageArgs = args.includes('failures') ? ['failures'] : args;
-const [outageOptions, named] = readArguments(parseOutageOptions, outageArgs, OUTAGE_USAGE);
+/** The options of the twin runs that have replaced these benchmarks. */
+const REPLACED: Readonly<Record<string, string>> = {
+  failures: '--runs 5 --cases replica-port,cut-link,hung-disk,frozen-jvm,lost-machine,crash',
+  outage: '--runs 7 --cases crash,killed-node,restart,frozen-jvm',
+};
+
+const named = process.argv.slice(2);
 // `move` is the former name of that benchmark.
 const chosen = named.map((name) => (name === 'move' ? 'migration' : name));
 const figures: Figure[] = [];
@@ -52,7 +52,6 @@ const BENCHMARKS: Readonly<Record<string, () => Promise<void>>> = {
   startup,
   commands,
   failover,
-  failures: () => failures(readArguments(parseFailureOptions, args, FAILURES_USAGE), note),
   idle: () => idle(note),
   million,
   kafka: () => kafka(note),
@@ -60,15 +59,14 @@ const BENCHMARKS: Readonly<Record<string, () => Promise<void>>> = {
   metrics: () => withCluster((cluster, admin) => metrics(cluster, admin, note)),
   migration: () => migration(note),
   node: () => nodeCost(note),
-  outage: () => outage(outageOptions, note),
   probes: () => probes(note),
   rebalance: () => withCluster((cluster, admin) => rebalance(cluster, admin, note)),
   sizes: () => sizes(withCluster, note),
   snapshots: () => withCluster((cluster, admin) => snapshots(cluster, admin, note), SNAPSHOT_YAML),
   topics: () => withCluster((cluster, admin) => topics(cluster, admin, note)),
 };
-/** These take from ten minutes to more than an hour, and `failures` needs root. They run only when they are named. */
-const ON_REQUEST = ['failures', 'large-migration', 'migration', 'outage'];
+/** These take from ten minutes to more than an hour. They run only when they are named. */
+const ON_REQUEST = ['large-migration', 'migration'];
 
 async function startup(): Promise<void> {
   const elapsed: number[] = [];
@@ -224,17 +222,11 @@ async function noteStalls(cluster: Cluster, during: string): Promise<void> {
   );
 }
 
-/** Returns what `parse` returns. Ends the process if it rejects the arguments. */
-function readArguments<T>(parse: (words: string[]) => T, words: string[], usage: string): T {
-  try {
-    return parse(words);
-  } catch (thrown) {
-    if (!(thrown instanceof TypeError)) throw thrown;
-    console.error(`${thrown.message}\n${usage}`);
-    process.exit(2);
-  }
+const replaced = chosen.find((name) => name in REPLACED);
+if (replaced !== undefined) {
+  console.error(`the twin runs now measure this: npm test -- twins ${REPLACED[replaced]}`);
+  process.exit(2);
 }
-
 const unknown = chosen.filter((name) => !(name in BENCHMARKS));
 if (unknown.length > 0) {
   console.error(`no such benchmark: ${unknown.join(', ')}; there are ${Object.keys(BENCHMARKS).join(', ')}`);

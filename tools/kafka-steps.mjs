@@ -33,7 +33,7 @@ export const KAFKA_SMOKE = SMOKE_TESTS.map((name) => [
 
 /**
  * This seed hangs a disk, loses a machine, blocks a port and moves replicas. The last 17 s are calm, so that
- * transactions make enough progress on a slow host too. The step needs the compiled tests, and skips itself where the
+ * transactions make enough progress on a slow host too. The step needs the compiled tests, and fails where the
  * machines cannot run.
  * @type {import('./run-steps.mjs').Step}
  */

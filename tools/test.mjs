@@ -61,8 +61,8 @@ await runTask('npm test', {
     steps: (args) => [BUILD_FOR_TESTS, ['twin runs', `${program('machines/twin-runs/main')} ${args}`]],
   },
   restarts: {
-    help: 'rolling restarts and upgrades of real brokers under load; takes names of cases (needs root, Java and Maven)',
-    steps: (args) => [BUILD_FOR_TESTS, ['restarts', `${program('machines/restarts/main')} ${args}`]],
+    help: 'the twin runs of rolling restarts and upgrades; takes names of cases (needs root, Java and Maven)',
+    steps: (args) => [BUILD_FOR_TESTS, ['restarts', `${program('machines/twin-runs/main')} --restarts ${args}`]],
   },
   containers: {
     help: 'builds the images and the archive, and runs them; --help lists the options (needs root and podman)',

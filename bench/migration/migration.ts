@@ -4,9 +4,9 @@
  */
 import { kafkaProblem } from '../../src/node/broker/kafka-release.ts';
 import { Applications, type Outcome, TOPIC } from '../../test/kafka/real/applications.ts';
+import { LoadProcess } from '../../test/kafka/real/load/load-process.ts';
 import { type ClusterShape, MigratingCluster, RARE_SNAPSHOTS } from '../../test/kafka/real/migrating-cluster.ts';
 import { RollingMigration } from '../../test/kafka/real/rolling-migration.ts';
-import { LoadProcess } from '../outage/load-process.ts';
 import { ms, quantile } from '../table.ts';
 import { measureTakeOver, PARTITIONS } from './take-over.ts';
 
@@ -46,7 +46,7 @@ export async function migration(note: Note): Promise<void> {
 export async function largeMigration(note: Note): Promise<void> {
   const shape = { quorum: 'dynamic', heap: '800m', lines: [RARE_SNAPSHOTS] } as const;
   const round = await restartAndMigrate(shape, async (brokers) => {
-    const load = await LoadProcess.java(brokers, [], false, TOPIC);
+    const load = await LoadProcess.java(brokers, [], TOPIC);
     // The brokers have created these once the later topics have leaders.
     await load.execute('create', 'idle', IDLE_PARTITIONS);
     return Applications.startLight(load, LARGE_ROUND_MS);

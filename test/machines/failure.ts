@@ -6,6 +6,8 @@ export type Failure =
   | { readonly kind: 'blocked-port'; readonly node: NodeId; readonly port: number }
   /** Packets between the two machines are dropped, in both directions. */
   | { readonly kind: 'cut-link'; readonly node: NodeId; readonly peer: MachineId }
+  /** This share of the packets to and from the machine is dropped. */
+  | { readonly kind: 'lost-packets'; readonly node: NodeId; readonly percent: number }
   /** The machine sends and receives at this rate. */
   | { readonly kind: 'slow-link'; readonly node: NodeId; readonly kilobitsPerSecond: number }
   /** Writes block in the kernel, where no signal ends them. */
@@ -19,6 +21,8 @@ export type Failure =
     }
   /** All processes share this part of one processor. */
   | { readonly kind: 'cpu-limit'; readonly node: NodeId; readonly processors: number }
+  /** The same for the JVM alone. */
+  | { readonly kind: 'slow-jvm'; readonly node: NodeId; readonly processors: number }
   /** The node's program gets SIGSTOP. Its children go on. */
   | { readonly kind: 'frozen-program'; readonly node: NodeId }
   /** The node's program gets SIGKILL, but not its children. */
@@ -42,6 +46,8 @@ export function droppedPackets(failures: readonly Failure[]): readonly string[] 
     const own = addressOf(failure.node);
     if (failure.kind === 'blocked-port') return [`ip daddr ${own} tcp dport ${failure.port}`];
     if (failure.kind === 'lost-machine') return [`ip saddr ${own}`, `ip daddr ${own}`];
+    if (failure.kind === 'lost-packets')
+      return ['saddr', 'daddr'].map((end) => `ip ${end} ${own} numgen random mod 100 lt ${failure.percent}`);
     if (failure.kind !== 'cut-link') return [];
     const peer = addressOf(failure.peer);
     return [`ip saddr ${own} ip daddr ${peer}`, `ip saddr ${peer} ip daddr ${own}`];

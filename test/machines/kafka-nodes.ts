@@ -52,6 +52,8 @@ export class KafkaNodes {
   readonly bootstrap: string = NODE_IDS.map((node) => `${addressOf(node)}:${LISTENER_PORTS.CLIENTS}`).join();
   /** A .properties file with which Kafka's clients and tools can connect. */
   readonly clientFile: string;
+  /** null: the listeners are open. */
+  secured: SecuredListener | null = null;
   /** The nodes with a controller. */
   readonly voters: readonly NodeId[];
   readonly layout: Layout;
@@ -125,6 +127,7 @@ export class KafkaNodes {
     const heap = [`-Xmx${heapMiB}m`, ...(heapMiB > HEAP_MIB ? [`-Xms${heapMiB}m`, '-Xlog:gc'] : [])];
     await installKafka(this.#home, release, [...heap, ...JVM], refusesProbes ? AS_BROKER : []);
     const secured = isSecured ? await SecuredListener.create(this.machines.dir, this.ids.map(addressOf)) : null;
+    this.secured = secured;
     writeFileSync(this.clientFile, (secured?.clientLines('node') ?? []).join('\n'));
     const lines = [...(secured?.linesForAll(LISTENERS) ?? []), ...settings];
     for (const node of this.ids)

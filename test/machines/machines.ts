@@ -111,6 +111,7 @@ export class Machines {
     switch (failure.kind) {
       case 'blocked-port':
       case 'cut-link':
+      case 'lost-packets':
         return () => {};
       case 'slow-link':
         network.limitRate(node, failure.kilobitsPerSecond);
@@ -125,8 +126,9 @@ export class Machines {
         disk.limitRate(failure.bytesPerSecond, failure.readBytesPerSecond);
         return () => disk.removeRateLimit();
       case 'cpu-limit':
-        this.#site.cpuLimit(node).impose(network.processes([node]), failure.processors);
-        return () => until(() => this.#site.cpuLimit(node).tryRemove(), `the CPU limit of node ${node} to end`);
+        return this.#limitCpu(node, network.processes([node]), failure.processors);
+      case 'slow-jvm':
+        return this.#limitCpu(node, this.#jvms(node), failure.processors);
       case 'frozen-jvm':
         signalAll(this.#jvms(node), 'SIGSTOP');
         return () => signalAll(network.processes([node]), 'SIGCONT');
@@ -147,6 +149,11 @@ export class Machines {
       default:
         return assertNever(failure);
     }
+  }
+
+  #limitCpu(node: NodeId, pids: readonly number[], processors: number): Undo {
+    this.#site.cpuLimit(node).impose(pids, processors);
+    return () => until(() => this.#site.cpuLimit(node).tryRemove(), `the CPU limit of node ${node} to end`);
   }
 
   /** Empty: the program has ended. */

@@ -2,8 +2,9 @@
  * The applications of a cluster with three brokers: an idempotent producer, a transactional one, a consumer group, and
  * a client that creates topics. All are Kafka's own clients with their default settings.
  */
-import { LOAD_PARTITIONS, LoadProcess, type Responses } from '../../../bench/outage/load-process.ts';
+
 import { pause, until } from '../../e2e/until.ts';
+import { LOAD_PARTITIONS, LoadProcess, type Responses } from './load/load-process.ts';
 import { STEP_MS } from './migrating-cluster.ts';
 
 export const TOPIC = 'orders';
@@ -15,7 +16,7 @@ export class Applications {
   readonly #load: LoadProcess;
 
   static async start(brokers: string): Promise<Applications> {
-    const load = await LoadProcess.java(brokers, [], false, TOPIC);
+    const load = await LoadProcess.java(brokers, [], TOPIC);
     await createTopics(load);
     await load.execute('start');
     await load.execute('startMore');

@@ -4,13 +4,13 @@
  */
 import { randomBytes } from 'node:crypto';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest';
-import { LoadProcess, LOAD_PARTITIONS as PARTITIONS } from '../../../bench/outage/load-process.ts';
 import { kafkaProblem } from '../../../src/node/broker/kafka-release.ts';
 import type { MoveJobDescription } from '../../../src/schema/commands/commands.ts';
 import { quorate } from '../../e2e/cluster.ts';
 import { Program, runJson } from '../../e2e/program.ts';
 import { until } from '../../e2e/until.ts';
 import { KafkaProcesses } from './kafka-processes.ts';
+import { LoadProcess, LOAD_PARTITIONS as PARTITIONS } from './load/load-process.ts';
 import { writeMessages } from './messages.ts';
 
 const KIB = 1024;
@@ -39,7 +39,7 @@ describe.skipIf(kafkaProblem() !== null)('move jobs with real brokers', { timeou
     const values = Array.from({ length: 4 * PARTITIONS }, () => randomBytes(32 * KIB).toString('hex'));
     for (let round = 0; round < 16; round++)
       await writeMessages(cluster.bootstrap.split(','), 'bulk', values, PARTITIONS);
-    for (const topic of ['pairs', 'triples']) loads.push(await LoadProcess.java(cluster.bootstrap, [], false, topic));
+    for (const topic of ['pairs', 'triples']) loads.push(await LoadProcess.java(cluster.bootstrap, [], topic));
     await Promise.all(loads.map((load) => load.execute('start')));
     await Promise.all(loads.map((load) => load.execute('settle')));
   }, 400_000);

@@ -4,10 +4,10 @@
  */
 import { rmSync } from 'node:fs';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { LOAD_PARTITIONS, LoadProcess } from '../../../bench/outage/load-process.ts';
 import { kafkaProblem } from '../../../src/node/broker/kafka-release.ts';
 import { pause, until } from '../../e2e/until.ts';
 import { ChangingCluster, type NamedPartition } from './changing-cluster.ts';
+import { LOAD_PARTITIONS, LoadProcess } from './load/load-process.ts';
 import { readMessages, writeMessages } from './messages.ts';
 import { PacedWriter } from './paced-writer.ts';
 
@@ -49,7 +49,7 @@ describe.skipIf(kafkaProblem() !== null)('a cluster of combined nodes under load
     cluster = await ChangingCluster.create();
     await cluster.format();
     await cluster.start();
-    group = await LoadProcess.java(cluster.brokers.join(), ['linger.ms=100'], false, 'orders');
+    group = await LoadProcess.java(cluster.brokers.join(), ['linger.ms=100'], 'orders');
     for (const [name, { partitions, factor }] of Object.entries(TOPICS)) {
       await cluster.admin.createTopic({ name, partitions, replicationFactor: factor });
       await writeMessages(cluster.brokers, name, firstValues(name, partitions), partitions);

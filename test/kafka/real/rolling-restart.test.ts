@@ -10,13 +10,13 @@ import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
-import { LOAD_PARTITIONS, LoadProcess } from '../../../bench/outage/load-process.ts';
 import { kafkaProblem } from '../../../src/node/broker/kafka-release.ts';
 import { freePorts, quorate } from '../../e2e/cluster.ts';
 import { QUORATE, run } from '../../e2e/program.ts';
 import { until } from '../../e2e/until.ts';
 import { scratchForAllTests } from '../../fixtures/scratch.ts';
 import { CombinedNodes } from './combined-nodes.ts';
+import { LOAD_PARTITIONS, LoadProcess } from './load/load-process.ts';
 
 const LOOP = /^```sh\n(for id in [^`]+)```$/m.exec(readFileSync('docs/restart.md', 'utf8'))?.[1] ?? 'false';
 
@@ -38,7 +38,7 @@ describe.skipIf(kafkaProblem() !== null)('a rolling restart', () => {
     await nodes.formatByKafka('vPeOCWypqUOSepEvx0cbog');
     for (const id of nodes.ids) await nodes.adopt(id);
     for (const id of nodes.ids) nodes.startByQuorate(id);
-    load = await LoadProcess.java(nodes.brokers.join(), [], false);
+    load = await LoadProcess.java(nodes.brokers.join(), []);
     await until(
       async () => (await run(onCluster('cluster health'))).stdout.includes('3 registered, 0 fenced'),
       'three brokers',

@@ -12,6 +12,7 @@ export type ListenerUser = (typeof USERS)[number];
 export class SecuredListener {
   readonly #store: string;
   readonly #trust: string;
+  readonly #certificate: string;
 
   /** Creates one certificate for all nodes in `dir`. It is valid for these IP addresses. */
   static async create(dir: string, addresses: readonly string[] = ['127.0.0.1']): Promise<SecuredListener> {
@@ -20,12 +21,13 @@ export class SecuredListener {
       run('keytool', [...args, '-keystore', file, '-storetype', 'JKS', '-storepass', 'store-secret', '-alias', 'node']);
     const subject = ['-dname', 'CN=node', '-ext', `san=${addresses.map((address) => `ip:${address}`).join()}`];
     await keytool(store, '-genkeypair', '-keyalg', 'RSA', '-keypass', 'store-secret', ...subject);
-    await keytool(store, '-exportcert', '-file', certificate);
+    await keytool(store, '-exportcert', '-rfc', '-file', certificate);
     await keytool(trust, '-importcert', '-noprompt', '-file', certificate);
-    return new SecuredListener(store, trust);
+    return new SecuredListener(store, trust, certificate);
   }
 
-  private constructor(store: string, trust: string) {
+  private constructor(store: string, trust: string, certificate: string) {
+    this.#certificate = certificate;
     this.#store = store;
     this.#trust = trust;
   }
@@ -63,6 +65,12 @@ export class SecuredListener {
   clientLines(user: ListenerUser): readonly string[] {
     const login = `sasl.jaas.config=${loginOf(user)};`;
     return ['security.protocol=SASL_SSL', 'sasl.mechanism=PLAIN', login, ...this.#trustLines];
+  }
+
+  /** The same for librdkafka. */
+  librdkafkaLines(user: ListenerUser): readonly string[] {
+    const login = [`sasl.username=${user}`, `sasl.password=${user}-secret`];
+    return ['security.protocol=SASL_SSL', 'sasl.mechanism=PLAIN', ...login, `ssl.ca.location=${this.#certificate}`];
   }
 
   get #trustLines(): readonly string[] {

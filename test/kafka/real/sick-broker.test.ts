@@ -1,7 +1,6 @@
 /** A broker whose port for replicas is blocked, and whose disk then hangs: what clients and operators see. */
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, onTestFailed, test } from 'vitest';
-import { LOAD_PARTITIONS, LoadProcess } from '../../../bench/outage/load-process.ts';
 import type { HealthReport } from '../../../src/client/health/health-verdict.ts';
 import type { StopVerdict } from '../../../src/client/health/stop-verdict.ts';
 import { kafkaProblem } from '../../../src/node/broker/kafka-release.ts';
@@ -15,6 +14,7 @@ import type { Failure } from '../../machines/failure.ts';
 import { KafkaNodes } from '../../machines/kafka-nodes.ts';
 import { HTTP_PORT, LISTENER_PORTS } from '../../machines/node-properties.ts';
 import { machinesProblem } from '../../machines/requirements.ts';
+import { LOAD_PARTITIONS, LoadProcess } from './load/load-process.ts';
 
 const PROBLEM = kafkaProblem() ?? machinesProblem();
 if (PROBLEM !== null) console.warn(`sick brokers are not tested: ${PROBLEM}`);
@@ -102,8 +102,7 @@ describe.skipIf(PROBLEM !== null)('a sick broker', { timeout: 300_000 }, () => {
   beforeAll(async () => {
     nodes = await KafkaNodes.start({ controllers: 'quorate' });
     const access = { wrapper: nodes.machines.wrapper('clients'), clientFile: nodes.clientFile };
-    const load = (topic: string): Promise<LoadProcess> =>
-      LoadProcess.java(nodes.bootstrap, PRODUCER, false, topic, access);
+    const load = (topic: string): Promise<LoadProcess> => LoadProcess.java(nodes.bootstrap, PRODUCER, topic, access);
     [replicated, single] = await Promise.all([load('replicated'), load('single')]);
     const assignment = Array.from({ length: LOAD_PARTITIONS }, () => SICK).join();
     expect(await quorate(`topics create --topic single --replica-assignment ${assignment}`)).toMatchObject({ code: 0 });

@@ -1,10 +1,10 @@
 /** A pod with Kafka's own clients and their defaults: an idempotent producer, a transactional one, and a group. */
 import { join, resolve } from 'node:path';
 import { expect } from 'vitest';
-import { LoadProcess } from '../../../bench/outage/load-process.ts';
 import { shellWord } from '../../../src/base/text/shell-word.ts';
 import { KAFKA_VERSION, kafkaClassPath } from '../../../src/node/broker/kafka-release.ts';
 import { Applications, TOPIC, UNHARMED } from '../../kafka/real/applications.ts';
+import { LoadProcess } from '../../kafka/real/load/load-process.ts';
 import type { Operator } from './operator.ts';
 import { RESOURCES, SERVER_IMAGE } from './small-values.ts';
 
@@ -42,7 +42,9 @@ export class ClientPod {
 
   /** `settings`: lines for all clients. */
   static async start(operator: Operator, brokers: string, settings: readonly string[] = []): Promise<ClientPod> {
-    const sources = [await kafkaClassPath(KAFKA_VERSION), resolve('bench/outage/Load.java')].map(shellWord).join(' ');
+    const sources = [await kafkaClassPath(KAFKA_VERSION), resolve('test/kafka/real/load/Load.java')]
+      .map(shellWord)
+      .join(' ');
     operator.write('client.properties', settings.join('\n'));
     operator.write('clients.json', POD);
     await operator.run(`javac -J-XX:TieredStopAtLevel=1 -proc:none --release 17 -d classes -cp ${sources}
@@ -51,7 +53,7 @@ export class ClientPod {
       kubectl create -f clients.json`);
     await operator.untilReady('clients');
     const command = `exec -i clients -- ${JAVA} -cp /load/load.jar:/opt/kafka/libs/* Load ${brokers} ${TOPIC}`;
-    const load = new LoadProcess('java', [join(operator.dir, 'bin', 'kubectl'), ...command.split(' ')], false);
+    const load = new LoadProcess('java', [join(operator.dir, 'bin', 'kubectl'), ...command.split(' ')]);
     return new ClientPod(load, await Applications.startLight(load, ROUND_MS));
   }
 

@@ -27,8 +27,8 @@ async function main(args: string[]): Promise<number> {
   if (options.isDryRun) return 0;
   const problem = machinesProblem();
   if (problem === null) return (await tryRun(options, schedule)) ? 0 : 1;
-  console.log(`SKIPPED: ${problem}`);
-  return 0;
+  console.error(`The run cannot start: ${problem}`);
+  return 1;
 }
 
 async function tryRun(options: Options, schedule: Schedule): Promise<boolean> {

@@ -11,5 +11,9 @@ export function blamedIn(log: string, { failures, isOnlyLoad = false }: Case, ta
     'peer' in fault && faults.length === 1 ? [fault.node, fault.peer] : [fault.node],
   );
   const failing: readonly unknown[] = isOnlyLoad ? [] : [target.node, ...ends];
-  return [...log.matchAll(SIDELINING)].map(([, id]) => Number(id)).filter((id) => !failing.includes(id));
+  return sidelinedIn(log).filter((id) => !failing.includes(id));
+}
+
+export function sidelinedIn(log: string): readonly number[] {
+  return [...log.matchAll(SIDELINING)].map(([, id]) => Number(id));
 }

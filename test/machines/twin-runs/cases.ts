@@ -1,9 +1,11 @@
-/** What can happen in a twin run, as plain data. */
+/** What can happen in a twin run. */
 import type { Controllers } from '../../../bench/options.ts';
 import { NODE_IDS, type NodeId } from '../addresses.ts';
 import type { Failure } from '../failure.ts';
+import type { KafkaNodes } from '../kafka-nodes.ts';
 import { type Layout, LISTENER_PORTS } from '../node-properties.ts';
-import { BULK, FULL, HEAVY, LARGE, LOSSLESS, type Load } from './loads.ts';
+import type { Clients } from './clients.ts';
+import { BULK, FULL, HEAVY, LARGE, LOSSLESS, type Load, WIDE } from './loads.ts';
 
 export const ROLES = ['follower', 'active'] as const;
 export type Role = (typeof ROLES)[number];
@@ -20,20 +22,61 @@ export interface Target {
   readonly voter: NodeId;
 }
 
-export interface Case {
+/** What an operator works with. */
+export interface Stage {
+  readonly nodes: KafkaNodes;
+  readonly clients: Clients;
+  /** The brokers, with the active controller's last. */
+  readonly order: readonly NodeId[];
+  /** The path of `quorate` on the nodes. */
+  readonly program: string;
+  readonly untilWhole: () => Promise<void>;
+}
+
+export type Procedure = (stage: Stage) => Promise<void>;
+
+/** What a case needs of its cluster. Cases with the same needs share one. */
+export interface Setup {
+  /** More lines for each server.properties. */
+  readonly settings: readonly string[];
+  /** Of Java's producers and consumers. If there are any, the applications on librdkafka do not run. */
+  readonly javaSettings: readonly string[];
+  /** All listeners use SASL over TLS. */
+  readonly isSecured: boolean;
+  /** The nodes begin with an old Kafka, and an installed copy of Quorate. Each run gets a new cluster. */
+  readonly isUpgradable: boolean;
+  /** Each has a replica on each broker. */
+  readonly idlePartitions: number;
+  /** The size of each log of a coordinator. */
+  readonly oldLogMiB: number;
+  /** The steady loads send so many times as rarely. */
+  readonly slower: number;
+  /** They run all the time, like the steady loads. */
+  readonly moreLoads: readonly Load[];
+}
+
+export interface Case extends Partial<Setup> {
   readonly name: string;
   readonly title: string;
   /** The time until the mend. */
   readonly lengthMs: number;
   readonly failures?: (target: Target) => readonly Failure[];
+  /** What an operator does. The case lasts until that is done. */
+  readonly procedure?: Readonly<Record<Controllers, Procedure>>;
   /** The large cluster that it needs. */
   readonly size?: 'racks' | 'much-data';
   /** What happens to the stored data of the node until the mend. */
   readonly incident?: 'recovery' | 'replacement' | 'reading';
   /** It runs until the mend, beside the steady loads. */
   readonly load?: Load;
-  /** More lines for each server.properties. Cases with the same lines share a cluster. */
-  readonly settings?: readonly string[];
+  /** The failure is mended before its time, once all applications are prompt again. */
+  readonly endsEarly?: boolean;
+  /** All runs hit the same node, so that the other JVMs stay warm. Default: the nodes take turns. */
+  readonly keepsVictim?: boolean;
+  /** Before the failure, the JVMs of the other brokers pause for this long, one after the other. */
+  readonly earlierPausesMs?: number;
+  /** The failure begins with a pause of the JVM. */
+  readonly firstPauseMs?: number;
   /** The role of the controller that fails. Default: the seed decides. */
   readonly role?: Role;
   /** Each broker has the only replica of a partition. */
@@ -50,16 +93,21 @@ export interface Case {
 
 /** Longer than a session, so that Kafka's controllers act too. */
 const LASTING_MS = 12_000;
+const LASTING = { lengthMs: LASTING_MS, endsEarly: true } as const;
+const FATAL = { ...LASTING, keepsVictim: true } as const;
+/** What the manual advises for a lost machine. */
+const SHORT_TIMEOUTS = ['request.timeout.ms=1500', 'socket.connection.setup.timeout.ms=2000'];
 const ONE_THREAD = ['num.io.threads=1'];
 
 const frozenJvm = ({ node }: Target): readonly Failure[] => [{ kind: 'frozen-jvm', node }];
 
 const HANGS: readonly Case[] = [
-  { name: 'frozen-jvm', title: 'a JVM is frozen', lengthMs: LASTING_MS, failures: frozenJvm },
+  { name: 'frozen-jvm', title: 'a JVM is frozen', ...LASTING, role: 'follower', failures: frozenJvm },
   {
     name: 'hung-disk',
     title: 'a disk hangs',
-    lengthMs: LASTING_MS,
+    ...LASTING,
+    role: 'follower',
     failures: ({ node }) => [{ kind: 'hung-disk', node }],
   },
 ];
@@ -70,7 +118,7 @@ const NETWORK_FAILURES: readonly Case[] = [
   {
     name: 'cut-link',
     title: 'the link between two brokers is cut',
-    lengthMs: LASTING_MS,
+    ...LASTING,
     failures: ({ node, peer }) => [{ kind: 'cut-link', node, peer }],
     forcesChoice: true,
   },
@@ -93,6 +141,13 @@ const SERVER_FAILURES: readonly Case[] = [
   },
 ];
 
+const LOST_MACHINE: Case = {
+  name: 'lost-machine',
+  title: 'a machine is lost',
+  ...FATAL,
+  failures: ({ node }) => [{ kind: 'lost-machine', node }],
+};
+
 export const CASES: readonly Case[] = [
   ...[1, 2, 5].map((seconds) => ({
     name: `pause-${seconds}`,
@@ -101,35 +156,50 @@ export const CASES: readonly Case[] = [
     failures: frozenJvm,
   })),
   ...HANGS,
-  ...HANGS.map((one) => ({
-    ...one,
-    name: `${one.name}-single`,
-    title: `${one.title}, beside a topic with one replica`,
-    hasSingleReplicas: true,
-  })),
+  ...variants(HANGS, 'active', "on the active controller's node", { role: 'active' }),
+  ...variants(HANGS, 'single', 'beside a topic with one replica', { hasSingleReplicas: true }),
+  ...variants(HANGS, 'after-pauses', 'after pauses of the two other brokers', { earlierPausesMs: 3000 }),
+  ...variants(HANGS, 'wide', 'at 5,000 messages a second on 300 partitions', { moreLoads: [WIDE], slower: 2 }),
   ...NETWORK_FAILURES,
-  ...NETWORK_FAILURES.map((one) => ({
-    ...one,
-    name: `${one.name}-lossless`,
-    title: `${one.title}, beside a topic that has chosen Kafka's behaviour`,
-    load: LOSSLESS,
-  })),
+  ...variants(NETWORK_FAILURES, 'lossless', "beside a topic that has chosen Kafka's behaviour", { load: LOSSLESS }),
+  LOST_MACHINE,
+  ...variants([LOST_MACHINE], 'tuned', "and Java's clients have short timeouts", { javaSettings: SHORT_TIMEOUTS }),
   {
-    name: 'lost-machine',
-    title: 'a machine is lost',
+    name: 'lost-packets',
+    title: "a tenth of a node's packets is lost",
     lengthMs: LASTING_MS,
-    failures: ({ node }) => [{ kind: 'lost-machine', node }],
+    failures: ({ node }) => [{ kind: 'lost-packets', node, percent: 10 }],
+  },
+  {
+    name: 'slow-link',
+    title: "a node's link carries 200 kbit a second",
+    lengthMs: LASTING_MS,
+    failures: ({ node }) => [{ kind: 'slow-link', node, kilobitsPerSecond: 200 }],
+  },
+  {
+    name: 'slow-tls',
+    title: 'with TLS, a JVM gets a tenth of a processor, and first pauses for 10 s',
+    lengthMs: 25_000,
+    failures: ({ node }) => [{ kind: 'slow-jvm', node, processors: 0.1 }],
+    firstPauseMs: 10_000,
+    isSecured: true,
+  },
+  {
+    name: 'full-disk',
+    title: 'a disk is full',
+    lengthMs: LASTING_MS,
+    failures: ({ node }) => [{ kind: 'full-disk', node }],
   },
   {
     name: 'crash',
     title: 'a JVM is killed',
-    lengthMs: LASTING_MS,
+    ...FATAL,
     failures: ({ node }) => [{ kind: 'killed-jvm', node }],
   },
   {
     name: 'killed-node',
     title: 'all processes of a node are killed',
-    lengthMs: LASTING_MS,
+    ...FATAL,
     failures: ({ node }) => [{ kind: 'killed-node', node }],
   },
   {
@@ -188,16 +258,18 @@ export const CASES: readonly Case[] = [
     failures: () => NODE_IDS.map((node) => ({ kind: 'capped-disk', node, bytesPerSecond: 20 * 2 ** 20 })),
     load: LARGE,
     writebackMs: 30_000,
-    // The next run needs the space.
-    settings: ['log.segment.delete.delay.ms=1000'],
   },
 ];
+
+function variants(cases: readonly Case[], suffix: string, remark: string, changes: Partial<Case>): readonly Case[] {
+  return cases.map((one) => ({ ...one, ...changes, name: `${one.name}-${suffix}`, title: `${one.title}, ${remark}` }));
+}
 
 function blockedPort(name: string, users: string, port: number): Case {
   return {
     name,
     title: `the port for ${users} is blocked`,
-    lengthMs: LASTING_MS,
+    ...LASTING,
     failures: ({ node }) => [{ kind: 'blocked-port', node, port }],
     forcesChoice: true,
   };

@@ -1,18 +1,27 @@
-/** Runs Clients.java and clients.py on the clients' machine. */
+/** Runs the programs in clients/ on the clients' machine. */
+import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { ClientProcess } from '../../../bench/outage/client-process.ts';
-import { PYTHON } from '../../../bench/outage/load-process.ts';
 import { KAFKA_VERSION, kafkaClassPath } from '../../../src/node/broker/kafka-release.ts';
-import type { NodeId } from '../addresses.ts';
+import { pause } from '../../e2e/until.ts';
+import { ClientProcess } from '../../kafka/real/load/client-process.ts';
+import { NODE_IDS, type NodeId } from '../addresses.ts';
+import { runCommand, tryCommand } from '../command.ts';
 import type { KafkaNodes } from '../kafka-nodes.ts';
-import { brokersOf, type Layout, replicasFrom } from '../node-properties.ts';
+import { brokersOf, replicasFrom } from '../node-properties.ts';
+import { type Coordinators, idAt, idInTurn } from './coordinator-ids.ts';
 import type { Sent } from './figures.ts';
-import type { Load } from './loads.ts';
+import { type Load, topicOf } from './loads.ts';
 
-const SOURCES = join(process.cwd(), 'test', 'machines', 'twin-runs');
+const SOURCES = join(process.cwd(), 'test', 'machines', 'twin-runs', 'clients');
+const PYTHON = process.env.QUORATE_BENCH_PYTHON ?? 'python3';
+const CONSUMER = ['auto.offset.reset=earliest', 'enable.auto.commit=false'];
+/** An application is late if it is further behind than its interval and this time. */
+const PROMPT_MS = 1000;
+const COMMIT_TIMEOUT_MS = 120_000;
+const POLL_MS = 100;
 const JVM = ['-XX:+UseSerialGC', '-XX:TieredStopAtLevel=1', '-Dorg.slf4j.simpleLogger.defaultLogLevel=error'];
 
-/** The first argument of each command is a topic. Python knows only `start` and `take`. */
+/** The first argument of each command is a topic or a load. Python knows `start`, `consume`, `progress` and `take`. */
 interface Responses {
   /** Takes the replicas, as in `1:2,2:1`, and configs. */
   readonly create: unknown;
@@ -20,11 +29,19 @@ interface Responses {
   readonly configure: unknown;
   readonly delete: unknown;
   readonly start: unknown;
+  /** Takes the settings of a consumer, and starts the load's group. */
+  readonly consume: unknown;
   readonly stop: unknown;
-  /** Waits for the results of all messages so far. Returns those since the last `take`. */
+  /** The wall time up to which the group has committed the messages of every producer and partition. */
+  readonly progress: number;
+  /** Takes a wall time, and waits for the results of the messages before it. Returns those since the last `take`. */
   readonly take: readonly Sent[];
-  /** Takes any number of topics. Returns for each the numbers of its messages since the last `read`. */
-  readonly read: readonly (readonly number[])[];
+  /** Takes any number of topics. Returns the keys of their messages since the last `read`. */
+  readonly read: readonly string[];
+  /** Takes no topic. Creates the topics of the coordinators. */
+  readonly coordinators: Coordinators;
+  /** Takes a size, and a group and a transactional id for each log of a coordinator. Fills those logs. */
+  readonly fill: unknown;
   /** Takes a number of messages and their size, and writes them. */
   readonly store: unknown;
   /** Reads all messages from the start. */
@@ -37,64 +54,148 @@ interface Responses {
   readonly balance: { readonly isBalanced: boolean; readonly activeController: number };
 }
 
+export interface ClientOptions {
+  /** Of the brokers. */
+  readonly release: string;
+  /** Of the Java applications' producers and consumers, as `key=value`. */
+  readonly javaSettings: readonly string[];
+  readonly logDir: string;
+}
+
+/** Why librdkafka's clients cannot run; null: they can. */
+export function librdkafkaProblem(): string | null {
+  if (tryCommand([PYTHON, '-c', 'import confluent_kafka']).isOk) return null;
+  return `${PYTHON} cannot import confluent_kafka. Run "pip install confluent-kafka", or set QUORATE_BENCH_PYTHON`;
+}
+
 export class Clients {
   readonly java: ClientProcess<Responses>;
-  readonly #layout: Layout;
-  readonly #startPython: () => ClientProcess<Responses>;
+  readonly #nodes: KafkaNodes;
+  readonly #options: ClientOptions;
   #python: ClientProcess<Responses> | null = null;
-  /** By topic. A read runs ahead of the results, so a case also needs what the last one has read. */
+  #coordinators: Coordinators = { groups: [], transactions: [] };
+  /** The loads that a group reads. */
+  #applications: readonly Load[] = [];
+  /** By load. A read runs ahead of the results, so a case also needs what the last one has read. */
   readonly #read = new Map<string, Set<number>>();
 
   /** The processes end with the machines. */
-  static async start(nodes: KafkaNodes): Promise<Clients> {
-    return new Clients(nodes, await kafkaClassPath(KAFKA_VERSION));
+  static async start(nodes: KafkaNodes, options: ClientOptions): Promise<Clients> {
+    const [libraries, classes] = [await kafkaClassPath(KAFKA_VERSION), join(nodes.machines.dir, 'classes')];
+    const sources = readdirSync(SOURCES).flatMap((name) => (name.endsWith('.java') ? join(SOURCES, name) : []));
+    runCommand(['java', ...JVM, '-cp', libraries, 'com.sun.tools.javac.Main', '-proc:none', '-d', classes, ...sources]);
+    return new Clients(nodes, options, `${classes}:${libraries}`);
   }
 
-  private constructor({ machines, bootstrap, layout }: KafkaNodes, classPath: string) {
-    this.#layout = layout;
-    const start = (name: string, ...command: readonly string[]): ClientProcess<Responses> =>
-      new ClientProcess(name, [...machines.wrapper('clients'), ...command, bootstrap], false);
-    this.java = start('java', 'java', ...JVM, '-cp', classPath, join(SOURCES, 'Clients.java'));
-    this.#startPython = () => start('librdkafka', PYTHON, join(SOURCES, 'clients.py'));
+  private constructor(nodes: KafkaNodes, options: ClientOptions, classPath: string) {
+    this.#nodes = nodes;
+    this.#options = options;
+    const login = nodes.secured?.clientLines('node') ?? [];
+    this.java = this.#spawn('java', ['java', ...JVM, '-cp', classPath, 'Clients', ...login]);
   }
 
-  /** The end of what the clients have logged. */
-  get errors(): string {
-    return `${this.java.errors}${this.#python?.errors ?? ''}`;
+  /** Each load gets a group. Protocols and coordinators take turns, so six loads in a row have every pair of them. */
+  async startApplications(loads: readonly Load[], oldLogMiB: number): Promise<void> {
+    const byTopic = new Map(loads.map((load) => [topicOf(load), load]));
+    for (const load of byTopic.values()) await this.createTopic(load, NODE_IDS[0]);
+    await this.#createCoordinators([...byTopic.keys()][0] ?? '', oldLogMiB);
+    const hasBothProtocols = Number.parseInt(this.#options.release, 10) >= 4;
+    for (const [turn, load] of loads.entries()) {
+      const protocol = hasBothProtocols && turn % 2 === 1 ? 'consumer' : 'classic';
+      const id = idInTurn(`${load.name}-${protocol}`, turn, this.#coordinators.groups);
+      const settings = [`group.id=${id}`, `group.protocol=${protocol}`, ...CONSUMER, ...this.#settingsOf(load)];
+      await this.startLoad(load);
+      await this.#processOf(load).execute('consume', load.name, ...settings);
+    }
+    this.#applications = loads;
   }
 
   /** `node`: the leader, if the load has only one. */
   async createTopic(load: Load, node: NodeId): Promise<void> {
-    const leaders = load.leaders === 'all' ? brokersOf(this.#layout) : [node];
-    const replicas = leaders.map((leader) => replicasFrom(leader, this.#layout).join(':'));
-    await this.java.execute('create', load.name, replicas.join(), ...load.topicConfigs);
-    this.#read.delete(load.name);
+    const replicas = this.#leadersOf(load, node).map((leader) => replicasFrom(leader, this.#nodes.layout).join(':'));
+    await this.java.execute('create', topicOf(load), replicas.join(), ...load.topicConfigs);
   }
 
   async startLoad(load: Load): Promise<void> {
-    const { name, mode, leaders, producers, bytes, intervalMs, settings } = load;
-    const partitions = leaders === 'all' ? brokersOf(this.#layout).length : 1;
-    await this.#processOf(load).execute('start', name, mode, partitions, producers, bytes, intervalMs, ...settings);
+    const partitions = this.#leadersOf(load, NODE_IDS[0]).length;
+    const { name, mode, producers, bytes, burst = partitions, intervalMs, settings } = load;
+    const ids = Array.from({ length: producers }, (_, turn) => idInTurn(name, turn, this.#coordinators.transactions));
+    const shape = [topicOf(load), mode, partitions, ids.join(), bytes, burst, intervalMs];
+    this.#read.set(name, new Set());
+    await this.#processOf(load).execute('start', name, ...shape, ...settings, ...this.#settingsOf(load));
   }
 
-  take(load: Load): Promise<readonly Sent[]> {
-    return this.#processOf(load).execute('take', load.name);
+  /** Creates or deletes idle partitions, all at once. */
+  async resize(command: 'grow' | 'shrink', partitions: number): Promise<void> {
+    await this.java.execute(command, partitions);
+    // Each broker leads a partition of this topic only after it has applied all that came before.
+    await this.java.execute('create', `after-${command}-${Date.now()}`, '1:2:3,2:3:1,3:1:2');
   }
 
-  /** Reads the topics to their ends. Returns for each the numbers of all messages that it has had. */
+  /** The names of the applications that are not prompt, or have committed nothing that was due since `sinceMs`. */
+  late(sinceMs = 0): Promise<readonly string[]> {
+    return this.#behind(({ intervalMs }) => Math.max(sinceMs, Date.now() - intervalMs - PROMPT_MS));
+  }
+
+  /** The messages since the last call. Waits until they have their results, and until the groups are past them. */
+  async take(loads: readonly Load[]): Promise<readonly (readonly Sent[])[]> {
+    const untilMs = Date.now();
+    for (; ; await pause(POLL_MS)) {
+      const behind = await this.#behind((load) => (loads.includes(load) ? untilMs : 0));
+      if (behind.length === 0) break;
+      if (Date.now() > untilMs + COMMIT_TIMEOUT_MS) throw new Error(`these applications stall: ${behind.join(', ')}`);
+    }
+    return Promise.all(loads.map((load) => this.#processOf(load).execute('take', load.name, untilMs)));
+  }
+
+  /** Reads the topics to their ends, apart from the groups. Returns for each load the numbers of all its messages. */
   async read(loads: readonly Load[]): Promise<readonly ReadonlySet<number>[]> {
-    const lists = await this.java.execute('read', ...loads.map(({ name }) => name));
-    return loads.map(({ name }, index) => {
-      const numbers = this.#read.get(name) ?? new Set();
-      for (const number of lists[index] ?? []) numbers.add(number);
-      this.#read.set(name, numbers);
-      return numbers;
-    });
+    for (const key of await this.java.execute('read', ...loads.map(topicOf))) {
+      const [name = '', number] = key.split(':');
+      this.#read.get(name)?.add(Number(number));
+    }
+    return loads.map(({ name }) => this.#read.get(name) ?? new Set());
+  }
+
+  async #createCoordinators(anyTopic: string, oldLogMiB: number): Promise<void> {
+    this.#coordinators = await this.java.execute('coordinators');
+    const topics = [this.#coordinators.groups, this.#coordinators.transactions];
+    if (topics.some((leaders) => new Set(leaders).size < NODE_IDS.length))
+      throw new Error(`too few brokers are coordinators: ${JSON.stringify(this.#coordinators)}`);
+    const ids = topics.map((leaders) => leaders.map((_, at) => idAt('an-old-application', at, leaders.length)).join());
+    if (oldLogMiB > 0) await this.java.execute('fill', anyTopic, oldLogMiB * 2 ** 20, ...ids);
+  }
+
+  async #behind(limitMsOf: (load: Load) => number): Promise<readonly string[]> {
+    const names = this.#applications.map(async (load) =>
+      (await this.#processOf(load).execute('progress', load.name)) < limitMsOf(load) ? [load.name] : [],
+    );
+    return (await Promise.all(names)).flat();
+  }
+
+  #leadersOf({ leaders, partitionsPerLeader = 1 }: Load, node: NodeId): readonly NodeId[] {
+    const brokers = leaders === 'all' ? brokersOf(this.#nodes.layout) : [node];
+    return Array.from({ length: partitionsPerLeader }, () => brokers).flat();
+  }
+
+  #settingsOf({ client }: Load): readonly string[] {
+    return client === 'java' ? this.#options.javaSettings : [];
   }
 
   #processOf({ client }: Load): ClientProcess<Responses> {
     if (client === 'java') return this.java;
-    this.#python ??= this.#startPython();
+    const login = this.#nodes.secured?.librdkafkaLines('node') ?? [];
+    this.#python ??= this.#spawn(client, [PYTHON, join(SOURCES, 'clients.py'), ...login]);
     return this.#python;
+  }
+
+  #spawn(client: Load['client'], command: readonly string[]): ClientProcess<Responses> {
+    const { machines, bootstrap } = this.#nodes;
+    const logFile = join(this.#options.logDir, `${client}.log`);
+    return new ClientProcess(
+      client,
+      [...machines.wrapper('clients'), ...command, `bootstrap.servers=${bootstrap}`],
+      logFile,
+    );
   }
 }

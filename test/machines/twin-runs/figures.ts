@@ -1,17 +1,35 @@
-/** What one run of a case has cost the producers of one load. */
+/** What one run of a case has cost one application. */
 import { quantile } from '../../../bench/table.ts';
+import type { Steps } from './steps.ts';
 
-const LONG_WAIT_MS = 400;
+const LONG_WAIT_MS = 500;
+/** Longer than a move of a leadership takes, and shorter than a broker's session. */
+export const STALL_MS = 5000;
 
-/** The result of one message. The times are wall times. */
-export type Sent = readonly [number: number, dueMs: number, doneMs: number, isAcknowledged: boolean];
+/** The result of one message. The times are wall times. `committedMs` is 0 if no group has read it. */
+export type Sent = readonly [
+  number: number,
+  dueMs: number,
+  doneMs: number,
+  isAcknowledged: boolean,
+  partition: number,
+  committedMs: number,
+];
 
 export interface Figures {
   readonly acknowledged: number;
-  /** They were acknowledged, but are not in the topic. */
+  /** They were acknowledged, but are not in the topic, or the group has passed over them. */
   readonly lost: number;
+  /** Those of the lost messages that are in no saved tail. */
+  readonly unsaved: number;
+  /** Sends, or whole transactions. */
   readonly failed: number;
+  /** From a send until the group has committed the message. Without a group, until the result. */
   readonly longestMs: number;
+  /** When that message was due, from the start of the failure. */
+  readonly longestAtMs: number;
+  /** The share of the partitions in which a message waited for more than {@link STALL_MS}. */
+  readonly stalledPercent: number;
   readonly p99Ms: number;
   /** Acknowledged messages a second. */
   readonly rate: number;
@@ -26,34 +44,74 @@ export interface Outcome {
   readonly fencings: number;
   /** The brokers that were sidelined although nothing was wrong with them. */
   readonly blamed?: readonly number[];
+  /** How often the other brokers read a transaction log that had not moved. */
+  readonly needlessLoads?: number;
+  readonly steps?: Steps;
+}
+
+/** What became of the messages of one load. The sets have their numbers. */
+export interface Trace {
+  readonly sent: readonly Sent[];
+  readonly inTopic: ReadonlySet<number>;
+  readonly inTails: ReadonlySet<number>;
+  readonly hasGroup: boolean;
+  readonly isTransactional: boolean;
 }
 
 /**
  * `sent` lasts until the cluster has recovered, which takes different times. So the percentile and the rate count only
- * from `fromMs` to `toMs`, which is equally long in all runs.
+ * from `fromMs` to `toMs`.
  */
-export function figuresOf(sent: readonly Sent[], read: ReadonlySet<number>, fromMs: number, toMs: number): Figures {
-  const affected = sent.filter(([, , doneMs]) => doneMs >= fromMs);
+export function figuresOf(trace: Trace, fromMs: number, toMs: number): Figures {
+  const { sent, inTails, isTransactional } = trace;
+  const affected = sent.filter((one) => endOf(one) >= fromMs);
   const acknowledged = affected.filter(([, , , isAcknowledged]) => isAcknowledged);
-  const waitOf = ([, dueMs, doneMs]: Sent): number => doneMs - dueMs;
+  // The failure can also cost a message that was acknowledged just before it.
+  const lost = sent.filter((one) => isLost(one, trace));
+  const failed = sent.filter(([, , , isAcknowledged]) => !isAcknowledged);
+  const longestMs = quantile(affected.map(waitOf), 1);
+  const partitionsIn = (some: readonly Sent[]): number => new Set(some.map(partitionOf)).size;
   return {
     acknowledged: acknowledged.length,
-    // The failure can also cost a message that was acknowledged just before it.
-    lost: sent.filter(([number, , , isAcknowledged]) => isAcknowledged && !read.has(number)).length,
-    failed: affected.length - acknowledged.length,
-    longestMs: quantile(affected.map(waitOf), 1),
+    lost: lost.length,
+    unsaved: lost.filter(([number]) => !inTails.has(number)).length,
+    // A transaction has one message in each partition.
+    failed: failed.filter((one) => !isTransactional || partitionOf(one) === 0).length,
+    longestMs,
+    longestAtMs: (affected.find((one) => waitOf(one) === longestMs)?.[1] ?? Number.NaN) - fromMs,
+    stalledPercent: (100 * partitionsIn(affected.filter((one) => waitOf(one) > STALL_MS))) / partitionsIn(affected),
     p99Ms: quantile(affected.filter(([, dueMs]) => dueMs < toMs).map(waitOf), 0.99),
     rate: (1000 * acknowledged.filter(([, , doneMs]) => doneMs < toMs).length) / (toMs - fromMs),
   };
 }
 
-/** For each second in which a message was due that waited for long: the time, and the longest wait. */
-export function longWaits(sent: readonly Sent[]): readonly string[] {
-  const bySecond = new Map<string, number>();
-  for (const [, dueMs, doneMs] of sent) {
-    if (doneMs - dueMs < LONG_WAIT_MS) continue;
-    const second = new Date(dueMs).toISOString().slice(11, 19);
-    bySecond.set(second, Math.max(bySecond.get(second) ?? 0, doneMs - dueMs));
-  }
-  return [...bySecond].map(([second, waitMs]) => `${second} ${waitMs} ms`);
+/** A line for each lost or failed message, and for the first message of each long wait of a partition. */
+export function waitLines(name: string, trace: Trace): readonly string[] {
+  const waitsUntilMs = new Map<number, number>();
+  return trace.sent.flatMap((one) => {
+    const [number, dueMs, doneMs, isAcknowledged, partition] = one;
+    const line = (end: string): string =>
+      `${new Date(dueMs).toISOString().slice(11, -1)} ${name} partition ${partition}: result after ${doneMs - dueMs} ms, ${end}`;
+    if (!isAcknowledged) return line('FAILED');
+    if (isLost(one, trace)) return line(`message ${number} ${trace.inTails.has(number) ? 'SAVED' : 'LOST'}`);
+    if (endOf(one) - Math.max(dueMs, waitsUntilMs.get(partition) ?? 0) < LONG_WAIT_MS) return [];
+    waitsUntilMs.set(partition, endOf(one));
+    return line(`complete after ${waitOf(one)} ms`);
+  });
+}
+
+function isLost([number, , , isAcknowledged, , committedMs]: Sent, { inTopic, hasGroup }: Trace): boolean {
+  return isAcknowledged && (!inTopic.has(number) || (hasGroup && committedMs === 0));
+}
+
+function endOf([, , doneMs, , , committedMs]: Sent): number {
+  return Math.max(doneMs, committedMs);
+}
+
+function waitOf(sent: Sent): number {
+  return endOf(sent) - sent[1];
+}
+
+function partitionOf([, , , , partition]: Sent): number {
+  return partition;
 }

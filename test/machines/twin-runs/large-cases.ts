@@ -1,12 +1,23 @@
-/** The cases that need twelve nodes, or gigabytes of logs. Their clusters take minutes to start. */
+/** The cases that need thousands of partitions, twelve nodes, or gigabytes of logs. */
 import { ALL_NODE_IDS, NODE_IDS } from '../addresses.ts';
 import { rackMatesOf, rackOf, replicasFrom } from '../node-properties.ts';
-import type { Case } from './cases.ts';
+import type { Case, Procedure } from './cases.ts';
 import { LARGE } from './loads.ts';
 
 const MIB = 2 ** 20;
 
-const IN_RACKS = { size: 'racks', lengthMs: 20_000 } as const;
+const MANY_PARTITIONS = {
+  idlePartitions: 4000,
+  oldLogMiB: 11,
+  slower: 4,
+  settings: ['transaction.state.log.num.partitions=12'],
+} as const;
+
+const replaceTopics: Procedure = async ({ clients }) => {
+  for (const command of ['shrink', 'grow'] as const) await clients.resize(command, MANY_PARTITIONS.idlePartitions);
+};
+
+const IN_RACKS = { size: 'racks', lengthMs: 20_000, slower: 4 } as const;
 
 /** The load takes half of the rate at which the disks write. */
 const WITH_MUCH_DATA: Omit<Case, 'name' | 'title'> = {
@@ -16,10 +27,23 @@ const WITH_MUCH_DATA: Omit<Case, 'name' | 'title'> = {
     NODE_IDS.map((node) => ({ kind: 'capped-disk', node, bytesPerSecond: 14 * MIB, readBytesPerSecond: 60 * MIB })),
   load: LARGE,
   writebackMs: 30_000,
-  settings: ['log.segment.delete.delay.ms=1000'],
 };
 
 export const LARGE_CASES: readonly Case[] = [
+  {
+    name: 'large-restart',
+    title: 'a node with 4,000 replicas and old transaction logs is stopped in order, and started again',
+    lengthMs: 1000,
+    failures: ({ node }) => [{ kind: 'stopped-node', node }],
+    ...MANY_PARTITIONS,
+  },
+  {
+    name: 'many-topics',
+    title: '4,000 partitions are deleted at once, and created again',
+    lengthMs: 0,
+    procedure: { quorate: replaceTopics, kafka: replaceTopics },
+    ...MANY_PARTITIONS,
+  },
   {
     ...IN_RACKS,
     name: 'lost-rack',

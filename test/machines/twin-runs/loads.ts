@@ -1,7 +1,9 @@
-/** The producers of the twin runs, as plain data. Each load writes to the topic of its name. */
+/** The producers of the twin runs, as plain data. */
 
 export interface Load {
   readonly name: string;
+  /** Default: its name. */
+  readonly topic?: string;
   readonly client: 'java' | 'librdkafka';
   /**
    * `paced`: one message to each partition in each interval, whatever happens. `transactions`: the same in a
@@ -11,45 +13,57 @@ export interface Load {
   readonly producers: number;
   readonly bytes: number;
   readonly intervalMs: number;
+  /** The messages of a paced producer in each interval, if not one to each partition. */
+  readonly burst?: number;
   /** Of the producers, as `key=value`. */
   readonly settings: readonly string[];
   /** Each broker leads one partition, or the topic has one partition, which the failing broker leads. */
   readonly leaders: 'all' | 'one';
+  /** Default: 1. */
+  readonly partitionsPerLeader?: number;
   readonly topicConfigs: readonly string[];
 }
 
 const ACKS_1 = 'acks=1';
+const ACKS_0 = 'acks=0';
 const SMALL = {
   client: 'java',
   mode: 'paced',
   producers: 1,
   bytes: 10,
   // At twice this rate, the steady loads alone can overload two cores.
-  intervalMs: 100,
+  intervalMs: 250,
   settings: [],
   leaders: 'all',
   topicConfigs: [],
 } as const;
 /** The three ids have three different coordinators, so it does not matter which broker fails. */
-const TRANSACTIONS = { ...SMALL, mode: 'transactions', producers: 3, intervalMs: 2000 } as const;
+const TRANSACTIONS = { ...SMALL, mode: 'transactions', producers: 3, intervalMs: 1000 } as const;
 
-/** These run during all cases. */
+/** These run during all cases, each with a group that reads it. */
 export const STEADY_LOADS: readonly Load[] = [
   { ...SMALL, name: 'java-acks1', settings: [ACKS_1] },
   { ...SMALL, name: 'java-default' },
   { ...SMALL, name: 'java-not-idempotent', settings: ['enable.idempotence=false'] },
-  { ...TRANSACTIONS, name: 'java-transactions' },
+  { ...TRANSACTIONS, name: 'java-transactions', intervalMs: 500 },
+  { ...SMALL, name: 'java-acks0', settings: [ACKS_0] },
+  { ...SMALL, name: 'java-mixed-default', topic: 'mixed' },
   { ...SMALL, client: 'librdkafka', name: 'librdkafka-acks1', settings: [ACKS_1] },
   { ...SMALL, client: 'librdkafka', name: 'librdkafka-default' },
   { ...SMALL, client: 'librdkafka', name: 'librdkafka-idempotent', settings: ['enable.idempotence=true'] },
   { ...TRANSACTIONS, client: 'librdkafka', name: 'librdkafka-transactions' },
+  { ...SMALL, client: 'librdkafka', name: 'librdkafka-acks0', settings: [ACKS_0] },
+  { ...SMALL, client: 'librdkafka', name: 'librdkafka-mixed-acks1', topic: 'mixed', settings: [ACKS_1] },
 ];
 
-/** It has the timeouts that the manual advises for a lost machine. It runs only if it is named. */
-export const TUNED: Load = {
+/** 5,000 messages a second on 300 partitions. */
+export const WIDE: Load = {
   ...SMALL,
-  name: 'java-tuned',
-  settings: ['request.timeout.ms=1500', 'socket.connection.setup.timeout.ms=2000'],
+  name: 'wide-acks1',
+  partitionsPerLeader: 100,
+  burst: 100,
+  intervalMs: 20,
+  settings: [ACKS_1],
 };
 
 /** At this rate, a change of leaders mostly finds a message that no follower has. It runs only if it is named. */
@@ -86,6 +100,11 @@ export const LARGE: Load = { ...SMALL, name: 'large', bytes: 100_000, intervalMs
 /** Its topic has chosen Kafka's behaviour. */
 export const LOSSLESS: Load = { ...SMALL, name: 'lossless-acks1', settings: [ACKS_1] };
 
-export function hasAcks1({ settings }: Load): boolean {
-  return settings.includes(ACKS_1);
+export function acksOf({ settings }: Load): '0' | '1' | 'all' {
+  if (settings.includes(ACKS_0)) return '0';
+  return settings.includes(ACKS_1) ? '1' : 'all';
+}
+
+export function topicOf({ name, topic = name }: Load): string {
+  return topic;
 }

@@ -2,14 +2,15 @@
 import { appendFileSync, existsSync, mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import { constants, tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { librdkafkaProblem } from '../../../bench/outage/load-process.ts';
 import { kafkaProblem } from '../../../src/node/broker/kafka-release.ts';
 import { END_SIGNALS } from '../command.ts';
 import { cpuLimitProblem } from '../cpu-limit.ts';
 import { diskLimitProblem } from '../disk.ts';
 import { ordinaryUserProblem } from '../ordinary-user.ts';
 import { machinesProblem } from '../requirements.ts';
+import { librdkafkaProblem } from './clients.ts';
 import { type Options, parseOptions, USAGE } from './options.ts';
+import { type Result, summaryLines } from './report.ts';
 import { episodeText, runSeries } from './run.ts';
 import { scheduleOf } from './schedule.ts';
 
@@ -28,10 +29,12 @@ async function main(args: string[]): Promise<number> {
     console.log(options.wantsHelp ? USAGE : episodes.map(episodeText).join('\n'));
     return 0;
   }
-  const problem = machinesProblem();
-  if (problem === null) return (await tryRun(possiblePartOf(options))) ? 0 : 1;
-  console.log(`SKIPPED: ${problem}`);
-  return 0;
+  const possible = possiblePartOf(options);
+  const isMissing = options.named.some((part) => possible[part].length < options[part].length);
+  const problem = machinesProblem() ?? (isMissing ? 'the host lacks something for a named case or producer' : null);
+  if (problem === null) return (await tryRun(possible)) ? 0 : 1;
+  console.error(`The run cannot start: ${problem}`);
+  return 1;
 }
 
 /** Leaves out what this host cannot do, and says so. */
@@ -47,6 +50,7 @@ function possiblePartOf(options: Options): Options {
     user !== 'root' && lacks('The nodes run as root', ordinaryUserProblem({ canTrace: user === 'ptrace' }, program));
   const problems: Readonly<Record<string, string | null>> = {
     'cpu-limit': cpuLimitProblem(),
+    'slow-tls': cpuLimitProblem(),
     'much-data': diskLimitProblem(),
     'busy-disks': diskLimitProblem(),
   };
@@ -70,15 +74,20 @@ async function tryRun(options: Options): Promise<boolean> {
   const missing = kafkaProblem(options.release) ?? kafkaProblem();
   const schedule = missing === null ? scheduleOf(options) : [];
   const problems = missing === null ? [] : [missing];
-  for (const series of schedule) problems.push(...(await runSeries(options, series, dir, print)));
-  print(['', ...problems.map((problem) => `PROBLEM: ${problem}`)].join('\n'));
+  const results: Result[] = [];
+  for (const series of schedule) {
+    const ofSeries = await runSeries(options, series, dir, print);
+    results.push(...ofSeries.results);
+    problems.push(...ofSeries.problems);
+  }
+  print(['', ...summaryLines(results), '', ...problems.map((problem) => `PROBLEM: ${problem}`)].join('\n'));
   if (problems.length > 0) {
     print(`The run FAILED. Its files are in ${dir}`);
     return false;
   }
   const hasCompared =
-    options.runs.kafka > 0 && options.runs.quorate > 0 && schedule.length > 0 && options.loads.length > 0;
-  print(hasCompared ? 'Quorate was no worse than Kafka.' : 'Nothing was compared, so there is no verdict.');
+    options.runs.kafka > 1 && options.runs.quorate > 0 && schedule.length > 0 && options.loads.length > 0;
+  print(hasCompared ? 'Quorate was no worse than Kafka.' : 'No problem was found, but nothing was compared.');
   if (options.logDir === null) rmSync(dir, { recursive: true });
   return true;
 }

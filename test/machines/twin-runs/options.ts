@@ -6,29 +6,38 @@ import { KAFKA_VERSION } from '../../../src/node/broker/kafka-release.ts';
 import { LAYOUTS, type Layout } from '../node-properties.ts';
 import { CASES, ROLES } from './cases.ts';
 import { LARGE_CASES } from './large-cases.ts';
-import { FAST, type Load, STEADY_LOADS, TUNED } from './loads.ts';
+import { FAST, type Load, STEADY_LOADS } from './loads.ts';
+import { RESTART_CASES } from './restart-cases.ts';
 import type { ScheduleOptions } from './schedule.ts';
 
 const USERS = ['ordinary', 'ptrace', 'root'] as const;
-const ALL_CASES = [...CASES, ...LARGE_CASES];
-const PRODUCERS = [...STEADY_LOADS, TUNED, FAST];
+const PROMOTIONS = ['rounds', 'always', 'never'] as const;
+const ALL_CASES = [...CASES, ...LARGE_CASES, ...RESTART_CASES];
+const PRODUCERS = [...STEADY_LOADS, FAST];
 
-export const USAGE: string = `usage: npm test -- twins [options]
-  --cases LIST         default: all that need no large cluster
-${ALL_CASES.map(({ name, title }) => `      ${name.padEnd(23)}${title}`).join('\n')}
-  --producers LIST     default: all but the last two
+export const USAGE: string = `usage: npm test -- twins [options] [CASE…]
+  --cases LIST         default: all but the large ones and the rolling restarts
+${ALL_CASES.map(({ name, title }) => `      ${name.padEnd(25)}${title}`).join('\n')}
+  --restarts           the rolling restarts are the default
+  --producers LIST     default: all but the last
 ${PRODUCERS.map(({ name }) => `      ${name}`).join('\n')}
   --slower N           those producers send N times as rarely
-  --controllers WHICH  quorate, kafka or both (the default); only both give a verdict
-  --runs N             of each case (default: 1); for a verdict, Kafka has at least 2
-  --kafka-runs N       the same for Kafka's controllers (default: --runs)
+  --controllers WHICH  quorate, kafka or both (the default); a comparison needs two runs on Kafka
+  --runs N             of each case (default: 1)
+  --kafka-runs N       the same for Kafka's controllers (default: --runs, or 2)
   --layout LAYOUT      combined nodes (the default), or plain brokers beside separate controllers
   --partitions N       add so many idle partitions, with a replica on each broker
+  --old-logs MIB       fill each log of a coordinator of groups or transactions to this size
+  --tls                all listeners use SASL over TLS
   --seed N             decides the order of the cases, and which node fails (default: 1)
   --role ROLE          ${ROLES.join(' or ')}: the controller on the node that fails (default: the seed decides)
   --seconds N          the time until each failure is mended (default: the case decides)
+  --hold               mend no failure early, even if all applications are prompt again
+  --promote WHEN       rounds: before a broker fails again (the default); always: after each mend; or never
+  --warm-up SECONDS    of load after the start of a JVM (default: 5)
   --fresh              start a new cluster for each case
   --setting KEY=VALUE  a line for each server.properties; may be repeated
+  --java KEY=VALUE     a setting of Java's clients, which then run alone; may be repeated
   --checkout DIR       run the nodes from another checkout of Quorate, which must be built
   --release VERSION    of Kafka on the nodes (default: ${KAFKA_VERSION})
   --user USER          who runs the nodes: ordinary (the default), ptrace (the same with CAP_SYS_PTRACE) or root
@@ -38,10 +47,14 @@ ${PRODUCERS.map(({ name }) => `      ${name}`).join('\n')}
 
 export interface Options extends ScheduleOptions {
   readonly loads: readonly Load[];
+  /** The lists that the user has chosen. Nothing in them may be skipped. */
+  readonly named: readonly ('cases' | 'loads')[];
   /** 0: these controllers do not run. */
   readonly runs: Readonly<Record<Controllers, number>>;
   readonly layout: Layout;
-  readonly idlePartitions: number;
+  readonly holdsFailures: boolean;
+  readonly promotion: (typeof PROMOTIONS)[number];
+  readonly warmUpMs: number;
   /** The program `quorate`. */
   readonly program: string;
   readonly release: string;
@@ -53,12 +66,20 @@ export interface Options extends ScheduleOptions {
 
 /** Throws a TypeError for bad arguments. */
 export function parseOptions(args: string[]): Options {
-  const { values } = parseArgs({
+  const { values, positionals } = parseArgs({
     args,
+    allowPositionals: true,
     options: {
       cases: { type: 'string' },
+      restarts: { type: 'boolean', default: false },
       producers: { type: 'string' },
-      slower: { type: 'string', default: '1' },
+      slower: { type: 'string' },
+      'old-logs': { type: 'string' },
+      tls: { type: 'boolean', default: false },
+      hold: { type: 'boolean', default: false },
+      promote: { type: 'string', default: 'rounds' },
+      'warm-up': { type: 'string', default: '5' },
+      java: { type: 'string', multiple: true, default: [] },
       controllers: { type: 'string', default: 'both' },
       runs: { type: 'string', default: '1' },
       'kafka-runs': { type: 'string' },
@@ -81,24 +102,36 @@ export function parseOptions(args: string[]): Options {
     throw new TypeError(`--release needs a version such as ${KAFKA_VERSION}, not ${values.release}`);
   const controllers = oneOf('--controllers', values.controllers, [...CONTROLLERS, 'both']);
   const runs = positiveInteger('--runs', values.runs);
-  const kafkaRuns = positiveInteger('--kafka-runs', values['kafka-runs'] ?? values.runs);
-  const slower = positiveInteger('--slower', values.slower);
+  const usualKafkaRuns = controllers === 'both' ? Math.max(2, runs) : runs;
+  const kafkaRuns = positiveInteger('--kafka-runs', values['kafka-runs'] ?? `${usualKafkaRuns}`);
+  const cases = [values.cases ?? [], positionals].flat().join() || undefined;
+  const usualCases = values.restarts ? RESTART_CASES : CASES;
   const offered = values.producers === undefined ? STEADY_LOADS : PRODUCERS;
   const loads = select('--producers', values.producers, offered, ({ name }) => name);
   return {
-    cases: select('--cases', values.cases, values.cases === undefined ? CASES : ALL_CASES, ({ name }) => name),
-    loads: loads.map((load) => ({ ...load, intervalMs: slower * load.intervalMs })),
+    cases: select('--cases', cases, cases === undefined ? usualCases : ALL_CASES, ({ name }) => name),
+    loads,
+    named: (['cases', 'loads'] as const).filter((part) => ({ cases, loads: values.producers })[part] !== undefined),
     runs: {
       quorate: controllers === 'kafka' ? 0 : runs,
-      kafka: { quorate: 0, kafka: kafkaRuns, both: Math.max(2, kafkaRuns) }[controllers],
+      kafka: controllers === 'quorate' ? 0 : kafkaRuns,
     },
     layout: oneOf('--layout', values.layout, LAYOUTS),
-    idlePartitions: values.partitions === undefined ? 0 : positiveInteger('--partitions', values.partitions),
+    holdsFailures: values.hold,
+    promotion: oneOf('--promote', values.promote, PROMOTIONS),
+    warmUpMs: 1000 * positiveInteger('--warm-up', values['warm-up']),
     seed: positiveInteger('--seed', values.seed),
     role: values.role === undefined ? null : oneOf('--role', values.role, ROLES),
     lengthMs: values.seconds === undefined ? null : 1000 * positiveInteger('--seconds', values.seconds),
     isFresh: values.fresh,
-    settings: keyValues('--setting', values.setting),
+    setup: {
+      settings: keyValues('--setting', values.setting),
+      javaSettings: keyValues('--java', values.java),
+      ...(values.tls && { isSecured: true }),
+      ...(values.slower !== undefined && { slower: positiveInteger('--slower', values.slower) }),
+      ...(values.partitions !== undefined && { idlePartitions: positiveInteger('--partitions', values.partitions) }),
+      ...(values['old-logs'] !== undefined && { oldLogMiB: positiveInteger('--old-logs', values['old-logs']) }),
+    },
     program: join(resolve(values.checkout), 'bin', 'quorate'),
     release: values.release,
     user: oneOf('--user', values.user, USERS),

@@ -1,10 +1,12 @@
-/** The table of one case, and the text of a finding. */
+/** The line of a run, the table of a case, and the summary of all cases. */
 import { CONTROLLERS } from '../../../bench/options.ts';
-import type { Figures, Outcome } from './figures.ts';
-import type { Load } from './loads.ts';
+import { quantile } from '../../../bench/table.ts';
+import { type Figures, type Outcome, STALL_MS } from './figures.ts';
+import { acksOf, type Load } from './loads.ts';
+import { summarizeSteps } from './steps.ts';
 import { type Finding, MEASURES, type Twins, valuesOf } from './verdict.ts';
 
-const TITLES: Readonly<Record<keyof Figures, string>> = {
+const TITLES: Readonly<Record<(typeof COLUMNS)[number], string>> = {
   acknowledged: 'acknowledged',
   lost: 'lost',
   failed: 'failed',
@@ -13,6 +15,32 @@ const TITLES: Readonly<Record<keyof Figures, string>> = {
   rate: 'rate (1/s)',
 };
 const COLUMNS = ['acknowledged', ...MEASURES] as const;
+
+/** The runs of one case. */
+export interface Result {
+  readonly name: string;
+  readonly loads: readonly Load[];
+  readonly twins: Twins;
+}
+
+type Count = (loads: readonly Load[], run: Outcome) => number;
+
+function sumOf(figure: keyof Figures, counts: (load: Load) => boolean): Count {
+  return (loads, run) =>
+    loads
+      .filter(counts)
+      .flatMap((load) => valuesOf([run], load, figure))
+      .reduce((sum, one) => sum + one, 0);
+}
+
+const COUNTS: Readonly<Record<string, Count>> = {
+  lost: sumOf('lost', (load) => acksOf(load) !== '0'),
+  'not saved': sumOf('unsaved', (load) => acksOf(load) !== '0'),
+  'lost acks=0': sumOf('lost', (load) => acksOf(load) === '0'),
+  'failed sends': sumOf('failed', ({ mode }) => mode !== 'transactions'),
+  'failed transactions': sumOf('failed', ({ mode }) => mode === 'transactions'),
+  'needless loads': (_, { needlessLoads = 0 }) => needlessLoads,
+};
 
 /** A cell has one figure for each run. */
 export function tableLines(loads: readonly Load[], twins: Twins): readonly string[] {
@@ -23,20 +51,61 @@ export function tableLines(loads: readonly Load[], twins: Twins): readonly strin
   const counts = (count: 'moves' | 'fencings'): string =>
     sides.map((side) => `${side} ${cell(twins[side].map((run) => run[count]))}`).join(', ');
   return [
-    ...aligned([['producer', 'controllers', ...COLUMNS.map((column) => TITLES[column])], ...rows]),
+    ...aligned([['application', 'controllers', ...COLUMNS.map((column) => TITLES[column])], ...rows]),
     `leadership moves: ${counts('moves')}; fencings: ${counts('fencings')}`,
+    `Quorate's steps: ${summarizeSteps(twins.quorate.map(({ steps = {} }) => steps)) || 'none'}`,
   ];
 }
 
 export function findingText({ load, measure, value, limit, isExcused }: Finding): string {
-  if (isExcused) return `${load} lost ${value} messages in the forced choice`;
+  if (isExcused) return `${load} lost ${value} messages, which had acks=0 or are in a saved tail`;
   return `${load}: ${TITLES[measure]} is ${cell([value])}, and the limit is ${cell([limit])}`;
 }
 
-export function figuresText(figures: Outcome['figures']): string {
-  return Object.entries(figures)
-    .map(([name, { lost, longestMs }]) => `${name} ${lost} lost, ${longestMs} ms`)
-    .join('; ');
+export function runText(loads: readonly Load[], run: Outcome): string {
+  const slowest = slowestFirst(run)
+    .slice(0, 3)
+    .map(([name, { longestMs, longestAtMs }]) => `${name} ${seconds(longestMs)} s (from ${seconds(longestAtMs)})`);
+  const counts = Object.entries(COUNTS).map(([title, count]) => `${title} ${count(loads, run)}`);
+  const steps = Object.entries(run.steps ?? {}).map(([event, atMs]) => `${event} at ${seconds(atMs)}`);
+  const changes = [`${run.moves} moves`, `${run.fencings} fencings`, ...steps, ...stalls(loads, [run])];
+  return [slowest, counts, changes].map((parts) => parts.join(', ')).join('; ');
+}
+
+/** A row for each case and kind of controllers. The counts are sums over the runs. */
+export function summaryLines(results: readonly Result[]): readonly string[] {
+  const rows = results.flatMap(({ name, loads, twins }) =>
+    CONTROLLERS.filter((side) => twins[side].length > 0).map((side) => {
+      const runs = twins[side];
+      const waits = runs.map((run) => slowestFirst(run)[0]?.[1].longestMs ?? Number.NaN);
+      const counts = Object.values(COUNTS).map((count) => `${runs.reduce((sum, run) => sum + count(loads, run), 0)}`);
+      return [
+        name,
+        side,
+        seconds(quantile(waits, 0.5)),
+        waits.map(seconds).join(' '),
+        ...counts,
+        ...stalls(loads, runs),
+      ];
+    }),
+  );
+  return aligned([['case', 'controllers', 'median (s)', 'slowest application (s)', ...Object.keys(COUNTS)], ...rows]);
+}
+
+function slowestFirst({ figures }: Outcome): readonly (readonly [name: string, figures: Figures])[] {
+  return Object.entries(figures).sort(([, a], [, b]) => b.longestMs - a.longestMs);
+}
+
+function stalls(loads: readonly Load[], runs: readonly Outcome[]): readonly string[] {
+  return loads
+    .filter(({ partitionsPerLeader = 1 }) => partitionsPerLeader > 1)
+    .map(
+      (load) => `${cell(valuesOf(runs, load, 'stalledPercent'))} % of all partitions waited over ${STALL_MS / 1000} s`,
+    );
+}
+
+function seconds(ms: number): string {
+  return (ms / 1000).toFixed(1);
 }
 
 function cell(values: readonly number[]): string {

@@ -3,23 +3,28 @@ import { join } from 'node:path';
 import type { Controllers } from '../../../bench/options.ts';
 import { messageOf } from '../../../src/base/error.ts';
 import type { Layout } from '../node-properties.ts';
-import { Cluster } from './cluster.ts';
+import type { Setup } from './cases.ts';
+import { Cluster, type ClusterOptions } from './cluster.ts';
 import type { Outcome } from './figures.ts';
+import type { Load } from './loads.ts';
 import type { Options } from './options.ts';
-import { figuresText, findingText, tableLines } from './report.ts';
+import { findingText, type Result, runText, tableLines } from './report.ts';
+import { withOldReleases } from './restart-procedures.ts';
 import type { Episode, Series } from './schedule.ts';
-import { blamedBrokers, findingsOf, needlessMoves, type Twins } from './verdict.ts';
+import { blamedBrokers, brokenPromises, findingsOf, needlessLoads, needlessMoves } from './verdict.ts';
 
 type Print = (line: string) => void;
 
-/** Returns the problems. `dir` gets a folder of logs for each cluster. */
+/** `dir` gets a folder of logs for each cluster. */
 export async function runSeries(
   options: Options,
   series: Series,
   dir: string,
   print: Print,
-): Promise<readonly string[]> {
-  const { program, release, user, loads, runs, idlePartitions } = options;
+): Promise<{ readonly results: readonly Result[]; readonly problems: readonly string[] }> {
+  const { user, runs, ...common } = options;
+  const loads = steadyLoadsOf(options.loads, series.setup);
+  const loadsOf = ({ load }: Episode): readonly Load[] => (load === undefined ? loads : [...loads, load]);
   const size = series.episodes[0]?.size;
   const layout: Layout = size === 'racks' ? size : options.layout;
   const hasMuchData = size === 'much-data';
@@ -29,46 +34,58 @@ export async function runSeries(
     const report: Print = (line) => print(`${new Date().toISOString().slice(11, -1)} ${controllers}: ${line}`);
     const logDir = join(dir, `${controllers}-${series.episodes[0]?.name}`);
     const asUser = user === 'root' ? {} : { user: { canTrace: user === 'ptrace' } };
-    const nodes = { controllers, layout, program, release, settings: series.settings, ...asUser };
+    const nodes = { ...common, ...series.setup, controllers, layout, ...asUser };
     report(`starting a cluster; its logs go to ${logDir}`);
-    await Cluster.run({ ...nodes, loads, idlePartitions, hasMuchData, logDir, report }, async (cluster) => {
-      for (let run = 0; run < runs[controllers]; run++)
-        for (const episode of series.episodes) {
-          const outcome = await cluster.measure({ ...episode, choice: episode.choice + run });
+    const runCluster = (count: number, installed: Partial<ClusterOptions> = {}): Promise<unknown> =>
+      Cluster.run({ ...nodes, ...installed, loads, hasMuchData, logDir, report }, async (cluster) => {
+        for (const episode of Array.from({ length: count }, () => series.episodes).flat()) {
+          const outcome = await cluster.measure(episode);
           measured.push({ controllers, episode, outcome });
-          report(`${episode.name} is over: ${outcomeText(outcome)}`);
+          report(`${episode.name} is over: ${runText(loadsOf(episode), outcome)}`);
         }
-    }).catch((thrown: unknown) => problems.push(`on ${controllers}: ${messageOf(thrown)}`));
+      }).catch((thrown: unknown) => {
+        report(`the cluster has failed: ${messageOf(thrown)}`);
+        problems.push(`on ${controllers}: ${messageOf(thrown)}`);
+      });
+    if (!series.setup.isUpgradable) await runCluster(runs[controllers]);
+    else for (let run = 0; run < runs[controllers]; run++) await withOldReleases((old) => runCluster(1, old));
   }
-  for (const episode of series.episodes) {
+  const results = series.episodes.map((episode) => {
     const of = (controllers: Controllers): readonly Outcome[] =>
       measured
         .filter((one) => one.episode === episode && one.controllers === controllers)
         .map(({ outcome }) => outcome);
-    problems.push(...compare(options, episode, { kafka: of('kafka'), quorate: of('quorate') }, print));
-  }
-  return problems;
+    const result = {
+      name: episode.name,
+      loads: loadsOf(episode),
+      twins: { kafka: of('kafka'), quorate: of('quorate') },
+    };
+    problems.push(...compare(layout, episode, result, print));
+    return result;
+  });
+  return { results, problems };
+}
+
+function steadyLoadsOf(chosen: readonly Load[], { javaSettings, slower, moreLoads }: Setup): readonly Load[] {
+  const loads = chosen.filter(({ client }) => client === 'java' || javaSettings.length === 0);
+  return [...loads.map((load) => ({ ...load, intervalMs: slower * load.intervalMs })), ...moreLoads];
 }
 
 export function episodeText({ name, title, role, lengthMs }: Episode): string {
   return `${name}: ${title} (${lengthMs / 1000} s, role ${role})`;
 }
 
-function compare(options: Options, episode: Episode, twins: Twins, print: Print): readonly string[] {
-  const loads = [...options.loads, ...(episode.load === undefined ? [] : [episode.load])];
+function compare(layout: Layout, episode: Episode, { loads, twins }: Result, print: Print): readonly string[] {
   print(['', episodeText(episode), ...tableLines(loads, twins)].join('\n'));
-  if (twins.kafka.length < 2 || twins.quorate.length === 0) return blamedBrokers(twins);
-  const findings = findingsOf(episode, options.layout, loads, twins);
+  const canCompare = twins.kafka.length >= 2 && twins.quorate.length > 0;
+  const findings = canCompare ? findingsOf(episode, layout, loads, twins) : [];
   const worse = [
     ...findings.filter(({ isExcused }) => !isExcused).map(findingText),
-    ...needlessMoves(episode, twins),
+    ...(canCompare ? needlessMoves(episode, twins) : brokenPromises(loads, twins)),
+    ...needlessLoads(twins),
     ...blamedBrokers(twins),
   ];
   for (const finding of findings) if (finding.isExcused) print(`note: ${findingText(finding)}`);
   for (const text of worse) print(`WORSE: ${text}`);
   return worse.map((text) => `${episode.name}: ${text}`);
-}
-
-function outcomeText({ figures, moves, fencings }: Outcome): string {
-  return `${moves} moves, ${fencings} fencings; ${figuresText(figures)}`;
 }

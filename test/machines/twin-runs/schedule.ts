@@ -1,7 +1,7 @@
 /** Draws from a seed the order of the cases, and whom they hit. Both kinds of controllers get the same schedule. */
 import { Draw } from '../../faults/draw.ts';
 import { NODE_IDS, type NodeId } from '../addresses.ts';
-import { type Case, ROLES, type Role, type Target } from './cases.ts';
+import { type Case, ROLES, type Role, type Setup, type Target } from './cases.ts';
 
 export interface Episode extends Case {
   readonly role: Role;
@@ -11,15 +11,15 @@ export interface Episode extends Case {
 
 /** The episodes of one cluster. */
 export interface Series {
-  readonly settings: readonly string[];
+  readonly setup: Setup;
   readonly episodes: readonly Episode[];
 }
 
 export interface ScheduleOptions {
   readonly seed: number;
   readonly cases: readonly Case[];
-  /** For all clusters. */
-  readonly settings: readonly string[];
+  /** For all clusters. Its lists add to those of a case, and its numbers replace them. */
+  readonly setup: Partial<Setup>;
   /** null: the seed decides. */
   readonly role: Role | null;
   /** null: each case has its own length. */
@@ -28,18 +28,34 @@ export interface ScheduleOptions {
   readonly isFresh: boolean;
 }
 
-export function scheduleOf({ seed, cases, settings, role, lengthMs, isFresh }: ScheduleOptions): readonly Series[] {
+export function scheduleOf({
+  seed,
+  cases,
+  setup: chosen,
+  role,
+  lengthMs,
+  isFresh,
+}: ScheduleOptions): readonly Series[] {
   const clusters = new Map<string, Series>();
   for (const one of new Draw(seed, 'twin runs').shuffled(cases)) {
     // A case has its own stream, so it stays the same when it is repeated alone.
     const draw = new Draw(seed, one.name);
     const drawn = { choice: draw.below(6), role: draw.pick(ROLES) };
     const episode = { ...one, ...drawn, role: one.role ?? role ?? drawn.role, lengthMs: lengthMs ?? one.lengthMs };
-    const lines = [...new Set([...(one.settings ?? []), ...settings])];
-    const key = isFresh ? one.name : [one.size, ...lines.toSorted()].join('\n');
-    clusters.set(key, { settings: lines, episodes: [...(clusters.get(key)?.episodes ?? []), episode] });
+    const setup = setupOf(one, chosen);
+    const key = isFresh ? one.name : JSON.stringify([one.size, setup]);
+    clusters.set(key, { setup, episodes: [...(clusters.get(key)?.episodes ?? []), episode] });
   }
   return [...clusters.values()];
+}
+
+function setupOf(own: Partial<Setup>, chosen: Partial<Setup>): Setup {
+  const { isSecured = false, idlePartitions = 0, oldLogMiB = 0, slower = 1, moreLoads = [] } = { ...own, ...chosen };
+  const both = (list: 'settings' | 'javaSettings'): readonly string[] => [
+    ...new Set([...(own[list] ?? []), ...(chosen[list] ?? [])]),
+  ];
+  const lists = { settings: both('settings'), javaSettings: both('javaSettings') };
+  return { ...lists, isUpgradable: own.isUpgradable ?? false, isSecured, idlePartitions, oldLogMiB, slower, moreLoads };
 }
 
 export function nodesOf(

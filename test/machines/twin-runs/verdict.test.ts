@@ -3,7 +3,7 @@ import type { Layout } from '../node-properties.ts';
 import { CASES } from './cases.ts';
 import type { Figures, Outcome } from './figures.ts';
 import { LOSSLESS, STEADY_LOADS } from './loads.ts';
-import { findingsOf, needlessMoves } from './verdict.ts';
+import { brokenPromises, findingsOf, needlessLoads, needlessMoves } from './verdict.ts';
 
 type Run = Partial<Figures> & { readonly moves?: number };
 
@@ -13,7 +13,17 @@ interface Setup {
   readonly layout?: Layout;
 }
 
-const CALM: Figures = { acknowledged: 900, lost: 0, failed: 0, longestMs: 100, p99Ms: 50, rate: 60 };
+const CALM: Figures = {
+  acknowledged: 900,
+  lost: 0,
+  unsaved: 0,
+  longestAtMs: 0,
+  stalledPercent: 0,
+  failed: 0,
+  longestMs: 100,
+  p99Ms: 50,
+  rate: 60,
+};
 
 /** The measures that are beyond their limits. */
 function verdict(kafka: readonly Run[], quorate: readonly Run[], setup: Setup = {}): readonly string[] {
@@ -87,6 +97,24 @@ test('excuses a loss with acks=1 only in a lasting failure of the network', () =
     new Set(['replica-port', 'client-port', 'cut-link']),
   );
   expect(verdict([{}, {}], [{ failed: 1, longestMs: 9000 }], { name: 'cut-link' })).toEqual(['failed', 'longestMs']);
+});
+
+test('excuses no loss of a forced choice that is in no saved tail', () => {
+  expect(verdict([{}, {}], [{ lost: 20 }, { lost: 9, unsaved: 1 }], { name: 'cut-link' })).toEqual(['lost']);
+});
+
+test('only reports a loss with acks=0', () => {
+  expect(verdict([{}, {}], [{ lost: 9, unsaved: 9 }], { load: 'java-acks0' })).toEqual(['lost, excused']);
+});
+
+test('rejects a loss with acks=all, a failed send and a needless load without a run on Kafka', () => {
+  const figures = { 'java-acks1': { ...CALM, lost: 1, failed: 1 }, 'java-default': { ...CALM, lost: 1 } };
+  const twins = { kafka: [], quorate: [{ figures, moves: 0, fencings: 0, needlessLoads: 2 }] };
+  expect(brokenPromises(STEADY_LOADS, twins)).toEqual([
+    'java-acks1 has failed sends',
+    'java-default lost messages with acks=all',
+  ]);
+  expect(needlessLoads(twins)).toEqual(['2 transaction logs were loaded without a move, and the limit is 0']);
 });
 
 test("excuses no loss of a topic that has chosen Kafka's behaviour", () => {

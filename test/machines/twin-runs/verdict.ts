@@ -6,7 +6,7 @@ import { quantile } from '../../../bench/table.ts';
 import type { Layout } from '../node-properties.ts';
 import type { Case } from './cases.ts';
 import type { Figures, Outcome } from './figures.ts';
-import { hasAcks1, LOSSLESS, type Load } from './loads.ts';
+import { acksOf, LOSSLESS, type Load } from './loads.ts';
 
 /** After any change of leaders, a follower or a client may back off for a second. */
 const WAIT_MARGIN_MS = 1000;
@@ -29,7 +29,7 @@ export interface Finding {
   /** Quorate's figure. NaN: a run has none. */
   readonly value: number;
   readonly limit: number;
-  /** The loss of a forced choice. It is reported, and does not fail the run. */
+  /** A loss with acks=0, or one of a forced choice that the saved tails have. It is only reported. */
   readonly isExcused: boolean;
 }
 
@@ -45,14 +45,16 @@ export function findingsOf(rules: Rules, layout: Layout, loads: readonly Load[],
     MEASURES.flatMap((measure) => {
       const kafka = valuesOf(twins.kafka, load, measure);
       const value = summaryOf(measure, valuesOf(twins.quorate, load, measure));
-      const isLossOfAcks1 = measure === 'lost' && hasAcks1(load);
+      const isLossOfAcks1 = measure === 'lost' && acksOf(load) === '1';
       const isChoice = isLossOfAcks1 && rules.forcesChoice === true;
       const inFlight = isLossOfAcks1 && hasKafkaMoved ? messagesInFlight(valuesOf(twins.kafka, load, 'rate')) : 0;
       // Kafka's own loss is no excuse where the promise is that nothing is lost.
-      const isPromised = measure === 'lost' && !hasAcks1(load);
+      const isPromised = measure === 'lost' && acksOf(load) === 'all';
       const limit = isPromised ? 0 : limitOf(measure, kafka, unmatchedWaitMs) + inFlight;
       const isWithin = measure === 'rate' ? value >= limit : value <= limit;
-      const isExcused = isChoice && load.name !== LOSSLESS.name && !Number.isNaN(value);
+      const isSaved =
+        isChoice && load.name !== LOSSLESS.name && Math.max(...valuesOf(twins.quorate, load, 'unsaved')) === 0;
+      const isExcused = (isSaved || (measure === 'lost' && acksOf(load) === '0')) && !Number.isNaN(value);
       return isWithin ? [] : [{ load: load.name, measure, value, limit, isExcused }];
     }),
   );
@@ -63,6 +65,22 @@ export function needlessMoves({ isOnlyLoad = false }: Pick<Case, 'isOnlyLoad'>, 
   const maxOf = (runs: readonly Outcome[]): number => Math.max(...runs.map(({ moves }) => moves));
   const [value, limit] = [maxOf(twins.quorate), maxOf(twins.kafka)];
   return isOnlyLoad && value > limit ? [`${value} leaderships moved, and the limit is ${limit}`] : [];
+}
+
+/** Says so if Quorate has made coordinators load more often than Kafka. */
+export function needlessLoads(twins: Twins): readonly string[] {
+  const maxOf = (runs: readonly Outcome[]): number => Math.max(0, ...runs.map((run) => run.needlessLoads ?? 0));
+  const [value, limit] = [maxOf(twins.quorate), maxOf(twins.kafka)];
+  return value > limit ? [`${value} transaction logs were loaded without a move, and the limit is ${limit}`] : [];
+}
+
+/** What is wrong even without a comparison. */
+export function brokenPromises(loads: readonly Load[], { quorate }: Twins): readonly string[] {
+  const has = (load: Load, measure: Measure): boolean => valuesOf(quorate, load, measure).some((count) => count > 0);
+  return loads.flatMap((load) => [
+    ...(acksOf(load) === 'all' && has(load, 'lost') ? [`${load.name} lost messages with acks=all`] : []),
+    ...(acksOf(load) !== '0' && has(load, 'failed') ? [`${load.name} has failed sends`] : []),
+  ]);
 }
 
 export function blamedBrokers({ quorate }: Twins): readonly string[] {

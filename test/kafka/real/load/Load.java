@@ -12,7 +12,7 @@ import org.apache.kafka.common.*;
 import org.apache.kafka.common.serialization.*;
 
 /**
- * The load of the benchmarks `outage` and `failures`, with Kafka's own clients:
+ * A load whose messages a test can verify, with Kafka's own clients:
  * Load.java BROKERS TOPIC [PRODUCER_SETTING=VALUE ...]
  * It reads one command per line and responds with one line of JSON. load-process.ts describes the commands.
  * The system property load.clientFile names a file with settings for all clients.

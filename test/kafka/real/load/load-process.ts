@@ -1,11 +1,9 @@
 /** A client process that writes numbered messages to 12 partitions, and responds to commands. */
-import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
-import { KAFKA_VERSION, kafkaClassPath } from '../../src/node/broker/kafka-release.ts';
+import { KAFKA_VERSION, kafkaClassPath } from '../../../../src/node/broker/kafka-release.ts';
 import { ClientProcess } from './client-process.ts';
 
-const SOURCES = join(process.cwd(), 'bench', 'outage');
-export const PYTHON: string = process.env.QUORATE_BENCH_PYTHON ?? 'python3';
+const SOURCES = join(process.cwd(), 'test', 'kafka', 'real', 'load');
 
 export const LOAD_PARTITIONS = 12;
 
@@ -14,28 +12,28 @@ export interface Waits {
   readonly longestAckMs: number;
   /** The wall time at which that wait ended. */
   readonly resumedAtMs: number;
-  /** The longest time from `send` to the consumer. Only the Java client has one. */
+  /** The longest time from `send` to the consumer. */
   readonly longestReadMs?: number;
 }
 
 type Counts<Name extends string> = Readonly<Record<Name, number>>;
 
 export interface Responses {
-  /** Java only: creates a topic with three replicas. Takes its name and number of partitions. */
+  /** Creates a topic with three replicas. Takes its name and number of partitions. */
   readonly create: unknown;
-  /** Starts to write. Java takes the milliseconds between two messages to a partition, by default 20. */
+  /** Starts to write. Takes the milliseconds between two messages to a partition, by default 20. */
   readonly start: unknown;
-  /** Java only: starts to write transactions to the topic `TOPIC-transactions`. */
+  /** Starts to write transactions to the topic `TOPIC-transactions`. */
   readonly startTransactions: unknown;
-  /** Java only: starts to write transactions, and to create topics. */
+  /** Starts to write transactions, and to create topics. */
   readonly startMore: unknown;
-  /** Java only: stops the load, and checks what the group has read, the transactions and the created topics. */
+  /** Stops the load, and checks what the group has read, the transactions and the created topics. */
   readonly verifyMore: {
     readonly group: Counts<'missing' | 'duplicates'>;
     readonly transactions: Counts<'committed' | 'lost' | 'failed' | 'duplicates' | 'abortedButRead'>;
     readonly topics: Counts<'created' | 'lost' | 'failed' | 'longestMs'>;
   };
-  /** Java only: elects the preferred leaders once all replicas and controllers have caught up. */
+  /** Elects the preferred leaders once all replicas and controllers have caught up. */
   readonly balance: { readonly isBalanced: boolean; readonly activeController: number };
   /**
    * Waits for the results of all messages so far and of the next half second. Returns the waits since the last
@@ -43,12 +41,12 @@ export interface Responses {
    */
   readonly settle: Waits;
   /**
-   * Java only: the number of the next message, whether one has now waited for more than a second, and for how long none
+   * The number of the next message, whether one has now waited for more than a second, and for how long none
    * has waited that long or failed.
    */
   readonly progress: { readonly sent: number; readonly isStuck: boolean; readonly promptForMs: number };
   /**
-   * Java only: takes two numbers from `progress`, and counts the messages between them that waited for more than a
+   * Takes two numbers from `progress`, and counts the messages between them that waited for more than a
    * second, that failed, and that were acknowledged but do not reach the consumer within a minute.
    */
   readonly count: Counts<'delayed' | 'failed' | 'unread'>;
@@ -64,31 +62,19 @@ export interface Access {
   readonly clientFile: string;
 }
 
-/** Why the client on librdkafka cannot run; null: it can. */
-export function librdkafkaProblem(): string | null {
-  if (spawnSync(PYTHON, ['-c', 'import confluent_kafka']).status === 0) return null;
-  return `${PYTHON} cannot import confluent_kafka. Run "pip install confluent-kafka", or set QUORATE_BENCH_PYTHON`;
-}
-
 export class LoadProcess extends ClientProcess<Responses> {
   /** Kafka's own clients. `settings`: of the producer, as `key=value`. */
   static async java(
     brokers: string,
     settings: readonly string[],
-    isVerbose: boolean,
     topic = 'java',
     access?: Access,
   ): Promise<LoadProcess> {
     const flags = ['-XX:+UseSerialGC', '-XX:TieredStopAtLevel=1', '-Dorg.slf4j.simpleLogger.showDateTime=true'];
-    if (!isVerbose) flags.push('-Dorg.slf4j.simpleLogger.defaultLogLevel=error');
+    flags.push('-Dorg.slf4j.simpleLogger.defaultLogLevel=error');
     if (access !== undefined) flags.push(`-Dload.clientFile=${access.clientFile}`);
     const program = ['-cp', await kafkaClassPath(KAFKA_VERSION), join(SOURCES, 'Load.java')];
     const java = [...(access?.wrapper ?? []), 'java', ...flags, ...program];
-    return new LoadProcess('java', [...java, brokers, topic, ...settings], isVerbose);
-  }
-
-  /** A producer on librdkafka, on the topic `librdkafka`. */
-  static librdkafka(brokers: string, isVerbose: boolean): LoadProcess {
-    return new LoadProcess('librdkafka', [PYTHON, join(SOURCES, 'load.py'), brokers, 'librdkafka'], isVerbose);
+    return new LoadProcess('java', [...java, brokers, topic, ...settings]);
   }
 }

@@ -1,23 +1,20 @@
 /** Brings Quorate's brokers back after a failure, with the commands that an operator would use. */
 import { LOSSLESS_TOPICS } from '../../src/base/lossless-topics.ts';
 import type { BrokerDescription } from '../../src/schema/commands/commands.ts';
-import { run } from '../../test/e2e/program.ts';
-import type { NodeId } from '../../test/machines/addresses.ts';
-import type { KafkaNodes } from '../../test/machines/kafka-nodes.ts';
+import { run } from '../e2e/program.ts';
+import type { NodeId } from './addresses.ts';
+import type { KafkaNodes } from './kafka-nodes.ts';
 
 type Listed = Pick<BrokerDescription, 'fenced' | 'sickness'> & { readonly id: number };
 
-/**
- * Promotes the sick brokers, so that they return as soon as their symptom is gone. Returns why a broker does not serve
- * yet; null: all do.
- */
-export async function promoteSick(nodes: KafkaNodes): Promise<string | null> {
+/** Why a broker does not serve yet; null: all do. A promoted broker returns as soon as its symptom is gone. */
+export async function sicknessProblem(nodes: KafkaNodes, shouldPromote: boolean): Promise<string | null> {
   const [voter = 1] = nodes.voters;
   // Both commands may fail during an election. The caller tries again.
   const listed = await run(...onNode(nodes, voter, 'brokers', 'list', '--json'));
   if (listed.code !== 0) return listed.stderr.trim();
   const brokers: readonly Listed[] = JSON.parse(listed.stdout);
-  const ids = brokers.filter(({ sickness }) => sickness).map(({ id }) => `${id}`);
+  const ids = brokers.filter(({ sickness }) => shouldPromote && sickness).map(({ id }) => `${id}`);
   const promoted =
     ids.length === 0 ? null : await run(...onNode(nodes, voter, 'brokers', 'promote', ...ids, '--wait', '0'));
   if (promoted !== null && promoted.code !== 0) return promoted.stderr.trim();

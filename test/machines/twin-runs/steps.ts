@@ -1,5 +1,5 @@
 /** When Quorate noticed a failure and acted on it, according to the logs of the nodes. */
-import { spread } from '../table.ts';
+import { spread } from '../../../bench/table.ts';
 
 /** The log events that show where the time goes. */
 const EVENTS = [

@@ -1,5 +1,6 @@
 /** A process that reads one command per line, and responds to each with one line of JSON. */
 import { type ChildProcessWithoutNullStreams, spawn } from 'node:child_process';
+import { appendFileSync } from 'node:fs';
 import { createInterface } from 'node:readline';
 
 const COMMAND_TIMEOUT_MS = 300_000;
@@ -12,13 +13,14 @@ export class ClientProcess<Responses> {
   readonly #lines: AsyncIterator<string>;
   #errors = '';
 
-  constructor(name: string, [command = '', ...args]: readonly string[], isVerbose: boolean) {
+  /** `logFile` gets all that the client writes to standard error. */
+  constructor(name: string, [command = '', ...args]: readonly string[], logFile?: string) {
     this.name = name;
     this.#child = spawn(command, args);
     this.#lines = createInterface({ input: this.#child.stdout })[Symbol.asyncIterator]();
     const keep = (text: unknown): void => {
       this.#errors = `${this.#errors}${text}`.slice(-MAX_ERROR_CHARACTERS);
-      if (isVerbose) process.stderr.write(`${text}`);
+      if (logFile !== undefined) appendFileSync(logFile, `${text}`);
     };
     this.#child.stderr.on('data', keep);
     this.#child.stdin.on('error', keep);
