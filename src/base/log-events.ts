@@ -96,6 +96,7 @@ export const LOG_EVENTS = {
     'The quorum has had no leader for a broker session, so the stopping broker of this node closes its logs without handing over its partitions.',
   'kafka-clients-disconnected':
     'The node has disconnected the clients of its sick broker, so that they ask for the new leaders: by which means.',
+  'kafka-clients-let-in': 'The node no longer locks out the clients of its broker: after how long.',
   'kafka-clients-not-disconnected':
     'The node could not disconnect the clients of its sick broker, so they wait for their timeouts: why, and what to do.',
   'kafka-controller-left-over':
@@ -110,6 +111,8 @@ export const LOG_EVENTS = {
     "A connection of Kafka's protocol was closed because a request was not valid, not supported or not complete in time. Logged once for each address and reason, and at most ten times a second.",
   'kafka-relay-failed':
     "The relay for the node's broker has a problem. Without it, the broker cannot find a new leader while `quorate server` is paused.",
+  'kafka-socket-call-failed':
+    "The node could not end its broker's connections to a sick broker, or a lesser step of a lock-out has failed: why.",
   'kafka-sockets-closed':
     'Before it killed its broker, the node shut down the sockets, so clients turn to other brokers at once: by which means.',
   'kafka-sockets-not-closed':

@@ -32,8 +32,6 @@ export class SupervisedProcess {
   /** Resolves when the last thread of the process has ended. */
   readonly ended: Promise<void>;
   #hasEnded = false;
-  /** To the last line on the channel. */
-  #response: Promise<unknown> = Promise.resolve();
 
   constructor(options: SupervisedProcessOptions) {
     // `detached`: Ctrl-C in the terminal must reach only dev, which then stops all processes in order.
@@ -99,16 +97,9 @@ export class SupervisedProcess {
     this.#process.stdin?.write(`${line}\n`);
   }
 
-  /**
-   * Writes a line to the channel. Resolves with whether the process responded there in time. Only one line waits, so
-   * that a process which wakes up does not carry out a row of old requests.
-   */
-  async requestOnChannel(line: string, timeoutMs: number): Promise<boolean> {
-    const channel = this.#channel;
-    if (channel === null || !(await settlesWithin(this.#response, timeoutMs))) return false;
-    this.#response = new Promise((resolve) => channel.once('data', resolve));
-    channel.write(`${line}\n`);
-    return settlesWithin(this.#response, timeoutMs);
+  /** The other end of the child's {@link CHANNEL_FD}; null: it has none. */
+  get channel(): Duplex | null {
+    return this.#channel;
   }
 }
 

@@ -14,6 +14,7 @@ test.runIf(existsSync(listOf(process.pid)))('leaves neither an orphan nor a guar
   const events: string[] = [];
   const broker = new BrokerProcess({
     args: ['sh', '-c', 'echo started; exec sleep 600'],
+    ports: [],
     hasController: false,
     logger: { log: (_level, event) => void events.push(event) } as NodeLogger,
     sockets: noShutdown('a test'),

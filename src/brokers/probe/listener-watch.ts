@@ -13,6 +13,8 @@ import { NameLookups, type Names } from '../../net/channel/name-lookups.ts';
 import { brokerAddressesOf } from '../broker-addresses.ts';
 import { dial } from './dial.ts';
 
+/** A live listener may end the idle connection this often, and never looks like one that drops connections. */
+export const HARMLESS_RESET_INTERVAL_MS = 1.5 * HELD_AFTER_MS;
 const CONNECT_TIMEOUT_MS = 2_000;
 /** Keeps the connection in the tables of firewalls and load balancers. */
 const KEEP_ALIVE_MS = 60_000;

@@ -33,7 +33,7 @@ export interface KafkaBroker {
   /** The data directories: absolute paths, without duplicates. The first one has the broker's copy of the metadata. */
   readonly dirs: readonly [string, ...string[]];
   /** The addresses that it binds, except those with a port that the system chooses. */
-  readonly listeners: readonly Address[];
+  readonly listeners: readonly (Address & { readonly name: string })[];
   /** It is killed if it takes longer to stop. */
   readonly stopTimeoutMs: number;
   /** Its own .properties file. It may hold passwords. */
@@ -101,7 +101,7 @@ export function readKafkaBroker(
     hasVoters: file.isSet(VOTERS),
     hasQuorumTimeout: QUORUM_TIMEOUTS.some((key) => file.isSet(key)),
     dirs: [home, ...new Set(logDirs.filter((dir) => dir !== home))],
-    listeners: listeners.filter(({ port }) => port !== 0).map(({ host, port }) => ({ host, port })),
+    listeners: listeners.filter(({ port }) => port !== 0).map(({ name, host, port }) => ({ name, host, port })),
     stopTimeoutMs,
     properties: brokerFile(file, changes),
     warnings,

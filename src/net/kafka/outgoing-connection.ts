@@ -86,9 +86,14 @@ export class OutgoingConnection {
     });
   }
 
+  /** Uses a connected socket as it is. The versions are known only after `refreshVersions`. */
+  static withoutLogin(socket: Socket, clientId: string): OutgoingConnection {
+    return new OutgoingConnection(socket, clientId, Number.POSITIVE_INFINITY);
+  }
+
   /** Asks for the versions on a connected socket, without a login. Leaves the socket to the caller. */
   static async versionsAt(socket: Socket, clientId: string): Promise<PeerVersions> {
-    const connection = new OutgoingConnection(socket, clientId, Number.POSITIVE_INFINITY);
+    const connection = OutgoingConnection.withoutLogin(socket, clientId);
     await connection.refreshVersions();
     return connection.versions;
   }

@@ -3,14 +3,17 @@
  * registered and unfenced this very process, so the test needs no login, and an earlier process cannot pass it.
  */
 import { knock } from '../../brokers/probe/dial.ts';
-import { isWildcardHost } from '../../config/address.ts';
-import type { KafkaBroker } from '../../config/kafka/kafka-broker.ts';
+import { type Address, isWildcardHost } from '../../config/address.ts';
 
 const CONNECT_TIMEOUT_MS = 2_000;
 
+/** Where this machine reaches a listener that is bound to the given address. */
+export function localAddressOf({ host, port }: Address): Address {
+  return { host: isWildcardHost(host) ? '127.0.0.1' : host, port };
+}
+
 /** Whether all listeners accept connections. */
-export async function isListening({ listeners }: Pick<KafkaBroker, 'listeners'>): Promise<boolean> {
-  const local = listeners.map(({ host, port }) => ({ host: isWildcardHost(host) ? '127.0.0.1' : host, port }));
-  const failures = await Promise.all(local.map((address) => knock(address, CONNECT_TIMEOUT_MS)));
+export async function isListening({ listeners }: { readonly listeners: readonly Address[] }): Promise<boolean> {
+  const failures = await Promise.all(listeners.map((listener) => knock(localAddressOf(listener), CONNECT_TIMEOUT_MS)));
   return failures.every((failure) => failure === null);
 }

@@ -1,15 +1,27 @@
 /** One process of a Kafka broker. It is killed so that its clients notice, and a stop never waits for its disk. */
+import { messageOf } from '../../base/error.ts';
+import type { Log } from '../../base/log.ts';
+import { brokerAddressesOf } from '../../brokers/broker-addresses.ts';
+import type { Address } from '../../config/address.ts';
 import type { NodeLogger } from '../../server/runtime/logger.ts';
 import { SupervisedProcess, settlesWithin } from '../child-process.ts';
 import { asksToMoveKeyToController, BrokerOutput } from './broker-output.ts';
 import { STUCK_MS } from './broker-process-state.ts';
 import type { SocketShutdown } from './socket-shutdown.ts';
+import type { ChildSockets } from './sockets/child-sockets.ts';
+import { LockOut } from './sockets/lock-out.ts';
+import { OffsetProbe, type OffsetTarget } from './sockets/offset-probe.ts';
+
+/** A slow name must not hold up the others, or end connections that are made much later. */
+const LOOK_UP_TIMEOUT_MS = 250;
 
 export interface BrokerProcessOptions {
   /** The command, program first. */
   readonly args: readonly string[];
   /** The same node has a controller. */
   readonly hasController: boolean;
+  /** Those of its listeners. */
+  readonly ports: readonly number[];
   readonly logger: NodeLogger;
   readonly sockets: SocketShutdown;
   /** Called when its last thread has ended. `failure`: the reason according to its output. */
@@ -19,6 +31,9 @@ export interface BrokerProcessOptions {
 export class BrokerProcess {
   readonly #options: BrokerProcessOptions;
   readonly #child: SupervisedProcess;
+  readonly #sockets: ChildSockets;
+  readonly #lockOut: LockOut;
+  readonly #offsetProbe: OffsetProbe;
   #killed: Promise<void> | null = null;
   #giveUpWaiting: () => void = () => {};
   /** Resolves if the process outlives its kill. */
@@ -38,8 +53,15 @@ export class BrokerProcess {
         if (options.hasController && asksToMoveKeyToController(line)) return;
         if (line.trim() !== '') options.logger.log(output.add(line), 'kafka-log', { line });
       },
-      onEnd: (how) => options.onEnd(how, output.failure),
+      onEnd: (how) => {
+        this.letIn();
+        options.onEnd(how, output.failure);
+      },
     });
+    const log: Log = (level, event, detail) => options.logger.log(level, event, detail);
+    this.#sockets = options.sockets.socketsOf(this.#child, log);
+    this.#lockOut = new LockOut({ sockets: this.#sockets, ports: options.ports, means: options.sockets.means, log });
+    this.#offsetProbe = new OffsetProbe(this.#sockets, log);
   }
 
   get pid(): number | undefined {
@@ -52,10 +74,43 @@ export class BrokerProcess {
 
   /** Asks it to stop, and kills it after `timeoutMs`. Resolves when it has ended or is stuck. */
   async stop(timeoutMs: number): Promise<void> {
-    if (!this.isKilled) this.#child.signal('SIGTERM');
+    if (!this.isKilled) {
+      this.letIn();
+      this.#child.signal('SIGTERM');
+    }
     if (await settlesWithin(Promise.race([this.#child.ended, this.#stuck]), timeoutMs)) return;
     this.#options.logger.log('warn', 'kafka-broker-killed', { afterMs: timeoutMs });
     await this.kill();
+  }
+
+  get isLockedOut(): boolean {
+    return this.#lockOut.isActive;
+  }
+
+  async lockOut(): Promise<boolean> {
+    return !this.isKilled && this.#lockOut.start();
+  }
+
+  letIn(): void {
+    this.#lockOut.letIn();
+    this.#offsetProbe.close();
+    this.#sockets.spare(null);
+  }
+
+  metadataOffset(target: OffsetTarget): Promise<number | null> {
+    return this.#offsetProbe.read(target);
+  }
+
+  /** Never rejects. */
+  async disconnectFrom(addresses: readonly Address[]): Promise<void> {
+    const lookUp = async ({ host, port }: Address): Promise<readonly Address[]> =>
+      (await brokerAddressesOf(host)).map((ip) => ({ host: ip, port }));
+    const found: Address[] = [];
+    const lookUps = addresses.map(async (address) => found.push(...(await lookUp(address))));
+    await settlesWithin(Promise.all(lookUps), LOOK_UP_TIMEOUT_MS);
+    if (found.length === 0) return;
+    const error = await this.#sockets.disconnectFrom(found).then(() => null, messageOf);
+    if (error !== null) this.#options.logger.log('debug', 'kafka-socket-call-failed', { error });
   }
 
   /** Ends the connections to these ports. A repetition is logged only for debugging. */
@@ -63,7 +118,7 @@ export class BrokerProcess {
     const { logger, sockets } = this.#options;
     const { means } = sockets;
     if (this.isKilled) return;
-    const problem = await sockets.run(this.#child, ports);
+    const problem = await this.#sockets.sweep(ports, new AbortController().signal).then(() => null, messageOf);
     if (problem === null) logger.log(isRepetition ? 'debug' : 'info', 'kafka-clients-disconnected', { means });
     else logger.log(isRepetition ? 'debug' : 'warn', 'kafka-clients-not-disconnected', { means, problem });
   }
@@ -77,8 +132,9 @@ export class BrokerProcess {
   async #kill(): Promise<void> {
     const { logger, sockets } = this.#options;
     const { means } = sockets;
-    const problem = await sockets.run(this.#child);
+    const problem = await this.#sockets.shutDown().then(() => null, messageOf);
     this.#child.signal('SIGKILL');
+    this.letIn();
     if (problem === null) logger.log('info', 'kafka-sockets-closed', { means });
     else logger.log('warn', 'kafka-sockets-not-closed', { means, problem });
     if (await settlesWithin(this.#child.ended, STUCK_MS)) return;

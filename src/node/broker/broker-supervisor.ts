@@ -7,14 +7,17 @@
  * 2. A controller shares this thread. So the broker's directories are used synchronously only right after they have
  *    worked, and a disk that hangs does not keep the controller from handing over at a stop.
  */
+import type { SecureContext } from 'node:tls';
 import { messageOf, QuorateError } from '../../base/error.ts';
 import type { Uuid } from '../../base/uuid.ts';
+import type { Address } from '../../config/address.ts';
 import type { KafkaBroker } from '../../config/kafka/kafka-broker.ts';
 import { brokerDirectoryIds, brokerHolder } from '../../directories/broker-directories.ts';
+import type { BrokerListener } from '../../metadata/records.ts';
 import type { NodeLogger } from '../../server/runtime/logger.ts';
 import { settlesWithin } from '../child-process.ts';
 import { untilDiskResponds, writeBrokerFile } from './broker-files.ts';
-import { isListening } from './broker-listeners.ts';
+import { isListening, localAddressOf } from './broker-listeners.ts';
 import { BrokerProcess } from './broker-process.ts';
 import { BrokerProcessState, MAX_FAILED_STARTS, type Registration, STUCK_MS } from './broker-process-state.ts';
 import { type BrokerStatus, BrokerStatusFile } from './broker-status.ts';
@@ -125,6 +128,40 @@ export class BrokerSupervisor {
     return this.stop();
   }
 
+  get canLockOut(): boolean {
+    return this.#options.sockets.means !== 'none';
+  }
+
+  /** Becomes false without `letIn` if the process ends, or if its agent stops responding. */
+  get isLockedOut(): boolean {
+    return this.#child?.isLockedOut ?? false;
+  }
+
+  /** Resets all connections to the broker's listeners, and keeps new ones out. Resolves with whether that worked. */
+  async lockOut(): Promise<boolean> {
+    return !this.#isStopping && this.#child !== null && this.#child.lockOut();
+  }
+
+  /** Ends a lock-out, also one that is still beginning. */
+  letIn(): void {
+    this.#child?.letIn();
+  }
+
+  /**
+   * The offset of the last record in the broker's metadata image; null: the query has failed, or `letIn` was called.
+   * Kafka shows an image just before it applies it to its replicas. Only a later offset proves that this has finished.
+   */
+  async metadataOffset(listener: BrokerListener, secureContext: SecureContext | null): Promise<number | null> {
+    const bound = this.#options.broker.listeners.find(({ name }) => name === listener.name);
+    if (bound === undefined || this.#child === null) return null;
+    return this.#child.metadataOffset({ listener, local: localAddressOf(bound), secureContext });
+  }
+
+  /** Resets the broker's own connections to these addresses, so that its requests do not wait for their timeouts. */
+  disconnectFrom(addresses: readonly Address[]): void {
+    void this.#child?.disconnectFrom(addresses);
+  }
+
   /** The other brokers are among the clients: their requests about transactions wait for this one too. */
   disconnectClients(isRepetition: boolean): void {
     const ports = this.#options.broker.listeners.map(({ port }) => port);
@@ -174,6 +211,7 @@ export class BrokerSupervisor {
     this.#state.noteStart(this.#options.registration(), performance.now());
     this.#child = new BrokerProcess({
       args,
+      ports: broker.listeners.map(({ port }) => port),
       hasController: this.#options.broker.hasController,
       logger,
       sockets,

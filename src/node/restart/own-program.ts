@@ -10,7 +10,7 @@ import { getSystemErrorName } from 'node:util';
 import { messageOf, QuorateError } from '../../base/error.ts';
 import type { Environment } from '../../config/environment/placeholders.ts';
 import { finishStandardStreams } from '../../server/runtime/standard-stream.ts';
-import type { Koffi } from '../broker/pidfd-shutdown.ts';
+import type { Koffi } from '../broker/sockets/socket-calls.ts';
 
 /** The check may have to fetch Kafka. */
 const CHECK_TIMEOUT_MS = 300_000;

@@ -82,12 +82,15 @@ test('kills a broker that takes longer to stop than its setting allows', async (
 
 test('shuts down the sockets of a hung broker before it kills it, once, and starts it again', async () => {
   const wasRunning: boolean[] = [];
-  const run = async ({ runningPid }: SupervisedProcess): Promise<null> => {
+  const run = async ({ runningPid }: SupervisedProcess): Promise<void> => {
     await until(() => supervisor.problem?.includes('hung') === true, 'the problem');
     wasRunning.push(isAlive(identityOfProcess(runningPid ?? 0)));
-    return null;
   };
-  const sockets = { means: 'pidfd', limit: null, javaOption: null, run } as const;
+  const none = noShutdown('not in this test');
+  const sockets: SupervisorOptions['sockets'] = {
+    ...none,
+    socketsOf: (child, log) => ({ ...none.socketsOf(child, log), shutDown: () => run(child) }),
+  };
   const { supervisor, events } = supervise('exec sleep 600', () => ({ kind: 'unregistered' }), { sockets });
   const named = (name: string) => events.filter(({ event }) => event === name);
   await until(() => named('kafka-broker-started').length === 1, 'the process');

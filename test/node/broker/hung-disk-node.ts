@@ -15,7 +15,7 @@ export type Order = 'write' | 'disconnect' | 'end' | 'connect' | 'stop';
 
 const [dir = '', classPath = '', means] = process.argv.slice(2);
 /** The process has a network namespace of its own. */
-const ADDRESS = { host: '127.0.0.1', port: 9092 };
+const ADDRESS = { name: 'PLAINTEXT', host: '127.0.0.1', port: 9092 };
 
 const send = (event: string, detail: object = {}): void => void process.send?.({ event, ...detail });
 
@@ -53,7 +53,7 @@ const ORDERS: Readonly<Record<Order, () => unknown>> = {
       .on('close', () => send('client-disconnected'))
       .resume()
       .write('a message'),
-  disconnect: () => supervisor.disconnectClients(false),
+  disconnect: () => supervisor.lockOut().then(() => supervisor.letIn()),
   end: () => supervisor.endHung('its disk hangs'),
   connect: async () => send('connect', { isAccepted: await isListening(broker) }),
   stop: () => supervisor.stop().then(() => send('stopped')),

@@ -3,7 +3,7 @@ import { spawn, spawnSync } from 'node:child_process';
 import { chmodSync, chownSync, closeSync, openSync, readdirSync, readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { pidfdProblem } from '../../../src/node/broker/pidfd-shutdown.ts';
+import { pidfdProblem } from '../../../src/node/broker/sockets/pidfd-problem.ts';
 import { until } from '../../e2e/until.ts';
 import type { NodeId } from '../../machines/addresses.ts';
 import { runCommand } from '../../machines/command.ts';
@@ -57,7 +57,7 @@ describe.skipIf(problem !== null).concurrent('a broker whose disk hangs', () => 
     if (means !== 'none') {
       // A disconnection frees the client, and leaves the listener open for the next one.
       order('disconnect');
-      await Promise.all([untilEvent('client-disconnected'), untilEvent('kafka-clients-disconnected')]);
+      await Promise.all([untilEvent('client-disconnected'), untilEvent('kafka-clients-let-in')]);
       order('write');
       await untilEvent('client-connected', 2);
     }
