@@ -126,6 +126,8 @@ export const LOG_EVENTS = {
   'log-recovered': 'The log was read at the start: batches, bytes, and whether an incomplete end was cut off.',
   'log-trimmed': 'Old log that a snapshot covers was deleted: where the log begins now.',
   'log-truncated': 'The end of the log was removed because the leader has other records there.',
+  'logs-not-read':
+    "The node cannot read some of its broker's logs, so they give no evidence: which directory, and why.",
   'logs-read':
     'Another broker has a symptom, so this node has read its logs: how many topics it could lead without a loss, and after how long.',
   'loop-stalled': 'The event loop was blocked for too long: the longest time.',
@@ -189,6 +191,11 @@ export const LOG_EVENTS = {
     'Controllers hold different states at the same offset. This must never happen: see docs/disaster.md, "A controller whose state differs".',
   'stranger-refused':
     'A message from another process was rejected: it belongs to another cluster or voter, or is not possible. Logged once for each.',
+  'tail-expired':
+    'The node has deleted a saved tail, or the marker of an unsaved one, at the end of its retention: the file.',
+  'tail-not-saved': 'The node could not save messages that the next leader lacks: the partition, the offset, and why.',
+  'tail-saved': 'The node has saved messages that the next leader lacks: the partition, the offset, and the file.',
+  'tail-scan-failed': 'The node cannot list or update the files of saved tails: the directory, and why.',
   'take-over-blocked': "The stand-in would not take over if Kafka's last controller stopped: why, and what to do.",
   'take-over-started': "The stand-in has left Kafka's quorum, and becomes Quorate's controller: why.",
   'take-over-unblocked': 'Nothing prevents the take-over any more.',

@@ -14,6 +14,7 @@ import { recoveryRemarks } from './sick-brokers.ts';
 import { spaceRemarks } from './space-remarks.ts';
 import { strayRemarks } from './stray-remarks.ts';
 import type { SurveyedController } from './survey.ts';
+import { tailRemarks } from './tail-remarks.ts';
 import { lagOf, type VoterCondition, voterStates } from './voter-states.ts';
 
 /** How long a disk problem is mentioned. */
@@ -63,6 +64,7 @@ export function remarksOn(findings: HealthFindings): string[] {
     ...spaceRemarks(known),
     ...machineRemarks(controllers, known),
     ...rackRemarks(known, voterIds, rackRisks ?? []),
+    ...tailRemarks(known),
     ...strayRemarks(known),
     ...minimumRemarks(known),
     ...(typeof quorum === 'string' || quorum.ledByKafka ? [] : soleVoterRemarks(controllers, states)),

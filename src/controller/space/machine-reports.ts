@@ -1,21 +1,24 @@
-/** The stray partitions and the near limits that the node of each broker has last reported. This is soft state. */
+/** The stray partitions, saved tails and near limits that each broker's node has last reported. This is soft state. */
 import type { BrokerRegistration } from '../../metadata/brokers.ts';
 import type { ReportNodeCommand } from '../../schema/commands/node-reports.ts';
+import { MAX_TAIL_NAMES, type SavedTails } from '../../schema/commands/saved-tails.ts';
 import { MAX_STRAY_NAMES, type StrayPartitions } from '../../schema/commands/stray-partitions.ts';
 import { nearLimitsOf } from '../../schema/machine-limits.ts';
 import { ByRegistration } from '../brokers/by-registration.ts';
 
 /** The limit of file systems for the name of a folder. */
 const MAX_NAME_LENGTH = 255;
+const MAX_TAIL_TEXT_LENGTH = 1_024;
 
-type MachineReport = Pick<ReportNodeCommand, 'strayPartitions' | 'nearLimits'>;
+type MachineReport = Pick<ReportNodeCommand, 'strayPartitions' | 'savedTails' | 'nearLimits'>;
 
 export class MachineReports {
   readonly #entries = new ByRegistration<MachineReport>();
 
-  note(broker: BrokerRegistration, { strayPartitions, nearLimits }: MachineReport): void {
+  note(broker: BrokerRegistration, { strayPartitions, savedTails, nearLimits }: MachineReport): void {
     const report = {
       ...(strayPartitions && { strayPartitions: shortened(strayPartitions) }),
+      ...(savedTails && { savedTails: shortenedTails(savedTails) }),
       ...(nearLimits && { nearLimits: nearLimitsOf(nearLimits) }),
     };
     this.#entries.set(broker, report);
@@ -25,6 +28,12 @@ export class MachineReports {
   of(broker: BrokerRegistration): MachineReport | null {
     return this.#entries.get(broker) ?? null;
   }
+}
+
+function shortenedTails({ fileCount, files, unsavedCount, unsaved }: SavedTails): SavedTails {
+  const first = (texts: readonly string[]): readonly string[] =>
+    texts.slice(0, MAX_TAIL_NAMES).map((text) => text.slice(0, MAX_TAIL_TEXT_LENGTH));
+  return { fileCount, files: first(files), unsavedCount, unsaved: first(unsaved) };
 }
 
 function shortened({ count, names }: StrayPartitions): StrayPartitions {

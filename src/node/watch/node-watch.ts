@@ -14,15 +14,17 @@ import type { SecureContext } from 'node:tls';
 import type { Log } from '../../base/log.ts';
 import type { BrokerSighting, ReportNodeCommand, ReportNodeReply } from '../../schema/commands/node-reports.ts';
 import type { LimitWatch } from '../limits/limit-watch.ts';
+import { LogEndReader } from '../logs/log-ends.ts';
+import { LogReading } from '../logs/log-reading.ts';
 import type { ReportedRun } from '../restart/own-run.ts';
 import { StrayScan } from '../storage/stray-scan.ts';
+import { TailStore } from '../tails/tail-store.ts';
 import type { BrokerProbeContext } from './broker-probe.ts';
 import { BrokerProbes } from './broker-probes.ts';
 import { DelayLog } from './delay-log.ts';
 import type { DelayMeter } from './delay-meter.ts';
 import { Disconnections, FIRST_AFTER_MS } from './disconnections.ts';
 import { DiskProbe } from './disk-probe.ts';
-import { LogReading } from './log-reading.ts';
 import { OverloadMeter } from './overload-meter.ts';
 import { isStillStalled, unreadyStall } from './own-stall.ts';
 import { ProcessorLoad } from './processor-load.ts';
@@ -78,6 +80,8 @@ export class NodeWatch {
   readonly #reporter: Reporter;
   readonly #delayLog: DelayLog;
   readonly #strays: StrayScan;
+  readonly #logEnds: LogEndReader;
+  readonly #tails: TailStore;
   readonly #timer: NodeJS.Timeout;
   #disks: readonly DiskProbe[] = [];
   #isEnabled = false;
@@ -104,6 +108,8 @@ export class NodeWatch {
     this.#reporter = new Reporter({ controllers, log, nowMs: () => clock.nowMs(), compose: () => this.#compose() });
     this.#delayLog = new DelayLog(log);
     this.#strays = new StrayScan(broker?.dirs ?? [], log);
+    this.#logEnds = new LogEndReader(broker?.dirs ?? [], log);
+    this.#tails = new TailStore(broker?.dirs ?? [], log, this.#logEnds);
     this.#timer = setInterval(() => this.#afterReading(() => this.#tick()), TICK_MS).unref();
   }
 
@@ -113,6 +119,8 @@ export class NodeWatch {
     this.#reporter.close();
     this.#stopProbes();
     this.#load.close();
+    this.#tails.close();
+    this.#logEnds.close();
   }
 
   /** Invariant 2: the event loop reads its sockets between its timers and its immediates. */
@@ -144,6 +152,7 @@ export class NodeWatch {
     this.#brokers.tick(nowMs);
     void this.#options.limits.tick(nowMs, this.#options.broker?.runningPid() ?? null);
     void this.#strays.tick(nowMs, this.#options.broker?.runningEpoch() ?? null);
+    this.#tails.tick(nowMs);
     this.#traffic.tick(nowMs);
     this.#clientPorts.tick(nowMs);
     this.#delayLog.update({ disks: report.disks, brokers: sightingsOf(report) }, nowMs);
@@ -182,6 +191,7 @@ export class NodeWatch {
       hasBroker: this.#options.broker !== null,
       isOverloaded: this.#isEnabled && this.#overload.isOverloaded,
       ...(this.#strays.found && { strayPartitions: this.#strays.found }),
+      ...(this.#tails.found && { savedTails: this.#tails.found }),
       ...(this.#options.limits.near && { nearLimits: this.#options.limits.near }),
       disks: this.#disks.map((disk) => disk.sighting(nowMs)),
       brokers: this.#brokers.sightings(nowMs).filter((sighting) => !this.#hasEnded(sighting)),

@@ -30,9 +30,11 @@ import { onCluster } from './needs.ts';
 import { type OutdatedNode, outdatedNode } from './node-run.ts';
 import { consistency, type Query, type QueryReply, readFrom } from './query.ts';
 import { type RackRisk, rackRisk } from './rack-risk.ts';
+import { type SavedTails, savedTails } from './saved-tails.ts';
 import { type Sickness, sickness } from './sickness.ts';
 import { type StrayPartitions, strayPartitions } from './stray-partitions.ts';
 
+export type { SavedTails } from './saved-tails.ts';
 export type { Sickness, SicknessStage, Symptom } from './sickness.ts';
 export type { StrayPartitions } from './stray-partitions.ts';
 
@@ -279,6 +281,8 @@ export interface BrokerDescription extends RegisteredBroker {
   readonly diskSpace?: DiskSpace;
   /** Left out: its node has reported none, or the controller is not the active one. */
   readonly strayPartitions?: StrayPartitions;
+  /** Left out: its node has reported none, or the controller is not the active one. */
+  readonly savedTails?: SavedTails;
   /** The limits of its machine that the node is near. Left out: none is known. */
   readonly nearLimits?: readonly LimitUse[];
   /**
@@ -308,6 +312,7 @@ const brokerDescription = message<BrokerDescription>({
   sickness: [17, absentAs(undefined, sickness)],
   diskSpace: [18, absentAs(undefined, diskSpace)],
   strayPartitions: [21, absentAs(undefined, strayPartitions)],
+  savedTails: [23, absentAs(undefined, savedTails)],
   nearLimits: [22, limitUses],
   runsWhileFenced: [19, absentAs(undefined, bool)],
 });

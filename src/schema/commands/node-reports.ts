@@ -8,6 +8,7 @@ import { listener } from './broker-listener.ts';
 import { change } from './declared.ts';
 import { onCluster } from './needs.ts';
 import { type NodeRun, nodeRun } from './node-run.ts';
+import { type SavedTails, savedTails } from './saved-tails.ts';
 import { type StrayPartitions, strayPartitions } from './stray-partitions.ts';
 
 /** How something has responded to a node's probes. Both are 0 while it responds promptly. */
@@ -54,6 +55,8 @@ export interface ReportNodeCommand {
   readonly brokers: readonly BrokerSighting[];
   /** Left out: the node's broker has none. */
   readonly strayPartitions?: StrayPartitions;
+  /** Left out: the node has none. */
+  readonly savedTails?: SavedTails;
   /** The limits of its machine that the node is near. Left out: none is known. */
   readonly nearLimits?: readonly LimitUse[];
   /** At the other listeners. */
@@ -153,6 +156,7 @@ export const reportNode = change<ReportNodeCommand, ReportNodeReply>('ReportNode
     disks: [4, repeated(diskSighting)],
     brokers: [5, repeated(brokerSighting)],
     strayPartitions: [10, absentAs(undefined, strayPartitions)],
+    savedTails: [20, absentAs(undefined, savedTails)],
     nearLimits: [11, limitUses],
     clientPorts: [6, absentAs(undefined, wrappedList(brokerSighting))],
     idempotentTopics: [7, absentAs(undefined, wrappedList(string))],

@@ -6,7 +6,7 @@ import { CHECKED_FROM, CONTROL, CRC_AT, HEADER_BYTES, MAGIC } from './batch.ts';
 import { PREFIX_BYTES, readFollowedBatch, type UnreadableRecord } from './read-batches.ts';
 
 const EPOCH_AT = 12;
-const MAGIC_AT = 16;
+export const MAGIC_AT = 16;
 const LAST_OFFSET_DELTA_AT = 23;
 const PRODUCER_ID_AT = 43;
 
@@ -26,9 +26,24 @@ export function batchSize(bytes: Uint8Array): number | null {
   return PREFIX_BYTES + Math.max(0, new DataView(bytes.buffer, bytes.byteOffset).getInt32(8));
 }
 
-/** Whether `bytes` begin with the whole header of a batch that an idempotent producer has sent. */
-export function hasProducerId(bytes: Uint8Array): boolean {
-  return bytes.length >= HEADER_BYTES && bytes[MAGIC_AT] === MAGIC && ((bytes[PRODUCER_ID_AT] ?? 0) & 0x80) === 0;
+/** What a batch says about itself. */
+export interface BatchHeader extends Pick<CheckedBatch, 'baseOffset' | 'endOffset' | 'epoch'> {
+  readonly size: number;
+  /** An idempotent producer has sent it, or it ends a transaction. */
+  readonly hasProducerId: boolean;
+}
+
+/** null: no whole, plausible header begins at `at`. */
+export function readHeader(bytes: Uint8Array, at = 0): BatchHeader | null {
+  if (at + HEADER_BYTES > bytes.length || bytes[at + MAGIC_AT] !== MAGIC) return null;
+  const view = new DataView(bytes.buffer, bytes.byteOffset + at, HEADER_BYTES);
+  const baseOffset = view.getInt32(0) * 2 ** 32 + view.getUint32(4);
+  const endOffset = baseOffset + view.getInt32(LAST_OFFSET_DELTA_AT) + 1;
+  const epoch = view.getInt32(EPOCH_AT);
+  if (baseOffset < 0 || endOffset <= baseOffset || !Number.isSafeInteger(endOffset) || epoch < 0) return null;
+  const size = PREFIX_BYTES + view.getInt32(8);
+  if (size < HEADER_BYTES) return null;
+  return { baseOffset, endOffset, epoch, size, hasProducerId: view.getInt8(PRODUCER_ID_AT) >= 0 };
 }
 
 /** `bytes` are one batch of the size that it states. If it is damaged, returns the reason as a string. */
@@ -37,11 +52,9 @@ export function checkBatch(bytes: Uint8Array): CheckedBatch | string {
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
   if (view.getInt8(MAGIC_AT) !== MAGIC) return `the batch format ${view.getInt8(MAGIC_AT)} is not supported`;
   if (view.getUint32(CRC_AT) !== crc32c(bytes, CHECKED_FROM, bytes.length)) return 'the checksum is wrong';
-  const baseOffset = view.getInt32(0) * 2 ** 32 + view.getUint32(4);
-  const endOffset = baseOffset + view.getInt32(LAST_OFFSET_DELTA_AT) + 1;
-  const epoch = view.getInt32(EPOCH_AT);
-  if (baseOffset < 0 || endOffset <= baseOffset || !Number.isSafeInteger(endOffset) || epoch < 0)
-    return 'the offsets or the epoch of the batch are invalid';
+  const header = readHeader(bytes);
+  if (header === null) return 'the offsets or the epoch of the batch are invalid';
+  const { baseOffset, endOffset, epoch } = header;
   return { baseOffset, endOffset, epoch, control: (view.getInt16(CHECKED_FROM) & CONTROL) !== 0, bytes };
 }
 

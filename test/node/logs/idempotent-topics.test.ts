@@ -1,40 +1,23 @@
 /** The edges of the files. In the twin runs and in `test/kafka/real/sick-broker.test.ts`, real brokers write them. */
-import { appendFileSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { appendFileSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import fc from 'fast-check';
-import { afterEach, beforeEach, expect, test } from 'vitest';
-import { findIdempotentTopics } from '../../../src/node/watch/idempotent-topics.ts';
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { findIdempotentTopics } from '../../../src/node/logs/idempotent-topics.ts';
+import { NO_PRODUCER, type SegmentOptions, writeSegment } from './written-segments.ts';
 
-const NO_PRODUCER = -1;
 let dir: string;
 beforeEach(() => {
   dir = mkdtempSync(join(tmpdir(), 'quorate-logs-'));
 });
 afterEach(() => rmSync(dir, { recursive: true }));
 
-/** A segment with one batch for each producer id, and its index. Returns the path without an ending. */
-function segment(folder: string, producerIds: readonly number[], { bytes = 100, baseOffset = 0 } = {}): string {
-  const [log, index] = [Buffer.alloc(producerIds.length * bytes), Buffer.alloc(16_384)];
-  let [entries, indexedAt] = [0, 0];
-  for (const [at, id] of producerIds.entries()) {
-    const position = at * bytes;
-    log.writeInt32BE(bytes - 12, position + 8);
-    log.writeInt8(2, position + 16);
-    log.writeBigInt64BE(BigInt(id), position + 43);
-    if (position - indexedAt <= 4_096) continue;
-    index.writeInt32BE(position, 8 * entries++ + 4);
-    indexedAt = position;
-  }
-  const path = join(dir, folder, `${baseOffset}`.padStart(20, '0'));
-  mkdirSync(join(dir, folder), { recursive: true });
-  writeFileSync(`${path}.log`, log);
-  writeFileSync(`${path}.index`, index);
-  return path;
-}
+const segment = (folder: string, producerIds: readonly number[], options: SegmentOptions = {}): string =>
+  writeSegment(join(dir, folder), producerIds, options);
 
 const found = (laterMs = 0): readonly string[] | undefined =>
-  [...findIdempotentTopics([dir], [], Date.now() + laterMs)].at(-1)?.toSorted();
+  [...findIdempotentTopics([dir], [], Date.now() + laterMs, vi.fn())].at(-1)?.toSorted();
 
 test('one batch without a producer id excludes a topic, wherever it is among the newest', () => {
   segment('a-1-0', [7]);
@@ -60,10 +43,19 @@ test('reads only the end of a long log, but also the segment before one that has
 test('takes no empty, idle, deleted or damaged log for evidence', () => {
   segment('empty-0', []);
   segment('deleted-0.5f3a-delete', [1]);
-  rmSync(`${segment('unindexed-0', [1])}.index`);
-  appendFileSync(`${segment('damaged-0', [1])}.log`, Buffer.alloc(200));
+  appendFileSync(`${segment('damaged-0', [1])}.log`, Buffer.alloc(200, 7));
   appendFileSync(`${segment('growing-0', [1])}.log`, Buffer.alloc(20));
   expect([found(), found(700_000)]).toEqual([['growing'], []]);
+});
+
+test('reads preallocated segments, also beside a directory and a log that cannot be read', () => {
+  segment('written-0', [1, 2], { zeros: 100_000 });
+  segment('written-1', [], { zeros: 100_000 });
+  segment('empty-0', [], { zeros: 100_000 });
+  appendFileSync(`${segment('damaged-0', [1])}.log`, Buffer.alloc(200, 7));
+  const onError = vi.fn();
+  expect([...findIdempotentTopics([join(dir, 'missing'), dir], [], Date.now(), onError)]).toEqual([['written']]);
+  expect(onError).toHaveBeenCalledTimes(2);
 });
 
 test('gives up a log whose index is far behind', () => {
@@ -78,7 +70,7 @@ test('among many logs, names the busy topics before it looks at the others', () 
   for (let partition = 0; partition < 200; partition++) segment(`wide-${partition}`, [1]);
   for (const folder of ['busy-0', 'mixed-0', 'quiet-0']) segment(folder, [1]);
   segment('mixed-1', [NO_PRODUCER]);
-  const rounds = findIdempotentTopics([dir], ['mixed', 'wide', 'deleted', 'busy'], Date.now());
+  const rounds = findIdempotentTopics([dir], ['mixed', 'wide', 'deleted', 'busy'], Date.now(), vi.fn());
   expect(rounds.next().value).toEqual(['busy']);
   segment('quiet-0', [NO_PRODUCER]);
   expect([...rounds]).toEqual([['busy', 'wide']]);
