@@ -43,11 +43,14 @@ export const RANDOM_FAILURES = [
 ];
 
 /**
- * A pause that loses messages with acks=1 if their leaders move. The median of three runs outlasts a slow moment of the
- * host. The step has the same needs as the one above.
+ * A pause in which a careless move loses messages with acks=1. The median of three runs outlasts a slow moment of the
+ * host. Then a rolling restart takes one node through its turn. The step has the same needs as the one above.
  * @type {import('./run-steps.mjs').Step}
  */
 export const TWIN_RUN = [
   'Kafka: twin run',
-  `${program('machines/twin-runs/main')} --cases pause-5 --runs 3 --producers java-acks1-fast,java-default,java-not-idempotent`,
+  [
+    `${program('machines/twin-runs/main')} --cases pause-5,broken-file --once broken-file --runs 3 --kafka-runs 2`,
+    '--warm-up 3 --producers java-acks1,java-default,java-transactions',
+  ].join(' '),
 ];

@@ -34,6 +34,10 @@ export class Disk {
     return own !== undefined && own.dev !== statSync(dirname(this.path)).dev;
   }
 
+  removeBarriers(): void {
+    runCommand(['mount', '-o', 'remount,barrier=0', this.#mountPoint]);
+  }
+
   freeze(): void {
     runCommand(['fsfreeze', '--freeze', this.#mountPoint]);
   }

@@ -41,6 +41,11 @@ export class Machines {
     return this.#site.disk(node).path;
   }
 
+  /** An fsync on the node no longer waits for the host's disk. */
+  speedUpDisk(node: NodeId): void {
+    this.#site.disk(node).removeBarriers();
+  }
+
   /** Put this before a command to run it on the machine. The process ends with the machines. */
   wrapper(machine: MachineId): Command {
     return this.#site.network.wrapper(machine);
@@ -170,8 +175,9 @@ export class Machines {
 
   #end(node: NodeId, pids: readonly number[], signal: NodeJS.Signals): Undo {
     signalAll(pids, signal);
-    const remaining = (): unknown[] => [this.#services.get(node)?.pid, ...this.#site.network.processes([node])];
-    const haveEnded = (): boolean => !remaining().some((pid) => pids.some((signalled) => signalled === pid));
+    const isOver = (running: readonly number[]): boolean => !running.some((pid) => pids.includes(pid));
+    // The first test starts no process, so a long stop costs little CPU time.
+    const haveEnded = (): boolean => isOver(this.#program(node)) && isOver(this.#site.network.processes([node]));
     return () => until(haveEnded, `the processes of node ${node} to end after ${signal}`);
   }
 }

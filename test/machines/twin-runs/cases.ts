@@ -92,7 +92,7 @@ export interface Case extends Partial<Setup> {
 }
 
 /** Longer than a session, so that Kafka's controllers act too. */
-const LASTING_MS = 12_000;
+export const LASTING_MS = 12_000;
 const LASTING = { lengthMs: LASTING_MS, endsEarly: true } as const;
 const FATAL = { ...LASTING, keepsVictim: true } as const;
 /** What the manual advises for a lost machine. */

@@ -38,6 +38,8 @@ interface Responses {
   readonly take: readonly Sent[];
   /** Takes any number of topics. Returns the keys of their messages since the last `read`. */
   readonly read: readonly string[];
+  /** Takes no topic, but a file with batches. Returns the keys of their messages. */
+  readonly segment: readonly string[];
   /** Takes no topic. Creates the topics of the coordinators. */
   readonly coordinators: Coordinators;
   /** Takes a size, and a group and a transactional id for each log of a coordinator. Fills those logs. */
@@ -155,6 +157,16 @@ export class Clients {
       this.#read.get(name)?.add(Number(number));
     }
     return loads.map(({ name }) => this.#read.get(name) ?? new Set());
+  }
+
+  /** The numbers of the load's messages that the nodes have saved before a truncation. */
+  async readTails(load: Load): Promise<ReadonlySet<number>> {
+    const isOfLoad = (name: string): boolean => name.endsWith('.tail.log') && name.includes(`.${topicOf(load)}-`);
+    const dirs = brokersOf(this.#nodes.layout).flatMap((node) => this.#nodes.logDirs(node));
+    const files = dirs.flatMap((dir) => readdirSync(dir).flatMap((name) => (isOfLoad(name) ? join(dir, name) : [])));
+    const keys = await Promise.all(files.map((file) => this.java.execute('segment', file)));
+    const pairs = keys.flat().map((key) => key.split(':'));
+    return new Set(pairs.flatMap(([name, number]) => (name === load.name ? Number(number) : [])));
   }
 
   async #createCoordinators(anyTopic: string, oldLogMiB: number): Promise<void> {

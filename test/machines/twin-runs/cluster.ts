@@ -119,6 +119,8 @@ export class Cluster {
   async #load(): Promise<void> {
     const { controllers, layout, loads, idlePartitions, oldLogMiB, hasMuchData, report } = this.#options;
     report('the brokers serve');
+    // A broker calls fsync several times for each log that it creates or closes, which would take minutes.
+    if (idlePartitions > 0) for (const node of this.#nodes.ids) this.#nodes.machines.speedUpDisk(node);
     if (hasMuchData) await this.#stored.write();
     if (layout === 'racks' && controllers === 'quorate') await this.#checkRackRemark();
     await this.#clients.startApplications(loads, oldLogMiB);
@@ -233,11 +235,12 @@ export class Cluster {
     toMs: number,
   ): Promise<Outcome['figures']> {
     const read = await this.#clients.read(loads);
+    const saved = await Promise.all(loads.map((load) => this.#clients.readTails(load)));
     const traces = loads.map((load, at) => ({
       name: load.name,
       sent: sent[at] ?? [],
       inTopic: read[at] ?? new Set<number>(),
-      inTails: new Set<number>(),
+      inTails: saved[at] ?? new Set<number>(),
       hasGroup: this.#options.loads.includes(load),
       isTransactional: load.mode === 'transactions',
     }));

@@ -27,6 +27,7 @@ test('counts losses, failures and waits until the recovery, and the percentile a
     longestMs: 800,
     longestAtMs: 3000,
     stalledPercent: 0,
+    outageMs: 500,
     p99Ms: 500,
     rate: 1,
   });

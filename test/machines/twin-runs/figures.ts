@@ -28,6 +28,8 @@ export interface Figures {
   readonly longestMs: number;
   /** When that message was due, from the start of the failure. */
   readonly longestAtMs: number;
+  /** The longest wait without those at the return of the leaderships. */
+  readonly outageMs: number;
   /** The share of the partitions in which a message waited for more than {@link STALL_MS}. */
   readonly stalledPercent: number;
   readonly p99Ms: number;
@@ -70,6 +72,7 @@ export function figuresOf(trace: Trace, fromMs: number, toMs: number): Figures {
   const lost = sent.filter((one) => isLost(one, trace));
   const failed = sent.filter(([, , , isAcknowledged]) => !isAcknowledged);
   const longestMs = quantile(affected.map(waitOf), 1);
+  const earlyWaits = affected.filter(([, dueMs]) => dueMs < toMs).map(waitOf);
   const partitionsIn = (some: readonly Sent[]): number => new Set(some.map(partitionOf)).size;
   return {
     acknowledged: acknowledged.length,
@@ -80,7 +83,8 @@ export function figuresOf(trace: Trace, fromMs: number, toMs: number): Figures {
     longestMs,
     longestAtMs: (affected.find((one) => waitOf(one) === longestMs)?.[1] ?? Number.NaN) - fromMs,
     stalledPercent: (100 * partitionsIn(affected.filter((one) => waitOf(one) > STALL_MS))) / partitionsIn(affected),
-    p99Ms: quantile(affected.filter(([, dueMs]) => dueMs < toMs).map(waitOf), 0.99),
+    outageMs: quantile(earlyWaits, 1),
+    p99Ms: quantile(earlyWaits, 0.99),
     rate: (1000 * acknowledged.filter(([, , doneMs]) => doneMs < toMs).length) / (toMs - fromMs),
   };
 }

@@ -25,13 +25,14 @@ ${PRODUCERS.map(({ name }) => `      ${name}`).join('\n')}
   --controllers WHICH  quorate, kafka or both (the default); a comparison needs two runs on Kafka
   --runs N             of each case (default: 1)
   --kafka-runs N       the same for Kafka's controllers (default: --runs, or 2)
+  --once LIST          these of the cases run only once, last, and only on Quorate
   --layout LAYOUT      combined nodes (the default), or plain brokers beside separate controllers
   --partitions N       add so many idle partitions, with a replica on each broker
   --old-logs MIB       fill each log of a coordinator of groups or transactions to this size
   --tls                all listeners use SASL over TLS
   --seed N             decides the order of the cases, and which node fails (default: 1)
   --role ROLE          ${ROLES.join(' or ')}: the controller on the node that fails (default: the seed decides)
-  --seconds N          the time until each failure is mended (default: the case decides)
+  --seconds N          the time until a lasting failure is mended (default: the case decides)
   --hold               mend no failure early, even if all applications are prompt again
   --promote WHEN       rounds: before a broker fails again (the default); always: after each mend; or never
   --warm-up SECONDS    of load after the start of a JVM (default: 5)
@@ -51,6 +52,8 @@ export interface Options extends ScheduleOptions {
   readonly named: readonly ('cases' | 'loads')[];
   /** 0: these controllers do not run. */
   readonly runs: Readonly<Record<Controllers, number>>;
+  /** The names of the cases that are not compared. */
+  readonly once: readonly string[];
   readonly layout: Layout;
   readonly holdsFailures: boolean;
   readonly promotion: (typeof PROMOTIONS)[number];
@@ -83,6 +86,7 @@ export function parseOptions(args: string[]): Options {
       controllers: { type: 'string', default: 'both' },
       runs: { type: 'string', default: '1' },
       'kafka-runs': { type: 'string' },
+      once: { type: 'string' },
       layout: { type: 'string', default: 'combined' },
       partitions: { type: 'string' },
       seed: { type: 'string', default: '1' },
@@ -108,8 +112,11 @@ export function parseOptions(args: string[]): Options {
   const usualCases = values.restarts ? RESTART_CASES : CASES;
   const offered = values.producers === undefined ? STEADY_LOADS : PRODUCERS;
   const loads = select('--producers', values.producers, offered, ({ name }) => name);
+  const chosen = select('--cases', cases, cases === undefined ? usualCases : ALL_CASES, ({ name }) => name);
+  const names = chosen.map(({ name }) => name);
   return {
-    cases: select('--cases', cases, cases === undefined ? usualCases : ALL_CASES, ({ name }) => name),
+    cases: chosen,
+    once: values.once === undefined ? [] : select('--once', values.once, names, (name) => name),
     loads,
     named: (['cases', 'loads'] as const).filter((part) => ({ cases, loads: values.producers })[part] !== undefined),
     runs: {

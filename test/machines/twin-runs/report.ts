@@ -69,7 +69,9 @@ export function runText(loads: readonly Load[], run: Outcome): string {
   const counts = Object.entries(COUNTS).map(([title, count]) => `${title} ${count(loads, run)}`);
   const steps = Object.entries(run.steps ?? {}).map(([event, atMs]) => `${event} at ${seconds(atMs)}`);
   const changes = [`${run.moves} moves`, `${run.fencings} fencings`, ...steps, ...stalls(loads, [run])];
-  return [slowest, counts, changes].map((parts) => parts.join(', ')).join('; ');
+  return [slowest, [`${seconds(outageOf(run))} s without the return`], counts, changes]
+    .map((parts) => parts.join(', '))
+    .join('; ');
 }
 
 /** A row for each case and kind of controllers. The counts are sums over the runs. */
@@ -84,16 +86,24 @@ export function summaryLines(results: readonly Result[]): readonly string[] {
         side,
         seconds(quantile(waits, 0.5)),
         waits.map(seconds).join(' '),
+        seconds(quantile(runs.map(outageOf), 0.5)),
         ...counts,
         ...stalls(loads, runs),
       ];
     }),
   );
-  return aligned([['case', 'controllers', 'median (s)', 'slowest application (s)', ...Object.keys(COUNTS)], ...rows]);
+  return aligned([
+    ['case', 'controllers', 'median (s)', 'slowest application (s)', 'without the return (s)', ...Object.keys(COUNTS)],
+    ...rows,
+  ]);
 }
 
 function slowestFirst({ figures }: Outcome): readonly (readonly [name: string, figures: Figures])[] {
   return Object.entries(figures).sort(([, a], [, b]) => b.longestMs - a.longestMs);
+}
+
+function outageOf({ figures }: Outcome): number {
+  return Math.max(...Object.values(figures).map(({ outageMs }) => outageMs));
 }
 
 function stalls(loads: readonly Load[], runs: readonly Outcome[]): readonly string[] {

@@ -28,6 +28,8 @@ export async function runSeries(
   const size = series.episodes[0]?.size;
   const layout: Layout = size === 'racks' ? size : options.layout;
   const hasMuchData = size === 'much-data';
+  const single = series.episodes.filter(({ name }) => options.once.includes(name));
+  const repeated = series.episodes.filter((episode) => !single.includes(episode));
   const problems: string[] = [];
   const measured: { readonly controllers: Controllers; readonly episode: Episode; readonly outcome: Outcome }[] = [];
   for (const controllers of (['kafka', 'quorate'] as const).filter((one) => runs[one] > 0)) {
@@ -38,7 +40,8 @@ export async function runSeries(
     report(`starting a cluster; its logs go to ${logDir}`);
     const runCluster = (count: number, installed: Partial<ClusterOptions> = {}): Promise<unknown> =>
       Cluster.run({ ...nodes, ...installed, loads, hasMuchData, logDir, report }, async (cluster) => {
-        for (const episode of Array.from({ length: count }, () => series.episodes).flat()) {
+        const rounds = Array.from({ length: count }, () => repeated).flat();
+        for (const episode of controllers === 'quorate' ? [...rounds, ...single] : rounds) {
           const outcome = await cluster.measure(episode);
           measured.push({ controllers, episode, outcome });
           report(`${episode.name} is over: ${runText(loadsOf(episode), outcome)}`);

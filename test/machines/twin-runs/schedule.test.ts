@@ -30,6 +30,11 @@ test('cases share a cluster if they have the same settings', () => {
   expect(clustersOf(`${cases} --fresh`)).toHaveLength(3);
 });
 
+test('a chosen length leaves a short pause as it is', () => {
+  expect(clustersOf('pause-2 --seconds 45')).toMatchObject([[{ lengthMs: 2000 }]]);
+  expect(clustersOf('hung-disk --seconds 45')).toMatchObject([[{ lengthMs: 45_000 }]]);
+});
+
 test('the failing controller has its role, and the peer is another broker beside no active controller', () => {
   for (const voters of [NODE_IDS, CONTROLLER_IDS])
     for (const active of voters)

@@ -1,7 +1,7 @@
 /** Draws from a seed the order of the cases, and whom they hit. Both kinds of controllers get the same schedule. */
 import { Draw } from '../../faults/draw.ts';
 import { NODE_IDS, type NodeId } from '../addresses.ts';
-import { type Case, ROLES, type Role, type Setup, type Target } from './cases.ts';
+import { type Case, LASTING_MS, ROLES, type Role, type Setup, type Target } from './cases.ts';
 
 export interface Episode extends Case {
   readonly role: Role;
@@ -22,7 +22,7 @@ export interface ScheduleOptions {
   readonly setup: Partial<Setup>;
   /** null: the seed decides. */
   readonly role: Role | null;
-  /** null: each case has its own length. */
+  /** Of the lasting failures. null: each has its own length. */
   readonly lengthMs: number | null;
   /** No two cases share a cluster. */
   readonly isFresh: boolean;
@@ -41,7 +41,8 @@ export function scheduleOf({
     // A case has its own stream, so it stays the same when it is repeated alone.
     const draw = new Draw(seed, one.name);
     const drawn = { choice: draw.below(6), role: draw.pick(ROLES) };
-    const episode = { ...one, ...drawn, role: one.role ?? role ?? drawn.role, lengthMs: lengthMs ?? one.lengthMs };
+    const length = one.lengthMs < LASTING_MS || lengthMs === null ? {} : { lengthMs };
+    const episode = { ...one, ...drawn, role: one.role ?? role ?? drawn.role, ...length };
     const setup = setupOf(one, chosen);
     const key = isFresh ? one.name : JSON.stringify([one.size, setup]);
     clusters.set(key, { setup, episodes: [...(clusters.get(key)?.episodes ?? []), episode] });

@@ -21,6 +21,7 @@ const CALM: Figures = {
   stalledPercent: 0,
   failed: 0,
   longestMs: 100,
+  outageMs: 100,
   p99Ms: 50,
   rate: 60,
 };
