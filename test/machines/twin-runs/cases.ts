@@ -159,7 +159,7 @@ export const CASES: readonly Case[] = [
   ...variants(HANGS, 'active', "on the active controller's node", { role: 'active' }),
   ...variants(HANGS, 'single', 'beside a topic with one replica', { hasSingleReplicas: true }),
   ...variants(HANGS, 'after-pauses', 'after pauses of the two other brokers', { earlierPausesMs: 3000 }),
-  ...variants(HANGS, 'wide', 'at 5,000 messages a second on 300 partitions', { moreLoads: [WIDE], slower: 2 }),
+  ...variants(HANGS, 'wide', 'at 5,000 messages a second on 300 partitions', { moreLoads: [WIDE], slower: 3 }),
   ...NETWORK_FAILURES,
   ...variants(NETWORK_FAILURES, 'lossless', "beside a topic that has chosen Kafka's behaviour", { load: LOSSLESS }),
   LOST_MACHINE,

@@ -120,9 +120,18 @@ export class Clients {
 
   async startLoad(load: Load): Promise<void> {
     const partitions = this.#leadersOf(load, NODE_IDS[0]).length;
-    const { name, mode, producers, bytes, burst = partitions, intervalMs, settings } = load;
+    const { name, mode, producers, bytes, steps = 1, batch = 1, intervalMs, settings } = load;
     const ids = Array.from({ length: producers }, (_, turn) => idInTurn(name, turn, this.#coordinators.transactions));
-    const shape = [topicOf(load), mode, partitions, ids.join(), bytes, burst, intervalMs];
+    const shape = [
+      topicOf(load),
+      mode,
+      partitions,
+      ids.join(),
+      bytes,
+      batch,
+      (batch * partitions) / steps,
+      intervalMs / steps,
+    ];
     this.#read.set(name, new Set());
     await this.#processOf(load).execute('start', name, ...shape, ...settings, ...this.#settingsOf(load));
   }

@@ -13,8 +13,10 @@ export interface Load {
   readonly producers: number;
   readonly bytes: number;
   readonly intervalMs: number;
-  /** The messages of a paced producer in each interval, if not one to each partition. */
-  readonly burst?: number;
+  /** A paced producer divides its interval into so many steps, each with a part of the partitions. Default: 1. */
+  readonly steps?: number;
+  /** It sends so many messages to a partition at once. Default: 1. */
+  readonly batch?: number;
   /** Of the producers, as `key=value`. */
   readonly settings: readonly string[];
   /** Each broker leads one partition, or the topic has one partition, which the failing broker leads. */
@@ -56,13 +58,14 @@ export const STEADY_LOADS: readonly Load[] = [
   { ...SMALL, client: 'librdkafka', name: 'librdkafka-mixed-acks1', topic: 'mixed', settings: [ACKS_1] },
 ];
 
-/** 5,000 messages a second on 300 partitions. */
+/** 5,000 messages a second on 300 partitions. A batch for each message would overload two cores. */
 export const WIDE: Load = {
   ...SMALL,
   name: 'wide-acks1',
   partitionsPerLeader: 100,
-  burst: 100,
-  intervalMs: 20,
+  intervalMs: 600,
+  steps: 10,
+  batch: 10,
   settings: [ACKS_1],
 };
 

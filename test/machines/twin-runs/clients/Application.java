@@ -23,7 +23,7 @@ class Application {
 
   final Clients clients;
   final String name, topic;
-  final int partitions, burst, intervalMs;
+  final int partitions, batchSize, burst, intervalMs;
   final byte[] value;
   final Map<String, String> settings;
   volatile boolean isStopping;
@@ -34,7 +34,7 @@ class Application {
   final long[] committedUpToMs;
   int next;
 
-  /** start NAME TOPIC MODE PARTITIONS PRODUCER_IDS BYTES BURST INTERVAL_MS [SETTING=VALUE ...] */
+  /** start NAME TOPIC MODE PARTITIONS PRODUCER_IDS BYTES BATCH BURST INTERVAL_MS [SETTING=VALUE ...] */
   Application(Clients clients, String[] words) {
     this.clients = clients;
     name = words[1];
@@ -42,9 +42,10 @@ class Application {
     partitions = Integer.parseInt(words[4]);
     String[] ids = words[5].split(",");
     value = new byte[Integer.parseInt(words[6])];
-    burst = Integer.parseInt(words[7]);
-    intervalMs = Integer.parseInt(words[8]);
-    settings = Clients.pairs(words, 9);
+    batchSize = Integer.parseInt(words[7]);
+    burst = Integer.parseInt(words[8]);
+    intervalMs = Integer.parseInt(words[9]);
+    settings = Clients.pairs(words, 10);
     committedUpToMs = new long[ids.length * partitions];
     // Random text of four letters is hard work for gzip.
     var random = new Random(1);
@@ -66,7 +67,7 @@ class Application {
       int count = 0;
       for (long dueMs = nextTickMs(); !isStopping; dueMs += intervalMs) {
         sleepUntil(dueMs);
-        for (int at = 0; at < burst; at++) send(producer, begin(index, count++ % partitions, dueMs));
+        for (int at = 0; at < burst; at++) send(producer, begin(index, count++ / batchSize % partitions, dueMs));
       }
     }
   }

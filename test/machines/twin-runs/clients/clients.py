@@ -44,9 +44,9 @@ class Message:
 class Application:
     """The producers of one load, and the group that reads their messages. It keeps the times of each message."""
 
-    def __init__(self, name, topic, mode, partitions, ids, size, burst, interval_ms, *settings):
+    def __init__(self, name, topic, mode, partitions, ids, size, batch, burst, interval_ms, *settings):
         self.name, self.topic, self.partitions = name, topic, int(partitions)
-        self.burst, self.interval_ms = int(burst), int(interval_ms)
+        self.batch, self.burst, self.interval_ms = int(batch), int(burst), int(interval_ms)
         self.value = b"a" * int(size)
         self.settings = settings_with(settings)
         self.changed = threading.Condition()
@@ -61,7 +61,7 @@ class Application:
             while (left_ms := due_ms - now_ms()) > 0:
                 producer.poll(left_ms / 1000)
             for at in range(count, count + self.burst):
-                message = self.begin(producer_id, at % self.partitions, due_ms)
+                message = self.begin(producer_id, at // self.batch % self.partitions, due_ms)
                 self.send(producer, message, lambda error, _, message=message: self.complete(message, error))
             count += self.burst
             due_ms += self.interval_ms
