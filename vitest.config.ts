@@ -36,8 +36,12 @@ const quick = { ...shared, maxWorkers: Math.min(availableParallelism() + 1, 9), 
 /** These timeouts only end tests that hang. On a busy machine, a test can take minutes. */
 const processTimeouts = { testTimeout: 400_000, hookTimeout: 180_000 };
 
+/** From this file, tools/test-as-new-user.mjs learns which tests were skipped. */
+const report = process.env.TEST_REPORT_FILE;
+
 export default defineConfig({
   test: {
+    ...(report !== undefined && { reporters: ['default', 'json'], outputFile: report }),
     projects: [
       {
         resolve,

@@ -1,8 +1,8 @@
-// The steps of `.ci/run`. It builds once, and runs first what fails most often. This file and those that it imports
-// must run before `npm ci`.
+// The steps of `.ci/run`. It runs first what fails most often. This file and those that it imports must run before
+// `npm ci`.
 import { FETCH_KAFKA, KAFKA_SMOKE, RANDOM_FAILURES, TWIN_RUN } from './kafka-steps.mjs';
 import { runSteps } from './run-steps.mjs';
-import { LONG, program, QUICK } from './steps.mjs';
+import { COMPILE_TESTS, LONG, program } from './steps.mjs';
 
 await runSteps([
   ['install and build', 'npm ci'],
@@ -11,7 +11,8 @@ await runSteps([
   ['Chromium and Prometheus', `${install('chromium', 'chromium')} && ${install('promtool', 'prometheus')}`],
   // So would the tests on the machines.
   ['iproute2 and nftables', `${install('ip', 'iproute2')} && ${install('nft', 'nftables')}`],
-  ...QUICK,
+  COMPILE_TESTS,
+  ['npm start and npm test, as a new user', 'node tools/test-as-new-user.mjs'],
   ...LONG,
   ...KAFKA_SMOKE,
   RANDOM_FAILURES,
