@@ -1,4 +1,4 @@
-# Written by `npm run generate -- manifests` from deploy/helm/quorate. Digest: 7e3f9d68cc6e9047
+# Written by `npm run generate -- manifests` from deploy/helm/quorate. Digest: 2f887920814e7f46
 # Who reaches the pods: each other, pods with the label quorate-client, and for metrics the namespace `monitoring`.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy

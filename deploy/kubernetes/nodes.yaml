@@ -1,4 +1,4 @@
-# Written by `npm run generate -- manifests` from deploy/helm/quorate. Digest: 75802834f2bb4d0c
+# Written by `npm run generate -- manifests` from deploy/helm/quorate. Digest: 3a6a6f7b1f490856
 # Three nodes that are broker and controller in one. Clients use quorate-node.NAMESPACE.svc:9092.
 # The cluster id is in a Secret that you create once, so that no upgrade can change it:
 #

@@ -1,4 +1,4 @@
-# Written by `npm run generate -- manifests` from deploy/helm/quorate. Digest: b84201daba51dd01
+# Written by `npm run generate -- manifests` from deploy/helm/quorate. Digest: 9ed38026490a0079
 # Three controllers without brokers. Brokers and clients use quorate.NAMESPACE.svc:9093.
 # The cluster id is in a Secret that you create once, so that no upgrade can change it:
 #

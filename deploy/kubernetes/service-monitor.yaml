@@ -1,4 +1,4 @@
-# Written by `npm run generate -- manifests` from deploy/helm/quorate. Digest: bea03f4879597c22
+# Written by `npm run generate -- manifests` from deploy/helm/quorate. Digest: cb1e98bc8fd926c0
 # For clusters with the Prometheus operator.
 apiVersion: monitoring.coreos.com/v1
 kind: ServiceMonitor

@@ -110,6 +110,10 @@ stopWaitSeconds: 3600
 # For this long, a new broker gets no leaderships back, and an update does not stop the next pod.
 dnsCacheSeconds: 60
 
+# Lets a node disconnect the clients of a frozen JVM. It adds the capability SYS_PTRACE to the brokers' containers, so that
+# seccomp allows pidfd_getfd. The Pod Security levels baseline and restricted forbid that. See docs/kubernetes.md.
+allowPtrace: false
+
 serviceAccountAnnotations: {}
 
 # Lets several pods share a machine even if there are fewer than three. Only for trials.

@@ -32,6 +32,20 @@ test('has the alerts of deploy/prometheus, and gives the job a name that they ma
   ]);
 });
 
+test.each([
+  ['allowPtrace=false', []],
+  ['allowPtrace=true', ['node']],
+  ['allowPtrace=true,nodes.replicas=0,controllers.replicas=3,brokers.replicas=3', ['broker']],
+])('with %s, adds SYS_PTRACE only to the containers %j', async (values, names) => {
+  const text = await render(values);
+  const containers = objectsIn(text, 'StatefulSet').flatMap(({ spec }) => spec.template.spec.containers);
+  const securityContext = { capabilities: { drop: ['ALL'], add: ['SYS_PTRACE'] } };
+  expect(containers.filter((each) => JSON.stringify(each).includes('SYS_PTRACE'))).toMatchObject(
+    names.map((name) => ({ name, securityContext })),
+  );
+  expect(text.match(/SYS_PTRACE/g) ?? []).toHaveLength(names.length);
+});
+
 const renderFile = (text: string): Promise<string> =>
   execute(NO_CLUSTER, ['helm', 'template', 'kafka', CHART, '--set', `clusterId=${CLUSTER_ID}`, '-f', '-'], text);
 

@@ -73,6 +73,7 @@ tolerations: {{ toJson . }}
 {{- end }}
 {{- end }}
 
+{{/* The container that runs a broker passes (list $ "broker" POOL). */}}
 {{- define "quorate.container" -}}
 image: {{ include "quorate.image" . }}
 {{- with (first .).Values.image.pullPolicy }}
@@ -81,7 +82,7 @@ imagePullPolicy: {{ . }}
 securityContext:
   allowPrivilegeEscalation: false
   readOnlyRootFilesystem: true
-  capabilities: { drop: [ALL] }
+  capabilities: { drop: [ALL]{{ if and (has "broker" .) (first .).Values.allowPtrace }}, add: [SYS_PTRACE]{{ end }} }
 {{- end }}
 
 {{/* The volumes with the user's Secrets, as a JSON list. Takes $. */}}

@@ -82,7 +82,7 @@ spec:
       {{- end }}
       containers:
         - name: {{ $pool.role }}
-          {{- include "quorate.nodeContainer" $args | nindent 10 }}
+          {{- include "quorate.nodeContainer" (ternary (list $ "broker" $pool) $args $pool.hasBroker) | nindent 10 }}
           ports:
             {{- if $pool.hasBroker }}
             - { name: kafka, containerPort: 9092 }
