@@ -36,7 +36,7 @@ export interface NodeDescription {
   readonly dataDirs: readonly string[];
   /** The limits of its machine, at the last measurement. */
   readonly limits: readonly LimitUse[];
-  /** Why it has no means to disconnect the clients of its broker; null: it has one, or runs no broker. */
+  /** Why it cannot always disconnect the clients of its broker; null: it can, or runs no broker. */
   readonly disconnectProblem: string | null;
   /** Its newest log lines in JSON, oldest first; empty unless they were requested. */
   readonly logLines: readonly string[];

@@ -37,9 +37,13 @@ export function nodeDescriber({ config, logger, limits, broker, sockets }: Descr
     ports: config.ports.map(protectionOf),
     dataDirs: [...(broker?.dirs ?? []), config.dir],
     limits: limits.measured,
-    disconnectProblem: sockets?.means === 'none' ? sockets.limit : null,
+    disconnectProblem: sockets === undefined ? null : disconnectProblemOf(sockets),
     logLines: includeLog ? await shareableLines(logger.recentLines?.() ?? [], secrets) : [],
   });
+}
+
+function disconnectProblemOf({ means, limit }: Pick<SocketShutdown, 'means' | 'limit'>): string | null {
+  return means === 'agent' ? `the node has only the agent, which cannot run in a frozen JVM: ${limit}` : limit;
 }
 
 function protectionOf({ names, security: { protocol, sasl } }: PortConfig): PortProtection {

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { parseConfig } from '../../../src/config/load-config.ts';
 import { nodeConfig } from '../../../src/config/node-config.ts';
-import { nodeDescriber } from '../../../src/node/description/describe-node.ts';
+import { type DescribedNode, nodeDescriber } from '../../../src/node/description/describe-node.ts';
 import type { NodeDescription } from '../../../src/schema/node-description.ts';
 import { createLogger } from '../../../src/server/runtime/logger.ts';
 import { scratchForAllTests } from '../../fixtures/scratch.ts';
@@ -33,13 +33,13 @@ listener.name.other.ssl.key.password=\${dir:${dir}:store}
 reporter.auth=xyzzy-plug-in
 `;
 
-function describeAfter(brokerLines: readonly string[]): Promise<NodeDescription> {
+function describeAfter(brokerLines: readonly string[], more: Partial<DescribedNode> = {}): Promise<NodeDescription> {
   const config = nodeConfig(parseConfig('server.properties', FILE, { environment: {}, hostname: 'a' }).config, null);
   const logger = createLogger({ level: 'info', nodeId: 1, destination: { write: () => {} }, pretty: true });
   logger.log('info', 'kafka-broker-started');
   for (const line of brokerLines) logger.log('info', 'kafka-log', { line });
   const broker = { properties: Buffer.from(FILE), dirs: ['/data'] } as const;
-  return nodeDescriber({ config, logger, limits: { measured: [] }, broker })({ includeLog: true });
+  return nodeDescriber({ config, logger, limits: { measured: [] }, broker, ...more })({ includeLog: true });
 }
 
 test('shows the settings of a node without their secrets', async () => {
@@ -77,4 +77,12 @@ test("keeps the node's own lines, and the newest of a broker that logs much", as
   expect(logLines.length).toBeLessThan(60);
   expect(logLines[0]).toContain('kafka-broker-started');
   expect(logLines.at(-1)).toContain('INFO 199');
+});
+
+test.each([
+  ['pidfd', null, null],
+  ['agent', 'EPERM', expect.stringMatching(/only the agent.*EPERM/)],
+  ['none', 'EPERM', 'EPERM'],
+] as const)('says whether the means %s can always disconnect clients', async (means, limit, problem) => {
+  expect((await describeAfter([], { sockets: { means, limit } })).disconnectProblem).toEqual(problem);
 });

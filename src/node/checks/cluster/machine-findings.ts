@@ -33,7 +33,7 @@ function* nodeFindings(node: NodeDescription): Iterable<Finding> {
   yield* temporary(dataDirs);
   yield* openFiles(node);
   if (disconnectProblem !== null)
-    yield warning('sockets', `the clients of a hung broker cannot be disconnected: ${disconnectProblem}`);
+    yield warning('sockets', `the clients of a hung broker may have to wait for their timeouts: ${disconnectProblem}`);
   if (node.runsAsRoot)
     yield warning('user', 'Quorate runs as root; give it a user of its own (docs/deploy.md, "systemd")');
   if (valueIn(settings, 'http.port') === null)

@@ -10977,7 +10977,7 @@ type DescribeNodeResponse struct {
 	DataDirs []string `protobuf:"bytes,8,rep,name=data_dirs,json=dataDirs,proto3" json:"data_dirs,omitempty"`
 	// The limits of its machine, at the last measurement.
 	Limits []*LimitUse `protobuf:"bytes,9,rep,name=limits,proto3" json:"limits,omitempty"`
-	// Why it has no means to disconnect the clients of its broker. Left out: it has one, or runs no broker.
+	// Why it cannot always disconnect the clients of its broker. Left out: it can, or runs no broker.
 	DisconnectProblem *string `protobuf:"bytes,10,opt,name=disconnect_problem,json=disconnectProblem,proto3,oneof" json:"disconnect_problem,omitempty"`
 	// In JSON, oldest first.
 	LogLines      []string `protobuf:"bytes,11,rep,name=log_lines,json=logLines,proto3" json:"log_lines,omitempty"`
