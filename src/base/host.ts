@@ -12,7 +12,7 @@ export interface Host {
   /** Waits for `ms`, or until `over` is aborted. */
   pause(ms: number, over?: AbortSignal): Promise<void>;
   /**
-   * Aborted when the user stops the program (Ctrl-C, SIGTERM, SIGHUP without nohup). A second signal ends the process
+   * Aborted when the user stops the program (Ctrl-C, SIGTERM, SIGHUP without nohup). A further Ctrl-C ends the process
    * at once.
    */
   readonly interrupted: AbortSignal;

@@ -80,6 +80,8 @@ export const LOG_EVENTS = {
   'kafka-broker-ended':
     'The Kafka broker of this node has ended: how, and after how long it is started again. Without that time it was told to stop, or cannot start.',
   'kafka-broker-hung': 'The node ends its Kafka broker, because the active controller found that it hangs: why.',
+  'kafka-broker-orphaned':
+    'The last run of this node died, and its Kafka broker is still stopping. The next broker starts when it has ended.',
   'kafka-broker-killed':
     'The Kafka broker of this node did not stop within timers.brokerStopTimeoutMs, and was killed.',
   'kafka-broker-not-ready': 'The Kafka broker of this node was ready and is not any more: why.',

@@ -122,9 +122,8 @@ function survivesHangUp(): boolean {
 }
 
 /**
- * The first SIGINT or SIGTERM requests a normal stop, the second ends the process at once. SIGHUP, sent when the
- * terminal or ssh session ends, also requests a normal stop. It may arrive twice, from the shell and from the system,
- * so it never counts as the second signal.
+ * SIGINT, SIGTERM and SIGHUP request a normal stop. SIGINT during that stop ends the process at once. The others do
+ * not: stop scripts repeat SIGTERM, which Kafka tolerates, and SIGHUP may come from both the shell and the system.
  */
 function interruptSignal(): AbortSignal {
   const controller = new AbortController();
@@ -135,7 +134,8 @@ function interruptSignal(): AbortSignal {
         firstMs = performance.now();
         controller.abort(signal);
       } else if (performance.now() - firstMs > SAME_SIGNAL_MS) {
-        process.exit(128 + constants.signals[signal]);
+        if (signal === 'SIGINT') process.exit(128 + constants.signals[signal]);
+        note('The stop is under way. Ctrl-C or SIGINT ends this process at once.\n');
       }
     });
   }

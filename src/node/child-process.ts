@@ -2,7 +2,7 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { createWriteStream, type WriteStream } from 'node:fs';
 import { Duplex } from 'node:stream';
-import { guardChild, WAITING_FOR_GUARD } from './child-guard.ts';
+import { type Guard, guardChild, WAITING_FOR_GUARD } from './child-guard.ts';
 
 /** The child's descriptor of the channel to its parent. The standard streams are below it. */
 export const CHANNEL_FD = 3;
@@ -14,7 +14,7 @@ export const RECONNECT = 'reconnect';
 export interface SupervisedProcessOptions {
   /** The command, program first. For JavaScript, the program is a file that Node runs. */
   readonly args: readonly string[];
-  /** The program is not JavaScript. It has no input, and is killed when this process ends. */
+  /** The program is not JavaScript. It has no input, and a guard ends it when this process ends. */
   readonly foreign: boolean;
   /** The child gets {@link CHANNEL_FD}. */
   readonly hasChannel?: boolean;
@@ -31,6 +31,8 @@ export class SupervisedProcess {
   readonly #channel: Duplex | null;
   /** Resolves when the last thread of the process has ended. */
   readonly ended: Promise<void>;
+  /** null: the program is not foreign, or could not be started. */
+  readonly guard: Guard | null = null;
   #hasEnded = false;
 
   constructor(options: SupervisedProcessOptions) {
@@ -63,7 +65,7 @@ export class SupervisedProcess {
       );
     });
     if (options.foreign)
-      guardChild(this.#process, (problem) => {
+      this.guard = guardChild(this.#process, (problem) => {
         guardProblem = problem;
       });
   }

@@ -14,7 +14,7 @@ import { readIdentity } from '../directories/format-node.ts';
 import { QUORUM_STATE } from '../engine/storage/layout.ts';
 import { targetOf } from '../migration/adoption/adopted-target.ts';
 import { ControllerPrograms } from '../migration/adoption/controller-programs.ts';
-import { prepareGuardedBroker, withOwnCopy } from '../migration/adoption/kafka-guard.ts';
+import { guardState, prepareGuardedBroker, withOwnCopy } from '../migration/adoption/kafka-guard.ts';
 import { brokerCopyOf, localLayout, type NodeLayout } from '../migration/adoption/node-layout.ts';
 import { brokerKnowsOnlyOwnNode, standInIdentity } from '../migration/adoption/stand-in-files.ts';
 import { serveBrokerProbes } from '../server/runtime/broker-probes.ts';
@@ -27,6 +27,7 @@ import { askingOwnNode, relayHeartbeat, relayOptions, withOwnNodeOnly } from './
 import { RegistrationWatch } from './broker/registration-watch.ts';
 import { RelayProcess } from './broker/relay/relay-process.ts';
 import { chooseSocketShutdown } from './broker/socket-shutdown.ts';
+import { findOrphan, killOrphan, type Orphan } from './child-guard.ts';
 import type { ConfiguredNode, NodeBroker } from './configured-node.ts';
 import type { NodeHost, RunningController } from './node-host.ts';
 import { type FirstStartOptions, prepareNode } from './prepare-node.ts';
@@ -36,13 +37,13 @@ import { finishHandBackToStandIn } from './rolling-hand-back.ts';
 import { runController } from './run-controller.ts';
 import { watchBroker } from './watch/start-watch.ts';
 
-/** How long to wait for a broker whose supervisor was killed to end. */
+/** How long to wait for a killed broker to end. */
 const FORMER_BROKER_MS = 10_000;
 const POLL_MS = 100;
 /** How long the controllers may take to describe a broker. This covers an election. */
 const DESCRIBE_TIMEOUT_MS = 5_000;
 
-type BrokerProgram = Pick<SupervisorOptions, 'command' | 'sockets'>;
+type BrokerProgram = Pick<SupervisorOptions, 'command' | 'sockets' | 'orphan'>;
 
 /** Returns the exit code when the node has stopped. */
 export function runServer(io: NodeHost, node: ConfiguredNode, options: StartOrCheck): Promise<number> {
@@ -55,14 +56,14 @@ async function runNode(
   options: FirstStartOptions,
   own: OwnRun | null,
 ): Promise<number> {
-  if (node.broker !== null) await untilUnused(io, node.broker);
+  const orphan = await untilUnusedOrOrphaned(io, node);
   if (node.controller !== null) finishHandBackToStandIn(targetOf(node));
   await prepareNode(io, options, node);
   const program = async (): Promise<BrokerProgram> => {
     // The node must be able to end its broker while the disk of its own log hangs.
     writeStandardFilesInBackground();
     const sockets = await chooseSocketShutdown();
-    return { sockets, command: await kafkaProgram(io, node.around.environment, sockets.javaOption) };
+    return { sockets, orphan, command: await kafkaProgram(io, node.around.environment, sockets.javaOption) };
   };
   if (node.controller === null) return runBroker(io, node.broker, await program(), own);
   if (node.broker === null)
@@ -86,12 +87,18 @@ async function runBoth(
   const { nodeId: brokerId, registrationTimeoutMs } = broker;
   const alone = `To run only its controller until then, use \`quorate controller${configFlag(config.file)}\``;
   const relay = await RelayProcess.start(relayOptions(config));
+  // During a migration, the broker reaches the leader only through this process. As an orphan it could not hand over
+  // its partitions, and would go on serving them with old metadata.
+  let killWithNode = (): void => {};
   return runController(io, config, {
     layout,
     broker,
     sockets: program.sockets,
     own,
-    onHandBack: () => relay.sendHeartbeat(),
+    onHandBack: () => {
+      relay.sendHeartbeat();
+      killWithNode();
+    },
     startBroker: ({ logger, controller, whyNoLeader, onChange }) => {
       const ownCopy = guarded ?? withOwnCopy(layout, broker, owner, random);
       const isAlone = brokerKnowsOnlyOwnNode(layout, controller.haveAllVotersJoined());
@@ -99,7 +106,7 @@ async function runBoth(
       if (isAlone) relay.stop();
       else
         relay.serve(
-          () => relayHeartbeat(controller, config),
+          () => ({ ...relayHeartbeat(controller, config), brokerPid: supervisor.pid }),
           (problem) => logger.log('warn', 'kafka-relay-failed', { problem }),
         );
       const supervisor = new BrokerSupervisor({
@@ -112,6 +119,8 @@ async function runBoth(
         },
         onGone: (directories) => controller.noteBrokerEnded({ kind: 'processEnded', brokerId, directories }),
       });
+      killWithNode = () => supervisor.killWithNode();
+      if (isAlone || relay.addresses.length === 0) killWithNode();
       return {
         problem: () => supervisor.problem,
         stop: () => supervisor.stop(),
@@ -193,13 +202,20 @@ async function runBroker(
 }
 
 /**
- * Two brokers must not use the same directory. A broker whose supervisor was killed ends in a moment, so wait for it.
+ * Two brokers must not use the same directory. But the node starts beside the orphan of its last run, whose controlled
+ * shutdown may need this controller. Only a step of a migration cannot wait for it.
  */
-async function untilUnused(io: NodeHost, broker: NodeBroker): Promise<void> {
+async function untilUnusedOrOrphaned(io: NodeHost, { broker, controller }: ConfiguredNode): Promise<Orphan | null> {
+  if (broker === null) return null;
   const end = io.monotonicMs() + FORMER_BROKER_MS;
   for (;;) {
     const holder = brokerHolder(broker);
-    if (holder === null) return;
+    if (holder === null) return null;
+    const orphan = await findOrphan(holder.pid);
+    if (orphan !== null) {
+      if (controller === null || guardState(localLayout(controller, broker)) === 'adopted') return orphan;
+      killOrphan(orphan);
+    }
     if (io.monotonicMs() > end) throw stateError(`process ${holder.pid} uses ${holder.dir}: stop it first`);
     await io.pause(POLL_MS);
   }

@@ -213,7 +213,7 @@ describe('deploy/systemd/quorate.service', () => {
 
   test('a broker has enough open files, and is stopped by Quorate alone', () => {
     expect(checkOpenFiles(Number(/^LimitNOFILE=(.*)$/m.exec(unit)?.[1]), true).status).toBe('ok');
-    for (const line of [/^ExecStart=quorate server /m, /^KillMode=mixed$/m, /^OOMPolicy=continue$/m])
+    for (const line of [/^ExecStart=quorate server /m, /^KillMode=process$/m, /^OOMPolicy=continue$/m])
       expect(unit).toMatch(line);
   });
 

@@ -1,6 +1,7 @@
 /** One process of a test. Keeps its output, waits for its end, and makes sure that it ends with the test. */
 import { type ChildProcess, spawn } from 'node:child_process';
 import { join } from 'node:path';
+import { crash } from './crash.ts';
 import { TIMEOUT_MS, until } from './until.ts';
 
 export const QUORATE: string = join(process.cwd(), 'bin', 'quorate');
@@ -99,6 +100,12 @@ export class Program {
 
   signal(signal: NodeJS.Signals): void {
     if (!this.#hasEnded) this.#child.kill(signal);
+  }
+
+  /** Kills it with its children, and waits for the end. */
+  async crash(): Promise<ProgramEnd> {
+    if (this.#child.exitCode === null && this.#child.signalCode === null) crash(this.pid);
+    return this.ended;
   }
 
   /** Sends the signal and waits for the end. */

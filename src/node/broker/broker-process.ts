@@ -72,6 +72,11 @@ export class BrokerProcess {
     return this.#killed !== null;
   }
 
+  /** How long it may take to stop if this process dies. */
+  setOrphanTimeout(timeoutMs: number): void {
+    this.#child.guard?.setOrphanTimeout(timeoutMs);
+  }
+
   /** Asks it to stop, and kills it after `timeoutMs`. Resolves when it has ended or is stuck. */
   async stop(timeoutMs: number): Promise<void> {
     if (!this.isKilled) {

@@ -15,6 +15,7 @@ import type { KafkaBroker } from '../../config/kafka/kafka-broker.ts';
 import { brokerDirectoryIds, brokerHolder } from '../../directories/broker-directories.ts';
 import type { BrokerListener } from '../../metadata/records.ts';
 import type { NodeLogger } from '../../server/runtime/logger.ts';
+import { type Orphan, untilOrphanEnds } from '../child-guard.ts';
 import { settlesWithin } from '../child-process.ts';
 import { untilDiskResponds, writeBrokerFile } from './broker-files.ts';
 import { isListening, localAddressOf } from './broker-listeners.ts';
@@ -31,6 +32,8 @@ export interface SupervisorOptions {
   readonly command: BrokerCommand;
   readonly sockets: SocketShutdown;
   readonly logger: NodeLogger;
+  /** The broker of a node that has died, if it is still stopping. The first start waits for it. */
+  readonly orphan?: Orphan | null;
   /** How long the broker waits for the controllers before it ends. */
   readonly registrationTimeoutMs: number;
   /** What the controllers say about the broker now. */
@@ -67,6 +70,8 @@ export class BrokerSupervisor {
   #isStopping = false;
   #mayStopAlone = false;
   #isProbing = false;
+  #mayOutliveNode = true;
+  #orphan: { readonly pid: number; readonly ended: Promise<void> } | null = null;
   #published: BrokerStatus | null = null;
   /** The work that waits for the disks, one piece after the other. */
   #diskWork: Promise<void> = Promise.resolve();
@@ -79,13 +84,14 @@ export class BrokerSupervisor {
       options.logger.log('warn', 'kafka-broker-status-failed', { error: messageOf(thrown) }),
     );
     this.#checks = setInterval(() => void this.#check(), CHECK_INTERVAL_MS);
-    this.#reportIfGone();
-    this.#diskWork = this.#start();
+    if (options.orphan) this.#orphan = { pid: options.orphan.pid, ended: this.#startAfter(options.orphan) };
+    else this.#diskWork = this.#startFirst();
   }
 
   /** Why the broker is not ready, as a clause; null: it is ready. */
   get problem(): string | null {
     if (this.#isStopping) return 'the broker is stopping';
+    if (this.#orphan !== null) return `the broker of the last run is still stopping (process ${this.#orphan.pid})`;
     return this.#state.problem(this.#options.registration(), performance.now()) ?? this.#stall;
   }
 
@@ -102,8 +108,19 @@ export class BrokerSupervisor {
     return this.#state.runningEpoch;
   }
 
+  /** null: no process runs. */
+  get pid(): number | null {
+    return this.#child?.pid ?? null;
+  }
+
+  /** From now on, the broker is killed if this process dies. */
+  killWithNode(): void {
+    this.#mayOutliveNode = false;
+    this.#child?.setOrphanTimeout(0);
+  }
+
   runningPid(): number | null {
-    return this.runningEpoch() === null ? null : (this.#child?.pid ?? null);
+    return this.runningEpoch() === null ? null : this.pid;
   }
 
   /** A broker that has stalled is not ready. `stall`: a clause; null: it has ended. */
@@ -183,6 +200,7 @@ export class BrokerSupervisor {
     if (this.#restart !== null) clearTimeout(this.#restart);
     this.#publish();
     const { broker, logger, leaderless } = this.#options;
+    await this.#orphan?.ended;
     await this.#child?.stop(broker.stopTimeoutMs);
     clearInterval(this.#checks);
     if (!(await settlesWithin(Promise.all([this.#status.close(), this.#diskWork]), STUCK_MS)))
@@ -194,6 +212,18 @@ export class BrokerSupervisor {
       // The controller must stop all the same.
       logger.log('error', 'process-failed', { during: 'stop', error: messageOf(thrown) });
     }
+  }
+
+  async #startAfter(orphan: Orphan): Promise<void> {
+    this.#options.logger.log('warn', 'kafka-broker-orphaned', { pid: orphan.pid });
+    await untilOrphanEnds(orphan);
+    this.#orphan = null;
+    this.#onceDisksRespond(() => this.#startFirst());
+  }
+
+  #startFirst(): Promise<void> {
+    this.#reportIfGone();
+    return this.#start();
   }
 
   async #start(): Promise<void> {
@@ -217,6 +247,7 @@ export class BrokerSupervisor {
       sockets,
       onEnd: (how, failure) => this.#ended(how, failure),
     });
+    if (this.#mayOutliveNode) this.#child.setOrphanTimeout(broker.stopTimeoutMs);
     logger.log('info', 'kafka-broker-started', { pid: this.#child.pid, file, socketShutdown: sockets.means });
     this.#publish();
   }

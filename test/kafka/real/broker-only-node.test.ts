@@ -28,7 +28,7 @@ describe.skipIf(kafkaProblem() !== null)('a node with only a broker', { timeout:
     const file = cluster.writeFile('server.properties', lines.join('\n'));
     const args = ['server', file, '--format-if-empty', `--cluster-id=${cluster.clusterId}`];
     const server = Program.quorate(args, { wrapper: ['env', ...SMALL_JAVA] });
-    onTestFinished(async () => void (await server.stop('SIGKILL')));
+    onTestFinished(async () => void (await server.crash()));
     const untilProbe = (text: string): Promise<void> =>
       until(async () => (await (await fetch(`http://127.0.0.1:${http}/readyz`)).text()).includes(text), text, STEP_MS);
     await untilProbe('ok\n');

@@ -21,7 +21,7 @@ function start(): Program {
   const env = [`QUORATE_KAFKA_CACHE=${dir}`, 'KAFKA_HEAP_OPTS=-Xmx224m', `KAFKA_JVM_PERFORMANCE_OPTS=${JVM.join(' ')}`];
   const wrapper = [...(isRoot ? asOrdinaryUser({ canTrace: false }) : []), 'env', ...env];
   const server = Program.quorate(['server', file, '--format-if-empty', '-t', 'vPeOCWypqUOSepEvx0cbog'], { wrapper });
-  onTestFinished(async () => void (await server.stop('SIGKILL')));
+  onTestFinished(async () => void (await server.crash()));
   return server;
 }
 

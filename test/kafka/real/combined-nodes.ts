@@ -10,6 +10,7 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { KAFKA_VERSION, kafkaClassPath } from '../../../src/node/broker/kafka-release.ts';
 import { freePorts, quorate } from '../../e2e/cluster.ts';
+import { signalNode } from '../../e2e/crash.ts';
 
 const run = promisify(execFile);
 const QUORATE = join(process.cwd(), 'bin', 'quorate');
@@ -124,7 +125,7 @@ export class CombinedNodes {
     const child = this.#processes.get(id);
     if (child === undefined || child.exitCode !== null || child.signalCode !== null) return child?.exitCode ?? null;
     const gone = new Promise<number | null>((resolve) => child.once('exit', resolve));
-    child.kill(signal);
+    signalNode(child, signal);
     return gone;
   }
 

@@ -10,6 +10,7 @@ import { promisify } from 'node:util';
 import { afterEach, describe, expect, onTestFailed, onTestFinished, test, vi } from 'vitest';
 import { KAFKA_VERSION, kafkaClassPath, kafkaProblem } from '../../../src/node/broker/kafka-release.ts';
 import { freePorts, quorate } from '../../e2e/cluster.ts';
+import { signalNode } from '../../e2e/crash.ts';
 import { until } from '../../e2e/until.ts';
 import { scratchForAllTests } from '../../fixtures/scratch.ts';
 import { CombinedNodes } from './combined-nodes.ts';
@@ -46,7 +47,7 @@ function start(command: 'server' | 'controller', file: string): ChildProcess {
 }
 
 async function stop(child: ChildProcess, signal: NodeJS.Signals): Promise<void> {
-  if (child.exitCode === null && child.signalCode === null && child.kill(signal)) await once(child, 'exit');
+  if (child.exitCode === null && child.signalCode === null && signalNode(child, signal)) await once(child, 'exit');
 }
 
 /** Starts a node, and waits until its broker serves. */

@@ -19,6 +19,7 @@ import { promisify } from 'node:util';
 import { must } from '../../../src/base/assert.ts';
 import { KAFKA_VERSION } from '../../../src/node/broker/kafka-release.ts';
 import { freePorts } from '../../e2e/cluster.ts';
+import { signalNode } from '../../e2e/crash.ts';
 import { QUORATE } from '../../e2e/program.ts';
 import { until } from '../../e2e/until.ts';
 import { installKafka, startScriptIn } from './kafka-home.ts';
@@ -216,7 +217,13 @@ export class MigratingCluster {
   /** Sends the signal, and waits until the process has ended. */
   async stop(id: number, signal: NodeJS.Signals = 'SIGTERM'): Promise<void> {
     const child = this.#processes.get(id);
-    if (child !== undefined && this.isRunning(id) && child.kill(signal)) await once(child, 'exit');
+    if (child !== undefined && this.isRunning(id) && signalNode(child, signal)) await once(child, 'exit');
+  }
+
+  /** Kills only the node's own process, so that its broker is an orphan. */
+  async orphanBroker(id: number): Promise<void> {
+    const child = this.#processes.get(id);
+    if (child?.kill('SIGKILL')) await once(child, 'exit');
   }
 
   /** The output of all processes that have run on a node. */

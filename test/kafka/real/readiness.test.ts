@@ -104,7 +104,7 @@ describe.skipIf(kafkaProblem() !== null)('the readiness of nodes with real broke
     if (task.result?.state !== 'fail') return;
     for (const [id, { stdout, stderr }] of programs) console.error(`--- node ${id}\n${stdout.slice(-4000)}${stderr}`);
   });
-  afterAll(() => Promise.all([...programs.values()].map((program) => program.stop('SIGKILL'))));
+  afterAll(() => Promise.all([...programs.values()].map((program) => program.crash())));
 
   test('a setting that Kafka rejects is named with its line by every check, and nothing is formatted', async () => {
     const node = await writeNode(2, null, 'log.retention.hours=7d');

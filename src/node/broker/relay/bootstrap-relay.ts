@@ -18,6 +18,8 @@ export interface Heartbeat {
   readonly voters: readonly string[];
   /** null: plain text. */
   readonly certificates: Certificates | null;
+  /** If the node dies, the relay stays until this process has ended. */
+  readonly brokerPid?: number | null;
 }
 
 export const HEARTBEAT_INTERVAL_MS = 150;

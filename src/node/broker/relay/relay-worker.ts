@@ -1,6 +1,6 @@
-/** The program of the relay's process. It ends with its parent. */
+/** The program of the relay's process. If its parent dies, it stays for the broker's controlled shutdown. */
 import { messageOf } from '../../../base/error.ts';
-import { BootstrapRelay, type Heartbeat, SILENT_AFTER_MS } from './bootstrap-relay.ts';
+import { BootstrapRelay, HEARTBEAT_INTERVAL_MS, type Heartbeat, SILENT_AFTER_MS } from './bootstrap-relay.ts';
 
 export type RelayOutput =
   | { readonly kind: 'listening'; readonly ports: readonly number[] }
@@ -8,9 +8,25 @@ export type RelayOutput =
 
 /** A paused parent reads nothing, so only one problem waits for it. */
 let hasReported = false;
+let brokerPid: number | null = null;
 
 function send(output: RelayOutput): void {
-  process.send?.(output);
+  // This fails only if the parent has died.
+  process.send?.(output, () => undefined);
+}
+
+function isBrokerRunning(): boolean {
+  try {
+    return brokerPid !== null && process.kill(brokerPid, 0);
+  } catch {
+    // No process of this user has that id.
+    return false;
+  }
+}
+
+function exitAfterBroker(): void {
+  if (!isBrokerRunning()) process.exit();
+  setTimeout(exitAfterBroker, HEARTBEAT_INTERVAL_MS);
 }
 
 function report(problem: string): void {
@@ -31,9 +47,10 @@ async function listen(port: number): Promise<readonly number[]> {
 const [host = '', ownAddress = '', ...wantedPorts] = process.argv.slice(2);
 const relay = new BootstrapRelay(ownAddress, report);
 const silence = setTimeout(() => relay.noteSilence(), SILENT_AFTER_MS);
-process.on('disconnect', () => process.exit());
+process.on('disconnect', exitAfterBroker);
 process.on('message', (heartbeat: Heartbeat) => {
   hasReported = false;
+  brokerPid = heartbeat.brokerPid ?? null;
   silence.refresh();
   relay.noteHeartbeat(heartbeat);
 });
