@@ -1,3 +1,4 @@
+import { partitionView } from '../../../src/metadata/image-readers.ts';
 import type { MetadataState } from '../../../src/metadata/metadata-state.ts';
 import type { MetadataRecord } from '../../../src/metadata/records.ts';
 import { HistoryWatch } from '../../metadata/history-watch.ts';
@@ -17,6 +18,21 @@ export class PartitionEpochs extends RecordOracle {
     const found = this.#watch.afterBatch(records, state);
     if (found.length === 0) return;
     throw new Violation(/^M\d+/.exec(found[0] ?? '')?.[0] ?? this.id, this.invariant, found.join('; '));
+  }
+}
+
+/** Kafka's brokers take each new leader epoch for an election, so their coordinators read their logs again. */
+export class LeaderEpochs extends RecordOracle {
+  readonly id = 'M37';
+  readonly invariant = 'as in Kafka, a leader that stays gets a new epoch only when a replica is removed';
+
+  override before({ record }: PlacedRecord, state: MetadataState): void {
+    if (record.kind !== 'PartitionChange' || record.leader === null) return;
+    const topic = state.topics.byId(record.topicId);
+    if (topic === undefined) return;
+    const { leader, replicas } = partitionView(state.partitions, topic.rowOf(record.partition), record.partition);
+    if (record.leader === leader && replicas.every((id) => (record.replicas ?? replicas).includes(id)))
+      this.fail(`${topic.name}-${record.partition} gets a new leader epoch, and keeps the leader ${leader}`);
   }
 }
 

@@ -22,7 +22,7 @@ import { SoundConfigs } from './config-invariants.ts';
 import { PartitionContents } from './contents.ts';
 import { Demotions } from './demotion-invariants.ts';
 import { Elections, EligibleReplicas } from './election-invariants.ts';
-import { BootstrapOnce, BrokerEpochs, PartitionEpochs, ProducerIdBlocks } from './epoch-invariants.ts';
+import { BootstrapOnce, BrokerEpochs, LeaderEpochs, PartitionEpochs, ProducerIdBlocks } from './epoch-invariants.ts';
 import { breaks } from './fixture.ts';
 import type { RecordOracle } from './oracle.ts';
 import { LostDirectories, Placement, ReplicaDirectories } from './placement-invariants.ts';
@@ -42,6 +42,15 @@ describe('epochs', () => {
       oracle.unit([{ kind: 'Topic', name: 't', topicId: TOPIC }, newPartition()], state);
       return oracle;
     }
+  });
+
+  test('reports a new epoch for a leader that stays, unless a replica is removed (M37)', () => {
+    const log = new CommittedLog(new LeaderEpochs());
+    log.topic();
+    log.commit(partitionChange({ leader: 2 }));
+    breaks('M37', () => log.commit(partitionChange({ leader: 2, isr: [1, 2] })));
+    const directories = newPartition().directories.slice(0, 2);
+    log.commit(partitionChange({ leader: 2, isr: [1, 2], replicas: [1, 2], directories }));
   });
 
   test("reports a broker epoch that is not its record's offset or is another incarnation's (M9)", () => {

@@ -7,7 +7,7 @@ import type { CrashEvidence } from './crash-evidence.ts';
 import { Demotions } from './demotion-invariants.ts';
 import { Elections, EligibleReplicas } from './election-invariants.ts';
 import { ElectionResults } from './election-results.ts';
-import { BootstrapOnce, BrokerEpochs, PartitionEpochs, ProducerIdBlocks } from './epoch-invariants.ts';
+import { BootstrapOnce, BrokerEpochs, LeaderEpochs, PartitionEpochs, ProducerIdBlocks } from './epoch-invariants.ts';
 import { FeatureLevels } from './feature-invariants.ts';
 import { FirstHeartbeats } from './first-heartbeats.ts';
 import { NoThrottleLeft, SafeMoves } from './move-invariants.ts';
@@ -35,6 +35,7 @@ export function recordOracles(parts: {
   const brokers = new BrokerContents(parts.now);
   return [
     new PartitionEpochs(),
+    new LeaderEpochs(),
     contents,
     new BrokerEpochs(),
     new BootstrapOnce(),
