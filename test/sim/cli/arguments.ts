@@ -27,6 +27,8 @@ one run; WHAT is a token, a scenario file or a seed
   --until N            stop after event N
   --break N            stop after event N and print the state of all nodes
   --shrink WHAT        make a smaller scenario that breaks the same invariant, and write it to a file
+                       in a profile without scenarios: find the parts of a seed's plan that break it
+  --parts LIST         with --seed, in such a profile: run only these parts, such as 0,4 or none
   --within S           stop shrinking after so many seconds (default 60)
   --out FILE           where to write it (default sim-failures/<invariant>-<profile>-<seed>.json)
 
@@ -36,7 +38,7 @@ one run; WHAT is a token, a scenario file or a seed
   --corpus             run all scenarios of test/sim/corpus
   --bench              measure the speed`;
 
-const NEED_SCENARIO = ['replay', 'until', 'break', 'shrink', 'shrink-failures', 'check-determinism', 'canary'];
+const NEED_SCENARIO = ['replay', 'until', 'break', 'out', 'canary'];
 
 export type Arguments = Readonly<ReturnType<typeof readArguments>>;
 
@@ -69,6 +71,7 @@ export function readArguments(argv: readonly string[]) {
       jobs: { type: 'string' },
       nightly: { type: 'boolean', default: false },
       minutes: { type: 'string' },
+      parts: { type: 'string' },
       share: { type: 'string', default: '1' },
       batches: { type: 'boolean', default: false },
       canary: { type: 'boolean', default: false },
@@ -98,6 +101,7 @@ export function readArguments(argv: readonly string[]) {
     breakAt: wholeNumber('--break', values.break),
     shrink: values.shrink ?? null,
     withinMs: 1000 * wholeNumber('--within', values.within),
+    parts: values.parts === undefined ? null : partsOf(values.parts),
     out: values.out ?? null,
     corpus: values.corpus,
     bench: values.bench,
@@ -125,11 +129,17 @@ function profileOf(name: string, given: readonly string[]): AnyProfile {
     );
   if (given.includes('messages') && profile !== 'rolling-migration' && profile !== 'hand-back')
     throw new TypeError('--messages needs the profile rolling-migration or hand-back');
+  if (given.includes('parts') && (isProfile(profile) || !given.includes('seed') || given.includes('seeds')))
+    throw new TypeError('--parts needs one --seed of a profile without scenarios');
   return profile;
 }
 
+function partsOf(text: string): readonly number[] {
+  return text === 'none' ? [] : text.split(',').map((each) => wholeNumber('--parts', each));
+}
+
 function rejectUncheckedRun(profile: AnyProfile, count: number): void {
-  if (!isProfile(profile) || CHECKED_FROM_SEEDS[profile] === null)
+  if (CHECKED_FROM_SEEDS[profile] === null)
     throw new TypeError(`--require-coverage: the profile ${profile} has no minimum coverage`);
   const needed = CHECKED_FROM_SEEDS[profile];
   if (!isCoverageChecked(profile, count))

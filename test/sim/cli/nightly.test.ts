@@ -25,6 +25,7 @@ test('a nightly run continues after the finished seeds and alternates between th
     'sickness 5000-5009',
     'rolling-migration 5000-5009',
     'hand-back 5000-5004',
+    'formation 5000-5009',
     'swarm 5005-5009',
   ]);
 });

@@ -24,6 +24,7 @@ const PARTS = [
   { profile: 'sickness', seeds: 1_000, batch: 10 },
   { profile: 'rolling-migration', seeds: 1_000, batch: 10 },
   { profile: 'hand-back', seeds: 500, batch: 5 },
+  { profile: 'formation', seeds: 1_000, batch: 50 },
 ] as const;
 
 export interface Progress {
@@ -51,6 +52,7 @@ export async function nightly(args: Pick<Arguments, 'jobs' | 'withinMs' | 'share
     canary: false,
     trace: false,
     messages: false,
+    parts: null,
   };
   // A batch counts when it is done. Batches may end out of order, so after an interruption at most a few are repeated.
   await runBatches(batches, { ...options, jobs: args.jobs, withinMs: args.withinMs }, (result, profile) => {

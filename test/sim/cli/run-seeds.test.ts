@@ -40,6 +40,11 @@ test.each([
   ['evidence', 100],
   ['kafka', 100],
   ['moves', 100],
+  ['sickness', 100],
+  ['restart', 100],
+  ['rolling-migration', 100],
+  ['hand-back', 100],
+  ['formation', 100],
 ] as const)('fails a run of %s that reaches nothing, from %i seeds on', (profile, seeds) => {
   vi.spyOn(process.stdout, 'write').mockReturnValue(true);
   expect(printTotals(profile, { ...NO_SEEDS, seeds }, false)).toBe(false);
@@ -60,10 +65,12 @@ test.each(['sickness', 'rolling-migration'])('runs a seed of %s in its own world
 });
 
 test.each([
-  ['--profile sickness --shrink 7', '--shrink needs a scenario, and sickness has none'],
-  ['--profile hand-back --require-coverage', 'has no minimum coverage'],
+  ['--profile sickness --replay 7', '--replay needs a scenario, and sickness has none'],
+  ['--profile hand-back --seeds 5 --require-coverage', 'needs at least 100 seeds'],
+  ['--seed 7 --parts 1', '--parts needs one --seed of a profile without scenarios'],
+  ['--profile restart --seed 7 --parts 1,x', '--parts needs a whole number, not x'],
   ['--messages', 'needs the profile rolling-migration or hand-back'],
-  ['--profile sick', 'sickness, rolling-migration, hand-back, not sick'],
+  ['--profile sick', 'sickness, rolling-migration, hand-back, formation, not sick'],
 ])('rejects %s', (line, message) => {
   expect(() => readArguments(line.split(' '))).toThrow(message);
 });

@@ -23,6 +23,7 @@ const BATCH: Readonly<Record<AnyProfile, number>> = {
   sickness: 10,
   'rolling-migration': 10,
   'hand-back': 10,
+  formation: 50,
 };
 
 /** Returns whether all seeds passed. */
@@ -62,8 +63,7 @@ export function printTotals(profile: AnyProfile, total: BatchResult, wantsCounte
   const counters = new Counters();
   for (const [name, count] of total.counts) counters.add(name, count);
   if (wantsCounters) print(formatTotals(counters));
-  if (!isProfile(profile)) return true;
-  if (wantsCounters) print(formatUnreached(counters));
+  if (wantsCounters && isProfile(profile)) print(formatUnreached(counters));
   // A seed that fails ends early, and so reaches less.
   if (!isCoverageChecked(profile, total.seeds) || total.failures > 0) return true;
   const minimums = coverageOf(profile).filter((minimum) => wantedCount(minimum, total.seeds) > 0);

@@ -7,8 +7,10 @@ import { generate } from '../generate/generate.ts';
 import { formatEvent } from '../report.ts';
 import { type RunOutcome, run } from '../run.ts';
 import { isProfile, type Profile } from '../scenario.ts';
+import { SEPARATE_WORLDS } from '../separate-worlds.ts';
 import { CHECKPOINT } from '../world/trace.ts';
 import { print } from './print.ts';
+import { ALL_PROFILES, type AnyProfile } from './profiles.ts';
 import { replayLine, tokenOf } from './subject.ts';
 
 /** Hashes of the trace after each {@link CHECKPOINT} events, and at the end. */
@@ -29,22 +31,26 @@ export function isSampledSeed(seed: number): boolean {
   return (Math.imul(seed, 0x85ebca6b) >>> 0) % ONE_IN === 0;
 }
 
-export function fingerprintOf(outcome: RunOutcome): Fingerprint {
+export interface TracedRun {
+  readonly world: Pick<RunOutcome['world'], 'timeline'>;
+}
+
+export function fingerprintOf(outcome: TracedRun): Fingerprint {
   return outcome.world.timeline.trace.checkpoints();
 }
 
 /** Runs the seeds in another process. Returns the problems as text. */
-export function determinismProblems(profile: Profile, seeds: readonly SeedFingerprint[]): string[] {
+export function determinismProblems(profile: AnyProfile, seeds: readonly SeedFingerprint[]): string[] {
   if (seeds.length === 0) return [];
   const response = askSecondProcess(`${profile}:${seeds.map(({ seed }) => seed).join()}`);
   const others = JSON.parse(response) as Fingerprint[];
   return seeds.flatMap(({ seed, fingerprint }, index) => {
     const block = firstDifference(fingerprint, others[index] ?? []);
     if (block === null) return [];
-    const replay = replayLine(tokenOf(profile, seed, ''));
-    return [
-      `FAILED  X: equal seeds give equal runs, in any process\n${divergenceOf(profile, seed, block)}\n\n${replay}`,
-    ];
+    const detail = isProfile(profile)
+      ? `${divergenceOf(profile, seed, block)}\n\n${replayLine(tokenOf(profile, seed, ''))}`
+      : `  seed ${seed} of ${profile}: the runs differ after event ${block * CHECKPOINT}; compare two runs with --trace`;
+    return [`FAILED  X: equal seeds give equal runs, in any process\n${detail}`];
   });
 }
 
@@ -59,16 +65,24 @@ export function firstDifference(a: readonly string[], b: readonly string[]): num
  * Answers {@link askSecondProcess}: prints the fingerprints of `profile:seed,seed`, or the events of
  * `profile:seed:block`.
  */
-export function printFingerprints(request: string): boolean {
-  const [profile = '', seedList = '', block] = request.split(':');
-  if (!isProfile(profile)) throw new TypeError(`there is no profile ${profile}`);
+export async function printFingerprints(request: string): Promise<boolean> {
+  const [name, seedList = '', block] = request.split(':');
+  const profile = ALL_PROFILES.find((each) => each === name);
+  if (profile === undefined) throw new TypeError(`there is no profile ${name}`);
   const seeds = seedList.split(',').map(Number);
   const response =
-    block === undefined
-      ? seeds.map((seed) => fingerprintOf(run(generate(profile, seed))))
-      : eventsOf(profile, seeds[0] ?? 0, Number(block));
+    block !== undefined && isProfile(profile)
+      ? eventsOf(profile, seeds[0] ?? 0, Number(block))
+      : await fingerprintsOf(profile, seeds);
   print(JSON.stringify(response));
   return true;
+}
+
+async function fingerprintsOf(profile: AnyProfile, seeds: readonly number[]): Promise<readonly Fingerprint[]> {
+  if (isProfile(profile)) return seeds.map((seed) => fingerprintOf(run(generate(profile, seed))));
+  const fingerprints: Fingerprint[] = [];
+  for (const seed of seeds) fingerprints.push(fingerprintOf(await SEPARATE_WORLDS[profile](seed, () => true, null)));
+  return fingerprints;
 }
 
 /** The first events that differ between the two processes, side by side. */

@@ -2,18 +2,24 @@
 import { Counters } from '../counters.ts';
 import { formatFailure } from '../report.ts';
 import { run } from '../run.ts';
-import { isProfile } from '../scenario.ts';
+import { isProfile, type Profile } from '../scenario.ts';
 import type { Arguments } from './arguments.ts';
 import { print } from './print.ts';
 import type { AnyProfile } from './profiles.ts';
-import { determinismProblems, fingerprintOf, isSampledSeed, type SeedFingerprint } from './second-process.ts';
+import {
+  determinismProblems,
+  fingerprintOf,
+  isSampledSeed,
+  type SeedFingerprint,
+  type TracedRun,
+} from './second-process.ts';
 import { runSeparateWorld } from './separate-worlds.ts';
 import { shrink } from './shrink.ts';
 import { drawn, offerShrinking, replayLine } from './subject.ts';
 
 export type BatchOptions = Pick<
   Arguments,
-  'keepGoing' | 'shrinkFailures' | 'withinMs' | 'checkDeterminism' | 'canary' | 'trace' | 'messages'
+  'keepGoing' | 'shrinkFailures' | 'withinMs' | 'checkDeterminism' | 'canary' | 'trace' | 'messages' | 'parts'
 >;
 
 /** Consecutive seeds, and their profile. */
@@ -46,9 +52,28 @@ export const NO_SEEDS: BatchResult = {
 
 /** Stops at the first failure, unless the options say otherwise. */
 export async function runBatch({ profile, seeds }: Batch, options: BatchOptions): Promise<BatchResult> {
-  if (!isProfile(profile)) return runSeparateWorld(profile, seeds, options);
-  const counters = new Counters();
   const twice: SeedFingerprint[] = [];
+  const onPassed: OnPassed = (seed, outcome) => {
+    if (options.parts === null && (options.checkDeterminism || isSampledSeed(seed)))
+      twice.push({ seed, fingerprint: fingerprintOf(outcome) });
+  };
+  const result = isProfile(profile)
+    ? runScenarios(profile, seeds, options, onPassed)
+    : await runSeparateWorld(profile, seeds, options, onPassed);
+  const problems = determinismProblems(profile, twice);
+  for (const problem of problems) print(problem);
+  return { ...result, runTwice: twice.length, differing: problems.length };
+}
+
+type OnPassed = (seed: number, outcome: TracedRun) => void;
+
+function runScenarios(
+  profile: Profile,
+  seeds: readonly number[],
+  options: BatchOptions,
+  onPassed: OnPassed,
+): BatchResult {
+  const counters = new Counters();
   let [done, failures, events, simulatedMs] = [0, 0, 0, 0];
   for (const seed of seeds) {
     const subject = drawn(profile, seed);
@@ -59,7 +84,7 @@ export async function runBatch({ profile, seeds }: Batch, options: BatchOptions)
     simulatedMs += world.timeline.nowMs;
     counters.merge(world.counters);
     if (violation === null) {
-      if (options.checkDeterminism || isSampledSeed(seed)) twice.push({ seed, fingerprint: fingerprintOf(outcome) });
+      onPassed(seed, outcome);
       continue;
     }
     failures++;
@@ -68,10 +93,7 @@ export async function runBatch({ profile, seeds }: Batch, options: BatchOptions)
     else print(offerShrinking(subject.name));
     if (!options.keepGoing) break;
   }
-  const problems = determinismProblems(profile, twice);
-  for (const problem of problems) print(problem);
-  const checked = { runTwice: twice.length, differing: problems.length };
-  return { seeds: done, failures, events, simulatedMs, ...checked, counts: counters.entries() };
+  return { ...NO_SEEDS, seeds: done, failures, events, simulatedMs, counts: counters.entries() };
 }
 
 export function merged(a: BatchResult, b: BatchResult): BatchResult {

@@ -1,20 +1,27 @@
 /** The minimum coverage of each profile. */
-import type { Profile } from '../scenario.ts';
+import type { AnyProfile } from '../cli/profiles.ts';
+import { isProfile, type Profile } from '../scenario.ts';
 import { BOUNDARIES } from '../world/kafka-boundaries.ts';
 import { COMMAND_COVERAGE } from './command-coverage.ts';
 import { FAULT_COVERAGE } from './fault-coverage.ts';
 import { INVARIANT_COVERAGE } from './invariant-coverage.ts';
 import { markCoverage } from './marks.ts';
 import { type CoverageMinimum, MINIMUM_SEEDS } from './minimums.ts';
+import { SEPARATE_COVERAGE } from './separate-coverage.ts';
 
 /** A run of fewer seeds is not checked, because the result would depend on chance. null: there is no minimum. */
-export const CHECKED_FROM_SEEDS: Readonly<Record<Profile, number | null>> = {
+export const CHECKED_FROM_SEEDS: Readonly<Record<AnyProfile, number | null>> = {
   lite: 2_000,
   swarm: null,
   narrow: null,
   evidence: 100,
   kafka: 100,
   moves: 100,
+  restart: 100,
+  sickness: 100,
+  'rolling-migration': 100,
+  'hand-back': 100,
+  formation: 100,
 };
 
 const SUBJECT_SEEDS = 100;
@@ -57,12 +64,14 @@ const SUBJECTS: Partial<Record<Profile, Readonly<Record<string, number>>>> = {
   },
 };
 
-export function coverageOf(profile: Profile): readonly CoverageMinimum[] {
+export function coverageOf(profile: AnyProfile): readonly CoverageMinimum[] {
   if (profile === 'lite') return [...markCoverage(), ...FAULT_COVERAGE, ...COMMAND_COVERAGE, ...INVARIANT_COVERAGE];
-  const scale = MINIMUM_SEEDS / SUBJECT_SEEDS;
-  return Object.entries(SUBJECTS[profile] ?? {}).map(([name, min]) => ({ name, min: min * scale }));
+  const { seeds, counts } = isProfile(profile)
+    ? { seeds: SUBJECT_SEEDS, counts: SUBJECTS[profile] ?? {} }
+    : SEPARATE_COVERAGE[profile];
+  return Object.entries(counts).map(([name, min]) => ({ name, min: (min * MINIMUM_SEEDS) / seeds }));
 }
 
-export function isCoverageChecked(profile: Profile, seeds: number): boolean {
+export function isCoverageChecked(profile: AnyProfile, seeds: number): boolean {
   return seeds >= (CHECKED_FROM_SEEDS[profile] ?? Number.POSITIVE_INFINITY);
 }

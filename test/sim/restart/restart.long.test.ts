@@ -1,16 +1,14 @@
 /** To repeat one seed with a trace, see `main.ts`. */
 import { expect, test } from 'vitest';
 import { Counters } from '../counters.ts';
+import { SEPARATE_COVERAGE } from '../coverage/separate-coverage.ts';
 import { findBug, readBugs } from '../mutants/bundled-bugs.ts';
-import { drawPlan, FAULTS } from './plan.ts';
+import { drawPlan } from './plan.ts';
 import { runRestart } from './run-restart.ts';
 
 const BUGS = readBugs('restart');
 /** All seeds together must reach these. */
-const REACHED = [
-  ...[...FAULTS, 'stoppedNode'].map((kind) => `fault.${kind}`),
-  ...['COMPLETED', 'CANCELLED', 'FAILED'].map((state) => `restart.${state}`),
-];
+const REACHED = Object.keys(SEPARATE_COVERAGE.restart.counts);
 
 /** The first seed of each fault and each obstacle. */
 function seedsOfEachKind(): readonly number[] {

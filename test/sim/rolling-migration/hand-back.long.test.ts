@@ -1,25 +1,21 @@
 /** To repeat one seed: `npm run sim -- --profile hand-back --seed 4711 --trace`. */
 import { expect, test } from 'vitest';
 import { Counters } from '../counters.ts';
+import { SEPARATE_COVERAGE } from '../coverage/separate-coverage.ts';
 import { reportOf } from './report.ts';
 import { runHandBack } from './run-hand-back.ts';
 
-/** For all seeds together. */
-const MIN_COVERAGE: Readonly<Record<string, number>> = {
-  'handBack.complete': 10,
-  'handBack.undone': 2,
-  'handBack.kafkaLeftOver': 2,
-  'crash.at.conversion': 2,
-};
+const COVERAGE = SEPARATE_COVERAGE['hand-back'];
 
 test('rolling hand-backs keep all invariants, and reach the rare states', async () => {
   const counters = new Counters();
-  for (let seed = 1; seed <= 30; seed++) {
+  for (let seed = 1; seed <= COVERAGE.seeds; seed++) {
     const world = await runHandBack(seed);
     expect(reportOf(world)).toBeNull();
     counters.merge(world.counters);
   }
-  for (const [name, min] of Object.entries(MIN_COVERAGE)) expect(counters.get(name), name).toBeGreaterThanOrEqual(min);
+  for (const [name, min] of Object.entries(COVERAGE.counts))
+    expect(counters.get(name), name).toBeGreaterThanOrEqual(min);
   expect(counters.get('handBack.logsApart')).toBeLessThanOrEqual(1);
 });
 

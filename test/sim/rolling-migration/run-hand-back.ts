@@ -14,7 +14,7 @@ import { CLUSTER_ID, LISTENER } from './kafka/node.ts';
 import type { Machine } from './machine.ts';
 import type { MigrationWorld, Tracing } from './migration-world.ts';
 import { perform, runCommand } from './operator.ts';
-import { drawCrash, drawFault, drawPlan, LEADER } from './plan.ts';
+import { drawCrash, drawFault, drawPlan, LEADER, type Step } from './plan.ts';
 import { finish, heal, runMigration, settle } from './run-migration.ts';
 
 /** The last one is longer than the stand-ins wait. */
@@ -26,6 +26,7 @@ export async function runHandBack(
   seed: number,
   tracing: Tracing | null = null,
   isCombined = true,
+  keep: KeepFault = () => true,
 ): Promise<MigrationWorld> {
   const drawn = drawPlan(seed);
   const voters = Math.max(3, drawn.voters);
@@ -34,7 +35,7 @@ export async function runHandBack(
   const world = runMigration(plan, tracing);
   if (world.violation !== null) return world;
   const before = world.controllers.map(directoryOf);
-  await handBack(world, order);
+  await handBack(world, order, keep);
   // The manual names this limit: if only some nodes have records after the hand-back, their logs stay apart.
   const restored = world.controllers.flatMap((each, index) =>
     each.isSealed ? [directoryOf(each) === before[index]] : [],
@@ -46,18 +47,20 @@ export async function runHandBack(
   return world;
 }
 
+type KeepFault = (fault: Step) => boolean;
+
 function directoryOf({ layout }: Machine): string | undefined {
   return loadMetaProperties(subReader(layout.files, layout.dir))?.directoryId;
 }
 
-async function handBack(world: MigrationWorld, order: readonly number[]): Promise<void> {
+async function handBack(world: MigrationWorld, order: readonly number[], keep: KeepFault): Promise<void> {
   const random = world.streams.stream('hand-back');
   const first = pick(random, world.controllers);
   world.note(first.id, 'HANDING BACK');
   world.ledger.isHandingBack = true;
   first.kill(null);
   world.play(uniform(random, 500, 5_000));
-  scheduleFaults(world, random, first);
+  scheduleFaults(world, random, first, keep);
   if (await endQuorumFrom(world, first))
     first.run(({ layout }) => {
       handBackNode(layout, { nodeId: first.id, kafkaListenerName: LISTENER, hasVoters: !world.plan.isDynamic });
@@ -75,17 +78,20 @@ async function handBack(world: MigrationWorld, order: readonly number[]): Promis
   }
 }
 
-function scheduleFaults(world: MigrationWorld, random: Random, first: Machine): void {
+function scheduleFaults(world: MigrationWorld, random: Random, first: Machine, keep: KeepFault): void {
   const ids = world.controllers.map(({ id }) => id);
   const others = world.controllers.filter((machine) => machine !== first);
-  if (chance(random, 0.3))
-    perform(world, {
+  if (chance(random, 0.3)) {
+    const step = {
       ...drawCrash(random, { kind: 'conversion', count: between(random, 1, 70) }),
       ...{ node: pick(random, others).id, afterMs: 0, writeMs: null },
-    });
+    };
+    if (keep(step)) perform(world, step);
+  }
   for (let left = between(random, 0, 2); left > 0; left--) {
     const step = { ...drawFault(random, ids), node: pick(random, [LEADER, ...ids]), afterMs: 0, writeMs: null };
-    world.timeline.after(uniform(random, 0, pick(random, [1_000, 8_000])), 'fault', 0, () => perform(world, step));
+    const afterMs = uniform(random, 0, pick(random, [1_000, 8_000]));
+    if (keep({ ...step, afterMs })) world.timeline.after(afterMs, 'fault', 0, () => perform(world, step));
   }
 }
 

@@ -1,17 +1,14 @@
 /** To repeat one seed with a trace, see `main.ts`. */
 import { expect, test } from 'vitest';
 import { Counters } from '../counters.ts';
-import { drawPlan, LOADS, SICKNESSES } from './plan.ts';
+import { SEPARATE_COVERAGE } from '../coverage/separate-coverage.ts';
+import { drawPlan } from './plan.ts';
 import { runSickness } from './run-sickness.ts';
 
 /** A link of the active controller is cut, and a topic has producers with acks=1. */
 const CUT_OFF_SEED = 79;
 /** All seeds together must reach these. Otherwise the runs test less than they seem to. */
-const REACHED = [
-  ...[...SICKNESSES, ...LOADS, 'overload', 'pausedMachine', 'crashedNode'].map((kind) => `fault.${kind}`),
-  ...['broker-sick', 'broker-recovering', 'broker-well', 'broker-cut-off'].map((event) => `log.${event}`),
-  ...['check.W1', 'check.W7', 'order'],
-];
+const REACHED = Object.keys(SEPARATE_COVERAGE.sickness.counts);
 
 /** The first seed of each story and mode, of each sickness, and with a crashed node. */
 function seedsOfEachKind(): readonly number[] {

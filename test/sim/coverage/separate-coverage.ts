@@ -1,0 +1,81 @@
+/** The minimum coverage of the profiles that have a world of their own. Their long tests read it too. */
+import type { SeparateProfile } from '../cli/profiles.ts';
+import { FAULTS } from '../restart/plan.ts';
+import { LOADS, SICKNESSES } from '../sickness/plan.ts';
+
+/** How often so many seeds together must reach each case. */
+export interface SeparateCoverage {
+  readonly seeds: number;
+  readonly counts: Readonly<Record<string, number>>;
+}
+
+export const SEPARATE_COVERAGE: Readonly<Record<SeparateProfile, SeparateCoverage>> = {
+  sickness: {
+    seeds: 100,
+    counts: {
+      ...faults([...SICKNESSES, 'overload', 'pausedMachine', 'crashedNode'], 5),
+      ...faults(LOADS, 3),
+      'log.broker-sick': 30,
+      'log.broker-recovering': 15,
+      'log.broker-well': 15,
+      'log.broker-cut-off': 1,
+      'check.W1': 30,
+      'check.W7': 30,
+      order: 2,
+    },
+  },
+  restart: {
+    seeds: 100,
+    counts: {
+      ...faults([...FAULTS, 'stoppedNode'], 6),
+      'restart.COMPLETED': 50,
+      'restart.CANCELLED': 5,
+      'restart.FAILED': 10,
+    },
+  },
+  'rolling-migration': {
+    seeds: 120,
+    counts: {
+      'takeOver.complete': 120,
+      'takeOver.underFaults': 45,
+      'conversion.powerLost': 4,
+      'conversion.ofLeftOver': 20,
+      'standIn.vote': 100,
+      'standIn.truncation': 3,
+      'standIn.snapshotInstalled': 5,
+      'handBack.standIn': 10,
+      'handBack.sealed': 3,
+      'kafka.leftOver': 10,
+      'kafka.quorumLost': 4,
+      'kafka.commitAfterTakeOver': 1,
+      'crash.at.vote': 10,
+      'crash.at.snapshot': 3,
+    },
+  },
+  'hand-back': {
+    seeds: 30,
+    counts: {
+      'handBack.complete': 10,
+      'handBack.undone': 2,
+      'handBack.kafkaLeftOver': 2,
+      'crash.at.conversion': 2,
+    },
+  },
+  formation: {
+    seeds: 100,
+    counts: {
+      'emptied.none': 3,
+      'emptied.minority': 20,
+      'emptied.majority': 25,
+      'emptied.all': 2,
+      'emptied.sameDirectoryIds': 1,
+      'end.standstill': 8,
+      'end.anewBesideTheLog': 8,
+      'end.again': 2,
+    },
+  },
+};
+
+function faults(kinds: readonly string[], min: number): Record<string, number> {
+  return Object.fromEntries(kinds.map((kind) => [`fault.${kind}`, min]));
+}
