@@ -35,7 +35,7 @@ const REQUESTS = { valid: requestOf(VALID_VERSION), unknown: requestOf(UNKNOWN_V
 export type PingEnding = 'unreachable' | 'closed' | 'rejected';
 
 export interface PingEvents {
-  /** The other machine has accepted the connection. */
+  /** The other machine has accepted the connection. Nothing is sent before the first `ping`. */
   accepted(): void;
   /** `throttleMs`: because of a quota, the broker reads no further request for this long. */
   responded(throttleMs: number): void;
@@ -55,13 +55,15 @@ export class PingConnection {
   readonly #hasSasl: boolean;
   readonly #closing = new AbortController();
   readonly #events: PingEvents;
+  readonly #target: PingTarget;
+  #isUsed = false;
   #socket: Socket | null = null;
   #received: Buffer | null = null;
 
-  /** Connects, and sends the first request. */
   constructor(target: PingTarget, events: PingEvents) {
     this.#hasSasl = target.listener.securityProtocol.startsWith('SASL');
     this.#events = events;
+    this.#target = target;
     void this.#open(target);
   }
 
@@ -70,8 +72,17 @@ export class PingConnection {
     return this.#socket !== null;
   }
 
-  /** Call this only after a response. */
+  /** Whether anything has been sent. */
+  get isUsed(): boolean {
+    return this.#isUsed;
+  }
+
+  /** Call this only when it is connected, and no request waits. The first call begins the TLS handshake. */
   ping(): void {
+    const { listener, secureContext } = this.#target;
+    if (this.#socket !== null && !this.#isUsed && hasTls(listener))
+      this.#adopt(startTls(this.#socket.removeAllListeners('data'), listener.host, secureContext));
+    this.#isUsed = true;
     this.#socket?.write(this.#hasSasl ? REQUESTS.unknown : REQUESTS.valid);
   }
 
@@ -81,18 +92,22 @@ export class PingConnection {
     this.#socket?.destroy();
   }
 
-  async #open({ listener, ip, secureContext }: PingTarget): Promise<void> {
+  async #open({ listener, ip }: PingTarget): Promise<void> {
     const dialled = await dial({ host: ip, port: listener.port }, DIAL_TIMEOUT_MS, this.#closing.signal);
     if (dialled.kind !== 'open') return this.#end('unreachable');
     if (this.#closing.signal.aborted) return void dialled.socket.destroy();
-    const plain = dialled.socket.setNoDelay(true);
-    const socket = hasTls(listener) ? startTls(plain, listener.host, secureContext) : plain;
-    this.#socket = socket;
+    this.#adopt(dialled.socket.setNoDelay(true));
     this.#events.accepted();
+  }
+
+  #adopt(socket: Socket): void {
+    this.#socket = socket;
     socket.on('data', (chunk: Buffer) => this.#receive(chunk));
     socket.on('error', (error) => this.#end(TLS_REJECTION.test(systemCodeOf(error) ?? '') ? 'rejected' : 'closed'));
-    socket.on('close', () => this.#end('closed'));
-    this.ping();
+    socket.on('close', () => {
+      // The TLS socket above this one knows the reason.
+      if (socket === this.#socket) this.#end('closed');
+    });
   }
 
   #receive(chunk: Buffer): void {

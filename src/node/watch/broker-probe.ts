@@ -6,13 +6,16 @@
  * 2. A broker that rejects this node's TLS is alive. It has no sighting, and is tried more and more rarely, because it
  *    counts each attempt as a failed login.
  * 3. While a probe waits, fresh connections are tried beside it, because TCP retries too rarely to show a mended link.
- *    The old connection stays, because on a slow link it is the one that gets a response. There are at most two.
+ *    The old connection stays, because on a slow link it is the one that gets a response.
  * 4. No probe waits for a name to be looked up, once the name has had an address.
  * 5. A broker is unreachable only from a connection that fails until one that is accepted.
+ * 6. TLS handshakes swamp a slow broker. So a fresh connection begins one only if no other is in use, or if it is the
+ *    first that is accepted after the broker was unreachable. The others only show that the link works.
  */
 import type { SecureContext } from 'node:tls';
 import { brokerAddressesOf } from '../../brokers/broker-addresses.ts';
 import { PingConnection, type PingEnding } from '../../brokers/probe/ping-connection.ts';
+import { hasTls } from '../../brokers/probe/probe-port.ts';
 import { addressText } from '../../config/address.ts';
 import type { BrokerListener } from '../../metadata/records.ts';
 import type { BrokerSighting } from '../../schema/commands/node-reports.ts';
@@ -26,10 +29,15 @@ const REDIAL_MS = 350;
 const ACCEPTED_MS = 3_000;
 /** The first connection is given up after this time without a response. */
 const GIVE_UP_MS = 10_000;
+/** The same during a TLS handshake. The broker would still do the work of one that is given up. */
+const GIVE_UP_HANDSHAKE_MS = 120_000;
+/** For this long, a broker that closes connections may be in a lock-out, whose end must be seen at once. */
+const LOCK_OUT_MS = 120_000;
 /** The pause after a failed attempt, as a share of the time since the last response. */
 const BACKOFFS = {
   neverResponded: { share: 0.25, maxMs: 60_000 },
   unreachable: { share: 0.05, maxMs: REDIAL_MS },
+  lockedOut: { share: 0.05, maxMs: 250 },
   // A broker logs each connection that it closes because of a limit.
   closed: { share: 0.05, maxMs: 5_000 },
 };
@@ -56,6 +64,8 @@ interface Attempt {
   readonly connection: PingConnection;
   /** When the request that waits was sent; null: none waits. */
   sentMs: number | null;
+  /** It has begun a TLS handshake, and has had no response yet. */
+  isInHandshake: boolean;
 }
 
 export class BrokerProbe {
@@ -74,6 +84,8 @@ export class BrokerProbe {
   /** When the broker last responded, or else when this probe began. */
   #heardMs: number;
   #dueMs = 0;
+  /** Since when the broker has closed every connection; null: it did not close the last one. */
+  #closesSinceMs: number | null = null;
   /** Since the last response. */
   #rejections = 0;
 
@@ -102,21 +114,27 @@ export class BrokerProbe {
   tick(nowMs: number): void {
     this.#isUnreachable ||= this.#isDialOverdue(nowMs);
     if (nowMs < this.#dueMs) return;
-    const [first, second] = this.#attempts;
-    if (first === undefined) this.#connect(nowMs);
-    else if (first.sentMs === null) {
+    const [first] = this.#attempts;
+    const newest = this.#attempts.at(-1);
+    if (first === undefined || newest === undefined) this.#connect(nowMs);
+    else if (first.sentMs === null || (first.connection.isConnected && !this.#hasUsedConnection)) {
       first.sentMs = nowMs;
       this.#meter.noteStart(nowMs);
-      first.connection.ping();
-    } else if (nowMs - first.sentMs >= GIVE_UP_MS) this.#noteEnd(first, 'unreachable');
-    else if (this.#isKnown && isOverdue(second ?? first, second !== undefined, nowMs)) {
-      if (second !== undefined) this.#drop(second);
+      this.#ping(first);
+    } else if (nowMs - first.sentMs >= (first.isInHandshake ? GIVE_UP_HANDSHAKE_MS : GIVE_UP_MS))
+      this.#noteEnd(first, 'unreachable');
+    else if (this.#isKnown && isOverdue(newest, newest !== first, nowMs)) {
+      if (newest !== first && !newest.isInHandshake) this.#drop(newest);
       this.#connect(nowMs);
     }
   }
 
   close(): void {
     for (const attempt of this.#attempts) this.#drop(attempt);
+  }
+
+  get #hasUsedConnection(): boolean {
+    return this.#attempts.some(({ connection }) => connection.isUsed);
   }
 
   #isDialOverdue(nowMs: number): boolean {
@@ -131,16 +149,29 @@ export class BrokerProbe {
     this.#meter.noteStart(nowMs);
     const target = { listener: this.broker.listener, ip, secureContext: this.#context.secureContext() };
     const connection = new PingConnection(target, {
-      accepted: () => {
-        this.#isUnreachable = false;
-      },
+      accepted: () => this.#noteAccepted(attempt),
       responded: (throttleMs) => this.#noteResponse(attempt, ip, throttleMs),
       ended: (how) => this.#noteEnd(attempt, how),
     });
-    const attempt: Attempt = { connection, sentMs: nowMs };
+    const attempt: Attempt = { connection, sentMs: nowMs, isInHandshake: false };
     this.#attempts = [...this.#attempts, attempt];
     // The broker may listen at only one address of its name.
     if (!this.#hasResponded) this.#ips = [...this.#ips.slice(1), ip];
+  }
+
+  /** Invariant 6. */
+  #noteAccepted(attempt: Attempt): void {
+    const isMended = this.#isUnreachable;
+    this.#isUnreachable = false;
+    if (hasTls(this.broker.listener) && this.#hasUsedConnection && !isMended) return;
+    // The link has failed since those in between were made.
+    for (const other of this.#attempts.slice(1, this.#attempts.indexOf(attempt))) this.#drop(other);
+    this.#ping(attempt);
+  }
+
+  #ping(attempt: Attempt): void {
+    attempt.isInHandshake = hasTls(this.broker.listener) && !attempt.connection.isUsed;
+    attempt.connection.ping();
   }
 
   async #lookUp(): Promise<void> {
@@ -155,6 +186,8 @@ export class BrokerProbe {
   #noteResponse(attempt: Attempt, ip: string, throttleMs: number): void {
     for (const other of this.#attempts) if (other !== attempt) this.#drop(other);
     attempt.sentMs = null;
+    attempt.isInHandshake = false;
+    this.#closesSinceMs = null;
     if (this.#ips[0] !== ip && this.#ips.includes(ip)) this.#ips = [...new Set([ip, ...this.#ips])];
     // The time until the first response belongs to the broker's start.
     if (!this.#hasResponded) this.#meter.reset();
@@ -171,8 +204,11 @@ export class BrokerProbe {
     this.#isUnreachable ||= attempt === this.#attempts.at(-1) && !attempt.connection.isConnected;
     this.#drop(attempt);
     const nowMs = this.#context.clock.nowMs();
+    this.#closesSinceMs = how === 'closed' ? (this.#closesSinceMs ?? nowMs) : null;
+    const mayBeLockedOut = this.#closesSinceMs !== null && nowMs - this.#closesSinceMs < LOCK_OUT_MS;
     if (how === 'rejected') this.#noteRejection(nowMs);
-    else this.#dueMs = nowMs + this.#backoffMs(nowMs, this.#isKnown ? how : 'neverResponded');
+    else if (!this.#isKnown) this.#dueMs = nowMs + this.#backoffMs(nowMs, 'neverResponded');
+    else this.#dueMs = nowMs + this.#backoffMs(nowMs, mayBeLockedOut ? 'lockedOut' : how);
   }
 
   #noteRejection(nowMs: number): void {

@@ -1,5 +1,5 @@
 import { once } from 'node:events';
-import { createServer, type Server } from 'node:net';
+import { createServer, type Server, type Socket } from 'node:net';
 import { createSecureContext, createServer as createTlsServer } from 'node:tls';
 import { beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import type { BrokerListener, SecurityProtocol } from '../../../src/metadata/records.ts';
@@ -119,6 +119,25 @@ test('leaves out an address that has never responded, and tries it more and more
   expect(connections).toBeLessThan(35);
 });
 
+test('gets a response within two ticks after a long lock-out', async () => {
+  const broker = new PingedBroker();
+  let accept = broker.accept;
+  const { context, tick, succeed } = await probing(createServer((socket) => accept(socket)));
+  await succeed();
+  let resets = 0;
+  accept = (socket) => void socket.once('data', () => socket.resetAndDestroy().once('close', () => resets++));
+  broker.closeConnections();
+  context.nowMs += 60_000;
+  await until(() => {
+    if (resets < 2) tick();
+    return resets >= 2;
+  }, 'two resets');
+  // The reset has arrived, and one turn reads it.
+  await new Promise(setImmediate);
+  accept = broker.accept;
+  await succeed(2 * TICK_MS);
+});
+
 test('sends nothing while a quota throttles it', async () => {
   const broker = new PingedBroker();
   broker.throttleMs = 1_000;
@@ -143,6 +162,51 @@ describe.each(['TLSv1.2', 'TLSv1.3'] as const)('a listener that demands a certif
     const { certificate: cert, key } = await issued(authority, 'broker');
     keys = { cert, key, ca: authority.own.certificate };
   }, KEYS_TIMEOUT_MS);
+
+  /** A broker that has responded once. While it is slow, it accepts connections and reads nothing from them. */
+  async function slowBroker() {
+    const broker = new PingedBroker();
+    const tls = createTlsServer({ ...keys, maxVersion, requestCert: true }, broker.accept);
+    const state = { isSlow: false, connections: 0, handshakes: [] as Socket[] };
+    const server = createServer((socket) => {
+      state.connections++;
+      onTestFinished(() => void socket.destroy());
+      if (!state.isSlow) tls.emit('connection', socket);
+      else socket.once('readable', () => socket.readableLength > 0 && state.handshakes.push(socket));
+    });
+    const probe = await probing(server, 'SSL');
+    probe.context.certificate = createSecureContext(keys);
+    await probe.succeed();
+    [state.isSlow, broker.isSilent] = [true, true];
+    return { ...probe, broker, tls, server, state };
+  }
+
+  test('gets one handshake in a minute of silence, and its late response counts', async () => {
+    const { context, tick, settle, tls, broker, state } = await slowBroker();
+    tick();
+    while (context.nowMs < 60_000) {
+      const before = state.connections;
+      await until(() => {
+        if (state.connections === before) tick(3_000);
+        return state.connections > before;
+      }, 'a test of the link');
+    }
+    expect(state.handshakes).toHaveLength(1);
+    broker.isSilent = false;
+    tls.emit('connection', state.handshakes[0]);
+    await settle(() => context.successes > 1, 'the late response');
+  });
+
+  test('gets a handshake as soon as its link is mended', async () => {
+    const { listener, tick, settle, succeed, seen, broker, server, state } = await slowBroker();
+    server.close();
+    tick();
+    tick(2 * TICK_MS);
+    await settle(() => seen()[0]?.isUnreachable === true && broker.versions.length === 2, 'the lost request');
+    [state.isSlow, broker.isSilent] = [false, false];
+    await once(server.listen(listener.port, listener.host), 'listening');
+    await succeed();
+  });
 
   test('responds to one, and is left out and not seen as silent when it rejects the node', async () => {
     const broker = new PingedBroker();
