@@ -75,6 +75,7 @@ describe.skipIf(sockets.means !== 'pidfd')('a node that can copy descriptors', (
     const { broker, port, lines, freeze, signal } = await start();
     const accepted = await open(port);
     await isServed(accepted, 'first');
+    await broker.metadataOffset(targetAt(port, '127.0.0.1', 'SASL_PLAINTEXT'));
     await freeze();
     const waiting = [isServed(accepted), isServed(await open(port))];
     await broker.lockOut();
@@ -106,6 +107,7 @@ describe.skipIf(sockets.means !== 'pidfd')('a node that can copy descriptors', (
   test('touches no connection if a lock-out is cancelled at its start', async () => {
     const { broker, port, events } = await start();
     const client = await open(port);
+    await isServed(client);
     const result = broker.lockOut();
     broker.letIn();
     expect([await result, await isServed(client), await isServed(await open(port)), events]).toEqual([

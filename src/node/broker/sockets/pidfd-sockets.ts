@@ -57,6 +57,8 @@ export class PidfdSockets implements ChildSockets {
       } catch (thrown) {
         problem = messageOf(thrown);
       }
+      // A sweep would take a single client there for the node's own connection.
+      this.#calls.emptyBacklog(socket);
     };
     await this.#visitAll(visit, () => signal.aborted || listeners.length === ports.length);
     return listeners.length < ports.length ? 'the broker has not opened all its listeners' : problem;
