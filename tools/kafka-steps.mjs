@@ -20,6 +20,7 @@ const SMOKE_TESTS = [
   'takeover',
   'smoke',
   'node-files',
+  'node-means',
 ];
 
 /** Fails if Kafka cannot run here. The tests would only skip themselves. @type {import('./run-steps.mjs').Step} */
