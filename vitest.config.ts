@@ -51,6 +51,7 @@ export default defineConfig({
           include: ['test/**/*.test.ts'],
           exclude: ['test/e2e/**', KAFKA, KUBERNETES, PODS, CONTAINERS, STRIMZI, LONG],
           testTimeout: 300_000,
+          hookTimeout: processTimeouts.hookTimeout,
         },
       },
       {
