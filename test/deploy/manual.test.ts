@@ -1,8 +1,11 @@
 /** The commands and the example file in the manual work with this release. */
-import { readdirSync, readFileSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { parseConfig } from '../../src/config/load-config.ts';
 import { KAFKA_VERSION } from '../../src/node/broker/kafka-release.ts';
+import { CASES } from '../machines/twin-runs/cases.ts';
+import { LARGE_CASES } from '../machines/twin-runs/large-cases.ts';
+import { RESTART_CASES } from '../machines/twin-runs/restart-cases.ts';
 import { wrongCommands } from './named-commands.ts';
 
 /** The reference of commands is generated from their declarations. */
@@ -25,4 +28,11 @@ test('the server.properties for a new cluster is accepted without warnings', () 
 
 test('the README runs the load generator of the release that dev fetches', () => {
   expect(readFileSync('README.md', 'utf8')).toContain(`/.cache/quorate/kafka/${KAFKA_VERSION}/*`);
+});
+
+test('the table of decisions names only twin cases and tests that exist', () => {
+  const page = readFileSync('docs/decisions.md', 'utf8');
+  const cases = [...CASES, ...LARGE_CASES, ...RESTART_CASES].map(({ name }) => name);
+  expect(page.match(/(?<=twin `)[^`]+/g)?.filter((name) => !cases.includes(name))).toEqual([]);
+  expect(page.match(/[\w/.-]+\.(ts|txt)\b/g)?.filter((path) => !existsSync(`test/${path}`))).toEqual([]);
 });
