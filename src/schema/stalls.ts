@@ -4,7 +4,18 @@ import type { DiskSighting } from './commands/node-reports.ts';
 /** The default request timeout of Kafka's clients. A shorter stall passes on Kafka without a failed request. */
 export const LASTING_MS = 30_000;
 
+/** A node without a controller lets the clients of a working broker in after this time. */
+export const LOCK_OUT_LEASE_MS = 2_500;
+
 /** Whether a delay of this probe means that the broker cannot write. Kafka acknowledges from the page cache. */
 export function isStallOfDisk({ operation, isBusy }: DiskSighting): boolean {
   return operation === 'APPEND' && isBusy !== true;
+}
+
+/** For how long the broker has been unable to write a message to any of its disks. */
+export function allDisksHungMs(disks: readonly DiskSighting[]): number {
+  const stallsMs = disks
+    .filter(({ operation, hasOnlyMetadata }) => operation === 'APPEND' && hasOnlyMetadata !== true)
+    .map((disk) => (isStallOfDisk(disk) ? disk.waitingMs : 0));
+  return stallsMs.length === 0 ? 0 : Math.min(...stallsMs);
 }

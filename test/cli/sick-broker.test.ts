@@ -85,16 +85,17 @@ test('a healthy node may stop only when the broker has returned', async () => {
   const cluster = new SickCluster().pass(2_000);
   cluster.isBlocked = false;
   cluster.pass(2_000);
-  for (const partition of [0, 1]) cluster.setIsr('orders', partition, [1, 2, 3]);
   expect(await cluster.run('cluster health')).toMatchObject({
-    exitCode: 0,
+    exitCode: 10,
     out: expect.stringContaining('broker 3 is recovering'),
   });
   expect(await cluster.run('cluster ok-to-stop --id 1')).toMatchObject({
     exitCode: 10,
     out: expect.stringContaining('quorate brokers promote 3'),
   });
-  expect((await cluster.pass(5_000).run('cluster ok-to-stop --id 1')).exitCode).toBe(0);
+  cluster.pass(5_000);
+  for (const partition of [0, 1]) cluster.setIsr('orders', partition, [1, 2, 3]);
+  expect((await cluster.run('cluster ok-to-stop --id 1')).exitCode).toBe(0);
 });
 
 test('the sick node may not stop if a partition needs it', async () => {
@@ -105,7 +106,7 @@ test('the sick node may not stop if a partition needs it', async () => {
 });
 
 test('a demotion must leave a broker that is not sick', async () => {
-  const { exitCode, err } = await new SickCluster().pass(2_000).run('brokers demote 1 2 --dry-run');
+  const { exitCode, err } = await new SickCluster(true).pass(2_000).run('brokers demote 1 2 --dry-run');
   expect(exitCode).not.toBe(0);
   expect(err).toContain('all other brokers that serve are sick (3)');
 });

@@ -67,7 +67,10 @@ export function leaderIsInIsr(state: CheckedState, partitions: Checked = partiti
   return found;
 }
 
-/** M2: leaders and ISR members are active brokers. The last member of an ISR may stay without leading. */
+/**
+ * M2: leaders and ISR members are active brokers. A partition without a leader may keep the last member of its ISR,
+ * or one Kafka broker that it waits for.
+ */
 export function membersAreActive(state: CheckedState, partitions: Checked = partitionsOf(state)): string[] {
   const found: string[] = [];
   const active = new Set<number>();
@@ -81,6 +84,7 @@ export function membersAreActive(state: CheckedState, partitions: Checked = part
     }
     if (isr.every((broker) => active.has(broker)) || (isr.length === 1 && leader === NO_LEADER)) continue;
     const inactive = isr.filter((broker) => !active.has(broker));
+    if (leader === NO_LEADER && inactive.length === 1 && state.brokers.clusterKind() === 'kafka') continue;
     found.push(`${nameOf(checked)}: [${inactive.join(', ')}] of ISR [${isr.join(', ')}] are not active`);
   }
   return found;

@@ -30,6 +30,8 @@ export interface KafkaBroker {
   readonly hasVoters: boolean;
   /** The file says how long the broker waits for the metadata. */
   readonly hasQuorumTimeout: boolean;
+  /** The directory that has only the broker's copy of the metadata; null: that is in one of `log.dirs`. */
+  readonly metadataOnlyDir: string | null;
   /** The data directories: absolute paths, without duplicates. The first one has the broker's copy of the metadata. */
   readonly dirs: readonly [string, ...string[]];
   /** The addresses that it binds, except those with a port that the system chooses. */
@@ -98,6 +100,7 @@ export function readKafkaBroker(
     nodeId: nodeId ?? 0,
     clusterId: readClusterId(file),
     hasController,
+    metadataOnlyDir: logDirs.includes(home) ? null : home,
     hasVoters: file.isSet(VOTERS),
     hasQuorumTimeout: QUORUM_TIMEOUTS.some((key) => file.isSet(key)),
     dirs: [home, ...new Set(logDirs.filter((dir) => dir !== home))],

@@ -33,20 +33,24 @@ export interface Departure {
 /** Removes the broker from every ISR and leadership. */
 export function* departureSteps(context: ControllerContext, departure: Departure): Steps {
   const builder = new BatchBuilder(context.options);
-  yield* leavePartitions(context, builder, departure.broker.brokerId, departure.unclean);
+  yield* leavePartitions(context, builder, departure.broker.brokerId, departure.unclean ? 'unclean' : 'clean');
   if (builder.isFull) yield builder.take();
   builder.add(departure.last);
   yield* lastBatch(builder);
 }
 
-/** Returns how many rows it has decided. The last changes stay in the builder. */
+/**
+ * Returns how many rows it has decided. The last changes stay in the builder. An `awaited` broker stays in the
+ * partitions whose other replicas wait for it.
+ */
 export function* leavePartitions(
   context: ControllerContext,
   builder: BatchBuilder,
   brokerId: number,
-  unclean: boolean,
+  how: 'clean' | 'unclean' | 'awaited',
 ): Generator<readonly MetadataRecord[], number, void> {
   const { partitions, brokers } = context.state;
+  const unclean = how === 'unclean';
   const plan = { changed: { brokerId, registration: null }, leaving: brokerId, unclean, election: 'ONLINE' } as const;
   const elections = new RowElections(context, plan, builder);
   const withElr = elrEnabled(context);
@@ -55,9 +59,12 @@ export function* leavePartitions(
     everywhere ? partitions.scanReplicas(brokerId, from, max, out) : partitions.scanBroker(brokerId, from, max, out);
   const expected = everywhere ? partitions.liveRows : partitions.inIsrOf(brokerId);
   // Without ELR, a broker that has left stays the last member of an ISR.
-  const mayHaveLeft = !withElr && !brokers.isActive(brokerId);
-  const mustLeave = (row: number): boolean =>
-    partitions.leaderOf(row) !== NO_LEADER || maskSize(partitions.isrMaskOf(row)) > 1;
+  const mayHaveLeft = how === 'awaited' || (!withElr && !brokers.isActive(brokerId));
+  const mustLeave = (row: number): boolean => {
+    if (partitions.leaderOf(row) !== NO_LEADER) return true;
+    if (how === 'awaited' && partitions.isrOf(row).some((id) => brokers.isActive(id))) return false;
+    return withElr || maskSize(partitions.isrMaskOf(row)) > 1;
+  };
   let decided = 0;
   yield* visitRows(context, builder, { scan, rowCost: 1, visitCost: VISIT_COST, expected }, (rows, count) => {
     const found = mayHaveLeft ? rows.subarray(0, count).filter(mustLeave) : rows.subarray(0, count);

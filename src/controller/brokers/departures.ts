@@ -9,6 +9,7 @@
  * 3. The second unit is repeated until nothing is left, because a write can be rejected.
  * 4. A new active controller completes the departures that it finds. That also replaces a leader which Kafka's
  *    controller has overlooked, because it was outside its ISR.
+ * 5. A partition without a leader keeps the broker in its ISR for as long as it waits for it (`../sickness`).
  */
 import type { BrokerRegistration } from '../../metadata/brokers.ts';
 import type { ReadonlyState } from '../../metadata/readonly-state.ts';
@@ -56,8 +57,12 @@ export function completeDeparture(decision: Decision): TickOutcome | null {
 
 function* remainingSteps(decision: Decision, brokerId: number): Steps {
   const builder = new BatchBuilder(decision.options);
-  const rows = yield* leavePartitions(decision, builder, brokerId, false);
-  if (rows === 0) decision.departures.delete(brokerId);
+  const { departures, sickness, state, now } = decision;
+  const untilMs = state.partitions.leaderless === 0 ? 0 : sickness.awaitedUntilMs(brokerId);
+  const isAwaited = untilMs > now.monotonicMs; // invariant 5
+  const rows = yield* leavePartitions(decision, builder, brokerId, isAwaited ? 'awaited' : 'clean');
+  if (isAwaited) departures.add(brokerId, Math.min(untilMs, now.monotonicMs + RETRY_MS), 'check');
+  else if (rows === 0) departures.delete(brokerId);
   yield* lastBatch(builder);
 }
 

@@ -71,6 +71,7 @@ export function rulesFor(
     minIsr: minIsrForElections(context, topicName),
     isAcceptable,
     isDemoted: (brokerId) => isDemoted(context.state, brokerId) || context.sickness.isSidelined(brokerId),
+    isFenced: (brokerId) => context.state.brokers.get(brokerId)?.fenced === true,
   };
 }
 

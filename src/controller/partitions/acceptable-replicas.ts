@@ -52,6 +52,8 @@ export class AcceptableReplicas {
 
   readonly isDemoted = (brokerId: number): boolean => this.#demoted.has(brokerId);
 
+  readonly isFenced = (brokerId: number): boolean => this.#registrationOf(brokerId)?.fenced === true;
+
   /** The replicas of a row that are on demoted brokers, as a mask. */
   demotedMask(row: number): number {
     let mask = 0;

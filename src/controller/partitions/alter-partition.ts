@@ -1,21 +1,19 @@
 /**
  * AlterPartition: a leader shrinks or expands the ISR of its partitions. This is a compare-and-set: the leader must
- * know the newest leader and partition epochs. The checks and their order are KRaft's. The check for sick
- * brokers comes last.
+ * know the newest leader and partition epochs. The checks and their order are KRaft's.
  */
 
 import { sometimes } from '../../base/coverage.ts';
 import { type Failure, failure, isFailure } from '../../base/error.ts';
 import { changedPartition } from '../../metadata/partitions/changed-partition.ts';
 import type { PartitionRecord } from '../../metadata/records.ts';
-import { rowOf, type Topic } from '../../metadata/topics.ts';
+import type { Topic } from '../../metadata/topics.ts';
 import type { AlteredPartition, AlterPartitionCommand, AlterPartitionReply } from '../../schema/commands/commands.ts';
 import { BatchBuilder } from '../batch-builder.ts';
 import { electionFor, rulesFor } from '../configs/replication-rules.ts';
 import type { ControllerContext, Decision } from '../context.ts';
 import { findPartition, findSender, findTopic } from '../lookups.ts';
 import { failed, type Outcome, type Steps, unit } from '../outcome.ts';
-import { IsrRequestCheck } from '../sickness/isr-requests.ts';
 import { AcceptableReplicas } from './acceptable-replicas.ts';
 import { buildPartitionChange, goalOf } from './partition-change.ts';
 import { lastBatch } from './row-scan.ts';
@@ -46,7 +44,6 @@ export function alterPartition(decision: Decision, command: AlterPartitionComman
 function* steps(decision: Decision, command: AlterPartitionCommand, results: AlteredTopic[]): Steps {
   const builder = new BatchBuilder(decision.options);
   const acceptable = new AcceptableReplicas(decision.state, null);
-  const sick = new IsrRequestCheck(decision);
   const done = new Set<string>();
   let worked = 0;
   for (const { topicId, partitions } of command.topics) {
@@ -61,7 +58,7 @@ function* steps(decision: Decision, command: AlterPartitionCommand, results: Alt
         ? failure('INVALID_REQUEST', `the request names partition ${wanted.partition} of topic ${topicId} twice`)
         : isFailure(topic)
           ? topic
-          : alterOne(decision, command.brokerId, topic, wanted, { acceptable, sick }, builder);
+          : alterOne(decision, command.brokerId, topic, wanted, acceptable, builder);
       done.add(key);
       altered.push({ partition: wanted.partition, result });
     }
@@ -74,7 +71,7 @@ function alterOne(
   sender: number,
   topic: Topic,
   wanted: WantedPartition,
-  { acceptable, sick }: { readonly acceptable: AcceptableReplicas; readonly sick: IsrRequestCheck },
+  acceptable: AcceptableReplicas,
   builder: BatchBuilder,
 ): AlteredPartition | Failure {
   const partition = findPartition(context.state, topic, wanted.partition);
@@ -84,8 +81,7 @@ function alterOne(
   const problem =
     epochProblem(name, sender, partition, wanted) ??
     isrProblem(name, partition, wanted) ??
-    eligibilityProblem(context, name, wanted) ??
-    sick.problemOf(rowOf(topic, wanted.partition), partition, isr);
+    eligibilityProblem(context, name, wanted);
   if (problem !== null) {
     sometimes(`controller: ISR change refused, ${problem.code}`);
     return problem;

@@ -25,13 +25,19 @@ const VISIT_COST = 400;
 /** Decides all partitions with an ELR again, with the configs `after` the unit. */
 export function clearFilledElrs(decision: Decision, after: Pick<ConfigsView, 'valueOf'>, builder: BatchBuilder): Steps {
   const configs = { options: decision.options, state: { configs: after, brokers: decision.state.brokers } };
-  const { accepts: isAcceptable, isDemoted } = new AcceptableReplicas(
-    decision.state,
-    null,
-    decision.sickness.sidelinedIds,
-  );
+  const {
+    accepts: isAcceptable,
+    isDemoted,
+    isFenced,
+  } = new AcceptableReplicas(decision.state, null, decision.sickness.sidelinedIds);
   return changeElrs(decision, builder, (partition, topicName) => {
-    const rules = { elrEnabled: true, minIsr: minIsrForElections(configs, topicName), isAcceptable, isDemoted };
+    const rules = {
+      elrEnabled: true,
+      minIsr: minIsrForElections(configs, topicName),
+      isAcceptable,
+      isDemoted,
+      isFenced,
+    };
     return buildPartitionChange(partition, goalOf(partition, electionFor(configs, topicName)), rules);
   });
 }

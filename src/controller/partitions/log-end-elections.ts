@@ -94,6 +94,8 @@ export class LogEndElections {
     partition: PartitionRecord,
     acceptable: AcceptableReplicas,
   ): PartitionChangeRecord | null {
+    // It waits for its fenced leader, and then needs no unclean election.
+    if (partition.isr.length > 1 && partition.isr.some(acceptable.isFenced)) return null;
     decision.logEnds.keep(partition);
     const logs = replicaLogs(decision, partition, acceptable.accepts);
     const available = logs.filter(({ isAvailable }) => isAvailable).map(({ brokerId }) => brokerId);

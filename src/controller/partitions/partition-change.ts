@@ -13,6 +13,8 @@
  * 8. A clean election makes a demoted broker the leader only if no undemoted candidate is acceptable.
  * 9. A demotion decides only which candidate leads. It never leaves a partition without a leader, changes no ISR, and
  *    makes no election unclean.
+ * 10. A partition without a leader waits for a fenced member of its ISR, which may have messages that the others lack.
+ *    Only an unclean election overrides that. A member that cannot lead leaves the ISR when the wait ends.
  *
  * Below metadata.version 12, KRaft increases the leader epoch when an ISR shrinks. Versions here start at 17, so this
  * never happens.
@@ -39,6 +41,7 @@ export interface ElectionRules {
   /** Whether the replica may lead; see `whyOffline`. */
   readonly isAcceptable: (brokerId: number, directory: Uuid) => boolean;
   readonly isDemoted: (brokerId: number) => boolean;
+  readonly isFenced: (brokerId: number) => boolean;
 }
 
 /** The wanted state of the partition. The election may change ISR and recovery state further. */
@@ -77,9 +80,11 @@ export function buildPartitionChange(
 ): PartitionChangeRecord | null {
   if (wanted.election !== 'DESIGNATED' && isRestored(partition))
     return changeBetween(partition, { ...partition, directories: wanted.directories });
-  const goal = completeReassignment(wanted);
+  const completed = completeReassignment(wanted);
+  const isWaiting = waitsForFenced(partition, completed, rules);
+  const goal = partition.leader >= 0 || isWaiting ? completed : withUsableIsr(completed, rules);
   const elr = eligibleAfter(partition, goal, rules);
-  const elected = electLeader(partition, goal, elr, rules);
+  const elected = isWaiting ? { leader: -1, unclean: false } : electLeader(partition, goal, elr, rules);
   const outside = elected.leader >= 0 && !goal.isr.includes(elected.leader);
   if (outside) sometimes(elected.unclean ? 'controller: leader from outside' : 'controller: leader from the ELR');
   const isr = outside ? [elected.leader] : isrAfter(partition, goal, rules);
@@ -113,6 +118,21 @@ export function completeReassignment(goal: PartitionGoal): PartitionGoal {
   return { ...goal, replicas, isr, directories, addingReplicas: [], removingReplicas: [] };
 }
 
+/** Invariant 10. */
+function waitsForFenced({ leader }: PartitionRecord, { election, isr }: PartitionGoal, rules: ElectionRules): boolean {
+  return leader < 0 && election !== 'UNCLEAN' && election !== 'DESIGNATED' && isr.some(rules.isFenced);
+}
+
+function withUsableIsr(goal: PartitionGoal, rules: ElectionRules): PartitionGoal {
+  const isr = goal.isr.filter((broker) => isAcceptableIn(goal, rules, broker));
+  return isr.length === 0 ? goal : { ...goal, isr };
+}
+
+function isAcceptableIn({ replicas, directories }: PartitionGoal, rules: ElectionRules, broker: number): boolean {
+  const directory = directories[replicas.indexOf(broker)];
+  return directory !== undefined && rules.isAcceptable(broker, directory);
+}
+
 interface Elected {
   readonly leader: number;
   readonly unclean: boolean;
@@ -124,11 +144,7 @@ function electLeader(
   elr: readonly number[],
   rules: ElectionRules,
 ): Elected {
-  const acceptable = (broker: number): boolean => {
-    const at = goal.replicas.indexOf(broker);
-    const directory = goal.directories[at];
-    return directory !== undefined && rules.isAcceptable(broker, directory);
-  };
+  const acceptable = (broker: number): boolean => isAcceptableIn(goal, rules, broker);
   const candidates = goal.isr.length > 0 ? goal.isr : elr;
   const valid = (broker: number): boolean => candidates.includes(broker) && acceptable(broker);
 

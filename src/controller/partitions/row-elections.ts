@@ -1,14 +1,14 @@
 /**
  * The rules of {@link ./partition-change.ts} in columns: decides many rows when a broker leaves or arrives, or
- * leadership is balanced, without an object per row. Rows with a reassignment or an ELR, and all rows while ELR is
- * on, are decided by value.
+ * leadership is balanced, without an object per row. Rows with a reassignment or an ELR, rows that wait for a fenced
+ * leader, and all rows while ELR is on, are decided by value.
  *
  * Invariants:
  * 1. Both ways give the same change (a property test compares them).
  */
 import { must } from '../../base/assert.ts';
 import { sometimes } from '../../base/coverage.ts';
-import { MAX_REPLICAS } from '../../metadata/partitions/isr-mask.ts';
+import { MAX_REPLICAS, maskSize } from '../../metadata/partitions/isr-mask.ts';
 import { NO_LEADER, NO_LEADER_CHANGE } from '../../metadata/records.ts';
 import { partitionOf, type Topic } from '../../metadata/topics.ts';
 import { type BatchBuilder, BECOMES_RECOVERING, NO_RECOVERY_CHANGE } from '../batch-builder.ts';
@@ -66,8 +66,15 @@ export class RowElections {
 
   decideRow(row: number): void {
     const { partitions } = this.#context.state;
-    if (this.#elrEnabled || partitions.hasExtras(row) || partitions.elrMaskOf(row) !== 0) this.#decideByValue(row);
+    const isUnusual = partitions.hasExtras(row) || partitions.elrMaskOf(row) !== 0 || this.#isWaiting(row);
+    if (this.#elrEnabled || isUnusual) this.#decideByValue(row);
     else this.#decideInColumns(row);
+  }
+
+  /** See invariant 10 of `partition-change.ts`. */
+  #isWaiting(row: number): boolean {
+    const { partitions } = this.#context.state;
+    return partitions.leaderOf(row) === NO_LEADER && maskSize(partitions.isrMaskOf(row)) > 1;
   }
 
   // --- in columns ----------------------------------------------------------------------------------------------------
@@ -148,7 +155,10 @@ export class RowElections {
   #decideByValue(row: number): void {
     const topic = this.#topicOf(row);
     const partition = partitionAt(this.#context.state, topic, row);
-    const { leaving, unclean } = this.#plan;
+    const { leaving, unclean, changed } = this.#plan;
+    // The broker that the partition has waited for leads, even if it is sidelined.
+    const isAwaited =
+      leaving < 0 && changed !== null && this.#isWaiting(row) && partition.isr.includes(changed.brokerId);
     const goal = goalOf(partition, this.#mayBeUnclean(row) ? 'UNCLEAN' : this.#plan.election);
     const change = buildPartitionChange(
       partition,
@@ -161,7 +171,8 @@ export class RowElections {
         elrEnabled: this.#elrEnabled,
         minIsr: minIsrForElections(this.#context, topic.name),
         isAcceptable: this.#acceptable.accepts,
-        isDemoted: this.#acceptable.isDemoted,
+        isDemoted: isAwaited ? (brokerId) => brokerId !== changed.brokerId : this.#acceptable.isDemoted,
+        isFenced: this.#acceptable.isFenced,
       },
     );
     if (change !== null) this.#builder.addChange(change);

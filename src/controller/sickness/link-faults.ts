@@ -6,6 +6,7 @@
  * 2. A link is slow only if both ends respond promptly to their own nodes. Otherwise a broker may be busy, and its load
  *    would only make the next broker slow.
  * 3. A fault forces moves only if connections fail, and no broker at its ends may have paused.
+ * 4. If only two nodes are left, nothing shows which end of their slow link is at fault.
  */
 import type { BrokerSighting, ReportNodeCommand } from '../../schema/commands/commands.ts';
 import { NOTABLE } from './severity.ts';
@@ -28,7 +29,7 @@ export function isCredible(
 }
 
 export function findOnLinks(views: Views, around: Circumstances): Finding {
-  const { brokerId, incoming, outgoing, defenders, reached } = views;
+  const { brokerId, incoming, outgoing, defenders } = views;
   const links = [...incoming, ...outgoing];
   const worst = links.map(({ severity }) => severity).reduce((a, b) => (b.value > a.value ? b : a));
   let symptom: Symptom = 'LINK_BROKEN';
@@ -43,7 +44,8 @@ export function findOnLinks(views: Views, around: Circumstances): Finding {
   const mayBeAsleep = symptom !== 'LINK_BROKEN' && around.wasSilent(brokerId);
   const mayPass = mayBeAsleep || isWaiting(views.own, around) || [brokerId, ...peers].some(around.mayHavePaused);
   // A slow link is slow for both ends. A node that lacks processor time is slow only for the others.
-  const isProven = worst.isStall ? isBlocked || symptom === 'LOST' : incoming.length > 0 && outgoing.length > 0;
+  const isSlowBothWays = incoming.length > 0 && outgoing.length > 0 && peers.length + defenders.length > 1; // invariant 4
+  const isProven = worst.isStall ? isBlocked || symptom === 'LOST' : isSlowBothWays;
   const failing = incoming.filter(({ sighting }) => sighting.isUnreachable === true);
   const isPortBlocked = symptom === 'UNREACHABLE' && !mayPass && failing.length > 1;
   return {
@@ -52,7 +54,7 @@ export function findOnLinks(views: Views, around: Circumstances): Finding {
     mandate: isBlocked && !mayPass ? 'FORCED_MOVES' : 'SAFE_MOVES', // invariant 3
     blocked: isBlocked ? 'REPLICAS' : null,
     peers,
-    reached,
+    isDown: symptom === 'LOST' && isBlocked,
   };
 }
 
@@ -69,9 +71,7 @@ export function findOnClientPorts(reports: readonly ReportNodeCommand[], around:
       const { brokerId, incoming, defenders, own } = views;
       if (incoming.length < 2 || defenders.length > 0 || isWaiting(own, around) || around.isSilent(brokerId)) return [];
       const finding = findOnLinks(views, around);
-      return finding.symptom === 'UNREACHABLE'
-        ? [{ ...finding, blocked: 'CLIENTS', peers: [], reached: finding.peers }]
-        : [];
+      return finding.symptom === 'UNREACHABLE' ? [{ ...finding, blocked: 'CLIENTS', peers: [] }] : [];
     });
   });
 }

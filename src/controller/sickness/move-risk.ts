@@ -1,51 +1,61 @@
 /**
- * Decides whether a leadership may be taken from a broker whose process still exists.
+ * Decides whether a leadership may be taken from a broker whose process still exists, and who gets it.
  *
- * Such a leader has acknowledged messages with acks=1 that no follower has, and goes on until it reads the change. It
- * truncates them afterwards. The return of the leadership loses some more. Idempotent producers must use acks=all, and
- * so do the brokers for their own topics, so these lose nothing.
+ * Such a leader has acknowledged messages with acks=1 that no follower has, and truncates them after the change.
+ * Idempotent producers must use acks=all, and so do the brokers for their own topics, so these lose nothing.
  *
  * Invariants:
- * 1. A move is safe only if the new leader's node has seen that the topic's producers are idempotent.
- * 2. Any other move needs a lasting fault, under which the partition takes no write with acks=all.
- * 3. A topic that the operator has called lossless keeps its leaders.
- * 4. The brokers' own topics stay while the fault may pass. A coordinator that wakes up responds from its old state
- *    until it has read the change, and that fails transactions.
+ * 1. A move is safe if the comparison of the logs shows that the next leader lacks nothing.
+ * 2. Where the leader's log is not known, it is safe only if the next leader's node has seen that the topic's producers
+ *    are idempotent.
+ * 3. Any other move needs a lasting fault. It goes to the follower with the longest log.
+ * 4. A topic that the operator has called lossless keeps its leaders.
  */
 import { LOSSLESS_TOPICS, matchesTopic } from '../../base/lossless-topics.ts';
 import { DEFAULT_BROKER_RESOURCE } from '../../metadata/configs.ts';
-import type { ReadonlyState } from '../../metadata/readonly-state.ts';
 import { itemsOf } from '../configs/config-types.ts';
+import type { Decision } from '../context.ts';
 import { isTopicOfBrokers } from '../topics/policies.ts';
+import type { Difference, Leadership } from './log-comparison.ts';
 import type { NodeReports } from './node-reports.ts';
-import type { Mandate } from './symptoms.ts';
 
-/** FORCED: the leadership moves, and messages with acks=1 may be lost. */
-export type MoveVerdict = 'SAFE' | 'FORCED' | 'STAYS';
+/** `forced`: messages with acks=1 may be lost. `tailOffset`: where they begin; null: that is not known. */
+export type Move =
+  | { readonly kind: 'stays' }
+  | { readonly kind: 'safe'; readonly leader: number }
+  | { readonly kind: 'forced'; readonly leader: number; readonly tailOffset: number | null };
 
-export interface Move {
-  readonly topic: string;
-  readonly successor: number;
-  readonly mandate: Mandate;
-  /** Whether the present leader cannot work while the fault lasts. */
-  readonly isStuck: boolean;
-}
+/** Which moves a lasting fault forces. `savedTails`: only those whose tail the node can save. */
+export type Force = 'none' | 'savedTails' | 'all';
+
+export const STAYS: Move = { kind: 'stays' };
 
 /** Valid for one unit. */
 export class MoveRisk {
   readonly #reports: NodeReports;
   readonly #lossless: readonly string[];
 
-  constructor({ configs }: ReadonlyState, reports: NodeReports) {
-    this.#reports = reports;
-    this.#lossless = itemsOf(configs.valueOf('BROKER', DEFAULT_BROKER_RESOURCE, LOSSLESS_TOPICS) ?? '');
+  constructor({ state, sickness }: Decision) {
+    this.#reports = sickness.reports;
+    this.#lossless = itemsOf(state.configs.valueOf('BROKER', DEFAULT_BROKER_RESOURCE, LOSSLESS_TOPICS) ?? '');
   }
 
-  verdictOf({ topic, successor, mandate, isStuck }: Move): MoveVerdict {
-    if (mandate === 'NOTHING') return 'STAYS';
-    if (this.#lossless.some((pattern) => matchesTopic(pattern, topic))) return 'STAYS'; // invariant 3
-    if (isTopicOfBrokers(topic)) return mandate === 'FORCED_MOVES' ? 'SAFE' : 'STAYS'; // invariant 4
-    if (this.#reports.isIdempotent(successor, topic)) return 'SAFE'; // invariant 1
-    return mandate === 'FORCED_MOVES' && isStuck ? 'FORCED' : 'STAYS'; // invariant 2
+  isLossless(topic: string): boolean {
+    return this.#lossless.some((pattern) => matchesTopic(pattern, topic));
+  }
+
+  moveOf({ topic, successors }: Leadership, differenceOf: (followerId: number) => Difference, force: Force): Move {
+    const [best] = successors;
+    if (best === undefined || this.isLossless(topic)) return STAYS; // invariant 4
+    if (isTopicOfBrokers(topic)) return { kind: 'safe', leader: best };
+    const followers = successors.map((id) => ({ id, ...differenceOf(id) }));
+    const complete = followers.find(({ kind }) => kind === 'none');
+    if (complete !== undefined) return { kind: 'safe', leader: complete.id }; // invariant 1
+    const [longest] = followers.filter((one) => one.kind === 'tail').sort((a, b) => b.fromOffset - a.fromOffset);
+    if (longest !== undefined)
+      return force === 'none' ? STAYS : { kind: 'forced', leader: longest.id, tailOffset: longest.fromOffset };
+    const witness = successors.find((id) => this.#reports.isIdempotent(id, topic));
+    if (witness !== undefined) return { kind: 'safe', leader: witness }; // invariant 2
+    return force === 'all' ? { kind: 'forced', leader: best, tailOffset: null } : STAYS; // invariant 3
   }
 }

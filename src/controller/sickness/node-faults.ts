@@ -6,7 +6,7 @@
  * 2. A flush is never a reason to act, because Kafka does not wait for it. Nor is a disk that is busy with other work.
  */
 import type { DiskSighting, ReportNodeCommand } from '../../schema/commands/commands.ts';
-import { isStallOfDisk, LASTING_MS } from '../../schema/stalls.ts';
+import { allDisksHungMs, isStallOfDisk, LASTING_MS } from '../../schema/stalls.ts';
 import { NOTABLE, type Severity, severityOfHang } from './severity.ts';
 import { type Finding, observation, type Symptom, secondsText } from './symptoms.ts';
 import { type Circumstances, linkText, MAX_SEEN, type Views } from './views.ts';
@@ -28,12 +28,14 @@ export function findOnOwnNode(
   const mayBeFrozen = views?.defenders.length === 0 && !appends.some(({ isBusy }) => isBusy === true);
   const frozenMs = mayBeFrozen ? Math.min(views.own?.waitingMs ?? 0, around.lifelessMs(brokerId)) : 0; // invariant 1
   const frozen = severityOfHang({ waitingMs: frozenMs, slowForMs: 0 }, around.stallMs);
+  // One hung disk of several stops the broker when all its request handlers wait for that disk.
+  const stuckMs = Math.max(allDisksHungMs(disks), views?.own?.waitingMs ?? 0);
   const findingOf = (symptom: Symptom, { value, forMs }: Severity, seen: string): Finding => ({
     ...observation(brokerId, symptom, forMs, [seen, ...(views?.incoming ?? []).slice(0, MAX_SEEN).map(linkText)]),
     isCertain: value >= 1,
     mandate: 'SAFE_MOVES',
     hungMs: Math.max(frozenMs, ...stallsMs),
-    stuckMs: Math.max(frozenMs, stallsMs.length === 0 ? 0 : Math.min(...stallsMs)),
+    isDown: symptom === 'FROZEN' || (symptom === 'DISK_HUNG' && stuckMs >= around.stallMs),
   });
   // A hung disk soon blocks the broker's threads too. It is the cause, so it comes first.
   if (worst !== undefined && worst.severity.value >= Math.max(NOTABLE, Math.min(1, frozen.value))) {

@@ -24,21 +24,17 @@ interface Entry {
 
 export class NodeReports {
   readonly #entries = new Map<number, Entry>();
+  readonly #formerControllers = new Set<number>();
   readonly #last = new Map<number, { readonly report: ReportNodeCommand; readonly atMs: number }>();
-  #readings = 0;
 
-  /** Increases whenever a node names more idempotent topics than before. */
-  get readings(): number {
-    return this.#readings;
-  }
-
-  /** `intervalMs`: when the node reports again if it sees no delay. */
-  note(report: ReportNodeCommand, intervalMs: number, nowMs: number): void {
+  /** `intervalMs`: when the node reports again if it sees no delay. Returns whether it names more idempotent topics. */
+  note(report: ReportNodeCommand, intervalMs: number, nowMs: number): boolean {
     const validMs = hasDelay(report) ? DELAY_VALID_MS : VALID_INTERVALS * intervalMs;
     const idempotentTopics = new Set(report.hasBroker ? report.idempotentTopics : []);
-    if (idempotentTopics.size > (this.#entries.get(report.nodeId)?.idempotentTopics.size ?? 0)) this.#readings++;
+    const hasMore = idempotentTopics.size > (this.#entries.get(report.nodeId)?.idempotentTopics.size ?? 0);
     this.#entries.set(report.nodeId, { report, idempotentTopics, untilMs: nowMs + validMs });
     this.#last.set(report.nodeId, { report, atMs: nowMs });
+    return hasMore;
   }
 
   /** The reports that have not expired. */
@@ -49,6 +45,36 @@ export class NodeReports {
   /** Whether the node has found only batches of idempotent producers at the ends of its replicas of the topic. */
   isIdempotent(nodeId: number, topic: string): boolean {
     return this.#entries.get(nodeId)?.idempotentTopics.has(topic) === true;
+  }
+
+  /** Whether the node has named its idempotent topics, or cannot do so. */
+  hasRead(nodeId: number): boolean {
+    const report = this.#entries.get(nodeId)?.report;
+    return report?.hasBroker !== true || report.idempotentTopics !== undefined;
+  }
+
+  canReadEnds(nodeId: number): boolean {
+    const report = this.#entries.get(nodeId)?.report;
+    return report?.hasBroker === true && report.canLockOut !== undefined;
+  }
+
+  canLockOut(nodeId: number): boolean {
+    return this.#entries.get(nodeId)?.report.canLockOut === true;
+  }
+
+  isLockedOut(nodeId: number): boolean {
+    return this.#entries.get(nodeId)?.report.lockOutId !== undefined;
+  }
+
+  /** Whether a controller is known to run release 0.4. As the next active one, it would complete no departure. */
+  get hasFormerController(): boolean {
+    return this.#formerControllers.size > 0;
+  }
+
+  /** For each report of a controller's node, also while the probes are off. */
+  noteRelease({ nodeId, canLockOut }: ReportNodeCommand): void {
+    if (canLockOut === undefined) this.#formerControllers.add(nodeId);
+    else this.#formerControllers.delete(nodeId);
   }
 
   /** Whether another node has had a response from the broker within this time, and could still connect to it. */

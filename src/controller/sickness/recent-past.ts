@@ -1,14 +1,17 @@
 /** What one active controller remembers of the last moments of each broker. One report alone can mislead. */
 import type { ReportNodeCommand } from '../../schema/commands/commands.ts';
 import { isDelayed } from './node-reports.ts';
-import type { Finding } from './symptoms.ts';
+import { type Finding, isHang, isSlow } from './symptoms.ts';
 
 /** The queue of a busy broker is empty now and then. */
 const BUSY_MS = 5_000;
 /** After a pause, probes succeed within this time. */
 const WAKE_UP_MS = 1_500;
-/** A suspect stays one between two examinations. After a minute, the controller has done what it can. */
-const SUSPECT_MS = { gap: 1_000, max: 60_000 };
+/** A symptom counts for this long after an examination has found it. */
+const SUSPECT_MS = 1_000;
+/** For so long from the start of a symptom, nodes read their logs for it, and expect orders. */
+const READ_FOR_MS = 60_000;
+const ORDERS_FOR_MS = 5_000;
 /** The load reaches the next broker within this time. */
 const FOLLOW_MS = 30_000;
 /** Once the load is known as the cause, it is for this long after its last symptom. */
@@ -24,9 +27,11 @@ export class RecentPast {
   readonly #pausedMs = new Map<number, number>();
   readonly #silentMs = new Map<number, number>();
   readonly #suspectedMs = new Map<number, number>();
+  readonly #lockedOutMs = new Map<number, number>();
   /** When each broker was last sidelined with a symptom that the load can cause. */
   readonly #relievedMs = new Map<number, number>();
   #loadMs = LONG_AGO;
+  #stalledMs = LONG_AGO;
 
   constructor(sinceMs: number) {
     this.sinceMs = sinceMs;
@@ -49,14 +54,24 @@ export class RecentPast {
     return nowMs - (this.#silentMs.get(brokerId) ?? LONG_AGO) < WAKE_UP_MS;
   }
 
-  /** The brokers with a new symptom, however short. */
+  /** Whether the probes of other nodes may still fail because of a lock-out. */
+  wasLockedOut(brokerId: number, nowMs: number): boolean {
+    return nowMs - (this.#lockedOutMs.get(brokerId) ?? LONG_AGO) < WAKE_UP_MS;
+  }
+
+  /** Whether a broker has just begun to hang, or its connections to fail. */
+  hasNewStall(nowMs: number): boolean {
+    return nowMs - this.#stalledMs < SUSPECT_MS;
+  }
+
+  /** The brokers with a new symptom, however short, whose own logs may not be known. */
   suspects(nowMs: number): readonly number[] {
-    return [...this.#suspectedMs].flatMap(([brokerId, atMs]) => (nowMs - atMs < SUSPECT_MS.gap ? [brokerId] : []));
+    return [...this.#suspectedMs].flatMap(([brokerId, atMs]) => (nowMs - atMs < SUSPECT_MS ? [brokerId] : []));
   }
 
   /** Whether another broker has just lost such a symptom together with its leaderships. */
   followsLoad(finding: Finding, nowMs: number): boolean {
-    if (!mayComeFromLoad(finding)) return false;
+    if (!isSlow(finding)) return false;
     if (nowMs - this.#loadMs < LOAD_MS) return true;
     return [...this.#relievedMs].some(
       ([id, atMs]) => id !== finding.brokerId && atMs < nowMs && nowMs - atMs < FOLLOW_MS,
@@ -67,7 +82,8 @@ export class RecentPast {
     this.#arrivedMs.set(brokerId, nowMs);
   }
 
-  noteReport({ nodeId, hasBroker, brokers }: ReportNodeCommand, nowMs: number): void {
+  noteReport({ nodeId, hasBroker, brokers, lockOutId }: ReportNodeCommand, nowMs: number): void {
+    if (lockOutId !== undefined) this.#lockedOutMs.set(nodeId, nowMs);
     const own = brokers.find(({ brokerId }) => hasBroker && brokerId === nodeId);
     if (own === undefined) this.#slowMs.delete(nodeId);
     else this.#slowMs.set(nodeId, isDelayed(own) ? nowMs : (this.#slowMs.get(nodeId) ?? LONG_AGO));
@@ -78,15 +94,18 @@ export class RecentPast {
   }
 
   noteFindings(findings: readonly Finding[], nowMs: number): void {
-    for (const { brokerId, symptom, mandate, forMs } of findings) {
+    for (const finding of findings) {
+      const { brokerId, symptom, mandate, blocked, forMs } = finding;
       if (symptom === 'LOST' || symptom === 'FROZEN') this.#pausedMs.set(brokerId, nowMs);
-      if (mandate !== 'NOTHING' && forMs < SUSPECT_MS.max) this.#suspectedMs.set(brokerId, nowMs);
+      if (mandate === 'NOTHING') continue;
+      if (!isHang(finding) && forMs < READ_FOR_MS) this.#suspectedMs.set(brokerId, nowMs);
+      if ((isHang(finding) || blocked !== null) && forMs < ORDERS_FOR_MS) this.#stalledMs = nowMs;
     }
   }
 
   /** Notes that a broker is sidelined, and still has this symptom. */
   noteRelief(finding: Finding, nowMs: number): void {
-    if (mayComeFromLoad(finding)) this.#relievedMs.set(finding.brokerId, nowMs);
+    if (isSlow(finding)) this.#relievedMs.set(finding.brokerId, nowMs);
     else this.#relievedMs.delete(finding.brokerId);
   }
 
@@ -98,8 +117,4 @@ export class RecentPast {
     this.#relievedMs.clear();
     this.#loadMs = LONG_AGO;
   }
-}
-
-function mayComeFromLoad({ blocked, mandate }: Finding): boolean {
-  return blocked === null && mandate === 'SAFE_MOVES';
 }

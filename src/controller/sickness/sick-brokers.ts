@@ -7,12 +7,15 @@
  * 2. A broker returns only when it has stayed well, and later after each relapse. It returns early for a broker whose
  *    sickness the load cannot have caused.
  * 3. A case ends with the broker's registration. It also ends with its process, unless a disk is the cause.
- * 4. If a symptom follows the leaderships to the next broker, the load is its cause, and no broker is sidelined for it.
+ * 4. If slowness follows the leaderships to the next broker, the load is its cause, and no broker is sidelined for it.
  * 5. While no node sees a delay and no broker is sick, nothing is due.
  * 6. When a fault of too many brokers ends, the last one to recover is not blamed for it.
+ * 7. A lock-out makes the probes of other nodes fail. Meanwhile they neither start nor end a symptom.
+ * 8. A partition waits for its fenced leader no longer than it would on Kafka: until that broker's session ends.
  */
 
 import type { BrokerRegistration } from '../../metadata/brokers.ts';
+import { isDemoted } from '../../metadata/demotions.ts';
 import type { ReportNodeCommand, Sickness } from '../../schema/commands/commands.ts';
 import type { BrokerReturns } from '../brokers/broker-returns.ts';
 import { maxSidelined } from '../brokers/common-faults.ts';
@@ -26,13 +29,14 @@ import {
   wouldServe,
 } from './circumstances.ts';
 import { diagnose } from './diagnosis.ts';
+import { SAVE_TIMEOUT_MS } from './log-comparison.ts';
 import { hasDelay, NodeReports } from './node-reports.ts';
 import { OutsideSigns } from './outside-signs.ts';
 import { RecentPast } from './recent-past.ts';
 import { Relapses } from './relapses.ts';
 import { endAfterMs, type Restraint, SickCase, type Treatment } from './sick-case.ts';
 import { storyOf } from './story.ts';
-import { type Finding, isHang, MANDATES } from './symptoms.ts';
+import { type Finding, isHang, isOnLinks, MANDATES } from './symptoms.ts';
 import { reportIntervalMs } from './watch-plan.ts';
 
 /** The shortest time between two examinations, and the longest while a broker is sick. */
@@ -58,6 +62,7 @@ export class SickBrokers {
   /** Until then, a fault of too many brokers may not be over. */
   #commonFaultUntilMs = 0;
   #notBeforeMs: number;
+  #hasExamined = false;
   #dueMs = NEVER;
 
   constructor(context: Context, nowMs: number) {
@@ -100,26 +105,43 @@ export class SickBrokers {
 
   /** Whether a heartbeat must not unfence the broker. */
   isHeldFenced(brokerId: number): boolean {
-    return this.caseOf(brokerId)?.shouldBeFenced === true;
+    // An earlier controller has fenced it, and this one does not know yet whether it still hangs.
+    if (!this.#hasExamined && this.reports.isLockedOut(brokerId)) return true;
+    return this.caseOf(brokerId)?.mustStayFenced === true;
   }
 
-  /** Whether the broker has a new symptom, for which it may lose leaderships. */
-  isSuspect(brokerId: number, nowMs: number): boolean {
-    return this.#past.suspects(nowMs).includes(brokerId);
+  /** Until when partitions without a leader wait for this member of their ISR (invariant 8). */
+  awaitedUntilMs(brokerId: number): number {
+    const comparison = this.caseOf(brokerId)?.removal.comparison ?? null;
+    if (comparison === null) return isDemoted(this.#context.state, brokerId) ? 0 : this.#sessionEndMs(brokerId);
+    // `sidelining.ts` ends the wait sooner, when the tails are saved.
+    return this.#sessionEndMs(brokerId) + SAVE_TIMEOUT_MS;
   }
 
-  /** Whether this node's broker may have to take leaderships, so that the node must read its logs. */
+  /** Whether nodes must report often, because the replies may soon have orders for them. */
+  expectsOrders(nowMs: number): boolean {
+    if (settingRestraintOf(this.#context.options) !== null) return false;
+    // A fault may have caused the fail-over.
+    if (nowMs - this.#past.sinceMs < 2 * SETTLE_MS) return true;
+    return this.#past.hasNewStall(nowMs) || [...this.#cases.values()].some(({ isAtRest }) => !isAtRest);
+  }
+
+  /** Whether the node's broker may have to take leaderships without a comparison. The node must then read its logs. */
   needsReadingOf(nodeId: number, nowMs: number): boolean {
     const { state, options } = this.#context;
-    const leads = (brokerId: number): boolean => brokerId !== nodeId && state.partitions.leadsOf(brokerId) > 0;
-    return settingRestraintOf(options) === null && this.#past.suspects(nowMs).some(leads);
+    const mayLead = (brokerId: number): boolean => brokerId !== nodeId && state.partitions.inIsrOf(brokerId) > 0;
+    return settingRestraintOf(options) === null && this.#past.suspects(nowMs).some(mayLead);
   }
 
   noteReport(report: ReportNodeCommand, now: Now): void {
     const nowMs = now.monotonicMs;
-    this.reports.note(report, reportIntervalMs(this.#context.state.brokers), nowMs);
+    const hasTopics = this.reports.note(report, reportIntervalMs(this.#context.state.brokers), nowMs);
+    for (const { removal } of this.#cases.values()) {
+      const hasEvidence = report.hasBroker && removal.comparison?.noteReport(report, nowMs) === true;
+      if (hasEvidence || hasTopics) removal.dueMs = 0;
+    }
     this.#past.noteReport(report, nowMs);
-    const isDelayed = hasDelay(report);
+    const isDelayed = hasDelay(report) || report.lockOutId !== undefined;
     // The reply has the orders for the node. They must not be older than what the node has just seen.
     const sick = this.caseOf(report.nodeId);
     if ((sick?.isSidelined === true && isHang(sick.finding)) || (isDelayed && nowMs >= this.#notBeforeMs))
@@ -154,6 +176,7 @@ export class SickBrokers {
   /** Weighs all reports and signs, and updates the cases. */
   examine(now: Now): void {
     const nowMs = now.monotonicMs;
+    this.#hasExamined = true;
     this.#dropEndedCases(nowMs);
     this.reports.dropExpired(nowMs);
     const reports = this.reports.current(nowMs);
@@ -182,13 +205,39 @@ export class SickBrokers {
       isSidelined: (brokerId: number) => this.isSidelined(brokerId),
       past: this.#past,
     };
-    const probed = diagnose(reports, circumstancesOf(this.#context, memory, limitFactorOf(reports), nowMs)).map(
-      (finding): Finding =>
-        finding.hungMs < endAfterMs(this.#context.options) ? finding : { ...finding, mandate: 'FORCED_MOVES' },
-    );
+    const probed = diagnose(reports, circumstancesOf(this.#context, memory, limitFactorOf(reports), nowMs))
+      .flatMap((finding) => this.#despiteLockOut(finding, nowMs) ?? [])
+      .map((finding): Finding => (this.#hasLasted(finding, nowMs) ? { ...finding, mandate: 'FORCED_MOVES' } : finding));
     const weightOf = ({ isCertain, mandate }: Finding): number => (isCertain ? MANDATES.indexOf(mandate) : -1);
     const all = [...this.#signs.findings(reports, nowMs), ...probed].sort((a, b) => weightOf(a) - weightOf(b));
     return new Map(all.map((finding) => [finding.brokerId, finding]));
+  }
+
+  /** Invariant 7. */
+  #despiteLockOut(finding: Finding, nowMs: number): Finding | null {
+    if (!this.#past.wasLockedOut(finding.brokerId, nowMs)) return finding;
+    const sick = this.caseOf(finding.brokerId);
+    const earlier = sick?.stage === 'SIDELINED' && isOnLinks(sick.finding) ? sick.finding : null;
+    if (isOnLinks(finding) || finding.symptom === 'LOST') return earlier;
+    return finding.isCertain ? finding : (earlier ?? finding);
+  }
+
+  /** Whether a hang has lasted for so long that its partitions may wait no longer, or the operator has said so. */
+  #hasLasted(finding: Finding, nowMs: number): boolean {
+    const { state, options } = this.#context;
+    const { brokerId, hungMs } = finding;
+    if (hungMs >= endAfterMs(options)) return true;
+    if (!isHang(finding) || state.brokers.get(brokerId)?.fenced !== true) return false;
+    return nowMs >= this.#sessionEndMs(brokerId) || isDemoted(state, brokerId);
+  }
+
+  /** 0: the broker will not serve again with this registration, or does not want to. */
+  #sessionEndMs(brokerId: number): number {
+    const { state, sessions, options } = this.#context;
+    const [broker, session] = [state.brokers.get(brokerId), sessions.get(brokerId)];
+    if (broker === undefined || state.brokers.clusterKind() !== 'kafka' || isGone(this.#context, broker)) return 0;
+    if (session?.wantFence === true || session?.lacksDirectory === true) return 0;
+    return (session?.lastContactMs ?? this.#past.sinceMs) + options.brokerSessionTimeoutMs;
   }
 
   /** Invariant 3. A broker whose session has expired is simply gone, unless its own node still sees it hang. */
@@ -204,13 +253,18 @@ export class SickBrokers {
 
   #release(sick: SickCase, nowMs: number): void {
     const { brokerId } = sick;
-    const { state, returns } = this.#context;
+    const { state, returns, options } = this.#context;
     this.#cases.delete(brokerId);
     const broker = state.brokers.get(brokerId);
     if (broker !== undefined && !isGone(this.#context, broker)) this.#recovered.push(brokerId);
     if (!sick.isSidelined) return;
     if (!sick.isPromoted) this.#relapses.noteReturn(brokerId, nowMs);
+    // Every return of a leadership can lose messages with acks=1, so Kafka's switch holds for this one too.
+    if (!options.autoLeaderRebalance && !sick.isPromoted) return;
     returns.notePromotion(brokerId, nowMs);
+    // The other end of a broken link may have lost leaderships too.
+    if (sick.finding.symptom === 'LINK_BROKEN')
+      for (const peerId of sick.finding.peers) returns.notePromotion(peerId, nowMs);
   }
 
   /** Invariant 1. Brokers that would not serve anyway do not count. */
@@ -221,7 +275,7 @@ export class SickBrokers {
     const serving = this.#context.state.brokers.all().filter((broker) => wouldServe(this.#context, broker, nowMs));
     const servingIds = new Set(serving.map(({ brokerId }) => brokerId));
     const countOf = (ids: readonly number[]): number => new Set(ids.filter((id) => servingIds.has(id))).size;
-    const unwell = [...this.#cases.values()].filter(({ stage }) => stage === 'SIDELINED');
+    const unwell = [...this.#cases.values()].filter(({ isSidelined, hasSymptom }) => isSidelined && hasSymptom);
     const limit = maxSidelined(serving.length);
     const affected = countOf([...findings, ...unwell].map(({ brokerId }) => brokerId));
     const certainIds = findings.flatMap(({ brokerId, isCertain }) => (isCertain ? [brokerId] : []));
@@ -232,7 +286,7 @@ export class SickBrokers {
       this.#treat(finding, this.#restraintOf(finding, { isAlone, areTooMany }, nowMs), now);
     }
     for (const sick of this.#cases.values())
-      if (sick.stage === 'RECOVERING' && countOf(this.sidelinedIds) > limit) this.#release(sick, nowMs);
+      if (sick.isSidelined && !sick.hasSymptom && countOf(this.sidelinedIds) > limit) this.#release(sick, nowMs);
   }
 
   #restraintOf(finding: Finding, others: { isAlone: boolean; areTooMany: boolean }, nowMs: number): Restraint | null {

@@ -1,18 +1,20 @@
 /**
- * What the active controller keeps about one sick broker, and the orders for its node.
+ * What the active controller keeps about one sick broker.
  *
  * Invariants:
  * 1. Leaderships move only while the last examination has confirmed the symptom.
- * 2. Clients are disconnected only after the broker has lost leaderships. Until then, they would come back to it.
+ * 2. A broker stays fenced while it has its symptom, unless it still serves and a partition needs it.
  * 3. A node is told to end its broker only if that has hung for long, is fenced, and is in no ISR or ELR. The count
  *    that shows this began after the fencing.
  */
-import type { DisconnectOrder, EndOrder, SicknessStage } from '../../schema/commands/commands.ts';
+import type { EndOrder, SicknessStage } from '../../schema/commands/commands.ts';
 import { LASTING_MS } from '../../schema/stalls.ts';
 import type { ControllerOptions } from '../options.ts';
 import type { Now } from '../outcome.ts';
 import type { LifeContext } from './circumstances.ts';
-import { callsForFencing, type Finding, gravityOf, isHang, type Mandate, secondsText } from './symptoms.ts';
+import type { Dependents, Partitions } from './dependents.ts';
+import { newRemoval, type Removal } from './removal.ts';
+import { type Finding, isPause, type Mandate, rankOf, secondsText } from './symptoms.ts';
 
 /** A symptom counts as gone when it has not shown for this long. */
 const QUIET_MS = 1_000;
@@ -28,26 +30,8 @@ export type Treatment =
   | { readonly stage: 'SIDELINED'; readonly stayWellMs: number }
   | { readonly stage: 'RECOVERING'; readonly stayWellMs: number };
 
-/** Partitions of one kind, with the name of the first. */
-export interface Partitions {
-  count: number;
-  example: string;
-}
-
-/** What a pass over the partitions of a sidelined broker has found. */
-export interface Dependents {
-  /** They have fewer in-sync replicas on well brokers than their minimum. */
-  readonly needing: Partitions;
-  /** It is in their ISR or ELR, so it is known to have all their messages. */
-  readonly complete: Partitions;
-  /** Another replica could lead them, but might lose messages. */
-  readonly staying: Partitions;
-  /** Whether the broker was fenced when the pass began. From then on, it can join neither ISR nor ELR. */
-  readonly wasFenced: boolean;
-}
-
 /** The partitions whose leaders were forced to change, and when the last one was. */
-export type Risk = Readonly<Partitions> & { readonly untilTimestampMs: number };
+export type Risk = Readonly<Partitions> & { readonly untilTimestampMs: number; readonly areAllSaved: boolean };
 
 /** What the last examination has found. `other`: another symptom, which has not lasted yet. */
 type Latest =
@@ -63,14 +47,18 @@ export class SickCase {
   /** When the first symptom began, on both clocks. */
   readonly sinceMs: number;
   readonly sinceTimestampMs: number;
+  /** When the controller became certain of it. */
+  readonly noticedMs: number;
+  readonly removal: Removal = newRemoval();
   readonly #context: Context;
   #finding: Finding;
   #latest: Latest;
   #treatment: Treatment;
   #dependents: Dependents | null = null;
   #risk: Risk | null = null;
-  /** How many partitions it leads, and when it last lost one; null: it has lost none. */
-  #leads: { readonly count: number; readonly movedTimestampMs: number | null };
+  /** Whether the last examination has found any sign that the broker stands still. */
+  #isPaused: boolean;
+  #isAtRest = false;
   #end: 'notOrdered' | 'due' | 'ordered' = 'notOrdered';
 
   constructor(context: Context, brokerEpoch: number, finding: Finding, treatment: Treatment, now: Now) {
@@ -82,9 +70,8 @@ export class SickCase {
     this.#finding = finding;
     this.#latest = { kind: 'confirmed', seenMs: now.monotonicMs };
     this.#treatment = treatment;
-    const count = context.state.partitions.leadsOf(this.brokerId);
-    // An earlier controller may have moved them.
-    this.#leads = { count, movedTimestampMs: count === 0 ? Math.floor(now.wallMs) : null };
+    this.noticedMs = now.monotonicMs;
+    this.#isPaused = isPause(finding);
   }
 
   /** The last one that was certain. */
@@ -108,7 +95,7 @@ export class SickCase {
     return this.#treatment.stage !== 'REPORTED' && this.#treatment.stayWellMs === 0;
   }
 
-  /** null: no pass has ended yet. */
+  /** null: no survey has ended yet. */
   get dependents(): Dependents | null {
     return this.#dependents;
   }
@@ -122,32 +109,20 @@ export class SickCase {
     return this.isSidelined && this.#latest.kind === 'confirmed' ? this.#finding.mandate : 'NOTHING';
   }
 
-  /**
-   * Whether it is kept out of ISRs. That ends with the symptom: a Kafka leader waits for an unfenced follower that has
-   * caught up anyway, and would repeat its request at each fetch.
-   */
-  get delaysLeaders(): boolean {
-    return this.stage === 'SIDELINED' && !(isHang(this.#finding) && this.#latest.kind === 'nothing');
+  /** Whether the controller has done what it can for now. */
+  get isAtRest(): boolean {
+    return !this.isSidelined || (this.#isAtRest && this.removal.dueMs > 0);
   }
 
-  /** Whether the broker has taken no message for a session. By then, no partition that needs it works. */
-  get isStuck(): boolean {
-    return this.#finding.stuckMs >= this.#context.options.brokerSessionTimeoutMs;
+  get hasSymptom(): boolean {
+    return isPause(this.#finding) ? this.#isPaused : this.stage !== 'RECOVERING';
   }
 
-  /** Whether the broker should be fenced, as far as the last pass over its partitions knows. */
-  get shouldBeFenced(): boolean {
-    if (!this.isSidelined || !callsForFencing(this.#finding)) return false;
-    return this.isStuck || (this.#dependents?.needing.count ?? 0) === 0;
-  }
-
-  /** Invariant 2. A broker that works sends its clients to the new leaders by itself. */
-  get disconnectOrder(): DisconnectOrder | null {
-    const { count, movedTimestampMs } = this.#leads;
-    const hangs = isHang(this.#finding);
-    if (this.mandate === 'NOTHING' || movedTimestampMs === null) return null;
-    if (!hangs && this.#finding.blocked !== 'CLIENTS') return null;
-    return { brokerEpoch: this.brokerEpoch, movedTimestampMs, isRepeated: hangs && count === 0 };
+  /** Invariant 2. Unless it has only paused, it must stay well first. Leaders wait for it once it is unfenced. */
+  get mustStayFenced(): boolean {
+    if (!this.isSidelined || (isPause(this.#finding) && !this.#isPaused)) return false;
+    const found = this.#dependents;
+    return this.#finding.isDown || found === null || found.needing.count + found.staying.count === 0;
   }
 
   get endOrder(): EndOrder | null {
@@ -158,6 +133,11 @@ export class SickCase {
   /** Whether its node was told to end it. */
   get isEnded(): boolean {
     return this.#end !== 'notOrdered';
+  }
+
+  /** Whether the symptom has just gone. */
+  isJustMended(nowMs: number): boolean {
+    return this.#latest.kind === 'nothing' && nowMs - this.#latest.seenMs < CHANGE_MS;
   }
 
   /** Whether the broker has stayed well for long enough. */
@@ -174,42 +154,43 @@ export class SickCase {
     if (this.#treatment.stage !== 'REPORTED') this.#treatment = { stage: this.#treatment.stage, stayWellMs: 0 };
   }
 
-  notePass(dependents: Dependents): void {
+  noteSurvey(dependents: Dependents, isAtRest: boolean): void {
     this.#dependents = dependents;
+    this.#isAtRest = isAtRest;
   }
 
-  noteRisk({ count, example }: Partitions, { wallMs }: Now): void {
-    if (count > 0) this.#risk = { count: count + (this.#risk?.count ?? 0), example, untilTimestampMs: wallMs };
+  /** Notes a forced move of a partition. `isSaved`: its node has the tail. */
+  noteRisk(name: string, isSaved: boolean, { wallMs }: Now): void {
+    const { count = 0, example = name, areAllSaved = true } = this.#risk ?? {};
+    this.#risk = { count: count + 1, example, areAllSaved: areAllSaved && isSaved, untilTimestampMs: wallMs };
   }
 
   /** Takes the result of an examination. `limitFactor`: how many times as long the limits are now. */
-  update(finding: Finding | null, limitFactor: number, { monotonicMs: nowMs, wallMs }: Now): void {
+  update(finding: Finding | null, limitFactor: number, { monotonicMs: nowMs }: Now): void {
+    const { mandate, mustStayFenced, finding: before } = this;
+    this.#isPaused = finding !== null && isPause(finding);
     this.#latest = this.#compare(finding, nowMs);
     const isConfirmed = finding !== null && this.#latest.kind === 'confirmed';
-    this.#finding = isConfirmed
-      ? finding
-      : { ...this.#finding, hungMs: finding?.hungMs ?? 0, stuckMs: finding?.stuckMs ?? 0 };
+    this.#finding = isConfirmed ? finding : { ...this.#finding, hungMs: finding?.hungMs ?? 0 };
     const treatment = this.#treatment;
     if (treatment.stage === 'RECOVERING' && isConfirmed) this.#treatment = { ...treatment, stage: 'SIDELINED' };
     if (treatment.stage === 'SIDELINED' && nowMs - this.#latest.seenMs >= QUIET_MS)
       this.#treatment = { ...treatment, stage: 'RECOVERING' };
-    const count = this.#context.state.partitions.leadsOf(this.brokerId);
-    this.#leads = {
-      count,
-      movedTimestampMs: count < this.#leads.count ? Math.floor(wallMs) : this.#leads.movedTimestampMs,
-    };
+    const isSame = before.symptom === this.#finding.symptom && before.isDown === this.#finding.isDown;
+    if (!isSame || mandate !== this.mandate || mustStayFenced !== this.mustStayFenced) this.removal.dueMs = 0;
     if (this.#mustEnd(limitFactor)) this.#end = 'due';
     else if (this.#end === 'due') this.#end = 'ordered';
   }
 
-  /** Another symptom counts at once only if it calls for more than the present one. */
+  /** Another symptom counts at once only if it explains more than the present one, or if that is over. */
   #compare(finding: Finding | null, nowMs: number): Latest {
     if (finding === null) return { kind: 'nothing', seenMs: this.#latest.seenMs };
     if (!finding.isCertain) return { kind: 'faint', seenMs: nowMs };
     const sinceMs = this.#latest.kind === 'other' ? this.#latest.sinceMs : nowMs;
     const counts =
       finding.symptom === this.#finding.symptom ||
-      gravityOf(finding) > gravityOf(this.#finding) ||
+      this.stage === 'RECOVERING' ||
+      rankOf(finding) > rankOf(this.#finding) ||
       nowMs - sinceMs >= CHANGE_MS;
     return counts ? { kind: 'confirmed', seenMs: nowMs } : { kind: 'other', seenMs: nowMs, sinceMs };
   }

@@ -15,8 +15,9 @@ export class SicknessNotices {
   take({ sickness, state }: ControllerContext): readonly SicknessNotice[] {
     const notices: SicknessNotice[] = sickness.takeRecoveries().map((brokerId) => ({ brokerId, sickness: null }));
     for (const [brokerId, sick] of sickness.cases) {
-      // Until the first pass has ended, it is not known what the controller does.
-      if (sickness.caseOf(brokerId) === null || (sick.isSidelined && sick.dependents === null)) continue;
+      if (sickness.caseOf(brokerId) === null || !sick.isAtRest) continue;
+      // It has just woken up, and counts as recovering in a moment.
+      if (sick.stage === 'SIDELINED' && !sick.hasSymptom) continue;
       const isFenced = state.brokers.get(brokerId)?.fenced === true;
       const { finding, treatment, isEnded, risk } = sick;
       const step = treatment.stage === 'REPORTED' ? treatment.restraint : treatment.stage;

@@ -2,12 +2,12 @@
 
 import { LOSSLESS_TOPICS } from '../../base/lossless-topics.ts';
 import { durationText } from '../../base/text/amount-text.ts';
-import { counted } from '../../base/text/sentences.ts';
 import { timeText } from '../../base/text/time-text.ts';
 import type { Sickness } from '../../schema/commands/commands.ts';
 import type { LifeContext } from './circumstances.ts';
-import { endAfterMs, type Partitions, type Restraint, type SickCase } from './sick-case.ts';
-import { callsForFencing, type Finding, isHang } from './symptoms.ts';
+import type { Partitions } from './dependents.ts';
+import { endAfterMs, type Restraint, type SickCase } from './sick-case.ts';
+import { type Finding, isHang } from './symptoms.ts';
 
 type Context = Pick<LifeContext, 'state' | 'options'>;
 
@@ -52,32 +52,36 @@ export function storyOf(context: Context, sick: SickCase): Sickness {
       remedy: mayBeLoad ? `${repair} ${LESS_LOAD} ${demotion}` : repair,
     };
   }
-  if (treatment.stage === 'RECOVERING') {
+  if (!sick.hasSymptom || treatment.stage === 'RECOVERING') {
     const wait = `The symptom is gone. The broker returns when it has stayed well for ${durationText(treatment.stayWellMs)}.`;
     const remedy = `To let it return now, run: quorate brokers promote ${brokerId}`;
     return { ...common, done: [wait, ...riskOf(sick)].join(' '), remedy };
   }
   const done = [...movesOf(context, sick), ...riskOf(sick), ...ordersOf(context, sick)].join(' ');
-  const keepsLeaders = (sick.dependents?.staying.count ?? 0) > 0 && context.state.partitions.leadsOf(brokerId) > 0;
+  const keepsLeaders = (sick.dependents?.staying.count ?? 0) > 0;
   const wayOut = keepsLeaders ? ` ${demotion}` : '';
   return { ...common, done, remedy: `${repair} The broker returns by itself when it is well.${wayOut}` };
 }
 
-function movesOf({ state }: Context, { brokerId, finding, dependents }: SickCase): readonly string[] {
-  if (state.brokers.get(brokerId)?.fenced === true)
-    return ['The controller has taken it out of leaderships and ISRs, and keeps it fenced.'];
+function movesOf({ state }: Context, { brokerId, finding, dependents, removal }: SickCase): readonly string[] {
   if (dependents === null) return ['The controller is moving its leaderships to other brokers.'];
-  const { staying, needing } = dependents;
-  const which = staying.count === 0 ? 'its leaderships' : 'the leaderships that may move';
-  const moves = [`The controller has moved ${which}, and taken it out of ISRs that it would delay.`];
-  if (staying.count > 0)
+  const { staying, needing, pinning } = dependents;
+  const why = 'because another leader could lose messages sent with acks=1';
+  if (state.brokers.get(brokerId)?.fenced === true) {
+    const waiting = staying.count === 0 ? [] : [`It lets ${partitionsText(staying)} wait for the broker, ${why}.`];
+    return ['The controller has taken it out of leaderships and ISRs, and keeps it fenced.', ...waiting];
+  }
+  const moves = Number.isFinite(removal.changedMs) ? ['The controller has moved the leaderships that may move.'] : [];
+  if (staying.count > 0) moves.push(`The broker still leads ${partitionsText(staying)}, ${why}.`);
+  if (pinning.count > 0)
     moves.push(
-      `It keeps the leader of ${partitionsText(staying)}, because another could lose messages sent with acks=1.`,
+      `It is not fenced, because it leads ${partitionsText(pinning)}, which is lossless or would elect uncleanly.`,
     );
-  const alone = state.partitions.leadsOf(brokerId) - staying.count;
-  if (alone > 0) moves.push(`It still leads ${counted(alone, 'partition')} that no other replica can lead.`);
-  if (callsForFencing(finding) && needing.count > 0)
+  else if (needing.count > 0 && !finding.isDown)
     moves.push(`It is not fenced, because it is needed by ${partitionsText(needing)}.`);
+  else if (isHang(finding) && removal.comparison === null && !Number.isFinite(removal.changedMs))
+    moves.push('It is not fenced, because its node cannot lock its clients out; see quorate doctor --cluster.');
+  else moves.push('It is not fenced.');
   return moves;
 }
 
@@ -86,25 +90,21 @@ function riskOf({ risk, sinceTimestampMs }: SickCase): readonly string[] {
   const when = `from about ${timeText(sinceTimestampMs)} to ${timeText(risk.untilTimestampMs)}`;
   return [
     `Messages sent with acks=1 ${when} may be lost in ${partitionsText(risk)}.`,
+    risk.areAllSaved
+      ? 'Its node has saved them if it had space; quorate cluster health names the files.'
+      : 'Its node could not save all of them.',
     `Topics in the config ${LOSSLESS_TOPICS} keep their leaders instead.`,
   ];
 }
 
-function ordersOf(
-  { options }: Context,
-  { finding, dependents, isEnded, disconnectOrder }: SickCase,
-): readonly string[] {
-  const orders = disconnectOrder === null ? [] : ['Its node was told to disconnect its clients.'];
-  if (!isHang(finding)) return orders;
+function ordersOf({ options }: Context, { finding, dependents, isEnded }: SickCase): readonly string[] {
+  if (!isHang(finding)) return [];
   if (isEnded) return ['Its node was told to end its process.'];
-  if (dependents !== null && dependents.complete.count > 0) {
-    const why = `it may have the only complete copy of ${partitionsText(dependents.complete)}`;
-    return [...orders, `Its node does not end it, because ${why}.`];
-  }
-  return [
-    ...orders,
-    `Its node ends it when it is fenced, and has hung for at least ${durationText(endAfterMs(options))}.`,
-  ];
+  if (dependents !== null && dependents.complete.count > 0)
+    return [
+      `Its node does not end it, because it may have the only complete copy of ${partitionsText(dependents.complete)}.`,
+    ];
+  return [`Its node ends it when it is fenced, and has hung for at least ${durationText(endAfterMs(options))}.`];
 }
 
 function partitionsText({ count, example }: Partitions): string {

@@ -26,12 +26,10 @@ export interface Finding {
   readonly seen: readonly string[];
   /** The other ends of its broken or slow links. */
   readonly peers: readonly number[];
-  /** The brokers from which its node gets prompt responses. */
-  readonly reached: readonly number[];
   /** For how long its own node has seen its process wait for a disk, or not respond. */
   readonly hungMs: number;
-  /** For how long it has been unable to take any message, on any disk. */
-  readonly stuckMs: number;
+  /** Whether it takes no message at all. A fencing then takes nothing from the partitions that need it. */
+  readonly isDown: boolean;
 }
 
 /** A certain finding that permits nothing. The others are made from it. */
@@ -45,18 +43,9 @@ export function observation(brokerId: number, symptom: Symptom, forMs: number, s
     forMs,
     seen,
     peers: [],
-    reached: [],
     hungMs: 0,
-    stuckMs: 0,
+    isDown: false,
   };
-}
-
-/** A broker with one of these still copies from the leaders that it reaches, and still tells clients who leads. */
-const ONLY_CANNOT_LEAD: ReadonlySet<Symptom> = new Set<Symptom>(['UNREACHABLE', 'LINK_BROKEN']);
-
-/** Whether clients should not contact the broker at all. Fencing removes it from their metadata. */
-export function callsForFencing({ symptom }: Finding): boolean {
-  return !ONLY_CANNOT_LEAD.has(symptom);
 }
 
 /** Whether the broker's process holds its clients, so that its node may have to end it. */
@@ -64,14 +53,24 @@ export function isHang({ symptom }: Finding): boolean {
   return symptom === 'DISK_HUNG' || symptom === 'FROZEN';
 }
 
-/** Orders symptoms by how much the controller does about them. */
-export function gravityOf(finding: Finding): number {
-  return finding.mandate === 'NOTHING' ? -1 : Number(callsForFencing(finding)) + Number(isHang(finding));
+/** Whether the broker stands still. Such a symptom ends at once when it wakes up. */
+export function isPause(finding: Finding): boolean {
+  return isHang(finding) || finding.symptom === 'LOST';
 }
 
-/** Whether the broker can be in an ISR under this leader without delaying writes. */
-export function mayFollow(finding: Finding, leaderId: number): boolean {
-  return !callsForFencing(finding) && !(finding.symptom === 'LINK_BROKEN' && finding.peers.includes(leaderId));
+/** The load can cause such a symptom, so it may show only while the broker serves. */
+export function isSlow({ symptom }: Finding): boolean {
+  return symptom === 'DISK_SLOW' || symptom === 'LINK_SLOW';
+}
+
+/** Whether only the probes of other nodes show the symptom. */
+export function isOnLinks({ symptom }: Finding): boolean {
+  return symptom === 'UNREACHABLE' || symptom === 'LINK_BROKEN' || symptom === 'LINK_SLOW';
+}
+
+/** Orders symptoms by how much they explain. A hang also delays all links, and so does a lost machine. */
+export function rankOf(finding: Finding): number {
+  return finding.mandate === 'NOTHING' ? -1 : Number(isPause(finding)) + Number(isHang(finding));
 }
 
 /** For example "1.4 s". */

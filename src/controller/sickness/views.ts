@@ -48,8 +48,6 @@ export interface Views {
   readonly outgoing: Link[];
   /** Other nodes that get prompt responses from it. */
   defenders: number[];
-  /** Brokers from which its node gets prompt responses. */
-  readonly reached: number[];
 }
 
 export function collectViews(reports: readonly ReportNodeCommand[], around: Circumstances): ReadonlyMap<number, Views> {
@@ -61,7 +59,6 @@ export function collectViews(reports: readonly ReportNodeCommand[], around: Circ
       incoming: [],
       outgoing: [],
       defenders: [],
-      reached: [],
     };
     views.set(brokerId, found);
     return found;
@@ -81,10 +78,7 @@ export function collectViews(reports: readonly ReportNodeCommand[], around: Circ
       else if (link.severity.value >= NOTABLE) {
         target.incoming.push(link);
         if (witness.hasBroker && around.isRunning(witness.nodeId)) viewsOf(witness.nodeId).outgoing.push(link);
-      } else if (sighting.hasResponded) {
-        target.defenders.push(witness.nodeId);
-        if (witness.hasBroker) viewsOf(witness.nodeId).reached.push(sighting.brokerId);
-      }
+      } else if (sighting.hasResponded) target.defenders.push(witness.nodeId);
     }
   }
   // The last reports of nodes that were lost together still say that they reach each other.

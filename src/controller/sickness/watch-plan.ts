@@ -16,6 +16,7 @@ const NEIGHBOURS = 4;
 const MAX_WATCHED_BY_CONTROLLER = 16;
 const MIN_REPORT_INTERVAL_MS = 1_000;
 const QUIET_REPORTS_PER_SECOND = 25;
+const HURRY_FACTOR = 20;
 
 type Brokers = Pick<BrokersView, 'all' | 'clusterKind' | 'size'>;
 
@@ -36,4 +37,9 @@ export function watchedBy(
 /** The time between the reports of a node that sees no delay. */
 export function reportIntervalMs({ size }: Brokers): number {
   return Math.max(MIN_REPORT_INTERVAL_MS, Math.round((1000 * size) / QUIET_REPORTS_PER_SECOND));
+}
+
+/** The same while a broker is being taken out. Each step of that waits for a report. */
+export function hurriedIntervalMs(brokers: Brokers): number {
+  return Math.round(reportIntervalMs(brokers) / HURRY_FACTOR);
 }

@@ -118,16 +118,6 @@ export class BrokerProcess {
     if (error !== null) this.#options.logger.log('debug', 'kafka-socket-call-failed', { error });
   }
 
-  /** Ends the connections to these ports. A repetition is logged only for debugging. */
-  async disconnectClients(ports: readonly number[], isRepetition: boolean): Promise<void> {
-    const { logger, sockets } = this.#options;
-    const { means } = sockets;
-    if (this.isKilled) return;
-    const problem = await this.#sockets.sweep(ports, new AbortController().signal).then(() => null, messageOf);
-    if (problem === null) logger.log(isRepetition ? 'debug' : 'info', 'kafka-clients-disconnected', { means });
-    else logger.log(isRepetition ? 'debug' : 'warn', 'kafka-clients-not-disconnected', { means, problem });
-  }
-
   /** Shuts down its sockets and kills it, once. Resolves when it has ended or is stuck. */
   kill(): Promise<void> {
     this.#killed ??= this.#kill();

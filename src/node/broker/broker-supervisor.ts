@@ -99,6 +99,10 @@ export class BrokerSupervisor {
     return this.#state.hasFailedStart;
   }
 
+  get metadataOnlyDir(): string | null {
+    return this.#options.broker.metadataOnlyDir;
+  }
+
   get dirs(): readonly string[] {
     return this.#options.broker.dirs;
   }
@@ -177,12 +181,6 @@ export class BrokerSupervisor {
   /** Resets the broker's own connections to these addresses, so that its requests do not wait for their timeouts. */
   disconnectFrom(addresses: readonly Address[]): void {
     void this.#child?.disconnectFrom(addresses);
-  }
-
-  /** The other brokers are among the clients: their requests about transactions wait for this one too. */
-  disconnectClients(isRepetition: boolean): void {
-    const ports = this.#options.broker.listeners.map(({ port }) => port);
-    void this.#child?.disconnectClients(ports, isRepetition);
   }
 
   /** Ends a broker that hangs, and starts it again. Does nothing if its process has been ended already. */

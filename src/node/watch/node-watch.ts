@@ -12,7 +12,12 @@
 
 import type { SecureContext } from 'node:tls';
 import type { Log } from '../../base/log.ts';
-import type { BrokerSighting, ReportNodeCommand, ReportNodeReply } from '../../schema/commands/node-reports.ts';
+import type {
+  BrokerSighting,
+  ReportNodeCommand,
+  ReportNodeReply,
+  WatchedBroker,
+} from '../../schema/commands/node-reports.ts';
 import type { LimitWatch } from '../limits/limit-watch.ts';
 import { LogEndReader } from '../logs/log-ends.ts';
 import { LogReading } from '../logs/log-reading.ts';
@@ -23,26 +28,25 @@ import type { BrokerProbeContext } from './broker-probe.ts';
 import { BrokerProbes } from './broker-probes.ts';
 import { DelayLog } from './delay-log.ts';
 import type { DelayMeter } from './delay-meter.ts';
-import { Disconnections, FIRST_AFTER_MS } from './disconnections.ts';
 import { DiskProbe } from './disk-probe.ts';
 import { OverloadMeter } from './overload-meter.ts';
 import { isStillStalled, unreadyStall } from './own-stall.ts';
 import { ProcessorLoad } from './processor-load.ts';
+import { type BrokerConnections, removalMeansOf } from './removal-means.ts';
+import { RemovalOrders } from './removal-orders.ts';
 import { hasNews, isNotable, paceOf, sightingsOf } from './report-pace.ts';
 import { type KnownControllers, Reporter } from './reporter.ts';
 import { RunningClock, TICK_MS } from './running-clock.ts';
 import { TopicTraffic } from './topic-traffic.ts';
 
 /** The Kafka broker that a node runs. */
-export interface OwnBroker {
+export interface OwnBroker extends BrokerConnections {
   readonly dirs: readonly string[];
-  /** The registration of its running process; null: none has finished its start. */
-  runningEpoch(): number | null;
-  /** The id of that process. */
+  /** The one of them that has only the metadata; null: all have messages. */
+  readonly metadataOnlyDir: string | null;
+  /** The id of its running process. */
   runningPid(): number | null;
   endHung(reason: string): void;
-  /** `isRepetition`: an earlier call had the same cause. */
-  disconnectClients(isRepetition: boolean): void;
   /** Called when the stall has changed. `stall`: a clause; null: there is none. */
   noteStall(stall: string | null): void;
 }
@@ -76,7 +80,8 @@ export class NodeWatch {
   readonly #clientPorts: BrokerProbes;
   readonly #reading: LogReading;
   readonly #traffic: TopicTraffic;
-  readonly #disconnections = new Disconnections();
+  /** null: the node has no broker. */
+  readonly #removal: RemovalOrders | null;
   readonly #reporter: Reporter;
   readonly #delayLog: DelayLog;
   readonly #strays: StrayScan;
@@ -84,6 +89,8 @@ export class NodeWatch {
   readonly #tails: TailStore;
   readonly #timer: NodeJS.Timeout;
   #disks: readonly DiskProbe[] = [];
+  #watched: readonly WatchedBroker[] = [];
+  #earlyStep: NodeJS.Timeout | undefined;
   #isEnabled = false;
   #showsLife = false;
   #sent: ReportNodeCommand | null = null;
@@ -110,6 +117,10 @@ export class NodeWatch {
     this.#strays = new StrayScan(broker?.dirs ?? [], log);
     this.#logEnds = new LogEndReader(broker?.dirs ?? [], log);
     this.#tails = new TailStore(broker?.dirs ?? [], log, this.#logEnds);
+    const parts = { ends: this.#logEnds, tails: this.#tails, choice, secureContext, watched: () => this.#watched };
+    const reportNow = (): void => this.#afterReading(() => this.#reporter.reportNow());
+    this.#removal =
+      broker && new RemovalOrders(removalMeansOf({ ...parts, broker, reportNow, nowMs: () => clock.nowMs() }));
     this.#timer = setInterval(() => this.#afterReading(() => this.#tick()), TICK_MS).unref();
   }
 
@@ -157,13 +168,20 @@ export class NodeWatch {
     this.#clientPorts.tick(nowMs);
     this.#delayLog.update({ disks: report.disks, brokers: sightingsOf(report) }, nowMs);
     this.#publishStall(unreadyStall(report, this.#showsLife));
-    this.#disconnectIfDue();
+    this.#removal?.step(report);
   }
 
-  #disconnectIfDue(): void {
-    const { broker } = this.#options;
-    const due = this.#disconnections.take(broker?.runningEpoch() ?? null, this.#clock.nowMs());
-    if (due !== null) broker?.disconnectClients(due === 'repetition');
+  /** While a broker is taken out or let in, each step would otherwise wait for a tick. */
+  #stepEarly(intervalMs: number): void {
+    const isHurried = intervalMs > 0 && intervalMs < TICK_MS;
+    clearTimeout(this.#earlyStep);
+    if (!isHurried && this.#removal?.lockOut.isRunning !== true) return;
+    const step = (): void => {
+      if (isHurried) this.#reporter.reportNow();
+      this.#removal?.step(this.#report());
+      this.#stepEarly(0);
+    };
+    this.#earlyStep = setTimeout(() => this.#afterReading(step), isHurried ? intervalMs : TICK_MS / 4).unref();
   }
 
   #searchAgain(): void {
@@ -184,6 +202,11 @@ export class NodeWatch {
   }
 
   #report(): ReportNodeCommand {
+    const seen = this.#observe();
+    return this.#removal?.complete(seen) ?? { ...seen, canLockOut: false };
+  }
+
+  #observe(): ReportNodeCommand {
     const nowMs = this.#clock.nowMs();
     return {
       kind: 'ReportNode',
@@ -193,7 +216,9 @@ export class NodeWatch {
       ...(this.#strays.found && { strayPartitions: this.#strays.found }),
       ...(this.#tails.found && { savedTails: this.#tails.found }),
       ...(this.#options.limits.near && { nearLimits: this.#options.limits.near }),
-      disks: this.#disks.map((disk) => disk.sighting(nowMs)),
+      disks: this.#disks
+        .map((disk) => disk.sighting(nowMs))
+        .map((one) => (one.path === this.#options.broker?.metadataOnlyDir ? { ...one, hasOnlyMetadata: true } : one)),
       brokers: this.#brokers.sightings(nowMs).filter((sighting) => !this.#hasEnded(sighting)),
       clientPorts: this.#clientPorts.sightings(nowMs).filter((sighting) => !this.#hasEnded(sighting)),
       idempotentTopics: this.#reading.topics,
@@ -214,13 +239,15 @@ export class NodeWatch {
     const sentMs = performance.now();
     const onReply = (reply: ReportNodeReply): void => {
       this.#follow(reply, epochBefore);
+      this.#removal?.follow(reply, report);
+      this.#stepEarly(reply.intervalMs);
       void this.#options.run?.follow(reply, sentMs);
     };
     return { report, onReply };
   }
 
   #follow(reply: ReportNodeReply, epochBefore: number | null): void {
-    const { isEnabled, watched, end, disconnect = null, needsReading = false, showsLife = false } = reply;
+    const { isEnabled, watched, end, needsReading = false, showsLife = false } = reply;
     const { broker } = this.#options;
     if (!isEnabled) {
       this.#stopProbes();
@@ -234,13 +261,10 @@ export class NodeWatch {
     }
     this.#isEnabled = true;
     this.#showsLife = showsLife;
+    this.#watched = watched;
     this.#brokers.update(watched);
     this.#clientPorts.update(watched);
     this.#reading.update(needsReading && !isStillStalled(this.#report()));
-    this.#disconnections.note(disconnect, this.#clock.nowMs());
-    // A timer may fire a millisecond early.
-    if (disconnect !== null)
-      setTimeout(() => this.#afterReading(() => this.#disconnectIfDue()), FIRST_AFTER_MS + 2).unref();
     if (end === null || broker === null || end.brokerEpoch !== epochBefore) return;
     this.#afterReading(() => {
       if (broker.runningEpoch() === end.brokerEpoch && isStillStalled(this.#report())) broker.endHung(end.reason);
@@ -249,6 +273,7 @@ export class NodeWatch {
 
   #stopProbes(): void {
     this.#isEnabled = false;
+    this.#removal?.lockOut.end();
     for (const disk of this.#disks) disk.close();
     this.#disks = [];
     this.#brokers.update([]);

@@ -1,6 +1,6 @@
 /** Decides from what a node sees whether its own broker has stalled. */
 import type { ReportNodeCommand } from '../../schema/commands/node-reports.ts';
-import { isStallOfDisk, LASTING_MS } from '../../schema/stalls.ts';
+import { allDisksHungMs, isStallOfDisk, LASTING_MS } from '../../schema/stalls.ts';
 
 /** The active controller has waited for much longer before it orders an end. */
 const STILL_STALLED_MS = 1_000;
@@ -10,6 +10,10 @@ const UNREADY_AFTER_MS = { usual: 3_000, overloaded: 15_000 };
 /** Whether the node still sees the stall for which it was ordered to end its broker. */
 export function isStillStalled(report: ReportNodeCommand): boolean {
   return stallOf(report, STILL_STALLED_MS, false) !== null;
+}
+
+export function areDisksHung({ disks }: ReportNodeCommand): boolean {
+  return allDisksHungMs(disks) >= STILL_STALLED_MS;
 }
 
 /**

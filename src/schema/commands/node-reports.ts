@@ -6,10 +6,27 @@ import { type LimitUse, limitUses } from '../machine-limits.ts';
 import { message } from '../message.ts';
 import { listener } from './broker-listener.ts';
 import { change } from './declared.ts';
+import {
+  type ReadEndsOrder,
+  type ReadEndsResult,
+  readEndsOrder,
+  readEndsResult,
+  type SaveTailsOrder,
+  saveTailsOrder,
+} from './log-comparison.ts';
 import { onCluster } from './needs.ts';
 import { type NodeRun, nodeRun } from './node-run.ts';
 import { type SavedTails, savedTails } from './saved-tails.ts';
 import { type StrayPartitions, strayPartitions } from './stray-partitions.ts';
+
+export type {
+  ComparedLog,
+  ComparedLogEnd,
+  LogTail,
+  ReadEndsOrder,
+  ReadEndsResult,
+  SaveTailsOrder,
+} from './log-comparison.ts';
 
 /** How something has responded to a node's probes. Both are 0 while it responds promptly. */
 export interface Delay {
@@ -28,6 +45,8 @@ export interface DiskSighting extends Delay {
   readonly operation: DiskOperation;
   /** True: the device completes other work while the probe waits. */
   readonly isBusy?: boolean | undefined;
+  /** True: the directory has only the metadata, and no messages. */
+  readonly hasOnlyMetadata?: boolean | undefined;
 }
 
 /** What a node sees of a broker. It leaves out an address that has never responded to it. */
@@ -65,6 +84,14 @@ export interface ReportNodeCommand {
   readonly idempotentTopics?: readonly string[] | undefined;
   /** Left out: the node takes no part in rolling restarts. */
   readonly run?: NodeRun | undefined;
+  /** Whether the node has the means to keep its broker's clients out. Left out: it runs release 0.4 or older. */
+  readonly canLockOut?: boolean | undefined;
+  /** No client can reach the broker. The id changes whenever one could meanwhile. Left out: clients can reach it. */
+  readonly lockOutId?: number | undefined;
+  /** Sent only on request. */
+  readonly logEnds?: ReadEndsResult | undefined;
+  /** The id of the {@link SaveTailsOrder} that the node has carried out. */
+  readonly savedOrderId?: number | undefined;
 }
 
 /** A broker for a node to probe. */
@@ -82,7 +109,15 @@ export interface EndOrder {
   readonly reason: string;
 }
 
-/** The order to disconnect the clients of the node's broker, so that they ask for the new leaders. */
+/** Says when a node lets its broker's clients in again. */
+export interface LetInOrder {
+  /** The broker must have applied the metadata up to and including this offset; 0: it need not wait. */
+  readonly offset: number;
+  /** How long a working broker may take for that. */
+  readonly timeoutMs: number;
+}
+
+/** The order of a controller of release 0.4 to disconnect the clients of the node's broker once. */
 export interface DisconnectOrder {
   /** The order is only for the process with this registration. */
   readonly brokerEpoch: number;
@@ -103,8 +138,18 @@ export interface ReportNodeReply {
   readonly watched: readonly WatchedBroker[];
   /** null: the node's broker goes on running. */
   readonly end: EndOrder | null;
-  /** Left out: the broker's clients stay connected. */
+  /** Only controllers of release 0.4 send this. `lockOutEpoch` has replaced it. */
   readonly disconnect?: DisconnectOrder | undefined;
+  /** The node must keep all clients out of the process with this registration. */
+  readonly lockOutEpoch?: number | undefined;
+  /** For a node that has reported a lock-out which is no longer needed. */
+  readonly letIn?: LetInOrder | undefined;
+  /** The node must report `logEnds`. */
+  readonly readEnds?: ReadEndsOrder | undefined;
+  /** The node must report `savedOrderId`. */
+  readonly saveTails?: SaveTailsOrder | undefined;
+  /** The node must end its broker's connections to these brokers, which it cannot reach. */
+  readonly disconnectFrom?: readonly WatchedBroker[] | undefined;
   /** True: the node must read the ends of its broker's logs, and report `idempotentTopics`. */
   readonly needsReading?: boolean | undefined;
   /** True: the node has reported a delay, but the controller gets requests from its broker. */
@@ -121,6 +166,7 @@ const diskSighting = message<DiskSighting>({
   waitingMs: [3, uint64],
   slowForMs: [4, uint64],
   isBusy: [5, absentAs(undefined, bool)],
+  hasOnlyMetadata: [6, absentAs(undefined, bool)],
 });
 
 const brokerSighting = message<BrokerSighting>({
@@ -140,6 +186,8 @@ const watchedBroker = message<WatchedBroker>({
 });
 
 const endOrder = message<EndOrder>({ brokerEpoch: [1, uint64], reason: [2, string] });
+
+const letInOrder = message<LetInOrder>({ offset: [1, uint64], timeoutMs: [2, uint64] });
 
 const disconnectOrder = message<DisconnectOrder>({
   brokerEpoch: [1, uint64],
@@ -161,6 +209,10 @@ export const reportNode = change<ReportNodeCommand, ReportNodeReply>('ReportNode
     clientPorts: [6, absentAs(undefined, wrappedList(brokerSighting))],
     idempotentTopics: [7, absentAs(undefined, wrappedList(string))],
     run: [12, absentAs(undefined, nodeRun)],
+    canLockOut: [13, absentAs(undefined, bool)],
+    lockOutId: [14, absentAs(undefined, uint64)],
+    logEnds: [16, absentAs(undefined, readEndsResult)],
+    savedOrderId: [17, absentAs(undefined, uint64)],
   },
   reply: {
     isEnabled: [1, bool],
@@ -172,6 +224,11 @@ export const reportNode = change<ReportNodeCommand, ReportNodeReply>('ReportNode
     showsLife: [7, absentAs(undefined, bool)],
     checkId: [8, absentAs(undefined, uint64)],
     restartRunId: [9, absentAs(undefined, string)],
+    lockOutEpoch: [10, absentAs(undefined, uint64)],
+    letIn: [11, absentAs(undefined, letInOrder)],
+    readEnds: [12, absentAs(undefined, readEndsOrder)],
+    saveTails: [13, absentAs(undefined, saveTailsOrder)],
+    disconnectFrom: [14, absentAs(undefined, wrappedList(watchedBroker))],
   },
   role: 'broker',
   needs: () => [onCluster('CLUSTER_ACTION')],

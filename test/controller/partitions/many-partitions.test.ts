@@ -56,6 +56,15 @@ describe('a crashed broker with many partitions', () => {
     expect(left(nodes)).toHaveLength(MANY.length);
   });
 
+  test('leaves all at once while a controller of the former release could take over', () => {
+    const nodes = nodesWith(MANY, ['t0']);
+    nodes.world.nodeId = 3;
+    nodes.former.add(3);
+    nodes.pass(200);
+    crash(nodes);
+    expect(left(nodes)).toHaveLength(MANY.length);
+  });
+
   test('leaves the others later if the first write is rejected', () => {
     const nodes = nodesWith(MANY, ['t0']);
     const { world } = nodes;
@@ -193,44 +202,30 @@ describe('a sick broker with many partitions', () => {
     expect(left(nodes)).toHaveLength(MANY.length);
   });
 
-  test('keeps the others if it wakes up during the head start', () => {
+  test('keeps its clients out until it has left the others too, if it wakes up during the head start', () => {
     const nodes = nodesWith(MANY, ['t15', 't16']);
     nodes.inject({ kind: 'frozen', node: 1 });
     untilFirstChange(nodes);
     nodes.mend();
-    nodes.pass(3_000);
-    expect([left(nodes), nodes.fenced]).toEqual([['t15', 't16'], []]);
+    nodes.pass(HEAD_START_MS, () => expect(nodes.isLockedOut(1)).toBe(true));
+    nodes.pass(500);
+    expect([left(nodes).length, nodes.fenced, nodes.isLockedOut(1)]).toEqual([MANY.length, [], false]);
   });
 
-  test('leaves only the topics in use while its fault may pass, and all when it lasts', () => {
+  test('lets a quiet partition with a tail wait, also if another controller takes over during the head start', () => {
     const nodes = nodesWith(MANY, ['t16']);
-    for (const at of MANY.keys()) if (at !== 1) nodes.plainTopics.add(`t${at}`);
-    nodes.inject({ kind: 'hung-disk', node: 1 });
-    nodes.pass(20_000);
-    expect(left(nodes)).toEqual(['t1', 't16']);
-    nodes.pass(15_000);
-    expect(left(nodes)).toHaveLength(MANY.length);
-  });
-
-  test('is not fenced for a pause before it has left most of them in steps', () => {
-    const nodes = nodesWith(MANY, []);
+    nodes.tails.add('t0');
     nodes.inject({ kind: 'frozen', node: 1 });
     untilFirstChange(nodes);
-    expect(left(nodes).length).toBeLessThan(5);
-    expect(nodes.fenced).toEqual([]);
-  });
-
-  test('keeps the leadership of a busy topic whose producers are not idempotent', () => {
-    const nodes = nodesWith(MANY, ['t15', 't16']);
-    nodes.plainTopics.add('t15');
-    nodes.inject({ kind: 'frozen', node: 1 });
-    untilFirstChange(nodes);
-    expect(left(nodes)).toEqual(['t16']);
+    nodes.world.controller.deactivate();
+    nodes.world.activate();
+    nodes.pass(1_000);
+    expect([nodes.layout[0], left(nodes).length]).toEqual(['-1: 1,2,3', MANY.length - 1]);
   });
 
   test('has the forced move of a busy topic in its story', () => {
     const nodes = nodesWith(MANY, ['t15']);
-    nodes.plainTopics.add('t15');
+    nodes.tails.add('t15');
     nodes.inject({ kind: 'port', node: 1 });
     nodes.pass(4_000);
     expect(nodes.sicknessOf(1)?.done).toContain('t15-0');
@@ -239,12 +234,6 @@ describe('a sick broker with many partitions', () => {
 
 describe('leaderships move in small steps', () => {
   const LED_BY_1 = new Array<number[]>(5).fill([1, 2, 3]);
-
-  test('away from a sick broker', () => {
-    const nodes = nodesWith(LED_BY_1, []);
-    nodes.inject({ kind: 'port', node: 1 });
-    expect(leadsDuring(nodes, 3_000)).toEqual([5, 3, 1, 0]);
-  });
 
   test('away from a demoted broker, and back to it', () => {
     const nodes = nodesWith(LED_BY_1, []);

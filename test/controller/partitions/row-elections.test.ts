@@ -103,7 +103,7 @@ function oneByOne(world: World, leaving: number, election: Election, uncleanTopi
   const changes: MetadataRecord[] = [];
   const { state } = world;
   const changed = leaving < 0 ? null : { brokerId: leaving, registration: null };
-  const { accepts: isAcceptable, isDemoted } = new AcceptableReplicas(state, changed);
+  const { accepts: isAcceptable, isDemoted, isFenced } = new AcceptableReplicas(state, changed);
   for (const each of state.topics.all()) {
     for (const { firstRow, count } of each.extents) {
       for (let at = firstRow; at < firstRow + count; at++) {
@@ -114,7 +114,13 @@ function oneByOne(world: World, leaving: number, election: Election, uncleanTopi
           ...goalOf(partition, unclean ? 'UNCLEAN' : election),
           isr: partition.isr.filter((id) => id !== leaving),
         };
-        const record = buildPartitionChange(partition, goal, { elrEnabled: false, minIsr: 1, isAcceptable, isDemoted });
+        const record = buildPartitionChange(partition, goal, {
+          elrEnabled: false,
+          minIsr: 1,
+          isAcceptable,
+          isDemoted,
+          isFenced,
+        });
         if (record !== null) changes.push(record);
       }
     }

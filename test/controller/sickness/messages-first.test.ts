@@ -2,10 +2,10 @@
 import { expect, test } from 'vitest';
 import { LOSSLESS_TOPICS } from '../../../src/base/lossless-topics.ts';
 import { partitionsNamed, successorOf } from '../moves/move-world.ts';
-import { changeSettings, createTopics, demotion, topic } from '../requests.ts';
+import { changeSettings, createTopics, topic } from '../requests.ts';
 import { ALL_IN_SYNC, type Fault, ReportingNodes, SPREAD, WITHOUT_1 } from './reporting-nodes.ts';
 
-/** Broker 1 leads t0 and t1, and follows in t2. Only t0 has producers that are not idempotent. */
+/** Broker 1 leads t0 and t1, and follows in t2. Only t0 has producers that are not idempotent, and a tail. */
 function mixed(minInsyncReplicas = 2, size = 3): ReportingNodes {
   const nodes = new ReportingNodes(
     [
@@ -17,74 +17,53 @@ function mixed(minInsyncReplicas = 2, size = 3): ReportingNodes {
     size,
   );
   nodes.plainTopics.add('t0');
+  nodes.tails.add('t0');
   return nodes;
 }
 
 const ALL_BROKERS = { resourceType: 'BROKER', resourceName: '' } as const;
-const T0_STAYS = ['1: 1,2,3', '2: 2,3', '2: 2,3'];
 
-test.each(['frozen', 'lost', 'hung-disk', 'slow-disk', 'slow-link'] as const)(
-  '%s: moves only idempotent topics while the fault may pass',
-  (kind) => {
-    const nodes = mixed();
-    nodes.inject({ kind, node: 1 });
-    nodes.pass(8_000);
-    expect([nodes.layout, nodes.fenced]).toEqual([T0_STAYS, []]);
-    expect(nodes.sicknessOf(1)).toMatchObject({
-      done: expect.stringContaining('keeps the leader of partition t0-0'),
-      remedy: expect.stringContaining('quorate brokers demote 1'),
-    });
-    nodes.mend();
-    nodes.pass(10_000, () => nodes.catchUp());
-    expect([nodes.sick, nodes.partitions.map(({ leader }) => leader)]).toEqual([[], [1, 1, 2]]);
-    expect(nodes.partitions[0]?.leaderEpoch).toBe(0);
-  },
-);
-
-test('moves no leadership to a broker whose node has not read its logs', () => {
+test.each(['slow-disk', 'slow-link'] as const)('%s: moves only idempotent topics, and lets none wait', (kind) => {
   const nodes = mixed();
-  nodes.mute.add(2);
-  nodes.pass(4_000);
-  nodes.inject({ kind: 'frozen', node: 1 });
-  nodes.pass(5_000);
-  expect(nodes.layout).toEqual(['1: 1,2,3', '1: 1,2,3', '2: 2,3']);
-  expect(nodes.replies.get(1)?.disconnect).toBeUndefined();
+  nodes.inject({ kind, node: 1 });
+  nodes.pass(8_000);
+  expect([nodes.layout, nodes.fenced, nodes.lockOuts]).toEqual([['1: 1,2,3', '2: 2,3', '2: 1,2,3'], [], []]);
+  expect(nodes.sicknessOf(1)).toMatchObject({
+    done: expect.stringContaining('still leads partition t0-0'),
+    remedy: expect.stringContaining('quorate brokers demote 1'),
+  });
 });
 
-test('moves no leadership once the symptom is gone', () => {
-  const nodes = mixed();
-  nodes.inject({ kind: 'frozen', node: 1 });
-  nodes.pass(3_000);
-  nodes.mend();
-  nodes.pass(600);
-  nodes.pass(2_000, () => nodes.world.run({ ...nodes.reportOf(2), idempotentTopics: ['t0'] }));
-  expect(nodes.layout).toEqual(T0_STAYS);
-});
-
-test('keeps those leaders when another broker is demoted, but not when the sick one is', () => {
-  const nodes = mixed(2, 4);
-  nodes.inject({ kind: 'hung-disk', node: 1 });
-  nodes.pass(3_000);
-  nodes.world.run(demotion([2]));
-  nodes.pass(3_000);
-  expect(nodes.partitions[0]?.leader).toBe(1);
-  nodes.world.run(demotion([1]));
-  nodes.pass(3_000);
-  expect(nodes.partitions[0]?.leader).toBe(3);
+test('does not guess which end of a slow link is at fault while the third node is down', () => {
+  const nodes = new ReportingNodes(SPREAD);
+  nodes.inject({ kind: 'lost', node: 3 });
+  nodes.pass(12_000);
+  nodes.inject({ kind: 'slow-link', node: 1 });
+  nodes.pass(8_000);
+  expect(nodes.sick).toEqual([]);
 });
 
 test.each<[Fault['kind'], number]>([
-  ['port', 1_400],
-  ['client-port', 1_400],
-  ['hung-disk', 30_200],
-])('%s: moves all topics after %i ms, and says which messages may be lost', (kind, ms) => {
+  ['port', 2_000],
+  ['frozen', 9_600],
+  ['hung-disk', 30_600],
+])('%s: moves a partition within %i ms, but only when its tail is saved', (kind, ms) => {
   const nodes = mixed();
   nodes.inject({ kind, node: 1 } as Fault);
-  nodes.pass(ms - 400);
-  expect(nodes.partitions[0]?.leader).toBe(1);
-  nodes.pass(400);
-  expect(nodes.partitions[0]?.leader).toBe(2);
+  nodes.pass(ms - 800);
+  expect(nodes.saved).toEqual([]);
+  nodes.pass(800, () => expect(nodes.partitions[0]?.leader === 2).toBe(nodes.saved.length > 0));
+  expect(nodes.saved).toEqual([{ topic: 't0', partition: 0, fromOffset: 10 }]);
   expect(nodes.notices.at(-1)?.sickness?.done).toMatch(/acks=1 from about \S+ to \S+ may be lost in partition t0-0\./);
+});
+
+test('resets the connections at a blocked port for clients only when these can learn the new leaders', () => {
+  const nodes = mixed();
+  nodes.inject({ kind: 'client-port', node: 1 });
+  nodes.pass(1_400);
+  expect([nodes.fenced, nodes.lockOuts]).toEqual([[1], []]);
+  nodes.pass(5_000);
+  expect([nodes.lockOuts, nodes.isLockedOut(1)]).toEqual([[1], false]);
 });
 
 test.each(['port', 'client-port', 'hung-disk'] as const)('%s: never moves a lossless topic', (kind) => {
@@ -105,14 +84,6 @@ test('forces no move at a blocked port if the leader may go on alone', () => {
   nodes.inject({ kind: 'port', node: 1 });
   nodes.pass(5_000);
   expect(nodes.layout.slice(0, 2)).toEqual(['1: 1,2,3', '2: 2,3']);
-});
-
-test('cures a broken link by smaller ISRs, without another leader', () => {
-  const nodes = new ReportingNodes(SPREAD);
-  for (const name of ['t0', 't1', 't2']) nodes.plainTopics.add(name);
-  nodes.inject({ kind: 'cut', node: 2, other: 3 });
-  nodes.pass(5_000);
-  expect(nodes.layout).toEqual(['1: 1,2,3', '2: 1,2', '3: 1,3']);
 });
 
 test('does not take a machine that wakes up for a blocked port', () => {
@@ -171,55 +142,27 @@ test('does not call a busy broker frozen while it looks for a new active control
   expect(nodes.sick).toEqual(['1 FROZEN SIDELINED']);
 });
 
-test('stops when a symptom follows the leaderships, and says that the load is the cause', () => {
+test('stops when slowness follows the leaderships, and says that the load is the cause', () => {
   const nodes = new ReportingNodes(SPREAD);
-  const pause = (node: number, ms: number): void => {
-    nodes.inject({ kind: 'frozen', node });
-    nodes.pass(ms);
+  const slowDown = (node: number): void => {
+    nodes.inject({ kind: 'slow-disk', node });
+    nodes.pass(4_000);
     nodes.mend();
   };
-  pause(1, 3_000);
-  pause(2, 3_000);
-  expect([nodes.sick, nodes.layout]).toEqual([['1 FROZEN RECOVERING', '2 FROZEN REPORTED'], WITHOUT_1]);
+  slowDown(1);
+  slowDown(2);
+  expect([nodes.sick, nodes.layout]).toEqual([['1 DISK_SLOW RECOVERING', '2 DISK_SLOW REPORTED'], WITHOUT_1]);
   expect(nodes.sicknessOf(2)?.done).toContain('The load is the cause.');
   nodes.pass(60_000, () => nodes.catchUp());
-  pause(1, 3_000);
-  expect([nodes.sick, nodes.layout]).toEqual([['1 FROZEN REPORTED'], ALL_IN_SYNC]);
-  nodes.pass(2_000);
-  // After its session, it has no load.
-  pause(1, 10_000);
-  expect(nodes.replies.get(1)?.disconnect).toMatchObject({ isRepeated: true });
-});
-
-test('has the clients of a frozen broker disconnected after each move, also beside a topic with one replica', () => {
-  const nodes = new ReportingNodes([[1, 2, 3], [1]]);
-  const orders = new Set<string>();
-  nodes.inject({ kind: 'frozen', node: 1 });
-  nodes.pass(12_000, () => {
-    const order = nodes.replies.get(1)?.disconnect;
-    if (order !== undefined) orders.add(`${order.movedTimestampMs} ${order.isRepeated}`);
-  });
-  expect([...orders]).toEqual([expect.stringContaining('false'), expect.stringContaining('true')]);
-  nodes.mend();
-  nodes.pass(200);
-  expect([nodes.replies.get(1)?.disconnect, nodes.endOrders]).toEqual([undefined, []]);
-});
-
-test.each([
-  ['port', false],
-  ['client-port', true],
-] as const)('%s: whether the clients are disconnected is %s', (kind, expected) => {
-  const nodes = new ReportingNodes(SPREAD);
-  nodes.inject({ kind, node: 1 });
-  nodes.pass(2_000);
-  expect([nodes.sick, nodes.replies.get(1)?.disconnect !== undefined]).toEqual([['1 UNREACHABLE SIDELINED'], expected]);
+  slowDown(1);
+  expect([nodes.sick, nodes.layout]).toEqual([['1 DISK_SLOW REPORTED'], ALL_IN_SYNC]);
 });
 
 test('does not wait longer at a blocked port while the nodes are overloaded', () => {
   const nodes = mixed();
   nodes.isOverloaded = true;
   nodes.inject({ kind: 'port', node: 1 });
-  nodes.pass(1_400);
+  nodes.pass(2_000);
   expect(nodes.partitions[0]?.leader).toBe(2);
 });
 
@@ -260,29 +203,11 @@ test('after a fail-over, a pause of the reports does not end the wait for a brok
   expect(nodes.fenced).toEqual([1]);
 });
 
-test.each([
-  ['frozen', 1],
-  ['hung-disk', 1],
-  ['port', 2],
-] as const)('%s: broker %i coordinates the transactions', (kind, leader) => {
+test.each(['frozen', 'hung-disk', 'lost', 'port'] as const)('%s: moves the coordinators', (kind) => {
   const nodes = mixed();
   createTopics(nodes.world, [topic('__transaction_state', { assignments: [{ partition: 0, replicas: [1, 2, 3] }] })]);
+  nodes.tails.add('__transaction_state');
   nodes.inject({ kind, node: 1 });
   nodes.pass(5_000);
-  expect(partitionsNamed(nodes.world, '__transaction_state')[0]?.leader).toBe(leader);
-});
-
-test.each([
-  ['frozen', 600],
-  ['slow-link', 1_400],
-] as const)('%s: lets an unfenced broker into the ISRs %i ms after the mend, but not lead yet', (kind, ms) => {
-  const nodes = mixed();
-  nodes.inject({ kind, node: 1 });
-  nodes.pass(4_000, () => nodes.catchUp());
-  expect(nodes.layout).toEqual(T0_STAYS);
-  nodes.mend();
-  nodes.pass(ms);
-  nodes.catchUp();
-  nodes.pass(3_000);
-  expect(nodes.layout).toEqual(['1: 1,2,3', '2: 1,2,3', '2: 1,2,3']);
+  expect(partitionsNamed(nodes.world, '__transaction_state')[0]?.leader).toBe(2);
 });

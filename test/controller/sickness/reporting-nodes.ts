@@ -9,6 +9,7 @@ import type {
   DescribeBrokersReply,
   DiskOperation,
   EndOrder,
+  LogTail,
   ReportNodeCommand,
   ReportNodeReply,
   Sickness,
@@ -53,6 +54,17 @@ export class ReportingNodes {
   readonly starting = new Set<number>();
   /** Topics with producers that are not idempotent. */
   readonly plainTopics = new Set<string>();
+  /** Topics whose leader has messages without a producer id that its followers lack. */
+  readonly tails = new Set<string>();
+  /** Nodes that try to lock clients out, but cannot, as with an agent in a frozen JVM. */
+  readonly leaky = new Set<number>();
+  /** Nodes whose reads of logs never end. */
+  readonly unreadable = new Set<number>();
+  /** Nodes of release 0.4. */
+  readonly former = new Set<number>();
+  /** The nodes that have locked clients out, once for each time. */
+  readonly lockOuts: number[] = [];
+  readonly saved: LogTail[] = [];
   isOverloaded = false;
   /** The last reply to each node. */
   readonly replies = new Map<number, ReportNodeReply>();
@@ -144,7 +156,7 @@ export class ReportingNodes {
       return { ...each, address: `broker${each.brokerId}:443`, waitingMs, slowForMs: 0, isUnreachable: waitingMs > 0 };
     });
     const isAsked = this.replies.get(nodeId)?.needsReading === true;
-    const idempotentTopics = this.#topics.filter((name) => isAsked && !this.plainTopics.has(name));
+    const idempotentTopics = this.#topics.filter((name) => !this.plainTopics.has(name));
     return {
       kind: 'ReportNode',
       nodeId,
@@ -153,7 +165,27 @@ export class ReportingNodes {
       disks,
       brokers,
       clientPorts,
-      idempotentTopics,
+      ...(isAsked && { idempotentTopics }),
+      ...(!this.former.has(nodeId) && this.#resultsOf(nodeId)),
+    };
+  }
+
+  isLockedOut(nodeId: number): boolean {
+    return this.replies.get(nodeId)?.lockOutEpoch !== undefined && !this.leaky.has(nodeId);
+  }
+
+  /** A node has carried out the orders of a reply by its next report. */
+  #resultsOf(nodeId: number): Partial<ReportNodeCommand> {
+    const { readEnds, saveTails } = (!this.unreadable.has(nodeId) && this.replies.get(nodeId)) || {};
+    const ends = (readEnds?.logs ?? []).map((log) => {
+      const endOffset = this.isLockedOut(nodeId) && this.tails.has(log.topic) ? 12 : 10;
+      return { ...log, endOffset, endEpoch: 0, plainEndOffset: endOffset, plainEpoch: 0 };
+    });
+    return {
+      canLockOut: true,
+      lockOutId: this.isLockedOut(nodeId) ? this.lockOuts.lastIndexOf(nodeId) : undefined,
+      logEnds: readEnds && { orderId: readEnds.orderId, ends },
+      savedOrderId: saveTails?.orderId,
     };
   }
 
@@ -172,10 +204,14 @@ export class ReportingNodes {
       if (!this.notFetching.has(id)) world.controller.noteFetch(id, world.nowMs);
     }
     // The nodes do not report at the same moments.
-    if (this.mute.has(id) || (world.nowMs / STEP_MS + id) % 2 === 0) return;
-    const reply = world.run(this.reportOf(id)).reply as ReportNodeReply;
+    const isHurried = (this.replies.get(id)?.intervalMs ?? STEP_MS) < STEP_MS;
+    if (this.mute.has(id) || (!isHurried && (world.nowMs / STEP_MS + id) % 2 === 0)) return;
+    const [report, wasLockedOut] = [this.reportOf(id), this.isLockedOut(id)];
+    if (report.savedOrderId !== undefined) this.saved.push(...(this.replies.get(id)?.saveTails?.tails ?? []));
+    const reply = world.run(report).reply as ReportNodeReply;
     const { end } = reply;
     this.replies.set(id, reply);
+    if (this.isLockedOut(id) && !wasLockedOut) this.lockOuts.push(id);
     if (end !== null) this.endOrders.push({ ...end, node: id, atMs: world.nowMs });
   }
 

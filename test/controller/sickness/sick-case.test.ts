@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { noDependents } from '../../../src/controller/sickness/dependents.ts';
 import { SickCase } from '../../../src/controller/sickness/sick-case.ts';
 import { type Finding, observation } from '../../../src/controller/sickness/symptoms.ts';
 import { heartbeat } from '../requests.ts';
@@ -21,8 +22,7 @@ test.each<[string, Partial<typeof SAFE>, boolean]>([
   world.run(heartbeat(world, 1, { wantFence: isFenced }));
   const now = { monotonicMs: world.nowMs, wallMs: 0 };
   const sick = new SickCase(world, 1, HANG, { stage: 'SIDELINED', stayWellMs: 5_000 }, now);
-  const none = { count: 0, example: '' };
-  sick.notePass({ needing: none, staying: none, complete: { ...none, count: complete }, wasFenced });
+  sick.noteSurvey({ ...noDependents(wasFenced), complete: { count: complete, example: '' } }, true);
   sick.update(HANG, limitFactor, now);
   if (!stillHangs) sick.update(null, limitFactor, now);
   expect(sick.endOrder !== null).toBe(isEnded);

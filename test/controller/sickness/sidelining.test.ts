@@ -8,18 +8,19 @@ import { ALL_IN_SYNC, type Fault, ReportingNodes, SICK_BROKERS, SPREAD, WITHOUT_
 const promote = { kind: 'PromoteBrokers', brokerIds: [1], validateOnly: false } as const;
 
 test.each<[Fault['kind'], number, string, number[]]>([
-  ['hung-disk', 2_000, 'DISK_HUNG', [1]],
-  ['frozen', 2_000, 'FROZEN', [1]],
-  ['lost', 1_400, 'LOST', [1]],
+  ['hung-disk', 2_200, 'DISK_HUNG', []],
+  ['frozen', 2_200, 'FROZEN', []],
+  ['port', 1_600, 'UNREACHABLE', [1]],
+  ['lost', 1_400, 'LOST', []],
   ['slow-link', 3_200, 'LINK_SLOW', [1]],
   ['slow-disk', 3_200, 'DISK_SLOW', [1]],
 ])('%s: takes the broker out within %i ms, and brings it back when it has stayed well', (kind, ms, symptom, fenced) => {
   const nodes = new ReportingNodes(SPREAD);
   nodes.inject({ kind, node: 1 } as Fault);
-  nodes.pass(ms - 400);
+  nodes.pass(ms - 500);
   expect([nodes.sick, nodes.layout]).toEqual([[], ALL_IN_SYNC]);
-  nodes.pass(400);
-  expect([nodes.sick, nodes.layout, nodes.fenced]).toEqual([[`1 ${symptom} SIDELINED`], WITHOUT_1, fenced]);
+  nodes.pass(500);
+  expect([nodes.sick, nodes.layout, nodes.fenced]).toEqual([[`1 ${symptom} SIDELINED`], WITHOUT_1, [1]]);
   nodes.pass(3_000);
   nodes.mend();
   nodes.pass(4_000, () => nodes.catchUp());
@@ -30,18 +31,7 @@ test.each<[Fault['kind'], number, string, number[]]>([
   expect(nodes.world.controller.nextDeadlineMs()).toBeGreaterThan(nodes.world.nowMs + 500);
 });
 
-test('takes only the leaderships of a broker with a blocked port whose node reaches the other leaders', () => {
-  const nodes = new ReportingNodes(SPREAD);
-  nodes.inject({ kind: 'port', node: 1 });
-  nodes.pass(1_400);
-  expect([nodes.sick, nodes.fenced]).toEqual([['1 UNREACHABLE SIDELINED'], []]);
-  expect(nodes.layout).toEqual(['2: 2,3', '2: 1,2,3', '3: 1,2,3']);
-  nodes.mend();
-  nodes.pass(7_000, () => nodes.catchUp());
-  expect([nodes.sick, nodes.layout]).toEqual([[], ALL_IN_SYNC]);
-});
-
-test('frees a leader from a sick follower by fencing it at once, or else by a new leader epoch', () => {
+test('frees a leader from a sick follower by fencing it, and never by a new leader epoch', () => {
   const leaderEpochWith = (others: readonly (readonly number[])[]): unknown => {
     const nodes = new ReportingNodes([[2, 3, 1], ...others]);
     nodes.inject({ kind: 'hung-disk', node: 1 });
@@ -49,28 +39,75 @@ test('frees a leader from a sick follower by fencing it at once, or else by a ne
     return [nodes.layout[0], nodes.fenced, nodes.partitions[0]?.leaderEpoch];
   };
   expect(leaderEpochWith([])).toEqual(['2: 2,3', [1], 0]);
-  expect(leaderEpochWith([[1]])).toEqual(['2: 2,3', [], 1]);
+  expect(leaderEpochWith([[1]])).toEqual(['2: 2,3', [1], 0]);
 });
 
-test('lets a broker with a blocked port follow again, but gives it no leadership in any way', () => {
-  const nodes = new ReportingNodes(SPREAD, { leaderImbalanceCheckIntervalMs: 1_000 });
+test('lets a needed broker with a blocked port follow again, but gives it no leadership in any way', () => {
+  const nodes = new ReportingNodes([...SPREAD, [1]], { leaderImbalanceCheckIntervalMs: 1_000 });
   nodes.inject({ kind: 'port', node: 1 });
   nodes.pass(10_000, () => nodes.catchUp());
   nodes.world.run({ kind: 'ElectLeaders', electionType: 'PREFERRED', partitions: null });
-  expect(nodes.layout).toEqual(['2: 1,2,3', '2: 1,2,3', '3: 1,2,3']);
+  expect(nodes.layout).toEqual(['2: 1,2,3', '2: 1,2,3', '3: 1,2,3', '1: 1']);
   createTopics(nodes.world, [topic('new', { assignments: [{ partition: 0, replicas: [1, 2] }] })]);
   expect(partitionsNamed(nodes.world, 'new')[0]?.leader).toBe(2);
   nodes.world.run(heartbeat(nodes.world, 3, { wantFence: true }));
-  expect(nodes.layout).toEqual(['2: 1,2', '2: 1,2', '2: 1,2']);
+  expect(nodes.layout).toEqual(['2: 1,2', '2: 1,2', '2: 1,2', '1: 1']);
 });
 
-test('sidelines one end of a broken link, and keeps it out of the ISRs under the other end only', () => {
+test('fences one end of a broken link, and has the other end disconnect from it', () => {
   const nodes = new ReportingNodes(SPREAD);
   nodes.inject({ kind: 'cut', node: 2, other: 3 });
   nodes.pass(5_000, () => nodes.catchUp());
   expect(nodes.sick).toEqual(['3 LINK_BROKEN SIDELINED']);
-  expect(nodes.layout).toEqual(['1: 1,2,3', '2: 1,2', '1: 1,2,3']);
+  expect(nodes.layout).toEqual(['1: 1,2', '2: 1,2', '1: 1,2']);
+  expect(nodes.ids.map((id) => nodes.replies.get(id)?.disconnectFrom?.[0]?.brokerId)).toEqual([
+    undefined,
+    3,
+    undefined,
+  ]);
   expect(nodes.notices).toHaveLength(1);
+});
+
+test('has a fenced broker drop its old connections when its link is mended', () => {
+  const nodes = new ReportingNodes(SPREAD);
+  nodes.inject({ kind: 'cut', node: 2, other: 3 });
+  nodes.pass(8_000);
+  nodes.mend();
+  nodes.pass(1_000);
+  expect([nodes.fenced, nodes.replies.get(3)?.disconnectFrom?.[0]?.brokerId]).toEqual([[3], 2]);
+});
+
+test('returns no leadership by itself if the balancing of leaders is off', () => {
+  const nodes = new ReportingNodes(SPREAD, { autoLeaderRebalance: false });
+  nodes.inject({ kind: 'frozen', node: 1 });
+  nodes.pass(3_000);
+  nodes.mend();
+  nodes.pass(20_000, () => nodes.catchUp());
+  expect([nodes.sick, nodes.layout[0]]).toEqual([[], '2: 1,2,3']);
+});
+
+test('changes the partitions whose ISR a relapsing broker has not joined yet, so that their leaders stop waiting', () => {
+  const nodes = new ReportingNodes([[2, 3, 1]]);
+  const afterPause = (): unknown => {
+    nodes.inject({ kind: 'frozen', node: 1 });
+    nodes.pass(3_000);
+    nodes.mend();
+    nodes.pass(1_000);
+    return nodes.partitions[0];
+  };
+  expect(afterPause()).toMatchObject({ isr: [2, 3], leaderEpoch: 0, partitionEpoch: 1 });
+  expect(afterPause()).toMatchObject({ isr: [2, 3], leaderEpoch: 0, partitionEpoch: 2 });
+});
+
+test('does not call a broker lost because of its own lock-out', () => {
+  const nodes = new ReportingNodes(SPREAD);
+  nodes.inject({ kind: 'cut', node: 2, other: 3 });
+  nodes.pass(1_600);
+  // The third node's probes fail, and the broker looks for the active controller.
+  nodes.inject({ kind: 'port', node: 3 });
+  nodes.silent.add(3);
+  nodes.pass(1_200);
+  expect(nodes.sick).toEqual(['3 LINK_BROKEN SIDELINED']);
 });
 
 test('lets the third replica lead a partition that needs both ends of a broken link', () => {
@@ -90,7 +127,7 @@ test('lets the third replica lead a partition that needs both ends of a broken l
 test('blames the node that reaches nobody, not those that it complains about', () => {
   const nodes = new ReportingNodes(SPREAD);
   nodes.inject({ kind: 'cut', node: 1, other: 2 }, { kind: 'cut', node: 1, other: 3 });
-  nodes.pass(1_400);
+  nodes.pass(1_800);
   expect([nodes.sick, nodes.layout]).toEqual([['1 UNREACHABLE SIDELINED'], WITHOUT_1]);
 });
 
@@ -104,11 +141,10 @@ test.each<Fault['kind']>(['port', 'slow-link', 'slow-disk'])(
   },
 );
 
-test('keeps a slow broker out of the ISRs that can spare it, although it is not fenced', () => {
+test('says why a slow broker is not fenced', () => {
   const nodes = new ReportingNodes([[1, 2, 3], [1]]);
   nodes.inject({ kind: 'slow-link', node: 1 });
   nodes.pass(4_000);
-  nodes.catchUp();
   expect(nodes.layout).toEqual(['2: 2,3', '1: 1']);
   expect(nodes.sicknessOf(1)?.done).toContain('It is not fenced, because it is needed by partition t1-0.');
 });
@@ -159,7 +195,7 @@ test('ends no broker for a pause of 5 s, even with a short session, unless the s
 });
 
 test.each([false, true])(
-  'fences the only copy of a partition after half a minute, and never ends it (ELR: %s)',
+  'fences a hung broker with the only copy of a partition, but never ends it (ELR: %s)',
   (hasElr) => {
     const nodes = new ReportingNodes([[1, 2, 3], [1]]);
     if (hasElr)
@@ -168,13 +204,13 @@ test.each([false, true])(
         { kind: 'FeatureLevel', name: ELR_FEATURE, level: 1 },
       ]);
     nodes.inject({ kind: 'hung-disk', node: 1 });
-    nodes.pass(29_800);
-    expect([nodes.layout, nodes.fenced]).toEqual([['2: 2,3', '1: 1'], []]);
-    nodes.pass(20_000);
+    nodes.pass(2_400);
+    expect(nodes.fenced).toEqual([1]);
+    nodes.pass(40_000);
     expect([nodes.fenced, nodes.endOrders]).toEqual([[1], []]);
     expect(nodes.sicknessOf(1)?.done).toContain('the only complete copy of partition t1-0');
     nodes.mend();
-    nodes.pass(1_600);
+    nodes.pass(300);
     expect(nodes.layout).toEqual(['2: 2,3', '1: 1']);
   },
 );
@@ -183,7 +219,7 @@ test('makes a broker wait longer after a relapse, unless an operator promotes it
   const nodes = new ReportingNodes(SPREAD);
   const sickFor = (afterMend: () => void = () => {}): number => {
     nodes.inject({ kind: 'port', node: 1 });
-    nodes.pass(2_000);
+    nodes.pass(6_000);
     nodes.mend();
     afterMend();
     let seconds = 0;
@@ -221,23 +257,15 @@ test('forgets a lost broker when its session has expired, so that it does not us
   nodes.pass(10_000);
   expect([nodes.sick, nodes.fenced]).toEqual([[], [1]]);
   nodes.inject({ kind: 'port', node: 2 });
-  nodes.pass(1_400);
+  nodes.pass(1_800);
   expect(nodes.layout).toEqual(['3: 2,3', '3: 2,3', '3: 2,3']);
-});
-
-test('moves many leaders in steps of a limited size', () => {
-  const nodes = new ReportingNodes(new Array<number[]>(35).fill([1, 2, 3]), { maxElectionsPerTick: 10 });
-  const leads: number[] = [];
-  nodes.inject({ kind: 'port', node: 1 });
-  nodes.pass(2_000, () => leads.push(nodes.world.state.partitions.leadsOf(1)));
-  expect([[...new Set(leads)], nodes.fenced]).toEqual([[35, 25, 15, 5, 0], []]);
 });
 
 test.each([0, 20, 40])('does not fence a broker that only partition %i of many needs', (needed) => {
   const replicas = Array.from({ length: 41 }, (_, at) => (at === needed ? [2, 1] : [2, 3, 1]));
-  const nodes = new ReportingNodes(replicas, { maxScanRowsPerStep: 100, maxElectionsPerTick: 10 });
-  nodes.inject({ kind: 'hung-disk', node: 1 });
-  nodes.pass(4_000, () => expect(nodes.fenced).toEqual([]));
+  const nodes = new ReportingNodes(replicas, { maxScanRowsPerStep: 1_000 });
+  nodes.inject({ kind: 'slow-disk', node: 1 });
+  nodes.pass(6_000, () => expect(nodes.fenced).toEqual([]));
   expect(nodes.sicknessOf(1)?.done).toContain(`needed by partition t${needed}-0`);
 });
 
@@ -279,16 +307,16 @@ test('explains who saw what, what was done, and what to fix', () => {
   expect(brokers[0]).toMatchInlineSnapshot(`
     {
       "brokerId": 1,
-      "reason": "Node 2 has had no response from broker 1 at broker1:9092 for 1.9 s. Node 3 has had no response from broker 1 at broker1:9092 for 2.0 s. The controller has moved its leaderships, and taken it out of ISRs that it would delay.",
+      "reason": "Node 2 has had no response from broker 1 at broker1:9092 for 1.3 s. Node 3 has had no response from broker 1 at broker1:9092 for 1.2 s. The controller has taken it out of leaderships and ISRs, and keeps it fenced.",
       "remedy": "Check the firewalls and routes on the way to that address of broker 1. The broker returns by itself when it is well.",
-      "state": "unfenced",
-      "summary": "Broker 1 has been sick since 2023-11-14T22:13:22.000Z: other nodes cannot reach it. It leads 0 partitions, and is in sync for 2.",
+      "state": "fenced",
+      "summary": "Broker 1 has been sick since 2023-11-14T22:13:22.000Z: other nodes cannot reach it. Broker 1 is fenced: it leads no partition, and clients are not sent to it.",
     }
   `);
 });
 
 test.each<[Fault, number, number[], string]>([
-  [{ kind: 'slow-link', node: 1 }, 2, [2, 3, 1], '2: 2,3'],
+  [{ kind: 'slow-link', node: 1 }, 2, [2, 3, 1], '2: 1,2,3'],
   [{ kind: 'port', node: 1 }, 2, [2, 3, 1], '2: 1,2,3'],
   [{ kind: 'cut', node: 1, other: 2 }, 4, [4, 3, 2, 1], '4: 1,2,3,4'],
 ])('leaves a partition alone once %j delays it no more', (fault, minInsyncReplicas, replicas, layout) => {
@@ -314,5 +342,5 @@ test('logs the story of a broker with many leaderships when they have moved', ()
   const nodes = new ReportingNodes(new Array<number[]>(35).fill([1, 2, 3]), { maxElectionsPerTick: 10 });
   nodes.inject({ kind: 'port', node: 1 });
   nodes.pass(2_000);
-  expect(nodes.notices.map(({ sickness }) => sickness?.done)).toEqual([expect.stringContaining('has moved')]);
+  expect(nodes.notices.map(({ sickness }) => sickness?.done)).toEqual([expect.stringContaining('has taken it out')]);
 });

@@ -22,7 +22,8 @@ test('counts losses, failures and waits until the recovery, and the percentile a
   expect(figuresOf(trace, 1000, 3000)).toEqual({
     acknowledged: 5,
     lost: 2,
-    unsaved: 1,
+    lostAtReturn: 1,
+    unsaved: 0,
     failed: 1,
     longestMs: 800,
     longestAtMs: 3000,

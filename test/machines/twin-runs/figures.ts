@@ -20,7 +20,9 @@ export interface Figures {
   readonly acknowledged: number;
   /** They were acknowledged, but are not in the topic, or the group has passed over them. */
   readonly lost: number;
-  /** Those of the lost messages that are in no saved tail. */
+  /** Those of them that were sent when the failure was over, and the leaderships returned. */
+  readonly lostAtReturn: number;
+  /** Those of the others that are in no saved tail. */
   readonly unsaved: number;
   /** Sends, or whole transactions. */
   readonly failed: number;
@@ -77,7 +79,8 @@ export function figuresOf(trace: Trace, fromMs: number, toMs: number): Figures {
   return {
     acknowledged: acknowledged.length,
     lost: lost.length,
-    unsaved: lost.filter(([number]) => !inTails.has(number)).length,
+    lostAtReturn: lost.filter(([, dueMs]) => dueMs >= toMs).length,
+    unsaved: lost.filter(([number, dueMs]) => dueMs < toMs && !inTails.has(number)).length,
     // A transaction has one message in each partition.
     failed: failed.filter((one) => !isTransactional || partitionOf(one) === 0).length,
     longestMs,

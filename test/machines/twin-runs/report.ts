@@ -35,6 +35,7 @@ function sumOf(figure: keyof Figures, counts: (load: Load) => boolean): Count {
 
 const COUNTS: Readonly<Record<string, Count>> = {
   lost: sumOf('lost', (load) => acksOf(load) !== '0'),
+  'lost at the return': sumOf('lostAtReturn', (load) => acksOf(load) !== '0'),
   'not saved': sumOf('unsaved', (load) => acksOf(load) !== '0'),
   'lost acks=0': sumOf('lost', (load) => acksOf(load) === '0'),
   'failed sends': sumOf('failed', ({ mode }) => mode !== 'transactions'),
@@ -58,7 +59,7 @@ export function tableLines(loads: readonly Load[], twins: Twins): readonly strin
 }
 
 export function findingText({ load, measure, value, limit, isExcused }: Finding): string {
-  if (isExcused) return `${load} lost ${value} messages, which had acks=0 or are in a saved tail`;
+  if (isExcused) return `${load} lost ${value} messages, with acks=0, in a saved tail, or at the return`;
   return `${load}: ${TITLES[measure]} is ${cell([value])}, and the limit is ${cell([limit])}`;
 }
 

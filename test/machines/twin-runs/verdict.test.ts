@@ -16,6 +16,7 @@ interface Setup {
 const CALM: Figures = {
   acknowledged: 900,
   lost: 0,
+  lostAtReturn: 0,
   unsaved: 0,
   longestAtMs: 0,
   stalledPercent: 0,
@@ -145,4 +146,10 @@ test('a mere load may move no more leaderships than on Kafka', () => {
   expect(needlessMoves({ isOnlyLoad: true }, twins)).toEqual(['3 leaderships moved, and the limit is 2']);
   expect(needlessMoves({ isOnlyLoad: true }, { ...twins, quorate: runs(2) })).toEqual([]);
   expect(needlessMoves({}, twins)).toEqual([]);
+});
+
+test('only reports the messages in flight at the return of the leaderships, but no other loss beside them', () => {
+  expect(verdict([{}, {}], [{ lost: 1, lostAtReturn: 1 }])).toEqual(['lost, excused']);
+  expect(verdict([{}, {}], [{ lost: 2, lostAtReturn: 1 }])).toEqual(['lost']);
+  expect(verdict([{}, {}], [{ lost: 500, lostAtReturn: 500 }])).toEqual(['lost']);
 });

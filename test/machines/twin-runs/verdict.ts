@@ -29,7 +29,7 @@ export interface Finding {
   /** Quorate's figure. NaN: a run has none. */
   readonly value: number;
   readonly limit: number;
-  /** A loss with acks=0, or one of a forced choice that the saved tails have. It is only reported. */
+  /** A loss with acks=0, at the return of the leaderships, or in a saved tail. It is only reported. */
   readonly isExcused: boolean;
 }
 
@@ -54,7 +54,9 @@ export function findingsOf(rules: Rules, layout: Layout, loads: readonly Load[],
       const isWithin = measure === 'rate' ? value >= limit : value <= limit;
       const isSaved =
         isChoice && load.name !== LOSSLESS.name && Math.max(...valuesOf(twins.quorate, load, 'unsaved')) === 0;
-      const isExcused = (isSaved || (measure === 'lost' && acksOf(load) === '0')) && !Number.isNaN(value);
+      const isExplained =
+        isLossOfAcks1 && isUsualReturn(load, twins) && (isSaved || lostInFailure(load, twins) <= limit);
+      const isExcused = (isExplained || (measure === 'lost' && acksOf(load) === '0')) && !Number.isNaN(value);
       return isWithin ? [] : [{ load: load.name, measure, value, limit, isExcused }];
     }),
   );
@@ -111,6 +113,17 @@ function limitOf(measure: Measure, kafka: readonly number[], unmatchedWaitMs: nu
   if (measure === 'lost' || measure === 'failed') return max + noise;
   if (measure === 'rate') return min - noise - MARGIN_SHARE * min;
   return Math.max(unmatchedWaitMs, max + noise + Math.max(WAIT_MARGIN_MS, MARGIN_SHARE * max));
+}
+
+/** Whether the return of the leaderships has lost no more than an election of preferred leaders does on Kafka. */
+function isUsualReturn(load: Load, { kafka, quorate }: Twins): boolean {
+  const limit = load.name === LOSSLESS.name ? 0 : messagesInFlight(valuesOf(kafka, load, 'rate'));
+  return valuesOf(quorate, load, 'lostAtReturn').every((count) => count <= limit);
+}
+
+function lostInFailure(load: Load, { quorate }: Twins): number {
+  const atReturn = valuesOf(quorate, load, 'lostAtReturn');
+  return Math.max(...valuesOf(quorate, load, 'lost').map((count, run) => count - (atReturn[run] ?? 0)));
 }
 
 function messagesInFlight(rates: readonly number[]): number {

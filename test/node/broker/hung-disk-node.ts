@@ -29,7 +29,15 @@ const logger: NodeLogger = {
   setEpochSource: () => undefined,
 };
 const broker: KafkaBroker = {
-  ...{ nodeId: 1, clusterId: null, hasController: false, hasVoters: false, hasQuorumTimeout: false, warnings: [] },
+  ...{
+    nodeId: 1,
+    clusterId: null,
+    hasController: false,
+    hasVoters: false,
+    hasQuorumTimeout: false,
+    metadataOnlyDir: null,
+    warnings: [],
+  },
   ...{ dirs: [dir], listeners: [ADDRESS], stopTimeoutMs: 600_000, properties: new Uint8Array() },
 };
 const sockets =

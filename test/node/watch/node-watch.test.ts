@@ -1,7 +1,6 @@
 import { createServer } from 'node:net';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { LimitWatch } from '../../../src/node/limits/limit-watch.ts';
-import { Disconnections } from '../../../src/node/watch/disconnections.ts';
 import { NodeWatch } from '../../../src/node/watch/node-watch.ts';
 import { unreadyStall } from '../../../src/node/watch/own-stall.ts';
 import { TICK_MS } from '../../../src/node/watch/running-clock.ts';
@@ -26,7 +25,7 @@ async function watching() {
     epoch: 7 as number | null,
     mayReport: true,
     ended: [] as string[],
-    disconnections: [] as boolean[],
+    isLockedOut: false,
     stalls: [] as (string | null)[],
   };
   const events: string[] = [];
@@ -41,7 +40,20 @@ async function watching() {
       runningPid: () => 90,
       runningEpoch: () => node.epoch,
       endHung: (reason) => node.ended.push(reason),
-      disconnectClients: (isRepetition) => node.disconnections.push(isRepetition),
+      metadataOnlyDir: null,
+      canLockOut: true,
+      get isLockedOut() {
+        return node.isLockedOut;
+      },
+      lockOut: async () => {
+        node.isLockedOut = true;
+        return true;
+      },
+      letIn: () => {
+        node.isLockedOut = false;
+      },
+      metadataOffset: async () => 1,
+      disconnectFrom: () => {},
       noteStall: (stall) => node.stalls.push(stall),
     },
   });
@@ -98,23 +110,12 @@ test.each([
   expect(node.ended).toEqual([]);
 });
 
-test.each([
-  ['twice', { brokerEpoch: 7, isRepeated: false }, [false, true]],
-  ['each second if the broker leads nothing', { brokerEpoch: 7, isRepeated: true }, [false, true, true, true]],
-  ['never for another registration', { brokerEpoch: 6, isRepeated: true }, []],
-])('disconnects the clients %s', async (_, order, rounds) => {
-  const { node, tick } = await watching();
-  await tick(18, { disconnect: { ...order, movedTimestampMs: 1 } });
-  await tick(10);
-  expect(node.disconnections).toEqual(rounds);
-  await tick(18, { disconnect: { ...order, movedTimestampMs: 2 } });
-  expect([node.disconnections, node.ended]).toEqual([[...rounds, ...rounds], []]);
-});
-
-test('gives the other brokers time before it disconnects, and stops when no controller replies', () => {
-  const disconnections = new Disconnections();
-  disconnections.note({ brokerEpoch: 7, movedTimestampMs: 1, isRepeated: true }, 0);
-  expect([40, 50, 1_000].map((nowMs) => disconnections.take(7, nowMs))).toEqual([null, 'first', null]);
+test('reports a lock-out, and ends it when the controller turns the probes off', async () => {
+  const { controllers, node, tick } = await watching();
+  await tick(3, { lockOutEpoch: 7 });
+  expect([node.isLockedOut, controllers.reports.at(-1)?.lockOutId]).toEqual([true, 1]);
+  await tick(1, { isEnabled: false });
+  expect(node.isLockedOut).toBe(false);
 });
 
 test('stays ready while its broker is only busy', async () => {

@@ -11,8 +11,10 @@ import type {
 import { LASTING_MS } from '../../../src/schema/stalls.ts';
 import { Violation } from '../oracles/oracle.ts';
 import { describePartition, type PartitionView, type View } from './committed.ts';
+import type { KafkaBroker } from './kafka-broker.ts';
+import type { Loss } from './messages.ts';
 import { FIRST_FAULT_MS, SESSION_MS } from './plan.ts';
-import { canWork, serviceOf } from './service.ts';
+import { mustWork, serviceOf } from './service.ts';
 import type { SicknessWorld } from './sickness-world.ts';
 
 const INVARIANTS = {
@@ -26,7 +28,11 @@ const INVARIANTS = {
   W8: 'after the mend, every broker returns',
   W9: 'no controller ends',
   W10: "no message with acks=1 is lost that Kafka's controllers keep, unless a lasting fault forces that",
-  W11: 'a symptom that follows the load sidelines at most one broker',
+  W11: 'the leader epoch increases only with another leader or other replicas',
+  W12: 'what a forced move cuts off is in a saved tail',
+  W13: 'clients return only to a broker that knows which leaderships it has lost',
+  W14: 'a working broker has its clients back within 3 s of the last reply to its node',
+  W15: 'a partition waits for its fenced leader only until that session ends',
 } as const;
 
 /** What the controllers know of the truth may be this old. */
@@ -37,8 +43,7 @@ const PROBE_MS = 1_000;
 const CHANGE_MS = 500;
 /** From a fault until its partitions work again: detection, a fail-over or hand-over, and detection again. */
 const CURE_MS = 5_000;
-/** The messages of three seconds. */
-const MAX_FORCED_LOSS = 30;
+const LET_IN_MS = 3_000;
 
 export class Invariants {
   violation: Violation | null = null;
@@ -55,7 +60,8 @@ export class Invariants {
   readonly #promptMs = new Map<string, number>();
   /** When the limit of sidelined brokers was last kept. */
   #fewSidelinedMs = 0;
-  readonly #everSidelined = new Set<number>();
+  /** By node: the last reply to it, or the last moment at which its broker did not work. */
+  readonly #mayLockOutMs = new Map<number, number>();
 
   constructor(world: SicknessWorld) {
     this.#world = world;
@@ -75,6 +81,7 @@ export class Invariants {
     if (reply.kind === 'DescribeBrokers') this.#checkSidelined(reply);
     if (command.kind !== 'ReportNode' || reply.kind !== 'ReportNode') return;
     const { end } = reply;
+    this.#mayLockOutMs.set(command.nodeId, this.#nowMs);
     // The controller sends what is committed to its followers later in the same turn.
     if (end !== null) this.#world.timeline.after(0.01, 'check', 0, () => this.#checkOrder(command.nodeId, end));
   }
@@ -83,12 +90,14 @@ export class Invariants {
   checkService(): void {
     const { committed, plan } = this.#world;
     const nowMs = this.#nowMs;
+    for (const broker of this.#world.brokers.values()) this.#checkLockOut(broker);
     for (const partition of committed.view.partitions.values()) {
       const service = serviceOf(this.#world, partition);
       if (service === 'none') this.#downMs.set(partition.name, nowMs);
       if (service === 'prompt') this.#promptMs.set(partition.name, nowMs);
+      if (partition.leader < 0 && plan.story === 'oneSick') this.#checkWait(partition);
       const [fault] = plan.faults;
-      if (plan.story !== 'oneSick' || fault === undefined || !canWork(partition, fault)) continue;
+      if (plan.story !== 'oneSick' || fault === undefined || !mustWork(this.#world, partition, fault)) continue;
       if (nowMs < fault.atMs + CURE_MS || nowMs > fault.atMs + fault.durationMs) continue;
       this.#world.counters.add('check.W7');
       if (nowMs - (this.#promptMs.get(partition.name) ?? 0) > CHANGE_MS)
@@ -108,9 +117,12 @@ export class Invariants {
       if (old === undefined || old.partitionEpoch === next.partitionEpoch) continue;
       const change = `${describePartition(old)} became ${describePartition(next)}`;
       trace(change);
-      const lost = this.#world.messages.truncate(old, next);
-      if (this.#hasOtherCause(old, next, before)) continue;
-      if (lost > 0 && !this.#isGone(old.leader, before)) this.#checkLoss(old, lost, change);
+      const isSame = old.leader === next.leader && old.replicas.every((id) => next.replicas.includes(id));
+      if (isSame && old.leaderEpoch !== next.leaderEpoch) this.fail('W11', change);
+      const loss = this.#world.messages.truncate(next);
+      const hasOtherCause = this.#hasOtherCause(old, next, before);
+      if (loss !== null && (!hasOtherCause || old.leader < 0)) this.#checkLoss(old, loss, before, change);
+      if (hasOtherCause) continue;
       this.#noteAction(change);
       const worked = this.#nowMs - (this.#downMs.get(name) ?? 0) > STALE_MS && serviceOf(this.#world, old) !== 'none';
       if (worked) this.#world.counters.add('check.W1');
@@ -118,14 +130,52 @@ export class Invariants {
     }
   }
 
-  #checkLoss({ leader, producers }: PartitionView, lost: number, change: string): void {
-    const { plan, truth, counters } = this.#world;
-    const hasHungLong = truth.hungForMs(leader, PROBE_MS, STALE_MS) >= (plan.endAfterMs || LASTING_MS) - PROBE_MS;
+  noteLockOut({ id }: KafkaBroker): void {
+    this.#world.trace(`node ${id} locks clients out`);
+    this.#world.counters.add('lockOut');
+    this.#noteAction(`node ${id} locks clients out`);
+  }
+
+  checkLetIn({ id, view }: KafkaBroker): void {
+    const { committed, plan, trace } = this.#world;
+    trace(`node ${id} lets clients in`);
+    // With several faults, the node may have lost all controllers.
+    if (plan.story === 'chaos') return;
+    for (const partition of committed.view.partitions.values())
+      if (view.partitions.get(partition.name)?.leader === id && partition.leader >= 0 && partition.leader !== id)
+        this.fail('W13', `broker ${id} still leads ${describePartition(partition)}`);
+  }
+
+  #checkLockOut({ id, isLockedOut, canAppend }: KafkaBroker): void {
+    const { truth, plan } = this.#world;
+    // A slow link delays the last reply.
+    const isSlow = plan.nodes.some((other) => truth.isLinkSlow(id, other));
+    if (!isLockedOut || !canAppend || isSlow) this.#mayLockOutMs.set(id, this.#nowMs);
+    else if (this.#nowMs - (this.#mayLockOutMs.get(id) ?? 0) > LET_IN_MS) this.fail('W14', `broker ${id}`);
+  }
+
+  /** A fail-over begins the session again. */
+  #checkWait(partition: PartitionView): void {
+    if (partition.isr.length < 2) return;
+    this.#world.counters.add('check.W15');
+    const heardMs = Math.min(...partition.isr.map((id) => this.#heardMs.get(id) ?? 0));
+    if (this.#nowMs - heardMs > SESSION_MS + CURE_MS + STALE_MS) this.fail('W15', describePartition(partition));
+  }
+
+  #checkLoss({ producers }: PartitionView, { writer, count, isSaved }: Loss, before: View, change: string): void {
+    const { plan, truth, counters, brokers } = this.#world;
+    const what = `${count} messages are lost: ${change}`;
+    if (plan.story === 'oneSick' && brokers.has(writer)) {
+      counters.add('check.W12');
+      if (!isSaved) this.fail('W12', what);
+    }
+    if (this.#isGone(writer, before)) return;
+    const hasHungLong = truth.hungForMs(writer, PROBE_MS, STALE_MS) >= (plan.endAfterMs || LASTING_MS) - PROBE_MS;
     const isBlocked = plan.faults.some(({ kind }) => kind === 'blockedPort' || kind === 'cutLink');
     // Several faults at once can look like a lasting one.
-    const isForced = hasHungLong || plan.story === 'chaos' || (isBlocked && lost <= MAX_FORCED_LOSS);
+    const isForced = hasHungLong || plan.story === 'chaos' || isBlocked;
     counters.add('check.W10');
-    if (producers === 'lossless' || !isForced) this.fail('W10', `${lost} messages are lost: ${change}`);
+    if (producers === 'lossless' || !isForced) this.fail('W10', what);
   }
 
   #noteIsrs({ topics }: AlterPartitionCommand): void {
@@ -173,8 +223,6 @@ export class Invariants {
     );
     this.sidelinedIds = ids;
     if (ids.length > 0) this.#noteAction(`broker ${ids} is sidelined`);
-    for (const id of ids) this.#everSidelined.add(id);
-    if (plan.story === 'load' && this.#everSidelined.size > 1) this.fail('W11', `brokers ${[...this.#everSidelined]}`);
     // Those that are gone would not serve anyway.
     const kept = ids.filter((id) => !this.#isGone(id, committed.view));
     if (kept.length > 1) counters.add('sidelined.several');

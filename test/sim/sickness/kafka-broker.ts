@@ -32,6 +32,9 @@ export class KafkaBroker {
   epoch: number | null = null;
   /** Its copy of the metadata. */
   view: View = EMPTY_VIEW;
+  metadataEndOffset = 0;
+  /** Whether its node resets all connections to it, also those of followers. */
+  isLockedOut = false;
   /** Kafka handles requests from the first time that it is unfenced. */
   hasOpened = false;
   readonly #world: SicknessWorld;
@@ -46,7 +49,6 @@ export class KafkaBroker {
   readonly #watchers = new Map<SimNode, SimProcess>();
   /** The controller from which it has last fetched. */
   #controller = 1;
-  #metadataEndOffset = 0;
   #nextHeartbeatMs = 0;
   #nextFetchMs = 0;
   /** null: it has not been asked to stop. */
@@ -90,7 +92,7 @@ export class KafkaBroker {
   isCopiedBy(followerId: number, { name, leaderEpoch, producers }: PartitionView): boolean {
     if (producers !== 'idempotent' && this.#world.truth.has(this.id, 'slowFollowers')) return false;
     const follower = this.#world.brokers.get(followerId);
-    if (!this.canAppend || follower?.canAppend !== true) return false;
+    if (!this.canAppend || this.isLockedOut || follower?.canAppend !== true) return false;
     const known = follower.view.partitions.get(name);
     return (
       known?.leader === this.id &&
@@ -99,6 +101,17 @@ export class KafkaBroker {
       (!follower.isStopping || known.isr.includes(followerId)) &&
       this.#world.truth.reachesPort(followerId, this.id)
     );
+  }
+
+  lockOut(): void {
+    this.isLockedOut = true;
+    this.#world.messages.discardRequests(this.id);
+    this.#world.invariants.noteLockOut(this);
+  }
+
+  letIn(): void {
+    if (this.isLockedOut) this.#world.invariants.checkLetIn(this);
+    this.isLockedOut = false;
   }
 
   /** Asks for a controlled shutdown. */
@@ -152,7 +165,7 @@ export class KafkaBroker {
     if (nowMs < this.#nextFetchMs && this.view === committed.view) return;
     this.#nextFetchMs = nowMs + FETCH_MS;
     this.view = committed.view;
-    this.#metadataEndOffset = committed.state.appliedEndOffset;
+    this.metadataEndOffset = committed.state.appliedEndOffset;
     active.process?.run(() => active.driver?.noteEvidence({ kind: 'fetched', brokerId: this.id }));
   }
 
@@ -168,7 +181,7 @@ export class KafkaBroker {
   }
 
   #sendHeartbeat(brokerEpoch: number, wantFence: boolean): void {
-    const fields = { brokerId: this.id, brokerEpoch, metadataEndOffset: this.#metadataEndOffset, wantFence };
+    const fields = { brokerId: this.id, brokerEpoch, metadataEndOffset: this.metadataEndOffset, wantFence };
     this.#lifecycle.call(this.#controller, heartbeatCommand({ ...fields, wantShutDown: this.isStopping }), (reply) => {
       if (reply === null) return;
       if (reply.shouldShutDown) this.#onStopAllowed?.();

@@ -1,6 +1,6 @@
 /** What a producer with acks=all gets from a partition, according to the truth. */
 import type { PartitionView } from './committed.ts';
-import type { Fault } from './plan.ts';
+import type { Fault, PlannedTopic } from './plan.ts';
 import type { SicknessWorld } from './sickness-world.ts';
 
 export type Service = 'prompt' | 'slow' | 'none';
@@ -10,23 +10,31 @@ export function serviceOf({ brokers, truth }: SicknessWorld, { name, leader: lea
   // The leader acts on its own copy of the metadata.
   const known = leader?.view.partitions.get(name);
   if (leader?.canAppend !== true || truth.isOffNetwork(leaderId) || known?.leader !== leaderId) return 'none';
-  if (known.isr.length < known.minIsr) return 'none';
+  if (leader.isLockedOut || known.isr.length < known.minIsr) return 'none';
   if (known.isr.some((id) => id !== leaderId && !leader.isCopiedBy(id, known))) return 'none';
   return known.isr.some((id) => truth.has(id, 'slowDisk', 'slowLink')) ? 'slow' : 'prompt';
 }
 
-/** Whether some leader and ISR give prompt service during this fault, if it is the only one. */
-export function canWork({ replicas, minIsr, producers }: PartitionView, { kind, node, peer }: Fault): boolean {
-  // The messages of other producers come first. Only the usual shape has a cure that is lossless or forced.
-  if (producers !== 'idempotent') {
-    const isCured = kind === 'cutLink' || (kind === 'blockedPort' && producers === 'acks1') || replicas[0] !== node;
-    if (!isCured || replicas.length !== 3 || minIsr !== 2) return false;
+/** Whether the controllers must give the partition prompt service during this fault, if it is the only one. */
+export function mustWork({ plan, messages }: SicknessWorld, partition: PartitionView, fault: Fault): boolean {
+  const { replicas, minIsr, producers } = partition;
+  const { kind, node, peer } = fault;
+  if (!replicas.includes(node) && !(kind === 'cutLink' && replicas.includes(peer))) return true;
+  const all = (test: (topic: PlannedTopic) => boolean): boolean => plan.topics.every(test);
+  const hasNoLossless = all((topic) => topic.producers !== 'lossless');
+  const isSpare = hasNoLossless && all((topic) => topic.replicationFactor > topic.minIsr);
+  const mayMove = producers === 'idempotent' || replicas[0] !== node;
+  switch (kind) {
+    case 'blockedPort':
+      return mayMove || (producers === 'acks1' && minIsr > 1);
+    case 'cutLink':
+      return isSpare || (producers === 'idempotent' && replicas.length > 2);
+    case 'slowDisk':
+    case 'slowLink':
+      return isSpare && all((topic) => topic.producers === 'idempotent');
+    case 'lostMachine':
+      return hasNoLossless && replicas.length > minIsr && mayMove;
+    default:
+      return hasNoLossless && replicas.length > minIsr && !(partition.leader < 0 && messages.hasTail(partition));
   }
-  if (kind === 'cutLink') {
-    const hasBoth = replicas.includes(node) && replicas.includes(peer);
-    return !hasBoth || replicas.length > 2 || minIsr === 1;
-  }
-  // A broker with a blocked port still follows, and still leads where it needs no follower.
-  if (kind === 'blockedPort') return true;
-  return replicas.filter((id) => id !== node).length >= minIsr;
 }

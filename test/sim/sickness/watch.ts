@@ -1,9 +1,10 @@
 /**
- * A node's watch. Its probes ask the truth instead of disks and sockets. The code that turns them into delays, and that
- * gets the reports to the active controller, is the production code.
+ * A node's watch. Its probes ask the truth instead of disks and sockets. The code that turns them into delays, that
+ * gets the reports to the active controller, and that follows its orders, is the production code.
  */
 import { DelayMeter } from '../../../src/node/watch/delay-meter.ts';
 import { isStillStalled } from '../../../src/node/watch/own-stall.ts';
+import { RemovalOrders } from '../../../src/node/watch/removal-orders.ts';
 import { hasNews, paceOf } from '../../../src/node/watch/report-pace.ts';
 import { Reporter } from '../../../src/node/watch/reporter.ts';
 import { RunningClock, TICK_MS } from '../../../src/node/watch/running-clock.ts';
@@ -19,6 +20,7 @@ import type { SimProcess } from '../world/process.ts';
 import { uniform } from '../world/random-streams.ts';
 import { Link } from './link.ts';
 import { VOTERS } from './plan.ts';
+import { simulatedMeans } from './removal-means.ts';
 import type { SicknessWorld } from './sickness-world.ts';
 
 const SLOW_MS = { APPEND: 250, FLUSH: 1_000, BROKER: 250 } as const;
@@ -59,6 +61,7 @@ export class Watch {
   readonly #process: SimProcess;
   readonly #clock: RunningClock;
   readonly #reporter: Reporter;
+  readonly #removal: RemovalOrders;
   /** Empty until a controller has asked for probes. */
   #disks: readonly { readonly operation: DiskOperation; readonly probe: Probe }[] = [];
   #brokers = new Map<number, { readonly brokerEpoch: number; readonly probe: Probe }>();
@@ -72,6 +75,8 @@ export class Watch {
     this.#process = process;
     this.#run = world.beginRun(process);
     this.#clock = new RunningClock(() => world.timeline.nowMs);
+    const watch = { nowMs: () => this.#clock.nowMs(), reportNow: () => this.#reporter.reportNow() };
+    this.#removal = new RemovalOrders(simulatedMeans(world, process, watch));
     this.#reporter = new Reporter({
       controllers: {
         addresses: () => VOTERS.map(addressOf),
@@ -86,6 +91,7 @@ export class Watch {
         const sentMs = world.timeline.nowMs;
         const onReply = (reply: ReportNodeReply): void => {
           this.#follow(reply);
+          this.#removal.follow(reply, report);
           this.#run?.follow(reply, sentMs);
         };
         return { report, onReply };
@@ -97,6 +103,7 @@ export class Watch {
   #tick(): void {
     this.#clock.tick();
     const report = this.#report();
+    this.#removal.step(report);
     this.#reporter.step(paceOf(report), this.#sent === null || hasNews(this.#sent, report));
     for (const { probe } of [...this.#disks, ...this.#brokers.values()]) this.#start(probe);
   }
@@ -139,7 +146,10 @@ export class Watch {
       const isUnreachable = probe.met === 'unreachable' && delay.waitingMs >= UNREACHABLE_MS;
       return [{ brokerId, brokerEpoch, address: `node-${brokerId}:9092`, hasResponded, isUnreachable, ...delay }];
     });
-    return {
+    const idempotentTopics = this.#world.plan.topics.flatMap(({ name, producers }) =>
+      producers === 'idempotent' ? name : [],
+    );
+    return this.#removal.complete({
       kind: 'ReportNode',
       nodeId: this.#process.nodeId,
       hasBroker: true,
@@ -152,10 +162,8 @@ export class Watch {
       })),
       brokers,
       ...(this.#run !== null && { run: this.#run.report() }),
-      idempotentTopics: this.#world.plan.topics.flatMap(({ name, producers }) =>
-        this.#needsReading && producers === 'idempotent' ? name : [],
-      ),
-    };
+      ...(this.#needsReading && { idempotentTopics }),
+    });
   }
 
   #follow({ isEnabled, watched, end, needsReading = false }: ReportNodeReply): void {
@@ -193,7 +201,7 @@ export class Watch {
     if (brokerId !== nodeId && plan.firewalledNodes.includes(nodeId)) return 'unreachable';
     const listens = brokers.get(brokerId)?.hasOpened === true && !truth.has(brokerId, 'pausedMachine');
     if (!listens || !truth.reachesPort(nodeId, brokerId)) return 'unreachable';
-    if (brokers.get(brokerId)?.responds !== true) return 'blocked';
+    if (brokers.get(brokerId)?.responds !== true || brokers.get(brokerId)?.isLockedOut === true) return 'blocked';
     if (truth.isPresent('longQueue') && brokerId === this.#world.loadedBroker) return 'queued';
     // In half of the runs, a hung disk has blocked all of the broker's threads.
     if (plan.seed % 2 === 0 && truth.isDiskHung(brokerId)) return 'blocked';

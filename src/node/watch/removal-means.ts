@@ -1,0 +1,54 @@
+/** Connects the orders about a sick broker to the sockets and files of this node's broker. */
+import type { SecureContext } from 'node:tls';
+import type { Address } from '../../config/address.ts';
+import type { BrokerListener } from '../../metadata/records.ts';
+import type { WatchedBroker } from '../../schema/commands/node-reports.ts';
+import type { LogEndReader } from '../logs/log-ends.ts';
+import type { TailStore } from '../tails/tail-store.ts';
+import type { RemovalMeans } from './removal-orders.ts';
+import { type ListenerChoice, replicaListeners } from './replica-listeners.ts';
+
+/** What the supervisor can do with its broker's connections. No promise rejects. */
+export interface BrokerConnections {
+  readonly canLockOut: boolean;
+  readonly isLockedOut: boolean;
+  /** The registration of its running process; null: none has finished its start. */
+  runningEpoch(): number | null;
+  lockOut(): Promise<boolean>;
+  letIn(): void;
+  metadataOffset(listener: BrokerListener, secureContext: SecureContext | null): Promise<number | null>;
+  disconnectFrom(addresses: readonly Address[]): void;
+}
+
+export interface RemovalParts extends Pick<RemovalMeans, 'reportNow' | 'nowMs'> {
+  readonly broker: BrokerConnections;
+  readonly ends: LogEndReader;
+  readonly tails: TailStore;
+  readonly choice: ListenerChoice;
+  /** The brokers that the node probes. Its own is among them. */
+  watched(): readonly WatchedBroker[];
+  secureContext(): SecureContext | null;
+}
+
+export function removalMeansOf(parts: RemovalParts): RemovalMeans {
+  const { broker, ends, tails, choice, reportNow, nowMs } = parts;
+  return {
+    get canLockOut() {
+      return broker.canLockOut;
+    },
+    runningEpoch: () => broker.runningEpoch(),
+    isLockedOut: () => broker.isLockedOut,
+    lockOut: (done) => void broker.lockOut().then(done),
+    letIn: () => broker.letIn(),
+    queryOffset(done) {
+      const listener = replicaListeners(parts.watched(), choice).get(choice.ownBrokerId ?? -1);
+      if (listener === undefined) done(null);
+      else void broker.metadataOffset(listener, parts.secureContext()).then(done);
+    },
+    readEnds: (logs, done) => void ends.read(logs).then(done),
+    saveTails: (wanted, done) => void tails.save(wanted).then(done),
+    disconnectFrom: (others) => broker.disconnectFrom([...replicaListeners(others, choice).values()]),
+    reportNow,
+    nowMs,
+  };
+}

@@ -1,0 +1,96 @@
+/**
+ * Carries out a node's part in taking a sick broker out, and adds the results to its reports.
+ *
+ * Invariants:
+ * 1. Replies repeat an order until its result has arrived. It is carried out once.
+ * 2. A result is reported only while the last reply asks for it.
+ */
+import type { ComparedLog, ComparedLogEnd, LogTail } from '../../schema/commands/log-comparison.ts';
+import type {
+  BrokerSighting,
+  ReportNodeCommand,
+  ReportNodeReply,
+  WatchedBroker,
+} from '../../schema/commands/node-reports.ts';
+import { LockOut, type LockOutMeans } from './lock-out.ts';
+import { areDisksHung } from './own-stall.ts';
+
+const DISCONNECT_INTERVAL_MS = 300;
+
+export interface RemovalMeans extends LockOutMeans {
+  readonly canLockOut: boolean;
+  readEnds(logs: readonly ComparedLog[], done: (ends: readonly ComparedLogEnd[]) => void): void;
+  saveTails(tails: readonly LogTail[], done: () => void): void;
+  disconnectFrom(brokers: readonly WatchedBroker[]): void;
+}
+
+interface Job<Result> {
+  readonly orderId: number;
+  result?: Result;
+}
+
+export class RemovalOrders {
+  readonly lockOut: LockOut;
+  readonly #means: RemovalMeans;
+  #reading: Job<readonly ComparedLogEnd[]> | null = null;
+  #saving: Job<true> | null = null;
+  #disconnectDueMs = 0;
+
+  constructor(means: RemovalMeans) {
+    this.#means = means;
+    this.lockOut = new LockOut(means);
+  }
+
+  /** Adds the results to what the probes have seen. */
+  complete(report: ReportNodeCommand): ReportNodeCommand {
+    const { id, silentMs } = this.lockOut;
+    const [reading, saving] = [this.#reading, this.#saving];
+    const corrected = (one: BrokerSighting): BrokerSighting =>
+      one.brokerId === report.nodeId && one.waitingMs > silentMs ? { ...one, waitingMs: silentMs, slowForMs: 0 } : one;
+    return {
+      ...report,
+      // The node's own reads of the logs would make a hung disk seem busy.
+      disks: this.lockOut.isRunning ? report.disks.map((disk) => ({ ...disk, isBusy: undefined })) : report.disks,
+      brokers: report.brokers.map(corrected),
+      clientPorts: report.clientPorts?.map(corrected),
+      canLockOut: this.#means.canLockOut,
+      lockOutId: id ?? undefined,
+      logEnds: reading?.result && { orderId: reading.orderId, ends: reading.result },
+      savedOrderId: saving?.result && saving.orderId,
+    };
+  }
+
+  follow(reply: ReportNodeReply, report: ReportNodeCommand): void {
+    const means = this.#means;
+    const { readEnds, saveTails, disconnectFrom } = reply;
+    this.lockOut.noteReply(reply, report.lockOutId);
+    this.step(report);
+    this.#reading = this.#keepOrStart(this.#reading, readEnds, ({ logs }, done) => means.readEnds(logs, done));
+    this.#saving = this.#keepOrStart(this.#saving, saveTails, ({ tails }, done) =>
+      means.saveTails(tails, () => done(true)),
+    );
+    if (disconnectFrom === undefined || means.nowMs() < this.#disconnectDueMs) return;
+    this.#disconnectDueMs = means.nowMs() + DISCONNECT_INTERVAL_MS;
+    means.disconnectFrom(disconnectFrom);
+  }
+
+  /** Call this at each tick. */
+  step(report: ReportNodeCommand): void {
+    if (this.lockOut.isRunning) this.lockOut.step(areDisksHung(report));
+  }
+
+  #keepOrStart<Order extends { readonly orderId: number }, Result>(
+    running: Job<Result> | null,
+    order: Order | undefined,
+    start: (order: Order, done: (result: Result) => void) => void,
+  ): Job<Result> | null {
+    if (order === undefined) return null; // invariant 2
+    if (running?.orderId === order.orderId) return running; // invariant 1
+    const job: Job<Result> = { orderId: order.orderId };
+    start(order, (result) => {
+      job.result = result;
+      this.#means.reportNow();
+    });
+    return job;
+  }
+}

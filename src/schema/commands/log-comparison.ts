@@ -1,0 +1,66 @@
+/** The parts of reports and replies with which the logs of a sick leader and its followers are compared. */
+import { repeated, string, uint32, uint64 } from '../fields.ts';
+import { message } from '../message.ts';
+
+/** A partition whose log a node must read. */
+export interface ComparedLog {
+  readonly topic: string;
+  readonly partition: number;
+}
+
+/** Where a log ends in the files of a node's broker. */
+export interface ComparedLogEnd extends ComparedLog {
+  /** The offset after the last batch. */
+  readonly endOffset: number;
+  /** The leader epoch of that batch. */
+  readonly endEpoch: number;
+  /** All batches from this offset on have a producer id, so they were sent with acks=all. */
+  readonly plainEndOffset: number;
+  /** The leader epoch of the batch before that offset. */
+  readonly plainEpoch: number;
+}
+
+/** The end of a leader's log that the next leader lacks. */
+export interface LogTail extends ComparedLog {
+  readonly fromOffset: number;
+}
+
+/** The order to read the ends of some logs. Replies repeat it until the result has arrived. */
+export interface ReadEndsOrder {
+  readonly orderId: number;
+  readonly logs: readonly ComparedLog[];
+}
+
+/** The result of a {@link ReadEndsOrder}. It leaves out the logs that the node could not read. */
+export interface ReadEndsResult {
+  readonly orderId: number;
+  readonly ends: readonly ComparedLogEnd[];
+}
+
+/** The order to save tails before the broker truncates them. Replies repeat it until the node confirms it. */
+export interface SaveTailsOrder {
+  readonly orderId: number;
+  readonly tails: readonly LogTail[];
+}
+
+const log = { topic: [1, string], partition: [2, uint32] } as const;
+
+const logEnd = message<ComparedLogEnd>({
+  ...log,
+  endOffset: [3, uint64],
+  endEpoch: [4, uint32],
+  plainEndOffset: [5, uint64],
+  plainEpoch: [6, uint32],
+});
+
+export const readEndsOrder = message<ReadEndsOrder>({
+  orderId: [1, uint64],
+  logs: [2, repeated(message<ComparedLog>(log))],
+});
+
+export const readEndsResult = message<ReadEndsResult>({ orderId: [1, uint64], ends: [2, repeated(logEnd)] });
+
+export const saveTailsOrder = message<SaveTailsOrder>({
+  orderId: [1, uint64],
+  tails: [2, repeated(message<LogTail>({ ...log, fromOffset: [3, uint64] }))],
+});
