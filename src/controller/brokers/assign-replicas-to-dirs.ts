@@ -9,6 +9,7 @@ import type { Decision } from '../context.ts';
 import { findPartition, findSender, findTopic } from '../lookups.ts';
 import { failed, type Outcome, type Steps, unit } from '../outcome.ts';
 import { AcceptableReplicas } from '../partitions/acceptable-replicas.ts';
+import { epochRenewal } from '../partitions/epoch-renewal.ts';
 import { buildPartitionChange, goalOf } from '../partitions/partition-change.ts';
 import { lastBatch } from '../partitions/row-scan.ts';
 
@@ -34,6 +35,7 @@ function* assignments(
   results: AssignedDirectory[],
 ): Steps {
   const { state, options } = decision;
+  const renewsEpoch = epochRenewal(decision);
   const builder = new BatchBuilder(options);
   const { accepts } = new AcceptableReplicas(state, null);
   const done = new Set<string>();
@@ -59,7 +61,10 @@ function* assignments(
       isr: isDirectoryOnline(logDirs, directory) ? isr : isr.filter((member) => member !== brokerId),
     };
     const change = buildPartitionChange(partition, goal, rulesFor(decision, topic.name, accepts));
-    if (change !== null) builder.addChange(change);
+    if (change === null) return null;
+    const isRenewed =
+      change.isr !== null && renewsEpoch(topic.name, topic.rowOf(partition.partition), change.isr.length);
+    builder.addChange(isRenewed ? { ...change, leader: change.leader ?? partition.leader } : change);
     return null;
   };
 

@@ -15,6 +15,7 @@ import { BatchBuilder } from '../batch-builder.ts';
 import { elrEnabled } from '../configs/replication-rules.ts';
 import type { ControllerContext } from '../context.ts';
 import type { Steps } from '../outcome.ts';
+import { epochRenewal } from '../partitions/epoch-renewal.ts';
 import { RowElections } from '../partitions/row-elections.ts';
 import { lastBatch, leaderless, type Scan, visitRows } from '../partitions/row-scan.ts';
 
@@ -89,7 +90,8 @@ export function* directoryLossSteps(
   const builder = new BatchBuilder(context.options);
   const active = context.state.brokers.isActive(brokerId);
   const changed = { brokerId, registration: active ? after : null };
-  const plan = { changed, leaving: brokerId, unclean: false, election: 'ONLINE' } as const;
+  const renewsEpoch = epochRenewal(context);
+  const plan = { changed, leaving: brokerId, unclean: false, election: 'ONLINE', renewsEpoch } as const;
   const elections = new RowElections(context, plan, builder);
   /** By the number of the directory. There are few. */
   const losses = new Map<number, boolean>();

@@ -16,6 +16,7 @@ import { electionFor, elrEnabled, minIsrForElections } from '../configs/replicat
 import type { ControllerContext } from '../context.ts';
 import { partitionAt } from '../lookups.ts';
 import { AcceptableReplicas, type ChangedBroker } from './acceptable-replicas.ts';
+import type { EpochRenewal } from './epoch-renewal.ts';
 import { buildPartitionChange, type Election, goalOf } from './partition-change.ts';
 
 /** The reason for the elections. */
@@ -28,6 +29,8 @@ export interface RowElectionsPlan {
   readonly unclean: boolean;
   /** PREFERRED and UNCLEAN were requested. ONLINE becomes UNCLEAN if the topic allows it. */
   readonly election: Election;
+  /** Left out: a leader that stays keeps its epoch. */
+  readonly renewsEpoch?: EpochRenewal;
 }
 
 /** Decides row by row, and adds changes to the builder. */
@@ -145,7 +148,8 @@ export class RowElections {
   ): void {
     if (leader === oldLeader && isr === oldIsr && recovery === NO_RECOVERY_CHANGE) return;
     const topic = this.#topicOf(row);
-    const newLeader = leader === oldLeader ? NO_LEADER_CHANGE : leader;
+    const newLeader =
+      leader === oldLeader && !this.#plan.renewsEpoch?.(topic.name, row, maskSize(isr)) ? NO_LEADER_CHANGE : leader;
     const newIsr = isr === oldIsr ? 0 : isr;
     this.#builder.addRow(topic.id, partitionOf(topic, row), newLeader, this.#replicas, count, newIsr, recovery);
   }
@@ -175,7 +179,9 @@ export class RowElections {
         isFenced: this.#acceptable.isFenced,
       },
     );
-    if (change !== null) this.#builder.addChange(change);
+    if (change === null) return;
+    const isRenewed = change.leader === null && this.#plan.renewsEpoch?.(topic.name, row, change.isr?.length ?? 0);
+    this.#builder.addChange(isRenewed ? { ...change, leader: partition.leader } : change);
   }
 
   #mayBeUnclean(row: number): boolean {

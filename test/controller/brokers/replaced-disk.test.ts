@@ -3,7 +3,16 @@ import { expect, test } from 'vitest';
 import { must } from '../../../src/base/assert.ts';
 import { ELR_FEATURE } from '../../../src/metadata/features.ts';
 import { catchUp, partitionsNamed } from '../moves/move-world.ts';
-import { createTopics, heartbeat, kafkaFeatures, named, startBroker, topic, worldOf } from '../requests.ts';
+import {
+  changeSettings,
+  createTopics,
+  heartbeat,
+  kafkaFeatures,
+  named,
+  startBroker,
+  topic,
+  worldOf,
+} from '../requests.ts';
 import { ReportingNodes, SPREAD } from '../sickness/reporting-nodes.ts';
 
 const [GOOD, BAD] = [named('good'), named('bad')];
@@ -12,12 +21,15 @@ test.each([
   { hasElr: false, isAssignedLate: false },
   { hasElr: true, isAssignedLate: false },
   { hasElr: true, isAssignedLate: true },
-])('a leader keeps its epoch when the directory of its follower fails: %j', ({ hasElr, isAssignedLate }) => {
+  { hasElr: false, isAssignedLate: false, name: '__transaction_state', leaderEpoch: 0 },
+  { hasElr: true, isAssignedLate: false, minIsr: 2, leaderEpoch: 0 },
+])('a leader gets a new epoch when the directory of its follower fails, unless that harms: %j', (given) => {
+  const { hasElr, isAssignedLate, name = 't', minIsr = 1, leaderEpoch = 1 } = given;
   const world = worldOf('kafka');
   startBroker(world, 2, { brokerKind: 'kafka', logDirs: [GOOD, BAD], features: kafkaFeatures() });
   if (hasElr) world.write([{ kind: 'FeatureLevel', name: ELR_FEATURE, level: 1 }]);
-  createTopics(world, [topic('t', { assignments: [0, 1].map((partition) => ({ partition, replicas: [1, 2] })) })]);
-  const topicId = must(world.state.topics.byName('t'), 'the topic is missing').id;
+  createTopics(world, [topic(name, { assignments: [0, 1].map((partition) => ({ partition, replicas: [1, 2] })) })]);
+  const topicId = must(world.state.topics.byName(name), 'the topic is missing').id;
   const directories = [GOOD, BAD].map((directoryId, at) => ({ directoryId, topics: [{ topicId, partitions: [at] }] }));
   const failure = heartbeat(world, 2, { offlineLogDirs: [BAD] });
   const assignment = {
@@ -26,10 +38,11 @@ test.each([
     brokerEpoch: failure.brokerEpoch,
     directories,
   } as const;
+  changeSettings(world, { resourceType: 'TOPIC', resourceName: name }, { 'min.insync.replicas': `${minIsr}` });
   for (const command of isAssignedLate ? [failure, assignment] : [assignment, failure]) world.run(command);
-  expect(partitionsNamed(world, 't')).toMatchObject([
+  expect(partitionsNamed(world, name)).toMatchObject([
     { leader: 1, leaderEpoch: 0, isr: [1, 2] },
-    { leader: 1, leaderEpoch: 0, isr: [1] },
+    { leader: 1, leaderEpoch, isr: [1] },
   ]);
 });
 

@@ -438,7 +438,11 @@ test('gives a sick broker no replicas until it is well', () => {
   const nodes = new ReportingNodes(new Array<number[]>(4).fill([1, 2, 3]), { healing }, 4);
   nodes.inject({ kind: 'port', node: 4 });
   nodes.pass(10_000);
-  expect([nodes.sick, nodes.fenced, jobsNewestFirst(nodes.world.state)]).toEqual([['4 UNREACHABLE SIDELINED'], [4], []]);
+  expect([nodes.sick, nodes.fenced, jobsNewestFirst(nodes.world.state)]).toEqual([
+    ['4 UNREACHABLE SIDELINED'],
+    [4],
+    [],
+  ]);
   nodes.mend();
   nodes.pass(15_000);
   expect(jobsNewestFirst(nodes.world.state)).toMatchObject([{ reason: 'give a share of the replicas to broker 4' }]);

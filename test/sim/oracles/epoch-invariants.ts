@@ -24,13 +24,18 @@ export class PartitionEpochs extends RecordOracle {
 /** Kafka's brokers take each new leader epoch for an election, so their coordinators read their logs again. */
 export class LeaderEpochs extends RecordOracle {
   readonly id = 'M37';
-  readonly invariant = 'as in Kafka, a leader that stays gets a new epoch only when a replica is removed';
+  readonly invariant = 'a leader that stays gets a new epoch only when a replica is removed, or its directory fails';
 
   override before({ record }: PlacedRecord, state: MetadataState): void {
     if (record.kind !== 'PartitionChange' || record.leader === null) return;
     const topic = state.topics.byId(record.topicId);
     if (topic === undefined) return;
     const { leader, replicas } = partitionView(state.partitions, topic.rowOf(record.partition), record.partition);
+    // The record about the directory follows.
+    const mayHaveLostDirectory = (id: number): boolean =>
+      record.isr?.includes(id) === false && (state.brokers.get(id)?.logDirs.length ?? 0) > 1;
+    if (state.brokers.clusterKind() === 'kafka' && (record.directories !== null || replicas.some(mayHaveLostDirectory)))
+      return;
     if (record.leader === leader && replicas.every((id) => (record.replicas ?? replicas).includes(id)))
       this.fail(`${topic.name}-${record.partition} gets a new leader epoch, and keeps the leader ${leader}`);
   }
