@@ -124,7 +124,9 @@ export class LockOut {
       const nowMs = this.#means.nowMs();
       const tookMs = nowMs - sentMs;
       const isWokenUp = tookMs >= HUNG_MS;
-      const pauseMs = offset === null ? QUERY_PAUSE_MS.max : Math.max(QUERY_PAUSE_MS.min, tookMs);
+      // The time of the first query is that of the hang.
+      const costMs = running.shownOffset === 0 ? 0 : tookMs;
+      const pauseMs = offset === null ? QUERY_PAUSE_MS.max : Math.max(QUERY_PAUSE_MS.min, costMs);
       running.query = { kind: 'due', atMs: nowMs + Math.min(pauseMs, QUERY_PAUSE_MS.max) };
       if (offset === null || running !== this.#running) return;
       this.#respondedMs = nowMs;
