@@ -3990,6 +3990,8 @@ type BrokerDescription struct {
 	DiskSpace *DiskSpace `protobuf:"bytes,18,opt,name=disk_space,json=diskSpace,proto3" json:"disk_space,omitempty"`
 	// Left out: its node has reported none, or the controller is not the active one.
 	StrayPartitions *StrayPartitions `protobuf:"bytes,21,opt,name=stray_partitions,json=strayPartitions,proto3" json:"stray_partitions,omitempty"`
+	// Left out: its node has reported none, or the controller is not the active one.
+	SavedTails *SavedTails `protobuf:"bytes,23,opt,name=saved_tails,json=savedTails,proto3" json:"saved_tails,omitempty"`
 	// The limits of its machine that the node is near. Left out: none is known.
 	NearLimits *LimitUses `protobuf:"bytes,22,opt,name=near_limits,json=nearLimits,proto3" json:"near_limits,omitempty"`
 	// Whether its process has lately sent a heartbeat or fetched the metadata.
@@ -4158,6 +4160,13 @@ func (x *BrokerDescription) GetDiskSpace() *DiskSpace {
 func (x *BrokerDescription) GetStrayPartitions() *StrayPartitions {
 	if x != nil {
 		return x.StrayPartitions
+	}
+	return nil
+}
+
+func (x *BrokerDescription) GetSavedTails() *SavedTails {
+	if x != nil {
+		return x.SavedTails
 	}
 	return nil
 }
@@ -7471,6 +7480,8 @@ type ReportNodeRequest struct {
 	Brokers []*BrokerSighting `protobuf:"bytes,5,rep,name=brokers,proto3" json:"brokers,omitempty"`
 	// Left out: the node's broker has none.
 	StrayPartitions *StrayPartitions `protobuf:"bytes,10,opt,name=stray_partitions,json=strayPartitions,proto3" json:"stray_partitions,omitempty"`
+	// Left out: the node has none.
+	SavedTails *SavedTails `protobuf:"bytes,20,opt,name=saved_tails,json=savedTails,proto3" json:"saved_tails,omitempty"`
 	// The limits of its machine that the node is near. Left out: none is known.
 	NearLimits *LimitUses `protobuf:"bytes,11,opt,name=near_limits,json=nearLimits,proto3" json:"near_limits,omitempty"`
 	// The same at the listeners that replicas do not use.
@@ -7478,7 +7489,15 @@ type ReportNodeRequest struct {
 	// The topics whose newest batches on this node are all of idempotent producers. Sent only on request.
 	IdempotentTopics *ReportNodeRequest_Topics `protobuf:"bytes,7,opt,name=idempotent_topics,json=idempotentTopics,proto3" json:"idempotent_topics,omitempty"`
 	// Left out: the node takes no part in rolling restarts.
-	Run           *NodeRun        `protobuf:"bytes,12,opt,name=run,proto3" json:"run,omitempty"`
+	Run *NodeRun `protobuf:"bytes,12,opt,name=run,proto3" json:"run,omitempty"`
+	// Whether the node has the means to keep its broker's clients out. Left out: it runs release 0.4 or older.
+	CanLockOut *bool `protobuf:"varint,13,opt,name=can_lock_out,json=canLockOut,proto3,oneof" json:"can_lock_out,omitempty"`
+	// No client can reach the broker. The id changes whenever one could meanwhile.
+	LockOutId *uint64 `protobuf:"varint,14,opt,name=lock_out_id,json=lockOutId,proto3,oneof" json:"lock_out_id,omitempty"`
+	// Sent only on request.
+	LogEnds *ReportNodeRequest_ReadEndsResult `protobuf:"bytes,16,opt,name=log_ends,json=logEnds,proto3" json:"log_ends,omitempty"`
+	// The id of the SaveTailsOrder that the node has carried out.
+	SavedOrderId  *uint64         `protobuf:"varint,17,opt,name=saved_order_id,json=savedOrderId,proto3,oneof" json:"saved_order_id,omitempty"`
 	Context       *RequestContext `protobuf:"bytes,15,opt,name=context,proto3" json:"context,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -7556,6 +7575,13 @@ func (x *ReportNodeRequest) GetStrayPartitions() *StrayPartitions {
 	return nil
 }
 
+func (x *ReportNodeRequest) GetSavedTails() *SavedTails {
+	if x != nil {
+		return x.SavedTails
+	}
+	return nil
+}
+
 func (x *ReportNodeRequest) GetNearLimits() *LimitUses {
 	if x != nil {
 		return x.NearLimits
@@ -7582,6 +7608,34 @@ func (x *ReportNodeRequest) GetRun() *NodeRun {
 		return x.Run
 	}
 	return nil
+}
+
+func (x *ReportNodeRequest) GetCanLockOut() bool {
+	if x != nil && x.CanLockOut != nil {
+		return *x.CanLockOut
+	}
+	return false
+}
+
+func (x *ReportNodeRequest) GetLockOutId() uint64 {
+	if x != nil && x.LockOutId != nil {
+		return *x.LockOutId
+	}
+	return 0
+}
+
+func (x *ReportNodeRequest) GetLogEnds() *ReportNodeRequest_ReadEndsResult {
+	if x != nil {
+		return x.LogEnds
+	}
+	return nil
+}
+
+func (x *ReportNodeRequest) GetSavedOrderId() uint64 {
+	if x != nil && x.SavedOrderId != nil {
+		return *x.SavedOrderId
+	}
+	return 0
 }
 
 func (x *ReportNodeRequest) GetContext() *RequestContext {
@@ -7752,6 +7806,78 @@ func (x *StrayPartitions) GetNames() []string {
 	return nil
 }
 
+// Messages that only one broker had when it lost a leadership. Its node keeps them in files.
+type SavedTails struct {
+	state     protoimpl.MessageState `protogen:"open.v1"`
+	FileCount uint32                 `protobuf:"varint,1,opt,name=file_count,json=fileCount,proto3" json:"file_count,omitempty"`
+	// The paths of the first five files, on the node's machine.
+	Files []string `protobuf:"bytes,2,rep,name=files,proto3" json:"files,omitempty"`
+	// How many tails could not be saved, or still wait for their disk.
+	UnsavedCount uint32 `protobuf:"varint,3,opt,name=unsaved_count,json=unsavedCount,proto3" json:"unsaved_count,omitempty"`
+	// Names the first five of these, each with the reason.
+	Unsaved       []string `protobuf:"bytes,4,rep,name=unsaved,proto3" json:"unsaved,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *SavedTails) Reset() {
+	*x = SavedTails{}
+	mi := &file_quorate_v1_admin_proto_msgTypes[82]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *SavedTails) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*SavedTails) ProtoMessage() {}
+
+func (x *SavedTails) ProtoReflect() protoreflect.Message {
+	mi := &file_quorate_v1_admin_proto_msgTypes[82]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use SavedTails.ProtoReflect.Descriptor instead.
+func (*SavedTails) Descriptor() ([]byte, []int) {
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{82}
+}
+
+func (x *SavedTails) GetFileCount() uint32 {
+	if x != nil {
+		return x.FileCount
+	}
+	return 0
+}
+
+func (x *SavedTails) GetFiles() []string {
+	if x != nil {
+		return x.Files
+	}
+	return nil
+}
+
+func (x *SavedTails) GetUnsavedCount() uint32 {
+	if x != nil {
+		return x.UnsavedCount
+	}
+	return 0
+}
+
+func (x *SavedTails) GetUnsaved() []string {
+	if x != nil {
+		return x.Unsaved
+	}
+	return nil
+}
+
 type DiskSighting struct {
 	state     protoimpl.MessageState `protogen:"open.v1"`
 	Path      string                 `protobuf:"bytes,1,opt,name=path,proto3" json:"path,omitempty"`
@@ -7761,14 +7887,16 @@ type DiskSighting struct {
 	// For how long most probes have been slow.
 	SlowForMs uint64 `protobuf:"varint,4,opt,name=slow_for_ms,json=slowForMs,proto3" json:"slow_for_ms,omitempty"`
 	// True: the device completes other work while the probe waits.
-	IsBusy        *bool `protobuf:"varint,5,opt,name=is_busy,json=isBusy,proto3,oneof" json:"is_busy,omitempty"`
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
+	IsBusy *bool `protobuf:"varint,5,opt,name=is_busy,json=isBusy,proto3,oneof" json:"is_busy,omitempty"`
+	// True: the directory has only the metadata, and no messages.
+	HasOnlyMetadata *bool `protobuf:"varint,6,opt,name=has_only_metadata,json=hasOnlyMetadata,proto3,oneof" json:"has_only_metadata,omitempty"`
+	unknownFields   protoimpl.UnknownFields
+	sizeCache       protoimpl.SizeCache
 }
 
 func (x *DiskSighting) Reset() {
 	*x = DiskSighting{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[82]
+	mi := &file_quorate_v1_admin_proto_msgTypes[83]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7780,7 +7908,7 @@ func (x *DiskSighting) String() string {
 func (*DiskSighting) ProtoMessage() {}
 
 func (x *DiskSighting) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[82]
+	mi := &file_quorate_v1_admin_proto_msgTypes[83]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7793,7 +7921,7 @@ func (x *DiskSighting) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DiskSighting.ProtoReflect.Descriptor instead.
 func (*DiskSighting) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{82}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{83}
 }
 
 func (x *DiskSighting) GetPath() string {
@@ -7831,6 +7959,13 @@ func (x *DiskSighting) GetIsBusy() bool {
 	return false
 }
 
+func (x *DiskSighting) GetHasOnlyMetadata() bool {
+	if x != nil && x.HasOnlyMetadata != nil {
+		return *x.HasOnlyMetadata
+	}
+	return false
+}
+
 type BrokerSighting struct {
 	state       protoimpl.MessageState `protogen:"open.v1"`
 	BrokerId    int32                  `protobuf:"varint,1,opt,name=broker_id,json=brokerId,proto3" json:"broker_id,omitempty"`
@@ -7850,7 +7985,7 @@ type BrokerSighting struct {
 
 func (x *BrokerSighting) Reset() {
 	*x = BrokerSighting{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[83]
+	mi := &file_quorate_v1_admin_proto_msgTypes[84]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7862,7 +7997,7 @@ func (x *BrokerSighting) String() string {
 func (*BrokerSighting) ProtoMessage() {}
 
 func (x *BrokerSighting) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[83]
+	mi := &file_quorate_v1_admin_proto_msgTypes[84]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7875,7 +8010,7 @@ func (x *BrokerSighting) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BrokerSighting.ProtoReflect.Descriptor instead.
 func (*BrokerSighting) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{83}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{84}
 }
 
 func (x *BrokerSighting) GetBrokerId() int32 {
@@ -7937,7 +8072,7 @@ type ReportNodeResponse struct {
 	Watched []*ReportNodeResponse_WatchedBroker `protobuf:"bytes,3,rep,name=watched,proto3" json:"watched,omitempty"`
 	// Left out: the node's broker goes on running.
 	End *ReportNodeResponse_EndOrder `protobuf:"bytes,4,opt,name=end,proto3" json:"end,omitempty"`
-	// Left out: the broker's clients stay connected.
+	// Only controllers of release 0.4 send this. lock_out_epoch has replaced it.
 	Disconnect *ReportNodeResponse_DisconnectOrder `protobuf:"bytes,5,opt,name=disconnect,proto3" json:"disconnect,omitempty"`
 	// True: the node must read the ends of its broker's logs, and report idempotent_topics.
 	NeedsReading *bool `protobuf:"varint,6,opt,name=needs_reading,json=needsReading,proto3,oneof" json:"needs_reading,omitempty"`
@@ -7946,14 +8081,24 @@ type ReportNodeResponse struct {
 	// The node must check whether it could start again, and report the result with this id.
 	CheckId *uint64 `protobuf:"varint,8,opt,name=check_id,json=checkId,proto3,oneof" json:"check_id,omitempty"`
 	// The node must restart if this is its run.
-	RestartRunId  *string `protobuf:"bytes,9,opt,name=restart_run_id,json=restartRunId,proto3,oneof" json:"restart_run_id,omitempty"`
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
+	RestartRunId *string `protobuf:"bytes,9,opt,name=restart_run_id,json=restartRunId,proto3,oneof" json:"restart_run_id,omitempty"`
+	// The node must keep all clients out of the process with this registration.
+	LockOutEpoch *uint64 `protobuf:"varint,10,opt,name=lock_out_epoch,json=lockOutEpoch,proto3,oneof" json:"lock_out_epoch,omitempty"`
+	// For a node that has reported a lock-out which is no longer needed.
+	LetIn *ReportNodeResponse_LetInOrder `protobuf:"bytes,11,opt,name=let_in,json=letIn,proto3" json:"let_in,omitempty"`
+	// The node must report log_ends.
+	ReadEnds *ReportNodeResponse_ReadEndsOrder `protobuf:"bytes,12,opt,name=read_ends,json=readEnds,proto3" json:"read_ends,omitempty"`
+	// The node must save these tails before its broker truncates them, and report saved_order_id.
+	SaveTails *ReportNodeResponse_SaveTailsOrder `protobuf:"bytes,13,opt,name=save_tails,json=saveTails,proto3" json:"save_tails,omitempty"`
+	// The node must end its broker's connections to these brokers, which it cannot reach.
+	DisconnectFrom *ReportNodeResponse_WatchedBrokers `protobuf:"bytes,14,opt,name=disconnect_from,json=disconnectFrom,proto3" json:"disconnect_from,omitempty"`
+	unknownFields  protoimpl.UnknownFields
+	sizeCache      protoimpl.SizeCache
 }
 
 func (x *ReportNodeResponse) Reset() {
 	*x = ReportNodeResponse{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[84]
+	mi := &file_quorate_v1_admin_proto_msgTypes[85]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7965,7 +8110,7 @@ func (x *ReportNodeResponse) String() string {
 func (*ReportNodeResponse) ProtoMessage() {}
 
 func (x *ReportNodeResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[84]
+	mi := &file_quorate_v1_admin_proto_msgTypes[85]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7978,7 +8123,7 @@ func (x *ReportNodeResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReportNodeResponse.ProtoReflect.Descriptor instead.
 func (*ReportNodeResponse) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{84}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{85}
 }
 
 func (x *ReportNodeResponse) GetIsEnabled() bool {
@@ -8044,6 +8189,41 @@ func (x *ReportNodeResponse) GetRestartRunId() string {
 	return ""
 }
 
+func (x *ReportNodeResponse) GetLockOutEpoch() uint64 {
+	if x != nil && x.LockOutEpoch != nil {
+		return *x.LockOutEpoch
+	}
+	return 0
+}
+
+func (x *ReportNodeResponse) GetLetIn() *ReportNodeResponse_LetInOrder {
+	if x != nil {
+		return x.LetIn
+	}
+	return nil
+}
+
+func (x *ReportNodeResponse) GetReadEnds() *ReportNodeResponse_ReadEndsOrder {
+	if x != nil {
+		return x.ReadEnds
+	}
+	return nil
+}
+
+func (x *ReportNodeResponse) GetSaveTails() *ReportNodeResponse_SaveTailsOrder {
+	if x != nil {
+		return x.SaveTails
+	}
+	return nil
+}
+
+func (x *ReportNodeResponse) GetDisconnectFrom() *ReportNodeResponse_WatchedBrokers {
+	if x != nil {
+		return x.DisconnectFrom
+	}
+	return nil
+}
+
 type DescribeLeadershipsRequest struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	BrokerIds     []int32                `protobuf:"varint,1,rep,packed,name=broker_ids,json=brokerIds,proto3" json:"broker_ids,omitempty"`
@@ -8055,7 +8235,7 @@ type DescribeLeadershipsRequest struct {
 
 func (x *DescribeLeadershipsRequest) Reset() {
 	*x = DescribeLeadershipsRequest{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[85]
+	mi := &file_quorate_v1_admin_proto_msgTypes[86]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8067,7 +8247,7 @@ func (x *DescribeLeadershipsRequest) String() string {
 func (*DescribeLeadershipsRequest) ProtoMessage() {}
 
 func (x *DescribeLeadershipsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[85]
+	mi := &file_quorate_v1_admin_proto_msgTypes[86]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8080,7 +8260,7 @@ func (x *DescribeLeadershipsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribeLeadershipsRequest.ProtoReflect.Descriptor instead.
 func (*DescribeLeadershipsRequest) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{85}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{86}
 }
 
 func (x *DescribeLeadershipsRequest) GetBrokerIds() []int32 {
@@ -8124,7 +8304,7 @@ type DescribeLeadershipsResponse struct {
 
 func (x *DescribeLeadershipsResponse) Reset() {
 	*x = DescribeLeadershipsResponse{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[86]
+	mi := &file_quorate_v1_admin_proto_msgTypes[87]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8136,7 +8316,7 @@ func (x *DescribeLeadershipsResponse) String() string {
 func (*DescribeLeadershipsResponse) ProtoMessage() {}
 
 func (x *DescribeLeadershipsResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[86]
+	mi := &file_quorate_v1_admin_proto_msgTypes[87]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8149,7 +8329,7 @@ func (x *DescribeLeadershipsResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribeLeadershipsResponse.ProtoReflect.Descriptor instead.
 func (*DescribeLeadershipsResponse) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{86}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{87}
 }
 
 func (x *DescribeLeadershipsResponse) GetMovablePartitions() uint32 {
@@ -8211,7 +8391,7 @@ type DescribeStopImpactRequest struct {
 
 func (x *DescribeStopImpactRequest) Reset() {
 	*x = DescribeStopImpactRequest{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[87]
+	mi := &file_quorate_v1_admin_proto_msgTypes[88]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8223,7 +8403,7 @@ func (x *DescribeStopImpactRequest) String() string {
 func (*DescribeStopImpactRequest) ProtoMessage() {}
 
 func (x *DescribeStopImpactRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[87]
+	mi := &file_quorate_v1_admin_proto_msgTypes[88]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8236,7 +8416,7 @@ func (x *DescribeStopImpactRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribeStopImpactRequest.ProtoReflect.Descriptor instead.
 func (*DescribeStopImpactRequest) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{87}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{88}
 }
 
 func (x *DescribeStopImpactRequest) GetBrokerIds() []int32 {
@@ -8295,7 +8475,7 @@ type DescribeStopImpactResponse struct {
 
 func (x *DescribeStopImpactResponse) Reset() {
 	*x = DescribeStopImpactResponse{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[88]
+	mi := &file_quorate_v1_admin_proto_msgTypes[89]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8307,7 +8487,7 @@ func (x *DescribeStopImpactResponse) String() string {
 func (*DescribeStopImpactResponse) ProtoMessage() {}
 
 func (x *DescribeStopImpactResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[88]
+	mi := &file_quorate_v1_admin_proto_msgTypes[89]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8320,7 +8500,7 @@ func (x *DescribeStopImpactResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribeStopImpactResponse.ProtoReflect.Descriptor instead.
 func (*DescribeStopImpactResponse) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{88}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{89}
 }
 
 func (x *DescribeStopImpactResponse) GetOfflinePartitions() uint32 {
@@ -8385,7 +8565,7 @@ type ExplainRequest struct {
 
 func (x *ExplainRequest) Reset() {
 	*x = ExplainRequest{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[89]
+	mi := &file_quorate_v1_admin_proto_msgTypes[90]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8397,7 +8577,7 @@ func (x *ExplainRequest) String() string {
 func (*ExplainRequest) ProtoMessage() {}
 
 func (x *ExplainRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[89]
+	mi := &file_quorate_v1_admin_proto_msgTypes[90]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8410,7 +8590,7 @@ func (x *ExplainRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ExplainRequest.ProtoReflect.Descriptor instead.
 func (*ExplainRequest) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{89}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{90}
 }
 
 func (x *ExplainRequest) GetBrokerIds() []int32 {
@@ -8454,7 +8634,7 @@ type ExplainResponse struct {
 
 func (x *ExplainResponse) Reset() {
 	*x = ExplainResponse{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[90]
+	mi := &file_quorate_v1_admin_proto_msgTypes[91]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8466,7 +8646,7 @@ func (x *ExplainResponse) String() string {
 func (*ExplainResponse) ProtoMessage() {}
 
 func (x *ExplainResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[90]
+	mi := &file_quorate_v1_admin_proto_msgTypes[91]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8479,7 +8659,7 @@ func (x *ExplainResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ExplainResponse.ProtoReflect.Descriptor instead.
 func (*ExplainResponse) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{90}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{91}
 }
 
 func (x *ExplainResponse) GetBrokers() []*ExplainResponse_Broker {
@@ -8518,7 +8698,7 @@ type BrokerExplanation struct {
 
 func (x *BrokerExplanation) Reset() {
 	*x = BrokerExplanation{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[91]
+	mi := &file_quorate_v1_admin_proto_msgTypes[92]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8530,7 +8710,7 @@ func (x *BrokerExplanation) String() string {
 func (*BrokerExplanation) ProtoMessage() {}
 
 func (x *BrokerExplanation) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[91]
+	mi := &file_quorate_v1_admin_proto_msgTypes[92]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8543,7 +8723,7 @@ func (x *BrokerExplanation) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BrokerExplanation.ProtoReflect.Descriptor instead.
 func (*BrokerExplanation) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{91}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{92}
 }
 
 func (x *BrokerExplanation) GetState() string {
@@ -8594,7 +8774,7 @@ type PartitionExplanation struct {
 
 func (x *PartitionExplanation) Reset() {
 	*x = PartitionExplanation{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[92]
+	mi := &file_quorate_v1_admin_proto_msgTypes[93]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8606,7 +8786,7 @@ func (x *PartitionExplanation) String() string {
 func (*PartitionExplanation) ProtoMessage() {}
 
 func (x *PartitionExplanation) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[92]
+	mi := &file_quorate_v1_admin_proto_msgTypes[93]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8619,7 +8799,7 @@ func (x *PartitionExplanation) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PartitionExplanation.ProtoReflect.Descriptor instead.
 func (*PartitionExplanation) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{92}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{93}
 }
 
 func (x *PartitionExplanation) GetState() string {
@@ -8684,7 +8864,7 @@ type QuotaEntityPart struct {
 
 func (x *QuotaEntityPart) Reset() {
 	*x = QuotaEntityPart{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[93]
+	mi := &file_quorate_v1_admin_proto_msgTypes[94]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8696,7 +8876,7 @@ func (x *QuotaEntityPart) String() string {
 func (*QuotaEntityPart) ProtoMessage() {}
 
 func (x *QuotaEntityPart) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[93]
+	mi := &file_quorate_v1_admin_proto_msgTypes[94]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8709,7 +8889,7 @@ func (x *QuotaEntityPart) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use QuotaEntityPart.ProtoReflect.Descriptor instead.
 func (*QuotaEntityPart) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{93}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{94}
 }
 
 func (x *QuotaEntityPart) GetType() uint32 {
@@ -8738,7 +8918,7 @@ type AlterClientQuotasRequest struct {
 
 func (x *AlterClientQuotasRequest) Reset() {
 	*x = AlterClientQuotasRequest{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[94]
+	mi := &file_quorate_v1_admin_proto_msgTypes[95]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8750,7 +8930,7 @@ func (x *AlterClientQuotasRequest) String() string {
 func (*AlterClientQuotasRequest) ProtoMessage() {}
 
 func (x *AlterClientQuotasRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[94]
+	mi := &file_quorate_v1_admin_proto_msgTypes[95]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8763,7 +8943,7 @@ func (x *AlterClientQuotasRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AlterClientQuotasRequest.ProtoReflect.Descriptor instead.
 func (*AlterClientQuotasRequest) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{94}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{95}
 }
 
 func (x *AlterClientQuotasRequest) GetEntries() []*AlterClientQuotasRequest_Entry {
@@ -8797,7 +8977,7 @@ type AlterClientQuotasResponse struct {
 
 func (x *AlterClientQuotasResponse) Reset() {
 	*x = AlterClientQuotasResponse{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[95]
+	mi := &file_quorate_v1_admin_proto_msgTypes[96]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8809,7 +8989,7 @@ func (x *AlterClientQuotasResponse) String() string {
 func (*AlterClientQuotasResponse) ProtoMessage() {}
 
 func (x *AlterClientQuotasResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[95]
+	mi := &file_quorate_v1_admin_proto_msgTypes[96]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8822,7 +9002,7 @@ func (x *AlterClientQuotasResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AlterClientQuotasResponse.ProtoReflect.Descriptor instead.
 func (*AlterClientQuotasResponse) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{95}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{96}
 }
 
 func (x *AlterClientQuotasResponse) GetResults() []*AlterClientQuotasResponse_Result {
@@ -8846,7 +9026,7 @@ type DescribeClientQuotasRequest struct {
 
 func (x *DescribeClientQuotasRequest) Reset() {
 	*x = DescribeClientQuotasRequest{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[96]
+	mi := &file_quorate_v1_admin_proto_msgTypes[97]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8858,7 +9038,7 @@ func (x *DescribeClientQuotasRequest) String() string {
 func (*DescribeClientQuotasRequest) ProtoMessage() {}
 
 func (x *DescribeClientQuotasRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[96]
+	mi := &file_quorate_v1_admin_proto_msgTypes[97]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8871,7 +9051,7 @@ func (x *DescribeClientQuotasRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribeClientQuotasRequest.ProtoReflect.Descriptor instead.
 func (*DescribeClientQuotasRequest) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{96}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{97}
 }
 
 func (x *DescribeClientQuotasRequest) GetParts() []*DescribeClientQuotasRequest_Part {
@@ -8913,7 +9093,7 @@ type DescribeClientQuotasResponse struct {
 
 func (x *DescribeClientQuotasResponse) Reset() {
 	*x = DescribeClientQuotasResponse{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[97]
+	mi := &file_quorate_v1_admin_proto_msgTypes[98]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8925,7 +9105,7 @@ func (x *DescribeClientQuotasResponse) String() string {
 func (*DescribeClientQuotasResponse) ProtoMessage() {}
 
 func (x *DescribeClientQuotasResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[97]
+	mi := &file_quorate_v1_admin_proto_msgTypes[98]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8938,7 +9118,7 @@ func (x *DescribeClientQuotasResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribeClientQuotasResponse.ProtoReflect.Descriptor instead.
 func (*DescribeClientQuotasResponse) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{97}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{98}
 }
 
 func (x *DescribeClientQuotasResponse) GetEntries() []*DescribeClientQuotasResponse_Entry {
@@ -8966,7 +9146,7 @@ type AlterUserScramCredentialsRequest struct {
 
 func (x *AlterUserScramCredentialsRequest) Reset() {
 	*x = AlterUserScramCredentialsRequest{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[98]
+	mi := &file_quorate_v1_admin_proto_msgTypes[99]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8978,7 +9158,7 @@ func (x *AlterUserScramCredentialsRequest) String() string {
 func (*AlterUserScramCredentialsRequest) ProtoMessage() {}
 
 func (x *AlterUserScramCredentialsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[98]
+	mi := &file_quorate_v1_admin_proto_msgTypes[99]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8991,7 +9171,7 @@ func (x *AlterUserScramCredentialsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AlterUserScramCredentialsRequest.ProtoReflect.Descriptor instead.
 func (*AlterUserScramCredentialsRequest) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{98}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{99}
 }
 
 func (x *AlterUserScramCredentialsRequest) GetDeletions() []*AlterUserScramCredentialsRequest_Deletion {
@@ -9025,7 +9205,7 @@ type AlterUserScramCredentialsResponse struct {
 
 func (x *AlterUserScramCredentialsResponse) Reset() {
 	*x = AlterUserScramCredentialsResponse{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[99]
+	mi := &file_quorate_v1_admin_proto_msgTypes[100]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9037,7 +9217,7 @@ func (x *AlterUserScramCredentialsResponse) String() string {
 func (*AlterUserScramCredentialsResponse) ProtoMessage() {}
 
 func (x *AlterUserScramCredentialsResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[99]
+	mi := &file_quorate_v1_admin_proto_msgTypes[100]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9050,7 +9230,7 @@ func (x *AlterUserScramCredentialsResponse) ProtoReflect() protoreflect.Message 
 
 // Deprecated: Use AlterUserScramCredentialsResponse.ProtoReflect.Descriptor instead.
 func (*AlterUserScramCredentialsResponse) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{99}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{100}
 }
 
 func (x *AlterUserScramCredentialsResponse) GetResults() []*AlterUserScramCredentialsResponse_Result {
@@ -9072,7 +9252,7 @@ type DescribeUserScramCredentialsRequest struct {
 
 func (x *DescribeUserScramCredentialsRequest) Reset() {
 	*x = DescribeUserScramCredentialsRequest{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[100]
+	mi := &file_quorate_v1_admin_proto_msgTypes[101]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9084,7 +9264,7 @@ func (x *DescribeUserScramCredentialsRequest) String() string {
 func (*DescribeUserScramCredentialsRequest) ProtoMessage() {}
 
 func (x *DescribeUserScramCredentialsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[100]
+	mi := &file_quorate_v1_admin_proto_msgTypes[101]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9097,7 +9277,7 @@ func (x *DescribeUserScramCredentialsRequest) ProtoReflect() protoreflect.Messag
 
 // Deprecated: Use DescribeUserScramCredentialsRequest.ProtoReflect.Descriptor instead.
 func (*DescribeUserScramCredentialsRequest) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{100}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{101}
 }
 
 func (x *DescribeUserScramCredentialsRequest) GetSelection() *DescribeUserScramCredentialsRequest_Selection {
@@ -9133,7 +9313,7 @@ type DescribeUserScramCredentialsResponse struct {
 
 func (x *DescribeUserScramCredentialsResponse) Reset() {
 	*x = DescribeUserScramCredentialsResponse{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[101]
+	mi := &file_quorate_v1_admin_proto_msgTypes[102]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9145,7 +9325,7 @@ func (x *DescribeUserScramCredentialsResponse) String() string {
 func (*DescribeUserScramCredentialsResponse) ProtoMessage() {}
 
 func (x *DescribeUserScramCredentialsResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[101]
+	mi := &file_quorate_v1_admin_proto_msgTypes[102]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9158,7 +9338,7 @@ func (x *DescribeUserScramCredentialsResponse) ProtoReflect() protoreflect.Messa
 
 // Deprecated: Use DescribeUserScramCredentialsResponse.ProtoReflect.Descriptor instead.
 func (*DescribeUserScramCredentialsResponse) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{101}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{102}
 }
 
 func (x *DescribeUserScramCredentialsResponse) GetUsers() []*DescribeUserScramCredentialsResponse_User {
@@ -9195,7 +9375,7 @@ type DelegationToken struct {
 
 func (x *DelegationToken) Reset() {
 	*x = DelegationToken{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[102]
+	mi := &file_quorate_v1_admin_proto_msgTypes[103]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9207,7 +9387,7 @@ func (x *DelegationToken) String() string {
 func (*DelegationToken) ProtoMessage() {}
 
 func (x *DelegationToken) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[102]
+	mi := &file_quorate_v1_admin_proto_msgTypes[103]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9220,7 +9400,7 @@ func (x *DelegationToken) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DelegationToken.ProtoReflect.Descriptor instead.
 func (*DelegationToken) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{102}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{103}
 }
 
 func (x *DelegationToken) GetTokenId() string {
@@ -9288,7 +9468,7 @@ type CreateDelegationTokenRequest struct {
 
 func (x *CreateDelegationTokenRequest) Reset() {
 	*x = CreateDelegationTokenRequest{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[103]
+	mi := &file_quorate_v1_admin_proto_msgTypes[104]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9300,7 +9480,7 @@ func (x *CreateDelegationTokenRequest) String() string {
 func (*CreateDelegationTokenRequest) ProtoMessage() {}
 
 func (x *CreateDelegationTokenRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[103]
+	mi := &file_quorate_v1_admin_proto_msgTypes[104]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9313,7 +9493,7 @@ func (x *CreateDelegationTokenRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CreateDelegationTokenRequest.ProtoReflect.Descriptor instead.
 func (*CreateDelegationTokenRequest) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{103}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{104}
 }
 
 func (x *CreateDelegationTokenRequest) GetOwner() string {
@@ -9362,7 +9542,7 @@ type CreateDelegationTokenResponse struct {
 
 func (x *CreateDelegationTokenResponse) Reset() {
 	*x = CreateDelegationTokenResponse{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[104]
+	mi := &file_quorate_v1_admin_proto_msgTypes[105]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9374,7 +9554,7 @@ func (x *CreateDelegationTokenResponse) String() string {
 func (*CreateDelegationTokenResponse) ProtoMessage() {}
 
 func (x *CreateDelegationTokenResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[104]
+	mi := &file_quorate_v1_admin_proto_msgTypes[105]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9387,7 +9567,7 @@ func (x *CreateDelegationTokenResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CreateDelegationTokenResponse.ProtoReflect.Descriptor instead.
 func (*CreateDelegationTokenResponse) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{104}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{105}
 }
 
 func (x *CreateDelegationTokenResponse) GetToken() *DelegationToken {
@@ -9418,7 +9598,7 @@ type TokenSelector struct {
 
 func (x *TokenSelector) Reset() {
 	*x = TokenSelector{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[105]
+	mi := &file_quorate_v1_admin_proto_msgTypes[106]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9430,7 +9610,7 @@ func (x *TokenSelector) String() string {
 func (*TokenSelector) ProtoMessage() {}
 
 func (x *TokenSelector) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[105]
+	mi := &file_quorate_v1_admin_proto_msgTypes[106]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9443,7 +9623,7 @@ func (x *TokenSelector) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TokenSelector.ProtoReflect.Descriptor instead.
 func (*TokenSelector) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{105}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{106}
 }
 
 func (x *TokenSelector) GetSelector() isTokenSelector_Selector {
@@ -9500,7 +9680,7 @@ type RenewDelegationTokenRequest struct {
 
 func (x *RenewDelegationTokenRequest) Reset() {
 	*x = RenewDelegationTokenRequest{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[106]
+	mi := &file_quorate_v1_admin_proto_msgTypes[107]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9512,7 +9692,7 @@ func (x *RenewDelegationTokenRequest) String() string {
 func (*RenewDelegationTokenRequest) ProtoMessage() {}
 
 func (x *RenewDelegationTokenRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[106]
+	mi := &file_quorate_v1_admin_proto_msgTypes[107]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9525,7 +9705,7 @@ func (x *RenewDelegationTokenRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RenewDelegationTokenRequest.ProtoReflect.Descriptor instead.
 func (*RenewDelegationTokenRequest) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{106}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{107}
 }
 
 func (x *RenewDelegationTokenRequest) GetToken() *TokenSelector {
@@ -9568,7 +9748,7 @@ type RenewDelegationTokenResponse struct {
 
 func (x *RenewDelegationTokenResponse) Reset() {
 	*x = RenewDelegationTokenResponse{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[107]
+	mi := &file_quorate_v1_admin_proto_msgTypes[108]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9580,7 +9760,7 @@ func (x *RenewDelegationTokenResponse) String() string {
 func (*RenewDelegationTokenResponse) ProtoMessage() {}
 
 func (x *RenewDelegationTokenResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[107]
+	mi := &file_quorate_v1_admin_proto_msgTypes[108]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9593,7 +9773,7 @@ func (x *RenewDelegationTokenResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RenewDelegationTokenResponse.ProtoReflect.Descriptor instead.
 func (*RenewDelegationTokenResponse) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{107}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{108}
 }
 
 func (x *RenewDelegationTokenResponse) GetTokenId() string {
@@ -9630,7 +9810,7 @@ type ExpireDelegationTokenRequest struct {
 
 func (x *ExpireDelegationTokenRequest) Reset() {
 	*x = ExpireDelegationTokenRequest{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[108]
+	mi := &file_quorate_v1_admin_proto_msgTypes[109]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9642,7 +9822,7 @@ func (x *ExpireDelegationTokenRequest) String() string {
 func (*ExpireDelegationTokenRequest) ProtoMessage() {}
 
 func (x *ExpireDelegationTokenRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[108]
+	mi := &file_quorate_v1_admin_proto_msgTypes[109]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9655,7 +9835,7 @@ func (x *ExpireDelegationTokenRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ExpireDelegationTokenRequest.ProtoReflect.Descriptor instead.
 func (*ExpireDelegationTokenRequest) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{108}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{109}
 }
 
 func (x *ExpireDelegationTokenRequest) GetToken() *TokenSelector {
@@ -9698,7 +9878,7 @@ type ExpireDelegationTokenResponse struct {
 
 func (x *ExpireDelegationTokenResponse) Reset() {
 	*x = ExpireDelegationTokenResponse{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[109]
+	mi := &file_quorate_v1_admin_proto_msgTypes[110]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9710,7 +9890,7 @@ func (x *ExpireDelegationTokenResponse) String() string {
 func (*ExpireDelegationTokenResponse) ProtoMessage() {}
 
 func (x *ExpireDelegationTokenResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[109]
+	mi := &file_quorate_v1_admin_proto_msgTypes[110]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9723,7 +9903,7 @@ func (x *ExpireDelegationTokenResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ExpireDelegationTokenResponse.ProtoReflect.Descriptor instead.
 func (*ExpireDelegationTokenResponse) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{109}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{110}
 }
 
 func (x *ExpireDelegationTokenResponse) GetTokenId() string {
@@ -9759,7 +9939,7 @@ type DescribeDelegationTokenRequest struct {
 
 func (x *DescribeDelegationTokenRequest) Reset() {
 	*x = DescribeDelegationTokenRequest{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[110]
+	mi := &file_quorate_v1_admin_proto_msgTypes[111]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9771,7 +9951,7 @@ func (x *DescribeDelegationTokenRequest) String() string {
 func (*DescribeDelegationTokenRequest) ProtoMessage() {}
 
 func (x *DescribeDelegationTokenRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[110]
+	mi := &file_quorate_v1_admin_proto_msgTypes[111]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9784,7 +9964,7 @@ func (x *DescribeDelegationTokenRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribeDelegationTokenRequest.ProtoReflect.Descriptor instead.
 func (*DescribeDelegationTokenRequest) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{110}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{111}
 }
 
 func (x *DescribeDelegationTokenRequest) GetSelection() *DescribeDelegationTokenRequest_Selection {
@@ -9820,7 +10000,7 @@ type DescribeDelegationTokenResponse struct {
 
 func (x *DescribeDelegationTokenResponse) Reset() {
 	*x = DescribeDelegationTokenResponse{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[111]
+	mi := &file_quorate_v1_admin_proto_msgTypes[112]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9832,7 +10012,7 @@ func (x *DescribeDelegationTokenResponse) String() string {
 func (*DescribeDelegationTokenResponse) ProtoMessage() {}
 
 func (x *DescribeDelegationTokenResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[111]
+	mi := &file_quorate_v1_admin_proto_msgTypes[112]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9845,7 +10025,7 @@ func (x *DescribeDelegationTokenResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribeDelegationTokenResponse.ProtoReflect.Descriptor instead.
 func (*DescribeDelegationTokenResponse) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{111}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{112}
 }
 
 func (x *DescribeDelegationTokenResponse) GetTokens() []*DelegationToken {
@@ -9875,7 +10055,7 @@ type UpdateFeaturesRequest struct {
 
 func (x *UpdateFeaturesRequest) Reset() {
 	*x = UpdateFeaturesRequest{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[112]
+	mi := &file_quorate_v1_admin_proto_msgTypes[113]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9887,7 +10067,7 @@ func (x *UpdateFeaturesRequest) String() string {
 func (*UpdateFeaturesRequest) ProtoMessage() {}
 
 func (x *UpdateFeaturesRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[112]
+	mi := &file_quorate_v1_admin_proto_msgTypes[113]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9900,7 +10080,7 @@ func (x *UpdateFeaturesRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use UpdateFeaturesRequest.ProtoReflect.Descriptor instead.
 func (*UpdateFeaturesRequest) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{112}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{113}
 }
 
 func (x *UpdateFeaturesRequest) GetUpdates() []*UpdateFeaturesRequest_Update {
@@ -9932,7 +10112,7 @@ type UpdateFeaturesResponse struct {
 
 func (x *UpdateFeaturesResponse) Reset() {
 	*x = UpdateFeaturesResponse{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[113]
+	mi := &file_quorate_v1_admin_proto_msgTypes[114]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9944,7 +10124,7 @@ func (x *UpdateFeaturesResponse) String() string {
 func (*UpdateFeaturesResponse) ProtoMessage() {}
 
 func (x *UpdateFeaturesResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[113]
+	mi := &file_quorate_v1_admin_proto_msgTypes[114]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9957,7 +10137,7 @@ func (x *UpdateFeaturesResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use UpdateFeaturesResponse.ProtoReflect.Descriptor instead.
 func (*UpdateFeaturesResponse) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{113}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{114}
 }
 
 type DescribeFeaturesRequest struct {
@@ -9970,7 +10150,7 @@ type DescribeFeaturesRequest struct {
 
 func (x *DescribeFeaturesRequest) Reset() {
 	*x = DescribeFeaturesRequest{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[114]
+	mi := &file_quorate_v1_admin_proto_msgTypes[115]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9982,7 +10162,7 @@ func (x *DescribeFeaturesRequest) String() string {
 func (*DescribeFeaturesRequest) ProtoMessage() {}
 
 func (x *DescribeFeaturesRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[114]
+	mi := &file_quorate_v1_admin_proto_msgTypes[115]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9995,7 +10175,7 @@ func (x *DescribeFeaturesRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribeFeaturesRequest.ProtoReflect.Descriptor instead.
 func (*DescribeFeaturesRequest) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{114}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{115}
 }
 
 func (x *DescribeFeaturesRequest) GetConsistency() Consistency {
@@ -10026,7 +10206,7 @@ type DescribeFeaturesResponse struct {
 
 func (x *DescribeFeaturesResponse) Reset() {
 	*x = DescribeFeaturesResponse{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[115]
+	mi := &file_quorate_v1_admin_proto_msgTypes[116]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10038,7 +10218,7 @@ func (x *DescribeFeaturesResponse) String() string {
 func (*DescribeFeaturesResponse) ProtoMessage() {}
 
 func (x *DescribeFeaturesResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[115]
+	mi := &file_quorate_v1_admin_proto_msgTypes[116]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10051,7 +10231,7 @@ func (x *DescribeFeaturesResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribeFeaturesResponse.ProtoReflect.Descriptor instead.
 func (*DescribeFeaturesResponse) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{115}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{116}
 }
 
 func (x *DescribeFeaturesResponse) GetFeatures() []*DescribeFeaturesResponse_Feature {
@@ -10086,7 +10266,7 @@ type DescribeQuorumRequest struct {
 
 func (x *DescribeQuorumRequest) Reset() {
 	*x = DescribeQuorumRequest{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[116]
+	mi := &file_quorate_v1_admin_proto_msgTypes[117]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10098,7 +10278,7 @@ func (x *DescribeQuorumRequest) String() string {
 func (*DescribeQuorumRequest) ProtoMessage() {}
 
 func (x *DescribeQuorumRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[116]
+	mi := &file_quorate_v1_admin_proto_msgTypes[117]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10111,7 +10291,7 @@ func (x *DescribeQuorumRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribeQuorumRequest.ProtoReflect.Descriptor instead.
 func (*DescribeQuorumRequest) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{116}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{117}
 }
 
 func (x *DescribeQuorumRequest) GetConsistency() Consistency {
@@ -10150,7 +10330,7 @@ type DescribeQuorumResponse struct {
 
 func (x *DescribeQuorumResponse) Reset() {
 	*x = DescribeQuorumResponse{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[117]
+	mi := &file_quorate_v1_admin_proto_msgTypes[118]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10162,7 +10342,7 @@ func (x *DescribeQuorumResponse) String() string {
 func (*DescribeQuorumResponse) ProtoMessage() {}
 
 func (x *DescribeQuorumResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[117]
+	mi := &file_quorate_v1_admin_proto_msgTypes[118]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10175,7 +10355,7 @@ func (x *DescribeQuorumResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribeQuorumResponse.ProtoReflect.Descriptor instead.
 func (*DescribeQuorumResponse) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{117}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{118}
 }
 
 func (x *DescribeQuorumResponse) GetClusterId() string {
@@ -10257,7 +10437,7 @@ type StateAlarm struct {
 
 func (x *StateAlarm) Reset() {
 	*x = StateAlarm{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[118]
+	mi := &file_quorate_v1_admin_proto_msgTypes[119]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10269,7 +10449,7 @@ func (x *StateAlarm) String() string {
 func (*StateAlarm) ProtoMessage() {}
 
 func (x *StateAlarm) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[118]
+	mi := &file_quorate_v1_admin_proto_msgTypes[119]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10282,7 +10462,7 @@ func (x *StateAlarm) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use StateAlarm.ProtoReflect.Descriptor instead.
 func (*StateAlarm) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{118}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{119}
 }
 
 func (x *StateAlarm) GetOffset() uint64 {
@@ -10329,7 +10509,7 @@ type ChangeVotersRequest struct {
 
 func (x *ChangeVotersRequest) Reset() {
 	*x = ChangeVotersRequest{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[119]
+	mi := &file_quorate_v1_admin_proto_msgTypes[120]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10341,7 +10521,7 @@ func (x *ChangeVotersRequest) String() string {
 func (*ChangeVotersRequest) ProtoMessage() {}
 
 func (x *ChangeVotersRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[119]
+	mi := &file_quorate_v1_admin_proto_msgTypes[120]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10354,7 +10534,7 @@ func (x *ChangeVotersRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ChangeVotersRequest.ProtoReflect.Descriptor instead.
 func (*ChangeVotersRequest) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{119}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{120}
 }
 
 func (x *ChangeVotersRequest) GetChange() isChangeVotersRequest_Change {
@@ -10420,7 +10600,7 @@ type ChangeVotersResponse struct {
 
 func (x *ChangeVotersResponse) Reset() {
 	*x = ChangeVotersResponse{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[120]
+	mi := &file_quorate_v1_admin_proto_msgTypes[121]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10432,7 +10612,7 @@ func (x *ChangeVotersResponse) String() string {
 func (*ChangeVotersResponse) ProtoMessage() {}
 
 func (x *ChangeVotersResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[120]
+	mi := &file_quorate_v1_admin_proto_msgTypes[121]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10445,7 +10625,7 @@ func (x *ChangeVotersResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ChangeVotersResponse.ProtoReflect.Descriptor instead.
 func (*ChangeVotersResponse) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{120}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{121}
 }
 
 type TransferLeadershipRequest struct {
@@ -10461,7 +10641,7 @@ type TransferLeadershipRequest struct {
 
 func (x *TransferLeadershipRequest) Reset() {
 	*x = TransferLeadershipRequest{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[121]
+	mi := &file_quorate_v1_admin_proto_msgTypes[122]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10473,7 +10653,7 @@ func (x *TransferLeadershipRequest) String() string {
 func (*TransferLeadershipRequest) ProtoMessage() {}
 
 func (x *TransferLeadershipRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[121]
+	mi := &file_quorate_v1_admin_proto_msgTypes[122]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10486,7 +10666,7 @@ func (x *TransferLeadershipRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TransferLeadershipRequest.ProtoReflect.Descriptor instead.
 func (*TransferLeadershipRequest) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{121}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{122}
 }
 
 func (x *TransferLeadershipRequest) GetTo() int32 {
@@ -10520,7 +10700,7 @@ type TransferLeadershipResponse struct {
 
 func (x *TransferLeadershipResponse) Reset() {
 	*x = TransferLeadershipResponse{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[122]
+	mi := &file_quorate_v1_admin_proto_msgTypes[123]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10532,7 +10712,7 @@ func (x *TransferLeadershipResponse) String() string {
 func (*TransferLeadershipResponse) ProtoMessage() {}
 
 func (x *TransferLeadershipResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[122]
+	mi := &file_quorate_v1_admin_proto_msgTypes[123]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10545,7 +10725,7 @@ func (x *TransferLeadershipResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TransferLeadershipResponse.ProtoReflect.Descriptor instead.
 func (*TransferLeadershipResponse) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{122}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{123}
 }
 
 func (x *TransferLeadershipResponse) GetTo() int32 {
@@ -10564,7 +10744,7 @@ type DescribeClusterRequest struct {
 
 func (x *DescribeClusterRequest) Reset() {
 	*x = DescribeClusterRequest{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[123]
+	mi := &file_quorate_v1_admin_proto_msgTypes[124]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10576,7 +10756,7 @@ func (x *DescribeClusterRequest) String() string {
 func (*DescribeClusterRequest) ProtoMessage() {}
 
 func (x *DescribeClusterRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[123]
+	mi := &file_quorate_v1_admin_proto_msgTypes[124]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10589,7 +10769,7 @@ func (x *DescribeClusterRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribeClusterRequest.ProtoReflect.Descriptor instead.
 func (*DescribeClusterRequest) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{123}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{124}
 }
 
 func (x *DescribeClusterRequest) GetContext() *RequestContext {
@@ -10639,7 +10819,7 @@ type DescribeClusterResponse struct {
 
 func (x *DescribeClusterResponse) Reset() {
 	*x = DescribeClusterResponse{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[124]
+	mi := &file_quorate_v1_admin_proto_msgTypes[125]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10651,7 +10831,7 @@ func (x *DescribeClusterResponse) String() string {
 func (*DescribeClusterResponse) ProtoMessage() {}
 
 func (x *DescribeClusterResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[124]
+	mi := &file_quorate_v1_admin_proto_msgTypes[125]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10664,7 +10844,7 @@ func (x *DescribeClusterResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribeClusterResponse.ProtoReflect.Descriptor instead.
 func (*DescribeClusterResponse) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{124}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{125}
 }
 
 func (x *DescribeClusterResponse) GetClusterId() string {
@@ -10809,7 +10989,7 @@ type DescribeElectionHistoryRequest struct {
 
 func (x *DescribeElectionHistoryRequest) Reset() {
 	*x = DescribeElectionHistoryRequest{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[125]
+	mi := &file_quorate_v1_admin_proto_msgTypes[126]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10821,7 +11001,7 @@ func (x *DescribeElectionHistoryRequest) String() string {
 func (*DescribeElectionHistoryRequest) ProtoMessage() {}
 
 func (x *DescribeElectionHistoryRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[125]
+	mi := &file_quorate_v1_admin_proto_msgTypes[126]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10834,7 +11014,7 @@ func (x *DescribeElectionHistoryRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribeElectionHistoryRequest.ProtoReflect.Descriptor instead.
 func (*DescribeElectionHistoryRequest) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{125}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{126}
 }
 
 func (x *DescribeElectionHistoryRequest) GetContext() *RequestContext {
@@ -10858,7 +11038,7 @@ type DescribeElectionHistoryResponse struct {
 
 func (x *DescribeElectionHistoryResponse) Reset() {
 	*x = DescribeElectionHistoryResponse{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[126]
+	mi := &file_quorate_v1_admin_proto_msgTypes[127]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10870,7 +11050,7 @@ func (x *DescribeElectionHistoryResponse) String() string {
 func (*DescribeElectionHistoryResponse) ProtoMessage() {}
 
 func (x *DescribeElectionHistoryResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[126]
+	mi := &file_quorate_v1_admin_proto_msgTypes[127]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10883,7 +11063,7 @@ func (x *DescribeElectionHistoryResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribeElectionHistoryResponse.ProtoReflect.Descriptor instead.
 func (*DescribeElectionHistoryResponse) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{126}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{127}
 }
 
 func (x *DescribeElectionHistoryResponse) GetNodeId() int32 {
@@ -10918,7 +11098,7 @@ type DescribeNodeRequest struct {
 
 func (x *DescribeNodeRequest) Reset() {
 	*x = DescribeNodeRequest{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[127]
+	mi := &file_quorate_v1_admin_proto_msgTypes[128]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10930,7 +11110,7 @@ func (x *DescribeNodeRequest) String() string {
 func (*DescribeNodeRequest) ProtoMessage() {}
 
 func (x *DescribeNodeRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[127]
+	mi := &file_quorate_v1_admin_proto_msgTypes[128]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10943,7 +11123,7 @@ func (x *DescribeNodeRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribeNodeRequest.ProtoReflect.Descriptor instead.
 func (*DescribeNodeRequest) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{127}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{128}
 }
 
 func (x *DescribeNodeRequest) GetIncludeLog() bool {
@@ -10987,7 +11167,7 @@ type DescribeNodeResponse struct {
 
 func (x *DescribeNodeResponse) Reset() {
 	*x = DescribeNodeResponse{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[128]
+	mi := &file_quorate_v1_admin_proto_msgTypes[129]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10999,7 +11179,7 @@ func (x *DescribeNodeResponse) String() string {
 func (*DescribeNodeResponse) ProtoMessage() {}
 
 func (x *DescribeNodeResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[128]
+	mi := &file_quorate_v1_admin_proto_msgTypes[129]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11012,7 +11192,7 @@ func (x *DescribeNodeResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribeNodeResponse.ProtoReflect.Descriptor instead.
 func (*DescribeNodeResponse) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{128}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{129}
 }
 
 func (x *DescribeNodeResponse) GetNodeId() int32 {
@@ -11110,7 +11290,7 @@ type DescribeAuditLogRequest struct {
 
 func (x *DescribeAuditLogRequest) Reset() {
 	*x = DescribeAuditLogRequest{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[129]
+	mi := &file_quorate_v1_admin_proto_msgTypes[130]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11122,7 +11302,7 @@ func (x *DescribeAuditLogRequest) String() string {
 func (*DescribeAuditLogRequest) ProtoMessage() {}
 
 func (x *DescribeAuditLogRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[129]
+	mi := &file_quorate_v1_admin_proto_msgTypes[130]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11135,7 +11315,7 @@ func (x *DescribeAuditLogRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribeAuditLogRequest.ProtoReflect.Descriptor instead.
 func (*DescribeAuditLogRequest) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{129}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{130}
 }
 
 func (x *DescribeAuditLogRequest) GetTopic() string {
@@ -11189,7 +11369,7 @@ type DescribeAuditLogResponse struct {
 
 func (x *DescribeAuditLogResponse) Reset() {
 	*x = DescribeAuditLogResponse{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[130]
+	mi := &file_quorate_v1_admin_proto_msgTypes[131]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11201,7 +11381,7 @@ func (x *DescribeAuditLogResponse) String() string {
 func (*DescribeAuditLogResponse) ProtoMessage() {}
 
 func (x *DescribeAuditLogResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[130]
+	mi := &file_quorate_v1_admin_proto_msgTypes[131]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11214,7 +11394,7 @@ func (x *DescribeAuditLogResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribeAuditLogResponse.ProtoReflect.Descriptor instead.
 func (*DescribeAuditLogResponse) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{130}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{131}
 }
 
 func (x *DescribeAuditLogResponse) GetNodeId() int32 {
@@ -11259,7 +11439,7 @@ type PrepareHandBackRequest struct {
 
 func (x *PrepareHandBackRequest) Reset() {
 	*x = PrepareHandBackRequest{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[131]
+	mi := &file_quorate_v1_admin_proto_msgTypes[132]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11271,7 +11451,7 @@ func (x *PrepareHandBackRequest) String() string {
 func (*PrepareHandBackRequest) ProtoMessage() {}
 
 func (x *PrepareHandBackRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[131]
+	mi := &file_quorate_v1_admin_proto_msgTypes[132]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11284,7 +11464,7 @@ func (x *PrepareHandBackRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PrepareHandBackRequest.ProtoReflect.Descriptor instead.
 func (*PrepareHandBackRequest) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{131}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{132}
 }
 
 func (x *PrepareHandBackRequest) GetClusterId() string {
@@ -11327,7 +11507,7 @@ type PrepareHandBackResponse struct {
 
 func (x *PrepareHandBackResponse) Reset() {
 	*x = PrepareHandBackResponse{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[132]
+	mi := &file_quorate_v1_admin_proto_msgTypes[133]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11339,7 +11519,7 @@ func (x *PrepareHandBackResponse) String() string {
 func (*PrepareHandBackResponse) ProtoMessage() {}
 
 func (x *PrepareHandBackResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[132]
+	mi := &file_quorate_v1_admin_proto_msgTypes[133]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11352,7 +11532,7 @@ func (x *PrepareHandBackResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PrepareHandBackResponse.ProtoReflect.Descriptor instead.
 func (*PrepareHandBackResponse) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{132}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{133}
 }
 
 func (x *PrepareHandBackResponse) GetStep() HandBackStep {
@@ -11385,7 +11565,7 @@ type CheckHealthRequest struct {
 
 func (x *CheckHealthRequest) Reset() {
 	*x = CheckHealthRequest{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[133]
+	mi := &file_quorate_v1_admin_proto_msgTypes[134]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11397,7 +11577,7 @@ func (x *CheckHealthRequest) String() string {
 func (*CheckHealthRequest) ProtoMessage() {}
 
 func (x *CheckHealthRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[133]
+	mi := &file_quorate_v1_admin_proto_msgTypes[134]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11410,7 +11590,7 @@ func (x *CheckHealthRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CheckHealthRequest.ProtoReflect.Descriptor instead.
 func (*CheckHealthRequest) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{133}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{134}
 }
 
 func (x *CheckHealthRequest) GetContext() *RequestContext {
@@ -11431,7 +11611,7 @@ type FailedDirectory struct {
 
 func (x *FailedDirectory) Reset() {
 	*x = FailedDirectory{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[134]
+	mi := &file_quorate_v1_admin_proto_msgTypes[135]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11443,7 +11623,7 @@ func (x *FailedDirectory) String() string {
 func (*FailedDirectory) ProtoMessage() {}
 
 func (x *FailedDirectory) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[134]
+	mi := &file_quorate_v1_admin_proto_msgTypes[135]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11456,7 +11636,7 @@ func (x *FailedDirectory) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FailedDirectory.ProtoReflect.Descriptor instead.
 func (*FailedDirectory) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{134}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{135}
 }
 
 func (x *FailedDirectory) GetBrokerId() int32 {
@@ -11495,7 +11675,7 @@ type CheckHealthResponse struct {
 
 func (x *CheckHealthResponse) Reset() {
 	*x = CheckHealthResponse{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[135]
+	mi := &file_quorate_v1_admin_proto_msgTypes[136]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11507,7 +11687,7 @@ func (x *CheckHealthResponse) String() string {
 func (*CheckHealthResponse) ProtoMessage() {}
 
 func (x *CheckHealthResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[135]
+	mi := &file_quorate_v1_admin_proto_msgTypes[136]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11520,7 +11700,7 @@ func (x *CheckHealthResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CheckHealthResponse.ProtoReflect.Descriptor instead.
 func (*CheckHealthResponse) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{135}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{136}
 }
 
 func (x *CheckHealthResponse) GetPartitions() uint64 {
@@ -11592,7 +11772,7 @@ type RackRisk struct {
 
 func (x *RackRisk) Reset() {
 	*x = RackRisk{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[136]
+	mi := &file_quorate_v1_admin_proto_msgTypes[137]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11604,7 +11784,7 @@ func (x *RackRisk) String() string {
 func (*RackRisk) ProtoMessage() {}
 
 func (x *RackRisk) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[136]
+	mi := &file_quorate_v1_admin_proto_msgTypes[137]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11617,7 +11797,7 @@ func (x *RackRisk) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RackRisk.ProtoReflect.Descriptor instead.
 func (*RackRisk) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{136}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{137}
 }
 
 func (x *RackRisk) GetRemedy() RackRemedy {
@@ -11672,7 +11852,7 @@ type NewTopic_Assignment struct {
 
 func (x *NewTopic_Assignment) Reset() {
 	*x = NewTopic_Assignment{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[137]
+	mi := &file_quorate_v1_admin_proto_msgTypes[138]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11684,7 +11864,7 @@ func (x *NewTopic_Assignment) String() string {
 func (*NewTopic_Assignment) ProtoMessage() {}
 
 func (x *NewTopic_Assignment) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[137]
+	mi := &file_quorate_v1_admin_proto_msgTypes[138]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11718,7 +11898,7 @@ type NewTopic_PartitionReplicas struct {
 
 func (x *NewTopic_PartitionReplicas) Reset() {
 	*x = NewTopic_PartitionReplicas{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[138]
+	mi := &file_quorate_v1_admin_proto_msgTypes[139]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11730,7 +11910,7 @@ func (x *NewTopic_PartitionReplicas) String() string {
 func (*NewTopic_PartitionReplicas) ProtoMessage() {}
 
 func (x *NewTopic_PartitionReplicas) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[138]
+	mi := &file_quorate_v1_admin_proto_msgTypes[139]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11774,7 +11954,7 @@ type CreateTopicsResponse_Topic struct {
 
 func (x *CreateTopicsResponse_Topic) Reset() {
 	*x = CreateTopicsResponse_Topic{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[139]
+	mi := &file_quorate_v1_admin_proto_msgTypes[140]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11786,7 +11966,7 @@ func (x *CreateTopicsResponse_Topic) String() string {
 func (*CreateTopicsResponse_Topic) ProtoMessage() {}
 
 func (x *CreateTopicsResponse_Topic) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[139]
+	mi := &file_quorate_v1_admin_proto_msgTypes[140]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11861,7 +12041,7 @@ type CreateTopicsResponse_Created struct {
 
 func (x *CreateTopicsResponse_Created) Reset() {
 	*x = CreateTopicsResponse_Created{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[140]
+	mi := &file_quorate_v1_admin_proto_msgTypes[141]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11873,7 +12053,7 @@ func (x *CreateTopicsResponse_Created) String() string {
 func (*CreateTopicsResponse_Created) ProtoMessage() {}
 
 func (x *CreateTopicsResponse_Created) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[140]
+	mi := &file_quorate_v1_admin_proto_msgTypes[141]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11922,7 +12102,7 @@ type DeleteTopicsResponse_Topic struct {
 
 func (x *DeleteTopicsResponse_Topic) Reset() {
 	*x = DeleteTopicsResponse_Topic{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[141]
+	mi := &file_quorate_v1_admin_proto_msgTypes[142]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11934,7 +12114,7 @@ func (x *DeleteTopicsResponse_Topic) String() string {
 func (*DeleteTopicsResponse_Topic) ProtoMessage() {}
 
 func (x *DeleteTopicsResponse_Topic) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[141]
+	mi := &file_quorate_v1_admin_proto_msgTypes[142]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11984,7 +12164,7 @@ type CreatePartitionsRequest_Topic struct {
 
 func (x *CreatePartitionsRequest_Topic) Reset() {
 	*x = CreatePartitionsRequest_Topic{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[142]
+	mi := &file_quorate_v1_admin_proto_msgTypes[143]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11996,7 +12176,7 @@ func (x *CreatePartitionsRequest_Topic) String() string {
 func (*CreatePartitionsRequest_Topic) ProtoMessage() {}
 
 func (x *CreatePartitionsRequest_Topic) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[142]
+	mi := &file_quorate_v1_admin_proto_msgTypes[143]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12043,7 +12223,7 @@ type CreatePartitionsRequest_Assignment struct {
 
 func (x *CreatePartitionsRequest_Assignment) Reset() {
 	*x = CreatePartitionsRequest_Assignment{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[143]
+	mi := &file_quorate_v1_admin_proto_msgTypes[144]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12055,7 +12235,7 @@ func (x *CreatePartitionsRequest_Assignment) String() string {
 func (*CreatePartitionsRequest_Assignment) ProtoMessage() {}
 
 func (x *CreatePartitionsRequest_Assignment) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[143]
+	mi := &file_quorate_v1_admin_proto_msgTypes[144]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12088,7 +12268,7 @@ type CreatePartitionsRequest_Replicas struct {
 
 func (x *CreatePartitionsRequest_Replicas) Reset() {
 	*x = CreatePartitionsRequest_Replicas{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[144]
+	mi := &file_quorate_v1_admin_proto_msgTypes[145]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12100,7 +12280,7 @@ func (x *CreatePartitionsRequest_Replicas) String() string {
 func (*CreatePartitionsRequest_Replicas) ProtoMessage() {}
 
 func (x *CreatePartitionsRequest_Replicas) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[144]
+	mi := &file_quorate_v1_admin_proto_msgTypes[145]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12134,7 +12314,7 @@ type CreatePartitionsResponse_Topic struct {
 
 func (x *CreatePartitionsResponse_Topic) Reset() {
 	*x = CreatePartitionsResponse_Topic{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[145]
+	mi := &file_quorate_v1_admin_proto_msgTypes[146]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12146,7 +12326,7 @@ func (x *CreatePartitionsResponse_Topic) String() string {
 func (*CreatePartitionsResponse_Topic) ProtoMessage() {}
 
 func (x *CreatePartitionsResponse_Topic) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[145]
+	mi := &file_quorate_v1_admin_proto_msgTypes[146]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12185,7 +12365,7 @@ type ElectLeadersRequest_Partitions struct {
 
 func (x *ElectLeadersRequest_Partitions) Reset() {
 	*x = ElectLeadersRequest_Partitions{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[146]
+	mi := &file_quorate_v1_admin_proto_msgTypes[147]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12197,7 +12377,7 @@ func (x *ElectLeadersRequest_Partitions) String() string {
 func (*ElectLeadersRequest_Partitions) ProtoMessage() {}
 
 func (x *ElectLeadersRequest_Partitions) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[146]
+	mi := &file_quorate_v1_admin_proto_msgTypes[147]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12232,7 +12412,7 @@ type ElectLeadersResponse_Partition struct {
 
 func (x *ElectLeadersResponse_Partition) Reset() {
 	*x = ElectLeadersResponse_Partition{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[147]
+	mi := &file_quorate_v1_admin_proto_msgTypes[148]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12244,7 +12424,7 @@ func (x *ElectLeadersResponse_Partition) String() string {
 func (*ElectLeadersResponse_Partition) ProtoMessage() {}
 
 func (x *ElectLeadersResponse_Partition) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[147]
+	mi := &file_quorate_v1_admin_proto_msgTypes[148]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12292,7 +12472,7 @@ type ListTopicsResponse_Topic struct {
 
 func (x *ListTopicsResponse_Topic) Reset() {
 	*x = ListTopicsResponse_Topic{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[148]
+	mi := &file_quorate_v1_admin_proto_msgTypes[149]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12304,7 +12484,7 @@ func (x *ListTopicsResponse_Topic) String() string {
 func (*ListTopicsResponse_Topic) ProtoMessage() {}
 
 func (x *ListTopicsResponse_Topic) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[148]
+	mi := &file_quorate_v1_admin_proto_msgTypes[149]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12350,7 +12530,7 @@ type DescribeTopicsRequest_Selection struct {
 
 func (x *DescribeTopicsRequest_Selection) Reset() {
 	*x = DescribeTopicsRequest_Selection{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[149]
+	mi := &file_quorate_v1_admin_proto_msgTypes[150]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12362,7 +12542,7 @@ func (x *DescribeTopicsRequest_Selection) String() string {
 func (*DescribeTopicsRequest_Selection) ProtoMessage() {}
 
 func (x *DescribeTopicsRequest_Selection) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[149]
+	mi := &file_quorate_v1_admin_proto_msgTypes[150]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12398,7 +12578,7 @@ type DescribeTopicsResponse_Topic struct {
 
 func (x *DescribeTopicsResponse_Topic) Reset() {
 	*x = DescribeTopicsResponse_Topic{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[150]
+	mi := &file_quorate_v1_admin_proto_msgTypes[151]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12410,7 +12590,7 @@ func (x *DescribeTopicsResponse_Topic) String() string {
 func (*DescribeTopicsResponse_Topic) ProtoMessage() {}
 
 func (x *DescribeTopicsResponse_Topic) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[150]
+	mi := &file_quorate_v1_admin_proto_msgTypes[151]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12477,7 +12657,7 @@ type DescribeTopicsResponse_Refused struct {
 
 func (x *DescribeTopicsResponse_Refused) Reset() {
 	*x = DescribeTopicsResponse_Refused{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[151]
+	mi := &file_quorate_v1_admin_proto_msgTypes[152]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12489,7 +12669,7 @@ func (x *DescribeTopicsResponse_Refused) String() string {
 func (*DescribeTopicsResponse_Refused) ProtoMessage() {}
 
 func (x *DescribeTopicsResponse_Refused) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[151]
+	mi := &file_quorate_v1_admin_proto_msgTypes[152]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12528,7 +12708,7 @@ type DescribeBrokersRequest_Selection struct {
 
 func (x *DescribeBrokersRequest_Selection) Reset() {
 	*x = DescribeBrokersRequest_Selection{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[152]
+	mi := &file_quorate_v1_admin_proto_msgTypes[153]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12540,7 +12720,7 @@ func (x *DescribeBrokersRequest_Selection) String() string {
 func (*DescribeBrokersRequest_Selection) ProtoMessage() {}
 
 func (x *DescribeBrokersRequest_Selection) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[152]
+	mi := &file_quorate_v1_admin_proto_msgTypes[153]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12576,7 +12756,7 @@ type DescribeBrokersResponse_Broker struct {
 
 func (x *DescribeBrokersResponse_Broker) Reset() {
 	*x = DescribeBrokersResponse_Broker{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[153]
+	mi := &file_quorate_v1_admin_proto_msgTypes[154]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12588,7 +12768,7 @@ func (x *DescribeBrokersResponse_Broker) String() string {
 func (*DescribeBrokersResponse_Broker) ProtoMessage() {}
 
 func (x *DescribeBrokersResponse_Broker) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[153]
+	mi := &file_quorate_v1_admin_proto_msgTypes[154]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12655,7 +12835,7 @@ type DescribeBrokersResponse_Refused struct {
 
 func (x *DescribeBrokersResponse_Refused) Reset() {
 	*x = DescribeBrokersResponse_Refused{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[154]
+	mi := &file_quorate_v1_admin_proto_msgTypes[155]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12667,7 +12847,7 @@ func (x *DescribeBrokersResponse_Refused) String() string {
 func (*DescribeBrokersResponse_Refused) ProtoMessage() {}
 
 func (x *DescribeBrokersResponse_Refused) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[154]
+	mi := &file_quorate_v1_admin_proto_msgTypes[155]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12708,7 +12888,7 @@ type AlterConfigsRequest_Resource struct {
 
 func (x *AlterConfigsRequest_Resource) Reset() {
 	*x = AlterConfigsRequest_Resource{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[155]
+	mi := &file_quorate_v1_admin_proto_msgTypes[156]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12720,7 +12900,7 @@ func (x *AlterConfigsRequest_Resource) String() string {
 func (*AlterConfigsRequest_Resource) ProtoMessage() {}
 
 func (x *AlterConfigsRequest_Resource) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[155]
+	mi := &file_quorate_v1_admin_proto_msgTypes[156]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12761,7 +12941,7 @@ type AlterConfigsRequest_Config struct {
 
 func (x *AlterConfigsRequest_Config) Reset() {
 	*x = AlterConfigsRequest_Config{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[156]
+	mi := &file_quorate_v1_admin_proto_msgTypes[157]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12773,7 +12953,7 @@ func (x *AlterConfigsRequest_Config) String() string {
 func (*AlterConfigsRequest_Config) ProtoMessage() {}
 
 func (x *AlterConfigsRequest_Config) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[156]
+	mi := &file_quorate_v1_admin_proto_msgTypes[157]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12813,7 +12993,7 @@ type IncrementalAlterConfigsRequest_Resource struct {
 
 func (x *IncrementalAlterConfigsRequest_Resource) Reset() {
 	*x = IncrementalAlterConfigsRequest_Resource{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[157]
+	mi := &file_quorate_v1_admin_proto_msgTypes[158]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12825,7 +13005,7 @@ func (x *IncrementalAlterConfigsRequest_Resource) String() string {
 func (*IncrementalAlterConfigsRequest_Resource) ProtoMessage() {}
 
 func (x *IncrementalAlterConfigsRequest_Resource) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[157]
+	mi := &file_quorate_v1_admin_proto_msgTypes[158]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12867,7 +13047,7 @@ type IncrementalAlterConfigsRequest_Change struct {
 
 func (x *IncrementalAlterConfigsRequest_Change) Reset() {
 	*x = IncrementalAlterConfigsRequest_Change{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[158]
+	mi := &file_quorate_v1_admin_proto_msgTypes[159]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12879,7 +13059,7 @@ func (x *IncrementalAlterConfigsRequest_Change) String() string {
 func (*IncrementalAlterConfigsRequest_Change) ProtoMessage() {}
 
 func (x *IncrementalAlterConfigsRequest_Change) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[158]
+	mi := &file_quorate_v1_admin_proto_msgTypes[159]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12927,7 +13107,7 @@ type DescribeConfigsRequest_Resource struct {
 
 func (x *DescribeConfigsRequest_Resource) Reset() {
 	*x = DescribeConfigsRequest_Resource{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[159]
+	mi := &file_quorate_v1_admin_proto_msgTypes[160]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12939,7 +13119,7 @@ func (x *DescribeConfigsRequest_Resource) String() string {
 func (*DescribeConfigsRequest_Resource) ProtoMessage() {}
 
 func (x *DescribeConfigsRequest_Resource) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[159]
+	mi := &file_quorate_v1_admin_proto_msgTypes[160]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12978,7 +13158,7 @@ type DescribeConfigsRequest_Names struct {
 
 func (x *DescribeConfigsRequest_Names) Reset() {
 	*x = DescribeConfigsRequest_Names{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[160]
+	mi := &file_quorate_v1_admin_proto_msgTypes[161]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12990,7 +13170,7 @@ func (x *DescribeConfigsRequest_Names) String() string {
 func (*DescribeConfigsRequest_Names) ProtoMessage() {}
 
 func (x *DescribeConfigsRequest_Names) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[160]
+	mi := &file_quorate_v1_admin_proto_msgTypes[161]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13026,7 +13206,7 @@ type DescribeConfigsResponse_Resource struct {
 
 func (x *DescribeConfigsResponse_Resource) Reset() {
 	*x = DescribeConfigsResponse_Resource{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[161]
+	mi := &file_quorate_v1_admin_proto_msgTypes[162]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13038,7 +13218,7 @@ func (x *DescribeConfigsResponse_Resource) String() string {
 func (*DescribeConfigsResponse_Resource) ProtoMessage() {}
 
 func (x *DescribeConfigsResponse_Resource) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[161]
+	mi := &file_quorate_v1_admin_proto_msgTypes[162]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13091,7 +13271,7 @@ type DescribeConfigsResponse_Config struct {
 
 func (x *DescribeConfigsResponse_Config) Reset() {
 	*x = DescribeConfigsResponse_Config{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[162]
+	mi := &file_quorate_v1_admin_proto_msgTypes[163]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13103,7 +13283,7 @@ func (x *DescribeConfigsResponse_Config) String() string {
 func (*DescribeConfigsResponse_Config) ProtoMessage() {}
 
 func (x *DescribeConfigsResponse_Config) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[162]
+	mi := &file_quorate_v1_admin_proto_msgTypes[163]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13166,7 +13346,7 @@ type DescribeConfigsResponse_Synonym struct {
 
 func (x *DescribeConfigsResponse_Synonym) Reset() {
 	*x = DescribeConfigsResponse_Synonym{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[163]
+	mi := &file_quorate_v1_admin_proto_msgTypes[164]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13178,7 +13358,7 @@ func (x *DescribeConfigsResponse_Synonym) String() string {
 func (*DescribeConfigsResponse_Synonym) ProtoMessage() {}
 
 func (x *DescribeConfigsResponse_Synonym) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[163]
+	mi := &file_quorate_v1_admin_proto_msgTypes[164]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13225,7 +13405,7 @@ type AlterPartitionReassignmentsRequest_Topic struct {
 
 func (x *AlterPartitionReassignmentsRequest_Topic) Reset() {
 	*x = AlterPartitionReassignmentsRequest_Topic{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[164]
+	mi := &file_quorate_v1_admin_proto_msgTypes[165]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13237,7 +13417,7 @@ func (x *AlterPartitionReassignmentsRequest_Topic) String() string {
 func (*AlterPartitionReassignmentsRequest_Topic) ProtoMessage() {}
 
 func (x *AlterPartitionReassignmentsRequest_Topic) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[164]
+	mi := &file_quorate_v1_admin_proto_msgTypes[165]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13278,7 +13458,7 @@ type AlterPartitionReassignmentsRequest_Partition struct {
 
 func (x *AlterPartitionReassignmentsRequest_Partition) Reset() {
 	*x = AlterPartitionReassignmentsRequest_Partition{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[165]
+	mi := &file_quorate_v1_admin_proto_msgTypes[166]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13290,7 +13470,7 @@ func (x *AlterPartitionReassignmentsRequest_Partition) String() string {
 func (*AlterPartitionReassignmentsRequest_Partition) ProtoMessage() {}
 
 func (x *AlterPartitionReassignmentsRequest_Partition) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[165]
+	mi := &file_quorate_v1_admin_proto_msgTypes[166]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13330,7 +13510,7 @@ type AlterPartitionReassignmentsRequest_Replicas struct {
 
 func (x *AlterPartitionReassignmentsRequest_Replicas) Reset() {
 	*x = AlterPartitionReassignmentsRequest_Replicas{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[166]
+	mi := &file_quorate_v1_admin_proto_msgTypes[167]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13342,7 +13522,7 @@ func (x *AlterPartitionReassignmentsRequest_Replicas) String() string {
 func (*AlterPartitionReassignmentsRequest_Replicas) ProtoMessage() {}
 
 func (x *AlterPartitionReassignmentsRequest_Replicas) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[166]
+	mi := &file_quorate_v1_admin_proto_msgTypes[167]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13375,7 +13555,7 @@ type AlterPartitionReassignmentsResponse_Topic struct {
 
 func (x *AlterPartitionReassignmentsResponse_Topic) Reset() {
 	*x = AlterPartitionReassignmentsResponse_Topic{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[167]
+	mi := &file_quorate_v1_admin_proto_msgTypes[168]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13387,7 +13567,7 @@ func (x *AlterPartitionReassignmentsResponse_Topic) String() string {
 func (*AlterPartitionReassignmentsResponse_Topic) ProtoMessage() {}
 
 func (x *AlterPartitionReassignmentsResponse_Topic) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[167]
+	mi := &file_quorate_v1_admin_proto_msgTypes[168]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13428,7 +13608,7 @@ type AlterPartitionReassignmentsResponse_Partition struct {
 
 func (x *AlterPartitionReassignmentsResponse_Partition) Reset() {
 	*x = AlterPartitionReassignmentsResponse_Partition{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[168]
+	mi := &file_quorate_v1_admin_proto_msgTypes[169]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13440,7 +13620,7 @@ func (x *AlterPartitionReassignmentsResponse_Partition) String() string {
 func (*AlterPartitionReassignmentsResponse_Partition) ProtoMessage() {}
 
 func (x *AlterPartitionReassignmentsResponse_Partition) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[168]
+	mi := &file_quorate_v1_admin_proto_msgTypes[169]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13480,7 +13660,7 @@ type ListPartitionReassignmentsRequest_Selection struct {
 
 func (x *ListPartitionReassignmentsRequest_Selection) Reset() {
 	*x = ListPartitionReassignmentsRequest_Selection{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[169]
+	mi := &file_quorate_v1_admin_proto_msgTypes[170]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13492,7 +13672,7 @@ func (x *ListPartitionReassignmentsRequest_Selection) String() string {
 func (*ListPartitionReassignmentsRequest_Selection) ProtoMessage() {}
 
 func (x *ListPartitionReassignmentsRequest_Selection) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[169]
+	mi := &file_quorate_v1_admin_proto_msgTypes[170]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13525,7 +13705,7 @@ type ListPartitionReassignmentsRequest_Topic struct {
 
 func (x *ListPartitionReassignmentsRequest_Topic) Reset() {
 	*x = ListPartitionReassignmentsRequest_Topic{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[170]
+	mi := &file_quorate_v1_admin_proto_msgTypes[171]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13537,7 +13717,7 @@ func (x *ListPartitionReassignmentsRequest_Topic) String() string {
 func (*ListPartitionReassignmentsRequest_Topic) ProtoMessage() {}
 
 func (x *ListPartitionReassignmentsRequest_Topic) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[170]
+	mi := &file_quorate_v1_admin_proto_msgTypes[171]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13577,7 +13757,7 @@ type ListPartitionReassignmentsResponse_Topic struct {
 
 func (x *ListPartitionReassignmentsResponse_Topic) Reset() {
 	*x = ListPartitionReassignmentsResponse_Topic{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[171]
+	mi := &file_quorate_v1_admin_proto_msgTypes[172]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13589,7 +13769,7 @@ func (x *ListPartitionReassignmentsResponse_Topic) String() string {
 func (*ListPartitionReassignmentsResponse_Topic) ProtoMessage() {}
 
 func (x *ListPartitionReassignmentsResponse_Topic) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[171]
+	mi := &file_quorate_v1_admin_proto_msgTypes[172]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13632,7 +13812,7 @@ type ListPartitionReassignmentsResponse_Partition struct {
 
 func (x *ListPartitionReassignmentsResponse_Partition) Reset() {
 	*x = ListPartitionReassignmentsResponse_Partition{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[172]
+	mi := &file_quorate_v1_admin_proto_msgTypes[173]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13644,7 +13824,7 @@ func (x *ListPartitionReassignmentsResponse_Partition) String() string {
 func (*ListPartitionReassignmentsResponse_Partition) ProtoMessage() {}
 
 func (x *ListPartitionReassignmentsResponse_Partition) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[172]
+	mi := &file_quorate_v1_admin_proto_msgTypes[173]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13698,7 +13878,7 @@ type CreateAclsResponse_Result struct {
 
 func (x *CreateAclsResponse_Result) Reset() {
 	*x = CreateAclsResponse_Result{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[173]
+	mi := &file_quorate_v1_admin_proto_msgTypes[174]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13710,7 +13890,7 @@ func (x *CreateAclsResponse_Result) String() string {
 func (*CreateAclsResponse_Result) ProtoMessage() {}
 
 func (x *CreateAclsResponse_Result) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[173]
+	mi := &file_quorate_v1_admin_proto_msgTypes[174]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13743,7 +13923,7 @@ type DeleteAclsResponse_Result struct {
 
 func (x *DeleteAclsResponse_Result) Reset() {
 	*x = DeleteAclsResponse_Result{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[174]
+	mi := &file_quorate_v1_admin_proto_msgTypes[175]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13755,7 +13935,7 @@ func (x *DeleteAclsResponse_Result) String() string {
 func (*DeleteAclsResponse_Result) ProtoMessage() {}
 
 func (x *DeleteAclsResponse_Result) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[174]
+	mi := &file_quorate_v1_admin_proto_msgTypes[175]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13794,7 +13974,7 @@ type StartRestartResponse_Node struct {
 
 func (x *StartRestartResponse_Node) Reset() {
 	*x = StartRestartResponse_Node{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[175]
+	mi := &file_quorate_v1_admin_proto_msgTypes[176]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13806,7 +13986,7 @@ func (x *StartRestartResponse_Node) String() string {
 func (*StartRestartResponse_Node) ProtoMessage() {}
 
 func (x *StartRestartResponse_Node) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[175]
+	mi := &file_quorate_v1_admin_proto_msgTypes[176]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13870,7 +14050,7 @@ type NodeRun_StartCheck struct {
 
 func (x *NodeRun_StartCheck) Reset() {
 	*x = NodeRun_StartCheck{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[176]
+	mi := &file_quorate_v1_admin_proto_msgTypes[177]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13882,7 +14062,7 @@ func (x *NodeRun_StartCheck) String() string {
 func (*NodeRun_StartCheck) ProtoMessage() {}
 
 func (x *NodeRun_StartCheck) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[176]
+	mi := &file_quorate_v1_admin_proto_msgTypes[177]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13919,6 +14099,145 @@ func (x *NodeRun_StartCheck) GetMaxMetadataVersion() uint32 {
 	return 0
 }
 
+// It leaves out the logs that the node could not read.
+type ReportNodeRequest_ReadEndsResult struct {
+	state         protoimpl.MessageState              `protogen:"open.v1"`
+	OrderId       uint64                              `protobuf:"varint,1,opt,name=order_id,json=orderId,proto3" json:"order_id,omitempty"`
+	Ends          []*ReportNodeRequest_ComparedLogEnd `protobuf:"bytes,2,rep,name=ends,proto3" json:"ends,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *ReportNodeRequest_ReadEndsResult) Reset() {
+	*x = ReportNodeRequest_ReadEndsResult{}
+	mi := &file_quorate_v1_admin_proto_msgTypes[178]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *ReportNodeRequest_ReadEndsResult) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*ReportNodeRequest_ReadEndsResult) ProtoMessage() {}
+
+func (x *ReportNodeRequest_ReadEndsResult) ProtoReflect() protoreflect.Message {
+	mi := &file_quorate_v1_admin_proto_msgTypes[178]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use ReportNodeRequest_ReadEndsResult.ProtoReflect.Descriptor instead.
+func (*ReportNodeRequest_ReadEndsResult) Descriptor() ([]byte, []int) {
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{78, 0}
+}
+
+func (x *ReportNodeRequest_ReadEndsResult) GetOrderId() uint64 {
+	if x != nil {
+		return x.OrderId
+	}
+	return 0
+}
+
+func (x *ReportNodeRequest_ReadEndsResult) GetEnds() []*ReportNodeRequest_ComparedLogEnd {
+	if x != nil {
+		return x.Ends
+	}
+	return nil
+}
+
+type ReportNodeRequest_ComparedLogEnd struct {
+	state     protoimpl.MessageState `protogen:"open.v1"`
+	Topic     string                 `protobuf:"bytes,1,opt,name=topic,proto3" json:"topic,omitempty"`
+	Partition uint32                 `protobuf:"varint,2,opt,name=partition,proto3" json:"partition,omitempty"`
+	// The offset after the last batch, and the leader epoch of that batch.
+	EndOffset uint64 `protobuf:"varint,3,opt,name=end_offset,json=endOffset,proto3" json:"end_offset,omitempty"`
+	EndEpoch  uint32 `protobuf:"varint,4,opt,name=end_epoch,json=endEpoch,proto3" json:"end_epoch,omitempty"`
+	// All batches from this offset on have a producer id. The epoch is that of the batch before them.
+	PlainEndOffset uint64 `protobuf:"varint,5,opt,name=plain_end_offset,json=plainEndOffset,proto3" json:"plain_end_offset,omitempty"`
+	PlainEpoch     uint32 `protobuf:"varint,6,opt,name=plain_epoch,json=plainEpoch,proto3" json:"plain_epoch,omitempty"`
+	unknownFields  protoimpl.UnknownFields
+	sizeCache      protoimpl.SizeCache
+}
+
+func (x *ReportNodeRequest_ComparedLogEnd) Reset() {
+	*x = ReportNodeRequest_ComparedLogEnd{}
+	mi := &file_quorate_v1_admin_proto_msgTypes[179]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *ReportNodeRequest_ComparedLogEnd) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*ReportNodeRequest_ComparedLogEnd) ProtoMessage() {}
+
+func (x *ReportNodeRequest_ComparedLogEnd) ProtoReflect() protoreflect.Message {
+	mi := &file_quorate_v1_admin_proto_msgTypes[179]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use ReportNodeRequest_ComparedLogEnd.ProtoReflect.Descriptor instead.
+func (*ReportNodeRequest_ComparedLogEnd) Descriptor() ([]byte, []int) {
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{78, 1}
+}
+
+func (x *ReportNodeRequest_ComparedLogEnd) GetTopic() string {
+	if x != nil {
+		return x.Topic
+	}
+	return ""
+}
+
+func (x *ReportNodeRequest_ComparedLogEnd) GetPartition() uint32 {
+	if x != nil {
+		return x.Partition
+	}
+	return 0
+}
+
+func (x *ReportNodeRequest_ComparedLogEnd) GetEndOffset() uint64 {
+	if x != nil {
+		return x.EndOffset
+	}
+	return 0
+}
+
+func (x *ReportNodeRequest_ComparedLogEnd) GetEndEpoch() uint32 {
+	if x != nil {
+		return x.EndEpoch
+	}
+	return 0
+}
+
+func (x *ReportNodeRequest_ComparedLogEnd) GetPlainEndOffset() uint64 {
+	if x != nil {
+		return x.PlainEndOffset
+	}
+	return 0
+}
+
+func (x *ReportNodeRequest_ComparedLogEnd) GetPlainEpoch() uint32 {
+	if x != nil {
+		return x.PlainEpoch
+	}
+	return 0
+}
+
 type ReportNodeRequest_Sightings struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Sightings     []*BrokerSighting      `protobuf:"bytes,1,rep,name=sightings,proto3" json:"sightings,omitempty"`
@@ -13928,7 +14247,7 @@ type ReportNodeRequest_Sightings struct {
 
 func (x *ReportNodeRequest_Sightings) Reset() {
 	*x = ReportNodeRequest_Sightings{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[177]
+	mi := &file_quorate_v1_admin_proto_msgTypes[180]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13940,7 +14259,7 @@ func (x *ReportNodeRequest_Sightings) String() string {
 func (*ReportNodeRequest_Sightings) ProtoMessage() {}
 
 func (x *ReportNodeRequest_Sightings) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[177]
+	mi := &file_quorate_v1_admin_proto_msgTypes[180]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13953,7 +14272,7 @@ func (x *ReportNodeRequest_Sightings) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReportNodeRequest_Sightings.ProtoReflect.Descriptor instead.
 func (*ReportNodeRequest_Sightings) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{78, 0}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{78, 2}
 }
 
 func (x *ReportNodeRequest_Sightings) GetSightings() []*BrokerSighting {
@@ -13972,7 +14291,7 @@ type ReportNodeRequest_Topics struct {
 
 func (x *ReportNodeRequest_Topics) Reset() {
 	*x = ReportNodeRequest_Topics{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[178]
+	mi := &file_quorate_v1_admin_proto_msgTypes[181]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13984,7 +14303,7 @@ func (x *ReportNodeRequest_Topics) String() string {
 func (*ReportNodeRequest_Topics) ProtoMessage() {}
 
 func (x *ReportNodeRequest_Topics) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[178]
+	mi := &file_quorate_v1_admin_proto_msgTypes[181]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13997,12 +14316,327 @@ func (x *ReportNodeRequest_Topics) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReportNodeRequest_Topics.ProtoReflect.Descriptor instead.
 func (*ReportNodeRequest_Topics) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{78, 1}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{78, 3}
 }
 
 func (x *ReportNodeRequest_Topics) GetNames() []string {
 	if x != nil {
 		return x.Names
+	}
+	return nil
+}
+
+type ReportNodeResponse_LetInOrder struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// The broker must have applied the metadata up to and including this offset; 0: it need not wait.
+	Offset uint64 `protobuf:"varint,1,opt,name=offset,proto3" json:"offset,omitempty"`
+	// How long a working broker may take for that.
+	TimeoutMs     uint64 `protobuf:"varint,2,opt,name=timeout_ms,json=timeoutMs,proto3" json:"timeout_ms,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *ReportNodeResponse_LetInOrder) Reset() {
+	*x = ReportNodeResponse_LetInOrder{}
+	mi := &file_quorate_v1_admin_proto_msgTypes[182]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *ReportNodeResponse_LetInOrder) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*ReportNodeResponse_LetInOrder) ProtoMessage() {}
+
+func (x *ReportNodeResponse_LetInOrder) ProtoReflect() protoreflect.Message {
+	mi := &file_quorate_v1_admin_proto_msgTypes[182]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use ReportNodeResponse_LetInOrder.ProtoReflect.Descriptor instead.
+func (*ReportNodeResponse_LetInOrder) Descriptor() ([]byte, []int) {
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{85, 0}
+}
+
+func (x *ReportNodeResponse_LetInOrder) GetOffset() uint64 {
+	if x != nil {
+		return x.Offset
+	}
+	return 0
+}
+
+func (x *ReportNodeResponse_LetInOrder) GetTimeoutMs() uint64 {
+	if x != nil {
+		return x.TimeoutMs
+	}
+	return 0
+}
+
+type ReportNodeResponse_ReadEndsOrder struct {
+	state         protoimpl.MessageState            `protogen:"open.v1"`
+	OrderId       uint64                            `protobuf:"varint,1,opt,name=order_id,json=orderId,proto3" json:"order_id,omitempty"`
+	Logs          []*ReportNodeResponse_ComparedLog `protobuf:"bytes,2,rep,name=logs,proto3" json:"logs,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *ReportNodeResponse_ReadEndsOrder) Reset() {
+	*x = ReportNodeResponse_ReadEndsOrder{}
+	mi := &file_quorate_v1_admin_proto_msgTypes[183]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *ReportNodeResponse_ReadEndsOrder) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*ReportNodeResponse_ReadEndsOrder) ProtoMessage() {}
+
+func (x *ReportNodeResponse_ReadEndsOrder) ProtoReflect() protoreflect.Message {
+	mi := &file_quorate_v1_admin_proto_msgTypes[183]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use ReportNodeResponse_ReadEndsOrder.ProtoReflect.Descriptor instead.
+func (*ReportNodeResponse_ReadEndsOrder) Descriptor() ([]byte, []int) {
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{85, 1}
+}
+
+func (x *ReportNodeResponse_ReadEndsOrder) GetOrderId() uint64 {
+	if x != nil {
+		return x.OrderId
+	}
+	return 0
+}
+
+func (x *ReportNodeResponse_ReadEndsOrder) GetLogs() []*ReportNodeResponse_ComparedLog {
+	if x != nil {
+		return x.Logs
+	}
+	return nil
+}
+
+type ReportNodeResponse_ComparedLog struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Topic         string                 `protobuf:"bytes,1,opt,name=topic,proto3" json:"topic,omitempty"`
+	Partition     uint32                 `protobuf:"varint,2,opt,name=partition,proto3" json:"partition,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *ReportNodeResponse_ComparedLog) Reset() {
+	*x = ReportNodeResponse_ComparedLog{}
+	mi := &file_quorate_v1_admin_proto_msgTypes[184]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *ReportNodeResponse_ComparedLog) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*ReportNodeResponse_ComparedLog) ProtoMessage() {}
+
+func (x *ReportNodeResponse_ComparedLog) ProtoReflect() protoreflect.Message {
+	mi := &file_quorate_v1_admin_proto_msgTypes[184]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use ReportNodeResponse_ComparedLog.ProtoReflect.Descriptor instead.
+func (*ReportNodeResponse_ComparedLog) Descriptor() ([]byte, []int) {
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{85, 2}
+}
+
+func (x *ReportNodeResponse_ComparedLog) GetTopic() string {
+	if x != nil {
+		return x.Topic
+	}
+	return ""
+}
+
+func (x *ReportNodeResponse_ComparedLog) GetPartition() uint32 {
+	if x != nil {
+		return x.Partition
+	}
+	return 0
+}
+
+type ReportNodeResponse_SaveTailsOrder struct {
+	state         protoimpl.MessageState        `protogen:"open.v1"`
+	OrderId       uint64                        `protobuf:"varint,1,opt,name=order_id,json=orderId,proto3" json:"order_id,omitempty"`
+	Tails         []*ReportNodeResponse_LogTail `protobuf:"bytes,2,rep,name=tails,proto3" json:"tails,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *ReportNodeResponse_SaveTailsOrder) Reset() {
+	*x = ReportNodeResponse_SaveTailsOrder{}
+	mi := &file_quorate_v1_admin_proto_msgTypes[185]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *ReportNodeResponse_SaveTailsOrder) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*ReportNodeResponse_SaveTailsOrder) ProtoMessage() {}
+
+func (x *ReportNodeResponse_SaveTailsOrder) ProtoReflect() protoreflect.Message {
+	mi := &file_quorate_v1_admin_proto_msgTypes[185]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use ReportNodeResponse_SaveTailsOrder.ProtoReflect.Descriptor instead.
+func (*ReportNodeResponse_SaveTailsOrder) Descriptor() ([]byte, []int) {
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{85, 3}
+}
+
+func (x *ReportNodeResponse_SaveTailsOrder) GetOrderId() uint64 {
+	if x != nil {
+		return x.OrderId
+	}
+	return 0
+}
+
+func (x *ReportNodeResponse_SaveTailsOrder) GetTails() []*ReportNodeResponse_LogTail {
+	if x != nil {
+		return x.Tails
+	}
+	return nil
+}
+
+// The end of a leader's log that the next leader lacks.
+type ReportNodeResponse_LogTail struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Topic         string                 `protobuf:"bytes,1,opt,name=topic,proto3" json:"topic,omitempty"`
+	Partition     uint32                 `protobuf:"varint,2,opt,name=partition,proto3" json:"partition,omitempty"`
+	FromOffset    uint64                 `protobuf:"varint,3,opt,name=from_offset,json=fromOffset,proto3" json:"from_offset,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *ReportNodeResponse_LogTail) Reset() {
+	*x = ReportNodeResponse_LogTail{}
+	mi := &file_quorate_v1_admin_proto_msgTypes[186]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *ReportNodeResponse_LogTail) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*ReportNodeResponse_LogTail) ProtoMessage() {}
+
+func (x *ReportNodeResponse_LogTail) ProtoReflect() protoreflect.Message {
+	mi := &file_quorate_v1_admin_proto_msgTypes[186]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use ReportNodeResponse_LogTail.ProtoReflect.Descriptor instead.
+func (*ReportNodeResponse_LogTail) Descriptor() ([]byte, []int) {
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{85, 4}
+}
+
+func (x *ReportNodeResponse_LogTail) GetTopic() string {
+	if x != nil {
+		return x.Topic
+	}
+	return ""
+}
+
+func (x *ReportNodeResponse_LogTail) GetPartition() uint32 {
+	if x != nil {
+		return x.Partition
+	}
+	return 0
+}
+
+func (x *ReportNodeResponse_LogTail) GetFromOffset() uint64 {
+	if x != nil {
+		return x.FromOffset
+	}
+	return 0
+}
+
+type ReportNodeResponse_WatchedBrokers struct {
+	state         protoimpl.MessageState              `protogen:"open.v1"`
+	Brokers       []*ReportNodeResponse_WatchedBroker `protobuf:"bytes,1,rep,name=brokers,proto3" json:"brokers,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *ReportNodeResponse_WatchedBrokers) Reset() {
+	*x = ReportNodeResponse_WatchedBrokers{}
+	mi := &file_quorate_v1_admin_proto_msgTypes[187]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *ReportNodeResponse_WatchedBrokers) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*ReportNodeResponse_WatchedBrokers) ProtoMessage() {}
+
+func (x *ReportNodeResponse_WatchedBrokers) ProtoReflect() protoreflect.Message {
+	mi := &file_quorate_v1_admin_proto_msgTypes[187]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use ReportNodeResponse_WatchedBrokers.ProtoReflect.Descriptor instead.
+func (*ReportNodeResponse_WatchedBrokers) Descriptor() ([]byte, []int) {
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{85, 5}
+}
+
+func (x *ReportNodeResponse_WatchedBrokers) GetBrokers() []*ReportNodeResponse_WatchedBroker {
+	if x != nil {
+		return x.Brokers
 	}
 	return nil
 }
@@ -14022,7 +14656,7 @@ type ReportNodeResponse_DisconnectOrder struct {
 
 func (x *ReportNodeResponse_DisconnectOrder) Reset() {
 	*x = ReportNodeResponse_DisconnectOrder{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[179]
+	mi := &file_quorate_v1_admin_proto_msgTypes[188]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14034,7 +14668,7 @@ func (x *ReportNodeResponse_DisconnectOrder) String() string {
 func (*ReportNodeResponse_DisconnectOrder) ProtoMessage() {}
 
 func (x *ReportNodeResponse_DisconnectOrder) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[179]
+	mi := &file_quorate_v1_admin_proto_msgTypes[188]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14047,7 +14681,7 @@ func (x *ReportNodeResponse_DisconnectOrder) ProtoReflect() protoreflect.Message
 
 // Deprecated: Use ReportNodeResponse_DisconnectOrder.ProtoReflect.Descriptor instead.
 func (*ReportNodeResponse_DisconnectOrder) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{84, 0}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{85, 6}
 }
 
 func (x *ReportNodeResponse_DisconnectOrder) GetBrokerEpoch() uint64 {
@@ -14082,7 +14716,7 @@ type ReportNodeResponse_WatchedBroker struct {
 
 func (x *ReportNodeResponse_WatchedBroker) Reset() {
 	*x = ReportNodeResponse_WatchedBroker{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[180]
+	mi := &file_quorate_v1_admin_proto_msgTypes[189]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14094,7 +14728,7 @@ func (x *ReportNodeResponse_WatchedBroker) String() string {
 func (*ReportNodeResponse_WatchedBroker) ProtoMessage() {}
 
 func (x *ReportNodeResponse_WatchedBroker) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[180]
+	mi := &file_quorate_v1_admin_proto_msgTypes[189]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14107,7 +14741,7 @@ func (x *ReportNodeResponse_WatchedBroker) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReportNodeResponse_WatchedBroker.ProtoReflect.Descriptor instead.
 func (*ReportNodeResponse_WatchedBroker) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{84, 1}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{85, 7}
 }
 
 func (x *ReportNodeResponse_WatchedBroker) GetBrokerId() int32 {
@@ -14143,7 +14777,7 @@ type ReportNodeResponse_EndOrder struct {
 
 func (x *ReportNodeResponse_EndOrder) Reset() {
 	*x = ReportNodeResponse_EndOrder{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[181]
+	mi := &file_quorate_v1_admin_proto_msgTypes[190]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14155,7 +14789,7 @@ func (x *ReportNodeResponse_EndOrder) String() string {
 func (*ReportNodeResponse_EndOrder) ProtoMessage() {}
 
 func (x *ReportNodeResponse_EndOrder) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[181]
+	mi := &file_quorate_v1_admin_proto_msgTypes[190]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14168,7 +14802,7 @@ func (x *ReportNodeResponse_EndOrder) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReportNodeResponse_EndOrder.ProtoReflect.Descriptor instead.
 func (*ReportNodeResponse_EndOrder) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{84, 2}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{85, 8}
 }
 
 func (x *ReportNodeResponse_EndOrder) GetBrokerEpoch() uint64 {
@@ -14198,7 +14832,7 @@ type DescribeLeadershipsResponse_Topic struct {
 
 func (x *DescribeLeadershipsResponse_Topic) Reset() {
 	*x = DescribeLeadershipsResponse_Topic{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[182]
+	mi := &file_quorate_v1_admin_proto_msgTypes[191]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14210,7 +14844,7 @@ func (x *DescribeLeadershipsResponse_Topic) String() string {
 func (*DescribeLeadershipsResponse_Topic) ProtoMessage() {}
 
 func (x *DescribeLeadershipsResponse_Topic) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[182]
+	mi := &file_quorate_v1_admin_proto_msgTypes[191]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14223,7 +14857,7 @@ func (x *DescribeLeadershipsResponse_Topic) ProtoReflect() protoreflect.Message 
 
 // Deprecated: Use DescribeLeadershipsResponse_Topic.ProtoReflect.Descriptor instead.
 func (*DescribeLeadershipsResponse_Topic) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{86, 0}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{87, 0}
 }
 
 func (x *DescribeLeadershipsResponse_Topic) GetName() string {
@@ -14263,7 +14897,7 @@ type DescribeStopImpactRequest_Brokers struct {
 
 func (x *DescribeStopImpactRequest_Brokers) Reset() {
 	*x = DescribeStopImpactRequest_Brokers{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[183]
+	mi := &file_quorate_v1_admin_proto_msgTypes[192]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14275,7 +14909,7 @@ func (x *DescribeStopImpactRequest_Brokers) String() string {
 func (*DescribeStopImpactRequest_Brokers) ProtoMessage() {}
 
 func (x *DescribeStopImpactRequest_Brokers) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[183]
+	mi := &file_quorate_v1_admin_proto_msgTypes[192]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14288,7 +14922,7 @@ func (x *DescribeStopImpactRequest_Brokers) ProtoReflect() protoreflect.Message 
 
 // Deprecated: Use DescribeStopImpactRequest_Brokers.ProtoReflect.Descriptor instead.
 func (*DescribeStopImpactRequest_Brokers) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{87, 0}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{88, 0}
 }
 
 func (x *DescribeStopImpactRequest_Brokers) GetIds() []int32 {
@@ -14311,7 +14945,7 @@ type DescribeStopImpactResponse_Lasting struct {
 
 func (x *DescribeStopImpactResponse_Lasting) Reset() {
 	*x = DescribeStopImpactResponse_Lasting{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[184]
+	mi := &file_quorate_v1_admin_proto_msgTypes[193]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14323,7 +14957,7 @@ func (x *DescribeStopImpactResponse_Lasting) String() string {
 func (*DescribeStopImpactResponse_Lasting) ProtoMessage() {}
 
 func (x *DescribeStopImpactResponse_Lasting) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[184]
+	mi := &file_quorate_v1_admin_proto_msgTypes[193]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14336,7 +14970,7 @@ func (x *DescribeStopImpactResponse_Lasting) ProtoReflect() protoreflect.Message
 
 // Deprecated: Use DescribeStopImpactResponse_Lasting.ProtoReflect.Descriptor instead.
 func (*DescribeStopImpactResponse_Lasting) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{88, 0}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{89, 0}
 }
 
 func (x *DescribeStopImpactResponse_Lasting) GetWithoutSpare() uint32 {
@@ -14367,7 +15001,7 @@ type DescribeStopImpactResponse_Topic struct {
 
 func (x *DescribeStopImpactResponse_Topic) Reset() {
 	*x = DescribeStopImpactResponse_Topic{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[185]
+	mi := &file_quorate_v1_admin_proto_msgTypes[194]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14379,7 +15013,7 @@ func (x *DescribeStopImpactResponse_Topic) String() string {
 func (*DescribeStopImpactResponse_Topic) ProtoMessage() {}
 
 func (x *DescribeStopImpactResponse_Topic) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[185]
+	mi := &file_quorate_v1_admin_proto_msgTypes[194]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14392,7 +15026,7 @@ func (x *DescribeStopImpactResponse_Topic) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribeStopImpactResponse_Topic.ProtoReflect.Descriptor instead.
 func (*DescribeStopImpactResponse_Topic) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{88, 1}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{89, 1}
 }
 
 func (x *DescribeStopImpactResponse_Topic) GetName() string {
@@ -14436,7 +15070,7 @@ type DescribeStopImpactResponse_Partitions struct {
 
 func (x *DescribeStopImpactResponse_Partitions) Reset() {
 	*x = DescribeStopImpactResponse_Partitions{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[186]
+	mi := &file_quorate_v1_admin_proto_msgTypes[195]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14448,7 +15082,7 @@ func (x *DescribeStopImpactResponse_Partitions) String() string {
 func (*DescribeStopImpactResponse_Partitions) ProtoMessage() {}
 
 func (x *DescribeStopImpactResponse_Partitions) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[186]
+	mi := &file_quorate_v1_admin_proto_msgTypes[195]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14461,7 +15095,7 @@ func (x *DescribeStopImpactResponse_Partitions) ProtoReflect() protoreflect.Mess
 
 // Deprecated: Use DescribeStopImpactResponse_Partitions.ProtoReflect.Descriptor instead.
 func (*DescribeStopImpactResponse_Partitions) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{88, 2}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{89, 2}
 }
 
 func (x *DescribeStopImpactResponse_Partitions) GetCount() uint32 {
@@ -14495,7 +15129,7 @@ type ExplainRequest_Partition struct {
 
 func (x *ExplainRequest_Partition) Reset() {
 	*x = ExplainRequest_Partition{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[187]
+	mi := &file_quorate_v1_admin_proto_msgTypes[196]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14507,7 +15141,7 @@ func (x *ExplainRequest_Partition) String() string {
 func (*ExplainRequest_Partition) ProtoMessage() {}
 
 func (x *ExplainRequest_Partition) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[187]
+	mi := &file_quorate_v1_admin_proto_msgTypes[196]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14520,7 +15154,7 @@ func (x *ExplainRequest_Partition) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ExplainRequest_Partition.ProtoReflect.Descriptor instead.
 func (*ExplainRequest_Partition) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{89, 0}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{90, 0}
 }
 
 func (x *ExplainRequest_Partition) GetTopic() string {
@@ -14551,7 +15185,7 @@ type ExplainResponse_Broker struct {
 
 func (x *ExplainResponse_Broker) Reset() {
 	*x = ExplainResponse_Broker{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[188]
+	mi := &file_quorate_v1_admin_proto_msgTypes[197]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14563,7 +15197,7 @@ func (x *ExplainResponse_Broker) String() string {
 func (*ExplainResponse_Broker) ProtoMessage() {}
 
 func (x *ExplainResponse_Broker) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[188]
+	mi := &file_quorate_v1_admin_proto_msgTypes[197]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14576,7 +15210,7 @@ func (x *ExplainResponse_Broker) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ExplainResponse_Broker.ProtoReflect.Descriptor instead.
 func (*ExplainResponse_Broker) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{90, 0}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{91, 0}
 }
 
 func (x *ExplainResponse_Broker) GetBrokerId() int32 {
@@ -14642,7 +15276,7 @@ type ExplainResponse_Partition struct {
 
 func (x *ExplainResponse_Partition) Reset() {
 	*x = ExplainResponse_Partition{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[189]
+	mi := &file_quorate_v1_admin_proto_msgTypes[198]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14654,7 +15288,7 @@ func (x *ExplainResponse_Partition) String() string {
 func (*ExplainResponse_Partition) ProtoMessage() {}
 
 func (x *ExplainResponse_Partition) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[189]
+	mi := &file_quorate_v1_admin_proto_msgTypes[198]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14667,7 +15301,7 @@ func (x *ExplainResponse_Partition) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ExplainResponse_Partition.ProtoReflect.Descriptor instead.
 func (*ExplainResponse_Partition) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{90, 1}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{91, 1}
 }
 
 func (x *ExplainResponse_Partition) GetTopic() string {
@@ -14741,7 +15375,7 @@ type PartitionExplanation_Replica struct {
 
 func (x *PartitionExplanation_Replica) Reset() {
 	*x = PartitionExplanation_Replica{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[190]
+	mi := &file_quorate_v1_admin_proto_msgTypes[199]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14753,7 +15387,7 @@ func (x *PartitionExplanation_Replica) String() string {
 func (*PartitionExplanation_Replica) ProtoMessage() {}
 
 func (x *PartitionExplanation_Replica) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[190]
+	mi := &file_quorate_v1_admin_proto_msgTypes[199]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14766,7 +15400,7 @@ func (x *PartitionExplanation_Replica) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PartitionExplanation_Replica.ProtoReflect.Descriptor instead.
 func (*PartitionExplanation_Replica) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{92, 0}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{93, 0}
 }
 
 func (x *PartitionExplanation_Replica) GetBrokerId() int32 {
@@ -14817,7 +15451,7 @@ type PartitionExplanation_LogEnd struct {
 
 func (x *PartitionExplanation_LogEnd) Reset() {
 	*x = PartitionExplanation_LogEnd{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[191]
+	mi := &file_quorate_v1_admin_proto_msgTypes[200]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14829,7 +15463,7 @@ func (x *PartitionExplanation_LogEnd) String() string {
 func (*PartitionExplanation_LogEnd) ProtoMessage() {}
 
 func (x *PartitionExplanation_LogEnd) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[191]
+	mi := &file_quorate_v1_admin_proto_msgTypes[200]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14842,7 +15476,7 @@ func (x *PartitionExplanation_LogEnd) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PartitionExplanation_LogEnd.ProtoReflect.Descriptor instead.
 func (*PartitionExplanation_LogEnd) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{92, 1}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{93, 1}
 }
 
 func (x *PartitionExplanation_LogEnd) GetOffset() uint64 {
@@ -14872,7 +15506,7 @@ type PartitionExplanation_Forecast struct {
 
 func (x *PartitionExplanation_Forecast) Reset() {
 	*x = PartitionExplanation_Forecast{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[192]
+	mi := &file_quorate_v1_admin_proto_msgTypes[201]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14884,7 +15518,7 @@ func (x *PartitionExplanation_Forecast) String() string {
 func (*PartitionExplanation_Forecast) ProtoMessage() {}
 
 func (x *PartitionExplanation_Forecast) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[192]
+	mi := &file_quorate_v1_admin_proto_msgTypes[201]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14897,7 +15531,7 @@ func (x *PartitionExplanation_Forecast) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PartitionExplanation_Forecast.ProtoReflect.Descriptor instead.
 func (*PartitionExplanation_Forecast) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{92, 2}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{93, 2}
 }
 
 func (x *PartitionExplanation_Forecast) GetLeader() int32 {
@@ -14932,7 +15566,7 @@ type AlterClientQuotasRequest_Entry struct {
 
 func (x *AlterClientQuotasRequest_Entry) Reset() {
 	*x = AlterClientQuotasRequest_Entry{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[193]
+	mi := &file_quorate_v1_admin_proto_msgTypes[202]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14944,7 +15578,7 @@ func (x *AlterClientQuotasRequest_Entry) String() string {
 func (*AlterClientQuotasRequest_Entry) ProtoMessage() {}
 
 func (x *AlterClientQuotasRequest_Entry) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[193]
+	mi := &file_quorate_v1_admin_proto_msgTypes[202]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14957,7 +15591,7 @@ func (x *AlterClientQuotasRequest_Entry) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AlterClientQuotasRequest_Entry.ProtoReflect.Descriptor instead.
 func (*AlterClientQuotasRequest_Entry) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{94, 0}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{95, 0}
 }
 
 func (x *AlterClientQuotasRequest_Entry) GetEntity() []*QuotaEntityPart {
@@ -14986,7 +15620,7 @@ type AlterClientQuotasRequest_Change struct {
 
 func (x *AlterClientQuotasRequest_Change) Reset() {
 	*x = AlterClientQuotasRequest_Change{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[194]
+	mi := &file_quorate_v1_admin_proto_msgTypes[203]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14998,7 +15632,7 @@ func (x *AlterClientQuotasRequest_Change) String() string {
 func (*AlterClientQuotasRequest_Change) ProtoMessage() {}
 
 func (x *AlterClientQuotasRequest_Change) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[194]
+	mi := &file_quorate_v1_admin_proto_msgTypes[203]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15011,7 +15645,7 @@ func (x *AlterClientQuotasRequest_Change) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AlterClientQuotasRequest_Change.ProtoReflect.Descriptor instead.
 func (*AlterClientQuotasRequest_Change) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{94, 1}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{95, 1}
 }
 
 func (x *AlterClientQuotasRequest_Change) GetKey() string {
@@ -15038,7 +15672,7 @@ type AlterClientQuotasResponse_Result struct {
 
 func (x *AlterClientQuotasResponse_Result) Reset() {
 	*x = AlterClientQuotasResponse_Result{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[195]
+	mi := &file_quorate_v1_admin_proto_msgTypes[204]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15050,7 +15684,7 @@ func (x *AlterClientQuotasResponse_Result) String() string {
 func (*AlterClientQuotasResponse_Result) ProtoMessage() {}
 
 func (x *AlterClientQuotasResponse_Result) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[195]
+	mi := &file_quorate_v1_admin_proto_msgTypes[204]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15063,7 +15697,7 @@ func (x *AlterClientQuotasResponse_Result) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AlterClientQuotasResponse_Result.ProtoReflect.Descriptor instead.
 func (*AlterClientQuotasResponse_Result) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{95, 0}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{96, 0}
 }
 
 func (x *AlterClientQuotasResponse_Result) GetError() *Error {
@@ -15086,7 +15720,7 @@ type DescribeClientQuotasRequest_Part struct {
 
 func (x *DescribeClientQuotasRequest_Part) Reset() {
 	*x = DescribeClientQuotasRequest_Part{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[196]
+	mi := &file_quorate_v1_admin_proto_msgTypes[205]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15098,7 +15732,7 @@ func (x *DescribeClientQuotasRequest_Part) String() string {
 func (*DescribeClientQuotasRequest_Part) ProtoMessage() {}
 
 func (x *DescribeClientQuotasRequest_Part) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[196]
+	mi := &file_quorate_v1_admin_proto_msgTypes[205]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15111,7 +15745,7 @@ func (x *DescribeClientQuotasRequest_Part) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribeClientQuotasRequest_Part.ProtoReflect.Descriptor instead.
 func (*DescribeClientQuotasRequest_Part) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{96, 0}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{97, 0}
 }
 
 func (x *DescribeClientQuotasRequest_Part) GetType() uint32 {
@@ -15145,7 +15779,7 @@ type DescribeClientQuotasResponse_Entry struct {
 
 func (x *DescribeClientQuotasResponse_Entry) Reset() {
 	*x = DescribeClientQuotasResponse_Entry{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[197]
+	mi := &file_quorate_v1_admin_proto_msgTypes[206]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15157,7 +15791,7 @@ func (x *DescribeClientQuotasResponse_Entry) String() string {
 func (*DescribeClientQuotasResponse_Entry) ProtoMessage() {}
 
 func (x *DescribeClientQuotasResponse_Entry) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[197]
+	mi := &file_quorate_v1_admin_proto_msgTypes[206]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15170,7 +15804,7 @@ func (x *DescribeClientQuotasResponse_Entry) ProtoReflect() protoreflect.Message
 
 // Deprecated: Use DescribeClientQuotasResponse_Entry.ProtoReflect.Descriptor instead.
 func (*DescribeClientQuotasResponse_Entry) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{97, 0}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{98, 0}
 }
 
 func (x *DescribeClientQuotasResponse_Entry) GetEntity() []*QuotaEntityPart {
@@ -15197,7 +15831,7 @@ type DescribeClientQuotasResponse_Value struct {
 
 func (x *DescribeClientQuotasResponse_Value) Reset() {
 	*x = DescribeClientQuotasResponse_Value{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[198]
+	mi := &file_quorate_v1_admin_proto_msgTypes[207]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15209,7 +15843,7 @@ func (x *DescribeClientQuotasResponse_Value) String() string {
 func (*DescribeClientQuotasResponse_Value) ProtoMessage() {}
 
 func (x *DescribeClientQuotasResponse_Value) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[198]
+	mi := &file_quorate_v1_admin_proto_msgTypes[207]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15222,7 +15856,7 @@ func (x *DescribeClientQuotasResponse_Value) ProtoReflect() protoreflect.Message
 
 // Deprecated: Use DescribeClientQuotasResponse_Value.ProtoReflect.Descriptor instead.
 func (*DescribeClientQuotasResponse_Value) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{97, 1}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{98, 1}
 }
 
 func (x *DescribeClientQuotasResponse_Value) GetKey() string {
@@ -15250,7 +15884,7 @@ type AlterUserScramCredentialsRequest_Deletion struct {
 
 func (x *AlterUserScramCredentialsRequest_Deletion) Reset() {
 	*x = AlterUserScramCredentialsRequest_Deletion{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[199]
+	mi := &file_quorate_v1_admin_proto_msgTypes[208]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15262,7 +15896,7 @@ func (x *AlterUserScramCredentialsRequest_Deletion) String() string {
 func (*AlterUserScramCredentialsRequest_Deletion) ProtoMessage() {}
 
 func (x *AlterUserScramCredentialsRequest_Deletion) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[199]
+	mi := &file_quorate_v1_admin_proto_msgTypes[208]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15275,7 +15909,7 @@ func (x *AlterUserScramCredentialsRequest_Deletion) ProtoReflect() protoreflect.
 
 // Deprecated: Use AlterUserScramCredentialsRequest_Deletion.ProtoReflect.Descriptor instead.
 func (*AlterUserScramCredentialsRequest_Deletion) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{98, 0}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{99, 0}
 }
 
 func (x *AlterUserScramCredentialsRequest_Deletion) GetName() string {
@@ -15307,7 +15941,7 @@ type AlterUserScramCredentialsRequest_Upsertion struct {
 
 func (x *AlterUserScramCredentialsRequest_Upsertion) Reset() {
 	*x = AlterUserScramCredentialsRequest_Upsertion{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[200]
+	mi := &file_quorate_v1_admin_proto_msgTypes[209]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15319,7 +15953,7 @@ func (x *AlterUserScramCredentialsRequest_Upsertion) String() string {
 func (*AlterUserScramCredentialsRequest_Upsertion) ProtoMessage() {}
 
 func (x *AlterUserScramCredentialsRequest_Upsertion) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[200]
+	mi := &file_quorate_v1_admin_proto_msgTypes[209]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15332,7 +15966,7 @@ func (x *AlterUserScramCredentialsRequest_Upsertion) ProtoReflect() protoreflect
 
 // Deprecated: Use AlterUserScramCredentialsRequest_Upsertion.ProtoReflect.Descriptor instead.
 func (*AlterUserScramCredentialsRequest_Upsertion) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{98, 1}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{99, 1}
 }
 
 func (x *AlterUserScramCredentialsRequest_Upsertion) GetName() string {
@@ -15388,7 +16022,7 @@ type AlterUserScramCredentialsResponse_Result struct {
 
 func (x *AlterUserScramCredentialsResponse_Result) Reset() {
 	*x = AlterUserScramCredentialsResponse_Result{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[201]
+	mi := &file_quorate_v1_admin_proto_msgTypes[210]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15400,7 +16034,7 @@ func (x *AlterUserScramCredentialsResponse_Result) String() string {
 func (*AlterUserScramCredentialsResponse_Result) ProtoMessage() {}
 
 func (x *AlterUserScramCredentialsResponse_Result) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[201]
+	mi := &file_quorate_v1_admin_proto_msgTypes[210]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15413,7 +16047,7 @@ func (x *AlterUserScramCredentialsResponse_Result) ProtoReflect() protoreflect.M
 
 // Deprecated: Use AlterUserScramCredentialsResponse_Result.ProtoReflect.Descriptor instead.
 func (*AlterUserScramCredentialsResponse_Result) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{99, 0}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{100, 0}
 }
 
 func (x *AlterUserScramCredentialsResponse_Result) GetUser() string {
@@ -15439,7 +16073,7 @@ type DescribeUserScramCredentialsRequest_Selection struct {
 
 func (x *DescribeUserScramCredentialsRequest_Selection) Reset() {
 	*x = DescribeUserScramCredentialsRequest_Selection{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[202]
+	mi := &file_quorate_v1_admin_proto_msgTypes[211]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15451,7 +16085,7 @@ func (x *DescribeUserScramCredentialsRequest_Selection) String() string {
 func (*DescribeUserScramCredentialsRequest_Selection) ProtoMessage() {}
 
 func (x *DescribeUserScramCredentialsRequest_Selection) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[202]
+	mi := &file_quorate_v1_admin_proto_msgTypes[211]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15464,7 +16098,7 @@ func (x *DescribeUserScramCredentialsRequest_Selection) ProtoReflect() protorefl
 
 // Deprecated: Use DescribeUserScramCredentialsRequest_Selection.ProtoReflect.Descriptor instead.
 func (*DescribeUserScramCredentialsRequest_Selection) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{100, 0}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{101, 0}
 }
 
 func (x *DescribeUserScramCredentialsRequest_Selection) GetUsers() []string {
@@ -15486,7 +16120,7 @@ type DescribeUserScramCredentialsResponse_User struct {
 
 func (x *DescribeUserScramCredentialsResponse_User) Reset() {
 	*x = DescribeUserScramCredentialsResponse_User{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[203]
+	mi := &file_quorate_v1_admin_proto_msgTypes[212]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15498,7 +16132,7 @@ func (x *DescribeUserScramCredentialsResponse_User) String() string {
 func (*DescribeUserScramCredentialsResponse_User) ProtoMessage() {}
 
 func (x *DescribeUserScramCredentialsResponse_User) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[203]
+	mi := &file_quorate_v1_admin_proto_msgTypes[212]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15511,7 +16145,7 @@ func (x *DescribeUserScramCredentialsResponse_User) ProtoReflect() protoreflect.
 
 // Deprecated: Use DescribeUserScramCredentialsResponse_User.ProtoReflect.Descriptor instead.
 func (*DescribeUserScramCredentialsResponse_User) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{101, 0}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{102, 0}
 }
 
 func (x *DescribeUserScramCredentialsResponse_User) GetUser() string {
@@ -15545,7 +16179,7 @@ type DescribeUserScramCredentialsResponse_Credential struct {
 
 func (x *DescribeUserScramCredentialsResponse_Credential) Reset() {
 	*x = DescribeUserScramCredentialsResponse_Credential{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[204]
+	mi := &file_quorate_v1_admin_proto_msgTypes[213]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15557,7 +16191,7 @@ func (x *DescribeUserScramCredentialsResponse_Credential) String() string {
 func (*DescribeUserScramCredentialsResponse_Credential) ProtoMessage() {}
 
 func (x *DescribeUserScramCredentialsResponse_Credential) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[204]
+	mi := &file_quorate_v1_admin_proto_msgTypes[213]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15570,7 +16204,7 @@ func (x *DescribeUserScramCredentialsResponse_Credential) ProtoReflect() protore
 
 // Deprecated: Use DescribeUserScramCredentialsResponse_Credential.ProtoReflect.Descriptor instead.
 func (*DescribeUserScramCredentialsResponse_Credential) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{101, 1}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{102, 1}
 }
 
 func (x *DescribeUserScramCredentialsResponse_Credential) GetMechanism() uint32 {
@@ -15597,7 +16231,7 @@ type DescribeDelegationTokenRequest_Selection struct {
 
 func (x *DescribeDelegationTokenRequest_Selection) Reset() {
 	*x = DescribeDelegationTokenRequest_Selection{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[205]
+	mi := &file_quorate_v1_admin_proto_msgTypes[214]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15609,7 +16243,7 @@ func (x *DescribeDelegationTokenRequest_Selection) String() string {
 func (*DescribeDelegationTokenRequest_Selection) ProtoMessage() {}
 
 func (x *DescribeDelegationTokenRequest_Selection) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[205]
+	mi := &file_quorate_v1_admin_proto_msgTypes[214]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15622,7 +16256,7 @@ func (x *DescribeDelegationTokenRequest_Selection) ProtoReflect() protoreflect.M
 
 // Deprecated: Use DescribeDelegationTokenRequest_Selection.ProtoReflect.Descriptor instead.
 func (*DescribeDelegationTokenRequest_Selection) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{110, 0}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{111, 0}
 }
 
 func (x *DescribeDelegationTokenRequest_Selection) GetOwners() []string {
@@ -15644,7 +16278,7 @@ type UpdateFeaturesRequest_Update struct {
 
 func (x *UpdateFeaturesRequest_Update) Reset() {
 	*x = UpdateFeaturesRequest_Update{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[206]
+	mi := &file_quorate_v1_admin_proto_msgTypes[215]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15656,7 +16290,7 @@ func (x *UpdateFeaturesRequest_Update) String() string {
 func (*UpdateFeaturesRequest_Update) ProtoMessage() {}
 
 func (x *UpdateFeaturesRequest_Update) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[206]
+	mi := &file_quorate_v1_admin_proto_msgTypes[215]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15669,7 +16303,7 @@ func (x *UpdateFeaturesRequest_Update) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use UpdateFeaturesRequest_Update.ProtoReflect.Descriptor instead.
 func (*UpdateFeaturesRequest_Update) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{112, 0}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{113, 0}
 }
 
 func (x *UpdateFeaturesRequest_Update) GetFeature() string {
@@ -15707,7 +16341,7 @@ type DescribeFeaturesResponse_Feature struct {
 
 func (x *DescribeFeaturesResponse_Feature) Reset() {
 	*x = DescribeFeaturesResponse_Feature{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[207]
+	mi := &file_quorate_v1_admin_proto_msgTypes[216]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15719,7 +16353,7 @@ func (x *DescribeFeaturesResponse_Feature) String() string {
 func (*DescribeFeaturesResponse_Feature) ProtoMessage() {}
 
 func (x *DescribeFeaturesResponse_Feature) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[207]
+	mi := &file_quorate_v1_admin_proto_msgTypes[216]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15732,7 +16366,7 @@ func (x *DescribeFeaturesResponse_Feature) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribeFeaturesResponse_Feature.ProtoReflect.Descriptor instead.
 func (*DescribeFeaturesResponse_Feature) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{115, 0}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{116, 0}
 }
 
 func (x *DescribeFeaturesResponse_Feature) GetName() string {
@@ -15779,7 +16413,7 @@ type DescribeQuorumResponse_Replica struct {
 
 func (x *DescribeQuorumResponse_Replica) Reset() {
 	*x = DescribeQuorumResponse_Replica{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[208]
+	mi := &file_quorate_v1_admin_proto_msgTypes[217]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15791,7 +16425,7 @@ func (x *DescribeQuorumResponse_Replica) String() string {
 func (*DescribeQuorumResponse_Replica) ProtoMessage() {}
 
 func (x *DescribeQuorumResponse_Replica) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[208]
+	mi := &file_quorate_v1_admin_proto_msgTypes[217]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15804,7 +16438,7 @@ func (x *DescribeQuorumResponse_Replica) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribeQuorumResponse_Replica.ProtoReflect.Descriptor instead.
 func (*DescribeQuorumResponse_Replica) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{117, 0}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{118, 0}
 }
 
 func (x *DescribeQuorumResponse_Replica) GetId() int32 {
@@ -15859,7 +16493,7 @@ type StateAlarm_Group struct {
 
 func (x *StateAlarm_Group) Reset() {
 	*x = StateAlarm_Group{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[209]
+	mi := &file_quorate_v1_admin_proto_msgTypes[218]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15871,7 +16505,7 @@ func (x *StateAlarm_Group) String() string {
 func (*StateAlarm_Group) ProtoMessage() {}
 
 func (x *StateAlarm_Group) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[209]
+	mi := &file_quorate_v1_admin_proto_msgTypes[218]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15884,7 +16518,7 @@ func (x *StateAlarm_Group) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use StateAlarm_Group.ProtoReflect.Descriptor instead.
 func (*StateAlarm_Group) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{118, 0}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{119, 0}
 }
 
 func (x *StateAlarm_Group) GetHash() string {
@@ -15911,7 +16545,7 @@ type StateAlarm_Member struct {
 
 func (x *StateAlarm_Member) Reset() {
 	*x = StateAlarm_Member{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[210]
+	mi := &file_quorate_v1_admin_proto_msgTypes[219]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15923,7 +16557,7 @@ func (x *StateAlarm_Member) String() string {
 func (*StateAlarm_Member) ProtoMessage() {}
 
 func (x *StateAlarm_Member) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[210]
+	mi := &file_quorate_v1_admin_proto_msgTypes[219]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15936,7 +16570,7 @@ func (x *StateAlarm_Member) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use StateAlarm_Member.ProtoReflect.Descriptor instead.
 func (*StateAlarm_Member) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{118, 1}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{119, 1}
 }
 
 func (x *StateAlarm_Member) GetId() int32 {
@@ -15968,7 +16602,7 @@ type ChangeVotersRequest_Add struct {
 
 func (x *ChangeVotersRequest_Add) Reset() {
 	*x = ChangeVotersRequest_Add{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[211]
+	mi := &file_quorate_v1_admin_proto_msgTypes[220]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15980,7 +16614,7 @@ func (x *ChangeVotersRequest_Add) String() string {
 func (*ChangeVotersRequest_Add) ProtoMessage() {}
 
 func (x *ChangeVotersRequest_Add) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[211]
+	mi := &file_quorate_v1_admin_proto_msgTypes[220]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15993,7 +16627,7 @@ func (x *ChangeVotersRequest_Add) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ChangeVotersRequest_Add.ProtoReflect.Descriptor instead.
 func (*ChangeVotersRequest_Add) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{119, 0}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{120, 0}
 }
 
 func (x *ChangeVotersRequest_Add) GetId() int32 {
@@ -16041,7 +16675,7 @@ type ChangeVotersRequest_Remove struct {
 
 func (x *ChangeVotersRequest_Remove) Reset() {
 	*x = ChangeVotersRequest_Remove{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[212]
+	mi := &file_quorate_v1_admin_proto_msgTypes[221]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16053,7 +16687,7 @@ func (x *ChangeVotersRequest_Remove) String() string {
 func (*ChangeVotersRequest_Remove) ProtoMessage() {}
 
 func (x *ChangeVotersRequest_Remove) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[212]
+	mi := &file_quorate_v1_admin_proto_msgTypes[221]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16066,7 +16700,7 @@ func (x *ChangeVotersRequest_Remove) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ChangeVotersRequest_Remove.ProtoReflect.Descriptor instead.
 func (*ChangeVotersRequest_Remove) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{119, 1}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{120, 1}
 }
 
 func (x *ChangeVotersRequest_Remove) GetId() int32 {
@@ -16097,7 +16731,7 @@ type DescribeClusterResponse_Bound struct {
 
 func (x *DescribeClusterResponse_Bound) Reset() {
 	*x = DescribeClusterResponse_Bound{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[213]
+	mi := &file_quorate_v1_admin_proto_msgTypes[222]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16109,7 +16743,7 @@ func (x *DescribeClusterResponse_Bound) String() string {
 func (*DescribeClusterResponse_Bound) ProtoMessage() {}
 
 func (x *DescribeClusterResponse_Bound) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[213]
+	mi := &file_quorate_v1_admin_proto_msgTypes[222]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16122,7 +16756,7 @@ func (x *DescribeClusterResponse_Bound) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribeClusterResponse_Bound.ProtoReflect.Descriptor instead.
 func (*DescribeClusterResponse_Bound) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{124, 0}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{125, 0}
 }
 
 func (x *DescribeClusterResponse_Bound) GetName() string {
@@ -16173,7 +16807,7 @@ type DescribeElectionHistoryResponse_Change struct {
 
 func (x *DescribeElectionHistoryResponse_Change) Reset() {
 	*x = DescribeElectionHistoryResponse_Change{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[214]
+	mi := &file_quorate_v1_admin_proto_msgTypes[223]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16185,7 +16819,7 @@ func (x *DescribeElectionHistoryResponse_Change) String() string {
 func (*DescribeElectionHistoryResponse_Change) ProtoMessage() {}
 
 func (x *DescribeElectionHistoryResponse_Change) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[214]
+	mi := &file_quorate_v1_admin_proto_msgTypes[223]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16198,7 +16832,7 @@ func (x *DescribeElectionHistoryResponse_Change) ProtoReflect() protoreflect.Mes
 
 // Deprecated: Use DescribeElectionHistoryResponse_Change.ProtoReflect.Descriptor instead.
 func (*DescribeElectionHistoryResponse_Change) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{126, 0}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{127, 0}
 }
 
 func (x *DescribeElectionHistoryResponse_Change) GetWallMs() uint64 {
@@ -16261,7 +16895,7 @@ type DescribeNodeResponse_Setting struct {
 
 func (x *DescribeNodeResponse_Setting) Reset() {
 	*x = DescribeNodeResponse_Setting{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[215]
+	mi := &file_quorate_v1_admin_proto_msgTypes[224]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16273,7 +16907,7 @@ func (x *DescribeNodeResponse_Setting) String() string {
 func (*DescribeNodeResponse_Setting) ProtoMessage() {}
 
 func (x *DescribeNodeResponse_Setting) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[215]
+	mi := &file_quorate_v1_admin_proto_msgTypes[224]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16286,7 +16920,7 @@ func (x *DescribeNodeResponse_Setting) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribeNodeResponse_Setting.ProtoReflect.Descriptor instead.
 func (*DescribeNodeResponse_Setting) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{128, 0}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{129, 0}
 }
 
 func (x *DescribeNodeResponse_Setting) GetName() string {
@@ -16316,7 +16950,7 @@ type DescribeNodeResponse_Port struct {
 
 func (x *DescribeNodeResponse_Port) Reset() {
 	*x = DescribeNodeResponse_Port{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[216]
+	mi := &file_quorate_v1_admin_proto_msgTypes[225]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16328,7 +16962,7 @@ func (x *DescribeNodeResponse_Port) String() string {
 func (*DescribeNodeResponse_Port) ProtoMessage() {}
 
 func (x *DescribeNodeResponse_Port) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[216]
+	mi := &file_quorate_v1_admin_proto_msgTypes[225]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16341,7 +16975,7 @@ func (x *DescribeNodeResponse_Port) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribeNodeResponse_Port.ProtoReflect.Descriptor instead.
 func (*DescribeNodeResponse_Port) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{128, 1}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{129, 1}
 }
 
 func (x *DescribeNodeResponse_Port) GetListener() string {
@@ -16389,7 +17023,7 @@ type DescribeAuditLogResponse_Entry struct {
 
 func (x *DescribeAuditLogResponse_Entry) Reset() {
 	*x = DescribeAuditLogResponse_Entry{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[217]
+	mi := &file_quorate_v1_admin_proto_msgTypes[226]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16401,7 +17035,7 @@ func (x *DescribeAuditLogResponse_Entry) String() string {
 func (*DescribeAuditLogResponse_Entry) ProtoMessage() {}
 
 func (x *DescribeAuditLogResponse_Entry) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[217]
+	mi := &file_quorate_v1_admin_proto_msgTypes[226]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16414,7 +17048,7 @@ func (x *DescribeAuditLogResponse_Entry) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribeAuditLogResponse_Entry.ProtoReflect.Descriptor instead.
 func (*DescribeAuditLogResponse_Entry) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{130, 0}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{131, 0}
 }
 
 func (x *DescribeAuditLogResponse_Entry) GetWallMs() uint64 {
@@ -16482,7 +17116,7 @@ type CheckHealthResponse_OutdatedNodes struct {
 
 func (x *CheckHealthResponse_OutdatedNodes) Reset() {
 	*x = CheckHealthResponse_OutdatedNodes{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[218]
+	mi := &file_quorate_v1_admin_proto_msgTypes[227]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16494,7 +17128,7 @@ func (x *CheckHealthResponse_OutdatedNodes) String() string {
 func (*CheckHealthResponse_OutdatedNodes) ProtoMessage() {}
 
 func (x *CheckHealthResponse_OutdatedNodes) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[218]
+	mi := &file_quorate_v1_admin_proto_msgTypes[227]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16507,7 +17141,7 @@ func (x *CheckHealthResponse_OutdatedNodes) ProtoReflect() protoreflect.Message 
 
 // Deprecated: Use CheckHealthResponse_OutdatedNodes.ProtoReflect.Descriptor instead.
 func (*CheckHealthResponse_OutdatedNodes) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{135, 0}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{136, 0}
 }
 
 func (x *CheckHealthResponse_OutdatedNodes) GetNodes() []*CheckHealthResponse_OutdatedNode {
@@ -16527,7 +17161,7 @@ type CheckHealthResponse_OutdatedNode struct {
 
 func (x *CheckHealthResponse_OutdatedNode) Reset() {
 	*x = CheckHealthResponse_OutdatedNode{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[219]
+	mi := &file_quorate_v1_admin_proto_msgTypes[228]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16539,7 +17173,7 @@ func (x *CheckHealthResponse_OutdatedNode) String() string {
 func (*CheckHealthResponse_OutdatedNode) ProtoMessage() {}
 
 func (x *CheckHealthResponse_OutdatedNode) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[219]
+	mi := &file_quorate_v1_admin_proto_msgTypes[228]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16552,7 +17186,7 @@ func (x *CheckHealthResponse_OutdatedNode) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CheckHealthResponse_OutdatedNode.ProtoReflect.Descriptor instead.
 func (*CheckHealthResponse_OutdatedNode) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{135, 1}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{136, 1}
 }
 
 func (x *CheckHealthResponse_OutdatedNode) GetNodeId() int32 {
@@ -16578,7 +17212,7 @@ type CheckHealthResponse_RackRisks struct {
 
 func (x *CheckHealthResponse_RackRisks) Reset() {
 	*x = CheckHealthResponse_RackRisks{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[220]
+	mi := &file_quorate_v1_admin_proto_msgTypes[229]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16590,7 +17224,7 @@ func (x *CheckHealthResponse_RackRisks) String() string {
 func (*CheckHealthResponse_RackRisks) ProtoMessage() {}
 
 func (x *CheckHealthResponse_RackRisks) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[220]
+	mi := &file_quorate_v1_admin_proto_msgTypes[229]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16603,7 +17237,7 @@ func (x *CheckHealthResponse_RackRisks) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CheckHealthResponse_RackRisks.ProtoReflect.Descriptor instead.
 func (*CheckHealthResponse_RackRisks) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{135, 2}
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{136, 2}
 }
 
 func (x *CheckHealthResponse_RackRisks) GetRisks() []*RackRisk {
@@ -16902,7 +17536,7 @@ const file_quorate_v1_admin_proto_rawDesc = "" +
 	"\x06result\x1aO\n" +
 	"\aRefused\x12\x1b\n" +
 	"\tbroker_id\x18\x01 \x01(\x05R\bbrokerId\x12'\n" +
-	"\x05error\x18\x02 \x01(\v2\x11.quorate.v1.ErrorR\x05error\"\xa9\b\n" +
+	"\x05error\x18\x02 \x01(\v2\x11.quorate.v1.ErrorR\x05error\"\xe2\b\n" +
 	"\x11BrokerDescription\x12\x1b\n" +
 	"\tbroker_id\x18\x01 \x01(\x05R\bbrokerId\x12!\n" +
 	"\fbroker_epoch\x18\x02 \x01(\x04R\vbrokerEpoch\x12%\n" +
@@ -16924,7 +17558,9 @@ const file_quorate_v1_admin_proto_rawDesc = "" +
 	"\bsickness\x18\x11 \x01(\v2\x14.quorate.v1.SicknessR\bsickness\x124\n" +
 	"\n" +
 	"disk_space\x18\x12 \x01(\v2\x15.quorate.v1.DiskSpaceR\tdiskSpace\x12F\n" +
-	"\x10stray_partitions\x18\x15 \x01(\v2\x1b.quorate.v1.StrayPartitionsR\x0fstrayPartitions\x126\n" +
+	"\x10stray_partitions\x18\x15 \x01(\v2\x1b.quorate.v1.StrayPartitionsR\x0fstrayPartitions\x127\n" +
+	"\vsaved_tails\x18\x17 \x01(\v2\x16.quorate.v1.SavedTailsR\n" +
+	"savedTails\x126\n" +
 	"\vnear_limits\x18\x16 \x01(\v2\x15.quorate.v1.LimitUsesR\n" +
 	"nearLimits\x12/\n" +
 	"\x11runs_while_fenced\x18\x13 \x01(\bH\x03R\x0frunsWhileFenced\x88\x01\x01B\a\n" +
@@ -17269,7 +17905,8 @@ const file_quorate_v1_admin_proto_rawDesc = "" +
 	"\n" +
 	"\b_problemB\n" +
 	"\n" +
-	"\b_problem\"\xb9\x05\n" +
+	"\b_problem\"\xa3\n" +
+	"\n" +
 	"\x11ReportNodeRequest\x12\x17\n" +
 	"\anode_id\x18\x01 \x01(\x05R\x06nodeId\x12\x1d\n" +
 	"\n" +
@@ -17278,17 +17915,39 @@ const file_quorate_v1_admin_proto_rawDesc = "" +
 	"\x05disks\x18\x04 \x03(\v2\x18.quorate.v1.DiskSightingR\x05disks\x124\n" +
 	"\abrokers\x18\x05 \x03(\v2\x1a.quorate.v1.BrokerSightingR\abrokers\x12F\n" +
 	"\x10stray_partitions\x18\n" +
-	" \x01(\v2\x1b.quorate.v1.StrayPartitionsR\x0fstrayPartitions\x126\n" +
+	" \x01(\v2\x1b.quorate.v1.StrayPartitionsR\x0fstrayPartitions\x127\n" +
+	"\vsaved_tails\x18\x14 \x01(\v2\x16.quorate.v1.SavedTailsR\n" +
+	"savedTails\x126\n" +
 	"\vnear_limits\x18\v \x01(\v2\x15.quorate.v1.LimitUsesR\n" +
 	"nearLimits\x12J\n" +
 	"\fclient_ports\x18\x06 \x01(\v2'.quorate.v1.ReportNodeRequest.SightingsR\vclientPorts\x12Q\n" +
 	"\x11idempotent_topics\x18\a \x01(\v2$.quorate.v1.ReportNodeRequest.TopicsR\x10idempotentTopics\x12%\n" +
-	"\x03run\x18\f \x01(\v2\x13.quorate.v1.NodeRunR\x03run\x124\n" +
-	"\acontext\x18\x0f \x01(\v2\x1a.quorate.v1.RequestContextR\acontext\x1aE\n" +
+	"\x03run\x18\f \x01(\v2\x13.quorate.v1.NodeRunR\x03run\x12%\n" +
+	"\fcan_lock_out\x18\r \x01(\bH\x00R\n" +
+	"canLockOut\x88\x01\x01\x12#\n" +
+	"\vlock_out_id\x18\x0e \x01(\x04H\x01R\tlockOutId\x88\x01\x01\x12G\n" +
+	"\blog_ends\x18\x10 \x01(\v2,.quorate.v1.ReportNodeRequest.ReadEndsResultR\alogEnds\x12)\n" +
+	"\x0esaved_order_id\x18\x11 \x01(\x04H\x02R\fsavedOrderId\x88\x01\x01\x124\n" +
+	"\acontext\x18\x0f \x01(\v2\x1a.quorate.v1.RequestContextR\acontext\x1am\n" +
+	"\x0eReadEndsResult\x12\x19\n" +
+	"\border_id\x18\x01 \x01(\x04R\aorderId\x12@\n" +
+	"\x04ends\x18\x02 \x03(\v2,.quorate.v1.ReportNodeRequest.ComparedLogEndR\x04ends\x1a\xcb\x01\n" +
+	"\x0eComparedLogEnd\x12\x14\n" +
+	"\x05topic\x18\x01 \x01(\tR\x05topic\x12\x1c\n" +
+	"\tpartition\x18\x02 \x01(\rR\tpartition\x12\x1d\n" +
+	"\n" +
+	"end_offset\x18\x03 \x01(\x04R\tendOffset\x12\x1b\n" +
+	"\tend_epoch\x18\x04 \x01(\rR\bendEpoch\x12(\n" +
+	"\x10plain_end_offset\x18\x05 \x01(\x04R\x0eplainEndOffset\x12\x1f\n" +
+	"\vplain_epoch\x18\x06 \x01(\rR\n" +
+	"plainEpoch\x1aE\n" +
 	"\tSightings\x128\n" +
 	"\tsightings\x18\x01 \x03(\v2\x1a.quorate.v1.BrokerSightingR\tsightings\x1a\x1e\n" +
 	"\x06Topics\x12\x14\n" +
-	"\x05names\x18\x01 \x03(\tR\x05names\"H\n" +
+	"\x05names\x18\x01 \x03(\tR\x05namesB\x0f\n" +
+	"\r_can_lock_outB\x0e\n" +
+	"\f_lock_out_idB\x11\n" +
+	"\x0f_saved_order_id\"H\n" +
 	"\bLimitUse\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12\x12\n" +
 	"\x04used\x18\x02 \x01(\x04R\x04used\x12\x14\n" +
@@ -17297,16 +17956,25 @@ const file_quorate_v1_admin_proto_rawDesc = "" +
 	"\x04uses\x18\x01 \x03(\v2\x14.quorate.v1.LimitUseR\x04uses\"=\n" +
 	"\x0fStrayPartitions\x12\x14\n" +
 	"\x05count\x18\x01 \x01(\rR\x05count\x12\x14\n" +
-	"\x05names\x18\x02 \x03(\tR\x05names\"\xc4\x01\n" +
+	"\x05names\x18\x02 \x03(\tR\x05names\"\x80\x01\n" +
+	"\n" +
+	"SavedTails\x12\x1d\n" +
+	"\n" +
+	"file_count\x18\x01 \x01(\rR\tfileCount\x12\x14\n" +
+	"\x05files\x18\x02 \x03(\tR\x05files\x12#\n" +
+	"\runsaved_count\x18\x03 \x01(\rR\funsavedCount\x12\x18\n" +
+	"\aunsaved\x18\x04 \x03(\tR\aunsaved\"\x8b\x02\n" +
 	"\fDiskSighting\x12\x12\n" +
 	"\x04path\x18\x01 \x01(\tR\x04path\x127\n" +
 	"\toperation\x18\x02 \x01(\x0e2\x19.quorate.v1.DiskOperationR\toperation\x12\x1d\n" +
 	"\n" +
 	"waiting_ms\x18\x03 \x01(\x04R\twaitingMs\x12\x1e\n" +
 	"\vslow_for_ms\x18\x04 \x01(\x04R\tslowForMs\x12\x1c\n" +
-	"\ais_busy\x18\x05 \x01(\bH\x00R\x06isBusy\x88\x01\x01B\n" +
+	"\ais_busy\x18\x05 \x01(\bH\x00R\x06isBusy\x88\x01\x01\x12/\n" +
+	"\x11has_only_metadata\x18\x06 \x01(\bH\x01R\x0fhasOnlyMetadata\x88\x01\x01B\n" +
 	"\n" +
-	"\b_is_busy\"\x8d\x02\n" +
+	"\b_is_busyB\x14\n" +
+	"\x12_has_only_metadata\"\x8d\x02\n" +
 	"\x0eBrokerSighting\x12\x1b\n" +
 	"\tbroker_id\x18\x01 \x01(\x05R\bbrokerId\x12!\n" +
 	"\fbroker_epoch\x18\x02 \x01(\x04R\vbrokerEpoch\x12\x18\n" +
@@ -17316,7 +17984,7 @@ const file_quorate_v1_admin_proto_rawDesc = "" +
 	"waiting_ms\x18\x05 \x01(\x04R\twaitingMs\x12\x1e\n" +
 	"\vslow_for_ms\x18\x06 \x01(\x04R\tslowForMs\x12*\n" +
 	"\x0eis_unreachable\x18\a \x01(\bH\x00R\risUnreachable\x88\x01\x01B\x11\n" +
-	"\x0f_is_unreachable\"\xda\x06\n" +
+	"\x0f_is_unreachable\"\xe4\r\n" +
 	"\x12ReportNodeResponse\x12\x1d\n" +
 	"\n" +
 	"is_enabled\x18\x01 \x01(\bR\tisEnabled\x12\x1f\n" +
@@ -17331,7 +17999,35 @@ const file_quorate_v1_admin_proto_rawDesc = "" +
 	"\n" +
 	"shows_life\x18\a \x01(\bH\x01R\tshowsLife\x88\x01\x01\x12\x1e\n" +
 	"\bcheck_id\x18\b \x01(\x04H\x02R\acheckId\x88\x01\x01\x12)\n" +
-	"\x0erestart_run_id\x18\t \x01(\tH\x03R\frestartRunId\x88\x01\x01\x1a\x83\x01\n" +
+	"\x0erestart_run_id\x18\t \x01(\tH\x03R\frestartRunId\x88\x01\x01\x12)\n" +
+	"\x0elock_out_epoch\x18\n" +
+	" \x01(\x04H\x04R\flockOutEpoch\x88\x01\x01\x12@\n" +
+	"\x06let_in\x18\v \x01(\v2).quorate.v1.ReportNodeResponse.LetInOrderR\x05letIn\x12I\n" +
+	"\tread_ends\x18\f \x01(\v2,.quorate.v1.ReportNodeResponse.ReadEndsOrderR\breadEnds\x12L\n" +
+	"\n" +
+	"save_tails\x18\r \x01(\v2-.quorate.v1.ReportNodeResponse.SaveTailsOrderR\tsaveTails\x12V\n" +
+	"\x0fdisconnect_from\x18\x0e \x01(\v2-.quorate.v1.ReportNodeResponse.WatchedBrokersR\x0edisconnectFrom\x1aC\n" +
+	"\n" +
+	"LetInOrder\x12\x16\n" +
+	"\x06offset\x18\x01 \x01(\x04R\x06offset\x12\x1d\n" +
+	"\n" +
+	"timeout_ms\x18\x02 \x01(\x04R\ttimeoutMs\x1aj\n" +
+	"\rReadEndsOrder\x12\x19\n" +
+	"\border_id\x18\x01 \x01(\x04R\aorderId\x12>\n" +
+	"\x04logs\x18\x02 \x03(\v2*.quorate.v1.ReportNodeResponse.ComparedLogR\x04logs\x1aA\n" +
+	"\vComparedLog\x12\x14\n" +
+	"\x05topic\x18\x01 \x01(\tR\x05topic\x12\x1c\n" +
+	"\tpartition\x18\x02 \x01(\rR\tpartition\x1ai\n" +
+	"\x0eSaveTailsOrder\x12\x19\n" +
+	"\border_id\x18\x01 \x01(\x04R\aorderId\x12<\n" +
+	"\x05tails\x18\x02 \x03(\v2&.quorate.v1.ReportNodeResponse.LogTailR\x05tails\x1a^\n" +
+	"\aLogTail\x12\x14\n" +
+	"\x05topic\x18\x01 \x01(\tR\x05topic\x12\x1c\n" +
+	"\tpartition\x18\x02 \x01(\rR\tpartition\x12\x1f\n" +
+	"\vfrom_offset\x18\x03 \x01(\x04R\n" +
+	"fromOffset\x1aX\n" +
+	"\x0eWatchedBrokers\x12F\n" +
+	"\abrokers\x18\x01 \x03(\v2,.quorate.v1.ReportNodeResponse.WatchedBrokerR\abrokers\x1a\x83\x01\n" +
 	"\x0fDisconnectOrder\x12!\n" +
 	"\fbroker_epoch\x18\x01 \x01(\x04R\vbrokerEpoch\x12,\n" +
 	"\x12moved_timestamp_ms\x18\x02 \x01(\x04R\x10movedTimestampMs\x12\x1f\n" +
@@ -17347,7 +18043,8 @@ const file_quorate_v1_admin_proto_rawDesc = "" +
 	"\x0e_needs_readingB\r\n" +
 	"\v_shows_lifeB\v\n" +
 	"\t_check_idB\x11\n" +
-	"\x0f_restart_run_id\"\xac\x01\n" +
+	"\x0f_restart_run_idB\x11\n" +
+	"\x0f_lock_out_epoch\"\xac\x01\n" +
 	"\x1aDescribeLeadershipsRequest\x12\x1d\n" +
 	"\n" +
 	"broker_ids\x18\x01 \x03(\x05R\tbrokerIds\x129\n" +
@@ -18023,7 +18720,7 @@ func file_quorate_v1_admin_proto_rawDescGZIP() []byte {
 }
 
 var file_quorate_v1_admin_proto_enumTypes = make([]protoimpl.EnumInfo, 18)
-var file_quorate_v1_admin_proto_msgTypes = make([]protoimpl.MessageInfo, 221)
+var file_quorate_v1_admin_proto_msgTypes = make([]protoimpl.MessageInfo, 230)
 var file_quorate_v1_admin_proto_goTypes = []any{
 	(ElectionType)(0),                                       // 0: quorate.v1.ElectionType
 	(Consistency)(0),                                        // 1: quorate.v1.Consistency
@@ -18125,162 +18822,171 @@ var file_quorate_v1_admin_proto_goTypes = []any{
 	(*LimitUse)(nil),                                        // 97: quorate.v1.LimitUse
 	(*LimitUses)(nil),                                       // 98: quorate.v1.LimitUses
 	(*StrayPartitions)(nil),                                 // 99: quorate.v1.StrayPartitions
-	(*DiskSighting)(nil),                                    // 100: quorate.v1.DiskSighting
-	(*BrokerSighting)(nil),                                  // 101: quorate.v1.BrokerSighting
-	(*ReportNodeResponse)(nil),                              // 102: quorate.v1.ReportNodeResponse
-	(*DescribeLeadershipsRequest)(nil),                      // 103: quorate.v1.DescribeLeadershipsRequest
-	(*DescribeLeadershipsResponse)(nil),                     // 104: quorate.v1.DescribeLeadershipsResponse
-	(*DescribeStopImpactRequest)(nil),                       // 105: quorate.v1.DescribeStopImpactRequest
-	(*DescribeStopImpactResponse)(nil),                      // 106: quorate.v1.DescribeStopImpactResponse
-	(*ExplainRequest)(nil),                                  // 107: quorate.v1.ExplainRequest
-	(*ExplainResponse)(nil),                                 // 108: quorate.v1.ExplainResponse
-	(*BrokerExplanation)(nil),                               // 109: quorate.v1.BrokerExplanation
-	(*PartitionExplanation)(nil),                            // 110: quorate.v1.PartitionExplanation
-	(*QuotaEntityPart)(nil),                                 // 111: quorate.v1.QuotaEntityPart
-	(*AlterClientQuotasRequest)(nil),                        // 112: quorate.v1.AlterClientQuotasRequest
-	(*AlterClientQuotasResponse)(nil),                       // 113: quorate.v1.AlterClientQuotasResponse
-	(*DescribeClientQuotasRequest)(nil),                     // 114: quorate.v1.DescribeClientQuotasRequest
-	(*DescribeClientQuotasResponse)(nil),                    // 115: quorate.v1.DescribeClientQuotasResponse
-	(*AlterUserScramCredentialsRequest)(nil),                // 116: quorate.v1.AlterUserScramCredentialsRequest
-	(*AlterUserScramCredentialsResponse)(nil),               // 117: quorate.v1.AlterUserScramCredentialsResponse
-	(*DescribeUserScramCredentialsRequest)(nil),             // 118: quorate.v1.DescribeUserScramCredentialsRequest
-	(*DescribeUserScramCredentialsResponse)(nil),            // 119: quorate.v1.DescribeUserScramCredentialsResponse
-	(*DelegationToken)(nil),                                 // 120: quorate.v1.DelegationToken
-	(*CreateDelegationTokenRequest)(nil),                    // 121: quorate.v1.CreateDelegationTokenRequest
-	(*CreateDelegationTokenResponse)(nil),                   // 122: quorate.v1.CreateDelegationTokenResponse
-	(*TokenSelector)(nil),                                   // 123: quorate.v1.TokenSelector
-	(*RenewDelegationTokenRequest)(nil),                     // 124: quorate.v1.RenewDelegationTokenRequest
-	(*RenewDelegationTokenResponse)(nil),                    // 125: quorate.v1.RenewDelegationTokenResponse
-	(*ExpireDelegationTokenRequest)(nil),                    // 126: quorate.v1.ExpireDelegationTokenRequest
-	(*ExpireDelegationTokenResponse)(nil),                   // 127: quorate.v1.ExpireDelegationTokenResponse
-	(*DescribeDelegationTokenRequest)(nil),                  // 128: quorate.v1.DescribeDelegationTokenRequest
-	(*DescribeDelegationTokenResponse)(nil),                 // 129: quorate.v1.DescribeDelegationTokenResponse
-	(*UpdateFeaturesRequest)(nil),                           // 130: quorate.v1.UpdateFeaturesRequest
-	(*UpdateFeaturesResponse)(nil),                          // 131: quorate.v1.UpdateFeaturesResponse
-	(*DescribeFeaturesRequest)(nil),                         // 132: quorate.v1.DescribeFeaturesRequest
-	(*DescribeFeaturesResponse)(nil),                        // 133: quorate.v1.DescribeFeaturesResponse
-	(*DescribeQuorumRequest)(nil),                           // 134: quorate.v1.DescribeQuorumRequest
-	(*DescribeQuorumResponse)(nil),                          // 135: quorate.v1.DescribeQuorumResponse
-	(*StateAlarm)(nil),                                      // 136: quorate.v1.StateAlarm
-	(*ChangeVotersRequest)(nil),                             // 137: quorate.v1.ChangeVotersRequest
-	(*ChangeVotersResponse)(nil),                            // 138: quorate.v1.ChangeVotersResponse
-	(*TransferLeadershipRequest)(nil),                       // 139: quorate.v1.TransferLeadershipRequest
-	(*TransferLeadershipResponse)(nil),                      // 140: quorate.v1.TransferLeadershipResponse
-	(*DescribeClusterRequest)(nil),                          // 141: quorate.v1.DescribeClusterRequest
-	(*DescribeClusterResponse)(nil),                         // 142: quorate.v1.DescribeClusterResponse
-	(*DescribeElectionHistoryRequest)(nil),                  // 143: quorate.v1.DescribeElectionHistoryRequest
-	(*DescribeElectionHistoryResponse)(nil),                 // 144: quorate.v1.DescribeElectionHistoryResponse
-	(*DescribeNodeRequest)(nil),                             // 145: quorate.v1.DescribeNodeRequest
-	(*DescribeNodeResponse)(nil),                            // 146: quorate.v1.DescribeNodeResponse
-	(*DescribeAuditLogRequest)(nil),                         // 147: quorate.v1.DescribeAuditLogRequest
-	(*DescribeAuditLogResponse)(nil),                        // 148: quorate.v1.DescribeAuditLogResponse
-	(*PrepareHandBackRequest)(nil),                          // 149: quorate.v1.PrepareHandBackRequest
-	(*PrepareHandBackResponse)(nil),                         // 150: quorate.v1.PrepareHandBackResponse
-	(*CheckHealthRequest)(nil),                              // 151: quorate.v1.CheckHealthRequest
-	(*FailedDirectory)(nil),                                 // 152: quorate.v1.FailedDirectory
-	(*CheckHealthResponse)(nil),                             // 153: quorate.v1.CheckHealthResponse
-	(*RackRisk)(nil),                                        // 154: quorate.v1.RackRisk
-	(*NewTopic_Assignment)(nil),                             // 155: quorate.v1.NewTopic.Assignment
-	(*NewTopic_PartitionReplicas)(nil),                      // 156: quorate.v1.NewTopic.PartitionReplicas
-	(*CreateTopicsResponse_Topic)(nil),                      // 157: quorate.v1.CreateTopicsResponse.Topic
-	(*CreateTopicsResponse_Created)(nil),                    // 158: quorate.v1.CreateTopicsResponse.Created
-	(*DeleteTopicsResponse_Topic)(nil),                      // 159: quorate.v1.DeleteTopicsResponse.Topic
-	(*CreatePartitionsRequest_Topic)(nil),                   // 160: quorate.v1.CreatePartitionsRequest.Topic
-	(*CreatePartitionsRequest_Assignment)(nil),              // 161: quorate.v1.CreatePartitionsRequest.Assignment
-	(*CreatePartitionsRequest_Replicas)(nil),                // 162: quorate.v1.CreatePartitionsRequest.Replicas
-	(*CreatePartitionsResponse_Topic)(nil),                  // 163: quorate.v1.CreatePartitionsResponse.Topic
-	(*ElectLeadersRequest_Partitions)(nil),                  // 164: quorate.v1.ElectLeadersRequest.Partitions
-	(*ElectLeadersResponse_Partition)(nil),                  // 165: quorate.v1.ElectLeadersResponse.Partition
-	(*ListTopicsResponse_Topic)(nil),                        // 166: quorate.v1.ListTopicsResponse.Topic
-	(*DescribeTopicsRequest_Selection)(nil),                 // 167: quorate.v1.DescribeTopicsRequest.Selection
-	(*DescribeTopicsResponse_Topic)(nil),                    // 168: quorate.v1.DescribeTopicsResponse.Topic
-	(*DescribeTopicsResponse_Refused)(nil),                  // 169: quorate.v1.DescribeTopicsResponse.Refused
-	(*DescribeBrokersRequest_Selection)(nil),                // 170: quorate.v1.DescribeBrokersRequest.Selection
-	(*DescribeBrokersResponse_Broker)(nil),                  // 171: quorate.v1.DescribeBrokersResponse.Broker
-	(*DescribeBrokersResponse_Refused)(nil),                 // 172: quorate.v1.DescribeBrokersResponse.Refused
-	(*AlterConfigsRequest_Resource)(nil),                    // 173: quorate.v1.AlterConfigsRequest.Resource
-	(*AlterConfigsRequest_Config)(nil),                      // 174: quorate.v1.AlterConfigsRequest.Config
-	(*IncrementalAlterConfigsRequest_Resource)(nil),         // 175: quorate.v1.IncrementalAlterConfigsRequest.Resource
-	(*IncrementalAlterConfigsRequest_Change)(nil),           // 176: quorate.v1.IncrementalAlterConfigsRequest.Change
-	(*DescribeConfigsRequest_Resource)(nil),                 // 177: quorate.v1.DescribeConfigsRequest.Resource
-	(*DescribeConfigsRequest_Names)(nil),                    // 178: quorate.v1.DescribeConfigsRequest.Names
-	(*DescribeConfigsResponse_Resource)(nil),                // 179: quorate.v1.DescribeConfigsResponse.Resource
-	(*DescribeConfigsResponse_Config)(nil),                  // 180: quorate.v1.DescribeConfigsResponse.Config
-	(*DescribeConfigsResponse_Synonym)(nil),                 // 181: quorate.v1.DescribeConfigsResponse.Synonym
-	(*AlterPartitionReassignmentsRequest_Topic)(nil),        // 182: quorate.v1.AlterPartitionReassignmentsRequest.Topic
-	(*AlterPartitionReassignmentsRequest_Partition)(nil),    // 183: quorate.v1.AlterPartitionReassignmentsRequest.Partition
-	(*AlterPartitionReassignmentsRequest_Replicas)(nil),     // 184: quorate.v1.AlterPartitionReassignmentsRequest.Replicas
-	(*AlterPartitionReassignmentsResponse_Topic)(nil),       // 185: quorate.v1.AlterPartitionReassignmentsResponse.Topic
-	(*AlterPartitionReassignmentsResponse_Partition)(nil),   // 186: quorate.v1.AlterPartitionReassignmentsResponse.Partition
-	(*ListPartitionReassignmentsRequest_Selection)(nil),     // 187: quorate.v1.ListPartitionReassignmentsRequest.Selection
-	(*ListPartitionReassignmentsRequest_Topic)(nil),         // 188: quorate.v1.ListPartitionReassignmentsRequest.Topic
-	(*ListPartitionReassignmentsResponse_Topic)(nil),        // 189: quorate.v1.ListPartitionReassignmentsResponse.Topic
-	(*ListPartitionReassignmentsResponse_Partition)(nil),    // 190: quorate.v1.ListPartitionReassignmentsResponse.Partition
-	(*CreateAclsResponse_Result)(nil),                       // 191: quorate.v1.CreateAclsResponse.Result
-	(*DeleteAclsResponse_Result)(nil),                       // 192: quorate.v1.DeleteAclsResponse.Result
-	(*StartRestartResponse_Node)(nil),                       // 193: quorate.v1.StartRestartResponse.Node
-	(*NodeRun_StartCheck)(nil),                              // 194: quorate.v1.NodeRun.StartCheck
-	(*ReportNodeRequest_Sightings)(nil),                     // 195: quorate.v1.ReportNodeRequest.Sightings
-	(*ReportNodeRequest_Topics)(nil),                        // 196: quorate.v1.ReportNodeRequest.Topics
-	(*ReportNodeResponse_DisconnectOrder)(nil),              // 197: quorate.v1.ReportNodeResponse.DisconnectOrder
-	(*ReportNodeResponse_WatchedBroker)(nil),                // 198: quorate.v1.ReportNodeResponse.WatchedBroker
-	(*ReportNodeResponse_EndOrder)(nil),                     // 199: quorate.v1.ReportNodeResponse.EndOrder
-	(*DescribeLeadershipsResponse_Topic)(nil),               // 200: quorate.v1.DescribeLeadershipsResponse.Topic
-	(*DescribeStopImpactRequest_Brokers)(nil),               // 201: quorate.v1.DescribeStopImpactRequest.Brokers
-	(*DescribeStopImpactResponse_Lasting)(nil),              // 202: quorate.v1.DescribeStopImpactResponse.Lasting
-	(*DescribeStopImpactResponse_Topic)(nil),                // 203: quorate.v1.DescribeStopImpactResponse.Topic
-	(*DescribeStopImpactResponse_Partitions)(nil),           // 204: quorate.v1.DescribeStopImpactResponse.Partitions
-	(*ExplainRequest_Partition)(nil),                        // 205: quorate.v1.ExplainRequest.Partition
-	(*ExplainResponse_Broker)(nil),                          // 206: quorate.v1.ExplainResponse.Broker
-	(*ExplainResponse_Partition)(nil),                       // 207: quorate.v1.ExplainResponse.Partition
-	(*PartitionExplanation_Replica)(nil),                    // 208: quorate.v1.PartitionExplanation.Replica
-	(*PartitionExplanation_LogEnd)(nil),                     // 209: quorate.v1.PartitionExplanation.LogEnd
-	(*PartitionExplanation_Forecast)(nil),                   // 210: quorate.v1.PartitionExplanation.Forecast
-	(*AlterClientQuotasRequest_Entry)(nil),                  // 211: quorate.v1.AlterClientQuotasRequest.Entry
-	(*AlterClientQuotasRequest_Change)(nil),                 // 212: quorate.v1.AlterClientQuotasRequest.Change
-	(*AlterClientQuotasResponse_Result)(nil),                // 213: quorate.v1.AlterClientQuotasResponse.Result
-	(*DescribeClientQuotasRequest_Part)(nil),                // 214: quorate.v1.DescribeClientQuotasRequest.Part
-	(*DescribeClientQuotasResponse_Entry)(nil),              // 215: quorate.v1.DescribeClientQuotasResponse.Entry
-	(*DescribeClientQuotasResponse_Value)(nil),              // 216: quorate.v1.DescribeClientQuotasResponse.Value
-	(*AlterUserScramCredentialsRequest_Deletion)(nil),       // 217: quorate.v1.AlterUserScramCredentialsRequest.Deletion
-	(*AlterUserScramCredentialsRequest_Upsertion)(nil),      // 218: quorate.v1.AlterUserScramCredentialsRequest.Upsertion
-	(*AlterUserScramCredentialsResponse_Result)(nil),        // 219: quorate.v1.AlterUserScramCredentialsResponse.Result
-	(*DescribeUserScramCredentialsRequest_Selection)(nil),   // 220: quorate.v1.DescribeUserScramCredentialsRequest.Selection
-	(*DescribeUserScramCredentialsResponse_User)(nil),       // 221: quorate.v1.DescribeUserScramCredentialsResponse.User
-	(*DescribeUserScramCredentialsResponse_Credential)(nil), // 222: quorate.v1.DescribeUserScramCredentialsResponse.Credential
-	(*DescribeDelegationTokenRequest_Selection)(nil),        // 223: quorate.v1.DescribeDelegationTokenRequest.Selection
-	(*UpdateFeaturesRequest_Update)(nil),                    // 224: quorate.v1.UpdateFeaturesRequest.Update
-	(*DescribeFeaturesResponse_Feature)(nil),                // 225: quorate.v1.DescribeFeaturesResponse.Feature
-	(*DescribeQuorumResponse_Replica)(nil),                  // 226: quorate.v1.DescribeQuorumResponse.Replica
-	(*StateAlarm_Group)(nil),                                // 227: quorate.v1.StateAlarm.Group
-	(*StateAlarm_Member)(nil),                               // 228: quorate.v1.StateAlarm.Member
-	(*ChangeVotersRequest_Add)(nil),                         // 229: quorate.v1.ChangeVotersRequest.Add
-	(*ChangeVotersRequest_Remove)(nil),                      // 230: quorate.v1.ChangeVotersRequest.Remove
-	(*DescribeClusterResponse_Bound)(nil),                   // 231: quorate.v1.DescribeClusterResponse.Bound
-	(*DescribeElectionHistoryResponse_Change)(nil),          // 232: quorate.v1.DescribeElectionHistoryResponse.Change
-	(*DescribeNodeResponse_Setting)(nil),                    // 233: quorate.v1.DescribeNodeResponse.Setting
-	(*DescribeNodeResponse_Port)(nil),                       // 234: quorate.v1.DescribeNodeResponse.Port
-	(*DescribeAuditLogResponse_Entry)(nil),                  // 235: quorate.v1.DescribeAuditLogResponse.Entry
-	(*CheckHealthResponse_OutdatedNodes)(nil),               // 236: quorate.v1.CheckHealthResponse.OutdatedNodes
-	(*CheckHealthResponse_OutdatedNode)(nil),                // 237: quorate.v1.CheckHealthResponse.OutdatedNode
-	(*CheckHealthResponse_RackRisks)(nil),                   // 238: quorate.v1.CheckHealthResponse.RackRisks
-	(*RequestContext)(nil),                                  // 239: quorate.v1.RequestContext
-	(*Error)(nil),                                           // 240: quorate.v1.Error
-	(*BrokerEndpoint)(nil),                                  // 241: quorate.v1.BrokerEndpoint
-	(*SupportedFeature)(nil),                                // 242: quorate.v1.SupportedFeature
-	(*Demotion)(nil),                                        // 243: quorate.v1.Demotion
-	(MoveJobType)(0),                                        // 244: quorate.v1.MoveJobType
-	(MoveJobState)(0),                                       // 245: quorate.v1.MoveJobState
-	(*MoveProblem)(nil),                                     // 246: quorate.v1.MoveProblem
-	(*StopTerms)(nil),                                       // 247: quorate.v1.StopTerms
-	(*RestartJob)(nil),                                      // 248: quorate.v1.RestartJob
-	(*BrokerIds)(nil),                                       // 249: quorate.v1.BrokerIds
-	(*LeaderAddress)(nil),                                   // 250: quorate.v1.LeaderAddress
-	(*NodeEndpoint)(nil),                                    // 251: quorate.v1.NodeEndpoint
+	(*SavedTails)(nil),                                      // 100: quorate.v1.SavedTails
+	(*DiskSighting)(nil),                                    // 101: quorate.v1.DiskSighting
+	(*BrokerSighting)(nil),                                  // 102: quorate.v1.BrokerSighting
+	(*ReportNodeResponse)(nil),                              // 103: quorate.v1.ReportNodeResponse
+	(*DescribeLeadershipsRequest)(nil),                      // 104: quorate.v1.DescribeLeadershipsRequest
+	(*DescribeLeadershipsResponse)(nil),                     // 105: quorate.v1.DescribeLeadershipsResponse
+	(*DescribeStopImpactRequest)(nil),                       // 106: quorate.v1.DescribeStopImpactRequest
+	(*DescribeStopImpactResponse)(nil),                      // 107: quorate.v1.DescribeStopImpactResponse
+	(*ExplainRequest)(nil),                                  // 108: quorate.v1.ExplainRequest
+	(*ExplainResponse)(nil),                                 // 109: quorate.v1.ExplainResponse
+	(*BrokerExplanation)(nil),                               // 110: quorate.v1.BrokerExplanation
+	(*PartitionExplanation)(nil),                            // 111: quorate.v1.PartitionExplanation
+	(*QuotaEntityPart)(nil),                                 // 112: quorate.v1.QuotaEntityPart
+	(*AlterClientQuotasRequest)(nil),                        // 113: quorate.v1.AlterClientQuotasRequest
+	(*AlterClientQuotasResponse)(nil),                       // 114: quorate.v1.AlterClientQuotasResponse
+	(*DescribeClientQuotasRequest)(nil),                     // 115: quorate.v1.DescribeClientQuotasRequest
+	(*DescribeClientQuotasResponse)(nil),                    // 116: quorate.v1.DescribeClientQuotasResponse
+	(*AlterUserScramCredentialsRequest)(nil),                // 117: quorate.v1.AlterUserScramCredentialsRequest
+	(*AlterUserScramCredentialsResponse)(nil),               // 118: quorate.v1.AlterUserScramCredentialsResponse
+	(*DescribeUserScramCredentialsRequest)(nil),             // 119: quorate.v1.DescribeUserScramCredentialsRequest
+	(*DescribeUserScramCredentialsResponse)(nil),            // 120: quorate.v1.DescribeUserScramCredentialsResponse
+	(*DelegationToken)(nil),                                 // 121: quorate.v1.DelegationToken
+	(*CreateDelegationTokenRequest)(nil),                    // 122: quorate.v1.CreateDelegationTokenRequest
+	(*CreateDelegationTokenResponse)(nil),                   // 123: quorate.v1.CreateDelegationTokenResponse
+	(*TokenSelector)(nil),                                   // 124: quorate.v1.TokenSelector
+	(*RenewDelegationTokenRequest)(nil),                     // 125: quorate.v1.RenewDelegationTokenRequest
+	(*RenewDelegationTokenResponse)(nil),                    // 126: quorate.v1.RenewDelegationTokenResponse
+	(*ExpireDelegationTokenRequest)(nil),                    // 127: quorate.v1.ExpireDelegationTokenRequest
+	(*ExpireDelegationTokenResponse)(nil),                   // 128: quorate.v1.ExpireDelegationTokenResponse
+	(*DescribeDelegationTokenRequest)(nil),                  // 129: quorate.v1.DescribeDelegationTokenRequest
+	(*DescribeDelegationTokenResponse)(nil),                 // 130: quorate.v1.DescribeDelegationTokenResponse
+	(*UpdateFeaturesRequest)(nil),                           // 131: quorate.v1.UpdateFeaturesRequest
+	(*UpdateFeaturesResponse)(nil),                          // 132: quorate.v1.UpdateFeaturesResponse
+	(*DescribeFeaturesRequest)(nil),                         // 133: quorate.v1.DescribeFeaturesRequest
+	(*DescribeFeaturesResponse)(nil),                        // 134: quorate.v1.DescribeFeaturesResponse
+	(*DescribeQuorumRequest)(nil),                           // 135: quorate.v1.DescribeQuorumRequest
+	(*DescribeQuorumResponse)(nil),                          // 136: quorate.v1.DescribeQuorumResponse
+	(*StateAlarm)(nil),                                      // 137: quorate.v1.StateAlarm
+	(*ChangeVotersRequest)(nil),                             // 138: quorate.v1.ChangeVotersRequest
+	(*ChangeVotersResponse)(nil),                            // 139: quorate.v1.ChangeVotersResponse
+	(*TransferLeadershipRequest)(nil),                       // 140: quorate.v1.TransferLeadershipRequest
+	(*TransferLeadershipResponse)(nil),                      // 141: quorate.v1.TransferLeadershipResponse
+	(*DescribeClusterRequest)(nil),                          // 142: quorate.v1.DescribeClusterRequest
+	(*DescribeClusterResponse)(nil),                         // 143: quorate.v1.DescribeClusterResponse
+	(*DescribeElectionHistoryRequest)(nil),                  // 144: quorate.v1.DescribeElectionHistoryRequest
+	(*DescribeElectionHistoryResponse)(nil),                 // 145: quorate.v1.DescribeElectionHistoryResponse
+	(*DescribeNodeRequest)(nil),                             // 146: quorate.v1.DescribeNodeRequest
+	(*DescribeNodeResponse)(nil),                            // 147: quorate.v1.DescribeNodeResponse
+	(*DescribeAuditLogRequest)(nil),                         // 148: quorate.v1.DescribeAuditLogRequest
+	(*DescribeAuditLogResponse)(nil),                        // 149: quorate.v1.DescribeAuditLogResponse
+	(*PrepareHandBackRequest)(nil),                          // 150: quorate.v1.PrepareHandBackRequest
+	(*PrepareHandBackResponse)(nil),                         // 151: quorate.v1.PrepareHandBackResponse
+	(*CheckHealthRequest)(nil),                              // 152: quorate.v1.CheckHealthRequest
+	(*FailedDirectory)(nil),                                 // 153: quorate.v1.FailedDirectory
+	(*CheckHealthResponse)(nil),                             // 154: quorate.v1.CheckHealthResponse
+	(*RackRisk)(nil),                                        // 155: quorate.v1.RackRisk
+	(*NewTopic_Assignment)(nil),                             // 156: quorate.v1.NewTopic.Assignment
+	(*NewTopic_PartitionReplicas)(nil),                      // 157: quorate.v1.NewTopic.PartitionReplicas
+	(*CreateTopicsResponse_Topic)(nil),                      // 158: quorate.v1.CreateTopicsResponse.Topic
+	(*CreateTopicsResponse_Created)(nil),                    // 159: quorate.v1.CreateTopicsResponse.Created
+	(*DeleteTopicsResponse_Topic)(nil),                      // 160: quorate.v1.DeleteTopicsResponse.Topic
+	(*CreatePartitionsRequest_Topic)(nil),                   // 161: quorate.v1.CreatePartitionsRequest.Topic
+	(*CreatePartitionsRequest_Assignment)(nil),              // 162: quorate.v1.CreatePartitionsRequest.Assignment
+	(*CreatePartitionsRequest_Replicas)(nil),                // 163: quorate.v1.CreatePartitionsRequest.Replicas
+	(*CreatePartitionsResponse_Topic)(nil),                  // 164: quorate.v1.CreatePartitionsResponse.Topic
+	(*ElectLeadersRequest_Partitions)(nil),                  // 165: quorate.v1.ElectLeadersRequest.Partitions
+	(*ElectLeadersResponse_Partition)(nil),                  // 166: quorate.v1.ElectLeadersResponse.Partition
+	(*ListTopicsResponse_Topic)(nil),                        // 167: quorate.v1.ListTopicsResponse.Topic
+	(*DescribeTopicsRequest_Selection)(nil),                 // 168: quorate.v1.DescribeTopicsRequest.Selection
+	(*DescribeTopicsResponse_Topic)(nil),                    // 169: quorate.v1.DescribeTopicsResponse.Topic
+	(*DescribeTopicsResponse_Refused)(nil),                  // 170: quorate.v1.DescribeTopicsResponse.Refused
+	(*DescribeBrokersRequest_Selection)(nil),                // 171: quorate.v1.DescribeBrokersRequest.Selection
+	(*DescribeBrokersResponse_Broker)(nil),                  // 172: quorate.v1.DescribeBrokersResponse.Broker
+	(*DescribeBrokersResponse_Refused)(nil),                 // 173: quorate.v1.DescribeBrokersResponse.Refused
+	(*AlterConfigsRequest_Resource)(nil),                    // 174: quorate.v1.AlterConfigsRequest.Resource
+	(*AlterConfigsRequest_Config)(nil),                      // 175: quorate.v1.AlterConfigsRequest.Config
+	(*IncrementalAlterConfigsRequest_Resource)(nil),         // 176: quorate.v1.IncrementalAlterConfigsRequest.Resource
+	(*IncrementalAlterConfigsRequest_Change)(nil),           // 177: quorate.v1.IncrementalAlterConfigsRequest.Change
+	(*DescribeConfigsRequest_Resource)(nil),                 // 178: quorate.v1.DescribeConfigsRequest.Resource
+	(*DescribeConfigsRequest_Names)(nil),                    // 179: quorate.v1.DescribeConfigsRequest.Names
+	(*DescribeConfigsResponse_Resource)(nil),                // 180: quorate.v1.DescribeConfigsResponse.Resource
+	(*DescribeConfigsResponse_Config)(nil),                  // 181: quorate.v1.DescribeConfigsResponse.Config
+	(*DescribeConfigsResponse_Synonym)(nil),                 // 182: quorate.v1.DescribeConfigsResponse.Synonym
+	(*AlterPartitionReassignmentsRequest_Topic)(nil),        // 183: quorate.v1.AlterPartitionReassignmentsRequest.Topic
+	(*AlterPartitionReassignmentsRequest_Partition)(nil),    // 184: quorate.v1.AlterPartitionReassignmentsRequest.Partition
+	(*AlterPartitionReassignmentsRequest_Replicas)(nil),     // 185: quorate.v1.AlterPartitionReassignmentsRequest.Replicas
+	(*AlterPartitionReassignmentsResponse_Topic)(nil),       // 186: quorate.v1.AlterPartitionReassignmentsResponse.Topic
+	(*AlterPartitionReassignmentsResponse_Partition)(nil),   // 187: quorate.v1.AlterPartitionReassignmentsResponse.Partition
+	(*ListPartitionReassignmentsRequest_Selection)(nil),     // 188: quorate.v1.ListPartitionReassignmentsRequest.Selection
+	(*ListPartitionReassignmentsRequest_Topic)(nil),         // 189: quorate.v1.ListPartitionReassignmentsRequest.Topic
+	(*ListPartitionReassignmentsResponse_Topic)(nil),        // 190: quorate.v1.ListPartitionReassignmentsResponse.Topic
+	(*ListPartitionReassignmentsResponse_Partition)(nil),    // 191: quorate.v1.ListPartitionReassignmentsResponse.Partition
+	(*CreateAclsResponse_Result)(nil),                       // 192: quorate.v1.CreateAclsResponse.Result
+	(*DeleteAclsResponse_Result)(nil),                       // 193: quorate.v1.DeleteAclsResponse.Result
+	(*StartRestartResponse_Node)(nil),                       // 194: quorate.v1.StartRestartResponse.Node
+	(*NodeRun_StartCheck)(nil),                              // 195: quorate.v1.NodeRun.StartCheck
+	(*ReportNodeRequest_ReadEndsResult)(nil),                // 196: quorate.v1.ReportNodeRequest.ReadEndsResult
+	(*ReportNodeRequest_ComparedLogEnd)(nil),                // 197: quorate.v1.ReportNodeRequest.ComparedLogEnd
+	(*ReportNodeRequest_Sightings)(nil),                     // 198: quorate.v1.ReportNodeRequest.Sightings
+	(*ReportNodeRequest_Topics)(nil),                        // 199: quorate.v1.ReportNodeRequest.Topics
+	(*ReportNodeResponse_LetInOrder)(nil),                   // 200: quorate.v1.ReportNodeResponse.LetInOrder
+	(*ReportNodeResponse_ReadEndsOrder)(nil),                // 201: quorate.v1.ReportNodeResponse.ReadEndsOrder
+	(*ReportNodeResponse_ComparedLog)(nil),                  // 202: quorate.v1.ReportNodeResponse.ComparedLog
+	(*ReportNodeResponse_SaveTailsOrder)(nil),               // 203: quorate.v1.ReportNodeResponse.SaveTailsOrder
+	(*ReportNodeResponse_LogTail)(nil),                      // 204: quorate.v1.ReportNodeResponse.LogTail
+	(*ReportNodeResponse_WatchedBrokers)(nil),               // 205: quorate.v1.ReportNodeResponse.WatchedBrokers
+	(*ReportNodeResponse_DisconnectOrder)(nil),              // 206: quorate.v1.ReportNodeResponse.DisconnectOrder
+	(*ReportNodeResponse_WatchedBroker)(nil),                // 207: quorate.v1.ReportNodeResponse.WatchedBroker
+	(*ReportNodeResponse_EndOrder)(nil),                     // 208: quorate.v1.ReportNodeResponse.EndOrder
+	(*DescribeLeadershipsResponse_Topic)(nil),               // 209: quorate.v1.DescribeLeadershipsResponse.Topic
+	(*DescribeStopImpactRequest_Brokers)(nil),               // 210: quorate.v1.DescribeStopImpactRequest.Brokers
+	(*DescribeStopImpactResponse_Lasting)(nil),              // 211: quorate.v1.DescribeStopImpactResponse.Lasting
+	(*DescribeStopImpactResponse_Topic)(nil),                // 212: quorate.v1.DescribeStopImpactResponse.Topic
+	(*DescribeStopImpactResponse_Partitions)(nil),           // 213: quorate.v1.DescribeStopImpactResponse.Partitions
+	(*ExplainRequest_Partition)(nil),                        // 214: quorate.v1.ExplainRequest.Partition
+	(*ExplainResponse_Broker)(nil),                          // 215: quorate.v1.ExplainResponse.Broker
+	(*ExplainResponse_Partition)(nil),                       // 216: quorate.v1.ExplainResponse.Partition
+	(*PartitionExplanation_Replica)(nil),                    // 217: quorate.v1.PartitionExplanation.Replica
+	(*PartitionExplanation_LogEnd)(nil),                     // 218: quorate.v1.PartitionExplanation.LogEnd
+	(*PartitionExplanation_Forecast)(nil),                   // 219: quorate.v1.PartitionExplanation.Forecast
+	(*AlterClientQuotasRequest_Entry)(nil),                  // 220: quorate.v1.AlterClientQuotasRequest.Entry
+	(*AlterClientQuotasRequest_Change)(nil),                 // 221: quorate.v1.AlterClientQuotasRequest.Change
+	(*AlterClientQuotasResponse_Result)(nil),                // 222: quorate.v1.AlterClientQuotasResponse.Result
+	(*DescribeClientQuotasRequest_Part)(nil),                // 223: quorate.v1.DescribeClientQuotasRequest.Part
+	(*DescribeClientQuotasResponse_Entry)(nil),              // 224: quorate.v1.DescribeClientQuotasResponse.Entry
+	(*DescribeClientQuotasResponse_Value)(nil),              // 225: quorate.v1.DescribeClientQuotasResponse.Value
+	(*AlterUserScramCredentialsRequest_Deletion)(nil),       // 226: quorate.v1.AlterUserScramCredentialsRequest.Deletion
+	(*AlterUserScramCredentialsRequest_Upsertion)(nil),      // 227: quorate.v1.AlterUserScramCredentialsRequest.Upsertion
+	(*AlterUserScramCredentialsResponse_Result)(nil),        // 228: quorate.v1.AlterUserScramCredentialsResponse.Result
+	(*DescribeUserScramCredentialsRequest_Selection)(nil),   // 229: quorate.v1.DescribeUserScramCredentialsRequest.Selection
+	(*DescribeUserScramCredentialsResponse_User)(nil),       // 230: quorate.v1.DescribeUserScramCredentialsResponse.User
+	(*DescribeUserScramCredentialsResponse_Credential)(nil), // 231: quorate.v1.DescribeUserScramCredentialsResponse.Credential
+	(*DescribeDelegationTokenRequest_Selection)(nil),        // 232: quorate.v1.DescribeDelegationTokenRequest.Selection
+	(*UpdateFeaturesRequest_Update)(nil),                    // 233: quorate.v1.UpdateFeaturesRequest.Update
+	(*DescribeFeaturesResponse_Feature)(nil),                // 234: quorate.v1.DescribeFeaturesResponse.Feature
+	(*DescribeQuorumResponse_Replica)(nil),                  // 235: quorate.v1.DescribeQuorumResponse.Replica
+	(*StateAlarm_Group)(nil),                                // 236: quorate.v1.StateAlarm.Group
+	(*StateAlarm_Member)(nil),                               // 237: quorate.v1.StateAlarm.Member
+	(*ChangeVotersRequest_Add)(nil),                         // 238: quorate.v1.ChangeVotersRequest.Add
+	(*ChangeVotersRequest_Remove)(nil),                      // 239: quorate.v1.ChangeVotersRequest.Remove
+	(*DescribeClusterResponse_Bound)(nil),                   // 240: quorate.v1.DescribeClusterResponse.Bound
+	(*DescribeElectionHistoryResponse_Change)(nil),          // 241: quorate.v1.DescribeElectionHistoryResponse.Change
+	(*DescribeNodeResponse_Setting)(nil),                    // 242: quorate.v1.DescribeNodeResponse.Setting
+	(*DescribeNodeResponse_Port)(nil),                       // 243: quorate.v1.DescribeNodeResponse.Port
+	(*DescribeAuditLogResponse_Entry)(nil),                  // 244: quorate.v1.DescribeAuditLogResponse.Entry
+	(*CheckHealthResponse_OutdatedNodes)(nil),               // 245: quorate.v1.CheckHealthResponse.OutdatedNodes
+	(*CheckHealthResponse_OutdatedNode)(nil),                // 246: quorate.v1.CheckHealthResponse.OutdatedNode
+	(*CheckHealthResponse_RackRisks)(nil),                   // 247: quorate.v1.CheckHealthResponse.RackRisks
+	(*RequestContext)(nil),                                  // 248: quorate.v1.RequestContext
+	(*Error)(nil),                                           // 249: quorate.v1.Error
+	(*BrokerEndpoint)(nil),                                  // 250: quorate.v1.BrokerEndpoint
+	(*SupportedFeature)(nil),                                // 251: quorate.v1.SupportedFeature
+	(*Demotion)(nil),                                        // 252: quorate.v1.Demotion
+	(MoveJobType)(0),                                        // 253: quorate.v1.MoveJobType
+	(MoveJobState)(0),                                       // 254: quorate.v1.MoveJobState
+	(*MoveProblem)(nil),                                     // 255: quorate.v1.MoveProblem
+	(*StopTerms)(nil),                                       // 256: quorate.v1.StopTerms
+	(*RestartJob)(nil),                                      // 257: quorate.v1.RestartJob
+	(*BrokerIds)(nil),                                       // 258: quorate.v1.BrokerIds
+	(*LeaderAddress)(nil),                                   // 259: quorate.v1.LeaderAddress
+	(*NodeEndpoint)(nil),                                    // 260: quorate.v1.NodeEndpoint
 }
 var file_quorate_v1_admin_proto_depIdxs = []int32{
 	19,  // 0: quorate.v1.CommandsRequest.commands:type_name -> quorate.v1.AdminCommand
-	239, // 1: quorate.v1.CommandsRequest.context:type_name -> quorate.v1.RequestContext
+	248, // 1: quorate.v1.CommandsRequest.context:type_name -> quorate.v1.RequestContext
 	24,  // 2: quorate.v1.AdminCommand.create_topics:type_name -> quorate.v1.CreateTopicsRequest
 	27,  // 3: quorate.v1.AdminCommand.delete_topics:type_name -> quorate.v1.DeleteTopicsRequest
 	29,  // 4: quorate.v1.AdminCommand.create_partitions:type_name -> quorate.v1.CreatePartitionsRequest
@@ -18289,35 +18995,35 @@ var file_quorate_v1_admin_proto_depIdxs = []int32{
 	35,  // 7: quorate.v1.AdminCommand.list_topics:type_name -> quorate.v1.ListTopicsRequest
 	37,  // 8: quorate.v1.AdminCommand.describe_topics:type_name -> quorate.v1.DescribeTopicsRequest
 	41,  // 9: quorate.v1.AdminCommand.describe_brokers:type_name -> quorate.v1.DescribeBrokersRequest
-	151, // 10: quorate.v1.AdminCommand.check_health:type_name -> quorate.v1.CheckHealthRequest
+	152, // 10: quorate.v1.AdminCommand.check_health:type_name -> quorate.v1.CheckHealthRequest
 	51,  // 11: quorate.v1.AdminCommand.alter_configs:type_name -> quorate.v1.AlterConfigsRequest
 	54,  // 12: quorate.v1.AdminCommand.incremental_alter_configs:type_name -> quorate.v1.IncrementalAlterConfigsRequest
 	56,  // 13: quorate.v1.AdminCommand.describe_configs:type_name -> quorate.v1.DescribeConfigsRequest
 	60,  // 14: quorate.v1.AdminCommand.alter_partition_reassignments:type_name -> quorate.v1.AlterPartitionReassignmentsRequest
 	62,  // 15: quorate.v1.AdminCommand.list_partition_reassignments:type_name -> quorate.v1.ListPartitionReassignmentsRequest
-	130, // 16: quorate.v1.AdminCommand.update_features:type_name -> quorate.v1.UpdateFeaturesRequest
+	131, // 16: quorate.v1.AdminCommand.update_features:type_name -> quorate.v1.UpdateFeaturesRequest
 	66,  // 17: quorate.v1.AdminCommand.create_acls:type_name -> quorate.v1.CreateAclsRequest
 	68,  // 18: quorate.v1.AdminCommand.delete_acls:type_name -> quorate.v1.DeleteAclsRequest
 	70,  // 19: quorate.v1.AdminCommand.describe_acls:type_name -> quorate.v1.DescribeAclsRequest
-	107, // 20: quorate.v1.AdminCommand.explain:type_name -> quorate.v1.ExplainRequest
-	132, // 21: quorate.v1.AdminCommand.describe_features:type_name -> quorate.v1.DescribeFeaturesRequest
-	112, // 22: quorate.v1.AdminCommand.alter_client_quotas:type_name -> quorate.v1.AlterClientQuotasRequest
-	114, // 23: quorate.v1.AdminCommand.describe_client_quotas:type_name -> quorate.v1.DescribeClientQuotasRequest
-	116, // 24: quorate.v1.AdminCommand.alter_user_scram_credentials:type_name -> quorate.v1.AlterUserScramCredentialsRequest
-	118, // 25: quorate.v1.AdminCommand.describe_user_scram_credentials:type_name -> quorate.v1.DescribeUserScramCredentialsRequest
-	121, // 26: quorate.v1.AdminCommand.create_delegation_token:type_name -> quorate.v1.CreateDelegationTokenRequest
-	124, // 27: quorate.v1.AdminCommand.renew_delegation_token:type_name -> quorate.v1.RenewDelegationTokenRequest
-	126, // 28: quorate.v1.AdminCommand.expire_delegation_token:type_name -> quorate.v1.ExpireDelegationTokenRequest
-	128, // 29: quorate.v1.AdminCommand.describe_delegation_token:type_name -> quorate.v1.DescribeDelegationTokenRequest
+	108, // 20: quorate.v1.AdminCommand.explain:type_name -> quorate.v1.ExplainRequest
+	133, // 21: quorate.v1.AdminCommand.describe_features:type_name -> quorate.v1.DescribeFeaturesRequest
+	113, // 22: quorate.v1.AdminCommand.alter_client_quotas:type_name -> quorate.v1.AlterClientQuotasRequest
+	115, // 23: quorate.v1.AdminCommand.describe_client_quotas:type_name -> quorate.v1.DescribeClientQuotasRequest
+	117, // 24: quorate.v1.AdminCommand.alter_user_scram_credentials:type_name -> quorate.v1.AlterUserScramCredentialsRequest
+	119, // 25: quorate.v1.AdminCommand.describe_user_scram_credentials:type_name -> quorate.v1.DescribeUserScramCredentialsRequest
+	122, // 26: quorate.v1.AdminCommand.create_delegation_token:type_name -> quorate.v1.CreateDelegationTokenRequest
+	125, // 27: quorate.v1.AdminCommand.renew_delegation_token:type_name -> quorate.v1.RenewDelegationTokenRequest
+	127, // 28: quorate.v1.AdminCommand.expire_delegation_token:type_name -> quorate.v1.ExpireDelegationTokenRequest
+	129, // 29: quorate.v1.AdminCommand.describe_delegation_token:type_name -> quorate.v1.DescribeDelegationTokenRequest
 	58,  // 30: quorate.v1.AdminCommand.list_config_resources:type_name -> quorate.v1.ListConfigResourcesRequest
-	105, // 31: quorate.v1.AdminCommand.describe_stop_impact:type_name -> quorate.v1.DescribeStopImpactRequest
+	106, // 31: quorate.v1.AdminCommand.describe_stop_impact:type_name -> quorate.v1.DescribeStopImpactRequest
 	73,  // 32: quorate.v1.AdminCommand.start_move_job:type_name -> quorate.v1.StartMoveJobRequest
 	75,  // 33: quorate.v1.AdminCommand.cancel_move_job:type_name -> quorate.v1.CancelMoveJobRequest
 	79,  // 34: quorate.v1.AdminCommand.recommission_broker:type_name -> quorate.v1.RecommissionBrokerRequest
 	81,  // 35: quorate.v1.AdminCommand.describe_move_jobs:type_name -> quorate.v1.DescribeMoveJobsRequest
 	85,  // 36: quorate.v1.AdminCommand.demote_brokers:type_name -> quorate.v1.DemoteBrokersRequest
 	87,  // 37: quorate.v1.AdminCommand.promote_brokers:type_name -> quorate.v1.PromoteBrokersRequest
-	103, // 38: quorate.v1.AdminCommand.describe_leaderships:type_name -> quorate.v1.DescribeLeadershipsRequest
+	104, // 38: quorate.v1.AdminCommand.describe_leaderships:type_name -> quorate.v1.DescribeLeadershipsRequest
 	96,  // 39: quorate.v1.AdminCommand.report_node:type_name -> quorate.v1.ReportNodeRequest
 	77,  // 40: quorate.v1.AdminCommand.throttle_move_job:type_name -> quorate.v1.ThrottleMoveJobRequest
 	89,  // 41: quorate.v1.AdminCommand.start_restart:type_name -> quorate.v1.StartRestartRequest
@@ -18332,426 +19038,437 @@ var file_quorate_v1_admin_proto_depIdxs = []int32{
 	36,  // 50: quorate.v1.AdminAnswer.list_topics:type_name -> quorate.v1.ListTopicsResponse
 	38,  // 51: quorate.v1.AdminAnswer.describe_topics:type_name -> quorate.v1.DescribeTopicsResponse
 	42,  // 52: quorate.v1.AdminAnswer.describe_brokers:type_name -> quorate.v1.DescribeBrokersResponse
-	153, // 53: quorate.v1.AdminAnswer.check_health:type_name -> quorate.v1.CheckHealthResponse
+	154, // 53: quorate.v1.AdminAnswer.check_health:type_name -> quorate.v1.CheckHealthResponse
 	52,  // 54: quorate.v1.AdminAnswer.alter_configs:type_name -> quorate.v1.AlterConfigsResponse
 	55,  // 55: quorate.v1.AdminAnswer.incremental_alter_configs:type_name -> quorate.v1.IncrementalAlterConfigsResponse
 	57,  // 56: quorate.v1.AdminAnswer.describe_configs:type_name -> quorate.v1.DescribeConfigsResponse
 	61,  // 57: quorate.v1.AdminAnswer.alter_partition_reassignments:type_name -> quorate.v1.AlterPartitionReassignmentsResponse
 	63,  // 58: quorate.v1.AdminAnswer.list_partition_reassignments:type_name -> quorate.v1.ListPartitionReassignmentsResponse
-	131, // 59: quorate.v1.AdminAnswer.update_features:type_name -> quorate.v1.UpdateFeaturesResponse
+	132, // 59: quorate.v1.AdminAnswer.update_features:type_name -> quorate.v1.UpdateFeaturesResponse
 	67,  // 60: quorate.v1.AdminAnswer.create_acls:type_name -> quorate.v1.CreateAclsResponse
 	69,  // 61: quorate.v1.AdminAnswer.delete_acls:type_name -> quorate.v1.DeleteAclsResponse
 	71,  // 62: quorate.v1.AdminAnswer.describe_acls:type_name -> quorate.v1.DescribeAclsResponse
-	108, // 63: quorate.v1.AdminAnswer.explain:type_name -> quorate.v1.ExplainResponse
-	133, // 64: quorate.v1.AdminAnswer.describe_features:type_name -> quorate.v1.DescribeFeaturesResponse
-	113, // 65: quorate.v1.AdminAnswer.alter_client_quotas:type_name -> quorate.v1.AlterClientQuotasResponse
-	115, // 66: quorate.v1.AdminAnswer.describe_client_quotas:type_name -> quorate.v1.DescribeClientQuotasResponse
-	117, // 67: quorate.v1.AdminAnswer.alter_user_scram_credentials:type_name -> quorate.v1.AlterUserScramCredentialsResponse
-	119, // 68: quorate.v1.AdminAnswer.describe_user_scram_credentials:type_name -> quorate.v1.DescribeUserScramCredentialsResponse
-	122, // 69: quorate.v1.AdminAnswer.create_delegation_token:type_name -> quorate.v1.CreateDelegationTokenResponse
-	125, // 70: quorate.v1.AdminAnswer.renew_delegation_token:type_name -> quorate.v1.RenewDelegationTokenResponse
-	127, // 71: quorate.v1.AdminAnswer.expire_delegation_token:type_name -> quorate.v1.ExpireDelegationTokenResponse
-	129, // 72: quorate.v1.AdminAnswer.describe_delegation_token:type_name -> quorate.v1.DescribeDelegationTokenResponse
+	109, // 63: quorate.v1.AdminAnswer.explain:type_name -> quorate.v1.ExplainResponse
+	134, // 64: quorate.v1.AdminAnswer.describe_features:type_name -> quorate.v1.DescribeFeaturesResponse
+	114, // 65: quorate.v1.AdminAnswer.alter_client_quotas:type_name -> quorate.v1.AlterClientQuotasResponse
+	116, // 66: quorate.v1.AdminAnswer.describe_client_quotas:type_name -> quorate.v1.DescribeClientQuotasResponse
+	118, // 67: quorate.v1.AdminAnswer.alter_user_scram_credentials:type_name -> quorate.v1.AlterUserScramCredentialsResponse
+	120, // 68: quorate.v1.AdminAnswer.describe_user_scram_credentials:type_name -> quorate.v1.DescribeUserScramCredentialsResponse
+	123, // 69: quorate.v1.AdminAnswer.create_delegation_token:type_name -> quorate.v1.CreateDelegationTokenResponse
+	126, // 70: quorate.v1.AdminAnswer.renew_delegation_token:type_name -> quorate.v1.RenewDelegationTokenResponse
+	128, // 71: quorate.v1.AdminAnswer.expire_delegation_token:type_name -> quorate.v1.ExpireDelegationTokenResponse
+	130, // 72: quorate.v1.AdminAnswer.describe_delegation_token:type_name -> quorate.v1.DescribeDelegationTokenResponse
 	59,  // 73: quorate.v1.AdminAnswer.list_config_resources:type_name -> quorate.v1.ListConfigResourcesResponse
-	106, // 74: quorate.v1.AdminAnswer.describe_stop_impact:type_name -> quorate.v1.DescribeStopImpactResponse
+	107, // 74: quorate.v1.AdminAnswer.describe_stop_impact:type_name -> quorate.v1.DescribeStopImpactResponse
 	74,  // 75: quorate.v1.AdminAnswer.start_move_job:type_name -> quorate.v1.StartMoveJobResponse
 	76,  // 76: quorate.v1.AdminAnswer.cancel_move_job:type_name -> quorate.v1.CancelMoveJobResponse
 	80,  // 77: quorate.v1.AdminAnswer.recommission_broker:type_name -> quorate.v1.RecommissionBrokerResponse
 	82,  // 78: quorate.v1.AdminAnswer.describe_move_jobs:type_name -> quorate.v1.DescribeMoveJobsResponse
 	86,  // 79: quorate.v1.AdminAnswer.demote_brokers:type_name -> quorate.v1.DemoteBrokersResponse
 	88,  // 80: quorate.v1.AdminAnswer.promote_brokers:type_name -> quorate.v1.PromoteBrokersResponse
-	104, // 81: quorate.v1.AdminAnswer.describe_leaderships:type_name -> quorate.v1.DescribeLeadershipsResponse
-	102, // 82: quorate.v1.AdminAnswer.report_node:type_name -> quorate.v1.ReportNodeResponse
+	105, // 81: quorate.v1.AdminAnswer.describe_leaderships:type_name -> quorate.v1.DescribeLeadershipsResponse
+	103, // 82: quorate.v1.AdminAnswer.report_node:type_name -> quorate.v1.ReportNodeResponse
 	78,  // 83: quorate.v1.AdminAnswer.throttle_move_job:type_name -> quorate.v1.ThrottleMoveJobResponse
 	90,  // 84: quorate.v1.AdminAnswer.start_restart:type_name -> quorate.v1.StartRestartResponse
 	92,  // 85: quorate.v1.AdminAnswer.cancel_restart:type_name -> quorate.v1.CancelRestartResponse
 	94,  // 86: quorate.v1.AdminAnswer.describe_restart:type_name -> quorate.v1.DescribeRestartResponse
-	240, // 87: quorate.v1.AdminAnswer.error:type_name -> quorate.v1.Error
-	155, // 88: quorate.v1.NewTopic.assignment:type_name -> quorate.v1.NewTopic.Assignment
+	249, // 87: quorate.v1.AdminAnswer.error:type_name -> quorate.v1.Error
+	156, // 88: quorate.v1.NewTopic.assignment:type_name -> quorate.v1.NewTopic.Assignment
 	23,  // 89: quorate.v1.NewTopic.configs:type_name -> quorate.v1.TopicConfig
 	22,  // 90: quorate.v1.CreateTopicsRequest.topics:type_name -> quorate.v1.NewTopic
-	239, // 91: quorate.v1.CreateTopicsRequest.context:type_name -> quorate.v1.RequestContext
-	157, // 92: quorate.v1.CreateTopicsResponse.topics:type_name -> quorate.v1.CreateTopicsResponse.Topic
+	248, // 91: quorate.v1.CreateTopicsRequest.context:type_name -> quorate.v1.RequestContext
+	158, // 92: quorate.v1.CreateTopicsResponse.topics:type_name -> quorate.v1.CreateTopicsResponse.Topic
 	26,  // 93: quorate.v1.DeleteTopicsRequest.topics:type_name -> quorate.v1.TopicSelector
-	239, // 94: quorate.v1.DeleteTopicsRequest.context:type_name -> quorate.v1.RequestContext
-	159, // 95: quorate.v1.DeleteTopicsResponse.topics:type_name -> quorate.v1.DeleteTopicsResponse.Topic
-	160, // 96: quorate.v1.CreatePartitionsRequest.topics:type_name -> quorate.v1.CreatePartitionsRequest.Topic
-	239, // 97: quorate.v1.CreatePartitionsRequest.context:type_name -> quorate.v1.RequestContext
-	163, // 98: quorate.v1.CreatePartitionsResponse.topics:type_name -> quorate.v1.CreatePartitionsResponse.Topic
+	248, // 94: quorate.v1.DeleteTopicsRequest.context:type_name -> quorate.v1.RequestContext
+	160, // 95: quorate.v1.DeleteTopicsResponse.topics:type_name -> quorate.v1.DeleteTopicsResponse.Topic
+	161, // 96: quorate.v1.CreatePartitionsRequest.topics:type_name -> quorate.v1.CreatePartitionsRequest.Topic
+	248, // 97: quorate.v1.CreatePartitionsRequest.context:type_name -> quorate.v1.RequestContext
+	164, // 98: quorate.v1.CreatePartitionsResponse.topics:type_name -> quorate.v1.CreatePartitionsResponse.Topic
 	0,   // 99: quorate.v1.ElectLeadersRequest.election_type:type_name -> quorate.v1.ElectionType
-	164, // 100: quorate.v1.ElectLeadersRequest.partitions:type_name -> quorate.v1.ElectLeadersRequest.Partitions
-	239, // 101: quorate.v1.ElectLeadersRequest.context:type_name -> quorate.v1.RequestContext
-	165, // 102: quorate.v1.ElectLeadersResponse.partitions:type_name -> quorate.v1.ElectLeadersResponse.Partition
+	165, // 100: quorate.v1.ElectLeadersRequest.partitions:type_name -> quorate.v1.ElectLeadersRequest.Partitions
+	248, // 101: quorate.v1.ElectLeadersRequest.context:type_name -> quorate.v1.RequestContext
+	166, // 102: quorate.v1.ElectLeadersResponse.partitions:type_name -> quorate.v1.ElectLeadersResponse.Partition
 	1,   // 103: quorate.v1.ListTopicsRequest.consistency:type_name -> quorate.v1.Consistency
-	239, // 104: quorate.v1.ListTopicsRequest.context:type_name -> quorate.v1.RequestContext
-	166, // 105: quorate.v1.ListTopicsResponse.topics:type_name -> quorate.v1.ListTopicsResponse.Topic
+	248, // 104: quorate.v1.ListTopicsRequest.context:type_name -> quorate.v1.RequestContext
+	167, // 105: quorate.v1.ListTopicsResponse.topics:type_name -> quorate.v1.ListTopicsResponse.Topic
 	34,  // 106: quorate.v1.ListTopicsResponse.read_from:type_name -> quorate.v1.ReadFrom
-	167, // 107: quorate.v1.DescribeTopicsRequest.topics:type_name -> quorate.v1.DescribeTopicsRequest.Selection
+	168, // 107: quorate.v1.DescribeTopicsRequest.topics:type_name -> quorate.v1.DescribeTopicsRequest.Selection
 	1,   // 108: quorate.v1.DescribeTopicsRequest.consistency:type_name -> quorate.v1.Consistency
-	239, // 109: quorate.v1.DescribeTopicsRequest.context:type_name -> quorate.v1.RequestContext
-	168, // 110: quorate.v1.DescribeTopicsResponse.topics:type_name -> quorate.v1.DescribeTopicsResponse.Topic
+	248, // 109: quorate.v1.DescribeTopicsRequest.context:type_name -> quorate.v1.RequestContext
+	169, // 110: quorate.v1.DescribeTopicsResponse.topics:type_name -> quorate.v1.DescribeTopicsResponse.Topic
 	34,  // 111: quorate.v1.DescribeTopicsResponse.read_from:type_name -> quorate.v1.ReadFrom
 	40,  // 112: quorate.v1.TopicDescription.partitions:type_name -> quorate.v1.PartitionDescription
 	23,  // 113: quorate.v1.TopicDescription.configs:type_name -> quorate.v1.TopicConfig
-	170, // 114: quorate.v1.DescribeBrokersRequest.brokers:type_name -> quorate.v1.DescribeBrokersRequest.Selection
+	171, // 114: quorate.v1.DescribeBrokersRequest.brokers:type_name -> quorate.v1.DescribeBrokersRequest.Selection
 	1,   // 115: quorate.v1.DescribeBrokersRequest.consistency:type_name -> quorate.v1.Consistency
-	239, // 116: quorate.v1.DescribeBrokersRequest.context:type_name -> quorate.v1.RequestContext
-	171, // 117: quorate.v1.DescribeBrokersResponse.brokers:type_name -> quorate.v1.DescribeBrokersResponse.Broker
+	248, // 116: quorate.v1.DescribeBrokersRequest.context:type_name -> quorate.v1.RequestContext
+	172, // 117: quorate.v1.DescribeBrokersResponse.brokers:type_name -> quorate.v1.DescribeBrokersResponse.Broker
 	34,  // 118: quorate.v1.DescribeBrokersResponse.read_from:type_name -> quorate.v1.ReadFrom
-	241, // 119: quorate.v1.BrokerDescription.listeners:type_name -> quorate.v1.BrokerEndpoint
-	242, // 120: quorate.v1.BrokerDescription.features:type_name -> quorate.v1.SupportedFeature
+	250, // 119: quorate.v1.BrokerDescription.listeners:type_name -> quorate.v1.BrokerEndpoint
+	251, // 120: quorate.v1.BrokerDescription.features:type_name -> quorate.v1.SupportedFeature
 	47,  // 121: quorate.v1.BrokerDescription.min_insync_replicas:type_name -> quorate.v1.BrokerMinInsyncReplicas
-	243, // 122: quorate.v1.BrokerDescription.demotion:type_name -> quorate.v1.Demotion
+	252, // 122: quorate.v1.BrokerDescription.demotion:type_name -> quorate.v1.Demotion
 	44,  // 123: quorate.v1.BrokerDescription.sickness:type_name -> quorate.v1.Sickness
 	45,  // 124: quorate.v1.BrokerDescription.disk_space:type_name -> quorate.v1.DiskSpace
 	99,  // 125: quorate.v1.BrokerDescription.stray_partitions:type_name -> quorate.v1.StrayPartitions
-	98,  // 126: quorate.v1.BrokerDescription.near_limits:type_name -> quorate.v1.LimitUses
-	2,   // 127: quorate.v1.Sickness.symptom:type_name -> quorate.v1.Symptom
-	3,   // 128: quorate.v1.Sickness.stage:type_name -> quorate.v1.SicknessStage
-	46,  // 129: quorate.v1.DiskSpace.directories:type_name -> quorate.v1.DirectorySpace
-	239, // 130: quorate.v1.UnregisterBrokerRequest.context:type_name -> quorate.v1.RequestContext
-	4,   // 131: quorate.v1.ConfigResource.type:type_name -> quorate.v1.ConfigResourceType
-	173, // 132: quorate.v1.AlterConfigsRequest.resources:type_name -> quorate.v1.AlterConfigsRequest.Resource
-	239, // 133: quorate.v1.AlterConfigsRequest.context:type_name -> quorate.v1.RequestContext
-	53,  // 134: quorate.v1.AlterConfigsResponse.resources:type_name -> quorate.v1.AlteredResource
-	50,  // 135: quorate.v1.AlteredResource.resource:type_name -> quorate.v1.ConfigResource
-	240, // 136: quorate.v1.AlteredResource.error:type_name -> quorate.v1.Error
-	175, // 137: quorate.v1.IncrementalAlterConfigsRequest.resources:type_name -> quorate.v1.IncrementalAlterConfigsRequest.Resource
-	239, // 138: quorate.v1.IncrementalAlterConfigsRequest.context:type_name -> quorate.v1.RequestContext
-	53,  // 139: quorate.v1.IncrementalAlterConfigsResponse.resources:type_name -> quorate.v1.AlteredResource
-	177, // 140: quorate.v1.DescribeConfigsRequest.resources:type_name -> quorate.v1.DescribeConfigsRequest.Resource
-	1,   // 141: quorate.v1.DescribeConfigsRequest.consistency:type_name -> quorate.v1.Consistency
-	239, // 142: quorate.v1.DescribeConfigsRequest.context:type_name -> quorate.v1.RequestContext
-	179, // 143: quorate.v1.DescribeConfigsResponse.resources:type_name -> quorate.v1.DescribeConfigsResponse.Resource
-	34,  // 144: quorate.v1.DescribeConfigsResponse.read_from:type_name -> quorate.v1.ReadFrom
-	4,   // 145: quorate.v1.ListConfigResourcesRequest.types:type_name -> quorate.v1.ConfigResourceType
-	1,   // 146: quorate.v1.ListConfigResourcesRequest.consistency:type_name -> quorate.v1.Consistency
-	239, // 147: quorate.v1.ListConfigResourcesRequest.context:type_name -> quorate.v1.RequestContext
-	50,  // 148: quorate.v1.ListConfigResourcesResponse.resources:type_name -> quorate.v1.ConfigResource
-	34,  // 149: quorate.v1.ListConfigResourcesResponse.read_from:type_name -> quorate.v1.ReadFrom
-	182, // 150: quorate.v1.AlterPartitionReassignmentsRequest.topics:type_name -> quorate.v1.AlterPartitionReassignmentsRequest.Topic
-	239, // 151: quorate.v1.AlterPartitionReassignmentsRequest.context:type_name -> quorate.v1.RequestContext
-	185, // 152: quorate.v1.AlterPartitionReassignmentsResponse.topics:type_name -> quorate.v1.AlterPartitionReassignmentsResponse.Topic
-	187, // 153: quorate.v1.ListPartitionReassignmentsRequest.topics:type_name -> quorate.v1.ListPartitionReassignmentsRequest.Selection
-	1,   // 154: quorate.v1.ListPartitionReassignmentsRequest.consistency:type_name -> quorate.v1.Consistency
-	239, // 155: quorate.v1.ListPartitionReassignmentsRequest.context:type_name -> quorate.v1.RequestContext
-	189, // 156: quorate.v1.ListPartitionReassignmentsResponse.topics:type_name -> quorate.v1.ListPartitionReassignmentsResponse.Topic
-	34,  // 157: quorate.v1.ListPartitionReassignmentsResponse.read_from:type_name -> quorate.v1.ReadFrom
-	8,   // 158: quorate.v1.Acl.resource_type:type_name -> quorate.v1.AclResourceType
-	9,   // 159: quorate.v1.Acl.pattern_type:type_name -> quorate.v1.AclPatternType
-	10,  // 160: quorate.v1.Acl.operation:type_name -> quorate.v1.AclOperation
-	11,  // 161: quorate.v1.Acl.permission_type:type_name -> quorate.v1.AclPermissionType
-	8,   // 162: quorate.v1.AclFilter.resource_type:type_name -> quorate.v1.AclResourceType
-	9,   // 163: quorate.v1.AclFilter.pattern_type:type_name -> quorate.v1.AclPatternType
-	10,  // 164: quorate.v1.AclFilter.operation:type_name -> quorate.v1.AclOperation
-	11,  // 165: quorate.v1.AclFilter.permission_type:type_name -> quorate.v1.AclPermissionType
-	64,  // 166: quorate.v1.CreateAclsRequest.acls:type_name -> quorate.v1.Acl
-	239, // 167: quorate.v1.CreateAclsRequest.context:type_name -> quorate.v1.RequestContext
-	191, // 168: quorate.v1.CreateAclsResponse.results:type_name -> quorate.v1.CreateAclsResponse.Result
-	65,  // 169: quorate.v1.DeleteAclsRequest.filters:type_name -> quorate.v1.AclFilter
-	239, // 170: quorate.v1.DeleteAclsRequest.context:type_name -> quorate.v1.RequestContext
-	192, // 171: quorate.v1.DeleteAclsResponse.results:type_name -> quorate.v1.DeleteAclsResponse.Result
-	65,  // 172: quorate.v1.DescribeAclsRequest.filter:type_name -> quorate.v1.AclFilter
-	1,   // 173: quorate.v1.DescribeAclsRequest.consistency:type_name -> quorate.v1.Consistency
-	239, // 174: quorate.v1.DescribeAclsRequest.context:type_name -> quorate.v1.RequestContext
-	64,  // 175: quorate.v1.DescribeAclsResponse.acls:type_name -> quorate.v1.Acl
-	34,  // 176: quorate.v1.DescribeAclsResponse.read_from:type_name -> quorate.v1.ReadFrom
-	244, // 177: quorate.v1.StartMoveJobRequest.type:type_name -> quorate.v1.MoveJobType
-	72,  // 178: quorate.v1.StartMoveJobRequest.moves:type_name -> quorate.v1.PartitionMove
-	239, // 179: quorate.v1.StartMoveJobRequest.context:type_name -> quorate.v1.RequestContext
-	239, // 180: quorate.v1.CancelMoveJobRequest.context:type_name -> quorate.v1.RequestContext
-	239, // 181: quorate.v1.ThrottleMoveJobRequest.context:type_name -> quorate.v1.RequestContext
-	239, // 182: quorate.v1.RecommissionBrokerRequest.context:type_name -> quorate.v1.RequestContext
-	1,   // 183: quorate.v1.DescribeMoveJobsRequest.consistency:type_name -> quorate.v1.Consistency
-	239, // 184: quorate.v1.DescribeMoveJobsRequest.context:type_name -> quorate.v1.RequestContext
-	84,  // 185: quorate.v1.DescribeMoveJobsResponse.jobs:type_name -> quorate.v1.MoveJobDescription
-	34,  // 186: quorate.v1.DescribeMoveJobsResponse.read_from:type_name -> quorate.v1.ReadFrom
-	83,  // 187: quorate.v1.DescribeMoveJobsResponse.healing:type_name -> quorate.v1.HealingStatus
-	244, // 188: quorate.v1.MoveJobDescription.type:type_name -> quorate.v1.MoveJobType
-	245, // 189: quorate.v1.MoveJobDescription.state:type_name -> quorate.v1.MoveJobState
-	246, // 190: quorate.v1.MoveJobDescription.problems:type_name -> quorate.v1.MoveProblem
-	72,  // 191: quorate.v1.MoveJobDescription.moves_in_progress:type_name -> quorate.v1.PartitionMove
-	239, // 192: quorate.v1.DemoteBrokersRequest.context:type_name -> quorate.v1.RequestContext
-	239, // 193: quorate.v1.PromoteBrokersRequest.context:type_name -> quorate.v1.RequestContext
-	247, // 194: quorate.v1.StartRestartRequest.terms:type_name -> quorate.v1.StopTerms
-	239, // 195: quorate.v1.StartRestartRequest.context:type_name -> quorate.v1.RequestContext
-	193, // 196: quorate.v1.StartRestartResponse.nodes:type_name -> quorate.v1.StartRestartResponse.Node
-	239, // 197: quorate.v1.CancelRestartRequest.context:type_name -> quorate.v1.RequestContext
-	1,   // 198: quorate.v1.DescribeRestartRequest.consistency:type_name -> quorate.v1.Consistency
-	239, // 199: quorate.v1.DescribeRestartRequest.context:type_name -> quorate.v1.RequestContext
-	248, // 200: quorate.v1.DescribeRestartResponse.job:type_name -> quorate.v1.RestartJob
-	34,  // 201: quorate.v1.DescribeRestartResponse.read_from:type_name -> quorate.v1.ReadFrom
-	194, // 202: quorate.v1.NodeRun.check:type_name -> quorate.v1.NodeRun.StartCheck
-	100, // 203: quorate.v1.ReportNodeRequest.disks:type_name -> quorate.v1.DiskSighting
-	101, // 204: quorate.v1.ReportNodeRequest.brokers:type_name -> quorate.v1.BrokerSighting
-	99,  // 205: quorate.v1.ReportNodeRequest.stray_partitions:type_name -> quorate.v1.StrayPartitions
-	98,  // 206: quorate.v1.ReportNodeRequest.near_limits:type_name -> quorate.v1.LimitUses
-	195, // 207: quorate.v1.ReportNodeRequest.client_ports:type_name -> quorate.v1.ReportNodeRequest.Sightings
-	196, // 208: quorate.v1.ReportNodeRequest.idempotent_topics:type_name -> quorate.v1.ReportNodeRequest.Topics
-	95,  // 209: quorate.v1.ReportNodeRequest.run:type_name -> quorate.v1.NodeRun
-	239, // 210: quorate.v1.ReportNodeRequest.context:type_name -> quorate.v1.RequestContext
-	97,  // 211: quorate.v1.LimitUses.uses:type_name -> quorate.v1.LimitUse
-	12,  // 212: quorate.v1.DiskSighting.operation:type_name -> quorate.v1.DiskOperation
-	198, // 213: quorate.v1.ReportNodeResponse.watched:type_name -> quorate.v1.ReportNodeResponse.WatchedBroker
-	199, // 214: quorate.v1.ReportNodeResponse.end:type_name -> quorate.v1.ReportNodeResponse.EndOrder
-	197, // 215: quorate.v1.ReportNodeResponse.disconnect:type_name -> quorate.v1.ReportNodeResponse.DisconnectOrder
-	1,   // 216: quorate.v1.DescribeLeadershipsRequest.consistency:type_name -> quorate.v1.Consistency
-	239, // 217: quorate.v1.DescribeLeadershipsRequest.context:type_name -> quorate.v1.RequestContext
-	200, // 218: quorate.v1.DescribeLeadershipsResponse.topics:type_name -> quorate.v1.DescribeLeadershipsResponse.Topic
-	34,  // 219: quorate.v1.DescribeLeadershipsResponse.read_from:type_name -> quorate.v1.ReadFrom
-	1,   // 220: quorate.v1.DescribeStopImpactRequest.consistency:type_name -> quorate.v1.Consistency
-	201, // 221: quorate.v1.DescribeStopImpactRequest.silent_broker_ids:type_name -> quorate.v1.DescribeStopImpactRequest.Brokers
-	239, // 222: quorate.v1.DescribeStopImpactRequest.context:type_name -> quorate.v1.RequestContext
-	203, // 223: quorate.v1.DescribeStopImpactResponse.topics:type_name -> quorate.v1.DescribeStopImpactResponse.Topic
-	34,  // 224: quorate.v1.DescribeStopImpactResponse.read_from:type_name -> quorate.v1.ReadFrom
-	202, // 225: quorate.v1.DescribeStopImpactResponse.lasting_offline:type_name -> quorate.v1.DescribeStopImpactResponse.Lasting
-	202, // 226: quorate.v1.DescribeStopImpactResponse.lasting_under_min_isr:type_name -> quorate.v1.DescribeStopImpactResponse.Lasting
-	205, // 227: quorate.v1.ExplainRequest.partitions:type_name -> quorate.v1.ExplainRequest.Partition
-	1,   // 228: quorate.v1.ExplainRequest.consistency:type_name -> quorate.v1.Consistency
-	239, // 229: quorate.v1.ExplainRequest.context:type_name -> quorate.v1.RequestContext
-	206, // 230: quorate.v1.ExplainResponse.brokers:type_name -> quorate.v1.ExplainResponse.Broker
-	207, // 231: quorate.v1.ExplainResponse.partitions:type_name -> quorate.v1.ExplainResponse.Partition
-	34,  // 232: quorate.v1.ExplainResponse.read_from:type_name -> quorate.v1.ReadFrom
-	208, // 233: quorate.v1.PartitionExplanation.replicas:type_name -> quorate.v1.PartitionExplanation.Replica
-	210, // 234: quorate.v1.PartitionExplanation.preferred_election:type_name -> quorate.v1.PartitionExplanation.Forecast
-	210, // 235: quorate.v1.PartitionExplanation.unclean_election:type_name -> quorate.v1.PartitionExplanation.Forecast
-	211, // 236: quorate.v1.AlterClientQuotasRequest.entries:type_name -> quorate.v1.AlterClientQuotasRequest.Entry
-	239, // 237: quorate.v1.AlterClientQuotasRequest.context:type_name -> quorate.v1.RequestContext
-	213, // 238: quorate.v1.AlterClientQuotasResponse.results:type_name -> quorate.v1.AlterClientQuotasResponse.Result
-	214, // 239: quorate.v1.DescribeClientQuotasRequest.parts:type_name -> quorate.v1.DescribeClientQuotasRequest.Part
-	1,   // 240: quorate.v1.DescribeClientQuotasRequest.consistency:type_name -> quorate.v1.Consistency
-	239, // 241: quorate.v1.DescribeClientQuotasRequest.context:type_name -> quorate.v1.RequestContext
-	215, // 242: quorate.v1.DescribeClientQuotasResponse.entries:type_name -> quorate.v1.DescribeClientQuotasResponse.Entry
-	34,  // 243: quorate.v1.DescribeClientQuotasResponse.read_from:type_name -> quorate.v1.ReadFrom
-	217, // 244: quorate.v1.AlterUserScramCredentialsRequest.deletions:type_name -> quorate.v1.AlterUserScramCredentialsRequest.Deletion
-	218, // 245: quorate.v1.AlterUserScramCredentialsRequest.upsertions:type_name -> quorate.v1.AlterUserScramCredentialsRequest.Upsertion
-	239, // 246: quorate.v1.AlterUserScramCredentialsRequest.context:type_name -> quorate.v1.RequestContext
-	219, // 247: quorate.v1.AlterUserScramCredentialsResponse.results:type_name -> quorate.v1.AlterUserScramCredentialsResponse.Result
-	220, // 248: quorate.v1.DescribeUserScramCredentialsRequest.selection:type_name -> quorate.v1.DescribeUserScramCredentialsRequest.Selection
-	1,   // 249: quorate.v1.DescribeUserScramCredentialsRequest.consistency:type_name -> quorate.v1.Consistency
-	239, // 250: quorate.v1.DescribeUserScramCredentialsRequest.context:type_name -> quorate.v1.RequestContext
-	221, // 251: quorate.v1.DescribeUserScramCredentialsResponse.users:type_name -> quorate.v1.DescribeUserScramCredentialsResponse.User
-	34,  // 252: quorate.v1.DescribeUserScramCredentialsResponse.read_from:type_name -> quorate.v1.ReadFrom
-	239, // 253: quorate.v1.CreateDelegationTokenRequest.context:type_name -> quorate.v1.RequestContext
-	120, // 254: quorate.v1.CreateDelegationTokenResponse.token:type_name -> quorate.v1.DelegationToken
-	123, // 255: quorate.v1.RenewDelegationTokenRequest.token:type_name -> quorate.v1.TokenSelector
-	239, // 256: quorate.v1.RenewDelegationTokenRequest.context:type_name -> quorate.v1.RequestContext
-	240, // 257: quorate.v1.RenewDelegationTokenResponse.error:type_name -> quorate.v1.Error
-	123, // 258: quorate.v1.ExpireDelegationTokenRequest.token:type_name -> quorate.v1.TokenSelector
-	239, // 259: quorate.v1.ExpireDelegationTokenRequest.context:type_name -> quorate.v1.RequestContext
-	240, // 260: quorate.v1.ExpireDelegationTokenResponse.error:type_name -> quorate.v1.Error
-	223, // 261: quorate.v1.DescribeDelegationTokenRequest.selection:type_name -> quorate.v1.DescribeDelegationTokenRequest.Selection
-	1,   // 262: quorate.v1.DescribeDelegationTokenRequest.consistency:type_name -> quorate.v1.Consistency
-	239, // 263: quorate.v1.DescribeDelegationTokenRequest.context:type_name -> quorate.v1.RequestContext
-	120, // 264: quorate.v1.DescribeDelegationTokenResponse.tokens:type_name -> quorate.v1.DelegationToken
-	34,  // 265: quorate.v1.DescribeDelegationTokenResponse.read_from:type_name -> quorate.v1.ReadFrom
-	224, // 266: quorate.v1.UpdateFeaturesRequest.updates:type_name -> quorate.v1.UpdateFeaturesRequest.Update
-	239, // 267: quorate.v1.UpdateFeaturesRequest.context:type_name -> quorate.v1.RequestContext
-	1,   // 268: quorate.v1.DescribeFeaturesRequest.consistency:type_name -> quorate.v1.Consistency
-	239, // 269: quorate.v1.DescribeFeaturesRequest.context:type_name -> quorate.v1.RequestContext
-	225, // 270: quorate.v1.DescribeFeaturesResponse.features:type_name -> quorate.v1.DescribeFeaturesResponse.Feature
-	34,  // 271: quorate.v1.DescribeFeaturesResponse.read_from:type_name -> quorate.v1.ReadFrom
-	1,   // 272: quorate.v1.DescribeQuorumRequest.consistency:type_name -> quorate.v1.Consistency
-	239, // 273: quorate.v1.DescribeQuorumRequest.context:type_name -> quorate.v1.RequestContext
-	226, // 274: quorate.v1.DescribeQuorumResponse.voters:type_name -> quorate.v1.DescribeQuorumResponse.Replica
-	226, // 275: quorate.v1.DescribeQuorumResponse.observers:type_name -> quorate.v1.DescribeQuorumResponse.Replica
-	136, // 276: quorate.v1.DescribeQuorumResponse.state_alarm:type_name -> quorate.v1.StateAlarm
-	249, // 277: quorate.v1.DescribeQuorumResponse.removed_voter_ids:type_name -> quorate.v1.BrokerIds
-	227, // 278: quorate.v1.StateAlarm.groups:type_name -> quorate.v1.StateAlarm.Group
-	229, // 279: quorate.v1.ChangeVotersRequest.add:type_name -> quorate.v1.ChangeVotersRequest.Add
-	230, // 280: quorate.v1.ChangeVotersRequest.remove:type_name -> quorate.v1.ChangeVotersRequest.Remove
-	239, // 281: quorate.v1.ChangeVotersRequest.context:type_name -> quorate.v1.RequestContext
-	239, // 282: quorate.v1.TransferLeadershipRequest.context:type_name -> quorate.v1.RequestContext
-	239, // 283: quorate.v1.DescribeClusterRequest.context:type_name -> quorate.v1.RequestContext
-	250, // 284: quorate.v1.DescribeClusterResponse.leader:type_name -> quorate.v1.LeaderAddress
-	231, // 285: quorate.v1.DescribeClusterResponse.bounds:type_name -> quorate.v1.DescribeClusterResponse.Bound
-	98,  // 286: quorate.v1.DescribeClusterResponse.near_limits:type_name -> quorate.v1.LimitUses
-	239, // 287: quorate.v1.DescribeElectionHistoryRequest.context:type_name -> quorate.v1.RequestContext
-	232, // 288: quorate.v1.DescribeElectionHistoryResponse.changes:type_name -> quorate.v1.DescribeElectionHistoryResponse.Change
-	239, // 289: quorate.v1.DescribeNodeRequest.context:type_name -> quorate.v1.RequestContext
-	233, // 290: quorate.v1.DescribeNodeResponse.settings:type_name -> quorate.v1.DescribeNodeResponse.Setting
-	233, // 291: quorate.v1.DescribeNodeResponse.broker_settings:type_name -> quorate.v1.DescribeNodeResponse.Setting
-	234, // 292: quorate.v1.DescribeNodeResponse.ports:type_name -> quorate.v1.DescribeNodeResponse.Port
-	97,  // 293: quorate.v1.DescribeNodeResponse.limits:type_name -> quorate.v1.LimitUse
-	239, // 294: quorate.v1.DescribeAuditLogRequest.context:type_name -> quorate.v1.RequestContext
-	235, // 295: quorate.v1.DescribeAuditLogResponse.entries:type_name -> quorate.v1.DescribeAuditLogResponse.Entry
-	239, // 296: quorate.v1.PrepareHandBackRequest.context:type_name -> quorate.v1.RequestContext
-	16,  // 297: quorate.v1.PrepareHandBackResponse.step:type_name -> quorate.v1.HandBackStep
-	239, // 298: quorate.v1.CheckHealthRequest.context:type_name -> quorate.v1.RequestContext
-	152, // 299: quorate.v1.CheckHealthResponse.failed_directories:type_name -> quorate.v1.FailedDirectory
-	238, // 300: quorate.v1.CheckHealthResponse.rack_risks:type_name -> quorate.v1.CheckHealthResponse.RackRisks
-	236, // 301: quorate.v1.CheckHealthResponse.outdated_nodes:type_name -> quorate.v1.CheckHealthResponse.OutdatedNodes
-	17,  // 302: quorate.v1.RackRisk.remedy:type_name -> quorate.v1.RackRemedy
-	156, // 303: quorate.v1.NewTopic.Assignment.partitions:type_name -> quorate.v1.NewTopic.PartitionReplicas
-	158, // 304: quorate.v1.CreateTopicsResponse.Topic.created:type_name -> quorate.v1.CreateTopicsResponse.Created
-	240, // 305: quorate.v1.CreateTopicsResponse.Topic.error:type_name -> quorate.v1.Error
-	240, // 306: quorate.v1.DeleteTopicsResponse.Topic.error:type_name -> quorate.v1.Error
-	161, // 307: quorate.v1.CreatePartitionsRequest.Topic.assignment:type_name -> quorate.v1.CreatePartitionsRequest.Assignment
-	162, // 308: quorate.v1.CreatePartitionsRequest.Assignment.partitions:type_name -> quorate.v1.CreatePartitionsRequest.Replicas
-	240, // 309: quorate.v1.CreatePartitionsResponse.Topic.error:type_name -> quorate.v1.Error
-	31,  // 310: quorate.v1.ElectLeadersRequest.Partitions.partitions:type_name -> quorate.v1.TopicPartition
-	240, // 311: quorate.v1.ElectLeadersResponse.Partition.error:type_name -> quorate.v1.Error
-	26,  // 312: quorate.v1.DescribeTopicsRequest.Selection.topics:type_name -> quorate.v1.TopicSelector
-	39,  // 313: quorate.v1.DescribeTopicsResponse.Topic.description:type_name -> quorate.v1.TopicDescription
-	169, // 314: quorate.v1.DescribeTopicsResponse.Topic.refused:type_name -> quorate.v1.DescribeTopicsResponse.Refused
-	26,  // 315: quorate.v1.DescribeTopicsResponse.Refused.topic:type_name -> quorate.v1.TopicSelector
-	240, // 316: quorate.v1.DescribeTopicsResponse.Refused.error:type_name -> quorate.v1.Error
-	43,  // 317: quorate.v1.DescribeBrokersResponse.Broker.description:type_name -> quorate.v1.BrokerDescription
-	172, // 318: quorate.v1.DescribeBrokersResponse.Broker.refused:type_name -> quorate.v1.DescribeBrokersResponse.Refused
-	240, // 319: quorate.v1.DescribeBrokersResponse.Refused.error:type_name -> quorate.v1.Error
-	50,  // 320: quorate.v1.AlterConfigsRequest.Resource.resource:type_name -> quorate.v1.ConfigResource
-	174, // 321: quorate.v1.AlterConfigsRequest.Resource.configs:type_name -> quorate.v1.AlterConfigsRequest.Config
-	50,  // 322: quorate.v1.IncrementalAlterConfigsRequest.Resource.resource:type_name -> quorate.v1.ConfigResource
-	176, // 323: quorate.v1.IncrementalAlterConfigsRequest.Resource.changes:type_name -> quorate.v1.IncrementalAlterConfigsRequest.Change
-	5,   // 324: quorate.v1.IncrementalAlterConfigsRequest.Change.operation:type_name -> quorate.v1.ConfigOperation
-	50,  // 325: quorate.v1.DescribeConfigsRequest.Resource.resource:type_name -> quorate.v1.ConfigResource
-	178, // 326: quorate.v1.DescribeConfigsRequest.Resource.names:type_name -> quorate.v1.DescribeConfigsRequest.Names
-	50,  // 327: quorate.v1.DescribeConfigsResponse.Resource.resource:type_name -> quorate.v1.ConfigResource
-	180, // 328: quorate.v1.DescribeConfigsResponse.Resource.configs:type_name -> quorate.v1.DescribeConfigsResponse.Config
-	240, // 329: quorate.v1.DescribeConfigsResponse.Resource.error:type_name -> quorate.v1.Error
-	7,   // 330: quorate.v1.DescribeConfigsResponse.Config.type:type_name -> quorate.v1.ConfigType
-	181, // 331: quorate.v1.DescribeConfigsResponse.Config.synonyms:type_name -> quorate.v1.DescribeConfigsResponse.Synonym
-	6,   // 332: quorate.v1.DescribeConfigsResponse.Synonym.source:type_name -> quorate.v1.ConfigSource
-	183, // 333: quorate.v1.AlterPartitionReassignmentsRequest.Topic.partitions:type_name -> quorate.v1.AlterPartitionReassignmentsRequest.Partition
-	184, // 334: quorate.v1.AlterPartitionReassignmentsRequest.Partition.target:type_name -> quorate.v1.AlterPartitionReassignmentsRequest.Replicas
-	186, // 335: quorate.v1.AlterPartitionReassignmentsResponse.Topic.partitions:type_name -> quorate.v1.AlterPartitionReassignmentsResponse.Partition
-	240, // 336: quorate.v1.AlterPartitionReassignmentsResponse.Partition.error:type_name -> quorate.v1.Error
-	188, // 337: quorate.v1.ListPartitionReassignmentsRequest.Selection.topics:type_name -> quorate.v1.ListPartitionReassignmentsRequest.Topic
-	190, // 338: quorate.v1.ListPartitionReassignmentsResponse.Topic.partitions:type_name -> quorate.v1.ListPartitionReassignmentsResponse.Partition
-	240, // 339: quorate.v1.CreateAclsResponse.Result.error:type_name -> quorate.v1.Error
-	64,  // 340: quorate.v1.DeleteAclsResponse.Result.acls:type_name -> quorate.v1.Acl
-	101, // 341: quorate.v1.ReportNodeRequest.Sightings.sightings:type_name -> quorate.v1.BrokerSighting
-	241, // 342: quorate.v1.ReportNodeResponse.WatchedBroker.listeners:type_name -> quorate.v1.BrokerEndpoint
-	13,  // 343: quorate.v1.DescribeLeadershipsResponse.Topic.cause:type_name -> quorate.v1.KeptCause
-	204, // 344: quorate.v1.DescribeStopImpactResponse.Topic.offline:type_name -> quorate.v1.DescribeStopImpactResponse.Partitions
-	204, // 345: quorate.v1.DescribeStopImpactResponse.Topic.under_min_isr:type_name -> quorate.v1.DescribeStopImpactResponse.Partitions
-	109, // 346: quorate.v1.ExplainResponse.Broker.explanation:type_name -> quorate.v1.BrokerExplanation
-	240, // 347: quorate.v1.ExplainResponse.Broker.error:type_name -> quorate.v1.Error
-	110, // 348: quorate.v1.ExplainResponse.Partition.explanation:type_name -> quorate.v1.PartitionExplanation
-	240, // 349: quorate.v1.ExplainResponse.Partition.error:type_name -> quorate.v1.Error
-	209, // 350: quorate.v1.PartitionExplanation.Replica.log_end:type_name -> quorate.v1.PartitionExplanation.LogEnd
-	111, // 351: quorate.v1.AlterClientQuotasRequest.Entry.entity:type_name -> quorate.v1.QuotaEntityPart
-	212, // 352: quorate.v1.AlterClientQuotasRequest.Entry.changes:type_name -> quorate.v1.AlterClientQuotasRequest.Change
-	240, // 353: quorate.v1.AlterClientQuotasResponse.Result.error:type_name -> quorate.v1.Error
-	14,  // 354: quorate.v1.DescribeClientQuotasRequest.Part.match:type_name -> quorate.v1.QuotaMatch
-	111, // 355: quorate.v1.DescribeClientQuotasResponse.Entry.entity:type_name -> quorate.v1.QuotaEntityPart
-	216, // 356: quorate.v1.DescribeClientQuotasResponse.Entry.values:type_name -> quorate.v1.DescribeClientQuotasResponse.Value
-	240, // 357: quorate.v1.AlterUserScramCredentialsResponse.Result.error:type_name -> quorate.v1.Error
-	222, // 358: quorate.v1.DescribeUserScramCredentialsResponse.User.credentials:type_name -> quorate.v1.DescribeUserScramCredentialsResponse.Credential
-	240, // 359: quorate.v1.DescribeUserScramCredentialsResponse.User.error:type_name -> quorate.v1.Error
-	15,  // 360: quorate.v1.UpdateFeaturesRequest.Update.upgrade_type:type_name -> quorate.v1.FeatureUpgradeType
-	251, // 361: quorate.v1.DescribeQuorumResponse.Replica.endpoints:type_name -> quorate.v1.NodeEndpoint
-	228, // 362: quorate.v1.StateAlarm.Group.members:type_name -> quorate.v1.StateAlarm.Member
-	251, // 363: quorate.v1.ChangeVotersRequest.Add.endpoints:type_name -> quorate.v1.NodeEndpoint
-	237, // 364: quorate.v1.CheckHealthResponse.OutdatedNodes.nodes:type_name -> quorate.v1.CheckHealthResponse.OutdatedNode
-	154, // 365: quorate.v1.CheckHealthResponse.RackRisks.risks:type_name -> quorate.v1.RackRisk
-	24,  // 366: quorate.v1.AdminService.CreateTopics:input_type -> quorate.v1.CreateTopicsRequest
-	27,  // 367: quorate.v1.AdminService.DeleteTopics:input_type -> quorate.v1.DeleteTopicsRequest
-	35,  // 368: quorate.v1.AdminService.ListTopics:input_type -> quorate.v1.ListTopicsRequest
-	37,  // 369: quorate.v1.AdminService.DescribeTopics:input_type -> quorate.v1.DescribeTopicsRequest
-	29,  // 370: quorate.v1.AdminService.CreatePartitions:input_type -> quorate.v1.CreatePartitionsRequest
-	32,  // 371: quorate.v1.AdminService.ElectLeaders:input_type -> quorate.v1.ElectLeadersRequest
-	41,  // 372: quorate.v1.AdminService.DescribeBrokers:input_type -> quorate.v1.DescribeBrokersRequest
-	48,  // 373: quorate.v1.AdminService.UnregisterBroker:input_type -> quorate.v1.UnregisterBrokerRequest
-	51,  // 374: quorate.v1.AdminService.AlterConfigs:input_type -> quorate.v1.AlterConfigsRequest
-	54,  // 375: quorate.v1.AdminService.IncrementalAlterConfigs:input_type -> quorate.v1.IncrementalAlterConfigsRequest
-	56,  // 376: quorate.v1.AdminService.DescribeConfigs:input_type -> quorate.v1.DescribeConfigsRequest
-	58,  // 377: quorate.v1.AdminService.ListConfigResources:input_type -> quorate.v1.ListConfigResourcesRequest
-	60,  // 378: quorate.v1.AdminService.AlterPartitionReassignments:input_type -> quorate.v1.AlterPartitionReassignmentsRequest
-	62,  // 379: quorate.v1.AdminService.ListPartitionReassignments:input_type -> quorate.v1.ListPartitionReassignmentsRequest
-	66,  // 380: quorate.v1.AdminService.CreateAcls:input_type -> quorate.v1.CreateAclsRequest
-	68,  // 381: quorate.v1.AdminService.DeleteAcls:input_type -> quorate.v1.DeleteAclsRequest
-	70,  // 382: quorate.v1.AdminService.DescribeAcls:input_type -> quorate.v1.DescribeAclsRequest
-	112, // 383: quorate.v1.AdminService.AlterClientQuotas:input_type -> quorate.v1.AlterClientQuotasRequest
-	114, // 384: quorate.v1.AdminService.DescribeClientQuotas:input_type -> quorate.v1.DescribeClientQuotasRequest
-	116, // 385: quorate.v1.AdminService.AlterUserScramCredentials:input_type -> quorate.v1.AlterUserScramCredentialsRequest
-	118, // 386: quorate.v1.AdminService.DescribeUserScramCredentials:input_type -> quorate.v1.DescribeUserScramCredentialsRequest
-	121, // 387: quorate.v1.AdminService.CreateDelegationToken:input_type -> quorate.v1.CreateDelegationTokenRequest
-	124, // 388: quorate.v1.AdminService.RenewDelegationToken:input_type -> quorate.v1.RenewDelegationTokenRequest
-	126, // 389: quorate.v1.AdminService.ExpireDelegationToken:input_type -> quorate.v1.ExpireDelegationTokenRequest
-	128, // 390: quorate.v1.AdminService.DescribeDelegationToken:input_type -> quorate.v1.DescribeDelegationTokenRequest
-	107, // 391: quorate.v1.AdminService.Explain:input_type -> quorate.v1.ExplainRequest
-	105, // 392: quorate.v1.AdminService.DescribeStopImpact:input_type -> quorate.v1.DescribeStopImpactRequest
-	73,  // 393: quorate.v1.AdminService.StartMoveJob:input_type -> quorate.v1.StartMoveJobRequest
-	75,  // 394: quorate.v1.AdminService.CancelMoveJob:input_type -> quorate.v1.CancelMoveJobRequest
-	79,  // 395: quorate.v1.AdminService.RecommissionBroker:input_type -> quorate.v1.RecommissionBrokerRequest
-	81,  // 396: quorate.v1.AdminService.DescribeMoveJobs:input_type -> quorate.v1.DescribeMoveJobsRequest
-	132, // 397: quorate.v1.AdminService.DescribeFeatures:input_type -> quorate.v1.DescribeFeaturesRequest
-	130, // 398: quorate.v1.AdminService.UpdateFeatures:input_type -> quorate.v1.UpdateFeaturesRequest
-	134, // 399: quorate.v1.AdminService.DescribeQuorum:input_type -> quorate.v1.DescribeQuorumRequest
-	137, // 400: quorate.v1.AdminService.ChangeVoters:input_type -> quorate.v1.ChangeVotersRequest
-	139, // 401: quorate.v1.AdminService.TransferLeadership:input_type -> quorate.v1.TransferLeadershipRequest
-	141, // 402: quorate.v1.AdminService.DescribeCluster:input_type -> quorate.v1.DescribeClusterRequest
-	143, // 403: quorate.v1.AdminService.DescribeElectionHistory:input_type -> quorate.v1.DescribeElectionHistoryRequest
-	147, // 404: quorate.v1.AdminService.DescribeAuditLog:input_type -> quorate.v1.DescribeAuditLogRequest
-	145, // 405: quorate.v1.AdminService.DescribeNode:input_type -> quorate.v1.DescribeNodeRequest
-	149, // 406: quorate.v1.AdminService.PrepareHandBack:input_type -> quorate.v1.PrepareHandBackRequest
-	151, // 407: quorate.v1.AdminService.CheckHealth:input_type -> quorate.v1.CheckHealthRequest
-	85,  // 408: quorate.v1.AdminService.DemoteBrokers:input_type -> quorate.v1.DemoteBrokersRequest
-	87,  // 409: quorate.v1.AdminService.PromoteBrokers:input_type -> quorate.v1.PromoteBrokersRequest
-	103, // 410: quorate.v1.AdminService.DescribeLeaderships:input_type -> quorate.v1.DescribeLeadershipsRequest
-	96,  // 411: quorate.v1.AdminService.ReportNode:input_type -> quorate.v1.ReportNodeRequest
-	77,  // 412: quorate.v1.AdminService.ThrottleMoveJob:input_type -> quorate.v1.ThrottleMoveJobRequest
-	89,  // 413: quorate.v1.AdminService.StartRestart:input_type -> quorate.v1.StartRestartRequest
-	91,  // 414: quorate.v1.AdminService.CancelRestart:input_type -> quorate.v1.CancelRestartRequest
-	93,  // 415: quorate.v1.AdminService.DescribeRestart:input_type -> quorate.v1.DescribeRestartRequest
-	18,  // 416: quorate.v1.AdminService.Commands:input_type -> quorate.v1.CommandsRequest
-	25,  // 417: quorate.v1.AdminService.CreateTopics:output_type -> quorate.v1.CreateTopicsResponse
-	28,  // 418: quorate.v1.AdminService.DeleteTopics:output_type -> quorate.v1.DeleteTopicsResponse
-	36,  // 419: quorate.v1.AdminService.ListTopics:output_type -> quorate.v1.ListTopicsResponse
-	38,  // 420: quorate.v1.AdminService.DescribeTopics:output_type -> quorate.v1.DescribeTopicsResponse
-	30,  // 421: quorate.v1.AdminService.CreatePartitions:output_type -> quorate.v1.CreatePartitionsResponse
-	33,  // 422: quorate.v1.AdminService.ElectLeaders:output_type -> quorate.v1.ElectLeadersResponse
-	42,  // 423: quorate.v1.AdminService.DescribeBrokers:output_type -> quorate.v1.DescribeBrokersResponse
-	49,  // 424: quorate.v1.AdminService.UnregisterBroker:output_type -> quorate.v1.UnregisterBrokerResponse
-	52,  // 425: quorate.v1.AdminService.AlterConfigs:output_type -> quorate.v1.AlterConfigsResponse
-	55,  // 426: quorate.v1.AdminService.IncrementalAlterConfigs:output_type -> quorate.v1.IncrementalAlterConfigsResponse
-	57,  // 427: quorate.v1.AdminService.DescribeConfigs:output_type -> quorate.v1.DescribeConfigsResponse
-	59,  // 428: quorate.v1.AdminService.ListConfigResources:output_type -> quorate.v1.ListConfigResourcesResponse
-	61,  // 429: quorate.v1.AdminService.AlterPartitionReassignments:output_type -> quorate.v1.AlterPartitionReassignmentsResponse
-	63,  // 430: quorate.v1.AdminService.ListPartitionReassignments:output_type -> quorate.v1.ListPartitionReassignmentsResponse
-	67,  // 431: quorate.v1.AdminService.CreateAcls:output_type -> quorate.v1.CreateAclsResponse
-	69,  // 432: quorate.v1.AdminService.DeleteAcls:output_type -> quorate.v1.DeleteAclsResponse
-	71,  // 433: quorate.v1.AdminService.DescribeAcls:output_type -> quorate.v1.DescribeAclsResponse
-	113, // 434: quorate.v1.AdminService.AlterClientQuotas:output_type -> quorate.v1.AlterClientQuotasResponse
-	115, // 435: quorate.v1.AdminService.DescribeClientQuotas:output_type -> quorate.v1.DescribeClientQuotasResponse
-	117, // 436: quorate.v1.AdminService.AlterUserScramCredentials:output_type -> quorate.v1.AlterUserScramCredentialsResponse
-	119, // 437: quorate.v1.AdminService.DescribeUserScramCredentials:output_type -> quorate.v1.DescribeUserScramCredentialsResponse
-	122, // 438: quorate.v1.AdminService.CreateDelegationToken:output_type -> quorate.v1.CreateDelegationTokenResponse
-	125, // 439: quorate.v1.AdminService.RenewDelegationToken:output_type -> quorate.v1.RenewDelegationTokenResponse
-	127, // 440: quorate.v1.AdminService.ExpireDelegationToken:output_type -> quorate.v1.ExpireDelegationTokenResponse
-	129, // 441: quorate.v1.AdminService.DescribeDelegationToken:output_type -> quorate.v1.DescribeDelegationTokenResponse
-	108, // 442: quorate.v1.AdminService.Explain:output_type -> quorate.v1.ExplainResponse
-	106, // 443: quorate.v1.AdminService.DescribeStopImpact:output_type -> quorate.v1.DescribeStopImpactResponse
-	74,  // 444: quorate.v1.AdminService.StartMoveJob:output_type -> quorate.v1.StartMoveJobResponse
-	76,  // 445: quorate.v1.AdminService.CancelMoveJob:output_type -> quorate.v1.CancelMoveJobResponse
-	80,  // 446: quorate.v1.AdminService.RecommissionBroker:output_type -> quorate.v1.RecommissionBrokerResponse
-	82,  // 447: quorate.v1.AdminService.DescribeMoveJobs:output_type -> quorate.v1.DescribeMoveJobsResponse
-	133, // 448: quorate.v1.AdminService.DescribeFeatures:output_type -> quorate.v1.DescribeFeaturesResponse
-	131, // 449: quorate.v1.AdminService.UpdateFeatures:output_type -> quorate.v1.UpdateFeaturesResponse
-	135, // 450: quorate.v1.AdminService.DescribeQuorum:output_type -> quorate.v1.DescribeQuorumResponse
-	138, // 451: quorate.v1.AdminService.ChangeVoters:output_type -> quorate.v1.ChangeVotersResponse
-	140, // 452: quorate.v1.AdminService.TransferLeadership:output_type -> quorate.v1.TransferLeadershipResponse
-	142, // 453: quorate.v1.AdminService.DescribeCluster:output_type -> quorate.v1.DescribeClusterResponse
-	144, // 454: quorate.v1.AdminService.DescribeElectionHistory:output_type -> quorate.v1.DescribeElectionHistoryResponse
-	148, // 455: quorate.v1.AdminService.DescribeAuditLog:output_type -> quorate.v1.DescribeAuditLogResponse
-	146, // 456: quorate.v1.AdminService.DescribeNode:output_type -> quorate.v1.DescribeNodeResponse
-	150, // 457: quorate.v1.AdminService.PrepareHandBack:output_type -> quorate.v1.PrepareHandBackResponse
-	153, // 458: quorate.v1.AdminService.CheckHealth:output_type -> quorate.v1.CheckHealthResponse
-	86,  // 459: quorate.v1.AdminService.DemoteBrokers:output_type -> quorate.v1.DemoteBrokersResponse
-	88,  // 460: quorate.v1.AdminService.PromoteBrokers:output_type -> quorate.v1.PromoteBrokersResponse
-	104, // 461: quorate.v1.AdminService.DescribeLeaderships:output_type -> quorate.v1.DescribeLeadershipsResponse
-	102, // 462: quorate.v1.AdminService.ReportNode:output_type -> quorate.v1.ReportNodeResponse
-	78,  // 463: quorate.v1.AdminService.ThrottleMoveJob:output_type -> quorate.v1.ThrottleMoveJobResponse
-	90,  // 464: quorate.v1.AdminService.StartRestart:output_type -> quorate.v1.StartRestartResponse
-	92,  // 465: quorate.v1.AdminService.CancelRestart:output_type -> quorate.v1.CancelRestartResponse
-	94,  // 466: quorate.v1.AdminService.DescribeRestart:output_type -> quorate.v1.DescribeRestartResponse
-	20,  // 467: quorate.v1.AdminService.Commands:output_type -> quorate.v1.CommandsResponse
-	417, // [417:468] is the sub-list for method output_type
-	366, // [366:417] is the sub-list for method input_type
-	366, // [366:366] is the sub-list for extension type_name
-	366, // [366:366] is the sub-list for extension extendee
-	0,   // [0:366] is the sub-list for field type_name
+	100, // 126: quorate.v1.BrokerDescription.saved_tails:type_name -> quorate.v1.SavedTails
+	98,  // 127: quorate.v1.BrokerDescription.near_limits:type_name -> quorate.v1.LimitUses
+	2,   // 128: quorate.v1.Sickness.symptom:type_name -> quorate.v1.Symptom
+	3,   // 129: quorate.v1.Sickness.stage:type_name -> quorate.v1.SicknessStage
+	46,  // 130: quorate.v1.DiskSpace.directories:type_name -> quorate.v1.DirectorySpace
+	248, // 131: quorate.v1.UnregisterBrokerRequest.context:type_name -> quorate.v1.RequestContext
+	4,   // 132: quorate.v1.ConfigResource.type:type_name -> quorate.v1.ConfigResourceType
+	174, // 133: quorate.v1.AlterConfigsRequest.resources:type_name -> quorate.v1.AlterConfigsRequest.Resource
+	248, // 134: quorate.v1.AlterConfigsRequest.context:type_name -> quorate.v1.RequestContext
+	53,  // 135: quorate.v1.AlterConfigsResponse.resources:type_name -> quorate.v1.AlteredResource
+	50,  // 136: quorate.v1.AlteredResource.resource:type_name -> quorate.v1.ConfigResource
+	249, // 137: quorate.v1.AlteredResource.error:type_name -> quorate.v1.Error
+	176, // 138: quorate.v1.IncrementalAlterConfigsRequest.resources:type_name -> quorate.v1.IncrementalAlterConfigsRequest.Resource
+	248, // 139: quorate.v1.IncrementalAlterConfigsRequest.context:type_name -> quorate.v1.RequestContext
+	53,  // 140: quorate.v1.IncrementalAlterConfigsResponse.resources:type_name -> quorate.v1.AlteredResource
+	178, // 141: quorate.v1.DescribeConfigsRequest.resources:type_name -> quorate.v1.DescribeConfigsRequest.Resource
+	1,   // 142: quorate.v1.DescribeConfigsRequest.consistency:type_name -> quorate.v1.Consistency
+	248, // 143: quorate.v1.DescribeConfigsRequest.context:type_name -> quorate.v1.RequestContext
+	180, // 144: quorate.v1.DescribeConfigsResponse.resources:type_name -> quorate.v1.DescribeConfigsResponse.Resource
+	34,  // 145: quorate.v1.DescribeConfigsResponse.read_from:type_name -> quorate.v1.ReadFrom
+	4,   // 146: quorate.v1.ListConfigResourcesRequest.types:type_name -> quorate.v1.ConfigResourceType
+	1,   // 147: quorate.v1.ListConfigResourcesRequest.consistency:type_name -> quorate.v1.Consistency
+	248, // 148: quorate.v1.ListConfigResourcesRequest.context:type_name -> quorate.v1.RequestContext
+	50,  // 149: quorate.v1.ListConfigResourcesResponse.resources:type_name -> quorate.v1.ConfigResource
+	34,  // 150: quorate.v1.ListConfigResourcesResponse.read_from:type_name -> quorate.v1.ReadFrom
+	183, // 151: quorate.v1.AlterPartitionReassignmentsRequest.topics:type_name -> quorate.v1.AlterPartitionReassignmentsRequest.Topic
+	248, // 152: quorate.v1.AlterPartitionReassignmentsRequest.context:type_name -> quorate.v1.RequestContext
+	186, // 153: quorate.v1.AlterPartitionReassignmentsResponse.topics:type_name -> quorate.v1.AlterPartitionReassignmentsResponse.Topic
+	188, // 154: quorate.v1.ListPartitionReassignmentsRequest.topics:type_name -> quorate.v1.ListPartitionReassignmentsRequest.Selection
+	1,   // 155: quorate.v1.ListPartitionReassignmentsRequest.consistency:type_name -> quorate.v1.Consistency
+	248, // 156: quorate.v1.ListPartitionReassignmentsRequest.context:type_name -> quorate.v1.RequestContext
+	190, // 157: quorate.v1.ListPartitionReassignmentsResponse.topics:type_name -> quorate.v1.ListPartitionReassignmentsResponse.Topic
+	34,  // 158: quorate.v1.ListPartitionReassignmentsResponse.read_from:type_name -> quorate.v1.ReadFrom
+	8,   // 159: quorate.v1.Acl.resource_type:type_name -> quorate.v1.AclResourceType
+	9,   // 160: quorate.v1.Acl.pattern_type:type_name -> quorate.v1.AclPatternType
+	10,  // 161: quorate.v1.Acl.operation:type_name -> quorate.v1.AclOperation
+	11,  // 162: quorate.v1.Acl.permission_type:type_name -> quorate.v1.AclPermissionType
+	8,   // 163: quorate.v1.AclFilter.resource_type:type_name -> quorate.v1.AclResourceType
+	9,   // 164: quorate.v1.AclFilter.pattern_type:type_name -> quorate.v1.AclPatternType
+	10,  // 165: quorate.v1.AclFilter.operation:type_name -> quorate.v1.AclOperation
+	11,  // 166: quorate.v1.AclFilter.permission_type:type_name -> quorate.v1.AclPermissionType
+	64,  // 167: quorate.v1.CreateAclsRequest.acls:type_name -> quorate.v1.Acl
+	248, // 168: quorate.v1.CreateAclsRequest.context:type_name -> quorate.v1.RequestContext
+	192, // 169: quorate.v1.CreateAclsResponse.results:type_name -> quorate.v1.CreateAclsResponse.Result
+	65,  // 170: quorate.v1.DeleteAclsRequest.filters:type_name -> quorate.v1.AclFilter
+	248, // 171: quorate.v1.DeleteAclsRequest.context:type_name -> quorate.v1.RequestContext
+	193, // 172: quorate.v1.DeleteAclsResponse.results:type_name -> quorate.v1.DeleteAclsResponse.Result
+	65,  // 173: quorate.v1.DescribeAclsRequest.filter:type_name -> quorate.v1.AclFilter
+	1,   // 174: quorate.v1.DescribeAclsRequest.consistency:type_name -> quorate.v1.Consistency
+	248, // 175: quorate.v1.DescribeAclsRequest.context:type_name -> quorate.v1.RequestContext
+	64,  // 176: quorate.v1.DescribeAclsResponse.acls:type_name -> quorate.v1.Acl
+	34,  // 177: quorate.v1.DescribeAclsResponse.read_from:type_name -> quorate.v1.ReadFrom
+	253, // 178: quorate.v1.StartMoveJobRequest.type:type_name -> quorate.v1.MoveJobType
+	72,  // 179: quorate.v1.StartMoveJobRequest.moves:type_name -> quorate.v1.PartitionMove
+	248, // 180: quorate.v1.StartMoveJobRequest.context:type_name -> quorate.v1.RequestContext
+	248, // 181: quorate.v1.CancelMoveJobRequest.context:type_name -> quorate.v1.RequestContext
+	248, // 182: quorate.v1.ThrottleMoveJobRequest.context:type_name -> quorate.v1.RequestContext
+	248, // 183: quorate.v1.RecommissionBrokerRequest.context:type_name -> quorate.v1.RequestContext
+	1,   // 184: quorate.v1.DescribeMoveJobsRequest.consistency:type_name -> quorate.v1.Consistency
+	248, // 185: quorate.v1.DescribeMoveJobsRequest.context:type_name -> quorate.v1.RequestContext
+	84,  // 186: quorate.v1.DescribeMoveJobsResponse.jobs:type_name -> quorate.v1.MoveJobDescription
+	34,  // 187: quorate.v1.DescribeMoveJobsResponse.read_from:type_name -> quorate.v1.ReadFrom
+	83,  // 188: quorate.v1.DescribeMoveJobsResponse.healing:type_name -> quorate.v1.HealingStatus
+	253, // 189: quorate.v1.MoveJobDescription.type:type_name -> quorate.v1.MoveJobType
+	254, // 190: quorate.v1.MoveJobDescription.state:type_name -> quorate.v1.MoveJobState
+	255, // 191: quorate.v1.MoveJobDescription.problems:type_name -> quorate.v1.MoveProblem
+	72,  // 192: quorate.v1.MoveJobDescription.moves_in_progress:type_name -> quorate.v1.PartitionMove
+	248, // 193: quorate.v1.DemoteBrokersRequest.context:type_name -> quorate.v1.RequestContext
+	248, // 194: quorate.v1.PromoteBrokersRequest.context:type_name -> quorate.v1.RequestContext
+	256, // 195: quorate.v1.StartRestartRequest.terms:type_name -> quorate.v1.StopTerms
+	248, // 196: quorate.v1.StartRestartRequest.context:type_name -> quorate.v1.RequestContext
+	194, // 197: quorate.v1.StartRestartResponse.nodes:type_name -> quorate.v1.StartRestartResponse.Node
+	248, // 198: quorate.v1.CancelRestartRequest.context:type_name -> quorate.v1.RequestContext
+	1,   // 199: quorate.v1.DescribeRestartRequest.consistency:type_name -> quorate.v1.Consistency
+	248, // 200: quorate.v1.DescribeRestartRequest.context:type_name -> quorate.v1.RequestContext
+	257, // 201: quorate.v1.DescribeRestartResponse.job:type_name -> quorate.v1.RestartJob
+	34,  // 202: quorate.v1.DescribeRestartResponse.read_from:type_name -> quorate.v1.ReadFrom
+	195, // 203: quorate.v1.NodeRun.check:type_name -> quorate.v1.NodeRun.StartCheck
+	101, // 204: quorate.v1.ReportNodeRequest.disks:type_name -> quorate.v1.DiskSighting
+	102, // 205: quorate.v1.ReportNodeRequest.brokers:type_name -> quorate.v1.BrokerSighting
+	99,  // 206: quorate.v1.ReportNodeRequest.stray_partitions:type_name -> quorate.v1.StrayPartitions
+	100, // 207: quorate.v1.ReportNodeRequest.saved_tails:type_name -> quorate.v1.SavedTails
+	98,  // 208: quorate.v1.ReportNodeRequest.near_limits:type_name -> quorate.v1.LimitUses
+	198, // 209: quorate.v1.ReportNodeRequest.client_ports:type_name -> quorate.v1.ReportNodeRequest.Sightings
+	199, // 210: quorate.v1.ReportNodeRequest.idempotent_topics:type_name -> quorate.v1.ReportNodeRequest.Topics
+	95,  // 211: quorate.v1.ReportNodeRequest.run:type_name -> quorate.v1.NodeRun
+	196, // 212: quorate.v1.ReportNodeRequest.log_ends:type_name -> quorate.v1.ReportNodeRequest.ReadEndsResult
+	248, // 213: quorate.v1.ReportNodeRequest.context:type_name -> quorate.v1.RequestContext
+	97,  // 214: quorate.v1.LimitUses.uses:type_name -> quorate.v1.LimitUse
+	12,  // 215: quorate.v1.DiskSighting.operation:type_name -> quorate.v1.DiskOperation
+	207, // 216: quorate.v1.ReportNodeResponse.watched:type_name -> quorate.v1.ReportNodeResponse.WatchedBroker
+	208, // 217: quorate.v1.ReportNodeResponse.end:type_name -> quorate.v1.ReportNodeResponse.EndOrder
+	206, // 218: quorate.v1.ReportNodeResponse.disconnect:type_name -> quorate.v1.ReportNodeResponse.DisconnectOrder
+	200, // 219: quorate.v1.ReportNodeResponse.let_in:type_name -> quorate.v1.ReportNodeResponse.LetInOrder
+	201, // 220: quorate.v1.ReportNodeResponse.read_ends:type_name -> quorate.v1.ReportNodeResponse.ReadEndsOrder
+	203, // 221: quorate.v1.ReportNodeResponse.save_tails:type_name -> quorate.v1.ReportNodeResponse.SaveTailsOrder
+	205, // 222: quorate.v1.ReportNodeResponse.disconnect_from:type_name -> quorate.v1.ReportNodeResponse.WatchedBrokers
+	1,   // 223: quorate.v1.DescribeLeadershipsRequest.consistency:type_name -> quorate.v1.Consistency
+	248, // 224: quorate.v1.DescribeLeadershipsRequest.context:type_name -> quorate.v1.RequestContext
+	209, // 225: quorate.v1.DescribeLeadershipsResponse.topics:type_name -> quorate.v1.DescribeLeadershipsResponse.Topic
+	34,  // 226: quorate.v1.DescribeLeadershipsResponse.read_from:type_name -> quorate.v1.ReadFrom
+	1,   // 227: quorate.v1.DescribeStopImpactRequest.consistency:type_name -> quorate.v1.Consistency
+	210, // 228: quorate.v1.DescribeStopImpactRequest.silent_broker_ids:type_name -> quorate.v1.DescribeStopImpactRequest.Brokers
+	248, // 229: quorate.v1.DescribeStopImpactRequest.context:type_name -> quorate.v1.RequestContext
+	212, // 230: quorate.v1.DescribeStopImpactResponse.topics:type_name -> quorate.v1.DescribeStopImpactResponse.Topic
+	34,  // 231: quorate.v1.DescribeStopImpactResponse.read_from:type_name -> quorate.v1.ReadFrom
+	211, // 232: quorate.v1.DescribeStopImpactResponse.lasting_offline:type_name -> quorate.v1.DescribeStopImpactResponse.Lasting
+	211, // 233: quorate.v1.DescribeStopImpactResponse.lasting_under_min_isr:type_name -> quorate.v1.DescribeStopImpactResponse.Lasting
+	214, // 234: quorate.v1.ExplainRequest.partitions:type_name -> quorate.v1.ExplainRequest.Partition
+	1,   // 235: quorate.v1.ExplainRequest.consistency:type_name -> quorate.v1.Consistency
+	248, // 236: quorate.v1.ExplainRequest.context:type_name -> quorate.v1.RequestContext
+	215, // 237: quorate.v1.ExplainResponse.brokers:type_name -> quorate.v1.ExplainResponse.Broker
+	216, // 238: quorate.v1.ExplainResponse.partitions:type_name -> quorate.v1.ExplainResponse.Partition
+	34,  // 239: quorate.v1.ExplainResponse.read_from:type_name -> quorate.v1.ReadFrom
+	217, // 240: quorate.v1.PartitionExplanation.replicas:type_name -> quorate.v1.PartitionExplanation.Replica
+	219, // 241: quorate.v1.PartitionExplanation.preferred_election:type_name -> quorate.v1.PartitionExplanation.Forecast
+	219, // 242: quorate.v1.PartitionExplanation.unclean_election:type_name -> quorate.v1.PartitionExplanation.Forecast
+	220, // 243: quorate.v1.AlterClientQuotasRequest.entries:type_name -> quorate.v1.AlterClientQuotasRequest.Entry
+	248, // 244: quorate.v1.AlterClientQuotasRequest.context:type_name -> quorate.v1.RequestContext
+	222, // 245: quorate.v1.AlterClientQuotasResponse.results:type_name -> quorate.v1.AlterClientQuotasResponse.Result
+	223, // 246: quorate.v1.DescribeClientQuotasRequest.parts:type_name -> quorate.v1.DescribeClientQuotasRequest.Part
+	1,   // 247: quorate.v1.DescribeClientQuotasRequest.consistency:type_name -> quorate.v1.Consistency
+	248, // 248: quorate.v1.DescribeClientQuotasRequest.context:type_name -> quorate.v1.RequestContext
+	224, // 249: quorate.v1.DescribeClientQuotasResponse.entries:type_name -> quorate.v1.DescribeClientQuotasResponse.Entry
+	34,  // 250: quorate.v1.DescribeClientQuotasResponse.read_from:type_name -> quorate.v1.ReadFrom
+	226, // 251: quorate.v1.AlterUserScramCredentialsRequest.deletions:type_name -> quorate.v1.AlterUserScramCredentialsRequest.Deletion
+	227, // 252: quorate.v1.AlterUserScramCredentialsRequest.upsertions:type_name -> quorate.v1.AlterUserScramCredentialsRequest.Upsertion
+	248, // 253: quorate.v1.AlterUserScramCredentialsRequest.context:type_name -> quorate.v1.RequestContext
+	228, // 254: quorate.v1.AlterUserScramCredentialsResponse.results:type_name -> quorate.v1.AlterUserScramCredentialsResponse.Result
+	229, // 255: quorate.v1.DescribeUserScramCredentialsRequest.selection:type_name -> quorate.v1.DescribeUserScramCredentialsRequest.Selection
+	1,   // 256: quorate.v1.DescribeUserScramCredentialsRequest.consistency:type_name -> quorate.v1.Consistency
+	248, // 257: quorate.v1.DescribeUserScramCredentialsRequest.context:type_name -> quorate.v1.RequestContext
+	230, // 258: quorate.v1.DescribeUserScramCredentialsResponse.users:type_name -> quorate.v1.DescribeUserScramCredentialsResponse.User
+	34,  // 259: quorate.v1.DescribeUserScramCredentialsResponse.read_from:type_name -> quorate.v1.ReadFrom
+	248, // 260: quorate.v1.CreateDelegationTokenRequest.context:type_name -> quorate.v1.RequestContext
+	121, // 261: quorate.v1.CreateDelegationTokenResponse.token:type_name -> quorate.v1.DelegationToken
+	124, // 262: quorate.v1.RenewDelegationTokenRequest.token:type_name -> quorate.v1.TokenSelector
+	248, // 263: quorate.v1.RenewDelegationTokenRequest.context:type_name -> quorate.v1.RequestContext
+	249, // 264: quorate.v1.RenewDelegationTokenResponse.error:type_name -> quorate.v1.Error
+	124, // 265: quorate.v1.ExpireDelegationTokenRequest.token:type_name -> quorate.v1.TokenSelector
+	248, // 266: quorate.v1.ExpireDelegationTokenRequest.context:type_name -> quorate.v1.RequestContext
+	249, // 267: quorate.v1.ExpireDelegationTokenResponse.error:type_name -> quorate.v1.Error
+	232, // 268: quorate.v1.DescribeDelegationTokenRequest.selection:type_name -> quorate.v1.DescribeDelegationTokenRequest.Selection
+	1,   // 269: quorate.v1.DescribeDelegationTokenRequest.consistency:type_name -> quorate.v1.Consistency
+	248, // 270: quorate.v1.DescribeDelegationTokenRequest.context:type_name -> quorate.v1.RequestContext
+	121, // 271: quorate.v1.DescribeDelegationTokenResponse.tokens:type_name -> quorate.v1.DelegationToken
+	34,  // 272: quorate.v1.DescribeDelegationTokenResponse.read_from:type_name -> quorate.v1.ReadFrom
+	233, // 273: quorate.v1.UpdateFeaturesRequest.updates:type_name -> quorate.v1.UpdateFeaturesRequest.Update
+	248, // 274: quorate.v1.UpdateFeaturesRequest.context:type_name -> quorate.v1.RequestContext
+	1,   // 275: quorate.v1.DescribeFeaturesRequest.consistency:type_name -> quorate.v1.Consistency
+	248, // 276: quorate.v1.DescribeFeaturesRequest.context:type_name -> quorate.v1.RequestContext
+	234, // 277: quorate.v1.DescribeFeaturesResponse.features:type_name -> quorate.v1.DescribeFeaturesResponse.Feature
+	34,  // 278: quorate.v1.DescribeFeaturesResponse.read_from:type_name -> quorate.v1.ReadFrom
+	1,   // 279: quorate.v1.DescribeQuorumRequest.consistency:type_name -> quorate.v1.Consistency
+	248, // 280: quorate.v1.DescribeQuorumRequest.context:type_name -> quorate.v1.RequestContext
+	235, // 281: quorate.v1.DescribeQuorumResponse.voters:type_name -> quorate.v1.DescribeQuorumResponse.Replica
+	235, // 282: quorate.v1.DescribeQuorumResponse.observers:type_name -> quorate.v1.DescribeQuorumResponse.Replica
+	137, // 283: quorate.v1.DescribeQuorumResponse.state_alarm:type_name -> quorate.v1.StateAlarm
+	258, // 284: quorate.v1.DescribeQuorumResponse.removed_voter_ids:type_name -> quorate.v1.BrokerIds
+	236, // 285: quorate.v1.StateAlarm.groups:type_name -> quorate.v1.StateAlarm.Group
+	238, // 286: quorate.v1.ChangeVotersRequest.add:type_name -> quorate.v1.ChangeVotersRequest.Add
+	239, // 287: quorate.v1.ChangeVotersRequest.remove:type_name -> quorate.v1.ChangeVotersRequest.Remove
+	248, // 288: quorate.v1.ChangeVotersRequest.context:type_name -> quorate.v1.RequestContext
+	248, // 289: quorate.v1.TransferLeadershipRequest.context:type_name -> quorate.v1.RequestContext
+	248, // 290: quorate.v1.DescribeClusterRequest.context:type_name -> quorate.v1.RequestContext
+	259, // 291: quorate.v1.DescribeClusterResponse.leader:type_name -> quorate.v1.LeaderAddress
+	240, // 292: quorate.v1.DescribeClusterResponse.bounds:type_name -> quorate.v1.DescribeClusterResponse.Bound
+	98,  // 293: quorate.v1.DescribeClusterResponse.near_limits:type_name -> quorate.v1.LimitUses
+	248, // 294: quorate.v1.DescribeElectionHistoryRequest.context:type_name -> quorate.v1.RequestContext
+	241, // 295: quorate.v1.DescribeElectionHistoryResponse.changes:type_name -> quorate.v1.DescribeElectionHistoryResponse.Change
+	248, // 296: quorate.v1.DescribeNodeRequest.context:type_name -> quorate.v1.RequestContext
+	242, // 297: quorate.v1.DescribeNodeResponse.settings:type_name -> quorate.v1.DescribeNodeResponse.Setting
+	242, // 298: quorate.v1.DescribeNodeResponse.broker_settings:type_name -> quorate.v1.DescribeNodeResponse.Setting
+	243, // 299: quorate.v1.DescribeNodeResponse.ports:type_name -> quorate.v1.DescribeNodeResponse.Port
+	97,  // 300: quorate.v1.DescribeNodeResponse.limits:type_name -> quorate.v1.LimitUse
+	248, // 301: quorate.v1.DescribeAuditLogRequest.context:type_name -> quorate.v1.RequestContext
+	244, // 302: quorate.v1.DescribeAuditLogResponse.entries:type_name -> quorate.v1.DescribeAuditLogResponse.Entry
+	248, // 303: quorate.v1.PrepareHandBackRequest.context:type_name -> quorate.v1.RequestContext
+	16,  // 304: quorate.v1.PrepareHandBackResponse.step:type_name -> quorate.v1.HandBackStep
+	248, // 305: quorate.v1.CheckHealthRequest.context:type_name -> quorate.v1.RequestContext
+	153, // 306: quorate.v1.CheckHealthResponse.failed_directories:type_name -> quorate.v1.FailedDirectory
+	247, // 307: quorate.v1.CheckHealthResponse.rack_risks:type_name -> quorate.v1.CheckHealthResponse.RackRisks
+	245, // 308: quorate.v1.CheckHealthResponse.outdated_nodes:type_name -> quorate.v1.CheckHealthResponse.OutdatedNodes
+	17,  // 309: quorate.v1.RackRisk.remedy:type_name -> quorate.v1.RackRemedy
+	157, // 310: quorate.v1.NewTopic.Assignment.partitions:type_name -> quorate.v1.NewTopic.PartitionReplicas
+	159, // 311: quorate.v1.CreateTopicsResponse.Topic.created:type_name -> quorate.v1.CreateTopicsResponse.Created
+	249, // 312: quorate.v1.CreateTopicsResponse.Topic.error:type_name -> quorate.v1.Error
+	249, // 313: quorate.v1.DeleteTopicsResponse.Topic.error:type_name -> quorate.v1.Error
+	162, // 314: quorate.v1.CreatePartitionsRequest.Topic.assignment:type_name -> quorate.v1.CreatePartitionsRequest.Assignment
+	163, // 315: quorate.v1.CreatePartitionsRequest.Assignment.partitions:type_name -> quorate.v1.CreatePartitionsRequest.Replicas
+	249, // 316: quorate.v1.CreatePartitionsResponse.Topic.error:type_name -> quorate.v1.Error
+	31,  // 317: quorate.v1.ElectLeadersRequest.Partitions.partitions:type_name -> quorate.v1.TopicPartition
+	249, // 318: quorate.v1.ElectLeadersResponse.Partition.error:type_name -> quorate.v1.Error
+	26,  // 319: quorate.v1.DescribeTopicsRequest.Selection.topics:type_name -> quorate.v1.TopicSelector
+	39,  // 320: quorate.v1.DescribeTopicsResponse.Topic.description:type_name -> quorate.v1.TopicDescription
+	170, // 321: quorate.v1.DescribeTopicsResponse.Topic.refused:type_name -> quorate.v1.DescribeTopicsResponse.Refused
+	26,  // 322: quorate.v1.DescribeTopicsResponse.Refused.topic:type_name -> quorate.v1.TopicSelector
+	249, // 323: quorate.v1.DescribeTopicsResponse.Refused.error:type_name -> quorate.v1.Error
+	43,  // 324: quorate.v1.DescribeBrokersResponse.Broker.description:type_name -> quorate.v1.BrokerDescription
+	173, // 325: quorate.v1.DescribeBrokersResponse.Broker.refused:type_name -> quorate.v1.DescribeBrokersResponse.Refused
+	249, // 326: quorate.v1.DescribeBrokersResponse.Refused.error:type_name -> quorate.v1.Error
+	50,  // 327: quorate.v1.AlterConfigsRequest.Resource.resource:type_name -> quorate.v1.ConfigResource
+	175, // 328: quorate.v1.AlterConfigsRequest.Resource.configs:type_name -> quorate.v1.AlterConfigsRequest.Config
+	50,  // 329: quorate.v1.IncrementalAlterConfigsRequest.Resource.resource:type_name -> quorate.v1.ConfigResource
+	177, // 330: quorate.v1.IncrementalAlterConfigsRequest.Resource.changes:type_name -> quorate.v1.IncrementalAlterConfigsRequest.Change
+	5,   // 331: quorate.v1.IncrementalAlterConfigsRequest.Change.operation:type_name -> quorate.v1.ConfigOperation
+	50,  // 332: quorate.v1.DescribeConfigsRequest.Resource.resource:type_name -> quorate.v1.ConfigResource
+	179, // 333: quorate.v1.DescribeConfigsRequest.Resource.names:type_name -> quorate.v1.DescribeConfigsRequest.Names
+	50,  // 334: quorate.v1.DescribeConfigsResponse.Resource.resource:type_name -> quorate.v1.ConfigResource
+	181, // 335: quorate.v1.DescribeConfigsResponse.Resource.configs:type_name -> quorate.v1.DescribeConfigsResponse.Config
+	249, // 336: quorate.v1.DescribeConfigsResponse.Resource.error:type_name -> quorate.v1.Error
+	7,   // 337: quorate.v1.DescribeConfigsResponse.Config.type:type_name -> quorate.v1.ConfigType
+	182, // 338: quorate.v1.DescribeConfigsResponse.Config.synonyms:type_name -> quorate.v1.DescribeConfigsResponse.Synonym
+	6,   // 339: quorate.v1.DescribeConfigsResponse.Synonym.source:type_name -> quorate.v1.ConfigSource
+	184, // 340: quorate.v1.AlterPartitionReassignmentsRequest.Topic.partitions:type_name -> quorate.v1.AlterPartitionReassignmentsRequest.Partition
+	185, // 341: quorate.v1.AlterPartitionReassignmentsRequest.Partition.target:type_name -> quorate.v1.AlterPartitionReassignmentsRequest.Replicas
+	187, // 342: quorate.v1.AlterPartitionReassignmentsResponse.Topic.partitions:type_name -> quorate.v1.AlterPartitionReassignmentsResponse.Partition
+	249, // 343: quorate.v1.AlterPartitionReassignmentsResponse.Partition.error:type_name -> quorate.v1.Error
+	189, // 344: quorate.v1.ListPartitionReassignmentsRequest.Selection.topics:type_name -> quorate.v1.ListPartitionReassignmentsRequest.Topic
+	191, // 345: quorate.v1.ListPartitionReassignmentsResponse.Topic.partitions:type_name -> quorate.v1.ListPartitionReassignmentsResponse.Partition
+	249, // 346: quorate.v1.CreateAclsResponse.Result.error:type_name -> quorate.v1.Error
+	64,  // 347: quorate.v1.DeleteAclsResponse.Result.acls:type_name -> quorate.v1.Acl
+	197, // 348: quorate.v1.ReportNodeRequest.ReadEndsResult.ends:type_name -> quorate.v1.ReportNodeRequest.ComparedLogEnd
+	102, // 349: quorate.v1.ReportNodeRequest.Sightings.sightings:type_name -> quorate.v1.BrokerSighting
+	202, // 350: quorate.v1.ReportNodeResponse.ReadEndsOrder.logs:type_name -> quorate.v1.ReportNodeResponse.ComparedLog
+	204, // 351: quorate.v1.ReportNodeResponse.SaveTailsOrder.tails:type_name -> quorate.v1.ReportNodeResponse.LogTail
+	207, // 352: quorate.v1.ReportNodeResponse.WatchedBrokers.brokers:type_name -> quorate.v1.ReportNodeResponse.WatchedBroker
+	250, // 353: quorate.v1.ReportNodeResponse.WatchedBroker.listeners:type_name -> quorate.v1.BrokerEndpoint
+	13,  // 354: quorate.v1.DescribeLeadershipsResponse.Topic.cause:type_name -> quorate.v1.KeptCause
+	213, // 355: quorate.v1.DescribeStopImpactResponse.Topic.offline:type_name -> quorate.v1.DescribeStopImpactResponse.Partitions
+	213, // 356: quorate.v1.DescribeStopImpactResponse.Topic.under_min_isr:type_name -> quorate.v1.DescribeStopImpactResponse.Partitions
+	110, // 357: quorate.v1.ExplainResponse.Broker.explanation:type_name -> quorate.v1.BrokerExplanation
+	249, // 358: quorate.v1.ExplainResponse.Broker.error:type_name -> quorate.v1.Error
+	111, // 359: quorate.v1.ExplainResponse.Partition.explanation:type_name -> quorate.v1.PartitionExplanation
+	249, // 360: quorate.v1.ExplainResponse.Partition.error:type_name -> quorate.v1.Error
+	218, // 361: quorate.v1.PartitionExplanation.Replica.log_end:type_name -> quorate.v1.PartitionExplanation.LogEnd
+	112, // 362: quorate.v1.AlterClientQuotasRequest.Entry.entity:type_name -> quorate.v1.QuotaEntityPart
+	221, // 363: quorate.v1.AlterClientQuotasRequest.Entry.changes:type_name -> quorate.v1.AlterClientQuotasRequest.Change
+	249, // 364: quorate.v1.AlterClientQuotasResponse.Result.error:type_name -> quorate.v1.Error
+	14,  // 365: quorate.v1.DescribeClientQuotasRequest.Part.match:type_name -> quorate.v1.QuotaMatch
+	112, // 366: quorate.v1.DescribeClientQuotasResponse.Entry.entity:type_name -> quorate.v1.QuotaEntityPart
+	225, // 367: quorate.v1.DescribeClientQuotasResponse.Entry.values:type_name -> quorate.v1.DescribeClientQuotasResponse.Value
+	249, // 368: quorate.v1.AlterUserScramCredentialsResponse.Result.error:type_name -> quorate.v1.Error
+	231, // 369: quorate.v1.DescribeUserScramCredentialsResponse.User.credentials:type_name -> quorate.v1.DescribeUserScramCredentialsResponse.Credential
+	249, // 370: quorate.v1.DescribeUserScramCredentialsResponse.User.error:type_name -> quorate.v1.Error
+	15,  // 371: quorate.v1.UpdateFeaturesRequest.Update.upgrade_type:type_name -> quorate.v1.FeatureUpgradeType
+	260, // 372: quorate.v1.DescribeQuorumResponse.Replica.endpoints:type_name -> quorate.v1.NodeEndpoint
+	237, // 373: quorate.v1.StateAlarm.Group.members:type_name -> quorate.v1.StateAlarm.Member
+	260, // 374: quorate.v1.ChangeVotersRequest.Add.endpoints:type_name -> quorate.v1.NodeEndpoint
+	246, // 375: quorate.v1.CheckHealthResponse.OutdatedNodes.nodes:type_name -> quorate.v1.CheckHealthResponse.OutdatedNode
+	155, // 376: quorate.v1.CheckHealthResponse.RackRisks.risks:type_name -> quorate.v1.RackRisk
+	24,  // 377: quorate.v1.AdminService.CreateTopics:input_type -> quorate.v1.CreateTopicsRequest
+	27,  // 378: quorate.v1.AdminService.DeleteTopics:input_type -> quorate.v1.DeleteTopicsRequest
+	35,  // 379: quorate.v1.AdminService.ListTopics:input_type -> quorate.v1.ListTopicsRequest
+	37,  // 380: quorate.v1.AdminService.DescribeTopics:input_type -> quorate.v1.DescribeTopicsRequest
+	29,  // 381: quorate.v1.AdminService.CreatePartitions:input_type -> quorate.v1.CreatePartitionsRequest
+	32,  // 382: quorate.v1.AdminService.ElectLeaders:input_type -> quorate.v1.ElectLeadersRequest
+	41,  // 383: quorate.v1.AdminService.DescribeBrokers:input_type -> quorate.v1.DescribeBrokersRequest
+	48,  // 384: quorate.v1.AdminService.UnregisterBroker:input_type -> quorate.v1.UnregisterBrokerRequest
+	51,  // 385: quorate.v1.AdminService.AlterConfigs:input_type -> quorate.v1.AlterConfigsRequest
+	54,  // 386: quorate.v1.AdminService.IncrementalAlterConfigs:input_type -> quorate.v1.IncrementalAlterConfigsRequest
+	56,  // 387: quorate.v1.AdminService.DescribeConfigs:input_type -> quorate.v1.DescribeConfigsRequest
+	58,  // 388: quorate.v1.AdminService.ListConfigResources:input_type -> quorate.v1.ListConfigResourcesRequest
+	60,  // 389: quorate.v1.AdminService.AlterPartitionReassignments:input_type -> quorate.v1.AlterPartitionReassignmentsRequest
+	62,  // 390: quorate.v1.AdminService.ListPartitionReassignments:input_type -> quorate.v1.ListPartitionReassignmentsRequest
+	66,  // 391: quorate.v1.AdminService.CreateAcls:input_type -> quorate.v1.CreateAclsRequest
+	68,  // 392: quorate.v1.AdminService.DeleteAcls:input_type -> quorate.v1.DeleteAclsRequest
+	70,  // 393: quorate.v1.AdminService.DescribeAcls:input_type -> quorate.v1.DescribeAclsRequest
+	113, // 394: quorate.v1.AdminService.AlterClientQuotas:input_type -> quorate.v1.AlterClientQuotasRequest
+	115, // 395: quorate.v1.AdminService.DescribeClientQuotas:input_type -> quorate.v1.DescribeClientQuotasRequest
+	117, // 396: quorate.v1.AdminService.AlterUserScramCredentials:input_type -> quorate.v1.AlterUserScramCredentialsRequest
+	119, // 397: quorate.v1.AdminService.DescribeUserScramCredentials:input_type -> quorate.v1.DescribeUserScramCredentialsRequest
+	122, // 398: quorate.v1.AdminService.CreateDelegationToken:input_type -> quorate.v1.CreateDelegationTokenRequest
+	125, // 399: quorate.v1.AdminService.RenewDelegationToken:input_type -> quorate.v1.RenewDelegationTokenRequest
+	127, // 400: quorate.v1.AdminService.ExpireDelegationToken:input_type -> quorate.v1.ExpireDelegationTokenRequest
+	129, // 401: quorate.v1.AdminService.DescribeDelegationToken:input_type -> quorate.v1.DescribeDelegationTokenRequest
+	108, // 402: quorate.v1.AdminService.Explain:input_type -> quorate.v1.ExplainRequest
+	106, // 403: quorate.v1.AdminService.DescribeStopImpact:input_type -> quorate.v1.DescribeStopImpactRequest
+	73,  // 404: quorate.v1.AdminService.StartMoveJob:input_type -> quorate.v1.StartMoveJobRequest
+	75,  // 405: quorate.v1.AdminService.CancelMoveJob:input_type -> quorate.v1.CancelMoveJobRequest
+	79,  // 406: quorate.v1.AdminService.RecommissionBroker:input_type -> quorate.v1.RecommissionBrokerRequest
+	81,  // 407: quorate.v1.AdminService.DescribeMoveJobs:input_type -> quorate.v1.DescribeMoveJobsRequest
+	133, // 408: quorate.v1.AdminService.DescribeFeatures:input_type -> quorate.v1.DescribeFeaturesRequest
+	131, // 409: quorate.v1.AdminService.UpdateFeatures:input_type -> quorate.v1.UpdateFeaturesRequest
+	135, // 410: quorate.v1.AdminService.DescribeQuorum:input_type -> quorate.v1.DescribeQuorumRequest
+	138, // 411: quorate.v1.AdminService.ChangeVoters:input_type -> quorate.v1.ChangeVotersRequest
+	140, // 412: quorate.v1.AdminService.TransferLeadership:input_type -> quorate.v1.TransferLeadershipRequest
+	142, // 413: quorate.v1.AdminService.DescribeCluster:input_type -> quorate.v1.DescribeClusterRequest
+	144, // 414: quorate.v1.AdminService.DescribeElectionHistory:input_type -> quorate.v1.DescribeElectionHistoryRequest
+	148, // 415: quorate.v1.AdminService.DescribeAuditLog:input_type -> quorate.v1.DescribeAuditLogRequest
+	146, // 416: quorate.v1.AdminService.DescribeNode:input_type -> quorate.v1.DescribeNodeRequest
+	150, // 417: quorate.v1.AdminService.PrepareHandBack:input_type -> quorate.v1.PrepareHandBackRequest
+	152, // 418: quorate.v1.AdminService.CheckHealth:input_type -> quorate.v1.CheckHealthRequest
+	85,  // 419: quorate.v1.AdminService.DemoteBrokers:input_type -> quorate.v1.DemoteBrokersRequest
+	87,  // 420: quorate.v1.AdminService.PromoteBrokers:input_type -> quorate.v1.PromoteBrokersRequest
+	104, // 421: quorate.v1.AdminService.DescribeLeaderships:input_type -> quorate.v1.DescribeLeadershipsRequest
+	96,  // 422: quorate.v1.AdminService.ReportNode:input_type -> quorate.v1.ReportNodeRequest
+	77,  // 423: quorate.v1.AdminService.ThrottleMoveJob:input_type -> quorate.v1.ThrottleMoveJobRequest
+	89,  // 424: quorate.v1.AdminService.StartRestart:input_type -> quorate.v1.StartRestartRequest
+	91,  // 425: quorate.v1.AdminService.CancelRestart:input_type -> quorate.v1.CancelRestartRequest
+	93,  // 426: quorate.v1.AdminService.DescribeRestart:input_type -> quorate.v1.DescribeRestartRequest
+	18,  // 427: quorate.v1.AdminService.Commands:input_type -> quorate.v1.CommandsRequest
+	25,  // 428: quorate.v1.AdminService.CreateTopics:output_type -> quorate.v1.CreateTopicsResponse
+	28,  // 429: quorate.v1.AdminService.DeleteTopics:output_type -> quorate.v1.DeleteTopicsResponse
+	36,  // 430: quorate.v1.AdminService.ListTopics:output_type -> quorate.v1.ListTopicsResponse
+	38,  // 431: quorate.v1.AdminService.DescribeTopics:output_type -> quorate.v1.DescribeTopicsResponse
+	30,  // 432: quorate.v1.AdminService.CreatePartitions:output_type -> quorate.v1.CreatePartitionsResponse
+	33,  // 433: quorate.v1.AdminService.ElectLeaders:output_type -> quorate.v1.ElectLeadersResponse
+	42,  // 434: quorate.v1.AdminService.DescribeBrokers:output_type -> quorate.v1.DescribeBrokersResponse
+	49,  // 435: quorate.v1.AdminService.UnregisterBroker:output_type -> quorate.v1.UnregisterBrokerResponse
+	52,  // 436: quorate.v1.AdminService.AlterConfigs:output_type -> quorate.v1.AlterConfigsResponse
+	55,  // 437: quorate.v1.AdminService.IncrementalAlterConfigs:output_type -> quorate.v1.IncrementalAlterConfigsResponse
+	57,  // 438: quorate.v1.AdminService.DescribeConfigs:output_type -> quorate.v1.DescribeConfigsResponse
+	59,  // 439: quorate.v1.AdminService.ListConfigResources:output_type -> quorate.v1.ListConfigResourcesResponse
+	61,  // 440: quorate.v1.AdminService.AlterPartitionReassignments:output_type -> quorate.v1.AlterPartitionReassignmentsResponse
+	63,  // 441: quorate.v1.AdminService.ListPartitionReassignments:output_type -> quorate.v1.ListPartitionReassignmentsResponse
+	67,  // 442: quorate.v1.AdminService.CreateAcls:output_type -> quorate.v1.CreateAclsResponse
+	69,  // 443: quorate.v1.AdminService.DeleteAcls:output_type -> quorate.v1.DeleteAclsResponse
+	71,  // 444: quorate.v1.AdminService.DescribeAcls:output_type -> quorate.v1.DescribeAclsResponse
+	114, // 445: quorate.v1.AdminService.AlterClientQuotas:output_type -> quorate.v1.AlterClientQuotasResponse
+	116, // 446: quorate.v1.AdminService.DescribeClientQuotas:output_type -> quorate.v1.DescribeClientQuotasResponse
+	118, // 447: quorate.v1.AdminService.AlterUserScramCredentials:output_type -> quorate.v1.AlterUserScramCredentialsResponse
+	120, // 448: quorate.v1.AdminService.DescribeUserScramCredentials:output_type -> quorate.v1.DescribeUserScramCredentialsResponse
+	123, // 449: quorate.v1.AdminService.CreateDelegationToken:output_type -> quorate.v1.CreateDelegationTokenResponse
+	126, // 450: quorate.v1.AdminService.RenewDelegationToken:output_type -> quorate.v1.RenewDelegationTokenResponse
+	128, // 451: quorate.v1.AdminService.ExpireDelegationToken:output_type -> quorate.v1.ExpireDelegationTokenResponse
+	130, // 452: quorate.v1.AdminService.DescribeDelegationToken:output_type -> quorate.v1.DescribeDelegationTokenResponse
+	109, // 453: quorate.v1.AdminService.Explain:output_type -> quorate.v1.ExplainResponse
+	107, // 454: quorate.v1.AdminService.DescribeStopImpact:output_type -> quorate.v1.DescribeStopImpactResponse
+	74,  // 455: quorate.v1.AdminService.StartMoveJob:output_type -> quorate.v1.StartMoveJobResponse
+	76,  // 456: quorate.v1.AdminService.CancelMoveJob:output_type -> quorate.v1.CancelMoveJobResponse
+	80,  // 457: quorate.v1.AdminService.RecommissionBroker:output_type -> quorate.v1.RecommissionBrokerResponse
+	82,  // 458: quorate.v1.AdminService.DescribeMoveJobs:output_type -> quorate.v1.DescribeMoveJobsResponse
+	134, // 459: quorate.v1.AdminService.DescribeFeatures:output_type -> quorate.v1.DescribeFeaturesResponse
+	132, // 460: quorate.v1.AdminService.UpdateFeatures:output_type -> quorate.v1.UpdateFeaturesResponse
+	136, // 461: quorate.v1.AdminService.DescribeQuorum:output_type -> quorate.v1.DescribeQuorumResponse
+	139, // 462: quorate.v1.AdminService.ChangeVoters:output_type -> quorate.v1.ChangeVotersResponse
+	141, // 463: quorate.v1.AdminService.TransferLeadership:output_type -> quorate.v1.TransferLeadershipResponse
+	143, // 464: quorate.v1.AdminService.DescribeCluster:output_type -> quorate.v1.DescribeClusterResponse
+	145, // 465: quorate.v1.AdminService.DescribeElectionHistory:output_type -> quorate.v1.DescribeElectionHistoryResponse
+	149, // 466: quorate.v1.AdminService.DescribeAuditLog:output_type -> quorate.v1.DescribeAuditLogResponse
+	147, // 467: quorate.v1.AdminService.DescribeNode:output_type -> quorate.v1.DescribeNodeResponse
+	151, // 468: quorate.v1.AdminService.PrepareHandBack:output_type -> quorate.v1.PrepareHandBackResponse
+	154, // 469: quorate.v1.AdminService.CheckHealth:output_type -> quorate.v1.CheckHealthResponse
+	86,  // 470: quorate.v1.AdminService.DemoteBrokers:output_type -> quorate.v1.DemoteBrokersResponse
+	88,  // 471: quorate.v1.AdminService.PromoteBrokers:output_type -> quorate.v1.PromoteBrokersResponse
+	105, // 472: quorate.v1.AdminService.DescribeLeaderships:output_type -> quorate.v1.DescribeLeadershipsResponse
+	103, // 473: quorate.v1.AdminService.ReportNode:output_type -> quorate.v1.ReportNodeResponse
+	78,  // 474: quorate.v1.AdminService.ThrottleMoveJob:output_type -> quorate.v1.ThrottleMoveJobResponse
+	90,  // 475: quorate.v1.AdminService.StartRestart:output_type -> quorate.v1.StartRestartResponse
+	92,  // 476: quorate.v1.AdminService.CancelRestart:output_type -> quorate.v1.CancelRestartResponse
+	94,  // 477: quorate.v1.AdminService.DescribeRestart:output_type -> quorate.v1.DescribeRestartResponse
+	20,  // 478: quorate.v1.AdminService.Commands:output_type -> quorate.v1.CommandsResponse
+	428, // [428:479] is the sub-list for method output_type
+	377, // [377:428] is the sub-list for method input_type
+	377, // [377:377] is the sub-list for extension type_name
+	377, // [377:377] is the sub-list for extension extendee
+	0,   // [0:377] is the sub-list for field type_name
 }
 
 func init() { file_quorate_v1_admin_proto_init() }
@@ -18868,67 +19585,68 @@ func file_quorate_v1_admin_proto_init() {
 	file_quorate_v1_admin_proto_msgTypes[65].OneofWrappers = []any{}
 	file_quorate_v1_admin_proto_msgTypes[76].OneofWrappers = []any{}
 	file_quorate_v1_admin_proto_msgTypes[77].OneofWrappers = []any{}
-	file_quorate_v1_admin_proto_msgTypes[82].OneofWrappers = []any{}
+	file_quorate_v1_admin_proto_msgTypes[78].OneofWrappers = []any{}
 	file_quorate_v1_admin_proto_msgTypes[83].OneofWrappers = []any{}
 	file_quorate_v1_admin_proto_msgTypes[84].OneofWrappers = []any{}
-	file_quorate_v1_admin_proto_msgTypes[91].OneofWrappers = []any{}
+	file_quorate_v1_admin_proto_msgTypes[85].OneofWrappers = []any{}
 	file_quorate_v1_admin_proto_msgTypes[92].OneofWrappers = []any{}
 	file_quorate_v1_admin_proto_msgTypes[93].OneofWrappers = []any{}
-	file_quorate_v1_admin_proto_msgTypes[103].OneofWrappers = []any{}
-	file_quorate_v1_admin_proto_msgTypes[105].OneofWrappers = []any{
+	file_quorate_v1_admin_proto_msgTypes[94].OneofWrappers = []any{}
+	file_quorate_v1_admin_proto_msgTypes[104].OneofWrappers = []any{}
+	file_quorate_v1_admin_proto_msgTypes[106].OneofWrappers = []any{
 		(*TokenSelector_Hmac)(nil),
 		(*TokenSelector_TokenId)(nil),
 	}
-	file_quorate_v1_admin_proto_msgTypes[106].OneofWrappers = []any{}
-	file_quorate_v1_admin_proto_msgTypes[108].OneofWrappers = []any{}
-	file_quorate_v1_admin_proto_msgTypes[117].OneofWrappers = []any{}
-	file_quorate_v1_admin_proto_msgTypes[119].OneofWrappers = []any{
+	file_quorate_v1_admin_proto_msgTypes[107].OneofWrappers = []any{}
+	file_quorate_v1_admin_proto_msgTypes[109].OneofWrappers = []any{}
+	file_quorate_v1_admin_proto_msgTypes[118].OneofWrappers = []any{}
+	file_quorate_v1_admin_proto_msgTypes[120].OneofWrappers = []any{
 		(*ChangeVotersRequest_Add_)(nil),
 		(*ChangeVotersRequest_Remove_)(nil),
 	}
-	file_quorate_v1_admin_proto_msgTypes[121].OneofWrappers = []any{}
-	file_quorate_v1_admin_proto_msgTypes[124].OneofWrappers = []any{}
-	file_quorate_v1_admin_proto_msgTypes[128].OneofWrappers = []any{}
+	file_quorate_v1_admin_proto_msgTypes[122].OneofWrappers = []any{}
+	file_quorate_v1_admin_proto_msgTypes[125].OneofWrappers = []any{}
 	file_quorate_v1_admin_proto_msgTypes[129].OneofWrappers = []any{}
-	file_quorate_v1_admin_proto_msgTypes[139].OneofWrappers = []any{
+	file_quorate_v1_admin_proto_msgTypes[130].OneofWrappers = []any{}
+	file_quorate_v1_admin_proto_msgTypes[140].OneofWrappers = []any{
 		(*CreateTopicsResponse_Topic_Created)(nil),
 		(*CreateTopicsResponse_Topic_Error)(nil),
 	}
-	file_quorate_v1_admin_proto_msgTypes[141].OneofWrappers = []any{}
-	file_quorate_v1_admin_proto_msgTypes[150].OneofWrappers = []any{
+	file_quorate_v1_admin_proto_msgTypes[142].OneofWrappers = []any{}
+	file_quorate_v1_admin_proto_msgTypes[151].OneofWrappers = []any{
 		(*DescribeTopicsResponse_Topic_Description)(nil),
 		(*DescribeTopicsResponse_Topic_Refused)(nil),
 	}
-	file_quorate_v1_admin_proto_msgTypes[153].OneofWrappers = []any{
+	file_quorate_v1_admin_proto_msgTypes[154].OneofWrappers = []any{
 		(*DescribeBrokersResponse_Broker_Description)(nil),
 		(*DescribeBrokersResponse_Broker_Refused)(nil),
 	}
-	file_quorate_v1_admin_proto_msgTypes[156].OneofWrappers = []any{}
-	file_quorate_v1_admin_proto_msgTypes[158].OneofWrappers = []any{}
-	file_quorate_v1_admin_proto_msgTypes[162].OneofWrappers = []any{}
+	file_quorate_v1_admin_proto_msgTypes[157].OneofWrappers = []any{}
+	file_quorate_v1_admin_proto_msgTypes[159].OneofWrappers = []any{}
 	file_quorate_v1_admin_proto_msgTypes[163].OneofWrappers = []any{}
-	file_quorate_v1_admin_proto_msgTypes[175].OneofWrappers = []any{}
+	file_quorate_v1_admin_proto_msgTypes[164].OneofWrappers = []any{}
 	file_quorate_v1_admin_proto_msgTypes[176].OneofWrappers = []any{}
-	file_quorate_v1_admin_proto_msgTypes[188].OneofWrappers = []any{
+	file_quorate_v1_admin_proto_msgTypes[177].OneofWrappers = []any{}
+	file_quorate_v1_admin_proto_msgTypes[197].OneofWrappers = []any{
 		(*ExplainResponse_Broker_Explanation)(nil),
 		(*ExplainResponse_Broker_Error)(nil),
 	}
-	file_quorate_v1_admin_proto_msgTypes[189].OneofWrappers = []any{
+	file_quorate_v1_admin_proto_msgTypes[198].OneofWrappers = []any{
 		(*ExplainResponse_Partition_Explanation)(nil),
 		(*ExplainResponse_Partition_Error)(nil),
 	}
-	file_quorate_v1_admin_proto_msgTypes[192].OneofWrappers = []any{}
-	file_quorate_v1_admin_proto_msgTypes[194].OneofWrappers = []any{}
-	file_quorate_v1_admin_proto_msgTypes[208].OneofWrappers = []any{}
-	file_quorate_v1_admin_proto_msgTypes[214].OneofWrappers = []any{}
+	file_quorate_v1_admin_proto_msgTypes[201].OneofWrappers = []any{}
+	file_quorate_v1_admin_proto_msgTypes[203].OneofWrappers = []any{}
 	file_quorate_v1_admin_proto_msgTypes[217].OneofWrappers = []any{}
+	file_quorate_v1_admin_proto_msgTypes[223].OneofWrappers = []any{}
+	file_quorate_v1_admin_proto_msgTypes[226].OneofWrappers = []any{}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
 		File: protoimpl.DescBuilder{
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_quorate_v1_admin_proto_rawDesc), len(file_quorate_v1_admin_proto_rawDesc)),
 			NumEnums:      18,
-			NumMessages:   221,
+			NumMessages:   230,
 			NumExtensions: 0,
 			NumServices:   1,
 		},
