@@ -78,7 +78,7 @@ test('distinguishes the ports of plug-ins from those that Kubernetes adds', () =
 
 test('binds the advertised ports if no variable names the listeners', () => {
   const read = broker({ KAFKA_ADVERTISED_LISTENERS: 'PLAINTEXT://b4:29092' });
-  expect(read?.listeners).toEqual([{ host: '0.0.0.0', port: 29092 }]);
+  expect(read?.listeners).toEqual([{ name: 'PLAINTEXT', host: '0.0.0.0', port: 29092 }]);
 });
 
 test('takes stores and passwords from the folder of secrets', () => {
