@@ -55,6 +55,7 @@ export function findOnLinks(views: Views, around: Circumstances): Finding {
     blocked: isBlocked ? 'REPLICAS' : null,
     peers,
     isDown: symptom === 'LOST' && isBlocked,
+    mayServeBrokers: symptom !== 'LOST' && !links.some(({ witness }) => witness.hasBroker),
   };
 }
 

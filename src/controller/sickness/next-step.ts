@@ -5,7 +5,8 @@
  * 1. A hung broker loses a leadership only while its clients are locked out, unless the fault has lasted. When it wakes
  *    up, it would acknowledge the requests in its sockets.
  * 2. A tail is saved before a forced move cuts it off.
- * 3. A broker that still serves is fenced only if no partition needs it, and none would have to wait.
+ * 3. A broker that still serves is fenced only if no partition needs it, and none would have to wait. The node of
+ *    a broker must have seen the fault.
  * 4. A broker that cannot be fenced loses only leaderships. That does not help in a pause, because the other leaders
  *    go on waiting for it.
  * 5. Clients are locked out of an unfenced broker once, and not again until the conditions change.
@@ -59,7 +60,7 @@ export function attemptOf(sick: SickCase, found: Dependents): Attempt {
 
 /** Invariant 3, apart from the partitions that would wait. */
 function couldFence({ finding }: SickCase, { pinning, needing }: Dependents): boolean {
-  return pinning.count === 0 && (finding.isDown || needing.count === 0);
+  return !finding.mayServeBrokers && pinning.count === 0 && (finding.isDown || needing.count === 0);
 }
 
 /** Invariant 5. */

@@ -79,6 +79,7 @@ function movesOf({ state }: Context, { brokerId, finding, dependents, removal }:
     );
   else if (needing.count > 0 && !finding.isDown)
     moves.push(`It is not fenced, because it is needed by ${partitionsText(needing)}.`);
+  else if (finding.mayServeBrokers) moves.push('It is not fenced, because other brokers may still reach it.');
   else if (isHang(finding) && removal.comparison === null && !Number.isFinite(removal.changedMs))
     moves.push('It is not fenced, because its node cannot lock its clients out; see quorate doctor --cluster.');
   else moves.push('It is not fenced.');

@@ -30,6 +30,8 @@ export interface Finding {
   readonly hungMs: number;
   /** Whether it takes no message at all. A fencing then takes nothing from the partitions that need it. */
   readonly isDown: boolean;
+  /** Whether only nodes without a broker miss it, while it reaches the controller. A firewall may block only them. */
+  readonly mayServeBrokers: boolean;
 }
 
 /** A certain finding that permits nothing. The others are made from it. */
@@ -45,6 +47,7 @@ export function observation(brokerId: number, symptom: Symptom, forMs: number, s
     peers: [],
     hungMs: 0,
     isDown: false,
+    mayServeBrokers: false,
   };
 }
 

@@ -77,7 +77,7 @@ test('does not believe a node that gets no response from its own broker while ot
   expectUntouched(nodes);
 });
 
-test('believes a controller without a broker only if nobody contradicts it and another agrees', () => {
+test('believes a controller without a broker only if nobody contradicts it and another agrees, and fences nobody', () => {
   const sickWith = (witnesses: readonly number[], mute: readonly number[]): readonly string[] => {
     const nodes = new ReportingNodes(SPREAD);
     const voter = { directoryId: null, isVoter: true, newestMetadataVersion: 30, newestQuorateVersion: 2 };
@@ -91,6 +91,7 @@ test('believes a controller without a broker only if nobody contradicts it and a
     nodes.pass(5_000, () => {
       for (const nodeId of witnesses) nodes.world.run({ ...nodes.reportOf(2), nodeId, hasBroker: false, brokers });
     });
+    expect(nodes.fenced).toEqual([]);
     return nodes.sick;
   };
   expect(sickWith([101], [1, 2, 3])).toEqual([]);
