@@ -2,7 +2,7 @@
  * Three nodes that are broker and controller in one, each with Kafka's server.properties, run by Quorate or by Kafka
  * alone.
  */
-import { type ChildProcess, execFile, spawn } from 'node:child_process';
+import { type ChildProcess, execFile, type SpawnOptions, spawn } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
 import { closeSync, mkdtempSync, openSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -27,25 +27,30 @@ type MoreLines = (id: number, dir: string) => readonly string[];
 
 export class CombinedNodes {
   readonly ids: readonly number[];
-  readonly #dir = mkdtempSync(join(tmpdir(), 'quorate-nodes-'));
+  readonly dir: string = mkdtempSync(join(tmpdir(), 'quorate-nodes-'));
   readonly #classPath: string;
   readonly #addresses: ReadonlyMap<number, NodeAddress>;
   readonly #processes = new Map<number, ChildProcess>();
 
   /** Uses the files of Kafka's own release. Only addresses, replication and settings for small brokers differ. */
   static async create(more: MoreLines = () => [], count = 3): Promise<CombinedNodes> {
-    return new CombinedNodes(await freePorts(2 * count), await kafkaClassPath(KAFKA_VERSION), more);
+    const ports = await freePorts(2 * count);
+    const addresses = Array.from({ length: count }, (_, index) => {
+      const [broker = 0, controller = 0] = ports.slice(2 * index, 2 * index + 2);
+      return { host: `127.0.0.${index + 1}`, broker, controller };
+    });
+    const nodes = new CombinedNodes(addresses, await kafkaClassPath(KAFKA_VERSION));
+    nodes.#writeFiles(more);
+    return nodes;
   }
 
-  private constructor(ports: readonly number[], classPath: string, more: MoreLines) {
-    this.ids = Array.from({ length: ports.length / 2 }, (_, index) => index + 1);
+  protected constructor(addresses: readonly NodeAddress[], classPath: string) {
+    this.#addresses = new Map(addresses.map((address, index) => [index + 1, address]));
+    this.ids = [...this.#addresses.keys()];
     this.#classPath = classPath;
-    this.#addresses = new Map(
-      this.ids.map((id, index) => {
-        const [broker = 0, controller = 0] = ports.slice(2 * index, 2 * index + 2);
-        return [id, { host: `127.0.0.${id}`, broker, controller }];
-      }),
-    );
+  }
+
+  #writeFiles(more: MoreLines): void {
     const controllers = [...this.#addresses.values()].map(({ host, controller }) => `${host}:${controller}`);
     for (const [id, { host, broker, controller }] of this.#addresses) {
       const lines = [
@@ -57,14 +62,14 @@ export class CombinedNodes {
         `advertised.listeners=PLAINTEXT://${host}:${broker},CONTROLLER://${host}:${controller}`,
         'controller.listener.names=CONTROLLER',
         'listener.security.protocol.map=CONTROLLER:PLAINTEXT,PLAINTEXT:PLAINTEXT,SSL:SSL',
-        `log.dirs=${join(this.#dir, `node-${id}`, 'kraft-combined-logs')}`,
+        `log.dirs=${join(this.dir, `node-${id}`, 'kraft-combined-logs')}`,
         'num.partitions=1',
         'offsets.topic.replication.factor=3',
         'log.retention.hours=168',
         'offsets.topic.num.partitions=3',
         'log.cleaner.dedupe.buffer.size=2097152',
         'group.initial.rebalance.delay.ms=0',
-        ...more(id, join(this.#dir, `node-${id}`)),
+        ...more(id, join(this.dir, `node-${id}`)),
       ];
       writeFileSync(this.file(id), `${lines.join('\n')}\n`);
     }
@@ -80,7 +85,7 @@ export class CombinedNodes {
   }
 
   file(id: number): string {
-    return join(this.#dir, `server-${id}.properties`);
+    return join(this.dir, `server-${id}.properties`);
   }
 
   /** Formats all nodes with Kafka's own tool. All three are first voters. */
@@ -98,7 +103,7 @@ export class CombinedNodes {
 
   startByKafka(id: number): void {
     const options = process.env.KAFKA_OPTS?.split(' ') ?? [];
-    this.#spawn(id, 'java', [...JVM, ...options, '-cp', this.#classPath, 'kafka.Kafka', this.file(id)]);
+    this.spawn(id, 'java', [...JVM, ...options, '-cp', this.#classPath, 'kafka.Kafka', this.file(id)]);
   }
 
   /** Starts Kafka as a service script does, with a format first. Returns the output of a Kafka that has failed. */
@@ -113,7 +118,7 @@ export class CombinedNodes {
   }
 
   startByQuorate(id: number): void {
-    this.#spawn(id, QUORATE, ['server', '-c', this.file(id)]);
+    this.spawn(id, QUORATE, ['server', '-c', this.file(id)]);
   }
 
   adopt(id: number, ...flags: readonly string[]): Promise<string> {
@@ -130,18 +135,20 @@ export class CombinedNodes {
   }
 
   log(id: number): string {
-    return readFileSync(join(this.#dir, `node-${id}.log`), 'utf8');
+    return readFileSync(join(this.dir, `node-${id}.log`), 'utf8');
   }
 
   async destroy(): Promise<void> {
     await Promise.all(this.ids.map((id) => this.stop(id, 'SIGKILL')));
-    rmSync(this.#dir, { recursive: true, force: true, maxRetries: 10, retryDelay: 200 });
+    rmSync(this.dir, { recursive: true, force: true, maxRetries: 10, retryDelay: 200 });
   }
 
-  #spawn(id: number, command: string, args: readonly string[]): void {
-    const log = openSync(join(this.#dir, `node-${id}.log`), 'a');
+  protected spawn(id: number, command: string, args: readonly string[], options: SpawnOptions = {}): ChildProcess {
+    const log = openSync(join(this.dir, `node-${id}.log`), 'a');
     const env = { ...process.env, KAFKA_HEAP_OPTS: JVM[0], KAFKA_JVM_PERFORMANCE_OPTS: JVM.slice(1).join(' ') };
-    this.#processes.set(id, spawn(command, args, { stdio: ['ignore', log, log], env }));
+    const child = spawn(command, args, { stdio: ['ignore', log, log], env, ...options });
+    this.#processes.set(id, child);
     closeSync(log);
+    return child;
   }
 }

@@ -15,10 +15,10 @@ import org.apache.kafka.common.serialization.*;
  * A load whose messages a test can verify, with Kafka's own clients:
  * Load.java BROKERS TOPIC [PRODUCER_SETTING=VALUE ...]
  * It reads one command per line and responds with one line of JSON. load-process.ts describes the commands.
- * The system property load.clientFile names a file with settings for all clients.
+ * The system property load.clientFile names a file with settings for all clients, and load.group the group.
  */
 public class Load {
-  static final int PARTITIONS = 12, SETTLE_MS = 500, CATCH_UP_MS = 60_000, DELAYED_MS = 1000;
+  static final int PARTITIONS = 12, SETTLE_MS = 500, CATCH_UP_MS = 60_000, DELAYED_MS = 1000, NEW_CLIENT_PAUSE_MS = 2000;
 
   final String topic;
   final Admin admin;
@@ -27,7 +27,7 @@ public class Load {
   final BitSet completed = new BitSet(), acknowledged = new BitSet(), consumed = new BitSet(), delayed = new BitSet();
   /** When each message without a result was sent, oldest first. */
   final Map<Integer, Long> waitingSinceMs = new LinkedHashMap<>();
-  int sent, failed;
+  int sent, failed, newClients, failedNewClients;
   long longestAckMs, resumedAtMs, longestReadMs, promptSinceMs = System.currentTimeMillis();
   volatile boolean stopping;
   /** The time between two messages to a partition. */
@@ -79,6 +79,11 @@ public class Load {
         new Thread(this::produce).start();
         new Thread(this::consume).start();
         return "{}";
+      case "startNewClients":
+        new Thread(this::openNewClients).start();
+        return "{}";
+      case "audit":
+        return audit();
       case "startTransactions":
         transactions.start();
         return "{}";
@@ -127,6 +132,45 @@ public class Load {
     }
   }
 
+  /** Old connections outlive a wrong address or an expired certificate. Only a new client notices those. */
+  void openNewClients() {
+    while (!stopping) {
+      var numbers = new BitSet();
+      try (var producer = new KafkaProducer<>(producerSettings, new IntegerSerializer(), new IntegerSerializer())) {
+        var hasFailed = new java.util.concurrent.atomic.AtomicBoolean();
+        for (int partition = 0; partition < PARTITIONS && !hasFailed.get(); partition++) {
+          int number = nextNumber();
+          numbers.set(number);
+          producer.send(new ProducerRecord<>(topic, partition, null, number), (where, error) -> {
+            if (error != null) hasFailed.set(true);
+            complete(number, error);
+          });
+        }
+      }
+      synchronized (this) {
+        newClients++;
+        numbers.andNot(acknowledged);
+        if (!numbers.isEmpty()) failedNewClients++;
+        notifyAll();
+      }
+      java.util.concurrent.locks.LockSupport.parkNanos(NEW_CLIENT_PAUSE_MS * 1_000_000L);
+    }
+  }
+
+  String audit() throws InterruptedException {
+    BitSet missing;
+    synchronized (this) {
+      for (int end = sent, clients = newClients; completed.nextClearBit(0) < end || newClients == clients; ) wait();
+      missing = (BitSet) acknowledged.clone();
+    }
+    int count = missing.cardinality();
+    missing.andNot(readAll(topic, Map.of()).numbers);
+    synchronized (this) {
+      return String.format(Locale.ROOT, "{\"acknowledged\":%d,\"lost\":%d,\"failed\":%d,\"newClients\":%d,\"failedNewClients\":%d}",
+          count, missing.cardinality(), failed, newClients, failedNewClients);
+    }
+  }
+
   synchronized int nextNumber() {
     waitingSinceMs.put(sent, System.currentTimeMillis());
     return sent++;
@@ -154,7 +198,7 @@ public class Load {
   }
 
   void consume() {
-    var consumer = newConsumer(Map.of("group.id", topic));
+    var consumer = newConsumer(Map.of("group.id", System.getProperty("load.group", topic)));
     consumer.subscribe(List.of(topic));
     while (true) {
       for (var record : consumer.poll(Duration.ofMillis(100))) {

@@ -23,6 +23,10 @@ export interface Responses {
   readonly create: unknown;
   /** Starts to write. Takes the milliseconds between two messages to a partition, by default 20. */
   readonly start: unknown;
+  /** Starts to open a new producer every two seconds. Each writes to all partitions. */
+  readonly startNewClients: unknown;
+  /** Waits for all messages so far and for the next new client, and returns the totals. The load goes on. */
+  readonly audit: Counts<'acknowledged' | 'lost' | 'failed' | 'newClients' | 'failedNewClients'>;
   /** Starts to write transactions to the topic `TOPIC-transactions`. */
   readonly startTransactions: unknown;
   /** Starts to write transactions, and to create topics. */
