@@ -1,9 +1,9 @@
 /** The part of a Kafka file that a controller shows to Kafka's tools, as Kafka's own controller does. */
-import { isSecretConfig } from '../../base/secret-configs.ts';
+import { isHarmless } from '../../base/settings/shown-value.ts';
 import type { KafkaFile } from './kafka-file.ts';
 import { trimLikeJava } from './properties-text.ts';
 
-/** How Kafka's own keys begin. Any key of a plug-in may hold a secret. */
+/** How the keys begin that matter to a controller. */
 const KAFKA_PREFIXES: readonly string[] = `
   advertised.listeners alter.config.policy.class.name authorizer.class.name auto background.threads broker connection
   connections controlled.shutdown controller create.topic.policy.class.name default.replication.factor delete early.start
@@ -15,9 +15,9 @@ const KAFKA_PREFIXES: readonly string[] = `
 
 /** Placeholders are not replaced, because a provider may hold secrets. */
 export function describedConfigs(file: KafkaFile): Readonly<Record<string, string>> {
-  const isShown = (key: string): boolean =>
-    !isSecretConfig(key) && KAFKA_PREFIXES.some((prefix) => key === prefix || key.startsWith(`${prefix}.`));
+  const isShown = (key: string, value: string): boolean =>
+    isHarmless(key, value) && KAFKA_PREFIXES.some((prefix) => key === prefix || key.startsWith(`${prefix}.`));
   return Object.fromEntries(
-    file.written().flatMap(({ key, value }) => (isShown(key) ? [[key, trimLikeJava(value)]] : [])),
+    file.written().flatMap(({ key, value }) => (isShown(key, value) ? [[key, trimLikeJava(value)]] : [])),
   );
 }

@@ -5,12 +5,13 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { messageOf } from '../../base/error.ts';
+import { isLikeKey } from '../../base/settings/key-names.ts';
 import { type ConfigProblem, variableProblem } from '../config-problem.ts';
 import { ENVIRONMENT, hasControllers } from '../environment/environment-source.ts';
 import type { Environment } from '../environment/placeholders.ts';
 import { fileText, readAsLatin1 } from '../file-text.ts';
 import type { HostEnvironment } from '../host-environment.ts';
-import { imageVariableOf, isLikeKey } from './kafka-keys.ts';
+import { imageVariableOf } from './kafka-keys.ts';
 import { setByVariable, type VariableProperty } from './kafka-variables.ts';
 import { readProperties } from './properties-text.ts';
 

@@ -4,6 +4,7 @@
  */
 import { relative } from 'node:path';
 import { concatenated } from '../../base/bytes.ts';
+import { isLikeKey } from '../../base/settings/key-names.ts';
 import { type Address, addressText } from '../address.ts';
 import { configError, problemLines, shown } from '../config-problem.ts';
 import { ENVIRONMENT, hasControllers } from '../environment/environment-source.ts';
@@ -13,7 +14,6 @@ import { readVoters } from './kafka-controllers.ts';
 import { type NodeDirectories, readDirectories } from './kafka-directories.ts';
 import type { KafkaFile } from './kafka-file.ts';
 import { openKafkaFile } from './kafka-input.ts';
-import { isLikeKey } from './kafka-keys.ts';
 import { brokerItems, EARLY_START, readBrokerListeners } from './kafka-listeners.ts';
 import { readClusterId, readKafkaConfig, readNodeId } from './kafka-properties.ts';
 import { FETCH_TIMEOUT, REQUEST_TIMEOUT } from './kafka-settings.ts';

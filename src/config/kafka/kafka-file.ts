@@ -3,6 +3,7 @@
  * several times, the last one counts, as in Kafka.
  */
 
+import { isLikeKey, shownKey } from '../../base/settings/key-names.ts';
 import {
   type ConfigPath,
   type ConfigProblem,
@@ -14,7 +15,7 @@ import {
 } from '../config-problem.ts';
 import { ENVIRONMENT } from '../environment/environment-source.ts';
 import type { Environment } from '../environment/placeholders.ts';
-import { IGNORED_KEYS_KEY, imageVariableOf, isLikeKey, shownKey } from './kafka-keys.ts';
+import { IGNORED_KEYS_KEY, imageVariableOf } from './kafka-keys.ts';
 import { fillKafkaValue, type KafkaValue, wholeFile } from './kafka-providers.ts';
 import type { VariableProperty } from './kafka-variables.ts';
 import { trimLikeJava } from './properties-text.ts';

@@ -1,12 +1,13 @@
 /** Collects the properties of a Kafka node: from its file, from environment variables, and from the command line. */
 
+import { isLikeKey } from '../../base/settings/key-names.ts';
 import { ownId } from '../environment/own-id.ts';
 import { isUtf8Text, readAsLatin1 } from '../file-text.ts';
 import { type HostEnvironment, workingDirectoryOf } from '../host-environment.ts';
 import { isImageConfiguration, readImageVariables, unusedVariablesWarning } from './image-variables.ts';
 import { findStores } from './kafka-directories.ts';
 import { KafkaFile } from './kafka-file.ts';
-import { DIRECTORY_KEYS, isLikeKey } from './kafka-keys.ts';
+import { DIRECTORY_KEYS } from './kafka-keys.ts';
 import { kafkaProperties, overrideProperties, setByVariable, type VariableProperty } from './kafka-variables.ts';
 import { readProperties } from './properties-text.ts';
 

@@ -105,18 +105,6 @@ export function isOnlyForController(key: string, controllerListeners: readonly s
 /** Keys whose values are directories. */
 export const DIRECTORY_KEYS: readonly string[] = ['log.dirs', 'log.dir', 'metadata.log.dir', 'cordoned.log.dirs'];
 
-/** Whether a text has the form of Kafka's keys. Other lines may be parts of a secret. */
-export function isLikeKey(text: string): boolean {
-  return text === 'listeners' || /^[a-z][\w-]*(\.[\w-]+)+$/i.test(text);
-}
-
-const GLUED_SECRET = /(passw(?!ord(?:\.|$))|(?:secret|master)\.key(?!\.|$)|secret(?!\.|$)).+/i;
-
-/** A key for messages, without a password: if the `=` after `password` is missing, the password is part of the key. */
-export function shownKey(key: string): string {
-  return key.replace(GLUED_SECRET, '$1…');
-}
-
 /** The variable for a key in Kafka's container images. */
 export function imageVariableOf(key: string): string {
   return `KAFKA_${key.toUpperCase().replaceAll('_', '__').replaceAll('-', '___').replaceAll('.', '_')}`;

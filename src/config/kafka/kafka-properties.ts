@@ -3,6 +3,7 @@
  * that are not used.
  */
 
+import { isLikeKey, shownKey } from '../../base/settings/key-names.ts';
 import { closestName } from '../../base/text/closest-name.ts';
 import type { Address } from '../address.ts';
 import { type ConfigProblem, shown, type WrittenConfig } from '../config-problem.ts';
@@ -12,10 +13,8 @@ import { isInterBrokerKey } from './inter-broker-keys.ts';
 import { readKafkaControllers } from './kafka-controllers.ts';
 import type { KafkaFile } from './kafka-file.ts';
 import {
-  isLikeKey,
   isOnlyForController,
   isSecurityKey,
-  shownKey,
   TOKEN_MASTER_KEY,
   TOKEN_SECRET_KEY,
   USED_KEYS,

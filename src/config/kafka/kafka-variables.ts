@@ -2,10 +2,12 @@
  * Environment variables for the keys of a Kafka file: `QUORATE_` and the key in capital letters, with `_` for dots.
  * `log.dirs` is QUORATE_LOG_DIRS.
  */
+
+import { shownKey } from '../../base/settings/key-names.ts';
 import { NODE_ID, PREFIX, variableName } from '../environment/environment-names.ts';
 import { ourVariables } from '../environment/environment-settings.ts';
 import type { Environment } from '../environment/placeholders.ts';
-import { KAFKA_KEYS, LISTENER_KEYS, OWN_PREFIX, OWN_SETTINGS, shownKey } from './kafka-keys.ts';
+import { KAFKA_KEYS, LISTENER_KEYS, OWN_PREFIX, OWN_SETTINGS } from './kafka-keys.ts';
 import type { Property } from './properties-text.ts';
 
 /** Quorate's own keys begin with `quorate.`, which is not repeated in the variable. */

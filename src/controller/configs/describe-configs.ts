@@ -5,6 +5,7 @@
 
 import { assertNever } from '../../base/assert.ts';
 import { isSecretConfig } from '../../base/secret-configs.ts';
+import { isHarmless } from '../../base/settings/shown-value.ts';
 import { sortedByKey } from '../../base/text/text-order.ts';
 import { DEFAULT_BROKER_RESOURCE } from '../../metadata/configs.ts';
 import { MIN_INSYNC_REPLICAS } from '../../metadata/min-isr.ts';
@@ -104,8 +105,9 @@ function topicConfigs(context: Context, topic: string): ConfigDescription[] {
   const sorted = others.length === 0 ? [...values] : sortedByKey(values);
   return sorted.map(([name, { values, defaultValue, brokerConfig } = UNKNOWN]) => {
     const source = brokerConfig ?? name;
+    const isUnknown = others.includes(name) && !FORMER_TOPIC_CONFIGS.has(name);
     const dynamic = brokerConfig === null ? null : configs.valueOf('BROKER', DEFAULT_BROKER_RESOURCE, brokerConfig);
-    return described(name, values.type, false, [
+    return described(name, values.type, isUnknown, [
       { name, value: configs.valueOf('TOPIC', topic, name), source: 'DYNAMIC_TOPIC_CONFIG' },
       { name: source, value: dynamic, source: 'DYNAMIC_DEFAULT_BROKER_CONFIG' },
       { name: source, value: ownFile(context, name), source: 'STATIC_BROKER_CONFIG' },
@@ -139,7 +141,7 @@ function brokerConfigs(context: Context, brokerId: string): ConfigDescription[] 
   );
   const names = [...own.keys(), ...defaults.keys(), ...unset, ...decided];
   return [...new Set(names)].sort().map((name) =>
-    described(name, typeOfBrokerConfig(name), isSecretConfig(name), [
+    describedWithoutSecrets(name, typeOfBrokerConfig(name), [
       { name, value: own.get(name) ?? null, source: 'DYNAMIC_BROKER_CONFIG' },
       { name, value: defaults.get(name) ?? null, source: 'DYNAMIC_DEFAULT_BROKER_CONFIG' },
       { name, value: isForAll ? ownFile(context, name) : null, source: 'STATIC_BROKER_CONFIG' },
@@ -183,6 +185,16 @@ function withDocumentation(type: ConfigResourceType, config: ConfigDescription):
   return known === undefined
     ? config
     : { ...config, documentation: `${known.what} It takes ${wantedOf(known.values)}.` };
+}
+
+/** Like Kafka's brokers, it hides the value of a key that it does not know. */
+function describedWithoutSecrets(
+  name: string,
+  type: ConfigDescription['type'],
+  sources: readonly ConfigSynonym[],
+): ConfigDescription {
+  const isSensitive = type === 'PASSWORD' || sources.some(({ value }) => value !== null && !isHarmless(name, value));
+  return described(name, type, isSensitive, sources);
 }
 
 function described(

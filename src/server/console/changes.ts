@@ -5,7 +5,8 @@
 
 import { assertNever } from '../../base/assert.ts';
 import { isFailure, QuorateError, throwFailure } from '../../base/error.ts';
-import { HIDDEN, isSecretConfig } from '../../base/secret-configs.ts';
+import { HIDDEN } from '../../base/secret-configs.ts';
+import { isHarmless } from '../../base/settings/shown-value.ts';
 import { counted, sentence } from '../../base/text/sentences.ts';
 import { shellWord } from '../../base/text/shell-word.ts';
 import { describeBrokers } from '../../client/health/observe-nodes.ts';
@@ -192,7 +193,7 @@ function whereElse(client: ConsoleClient): string {
 /** Replacements for the fields that must not be logged. */
 function withoutSecrets(change: ChangeRequest): object {
   if (change.kind === 'set-password') return { password: HIDDEN };
-  return change.kind === 'set-setting' && isSecretConfig(change.name) ? { value: HIDDEN } : {};
+  return change.kind === 'set-setting' && !isHarmless(change.name, change.value ?? '') ? { value: HIDDEN } : {};
 }
 
 function sizeOf({ partitions, replicationFactor }: CreatedTopic): string {

@@ -46,7 +46,7 @@ test('an existing message.format.version can be resubmitted, described and delet
   expect(described?.result).toMatchObject({
     configs: expect.arrayContaining([
       expect.objectContaining({ ...FORMAT, source: 'DYNAMIC_TOPIC_CONFIG', type: 'STRING' }),
-      expect.objectContaining({ ...other, source: 'DYNAMIC_TOPIC_CONFIG', type: 'STRING' }),
+      expect.objectContaining({ ...other, value: null, source: 'DYNAMIC_TOPIC_CONFIG', type: 'STRING' }),
     ]),
   });
   expect(replace(world, [{ ...FORMAT, value: '2.7' }, other])).toBe('INVALID_CONFIG');

@@ -7,6 +7,8 @@ import { promisify } from 'node:util';
 import fc from 'fast-check';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { QuorateError } from '../../../src/base/error.ts';
+import { isSecretConfig } from '../../../src/base/secret-configs.ts';
+import { isKnownKey } from '../../../src/base/settings/shown-value.ts';
 import type { NodeConfig } from '../../../src/config/config.ts';
 import { ENVIRONMENT } from '../../../src/config/environment/environment-source.ts';
 import { type KafkaBroker, loadKafkaBroker, readKafkaBroker } from '../../../src/config/kafka/kafka-broker.ts';
@@ -139,4 +141,12 @@ test('names the key or variable of a mistake, instead of writing a file that Kaf
     if (ours.error === undefined) expect(derived.error, text).toBeUndefined();
     else expect(ours.error, text).toMatch(/^(\S+\.properties:\d+:\d+ [\w.]+|KAFKA_\w+): /);
   }
+});
+
+test('shows the values of the keys that Kafka defines, except its passwords', async () => {
+  const args = ['-cp', await kafkaClassPath(KAFKA_VERSION), resolve('test/kafka/real/ListKeys.java')];
+  const lines = (await promisify(execFile)(javaProgram(), args)).stdout.trim().split('\n');
+  expect(lines.length).toBeGreaterThan(300);
+  for (const [type, key = ''] of lines.map((line) => line.split(' ')))
+    expect(isKnownKey(key), key).toBe(type !== 'PASSWORD' && !isSecretConfig(key));
 });

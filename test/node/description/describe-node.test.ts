@@ -31,6 +31,11 @@ config.providers=dir
 config.providers.dir.class=org.apache.kafka.common.config.provider.DirectoryConfigProvider
 listener.name.other.ssl.key.password=\${dir:${dir}:store}
 reporter.auth=xyzzy-plug-in
+remote.log.storage.azure.account.key=xyzzy-azure
+listener.name.plaintext.ldap.bind.pw=xyzzy-ldap
+listener.name.other.ldap.bind.pwxyzzy-glued
+sasl.oauthbearer.jwks.endpoint.url=https://me:xyzzy-url@a/keys
+listener.name.weak.plain.sasl.jaas.config=a.Module required user_kafka="kafka" user_b="cluster-1";
 `;
 
 function describeAfter(brokerLines: readonly string[], more: Partial<DescribedNode> = {}): Promise<NodeDescription> {
@@ -57,6 +62,10 @@ test.each([
   'xyzzy-provided',
   'xyzzy-plug-in',
   '-Da=1 -DkeyStorePassword=two xyzzy',
+  '-DsslKeyStorePass=xyzzy',
+  'dynamic.plug.in.pw = xyzzy',
+  'https://host/keys?sig=xyzzy',
+  'xyzzy-url',
   '{"client_secret": "xyzzy"}',
   'https://me:p@xyzzy@host/',
   'Bearer eyJhbGci.xyzzy.abc',
@@ -65,6 +74,16 @@ test.each([
   const [, line] = (await describeAfter([`WARN rejected ${text}`])).logLines;
   expect(line).toContain('(hidden)');
   expect(line).not.toContain('xyzzy');
+});
+
+test.each([
+  ['at org.apache.kafka.server.Broker in /opt/kafka', 'at org.apache.kafka.server.Broker in /opt/kafka'],
+  ['INFO Starting the kafka server', '(hidden)'],
+  ['WARN no login with kafka.', '(hidden)'],
+  ['INFO connected to a.cluster-1.test:9092', 'INFO connected to (hidden):9092'],
+])('leaves no gap in "%s" that gives a simple password away', async (line, shown) => {
+  const [, text = ''] = (await describeAfter([line])).logLines;
+  expect(JSON.parse(text)).toMatchObject({ event: 'kafka-log', line: shown });
 });
 
 test("leaves out the broker's debug lines, and those that continue them", async () => {

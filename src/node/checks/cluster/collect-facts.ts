@@ -1,7 +1,7 @@
 /** Asks the controllers and the brokers for what `doctor --cluster` examines. It goes on if some of them fail. */
 
 import { isFailure, QuorateError, succeeded } from '../../../base/error.ts';
-import { HIDDEN, isSecretConfig } from '../../../base/secret-configs.ts';
+import { shownValue } from '../../../base/settings/shown-value.ts';
 import type { Admin } from '../../../client/admin.ts';
 import { findHealth, proposed } from '../../../client/health/find-health.ts';
 import type { ConfigsOf } from '../../../client/health/internal-topics.ts';
@@ -15,7 +15,6 @@ import type {
   TopicDescription,
 } from '../../../schema/commands/commands.ts';
 import type { NodeDescription } from '../../../schema/node-description.ts';
-import { hideSecrets } from '../../description/hide-secrets.ts';
 import { type BrokerConfigs, type ClusterFacts, groupedBy, listed, type TopicSummary } from './cluster-facts.ts';
 
 const BROKERS_AT_ONCE = 10;
@@ -106,7 +105,7 @@ async function readBrokerConfigs(
 
 /** Kafka hides passwords and unknown keys, but not a login in a URL. */
 function shownConfig({ name, value, source }: ConfigDescription): BrokerConfigs['configs'][number] {
-  return { name, value: value && (isSecretConfig(name) ? HIDDEN : hideSecrets(value)), source };
+  return { name, value: value && shownValue(name, value), source };
 }
 
 async function summarizeTopics(admin: Admin, query: Query): Promise<readonly TopicSummary[]> {
@@ -132,7 +131,7 @@ function summaryOf({ name, configs, partitions }: TopicDescription): TopicSummar
   const degraded = partitions.filter(({ leader, isr, replicas }) => leader < 0 || isr.length < replicas.length);
   return {
     name,
-    configs,
+    configs: configs.map((config) => ({ ...config, value: config.value && shownValue(config.name, config.value) })),
     partitions: partitions.length,
     replicationFactor: partitions.reduce((lowest, each) => Math.min(lowest, comingReplicas(each).length), Infinity),
     degraded: degraded.slice(0, MAX_DEGRADED_PER_TOPIC),
