@@ -6,7 +6,7 @@ import { KAFKA_VERSION } from '../../../../src/node/broker/kafka-release.ts';
 import { runCommand } from '../../../machines/command.ts';
 import { installKafka } from '../kafka-home.ts';
 
-const QUICK_START = '-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:-BytecodeVerificationRemote';
+const QUICK_START = '-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Xverify:none';
 
 /** Creates the folders `quorate` and `kafka` in `dir`. */
 export async function installPrograms(dir: string): Promise<void> {

@@ -198,6 +198,8 @@ export class ProductionNodes extends CombinedNodes {
     this.restoreFiles();
     cpSync(this.file(1), this.path(1, '/root/server.properties'));
     if (IS_ROOT) runCommand(['chown', '-R', `${NOBODY}:${NOBODY}`, this.dir]);
+    // A node must not be able to create a mistyped folder beside its own.
+    if (IS_ROOT) runCommand(['sh', '-c', 'chmod 555 "$0"/node-*/var "$0"/node-*/var/*', this.dir]);
     await this.#succeed(1, manualCommand('certs init'));
     const clusterId = (await this.#succeed(1, manualCommand('random-uuid'))).trim();
     const script = ['>/etc/quorate/node.pem', '>/etc/quorate/ca.crt', 'storage format']
