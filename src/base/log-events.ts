@@ -121,6 +121,7 @@ export const LOG_EVENTS = {
     'The node killed its broker, but could not shut down the sockets. If a disk hangs, clients wait for their timeouts: why, and what to do.',
   'leaders-moved': 'Partitions have new leaders, or none: how many.',
   'leadership-transferred': 'Leadership was transferred on request: to which controller, by whom, and from where.',
+  'listener-memory-failed': 'This node cannot read or write the file that says which listeners have worked: why.',
   'listener-open': 'A listener has no access control: every client may do everything. Logged at each start.',
   'log-ends-unavailable':
     'A broker cannot be asked where its logs end, because the controller has no login for it, or the login lacks a right.',

@@ -10,6 +10,7 @@ import type { OpenDepartures } from './brokers/open-departures.ts';
 import type { FileDefaults } from './configs/file-defaults.ts';
 import type { FileMinimums } from './configs/file-minimums.ts';
 import type { OtherMovers } from './healing/other-movers.ts';
+import type { ListenerReports } from './listeners/listener-reports.ts';
 import type { DiskReports } from './moves/disk-reports.ts';
 import type { ControllerOptions } from './options.ts';
 import type { Now } from './outcome.ts';
@@ -56,6 +57,7 @@ export interface ControllerContext extends LastingContext {
   readonly logEnds: LogEndReports;
   readonly disks: DiskReports;
   readonly space: SpaceReports;
+  readonly listeners: ListenerReports;
   readonly machines: MachineReports;
   readonly runs: NodeRuns;
 }

@@ -28,6 +28,7 @@ import {
   type WriteCommand,
 } from '../schema/commands/commands.ts';
 import type { DiskSpace } from '../schema/commands/disk-space.ts';
+import type { ListenerVerdict } from '../schema/commands/listener-checks.ts';
 import { allocateProducerIds } from './brokers/allocate-producer-ids.ts';
 import { assignReplicasToDirs } from './brokers/assign-replicas-to-dirs.ts';
 import { brokerHeartbeat } from './brokers/broker-heartbeat.ts';
@@ -49,6 +50,7 @@ import { commonMinimum, describeFeatures, updateFeatures } from './features/upda
 import { isPaused } from './healing/healing-obstacles.ts';
 import { healingOverride, isHealingOn } from './healing/healing-switch.ts';
 import { OtherMovers } from './healing/other-movers.ts';
+import { listenerVerdicts } from './listeners/listener-verdicts.ts';
 import { cancelMoveJob, recommissionBroker } from './moves/cancel-move-job.ts';
 import { describeMoveJobs } from './moves/describe-move-jobs.ts';
 import type { DiskRequest, DiskResult } from './moves/disk-reports.ts';
@@ -196,6 +198,11 @@ export class ControllerCore {
     return this.#term?.takeEffects(nowMs) ?? [];
   }
 
+  /** Empty while this controller is not active. */
+  listeners(nowMs: number): readonly ListenerVerdict[] {
+    return this.#term === null ? [] : listenerVerdicts(this.#term.context, nowMs);
+  }
+
   sickBrokers(): readonly Sickness[] {
     const { sickness } = this.#context;
     return [...sickness.cases.keys()].flatMap((brokerId) => sickness.of(brokerId) ?? []);
@@ -240,6 +247,8 @@ export class ControllerCore {
         return describeTopics(context, command);
       case 'DescribeBrokers':
         return inOnePart(describeBrokers(this.#queryContext(now), command));
+      case 'DescribeListeners':
+        return inOnePart({ kind: 'DescribeListeners', listeners: this.listeners(now.monotonicMs) });
       case 'DescribeConfigs':
         return describeConfigs(context, command);
       case 'ListConfigResources':

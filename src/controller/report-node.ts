@@ -3,6 +3,7 @@
 import { runningRestart } from '../metadata/restart-job.ts';
 import type { ReportNodeCommand } from '../schema/commands/commands.ts';
 import type { Decision } from './context.ts';
+import { ListenerPlan } from './listeners/listener-plan.ts';
 import { type Outcome, replyOnly } from './outcome.ts';
 import { isFetchOverdue } from './sickness/circumstances.ts';
 import { nodeOrders } from './sickness/node-orders.ts';
@@ -20,6 +21,8 @@ export function reportNode(decision: Decision, report: ReportNodeCommand): Outco
   // A client can name any id, so only the reports of the cluster's nodes are kept.
   const isKept = planned.length > 0 && (hasBroker || decision.isController(nodeId));
   if (isKept) sickness.noteReport(report, now);
+  const isMember = own !== undefined || decision.isController(nodeId);
+  const checker = isMember ? decision.listeners.note(report, now.monotonicMs) : null;
   const showsLife = isKept && hasBroker && hasDelay(report) && !isFetchOverdue(decision, nodeId, now.monotonicMs);
   // Nobody expects a response from a broker that is down.
   const mayRun = (brokerId: number): boolean =>
@@ -38,6 +41,7 @@ export function reportNode(decision: Decision, report: ReportNodeCommand): Outco
     intervalMs: isHurried ? hurriedIntervalMs(state.brokers) : calmIntervalMs,
     watched: watched.map(({ brokerId, brokerEpoch, listeners }) => ({ brokerId, brokerEpoch, listeners })),
     ...(isKept && hasBroker ? nodeOrders(decision, report) : { end: null }),
+    ...(checker && { listeners: new ListenerPlan(decision, now.monotonicMs).ordersFor(checker) }),
     ...(showsLife && { showsLife }),
     ...orders,
   });

@@ -8,6 +8,7 @@ import { resumeDepartures } from './brokers/departures.ts';
 import { OpenDepartures } from './brokers/open-departures.ts';
 import type { ControllerContext, Decision, LastingContext } from './context.ts';
 import type { ControllerEffect } from './effects.ts';
+import { ListenerReports } from './listeners/listener-reports.ts';
 import { DiskReports } from './moves/disk-reports.ts';
 import type { Now, TickOutcome } from './outcome.ts';
 import { LogEndReports } from './partitions/log-end-reports.ts';
@@ -34,6 +35,7 @@ export function newContext(lasting: LastingContext, nowMs: number): ControllerCo
     logEnds: new LogEndReports(),
     disks: new DiskReports(),
     space: new SpaceReports(state),
+    listeners: new ListenerReports(state, nowMs),
     machines: new MachineReports(),
     runs: new NodeRuns(state, nowMs),
     ...lasting,

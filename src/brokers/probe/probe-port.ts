@@ -5,11 +5,11 @@
 
 import { once } from 'node:events';
 import { isIP, type Socket } from 'node:net';
-import { connect as connectTls, type SecureContext } from 'node:tls';
+import { connect as connectTls, type SecureContext, type TLSSocket } from 'node:tls';
 import { messageOf, QuorateError, systemCodeOf } from '../../base/error.ts';
 import type { Address } from '../../config/address.ts';
 import type { BrokerListener } from '../../metadata/records.ts';
-import { OutgoingConnection, TlsExpectedError } from '../../net/kafka/outgoing-connection.ts';
+import { OutgoingConnection, type PeerVersions, TlsExpectedError } from '../../net/kafka/outgoing-connection.ts';
 import { type DialFailure, dial } from './dial.ts';
 
 export const PROBE_CLIENT_ID = 'quorate-probe';
@@ -59,17 +59,18 @@ export function hasTls({ securityProtocol }: Pick<BrokerListener, 'securityProto
 }
 
 /** A probe has no secret, so the other side need not be trusted. `secureContext`: the own certificate; null: none. */
-export function startTls(socket: Socket, host: string, secureContext: SecureContext | null = null): Socket {
+export function startTls(socket: Socket, host: string, secureContext: SecureContext | null = null): TLSSocket {
   const names = isIP(host) === 0 && { servername: host };
-  return connectTls({ socket, rejectUnauthorized: false, ...names, ...(secureContext && { secureContext }) });
+  // Without the check of the host, `authorized` says only whether the chain is trusted.
+  const checks = { rejectUnauthorized: false, checkServerIdentity: () => undefined };
+  return connectTls({ socket, ...checks, ...names, ...(secureContext && { secureContext }) });
 }
 
 async function identifyWithTls(socket: Socket): Promise<PortFinding> {
   try {
     await once(socket, 'secureConnect');
   } catch (thrown) {
-    if (/alert/i.test(messageOf(thrown))) return { kind: 'tls-rejected' };
-    return { kind: systemCodeOf(thrown)?.startsWith('ERR_SSL') ? 'other-program' : 'closed' };
+    return { kind: handshakeFailureOf(thrown) };
   }
   const finding = await identify(socket);
   // With TLS 1.3, a client learns only after its handshake that it is rejected, and a reset may replace the alert.
@@ -78,10 +79,23 @@ async function identifyWithTls(socket: Socket): Promise<PortFinding> {
 
 async function identify(socket: Socket): Promise<PortFinding> {
   try {
-    const { apiKeys } = await OutgoingConnection.versionsAt(socket, PROBE_CLIENT_ID);
-    return { kind: apiKeys.some(({ apiKey }) => apiKey === PRODUCE) ? 'broker' : 'controller' };
+    const versions = await OutgoingConnection.versionsAt(socket, PROBE_CLIENT_ID);
+    return { kind: isBroker(versions) ? 'broker' : 'controller' };
   } catch (thrown) {
-    if (thrown instanceof TlsExpectedError) return { kind: 'tls-expected' };
-    return { kind: thrown instanceof QuorateError && thrown.code !== 'UNREACHABLE' ? 'other-program' : 'closed' };
+    return { kind: requestFailureOf(thrown) };
   }
+}
+
+export function isBroker({ apiKeys }: PeerVersions): boolean {
+  return apiKeys.some(({ apiKey }) => apiKey === PRODUCE);
+}
+
+export function handshakeFailureOf(thrown: unknown): 'tls-rejected' | 'other-program' | 'closed' {
+  if (/alert/i.test(messageOf(thrown))) return 'tls-rejected';
+  return systemCodeOf(thrown)?.startsWith('ERR_SSL') ? 'other-program' : 'closed';
+}
+
+export function requestFailureOf(thrown: unknown): 'tls-expected' | 'other-program' | 'closed' {
+  if (thrown instanceof TlsExpectedError) return 'tls-expected';
+  return thrown instanceof QuorateError && thrown.code !== 'UNREACHABLE' ? 'other-program' : 'closed';
 }

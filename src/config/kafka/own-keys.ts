@@ -6,6 +6,7 @@
 import { DISK_RESERVE } from '../../base/disk-reserve.ts';
 import { LOSSLESS_TOPICS } from '../../base/lossless-topics.ts';
 import { closestName } from '../../base/text/closest-name.ts';
+import { UNCHECKED_LISTENERS } from '../../base/unchecked-listeners.ts';
 import { variableName } from '../environment/environment-names.ts';
 import { readVariable } from '../environment/environment-value.ts';
 import { put } from '../plain-data.ts';
@@ -68,6 +69,7 @@ function hintFor(key: string, variable: string | null): string {
   if (key === HEALING_PAUSED) return '; run `quorate healing off`';
   if (key === DISK_RESERVE) return `; run \`quorate configs alter --broker-defaults --add-config ${key}=PERCENT\``;
   if (key === LOSSLESS_TOPICS) return `; run \`quorate configs alter --broker-defaults --add-config ${key}=TOPIC\``;
+  if (key === UNCHECKED_LISTENERS) return `; run \`quorate configs alter --broker-defaults --add-config ${key}=NAME\``;
   const typed = key.slice(OWN_PREFIX.length);
   const paths = KNOWN_KEYS.map((known) => known.slice(OWN_PREFIX.length));
   const path = closestName(typed, paths) ?? paths.find((each) => each.endsWith(`.${typed.split('.').at(-1)}`));

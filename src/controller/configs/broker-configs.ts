@@ -8,6 +8,7 @@ import { type Failure, failure } from '../../base/error.ts';
 import { isTopicPattern, LOSSLESS_TOPICS } from '../../base/lossless-topics.ts';
 import { isSecretConfig } from '../../base/secret-configs.ts';
 import { sortedByKey } from '../../base/text/text-order.ts';
+import { isListenerPattern, UNCHECKED_LISTENERS } from '../../base/unchecked-listeners.ts';
 import type { BrokerKind } from '../../schema/commands/commands.ts';
 import { HEALING_ENABLED, HEALING_PAUSED } from '../../schema/commands/move-jobs.ts';
 import { valueSizeProblem } from '../kafka-size.ts';
@@ -45,12 +46,21 @@ const TOPIC_PATTERNS: ConfigValues = {
     itemsOf(value).every(isTopicPattern) ? null : 'a list of topic names, each of which may end with *',
 };
 
+const LISTENER_PATTERNS: ConfigValues = {
+  type: 'LIST',
+  problemOf: (value) =>
+    itemsOf(value).every(isListenerPattern)
+      ? null
+      : 'a list of listener names, such as EXTERNAL, or 3:EXTERNAL for one node',
+};
+
 /** Quorate's own configs, which are for the whole cluster. */
 const CLUSTER_CONFIGS: ReadonlyMap<string, ConfigValues> = new Map([
   [HEALING_ENABLED, BOOLEAN],
   [HEALING_PAUSED, BOOLEAN],
   [DISK_RESERVE, int(NO_DISK_CHECKS, MAX_RESERVE_PERCENT)],
   [LOSSLESS_TOPICS, TOPIC_PATTERNS],
+  [UNCHECKED_LISTENERS, LISTENER_PATTERNS],
 ]);
 
 /** A config of one listener, such as listener.name.internal.max.connections. */

@@ -20,7 +20,7 @@ const USED_LIFETIME = 0.8;
 /** The first two bytes of a TLS alert. */
 const TLS_ALERT = 0x1503;
 const UNSUPPORTED_VERSION = 35;
-const SOFTWARE = { clientSoftwareName: 'quorate', clientSoftwareVersion: 'unknown' } as const;
+export const SOFTWARE = { clientSoftwareName: 'quorate', clientSoftwareVersion: 'unknown' } as const;
 
 export type PeerVersions = ResponseBody<'ApiVersions'>;
 

@@ -19,6 +19,7 @@ import type {
   WatchedBroker,
 } from '../../schema/commands/node-reports.ts';
 import type { LimitWatch } from '../limits/limit-watch.ts';
+import type { ListenerChecks } from '../listeners/listener-checks.ts';
 import { LogEndReader } from '../logs/log-ends.ts';
 import { LogReading } from '../logs/log-reading.ts';
 import type { ReportedRun } from '../restart/own-run.ts';
@@ -65,6 +66,8 @@ export interface NodeWatchOptions {
   /** Gets the topics that have had messages lately, the busiest first. */
   onBusyTopics?(names: readonly string[]): void;
   readonly limits: LimitWatch;
+  /** Gets the watch's clock. Left out: the node checks no listeners. */
+  openListenerChecks?(nowMs: () => number): ListenerChecks;
   /** Left out: the node takes no part in rolling restarts. */
   readonly run?: ReportedRun | undefined;
   readonly log: Log;
@@ -78,6 +81,7 @@ export class NodeWatch {
   readonly #context: BrokerProbeContext;
   readonly #brokers: BrokerProbes;
   readonly #clientPorts: BrokerProbes;
+  readonly #listeners: ListenerChecks | null;
   readonly #reading: LogReading;
   readonly #traffic: TopicTraffic;
   /** null: the node has no broker. */
@@ -107,6 +111,7 @@ export class NodeWatch {
     const choice = { name: listenerName, ownBrokerId: broker && nodeId };
     this.#brokers = new BrokerProbes(choice, this.#context);
     this.#clientPorts = new BrokerProbes(choice, this.#context, 'clients');
+    this.#listeners = options.openListenerChecks?.(() => clock.nowMs()) ?? null;
     this.#reading = new LogReading(broker?.dirs ?? [], log, () => this.#afterReading(() => this.#reporter.reportNow()));
     this.#traffic = new TopicTraffic(broker?.dirs ?? [], log, (names) => {
       this.#reading.noteBusyTopics(names);
@@ -149,6 +154,7 @@ export class NodeWatch {
       this.#overload.add({ runnablePerCore, throttledShare, lateMs });
     }
     this.#lastEpoch = this.#options.broker?.runningEpoch() ?? this.#lastEpoch;
+    this.#listeners?.tick();
     const report = this.#report();
     const pace = paceOf(report);
     if (this.#options.mayReport()) {
@@ -221,6 +227,7 @@ export class NodeWatch {
         .map((one) => (one.path === this.#options.broker?.metadataOnlyDir ? { ...one, hasOnlyMetadata: true } : one)),
       brokers: this.#brokers.sightings(nowMs).filter((sighting) => !this.#hasEnded(sighting)),
       clientPorts: this.#clientPorts.sightings(nowMs).filter((sighting) => !this.#hasEnded(sighting)),
+      ...(this.#listeners && { listeners: this.#listeners.report }),
       idempotentTopics: this.#reading.topics,
       ...(this.#options.run && { run: this.#options.run.report() }),
     };
@@ -264,6 +271,7 @@ export class NodeWatch {
     this.#watched = watched;
     this.#brokers.update(watched);
     this.#clientPorts.update(watched);
+    this.#listeners?.follow(reply.listeners ?? null);
     this.#reading.update(needsReading && !isStillStalled(this.#report()));
     if (end === null || broker === null || end.brokerEpoch !== epochBefore) return;
     this.#afterReading(() => {
@@ -278,5 +286,6 @@ export class NodeWatch {
     this.#disks = [];
     this.#brokers.update([]);
     this.#clientPorts.update([]);
+    this.#listeners?.follow(null);
   }
 }

@@ -25,7 +25,7 @@ export function paceOf(report: ReportNodeCommand): Pace {
 
 /** Whether `current` says something that the controller, which has `sent`, must learn at once. */
 export function hasNews(sent: ReportNodeCommand, current: ReportNodeCommand): boolean {
-  if (sent.isOverloaded !== current.isOverloaded) return true;
+  if (sent.isOverloaded !== current.isOverloaded || sent.listeners !== current.listeners) return true;
   if (sent.run?.check !== current.run?.check || sent.run?.isStopping !== current.run?.isStopping) return true;
   const [sentBrokers, brokers] = [sightingsOf(sent), sightingsOf(current)];
   if (sent.disks.length !== current.disks.length || sentBrokers.length !== brokers.length) return true;

@@ -9,9 +9,13 @@ import type { NodeConfig } from '../../config/config.ts';
 import { hostEnvironmentOf } from '../../config/host-environment.ts';
 import { loadReplicaListener, type ReplicaListener } from '../../config/kafka/kafka-broker-login.ts';
 import { quorateAddresses } from '../../config/listeners.ts';
+import type { BrokerListener } from '../../metadata/records.ts';
 import type { ReportAccess } from '../../server/runtime/start-controller.ts';
 import type { NodeBroker } from '../configured-node.ts';
 import { LimitWatch } from '../limits/limit-watch.ts';
+import { ListenerChecks } from '../listeners/listener-checks.ts';
+import { ListenerMemory } from '../listeners/listener-memory.ts';
+import { visitListener } from '../listeners/visit-listener.ts';
 import type { ReportedRun } from '../restart/own-run.ts';
 import { NodeWatch, type NodeWatchOptions, type OwnBroker } from './node-watch.ts';
 import { LocalLink, RemoteLink } from './report-link.ts';
@@ -42,7 +46,11 @@ export function watchBesideController(
   const listener = named instanceof QuorateError ? null : named;
   const onBusyTopics = (names: readonly string[]): void => own()?.noteBusyTopics(names);
   const options = { nodeId: config.nodeId, broker, controllers, mayReport: () => own() !== null, limits, log };
-  return start({ ...options, onBusyTopics, run }, listener, () => own()?.tls.context ?? null);
+  return start({ ...options, onBusyTopics, run }, listener, {
+    dir: broker?.dirs[0] ?? config.dir,
+    controllerListeners: advertisedBy(config),
+    controllerCertificate: () => own()?.tls.context ?? null,
+  });
 }
 
 /** `areQuorate`: whether Quorate's controllers have responded. Kafka's would log each report as an invalid request. */
@@ -69,26 +77,56 @@ export function watchBroker(
   };
   const limits = LimitWatch.withoutController();
   const options = { nodeId: node.nodeId, broker, controllers, mayReport: areQuorate, limits, log, run };
-  const stop = start(options, node.replicaListener, () => null);
+  const stop = start(options, node.replicaListener, {
+    dir: must(broker.dirs[0], 'a broker has a directory'),
+    controllerListeners: [],
+    controllerCertificate: () => null,
+  });
   return () => {
     stop();
     security.close();
   };
 }
 
-/** `otherCertificate`: is shown to brokers if the node's file has none for their listener. */
+interface OwnParts {
+  /** Where the node remembers which listeners have worked. */
+  readonly dir: string;
+  readonly controllerListeners: readonly BrokerListener[];
+  /** It is also shown to brokers if the node's file has none for their listener. */
+  readonly controllerCertificate: NodeWatchOptions['secureContext'];
+}
+
+/** Each address once, under its name in the file. */
+function advertisedBy({ endpoints, security }: NodeConfig): readonly BrokerListener[] {
+  const distinct = new Map(endpoints.map((endpoint) => [addressText(endpoint), endpoint]));
+  return [...distinct.values()].map(({ name, host, port }) => {
+    const { protocol } = security.listeners[name] ?? security.listeners.QUORATE;
+    // A check never logs in, so SASL makes no difference.
+    return { name, host, port, securityProtocol: protocol === 'plaintext' ? 'PLAINTEXT' : 'SSL' };
+  });
+}
+
 function start(
   options: Omit<NodeWatchOptions, 'listenerName' | 'secureContext'>,
   listener: ReplicaListener | null,
-  otherCertificate: NodeWatchOptions['secureContext'],
+  { dir, controllerListeners, controllerCertificate }: OwnParts,
 ): StopWatch {
   const logError = ({ message }: QuorateError): void => options.log('warn', 'probe-failed', { error: message });
   const tls = listener?.tls ?? null;
   const read = tls === null ? null : caught(() => new ClientSecurity({ tls }, logError));
   if (read instanceof QuorateError) logError(read);
   const security = read instanceof QuorateError ? null : read;
-  const secureContext = () => security?.channels.context ?? otherCertificate();
-  const watch = new NodeWatch({ ...options, listenerName: listener?.name ?? null, secureContext });
+  const secureContext = () => security?.channels.context ?? controllerCertificate();
+  const openListenerChecks = (nowMs: () => number): ListenerChecks =>
+    new ListenerChecks(controllerListeners, {
+      nodeId: options.nodeId,
+      memory: new ListenerMemory(dir, options.log),
+      nowMs,
+      wallMs: Date.now,
+      secureContext: ({ role }) => (role === 'BROKER' ? secureContext() : controllerCertificate()),
+      visit: visitListener,
+    });
+  const watch = new NodeWatch({ ...options, listenerName: listener?.name ?? null, secureContext, openListenerChecks });
   return () => {
     watch.close();
     security?.close();

@@ -64,6 +64,7 @@ import {
   type UpdateFeaturesReply,
   updateFeatures,
 } from './features.ts';
+import { type DescribeListenersCommand, type DescribeListenersReply, describeListeners } from './listener-checks.ts';
 import {
   type CancelMoveJobCommand,
   type CancelMoveJobReply,
@@ -165,6 +166,7 @@ export type * from './configs.ts';
 export type * from './demotions.ts';
 export type * from './explanations.ts';
 export type * from './features.ts';
+export type * from './listener-checks.ts';
 export type * from './move-jobs.ts';
 export type * from './node-reports.ts';
 export type * from './partitions.ts';
@@ -184,6 +186,7 @@ export type ReadCommand =
   | DescribeLeadershipsCommand
   | ExplainCommand
   | DescribeFeaturesCommand
+  | DescribeListenersCommand
   | DescribeMoveJobsCommand
   | ListPartitionReassignmentsCommand
   | DescribeClientQuotasCommand
@@ -253,6 +256,7 @@ export interface Replies {
   readonly Explain: ExplainReply;
   readonly DescribeFeatures: DescribeFeaturesReply;
   readonly UpdateFeatures: UpdateFeaturesReply;
+  readonly DescribeListeners: DescribeListenersReply;
   readonly CancelMoveJob: CancelMoveJobReply;
   readonly DescribeMoveJobs: DescribeMoveJobsReply;
   readonly RecommissionBroker: RecommissionBrokerReply;
@@ -304,6 +308,7 @@ export const COMMANDS = {
   Explain: explain,
   DescribeFeatures: describeFeatures,
   UpdateFeatures: updateFeatures,
+  DescribeListeners: describeListeners,
   CancelMoveJob: cancelMoveJob,
   DescribeMoveJobs: describeMoveJobs,
   RecommissionBroker: recommissionBroker,

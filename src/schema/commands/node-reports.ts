@@ -6,6 +6,7 @@ import { type LimitUse, limitUses } from '../machine-limits.ts';
 import { message } from '../message.ts';
 import { listener } from './broker-listener.ts';
 import { change } from './declared.ts';
+import { type ListenerOrders, type ListenerReport, listenerOrders, listenerReport } from './listener-checks.ts';
 import {
   type ReadEndsOrder,
   type ReadEndsResult,
@@ -78,6 +79,8 @@ export interface ReportNodeCommand {
   readonly savedTails?: SavedTails;
   /** The limits of its machine that the node is near. Left out: none is known. */
   readonly nearLimits?: readonly LimitUse[];
+  /** Left out: the node runs release 0.4 or older. */
+  readonly listeners?: ListenerReport | undefined;
   /** At the other listeners. */
   readonly clientPorts?: readonly BrokerSighting[] | undefined;
   /** The topics whose newest batches on this node are all of idempotent producers. Sent only on request. */
@@ -136,6 +139,8 @@ export interface ReportNodeReply {
   readonly intervalMs: number;
   /** The node's own broker is among them. */
   readonly watched: readonly WatchedBroker[];
+  /** Left out: the node must check no listener. */
+  readonly listeners?: ListenerOrders | undefined;
   /** null: the node's broker goes on running. */
   readonly end: EndOrder | null;
   /** Only controllers of release 0.4 send this. `lockOutEpoch` has replaced it. */
@@ -206,6 +211,7 @@ export const reportNode = change<ReportNodeCommand, ReportNodeReply>('ReportNode
     strayPartitions: [10, absentAs(undefined, strayPartitions)],
     savedTails: [20, absentAs(undefined, savedTails)],
     nearLimits: [11, limitUses],
+    listeners: [30, absentAs(undefined, listenerReport)],
     clientPorts: [6, absentAs(undefined, wrappedList(brokerSighting))],
     idempotentTopics: [7, absentAs(undefined, wrappedList(string))],
     run: [12, absentAs(undefined, nodeRun)],
@@ -218,6 +224,7 @@ export const reportNode = change<ReportNodeCommand, ReportNodeReply>('ReportNode
     isEnabled: [1, bool],
     intervalMs: [2, uint32],
     watched: [3, repeated(watchedBroker)],
+    listeners: [30, absentAs(undefined, listenerOrders)],
     end: [4, optional(endOrder)],
     disconnect: [5, absentAs(undefined, disconnectOrder)],
     needsReading: [6, absentAs(undefined, bool)],

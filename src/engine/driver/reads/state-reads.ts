@@ -47,6 +47,7 @@ const FOR_ACTIVE_CONTROLLER: ReadonlySet<ReadCommand['kind']> = new Set<ReadComm
   'DescribeBrokers',
   'DescribeLeaderships',
   'DescribeMoveJobs',
+  'DescribeListeners',
   'DescribeRestart',
   'DescribeStopImpact',
   'Explain',
