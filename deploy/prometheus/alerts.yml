@@ -19,6 +19,14 @@ groups:
           summary: 'Only {{ $value }} controllers of {{ $labels.job }} can be reached, which is no majority.'
           description: Without a majority of the voters nothing can be changed. Start the others; if they are lost for good, see docs/disaster.md.
           runbook: docs/runbooks.md#quoratemajoritydown
+      - alert: QuorateVoterSilent
+        expr: max by (namespace, job, voter) (quorate_voter_silent) == 1
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: 'Voter {{ $labels.voter }} of {{ $labels.job }} takes no part in the quorum.'
+          description: Its process may run, but on a new disk or without its rights. `quorate cluster health` says why.
+          runbook: docs/runbooks.md#quoratevotersilent
       - alert: QuorateNoLeader
         expr: quorate_leader_id == -1
         for: 1m
@@ -159,6 +167,24 @@ groups:
           description: No replica was known to be complete. Either the last leader has returned after all eligible replicas crashed, or unclean.leader.election.enable allows it, or somebody has asked for it.
           runbook: docs/runbooks.md#quorateuncleanelections
 
+  - name: quorate-listeners
+    rules:
+      - alert: QuorateListenerFailing
+        expr: max by (namespace, job, node_id, listener) (quorate_listener_failing) == 1
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: 'New connections to listener {{ $labels.listener }} of node {{ $labels.node_id }} of {{ $labels.job }} fail.'
+          description: '`quorate cluster health` names the address and the cause.'
+          runbook: docs/runbooks.md#quoratelistenerfailing
+      - alert: QuorateBrokerCertificateExpires
+        expr: min by (namespace, job, node_id, listener) (quorate_listener_certificate_expiry_timestamp_seconds{role="broker"}) - time() < 14 * 86400
+        labels: {severity: warning}
+        annotations:
+          summary: 'The certificate that broker {{ $labels.node_id }} of {{ $labels.job }} serves ({{ $labels.listener }}) is valid for {{ $value | humanizeDuration }} more.'
+          description: Renew it. The alert ends only when new connections get the new one.
+          runbook: docs/runbooks.md#quoratebrokercertificateexpires
+
   - name: quorate-broker-disks
     rules:
       - alert: QuorateBrokerDiskNearlyFull
@@ -231,7 +257,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: 'The certificate of {{ $labels.instance }} ({{ $labels.listener }}) is valid for {{ $value | humanizeDuration }} more.'
-          description: Put a new one in its place; the controller reads it at once, the broker at its next start.
+          description: Renew it, and replace its files. The controller reads them at once.
           runbook: docs/runbooks.md#quoratecertificateexpires
       - alert: QuorateOpenFiles
         expr: process_open_fds{job=~".*quorate.*"} / process_max_fds{job=~".*quorate.*"} > 0.8

@@ -117,6 +117,8 @@ export interface ControllerDescription extends NodeStatus {
   readonly backupProblem?: string;
   /** Why the Kafka broker that this node runs does not serve. Left out if it serves, or if the node runs none. */
   readonly brokerProblem?: string;
+  /** Why its requests to the leader fail, as a predicate. Left out if they do not. */
+  readonly peerProblem?: string;
   /** The limits of its machine that the node is near. Left out: none is known. */
   readonly nearLimits?: readonly LimitUse[];
 }
@@ -144,6 +146,7 @@ export const controllerDescription = message<ControllerDescription>({
   backupProblem: [17, absentAs(undefined, string)],
   brokerProblem: [18, absentAs(undefined, string)],
   nearLimits: [19, limitUses],
+  peerProblem: [30, absentAs(undefined, string)],
 });
 
 /** A change of role, epoch or known leader on a node. */

@@ -3,13 +3,14 @@
  * problems. Exit code 0: healthy, 10: not healthy, 3: no controller can be reached.
  */
 import { configRequests } from '../../client/broker-requests.ts';
-import { findHealth, proposed } from '../../client/health/find-health.ts';
+import { awaitListeners, findHealth, proposed } from '../../client/health/find-health.ts';
 import {
   evaluateHealth,
   type HealthFindings,
   type HealthProblem,
   type HealthReport,
 } from '../../client/health/health-verdict.ts';
+import { knownListeners, listenerCounts } from '../../client/health/listener-health.ts';
 import { surveyControllers } from '../../client/health/survey.ts';
 import type { BrokerDescription } from '../../schema/commands/commands.ts';
 import { sicknessDetails, sicknessText } from '../../schema/sickness-text.ts';
@@ -48,7 +49,9 @@ async function health(context: CliContext, given: OptionsOf<[typeof WAIT]>): Pro
   const check = (): Promise<HealthFindings> =>
     withAdmin(io, options, async (admin, bootstrap) => {
       const survey = await surveyControllers(admin, bootstrap);
-      return findHealth(admin, survey, () => proposed(admin, () => io.monotonicMs()), configRequests(io, options));
+      const propose = () => proposed(admin, () => io.monotonicMs());
+      const found = await findHealth(admin, survey, propose, configRequests(io, options));
+      return awaitListeners(admin, found, (ms) => io.pause(ms));
     });
   const findings = await repeatCheck(
     io,
@@ -61,7 +64,10 @@ async function health(context: CliContext, given: OptionsOf<[typeof WAIT]>): Pro
   if (!report.healthy) context.exitWith(EXIT_CODES.unhealthy);
 }
 
-function healthData({ quorum, proposal, brokers, controllers }: HealthFindings, report: HealthReport): unknown {
+function healthData(
+  { quorum, proposal, brokers, controllers, listeners }: HealthFindings,
+  report: HealthReport,
+): unknown {
   const isCommitted = proposal !== null && !('failed' in proposal);
   const {
     kind: _,
@@ -82,11 +88,15 @@ function healthData({ quorum, proposal, brokers, controllers }: HealthFindings, 
     observers: typeof quorum === 'string' ? null : quorum.observers.map(({ id }) => id),
     brokers: !isKnown(brokers) ? null : { registered: brokers.length, fenced: fencedOf(brokers) },
     partitions: isCommitted ? partitions : null,
+    ...(knownListeners(listeners).length > 0 && { listeners }),
     ...(outdatedNodes && { outdatedNodes }),
   };
 }
 
-function healthLines({ quorum, proposal, brokers, controllers }: HealthFindings, report: HealthReport): string[] {
+function healthLines(
+  { quorum, proposal, brokers, controllers, listeners }: HealthFindings,
+  report: HealthReport,
+): string[] {
   const lines: Line[] = [['Healthy:', report.healthy ? 'yes' : 'no'], ...report.problems.flatMap(problemLines)];
   for (const remark of report.remarks) lines.push(['Remark:', remark]);
   lines.push(['Cluster ID:', clusterIdOf(controllers) || NO_CLUSTER_ID]);
@@ -105,10 +115,12 @@ function healthLines({ quorum, proposal, brokers, controllers }: HealthFindings,
     lines.push(['Partitions:', `${partitions}: ${wrong}`]);
   }
   if (isKnown(brokers)) lines.push(['Brokers:', `${brokers.length} registered, ${fencedOf(brokers)} fenced`]);
+  const counts = listenerCounts(knownListeners(listeners));
+  if (counts !== '') lines.push(['Listeners:', counts]);
   return lines.map(([label, text]) => `${label.padEnd(12)}${text}`);
 }
 
-/** The counts below the problems show what a sick broker has caused. */
+/** The counts below the problems show what a sick broker or a restart has caused. */
 function problemLines(problem: HealthProblem): readonly Line[] {
   if (problem.causedBy !== undefined) return [];
   const details = problem.sickness === undefined ? [] : sicknessDetails(problem.sickness);

@@ -8,6 +8,7 @@ import type { ControllerDescription, ReplicaDescription } from '../../schema/des
 import type { SurveyedController } from './survey.ts';
 
 const EMPTIED = 'docs/disaster.md, "A majority was emptied"';
+export const PEER_ADVICE = "check the addresses, and that its certificate or login is valid and has a node's rights";
 
 interface ReachableController {
   readonly address: string;

@@ -1,17 +1,24 @@
 /** Collects the facts about a cluster's health. Commits a no-op record, like any other change. */
-import { succeeded } from '../../base/error.ts';
+import { QuorateError, succeeded } from '../../base/error.ts';
 import { brokerKindOf } from '../../metadata/brokers.ts';
+import { idsOf, nodesAt } from '../../metadata/restart-job.ts';
+import { needsUpgrade } from '../../schema/command-frames.ts';
 import type { BrokerDescription, CheckHealthReply } from '../../schema/commands/commands.ts';
 import { withMarks } from '../moves/marked-brokers.ts';
 import type { HealthAdmin } from './health-admin.ts';
-import type { HealthFindings, Proposal } from './health-verdict.ts';
+import { evaluateHealth, type HealthFindings, type Proposal } from './health-verdict.ts';
 import {
   brokersForNewTopics,
   type ConfigsOf,
   DEFAULT_INTERNAL_FACTOR,
   internalTopicWarnings,
 } from './internal-topics.ts';
+import { type FoundListeners, knownListeners } from './listener-health.ts';
 import { orWhy, refusedCaller, type Survey } from './survey.ts';
+import { voterStates } from './voter-states.ts';
+
+/** Long enough for a check to confirm that a listener cannot be reached. */
+const LISTENER_WAIT = { attempts: 40, pauseMs: 250 };
 
 /** Commits a record and returns the result. */
 export type Propose = () => Promise<NonNullable<Proposal>>;
@@ -44,15 +51,57 @@ export async function findHealth(
   const jobs = needsJobs ? await orWhy(() => admin.execute({ kind: 'DescribeMoveJobs' })) : undefined;
   const canAsk = configsOf !== undefined && typeof brokers !== 'string' && !survey.quorum.ledByKafka;
   const internalTopics = canAsk ? await orWhy(() => checkInternalTopics(admin, brokers, configsOf)) : undefined;
+  const listeners = survey.quorum.ledByKafka ? undefined : await findListeners(admin);
+  const isWhole = !needsJobs && result.counts.underReplicatedPartitions === 0 && areVotersInStep(quorum);
+  // A turn only explains other problems, so a failure of the query changes no verdict.
+  const turn = survey.quorum.ledByKafka || isWhole ? undefined : await orWhy(() => findTurn(admin));
   return {
     controllers,
     quorum,
     proposal,
     brokers,
     histories,
+    ...(listeners !== undefined && { listeners }),
+    ...(typeof turn === 'object' && { turn }),
     ...(typeof jobs === 'object' && { jobs }),
     ...(typeof internalTopics === 'object' && { internalTopics }),
   };
+}
+
+/** Just after a start or a fail-over, a yes would be a guess. So it waits a little for the checks under way. */
+export async function awaitListeners(
+  admin: HealthAdmin,
+  first: HealthFindings,
+  pause: (ms: number) => Promise<void>,
+): Promise<HealthFindings> {
+  let findings = first;
+  for (let attempt = 0; attempt < LISTENER_WAIT.attempts; attempt++) {
+    const isPending = knownListeners(findings.listeners).some(({ state }) => state === 'PENDING');
+    if (!isPending || !evaluateHealth(findings).healthy) break;
+    await pause(LISTENER_WAIT.pauseMs);
+    findings = { ...findings, listeners: await findListeners(admin) };
+  }
+  return findings;
+}
+
+async function findListeners(admin: HealthAdmin): Promise<FoundListeners> {
+  try {
+    return (await admin.execute({ kind: 'DescribeListeners' })).listeners;
+  } catch (thrown) {
+    if (!(thrown instanceof QuorateError)) throw thrown;
+    return needsUpgrade(thrown) ? undefined : thrown.message;
+  }
+}
+
+async function findTurn(admin: HealthAdmin): Promise<HealthFindings['turn']> {
+  const { job, activity } = await admin.execute({ kind: 'DescribeRestart' });
+  return job?.state === 'RUNNING' ? { nodeIds: idsOf(nodesAt(job, 'CURRENT')), activity } : undefined;
+}
+
+function areVotersInStep(quorum: HealthFindings['quorum']): boolean {
+  return (
+    typeof quorum !== 'string' && voterStates(quorum).every(({ state }) => state === 'leader' || state === 'in-step')
+  );
 }
 
 /** It asks only the brokers of a small cluster, so that the usual check needs nothing but the controllers. */

@@ -9,17 +9,22 @@
  * 3. Whether a voter is to spare depends only on the voters, not on the controllers that a configuration names. A sole
  *    voter is not meant to have one.
  */
+
+import { nodesText } from '../../metadata/restart-job.ts';
 import { majorityOf } from '../../raft/majority.ts';
 import type { BrokerDescription, CheckHealthReply, DescribeMoveJobsReply } from '../../schema/commands/commands.ts';
 import type { Sickness } from '../../schema/commands/sickness.ts';
 import type { ElectionHistory, QuorumDescription, ReplicaDescription } from '../../schema/descriptions.ts';
 import { DIRECTORY_REPAIR } from '../../schema/directory-repair.ts';
+import { listenerFailureText } from '../../schema/listener-text.ts';
 import { stateAlarmText } from '../../schema/state-alarm.ts';
 import { records, seconds } from './amounts.ts';
-import { adviceWithoutLeader, directoryProblem, severalLeaders } from './directory-problem.ts';
+import { adviceWithoutLeader, directoryProblem, PEER_ADVICE, severalLeaders } from './directory-problem.ts';
 import { TOO_EARLY, undoEarlyAdoption } from './early-adoption.ts';
+import { type CausedBy, KnownCauses } from './known-causes.ts';
+import type { FoundListeners } from './listener-health.ts';
 import { remarksOn } from './remarks.ts';
-import { type CausedBy, SickBrokers } from './sick-brokers.ts';
+import { sickProblems } from './sick-brokers.ts';
 import { onlyFollowKafka, type SurveyedController } from './survey.ts';
 import { lagOf, msSince, sharedAddresses, type VoterCondition, voterStates } from './voter-states.ts';
 
@@ -44,6 +49,9 @@ export interface HealthFindings {
   readonly jobs?: DescribeMoveJobsReply;
   /** Why the brokers cannot create the topics that they need themselves. */
   readonly internalTopics?: readonly string[];
+  readonly listeners?: FoundListeners;
+  /** The nodes that have their turn in a rolling restart, and what it does. Left out unless something is missing. */
+  readonly turn?: { readonly nodeIds: readonly number[]; readonly activity: string | null };
 }
 
 /**
@@ -58,9 +66,11 @@ const PROBLEMS_BY_SEVERITY = [
   'states-differ',
   // Clients cannot read or write.
   'broker-sick',
+  'listener-failing',
   'offline-partitions',
   'under-min-isr-partitions',
   // The next failure does harm.
+  'node-restarting',
   'voter-silent',
   'voter-behind',
   'no-spare-voter',
@@ -71,6 +81,7 @@ const PROBLEMS_BY_SEVERITY = [
   'proposal-slow',
   'voters-share-address',
   'brokers-unknown',
+  'listeners-unknown',
 ] as const;
 
 export type HealthProblemCode = (typeof PROBLEMS_BY_SEVERITY)[number];
@@ -96,17 +107,20 @@ export function evaluateHealth(findings: HealthFindings): HealthReport {
   const { quorum } = findings;
   const states = typeof quorum === 'string' ? [] : voterStates(quorum);
   const canLose = typeof quorum === 'string' ? null : spare(states);
-  const sick = new SickBrokers(typeof findings.brokers === 'string' ? [] : (findings.brokers ?? []));
+  const brokers = typeof findings.brokers === 'string' ? [] : (findings.brokers ?? []);
+  const causes = new KnownCauses(brokers, findings.turn?.nodeIds ?? []);
   const problems: HealthProblem[] = [
-    ...sick.problems(),
+    ...sickProblems(brokers),
+    ...listenerProblems(findings.listeners, states, new KnownCauses(brokers, [])),
     ...(typeof quorum === 'string'
       ? [noLeader(findings.controllers, quorum)]
-      : [...voterProblems(findings, quorum, states, sick), ...addressProblems(quorum), ...stateProblems(quorum)]),
+      : [...voterProblems(findings, quorum, states, causes), ...addressProblems(quorum), ...stateProblems(quorum)]),
     ...leaderProblems(findings.controllers),
     ...proposalProblems(findings.proposal, typeof quorum !== 'string' && quorum.ledByKafka === true),
-    ...brokerProblems(findings.brokers ?? [], sick),
-    ...partitionProblems(findings.proposal, sick),
+    ...brokerProblems(findings.brokers ?? [], causes),
+    ...partitionProblems(findings.proposal, causes),
   ];
+  problems.push(...turnProblems(findings, problems));
   problems.sort((a, b) => PROBLEMS_BY_SEVERITY.indexOf(a.code) - PROBLEMS_BY_SEVERITY.indexOf(b.code));
   return { healthy: problems.length === 0, problems, remarks: remarksOn(findings), canLose, voters: states };
 }
@@ -138,17 +152,17 @@ function spare(states: readonly VoterCondition[]): number {
 }
 
 function voterProblems(
-  { controllers }: HealthFindings,
+  findings: HealthFindings,
   quorum: QuorumDescription,
   states: readonly VoterCondition[],
-  sick: SickBrokers,
+  causes: KnownCauses,
 ): HealthProblem[] {
   const problems: HealthProblem[] = [];
   for (const voter of quorum.voters) {
     const state = states.find(({ id }) => id === voter.id)?.state;
-    const cause = sick.causeOfLag([voter]);
+    const cause = causes.ofLag([voter]);
     if (state === 'silent')
-      problems.push({ code: 'voter-silent', message: silentMessage(voter, quorum, controllers), ...cause });
+      problems.push({ code: 'voter-silent', message: silentMessage(voter, quorum, findings), ...cause });
     if (state === 'behind') problems.push({ code: 'voter-behind', message: behindMessage(voter, quorum), ...cause });
   }
   // Invariant 3.
@@ -162,13 +176,13 @@ function voterProblems(
       ? `no more voters can be lost: ${needs}, and only that many are caught up`
       : `no voter can be lost: ${needs}; ${add}`;
   const lagging = states.filter(({ state }) => state === 'silent' || state === 'behind');
-  return [...problems, { code: 'no-spare-voter', message, ...sick.causeOfLag(lagging) }];
+  return [...problems, { code: 'no-spare-voter', message, ...causes.ofLag(lagging) }];
 }
 
 function silentMessage(
   voter: ReplicaDescription,
   quorum: QuorumDescription,
-  controllers: readonly SurveyedController[],
+  { controllers, turn }: HealthFindings,
 ): string {
   const ms = msSince(voter.lastFetchTimestampMs, quorum);
   const since = ms === null ? `in epoch ${quorum.leaderEpoch}` : `for ${seconds(ms)}`;
@@ -178,6 +192,7 @@ function silentMessage(
     const isAdopted = typeof queried?.status === 'object' && !queried.status.followsKafka;
     return isAdopted ? `voter ${voter.id} ${TOO_EARLY}: ${undoEarlyAdoption()}` : `${what}: start it, or see its log`;
   }
+  if (turn?.nodeIds.includes(voter.id) && typeof queried?.status !== 'object') return `${what}: it is restarting`;
   if (queried === undefined) return `${what}, and its address is not known`;
   if (typeof queried.status === 'string')
     return `${what} and does not answer (${queried.status}): start it, or see its log; if it is gone for good, run: quorate cluster remove-node ${voter.id}`;
@@ -187,6 +202,8 @@ function silentMessage(
   if (problem !== null) return `${what} ${where}: ${problem}`;
   if (queried.status.diskIsFull === true)
     return `${what} ${where}: its disk is full; free some space, and it resumes by itself`;
+  if (queried.status.peerProblem !== undefined)
+    return `${what} ${where}: it ${queried.status.peerProblem}; ${PEER_ADVICE}`;
   const kept = queried.status.logEndOffset - (voter.logEndOffset ?? 0);
   if (voter.logEndOffset !== null && kept > 0)
     return `${what} ${where}: its disk is slow, ${records(kept)} that it has received are not flushed; see its log`;
@@ -232,7 +249,30 @@ function proposalProblems(proposal: Proposal, ledByKafka: boolean): HealthProble
   return [{ code: 'proposal-slow', message: `${took}: the network or the disks of most voters are slow` }];
 }
 
-function brokerProblems(brokers: readonly BrokerDescription[] | string, sick: SickBrokers): HealthProblem[] {
+/** A silent voter has its own problem. A restart excuses no listener, so `sick` knows only the sick brokers. */
+function listenerProblems(
+  listeners: FoundListeners,
+  voters: readonly VoterCondition[],
+  sick: KnownCauses,
+): HealthProblem[] {
+  if (typeof listeners === 'string')
+    return [
+      { code: 'listeners-unknown', message: `the leader did not describe the listeners: ${listeners}; try again` },
+    ];
+  const isSilent = (nodeId: number): boolean => voters.some(({ id, state }) => id === nodeId && state === 'silent');
+  return (listeners ?? [])
+    .filter(({ state, role, nodeId }) => state === 'FAILING' && (role === 'BROKER' || !isSilent(nodeId)))
+    .map((one) => ({ code: 'listener-failing', message: listenerFailureText(one), ...sick.ofBroker(one.nodeId) }));
+}
+
+/** The one problem that stands for all that a turn has caused. */
+function turnProblems({ turn }: HealthFindings, others: readonly HealthProblem[]): HealthProblem[] {
+  if (turn === undefined || !others.some(({ causedBy }) => turn.nodeIds.some((id) => id === causedBy))) return [];
+  const what = `a rolling restart is at ${nodesText(turn.nodeIds)}${turn.activity === null ? '' : ` (${turn.activity})`}`;
+  return [{ code: 'node-restarting', message: `${what}: stop no other node; see: quorate cluster restart --status` }];
+}
+
+function brokerProblems(brokers: readonly BrokerDescription[] | string, causes: KnownCauses): HealthProblem[] {
   if (typeof brokers === 'string')
     return [{ code: 'brokers-unknown', message: `the leader did not describe the brokers: ${brokers}` }];
   return brokers
@@ -240,11 +280,11 @@ function brokerProblems(brokers: readonly BrokerDescription[] | string, sick: Si
     .map(({ brokerId, fencedReason }) => ({
       code: 'broker-fenced',
       message: `broker ${brokerId} is fenced${fencedReason === null ? '' : `: ${fencedReason}`}`,
-      ...sick.causeOfFencing(brokerId),
+      ...causes.ofBroker(brokerId),
     }));
 }
 
-function partitionProblems(proposal: Proposal, sick: SickBrokers): HealthProblem[] {
+function partitionProblems(proposal: Proposal, causes: KnownCauses): HealthProblem[] {
   if (proposal === null || 'failed' in proposal) return [];
   const { offlinePartitions, underReplicatedPartitions, underMinIsrPartitions } = proposal.counts;
   const problems: HealthProblem[] = [];
@@ -255,7 +295,7 @@ function partitionProblems(proposal: Proposal, sick: SickBrokers): HealthProblem
   add('offline-partitions', offlinePartitions, 'without a leader: quorate partitions explain says why');
   const fewer = 'with fewer in-sync replicas than min.insync.replicas: brokers may refuse writes with acks=all';
   add('under-min-isr-partitions', underMinIsrPartitions, `${fewer}; quorate partitions explain says what to do`);
-  const cause = sick.causeOfMissingReplicas(proposal.counts);
+  const cause = causes.ofMissingReplicas(proposal.counts);
   add('under-replicated-partitions', underReplicatedPartitions, 'with replicas out of sync', cause);
   for (const { brokerId, replicas } of proposal.counts.failedDirectories) {
     const what = `broker ${brokerId} has a failed log directory with ${replicas} ${replicas === 1 ? 'replica' : 'replicas'}`;

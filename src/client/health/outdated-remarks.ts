@@ -1,9 +1,10 @@
 /** Names the nodes that run with an outdated file or release. Pure. */
 import { nodesText } from '../../metadata/restart-job.ts';
+import { majorityOf } from '../../raft/majority.ts';
 import type { OutdatedNode } from '../../schema/commands/node-run.ts';
 
 /** Nodes with the same changes share a remark. */
-export function outdatedRemarks(nodes: readonly OutdatedNode[]): readonly string[] {
+export function outdatedRemarks(nodes: readonly OutdatedNode[], voterIds: readonly number[]): readonly string[] {
   const byChanges = new Map<string, readonly number[]>();
   for (const { nodeId, changes } of nodes) {
     const text = changes.join(', and ');
@@ -11,6 +12,8 @@ export function outdatedRemarks(nodes: readonly OutdatedNode[]): readonly string
   }
   return [...byChanges].map(([text, ids]) => {
     const what = `${nodesText(ids)} ${ids.length === 1 ? 'is' : 'are'} outdated: ${text}`;
+    if (majorityOf(voterIds.length) === voterIds.length && ids.some((id) => voterIds.includes(id)))
+      return `${what}; no voter is to spare, so apply that with a restart by hand (systemctl restart quorate)`;
     return `${what}; to apply that, run: quorate cluster restart --id ${ids.join()}`;
   });
 }

@@ -6,6 +6,7 @@ import type { BrokerDescription } from '../../schema/commands/commands.ts';
 import type { ElectionHistory } from '../../schema/descriptions.ts';
 import { records, seconds } from './amounts.ts';
 import type { HealthFindings } from './health-verdict.ts';
+import { certificateRemarks, flawRemarks, knownListeners, uncheckedRemarks } from './listener-health.ts';
 import { machineRemarks } from './machine-remarks.ts';
 import { outdatedRemarks } from './outdated-remarks.ts';
 import { rackRemarks } from './rack-remarks.ts';
@@ -55,12 +56,15 @@ export function remarksOn(findings: HealthFindings): string[] {
   const voterIds = states.map(({ id }) => id);
   const rackRisks = proposal !== null && 'counts' in proposal ? proposal.counts.rackRisks : undefined;
   const canRepair = typeof quorum !== 'string' && !quorum.ledByKafka && proposal !== null && 'counts' in proposal;
+  const outsideTurn = known.filter(({ brokerId }) => !findings.turn?.nodeIds.includes(brokerId));
   return [
-    ...(canRepair ? repairRemarks(known, proposal.counts, jobs, controllers) : []),
+    ...(canRepair ? repairRemarks(outsideTurn, proposal.counts, jobs, controllers) : []),
     ...internalTopics,
-    ...(canRepair ? outdatedRemarks(proposal.counts.outdatedNodes ?? []) : []),
+    ...(canRepair && findings.turn === undefined ? outdatedRemarks(proposal.counts.outdatedNodes ?? [], voterIds) : []),
     ...recoveryRemarks(known),
     ...remarks,
+    ...listenerWarnings(findings),
+    ...uncheckedRemarks(knownListeners(findings.listeners)),
     ...spaceRemarks(known),
     ...machineRemarks(controllers, known),
     ...rackRemarks(known, voterIds, rackRisks ?? []),
@@ -74,6 +78,12 @@ export function remarksOn(findings: HealthFindings): string[] {
     ...histories.flatMap(diskRemarks),
     ...clockRemarks(histories),
   ];
+}
+
+/** The remarks about listeners that need an operator. The time is that of the controllers. */
+export function listenerWarnings({ listeners, histories }: HealthFindings): readonly string[] {
+  const known = knownListeners(listeners);
+  return [...certificateRemarks(known, Math.max(0, ...histories.map(({ wallMs }) => wallMs))), ...flawRemarks(known)];
 }
 
 /**

@@ -24,9 +24,10 @@ import { MetadataState } from '../../metadata/metadata-state.ts';
 import type { RaftEffect, RaftEvent } from '../../raft/events.ts';
 import { Raft } from '../../raft/raft.ts';
 import { because, type RoleChangeReason } from '../../raft/role-change-reason.ts';
-import type { RaftStatus } from '../../raft/status.ts';
+import type { RaftStatus, ReplicaDescription } from '../../raft/status.ts';
 import { type Command, isRead, type Sickness } from '../../schema/commands/commands.ts';
 import type { DiskSpace } from '../../schema/commands/disk-space.ts';
+import type { ListenerVerdict } from '../../schema/commands/listener-checks.ts';
 import type { CommandResult, FinalizedFeatures, LeaderAddress, NodeStatus } from '../../schema/descriptions.ts';
 import type { MetadataLog } from '../storage/log/log.ts';
 import { anotherProcess } from './another-process.ts';
@@ -309,6 +310,16 @@ export class Driver implements ControllerService {
   diskSpaces(): ReadonlyMap<number, DiskSpace> {
     const { clock } = this.#ports;
     return this.#machine.controller.diskSpaces({ monotonicMs: clock.monotonicMs(), wallMs: clock.wallMs() });
+  }
+
+  listeners(): readonly ListenerVerdict[] {
+    return this.#machine.controller.listeners(this.#ports.clock.monotonicMs());
+  }
+
+  /** Empty unless this node leads. */
+  followingVoters(): readonly ReplicaDescription[] {
+    const { voters, leaderId } = this.#raft.describe(this.#ports.clock.monotonicMs());
+    return this.#raft.status().role === 'leader' ? voters.filter(({ id }) => id !== leaderId) : [];
   }
 
   load(): DriverLoad {

@@ -40,8 +40,8 @@ export class PeerTransport implements Transport {
   readonly #tls: ChannelTls;
   readonly #requests: Limiter;
   readonly #links = new Map<NodeId, PeerLink>();
-  /** Nodes that cannot be reached and were logged: there is one log line for each outage. */
-  readonly #reported = new Set<NodeId>();
+  /** Nodes that cannot be reached, with the last reason, the newest last. There is one log line for each outage. */
+  readonly #reported = new Map<NodeId, string>();
   readonly #fetched: (ms: number) => void;
   readonly #traffic = { requests: 0, responses: 0, sentBytes: 0, receivedBytes: 0 };
   #inbox: RaftInbox | null = null;
@@ -93,6 +93,11 @@ export class PeerTransport implements Transport {
     if (isCutOff) for (const link of this.#links.values()) link.drop();
   }
 
+  /** Why the requests to the leader fail, or without a leader the last ones, as a predicate; null: they do not. */
+  problemWith(leaderId: NodeId | null): string | null {
+    return (leaderId === null ? [...this.#reported.values()].at(-1) : this.#reported.get(leaderId)) ?? null;
+  }
+
   get traffic(): PeerTraffic {
     return this.#traffic;
   }
@@ -139,10 +144,10 @@ export class PeerTransport implements Transport {
     });
   }
 
-  #report(to: NodeId, detail: Readonly<Record<string, unknown>>): void {
-    if (this.#reported.has(to)) return;
-    this.#reported.add(to);
-    this.#log('warn', 'peer-unreachable', detail);
+  #report(to: NodeId, detail: { readonly to: NodeId; readonly address?: string; readonly reason: string }): void {
+    const isLogged = this.#reported.delete(to);
+    this.#reported.set(to, `cannot work with ${detail.address ?? `controller ${to}`} (${detail.reason})`);
+    if (!isLogged) this.#log('warn', 'peer-unreachable', detail);
   }
 }
 

@@ -69,6 +69,7 @@ export interface GrpcServerOptions {
   readonly brokersWithNewerMetadata: () => readonly number[];
   /** Left out by a server without backups, or without a broker; see {@link ControllerDescription}. */
   readonly backupProblem?: () => string | null;
+  readonly peerProblem?: () => string | null;
   readonly brokerProblem?: (() => string | null) | undefined;
   readonly nearLimits?: (() => readonly LimitUse[] | null) | undefined;
   /** Receives the raft requests of other controllers: the transport's `incoming`. */
@@ -293,12 +294,13 @@ function closed(servers: readonly Server[], health: Health, graceMs: number): Pr
 
 function nodeProblems(
   options: GrpcServerOptions,
-): Pick<ControllerDescription, 'backupProblem' | 'brokerProblem' | 'nearLimits'> {
+): Pick<ControllerDescription, 'backupProblem' | 'brokerProblem' | 'nearLimits' | 'peerProblem'> {
   const [backupProblem, brokerProblem] = [options.backupProblem?.(), options.brokerProblem?.()];
-  const nearLimits = options.nearLimits?.();
+  const [nearLimits, peerProblem] = [options.nearLimits?.(), options.peerProblem?.()];
   return {
     ...(backupProblem && { backupProblem }),
     ...(brokerProblem && { brokerProblem }),
+    ...(peerProblem && { peerProblem }),
     ...(nearLimits && { nearLimits }),
   };
 }

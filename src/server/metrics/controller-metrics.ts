@@ -2,12 +2,15 @@
  * The metrics of a controller: name, help text and value. The names are stable, because dashboards and alerts use them.
  * A test compares them with a running controller.
  */
+
+import { SILENT_MS } from '../../client/health/voter-states.ts';
 import type { FencingCause } from '../../controller/brokers/broker-sessions.ts';
 import { runningJob } from '../../metadata/moves/move-tables.ts';
 import { NO_LEADER } from '../../metadata/records.ts';
 import type { RoleName } from '../../raft/events.ts';
 import { BACKUP_METRICS } from './backup-metrics.ts';
 import type { Series } from './exposition.ts';
+import { LISTENER_METRICS } from './listener-metrics.ts';
 import { PROCESS_METRICS } from './process-metrics.ts';
 import { type CommonScrape, counter, gauge, histogram } from './scrape.ts';
 import { SICKNESS_METRICS } from './sickness-metrics.ts';
@@ -34,6 +37,14 @@ export const CONTROLLER_METRICS = {
   ),
   quorate_voter: gauge('1 if this controller is a voter, else 0.', ({ raft }) => Number(raft.isVoter)),
   quorate_voters: gauge<CommonScrape>('Voters, as far as this controller knows.', ({ voterCount }) => voterCount),
+  quorate_voter_silent: gauge(
+    '1 if another voter does not fetch, else 0, at the leader; label voter.',
+    ({ followingVoters }) =>
+      followingVoters.map(({ id, msSinceLastFetch: ms }) => [
+        { voter: String(id) },
+        Number(ms === null || ms > SILENT_MS),
+      ]),
+  ),
   quorate_epoch: gauge<CommonScrape>('The epoch of the quorum.', ({ status }) => status.epoch),
   quorate_leader_id: gauge<CommonScrape>(
     'Node id of the leader, as far as this controller knows; -1: none.',
@@ -102,6 +113,7 @@ export const CONTROLLER_METRICS = {
   ),
   quorate_brokers_demoted: gauge<CommonScrape>('Demoted brokers.', ({ state }) => state.demotedBrokers.size),
   ...SICKNESS_METRICS,
+  ...LISTENER_METRICS,
   quorate_topics: gauge<CommonScrape>('Topics.', ({ state }) => state.topics.size),
   quorate_partitions: gauge<CommonScrape>('Partitions.', ({ partitions }) => partitions.total),
   quorate_partitions_offline: gauge<CommonScrape>(

@@ -2,8 +2,10 @@
 import type { BoundUse } from '../../base/limiter.ts';
 import type { DriverInspection } from '../../engine/driver/inspection.ts';
 import type { PeerTransport } from '../../net/peer/peer-transport.ts';
+import type { ReplicaDescription } from '../../raft/status.ts';
 import type { FailedDirectory } from '../../schema/commands/brokers.ts';
 import type { DiskSpace } from '../../schema/commands/disk-space.ts';
+import type { ListenerVerdict } from '../../schema/commands/listener-checks.ts';
 import type { Sickness } from '../../schema/commands/sickness.ts';
 import type { NodeStatus } from '../../schema/descriptions.ts';
 import type { BrokerRow, PartitionCounts } from '../console/api.ts';
@@ -41,6 +43,8 @@ export interface Scrape extends CommonScrape, DriverInspection {
   readonly measures: Measures;
   readonly recent: RecentAverages;
   readonly sickBrokers: readonly Sickness[];
+  readonly listeners: readonly ListenerVerdict[];
+  readonly followingVoters: readonly ReplicaDescription[];
   readonly traffic: PeerTransport['traffic'];
   /** null: unknown. */
   readonly disk: { readonly freeBytes: number; readonly sizeBytes: number } | null;

@@ -105,6 +105,8 @@ export class NodeMetrics {
       measures,
       recent: this.#averages,
       sickBrokers: driver.sickBrokers(),
+      listeners: driver.listeners(),
+      followingVoters: driver.followingVoters(),
       traffic: transport.traffic,
       bounds: bounds(),
       certificates: ports.certificates,

@@ -257,6 +257,7 @@ export async function startHoldingController(
     ],
     flushP99Ms: () => metrics.flushP99Ms,
     brokersWithNewerMetadata: () => brokers.restore?.guard.brokersWithNewerMetadata() ?? [],
+    peerProblem: () => transport.problemWith(driver.status().leader?.id ?? null),
     backupProblem: () => backups?.problem ?? null,
     brokerProblem,
     nearLimits,

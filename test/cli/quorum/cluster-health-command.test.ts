@@ -18,6 +18,8 @@ function cluster(reachable: readonly number[], underReplicated = 0): FakeAdmin {
       failedDirectories: [],
     }),
     DescribeBrokers: () => ({ kind: 'DescribeBrokers', brokers: [] }),
+    DescribeListeners: () => ({ kind: 'DescribeListeners', listeners: [] }),
+    DescribeRestart: () => ({ kind: 'DescribeRestart', job: null, activity: null }),
   });
   admin.quorum = { ...QUORUM, observers: [] };
   admin.nodes = new Map(reachable.map((id) => [`127.0.0.1:${19_090 + id}`, { id, leader: 2, changes: [] }]));
@@ -42,7 +44,7 @@ Proposal:   committed, took 0 ms
 Partitions: 12: 0 offline, 0 under-replicated, 0 under min ISR
 Brokers:    0 registered, 0 fenced
 `);
-  expect(admin.asked.map(({ kind }) => kind)).toEqual(['CheckHealth', 'DescribeBrokers']);
+  expect(admin.asked.map(({ kind }) => kind)).toEqual(['CheckHealth', 'DescribeBrokers', 'DescribeListeners']);
   expect(admin.isClosed).toBe(true);
 });
 

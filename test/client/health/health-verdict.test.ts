@@ -1,118 +1,30 @@
 import { describe, expect, test } from 'vitest';
 import { epoch, offset } from '../../../src/base/ids.ts';
-import type { Uuid } from '../../../src/base/uuid.ts';
 import { findHealth } from '../../../src/client/health/find-health.ts';
 import type { HealthAdmin } from '../../../src/client/health/health-admin.ts';
 import { evaluateHealth, type HealthFindings } from '../../../src/client/health/health-verdict.ts';
 import { RECENT_MS } from '../../../src/client/health/remarks.ts';
 import type { SurveyedController } from '../../../src/client/health/survey.ts';
-import type { BrokerDescription, CheckHealthReply } from '../../../src/schema/commands/commands.ts';
-import type {
-  ControllerDescription,
-  ElectionHistory,
-  QuorumDescription,
-  ReplicaDescription,
-} from '../../../src/schema/descriptions.ts';
+import type { BrokerDescription } from '../../../src/schema/commands/commands.ts';
+import type { ReplicaDescription } from '../../../src/schema/descriptions.ts';
 import { DIRECTORY_IDS, STATE_ALARM, TOPIC_ID } from '../../cli/fake-admin.ts';
-import { brokerDescription, controllerDescription } from '../../fixtures/descriptions.ts';
 import { sickness } from '../../fixtures/sickness.ts';
-
-const NOW = 1_700_000_000_000;
-const END = 1000;
-
-function directoryOf(id: number): Uuid {
-  return DIRECTORY_IDS[(id - 1) % DIRECTORY_IDS.length] as Uuid;
-}
-
-/** A replica that fetched and was caught up the given number of milliseconds ago; null: never in this epoch. */
-function replica(id: number, lag: number, fetchedAgo: number | null, caughtUpAgo = fetchedAgo): ReplicaDescription {
-  return {
-    id,
-    directoryId: directoryOf(id),
-    endpoints: [],
-    logEndOffset: fetchedAgo === null ? null : offset(END - lag),
-    lastFetchTimestampMs: fetchedAgo === null ? null : NOW - fetchedAgo,
-    lastCaughtUpTimestampMs: caughtUpAgo === null ? null : NOW - caughtUpAgo,
-  };
-}
-
-function quorum(
-  followers: readonly ReplicaDescription[],
-  observers: readonly ReplicaDescription[] = [],
-): QuorumDescription {
-  const voters = [replica(1, 0, 0), ...followers];
-  const rest = { voters, observers, stateAlarm: null };
-  return { clusterId: 'c', leaderId: 1, leaderEpoch: epoch(4), highWatermark: offset(END), ...rest };
-}
-
-function responses(id: number, logEndOffset = END, bounds: ControllerDescription['bounds'] = []): SurveyedController {
-  const status = controllerDescription(END, {
-    nodeId: id,
-    directoryId: directoryOf(id),
-    role: id === 1 ? 'leader' : 'follower',
-    epoch: epoch(4),
-    active: id === 1,
-    logEndOffset: offset(logEndOffset),
-    bounds,
-  });
-  return { address: `host${id}:9090`, id, status };
-}
-
-/** The same controller with some of its status overridden. */
-function on(controller: SurveyedController, more: Partial<ControllerDescription>): SurveyedController {
-  if (typeof controller.status === 'string') throw new Error('it does not answer');
-  return { ...controller, status: { ...controller.status, ...more } };
-}
-
-function isSilent(id: number): SurveyedController {
-  return { address: `host${id}:9090`, id, status: 'connection refused' };
-}
-
-function broker(brokerId: number, more: Partial<BrokerDescription> = {}): BrokerDescription {
-  return brokerDescription({ brokerId, ...more });
-}
-
-function counts(offline: number, underReplicated: number, underMinIsr: number): CheckHealthReply {
-  return {
-    kind: 'CheckHealth',
-    partitions: 500,
-    offlinePartitions: offline,
-    underReplicatedPartitions: underReplicated,
-    underMinIsrPartitions: underMinIsr,
-    failedDirectories: [],
-  };
-}
-
-function clockOf(nodeId: number, aheadMs: number): ElectionHistory {
-  return { nodeId, wallMs: NOW + aheadMs, changes: [] };
-}
-
-function gaveUp(agoMs: number, cause: string): ElectionHistory {
-  const roles = { from: 'leader', to: 'resigned' } as const;
-  const change = {
-    wallMs: NOW - agoMs,
-    epoch: epoch(3),
-    ...roles,
-    leaderId: null,
-    cause,
-    reason: 'no flush for 300 ms',
-  };
-  return { nodeId: 2, wallMs: NOW, changes: [change] };
-}
-
-const WELL: HealthFindings = {
-  controllers: [1, 2, 3].map((id) => responses(id)),
-  quorum: quorum([replica(2, 0, 40), replica(3, 1, 90, 400)]),
-  proposal: { tookMs: 3, counts: counts(0, 0, 0) },
-  brokers: [broker(101), broker(102)],
-  histories: [],
-};
-
-const NO_LEADER = { quorum: 'nobody knows one', proposal: null, brokers: null } as const;
-
-const QUIET = quorum([replica(2, 0, 40), replica(3, 0, 40)]);
-
-const TWO_OF_THREE = quorum([replica(2, 0, 40), replica(3, 7, 5_200)]);
+import {
+  broker,
+  clockOf,
+  counts,
+  END,
+  gaveUp,
+  isSilent,
+  NO_LEADER,
+  on,
+  QUIET,
+  quorum,
+  replica,
+  responses,
+  TWO_OF_THREE,
+  WELL,
+} from './findings.ts';
 
 /**
  * Each case has the findings and the expected report: problems by code and a part of their text, remarks, and how many

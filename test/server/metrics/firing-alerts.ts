@@ -15,6 +15,7 @@ const ONE = { job: 'quorate', instance: 'a' };
 const A = '{job="quorate", instance="a"}';
 const B = '{job="quorate", instance="b"}';
 const C = '{job="quorate", instance="c"}';
+const CLIENTS = '{job="quorate", instance="a", node_id="2", role="broker", listener="CLIENTS"}';
 
 export const FIRING: Readonly<Record<string, Firing>> = {
   QuorateControllerDown: {
@@ -28,6 +29,12 @@ export const FIRING: Readonly<Record<string, Firing>> = {
     at: '2m',
     labels: JOB,
     summary: 'Only 1 controllers of quorate can be reached, which is no majority.',
+  },
+  QuorateVoterSilent: {
+    series: { 'quorate_voter_silent{job="quorate", instance="a", voter="3"}': '1x20' },
+    at: '11m',
+    labels: { ...JOB, voter: '3' },
+    summary: 'Voter 3 of quorate takes no part in the quorum.',
   },
   QuorateNoLeader: {
     series: { [`quorate_leader_id${A}`]: '-1x10', [`quorate_leader_id${B}`]: '2x10' },
@@ -151,6 +158,18 @@ export const FIRING: Readonly<Record<string, Firing>> = {
     at: '5m',
     labels: JOB,
     summary: 'Partitions of quorate have got leaders that may lack records.',
+  },
+  QuorateListenerFailing: {
+    series: { [`quorate_listener_failing${CLIENTS}`]: '1x10' },
+    at: '2m',
+    labels: { ...JOB, node_id: '2', listener: 'CLIENTS' },
+    summary: 'New connections to listener CLIENTS of node 2 of quorate fail.',
+  },
+  QuorateBrokerCertificateExpires: {
+    series: { [`quorate_listener_certificate_expiry_timestamp_seconds${CLIENTS}`]: '864060x10' },
+    at: '1m',
+    labels: { ...JOB, node_id: '2', listener: 'CLIENTS' },
+    summary: 'The certificate that broker 2 of quorate serves (CLIENTS) is valid for 10d 0h 0m 0s more.',
   },
   QuorateBrokerDiskNearlyFull: {
     series: { 'quorate_broker_disk_nearly_full{job="quorate", instance="a", broker="2", path="/data"}': '1x10' },

@@ -22,7 +22,13 @@ export async function bugReport(
   ]);
   return new Map([
     json('doctor', summary),
-    json('health', { ...evaluateHealth(facts.health), proposal, quorum, controllers }),
+    json('health', {
+      ...evaluateHealth(facts.health),
+      proposal,
+      quorum,
+      controllers,
+      listeners: facts.health.listeners,
+    }),
     json('brokers', facts.brokers),
     json('topics', facts.topics),
     json('features', features),

@@ -20,10 +20,15 @@ const SECURITY_KEYS: ReadonlyMap<string, string> = new Map([
 
 type NodeValues = readonly { readonly nodeId: number; readonly value: string | null }[];
 
-export function* differingFiles({ nodes, brokerConfigs, health: { proposal } }: ClusterFacts): Iterable<Finding> {
+export function* differingFiles({
+  nodes,
+  brokerConfigs,
+  health: { proposal, quorum },
+}: ClusterFacts): Iterable<Finding> {
   // All other findings are about what the nodes run with. Their files may have changed since.
   const outdated = proposal !== null && 'counts' in proposal ? proposal.counts.outdatedNodes : undefined;
-  for (const remark of outdatedRemarks(outdated ?? [])) yield warning('files', remark);
+  const voterIds = typeof quorum === 'string' ? [] : quorum.voters.map(({ id }) => id);
+  for (const remark of outdatedRemarks(outdated ?? [], voterIds)) yield warning('files', remark);
   const releases = difference(nodes.map(({ nodeId, release }) => ({ nodeId, value: release })));
   if (releases !== null) yield warning('releases', `Quorate is ${releases}; finish the upgrade`);
   // The broker and the controller of a node may read the same key.

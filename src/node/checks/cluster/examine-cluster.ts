@@ -1,7 +1,9 @@
 /** Finds what makes a cluster unfit for production. A sound cluster has no findings. */
 import { counted } from '../../../base/text/sentences.ts';
 import { evaluateHealth } from '../../../client/health/health-verdict.ts';
+import { knownListeners, uncheckedRemarks } from '../../../client/health/listener-health.ts';
 import { rackRemarks } from '../../../client/health/rack-remarks.ts';
+import { listenerWarnings } from '../../../client/health/remarks.ts';
 import { QUORATE } from '../../../config/config.ts';
 import { type Finding, problem, warning } from '../doctor-finding.ts';
 import { type ClusterFacts, groupedBy, listed } from './cluster-facts.ts';
@@ -15,9 +17,12 @@ const ADD_NODE = 'docs/change-the-quorum.md, "Add a node"';
 
 /** Problems come first. */
 export function examineCluster(facts: ClusterFacts): readonly Finding[] {
-  const [worst] = evaluateHealth(facts.health).problems;
+  const { problems } = evaluateHealth(facts.health);
+  const worst = problems.find(({ code }) => code !== 'listener-failing');
   const findings = [
     ...(worst === undefined ? [] : [problem('health', `${worst.message}; see quorate cluster health`)]),
+    ...problems.flatMap(({ code, message }) => (code === 'listener-failing' ? [problem('listeners', message)] : [])),
+    ...listenerWarnings(facts.health).map((remark) => warning('listeners', remark)),
     ...facts.gaps.map((gap) => problem('unchecked', gap)),
     ...quorumFindings(facts),
     ...replicaFindings(facts),
@@ -29,11 +34,13 @@ export function examineCluster(facts: ClusterFacts): readonly Finding[] {
 }
 
 /** What the command cannot see, even in a sound cluster. */
-export function notesOn({ brokers, nodes, gaps }: ClusterFacts): readonly string[] {
+export function notesOn({ brokers, nodes, gaps, health }: ClusterFacts): readonly string[] {
+  const unchecked = uncheckedRemarks(knownListeners(health.listeners));
   const described = nodes.flatMap(({ nodeId, brokerSettings }) => (brokerSettings.length > 0 ? nodeId : []));
   const others = brokers.flatMap(({ brokerId }) => (described.includes(brokerId) ? [] : brokerId));
-  if (others.length === 0 || gaps.length > 0) return [];
+  if (others.length === 0 || gaps.length > 0) return unchecked;
   return [
+    ...unchecked,
     `only nodes with a controller describe their machines and logs; run quorate doctor on ${listed('node', others)}`,
   ];
 }
