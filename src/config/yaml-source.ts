@@ -30,7 +30,9 @@ const TEXT_KEYS: readonly string[] = [...SECRET_KEYS, 'clusterId'];
 const ODD_BLANK = /^[^#\n]*?[\u00a0\u2000-\u200d\u202f\u3000]/m;
 
 /** Parses `text` and replaces its placeholders. If it is not valid YAML, throws an error with line and column. */
-export function readYaml(file: string, text: string, environment: Environment): YamlSource {
+export function readYaml(file: string, written: string, environment: Environment): YamlSource {
+  // YAML allows a carriage return alone as a line end, but the parser does not.
+  const text = written.replace(/\r(?!\n)/g, '\n');
   const lines = new LineCounter();
   const document = parseDocument(text, { lineCounter: lines, prettyErrors: false, version: '1.2', merge: true });
   const placeAt = (offset: number): Place => {

@@ -17,6 +17,12 @@ test('keeps an all-digit cluster id in cluster.yaml as a string', () => {
   expect(parseConfig('cluster.yaml', text).config.clusterId).toBe('0123');
 });
 
+test('reads YAML whose lines end with a carriage return alone, and counts those lines', () => {
+  const parse = (text: string) => parseConfig('cluster.yaml', text.replaceAll('\n', '\r'));
+  expect(parse(`# A comment\n${ONE}`).config.controllers).toHaveLength(1);
+  expect(() => parse(`# A comment\n${ONE}unknown: 1\n`)).toThrow('cluster.yaml:3:1');
+});
+
 describe('the cluster.yaml of this repository', () => {
   const text = readFileSync('cluster.yaml', 'utf8');
 
