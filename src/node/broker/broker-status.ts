@@ -1,6 +1,6 @@
 /** The file in which `quorate server` tells other commands on this machine whether its broker is ready. */
 import { readFileSync, statSync } from 'node:fs';
-import { rename, rm, utimes, writeFile } from 'node:fs/promises';
+import { readFile, rename, rm, utimes, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { stateError } from '../../base/common-errors.ts';
 import type { KafkaBroker } from '../../config/kafka/kafka-broker.ts';
@@ -42,6 +42,12 @@ export function readBrokerStatus({ dirs: [dir] }: KafkaBroker): BrokerStatus | n
   return {
     problem: isStale ? `\`quorate server\` has stopped updating ${file}: that disk or the process hangs` : null,
   };
+}
+
+/** The process of `quorate server` that runs this broker; null: it has ended. Rejects if the file cannot be read. */
+export async function supervisorPidOf({ dirs: [dir] }: KafkaBroker): Promise<number | null> {
+  const [writer = ''] = (await readFile(join(dir, STATUS_FILE), 'utf8')).split('\n');
+  return isAlive(writer) ? Number.parseInt(writer, 10) : null;
 }
 
 /** Writes the status. It has one call in flight at most, so a disk that hangs takes one thread of the pool. */

@@ -33,6 +33,7 @@ import { type Finding, ok, orProblem, problem, warning } from './doctor-finding.
 import { examineLimits } from './doctor-limits.ts';
 import { examineControllers, examinePeers } from './doctor-network.ts';
 import { examineProcess } from './doctor-process.ts';
+import { withNodeVariables } from './doctor-variables.ts';
 
 /** `timeoutMs`: how long another controller may take to answer. */
 export async function examineNode(
@@ -44,11 +45,14 @@ export async function examineNode(
   if (!('config' in loaded)) return [...loaded.map((line) => problem('config', line)), ...examineProcess(false)];
   const node = nodeOf(loaded, options.nodeId ?? null);
   const { controller, broker } = node;
+  const examineStart = async (): Promise<readonly Finding[]> => [
+    ...(await checkNode(io, node, 'doctor')),
+    ...(broker === null ? [] : [...examineBroker(broker), await examineSocketShutdown()]),
+  ];
   return [
     ok('config', `${node.file} is valid, and has ${rolesOf(node)} ${node.nodeId}`),
     ...node.warnings.map((line) => warning('config', line)),
-    ...(await checkNode(io, node, 'doctor')),
-    ...(broker === null ? [] : [...examineBroker(broker), await examineSocketShutdown()]),
+    ...(await (broker === null ? examineStart() : withNodeVariables(broker, examineStart))),
     ...(controller === null
       ? await examineControllers(broker.controllers, timeoutMs)
       : [
