@@ -50,6 +50,15 @@ interface Place {
 /** `lag` is left out if it is the distance to the end of the partition. */
 type Committed = Place & { readonly committed: number; readonly lag?: number | null };
 
+/** The groups and topics that a result may name. */
+export interface Visible {
+  readonly groups: ReadonlySet<string>;
+  readonly topics: ReadonlySet<string>;
+}
+
+/** Without `visible`, the result has all that the login may see. */
+type GroupQuery<T> = T & { readonly visible?: Visible | null };
+
 export class BrokerReader {
   readonly #brokers: LibraryConnections;
 
@@ -57,19 +66,27 @@ export class BrokerReader {
     this.#brokers = brokers;
   }
 
+  async groupIds(): Promise<readonly string[]> {
+    return (await this.#listed(null)).groups.map(({ id }) => id);
+  }
+
   /** Groups whose id contains `text`, sorted by id; `total` counts all of them. */
-  async groups({ text, offset, limit }: { text: string; offset: number; limit: number }): Promise<Groups> {
+  async groups(query: GroupQuery<{ text: string; offset: number; limit: number }>): Promise<Groups> {
+    const { text, offset, limit, visible = null } = query;
     const wanted = text.toLowerCase();
-    const { groups, silent } = await this.#listed();
+    const { groups, silent } = await this.#listed(visible);
     const fitting = groups.filter(({ id }) => id.toLowerCase().includes(wanted));
-    const shown = await this.#known(fitting.slice(offset, offset + limit));
+    const shown = await this.#known(fitting.slice(offset, offset + limit), visible);
     return { total: fitting.length, items: shown.map(({ group }) => group), silent };
   }
 
   /** null: there is no such group. */
-  async group({ id }: { id: string }): Promise<Group | null> {
-    const { groups, silent } = await this.#listed();
-    const [found] = await this.#known(groups.filter((group) => group.id === id));
+  async group({ id, visible = null }: GroupQuery<{ id: string }>): Promise<Group | null> {
+    const { groups, silent } = await this.#listed(visible);
+    const [found] = await this.#known(
+      groups.filter((group) => group.id === id),
+      visible,
+    );
     if (found !== undefined || silent.length === 0) return found ?? null;
     throw new QuorateError(
       'BROKER_NOT_AVAILABLE',
@@ -77,7 +94,9 @@ export class BrokerReader {
     );
   }
 
-  async #listed(): Promise<{ readonly groups: readonly ListedGroup[]; readonly silent: readonly number[] }> {
+  async #listed(
+    visible: Visible | null,
+  ): Promise<{ readonly groups: readonly ListedGroup[]; readonly silent: readonly number[] }> {
     const { responses, silent } = await this.#brokers.all(async (coordinator) => {
       const { groups } = await this.#brokers.ask(coordinator, listGroupsV5, [], []);
       return groups.map(({ groupId: id, groupState: state, groupType }) => ({
@@ -87,10 +106,12 @@ export class BrokerReader {
         coordinator,
       }));
     });
-    return { groups: responses.flat().sort((a, b) => naturalOrder(a.id, b.id)), silent };
+    const groups = responses.flat().filter(({ id }) => visible?.groups.has(id) ?? true);
+    return { groups: groups.sort((a, b) => naturalOrder(a.id, b.id)), silent };
   }
 
-  async #known(groups: readonly ListedGroup[]): Promise<readonly Group[]> {
+  async #known(groups: readonly ListedGroup[], visible: Visible | null): Promise<readonly Group[]> {
+    const isVisible = ({ topic }: Pick<Place, 'topic'>): boolean => visible?.topics.has(topic) ?? true;
     const members = new Map<string, readonly GroupMember[]>();
     const committed = new Map<string, readonly Committed[]>();
     const askCoordinator = async (broker: BrokerAddress): Promise<void> => {
@@ -121,7 +142,7 @@ export class BrokerReader {
     const ends = await this.#offsets([...committed.values()].flat(), ListOffsetTimestamps.LATEST);
     return groups.map(({ id, type, state }) => {
       const partitions = (committed.get(id) ?? [])
-        .filter((place) => place.committed >= 0)
+        .filter((place) => place.committed >= 0 && isVisible(place))
         .map((place): GroupPartition => {
           const end = ends.get(keyOf(place)) ?? null;
           const { lag = end === null ? null : Math.max(0, end - place.committed) } = place;
@@ -129,7 +150,7 @@ export class BrokerReader {
         });
       partitions.sort((a, b) => naturalOrder(a.topic, b.topic) || a.partition - b.partition);
       const lags = partitions.flatMap(({ lag }) => (lag === null ? [] : [lag]));
-      const own = members.get(id);
+      const own = members.get(id)?.map((member) => ({ ...member, assigned: member.assigned.filter(isVisible) }));
       const group: GroupRow = {
         id,
         type,

@@ -189,7 +189,7 @@ export class HttpListener {
     const { caller: peer } = client;
     const connected: Known = {
       caller: peer,
-      login: peer?.isKnown === true && !peer.isAnonymous ? 'certificate' : null,
+      login: peer?.isKnown === true && !peer.isAnonymous ? { certificateOf: peer } : null,
     };
     const credentials = /^Basic +([\w+/=-]+) *$/i.exec(authorization ?? '')?.[1];
     if (client.login === null || credentials === undefined) return connected;

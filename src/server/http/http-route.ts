@@ -3,6 +3,7 @@
 import { QuorateError } from '../../base/error.ts';
 import type { Role } from '../../base/roles.ts';
 import type { NamedPassword } from '../../base/sasl.ts';
+import type { Caller } from '../access/caller.ts';
 
 /** One request. Everything in it may come from users. */
 export interface HttpRequest {
@@ -14,7 +15,7 @@ export interface HttpRequest {
   /** `User:name`; null: the client has not authenticated, or need not. */
   readonly principal: string | null;
   /** How the client has logged in; null: not at all. A password is secret. */
-  readonly login: NamedPassword | 'certificate' | null;
+  readonly login: NamedPassword | { readonly certificateOf: Caller } | null;
   /** `address:port` of the client. */
   readonly address: string;
 }

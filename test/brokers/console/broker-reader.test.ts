@@ -101,3 +101,11 @@ test('takes offsets from the leaders and sizes from the largest replicas', async
     { partition: 2, start: null, end: null, bytes: null },
   ]);
 });
+
+test('leaves out the groups and topics that are not visible, also from counts and lag', async () => {
+  const visible = { groups: new Set(['new']), topics: new Set<string>() };
+  const listed = await reader.groups({ text: '', offset: 0, limit: 10, visible });
+  expect(listed).toMatchObject({ total: 1, items: [{ id: 'new', topics: 0, lag: null }] });
+  expect(await reader.group({ id: 'new', visible })).toMatchObject({ partitions: [] });
+  expect(await reader.group({ id: 'old', visible })).toBeNull();
+});

@@ -1,11 +1,12 @@
 /**
  * Chooses how the console connects to Kafka's brokers for its user: with the name and password that the user gave to
- * the console, never with those of the controller. Without a login, it connects only to brokers that ask no client for
- * one.
+ * the console. For a user with a certificate it has the node's login, which `user-rights.ts` limits. Without a login,
+ * it connects only to brokers that ask no client for one.
  */
 import { QuorateError } from '../../../base/error.ts';
 import type { SaslMechanism } from '../../../base/sasl.ts';
 import type { BrokerLogin } from '../../../brokers/broker-login.ts';
+import { controllerLogin } from '../../../brokers/choose-login.ts';
 import type { NodeConfig } from '../../../config/config.ts';
 import type { BrokerRegistration } from '../../../metadata/brokers.ts';
 import { readTlsFiles } from '../../../net/tls/tls-files.ts';
@@ -16,20 +17,25 @@ const OPEN = ['PLAINTEXT', 'SSL'];
 /** With SCRAM, the password itself is not sent. */
 const SCRAM: readonly SaslMechanism[] = ['SCRAM-SHA-512', 'SCRAM-SHA-256'];
 
-/** Throws BROKER_NOT_AVAILABLE and CLUSTER_AUTHORIZATION_FAILED. */
+/** Throws BROKER_NOT_AVAILABLE, CLUSTER_AUTHORIZATION_FAILED and INVALID_ARGUMENT. */
 export function brokerLogin(
   login: HttpRequest['login'],
   brokers: readonly BrokerRegistration[],
   config: NodeConfig,
 ): BrokerLogin {
   const active = brokers.filter(({ fenced }) => !fenced);
-  if (active.length === 0)
+  const [first] = active;
+  if (first === undefined)
     throw new QuorateError('BROKER_NOT_AVAILABLE', 'no broker is active: start one (see the Brokers page)');
-  if (login === 'certificate') {
-    const why = 'the console cannot pass your certificate on to the brokers';
-    throw new QuorateError('CLUSTER_AUTHORIZATION_FAILED', `${why}: log in to the console with a password`);
-  }
   const listeners = active.flatMap(({ brokerId: id, listeners: own }) => own.map((listener) => ({ ...listener, id })));
+  const addressesOf = (listener: string | undefined): BrokerLogin['brokers'] =>
+    listeners.filter(({ name }) => name === listener).map(({ id, host, port }) => ({ id, host, port }));
+  if (login !== null && 'certificateOf' in login) {
+    const own = controllerLogin(first, config);
+    const [at] = own.brokers;
+    const used = first.listeners.find(({ host, port }) => host === at?.host && port === at.port);
+    return { ...own, brokers: addressesOf(used?.name) };
+  }
   const firstOf = (protocols: readonly string[]): (typeof listeners)[number] | undefined =>
     protocols.map((one) => listeners.find(({ securityProtocol }) => securityProtocol === one)).find(Boolean);
   const withPasswords = firstOf(WITH_PASSWORDS);
@@ -45,7 +51,7 @@ export function brokerLogin(
   const isEncrypted = chosen.securityProtocol.endsWith('SSL');
   const mechanisms: readonly SaslMechanism[] = isEncrypted ? [...SCRAM, 'PLAIN'] : SCRAM;
   return {
-    brokers: listeners.filter(({ name }) => name === chosen.name).map(({ id, host, port }) => ({ id, host, port })),
+    brokers: addressesOf(chosen.name),
     tls: isEncrypted
       ? { context: authorities(config), checksHostName: config.security.listeners.QUORATE.checkHostName }
       : null,

@@ -1,5 +1,5 @@
 /**
- * GET /api/kafka/…: consumer groups, sizes, messages and settings. This controller asks the brokers, with the login of
+ * GET /api/kafka/…: consumer groups, sizes, messages and settings. This controller asks the brokers, with the rights of
  * the console's user.
  */
 
@@ -7,12 +7,14 @@ import { QuorateError } from '../../../base/error.ts';
 import type { BrokerLogin } from '../../../brokers/broker-login.ts';
 import { BrokerQueries } from '../../../brokers/broker-queries.ts';
 import type { ConfigReport } from '../../../brokers/config-reader.ts';
+import type { Visible } from '../../../brokers/console/broker-reader.ts';
 import { BrokerThread } from '../../../brokers/console/broker-thread.ts';
 import type { ReplicaPlace } from '../../../brokers/readings.ts';
 import { orWhy } from '../../../client/health/survey.ts';
 import type { SizesOf } from '../../../client/moves/cluster-layout.ts';
 import type { DisksOf } from '../../../client/moves/cluster-space.ts';
 import type { ConfigResource } from '../../../schema/commands/commands.ts';
+import { type Need, onCluster } from '../../../schema/commands/needs.ts';
 import type { HttpRequest } from '../../http/http-route.ts';
 import type { TopicRow } from '../api.ts';
 import { toolLine } from '../command-line.ts';
@@ -20,6 +22,7 @@ import { asOf, type ConsoleNode } from '../console-node.ts';
 import type { Query } from '../query.ts';
 import { brokerLogin } from './broker-login.ts';
 import type { BrokerDisks, GroupDetail, GroupList, MessagePage, TopicSizes } from './kafka-api.ts';
+import { UserRights } from './user-rights.ts';
 
 const MAX_GROUPS = 100;
 const MAX_MESSAGES = 100;
@@ -29,6 +32,9 @@ const MAX_PARTITIONS = 5_000;
 
 /** Kafka's tools for groups that are not consumer groups, by type. */
 const GROUP_TOOLS: Readonly<Record<string, string>> = { share: 'kafka-share-groups', streams: 'kafka-streams-groups' };
+
+/** A broker requires this to list all groups, and to describe its directories. */
+const DESCRIBE_CLUSTER = onCluster('DESCRIBE');
 
 type SessionRequest = Pick<HttpRequest, 'login'>;
 
@@ -46,16 +52,18 @@ export class KafkaViews {
   /** Parameters `text`, `offset`, `limit`. */
   async groups(query: Query, request: SessionRequest): Promise<GroupList> {
     const { offset, limit } = query.page();
-    const login = this.#loginOf(request);
+    const login = this.#loginOf(request, DESCRIBE_CLUSTER);
     const search = { text: query.text('text'), offset, limit: Math.min(limit, MAX_GROUPS) };
-    const found = await this.#thread.ask(login, 'groups', search);
+    const visible = await this.#visibleTo(request, () => this.#thread.ask(login, 'groupIds', undefined));
+    const found = await this.#thread.ask(login, 'groups', { ...search, visible });
     return { asOf: asOf(this.#node), ...found, command: toolLine(login, 'kafka-consumer-groups', '--list') };
   }
 
   /** Throws RESOURCE_NOT_FOUND. */
   async group(id: string, request: SessionRequest): Promise<GroupDetail> {
-    const login = this.#loginOf(request);
-    const found = await this.#thread.ask(login, 'group', { id });
+    const login = this.#loginOf(request, { operation: 'DESCRIBE', resourceType: 'GROUP', resourceName: id });
+    const visible = await this.#visibleTo(request, async () => [id]);
+    const found = await this.#thread.ask(login, 'group', { id, visible });
     if (found === null) throw new QuorateError('RESOURCE_NOT_FOUND', `there is no group '${id}'`);
     const tool = GROUP_TOOLS[found.group.type] ?? 'kafka-consumer-groups';
     const command = toolLine(login, tool, '--describe', '--group', id);
@@ -64,13 +72,18 @@ export class KafkaViews {
 
   /** Sizes of the topics on one page of the list. */
   async sizes(topics: readonly Pick<TopicRow, 'name' | 'partitions'>[], request: SessionRequest): Promise<TopicSizes> {
+    const rights = new UserRights(request.login, this.#node.config);
     const few: { name: string; partitions: number }[] = [];
     let remaining = MAX_PARTITIONS;
     for (const { name, partitions } of topics) {
+      if (!rights.mayDescribe('TOPIC', name)) continue;
       remaining -= partitions;
       if (remaining >= 0) few.push({ name, partitions });
     }
-    return { asOf: asOf(this.#node), topics: await this.#thread.ask(this.#loginOf(request), 'sizes', { topics: few }) };
+    return {
+      asOf: asOf(this.#node),
+      topics: await this.#thread.ask(this.#loginOf(request, DESCRIBE_CLUSTER), 'sizes', { topics: few }),
+    };
   }
 
   /** `replicas`: those whose sizes are wanted. */
@@ -80,7 +93,7 @@ export class KafkaViews {
     request: SessionRequest,
   ): Promise<BrokerDisks> {
     const found = await orWhy(async () => {
-      const login = this.#loginOf(request);
+      const login = this.#loginOf(request, DESCRIBE_CLUSTER);
       const brokers = login.brokers.filter(({ id }) => id === brokerId);
       if (brokers.length === 0) return `broker ${brokerId} is not active`;
       const wanted = replicas.map(({ topic, partition }) => ({ topic, partition }));
@@ -95,7 +108,7 @@ export class KafkaViews {
     return async (places) => {
       if (this.#node.driver.inspect().state.brokers.clusterKind() !== 'kafka')
         return "only Kafka's brokers report them";
-      return orWhy(async () => this.#brokers.ask(this.#loginOf(request), 'replicaSizes', places));
+      return orWhy(async () => this.#brokers.ask(this.#loginOf(request, DESCRIBE_CLUSTER), 'replicaSizes', places));
     };
   }
 
@@ -103,7 +116,7 @@ export class KafkaViews {
   disksOf(request: SessionRequest): DisksOf {
     return async (names) => {
       if (this.#node.driver.inspect().state.brokers.clusterKind() !== 'kafka') return null;
-      return orWhy(async () => this.#brokers.ask(this.#loginOf(request), 'diskReports', names));
+      return orWhy(async () => this.#brokers.ask(this.#loginOf(request, DESCRIBE_CLUSTER), 'diskReports', names));
     };
   }
 
@@ -115,7 +128,7 @@ export class KafkaViews {
       throw new QuorateError('UNKNOWN_TOPIC_OR_PARTITION', `topic '${topic}' has no partition ${partition}`);
     const limit = query.number('limit', 1, MAX_MESSAGES) ?? DEFAULT_MESSAGES;
     const before = query.number('before');
-    const login = this.#loginOf(request);
+    const login = this.#loginOf(request, { operation: 'READ', resourceType: 'TOPIC', resourceName: topic });
     const found = await this.#thread.ask(login, 'messages', { topic, partition, before, limit });
     if (found === null)
       throw new QuorateError('NOT_LEADER_OR_FOLLOWER', `partition ${partition} of topic ${topic} has no leader now`);
@@ -130,8 +143,13 @@ export class KafkaViews {
   async configs(resource: ConfigResource, request: SessionRequest): Promise<readonly ConfigReport[] | string | null> {
     if (this.#node.driver.inspect().state.brokers.clusterKind() !== 'kafka') return null;
     return orWhy(async () => {
-      const login = this.#loginOf(request);
       const { resourceType, resourceName } = resource;
+      const operation = 'DESCRIBE_CONFIGS';
+      const hasOwnAcls = resourceType === 'TOPIC' || resourceType === 'GROUP';
+      const login = this.#loginOf(
+        request,
+        hasOwnAcls ? { operation, resourceType, resourceName } : onCluster(operation),
+      );
       // Only a broker itself describes its settings.
       const brokers = login.brokers.filter(({ id }) => resourceType !== 'BROKER' || `${id}` === resourceName);
       if (brokers.length === 0) return `broker ${resourceName} is not active`;
@@ -139,13 +157,27 @@ export class KafkaViews {
     });
   }
 
-  #loginOf({ login }: SessionRequest): BrokerLogin {
+  /** null: all that the brokers return. */
+  async #visibleTo({ login }: SessionRequest, listGroups: () => Promise<readonly string[]>): Promise<Visible | null> {
+    const rights = new UserRights(login, this.#node.config);
+    if (!rights.isLimited) return null;
+    const groups = await listGroups();
+    const topics = Array.from(this.#node.driver.inspect().state.topics.all(), ({ name }) => name);
+    return {
+      groups: new Set(groups.filter((id) => rights.mayDescribe('GROUP', id))),
+      topics: new Set(topics.filter((name) => rights.mayDescribe('TOPIC', name))),
+    };
+  }
+
+  /** `need`: what a broker requires for the query. */
+  #loginOf({ login }: SessionRequest, need: Need): BrokerLogin {
     const { brokers } = this.#node.driver.inspect().state;
     if (brokers.clusterKind() === 'native')
       throw new QuorateError(
         'UNSUPPORTED_VERSION',
         'this information is available only from Kafka brokers, and this cluster has native brokers',
       );
+    new UserRights(login, this.#node.config).require(need);
     return brokerLogin(login, brokers.all(), this.#node.config);
   }
 }

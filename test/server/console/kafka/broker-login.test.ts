@@ -43,12 +43,6 @@ test.each([
     'protect the console with passwords',
   ],
   ['no listener accepts passwords', ALICE, [broker(101, false, 'PLAINTEXT')], 'no listener that accepts passwords'],
-  [
-    'the user logged in with a certificate',
-    'certificate',
-    [broker(101, false, 'SSL')],
-    'log in to the console with a password',
-  ],
 ] as const)('fails with advice if %s', (_, login, brokers, message) => {
   expect(() => brokerLogin(login, brokers, CONFIG)).toThrow(message);
 });
