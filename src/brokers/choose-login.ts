@@ -7,7 +7,7 @@ import type { KafkaClient } from '../config/kafka/kafka-client.ts';
 import { ownUser } from '../config/node-config.ts';
 import type { BrokerRegistration } from '../metadata/brokers.ts';
 import type { SecurityProtocol } from '../metadata/records.ts';
-import { readTlsFiles } from '../net/tls/tls-files.ts';
+import { tlsMaterialInUse } from '../net/tls/tls-source.ts';
 import type { BrokerLogin } from './broker-login.ts';
 
 type Broker = Pick<BrokerRegistration, 'brokerId' | 'listeners'>;
@@ -36,7 +36,7 @@ export function loginWith({ brokerId: id, listeners }: Broker, credentials: Cred
   const others = sasl === null ? [] : rest.map(({ host, port }) => ({ host, port }));
   return {
     brokers: [{ id, host: listener.host, port: listener.port, ...(others.length === 0 ? {} : { others }) }],
-    tls: tls === null ? null : { context: readTlsFiles(tls, Date.now()).context, checksHostName },
+    tls: tls === null ? null : { context: tlsMaterialInUse(tls).context, checksHostName },
     users: sasl === null ? [] : [sasl],
   };
 }

@@ -48,7 +48,7 @@ export interface CertificateSummary {
  */
 const TRUST: SecureContextOptions = { minVersion: 'TLSv1.2', allowPartialTrustChain: true };
 
-const PEM_CERTIFICATE = /-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----/g;
+export const PEM_CERTIFICATE = /-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----/g;
 
 /**
  * Reads and checks the files at a time (milliseconds since 1970). Throws INVALID_ARGUMENT with the name of the file.

@@ -9,12 +9,14 @@
  * 3. The same invalid files are reported once, and unchanged content is not reported at all.
  * 4. Refused files are read again at every check: the problem may have been their owner, their mode or the time, and
  *    none of these shows in what is compared between checks.
+ * 5. A node's own files must also pass `check-renewal.ts`. Clients in its process use what the node has accepted.
  */
 import { stat } from 'node:fs/promises';
 import type { SecureContextOptions } from 'node:tls';
 import { isDeepStrictEqual } from 'node:util';
 import { QuorateError, systemCodeOf } from '../../base/error.ts';
 import { readReference } from '../../base/file-reference.ts';
+import { checkRenewal } from './check-renewal.ts';
 import { type CertificateSummary, readTlsFiles, type TlsFiles, type TlsMaterial } from './tls-files.ts';
 
 export interface TlsSourceEvents {
@@ -26,6 +28,23 @@ export interface TlsSourceEvents {
 
 /** How often the files are checked. */
 const POLL_INTERVAL_MS = 2_000;
+
+/** The open sources of a node's own files. */
+const OF_NODE = new Map<TlsSource, TlsFiles>();
+
+/** What a node in this process has accepted of these files, or else their content. Throws INVALID_ARGUMENT. */
+export function tlsMaterialInUse(files: TlsFiles): TlsMaterial {
+  const { context, certificate } = nodeSourceOf(files) ?? readTlsFiles(files, Date.now());
+  return { context, certificate };
+}
+
+/** A listener checks its files itself, for its own purposes. */
+function nodeSourceOf(files: TlsFiles): TlsSource | undefined {
+  if (files.purposes !== undefined) return undefined;
+  const keys = ['certificateFile', 'keyFile', 'keyPassword', 'caFile'] as const;
+  // The last one is that of the controller, whose checks are the strictest.
+  return [...OF_NODE].findLast(([, own]) => keys.every((key) => own[key] === files[key]))?.[0];
+}
 
 export class TlsSource {
   readonly #files: TlsFiles;
@@ -41,6 +60,13 @@ export class TlsSource {
   #isPolling = false;
   #closed = false;
 
+  /** A source for the files of a listener or broker (invariant 5). */
+  static ofNode(files: TlsFiles, events: TlsSourceEvents, pollIntervalMs?: number): TlsSource {
+    const source = new TlsSource({ purposes: [], ...files }, events, pollIntervalMs);
+    OF_NODE.set(source, files);
+    return source;
+  }
+
   /**
    * Reads the files. Throws INVALID_ARGUMENT with the name of the file if they cannot be used. `pollIntervalMs`: how
    * often they are checked (default 2000).
@@ -48,7 +74,7 @@ export class TlsSource {
   constructor(files: TlsFiles, events: TlsSourceEvents, pollIntervalMs: number = POLL_INTERVAL_MS) {
     this.#files = files;
     this.#events = events;
-    this.#material = readTlsFiles(files, Date.now());
+    this.#material = tlsMaterialInUse(files);
     this.#timer = setInterval(() => void this.#poll(), pollIntervalMs);
     this.#timer.unref();
   }
@@ -76,11 +102,14 @@ export class TlsSource {
   /** Stops checking the files. The material in use stays usable. */
   close(): void {
     this.#closed = true;
+    OF_NODE.delete(this);
     clearInterval(this.#timer);
     this.#listeners.clear();
   }
 
   async #poll(): Promise<void> {
+    const ofNode = nodeSourceOf(this.#files);
+    if (ofNode !== undefined) return this.#use(ofNode.#material);
     // Only one check runs at a time, even if the file system hangs.
     if (this.#isPolling) return;
     this.#isPolling = true;
@@ -98,6 +127,8 @@ export class TlsSource {
     let material: TlsMaterial;
     try {
       material = readTlsFiles(this.#files, Date.now());
+      const isNew = !isDeepStrictEqual(material, this.#material);
+      if (isNew && OF_NODE.has(this)) checkRenewal(this.#files, this.#material, material, Date.now());
     } catch (thrown) {
       if (!(thrown instanceof QuorateError)) throw thrown;
       this.#refusal = thrown.message;
@@ -105,6 +136,10 @@ export class TlsSource {
       return;
     }
     this.#refusal = null;
+    this.#use(material);
+  }
+
+  #use(material: TlsMaterial): void {
     if (isDeepStrictEqual(material, this.#material)) return;
     this.#material = material;
     for (const listener of this.#listeners) listener(material.context);

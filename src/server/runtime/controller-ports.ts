@@ -203,7 +203,7 @@ function createListener(port: PortConfig, config: NodeConfig, log: Log): Listene
   const isGuarded = mutual || hasPasswords || config.security.authorizer === 'acls';
   if (!isGuarded) warnOpen(port, config, log);
   if (protocol === 'plaintext') return { port, tls: null, mutual, hasPasswords, isGuarded };
-  const tls = new TlsSource(
+  const tls = TlsSource.ofNode(
     { ...files, purposes: certificatePurposes(config, port) },
     {
       reloaded: (certificate) => log('info', 'certificates-reloaded', { ...certificate }),
