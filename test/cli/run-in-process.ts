@@ -23,6 +23,7 @@ export interface RunEnvironment {
   readonly startStandIn?: CliIo['startStandIn'];
   readonly askVoters?: CliIo['askVoters'];
   readonly interrupted?: AbortSignal;
+  readonly wallMs?: () => number;
   readonly seed?: number;
   /** What the user answers at the terminal. By default there is no terminal. */
   readonly inputs?: string;
@@ -65,7 +66,7 @@ export async function run(args: readonly string[], environment: RunEnvironment =
     color: false,
     random: new SeededRandom(environment.seed ?? 1, 'cli'),
     version: '1.2.3',
-    wallMs: () => 1_700_000_000_000,
+    wallMs: environment.wallMs ?? (() => 1_700_000_000_000),
     monotonicMs: environment.monotonicMs ?? (() => 0),
     // A pause with an abort signal lasts until it is aborted, unless the cluster is slow.
     pause: async (_ms, over) =>

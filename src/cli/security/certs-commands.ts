@@ -11,6 +11,7 @@ import type { CliContext } from '../cli-context.ts';
 import { command, group, type OptionsOf } from '../command.ts';
 import { option, wholeNumber } from '../options.ts';
 import { ISSUE, issue } from './certs-issue-command.ts';
+import { RENEW, renew } from './certs-renew-command.ts';
 
 const INIT = [
   option('--dir <directory>', 'output directory (default: certs, beside the configuration)'),
@@ -21,6 +22,7 @@ const INIT = [
 export const CERTS_COMMANDS = group(
   command('init', 'create an authority, and certificates for all controllers, brokers and an admin', INIT, init),
   command('issue', 'create one more certificate, signed by the authority that certs init created', ISSUE, issue),
+  command('renew', 'replace certificates by new ones with the same names and hosts', RENEW, renew),
 );
 
 async function init({ io, print }: CliContext, options: OptionsOf<typeof INIT>): Promise<void> {

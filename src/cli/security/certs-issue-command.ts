@@ -16,6 +16,17 @@ import { argument, gather, idNumber, option, wholeNumber } from '../options.ts';
 const ROLE_OF = { controller: 'controller', broker: 'broker', admin: 'admin', 'read-only': 'readOnly' } as const;
 type Kind = keyof typeof ROLE_OF;
 
+/** The options of commands that use an existing authority. */
+export const SIGNING = [
+  option(
+    '--dir <directory>',
+    'directory with ca.crt, where the new files go too (default: certs, beside the configuration)',
+  ),
+  option('--ca-key <file>', "the authority's key (default: ca.key beside ca.crt)"),
+  option('--days <n>', 'days until it expires', wholeNumber(1, AUTHORITY_DAYS)).default(365),
+  option('--dry-run', 'check everything, write nothing'),
+] as const;
+
 export const ISSUE = [
   argument('<kind>', 'kind of client or server').choices(Object.keys(ROLE_OF) as Kind[]),
   option('--id <id>', 'id of the controller or broker', idNumber),
@@ -25,19 +36,13 @@ export const ISSUE = [
     'host name or address of a controller; repeatable (default: as in the configuration)',
     gather,
   ),
-  option(
-    '--dir <directory>',
-    'directory with ca.crt, where the new files go too (default: certs, beside the configuration)',
-  ),
-  option('--ca-key <file>', "the authority's key (default: ca.key beside ca.crt)"),
-  option('--days <n>', 'days until it expires', wholeNumber(1, AUTHORITY_DAYS)).default(365),
-  option('--dry-run', 'check everything, write nothing'),
+  ...SIGNING,
 ] as const;
 type IssueOptions = OptionsOf<typeof ISSUE>;
 
 export async function issue({ io, print }: CliContext, options: IssueOptions, kind: Kind): Promise<void> {
   const name = nameFor(kind, options);
-  const dir = resolve(options.dir ?? join(dirname(resolve(options.config ?? DEFAULT_CONFIG_FILE)), 'certs'));
+  const dir = authorityDirectory(options);
   const hosts = hostsFor(io, kind, options);
   const validTo = await issueCertificate(io, dir, { name, hosts }, options);
   const dryRun = options.dryRun === true;
@@ -56,6 +61,10 @@ export async function issue({ io, print }: CliContext, options: IssueOptions, ki
       : `It is ${principal}. On every controller, security.roles.${data.role} must contain this name, or a pattern for it.`,
     'Copy only these two files and ca.crt to the machine that uses them.',
   ]);
+}
+
+export function authorityDirectory({ dir, config }: OptionsOf<typeof SIGNING>): string {
+  return resolve(dir ?? join(dirname(resolve(config ?? DEFAULT_CONFIG_FILE)), 'certs'));
 }
 
 function nameFor(kind: Kind, { name, id }: IssueOptions): string {

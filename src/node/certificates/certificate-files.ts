@@ -1,5 +1,16 @@
 /** Functions that the `certs` commands share: writing certificate files, and the host names of a controller. */
-import { closeSync, existsSync, openSync, rmSync, writeFileSync } from 'node:fs';
+import {
+  chmodSync,
+  chownSync,
+  closeSync,
+  existsSync,
+  openSync,
+  realpathSync,
+  renameSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from 'node:fs';
 import { join } from 'node:path';
 import { stateError } from '../../base/common-errors.ts';
 import { messageOf, QuorateError } from '../../base/error.ts';
@@ -44,5 +55,31 @@ export function writePairs(dir: string, pairs: readonly (readonly [name: string,
   for (const [name, { certificate, key }] of pairs) {
     write(`${name}.key`, key, 0o600);
     write(`${name}.crt`, certificate, 0o644);
+  }
+}
+
+/** Replaces the files only after all new ones are written. Each keeps its owner and mode, so a service can read it. */
+export function replacePairs(dir: string, pairs: readonly (readonly [name: string, pair: CertificateAndKey])[]): void {
+  const written: string[] = [];
+  const partOf = (path: string): string => `${path}.${process.pid}.part`;
+  const write = (named: string, text: string): void => {
+    const old = statSync(named, { throwIfNoEntry: false });
+    const path = old === undefined ? named : realpathSync(named);
+    written.push(path);
+    writeFileSync(partOf(path), text, { mode: 0o600, flag: 'wx', flush: true });
+    if (old === undefined) return;
+    chownSync(partOf(path), old.uid, old.gid);
+    chmodSync(partOf(path), old.mode);
+  };
+  try {
+    for (const [name, { certificate, key }] of pairs) {
+      write(join(dir, `${name}.key`), key);
+      write(join(dir, `${name}.crt`), certificate);
+    }
+    for (const path of written) renameSync(partOf(path), path);
+  } catch (thrown) {
+    for (const path of written) rmSync(partOf(path), { force: true });
+    const what = `cannot replace the files in ${dir}: ${messageOf(thrown)}`;
+    throw new QuorateError('KAFKA_STORAGE_ERROR', `${what}. Correct that, and run the command again`);
   }
 }

@@ -5,9 +5,10 @@ import { join, resolve } from 'node:path';
 import { usageError } from '../../base/common-errors.ts';
 import { messageOf, systemCodeOf } from '../../base/error.ts';
 import type { Host } from '../../base/host.ts';
+import { shellWord } from '../../base/text/shell-word.ts';
 import type { Config } from '../../config/config.ts';
 import { checkWritable } from '../../directories/format-node.ts';
-import type { Authority, CertificateAndKey } from '../../net/tls/authority.ts';
+import type { Authority, CertificateAndKey, CertificateRequest } from '../../net/tls/authority.ts';
 import { AUTHORITY_DAYS, CLOCK_SLACK_MS, checkNothingThere, DAY_MS, hostsOf, writePairs } from './certificate-files.ts';
 
 /** A certificate to create. */
@@ -71,22 +72,30 @@ export async function issueCertificate(
   { name, hosts }: PlannedCertificate,
   options: CertificateOptions,
 ): Promise<Date> {
-  checkNothingThere(dir, [`${name}.crt`, `${name}.key`], 'choose another --name');
+  const renew = `renew them with \`quorate certs renew ${name} --dir ${shellWord(dir)}\``;
+  checkNothingThere(dir, [`${name}.crt`, `${name}.key`], renew);
   const authority = await openAuthority(io, dir, options);
-  const now = io.wallMs();
-  const validTo = new Date(now + options.days * DAY_MS);
-  if (validTo > authority.validTo) {
-    const days = Math.floor((authority.validTo.getTime() - now) / DAY_MS);
-    const what = `the authority in ${dir} is valid until ${authority.validTo.toISOString()}, and a certificate cannot outlive it`;
-    throw usageError(days < 1 ? what : `${what}: give --days ${days} or less`);
-  }
-  const validFrom = new Date(now - CLOCK_SLACK_MS);
+  const validity = validityOf(authority, dir, io.wallMs(), options.days);
   if (options.dryRun === true) checkWritable(dir, 'write to');
-  else writePairs(dir, [[name, await authority.issue({ commonName: name, hosts, validFrom, validTo })]]);
-  return validTo;
+  else writePairs(dir, [[name, await authority.issue({ commonName: name, hosts, ...validity })]]);
+  return validity.validTo;
 }
 
-async function openAuthority(io: Clock, dir: string, { caKey }: CertificateOptions): Promise<Authority> {
+/** The dates of a new certificate. Throws if it would outlive the authority in `dir`. */
+export function validityOf(
+  authority: Authority,
+  dir: string,
+  nowMs: number,
+  days: number,
+): Pick<CertificateRequest, 'validFrom' | 'validTo'> {
+  const validTo = new Date(nowMs + days * DAY_MS);
+  if (validTo <= authority.validTo) return { validFrom: new Date(nowMs - CLOCK_SLACK_MS), validTo };
+  const left = Math.floor((authority.validTo.getTime() - nowMs) / DAY_MS);
+  const what = `the authority in ${dir} is valid until ${authority.validTo.toISOString()}, and a certificate cannot outlive it`;
+  throw usageError(`${what}: ${left < 1 ? 'replace it (docs/security.md)' : `give --days ${left} or less`}`);
+}
+
+export async function openAuthority(io: Clock, dir: string, { caKey }: CertificateOptions): Promise<Authority> {
   const names = { certificate: join(dir, 'ca.crt'), key: caKey === undefined ? join(dir, 'ca.key') : resolve(caKey) };
   const own: CertificateAndKey = {
     certificate: read(names.certificate, 'create one with quorate certs init, or use --dir if it is elsewhere'),
