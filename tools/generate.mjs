@@ -20,7 +20,7 @@ await runTask('npm run generate', {
   },
   commands: { help: 'only the lists of commands, which needs no build', steps: () => [COMMANDS] },
   agent: {
-    help: 'bin/socket-agent.jar, the Java agent of `quorate server` (needs a JDK)',
+    help: 'the jars in bin, which run in the broker (needs a build, a JDK and Maven)',
     steps: () => [['agent', 'node tools/build-agent.mjs']],
   },
   manifests: {

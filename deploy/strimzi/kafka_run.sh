@@ -26,6 +26,8 @@ case $start in
   strimzi) exec ./strimzi_run.sh ;;
   kafka) exec ./strimzi_exec.sh bin/kafka-server-start.sh /tmp/strimzi.properties ;;
   quorate)
+    # The operator restarts pods for new certificates, and would take the plug-in's configs for a change.
+    export BROKER_TLS_RELOAD=false
     export KAFKA_OPTS="${KAFKA_OPTS:-} -javaagent:/opt/quorate/strimzi/config-agent.jar=$wanted"
     exec ./strimzi_exec.sh quorate server $own/server.properties --format-if-empty "$cluster"
     ;;

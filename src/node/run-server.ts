@@ -22,11 +22,12 @@ import { ServiceManager } from '../server/runtime/service-manager.ts';
 import { writeStandardFilesInBackground } from '../server/runtime/standard-stream.ts';
 import type { Registration } from './broker/broker-process-state.ts';
 import { BrokerSupervisor, type SupervisorOptions } from './broker/broker-supervisor.ts';
-import { kafkaProgram } from './broker/kafka-program.ts';
 import { askingOwnNode, relayHeartbeat, relayOptions, withOwnNodeOnly } from './broker/leader-search.ts';
 import { RegistrationWatch } from './broker/registration-watch.ts';
 import { RelayProcess } from './broker/relay/relay-process.ts';
 import { chooseSocketShutdown } from './broker/socket-shutdown.ts';
+import { reloadingKafkaProgram } from './broker/tls-reload/reload-plugin.ts';
+import { holdBrokerStores } from './certificates/hold-broker-stores.ts';
 import { findOrphan, killOrphan, type Orphan } from './child-guard.ts';
 import type { ConfiguredNode, NodeBroker } from './configured-node.ts';
 import type { NodeHost, RunningController } from './node-host.ts';
@@ -47,7 +48,10 @@ type BrokerProgram = Pick<SupervisorOptions, 'command' | 'sockets' | 'orphan'>;
 
 /** Returns the exit code when the node has stopped. */
 export function runServer(io: NodeHost, node: ConfiguredNode, options: StartOrCheck): Promise<number> {
-  return runRestartable(io, node, options, (own) => runNode(io, node, options, own));
+  return runRestartable(io, node, options, (own) => {
+    const release = holdBrokerStores(node.broker?.stores ?? []);
+    return runNode(io, node, options, own).finally(release);
+  });
 }
 
 async function runNode(
@@ -63,7 +67,9 @@ async function runNode(
     // The node must be able to end its broker while the disk of its own log hangs.
     writeStandardFilesInBackground();
     const sockets = await chooseSocketShutdown();
-    return { sockets, orphan, command: await kafkaProgram(io, node.around.environment, sockets.javaOption) };
+    const stores = node.broker?.stores ?? [];
+    const command = await reloadingKafkaProgram(io, node.around.environment, sockets.javaOption, stores);
+    return { sockets, orphan, command };
   };
   if (node.controller === null) return runBroker(io, node.broker, await program(), own);
   if (node.broker === null)

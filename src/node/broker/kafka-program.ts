@@ -81,7 +81,7 @@ function scriptCommand(home: string, env: Environment, file: string, javaOption:
   return [...(variables.length > 0 ? ['env', ...variables] : []), startScript(home), file];
 }
 
-function startScript(home: string): string {
+export function startScript(home: string): string {
   return join(home, 'bin', 'kafka-server-start.sh');
 }
 

@@ -13,7 +13,7 @@ export async function installKafka(
   const libs = join(home, 'libs');
   mkdirSync(dirname(startScriptIn(home)), { recursive: true });
   symlinkSync(dirname(await kafkaClassPath(version)), libs);
-  const script = `#!/bin/sh\nexec ${[...wrapper, 'java', ...jvmFlags].join(' ')} -cp '${libs}/*' kafka.Kafka "$@"\n`;
+  const script = `#!/bin/sh\nexec ${[...wrapper, 'java', ...jvmFlags].join(' ')} -cp "\${CLASSPATH:+$CLASSPATH:}"'${libs}/*' kafka.Kafka "$@"\n`;
   writeFileSync(startScriptIn(home), script, { mode: 0o755 });
 }
 
