@@ -14,6 +14,14 @@ const LOG4J2_FILE = '-Dlog4j2.configurationFile=';
 /** Written beside the broker's .properties file. */
 const LEVELS_FILE = 'broker-log4j2.properties';
 
+/** Every JVM takes options from these variables. */
+export const IMPLICIT_OPTIONS: readonly string[] = ['JAVA_TOOL_OPTIONS', 'JDK_JAVA_OPTIONS', '_JAVA_OPTIONS'];
+
+/** For a JVM beside the broker, which must not take the broker's JMX port or its garbage collector. */
+export function withoutImplicitOptions(env: Environment): Environment {
+  return Object.fromEntries(Object.entries(env).filter(([name]) => !IMPLICIT_OPTIONS.includes(name)));
+}
+
 /** Splits at blanks, as a shell does with a variable. */
 export function words(text: string | undefined): readonly string[] {
   return (text ?? '').split(/\s+/).filter((word) => word !== '');

@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import { usageError } from '../../base/common-errors.ts';
 import { caught, messageOf, QuorateError, systemCodeOf } from '../../base/error.ts';
 import { checkWritable } from '../../directories/format-node.ts';
+import { withoutImplicitOptions } from './java-options.ts';
 
 /** The release that `quorate dev --kafka` runs. */
 export const KAFKA_VERSION = '4.4.0';
@@ -65,7 +66,7 @@ export function javaProgram(): string {
 /** Why this machine's Java cannot run Kafka brokers, as a sentence; null: it can. */
 export function javaProblem(oldest: number = OLDEST_JAVA): string | null {
   const program = javaProgram();
-  const java = spawnSync(program, ['-version'], { encoding: 'utf8' });
+  const java = spawnSync(program, ['-version'], { encoding: 'utf8', env: withoutImplicitOptions(process.env) });
   const where = program === 'java' ? 'java on the PATH' : program;
   const need = `Kafka's brokers need Java ${oldest} or newer: install it (Debian: openjdk-17-jre-headless)`;
   if (java.status !== 0) return `there is no ${where}. ${need}`;

@@ -1,6 +1,5 @@
 /** Checks what a Kafka broker needs on this machine: Java, a release, and settings which that release accepts. */
 
-import { execFile } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { caught, QuorateError } from '../../base/error.ts';
@@ -8,7 +7,7 @@ import type { Host } from '../../base/host.ts';
 import type { Environment } from '../../config/environment/placeholders.ts';
 import { checkWritable } from '../../directories/format-node.ts';
 import { BROKER_PROPERTIES } from '../../migration/adoption/node-layout.ts';
-import { hasLogLevels, words } from '../broker/java-options.ts';
+import { hasLogLevels } from '../broker/java-options.ts';
 import { releaseClassPath, releaseProblem, withOwnClasses } from '../broker/kafka-program.ts';
 import {
   isFetched,
@@ -19,12 +18,14 @@ import {
   releaseIn,
 } from '../broker/kafka-release.ts';
 import type { NodeBroker } from '../configured-node.ts';
+import { hideSecrets } from '../description/hide-secrets.ts';
+import { brokerSettings } from '../description/node-settings.ts';
 import { type Finding, ok, problem, warning } from './doctor-finding.ts';
+import { harmlessOptions, optionsProblem, runJava } from './java-trial.ts';
 import type { CheckRules } from './purposes.ts';
 
 /** Releases before 4.0 still run on this Java. */
 const OLDEST_JAVA_OF_3 = 8;
-const SETTINGS_TIMEOUT_MS = 120_000;
 /** For a quick start and little memory. */
 const SMALL_JAVA = ['-Xmx256m', '-XX:+UseSerialGC', '-XX:TieredStopAtLevel=1'];
 
@@ -48,6 +49,9 @@ export async function checkKafka(
       ),
     ];
   if (noJava !== null) return [java];
+  // At a start, the broker's own JVM says what is wrong.
+  const badOptions = rules.starts && !rules.isRestart ? null : await optionsProblem(env);
+  if (badOptions !== null) return [problem('java', badOptions)];
   if (!KAFKA_HOME && !isFetched() && !rules.fetchesKafka) {
     const what = `Kafka ${version} will be fetched at the first start, so the broker's settings were not checked`;
     return [java, warning('kafka', `${what}. To use a release that you have, set KAFKA_HOME`)];
@@ -95,32 +99,24 @@ async function checkSettings(
   env: Environment,
   rules: CheckRules,
 ): Promise<Finding> {
-  // Providers of values may need system properties. Agents and JMX would take the ports of a running broker.
-  const properties = words(env.KAFKA_OPTS).filter((word) => /^-D(?!com\.sun\.management)/.test(word));
-  const tool = [javaProgram(), ...SMALL_JAVA, ...properties, '-cp', classPath, 'kafka.tools.StorageTool'];
-  const { output, hasEnded } = await runWithInput([...tool, 'info', '-c', '/dev/stdin'], broker.properties);
+  // Providers of values may need system properties.
+  const properties = harmlessOptions(env).filter((option) => option.startsWith('-D'));
+  const tool = [...SMALL_JAVA, ...properties, '-cp', classPath, 'kafka.tools.StorageTool', 'info', '-c', '/dev/stdin'];
+  const { exitCode, stdout, stderr: output } = await runJava(tool, env, broker.properties);
+  // The result of a restart's check leaves this machine.
+  const shown = (text = ''): string =>
+    rules.isRestart ? hideSecrets(text, brokerSettings(broker.properties, env).secrets) : text;
   const [, exception] = /^Exception in thread "main" (.*)$/m.exec(output) ?? [];
   if (exception !== undefined && output.includes('at kafka.server.KafkaConfig')) {
     const message = exception.replace(/^[\w.$]+: (requirement failed: )?/, '');
     const key = /for configuration (\S+):/.exec(message)?.[1] ?? null;
-    return problem('settings', broker.problemLine(key, `Kafka rejects it: ${message}`));
+    return problem('settings', broker.problemLine(key, `Kafka rejects it: ${shown(message)}`));
   }
-  if (hasEnded && exception === undefined && !output.startsWith('Error'))
+  // The tool ends with 1 if a directory is not formatted, but so does a JVM that has never run it.
+  if (exitCode === 0 || /^Found (problem|log director)/m.test(stdout))
     return ok('settings', "Kafka accepts the broker's settings");
-  const why = hasEnded ? (exception ?? output.split('\n', 1)[0]) : "Kafka's storage tool did not finish";
+  const [firstLine] = `${output}${stdout}`.trim().split('\n', 1);
+  const why = exitCode === null ? "Kafka's storage tool did not finish" : shown(exception ?? firstLine);
   if (rules.isRestart) return problem('kafka', `Kafka does not run (${why}): check Java and KAFKA_HOME`);
   return warning('settings', `the broker's settings were not checked: ${why}`);
-}
-
-/** Returns standard error. The input has passwords, so it is not put into a file. */
-function runWithInput(command: readonly string[], input: Uint8Array): Promise<{ output: string; hasEnded: boolean }> {
-  return new Promise((resolve) => {
-    // Node gives its children sockets, which cannot be opened as /dev/stdin. `cat` puts a pipe in between.
-    const args = ['-c', 'cat | "$@"', 'sh', ...command];
-    const child = execFile('sh', args, { timeout: SETTINGS_TIMEOUT_MS }, (error, _stdout, output) =>
-      resolve({ output, hasEnded: error === null || (typeof error.code === 'number' && error.code < 126) }),
-    );
-    // If Java ends before it has read the input, its output says why.
-    child.stdin?.on('error', () => undefined).end(input);
-  });
 }

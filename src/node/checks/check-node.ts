@@ -25,8 +25,10 @@ export async function checkNode(io: CheckIo, node: ConfiguredNode, purpose: Purp
     ...(controller !== null && broker?.loginWarning ? [warning('login', broker.loginWarning)] : []),
     ...checkDirectories(node, rules),
     ...(await checkListeners(node, rules.isRestart ? process.ppid : null)),
-    ...(broker === null ? [] : await checkKafka(io, broker, node.around.environment, rules)),
   ];
+  // Beside a running broker, a JVM is started only if its result matters.
+  const isRefused = rules.isRestart && findings.some(({ status }) => status === 'problem');
+  if (broker !== null && !isRefused) findings.push(...(await checkKafka(io, broker, node.around.environment, rules)));
   // Listeners often share their stores.
   return [...new Map(findings.map((finding) => [finding.message, finding])).values()];
 }

@@ -1,0 +1,71 @@
+/** Runs Java for a check, beside a broker that may be running. */
+import { execFile } from 'node:child_process';
+import { existsSync } from 'node:fs';
+import type { Environment } from '../../config/environment/placeholders.ts';
+import { IMPLICIT_OPTIONS, withoutImplicitOptions, words } from '../broker/java-options.ts';
+import { javaProgram } from '../broker/kafka-release.ts';
+
+const TIMEOUT_MS = 120_000;
+const VARIABLES = [
+  ...IMPLICIT_OPTIONS,
+  'KAFKA_HEAP_OPTS',
+  'KAFKA_JVM_PERFORMANCE_OPTS',
+  'KAFKA_JMX_OPTS',
+  'KAFKA_OPTS',
+];
+/** These would take the broker's ports, write to its files, or fill a second heap. */
+const INTRUSIVE =
+  /^-(javaagent|agentlib|agentpath|Xrun|Xlog|Dcom\.sun\.management|XX:(\+AlwaysPreTouch|\+UseLargePages|StartFlightRecording|ArchiveClassesAtExit|On))/;
+
+export interface JavaResult {
+  /** null: it did not run, or was killed. */
+  readonly exitCode: number | null;
+  readonly stdout: string;
+  readonly stderr: string;
+}
+
+/** The operator's options that a second JVM can have too. */
+export function harmlessOptions(env: Environment): readonly string[] {
+  return optionsIn(env).filter((option) => !INTRUSIVE.test(option));
+}
+
+/** Why Java would not start with the operator's options; null: no reason is known. */
+export async function optionsProblem(env: Environment): Promise<string | null> {
+  const todo = `correct ${VARIABLES.filter((name) => env[name]).join(' or ')}`;
+  const agents = optionsIn(env).flatMap((option) => /^-(?:javaagent|agentpath):([^=]+)/.exec(option)?.[1] ?? []);
+  const missing = agents.find((path) => !existsSync(path));
+  if (missing !== undefined) return `the Java agent ${missing} does not exist: install it, or ${todo}`;
+  const options = harmlessOptions(env);
+  if (options.every((option) => option.startsWith('-D'))) return null;
+  const { exitCode, stdout, stderr } = await runJava([...options, '-version'], env, new Uint8Array());
+  if (exitCode === 0) return null;
+  // A word that is no option may be the second half of a password.
+  if (stderr.includes('main class')) return `a word among Java's options does not begin with a dash: ${todo}`;
+  const lines = `${stdout}\n${stderr}`.split('\n').filter((line) => line !== '' && !line.startsWith('Error: '));
+  return `Java does not start with its options (${lines
+    .slice(0, 2)
+    .join(': ')
+    .replace(/=[^\s']+/g, '=…')}): ${todo}`;
+}
+
+/** The input has passwords, so it is not put into a file. */
+export function runJava(args: readonly string[], env: Environment, input: Uint8Array): Promise<JavaResult> {
+  return new Promise((resolve) => {
+    // Node gives its children sockets, which cannot be opened as /dev/stdin. `cat` puts a pipe in between.
+    const command = ['-c', 'cat | "$@"', 'sh', javaProgram(), ...args];
+    const options = { timeout: TIMEOUT_MS, env: withoutImplicitOptions({ ...process.env, ...env }) };
+    const child = execFile('sh', command, options, (error, stdout, stderr) => {
+      const code = error === null ? 0 : error.code;
+      resolve({ exitCode: typeof code === 'number' && code < 126 ? code : null, stdout, stderr });
+    });
+    // If Java ends before it has read the input, its output says why.
+    child.stdin?.on('error', () => undefined).end(input);
+  });
+}
+
+/** Java reads quotes in its own variables. Kafka's scripts split theirs at every blank. */
+function optionsIn(env: Environment): readonly string[] {
+  const unquoted = (text = ''): readonly string[] =>
+    (text.match(/(?:"[^"]*"|'[^']*'|\S)+/g) ?? []).map((word) => word.replace(/(["'])(.*?)\1/g, '$2'));
+  return VARIABLES.flatMap((name) => (IMPLICIT_OPTIONS.includes(name) ? unquoted : words)(env[name]));
+}
