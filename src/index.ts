@@ -88,7 +88,7 @@ export type {
   TopicSelector,
 } from './schema/commands/commands.ts';
 export type { DirectorySpace, DiskSpace } from './schema/commands/disk-space.ts';
-export type { NodeRun, OutdatedNode, StartCheck } from './schema/commands/node-run.ts';
+export type { CheckTerms, NodeRun, OutdatedNode, StartCheck } from './schema/commands/node-run.ts';
 export type { RackRemedy, RackRisk } from './schema/commands/rack-risk.ts';
 export type { PlannedNode } from './schema/commands/restarts.ts';
 export type {

@@ -49,6 +49,13 @@ export function isDemoted(state: DemotionMarks, brokerId: number): boolean {
   return demotionOf(state, brokerId) !== null;
 }
 
+/** The reason of a demotion that has outlasted its rolling restart. */
+export const UNPROVEN = 'it has not passed the checks after its restart';
+
+export function isUnproven(demotion: Demotion | null | undefined): boolean {
+  return demotion?.by === 'CONTROLLER' && demotion.reason === UNPROVEN;
+}
+
 /** In ascending order. */
 export function demotedBrokerIds(state: DemotionMarks): number[] {
   return demotionsInOrder(state).map(({ brokerId }) => brokerId);

@@ -4,6 +4,7 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { QuorateError } from '../base/error.ts';
 import type { Log } from '../base/log.ts';
+import { addressText } from '../config/address.ts';
 import type { NodeConfig } from '../config/config.ts';
 import { hostEnvironmentOf } from '../config/host-environment.ts';
 import { type KafkaBroker, loadKafkaBroker } from '../config/kafka/kafka-broker.ts';
@@ -47,6 +48,7 @@ export interface LocalBroker {
   /** Whether it is stopping, and need not wait for a leader any longer. */
   mayStopAlone(): boolean;
   hasFailedStart(): boolean;
+  peerError(): string | undefined;
   readonly watched: OwnBroker;
 }
 
@@ -180,7 +182,9 @@ export async function runController(io: NodeHost, config: NodeConfig, options: R
       problem: broker?.problem() ?? (controller.isReady() ? null : 'the controller is catching up'),
       isStopping,
       hasFailedStart: broker?.hasFailedStart() ?? false,
+      peerError: broker?.peerError(),
     }),
+    voters: () => (controller.reportAccess()?.voters() ?? []).flatMap(({ endpoints }) => endpoints.map(addressText)),
     stopForRestart: () => stopNode('rolling restart'),
     log,
   });

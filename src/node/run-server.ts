@@ -44,7 +44,7 @@ const POLL_MS = 100;
 /** How long the controllers may take to describe a broker. This covers an election. */
 const DESCRIBE_TIMEOUT_MS = 5_000;
 
-type BrokerProgram = Pick<SupervisorOptions, 'command' | 'sockets' | 'orphan'>;
+type BrokerProgram = Pick<SupervisorOptions, 'command' | 'sockets' | 'orphan' | 'isRestarted'>;
 
 /** Returns the exit code when the node has stopped. */
 export function runServer(io: NodeHost, node: ConfiguredNode, options: StartOrCheck): Promise<number> {
@@ -69,7 +69,7 @@ async function runNode(
     const sockets = await chooseSocketShutdown();
     const stores = node.broker?.stores ?? [];
     const command = await reloadingKafkaProgram(io, node.around.environment, sockets.javaOption, stores);
-    return { sockets, orphan, command };
+    return { sockets, orphan, command, isRestarted: own?.isRestarted ?? false };
   };
   if (node.controller === null) return runBroker(io, node.broker, await program(), own);
   if (node.broker === null)
@@ -133,6 +133,7 @@ async function runBoth(
         kill: () => supervisor.kill(),
         mayStopAlone: () => supervisor.mayStopAlone,
         hasFailedStart: () => supervisor.hasFailedStart,
+        peerError: () => supervisor.peerError,
         watched: supervisor,
         failed: supervisor.failed.then(
           ({ code, message }) => new QuorateError(code, `${message}\nCorrect that, and start the node again. ${alone}`),
@@ -188,6 +189,7 @@ async function runBroker(
       problem: problem(),
       isStopping: interrupted.aborted || restart.signal.aborted,
       hasFailedStart: supervisor.hasFailedStart,
+      peerError: supervisor.peerError,
     }),
     stopForRestart: () => restart.abort(),
     log,

@@ -1,13 +1,22 @@
 /** `quorate cluster restart` with real processes, which replace themselves. */
-import { execFileSync, spawn } from 'node:child_process';
+import { execFileSync, spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
-import { appendFileSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import {
+  appendFileSync,
+  cpSync,
+  mkdirSync,
+  mkdtempSync,
+  readFileSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { freePorts } from './cluster.ts';
 import { installQuorate } from './installed-copy.ts';
-import { run } from './program.ts';
+import { QUORATE, run } from './program.ts';
 
 test('upgrades three controllers in their processes, and refuses a broken installation', async () => {
   const dir = mkdtempSync(join(tmpdir(), 'quorate-restart-'));
@@ -78,3 +87,73 @@ test('upgrades three controllers in their processes, and refuses a broken instal
       expect(has.includes(variable)).toBe(true);
   }
 });
+
+test('follows a moved link to new files, refuses a lock-out, and stops at a wrong address of a controller', async () => {
+  const dir = mkdtempSync(join(tmpdir(), 'quorate-restart-'));
+  const [unused, ...ports] = await freePorts(4);
+  const addresses = ports.map((port) => `127.0.0.1:${port}`);
+  const link = join(dir, 'kafka');
+  const install = (name: string, lines: string): void => {
+    mkdirSync(join(dir, name));
+    for (const [id, address] of addresses.entries()) {
+      const own = `node.id=${id}\nlisteners=CONTROLLER://${address}\nlog.dirs=${dir}/data-${id}`;
+      const common = 'process.roles=controller\ncontroller.listener.names=CONTROLLER';
+      writeFileSync(
+        join(dir, name, `${id}.properties`),
+        `${common}\n${own}\ncontroller.quorum.bootstrap.servers=${addresses}\n${lines}\n`,
+      );
+    }
+    rmSync(link, { force: true });
+    symlinkSync(join(dir, name), link);
+  };
+  install('first', '');
+  cpSync(join(link, '0.properties'), join(dir, 'client.properties'));
+  const voters = addresses.map((address, id) => `${id}@${address}:${id}mVzdGFydC1jbHVzdGVyLg`).join();
+  const nodes = addresses.map((_, id) => {
+    const args = [
+      'server',
+      `${id}.properties`,
+      '--format-if-empty',
+      '-t',
+      'cmVzdGFydC1jbHVzdGVyLg',
+      '--initial-controllers',
+      voters,
+    ];
+    const child = spawn(QUORATE, args, {
+      cwd: link,
+      env: { ...process.env, PWD: link },
+      stdio: ['ignore', 'ignore', 'inherit'],
+    });
+    return { child, ended: once(child, 'exit') };
+  });
+  onTestFinished(async () => {
+    for (const { child } of nodes) child.kill('SIGKILL');
+    await Promise.all(nodes.map(({ ended }) => ended));
+    rmSync(dir, { recursive: true });
+  });
+  const cluster = (...words: string[]): string =>
+    spawnSync(QUORATE, ['cluster', ...words, '-c', join(dir, 'client.properties')], {
+      encoding: 'utf8',
+      timeout: 180_000,
+    }).stdout;
+  expect(cluster('health', '--wait')).toMatch(/Healthy: +yes/);
+
+  install(
+    'locked',
+    'authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer\nsuper.users=User:admin',
+  );
+  rmSync(join(dir, 'first'), { recursive: true });
+  expect(cluster('restart', '--yes')).toMatch(
+    /Warning: .*does not authenticate.*must not restart.*No node was restarted/s,
+  );
+
+  install('mistyped', `advertised.listeners=CONTROLLER://127.0.0.1:${unused}`);
+  expect(cluster('restart', '--yes')).toContain('--accept-change advertised.listeners\nNo node was restarted');
+  expect(cluster('restart', '--yes', '--accept-change', 'advertised.listeners')).toMatch(
+    new RegExp(`stopped with 0 of 3 nodes done: .*:${unused}`),
+  );
+
+  install('corrected', 'num.partitions=7');
+  expect(cluster('restart', '--yes')).toMatch(/num.partitions: \(not set\) -> 7.*is complete/s);
+  expect(cluster('restart', '--dry-run')).toMatch(/^(Turn \d: +node \d\n){3}No node/);
+}, 300_000);

@@ -2,9 +2,13 @@
 import { usageError } from '../../base/common-errors.ts';
 import { QuorateError } from '../../base/error.ts';
 import { counted } from '../../base/text/sentences.ts';
+import { shellWord } from '../../base/text/shell-word.ts';
 import type { Admin } from '../../client/admin.ts';
+import { describeBrokers } from '../../client/health/observe-nodes.ts';
 import { planRestart, type RestartPlan } from '../../client/health/plan-restart.ts';
+import { isUnproven } from '../../metadata/demotions.ts';
 import { idsOf, nodesAt, nodesText, type RestartJob } from '../../metadata/restart-job.ts';
+import type { PlannedNode } from '../../schema/commands/restarts.ts';
 import type { CliContext } from '../cli-context.ts';
 import { command, type OptionsOf } from '../command.ts';
 import { confirm, YES } from '../confirm.ts';
@@ -17,11 +21,17 @@ import { ACCEPT_NO_SPARE_OPTION, gatherIds, MIN_INSYNC_REPLICAS_OPTION, stopChec
 import { isTransient } from './wait-option.ts';
 
 const POLL_MS = 500;
+const NOTE_INTERVAL_MS = 10_000;
 const RAISES_LEVEL = 'The first restart raises quorate.version, so Quorate 0.3.0 can no longer run this cluster';
 
 const OPTIONS = [
   option('--id <ids...>', 'only these nodes (default: all brokers and controllers)', gatherIds),
   option('--by-rack', 'restart the nodes of a rack together'),
+  option(
+    '--accept-change <keys>',
+    'accept a risky change of these settings (a,b), which a refusal has named',
+    gatherKeys,
+  ),
   ACCEPT_NO_SPARE_OPTION,
   MIN_INSYNC_REPLICAS_OPTION,
   BROKER_COMMAND_CONFIG,
@@ -32,7 +42,11 @@ const OPTIONS = [
   option('--cancel', 'end the running restart; a node that is stopping still starts again'),
 ] as const;
 type Options = OptionsOf<typeof OPTIONS>;
-type Status = RestartJob & { readonly activity: string | null };
+type Status = RestartJob & {
+  readonly activity: string | null;
+  /** The brokers that stay demoted after its end. */
+  readonly unprovenIds: readonly number[];
+};
 
 export const RESTART_COMMAND = command(
   'restart',
@@ -41,41 +55,63 @@ export const RESTART_COMMAND = command(
   restart,
 );
 
+function gatherKeys(text: string, before: readonly string[] = []): readonly string[] {
+  return [...before, ...text.split(',').map((key) => key.trim())];
+}
+
 function restart(context: CliContext, options: Options): Promise<void> {
-  const choice = options.id ?? options.byRack ?? options.acceptNoSpare ?? options.minInsyncReplicas;
+  const choice =
+    options.id ?? options.byRack ?? options.acceptChange ?? options.acceptNoSpare ?? options.minInsyncReplicas;
   if ([choice, options.status, options.follow, options.cancel].filter((given) => given !== undefined).length > 1)
     throw usageError('--status, --follow and --cancel are about the whole restart: give one of them alone');
   return withAdmin(context.io, options, async (admin) => {
     if (options.cancel === true) return cancel(context, admin, options);
     if (options.status !== true && options.follow !== true) return start(context, admin, options);
     const status = await statusOf(admin);
-    if (options.follow === true) return follow(context, admin, status.restartId);
-    context.print(status, () => [statusText(status)]);
+    if (options.follow === true) return follow(context, admin, status.restartId, options);
+    context.print(status, () => [statusText(status, options)]);
   });
 }
 
 async function start(context: CliContext, admin: Admin, options: Options): Promise<void> {
   const { io } = context;
   const dryRun = options.dryRun === true;
-  const { command: request, ...plan } = await planRestart(stopCheckPorts(io, admin, options), options);
+  let nextNoteMs = 0;
+  const { command: request, ...plan } = await planRestart(
+    stopCheckPorts(io, admin, options),
+    options,
+    (nodeIds, waitedMs) => {
+      if (waitedMs < nextNoteMs) return;
+      nextNoteMs = waitedMs + NOTE_INTERVAL_MS;
+      io.err(`checking the files and the installation of ${nodesText(nodeIds)}\n`);
+    },
+  );
   context.printItem({ ...plan, dryRun }, () => planLines(plan, dryRun).join('\n'));
   if (plan.problems.length > 0 || (dryRun && plan.waits.length > 0)) return context.exitWith(EXIT_CODES.unhealthy);
   if (dryRun) return;
   const what = `${counted(plan.groups.flat().length, 'node')} will restart`;
   await confirm(io, options, plan.raisesQuorateVersion ? `${what}. ${RAISES_LEVEL}` : what);
-  await follow(context, admin, (await admin.execute(request)).restartId);
+  await follow(context, admin, (await admin.execute(request)).restartId, options);
 }
 
 async function cancel({ print }: CliContext, admin: Admin, options: Options): Promise<void> {
   const dryRun = options.dryRun === true;
   const { restartId } = await admin.execute({ kind: 'CancelRestart', validateOnly: dryRun });
+  const rest = dryRun ? [] : nextSteps(await statusOf(admin), options);
   print({ restartId, dryRun }, () => [
     `Restart ${restartId} ${dryRun ? 'can be' : 'is'} cancelled. A node that is stopping still starts again.`,
+    ...rest,
   ]);
 }
 
-async function follow({ io, printItem, exitWith }: CliContext, admin: Admin, restartId: number): Promise<void> {
+async function follow(
+  { io, printItem, exitWith }: CliContext,
+  admin: Admin,
+  restartId: number,
+  options: Options,
+): Promise<void> {
   exitWith(EXIT_CODES.unhealthy);
+  const repeatMs = new Map<string, number>();
   for (let printed = ''; !io.interrupted.aborted; await io.pause(POLL_MS, io.interrupted)) {
     try {
       const status = await unlessAborted(statusOf(admin), io.interrupted);
@@ -86,8 +122,11 @@ async function follow({ io, printItem, exitWith }: CliContext, admin: Admin, res
           `restart ${restartId} has ended, and another has begun; see --status`,
         );
       if (status.state === 'RUNNING' && status.activity === null) continue;
-      const text = statusText(status);
-      if (text !== printed) printItem(status, () => text);
+      const text = statusText(status, options);
+      // The cause of a wait may alternate between two other nodes.
+      if (text === printed || io.monotonicMs() < (repeatMs.get(text) ?? 0)) continue;
+      repeatMs.set(text, io.monotonicMs() + NOTE_INTERVAL_MS);
+      printItem(status, () => text);
       printed = text;
       if (status.state === 'COMPLETED') exitWith(EXIT_CODES.ok);
       if (status.state !== 'RUNNING') return;
@@ -102,8 +141,26 @@ async function follow({ io, printItem, exitWith }: CliContext, admin: Admin, res
 
 async function statusOf(admin: Admin): Promise<Status> {
   const { job, activity } = await admin.execute({ kind: 'DescribeRestart' });
-  if (job !== null) return { ...job, activity };
-  throw new QuorateError('RESOURCE_NOT_FOUND', 'there has been no rolling restart; quorate cluster restart begins one');
+  if (job === null)
+    throw new QuorateError(
+      'RESOURCE_NOT_FOUND',
+      'there has been no rolling restart; quorate cluster restart begins one',
+    );
+  if (job.state === 'RUNNING' || job.state === 'COMPLETED') return { ...job, activity, unprovenIds: [] };
+  const brokers = await describeBrokers(admin);
+  return {
+    ...job,
+    activity,
+    unprovenIds: brokers.flatMap(({ brokerId, demotion }) => (isUnproven(demotion) ? [brokerId] : [])),
+  };
+}
+
+/** A text that several nodes have is shown once. */
+function byNodes(nodes: readonly PlannedNode[], field: 'differences' | 'warnings'): readonly string[] {
+  return [...new Set(nodes.flatMap((node) => node[field]))].map((text) => {
+    const nodeIds = idsOf(nodes.filter((node) => node[field].includes(text)));
+    return `${nodesText(nodeIds.toSorted((a, b) => a - b))}: ${text}`;
+  });
 }
 
 function planLines(plan: Omit<RestartPlan, 'command'>, dryRun: boolean): readonly string[] {
@@ -113,6 +170,8 @@ function planLines(plan: Omit<RestartPlan, 'command'>, dryRun: boolean): readonl
       const changes = [...new Set(nodes.flatMap((node) => node.changes))].join(', and ');
       return labelled(`Turn ${index + 1}:`, [`${nodesText(idsOf(nodes))}${changes && ` (${changes})`}`]);
     }),
+    ...labelled('Change:', byNodes(plan.groups.flat(), 'differences')),
+    ...labelled('Warning:', byNodes(plan.groups.flat(), 'warnings')),
     ...labelled('Outage:', plan.outages),
     ...labelled('Not yet:', plan.waits),
     ...labelled('Problem:', plan.problems),
@@ -121,14 +180,33 @@ function planLines(plan: Omit<RestartPlan, 'command'>, dryRun: boolean): readonl
   ];
 }
 
-function statusText(status: Status): string {
+function statusText(status: Status, options: Options): string {
   const { restartId, state, nodes, problem, activity } = status;
   const done = `${nodesAt(status, 'DONE').length} of ${counted(nodes.length, 'node')} done`;
   if (state === 'COMPLETED') return `Restart ${restartId} is complete: ${done}.`;
   if (state === 'RUNNING')
     return activity === null ? done : `${done}; ${nodesText(idsOf(nodesAt(status, 'CURRENT')))}: ${activity}`;
-  const left = idsOf(nodesAt(status, 'CURRENT', 'PENDING'));
   const end = state === 'FAILED' ? `has stopped with ${done}: ${problem}` : `was cancelled with ${done}.`;
-  const rest = left.length === 0 ? '' : `\nFor the rest, run: quorate cluster restart --id ${left.join()}`;
-  return `Restart ${restartId} ${end}${rest}`;
+  return [`Restart ${restartId} ${end}`, ...nextSteps(status, options)].join('\n');
+}
+
+function nextSteps(status: Status, options: Options): readonly string[] {
+  const left = nodesAt(status, 'CURRENT', 'PENDING');
+  if (left.length === 0) return [];
+  const { acceptsAllTopics, acceptedTopics } = status.terms;
+  const flags = Object.entries({
+    '--id': idsOf(left).join(),
+    '--accept-no-spare': acceptsAllTopics ? 'all' : acceptedTopics.join(),
+    '--accept-change': options.acceptChange?.join(),
+    '--min-insync-replicas': options.minInsyncReplicas?.toString(),
+    '--broker-command-config': options.brokerCommandConfig,
+    '-c': options.config,
+  }).flatMap(([flag, value]) => (value ? [flag, shellWord(value)] : []));
+  if (new Set(left.map(({ group }) => group)).size < left.length) flags.push('--by-rack');
+  return [
+    ...status.unprovenIds.map(
+      (id) => `Broker ${id} stays demoted until it passes a restart, or you run: quorate brokers promote ${id}`,
+    ),
+    `${status.state === 'FAILED' ? 'Correct the cause. ' : ''}For the rest, run: quorate cluster restart ${flags.join(' ')}`,
+  ];
 }

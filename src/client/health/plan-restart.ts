@@ -16,6 +16,7 @@ export interface RestartChoice extends StopOptions {
   /** Left out: all. */
   readonly id?: readonly number[] | undefined;
   readonly byRack?: boolean | undefined;
+  readonly acceptChange?: readonly string[] | undefined;
 }
 
 export interface RestartPlan {
@@ -32,13 +33,24 @@ export interface RestartPlan {
   readonly command: StartRestartCommand;
 }
 
-export async function planRestart(ports: StopCheckPorts, choice: RestartChoice): Promise<RestartPlan> {
+/** Is called again and again with the nodes that still check their files. */
+type OnWait = (nodeIds: readonly number[], waitedMs: number) => void;
+
+export async function planRestart(ports: StopCheckPorts, choice: RestartChoice, onWait: OnWait): Promise<RestartPlan> {
   const { admin } = ports;
   const { id: nodeIds = [], byRack = false, acceptNoSpare = [], minInsyncReplicas: given } = choice;
   const acceptsAllTopics = acceptNoSpare === 'all';
   const terms = { acceptsAllTopics, acceptedTopics: acceptsAllTopics ? [] : acceptNoSpare, assumedMinimum: 0 };
-  const command = { kind: 'StartRestart', nodeIds, byRack, terms, checksAgain: false, validateOnly: false } as const;
-  const { nodes, raisesQuorateVersion } = await untilChecked(ports, command);
+  const command = {
+    kind: 'StartRestart',
+    nodeIds,
+    byRack,
+    terms,
+    acceptedKeys: choice.acceptChange,
+    checksAgain: false,
+    validateOnly: false,
+  } as const;
+  const { nodes, raisesQuorateVersion } = await untilChecked(ports, command, onWait);
   const numbers = [...new Set(nodes.map(({ group }) => group))];
   const groups = numbers.map((number) => nodes.filter(({ group }) => group === number));
   const first = await admin.describeQuorum();
@@ -77,6 +89,7 @@ export async function planRestart(ports: StopCheckPorts, choice: RestartChoice):
 async function untilChecked(
   { admin, pause }: StopCheckPorts,
   command: StartRestartCommand,
+  onWait: OnWait,
 ): Promise<StartRestartReply> {
   for (let waitedMs = 0; ; waitedMs += POLL_MS) {
     const reply = await admin.execute({ ...command, checksAgain: waitedMs === 0, validateOnly: true });
@@ -84,6 +97,7 @@ async function untilChecked(
     if (awaited.length === 0) return reply;
     if (waitedMs >= CHECKS_TIMEOUT_MS)
       throw new QuorateError('REQUEST_TIMED_OUT', `the check of ${nodesText(awaited)} hangs; run quorate doctor there`);
+    onWait(awaited, waitedMs);
     await pause(POLL_MS);
   }
 }

@@ -1,6 +1,6 @@
 /** Useful information about a cluster that does not make it unhealthy. Pure. */
 
-import { demotionText } from '../../metadata/demotions.ts';
+import { demotionText, isUnproven, UNPROVEN } from '../../metadata/demotions.ts';
 import { type BrokerMinimum, SET_MINIMUM_FOR_ALL, unknownMinimumTexts } from '../../metadata/min-isr.ts';
 import type { BrokerDescription } from '../../schema/commands/commands.ts';
 import type { ElectionHistory } from '../../schema/descriptions.ts';
@@ -46,7 +46,9 @@ export function remarksOn(findings: HealthFindings): string[] {
   for (const { brokerId } of known.filter(({ inControlledShutdown }) => inControlledShutdown))
     remarks.push(`broker ${brokerId} is shutting down`);
   for (const { brokerId, demotion } of known) {
-    if (demotion?.by === 'CONTROLLER')
+    if (isUnproven(demotion))
+      remarks.push(`broker ${brokerId} stays demoted, because ${UNPROVEN}; see: quorate cluster restart --status`);
+    else if (demotion?.by === 'CONTROLLER')
       remarks.push(`broker ${brokerId} has its turn in a rolling restart; see: quorate cluster restart --status`);
     else if (demotion !== undefined)
       remarks.push(

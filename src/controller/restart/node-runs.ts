@@ -3,25 +3,42 @@
  *
  * Invariants:
  * 1. A report counts only for a short time. A node without one is never taken to be ready.
- * 2. The result of a check counts only for the newest request.
+ * 2. The result of a check counts only for the newest request, and for the changes that this request accepts.
  * 3. An order to restart names one run, and expires soon. So it follows closely on the check that allowed it.
  */
 import type { ReadonlyState } from '../../metadata/readonly-state.ts';
 import type { ReportNodeReply } from '../../schema/commands/node-reports.ts';
-import type { NodeRun, OutdatedNode } from '../../schema/commands/node-run.ts';
+import {
+  type CheckTerms,
+  limitedCheck,
+  limitedText,
+  type NodeRun,
+  type OutdatedNode,
+  type StartCheck,
+} from '../../schema/commands/node-run.ts';
+import type { PlannedNode } from '../../schema/commands/restarts.ts';
 import type { Now } from '../outcome.ts';
 import { reportIntervalMs } from '../sickness/watch-plan.ts';
 
 const LATE_REPORT_MS = 5_000;
 const ORDER_MS = 1_000;
-const MAX_TEXT_LENGTH = 2_000;
 const MAX_RUN_ID_LENGTH = 64;
 const MAX_CHANGES = 8;
+const NOT_COMPARED =
+  'the old and new settings were not compared, because one of the releases cannot do that: change them in a later restart';
+
+type CheckResult = Pick<PlannedNode, 'problem' | 'differences' | 'warnings'>;
+
+interface CheckOrder {
+  readonly runId: string;
+  readonly checkId: number;
+  readonly checkTerms: CheckTerms | undefined;
+}
 
 export class NodeRuns {
   readonly #state: ReadonlyState;
   readonly #reports = new Map<number, { readonly run: NodeRun; readonly atMs: number }>();
-  readonly #checks = new Map<number, { readonly runId: string; readonly checkId: number }>();
+  readonly #checks = new Map<number, CheckOrder>();
   readonly #orders = new Map<number, { readonly runId: string; readonly untilMs: number }>();
   readonly #activeSinceMs: number;
 
@@ -31,12 +48,13 @@ export class NodeRuns {
   }
 
   /** Returns the orders for the node. */
-  note(nodeId: number, run: NodeRun, nowMs: number): Pick<ReportNodeReply, 'checkId' | 'restartRunId'> {
+  note(nodeId: number, run: NodeRun, nowMs: number): Pick<ReportNodeReply, 'checkId' | 'checkTerms' | 'restartRunId'> {
     this.#reports.set(nodeId, { run: shortened(run), atMs: nowMs });
     if (this.#checks.get(nodeId)?.runId !== run.runId) this.#checks.delete(nodeId);
     const [check, order] = [this.#checks.get(nodeId), this.#orders.get(nodeId)];
     return {
-      ...(check !== undefined && check.checkId !== run.check?.checkId && { checkId: check.checkId }),
+      ...(check !== undefined &&
+        check.checkId !== run.check?.checkId && { checkId: check.checkId, checkTerms: check.checkTerms }),
       ...(order?.runId === run.runId && nowMs <= order.untilMs && { restartRunId: order.runId }),
     };
   }
@@ -67,16 +85,28 @@ export class NodeRuns {
     this.#checks.delete(nodeId);
   }
 
-  /** Asks the node whether it could start, unless it has been asked. null: its result is awaited (invariant 2). */
-  requestCheck(nodeId: number, now: Now): { readonly problem: string | null } | null {
+  /**
+   * Asks the node whether it could start, unless it has been asked. null: its result is awaited (invariant 2). Without
+   * `acceptedKeys`, the node uses those of the plan, which it remembers through any fail-over.
+   */
+  requestCheck(nodeId: number, now: Now, acceptedKeys?: readonly string[]): CheckResult | null {
     const run = this.of(nodeId, now.monotonicMs);
     if (run === null) return null;
     const { runId, check } = run;
-    if (!this.#checks.has(nodeId))
-      this.#checks.set(nodeId, { runId, checkId: Math.max(Math.floor(now.wallMs), (check?.checkId ?? 0) + 1) });
-    if (check === null || check.checkId !== this.#checks.get(nodeId)?.checkId) return null;
-    const problem = check.problem ?? this.#releaseProblem(check.maxMetadataVersion);
-    return { problem: problem === null ? null : `node ${nodeId} would not start again: ${problem}` };
+    const asked = this.#checks.get(nodeId);
+    if (asked === undefined || asked.checkTerms?.acceptedKeys.join() !== acceptedKeys?.join()) {
+      const checkId = Math.max(Math.floor(now.wallMs), (check?.checkId ?? 0) + 1, (asked?.checkId ?? 0) + 1);
+      const checkTerms = acceptedKeys && { acceptedKeys, brokerCount: this.#state.brokers.size };
+      this.#checks.set(nodeId, { runId, checkId, checkTerms });
+      return null;
+    }
+    return check?.checkId === asked.checkId ? this.#resultOf(nodeId, check) : null;
+  }
+
+  /** Whether the node still has this run, and has got no order to end it. */
+  isUntouched(nodeId: number, runId: string, nowMs: number): boolean {
+    const run = this.of(nodeId, nowMs);
+    return run?.runId === runId && !run.isStopping && !this.#orders.has(nodeId);
   }
 
   /** Invariant 3. */
@@ -88,6 +118,19 @@ export class NodeRuns {
     this.#orders.clear();
   }
 
+  #resultOf(nodeId: number, check: StartCheck): CheckResult {
+    const { differences, warnings = [], isRefused } = check;
+    const problem = check.problem ?? this.#releaseProblem(check.maxMetadataVersion);
+    return {
+      problem:
+        problem === null
+          ? null
+          : `node ${nodeId} ${isRefused ? 'must not restart' : 'would not start again'}: ${problem}`,
+      differences: differences ?? [],
+      warnings: differences === undefined && problem === null ? [...warnings, NOT_COMPARED] : warnings,
+    };
+  }
+
   #releaseProblem(maxLevel: number): string | null {
     const level = this.#state.features.metadataVersion;
     if (maxLevel === 0 || maxLevel >= level) return null;
@@ -96,12 +139,12 @@ export class NodeRuns {
 }
 
 function shortened(run: NodeRun): NodeRun {
-  const cut = (text: string): string => text.slice(0, MAX_TEXT_LENGTH);
   return {
     ...run,
     runId: run.runId.slice(0, MAX_RUN_ID_LENGTH),
-    changes: run.changes.slice(0, MAX_CHANGES).map(cut),
-    problem: run.problem && cut(run.problem),
-    check: run.check && { ...run.check, problem: run.check.problem && cut(run.check.problem) },
+    changes: run.changes.slice(0, MAX_CHANGES).map(limitedText),
+    problem: run.problem && limitedText(run.problem),
+    peerError: run.peerError && limitedText(run.peerError),
+    check: run.check && limitedCheck(run.check),
   };
 }

@@ -6,13 +6,15 @@
  * 1. A broker is demoted only after its node has said in this turn that it could start again, and may stop.
  * 2. A node gets its order only after a yes to "may these nodes stop?" that was asked for after their leaderships had
  *    moved, and only while no node outside of the turn is stopping. The shell gets that answer from `check-stop.ts`.
- * 3. The turn is done only when each node reports a new run, has been ready for a while, and copies no log.
+ * 3. The turn is done only when each node reports a new run, has been proven for a while (`node-proof.ts`), and copies
+ *    no log.
  */
 import { counted } from '../../base/text/sentences.ts';
 import type { MetadataRecord } from '../../metadata/records.ts';
 import { idsOf, nodesText, type RestartedNode, type StopTerms } from '../../metadata/restart-job.ts';
 import { CopyingBrokers } from '../brokers/copying-brokers.ts';
 import type { Decision } from '../context.ts';
+import { NodeProof } from './node-proof.ts';
 import { demotionRecords } from './restart-marks.ts';
 
 /** A node is silent while it checks its files and loads the metadata. It reports while its broker stops or starts. */
@@ -57,6 +59,7 @@ type StopQuery =
 
 export class RestartTurn {
   readonly #terms: StopTerms;
+  readonly #proofs = new Map<number, NodeProof>();
   #query: StopQuery = { kind: 'idle', untilMs: 0 };
   #drainedMs: number | null = null;
   #readyMs: number | null = null;
@@ -78,7 +81,7 @@ export class RestartTurn {
 
   step(decision: Decision, nodes: readonly RestartedNode[]): TurnStep {
     const { runs, now } = decision;
-    const unready = nodes.flatMap((node) => awaitReturn(decision, node) ?? []);
+    const unready = nodes.flatMap((node) => awaitReturn(decision, node, this.#proofOf(node.nodeId)) ?? []);
     const [first] = unready;
     if (first === undefined) return this.#awaitCatchUp(decision, idsOf(nodes));
     this.#readyMs = null;
@@ -129,9 +132,19 @@ export class RestartTurn {
       this.#copying = new CopyingBrokers();
     }
     const copying = this.#copying;
-    if (nowMs - this.#readyMs < STAY_READY_MS || !copying.tryFinish(decision)) return wait('catching up');
+    if (nowMs - this.#readyMs < STAY_READY_MS) return wait('catching up');
+    if (!copying.tryFinish(decision)) return wait(null);
     this.#copying = new CopyingBrokers();
-    return nodeIds.some((nodeId) => copying.has(nodeId)) ? wait('catching up') : { kind: 'done' };
+    const steps = nodeIds
+      .filter((id) => copying.has(id))
+      .map((id) => this.#proofOf(id).awaitProgress(decision, 'catching up'));
+    return steps.find(({ kind }) => kind === 'fail') ?? steps[0] ?? { kind: 'done' };
+  }
+
+  #proofOf(nodeId: number): NodeProof {
+    const proof = this.#proofs.get(nodeId) ?? new NodeProof(nodeId);
+    this.#proofs.set(nodeId, proof);
+    return proof;
   }
 }
 
@@ -139,8 +152,9 @@ function wait(activity: string | null): TurnStep {
   return { kind: 'wait', activity };
 }
 
-/** null: the node has started again, and is ready. */
-function awaitReturn({ runs, now, state }: Decision, { nodeId, runId }: RestartedNode): TurnStep | null {
+/** null: the node has started again, and is proven. */
+function awaitReturn(decision: Decision, { nodeId, runId }: RestartedNode, proof: NodeProof): TurnStep | null {
+  const { runs, now } = decision;
   const run = runs.of(nodeId, now.monotonicMs);
   if (run === null) {
     if (runs.overdueMs(nodeId, now.monotonicMs) < MAX_SILENCE_MS) return wait(`waiting for a report of node ${nodeId}`);
@@ -148,10 +162,6 @@ function awaitReturn({ runs, now, state }: Decision, { nodeId, runId }: Restarte
     return { kind: 'fail', problem };
   }
   if (run.runId === runId || run.isStopping) return wait('stopping');
-  if (run.hasFailedStart)
-    return { kind: 'fail', problem: `node ${nodeId} does not start: ${run.problem}. Correct that, and start the node` };
-  if (run.problem !== null) return wait(run.problem);
-  return state.brokers.get(nodeId) === undefined || state.brokers.isActive(nodeId)
-    ? null
-    : wait('the broker is fenced');
+  const step = proof.step(decision, run);
+  return step.kind === 'proven' ? null : step;
 }

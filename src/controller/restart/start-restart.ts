@@ -3,10 +3,12 @@
  *
  * Invariants:
  * 1. At most one rolling restart runs.
- * 2. It begins only if each of its nodes has said that it could start again.
+ * 2. It begins only if each of its nodes has said that it could start again, and that its change can be rolled.
+ * 3. It includes every broker that an earlier one has left unproven.
  */
 import { must } from '../../base/assert.ts';
 import { type Failure, failure } from '../../base/error.ts';
+import { demotionsInOrder, isUnproven } from '../../metadata/demotions.ts';
 import { RESTARTS } from '../../metadata/features.ts';
 import { idsOf, newestRestart, type RestartJob, runningRestart } from '../../metadata/restart-job.ts';
 import type { CancelRestartCommand, PlannedNode, StartRestartCommand } from '../../schema/commands/restarts.ts';
@@ -25,7 +27,7 @@ export function startRestart(decision: Decision, command: StartRestartCommand): 
   const problem = requestProblem(decision, command, nodeIds) ?? levelProblem(decision, RESTARTS, 'rolling restart');
   if (problem !== null) return failed(problem);
   if (command.checksAgain) for (const nodeId of nodeIds) runs.forgetCheck(nodeId);
-  const nodes = inRestartOrder(decision, planNodes(decision, nodeIds, command.byRack));
+  const nodes = inRestartOrder(decision, planNodes(decision, nodeIds, command));
   const restartId = (newestRestart(state)?.restartId ?? 0) + 1;
   const raisesQuorateVersion = isBelowLevel(decision, RESTARTS);
   const reply = { kind: 'StartRestart', restartId, nodes, raisesQuorateVersion } as const;
@@ -84,13 +86,26 @@ function requestProblem(decision: Decision, command: StartRestartCommand, nodeId
   const unknown = nodeIds.find((nodeId) => !isNode(decision, nodeId));
   if (unknown !== undefined)
     return failure('RESOURCE_NOT_FOUND', `no broker or controller has the id ${unknown}; see: quorate brokers list`);
+  const skipped = demotionsInOrder(state).find(
+    ({ brokerId, demotion }) => isUnproven(demotion) && !nodeIds.includes(brokerId),
+  )?.brokerId;
+  if (skipped !== undefined) {
+    const wayOut = `add it to --id, or first run: quorate brokers promote ${skipped}`;
+    return invalid(`node ${skipped} has not passed the checks after its last restart; ${wayOut}`);
+  }
+  if ((command.acceptedKeys ?? []).join().length > MAX_ACCEPTED_LENGTH)
+    return invalid(`the names of the accepted settings have more than ${MAX_ACCEPTED_LENGTH} characters; accept fewer`);
   if (command.byRack && !nodeIds.some((nodeId) => state.brokers.get(nodeId)?.rack))
     return invalid('none of these nodes has a rack; set broker.rack, or leave out --by-rack');
   if (command.terms.acceptedTopics.join().length <= MAX_ACCEPTED_LENGTH) return null;
   return invalid(`the names of the accepted topics have more than ${MAX_ACCEPTED_LENGTH} characters; accept all`);
 }
 
-function planNodes({ state, runs, now }: Decision, nodeIds: readonly number[], byRack: boolean): PlannedNode[] {
+function planNodes(
+  { state, runs, now }: Decision,
+  nodeIds: readonly number[],
+  { byRack, acceptedKeys = [] }: StartRestartCommand,
+): PlannedNode[] {
   const groups = new Map<string | number, number>();
   return [...nodeIds]
     .sort((a, b) => a - b)
@@ -99,9 +114,18 @@ function planNodes({ state, runs, now }: Decision, nodeIds: readonly number[], b
       const group = groups.get(key) ?? groups.size;
       groups.set(key, group);
       const isSilent = runs.overdueMs(nodeId, now.monotonicMs) > 0;
-      const check = isSilent ? { problem: silenceText(nodeId) } : runs.requestCheck(nodeId, now);
+      const check = isSilent ? { problem: silenceText(nodeId) } : runs.requestCheck(nodeId, now, acceptedKeys);
       const changes = runs.of(nodeId, now.monotonicMs)?.changes ?? [];
-      return { nodeId, group, changes, isAwaited: check === null, problem: check?.problem ?? null };
+      return {
+        nodeId,
+        group,
+        changes,
+        differences: [],
+        warnings: [],
+        isAwaited: check === null,
+        problem: null,
+        ...check,
+      };
     });
 }
 

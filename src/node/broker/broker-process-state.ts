@@ -6,7 +6,8 @@
  * 2. After repeated crashes it must first stay up for a while.
  * 3. A broker that has served is always started again: the quorum still needs the controller beside it.
  * 4. A broker that has never served is given up after a few starts. A start that timed out while the controllers had no
- *    leader does not count, or the first nodes of a cluster would be gone before the last one comes.
+ *    leader does not count, or the first nodes of a cluster would be gone before the last one comes. After a
+ *    rolling restart it is never given up: the node must stay in the quorum, and take the order for the next restart.
  * 5. A process that was killed because it hung is no failed start. The pause after it grows with each further hang.
  */
 import { backoffMs, NO_SETBACKS, probationMs, withSetback } from '../../base/backoff.ts';
@@ -44,6 +45,7 @@ type Phase =
 
 export class BrokerProcessState {
   readonly #registrationTimeoutMs: number;
+  readonly #maxFailedStarts: number;
   #phase: Phase = { kind: 'ended' };
   /** How the last process ended; null: none has. */
   #lastEnd: string | null = null;
@@ -59,7 +61,8 @@ export class BrokerProcessState {
   #unavailableSinceMs: number | null = null;
 
   /** `registrationTimeoutMs`: how long the broker waits for the controllers before it ends. */
-  constructor(registrationTimeoutMs: number) {
+  constructor(registrationTimeoutMs: number, isRestarted = false) {
+    this.#maxFailedStarts = isRestarted ? Number.POSITIVE_INFINITY : MAX_FAILED_STARTS;
     this.#registrationTimeoutMs = registrationTimeoutMs;
   }
 
@@ -68,9 +71,9 @@ export class BrokerProcessState {
     return this.#phase.kind === 'starting';
   }
 
-  /** A start has failed, and none has succeeded. */
+  /** A start has failed, and none has succeeded. Or the broker is down after one of several crashes. */
   get hasFailedStart(): boolean {
-    return !this.#hasServed && this.#failedStarts > 0;
+    return this.#hasServed ? this.#crashes.count > 1 && this.#phase.kind === 'ended' : this.#failedStarts > 0;
   }
 
   /** The registration of the running process, also while the controllers are unavailable; null: it is not known. */
@@ -125,7 +128,7 @@ export class BrokerProcessState {
     if (phase.kind === 'up') this.#crashes = withSetback(this.#crashes, nowMs);
     const hasNoLeader = registration.kind === 'unavailable' || registration.kind === 'unknown';
     const hasWaited = hasNoLeader && ranMs >= this.#registrationTimeoutMs;
-    if (!this.#hasServed && !hasWaited && ++this.#failedStarts >= MAX_FAILED_STARTS) return null;
+    if (!this.#hasServed && !hasWaited && ++this.#failedStarts >= this.#maxFailedStarts) return null;
     const pauseMs = ranMs >= SETTLED_MS ? FIRST_PAUSE_MS : this.#pauseMs;
     this.#pauseMs = Math.min(2 * pauseMs, MAX_PAUSE_MS);
     return pauseMs;

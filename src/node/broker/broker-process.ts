@@ -7,6 +7,7 @@ import type { NodeLogger } from '../../server/runtime/logger.ts';
 import { SupervisedProcess, settlesWithin } from '../child-process.ts';
 import { asksToMoveKeyToController, BrokerOutput } from './broker-output.ts';
 import { STUCK_MS } from './broker-process-state.ts';
+import { PeerErrors } from './peer-errors.ts';
 import type { SocketShutdown } from './socket-shutdown.ts';
 import type { ChildSockets } from './sockets/child-sockets.ts';
 import { LockOut } from './sockets/lock-out.ts';
@@ -29,6 +30,7 @@ export interface BrokerProcessOptions {
 }
 
 export class BrokerProcess {
+  readonly peerErrors = new PeerErrors();
   readonly #options: BrokerProcessOptions;
   readonly #child: SupervisedProcess;
   readonly #sockets: ChildSockets;
@@ -51,6 +53,7 @@ export class BrokerProcess {
       logFile: null,
       onLine: (line) => {
         if (options.hasController && asksToMoveKeyToController(line)) return;
+        this.peerErrors.add(line, performance.now());
         if (line.trim() !== '') options.logger.log(output.add(line), 'kafka-log', { line });
       },
       onEnd: (how) => {

@@ -36,6 +36,8 @@ export interface SupervisorOptions {
   readonly orphan?: Orphan | null;
   /** How long the broker waits for the controllers before it ends. */
   readonly registrationTimeoutMs: number;
+  /** A rolling restart has started the node. */
+  readonly isRestarted?: boolean;
   /** What the controllers say about the broker now. */
   registration(): Registration;
   /** Left out: the node has no controller that could let the broker stop without a leader. */
@@ -79,7 +81,7 @@ export class BrokerSupervisor {
   /** Starts the broker. */
   constructor(options: SupervisorOptions) {
     this.#options = options;
-    this.#state = new BrokerProcessState(options.registrationTimeoutMs);
+    this.#state = new BrokerProcessState(options.registrationTimeoutMs, options.isRestarted);
     this.#status = new BrokerStatusFile(options.broker, (thrown) =>
       options.logger.log('warn', 'kafka-broker-status-failed', { error: messageOf(thrown) }),
     );
@@ -97,6 +99,11 @@ export class BrokerSupervisor {
 
   get hasFailedStart(): boolean {
     return this.#state.hasFailedStart;
+  }
+
+  /** An error that the broker keeps logging about its connections to other nodes. */
+  get peerError(): string | undefined {
+    return this.#child?.peerErrors.repeated(performance.now()) ?? undefined;
   }
 
   get metadataOnlyDir(): string | null {

@@ -1,6 +1,6 @@
 /** What a node reads only at its start: its file, its variables, and the releases of Quorate and Kafka. */
 import { readdir, readFile, realpath, stat } from 'node:fs/promises';
-import { dirname, join } from 'node:path';
+import { dirname, join, resolve } from 'node:path';
 import { systemCodeOf } from '../../base/error.ts';
 import type { Environment } from '../../config/environment/placeholders.ts';
 import { releaseAmong } from '../broker/kafka-release.ts';
@@ -28,8 +28,8 @@ export interface Installation {
   readonly kafka: Release | null;
 }
 
-export function kafkaHomeOf({ KAFKA_HOME }: Environment, hasBroker: boolean): string | null {
-  return (hasBroker && KAFKA_HOME) || null;
+export function kafkaHomeOf({ KAFKA_HOME }: Environment, hasBroker: boolean, directory: string): string | null {
+  return hasBroker && KAFKA_HOME ? resolve(directory, KAFKA_HOME) : null;
 }
 
 /** It never blocks the thread, because a disk may hang. */

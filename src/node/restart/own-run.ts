@@ -12,8 +12,11 @@ import type { Log } from '../../base/log.ts';
 import type { Environment } from '../../config/environment/placeholders.ts';
 import { findMetadataVersion } from '../../config/metadata-versions.ts';
 import type { ReportNodeReply } from '../../schema/commands/node-reports.ts';
-import type { NodeRun, StartCheck } from '../../schema/commands/node-run.ts';
-import { changedEnvironment } from './environment-file.ts';
+import { type CheckTerms, limitedCheck, type NodeRun, type StartCheck } from '../../schema/commands/node-run.ts';
+import { hideSecrets } from '../description/hide-secrets.ts';
+import { differencesOf } from './comparison/compare-setups.ts';
+import type { NodeSetup } from './comparison/node-setup.ts';
+import { ADDED, changedEnvironment } from './environment-file.ts';
 import {
   changesOf,
   type Installation,
@@ -22,24 +25,29 @@ import {
   readInstallation,
   readKafka,
 } from './installation.ts';
-import type { OwnProgram } from './own-program.ts';
+import type { CheckOutput, OwnProgram } from './own-program.ts';
 
 const LOOK_INTERVAL_MS = 5_000;
 export const MAX_ORDER_AGE_MS = 2_000;
 
-type Orders = Pick<ReportNodeReply, 'checkId' | 'restartRunId'>;
+type Orders = Pick<ReportNodeReply, 'checkId' | 'checkTerms' | 'restartRunId'>;
 
 export interface OwnRunOptions {
-  readonly program: Pick<OwnProgram, 'check'>;
+  readonly program: Pick<OwnProgram, 'check' | 'directory'>;
   readonly paths: InstalledPaths;
   readonly started: Installation;
+  readonly setup: NodeSetup;
+  /** Those of the broker's file, which its log may quote. */
+  readonly secrets: readonly string[];
   readonly env: Environment;
   readonly hasBroker: boolean;
 }
 
 /** The running node. */
 export interface RunningNode {
-  condition(): Pick<NodeRun, 'problem' | 'isStopping' | 'hasFailedStart'>;
+  condition(): Pick<NodeRun, 'problem' | 'isStopping' | 'hasFailedStart' | 'peerError'>;
+  /** host:port of the voters. Left out: the node has no controller. */
+  voters?(): readonly string[];
   stopForRestart(): void;
   readonly log: Log;
 }
@@ -58,6 +66,7 @@ export class OwnRun {
   #changes: readonly string[] = [];
   #lookedMs = performance.now();
   #check: StartCheck | null = null;
+  #terms: CheckTerms = { acceptedKeys: [], brokerCount: 0 };
   #isBusy = false;
   #next: Environment | null = null;
 
@@ -71,9 +80,14 @@ export class OwnRun {
     return this.#next;
   }
 
+  /** A rolling restart has begun this run. */
+  get isRestarted(): boolean {
+    return this.#options.env.QUORATE_RESTARTED !== undefined;
+  }
+
   of(node: RunningNode): ReportedRun {
     return {
-      report: () => ({ runId: this.#runId, changes: this.#changes, check: this.#check, ...node.condition() }),
+      report: () => this.#report(node),
       follow: async (orders, sentMs) => {
         if (this.#isBusy || node.condition().isStopping) return;
         this.#isBusy = true;
@@ -85,14 +99,29 @@ export class OwnRun {
     };
   }
 
-  async #follow(node: RunningNode, { checkId, restartRunId }: Orders, sentMs: number): Promise<void> {
+  #report(node: RunningNode): NodeRun {
+    const { problem, peerError, isStopping, hasFailedStart } = node.condition();
+    const { secrets } = this.#options;
+    return {
+      runId: this.#runId,
+      changes: this.#changes,
+      check: this.#check,
+      problem: problem && hideSecrets(problem, secrets),
+      peerError: peerError && hideSecrets(peerError, secrets),
+      isStopping,
+      hasFailedStart,
+    };
+  }
+
+  async #follow(node: RunningNode, { checkId, checkTerms, restartRunId }: Orders, sentMs: number): Promise<void> {
     const needsCheck = checkId !== undefined && checkId !== this.#check?.checkId;
     const isOrdered = restartRunId === this.#runId;
     if (!needsCheck && !isOrdered && sentMs - this.#lookedMs < LOOK_INTERVAL_MS) return;
     await this.#look();
     const env = changedEnvironment(this.#options.env, this.#options.started.variables, this.#installed.variables);
     if (needsCheck) {
-      this.#check = await this.#runCheck(checkId, env);
+      this.#terms = checkTerms ?? this.#terms;
+      this.#check = limitedCheck(await this.#runCheck(checkId, env, node.voters?.() ?? []));
       if (this.#check.problem !== null) node.log('warn', 'restart-check-failed', { problem: this.#check.problem });
       return;
     }
@@ -113,14 +142,18 @@ export class OwnRun {
     this.#check = null; // invariant 2
   }
 
-  async #runCheck(checkId: number, env: Environment | string): Promise<StartCheck> {
-    const { program, paths, hasBroker } = this.#options;
+  async #runCheck(checkId: number, env: Environment | string, voters: readonly string[]): Promise<StartCheck> {
+    const { program, paths, hasBroker, setup } = this.#options;
     if (typeof env === 'string') {
       const what = `only systemd can apply the change of ${paths.environmentFile}, which is unreadable or in which ${env}`;
       return { checkId, problem: `${what}: restart this node with systemctl`, maxMetadataVersion: 0 };
     }
-    const kafka = await readKafka(kafkaHomeOf(env, hasBroker));
+    const kafka = await readKafka(kafkaHomeOf(env, hasBroker, program.directory));
     const maxMetadataVersion = findMetadataVersion(kafka?.version ?? '')?.level ?? 0;
-    return { checkId, problem: await program.check(env).catch(messageOf), maxMetadataVersion };
+    const output = await program
+      .check(env, { ...this.#terms, voters, running: setup })
+      .catch((thrown: unknown): CheckOutput => ({ problem: messageOf(thrown) }));
+    const variables = differencesOf({ ...this.#options.env, [ADDED]: '' }, { ...env, [ADDED]: '' });
+    return { ...output, checkId, maxMetadataVersion, differences: output.differences?.concat(variables) };
   }
 }

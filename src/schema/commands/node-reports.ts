@@ -16,7 +16,7 @@ import {
   saveTailsOrder,
 } from './log-comparison.ts';
 import { onCluster } from './needs.ts';
-import { type NodeRun, nodeRun } from './node-run.ts';
+import { type CheckTerms, checkTerms, type NodeRun, nodeRun } from './node-run.ts';
 import { type SavedTails, savedTails } from './saved-tails.ts';
 import { type StrayPartitions, strayPartitions } from './stray-partitions.ts';
 
@@ -161,6 +161,8 @@ export interface ReportNodeReply {
   readonly showsLife?: boolean | undefined;
   /** The node must check whether it could start again, and report the result with this id. */
   readonly checkId?: number | undefined;
+  /** For that check and all later ones. */
+  readonly checkTerms?: CheckTerms | undefined;
   /** The node must restart if this is its run. */
   readonly restartRunId?: string | undefined;
 }
@@ -230,6 +232,7 @@ export const reportNode = change<ReportNodeCommand, ReportNodeReply>('ReportNode
     needsReading: [6, absentAs(undefined, bool)],
     showsLife: [7, absentAs(undefined, bool)],
     checkId: [8, absentAs(undefined, uint64)],
+    checkTerms: [20, absentAs(undefined, checkTerms)],
     restartRunId: [9, absentAs(undefined, string)],
     lockOutEpoch: [10, absentAs(undefined, uint64)],
     letIn: [11, absentAs(undefined, letInOrder)],

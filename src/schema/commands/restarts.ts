@@ -5,6 +5,7 @@ import { bool, int32, nodeId, optional, repeated, string, uint32 } from '../fiel
 import { message } from '../message.ts';
 import { change, done, query } from './declared.ts';
 import { onCluster } from './needs.ts';
+import { optionalTexts } from './node-run.ts';
 import { consistency, type Query, type QueryReply, readFrom } from './query.ts';
 
 /**
@@ -18,6 +19,8 @@ export interface StartRestartCommand {
   /** The nodes of a rack restart together. */
   readonly byRack: boolean;
   readonly terms: StopTerms;
+  /** The settings whose risky change the operator accepts. A refusal names them. */
+  readonly acceptedKeys?: readonly string[] | undefined;
   /** The nodes check again whether they could start, even if they have done so before. */
   readonly checksAgain: boolean;
   /** Lets the nodes check whether they could start, but restarts none. */
@@ -31,6 +34,9 @@ export interface PlannedNode {
   readonly group: number;
   /** What takes effect with its restart, as clauses. */
   readonly changes: readonly string[];
+  /** The settings and variables that change, without secrets. */
+  readonly differences: readonly string[];
+  readonly warnings: readonly string[];
   /** It has not said yet whether it could start. */
   readonly isAwaited: boolean;
   /** Why it cannot be restarted; null: no reason is known. */
@@ -53,6 +59,8 @@ const plannedNode = message<PlannedNode>({
   changes: [3, repeated(string)],
   isAwaited: [4, bool],
   problem: [5, optional(string)],
+  differences: [6, repeated(string)],
+  warnings: [7, repeated(string)],
 });
 
 export const startRestart = change<StartRestartCommand, StartRestartReply>('StartRestart', {
@@ -63,6 +71,7 @@ export const startRestart = change<StartRestartCommand, StartRestartReply>('Star
     terms: [3, stopTerms],
     checksAgain: [4, bool],
     validateOnly: [5, bool],
+    acceptedKeys: [6, optionalTexts],
   },
   reply: { restartId: [1, uint32], nodes: [2, repeated(plannedNode)], raisesQuorateVersion: [3, bool] },
   needs: () => [onCluster('ALTER')],

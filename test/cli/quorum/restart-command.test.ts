@@ -7,6 +7,8 @@ import { QUORUM } from '../fake-admin.ts';
 import { KafkaWorld } from '../kafka-world.ts';
 import { createTopic, WorldAdmin } from '../world-admin.ts';
 
+const COMPARED = { differences: ['num.io.threads: 8 -> 4'], warnings: ['a key is ignored'] };
+
 /** Three nodes that report before each command. Another operator cancels a restart as soon as it is followed. */
 function threeNodes(isCancelled = true): KafkaWorld {
   const cluster = new KafkaWorld();
@@ -32,7 +34,7 @@ function threeNodes(isCancelled = true): KafkaWorld {
         brokers: [],
       } as const;
       const { checkId = 0 } = execute({ ...report, run }).reply as ReportNodeReply;
-      execute({ ...report, run: { ...run, check: { checkId, problem: null, maxMetadataVersion: 0 } } });
+      execute({ ...report, run: { ...run, check: { checkId, problem: null, maxMetadataVersion: 0, ...COMPARED } } });
     }
     if (command.kind === 'DescribeRestart' && isCancelled) execute({ kind: 'CancelRestart', validateOnly: false });
     return execute(command);
@@ -58,7 +60,7 @@ test("gives the job the operator's terms, by which the controller checks each st
   expect(await cluster.run('cluster restart --id 2,3 --accept-no-spare single')).toMatchObject({
     exitCode: 10,
     out: expect.stringContaining(
-      'cancelled with 0 of 2 nodes done.\nFor the rest, run: quorate cluster restart --id 2,3',
+      'cancelled with 0 of 2 nodes done.\nFor the rest, run: quorate cluster restart --id 2,3 --accept-no-spare single',
     ),
   });
   const { terms } = must(newestRestart(cluster.world.state), 'the job has begun');
@@ -69,6 +71,12 @@ test("gives the job the operator's terms, by which the controller checks each st
   expect(await check({})).toEqual({ kind: 'yes', movablePartitions: 1 });
   expect(await check({ acceptedTopics: [] })).toMatchObject({ kind: 'no', isLasting: true });
   expect(await check({ assumedMinimum: 0 })).toMatchObject({ kind: 'no', isLasting: false });
+});
+
+test('says that the nodes are checking, and shows each change and warning once', async () => {
+  const { out, err } = await threeNodes().run('cluster restart --dry-run');
+  expect(err).toContain('checking the files and the installation of nodes');
+  expect(out).toContain('Change:   nodes 1, 2, 3: num.io.threads: 8 -> 4\nWarning:  nodes 1, 2, 3: a key is ignored\n');
 });
 
 test('rejects a cancellation of single nodes, or of nothing', async () => {

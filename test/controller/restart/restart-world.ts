@@ -6,6 +6,7 @@ import type { NodeRun } from '../../../src/schema/commands/node-run.ts';
 import { catchUp, partitionsNamed, successorOf } from '../moves/move-world.ts';
 import { createTopics, heartbeat, kafkaFeatures, named, startBroker, topic } from '../requests.ts';
 import { activeWorld, type World } from '../world.ts';
+import { FakeListenerChecks } from './fake-listener-checks.ts';
 
 export const IDS = [1, 2, 3, 4];
 const STEP_MS = 500;
@@ -17,6 +18,12 @@ class FakeNode {
   nextRun: Partial<NodeRun> = {};
   backMs: number | null = null;
   isSilent = false;
+  /** Whether its advertised address is right: in its file, and in this run. */
+  address = { inFile: true, inRun: true };
+  /** The setting whose change must be accepted. */
+  riskyKey: string | null = null;
+  acceptedKeys: readonly string[] = [];
+  readonly listeners = new FakeListenerChecks();
 }
 
 export class RestartWorld {
@@ -106,7 +113,10 @@ export class RestartWorld {
   #report(id: number): void {
     const [{ world }, node] = [this, this.node(id)];
     if (node.isSilent || (node.backMs ?? 0) > world.nowMs) return;
-    if (node.backMs !== null) node.run = { ...node.run, runId: `at ${world.nowMs}`, check: null, ...node.nextRun };
+    if (node.backMs !== null) {
+      node.run = { ...new FakeNode().run, runId: `at ${world.nowMs}`, ...node.nextRun };
+      node.address.inRun = node.address.inFile;
+    }
     node.backMs = null;
     world.run(heartbeat(world, id));
     const report = {
@@ -117,8 +127,13 @@ export class RestartWorld {
       disks: [],
       brokers: [],
     } as const;
-    const { checkId, restartRunId } = world.run({ ...report, run: node.run }).reply as ReportNodeReply;
-    if (checkId !== undefined) node.run = { ...node.run, check: { checkId, ...node.check } };
+    const sent = { ...report, run: node.run, listeners: node.listeners.report(world.nowMs) };
+    const { checkId, checkTerms, restartRunId, listeners } = world.run(sent).reply as ReportNodeReply;
+    node.listeners.follow(listeners, world.nowMs, (other) => this.node(other).address.inRun);
+    node.acceptedKeys = checkTerms?.acceptedKeys ?? node.acceptedKeys;
+    const isRefused = node.riskyKey !== null && !node.acceptedKeys.includes(node.riskyKey);
+    const refusal = isRefused && { problem: node.riskyKey, isRefused };
+    if (checkId !== undefined) node.run = { ...node.run, check: { checkId, ...node.check, ...refusal } };
     if (restartRunId === undefined) return;
     const { partitions } = world.state;
     const lagging = IDS.filter((other) => partitions.inIsrOf(other) < IDS.length);

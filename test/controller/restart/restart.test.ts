@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { MAX_ERROR_MS } from '../../../src/controller/restart/node-proof.ts';
 import { MAX_SILENCE_MS } from '../../../src/controller/restart/restart-turn.ts';
 import { demotedBrokerIds, demotionOf } from '../../../src/metadata/demotions.ts';
 import type { DescribeRestartReply } from '../../../src/schema/commands/commands.ts';
@@ -96,7 +97,7 @@ test.each<[string, number[], (nodes: RestartWorld) => unknown]>([
   harm(nodes);
   nodes.pass(MAX_SILENCE_MS / 1_000 + 30);
   expect(nodes.job).toMatchObject({ state: 'FAILED', problem: expect.stringContaining(problem) });
-  expect([nodes.stopped, demoted(nodes)]).toEqual([stopped, []]);
+  expect([nodes.stopped, demoted(nodes)]).toEqual([stopped, stopped.slice(1)]);
 });
 
 test('waits while another node is stopping, and does not restart that one again', () => {
@@ -118,6 +119,49 @@ test('removes its demotion and stops no node after a cancellation', () => {
   nodes.world.run({ kind: 'CancelRestart', validateOnly: false });
   nodes.pass(30);
   expect([nodes.job?.state, nodes.stopped, demoted(nodes)]).toEqual(['CANCELLED', [], []]);
+});
+
+test('keeps a broker demoted if the cancellation comes after its stop, and refuses a job without it', () => {
+  const nodes = started();
+  nodes.pass(60, () => nodes.stopped.includes(3));
+  nodes.world.run({ kind: 'CancelRestart', validateOnly: false });
+  nodes.pass(10);
+  expect(demoted(nodes)).toEqual([3]);
+  expect(nodes.start({ nodeIds: [4, 2] })).toMatchObject(saying('quorate brokers promote 3'));
+  nodes.start();
+  nodes.pass(100);
+  expect([nodes.job?.state, nodes.stopped, demoted(nodes)]).toEqual(['COMPLETED', [1, 3, 3, 1, 4, 2], []]);
+});
+
+test("quotes the broker's error while it does not catch up, and then ends the job", () => {
+  const nodes = started();
+  nodes.node(1).nextRun = { peerError: 'Authentication failed' };
+  nodes.catchesUp = false;
+  nodes.pass(MAX_ERROR_MS / 1_000);
+  const cause = 'its broker keeps logging "Authentication failed"';
+  expect(nodes.world.run({ kind: 'DescribeRestart' }).reply).toMatchObject({ activity: `catching up; ${cause}` });
+  nodes.pass(30);
+  expect([nodes.job?.problem, demoted(nodes)]).toEqual([`node 1 does not catch up: ${cause}`, [1]]);
+});
+
+test('gives a broker that logs no error any time to catch up', () => {
+  const nodes = started();
+  nodes.catchesUp = false;
+  nodes.pass(400);
+  expect([nodes.job?.state, nodes.stopped]).toEqual(['RUNNING', [1]]);
+});
+
+test('accepts a risky change through a fail-over, but not because of an earlier dry run', () => {
+  const nodes = new RestartWorld();
+  const acceptedKeys = ['super.users'];
+  nodes.node(3).riskyKey = 'super.users';
+  nodes.start({ acceptedKeys, validateOnly: true });
+  expect(nodes.send()).toMatchObject(saying('has not said yet'));
+  expect(nodes.start()).toMatchObject(saying('node 3 must not restart: super.users'));
+  nodes.start({ acceptedKeys });
+  nodes.failOver();
+  nodes.pass(100);
+  expect(nodes.job?.state).toBe('COMPLETED');
 });
 
 test('hides the accepted topics that a client may not describe', () => {

@@ -93,14 +93,12 @@ export async function failStart({ nodes, order: [first = 1] }: Stage): Promise<v
   const [sound, before] = [readFileSync(nodes.file(first)), counts(nodes, 'node-restarting')];
   appendFileSync(nodes.file(first), '\nmetric.reporters=com.example.Missing\n');
   assert.match(await restart(nodes, 10), new RegExp(`node ${first} does not start: .*com.example.Missing`));
-  await until(() => !nodes.machines.isRunning(first), 'the node to give up', TIMEOUT_MS);
   assert.deepEqual(
     counts(nodes, 'node-restarting'),
     before.map((count, at) => count + Number(NODE_IDS[at] === first)),
   );
   writeFileSync(nodes.file(first), sound);
-  nodes.machines.startEnded();
-  await untilNext(nodes, first, 'kafka-broker-ready');
+  await restart(nodes, 0, '--id', `${first}`);
 }
 
 /** The node dies while the second one is demoted, and its service manager starts it again. */

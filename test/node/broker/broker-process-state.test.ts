@@ -132,3 +132,14 @@ test('says that a killed broker waits for its disk, first to end and then to sta
   serve(life, 10_000);
   expect(life.problem(active(10_000), 10_000)).toBeNull();
 });
+
+test('keeps trying after a rolling restart, and reports failed starts and repeated crashes', () => {
+  const [state, unknown] = [new BrokerProcessState(60_000, true), { kind: 'unknown' } as const];
+  const reports = [false, false, false, false, true, true].map((serves) => {
+    state.noteStart(unknown, 0);
+    if (serves) state.noteListening(unknown, 0);
+    expect(state.noteEnd('exited', unknown, 0)).not.toBeNull();
+    return state.hasFailedStart;
+  });
+  expect(reports).toEqual([true, true, true, true, false, true]);
+});

@@ -2,8 +2,10 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { changedEnvironment } from '../../../src/node/restart/environment-file.ts';
+import type { NodeSetup } from '../../../src/node/restart/comparison/node-setup.ts';
+import { ADDED, changedEnvironment } from '../../../src/node/restart/environment-file.ts';
 import { readInstallation } from '../../../src/node/restart/installation.ts';
+import type { CheckOutput } from '../../../src/node/restart/own-program.ts';
 import { OwnRun } from '../../../src/node/restart/own-run.ts';
 import { writeFakeRelease } from '../broker/fake-release.ts';
 
@@ -16,9 +18,11 @@ test('stops only for a fresh order to its own run, after a check of the files th
   });
   const paths = { program: 'bin/quorate', file: join(dir, 'file'), environmentFile: null, kafkaHome: dir };
   writeFakeRelease(dir, '', '4.0.0');
-  const [check, stopForRestart] = [vi.fn(async (): Promise<string | null> => null), vi.fn()];
+  const [check, stopForRestart] = [vi.fn(async (): Promise<CheckOutput> => ({ problem: null })), vi.fn()];
   const own = new OwnRun({
-    program: { check },
+    program: { check, directory: dir },
+    setup: {} as NodeSetup,
+    secrets: [],
     paths,
     started: await readInstallation(paths),
     env: { KAFKA_HOME: dir },
@@ -31,7 +35,7 @@ test('stops only for a fresh order to its own run, after a check of the files th
   });
   const [order, nowMs] = [{ restartRunId: run.report().runId }, performance.now()];
   await run.follow(order, nowMs);
-  check.mockResolvedValueOnce('broken');
+  check.mockResolvedValueOnce({ problem: 'broken' });
   await run.follow({ checkId: 1 }, nowMs);
   await run.follow(order, nowMs);
   await run.follow({ checkId: 2 }, nowMs);
@@ -48,8 +52,12 @@ test('stops only for a fresh order to its own run, after a check of the files th
   expect(stopForRestart).toHaveBeenCalledOnce();
 });
 
+test('removes a variable that an earlier restart has added', () => {
+  expect(changedEnvironment({ B: '1', [ADDED]: 'B' }, 'B=1', '')).toEqual({ [ADDED]: 'B' });
+});
+
 test.each([
-  ['# note\nA=1\nB="-x=1 \\\n-y"\n', { A: 'of systemd', B: '-x=1 -y' }],
+  ['# note\nA=1\nB="-x=1 \\\n-y"\n', { A: 'of systemd', B: '-x=1 -y', [ADDED]: 'B' }],
   ["A='2'", { A: '2' }],
   ['', 'A was removed'],
   ['A=1\nSERVER_ARGS=other', 'SERVER_ARGS has changed'],

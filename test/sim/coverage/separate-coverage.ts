@@ -33,7 +33,10 @@ export const SEPARATE_COVERAGE: Readonly<Record<SeparateProfile, SeparateCoverag
       ...faults([...FAULTS, 'stoppedNode'], 6),
       'restart.COMPLETED': 50,
       'restart.CANCELLED': 5,
-      'restart.FAILED': 10,
+      'restart.FAILED': 4,
+      'restart.failedStart': 3,
+      'restart.wrongAddress': 3,
+      'restart.wrongPassword': 3,
     },
   },
   'rolling-migration': {

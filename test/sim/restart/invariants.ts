@@ -1,11 +1,12 @@
 /** Checks a rolling restart against the truth. The invariants about sick brokers hold meanwhile, too. */
 import { HEARTBEATS_MISSED_MS } from '../../../src/base/broker-silence.ts';
-import { demotionOf } from '../../../src/metadata/demotions.ts';
-import { idsOf, nodesAt, type RestartJob } from '../../../src/metadata/restart-job.ts';
+import { demotionOf, isUnproven } from '../../../src/metadata/demotions.ts';
+import { idsOf, nodesAt, type RestartJob, type RestartStage } from '../../../src/metadata/restart-job.ts';
 import { MAX_ORDER_AGE_MS } from '../../../src/node/restart/own-run.ts';
 import { Violation } from '../oracles/oracle.ts';
 import { describePartition } from '../sickness/committed.ts';
 import { VOTERS } from '../sickness/plan.ts';
+import { MISTAKES } from './plan.ts';
 import type { RestartWorld } from './restart-world.ts';
 
 const INVARIANTS = {
@@ -14,9 +15,19 @@ const INVARIANTS = {
   U3: 'a broker has given its leaderships away before it stops',
   U4: 'a node with a broken file is not stopped',
   U5: 'a turn is done only when its nodes have started again, and are in sync',
-  U6: "the job's demotions end with their turns, and an operator's stay",
+  U6: "the job's demotions end with their turns unless a proof is missing, and an operator's stay",
   U7: 'after the mend, the job ends, and fails only for its obstacle',
+  U8: 'a node that has restarted with a mistake is never done',
+  U9: 'a broker at whose mistake the job has failed stays demoted while it runs with that mistake',
+  U10: 'a later job includes an unproven broker, and begins with it',
 } as const;
+
+const CAUSES = {
+  brokenFile: /^node (\d+) would not start/,
+  failedStart: /^node (\d+) does not start/,
+  wrongAddress: /broker (\d+).*ECONNREFUSED/,
+  wrongPassword: /^node (\d+) does not catch up.*Authentication failed/,
+};
 
 /** A fault can be unknown to the job for this long: until a heartbeat is missed, and while the order is under way. */
 const UNNOTICED_MS = HEARTBEATS_MISSED_MS + MAX_ORDER_AGE_MS;
@@ -30,6 +41,7 @@ export class RestartInvariants {
   /** By condition and node: when it was last true. */
   readonly #trueMs = new Map<string, number>();
   readonly #doneIds = new Set<number>();
+  #restartId = 0;
 
   constructor(world: RestartWorld) {
     this.#world = world;
@@ -41,8 +53,12 @@ export class RestartInvariants {
 
   /** Call this ten times a second. */
   look(): void {
-    const { job, plan, cluster } = this.#world;
+    const { job, cluster } = this.#world;
     if (job === null) return;
+    if (job.restartId !== this.#restartId) this.#doneIds.clear();
+    this.#restartId = job.restartId;
+    const skipped = this.#unprovenIds().find((id) => !idsOf(job.nodes).includes(id));
+    if (skipped !== undefined) this.fail('U10', `node ${skipped} is left out`);
     const currentIds = job.state === 'RUNNING' ? idsOf(nodesAt(job, 'CURRENT')) : [];
     const partitions = [...cluster.committed.view.partitions.values()];
     for (const { nodeId: id, runId, stage } of job.nodes) {
@@ -53,11 +69,10 @@ export class RestartInvariants {
       this.#note('mayStop', id, this.#harmOfStop(id) === null);
       this.#note('isDrained', id, !this.#leadsNeedlessly(id));
       this.#note('isBack', id, this.#world.runs.get(id)?.runId !== runId && isInSync);
-      const by = demotionOf(cluster.committed.state, id)?.by;
-      const isRight = plan.demotedNodes.includes(id) ? by === 'OPERATOR' : by === undefined || currentIds.includes(id);
-      if (!isRight) this.fail('U6', `broker ${id} is demoted by ${by ?? 'nobody'}`);
+      this.#checkDemotion(id, stage, job);
       if (stage !== 'DONE' || this.#doneIds.has(id)) continue;
       this.#doneIds.add(id);
+      if (this.#world.runs.get(id)?.mistake) this.fail('U8', `node ${id} is done`);
       if (!this.#wasTrue('isBack', id, UNNOTICED_MS)) this.fail('U5', `node ${id} is done`);
     }
   }
@@ -73,18 +88,37 @@ export class RestartInvariants {
     if (!this.#wasTrue('mayStop', id, UNNOTICED_MS)) this.fail('U2', `${what}: ${this.#harmOfStop(id)}`);
     if (!this.#wasTrue('isDrained', id, UNNOTICED_MS)) this.fail('U3', what);
     if (this.#world.has(id, 'brokenFile')) this.fail('U4', what);
+    // After a fault, a sick or silent node may come first.
+    const isEarly = this.#unprovenIds().some((other) => !this.#groupOf(id).includes(other));
+    if (isEarly && this.#world.plan.faults.length === 0) this.fail('U10', what);
   }
 
   checkEnd({ state, problem }: RestartJob): void {
-    const { obstacle } = this.#world.plan;
+    const { isCorrected, plan } = this.#world;
+    const { obstacle } = plan;
+    const mustFail = !isCorrected && MISTAKES.some((kind) => kind === obstacle.kind);
     const isRight = {
       RUNNING: false,
       // A node with a broken file may have restarted for another reason.
-      COMPLETED: obstacle.kind !== 'failedStart' && this.#doneIds.size === this.#world.plan.nodes.length,
+      COMPLETED: !mustFail && this.#doneIds.size === this.#world.plan.nodes.length,
       CANCELLED: obstacle.kind === 'cancellation',
-      FAILED: 'node' in obstacle && /^node (\d+) (?:would|does) not start/.exec(problem)?.[1] === `${obstacle.node}`,
+      FAILED: !isCorrected && 'node' in obstacle && CAUSES[obstacle.kind].exec(problem)?.[1] === `${obstacle.node}`,
     }[state];
     if (!isRight) this.fail('U7', `it is ${state}: ${problem}`);
+  }
+
+  #checkDemotion(id: number, stage: RestartStage, job: RestartJob): void {
+    const { plan, cluster, runs, isCorrected } = this.#world;
+    const demotion = demotionOf(cluster.committed.state, id);
+    const mayBeMarked = isUnproven(demotion) ? stage !== 'DONE' : stage === 'CURRENT' && job.state === 'RUNNING';
+    const isRight = plan.demotedNodes.includes(id) ? demotion?.by === 'OPERATOR' : demotion === null || mayBeMarked;
+    if (!isRight) this.fail('U6', `broker ${id} is demoted by ${demotion?.by ?? 'nobody'}`);
+    if (isCorrected && demotion === null && runs.get(id)?.mistake) this.fail('U9', `broker ${id} may lead`);
+  }
+
+  #unprovenIds(): readonly number[] {
+    const { plan, cluster } = this.#world;
+    return plan.nodes.filter((id) => isUnproven(demotionOf(cluster.committed.state, id)));
   }
 
   /** What the stop of the node's group would harm now. */

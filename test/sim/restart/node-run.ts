@@ -5,9 +5,11 @@
 import { MAX_ORDER_AGE_MS } from '../../../src/node/restart/own-run.ts';
 import type { ReportNodeReply } from '../../../src/schema/commands/commands.ts';
 import type { NodeRun, StartCheck } from '../../../src/schema/commands/node-run.ts';
+import { FakeListenerChecks } from '../../controller/restart/fake-listener-checks.ts';
 import type { WatchedRun } from '../sickness/watch.ts';
 import type { SimProcess } from '../world/process.ts';
 import { between } from '../world/random-streams.ts';
+import { MISTAKES, type Mistake } from './plan.ts';
 import type { RestartWorld } from './restart-world.ts';
 
 const CHECK_MS = [200, 3_000] as const;
@@ -16,9 +18,10 @@ const DOWN_MS = [300, 3_000] as const;
 
 export class SimNodeRun implements WatchedRun {
   readonly runId: string;
+  readonly mistake: Mistake | null;
   readonly #world: RestartWorld;
   readonly #process: SimProcess;
-  readonly #failsToStart: boolean;
+  readonly #listeners = new FakeListenerChecks();
   #check: StartCheck | null = null;
   #isChecking = false;
 
@@ -26,26 +29,30 @@ export class SimNodeRun implements WatchedRun {
     this.runId = `at ${world.cluster.timeline.nowMs}`;
     this.#world = world;
     this.#process = process;
-    this.#failsToStart = world.has(process.nodeId, 'failedStart');
+    this.mistake = MISTAKES.find((kind) => world.has(process.nodeId, kind)) ?? null;
   }
 
-  report(): NodeRun {
+  report(): ReturnType<WatchedRun['report']> {
     const { brokers, machines } = this.#world.cluster;
     const { nodeId } = this.#process;
-    const isReady = brokers.get(nodeId)?.hasOpened === true && !this.#failsToStart;
-    return {
+    const isReady =
+      brokers.get(nodeId)?.hasOpened === true && (this.mistake === null || this.mistake === 'wrongAddress');
+    const run: NodeRun = {
       runId: this.runId,
       changes: [],
       problem: isReady ? null : 'the broker does not serve',
       isStopping: machines.isStopping(nodeId),
-      hasFailedStart: this.#failsToStart,
+      hasFailedStart: this.mistake === 'failedStart',
+      peerError: this.mistake === 'wrongPassword' ? 'Authentication failed' : undefined,
       check: this.#check,
     };
+    return { run, listeners: this.#listeners.report(this.#world.cluster.timeline.nowMs) };
   }
 
-  follow({ checkId, restartRunId }: ReportNodeReply, sentMs: number): void {
+  follow({ checkId, restartRunId, listeners }: ReportNodeReply, sentMs: number): void {
     const { timeline, machines, streams } = this.#world.cluster;
     const { nodeId } = this.#process;
+    this.#listeners.follow(listeners, timeline.nowMs, (id) => this.#world.runs.get(id)?.mistake !== 'wrongAddress');
     if (this.#isChecking || machines.isStopping(nodeId)) return;
     if (checkId !== undefined && checkId !== this.#check?.checkId) this.#beginCheck(checkId);
     else if (restartRunId === this.runId && timeline.nowMs - sentMs <= MAX_ORDER_AGE_MS) {

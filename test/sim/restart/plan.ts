@@ -19,10 +19,14 @@ export const FAULTS: readonly FaultKind[] = [
 const TURN_MS = 20_000;
 const RACKS = 3;
 
+/** These show only after a node has restarted. The operator corrects them when the job has failed, and goes on. */
+export const MISTAKES = ['failedStart', 'wrongAddress', 'wrongPassword'] as const;
+export type Mistake = (typeof MISTAKES)[number];
+
 /** What ends the job early. A file breaks after the job has begun. */
 export type Obstacle =
   | { readonly kind: 'none' }
-  | { readonly kind: 'brokenFile' | 'failedStart'; readonly node: number }
+  | { readonly kind: 'brokenFile' | Mistake; readonly node: number }
   | { readonly kind: 'cancellation'; readonly afterMs: number };
 
 export interface RestartPlan extends Plan {
@@ -57,6 +61,10 @@ export function drawPlan(seed: number): RestartPlan {
     { kind: 'failedStart', node: pick(random, nodes) },
     { kind: 'cancellation', afterMs: random.nextInt(2 * TURN_MS) },
   ];
+  const hasElr = chance(random, 0.5);
+  const obstacle = chance(random, 0.3) ? pick(random, obstacles) : null;
+  const demotedNodes = chance(random, 0.25) ? [pick(random, nodes)] : [];
+  const typo: Obstacle = { kind: pick(random, MISTAKES.slice(1)), node: pick(random, nodes) };
   return {
     seed,
     story: 'chaos',
@@ -64,15 +72,15 @@ export function drawPlan(seed: number): RestartPlan {
     racks,
     mode: 'on',
     endAfterMs: 0,
-    hasElr: chance(random, 0.5),
+    hasElr,
     silentNodes: [],
     firewalledNodes: [],
     topics,
     faults,
     busyTopics: hasMany ? ['c'] : [],
     groups,
-    obstacle: chance(random, 0.3) ? pick(random, obstacles) : { kind: 'none' },
-    demotedNodes: chance(random, 0.25) ? [pick(random, nodes)] : [],
+    obstacle: obstacle ?? (chance(random, 0.25) ? typo : { kind: 'none' }),
+    demotedNodes,
   };
 }
 

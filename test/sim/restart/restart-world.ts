@@ -8,7 +8,7 @@ import type { SimNode } from '../world/node.ts';
 import type { SimProcess } from '../world/process.ts';
 import { RestartInvariants } from './invariants.ts';
 import { SimNodeRun } from './node-run.ts';
-import type { RestartPlan } from './plan.ts';
+import type { Mistake, RestartPlan } from './plan.ts';
 
 export class RestartWorld {
   readonly plan: RestartPlan;
@@ -16,6 +16,8 @@ export class RestartWorld {
   readonly invariants: RestartInvariants = new RestartInvariants(this);
   /** The newest run of each node. */
   readonly runs = new Map<number, SimNodeRun>();
+  /** The operator has corrected the mistake at which the first job has failed. */
+  isCorrected = false;
   /** The checks of a stop that have not ended, with their controllers' processes. */
   readonly #checks = new Map<Promise<void>, SimProcess>();
 
@@ -38,9 +40,9 @@ export class RestartWorld {
   }
 
   /** Whether the node has this obstacle now. */
-  has(nodeId: number, kind: 'brokenFile' | 'failedStart'): boolean {
+  has(nodeId: number, kind: 'brokenFile' | Mistake): boolean {
     const { obstacle } = this.plan;
-    return this.job !== null && obstacle.kind === kind && obstacle.node === nodeId;
+    return this.job !== null && !this.isCorrected && obstacle.kind === kind && obstacle.node === nodeId;
   }
 
   /** A check continues right after the event that it has awaited. So promises do not change the order of events. */

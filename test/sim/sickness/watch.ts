@@ -14,7 +14,6 @@ import type {
   ReportNodeCommand,
   ReportNodeReply,
 } from '../../../src/schema/commands/commands.ts';
-import type { NodeRun } from '../../../src/schema/commands/node-run.ts';
 import { addressOf } from '../world/network.ts';
 import type { SimProcess } from '../world/process.ts';
 import { uniform } from '../world/random-streams.ts';
@@ -51,7 +50,7 @@ interface Probe {
 
 /** A node's part in a rolling restart. */
 export interface WatchedRun {
-  report(): NodeRun;
+  report(): Pick<ReportNodeCommand, 'run' | 'listeners'>;
   follow(reply: ReportNodeReply, sentMs: number): void;
 }
 
@@ -161,7 +160,7 @@ export class Watch {
         ...probe.meter.delay(nowMs),
       })),
       brokers,
-      ...(this.#run !== null && { run: this.#run.report() }),
+      ...this.#run?.report(),
       ...(this.#needsReading && { idempotentTopics }),
     });
   }
