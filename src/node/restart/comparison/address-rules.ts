@@ -66,7 +66,7 @@ function* controllerObjections(
   if (!covers(after.bound, before.bound) && !covers(after.bound, before.advertised)) {
     const object = before.bound.port === after.bound.port ? risky : never;
     yield object('listeners', `${reached}, but it would listen at ${addressText(after.bound)}`, MOVE_CONTROLLER);
-  } else if (known !== announced && !voters.includes(announced))
+  } else if (![known, addressText(before.bound), ...voters].includes(announced))
     yield risky(ADVERTISED, `${reached}, but it would advertise ${announced}`, MOVE_CONTROLLER);
 }
 
