@@ -19,7 +19,14 @@ import type { CorrelationId, QuorumState, ReplyTo } from './events.ts';
 import { OtherLogs } from './identity/other-logs.ts';
 import { LogView, type RestoredLog } from './log-view.ts';
 import { Locations } from './membership/locations.ts';
-import { type Endpoint, isVoterIn, type Voter, type VoterSet, voterWithId } from './membership/voters.ts';
+import {
+  type Endpoint,
+  isVoterIn,
+  peerAddressOf,
+  type Voter,
+  type VoterSet,
+  voterWithId,
+} from './membership/voters.ts';
 import { NOTHING, type RaftRequest, type RaftResponse, type RequestHead, type ResponseHead } from './messages.ts';
 import type { RaftOptions } from './options.ts';
 import { Outbox } from './outbox.ts';
@@ -220,6 +227,11 @@ export class Core {
 
   send(to: NodeId, request: RaftRequest): CorrelationId {
     const endpoints = this.locations.ask(to, this.#knownPlacesOf(to), this.nowMs);
+    const addressed = request.kind === 'Fetch' ? { ...request, sentTo: peerAddressOf(endpoints) } : request;
+    return this.sendTo(to, endpoints, addressed);
+  }
+
+  sendTo(to: NodeId, endpoints: readonly Endpoint[], request: RaftRequest): CorrelationId {
     const deadlineMs = this.nowMs + this.timeouts.requestMs;
     const dueMs = this.nowMs + (request.kind === 'Fetch' ? request.maxWaitMs : 0);
     const correlationId = this.pending.add({ to, endpoints, request, dueMs, deadlineMs });

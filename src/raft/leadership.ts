@@ -17,15 +17,8 @@ import type { Core } from './core.ts';
 import type { BatchDraft, BatchToAppend } from './events.ts';
 import { resign } from './handover.ts';
 import { majorityOf } from './majority.ts';
-import {
-  isReachable,
-  keyOf,
-  type ReplicaKey,
-  sameEndpoints,
-  type Voter,
-  type VoterSet,
-  voterWithId,
-} from './membership/voters.ts';
+import { maybeProbeAddress, noteLeaderReached, provenEndpoints } from './membership/voter-addresses.ts';
+import { keyOf, type ReplicaKey, sameEndpoints, type Voter, type VoterSet, voterWithId } from './membership/voters.ts';
 import type { FetchRequest } from './messages.ts';
 import { ReadRounds } from './reads/read-rounds.ts';
 import type { ControlRecord } from './records.ts';
@@ -61,23 +54,26 @@ export function beginLeadership(core: Core, candidate: Candidate): void {
     majorityHeardMs: nowMs,
     announceAtMs: nowMs,
     hasMoved: core.log.history.hasMoved(options.self.id, options.endpoints),
+    reachedAt: new Map(),
+    probeAtMs: new Map(),
     handOver: null,
   };
   const voters = core.voters.map(keyOf);
   const grantingVoters = voters.filter((voter) => granting.includes(voter.id));
   enterLeader(core, leader, because('election-won', `elected by ${granting.join(', ')}`));
   const change: ControlRecord = { kind: 'LeaderChange', leaderId: options.self.id, voters, grantingVoters };
-  appendControl(core, [change, ...ownVoterRecords(core)]);
+  appendControl(core, [change, ...ownVoterRecords(core, leader)]);
 }
 
 /**
  * Writes the voter set into the log if it came from the bootstrap snapshot, or no longer describes this node correctly.
  */
-function ownVoterRecords(core: Core): ControlRecord[] {
+function ownVoterRecords(core: Core, leader: Leader): ControlRecord[] {
   const { history } = core.log;
-  const { self, endpoints } = core.options;
+  const { self, endpoints: configured } = core.options;
   const own = voterWithId(history.voters, self.id);
   if (own === undefined || history.kraftVersion < 1) return [];
+  const endpoints = core.hasOtherVoters ? provenEndpoints(leader, own, configured) : configured;
   const isCurrent = own.directoryId === self.directoryId && sameEndpoints(own.endpoints, endpoints);
   if (history.votersOffset !== -1 && isCurrent) return [];
   const current = { ...own, directoryId: self.directoryId, endpoints };
@@ -217,15 +213,27 @@ function checkQuorumDeadlineMs(core: Core, leader: Leader): number {
   return leader.majorityHeardMs + core.timeouts.checkQuorumMs;
 }
 
-/** Records a voter's directory id on its first contact, and its endpoints when they change (invariant 3). */
+/** At a voter's fetch: records its directory id on first contact, and new endpoints of it or of the leader. */
 export function maybeRecordVoter(core: Core, leader: Leader, request: FetchRequest): void {
   const { history } = core.log;
   const voter = voterWithId(history.voters, request.replica.id);
   if (voter === undefined || history.kraftVersion < 1 || core.stop !== 'no' || leader.handOver !== null) return;
-  const endpoints = isReachable(request.endpoints) ? request.endpoints : voter.endpoints;
-  if (voter.directoryId !== null && sameEndpoints(voter.endpoints, endpoints)) return;
+  const own = voterWithId(history.voters, core.options.self.id);
+  if (own !== undefined && !sameEndpoints(own.endpoints, core.options.endpoints)) {
+    noteLeaderReached(core, leader, request);
+    maybeReplaceVoter(core, leader, own, { ...own, endpoints: provenEndpoints(leader, own, core.options.endpoints) });
+  }
+  if (voter.directoryId !== null && sameEndpoints(voter.endpoints, request.endpoints)) return;
+  maybeProbeAddress(core, leader, voter, request);
+  const endpoints = provenEndpoints(leader, voter, request.endpoints);
+  maybeReplaceVoter(core, leader, voter, { ...voter, directoryId: request.replica.directoryId, endpoints });
+}
+
+/** While another change is not committed, this one is left to a later fetch (invariant 3). */
+function maybeReplaceVoter(core: Core, leader: Leader, voter: Voter, current: Voter): void {
+  const { history } = core.log;
+  if (voter.directoryId === current.directoryId && sameEndpoints(voter.endpoints, current.endpoints)) return;
   if (leader.highWatermark === null || (history.votersOffset ?? -1) >= leader.highWatermark) return;
-  const current: Voter = { ...voter, directoryId: request.replica.directoryId, endpoints };
   const voters = history.voters.map((other) => (other.id === voter.id ? current : other));
   sometimes('raft: disk of a voter recorded');
   appendVoters(core, voters);

@@ -84,6 +84,8 @@ export interface FetchRequest extends RequestHead {
   readonly readRound: number;
   /** The sender's own endpoints, so that the leader can record a voter that has moved. */
   readonly endpoints: readonly Endpoint[];
+  /** The `host:port` that this request was sent to. Empty: a former release does not send it. */
+  readonly sentTo: string;
   /** The sender is not a voter, and wants to become one as soon as it has caught up. */
   readonly joins: boolean;
   /** Opaque to consensus: hashes of the sender's state, which the leader compares. Usually empty. */

@@ -21,6 +21,7 @@ import { handleLateResponse, isPlausibleEpoch, rejectIfImplausible, validateResp
 import { noteLogOf } from './identity/first-leader.ts';
 import { type AppendResult, advanceHighWatermark, append, beginRead } from './leadership.ts';
 import type { RestoredLog } from './log-view.ts';
+import { noteVoterReached } from './membership/voter-addresses.ts';
 import {
   changeVoters,
   type TransferResult,
@@ -325,7 +326,8 @@ export class Raft {
     }
   }
 
-  #onResponse({ to: from, request }: PendingRequest, response: RaftResponse): void {
+  #onResponse(pending: PendingRequest, response: RaftResponse): void {
+    const { to: from, request } = pending;
     const core = this.#core;
     const { role } = core;
     switch (response.kind) {
@@ -333,6 +335,7 @@ export class Raft {
         onVoteResponse(core, from, response);
         return;
       case 'BeginQuorumEpoch':
+        if (role.kind === 'leader') noteVoterReached(role, pending, response);
         processResponseHead(core, response);
         return;
       case 'EndQuorumEpoch':

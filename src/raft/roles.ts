@@ -104,6 +104,10 @@ export interface Leader {
   announceAtMs: number;
   /** The log has a former address of this node, which others may still use. */
   readonly hasMoved: boolean;
+  /** The address at which each voter was last reached, also this node. */
+  readonly reachedAt: Map<NodeId, string>;
+  /** When the new address of a voter may be tried again. */
+  readonly probeAtMs: Map<NodeId, number>;
   /** Leadership is being handed over, so new records are rejected. null: it is not. */
   handOver: HandOver | null;
 }

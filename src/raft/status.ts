@@ -5,7 +5,7 @@ import type { BoundUse } from '../base/limiter.ts';
 import type { Uuid } from '../base/uuid.ts';
 import type { Core } from './core.ts';
 import type { RoleName } from './events.ts';
-import type { Endpoint, ReplicaKey, Voter, VoterSet } from './membership/voters.ts';
+import { type Endpoint, type ReplicaKey, type Voter, type VoterSet, voterWithId } from './membership/voters.ts';
 import type { LeaderHint } from './messages.ts';
 import type { ReplicaProgress } from './replication/replica-progress.ts';
 import type { Leader } from './roles.ts';
@@ -67,7 +67,7 @@ export function statusOf(core: Core, nextDeadlineMs: number): RaftStatus {
   return {
     role: role.kind,
     epoch: core.epoch,
-    leader: core.responseHead('NONE').leader,
+    leader: leaderForClients(core),
     votedId: core.quorumState.votedId,
     logStartOffset: log.start,
     logEndOffset: log.end,
@@ -84,6 +84,13 @@ export function statusOf(core: Core, nextDeadlineMs: number): RaftStatus {
     timeoutFactor: core.timeouts.factor,
     nextDeadlineMs,
   };
+}
+
+/** A leader names its recorded endpoints, because nobody may have reached it at the configured ones. */
+function leaderForClients(core: Core): LeaderHint | null {
+  const own = core.role.kind === 'leader' ? voterWithId(core.voters, core.options.self.id) : undefined;
+  const isRecorded = own !== undefined && core.log.history.kraftVersion >= 1;
+  return isRecorded ? { id: own.id, endpoints: own.endpoints } : core.responseHead('NONE').leader;
 }
 
 /** How much is waiting in consensus. */

@@ -52,6 +52,7 @@ const request: fc.Arbitrary<RaftRequest> = fc.oneof(
     committedVoters: fc.array(key, { maxLength: 3 }),
     newestMetadataVersion: fc.nat(40),
     newestQuorateVersion: fc.nat(3),
+    sentTo: fc.constantFrom('', 'node1:9001'),
     endpoints: place,
   }),
   fc.record({

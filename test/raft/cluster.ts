@@ -62,6 +62,8 @@ export class TestNode {
   readonly replicaId: NodeId;
   /** Where others reach it. */
   endpoints: readonly Endpoint[];
+  /** Other endpoints, which its configuration has by mistake. */
+  mistyped: readonly Endpoint[] | null = null;
   /** The controllers as its configuration has them. */
   peers: readonly BootstrapPeer[] = [];
   directoryId: Uuid;
@@ -171,7 +173,7 @@ export class Cluster {
       clusterId: node.clusterId,
       self: { id: node.replicaId, directoryId: node.directoryId },
       incarnationId: randomUuid(new SeededRandom(this.options.seed, `incarnation ${id} life ${node.life}`)),
-      endpoints: node.endpoints,
+      endpoints: node.mistyped ?? node.endpoints,
       bootstrapPeers: node.peers,
       ...this.options.raft,
     });

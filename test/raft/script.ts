@@ -57,6 +57,9 @@ export class Script {
       case 'move':
         this.#move(words);
         return;
+      case 'mistype':
+        node().mistyped = endpointsOf(Number(words[2]));
+        return;
       case 'configure':
         for (const word of words) world.node(Number(word)).peers = [...world.nodes.values()];
         return;

@@ -105,6 +105,9 @@ export class FaultInjector extends Actor {
       case 'move':
         this.#move(fault);
         return true;
+      case 'mistypeAddress':
+        this.#mistypeAddress(fault);
+        return true;
       case 'migrate': {
         const moved = migrate(this.world);
         for (const node of this.world.nodes.values()) this.#after(fault.downMs, 'start', () => node.start());
@@ -265,6 +268,13 @@ export class FaultInjector extends Actor {
       const node = this.#node(id);
       if (node !== null) this.#kill(node, null, false, downMs);
     }
+  }
+
+  #mistypeAddress({ node: id, vanishes, downMs }: Extract<Fault, { kind: 'mistypeAddress' }>): void {
+    this.world.addresses.mistype(id);
+    this.world.network.leavesNothing = vanishes;
+    const node = this.#node(id);
+    if (node !== null) this.#kill(node, null, false, downMs);
   }
 
   /** Each run of the process except the last ends after a number of disk operations. */

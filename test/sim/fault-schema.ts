@@ -149,6 +149,8 @@ export const faultSchema = z.discriminatedUnion('kind', [
    * not answer at all.
    */
   timed('move', { mover: node.nullable(), vanishes: z.boolean(), downMs: ms }),
+  /** Restarts a controller with a wrong advertised port, which is never corrected. `vanishes`: as for a move. */
+  timed('mistypeAddress', { node, vanishes: z.boolean(), downMs: ms }),
   /** Moves the cluster to Kafka's own controllers and back (migration.ts). Each controller restarts after `downMs`. */
   timed('migrate', { downMs: ms }),
   /**

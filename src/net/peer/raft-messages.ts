@@ -39,6 +39,7 @@ import {
   offset,
   optional,
   repeated,
+  string,
   uint32,
   uint64,
   uuid,
@@ -108,6 +109,7 @@ const raftRequest = joined<Bodies<RaftRequest, RequestHead> | Unknown, RequestHe
           committedVoters: [10, repeated(replicaKey)],
           newestMetadataVersion: [11, uint32],
           newestQuorateVersion: [12, uint32],
+          sentTo: [13, string],
         }),
       ],
       FetchSnapshot: [

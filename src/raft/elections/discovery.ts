@@ -53,6 +53,7 @@ export function fetchRequest(core: Core, maxWaitMs: number): FetchRequest {
     maxWaitMs,
     readRound: core.role.kind === 'follower' ? core.role.readRound : 0,
     endpoints: core.options.endpoints,
+    sentTo: '',
     joins: core.options.autoJoin && !core.isVoter,
     stateHashes: [],
     committedVoters: maxWaitMs === 0 ? committedVoters(core) : [],

@@ -15,6 +15,12 @@ export function isReachable(endpoints: readonly Endpoint[]): boolean {
   return endpoints.length > 0 && endpoints.every(({ host, port }) => host !== '' && port > 0);
 }
 
+/** The `host:port` that other controllers connect to; empty: there is none. */
+export function peerAddressOf(endpoints: readonly Endpoint[]): string {
+  const endpoint = endpoints.find(({ name }) => name === 'QUORATE');
+  return endpoint === undefined ? '' : `${endpoint.host}:${endpoint.port}`;
+}
+
 /** A replica of the metadata log. The same id with another directory id is another replica. */
 export interface ReplicaKey {
   readonly id: NodeId;

@@ -77,6 +77,7 @@ export const aRaftRequest: fc.Arbitrary<RaftRequest> = fc.oneof(
     committedVoters: few(replicaKey),
     newestMetadataVersion: fc.nat(40),
     newestQuorateVersion: fc.nat(3),
+    sentTo: fc.constantFrom('', 'node1:9001'),
     stateHashes: fc.array(fc.record({ offset: anOffset, version: fc.nat(), hash: fc.string({ maxLength: 20 }) }), {
       maxLength: 3,
     }),

@@ -272,6 +272,7 @@ export const FETCH: FetchRequest = {
   committedVoters: [],
   newestMetadataVersion: 0,
   newestQuorateVersion: 0,
+  sentTo: '',
   endpoints: [],
 };
 

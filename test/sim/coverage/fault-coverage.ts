@@ -15,7 +15,7 @@ const MINIMUMS: readonly (readonly [min: number, names: string])[] = [
      op.stranger op.twin op.strayFollow op.lateHeartbeat op.listEverywhere.reply op.listTopics.local
      op.unregisterBroker`,
   ],
-  [500, 'process.former fault.wrongEpoch disk.lostChange kafka.restarted kafka.beganAgain'],
+  [500, 'process.former fault.mistypeAddress fault.wrongEpoch disk.lostChange kafka.restarted kafka.beganAgain'],
   [400, 'trial.cutFollower trial.cutLeader'],
   [300, 'crash.at.sends crash.at.electionSteps op.askEverywhere kafka.gaveUpEarly net.mangled.cut.codec'],
   [

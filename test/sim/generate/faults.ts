@@ -28,6 +28,7 @@ type DrawnKind = Exclude<
   | 'blockListener'
   | 'copyDirectory'
   | 'move'
+  | 'mistypeAddress'
   | 'wrongEpoch'
   | 'nameHang'
   | 'migrate'

@@ -108,7 +108,7 @@ const ALL_MOVE = 0.6;
  * only its own configuration is updated.
  */
 export function generateMoves(profile: MixedProfile, config: ScenarioConfig, random: Random): Fault[] {
-  if (!chance(random, MOVES[profile])) return [];
+  if (!chance(random, MOVES[profile])) return generateTypos(config, random);
   const ids = controllerIds(config);
   const atMs = uniform(random, FIRST_MS, 0.95 * config.activeMs);
   // The former release does not send its address when it requests votes.
@@ -116,6 +116,20 @@ export function generateMoves(profile: MixedProfile, config: ScenarioConfig, ran
   const mover = isAll ? null : pick(random, ids);
   const vanishes = chance(random, 0.5);
   return [{ kind: 'move', atMs, mover, vanishes, downMs: uniform(random, 10, 500) }];
+}
+
+const TYPOS = 0.04;
+
+/** Gives the voters a wrong advertised port, one after the other. */
+function generateTypos(config: ScenarioConfig, random: Random): Fault[] {
+  // A sole voter, one that joins, and the leader of a former release's follower are recorded without a proof.
+  const isProven = config.voters > 1 && config.joiners === 0 && config.formerStarts.length === 0;
+  if (!isProven || !chance(random, TYPOS)) return [];
+  const vanishes = chance(random, 0.5);
+  return controllerIds(config).map((node) => {
+    const atMs = uniform(random, FIRST_MS, 0.95 * config.activeMs);
+    return { kind: 'mistypeAddress', atMs, node, vanishes, downMs: uniform(random, 10, 500) };
+  });
 }
 
 const MIGRATES = 0.03;

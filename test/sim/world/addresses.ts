@@ -9,9 +9,12 @@ import { simEndpoint } from './network.ts';
 
 type Locations = ReadonlyMap<NodeId, Endpoint>;
 
+const MISTYPED_PORT = 9009;
+
 export class Addresses {
   #now: Locations;
   readonly #configured = new Map<NodeId, Locations>();
+  readonly #mistyped = new Set<NodeId>();
 
   constructor(ids: readonly NodeId[]) {
     this.#now = new Map(ids.map((id) => [id, simEndpoint(id)]));
@@ -30,11 +33,16 @@ export class Addresses {
     for (const id of informed) this.#configured.set(id, this.#now);
   }
 
+  /** The controller stays where it is, but advertises a port at which nobody listens. */
+  mistype(id: NodeId): void {
+    this.#mistyped.add(id);
+  }
+
   /** The options for a controller's start. */
   optionsOf(id: NodeId): Pick<DriverOptions, 'endpoints' | 'bootstrapVoters'> {
     const configured = this.#configured.get(id) ?? this.#now;
     return {
-      endpoints: [this.of(id)],
+      endpoints: [this.#mistyped.has(id) ? { ...this.of(id), port: MISTYPED_PORT } : this.of(id)],
       bootstrapVoters: [...configured].map(([voter, endpoint]) => ({ id: voter, endpoints: [endpoint] })),
     };
   }

@@ -21,6 +21,7 @@ export function withoutNewFields<R extends RaftRequest>(request: R): R {
         committedVoters: [],
         newestMetadataVersion: 0,
         newestQuorateVersion: 0,
+        sentTo: '',
       }
     : reported;
 }
