@@ -1,7 +1,9 @@
 import { execFileSync } from 'node:child_process';
 import { statSync } from 'node:fs';
 import { join } from 'node:path';
+import fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { secretInKey } from '../fixtures/planted-secrets.ts';
 import { STEADY_LEADER } from './cluster.ts';
 import { createTopic } from './paper-broker.ts';
 import { type Outcome, run } from './program.ts';
@@ -33,4 +35,17 @@ test('examines a cluster, and writes the archive even when the majority is down'
     code: 2,
     stderr: expect.stringContaining('add --cluster'),
   });
+});
+
+test('no secret of a dynamic config reaches any file of the archive', async () => {
+  const { running, admin } = await startCluster({ brokers: 1, yaml: STEADY_LEADER });
+  const planted = fc.sample(secretInKey, 50);
+  for (const { name, value } of planted) {
+    const resources = [{ resourceType: 'BROKER', resourceName: '', configs: [{ name, value }] }] as const;
+    await admin.execute({ kind: 'AlterConfigs', resources, validateOnly: false });
+  }
+  const archive = join(running.dir, 'report.tar.gz');
+  await run(['doctor', '-c', running.config, '--cluster', '--archive', archive]);
+  const text = execFileSync('tar', ['-xzOf', archive], { maxBuffer: 2 ** 24 }).toString();
+  expect(planted.filter(({ name, secret }) => !text.includes(name) || text.includes(secret))).toEqual([]);
 });
