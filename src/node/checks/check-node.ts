@@ -7,6 +7,7 @@ import { existsSync } from 'node:fs';
 import { QuorateError } from '../../base/error.ts';
 import type { Host } from '../../base/host.ts';
 import type { ConfiguredNode } from '../configured-node.ts';
+import { checkCodecDirectories } from './check-codec-directories.ts';
 import { checkDirectories } from './check-directories.ts';
 import { checkKafka } from './check-kafka.ts';
 import { checkListeners } from './check-listeners.ts';
@@ -24,6 +25,7 @@ export async function checkNode(io: CheckIo, node: ConfiguredNode, purpose: Purp
     ...(broker === null ? [] : checkBrokerStores(broker, io.wallMs())),
     ...(controller !== null && broker?.loginWarning ? [warning('login', broker.loginWarning)] : []),
     ...checkDirectories(node, rules),
+    ...(broker === null ? [] : checkCodecDirectories(node.around.environment, rules)),
     ...(await checkListeners(node, rules.isRestart ? process.ppid : null)),
   ];
   // Beside a running broker, a JVM is started only if its result matters.

@@ -46,6 +46,12 @@ describe.skipIf(process.platform !== 'linux')('doctor', () => {
     expect(await doctor()).toMatch(/problem +kafka +KAFKA_HOME is \S+typo/);
   });
 
+  test("checks the temporary directory of the node's Java", async () => {
+    await startNode();
+    writeFileSync(variables, `KAFKA_OPTS=-Djava.io.tmpdir=${unwritable}\n`);
+    expect(await doctor()).toMatch(/warning +codecs .*cannot be written/);
+  });
+
   test('takes no variables from another user, and then only warns', async () => {
     await startNode();
     const user = vi.spyOn(process as { geteuid(): number }, 'geteuid').mockReturnValue(54_321);
