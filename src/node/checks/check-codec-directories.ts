@@ -22,7 +22,9 @@ const CODECS = [
 export function checkCodecDirectories(env: Environment, rules: Pick<CheckRules, 'isRestart'>): readonly Finding[] {
   if (process.platform !== 'linux') return [];
   const properties = systemProperties(env);
-  const unpacked = CODECS.filter(({ installed }) => installed.every((key) => (properties.get(key) ?? 'false') === 'false'));
+  const unpacked = CODECS.filter(({ installed }) =>
+    installed.every((key) => (properties.get(key) ?? 'false') === 'false'),
+  );
   const keys = unpacked.map(({ directory }) => (properties.has(directory) ? directory : 'java.io.tmpdir'));
   return [...new Set(keys)].flatMap((key) => {
     const dir = properties.get(key) ?? DEFAULT_DIRECTORY;
