@@ -6,7 +6,7 @@
  *    with the cluster. Controllers without a broker check only the brokers of a small cluster that have no node.
  * 2. Each controller checks all controllers.
  * 3. A node forgets a listener only if it has left the cluster, or if an operator has excluded it. A broker's listener
- *    has not left while another broker advertises that name, because its clients need it on all brokers.
+ *    has not left while the broker binds it, or another broker advertises that name: clients need it on all brokers.
  */
 import { matchesListener, UNCHECKED_LISTENERS } from '../../base/unchecked-listeners.ts';
 import type { BrokerRegistration } from '../../metadata/brokers.ts';
@@ -108,10 +108,11 @@ export class ListenerPlan {
     if (this.exclusionOf(id) !== null) return false;
     const { state, isController } = this.#context;
     const hasName = ({ name }: BrokerListener): boolean => name === id.name;
-    if (id.role === 'BROKER')
-      return (
-        state.brokers.get(id.nodeId) !== undefined && this.#brokers.some(({ listeners }) => listeners.some(hasName))
-      );
+    if (id.role === 'BROKER') {
+      if (state.brokers.get(id.nodeId) === undefined) return false;
+      const isBound = this.#context.listeners.ofBroker(id.nodeId)?.boundNames.includes(id.name) === true;
+      return isBound || this.#brokers.some(({ listeners }) => listeners.some(hasName));
+    }
     const reported = this.#controllers.find(({ nodeId }) => nodeId === id.nodeId);
     return reported?.controllerListeners.some(hasName) ?? isController(id.nodeId);
   }

@@ -23,6 +23,7 @@ export interface NodeListeners {
   /** -Infinity: since before its first report; Infinity: it is not ready. */
   readonly readySinceMs: number;
   readonly controllerListeners: readonly BrokerListener[];
+  readonly boundNames: readonly string[];
   /** By `listenerText`. */
   readonly sightings: ReadonlyMap<string, ListenerSighting>;
   readonly expiresMs: number;
@@ -80,6 +81,7 @@ export class ListenerReports {
       runId: cut(run?.runId ?? ''),
       readySinceMs: run?.problem ? Number.POSITIVE_INFINITY : readySinceMs,
       controllerListeners: checkable(listeners.controllerListeners),
+      boundNames: (listeners.boundNames ?? []).slice(0, MAX_LISTENERS).map(cut),
       sightings: new Map(sightings),
       expiresMs: nowMs + reportIntervalMs(this.#state.brokers) + LATE_REPORT_MS,
     };

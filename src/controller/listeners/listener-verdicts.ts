@@ -16,7 +16,7 @@ import type { NodeListeners } from './listener-reports.ts';
 /** Invariant 4. With the 30 s between two checks, the first two stay under a minute. */
 const CONFIRM_MS = { failure: 5_000, silence: 20_000, startOrOverload: 60_000 };
 const NO_RESULT = { failingForMs: 0, isIdentified: false, certificate: null };
-const DROPPED = 'only other brokers still advertise it; put it back into advertised.listeners';
+const DROPPED = 'it is no longer advertised; put it back into advertised.listeners';
 
 type Finding = Omit<ListenerVerdict, keyof ListenerId | 'address' | 'hasWorked'>;
 

@@ -110,6 +110,10 @@ export class BrokerSupervisor {
     return this.#options.broker.metadataOnlyDir;
   }
 
+  get listenerNames(): readonly string[] {
+    return this.#options.broker.listeners.map(({ name }) => name);
+  }
+
   get dirs(): readonly string[] {
     return this.#options.broker.dirs;
   }

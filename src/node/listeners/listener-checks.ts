@@ -1,7 +1,6 @@
 /** Checks the listeners that the active controller has named, and composes that part of the node's report. */
 import { isDeepStrictEqual } from 'node:util';
 import { isLoopbackHost } from '../../config/address.ts';
-import type { BrokerListener } from '../../metadata/records.ts';
 import type { ListenerOrders, ListenerReport, ListenerResult } from '../../schema/commands/listener-checks.ts';
 import { listenerText } from '../../schema/listener-text.ts';
 import { type CheckContext, type ClusterView, ListenerCheck } from './listener-check.ts';
@@ -22,9 +21,9 @@ export class ListenerChecks {
   #cluster: ClusterView = { clusterId: '', hasRemoteHosts: false };
   #report: ListenerReport;
 
-  constructor(controllerListeners: readonly BrokerListener[], context: CheckContext) {
+  constructor(own: Omit<ListenerReport, 'sightings'>, context: CheckContext) {
     this.#context = context;
-    this.#report = { controllerListeners, sightings: [] };
+    this.#report = { ...own, sightings: [] };
     this.#compose();
   }
 

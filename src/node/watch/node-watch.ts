@@ -45,6 +45,8 @@ export interface OwnBroker extends BrokerConnections {
   readonly dirs: readonly string[];
   /** The one of them that has only the metadata; null: all have messages. */
   readonly metadataOnlyDir: string | null;
+  /** Of the listeners that it binds. */
+  readonly listenerNames: readonly string[];
   /** The id of its running process. */
   runningPid(): number | null;
   endHung(reason: string): void;

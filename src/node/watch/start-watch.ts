@@ -117,8 +117,9 @@ function start(
   if (read instanceof QuorateError) logError(read);
   const security = read instanceof QuorateError ? null : read;
   const secureContext = () => security?.channels.context ?? controllerCertificate();
+  const own = { controllerListeners, boundNames: options.broker?.listenerNames };
   const openListenerChecks = (nowMs: () => number): ListenerChecks =>
-    new ListenerChecks(controllerListeners, {
+    new ListenerChecks(own, {
       nodeId: options.nodeId,
       memory: new ListenerMemory(dir, options.log),
       nowMs,

@@ -1,6 +1,6 @@
 /** What a new connection gets at each advertised listener: the nodes' checks, and the query for the verdicts. */
 import type { BrokerListener } from '../../metadata/records.ts';
-import { bool, enumOf, nodeId, optional, port, repeated, string, uint64 } from '../fields.ts';
+import { absentAs, bool, enumOf, nodeId, optional, port, repeated, string, uint64, wrappedList } from '../fields.ts';
 import { message } from '../message.ts';
 import { listener, securityProtocol } from './broker-listener.ts';
 import { query } from './declared.ts';
@@ -73,6 +73,8 @@ export interface ListenerSighting extends ListenerId {
 export interface ListenerReport {
   /** What the node's controller advertises. */
   readonly controllerListeners: readonly BrokerListener[];
+  /** The names of the listeners that the node's broker binds. Left out: it has no broker. */
+  readonly boundNames?: readonly string[] | undefined;
   readonly sightings: readonly ListenerSighting[];
 }
 
@@ -149,6 +151,7 @@ const result = message<ListenerResult>({
 
 export const listenerReport = message<ListenerReport>({
   controllerListeners: [1, repeated(listener)],
+  boundNames: [3, absentAs(undefined, wrappedList(string))],
   sightings: [
     2,
     repeated(message<ListenerSighting>({ ...ID_FIELDS, hasWorked: [4, bool], result: [5, optional(result)] })),

@@ -173,6 +173,8 @@ export class FaultInjector {
       this.#print(`flush error: controller ${id} did not flush ${nth} times`);
       return;
     }
+    // That file is no part of the log, so the controller goes on.
+    if (/listener-memory-failed.*EIO/.test(since())) return;
     if (!isSaid) this.problems.push(`a flush of controller ${id} failed, and nothing in its log says so`);
     // The process must restart whichever links are cut.
     else if (!(await comes(/--- started/, END_MS))) {

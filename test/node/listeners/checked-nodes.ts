@@ -41,6 +41,8 @@ export class CheckedNodes {
   /** The id of the broker, for each handshake at port 9092. */
   handshakes: number[] = [];
   isOverloaded = false;
+  /** For the nodes that start from now on. */
+  boundNames: readonly string[] = [];
   /** Why the nodes are not ready. */
   problem: string | null = null;
   readonly #dir = mkdtempSync(join(tmpdir(), 'quorate-listeners-'));
@@ -63,7 +65,8 @@ export class CheckedNodes {
     const memory = new AwaitedMemory(join(this.#dir, `${id}`), (_, event) => {
       throw new Error(event);
     });
-    const checks = new ListenerChecks([], {
+    const own = { controllerListeners: [], boundNames: this.boundNames };
+    const checks = new ListenerChecks(own, {
       nodeId: id,
       memory,
       nowMs: () => world.nowMs,

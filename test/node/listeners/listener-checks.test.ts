@@ -63,7 +63,7 @@ test.each([
   [{ host: 'kafka-1' }, 'CLIENTS of broker 1 has the same address'],
   [{ port: 9094 }, 'REPLICAS of broker 2 has the same address'],
   [{ host: 'localhost' }, 'loopback'],
-  [null, 'only other brokers still advertise it'],
+  [null, 'no longer advertised'],
 ])('blames only the listener that has changed to %j', async (clients, detail) => {
   const nodes = await working();
   nodes.start(2, clients);
@@ -116,8 +116,12 @@ test('remembers a stopped broker, and forgets one that is unregistered', async (
   expect(nodes.verdict()?.hasWorked).toBe(false);
 });
 
-test('forgets a listener that no broker advertises', async () => {
+test('forgets a listener that no broker advertises only when it is no longer bound', async () => {
   const nodes = await working();
+  nodes.boundNames = ['CLIENTS'];
+  for (const id of [1, 2, 3]) nodes.start(id, null);
+  expect(await nodes.run(2)).toEqual(['FAILING']);
+  nodes.boundNames = [];
   for (const id of [1, 2, 3]) nodes.start(id, null);
   expect(await nodes.run(2)).toEqual([]);
 });

@@ -41,6 +41,7 @@ async function watching() {
       runningEpoch: () => node.epoch,
       endHung: (reason) => node.ended.push(reason),
       metadataOnlyDir: null,
+      listenerNames: [],
       canLockOut: true,
       get isLockedOut() {
         return node.isLockedOut;
