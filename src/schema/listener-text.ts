@@ -9,8 +9,10 @@ export function listenerText({ nodeId, role, name }: ListenerId): string {
 
 /** The cause, and the ways out. */
 export function listenerFailureText(verdict: ListenerVerdict): string {
-  const { name, address, detail } = verdict;
+  const { name, address, detail, certificate } = verdict;
   const what = `${listenerText(verdict)} does not work${address === null ? '' : ` at ${address}`}: ${detail}`;
   const command = `quorate configs alter --broker-defaults --add-config ${UNCHECKED_LISTENERS}=${name}`;
-  return `${what}. If that is intended, as behind a firewall, run: ${command}`;
+  const excuse =
+    certificate === null ? 'If that is intended, as behind a firewall' : 'Only if all its clients accept that';
+  return `${what}. ${excuse}, run: ${command}`;
 }

@@ -49,7 +49,8 @@ export function assessVisit(view: Viewpoint, visit: Visit, wallMs: number): Asse
     return unusable(view, `node ${nodeId} cannot connect (${visit.reason}); ${CORRECT_ADDRESS}`, false);
   const { peer, handshake } = visit;
   const wrongPeer = PEER_FLAWS[peer];
-  const isMisdirected = (peer === 'other-broker' || peer === 'other-role') && !isLoopbackHost(target.host);
+  // A container may advertise a port of its host that its own controller also uses.
+  const isMisdirected = peer === 'other-broker' || (peer === 'other-role' && !isLoopbackHost(target.host));
   if (wrongPeer !== undefined) return unusable(view, wrongPeer, isMisdirected);
   const certificate = handshake?.certificate ?? null;
   const seen = { certificate, isIdentified: peer === 'identified' };
