@@ -1,79 +1,56 @@
 /** A real Prometheus scrapes three controllers with the example configuration. */
-import { type ChildProcess, spawn } from 'node:child_process';
-import { readFileSync, writeFileSync } from 'node:fs';
-import { join, resolve } from 'node:path';
-import { afterAll, beforeAll, expect, test } from 'vitest';
-import { parse, stringify } from 'yaml';
-import { Cluster, freePorts } from '../../e2e/cluster.ts';
+import { rmSync } from 'node:fs';
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { Cluster } from '../../e2e/cluster.ts';
+import { run } from '../../e2e/program.ts';
 import { until } from '../../e2e/until.ts';
+import { RealPrometheus } from './real-prometheus.ts';
 import { isInstalled } from './tools.ts';
 
-interface PrometheusConfig {
-  global: object;
-  rule_files: string[];
-  readonly scrape_configs: readonly { static_configs: readonly { targets: readonly string[] }[] }[];
-}
+describe.skipIf(!isInstalled('prometheus'))('Prometheus', () => {
+  let cluster: Cluster;
+  let prometheus: RealPrometheus;
+  const value = (query: string): Promise<number> => prometheus.value(query);
 
-interface TestResponse {
-  readonly data: {
-    readonly result: readonly { readonly metric: Readonly<Record<string, string>>; readonly value: [number, string] }[];
-  };
-}
+  beforeAll(async () => {
+    cluster = await Cluster.create({ controllers: 3, http: true, yaml: 'metrics: {compat: strimzi}\n' });
+    cluster.startAll();
+    prometheus = await RealPrometheus.scraping(
+      cluster.dir,
+      cluster.ids.map((id) => cluster.url(id)),
+    );
+  });
 
-let cluster: Cluster | null = null;
-let prometheus: ChildProcess | null = null;
-let port = 0;
+  afterAll(async () => {
+    await prometheus?.stop();
+    await cluster?.destroy();
+  });
 
-beforeAll(async () => {
-  if (!isInstalled('prometheus')) return;
-  cluster = await Cluster.create({ controllers: 3, http: true, yaml: 'metrics: {compat: strimzi}\n' });
-  const { dir, ids } = cluster;
-  cluster.startAll();
-  const config = parse(readFileSync('deploy/prometheus/prometheus.yml', 'utf8')) as PrometheusConfig;
-  config.global = { scrape_interval: '1s', evaluation_interval: '1s' };
-  config.rule_files = config.rule_files.map((file) => resolve('deploy/prometheus', file));
-  for (const scrape of config.scrape_configs)
-    scrape.static_configs = [{ targets: ids.map((id) => new URL(cluster?.url(id) ?? '').host) }];
-  writeFileSync(join(dir, 'prometheus.yml'), stringify(config));
-  [port = 0] = await freePorts(1);
-  prometheus = spawn(
-    'prometheus',
-    [
-      `--config.file=${join(dir, 'prometheus.yml')}`,
-      `--storage.tsdb.path=${join(dir, 'tsdb')}`,
-      `--web.listen-address=127.0.0.1:${port}`,
-    ],
-    { stdio: 'ignore' },
-  );
-});
+  test('sees three controllers up, one active, and no quorum alert firing', async () => {
+    await until(async () => (await value('sum(up{job="quorate"})')) === 3, 'all controllers to be scraped');
+    await until(async () => (await value('sum(quorate_active_controller)')) === 1, 'an active controller');
+    await until(async () => (await value('count(quorate_log_flush_seconds_count > 0)')) === 3, 'flushes of all');
+    await until(async () => (await value('count(quorate_leader_id > 0)')) === 3, 'all to know a leader');
+    expect(await value('max(quorate_leader_id) - min(quorate_leader_id)')).toBe(0);
+    // The metrics that Strimzi's dashboards and alerts use.
+    expect(await value('sum(kafka_controller_kafkacontroller_activecontrollercount)')).toBe(1);
+    expect(await value('count(kafka_server_raftmetrics_current_state{current_state="follower"})')).toBe(2);
+    // The host's disk may be full or slow.
+    await until(async () => (await prometheus.firing()).every((name) => /^Disk|Slow$/.test(name)), 'no alert');
+  });
 
-afterAll(async () => {
-  if (prometheus !== null && prometheus.exitCode === null) {
-    const gone = new Promise((ended) => prometheus?.once('exit', ended));
-    prometheus.kill();
-    await gone;
-  }
-  await cluster?.destroy();
-});
-
-async function ask(query: string): Promise<TestResponse['data']['result']> {
-  const response = await fetch(`http://127.0.0.1:${port}/api/v1/query?query=${encodeURIComponent(query)}`);
-  return ((await response.json()) as TestResponse).data.result;
-}
-
-async function value(query: string): Promise<number> {
-  return Number((await ask(query))[0]?.value[1]);
-}
-
-test('Prometheus sees three controllers up, one active, and no quorum alert firing', async ({ skip }) => {
-  if (cluster === null) skip();
-  await until(async () => (await value('sum(up{job="quorate"})')) === 3, 'all controllers to be scraped');
-  await until(async () => (await value('sum(quorate_active_controller)')) === 1, 'an active controller');
-  await until(async () => (await value('count(quorate_log_flush_seconds_count > 0)')) === 3, 'flushes of all');
-  await until(async () => (await value('count(quorate_leader_id > 0)')) === 3, 'all to know a leader');
-  expect(await value('max(quorate_leader_id) - min(quorate_leader_id)')).toBe(0);
-  // The metrics that Strimzi's dashboards and alerts use.
-  expect(await value('sum(kafka_controller_kafkacontroller_activecontrollercount)')).toBe(1);
-  expect(await value('count(kafka_server_raftmetrics_current_state{current_state="follower"})')).toBe(2);
-  expect(await ask('ALERTS{alertstate="firing", alertname!~"QuorateDisk.*"}')).toEqual([]);
+  test('alerts on a voter on a new disk until the command that health prints has put it back', async () => {
+    const admin = cluster.admin();
+    await until(async () => (await admin.describeQuorum()).voters.every(({ directoryId }) => directoryId), 'all ids');
+    await cluster.kill(3);
+    rmSync(cluster.controllerDir(3), { recursive: true });
+    await cluster.format(3, ['--no-initial-controllers']);
+    cluster.start(3);
+    await until(async () => (await value('count(quorate_voter == 0)')) === 1, 'the new process to be scraped');
+    await prometheus.untilFired('VoterSilent');
+    const { stdout } = await run(['cluster', 'health', '-c', cluster.config]);
+    const [cure = stdout] = /quorum replace-controller \S+ 3/.exec(stdout) ?? [];
+    await cluster.quorate(...cure.split(' '), '-c', cluster.config);
+    await prometheus.untilQuiet('VoterSilent');
+  });
 });
