@@ -20,7 +20,8 @@ const OPEN_KEY = 'allow.everyone.if.no.acl.found';
 const CLIENT_AUTH = 'ssl.client.auth';
 const KEYSTORE = 'ssl.keystore.location';
 const TRUSTSTORE = 'ssl.truststore.location';
-const BOTH_AUTHORITIES = 'All must trust the old and the new authority first: see docs/security.md#renew-certificates';
+const BOTH_AUTHORITIES =
+  'All must trust the old and the new authority first: see docs/security.md#replace-the-authority';
 const RENAMES =
   /(?:^|\.)(ssl\.principal\.mapping\.rules|principal\.builder\.class|sasl\.kerberos\.principal\.to\.local\.rules)$/;
 const TOKEN_KEY = 'delegation.token.secret.key';
