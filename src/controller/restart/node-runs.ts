@@ -94,7 +94,7 @@ export class NodeRuns {
     if (run === null) return null;
     const { runId, check } = run;
     const asked = this.#checks.get(nodeId);
-    if (asked === undefined || asked.checkTerms?.acceptedKeys.join() !== acceptedKeys?.join()) {
+    if (asked === undefined || (acceptedKeys && acceptedKeys.join() !== asked.checkTerms?.acceptedKeys.join())) {
       const checkId = Math.max(Math.floor(now.wallMs), (check?.checkId ?? 0) + 1, (asked?.checkId ?? 0) + 1);
       const checkTerms = acceptedKeys && { acceptedKeys, brokerCount: this.#state.brokers.size };
       this.#checks.set(nodeId, { runId, checkId, checkTerms });
