@@ -135,6 +135,7 @@ test('follows a moved link to new files, refuses a lock-out, and stops at a wron
     spawnSync(QUORATE, ['cluster', ...words, '-c', join(dir, 'client.properties')], {
       encoding: 'utf8',
       timeout: 180_000,
+      stdio: ['ignore', 'pipe', 'inherit'],
     }).stdout;
   expect(cluster('health', '--wait')).toMatch(/Healthy: +yes/);
 

@@ -39,6 +39,10 @@ export interface ListenerSetup {
   readonly needsCertificate: boolean;
   /** null: it has no TLS, or only Java can read the stores. */
   readonly tls: Stores | null;
+  /** Why the stores cannot be read; null: they can, or there are none. */
+  readonly tlsProblem: string | null;
+  /** The keys that keep Kafka from opening it: a store's wrong type, or a missing login module. */
+  readonly faultyKeys: readonly string[];
   readonly mechanisms: readonly string[];
   /** The users that it accepts by PLAIN. */
   readonly users: readonly NamedPassword[];

@@ -1,6 +1,6 @@
 /** Reads the setup of a node from its files. What only Java can read is left out. */
 import { X509Certificate } from 'node:crypto';
-import { readdirSync, realpathSync } from 'node:fs';
+import { readdirSync, readFileSync, realpathSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { rootCertificates } from 'node:tls';
 import { caught, QuorateError, systemCodeOf } from '../../../base/error.ts';
@@ -31,7 +31,7 @@ import { type AccessRules, type Principal, Principals } from '../../../server/ac
 import type { ConfiguredNode } from '../../configured-node.ts';
 import { controllerSettings } from '../../description/node-settings.ts';
 import { kafkaHomeOf } from '../installation.ts';
-import type { ListenerSetup, NodeSetup, Store, Stores, Values } from './node-setup.ts';
+import type { ListenerSetup, NodeSetup, Store, Values } from './node-setup.ts';
 
 const CONTROLLER_MECHANISM_KEY = 'sasl.mechanism.controller.protocol';
 const DEFAULT_MECHANISM = 'GSSAPI';
@@ -100,7 +100,8 @@ function controllerListeners(config: NodeConfig, wallMs: number): readonly Liste
       advertised: config.endpoints.find((endpoint) => names.includes(endpoint.name)) ?? null,
       protocol: `${sasl === null ? '' : 'SASL_'}${protocol === 'plaintext' ? 'PLAINTEXT' : 'SSL'}`,
       needsCertificate: protocol === 'mtls',
-      tls: protocol === 'plaintext' ? null : readStores(security, wallMs),
+      ...readStores(protocol === 'plaintext' ? null : security, wallMs),
+      faultyKeys: [],
       mechanisms: sasl?.mechanisms ?? [],
       users: sasl?.users ?? [],
       login: user && { mechanism: user.mechanism, user },
@@ -120,7 +121,11 @@ function brokerListeners(node: ConfiguredNode, file: KafkaFile, wallMs: number):
       ...{ name, serves, bound, protocol },
       advertised: file.isSet('advertised.listeners') ? advertisedAddress(file, name) : bound,
       needsCertificate: files !== null && clientAuth?.toLowerCase() === 'required',
-      tls: files && readStores(files, wallMs),
+      ...readStores(files, wallMs),
+      faultyKeys: [
+        ...(files === null ? [] : mistypedStores(files, valueOfKey)),
+        ...(bound !== null && protocol.startsWith('SASL') ? missingModules(file, name) : []),
+      ],
       ...(protocol.startsWith('SASL') ? readSasl(file, name, serves) : { mechanisms: [], users: [], login: null }),
     };
     // Java knows more rules and builders than Quorate. And only the controllers know whom they ask for a certificate.
@@ -175,16 +180,33 @@ function principalAt(
   return tls?.own.pem ? shown(principals.of(new X509Certificate(tls.own.pem).toLegacyObject())) : null;
 }
 
-/** null: they cannot be read. The checks of a start say why. */
-function readStores(files: CertificateFiles, wallMs: number): Stores | null {
+/** Quorate recognises PEM by its content. Kafka needs the type, in capital letters. */
+function mistypedStores(files: CertificateFiles, valueOfKey: (key: string) => string | null): readonly string[] {
+  return Object.entries({ 'ssl.keystore.type': files.certificateFile, 'ssl.truststore.type': files.caFile }).flatMap(
+    ([key, file]) => {
+      const path = file && readReference(file).path;
+      const text = path === null ? null : ifPresent(() => readFileSync(path, 'latin1'));
+      return text === null || text.includes('-----BEGIN ') === (valueOfKey(key) === 'PEM') ? [] : [key];
+    },
+  );
+}
+
+function missingModules(file: KafkaFile, name: string): readonly string[] {
+  const keys = file.list(mechanismsKey(file, name)).map((mechanism) => jaasKey(name, mechanism));
+  return keys.filter((key) => !file.isSet(key) && readLogins(file, key, serverSections(name))?.modules.length === 0);
+}
+
+function readStores(files: CertificateFiles | null, wallMs: number): Pick<ListenerSetup, 'tls' | 'tlsProblem'> {
+  if (files === null) return { tls: null, tlsProblem: null };
   const read = caught(() => readTlsFiles(files, wallMs));
-  if (read instanceof QuorateError) return null;
+  if (read instanceof QuorateError) return { tls: null, tlsProblem: read.message };
   const store = (file: string | null, text: string): Store => ({
     path: file && readReference(file).path,
     pem: (text.match(PEM_CERTIFICATE) ?? []).join('\n'),
   });
   const { cert = '', ca = rootCertificates } = read.context;
-  return { own: store(files.certificateFile, String(cert)), trusted: store(files.caFile, String(ca)) };
+  const tls = { own: store(files.certificateFile, String(cert)), trusted: store(files.caFile, String(ca)) };
+  return { tls, tlsProblem: null };
 }
 
 /** At a first start, the directory may not exist yet. */

@@ -3,9 +3,11 @@
  * must accept each other, and new must accept new. Pure.
  */
 import { X509Certificate } from 'node:crypto';
+import { shownName } from '../../../base/settings/shown-value.ts';
 import { AUTHORIZER_KEY } from '../../../config/kafka/kafka-keys.ts';
 import { checkHost } from '../../../net/tls/host-check.ts';
 import { PEM_CERTIFICATE } from '../../../net/tls/tls-files.ts';
+import { hideSecrets } from '../../description/hide-secrets.ts';
 import {
   keptListeners,
   type ListenerSetup,
@@ -30,6 +32,7 @@ export function* trustObjections(old: NodeSetup, next: NodeSetup): Iterable<Obje
   yield* authorizerObjections(old, next);
   for (const [before, after] of keptListeners(old, next)) {
     if (before.protocol !== after.protocol) continue;
+    yield* startObjections(before, after);
     yield* clientAuthObjections(before, after);
     yield* certificateObjections(before, after);
     yield* loginObjections(before, after);
@@ -85,6 +88,14 @@ function* principalObjections(old: NodeSetup, next: NodeSetup): Iterable<Objecti
   }
 }
 
+function* startObjections(before: ListenerSetup, { name, faultyKeys }: ListenerSetup): Iterable<Objection> {
+  for (const key of faultyKeys.filter((each) => !before.faultyKeys.includes(each))) {
+    if (key.endsWith('.type'))
+      yield risky(key, 'Kafka could not read the store', 'Write PEM for a PEM file, and for no other');
+    else yield risky('sasl.jaas.config', `a mechanism of ${name} would have no login module`, `Set ${shownName(key)}`);
+  }
+}
+
 function* clientAuthObjections(before: ListenerSetup, after: ListenerSetup): Iterable<Objection> {
   const { name, bound, serves, needsCertificate } = after;
   if (bound === null || before.needsCertificate === needsCertificate) return;
@@ -97,7 +108,8 @@ function* certificateObjections(before: ListenerSetup, after: ListenerSetup): It
   const [{ name, serves, advertised, tls }, old] = [after, before.tls];
   if (old === null) return;
   if (tls === null || (tls.own.pem === '' && old.own.pem !== '')) {
-    yield risky(KEYSTORE, `${name} would have no usable certificate`, 'Run quorate doctor on the node');
+    const why = hideSecrets(after.tlsProblem ?? `${name} would have no certificate`);
+    yield risky('ssl', why, 'Correct the store or its location');
     return;
   }
   if (advertised?.host && namesHost(old.own, before.advertised?.host ?? '') && !namesHost(tls.own, advertised.host)) {
