@@ -137,7 +137,12 @@ export class RestartInvariants {
 
   #leadsNeedlessly(id: number): boolean {
     const { cluster, plan } = this.#world;
-    const unfit = [...this.#groupOf(id), ...plan.demotedNodes, ...cluster.invariants.sidelinedIds];
+    const unfit = [
+      ...this.#groupOf(id),
+      ...plan.demotedNodes,
+      ...this.#unprovenIds(),
+      ...cluster.invariants.sidelinedIds,
+    ];
     return [...cluster.committed.view.partitions.values()].some(
       ({ leader, isr }) => leader === id && isr.some((other) => !unfit.includes(other)),
     );
