@@ -64,6 +64,10 @@ await runTask('npm test', {
     help: 'the twin runs of rolling restarts and upgrades; takes names of cases (needs root, Java and Maven)',
     steps: (args) => [BUILD_FOR_TESTS, ['restarts', `${program('machines/twin-runs/main')} --restarts ${args}`]],
   },
+  mistakes: {
+    help: 'restarts with generated mistakes in the files; --help lists the options (needs Linux, Java and Maven)',
+    steps: (args) => [BUILD_FOR_TESTS, ['mistakes', `${program('kafka/mistakes/main')} ${args}`]],
+  },
   containers: {
     help: 'builds the images and the archive, and runs them; --help lists the options (needs root and podman)',
     steps: (args) => [BUILD_FOR_TESTS, ['containers', `${program('containers/main')} ${args}`]],

@@ -1,0 +1,84 @@
+/** `npm test -- mistakes`: restarts a cluster with mistakes in its files. README.md has the method. */
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { parseArgs } from 'node:util';
+import { END_SIGNALS } from '../../machines/command.ts';
+import { ProductionNodes } from '../real/production/production-nodes.ts';
+import { CORRECT_CHANGES } from './correct-changes.ts';
+import { changeText } from './line-change.ts';
+import { mistakesUpTo } from './mistakes.ts';
+import { Operator } from './operator.ts';
+import { Run } from './run.ts';
+
+const USAGE = `usage: npm test -- mistakes [options]
+
+  --seeds LIST    the mistakes for the dry run (default 1-400)
+  --restarts N    so many of those that pass go through a restart; it fails if fewer pass (default 30)
+  --changes LIST  the correct changes (default 1-${CORRECT_CHANGES.length})
+  --list          only print the mistakes
+
+A LIST is like 3,7,20-29, or none.`;
+
+const { values } = parseArgs({
+  options: {
+    seeds: { type: 'string', default: '1-400' },
+    restarts: { type: 'string', default: '30' },
+    changes: { type: 'string', default: `1-${CORRECT_CHANGES.length}` },
+    list: { type: 'boolean' },
+    help: { type: 'boolean' },
+  },
+});
+const seeds = numbersIn(values.seeds);
+const mistakes = [...chosen(mistakesUpTo(Math.max(0, ...seeds)), seeds).values()];
+const changes = chosen(CORRECT_CHANGES, numbersIn(values.changes));
+const restarts = /^\d+$/.test(values.restarts) ? Number(values.restarts) : misused('--restarts takes a number');
+
+if (values.help) console.log(USAGE);
+else if (values.list) for (const each of mistakes) console.log(`${each.seed} ${each.kind}: ${changeText(each)}`);
+else await main();
+
+async function main(): Promise<void> {
+  const nodes = await ProductionNodes.install();
+  const run = new Run();
+  const interrupted = new Promise<never>((_, reject) => {
+    for (const signal of END_SIGNALS) process.on(signal, () => reject(new Error(`interrupted by ${signal}`)));
+  });
+  try {
+    await Promise.race([execute(nodes, run), interrupted]);
+  } catch (thrown) {
+    process.env.KEEP_LOGS ??= join(tmpdir(), `quorate-mistakes-${process.pid}`);
+    console.error(`The run FAILED. The logs are in ${process.env.KEEP_LOGS}.\n`, thrown);
+    process.exitCode = 1;
+  }
+  console.log(run.summary());
+  await nodes.destroy();
+  process.exit();
+}
+
+async function execute(nodes: ProductionNodes, run: Run): Promise<void> {
+  await nodes.startAll();
+  const operator = new Operator(nodes, await nodes.startLoad());
+  const passed = await run.dryRuns(operator, mistakes);
+  await run.restarts(operator, passed.slice(0, restarts));
+  await run.correctChanges(operator, changes);
+  console.log(`load: ${JSON.stringify(await operator.verify())}`);
+  if (passed.length < restarts) throw new Error(`only ${passed.length} mistakes passed the dry run: give more seeds`);
+}
+
+function numbersIn(list: string): readonly number[] {
+  if (list === 'none') return [];
+  return list.split(',').flatMap((range) => {
+    const [, first, last = first] = /^(\d{1,4})(?:-(\d{1,4}))?$/.exec(range) ?? [];
+    const length = Number(last) - Number(first) + 1;
+    return length > 0 ? Array.from({ length }, (_, index) => Number(first) + index) : misused(`${range} is no range`);
+  });
+}
+
+function chosen<T>(all: readonly T[], numbers: readonly number[]): ReadonlyMap<number, T> {
+  return new Map(numbers.map((n) => [n, all[n - 1] ?? misused(`${n} is not between 1 and ${all.length}`)]));
+}
+
+function misused(problem: string): never {
+  console.error(`${problem}\n${USAGE}`);
+  return process.exit(2);
+}
