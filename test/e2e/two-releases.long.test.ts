@@ -28,6 +28,8 @@ beforeAll(async () => {
 
 test('two releases have the same state under a leader of each, and an upgrade loses no acknowledged write', async () => {
   const { running, admin } = await startCluster({ program: released, brokers: 3, yaml: YAML });
+  // The leader of the last release may not know every query of this one.
+  expect(await running.quorate('cluster', 'health', '--wait', '60', '-c', running.config)).toMatch(/Healthy: +yes/);
   const writer = new Writer(running.admin());
   onTestFinished(() => writer.abandon());
 
