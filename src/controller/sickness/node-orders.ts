@@ -9,8 +9,10 @@
  * 4. When a cut link is mended, the fenced broker's old connections are ended. TCP would retry them only much later.
  */
 import type { LetInOrder, ReportNodeCommand, ReportNodeReply } from '../../schema/commands/commands.ts';
+import { LASTING_MS } from '../../schema/stalls.ts';
 import type { Decision } from '../context.ts';
 import { LATE_LOCK_OUT_MS } from './next-step.ts';
+import type { Removal } from './removal.ts';
 import type { SickCase } from './sick-case.ts';
 import { isHang } from './symptoms.ts';
 
@@ -45,10 +47,16 @@ export function nodeOrders(decision: Decision, { nodeId, lockOutId }: ReportNode
 
 /** Invariant 1. */
 function mustLockOut({ state, now }: Decision, { brokerId, removal, mandate, finding }: SickCase): boolean {
-  const sinceMs = now.monotonicMs - removal.changedMs;
-  if (finding.blocked === 'CLIENTS') return sinceMs >= LATE_LOCK_OUT_MS.from && sinceMs < LATE_LOCK_OUT_MS.to;
+  if (finding.blocked === 'CLIENTS') return mandate !== 'NOTHING' && needsLateLockOut(removal, now.monotonicMs);
   if (removal.comparison !== null) return true;
   return mandate !== 'NOTHING' && isHang(finding) && state.brokers.get(brokerId)?.fenced === true;
+}
+
+/** The node sees no fault, so it reports rarely. The order waits for it until the clients time out by themselves. */
+function needsLateLockOut({ changedMs, lockedOutMs }: Removal, nowMs: number): boolean {
+  const { from, to } = LATE_LOCK_OUT_MS;
+  const isConfirmed = lockedOutMs >= changedMs + from;
+  return nowMs >= changedMs + from && nowMs < changedMs + (isConfirmed ? to : LASTING_MS);
 }
 
 /** Invariant 2. */

@@ -20,11 +20,13 @@ export interface Removal {
   attempt: Attempt | null;
   /** When the broker last lost partitions. */
   changedMs: number;
+  /** When its node last reported a lock-out. */
+  lockedOutMs: number;
   /** What it must have applied before clients return; null: an earlier controller may have written that. */
   changeOffset: number | null;
 }
 
 export function newRemoval(): Removal {
-  const changedMs = Number.NEGATIVE_INFINITY;
-  return { dueMs: 0, comparison: null, attempt: null, changedMs, changeOffset: null };
+  const never = Number.NEGATIVE_INFINITY;
+  return { dueMs: 0, comparison: null, attempt: null, changedMs: never, lockedOutMs: never, changeOffset: null };
 }

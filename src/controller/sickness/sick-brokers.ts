@@ -142,8 +142,9 @@ export class SickBrokers {
     }
     this.#past.noteReport(report, nowMs);
     const isDelayed = hasDelay(report) || report.lockOutId !== undefined;
-    // The reply has the orders for the node. They must not be older than what the node has just seen.
     const sick = this.caseOf(report.nodeId);
+    if (sick !== null && report.lockOutId !== undefined) sick.removal.lockedOutMs = nowMs;
+    // The reply has the orders for the node. They must not be older than what the node has just seen.
     if ((sick?.isSidelined === true && isHang(sick.finding)) || (isDelayed && nowMs >= this.#notBeforeMs))
       this.examine(now);
     else if (isDelayed) this.#examineSoon(nowMs);

@@ -66,6 +66,17 @@ test('resets the connections at a blocked port for clients only when these can l
   expect([nodes.lockOuts, nodes.isLockedOut(1)]).toEqual([[1], false]);
 });
 
+test("resets the connections at a blocked port for clients, also if the node's next report comes late", () => {
+  const nodes = mixed();
+  nodes.inject({ kind: 'client-port', node: 1 });
+  nodes.pass(1_400);
+  nodes.mute.add(1);
+  nodes.pass(1_000);
+  nodes.mute.delete(1);
+  nodes.pass(1_000);
+  expect([nodes.lockOuts, nodes.isLockedOut(1)]).toEqual([[1], false]);
+});
+
 test.each(['port', 'client-port', 'hung-disk'] as const)('%s: never moves a lossless topic', (kind) => {
   const nodes = mixed();
   expect(changeSettings(nodes.world, ALL_BROKERS, { [LOSSLESS_TOPICS]: 't, t0*' })).toBeNull();
