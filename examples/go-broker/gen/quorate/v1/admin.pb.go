@@ -1092,6 +1092,177 @@ func (RackRemedy) EnumDescriptor() ([]byte, []int) {
 	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{17}
 }
 
+type ListenerRole int32
+
+const (
+	// Refused.
+	ListenerRole_LISTENER_ROLE_UNSPECIFIED ListenerRole = 0
+	ListenerRole_LISTENER_ROLE_BROKER      ListenerRole = 1
+	ListenerRole_LISTENER_ROLE_CONTROLLER  ListenerRole = 2
+)
+
+// Enum value maps for ListenerRole.
+var (
+	ListenerRole_name = map[int32]string{
+		0: "LISTENER_ROLE_UNSPECIFIED",
+		1: "LISTENER_ROLE_BROKER",
+		2: "LISTENER_ROLE_CONTROLLER",
+	}
+	ListenerRole_value = map[string]int32{
+		"LISTENER_ROLE_UNSPECIFIED": 0,
+		"LISTENER_ROLE_BROKER":      1,
+		"LISTENER_ROLE_CONTROLLER":  2,
+	}
+)
+
+func (x ListenerRole) Enum() *ListenerRole {
+	p := new(ListenerRole)
+	*p = x
+	return p
+}
+
+func (x ListenerRole) String() string {
+	return protoimpl.X.EnumStringOf(x.Descriptor(), protoreflect.EnumNumber(x))
+}
+
+func (ListenerRole) Descriptor() protoreflect.EnumDescriptor {
+	return file_quorate_v1_admin_proto_enumTypes[18].Descriptor()
+}
+
+func (ListenerRole) Type() protoreflect.EnumType {
+	return &file_quorate_v1_admin_proto_enumTypes[18]
+}
+
+func (x ListenerRole) Number() protoreflect.EnumNumber {
+	return protoreflect.EnumNumber(x)
+}
+
+// Deprecated: Use ListenerRole.Descriptor instead.
+func (ListenerRole) EnumDescriptor() ([]byte, []int) {
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{18}
+}
+
+type ListenerOutcome int32
+
+const (
+	// Refused.
+	ListenerOutcome_LISTENER_OUTCOME_UNSPECIFIED ListenerOutcome = 0
+	ListenerOutcome_LISTENER_OUTCOME_WORKS       ListenerOutcome = 1
+	// Something that has worked no longer does, or no client could use the listener.
+	ListenerOutcome_LISTENER_OUTCOME_FAILS ListenerOutcome = 2
+	// It has worked, and the response is overdue.
+	ListenerOutcome_LISTENER_OUTCOME_SLOW ListenerOutcome = 3
+	// It does not work for this node, and never has.
+	ListenerOutcome_LISTENER_OUTCOME_UNVERIFIED ListenerOutcome = 4
+)
+
+// Enum value maps for ListenerOutcome.
+var (
+	ListenerOutcome_name = map[int32]string{
+		0: "LISTENER_OUTCOME_UNSPECIFIED",
+		1: "LISTENER_OUTCOME_WORKS",
+		2: "LISTENER_OUTCOME_FAILS",
+		3: "LISTENER_OUTCOME_SLOW",
+		4: "LISTENER_OUTCOME_UNVERIFIED",
+	}
+	ListenerOutcome_value = map[string]int32{
+		"LISTENER_OUTCOME_UNSPECIFIED": 0,
+		"LISTENER_OUTCOME_WORKS":       1,
+		"LISTENER_OUTCOME_FAILS":       2,
+		"LISTENER_OUTCOME_SLOW":        3,
+		"LISTENER_OUTCOME_UNVERIFIED":  4,
+	}
+)
+
+func (x ListenerOutcome) Enum() *ListenerOutcome {
+	p := new(ListenerOutcome)
+	*p = x
+	return p
+}
+
+func (x ListenerOutcome) String() string {
+	return protoimpl.X.EnumStringOf(x.Descriptor(), protoreflect.EnumNumber(x))
+}
+
+func (ListenerOutcome) Descriptor() protoreflect.EnumDescriptor {
+	return file_quorate_v1_admin_proto_enumTypes[19].Descriptor()
+}
+
+func (ListenerOutcome) Type() protoreflect.EnumType {
+	return &file_quorate_v1_admin_proto_enumTypes[19]
+}
+
+func (x ListenerOutcome) Number() protoreflect.EnumNumber {
+	return protoreflect.EnumNumber(x)
+}
+
+// Deprecated: Use ListenerOutcome.Descriptor instead.
+func (ListenerOutcome) EnumDescriptor() ([]byte, []int) {
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{19}
+}
+
+type ListenerState int32
+
+const (
+	// Refused.
+	ListenerState_LISTENER_STATE_UNSPECIFIED ListenerState = 0
+	ListenerState_LISTENER_STATE_WORKING     ListenerState = 1
+	ListenerState_LISTENER_STATE_FAILING     ListenerState = 2
+	// A check is under way, or a failure is not confirmed yet.
+	ListenerState_LISTENER_STATE_PENDING ListenerState = 3
+	// The node is not expected to serve.
+	ListenerState_LISTENER_STATE_PAUSED ListenerState = 4
+	// The nodes cannot check the listener, or must not.
+	ListenerState_LISTENER_STATE_UNCHECKED ListenerState = 5
+)
+
+// Enum value maps for ListenerState.
+var (
+	ListenerState_name = map[int32]string{
+		0: "LISTENER_STATE_UNSPECIFIED",
+		1: "LISTENER_STATE_WORKING",
+		2: "LISTENER_STATE_FAILING",
+		3: "LISTENER_STATE_PENDING",
+		4: "LISTENER_STATE_PAUSED",
+		5: "LISTENER_STATE_UNCHECKED",
+	}
+	ListenerState_value = map[string]int32{
+		"LISTENER_STATE_UNSPECIFIED": 0,
+		"LISTENER_STATE_WORKING":     1,
+		"LISTENER_STATE_FAILING":     2,
+		"LISTENER_STATE_PENDING":     3,
+		"LISTENER_STATE_PAUSED":      4,
+		"LISTENER_STATE_UNCHECKED":   5,
+	}
+)
+
+func (x ListenerState) Enum() *ListenerState {
+	p := new(ListenerState)
+	*p = x
+	return p
+}
+
+func (x ListenerState) String() string {
+	return protoimpl.X.EnumStringOf(x.Descriptor(), protoreflect.EnumNumber(x))
+}
+
+func (ListenerState) Descriptor() protoreflect.EnumDescriptor {
+	return file_quorate_v1_admin_proto_enumTypes[20].Descriptor()
+}
+
+func (ListenerState) Type() protoreflect.EnumType {
+	return &file_quorate_v1_admin_proto_enumTypes[20]
+}
+
+func (x ListenerState) Number() protoreflect.EnumNumber {
+	return protoreflect.EnumNumber(x)
+}
+
+// Deprecated: Use ListenerState.Descriptor instead.
+func (ListenerState) EnumDescriptor() ([]byte, []int) {
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{20}
+}
+
 type CommandsRequest struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Commands      []*AdminCommand        `protobuf:"bytes,1,rep,name=commands,proto3" json:"commands,omitempty"`
@@ -1193,6 +1364,7 @@ type AdminCommand struct {
 	//	*AdminCommand_StartRestart
 	//	*AdminCommand_CancelRestart
 	//	*AdminCommand_DescribeRestart
+	//	*AdminCommand_DescribeListeners
 	Request       isAdminCommand_Request `protobuf_oneof:"request"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -1620,6 +1792,15 @@ func (x *AdminCommand) GetDescribeRestart() *DescribeRestartRequest {
 	return nil
 }
 
+func (x *AdminCommand) GetDescribeListeners() *DescribeListenersRequest {
+	if x != nil {
+		if x, ok := x.Request.(*AdminCommand_DescribeListeners); ok {
+			return x.DescribeListeners
+		}
+	}
+	return nil
+}
+
 type isAdminCommand_Request interface {
 	isAdminCommand_Request()
 }
@@ -1792,6 +1973,10 @@ type AdminCommand_DescribeRestart struct {
 	DescribeRestart *DescribeRestartRequest `protobuf:"bytes,44,opt,name=describe_restart,json=describeRestart,proto3,oneof"`
 }
 
+type AdminCommand_DescribeListeners struct {
+	DescribeListeners *DescribeListenersRequest `protobuf:"bytes,46,opt,name=describe_listeners,json=describeListeners,proto3,oneof"`
+}
+
 func (*AdminCommand_CreateTopics) isAdminCommand_Request() {}
 
 func (*AdminCommand_DeleteTopics) isAdminCommand_Request() {}
@@ -1875,6 +2060,8 @@ func (*AdminCommand_StartRestart) isAdminCommand_Request() {}
 func (*AdminCommand_CancelRestart) isAdminCommand_Request() {}
 
 func (*AdminCommand_DescribeRestart) isAdminCommand_Request() {}
+
+func (*AdminCommand_DescribeListeners) isAdminCommand_Request() {}
 
 type CommandsResponse struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -1968,6 +2155,7 @@ type AdminAnswer struct {
 	//	*AdminAnswer_StartRestart
 	//	*AdminAnswer_CancelRestart
 	//	*AdminAnswer_DescribeRestart
+	//	*AdminAnswer_DescribeListeners
 	//	*AdminAnswer_Error
 	Outcome       isAdminAnswer_Outcome `protobuf_oneof:"outcome"`
 	unknownFields protoimpl.UnknownFields
@@ -2396,6 +2584,15 @@ func (x *AdminAnswer) GetDescribeRestart() *DescribeRestartResponse {
 	return nil
 }
 
+func (x *AdminAnswer) GetDescribeListeners() *DescribeListenersResponse {
+	if x != nil {
+		if x, ok := x.Outcome.(*AdminAnswer_DescribeListeners); ok {
+			return x.DescribeListeners
+		}
+	}
+	return nil
+}
+
 func (x *AdminAnswer) GetError() *Error {
 	if x != nil {
 		if x, ok := x.Outcome.(*AdminAnswer_Error); ok {
@@ -2577,6 +2774,10 @@ type AdminAnswer_DescribeRestart struct {
 	DescribeRestart *DescribeRestartResponse `protobuf:"bytes,44,opt,name=describe_restart,json=describeRestart,proto3,oneof"`
 }
 
+type AdminAnswer_DescribeListeners struct {
+	DescribeListeners *DescribeListenersResponse `protobuf:"bytes,46,opt,name=describe_listeners,json=describeListeners,proto3,oneof"`
+}
+
 type AdminAnswer_Error struct {
 	Error *Error `protobuf:"bytes,15,opt,name=error,proto3,oneof"`
 }
@@ -2664,6 +2865,8 @@ func (*AdminAnswer_StartRestart) isAdminAnswer_Outcome() {}
 func (*AdminAnswer_CancelRestart) isAdminAnswer_Outcome() {}
 
 func (*AdminAnswer_DescribeRestart) isAdminAnswer_Outcome() {}
+
+func (*AdminAnswer_DescribeListeners) isAdminAnswer_Outcome() {}
 
 func (*AdminAnswer_Error) isAdminAnswer_Outcome() {}
 
@@ -7024,8 +7227,10 @@ type StartRestartRequest struct {
 	ByRack bool       `protobuf:"varint,2,opt,name=by_rack,json=byRack,proto3" json:"by_rack,omitempty"`
 	Terms  *StopTerms `protobuf:"bytes,3,opt,name=terms,proto3" json:"terms,omitempty"`
 	// The nodes check again whether they could start, even if they have done so before.
-	ChecksAgain   bool            `protobuf:"varint,4,opt,name=checks_again,json=checksAgain,proto3" json:"checks_again,omitempty"`
-	ValidateOnly  bool            `protobuf:"varint,5,opt,name=validate_only,json=validateOnly,proto3" json:"validate_only,omitempty"`
+	ChecksAgain  bool `protobuf:"varint,4,opt,name=checks_again,json=checksAgain,proto3" json:"checks_again,omitempty"`
+	ValidateOnly bool `protobuf:"varint,5,opt,name=validate_only,json=validateOnly,proto3" json:"validate_only,omitempty"`
+	// The settings whose risky change the operator accepts. A refusal names them.
+	AcceptedKeys  *NodeRun_Texts  `protobuf:"bytes,6,opt,name=accepted_keys,json=acceptedKeys,proto3" json:"accepted_keys,omitempty"`
 	Context       *RequestContext `protobuf:"bytes,15,opt,name=context,proto3" json:"context,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -7094,6 +7299,13 @@ func (x *StartRestartRequest) GetValidateOnly() bool {
 		return x.ValidateOnly
 	}
 	return false
+}
+
+func (x *StartRestartRequest) GetAcceptedKeys() *NodeRun_Texts {
+	if x != nil {
+		return x.AcceptedKeys
+	}
+	return nil
 }
 
 func (x *StartRestartRequest) GetContext() *RequestContext {
@@ -7388,11 +7600,13 @@ type NodeRun struct {
 	// Why the node is not ready.
 	Problem    *string `protobuf:"bytes,3,opt,name=problem,proto3,oneof" json:"problem,omitempty"`
 	IsStopping bool    `protobuf:"varint,4,opt,name=is_stopping,json=isStopping,proto3" json:"is_stopping,omitempty"`
-	// Its broker has ended before it served for the first time.
+	// Its broker has ended before it served for the first time, or keeps crashing.
 	HasFailedStart bool                `protobuf:"varint,5,opt,name=has_failed_start,json=hasFailedStart,proto3" json:"has_failed_start,omitempty"`
 	Check          *NodeRun_StartCheck `protobuf:"bytes,6,opt,name=check,proto3" json:"check,omitempty"`
-	unknownFields  protoimpl.UnknownFields
-	sizeCache      protoimpl.SizeCache
+	// An error that its broker keeps logging about its connections to other nodes.
+	PeerError     *string `protobuf:"bytes,7,opt,name=peer_error,json=peerError,proto3,oneof" json:"peer_error,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
 }
 
 func (x *NodeRun) Reset() {
@@ -7467,6 +7681,13 @@ func (x *NodeRun) GetCheck() *NodeRun_StartCheck {
 	return nil
 }
 
+func (x *NodeRun) GetPeerError() string {
+	if x != nil && x.PeerError != nil {
+		return *x.PeerError
+	}
+	return ""
+}
+
 // What a node sees of its disks, its broker and other brokers. It replaces the node's last report.
 type ReportNodeRequest struct {
 	state  protoimpl.MessageState `protogen:"open.v1"`
@@ -7478,6 +7699,8 @@ type ReportNodeRequest struct {
 	Disks        []*DiskSighting `protobuf:"bytes,4,rep,name=disks,proto3" json:"disks,omitempty"`
 	// Without addresses that have never responded to this node.
 	Brokers []*BrokerSighting `protobuf:"bytes,5,rep,name=brokers,proto3" json:"brokers,omitempty"`
+	// Left out: the node runs release 0.4 or older.
+	Listeners *ListenerReport `protobuf:"bytes,30,opt,name=listeners,proto3" json:"listeners,omitempty"`
 	// Left out: the node's broker has none.
 	StrayPartitions *StrayPartitions `protobuf:"bytes,10,opt,name=stray_partitions,json=strayPartitions,proto3" json:"stray_partitions,omitempty"`
 	// Left out: the node has none.
@@ -7564,6 +7787,13 @@ func (x *ReportNodeRequest) GetDisks() []*DiskSighting {
 func (x *ReportNodeRequest) GetBrokers() []*BrokerSighting {
 	if x != nil {
 		return x.Brokers
+	}
+	return nil
+}
+
+func (x *ReportNodeRequest) GetListeners() *ListenerReport {
+	if x != nil {
+		return x.Listeners
 	}
 	return nil
 }
@@ -8070,6 +8300,8 @@ type ReportNodeResponse struct {
 	IntervalMs uint32 `protobuf:"varint,2,opt,name=interval_ms,json=intervalMs,proto3" json:"interval_ms,omitempty"`
 	// The brokers to probe. The node's own is among them.
 	Watched []*ReportNodeResponse_WatchedBroker `protobuf:"bytes,3,rep,name=watched,proto3" json:"watched,omitempty"`
+	// Left out: the node must check no listener.
+	Listeners *ListenerOrders `protobuf:"bytes,30,opt,name=listeners,proto3" json:"listeners,omitempty"`
 	// Left out: the node's broker goes on running.
 	End *ReportNodeResponse_EndOrder `protobuf:"bytes,4,opt,name=end,proto3" json:"end,omitempty"`
 	// Only controllers of release 0.4 send this. lock_out_epoch has replaced it.
@@ -8080,6 +8312,8 @@ type ReportNodeResponse struct {
 	ShowsLife *bool `protobuf:"varint,7,opt,name=shows_life,json=showsLife,proto3,oneof" json:"shows_life,omitempty"`
 	// The node must check whether it could start again, and report the result with this id.
 	CheckId *uint64 `protobuf:"varint,8,opt,name=check_id,json=checkId,proto3,oneof" json:"check_id,omitempty"`
+	// For that check and all later ones.
+	CheckTerms *NodeRun_CheckTerms `protobuf:"bytes,20,opt,name=check_terms,json=checkTerms,proto3" json:"check_terms,omitempty"`
 	// The node must restart if this is its run.
 	RestartRunId *string `protobuf:"bytes,9,opt,name=restart_run_id,json=restartRunId,proto3,oneof" json:"restart_run_id,omitempty"`
 	// The node must keep all clients out of the process with this registration.
@@ -8147,6 +8381,13 @@ func (x *ReportNodeResponse) GetWatched() []*ReportNodeResponse_WatchedBroker {
 	return nil
 }
 
+func (x *ReportNodeResponse) GetListeners() *ListenerOrders {
+	if x != nil {
+		return x.Listeners
+	}
+	return nil
+}
+
 func (x *ReportNodeResponse) GetEnd() *ReportNodeResponse_EndOrder {
 	if x != nil {
 		return x.End
@@ -8180,6 +8421,13 @@ func (x *ReportNodeResponse) GetCheckId() uint64 {
 		return *x.CheckId
 	}
 	return 0
+}
+
+func (x *ReportNodeResponse) GetCheckTerms() *NodeRun_CheckTerms {
+	if x != nil {
+		return x.CheckTerms
+	}
+	return nil
 }
 
 func (x *ReportNodeResponse) GetRestartRunId() string {
@@ -10811,6 +11059,8 @@ type DescribeClusterResponse struct {
 	BackupProblem *string `protobuf:"bytes,17,opt,name=backup_problem,json=backupProblem,proto3,oneof" json:"backup_problem,omitempty"`
 	// Why the Kafka broker that this node runs does not serve. Left out if it serves, or if the node runs none.
 	BrokerProblem *string `protobuf:"bytes,18,opt,name=broker_problem,json=brokerProblem,proto3,oneof" json:"broker_problem,omitempty"`
+	// Why its requests to the leader fail. Left out if they do not.
+	PeerProblem *string `protobuf:"bytes,30,opt,name=peer_problem,json=peerProblem,proto3,oneof" json:"peer_problem,omitempty"`
 	// The limits of its machine that the node is near. Left out: none is known.
 	NearLimits    *LimitUses `protobuf:"bytes,19,opt,name=near_limits,json=nearLimits,proto3" json:"near_limits,omitempty"`
 	unknownFields protoimpl.UnknownFields
@@ -10969,6 +11219,13 @@ func (x *DescribeClusterResponse) GetBackupProblem() string {
 func (x *DescribeClusterResponse) GetBrokerProblem() string {
 	if x != nil && x.BrokerProblem != nil {
 		return *x.BrokerProblem
+	}
+	return ""
+}
+
+func (x *DescribeClusterResponse) GetPeerProblem() string {
+	if x != nil && x.PeerProblem != nil {
+		return *x.PeerProblem
 	}
 	return ""
 }
@@ -11842,6 +12099,734 @@ func (x *RackRisk) GetExamples() []string {
 	return nil
 }
 
+type ListenerId struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	NodeId        int32                  `protobuf:"varint,1,opt,name=node_id,json=nodeId,proto3" json:"node_id,omitempty"`
+	Role          ListenerRole           `protobuf:"varint,2,opt,name=role,proto3,enum=quorate.v1.ListenerRole" json:"role,omitempty"`
+	Name          string                 `protobuf:"bytes,3,opt,name=name,proto3" json:"name,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *ListenerId) Reset() {
+	*x = ListenerId{}
+	mi := &file_quorate_v1_admin_proto_msgTypes[138]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *ListenerId) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*ListenerId) ProtoMessage() {}
+
+func (x *ListenerId) ProtoReflect() protoreflect.Message {
+	mi := &file_quorate_v1_admin_proto_msgTypes[138]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use ListenerId.ProtoReflect.Descriptor instead.
+func (*ListenerId) Descriptor() ([]byte, []int) {
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{138}
+}
+
+func (x *ListenerId) GetNodeId() int32 {
+	if x != nil {
+		return x.NodeId
+	}
+	return 0
+}
+
+func (x *ListenerId) GetRole() ListenerRole {
+	if x != nil {
+		return x.Role
+	}
+	return ListenerRole_LISTENER_ROLE_UNSPECIFIED
+}
+
+func (x *ListenerId) GetName() string {
+	if x != nil {
+		return x.Name
+	}
+	return ""
+}
+
+// The certificate that a listener has shown to a new connection.
+type ServedCertificate struct {
+	state             protoimpl.MessageState `protogen:"open.v1"`
+	Subject           string                 `protobuf:"bytes,1,opt,name=subject,proto3" json:"subject,omitempty"`
+	SerialNumber      string                 `protobuf:"bytes,2,opt,name=serial_number,json=serialNumber,proto3" json:"serial_number,omitempty"`
+	ExpiryTimestampMs uint64                 `protobuf:"varint,3,opt,name=expiry_timestamp_ms,json=expiryTimestampMs,proto3" json:"expiry_timestamp_ms,omitempty"`
+	unknownFields     protoimpl.UnknownFields
+	sizeCache         protoimpl.SizeCache
+}
+
+func (x *ServedCertificate) Reset() {
+	*x = ServedCertificate{}
+	mi := &file_quorate_v1_admin_proto_msgTypes[139]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *ServedCertificate) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*ServedCertificate) ProtoMessage() {}
+
+func (x *ServedCertificate) ProtoReflect() protoreflect.Message {
+	mi := &file_quorate_v1_admin_proto_msgTypes[139]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use ServedCertificate.ProtoReflect.Descriptor instead.
+func (*ServedCertificate) Descriptor() ([]byte, []int) {
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{139}
+}
+
+func (x *ServedCertificate) GetSubject() string {
+	if x != nil {
+		return x.Subject
+	}
+	return ""
+}
+
+func (x *ServedCertificate) GetSerialNumber() string {
+	if x != nil {
+		return x.SerialNumber
+	}
+	return ""
+}
+
+func (x *ServedCertificate) GetExpiryTimestampMs() uint64 {
+	if x != nil {
+		return x.ExpiryTimestampMs
+	}
+	return 0
+}
+
+type ListenerTarget struct {
+	state            protoimpl.MessageState `protogen:"open.v1"`
+	NodeId           int32                  `protobuf:"varint,1,opt,name=node_id,json=nodeId,proto3" json:"node_id,omitempty"`
+	Role             ListenerRole           `protobuf:"varint,2,opt,name=role,proto3,enum=quorate.v1.ListenerRole" json:"role,omitempty"`
+	Name             string                 `protobuf:"bytes,3,opt,name=name,proto3" json:"name,omitempty"`
+	Host             string                 `protobuf:"bytes,4,opt,name=host,proto3" json:"host,omitempty"`
+	Port             uint32                 `protobuf:"varint,5,opt,name=port,proto3" json:"port,omitempty"`
+	SecurityProtocol ListenerSecurity       `protobuf:"varint,6,opt,name=security_protocol,json=securityProtocol,proto3,enum=quorate.v1.ListenerSecurity" json:"security_protocol,omitempty"`
+	// The broker's epoch, or the id of the controller's run. A result counts only for the same one.
+	Incarnation string `protobuf:"bytes,7,opt,name=incarnation,proto3" json:"incarnation,omitempty"`
+	// Another listener that is advertised at the same address, in words.
+	SharedWith    *string `protobuf:"bytes,8,opt,name=shared_with,json=sharedWith,proto3,oneof" json:"shared_with,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *ListenerTarget) Reset() {
+	*x = ListenerTarget{}
+	mi := &file_quorate_v1_admin_proto_msgTypes[140]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *ListenerTarget) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*ListenerTarget) ProtoMessage() {}
+
+func (x *ListenerTarget) ProtoReflect() protoreflect.Message {
+	mi := &file_quorate_v1_admin_proto_msgTypes[140]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use ListenerTarget.ProtoReflect.Descriptor instead.
+func (*ListenerTarget) Descriptor() ([]byte, []int) {
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{140}
+}
+
+func (x *ListenerTarget) GetNodeId() int32 {
+	if x != nil {
+		return x.NodeId
+	}
+	return 0
+}
+
+func (x *ListenerTarget) GetRole() ListenerRole {
+	if x != nil {
+		return x.Role
+	}
+	return ListenerRole_LISTENER_ROLE_UNSPECIFIED
+}
+
+func (x *ListenerTarget) GetName() string {
+	if x != nil {
+		return x.Name
+	}
+	return ""
+}
+
+func (x *ListenerTarget) GetHost() string {
+	if x != nil {
+		return x.Host
+	}
+	return ""
+}
+
+func (x *ListenerTarget) GetPort() uint32 {
+	if x != nil {
+		return x.Port
+	}
+	return 0
+}
+
+func (x *ListenerTarget) GetSecurityProtocol() ListenerSecurity {
+	if x != nil {
+		return x.SecurityProtocol
+	}
+	return ListenerSecurity_LISTENER_SECURITY_UNSPECIFIED
+}
+
+func (x *ListenerTarget) GetIncarnation() string {
+	if x != nil {
+		return x.Incarnation
+	}
+	return ""
+}
+
+func (x *ListenerTarget) GetSharedWith() string {
+	if x != nil && x.SharedWith != nil {
+		return *x.SharedWith
+	}
+	return ""
+}
+
+type ListenerOrders struct {
+	state     protoimpl.MessageState `protogen:"open.v1"`
+	ClusterId string                 `protobuf:"bytes,1,opt,name=cluster_id,json=clusterId,proto3" json:"cluster_id,omitempty"`
+	Check     []*ListenerTarget      `protobuf:"bytes,2,rep,name=check,proto3" json:"check,omitempty"`
+	// The node must forget that these have worked.
+	Forget        []*ListenerId `protobuf:"bytes,3,rep,name=forget,proto3" json:"forget,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *ListenerOrders) Reset() {
+	*x = ListenerOrders{}
+	mi := &file_quorate_v1_admin_proto_msgTypes[141]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *ListenerOrders) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*ListenerOrders) ProtoMessage() {}
+
+func (x *ListenerOrders) ProtoReflect() protoreflect.Message {
+	mi := &file_quorate_v1_admin_proto_msgTypes[141]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use ListenerOrders.ProtoReflect.Descriptor instead.
+func (*ListenerOrders) Descriptor() ([]byte, []int) {
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{141}
+}
+
+func (x *ListenerOrders) GetClusterId() string {
+	if x != nil {
+		return x.ClusterId
+	}
+	return ""
+}
+
+func (x *ListenerOrders) GetCheck() []*ListenerTarget {
+	if x != nil {
+		return x.Check
+	}
+	return nil
+}
+
+func (x *ListenerOrders) GetForget() []*ListenerId {
+	if x != nil {
+		return x.Forget
+	}
+	return nil
+}
+
+type ListenerResult struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Incarnation   string                 `protobuf:"bytes,1,opt,name=incarnation,proto3" json:"incarnation,omitempty"`
+	Outcome       ListenerOutcome        `protobuf:"varint,2,opt,name=outcome,proto3,enum=quorate.v1.ListenerOutcome" json:"outcome,omitempty"`
+	Detail        *string                `protobuf:"bytes,3,opt,name=detail,proto3,oneof" json:"detail,omitempty"`
+	FailingForMs  uint64                 `protobuf:"varint,4,opt,name=failing_for_ms,json=failingForMs,proto3" json:"failing_for_ms,omitempty"`
+	IsIdentified  bool                   `protobuf:"varint,5,opt,name=is_identified,json=isIdentified,proto3" json:"is_identified,omitempty"`
+	Certificate   *ServedCertificate     `protobuf:"bytes,6,opt,name=certificate,proto3" json:"certificate,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *ListenerResult) Reset() {
+	*x = ListenerResult{}
+	mi := &file_quorate_v1_admin_proto_msgTypes[142]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *ListenerResult) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*ListenerResult) ProtoMessage() {}
+
+func (x *ListenerResult) ProtoReflect() protoreflect.Message {
+	mi := &file_quorate_v1_admin_proto_msgTypes[142]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use ListenerResult.ProtoReflect.Descriptor instead.
+func (*ListenerResult) Descriptor() ([]byte, []int) {
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{142}
+}
+
+func (x *ListenerResult) GetIncarnation() string {
+	if x != nil {
+		return x.Incarnation
+	}
+	return ""
+}
+
+func (x *ListenerResult) GetOutcome() ListenerOutcome {
+	if x != nil {
+		return x.Outcome
+	}
+	return ListenerOutcome_LISTENER_OUTCOME_UNSPECIFIED
+}
+
+func (x *ListenerResult) GetDetail() string {
+	if x != nil && x.Detail != nil {
+		return *x.Detail
+	}
+	return ""
+}
+
+func (x *ListenerResult) GetFailingForMs() uint64 {
+	if x != nil {
+		return x.FailingForMs
+	}
+	return 0
+}
+
+func (x *ListenerResult) GetIsIdentified() bool {
+	if x != nil {
+		return x.IsIdentified
+	}
+	return false
+}
+
+func (x *ListenerResult) GetCertificate() *ServedCertificate {
+	if x != nil {
+		return x.Certificate
+	}
+	return nil
+}
+
+type ListenerSighting struct {
+	state  protoimpl.MessageState `protogen:"open.v1"`
+	NodeId int32                  `protobuf:"varint,1,opt,name=node_id,json=nodeId,proto3" json:"node_id,omitempty"`
+	Role   ListenerRole           `protobuf:"varint,2,opt,name=role,proto3,enum=quorate.v1.ListenerRole" json:"role,omitempty"`
+	Name   string                 `protobuf:"bytes,3,opt,name=name,proto3" json:"name,omitempty"`
+	// Whether it has ever worked for this node, at any address.
+	HasWorked bool `protobuf:"varint,4,opt,name=has_worked,json=hasWorked,proto3" json:"has_worked,omitempty"`
+	// Left out: there is none yet.
+	Result        *ListenerResult `protobuf:"bytes,5,opt,name=result,proto3" json:"result,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *ListenerSighting) Reset() {
+	*x = ListenerSighting{}
+	mi := &file_quorate_v1_admin_proto_msgTypes[143]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *ListenerSighting) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*ListenerSighting) ProtoMessage() {}
+
+func (x *ListenerSighting) ProtoReflect() protoreflect.Message {
+	mi := &file_quorate_v1_admin_proto_msgTypes[143]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use ListenerSighting.ProtoReflect.Descriptor instead.
+func (*ListenerSighting) Descriptor() ([]byte, []int) {
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{143}
+}
+
+func (x *ListenerSighting) GetNodeId() int32 {
+	if x != nil {
+		return x.NodeId
+	}
+	return 0
+}
+
+func (x *ListenerSighting) GetRole() ListenerRole {
+	if x != nil {
+		return x.Role
+	}
+	return ListenerRole_LISTENER_ROLE_UNSPECIFIED
+}
+
+func (x *ListenerSighting) GetName() string {
+	if x != nil {
+		return x.Name
+	}
+	return ""
+}
+
+func (x *ListenerSighting) GetHasWorked() bool {
+	if x != nil {
+		return x.HasWorked
+	}
+	return false
+}
+
+func (x *ListenerSighting) GetResult() *ListenerResult {
+	if x != nil {
+		return x.Result
+	}
+	return nil
+}
+
+type ListenerReport struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// What the node's controller advertises.
+	ControllerListeners []*BrokerEndpoint   `protobuf:"bytes,1,rep,name=controller_listeners,json=controllerListeners,proto3" json:"controller_listeners,omitempty"`
+	Sightings           []*ListenerSighting `protobuf:"bytes,2,rep,name=sightings,proto3" json:"sightings,omitempty"`
+	// The listeners that the node's broker binds. Left out: it has no broker.
+	BoundNames    *ListenerReport_Names `protobuf:"bytes,3,opt,name=bound_names,json=boundNames,proto3" json:"bound_names,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *ListenerReport) Reset() {
+	*x = ListenerReport{}
+	mi := &file_quorate_v1_admin_proto_msgTypes[144]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *ListenerReport) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*ListenerReport) ProtoMessage() {}
+
+func (x *ListenerReport) ProtoReflect() protoreflect.Message {
+	mi := &file_quorate_v1_admin_proto_msgTypes[144]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use ListenerReport.ProtoReflect.Descriptor instead.
+func (*ListenerReport) Descriptor() ([]byte, []int) {
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{144}
+}
+
+func (x *ListenerReport) GetControllerListeners() []*BrokerEndpoint {
+	if x != nil {
+		return x.ControllerListeners
+	}
+	return nil
+}
+
+func (x *ListenerReport) GetSightings() []*ListenerSighting {
+	if x != nil {
+		return x.Sightings
+	}
+	return nil
+}
+
+func (x *ListenerReport) GetBoundNames() *ListenerReport_Names {
+	if x != nil {
+		return x.BoundNames
+	}
+	return nil
+}
+
+// What the checks of all nodes say about a listener.
+type ListenerVerdict struct {
+	state  protoimpl.MessageState `protogen:"open.v1"`
+	NodeId int32                  `protobuf:"varint,1,opt,name=node_id,json=nodeId,proto3" json:"node_id,omitempty"`
+	Role   ListenerRole           `protobuf:"varint,2,opt,name=role,proto3,enum=quorate.v1.ListenerRole" json:"role,omitempty"`
+	Name   string                 `protobuf:"bytes,3,opt,name=name,proto3" json:"name,omitempty"`
+	// host:port. Left out: it is no longer advertised.
+	Address *string       `protobuf:"bytes,4,opt,name=address,proto3,oneof" json:"address,omitempty"`
+	State   ListenerState `protobuf:"varint,5,opt,name=state,proto3,enum=quorate.v1.ListenerState" json:"state,omitempty"`
+	// Whether a node remembers that it has worked, at any address.
+	HasWorked bool `protobuf:"varint,6,opt,name=has_worked,json=hasWorked,proto3" json:"has_worked,omitempty"`
+	// The reason for the state, or a flaw that a working listener has always had.
+	Detail *string `protobuf:"bytes,7,opt,name=detail,proto3,oneof" json:"detail,omitempty"`
+	// For how long the checks have failed, up to a minute.
+	FailingForMs uint64 `protobuf:"varint,8,opt,name=failing_for_ms,json=failingForMs,proto3" json:"failing_for_ms,omitempty"`
+	// Whether the broker has confirmed its id and its cluster.
+	IsIdentified  bool               `protobuf:"varint,9,opt,name=is_identified,json=isIdentified,proto3" json:"is_identified,omitempty"`
+	Certificate   *ServedCertificate `protobuf:"bytes,10,opt,name=certificate,proto3" json:"certificate,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *ListenerVerdict) Reset() {
+	*x = ListenerVerdict{}
+	mi := &file_quorate_v1_admin_proto_msgTypes[145]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *ListenerVerdict) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*ListenerVerdict) ProtoMessage() {}
+
+func (x *ListenerVerdict) ProtoReflect() protoreflect.Message {
+	mi := &file_quorate_v1_admin_proto_msgTypes[145]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use ListenerVerdict.ProtoReflect.Descriptor instead.
+func (*ListenerVerdict) Descriptor() ([]byte, []int) {
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{145}
+}
+
+func (x *ListenerVerdict) GetNodeId() int32 {
+	if x != nil {
+		return x.NodeId
+	}
+	return 0
+}
+
+func (x *ListenerVerdict) GetRole() ListenerRole {
+	if x != nil {
+		return x.Role
+	}
+	return ListenerRole_LISTENER_ROLE_UNSPECIFIED
+}
+
+func (x *ListenerVerdict) GetName() string {
+	if x != nil {
+		return x.Name
+	}
+	return ""
+}
+
+func (x *ListenerVerdict) GetAddress() string {
+	if x != nil && x.Address != nil {
+		return *x.Address
+	}
+	return ""
+}
+
+func (x *ListenerVerdict) GetState() ListenerState {
+	if x != nil {
+		return x.State
+	}
+	return ListenerState_LISTENER_STATE_UNSPECIFIED
+}
+
+func (x *ListenerVerdict) GetHasWorked() bool {
+	if x != nil {
+		return x.HasWorked
+	}
+	return false
+}
+
+func (x *ListenerVerdict) GetDetail() string {
+	if x != nil && x.Detail != nil {
+		return *x.Detail
+	}
+	return ""
+}
+
+func (x *ListenerVerdict) GetFailingForMs() uint64 {
+	if x != nil {
+		return x.FailingForMs
+	}
+	return 0
+}
+
+func (x *ListenerVerdict) GetIsIdentified() bool {
+	if x != nil {
+		return x.IsIdentified
+	}
+	return false
+}
+
+func (x *ListenerVerdict) GetCertificate() *ServedCertificate {
+	if x != nil {
+		return x.Certificate
+	}
+	return nil
+}
+
+// Says for each advertised listener of Kafka's brokers and of the controllers whether a new connection works.
+type DescribeListenersRequest struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Consistency   Consistency            `protobuf:"varint,1,opt,name=consistency,proto3,enum=quorate.v1.Consistency" json:"consistency,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *DescribeListenersRequest) Reset() {
+	*x = DescribeListenersRequest{}
+	mi := &file_quorate_v1_admin_proto_msgTypes[146]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *DescribeListenersRequest) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*DescribeListenersRequest) ProtoMessage() {}
+
+func (x *DescribeListenersRequest) ProtoReflect() protoreflect.Message {
+	mi := &file_quorate_v1_admin_proto_msgTypes[146]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use DescribeListenersRequest.ProtoReflect.Descriptor instead.
+func (*DescribeListenersRequest) Descriptor() ([]byte, []int) {
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{146}
+}
+
+func (x *DescribeListenersRequest) GetConsistency() Consistency {
+	if x != nil {
+		return x.Consistency
+	}
+	return Consistency_CONSISTENCY_UNSPECIFIED
+}
+
+type DescribeListenersResponse struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// Empty unless the active controller replies.
+	Listeners     []*ListenerVerdict `protobuf:"bytes,1,rep,name=listeners,proto3" json:"listeners,omitempty"`
+	ReadFrom      *ReadFrom          `protobuf:"bytes,2,opt,name=read_from,json=readFrom,proto3" json:"read_from,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *DescribeListenersResponse) Reset() {
+	*x = DescribeListenersResponse{}
+	mi := &file_quorate_v1_admin_proto_msgTypes[147]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *DescribeListenersResponse) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*DescribeListenersResponse) ProtoMessage() {}
+
+func (x *DescribeListenersResponse) ProtoReflect() protoreflect.Message {
+	mi := &file_quorate_v1_admin_proto_msgTypes[147]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use DescribeListenersResponse.ProtoReflect.Descriptor instead.
+func (*DescribeListenersResponse) Descriptor() ([]byte, []int) {
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{147}
+}
+
+func (x *DescribeListenersResponse) GetListeners() []*ListenerVerdict {
+	if x != nil {
+		return x.Listeners
+	}
+	return nil
+}
+
+func (x *DescribeListenersResponse) GetReadFrom() *ReadFrom {
+	if x != nil {
+		return x.ReadFrom
+	}
+	return nil
+}
+
 // Replica lists chosen by hand.
 type NewTopic_Assignment struct {
 	state         protoimpl.MessageState        `protogen:"open.v1"`
@@ -11852,7 +12837,7 @@ type NewTopic_Assignment struct {
 
 func (x *NewTopic_Assignment) Reset() {
 	*x = NewTopic_Assignment{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[138]
+	mi := &file_quorate_v1_admin_proto_msgTypes[148]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11864,7 +12849,7 @@ func (x *NewTopic_Assignment) String() string {
 func (*NewTopic_Assignment) ProtoMessage() {}
 
 func (x *NewTopic_Assignment) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[138]
+	mi := &file_quorate_v1_admin_proto_msgTypes[148]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11898,7 +12883,7 @@ type NewTopic_PartitionReplicas struct {
 
 func (x *NewTopic_PartitionReplicas) Reset() {
 	*x = NewTopic_PartitionReplicas{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[139]
+	mi := &file_quorate_v1_admin_proto_msgTypes[149]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11910,7 +12895,7 @@ func (x *NewTopic_PartitionReplicas) String() string {
 func (*NewTopic_PartitionReplicas) ProtoMessage() {}
 
 func (x *NewTopic_PartitionReplicas) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[139]
+	mi := &file_quorate_v1_admin_proto_msgTypes[149]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11954,7 +12939,7 @@ type CreateTopicsResponse_Topic struct {
 
 func (x *CreateTopicsResponse_Topic) Reset() {
 	*x = CreateTopicsResponse_Topic{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[140]
+	mi := &file_quorate_v1_admin_proto_msgTypes[150]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11966,7 +12951,7 @@ func (x *CreateTopicsResponse_Topic) String() string {
 func (*CreateTopicsResponse_Topic) ProtoMessage() {}
 
 func (x *CreateTopicsResponse_Topic) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[140]
+	mi := &file_quorate_v1_admin_proto_msgTypes[150]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12041,7 +13026,7 @@ type CreateTopicsResponse_Created struct {
 
 func (x *CreateTopicsResponse_Created) Reset() {
 	*x = CreateTopicsResponse_Created{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[141]
+	mi := &file_quorate_v1_admin_proto_msgTypes[151]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12053,7 +13038,7 @@ func (x *CreateTopicsResponse_Created) String() string {
 func (*CreateTopicsResponse_Created) ProtoMessage() {}
 
 func (x *CreateTopicsResponse_Created) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[141]
+	mi := &file_quorate_v1_admin_proto_msgTypes[151]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12102,7 +13087,7 @@ type DeleteTopicsResponse_Topic struct {
 
 func (x *DeleteTopicsResponse_Topic) Reset() {
 	*x = DeleteTopicsResponse_Topic{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[142]
+	mi := &file_quorate_v1_admin_proto_msgTypes[152]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12114,7 +13099,7 @@ func (x *DeleteTopicsResponse_Topic) String() string {
 func (*DeleteTopicsResponse_Topic) ProtoMessage() {}
 
 func (x *DeleteTopicsResponse_Topic) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[142]
+	mi := &file_quorate_v1_admin_proto_msgTypes[152]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12164,7 +13149,7 @@ type CreatePartitionsRequest_Topic struct {
 
 func (x *CreatePartitionsRequest_Topic) Reset() {
 	*x = CreatePartitionsRequest_Topic{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[143]
+	mi := &file_quorate_v1_admin_proto_msgTypes[153]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12176,7 +13161,7 @@ func (x *CreatePartitionsRequest_Topic) String() string {
 func (*CreatePartitionsRequest_Topic) ProtoMessage() {}
 
 func (x *CreatePartitionsRequest_Topic) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[143]
+	mi := &file_quorate_v1_admin_proto_msgTypes[153]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12223,7 +13208,7 @@ type CreatePartitionsRequest_Assignment struct {
 
 func (x *CreatePartitionsRequest_Assignment) Reset() {
 	*x = CreatePartitionsRequest_Assignment{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[144]
+	mi := &file_quorate_v1_admin_proto_msgTypes[154]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12235,7 +13220,7 @@ func (x *CreatePartitionsRequest_Assignment) String() string {
 func (*CreatePartitionsRequest_Assignment) ProtoMessage() {}
 
 func (x *CreatePartitionsRequest_Assignment) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[144]
+	mi := &file_quorate_v1_admin_proto_msgTypes[154]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12268,7 +13253,7 @@ type CreatePartitionsRequest_Replicas struct {
 
 func (x *CreatePartitionsRequest_Replicas) Reset() {
 	*x = CreatePartitionsRequest_Replicas{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[145]
+	mi := &file_quorate_v1_admin_proto_msgTypes[155]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12280,7 +13265,7 @@ func (x *CreatePartitionsRequest_Replicas) String() string {
 func (*CreatePartitionsRequest_Replicas) ProtoMessage() {}
 
 func (x *CreatePartitionsRequest_Replicas) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[145]
+	mi := &file_quorate_v1_admin_proto_msgTypes[155]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12314,7 +13299,7 @@ type CreatePartitionsResponse_Topic struct {
 
 func (x *CreatePartitionsResponse_Topic) Reset() {
 	*x = CreatePartitionsResponse_Topic{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[146]
+	mi := &file_quorate_v1_admin_proto_msgTypes[156]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12326,7 +13311,7 @@ func (x *CreatePartitionsResponse_Topic) String() string {
 func (*CreatePartitionsResponse_Topic) ProtoMessage() {}
 
 func (x *CreatePartitionsResponse_Topic) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[146]
+	mi := &file_quorate_v1_admin_proto_msgTypes[156]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12365,7 +13350,7 @@ type ElectLeadersRequest_Partitions struct {
 
 func (x *ElectLeadersRequest_Partitions) Reset() {
 	*x = ElectLeadersRequest_Partitions{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[147]
+	mi := &file_quorate_v1_admin_proto_msgTypes[157]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12377,7 +13362,7 @@ func (x *ElectLeadersRequest_Partitions) String() string {
 func (*ElectLeadersRequest_Partitions) ProtoMessage() {}
 
 func (x *ElectLeadersRequest_Partitions) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[147]
+	mi := &file_quorate_v1_admin_proto_msgTypes[157]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12412,7 +13397,7 @@ type ElectLeadersResponse_Partition struct {
 
 func (x *ElectLeadersResponse_Partition) Reset() {
 	*x = ElectLeadersResponse_Partition{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[148]
+	mi := &file_quorate_v1_admin_proto_msgTypes[158]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12424,7 +13409,7 @@ func (x *ElectLeadersResponse_Partition) String() string {
 func (*ElectLeadersResponse_Partition) ProtoMessage() {}
 
 func (x *ElectLeadersResponse_Partition) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[148]
+	mi := &file_quorate_v1_admin_proto_msgTypes[158]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12472,7 +13457,7 @@ type ListTopicsResponse_Topic struct {
 
 func (x *ListTopicsResponse_Topic) Reset() {
 	*x = ListTopicsResponse_Topic{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[149]
+	mi := &file_quorate_v1_admin_proto_msgTypes[159]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12484,7 +13469,7 @@ func (x *ListTopicsResponse_Topic) String() string {
 func (*ListTopicsResponse_Topic) ProtoMessage() {}
 
 func (x *ListTopicsResponse_Topic) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[149]
+	mi := &file_quorate_v1_admin_proto_msgTypes[159]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12530,7 +13515,7 @@ type DescribeTopicsRequest_Selection struct {
 
 func (x *DescribeTopicsRequest_Selection) Reset() {
 	*x = DescribeTopicsRequest_Selection{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[150]
+	mi := &file_quorate_v1_admin_proto_msgTypes[160]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12542,7 +13527,7 @@ func (x *DescribeTopicsRequest_Selection) String() string {
 func (*DescribeTopicsRequest_Selection) ProtoMessage() {}
 
 func (x *DescribeTopicsRequest_Selection) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[150]
+	mi := &file_quorate_v1_admin_proto_msgTypes[160]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12578,7 +13563,7 @@ type DescribeTopicsResponse_Topic struct {
 
 func (x *DescribeTopicsResponse_Topic) Reset() {
 	*x = DescribeTopicsResponse_Topic{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[151]
+	mi := &file_quorate_v1_admin_proto_msgTypes[161]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12590,7 +13575,7 @@ func (x *DescribeTopicsResponse_Topic) String() string {
 func (*DescribeTopicsResponse_Topic) ProtoMessage() {}
 
 func (x *DescribeTopicsResponse_Topic) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[151]
+	mi := &file_quorate_v1_admin_proto_msgTypes[161]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12657,7 +13642,7 @@ type DescribeTopicsResponse_Refused struct {
 
 func (x *DescribeTopicsResponse_Refused) Reset() {
 	*x = DescribeTopicsResponse_Refused{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[152]
+	mi := &file_quorate_v1_admin_proto_msgTypes[162]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12669,7 +13654,7 @@ func (x *DescribeTopicsResponse_Refused) String() string {
 func (*DescribeTopicsResponse_Refused) ProtoMessage() {}
 
 func (x *DescribeTopicsResponse_Refused) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[152]
+	mi := &file_quorate_v1_admin_proto_msgTypes[162]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12708,7 +13693,7 @@ type DescribeBrokersRequest_Selection struct {
 
 func (x *DescribeBrokersRequest_Selection) Reset() {
 	*x = DescribeBrokersRequest_Selection{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[153]
+	mi := &file_quorate_v1_admin_proto_msgTypes[163]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12720,7 +13705,7 @@ func (x *DescribeBrokersRequest_Selection) String() string {
 func (*DescribeBrokersRequest_Selection) ProtoMessage() {}
 
 func (x *DescribeBrokersRequest_Selection) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[153]
+	mi := &file_quorate_v1_admin_proto_msgTypes[163]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12756,7 +13741,7 @@ type DescribeBrokersResponse_Broker struct {
 
 func (x *DescribeBrokersResponse_Broker) Reset() {
 	*x = DescribeBrokersResponse_Broker{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[154]
+	mi := &file_quorate_v1_admin_proto_msgTypes[164]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12768,7 +13753,7 @@ func (x *DescribeBrokersResponse_Broker) String() string {
 func (*DescribeBrokersResponse_Broker) ProtoMessage() {}
 
 func (x *DescribeBrokersResponse_Broker) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[154]
+	mi := &file_quorate_v1_admin_proto_msgTypes[164]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12835,7 +13820,7 @@ type DescribeBrokersResponse_Refused struct {
 
 func (x *DescribeBrokersResponse_Refused) Reset() {
 	*x = DescribeBrokersResponse_Refused{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[155]
+	mi := &file_quorate_v1_admin_proto_msgTypes[165]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12847,7 +13832,7 @@ func (x *DescribeBrokersResponse_Refused) String() string {
 func (*DescribeBrokersResponse_Refused) ProtoMessage() {}
 
 func (x *DescribeBrokersResponse_Refused) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[155]
+	mi := &file_quorate_v1_admin_proto_msgTypes[165]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12888,7 +13873,7 @@ type AlterConfigsRequest_Resource struct {
 
 func (x *AlterConfigsRequest_Resource) Reset() {
 	*x = AlterConfigsRequest_Resource{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[156]
+	mi := &file_quorate_v1_admin_proto_msgTypes[166]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12900,7 +13885,7 @@ func (x *AlterConfigsRequest_Resource) String() string {
 func (*AlterConfigsRequest_Resource) ProtoMessage() {}
 
 func (x *AlterConfigsRequest_Resource) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[156]
+	mi := &file_quorate_v1_admin_proto_msgTypes[166]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12941,7 +13926,7 @@ type AlterConfigsRequest_Config struct {
 
 func (x *AlterConfigsRequest_Config) Reset() {
 	*x = AlterConfigsRequest_Config{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[157]
+	mi := &file_quorate_v1_admin_proto_msgTypes[167]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12953,7 +13938,7 @@ func (x *AlterConfigsRequest_Config) String() string {
 func (*AlterConfigsRequest_Config) ProtoMessage() {}
 
 func (x *AlterConfigsRequest_Config) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[157]
+	mi := &file_quorate_v1_admin_proto_msgTypes[167]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12993,7 +13978,7 @@ type IncrementalAlterConfigsRequest_Resource struct {
 
 func (x *IncrementalAlterConfigsRequest_Resource) Reset() {
 	*x = IncrementalAlterConfigsRequest_Resource{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[158]
+	mi := &file_quorate_v1_admin_proto_msgTypes[168]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13005,7 +13990,7 @@ func (x *IncrementalAlterConfigsRequest_Resource) String() string {
 func (*IncrementalAlterConfigsRequest_Resource) ProtoMessage() {}
 
 func (x *IncrementalAlterConfigsRequest_Resource) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[158]
+	mi := &file_quorate_v1_admin_proto_msgTypes[168]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13047,7 +14032,7 @@ type IncrementalAlterConfigsRequest_Change struct {
 
 func (x *IncrementalAlterConfigsRequest_Change) Reset() {
 	*x = IncrementalAlterConfigsRequest_Change{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[159]
+	mi := &file_quorate_v1_admin_proto_msgTypes[169]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13059,7 +14044,7 @@ func (x *IncrementalAlterConfigsRequest_Change) String() string {
 func (*IncrementalAlterConfigsRequest_Change) ProtoMessage() {}
 
 func (x *IncrementalAlterConfigsRequest_Change) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[159]
+	mi := &file_quorate_v1_admin_proto_msgTypes[169]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13107,7 +14092,7 @@ type DescribeConfigsRequest_Resource struct {
 
 func (x *DescribeConfigsRequest_Resource) Reset() {
 	*x = DescribeConfigsRequest_Resource{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[160]
+	mi := &file_quorate_v1_admin_proto_msgTypes[170]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13119,7 +14104,7 @@ func (x *DescribeConfigsRequest_Resource) String() string {
 func (*DescribeConfigsRequest_Resource) ProtoMessage() {}
 
 func (x *DescribeConfigsRequest_Resource) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[160]
+	mi := &file_quorate_v1_admin_proto_msgTypes[170]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13158,7 +14143,7 @@ type DescribeConfigsRequest_Names struct {
 
 func (x *DescribeConfigsRequest_Names) Reset() {
 	*x = DescribeConfigsRequest_Names{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[161]
+	mi := &file_quorate_v1_admin_proto_msgTypes[171]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13170,7 +14155,7 @@ func (x *DescribeConfigsRequest_Names) String() string {
 func (*DescribeConfigsRequest_Names) ProtoMessage() {}
 
 func (x *DescribeConfigsRequest_Names) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[161]
+	mi := &file_quorate_v1_admin_proto_msgTypes[171]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13206,7 +14191,7 @@ type DescribeConfigsResponse_Resource struct {
 
 func (x *DescribeConfigsResponse_Resource) Reset() {
 	*x = DescribeConfigsResponse_Resource{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[162]
+	mi := &file_quorate_v1_admin_proto_msgTypes[172]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13218,7 +14203,7 @@ func (x *DescribeConfigsResponse_Resource) String() string {
 func (*DescribeConfigsResponse_Resource) ProtoMessage() {}
 
 func (x *DescribeConfigsResponse_Resource) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[162]
+	mi := &file_quorate_v1_admin_proto_msgTypes[172]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13271,7 +14256,7 @@ type DescribeConfigsResponse_Config struct {
 
 func (x *DescribeConfigsResponse_Config) Reset() {
 	*x = DescribeConfigsResponse_Config{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[163]
+	mi := &file_quorate_v1_admin_proto_msgTypes[173]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13283,7 +14268,7 @@ func (x *DescribeConfigsResponse_Config) String() string {
 func (*DescribeConfigsResponse_Config) ProtoMessage() {}
 
 func (x *DescribeConfigsResponse_Config) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[163]
+	mi := &file_quorate_v1_admin_proto_msgTypes[173]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13346,7 +14331,7 @@ type DescribeConfigsResponse_Synonym struct {
 
 func (x *DescribeConfigsResponse_Synonym) Reset() {
 	*x = DescribeConfigsResponse_Synonym{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[164]
+	mi := &file_quorate_v1_admin_proto_msgTypes[174]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13358,7 +14343,7 @@ func (x *DescribeConfigsResponse_Synonym) String() string {
 func (*DescribeConfigsResponse_Synonym) ProtoMessage() {}
 
 func (x *DescribeConfigsResponse_Synonym) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[164]
+	mi := &file_quorate_v1_admin_proto_msgTypes[174]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13405,7 +14390,7 @@ type AlterPartitionReassignmentsRequest_Topic struct {
 
 func (x *AlterPartitionReassignmentsRequest_Topic) Reset() {
 	*x = AlterPartitionReassignmentsRequest_Topic{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[165]
+	mi := &file_quorate_v1_admin_proto_msgTypes[175]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13417,7 +14402,7 @@ func (x *AlterPartitionReassignmentsRequest_Topic) String() string {
 func (*AlterPartitionReassignmentsRequest_Topic) ProtoMessage() {}
 
 func (x *AlterPartitionReassignmentsRequest_Topic) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[165]
+	mi := &file_quorate_v1_admin_proto_msgTypes[175]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13458,7 +14443,7 @@ type AlterPartitionReassignmentsRequest_Partition struct {
 
 func (x *AlterPartitionReassignmentsRequest_Partition) Reset() {
 	*x = AlterPartitionReassignmentsRequest_Partition{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[166]
+	mi := &file_quorate_v1_admin_proto_msgTypes[176]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13470,7 +14455,7 @@ func (x *AlterPartitionReassignmentsRequest_Partition) String() string {
 func (*AlterPartitionReassignmentsRequest_Partition) ProtoMessage() {}
 
 func (x *AlterPartitionReassignmentsRequest_Partition) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[166]
+	mi := &file_quorate_v1_admin_proto_msgTypes[176]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13510,7 +14495,7 @@ type AlterPartitionReassignmentsRequest_Replicas struct {
 
 func (x *AlterPartitionReassignmentsRequest_Replicas) Reset() {
 	*x = AlterPartitionReassignmentsRequest_Replicas{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[167]
+	mi := &file_quorate_v1_admin_proto_msgTypes[177]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13522,7 +14507,7 @@ func (x *AlterPartitionReassignmentsRequest_Replicas) String() string {
 func (*AlterPartitionReassignmentsRequest_Replicas) ProtoMessage() {}
 
 func (x *AlterPartitionReassignmentsRequest_Replicas) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[167]
+	mi := &file_quorate_v1_admin_proto_msgTypes[177]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13555,7 +14540,7 @@ type AlterPartitionReassignmentsResponse_Topic struct {
 
 func (x *AlterPartitionReassignmentsResponse_Topic) Reset() {
 	*x = AlterPartitionReassignmentsResponse_Topic{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[168]
+	mi := &file_quorate_v1_admin_proto_msgTypes[178]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13567,7 +14552,7 @@ func (x *AlterPartitionReassignmentsResponse_Topic) String() string {
 func (*AlterPartitionReassignmentsResponse_Topic) ProtoMessage() {}
 
 func (x *AlterPartitionReassignmentsResponse_Topic) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[168]
+	mi := &file_quorate_v1_admin_proto_msgTypes[178]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13608,7 +14593,7 @@ type AlterPartitionReassignmentsResponse_Partition struct {
 
 func (x *AlterPartitionReassignmentsResponse_Partition) Reset() {
 	*x = AlterPartitionReassignmentsResponse_Partition{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[169]
+	mi := &file_quorate_v1_admin_proto_msgTypes[179]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13620,7 +14605,7 @@ func (x *AlterPartitionReassignmentsResponse_Partition) String() string {
 func (*AlterPartitionReassignmentsResponse_Partition) ProtoMessage() {}
 
 func (x *AlterPartitionReassignmentsResponse_Partition) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[169]
+	mi := &file_quorate_v1_admin_proto_msgTypes[179]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13660,7 +14645,7 @@ type ListPartitionReassignmentsRequest_Selection struct {
 
 func (x *ListPartitionReassignmentsRequest_Selection) Reset() {
 	*x = ListPartitionReassignmentsRequest_Selection{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[170]
+	mi := &file_quorate_v1_admin_proto_msgTypes[180]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13672,7 +14657,7 @@ func (x *ListPartitionReassignmentsRequest_Selection) String() string {
 func (*ListPartitionReassignmentsRequest_Selection) ProtoMessage() {}
 
 func (x *ListPartitionReassignmentsRequest_Selection) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[170]
+	mi := &file_quorate_v1_admin_proto_msgTypes[180]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13705,7 +14690,7 @@ type ListPartitionReassignmentsRequest_Topic struct {
 
 func (x *ListPartitionReassignmentsRequest_Topic) Reset() {
 	*x = ListPartitionReassignmentsRequest_Topic{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[171]
+	mi := &file_quorate_v1_admin_proto_msgTypes[181]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13717,7 +14702,7 @@ func (x *ListPartitionReassignmentsRequest_Topic) String() string {
 func (*ListPartitionReassignmentsRequest_Topic) ProtoMessage() {}
 
 func (x *ListPartitionReassignmentsRequest_Topic) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[171]
+	mi := &file_quorate_v1_admin_proto_msgTypes[181]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13757,7 +14742,7 @@ type ListPartitionReassignmentsResponse_Topic struct {
 
 func (x *ListPartitionReassignmentsResponse_Topic) Reset() {
 	*x = ListPartitionReassignmentsResponse_Topic{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[172]
+	mi := &file_quorate_v1_admin_proto_msgTypes[182]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13769,7 +14754,7 @@ func (x *ListPartitionReassignmentsResponse_Topic) String() string {
 func (*ListPartitionReassignmentsResponse_Topic) ProtoMessage() {}
 
 func (x *ListPartitionReassignmentsResponse_Topic) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[172]
+	mi := &file_quorate_v1_admin_proto_msgTypes[182]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13812,7 +14797,7 @@ type ListPartitionReassignmentsResponse_Partition struct {
 
 func (x *ListPartitionReassignmentsResponse_Partition) Reset() {
 	*x = ListPartitionReassignmentsResponse_Partition{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[173]
+	mi := &file_quorate_v1_admin_proto_msgTypes[183]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13824,7 +14809,7 @@ func (x *ListPartitionReassignmentsResponse_Partition) String() string {
 func (*ListPartitionReassignmentsResponse_Partition) ProtoMessage() {}
 
 func (x *ListPartitionReassignmentsResponse_Partition) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[173]
+	mi := &file_quorate_v1_admin_proto_msgTypes[183]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13878,7 +14863,7 @@ type CreateAclsResponse_Result struct {
 
 func (x *CreateAclsResponse_Result) Reset() {
 	*x = CreateAclsResponse_Result{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[174]
+	mi := &file_quorate_v1_admin_proto_msgTypes[184]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13890,7 +14875,7 @@ func (x *CreateAclsResponse_Result) String() string {
 func (*CreateAclsResponse_Result) ProtoMessage() {}
 
 func (x *CreateAclsResponse_Result) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[174]
+	mi := &file_quorate_v1_admin_proto_msgTypes[184]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13923,7 +14908,7 @@ type DeleteAclsResponse_Result struct {
 
 func (x *DeleteAclsResponse_Result) Reset() {
 	*x = DeleteAclsResponse_Result{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[175]
+	mi := &file_quorate_v1_admin_proto_msgTypes[185]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13935,7 +14920,7 @@ func (x *DeleteAclsResponse_Result) String() string {
 func (*DeleteAclsResponse_Result) ProtoMessage() {}
 
 func (x *DeleteAclsResponse_Result) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[175]
+	mi := &file_quorate_v1_admin_proto_msgTypes[185]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13967,14 +14952,17 @@ type StartRestartResponse_Node struct {
 	// It has not said yet whether it could start.
 	IsAwaited bool `protobuf:"varint,4,opt,name=is_awaited,json=isAwaited,proto3" json:"is_awaited,omitempty"`
 	// Why it cannot be restarted.
-	Problem       *string `protobuf:"bytes,5,opt,name=problem,proto3,oneof" json:"problem,omitempty"`
+	Problem *string `protobuf:"bytes,5,opt,name=problem,proto3,oneof" json:"problem,omitempty"`
+	// The settings and variables that change, without secrets.
+	Differences   []string `protobuf:"bytes,6,rep,name=differences,proto3" json:"differences,omitempty"`
+	Warnings      []string `protobuf:"bytes,7,rep,name=warnings,proto3" json:"warnings,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *StartRestartResponse_Node) Reset() {
 	*x = StartRestartResponse_Node{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[176]
+	mi := &file_quorate_v1_admin_proto_msgTypes[186]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13986,7 +14974,7 @@ func (x *StartRestartResponse_Node) String() string {
 func (*StartRestartResponse_Node) ProtoMessage() {}
 
 func (x *StartRestartResponse_Node) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[176]
+	mi := &file_quorate_v1_admin_proto_msgTypes[186]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14037,6 +15025,20 @@ func (x *StartRestartResponse_Node) GetProblem() string {
 	return ""
 }
 
+func (x *StartRestartResponse_Node) GetDifferences() []string {
+	if x != nil {
+		return x.Differences
+	}
+	return nil
+}
+
+func (x *StartRestartResponse_Node) GetWarnings() []string {
+	if x != nil {
+		return x.Warnings
+	}
+	return nil
+}
+
 // Whether the node could start with the file and the installation that it has now.
 type NodeRun_StartCheck struct {
 	state   protoimpl.MessageState `protogen:"open.v1"`
@@ -14044,13 +15046,18 @@ type NodeRun_StartCheck struct {
 	Problem *string                `protobuf:"bytes,2,opt,name=problem,proto3,oneof" json:"problem,omitempty"`
 	// The highest metadata.version of the installed Kafka. 0: it is not known.
 	MaxMetadataVersion uint32 `protobuf:"varint,3,opt,name=max_metadata_version,json=maxMetadataVersion,proto3" json:"max_metadata_version,omitempty"`
-	unknownFields      protoimpl.UnknownFields
-	sizeCache          protoimpl.SizeCache
+	// The settings and variables that would change, without secrets. Absent: they were not compared.
+	Differences *NodeRun_Texts `protobuf:"bytes,4,opt,name=differences,proto3" json:"differences,omitempty"`
+	Warnings    *NodeRun_Texts `protobuf:"bytes,5,opt,name=warnings,proto3" json:"warnings,omitempty"`
+	// The problem is about a change that cannot be rolled.
+	IsRefused     *bool `protobuf:"varint,6,opt,name=is_refused,json=isRefused,proto3,oneof" json:"is_refused,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
 }
 
 func (x *NodeRun_StartCheck) Reset() {
 	*x = NodeRun_StartCheck{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[177]
+	mi := &file_quorate_v1_admin_proto_msgTypes[187]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14062,7 +15069,7 @@ func (x *NodeRun_StartCheck) String() string {
 func (*NodeRun_StartCheck) ProtoMessage() {}
 
 func (x *NodeRun_StartCheck) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[177]
+	mi := &file_quorate_v1_admin_proto_msgTypes[187]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14099,6 +15106,124 @@ func (x *NodeRun_StartCheck) GetMaxMetadataVersion() uint32 {
 	return 0
 }
 
+func (x *NodeRun_StartCheck) GetDifferences() *NodeRun_Texts {
+	if x != nil {
+		return x.Differences
+	}
+	return nil
+}
+
+func (x *NodeRun_StartCheck) GetWarnings() *NodeRun_Texts {
+	if x != nil {
+		return x.Warnings
+	}
+	return nil
+}
+
+func (x *NodeRun_StartCheck) GetIsRefused() bool {
+	if x != nil && x.IsRefused != nil {
+		return *x.IsRefused
+	}
+	return false
+}
+
+// What a node needs to know when it compares its old settings with the new ones.
+type NodeRun_CheckTerms struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	AcceptedKeys  []string               `protobuf:"bytes,1,rep,name=accepted_keys,json=acceptedKeys,proto3" json:"accepted_keys,omitempty"`
+	BrokerCount   uint32                 `protobuf:"varint,2,opt,name=broker_count,json=brokerCount,proto3" json:"broker_count,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *NodeRun_CheckTerms) Reset() {
+	*x = NodeRun_CheckTerms{}
+	mi := &file_quorate_v1_admin_proto_msgTypes[188]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *NodeRun_CheckTerms) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*NodeRun_CheckTerms) ProtoMessage() {}
+
+func (x *NodeRun_CheckTerms) ProtoReflect() protoreflect.Message {
+	mi := &file_quorate_v1_admin_proto_msgTypes[188]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use NodeRun_CheckTerms.ProtoReflect.Descriptor instead.
+func (*NodeRun_CheckTerms) Descriptor() ([]byte, []int) {
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{77, 1}
+}
+
+func (x *NodeRun_CheckTerms) GetAcceptedKeys() []string {
+	if x != nil {
+		return x.AcceptedKeys
+	}
+	return nil
+}
+
+func (x *NodeRun_CheckTerms) GetBrokerCount() uint32 {
+	if x != nil {
+		return x.BrokerCount
+	}
+	return 0
+}
+
+type NodeRun_Texts struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Texts         []string               `protobuf:"bytes,1,rep,name=texts,proto3" json:"texts,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *NodeRun_Texts) Reset() {
+	*x = NodeRun_Texts{}
+	mi := &file_quorate_v1_admin_proto_msgTypes[189]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *NodeRun_Texts) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*NodeRun_Texts) ProtoMessage() {}
+
+func (x *NodeRun_Texts) ProtoReflect() protoreflect.Message {
+	mi := &file_quorate_v1_admin_proto_msgTypes[189]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use NodeRun_Texts.ProtoReflect.Descriptor instead.
+func (*NodeRun_Texts) Descriptor() ([]byte, []int) {
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{77, 2}
+}
+
+func (x *NodeRun_Texts) GetTexts() []string {
+	if x != nil {
+		return x.Texts
+	}
+	return nil
+}
+
 // It leaves out the logs that the node could not read.
 type ReportNodeRequest_ReadEndsResult struct {
 	state         protoimpl.MessageState              `protogen:"open.v1"`
@@ -14110,7 +15235,7 @@ type ReportNodeRequest_ReadEndsResult struct {
 
 func (x *ReportNodeRequest_ReadEndsResult) Reset() {
 	*x = ReportNodeRequest_ReadEndsResult{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[178]
+	mi := &file_quorate_v1_admin_proto_msgTypes[190]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14122,7 +15247,7 @@ func (x *ReportNodeRequest_ReadEndsResult) String() string {
 func (*ReportNodeRequest_ReadEndsResult) ProtoMessage() {}
 
 func (x *ReportNodeRequest_ReadEndsResult) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[178]
+	mi := &file_quorate_v1_admin_proto_msgTypes[190]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14168,7 +15293,7 @@ type ReportNodeRequest_ComparedLogEnd struct {
 
 func (x *ReportNodeRequest_ComparedLogEnd) Reset() {
 	*x = ReportNodeRequest_ComparedLogEnd{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[179]
+	mi := &file_quorate_v1_admin_proto_msgTypes[191]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14180,7 +15305,7 @@ func (x *ReportNodeRequest_ComparedLogEnd) String() string {
 func (*ReportNodeRequest_ComparedLogEnd) ProtoMessage() {}
 
 func (x *ReportNodeRequest_ComparedLogEnd) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[179]
+	mi := &file_quorate_v1_admin_proto_msgTypes[191]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14247,7 +15372,7 @@ type ReportNodeRequest_Sightings struct {
 
 func (x *ReportNodeRequest_Sightings) Reset() {
 	*x = ReportNodeRequest_Sightings{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[180]
+	mi := &file_quorate_v1_admin_proto_msgTypes[192]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14259,7 +15384,7 @@ func (x *ReportNodeRequest_Sightings) String() string {
 func (*ReportNodeRequest_Sightings) ProtoMessage() {}
 
 func (x *ReportNodeRequest_Sightings) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[180]
+	mi := &file_quorate_v1_admin_proto_msgTypes[192]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14291,7 +15416,7 @@ type ReportNodeRequest_Topics struct {
 
 func (x *ReportNodeRequest_Topics) Reset() {
 	*x = ReportNodeRequest_Topics{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[181]
+	mi := &file_quorate_v1_admin_proto_msgTypes[193]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14303,7 +15428,7 @@ func (x *ReportNodeRequest_Topics) String() string {
 func (*ReportNodeRequest_Topics) ProtoMessage() {}
 
 func (x *ReportNodeRequest_Topics) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[181]
+	mi := &file_quorate_v1_admin_proto_msgTypes[193]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14338,7 +15463,7 @@ type ReportNodeResponse_LetInOrder struct {
 
 func (x *ReportNodeResponse_LetInOrder) Reset() {
 	*x = ReportNodeResponse_LetInOrder{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[182]
+	mi := &file_quorate_v1_admin_proto_msgTypes[194]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14350,7 +15475,7 @@ func (x *ReportNodeResponse_LetInOrder) String() string {
 func (*ReportNodeResponse_LetInOrder) ProtoMessage() {}
 
 func (x *ReportNodeResponse_LetInOrder) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[182]
+	mi := &file_quorate_v1_admin_proto_msgTypes[194]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14390,7 +15515,7 @@ type ReportNodeResponse_ReadEndsOrder struct {
 
 func (x *ReportNodeResponse_ReadEndsOrder) Reset() {
 	*x = ReportNodeResponse_ReadEndsOrder{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[183]
+	mi := &file_quorate_v1_admin_proto_msgTypes[195]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14402,7 +15527,7 @@ func (x *ReportNodeResponse_ReadEndsOrder) String() string {
 func (*ReportNodeResponse_ReadEndsOrder) ProtoMessage() {}
 
 func (x *ReportNodeResponse_ReadEndsOrder) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[183]
+	mi := &file_quorate_v1_admin_proto_msgTypes[195]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14442,7 +15567,7 @@ type ReportNodeResponse_ComparedLog struct {
 
 func (x *ReportNodeResponse_ComparedLog) Reset() {
 	*x = ReportNodeResponse_ComparedLog{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[184]
+	mi := &file_quorate_v1_admin_proto_msgTypes[196]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14454,7 +15579,7 @@ func (x *ReportNodeResponse_ComparedLog) String() string {
 func (*ReportNodeResponse_ComparedLog) ProtoMessage() {}
 
 func (x *ReportNodeResponse_ComparedLog) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[184]
+	mi := &file_quorate_v1_admin_proto_msgTypes[196]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14494,7 +15619,7 @@ type ReportNodeResponse_SaveTailsOrder struct {
 
 func (x *ReportNodeResponse_SaveTailsOrder) Reset() {
 	*x = ReportNodeResponse_SaveTailsOrder{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[185]
+	mi := &file_quorate_v1_admin_proto_msgTypes[197]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14506,7 +15631,7 @@ func (x *ReportNodeResponse_SaveTailsOrder) String() string {
 func (*ReportNodeResponse_SaveTailsOrder) ProtoMessage() {}
 
 func (x *ReportNodeResponse_SaveTailsOrder) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[185]
+	mi := &file_quorate_v1_admin_proto_msgTypes[197]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14548,7 +15673,7 @@ type ReportNodeResponse_LogTail struct {
 
 func (x *ReportNodeResponse_LogTail) Reset() {
 	*x = ReportNodeResponse_LogTail{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[186]
+	mi := &file_quorate_v1_admin_proto_msgTypes[198]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14560,7 +15685,7 @@ func (x *ReportNodeResponse_LogTail) String() string {
 func (*ReportNodeResponse_LogTail) ProtoMessage() {}
 
 func (x *ReportNodeResponse_LogTail) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[186]
+	mi := &file_quorate_v1_admin_proto_msgTypes[198]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14606,7 +15731,7 @@ type ReportNodeResponse_WatchedBrokers struct {
 
 func (x *ReportNodeResponse_WatchedBrokers) Reset() {
 	*x = ReportNodeResponse_WatchedBrokers{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[187]
+	mi := &file_quorate_v1_admin_proto_msgTypes[199]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14618,7 +15743,7 @@ func (x *ReportNodeResponse_WatchedBrokers) String() string {
 func (*ReportNodeResponse_WatchedBrokers) ProtoMessage() {}
 
 func (x *ReportNodeResponse_WatchedBrokers) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[187]
+	mi := &file_quorate_v1_admin_proto_msgTypes[199]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14656,7 +15781,7 @@ type ReportNodeResponse_DisconnectOrder struct {
 
 func (x *ReportNodeResponse_DisconnectOrder) Reset() {
 	*x = ReportNodeResponse_DisconnectOrder{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[188]
+	mi := &file_quorate_v1_admin_proto_msgTypes[200]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14668,7 +15793,7 @@ func (x *ReportNodeResponse_DisconnectOrder) String() string {
 func (*ReportNodeResponse_DisconnectOrder) ProtoMessage() {}
 
 func (x *ReportNodeResponse_DisconnectOrder) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[188]
+	mi := &file_quorate_v1_admin_proto_msgTypes[200]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14716,7 +15841,7 @@ type ReportNodeResponse_WatchedBroker struct {
 
 func (x *ReportNodeResponse_WatchedBroker) Reset() {
 	*x = ReportNodeResponse_WatchedBroker{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[189]
+	mi := &file_quorate_v1_admin_proto_msgTypes[201]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14728,7 +15853,7 @@ func (x *ReportNodeResponse_WatchedBroker) String() string {
 func (*ReportNodeResponse_WatchedBroker) ProtoMessage() {}
 
 func (x *ReportNodeResponse_WatchedBroker) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[189]
+	mi := &file_quorate_v1_admin_proto_msgTypes[201]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14777,7 +15902,7 @@ type ReportNodeResponse_EndOrder struct {
 
 func (x *ReportNodeResponse_EndOrder) Reset() {
 	*x = ReportNodeResponse_EndOrder{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[190]
+	mi := &file_quorate_v1_admin_proto_msgTypes[202]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14789,7 +15914,7 @@ func (x *ReportNodeResponse_EndOrder) String() string {
 func (*ReportNodeResponse_EndOrder) ProtoMessage() {}
 
 func (x *ReportNodeResponse_EndOrder) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[190]
+	mi := &file_quorate_v1_admin_proto_msgTypes[202]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14832,7 +15957,7 @@ type DescribeLeadershipsResponse_Topic struct {
 
 func (x *DescribeLeadershipsResponse_Topic) Reset() {
 	*x = DescribeLeadershipsResponse_Topic{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[191]
+	mi := &file_quorate_v1_admin_proto_msgTypes[203]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14844,7 +15969,7 @@ func (x *DescribeLeadershipsResponse_Topic) String() string {
 func (*DescribeLeadershipsResponse_Topic) ProtoMessage() {}
 
 func (x *DescribeLeadershipsResponse_Topic) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[191]
+	mi := &file_quorate_v1_admin_proto_msgTypes[203]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14897,7 +16022,7 @@ type DescribeStopImpactRequest_Brokers struct {
 
 func (x *DescribeStopImpactRequest_Brokers) Reset() {
 	*x = DescribeStopImpactRequest_Brokers{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[192]
+	mi := &file_quorate_v1_admin_proto_msgTypes[204]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14909,7 +16034,7 @@ func (x *DescribeStopImpactRequest_Brokers) String() string {
 func (*DescribeStopImpactRequest_Brokers) ProtoMessage() {}
 
 func (x *DescribeStopImpactRequest_Brokers) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[192]
+	mi := &file_quorate_v1_admin_proto_msgTypes[204]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14945,7 +16070,7 @@ type DescribeStopImpactResponse_Lasting struct {
 
 func (x *DescribeStopImpactResponse_Lasting) Reset() {
 	*x = DescribeStopImpactResponse_Lasting{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[193]
+	mi := &file_quorate_v1_admin_proto_msgTypes[205]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14957,7 +16082,7 @@ func (x *DescribeStopImpactResponse_Lasting) String() string {
 func (*DescribeStopImpactResponse_Lasting) ProtoMessage() {}
 
 func (x *DescribeStopImpactResponse_Lasting) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[193]
+	mi := &file_quorate_v1_admin_proto_msgTypes[205]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15001,7 +16126,7 @@ type DescribeStopImpactResponse_Topic struct {
 
 func (x *DescribeStopImpactResponse_Topic) Reset() {
 	*x = DescribeStopImpactResponse_Topic{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[194]
+	mi := &file_quorate_v1_admin_proto_msgTypes[206]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15013,7 +16138,7 @@ func (x *DescribeStopImpactResponse_Topic) String() string {
 func (*DescribeStopImpactResponse_Topic) ProtoMessage() {}
 
 func (x *DescribeStopImpactResponse_Topic) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[194]
+	mi := &file_quorate_v1_admin_proto_msgTypes[206]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15070,7 +16195,7 @@ type DescribeStopImpactResponse_Partitions struct {
 
 func (x *DescribeStopImpactResponse_Partitions) Reset() {
 	*x = DescribeStopImpactResponse_Partitions{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[195]
+	mi := &file_quorate_v1_admin_proto_msgTypes[207]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15082,7 +16207,7 @@ func (x *DescribeStopImpactResponse_Partitions) String() string {
 func (*DescribeStopImpactResponse_Partitions) ProtoMessage() {}
 
 func (x *DescribeStopImpactResponse_Partitions) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[195]
+	mi := &file_quorate_v1_admin_proto_msgTypes[207]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15129,7 +16254,7 @@ type ExplainRequest_Partition struct {
 
 func (x *ExplainRequest_Partition) Reset() {
 	*x = ExplainRequest_Partition{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[196]
+	mi := &file_quorate_v1_admin_proto_msgTypes[208]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15141,7 +16266,7 @@ func (x *ExplainRequest_Partition) String() string {
 func (*ExplainRequest_Partition) ProtoMessage() {}
 
 func (x *ExplainRequest_Partition) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[196]
+	mi := &file_quorate_v1_admin_proto_msgTypes[208]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15185,7 +16310,7 @@ type ExplainResponse_Broker struct {
 
 func (x *ExplainResponse_Broker) Reset() {
 	*x = ExplainResponse_Broker{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[197]
+	mi := &file_quorate_v1_admin_proto_msgTypes[209]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15197,7 +16322,7 @@ func (x *ExplainResponse_Broker) String() string {
 func (*ExplainResponse_Broker) ProtoMessage() {}
 
 func (x *ExplainResponse_Broker) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[197]
+	mi := &file_quorate_v1_admin_proto_msgTypes[209]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15276,7 +16401,7 @@ type ExplainResponse_Partition struct {
 
 func (x *ExplainResponse_Partition) Reset() {
 	*x = ExplainResponse_Partition{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[198]
+	mi := &file_quorate_v1_admin_proto_msgTypes[210]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15288,7 +16413,7 @@ func (x *ExplainResponse_Partition) String() string {
 func (*ExplainResponse_Partition) ProtoMessage() {}
 
 func (x *ExplainResponse_Partition) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[198]
+	mi := &file_quorate_v1_admin_proto_msgTypes[210]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15375,7 +16500,7 @@ type PartitionExplanation_Replica struct {
 
 func (x *PartitionExplanation_Replica) Reset() {
 	*x = PartitionExplanation_Replica{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[199]
+	mi := &file_quorate_v1_admin_proto_msgTypes[211]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15387,7 +16512,7 @@ func (x *PartitionExplanation_Replica) String() string {
 func (*PartitionExplanation_Replica) ProtoMessage() {}
 
 func (x *PartitionExplanation_Replica) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[199]
+	mi := &file_quorate_v1_admin_proto_msgTypes[211]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15451,7 +16576,7 @@ type PartitionExplanation_LogEnd struct {
 
 func (x *PartitionExplanation_LogEnd) Reset() {
 	*x = PartitionExplanation_LogEnd{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[200]
+	mi := &file_quorate_v1_admin_proto_msgTypes[212]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15463,7 +16588,7 @@ func (x *PartitionExplanation_LogEnd) String() string {
 func (*PartitionExplanation_LogEnd) ProtoMessage() {}
 
 func (x *PartitionExplanation_LogEnd) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[200]
+	mi := &file_quorate_v1_admin_proto_msgTypes[212]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15506,7 +16631,7 @@ type PartitionExplanation_Forecast struct {
 
 func (x *PartitionExplanation_Forecast) Reset() {
 	*x = PartitionExplanation_Forecast{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[201]
+	mi := &file_quorate_v1_admin_proto_msgTypes[213]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15518,7 +16643,7 @@ func (x *PartitionExplanation_Forecast) String() string {
 func (*PartitionExplanation_Forecast) ProtoMessage() {}
 
 func (x *PartitionExplanation_Forecast) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[201]
+	mi := &file_quorate_v1_admin_proto_msgTypes[213]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15566,7 +16691,7 @@ type AlterClientQuotasRequest_Entry struct {
 
 func (x *AlterClientQuotasRequest_Entry) Reset() {
 	*x = AlterClientQuotasRequest_Entry{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[202]
+	mi := &file_quorate_v1_admin_proto_msgTypes[214]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15578,7 +16703,7 @@ func (x *AlterClientQuotasRequest_Entry) String() string {
 func (*AlterClientQuotasRequest_Entry) ProtoMessage() {}
 
 func (x *AlterClientQuotasRequest_Entry) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[202]
+	mi := &file_quorate_v1_admin_proto_msgTypes[214]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15620,7 +16745,7 @@ type AlterClientQuotasRequest_Change struct {
 
 func (x *AlterClientQuotasRequest_Change) Reset() {
 	*x = AlterClientQuotasRequest_Change{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[203]
+	mi := &file_quorate_v1_admin_proto_msgTypes[215]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15632,7 +16757,7 @@ func (x *AlterClientQuotasRequest_Change) String() string {
 func (*AlterClientQuotasRequest_Change) ProtoMessage() {}
 
 func (x *AlterClientQuotasRequest_Change) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[203]
+	mi := &file_quorate_v1_admin_proto_msgTypes[215]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15672,7 +16797,7 @@ type AlterClientQuotasResponse_Result struct {
 
 func (x *AlterClientQuotasResponse_Result) Reset() {
 	*x = AlterClientQuotasResponse_Result{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[204]
+	mi := &file_quorate_v1_admin_proto_msgTypes[216]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15684,7 +16809,7 @@ func (x *AlterClientQuotasResponse_Result) String() string {
 func (*AlterClientQuotasResponse_Result) ProtoMessage() {}
 
 func (x *AlterClientQuotasResponse_Result) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[204]
+	mi := &file_quorate_v1_admin_proto_msgTypes[216]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15720,7 +16845,7 @@ type DescribeClientQuotasRequest_Part struct {
 
 func (x *DescribeClientQuotasRequest_Part) Reset() {
 	*x = DescribeClientQuotasRequest_Part{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[205]
+	mi := &file_quorate_v1_admin_proto_msgTypes[217]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15732,7 +16857,7 @@ func (x *DescribeClientQuotasRequest_Part) String() string {
 func (*DescribeClientQuotasRequest_Part) ProtoMessage() {}
 
 func (x *DescribeClientQuotasRequest_Part) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[205]
+	mi := &file_quorate_v1_admin_proto_msgTypes[217]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15779,7 +16904,7 @@ type DescribeClientQuotasResponse_Entry struct {
 
 func (x *DescribeClientQuotasResponse_Entry) Reset() {
 	*x = DescribeClientQuotasResponse_Entry{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[206]
+	mi := &file_quorate_v1_admin_proto_msgTypes[218]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15791,7 +16916,7 @@ func (x *DescribeClientQuotasResponse_Entry) String() string {
 func (*DescribeClientQuotasResponse_Entry) ProtoMessage() {}
 
 func (x *DescribeClientQuotasResponse_Entry) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[206]
+	mi := &file_quorate_v1_admin_proto_msgTypes[218]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15831,7 +16956,7 @@ type DescribeClientQuotasResponse_Value struct {
 
 func (x *DescribeClientQuotasResponse_Value) Reset() {
 	*x = DescribeClientQuotasResponse_Value{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[207]
+	mi := &file_quorate_v1_admin_proto_msgTypes[219]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15843,7 +16968,7 @@ func (x *DescribeClientQuotasResponse_Value) String() string {
 func (*DescribeClientQuotasResponse_Value) ProtoMessage() {}
 
 func (x *DescribeClientQuotasResponse_Value) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[207]
+	mi := &file_quorate_v1_admin_proto_msgTypes[219]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15884,7 +17009,7 @@ type AlterUserScramCredentialsRequest_Deletion struct {
 
 func (x *AlterUserScramCredentialsRequest_Deletion) Reset() {
 	*x = AlterUserScramCredentialsRequest_Deletion{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[208]
+	mi := &file_quorate_v1_admin_proto_msgTypes[220]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15896,7 +17021,7 @@ func (x *AlterUserScramCredentialsRequest_Deletion) String() string {
 func (*AlterUserScramCredentialsRequest_Deletion) ProtoMessage() {}
 
 func (x *AlterUserScramCredentialsRequest_Deletion) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[208]
+	mi := &file_quorate_v1_admin_proto_msgTypes[220]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15941,7 +17066,7 @@ type AlterUserScramCredentialsRequest_Upsertion struct {
 
 func (x *AlterUserScramCredentialsRequest_Upsertion) Reset() {
 	*x = AlterUserScramCredentialsRequest_Upsertion{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[209]
+	mi := &file_quorate_v1_admin_proto_msgTypes[221]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15953,7 +17078,7 @@ func (x *AlterUserScramCredentialsRequest_Upsertion) String() string {
 func (*AlterUserScramCredentialsRequest_Upsertion) ProtoMessage() {}
 
 func (x *AlterUserScramCredentialsRequest_Upsertion) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[209]
+	mi := &file_quorate_v1_admin_proto_msgTypes[221]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16022,7 +17147,7 @@ type AlterUserScramCredentialsResponse_Result struct {
 
 func (x *AlterUserScramCredentialsResponse_Result) Reset() {
 	*x = AlterUserScramCredentialsResponse_Result{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[210]
+	mi := &file_quorate_v1_admin_proto_msgTypes[222]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16034,7 +17159,7 @@ func (x *AlterUserScramCredentialsResponse_Result) String() string {
 func (*AlterUserScramCredentialsResponse_Result) ProtoMessage() {}
 
 func (x *AlterUserScramCredentialsResponse_Result) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[210]
+	mi := &file_quorate_v1_admin_proto_msgTypes[222]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16073,7 +17198,7 @@ type DescribeUserScramCredentialsRequest_Selection struct {
 
 func (x *DescribeUserScramCredentialsRequest_Selection) Reset() {
 	*x = DescribeUserScramCredentialsRequest_Selection{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[211]
+	mi := &file_quorate_v1_admin_proto_msgTypes[223]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16085,7 +17210,7 @@ func (x *DescribeUserScramCredentialsRequest_Selection) String() string {
 func (*DescribeUserScramCredentialsRequest_Selection) ProtoMessage() {}
 
 func (x *DescribeUserScramCredentialsRequest_Selection) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[211]
+	mi := &file_quorate_v1_admin_proto_msgTypes[223]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16120,7 +17245,7 @@ type DescribeUserScramCredentialsResponse_User struct {
 
 func (x *DescribeUserScramCredentialsResponse_User) Reset() {
 	*x = DescribeUserScramCredentialsResponse_User{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[212]
+	mi := &file_quorate_v1_admin_proto_msgTypes[224]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16132,7 +17257,7 @@ func (x *DescribeUserScramCredentialsResponse_User) String() string {
 func (*DescribeUserScramCredentialsResponse_User) ProtoMessage() {}
 
 func (x *DescribeUserScramCredentialsResponse_User) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[212]
+	mi := &file_quorate_v1_admin_proto_msgTypes[224]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16179,7 +17304,7 @@ type DescribeUserScramCredentialsResponse_Credential struct {
 
 func (x *DescribeUserScramCredentialsResponse_Credential) Reset() {
 	*x = DescribeUserScramCredentialsResponse_Credential{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[213]
+	mi := &file_quorate_v1_admin_proto_msgTypes[225]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16191,7 +17316,7 @@ func (x *DescribeUserScramCredentialsResponse_Credential) String() string {
 func (*DescribeUserScramCredentialsResponse_Credential) ProtoMessage() {}
 
 func (x *DescribeUserScramCredentialsResponse_Credential) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[213]
+	mi := &file_quorate_v1_admin_proto_msgTypes[225]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16231,7 +17356,7 @@ type DescribeDelegationTokenRequest_Selection struct {
 
 func (x *DescribeDelegationTokenRequest_Selection) Reset() {
 	*x = DescribeDelegationTokenRequest_Selection{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[214]
+	mi := &file_quorate_v1_admin_proto_msgTypes[226]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16243,7 +17368,7 @@ func (x *DescribeDelegationTokenRequest_Selection) String() string {
 func (*DescribeDelegationTokenRequest_Selection) ProtoMessage() {}
 
 func (x *DescribeDelegationTokenRequest_Selection) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[214]
+	mi := &file_quorate_v1_admin_proto_msgTypes[226]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16278,7 +17403,7 @@ type UpdateFeaturesRequest_Update struct {
 
 func (x *UpdateFeaturesRequest_Update) Reset() {
 	*x = UpdateFeaturesRequest_Update{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[215]
+	mi := &file_quorate_v1_admin_proto_msgTypes[227]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16290,7 +17415,7 @@ func (x *UpdateFeaturesRequest_Update) String() string {
 func (*UpdateFeaturesRequest_Update) ProtoMessage() {}
 
 func (x *UpdateFeaturesRequest_Update) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[215]
+	mi := &file_quorate_v1_admin_proto_msgTypes[227]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16341,7 +17466,7 @@ type DescribeFeaturesResponse_Feature struct {
 
 func (x *DescribeFeaturesResponse_Feature) Reset() {
 	*x = DescribeFeaturesResponse_Feature{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[216]
+	mi := &file_quorate_v1_admin_proto_msgTypes[228]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16353,7 +17478,7 @@ func (x *DescribeFeaturesResponse_Feature) String() string {
 func (*DescribeFeaturesResponse_Feature) ProtoMessage() {}
 
 func (x *DescribeFeaturesResponse_Feature) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[216]
+	mi := &file_quorate_v1_admin_proto_msgTypes[228]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16413,7 +17538,7 @@ type DescribeQuorumResponse_Replica struct {
 
 func (x *DescribeQuorumResponse_Replica) Reset() {
 	*x = DescribeQuorumResponse_Replica{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[217]
+	mi := &file_quorate_v1_admin_proto_msgTypes[229]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16425,7 +17550,7 @@ func (x *DescribeQuorumResponse_Replica) String() string {
 func (*DescribeQuorumResponse_Replica) ProtoMessage() {}
 
 func (x *DescribeQuorumResponse_Replica) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[217]
+	mi := &file_quorate_v1_admin_proto_msgTypes[229]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16493,7 +17618,7 @@ type StateAlarm_Group struct {
 
 func (x *StateAlarm_Group) Reset() {
 	*x = StateAlarm_Group{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[218]
+	mi := &file_quorate_v1_admin_proto_msgTypes[230]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16505,7 +17630,7 @@ func (x *StateAlarm_Group) String() string {
 func (*StateAlarm_Group) ProtoMessage() {}
 
 func (x *StateAlarm_Group) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[218]
+	mi := &file_quorate_v1_admin_proto_msgTypes[230]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16545,7 +17670,7 @@ type StateAlarm_Member struct {
 
 func (x *StateAlarm_Member) Reset() {
 	*x = StateAlarm_Member{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[219]
+	mi := &file_quorate_v1_admin_proto_msgTypes[231]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16557,7 +17682,7 @@ func (x *StateAlarm_Member) String() string {
 func (*StateAlarm_Member) ProtoMessage() {}
 
 func (x *StateAlarm_Member) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[219]
+	mi := &file_quorate_v1_admin_proto_msgTypes[231]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16602,7 +17727,7 @@ type ChangeVotersRequest_Add struct {
 
 func (x *ChangeVotersRequest_Add) Reset() {
 	*x = ChangeVotersRequest_Add{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[220]
+	mi := &file_quorate_v1_admin_proto_msgTypes[232]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16614,7 +17739,7 @@ func (x *ChangeVotersRequest_Add) String() string {
 func (*ChangeVotersRequest_Add) ProtoMessage() {}
 
 func (x *ChangeVotersRequest_Add) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[220]
+	mi := &file_quorate_v1_admin_proto_msgTypes[232]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16675,7 +17800,7 @@ type ChangeVotersRequest_Remove struct {
 
 func (x *ChangeVotersRequest_Remove) Reset() {
 	*x = ChangeVotersRequest_Remove{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[221]
+	mi := &file_quorate_v1_admin_proto_msgTypes[233]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16687,7 +17812,7 @@ func (x *ChangeVotersRequest_Remove) String() string {
 func (*ChangeVotersRequest_Remove) ProtoMessage() {}
 
 func (x *ChangeVotersRequest_Remove) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[221]
+	mi := &file_quorate_v1_admin_proto_msgTypes[233]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16731,7 +17856,7 @@ type DescribeClusterResponse_Bound struct {
 
 func (x *DescribeClusterResponse_Bound) Reset() {
 	*x = DescribeClusterResponse_Bound{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[222]
+	mi := &file_quorate_v1_admin_proto_msgTypes[234]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16743,7 +17868,7 @@ func (x *DescribeClusterResponse_Bound) String() string {
 func (*DescribeClusterResponse_Bound) ProtoMessage() {}
 
 func (x *DescribeClusterResponse_Bound) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[222]
+	mi := &file_quorate_v1_admin_proto_msgTypes[234]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16807,7 +17932,7 @@ type DescribeElectionHistoryResponse_Change struct {
 
 func (x *DescribeElectionHistoryResponse_Change) Reset() {
 	*x = DescribeElectionHistoryResponse_Change{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[223]
+	mi := &file_quorate_v1_admin_proto_msgTypes[235]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16819,7 +17944,7 @@ func (x *DescribeElectionHistoryResponse_Change) String() string {
 func (*DescribeElectionHistoryResponse_Change) ProtoMessage() {}
 
 func (x *DescribeElectionHistoryResponse_Change) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[223]
+	mi := &file_quorate_v1_admin_proto_msgTypes[235]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16895,7 +18020,7 @@ type DescribeNodeResponse_Setting struct {
 
 func (x *DescribeNodeResponse_Setting) Reset() {
 	*x = DescribeNodeResponse_Setting{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[224]
+	mi := &file_quorate_v1_admin_proto_msgTypes[236]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16907,7 +18032,7 @@ func (x *DescribeNodeResponse_Setting) String() string {
 func (*DescribeNodeResponse_Setting) ProtoMessage() {}
 
 func (x *DescribeNodeResponse_Setting) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[224]
+	mi := &file_quorate_v1_admin_proto_msgTypes[236]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -16950,7 +18075,7 @@ type DescribeNodeResponse_Port struct {
 
 func (x *DescribeNodeResponse_Port) Reset() {
 	*x = DescribeNodeResponse_Port{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[225]
+	mi := &file_quorate_v1_admin_proto_msgTypes[237]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -16962,7 +18087,7 @@ func (x *DescribeNodeResponse_Port) String() string {
 func (*DescribeNodeResponse_Port) ProtoMessage() {}
 
 func (x *DescribeNodeResponse_Port) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[225]
+	mi := &file_quorate_v1_admin_proto_msgTypes[237]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -17023,7 +18148,7 @@ type DescribeAuditLogResponse_Entry struct {
 
 func (x *DescribeAuditLogResponse_Entry) Reset() {
 	*x = DescribeAuditLogResponse_Entry{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[226]
+	mi := &file_quorate_v1_admin_proto_msgTypes[238]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -17035,7 +18160,7 @@ func (x *DescribeAuditLogResponse_Entry) String() string {
 func (*DescribeAuditLogResponse_Entry) ProtoMessage() {}
 
 func (x *DescribeAuditLogResponse_Entry) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[226]
+	mi := &file_quorate_v1_admin_proto_msgTypes[238]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -17116,7 +18241,7 @@ type CheckHealthResponse_OutdatedNodes struct {
 
 func (x *CheckHealthResponse_OutdatedNodes) Reset() {
 	*x = CheckHealthResponse_OutdatedNodes{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[227]
+	mi := &file_quorate_v1_admin_proto_msgTypes[239]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -17128,7 +18253,7 @@ func (x *CheckHealthResponse_OutdatedNodes) String() string {
 func (*CheckHealthResponse_OutdatedNodes) ProtoMessage() {}
 
 func (x *CheckHealthResponse_OutdatedNodes) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[227]
+	mi := &file_quorate_v1_admin_proto_msgTypes[239]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -17161,7 +18286,7 @@ type CheckHealthResponse_OutdatedNode struct {
 
 func (x *CheckHealthResponse_OutdatedNode) Reset() {
 	*x = CheckHealthResponse_OutdatedNode{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[228]
+	mi := &file_quorate_v1_admin_proto_msgTypes[240]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -17173,7 +18298,7 @@ func (x *CheckHealthResponse_OutdatedNode) String() string {
 func (*CheckHealthResponse_OutdatedNode) ProtoMessage() {}
 
 func (x *CheckHealthResponse_OutdatedNode) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[228]
+	mi := &file_quorate_v1_admin_proto_msgTypes[240]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -17212,7 +18337,7 @@ type CheckHealthResponse_RackRisks struct {
 
 func (x *CheckHealthResponse_RackRisks) Reset() {
 	*x = CheckHealthResponse_RackRisks{}
-	mi := &file_quorate_v1_admin_proto_msgTypes[229]
+	mi := &file_quorate_v1_admin_proto_msgTypes[241]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -17224,7 +18349,7 @@ func (x *CheckHealthResponse_RackRisks) String() string {
 func (*CheckHealthResponse_RackRisks) ProtoMessage() {}
 
 func (x *CheckHealthResponse_RackRisks) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_admin_proto_msgTypes[229]
+	mi := &file_quorate_v1_admin_proto_msgTypes[241]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -17247,6 +18372,50 @@ func (x *CheckHealthResponse_RackRisks) GetRisks() []*RackRisk {
 	return nil
 }
 
+type ListenerReport_Names struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Names         []string               `protobuf:"bytes,1,rep,name=names,proto3" json:"names,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *ListenerReport_Names) Reset() {
+	*x = ListenerReport_Names{}
+	mi := &file_quorate_v1_admin_proto_msgTypes[242]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *ListenerReport_Names) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*ListenerReport_Names) ProtoMessage() {}
+
+func (x *ListenerReport_Names) ProtoReflect() protoreflect.Message {
+	mi := &file_quorate_v1_admin_proto_msgTypes[242]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use ListenerReport_Names.ProtoReflect.Descriptor instead.
+func (*ListenerReport_Names) Descriptor() ([]byte, []int) {
+	return file_quorate_v1_admin_proto_rawDescGZIP(), []int{144, 0}
+}
+
+func (x *ListenerReport_Names) GetNames() []string {
+	if x != nil {
+		return x.Names
+	}
+	return nil
+}
+
 var File_quorate_v1_admin_proto protoreflect.FileDescriptor
 
 const file_quorate_v1_admin_proto_rawDesc = "" +
@@ -17255,7 +18424,7 @@ const file_quorate_v1_admin_proto_rawDesc = "" +
 	"quorate.v1\x1a\x17quorate/v1/broker.proto\x1a\x17quorate/v1/common.proto\x1a\x18quorate/v1/records.proto\"}\n" +
 	"\x0fCommandsRequest\x124\n" +
 	"\bcommands\x18\x01 \x03(\v2\x18.quorate.v1.AdminCommandR\bcommands\x124\n" +
-	"\acontext\x18\x0f \x01(\v2\x1a.quorate.v1.RequestContextR\acontext\"\x8b\x1c\n" +
+	"\acontext\x18\x0f \x01(\v2\x1a.quorate.v1.RequestContextR\acontext\"\xe2\x1c\n" +
 	"\fAdminCommand\x12\x16\n" +
 	"\x06number\x18\x01 \x01(\rR\x06number\x12F\n" +
 	"\rcreate_topics\x18\x02 \x01(\v2\x1f.quorate.v1.CreateTopicsRequestH\x00R\fcreateTopics\x12F\n" +
@@ -17304,10 +18473,11 @@ const file_quorate_v1_admin_proto_rawDesc = "" +
 	"\x11throttle_move_job\x18) \x01(\v2\".quorate.v1.ThrottleMoveJobRequestH\x00R\x0fthrottleMoveJob\x12F\n" +
 	"\rstart_restart\x18* \x01(\v2\x1f.quorate.v1.StartRestartRequestH\x00R\fstartRestart\x12I\n" +
 	"\x0ecancel_restart\x18+ \x01(\v2 .quorate.v1.CancelRestartRequestH\x00R\rcancelRestart\x12O\n" +
-	"\x10describe_restart\x18, \x01(\v2\".quorate.v1.DescribeRestartRequestH\x00R\x0fdescribeRestartB\t\n" +
+	"\x10describe_restart\x18, \x01(\v2\".quorate.v1.DescribeRestartRequestH\x00R\x0fdescribeRestart\x12U\n" +
+	"\x12describe_listeners\x18. \x01(\v2$.quorate.v1.DescribeListenersRequestH\x00R\x11describeListenersB\t\n" +
 	"\arequest\"E\n" +
 	"\x10CommandsResponse\x121\n" +
-	"\aanswers\x18\x01 \x03(\v2\x17.quorate.v1.AdminAnswerR\aanswers\"\xdf\x1c\n" +
+	"\aanswers\x18\x01 \x03(\v2\x17.quorate.v1.AdminAnswerR\aanswers\"\xb7\x1d\n" +
 	"\vAdminAnswer\x12\x16\n" +
 	"\x06number\x18\x01 \x01(\rR\x06number\x12G\n" +
 	"\rcreate_topics\x18\x02 \x01(\v2 .quorate.v1.CreateTopicsResponseH\x00R\fcreateTopics\x12G\n" +
@@ -17356,7 +18526,8 @@ const file_quorate_v1_admin_proto_rawDesc = "" +
 	"\x11throttle_move_job\x18) \x01(\v2#.quorate.v1.ThrottleMoveJobResponseH\x00R\x0fthrottleMoveJob\x12G\n" +
 	"\rstart_restart\x18* \x01(\v2 .quorate.v1.StartRestartResponseH\x00R\fstartRestart\x12J\n" +
 	"\x0ecancel_restart\x18+ \x01(\v2!.quorate.v1.CancelRestartResponseH\x00R\rcancelRestart\x12P\n" +
-	"\x10describe_restart\x18, \x01(\v2#.quorate.v1.DescribeRestartResponseH\x00R\x0fdescribeRestart\x12)\n" +
+	"\x10describe_restart\x18, \x01(\v2#.quorate.v1.DescribeRestartResponseH\x00R\x0fdescribeRestart\x12V\n" +
+	"\x12describe_listeners\x18. \x01(\v2%.quorate.v1.DescribeListenersResponseH\x00R\x11describeListeners\x12)\n" +
 	"\x05error\x18\x0f \x01(\v2\x11.quorate.v1.ErrorH\x00R\x05errorB\t\n" +
 	"\aoutcome\"\xb6\x03\n" +
 	"\bNewTopic\x12\x12\n" +
@@ -17853,26 +19024,29 @@ const file_quorate_v1_admin_proto_rawDesc = "" +
 	"broker_ids\x18\x01 \x03(\x05R\tbrokerIds\x12#\n" +
 	"\rvalidate_only\x18\x02 \x01(\bR\fvalidateOnly\x124\n" +
 	"\acontext\x18\x0f \x01(\v2\x1a.quorate.v1.RequestContextR\acontext\"\x18\n" +
-	"\x16PromoteBrokersResponse\"\xf4\x01\n" +
+	"\x16PromoteBrokersResponse\"\xb4\x02\n" +
 	"\x13StartRestartRequest\x12\x19\n" +
 	"\bnode_ids\x18\x01 \x03(\x05R\anodeIds\x12\x17\n" +
 	"\aby_rack\x18\x02 \x01(\bR\x06byRack\x12+\n" +
 	"\x05terms\x18\x03 \x01(\v2\x15.quorate.v1.StopTermsR\x05terms\x12!\n" +
 	"\fchecks_again\x18\x04 \x01(\bR\vchecksAgain\x12#\n" +
-	"\rvalidate_only\x18\x05 \x01(\bR\fvalidateOnly\x124\n" +
-	"\acontext\x18\x0f \x01(\v2\x1a.quorate.v1.RequestContextR\acontext\"\xc4\x02\n" +
+	"\rvalidate_only\x18\x05 \x01(\bR\fvalidateOnly\x12>\n" +
+	"\raccepted_keys\x18\x06 \x01(\v2\x19.quorate.v1.NodeRun.TextsR\facceptedKeys\x124\n" +
+	"\acontext\x18\x0f \x01(\v2\x1a.quorate.v1.RequestContextR\acontext\"\x82\x03\n" +
 	"\x14StartRestartResponse\x12\x1d\n" +
 	"\n" +
 	"restart_id\x18\x01 \x01(\rR\trestartId\x12;\n" +
 	"\x05nodes\x18\x02 \x03(\v2%.quorate.v1.StartRestartResponse.NodeR\x05nodes\x124\n" +
-	"\x16raises_quorate_version\x18\x03 \x01(\bR\x14raisesQuorateVersion\x1a\x99\x01\n" +
+	"\x16raises_quorate_version\x18\x03 \x01(\bR\x14raisesQuorateVersion\x1a\xd7\x01\n" +
 	"\x04Node\x12\x17\n" +
 	"\anode_id\x18\x01 \x01(\x05R\x06nodeId\x12\x14\n" +
 	"\x05group\x18\x02 \x01(\rR\x05group\x12\x18\n" +
 	"\achanges\x18\x03 \x03(\tR\achanges\x12\x1d\n" +
 	"\n" +
 	"is_awaited\x18\x04 \x01(\bR\tisAwaited\x12\x1d\n" +
-	"\aproblem\x18\x05 \x01(\tH\x00R\aproblem\x88\x01\x01B\n" +
+	"\aproblem\x18\x05 \x01(\tH\x00R\aproblem\x88\x01\x01\x12 \n" +
+	"\vdifferences\x18\x06 \x03(\tR\vdifferences\x12\x1a\n" +
+	"\bwarnings\x18\a \x03(\tR\bwarningsB\n" +
 	"\n" +
 	"\b_problem\"q\n" +
 	"\x14CancelRestartRequest\x12#\n" +
@@ -17888,7 +19062,7 @@ const file_quorate_v1_admin_proto_rawDesc = "" +
 	"\x03job\x18\x01 \x01(\v2\x16.quorate.v1.RestartJobR\x03job\x12\x1f\n" +
 	"\bactivity\x18\x02 \x01(\tH\x00R\bactivity\x88\x01\x01\x121\n" +
 	"\tread_from\x18\x03 \x01(\v2\x14.quorate.v1.ReadFromR\breadFromB\v\n" +
-	"\t_activity\"\xed\x02\n" +
+	"\t_activity\"\xbc\x05\n" +
 	"\aNodeRun\x12\x15\n" +
 	"\x06run_id\x18\x01 \x01(\tR\x05runId\x12\x18\n" +
 	"\achanges\x18\x02 \x03(\tR\achanges\x12\x1d\n" +
@@ -17896,16 +19070,30 @@ const file_quorate_v1_admin_proto_rawDesc = "" +
 	"\vis_stopping\x18\x04 \x01(\bR\n" +
 	"isStopping\x12(\n" +
 	"\x10has_failed_start\x18\x05 \x01(\bR\x0ehasFailedStart\x124\n" +
-	"\x05check\x18\x06 \x01(\v2\x1e.quorate.v1.NodeRun.StartCheckR\x05check\x1a\x84\x01\n" +
+	"\x05check\x18\x06 \x01(\v2\x1e.quorate.v1.NodeRun.StartCheckR\x05check\x12\"\n" +
+	"\n" +
+	"peer_error\x18\a \x01(\tH\x01R\tpeerError\x88\x01\x01\x1a\xab\x02\n" +
 	"\n" +
 	"StartCheck\x12\x19\n" +
 	"\bcheck_id\x18\x01 \x01(\x04R\acheckId\x12\x1d\n" +
 	"\aproblem\x18\x02 \x01(\tH\x00R\aproblem\x88\x01\x01\x120\n" +
-	"\x14max_metadata_version\x18\x03 \x01(\rR\x12maxMetadataVersionB\n" +
+	"\x14max_metadata_version\x18\x03 \x01(\rR\x12maxMetadataVersion\x12;\n" +
+	"\vdifferences\x18\x04 \x01(\v2\x19.quorate.v1.NodeRun.TextsR\vdifferences\x125\n" +
+	"\bwarnings\x18\x05 \x01(\v2\x19.quorate.v1.NodeRun.TextsR\bwarnings\x12\"\n" +
 	"\n" +
-	"\b_problemB\n" +
+	"is_refused\x18\x06 \x01(\bH\x01R\tisRefused\x88\x01\x01B\n" +
 	"\n" +
-	"\b_problem\"\xa3\n" +
+	"\b_problemB\r\n" +
+	"\v_is_refused\x1aT\n" +
+	"\n" +
+	"CheckTerms\x12#\n" +
+	"\raccepted_keys\x18\x01 \x03(\tR\facceptedKeys\x12!\n" +
+	"\fbroker_count\x18\x02 \x01(\rR\vbrokerCount\x1a\x1d\n" +
+	"\x05Texts\x12\x14\n" +
+	"\x05texts\x18\x01 \x03(\tR\x05textsB\n" +
+	"\n" +
+	"\b_problemB\r\n" +
+	"\v_peer_error\"\xdd\n" +
 	"\n" +
 	"\x11ReportNodeRequest\x12\x17\n" +
 	"\anode_id\x18\x01 \x01(\x05R\x06nodeId\x12\x1d\n" +
@@ -17913,7 +19101,8 @@ const file_quorate_v1_admin_proto_rawDesc = "" +
 	"has_broker\x18\x02 \x01(\bR\thasBroker\x12#\n" +
 	"\ris_overloaded\x18\x03 \x01(\bR\fisOverloaded\x12.\n" +
 	"\x05disks\x18\x04 \x03(\v2\x18.quorate.v1.DiskSightingR\x05disks\x124\n" +
-	"\abrokers\x18\x05 \x03(\v2\x1a.quorate.v1.BrokerSightingR\abrokers\x12F\n" +
+	"\abrokers\x18\x05 \x03(\v2\x1a.quorate.v1.BrokerSightingR\abrokers\x128\n" +
+	"\tlisteners\x18\x1e \x01(\v2\x1a.quorate.v1.ListenerReportR\tlisteners\x12F\n" +
 	"\x10stray_partitions\x18\n" +
 	" \x01(\v2\x1b.quorate.v1.StrayPartitionsR\x0fstrayPartitions\x127\n" +
 	"\vsaved_tails\x18\x14 \x01(\v2\x16.quorate.v1.SavedTailsR\n" +
@@ -17984,13 +19173,14 @@ const file_quorate_v1_admin_proto_rawDesc = "" +
 	"waiting_ms\x18\x05 \x01(\x04R\twaitingMs\x12\x1e\n" +
 	"\vslow_for_ms\x18\x06 \x01(\x04R\tslowForMs\x12*\n" +
 	"\x0eis_unreachable\x18\a \x01(\bH\x00R\risUnreachable\x88\x01\x01B\x11\n" +
-	"\x0f_is_unreachable\"\xe4\r\n" +
+	"\x0f_is_unreachable\"\xdf\x0e\n" +
 	"\x12ReportNodeResponse\x12\x1d\n" +
 	"\n" +
 	"is_enabled\x18\x01 \x01(\bR\tisEnabled\x12\x1f\n" +
 	"\vinterval_ms\x18\x02 \x01(\rR\n" +
 	"intervalMs\x12F\n" +
-	"\awatched\x18\x03 \x03(\v2,.quorate.v1.ReportNodeResponse.WatchedBrokerR\awatched\x129\n" +
+	"\awatched\x18\x03 \x03(\v2,.quorate.v1.ReportNodeResponse.WatchedBrokerR\awatched\x128\n" +
+	"\tlisteners\x18\x1e \x01(\v2\x1a.quorate.v1.ListenerOrdersR\tlisteners\x129\n" +
 	"\x03end\x18\x04 \x01(\v2'.quorate.v1.ReportNodeResponse.EndOrderR\x03end\x12N\n" +
 	"\n" +
 	"disconnect\x18\x05 \x01(\v2..quorate.v1.ReportNodeResponse.DisconnectOrderR\n" +
@@ -17998,7 +19188,9 @@ const file_quorate_v1_admin_proto_rawDesc = "" +
 	"\rneeds_reading\x18\x06 \x01(\bH\x00R\fneedsReading\x88\x01\x01\x12\"\n" +
 	"\n" +
 	"shows_life\x18\a \x01(\bH\x01R\tshowsLife\x88\x01\x01\x12\x1e\n" +
-	"\bcheck_id\x18\b \x01(\x04H\x02R\acheckId\x88\x01\x01\x12)\n" +
+	"\bcheck_id\x18\b \x01(\x04H\x02R\acheckId\x88\x01\x01\x12?\n" +
+	"\vcheck_terms\x18\x14 \x01(\v2\x1e.quorate.v1.NodeRun.CheckTermsR\n" +
+	"checkTerms\x12)\n" +
 	"\x0erestart_run_id\x18\t \x01(\tH\x03R\frestartRunId\x88\x01\x01\x12)\n" +
 	"\x0elock_out_epoch\x18\n" +
 	" \x01(\x04H\x04R\flockOutEpoch\x88\x01\x01\x12@\n" +
@@ -18375,7 +19567,7 @@ const file_quorate_v1_admin_proto_rawDesc = "" +
 	"\x1aTransferLeadershipResponse\x12\x0e\n" +
 	"\x02to\x18\x01 \x01(\x05R\x02to\"N\n" +
 	"\x16DescribeClusterRequest\x124\n" +
-	"\acontext\x18\x0f \x01(\v2\x1a.quorate.v1.RequestContextR\acontext\"\xb5\a\n" +
+	"\acontext\x18\x0f \x01(\v2\x1a.quorate.v1.RequestContextR\acontext\"\xee\a\n" +
 	"\x17DescribeClusterResponse\x12\x1d\n" +
 	"\n" +
 	"cluster_id\x18\x01 \x01(\tR\tclusterId\x12\x17\n" +
@@ -18398,7 +19590,8 @@ const file_quorate_v1_admin_proto_rawDesc = "" +
 	"\x1bbrokers_with_newer_metadata\x18\x0f \x03(\x05R\x18brokersWithNewerMetadata\x12#\n" +
 	"\rfollows_kafka\x18\x10 \x01(\bR\ffollowsKafka\x12*\n" +
 	"\x0ebackup_problem\x18\x11 \x01(\tH\x02R\rbackupProblem\x88\x01\x01\x12*\n" +
-	"\x0ebroker_problem\x18\x12 \x01(\tH\x03R\rbrokerProblem\x88\x01\x01\x126\n" +
+	"\x0ebroker_problem\x18\x12 \x01(\tH\x03R\rbrokerProblem\x88\x01\x01\x12&\n" +
+	"\fpeer_problem\x18\x1e \x01(\tH\x04R\vpeerProblem\x88\x01\x01\x126\n" +
 	"\vnear_limits\x18\x13 \x01(\v2\x15.quorate.v1.LimitUsesR\n" +
 	"nearLimits\x1ab\n" +
 	"\x05Bound\x12\x12\n" +
@@ -18409,7 +19602,8 @@ const file_quorate_v1_admin_proto_rawDesc = "" +
 	"\x0f_high_watermarkB\x0f\n" +
 	"\r_flush_p99_msB\x11\n" +
 	"\x0f_backup_problemB\x11\n" +
-	"\x0f_broker_problem\"V\n" +
+	"\x0f_broker_problemB\x0f\n" +
+	"\r_peer_problem\"V\n" +
 	"\x1eDescribeElectionHistoryRequest\x124\n" +
 	"\acontext\x18\x0f \x01(\v2\x1a.quorate.v1.RequestContextR\acontext\"\xeb\x02\n" +
 	"\x1fDescribeElectionHistoryResponse\x12\x17\n" +
@@ -18524,7 +19718,75 @@ const file_quorate_v1_admin_proto_rawDesc = "" +
 	"\x05racks\x18\x03 \x03(\tR\x05racks\x12-\n" +
 	"\x12offline_partitions\x18\x04 \x01(\x04R\x11offlinePartitions\x127\n" +
 	"\x18under_min_isr_partitions\x18\x05 \x01(\x04R\x15underMinIsrPartitions\x12\x1a\n" +
-	"\bexamples\x18\x06 \x03(\tR\bexamples*\x83\x01\n" +
+	"\bexamples\x18\x06 \x03(\tR\bexamples\"g\n" +
+	"\n" +
+	"ListenerId\x12\x17\n" +
+	"\anode_id\x18\x01 \x01(\x05R\x06nodeId\x12,\n" +
+	"\x04role\x18\x02 \x01(\x0e2\x18.quorate.v1.ListenerRoleR\x04role\x12\x12\n" +
+	"\x04name\x18\x03 \x01(\tR\x04name\"\x82\x01\n" +
+	"\x11ServedCertificate\x12\x18\n" +
+	"\asubject\x18\x01 \x01(\tR\asubject\x12#\n" +
+	"\rserial_number\x18\x02 \x01(\tR\fserialNumber\x12.\n" +
+	"\x13expiry_timestamp_ms\x18\x03 \x01(\x04R\x11expiryTimestampMs\"\xb6\x02\n" +
+	"\x0eListenerTarget\x12\x17\n" +
+	"\anode_id\x18\x01 \x01(\x05R\x06nodeId\x12,\n" +
+	"\x04role\x18\x02 \x01(\x0e2\x18.quorate.v1.ListenerRoleR\x04role\x12\x12\n" +
+	"\x04name\x18\x03 \x01(\tR\x04name\x12\x12\n" +
+	"\x04host\x18\x04 \x01(\tR\x04host\x12\x12\n" +
+	"\x04port\x18\x05 \x01(\rR\x04port\x12I\n" +
+	"\x11security_protocol\x18\x06 \x01(\x0e2\x1c.quorate.v1.ListenerSecurityR\x10securityProtocol\x12 \n" +
+	"\vincarnation\x18\a \x01(\tR\vincarnation\x12$\n" +
+	"\vshared_with\x18\b \x01(\tH\x00R\n" +
+	"sharedWith\x88\x01\x01B\x0e\n" +
+	"\f_shared_with\"\x91\x01\n" +
+	"\x0eListenerOrders\x12\x1d\n" +
+	"\n" +
+	"cluster_id\x18\x01 \x01(\tR\tclusterId\x120\n" +
+	"\x05check\x18\x02 \x03(\v2\x1a.quorate.v1.ListenerTargetR\x05check\x12.\n" +
+	"\x06forget\x18\x03 \x03(\v2\x16.quorate.v1.ListenerIdR\x06forget\"\x9d\x02\n" +
+	"\x0eListenerResult\x12 \n" +
+	"\vincarnation\x18\x01 \x01(\tR\vincarnation\x125\n" +
+	"\aoutcome\x18\x02 \x01(\x0e2\x1b.quorate.v1.ListenerOutcomeR\aoutcome\x12\x1b\n" +
+	"\x06detail\x18\x03 \x01(\tH\x00R\x06detail\x88\x01\x01\x12$\n" +
+	"\x0efailing_for_ms\x18\x04 \x01(\x04R\ffailingForMs\x12#\n" +
+	"\ris_identified\x18\x05 \x01(\bR\fisIdentified\x12?\n" +
+	"\vcertificate\x18\x06 \x01(\v2\x1d.quorate.v1.ServedCertificateR\vcertificateB\t\n" +
+	"\a_detail\"\xc0\x01\n" +
+	"\x10ListenerSighting\x12\x17\n" +
+	"\anode_id\x18\x01 \x01(\x05R\x06nodeId\x12,\n" +
+	"\x04role\x18\x02 \x01(\x0e2\x18.quorate.v1.ListenerRoleR\x04role\x12\x12\n" +
+	"\x04name\x18\x03 \x01(\tR\x04name\x12\x1d\n" +
+	"\n" +
+	"has_worked\x18\x04 \x01(\bR\thasWorked\x122\n" +
+	"\x06result\x18\x05 \x01(\v2\x1a.quorate.v1.ListenerResultR\x06result\"\xfd\x01\n" +
+	"\x0eListenerReport\x12M\n" +
+	"\x14controller_listeners\x18\x01 \x03(\v2\x1a.quorate.v1.BrokerEndpointR\x13controllerListeners\x12:\n" +
+	"\tsightings\x18\x02 \x03(\v2\x1c.quorate.v1.ListenerSightingR\tsightings\x12A\n" +
+	"\vbound_names\x18\x03 \x01(\v2 .quorate.v1.ListenerReport.NamesR\n" +
+	"boundNames\x1a\x1d\n" +
+	"\x05Names\x12\x14\n" +
+	"\x05names\x18\x01 \x03(\tR\x05names\"\x9b\x03\n" +
+	"\x0fListenerVerdict\x12\x17\n" +
+	"\anode_id\x18\x01 \x01(\x05R\x06nodeId\x12,\n" +
+	"\x04role\x18\x02 \x01(\x0e2\x18.quorate.v1.ListenerRoleR\x04role\x12\x12\n" +
+	"\x04name\x18\x03 \x01(\tR\x04name\x12\x1d\n" +
+	"\aaddress\x18\x04 \x01(\tH\x00R\aaddress\x88\x01\x01\x12/\n" +
+	"\x05state\x18\x05 \x01(\x0e2\x19.quorate.v1.ListenerStateR\x05state\x12\x1d\n" +
+	"\n" +
+	"has_worked\x18\x06 \x01(\bR\thasWorked\x12\x1b\n" +
+	"\x06detail\x18\a \x01(\tH\x01R\x06detail\x88\x01\x01\x12$\n" +
+	"\x0efailing_for_ms\x18\b \x01(\x04R\ffailingForMs\x12#\n" +
+	"\ris_identified\x18\t \x01(\bR\fisIdentified\x12?\n" +
+	"\vcertificate\x18\n" +
+	" \x01(\v2\x1d.quorate.v1.ServedCertificateR\vcertificateB\n" +
+	"\n" +
+	"\b_addressB\t\n" +
+	"\a_detail\"U\n" +
+	"\x18DescribeListenersRequest\x129\n" +
+	"\vconsistency\x18\x01 \x01(\x0e2\x17.quorate.v1.ConsistencyR\vconsistency\"\x89\x01\n" +
+	"\x19DescribeListenersResponse\x129\n" +
+	"\tlisteners\x18\x01 \x03(\v2\x1b.quorate.v1.ListenerVerdictR\tlisteners\x121\n" +
+	"\tread_from\x18\x02 \x01(\v2\x14.quorate.v1.ReadFromR\breadFrom*\x83\x01\n" +
 	"\fElectionType\x12\x1d\n" +
 	"\x19ELECTION_TYPE_UNSPECIFIED\x10\x00\x12\x1b\n" +
 	"\x17ELECTION_TYPE_PREFERRED\x10\x01\x12\x19\n" +
@@ -18645,7 +19907,24 @@ const file_quorate_v1_admin_proto_rawDesc = "" +
 	"\x17RACK_REMEDY_UNSPECIFIED\x10\x00\x12\x19\n" +
 	"\x15RACK_REMEDY_REBALANCE\x10\x01\x12\x1d\n" +
 	"\x19RACK_REMEDY_MORE_REPLICAS\x10\x02\x12\x1a\n" +
-	"\x16RACK_REMEDY_MORE_RACKS\x10\x032\xdf%\n" +
+	"\x16RACK_REMEDY_MORE_RACKS\x10\x03*e\n" +
+	"\fListenerRole\x12\x1d\n" +
+	"\x19LISTENER_ROLE_UNSPECIFIED\x10\x00\x12\x18\n" +
+	"\x14LISTENER_ROLE_BROKER\x10\x01\x12\x1c\n" +
+	"\x18LISTENER_ROLE_CONTROLLER\x10\x02*\xa7\x01\n" +
+	"\x0fListenerOutcome\x12 \n" +
+	"\x1cLISTENER_OUTCOME_UNSPECIFIED\x10\x00\x12\x1a\n" +
+	"\x16LISTENER_OUTCOME_WORKS\x10\x01\x12\x1a\n" +
+	"\x16LISTENER_OUTCOME_FAILS\x10\x02\x12\x19\n" +
+	"\x15LISTENER_OUTCOME_SLOW\x10\x03\x12\x1f\n" +
+	"\x1bLISTENER_OUTCOME_UNVERIFIED\x10\x04*\xbc\x01\n" +
+	"\rListenerState\x12\x1e\n" +
+	"\x1aLISTENER_STATE_UNSPECIFIED\x10\x00\x12\x1a\n" +
+	"\x16LISTENER_STATE_WORKING\x10\x01\x12\x1a\n" +
+	"\x16LISTENER_STATE_FAILING\x10\x02\x12\x1a\n" +
+	"\x16LISTENER_STATE_PENDING\x10\x03\x12\x19\n" +
+	"\x15LISTENER_STATE_PAUSED\x10\x04\x12\x1c\n" +
+	"\x18LISTENER_STATE_UNCHECKED\x10\x052\xc1&\n" +
 	"\fAdminService\x12Q\n" +
 	"\fCreateTopics\x12\x1f.quorate.v1.CreateTopicsRequest\x1a .quorate.v1.CreateTopicsResponse\x12Q\n" +
 	"\fDeleteTopics\x12\x1f.quorate.v1.DeleteTopicsRequest\x1a .quorate.v1.DeleteTopicsResponse\x12K\n" +
@@ -18700,7 +19979,8 @@ const file_quorate_v1_admin_proto_rawDesc = "" +
 	"\x0fThrottleMoveJob\x12\".quorate.v1.ThrottleMoveJobRequest\x1a#.quorate.v1.ThrottleMoveJobResponse\x12Q\n" +
 	"\fStartRestart\x12\x1f.quorate.v1.StartRestartRequest\x1a .quorate.v1.StartRestartResponse\x12T\n" +
 	"\rCancelRestart\x12 .quorate.v1.CancelRestartRequest\x1a!.quorate.v1.CancelRestartResponse\x12Z\n" +
-	"\x0fDescribeRestart\x12\".quorate.v1.DescribeRestartRequest\x1a#.quorate.v1.DescribeRestartResponse\x12I\n" +
+	"\x0fDescribeRestart\x12\".quorate.v1.DescribeRestartRequest\x1a#.quorate.v1.DescribeRestartResponse\x12`\n" +
+	"\x11DescribeListeners\x12$.quorate.v1.DescribeListenersRequest\x1a%.quorate.v1.DescribeListenersResponse\x12I\n" +
 	"\bCommands\x12\x1b.quorate.v1.CommandsRequest\x1a\x1c.quorate.v1.CommandsResponse(\x010\x01B\x9d\x01\n" +
 	"\x0ecom.quorate.v1B\n" +
 	"AdminProtoP\x01Z6example.com/quorate/go-broker/gen/quorate/v1;quoratev1\xa2\x02\x03QXX\xaa\x02\n" +
@@ -18719,8 +19999,8 @@ func file_quorate_v1_admin_proto_rawDescGZIP() []byte {
 	return file_quorate_v1_admin_proto_rawDescData
 }
 
-var file_quorate_v1_admin_proto_enumTypes = make([]protoimpl.EnumInfo, 18)
-var file_quorate_v1_admin_proto_msgTypes = make([]protoimpl.MessageInfo, 230)
+var file_quorate_v1_admin_proto_enumTypes = make([]protoimpl.EnumInfo, 21)
+var file_quorate_v1_admin_proto_msgTypes = make([]protoimpl.MessageInfo, 243)
 var file_quorate_v1_admin_proto_goTypes = []any{
 	(ElectionType)(0),                                       // 0: quorate.v1.ElectionType
 	(Consistency)(0),                                        // 1: quorate.v1.Consistency
@@ -18740,735 +20020,780 @@ var file_quorate_v1_admin_proto_goTypes = []any{
 	(FeatureUpgradeType)(0),                                 // 15: quorate.v1.FeatureUpgradeType
 	(HandBackStep)(0),                                       // 16: quorate.v1.HandBackStep
 	(RackRemedy)(0),                                         // 17: quorate.v1.RackRemedy
-	(*CommandsRequest)(nil),                                 // 18: quorate.v1.CommandsRequest
-	(*AdminCommand)(nil),                                    // 19: quorate.v1.AdminCommand
-	(*CommandsResponse)(nil),                                // 20: quorate.v1.CommandsResponse
-	(*AdminAnswer)(nil),                                     // 21: quorate.v1.AdminAnswer
-	(*NewTopic)(nil),                                        // 22: quorate.v1.NewTopic
-	(*TopicConfig)(nil),                                     // 23: quorate.v1.TopicConfig
-	(*CreateTopicsRequest)(nil),                             // 24: quorate.v1.CreateTopicsRequest
-	(*CreateTopicsResponse)(nil),                            // 25: quorate.v1.CreateTopicsResponse
-	(*TopicSelector)(nil),                                   // 26: quorate.v1.TopicSelector
-	(*DeleteTopicsRequest)(nil),                             // 27: quorate.v1.DeleteTopicsRequest
-	(*DeleteTopicsResponse)(nil),                            // 28: quorate.v1.DeleteTopicsResponse
-	(*CreatePartitionsRequest)(nil),                         // 29: quorate.v1.CreatePartitionsRequest
-	(*CreatePartitionsResponse)(nil),                        // 30: quorate.v1.CreatePartitionsResponse
-	(*TopicPartition)(nil),                                  // 31: quorate.v1.TopicPartition
-	(*ElectLeadersRequest)(nil),                             // 32: quorate.v1.ElectLeadersRequest
-	(*ElectLeadersResponse)(nil),                            // 33: quorate.v1.ElectLeadersResponse
-	(*ReadFrom)(nil),                                        // 34: quorate.v1.ReadFrom
-	(*ListTopicsRequest)(nil),                               // 35: quorate.v1.ListTopicsRequest
-	(*ListTopicsResponse)(nil),                              // 36: quorate.v1.ListTopicsResponse
-	(*DescribeTopicsRequest)(nil),                           // 37: quorate.v1.DescribeTopicsRequest
-	(*DescribeTopicsResponse)(nil),                          // 38: quorate.v1.DescribeTopicsResponse
-	(*TopicDescription)(nil),                                // 39: quorate.v1.TopicDescription
-	(*PartitionDescription)(nil),                            // 40: quorate.v1.PartitionDescription
-	(*DescribeBrokersRequest)(nil),                          // 41: quorate.v1.DescribeBrokersRequest
-	(*DescribeBrokersResponse)(nil),                         // 42: quorate.v1.DescribeBrokersResponse
-	(*BrokerDescription)(nil),                               // 43: quorate.v1.BrokerDescription
-	(*Sickness)(nil),                                        // 44: quorate.v1.Sickness
-	(*DiskSpace)(nil),                                       // 45: quorate.v1.DiskSpace
-	(*DirectorySpace)(nil),                                  // 46: quorate.v1.DirectorySpace
-	(*BrokerMinInsyncReplicas)(nil),                         // 47: quorate.v1.BrokerMinInsyncReplicas
-	(*UnregisterBrokerRequest)(nil),                         // 48: quorate.v1.UnregisterBrokerRequest
-	(*UnregisterBrokerResponse)(nil),                        // 49: quorate.v1.UnregisterBrokerResponse
-	(*ConfigResource)(nil),                                  // 50: quorate.v1.ConfigResource
-	(*AlterConfigsRequest)(nil),                             // 51: quorate.v1.AlterConfigsRequest
-	(*AlterConfigsResponse)(nil),                            // 52: quorate.v1.AlterConfigsResponse
-	(*AlteredResource)(nil),                                 // 53: quorate.v1.AlteredResource
-	(*IncrementalAlterConfigsRequest)(nil),                  // 54: quorate.v1.IncrementalAlterConfigsRequest
-	(*IncrementalAlterConfigsResponse)(nil),                 // 55: quorate.v1.IncrementalAlterConfigsResponse
-	(*DescribeConfigsRequest)(nil),                          // 56: quorate.v1.DescribeConfigsRequest
-	(*DescribeConfigsResponse)(nil),                         // 57: quorate.v1.DescribeConfigsResponse
-	(*ListConfigResourcesRequest)(nil),                      // 58: quorate.v1.ListConfigResourcesRequest
-	(*ListConfigResourcesResponse)(nil),                     // 59: quorate.v1.ListConfigResourcesResponse
-	(*AlterPartitionReassignmentsRequest)(nil),              // 60: quorate.v1.AlterPartitionReassignmentsRequest
-	(*AlterPartitionReassignmentsResponse)(nil),             // 61: quorate.v1.AlterPartitionReassignmentsResponse
-	(*ListPartitionReassignmentsRequest)(nil),               // 62: quorate.v1.ListPartitionReassignmentsRequest
-	(*ListPartitionReassignmentsResponse)(nil),              // 63: quorate.v1.ListPartitionReassignmentsResponse
-	(*Acl)(nil),                                             // 64: quorate.v1.Acl
-	(*AclFilter)(nil),                                       // 65: quorate.v1.AclFilter
-	(*CreateAclsRequest)(nil),                               // 66: quorate.v1.CreateAclsRequest
-	(*CreateAclsResponse)(nil),                              // 67: quorate.v1.CreateAclsResponse
-	(*DeleteAclsRequest)(nil),                               // 68: quorate.v1.DeleteAclsRequest
-	(*DeleteAclsResponse)(nil),                              // 69: quorate.v1.DeleteAclsResponse
-	(*DescribeAclsRequest)(nil),                             // 70: quorate.v1.DescribeAclsRequest
-	(*DescribeAclsResponse)(nil),                            // 71: quorate.v1.DescribeAclsResponse
-	(*PartitionMove)(nil),                                   // 72: quorate.v1.PartitionMove
-	(*StartMoveJobRequest)(nil),                             // 73: quorate.v1.StartMoveJobRequest
-	(*StartMoveJobResponse)(nil),                            // 74: quorate.v1.StartMoveJobResponse
-	(*CancelMoveJobRequest)(nil),                            // 75: quorate.v1.CancelMoveJobRequest
-	(*CancelMoveJobResponse)(nil),                           // 76: quorate.v1.CancelMoveJobResponse
-	(*ThrottleMoveJobRequest)(nil),                          // 77: quorate.v1.ThrottleMoveJobRequest
-	(*ThrottleMoveJobResponse)(nil),                         // 78: quorate.v1.ThrottleMoveJobResponse
-	(*RecommissionBrokerRequest)(nil),                       // 79: quorate.v1.RecommissionBrokerRequest
-	(*RecommissionBrokerResponse)(nil),                      // 80: quorate.v1.RecommissionBrokerResponse
-	(*DescribeMoveJobsRequest)(nil),                         // 81: quorate.v1.DescribeMoveJobsRequest
-	(*DescribeMoveJobsResponse)(nil),                        // 82: quorate.v1.DescribeMoveJobsResponse
-	(*HealingStatus)(nil),                                   // 83: quorate.v1.HealingStatus
-	(*MoveJobDescription)(nil),                              // 84: quorate.v1.MoveJobDescription
-	(*DemoteBrokersRequest)(nil),                            // 85: quorate.v1.DemoteBrokersRequest
-	(*DemoteBrokersResponse)(nil),                           // 86: quorate.v1.DemoteBrokersResponse
-	(*PromoteBrokersRequest)(nil),                           // 87: quorate.v1.PromoteBrokersRequest
-	(*PromoteBrokersResponse)(nil),                          // 88: quorate.v1.PromoteBrokersResponse
-	(*StartRestartRequest)(nil),                             // 89: quorate.v1.StartRestartRequest
-	(*StartRestartResponse)(nil),                            // 90: quorate.v1.StartRestartResponse
-	(*CancelRestartRequest)(nil),                            // 91: quorate.v1.CancelRestartRequest
-	(*CancelRestartResponse)(nil),                           // 92: quorate.v1.CancelRestartResponse
-	(*DescribeRestartRequest)(nil),                          // 93: quorate.v1.DescribeRestartRequest
-	(*DescribeRestartResponse)(nil),                         // 94: quorate.v1.DescribeRestartResponse
-	(*NodeRun)(nil),                                         // 95: quorate.v1.NodeRun
-	(*ReportNodeRequest)(nil),                               // 96: quorate.v1.ReportNodeRequest
-	(*LimitUse)(nil),                                        // 97: quorate.v1.LimitUse
-	(*LimitUses)(nil),                                       // 98: quorate.v1.LimitUses
-	(*StrayPartitions)(nil),                                 // 99: quorate.v1.StrayPartitions
-	(*SavedTails)(nil),                                      // 100: quorate.v1.SavedTails
-	(*DiskSighting)(nil),                                    // 101: quorate.v1.DiskSighting
-	(*BrokerSighting)(nil),                                  // 102: quorate.v1.BrokerSighting
-	(*ReportNodeResponse)(nil),                              // 103: quorate.v1.ReportNodeResponse
-	(*DescribeLeadershipsRequest)(nil),                      // 104: quorate.v1.DescribeLeadershipsRequest
-	(*DescribeLeadershipsResponse)(nil),                     // 105: quorate.v1.DescribeLeadershipsResponse
-	(*DescribeStopImpactRequest)(nil),                       // 106: quorate.v1.DescribeStopImpactRequest
-	(*DescribeStopImpactResponse)(nil),                      // 107: quorate.v1.DescribeStopImpactResponse
-	(*ExplainRequest)(nil),                                  // 108: quorate.v1.ExplainRequest
-	(*ExplainResponse)(nil),                                 // 109: quorate.v1.ExplainResponse
-	(*BrokerExplanation)(nil),                               // 110: quorate.v1.BrokerExplanation
-	(*PartitionExplanation)(nil),                            // 111: quorate.v1.PartitionExplanation
-	(*QuotaEntityPart)(nil),                                 // 112: quorate.v1.QuotaEntityPart
-	(*AlterClientQuotasRequest)(nil),                        // 113: quorate.v1.AlterClientQuotasRequest
-	(*AlterClientQuotasResponse)(nil),                       // 114: quorate.v1.AlterClientQuotasResponse
-	(*DescribeClientQuotasRequest)(nil),                     // 115: quorate.v1.DescribeClientQuotasRequest
-	(*DescribeClientQuotasResponse)(nil),                    // 116: quorate.v1.DescribeClientQuotasResponse
-	(*AlterUserScramCredentialsRequest)(nil),                // 117: quorate.v1.AlterUserScramCredentialsRequest
-	(*AlterUserScramCredentialsResponse)(nil),               // 118: quorate.v1.AlterUserScramCredentialsResponse
-	(*DescribeUserScramCredentialsRequest)(nil),             // 119: quorate.v1.DescribeUserScramCredentialsRequest
-	(*DescribeUserScramCredentialsResponse)(nil),            // 120: quorate.v1.DescribeUserScramCredentialsResponse
-	(*DelegationToken)(nil),                                 // 121: quorate.v1.DelegationToken
-	(*CreateDelegationTokenRequest)(nil),                    // 122: quorate.v1.CreateDelegationTokenRequest
-	(*CreateDelegationTokenResponse)(nil),                   // 123: quorate.v1.CreateDelegationTokenResponse
-	(*TokenSelector)(nil),                                   // 124: quorate.v1.TokenSelector
-	(*RenewDelegationTokenRequest)(nil),                     // 125: quorate.v1.RenewDelegationTokenRequest
-	(*RenewDelegationTokenResponse)(nil),                    // 126: quorate.v1.RenewDelegationTokenResponse
-	(*ExpireDelegationTokenRequest)(nil),                    // 127: quorate.v1.ExpireDelegationTokenRequest
-	(*ExpireDelegationTokenResponse)(nil),                   // 128: quorate.v1.ExpireDelegationTokenResponse
-	(*DescribeDelegationTokenRequest)(nil),                  // 129: quorate.v1.DescribeDelegationTokenRequest
-	(*DescribeDelegationTokenResponse)(nil),                 // 130: quorate.v1.DescribeDelegationTokenResponse
-	(*UpdateFeaturesRequest)(nil),                           // 131: quorate.v1.UpdateFeaturesRequest
-	(*UpdateFeaturesResponse)(nil),                          // 132: quorate.v1.UpdateFeaturesResponse
-	(*DescribeFeaturesRequest)(nil),                         // 133: quorate.v1.DescribeFeaturesRequest
-	(*DescribeFeaturesResponse)(nil),                        // 134: quorate.v1.DescribeFeaturesResponse
-	(*DescribeQuorumRequest)(nil),                           // 135: quorate.v1.DescribeQuorumRequest
-	(*DescribeQuorumResponse)(nil),                          // 136: quorate.v1.DescribeQuorumResponse
-	(*StateAlarm)(nil),                                      // 137: quorate.v1.StateAlarm
-	(*ChangeVotersRequest)(nil),                             // 138: quorate.v1.ChangeVotersRequest
-	(*ChangeVotersResponse)(nil),                            // 139: quorate.v1.ChangeVotersResponse
-	(*TransferLeadershipRequest)(nil),                       // 140: quorate.v1.TransferLeadershipRequest
-	(*TransferLeadershipResponse)(nil),                      // 141: quorate.v1.TransferLeadershipResponse
-	(*DescribeClusterRequest)(nil),                          // 142: quorate.v1.DescribeClusterRequest
-	(*DescribeClusterResponse)(nil),                         // 143: quorate.v1.DescribeClusterResponse
-	(*DescribeElectionHistoryRequest)(nil),                  // 144: quorate.v1.DescribeElectionHistoryRequest
-	(*DescribeElectionHistoryResponse)(nil),                 // 145: quorate.v1.DescribeElectionHistoryResponse
-	(*DescribeNodeRequest)(nil),                             // 146: quorate.v1.DescribeNodeRequest
-	(*DescribeNodeResponse)(nil),                            // 147: quorate.v1.DescribeNodeResponse
-	(*DescribeAuditLogRequest)(nil),                         // 148: quorate.v1.DescribeAuditLogRequest
-	(*DescribeAuditLogResponse)(nil),                        // 149: quorate.v1.DescribeAuditLogResponse
-	(*PrepareHandBackRequest)(nil),                          // 150: quorate.v1.PrepareHandBackRequest
-	(*PrepareHandBackResponse)(nil),                         // 151: quorate.v1.PrepareHandBackResponse
-	(*CheckHealthRequest)(nil),                              // 152: quorate.v1.CheckHealthRequest
-	(*FailedDirectory)(nil),                                 // 153: quorate.v1.FailedDirectory
-	(*CheckHealthResponse)(nil),                             // 154: quorate.v1.CheckHealthResponse
-	(*RackRisk)(nil),                                        // 155: quorate.v1.RackRisk
-	(*NewTopic_Assignment)(nil),                             // 156: quorate.v1.NewTopic.Assignment
-	(*NewTopic_PartitionReplicas)(nil),                      // 157: quorate.v1.NewTopic.PartitionReplicas
-	(*CreateTopicsResponse_Topic)(nil),                      // 158: quorate.v1.CreateTopicsResponse.Topic
-	(*CreateTopicsResponse_Created)(nil),                    // 159: quorate.v1.CreateTopicsResponse.Created
-	(*DeleteTopicsResponse_Topic)(nil),                      // 160: quorate.v1.DeleteTopicsResponse.Topic
-	(*CreatePartitionsRequest_Topic)(nil),                   // 161: quorate.v1.CreatePartitionsRequest.Topic
-	(*CreatePartitionsRequest_Assignment)(nil),              // 162: quorate.v1.CreatePartitionsRequest.Assignment
-	(*CreatePartitionsRequest_Replicas)(nil),                // 163: quorate.v1.CreatePartitionsRequest.Replicas
-	(*CreatePartitionsResponse_Topic)(nil),                  // 164: quorate.v1.CreatePartitionsResponse.Topic
-	(*ElectLeadersRequest_Partitions)(nil),                  // 165: quorate.v1.ElectLeadersRequest.Partitions
-	(*ElectLeadersResponse_Partition)(nil),                  // 166: quorate.v1.ElectLeadersResponse.Partition
-	(*ListTopicsResponse_Topic)(nil),                        // 167: quorate.v1.ListTopicsResponse.Topic
-	(*DescribeTopicsRequest_Selection)(nil),                 // 168: quorate.v1.DescribeTopicsRequest.Selection
-	(*DescribeTopicsResponse_Topic)(nil),                    // 169: quorate.v1.DescribeTopicsResponse.Topic
-	(*DescribeTopicsResponse_Refused)(nil),                  // 170: quorate.v1.DescribeTopicsResponse.Refused
-	(*DescribeBrokersRequest_Selection)(nil),                // 171: quorate.v1.DescribeBrokersRequest.Selection
-	(*DescribeBrokersResponse_Broker)(nil),                  // 172: quorate.v1.DescribeBrokersResponse.Broker
-	(*DescribeBrokersResponse_Refused)(nil),                 // 173: quorate.v1.DescribeBrokersResponse.Refused
-	(*AlterConfigsRequest_Resource)(nil),                    // 174: quorate.v1.AlterConfigsRequest.Resource
-	(*AlterConfigsRequest_Config)(nil),                      // 175: quorate.v1.AlterConfigsRequest.Config
-	(*IncrementalAlterConfigsRequest_Resource)(nil),         // 176: quorate.v1.IncrementalAlterConfigsRequest.Resource
-	(*IncrementalAlterConfigsRequest_Change)(nil),           // 177: quorate.v1.IncrementalAlterConfigsRequest.Change
-	(*DescribeConfigsRequest_Resource)(nil),                 // 178: quorate.v1.DescribeConfigsRequest.Resource
-	(*DescribeConfigsRequest_Names)(nil),                    // 179: quorate.v1.DescribeConfigsRequest.Names
-	(*DescribeConfigsResponse_Resource)(nil),                // 180: quorate.v1.DescribeConfigsResponse.Resource
-	(*DescribeConfigsResponse_Config)(nil),                  // 181: quorate.v1.DescribeConfigsResponse.Config
-	(*DescribeConfigsResponse_Synonym)(nil),                 // 182: quorate.v1.DescribeConfigsResponse.Synonym
-	(*AlterPartitionReassignmentsRequest_Topic)(nil),        // 183: quorate.v1.AlterPartitionReassignmentsRequest.Topic
-	(*AlterPartitionReassignmentsRequest_Partition)(nil),    // 184: quorate.v1.AlterPartitionReassignmentsRequest.Partition
-	(*AlterPartitionReassignmentsRequest_Replicas)(nil),     // 185: quorate.v1.AlterPartitionReassignmentsRequest.Replicas
-	(*AlterPartitionReassignmentsResponse_Topic)(nil),       // 186: quorate.v1.AlterPartitionReassignmentsResponse.Topic
-	(*AlterPartitionReassignmentsResponse_Partition)(nil),   // 187: quorate.v1.AlterPartitionReassignmentsResponse.Partition
-	(*ListPartitionReassignmentsRequest_Selection)(nil),     // 188: quorate.v1.ListPartitionReassignmentsRequest.Selection
-	(*ListPartitionReassignmentsRequest_Topic)(nil),         // 189: quorate.v1.ListPartitionReassignmentsRequest.Topic
-	(*ListPartitionReassignmentsResponse_Topic)(nil),        // 190: quorate.v1.ListPartitionReassignmentsResponse.Topic
-	(*ListPartitionReassignmentsResponse_Partition)(nil),    // 191: quorate.v1.ListPartitionReassignmentsResponse.Partition
-	(*CreateAclsResponse_Result)(nil),                       // 192: quorate.v1.CreateAclsResponse.Result
-	(*DeleteAclsResponse_Result)(nil),                       // 193: quorate.v1.DeleteAclsResponse.Result
-	(*StartRestartResponse_Node)(nil),                       // 194: quorate.v1.StartRestartResponse.Node
-	(*NodeRun_StartCheck)(nil),                              // 195: quorate.v1.NodeRun.StartCheck
-	(*ReportNodeRequest_ReadEndsResult)(nil),                // 196: quorate.v1.ReportNodeRequest.ReadEndsResult
-	(*ReportNodeRequest_ComparedLogEnd)(nil),                // 197: quorate.v1.ReportNodeRequest.ComparedLogEnd
-	(*ReportNodeRequest_Sightings)(nil),                     // 198: quorate.v1.ReportNodeRequest.Sightings
-	(*ReportNodeRequest_Topics)(nil),                        // 199: quorate.v1.ReportNodeRequest.Topics
-	(*ReportNodeResponse_LetInOrder)(nil),                   // 200: quorate.v1.ReportNodeResponse.LetInOrder
-	(*ReportNodeResponse_ReadEndsOrder)(nil),                // 201: quorate.v1.ReportNodeResponse.ReadEndsOrder
-	(*ReportNodeResponse_ComparedLog)(nil),                  // 202: quorate.v1.ReportNodeResponse.ComparedLog
-	(*ReportNodeResponse_SaveTailsOrder)(nil),               // 203: quorate.v1.ReportNodeResponse.SaveTailsOrder
-	(*ReportNodeResponse_LogTail)(nil),                      // 204: quorate.v1.ReportNodeResponse.LogTail
-	(*ReportNodeResponse_WatchedBrokers)(nil),               // 205: quorate.v1.ReportNodeResponse.WatchedBrokers
-	(*ReportNodeResponse_DisconnectOrder)(nil),              // 206: quorate.v1.ReportNodeResponse.DisconnectOrder
-	(*ReportNodeResponse_WatchedBroker)(nil),                // 207: quorate.v1.ReportNodeResponse.WatchedBroker
-	(*ReportNodeResponse_EndOrder)(nil),                     // 208: quorate.v1.ReportNodeResponse.EndOrder
-	(*DescribeLeadershipsResponse_Topic)(nil),               // 209: quorate.v1.DescribeLeadershipsResponse.Topic
-	(*DescribeStopImpactRequest_Brokers)(nil),               // 210: quorate.v1.DescribeStopImpactRequest.Brokers
-	(*DescribeStopImpactResponse_Lasting)(nil),              // 211: quorate.v1.DescribeStopImpactResponse.Lasting
-	(*DescribeStopImpactResponse_Topic)(nil),                // 212: quorate.v1.DescribeStopImpactResponse.Topic
-	(*DescribeStopImpactResponse_Partitions)(nil),           // 213: quorate.v1.DescribeStopImpactResponse.Partitions
-	(*ExplainRequest_Partition)(nil),                        // 214: quorate.v1.ExplainRequest.Partition
-	(*ExplainResponse_Broker)(nil),                          // 215: quorate.v1.ExplainResponse.Broker
-	(*ExplainResponse_Partition)(nil),                       // 216: quorate.v1.ExplainResponse.Partition
-	(*PartitionExplanation_Replica)(nil),                    // 217: quorate.v1.PartitionExplanation.Replica
-	(*PartitionExplanation_LogEnd)(nil),                     // 218: quorate.v1.PartitionExplanation.LogEnd
-	(*PartitionExplanation_Forecast)(nil),                   // 219: quorate.v1.PartitionExplanation.Forecast
-	(*AlterClientQuotasRequest_Entry)(nil),                  // 220: quorate.v1.AlterClientQuotasRequest.Entry
-	(*AlterClientQuotasRequest_Change)(nil),                 // 221: quorate.v1.AlterClientQuotasRequest.Change
-	(*AlterClientQuotasResponse_Result)(nil),                // 222: quorate.v1.AlterClientQuotasResponse.Result
-	(*DescribeClientQuotasRequest_Part)(nil),                // 223: quorate.v1.DescribeClientQuotasRequest.Part
-	(*DescribeClientQuotasResponse_Entry)(nil),              // 224: quorate.v1.DescribeClientQuotasResponse.Entry
-	(*DescribeClientQuotasResponse_Value)(nil),              // 225: quorate.v1.DescribeClientQuotasResponse.Value
-	(*AlterUserScramCredentialsRequest_Deletion)(nil),       // 226: quorate.v1.AlterUserScramCredentialsRequest.Deletion
-	(*AlterUserScramCredentialsRequest_Upsertion)(nil),      // 227: quorate.v1.AlterUserScramCredentialsRequest.Upsertion
-	(*AlterUserScramCredentialsResponse_Result)(nil),        // 228: quorate.v1.AlterUserScramCredentialsResponse.Result
-	(*DescribeUserScramCredentialsRequest_Selection)(nil),   // 229: quorate.v1.DescribeUserScramCredentialsRequest.Selection
-	(*DescribeUserScramCredentialsResponse_User)(nil),       // 230: quorate.v1.DescribeUserScramCredentialsResponse.User
-	(*DescribeUserScramCredentialsResponse_Credential)(nil), // 231: quorate.v1.DescribeUserScramCredentialsResponse.Credential
-	(*DescribeDelegationTokenRequest_Selection)(nil),        // 232: quorate.v1.DescribeDelegationTokenRequest.Selection
-	(*UpdateFeaturesRequest_Update)(nil),                    // 233: quorate.v1.UpdateFeaturesRequest.Update
-	(*DescribeFeaturesResponse_Feature)(nil),                // 234: quorate.v1.DescribeFeaturesResponse.Feature
-	(*DescribeQuorumResponse_Replica)(nil),                  // 235: quorate.v1.DescribeQuorumResponse.Replica
-	(*StateAlarm_Group)(nil),                                // 236: quorate.v1.StateAlarm.Group
-	(*StateAlarm_Member)(nil),                               // 237: quorate.v1.StateAlarm.Member
-	(*ChangeVotersRequest_Add)(nil),                         // 238: quorate.v1.ChangeVotersRequest.Add
-	(*ChangeVotersRequest_Remove)(nil),                      // 239: quorate.v1.ChangeVotersRequest.Remove
-	(*DescribeClusterResponse_Bound)(nil),                   // 240: quorate.v1.DescribeClusterResponse.Bound
-	(*DescribeElectionHistoryResponse_Change)(nil),          // 241: quorate.v1.DescribeElectionHistoryResponse.Change
-	(*DescribeNodeResponse_Setting)(nil),                    // 242: quorate.v1.DescribeNodeResponse.Setting
-	(*DescribeNodeResponse_Port)(nil),                       // 243: quorate.v1.DescribeNodeResponse.Port
-	(*DescribeAuditLogResponse_Entry)(nil),                  // 244: quorate.v1.DescribeAuditLogResponse.Entry
-	(*CheckHealthResponse_OutdatedNodes)(nil),               // 245: quorate.v1.CheckHealthResponse.OutdatedNodes
-	(*CheckHealthResponse_OutdatedNode)(nil),                // 246: quorate.v1.CheckHealthResponse.OutdatedNode
-	(*CheckHealthResponse_RackRisks)(nil),                   // 247: quorate.v1.CheckHealthResponse.RackRisks
-	(*RequestContext)(nil),                                  // 248: quorate.v1.RequestContext
-	(*Error)(nil),                                           // 249: quorate.v1.Error
-	(*BrokerEndpoint)(nil),                                  // 250: quorate.v1.BrokerEndpoint
-	(*SupportedFeature)(nil),                                // 251: quorate.v1.SupportedFeature
-	(*Demotion)(nil),                                        // 252: quorate.v1.Demotion
-	(MoveJobType)(0),                                        // 253: quorate.v1.MoveJobType
-	(MoveJobState)(0),                                       // 254: quorate.v1.MoveJobState
-	(*MoveProblem)(nil),                                     // 255: quorate.v1.MoveProblem
-	(*StopTerms)(nil),                                       // 256: quorate.v1.StopTerms
-	(*RestartJob)(nil),                                      // 257: quorate.v1.RestartJob
-	(*BrokerIds)(nil),                                       // 258: quorate.v1.BrokerIds
-	(*LeaderAddress)(nil),                                   // 259: quorate.v1.LeaderAddress
-	(*NodeEndpoint)(nil),                                    // 260: quorate.v1.NodeEndpoint
+	(ListenerRole)(0),                                       // 18: quorate.v1.ListenerRole
+	(ListenerOutcome)(0),                                    // 19: quorate.v1.ListenerOutcome
+	(ListenerState)(0),                                      // 20: quorate.v1.ListenerState
+	(*CommandsRequest)(nil),                                 // 21: quorate.v1.CommandsRequest
+	(*AdminCommand)(nil),                                    // 22: quorate.v1.AdminCommand
+	(*CommandsResponse)(nil),                                // 23: quorate.v1.CommandsResponse
+	(*AdminAnswer)(nil),                                     // 24: quorate.v1.AdminAnswer
+	(*NewTopic)(nil),                                        // 25: quorate.v1.NewTopic
+	(*TopicConfig)(nil),                                     // 26: quorate.v1.TopicConfig
+	(*CreateTopicsRequest)(nil),                             // 27: quorate.v1.CreateTopicsRequest
+	(*CreateTopicsResponse)(nil),                            // 28: quorate.v1.CreateTopicsResponse
+	(*TopicSelector)(nil),                                   // 29: quorate.v1.TopicSelector
+	(*DeleteTopicsRequest)(nil),                             // 30: quorate.v1.DeleteTopicsRequest
+	(*DeleteTopicsResponse)(nil),                            // 31: quorate.v1.DeleteTopicsResponse
+	(*CreatePartitionsRequest)(nil),                         // 32: quorate.v1.CreatePartitionsRequest
+	(*CreatePartitionsResponse)(nil),                        // 33: quorate.v1.CreatePartitionsResponse
+	(*TopicPartition)(nil),                                  // 34: quorate.v1.TopicPartition
+	(*ElectLeadersRequest)(nil),                             // 35: quorate.v1.ElectLeadersRequest
+	(*ElectLeadersResponse)(nil),                            // 36: quorate.v1.ElectLeadersResponse
+	(*ReadFrom)(nil),                                        // 37: quorate.v1.ReadFrom
+	(*ListTopicsRequest)(nil),                               // 38: quorate.v1.ListTopicsRequest
+	(*ListTopicsResponse)(nil),                              // 39: quorate.v1.ListTopicsResponse
+	(*DescribeTopicsRequest)(nil),                           // 40: quorate.v1.DescribeTopicsRequest
+	(*DescribeTopicsResponse)(nil),                          // 41: quorate.v1.DescribeTopicsResponse
+	(*TopicDescription)(nil),                                // 42: quorate.v1.TopicDescription
+	(*PartitionDescription)(nil),                            // 43: quorate.v1.PartitionDescription
+	(*DescribeBrokersRequest)(nil),                          // 44: quorate.v1.DescribeBrokersRequest
+	(*DescribeBrokersResponse)(nil),                         // 45: quorate.v1.DescribeBrokersResponse
+	(*BrokerDescription)(nil),                               // 46: quorate.v1.BrokerDescription
+	(*Sickness)(nil),                                        // 47: quorate.v1.Sickness
+	(*DiskSpace)(nil),                                       // 48: quorate.v1.DiskSpace
+	(*DirectorySpace)(nil),                                  // 49: quorate.v1.DirectorySpace
+	(*BrokerMinInsyncReplicas)(nil),                         // 50: quorate.v1.BrokerMinInsyncReplicas
+	(*UnregisterBrokerRequest)(nil),                         // 51: quorate.v1.UnregisterBrokerRequest
+	(*UnregisterBrokerResponse)(nil),                        // 52: quorate.v1.UnregisterBrokerResponse
+	(*ConfigResource)(nil),                                  // 53: quorate.v1.ConfigResource
+	(*AlterConfigsRequest)(nil),                             // 54: quorate.v1.AlterConfigsRequest
+	(*AlterConfigsResponse)(nil),                            // 55: quorate.v1.AlterConfigsResponse
+	(*AlteredResource)(nil),                                 // 56: quorate.v1.AlteredResource
+	(*IncrementalAlterConfigsRequest)(nil),                  // 57: quorate.v1.IncrementalAlterConfigsRequest
+	(*IncrementalAlterConfigsResponse)(nil),                 // 58: quorate.v1.IncrementalAlterConfigsResponse
+	(*DescribeConfigsRequest)(nil),                          // 59: quorate.v1.DescribeConfigsRequest
+	(*DescribeConfigsResponse)(nil),                         // 60: quorate.v1.DescribeConfigsResponse
+	(*ListConfigResourcesRequest)(nil),                      // 61: quorate.v1.ListConfigResourcesRequest
+	(*ListConfigResourcesResponse)(nil),                     // 62: quorate.v1.ListConfigResourcesResponse
+	(*AlterPartitionReassignmentsRequest)(nil),              // 63: quorate.v1.AlterPartitionReassignmentsRequest
+	(*AlterPartitionReassignmentsResponse)(nil),             // 64: quorate.v1.AlterPartitionReassignmentsResponse
+	(*ListPartitionReassignmentsRequest)(nil),               // 65: quorate.v1.ListPartitionReassignmentsRequest
+	(*ListPartitionReassignmentsResponse)(nil),              // 66: quorate.v1.ListPartitionReassignmentsResponse
+	(*Acl)(nil),                                             // 67: quorate.v1.Acl
+	(*AclFilter)(nil),                                       // 68: quorate.v1.AclFilter
+	(*CreateAclsRequest)(nil),                               // 69: quorate.v1.CreateAclsRequest
+	(*CreateAclsResponse)(nil),                              // 70: quorate.v1.CreateAclsResponse
+	(*DeleteAclsRequest)(nil),                               // 71: quorate.v1.DeleteAclsRequest
+	(*DeleteAclsResponse)(nil),                              // 72: quorate.v1.DeleteAclsResponse
+	(*DescribeAclsRequest)(nil),                             // 73: quorate.v1.DescribeAclsRequest
+	(*DescribeAclsResponse)(nil),                            // 74: quorate.v1.DescribeAclsResponse
+	(*PartitionMove)(nil),                                   // 75: quorate.v1.PartitionMove
+	(*StartMoveJobRequest)(nil),                             // 76: quorate.v1.StartMoveJobRequest
+	(*StartMoveJobResponse)(nil),                            // 77: quorate.v1.StartMoveJobResponse
+	(*CancelMoveJobRequest)(nil),                            // 78: quorate.v1.CancelMoveJobRequest
+	(*CancelMoveJobResponse)(nil),                           // 79: quorate.v1.CancelMoveJobResponse
+	(*ThrottleMoveJobRequest)(nil),                          // 80: quorate.v1.ThrottleMoveJobRequest
+	(*ThrottleMoveJobResponse)(nil),                         // 81: quorate.v1.ThrottleMoveJobResponse
+	(*RecommissionBrokerRequest)(nil),                       // 82: quorate.v1.RecommissionBrokerRequest
+	(*RecommissionBrokerResponse)(nil),                      // 83: quorate.v1.RecommissionBrokerResponse
+	(*DescribeMoveJobsRequest)(nil),                         // 84: quorate.v1.DescribeMoveJobsRequest
+	(*DescribeMoveJobsResponse)(nil),                        // 85: quorate.v1.DescribeMoveJobsResponse
+	(*HealingStatus)(nil),                                   // 86: quorate.v1.HealingStatus
+	(*MoveJobDescription)(nil),                              // 87: quorate.v1.MoveJobDescription
+	(*DemoteBrokersRequest)(nil),                            // 88: quorate.v1.DemoteBrokersRequest
+	(*DemoteBrokersResponse)(nil),                           // 89: quorate.v1.DemoteBrokersResponse
+	(*PromoteBrokersRequest)(nil),                           // 90: quorate.v1.PromoteBrokersRequest
+	(*PromoteBrokersResponse)(nil),                          // 91: quorate.v1.PromoteBrokersResponse
+	(*StartRestartRequest)(nil),                             // 92: quorate.v1.StartRestartRequest
+	(*StartRestartResponse)(nil),                            // 93: quorate.v1.StartRestartResponse
+	(*CancelRestartRequest)(nil),                            // 94: quorate.v1.CancelRestartRequest
+	(*CancelRestartResponse)(nil),                           // 95: quorate.v1.CancelRestartResponse
+	(*DescribeRestartRequest)(nil),                          // 96: quorate.v1.DescribeRestartRequest
+	(*DescribeRestartResponse)(nil),                         // 97: quorate.v1.DescribeRestartResponse
+	(*NodeRun)(nil),                                         // 98: quorate.v1.NodeRun
+	(*ReportNodeRequest)(nil),                               // 99: quorate.v1.ReportNodeRequest
+	(*LimitUse)(nil),                                        // 100: quorate.v1.LimitUse
+	(*LimitUses)(nil),                                       // 101: quorate.v1.LimitUses
+	(*StrayPartitions)(nil),                                 // 102: quorate.v1.StrayPartitions
+	(*SavedTails)(nil),                                      // 103: quorate.v1.SavedTails
+	(*DiskSighting)(nil),                                    // 104: quorate.v1.DiskSighting
+	(*BrokerSighting)(nil),                                  // 105: quorate.v1.BrokerSighting
+	(*ReportNodeResponse)(nil),                              // 106: quorate.v1.ReportNodeResponse
+	(*DescribeLeadershipsRequest)(nil),                      // 107: quorate.v1.DescribeLeadershipsRequest
+	(*DescribeLeadershipsResponse)(nil),                     // 108: quorate.v1.DescribeLeadershipsResponse
+	(*DescribeStopImpactRequest)(nil),                       // 109: quorate.v1.DescribeStopImpactRequest
+	(*DescribeStopImpactResponse)(nil),                      // 110: quorate.v1.DescribeStopImpactResponse
+	(*ExplainRequest)(nil),                                  // 111: quorate.v1.ExplainRequest
+	(*ExplainResponse)(nil),                                 // 112: quorate.v1.ExplainResponse
+	(*BrokerExplanation)(nil),                               // 113: quorate.v1.BrokerExplanation
+	(*PartitionExplanation)(nil),                            // 114: quorate.v1.PartitionExplanation
+	(*QuotaEntityPart)(nil),                                 // 115: quorate.v1.QuotaEntityPart
+	(*AlterClientQuotasRequest)(nil),                        // 116: quorate.v1.AlterClientQuotasRequest
+	(*AlterClientQuotasResponse)(nil),                       // 117: quorate.v1.AlterClientQuotasResponse
+	(*DescribeClientQuotasRequest)(nil),                     // 118: quorate.v1.DescribeClientQuotasRequest
+	(*DescribeClientQuotasResponse)(nil),                    // 119: quorate.v1.DescribeClientQuotasResponse
+	(*AlterUserScramCredentialsRequest)(nil),                // 120: quorate.v1.AlterUserScramCredentialsRequest
+	(*AlterUserScramCredentialsResponse)(nil),               // 121: quorate.v1.AlterUserScramCredentialsResponse
+	(*DescribeUserScramCredentialsRequest)(nil),             // 122: quorate.v1.DescribeUserScramCredentialsRequest
+	(*DescribeUserScramCredentialsResponse)(nil),            // 123: quorate.v1.DescribeUserScramCredentialsResponse
+	(*DelegationToken)(nil),                                 // 124: quorate.v1.DelegationToken
+	(*CreateDelegationTokenRequest)(nil),                    // 125: quorate.v1.CreateDelegationTokenRequest
+	(*CreateDelegationTokenResponse)(nil),                   // 126: quorate.v1.CreateDelegationTokenResponse
+	(*TokenSelector)(nil),                                   // 127: quorate.v1.TokenSelector
+	(*RenewDelegationTokenRequest)(nil),                     // 128: quorate.v1.RenewDelegationTokenRequest
+	(*RenewDelegationTokenResponse)(nil),                    // 129: quorate.v1.RenewDelegationTokenResponse
+	(*ExpireDelegationTokenRequest)(nil),                    // 130: quorate.v1.ExpireDelegationTokenRequest
+	(*ExpireDelegationTokenResponse)(nil),                   // 131: quorate.v1.ExpireDelegationTokenResponse
+	(*DescribeDelegationTokenRequest)(nil),                  // 132: quorate.v1.DescribeDelegationTokenRequest
+	(*DescribeDelegationTokenResponse)(nil),                 // 133: quorate.v1.DescribeDelegationTokenResponse
+	(*UpdateFeaturesRequest)(nil),                           // 134: quorate.v1.UpdateFeaturesRequest
+	(*UpdateFeaturesResponse)(nil),                          // 135: quorate.v1.UpdateFeaturesResponse
+	(*DescribeFeaturesRequest)(nil),                         // 136: quorate.v1.DescribeFeaturesRequest
+	(*DescribeFeaturesResponse)(nil),                        // 137: quorate.v1.DescribeFeaturesResponse
+	(*DescribeQuorumRequest)(nil),                           // 138: quorate.v1.DescribeQuorumRequest
+	(*DescribeQuorumResponse)(nil),                          // 139: quorate.v1.DescribeQuorumResponse
+	(*StateAlarm)(nil),                                      // 140: quorate.v1.StateAlarm
+	(*ChangeVotersRequest)(nil),                             // 141: quorate.v1.ChangeVotersRequest
+	(*ChangeVotersResponse)(nil),                            // 142: quorate.v1.ChangeVotersResponse
+	(*TransferLeadershipRequest)(nil),                       // 143: quorate.v1.TransferLeadershipRequest
+	(*TransferLeadershipResponse)(nil),                      // 144: quorate.v1.TransferLeadershipResponse
+	(*DescribeClusterRequest)(nil),                          // 145: quorate.v1.DescribeClusterRequest
+	(*DescribeClusterResponse)(nil),                         // 146: quorate.v1.DescribeClusterResponse
+	(*DescribeElectionHistoryRequest)(nil),                  // 147: quorate.v1.DescribeElectionHistoryRequest
+	(*DescribeElectionHistoryResponse)(nil),                 // 148: quorate.v1.DescribeElectionHistoryResponse
+	(*DescribeNodeRequest)(nil),                             // 149: quorate.v1.DescribeNodeRequest
+	(*DescribeNodeResponse)(nil),                            // 150: quorate.v1.DescribeNodeResponse
+	(*DescribeAuditLogRequest)(nil),                         // 151: quorate.v1.DescribeAuditLogRequest
+	(*DescribeAuditLogResponse)(nil),                        // 152: quorate.v1.DescribeAuditLogResponse
+	(*PrepareHandBackRequest)(nil),                          // 153: quorate.v1.PrepareHandBackRequest
+	(*PrepareHandBackResponse)(nil),                         // 154: quorate.v1.PrepareHandBackResponse
+	(*CheckHealthRequest)(nil),                              // 155: quorate.v1.CheckHealthRequest
+	(*FailedDirectory)(nil),                                 // 156: quorate.v1.FailedDirectory
+	(*CheckHealthResponse)(nil),                             // 157: quorate.v1.CheckHealthResponse
+	(*RackRisk)(nil),                                        // 158: quorate.v1.RackRisk
+	(*ListenerId)(nil),                                      // 159: quorate.v1.ListenerId
+	(*ServedCertificate)(nil),                               // 160: quorate.v1.ServedCertificate
+	(*ListenerTarget)(nil),                                  // 161: quorate.v1.ListenerTarget
+	(*ListenerOrders)(nil),                                  // 162: quorate.v1.ListenerOrders
+	(*ListenerResult)(nil),                                  // 163: quorate.v1.ListenerResult
+	(*ListenerSighting)(nil),                                // 164: quorate.v1.ListenerSighting
+	(*ListenerReport)(nil),                                  // 165: quorate.v1.ListenerReport
+	(*ListenerVerdict)(nil),                                 // 166: quorate.v1.ListenerVerdict
+	(*DescribeListenersRequest)(nil),                        // 167: quorate.v1.DescribeListenersRequest
+	(*DescribeListenersResponse)(nil),                       // 168: quorate.v1.DescribeListenersResponse
+	(*NewTopic_Assignment)(nil),                             // 169: quorate.v1.NewTopic.Assignment
+	(*NewTopic_PartitionReplicas)(nil),                      // 170: quorate.v1.NewTopic.PartitionReplicas
+	(*CreateTopicsResponse_Topic)(nil),                      // 171: quorate.v1.CreateTopicsResponse.Topic
+	(*CreateTopicsResponse_Created)(nil),                    // 172: quorate.v1.CreateTopicsResponse.Created
+	(*DeleteTopicsResponse_Topic)(nil),                      // 173: quorate.v1.DeleteTopicsResponse.Topic
+	(*CreatePartitionsRequest_Topic)(nil),                   // 174: quorate.v1.CreatePartitionsRequest.Topic
+	(*CreatePartitionsRequest_Assignment)(nil),              // 175: quorate.v1.CreatePartitionsRequest.Assignment
+	(*CreatePartitionsRequest_Replicas)(nil),                // 176: quorate.v1.CreatePartitionsRequest.Replicas
+	(*CreatePartitionsResponse_Topic)(nil),                  // 177: quorate.v1.CreatePartitionsResponse.Topic
+	(*ElectLeadersRequest_Partitions)(nil),                  // 178: quorate.v1.ElectLeadersRequest.Partitions
+	(*ElectLeadersResponse_Partition)(nil),                  // 179: quorate.v1.ElectLeadersResponse.Partition
+	(*ListTopicsResponse_Topic)(nil),                        // 180: quorate.v1.ListTopicsResponse.Topic
+	(*DescribeTopicsRequest_Selection)(nil),                 // 181: quorate.v1.DescribeTopicsRequest.Selection
+	(*DescribeTopicsResponse_Topic)(nil),                    // 182: quorate.v1.DescribeTopicsResponse.Topic
+	(*DescribeTopicsResponse_Refused)(nil),                  // 183: quorate.v1.DescribeTopicsResponse.Refused
+	(*DescribeBrokersRequest_Selection)(nil),                // 184: quorate.v1.DescribeBrokersRequest.Selection
+	(*DescribeBrokersResponse_Broker)(nil),                  // 185: quorate.v1.DescribeBrokersResponse.Broker
+	(*DescribeBrokersResponse_Refused)(nil),                 // 186: quorate.v1.DescribeBrokersResponse.Refused
+	(*AlterConfigsRequest_Resource)(nil),                    // 187: quorate.v1.AlterConfigsRequest.Resource
+	(*AlterConfigsRequest_Config)(nil),                      // 188: quorate.v1.AlterConfigsRequest.Config
+	(*IncrementalAlterConfigsRequest_Resource)(nil),         // 189: quorate.v1.IncrementalAlterConfigsRequest.Resource
+	(*IncrementalAlterConfigsRequest_Change)(nil),           // 190: quorate.v1.IncrementalAlterConfigsRequest.Change
+	(*DescribeConfigsRequest_Resource)(nil),                 // 191: quorate.v1.DescribeConfigsRequest.Resource
+	(*DescribeConfigsRequest_Names)(nil),                    // 192: quorate.v1.DescribeConfigsRequest.Names
+	(*DescribeConfigsResponse_Resource)(nil),                // 193: quorate.v1.DescribeConfigsResponse.Resource
+	(*DescribeConfigsResponse_Config)(nil),                  // 194: quorate.v1.DescribeConfigsResponse.Config
+	(*DescribeConfigsResponse_Synonym)(nil),                 // 195: quorate.v1.DescribeConfigsResponse.Synonym
+	(*AlterPartitionReassignmentsRequest_Topic)(nil),        // 196: quorate.v1.AlterPartitionReassignmentsRequest.Topic
+	(*AlterPartitionReassignmentsRequest_Partition)(nil),    // 197: quorate.v1.AlterPartitionReassignmentsRequest.Partition
+	(*AlterPartitionReassignmentsRequest_Replicas)(nil),     // 198: quorate.v1.AlterPartitionReassignmentsRequest.Replicas
+	(*AlterPartitionReassignmentsResponse_Topic)(nil),       // 199: quorate.v1.AlterPartitionReassignmentsResponse.Topic
+	(*AlterPartitionReassignmentsResponse_Partition)(nil),   // 200: quorate.v1.AlterPartitionReassignmentsResponse.Partition
+	(*ListPartitionReassignmentsRequest_Selection)(nil),     // 201: quorate.v1.ListPartitionReassignmentsRequest.Selection
+	(*ListPartitionReassignmentsRequest_Topic)(nil),         // 202: quorate.v1.ListPartitionReassignmentsRequest.Topic
+	(*ListPartitionReassignmentsResponse_Topic)(nil),        // 203: quorate.v1.ListPartitionReassignmentsResponse.Topic
+	(*ListPartitionReassignmentsResponse_Partition)(nil),    // 204: quorate.v1.ListPartitionReassignmentsResponse.Partition
+	(*CreateAclsResponse_Result)(nil),                       // 205: quorate.v1.CreateAclsResponse.Result
+	(*DeleteAclsResponse_Result)(nil),                       // 206: quorate.v1.DeleteAclsResponse.Result
+	(*StartRestartResponse_Node)(nil),                       // 207: quorate.v1.StartRestartResponse.Node
+	(*NodeRun_StartCheck)(nil),                              // 208: quorate.v1.NodeRun.StartCheck
+	(*NodeRun_CheckTerms)(nil),                              // 209: quorate.v1.NodeRun.CheckTerms
+	(*NodeRun_Texts)(nil),                                   // 210: quorate.v1.NodeRun.Texts
+	(*ReportNodeRequest_ReadEndsResult)(nil),                // 211: quorate.v1.ReportNodeRequest.ReadEndsResult
+	(*ReportNodeRequest_ComparedLogEnd)(nil),                // 212: quorate.v1.ReportNodeRequest.ComparedLogEnd
+	(*ReportNodeRequest_Sightings)(nil),                     // 213: quorate.v1.ReportNodeRequest.Sightings
+	(*ReportNodeRequest_Topics)(nil),                        // 214: quorate.v1.ReportNodeRequest.Topics
+	(*ReportNodeResponse_LetInOrder)(nil),                   // 215: quorate.v1.ReportNodeResponse.LetInOrder
+	(*ReportNodeResponse_ReadEndsOrder)(nil),                // 216: quorate.v1.ReportNodeResponse.ReadEndsOrder
+	(*ReportNodeResponse_ComparedLog)(nil),                  // 217: quorate.v1.ReportNodeResponse.ComparedLog
+	(*ReportNodeResponse_SaveTailsOrder)(nil),               // 218: quorate.v1.ReportNodeResponse.SaveTailsOrder
+	(*ReportNodeResponse_LogTail)(nil),                      // 219: quorate.v1.ReportNodeResponse.LogTail
+	(*ReportNodeResponse_WatchedBrokers)(nil),               // 220: quorate.v1.ReportNodeResponse.WatchedBrokers
+	(*ReportNodeResponse_DisconnectOrder)(nil),              // 221: quorate.v1.ReportNodeResponse.DisconnectOrder
+	(*ReportNodeResponse_WatchedBroker)(nil),                // 222: quorate.v1.ReportNodeResponse.WatchedBroker
+	(*ReportNodeResponse_EndOrder)(nil),                     // 223: quorate.v1.ReportNodeResponse.EndOrder
+	(*DescribeLeadershipsResponse_Topic)(nil),               // 224: quorate.v1.DescribeLeadershipsResponse.Topic
+	(*DescribeStopImpactRequest_Brokers)(nil),               // 225: quorate.v1.DescribeStopImpactRequest.Brokers
+	(*DescribeStopImpactResponse_Lasting)(nil),              // 226: quorate.v1.DescribeStopImpactResponse.Lasting
+	(*DescribeStopImpactResponse_Topic)(nil),                // 227: quorate.v1.DescribeStopImpactResponse.Topic
+	(*DescribeStopImpactResponse_Partitions)(nil),           // 228: quorate.v1.DescribeStopImpactResponse.Partitions
+	(*ExplainRequest_Partition)(nil),                        // 229: quorate.v1.ExplainRequest.Partition
+	(*ExplainResponse_Broker)(nil),                          // 230: quorate.v1.ExplainResponse.Broker
+	(*ExplainResponse_Partition)(nil),                       // 231: quorate.v1.ExplainResponse.Partition
+	(*PartitionExplanation_Replica)(nil),                    // 232: quorate.v1.PartitionExplanation.Replica
+	(*PartitionExplanation_LogEnd)(nil),                     // 233: quorate.v1.PartitionExplanation.LogEnd
+	(*PartitionExplanation_Forecast)(nil),                   // 234: quorate.v1.PartitionExplanation.Forecast
+	(*AlterClientQuotasRequest_Entry)(nil),                  // 235: quorate.v1.AlterClientQuotasRequest.Entry
+	(*AlterClientQuotasRequest_Change)(nil),                 // 236: quorate.v1.AlterClientQuotasRequest.Change
+	(*AlterClientQuotasResponse_Result)(nil),                // 237: quorate.v1.AlterClientQuotasResponse.Result
+	(*DescribeClientQuotasRequest_Part)(nil),                // 238: quorate.v1.DescribeClientQuotasRequest.Part
+	(*DescribeClientQuotasResponse_Entry)(nil),              // 239: quorate.v1.DescribeClientQuotasResponse.Entry
+	(*DescribeClientQuotasResponse_Value)(nil),              // 240: quorate.v1.DescribeClientQuotasResponse.Value
+	(*AlterUserScramCredentialsRequest_Deletion)(nil),       // 241: quorate.v1.AlterUserScramCredentialsRequest.Deletion
+	(*AlterUserScramCredentialsRequest_Upsertion)(nil),      // 242: quorate.v1.AlterUserScramCredentialsRequest.Upsertion
+	(*AlterUserScramCredentialsResponse_Result)(nil),        // 243: quorate.v1.AlterUserScramCredentialsResponse.Result
+	(*DescribeUserScramCredentialsRequest_Selection)(nil),   // 244: quorate.v1.DescribeUserScramCredentialsRequest.Selection
+	(*DescribeUserScramCredentialsResponse_User)(nil),       // 245: quorate.v1.DescribeUserScramCredentialsResponse.User
+	(*DescribeUserScramCredentialsResponse_Credential)(nil), // 246: quorate.v1.DescribeUserScramCredentialsResponse.Credential
+	(*DescribeDelegationTokenRequest_Selection)(nil),        // 247: quorate.v1.DescribeDelegationTokenRequest.Selection
+	(*UpdateFeaturesRequest_Update)(nil),                    // 248: quorate.v1.UpdateFeaturesRequest.Update
+	(*DescribeFeaturesResponse_Feature)(nil),                // 249: quorate.v1.DescribeFeaturesResponse.Feature
+	(*DescribeQuorumResponse_Replica)(nil),                  // 250: quorate.v1.DescribeQuorumResponse.Replica
+	(*StateAlarm_Group)(nil),                                // 251: quorate.v1.StateAlarm.Group
+	(*StateAlarm_Member)(nil),                               // 252: quorate.v1.StateAlarm.Member
+	(*ChangeVotersRequest_Add)(nil),                         // 253: quorate.v1.ChangeVotersRequest.Add
+	(*ChangeVotersRequest_Remove)(nil),                      // 254: quorate.v1.ChangeVotersRequest.Remove
+	(*DescribeClusterResponse_Bound)(nil),                   // 255: quorate.v1.DescribeClusterResponse.Bound
+	(*DescribeElectionHistoryResponse_Change)(nil),          // 256: quorate.v1.DescribeElectionHistoryResponse.Change
+	(*DescribeNodeResponse_Setting)(nil),                    // 257: quorate.v1.DescribeNodeResponse.Setting
+	(*DescribeNodeResponse_Port)(nil),                       // 258: quorate.v1.DescribeNodeResponse.Port
+	(*DescribeAuditLogResponse_Entry)(nil),                  // 259: quorate.v1.DescribeAuditLogResponse.Entry
+	(*CheckHealthResponse_OutdatedNodes)(nil),               // 260: quorate.v1.CheckHealthResponse.OutdatedNodes
+	(*CheckHealthResponse_OutdatedNode)(nil),                // 261: quorate.v1.CheckHealthResponse.OutdatedNode
+	(*CheckHealthResponse_RackRisks)(nil),                   // 262: quorate.v1.CheckHealthResponse.RackRisks
+	(*ListenerReport_Names)(nil),                            // 263: quorate.v1.ListenerReport.Names
+	(*RequestContext)(nil),                                  // 264: quorate.v1.RequestContext
+	(*Error)(nil),                                           // 265: quorate.v1.Error
+	(*BrokerEndpoint)(nil),                                  // 266: quorate.v1.BrokerEndpoint
+	(*SupportedFeature)(nil),                                // 267: quorate.v1.SupportedFeature
+	(*Demotion)(nil),                                        // 268: quorate.v1.Demotion
+	(MoveJobType)(0),                                        // 269: quorate.v1.MoveJobType
+	(MoveJobState)(0),                                       // 270: quorate.v1.MoveJobState
+	(*MoveProblem)(nil),                                     // 271: quorate.v1.MoveProblem
+	(*StopTerms)(nil),                                       // 272: quorate.v1.StopTerms
+	(*RestartJob)(nil),                                      // 273: quorate.v1.RestartJob
+	(*BrokerIds)(nil),                                       // 274: quorate.v1.BrokerIds
+	(*LeaderAddress)(nil),                                   // 275: quorate.v1.LeaderAddress
+	(ListenerSecurity)(0),                                   // 276: quorate.v1.ListenerSecurity
+	(*NodeEndpoint)(nil),                                    // 277: quorate.v1.NodeEndpoint
 }
 var file_quorate_v1_admin_proto_depIdxs = []int32{
-	19,  // 0: quorate.v1.CommandsRequest.commands:type_name -> quorate.v1.AdminCommand
-	248, // 1: quorate.v1.CommandsRequest.context:type_name -> quorate.v1.RequestContext
-	24,  // 2: quorate.v1.AdminCommand.create_topics:type_name -> quorate.v1.CreateTopicsRequest
-	27,  // 3: quorate.v1.AdminCommand.delete_topics:type_name -> quorate.v1.DeleteTopicsRequest
-	29,  // 4: quorate.v1.AdminCommand.create_partitions:type_name -> quorate.v1.CreatePartitionsRequest
-	32,  // 5: quorate.v1.AdminCommand.elect_leaders:type_name -> quorate.v1.ElectLeadersRequest
-	48,  // 6: quorate.v1.AdminCommand.unregister_broker:type_name -> quorate.v1.UnregisterBrokerRequest
-	35,  // 7: quorate.v1.AdminCommand.list_topics:type_name -> quorate.v1.ListTopicsRequest
-	37,  // 8: quorate.v1.AdminCommand.describe_topics:type_name -> quorate.v1.DescribeTopicsRequest
-	41,  // 9: quorate.v1.AdminCommand.describe_brokers:type_name -> quorate.v1.DescribeBrokersRequest
-	152, // 10: quorate.v1.AdminCommand.check_health:type_name -> quorate.v1.CheckHealthRequest
-	51,  // 11: quorate.v1.AdminCommand.alter_configs:type_name -> quorate.v1.AlterConfigsRequest
-	54,  // 12: quorate.v1.AdminCommand.incremental_alter_configs:type_name -> quorate.v1.IncrementalAlterConfigsRequest
-	56,  // 13: quorate.v1.AdminCommand.describe_configs:type_name -> quorate.v1.DescribeConfigsRequest
-	60,  // 14: quorate.v1.AdminCommand.alter_partition_reassignments:type_name -> quorate.v1.AlterPartitionReassignmentsRequest
-	62,  // 15: quorate.v1.AdminCommand.list_partition_reassignments:type_name -> quorate.v1.ListPartitionReassignmentsRequest
-	131, // 16: quorate.v1.AdminCommand.update_features:type_name -> quorate.v1.UpdateFeaturesRequest
-	66,  // 17: quorate.v1.AdminCommand.create_acls:type_name -> quorate.v1.CreateAclsRequest
-	68,  // 18: quorate.v1.AdminCommand.delete_acls:type_name -> quorate.v1.DeleteAclsRequest
-	70,  // 19: quorate.v1.AdminCommand.describe_acls:type_name -> quorate.v1.DescribeAclsRequest
-	108, // 20: quorate.v1.AdminCommand.explain:type_name -> quorate.v1.ExplainRequest
-	133, // 21: quorate.v1.AdminCommand.describe_features:type_name -> quorate.v1.DescribeFeaturesRequest
-	113, // 22: quorate.v1.AdminCommand.alter_client_quotas:type_name -> quorate.v1.AlterClientQuotasRequest
-	115, // 23: quorate.v1.AdminCommand.describe_client_quotas:type_name -> quorate.v1.DescribeClientQuotasRequest
-	117, // 24: quorate.v1.AdminCommand.alter_user_scram_credentials:type_name -> quorate.v1.AlterUserScramCredentialsRequest
-	119, // 25: quorate.v1.AdminCommand.describe_user_scram_credentials:type_name -> quorate.v1.DescribeUserScramCredentialsRequest
-	122, // 26: quorate.v1.AdminCommand.create_delegation_token:type_name -> quorate.v1.CreateDelegationTokenRequest
-	125, // 27: quorate.v1.AdminCommand.renew_delegation_token:type_name -> quorate.v1.RenewDelegationTokenRequest
-	127, // 28: quorate.v1.AdminCommand.expire_delegation_token:type_name -> quorate.v1.ExpireDelegationTokenRequest
-	129, // 29: quorate.v1.AdminCommand.describe_delegation_token:type_name -> quorate.v1.DescribeDelegationTokenRequest
-	58,  // 30: quorate.v1.AdminCommand.list_config_resources:type_name -> quorate.v1.ListConfigResourcesRequest
-	106, // 31: quorate.v1.AdminCommand.describe_stop_impact:type_name -> quorate.v1.DescribeStopImpactRequest
-	73,  // 32: quorate.v1.AdminCommand.start_move_job:type_name -> quorate.v1.StartMoveJobRequest
-	75,  // 33: quorate.v1.AdminCommand.cancel_move_job:type_name -> quorate.v1.CancelMoveJobRequest
-	79,  // 34: quorate.v1.AdminCommand.recommission_broker:type_name -> quorate.v1.RecommissionBrokerRequest
-	81,  // 35: quorate.v1.AdminCommand.describe_move_jobs:type_name -> quorate.v1.DescribeMoveJobsRequest
-	85,  // 36: quorate.v1.AdminCommand.demote_brokers:type_name -> quorate.v1.DemoteBrokersRequest
-	87,  // 37: quorate.v1.AdminCommand.promote_brokers:type_name -> quorate.v1.PromoteBrokersRequest
-	104, // 38: quorate.v1.AdminCommand.describe_leaderships:type_name -> quorate.v1.DescribeLeadershipsRequest
-	96,  // 39: quorate.v1.AdminCommand.report_node:type_name -> quorate.v1.ReportNodeRequest
-	77,  // 40: quorate.v1.AdminCommand.throttle_move_job:type_name -> quorate.v1.ThrottleMoveJobRequest
-	89,  // 41: quorate.v1.AdminCommand.start_restart:type_name -> quorate.v1.StartRestartRequest
-	91,  // 42: quorate.v1.AdminCommand.cancel_restart:type_name -> quorate.v1.CancelRestartRequest
-	93,  // 43: quorate.v1.AdminCommand.describe_restart:type_name -> quorate.v1.DescribeRestartRequest
-	21,  // 44: quorate.v1.CommandsResponse.answers:type_name -> quorate.v1.AdminAnswer
-	25,  // 45: quorate.v1.AdminAnswer.create_topics:type_name -> quorate.v1.CreateTopicsResponse
-	28,  // 46: quorate.v1.AdminAnswer.delete_topics:type_name -> quorate.v1.DeleteTopicsResponse
-	30,  // 47: quorate.v1.AdminAnswer.create_partitions:type_name -> quorate.v1.CreatePartitionsResponse
-	33,  // 48: quorate.v1.AdminAnswer.elect_leaders:type_name -> quorate.v1.ElectLeadersResponse
-	49,  // 49: quorate.v1.AdminAnswer.unregister_broker:type_name -> quorate.v1.UnregisterBrokerResponse
-	36,  // 50: quorate.v1.AdminAnswer.list_topics:type_name -> quorate.v1.ListTopicsResponse
-	38,  // 51: quorate.v1.AdminAnswer.describe_topics:type_name -> quorate.v1.DescribeTopicsResponse
-	42,  // 52: quorate.v1.AdminAnswer.describe_brokers:type_name -> quorate.v1.DescribeBrokersResponse
-	154, // 53: quorate.v1.AdminAnswer.check_health:type_name -> quorate.v1.CheckHealthResponse
-	52,  // 54: quorate.v1.AdminAnswer.alter_configs:type_name -> quorate.v1.AlterConfigsResponse
-	55,  // 55: quorate.v1.AdminAnswer.incremental_alter_configs:type_name -> quorate.v1.IncrementalAlterConfigsResponse
-	57,  // 56: quorate.v1.AdminAnswer.describe_configs:type_name -> quorate.v1.DescribeConfigsResponse
-	61,  // 57: quorate.v1.AdminAnswer.alter_partition_reassignments:type_name -> quorate.v1.AlterPartitionReassignmentsResponse
-	63,  // 58: quorate.v1.AdminAnswer.list_partition_reassignments:type_name -> quorate.v1.ListPartitionReassignmentsResponse
-	132, // 59: quorate.v1.AdminAnswer.update_features:type_name -> quorate.v1.UpdateFeaturesResponse
-	67,  // 60: quorate.v1.AdminAnswer.create_acls:type_name -> quorate.v1.CreateAclsResponse
-	69,  // 61: quorate.v1.AdminAnswer.delete_acls:type_name -> quorate.v1.DeleteAclsResponse
-	71,  // 62: quorate.v1.AdminAnswer.describe_acls:type_name -> quorate.v1.DescribeAclsResponse
-	109, // 63: quorate.v1.AdminAnswer.explain:type_name -> quorate.v1.ExplainResponse
-	134, // 64: quorate.v1.AdminAnswer.describe_features:type_name -> quorate.v1.DescribeFeaturesResponse
-	114, // 65: quorate.v1.AdminAnswer.alter_client_quotas:type_name -> quorate.v1.AlterClientQuotasResponse
-	116, // 66: quorate.v1.AdminAnswer.describe_client_quotas:type_name -> quorate.v1.DescribeClientQuotasResponse
-	118, // 67: quorate.v1.AdminAnswer.alter_user_scram_credentials:type_name -> quorate.v1.AlterUserScramCredentialsResponse
-	120, // 68: quorate.v1.AdminAnswer.describe_user_scram_credentials:type_name -> quorate.v1.DescribeUserScramCredentialsResponse
-	123, // 69: quorate.v1.AdminAnswer.create_delegation_token:type_name -> quorate.v1.CreateDelegationTokenResponse
-	126, // 70: quorate.v1.AdminAnswer.renew_delegation_token:type_name -> quorate.v1.RenewDelegationTokenResponse
-	128, // 71: quorate.v1.AdminAnswer.expire_delegation_token:type_name -> quorate.v1.ExpireDelegationTokenResponse
-	130, // 72: quorate.v1.AdminAnswer.describe_delegation_token:type_name -> quorate.v1.DescribeDelegationTokenResponse
-	59,  // 73: quorate.v1.AdminAnswer.list_config_resources:type_name -> quorate.v1.ListConfigResourcesResponse
-	107, // 74: quorate.v1.AdminAnswer.describe_stop_impact:type_name -> quorate.v1.DescribeStopImpactResponse
-	74,  // 75: quorate.v1.AdminAnswer.start_move_job:type_name -> quorate.v1.StartMoveJobResponse
-	76,  // 76: quorate.v1.AdminAnswer.cancel_move_job:type_name -> quorate.v1.CancelMoveJobResponse
-	80,  // 77: quorate.v1.AdminAnswer.recommission_broker:type_name -> quorate.v1.RecommissionBrokerResponse
-	82,  // 78: quorate.v1.AdminAnswer.describe_move_jobs:type_name -> quorate.v1.DescribeMoveJobsResponse
-	86,  // 79: quorate.v1.AdminAnswer.demote_brokers:type_name -> quorate.v1.DemoteBrokersResponse
-	88,  // 80: quorate.v1.AdminAnswer.promote_brokers:type_name -> quorate.v1.PromoteBrokersResponse
-	105, // 81: quorate.v1.AdminAnswer.describe_leaderships:type_name -> quorate.v1.DescribeLeadershipsResponse
-	103, // 82: quorate.v1.AdminAnswer.report_node:type_name -> quorate.v1.ReportNodeResponse
-	78,  // 83: quorate.v1.AdminAnswer.throttle_move_job:type_name -> quorate.v1.ThrottleMoveJobResponse
-	90,  // 84: quorate.v1.AdminAnswer.start_restart:type_name -> quorate.v1.StartRestartResponse
-	92,  // 85: quorate.v1.AdminAnswer.cancel_restart:type_name -> quorate.v1.CancelRestartResponse
-	94,  // 86: quorate.v1.AdminAnswer.describe_restart:type_name -> quorate.v1.DescribeRestartResponse
-	249, // 87: quorate.v1.AdminAnswer.error:type_name -> quorate.v1.Error
-	156, // 88: quorate.v1.NewTopic.assignment:type_name -> quorate.v1.NewTopic.Assignment
-	23,  // 89: quorate.v1.NewTopic.configs:type_name -> quorate.v1.TopicConfig
-	22,  // 90: quorate.v1.CreateTopicsRequest.topics:type_name -> quorate.v1.NewTopic
-	248, // 91: quorate.v1.CreateTopicsRequest.context:type_name -> quorate.v1.RequestContext
-	158, // 92: quorate.v1.CreateTopicsResponse.topics:type_name -> quorate.v1.CreateTopicsResponse.Topic
-	26,  // 93: quorate.v1.DeleteTopicsRequest.topics:type_name -> quorate.v1.TopicSelector
-	248, // 94: quorate.v1.DeleteTopicsRequest.context:type_name -> quorate.v1.RequestContext
-	160, // 95: quorate.v1.DeleteTopicsResponse.topics:type_name -> quorate.v1.DeleteTopicsResponse.Topic
-	161, // 96: quorate.v1.CreatePartitionsRequest.topics:type_name -> quorate.v1.CreatePartitionsRequest.Topic
-	248, // 97: quorate.v1.CreatePartitionsRequest.context:type_name -> quorate.v1.RequestContext
-	164, // 98: quorate.v1.CreatePartitionsResponse.topics:type_name -> quorate.v1.CreatePartitionsResponse.Topic
-	0,   // 99: quorate.v1.ElectLeadersRequest.election_type:type_name -> quorate.v1.ElectionType
-	165, // 100: quorate.v1.ElectLeadersRequest.partitions:type_name -> quorate.v1.ElectLeadersRequest.Partitions
-	248, // 101: quorate.v1.ElectLeadersRequest.context:type_name -> quorate.v1.RequestContext
-	166, // 102: quorate.v1.ElectLeadersResponse.partitions:type_name -> quorate.v1.ElectLeadersResponse.Partition
-	1,   // 103: quorate.v1.ListTopicsRequest.consistency:type_name -> quorate.v1.Consistency
-	248, // 104: quorate.v1.ListTopicsRequest.context:type_name -> quorate.v1.RequestContext
-	167, // 105: quorate.v1.ListTopicsResponse.topics:type_name -> quorate.v1.ListTopicsResponse.Topic
-	34,  // 106: quorate.v1.ListTopicsResponse.read_from:type_name -> quorate.v1.ReadFrom
-	168, // 107: quorate.v1.DescribeTopicsRequest.topics:type_name -> quorate.v1.DescribeTopicsRequest.Selection
-	1,   // 108: quorate.v1.DescribeTopicsRequest.consistency:type_name -> quorate.v1.Consistency
-	248, // 109: quorate.v1.DescribeTopicsRequest.context:type_name -> quorate.v1.RequestContext
-	169, // 110: quorate.v1.DescribeTopicsResponse.topics:type_name -> quorate.v1.DescribeTopicsResponse.Topic
-	34,  // 111: quorate.v1.DescribeTopicsResponse.read_from:type_name -> quorate.v1.ReadFrom
-	40,  // 112: quorate.v1.TopicDescription.partitions:type_name -> quorate.v1.PartitionDescription
-	23,  // 113: quorate.v1.TopicDescription.configs:type_name -> quorate.v1.TopicConfig
-	171, // 114: quorate.v1.DescribeBrokersRequest.brokers:type_name -> quorate.v1.DescribeBrokersRequest.Selection
-	1,   // 115: quorate.v1.DescribeBrokersRequest.consistency:type_name -> quorate.v1.Consistency
-	248, // 116: quorate.v1.DescribeBrokersRequest.context:type_name -> quorate.v1.RequestContext
-	172, // 117: quorate.v1.DescribeBrokersResponse.brokers:type_name -> quorate.v1.DescribeBrokersResponse.Broker
-	34,  // 118: quorate.v1.DescribeBrokersResponse.read_from:type_name -> quorate.v1.ReadFrom
-	250, // 119: quorate.v1.BrokerDescription.listeners:type_name -> quorate.v1.BrokerEndpoint
-	251, // 120: quorate.v1.BrokerDescription.features:type_name -> quorate.v1.SupportedFeature
-	47,  // 121: quorate.v1.BrokerDescription.min_insync_replicas:type_name -> quorate.v1.BrokerMinInsyncReplicas
-	252, // 122: quorate.v1.BrokerDescription.demotion:type_name -> quorate.v1.Demotion
-	44,  // 123: quorate.v1.BrokerDescription.sickness:type_name -> quorate.v1.Sickness
-	45,  // 124: quorate.v1.BrokerDescription.disk_space:type_name -> quorate.v1.DiskSpace
-	99,  // 125: quorate.v1.BrokerDescription.stray_partitions:type_name -> quorate.v1.StrayPartitions
-	100, // 126: quorate.v1.BrokerDescription.saved_tails:type_name -> quorate.v1.SavedTails
-	98,  // 127: quorate.v1.BrokerDescription.near_limits:type_name -> quorate.v1.LimitUses
-	2,   // 128: quorate.v1.Sickness.symptom:type_name -> quorate.v1.Symptom
-	3,   // 129: quorate.v1.Sickness.stage:type_name -> quorate.v1.SicknessStage
-	46,  // 130: quorate.v1.DiskSpace.directories:type_name -> quorate.v1.DirectorySpace
-	248, // 131: quorate.v1.UnregisterBrokerRequest.context:type_name -> quorate.v1.RequestContext
-	4,   // 132: quorate.v1.ConfigResource.type:type_name -> quorate.v1.ConfigResourceType
-	174, // 133: quorate.v1.AlterConfigsRequest.resources:type_name -> quorate.v1.AlterConfigsRequest.Resource
-	248, // 134: quorate.v1.AlterConfigsRequest.context:type_name -> quorate.v1.RequestContext
-	53,  // 135: quorate.v1.AlterConfigsResponse.resources:type_name -> quorate.v1.AlteredResource
-	50,  // 136: quorate.v1.AlteredResource.resource:type_name -> quorate.v1.ConfigResource
-	249, // 137: quorate.v1.AlteredResource.error:type_name -> quorate.v1.Error
-	176, // 138: quorate.v1.IncrementalAlterConfigsRequest.resources:type_name -> quorate.v1.IncrementalAlterConfigsRequest.Resource
-	248, // 139: quorate.v1.IncrementalAlterConfigsRequest.context:type_name -> quorate.v1.RequestContext
-	53,  // 140: quorate.v1.IncrementalAlterConfigsResponse.resources:type_name -> quorate.v1.AlteredResource
-	178, // 141: quorate.v1.DescribeConfigsRequest.resources:type_name -> quorate.v1.DescribeConfigsRequest.Resource
-	1,   // 142: quorate.v1.DescribeConfigsRequest.consistency:type_name -> quorate.v1.Consistency
-	248, // 143: quorate.v1.DescribeConfigsRequest.context:type_name -> quorate.v1.RequestContext
-	180, // 144: quorate.v1.DescribeConfigsResponse.resources:type_name -> quorate.v1.DescribeConfigsResponse.Resource
-	34,  // 145: quorate.v1.DescribeConfigsResponse.read_from:type_name -> quorate.v1.ReadFrom
-	4,   // 146: quorate.v1.ListConfigResourcesRequest.types:type_name -> quorate.v1.ConfigResourceType
-	1,   // 147: quorate.v1.ListConfigResourcesRequest.consistency:type_name -> quorate.v1.Consistency
-	248, // 148: quorate.v1.ListConfigResourcesRequest.context:type_name -> quorate.v1.RequestContext
-	50,  // 149: quorate.v1.ListConfigResourcesResponse.resources:type_name -> quorate.v1.ConfigResource
-	34,  // 150: quorate.v1.ListConfigResourcesResponse.read_from:type_name -> quorate.v1.ReadFrom
-	183, // 151: quorate.v1.AlterPartitionReassignmentsRequest.topics:type_name -> quorate.v1.AlterPartitionReassignmentsRequest.Topic
-	248, // 152: quorate.v1.AlterPartitionReassignmentsRequest.context:type_name -> quorate.v1.RequestContext
-	186, // 153: quorate.v1.AlterPartitionReassignmentsResponse.topics:type_name -> quorate.v1.AlterPartitionReassignmentsResponse.Topic
-	188, // 154: quorate.v1.ListPartitionReassignmentsRequest.topics:type_name -> quorate.v1.ListPartitionReassignmentsRequest.Selection
-	1,   // 155: quorate.v1.ListPartitionReassignmentsRequest.consistency:type_name -> quorate.v1.Consistency
-	248, // 156: quorate.v1.ListPartitionReassignmentsRequest.context:type_name -> quorate.v1.RequestContext
-	190, // 157: quorate.v1.ListPartitionReassignmentsResponse.topics:type_name -> quorate.v1.ListPartitionReassignmentsResponse.Topic
-	34,  // 158: quorate.v1.ListPartitionReassignmentsResponse.read_from:type_name -> quorate.v1.ReadFrom
-	8,   // 159: quorate.v1.Acl.resource_type:type_name -> quorate.v1.AclResourceType
-	9,   // 160: quorate.v1.Acl.pattern_type:type_name -> quorate.v1.AclPatternType
-	10,  // 161: quorate.v1.Acl.operation:type_name -> quorate.v1.AclOperation
-	11,  // 162: quorate.v1.Acl.permission_type:type_name -> quorate.v1.AclPermissionType
-	8,   // 163: quorate.v1.AclFilter.resource_type:type_name -> quorate.v1.AclResourceType
-	9,   // 164: quorate.v1.AclFilter.pattern_type:type_name -> quorate.v1.AclPatternType
-	10,  // 165: quorate.v1.AclFilter.operation:type_name -> quorate.v1.AclOperation
-	11,  // 166: quorate.v1.AclFilter.permission_type:type_name -> quorate.v1.AclPermissionType
-	64,  // 167: quorate.v1.CreateAclsRequest.acls:type_name -> quorate.v1.Acl
-	248, // 168: quorate.v1.CreateAclsRequest.context:type_name -> quorate.v1.RequestContext
-	192, // 169: quorate.v1.CreateAclsResponse.results:type_name -> quorate.v1.CreateAclsResponse.Result
-	65,  // 170: quorate.v1.DeleteAclsRequest.filters:type_name -> quorate.v1.AclFilter
-	248, // 171: quorate.v1.DeleteAclsRequest.context:type_name -> quorate.v1.RequestContext
-	193, // 172: quorate.v1.DeleteAclsResponse.results:type_name -> quorate.v1.DeleteAclsResponse.Result
-	65,  // 173: quorate.v1.DescribeAclsRequest.filter:type_name -> quorate.v1.AclFilter
-	1,   // 174: quorate.v1.DescribeAclsRequest.consistency:type_name -> quorate.v1.Consistency
-	248, // 175: quorate.v1.DescribeAclsRequest.context:type_name -> quorate.v1.RequestContext
-	64,  // 176: quorate.v1.DescribeAclsResponse.acls:type_name -> quorate.v1.Acl
-	34,  // 177: quorate.v1.DescribeAclsResponse.read_from:type_name -> quorate.v1.ReadFrom
-	253, // 178: quorate.v1.StartMoveJobRequest.type:type_name -> quorate.v1.MoveJobType
-	72,  // 179: quorate.v1.StartMoveJobRequest.moves:type_name -> quorate.v1.PartitionMove
-	248, // 180: quorate.v1.StartMoveJobRequest.context:type_name -> quorate.v1.RequestContext
-	248, // 181: quorate.v1.CancelMoveJobRequest.context:type_name -> quorate.v1.RequestContext
-	248, // 182: quorate.v1.ThrottleMoveJobRequest.context:type_name -> quorate.v1.RequestContext
-	248, // 183: quorate.v1.RecommissionBrokerRequest.context:type_name -> quorate.v1.RequestContext
-	1,   // 184: quorate.v1.DescribeMoveJobsRequest.consistency:type_name -> quorate.v1.Consistency
-	248, // 185: quorate.v1.DescribeMoveJobsRequest.context:type_name -> quorate.v1.RequestContext
-	84,  // 186: quorate.v1.DescribeMoveJobsResponse.jobs:type_name -> quorate.v1.MoveJobDescription
-	34,  // 187: quorate.v1.DescribeMoveJobsResponse.read_from:type_name -> quorate.v1.ReadFrom
-	83,  // 188: quorate.v1.DescribeMoveJobsResponse.healing:type_name -> quorate.v1.HealingStatus
-	253, // 189: quorate.v1.MoveJobDescription.type:type_name -> quorate.v1.MoveJobType
-	254, // 190: quorate.v1.MoveJobDescription.state:type_name -> quorate.v1.MoveJobState
-	255, // 191: quorate.v1.MoveJobDescription.problems:type_name -> quorate.v1.MoveProblem
-	72,  // 192: quorate.v1.MoveJobDescription.moves_in_progress:type_name -> quorate.v1.PartitionMove
-	248, // 193: quorate.v1.DemoteBrokersRequest.context:type_name -> quorate.v1.RequestContext
-	248, // 194: quorate.v1.PromoteBrokersRequest.context:type_name -> quorate.v1.RequestContext
-	256, // 195: quorate.v1.StartRestartRequest.terms:type_name -> quorate.v1.StopTerms
-	248, // 196: quorate.v1.StartRestartRequest.context:type_name -> quorate.v1.RequestContext
-	194, // 197: quorate.v1.StartRestartResponse.nodes:type_name -> quorate.v1.StartRestartResponse.Node
-	248, // 198: quorate.v1.CancelRestartRequest.context:type_name -> quorate.v1.RequestContext
-	1,   // 199: quorate.v1.DescribeRestartRequest.consistency:type_name -> quorate.v1.Consistency
-	248, // 200: quorate.v1.DescribeRestartRequest.context:type_name -> quorate.v1.RequestContext
-	257, // 201: quorate.v1.DescribeRestartResponse.job:type_name -> quorate.v1.RestartJob
-	34,  // 202: quorate.v1.DescribeRestartResponse.read_from:type_name -> quorate.v1.ReadFrom
-	195, // 203: quorate.v1.NodeRun.check:type_name -> quorate.v1.NodeRun.StartCheck
-	101, // 204: quorate.v1.ReportNodeRequest.disks:type_name -> quorate.v1.DiskSighting
-	102, // 205: quorate.v1.ReportNodeRequest.brokers:type_name -> quorate.v1.BrokerSighting
-	99,  // 206: quorate.v1.ReportNodeRequest.stray_partitions:type_name -> quorate.v1.StrayPartitions
-	100, // 207: quorate.v1.ReportNodeRequest.saved_tails:type_name -> quorate.v1.SavedTails
-	98,  // 208: quorate.v1.ReportNodeRequest.near_limits:type_name -> quorate.v1.LimitUses
-	198, // 209: quorate.v1.ReportNodeRequest.client_ports:type_name -> quorate.v1.ReportNodeRequest.Sightings
-	199, // 210: quorate.v1.ReportNodeRequest.idempotent_topics:type_name -> quorate.v1.ReportNodeRequest.Topics
-	95,  // 211: quorate.v1.ReportNodeRequest.run:type_name -> quorate.v1.NodeRun
-	196, // 212: quorate.v1.ReportNodeRequest.log_ends:type_name -> quorate.v1.ReportNodeRequest.ReadEndsResult
-	248, // 213: quorate.v1.ReportNodeRequest.context:type_name -> quorate.v1.RequestContext
-	97,  // 214: quorate.v1.LimitUses.uses:type_name -> quorate.v1.LimitUse
-	12,  // 215: quorate.v1.DiskSighting.operation:type_name -> quorate.v1.DiskOperation
-	207, // 216: quorate.v1.ReportNodeResponse.watched:type_name -> quorate.v1.ReportNodeResponse.WatchedBroker
-	208, // 217: quorate.v1.ReportNodeResponse.end:type_name -> quorate.v1.ReportNodeResponse.EndOrder
-	206, // 218: quorate.v1.ReportNodeResponse.disconnect:type_name -> quorate.v1.ReportNodeResponse.DisconnectOrder
-	200, // 219: quorate.v1.ReportNodeResponse.let_in:type_name -> quorate.v1.ReportNodeResponse.LetInOrder
-	201, // 220: quorate.v1.ReportNodeResponse.read_ends:type_name -> quorate.v1.ReportNodeResponse.ReadEndsOrder
-	203, // 221: quorate.v1.ReportNodeResponse.save_tails:type_name -> quorate.v1.ReportNodeResponse.SaveTailsOrder
-	205, // 222: quorate.v1.ReportNodeResponse.disconnect_from:type_name -> quorate.v1.ReportNodeResponse.WatchedBrokers
-	1,   // 223: quorate.v1.DescribeLeadershipsRequest.consistency:type_name -> quorate.v1.Consistency
-	248, // 224: quorate.v1.DescribeLeadershipsRequest.context:type_name -> quorate.v1.RequestContext
-	209, // 225: quorate.v1.DescribeLeadershipsResponse.topics:type_name -> quorate.v1.DescribeLeadershipsResponse.Topic
-	34,  // 226: quorate.v1.DescribeLeadershipsResponse.read_from:type_name -> quorate.v1.ReadFrom
-	1,   // 227: quorate.v1.DescribeStopImpactRequest.consistency:type_name -> quorate.v1.Consistency
-	210, // 228: quorate.v1.DescribeStopImpactRequest.silent_broker_ids:type_name -> quorate.v1.DescribeStopImpactRequest.Brokers
-	248, // 229: quorate.v1.DescribeStopImpactRequest.context:type_name -> quorate.v1.RequestContext
-	212, // 230: quorate.v1.DescribeStopImpactResponse.topics:type_name -> quorate.v1.DescribeStopImpactResponse.Topic
-	34,  // 231: quorate.v1.DescribeStopImpactResponse.read_from:type_name -> quorate.v1.ReadFrom
-	211, // 232: quorate.v1.DescribeStopImpactResponse.lasting_offline:type_name -> quorate.v1.DescribeStopImpactResponse.Lasting
-	211, // 233: quorate.v1.DescribeStopImpactResponse.lasting_under_min_isr:type_name -> quorate.v1.DescribeStopImpactResponse.Lasting
-	214, // 234: quorate.v1.ExplainRequest.partitions:type_name -> quorate.v1.ExplainRequest.Partition
-	1,   // 235: quorate.v1.ExplainRequest.consistency:type_name -> quorate.v1.Consistency
-	248, // 236: quorate.v1.ExplainRequest.context:type_name -> quorate.v1.RequestContext
-	215, // 237: quorate.v1.ExplainResponse.brokers:type_name -> quorate.v1.ExplainResponse.Broker
-	216, // 238: quorate.v1.ExplainResponse.partitions:type_name -> quorate.v1.ExplainResponse.Partition
-	34,  // 239: quorate.v1.ExplainResponse.read_from:type_name -> quorate.v1.ReadFrom
-	217, // 240: quorate.v1.PartitionExplanation.replicas:type_name -> quorate.v1.PartitionExplanation.Replica
-	219, // 241: quorate.v1.PartitionExplanation.preferred_election:type_name -> quorate.v1.PartitionExplanation.Forecast
-	219, // 242: quorate.v1.PartitionExplanation.unclean_election:type_name -> quorate.v1.PartitionExplanation.Forecast
-	220, // 243: quorate.v1.AlterClientQuotasRequest.entries:type_name -> quorate.v1.AlterClientQuotasRequest.Entry
-	248, // 244: quorate.v1.AlterClientQuotasRequest.context:type_name -> quorate.v1.RequestContext
-	222, // 245: quorate.v1.AlterClientQuotasResponse.results:type_name -> quorate.v1.AlterClientQuotasResponse.Result
-	223, // 246: quorate.v1.DescribeClientQuotasRequest.parts:type_name -> quorate.v1.DescribeClientQuotasRequest.Part
-	1,   // 247: quorate.v1.DescribeClientQuotasRequest.consistency:type_name -> quorate.v1.Consistency
-	248, // 248: quorate.v1.DescribeClientQuotasRequest.context:type_name -> quorate.v1.RequestContext
-	224, // 249: quorate.v1.DescribeClientQuotasResponse.entries:type_name -> quorate.v1.DescribeClientQuotasResponse.Entry
-	34,  // 250: quorate.v1.DescribeClientQuotasResponse.read_from:type_name -> quorate.v1.ReadFrom
-	226, // 251: quorate.v1.AlterUserScramCredentialsRequest.deletions:type_name -> quorate.v1.AlterUserScramCredentialsRequest.Deletion
-	227, // 252: quorate.v1.AlterUserScramCredentialsRequest.upsertions:type_name -> quorate.v1.AlterUserScramCredentialsRequest.Upsertion
-	248, // 253: quorate.v1.AlterUserScramCredentialsRequest.context:type_name -> quorate.v1.RequestContext
-	228, // 254: quorate.v1.AlterUserScramCredentialsResponse.results:type_name -> quorate.v1.AlterUserScramCredentialsResponse.Result
-	229, // 255: quorate.v1.DescribeUserScramCredentialsRequest.selection:type_name -> quorate.v1.DescribeUserScramCredentialsRequest.Selection
-	1,   // 256: quorate.v1.DescribeUserScramCredentialsRequest.consistency:type_name -> quorate.v1.Consistency
-	248, // 257: quorate.v1.DescribeUserScramCredentialsRequest.context:type_name -> quorate.v1.RequestContext
-	230, // 258: quorate.v1.DescribeUserScramCredentialsResponse.users:type_name -> quorate.v1.DescribeUserScramCredentialsResponse.User
-	34,  // 259: quorate.v1.DescribeUserScramCredentialsResponse.read_from:type_name -> quorate.v1.ReadFrom
-	248, // 260: quorate.v1.CreateDelegationTokenRequest.context:type_name -> quorate.v1.RequestContext
-	121, // 261: quorate.v1.CreateDelegationTokenResponse.token:type_name -> quorate.v1.DelegationToken
-	124, // 262: quorate.v1.RenewDelegationTokenRequest.token:type_name -> quorate.v1.TokenSelector
-	248, // 263: quorate.v1.RenewDelegationTokenRequest.context:type_name -> quorate.v1.RequestContext
-	249, // 264: quorate.v1.RenewDelegationTokenResponse.error:type_name -> quorate.v1.Error
-	124, // 265: quorate.v1.ExpireDelegationTokenRequest.token:type_name -> quorate.v1.TokenSelector
-	248, // 266: quorate.v1.ExpireDelegationTokenRequest.context:type_name -> quorate.v1.RequestContext
-	249, // 267: quorate.v1.ExpireDelegationTokenResponse.error:type_name -> quorate.v1.Error
-	232, // 268: quorate.v1.DescribeDelegationTokenRequest.selection:type_name -> quorate.v1.DescribeDelegationTokenRequest.Selection
-	1,   // 269: quorate.v1.DescribeDelegationTokenRequest.consistency:type_name -> quorate.v1.Consistency
-	248, // 270: quorate.v1.DescribeDelegationTokenRequest.context:type_name -> quorate.v1.RequestContext
-	121, // 271: quorate.v1.DescribeDelegationTokenResponse.tokens:type_name -> quorate.v1.DelegationToken
-	34,  // 272: quorate.v1.DescribeDelegationTokenResponse.read_from:type_name -> quorate.v1.ReadFrom
-	233, // 273: quorate.v1.UpdateFeaturesRequest.updates:type_name -> quorate.v1.UpdateFeaturesRequest.Update
-	248, // 274: quorate.v1.UpdateFeaturesRequest.context:type_name -> quorate.v1.RequestContext
-	1,   // 275: quorate.v1.DescribeFeaturesRequest.consistency:type_name -> quorate.v1.Consistency
-	248, // 276: quorate.v1.DescribeFeaturesRequest.context:type_name -> quorate.v1.RequestContext
-	234, // 277: quorate.v1.DescribeFeaturesResponse.features:type_name -> quorate.v1.DescribeFeaturesResponse.Feature
-	34,  // 278: quorate.v1.DescribeFeaturesResponse.read_from:type_name -> quorate.v1.ReadFrom
-	1,   // 279: quorate.v1.DescribeQuorumRequest.consistency:type_name -> quorate.v1.Consistency
-	248, // 280: quorate.v1.DescribeQuorumRequest.context:type_name -> quorate.v1.RequestContext
-	235, // 281: quorate.v1.DescribeQuorumResponse.voters:type_name -> quorate.v1.DescribeQuorumResponse.Replica
-	235, // 282: quorate.v1.DescribeQuorumResponse.observers:type_name -> quorate.v1.DescribeQuorumResponse.Replica
-	137, // 283: quorate.v1.DescribeQuorumResponse.state_alarm:type_name -> quorate.v1.StateAlarm
-	258, // 284: quorate.v1.DescribeQuorumResponse.removed_voter_ids:type_name -> quorate.v1.BrokerIds
-	236, // 285: quorate.v1.StateAlarm.groups:type_name -> quorate.v1.StateAlarm.Group
-	238, // 286: quorate.v1.ChangeVotersRequest.add:type_name -> quorate.v1.ChangeVotersRequest.Add
-	239, // 287: quorate.v1.ChangeVotersRequest.remove:type_name -> quorate.v1.ChangeVotersRequest.Remove
-	248, // 288: quorate.v1.ChangeVotersRequest.context:type_name -> quorate.v1.RequestContext
-	248, // 289: quorate.v1.TransferLeadershipRequest.context:type_name -> quorate.v1.RequestContext
-	248, // 290: quorate.v1.DescribeClusterRequest.context:type_name -> quorate.v1.RequestContext
-	259, // 291: quorate.v1.DescribeClusterResponse.leader:type_name -> quorate.v1.LeaderAddress
-	240, // 292: quorate.v1.DescribeClusterResponse.bounds:type_name -> quorate.v1.DescribeClusterResponse.Bound
-	98,  // 293: quorate.v1.DescribeClusterResponse.near_limits:type_name -> quorate.v1.LimitUses
-	248, // 294: quorate.v1.DescribeElectionHistoryRequest.context:type_name -> quorate.v1.RequestContext
-	241, // 295: quorate.v1.DescribeElectionHistoryResponse.changes:type_name -> quorate.v1.DescribeElectionHistoryResponse.Change
-	248, // 296: quorate.v1.DescribeNodeRequest.context:type_name -> quorate.v1.RequestContext
-	242, // 297: quorate.v1.DescribeNodeResponse.settings:type_name -> quorate.v1.DescribeNodeResponse.Setting
-	242, // 298: quorate.v1.DescribeNodeResponse.broker_settings:type_name -> quorate.v1.DescribeNodeResponse.Setting
-	243, // 299: quorate.v1.DescribeNodeResponse.ports:type_name -> quorate.v1.DescribeNodeResponse.Port
-	97,  // 300: quorate.v1.DescribeNodeResponse.limits:type_name -> quorate.v1.LimitUse
-	248, // 301: quorate.v1.DescribeAuditLogRequest.context:type_name -> quorate.v1.RequestContext
-	244, // 302: quorate.v1.DescribeAuditLogResponse.entries:type_name -> quorate.v1.DescribeAuditLogResponse.Entry
-	248, // 303: quorate.v1.PrepareHandBackRequest.context:type_name -> quorate.v1.RequestContext
-	16,  // 304: quorate.v1.PrepareHandBackResponse.step:type_name -> quorate.v1.HandBackStep
-	248, // 305: quorate.v1.CheckHealthRequest.context:type_name -> quorate.v1.RequestContext
-	153, // 306: quorate.v1.CheckHealthResponse.failed_directories:type_name -> quorate.v1.FailedDirectory
-	247, // 307: quorate.v1.CheckHealthResponse.rack_risks:type_name -> quorate.v1.CheckHealthResponse.RackRisks
-	245, // 308: quorate.v1.CheckHealthResponse.outdated_nodes:type_name -> quorate.v1.CheckHealthResponse.OutdatedNodes
-	17,  // 309: quorate.v1.RackRisk.remedy:type_name -> quorate.v1.RackRemedy
-	157, // 310: quorate.v1.NewTopic.Assignment.partitions:type_name -> quorate.v1.NewTopic.PartitionReplicas
-	159, // 311: quorate.v1.CreateTopicsResponse.Topic.created:type_name -> quorate.v1.CreateTopicsResponse.Created
-	249, // 312: quorate.v1.CreateTopicsResponse.Topic.error:type_name -> quorate.v1.Error
-	249, // 313: quorate.v1.DeleteTopicsResponse.Topic.error:type_name -> quorate.v1.Error
-	162, // 314: quorate.v1.CreatePartitionsRequest.Topic.assignment:type_name -> quorate.v1.CreatePartitionsRequest.Assignment
-	163, // 315: quorate.v1.CreatePartitionsRequest.Assignment.partitions:type_name -> quorate.v1.CreatePartitionsRequest.Replicas
-	249, // 316: quorate.v1.CreatePartitionsResponse.Topic.error:type_name -> quorate.v1.Error
-	31,  // 317: quorate.v1.ElectLeadersRequest.Partitions.partitions:type_name -> quorate.v1.TopicPartition
-	249, // 318: quorate.v1.ElectLeadersResponse.Partition.error:type_name -> quorate.v1.Error
-	26,  // 319: quorate.v1.DescribeTopicsRequest.Selection.topics:type_name -> quorate.v1.TopicSelector
-	39,  // 320: quorate.v1.DescribeTopicsResponse.Topic.description:type_name -> quorate.v1.TopicDescription
-	170, // 321: quorate.v1.DescribeTopicsResponse.Topic.refused:type_name -> quorate.v1.DescribeTopicsResponse.Refused
-	26,  // 322: quorate.v1.DescribeTopicsResponse.Refused.topic:type_name -> quorate.v1.TopicSelector
-	249, // 323: quorate.v1.DescribeTopicsResponse.Refused.error:type_name -> quorate.v1.Error
-	43,  // 324: quorate.v1.DescribeBrokersResponse.Broker.description:type_name -> quorate.v1.BrokerDescription
-	173, // 325: quorate.v1.DescribeBrokersResponse.Broker.refused:type_name -> quorate.v1.DescribeBrokersResponse.Refused
-	249, // 326: quorate.v1.DescribeBrokersResponse.Refused.error:type_name -> quorate.v1.Error
-	50,  // 327: quorate.v1.AlterConfigsRequest.Resource.resource:type_name -> quorate.v1.ConfigResource
-	175, // 328: quorate.v1.AlterConfigsRequest.Resource.configs:type_name -> quorate.v1.AlterConfigsRequest.Config
-	50,  // 329: quorate.v1.IncrementalAlterConfigsRequest.Resource.resource:type_name -> quorate.v1.ConfigResource
-	177, // 330: quorate.v1.IncrementalAlterConfigsRequest.Resource.changes:type_name -> quorate.v1.IncrementalAlterConfigsRequest.Change
-	5,   // 331: quorate.v1.IncrementalAlterConfigsRequest.Change.operation:type_name -> quorate.v1.ConfigOperation
-	50,  // 332: quorate.v1.DescribeConfigsRequest.Resource.resource:type_name -> quorate.v1.ConfigResource
-	179, // 333: quorate.v1.DescribeConfigsRequest.Resource.names:type_name -> quorate.v1.DescribeConfigsRequest.Names
-	50,  // 334: quorate.v1.DescribeConfigsResponse.Resource.resource:type_name -> quorate.v1.ConfigResource
-	181, // 335: quorate.v1.DescribeConfigsResponse.Resource.configs:type_name -> quorate.v1.DescribeConfigsResponse.Config
-	249, // 336: quorate.v1.DescribeConfigsResponse.Resource.error:type_name -> quorate.v1.Error
-	7,   // 337: quorate.v1.DescribeConfigsResponse.Config.type:type_name -> quorate.v1.ConfigType
-	182, // 338: quorate.v1.DescribeConfigsResponse.Config.synonyms:type_name -> quorate.v1.DescribeConfigsResponse.Synonym
-	6,   // 339: quorate.v1.DescribeConfigsResponse.Synonym.source:type_name -> quorate.v1.ConfigSource
-	184, // 340: quorate.v1.AlterPartitionReassignmentsRequest.Topic.partitions:type_name -> quorate.v1.AlterPartitionReassignmentsRequest.Partition
-	185, // 341: quorate.v1.AlterPartitionReassignmentsRequest.Partition.target:type_name -> quorate.v1.AlterPartitionReassignmentsRequest.Replicas
-	187, // 342: quorate.v1.AlterPartitionReassignmentsResponse.Topic.partitions:type_name -> quorate.v1.AlterPartitionReassignmentsResponse.Partition
-	249, // 343: quorate.v1.AlterPartitionReassignmentsResponse.Partition.error:type_name -> quorate.v1.Error
-	189, // 344: quorate.v1.ListPartitionReassignmentsRequest.Selection.topics:type_name -> quorate.v1.ListPartitionReassignmentsRequest.Topic
-	191, // 345: quorate.v1.ListPartitionReassignmentsResponse.Topic.partitions:type_name -> quorate.v1.ListPartitionReassignmentsResponse.Partition
-	249, // 346: quorate.v1.CreateAclsResponse.Result.error:type_name -> quorate.v1.Error
-	64,  // 347: quorate.v1.DeleteAclsResponse.Result.acls:type_name -> quorate.v1.Acl
-	197, // 348: quorate.v1.ReportNodeRequest.ReadEndsResult.ends:type_name -> quorate.v1.ReportNodeRequest.ComparedLogEnd
-	102, // 349: quorate.v1.ReportNodeRequest.Sightings.sightings:type_name -> quorate.v1.BrokerSighting
-	202, // 350: quorate.v1.ReportNodeResponse.ReadEndsOrder.logs:type_name -> quorate.v1.ReportNodeResponse.ComparedLog
-	204, // 351: quorate.v1.ReportNodeResponse.SaveTailsOrder.tails:type_name -> quorate.v1.ReportNodeResponse.LogTail
-	207, // 352: quorate.v1.ReportNodeResponse.WatchedBrokers.brokers:type_name -> quorate.v1.ReportNodeResponse.WatchedBroker
-	250, // 353: quorate.v1.ReportNodeResponse.WatchedBroker.listeners:type_name -> quorate.v1.BrokerEndpoint
-	13,  // 354: quorate.v1.DescribeLeadershipsResponse.Topic.cause:type_name -> quorate.v1.KeptCause
-	213, // 355: quorate.v1.DescribeStopImpactResponse.Topic.offline:type_name -> quorate.v1.DescribeStopImpactResponse.Partitions
-	213, // 356: quorate.v1.DescribeStopImpactResponse.Topic.under_min_isr:type_name -> quorate.v1.DescribeStopImpactResponse.Partitions
-	110, // 357: quorate.v1.ExplainResponse.Broker.explanation:type_name -> quorate.v1.BrokerExplanation
-	249, // 358: quorate.v1.ExplainResponse.Broker.error:type_name -> quorate.v1.Error
-	111, // 359: quorate.v1.ExplainResponse.Partition.explanation:type_name -> quorate.v1.PartitionExplanation
-	249, // 360: quorate.v1.ExplainResponse.Partition.error:type_name -> quorate.v1.Error
-	218, // 361: quorate.v1.PartitionExplanation.Replica.log_end:type_name -> quorate.v1.PartitionExplanation.LogEnd
-	112, // 362: quorate.v1.AlterClientQuotasRequest.Entry.entity:type_name -> quorate.v1.QuotaEntityPart
-	221, // 363: quorate.v1.AlterClientQuotasRequest.Entry.changes:type_name -> quorate.v1.AlterClientQuotasRequest.Change
-	249, // 364: quorate.v1.AlterClientQuotasResponse.Result.error:type_name -> quorate.v1.Error
-	14,  // 365: quorate.v1.DescribeClientQuotasRequest.Part.match:type_name -> quorate.v1.QuotaMatch
-	112, // 366: quorate.v1.DescribeClientQuotasResponse.Entry.entity:type_name -> quorate.v1.QuotaEntityPart
-	225, // 367: quorate.v1.DescribeClientQuotasResponse.Entry.values:type_name -> quorate.v1.DescribeClientQuotasResponse.Value
-	249, // 368: quorate.v1.AlterUserScramCredentialsResponse.Result.error:type_name -> quorate.v1.Error
-	231, // 369: quorate.v1.DescribeUserScramCredentialsResponse.User.credentials:type_name -> quorate.v1.DescribeUserScramCredentialsResponse.Credential
-	249, // 370: quorate.v1.DescribeUserScramCredentialsResponse.User.error:type_name -> quorate.v1.Error
-	15,  // 371: quorate.v1.UpdateFeaturesRequest.Update.upgrade_type:type_name -> quorate.v1.FeatureUpgradeType
-	260, // 372: quorate.v1.DescribeQuorumResponse.Replica.endpoints:type_name -> quorate.v1.NodeEndpoint
-	237, // 373: quorate.v1.StateAlarm.Group.members:type_name -> quorate.v1.StateAlarm.Member
-	260, // 374: quorate.v1.ChangeVotersRequest.Add.endpoints:type_name -> quorate.v1.NodeEndpoint
-	246, // 375: quorate.v1.CheckHealthResponse.OutdatedNodes.nodes:type_name -> quorate.v1.CheckHealthResponse.OutdatedNode
-	155, // 376: quorate.v1.CheckHealthResponse.RackRisks.risks:type_name -> quorate.v1.RackRisk
-	24,  // 377: quorate.v1.AdminService.CreateTopics:input_type -> quorate.v1.CreateTopicsRequest
-	27,  // 378: quorate.v1.AdminService.DeleteTopics:input_type -> quorate.v1.DeleteTopicsRequest
-	35,  // 379: quorate.v1.AdminService.ListTopics:input_type -> quorate.v1.ListTopicsRequest
-	37,  // 380: quorate.v1.AdminService.DescribeTopics:input_type -> quorate.v1.DescribeTopicsRequest
-	29,  // 381: quorate.v1.AdminService.CreatePartitions:input_type -> quorate.v1.CreatePartitionsRequest
-	32,  // 382: quorate.v1.AdminService.ElectLeaders:input_type -> quorate.v1.ElectLeadersRequest
-	41,  // 383: quorate.v1.AdminService.DescribeBrokers:input_type -> quorate.v1.DescribeBrokersRequest
-	48,  // 384: quorate.v1.AdminService.UnregisterBroker:input_type -> quorate.v1.UnregisterBrokerRequest
-	51,  // 385: quorate.v1.AdminService.AlterConfigs:input_type -> quorate.v1.AlterConfigsRequest
-	54,  // 386: quorate.v1.AdminService.IncrementalAlterConfigs:input_type -> quorate.v1.IncrementalAlterConfigsRequest
-	56,  // 387: quorate.v1.AdminService.DescribeConfigs:input_type -> quorate.v1.DescribeConfigsRequest
-	58,  // 388: quorate.v1.AdminService.ListConfigResources:input_type -> quorate.v1.ListConfigResourcesRequest
-	60,  // 389: quorate.v1.AdminService.AlterPartitionReassignments:input_type -> quorate.v1.AlterPartitionReassignmentsRequest
-	62,  // 390: quorate.v1.AdminService.ListPartitionReassignments:input_type -> quorate.v1.ListPartitionReassignmentsRequest
-	66,  // 391: quorate.v1.AdminService.CreateAcls:input_type -> quorate.v1.CreateAclsRequest
-	68,  // 392: quorate.v1.AdminService.DeleteAcls:input_type -> quorate.v1.DeleteAclsRequest
-	70,  // 393: quorate.v1.AdminService.DescribeAcls:input_type -> quorate.v1.DescribeAclsRequest
-	113, // 394: quorate.v1.AdminService.AlterClientQuotas:input_type -> quorate.v1.AlterClientQuotasRequest
-	115, // 395: quorate.v1.AdminService.DescribeClientQuotas:input_type -> quorate.v1.DescribeClientQuotasRequest
-	117, // 396: quorate.v1.AdminService.AlterUserScramCredentials:input_type -> quorate.v1.AlterUserScramCredentialsRequest
-	119, // 397: quorate.v1.AdminService.DescribeUserScramCredentials:input_type -> quorate.v1.DescribeUserScramCredentialsRequest
-	122, // 398: quorate.v1.AdminService.CreateDelegationToken:input_type -> quorate.v1.CreateDelegationTokenRequest
-	125, // 399: quorate.v1.AdminService.RenewDelegationToken:input_type -> quorate.v1.RenewDelegationTokenRequest
-	127, // 400: quorate.v1.AdminService.ExpireDelegationToken:input_type -> quorate.v1.ExpireDelegationTokenRequest
-	129, // 401: quorate.v1.AdminService.DescribeDelegationToken:input_type -> quorate.v1.DescribeDelegationTokenRequest
-	108, // 402: quorate.v1.AdminService.Explain:input_type -> quorate.v1.ExplainRequest
-	106, // 403: quorate.v1.AdminService.DescribeStopImpact:input_type -> quorate.v1.DescribeStopImpactRequest
-	73,  // 404: quorate.v1.AdminService.StartMoveJob:input_type -> quorate.v1.StartMoveJobRequest
-	75,  // 405: quorate.v1.AdminService.CancelMoveJob:input_type -> quorate.v1.CancelMoveJobRequest
-	79,  // 406: quorate.v1.AdminService.RecommissionBroker:input_type -> quorate.v1.RecommissionBrokerRequest
-	81,  // 407: quorate.v1.AdminService.DescribeMoveJobs:input_type -> quorate.v1.DescribeMoveJobsRequest
-	133, // 408: quorate.v1.AdminService.DescribeFeatures:input_type -> quorate.v1.DescribeFeaturesRequest
-	131, // 409: quorate.v1.AdminService.UpdateFeatures:input_type -> quorate.v1.UpdateFeaturesRequest
-	135, // 410: quorate.v1.AdminService.DescribeQuorum:input_type -> quorate.v1.DescribeQuorumRequest
-	138, // 411: quorate.v1.AdminService.ChangeVoters:input_type -> quorate.v1.ChangeVotersRequest
-	140, // 412: quorate.v1.AdminService.TransferLeadership:input_type -> quorate.v1.TransferLeadershipRequest
-	142, // 413: quorate.v1.AdminService.DescribeCluster:input_type -> quorate.v1.DescribeClusterRequest
-	144, // 414: quorate.v1.AdminService.DescribeElectionHistory:input_type -> quorate.v1.DescribeElectionHistoryRequest
-	148, // 415: quorate.v1.AdminService.DescribeAuditLog:input_type -> quorate.v1.DescribeAuditLogRequest
-	146, // 416: quorate.v1.AdminService.DescribeNode:input_type -> quorate.v1.DescribeNodeRequest
-	150, // 417: quorate.v1.AdminService.PrepareHandBack:input_type -> quorate.v1.PrepareHandBackRequest
-	152, // 418: quorate.v1.AdminService.CheckHealth:input_type -> quorate.v1.CheckHealthRequest
-	85,  // 419: quorate.v1.AdminService.DemoteBrokers:input_type -> quorate.v1.DemoteBrokersRequest
-	87,  // 420: quorate.v1.AdminService.PromoteBrokers:input_type -> quorate.v1.PromoteBrokersRequest
-	104, // 421: quorate.v1.AdminService.DescribeLeaderships:input_type -> quorate.v1.DescribeLeadershipsRequest
-	96,  // 422: quorate.v1.AdminService.ReportNode:input_type -> quorate.v1.ReportNodeRequest
-	77,  // 423: quorate.v1.AdminService.ThrottleMoveJob:input_type -> quorate.v1.ThrottleMoveJobRequest
-	89,  // 424: quorate.v1.AdminService.StartRestart:input_type -> quorate.v1.StartRestartRequest
-	91,  // 425: quorate.v1.AdminService.CancelRestart:input_type -> quorate.v1.CancelRestartRequest
-	93,  // 426: quorate.v1.AdminService.DescribeRestart:input_type -> quorate.v1.DescribeRestartRequest
-	18,  // 427: quorate.v1.AdminService.Commands:input_type -> quorate.v1.CommandsRequest
-	25,  // 428: quorate.v1.AdminService.CreateTopics:output_type -> quorate.v1.CreateTopicsResponse
-	28,  // 429: quorate.v1.AdminService.DeleteTopics:output_type -> quorate.v1.DeleteTopicsResponse
-	36,  // 430: quorate.v1.AdminService.ListTopics:output_type -> quorate.v1.ListTopicsResponse
-	38,  // 431: quorate.v1.AdminService.DescribeTopics:output_type -> quorate.v1.DescribeTopicsResponse
-	30,  // 432: quorate.v1.AdminService.CreatePartitions:output_type -> quorate.v1.CreatePartitionsResponse
-	33,  // 433: quorate.v1.AdminService.ElectLeaders:output_type -> quorate.v1.ElectLeadersResponse
-	42,  // 434: quorate.v1.AdminService.DescribeBrokers:output_type -> quorate.v1.DescribeBrokersResponse
-	49,  // 435: quorate.v1.AdminService.UnregisterBroker:output_type -> quorate.v1.UnregisterBrokerResponse
-	52,  // 436: quorate.v1.AdminService.AlterConfigs:output_type -> quorate.v1.AlterConfigsResponse
-	55,  // 437: quorate.v1.AdminService.IncrementalAlterConfigs:output_type -> quorate.v1.IncrementalAlterConfigsResponse
-	57,  // 438: quorate.v1.AdminService.DescribeConfigs:output_type -> quorate.v1.DescribeConfigsResponse
-	59,  // 439: quorate.v1.AdminService.ListConfigResources:output_type -> quorate.v1.ListConfigResourcesResponse
-	61,  // 440: quorate.v1.AdminService.AlterPartitionReassignments:output_type -> quorate.v1.AlterPartitionReassignmentsResponse
-	63,  // 441: quorate.v1.AdminService.ListPartitionReassignments:output_type -> quorate.v1.ListPartitionReassignmentsResponse
-	67,  // 442: quorate.v1.AdminService.CreateAcls:output_type -> quorate.v1.CreateAclsResponse
-	69,  // 443: quorate.v1.AdminService.DeleteAcls:output_type -> quorate.v1.DeleteAclsResponse
-	71,  // 444: quorate.v1.AdminService.DescribeAcls:output_type -> quorate.v1.DescribeAclsResponse
-	114, // 445: quorate.v1.AdminService.AlterClientQuotas:output_type -> quorate.v1.AlterClientQuotasResponse
-	116, // 446: quorate.v1.AdminService.DescribeClientQuotas:output_type -> quorate.v1.DescribeClientQuotasResponse
-	118, // 447: quorate.v1.AdminService.AlterUserScramCredentials:output_type -> quorate.v1.AlterUserScramCredentialsResponse
-	120, // 448: quorate.v1.AdminService.DescribeUserScramCredentials:output_type -> quorate.v1.DescribeUserScramCredentialsResponse
-	123, // 449: quorate.v1.AdminService.CreateDelegationToken:output_type -> quorate.v1.CreateDelegationTokenResponse
-	126, // 450: quorate.v1.AdminService.RenewDelegationToken:output_type -> quorate.v1.RenewDelegationTokenResponse
-	128, // 451: quorate.v1.AdminService.ExpireDelegationToken:output_type -> quorate.v1.ExpireDelegationTokenResponse
-	130, // 452: quorate.v1.AdminService.DescribeDelegationToken:output_type -> quorate.v1.DescribeDelegationTokenResponse
-	109, // 453: quorate.v1.AdminService.Explain:output_type -> quorate.v1.ExplainResponse
-	107, // 454: quorate.v1.AdminService.DescribeStopImpact:output_type -> quorate.v1.DescribeStopImpactResponse
-	74,  // 455: quorate.v1.AdminService.StartMoveJob:output_type -> quorate.v1.StartMoveJobResponse
-	76,  // 456: quorate.v1.AdminService.CancelMoveJob:output_type -> quorate.v1.CancelMoveJobResponse
-	80,  // 457: quorate.v1.AdminService.RecommissionBroker:output_type -> quorate.v1.RecommissionBrokerResponse
-	82,  // 458: quorate.v1.AdminService.DescribeMoveJobs:output_type -> quorate.v1.DescribeMoveJobsResponse
-	134, // 459: quorate.v1.AdminService.DescribeFeatures:output_type -> quorate.v1.DescribeFeaturesResponse
-	132, // 460: quorate.v1.AdminService.UpdateFeatures:output_type -> quorate.v1.UpdateFeaturesResponse
-	136, // 461: quorate.v1.AdminService.DescribeQuorum:output_type -> quorate.v1.DescribeQuorumResponse
-	139, // 462: quorate.v1.AdminService.ChangeVoters:output_type -> quorate.v1.ChangeVotersResponse
-	141, // 463: quorate.v1.AdminService.TransferLeadership:output_type -> quorate.v1.TransferLeadershipResponse
-	143, // 464: quorate.v1.AdminService.DescribeCluster:output_type -> quorate.v1.DescribeClusterResponse
-	145, // 465: quorate.v1.AdminService.DescribeElectionHistory:output_type -> quorate.v1.DescribeElectionHistoryResponse
-	149, // 466: quorate.v1.AdminService.DescribeAuditLog:output_type -> quorate.v1.DescribeAuditLogResponse
-	147, // 467: quorate.v1.AdminService.DescribeNode:output_type -> quorate.v1.DescribeNodeResponse
-	151, // 468: quorate.v1.AdminService.PrepareHandBack:output_type -> quorate.v1.PrepareHandBackResponse
-	154, // 469: quorate.v1.AdminService.CheckHealth:output_type -> quorate.v1.CheckHealthResponse
-	86,  // 470: quorate.v1.AdminService.DemoteBrokers:output_type -> quorate.v1.DemoteBrokersResponse
-	88,  // 471: quorate.v1.AdminService.PromoteBrokers:output_type -> quorate.v1.PromoteBrokersResponse
-	105, // 472: quorate.v1.AdminService.DescribeLeaderships:output_type -> quorate.v1.DescribeLeadershipsResponse
-	103, // 473: quorate.v1.AdminService.ReportNode:output_type -> quorate.v1.ReportNodeResponse
-	78,  // 474: quorate.v1.AdminService.ThrottleMoveJob:output_type -> quorate.v1.ThrottleMoveJobResponse
-	90,  // 475: quorate.v1.AdminService.StartRestart:output_type -> quorate.v1.StartRestartResponse
-	92,  // 476: quorate.v1.AdminService.CancelRestart:output_type -> quorate.v1.CancelRestartResponse
-	94,  // 477: quorate.v1.AdminService.DescribeRestart:output_type -> quorate.v1.DescribeRestartResponse
-	20,  // 478: quorate.v1.AdminService.Commands:output_type -> quorate.v1.CommandsResponse
-	428, // [428:479] is the sub-list for method output_type
-	377, // [377:428] is the sub-list for method input_type
-	377, // [377:377] is the sub-list for extension type_name
-	377, // [377:377] is the sub-list for extension extendee
-	0,   // [0:377] is the sub-list for field type_name
+	22,  // 0: quorate.v1.CommandsRequest.commands:type_name -> quorate.v1.AdminCommand
+	264, // 1: quorate.v1.CommandsRequest.context:type_name -> quorate.v1.RequestContext
+	27,  // 2: quorate.v1.AdminCommand.create_topics:type_name -> quorate.v1.CreateTopicsRequest
+	30,  // 3: quorate.v1.AdminCommand.delete_topics:type_name -> quorate.v1.DeleteTopicsRequest
+	32,  // 4: quorate.v1.AdminCommand.create_partitions:type_name -> quorate.v1.CreatePartitionsRequest
+	35,  // 5: quorate.v1.AdminCommand.elect_leaders:type_name -> quorate.v1.ElectLeadersRequest
+	51,  // 6: quorate.v1.AdminCommand.unregister_broker:type_name -> quorate.v1.UnregisterBrokerRequest
+	38,  // 7: quorate.v1.AdminCommand.list_topics:type_name -> quorate.v1.ListTopicsRequest
+	40,  // 8: quorate.v1.AdminCommand.describe_topics:type_name -> quorate.v1.DescribeTopicsRequest
+	44,  // 9: quorate.v1.AdminCommand.describe_brokers:type_name -> quorate.v1.DescribeBrokersRequest
+	155, // 10: quorate.v1.AdminCommand.check_health:type_name -> quorate.v1.CheckHealthRequest
+	54,  // 11: quorate.v1.AdminCommand.alter_configs:type_name -> quorate.v1.AlterConfigsRequest
+	57,  // 12: quorate.v1.AdminCommand.incremental_alter_configs:type_name -> quorate.v1.IncrementalAlterConfigsRequest
+	59,  // 13: quorate.v1.AdminCommand.describe_configs:type_name -> quorate.v1.DescribeConfigsRequest
+	63,  // 14: quorate.v1.AdminCommand.alter_partition_reassignments:type_name -> quorate.v1.AlterPartitionReassignmentsRequest
+	65,  // 15: quorate.v1.AdminCommand.list_partition_reassignments:type_name -> quorate.v1.ListPartitionReassignmentsRequest
+	134, // 16: quorate.v1.AdminCommand.update_features:type_name -> quorate.v1.UpdateFeaturesRequest
+	69,  // 17: quorate.v1.AdminCommand.create_acls:type_name -> quorate.v1.CreateAclsRequest
+	71,  // 18: quorate.v1.AdminCommand.delete_acls:type_name -> quorate.v1.DeleteAclsRequest
+	73,  // 19: quorate.v1.AdminCommand.describe_acls:type_name -> quorate.v1.DescribeAclsRequest
+	111, // 20: quorate.v1.AdminCommand.explain:type_name -> quorate.v1.ExplainRequest
+	136, // 21: quorate.v1.AdminCommand.describe_features:type_name -> quorate.v1.DescribeFeaturesRequest
+	116, // 22: quorate.v1.AdminCommand.alter_client_quotas:type_name -> quorate.v1.AlterClientQuotasRequest
+	118, // 23: quorate.v1.AdminCommand.describe_client_quotas:type_name -> quorate.v1.DescribeClientQuotasRequest
+	120, // 24: quorate.v1.AdminCommand.alter_user_scram_credentials:type_name -> quorate.v1.AlterUserScramCredentialsRequest
+	122, // 25: quorate.v1.AdminCommand.describe_user_scram_credentials:type_name -> quorate.v1.DescribeUserScramCredentialsRequest
+	125, // 26: quorate.v1.AdminCommand.create_delegation_token:type_name -> quorate.v1.CreateDelegationTokenRequest
+	128, // 27: quorate.v1.AdminCommand.renew_delegation_token:type_name -> quorate.v1.RenewDelegationTokenRequest
+	130, // 28: quorate.v1.AdminCommand.expire_delegation_token:type_name -> quorate.v1.ExpireDelegationTokenRequest
+	132, // 29: quorate.v1.AdminCommand.describe_delegation_token:type_name -> quorate.v1.DescribeDelegationTokenRequest
+	61,  // 30: quorate.v1.AdminCommand.list_config_resources:type_name -> quorate.v1.ListConfigResourcesRequest
+	109, // 31: quorate.v1.AdminCommand.describe_stop_impact:type_name -> quorate.v1.DescribeStopImpactRequest
+	76,  // 32: quorate.v1.AdminCommand.start_move_job:type_name -> quorate.v1.StartMoveJobRequest
+	78,  // 33: quorate.v1.AdminCommand.cancel_move_job:type_name -> quorate.v1.CancelMoveJobRequest
+	82,  // 34: quorate.v1.AdminCommand.recommission_broker:type_name -> quorate.v1.RecommissionBrokerRequest
+	84,  // 35: quorate.v1.AdminCommand.describe_move_jobs:type_name -> quorate.v1.DescribeMoveJobsRequest
+	88,  // 36: quorate.v1.AdminCommand.demote_brokers:type_name -> quorate.v1.DemoteBrokersRequest
+	90,  // 37: quorate.v1.AdminCommand.promote_brokers:type_name -> quorate.v1.PromoteBrokersRequest
+	107, // 38: quorate.v1.AdminCommand.describe_leaderships:type_name -> quorate.v1.DescribeLeadershipsRequest
+	99,  // 39: quorate.v1.AdminCommand.report_node:type_name -> quorate.v1.ReportNodeRequest
+	80,  // 40: quorate.v1.AdminCommand.throttle_move_job:type_name -> quorate.v1.ThrottleMoveJobRequest
+	92,  // 41: quorate.v1.AdminCommand.start_restart:type_name -> quorate.v1.StartRestartRequest
+	94,  // 42: quorate.v1.AdminCommand.cancel_restart:type_name -> quorate.v1.CancelRestartRequest
+	96,  // 43: quorate.v1.AdminCommand.describe_restart:type_name -> quorate.v1.DescribeRestartRequest
+	167, // 44: quorate.v1.AdminCommand.describe_listeners:type_name -> quorate.v1.DescribeListenersRequest
+	24,  // 45: quorate.v1.CommandsResponse.answers:type_name -> quorate.v1.AdminAnswer
+	28,  // 46: quorate.v1.AdminAnswer.create_topics:type_name -> quorate.v1.CreateTopicsResponse
+	31,  // 47: quorate.v1.AdminAnswer.delete_topics:type_name -> quorate.v1.DeleteTopicsResponse
+	33,  // 48: quorate.v1.AdminAnswer.create_partitions:type_name -> quorate.v1.CreatePartitionsResponse
+	36,  // 49: quorate.v1.AdminAnswer.elect_leaders:type_name -> quorate.v1.ElectLeadersResponse
+	52,  // 50: quorate.v1.AdminAnswer.unregister_broker:type_name -> quorate.v1.UnregisterBrokerResponse
+	39,  // 51: quorate.v1.AdminAnswer.list_topics:type_name -> quorate.v1.ListTopicsResponse
+	41,  // 52: quorate.v1.AdminAnswer.describe_topics:type_name -> quorate.v1.DescribeTopicsResponse
+	45,  // 53: quorate.v1.AdminAnswer.describe_brokers:type_name -> quorate.v1.DescribeBrokersResponse
+	157, // 54: quorate.v1.AdminAnswer.check_health:type_name -> quorate.v1.CheckHealthResponse
+	55,  // 55: quorate.v1.AdminAnswer.alter_configs:type_name -> quorate.v1.AlterConfigsResponse
+	58,  // 56: quorate.v1.AdminAnswer.incremental_alter_configs:type_name -> quorate.v1.IncrementalAlterConfigsResponse
+	60,  // 57: quorate.v1.AdminAnswer.describe_configs:type_name -> quorate.v1.DescribeConfigsResponse
+	64,  // 58: quorate.v1.AdminAnswer.alter_partition_reassignments:type_name -> quorate.v1.AlterPartitionReassignmentsResponse
+	66,  // 59: quorate.v1.AdminAnswer.list_partition_reassignments:type_name -> quorate.v1.ListPartitionReassignmentsResponse
+	135, // 60: quorate.v1.AdminAnswer.update_features:type_name -> quorate.v1.UpdateFeaturesResponse
+	70,  // 61: quorate.v1.AdminAnswer.create_acls:type_name -> quorate.v1.CreateAclsResponse
+	72,  // 62: quorate.v1.AdminAnswer.delete_acls:type_name -> quorate.v1.DeleteAclsResponse
+	74,  // 63: quorate.v1.AdminAnswer.describe_acls:type_name -> quorate.v1.DescribeAclsResponse
+	112, // 64: quorate.v1.AdminAnswer.explain:type_name -> quorate.v1.ExplainResponse
+	137, // 65: quorate.v1.AdminAnswer.describe_features:type_name -> quorate.v1.DescribeFeaturesResponse
+	117, // 66: quorate.v1.AdminAnswer.alter_client_quotas:type_name -> quorate.v1.AlterClientQuotasResponse
+	119, // 67: quorate.v1.AdminAnswer.describe_client_quotas:type_name -> quorate.v1.DescribeClientQuotasResponse
+	121, // 68: quorate.v1.AdminAnswer.alter_user_scram_credentials:type_name -> quorate.v1.AlterUserScramCredentialsResponse
+	123, // 69: quorate.v1.AdminAnswer.describe_user_scram_credentials:type_name -> quorate.v1.DescribeUserScramCredentialsResponse
+	126, // 70: quorate.v1.AdminAnswer.create_delegation_token:type_name -> quorate.v1.CreateDelegationTokenResponse
+	129, // 71: quorate.v1.AdminAnswer.renew_delegation_token:type_name -> quorate.v1.RenewDelegationTokenResponse
+	131, // 72: quorate.v1.AdminAnswer.expire_delegation_token:type_name -> quorate.v1.ExpireDelegationTokenResponse
+	133, // 73: quorate.v1.AdminAnswer.describe_delegation_token:type_name -> quorate.v1.DescribeDelegationTokenResponse
+	62,  // 74: quorate.v1.AdminAnswer.list_config_resources:type_name -> quorate.v1.ListConfigResourcesResponse
+	110, // 75: quorate.v1.AdminAnswer.describe_stop_impact:type_name -> quorate.v1.DescribeStopImpactResponse
+	77,  // 76: quorate.v1.AdminAnswer.start_move_job:type_name -> quorate.v1.StartMoveJobResponse
+	79,  // 77: quorate.v1.AdminAnswer.cancel_move_job:type_name -> quorate.v1.CancelMoveJobResponse
+	83,  // 78: quorate.v1.AdminAnswer.recommission_broker:type_name -> quorate.v1.RecommissionBrokerResponse
+	85,  // 79: quorate.v1.AdminAnswer.describe_move_jobs:type_name -> quorate.v1.DescribeMoveJobsResponse
+	89,  // 80: quorate.v1.AdminAnswer.demote_brokers:type_name -> quorate.v1.DemoteBrokersResponse
+	91,  // 81: quorate.v1.AdminAnswer.promote_brokers:type_name -> quorate.v1.PromoteBrokersResponse
+	108, // 82: quorate.v1.AdminAnswer.describe_leaderships:type_name -> quorate.v1.DescribeLeadershipsResponse
+	106, // 83: quorate.v1.AdminAnswer.report_node:type_name -> quorate.v1.ReportNodeResponse
+	81,  // 84: quorate.v1.AdminAnswer.throttle_move_job:type_name -> quorate.v1.ThrottleMoveJobResponse
+	93,  // 85: quorate.v1.AdminAnswer.start_restart:type_name -> quorate.v1.StartRestartResponse
+	95,  // 86: quorate.v1.AdminAnswer.cancel_restart:type_name -> quorate.v1.CancelRestartResponse
+	97,  // 87: quorate.v1.AdminAnswer.describe_restart:type_name -> quorate.v1.DescribeRestartResponse
+	168, // 88: quorate.v1.AdminAnswer.describe_listeners:type_name -> quorate.v1.DescribeListenersResponse
+	265, // 89: quorate.v1.AdminAnswer.error:type_name -> quorate.v1.Error
+	169, // 90: quorate.v1.NewTopic.assignment:type_name -> quorate.v1.NewTopic.Assignment
+	26,  // 91: quorate.v1.NewTopic.configs:type_name -> quorate.v1.TopicConfig
+	25,  // 92: quorate.v1.CreateTopicsRequest.topics:type_name -> quorate.v1.NewTopic
+	264, // 93: quorate.v1.CreateTopicsRequest.context:type_name -> quorate.v1.RequestContext
+	171, // 94: quorate.v1.CreateTopicsResponse.topics:type_name -> quorate.v1.CreateTopicsResponse.Topic
+	29,  // 95: quorate.v1.DeleteTopicsRequest.topics:type_name -> quorate.v1.TopicSelector
+	264, // 96: quorate.v1.DeleteTopicsRequest.context:type_name -> quorate.v1.RequestContext
+	173, // 97: quorate.v1.DeleteTopicsResponse.topics:type_name -> quorate.v1.DeleteTopicsResponse.Topic
+	174, // 98: quorate.v1.CreatePartitionsRequest.topics:type_name -> quorate.v1.CreatePartitionsRequest.Topic
+	264, // 99: quorate.v1.CreatePartitionsRequest.context:type_name -> quorate.v1.RequestContext
+	177, // 100: quorate.v1.CreatePartitionsResponse.topics:type_name -> quorate.v1.CreatePartitionsResponse.Topic
+	0,   // 101: quorate.v1.ElectLeadersRequest.election_type:type_name -> quorate.v1.ElectionType
+	178, // 102: quorate.v1.ElectLeadersRequest.partitions:type_name -> quorate.v1.ElectLeadersRequest.Partitions
+	264, // 103: quorate.v1.ElectLeadersRequest.context:type_name -> quorate.v1.RequestContext
+	179, // 104: quorate.v1.ElectLeadersResponse.partitions:type_name -> quorate.v1.ElectLeadersResponse.Partition
+	1,   // 105: quorate.v1.ListTopicsRequest.consistency:type_name -> quorate.v1.Consistency
+	264, // 106: quorate.v1.ListTopicsRequest.context:type_name -> quorate.v1.RequestContext
+	180, // 107: quorate.v1.ListTopicsResponse.topics:type_name -> quorate.v1.ListTopicsResponse.Topic
+	37,  // 108: quorate.v1.ListTopicsResponse.read_from:type_name -> quorate.v1.ReadFrom
+	181, // 109: quorate.v1.DescribeTopicsRequest.topics:type_name -> quorate.v1.DescribeTopicsRequest.Selection
+	1,   // 110: quorate.v1.DescribeTopicsRequest.consistency:type_name -> quorate.v1.Consistency
+	264, // 111: quorate.v1.DescribeTopicsRequest.context:type_name -> quorate.v1.RequestContext
+	182, // 112: quorate.v1.DescribeTopicsResponse.topics:type_name -> quorate.v1.DescribeTopicsResponse.Topic
+	37,  // 113: quorate.v1.DescribeTopicsResponse.read_from:type_name -> quorate.v1.ReadFrom
+	43,  // 114: quorate.v1.TopicDescription.partitions:type_name -> quorate.v1.PartitionDescription
+	26,  // 115: quorate.v1.TopicDescription.configs:type_name -> quorate.v1.TopicConfig
+	184, // 116: quorate.v1.DescribeBrokersRequest.brokers:type_name -> quorate.v1.DescribeBrokersRequest.Selection
+	1,   // 117: quorate.v1.DescribeBrokersRequest.consistency:type_name -> quorate.v1.Consistency
+	264, // 118: quorate.v1.DescribeBrokersRequest.context:type_name -> quorate.v1.RequestContext
+	185, // 119: quorate.v1.DescribeBrokersResponse.brokers:type_name -> quorate.v1.DescribeBrokersResponse.Broker
+	37,  // 120: quorate.v1.DescribeBrokersResponse.read_from:type_name -> quorate.v1.ReadFrom
+	266, // 121: quorate.v1.BrokerDescription.listeners:type_name -> quorate.v1.BrokerEndpoint
+	267, // 122: quorate.v1.BrokerDescription.features:type_name -> quorate.v1.SupportedFeature
+	50,  // 123: quorate.v1.BrokerDescription.min_insync_replicas:type_name -> quorate.v1.BrokerMinInsyncReplicas
+	268, // 124: quorate.v1.BrokerDescription.demotion:type_name -> quorate.v1.Demotion
+	47,  // 125: quorate.v1.BrokerDescription.sickness:type_name -> quorate.v1.Sickness
+	48,  // 126: quorate.v1.BrokerDescription.disk_space:type_name -> quorate.v1.DiskSpace
+	102, // 127: quorate.v1.BrokerDescription.stray_partitions:type_name -> quorate.v1.StrayPartitions
+	103, // 128: quorate.v1.BrokerDescription.saved_tails:type_name -> quorate.v1.SavedTails
+	101, // 129: quorate.v1.BrokerDescription.near_limits:type_name -> quorate.v1.LimitUses
+	2,   // 130: quorate.v1.Sickness.symptom:type_name -> quorate.v1.Symptom
+	3,   // 131: quorate.v1.Sickness.stage:type_name -> quorate.v1.SicknessStage
+	49,  // 132: quorate.v1.DiskSpace.directories:type_name -> quorate.v1.DirectorySpace
+	264, // 133: quorate.v1.UnregisterBrokerRequest.context:type_name -> quorate.v1.RequestContext
+	4,   // 134: quorate.v1.ConfigResource.type:type_name -> quorate.v1.ConfigResourceType
+	187, // 135: quorate.v1.AlterConfigsRequest.resources:type_name -> quorate.v1.AlterConfigsRequest.Resource
+	264, // 136: quorate.v1.AlterConfigsRequest.context:type_name -> quorate.v1.RequestContext
+	56,  // 137: quorate.v1.AlterConfigsResponse.resources:type_name -> quorate.v1.AlteredResource
+	53,  // 138: quorate.v1.AlteredResource.resource:type_name -> quorate.v1.ConfigResource
+	265, // 139: quorate.v1.AlteredResource.error:type_name -> quorate.v1.Error
+	189, // 140: quorate.v1.IncrementalAlterConfigsRequest.resources:type_name -> quorate.v1.IncrementalAlterConfigsRequest.Resource
+	264, // 141: quorate.v1.IncrementalAlterConfigsRequest.context:type_name -> quorate.v1.RequestContext
+	56,  // 142: quorate.v1.IncrementalAlterConfigsResponse.resources:type_name -> quorate.v1.AlteredResource
+	191, // 143: quorate.v1.DescribeConfigsRequest.resources:type_name -> quorate.v1.DescribeConfigsRequest.Resource
+	1,   // 144: quorate.v1.DescribeConfigsRequest.consistency:type_name -> quorate.v1.Consistency
+	264, // 145: quorate.v1.DescribeConfigsRequest.context:type_name -> quorate.v1.RequestContext
+	193, // 146: quorate.v1.DescribeConfigsResponse.resources:type_name -> quorate.v1.DescribeConfigsResponse.Resource
+	37,  // 147: quorate.v1.DescribeConfigsResponse.read_from:type_name -> quorate.v1.ReadFrom
+	4,   // 148: quorate.v1.ListConfigResourcesRequest.types:type_name -> quorate.v1.ConfigResourceType
+	1,   // 149: quorate.v1.ListConfigResourcesRequest.consistency:type_name -> quorate.v1.Consistency
+	264, // 150: quorate.v1.ListConfigResourcesRequest.context:type_name -> quorate.v1.RequestContext
+	53,  // 151: quorate.v1.ListConfigResourcesResponse.resources:type_name -> quorate.v1.ConfigResource
+	37,  // 152: quorate.v1.ListConfigResourcesResponse.read_from:type_name -> quorate.v1.ReadFrom
+	196, // 153: quorate.v1.AlterPartitionReassignmentsRequest.topics:type_name -> quorate.v1.AlterPartitionReassignmentsRequest.Topic
+	264, // 154: quorate.v1.AlterPartitionReassignmentsRequest.context:type_name -> quorate.v1.RequestContext
+	199, // 155: quorate.v1.AlterPartitionReassignmentsResponse.topics:type_name -> quorate.v1.AlterPartitionReassignmentsResponse.Topic
+	201, // 156: quorate.v1.ListPartitionReassignmentsRequest.topics:type_name -> quorate.v1.ListPartitionReassignmentsRequest.Selection
+	1,   // 157: quorate.v1.ListPartitionReassignmentsRequest.consistency:type_name -> quorate.v1.Consistency
+	264, // 158: quorate.v1.ListPartitionReassignmentsRequest.context:type_name -> quorate.v1.RequestContext
+	203, // 159: quorate.v1.ListPartitionReassignmentsResponse.topics:type_name -> quorate.v1.ListPartitionReassignmentsResponse.Topic
+	37,  // 160: quorate.v1.ListPartitionReassignmentsResponse.read_from:type_name -> quorate.v1.ReadFrom
+	8,   // 161: quorate.v1.Acl.resource_type:type_name -> quorate.v1.AclResourceType
+	9,   // 162: quorate.v1.Acl.pattern_type:type_name -> quorate.v1.AclPatternType
+	10,  // 163: quorate.v1.Acl.operation:type_name -> quorate.v1.AclOperation
+	11,  // 164: quorate.v1.Acl.permission_type:type_name -> quorate.v1.AclPermissionType
+	8,   // 165: quorate.v1.AclFilter.resource_type:type_name -> quorate.v1.AclResourceType
+	9,   // 166: quorate.v1.AclFilter.pattern_type:type_name -> quorate.v1.AclPatternType
+	10,  // 167: quorate.v1.AclFilter.operation:type_name -> quorate.v1.AclOperation
+	11,  // 168: quorate.v1.AclFilter.permission_type:type_name -> quorate.v1.AclPermissionType
+	67,  // 169: quorate.v1.CreateAclsRequest.acls:type_name -> quorate.v1.Acl
+	264, // 170: quorate.v1.CreateAclsRequest.context:type_name -> quorate.v1.RequestContext
+	205, // 171: quorate.v1.CreateAclsResponse.results:type_name -> quorate.v1.CreateAclsResponse.Result
+	68,  // 172: quorate.v1.DeleteAclsRequest.filters:type_name -> quorate.v1.AclFilter
+	264, // 173: quorate.v1.DeleteAclsRequest.context:type_name -> quorate.v1.RequestContext
+	206, // 174: quorate.v1.DeleteAclsResponse.results:type_name -> quorate.v1.DeleteAclsResponse.Result
+	68,  // 175: quorate.v1.DescribeAclsRequest.filter:type_name -> quorate.v1.AclFilter
+	1,   // 176: quorate.v1.DescribeAclsRequest.consistency:type_name -> quorate.v1.Consistency
+	264, // 177: quorate.v1.DescribeAclsRequest.context:type_name -> quorate.v1.RequestContext
+	67,  // 178: quorate.v1.DescribeAclsResponse.acls:type_name -> quorate.v1.Acl
+	37,  // 179: quorate.v1.DescribeAclsResponse.read_from:type_name -> quorate.v1.ReadFrom
+	269, // 180: quorate.v1.StartMoveJobRequest.type:type_name -> quorate.v1.MoveJobType
+	75,  // 181: quorate.v1.StartMoveJobRequest.moves:type_name -> quorate.v1.PartitionMove
+	264, // 182: quorate.v1.StartMoveJobRequest.context:type_name -> quorate.v1.RequestContext
+	264, // 183: quorate.v1.CancelMoveJobRequest.context:type_name -> quorate.v1.RequestContext
+	264, // 184: quorate.v1.ThrottleMoveJobRequest.context:type_name -> quorate.v1.RequestContext
+	264, // 185: quorate.v1.RecommissionBrokerRequest.context:type_name -> quorate.v1.RequestContext
+	1,   // 186: quorate.v1.DescribeMoveJobsRequest.consistency:type_name -> quorate.v1.Consistency
+	264, // 187: quorate.v1.DescribeMoveJobsRequest.context:type_name -> quorate.v1.RequestContext
+	87,  // 188: quorate.v1.DescribeMoveJobsResponse.jobs:type_name -> quorate.v1.MoveJobDescription
+	37,  // 189: quorate.v1.DescribeMoveJobsResponse.read_from:type_name -> quorate.v1.ReadFrom
+	86,  // 190: quorate.v1.DescribeMoveJobsResponse.healing:type_name -> quorate.v1.HealingStatus
+	269, // 191: quorate.v1.MoveJobDescription.type:type_name -> quorate.v1.MoveJobType
+	270, // 192: quorate.v1.MoveJobDescription.state:type_name -> quorate.v1.MoveJobState
+	271, // 193: quorate.v1.MoveJobDescription.problems:type_name -> quorate.v1.MoveProblem
+	75,  // 194: quorate.v1.MoveJobDescription.moves_in_progress:type_name -> quorate.v1.PartitionMove
+	264, // 195: quorate.v1.DemoteBrokersRequest.context:type_name -> quorate.v1.RequestContext
+	264, // 196: quorate.v1.PromoteBrokersRequest.context:type_name -> quorate.v1.RequestContext
+	272, // 197: quorate.v1.StartRestartRequest.terms:type_name -> quorate.v1.StopTerms
+	210, // 198: quorate.v1.StartRestartRequest.accepted_keys:type_name -> quorate.v1.NodeRun.Texts
+	264, // 199: quorate.v1.StartRestartRequest.context:type_name -> quorate.v1.RequestContext
+	207, // 200: quorate.v1.StartRestartResponse.nodes:type_name -> quorate.v1.StartRestartResponse.Node
+	264, // 201: quorate.v1.CancelRestartRequest.context:type_name -> quorate.v1.RequestContext
+	1,   // 202: quorate.v1.DescribeRestartRequest.consistency:type_name -> quorate.v1.Consistency
+	264, // 203: quorate.v1.DescribeRestartRequest.context:type_name -> quorate.v1.RequestContext
+	273, // 204: quorate.v1.DescribeRestartResponse.job:type_name -> quorate.v1.RestartJob
+	37,  // 205: quorate.v1.DescribeRestartResponse.read_from:type_name -> quorate.v1.ReadFrom
+	208, // 206: quorate.v1.NodeRun.check:type_name -> quorate.v1.NodeRun.StartCheck
+	104, // 207: quorate.v1.ReportNodeRequest.disks:type_name -> quorate.v1.DiskSighting
+	105, // 208: quorate.v1.ReportNodeRequest.brokers:type_name -> quorate.v1.BrokerSighting
+	165, // 209: quorate.v1.ReportNodeRequest.listeners:type_name -> quorate.v1.ListenerReport
+	102, // 210: quorate.v1.ReportNodeRequest.stray_partitions:type_name -> quorate.v1.StrayPartitions
+	103, // 211: quorate.v1.ReportNodeRequest.saved_tails:type_name -> quorate.v1.SavedTails
+	101, // 212: quorate.v1.ReportNodeRequest.near_limits:type_name -> quorate.v1.LimitUses
+	213, // 213: quorate.v1.ReportNodeRequest.client_ports:type_name -> quorate.v1.ReportNodeRequest.Sightings
+	214, // 214: quorate.v1.ReportNodeRequest.idempotent_topics:type_name -> quorate.v1.ReportNodeRequest.Topics
+	98,  // 215: quorate.v1.ReportNodeRequest.run:type_name -> quorate.v1.NodeRun
+	211, // 216: quorate.v1.ReportNodeRequest.log_ends:type_name -> quorate.v1.ReportNodeRequest.ReadEndsResult
+	264, // 217: quorate.v1.ReportNodeRequest.context:type_name -> quorate.v1.RequestContext
+	100, // 218: quorate.v1.LimitUses.uses:type_name -> quorate.v1.LimitUse
+	12,  // 219: quorate.v1.DiskSighting.operation:type_name -> quorate.v1.DiskOperation
+	222, // 220: quorate.v1.ReportNodeResponse.watched:type_name -> quorate.v1.ReportNodeResponse.WatchedBroker
+	162, // 221: quorate.v1.ReportNodeResponse.listeners:type_name -> quorate.v1.ListenerOrders
+	223, // 222: quorate.v1.ReportNodeResponse.end:type_name -> quorate.v1.ReportNodeResponse.EndOrder
+	221, // 223: quorate.v1.ReportNodeResponse.disconnect:type_name -> quorate.v1.ReportNodeResponse.DisconnectOrder
+	209, // 224: quorate.v1.ReportNodeResponse.check_terms:type_name -> quorate.v1.NodeRun.CheckTerms
+	215, // 225: quorate.v1.ReportNodeResponse.let_in:type_name -> quorate.v1.ReportNodeResponse.LetInOrder
+	216, // 226: quorate.v1.ReportNodeResponse.read_ends:type_name -> quorate.v1.ReportNodeResponse.ReadEndsOrder
+	218, // 227: quorate.v1.ReportNodeResponse.save_tails:type_name -> quorate.v1.ReportNodeResponse.SaveTailsOrder
+	220, // 228: quorate.v1.ReportNodeResponse.disconnect_from:type_name -> quorate.v1.ReportNodeResponse.WatchedBrokers
+	1,   // 229: quorate.v1.DescribeLeadershipsRequest.consistency:type_name -> quorate.v1.Consistency
+	264, // 230: quorate.v1.DescribeLeadershipsRequest.context:type_name -> quorate.v1.RequestContext
+	224, // 231: quorate.v1.DescribeLeadershipsResponse.topics:type_name -> quorate.v1.DescribeLeadershipsResponse.Topic
+	37,  // 232: quorate.v1.DescribeLeadershipsResponse.read_from:type_name -> quorate.v1.ReadFrom
+	1,   // 233: quorate.v1.DescribeStopImpactRequest.consistency:type_name -> quorate.v1.Consistency
+	225, // 234: quorate.v1.DescribeStopImpactRequest.silent_broker_ids:type_name -> quorate.v1.DescribeStopImpactRequest.Brokers
+	264, // 235: quorate.v1.DescribeStopImpactRequest.context:type_name -> quorate.v1.RequestContext
+	227, // 236: quorate.v1.DescribeStopImpactResponse.topics:type_name -> quorate.v1.DescribeStopImpactResponse.Topic
+	37,  // 237: quorate.v1.DescribeStopImpactResponse.read_from:type_name -> quorate.v1.ReadFrom
+	226, // 238: quorate.v1.DescribeStopImpactResponse.lasting_offline:type_name -> quorate.v1.DescribeStopImpactResponse.Lasting
+	226, // 239: quorate.v1.DescribeStopImpactResponse.lasting_under_min_isr:type_name -> quorate.v1.DescribeStopImpactResponse.Lasting
+	229, // 240: quorate.v1.ExplainRequest.partitions:type_name -> quorate.v1.ExplainRequest.Partition
+	1,   // 241: quorate.v1.ExplainRequest.consistency:type_name -> quorate.v1.Consistency
+	264, // 242: quorate.v1.ExplainRequest.context:type_name -> quorate.v1.RequestContext
+	230, // 243: quorate.v1.ExplainResponse.brokers:type_name -> quorate.v1.ExplainResponse.Broker
+	231, // 244: quorate.v1.ExplainResponse.partitions:type_name -> quorate.v1.ExplainResponse.Partition
+	37,  // 245: quorate.v1.ExplainResponse.read_from:type_name -> quorate.v1.ReadFrom
+	232, // 246: quorate.v1.PartitionExplanation.replicas:type_name -> quorate.v1.PartitionExplanation.Replica
+	234, // 247: quorate.v1.PartitionExplanation.preferred_election:type_name -> quorate.v1.PartitionExplanation.Forecast
+	234, // 248: quorate.v1.PartitionExplanation.unclean_election:type_name -> quorate.v1.PartitionExplanation.Forecast
+	235, // 249: quorate.v1.AlterClientQuotasRequest.entries:type_name -> quorate.v1.AlterClientQuotasRequest.Entry
+	264, // 250: quorate.v1.AlterClientQuotasRequest.context:type_name -> quorate.v1.RequestContext
+	237, // 251: quorate.v1.AlterClientQuotasResponse.results:type_name -> quorate.v1.AlterClientQuotasResponse.Result
+	238, // 252: quorate.v1.DescribeClientQuotasRequest.parts:type_name -> quorate.v1.DescribeClientQuotasRequest.Part
+	1,   // 253: quorate.v1.DescribeClientQuotasRequest.consistency:type_name -> quorate.v1.Consistency
+	264, // 254: quorate.v1.DescribeClientQuotasRequest.context:type_name -> quorate.v1.RequestContext
+	239, // 255: quorate.v1.DescribeClientQuotasResponse.entries:type_name -> quorate.v1.DescribeClientQuotasResponse.Entry
+	37,  // 256: quorate.v1.DescribeClientQuotasResponse.read_from:type_name -> quorate.v1.ReadFrom
+	241, // 257: quorate.v1.AlterUserScramCredentialsRequest.deletions:type_name -> quorate.v1.AlterUserScramCredentialsRequest.Deletion
+	242, // 258: quorate.v1.AlterUserScramCredentialsRequest.upsertions:type_name -> quorate.v1.AlterUserScramCredentialsRequest.Upsertion
+	264, // 259: quorate.v1.AlterUserScramCredentialsRequest.context:type_name -> quorate.v1.RequestContext
+	243, // 260: quorate.v1.AlterUserScramCredentialsResponse.results:type_name -> quorate.v1.AlterUserScramCredentialsResponse.Result
+	244, // 261: quorate.v1.DescribeUserScramCredentialsRequest.selection:type_name -> quorate.v1.DescribeUserScramCredentialsRequest.Selection
+	1,   // 262: quorate.v1.DescribeUserScramCredentialsRequest.consistency:type_name -> quorate.v1.Consistency
+	264, // 263: quorate.v1.DescribeUserScramCredentialsRequest.context:type_name -> quorate.v1.RequestContext
+	245, // 264: quorate.v1.DescribeUserScramCredentialsResponse.users:type_name -> quorate.v1.DescribeUserScramCredentialsResponse.User
+	37,  // 265: quorate.v1.DescribeUserScramCredentialsResponse.read_from:type_name -> quorate.v1.ReadFrom
+	264, // 266: quorate.v1.CreateDelegationTokenRequest.context:type_name -> quorate.v1.RequestContext
+	124, // 267: quorate.v1.CreateDelegationTokenResponse.token:type_name -> quorate.v1.DelegationToken
+	127, // 268: quorate.v1.RenewDelegationTokenRequest.token:type_name -> quorate.v1.TokenSelector
+	264, // 269: quorate.v1.RenewDelegationTokenRequest.context:type_name -> quorate.v1.RequestContext
+	265, // 270: quorate.v1.RenewDelegationTokenResponse.error:type_name -> quorate.v1.Error
+	127, // 271: quorate.v1.ExpireDelegationTokenRequest.token:type_name -> quorate.v1.TokenSelector
+	264, // 272: quorate.v1.ExpireDelegationTokenRequest.context:type_name -> quorate.v1.RequestContext
+	265, // 273: quorate.v1.ExpireDelegationTokenResponse.error:type_name -> quorate.v1.Error
+	247, // 274: quorate.v1.DescribeDelegationTokenRequest.selection:type_name -> quorate.v1.DescribeDelegationTokenRequest.Selection
+	1,   // 275: quorate.v1.DescribeDelegationTokenRequest.consistency:type_name -> quorate.v1.Consistency
+	264, // 276: quorate.v1.DescribeDelegationTokenRequest.context:type_name -> quorate.v1.RequestContext
+	124, // 277: quorate.v1.DescribeDelegationTokenResponse.tokens:type_name -> quorate.v1.DelegationToken
+	37,  // 278: quorate.v1.DescribeDelegationTokenResponse.read_from:type_name -> quorate.v1.ReadFrom
+	248, // 279: quorate.v1.UpdateFeaturesRequest.updates:type_name -> quorate.v1.UpdateFeaturesRequest.Update
+	264, // 280: quorate.v1.UpdateFeaturesRequest.context:type_name -> quorate.v1.RequestContext
+	1,   // 281: quorate.v1.DescribeFeaturesRequest.consistency:type_name -> quorate.v1.Consistency
+	264, // 282: quorate.v1.DescribeFeaturesRequest.context:type_name -> quorate.v1.RequestContext
+	249, // 283: quorate.v1.DescribeFeaturesResponse.features:type_name -> quorate.v1.DescribeFeaturesResponse.Feature
+	37,  // 284: quorate.v1.DescribeFeaturesResponse.read_from:type_name -> quorate.v1.ReadFrom
+	1,   // 285: quorate.v1.DescribeQuorumRequest.consistency:type_name -> quorate.v1.Consistency
+	264, // 286: quorate.v1.DescribeQuorumRequest.context:type_name -> quorate.v1.RequestContext
+	250, // 287: quorate.v1.DescribeQuorumResponse.voters:type_name -> quorate.v1.DescribeQuorumResponse.Replica
+	250, // 288: quorate.v1.DescribeQuorumResponse.observers:type_name -> quorate.v1.DescribeQuorumResponse.Replica
+	140, // 289: quorate.v1.DescribeQuorumResponse.state_alarm:type_name -> quorate.v1.StateAlarm
+	274, // 290: quorate.v1.DescribeQuorumResponse.removed_voter_ids:type_name -> quorate.v1.BrokerIds
+	251, // 291: quorate.v1.StateAlarm.groups:type_name -> quorate.v1.StateAlarm.Group
+	253, // 292: quorate.v1.ChangeVotersRequest.add:type_name -> quorate.v1.ChangeVotersRequest.Add
+	254, // 293: quorate.v1.ChangeVotersRequest.remove:type_name -> quorate.v1.ChangeVotersRequest.Remove
+	264, // 294: quorate.v1.ChangeVotersRequest.context:type_name -> quorate.v1.RequestContext
+	264, // 295: quorate.v1.TransferLeadershipRequest.context:type_name -> quorate.v1.RequestContext
+	264, // 296: quorate.v1.DescribeClusterRequest.context:type_name -> quorate.v1.RequestContext
+	275, // 297: quorate.v1.DescribeClusterResponse.leader:type_name -> quorate.v1.LeaderAddress
+	255, // 298: quorate.v1.DescribeClusterResponse.bounds:type_name -> quorate.v1.DescribeClusterResponse.Bound
+	101, // 299: quorate.v1.DescribeClusterResponse.near_limits:type_name -> quorate.v1.LimitUses
+	264, // 300: quorate.v1.DescribeElectionHistoryRequest.context:type_name -> quorate.v1.RequestContext
+	256, // 301: quorate.v1.DescribeElectionHistoryResponse.changes:type_name -> quorate.v1.DescribeElectionHistoryResponse.Change
+	264, // 302: quorate.v1.DescribeNodeRequest.context:type_name -> quorate.v1.RequestContext
+	257, // 303: quorate.v1.DescribeNodeResponse.settings:type_name -> quorate.v1.DescribeNodeResponse.Setting
+	257, // 304: quorate.v1.DescribeNodeResponse.broker_settings:type_name -> quorate.v1.DescribeNodeResponse.Setting
+	258, // 305: quorate.v1.DescribeNodeResponse.ports:type_name -> quorate.v1.DescribeNodeResponse.Port
+	100, // 306: quorate.v1.DescribeNodeResponse.limits:type_name -> quorate.v1.LimitUse
+	264, // 307: quorate.v1.DescribeAuditLogRequest.context:type_name -> quorate.v1.RequestContext
+	259, // 308: quorate.v1.DescribeAuditLogResponse.entries:type_name -> quorate.v1.DescribeAuditLogResponse.Entry
+	264, // 309: quorate.v1.PrepareHandBackRequest.context:type_name -> quorate.v1.RequestContext
+	16,  // 310: quorate.v1.PrepareHandBackResponse.step:type_name -> quorate.v1.HandBackStep
+	264, // 311: quorate.v1.CheckHealthRequest.context:type_name -> quorate.v1.RequestContext
+	156, // 312: quorate.v1.CheckHealthResponse.failed_directories:type_name -> quorate.v1.FailedDirectory
+	262, // 313: quorate.v1.CheckHealthResponse.rack_risks:type_name -> quorate.v1.CheckHealthResponse.RackRisks
+	260, // 314: quorate.v1.CheckHealthResponse.outdated_nodes:type_name -> quorate.v1.CheckHealthResponse.OutdatedNodes
+	17,  // 315: quorate.v1.RackRisk.remedy:type_name -> quorate.v1.RackRemedy
+	18,  // 316: quorate.v1.ListenerId.role:type_name -> quorate.v1.ListenerRole
+	18,  // 317: quorate.v1.ListenerTarget.role:type_name -> quorate.v1.ListenerRole
+	276, // 318: quorate.v1.ListenerTarget.security_protocol:type_name -> quorate.v1.ListenerSecurity
+	161, // 319: quorate.v1.ListenerOrders.check:type_name -> quorate.v1.ListenerTarget
+	159, // 320: quorate.v1.ListenerOrders.forget:type_name -> quorate.v1.ListenerId
+	19,  // 321: quorate.v1.ListenerResult.outcome:type_name -> quorate.v1.ListenerOutcome
+	160, // 322: quorate.v1.ListenerResult.certificate:type_name -> quorate.v1.ServedCertificate
+	18,  // 323: quorate.v1.ListenerSighting.role:type_name -> quorate.v1.ListenerRole
+	163, // 324: quorate.v1.ListenerSighting.result:type_name -> quorate.v1.ListenerResult
+	266, // 325: quorate.v1.ListenerReport.controller_listeners:type_name -> quorate.v1.BrokerEndpoint
+	164, // 326: quorate.v1.ListenerReport.sightings:type_name -> quorate.v1.ListenerSighting
+	263, // 327: quorate.v1.ListenerReport.bound_names:type_name -> quorate.v1.ListenerReport.Names
+	18,  // 328: quorate.v1.ListenerVerdict.role:type_name -> quorate.v1.ListenerRole
+	20,  // 329: quorate.v1.ListenerVerdict.state:type_name -> quorate.v1.ListenerState
+	160, // 330: quorate.v1.ListenerVerdict.certificate:type_name -> quorate.v1.ServedCertificate
+	1,   // 331: quorate.v1.DescribeListenersRequest.consistency:type_name -> quorate.v1.Consistency
+	166, // 332: quorate.v1.DescribeListenersResponse.listeners:type_name -> quorate.v1.ListenerVerdict
+	37,  // 333: quorate.v1.DescribeListenersResponse.read_from:type_name -> quorate.v1.ReadFrom
+	170, // 334: quorate.v1.NewTopic.Assignment.partitions:type_name -> quorate.v1.NewTopic.PartitionReplicas
+	172, // 335: quorate.v1.CreateTopicsResponse.Topic.created:type_name -> quorate.v1.CreateTopicsResponse.Created
+	265, // 336: quorate.v1.CreateTopicsResponse.Topic.error:type_name -> quorate.v1.Error
+	265, // 337: quorate.v1.DeleteTopicsResponse.Topic.error:type_name -> quorate.v1.Error
+	175, // 338: quorate.v1.CreatePartitionsRequest.Topic.assignment:type_name -> quorate.v1.CreatePartitionsRequest.Assignment
+	176, // 339: quorate.v1.CreatePartitionsRequest.Assignment.partitions:type_name -> quorate.v1.CreatePartitionsRequest.Replicas
+	265, // 340: quorate.v1.CreatePartitionsResponse.Topic.error:type_name -> quorate.v1.Error
+	34,  // 341: quorate.v1.ElectLeadersRequest.Partitions.partitions:type_name -> quorate.v1.TopicPartition
+	265, // 342: quorate.v1.ElectLeadersResponse.Partition.error:type_name -> quorate.v1.Error
+	29,  // 343: quorate.v1.DescribeTopicsRequest.Selection.topics:type_name -> quorate.v1.TopicSelector
+	42,  // 344: quorate.v1.DescribeTopicsResponse.Topic.description:type_name -> quorate.v1.TopicDescription
+	183, // 345: quorate.v1.DescribeTopicsResponse.Topic.refused:type_name -> quorate.v1.DescribeTopicsResponse.Refused
+	29,  // 346: quorate.v1.DescribeTopicsResponse.Refused.topic:type_name -> quorate.v1.TopicSelector
+	265, // 347: quorate.v1.DescribeTopicsResponse.Refused.error:type_name -> quorate.v1.Error
+	46,  // 348: quorate.v1.DescribeBrokersResponse.Broker.description:type_name -> quorate.v1.BrokerDescription
+	186, // 349: quorate.v1.DescribeBrokersResponse.Broker.refused:type_name -> quorate.v1.DescribeBrokersResponse.Refused
+	265, // 350: quorate.v1.DescribeBrokersResponse.Refused.error:type_name -> quorate.v1.Error
+	53,  // 351: quorate.v1.AlterConfigsRequest.Resource.resource:type_name -> quorate.v1.ConfigResource
+	188, // 352: quorate.v1.AlterConfigsRequest.Resource.configs:type_name -> quorate.v1.AlterConfigsRequest.Config
+	53,  // 353: quorate.v1.IncrementalAlterConfigsRequest.Resource.resource:type_name -> quorate.v1.ConfigResource
+	190, // 354: quorate.v1.IncrementalAlterConfigsRequest.Resource.changes:type_name -> quorate.v1.IncrementalAlterConfigsRequest.Change
+	5,   // 355: quorate.v1.IncrementalAlterConfigsRequest.Change.operation:type_name -> quorate.v1.ConfigOperation
+	53,  // 356: quorate.v1.DescribeConfigsRequest.Resource.resource:type_name -> quorate.v1.ConfigResource
+	192, // 357: quorate.v1.DescribeConfigsRequest.Resource.names:type_name -> quorate.v1.DescribeConfigsRequest.Names
+	53,  // 358: quorate.v1.DescribeConfigsResponse.Resource.resource:type_name -> quorate.v1.ConfigResource
+	194, // 359: quorate.v1.DescribeConfigsResponse.Resource.configs:type_name -> quorate.v1.DescribeConfigsResponse.Config
+	265, // 360: quorate.v1.DescribeConfigsResponse.Resource.error:type_name -> quorate.v1.Error
+	7,   // 361: quorate.v1.DescribeConfigsResponse.Config.type:type_name -> quorate.v1.ConfigType
+	195, // 362: quorate.v1.DescribeConfigsResponse.Config.synonyms:type_name -> quorate.v1.DescribeConfigsResponse.Synonym
+	6,   // 363: quorate.v1.DescribeConfigsResponse.Synonym.source:type_name -> quorate.v1.ConfigSource
+	197, // 364: quorate.v1.AlterPartitionReassignmentsRequest.Topic.partitions:type_name -> quorate.v1.AlterPartitionReassignmentsRequest.Partition
+	198, // 365: quorate.v1.AlterPartitionReassignmentsRequest.Partition.target:type_name -> quorate.v1.AlterPartitionReassignmentsRequest.Replicas
+	200, // 366: quorate.v1.AlterPartitionReassignmentsResponse.Topic.partitions:type_name -> quorate.v1.AlterPartitionReassignmentsResponse.Partition
+	265, // 367: quorate.v1.AlterPartitionReassignmentsResponse.Partition.error:type_name -> quorate.v1.Error
+	202, // 368: quorate.v1.ListPartitionReassignmentsRequest.Selection.topics:type_name -> quorate.v1.ListPartitionReassignmentsRequest.Topic
+	204, // 369: quorate.v1.ListPartitionReassignmentsResponse.Topic.partitions:type_name -> quorate.v1.ListPartitionReassignmentsResponse.Partition
+	265, // 370: quorate.v1.CreateAclsResponse.Result.error:type_name -> quorate.v1.Error
+	67,  // 371: quorate.v1.DeleteAclsResponse.Result.acls:type_name -> quorate.v1.Acl
+	210, // 372: quorate.v1.NodeRun.StartCheck.differences:type_name -> quorate.v1.NodeRun.Texts
+	210, // 373: quorate.v1.NodeRun.StartCheck.warnings:type_name -> quorate.v1.NodeRun.Texts
+	212, // 374: quorate.v1.ReportNodeRequest.ReadEndsResult.ends:type_name -> quorate.v1.ReportNodeRequest.ComparedLogEnd
+	105, // 375: quorate.v1.ReportNodeRequest.Sightings.sightings:type_name -> quorate.v1.BrokerSighting
+	217, // 376: quorate.v1.ReportNodeResponse.ReadEndsOrder.logs:type_name -> quorate.v1.ReportNodeResponse.ComparedLog
+	219, // 377: quorate.v1.ReportNodeResponse.SaveTailsOrder.tails:type_name -> quorate.v1.ReportNodeResponse.LogTail
+	222, // 378: quorate.v1.ReportNodeResponse.WatchedBrokers.brokers:type_name -> quorate.v1.ReportNodeResponse.WatchedBroker
+	266, // 379: quorate.v1.ReportNodeResponse.WatchedBroker.listeners:type_name -> quorate.v1.BrokerEndpoint
+	13,  // 380: quorate.v1.DescribeLeadershipsResponse.Topic.cause:type_name -> quorate.v1.KeptCause
+	228, // 381: quorate.v1.DescribeStopImpactResponse.Topic.offline:type_name -> quorate.v1.DescribeStopImpactResponse.Partitions
+	228, // 382: quorate.v1.DescribeStopImpactResponse.Topic.under_min_isr:type_name -> quorate.v1.DescribeStopImpactResponse.Partitions
+	113, // 383: quorate.v1.ExplainResponse.Broker.explanation:type_name -> quorate.v1.BrokerExplanation
+	265, // 384: quorate.v1.ExplainResponse.Broker.error:type_name -> quorate.v1.Error
+	114, // 385: quorate.v1.ExplainResponse.Partition.explanation:type_name -> quorate.v1.PartitionExplanation
+	265, // 386: quorate.v1.ExplainResponse.Partition.error:type_name -> quorate.v1.Error
+	233, // 387: quorate.v1.PartitionExplanation.Replica.log_end:type_name -> quorate.v1.PartitionExplanation.LogEnd
+	115, // 388: quorate.v1.AlterClientQuotasRequest.Entry.entity:type_name -> quorate.v1.QuotaEntityPart
+	236, // 389: quorate.v1.AlterClientQuotasRequest.Entry.changes:type_name -> quorate.v1.AlterClientQuotasRequest.Change
+	265, // 390: quorate.v1.AlterClientQuotasResponse.Result.error:type_name -> quorate.v1.Error
+	14,  // 391: quorate.v1.DescribeClientQuotasRequest.Part.match:type_name -> quorate.v1.QuotaMatch
+	115, // 392: quorate.v1.DescribeClientQuotasResponse.Entry.entity:type_name -> quorate.v1.QuotaEntityPart
+	240, // 393: quorate.v1.DescribeClientQuotasResponse.Entry.values:type_name -> quorate.v1.DescribeClientQuotasResponse.Value
+	265, // 394: quorate.v1.AlterUserScramCredentialsResponse.Result.error:type_name -> quorate.v1.Error
+	246, // 395: quorate.v1.DescribeUserScramCredentialsResponse.User.credentials:type_name -> quorate.v1.DescribeUserScramCredentialsResponse.Credential
+	265, // 396: quorate.v1.DescribeUserScramCredentialsResponse.User.error:type_name -> quorate.v1.Error
+	15,  // 397: quorate.v1.UpdateFeaturesRequest.Update.upgrade_type:type_name -> quorate.v1.FeatureUpgradeType
+	277, // 398: quorate.v1.DescribeQuorumResponse.Replica.endpoints:type_name -> quorate.v1.NodeEndpoint
+	252, // 399: quorate.v1.StateAlarm.Group.members:type_name -> quorate.v1.StateAlarm.Member
+	277, // 400: quorate.v1.ChangeVotersRequest.Add.endpoints:type_name -> quorate.v1.NodeEndpoint
+	261, // 401: quorate.v1.CheckHealthResponse.OutdatedNodes.nodes:type_name -> quorate.v1.CheckHealthResponse.OutdatedNode
+	158, // 402: quorate.v1.CheckHealthResponse.RackRisks.risks:type_name -> quorate.v1.RackRisk
+	27,  // 403: quorate.v1.AdminService.CreateTopics:input_type -> quorate.v1.CreateTopicsRequest
+	30,  // 404: quorate.v1.AdminService.DeleteTopics:input_type -> quorate.v1.DeleteTopicsRequest
+	38,  // 405: quorate.v1.AdminService.ListTopics:input_type -> quorate.v1.ListTopicsRequest
+	40,  // 406: quorate.v1.AdminService.DescribeTopics:input_type -> quorate.v1.DescribeTopicsRequest
+	32,  // 407: quorate.v1.AdminService.CreatePartitions:input_type -> quorate.v1.CreatePartitionsRequest
+	35,  // 408: quorate.v1.AdminService.ElectLeaders:input_type -> quorate.v1.ElectLeadersRequest
+	44,  // 409: quorate.v1.AdminService.DescribeBrokers:input_type -> quorate.v1.DescribeBrokersRequest
+	51,  // 410: quorate.v1.AdminService.UnregisterBroker:input_type -> quorate.v1.UnregisterBrokerRequest
+	54,  // 411: quorate.v1.AdminService.AlterConfigs:input_type -> quorate.v1.AlterConfigsRequest
+	57,  // 412: quorate.v1.AdminService.IncrementalAlterConfigs:input_type -> quorate.v1.IncrementalAlterConfigsRequest
+	59,  // 413: quorate.v1.AdminService.DescribeConfigs:input_type -> quorate.v1.DescribeConfigsRequest
+	61,  // 414: quorate.v1.AdminService.ListConfigResources:input_type -> quorate.v1.ListConfigResourcesRequest
+	63,  // 415: quorate.v1.AdminService.AlterPartitionReassignments:input_type -> quorate.v1.AlterPartitionReassignmentsRequest
+	65,  // 416: quorate.v1.AdminService.ListPartitionReassignments:input_type -> quorate.v1.ListPartitionReassignmentsRequest
+	69,  // 417: quorate.v1.AdminService.CreateAcls:input_type -> quorate.v1.CreateAclsRequest
+	71,  // 418: quorate.v1.AdminService.DeleteAcls:input_type -> quorate.v1.DeleteAclsRequest
+	73,  // 419: quorate.v1.AdminService.DescribeAcls:input_type -> quorate.v1.DescribeAclsRequest
+	116, // 420: quorate.v1.AdminService.AlterClientQuotas:input_type -> quorate.v1.AlterClientQuotasRequest
+	118, // 421: quorate.v1.AdminService.DescribeClientQuotas:input_type -> quorate.v1.DescribeClientQuotasRequest
+	120, // 422: quorate.v1.AdminService.AlterUserScramCredentials:input_type -> quorate.v1.AlterUserScramCredentialsRequest
+	122, // 423: quorate.v1.AdminService.DescribeUserScramCredentials:input_type -> quorate.v1.DescribeUserScramCredentialsRequest
+	125, // 424: quorate.v1.AdminService.CreateDelegationToken:input_type -> quorate.v1.CreateDelegationTokenRequest
+	128, // 425: quorate.v1.AdminService.RenewDelegationToken:input_type -> quorate.v1.RenewDelegationTokenRequest
+	130, // 426: quorate.v1.AdminService.ExpireDelegationToken:input_type -> quorate.v1.ExpireDelegationTokenRequest
+	132, // 427: quorate.v1.AdminService.DescribeDelegationToken:input_type -> quorate.v1.DescribeDelegationTokenRequest
+	111, // 428: quorate.v1.AdminService.Explain:input_type -> quorate.v1.ExplainRequest
+	109, // 429: quorate.v1.AdminService.DescribeStopImpact:input_type -> quorate.v1.DescribeStopImpactRequest
+	76,  // 430: quorate.v1.AdminService.StartMoveJob:input_type -> quorate.v1.StartMoveJobRequest
+	78,  // 431: quorate.v1.AdminService.CancelMoveJob:input_type -> quorate.v1.CancelMoveJobRequest
+	82,  // 432: quorate.v1.AdminService.RecommissionBroker:input_type -> quorate.v1.RecommissionBrokerRequest
+	84,  // 433: quorate.v1.AdminService.DescribeMoveJobs:input_type -> quorate.v1.DescribeMoveJobsRequest
+	136, // 434: quorate.v1.AdminService.DescribeFeatures:input_type -> quorate.v1.DescribeFeaturesRequest
+	134, // 435: quorate.v1.AdminService.UpdateFeatures:input_type -> quorate.v1.UpdateFeaturesRequest
+	138, // 436: quorate.v1.AdminService.DescribeQuorum:input_type -> quorate.v1.DescribeQuorumRequest
+	141, // 437: quorate.v1.AdminService.ChangeVoters:input_type -> quorate.v1.ChangeVotersRequest
+	143, // 438: quorate.v1.AdminService.TransferLeadership:input_type -> quorate.v1.TransferLeadershipRequest
+	145, // 439: quorate.v1.AdminService.DescribeCluster:input_type -> quorate.v1.DescribeClusterRequest
+	147, // 440: quorate.v1.AdminService.DescribeElectionHistory:input_type -> quorate.v1.DescribeElectionHistoryRequest
+	151, // 441: quorate.v1.AdminService.DescribeAuditLog:input_type -> quorate.v1.DescribeAuditLogRequest
+	149, // 442: quorate.v1.AdminService.DescribeNode:input_type -> quorate.v1.DescribeNodeRequest
+	153, // 443: quorate.v1.AdminService.PrepareHandBack:input_type -> quorate.v1.PrepareHandBackRequest
+	155, // 444: quorate.v1.AdminService.CheckHealth:input_type -> quorate.v1.CheckHealthRequest
+	88,  // 445: quorate.v1.AdminService.DemoteBrokers:input_type -> quorate.v1.DemoteBrokersRequest
+	90,  // 446: quorate.v1.AdminService.PromoteBrokers:input_type -> quorate.v1.PromoteBrokersRequest
+	107, // 447: quorate.v1.AdminService.DescribeLeaderships:input_type -> quorate.v1.DescribeLeadershipsRequest
+	99,  // 448: quorate.v1.AdminService.ReportNode:input_type -> quorate.v1.ReportNodeRequest
+	80,  // 449: quorate.v1.AdminService.ThrottleMoveJob:input_type -> quorate.v1.ThrottleMoveJobRequest
+	92,  // 450: quorate.v1.AdminService.StartRestart:input_type -> quorate.v1.StartRestartRequest
+	94,  // 451: quorate.v1.AdminService.CancelRestart:input_type -> quorate.v1.CancelRestartRequest
+	96,  // 452: quorate.v1.AdminService.DescribeRestart:input_type -> quorate.v1.DescribeRestartRequest
+	167, // 453: quorate.v1.AdminService.DescribeListeners:input_type -> quorate.v1.DescribeListenersRequest
+	21,  // 454: quorate.v1.AdminService.Commands:input_type -> quorate.v1.CommandsRequest
+	28,  // 455: quorate.v1.AdminService.CreateTopics:output_type -> quorate.v1.CreateTopicsResponse
+	31,  // 456: quorate.v1.AdminService.DeleteTopics:output_type -> quorate.v1.DeleteTopicsResponse
+	39,  // 457: quorate.v1.AdminService.ListTopics:output_type -> quorate.v1.ListTopicsResponse
+	41,  // 458: quorate.v1.AdminService.DescribeTopics:output_type -> quorate.v1.DescribeTopicsResponse
+	33,  // 459: quorate.v1.AdminService.CreatePartitions:output_type -> quorate.v1.CreatePartitionsResponse
+	36,  // 460: quorate.v1.AdminService.ElectLeaders:output_type -> quorate.v1.ElectLeadersResponse
+	45,  // 461: quorate.v1.AdminService.DescribeBrokers:output_type -> quorate.v1.DescribeBrokersResponse
+	52,  // 462: quorate.v1.AdminService.UnregisterBroker:output_type -> quorate.v1.UnregisterBrokerResponse
+	55,  // 463: quorate.v1.AdminService.AlterConfigs:output_type -> quorate.v1.AlterConfigsResponse
+	58,  // 464: quorate.v1.AdminService.IncrementalAlterConfigs:output_type -> quorate.v1.IncrementalAlterConfigsResponse
+	60,  // 465: quorate.v1.AdminService.DescribeConfigs:output_type -> quorate.v1.DescribeConfigsResponse
+	62,  // 466: quorate.v1.AdminService.ListConfigResources:output_type -> quorate.v1.ListConfigResourcesResponse
+	64,  // 467: quorate.v1.AdminService.AlterPartitionReassignments:output_type -> quorate.v1.AlterPartitionReassignmentsResponse
+	66,  // 468: quorate.v1.AdminService.ListPartitionReassignments:output_type -> quorate.v1.ListPartitionReassignmentsResponse
+	70,  // 469: quorate.v1.AdminService.CreateAcls:output_type -> quorate.v1.CreateAclsResponse
+	72,  // 470: quorate.v1.AdminService.DeleteAcls:output_type -> quorate.v1.DeleteAclsResponse
+	74,  // 471: quorate.v1.AdminService.DescribeAcls:output_type -> quorate.v1.DescribeAclsResponse
+	117, // 472: quorate.v1.AdminService.AlterClientQuotas:output_type -> quorate.v1.AlterClientQuotasResponse
+	119, // 473: quorate.v1.AdminService.DescribeClientQuotas:output_type -> quorate.v1.DescribeClientQuotasResponse
+	121, // 474: quorate.v1.AdminService.AlterUserScramCredentials:output_type -> quorate.v1.AlterUserScramCredentialsResponse
+	123, // 475: quorate.v1.AdminService.DescribeUserScramCredentials:output_type -> quorate.v1.DescribeUserScramCredentialsResponse
+	126, // 476: quorate.v1.AdminService.CreateDelegationToken:output_type -> quorate.v1.CreateDelegationTokenResponse
+	129, // 477: quorate.v1.AdminService.RenewDelegationToken:output_type -> quorate.v1.RenewDelegationTokenResponse
+	131, // 478: quorate.v1.AdminService.ExpireDelegationToken:output_type -> quorate.v1.ExpireDelegationTokenResponse
+	133, // 479: quorate.v1.AdminService.DescribeDelegationToken:output_type -> quorate.v1.DescribeDelegationTokenResponse
+	112, // 480: quorate.v1.AdminService.Explain:output_type -> quorate.v1.ExplainResponse
+	110, // 481: quorate.v1.AdminService.DescribeStopImpact:output_type -> quorate.v1.DescribeStopImpactResponse
+	77,  // 482: quorate.v1.AdminService.StartMoveJob:output_type -> quorate.v1.StartMoveJobResponse
+	79,  // 483: quorate.v1.AdminService.CancelMoveJob:output_type -> quorate.v1.CancelMoveJobResponse
+	83,  // 484: quorate.v1.AdminService.RecommissionBroker:output_type -> quorate.v1.RecommissionBrokerResponse
+	85,  // 485: quorate.v1.AdminService.DescribeMoveJobs:output_type -> quorate.v1.DescribeMoveJobsResponse
+	137, // 486: quorate.v1.AdminService.DescribeFeatures:output_type -> quorate.v1.DescribeFeaturesResponse
+	135, // 487: quorate.v1.AdminService.UpdateFeatures:output_type -> quorate.v1.UpdateFeaturesResponse
+	139, // 488: quorate.v1.AdminService.DescribeQuorum:output_type -> quorate.v1.DescribeQuorumResponse
+	142, // 489: quorate.v1.AdminService.ChangeVoters:output_type -> quorate.v1.ChangeVotersResponse
+	144, // 490: quorate.v1.AdminService.TransferLeadership:output_type -> quorate.v1.TransferLeadershipResponse
+	146, // 491: quorate.v1.AdminService.DescribeCluster:output_type -> quorate.v1.DescribeClusterResponse
+	148, // 492: quorate.v1.AdminService.DescribeElectionHistory:output_type -> quorate.v1.DescribeElectionHistoryResponse
+	152, // 493: quorate.v1.AdminService.DescribeAuditLog:output_type -> quorate.v1.DescribeAuditLogResponse
+	150, // 494: quorate.v1.AdminService.DescribeNode:output_type -> quorate.v1.DescribeNodeResponse
+	154, // 495: quorate.v1.AdminService.PrepareHandBack:output_type -> quorate.v1.PrepareHandBackResponse
+	157, // 496: quorate.v1.AdminService.CheckHealth:output_type -> quorate.v1.CheckHealthResponse
+	89,  // 497: quorate.v1.AdminService.DemoteBrokers:output_type -> quorate.v1.DemoteBrokersResponse
+	91,  // 498: quorate.v1.AdminService.PromoteBrokers:output_type -> quorate.v1.PromoteBrokersResponse
+	108, // 499: quorate.v1.AdminService.DescribeLeaderships:output_type -> quorate.v1.DescribeLeadershipsResponse
+	106, // 500: quorate.v1.AdminService.ReportNode:output_type -> quorate.v1.ReportNodeResponse
+	81,  // 501: quorate.v1.AdminService.ThrottleMoveJob:output_type -> quorate.v1.ThrottleMoveJobResponse
+	93,  // 502: quorate.v1.AdminService.StartRestart:output_type -> quorate.v1.StartRestartResponse
+	95,  // 503: quorate.v1.AdminService.CancelRestart:output_type -> quorate.v1.CancelRestartResponse
+	97,  // 504: quorate.v1.AdminService.DescribeRestart:output_type -> quorate.v1.DescribeRestartResponse
+	168, // 505: quorate.v1.AdminService.DescribeListeners:output_type -> quorate.v1.DescribeListenersResponse
+	23,  // 506: quorate.v1.AdminService.Commands:output_type -> quorate.v1.CommandsResponse
+	455, // [455:507] is the sub-list for method output_type
+	403, // [403:455] is the sub-list for method input_type
+	403, // [403:403] is the sub-list for extension type_name
+	403, // [403:403] is the sub-list for extension extendee
+	0,   // [0:403] is the sub-list for field type_name
 }
 
 func init() { file_quorate_v1_admin_proto_init() }
@@ -19522,6 +20847,7 @@ func file_quorate_v1_admin_proto_init() {
 		(*AdminCommand_StartRestart)(nil),
 		(*AdminCommand_CancelRestart)(nil),
 		(*AdminCommand_DescribeRestart)(nil),
+		(*AdminCommand_DescribeListeners)(nil),
 	}
 	file_quorate_v1_admin_proto_msgTypes[3].OneofWrappers = []any{
 		(*AdminAnswer_CreateTopics)(nil),
@@ -19566,6 +20892,7 @@ func file_quorate_v1_admin_proto_init() {
 		(*AdminAnswer_StartRestart)(nil),
 		(*AdminAnswer_CancelRestart)(nil),
 		(*AdminAnswer_DescribeRestart)(nil),
+		(*AdminAnswer_DescribeListeners)(nil),
 		(*AdminAnswer_Error)(nil),
 	}
 	file_quorate_v1_admin_proto_msgTypes[4].OneofWrappers = []any{}
@@ -19608,45 +20935,48 @@ func file_quorate_v1_admin_proto_init() {
 	file_quorate_v1_admin_proto_msgTypes[125].OneofWrappers = []any{}
 	file_quorate_v1_admin_proto_msgTypes[129].OneofWrappers = []any{}
 	file_quorate_v1_admin_proto_msgTypes[130].OneofWrappers = []any{}
-	file_quorate_v1_admin_proto_msgTypes[140].OneofWrappers = []any{
+	file_quorate_v1_admin_proto_msgTypes[140].OneofWrappers = []any{}
+	file_quorate_v1_admin_proto_msgTypes[142].OneofWrappers = []any{}
+	file_quorate_v1_admin_proto_msgTypes[145].OneofWrappers = []any{}
+	file_quorate_v1_admin_proto_msgTypes[150].OneofWrappers = []any{
 		(*CreateTopicsResponse_Topic_Created)(nil),
 		(*CreateTopicsResponse_Topic_Error)(nil),
 	}
-	file_quorate_v1_admin_proto_msgTypes[142].OneofWrappers = []any{}
-	file_quorate_v1_admin_proto_msgTypes[151].OneofWrappers = []any{
+	file_quorate_v1_admin_proto_msgTypes[152].OneofWrappers = []any{}
+	file_quorate_v1_admin_proto_msgTypes[161].OneofWrappers = []any{
 		(*DescribeTopicsResponse_Topic_Description)(nil),
 		(*DescribeTopicsResponse_Topic_Refused)(nil),
 	}
-	file_quorate_v1_admin_proto_msgTypes[154].OneofWrappers = []any{
+	file_quorate_v1_admin_proto_msgTypes[164].OneofWrappers = []any{
 		(*DescribeBrokersResponse_Broker_Description)(nil),
 		(*DescribeBrokersResponse_Broker_Refused)(nil),
 	}
-	file_quorate_v1_admin_proto_msgTypes[157].OneofWrappers = []any{}
-	file_quorate_v1_admin_proto_msgTypes[159].OneofWrappers = []any{}
-	file_quorate_v1_admin_proto_msgTypes[163].OneofWrappers = []any{}
-	file_quorate_v1_admin_proto_msgTypes[164].OneofWrappers = []any{}
-	file_quorate_v1_admin_proto_msgTypes[176].OneofWrappers = []any{}
-	file_quorate_v1_admin_proto_msgTypes[177].OneofWrappers = []any{}
-	file_quorate_v1_admin_proto_msgTypes[197].OneofWrappers = []any{
+	file_quorate_v1_admin_proto_msgTypes[167].OneofWrappers = []any{}
+	file_quorate_v1_admin_proto_msgTypes[169].OneofWrappers = []any{}
+	file_quorate_v1_admin_proto_msgTypes[173].OneofWrappers = []any{}
+	file_quorate_v1_admin_proto_msgTypes[174].OneofWrappers = []any{}
+	file_quorate_v1_admin_proto_msgTypes[186].OneofWrappers = []any{}
+	file_quorate_v1_admin_proto_msgTypes[187].OneofWrappers = []any{}
+	file_quorate_v1_admin_proto_msgTypes[209].OneofWrappers = []any{
 		(*ExplainResponse_Broker_Explanation)(nil),
 		(*ExplainResponse_Broker_Error)(nil),
 	}
-	file_quorate_v1_admin_proto_msgTypes[198].OneofWrappers = []any{
+	file_quorate_v1_admin_proto_msgTypes[210].OneofWrappers = []any{
 		(*ExplainResponse_Partition_Explanation)(nil),
 		(*ExplainResponse_Partition_Error)(nil),
 	}
-	file_quorate_v1_admin_proto_msgTypes[201].OneofWrappers = []any{}
-	file_quorate_v1_admin_proto_msgTypes[203].OneofWrappers = []any{}
-	file_quorate_v1_admin_proto_msgTypes[217].OneofWrappers = []any{}
-	file_quorate_v1_admin_proto_msgTypes[223].OneofWrappers = []any{}
-	file_quorate_v1_admin_proto_msgTypes[226].OneofWrappers = []any{}
+	file_quorate_v1_admin_proto_msgTypes[213].OneofWrappers = []any{}
+	file_quorate_v1_admin_proto_msgTypes[215].OneofWrappers = []any{}
+	file_quorate_v1_admin_proto_msgTypes[229].OneofWrappers = []any{}
+	file_quorate_v1_admin_proto_msgTypes[235].OneofWrappers = []any{}
+	file_quorate_v1_admin_proto_msgTypes[238].OneofWrappers = []any{}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
 		File: protoimpl.DescBuilder{
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_quorate_v1_admin_proto_rawDesc), len(file_quorate_v1_admin_proto_rawDesc)),
-			NumEnums:      18,
-			NumMessages:   230,
+			NumEnums:      21,
+			NumMessages:   243,
 			NumExtensions: 0,
 			NumServices:   1,
 		},

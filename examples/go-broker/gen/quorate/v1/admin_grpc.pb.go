@@ -71,6 +71,7 @@ const (
 	AdminService_StartRestart_FullMethodName                 = "/quorate.v1.AdminService/StartRestart"
 	AdminService_CancelRestart_FullMethodName                = "/quorate.v1.AdminService/CancelRestart"
 	AdminService_DescribeRestart_FullMethodName              = "/quorate.v1.AdminService/DescribeRestart"
+	AdminService_DescribeListeners_FullMethodName            = "/quorate.v1.AdminService/DescribeListeners"
 	AdminService_Commands_FullMethodName                     = "/quorate.v1.AdminService/Commands"
 )
 
@@ -172,6 +173,8 @@ type AdminServiceClient interface {
 	CancelRestart(ctx context.Context, in *CancelRestartRequest, opts ...grpc.CallOption) (*CancelRestartResponse, error)
 	// Describes the rolling restart that runs, or else the last one.
 	DescribeRestart(ctx context.Context, in *DescribeRestartRequest, opts ...grpc.CallOption) (*DescribeRestartResponse, error)
+	// Says for each advertised listener of Kafka's brokers and of the controllers whether a new connection works.
+	DescribeListeners(ctx context.Context, in *DescribeListenersRequest, opts ...grpc.CallOption) (*DescribeListenersResponse, error)
 	// Commands in a pipeline: many in flight, several in a frame. They are carried out in order; answers come in any order.
 	Commands(ctx context.Context, opts ...grpc.CallOption) (grpc.BidiStreamingClient[CommandsRequest, CommandsResponse], error)
 }
@@ -684,6 +687,16 @@ func (c *adminServiceClient) DescribeRestart(ctx context.Context, in *DescribeRe
 	return out, nil
 }
 
+func (c *adminServiceClient) DescribeListeners(ctx context.Context, in *DescribeListenersRequest, opts ...grpc.CallOption) (*DescribeListenersResponse, error) {
+	cOpts := append([]grpc.CallOption{grpc.StaticMethod()}, opts...)
+	out := new(DescribeListenersResponse)
+	err := c.cc.Invoke(ctx, AdminService_DescribeListeners_FullMethodName, in, out, cOpts...)
+	if err != nil {
+		return nil, err
+	}
+	return out, nil
+}
+
 func (c *adminServiceClient) Commands(ctx context.Context, opts ...grpc.CallOption) (grpc.BidiStreamingClient[CommandsRequest, CommandsResponse], error) {
 	cOpts := append([]grpc.CallOption{grpc.StaticMethod()}, opts...)
 	stream, err := c.cc.NewStream(ctx, &AdminService_ServiceDesc.Streams[0], AdminService_Commands_FullMethodName, cOpts...)
@@ -795,6 +808,8 @@ type AdminServiceServer interface {
 	CancelRestart(context.Context, *CancelRestartRequest) (*CancelRestartResponse, error)
 	// Describes the rolling restart that runs, or else the last one.
 	DescribeRestart(context.Context, *DescribeRestartRequest) (*DescribeRestartResponse, error)
+	// Says for each advertised listener of Kafka's brokers and of the controllers whether a new connection works.
+	DescribeListeners(context.Context, *DescribeListenersRequest) (*DescribeListenersResponse, error)
 	// Commands in a pipeline: many in flight, several in a frame. They are carried out in order; answers come in any order.
 	Commands(grpc.BidiStreamingServer[CommandsRequest, CommandsResponse]) error
 	mustEmbedUnimplementedAdminServiceServer()
@@ -956,6 +971,9 @@ func (UnimplementedAdminServiceServer) CancelRestart(context.Context, *CancelRes
 }
 func (UnimplementedAdminServiceServer) DescribeRestart(context.Context, *DescribeRestartRequest) (*DescribeRestartResponse, error) {
 	return nil, status.Error(codes.Unimplemented, "method DescribeRestart not implemented")
+}
+func (UnimplementedAdminServiceServer) DescribeListeners(context.Context, *DescribeListenersRequest) (*DescribeListenersResponse, error) {
+	return nil, status.Error(codes.Unimplemented, "method DescribeListeners not implemented")
 }
 func (UnimplementedAdminServiceServer) Commands(grpc.BidiStreamingServer[CommandsRequest, CommandsResponse]) error {
 	return status.Error(codes.Unimplemented, "method Commands not implemented")
@@ -1881,6 +1899,24 @@ func _AdminService_DescribeRestart_Handler(srv interface{}, ctx context.Context,
 	return interceptor(ctx, in, info, handler)
 }
 
+func _AdminService_DescribeListeners_Handler(srv interface{}, ctx context.Context, dec func(interface{}) error, interceptor grpc.UnaryServerInterceptor) (interface{}, error) {
+	in := new(DescribeListenersRequest)
+	if err := dec(in); err != nil {
+		return nil, err
+	}
+	if interceptor == nil {
+		return srv.(AdminServiceServer).DescribeListeners(ctx, in)
+	}
+	info := &grpc.UnaryServerInfo{
+		Server:     srv,
+		FullMethod: AdminService_DescribeListeners_FullMethodName,
+	}
+	handler := func(ctx context.Context, req interface{}) (interface{}, error) {
+		return srv.(AdminServiceServer).DescribeListeners(ctx, req.(*DescribeListenersRequest))
+	}
+	return interceptor(ctx, in, info, handler)
+}
+
 func _AdminService_Commands_Handler(srv interface{}, stream grpc.ServerStream) error {
 	return srv.(AdminServiceServer).Commands(&grpc.GenericServerStream[CommandsRequest, CommandsResponse]{ServerStream: stream})
 }
@@ -2094,6 +2130,10 @@ var AdminService_ServiceDesc = grpc.ServiceDesc{
 		{
 			MethodName: "DescribeRestart",
 			Handler:    _AdminService_DescribeRestart_Handler,
+		},
+		{
+			MethodName: "DescribeListeners",
+			Handler:    _AdminService_DescribeListeners_Handler,
 		},
 	},
 	Streams: []grpc.StreamDesc{
