@@ -1,6 +1,6 @@
 // The steps of `.ci/run`. It runs first what fails most often. This file and those that it imports must run before
 // `npm ci`.
-import { FETCH_KAFKA, KAFKA_SMOKE, RANDOM_FAILURES, TWIN_RUN } from './kafka-steps.mjs';
+import { FETCH_KAFKA, KAFKA_SMOKE, MISTAKES, RANDOM_FAILURES, TWIN_RUN } from './kafka-steps.mjs';
 import { runSteps } from './run-steps.mjs';
 import { COMPILE_TESTS, LONG, program } from './steps.mjs';
 
@@ -15,6 +15,7 @@ await runSteps([
   ['npm start and npm test, as a new user', 'node tools/test-as-new-user.mjs'],
   ...LONG,
   ...KAFKA_SMOKE,
+  MISTAKES,
   RANDOM_FAILURES,
   TWIN_RUN,
   ['another release of Node', 'node tools/test-releases.mjs --short'],

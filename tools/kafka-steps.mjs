@@ -33,6 +33,16 @@ export const KAFKA_SMOKE = SMOKE_TESTS.map((name) => [
 ]);
 
 /**
+ * A wrong advertised port, a missing super user, a broken option of Java and a misspelled key must be refused. A wrong
+ * digit in the heap's size must pass. The step needs the compiled tests.
+ * @type {import('./run-steps.mjs').Step}
+ */
+export const MISTAKES = [
+  'Kafka: mistakes',
+  `${program('kafka/mistakes/main')} --seeds 142,25,94,16,22 --passing 22 --restarts 0 --changes none`,
+];
+
+/**
  * This seed hangs a disk, loses a machine, blocks a port and moves replicas. The last 17 s are calm, so that
  * transactions make enough progress on a slow host too. The step needs the compiled tests, and fails where the
  * machines cannot run.

@@ -1,4 +1,5 @@
 /** `npm test -- mistakes`: restarts a cluster with mistakes in its files. README.md has the method. */
+import assert from 'node:assert/strict';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
@@ -13,6 +14,7 @@ import { Run } from './run.ts';
 const USAGE = `usage: npm test -- mistakes [options]
 
   --seeds LIST    the mistakes for the dry run (default 1-400)
+  --passing LIST  it fails unless exactly these seeds pass the dry run
   --restarts N    so many of those that pass go through a restart; it fails if fewer pass (default 30)
   --changes LIST  the correct changes (default 1-${CORRECT_CHANGES.length})
   --list          only print the mistakes
@@ -22,6 +24,7 @@ A LIST is like 3,7,20-29, or none.`;
 const { values } = parseArgs({
   options: {
     seeds: { type: 'string', default: '1-400' },
+    passing: { type: 'string' },
     restarts: { type: 'string', default: '30' },
     changes: { type: 'string', default: `1-${CORRECT_CHANGES.length}` },
     list: { type: 'boolean' },
@@ -30,6 +33,7 @@ const { values } = parseArgs({
 });
 const seeds = numbersIn(values.seeds);
 const mistakes = [...chosen(mistakesUpTo(Math.max(0, ...seeds)), seeds).values()];
+const passing = values.passing === undefined ? null : numbersIn(values.passing);
 const changes = chosen(CORRECT_CHANGES, numbersIn(values.changes));
 const restarts = /^\d+$/.test(values.restarts) ? Number(values.restarts) : misused('--restarts takes a number');
 
@@ -59,6 +63,7 @@ async function execute(nodes: ProductionNodes, run: Run): Promise<void> {
   await nodes.startAll();
   const operator = new Operator(nodes, await nodes.startLoad());
   const passed = await run.dryRuns(operator, mistakes);
+  if (passing !== null) assert.deepEqual(new Set(passed.map(({ seed }) => seed)), new Set(passing));
   await run.restarts(operator, passed.slice(0, restarts));
   await run.correctChanges(operator, changes);
   console.log(`load: ${JSON.stringify(await operator.verify())}`);
