@@ -16,6 +16,7 @@ import { type CheckTerms, limitedCheck, type NodeRun, type StartCheck } from '..
 import { hideSecrets } from '../description/hide-secrets.ts';
 import { differencesOf } from './comparison/compare-setups.ts';
 import type { NodeSetup } from './comparison/node-setup.ts';
+import { withStoresInUse } from './comparison/read-setup.ts';
 import { ADDED, changedEnvironment } from './environment-file.ts';
 import {
   changesOf,
@@ -151,7 +152,7 @@ export class OwnRun {
     const kafka = await readKafka(kafkaHomeOf(env, hasBroker, program.directory));
     const maxMetadataVersion = findMetadataVersion(kafka?.version ?? '')?.level ?? 0;
     const output = await program
-      .check(env, { ...this.#terms, voters, running: setup })
+      .check(env, { ...this.#terms, voters, running: withStoresInUse(setup) })
       .catch((thrown: unknown): CheckOutput => ({ problem: messageOf(thrown) }));
     const variables = differencesOf({ ...this.#options.env, [ADDED]: '' }, { ...env, [ADDED]: '' });
     return { ...output, checkId, maxMetadataVersion, differences: output.differences?.concat(variables) };

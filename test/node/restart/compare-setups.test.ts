@@ -1,14 +1,16 @@
 /** Changes of the file that docs/production.md installs. */
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { copyFileSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import fc from 'fast-check';
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
+import { must } from '../../../src/base/assert.ts';
 import { Authority } from '../../../src/net/tls/authority.ts';
+import { TlsSource } from '../../../src/net/tls/tls-source.ts';
 import { loadConfiguration, nodeOf } from '../../../src/node/configured-node.ts';
 import { type Comparison, compareSetups, differencesOf } from '../../../src/node/restart/comparison/compare-setups.ts';
 import type { NodeSetup } from '../../../src/node/restart/comparison/node-setup.ts';
-import { hasPartitions, readSetup } from '../../../src/node/restart/comparison/read-setup.ts';
+import { hasPartitions, readSetup, withStoresInUse } from '../../../src/node/restart/comparison/read-setup.ts';
 import { secretInKey, secretInVariable } from '../../fixtures/planted-secrets.ts';
 import { KEYS_TIMEOUT_MS, newKeys } from '../../net/tls/test-certificates.ts';
 
@@ -205,4 +207,30 @@ test('shows that a secret changes, but not its value', () => {
     'ldap.bind.pw: (hidden) -> (hidden)',
     'num.io.threads: (not set) -> 4',
   ]);
+});
+
+test('refuses the files of a new authority under the old paths, unless the node has accepted them', () => {
+  const paths: readonly Edit[] = [
+    ['node.pem', 'live.pem'],
+    ['ca.crt', 'live.crt'],
+  ];
+  const install = (own: string, trusted: string): NodeSetup => {
+    copyFileSync(join(dir, own), join(dir, 'live.pem'));
+    copyFileSync(join(dir, trusted), join(dir, 'live.crt'));
+    return setupOf(paths);
+  };
+  const started = install('node.pem', 'ca.crt');
+  const holdFiles = (): TlsSource => {
+    const { files } = must(started.listeners[0]?.tls, 'the listeners have TLS');
+    const source = TlsSource.ofNode(files, { reloaded: () => {}, refused: () => {} });
+    onTestFinished(() => source.close());
+    return source;
+  };
+  const old = holdFiles();
+  const next = install('foreign.pem', 'other.crt');
+  const refusals = (): string => compareSetups(withStoresInUse(started), next, CLUSTER, []).refusals.join();
+  expect(refusals()).toContain('may not trust the new certificate');
+  old.close();
+  holdFiles();
+  expect(refusals()).toBe('');
 });

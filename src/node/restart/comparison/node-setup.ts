@@ -4,6 +4,7 @@
  */
 import type { NamedPassword } from '../../../base/sasl.ts';
 import type { Address } from '../../../config/address.ts';
+import type { CertificateFiles } from '../../../config/config.ts';
 
 export type Values = Readonly<Record<string, string>>;
 
@@ -52,16 +53,11 @@ export interface ListenerSetup {
   readonly principal: { readonly name: string; readonly isSuper: boolean } | null;
 }
 
+/** The certificates are PEM, without any key. */
 export interface Stores {
-  readonly own: Store;
-  readonly trusted: Store;
-}
-
-export interface Store {
-  /** null: it is no file. */
-  readonly path: string | null;
-  /** The certificates, without any key. */
-  readonly pem: string;
+  readonly files: CertificateFiles;
+  readonly own: string;
+  readonly trusted: string;
 }
 
 /** What a rule knows beside the two setups. */

@@ -26,12 +26,13 @@ import {
 import { quorateAddresses } from '../../../config/listeners.ts';
 import { readConfigFile } from '../../../config/load-config.ts';
 import { listItems } from '../../../config/plain-data.ts';
-import { PEM_CERTIFICATE, readTlsFiles } from '../../../net/tls/tls-files.ts';
+import { PEM_CERTIFICATE, readTlsFiles, type TlsMaterial } from '../../../net/tls/tls-files.ts';
+import { tlsMaterialInUse } from '../../../net/tls/tls-source.ts';
 import { type AccessRules, type Principal, Principals } from '../../../server/access/principals.ts';
 import type { ConfiguredNode } from '../../configured-node.ts';
 import { controllerSettings } from '../../description/node-settings.ts';
 import { kafkaHomeOf } from '../installation.ts';
-import type { ListenerSetup, NodeSetup, Store, Values } from './node-setup.ts';
+import type { ListenerSetup, NodeSetup, Stores, Values } from './node-setup.ts';
 
 const CONTROLLER_MECHANISM_KEY = 'sasl.mechanism.controller.protocol';
 const DEFAULT_MECHANISM = 'GSSAPI';
@@ -177,7 +178,7 @@ function principalAt(
   });
   if (protocol.startsWith('SASL')) return login?.user ? shown(principals.named(`User:${login.user.name}`)) : null;
   if (!needsCertificate) return shown(principals.named('User:ANONYMOUS'));
-  return tls?.own.pem ? shown(principals.of(new X509Certificate(tls.own.pem).toLegacyObject())) : null;
+  return tls?.own ? shown(principals.of(new X509Certificate(tls.own).toLegacyObject())) : null;
 }
 
 /** Quorate recognises PEM by its content. Kafka needs the type, in capital letters. */
@@ -200,13 +201,23 @@ function readStores(files: CertificateFiles | null, wallMs: number): Pick<Listen
   if (files === null) return { tls: null, tlsProblem: null };
   const read = caught(() => readTlsFiles(files, wallMs));
   if (read instanceof QuorateError) return { tls: null, tlsProblem: read.message };
-  const store = (file: string | null, text: string): Store => ({
-    path: file && readReference(file).path,
-    pem: (text.match(PEM_CERTIFICATE) ?? []).join('\n'),
-  });
-  const { cert = '', ca = rootCertificates } = read.context;
-  const tls = { own: store(files.certificateFile, String(cert)), trusted: store(files.caFile, String(ca)) };
-  return { tls, tlsProblem: null };
+  return { tls: storesOf(files, read), tlsProblem: null };
+}
+
+/** A running node may have reloaded its stores since its start, or refused their new content. */
+export function withStoresInUse(setup: NodeSetup): NodeSetup {
+  const inUse = (atStart: Stores): Stores => {
+    const material = caught(() => tlsMaterialInUse(atStart.files));
+    // The check of the new setup reports files that cannot be read.
+    return material instanceof QuorateError ? atStart : storesOf(atStart.files, material);
+  };
+  return { ...setup, listeners: setup.listeners.map((one) => ({ ...one, tls: one.tls && inUse(one.tls) })) };
+}
+
+function storesOf(files: CertificateFiles, { context }: TlsMaterial): Stores {
+  const { cert = '', ca = rootCertificates } = context;
+  const certificatesIn = (text: string): string => (text.match(PEM_CERTIFICATE) ?? []).join('\n');
+  return { files, own: certificatesIn(String(cert)), trusted: certificatesIn(String(ca)) };
 }
 
 /** At a first start, the directory may not exist yet. */

@@ -8,15 +8,7 @@ import { AUTHORIZER_KEY } from '../../../config/kafka/kafka-keys.ts';
 import { checkHost } from '../../../net/tls/host-check.ts';
 import { PEM_CERTIFICATE } from '../../../net/tls/tls-files.ts';
 import { hideSecrets } from '../../description/hide-secrets.ts';
-import {
-  keptListeners,
-  type ListenerSetup,
-  type NodeSetup,
-  never,
-  type Objection,
-  risky,
-  type Store,
-} from './node-setup.ts';
+import { keptListeners, type ListenerSetup, type NodeSetup, never, type Objection, risky } from './node-setup.ts';
 
 const OPEN_KEY = 'allow.everyone.if.no.acl.found';
 const CLIENT_AUTH = 'ssl.client.auth';
@@ -107,7 +99,7 @@ function* clientAuthObjections(before: ListenerSetup, after: ListenerSetup): Ite
 function* certificateObjections(before: ListenerSetup, after: ListenerSetup): Iterable<Objection> {
   const [{ name, serves, advertised, tls }, old] = [after, before.tls];
   if (old === null) return;
-  if (tls === null || (tls.own.pem === '' && old.own.pem !== '')) {
+  if (tls === null || (tls.own === '' && old.own !== '')) {
     const why = hideSecrets(after.tlsProblem ?? `${name} would have no certificate`);
     yield risky('ssl', why, 'Correct the store or its location');
     return;
@@ -121,13 +113,10 @@ function* certificateObjections(before: ListenerSetup, after: ListenerSetup): It
     );
   }
   if (!isTrusted(old.own, old.trusted)) return;
-  // Running nodes reload a file that has changed.
-  const inUse = (which: 'own' | 'trusted'): Store =>
-    (tls[which].path !== null && tls[which].path === old[which].path ? tls : old)[which];
   const checksPeers = serves !== 'clients' || after.needsCertificate;
-  if (!isTrusted(tls.own, inUse('trusted')))
+  if (!isTrusted(tls.own, old.trusted))
     yield risky(KEYSTORE, `${serves} may not trust the new certificate of ${name}`, BOTH_AUTHORITIES);
-  else if (checksPeers && !(isTrusted(inUse('own'), tls.trusted) && isTrusted(tls.own, tls.trusted)))
+  else if (checksPeers && !(isTrusted(old.own, tls.trusted) && isTrusted(tls.own, tls.trusted)))
     yield risky(TRUSTSTORE, `${name} would not trust the certificates of ${serves}`, BOTH_AUTHORITIES);
 }
 
@@ -165,17 +154,17 @@ function hasUser({ users }: ListenerSetup, { name, password }: ListenerSetup['us
   return users.some((user) => user.name === name && user.password === password);
 }
 
-function certificatesIn({ pem }: Store): readonly X509Certificate[] {
+function certificatesIn(pem: string): readonly X509Certificate[] {
   return (pem.match(PEM_CERTIFICATE) ?? []).map((text) => new X509Certificate(text));
 }
 
-function namesHost(store: Store, host: string): boolean {
+function namesHost(store: string, host: string): boolean {
   const [own] = certificatesIn(store);
   return own !== undefined && checkHost(host, own.toLegacyObject()) === undefined;
 }
 
 /** It looks for mistakes, and is no validation of the chain. */
-function isTrusted(chain: Store, trusted: Store): boolean {
+function isTrusted(chain: string, trusted: string): boolean {
   const authorities = certificatesIn(trusted);
   return certificatesIn(chain).some((link) =>
     authorities.some((each) => each.raw.equals(link.raw) || (link.checkIssued(each) && link.verify(each.publicKey))),
