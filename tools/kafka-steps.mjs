@@ -21,6 +21,9 @@ const SMOKE_TESTS = [
   'smoke',
   'node-files',
   'node-means',
+  'certificates/one-node',
+  'certificates/reload-plugin',
+  'production/java-options',
 ];
 
 /** Fails if Kafka cannot run here. The tests would only skip themselves. @type {import('./run-steps.mjs').Step} */
@@ -34,12 +37,12 @@ export const KAFKA_SMOKE = SMOKE_TESTS.map((name) => [
 
 /**
  * A wrong advertised port, a missing super user, a broken option of Java and a misspelled key must be refused. A wrong
- * digit in the heap's size must pass. The step needs the compiled tests.
+ * digit in the heap's size must pass, and go through a restart under load. The step needs the compiled tests.
  * @type {import('./run-steps.mjs').Step}
  */
 export const MISTAKES = [
   'Kafka: mistakes',
-  `${program('kafka/mistakes/main')} --seeds 142,25,94,16,22 --passing 22 --restarts 0 --changes none`,
+  `${program('kafka/mistakes/main')} --seeds 142,25,94,16,22 --passing 22 --restarts 1 --changes none`,
 ];
 
 /**
