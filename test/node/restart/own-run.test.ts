@@ -21,7 +21,7 @@ test('stops only for a fresh order to its own run, after a check of the files th
   const [check, stopForRestart] = [vi.fn(async (): Promise<CheckOutput> => ({ problem: null })), vi.fn()];
   const own = new OwnRun({
     program: { check, directory: dir },
-    setup: {} as NodeSetup,
+    setup: { listeners: [] as NodeSetup['listeners'] } as NodeSetup,
     secrets: [],
     paths,
     started: await readInstallation(paths),
