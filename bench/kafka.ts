@@ -3,7 +3,7 @@
  * Brokers, client and configuration files are the same.
  */
 import type { Admin } from '@platformatic/kafka';
-import { kafkaProblem } from '../src/node/broker/kafka-release.ts';
+import { kafkaProblem } from '../src/jvm/kafka-release.ts';
 import { hasKafkaError, newAdmin } from '../test/kafka/real/kafka-client.ts';
 import { KafkaProcesses } from '../test/kafka/real/kafka-processes.ts';
 import { ms, quantile } from './table.ts';

@@ -3,7 +3,7 @@
  * three nodes have the same files and JVM flags. They run at the same time, so that other work affects them alike.
  */
 import { setTimeout as sleep } from 'node:timers/promises';
-import { kafkaProblem } from '../src/node/broker/kafka-release.ts';
+import { kafkaProblem } from '../src/jvm/kafka-release.ts';
 import { until } from '../test/e2e/until.ts';
 import { newAdmin, withClient } from '../test/kafka/real/kafka-client.ts';
 import { MigratingCluster, RARE_SNAPSHOTS, STEP_MS } from '../test/kafka/real/migrating-cluster.ts';

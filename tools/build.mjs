@@ -2,7 +2,7 @@
 //   --clean       first delete the results of earlier builds
 //   --code-cache  also train V8's code cache. This runs three controllers on loopback for a few seconds.
 import { spawnSync } from 'node:child_process';
-import { mkdirSync, rmSync } from 'node:fs';
+import { copyFileSync, mkdirSync, rmSync } from 'node:fs';
 import { parseArgs } from 'node:util';
 import { ENVIRONMENT } from './run-steps.mjs';
 
@@ -18,6 +18,8 @@ run('tsc -b tsconfig.json examples/log-broker');
 run('vite build --config tools/program.config.mjs');
 run('vite build console');
 run('node tools/list-bundled.mjs');
+// Dockerfiles that were derived from that of release 0.4.0 compile this file.
+copyFileSync('java/config-agent/ConfigAgent.java', 'deploy/strimzi/ConfigAgent.java');
 if (values['code-cache']) run('node tools/cache-code.mjs');
 
 /** @param {string} command */

@@ -7,6 +7,7 @@ import { COMPILE_TESTS, LONG, program } from './steps.mjs';
 await runSteps([
   ['install and build', 'npm ci'],
   FETCH_KAFKA,
+  ['jars against their source', 'node tools/build-jars.mjs --check'],
   // The tests of the console and of the metrics would skip themselves without these.
   ['Chromium and Prometheus', `${install('chromium', 'chromium')} && ${install('promtool', 'prometheus')}`],
   // So would the tests on the machines.

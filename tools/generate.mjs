@@ -19,9 +19,9 @@ await runTask('npm run generate', {
     ],
   },
   commands: { help: 'only the lists of commands, which needs no build', steps: () => [COMMANDS] },
-  agent: {
-    help: 'the jars in bin, which run in the broker (needs a build, a JDK and Maven)',
-    steps: () => [['agent', 'node tools/build-agent.mjs']],
+  jars: {
+    help: 'the jars in bin, from their source in java (needs a build, a JDK and Maven)',
+    steps: (args) => [['jars', `node tools/build-jars.mjs ${args}`]],
   },
   manifests: {
     help: 'the files in deploy/kubernetes, from the chart (needs Helm)',

@@ -2,7 +2,7 @@
  * `npm run bench -- migration`: what a rolling migration from Kafka's controllers costs, and the way back.
  * docs/performance.md has the method.
  */
-import { kafkaProblem } from '../../src/node/broker/kafka-release.ts';
+import { kafkaProblem } from '../../src/jvm/kafka-release.ts';
 import { Applications, type Outcome, TOPIC } from '../../test/kafka/real/applications.ts';
 import { LoadProcess } from '../../test/kafka/real/load/load-process.ts';
 import { type ClusterShape, MigratingCluster, RARE_SNAPSHOTS } from '../../test/kafka/real/migrating-cluster.ts';

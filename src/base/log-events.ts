@@ -150,6 +150,12 @@ export const LOG_EVENTS = {
   'peer-reachable': 'Another controller can be reached again.',
   'peer-unreachable': 'Another controller cannot be reached.',
   'periodic-work-refused': 'A regular task of the active controller failed. It is tried again.',
+  'plugin-failed':
+    'A Java plug-in of the controller does not start, has thrown an exception, or gives no response: which, and why.',
+  'plugin-jvm-ended': "The JVM of the controller's plug-ins has ended, and is started again: why.",
+  'plugin-jvm-started': "The JVM of the controller's plug-ins has started: its process id.",
+  'plugin-output': "A line that the JVM of the controller's plug-ins has printed.",
+  'plugin-started': 'A Java plug-in of the controller is ready: which.',
   'probe-delay-ended':
     "A directory or a broker responds to this node's probes promptly again, or is no longer probed: after how long.",
   'probe-delayed':

@@ -64,6 +64,8 @@ export interface Config extends Sections {
   readonly overrides?: readonly string[];
   /** Only for a Kafka file without a broker: Kafka's keys as they are written, without secrets. */
   readonly kafkaConfigs?: Readonly<Record<string, string>>;
+  /** Only for a Kafka file: all its values as plug-ins get them. A function keeps secrets out of copies. */
+  readonly kafkaOriginals?: () => Readonly<Record<string, string>>;
 }
 
 /** One controller of the cluster. */
@@ -212,4 +214,6 @@ export interface NodeConfig extends Sections {
   readonly overrides?: readonly string[];
   /** Only for a Kafka file without a broker: Kafka's keys as they are written, without secrets. */
   readonly kafkaConfigs?: Readonly<Record<string, string>>;
+  /** Only for a Kafka file: all its values as plug-ins get them. A function keeps secrets out of copies. */
+  readonly kafkaOriginals?: () => Readonly<Record<string, string>>;
 }

@@ -122,6 +122,7 @@ function finishKafka(input: KafkaInput, host: HostEnvironment): LoadedConfig {
   const written = {
     ...(overrides.length > 0 && { overrides }),
     ...(!file.isForBroker && { kafkaConfigs: describedConfigs(file) }),
+    kafkaOriginals: () => file.originals(),
   };
   return { ...loaded, config: deepFreeze({ ...config, security, ...written }) };
 }

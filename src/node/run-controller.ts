@@ -10,6 +10,7 @@ import { hostEnvironmentOf } from '../config/host-environment.ts';
 import { type KafkaBroker, loadKafkaBroker } from '../config/kafka/kafka-broker.ts';
 import { isFormatted } from '../directories/format-node.ts';
 import { BOOTSTRAP_CHECKPOINT } from '../engine/storage/layout.ts';
+import { sharedJvm } from '../jvm/plugin-jvm.ts';
 import { settleConversion } from '../migration/adoption/adopt-node.ts';
 import { refuseKafkaMetadata, type Target, targetOf } from '../migration/adoption/adopted-target.ts';
 import { EarlyAdoptionWatch } from '../migration/adoption/early-adoption-watch.ts';
@@ -147,6 +148,7 @@ export async function runController(io: NodeHost, config: NodeConfig, options: R
   const whyNoLeader = (): string | null => adoption.problem;
   const probes = { whyNoLeader, ...(options.startBroker !== undefined && { brokerProblem, mayBrokerStopAlone }) };
   const log: Log = (level, event, detail) => logger.log(level, event, detail);
+  sharedJvm().log = log;
   const manager = new ServiceManager(log);
   const onReady = options.startBroker === undefined ? () => manager.ready() : () => {};
   const asStandIn = { layout: options.layout, random: io.random, onReady };
@@ -224,6 +226,7 @@ export async function runController(io: NodeHost, config: NodeConfig, options: R
   // The broker learns of the next leader only from this controller. It could not hand over its partitions, and would
   // go on serving them with old metadata.
   await (failedAsLeader === true ? broker?.kill() : broker?.stop());
+  await sharedJvm().stop();
   const error = problem ?? failures[0];
   if (error !== undefined) throw error;
   return exitCode;

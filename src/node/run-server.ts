@@ -25,8 +25,8 @@ import { BrokerSupervisor, type SupervisorOptions } from './broker/broker-superv
 import { askingOwnNode, relayHeartbeat, relayOptions, withOwnNodeOnly } from './broker/leader-search.ts';
 import { RegistrationWatch } from './broker/registration-watch.ts';
 import { RelayProcess } from './broker/relay/relay-process.ts';
+import { reloadingKafkaProgram } from './broker/reload-plugin.ts';
 import { chooseSocketShutdown } from './broker/socket-shutdown.ts';
-import { reloadingKafkaProgram } from './broker/tls-reload/reload-plugin.ts';
 import { holdBrokerStores } from './certificates/hold-broker-stores.ts';
 import { findOrphan, killOrphan, type Orphan } from './child-guard.ts';
 import type { ConfiguredNode, NodeBroker } from './configured-node.ts';

@@ -1,7 +1,7 @@
 /** Makes base images without a registry: Debian by debootstrap, Node from conda-forge, and Kafka from Maven. */
 import { copyFileSync, existsSync, mkdirSync, readdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { KAFKA_VERSION, kafkaClassPath, log4jClassPath } from '../../src/node/broker/kafka-release.ts';
+import { KAFKA_VERSION, kafkaClassPath, log4jClassPath } from '../../src/jvm/kafka-release.ts';
 import { BASES, type Bases, build, show } from './images.ts';
 import { CACHE, tryPodman } from './podman.ts';
 

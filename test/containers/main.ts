@@ -1,7 +1,7 @@
 /** `npm test -- containers`: builds the images and the archive, and runs the tests of this folder. */
 import { spawnSync } from 'node:child_process';
 import { parseArgs } from 'node:util';
-import { mavenProblem } from '../../src/node/broker/kafka-release.ts';
+import { mavenProblem } from '../../src/jvm/kafka-release.ts';
 import { isOnPath, machinesProblem } from '../machines/requirements.ts';
 import { makeBases } from './bases.ts';
 import { type Bases, buildAll, publishedBases, show } from './images.ts';

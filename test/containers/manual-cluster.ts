@@ -3,7 +3,7 @@ import { execFile } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { basename, posix } from 'node:path';
 import { onTestFinished } from 'vitest';
-import { KAFKA_VERSION } from '../../src/node/broker/kafka-release.ts';
+import { KAFKA_VERSION } from '../../src/jvm/kafka-release.ts';
 import { type Outcome, Program } from '../e2e/program.ts';
 import { addressOf, NODE_IDS } from '../machines/addresses.ts';
 import { runCommand } from '../machines/command.ts';

@@ -2,7 +2,7 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { parseConfig } from '../../src/config/load-config.ts';
-import { KAFKA_VERSION } from '../../src/node/broker/kafka-release.ts';
+import { KAFKA_VERSION } from '../../src/jvm/kafka-release.ts';
 import { CASES } from '../machines/twin-runs/cases.ts';
 import { LARGE_CASES } from '../machines/twin-runs/large-cases.ts';
 import { RESTART_CASES } from '../machines/twin-runs/restart-cases.ts';

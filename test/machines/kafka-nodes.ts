@@ -3,7 +3,7 @@ import { execFile } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
-import { KAFKA_VERSION } from '../../src/node/broker/kafka-release.ts';
+import { KAFKA_VERSION } from '../../src/jvm/kafka-release.ts';
 import { QUORATE } from '../e2e/program.ts';
 import { until } from '../e2e/until.ts';
 import { installKafka, startScriptIn } from '../kafka/real/kafka-home.ts';

@@ -3,7 +3,7 @@ import { relative } from 'node:path';
 import { finding, importedPath, isInside } from './source.mjs';
 
 /** The folders that all upper folders may import. */
-const SHARED = ['net', 'config', 'engine', 'schema', 'metadata', 'planner', 'raft', 'base'];
+const SHARED = ['net', 'config', 'jvm', 'engine', 'schema', 'metadata', 'planner', 'raft', 'base'];
 
 /** Each folder of src, and the folders that it may import. @type {Readonly<Record<string, readonly string[]>>} */
 const LAYERS = {
@@ -14,10 +14,11 @@ const LAYERS = {
   schema: ['metadata', 'raft', 'base'],
   controller: ['schema', 'metadata', 'planner', 'base'],
   engine: ['controller', 'schema', 'metadata', 'raft', 'base'],
-  net: ['engine', 'schema', 'metadata', 'raft', 'base'],
-  config: ['raft', 'base'],
-  brokers: ['net', 'config', 'engine', 'controller', 'schema', 'metadata', 'planner', 'base'],
-  client: ['brokers', 'net', 'config', 'schema', 'metadata', 'planner', 'raft', 'base'],
+  jvm: ['base'],
+  net: ['jvm', 'engine', 'schema', 'metadata', 'raft', 'base'],
+  config: ['jvm', 'raft', 'base'],
+  brokers: ['net', 'config', 'jvm', 'engine', 'controller', 'schema', 'metadata', 'planner', 'base'],
+  client: ['brokers', 'net', 'config', 'jvm', 'schema', 'metadata', 'planner', 'raft', 'base'],
   server: ['client', 'brokers', 'controller', ...SHARED],
   directories: ['client', ...SHARED],
   migration: ['directories', 'server', 'client', 'brokers', 'controller', ...SHARED],

@@ -63,6 +63,12 @@ export class KafkaFile {
     return new Map(this.written().map(({ key, value }) => [key, this.#filled.get(key)?.forKafka ?? value]));
   }
 
+  /** The values for plug-ins, without the ignored keys. A placeholder that cannot be replaced stays. */
+  originals(): Readonly<Record<string, string>> {
+    const textOf = (key: string): string => this.#fill(key) ?? this.#raw(key) ?? '';
+    return Object.fromEntries(this.keys().map((key) => [key, textOf(key)]));
+  }
+
   /** Gives a key another value, before it is read. */
   replace(property: VariableProperty, value: string): void {
     this.#properties.set(property.key, { ...property, value, utf8Value: value });

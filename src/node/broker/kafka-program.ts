@@ -5,8 +5,8 @@ import { delimiter, dirname, join } from 'node:path';
 import { QuorateError } from '../../base/error.ts';
 import type { Host } from '../../base/host.ts';
 import type { Environment } from '../../config/environment/placeholders.ts';
-import { jmxOptions, log4jLevelOptions, runtimeOptions, simpleLoggerOptions, words } from './java-options.ts';
-import { javaProgram, KAFKA_VERSION, kafkaClassPath, log4jClassPath, releaseIn } from './kafka-release.ts';
+import { jmxOptions, log4jLevelOptions, runtimeOptions, simpleLoggerOptions, words } from '../../jvm/java-options.ts';
+import { javaProgram, KAFKA_VERSION, kafkaClassPath, log4jClassPath, releaseIn } from '../../jvm/kafka-release.ts';
 
 /** The command that runs a broker with this .properties file, program first. It may write files beside that one. */
 export type BrokerCommand = (propertiesFile: string) => readonly string[];

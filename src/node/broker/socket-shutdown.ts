@@ -3,7 +3,7 @@
  * thread that waits for a disk keeps those of a killed process open.
  *
  * The means `pidfd` works whatever the JVM does. Where it is forbidden, as in most containers, the JVM gets an agent
- * (`agent/SocketAgent.java`). That cannot run while the JVM has stopped all its threads, for example for a garbage
+ * (`java/socket-agent`). That cannot run while the JVM has stopped all its threads, for example for a garbage
  * collection that waits for the disk.
  */
 import { execFile } from 'node:child_process';
@@ -11,8 +11,8 @@ import { fileURLToPath } from 'node:url';
 import { QuorateError } from '../../base/error.ts';
 import type { Log } from '../../base/log.ts';
 import { packageFile } from '../../base/package-files.ts';
+import { javaProgram } from '../../jvm/kafka-release.ts';
 import type { SupervisedProcess } from '../child-process.ts';
-import { javaProgram } from './kafka-release.ts';
 import { AgentSockets } from './sockets/agent-sockets.ts';
 import type { ChildSockets } from './sockets/child-sockets.ts';
 import { pidfdProblem } from './sockets/pidfd-problem.ts';

@@ -3,7 +3,7 @@ import { accessSync, constants, mkdtempSync, rmSync, writeFileSync } from 'node:
 import { join } from 'node:path';
 import { systemCodeOf } from '../../base/error.ts';
 import type { Environment } from '../../config/environment/placeholders.ts';
-import { runtimeOptions, words } from '../broker/java-options.ts';
+import { runtimeOptions, words } from '../../jvm/java-options.ts';
 import { type Finding, problem, warning } from './doctor-finding.ts';
 import type { CheckRules } from './purposes.ts';
 

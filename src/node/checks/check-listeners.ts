@@ -4,9 +4,9 @@ import { type Address, addressText } from '../../config/address.ts';
 import { brokerHolder } from '../../directories/broker-directories.ts';
 import { holderOf, javaHolderOf } from '../../engine/storage/directory-lock.ts';
 import { hasCode } from '../../engine/storage/node-disk.ts';
+import { jmxPort } from '../../jvm/java-options.ts';
 import { addressesToBind, isNotHere } from '../../net/port/port.ts';
 import { tryPort } from '../bind-error.ts';
-import { jmxPort } from '../broker/java-options.ts';
 import type { ConfiguredNode } from '../configured-node.ts';
 import { type Finding, ok, problem } from './doctor-finding.ts';
 

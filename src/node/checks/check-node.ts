@@ -11,6 +11,7 @@ import { checkCodecDirectories } from './check-codec-directories.ts';
 import { checkDirectories } from './check-directories.ts';
 import { checkKafka } from './check-kafka.ts';
 import { checkListeners } from './check-listeners.ts';
+import { checkPlugins } from './check-plugins.ts';
 import { checkBrokerStores, checkControllerStores } from './check-stores.ts';
 import { type Finding, warning } from './doctor-finding.ts';
 import { type CheckRules, PURPOSES, type Purpose } from './purposes.ts';
@@ -31,6 +32,8 @@ export async function checkNode(io: CheckIo, node: ConfiguredNode, purpose: Purp
   // Beside a running broker, a JVM is started only if its result matters.
   const isRefused = rules.isRestart && findings.some(({ status }) => status === 'problem');
   if (broker !== null && !isRefused) findings.push(...(await checkKafka(io, broker, node.around.environment, rules)));
+  if (controller !== null && !isRefused)
+    findings.push(...(await checkPlugins(controller, node.around.environment, rules)));
   // Listeners often share their stores.
   return [...new Map(findings.map((finding) => [finding.message, finding])).values()];
 }

@@ -2,8 +2,8 @@
 import { execFile } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import type { Environment } from '../../config/environment/placeholders.ts';
-import { IMPLICIT_OPTIONS, withoutImplicitOptions, words } from '../broker/java-options.ts';
-import { javaProgram } from '../broker/kafka-release.ts';
+import { IMPLICIT_OPTIONS, optionsIn, withoutImplicitOptions } from '../../jvm/java-options.ts';
+import { javaProgram } from '../../jvm/kafka-release.ts';
 
 const TIMEOUT_MS = 120_000;
 const VARIABLES = [
@@ -26,13 +26,15 @@ export interface JavaResult {
 
 /** The operator's options that a second JVM can have too. */
 export function harmlessOptions(env: Environment): readonly string[] {
-  return optionsIn(env).filter((option) => !INTRUSIVE.test(option));
+  return optionsIn(env, VARIABLES).filter((option) => !INTRUSIVE.test(option));
 }
 
 /** Why Java would not start with the operator's options; null: no reason is known. */
 export async function optionsProblem(env: Environment): Promise<string | null> {
   const todo = `correct ${VARIABLES.filter((name) => env[name]).join(' or ')}`;
-  const agents = optionsIn(env).flatMap((option) => /^-(?:javaagent|agentpath):([^=]+)/.exec(option)?.[1] ?? []);
+  const agents = optionsIn(env, VARIABLES).flatMap(
+    (option) => /^-(?:javaagent|agentpath):([^=]+)/.exec(option)?.[1] ?? [],
+  );
   const missing = agents.find((path) => !existsSync(path));
   if (missing !== undefined) return `the Java agent ${missing} does not exist: install it, or ${todo}`;
   const options = harmlessOptions(env);
@@ -61,11 +63,4 @@ export function runJava(args: readonly string[], env: Environment, input: Uint8A
     // If Java ends before it has read the input, its output says why.
     child.stdin?.on('error', () => undefined).end(input);
   });
-}
-
-/** Java reads quotes in its own variables. Kafka's scripts split theirs at every blank. */
-function optionsIn(env: Environment): readonly string[] {
-  const unquoted = (text = ''): readonly string[] =>
-    (text.match(/(?:"[^"]*"|'[^']*'|\S)+/g) ?? []).map((word) => word.replace(/(["'])(.*?)\1/g, '$2'));
-  return VARIABLES.flatMap((name) => (IMPLICIT_OPTIONS.includes(name) ? unquoted : words)(env[name]));
 }

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import type { Random } from '../../base/random.ts';
 import { formatForBroker } from '../../directories/broker-directories.ts';
 import { isFormatted } from '../../directories/format-node.ts';
-import { javaProgram } from '../broker/kafka-release.ts';
+import { javaProgram } from '../../jvm/kafka-release.ts';
 import type { DevBroker, DevLayout } from './dev-layout.ts';
 
 /** Enough for a few thousand partitions; Kafka's own default is 1 GiB. */

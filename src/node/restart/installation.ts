@@ -3,7 +3,7 @@ import { readdir, readFile, realpath, stat } from 'node:fs/promises';
 import { dirname, join, resolve } from 'node:path';
 import { systemCodeOf } from '../../base/error.ts';
 import type { Environment } from '../../config/environment/placeholders.ts';
-import { releaseAmong } from '../broker/kafka-release.ts';
+import { releaseAmong } from '../../jvm/kafka-release.ts';
 
 export interface InstalledPaths {
   readonly program: string;

@@ -9,6 +9,7 @@ import { readFeatures } from '../../directories/feature-levels.ts';
 import { LocalFiles } from '../../directories/file-tree.ts';
 import { inDirectory } from '../../directories/format-node.ts';
 import { type FormatOptions, type FormatPlan, planFormat } from '../../directories/format-plan.ts';
+import { brokerRelease } from '../../jvm/kafka-release.ts';
 import {
   METADATA_VERSION,
   NEWEST_METADATA_VERSION,
@@ -18,7 +19,6 @@ import {
 import type { RecordOf } from '../../metadata/records.ts';
 import { guardState } from '../../migration/adoption/kafka-guard.ts';
 import { type KafkaBootstrap, readKafkaBootstrap } from '../../migration/kafka-files/kafka-bootstrap.ts';
-import { brokerRelease } from '../broker/kafka-release.ts';
 
 export interface NewNode {
   readonly plan: FormatPlan;

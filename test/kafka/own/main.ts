@@ -10,7 +10,7 @@
 import { mkdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
-import { kafkaProblem } from '../../../src/node/broker/kafka-release.ts';
+import { kafkaProblem } from '../../../src/jvm/kafka-release.ts';
 import { checkReasons, reasonOf } from './differences.ts';
 import { ownTests } from './own-tests.ts';
 import { type Controllers, classOf, type Result, runTests } from './run-tests.ts';

@@ -5,7 +5,7 @@ import { execFileSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { KAFKA_VERSION, mavenClassPath } from '../../../src/node/broker/kafka-release.ts';
+import { KAFKA_VERSION, mavenClassPath } from '../../../src/jvm/kafka-release.ts';
 
 const HERE = join('test', 'kafka', 'own');
 const MANIFEST = 'Premain-Class: outside.Agent\nCan-Retransform-Classes: true\n';

@@ -1,7 +1,7 @@
 /** ACLs, users and quotas from Kafka's own tools: every broker gets and enforces them. */
 import type { SASLOptions } from '@platformatic/kafka';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { kafkaProblem } from '../../../src/node/broker/kafka-release.ts';
+import { kafkaProblem } from '../../../src/jvm/kafka-release.ts';
 import { freePorts, quorate } from '../../e2e/cluster.ts';
 import { until } from '../../e2e/until.ts';
 import { hasKafkaError, newAdmin, newProducer, pingBroker, send, withClient } from './kafka-client.ts';

@@ -3,7 +3,7 @@
  */
 
 import { afterEach, describe, expect, test } from 'vitest';
-import { kafkaProblem } from '../../../src/node/broker/kafka-release.ts';
+import { kafkaProblem } from '../../../src/jvm/kafka-release.ts';
 import { quorate } from '../../e2e/cluster.ts';
 import { until } from '../../e2e/until.ts';
 import { CombinedNodes } from './combined-nodes.ts';

@@ -4,7 +4,7 @@ import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { promisify } from 'node:util';
 import { must } from '../../../src/base/assert.ts';
-import { kafkaClassPath } from '../../../src/node/broker/kafka-release.ts';
+import { kafkaClassPath } from '../../../src/jvm/kafka-release.ts';
 import { until } from '../../e2e/until.ts';
 import { type Container as ContainerSpec, type KubernetesObject, objectsIn } from '../../kubernetes/objects.ts';
 import { variablesOf } from '../../kubernetes/pod.ts';

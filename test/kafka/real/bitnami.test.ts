@@ -2,8 +2,8 @@
 import { spawnSync } from 'node:child_process';
 import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest';
 import { must } from '../../../src/base/assert.ts';
+import { kafkaProblem } from '../../../src/jvm/kafka-release.ts';
 import type { MigrationStatus } from '../../../src/migration/status/migration-description.ts';
-import { kafkaProblem } from '../../../src/node/broker/kafka-release.ts';
 import { until } from '../../e2e/until.ts';
 import { machinesProblem } from '../../machines/requirements.ts';
 import { BITNAMI_KAFKA, BITNAMI_NAMES, BITNAMI_SELECTOR, type Mechanism } from './bitnami-node.ts';

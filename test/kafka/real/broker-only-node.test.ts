@@ -1,7 +1,7 @@
 /** `quorate server` runs a broker without a controller, while the cluster goes back to Kafka's controllers. */
 import { join } from 'node:path';
 import { describe, expect, onTestFinished, test } from 'vitest';
-import { kafkaProblem } from '../../../src/node/broker/kafka-release.ts';
+import { kafkaProblem } from '../../../src/jvm/kafka-release.ts';
 import { freePorts } from '../../e2e/cluster.ts';
 import { Program, run } from '../../e2e/program.ts';
 import { until } from '../../e2e/until.ts';

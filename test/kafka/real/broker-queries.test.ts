@@ -7,7 +7,7 @@ import type { BrokerLogin } from '../../../src/brokers/broker-login.ts';
 import { BrokerQueries } from '../../../src/brokers/broker-queries.ts';
 import { probePort } from '../../../src/brokers/probe/probe-port.ts';
 import { type Address, parseAddress } from '../../../src/config/address.ts';
-import { KAFKA_VERSION, kafkaProblem } from '../../../src/node/broker/kafka-release.ts';
+import { KAFKA_VERSION, kafkaProblem } from '../../../src/jvm/kafka-release.ts';
 import { freePorts } from '../../e2e/cluster.ts';
 import { TIMEOUT_MS, until } from '../../e2e/until.ts';
 import { TestCertificates } from '../../net/tls/test-certificates.ts';

@@ -3,7 +3,7 @@ import { execFileSync } from 'node:child_process';
 import { cpSync, mkdirSync, renameSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { javaProgram, KAFKA_VERSION, kafkaClassPath, kafkaProblem } from '../../../src/node/broker/kafka-release.ts';
+import { javaProgram, KAFKA_VERSION, kafkaClassPath, kafkaProblem } from '../../../src/jvm/kafka-release.ts';
 import { freePorts, quorate } from '../../e2e/cluster.ts';
 import { Program, run } from '../../e2e/program.ts';
 import { until } from '../../e2e/until.ts';

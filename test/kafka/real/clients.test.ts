@@ -2,7 +2,7 @@
 import { execFileSync, spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { KAFKA_VERSION, kafkaClassPath, kafkaProblem } from '../../../src/node/broker/kafka-release.ts';
+import { KAFKA_VERSION, kafkaClassPath, kafkaProblem } from '../../../src/jvm/kafka-release.ts';
 import { until } from '../../e2e/until.ts';
 import { GroupReader } from './group-reader.ts';
 import { newProducer, send, withClient } from './kafka-client.ts';

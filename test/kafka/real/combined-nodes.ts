@@ -8,7 +8,7 @@ import { closeSync, mkdtempSync, openSync, readFileSync, rmSync, writeFileSync }
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
-import { KAFKA_VERSION, kafkaClassPath } from '../../../src/node/broker/kafka-release.ts';
+import { KAFKA_VERSION, kafkaClassPath } from '../../../src/jvm/kafka-release.ts';
 import { freePorts, quorate } from '../../e2e/cluster.ts';
 import { signalNode } from '../../e2e/crash.ts';
 

@@ -6,7 +6,7 @@ import { get } from 'node:https';
 import { json } from 'node:stream/consumers';
 import { ProduceAcks } from '@platformatic/kafka';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { kafkaProblem } from '../../../src/node/broker/kafka-release.ts';
+import { kafkaProblem } from '../../../src/jvm/kafka-release.ts';
 import type { ApiFailure } from '../../../src/server/console/api.ts';
 import type { GroupDetail, GroupList, MessagePage, TopicSizes } from '../../../src/server/console/kafka/kafka-api.ts';
 import { freePorts, quorate } from '../../e2e/cluster.ts';

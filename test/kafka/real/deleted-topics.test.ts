@@ -2,8 +2,8 @@
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { snapshotPath } from '../../../src/engine/storage/layout.ts';
 import { NodeDisk } from '../../../src/engine/storage/node-disk.ts';
+import { kafkaProblem } from '../../../src/jvm/kafka-release.ts';
 import { batchesOf, newestSnapshotId, readBesideKafka } from '../../../src/migration/follower/kafka-log.ts';
-import { kafkaProblem } from '../../../src/node/broker/kafka-release.ts';
 import { until } from '../../e2e/until.ts';
 import { createTopic, newAdmin, withClient } from './kafka-client.ts';
 import { MigratingCluster, STEP_MS } from './migrating-cluster.ts';

@@ -1,7 +1,7 @@
 /** An operator forgets `--rolling` in the middle of a rolling migration. */
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { must } from '../../../src/base/assert.ts';
-import { kafkaProblem } from '../../../src/node/broker/kafka-release.ts';
+import { kafkaProblem } from '../../../src/jvm/kafka-release.ts';
 import { run as runInProcess } from '../../cli/run-in-process.ts';
 import { type Outcome, run } from '../../e2e/program.ts';
 import { until } from '../../e2e/until.ts';

@@ -1,6 +1,6 @@
 /** Raises and lowers feature levels of a cluster with real brokers, while a producer runs. */
 import { afterEach, describe, expect, onTestFinished, test } from 'vitest';
-import { kafkaProblem } from '../../../src/node/broker/kafka-release.ts';
+import { kafkaProblem } from '../../../src/jvm/kafka-release.ts';
 import type { TopicDescription } from '../../../src/schema/commands/commands.ts';
 import { until } from '../../e2e/until.ts';
 import { KafkaProcesses } from './kafka-processes.ts';

@@ -1,6 +1,6 @@
 /** Real brokers with the default session: evidence fences a killed broker early, and never a living one. */
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { kafkaProblem } from '../../../src/node/broker/kafka-release.ts';
+import { kafkaProblem } from '../../../src/jvm/kafka-release.ts';
 import { freePorts } from '../../e2e/cluster.ts';
 import { pause, until } from '../../e2e/until.ts';
 import { ProxyNetwork } from '../../faults/proxy/proxy-network.ts';

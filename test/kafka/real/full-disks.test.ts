@@ -2,7 +2,7 @@
 import { randomBytes } from 'node:crypto';
 import { statfsSync } from 'node:fs';
 import { expect, test, vi } from 'vitest';
-import { kafkaProblem } from '../../../src/node/broker/kafka-release.ts';
+import { kafkaProblem } from '../../../src/jvm/kafka-release.ts';
 import type { MoveJobDescription } from '../../../src/schema/commands/commands.ts';
 import { quorate } from '../../e2e/cluster.ts';
 import { run, runJson } from '../../e2e/program.ts';

@@ -1,7 +1,7 @@
 /** The rolling hand-back of three combined nodes after a take-over, with the loops in the manual. */
 import { describe, expect, test } from 'vitest';
 import { javaHolderOf } from '../../../src/engine/storage/directory-lock.ts';
-import { kafkaProblem } from '../../../src/node/broker/kafka-release.ts';
+import { kafkaProblem } from '../../../src/jvm/kafka-release.ts';
 import { until } from '../../e2e/until.ts';
 import { UNHARMED } from './applications.ts';
 import { newProducer, send, withClient } from './kafka-client.ts';

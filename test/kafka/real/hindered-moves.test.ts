@@ -3,7 +3,7 @@ import { randomBytes } from 'node:crypto';
 import { existsSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { kafkaProblem } from '../../../src/node/broker/kafka-release.ts';
+import { kafkaProblem } from '../../../src/jvm/kafka-release.ts';
 import type { MoveJobDescription, PartitionDescription } from '../../../src/schema/commands/commands.ts';
 import { quorate } from '../../e2e/cluster.ts';
 import { run, runJson } from '../../e2e/program.ts';

@@ -1,7 +1,7 @@
 /** Lays out a fetched release like a download of Kafka, for KAFKA_HOME. */
 import { mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { kafkaClassPath } from '../../../src/node/broker/kafka-release.ts';
+import { kafkaClassPath } from '../../../src/jvm/kafka-release.ts';
 
 /** `jvmFlags`: those with which the start script runs Kafka. `wrapper`: the command under which it does. */
 export async function installKafka(

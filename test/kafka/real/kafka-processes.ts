@@ -20,7 +20,7 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { AdminClient } from '../../../src/client/admin-client.ts';
 import { readKafkaClient } from '../../../src/config/kafka/kafka-client.ts';
-import { KAFKA_VERSION, kafkaClassPath } from '../../../src/node/broker/kafka-release.ts';
+import { KAFKA_VERSION, kafkaClassPath } from '../../../src/jvm/kafka-release.ts';
 import type { TopicDescription } from '../../../src/schema/commands/commands.ts';
 import { freePorts, quorate } from '../../e2e/cluster.ts';
 import { until } from '../../e2e/until.ts';

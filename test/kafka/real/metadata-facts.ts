@@ -5,7 +5,7 @@ import { must } from '../../../src/base/assert.ts';
 import { succeeded } from '../../../src/base/error.ts';
 import type { AdminClient } from '../../../src/client/admin-client.ts';
 import { metadataVersionName } from '../../../src/config/metadata-versions.ts';
-import { kafkaClassPath } from '../../../src/node/broker/kafka-release.ts';
+import { kafkaClassPath } from '../../../src/jvm/kafka-release.ts';
 
 const PARTITION = [
   ...(['replicas', 'directories', 'isr', 'removingReplicas', 'addingReplicas', 'elr', 'lastKnownElr'] as const),

@@ -1,6 +1,6 @@
 /** Tests real brokers with large, rolled back and replaced metadata. */
 import { afterEach, describe, expect, test } from 'vitest';
-import { kafkaProblem } from '../../../src/node/broker/kafka-release.ts';
+import { kafkaProblem } from '../../../src/jvm/kafka-release.ts';
 import { pause } from '../../e2e/until.ts';
 import { KafkaProcesses } from './kafka-processes.ts';
 

@@ -17,7 +17,7 @@ import { join } from 'node:path';
 import { buffer } from 'node:stream/consumers';
 import { promisify } from 'node:util';
 import { must } from '../../../src/base/assert.ts';
-import { KAFKA_VERSION } from '../../../src/node/broker/kafka-release.ts';
+import { KAFKA_VERSION } from '../../../src/jvm/kafka-release.ts';
 import { freePorts } from '../../e2e/cluster.ts';
 import { signalNode } from '../../e2e/crash.ts';
 import { QUORATE } from '../../e2e/program.ts';

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { describe, expect, test } from 'vitest';
 import { must } from '../../../src/base/assert.ts';
-import { kafkaProblem } from '../../../src/node/broker/kafka-release.ts';
+import { kafkaProblem } from '../../../src/jvm/kafka-release.ts';
 import { QUORATE } from '../../e2e/program.ts';
 import { pause, until } from '../../e2e/until.ts';
 import { killedAfter } from './killed-after.ts';

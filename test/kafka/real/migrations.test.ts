@@ -1,6 +1,6 @@
 /** Rolling migrations of other clusters than that of short-migration.test.ts, and the way back. */
 import { describe, expect, test } from 'vitest';
-import { kafkaProblem } from '../../../src/node/broker/kafka-release.ts';
+import { kafkaProblem } from '../../../src/jvm/kafka-release.ts';
 import type { ClusterShape } from './migrating-cluster.ts';
 import { expectUnharmed, MIGRATION_TIMEOUT, startForMigration, VERSIONS } from './migration-fixture.ts';
 

@@ -1,7 +1,7 @@
 /** min.insync.replicas=2 is only in the files of real brokers. The controllers have the default of 1. */
 import { inspect } from 'node:util';
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
-import { kafkaProblem } from '../../../src/node/broker/kafka-release.ts';
+import { kafkaProblem } from '../../../src/jvm/kafka-release.ts';
 import type { Overview } from '../../../src/server/console/api.ts';
 import { freePorts, quorate } from '../../e2e/cluster.ts';
 import { run } from '../../e2e/program.ts';

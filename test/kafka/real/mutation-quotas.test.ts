@@ -1,7 +1,7 @@
 /** Quotas for creating and deleting partitions, set and exceeded with Kafka's own tools at a real broker. */
 import { Connection, createAPI, createTopicsV7 } from '@platformatic/kafka';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { kafkaProblem } from '../../../src/node/broker/kafka-release.ts';
+import { kafkaProblem } from '../../../src/jvm/kafka-release.ts';
 import { withClient } from './kafka-client.ts';
 import { KafkaProcesses } from './kafka-processes.ts';
 

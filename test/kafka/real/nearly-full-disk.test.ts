@@ -3,7 +3,7 @@ import { randomBytes } from 'node:crypto';
 import { statfsSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test, vi } from 'vitest';
-import { KAFKA_VERSION, kafkaProblem } from '../../../src/node/broker/kafka-release.ts';
+import { KAFKA_VERSION, kafkaProblem } from '../../../src/jvm/kafka-release.ts';
 import type { MoveJobDescription } from '../../../src/schema/commands/commands.ts';
 import { freePorts, quorate } from '../../e2e/cluster.ts';
 import { run, runJson } from '../../e2e/program.ts';

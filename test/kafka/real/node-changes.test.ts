@@ -4,7 +4,7 @@
  */
 import { rmSync } from 'node:fs';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { kafkaProblem } from '../../../src/node/broker/kafka-release.ts';
+import { kafkaProblem } from '../../../src/jvm/kafka-release.ts';
 import { pause, until } from '../../e2e/until.ts';
 import { ChangingCluster, type NamedPartition } from './changing-cluster.ts';
 import { LOAD_PARTITIONS, LoadProcess } from './load/load-process.ts';

@@ -14,7 +14,7 @@ import { ENVIRONMENT } from '../../../src/config/environment/environment-source.
 import { type KafkaBroker, loadKafkaBroker, readKafkaBroker } from '../../../src/config/kafka/kafka-broker.ts';
 import { configOfEnvironment, loadConfig } from '../../../src/config/load-config.ts';
 import { nodeConfig } from '../../../src/config/node-config.ts';
-import { javaProgram, KAFKA_VERSION, kafkaClassPath } from '../../../src/node/broker/kafka-release.ts';
+import { javaProgram, KAFKA_VERSION, kafkaClassPath } from '../../../src/jvm/kafka-release.ts';
 import { PROVIDED, type RandomNode, randomNode } from './random-nodes.ts';
 
 const COUNT = 200;

@@ -8,7 +8,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest';
-import { KAFKA_VERSION, kafkaClassPath, kafkaProblem, mavenClassPath } from '../../../src/node/broker/kafka-release.ts';
+import { KAFKA_VERSION, kafkaClassPath, kafkaProblem, mavenClassPath } from '../../../src/jvm/kafka-release.ts';
 import { freePorts } from '../../e2e/cluster.ts';
 import { Program, QUORATE, run } from '../../e2e/program.ts';
 import { until } from '../../e2e/until.ts';

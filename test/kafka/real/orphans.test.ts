@@ -2,7 +2,7 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { KAFKA_VERSION, kafkaProblem } from '../../../src/node/broker/kafka-release.ts';
+import { KAFKA_VERSION, kafkaProblem } from '../../../src/jvm/kafka-release.ts';
 import { until } from '../../e2e/until.ts';
 import { MigratingCluster, STEP_MS } from './migrating-cluster.ts';
 

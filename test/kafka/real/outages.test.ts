@@ -1,6 +1,6 @@
 /** Real brokers under load while brokers and controllers are killed, stopped and paused. */
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { kafkaProblem } from '../../../src/node/broker/kafka-release.ts';
+import { kafkaProblem } from '../../../src/jvm/kafka-release.ts';
 import { pause, until } from '../../e2e/until.ts';
 import { KafkaProcesses } from './kafka-processes.ts';
 import { expectNumbers, NumberedLoad } from './numbered-load.ts';

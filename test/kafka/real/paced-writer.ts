@@ -3,7 +3,7 @@ import { type ChildProcessByStdio, spawn } from 'node:child_process';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import type { Readable, Writable } from 'node:stream';
-import { KAFKA_VERSION, kafkaClassPath } from '../../../src/node/broker/kafka-release.ts';
+import { KAFKA_VERSION, kafkaClassPath } from '../../../src/jvm/kafka-release.ts';
 
 const JVM = [
   '-Xmx160m',

@@ -6,7 +6,7 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { appendFileSync, closeSync, openSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { kafkaClassPath } from '../../../src/node/broker/kafka-release.ts';
+import { kafkaClassPath } from '../../../src/jvm/kafka-release.ts';
 import { freePorts } from '../../e2e/cluster.ts';
 import { until } from '../../e2e/until.ts';
 import { createTopic } from './kafka-client.ts';

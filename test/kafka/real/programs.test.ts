@@ -1,6 +1,6 @@
 /** The programs that people run beside Kafka. */
 import { describe, expect, onTestFinished, test } from 'vitest';
-import { kafkaProblem } from '../../../src/node/broker/kafka-release.ts';
+import { kafkaProblem } from '../../../src/jvm/kafka-release.ts';
 import { MigratingCluster, RARE_SNAPSHOTS } from './migrating-cluster.ts';
 import { destroyAfterTest, MIGRATION_TIMEOUT } from './migration-fixture.ts';
 import { Pipelines } from './pipelines.ts';

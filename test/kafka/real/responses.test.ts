@@ -5,7 +5,7 @@ import { renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { ProduceAcks } from '@platformatic/kafka';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { kafkaProblem } from '../../../src/node/broker/kafka-release.ts';
+import { kafkaProblem } from '../../../src/jvm/kafka-release.ts';
 import type { BrokerDetail, SettingList } from '../../../src/server/console/api.ts';
 import type { GroupDetail, MessagePage } from '../../../src/server/console/kafka/kafka-api.ts';
 import { freePorts, quorate } from '../../e2e/cluster.ts';

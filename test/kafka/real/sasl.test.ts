@@ -1,7 +1,7 @@
 /** Real brokers and tools that must authenticate with passwords, with Kafka's own settings on both sides. */
 
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { kafkaProblem } from '../../../src/node/broker/kafka-release.ts';
+import { kafkaProblem } from '../../../src/jvm/kafka-release.ts';
 import { quorate } from '../../e2e/cluster.ts';
 import { until } from '../../e2e/until.ts';
 import { TestCertificates } from '../../net/tls/test-certificates.ts';

@@ -1,7 +1,7 @@
 /** Nodes that are broker and controller in one: on Kafka alone, moved to `quorate server`, and back. */
 
 import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest';
-import { kafkaProblem } from '../../../src/node/broker/kafka-release.ts';
+import { kafkaProblem } from '../../../src/jvm/kafka-release.ts';
 import { quorate } from '../../e2e/cluster.ts';
 import { until } from '../../e2e/until.ts';
 import { CombinedNodes } from './combined-nodes.ts';

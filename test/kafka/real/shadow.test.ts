@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { must } from '../../../src/base/assert.ts';
 import { AdminClient } from '../../../src/client/admin-client.ts';
-import { kafkaProblem } from '../../../src/node/broker/kafka-release.ts';
+import { kafkaProblem } from '../../../src/jvm/kafka-release.ts';
 import { freePorts } from '../../e2e/cluster.ts';
 import { type Outcome, Program, run } from '../../e2e/program.ts';
 import { until } from '../../e2e/until.ts';

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, onTestFailed, test } from 'vitest';
 import type { HealthReport } from '../../../src/client/health/health-verdict.ts';
 import type { StopVerdict } from '../../../src/client/health/stop-verdict.ts';
-import { kafkaProblem } from '../../../src/node/broker/kafka-release.ts';
+import { kafkaProblem } from '../../../src/jvm/kafka-release.ts';
 import { TopicTraffic } from '../../../src/node/watch/topic-traffic.ts';
 import type { BrokerDescription } from '../../../src/schema/commands/commands.ts';
 import type { Symptom } from '../../../src/schema/commands/sickness.ts';

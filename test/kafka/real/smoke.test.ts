@@ -1,7 +1,7 @@
 /** The only test with kafkajs, which is no longer maintained but still has users. The others use `kafka-client.ts`. */
 import { Kafka, logLevel } from 'kafkajs';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { kafkaProblem } from '../../../src/node/broker/kafka-release.ts';
+import { kafkaProblem } from '../../../src/jvm/kafka-release.ts';
 import { until } from '../../e2e/until.ts';
 import { KafkaProcesses } from './kafka-processes.ts';
 

@@ -2,7 +2,7 @@
 import { readdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { kafkaProblem } from '../../../src/node/broker/kafka-release.ts';
+import { kafkaProblem } from '../../../src/jvm/kafka-release.ts';
 import type { PartitionDescription, PartitionExplanation } from '../../../src/schema/commands/commands.ts';
 import { freePorts, quorate } from '../../e2e/cluster.ts';
 import { run } from '../../e2e/program.ts';

@@ -1,7 +1,7 @@
 /** Migrates a cluster from Kafka's own controllers to Quorate's, while its brokers and clients run. */
 
 import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest';
-import { kafkaProblem } from '../../../src/node/broker/kafka-release.ts';
+import { kafkaProblem } from '../../../src/jvm/kafka-release.ts';
 import { until } from '../../e2e/until.ts';
 import { GroupReader, readInGroup } from './group-reader.ts';
 import { createTopic, hasKafkaError, newAdmin, newProducer, send } from './kafka-client.ts';

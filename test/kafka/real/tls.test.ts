@@ -1,7 +1,7 @@
 /** A real broker with a controller that uses mtls: checks the rights of clients of Kafka's protocol. */
 
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { kafkaProblem } from '../../../src/node/broker/kafka-release.ts';
+import { kafkaProblem } from '../../../src/jvm/kafka-release.ts';
 import { until } from '../../e2e/until.ts';
 import { TestCertificates } from '../../net/tls/test-certificates.ts';
 import { readInGroup } from './group-reader.ts';

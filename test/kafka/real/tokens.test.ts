@@ -1,6 +1,6 @@
 /** Delegation tokens from Kafka's own tool: brokers accept them, and clients then act as the owner. */
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { kafkaProblem } from '../../../src/node/broker/kafka-release.ts';
+import { kafkaProblem } from '../../../src/jvm/kafka-release.ts';
 import { freePorts, quorate } from '../../e2e/cluster.ts';
 import { until } from '../../e2e/until.ts';
 import { KafkaProcesses } from './kafka-processes.ts';

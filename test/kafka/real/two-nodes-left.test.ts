@@ -5,7 +5,7 @@
 import { readdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
-import { kafkaProblem } from '../../../src/node/broker/kafka-release.ts';
+import { kafkaProblem } from '../../../src/jvm/kafka-release.ts';
 import { quorate } from '../../e2e/cluster.ts';
 import { until } from '../../e2e/until.ts';
 import { scratchForAllTests } from '../../fixtures/scratch.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { kafkaProblem } from '../../../src/node/broker/kafka-release.ts';
+import { kafkaProblem } from '../../../src/jvm/kafka-release.ts';
 import type { PartitionExplanation } from '../../../src/schema/commands/commands.ts';
 import { quorate } from '../../e2e/cluster.ts';
 import { until } from '../../e2e/until.ts';

@@ -2,7 +2,7 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, onTestFinished, test } from 'vitest';
-import { kafkaProblem } from '../../../src/node/broker/kafka-release.ts';
+import { kafkaProblem } from '../../../src/jvm/kafka-release.ts';
 import { until } from '../../e2e/until.ts';
 import { MigratingCluster, STEP_MS } from './migrating-cluster.ts';
 import { MIGRATION_TIMEOUT, VERSIONS } from './migration-fixture.ts';

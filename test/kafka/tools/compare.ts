@@ -6,7 +6,7 @@
  */
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { KAFKA_VERSION, kafkaClassPath, kafkaProblem } from '../../../src/node/broker/kafka-release.ts';
+import { KAFKA_VERSION, kafkaClassPath, kafkaProblem } from '../../../src/jvm/kafka-release.ts';
 import { freePorts } from '../../e2e/cluster.ts';
 import { until } from '../../e2e/until.ts';
 import { KafkaProcesses } from '../real/kafka-processes.ts';

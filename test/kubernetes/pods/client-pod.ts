@@ -2,7 +2,7 @@
 import { join, resolve } from 'node:path';
 import { expect } from 'vitest';
 import { shellWord } from '../../../src/base/text/shell-word.ts';
-import { KAFKA_VERSION, kafkaClassPath } from '../../../src/node/broker/kafka-release.ts';
+import { KAFKA_VERSION, kafkaClassPath } from '../../../src/jvm/kafka-release.ts';
 import { Applications, TOPIC, UNHARMED } from '../../kafka/real/applications.ts';
 import { LoadProcess } from '../../kafka/real/load/load-process.ts';
 import type { Operator } from './operator.ts';

@@ -3,7 +3,7 @@ import { appendFileSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { messageOf } from '../../../src/base/error.ts';
-import { kafkaProblem } from '../../../src/node/broker/kafka-release.ts';
+import { kafkaProblem } from '../../../src/jvm/kafka-release.ts';
 import { machinesProblem } from '../requirements.ts';
 import { type Options, parseOptions, USAGE } from './options.ts';
 import { Run } from './run.ts';

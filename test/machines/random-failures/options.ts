@@ -1,7 +1,7 @@
 /** The options of `npm test -- machines`. */
 import { parseArgs } from 'node:util';
 import { positiveInteger } from '../../../bench/options.ts';
-import { KAFKA_VERSION } from '../../../src/node/broker/kafka-release.ts';
+import { KAFKA_VERSION } from '../../../src/jvm/kafka-release.ts';
 
 const MODES = ['failures', 'harmless', 'busy'] as const;
 const DEFAULTS = { seed: '1', minutes: '5', loops: '20' };

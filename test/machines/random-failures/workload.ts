@@ -3,7 +3,7 @@ import { type ChildProcess, spawn } from 'node:child_process';
 import { closeSync, createReadStream, openSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
-import { KAFKA_VERSION, kafkaClassPath } from '../../../src/node/broker/kafka-release.ts';
+import { KAFKA_VERSION, kafkaClassPath } from '../../../src/jvm/kafka-release.ts';
 import { until } from '../../e2e/until.ts';
 import type { KafkaNodes } from '../kafka-nodes.ts';
 import type { History, HistoryEvent } from './history.ts';

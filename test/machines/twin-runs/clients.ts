@@ -1,7 +1,7 @@
 /** Runs the programs in clients/ on the clients' machine. */
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { KAFKA_VERSION, kafkaClassPath } from '../../../src/node/broker/kafka-release.ts';
+import { KAFKA_VERSION, kafkaClassPath } from '../../../src/jvm/kafka-release.ts';
 import { pause } from '../../e2e/until.ts';
 import { ClientProcess } from '../../kafka/real/load/client-process.ts';
 import { NODE_IDS, type NodeId } from '../addresses.ts';

@@ -2,7 +2,7 @@
 import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { CONTROLLERS, type Controllers, keyValues, positiveInteger, select } from '../../../bench/options.ts';
-import { KAFKA_VERSION } from '../../../src/node/broker/kafka-release.ts';
+import { KAFKA_VERSION } from '../../../src/jvm/kafka-release.ts';
 import { LAYOUTS, type Layout } from '../node-properties.ts';
 import { CASES, ROLES } from './cases.ts';
 import { LARGE_CASES } from './large-cases.ts';

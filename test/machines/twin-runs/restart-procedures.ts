@@ -13,7 +13,7 @@ import {
 } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
-import { KAFKA_VERSION, kafkaClassPath } from '../../../src/node/broker/kafka-release.ts';
+import { KAFKA_VERSION, kafkaClassPath } from '../../../src/jvm/kafka-release.ts';
 import { installQuorate } from '../../e2e/installed-copy.ts';
 import { QUORATE } from '../../e2e/program.ts';
 import { pause, until } from '../../e2e/until.ts';

@@ -2,8 +2,8 @@ import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import type { Environment } from '../../../src/config/environment/placeholders.ts';
+import { KAFKA_VERSION } from '../../../src/jvm/kafka-release.ts';
 import { kafkaProgram } from '../../../src/node/broker/kafka-program.ts';
-import { KAFKA_VERSION } from '../../../src/node/broker/kafka-release.ts';
 import { scratchForEachTest } from '../../fixtures/scratch.ts';
 import { useFakeRelease } from './fake-release.ts';
 

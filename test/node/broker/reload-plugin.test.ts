@@ -1,14 +1,12 @@
 import { execFileSync } from 'node:child_process';
-import { readdirSync, readFileSync } from 'node:fs';
-import { join, resolve } from 'node:path';
+import { resolve } from 'node:path';
 import { expect, test } from 'vitest';
 import { referenceToStore, referenceToText } from '../../../src/base/file-reference.ts';
 import type { Environment } from '../../../src/config/environment/placeholders.ts';
-import { reloadingKafkaProgram } from '../../../src/node/broker/tls-reload/reload-plugin.ts';
+import { reloadingKafkaProgram } from '../../../src/node/broker/reload-plugin.ts';
 import { scratchForEachTest } from '../../fixtures/scratch.ts';
 import { writeFakeRelease } from './fake-release.ts';
 
-const SOURCES = 'src/node/broker/tls-reload';
 const READS_CLASSPATH = 'echo $CLASSPATH $BROKER_TLS_FILES "$@"';
 const dir = scratchForEachTest();
 
@@ -39,8 +37,3 @@ test('starts without the plug-in if it is turned off, or if the script would not
   expect(await start(READS_CLASSPATH, { BROKER_TLS_RELOAD: 'false' })).toEqual(['file']);
   expect(await start('echo "$@"', {})).toEqual([expect.stringContaining('does not read CLASSPATH'), 'file']);
 });
-
-test.each(readdirSync(SOURCES).filter((name) => name.endsWith('.java')))(
-  'the jar was built from the current %s (npm run generate -- agent)',
-  (name) => expect(readFileSync('bin/tls-reload.jar').includes(readFileSync(join(SOURCES, name)))).toBe(true),
-);

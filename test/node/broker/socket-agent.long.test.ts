@@ -1,8 +1,6 @@
 /** The agent in a real JVM. */
 import { execFileSync, spawnSync } from 'node:child_process';
-import { readFileSync } from 'node:fs';
 import { Socket } from 'node:net';
-import { join, resolve } from 'node:path';
 import { beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { agentShutdown } from '../../../src/node/broker/socket-shutdown.ts';
 import { until } from '../../e2e/until.ts';
@@ -17,16 +15,6 @@ const start = (backlog = 50) =>
 
 describe.skipIf(javac === undefined || process.platform !== 'linux')('the agent', () => {
   beforeAll(() => void execFileSync('javac', ['-d', dir, 'test/node/broker/LineServer.java']));
-
-  test('has the class in its jar that its source compiles to (npm run generate -- agent)', ({ skip }) => {
-    const builder = /Created-By: (\d+)/.exec(readFileSync('bin/socket-agent.jar', 'latin1'))?.[1];
-    expect(builder).toBeDefined();
-    if (builder !== javac) skip(`only JDK ${builder} writes the same bytes`);
-    const [built, shipped] = [join(dir, 'built'), join(dir, 'SocketAgent.class')];
-    execFileSync('javac', ['--release', '11', '-d', built, 'src/node/broker/agent/SocketAgent.java']);
-    execFileSync('jar', ['--extract', `--file=${resolve('bin/socket-agent.jar')}`], { cwd: dir });
-    expect(readFileSync(shipped).equals(readFileSync(join(built, 'SocketAgent.class')))).toBe(true);
-  });
 
   test('disconnects clients again and again until they are let in', async () => {
     const { broker, port } = await start();

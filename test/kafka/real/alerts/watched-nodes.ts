@@ -1,7 +1,7 @@
 /** The cluster of docs/production.md with its Prometheus. */
 import { readFileSync } from 'node:fs';
 import { expect } from 'vitest';
-import { kafkaProblem } from '../../../../src/node/broker/kafka-release.ts';
+import { kafkaProblem } from '../../../../src/jvm/kafka-release.ts';
 import { pause, until } from '../../../e2e/until.ts';
 import { RealPrometheus } from '../../../server/metrics/real-prometheus.ts';
 import { isInstalled } from '../../../server/metrics/tools.ts';

@@ -5,7 +5,7 @@ import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { connect } from 'node:tls';
 import { expect, onTestFailed, onTestFinished, test } from 'vitest';
-import { KAFKA_VERSION, kafkaProblem } from '../../../../src/node/broker/kafka-release.ts';
+import { KAFKA_VERSION, kafkaProblem } from '../../../../src/jvm/kafka-release.ts';
 import { freePorts, quorate } from '../../../e2e/cluster.ts';
 import { signalNode } from '../../../e2e/crash.ts';
 import { TIMEOUT_MS, until } from '../../../e2e/until.ts';

@@ -5,7 +5,7 @@ import { copyFileSync, mkdirSync, mkdtempSync, renameSync, symlinkSync, writeFil
 import { dirname, join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { KAFKA_VERSION, kafkaClassPath, kafkaProblem } from '../../../../src/node/broker/kafka-release.ts';
+import { KAFKA_VERSION, kafkaClassPath, kafkaProblem } from '../../../../src/jvm/kafka-release.ts';
 import { until } from '../../../e2e/until.ts';
 import { scratchForAllTests } from '../../../fixtures/scratch.ts';
 import { hoursFromNow, type NodeFiles, nodePem, renewalCases } from '../../../net/tls/renewal-cases.ts';

@@ -1,6 +1,6 @@
 /** A client process that writes numbered messages to 12 partitions, and responds to commands. */
 import { join } from 'node:path';
-import { KAFKA_VERSION, kafkaClassPath } from '../../../../src/node/broker/kafka-release.ts';
+import { KAFKA_VERSION, kafkaClassPath } from '../../../../src/jvm/kafka-release.ts';
 import { ClientProcess } from './client-process.ts';
 
 const SOURCES = join(process.cwd(), 'test', 'kafka', 'real', 'load');

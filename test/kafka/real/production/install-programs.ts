@@ -2,7 +2,7 @@
 import { cpSync, existsSync, mkdirSync, readFileSync, realpathSync, unlinkSync, writeFileSync } from 'node:fs';
 import { hostname } from 'node:os';
 import { join } from 'node:path';
-import { KAFKA_VERSION } from '../../../../src/node/broker/kafka-release.ts';
+import { KAFKA_VERSION } from '../../../../src/jvm/kafka-release.ts';
 import { runCommand } from '../../../machines/command.ts';
 import { installKafka } from '../kafka-home.ts';
 

@@ -5,7 +5,7 @@
 import { execFile } from 'node:child_process';
 import { cpSync, mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { KAFKA_VERSION, kafkaClassPath } from '../../../../src/node/broker/kafka-release.ts';
+import { KAFKA_VERSION, kafkaClassPath } from '../../../../src/jvm/kafka-release.ts';
 import { freePortBlock } from '../../../e2e/cluster.ts';
 import type { Outcome } from '../../../e2e/program.ts';
 import { until } from '../../../e2e/until.ts';

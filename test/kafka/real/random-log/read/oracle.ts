@@ -5,7 +5,7 @@ import { createReadStream, existsSync, readFileSync, renameSync, writeFileSync }
 import { join, resolve } from 'node:path';
 import { createInterface } from 'node:readline';
 import { promisify } from 'node:util';
-import { javaProgram, kafkaClassPath } from '../../../../../src/node/broker/kafka-release.ts';
+import { javaProgram, kafkaClassPath } from '../../../../../src/jvm/kafka-release.ts';
 import { JVM, type Release } from '../run-plan.ts';
 import type { Facts } from './facts.ts';
 import type { Reading } from './readings.ts';

@@ -5,7 +5,7 @@ import { closeSync, cpSync, openSync, readFileSync, writeFileSync } from 'node:f
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { metadataVersionName } from '../../../../../src/config/metadata-versions.ts';
-import { javaProgram, kafkaClassPath } from '../../../../../src/node/broker/kafka-release.ts';
+import { javaProgram, kafkaClassPath } from '../../../../../src/jvm/kafka-release.ts';
 import { freePorts } from '../../../../e2e/cluster.ts';
 import { CLUSTER_ID, JVM, type RunPlan, VOTER_IDS, voterDirectory } from '../run-plan.ts';
 

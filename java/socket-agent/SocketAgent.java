@@ -23,7 +23,7 @@ import java.util.Set;
  *
  * A request is stale once System.nanoTime() has passed its deadline, or an empty line has followed it.
  * The response is "+" if the request was carried out, and "-" if it became stale first.
- * After a change of this file, run `npm run generate -- agent`.
+ * After a change of this file, run `npm run generate -- jars`.
  */
 public final class SocketAgent extends Thread {
   /** The connection to the supervisor. It and the standard streams below it stay open. */

@@ -1,11 +1,20 @@
 /** Finds Java on this machine, and fetches releases of Apache Kafka through Maven, each of them once. */
 import { execFile, spawnSync } from 'node:child_process';
-import { existsSync, mkdirSync, mkdtempSync, readdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import {
+  accessSync,
+  constants,
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  renameSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs';
 import { homedir } from 'node:os';
-import { join } from 'node:path';
-import { usageError } from '../../base/common-errors.ts';
-import { caught, messageOf, QuorateError, systemCodeOf } from '../../base/error.ts';
-import { checkWritable } from '../../directories/format-node.ts';
+import { dirname, join } from 'node:path';
+import { usageError } from '../base/common-errors.ts';
+import { messageOf, QuorateError, systemCodeOf } from '../base/error.ts';
 import { withoutImplicitOptions } from './java-options.ts';
 
 /** The release that `quorate dev --kafka` runs. */
@@ -29,7 +38,14 @@ function homeFolder(): string {
 }
 
 function canWrite(dir: string): boolean {
-  return !(caught(() => checkWritable(dir, 'write to')) instanceof QuorateError);
+  if (!existsSync(dir)) return canWrite(dirname(dir));
+  try {
+    accessSync(`${dir}/`, constants.W_OK | constants.X_OK);
+    return true;
+  } catch (thrown) {
+    if (systemCodeOf(thrown) === null) throw thrown;
+    return false;
+  }
 }
 
 /** Why nothing can be fetched into the cache, as a sentence; null: it can. */
@@ -81,6 +97,11 @@ export function kafkaProblem(version: string = KAFKA_VERSION): string | null {
 
 export function isFetched(version: string = KAFKA_VERSION): boolean {
   return existsSync(join(cacheFolder(), version));
+}
+
+/** The folder with the jars of this machine's release. Without KAFKA_HOME it exists once the release is fetched. */
+export function releaseLibraries({ KAFKA_HOME }: Readonly<NodeJS.ProcessEnv>): string {
+  return KAFKA_HOME ? join(KAFKA_HOME, 'libs') : join(cacheFolder(), KAFKA_VERSION);
 }
 
 /** Why a release is not here and cannot be fetched, as a sentence; null: it is, or it can. */

@@ -2,14 +2,14 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { delimiter } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { readReference } from '../../../base/file-reference.ts';
-import type { Host } from '../../../base/host.ts';
-import { packageFile } from '../../../base/package-files.ts';
-import type { CertificateFiles } from '../../../config/config.ts';
-import type { Environment } from '../../../config/environment/placeholders.ts';
-import { prefixOf } from '../../../config/kafka/inter-broker-keys.ts';
-import type { BrokerDetails } from '../../../config/kafka/kafka-broker-details.ts';
-import { type BrokerCommand, kafkaProgram, startScript, withOwnClasses } from '../kafka-program.ts';
+import { readReference } from '../../base/file-reference.ts';
+import type { Host } from '../../base/host.ts';
+import { packageFile } from '../../base/package-files.ts';
+import type { CertificateFiles } from '../../config/config.ts';
+import type { Environment } from '../../config/environment/placeholders.ts';
+import { prefixOf } from '../../config/kafka/inter-broker-keys.ts';
+import type { BrokerDetails } from '../../config/kafka/kafka-broker-details.ts';
+import { type BrokerCommand, kafkaProgram, startScript, withOwnClasses } from './kafka-program.ts';
 
 const JAR = fileURLToPath(packageFile('bin/tls-reload.jar'));
 const FACTORY = 'ssl.engine.factory.class=quorate.ReloadingSslEngineFactory';

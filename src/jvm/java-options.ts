@@ -1,7 +1,8 @@
 /** Converts the variables of Kafka's start scripts and container images to options for Java. */
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Environment } from '../../config/environment/placeholders.ts';
+
+type Environment = Readonly<NodeJS.ProcessEnv>;
 
 /** The defaults of Kafka's scripts. */
 const HEAP = '-Xmx1G -Xms1G';
@@ -96,4 +97,11 @@ export function log4jLevelOptions(env: Environment, options: readonly string[], 
   const file = join(dir, LEVELS_FILE);
   writeFileSync(file, `${[...root, ...loggers].join('\n')}\n`);
   return options.map((option) => (option.startsWith(LOG4J2_FILE) ? `${option},${file}` : option));
+}
+
+/** Java reads quotes in its own variables. Kafka's scripts split theirs at every blank. */
+export function optionsIn(env: Environment, variables: readonly string[]): readonly string[] {
+  const unquoted = (text = ''): readonly string[] =>
+    (text.match(/(?:"[^"]*"|'[^']*'|\S)+/g) ?? []).map((word) => word.replace(/(["'])(.*?)\1/g, '$2'));
+  return variables.flatMap((name) => (IMPLICIT_OPTIONS.includes(name) ? unquoted : words)(env[name]));
 }

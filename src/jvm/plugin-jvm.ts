@@ -1,0 +1,117 @@
+/** Keeps a JVM running for the services that are open. */
+import { messageOf } from '../base/error.ts';
+import type { Log } from '../base/log.ts';
+import { hostCommand } from './host-command.ts';
+import { HostProcess } from './host-process.ts';
+import { HostedService, type JavaService, type ServiceSpec, START_TIMEOUT_MS } from './java-service.ts';
+import { isFetched, KAFKA_VERSION, kafkaClassPath } from './kafka-release.ts';
+
+/** The delay before a restart doubles while the runs are shorter than {@link STEADY_MS}. */
+const FIRST_DELAY_MS = 100;
+const MAX_DELAY_MS = 5_000;
+const STEADY_MS = 30_000;
+
+export class PluginJvm {
+  log: Log = () => {};
+  /** More options for Java, from the next run on. */
+  javaOptions: readonly string[] = [];
+  readonly #env: Readonly<NodeJS.ProcessEnv>;
+  readonly #services = new Map<number, HostedService>();
+  #lastId = 0;
+  #host: HostProcess | null = null;
+  #isFetching = false;
+  #restart: NodeJS.Timeout | undefined;
+  #delayMs = FIRST_DELAY_MS;
+
+  constructor(env: Readonly<NodeJS.ProcessEnv>) {
+    this.#env = env;
+  }
+
+  get pid(): number | undefined {
+    return this.#host?.pid;
+  }
+
+  open(spec: ServiceSpec): JavaService {
+    const id = ++this.#lastId;
+    const service = new HostedService(
+      id,
+      spec,
+      (...line) => this.log(...line),
+      () => void this.#close(id, spec.title),
+    );
+    this.#services.set(id, service);
+    if (this.#host === null) this.#start();
+    else void service.startIn(this.#host);
+    return service;
+  }
+
+  /** One sentence for each plug-in that fails. */
+  problems(): readonly string[] {
+    return [...this.#services.values()].flatMap(({ problem }) => problem ?? []);
+  }
+
+  /** Closes all services. A later `open` starts a new JVM. */
+  async stop(): Promise<void> {
+    for (const service of this.#services.values()) service.close();
+    clearTimeout(this.#restart);
+    const host = this.#host;
+    this.#host = null;
+    await host?.stop();
+  }
+
+  async #close(id: number, title: string): Promise<void> {
+    if (!this.#services.delete(id) || this.#host === null) return;
+    const outcome = await this.#host.call({ service: id, method: 'close', args: null }, title, START_TIMEOUT_MS);
+    if ('thrown' in outcome)
+      this.log('warn', 'plugin-failed', { problem: `${title} does not close: ${outcome.thrown.text}` });
+  }
+
+  #start(): void {
+    clearTimeout(this.#restart);
+    if (this.#isFetching || this.#services.size === 0) return;
+    if (this.#env.KAFKA_HOME || isFetched()) this.#spawn();
+    else void this.#fetchAndStart();
+  }
+
+  async #fetchAndStart(): Promise<void> {
+    this.#isFetching = true;
+    const problem = await kafkaClassPath(KAFKA_VERSION).then(() => null, messageOf);
+    this.#isFetching = false;
+    if (problem === null) this.#start();
+    else this.#startLater(`${problem}. Set KAFKA_HOME to the folder of a Kafka release`);
+  }
+
+  #spawn(): void {
+    const startMs = performance.now();
+    try {
+      const host: HostProcess = new HostProcess(hostCommand(this.#env, this.javaOptions), this.#env, {
+        onOutput: (line) => this.log('info', 'plugin-output', { line }),
+        onEnd: (why) => {
+          if (performance.now() - startMs > STEADY_MS) this.#delayMs = FIRST_DELAY_MS;
+          if (this.#host === host) this.#startLater(why);
+        },
+      });
+      this.#host = host;
+      this.log('info', 'plugin-jvm-started', { jvmPid: host.pid });
+      for (const service of this.#services.values()) void service.startIn(host);
+    } catch (thrown) {
+      this.#startLater(`the JVM of the plug-ins could not be started: ${messageOf(thrown)}`);
+    }
+  }
+
+  #startLater(why: string): void {
+    this.#host = null;
+    this.log('warn', 'plugin-jvm-ended', { why });
+    for (const service of this.#services.values()) service.noteJvmEnded(why);
+    this.#restart = setTimeout(() => this.#start(), this.#delayMs).unref();
+    this.#delayMs = Math.min(2 * this.#delayMs, MAX_DELAY_MS);
+  }
+}
+
+let shared: PluginJvm | null = null;
+
+/** The one JVM of this process. It costs nothing until a service is opened. */
+export function sharedJvm(): PluginJvm {
+  shared ??= new PluginJvm(process.env);
+  return shared;
+}
