@@ -49,6 +49,13 @@ export function verdictOn(acls: ReadonlyAclIndex, attempt: Attempt): AclPermissi
   return verdict;
 }
 
+/** An ACL that denies the attempt, or null if there is none. */
+export function denyingAcl(acls: ReadonlyAclIndex, attempt: Attempt): Acl | null {
+  const { resourceType, resourceName, principal } = attempt;
+  const candidates = namesOf(principal).flatMap((who) => acls.about(resourceType, resourceName, who).flat());
+  return candidates.find((acl) => acl.permissionType === 'DENY' && appliesTo(acl, attempt)) ?? null;
+}
+
 /**
  * Whether an ACL allows, or denies, the operation on any resource of the type. Another ACL may decide otherwise there.
  */
