@@ -102,6 +102,7 @@ export type {
 } from './schema/descriptions.ts';
 export type { LimitUse } from './schema/machine-limits.ts';
 export type { NodeDescription, NodeSetting, PortProtection } from './schema/node-description.ts';
+export type { PolicyRequest, PolicyVerdicts } from './schema/policy-request.ts';
 export type { StateAlarm, StateGroup } from './schema/state-alarm.ts';
 export { Controller, type ControllerStart } from './server/runtime/controller.ts';
 export type { Logger } from './server/runtime/logger.ts';

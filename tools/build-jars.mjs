@@ -21,6 +21,7 @@ const JARS = {
   'config-agent': { release: 11, agent: 'quorate.ConfigAgent' },
   'tls-reload': {},
   host: {},
+  policies: { uses: ['host'] },
 };
 
 const { values, positionals } = parseArgs({ options: { check: { type: 'boolean' } }, allowPositionals: true });

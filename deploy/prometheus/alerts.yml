@@ -237,6 +237,14 @@ groups:
           summary: 'Controller {{ $labels.instance }} of {{ $labels.job }} could not write a snapshot.'
           description: Its log says why (snapshot-failed). Until one succeeds its log grows and its start takes longer.
           runbook: docs/runbooks.md#quoratesnapshotsfail
+      - alert: QuoratePluginFailing
+        expr: quorate_failing_plugins > 0
+        for: 2m
+        labels: {severity: critical}
+        annotations:
+          summary: 'A Java plug-in of controller {{ $labels.instance }} of {{ $labels.job }} fails.'
+          description: Requests that need it fail too. `quorate cluster health` names it.
+          runbook: docs/runbooks.md#quoratepluginfailing
       - alert: QuorateBackupOld
         expr: quorate_backup_age_seconds > 2 * quorate_backup_interval_seconds
         for: 15m

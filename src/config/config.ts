@@ -25,7 +25,7 @@ export interface Sections {
   readonly timers: Values<'timers'>;
   /** Limits of everything that could grow, in bytes or items. */
   readonly limits: Values<'limits'>;
-  /** Rules for all clients. They replace Kafka's policy classes. */
+  /** Rules for all clients. Unlike Kafka's policy classes, they need no Java. */
   readonly policies: Values<'policies'> & {
     /** A regular expression that the whole name of a new topic must match; null: any name. */
     readonly topicNamePattern: string | null;
@@ -66,6 +66,8 @@ export interface Config extends Sections {
   readonly kafkaConfigs?: Readonly<Record<string, string>>;
   /** Only for a Kafka file: all its values as plug-ins get them. A function keeps secrets out of copies. */
   readonly kafkaOriginals?: () => Readonly<Record<string, string>>;
+  /** The Java classes that check new topics and changes of configs. Left out: there are none. */
+  readonly policyClasses?: { readonly topic?: string; readonly configs?: string };
 }
 
 /** One controller of the cluster. */
@@ -216,4 +218,6 @@ export interface NodeConfig extends Sections {
   readonly kafkaConfigs?: Readonly<Record<string, string>>;
   /** Only for a Kafka file: all its values as plug-ins get them. A function keeps secrets out of copies. */
   readonly kafkaOriginals?: () => Readonly<Record<string, string>>;
+  /** The Java classes that check new topics and changes of configs. Left out: there are none. */
+  readonly policyClasses?: { readonly topic?: string; readonly configs?: string };
 }

@@ -19,6 +19,7 @@ import { describedConfigs } from './kafka/described-configs.ts';
 import { describesNode, mountedFile, unusedVariablesWarning } from './kafka/image-variables.ts';
 import type { KafkaFile } from './kafka/kafka-file.ts';
 import { type KafkaInput, openKafkaFile } from './kafka/kafka-input.ts';
+import { POLICY_KEYS } from './kafka/kafka-keys.ts';
 import { type KafkaConfig, readKafkaConfig } from './kafka/kafka-properties.ts';
 import { kafkaProperties, kafkaVariables } from './kafka/kafka-variables.ts';
 import { withUtf8Logins } from './kafka/utf8-logins.ts';
@@ -112,6 +113,7 @@ export function parseConfig(file: string, text: string, host: HostEnvironment = 
 
 function finishKafka(input: KafkaInput, host: HostEnvironment): LoadedConfig {
   const file = openKafkaFile(input, host);
+  const [topic, configs] = [file.value(POLICY_KEYS.topic), file.value(POLICY_KEYS.configs)];
   const load = (from: KafkaFile): LoadedConfig => finish(readKafkaConfig(from, host), input.text ?? '', host);
   const loaded = load(file);
   const { config } = loaded;
@@ -122,6 +124,7 @@ function finishKafka(input: KafkaInput, host: HostEnvironment): LoadedConfig {
   const written = {
     ...(overrides.length > 0 && { overrides }),
     ...(!file.isForBroker && { kafkaConfigs: describedConfigs(file) }),
+    ...((topic || configs) && { policyClasses: { ...(topic && { topic }), ...(configs && { configs }) } }),
     kafkaOriginals: () => file.originals(),
   };
   return { ...loaded, config: deepFreeze({ ...config, security, ...written }) };

@@ -119,6 +119,8 @@ export interface ControllerDescription extends NodeStatus {
   readonly brokerProblem?: string;
   /** Why its requests to the leader fail, as a predicate. Left out if they do not. */
   readonly peerProblem?: string;
+  /** Which of its Java plug-ins fail, and why. Left out if none does. */
+  readonly pluginProblem?: string;
   /** The limits of its machine that the node is near. Left out: none is known. */
   readonly nearLimits?: readonly LimitUse[];
 }
@@ -146,6 +148,7 @@ export const controllerDescription = message<ControllerDescription>({
   backupProblem: [17, absentAs(undefined, string)],
   brokerProblem: [18, absentAs(undefined, string)],
   nearLimits: [19, limitUses],
+  pluginProblem: [20, absentAs(undefined, string)],
   peerProblem: [30, absentAs(undefined, string)],
 });
 

@@ -62,6 +62,7 @@ const PROBLEMS_BY_SEVERITY = [
   // Nothing can be changed, or changes cannot be trusted.
   'no-leader',
   'several-leaders',
+  'plugin-failing',
   'proposal-failed',
   'states-differ',
   // Clients cannot read or write.
@@ -116,6 +117,7 @@ export function evaluateHealth(findings: HealthFindings): HealthReport {
       ? [noLeader(findings.controllers, quorum)]
       : [...voterProblems(findings, quorum, states, causes), ...addressProblems(quorum), ...stateProblems(quorum)]),
     ...leaderProblems(findings.controllers),
+    ...findings.controllers.flatMap(pluginProblems),
     ...proposalProblems(findings.proposal, typeof quorum !== 'string' && quorum.ledByKafka === true),
     ...brokerProblems(findings.brokers ?? [], causes),
     ...partitionProblems(findings.proposal, causes),
@@ -142,6 +144,12 @@ function noLeader(controllers: readonly SurveyedController[], why: string): Heal
 function leaderProblems(controllers: readonly SurveyedController[]): HealthProblem[] {
   const message = severalLeaders(controllers);
   return message === null ? [] : [{ code: 'several-leaders', message }];
+}
+
+function pluginProblems({ status }: SurveyedController): HealthProblem[] {
+  if (typeof status === 'string' || status.pluginProblem === undefined) return [];
+  const todo = 'requests that need it fail; see plugin-output in the log of that node';
+  return [{ code: 'plugin-failing', message: `controller ${status.nodeId}: ${status.pluginProblem}; ${todo}` }];
 }
 
 // --- voters --------------------------------------------------------------------------------------------------------

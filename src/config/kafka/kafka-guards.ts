@@ -25,9 +25,6 @@ interface Guard {
   readonly protocol?: RegExp;
 }
 
-const POLICY =
-  'rules of Quorate, by variables such as QUORATE_POLICIES_MIN_REPLICATION_FACTOR (policies in docs/settings.md)';
-
 /** These check only the tokens of OAUTHBEARER, which a controller never accepts. */
 const TOKEN_HANDLERS = [
   'org.apache.kafka.common.security.oauthbearer.OAuthBearerValidatorCallbackHandler',
@@ -42,12 +39,12 @@ const GUARDS: readonly Guard[] = [
     instead: `${STANDARD_AUTHORIZER}, which uses ACLs`,
     known: [STANDARD_AUTHORIZER],
   },
-  { key: 'create.topic.policy.class.name', task: 'decides which topics may be created', instead: POLICY },
-  { key: 'alter.config.policy.class.name', task: 'decides which settings may be changed', instead: POLICY },
   {
     key: 'client.quota.callback.class',
     task: 'limits the requests of clients',
     instead: 'quotas in the metadata (quorate quotas alter)',
+    // It limits only what brokers serve.
+    known: ['io.strimzi.kafka.quotas.StaticQuotaCallback'],
   },
   {
     key: 'principal.builder.class',

@@ -17,6 +17,10 @@ export const OWN_SETTINGS: ReadonlyMap<string, SettingKind> = new Map(
 export const HTTP_KEY = 'quorate.http.listener';
 /** Lists keys that are ignored although they protect something in Kafka. This key is Quorate's own, too. */
 export const IGNORED_KEYS_KEY = 'quorate.ignored.keys';
+export const POLICY_KEYS = {
+  topic: 'create.topic.policy.class.name',
+  configs: 'alter.config.policy.class.name',
+} as const;
 export const AUTHORIZER_KEY = 'authorizer.class.name';
 
 /** A listener with one of these names has this protocol, unless the file says otherwise. */
@@ -80,6 +84,7 @@ export const USED_KEYS: readonly string[] = [
   TOKEN_MASTER_KEY,
   ZOOKEEPER_MIGRATION_KEY,
   AUTHORIZER_KEY,
+  ...Object.values(POLICY_KEYS),
   HTTP_KEY,
   IGNORED_KEYS_KEY,
   ...KAFKA_SYNONYMS.keys(),

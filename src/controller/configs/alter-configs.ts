@@ -54,7 +54,7 @@ const RESOURCES_PER_STEP = 500;
 
 /** Decides changes of configs. */
 export function alterConfigs(decision: Decision, command: Alteration): Outcome {
-  const run = new ConfigAlteration(decision, command.validateOnly);
+  const run = new ConfigAlteration(decision, command);
   const steps = command.kind === 'AlterConfigs' ? run.replace(command) : run.change(command);
   return unit('settings', steps, () => ({ kind: command.kind, resources: run.results }));
 }
@@ -74,16 +74,16 @@ type Wanted = Pick<ConfigRecord, 'name' | 'value'> & { readonly isLeftOut?: bool
 class ConfigAlteration {
   readonly results: AlteredResource[] = [];
   readonly #decision: Decision;
-  readonly #validateOnly: boolean;
+  readonly #command: Alteration;
   readonly #builder: BatchBuilder;
   /** The new values by {@link configKey}, because the records of the unit are not applied yet. */
   readonly #written = new Map<string, string | null>();
   readonly #topicDefinitions: ConfigDefinitions;
   #changesMinIsr = false;
 
-  constructor(decision: Decision, validateOnly: boolean) {
+  constructor(decision: Decision, command: Alteration) {
     this.#decision = decision;
-    this.#validateOnly = validateOnly;
+    this.#command = command;
     this.#builder = new BatchBuilder(decision.options);
     this.#topicDefinitions = topicConfigsFor(decision.state.brokers);
   }
@@ -125,7 +125,7 @@ class ConfigAlteration {
       const wanted = problem ?? wantedOf(resource);
       const records = isFailure(wanted) ? wanted : this.#records(resource, wanted);
       this.results.push({ resourceType, resourceName, failure: isFailure(records) ? records : null });
-      if (isFailure(records) || this.#validateOnly) continue;
+      if (isFailure(records) || this.#command.validateOnly) continue;
       for (const record of records) {
         if (this.#builder.isFull) yield this.#builder.take();
         this.#builder.add(record);
@@ -196,7 +196,19 @@ class ConfigAlteration {
       if (isChanged || (resourceType === 'BROKER' && value !== null))
         records.push({ kind: 'Config', resourceType, resourceName, name, value });
     }
-    return this.#conflict(resource, before, records) ?? records;
+    return this.#conflict(resource, before, records) ?? this.#verdictOn(resource, wanted) ?? records;
+  }
+
+  /** Kafka's policy sees neither what AlterConfigs leaves out, nor unchanged values, except those of brokers. */
+  #verdictOn({ resourceType, resourceName }: ConfigResource, wanted: readonly Wanted[]): Failure | null {
+    const { kind, policy } = this.#command;
+    if (policy === undefined) return null;
+    const before = this.#configsOf({ resourceType, resourceName });
+    const configs = wanted
+      .filter(({ isLeftOut }) => !(isLeftOut && kind === 'AlterConfigs'))
+      .filter(({ name, value }) => resourceType === 'BROKER' || (before.get(name) ?? null) !== value)
+      .map(({ name, value }) => ({ name, value }));
+    return policy({ kind: 'configs', resourceType, resourceName, configs });
   }
 
   #conflict(

@@ -118,7 +118,18 @@ class TopicCreation {
     if (problem !== null) return problem;
     const plan = topic.assignments === null ? this.#placed(topic) : this.#assigned(topic, topic.assignments);
     if (isFailure(plan)) return plan;
-    return this.#policyProblem(topic, plan) ?? this.allowance.take(plan.partitions) ?? plan;
+    return (
+      this.#policyProblem(topic, plan) ?? this.#verdictOn(topic, plan) ?? this.allowance.take(plan.partitions) ?? plan
+    );
+  }
+
+  /** As in Kafka, the policy for configs checks those of a new topic too. */
+  #verdictOn({ name, configs, assignments }: NewTopic, { partitions, replicationFactor }: TopicPlan): Failure | null {
+    const { policy } = this.#command;
+    if (policy === undefined) return null;
+    const onConfigs =
+      configs.length === 0 ? null : policy({ kind: 'configs', resourceType: 'TOPIC', resourceName: name, configs });
+    return onConfigs ?? policy({ kind: 'topic', name, partitions, replicationFactor, assignments, configs });
   }
 
   #policyProblem({ name, configs }: NewTopic, { partitions, replicationFactor }: TopicPlan): Failure | null {

@@ -5,8 +5,20 @@ import type { Failure } from '../../base/error.ts';
 import { CONFIG_RESOURCE_TYPES, type ConfigResourceType } from '../../metadata/records.ts';
 import type { AclOperation } from '../../metadata/security/security-records.ts';
 import { failed, inlineOutcome } from '../failures.ts';
-import { absentAs, bool, enumOf, mapped, onlyTrue, optional, repeated, string, wrappedList } from '../fields.ts';
+import {
+  absentAs,
+  bool,
+  enumOf,
+  localOnly,
+  mapped,
+  onlyTrue,
+  optional,
+  repeated,
+  string,
+  wrappedList,
+} from '../fields.ts';
 import { joined, type Message, message } from '../message.ts';
+import type { PolicyVerdicts } from '../policy-request.ts';
 import type { AnyFields, Shape } from '../shape.ts';
 import { type Changes, change, query } from './declared.ts';
 import { type Need, onCluster } from './needs.ts';
@@ -80,6 +92,8 @@ export interface AlterConfigsCommand {
   readonly resources: readonly (ConfigResource & { readonly configs: readonly ConfigEntry[] })[];
   /** Checks everything, but changes nothing. */
   readonly validateOnly: boolean;
+  /** The verdicts of the user's policies. The server adds them. */
+  readonly policy?: PolicyVerdicts;
 }
 
 /** The reply to {@link AlterConfigsCommand}. */
@@ -91,7 +105,11 @@ export interface AlterConfigsReply {
 
 export const alterConfigs = change<AlterConfigsCommand, AlterConfigsReply>('AlterConfigs', {
   field: 11,
-  request: { resources: [1, repeated(ofResource({ configs: [2, repeated(sentConfig)] }))], validateOnly: [2, bool] },
+  request: {
+    resources: [1, repeated(ofResource({ configs: [2, repeated(sentConfig)] }))],
+    validateOnly: [2, bool],
+    policy: localOnly,
+  },
   reply: ALTERED,
   needs: ({ resources }) => resources.map((each) => needOf(each, 'ALTER_CONFIGS')),
   changes: altered,
@@ -121,6 +139,8 @@ export interface IncrementalAlterConfigsCommand {
   readonly resources: readonly (ConfigResource & { readonly configs: readonly ConfigChange[] })[];
   /** Checks everything, but changes nothing. */
   readonly validateOnly: boolean;
+  /** The verdicts of the user's policies. The server adds them. */
+  readonly policy?: PolicyVerdicts;
 }
 
 /** The reply to {@link IncrementalAlterConfigsCommand}. */
@@ -137,6 +157,7 @@ export const incrementalAlterConfigs = change<IncrementalAlterConfigsCommand, In
     request: {
       resources: [1, repeated(ofResource({ configs: [2, repeated(configChange)] }))],
       validateOnly: [2, bool],
+      policy: localOnly,
     },
     reply: ALTERED,
     needs: ({ resources }) => resources.map((each) => needOf(each, 'ALTER_CONFIGS')),

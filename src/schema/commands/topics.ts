@@ -21,6 +21,7 @@ import {
 } from '../fields.ts';
 import { message } from '../message.ts';
 import { oneofProperty } from '../oneof.ts';
+import type { PolicyVerdicts } from '../policy-request.ts';
 import { type ConfigDescription, type ConfigEntry, sentConfig } from './configs.ts';
 import { change, query } from './declared.ts';
 import { onTopic, onTopics } from './needs.ts';
@@ -85,6 +86,8 @@ export interface CreateTopicsCommand {
   readonly client?: MutationClient;
   /** Asks for `defaultConfigs` in the reply. Only for requests in the Kafka protocol. */
   readonly includeDefaultConfigs?: true;
+  /** The verdicts of the user's policies. The server adds them. */
+  readonly policy?: PolicyVerdicts;
 }
 
 /** The reply to {@link CreateTopicsCommand}. */
@@ -108,6 +111,7 @@ export const createTopics = change<CreateTopicsCommand, CreateTopicsReply>('Crea
     validateOnly: [2, bool],
     client: localOnly,
     includeDefaultConfigs: localOnly,
+    policy: localOnly,
   },
   reply: {
     topics: [1, repeatedMessage({ name: [1, string], result: outcome([2, createdTopic], 3) })],

@@ -19,6 +19,7 @@ import type { BoundUse } from '../../base/limiter.ts';
 import { packageFile } from '../../base/package-files.ts';
 import { followedWithoutSecrets } from '../../engine/driver/follow-without-secrets.ts';
 import type { ControllerService } from '../../engine/driver/ports.ts';
+import { sharedJvm } from '../../jvm/plugin-jvm.ts';
 import { type Account, accountOf } from '../../net/budget/connection-budget.ts';
 import { type GrpcLimits, MAX_PEER_MESSAGE_BYTES, resolveGrpcLimits } from '../../net/channel/options.ts';
 import {
@@ -294,13 +295,15 @@ function closed(servers: readonly Server[], health: Health, graceMs: number): Pr
 
 function nodeProblems(
   options: GrpcServerOptions,
-): Pick<ControllerDescription, 'backupProblem' | 'brokerProblem' | 'nearLimits' | 'peerProblem'> {
+): Pick<ControllerDescription, 'backupProblem' | 'brokerProblem' | 'nearLimits' | 'peerProblem' | 'pluginProblem'> {
   const [backupProblem, brokerProblem] = [options.backupProblem?.(), options.brokerProblem?.()];
   const [nearLimits, peerProblem] = [options.nearLimits?.(), options.peerProblem?.()];
+  const pluginProblem = sharedJvm().problems().join('; ');
   return {
     ...(backupProblem && { backupProblem }),
     ...(brokerProblem && { brokerProblem }),
     ...(peerProblem && { peerProblem }),
+    ...(pluginProblem && { pluginProblem }),
     ...(nearLimits && { nearLimits }),
   };
 }

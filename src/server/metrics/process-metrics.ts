@@ -1,5 +1,6 @@
 /** The metrics that the operating system and Node report about this process. */
 import { readdirSync, readFileSync } from 'node:fs';
+import { sharedJvm } from '../../jvm/plugin-jvm.ts';
 import { counter, gauge } from './scrape.ts';
 
 const STARTED_MS = Date.now() - performance.now();
@@ -15,6 +16,10 @@ export const PROCESS_METRICS = {
   process_start_time_seconds: gauge<unknown>(
     'When the process started, since 1970.',
     () => Math.round(STARTED_MS) / 1000,
+  ),
+  quorate_failing_plugins: gauge<unknown>(
+    'Java plug-ins that do not run, or whose last call has failed.',
+    () => sharedJvm().problems().length,
   ),
   quorate_heap_used_bytes: gauge<unknown>('Memory of JavaScript objects.', () => process.memoryUsage().heapUsed),
 };

@@ -49,6 +49,8 @@ import { leaderlessStop } from '../kafka/leaderless-stop.ts';
 import { KafkaListener } from '../kafka/listener.ts';
 import { Measures } from '../metrics/measures.ts';
 import { SAMPLE_INTERVAL_MS } from '../metrics/recent-samples.ts';
+import { openPolicies } from '../policies/java-policies.ts';
+import { withPolicies } from '../policies/with-policies.ts';
 import { type BrokerProblem, withBroker } from './broker-probes.ts';
 import { type LoggedService, withCommandLog } from './command-log.ts';
 import { ControllerPorts, type Servers } from './controller-ports.ts';
@@ -230,7 +232,7 @@ export async function startHoldingController(
   });
   const audited = withAudit(driver, audit, (topicId) => state().topics.byId(topicId)?.name);
   const logged = withCommandLog(audited, observer.log);
-  const service = withQuotaHosts(logged);
+  const service = withQuotaHosts(withPolicies(logged, driver, openPolicies(config, stopped)));
   const ownBroker = mayBrokerStopAlone && leaderlessStop({ ...config, mayStopAlone: mayBrokerStopAlone });
   const kafka = new KafkaListener({
     ...(ownBroker && { intercept: () => ownBroker }),

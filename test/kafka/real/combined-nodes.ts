@@ -103,7 +103,8 @@ export class CombinedNodes {
 
   startByKafka(id: number): void {
     const options = process.env.KAFKA_OPTS?.split(' ') ?? [];
-    this.spawn(id, 'java', [...JVM, ...options, '-cp', this.#classPath, 'kafka.Kafka', this.file(id)]);
+    const classPath = [process.env.CLASSPATH, this.#classPath].filter(Boolean).join(':');
+    this.spawn(id, 'java', [...JVM, ...options, '-cp', classPath, 'kafka.Kafka', this.file(id)]);
   }
 
   /** Starts Kafka as a service script does, with a format first. Returns the output of a Kafka that has failed. */

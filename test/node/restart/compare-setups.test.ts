@@ -175,6 +175,12 @@ test.each<[string, string, Edit, (readonly Edit[])?]>([
   ['super.users', 'lack User:CN=admin', ['CN=admin', 'CN=admn']],
   ['authorizer.class.name', 'no longer apply', without('authorizer.class.name')],
   ['allow.everyone.if.no.acl.found', 'every client', 'allow.everyone.if.no.acl.found=true'],
+  [
+    'alter.config.policy.class.name',
+    'its rules',
+    'alter.config.policy.class.name=',
+    ['alter.config.policy.class.name=a.B'],
+  ],
 ])('refuses a change of %s until it is accepted, saying "%s"', (key, text, edit, running = []) => {
   expect(compare([edit], running).refusals).toContainEqual(expect.stringMatching(`${text}.* --accept-change ${key}$`));
   const { refusals, warnings } = compare([edit], running, [key]);

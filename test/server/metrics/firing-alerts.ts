@@ -210,6 +210,12 @@ export const FIRING: Readonly<Record<string, Firing>> = {
     labels: ONE,
     summary: 'Controller a of quorate could not write a snapshot.',
   },
+  QuoratePluginFailing: {
+    series: { [`quorate_failing_plugins${A}`]: '1x30', [`quorate_failing_plugins${B}`]: '0x30' },
+    at: '3m',
+    labels: ONE,
+    summary: 'A Java plug-in of controller a of quorate fails.',
+  },
   QuorateBackupOld: {
     series: {
       [`quorate_backup_age_seconds${A}`]: '7000+60x30',

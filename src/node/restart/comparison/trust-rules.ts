@@ -4,7 +4,7 @@
  */
 import { X509Certificate } from 'node:crypto';
 import { shownName } from '../../../base/settings/shown-value.ts';
-import { AUTHORIZER_KEY } from '../../../config/kafka/kafka-keys.ts';
+import { AUTHORIZER_KEY, POLICY_KEYS } from '../../../config/kafka/kafka-keys.ts';
 import { checkHost } from '../../../net/tls/host-check.ts';
 import { PEM_CERTIFICATE } from '../../../net/tls/tls-files.ts';
 import { hideSecrets } from '../../description/hide-secrets.ts';
@@ -30,6 +30,8 @@ export function* trustObjections(old: NodeSetup, next: NodeSetup): Iterable<Obje
     yield* loginObjections(before, after);
   }
   yield* principalObjections(old, next);
+  for (const key of Object.values(POLICY_KEYS))
+    if (old.values[key] && !next.values[key]) yield risky(key, 'its rules would no longer apply', 'Keep the policy');
   for (const key of Object.keys({ ...old.values, ...next.values })) {
     if (old.values[key] === next.values[key]) continue;
     const renaming = RENAMES.exec(key)?.[1];
