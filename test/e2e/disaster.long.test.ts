@@ -35,6 +35,9 @@ test('after two of three controllers are lost, the third recovers the quorum, wh
   await cluster.kill(1);
   const lives = await run(['quorum', 'recover', '--accept-data-loss', ...config(1)]);
   expect(lives).toMatchObject({ code: 5, stderr: expect.stringContaining('so this quorum works') });
+  for (const id of [2, 3]) cluster.signal(id, 'SIGSTOP');
+  const paused = await run(['quorum', 'recover', '--accept-data-loss', ...config(1)]);
+  expect(paused).toMatchObject({ code: 5, stderr: expect.stringContaining('this quorum may still work') });
   for (const id of [2, 3]) {
     await cluster.kill(id);
     rmSync(cluster.controllerDir(id), { recursive: true });

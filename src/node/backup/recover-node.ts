@@ -8,6 +8,7 @@ import type { NodeConfig } from '../../config/config.ts';
 import { loadKafkaBroker } from '../../config/kafka/kafka-broker.ts';
 import { checkIdentity, inDirectory, readIdentity } from '../../directories/format-node.ts';
 import { refuseIfLed } from '../../directories/live-quorum.ts';
+import { refuseSilentMajority } from '../../directories/silent-majority.ts';
 import { lockDirectory } from '../../engine/storage/directory-lock.ts';
 import { NodeDisk } from '../../engine/storage/node-disk.ts';
 import { planRecovery, type RecoveryPlan, recoverQuorum } from '../../engine/storage/recover-quorum.ts';
@@ -46,6 +47,7 @@ export async function recoverNode(
       todo: 'start this controller and let it catch up',
     });
     const { metaProperties, end, state } = plan.found;
+    await refuseSilentMajority(io, options, node, metaProperties.clusterId);
     const survivor = { name: node.dir, clusterId: metaProperties.clusterId, end, state, mustBeNewest: false };
     checkLocalBroker(io, broker, survivor, options);
     if (options.dryRun === true) return plan;

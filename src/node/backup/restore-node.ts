@@ -18,6 +18,7 @@ import {
 import { type FormatOptions, type FormatPlan, planFormat } from '../../directories/format-plan.ts';
 import { loadKafkaIdentity } from '../../directories/kafka-identity.ts';
 import { refuseIfLed } from '../../directories/live-quorum.ts';
+import { refuseSilentMajority } from '../../directories/silent-majority.ts';
 import { restoreDirectory } from '../../engine/storage/format.ts';
 import { LOCK_FILE, META_PROPERTIES, TEMPORARY_SUFFIX } from '../../engine/storage/layout.ts';
 import { NodeDisk } from '../../engine/storage/node-disk.ts';
@@ -89,6 +90,7 @@ export async function restoreNode(
     todo: 'a restore would undo its newer changes. For a lost disk, see docs/change-the-quorum.md; to restore the whole cluster, stop every controller first',
     expects: (quorum) => awaitsNode(quorum, plan, base.id, wasInterrupted),
   });
+  if (!isAwaited) await refuseSilentMajority(io, options, node, plan.clusterId);
   // The other voters are restored and running, so the broker may have their newer metadata.
   if (!isAwaited) checkLocalBroker(io, broker, source, options);
   if (options.dryRun !== true) {
