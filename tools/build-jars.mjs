@@ -22,6 +22,7 @@ const JARS = {
   'tls-reload': {},
   host: {},
   policies: { uses: ['host'] },
+  authorization: { uses: ['host'] },
 };
 
 const { values, positionals } = parseArgs({ options: { check: { type: 'boolean' } }, allowPositionals: true });

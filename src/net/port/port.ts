@@ -12,6 +12,7 @@ import { lookup } from 'node:dns/promises';
 import { createServer as createPlainServer, isIP, type Server, type Socket } from 'node:net';
 import { messageOf, QuorateError, systemCodeOf } from '../../base/error.ts';
 import type { Log } from '../../base/log.ts';
+import type { SaslLogin } from '../../base/sasl-login.ts';
 import { accountOf, type ConnectionBudget } from '../budget/connection-budget.ts';
 import type { TlsSource } from '../tls/tls-source.ts';
 import { detectProtocol } from './detect-protocol.ts';
@@ -28,6 +29,8 @@ export interface Arrival {
   readonly certificateProblem: string | null;
   /** The user that logged in with a password, without `User:`; null: none. */
   readonly user: string | null;
+  /** How that user has logged in. */
+  readonly login?: SaslLogin | undefined;
   /** Whether that password is still valid. If left out, it is. */
   readonly isCurrent?: () => boolean;
 }

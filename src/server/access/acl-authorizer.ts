@@ -6,7 +6,8 @@ import type { Role } from '../../base/roles.ts';
 import type { ReadonlyAclIndex } from '../../metadata/security/acl-index.ts';
 import { hasAclForAnyResource, verdictOn } from '../../metadata/security/authorize.ts';
 import { COMMANDS, type Command, declarationOf } from '../../schema/commands/commands.ts';
-import { type KnownTopics, type Need, onCluster } from '../../schema/commands/needs.ts';
+import { type KnownTopics, type Need, onCluster, onTopics } from '../../schema/commands/needs.ts';
+import { aclRule, type Denial } from './denial.ts';
 import type { Principal } from './principals.ts';
 
 /** The present ACLs in this controller's metadata. */
@@ -39,7 +40,31 @@ export class AclAuthorizer {
     const { acls, topics } = this.#source();
     const needs = declarationOf(command.kind).needs(command, topics);
     const missing = needs.find((need) => !this.#mayDo(acls.index, principal, host, need));
-    return missing === undefined ? null : denialText(principal, host, missing);
+    return missing === undefined ? null : aclDenialText(principal, host, missing);
+  }
+
+  /** What Kafka would log about a command that is denied, in whole or in part. */
+  commandDenials(principal: Principal, host: string, command: Command): readonly Denial[] {
+    const { topics } = this.#source();
+    const needs =
+      command.kind === 'DeleteTopics'
+        ? [...onTopics('DESCRIBE', command.topics, topics), ...onTopics('DELETE', command.topics, topics)]
+        : declarationOf(command.kind).needs(command, topics);
+    const denials = this.denials(principal, host, command.kind, needs);
+    // Kafka checks only the cluster for these.
+    const isOfCluster = command.kind === 'ElectLeaders' || command.kind === 'AlterPartitionReassignments';
+    return isOfCluster && denials[0]?.resourceType === 'CLUSTER' ? denials.slice(0, 1) : denials;
+  }
+
+  /** Those of the needs of a request that are denied. */
+  denials(principal: Principal, host: string, request: string, needs: readonly Need[]): readonly Denial[] {
+    const acls = this.#source().acls.index;
+    return needs.flatMap((need) => {
+      const { operation, resourceType, resourceName } = need;
+      if (resourceName === null || this.#mayDo(acls, principal, host, need)) return [];
+      const attempt = { principal: principal.name ?? principal.subject, host, operation, resourceType, resourceName };
+      return { ...attempt, request, rule: aclRule(acls, attempt) };
+    });
   }
 
   /** Whether a principal may perform an operation. */
@@ -74,7 +99,7 @@ export class AclAuthorizer {
     need: Need | null = defaultNeed(what, role),
   ): string | null {
     if (need === null || this.allows(principal, host, need)) return null;
-    return denialText(principal, host, need);
+    return aclDenialText(principal, host, need);
   }
 
   #mayDo(acls: ReadonlyAclIndex, principal: Principal, host: string, need: Need): boolean {
@@ -98,11 +123,15 @@ export class AclAuthorizer {
   }
 }
 
-function denialText({ name, subject }: Principal, host: string, need: Need): string {
-  const { operation, resourceType, resourceName } = need;
+/** The sentence for the client, without the reason. */
+export function denialText(who: string, host: string, { operation, resourceType, resourceName }: Need): string {
   const what = resourceName === null ? `any ${resourceType}` : `${resourceType} ${resourceName}`;
+  return `${who} at ${host} is not allowed the operation ${operation} on ${what}`;
+}
+
+function aclDenialText({ name, subject }: Principal, host: string, need: Need): string {
   const who = name ?? `the certificate of ${subject}, which matches no principal rule,`;
-  return `${who} at ${host} is not allowed the operation ${operation} on ${what}: no ACL allows it, or one denies it (see quorate acls list)`;
+  return `${denialText(who, host, need)}: no ACL allows it, or one denies it (see quorate acls list)`;
 }
 
 /**
@@ -116,6 +145,6 @@ function needOfRole(what: string, role: Role): Need | null {
 }
 
 /** A command needs nothing here, because it is authorized by its content. */
-function defaultNeed(what: string, role: Role): Need | null {
+export function defaultNeed(what: string, role: Role): Need | null {
   return what in COMMANDS ? null : needOfRole(what, role);
 }

@@ -7,12 +7,15 @@
  *    limited.
  */
 
+import type { Socket } from 'node:net';
 import type { PeerCertificate } from 'node:tls';
 import { type Failure, failure } from '../../base/error.ts';
 import type { Log } from '../../base/log.ts';
+import type { SaslLogin } from '../../base/sasl-login.ts';
 import { BoundedMap } from '../../net/bounded-map.ts';
 import type { AclAuthorizer } from './acl-authorizer.ts';
 import type { Caller } from './caller.ts';
+import { logDenial } from './denial.ts';
 import { PrincipalCaller } from './principal-caller.ts';
 import { type AccessRules, type Principal, Principals } from './principals.ts';
 
@@ -26,6 +29,10 @@ export interface Connected {
   readonly certificateProblem: string | null;
   /** The user that has logged in, without `User:`; left out: none. Takes precedence over the certificate. */
   readonly user?: string | null;
+  /** How that user has logged in. */
+  readonly login?: SaslLogin | undefined;
+  /** For a principal builder, which can read the TLS session. */
+  readonly socket?: Socket | undefined;
   /** Whether that password is still valid. If left out, it is. */
   readonly isCurrent?: () => boolean;
 }
@@ -61,11 +68,12 @@ export class Authorizer {
     this.#options = options;
   }
 
-  callerOf({ peer, certificate, certificateProblem, user = null, isCurrent = () => true }: Connected): Caller {
+  callerOf({ peer, certificate, certificateProblem, user = null, login, isCurrent = () => true }: Connected): Caller {
     const connection = { peer, isCurrent };
     const host = hostOf(peer);
     const { anonymous } = this.#options;
-    if (user !== null) return this.#known(connection, host, this.#principals.named(`User:${user}`));
+    if (user !== null)
+      return this.#known(connection, host, this.#principals.named(login?.principal?.name ?? `User:${user}`));
     if (certificate !== null) return this.#known(connection, host, this.#principals.of(certificate));
     if (anonymous !== null) return this.#known(connection, host, this.#principals.named(anonymous), true);
     return this.#unauthenticated(connection, certificateProblem ?? 'it presented no certificate');
@@ -95,6 +103,9 @@ export class Authorizer {
       isCurrent: connection.isCurrent,
       aclAuthorizer: this.#options.aclAuthorizer,
       allowsAnonymous: this.#options.anonymous !== null,
+      logDenials: (denials) => {
+        for (const denial of denials) logDenial(this.#log, denial);
+      },
       refuse: (what, message) => this.#refuse(connection.peer, principal, what, message),
       onBehalfOf: (name, from) => this.#known(connection, from, this.#principals.named(name)),
     });

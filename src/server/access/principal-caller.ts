@@ -3,9 +3,10 @@ import { type Failure, failure } from '../../base/error.ts';
 import type { Role } from '../../base/roles.ts';
 import { COMMANDS, type Command } from '../../schema/commands/commands.ts';
 import type { Need } from '../../schema/commands/needs.ts';
-import type { AclAuthorizer } from './acl-authorizer.ts';
+import { type AclAuthorizer, defaultNeed } from './acl-authorizer.ts';
 import { type AllowedPart, allowedPart, codeOf, divided, wholeOf, withoutHidden } from './allowed-part.ts';
 import type { Caller } from './caller.ts';
+import type { Denial } from './denial.ts';
 import type { Principal } from './principals.ts';
 import { managesOwnTokens } from './requester.ts';
 
@@ -22,6 +23,7 @@ export interface CallerOptions {
   readonly allowsAnonymous: boolean;
   /** Logs that the request `what` is rejected, and returns the failure. */
   readonly refuse: (what: string, message: string) => Failure;
+  readonly logDenials: (denials: readonly Denial[]) => void;
   readonly onBehalfOf: Caller['onBehalfOf'];
 }
 
@@ -56,18 +58,24 @@ export class PrincipalCaller implements Caller {
     const denied = this.#maybeRefuse(command.kind, this.#whyDenied(command, orRole, aclAuthorizer));
     if (aclAuthorizer === null) return denied ?? wholeOf(command);
     if (denied === null) return this.#hidingTopics(command, aclAuthorizer.now());
-    return this.#allowedItems(command, orRole, aclAuthorizer.now()) ?? denied;
+    const present = aclAuthorizer.now();
+    this.#options.logDenials(present.commandDenials(this.#principal, this.#options.host, command));
+    return this.#allowedItems(command, orRole, present) ?? denied;
   }
 
-  authorizeRequest(what: string, role: Role, need?: Need | null): Failure | null {
+  authorizeRequest(what: string, role: Role, need: Need | null = defaultNeed(what, role)): Failure | null {
     const { isCurrent, aclAuthorizer, host, allowsAnonymous } = this.#options;
     const principal = this.#principal;
     if (!isCurrent()) return this.#maybeRefuse(what, OUTDATED);
     // The console of one controller collects the logs of the others, after it has checked its own user.
     if (what === 'DescribeAuditLog' && principal.roles.has('controller')) return null;
     if (aclAuthorizer === null) return this.#maybeRefuse(what, missingRole(principal, what, role));
-    if (role !== 'controller')
-      return this.#maybeRefuse(what, aclAuthorizer.whyRequestDenied(principal, host, what, role, need));
+    if (role !== 'controller') {
+      const reason = aclAuthorizer.whyRequestDenied(principal, host, what, role, need);
+      if (reason !== null && need !== null)
+        this.#options.logDenials(aclAuthorizer.denials(principal, host, what, [need]));
+      return this.#maybeRefuse(what, reason);
+    }
     // ACLs need a quorum, so they cannot decide who joins it. If clients need not authenticate, every controller may.
     return allowsAnonymous ? null : this.#maybeRefuse(what, missingRole(principal, what, role));
   }

@@ -2,6 +2,7 @@
 
 import { beforeEach, describe, expect, test } from 'vitest';
 import { type Failure, failure, isFailure } from '../../../src/base/error.ts';
+import type { Log } from '../../../src/base/log.ts';
 import type { Uuid } from '../../../src/base/uuid.ts';
 import { AclTable } from '../../../src/metadata/security/acls.ts';
 import type { Acl } from '../../../src/metadata/security/security-records.ts';
@@ -21,12 +22,14 @@ const RULES = {
 
 let acls: AclTable;
 let lines: string[];
+let denials: string[];
 /** How often the authorizer has read the controller's state. */
 let looks: number;
 beforeEach(() => {
   looks = 0;
   acls = new AclTable();
   lines = [];
+  denials = [];
 });
 
 /** `anonymous`: the principal of clients without a certificate; null: the listener requires one. */
@@ -40,10 +43,11 @@ function callerOf(name: string | null, anonymous: string | null = 'User:ANONYMOU
     return { acls, topics };
   };
   const aclAuthorizer = new AclAuthorizer(source, allowsIfNoAcl);
-  const authorizer = new Authorizer(RULES, (_level, _event, { message }) => void lines.push(String(message)), {
-    aclAuthorizer,
-    anonymous,
-  });
+  const log: Log = (_level, event, { message, request, operation, resourceName }) => {
+    if (event === 'access-denied') denials.push(`${request} ${operation} ${resourceName}`);
+    else lines.push(String(message));
+  };
+  const authorizer = new Authorizer(RULES, log, { aclAuthorizer, anonymous });
   const connected = authorizer.callerOf({ peer: '10.0.0.9:1', certificate: null, certificateProblem: null });
   return name === null ? connected : connected.onBehalfOf(name, '10.0.0.1');
 }
@@ -303,4 +307,18 @@ describe('authorization by ACLs', () => {
     expect(callerOf('User:bob').authorizeRequest('Commands', 'readOnly')).toBeNull();
     expect(callerOf('User:broker-7').authorizeRequest('Follow', 'readOnly')).toBeNull();
   });
+});
+
+test('reports each denied action every time, but not what a list leaves out', () => {
+  allow({});
+  const alice = callerOf('User:alice');
+  alice.authorizeParts(creation('a', 'orders', 'b'));
+  alice.authorizeParts(creation('a'));
+  alice.authorizeParts({ kind: 'DescribeTopics', topics: null });
+  alice.authorizeParts({ kind: 'DeleteTopics', topics: [{ name: 'a' }] });
+  alice.authorizeRequest('DescribeQuorum', 'readOnly');
+  expect(denials).toEqual([
+    ...['CreateTopics CREATE a', 'CreateTopics CREATE b', 'CreateTopics CREATE a'],
+    ...['DeleteTopics DESCRIBE a', 'DeleteTopics DELETE a', 'DescribeQuorum DESCRIBE kafka-cluster'],
+  ]);
 });
