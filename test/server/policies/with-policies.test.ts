@@ -1,8 +1,8 @@
 import { expect, test, vi } from 'vitest';
-import { failure, isFailure } from '../../../src/base/error.ts';
+import { failure } from '../../../src/base/error.ts';
 import type { ControllerService } from '../../../src/engine/driver/ports.ts';
 import { PluginError } from '../../../src/jvm/plugin-error.ts';
-import type { Command } from '../../../src/schema/commands/commands.ts';
+import type { Command, Reply } from '../../../src/schema/commands/commands.ts';
 import { type AskPolicy, MAX_WAITING_COMMANDS, withPolicies } from '../../../src/server/policies/with-policies.ts';
 import { startBroker, topic } from '../../controller/requests.ts';
 import { activeWorld } from '../../controller/world.ts';
@@ -26,8 +26,7 @@ function checkedBy(policy: AskPolicy) {
   for (const id of [1, 2, 3]) startBroker(world, id);
   world.run(create('old'));
   const submit: ControllerService['submit'] = (command, done) => {
-    const { reply } = world.run(command);
-    if (reply === null || isFailure(reply)) throw new Error(`${command.kind} has no reply`);
+    const reply = world.run(command).reply as Reply;
     queueMicrotask(() => done({ kind: 'reply', reply }));
   };
   const ask = vi.fn(policy);
