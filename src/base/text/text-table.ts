@@ -14,6 +14,8 @@ export function kafkaTable<Row>(rows: readonly Row[], columns: Columns<Row>): st
 function pad<Row>(rows: readonly Row[], columns: Columns<Row>): string[][] {
   const cellsOf = (row: Row): string[] => Object.values(columns).map((cell) => String(cell(row) ?? '-'));
   const texts = [Object.keys(columns), ...rows.map(cellsOf)];
-  const widths = (texts[0] ?? []).map((_, index) => Math.max(...texts.map((row) => row[index]?.length ?? 0)));
+  const widths = (texts[0] ?? []).map((_, index) =>
+    texts.reduce((widest, row) => Math.max(widest, row[index]?.length ?? 0), 0),
+  );
   return texts.map((row) => row.map((cell, index) => cell.padEnd(widths[index] ?? 0)));
 }

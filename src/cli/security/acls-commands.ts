@@ -39,10 +39,9 @@ export const ACLS_COMMANDS = group(
 async function list({ io, print }: CliContext, options: OptionsOf<typeof LIST>): Promise<void> {
   const filters = filtersOf(options, options.principal ?? []);
   const found = await withAdmin(io, options, async (admin) => {
-    const acls: Acl[] = [];
-    for (const filter of filters)
-      acls.push(...(await askOn(io, admin, options, { kind: 'DescribeAcls', filter })).acls);
-    return withoutDuplicates(acls);
+    const lists: (readonly Acl[])[] = [];
+    for (const filter of filters) lists.push((await askOn(io, admin, options, { kind: 'DescribeAcls', filter })).acls);
+    return withoutDuplicates(lists.flat());
   });
   print(found, () => aclLines('Current ACLs', found));
 }
