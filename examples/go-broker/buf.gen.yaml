@@ -8,11 +8,10 @@ managed:
       value: example.com/quorate/go-broker/gen
 inputs:
   - directory: ../../proto
-    paths:
-      - ../../proto/quorate/v1/admin.proto
-      - ../../proto/quorate/v1/broker.proto
-      - ../../proto/quorate/v1/common.proto
-      - ../../proto/quorate/v1/records.proto
+    types:
+      - quorate.v1.AdminService.DescribeCluster
+      - quorate.v1.BrokerService
+      - quorate.v1.Error
 plugins:
   - local: [go, tool, protoc-gen-go]
     out: gen

@@ -307,51 +307,6 @@ func (RestartStage) EnumDescriptor() ([]byte, []int) {
 	return file_quorate_v1_records_proto_rawDescGZIP(), []int{4}
 }
 
-// The payload of one batch. A batch holds either metadata records or control records.
-type Records struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
-	Records       []*Record              `protobuf:"bytes,1,rep,name=records,proto3" json:"records,omitempty"`
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
-}
-
-func (x *Records) Reset() {
-	*x = Records{}
-	mi := &file_quorate_v1_records_proto_msgTypes[0]
-	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
-	ms.StoreMessageInfo(mi)
-}
-
-func (x *Records) String() string {
-	return protoimpl.X.MessageStringOf(x)
-}
-
-func (*Records) ProtoMessage() {}
-
-func (x *Records) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_records_proto_msgTypes[0]
-	if x != nil {
-		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
-		if ms.LoadMessageInfo() == nil {
-			ms.StoreMessageInfo(mi)
-		}
-		return ms
-	}
-	return mi.MessageOf(x)
-}
-
-// Deprecated: Use Records.ProtoReflect.Descriptor instead.
-func (*Records) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_records_proto_rawDescGZIP(), []int{0}
-}
-
-func (x *Records) GetRecords() []*Record {
-	if x != nil {
-		return x.Records
-	}
-	return nil
-}
-
 // One record. A reader that meets a kind it does not know (generated code shows none as set) must stop: it cannot build
 // the same picture as the others.
 type Record struct {
@@ -404,7 +359,7 @@ type Record struct {
 
 func (x *Record) Reset() {
 	*x = Record{}
-	mi := &file_quorate_v1_records_proto_msgTypes[1]
+	mi := &file_quorate_v1_records_proto_msgTypes[0]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -416,7 +371,7 @@ func (x *Record) String() string {
 func (*Record) ProtoMessage() {}
 
 func (x *Record) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_records_proto_msgTypes[1]
+	mi := &file_quorate_v1_records_proto_msgTypes[0]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -429,7 +384,7 @@ func (x *Record) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Record.ProtoReflect.Descriptor instead.
 func (*Record) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_records_proto_rawDescGZIP(), []int{1}
+	return file_quorate_v1_records_proto_rawDescGZIP(), []int{0}
 }
 
 func (x *Record) GetKind() isRecord_Kind {
@@ -992,7 +947,7 @@ type RegisterBrokerRecord struct {
 
 func (x *RegisterBrokerRecord) Reset() {
 	*x = RegisterBrokerRecord{}
-	mi := &file_quorate_v1_records_proto_msgTypes[2]
+	mi := &file_quorate_v1_records_proto_msgTypes[1]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1004,7 +959,7 @@ func (x *RegisterBrokerRecord) String() string {
 func (*RegisterBrokerRecord) ProtoMessage() {}
 
 func (x *RegisterBrokerRecord) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_records_proto_msgTypes[2]
+	mi := &file_quorate_v1_records_proto_msgTypes[1]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1017,7 +972,7 @@ func (x *RegisterBrokerRecord) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RegisterBrokerRecord.ProtoReflect.Descriptor instead.
 func (*RegisterBrokerRecord) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_records_proto_rawDescGZIP(), []int{2}
+	return file_quorate_v1_records_proto_rawDescGZIP(), []int{1}
 }
 
 func (x *RegisterBrokerRecord) GetBrokerId() int32 {
@@ -1100,7 +1055,7 @@ type UnregisterBrokerRecord struct {
 
 func (x *UnregisterBrokerRecord) Reset() {
 	*x = UnregisterBrokerRecord{}
-	mi := &file_quorate_v1_records_proto_msgTypes[3]
+	mi := &file_quorate_v1_records_proto_msgTypes[2]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1112,7 +1067,7 @@ func (x *UnregisterBrokerRecord) String() string {
 func (*UnregisterBrokerRecord) ProtoMessage() {}
 
 func (x *UnregisterBrokerRecord) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_records_proto_msgTypes[3]
+	mi := &file_quorate_v1_records_proto_msgTypes[2]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1125,7 +1080,7 @@ func (x *UnregisterBrokerRecord) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use UnregisterBrokerRecord.ProtoReflect.Descriptor instead.
 func (*UnregisterBrokerRecord) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_records_proto_rawDescGZIP(), []int{3}
+	return file_quorate_v1_records_proto_rawDescGZIP(), []int{2}
 }
 
 func (x *UnregisterBrokerRecord) GetBrokerId() int32 {
@@ -1159,7 +1114,7 @@ type BrokerRegistrationChangeRecord struct {
 
 func (x *BrokerRegistrationChangeRecord) Reset() {
 	*x = BrokerRegistrationChangeRecord{}
-	mi := &file_quorate_v1_records_proto_msgTypes[4]
+	mi := &file_quorate_v1_records_proto_msgTypes[3]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1171,7 +1126,7 @@ func (x *BrokerRegistrationChangeRecord) String() string {
 func (*BrokerRegistrationChangeRecord) ProtoMessage() {}
 
 func (x *BrokerRegistrationChangeRecord) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_records_proto_msgTypes[4]
+	mi := &file_quorate_v1_records_proto_msgTypes[3]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1184,7 +1139,7 @@ func (x *BrokerRegistrationChangeRecord) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BrokerRegistrationChangeRecord.ProtoReflect.Descriptor instead.
 func (*BrokerRegistrationChangeRecord) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_records_proto_rawDescGZIP(), []int{4}
+	return file_quorate_v1_records_proto_rawDescGZIP(), []int{3}
 }
 
 func (x *BrokerRegistrationChangeRecord) GetBrokerId() int32 {
@@ -1239,7 +1194,7 @@ type DirectoryIds struct {
 
 func (x *DirectoryIds) Reset() {
 	*x = DirectoryIds{}
-	mi := &file_quorate_v1_records_proto_msgTypes[5]
+	mi := &file_quorate_v1_records_proto_msgTypes[4]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1251,7 +1206,7 @@ func (x *DirectoryIds) String() string {
 func (*DirectoryIds) ProtoMessage() {}
 
 func (x *DirectoryIds) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_records_proto_msgTypes[5]
+	mi := &file_quorate_v1_records_proto_msgTypes[4]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1264,7 +1219,7 @@ func (x *DirectoryIds) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DirectoryIds.ProtoReflect.Descriptor instead.
 func (*DirectoryIds) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_records_proto_rawDescGZIP(), []int{5}
+	return file_quorate_v1_records_proto_rawDescGZIP(), []int{4}
 }
 
 func (x *DirectoryIds) GetIds() [][]byte {
@@ -1285,7 +1240,7 @@ type TopicRecord struct {
 
 func (x *TopicRecord) Reset() {
 	*x = TopicRecord{}
-	mi := &file_quorate_v1_records_proto_msgTypes[6]
+	mi := &file_quorate_v1_records_proto_msgTypes[5]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1297,7 +1252,7 @@ func (x *TopicRecord) String() string {
 func (*TopicRecord) ProtoMessage() {}
 
 func (x *TopicRecord) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_records_proto_msgTypes[6]
+	mi := &file_quorate_v1_records_proto_msgTypes[5]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1310,7 +1265,7 @@ func (x *TopicRecord) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TopicRecord.ProtoReflect.Descriptor instead.
 func (*TopicRecord) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_records_proto_rawDescGZIP(), []int{6}
+	return file_quorate_v1_records_proto_rawDescGZIP(), []int{5}
 }
 
 func (x *TopicRecord) GetName() string {
@@ -1337,7 +1292,7 @@ type RemoveTopicRecord struct {
 
 func (x *RemoveTopicRecord) Reset() {
 	*x = RemoveTopicRecord{}
-	mi := &file_quorate_v1_records_proto_msgTypes[7]
+	mi := &file_quorate_v1_records_proto_msgTypes[6]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1349,7 +1304,7 @@ func (x *RemoveTopicRecord) String() string {
 func (*RemoveTopicRecord) ProtoMessage() {}
 
 func (x *RemoveTopicRecord) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_records_proto_msgTypes[7]
+	mi := &file_quorate_v1_records_proto_msgTypes[6]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1362,7 +1317,7 @@ func (x *RemoveTopicRecord) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RemoveTopicRecord.ProtoReflect.Descriptor instead.
 func (*RemoveTopicRecord) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_records_proto_rawDescGZIP(), []int{7}
+	return file_quorate_v1_records_proto_rawDescGZIP(), []int{6}
 }
 
 func (x *RemoveTopicRecord) GetTopicId() []byte {
@@ -1384,7 +1339,7 @@ type ClearElrRecord struct {
 
 func (x *ClearElrRecord) Reset() {
 	*x = ClearElrRecord{}
-	mi := &file_quorate_v1_records_proto_msgTypes[8]
+	mi := &file_quorate_v1_records_proto_msgTypes[7]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1396,7 +1351,7 @@ func (x *ClearElrRecord) String() string {
 func (*ClearElrRecord) ProtoMessage() {}
 
 func (x *ClearElrRecord) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_records_proto_msgTypes[8]
+	mi := &file_quorate_v1_records_proto_msgTypes[7]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1409,7 +1364,7 @@ func (x *ClearElrRecord) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ClearElrRecord.ProtoReflect.Descriptor instead.
 func (*ClearElrRecord) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_records_proto_rawDescGZIP(), []int{8}
+	return file_quorate_v1_records_proto_rawDescGZIP(), []int{7}
 }
 
 func (x *ClearElrRecord) GetTopicName() string {
@@ -1445,7 +1400,7 @@ type PartitionRecord struct {
 
 func (x *PartitionRecord) Reset() {
 	*x = PartitionRecord{}
-	mi := &file_quorate_v1_records_proto_msgTypes[9]
+	mi := &file_quorate_v1_records_proto_msgTypes[8]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1457,7 +1412,7 @@ func (x *PartitionRecord) String() string {
 func (*PartitionRecord) ProtoMessage() {}
 
 func (x *PartitionRecord) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_records_proto_msgTypes[9]
+	mi := &file_quorate_v1_records_proto_msgTypes[8]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1470,7 +1425,7 @@ func (x *PartitionRecord) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PartitionRecord.ProtoReflect.Descriptor instead.
 func (*PartitionRecord) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_records_proto_rawDescGZIP(), []int{9}
+	return file_quorate_v1_records_proto_rawDescGZIP(), []int{8}
 }
 
 func (x *PartitionRecord) GetTopicId() []byte {
@@ -1586,7 +1541,7 @@ type PartitionChangeRecord struct {
 
 func (x *PartitionChangeRecord) Reset() {
 	*x = PartitionChangeRecord{}
-	mi := &file_quorate_v1_records_proto_msgTypes[10]
+	mi := &file_quorate_v1_records_proto_msgTypes[9]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1598,7 +1553,7 @@ func (x *PartitionChangeRecord) String() string {
 func (*PartitionChangeRecord) ProtoMessage() {}
 
 func (x *PartitionChangeRecord) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_records_proto_msgTypes[10]
+	mi := &file_quorate_v1_records_proto_msgTypes[9]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1611,7 +1566,7 @@ func (x *PartitionChangeRecord) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PartitionChangeRecord.ProtoReflect.Descriptor instead.
 func (*PartitionChangeRecord) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_records_proto_rawDescGZIP(), []int{10}
+	return file_quorate_v1_records_proto_rawDescGZIP(), []int{9}
 }
 
 func (x *PartitionChangeRecord) GetTopicId() []byte {
@@ -1701,7 +1656,7 @@ type BrokerIds struct {
 
 func (x *BrokerIds) Reset() {
 	*x = BrokerIds{}
-	mi := &file_quorate_v1_records_proto_msgTypes[11]
+	mi := &file_quorate_v1_records_proto_msgTypes[10]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1713,7 +1668,7 @@ func (x *BrokerIds) String() string {
 func (*BrokerIds) ProtoMessage() {}
 
 func (x *BrokerIds) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_records_proto_msgTypes[11]
+	mi := &file_quorate_v1_records_proto_msgTypes[10]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1726,7 +1681,7 @@ func (x *BrokerIds) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BrokerIds.ProtoReflect.Descriptor instead.
 func (*BrokerIds) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_records_proto_rawDescGZIP(), []int{11}
+	return file_quorate_v1_records_proto_rawDescGZIP(), []int{10}
 }
 
 func (x *BrokerIds) GetIds() []int32 {
@@ -1771,7 +1726,7 @@ type PartitionsRecord struct {
 
 func (x *PartitionsRecord) Reset() {
 	*x = PartitionsRecord{}
-	mi := &file_quorate_v1_records_proto_msgTypes[12]
+	mi := &file_quorate_v1_records_proto_msgTypes[11]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1783,7 +1738,7 @@ func (x *PartitionsRecord) String() string {
 func (*PartitionsRecord) ProtoMessage() {}
 
 func (x *PartitionsRecord) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_records_proto_msgTypes[12]
+	mi := &file_quorate_v1_records_proto_msgTypes[11]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1796,7 +1751,7 @@ func (x *PartitionsRecord) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PartitionsRecord.ProtoReflect.Descriptor instead.
 func (*PartitionsRecord) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_records_proto_rawDescGZIP(), []int{12}
+	return file_quorate_v1_records_proto_rawDescGZIP(), []int{11}
 }
 
 func (x *PartitionsRecord) GetTopicId() []byte {
@@ -1915,7 +1870,7 @@ type PartitionChangesRecord struct {
 
 func (x *PartitionChangesRecord) Reset() {
 	*x = PartitionChangesRecord{}
-	mi := &file_quorate_v1_records_proto_msgTypes[13]
+	mi := &file_quorate_v1_records_proto_msgTypes[12]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1927,7 +1882,7 @@ func (x *PartitionChangesRecord) String() string {
 func (*PartitionChangesRecord) ProtoMessage() {}
 
 func (x *PartitionChangesRecord) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_records_proto_msgTypes[13]
+	mi := &file_quorate_v1_records_proto_msgTypes[12]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1940,7 +1895,7 @@ func (x *PartitionChangesRecord) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PartitionChangesRecord.ProtoReflect.Descriptor instead.
 func (*PartitionChangesRecord) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_records_proto_rawDescGZIP(), []int{13}
+	return file_quorate_v1_records_proto_rawDescGZIP(), []int{12}
 }
 
 func (x *PartitionChangesRecord) GetTopicIds() [][]byte {
@@ -2008,7 +1963,7 @@ type ConfigRecord struct {
 
 func (x *ConfigRecord) Reset() {
 	*x = ConfigRecord{}
-	mi := &file_quorate_v1_records_proto_msgTypes[14]
+	mi := &file_quorate_v1_records_proto_msgTypes[13]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2020,7 +1975,7 @@ func (x *ConfigRecord) String() string {
 func (*ConfigRecord) ProtoMessage() {}
 
 func (x *ConfigRecord) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_records_proto_msgTypes[14]
+	mi := &file_quorate_v1_records_proto_msgTypes[13]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2033,7 +1988,7 @@ func (x *ConfigRecord) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ConfigRecord.ProtoReflect.Descriptor instead.
 func (*ConfigRecord) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_records_proto_rawDescGZIP(), []int{14}
+	return file_quorate_v1_records_proto_rawDescGZIP(), []int{13}
 }
 
 func (x *ConfigRecord) GetResourceType() uint32 {
@@ -2075,7 +2030,7 @@ type FeatureLevelRecord struct {
 
 func (x *FeatureLevelRecord) Reset() {
 	*x = FeatureLevelRecord{}
-	mi := &file_quorate_v1_records_proto_msgTypes[15]
+	mi := &file_quorate_v1_records_proto_msgTypes[14]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2087,7 +2042,7 @@ func (x *FeatureLevelRecord) String() string {
 func (*FeatureLevelRecord) ProtoMessage() {}
 
 func (x *FeatureLevelRecord) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_records_proto_msgTypes[15]
+	mi := &file_quorate_v1_records_proto_msgTypes[14]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2100,7 +2055,7 @@ func (x *FeatureLevelRecord) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FeatureLevelRecord.ProtoReflect.Descriptor instead.
 func (*FeatureLevelRecord) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_records_proto_rawDescGZIP(), []int{15}
+	return file_quorate_v1_records_proto_rawDescGZIP(), []int{14}
 }
 
 func (x *FeatureLevelRecord) GetName() string {
@@ -2131,7 +2086,7 @@ type ProducerIdsRecord struct {
 
 func (x *ProducerIdsRecord) Reset() {
 	*x = ProducerIdsRecord{}
-	mi := &file_quorate_v1_records_proto_msgTypes[16]
+	mi := &file_quorate_v1_records_proto_msgTypes[15]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2143,7 +2098,7 @@ func (x *ProducerIdsRecord) String() string {
 func (*ProducerIdsRecord) ProtoMessage() {}
 
 func (x *ProducerIdsRecord) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_records_proto_msgTypes[16]
+	mi := &file_quorate_v1_records_proto_msgTypes[15]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2156,7 +2111,7 @@ func (x *ProducerIdsRecord) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ProducerIdsRecord.ProtoReflect.Descriptor instead.
 func (*ProducerIdsRecord) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_records_proto_rawDescGZIP(), []int{16}
+	return file_quorate_v1_records_proto_rawDescGZIP(), []int{15}
 }
 
 func (x *ProducerIdsRecord) GetBrokerId() int32 {
@@ -2205,7 +2160,7 @@ type AccessControlEntryRecord struct {
 
 func (x *AccessControlEntryRecord) Reset() {
 	*x = AccessControlEntryRecord{}
-	mi := &file_quorate_v1_records_proto_msgTypes[17]
+	mi := &file_quorate_v1_records_proto_msgTypes[16]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2217,7 +2172,7 @@ func (x *AccessControlEntryRecord) String() string {
 func (*AccessControlEntryRecord) ProtoMessage() {}
 
 func (x *AccessControlEntryRecord) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_records_proto_msgTypes[17]
+	mi := &file_quorate_v1_records_proto_msgTypes[16]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2230,7 +2185,7 @@ func (x *AccessControlEntryRecord) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AccessControlEntryRecord.ProtoReflect.Descriptor instead.
 func (*AccessControlEntryRecord) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_records_proto_rawDescGZIP(), []int{17}
+	return file_quorate_v1_records_proto_rawDescGZIP(), []int{16}
 }
 
 func (x *AccessControlEntryRecord) GetId() []byte {
@@ -2298,7 +2253,7 @@ type RemoveAccessControlEntryRecord struct {
 
 func (x *RemoveAccessControlEntryRecord) Reset() {
 	*x = RemoveAccessControlEntryRecord{}
-	mi := &file_quorate_v1_records_proto_msgTypes[18]
+	mi := &file_quorate_v1_records_proto_msgTypes[17]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2310,7 +2265,7 @@ func (x *RemoveAccessControlEntryRecord) String() string {
 func (*RemoveAccessControlEntryRecord) ProtoMessage() {}
 
 func (x *RemoveAccessControlEntryRecord) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_records_proto_msgTypes[18]
+	mi := &file_quorate_v1_records_proto_msgTypes[17]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2323,7 +2278,7 @@ func (x *RemoveAccessControlEntryRecord) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RemoveAccessControlEntryRecord.ProtoReflect.Descriptor instead.
 func (*RemoveAccessControlEntryRecord) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_records_proto_rawDescGZIP(), []int{18}
+	return file_quorate_v1_records_proto_rawDescGZIP(), []int{17}
 }
 
 func (x *RemoveAccessControlEntryRecord) GetId() []byte {
@@ -2348,7 +2303,7 @@ type ClientQuotaRecord struct {
 
 func (x *ClientQuotaRecord) Reset() {
 	*x = ClientQuotaRecord{}
-	mi := &file_quorate_v1_records_proto_msgTypes[19]
+	mi := &file_quorate_v1_records_proto_msgTypes[18]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2360,7 +2315,7 @@ func (x *ClientQuotaRecord) String() string {
 func (*ClientQuotaRecord) ProtoMessage() {}
 
 func (x *ClientQuotaRecord) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_records_proto_msgTypes[19]
+	mi := &file_quorate_v1_records_proto_msgTypes[18]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2373,7 +2328,7 @@ func (x *ClientQuotaRecord) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ClientQuotaRecord.ProtoReflect.Descriptor instead.
 func (*ClientQuotaRecord) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_records_proto_rawDescGZIP(), []int{19}
+	return file_quorate_v1_records_proto_rawDescGZIP(), []int{18}
 }
 
 func (x *ClientQuotaRecord) GetEntity() []*ClientQuotaRecord_EntityPart {
@@ -2414,7 +2369,7 @@ type UserScramCredentialRecord struct {
 
 func (x *UserScramCredentialRecord) Reset() {
 	*x = UserScramCredentialRecord{}
-	mi := &file_quorate_v1_records_proto_msgTypes[20]
+	mi := &file_quorate_v1_records_proto_msgTypes[19]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2426,7 +2381,7 @@ func (x *UserScramCredentialRecord) String() string {
 func (*UserScramCredentialRecord) ProtoMessage() {}
 
 func (x *UserScramCredentialRecord) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_records_proto_msgTypes[20]
+	mi := &file_quorate_v1_records_proto_msgTypes[19]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2439,7 +2394,7 @@ func (x *UserScramCredentialRecord) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use UserScramCredentialRecord.ProtoReflect.Descriptor instead.
 func (*UserScramCredentialRecord) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_records_proto_rawDescGZIP(), []int{20}
+	return file_quorate_v1_records_proto_rawDescGZIP(), []int{19}
 }
 
 func (x *UserScramCredentialRecord) GetName() string {
@@ -2494,7 +2449,7 @@ type RemoveUserScramCredentialRecord struct {
 
 func (x *RemoveUserScramCredentialRecord) Reset() {
 	*x = RemoveUserScramCredentialRecord{}
-	mi := &file_quorate_v1_records_proto_msgTypes[21]
+	mi := &file_quorate_v1_records_proto_msgTypes[20]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2506,7 +2461,7 @@ func (x *RemoveUserScramCredentialRecord) String() string {
 func (*RemoveUserScramCredentialRecord) ProtoMessage() {}
 
 func (x *RemoveUserScramCredentialRecord) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_records_proto_msgTypes[21]
+	mi := &file_quorate_v1_records_proto_msgTypes[20]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2519,7 +2474,7 @@ func (x *RemoveUserScramCredentialRecord) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RemoveUserScramCredentialRecord.ProtoReflect.Descriptor instead.
 func (*RemoveUserScramCredentialRecord) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_records_proto_rawDescGZIP(), []int{21}
+	return file_quorate_v1_records_proto_rawDescGZIP(), []int{20}
 }
 
 func (x *RemoveUserScramCredentialRecord) GetName() string {
@@ -2557,7 +2512,7 @@ type DelegationTokenRecord struct {
 
 func (x *DelegationTokenRecord) Reset() {
 	*x = DelegationTokenRecord{}
-	mi := &file_quorate_v1_records_proto_msgTypes[22]
+	mi := &file_quorate_v1_records_proto_msgTypes[21]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2569,7 +2524,7 @@ func (x *DelegationTokenRecord) String() string {
 func (*DelegationTokenRecord) ProtoMessage() {}
 
 func (x *DelegationTokenRecord) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_records_proto_msgTypes[22]
+	mi := &file_quorate_v1_records_proto_msgTypes[21]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2582,7 +2537,7 @@ func (x *DelegationTokenRecord) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DelegationTokenRecord.ProtoReflect.Descriptor instead.
 func (*DelegationTokenRecord) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_records_proto_rawDescGZIP(), []int{22}
+	return file_quorate_v1_records_proto_rawDescGZIP(), []int{21}
 }
 
 func (x *DelegationTokenRecord) GetTokenId() string {
@@ -2643,7 +2598,7 @@ type RemoveDelegationTokenRecord struct {
 
 func (x *RemoveDelegationTokenRecord) Reset() {
 	*x = RemoveDelegationTokenRecord{}
-	mi := &file_quorate_v1_records_proto_msgTypes[23]
+	mi := &file_quorate_v1_records_proto_msgTypes[22]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2655,7 +2610,7 @@ func (x *RemoveDelegationTokenRecord) String() string {
 func (*RemoveDelegationTokenRecord) ProtoMessage() {}
 
 func (x *RemoveDelegationTokenRecord) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_records_proto_msgTypes[23]
+	mi := &file_quorate_v1_records_proto_msgTypes[22]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2668,7 +2623,7 @@ func (x *RemoveDelegationTokenRecord) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RemoveDelegationTokenRecord.ProtoReflect.Descriptor instead.
 func (*RemoveDelegationTokenRecord) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_records_proto_rawDescGZIP(), []int{23}
+	return file_quorate_v1_records_proto_rawDescGZIP(), []int{22}
 }
 
 func (x *RemoveDelegationTokenRecord) GetTokenId() string {
@@ -2686,7 +2641,7 @@ type NoOpRecord struct {
 
 func (x *NoOpRecord) Reset() {
 	*x = NoOpRecord{}
-	mi := &file_quorate_v1_records_proto_msgTypes[24]
+	mi := &file_quorate_v1_records_proto_msgTypes[23]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2698,7 +2653,7 @@ func (x *NoOpRecord) String() string {
 func (*NoOpRecord) ProtoMessage() {}
 
 func (x *NoOpRecord) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_records_proto_msgTypes[24]
+	mi := &file_quorate_v1_records_proto_msgTypes[23]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2711,7 +2666,7 @@ func (x *NoOpRecord) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use NoOpRecord.ProtoReflect.Descriptor instead.
 func (*NoOpRecord) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_records_proto_rawDescGZIP(), []int{24}
+	return file_quorate_v1_records_proto_rawDescGZIP(), []int{23}
 }
 
 type BeginTransactionRecord struct {
@@ -2723,7 +2678,7 @@ type BeginTransactionRecord struct {
 
 func (x *BeginTransactionRecord) Reset() {
 	*x = BeginTransactionRecord{}
-	mi := &file_quorate_v1_records_proto_msgTypes[25]
+	mi := &file_quorate_v1_records_proto_msgTypes[24]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2735,7 +2690,7 @@ func (x *BeginTransactionRecord) String() string {
 func (*BeginTransactionRecord) ProtoMessage() {}
 
 func (x *BeginTransactionRecord) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_records_proto_msgTypes[25]
+	mi := &file_quorate_v1_records_proto_msgTypes[24]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2748,7 +2703,7 @@ func (x *BeginTransactionRecord) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BeginTransactionRecord.ProtoReflect.Descriptor instead.
 func (*BeginTransactionRecord) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_records_proto_rawDescGZIP(), []int{25}
+	return file_quorate_v1_records_proto_rawDescGZIP(), []int{24}
 }
 
 func (x *BeginTransactionRecord) GetName() string {
@@ -2766,7 +2721,7 @@ type EndTransactionRecord struct {
 
 func (x *EndTransactionRecord) Reset() {
 	*x = EndTransactionRecord{}
-	mi := &file_quorate_v1_records_proto_msgTypes[26]
+	mi := &file_quorate_v1_records_proto_msgTypes[25]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2778,7 +2733,7 @@ func (x *EndTransactionRecord) String() string {
 func (*EndTransactionRecord) ProtoMessage() {}
 
 func (x *EndTransactionRecord) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_records_proto_msgTypes[26]
+	mi := &file_quorate_v1_records_proto_msgTypes[25]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2791,7 +2746,7 @@ func (x *EndTransactionRecord) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use EndTransactionRecord.ProtoReflect.Descriptor instead.
 func (*EndTransactionRecord) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_records_proto_rawDescGZIP(), []int{26}
+	return file_quorate_v1_records_proto_rawDescGZIP(), []int{25}
 }
 
 type AbortTransactionRecord struct {
@@ -2803,7 +2758,7 @@ type AbortTransactionRecord struct {
 
 func (x *AbortTransactionRecord) Reset() {
 	*x = AbortTransactionRecord{}
-	mi := &file_quorate_v1_records_proto_msgTypes[27]
+	mi := &file_quorate_v1_records_proto_msgTypes[26]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2815,7 +2770,7 @@ func (x *AbortTransactionRecord) String() string {
 func (*AbortTransactionRecord) ProtoMessage() {}
 
 func (x *AbortTransactionRecord) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_records_proto_msgTypes[27]
+	mi := &file_quorate_v1_records_proto_msgTypes[26]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2828,7 +2783,7 @@ func (x *AbortTransactionRecord) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AbortTransactionRecord.ProtoReflect.Descriptor instead.
 func (*AbortTransactionRecord) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_records_proto_rawDescGZIP(), []int{27}
+	return file_quorate_v1_records_proto_rawDescGZIP(), []int{26}
 }
 
 func (x *AbortTransactionRecord) GetReason() string {
@@ -2850,7 +2805,7 @@ type VoterKey struct {
 
 func (x *VoterKey) Reset() {
 	*x = VoterKey{}
-	mi := &file_quorate_v1_records_proto_msgTypes[28]
+	mi := &file_quorate_v1_records_proto_msgTypes[27]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2862,7 +2817,7 @@ func (x *VoterKey) String() string {
 func (*VoterKey) ProtoMessage() {}
 
 func (x *VoterKey) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_records_proto_msgTypes[28]
+	mi := &file_quorate_v1_records_proto_msgTypes[27]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2875,7 +2830,7 @@ func (x *VoterKey) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use VoterKey.ProtoReflect.Descriptor instead.
 func (*VoterKey) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_records_proto_rawDescGZIP(), []int{28}
+	return file_quorate_v1_records_proto_rawDescGZIP(), []int{27}
 }
 
 func (x *VoterKey) GetId() int32 {
@@ -2905,7 +2860,7 @@ type LeaderChangeRecord struct {
 
 func (x *LeaderChangeRecord) Reset() {
 	*x = LeaderChangeRecord{}
-	mi := &file_quorate_v1_records_proto_msgTypes[29]
+	mi := &file_quorate_v1_records_proto_msgTypes[28]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2917,7 +2872,7 @@ func (x *LeaderChangeRecord) String() string {
 func (*LeaderChangeRecord) ProtoMessage() {}
 
 func (x *LeaderChangeRecord) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_records_proto_msgTypes[29]
+	mi := &file_quorate_v1_records_proto_msgTypes[28]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2930,7 +2885,7 @@ func (x *LeaderChangeRecord) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LeaderChangeRecord.ProtoReflect.Descriptor instead.
 func (*LeaderChangeRecord) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_records_proto_rawDescGZIP(), []int{29}
+	return file_quorate_v1_records_proto_rawDescGZIP(), []int{28}
 }
 
 func (x *LeaderChangeRecord) GetLeaderId() int32 {
@@ -2969,7 +2924,7 @@ type SnapshotHeaderRecord struct {
 
 func (x *SnapshotHeaderRecord) Reset() {
 	*x = SnapshotHeaderRecord{}
-	mi := &file_quorate_v1_records_proto_msgTypes[30]
+	mi := &file_quorate_v1_records_proto_msgTypes[29]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2981,7 +2936,7 @@ func (x *SnapshotHeaderRecord) String() string {
 func (*SnapshotHeaderRecord) ProtoMessage() {}
 
 func (x *SnapshotHeaderRecord) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_records_proto_msgTypes[30]
+	mi := &file_quorate_v1_records_proto_msgTypes[29]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2994,7 +2949,7 @@ func (x *SnapshotHeaderRecord) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SnapshotHeaderRecord.ProtoReflect.Descriptor instead.
 func (*SnapshotHeaderRecord) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_records_proto_rawDescGZIP(), []int{30}
+	return file_quorate_v1_records_proto_rawDescGZIP(), []int{29}
 }
 
 func (x *SnapshotHeaderRecord) GetLastContainedLogTimestampMs() uint64 {
@@ -3027,7 +2982,7 @@ type SnapshotFooterRecord struct {
 
 func (x *SnapshotFooterRecord) Reset() {
 	*x = SnapshotFooterRecord{}
-	mi := &file_quorate_v1_records_proto_msgTypes[31]
+	mi := &file_quorate_v1_records_proto_msgTypes[30]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3039,7 +2994,7 @@ func (x *SnapshotFooterRecord) String() string {
 func (*SnapshotFooterRecord) ProtoMessage() {}
 
 func (x *SnapshotFooterRecord) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_records_proto_msgTypes[31]
+	mi := &file_quorate_v1_records_proto_msgTypes[30]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3052,7 +3007,7 @@ func (x *SnapshotFooterRecord) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SnapshotFooterRecord.ProtoReflect.Descriptor instead.
 func (*SnapshotFooterRecord) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_records_proto_rawDescGZIP(), []int{31}
+	return file_quorate_v1_records_proto_rawDescGZIP(), []int{30}
 }
 
 type KRaftVersionRecord struct {
@@ -3064,7 +3019,7 @@ type KRaftVersionRecord struct {
 
 func (x *KRaftVersionRecord) Reset() {
 	*x = KRaftVersionRecord{}
-	mi := &file_quorate_v1_records_proto_msgTypes[32]
+	mi := &file_quorate_v1_records_proto_msgTypes[31]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3076,7 +3031,7 @@ func (x *KRaftVersionRecord) String() string {
 func (*KRaftVersionRecord) ProtoMessage() {}
 
 func (x *KRaftVersionRecord) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_records_proto_msgTypes[32]
+	mi := &file_quorate_v1_records_proto_msgTypes[31]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3089,7 +3044,7 @@ func (x *KRaftVersionRecord) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use KRaftVersionRecord.ProtoReflect.Descriptor instead.
 func (*KRaftVersionRecord) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_records_proto_rawDescGZIP(), []int{32}
+	return file_quorate_v1_records_proto_rawDescGZIP(), []int{31}
 }
 
 func (x *KRaftVersionRecord) GetKraftVersion() uint32 {
@@ -3111,7 +3066,7 @@ type VotersRecord struct {
 
 func (x *VotersRecord) Reset() {
 	*x = VotersRecord{}
-	mi := &file_quorate_v1_records_proto_msgTypes[33]
+	mi := &file_quorate_v1_records_proto_msgTypes[32]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3123,7 +3078,7 @@ func (x *VotersRecord) String() string {
 func (*VotersRecord) ProtoMessage() {}
 
 func (x *VotersRecord) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_records_proto_msgTypes[33]
+	mi := &file_quorate_v1_records_proto_msgTypes[32]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3136,7 +3091,7 @@ func (x *VotersRecord) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use VotersRecord.ProtoReflect.Descriptor instead.
 func (*VotersRecord) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_records_proto_rawDescGZIP(), []int{33}
+	return file_quorate_v1_records_proto_rawDescGZIP(), []int{32}
 }
 
 func (x *VotersRecord) GetVoters() []*VotersRecord_Voter {
@@ -3165,7 +3120,7 @@ type MoveProblem struct {
 
 func (x *MoveProblem) Reset() {
 	*x = MoveProblem{}
-	mi := &file_quorate_v1_records_proto_msgTypes[34]
+	mi := &file_quorate_v1_records_proto_msgTypes[33]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3177,7 +3132,7 @@ func (x *MoveProblem) String() string {
 func (*MoveProblem) ProtoMessage() {}
 
 func (x *MoveProblem) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_records_proto_msgTypes[34]
+	mi := &file_quorate_v1_records_proto_msgTypes[33]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3190,7 +3145,7 @@ func (x *MoveProblem) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MoveProblem.ProtoReflect.Descriptor instead.
 func (*MoveProblem) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_records_proto_rawDescGZIP(), []int{34}
+	return file_quorate_v1_records_proto_rawDescGZIP(), []int{33}
 }
 
 func (x *MoveProblem) GetTopic() string {
@@ -3251,7 +3206,7 @@ type MoveJobRecord struct {
 
 func (x *MoveJobRecord) Reset() {
 	*x = MoveJobRecord{}
-	mi := &file_quorate_v1_records_proto_msgTypes[35]
+	mi := &file_quorate_v1_records_proto_msgTypes[34]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3263,7 +3218,7 @@ func (x *MoveJobRecord) String() string {
 func (*MoveJobRecord) ProtoMessage() {}
 
 func (x *MoveJobRecord) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_records_proto_msgTypes[35]
+	mi := &file_quorate_v1_records_proto_msgTypes[34]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3276,7 +3231,7 @@ func (x *MoveJobRecord) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MoveJobRecord.ProtoReflect.Descriptor instead.
 func (*MoveJobRecord) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_records_proto_rawDescGZIP(), []int{35}
+	return file_quorate_v1_records_proto_rawDescGZIP(), []int{34}
 }
 
 func (x *MoveJobRecord) GetJobId() uint32 {
@@ -3423,7 +3378,7 @@ type PlannedMoveRecord struct {
 
 func (x *PlannedMoveRecord) Reset() {
 	*x = PlannedMoveRecord{}
-	mi := &file_quorate_v1_records_proto_msgTypes[36]
+	mi := &file_quorate_v1_records_proto_msgTypes[35]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3435,7 +3390,7 @@ func (x *PlannedMoveRecord) String() string {
 func (*PlannedMoveRecord) ProtoMessage() {}
 
 func (x *PlannedMoveRecord) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_records_proto_msgTypes[36]
+	mi := &file_quorate_v1_records_proto_msgTypes[35]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3448,7 +3403,7 @@ func (x *PlannedMoveRecord) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PlannedMoveRecord.ProtoReflect.Descriptor instead.
 func (*PlannedMoveRecord) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_records_proto_rawDescGZIP(), []int{36}
+	return file_quorate_v1_records_proto_rawDescGZIP(), []int{35}
 }
 
 func (x *PlannedMoveRecord) GetTopic() string {
@@ -3504,7 +3459,7 @@ type RemovePlannedMoveRecord struct {
 
 func (x *RemovePlannedMoveRecord) Reset() {
 	*x = RemovePlannedMoveRecord{}
-	mi := &file_quorate_v1_records_proto_msgTypes[37]
+	mi := &file_quorate_v1_records_proto_msgTypes[36]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3516,7 +3471,7 @@ func (x *RemovePlannedMoveRecord) String() string {
 func (*RemovePlannedMoveRecord) ProtoMessage() {}
 
 func (x *RemovePlannedMoveRecord) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_records_proto_msgTypes[37]
+	mi := &file_quorate_v1_records_proto_msgTypes[36]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3529,7 +3484,7 @@ func (x *RemovePlannedMoveRecord) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RemovePlannedMoveRecord.ProtoReflect.Descriptor instead.
 func (*RemovePlannedMoveRecord) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_records_proto_rawDescGZIP(), []int{37}
+	return file_quorate_v1_records_proto_rawDescGZIP(), []int{36}
 }
 
 func (x *RemovePlannedMoveRecord) GetTopicId() []byte {
@@ -3557,7 +3512,7 @@ type BrokerDecommissionRecord struct {
 
 func (x *BrokerDecommissionRecord) Reset() {
 	*x = BrokerDecommissionRecord{}
-	mi := &file_quorate_v1_records_proto_msgTypes[38]
+	mi := &file_quorate_v1_records_proto_msgTypes[37]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3569,7 +3524,7 @@ func (x *BrokerDecommissionRecord) String() string {
 func (*BrokerDecommissionRecord) ProtoMessage() {}
 
 func (x *BrokerDecommissionRecord) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_records_proto_msgTypes[38]
+	mi := &file_quorate_v1_records_proto_msgTypes[37]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3582,7 +3537,7 @@ func (x *BrokerDecommissionRecord) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BrokerDecommissionRecord.ProtoReflect.Descriptor instead.
 func (*BrokerDecommissionRecord) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_records_proto_rawDescGZIP(), []int{38}
+	return file_quorate_v1_records_proto_rawDescGZIP(), []int{37}
 }
 
 func (x *BrokerDecommissionRecord) GetBrokerId() int32 {
@@ -3612,7 +3567,7 @@ type Demotion struct {
 
 func (x *Demotion) Reset() {
 	*x = Demotion{}
-	mi := &file_quorate_v1_records_proto_msgTypes[39]
+	mi := &file_quorate_v1_records_proto_msgTypes[38]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3624,7 +3579,7 @@ func (x *Demotion) String() string {
 func (*Demotion) ProtoMessage() {}
 
 func (x *Demotion) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_records_proto_msgTypes[39]
+	mi := &file_quorate_v1_records_proto_msgTypes[38]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3637,7 +3592,7 @@ func (x *Demotion) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Demotion.ProtoReflect.Descriptor instead.
 func (*Demotion) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_records_proto_rawDescGZIP(), []int{39}
+	return file_quorate_v1_records_proto_rawDescGZIP(), []int{38}
 }
 
 func (x *Demotion) GetBy() DemotedBy {
@@ -3673,7 +3628,7 @@ type BrokerDemotionRecord struct {
 
 func (x *BrokerDemotionRecord) Reset() {
 	*x = BrokerDemotionRecord{}
-	mi := &file_quorate_v1_records_proto_msgTypes[40]
+	mi := &file_quorate_v1_records_proto_msgTypes[39]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3685,7 +3640,7 @@ func (x *BrokerDemotionRecord) String() string {
 func (*BrokerDemotionRecord) ProtoMessage() {}
 
 func (x *BrokerDemotionRecord) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_records_proto_msgTypes[40]
+	mi := &file_quorate_v1_records_proto_msgTypes[39]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3698,7 +3653,7 @@ func (x *BrokerDemotionRecord) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BrokerDemotionRecord.ProtoReflect.Descriptor instead.
 func (*BrokerDemotionRecord) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_records_proto_rawDescGZIP(), []int{40}
+	return file_quorate_v1_records_proto_rawDescGZIP(), []int{39}
 }
 
 func (x *BrokerDemotionRecord) GetBrokerId() int32 {
@@ -3729,7 +3684,7 @@ type StopTerms struct {
 
 func (x *StopTerms) Reset() {
 	*x = StopTerms{}
-	mi := &file_quorate_v1_records_proto_msgTypes[41]
+	mi := &file_quorate_v1_records_proto_msgTypes[40]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3741,7 +3696,7 @@ func (x *StopTerms) String() string {
 func (*StopTerms) ProtoMessage() {}
 
 func (x *StopTerms) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_records_proto_msgTypes[41]
+	mi := &file_quorate_v1_records_proto_msgTypes[40]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3754,7 +3709,7 @@ func (x *StopTerms) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use StopTerms.ProtoReflect.Descriptor instead.
 func (*StopTerms) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_records_proto_rawDescGZIP(), []int{41}
+	return file_quorate_v1_records_proto_rawDescGZIP(), []int{40}
 }
 
 func (x *StopTerms) GetAcceptsAllTopics() bool {
@@ -3794,7 +3749,7 @@ type RestartJob struct {
 
 func (x *RestartJob) Reset() {
 	*x = RestartJob{}
-	mi := &file_quorate_v1_records_proto_msgTypes[42]
+	mi := &file_quorate_v1_records_proto_msgTypes[41]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3806,7 +3761,7 @@ func (x *RestartJob) String() string {
 func (*RestartJob) ProtoMessage() {}
 
 func (x *RestartJob) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_records_proto_msgTypes[42]
+	mi := &file_quorate_v1_records_proto_msgTypes[41]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3819,7 +3774,7 @@ func (x *RestartJob) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RestartJob.ProtoReflect.Descriptor instead.
 func (*RestartJob) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_records_proto_rawDescGZIP(), []int{42}
+	return file_quorate_v1_records_proto_rawDescGZIP(), []int{41}
 }
 
 func (x *RestartJob) GetRestartId() uint32 {
@@ -3874,7 +3829,7 @@ type RestartJobRecord struct {
 
 func (x *RestartJobRecord) Reset() {
 	*x = RestartJobRecord{}
-	mi := &file_quorate_v1_records_proto_msgTypes[43]
+	mi := &file_quorate_v1_records_proto_msgTypes[42]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3886,7 +3841,7 @@ func (x *RestartJobRecord) String() string {
 func (*RestartJobRecord) ProtoMessage() {}
 
 func (x *RestartJobRecord) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_records_proto_msgTypes[43]
+	mi := &file_quorate_v1_records_proto_msgTypes[42]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3899,7 +3854,7 @@ func (x *RestartJobRecord) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RestartJobRecord.ProtoReflect.Descriptor instead.
 func (*RestartJobRecord) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_records_proto_rawDescGZIP(), []int{43}
+	return file_quorate_v1_records_proto_rawDescGZIP(), []int{42}
 }
 
 func (x *RestartJobRecord) GetJob() *RestartJob {
@@ -3923,7 +3878,7 @@ type RegisterBrokerRecord_Listener struct {
 
 func (x *RegisterBrokerRecord_Listener) Reset() {
 	*x = RegisterBrokerRecord_Listener{}
-	mi := &file_quorate_v1_records_proto_msgTypes[44]
+	mi := &file_quorate_v1_records_proto_msgTypes[43]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3935,7 +3890,7 @@ func (x *RegisterBrokerRecord_Listener) String() string {
 func (*RegisterBrokerRecord_Listener) ProtoMessage() {}
 
 func (x *RegisterBrokerRecord_Listener) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_records_proto_msgTypes[44]
+	mi := &file_quorate_v1_records_proto_msgTypes[43]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3948,7 +3903,7 @@ func (x *RegisterBrokerRecord_Listener) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RegisterBrokerRecord_Listener.ProtoReflect.Descriptor instead.
 func (*RegisterBrokerRecord_Listener) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_records_proto_rawDescGZIP(), []int{2, 0}
+	return file_quorate_v1_records_proto_rawDescGZIP(), []int{1, 0}
 }
 
 func (x *RegisterBrokerRecord_Listener) GetName() string {
@@ -3991,7 +3946,7 @@ type RegisterBrokerRecord_Feature struct {
 
 func (x *RegisterBrokerRecord_Feature) Reset() {
 	*x = RegisterBrokerRecord_Feature{}
-	mi := &file_quorate_v1_records_proto_msgTypes[45]
+	mi := &file_quorate_v1_records_proto_msgTypes[44]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4003,7 +3958,7 @@ func (x *RegisterBrokerRecord_Feature) String() string {
 func (*RegisterBrokerRecord_Feature) ProtoMessage() {}
 
 func (x *RegisterBrokerRecord_Feature) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_records_proto_msgTypes[45]
+	mi := &file_quorate_v1_records_proto_msgTypes[44]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4016,7 +3971,7 @@ func (x *RegisterBrokerRecord_Feature) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RegisterBrokerRecord_Feature.ProtoReflect.Descriptor instead.
 func (*RegisterBrokerRecord_Feature) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_records_proto_rawDescGZIP(), []int{2, 1}
+	return file_quorate_v1_records_proto_rawDescGZIP(), []int{1, 1}
 }
 
 func (x *RegisterBrokerRecord_Feature) GetName() string {
@@ -4052,7 +4007,7 @@ type ClientQuotaRecord_EntityPart struct {
 
 func (x *ClientQuotaRecord_EntityPart) Reset() {
 	*x = ClientQuotaRecord_EntityPart{}
-	mi := &file_quorate_v1_records_proto_msgTypes[46]
+	mi := &file_quorate_v1_records_proto_msgTypes[45]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4064,7 +4019,7 @@ func (x *ClientQuotaRecord_EntityPart) String() string {
 func (*ClientQuotaRecord_EntityPart) ProtoMessage() {}
 
 func (x *ClientQuotaRecord_EntityPart) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_records_proto_msgTypes[46]
+	mi := &file_quorate_v1_records_proto_msgTypes[45]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4077,7 +4032,7 @@ func (x *ClientQuotaRecord_EntityPart) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ClientQuotaRecord_EntityPart.ProtoReflect.Descriptor instead.
 func (*ClientQuotaRecord_EntityPart) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_records_proto_rawDescGZIP(), []int{19, 0}
+	return file_quorate_v1_records_proto_rawDescGZIP(), []int{18, 0}
 }
 
 func (x *ClientQuotaRecord_EntityPart) GetType() uint32 {
@@ -4109,7 +4064,7 @@ type VotersRecord_Voter struct {
 
 func (x *VotersRecord_Voter) Reset() {
 	*x = VotersRecord_Voter{}
-	mi := &file_quorate_v1_records_proto_msgTypes[47]
+	mi := &file_quorate_v1_records_proto_msgTypes[46]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4121,7 +4076,7 @@ func (x *VotersRecord_Voter) String() string {
 func (*VotersRecord_Voter) ProtoMessage() {}
 
 func (x *VotersRecord_Voter) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_records_proto_msgTypes[47]
+	mi := &file_quorate_v1_records_proto_msgTypes[46]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4134,7 +4089,7 @@ func (x *VotersRecord_Voter) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use VotersRecord_Voter.ProtoReflect.Descriptor instead.
 func (*VotersRecord_Voter) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_records_proto_rawDescGZIP(), []int{33, 0}
+	return file_quorate_v1_records_proto_rawDescGZIP(), []int{32, 0}
 }
 
 func (x *VotersRecord_Voter) GetId() int32 {
@@ -4184,7 +4139,7 @@ type VotersRecord_Endpoint struct {
 
 func (x *VotersRecord_Endpoint) Reset() {
 	*x = VotersRecord_Endpoint{}
-	mi := &file_quorate_v1_records_proto_msgTypes[48]
+	mi := &file_quorate_v1_records_proto_msgTypes[47]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4196,7 +4151,7 @@ func (x *VotersRecord_Endpoint) String() string {
 func (*VotersRecord_Endpoint) ProtoMessage() {}
 
 func (x *VotersRecord_Endpoint) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_records_proto_msgTypes[48]
+	mi := &file_quorate_v1_records_proto_msgTypes[47]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4209,7 +4164,7 @@ func (x *VotersRecord_Endpoint) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use VotersRecord_Endpoint.ProtoReflect.Descriptor instead.
 func (*VotersRecord_Endpoint) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_records_proto_rawDescGZIP(), []int{33, 1}
+	return file_quorate_v1_records_proto_rawDescGZIP(), []int{32, 1}
 }
 
 func (x *VotersRecord_Endpoint) GetName() string {
@@ -4253,7 +4208,7 @@ type MoveJobRecord_ActiveMove struct {
 
 func (x *MoveJobRecord_ActiveMove) Reset() {
 	*x = MoveJobRecord_ActiveMove{}
-	mi := &file_quorate_v1_records_proto_msgTypes[49]
+	mi := &file_quorate_v1_records_proto_msgTypes[48]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4265,7 +4220,7 @@ func (x *MoveJobRecord_ActiveMove) String() string {
 func (*MoveJobRecord_ActiveMove) ProtoMessage() {}
 
 func (x *MoveJobRecord_ActiveMove) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_records_proto_msgTypes[49]
+	mi := &file_quorate_v1_records_proto_msgTypes[48]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4278,7 +4233,7 @@ func (x *MoveJobRecord_ActiveMove) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MoveJobRecord_ActiveMove.ProtoReflect.Descriptor instead.
 func (*MoveJobRecord_ActiveMove) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_records_proto_rawDescGZIP(), []int{35, 0}
+	return file_quorate_v1_records_proto_rawDescGZIP(), []int{34, 0}
 }
 
 func (x *MoveJobRecord_ActiveMove) GetTopic() string {
@@ -4357,7 +4312,7 @@ type MoveJobRecord_EarlierRate struct {
 
 func (x *MoveJobRecord_EarlierRate) Reset() {
 	*x = MoveJobRecord_EarlierRate{}
-	mi := &file_quorate_v1_records_proto_msgTypes[50]
+	mi := &file_quorate_v1_records_proto_msgTypes[49]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4369,7 +4324,7 @@ func (x *MoveJobRecord_EarlierRate) String() string {
 func (*MoveJobRecord_EarlierRate) ProtoMessage() {}
 
 func (x *MoveJobRecord_EarlierRate) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_records_proto_msgTypes[50]
+	mi := &file_quorate_v1_records_proto_msgTypes[49]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4382,7 +4337,7 @@ func (x *MoveJobRecord_EarlierRate) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MoveJobRecord_EarlierRate.ProtoReflect.Descriptor instead.
 func (*MoveJobRecord_EarlierRate) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_records_proto_rawDescGZIP(), []int{35, 1}
+	return file_quorate_v1_records_proto_rawDescGZIP(), []int{34, 1}
 }
 
 func (x *MoveJobRecord_EarlierRate) GetBrokerId() int32 {
@@ -4420,7 +4375,7 @@ type RestartJob_Node struct {
 
 func (x *RestartJob_Node) Reset() {
 	*x = RestartJob_Node{}
-	mi := &file_quorate_v1_records_proto_msgTypes[51]
+	mi := &file_quorate_v1_records_proto_msgTypes[50]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4432,7 +4387,7 @@ func (x *RestartJob_Node) String() string {
 func (*RestartJob_Node) ProtoMessage() {}
 
 func (x *RestartJob_Node) ProtoReflect() protoreflect.Message {
-	mi := &file_quorate_v1_records_proto_msgTypes[51]
+	mi := &file_quorate_v1_records_proto_msgTypes[50]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4445,7 +4400,7 @@ func (x *RestartJob_Node) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RestartJob_Node.ProtoReflect.Descriptor instead.
 func (*RestartJob_Node) Descriptor() ([]byte, []int) {
-	return file_quorate_v1_records_proto_rawDescGZIP(), []int{42, 0}
+	return file_quorate_v1_records_proto_rawDescGZIP(), []int{41, 0}
 }
 
 func (x *RestartJob_Node) GetNodeId() int32 {
@@ -4481,9 +4436,7 @@ var File_quorate_v1_records_proto protoreflect.FileDescriptor
 const file_quorate_v1_records_proto_rawDesc = "" +
 	"\n" +
 	"\x18quorate/v1/records.proto\x12\n" +
-	"quorate.v1\"7\n" +
-	"\aRecords\x12,\n" +
-	"\arecords\x18\x01 \x03(\v2\x12.quorate.v1.RecordR\arecords\"\xee\x14\n" +
+	"quorate.v1\"\xee\x14\n" +
 	"\x06Record\x12K\n" +
 	"\x0fregister_broker\x18\x01 \x01(\v2 .quorate.v1.RegisterBrokerRecordH\x00R\x0eregisterBroker\x12Q\n" +
 	"\x11unregister_broker\x18\x02 \x01(\v2\".quorate.v1.UnregisterBrokerRecordH\x00R\x10unregisterBroker\x12/\n" +
@@ -4864,137 +4817,135 @@ func file_quorate_v1_records_proto_rawDescGZIP() []byte {
 }
 
 var file_quorate_v1_records_proto_enumTypes = make([]protoimpl.EnumInfo, 5)
-var file_quorate_v1_records_proto_msgTypes = make([]protoimpl.MessageInfo, 52)
+var file_quorate_v1_records_proto_msgTypes = make([]protoimpl.MessageInfo, 51)
 var file_quorate_v1_records_proto_goTypes = []any{
 	(MoveJobType)(0),                        // 0: quorate.v1.MoveJobType
 	(MoveJobState)(0),                       // 1: quorate.v1.MoveJobState
 	(DemotedBy)(0),                          // 2: quorate.v1.DemotedBy
 	(RestartState)(0),                       // 3: quorate.v1.RestartState
 	(RestartStage)(0),                       // 4: quorate.v1.RestartStage
-	(*Records)(nil),                         // 5: quorate.v1.Records
-	(*Record)(nil),                          // 6: quorate.v1.Record
-	(*RegisterBrokerRecord)(nil),            // 7: quorate.v1.RegisterBrokerRecord
-	(*UnregisterBrokerRecord)(nil),          // 8: quorate.v1.UnregisterBrokerRecord
-	(*BrokerRegistrationChangeRecord)(nil),  // 9: quorate.v1.BrokerRegistrationChangeRecord
-	(*DirectoryIds)(nil),                    // 10: quorate.v1.DirectoryIds
-	(*TopicRecord)(nil),                     // 11: quorate.v1.TopicRecord
-	(*RemoveTopicRecord)(nil),               // 12: quorate.v1.RemoveTopicRecord
-	(*ClearElrRecord)(nil),                  // 13: quorate.v1.ClearElrRecord
-	(*PartitionRecord)(nil),                 // 14: quorate.v1.PartitionRecord
-	(*PartitionChangeRecord)(nil),           // 15: quorate.v1.PartitionChangeRecord
-	(*BrokerIds)(nil),                       // 16: quorate.v1.BrokerIds
-	(*PartitionsRecord)(nil),                // 17: quorate.v1.PartitionsRecord
-	(*PartitionChangesRecord)(nil),          // 18: quorate.v1.PartitionChangesRecord
-	(*ConfigRecord)(nil),                    // 19: quorate.v1.ConfigRecord
-	(*FeatureLevelRecord)(nil),              // 20: quorate.v1.FeatureLevelRecord
-	(*ProducerIdsRecord)(nil),               // 21: quorate.v1.ProducerIdsRecord
-	(*AccessControlEntryRecord)(nil),        // 22: quorate.v1.AccessControlEntryRecord
-	(*RemoveAccessControlEntryRecord)(nil),  // 23: quorate.v1.RemoveAccessControlEntryRecord
-	(*ClientQuotaRecord)(nil),               // 24: quorate.v1.ClientQuotaRecord
-	(*UserScramCredentialRecord)(nil),       // 25: quorate.v1.UserScramCredentialRecord
-	(*RemoveUserScramCredentialRecord)(nil), // 26: quorate.v1.RemoveUserScramCredentialRecord
-	(*DelegationTokenRecord)(nil),           // 27: quorate.v1.DelegationTokenRecord
-	(*RemoveDelegationTokenRecord)(nil),     // 28: quorate.v1.RemoveDelegationTokenRecord
-	(*NoOpRecord)(nil),                      // 29: quorate.v1.NoOpRecord
-	(*BeginTransactionRecord)(nil),          // 30: quorate.v1.BeginTransactionRecord
-	(*EndTransactionRecord)(nil),            // 31: quorate.v1.EndTransactionRecord
-	(*AbortTransactionRecord)(nil),          // 32: quorate.v1.AbortTransactionRecord
-	(*VoterKey)(nil),                        // 33: quorate.v1.VoterKey
-	(*LeaderChangeRecord)(nil),              // 34: quorate.v1.LeaderChangeRecord
-	(*SnapshotHeaderRecord)(nil),            // 35: quorate.v1.SnapshotHeaderRecord
-	(*SnapshotFooterRecord)(nil),            // 36: quorate.v1.SnapshotFooterRecord
-	(*KRaftVersionRecord)(nil),              // 37: quorate.v1.KRaftVersionRecord
-	(*VotersRecord)(nil),                    // 38: quorate.v1.VotersRecord
-	(*MoveProblem)(nil),                     // 39: quorate.v1.MoveProblem
-	(*MoveJobRecord)(nil),                   // 40: quorate.v1.MoveJobRecord
-	(*PlannedMoveRecord)(nil),               // 41: quorate.v1.PlannedMoveRecord
-	(*RemovePlannedMoveRecord)(nil),         // 42: quorate.v1.RemovePlannedMoveRecord
-	(*BrokerDecommissionRecord)(nil),        // 43: quorate.v1.BrokerDecommissionRecord
-	(*Demotion)(nil),                        // 44: quorate.v1.Demotion
-	(*BrokerDemotionRecord)(nil),            // 45: quorate.v1.BrokerDemotionRecord
-	(*StopTerms)(nil),                       // 46: quorate.v1.StopTerms
-	(*RestartJob)(nil),                      // 47: quorate.v1.RestartJob
-	(*RestartJobRecord)(nil),                // 48: quorate.v1.RestartJobRecord
-	(*RegisterBrokerRecord_Listener)(nil),   // 49: quorate.v1.RegisterBrokerRecord.Listener
-	(*RegisterBrokerRecord_Feature)(nil),    // 50: quorate.v1.RegisterBrokerRecord.Feature
-	(*ClientQuotaRecord_EntityPart)(nil),    // 51: quorate.v1.ClientQuotaRecord.EntityPart
-	(*VotersRecord_Voter)(nil),              // 52: quorate.v1.VotersRecord.Voter
-	(*VotersRecord_Endpoint)(nil),           // 53: quorate.v1.VotersRecord.Endpoint
-	(*MoveJobRecord_ActiveMove)(nil),        // 54: quorate.v1.MoveJobRecord.ActiveMove
-	(*MoveJobRecord_EarlierRate)(nil),       // 55: quorate.v1.MoveJobRecord.EarlierRate
-	(*RestartJob_Node)(nil),                 // 56: quorate.v1.RestartJob.Node
+	(*Record)(nil),                          // 5: quorate.v1.Record
+	(*RegisterBrokerRecord)(nil),            // 6: quorate.v1.RegisterBrokerRecord
+	(*UnregisterBrokerRecord)(nil),          // 7: quorate.v1.UnregisterBrokerRecord
+	(*BrokerRegistrationChangeRecord)(nil),  // 8: quorate.v1.BrokerRegistrationChangeRecord
+	(*DirectoryIds)(nil),                    // 9: quorate.v1.DirectoryIds
+	(*TopicRecord)(nil),                     // 10: quorate.v1.TopicRecord
+	(*RemoveTopicRecord)(nil),               // 11: quorate.v1.RemoveTopicRecord
+	(*ClearElrRecord)(nil),                  // 12: quorate.v1.ClearElrRecord
+	(*PartitionRecord)(nil),                 // 13: quorate.v1.PartitionRecord
+	(*PartitionChangeRecord)(nil),           // 14: quorate.v1.PartitionChangeRecord
+	(*BrokerIds)(nil),                       // 15: quorate.v1.BrokerIds
+	(*PartitionsRecord)(nil),                // 16: quorate.v1.PartitionsRecord
+	(*PartitionChangesRecord)(nil),          // 17: quorate.v1.PartitionChangesRecord
+	(*ConfigRecord)(nil),                    // 18: quorate.v1.ConfigRecord
+	(*FeatureLevelRecord)(nil),              // 19: quorate.v1.FeatureLevelRecord
+	(*ProducerIdsRecord)(nil),               // 20: quorate.v1.ProducerIdsRecord
+	(*AccessControlEntryRecord)(nil),        // 21: quorate.v1.AccessControlEntryRecord
+	(*RemoveAccessControlEntryRecord)(nil),  // 22: quorate.v1.RemoveAccessControlEntryRecord
+	(*ClientQuotaRecord)(nil),               // 23: quorate.v1.ClientQuotaRecord
+	(*UserScramCredentialRecord)(nil),       // 24: quorate.v1.UserScramCredentialRecord
+	(*RemoveUserScramCredentialRecord)(nil), // 25: quorate.v1.RemoveUserScramCredentialRecord
+	(*DelegationTokenRecord)(nil),           // 26: quorate.v1.DelegationTokenRecord
+	(*RemoveDelegationTokenRecord)(nil),     // 27: quorate.v1.RemoveDelegationTokenRecord
+	(*NoOpRecord)(nil),                      // 28: quorate.v1.NoOpRecord
+	(*BeginTransactionRecord)(nil),          // 29: quorate.v1.BeginTransactionRecord
+	(*EndTransactionRecord)(nil),            // 30: quorate.v1.EndTransactionRecord
+	(*AbortTransactionRecord)(nil),          // 31: quorate.v1.AbortTransactionRecord
+	(*VoterKey)(nil),                        // 32: quorate.v1.VoterKey
+	(*LeaderChangeRecord)(nil),              // 33: quorate.v1.LeaderChangeRecord
+	(*SnapshotHeaderRecord)(nil),            // 34: quorate.v1.SnapshotHeaderRecord
+	(*SnapshotFooterRecord)(nil),            // 35: quorate.v1.SnapshotFooterRecord
+	(*KRaftVersionRecord)(nil),              // 36: quorate.v1.KRaftVersionRecord
+	(*VotersRecord)(nil),                    // 37: quorate.v1.VotersRecord
+	(*MoveProblem)(nil),                     // 38: quorate.v1.MoveProblem
+	(*MoveJobRecord)(nil),                   // 39: quorate.v1.MoveJobRecord
+	(*PlannedMoveRecord)(nil),               // 40: quorate.v1.PlannedMoveRecord
+	(*RemovePlannedMoveRecord)(nil),         // 41: quorate.v1.RemovePlannedMoveRecord
+	(*BrokerDecommissionRecord)(nil),        // 42: quorate.v1.BrokerDecommissionRecord
+	(*Demotion)(nil),                        // 43: quorate.v1.Demotion
+	(*BrokerDemotionRecord)(nil),            // 44: quorate.v1.BrokerDemotionRecord
+	(*StopTerms)(nil),                       // 45: quorate.v1.StopTerms
+	(*RestartJob)(nil),                      // 46: quorate.v1.RestartJob
+	(*RestartJobRecord)(nil),                // 47: quorate.v1.RestartJobRecord
+	(*RegisterBrokerRecord_Listener)(nil),   // 48: quorate.v1.RegisterBrokerRecord.Listener
+	(*RegisterBrokerRecord_Feature)(nil),    // 49: quorate.v1.RegisterBrokerRecord.Feature
+	(*ClientQuotaRecord_EntityPart)(nil),    // 50: quorate.v1.ClientQuotaRecord.EntityPart
+	(*VotersRecord_Voter)(nil),              // 51: quorate.v1.VotersRecord.Voter
+	(*VotersRecord_Endpoint)(nil),           // 52: quorate.v1.VotersRecord.Endpoint
+	(*MoveJobRecord_ActiveMove)(nil),        // 53: quorate.v1.MoveJobRecord.ActiveMove
+	(*MoveJobRecord_EarlierRate)(nil),       // 54: quorate.v1.MoveJobRecord.EarlierRate
+	(*RestartJob_Node)(nil),                 // 55: quorate.v1.RestartJob.Node
 }
 var file_quorate_v1_records_proto_depIdxs = []int32{
-	6,  // 0: quorate.v1.Records.records:type_name -> quorate.v1.Record
-	7,  // 1: quorate.v1.Record.register_broker:type_name -> quorate.v1.RegisterBrokerRecord
-	8,  // 2: quorate.v1.Record.unregister_broker:type_name -> quorate.v1.UnregisterBrokerRecord
-	11, // 3: quorate.v1.Record.topic:type_name -> quorate.v1.TopicRecord
-	14, // 4: quorate.v1.Record.partition:type_name -> quorate.v1.PartitionRecord
-	19, // 5: quorate.v1.Record.config:type_name -> quorate.v1.ConfigRecord
-	15, // 6: quorate.v1.Record.partition_change:type_name -> quorate.v1.PartitionChangeRecord
-	12, // 7: quorate.v1.Record.remove_topic:type_name -> quorate.v1.RemoveTopicRecord
-	27, // 8: quorate.v1.Record.delegation_token:type_name -> quorate.v1.DelegationTokenRecord
-	25, // 9: quorate.v1.Record.user_scram_credential:type_name -> quorate.v1.UserScramCredentialRecord
-	20, // 10: quorate.v1.Record.feature_level:type_name -> quorate.v1.FeatureLevelRecord
-	24, // 11: quorate.v1.Record.client_quota:type_name -> quorate.v1.ClientQuotaRecord
-	21, // 12: quorate.v1.Record.producer_ids:type_name -> quorate.v1.ProducerIdsRecord
-	9,  // 13: quorate.v1.Record.broker_registration_change:type_name -> quorate.v1.BrokerRegistrationChangeRecord
-	22, // 14: quorate.v1.Record.access_control_entry:type_name -> quorate.v1.AccessControlEntryRecord
-	23, // 15: quorate.v1.Record.remove_access_control_entry:type_name -> quorate.v1.RemoveAccessControlEntryRecord
-	29, // 16: quorate.v1.Record.no_op:type_name -> quorate.v1.NoOpRecord
-	26, // 17: quorate.v1.Record.remove_user_scram_credential:type_name -> quorate.v1.RemoveUserScramCredentialRecord
-	30, // 18: quorate.v1.Record.begin_transaction:type_name -> quorate.v1.BeginTransactionRecord
-	31, // 19: quorate.v1.Record.end_transaction:type_name -> quorate.v1.EndTransactionRecord
-	32, // 20: quorate.v1.Record.abort_transaction:type_name -> quorate.v1.AbortTransactionRecord
-	28, // 21: quorate.v1.Record.remove_delegation_token:type_name -> quorate.v1.RemoveDelegationTokenRecord
-	13, // 22: quorate.v1.Record.clear_elr:type_name -> quorate.v1.ClearElrRecord
-	17, // 23: quorate.v1.Record.partitions:type_name -> quorate.v1.PartitionsRecord
-	18, // 24: quorate.v1.Record.partition_changes:type_name -> quorate.v1.PartitionChangesRecord
-	34, // 25: quorate.v1.Record.leader_change:type_name -> quorate.v1.LeaderChangeRecord
-	35, // 26: quorate.v1.Record.snapshot_header:type_name -> quorate.v1.SnapshotHeaderRecord
-	36, // 27: quorate.v1.Record.snapshot_footer:type_name -> quorate.v1.SnapshotFooterRecord
-	37, // 28: quorate.v1.Record.kraft_version:type_name -> quorate.v1.KRaftVersionRecord
-	38, // 29: quorate.v1.Record.voters:type_name -> quorate.v1.VotersRecord
-	40, // 30: quorate.v1.Record.move_job:type_name -> quorate.v1.MoveJobRecord
-	41, // 31: quorate.v1.Record.planned_move:type_name -> quorate.v1.PlannedMoveRecord
-	42, // 32: quorate.v1.Record.remove_planned_move:type_name -> quorate.v1.RemovePlannedMoveRecord
-	43, // 33: quorate.v1.Record.broker_decommission:type_name -> quorate.v1.BrokerDecommissionRecord
-	45, // 34: quorate.v1.Record.broker_demotion:type_name -> quorate.v1.BrokerDemotionRecord
-	48, // 35: quorate.v1.Record.restart_job:type_name -> quorate.v1.RestartJobRecord
-	49, // 36: quorate.v1.RegisterBrokerRecord.listeners:type_name -> quorate.v1.RegisterBrokerRecord.Listener
-	50, // 37: quorate.v1.RegisterBrokerRecord.features:type_name -> quorate.v1.RegisterBrokerRecord.Feature
-	10, // 38: quorate.v1.BrokerRegistrationChangeRecord.log_dirs:type_name -> quorate.v1.DirectoryIds
-	10, // 39: quorate.v1.BrokerRegistrationChangeRecord.cordoned_log_dirs:type_name -> quorate.v1.DirectoryIds
-	16, // 40: quorate.v1.PartitionChangeRecord.isr:type_name -> quorate.v1.BrokerIds
-	16, // 41: quorate.v1.PartitionChangeRecord.replicas:type_name -> quorate.v1.BrokerIds
-	16, // 42: quorate.v1.PartitionChangeRecord.removing_replicas:type_name -> quorate.v1.BrokerIds
-	16, // 43: quorate.v1.PartitionChangeRecord.adding_replicas:type_name -> quorate.v1.BrokerIds
-	10, // 44: quorate.v1.PartitionChangeRecord.directories:type_name -> quorate.v1.DirectoryIds
-	16, // 45: quorate.v1.PartitionChangeRecord.elr:type_name -> quorate.v1.BrokerIds
-	16, // 46: quorate.v1.PartitionChangeRecord.last_known_elr:type_name -> quorate.v1.BrokerIds
-	51, // 47: quorate.v1.ClientQuotaRecord.entity:type_name -> quorate.v1.ClientQuotaRecord.EntityPart
-	33, // 48: quorate.v1.LeaderChangeRecord.voters:type_name -> quorate.v1.VoterKey
-	33, // 49: quorate.v1.LeaderChangeRecord.granting_voters:type_name -> quorate.v1.VoterKey
-	52, // 50: quorate.v1.VotersRecord.voters:type_name -> quorate.v1.VotersRecord.Voter
-	33, // 51: quorate.v1.VotersRecord.removed:type_name -> quorate.v1.VoterKey
-	0,  // 52: quorate.v1.MoveJobRecord.type:type_name -> quorate.v1.MoveJobType
-	1,  // 53: quorate.v1.MoveJobRecord.state:type_name -> quorate.v1.MoveJobState
-	39, // 54: quorate.v1.MoveJobRecord.problems:type_name -> quorate.v1.MoveProblem
-	54, // 55: quorate.v1.MoveJobRecord.active_moves:type_name -> quorate.v1.MoveJobRecord.ActiveMove
-	55, // 56: quorate.v1.MoveJobRecord.earlier_rates:type_name -> quorate.v1.MoveJobRecord.EarlierRate
-	2,  // 57: quorate.v1.Demotion.by:type_name -> quorate.v1.DemotedBy
-	44, // 58: quorate.v1.BrokerDemotionRecord.demotion:type_name -> quorate.v1.Demotion
-	3,  // 59: quorate.v1.RestartJob.state:type_name -> quorate.v1.RestartState
-	56, // 60: quorate.v1.RestartJob.nodes:type_name -> quorate.v1.RestartJob.Node
-	46, // 61: quorate.v1.RestartJob.terms:type_name -> quorate.v1.StopTerms
-	47, // 62: quorate.v1.RestartJobRecord.job:type_name -> quorate.v1.RestartJob
-	53, // 63: quorate.v1.VotersRecord.Voter.endpoints:type_name -> quorate.v1.VotersRecord.Endpoint
-	4,  // 64: quorate.v1.RestartJob.Node.stage:type_name -> quorate.v1.RestartStage
-	65, // [65:65] is the sub-list for method output_type
-	65, // [65:65] is the sub-list for method input_type
-	65, // [65:65] is the sub-list for extension type_name
-	65, // [65:65] is the sub-list for extension extendee
-	0,  // [0:65] is the sub-list for field type_name
+	6,  // 0: quorate.v1.Record.register_broker:type_name -> quorate.v1.RegisterBrokerRecord
+	7,  // 1: quorate.v1.Record.unregister_broker:type_name -> quorate.v1.UnregisterBrokerRecord
+	10, // 2: quorate.v1.Record.topic:type_name -> quorate.v1.TopicRecord
+	13, // 3: quorate.v1.Record.partition:type_name -> quorate.v1.PartitionRecord
+	18, // 4: quorate.v1.Record.config:type_name -> quorate.v1.ConfigRecord
+	14, // 5: quorate.v1.Record.partition_change:type_name -> quorate.v1.PartitionChangeRecord
+	11, // 6: quorate.v1.Record.remove_topic:type_name -> quorate.v1.RemoveTopicRecord
+	26, // 7: quorate.v1.Record.delegation_token:type_name -> quorate.v1.DelegationTokenRecord
+	24, // 8: quorate.v1.Record.user_scram_credential:type_name -> quorate.v1.UserScramCredentialRecord
+	19, // 9: quorate.v1.Record.feature_level:type_name -> quorate.v1.FeatureLevelRecord
+	23, // 10: quorate.v1.Record.client_quota:type_name -> quorate.v1.ClientQuotaRecord
+	20, // 11: quorate.v1.Record.producer_ids:type_name -> quorate.v1.ProducerIdsRecord
+	8,  // 12: quorate.v1.Record.broker_registration_change:type_name -> quorate.v1.BrokerRegistrationChangeRecord
+	21, // 13: quorate.v1.Record.access_control_entry:type_name -> quorate.v1.AccessControlEntryRecord
+	22, // 14: quorate.v1.Record.remove_access_control_entry:type_name -> quorate.v1.RemoveAccessControlEntryRecord
+	28, // 15: quorate.v1.Record.no_op:type_name -> quorate.v1.NoOpRecord
+	25, // 16: quorate.v1.Record.remove_user_scram_credential:type_name -> quorate.v1.RemoveUserScramCredentialRecord
+	29, // 17: quorate.v1.Record.begin_transaction:type_name -> quorate.v1.BeginTransactionRecord
+	30, // 18: quorate.v1.Record.end_transaction:type_name -> quorate.v1.EndTransactionRecord
+	31, // 19: quorate.v1.Record.abort_transaction:type_name -> quorate.v1.AbortTransactionRecord
+	27, // 20: quorate.v1.Record.remove_delegation_token:type_name -> quorate.v1.RemoveDelegationTokenRecord
+	12, // 21: quorate.v1.Record.clear_elr:type_name -> quorate.v1.ClearElrRecord
+	16, // 22: quorate.v1.Record.partitions:type_name -> quorate.v1.PartitionsRecord
+	17, // 23: quorate.v1.Record.partition_changes:type_name -> quorate.v1.PartitionChangesRecord
+	33, // 24: quorate.v1.Record.leader_change:type_name -> quorate.v1.LeaderChangeRecord
+	34, // 25: quorate.v1.Record.snapshot_header:type_name -> quorate.v1.SnapshotHeaderRecord
+	35, // 26: quorate.v1.Record.snapshot_footer:type_name -> quorate.v1.SnapshotFooterRecord
+	36, // 27: quorate.v1.Record.kraft_version:type_name -> quorate.v1.KRaftVersionRecord
+	37, // 28: quorate.v1.Record.voters:type_name -> quorate.v1.VotersRecord
+	39, // 29: quorate.v1.Record.move_job:type_name -> quorate.v1.MoveJobRecord
+	40, // 30: quorate.v1.Record.planned_move:type_name -> quorate.v1.PlannedMoveRecord
+	41, // 31: quorate.v1.Record.remove_planned_move:type_name -> quorate.v1.RemovePlannedMoveRecord
+	42, // 32: quorate.v1.Record.broker_decommission:type_name -> quorate.v1.BrokerDecommissionRecord
+	44, // 33: quorate.v1.Record.broker_demotion:type_name -> quorate.v1.BrokerDemotionRecord
+	47, // 34: quorate.v1.Record.restart_job:type_name -> quorate.v1.RestartJobRecord
+	48, // 35: quorate.v1.RegisterBrokerRecord.listeners:type_name -> quorate.v1.RegisterBrokerRecord.Listener
+	49, // 36: quorate.v1.RegisterBrokerRecord.features:type_name -> quorate.v1.RegisterBrokerRecord.Feature
+	9,  // 37: quorate.v1.BrokerRegistrationChangeRecord.log_dirs:type_name -> quorate.v1.DirectoryIds
+	9,  // 38: quorate.v1.BrokerRegistrationChangeRecord.cordoned_log_dirs:type_name -> quorate.v1.DirectoryIds
+	15, // 39: quorate.v1.PartitionChangeRecord.isr:type_name -> quorate.v1.BrokerIds
+	15, // 40: quorate.v1.PartitionChangeRecord.replicas:type_name -> quorate.v1.BrokerIds
+	15, // 41: quorate.v1.PartitionChangeRecord.removing_replicas:type_name -> quorate.v1.BrokerIds
+	15, // 42: quorate.v1.PartitionChangeRecord.adding_replicas:type_name -> quorate.v1.BrokerIds
+	9,  // 43: quorate.v1.PartitionChangeRecord.directories:type_name -> quorate.v1.DirectoryIds
+	15, // 44: quorate.v1.PartitionChangeRecord.elr:type_name -> quorate.v1.BrokerIds
+	15, // 45: quorate.v1.PartitionChangeRecord.last_known_elr:type_name -> quorate.v1.BrokerIds
+	50, // 46: quorate.v1.ClientQuotaRecord.entity:type_name -> quorate.v1.ClientQuotaRecord.EntityPart
+	32, // 47: quorate.v1.LeaderChangeRecord.voters:type_name -> quorate.v1.VoterKey
+	32, // 48: quorate.v1.LeaderChangeRecord.granting_voters:type_name -> quorate.v1.VoterKey
+	51, // 49: quorate.v1.VotersRecord.voters:type_name -> quorate.v1.VotersRecord.Voter
+	32, // 50: quorate.v1.VotersRecord.removed:type_name -> quorate.v1.VoterKey
+	0,  // 51: quorate.v1.MoveJobRecord.type:type_name -> quorate.v1.MoveJobType
+	1,  // 52: quorate.v1.MoveJobRecord.state:type_name -> quorate.v1.MoveJobState
+	38, // 53: quorate.v1.MoveJobRecord.problems:type_name -> quorate.v1.MoveProblem
+	53, // 54: quorate.v1.MoveJobRecord.active_moves:type_name -> quorate.v1.MoveJobRecord.ActiveMove
+	54, // 55: quorate.v1.MoveJobRecord.earlier_rates:type_name -> quorate.v1.MoveJobRecord.EarlierRate
+	2,  // 56: quorate.v1.Demotion.by:type_name -> quorate.v1.DemotedBy
+	43, // 57: quorate.v1.BrokerDemotionRecord.demotion:type_name -> quorate.v1.Demotion
+	3,  // 58: quorate.v1.RestartJob.state:type_name -> quorate.v1.RestartState
+	55, // 59: quorate.v1.RestartJob.nodes:type_name -> quorate.v1.RestartJob.Node
+	45, // 60: quorate.v1.RestartJob.terms:type_name -> quorate.v1.StopTerms
+	46, // 61: quorate.v1.RestartJobRecord.job:type_name -> quorate.v1.RestartJob
+	52, // 62: quorate.v1.VotersRecord.Voter.endpoints:type_name -> quorate.v1.VotersRecord.Endpoint
+	4,  // 63: quorate.v1.RestartJob.Node.stage:type_name -> quorate.v1.RestartStage
+	64, // [64:64] is the sub-list for method output_type
+	64, // [64:64] is the sub-list for method input_type
+	64, // [64:64] is the sub-list for extension type_name
+	64, // [64:64] is the sub-list for extension extendee
+	0,  // [0:64] is the sub-list for field type_name
 }
 
 func init() { file_quorate_v1_records_proto_init() }
@@ -5002,7 +4953,7 @@ func file_quorate_v1_records_proto_init() {
 	if File_quorate_v1_records_proto != nil {
 		return
 	}
-	file_quorate_v1_records_proto_msgTypes[1].OneofWrappers = []any{
+	file_quorate_v1_records_proto_msgTypes[0].OneofWrappers = []any{
 		(*Record_RegisterBroker)(nil),
 		(*Record_UnregisterBroker)(nil),
 		(*Record_Topic)(nil),
@@ -5039,26 +4990,26 @@ func file_quorate_v1_records_proto_init() {
 		(*Record_BrokerDemotion)(nil),
 		(*Record_RestartJob)(nil),
 	}
-	file_quorate_v1_records_proto_msgTypes[2].OneofWrappers = []any{}
-	file_quorate_v1_records_proto_msgTypes[4].OneofWrappers = []any{}
-	file_quorate_v1_records_proto_msgTypes[10].OneofWrappers = []any{}
-	file_quorate_v1_records_proto_msgTypes[14].OneofWrappers = []any{}
-	file_quorate_v1_records_proto_msgTypes[16].OneofWrappers = []any{}
-	file_quorate_v1_records_proto_msgTypes[19].OneofWrappers = []any{}
-	file_quorate_v1_records_proto_msgTypes[25].OneofWrappers = []any{}
+	file_quorate_v1_records_proto_msgTypes[1].OneofWrappers = []any{}
+	file_quorate_v1_records_proto_msgTypes[3].OneofWrappers = []any{}
+	file_quorate_v1_records_proto_msgTypes[9].OneofWrappers = []any{}
+	file_quorate_v1_records_proto_msgTypes[13].OneofWrappers = []any{}
+	file_quorate_v1_records_proto_msgTypes[15].OneofWrappers = []any{}
+	file_quorate_v1_records_proto_msgTypes[18].OneofWrappers = []any{}
+	file_quorate_v1_records_proto_msgTypes[24].OneofWrappers = []any{}
+	file_quorate_v1_records_proto_msgTypes[26].OneofWrappers = []any{}
 	file_quorate_v1_records_proto_msgTypes[27].OneofWrappers = []any{}
-	file_quorate_v1_records_proto_msgTypes[28].OneofWrappers = []any{}
-	file_quorate_v1_records_proto_msgTypes[30].OneofWrappers = []any{}
+	file_quorate_v1_records_proto_msgTypes[29].OneofWrappers = []any{}
+	file_quorate_v1_records_proto_msgTypes[45].OneofWrappers = []any{}
 	file_quorate_v1_records_proto_msgTypes[46].OneofWrappers = []any{}
-	file_quorate_v1_records_proto_msgTypes[47].OneofWrappers = []any{}
-	file_quorate_v1_records_proto_msgTypes[50].OneofWrappers = []any{}
+	file_quorate_v1_records_proto_msgTypes[49].OneofWrappers = []any{}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
 		File: protoimpl.DescBuilder{
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_quorate_v1_records_proto_rawDesc), len(file_quorate_v1_records_proto_rawDesc)),
 			NumEnums:      5,
-			NumMessages:   52,
+			NumMessages:   51,
 			NumExtensions: 0,
 			NumServices:   0,
 		},
