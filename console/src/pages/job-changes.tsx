@@ -1,4 +1,4 @@
-/** Dialogs that plan, start and cancel move jobs, and that pause healing. */
+/** Dialogs that plan, start and cancel move jobs, and that switch healing. */
 import type { ComponentChildren, JSX } from 'preact';
 import type { BrokerChange, BrokerLoad } from '../../../src/client/moves/broker-changes.ts';
 import type { ChangeResult, Jobs, PlanPreview } from '../../../src/server/console/api.ts';
@@ -66,13 +66,13 @@ export function CancelJob({ id, isOffered }: { readonly id: number; readonly isO
   return <Change name={`Cancel job ${id}`} label="Cancel" verb="Stop the job" isOffered={isOffered} read={read} />;
 }
 
-/** `isPaused` null: neither is offered. */
-export function PauseOrResume({ isPaused }: { readonly isPaused: boolean | null }): JSX.Element {
-  const to = (paused: boolean) => (): ChangeDraft => ({ kind: 'pause-healing', paused });
+/** `isOn` null: neither is offered. */
+export function SwitchHealing({ isOn }: { readonly isOn: boolean | null }): JSX.Element {
+  const to = (enabled: boolean) => (): ChangeDraft => ({ kind: 'switch-healing', enabled });
   return (
     <>
-      <Change name="Pause healing" verb="Pause it" isOffered={isPaused === false} read={to(true)} />
-      <Change name="Resume healing" verb="Resume it" isOffered={isPaused === true} read={to(false)} />
+      <Change name="Turn healing off" verb="Turn it off" isOffered={isOn === true} read={to(false)} />
+      <Change name="Turn healing on" verb="Turn it on" isOffered={isOn === false} read={to(true)} />
     </>
   );
 }

@@ -7,7 +7,7 @@ import { CHANGES, type Column, numbers, Table } from '../look/table.tsx';
 import { View } from '../look/view.tsx';
 import { counted, size } from '../words/amounts.ts';
 import { sentence } from '../words/verdict.ts';
-import { CancelJob, PauseOrResume, Rebalance } from './job-changes.tsx';
+import { CancelJob, Rebalance, SwitchHealing } from './job-changes.tsx';
 import { isRunning, JobProgress } from './job-progress.tsx';
 import { PartitionLink } from './topic-bits.tsx';
 
@@ -82,7 +82,7 @@ function HealingFacts({ newest }: { readonly newest: Job | undefined }): JSX.Ele
       <dd>
         {status !== null && <HealingText status={status} newest={newest} />}
         {problem !== null && `Not known, because the active controller does not answer (${problem}).`}{' '}
-        <PauseOrResume isPaused={status?.enabled === true ? status.paused : null} />
+        <SwitchHealing isOn={status === null ? null : status.enabled && !status.paused} />
       </dd>
     </dl>
   );

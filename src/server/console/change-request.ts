@@ -60,6 +60,7 @@ const REQUEST = z.discriminatedUnion('kind', [
   change('demote', { brokerId: id, reason: z.string() }),
   change('promote', { brokerId: id }),
   change('cancel-job', { jobId: id }),
+  change('switch-healing', { enabled: z.boolean() }),
   change('pause-healing', { paused: z.boolean() }),
   change('set-feature', { feature: z.string(), level: id }),
   change('set-setting', {

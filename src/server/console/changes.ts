@@ -37,7 +37,7 @@ import { readChange } from './change-request.ts';
 import { commandLine } from './command-line.ts';
 import { type ConsoleClient, unlessFailed } from './console-client.ts';
 import { demote, promote } from './maintenance/demotion-changes.ts';
-import { cancelJob, effectOnJob, pauseHealing, recommission } from './maintenance/job-changes.ts';
+import { cancelJob, effectOnJob, pauseHealing, recommission, turnHealing } from './maintenance/job-changes.ts';
 import type { JobPlanner } from './maintenance/job-planner.ts';
 import { type LedByOthers, ledByOthers, type TopicPartition } from './preferred-leaders.ts';
 import type { Slices } from './slices.ts';
@@ -90,6 +90,8 @@ function carryOut(change: ChangeRequest, context: ChangeContext, planner: JobPla
       return promote(change, context);
     case 'cancel-job':
       return cancelJob(change, context);
+    case 'switch-healing':
+      return turnHealing(change, context);
     case 'pause-healing':
       return pauseHealing(change, context);
     case 'set-feature':

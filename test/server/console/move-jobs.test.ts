@@ -114,6 +114,16 @@ test('pauses and resumes healing', async () => {
   expect(await status()).toMatchObject({ paused: false });
 });
 
+test('turns healing off and on, as the command does', async () => {
+  const status = async (): Promise<unknown> => (await shown.get<Healing>('/api/healing')).body.status;
+  expect((await change({ kind: 'switch-healing', enabled: false }, true)).command).toContain('healing off');
+  expect(await status()).toMatchObject({ enabled: true });
+  await change({ kind: 'switch-healing', enabled: false }, false);
+  expect(await status()).toMatchObject({ enabled: false, override: false, paused: false });
+  await change({ kind: 'switch-healing', enabled: true }, false);
+  expect(await status()).toMatchObject({ enabled: true });
+});
+
 test('says what becomes of a job when one of its reassignments is cancelled', async () => {
   const { jobId } = await change({ kind: 'set-replication-factor', topic: 'c', factor: 3, ...JOB }, false);
   await until(async () => (await jobs()).jobs[0]?.moving === 3, 'the moves to begin');

@@ -1,5 +1,6 @@
 /** The changes that stop move jobs, or let them start again. */
 import { throwFailure } from '../../../base/error.ts';
+import { checkHealingSwitch, switchHealing } from '../../../client/moves/switch-healing.ts';
 import { endsWith } from '../../../controller/moves/client-cancellation.ts';
 import type { ActiveMove } from '../../../metadata/moves/move-records.ts';
 import { runningJob } from '../../../metadata/moves/move-tables.ts';
@@ -29,7 +30,7 @@ export async function cancelJob(
   const sentences = [
     `Job ${jobId} ${dryRun ? 'will be' : 'is being'} cancelled: moves in progress are undone, and finished ones stay.`,
     ...(job?.brokerIds ?? []).map((id) => `Broker ${id} stays decommissioned until you recommission it.`),
-    ...(job?.type === 'HEALING' ? ['Healing tries again after its delay, unless you pause it.'] : []),
+    ...(job?.type === 'HEALING' ? ['Healing tries again after its delay, unless you turn it off.'] : []),
   ];
   return { command: line('jobs', 'cancel', String(jobId)), message: sentences.join(' ') };
 }
@@ -44,6 +45,22 @@ export function effectOnJob(state: ReadonlyState, topic: string, partition: numb
   return ` Job ${job.jobId} (${job.reason}) skips this partition. Its other moves go on unless you cancel the job.`;
 }
 
+export async function turnHealing(
+  { enabled, dryRun }: Change<'switch-healing'>,
+  context: ChangeContext,
+): Promise<ChangeResult> {
+  const { cancelledJobId, raisesQuorateVersion } = await checkHealingSwitch(context, enabled);
+  if (!dryRun) await switchHealing(context, enabled);
+  const state = enabled ? 'on' : 'off';
+  const sentences = [
+    `Healing ${dryRun ? 'will be' : 'is'} ${state}.`,
+    ...(cancelledJobId === null ? [] : [`Its job ${cancelledJobId} ${dryRun ? 'will be' : 'is being'} cancelled.`]),
+    ...(raisesQuorateVersion ? ['It raises quorate.version, which cannot be lowered again.'] : []),
+  ];
+  return { command: context.line('healing', state), message: sentences.join(' ') };
+}
+
+/** Only for programs that were written for release 0.4.0 or earlier. */
 export async function pauseHealing(
   { paused, dryRun }: Change<'pause-healing'>,
   { execute, line }: ChangeContext,
