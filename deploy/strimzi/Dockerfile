@@ -9,7 +9,7 @@ USER 0
 COPY --from=quorate /usr/local/bin/node /usr/local/bin/node
 COPY --from=quorate /app /opt/quorate
 COPY --from=quorate /app/bin/config-agent.jar /opt/quorate/strimzi/
-COPY install.sh kafka_run.sh /opt/quorate/strimzi/
+COPY exec-script.sh install.sh kafka_run.sh /opt/quorate/strimzi/
 RUN bash /opt/quorate/strimzi/install.sh
 # This fails if the agent does not fit this release of Kafka.
 RUN java -cp '/opt/kafka/libs/*' -javaagent:/opt/quorate/strimzi/config-agent.jar=/dev/null quorate.ConfigAgent /dev/null
