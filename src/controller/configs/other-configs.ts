@@ -23,6 +23,7 @@ import {
   valueProblem,
 } from './config-types.ts';
 import { durationSeconds, isJavaPattern } from './java-values.ts';
+import { unknownConfig } from './unknown-config.ts';
 
 const OFFSET_RESET: ConfigValues = {
   type: 'STRING',
@@ -170,7 +171,7 @@ export function otherConfigProblem(
   const known = configs.get(name);
   if (known === undefined) {
     const hint = didYouMean(name, configs.keys()) || `; the valid names are ${[...configs.keys()].join(', ')}`;
-    return failure('INVALID_CONFIG', `'${name}' is not a config of ${what}${hint}`);
+    return unknownConfig(`'${name}' is not a config of ${what}${hint}`);
   }
   if (value === null) return missingValue(name, 'delete it');
   return valueProblem(name, value, range === undefined ? known.values : int(...range));

@@ -20,6 +20,7 @@ import {
   THROTTLED_REPLICAS,
   valueProblem,
 } from './config-types.ts';
+import { unknownConfig } from './unknown-config.ts';
 
 export type TopicConfigDefinition = ConfigDefinition;
 
@@ -180,7 +181,7 @@ export function topicConfigProblem(
   const known = configs.get(name)?.values ?? UNLISTED.get(name);
   if (known === undefined) {
     const hint = didYouMean(name, configs.keys()) || "; describe a topic's configs to see the valid names";
-    return failure('INVALID_CONFIG', `'${name}' is not a topic config${hint}`);
+    return unknownConfig(`'${name}' is not a topic config${hint}`);
   }
   return value === null ? missingValue(name, 'leave it out') : valueProblem(name, value, known);
 }
