@@ -1,8 +1,9 @@
 /** A child process of `quorate dev` or `quorate server`. Passes on its output, stops it, and reports how it ended. */
 import { type ChildProcess, spawn } from 'node:child_process';
-import { createWriteStream, type WriteStream } from 'node:fs';
+import { closeSync, createWriteStream, type WriteStream } from 'node:fs';
 import { Duplex } from 'node:stream';
 import { type Guard, guardChild, WAITING_FOR_GUARD } from './child-guard.ts';
+import { openOutputPipe } from './output-pipe.ts';
 
 /** The child's descriptor of the channel to its parent. The standard streams are below it. */
 export const CHANNEL_FD = 3;
@@ -10,6 +11,9 @@ export const CHANNEL_FD = 3;
 /** Messages from `quorate dev` to the controllers that it has started. */
 export const CUT_OFF = 'cut-off';
 export const RECONNECT = 'reconnect';
+
+/** A job that the child has left behind may keep its output open. So the last lines get only this long. */
+const LAST_OUTPUT_MS = 100;
 
 export interface SupervisedProcessOptions {
   /** The command, program first. For JavaScript, the program is a file that Node runs. */
@@ -42,13 +46,21 @@ export class SupervisedProcess {
       ? [...WAITING_FOR_GUARD, ...options.args]
       : [process.execPath, ...process.execArgv, ...options.args];
     const channel = options.hasChannel === true ? 'pipe' : 'ignore';
-    this.#process = spawn(command, args, { detached: true, stdio: ['pipe', 'pipe', 'pipe', channel] });
+    const pipe = options.foreign ? openOutputPipe() : null;
+    const output = pipe?.writeFd ?? 'pipe';
+    try {
+      this.#process = spawn(command, args, { detached: true, stdio: ['pipe', output, output, channel] });
+    } finally {
+      if (pipe !== null) closeSync(pipe.writeFd);
+    }
     const stream = this.#process.stdio?.[CHANNEL_FD];
     this.#channel = stream instanceof Duplex ? stream.resume() : null;
     const log = options.logFile === null ? null : createWriteStream(options.logFile, { flags: 'a' });
     // A full disk must not stop this process too.
     log?.on('error', () => undefined);
-    for (const stream of [this.#process.stdout, this.#process.stderr]) stream?.on('data', lineSplitter(log, options));
+    const outputs = [pipe?.reader, this.#process.stdout, this.#process.stderr].flatMap((each) => each ?? []);
+    for (const each of outputs) each.on('data', lineSplitter(log, options));
+    const outputEnded = Promise.all(outputs.map((each) => new Promise((resolve) => each.once('close', resolve))));
     for (const input of [this.#process.stdin, this.#channel]) input?.on('error', () => undefined);
     let guardProblem: string | null = null;
     this.ended = new Promise((resolve) => {
@@ -60,9 +72,11 @@ export class SupervisedProcess {
         resolve();
       };
       this.#process.once('error', (error) => end(`could not be started: ${error.message}`));
-      this.#process.once('close', (code, signal) =>
-        end(signal === null ? `ended with exit code ${code}` : `was ended by ${signal}`),
-      );
+      this.#process.once('exit', async (code, signal) => {
+        await settlesWithin(outputEnded, LAST_OUTPUT_MS);
+        this.#channel?.destroy();
+        end(signal === null ? `ended with exit code ${code}` : `was ended by ${signal}`);
+      });
     });
     if (options.foreign)
       this.guard = guardChild(this.#process, (problem) => {
@@ -78,6 +92,11 @@ export class SupervisedProcess {
   get runningPid(): number | null {
     const { pid = null, exitCode, signalCode } = this.#process;
     return exitCode === null && signalCode === null ? pid : null;
+  }
+
+  /** Its exit code, or the signal that has ended it; null: it runs. */
+  get exitStatus(): number | NodeJS.Signals | null {
+    return this.#process.signalCode ?? this.#process.exitCode;
   }
 
   /** Stops the process with SIGTERM, and kills it after `timeoutMs`. Returns whether it stopped in time. */
