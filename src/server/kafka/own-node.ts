@@ -15,6 +15,6 @@ export interface OwnNode {
   readonly logLevels: readonly string[];
   /** null: the level cannot be read or changed. */
   logLevel(): string | null;
-  /** Drops log lines below this level, until the process ends or the level is set again. */
-  setLogLevel(level: string): void;
+  /** Drops log lines below this level, until the process ends or the level is set again. null: the configured one. */
+  setLogLevel(level: string | null): void;
 }

@@ -13,7 +13,7 @@ export function ownNode(config: NodeConfig, logger: NodeLogger): OwnNode {
     logLevels: LOG_LEVELS,
     logLevel: () => logger.level ?? null,
     setLogLevel: (wanted) => {
-      const known = LOG_LEVELS.find((level) => level === wanted);
+      const known = LOG_LEVELS.find((level) => level === (wanted ?? config.log.level));
       if (known !== undefined) logger.level = known;
     },
   };

@@ -13,7 +13,7 @@ export function ownNode(takesAcls = true): OwnNode {
     logLevels: ['debug', 'info', 'warn', 'error'],
     logLevel: () => level,
     setLogLevel: (wanted) => {
-      level = wanted;
+      level = wanted ?? 'info';
     },
   };
 }

@@ -194,7 +194,11 @@ describe('configs of the controller itself', () => {
   });
 
   test('describes and changes its log level', () => {
-    expect(describeOne(LOGGER, '1')).toMatchObject([{ errorCode: 0, configs: [{ name: 'root', value: 'INFO' }] }]);
+    expect(describeOne(LOGGER, '1')[0]?.configs[0]).toMatchObject({ name: 'root', value: 'INFO' });
+    const name = 'org.apache.kafka.controller';
+    expect(describeOne(LOGGER, '1')[0]?.configs).toContainEqual(expect.objectContaining({ name, value: 'INFO' }));
+    expect(alterOne(LOGGER, '1', name, 'TRACE')).toMatchObject([{ errorCode: 0 }]);
+    expect(alterOne(LOGGER, '1', name, null, 1)).toMatchObject([{ errorCode: 0 }]);
     expect(alterOne(LOGGER, '1', 'root', 'DEBUG')).toMatchObject([{ errorCode: 0, resourceType: LOGGER }]);
     expect(alterOne(LOGGER, '1', 'root', 'LOUD')).toMatchObject([
       { errorCode: 40, errorMessage: expect.stringContaining('DEBUG, INFO') },

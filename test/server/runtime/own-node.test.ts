@@ -33,6 +33,8 @@ test("a controller describes its configuration under Kafka's names and obeys the
   expect(node.logLevel()).toBe('debug');
   logger.log('debug', 'process-stopped');
   expect(lines.map((line) => JSON.parse(line).event)).toEqual(['process-stopped']);
+  node.setLogLevel(null);
+  expect(node.logLevel()).toBe('info');
 });
 
 test("describes exactly Kafka's keys of a Kafka file as set, without secrets and the keys of plug-ins", () => {

@@ -9,11 +9,22 @@ import type { Context } from '../serving.ts';
 
 /** Kafka's number for this type of resource. */
 export const BROKER_LOGGER = 8;
-/** The only logger. */
 const ROOT = 'root';
+/** The loggers of Kafka's controllers. Here they are names of one level. */
+const LOGGERS: readonly string[] = [
+  ROOT,
+  'kafka',
+  'kafka.controller',
+  'org.apache.kafka',
+  'org.apache.kafka.controller',
+  'org.apache.kafka.controller.QuorumController',
+  'org.apache.kafka.raft',
+  'org.apache.kafka.raft.KafkaRaftClient',
+];
 /** The number of Kafka's DYNAMIC_BROKER_LOGGER_CONFIG. */
 const SOURCE = 6;
 const SET = 0;
+const DELETE = 1;
 /** Kafka's levels without an equivalent here. */
 const OTHER_LEVELS: Readonly<Record<string, string>> = { trace: 'debug', fatal: 'error' };
 
@@ -51,7 +62,7 @@ export function describeLoggers(context: Context, nodeId: string): Described | F
   const value = context.node.logLevel()?.toUpperCase() ?? null;
   if (value === null) return [];
   const about = { readOnly: false, configSource: SOURCE, isSensitive: false, configType: CONFIG_TYPES.STRING };
-  return [{ name: ROOT, value, synonyms: [], ...about }];
+  return LOGGERS.map((name) => ({ name, value, synonyms: [], ...about }));
 }
 
 /** null: it succeeded, or (`validateOnly`) would succeed. */
@@ -70,10 +81,14 @@ export function alterLoggers(
   if (level === null)
     return failure('INVALID_CONFIG', 'the log level of this controller cannot be changed while it runs');
   for (const { name, configOperation, value } of changes) {
-    if (name !== ROOT)
-      return failure('INVALID_CONFIG', `a controller has no logger '${name}'; its only one is ${ROOT}`);
+    if (!LOGGERS.includes(name))
+      return failure('INVALID_CONFIG', `a controller has no logger '${name}'; allowed: ${LOGGERS.join(', ')}`);
+    if (configOperation === DELETE && name !== ROOT) {
+      level = null;
+      continue;
+    }
     if (configOperation !== SET)
-      return failure('INVALID_REQUEST', `the level of ${ROOT} can be set, but not deleted or appended to`);
+      return failure('INVALID_REQUEST', `the level of ${name} cannot be changed by this operation; set it instead`);
     const wanted = (value ?? '').toLowerCase();
     const known = node.logLevels.includes(wanted) ? wanted : OTHER_LEVELS[wanted];
     if (known === undefined) {
