@@ -54,9 +54,9 @@ RUN apt-get update \
   && apt-get install -y --no-install-recommends openjdk-17-jre-headless \
   && rm -rf /var/lib/apt/lists/*
 COPY --from=kafka /opt/kafka /opt/kafka
-# The broker logs to standard output alone, and no garbage collections.
+# The node logs to standard output alone, and no garbage collections.
 COPY deploy/docker/log4j2.yaml /opt/kafka/config/console.yaml
-ENV KAFKA_HOME=/opt/kafka EXTRA_ARGS="-name kafkaServer" LOG_DIR=/tmp \
+ENV KAFKA_HOME=/opt/kafka EXTRA_ARGS="-name kafkaServer" LOG_DIR=/tmp CONTROLLER_LOG_FILES=false \
   KAFKA_LOG4J_OPTS=-Dlog4j2.configurationFile=/opt/kafka/config/console.yaml
 USER 1000:1000
 EXPOSE 9092

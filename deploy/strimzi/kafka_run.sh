@@ -28,6 +28,8 @@ case $start in
   quorate)
     # The operator restarts pods for new certificates, and would take the plug-in's configs for a change.
     export BROKER_TLS_RELOAD=false
+    # Strimzi sets a LOG_DIR that cannot be written.
+    export CONTROLLER_LOG_FILES=false
     export KAFKA_OPTS="${KAFKA_OPTS:-} -javaagent:/opt/quorate/strimzi/config-agent.jar=$wanted"
     exec ./strimzi_exec.sh quorate server $own/server.properties --format-if-empty "$cluster"
     ;;

@@ -93,6 +93,7 @@ export const LOG_EVENTS = {
     'The Kafka broker of this node was started: its process id, its .properties file, and the means to shut down its sockets.',
   'kafka-broker-status-failed':
     'The file from which `quorate ready` reads the state of the Kafka broker cannot be written.',
+  'kafka-broker-stopped-from-outside': 'Another program has signalled the Kafka broker to stop, so its node stops too.',
   'kafka-broker-stuck':
     'The killed Kafka broker has not ended, because a thread waits for a disk. It is started again when that disk responds.',
   'kafka-broker-stops-alone':
@@ -126,6 +127,7 @@ export const LOG_EVENTS = {
   'listener-open': 'A listener has no access control: every client may do everything. Logged at each start.',
   'log-ends-unavailable':
     'A broker cannot be asked where its logs end, because the controller has no login for it, or the login lacks a right.',
+  'log-file-failed': 'Lines for the files in `LOG_DIR` are lost: why. At most once a minute.',
   'log-lines-dropped': 'Log lines were dropped because their reader was too slow: how many.',
   'log-recovered': 'The log was read at the start: batches, bytes, and whether an incomplete end was cut off.',
   'log-trimmed': 'Old log that a snapshot covers was deleted: where the log begins now.',
@@ -201,6 +203,7 @@ export const LOG_EVENTS = {
     'Controllers hold different states at the same offset. This must never happen: see docs/disaster.md, "A controller whose state differs".',
   'stranger-refused':
     'A message from another process was rejected: it belongs to another cluster or voter, or is not possible. Logged once for each.',
+  'stop-marker-failed': '`kafka-server-stop.sh` will not find this node, so stop it with SIGTERM: why.',
   'tail-expired':
     'The node has deleted a saved tail, or the marker of an unsaved one, at the end of its retention: the file.',
   'tail-not-saved': 'The node could not save messages that the next leader lacks: the partition, the offset, and why.',

@@ -31,6 +31,8 @@ export function processIo(): CliIo {
     random: systemRandom,
     version: ownVersion(),
     argv: process.argv.slice(1),
+    // This fails only if that command has ended. Then nothing waits for the message.
+    reportStarted: () => void process.send?.('started', () => undefined),
     wallMs: () => Date.now(),
     monotonicMs: () => performance.now(),
     pause: (ms, over) => sleep(ms, undefined, over && { signal: over }).catch(() => undefined),

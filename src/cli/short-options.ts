@@ -1,4 +1,4 @@
-/** Accepts `-t=VALUE` like Kafka's tools. Commander would make the equals sign a part of the value. */
+/** Accepts `-t=VALUE` and `-daemon` like Kafka's tools. Commander would make the equals sign a part of the value. */
 import type { CommandUnknownOpts } from '@commander-js/extra-typings';
 
 /** Splits each short option that is written with `=` into two arguments. Values of other options stay as they are. */
@@ -11,7 +11,8 @@ export function splitShortOptions(program: CommandUnknownOpts, args: readonly st
   for (const [index, arg] of args.entries()) {
     if (!isValue && arg === '--') return [...split, ...args.slice(index)];
     const isJoined: boolean = !isValue && arg[2] === '=' && takesValue(arg.slice(0, 2));
-    split.push(...(isJoined ? [arg.slice(0, 2), arg.slice(3)] : [arg]));
+    if (!isValue && arg === '-daemon' && command.name() === 'server') split.push('--daemon');
+    else split.push(...(isJoined ? [arg.slice(0, 2), arg.slice(3)] : [arg]));
     if (!isValue) command = command.commands.find((each) => each.name() === arg) ?? command;
     isValue = !isValue && takesValue(arg);
   }

@@ -11,6 +11,8 @@ import type { RunningController as NodeController, StartOptions } from '../serve
 export interface NodeHost extends Host, AdminAccess, VoterAccess {
   /** The program and its arguments. Left out: the node shares its process, and cannot restart it. */
   readonly argv?: readonly string[];
+  /** Lets the command that has started this node with `-daemon` return. */
+  reportStarted?(): void;
   /** Whether one controller serves. Throws UNREACHABLE when it does not answer. */
   isServing(prompt: ServingProbe): Promise<boolean>;
   /** A logger for a node that runs in this process. */

@@ -21,11 +21,14 @@ import type { StandInOptions } from '../migration/stand-in/start-stand-in.ts';
 import type { PrepareHandBack } from '../schema/hand-back.ts';
 import type { NodeLogger } from '../server/runtime/logger.ts';
 import { ServiceManager } from '../server/runtime/service-manager.ts';
+import { writeStandardFilesInBackground } from '../server/runtime/standard-stream.ts';
 import type { StartOptions } from '../server/runtime/start-controller.ts';
 import type { SocketShutdown } from './broker/socket-shutdown.ts';
 import { CUT_OFF, RECONNECT } from './child-process.ts';
 import type { ConfigOptions } from './configured-node.ts';
 import { nodeDescriber } from './description/describe-node.ts';
+import { openLogFiles } from './habits/log-files.ts';
+import { startStopMarker } from './habits/stop-marker.ts';
 import { HandBackController } from './hand-back-controller.ts';
 import { LimitWatch } from './limits/limit-watch.ts';
 import type { NodeHost, RunningController } from './node-host.ts';
@@ -43,6 +46,8 @@ export interface LocalBroker {
   problem(): string | null;
   /** Resolves with the reason if it cannot start. That ends the node. */
   readonly failed: Promise<QuorateError>;
+  /** Resolves when another program stops it. That ends the node too. */
+  readonly stoppedFromOutside: Promise<void>;
   stop(): Promise<void>;
   /** Ends it without handing over its partitions. */
   kill(): Promise<void>;
@@ -55,6 +60,8 @@ export interface LocalBroker {
 
 export interface RunOptions {
   readonly exitWithParent?: boolean;
+  /** `kafka-server-stop.sh` must find the node, although it has no broker. */
+  readonly hasStopMarker?: boolean;
   /** Without it, the node takes no part in rolling restarts. */
   readonly own?: OwnRun | null;
   /** The node's files decide whether it starts as a stand-in. */
@@ -139,8 +146,20 @@ async function startWithHandBack(
 
 /** Runs a controller that `prepareNode` has checked. Returns the exit code when it has stopped. */
 export async function runController(io: NodeHost, config: NodeConfig, options: RunOptions): Promise<number> {
-  const { interrupted } = io;
   const logger = await io.openLogger(config);
+  const files = openLogFiles(logger, process.env, options.broker !== undefined);
+  // Standard output may be a file on the same disk, as with -daemon.
+  if (files !== null) writeStandardFilesInBackground();
+  return runWithLogger(io, config, options, logger).finally(() => files?.close());
+}
+
+async function runWithLogger(
+  io: NodeHost,
+  config: NodeConfig,
+  options: RunOptions,
+  logger: NodeLogger,
+): Promise<number> {
+  const { interrupted } = io;
   let broker: LocalBroker | null = null;
   const brokerProblem = (): string | null => (broker === null ? 'the broker is starting' : broker.problem());
   const mayBrokerStopAlone = (): boolean => broker?.mayStopAlone() ?? false;
@@ -209,6 +228,10 @@ export async function runController(io: NodeHost, config: NodeConfig, options: R
     failures.push(failure);
     stop('its broker cannot start');
   });
+  void broker?.stoppedFromOutside.then(() => stop('another program has stopped its broker'));
+  const onMarkerSignal = (): void => stop('a signal to the process kafka.Kafka');
+  const endMarker = options.hasStopMarker === true ? startStopMarker(config.file, onMarkerSignal, log) : null;
+  io.reportStarted?.();
   const onInterrupt = (): void => stop(String(interrupted.reason));
   if (interrupted.aborted) onInterrupt();
   else interrupted.addEventListener('abort', onInterrupt, { once: true });
@@ -221,6 +244,7 @@ export async function runController(io: NodeHost, config: NodeConfig, options: R
     });
   }
   const { exitCode, problem, failedAsLeader } = await controller.stopped;
+  endMarker?.();
   stopWatch();
   adoption.close();
   // The broker learns of the next leader only from this controller. It could not hand over its partitions, and would

@@ -72,8 +72,10 @@ async function runNode(
     return { sockets, orphan, command, isRestarted: own?.isRestarted ?? false };
   };
   if (node.controller === null) return runBroker(io, node.broker, await program(), own);
-  if (node.broker === null)
-    return runController(io, node.controller, { layout: localLayout(node.controller, null), own });
+  if (node.broker === null) {
+    const hasStopMarker = own !== null && node.controller.kafkaConfigs !== undefined;
+    return runController(io, node.controller, { layout: localLayout(node.controller, null), own, hasStopMarker });
+  }
   return runBoth(io, node.controller, node.broker, await program(), own);
 }
 
@@ -135,6 +137,7 @@ async function runBoth(
         hasFailedStart: () => supervisor.hasFailedStart,
         peerError: () => supervisor.peerError,
         watched: supervisor,
+        stoppedFromOutside: supervisor.stoppedFromOutside,
         failed: supervisor.failed.then(
           ({ code, message }) => new QuorateError(code, `${message}\nCorrect that, and start the node again. ${alone}`),
         ),
@@ -183,6 +186,7 @@ async function runBroker(
     onGone: () => undefined,
     onChange: (changed) => manager.update(changed),
   });
+  io.reportStarted?.();
   const restart = new AbortController();
   const run = own?.of({
     condition: () => ({
@@ -197,7 +201,7 @@ async function runBroker(
   const stopWatch = watchBroker(broker, supervisor, () => watch.registration.kind !== 'unknown', log, run);
   const stopRequested = interrupted.aborted
     ? Promise.resolve()
-    : Promise.race([once(interrupted, 'abort'), once(restart.signal, 'abort')]);
+    : Promise.race([once(interrupted, 'abort'), once(restart.signal, 'abort'), supervisor.stoppedFromOutside]);
   const failure = await Promise.race([stopRequested.then(() => null), supervisor.failed]);
   if (!restart.signal.aborted) manager.stopping();
   await supervisor.stop();

@@ -9,7 +9,7 @@ export function crash(pid: number | undefined): void {
   for (const each of [...childrenOf(pid), pid]) process.kill(each, 'SIGKILL');
 }
 
-function childrenOf(pid: number): readonly number[] {
+export function childrenOf(pid: number): readonly number[] {
   const list = `/proc/${pid}/task/${pid}/children`;
   const text = existsSync(list) ? readFileSync(list) : spawnSync('pgrep', ['-P', `${pid}`]).stdout;
   return (text.toString().match(/\d+/g) ?? []).map(Number);

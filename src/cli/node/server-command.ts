@@ -5,19 +5,26 @@
 
 import type { Address } from '../../config/address.ts';
 import { type ConfiguredNode, readConfiguredNode } from '../../node/configured-node.ts';
+import { startDaemon } from '../../node/habits/daemon.ts';
 import { runServer } from '../../node/run-server.ts';
 import type { CliContext } from '../cli-context.ts';
 import { type OptionsOf, runs } from '../command.ts';
 import { CONFIG_FILE, withFile } from '../config-options.ts';
+import { option } from '../options.ts';
 import { RUN } from './controller-command.ts';
 
-const SERVER = [CONFIG_FILE, ...RUN] as const;
+const SERVER = [
+  CONFIG_FILE,
+  ...RUN,
+  option('--daemon', 'run in the background, with the output in LOG_DIR/kafkaServer.out; also -daemon'),
+] as const;
 type ServerOptions = OptionsOf<typeof SERVER>;
 
 export const SERVER_COMMAND = runs(SERVER, run);
 
 async function run({ io, exitWith }: CliContext, given: ServerOptions, named?: string): Promise<void> {
   const options = withFile(given, named);
+  if (options.daemon === true) return exitWith(await startDaemon(io));
   exitWith(await runServer(io, withHttp(readConfiguredNode(io, options), options.http), options));
 }
 

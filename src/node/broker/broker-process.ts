@@ -5,6 +5,7 @@ import { brokerAddressesOf } from '../../brokers/broker-addresses.ts';
 import type { Address } from '../../config/address.ts';
 import type { NodeLogger } from '../../server/runtime/logger.ts';
 import { SupervisedProcess, settlesWithin } from '../child-process.ts';
+import { isEndOfStop, isJvmStopping } from '../habits/outside-stop.ts';
 import { asksToMoveKeyToController, BrokerOutput } from './broker-output.ts';
 import { STUCK_MS } from './broker-process-state.ts';
 import { PeerErrors } from './peer-errors.ts';
@@ -73,6 +74,12 @@ export class BrokerProcess {
 
   get isKilled(): boolean {
     return this.#killed !== null;
+  }
+
+  /** Whether a signal from any process has begun its orderly stop. */
+  hasStopSignal(): boolean {
+    const { runningPid, exitStatus } = this.#child;
+    return runningPid === null ? isEndOfStop(exitStatus) : isJvmStopping(runningPid);
   }
 
   /** How long it may take to stop if this process dies. */

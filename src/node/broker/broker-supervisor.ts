@@ -6,6 +6,7 @@
  * 1. The broker starts again only when its last process is gone, and each of its disks has responded to a write.
  * 2. A controller shares this thread. So the broker's directories are used synchronously only right after they have
  *    worked, and a disk that hangs does not keep the controller from handing over at a stop.
+ * 3. A broker that another program stops in order is not started again.
  */
 import type { SecureContext } from 'node:tls';
 import { messageOf, QuorateError } from '../../base/error.ts';
@@ -58,6 +59,11 @@ export class BrokerSupervisor {
   /** Resolves with the reason if the broker cannot start, and is not tried again. */
   readonly failed = new Promise<QuorateError>((resolve) => {
     this.#giveUp = resolve;
+  });
+  #reportOutsideStop: () => void = () => {};
+  /** Resolves when another program stops the broker. The node must then stop too, as Kafka's one process would. */
+  readonly stoppedFromOutside = new Promise<void>((resolve) => {
+    this.#reportOutsideStop = resolve;
   });
   readonly #options: SupervisorOptions;
   readonly #state: BrokerProcessState;
@@ -276,6 +282,7 @@ export class BrokerSupervisor {
   /** `failure`: the reason according to its output. It explains a failed start, but may be days old after a crash. */
   #ended(how: string, failure: string): void {
     const { logger } = this.#options;
+    this.#followOutsideStop();
     this.#child = null;
     if (this.#isStopping) {
       logger.log('info', 'kafka-broker-ended', { how });
@@ -295,7 +302,16 @@ export class BrokerSupervisor {
     }
   }
 
+  #followOutsideStop(): void {
+    if (this.#isStopping || this.#child?.hasStopSignal() !== true) return;
+    this.#options.logger.log('info', 'kafka-broker-stopped-from-outside', { pid: this.#child.pid });
+    void this.stop();
+    this.#reportOutsideStop();
+  }
+
   async #check(): Promise<void> {
+    // Its end would be too late: without a leader, a broker needs this node's help to stop.
+    if (this.problem !== null) this.#followOutsideStop();
     this.#publish();
     this.#checkLeader();
     if (!this.#state.isStarting || this.#isProbing || this.#isStopping) return;

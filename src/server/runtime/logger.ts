@@ -40,6 +40,15 @@ export interface NodeLogger extends Logger {
   log(level: LogLevel, event: LogEventName, detail?: LogDetail): void;
   /** The newest lines in JSON, oldest first. */
   recentLines?(): readonly string[];
+  copyTo?(copy: LogCopy): void;
+}
+
+/** A second destination of the log. */
+export interface LogCopy {
+  /** Gets each line that is written, without secrets. */
+  line(json: string): void;
+  /** Gets each event `access-denied`, whatever the level is. */
+  denial(detail: LogDetail): void;
 }
 
 /**
@@ -48,6 +57,7 @@ export interface NodeLogger extends Logger {
  */
 export function createLogger(options: LoggerOptions): NodeLogger {
   let epochNow: () => number | null = () => null;
+  let copy: LogCopy | null = null;
   const target = options.destination ?? standardStream(1);
   const recent = new RecentLines();
   const lines: PinoLogger = pino(
@@ -62,6 +72,7 @@ export function createLogger(options: LoggerOptions): NodeLogger {
       write(line) {
         recent.add(line);
         target.write(options.pretty ? prettyLine(line) : line);
+        copy?.line(line);
       },
     },
   );
@@ -74,6 +85,10 @@ export function createLogger(options: LoggerOptions): NodeLogger {
     },
     log(level, event, detail) {
       lines[level]({ event, ...detail });
+      if (event === 'access-denied') copy?.denial(detail ?? {});
+    },
+    copyTo(destination) {
+      copy = destination;
     },
     recentLines: () => recent.all(),
     setEpochSource(epoch) {

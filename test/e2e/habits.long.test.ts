@@ -1,0 +1,86 @@
+/** A node is started and stopped as Kafka's scripts do it. A script stands for the broker. */
+import { execFileSync } from 'node:child_process';
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, onTestFinished, test } from 'vitest';
+import { scratchForEachTest } from '../fixtures/scratch.ts';
+import { writeFakeRelease } from '../node/broker/fake-release.ts';
+import { freePorts } from './cluster.ts';
+import { childrenOf, crash } from './crash.ts';
+import { isAlive, Program, run } from './program.ts';
+import { until } from './until.ts';
+
+const dir = scratchForEachTest();
+const file = join(dir, 'server.properties');
+const FORMAT = ['--format-if-empty', '-t', 'vPeOCWypqUOSepEvx0cbog'];
+const VARIABLES = { wrapper: ['env', `JAVA_HOME=${dir}`, `KAFKA_HOME=${dir}`, `LOG_DIR=${dir}`] };
+const onLinux = test.runIf(process.platform === 'linux');
+const read = (name: string): string => readFileSync(join(dir, name), 'utf8');
+
+async function writeFile(roles: string): Promise<void> {
+  const [broker, controller] = await freePorts(2);
+  const listener = (role: string): string =>
+    role === 'broker' ? `PLAINTEXT://127.0.0.1:${broker}` : `CONTROLLER://127.0.0.1:${controller}`;
+  const lines = [
+    `process.roles=${roles}`,
+    `node.id=${roles === 'broker' ? 2 : 1}`,
+    `controller.quorum.voters=1@127.0.0.1:${controller}`,
+    `listeners=${roles.split(',').map(listener)}`,
+    'controller.listener.names=CONTROLLER',
+    `log.dirs=${join(dir, 'data')}`,
+  ];
+  writeFileSync(file, lines.join('\n'));
+}
+
+async function startNode(roles: string): Promise<Program> {
+  await writeFile(roles);
+  const node = Program.quorate(['server', file, ...FORMAT], VARIABLES);
+  onTestFinished(async () => void (await node.crash()));
+  return node;
+}
+
+async function findChild(pid: number, command: RegExp): Promise<number> {
+  const find = (): number | undefined =>
+    childrenOf(pid).find((child) => command.test(readFileSync(`/proc/${child}/cmdline`, 'utf8').replaceAll('\0', ' ')));
+  await until(() => find() !== undefined, `a child ${command}`);
+  return Number(find());
+}
+
+test.each(['broker', 'broker,controller'])(
+  'a node with the roles %s ends when its broker is stopped',
+  async (roles) => {
+    writeFakeRelease(dir, 'trap "exit 143" TERM; echo "runs as $$"; while :; do sleep 0.1; done');
+    const node = await startNode(roles);
+    await node.prints(/runs as/);
+    process.kill(Number(/runs as (\d+)/.exec(node.stdout)?.[1]), 'SIGTERM');
+    await until(() => node.hasEnded, 'the end of the node');
+    expect([(await node.ended).code, node.stdout.match(/kafka-broker-started/g)?.length]).toEqual([0, 1]);
+  },
+);
+
+onLinux('a controller starts with -daemon, only once, and stops at a signal to kafka.Kafka', async () => {
+  await writeFile('controller');
+  const start = () => run(['server', '-daemon', file, ...FORMAT], VARIABLES);
+  const { code, stderr } = await start();
+  const pid = Number(/as process (\d+)/.exec(stderr)?.[1]);
+  onTestFinished(() => void (isAlive(pid) && crash(pid)));
+  expect(code).toBe(0);
+  await until(() => read('controller.log').includes('active-controller'), 'the election');
+  expect(await start()).toMatchObject({ code: 5, stderr: expect.stringContaining(`${pid}`) });
+  expect(readdirSync(dir).filter((name) => name.includes('.out'))).toEqual(['kafkaServer.out']);
+
+  process.kill(await findChild(pid, new RegExp(`java.* kafka\\.Kafka ${file} $`)), 'SIGTERM');
+  await until(() => !isAlive(pid), 'the end of the node');
+  for (const name of ['controller.log', 'kafkaServer.out']) expect(read(name)).toMatch(/process-stopped.*"exitCode":0/);
+});
+
+onLinux('a controller serves and stops while its log file hangs', async () => {
+  execFileSync('mkfifo', [join(dir, 'controller.log')]);
+  const node = await startNode('controller');
+  await node.prints(/active-controller/);
+  const writer = await findChild(node.pid, /quorate-log-writer/);
+  onTestFinished(() => void process.kill(writer, 'SIGKILL'));
+  expect(await run(['topics', 'list', '-c', file])).toMatchObject({ code: 0 });
+  expect(await node.stop()).toMatchObject({ code: 0 });
+  expect(node.stdout).toContain('log-file-failed');
+});
