@@ -124,7 +124,9 @@ test('a shadow reports an unknown feature and an unknown record, and keeps servi
   const { program, listen } = await startShadow(kafka.args);
   kafka.records.push(feature('future.version', 1));
   await program.prints(/Can move: +no\n.*future\.version/);
+  expect(program.stdout.match(/What will differ/g)).toHaveLength(1);
   const checked = await run([...kafka.args, '--check', '--json']);
+  expect(JSON.parse(checked.stdout).differences).toContainEqual(expect.stringContaining('kafka-dump-log'));
   expect(checked.code).toBe(10);
   expect(JSON.parse(checked.stdout)).toMatchObject({ canMove: false, obstacles: [{ code: 'unsupported-feature' }] });
   kafka.records.push((writer) => writer.data(Uint8Array.of(1, 99, 0, 0)));

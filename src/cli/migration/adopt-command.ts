@@ -1,11 +1,14 @@
 /** `quorate adopt`: gives a node of Kafka's own controller to Quorate, or hands it back. Its broker keeps its data. */
 
 import { clientCredentials } from '../../client/credentials.ts';
-import { runningPid, targetOf } from '../../migration/adoption/adopted-target.ts';
+import { runningPid, type Target, targetOf } from '../../migration/adoption/adopted-target.ts';
 import { prepareAdoption } from '../../migration/adoption/prepare-adoption.ts';
 import { prepareHandBack } from '../../migration/adoption/prepare-hand-back.ts';
+import { differencesAround } from '../../migration/differences.ts';
 import { requireStartable } from '../../node/checks/check-node.ts';
+import { hasPlugins } from '../../node/checks/check-plugins.ts';
 import { type ConfiguredNode, readConfiguredNode } from '../../node/configured-node.ts';
+import { writesLogFiles } from '../../node/habits/log-files.ts';
 import { rollingHandBack } from '../../node/rolling-hand-back.ts';
 import { refuseChangedDirectories } from '../../node/storage/changed-directories.ts';
 import type { CliContext } from '../cli-context.ts';
@@ -15,6 +18,7 @@ import { OVERRIDE } from '../config-options.ts';
 import { confirm, YES } from '../confirm.ts';
 import { argument, option, outputFormat } from '../options.ts';
 import { adoptionReport } from './adoption-report.ts';
+import { differenceLines } from './differences-text.ts';
 import { handBackReport, withRunningNode } from './hand-back-report.ts';
 import { checkStatusOptions, STATUS_OPTIONS, showMigrationStatus } from './status-command.ts';
 import type { StepReport } from './step-report.ts';
@@ -51,10 +55,24 @@ async function adopt(io: CliIo, options: AdoptCommandOptions, configured: Config
     requireStartable(io, { ...configured, clusterId }, 'adopt');
   const adoption = await prepareAdoption(io, target, { ...mode, checkStartable });
   const report = adoptionReport(adoption, target, mode);
-  if (mode.dryRun) return report;
+  if (mode.dryRun) return withDifferences(report, target);
   await confirmStep(io, options, report);
   await adoption.carryOut();
   return report;
+}
+
+function withDifferences(report: StepReport, { node, broker }: Target): StepReport {
+  const differences = differencesAround({
+    hasBroker: broker !== null,
+    hasAuthorizer: node.security.authorizer !== 'roles',
+    hasPlugins: hasPlugins(node),
+    writesLogFiles: writesLogFiles(process.env),
+  });
+  return {
+    ...report,
+    data: { ...report.data, differences },
+    lines: [...report.lines, ...differenceLines(differences)],
+  };
 }
 
 async function handBack(io: CliIo, options: AdoptCommandOptions, configured: ConfiguredNode): Promise<StepReport> {

@@ -11,7 +11,6 @@ import {
 import type { NewStandIn } from '../../migration/adoption/prepare-stand-in.ts';
 import type { KafkaMetadata } from '../../migration/kafka-files/kafka-metadata.ts';
 import { nodeLines } from '../storage/state-text.ts';
-import { metricsLines } from './metrics-text.ts';
 import { type StepReport, waitLine } from './step-report.ts';
 
 const ORIGIN_NOTES: Readonly<Record<PreparedConversion['origin'], readonly string[]>> = {
@@ -53,7 +52,6 @@ function conversionReport(adoption: PreparedConversion, target: Target, mode: Mo
   const lines = [
     ...facts,
     `Quorate's controller ${continues} with this metadata in ${dir}. Kafka's own files ${are} kept in ${kept}.`,
-    ...metricsLines(target.node, target.broker !== null),
   ];
   if (!dryRun) lines.push(startLine(target, mode));
   if (kafkaPid !== null) lines.push(`${runningText(kafkaPid)} Stop it before you adopt the node.`);
@@ -65,11 +63,11 @@ function conversionReport(adoption: PreparedConversion, target: Target, mode: Mo
 }
 
 function standInReport({ found, kafkaPid, takesOverBecause }: NewStandIn, target: Target, mode: Mode): StepReport {
-  const { node, broker, file } = target;
+  const { node, file } = target;
   const { dryRun } = mode;
   const takesOver = takesOverBecause !== null;
   const facts = nodeLines(node.nodeId, found.clusterId, found);
-  const lines = [...facts, ...outcomeLines(target, takesOverBecause, dryRun), ...metricsLines(node, broker !== null)];
+  const lines = [...facts, ...outcomeLines(target, takesOverBecause, dryRun)];
   if (!dryRun) lines.push(startLine(target, mode), waitLine(file));
   if (kafkaPid !== null) {
     const status = `${adoptCommand(file, '--status')} --id ${node.nodeId}`;

@@ -8,6 +8,7 @@ import { usageError } from '../../base/common-errors.ts';
 import { sentence } from '../../base/text/sentences.ts';
 import { clientCredentials } from '../../client/credentials.ts';
 import { addressText, parseAddress } from '../../config/address.ts';
+import { differencesAround } from '../../migration/differences.ts';
 import { runShadow } from '../../migration/shadow/run-shadow.ts';
 import { defaultNode, shadowConfig } from '../../migration/shadow/shadow-config.ts';
 import { noSpareTexts, yesText } from '../../migration/status/migration-words.ts';
@@ -18,6 +19,7 @@ import { type OptionsOf, runs } from '../command.ts';
 import { EXIT_CODES } from '../exit-codes.ts';
 import { listenAddress } from '../node/controller-command.ts';
 import { NODE, option } from '../options.ts';
+import { differenceLines } from './differences-text.ts';
 import { NO_SPARE_LABEL, VERDICT_LABEL } from './status-text.ts';
 
 /** Not the usual ports of a node, so that a shadow can run beside one. */
@@ -50,17 +52,21 @@ async function run(context: CliContext, options: OptionsOf<typeof SHADOW>): Prom
   const controllers = named.map((text) => must(parseAddress(text), 'the option must have checked its addresses'));
   const { listen = DEFAULT_LISTEN, http = DEFAULT_HTTP, clusterId = null } = options;
   const node = options.config === undefined ? defaultNode() : readNode(io, options);
+  const differences = differencesAround(null);
+  // The verdict is printed whenever it changes, but the list only once.
+  const unprinted = [...differenceLines(differences)];
+  const linesOf = (verdict: MigrationVerdict): string[] => [...verdictLines(verdict), ...unprinted.splice(0)];
   const end = await runShadow(io, {
     config: shadowConfig(node, { listen, http, clusterId }),
     controllers,
     credentials: await clientCredentials(options, null),
     timeoutMs: 1000 * (options.timeout ?? DEFAULT_TIMEOUT_SECONDS),
     checksOnly: options.check === true,
-    report: (verdict) => context.printItem(verdict, () => verdictLines(verdict).join('\n')),
+    report: (verdict) => context.printItem({ ...verdict, differences }, () => linesOf(verdict).join('\n')),
   });
   if (end.kind === 'takenOver')
     io.err("Quorate's controllers have taken over, so this shadow ends. Use their console from now on.\n");
-  if (end.kind === 'checked') context.print(end.verdict, () => verdictLines(end.verdict));
+  if (end.kind === 'checked') context.print({ ...end.verdict, differences }, () => linesOf(end.verdict));
   if (end.kind === 'failed' || (end.kind === 'checked' && !end.verdict.canMove)) context.exitWith(EXIT_CODES.unhealthy);
 }
 

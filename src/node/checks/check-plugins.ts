@@ -36,3 +36,7 @@ async function tryService(jvm: PluginJvm, spec: ServiceSpec): Promise<Finding> {
     return problem('plugins', thrown.message);
   }
 }
+
+export function hasPlugins(config: NodeConfig): boolean {
+  return KINDS.some((servicesOf) => servicesOf(config).length > 0);
+}

@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import { beforeEach, describe, expect, onTestFinished, test } from 'vitest';
+import { beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { lockDirectory } from '../../../src/engine/storage/directory-lock.ts';
 import { freePorts } from '../../e2e/cluster.ts';
 import { scratchForEachTest } from '../../fixtures/scratch.ts';
@@ -31,6 +31,15 @@ describe.each([
       out: expect.stringMatching(/would continue[\s\S]*This node is running \(process \d+\)/),
     });
     expect((await run(['adopt', '--back', node.file])).exitCode).not.toBe(0);
+  });
+
+  test('learns from a dry run what will differ on a node like it', async () => {
+    const dryRun = async (...more: string[]) => (await run(['adopt', '--dry-run', node.file, ...flags, ...more])).out;
+    expect(await dryRun()).toMatch(/What will differ.*set LOG_DIR.*combined node/s);
+    vi.stubEnv('LOG_DIR', dir);
+    const { differences } = JSON.parse(await dryRun('--json'));
+    expect(differences.join()).toContain('kafka-dump-log');
+    expect(differences.join()).not.toMatch(/set LOG_DIR|without a broker|denials/);
   });
 
   test('is described only once without a terminal, on its way in and back', async () => {
