@@ -21,6 +21,7 @@ const JARS = {
   'config-agent': { release: 11, agent: 'quorate.ConfigAgent' },
   'tls-reload': {},
   host: {},
+  providers: { uses: ['host'] },
   policies: { uses: ['host'] },
   authorization: { uses: ['host'] },
 };

@@ -112,7 +112,7 @@ export function parseConfig(file: string, text: string, host: HostEnvironment = 
 }
 
 function finishKafka(input: KafkaInput, host: HostEnvironment): LoadedConfig {
-  const file = openKafkaFile(input, host);
+  const file = openKafkaFile(input, host, { mayStartJava: true });
   const [topic, configs] = [file.value(POLICY_KEYS.topic), file.value(POLICY_KEYS.configs)];
   const load = (from: KafkaFile): LoadedConfig => finish(readKafkaConfig(from, host), input.text ?? '', host);
   const loaded = load(file);

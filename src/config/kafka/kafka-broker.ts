@@ -74,7 +74,7 @@ export function readKafkaBroker(
   text: string | null,
   host: HostEnvironment,
 ): KafkaBroker | null {
-  const file = openKafkaFile({ name, text, bytes }, host);
+  const file = openKafkaFile({ name, text, bytes }, host, { mayStartJava: true });
   if (!file.isForBroker) return null;
   const hasController = file.list('process.roles').includes('controller');
   const listeners = readBrokerListeners(file, hasController);

@@ -34,7 +34,7 @@ export function readKafkaClient(path: string, environment: Environment): KafkaCl
     throw new QuorateError('INVALID_ARGUMENT', `cannot read ${path}: ${messageOf(thrown)}`);
   }
   const properties = readProperties(fileText(bytes, 'latin1') ?? '').map((each) => ({ ...each, variable: null }));
-  const file = new KafkaFile(path, properties, environment);
+  const file = new KafkaFile(path, properties, environment, { mayStartJava: true });
   findStores(file, process.cwd());
   const protocol = (file.value('security.protocol') ?? 'PLAINTEXT').toUpperCase();
   if (!PROTOCOLS.includes(protocol))

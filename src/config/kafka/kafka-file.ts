@@ -15,6 +15,7 @@ import {
 } from '../config-problem.ts';
 import { ENVIRONMENT } from '../environment/environment-source.ts';
 import type { Environment } from '../environment/placeholders.ts';
+import type { ProviderSource } from './java-providers.ts';
 import { IGNORED_KEYS_KEY, imageVariableOf } from './kafka-keys.ts';
 import { fillKafkaValue, type KafkaValue, wholeFile } from './kafka-providers.ts';
 import type { VariableProperty } from './kafka-variables.ts';
@@ -23,6 +24,8 @@ import { trimLikeJava } from './properties-text.ts';
 const REPLACED_BY_QUORATE =
   'has a placeholder without a provider, which Quorate replaces but Kafka keeps as text; to have both replace it, name a provider from config.providers, without spaces';
 
+export type ReadOptions = Partial<Pick<ProviderSource, 'mayStartJava'>>;
+
 export class KafkaFile {
   readonly problems: ConfigProblem[] = [];
   readonly warnings: ConfigProblem[] = [];
@@ -30,13 +33,20 @@ export class KafkaFile {
   readonly ignored: readonly string[] = [];
   readonly environment: Environment;
   readonly #file: string;
+  readonly #mayStartJava: boolean;
   readonly #properties: Map<string, VariableProperty>;
   /** Values with placeholders replaced, added when they are first read; null: a placeholder could not be replaced. */
   readonly #filled = new Map<string, KafkaValue | null>();
   /** Path in the shape of cluster.yaml → the key that its value comes from. */
   readonly #setBy = new Map<string, string>();
 
-  constructor(file: string, properties: readonly VariableProperty[], environment: Environment) {
+  constructor(
+    file: string,
+    properties: readonly VariableProperty[],
+    environment: Environment,
+    { mayStartJava = false }: ReadOptions = {},
+  ) {
+    this.#mayStartJava = mayStartJava;
     this.#file = file;
     this.environment = environment;
     this.#properties = new Map(properties.map((property) => [property.key, property]));
@@ -94,10 +104,10 @@ export class KafkaFile {
     return value === '' ? null : value;
   }
 
-  /** False if the value needs a provider that only Kafka has. */
+  /** False if the value needs a Java provider that has not been started. */
   canRead(key: string): boolean {
     const property = this.#properties.get(key);
-    return property === undefined || !('problem' in this.#resolve(property));
+    return property === undefined || !('problem' in this.#resolve(property, false));
   }
 
   /** The file from which a provider reads the whole value; null: the value has another source. */
@@ -180,7 +190,7 @@ export class KafkaFile {
     const property = this.#properties.get(key);
     if (property === undefined || !property.value.includes('${')) return property?.value ?? null;
     if (!this.#filled.has(key)) {
-      const filled = this.#resolve(property);
+      const filled = this.#resolve(property, this.#mayStartJava);
       if ('problem' in filled) this.refuse(key, filled.problem);
       else if (filled.unfilled !== undefined) this.warn(key, filled.unfilled);
       else if (filled.forKafka !== property.value) this.warn(key, REPLACED_BY_QUORATE);
@@ -189,8 +199,8 @@ export class KafkaFile {
     return this.#filled.get(key)?.text ?? null;
   }
 
-  #resolve(property: VariableProperty): KafkaValue | { readonly problem: string } {
-    return fillKafkaValue(property, (name) => this.#raw(name), this.environment);
+  #resolve(property: VariableProperty, mayStartJava: boolean): KafkaValue | { readonly problem: string } {
+    return fillKafkaValue(property, { written: this.#properties, environment: this.environment, mayStartJava });
   }
 
   #raw(key: string): string | null {

@@ -6,7 +6,7 @@ import { isUtf8Text, readAsLatin1 } from '../file-text.ts';
 import { type HostEnvironment, workingDirectoryOf } from '../host-environment.ts';
 import { isImageConfiguration, readImageVariables, unusedVariablesWarning } from './image-variables.ts';
 import { findStores } from './kafka-directories.ts';
-import { KafkaFile } from './kafka-file.ts';
+import { KafkaFile, type ReadOptions } from './kafka-file.ts';
 import { DIRECTORY_KEYS } from './kafka-keys.ts';
 import { kafkaProperties, overrideProperties, setByVariable, type VariableProperty } from './kafka-variables.ts';
 import { readProperties } from './properties-text.ts';
@@ -21,7 +21,7 @@ export interface KafkaInput {
 }
 
 /** Later sources override earlier ones: the file, `KAFKA_…`, `QUORATE_…`, `--override`. */
-export function openKafkaFile(input: KafkaInput, host: HostEnvironment): KafkaFile {
+export function openKafkaFile(input: KafkaInput, host: HostEnvironment, options?: ReadOptions): KafkaFile {
   const { name, text } = input;
   const written = writtenProperties(input);
   const isImage = isImageConfiguration(name, host);
@@ -34,7 +34,7 @@ export function openKafkaFile(input: KafkaInput, host: HostEnvironment): KafkaFi
     ...(own !== null && 'id' in own ? [setByVariable(own.variable, 'node.id', String(own.id))] : []),
     ...overrideProperties(host.overrides ?? []),
   ];
-  const file = new KafkaFile(name, properties, host.environment);
+  const file = new KafkaFile(name, properties, host.environment, options);
   file.problems.push(...(image?.problems ?? []));
   file.warnings.push(...(image?.warnings ?? []));
   const unused = isImage ? null : unusedVariablesWarning(name, text ?? '', properties, host);

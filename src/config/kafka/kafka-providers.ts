@@ -1,7 +1,7 @@
 /**
  * Reads values that are stored outside of a Kafka file: `${alias:path:key}`, where config.providers names the alias.
- * Kafka's own three providers are supported: environment variables, a .properties file, a directory with one file for
- * each value.
+ * Kafka's own three providers are built in: environment variables, a .properties file, a directory with one file for
+ * each value. Others run in Java.
  *
  * Without a provider, a placeholder stays text, as in Kafka. But files written for Quorate may use the placeholders of
  * cluster.yaml, so these are replaced if their variable has a value.
@@ -11,6 +11,7 @@ import { join } from 'node:path';
 import { messageOf } from '../../base/error.ts';
 import { type Environment, type Filled, fromEnvironment } from '../environment/placeholders.ts';
 import { fileText } from '../file-text.ts';
+import { fromJavaProvider, type ProviderSource } from './java-providers.ts';
 import type { VariableProperty } from './kafka-variables.ts';
 import { readProperties } from './properties-text.ts';
 
@@ -32,9 +33,10 @@ const UNFILLED =
 
 export function fillKafkaValue(
   { value, variable }: VariableProperty,
-  lookup: Lookup,
-  environment: Environment,
+  source: ProviderSource,
 ): KafkaValue | { readonly problem: string } {
+  const { written, environment } = source;
+  const lookup: Lookup = (key) => written.get(key)?.value ?? null;
   // Kafka does not trim the names in this list.
   const listed = (lookup('config.providers') ?? '').split(',');
   const result = { text: '', forKafka: '' };
@@ -43,7 +45,8 @@ export function fillKafkaValue(
     const { alias, provider } = partsOf(inner ?? '', lookup);
     const isKafkas = provider !== null && listed.includes(alias);
     let found: Filled | null = null;
-    if (inner !== undefined && isKafkas) found = fromProvider(inner, lookup, environment);
+    if (inner !== undefined && isKafkas)
+      found = fromBuiltIn(inner, lookup, environment) ?? fromJavaProvider(alias, `\${${inner}}`, source);
     else if (inner !== undefined && variable === null) found = byOwnRules(dollar !== '', inner, lookup, environment);
     if (found !== null && 'problem' in found) return found;
     if (found === null && inner !== undefined) isComplete = false;
@@ -57,12 +60,15 @@ export function fillKafkaValue(
 /** Replaces a placeholder that Kafka would keep; null: it stays text. */
 function byOwnRules(isEscaped: boolean, inner: string, lookup: Lookup, environment: Environment): Filled | null {
   if (isEscaped) return { text: `\${${inner}}` };
-  if (partsOf(inner, lookup).provider !== null) return fromProvider(inner, lookup, environment);
+  const { alias, provider } = partsOf(inner, lookup);
+  const problem = `needs ${provider}, which Kafka would not start; add ${alias} to config.providers, without spaces`;
+  if (provider !== null) return fromBuiltIn(inner, lookup, environment) ?? { problem };
   const found = fromEnvironment(inner, environment);
   return 'text' in found ? found : null;
 }
 
-function fromProvider(inner: string, lookup: Lookup, environment: Environment): Filled {
+/** null: the provider needs Java. */
+function fromBuiltIn(inner: string, lookup: Lookup, environment: Environment): Filled | null {
   const { provider, path, key } = partsOf(inner, lookup);
   switch (provider) {
     case 'EnvVarConfigProvider': {
@@ -74,10 +80,8 @@ function fromProvider(inner: string, lookup: Lookup, environment: Environment): 
       return fromFile(path, (text) => readProperties(text).findLast((property) => property.key === key)?.value ?? null);
     case 'DirectoryConfigProvider':
       return fromFile(join(path, key), (text) => text);
-    default: {
-      const allowed = "Kafka's EnvVarConfigProvider, FileConfigProvider or DirectoryConfigProvider";
-      return { problem: `\${${inner}} needs ${provider}, which is not available; allowed: ${allowed}` };
-    }
+    default:
+      return null;
   }
 }
 

@@ -49,7 +49,7 @@ function secretsIn(value: unknown, key: string): readonly string[] {
 /** `file`: the broker's properties. The secrets include those of variables, and of the files of config providers. */
 export function brokerSettings(file: Uint8Array, environment: Environment): SplitSettings {
   const properties = new Map(readProperties(new TextDecoder().decode(file)).map((each) => [each.key, each]));
-  const lookup = (name: string): string | null => properties.get(name)?.value ?? null;
+  const source = { written: properties, environment, mayStartJava: false };
   const shown: NodeSetting[] = [];
   const secrets = Object.entries(environment).flatMap(([name, value = '']) => secretsOf(name, value));
   for (const [key, property] of properties) {
@@ -58,7 +58,7 @@ export function brokerSettings(file: Uint8Array, environment: Environment): Spli
     const isKey = isLikeKey(key) && (value !== '' || isKnownKey(key));
     if (isKey) shown.push({ name: shownKey(key), value: shownValue(key, value) });
     else secrets.push(...secretsOf('', key));
-    const filled = fillKafkaValue({ ...property, variable: null }, lookup, environment);
+    const filled = fillKafkaValue({ ...property, variable: null }, source);
     secrets.push(...secretsOf(key, 'text' in filled ? filled.text : value));
   }
   return { shown, secrets };
