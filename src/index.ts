@@ -7,7 +7,7 @@
 export { ERROR_NUMBERS, type ErrorCode, type Failure, QuorateError } from './base/error.ts';
 export type { Epoch, NodeId, Offset, OffsetAndEpoch } from './base/ids.ts';
 export type { BoundUse } from './base/limiter.ts';
-export type { NamedPassword, SaslMechanism, SaslUser } from './base/sasl.ts';
+export type { ClientLogin, JavaLogin, NamedPassword, SaslMechanism, SaslUser } from './base/sasl.ts';
 export type { Uuid } from './base/uuid.ts';
 export {
   AdminClient,

@@ -24,6 +24,7 @@ const JARS = {
   providers: { uses: ['host'] },
   policies: { uses: ['host'] },
   authorization: { uses: ['host'] },
+  logins: { uses: ['host', 'authorization'] },
 };
 
 const { values, positionals } = parseArgs({ options: { check: { type: 'boolean' } }, allowPositionals: true });

@@ -7,6 +7,7 @@ import { ChannelTls } from '../net/channel/channel-tls.ts';
 import { nameLookups } from '../net/channel/name-lookups.ts';
 import { OutgoingConnection } from '../net/kafka/outgoing-connection.ts';
 import type { KnownApiName, RequestFields, ResponseBody } from '../net/kafka/wire/apis.ts';
+import { prepareLogin } from '../net/sasl/prepare-login.ts';
 import { askAll } from './ask-all.ts';
 import { withoutLinkLocal } from './broker-addresses.ts';
 import { BrokerRejection, loginRejected, notAvailable } from './broker-errors.ts';
@@ -56,6 +57,7 @@ export class BrokerConnection {
       this.#address = address;
       for (const security of this.#attempts) {
         try {
+          await prepareLogin(security.user);
           return await this.#withTimeout(OutgoingConnection.open(security, address, CLIENT_ID, this.#ended.signal));
         } catch (thrown) {
           // If a further listener cannot be reached, the rejection at the first one says more.

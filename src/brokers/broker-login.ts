@@ -1,6 +1,6 @@
 /** Which brokers a query goes to, and how it connects to them. Types only. */
 import type { SecureContextOptions } from 'node:tls';
-import type { SaslUser } from '../base/sasl.ts';
+import type { ClientLogin } from '../base/sasl.ts';
 import type { Address } from '../config/address.ts';
 
 export interface BrokerAddress extends Address {
@@ -15,7 +15,7 @@ export interface BrokerLogin {
   /** null: in plain text. */
   readonly tls: { readonly context: SecureContextOptions; readonly checksHostName: boolean } | null;
   /** Tried in this order until the brokers accept one; empty: connect without a login. */
-  readonly users: readonly SaslUser[];
+  readonly users: readonly ClientLogin[];
   /** Set for a query that goes to every broker that registers (`broker-addresses.ts`). */
   readonly skipsLinkLocal?: true;
 }

@@ -4,7 +4,7 @@ import type { NodeConfig } from '../config/config.ts';
 import { hostEnvironmentOf } from '../config/host-environment.ts';
 import { loadInterBrokerLogin } from '../config/kafka/kafka-broker-login.ts';
 import type { KafkaClient } from '../config/kafka/kafka-client.ts';
-import { ownUser } from '../config/node-config.ts';
+import { ownLogin } from '../config/node-config.ts';
 import type { BrokerRegistration } from '../metadata/brokers.ts';
 import type { SecurityProtocol } from '../metadata/records.ts';
 import { tlsMaterialInUse } from '../net/tls/tls-source.ts';
@@ -48,7 +48,7 @@ export function loginWith({ brokerId: id, listeners }: Broker, credentials: Cred
  */
 export function controllerLogin(
   broker: Broker,
-  config: Pick<NodeConfig, 'file' | 'security' | 'overrides'>,
+  config: Pick<NodeConfig, 'file' | 'security' | 'overrides' | 'kafkaOriginals'>,
 ): BrokerLogin {
   let problem = `${config.file} has no login for a listener of this broker`;
   try {
@@ -61,7 +61,7 @@ export function controllerLogin(
   }
   const own = config.security.listeners.QUORATE;
   const tls = own.protocol === 'plaintext' ? null : own;
-  for (const credentials of [NO_CREDENTIALS, { tls, sasl: ownUser(config.security) }]) {
+  for (const credentials of [NO_CREDENTIALS, { tls, sasl: ownLogin(config) }]) {
     const login = loginWith(broker, credentials);
     if (login !== null) return login;
   }

@@ -68,9 +68,9 @@ const UNREACHABLE_AFTER_MS = 5000;
 
 /** The connection is made by the first command. */
 async function openAdmin({ bootstrap, timeoutMs, tls, sasl }: OpenAdminOptions): Promise<Admin> {
-  const { AdminClient } = await import('../client/admin-client.ts');
+  const { connectWithLogin } = await import('../client/admin-client.ts');
   const unreachableAfterMs = Math.min(UNREACHABLE_AFTER_MS, timeoutMs);
-  return AdminClient.connect({
+  return connectWithLogin({
     bootstrap,
     timeoutMs,
     unreachableAfterMs,

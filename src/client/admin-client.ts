@@ -10,6 +10,7 @@ import { type Failure, failure, QuorateError, succeeded, throwFailure } from '..
 import { type NodeId, type Offset, offset } from '../base/ids.ts';
 import type { BoundUse } from '../base/limiter.ts';
 import type { Acl, ScramMechanism } from '../metadata/security/security-records.ts';
+import { prepareLogin } from '../net/sasl/prepare-login.ts';
 import { newCredential } from '../net/sasl/scram-keys.ts';
 import type { VoterChange } from '../raft/membership/voter-changes.ts';
 import type { AuditFilter, AuditLogDescription } from '../schema/audit.ts';
@@ -467,3 +468,9 @@ export class AdminClient {
 }
 
 const LONGEST_TIMER_MS = 0x7fff_ffff;
+
+/** Like `AdminClient.connect`, but first waits for the start of a login in Java. */
+export async function connectWithLogin(options: AdminClientOptions): Promise<AdminClient> {
+  await prepareLogin(options.sasl ?? null);
+  return AdminClient.connect(options);
+}

@@ -2,7 +2,7 @@
  * The interface that commands use for the cluster. AdminClient of the client library implements it; tests use a fake
  * one.
  */
-import type { SaslUser } from '../base/sasl.ts';
+import type { ClientLogin } from '../base/sasl.ts';
 import type { AdminClient } from './admin-client.ts';
 import type { ClientTls } from './client-tls.ts';
 
@@ -11,7 +11,7 @@ export interface ClientCredentials {
   /** null: plain text. */
   readonly tls: ClientTls | null;
   /** null: no password login. */
-  readonly sasl: SaslUser | null;
+  readonly sasl: ClientLogin | null;
 }
 
 export interface OpenAdminOptions extends ClientCredentials {

@@ -1,6 +1,6 @@
 /** How a client secures its connections and logs in: with certificate files, and with a user and password. */
 import type { QuorateError } from '../base/error.ts';
-import type { SaslUser } from '../base/sasl.ts';
+import type { ClientLogin } from '../base/sasl.ts';
 import { ChannelTls } from '../net/channel/channel-tls.ts';
 import { TlsSource } from '../net/tls/tls-source.ts';
 
@@ -22,8 +22,8 @@ export interface ClientTls {
 export interface SecurityOptions {
   /** Certificates, if the controllers use TLS. Default: plain text. */
   readonly tls?: ClientTls;
-  /** User and password, if the controllers require a login (SASL). Default: none. */
-  readonly sasl?: SaslUser;
+  /** The login, if the controllers require one (SASL). Default: none. */
+  readonly sasl?: ClientLogin;
 }
 
 /** The security of one client's connections. */

@@ -3,6 +3,7 @@
 import { usageError } from '../base/common-errors.ts';
 import type { Sections } from '../config/config.ts';
 import { thisMachine } from '../config/host-environment.ts';
+import { ownJavaLogin, type WithLogin } from '../config/node-config.ts';
 import type { ClientCredentials } from './admin.ts';
 import type { ClientTls } from './client-tls.ts';
 
@@ -18,11 +19,11 @@ export interface CredentialOptions {
 /** `config` is the configuration with the addresses of the cluster; null: they come from the command line. */
 export async function clientCredentials(
   options: CredentialOptions,
-  config: Sections | null,
+  config: (Sections & WithLogin) | null,
 ): Promise<ClientCredentials> {
   const { tlsCa, tlsCert, tlsKey, commandConfig } = options;
   if (commandConfig === undefined)
-    return { tls: clientTls(options, config), sasl: config?.security.client.sasl ?? null };
+    return { tls: clientTls(options, config), sasl: config && (config.security.client.sasl ?? ownJavaLogin(config)) };
   if ([tlsCa, tlsCert, tlsKey].some((file) => file !== undefined))
     throw usageError('--command-config cannot be used with --tls-ca, --tls-cert or --tls-key');
   const { readKafkaClient } = await import('../config/kafka/kafka-client.ts');

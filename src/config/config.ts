@@ -117,18 +117,35 @@ export interface ListenerSecurity extends CertificateFiles {
   readonly protocol: ListenerProtocol;
   /** Whether those who connect to this listener require its certificate to name the host. */
   readonly checkHostName: boolean;
-  /** Password logins; null: none. */
+  /** Logins; null: none. */
   readonly sasl: SaslConfig | null;
 }
 
-/** Password logins of a listener, as in Kafka (SASL). */
+export function asksForCertificate({ protocol, sasl }: ListenerSecurity): boolean {
+  return protocol === 'mtls' || sasl?.needsCertificate === true;
+}
+
+/** The logins of a listener, as in Kafka (SASL). */
 export interface SaslConfig {
-  /** The mechanisms that clients may use; at least one. */
+  /** The mechanisms that the controller checks by itself. Without `java` there is at least one. */
   readonly mechanisms: readonly SaslMechanism[];
-  /** The user as which this controller logs in to others; null: there are no others. */
+  /** The user as which this controller logs in to others; null: there are no others, or it logs in by Java. */
   readonly controller: SaslUser | null;
   /** Users for PLAIN. Users for SCRAM are in the cluster's metadata. */
   readonly users: readonly NamedPassword[];
+  /** Only for a Kafka file: a client needs a trusted certificate before it may log in. */
+  readonly needsCertificate?: true | undefined;
+  /** Only for a Kafka file: the logins that Kafka's classes check. */
+  readonly java?: JavaMechanisms | undefined;
+}
+
+/** The mechanisms of a listener that need Java. */
+export interface JavaMechanisms {
+  /** The listener's name in the file. */
+  readonly listener: string;
+  readonly mechanisms: readonly string[];
+  /** The one by which the nodes log in; null: none of them. */
+  readonly ofNodes: string | null;
 }
 
 /** Certificate and login of the command-line tools. */

@@ -1,10 +1,11 @@
 /** Extracts the settings of one node from the configuration of a cluster. */
 import { QuorateError } from '../base/error.ts';
 import type { NodeId } from '../base/ids.ts';
-import type { SaslUser } from '../base/sasl.ts';
+import type { ClientLogin, JavaLogin } from '../base/sasl.ts';
 import type { Endpoint } from '../raft/membership/voters.ts';
 import { type Address, addressText, isLoopbackHost, isWildcardHost } from './address.ts';
 import {
+  asksForCertificate,
   type Config,
   type ControllerConfig,
   type NodeConfig,
@@ -61,10 +62,18 @@ export function ownIdOf(config: Config): NodeId | null {
   return config.nodeId ?? config.ownNodeId;
 }
 
-/** The user as which a controller logs in to others; null: it uses its certificate, or no login. */
-export function ownUser({ listeners }: SecurityConfig): SaslUser | null {
-  const { protocol, sasl } = listeners.QUORATE;
-  return protocol === 'mtls' ? null : (sasl?.controller ?? null);
+export type WithLogin = Pick<Config, 'file' | 'security' | 'kafkaOriginals'>;
+
+/** How a controller logs in to others; null: it uses its certificate, or no login. */
+export function ownLogin(config: WithLogin): ClientLogin | null {
+  const { protocol, sasl } = config.security.listeners.QUORATE;
+  return protocol === 'mtls' ? null : (sasl?.controller ?? ownJavaLogin(config));
+}
+
+/** null: the nodes' mechanism needs no Java. */
+export function ownJavaLogin({ file, security, kafkaOriginals: properties }: WithLogin): JavaLogin | null {
+  const java = security.listeners.QUORATE.sasl?.java;
+  return java?.ofNodes && properties ? { mechanism: java.ofNodes, file, listener: java.listener, properties } : null;
 }
 
 function isOwnAddress({ host, port }: Address, endpoints: readonly Endpoint[], ports: readonly PortConfig[]): boolean {
@@ -102,5 +111,5 @@ export function certificatePurposes(
   { names, security }: Pick<PortConfig, 'names' | 'security'>,
 ): readonly ('server' | 'client')[] {
   const hasPeers = controllers.length > 1 || bootstrapServers.length > 0;
-  return hasPeers && names.includes(QUORATE) && security.protocol === 'mtls' ? ['server', 'client'] : ['server'];
+  return hasPeers && names.includes(QUORATE) && asksForCertificate(security) ? ['server', 'client'] : ['server'];
 }

@@ -15,6 +15,7 @@ import {
   LISTENER_PROTOCOLS,
   METRICS_COMPAT,
   QUORATE,
+  type SaslConfig,
   SECRET_KEYS,
   type Sections,
 } from './config.ts';
@@ -135,18 +136,28 @@ const saslUser = section({ mechanism: mechanism.default('PLAIN'), ...namedPasswo
   .nullable()
   .default(null);
 const MECHANISMS_ALLOWED = `a list of ${SASL_MECHANISMS.join(', ')}`;
-const listenerSecurity = optionalSection({
-  protocol: oneOf(LISTENER_PROTOCOLS).default('plaintext'),
-  ...certificateFiles,
-  checkHostName: trueOrFalse(true),
-  sasl: section({
-    mechanisms: z.array(mechanism, MECHANISMS_ALLOWED).min(1, MECHANISMS_ALLOWED),
-    controller: saslUser,
-    users: z.array(section(namedPassword), 'a list of users, each with name and password').default([]),
-  })
-    .nullable()
-    .default(null),
-});
+const mechanisms = z.array(mechanism, MECHANISMS_ALLOWED);
+const passwordLogins = {
+  mechanisms: mechanisms.min(1, MECHANISMS_ALLOWED),
+  controller: saslUser,
+  users: z.array(section(namedPassword), 'a list of users, each with name and password').default([]),
+};
+
+function kafkaLogins() {
+  const java = { listener: z.string(), mechanisms: z.array(z.string()), ofNodes: z.string().nullable().default(null) };
+  const needsCertificate = z.literal(true).optional();
+  return section({ ...passwordLogins, mechanisms, needsCertificate, java: section(java).optional() });
+}
+
+function listenerSection(kind: FileKind) {
+  const sasl: z.ZodType<SaslConfig> = kind === 'yaml' ? section(passwordLogins) : kafkaLogins();
+  return optionalSection({
+    protocol: oneOf(LISTENER_PROTOCOLS).default('plaintext'),
+    ...certificateFiles,
+    checkHostName: trueOrFalse(true),
+    sasl: sasl.nullable().default(null),
+  });
+}
 
 /** Principals with a role. At most one `*` is allowed, to avoid ambiguity. */
 function principalsWith(role: Role): z.ZodType<readonly string[]> {
@@ -190,6 +201,7 @@ function controllerEntry(kind: FileKind) {
 }
 
 function clusterFile(kind: FileKind) {
+  const listenerSecurity = listenerSection(kind);
   return section({
     clusterId: text("the cluster's id, as `quorate storage random-uuid` makes one").nullable().default(null),
     controllers: z.array(controllerEntry(kind), 'a list of controllers').min(1, 'a list of at least one controller'),

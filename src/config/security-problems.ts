@@ -122,7 +122,7 @@ function given(files: CertificateFiles): string[] {
 function saslProblems(security: SecurityConfig, hasOthers: boolean): ConfigProblem[] {
   const { listeners, client } = security;
   const { sasl, protocol } = listeners.QUORATE;
-  const needsPassword = sasl !== null && protocol !== 'mtls';
+  const needsPassword = sasl !== null && protocol !== 'mtls' && !(sasl.controller === null && sasl.java?.ofNodes);
   return [
     ...Object.entries(listeners).flatMap(([name, { sasl: each }]) =>
       each === null ? [] : loginProblems(each, ['security', 'listeners', name, 'sasl']),
@@ -139,7 +139,7 @@ function saslProblems(security: SecurityConfig, hasOthers: boolean): ConfigProbl
   ];
 }
 
-function loginProblems({ mechanisms, controller, users }: SaslConfig, path: ConfigPath): ConfigProblem[] {
+function loginProblems({ mechanisms, controller, users, java }: SaslConfig, path: ConfigPath): ConfigProblem[] {
   const problems: ConfigProblem[] = [];
   if (mechanisms.includes('PLAIN') && users.length === 0 && controller === null)
     problems.push(
@@ -151,7 +151,7 @@ function loginProblems({ mechanisms, controller, users }: SaslConfig, path: Conf
       problems.push(problem([...path, 'users', index, 'name'], `${name} appears twice; allowed: each name once`));
   if (controller === null) return problems;
   const { mechanism, name, password } = controller;
-  if (!mechanisms.includes(mechanism)) {
+  if (!mechanisms.includes(mechanism) && !java?.mechanisms.includes(mechanism)) {
     const why = `is ${mechanism}, which this listener does not accept; allowed: ${mechanisms.join(', ')}`;
     problems.push(problem([...path, 'controller', 'mechanism'], why));
   }

@@ -293,6 +293,11 @@ export class ControllerCore {
     if (this.#term !== null && state.brokers.get(brokerId) !== undefined) sessions.noteFetch(brokerId, nowMs);
   }
 
+  /** Notes that this controller cannot check a login, which may be a broker's. */
+  noteLoginOutage(nowMs: number): void {
+    this.#context.sessions.loginOutageMs = nowMs;
+  }
+
   /** Notes which topics get the most messages on this node, the busiest first. */
   noteBusyTopics(names: readonly string[]): void {
     this.#context.busyTopics.note(names);

@@ -6,11 +6,13 @@
  * 3. After a failure, or when another program answers, no older connection to that address is used again.
  */
 import { messageOf, QuorateError, systemCodeOf } from '../base/error.ts';
+import { isJavaLogin } from '../base/sasl.ts';
 import { type Address, addressText } from '../config/address.ts';
 import type { ChannelTls } from '../net/channel/channel-tls.ts';
 import { OutgoingConnection } from '../net/kafka/outgoing-connection.ts';
 import { BLOCKED_FEATURE, type PeerProgram } from '../net/kafka/peer-program.ts';
 import type { ApiName, KnownApiName, RequestFields, ResponseBody } from '../net/kafka/wire/apis.ts';
+import { prepareLogin } from '../net/sasl/prepare-login.ts';
 
 /** Why there is no response. */
 export interface LinkFailure {
@@ -107,6 +109,11 @@ export class KafkaConnections implements KafkaLink {
     timeoutMs: number,
     work: (connection: OutgoingConnection, isNew: boolean) => Promise<T>,
   ): Promise<T | LinkFailure> {
+    try {
+      if (isJavaLogin(this.#tls.user)) await prepareLogin(this.#tls.user);
+    } catch (thrown) {
+      return failureOf(address, thrown);
+    }
     if (this.#isClosed) return { failure: 'silent', message: `${address}: the connection was closed` };
     const pool = this.#pools.get(address) ?? { idle: [], busy: new Set() };
     this.#pools.set(address, pool);

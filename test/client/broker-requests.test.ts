@@ -26,7 +26,8 @@ afterEach(() => {
 
 async function usersSent(options: BrokerQueryOptions): Promise<readonly string[]> {
   const names: string[] = [];
-  const ask = async ({ users }: BrokerLogin): Promise<never> => names.push(...users.map(({ name }) => name)) as never;
+  const ask = async ({ users }: BrokerLogin): Promise<never> =>
+    names.push(...users.map((user) => ('name' in user ? user.name : user.file))) as never;
   const io: BrokerClientAccess = { openBrokers: async () => ({ ask }) };
   const listeners = [{ name: 'CLIENT', host: 'b', port: 9092, securityProtocol: 'SASL_PLAINTEXT' }] as const;
   await requestConfigs(io, options, [brokerDescription({ listeners })], { resources: [], names: [] });

@@ -6,9 +6,12 @@ import { fileURLToPath } from 'node:url';
 import { Worker } from 'node:worker_threads';
 import { errorOf, QuorateError } from '../../base/error.ts';
 import { packageFile } from '../../base/package-files.ts';
+import { isJavaLogin } from '../../base/sasl.ts';
+import { prepareLogin } from '../../net/sasl/prepare-login.ts';
 import type { BrokerLogin } from '../broker-login.ts';
 import { RunningQueries } from '../running-queries.ts';
 import type { BrokerReader } from './broker-reader.ts';
+import { serveLogin } from './thread-login.ts';
 import type { ConsoleQuery, WorkerRequest, WorkerResult } from './thread-messages.ts';
 
 /** Built by `tools/program.config.mjs`. */
@@ -35,16 +38,19 @@ export class BrokerThread {
     query: K,
     args: Parameters<BrokerReader[K]>[0],
   ): Promise<Awaited<ReturnType<BrokerReader[K]>>> {
-    const response = await this.#exchange({ id: ++this.#lastId, login, query, args });
+    for (const user of login.users.filter(isJavaLogin)) await prepareLogin(user);
+    const response = await this.#exchange(login, { id: ++this.#lastId, query, args });
     if ('failure' in response) throw errorOf(response.failure);
     return response.result as Awaited<ReturnType<BrokerReader[K]>>;
   }
 
-  async #exchange(request: WorkerRequest): Promise<WorkerResult> {
+  async #exchange(login: BrokerLogin, request: Omit<WorkerRequest, 'login'>): Promise<WorkerResult> {
     const askedMs = performance.now();
     const send = (resolve: (result: WorkerResult) => void): void => {
       this.#waiting.set(request.id, resolve);
-      this.#start().postMessage(request);
+      const users = login.users.map((user) => (isJavaLogin(user) ? serveLogin(user) : user));
+      const ports = users.flatMap((user) => ('port' in user ? [user.port] : []));
+      this.#start().postMessage({ ...request, login: { ...login, users } } satisfies WorkerRequest, ports);
     };
     try {
       return await this.#running.run(() => new Promise(send));

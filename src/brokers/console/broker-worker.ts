@@ -1,15 +1,15 @@
 /** Runs in the console's thread. Each query has its own connections, with the login of the user who asks. */
 
 import type { ConnectionOptions } from 'node:tls';
-import { parentPort } from 'node:worker_threads';
+import { MessageChannel, parentPort } from 'node:worker_threads';
+import type { SASLOptions } from '@platformatic/kafka';
 import { QuorateError } from '../../base/error.ts';
 import { checkHost } from '../../net/tls/host-check.ts';
 import { BrokerRejection, loginRejected, notAvailable } from '../broker-errors.ts';
-import type { BrokerLogin } from '../broker-login.ts';
 import { BrokerReader } from './broker-reader.ts';
 import { improveDecompression } from './decompression.ts';
 import { LibraryConnections } from './library-connections.ts';
-import type { WorkerRequest, WorkerResult } from './thread-messages.ts';
+import type { LoginRequest, LoginStep, WorkerLogin, WorkerRequest, WorkerResult } from './thread-messages.ts';
 
 improveDecompression();
 parentPort?.on('message', (request: WorkerRequest) => {
@@ -24,22 +24,49 @@ async function execute({ id, login, query, args }: WorkerRequest): Promise<Worke
   } catch (thrown) {
     const { code, message } = translateError(thrown);
     return { id, failure: { code, message } };
+  } finally {
+    for (const user of login.users) if ('port' in user) user.port.close();
   }
 }
 
-function tlsOptions({ context, checksHostName }: NonNullable<BrokerLogin['tls']>): ConnectionOptions {
+function tlsOptions({ context, checksHostName }: NonNullable<WorkerLogin['tls']>): ConnectionOptions {
   return { ...context, checkServerIdentity: checksHostName ? checkHost : () => undefined };
 }
 
+function saslOptions(user: WorkerLogin['users'][number]): SASLOptions {
+  if (!('port' in user)) return { mechanism: user.mechanism, username: user.name, password: user.password };
+  return {
+    // The library rejects a mechanism that it does not know.
+    mechanism: user.mechanism as SASLOptions['mechanism'],
+    authenticate(_mechanism, connection, send, _user, _password, _token, done) {
+      const { port1: steps, port2: port } = new MessageChannel();
+      let last: Parameters<typeof done>[1];
+      const finish = (error: Error | null): void => {
+        steps.close();
+        done(error, last);
+      };
+      steps.on('message', (step: LoginStep) => {
+        if (step.kind !== 'send') return finish(step.kind === 'done' ? null : notAvailable(step.why));
+        send(connection, Buffer.from(step.bytes), (error, response) => {
+          last = response;
+          if (error) finish(error);
+          else steps.postMessage(response?.authBytes);
+        });
+      });
+      user.port.postMessage({ host: connection.host ?? '', port } satisfies LoginRequest, [port]);
+    },
+  };
+}
+
 async function withConnections<T>(
-  login: BrokerLogin,
+  login: WorkerLogin,
   ask: (connections: LibraryConnections) => Promise<T>,
 ): Promise<T> {
   const attempts = login.users.length === 0 ? [null] : login.users;
   for (const [index, user] of attempts.entries()) {
     const connections = new LibraryConnections(login.brokers, {
       ...(login.tls !== null && { tls: tlsOptions(login.tls) }),
-      ...(user !== null && { sasl: { mechanism: user.mechanism, username: user.name, password: user.password } }),
+      ...(user !== null && { sasl: saslOptions(user) }),
     });
     try {
       return await ask(connections);

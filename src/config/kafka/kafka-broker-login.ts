@@ -1,6 +1,6 @@
 /** Reads from a Kafka server's .properties file how its broker connects to other brokers and to controllers. */
 
-import { isSaslMechanism, SASL_MECHANISMS, type SaslUser } from '../../base/sasl.ts';
+import { type ClientLogin, isSaslMechanism, type SaslUser } from '../../base/sasl.ts';
 import type { CertificateFiles } from '../config.ts';
 import { configError, problem, problemLines } from '../config-problem.ts';
 import { ENVIRONMENT } from '../environment/environment-source.ts';
@@ -20,11 +20,13 @@ import {
   readLogins,
   requireUser,
   serverSections,
+  tryLogins,
 } from './kafka-logins.ts';
 import { readHostCheck, readStores } from './kafka-stores.ts';
+import { hasJavaModule, javaLoginIn, KERBEROS, logsInByJava, missingModuleText } from './login-classes.ts';
 
 export interface InterBrokerLogin extends KafkaClient {
-  /** The listener that brokers use for each other. If that needs OAuth or Kerberos, one that has a password. */
+  /** The listener that brokers use for each other. If that needs Java, one that has a password comes first. */
   readonly listener: string;
   /** False if the file turns off the check of host names in certificates. */
   readonly checksHostName: boolean;
@@ -58,27 +60,38 @@ export function readInterBrokerLogin(
 /** Why the file has no login for Quorate, if brokers use OAuth or Kerberos among each other; null: it has one. */
 export function missingLoginWarning(file: KafkaFile): string | null {
   const listener = interBrokerListener(file);
-  if (listener === null || !needsJava(file, listener) || findUser(file, listener) !== null) return null;
+  if (listener === null || !needsJava(file, listener) || findLogin(file, listener) !== null) return null;
   const effect = "The controller may not learn the brokers' disk space, log ends and min.insync.replicas";
-  return problemLines(file.source(), [problem([MECHANISM_KEY], `${noLoginText(file)}. ${effect}`)]).join('');
+  return problemLines(file.source(), [problem([MECHANISM_KEY], `${noLoginText(file, listener)}. ${effect}`)]).join('');
 }
 
-/** Whether brokers log in to each other by a mechanism that Quorate lacks. */
+/** Whether brokers log in to each other by a mechanism that only Java has. */
 function needsJava(file: KafkaFile, listener: string): boolean {
   return protocolOf(file, listener).startsWith('SASL') && !isSaslMechanism(file.value(MECHANISM_KEY) ?? '');
 }
 
-function noLoginText(file: KafkaFile): string {
-  const way = `enable one of ${SASL_MECHANISMS.join(', ')} on a listener of the brokers, with username and password in its sasl.jaas.config`;
-  return `${mechanismText(file.value(MECHANISM_KEY))}, with which Quorate cannot log in to the brokers; ${way}`;
+function noLoginText(file: KafkaFile, listener: string): string {
+  const mechanism = file.value(MECHANISM_KEY);
+  const lacks = `${jaasKey(listener, mechanism ?? KERBEROS)} ${missingModuleText(mechanism ?? KERBEROS)}`;
+  return `${mechanismText(mechanism)}, but ${lacks}`;
 }
 
 /** Returns null after reporting a problem. */
 function otherLogin(file: KafkaFile, first: string, base: string): InterBrokerLogin | null {
-  const found = findUser(file, first);
+  const found = findLogin(file, first);
   if (found !== null) return { ...found, ...readTransport(file, found.listener, base) };
-  file.refuse(MECHANISM_KEY, noLoginText(file));
+  file.refuse(MECHANISM_KEY, noLoginText(file, first));
   return null;
+}
+
+/** A password comes first, because it needs no JVM. */
+function findLogin(
+  file: KafkaFile,
+  listener: string,
+): { readonly listener: string; readonly sasl: ClientLogin } | null {
+  const mechanism = file.value(MECHANISM_KEY) ?? KERBEROS;
+  const hasModule = hasJavaModule(tryLogins(file, listener, mechanism));
+  return findUser(file, listener) ?? (hasModule ? { listener, sasl: javaLoginIn(file, listener, mechanism) } : null);
 }
 
 /** The first user with a password in the login modules of the broker's listeners, beginning with `first`. */
@@ -86,11 +99,7 @@ function findUser(file: KafkaFile, first: string): { readonly listener: string; 
   const listeners = [first, ...brokerItems(file, 'listeners').map(listenerName)];
   for (const listener of listeners.filter((name) => protocolOf(file, name).startsWith('SASL'))) {
     for (const mechanism of file.list(mechanismsKey(file, listener)).filter(isSaslMechanism)) {
-      const problems = file.problems.length;
-      const logins = readLogins(file, jaasKey(listener, mechanism), serverSections(listener));
-      // An entry that only the broker can read is not an error.
-      file.problems.length = problems;
-      const user = logins === null ? null : loginUser(logins);
+      const user = loginUser(tryLogins(file, listener, mechanism));
       if (user !== null) return { listener, sasl: { mechanism, ...user } };
     }
   }
@@ -104,7 +113,7 @@ export interface ReplicaListener {
   readonly tls: CertificateFiles | null;
 }
 
-/** Like {@link loadInterBrokerLogin}, but also for a login that only Java has. */
+/** Like {@link loadInterBrokerLogin}, but also for a file without a usable login. */
 export function loadReplicaListener(name: string, host: HostEnvironment): ReplicaListener | null {
   const input = { name, ...(name === ENVIRONMENT ? { text: null } : readConfigFile(name)) };
   if (input.text !== null && !isKafkaFile(name, input.text)) return null;
@@ -131,7 +140,7 @@ export function readListenerLogin(
 ): Omit<InterBrokerLogin, 'listener'> {
   return {
     ...readTransport(file, listener, base),
-    sasl: protocolOf(file, listener).startsWith('SASL') ? readUser(file, listener, mechanismKey) : null,
+    sasl: protocolOf(file, listener).startsWith('SASL') ? readLogin(file, listener, mechanismKey) : null,
   };
 }
 
@@ -154,14 +163,16 @@ export function readListenerStores(file: KafkaFile, listener: string, base: stri
   return withPaths(stores, base);
 }
 
-function readUser(file: KafkaFile, listener: string, mechanismKey: string): SaslUser | null {
-  const mechanism = file.value(mechanismKey);
-  if (mechanism === null || !isSaslMechanism(mechanism)) {
-    file.refuse(mechanismKey, `${mechanismText(mechanism)}; Quorate can log in with ${SASL_MECHANISMS.join(', ')}`);
-    return null;
-  }
+function readLogin(file: KafkaFile, listener: string, mechanismKey: string): ClientLogin | null {
+  const mechanism = file.value(mechanismKey) ?? KERBEROS;
   const key = jaasKey(listener, mechanism);
   const logins = readLogins(file, key, serverSections(listener));
-  const user = logins === null ? null : requireUser(file, key, logins);
+  if (logins === null) return null;
+  if (logsInByJava(file, listener, mechanism, logins)) return javaLoginIn(file, listener, mechanism);
+  if (!isSaslMechanism(mechanism)) {
+    file.refuse(mechanismKey, `${mechanismText(file.value(mechanismKey))}, but ${key} ${missingModuleText(mechanism)}`);
+    return null;
+  }
+  const user = requireUser(file, key, logins);
   return user === null ? null : { mechanism, ...user };
 }

@@ -5,7 +5,7 @@
 
 import { readFileSync } from 'node:fs';
 import { messageOf, QuorateError } from '../../base/error.ts';
-import { isSaslMechanism, SASL_MECHANISMS, type SaslUser } from '../../base/sasl.ts';
+import { type ClientLogin, isSaslMechanism, SASL_MECHANISMS } from '../../base/sasl.ts';
 import type { CertificateFiles } from '../config.ts';
 import { configError, shown } from '../config-problem.ts';
 import type { Environment } from '../environment/placeholders.ts';
@@ -16,13 +16,14 @@ import { KafkaFile } from './kafka-file.ts';
 import { PROTOCOLS } from './kafka-keys.ts';
 import { mechanismText, readLogins, requireUser } from './kafka-logins.ts';
 import { readHostCheck, readStores } from './kafka-stores.ts';
+import { javaLoginIn, KERBEROS, logsInByJava, missingModuleText } from './login-classes.ts';
 import { readProperties } from './properties-text.ts';
 
 export interface KafkaClient {
   /** null: plain text. */
   readonly tls: (CertificateFiles & { readonly checkHostName?: boolean }) | null;
-  /** null: no login with a password. */
-  readonly sasl: SaslUser | null;
+  /** null: no login. */
+  readonly sasl: ClientLogin | null;
 }
 
 /** Throws INVALID_ARGUMENT. The message shows no passwords. */
@@ -41,7 +42,7 @@ export function readKafkaClient(path: string, environment: Environment): KafkaCl
     file.refuse('security.protocol', `is ${shown(protocol)}; allowed: ${PROTOCOLS.join(', ')}`);
   const client = {
     tls: protocol.endsWith('SSL') ? certificates(file, process.cwd()) : null,
-    sasl: protocol.startsWith('SASL') ? user(file) : null,
+    sasl: protocol.startsWith('SASL') ? login(file) : null,
   };
   if (file.problems.length > 0) throw configError(file.source(), file.problems);
   return client;
@@ -60,17 +61,12 @@ function certificates(file: KafkaFile, base: string): KafkaClient['tls'] {
   return { ...withPaths(files, base), checkHostName: readHostCheck(file).checkHostName };
 }
 
-function user(file: KafkaFile): SaslUser | null {
+function login(file: KafkaFile): ClientLogin | null {
   const mechanismKey =
     !file.isSet('sasl.mechanism') && file.isSet('sasl.mechanisms') ? 'sasl.mechanisms' : 'sasl.mechanism';
-  const mechanism = file.value(mechanismKey);
-  if (mechanism === null || !isSaslMechanism(mechanism)) {
-    const way = "Quorate's commands cannot log in by OAuth or Kerberos: see docs/security.md";
-    file.refuse(mechanismKey, `${mechanismText(mechanism)}; allowed: ${SASL_MECHANISMS.join(', ')} (${way})`);
-    return null;
-  }
+  const mechanism = file.value(mechanismKey) ?? KERBEROS;
   const key = 'sasl.jaas.config';
-  if (!file.isSet(key) && (file.isSet('sasl.username') || file.isSet('sasl.password'))) {
+  if (isSaslMechanism(mechanism) && !file.isSet(key) && (file.isSet('sasl.username') || file.isSet('sasl.password'))) {
     const [name, password] = [file.value('sasl.username'), file.value('sasl.password')];
     if (name !== null && password !== null) return { mechanism, name, password };
     file.refuse(
@@ -84,6 +80,12 @@ function user(file: KafkaFile): SaslUser | null {
   if (logins.modules.some(({ options }) => options.get('tokenauth') === 'true')) {
     const why = 'has tokenauth="true", but controllers accept delegation tokens only from Kafka\'s clients';
     file.refuse(key, `${why}; allowed: a user with a password`);
+    return null;
+  }
+  if (logsInByJava(file, null, mechanism, logins)) return javaLoginIn(file, null, mechanism);
+  if (!isSaslMechanism(mechanism)) {
+    const what = `${mechanismText(file.value(mechanismKey))}, but ${key} ${missingModuleText(mechanism)}`;
+    file.refuse(mechanismKey, `${what}; or else one of ${SASL_MECHANISMS.join(', ')} here`);
     return null;
   }
   const found = requireUser(file, key, logins);

@@ -3,7 +3,6 @@
  * class. If the key were ignored, the controller would start without the protection. So the operator has to write
  * something else, or to name the key in `quorate.ignored.keys`.
  */
-import { isSaslMechanism } from '../../base/sasl.ts';
 import { shown } from '../config-problem.ts';
 import type { KafkaFile } from './kafka-file.ts';
 import { AUTHORIZER_KEY, IGNORED_KEYS_KEY } from './kafka-keys.ts';
@@ -24,13 +23,6 @@ interface Guard {
   /** The key matters only if a listener of the controller has such a protocol. */
   readonly protocol?: RegExp;
 }
-
-/** These check only the tokens of OAUTHBEARER, which a controller never accepts. */
-const TOKEN_HANDLERS = [
-  'org.apache.kafka.common.security.oauthbearer.OAuthBearerValidatorCallbackHandler',
-  'org.apache.kafka.common.security.oauthbearer.secured.OAuthBearerValidatorCallbackHandler',
-  'io.strimzi.kafka.oauth.server.JaasServerOauthValidatorCallbackHandler',
-];
 
 const GUARDS: readonly Guard[] = [
   {
@@ -86,13 +78,6 @@ const GUARDS: readonly Guard[] = [
     why: 'Quorate uses the cipher suites of Node.js',
     protocol: /SSL/,
   },
-  {
-    key: 'sasl.server.callback.handler.class',
-    task: 'checks the passwords of clients',
-    instead: 'users in sasl.jaas.config (PLAIN), or in the metadata (SCRAM, quorate users add)',
-    known: ['org.apache.kafka.common.security.plain.internals.PlainServerCallbackHandler', ...TOKEN_HANDLERS],
-    protocol: /SASL/,
-  },
 ];
 
 /** Rejects such keys. `protocols`: those of the controller's listeners, by name. */
@@ -103,7 +88,7 @@ export function refuseGuards(file: KafkaFile, protocols: ReadonlyMap<string, str
     const guard = GUARDS.find(
       (each) => bare === each.key || (ofListener !== undefined && bare.endsWith(`.${each.key}`)),
     );
-    if (guard === undefined || isForOtherMechanism(bare, guard)) continue;
+    if (guard === undefined) continue;
     // A listener that has its own value does not use the one for all listeners.
     const isOverridden = (name: string): boolean =>
       guard.protocol !== undefined && file.has(`listener.name.${name}.${key}`);
@@ -119,12 +104,6 @@ export function refuseGuards(file: KafkaFile, protocols: ReadonlyMap<string, str
       `is ${shown(name)}, which ${guard.task}, but ${guard.why ?? 'Quorate runs no Java'}; allowed: ${guard.instead}, or ${way}`,
     );
   }
-}
-
-/** A controller rejects every login by such a mechanism, so there is nothing to protect. */
-function isForOtherMechanism(key: string, guard: Guard): boolean {
-  const mechanism = key.slice(0, -guard.key.length - 1);
-  return guard.key.startsWith('sasl.') && mechanism !== '' && !isSaslMechanism(mechanism.toUpperCase());
 }
 
 function isKnown(value: string, { known }: Guard): boolean {

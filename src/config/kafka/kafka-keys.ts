@@ -92,9 +92,14 @@ export const USED_KEYS: readonly string[] = [
 
 export const KAFKA_KEYS: readonly string[] = [...USED_KEYS, ...SECURITY_KEYS];
 
+/** Keys that Kafka's classes read for a login. */
+const JAVA_LOGIN_KEY =
+  /^([\w-]+\.)?sasl\.(kerberos|oauthbearer|login|(client|server)\.callback)\.|^(gssapi|oauthbearer)\./;
+
 /** Whether the key is about security, for all listeners or for a single one. */
 export function isSecurityKey(key: string): boolean {
   const ofListener = /^listener\.name\.[^.]+\.(.+)$/.exec(key)?.[1];
+  if (JAVA_LOGIN_KEY.test(ofListener ?? key)) return true;
   return ofListener === undefined ? SECURITY_KEYS.includes(key) : LISTENER_KEYS.includes(ofListener);
 }
 

@@ -65,6 +65,14 @@ export function readLogins(file: KafkaFile, key: string, sections: readonly stri
   return null;
 }
 
+/** The modules of a listener for a mechanism. An entry that only the broker can read has none, and is no error. */
+export function tryLogins(file: KafkaFile, listener: string, mechanism: string): Logins {
+  const problems = file.problems.length;
+  const logins = readLogins(file, jaasKey(listener, mechanism), serverSections(listener));
+  file.problems.length = problems;
+  return logins ?? { modules: [], section: null };
+}
+
 /** The user as which Java's client logs in: that of the first module that has one, whatever the mechanism. */
 export function loginUser({ modules }: Logins): NamedPassword | null {
   const [name, password] = ['username', 'password'].map((option) =>

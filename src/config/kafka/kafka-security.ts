@@ -3,7 +3,7 @@
  * Names and rules are Kafka's.
  */
 
-import { type ListenerSecurity, type PrincipalRule, QUORATE } from '../config.ts';
+import { asksForCertificate, type ListenerSecurity, type PrincipalRule, QUORATE, type SaslConfig } from '../config.ts';
 import { shown } from '../config-problem.ts';
 import { listItems } from '../plain-data.ts';
 import type { KafkaFile } from './kafka-file.ts';
@@ -43,7 +43,7 @@ export function readKafkaSecurity(file: KafkaFile, listenerNames: readonly strin
     const hasSasl = protocol.startsWith('SASL');
     const transport = hasTls ? listenerSecurity(file, name, as, hasSasl) : OPEN;
     file.setBy(`security.listeners.${as}.protocol`, MAP);
-    listeners[as] = hasSasl ? { ...transport, sasl: readSasl(file, name, as) } : transport;
+    listeners[as] = hasSasl ? withSasl(transport, readSasl(file, name, as)) : transport;
   }
   const all = Object.values(listeners);
   const isMutual = all.some(({ protocol }) => protocol === 'mtls');
@@ -82,11 +82,18 @@ export function readKafkaSecurity(file: KafkaFile, listenerNames: readonly strin
   };
 }
 
+/** In Kafka, a required certificate does not replace the login, and does not name the client. With `mtls` it would. */
+function withSasl(transport: ListenerSecurity, sasl: SaslConfig | null): ListenerSecurity {
+  if (transport.protocol !== 'mtls') return { ...transport, sasl };
+  return { ...transport, protocol: 'tls', sasl: sasl && { ...sasl, needsCertificate: true } };
+}
+
 /** Tools that use the file of a controller authenticate like the controller. */
 function shownByTools(listener: ListenerSecurity | undefined): object {
-  if (listener?.protocol !== 'mtls') return { sasl: listener?.sasl?.controller ?? null };
+  const sasl = listener?.sasl?.controller ?? null;
+  if (listener === undefined || !asksForCertificate(listener)) return { sasl };
   const { certificateFile, keyFile, keyPassword } = listener;
-  return { certificateFile, keyFile, keyPassword };
+  return { certificateFile, keyFile, keyPassword, sasl };
 }
 
 const MAP = 'listener.security.protocol.map';
@@ -127,8 +134,6 @@ function listenerSecurity(file: KafkaFile, name: string, as: string, hasSasl: bo
   const clientAuthKey = keyOf('ssl.client.auth');
   const clientAuth = file.value(clientAuthKey) ?? 'none';
   const protocol = hasSasl && clientAuthKey === 'ssl.client.auth' ? 'tls' : readProtocol(file, clientAuthKey);
-  if (hasSasl && protocol === 'mtls')
-    file.refuse(clientAuthKey, 'is required, but clients of this listener use passwords; allowed: none');
   if (protocol === null) {
     const own = `listener.name.${name.toLowerCase()}.ssl.client.auth`;
     const where = clientAuthKey === own ? '' : `, here or in ${own}`;

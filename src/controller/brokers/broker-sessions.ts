@@ -60,6 +60,8 @@ const RETRY_MS = 1000;
 
 /** The sessions of all brokers. */
 export class BrokerSessions {
+  /** When this controller last could not check a login. */
+  loginOutageMs: number = Number.NEGATIVE_INFINITY;
   readonly #sessions = new Map<number, BrokerSession>();
   /** When each registered broker last asked for metadata. That does not keep its session alive. */
   readonly #fetchedMs = new Map<number, number>();

@@ -1,4 +1,4 @@
-/** Fences the brokers whose sessions have expired, unless a fail-over gives them more time. */
+/** Fences the brokers whose sessions have expired, unless a fail-over or an outage of logins explains that. */
 
 import { sometimes } from '../../base/coverage.ts';
 import { fenceSilent } from '../brokers/broker-fencing.ts';
@@ -6,6 +6,10 @@ import type { FailoverGrace } from '../brokers/failover-grace.ts';
 import type { ControllerContext, Decision } from '../context.ts';
 import type { TickOutcome } from '../outcome.ts';
 import { NEVER, type Task } from './task.ts';
+
+/** Long enough to replace a hung JVM several times. A lost machine must be fenced even if that never succeeds. */
+const MAX_LOGIN_WAIT_MS = 60_000;
+const LOGIN_WAIT_STEP_MS = 1_000;
 
 export class SessionExpiry implements Task {
   readonly #context: ControllerContext;
@@ -30,8 +34,20 @@ export class SessionExpiry implements Task {
         silent !== null && silent.dueMs <= now.monotonicMs ? state.brokers.get(silent.brokerId) : undefined;
       if (broker === undefined) return null;
       if (this.#grace.tryExtend(broker.brokerId, now.monotonicMs)) continue;
+      if (this.#tryExtendForLogin(broker.brokerId, now.monotonicMs)) continue;
       sometimes('controller: silent broker fenced');
       return fenceSilent(decision, broker);
     }
+  }
+
+  /** A broker whose token has expired can send no heartbeat until this controller has checked the next one. */
+  #tryExtendForLogin(brokerId: number, nowMs: number): boolean {
+    const { sessions, sickness, options } = this.#context;
+    const sessionMs = options.brokerSessionTimeoutMs;
+    if (nowMs - sessions.loginOutageMs >= sessionMs) return false;
+    const silentMs = nowMs - (sessions.get(brokerId)?.lastContactMs ?? 0);
+    if (silentMs >= MAX_LOGIN_WAIT_MS && !sickness.reports.hasResponded(brokerId, sessionMs, nowMs)) return false;
+    sessions.extend(brokerId, nowMs + LOGIN_WAIT_STEP_MS);
+    return true;
   }
 }

@@ -262,6 +262,10 @@ export class Driver implements ControllerService {
     this.#machine.controller.noteStopCheck(request, check);
   }
 
+  noteLoginOutage(): void {
+    this.#machine.controller.noteLoginOutage(this.#context.clock.monotonicMs());
+  }
+
   /** Notes which topics get the most messages on this node, the busiest first. */
   noteBusyTopics(names: readonly string[]): void {
     this.#machine.controller.noteBusyTopics(names);

@@ -17,7 +17,7 @@ export class ControllerPrograms {
     this.#log = log;
   }
 
-  /** Leaves out addresses that do not respond. Rejects with INVALID_ARGUMENT if only Java can use the login. */
+  /** Leaves out addresses that do not respond. Rejects with INVALID_ARGUMENT if the file has no usable login. */
   async find(): Promise<readonly PeerProgram[]> {
     const link = this.#openLink();
     const probes = this.#broker.controllers.map(

@@ -9,11 +9,10 @@ import type { NodeConfig } from '../../config/config.ts';
 import type { ControllerService } from '../../engine/driver/ports.ts';
 import type { ChannelTls } from '../../net/channel/channel-tls.ts';
 import { OutgoingConnection } from '../../net/kafka/outgoing-connection.ts';
-import type { Caller } from '../../server/access/caller.ts';
 import { Principals } from '../../server/access/principals.ts';
 import { KafkaListener } from '../../server/kafka/listener.ts';
 import type { OwnNode } from '../../server/kafka/own-node.ts';
-import { endpointOf } from '../../server/kafka/serving.ts';
+import { type Context, endpointOf } from '../../server/kafka/serving.ts';
 import { PROCESS_TURNS } from '../../server/kafka/turns.ts';
 import { ownConfigs } from '../../server/runtime/own-node.ts';
 import { failureOf } from '../kafka-link.ts';
@@ -62,7 +61,7 @@ export class StandInListener extends KafkaListener {
       listenerName,
       maxRequestBytes: config.limits.maxRequestBytes,
       log,
-      intercept: (socket, via) => requests.interceptor((caller) => isOwn(caller, socket, via)),
+      intercept: (socket, via) => requests.interceptor((client) => isOwn(client, socket, via)),
     });
   }
 }
@@ -71,14 +70,14 @@ export class StandInListener extends KafkaListener {
 function ownPrincipalCheck(
   { ports, kafkaListenerName, security }: NodeConfig,
   relay: ChannelTls | null,
-): (caller: Caller | null, socket: Socket, via: string) => boolean {
+): (client: Context, socket: Socket, via: string) => boolean {
   const port = ports.find(({ names }) => names.includes(kafkaListenerName));
   const principals = new Principals(security);
-  return (caller, socket, via) => {
+  return ({ caller, sasl }, socket, via) => {
     // Another listener may be open to clients that cannot use the one between the controllers.
     if (relay === null || port === undefined || !port.names.includes(via)) return false;
     const isAnonymous = caller?.isAnonymous ?? true;
-    if (relay.user !== null) return !isAnonymous && caller?.name === `User:${relay.user.name}`;
+    if (relay.user !== null) return sasl?.isLoggedInAs(relay.user) ?? false;
     if (port.security.protocol !== 'mtls') return isAnonymous;
     const own = socket instanceof TLSSocket ? (socket.getCertificate() as PeerCertificate | null) : null;
     const name = own === null ? null : principals.of(own).name;

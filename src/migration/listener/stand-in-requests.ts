@@ -15,7 +15,6 @@ import { BLOCKED_FEATURE, STAND_IN_FEATURE } from '../../net/kafka/peer-program.
 import { APIS, type ApiName, type RequestBody } from '../../net/kafka/wire/apis.ts';
 import { apiKeyOf, type Request } from '../../net/kafka/wire/frames.ts';
 import { onCluster } from '../../schema/commands/needs.ts';
-import type { Caller } from '../../server/access/caller.ts';
 import { apiVersions } from '../../server/kafka/dispatch.ts';
 import type { Context, Handler, Handlers, Interceptor, Respond } from '../../server/kafka/serving.ts';
 import type { Turns } from '../../server/kafka/turns.ts';
@@ -82,7 +81,7 @@ export class StandInRequests {
   }
 
   /** For one connection. `isOwn`: whether Kafka's leader would take its client for the same principal as this node. */
-  interceptor(isOwn: (caller: Caller | null) => boolean): Interceptor {
+  interceptor(isOwn: (client: Context) => boolean): Interceptor {
     const relay = this.#newRelay();
     return {
       handlers: this.#handlers,
@@ -155,9 +154,9 @@ export class StandInRequests {
 }
 
 /** Decides whether the request may be relayed under this node's login (invariant 1), and logs why not. */
-function admitToRelay({ api }: Request, context: Context, isOwn: (caller: Caller | null) => boolean): boolean {
+function admitToRelay({ api }: Request, context: Context, isOwn: (client: Context) => boolean): boolean {
   const { caller, isTokenAuthenticated } = context;
-  if (isOwn(caller) && !isTokenAuthenticated)
+  if (isOwn(context) && !isTokenAuthenticated)
     return (caller?.authorizeRequest(api, 'broker', CLUSTER_ACTION) ?? null) === null;
   // Other brokers and tools send these two as well.
   if (api !== 'Envelope' && api !== 'CreateTopics')

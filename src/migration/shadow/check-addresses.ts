@@ -3,6 +3,7 @@ import { QuorateError } from '../../base/error.ts';
 import { type Address, addressText } from '../../config/address.ts';
 import type { ChannelTls } from '../../net/channel/channel-tls.ts';
 import { OutgoingConnection } from '../../net/kafka/outgoing-connection.ts';
+import { prepareLogin } from '../../net/sasl/prepare-login.ts';
 import { failureOf } from '../kafka-link.ts';
 import { DESCRIBE_QUORUM } from './kafka-leader.ts';
 
@@ -19,6 +20,7 @@ export async function checkAddresses(
   addresses: readonly Address[],
   timeoutMs: number,
 ): Promise<readonly string[]> {
+  await prepareLogin(tls.user);
   const found = await Promise.all(addresses.map((address) => problemAt(tls, addressText(address), timeoutMs)));
   const problems = found.filter((problem) => problem !== null);
   const messages = problems.map(({ message }) => message);

@@ -52,6 +52,7 @@ export async function serveShadow(
     return servers.close();
   };
   try {
+    await ports.javaLogins.start();
     await ports.open({ grpc: servers.grpc, http: servers.http, kafka }, () => servers.state());
   } catch (thrown) {
     await close();

@@ -3,7 +3,7 @@ import { ERROR_NUMBERS, errorCodeOf, type Failure, failure } from '../../base/er
 import { type OffsetAndEpoch, ZERO_EPOCH, ZERO_OFFSET } from '../../base/ids.ts';
 import { type Address, addressText } from '../../config/address.ts';
 import type { NodeConfig } from '../../config/config.ts';
-import { ownUser } from '../../config/node-config.ts';
+import { ownLogin } from '../../config/node-config.ts';
 import { ChannelTls } from '../../net/channel/channel-tls.ts';
 import { fetchRequest } from '../../net/kafka/log/metadata-partition.ts';
 import type { ResponseBody } from '../../net/kafka/wire/apis.ts';
@@ -36,7 +36,7 @@ export interface VoterAccess {
 /** One response for each address. Throws INVALID_ARGUMENT if the node's certificates cannot be used. */
 export async function askVoters({ config, addresses, ...query }: VoterQuery): Promise<readonly VoterResponse[]> {
   const ports = new ControllerPorts(config, () => {});
-  const link = new KafkaConnections(new ChannelTls(ports.first.tls, ownUser(config.security)));
+  const link = new KafkaConnections(new ChannelTls(ports.first.tls, ownLogin(config)));
   try {
     return await Promise.all(addresses.map((address) => askWithProgram(link, address, query)));
   } finally {

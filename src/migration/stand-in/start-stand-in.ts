@@ -12,7 +12,7 @@ import { messageOf, QuorateError } from '../../base/error.ts';
 import type { Log } from '../../base/log.ts';
 import type { Random } from '../../base/random.ts';
 import { randomUuid } from '../../base/uuid.ts';
-import { ownUser } from '../../config/node-config.ts';
+import { ownLogin } from '../../config/node-config.ts';
 import type { ProcessEvidence } from '../../controller/brokers/broker-evidence.ts';
 import { checkNotHeld } from '../../directories/format-node.ts';
 import { javaHolderOf } from '../../engine/storage/directory-lock.ts';
@@ -109,7 +109,7 @@ class StandInProcess implements RunningNode {
   /** Resolves with this node, or with the controller if the node takes over at once. */
   async start(): Promise<RunningNode> {
     const { config, logger, interrupted } = this.#options;
-    const tls = new ChannelTls(this.#held.ports.first.tls, ownUser(config.security));
+    const tls = new ChannelTls(this.#held.ports.first.tls, ownLogin(config));
     const [link, scheduler] = [new KafkaConnections(tls), new NodeScheduler()];
     const ports = this.#standInPorts(link, scheduler);
     const standIn = await onceThereIsSpace(() => openStandIn(config, ports), logger, interrupted);

@@ -1,7 +1,7 @@
 /** {@link ChannelTls} for gRPC. */
 import { isIP, type Socket } from 'node:net';
 import { ChannelCredentials, type ChannelOptions, credentials } from '@grpc/grpc-js';
-import type { SaslUser } from '../../base/sasl.ts';
+import type { ClientLogin } from '../../base/sasl.ts';
 import { authenticateOn } from '../sasl/authenticate-socket.ts';
 import { type ChannelTls, hostOf, textOf } from './channel-tls.ts';
 
@@ -14,7 +14,9 @@ export interface ChannelSecurity {
 /** For a channel to `address` (`host:port`). */
 export function channelSecurity(tls: ChannelTls, address: string): ChannelSecurity {
   const made = withoutLogin(tls, address);
-  return tls.user === null ? made : { ...made, credentials: new SaslCredentials(made.credentials, tls.user) };
+  return tls.user === null
+    ? made
+    : { ...made, credentials: new SaslCredentials(made.credentials, tls.user, hostOf(address)) };
 }
 
 function withoutLogin(tls: ChannelTls, address: string): ChannelSecurity {
@@ -32,16 +34,18 @@ function withoutLogin(tls: ChannelTls, address: string): ChannelSecurity {
 
 type Connector = ReturnType<ChannelCredentials['_createSecureConnector']>;
 
-/** Logs in with a password on each new connection, before anything else. */
+/** Logs in on each new connection, before anything else. */
 class SaslCredentials extends ChannelCredentials {
   readonly #inner: ChannelCredentials;
-  readonly #user: SaslUser;
+  readonly #user: ClientLogin;
+  readonly #host: string;
 
   /** `inner`: opens the connection itself, with or without TLS. */
-  constructor(inner: ChannelCredentials, user: SaslUser) {
+  constructor(inner: ChannelCredentials, user: ClientLogin, host: string) {
     super();
     this.#inner = inner;
     this.#user = user;
+    this.#host = host;
   }
 
   override _isSecure(): boolean {
@@ -60,7 +64,7 @@ class SaslCredentials extends ChannelCredentials {
     return {
       connect: async (socket: Socket) => {
         const made = await inner.connect(socket);
-        await authenticateOn(made.socket, this.#user).catch(throwAsGrpcError);
+        await authenticateOn(made.socket, this.#user, this.#host).catch(throwAsGrpcError);
         return made;
       },
       waitForReady: () => inner.waitForReady(),

@@ -13,7 +13,7 @@ import {
   type SecureContextOptions,
 } from 'node:tls';
 import { messageOf, QuorateError } from '../../base/error.ts';
-import type { SaslUser } from '../../base/sasl.ts';
+import type { ClientLogin } from '../../base/sasl.ts';
 import { checkHost } from '../tls/host-check.ts';
 import type { TlsSource } from '../tls/tls-source.ts';
 import { isLookedUp, type Names, nameLookups } from './name-lookups.ts';
@@ -28,11 +28,11 @@ export class ChannelTls {
   readonly #source: Certificates | null;
   readonly #names: Names;
   /** The user of the login on each connection; null: there is no login. */
-  readonly user: SaslUser | null;
+  readonly user: ClientLogin | null;
   #made: { readonly from: SecureContextOptions; readonly context: SecureContext } | null = null;
 
   /** `names`: gives the addresses of a host, at least one. */
-  constructor(source: Certificates | null, user: SaslUser | null = null, names: Names = nameLookups) {
+  constructor(source: Certificates | null, user: ClientLogin | null = null, names: Names = nameLookups) {
     this.#names = names;
     this.#source = source;
     this.user = user;
@@ -76,7 +76,7 @@ export class ChannelTls {
     // Loaded before the connection is opened, because nothing else listens to its events.
     const login = this.user === null ? null : await import('../sasl/authenticate-socket.ts');
     const socket = await this.connect(address, signal, waits);
-    if (this.user !== null) await login?.authenticateOn(socket, this.user);
+    if (this.user !== null) await login?.authenticateOn(socket, this.user, hostOf(address));
     return socket;
   }
 

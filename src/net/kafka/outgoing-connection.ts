@@ -6,7 +6,7 @@
  */
 import type { Socket } from 'node:net';
 import { QuorateError } from '../../base/error.ts';
-import type { ChannelTls } from '../channel/channel-tls.ts';
+import { type ChannelTls, hostOf } from '../channel/channel-tls.ts';
 import { authenticateOn } from '../sasl/authenticate-socket.ts';
 import { type PeerProgram, programOf } from './peer-program.ts';
 import { KNOWN_APIS, type KnownApiName, type RequestFields, type ResponseBody } from './wire/apis.ts';
@@ -69,7 +69,7 @@ export class OutgoingConnection {
       const socket = await tls.connect(address, signal, () => {});
       try {
         const start = performance.now();
-        const lifetimeMs = tls.user === null ? null : await authenticateOn(socket, tls.user);
+        const lifetimeMs = tls.user === null ? null : await authenticateOn(socket, tls.user, hostOf(address));
         const usableUntil = start + (lifetimeMs ?? Number.POSITIVE_INFINITY) * USED_LIFETIME;
         const connection = new OutgoingConnection(socket, clientId, usableUntil);
         signal.addEventListener('abort', () => connection.close(signal.reason));

@@ -3,10 +3,10 @@
  * the server knows the user of each connection, whatever protocol follows.
  */
 import type { Socket } from 'node:net';
-import { QuorateError } from '../../base/error.ts';
-import type { SaslUser } from '../../base/sasl.ts';
+import { ERROR_NUMBERS, QuorateError } from '../../base/error.ts';
+import { type ClientLogin, isJavaLogin } from '../../base/sasl.ts';
 import { decodeResponse, encodeRequest } from '../kafka/wire/frames.ts';
-import { authenticate } from './client-exchange.ts';
+import { type Ask, authenticate } from './client-exchange.ts';
 
 const SIZE_BYTES = 4;
 /** Responses are far shorter. */
@@ -15,9 +15,16 @@ const CLIENT_ID = 'quorate';
 
 /**
  * Resolves when the socket is ready for another protocol, with the lifetime of the login in milliseconds; null: it does
- * not end. Rejects with a QuorateError if the server refuses the user or disconnects.
+ * not end. Rejects with a QuorateError if the server refuses the user or disconnects. `host`: the server's, as it was
+ * dialled. Kerberos needs it.
  */
-export async function authenticateOn(socket: Socket, user: SaslUser): Promise<number | null> {
+export async function authenticateOn(
+  socket: Socket,
+  user: ClientLogin,
+  host: string = socket.remoteAddress ?? '',
+): Promise<number | null> {
+  // An error between two messages destroys the socket, which the next message reports.
+  socket.on('error', () => {});
   let count = 0;
   let lifetimeMs = 0;
   const handshake = encodeRequest('SaslHandshake', 1, count, CLIENT_ID, { mechanism: user.mechanism });
@@ -26,13 +33,18 @@ export async function authenticateOn(socket: Socket, user: SaslUser): Promise<nu
     const known = body.mechanisms.length === 0 ? 'none' : body.mechanisms.join(', ');
     throw refused(`the controller does not accept the mechanism ${user.mechanism}; it accepts: ${known}`);
   }
-  await authenticate(user, async (message) => {
+  const ask: Ask = async (message) => {
     const request = encodeRequest('SaslAuthenticate', 1, ++count, CLIENT_ID, { authBytes: message });
     const response = decodeResponse('SaslAuthenticate', 1, await send(socket, request)).body;
-    if (response.errorCode !== 0) throw refused(response.errorMessage ?? `error ${response.errorCode}`);
+    const why = response.errorMessage ?? `error ${response.errorCode}`;
+    if (response.errorCode === ERROR_NUMBERS.UNKNOWN_SERVER_ERROR) throw new QuorateError('UNKNOWN_SERVER_ERROR', why);
+    if (response.errorCode !== 0) throw refused(why);
     lifetimeMs = response.sessionLifetimeMs;
     return response.authBytes;
-  });
+  };
+  if (isJavaLogin(user)) await (await import('./java-client.ts')).authenticateInJava(user, host, ask);
+  else await authenticate(user, ask);
+  if (socket.destroyed) throw new QuorateError('UNREACHABLE', 'the connection ended during the login');
   return lifetimeMs > 0 ? lifetimeMs : null;
 }
 
@@ -74,6 +86,7 @@ function send(socket: Socket, request: Uint8Array): Promise<Uint8Array> {
       resolve(frame);
     };
     socket.on('readable', read).on('close', gone).on('error', gone);
-    read();
+    if (socket.destroyed) gone();
+    else read();
   });
 }

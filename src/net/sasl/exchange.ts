@@ -1,4 +1,5 @@
 /** The messages between client and server during a login: one exchange for each mechanism. */
+import type { BuiltPrincipal } from '../../base/sasl-login.ts';
 
 /** The server's result for a client's message. */
 export type SaslStep =
@@ -20,11 +21,29 @@ export interface Identity {
    * Whether the password is still valid: the user was not removed and has no new password. If left out, it stays valid.
    */
   readonly isCurrent?: () => boolean;
+  /** Only for a login that Java has checked. */
+  readonly java?: {
+    readonly principal: BuiltPrincipal;
+    /** The client has logged in as this node does. */
+    readonly isOwn: boolean;
+    /** Replaces that of the controller: Kafka has one for each listener and mechanism. */
+    readonly maxSessionMs: number;
+  };
 }
 
 /** The server's side. It ends with `accepted` or `refused`. */
 export interface SaslExchange {
   next(message: Uint8Array): SaslStep;
+}
+
+/** `failed`: the message could not be checked, so the client should try again. `why` is only for the log. */
+export type SaslOutcome = SaslStep | { readonly kind: 'failed'; readonly why: string };
+
+/** An exchange that may have to wait for Java. It never rejects. */
+export interface AsyncExchange {
+  next(message: Uint8Array): SaslOutcome | Promise<SaslOutcome>;
+  /** If left out, the limit for other requests before a login applies. */
+  readonly maxMessageBytes?: number;
 }
 
 const TEXT = new TextDecoder('utf-8', { fatal: true });

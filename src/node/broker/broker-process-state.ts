@@ -34,7 +34,7 @@ export type Registration =
   | { readonly kind: 'unregistered' }
   /** The controllers cannot be queried at the moment. */
   | { readonly kind: 'unavailable'; readonly why: string }
-  /** They are Kafka's own, or have never responded to this program: they may need a login that only Java has. */
+  /** They are Kafka's own, or have never responded to this program, as when its login fails. */
   | { readonly kind: 'unknown' };
 
 type Phase =

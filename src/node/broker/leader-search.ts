@@ -8,6 +8,7 @@ import {
   withOnlyController,
   withQuorumTimeout,
 } from '../../config/kafka/kafka-broker.ts';
+import { KERBEROS } from '../../config/kafka/login-classes.ts';
 import { SETTINGS } from '../../config/settings.ts';
 import { idForBroker } from '../../net/kafka/log/control-records.ts';
 import type { RunningController } from '../node-host.ts';
@@ -58,7 +59,9 @@ export function relayOptions({ endpoints, ports, kafkaListenerName }: NodeConfig
     'a controller has a listener',
   );
   const checksName = security !== undefined && security.protocol !== 'plaintext' && security.checkHostName;
-  return { host: checksName ? own.host : '127.0.0.1', own };
+  // The broker asks for the ticket of the host that it dials.
+  const usesKerberos = security?.sasl?.java?.ofNodes === KERBEROS;
+  return { host: checksName || usesKerberos ? own.host : '127.0.0.1', own };
 }
 
 /** Names no voters while a controller of Kafka may run at one of their addresses, or may start there. */

@@ -6,11 +6,12 @@ import { isFetched } from '../../jvm/kafka-release.ts';
 import { PluginError } from '../../jvm/plugin-error.ts';
 import { PluginJvm } from '../../jvm/plugin-jvm.ts';
 import { policyServices } from '../../server/policies/java-policies.ts';
+import { loginServices } from '../../server/runtime/java-logins.ts';
 import { type Finding, ok, problem, warning } from './doctor-finding.ts';
 import type { CheckRules } from './purposes.ts';
 
 /** Each returns the services of one kind that a controller needs. */
-const KINDS: readonly ((config: NodeConfig) => readonly ServiceSpec[])[] = [policyServices];
+const KINDS: readonly ((config: NodeConfig) => readonly ServiceSpec[])[] = [loginServices, policyServices];
 
 export async function checkPlugins(
   config: NodeConfig,

@@ -49,6 +49,8 @@ export interface AuthorizerOptions {
   readonly aclAuthorizer: AclAuthorizer | null;
   /** The principal of clients that have not authenticated; null: they are refused. */
   readonly anonymous: string | null;
+  /** A certificate alone gives a client no principal. */
+  readonly needsLogin?: boolean;
   /** What other clients must present. Default: a certificate. */
   readonly wanted?: string;
 }
@@ -74,7 +76,8 @@ export class Authorizer {
     const { anonymous } = this.#options;
     if (user !== null)
       return this.#known(connection, host, this.#principals.named(login?.principal?.name ?? `User:${user}`));
-    if (certificate !== null) return this.#known(connection, host, this.#principals.of(certificate));
+    if (certificate !== null && this.#options.needsLogin !== true)
+      return this.#known(connection, host, this.#principals.of(certificate));
     if (anonymous !== null) return this.#known(connection, host, this.#principals.named(anonymous), true);
     return this.#unauthenticated(connection, certificateProblem ?? 'it presented no certificate');
   }

@@ -19,7 +19,7 @@ export function commandLine(config: NodeConfig, ...words: readonly string[]): st
   const { listeners, client } = config.security;
   const { protocol, sasl } = listeners.QUORATE;
   const needsPassword = sasl !== null && protocol !== 'mtls';
-  const login = needsPassword && client.sasl === null ? ['--command-config', CLIENT_FILE] : [];
+  const login = needsPassword && client.sasl === null && !sasl.java?.ofNodes ? ['--command-config', CLIENT_FILE] : [];
   const isOpen = protocol === 'plaintext' && !needsPassword && own !== undefined;
   // The file does not have the address of a shadow.
   const address = own !== undefined && (isOpen || config.nodeId < 0) ? ['--bootstrap-server', addressText(own)] : [];

@@ -8,7 +8,7 @@ import type { ClientTls } from '../../client/client-tls.ts';
 import { addressText } from '../../config/address.ts';
 import type { NodeConfig } from '../../config/config.ts';
 import { quorateAddresses } from '../../config/listeners.ts';
-import { ownUser } from '../../config/node-config.ts';
+import { ownLogin } from '../../config/node-config.ts';
 import type { ControllerNode } from './console-node.ts';
 
 const IDLE_MS = 60_000;
@@ -35,7 +35,7 @@ export class OwnClient {
   get(): AdminClient {
     const { config } = this.#node;
     const tls = tlsOf(config);
-    const sasl = ownUser(config.security);
+    const sasl = ownLogin(config);
     this.#client ??= AdminClient.connect({
       bootstrap: this.addresses(),
       timeoutMs: TIMEOUT_MS,

@@ -38,7 +38,11 @@ export class FrameHandler {
 
   /** Returns whether the client may send a frame of this size, and logs it if not. */
   checkSize(bytes: number): boolean {
-    const limit = this.#context.caller?.isKnown === false ? UNAUTHENTICATED_REQUEST_BYTES : this.#maxRequestBytes;
+    const { caller, sasl } = this.#context;
+    const limit =
+      caller?.isKnown === false
+        ? Math.max(UNAUTHENTICATED_REQUEST_BYTES, sasl?.maxMessageBytes ?? 0)
+        : this.#maxRequestBytes;
     if (bytes > 0 && bytes <= limit) return true;
     this.#log.refuse('size', `a request has ${bytes} bytes, but only 1 to ${limit} are allowed`);
     return false;
@@ -62,8 +66,8 @@ export class FrameHandler {
   }
 
   /** Calls `handOver` if the client's login is valid for gRPC too. Returns whether it is. */
-  switchToGrpc(handOver: (user: UserInGrpc) => void): boolean {
-    const user = this.#context.sasl?.userInGrpc ?? null;
+  switchToGrpc(isPeer: boolean, handOver: (user: UserInGrpc) => void): boolean {
+    const user = this.#context.sasl?.switchToGrpc(isPeer) ?? null;
     if (user !== null) handOver(user);
     else this.#log.refused('a gRPC client must log in with a password; delegation tokens are not accepted');
     return user !== null;

@@ -10,6 +10,7 @@ import { BrokerConnection } from '../../engine/driver/broker-connection.ts';
 import { followedWithoutSecrets } from '../../engine/driver/follow-without-secrets.ts';
 import type { ControllerService } from '../../engine/driver/ports.ts';
 import { accountOf, mostIdle } from '../../net/budget/connection-budget.ts';
+import { GREETINGS, greetingOf } from '../../net/port/detect-protocol.ts';
 import type { Caller } from '../access/caller.ts';
 import { BrokerFollower } from './broker-follower.ts';
 import { BrokerPositions } from './broker-positions.ts';
@@ -117,7 +118,7 @@ export class KafkaListener {
       serve: (frame, respond) => handler.serve(frame, respond),
       tryAdmit: (bytes) => handler.checkSize(bytes),
       tooSlow: (what) => log.refuse(what, `a client has not ${what} in time`),
-      leave: (left) => handler.switchToGrpc((user) => sasl?.inGrpc(left, user)),
+      leave: (left) => handler.switchToGrpc(greetingOf(left) === GREETINGS.peer, (user) => sasl?.inGrpc(left, user)),
       closed: () => {
         cancelLoginTimeout();
         session?.close();

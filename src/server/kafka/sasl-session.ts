@@ -1,5 +1,5 @@
 /**
- * The login of a client on a connection with passwords (SASL).
+ * The login of a client on a connection (SASL).
  *
  * 1. Before the login, a client may only ask for the supported versions. Everything else is refused with an
  *    explanation.
@@ -8,21 +8,28 @@
  * 3. If sessions are limited, the client must log in again, as the same user with the same mechanism, or the connection
  *    ends.
  * 4. When a user is removed or gets another password, the user's connections end.
+ * 5. A login that cannot be checked ends the connection with an error after which Kafka's clients try again.
+ * 6. gRPC and frames have no second login. There, a session that Java has limited ends the connection, unless it is
+ *    one between controllers: the quorum must not depend on a JVM.
  */
 
-import { isSaslMechanism, type SaslMechanism } from '../../base/sasl.ts';
+import { ERROR_NUMBERS } from '../../base/error.ts';
+import { type ClientLogin, isJavaLogin, isSaslMechanism } from '../../base/sasl.ts';
+import type { SaslLogin } from '../../base/sasl-login.ts';
 import type { ApiName, ResponseFields } from '../../net/kafka/wire/apis.ts';
-import type { Identity, SaslExchange } from '../../net/sasl/exchange.ts';
+import type { AsyncExchange, Identity, SaslOutcome } from '../../net/sasl/exchange.ts';
 import type { Caller } from '../access/caller.ts';
 import type { Handler } from './serving.ts';
 import type { Turns } from './turns.ts';
 
 /** The login rules of one port. */
 export interface LoginOptions {
-  readonly mechanisms: readonly SaslMechanism[];
-  exchange(mechanism: SaslMechanism): SaslExchange;
+  readonly mechanisms: readonly string[];
+  exchange(mechanism: string): AsyncExchange;
   /** The rights of a user. */
-  callerOf(user: string): Caller;
+  callerOf(user: string, login: SaslLogin): Caller;
+  /** Why this client may not log in at all. The client learns it. */
+  readonly obstacle?: string | undefined;
   /** How long the response to a refused client is delayed. */
   readonly failureDelayMs: number;
   /** After this time a client must log in again; 0: never. */
@@ -33,14 +40,24 @@ const UNSUPPORTED_SASL_MECHANISM = 33;
 const ILLEGAL_SASL_STATE = 34;
 const SASL_AUTHENTICATION_FAILED = 58;
 
+interface LoginError {
+  readonly errorCode: number;
+  readonly errorMessage: string;
+}
+
+/** Invariant 5. */
+const NOT_CHECKED: LoginError = {
+  errorCode: ERROR_NUMBERS.UNKNOWN_SERVER_ERROR,
+  errorMessage: 'the controller cannot check this login now; try again, or see its log',
+};
+
 /** The result of a login. */
 interface Session {
-  readonly user: string;
+  readonly identity: Identity;
   readonly caller: Caller;
-  readonly mechanism: SaslMechanism;
+  readonly login: SaslLogin;
   /** On the monotonic clock; null: until the connection ends. */
   readonly endsAtMs: number | null;
-  readonly isByToken: boolean;
   readonly isCurrent: () => boolean;
 }
 
@@ -48,6 +65,7 @@ interface Session {
 export interface UserInGrpc {
   /** Without `User:`. */
   readonly user: string;
+  readonly login: SaslLogin;
   /** Whether the password is still valid. */
   readonly isCurrent: () => boolean;
 }
@@ -59,9 +77,11 @@ export class SaslSession {
   readonly #before: Caller;
   readonly #failed: (message: string) => void;
   /** `isBare`: its messages have no Kafka headers. */
-  #exchange: { readonly mechanism: SaslMechanism; readonly of: SaslExchange; readonly isBare: boolean } | null = null;
+  #exchange: { readonly mechanism: string; readonly of: AsyncExchange; readonly isBare: boolean } | null = null;
   #session: Session | null = null;
   #isOver = false;
+  #isClosed = false;
+  #endsWithSession = false;
   #stopWaiting: () => void = () => {};
 
   /** `failed`: reports a refused client with its name and the reason, for the log. */
@@ -76,21 +96,34 @@ export class SaslSession {
     return this.#session?.caller ?? this.#before;
   }
 
-  /** null: the client may not continue with gRPC. Sessions do not expire there, so a token would not either. */
-  get userInGrpc(): UserInGrpc | null {
-    if (this.#session === null || this.#session.isByToken || this.#hasEnded()) return null;
-    const { user, isCurrent } = this.#session;
-    return { user, isCurrent };
+  /** null: the client may not continue with gRPC, as with a delegation token. `isPeer`: it sends Raft's requests. */
+  switchToGrpc(isPeer: boolean): UserInGrpc | null {
+    if (this.#session === null || this.isByToken || this.#hasEnded()) return null;
+    const { identity, login, isCurrent } = this.#session;
+    this.#endsWithSession = identity.java !== undefined && !isPeer; // invariant 6
+    return { user: identity.user, login, isCurrent };
   }
 
-  /** False: the user was removed, or has a new password. */
+  /** False: the connection must end (invariants 4 and 6). */
   get isCurrent(): boolean {
-    return this.#session?.isCurrent() !== false;
+    return this.#endsWithSession ? !this.#hasEnded() : this.#session?.isCurrent() !== false;
   }
 
   /** Whether the client has logged in with a delegation token. */
   get isByToken(): boolean {
-    return this.#session?.isByToken ?? false;
+    return this.#session?.login.isByToken ?? false;
+  }
+
+  /** 0: the exchange needs no more than any other request. */
+  get maxMessageBytes(): number {
+    return this.#exchange?.of.maxMessageBytes ?? 0;
+  }
+
+  /** Whether the client has logged in as this node does with `own`. */
+  isLoggedInAs(own: ClientLogin): boolean {
+    if (this.#session === null) return false;
+    const { java, user } = this.#session.identity;
+    return java?.isOwn ?? (!isJavaLogin(own) && user === own.name);
   }
 
   /** The client was refused: the connection ends after the response. */
@@ -100,6 +133,7 @@ export class SaslSession {
 
   /** The connection has ended, and no response is needed any more. */
   close(): void {
+    this.#isClosed = true;
     this.#stopWaiting();
   }
 
@@ -110,7 +144,7 @@ export class SaslSession {
 
   #hasEnded(): boolean {
     const endsAtMs = this.#session?.endsAtMs ?? null;
-    return !this.isCurrent || (endsAtMs !== null && this.#turns.nowMs() >= endsAtMs);
+    return this.#session?.isCurrent() === false || (endsAtMs !== null && this.#turns.nowMs() >= endsAtMs);
   }
 
   choose(mechanism: string, version: number, respond: (fields: ResponseFields<'SaslHandshake'>) => void): void {
@@ -122,13 +156,14 @@ export class SaslSession {
     }
     const fail = (errorCode: number, why: string): void =>
       this.#refuse(`a client ${why}`, () => respond({ errorCode, mechanisms }));
-    if (!isSaslMechanism(mechanism) || !mechanisms.includes(mechanism)) {
-      const chosen = isSaslMechanism(mechanism) ? mechanism : 'an unknown mechanism';
+    if (!mechanisms.includes(mechanism)) {
+      const chosen =
+        isSaslMechanism(mechanism) || /^(GSSAPI|OAUTHBEARER)$/.test(mechanism) ? mechanism : 'an unknown mechanism';
       fail(UNSUPPORTED_SASL_MECHANISM, `requested ${chosen}, but this listener accepts only ${mechanisms.join(', ')}`);
-    } else if (before !== null && before.mechanism !== mechanism) {
+    } else if (before !== null && before.login.mechanism !== mechanism) {
       fail(
         UNSUPPORTED_SASL_MECHANISM,
-        `logged in with ${before.mechanism}, and cannot re-authenticate with ${mechanism}`,
+        `logged in with ${before.login.mechanism}, and cannot re-authenticate with ${mechanism}`,
       );
     } else {
       this.#exchange = { mechanism, of: this.#login.exchange(mechanism), isBare: version === 0 };
@@ -155,36 +190,47 @@ export class SaslSession {
       return;
     }
     const { mechanism, of } = this.#exchange;
-    const step = of.next(message);
+    const { obstacle } = this.#login;
+    const step = obstacle === undefined ? of.next(message) : ({ kind: 'refused', user: null, why: obstacle } as const);
+    if (step instanceof Promise) void step.then((outcome) => this.#finishStep(mechanism, outcome, respond));
+    else this.#finishStep(mechanism, step, respond);
+  }
+
+  #finishStep(
+    mechanism: string,
+    step: SaslOutcome,
+    respond: (fields: ResponseFields<'SaslAuthenticate'>) => void,
+  ): void {
+    if (this.#isClosed) return;
     if (step.kind === 'challenge') {
       respond({ errorCode: 0, errorMessage: null, authBytes: step.bytes });
       return;
     }
     this.#exchange = null;
-    const before = this.#session;
-    if (step.kind === 'refused' || (before !== null && before.user !== step.identity.user)) {
-      const [who, why] =
-        step.kind === 'refused'
-          ? [step.user, step.why]
-          : [step.identity.user, `the connection belongs to ${before?.user}`];
-      const errorMessage = `the user or the password is wrong, or the user has no password for ${mechanism}`;
-      this.#refuse(`${who === null ? 'a client' : `User:${who}`} failed to log in with ${mechanism}: ${why}`, () =>
-        respond({ errorCode: SASL_AUTHENTICATION_FAILED, errorMessage, authBytes: new Uint8Array() }),
+    const before = this.#session?.identity;
+    const refuse = (who: string, why: string, error = refusalOf(mechanism, this.#login.obstacle)): void =>
+      this.#refuse(`${who} failed to log in with ${mechanism}: ${why}`, () =>
+        respond({ ...error, authBytes: new Uint8Array() }),
       );
-      return;
+    if (step.kind === 'failed') refuse('a client', step.why, NOT_CHECKED);
+    else if (step.kind === 'refused') refuse(step.user === null ? 'a client' : `User:${step.user}`, step.why);
+    else if (before !== undefined && principalOf(before) !== principalOf(step.identity))
+      refuse(principalOf(step.identity), `the connection belongs to ${before.user}`);
+    else {
+      const lifetimeMs = this.#begin(mechanism, step.identity);
+      respond({ errorCode: 0, errorMessage: null, authBytes: step.bytes, sessionLifetimeMs: lifetimeMs ?? 0 });
     }
-    const lifetimeMs = this.#begin(mechanism, step.identity);
-    respond({ errorCode: 0, errorMessage: null, authBytes: step.bytes, sessionLifetimeMs: lifetimeMs ?? 0 });
   }
 
   /** Returns the duration of the session; null: until the connection ends. */
-  #begin(mechanism: SaslMechanism, { user, validForMs, byToken, isCurrent = () => true }: Identity): number | null {
-    const { maxSessionMs } = this.#login;
+  #begin(mechanism: string, identity: Identity): number | null {
+    const { user, validForMs, isCurrent = () => true } = identity;
+    const { maxSessionMs } = identity.java ?? this.#login;
     const ends = [...(maxSessionMs > 0 ? [maxSessionMs] : []), ...(validForMs === null ? [] : [validForMs])];
-    const lifetimeMs = ends.length === 0 ? null : Math.min(...ends);
+    const lifetimeMs = ends.length === 0 ? null : Math.min(...ends, Number.MAX_SAFE_INTEGER);
     const endsAtMs = lifetimeMs === null ? null : this.#turns.nowMs() + lifetimeMs;
-    const caller = this.#login.callerOf(user);
-    this.#session = { user, caller, mechanism, endsAtMs, isByToken: byToken === true, isCurrent };
+    const login = loginOf(mechanism, identity);
+    this.#session = { identity, caller: this.#login.callerOf(user, login), login, endsAtMs, isCurrent };
     return lifetimeMs;
   }
 
@@ -195,6 +241,21 @@ export class SaslSession {
       respond();
     });
   }
+}
+
+export function loginOf(mechanism: string, { byToken, java }: Identity): SaslLogin {
+  return { mechanism, isByToken: byToken === true, ...(java && { principal: java.principal }) };
+}
+
+function principalOf({ user, java }: Identity): string {
+  return java?.principal.name ?? `User:${user}`;
+}
+
+function refusalOf(mechanism: string, obstacle: string | undefined): LoginError {
+  const wrong = isSaslMechanism(mechanism)
+    ? `the user or the password is wrong, or the user has no password for ${mechanism}`
+    : `the credentials for ${mechanism} are not valid; the controller's log says why`;
+  return { errorCode: SASL_AUTHENTICATION_FAILED, errorMessage: obstacle ?? wrong };
 }
 
 export const saslHandshake: Handler<'SaslHandshake'> = ({ body, apiVersion }, { sasl }, respond) => {

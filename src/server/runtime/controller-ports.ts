@@ -9,7 +9,7 @@ import { TLSSocket } from 'node:tls';
 import { must } from '../../base/assert.ts';
 import type { Log } from '../../base/log.ts';
 import { type Address, addressText, isWildcardHost } from '../../config/address.ts';
-import { type NodeConfig, type PortConfig, QUORATE } from '../../config/config.ts';
+import { asksForCertificate, type NodeConfig, type PortConfig, QUORATE } from '../../config/config.ts';
 import { certificatePurposes } from '../../config/node-config.ts';
 import { ConnectionBudget } from '../../net/budget/connection-budget.ts';
 import { budgetLimits } from '../../net/budget/process-limits.ts';
@@ -25,6 +25,7 @@ import type { HttpListener, Login } from '../http/http-listener.ts';
 import type { KafkaListener } from '../kafka/listener.ts';
 import { RefusalLog } from '../kafka/refusal-log.ts';
 import type { UserInGrpc } from '../kafka/sasl-session.ts';
+import { JavaLogins } from './java-logins.ts';
 import { Logins, loginOptionsOf } from './logins.ts';
 
 /** A port of the configuration, and how it is protected. */
@@ -32,7 +33,7 @@ interface Listener {
   readonly port: PortConfig;
   /** Certificate, key and the authorities for client certificates; null: plain text. */
   readonly tls: TlsSource | null;
-  /** Clients must present a certificate. */
+  /** A client's certificate names it. */
   readonly mutual: boolean;
   /** Clients without a certificate must log in with a password. */
   readonly hasPasswords: boolean;
@@ -48,6 +49,8 @@ export interface Servers {
   readonly grpc: GrpcServer;
   readonly kafka: KafkaListener;
   readonly http: HttpListener;
+  /** Called while the logins of brokers cannot be checked. */
+  readonly onLoginOutage?: () => void;
 }
 
 const EITHER_WANTED =
@@ -56,6 +59,7 @@ const PASSWORD_WANTED = 'Use a user and a password (sasl in security.listeners o
 
 export class ControllerPorts {
   readonly budget: ConnectionBudget;
+  readonly javaLogins: JavaLogins;
   readonly #config: NodeConfig;
   readonly #log: Log;
   readonly #listeners: Listener[] = [];
@@ -67,6 +71,7 @@ export class ControllerPorts {
   /** Reads the certificates. If one cannot be used, throws INVALID_ARGUMENT that names the file. */
   constructor(config: NodeConfig, log: Log) {
     this.budget = new ConnectionBudget(budgetLimits(config.limits.maxRequestBytes));
+    this.javaLogins = new JavaLogins(config, () => this.#serving?.servers.onLoginOutage?.());
     this.#config = config;
     this.#log = log;
     try {
@@ -131,19 +136,20 @@ export class ControllerPorts {
   }
 
   /** A new authorizer for the clients of a port; null: everybody may do everything. */
-  authorizerOf({ isGuarded, mutual, hasPasswords }: Listener, state: State): Authorizer | null {
+  authorizerOf({ port, isGuarded, mutual, hasPasswords }: Listener, state: State): Authorizer | null {
     if (!isGuarded) return null;
     const { security } = this.#config;
     return new Authorizer(security, this.#log, {
       aclAuthorizer:
         security.authorizer === 'acls' ? new AclAuthorizer(state, security.allowEveryoneIfNoAclFound) : null,
       anonymous: mutual || hasPasswords ? null : security.anonymousPrincipal,
-      ...(hasPasswords && { wanted: mutual ? EITHER_WANTED : PASSWORD_WANTED }),
+      ...(hasPasswords && { needsLogin: !mutual, wanted: mutual ? EITHER_WANTED : loginWanted(port) }),
     });
   }
 
   /** Returns the number of the port. */
-  async #bind({ host, port }: Address, { tls, mutual }: Listener, handlers: ConnectionHandlers): Promise<number> {
+  async #bind({ host, port }: Address, listener: Listener, handlers: ConnectionHandlers): Promise<number> {
+    const [tls, mutual] = [listener.tls, asksForCertificate(listener.port.security)];
     const bound = await Port.open({ host, port, tls, mutual, handlers, budget: this.budget, log: this.#log });
     this.#open.push(bound);
     return bound.number;
@@ -152,11 +158,11 @@ export class ControllerPorts {
   /** `toGrpc` takes clients that have logged in by Kafka's protocol and continue with gRPC. */
   #kafkaHandler(listener: Listener, toGrpc: ConnectionHandler, state: State): ConnectionHandler {
     const authorizer = this.authorizerOf(listener, state);
-    const login = loginOptionsOf(listener.port, this.#config, authorizer, state);
+    const login = loginOptionsOf(listener.port, this.#config, authorizer, state, this.javaLogins);
     const via = listener.port.names.find((name) => name !== QUORATE) ?? QUORATE;
     const inGrpc = (socket: Socket, user: UserInGrpc): void => toGrpc({ socket, certificateProblem: null, ...user });
     return (arrival) => {
-      const sasl = login === null ? undefined : { login: login(clientOf(arrival.socket)), inGrpc };
+      const sasl = login === null ? undefined : { login: login(arrival), inGrpc };
       this.#current.servers.kafka.take(arrival.socket, callerOf(arrival, listener, authorizer), sasl, via);
     };
   }
@@ -164,14 +170,14 @@ export class ControllerPorts {
   /** Takes browsers, Prometheus and probes, with the protection of the first port. */
   #httpHandler(state: State): ConnectionHandler {
     const authorizer = this.authorizerOf(this.first, state);
-    const login = loginOptionsOf(this.first.port, this.#config, authorizer, state);
+    const login = loginOptionsOf(this.first.port, this.#config, authorizer, state, this.javaLogins);
     const failures = new RefusalLog((peer, message) => this.#log('warn', 'authentication-failed', { peer, message }));
     const logins = new Logins();
     return (arrival) => {
       const { socket } = arrival;
       const peer = clientOf(socket);
       const failed = (message: string): void => failures.note(socket.remoteAddress ?? '', peer, message, message);
-      const check: Login | null = login && ((name, password) => logins.login(login(peer), name, password, failed));
+      const check: Login | null = login && ((name, password) => logins.login(login(arrival), name, password, failed));
       this.#current.servers.http.take(socket, callerOf(arrival, this.first, authorizer), check);
     };
   }
@@ -179,8 +185,14 @@ export class ControllerPorts {
   /** Stops accepting connections and reloading certificates. */
   close(): void {
     for (const port of this.#open) port.close();
+    this.javaLogins.close();
     for (const { tls } of this.#listeners) tls?.close();
   }
+}
+
+function loginWanted({ security: { sasl } }: PortConfig): string {
+  if (sasl?.java === undefined) return PASSWORD_WANTED;
+  return `Log in by ${[...sasl.mechanisms, ...sasl.java.mechanisms].join(' or ')}, as with --command-config`;
 }
 
 /** Marks clients as not authenticated if the port requires a password. */

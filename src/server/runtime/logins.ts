@@ -1,37 +1,61 @@
-/** Password logins: the users of a port, and the check of user and password in HTTP requests (Basic authentication). */
+/** The logins of a port, and the check of user and password in HTTP requests (Basic authentication). */
 
 import { setTimeout as after } from 'node:timers/promises';
 import { QuorateError } from '../../base/error.ts';
+import { isSaslMechanism } from '../../base/sasl.ts';
 import type { NodeConfig, PortConfig } from '../../config/config.ts';
+import { type Arrival, clientOf } from '../../net/port/port.ts';
 import { authenticate } from '../../net/sasl/client-exchange.ts';
+import type { Identity } from '../../net/sasl/exchange.ts';
+import type { LoginClient } from '../../net/sasl/java-exchange.ts';
 import { KnownTokens, type TokenSource } from '../../net/sasl/known-tokens.ts';
 import { type CredentialSource, KnownUsers } from '../../net/sasl/known-users.ts';
 import { tokenSigner } from '../../net/sasl/token-signer.ts';
+import { tlsSessionOf } from '../../net/tls/tls-session.ts';
 import type { Authorizer } from '../access/authorizer.ts';
 import type { Caller } from '../access/caller.ts';
-import type { LoginOptions } from '../kafka/sasl-session.ts';
+import { type LoginOptions, loginOf } from '../kafka/sasl-session.ts';
+import type { JavaLogins } from './java-logins.ts';
 
 /**
- * The login options for each connection (`peer`) of a port, with the users from the configuration and from the
- * metadata. null: the port has no password logins.
+ * The login options for each connection of a port, with the users from the configuration and from the
+ * metadata. null: the port has no logins.
  */
 export function loginOptionsOf(
-  { security: { sasl } }: PortConfig,
+  port: PortConfig,
   { timers, security: { tokenSecretKey } }: NodeConfig,
   authorizer: Authorizer | null,
   state: () => CredentialSource & TokenSource,
-): ((peer: string) => LoginOptions) | null {
+  java: Pick<JavaLogins, 'exchange'>,
+): ((arrival: Arrival) => LoginOptions) | null {
+  const { sasl } = port.security;
   if (sasl === null || authorizer === null) return null;
   const signToken = tokenSigner(tokenSecretKey);
   const tokens = signToken === null ? null : new KnownTokens(signToken, state);
-  const users = new KnownUsers(sasl.users, sasl.controller, state, tokens);
-  return (peer) => ({
-    mechanisms: sasl.mechanisms,
-    exchange: (mechanism) => users.exchange(mechanism),
-    callerOf: (user) => authorizer.callerOf({ peer, certificate: null, certificateProblem: null, user }),
-    failureDelayMs: timers.failedAuthenticationDelayMs,
-    maxSessionMs: timers.maxReauthMs,
-  });
+  const users = new KnownUsers(
+    sasl.users,
+    sasl.java?.mechanisms.includes(sasl.controller?.mechanism ?? '') ? null : sasl.controller,
+    state,
+    tokens,
+  );
+  const mechanisms = [...sasl.mechanisms, ...(sasl.java?.mechanisms ?? [])];
+  return ({ socket, certificateProblem }) => {
+    const peer = clientOf(socket);
+    const client = (): LoginClient => ({ address: peer.slice(0, peer.lastIndexOf(':')), tls: tlsSessionOf(socket) });
+    const lacksCertificate = sasl.needsCertificate === true && certificateProblem !== null;
+    return {
+      mechanisms,
+      exchange: (wanted) => {
+        const own = sasl.mechanisms.find((mechanism) => mechanism === wanted);
+        return own === undefined ? java.exchange(port, wanted, client()) : users.exchange(own);
+      },
+      callerOf: (user, login) =>
+        authorizer.callerOf({ peer, certificate: null, certificateProblem: null, user, login, socket }),
+      obstacle: lacksCertificate ? `the client needs a trusted certificate too, but ${certificateProblem}` : undefined,
+      failureDelayMs: timers.failedAuthenticationDelayMs,
+      maxSessionMs: timers.maxReauthMs,
+    };
+  };
 }
 
 /**
@@ -53,26 +77,32 @@ export class Logins {
   ): Promise<Caller | null> {
     const checked = this.#last.then(() => tryLogin(login, name, password));
     this.#last = checked.catch(() => null);
-    const reasons = await checked;
-    if (reasons === null) return login.callerOf(name);
-    failed(`User:${name} was rejected over HTTP: ${reasons.join('; ')}`);
+    const result = await checked;
+    if (!Array.isArray(result)) return result;
+    failed(`User:${name} was rejected over HTTP: ${result.join('; ')}`);
     await after(login.failureDelayMs);
     return null;
   }
 }
 
-/** Returns the reasons for the rejection; null: the password is right. */
-async function tryLogin(login: LoginOptions, name: string, password: string): Promise<readonly string[] | null> {
+/** Returns the user's rights, or the reasons for the rejection. */
+async function tryLogin(login: LoginOptions, name: string, password: string): Promise<Caller | string[]> {
+  if (login.obstacle !== undefined) return [login.obstacle];
+  const mechanisms = login.mechanisms.filter(isSaslMechanism);
+  if (mechanisms.length === 0) return ['HTTP needs a password: add SCRAM-SHA-512 to the mechanisms of the listener'];
   const reasons = new Set<string>();
-  for (const mechanism of login.mechanisms) {
+  for (const mechanism of mechanisms) {
     const exchange = login.exchange(mechanism);
+    const accepted: Identity[] = [];
     try {
       await authenticate({ mechanism, name, password }, async (message) => {
-        const step = exchange.next(message);
-        if (step.kind !== 'refused') return step.bytes;
-        throw new QuorateError('CLUSTER_AUTHORIZATION_FAILED', step.why);
+        const step = await exchange.next(message);
+        if ('why' in step) throw new QuorateError('CLUSTER_AUTHORIZATION_FAILED', step.why);
+        if (step.kind === 'accepted') accepted.push(step.identity);
+        return step.bytes;
       });
-      return null;
+      const [identity] = accepted;
+      if (identity !== undefined) return login.callerOf(identity.user, loginOf(mechanism, identity));
     } catch (thrown) {
       if (!(thrown instanceof QuorateError)) throw thrown;
       reasons.add(thrown.message);

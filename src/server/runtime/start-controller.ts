@@ -18,7 +18,7 @@ import { SeededRandom } from '../../base/random.ts';
 import { uuidFromBytes } from '../../base/uuid.ts';
 import { ListenerWatch } from '../../brokers/probe/listener-watch.ts';
 import { type GroupRanges, type NodeConfig, QUORATE } from '../../config/config.ts';
-import { ownUser } from '../../config/node-config.ts';
+import { ownLogin } from '../../config/node-config.ts';
 import type { ProcessEvidence } from '../../controller/brokers/broker-evidence.ts';
 import { FileMinimums } from '../../controller/configs/file-minimums.ts';
 import { Driver } from '../../engine/driver/driver.ts';
@@ -169,6 +169,7 @@ export async function withLockAndPorts<T>(config: NodeConfig, log: Log, start: (
   let ports: ControllerPorts | null = null;
   try {
     ports = new ControllerPorts(config, log);
+    await ports.javaLogins.start();
     return await start({ lock, ports });
   } catch (error) {
     ports?.close();
@@ -194,7 +195,7 @@ export async function startHoldingController(
   { lock, ports }: Held,
 ): Promise<RunningController> {
   const measures = new Measures(systemClock);
-  const tls = new ChannelTls(ports.first.tls, ownUser(config.security));
+  const tls = new ChannelTls(ports.first.tls, ownLogin(config));
   const transport = new PeerTransport({ fetched: (ms) => measures.fetch.observe(ms), log, tls });
   const ending = new Ending({ log, lock, transport, ports, monitor: new LoopMonitor(measures.loopDelay) });
   // Uses its own NodeDisk, so that neither the log nor the history waits for the other.
@@ -300,7 +301,7 @@ export async function startHoldingController(
     describe,
   });
   const http: HttpListener = new HttpListener({ routes, names: namesOf(config), log });
-  const address = await ports.open({ grpc, kafka, http }, state);
+  const address = await ports.open({ grpc, kafka, http, onLoginOutage: () => driver.noteLoginOutage() }, state);
   const { clusterId, directoryId } = driver.status();
   log('info', 'controller-started', { clusterId, directoryId, address });
   history.started(Date.now());

@@ -37,7 +37,9 @@ test('reads client files for plaintext, certificates and passwords', () => {
 test('reports invalid settings with their position, without showing a password', () => {
   const sasl = 'security.protocol=SASL_PLAINTEXT';
   expect(() => read('security.protocol=TLS')).toThrow(/:1:19 security.protocol: is 'TLS'; allowed: PLAINTEXT, SSL/);
-  expect(() => read(sasl)).toThrow('sasl.mechanism: is not given, which means GSSAPI; allowed: PLAIN, SCRAM');
+  expect(() => read(sasl)).toThrow(
+    'sasl.mechanism: is not given, which means GSSAPI, but sasl.jaas.config names no login',
+  );
   expect(() => read(sasl, 'sasl.mechanism=PLAIN')).toThrow('sasl.jaas.config: names no login module');
   const broken = (): unknown => read(sasl, 'sasl.mechanism=PLAIN', `sasl.jaas.config=${PLAIN} password="hun"ter2";`);
   expect(broken).toThrow('sasl.jaas.config: cannot be read after password=…');

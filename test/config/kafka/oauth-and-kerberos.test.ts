@@ -5,6 +5,9 @@ import { describe, expect, test } from 'vitest';
 import { missingLoginWarning, readInterBrokerLogin } from '../../../src/config/kafka/kafka-broker-login.ts';
 import { openKafkaFile } from '../../../src/config/kafka/kafka-input.ts';
 import { parseConfig } from '../../../src/config/load-config.ts';
+import { nodeConfig, ownLogin } from '../../../src/config/node-config.ts';
+import { relayOptions } from '../../../src/node/broker/leader-search.ts';
+import { loginServices } from '../../../src/server/runtime/java-logins.ts';
 import { scratchForEachTest } from '../../fixtures/scratch.ts';
 
 const dir = scratchForEachTest();
@@ -12,6 +15,8 @@ const FILE = '/etc/server.properties';
 const HOST = { hostname: 'h', environment: {} };
 const PLAIN = 'org.apache.kafka.common.security.plain.PlainLoginModule required';
 const SCRAM = 'org.apache.kafka.common.security.scram.ScramLoginModule required';
+const KERBEROS = 'com.sun.security.auth.module.Krb5LoginModule required useKeyTab=true;';
+const OAUTH = 'org.apache.kafka.common.security.oauthbearer.OAuthBearerLoginModule required clientSecret="xyzzy";';
 const HANDLER = 'sasl.server.callback.handler.class';
 const NODE = [
   'process.roles=broker,controller',
@@ -33,10 +38,12 @@ const textOf = (lines: readonly string[]): string => [...NODE, AT_CONTROLLERS, .
 const load = (...lines: string[]) => parseConfig(FILE, textOf(lines), HOST);
 
 describe('the controller', () => {
-  test('accepts only passwords, and says that this concerns its own listener', () => {
+  test('ignores a mechanism that has no login module for its listener, and says so', () => {
     const { config, warnings } = load();
     expect(config.security.listeners.QUORATE.sasl?.mechanisms).toEqual(['PLAIN']);
-    expect(warnings).toEqual([expect.stringContaining('GSSAPI, OAUTHBEARER is ignored at the listener CONTROLLER')]);
+    expect(warnings).toEqual(
+      ['GSSAPI', 'OAUTHBEARER'].map((name) => expect.stringContaining(`${name} is ignored at the listener CONTROLLER`)),
+    );
   });
 
   test.each([
@@ -49,21 +56,43 @@ describe('the controller', () => {
     expect(() => load(line)).not.toThrow();
   });
 
-  test.each([
-    `listener.name.controller.plain.${HANDLER}=io.strimzi.kafka.oauth.server.plain.JaasServerOauthOverPlainValidatorCallbackHandler`,
-    `listener.name.controller.scram-sha-512.${HANDLER}=com.example.Users`,
-    'authorizer.class.name=io.strimzi.kafka.oauth.server.authorizer.KeycloakAuthorizer',
-  ])('rejects %s', (line) => {
-    expect(() => load(line)).toThrow('Quorate runs no Java');
-  });
+  const nodeWith = (...lines: string[]) => nodeConfig(load(...lines).config, null);
+  const javaOf = (...lines: string[]) => nodeWith(...lines).security.listeners.QUORATE.sasl?.java;
+  const TICKETS = `listener.name.controller.gssapi.sasl.jaas.config=${KERBEROS}`;
+  const TOKENS = `listener.name.controller.oauthbearer.sasl.jaas.config=${OAUTH}`;
 
   test.each([
-    ['OAUTHBEARER', "is 'OAUTHBEARER'"],
-    ['', 'is not given, which means GSSAPI'],
-  ])('rejects the mechanism "%s" for the login of the nodes, and names those that work', (mechanism, what) => {
-    expect(() => load(`sasl.mechanism.controller.protocol=${mechanism}`)).toThrow(
-      `sasl.mechanism.controller.protocol: ${what}; allowed: PLAIN (only the brokers' listeners`,
-    );
+    ['OAUTHBEARER', 'OAUTHBEARER'],
+    ['', 'GSSAPI'],
+  ])('logs in by Java if the mechanism of the nodes is "%s", and needs its module', (written, mechanism) => {
+    const line = `sasl.mechanism.controller.protocol=${written}`;
+    const node = nodeWith(line, TICKETS, TOKENS);
+    expect(ownLogin(node)).toMatchObject({ mechanism, listener: 'CONTROLLER' });
+    expect(loginServices(node)).toContainEqual(expect.objectContaining({ mechanism }));
+    expect(JSON.stringify([node, ownLogin(node)])).not.toContain('xyzzy');
+    expect(() => load(line)).toThrow(`names no login module for ${mechanism}`);
+  });
+
+  test('needs no JVM for its start while the nodes use a password', () => {
+    expect(javaOf(TICKETS)).toMatchObject({ mechanisms: ['GSSAPI'], ofNodes: null });
+    expect(loginServices(nodeWith(TICKETS, 'sasl.client.callback.handler.class=com.example.Tickets'))).toEqual([]);
+  });
+
+  test('accepts tokens beside passwords only if a handler checks them', () => {
+    expect(javaOf(TOKENS)).toBeUndefined();
+    expect(javaOf(TOKENS, `listener.name.controller.oauthbearer.${HANDLER}=a.B`)?.mechanisms).toEqual(['OAUTHBEARER']);
+  });
+
+  test('leaves all passwords to a handler, unless its key is ignored', () => {
+    const key = `listener.name.controller.plain.${HANDLER}`;
+    const { sasl } = nodeWith(`${key}=a.B`).security.listeners.QUORATE;
+    expect(sasl).toMatchObject({ mechanisms: [], users: [], java: { mechanisms: ['PLAIN'], ofNodes: 'PLAIN' } });
+    expect(javaOf(`${key}=a.B`, `quorate.ignored.keys=${key}`)).toBeUndefined();
+  });
+
+  test('gives a broker with Kerberos a relay at the host of its tickets', () => {
+    const at = ['controller.quorum.voters=1@localhost:9093', 'listeners=INNER://:9094,CONTROLLER://localhost:9093'];
+    expect(relayOptions(nodeWith(...at, TICKETS, 'sasl.mechanism.controller.protocol=GSSAPI')).host).toBe('localhost');
   });
 
   test('reads a JAAS file in which the path of a keytab has a property of Java', () => {
@@ -91,14 +120,22 @@ describe('the login at brokers that use Kerberos among each other', () => {
     expect(warning(AT_CLIENTS)).toBeNull();
   });
 
+  test('is their own ticket if the file has no password', () => {
+    const module = `listener.name.inner.gssapi.sasl.jaas.config=${KERBEROS}`;
+    expect(login(module)?.sasl).toMatchObject({ mechanism: 'GSSAPI', listener: 'INNER' });
+    expect(warning(module)).toBeNull();
+    expect(login(module, AT_CLIENTS)?.sasl).toMatchObject({ name: 'a' });
+  });
+
   test('skips an entry that only the broker can read', () => {
     const vault = ['config.providers=vault', 'config.providers.vault.class=com.example.Vault'];
     const hidden = `listener.name.inner.plain.sasl.jaas.config=\${vault:kafka:jaas}`;
     expect(login(AT_CLIENTS, ...vault, hidden)?.listener).toBe('CLIENTS');
   });
 
-  test('is missing without a user, and the messages say how to add one', () => {
-    const way = /inter\.broker\.protocol: is not given, which means GSSAPI, .* with username and password/;
+  test('is missing without a login module, and the messages say how to add one', () => {
+    const way =
+      /inter\.broker\.protocol: is not given, which means GSSAPI, .*inner\.gssapi\.sasl\.jaas\.config names no login module/;
     expect(() => login()).toThrow(way);
     expect(warning()).toMatch(way);
   });

@@ -153,3 +153,22 @@ describe('a new active controller with brokers on machines of their own', () => 
     expect(fencedMs).toEqual({ 1: SESSION_MS, 5: 2 * SESSION_MS, 6: 2 * SESSION_MS });
   });
 });
+
+describe('a controller that cannot check logins', () => {
+  const outageUntil = (endMs: number): Story['at'] & object =>
+    Object.fromEntries(
+      Array.from({ length: endMs / 1_000 }, (_, index) => [
+        1_000 * (index + 1),
+        (world: World) => world.controller.noteLoginOutage(world.nowMs),
+      ]),
+    );
+  const silent = { brokers: [1], heartbeats: { 1: [0, 0] } } as const;
+
+  test('gives a silent broker a whole session after the outage', () => {
+    expect(play({ ...silent, at: outageUntil(20_000) }).fencedMs).toEqual({ 1: 20_000 + SESSION_MS });
+  });
+
+  test('fences it after a minute if no node has had a response from it', () => {
+    expect(play({ ...silent, at: outageUntil(60_000) }).fencedMs).toEqual({ 1: 60_000 });
+  });
+});

@@ -26,17 +26,20 @@ export class KerberosRealm {
   readonly #server: ChildProcess;
 
   /** Keeps its files in `dir`. */
-  static async start(dir: string, principals: readonly string[]): Promise<KerberosRealm> {
+  static async start(dir: string, principals: readonly string[], ticketLifetimeMs = 3_600_000): Promise<KerberosRealm> {
     const [port] = await freePorts(1);
     const [config, keytab, address] = [join(dir, 'krb5.conf'), join(dir, 'keytab'), `127.0.0.1:${port}`];
     const lines = [
       '[libdefaults]',
       `default_realm = ${REALM}`,
       'dns_lookup_kdc = false',
+      // An expired ticket is accepted for this many seconds.
+      'clockskew = 10',
       'udp_preference_limit = 1',
       '[realms]',
       `${REALM} = {`,
       ...['kdc', 'kdc_listen', 'kdc_tcp_listen'].map((key) => `${key} = ${address}`),
+      `max_life = ${ticketLifetimeMs / 1000}s`,
       `database_name = ${join(dir, 'principals')}`,
       `key_stash_file = ${join(dir, 'stash')}`,
       '}',

@@ -49,6 +49,10 @@ export interface ClusterShape {
   readonly isSecured?: boolean;
   /** More lines for the file of each node. */
   readonly lines?: readonly string[];
+  /** Brokers use a listener INTERNAL among each other. `lines` must give its protocol. */
+  readonly hasInternalListener?: boolean;
+  /** For all nodes and tools. */
+  readonly variables?: NodeJS.ProcessEnv;
   /** Default: 256m. */
   readonly heap?: string;
 }
@@ -57,6 +61,7 @@ interface NodePorts {
   readonly broker: number;
   readonly controller: number;
   readonly http: number;
+  readonly internal: number;
 }
 
 export class MigratingCluster {
@@ -146,7 +151,7 @@ export class MigratingCluster {
   /** Runs a class of the cluster's release, and returns its output. */
   async tool(name: string, ...args: readonly string[]): Promise<string> {
     const line = [...JVM, '-cp', join(this.#home, 'libs', '*'), name, ...args];
-    return (await run('java', line, { maxBuffer: 2 ** 28 })).stdout;
+    return (await run('java', line, { maxBuffer: 2 ** 28, env: this.environment })).stdout;
   }
 
   /** Runs a command of Quorate with the variables of the nodes, and returns its output. Rejects if it fails. */
@@ -167,7 +172,7 @@ export class MigratingCluster {
   }
 
   get environment(): NodeJS.ProcessEnv {
-    return { ...process.env, KAFKA_HOME: this.#home };
+    return { ...process.env, ...this.#shape.variables, KAFKA_HOME: this.#home };
   }
 
   /** The id of the leader, as Kafka's tool shows it. */
@@ -257,10 +262,10 @@ export class MigratingCluster {
   }
 
   async #writeFiles(): Promise<void> {
-    const ports = [...(await freePorts(3 * this.ids.length))];
+    const ports = [...(await freePorts(4 * this.ids.length))];
     for (const id of this.ids) {
-      const [broker = 0, controller = 0, http = 0] = ports.splice(0, 3);
-      this.#ports.set(id, { broker, controller, http });
+      const [broker = 0, controller = 0, http = 0, internal = 0] = ports.splice(0, 4);
+      this.#ports.set(id, { broker, controller, http, internal });
     }
     const { version = KAFKA_VERSION, heap = '256m' } = this.#shape;
     await installKafka(this.#home, version, [`-Xmx${heap}`, ...SERVER_JVM]);
@@ -286,7 +291,9 @@ export class MigratingCluster {
       ...(this.brokerIds.includes(id) ? (['broker'] as const) : []),
       ...(this.voterIds.includes(id) ? (['controller'] as const) : []),
     ];
-    const names = { broker: 'PLAINTEXT', controller: 'CONTROLLER' };
+    const names = { broker: 'PLAINTEXT', controller: 'CONTROLLER', internal: 'INTERNAL' };
+    const { hasInternalListener = false } = this.#shape;
+    const listeners = hasInternalListener && roles.includes('broker') ? ([...roles, 'internal'] as const) : roles;
     const voters = this.voterIds.map((voter) => `${voter}@${this.address(voter, 'controller')}`);
     const replicas = Math.min(3, Math.max(1, this.brokerIds.length));
     return [
@@ -295,7 +302,8 @@ export class MigratingCluster {
       this.#shape.quorum === 'static'
         ? `controller.quorum.voters=${voters.join()}`
         : `controller.quorum.bootstrap.servers=${this.controllers}`,
-      `listeners=${roles.map((role) => `${names[role]}://${this.address(id, role)}`).join()}`,
+      `listeners=${listeners.map((each) => `${names[each]}://${this.address(id, each)}`).join()}`,
+      ...(hasInternalListener ? ['inter.broker.listener.name=INTERNAL'] : []),
       'controller.listener.names=CONTROLLER',
       `log.dirs=${this.logDir(id)}`,
       `quorate.http.listener=${this.address(id, 'http')}`,

@@ -5,7 +5,7 @@ import { afterEach, expect, test } from 'vitest';
 import { ERROR_NUMBERS } from '../../../src/base/error.ts';
 import type { Log } from '../../../src/base/log.ts';
 import { parseConfig } from '../../../src/config/load-config.ts';
-import { nodeConfig, ownUser } from '../../../src/config/node-config.ts';
+import { nodeConfig, ownLogin } from '../../../src/config/node-config.ts';
 import { KafkaConnections } from '../../../src/migration/kafka-link.ts';
 import { StandInListener } from '../../../src/migration/listener/stand-in-listener.ts';
 import { ShadowServers } from '../../../src/migration/shadow/shadow-servers.ts';
@@ -60,7 +60,7 @@ async function openNode(id: number, lines: readonly string[], log: Log, listener
   ];
   const config = { ...nodeConfig(parseConfig('server.properties', file.join('\n')).config, id), http: null };
   const ports = new ControllerPorts(config, log);
-  const tls = new ChannelTls(ports.first.tls, ownUser(config.security));
+  const tls = new ChannelTls(ports.first.tls, ownLogin(config));
   const quorum = new ScriptedFollower();
   const servers = new ShadowServers({
     quorum,

@@ -1,11 +1,14 @@
 /** SASL logins at the listener, on local sockets. */
 import { once } from 'node:events';
 import { type AddressInfo, connect, createServer, type Server, type Socket } from 'node:net';
-import { afterEach, beforeEach, expect, test } from 'vitest';
+import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import type { SaslMechanism, SaslUser } from '../../../src/base/sasl.ts';
+import { PluginError } from '../../../src/jvm/plugin-error.ts';
 import type { ApiName, RequestFields, ResponseBody } from '../../../src/net/kafka/wire/apis.ts';
 import { decodeResponse, encodeRequest } from '../../../src/net/kafka/wire/frames.ts';
+import { GREETINGS } from '../../../src/net/port/detect-protocol.ts';
 import { authenticateOn } from '../../../src/net/sasl/authenticate-socket.ts';
+import { javaExchange, type ServerStep } from '../../../src/net/sasl/java-exchange.ts';
 import { KnownUsers } from '../../../src/net/sasl/known-users.ts';
 import { plainMessage } from '../../../src/net/sasl/plain-exchange.ts';
 import { Authorizer } from '../../../src/server/access/authorizer.ts';
@@ -31,9 +34,13 @@ let failureDelayMs: number;
 let byToken: boolean;
 /** Whether the token of such a client is still valid. */
 let isCurrent: boolean;
+/** Takes the place of the JVM; null: the login does not need it. */
+let checkInJava: (() => Promise<ServerStep>) | null;
+let outages: number;
 
 beforeEach(async () => {
   [lines, sockets, maxSessionMs, failureDelayMs, byToken, isCurrent] = [[], [], 0, 0, false, true];
+  [checkInJava, outages] = [null, 0];
   listener = new KafkaListener({
     service: new FakeService(),
     node: ownNode(),
@@ -53,6 +60,8 @@ beforeEach(async () => {
     const login: LoginOptions = {
       mechanisms: ['PLAIN', 'SCRAM-SHA-256'],
       exchange: (mechanism: SaslMechanism) => {
+        if (checkInJava !== null)
+          return javaExchange({ call: checkInJava }, { address: '', tls: null }, () => outages++);
         const identity = { user: ALICE.name, validForMs: 60_000, byToken: true, isCurrent: () => isCurrent } as const;
         const accepted = { kind: 'accepted', bytes: new Uint8Array(), identity } as const;
         return byToken ? { next: () => accepted } : users.exchange(mechanism);
@@ -61,7 +70,10 @@ beforeEach(async () => {
       failureDelayMs,
       maxSessionMs,
     };
-    listener.take(socket, callerOf(null), { login, inGrpc: (left, { user }) => left.end(`hello ${user}`) });
+    listener.take(socket, callerOf(null), {
+      login,
+      inGrpc: (left, { user }) => left[checkInJava === null ? 'end' : 'write'](`hello ${user}`),
+    });
   }).listen(0, '127.0.0.1');
   await once(server, 'listening');
 });
@@ -252,4 +264,55 @@ test('closes both active and idle connections when their password is revoked', a
   expect(await quorum(asking)).toBeNull();
   silent.resume();
   if (!silent.closed) await once(silent, 'close');
+});
+
+describe('a login that Java checks', () => {
+  function accept(fields: { expiryMs?: number; maxSessionMs?: number }, name = 'User:alice'): void {
+    const usual = { bytes: '', isOwn: false, byToken: false, expiryMs: null, maxSessionMs: 0 };
+    checkInJava = async () => ({ kind: 'accepted', principal: { name, bytes: '' }, ...usual, ...fields });
+  }
+
+  test('may have a large message, and lasts until its token expires or its listener ends it', async () => {
+    accept({ expiryMs: Date.now() + 3_600_000 });
+    const lifetimeMs = await authenticateOn(await client(), { ...ALICE, password: 'x'.repeat(60_000) });
+    expect(lifetimeMs).toBeCloseTo(3_600_000, -5);
+    accept({ expiryMs: Date.now() + 3_600_000, maxSessionMs: 5_000 });
+    expect(await authenticateOn(await client(), ALICE)).toBe(5_000);
+  });
+
+  test('allows no request with a token that has expired', async () => {
+    accept({ expiryMs: Date.now() - 1 });
+    const socket = await client();
+    await authenticateOn(socket, ALICE);
+    expect(await quorum(socket)).toBeNull();
+  });
+
+  test('cannot be repeated as a principal of another type', async () => {
+    accept({ maxSessionMs: 60_000 });
+    const socket = await client();
+    await authenticateOn(socket, ALICE);
+    await authenticateOn(socket, ALICE);
+    accept({}, 'Group:alice');
+    await expect(authenticateOn(socket, ALICE)).rejects.toMatchObject({ code: 'CLUSTER_AUTHORIZATION_FAILED' });
+  });
+
+  test('fails without the JVM, with an error after which clients try again', async () => {
+    checkInJava = () => Promise.reject(new PluginError('its JVM has ended'));
+    const socket = await client();
+    await expect(authenticateOn(socket, ALICE)).rejects.toMatchObject({ code: 'UNKNOWN_SERVER_ERROR' });
+    expect(await quorum(socket)).toBeNull();
+    expect([outages, ...lines]).toEqual([1, expect.stringContaining('its JVM has ended')]);
+  });
+
+  test("ends a client's frames with its session, but not those of a controller", async () => {
+    accept({ maxSessionMs: 900 });
+    const [peer, tool] = [await client(), await client()];
+    for (const socket of [peer, tool]) {
+      await authenticateOn(socket, ALICE);
+      socket.write(socket === peer ? GREETINGS.peer : GREETINGS.client);
+      await once(socket.resume(), 'data');
+    }
+    await once(tool, 'close');
+    expect(sockets.find(({ remotePort }) => remotePort === peer.localPort)?.destroyed).toBe(false);
+  });
 });

@@ -3,6 +3,7 @@ import { once } from 'node:events';
 import { Agent, get, type IncomingMessage } from 'node:http';
 import { type AddressInfo, createServer, type Server } from 'node:net';
 import { afterEach, beforeEach, expect, test } from 'vitest';
+import type { SaslMechanism } from '../../../src/base/sasl.ts';
 import type { ScramCredential, ScramMechanism } from '../../../src/metadata/security/security-records.ts';
 import { KnownUsers } from '../../../src/net/sasl/known-users.ts';
 import { newCredential } from '../../../src/net/sasl/scram-keys.ts';
@@ -37,7 +38,7 @@ beforeEach(async () => {
     authorizer.callerOf({ peer: '10.0.0.1:1', certificate: null, certificateProblem: 'it is not authenticated', user });
   const login: LoginOptions = {
     mechanisms: ['PLAIN', 'SCRAM-SHA-512'],
-    exchange: (mechanism) => {
+    exchange: (mechanism: SaslMechanism) => {
       const exchange = known.exchange(mechanism);
       checked.max = Math.max(checked.max, ++checked.now);
       return {

@@ -6,7 +6,7 @@ import { rootCertificates } from 'node:tls';
 import { caught, QuorateError, systemCodeOf } from '../../../base/error.ts';
 import { readReference } from '../../../base/file-reference.ts';
 import { type Address, addressText, parseAddress } from '../../../config/address.ts';
-import { type CertificateFiles, type NodeConfig, QUORATE } from '../../../config/config.ts';
+import { asksForCertificate, type CertificateFiles, type NodeConfig, QUORATE } from '../../../config/config.ts';
 import { ENVIRONMENT } from '../../../config/environment/environment-source.ts';
 import { workingDirectoryOf } from '../../../config/host-environment.ts';
 import { interBrokerListener, MECHANISM_KEY, prefixOf, protocolOf } from '../../../config/kafka/inter-broker-keys.ts';
@@ -94,18 +94,19 @@ function controllerListeners(config: NodeConfig, wallMs: number): readonly Liste
     const { protocol, sasl } = security;
     const name = names.find((each) => each !== QUORATE) ?? QUORATE;
     const user = sasl?.controller ?? null;
+    const mechanism = user?.mechanism ?? sasl?.java?.ofNodes ?? null;
     const listener: Unnamed = {
       name,
       serves: names.includes(QUORATE) || names.includes(config.kafkaListenerName) ? 'controllers' : 'clients',
       bound: { host, port },
       advertised: config.endpoints.find((endpoint) => names.includes(endpoint.name)) ?? null,
       protocol: `${sasl === null ? '' : 'SASL_'}${protocol === 'plaintext' ? 'PLAINTEXT' : 'SSL'}`,
-      needsCertificate: protocol === 'mtls',
+      needsCertificate: asksForCertificate(security),
       ...readStores(protocol === 'plaintext' ? null : security, wallMs),
       faultyKeys: [],
-      mechanisms: sasl?.mechanisms ?? [],
+      mechanisms: [...(sasl?.mechanisms ?? []), ...(sasl?.java?.mechanisms ?? [])],
       users: sasl?.users ?? [],
-      login: user && { mechanism: user.mechanism, user },
+      login: mechanism === null ? null : { mechanism, user },
     };
     return { ...listener, principal: principalAt(listener, config.security) };
   });

@@ -1,0 +1,119 @@
+package quorate;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.Arrays;
+import java.util.Map;
+import javax.security.sasl.Sasl;
+import javax.security.sasl.SaslClient;
+import javax.security.sasl.SaslException;
+import javax.security.sasl.SaslServer;
+import org.apache.kafka.common.errors.AuthenticationException;
+import org.apache.kafka.common.network.ListenerName;
+import org.apache.kafka.common.security.authenticator.SaslInternalConfigs;
+import org.apache.kafka.common.security.authenticator.SaslServerCallbackHandler;
+import org.apache.kafka.common.security.kerberos.KerberosName;
+import org.apache.kafka.common.security.oauthbearer.internals.unsecured.OAuthBearerUnsecuredValidatorCallbackHandler;
+import org.apache.kafka.common.security.plain.internals.PlainServerCallbackHandler;
+
+/**
+ * Checks the logins of clients. A call is {id, isFirst, message, address, tls}. Further options are the listener's
+ * `protocol` and `host`, and `isOwn` if the nodes log in by this mechanism.
+ */
+public final class ServerLogin extends LoginService<SaslServer> {
+  private static final String MAX_SESSION = "connections.max.reauth.ms";
+
+  private final String service;
+  private final String host;
+  private final Principals principals;
+  /** The authorization id of this node; null: it does not log in by this mechanism. */
+  private final String ownId;
+
+  public ServerLogin(JsonNode options) throws Exception {
+    super(options);
+    try {
+      KerberosName name = mechanism.equals(KERBEROS) ? KerberosName.parse(kerberosPrincipal()) : null;
+      service = name == null ? "kafka" : name.serviceName();
+      host = name == null ? options.get("host").asText() : name.hostName();
+      Map<String, String> properties = Service.texts(options.get("properties"));
+      principals = new Principals(properties, options.get("listener").asText(), options.get("protocol").asText());
+      SaslServer trial = begin();
+      ownId = options.get("isOwn").asBoolean() ? logInAt(trial, options) : null;
+      trial.dispose();
+    } catch (Throwable thrown) {
+      close();
+      throw thrown;
+    }
+  }
+
+  @Override
+  Class<?> handlerClass() {
+    Class<?> configured = (Class<?>) configs.get(ofMechanism("sasl.server.callback.handler.class"));
+    if (configured != null) return configured;
+    if (mechanism.equals("PLAIN")) return PlainServerCallbackHandler.class;
+    return mechanism.equals(OAUTH) ? OAuthBearerUnsecuredValidatorCallbackHandler.class : SaslServerCallbackHandler.class;
+  }
+
+  @Override
+  public Object call(String method, JsonNode args) throws Exception {
+    long id = args.get("id").asLong();
+    try {
+      SaslServer server = args.get("isFirst").asBoolean() ? begin() : exchanges.remove(id);
+      if (server == null) return step("failed", "why", "the login was interrupted");
+      byte[] challenge = evaluate(server, args.get("message").binaryValue());
+      if (server.isComplete()) return accept(server, challenge, args);
+      exchanges.put(id, server);
+      return step("challenge", "bytes", challenge);
+    } catch (Exception thrown) {
+      if (isFaultOfHandler(thrown)) throw thrown;
+      return failure(thrown);
+    }
+  }
+
+  private SaslServer begin() throws Exception {
+    SaslServer server = withCredentials(() -> Sasl.createSaslServer(mechanism, service, host, configs, handler));
+    if (server == null) throw new SaslException("no login module provides the mechanism " + mechanism);
+    return server;
+  }
+
+  private Object accept(SaslServer server, byte[] challenge, JsonNode args) throws Exception {
+    Map<String, Object> step = step("accepted", "bytes", challenge);
+    step.put("principal", principals.build(server, args.get("address").asText(), args.get("tls")));
+    step.put("isOwn", ownId != null && ownId.equals(server.getAuthorizationID()));
+    step.put("byToken", mechanism.startsWith("SCRAM") && Boolean.parseBoolean("" + server.getNegotiatedProperty("tokenauth")));
+    step.put("expiryMs", server.getNegotiatedProperty(SaslInternalConfigs.CREDENTIAL_LIFETIME_MS_SASL_NEGOTIATED_PROPERTY_KEY));
+    step.put("maxSessionMs", configs.getOrDefault(ofMechanism(MAX_SESSION), configs.get(MAX_SESSION)));
+    server.dispose();
+    return step;
+  }
+
+  /** Logs this node in at itself, and returns its authorization id. That tests both sides, and loads their classes. */
+  private String logInAt(SaslServer server, JsonNode options) throws Exception {
+    ClientLogin own = new ClientLogin(options);
+    try {
+      SaslClient client = own.begin(host);
+      for (byte[] challenge = null; !server.isComplete(); ) challenge = evaluate(server, own.respond(client, challenge));
+      return server.getAuthorizationID();
+    } catch (Exception thrown) {
+      throw new SaslException("this node cannot log in at its own listener", thrown);
+    } finally {
+      own.close();
+    }
+  }
+
+  /** Any client can make Kafka's classes throw. That is a refusal, and no reason for an alert. */
+  private boolean isFaultOfHandler(Throwable thrown) {
+    if (thrown == null || !hasCustomHandler()) return false;
+    boolean isOfHandler = Arrays.stream(thrown.getStackTrace()).anyMatch(frame -> frame.getMethodName().equals("handle"));
+    if (!isOfHandler) return isFaultOfHandler(thrown.getCause());
+    return !(thrown instanceof AuthenticationException || thrown instanceof SaslException);
+  }
+
+  private String ofMechanism(String key) {
+    return ListenerName.saslMechanismPrefix(mechanism) + key;
+  }
+
+  private static byte[] evaluate(SaslServer server, byte[] message) throws SaslException {
+    byte[] challenge = server.evaluateResponse(message);
+    return challenge == null ? new byte[0] : challenge;
+  }
+}

@@ -1,0 +1,74 @@
+/** The server's side of a login in Java (`java/logins/ServerLogin.java`). */
+import { messageOf } from '../../base/error.ts';
+import type { BuiltPrincipal } from '../../base/sasl-login.ts';
+import type { JavaService } from '../../jvm/java-service.ts';
+import type { TlsSession } from '../tls/tls-session.ts';
+import type { AsyncExchange, Identity, SaslOutcome } from './exchange.ts';
+
+interface Accepted {
+  readonly kind: 'accepted';
+  readonly bytes: string;
+  readonly principal: BuiltPrincipal;
+  readonly isOwn: boolean;
+  readonly byToken: boolean;
+  /** When the client's token expires, on the wall clock. As in Kafka, a Kerberos ticket does not limit a session. */
+  readonly expiryMs: number | null;
+  readonly maxSessionMs: number;
+}
+
+/** Bytes are in base64. */
+export type ServerStep =
+  | Accepted
+  | { readonly kind: 'challenge'; readonly bytes: string }
+  | { readonly kind: 'refused' | 'failed'; readonly why: string };
+
+/** What a principal builder learns about a connection. */
+export interface LoginClient {
+  readonly address: string;
+  readonly tls: TlsSession | null;
+}
+
+/** Kafka's default of sasl.server.max.receive.size. Tickets and tokens that list many groups are large. */
+const MAX_MESSAGE_BYTES = 512 * 1024;
+const MAX_REASON_LENGTH = 500;
+const OUTAGE_INTERVAL_MS = 1_000;
+
+let lastId = 0;
+
+/** `onOutage` is called when the service fails, and each second while the client waits for it. */
+export function javaExchange(
+  service: Pick<JavaService, 'call'>,
+  client: LoginClient,
+  onOutage: () => void,
+): AsyncExchange {
+  const id = ++lastId;
+  let count = 0;
+  const next = async (message: Uint8Array): Promise<SaslOutcome> => {
+    const waiting = setInterval(onOutage, OUTAGE_INTERVAL_MS).unref();
+    const args = { ...client, id, isFirst: count++ === 0, message: Buffer.from(message).toString('base64') };
+    try {
+      return outcomeOf((await service.call('next', args)) as ServerStep);
+    } catch (thrown) {
+      onOutage();
+      return { kind: 'failed', why: messageOf(thrown) };
+    } finally {
+      clearInterval(waiting);
+    }
+  };
+  return { next, maxMessageBytes: MAX_MESSAGE_BYTES };
+}
+
+function outcomeOf(step: ServerStep): SaslOutcome {
+  if ('why' in step) return { kind: step.kind, user: null, why: step.why.slice(0, MAX_REASON_LENGTH) };
+  const bytes = Buffer.from(step.bytes, 'base64');
+  return step.kind === 'accepted' ? { kind: step.kind, bytes, identity: identityOf(step) } : { kind: step.kind, bytes };
+}
+
+function identityOf({ principal, isOwn, byToken, expiryMs, maxSessionMs }: Accepted): Identity {
+  return {
+    user: principal.name.slice(principal.name.indexOf(':') + 1),
+    validForMs: expiryMs === null ? null : Math.max(0, expiryMs - Date.now()),
+    ...(byToken && { byToken }),
+    java: { principal, isOwn, maxSessionMs },
+  };
+}

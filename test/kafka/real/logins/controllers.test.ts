@@ -1,0 +1,99 @@
+/** Logins by Kafka's classes at controllers without brokers. */
+import { execFile } from 'node:child_process';
+import { appendFileSync } from 'node:fs';
+import { promisify } from 'node:util';
+import { describe, expect, test } from 'vitest';
+import { PLAIN_MODULE } from '../../../../src/config/kafka/login-classes.ts';
+import { KAFKA_VERSION, kafkaClassPath, kafkaProblem } from '../../../../src/jvm/kafka-release.ts';
+import { until } from '../../../e2e/until.ts';
+import { scratchForEachTest } from '../../../fixtures/scratch.ts';
+import { kerberosProblem } from '../identity-providers.ts';
+import { type ClusterShape, MigratingCluster, STEP_MS } from '../migrating-cluster.ts';
+import { destroyAfterTest } from '../migration-fixture.ts';
+import { SecuredListener } from '../secured-listener.ts';
+import { ACLS, asClient, eventCount, OAUTH, signalJvm, startLogins } from './login-setups.ts';
+
+const dir = scratchForEachTest();
+
+async function start(shape: Omit<ClusterShape, 'quorum'>): Promise<MigratingCluster> {
+  const cluster = await MigratingCluster.format({ quorum: 'static', voters: 2, separateBrokers: 0, ...shape });
+  destroyAfterTest(cluster);
+  for (const id of cluster.ids) cluster.launchQuorate(id);
+  const allRun = (): boolean => cluster.ids.every((id) => cluster.isRunning(id));
+  await until(() => !allRun() || eventCount(cluster, 'active-controller') > 0, 'a leader', STEP_MS);
+  expect(allRun()).toBe(true);
+  return cluster;
+}
+
+const listAcls = (cluster: MigratingCluster, lines: readonly string[]): Promise<string> =>
+  cluster.quorate('acls', 'list', ...asClient(cluster, lines));
+
+describe.skipIf(kafkaProblem() !== null)('controllers', { timeout: 900_000 }, () => {
+  test('form a quorum by OAuth, name a client by its token, and reject a token without a signature', async () => {
+    const setup = await startLogins('OAUTHBEARER', dir);
+    const cluster = await start(setup);
+    await cluster.quorate('acls', 'list', '-c', cluster.file(1));
+    await expect(listAcls(cluster, setup.clientLines('carol'))).rejects.toThrow('User:carol');
+    const unsigned = `sasl.jaas.config=${OAUTH}.OAuthBearerLoginModule required unsecuredLoginStringClaim_sub="kafka";`;
+    const lines = ['security.protocol=SASL_PLAINTEXT', 'sasl.mechanism=OAUTHBEARER', unsigned];
+    await expect(listAcls(cluster, lines)).rejects.toThrow('the credentials for OAUTHBEARER are not valid');
+    expect(eventCount(cluster, 'plugin-failed')).toBe(0);
+  });
+
+  test.skipIf(kerberosProblem() !== null)('form a quorum by Kerberos, and keep it when their JVMs die', async () => {
+    const setup = await startLogins('GSSAPI', dir);
+    const cluster = await start({ ...setup, version: '3.9.2' });
+    await expect(listAcls(cluster, setup.clientLines('carol'))).rejects.toThrow('User:staff-carol');
+    await expect(listAcls(cluster, setup.clientLines('nobody'))).rejects.toThrow(
+      /the login by GSSAPI .* does not start/,
+    );
+    const [starts, elections] = [eventCount(cluster, 'plugin-started'), eventCount(cluster, 'active-controller')];
+    for (const id of cluster.ids) signalJvm(cluster, id, 'SIGKILL');
+    await until(() => eventCount(cluster, 'plugin-started') === 2 * starts, 'new JVMs', STEP_MS);
+    const asNode = asClient(cluster, setup.clientLines('kafka/localhost'));
+    const status = await cluster.tool(
+      'org.apache.kafka.tools.MetadataQuorumCommand',
+      ...asNode,
+      'describe',
+      '--status',
+    );
+    expect(status).toContain('LeaderId');
+    await cluster.quorate('acls', 'list', ...asNode);
+    expect(eventCount(cluster, 'active-controller')).toBe(elections);
+  });
+
+  test("run the user's handlers for PLAIN behind a required certificate", async () => {
+    const source = 'test/kafka/real/logins/Handlers.java';
+    await promisify(execFile)('javac', ['-proc:none', '-cp', await kafkaClassPath(KAFKA_VERSION), '-d', dir, source]);
+    const { nodeLines } = await SecuredListener.create(dir);
+    const byHandler = ['sasl.client.callback.handler.class=Handlers', 'test.prefix=of-'];
+    const module = `sasl.jaas.config=${PLAIN_MODULE} required account="kafka";`;
+    const handlerKey = 'listener.name.controller.plain.sasl.server.callback.handler.class';
+    const own = [`listener.name.controller.plain.${module}`, 'listener.name.controller.ssl.client.auth=required'];
+    const lines = [...nodeLines, ...ACLS, ...byHandler, ...own, `${handlerKey}=Handlers`];
+    const cluster = await start({ lines, variables: { CLASSPATH: dir } });
+    const transport = [
+      'security.protocol=SASL_SSL',
+      'sasl.mechanism=PLAIN',
+      ...nodeLines.filter((line) => line.startsWith('ssl.')),
+    ];
+    const as = (user: string, password: string): string[] => [
+      ...transport,
+      `sasl.username=${user}`,
+      `sasl.password=${password}`,
+    ];
+    await listAcls(cluster, [...transport, ...byHandler, module]);
+    await listAcls(cluster, as('kafka', 'of-kafka'));
+    await expect(listAcls(cluster, as('kafka', 'wrong'))).rejects.toThrow('the user or the password is wrong');
+    const withoutCertificate = as('kafka', 'of-kafka').filter((line) => !line.includes('keystore'));
+    await expect(listAcls(cluster, withoutCertificate)).rejects.toThrow('needs a trusted certificate too');
+    await expect(listAcls(cluster, [...transport, 'security.protocol=SSL'])).rejects.toThrow('it is not authenticated');
+    expect(eventCount(cluster, 'plugin-failed')).toBe(0);
+    await expect(listAcls(cluster, as('faulty', 'of-faulty'))).rejects.toThrow('cannot check this login now');
+    expect(cluster.log(1) + cluster.log(2)).toMatch(/plugin-failed.*the directory is down/);
+
+    await cluster.stop(1);
+    appendFileSync(cluster.file(1), `${handlerKey}=com.example.Missing\n`);
+    await expect(cluster.quorate('doctor', '-c', cluster.file(1))).rejects.toThrow('com.example.Missing');
+  });
+});
