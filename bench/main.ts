@@ -24,6 +24,7 @@ import { kafka } from './kafka.ts';
 import { metrics } from './metrics.ts';
 import { largeMigration, migration } from './migration/migration.ts';
 import { nodeCost } from './node-cost.ts';
+import { plugins } from './plugins.ts';
 import { probes } from './probes.ts';
 import { rebalance } from './rebalance.ts';
 import { sizes } from './sizes.ts';
@@ -59,6 +60,7 @@ const BENCHMARKS: Readonly<Record<string, () => Promise<void>>> = {
   metrics: () => withCluster((cluster, admin) => metrics(cluster, admin, note)),
   migration: () => migration(note),
   node: () => nodeCost(note),
+  plugins: () => plugins(note),
   probes: () => probes(note),
   rebalance: () => withCluster((cluster, admin) => rebalance(cluster, admin, note)),
   sizes: () => sizes(withCluster, note),

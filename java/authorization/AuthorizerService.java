@@ -20,7 +20,7 @@ import org.apache.kafka.common.requests.RequestContext;
 import org.apache.kafka.common.requests.RequestHeader;
 import org.apache.kafka.common.resource.*;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
-import org.apache.kafka.common.utils.SecurityUtils;
+import org.apache.kafka.common.utils.Utils;
 import org.apache.kafka.metadata.authorizer.ClusterMetadataAuthorizer;
 import org.apache.kafka.server.authorizer.*;
 import org.apache.kafka.server.network.KafkaAuthorizerServerInfo;
@@ -49,12 +49,12 @@ public final class AuthorizerService implements Service {
       acls = authorizer instanceof ClusterMetadataAuthorizer ? connectAcls(options.path("acls")) : null;
       // An authorizer that waits for the ACLs gets them only after the node has joined the quorum.
       for (CompletableFuture<Void> start : starts.values()) if (acls == null || start.isDone()) start.get();
-    } catch (Exception | LinkageError failure) {
+      warmUp(options.get("warmUp"));
+    } catch (Exception | Error failure) {
       // The start is tried again, and must not leave threads behind each time.
-      org.apache.kafka.common.utils.Utils.closeQuietly(authorizer, "the authorizer");
+      Utils.closeQuietly(authorizer, "the authorizer");
       throw failure;
     }
-    warmUp(options.get("warmUp"));
   }
 
   @Override
@@ -130,9 +130,10 @@ public final class AuthorizerService implements Service {
   private RequestContext contextOf(JsonNode args) throws IOException {
     Principals listener = listeners.get(args.get("listener").asText());
     JsonNode client = args.get("principal");
+    String[] typeAndName = client.get("name").asText().split(":", 2);
     KafkaPrincipal principal = client.hasNonNull("bytes")
         ? listener.deserialize(client.get("bytes").binaryValue())
-        : SecurityUtils.parseKafkaPrincipal(client.get("name").asText());
+        : new KafkaPrincipal(typeAndName[0], typeAndName[1]);
     if (client.path("isByToken").asBoolean()) principal.tokenAuthenticated(true);
     ApiKeys api = ApiKeys.forId(args.get("apiKey").asInt());
     short version = (short) args.path("apiVersion").asInt(api.latestVersion());
@@ -193,13 +194,14 @@ public final class AuthorizerService implements Service {
         .invoke(null, authorizer, new Metrics(), "authorizer.class.name");
   }
 
-  /** The first verdict loads many classes, and can take seconds. */
+  /** The first verdict loads many classes, and can take seconds. It also shows whether one of them is missing. */
   private void warmUp(JsonNode request) throws InterruptedException {
     FutureTask<?> verdict = new FutureTask<>(() -> authorize(request));
     new Thread(verdict, "warm-up").start();
     try {
       verdict.get(WARM_UP_SECONDS, TimeUnit.SECONDS);
     } catch (ExecutionException | TimeoutException failure) {
+      if (failure.getCause() instanceof Error) throw (Error) failure.getCause();
       System.err.println("The authorizer was not warmed up: " + failure);
     }
   }

@@ -193,6 +193,24 @@ export interface SecurityConfig {
   readonly tokenSecretKey: string | null;
   /** With `acls`: every client may do everything to a resource without ACLs. */
   readonly allowEveryoneIfNoAclFound: boolean;
+  /** Only for a Kafka file whose authorizer or principal builder must run in Java. */
+  readonly plugins?: AccessPluginsConfig | undefined;
+}
+
+export interface AccessPluginsConfig {
+  /** The class that decides in place of the built-in ACLs; null: none. */
+  readonly authorizer: string | null;
+  /** All listeners of the controller. */
+  readonly listeners: readonly PluginListener[];
+}
+
+/** A listener, in Kafka's terms. */
+export interface PluginListener {
+  readonly name: string;
+  /** Such as `SASL_SSL`. */
+  readonly protocol: string;
+  /** A class; null: principals have Kafka's usual names and format. */
+  readonly principalBuilder: string | null;
 }
 
 /** Keys whose values are secret, at any depth of a configuration or a log line. */

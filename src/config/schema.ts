@@ -200,6 +200,20 @@ function controllerEntry(kind: FileKind) {
   });
 }
 
+/** Derived from the keys of a Kafka file. cluster.yaml has no such setting. */
+const ACCESS_PLUGINS = {
+  plugins: z
+    .object({
+      authorizer: z.string().nullable().default(null),
+      listeners: z
+        .array(
+          z.object({ name: z.string(), protocol: z.string(), principalBuilder: z.string().nullable().default(null) }),
+        )
+        .readonly(),
+    })
+    .optional(),
+};
+
 function clusterFile(kind: FileKind) {
   const listenerSecurity = listenerSection(kind);
   return section({
@@ -240,6 +254,7 @@ function clusterFile(kind: FileKind) {
       authorizer: oneOf(AUTHORIZERS).default('roles'),
       tokenSecretKey: text('a string, or nothing').nullable().default(null),
       allowEveryoneIfNoAclFound: trueOrFalse(false),
+      ...((kind === 'properties' ? ACCESS_PLUGINS : {}) as typeof ACCESS_PLUGINS),
     }),
   });
 }

@@ -97,8 +97,8 @@ function clientProblems({ listeners, client }: SecurityConfig): ConfigProblem[] 
 }
 
 /** Controllers that reject each other cannot form a quorum. */
-function lockedOut({ roles, superUsers }: SecurityConfig): ConfigProblem[] {
-  if (roles.controller.length > 0 || superUsers.length > 0) return [];
+function lockedOut({ roles, superUsers, plugins }: SecurityConfig): ConfigProblem[] {
+  if (roles.controller.length > 0 || superUsers.length > 0 || plugins?.authorizer) return [];
   const what = 'is empty, so controllers would reject each other';
   const allowed = 'the principals of all controllers, such as User:controller-*';
   return [problem(['security', 'roles', 'controller'], `${what}; allowed: ${allowed}`)];
@@ -167,7 +167,7 @@ function loginProblems({ mechanisms, controller, users, java }: SaslConfig, path
 
 /** Controllers that reject each other cannot form a quorum. */
 function controllerProblems(
-  { roles, superUsers, authorizer }: SecurityConfig,
+  { roles, superUsers, authorizer, plugins }: SecurityConfig,
   { controller }: SaslConfig,
   hasOthers: boolean,
 ): ConfigProblem[] {
@@ -176,6 +176,8 @@ function controllerProblems(
     const why = 'is not given, so controllers could not log in to each other; allowed: mechanism, name and password';
     return hasOthers ? [problem(path, why)] : [];
   }
+  // A Java authorizer needs no super users, and a principal builder may give the user another name.
+  if (plugins !== undefined && (plugins.authorizer !== null || superUsers.length > 0)) return [];
   const principal = `User:${controller.name}`;
   if (superUsers.includes(principal) || roles.controller.some((entry) => fits(entry, principal))) return [];
   if (!hasOthers && authorizer === 'acls') return [];

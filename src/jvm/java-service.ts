@@ -12,6 +12,8 @@ export interface ServiceSpec {
   /** The constructor's argument. It is asked for at each start, and all later calls arrive after it. */
   readonly options: () => unknown;
   readonly timeoutMs?: number;
+  /** A node of Quorate starts without it. An adoption that tries it still needs it. */
+  readonly isOptional?: boolean;
 }
 
 export interface JavaService {

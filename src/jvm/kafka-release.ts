@@ -22,7 +22,7 @@ export const KAFKA_VERSION = '4.4.0';
 const OLDEST_JAVA = 17;
 
 /** The folder for releases: `QUORATE_KAFKA_CACHE`, or else one in the user's cache. */
-function cacheFolder(): string {
+export function cacheFolder(): string {
   const { QUORATE_KAFKA_CACHE, XDG_CACHE_HOME } = process.env;
   return QUORATE_KAFKA_CACHE || join(XDG_CACHE_HOME || join(homeFolder(), '.cache'), 'quorate', 'kafka');
 }
@@ -193,7 +193,7 @@ function pom(version: string, artifacts: readonly string[]): string {
   return projectOf([...artifacts.map(kafka), logger]);
 }
 
-function projectOf(dependencies: readonly string[]): string {
+export function projectOf(dependencies: readonly string[]): string {
   return `<project>
   <modelVersion>4.0.0</modelVersion>
   <groupId>quorate</groupId><artifactId>kafka-release</artifactId><version>1</version><packaging>pom</packaging>

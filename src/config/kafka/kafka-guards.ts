@@ -5,9 +5,7 @@
  */
 import { shown } from '../config-problem.ts';
 import type { KafkaFile } from './kafka-file.ts';
-import { AUTHORIZER_KEY, IGNORED_KEYS_KEY } from './kafka-keys.ts';
-
-export const STANDARD_AUTHORIZER = 'org.apache.kafka.metadata.authorizer.StandardAuthorizer';
+import { IGNORED_KEYS_KEY } from './kafka-keys.ts';
 
 interface Guard {
   /** The key may also follow `listener.name.NAME.`, with or without the name of a mechanism. */
@@ -26,28 +24,11 @@ interface Guard {
 
 const GUARDS: readonly Guard[] = [
   {
-    key: AUTHORIZER_KEY,
-    task: 'authorizes requests',
-    instead: `${STANDARD_AUTHORIZER}, which uses ACLs`,
-    known: [STANDARD_AUTHORIZER],
-  },
-  {
     key: 'client.quota.callback.class',
     task: 'limits the requests of clients',
     instead: 'quotas in the metadata (quorate quotas alter)',
     // It limits only what brokers serve.
     known: ['io.strimzi.kafka.quotas.StaticQuotaCallback'],
-  },
-  {
-    key: 'principal.builder.class',
-    task: 'decides which principal a client is',
-    instead: 'ssl.principal.mapping.rules',
-    known: [
-      'org.apache.kafka.common.security.authenticator.DefaultKafkaPrincipalBuilder',
-      // It extends Kafka's class. To the principal of a forwarded request it adds the token, as a tagged field.
-      'io.strimzi.kafka.oauth.server.OAuthKafkaPrincipalBuilder',
-    ],
-    protocol: /SSL|SASL/,
   },
   {
     key: 'ssl.engine.factory.class',

@@ -22,6 +22,7 @@ export const POLICY_KEYS = {
   configs: 'alter.config.policy.class.name',
 } as const;
 export const AUTHORIZER_KEY = 'authorizer.class.name';
+export const BUILDER_KEY = 'principal.builder.class';
 
 /** A listener with one of these names has this protocol, unless the file says otherwise. */
 export const PROTOCOLS: readonly string[] = ['PLAINTEXT', 'SSL', 'SASL_PLAINTEXT', 'SASL_SSL'];
@@ -50,6 +51,7 @@ export const ZOOKEEPER_MIGRATION_KEY = 'zookeeper.metadata.migration.enable';
 
 /** Keys for a single listener, after `listener.name.NAME.` */
 export const LISTENER_KEYS: readonly string[] = [
+  BUILDER_KEY,
   ...SSL_KEYS,
   'sasl.enabled.mechanisms',
   ...SASL_MECHANISMS.map((mechanism) => `${mechanism.toLowerCase()}.sasl.jaas.config`),
@@ -84,6 +86,7 @@ export const USED_KEYS: readonly string[] = [
   TOKEN_MASTER_KEY,
   ZOOKEEPER_MIGRATION_KEY,
   AUTHORIZER_KEY,
+  BUILDER_KEY,
   ...Object.values(POLICY_KEYS),
   HTTP_KEY,
   IGNORED_KEYS_KEY,

@@ -15,6 +15,7 @@ import type { KafkaFile } from './kafka-file.ts';
 import {
   isOnlyForController,
   isSecurityKey,
+  POLICY_KEYS,
   TOKEN_MASTER_KEY,
   TOKEN_SECRET_KEY,
   USED_KEYS,
@@ -51,7 +52,7 @@ export function readKafkaConfig(file: KafkaFile, host: HostEnvironment): KafkaCo
       `is true, but Quorate reads nothing from ZooKeeper: ${first}; then remove this key`,
     );
   }
-  sortKeys(file, security !== null, clusterId === null ? USED_KEYS : [...USED_KEYS, CLUSTER_ID_KEY]);
+  sortKeys(file, security, clusterId === null ? USED_KEYS : [...USED_KEYS, CLUSTER_ID_KEY]);
   warnOfUnusedOwnKeys(file, true);
   const settings = readKafkaSettings(file);
   addOwnSettings(file, settings);
@@ -120,7 +121,9 @@ export function readNodeId(file: KafkaFile): number | null {
  * Warns about unused keys. They are not errors, as in Kafka, because many files have keys of plug-ins and
  * distributions.
  */
-function sortKeys(file: KafkaFile, isSecured: boolean, used: readonly string[]): void {
+function sortKeys(file: KafkaFile, security: object | null, used: readonly string[]): void {
+  const isSecured = security !== null;
+  const hasAccessPlugins = isSecured && 'plugins' in security;
   const ignored: string[] = [];
   for (const key of file.keys()) {
     if (isOwnKey(key) || isInterBrokerKey(file, key)) continue;
@@ -135,7 +138,9 @@ function sortKeys(file: KafkaFile, isSecured: boolean, used: readonly string[]):
     .filter((key) => isLikeKey(key) || fromVariables.includes(key))
     .filter((key) => !file.isForBroker || isOnlyForController(key, file.controllerListeners));
   if (first !== undefined) {
-    const message = `is not used here${others.length === 0 ? '' : `, nor are ${others.map(shownKey).join(', ')}`}`;
+    const hasPlugins = hasAccessPlugins || Object.values(POLICY_KEYS).some((key) => file.isSet(key));
+    const more = others.length === 0 ? '' : `, nor are ${others.map(shownKey).join(', ')}`;
+    const message = `is not used here${more}${hasPlugins ? ', unless by a plug-in' : ''}`;
     file.warnings.push({ path: [first], atKey: true, message });
   }
   // These can be lines of a private key: they are not shown.

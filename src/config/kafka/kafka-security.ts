@@ -6,8 +6,9 @@
 import { asksForCertificate, type ListenerSecurity, type PrincipalRule, QUORATE, type SaslConfig } from '../config.ts';
 import { shown } from '../config-problem.ts';
 import { listItems } from '../plain-data.ts';
+import { readAccessPlugins } from './access-plugins.ts';
 import type { KafkaFile } from './kafka-file.ts';
-import { refuseGuards, STANDARD_AUTHORIZER } from './kafka-guards.ts';
+import { refuseGuards } from './kafka-guards.ts';
 import { AUTHORIZER_KEY, PROTOCOLS, type SslKey } from './kafka-keys.ts';
 import { readSasl } from './kafka-sasl.ts';
 import { readHostCheck, readStores } from './kafka-stores.ts';
@@ -33,8 +34,9 @@ const ANONYMOUS = 'User:ANONYMOUS';
 export function readKafkaSecurity(file: KafkaFile, listenerNames: readonly string[]): object | null {
   const protocols = readProtocols(file, listenerNames);
   refuseGuards(file, protocols);
-  const byAcls = file.value(AUTHORIZER_KEY) === STANDARD_AUTHORIZER;
-  if (!byAcls && [...protocols.values()].every((protocol) => protocol === 'PLAINTEXT')) return null;
+  const plugins = readAccessPlugins(file, protocols);
+  const byAcls = file.value(AUTHORIZER_KEY) !== null;
+  if (!byAcls && plugins === null && [...protocols.values()].every((protocol) => protocol === 'PLAINTEXT')) return null;
   const main = listenerNames.includes(QUORATE) ? QUORATE : listenerNames[0];
   const listeners: Record<string, ListenerSecurity> = {};
   for (const [name, protocol] of protocols) {
@@ -59,12 +61,12 @@ export function readKafkaSecurity(file: KafkaFile, listenerNames: readonly strin
   // Separated by semicolons, because subjects have commas.
   const supers = listItems(file.value('super.users') ?? '', ';');
   const allowsIfNoAcl = byAcls && (file.switch('allow.everyone.if.no.acl.found') ?? false);
-  if (byAcls && !isMutual && !hasSasl && !allowsIfNoAcl && !supers.includes(ANONYMOUS))
+  if (byAcls && plugins === null && !isMutual && !hasSasl && !allowsIfNoAcl && !supers.includes(ANONYMOUS))
     file.warn(
       AUTHORIZER_KEY,
       `uses ACLs, but this listener does not authenticate clients: brokers and admins are all ${ANONYMOUS}, who may do nothing until an ACL allows it; add ${ANONYMOUS} to super.users, or authenticate clients`,
     );
-  if (!byAcls && isMutual && !hasSasl && supers.length > 0) {
+  if (!byAcls && plugins === null && isMutual && !hasSasl && supers.length > 0) {
     const what = `is set without ${AUTHORIZER_KEY}: Kafka then allows every trusted certificate, but Quorate allows only these principals`;
     file.warn('super.users', `${what}; list all nodes and admins, or remove the key`);
   }
@@ -75,6 +77,7 @@ export function readKafkaSecurity(file: KafkaFile, listenerNames: readonly strin
     principalRules: rules,
     authorizer: byAcls ? 'acls' : 'roles',
     allowEveryoneIfNoAclFound: allowsIfNoAcl,
+    ...(plugins && { plugins }),
     // Without an authorizer, Kafka allows authenticated clients everything.
     ...(!byAcls && (hasSasl || (isMutual && supers.length === 0))
       ? { roles: { controller: ALL_USERS, broker: ALL_USERS, admin: ALL_USERS } }

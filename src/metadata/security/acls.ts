@@ -16,14 +16,22 @@ export interface StoredAcl extends Acl {
 
 export class AclTable extends CowMap<StoredAcl> {
   readonly index: AclIndex = new AclIndex();
+  #changeCount = 0;
+
+  /** Shows whether a copy is current. It is no part of the metadata. */
+  get changeCount(): number {
+    return this.#changeCount;
+  }
 
   add(acl: StoredAcl): void {
     this.set(acl.id, acl);
     this.index.add(acl);
+    this.#changeCount++;
   }
 
   remove(acl: StoredAcl): void {
     this.delete(acl.id);
     this.index.remove(acl);
+    this.#changeCount++;
   }
 }

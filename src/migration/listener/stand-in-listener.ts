@@ -1,6 +1,7 @@
 /** The Kafka listener of a stand-in: the logins, guards and limits of a controller, in front of other handlers. */
 import type { Socket } from 'node:net';
 import { type PeerCertificate, TLSSocket } from 'node:tls';
+import { isDeepStrictEqual } from 'node:util';
 import { must } from '../../base/assert.ts';
 import { QuorateError } from '../../base/error.ts';
 import type { Log } from '../../base/log.ts';
@@ -72,6 +73,7 @@ function ownPrincipalCheck(
   relay: ChannelTls | null,
 ): (client: Context, socket: Socket, via: string) => boolean {
   const port = ports.find(({ names }) => names.includes(kafkaListenerName));
+  const hasBuilder = security.plugins?.listeners.some(({ principalBuilder }) => principalBuilder !== null) ?? false;
   const principals = new Principals(security);
   return ({ caller, sasl }, socket, via) => {
     // Another listener may be open to clients that cannot use the one between the controllers.
@@ -80,9 +82,16 @@ function ownPrincipalCheck(
     if (relay.user !== null) return sasl?.isLoggedInAs(relay.user) ?? false;
     if (port.security.protocol !== 'mtls') return isAnonymous;
     const own = socket instanceof TLSSocket ? (socket.getCertificate() as PeerCertificate | null) : null;
+    if (hasBuilder)
+      return !isAnonymous && own !== null && hasSameNames(own, (socket as TLSSocket).getPeerCertificate());
     const name = own === null ? null : principals.of(own).name;
     return name !== null && caller?.name === name;
   };
+}
+
+/** A principal builder may use any of these. They stay the same when a certificate is renewed. */
+function hasSameNames(own: PeerCertificate, other: PeerCertificate): boolean {
+  return (['subject', 'subjectaltname', 'issuer'] as const).every((part) => isDeepStrictEqual(own[part], other[part]));
 }
 
 function linesOver(tls: ChannelTls): OpenLine {

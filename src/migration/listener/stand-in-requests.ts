@@ -85,6 +85,9 @@ export class StandInRequests {
     const relay = this.#newRelay();
     return {
       handlers: this.#handlers,
+      check: (request, context, caller) => {
+        if (relay !== null && this.#isOfOwnBroker(request, context)) caller.aclsAllow(CLUSTER_ACTION);
+      },
       route: (request, frame, context, done, serveHere) => {
         const isRelayed = this.#isOfOwnBroker(request, context) && this.#epochToLearn(request, context) === null;
         if (relay === null || !isRelayed || !admitToRelay(request, context, isOwn)) {

@@ -79,6 +79,11 @@ export class PeerLink {
     else this.#failOne(correlationId);
   }
 
+  /** Connects without a request, unless there is a connection or a pause. */
+  open(): void {
+    if (this.#state.kind === 'idle') this.#connect(false);
+  }
+
   /** Number of requests that wait or are in flight. */
   get requests(): number {
     return this.#outstanding.size + this.#waiting.length;

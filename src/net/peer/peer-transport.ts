@@ -77,6 +77,13 @@ export class PeerTransport implements Transport {
     }
   }
 
+  /** Connects to a controller before there is a request for it. */
+  connect(to: NodeId, endpoints: readonly Endpoint[]): void {
+    const endpoint = endpoints.find(({ name }) => name === this.#options.listenerName);
+    if (endpoint === undefined || this.#closed || this.#isCutOff) return;
+    this.#linkTo(to, addressOf(endpoint.host, endpoint.port)).open();
+  }
+
   respond(replyTo: ReplyTo, response: RaftResponse, batches: readonly Uint8Array[]): void {
     this.incoming.respond(replyTo, response, batches);
   }

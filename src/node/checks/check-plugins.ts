@@ -5,13 +5,18 @@ import type { ServiceSpec } from '../../jvm/java-service.ts';
 import { isFetched } from '../../jvm/kafka-release.ts';
 import { PluginError } from '../../jvm/plugin-error.ts';
 import { PluginJvm } from '../../jvm/plugin-jvm.ts';
+import { accessServices } from '../../server/access/plugins/services.ts';
 import { policyServices } from '../../server/policies/java-policies.ts';
 import { loginServices } from '../../server/runtime/java-logins.ts';
 import { type Finding, ok, problem, warning } from './doctor-finding.ts';
 import type { CheckRules } from './purposes.ts';
 
 /** Each returns the services of one kind that a controller needs. */
-const KINDS: readonly ((config: NodeConfig) => readonly ServiceSpec[])[] = [loginServices, policyServices];
+const KINDS: readonly ((config: NodeConfig) => readonly ServiceSpec[])[] = [
+  accessServices,
+  loginServices,
+  policyServices,
+];
 
 export async function checkPlugins(
   config: NodeConfig,
@@ -25,16 +30,16 @@ export async function checkPlugins(
       warning('plugins', `${title} was not tried: set KAFKA_HOME to the folder of a Kafka release`),
     );
   const jvm = new PluginJvm({ ...process.env, ...env });
-  return Promise.all(specs.map((spec) => tryService(jvm, spec))).finally(() => jvm.stop());
+  return Promise.all(specs.map((spec) => tryService(jvm, spec, rules))).finally(() => jvm.stop());
 }
 
-async function tryService(jvm: PluginJvm, spec: ServiceSpec): Promise<Finding> {
+async function tryService(jvm: PluginJvm, spec: ServiceSpec, { runBy }: CheckRules): Promise<Finding> {
   try {
     await jvm.open(spec).ready;
     return ok('plugins', `${spec.title} starts`);
   } catch (thrown) {
     if (!(thrown instanceof PluginError)) throw thrown;
-    return problem('plugins', thrown.message);
+    return (spec.isOptional === true && runBy !== 'kafka' ? warning : problem)('plugins', thrown.message);
   }
 }
 

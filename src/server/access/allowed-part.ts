@@ -6,6 +6,7 @@ import { assertNever } from '../../base/assert.ts';
 import type { Failure } from '../../base/error.ts';
 import type { Uuid } from '../../base/uuid.ts';
 import { isContinued } from '../../controller/query-steps.ts';
+import type { ControllerService } from '../../engine/driver/ports.ts';
 import type { Command, ConfigResource, Reply, TopicSelector } from '../../schema/commands/commands.ts';
 
 export interface AllowedPart {
@@ -13,6 +14,8 @@ export interface AllowedPart {
   readonly command: Command;
   /** Starts a response. The returned function adds the refused items: to the reply, or to each part of it in order. */
   readonly completion: () => Completion;
+  /** Runs the command in place of the controller. */
+  readonly service?: Pick<ControllerService, 'submit'>;
 }
 
 export type Completion = <R extends Reply>(reply: R, isLast?: boolean) => R;

@@ -1,5 +1,5 @@
 /**
- * Decides what clients may do on a listener, whatever protocol they use: by roles with mtls, or by ACLs.
+ * Decides what clients may do on a listener, whatever protocol they use: by roles, by ACLs, or by a plug-in.
  *
  * 1. The rights of a client depend only on its certificate, or on the user that it has logged in as. A Kafka broker
  *    forwards requests of its clients; then the client that the broker names needs the right.
@@ -7,35 +7,17 @@
  *    limited.
  */
 
-import type { Socket } from 'node:net';
-import type { PeerCertificate } from 'node:tls';
 import { type Failure, failure } from '../../base/error.ts';
 import type { Log } from '../../base/log.ts';
-import type { SaslLogin } from '../../base/sasl-login.ts';
+import { ROLES } from '../../base/roles.ts';
 import { BoundedMap } from '../../net/bounded-map.ts';
 import type { AclAuthorizer } from './acl-authorizer.ts';
-import type { Caller } from './caller.ts';
+import type { Caller, Connected } from './caller.ts';
 import { logDenial } from './denial.ts';
+import type { ListenerPlugins } from './plugins/access-plugins.ts';
+import { type PluginCallerOptions, pluginCaller } from './plugins/plugin-caller.ts';
 import { PrincipalCaller } from './principal-caller.ts';
 import { type AccessRules, type Principal, Principals } from './principals.ts';
-
-/** The client of a connection. */
-export interface Connected {
-  /** `address:port` */
-  readonly peer: string;
-  /** The certificate, if TLS has verified it; null: there is none. */
-  readonly certificate: PeerCertificate | null;
-  /** Why there is none, as the end of a sentence that begins with "it". */
-  readonly certificateProblem: string | null;
-  /** The user that has logged in, without `User:`; left out: none. Takes precedence over the certificate. */
-  readonly user?: string | null;
-  /** How that user has logged in. */
-  readonly login?: SaslLogin | undefined;
-  /** For a principal builder, which can read the TLS session. */
-  readonly socket?: Socket | undefined;
-  /** Whether that password is still valid. If left out, it is. */
-  readonly isCurrent?: () => boolean;
-}
 
 /** The connection of a caller, which is the same for all principals that a broker names on it. */
 type Connection = Required<Pick<Connected, 'peer' | 'isCurrent'>>;
@@ -53,6 +35,7 @@ export interface AuthorizerOptions {
   readonly needsLogin?: boolean;
   /** What other clients must present. Default: a certificate. */
   readonly wanted?: string;
+  readonly plugins?: ListenerPlugins | null;
 }
 
 const CERTIFICATE =
@@ -70,7 +53,41 @@ export class Authorizer {
     this.#options = options;
   }
 
-  callerOf({ peer, certificate, certificateProblem, user = null, login, isCurrent = () => true }: Connected): Caller {
+  get hasPlugins(): boolean {
+    return Boolean(this.#options.plugins);
+  }
+
+  callerOf(connected: Connected): Caller {
+    const usual = this.#withoutPlugins(connected);
+    const { plugins = null } = this.#options;
+    if (plugins === null || !usual.isKnown) return usual;
+    const { peer, isCurrent = () => true } = connected;
+    const options: PluginCallerOptions = {
+      plugins,
+      connected,
+      log: this.#log,
+      builtIn: (name, host) => this.#known({ peer, isCurrent }, host, this.#built(name)),
+      refuse: (name, what, message) => this.#refuse(peer, name === null ? null : { name, subject: '' }, what, message),
+    };
+    return pluginCaller(options, hostOf(peer), usual);
+  }
+
+  /** The principal that a builder has named. Without an authorizer, Kafka allows it everything. */
+  #built(name: string): Principal {
+    const { aclAuthorizer, anonymous } = this.#options;
+    const principal = this.#principals.named(name);
+    if (aclAuthorizer !== null) return principal;
+    return { ...principal, roles: new Set(ROLES), isSuper: principal.isSuper || anonymous !== null };
+  }
+
+  #withoutPlugins({
+    peer,
+    certificate,
+    certificateProblem,
+    user = null,
+    login,
+    isCurrent = () => true,
+  }: Connected): Caller {
     const connection = { peer, isCurrent };
     const host = hostOf(peer);
     const { anonymous } = this.#options;
@@ -115,7 +132,7 @@ export class Authorizer {
   }
 
   /** Logs a refusal, once for each client and `what`, and returns it. */
-  #refuse(peer: string, principal: Principal | null, what: string, message: string): Failure {
+  #refuse(peer: string, principal: Pick<Principal, 'name' | 'subject'> | null, what: string, message: string): Failure {
     const who = principal === null ? hostOf(peer) : `${principal.subject} ${principal.name}`;
     const key = `${who} ${what}`;
     if (!this.#logged.has(key)) {

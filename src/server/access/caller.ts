@@ -1,8 +1,48 @@
+import type { Socket } from 'node:net';
+import type { PeerCertificate } from 'node:tls';
 import type { Failure } from '../../base/error.ts';
 import type { Role } from '../../base/roles.ts';
+import type { SaslLogin } from '../../base/sasl-login.ts';
 import type { Command } from '../../schema/commands/commands.ts';
 import type { Need } from '../../schema/commands/needs.ts';
 import type { AllowedPart } from './allowed-part.ts';
+
+/** The client of a connection. */
+export interface Connected {
+  /** `address:port` */
+  readonly peer: string;
+  /** The certificate, if TLS has verified it; null: there is none. */
+  readonly certificate: PeerCertificate | null;
+  /** Why there is none, as the end of a sentence that begins with "it". */
+  readonly certificateProblem: string | null;
+  /** The user that has logged in, without `User:`; left out: none. Takes precedence over the certificate. */
+  readonly user?: string | null;
+  /** How that user has logged in. */
+  readonly login?: SaslLogin | undefined;
+  /** For a principal builder, which can read the TLS session. */
+  readonly socket?: Socket | undefined;
+  /** Whether that password is still valid. If left out, it is. */
+  readonly isCurrent?: () => boolean;
+}
+
+/** What a plug-in learns about a request. Only Kafka's protocol has more than its name. */
+export interface RequestHead {
+  /** Kafka's name of the request, the kind of a command, a gRPC method or an HTTP route. */
+  readonly api: string;
+  readonly apiVersion?: number;
+  readonly clientId?: string | null;
+  readonly correlationId?: number;
+  readonly software?: { readonly name: string; readonly version: string };
+}
+
+/** The client of a request that a broker forwards. */
+export interface Forwarded {
+  /** null: it is not known. */
+  readonly name: string | null;
+  readonly isByToken: boolean;
+  /** null: it may do everything. */
+  readonly caller: Caller | null;
+}
 
 /** The rights of a client. The methods named `authorize…` log what they refuse. */
 export interface Caller {
@@ -16,6 +56,8 @@ export interface Caller {
   readonly canReadSecrets: boolean;
   /** One of the super users. */
   readonly isSuper: boolean;
+  /** A Java authorizer decides for it. */
+  readonly hasJavaAuthorizer?: boolean;
   /**
    * The part of a command that the client may execute, or why it may execute nothing. With ACLs, topics and resources
    * are refused one by one. `orRole`: a role that is sufficient too.
@@ -30,4 +72,27 @@ export interface Caller {
   aclsAllow(need: Need): boolean;
   /** The principal of this name, for which this caller sends requests; `host`: the address of that client. */
   onBehalfOf(name: string, host: string): Caller;
+  /**
+   * Only with Java plug-ins. Returns the caller for one request, which has a name and can decide what `check` asks.
+   * `check` may run several times, and logs nothing. Consulting the result with the same `request` adds to it.
+   */
+  consult?(request: RequestHead, check: (caller: Caller) => unknown): Promise<Caller>;
+  /** Only with Java plug-ins, which get the bytes of a forwarded principal. */
+  readForwarded?(principal: Uint8Array, host: string): Promise<Forwarded | Failure>;
+}
+
+export type Rights = Pick<Caller, 'authorizeParts' | 'authorizeRequest' | 'aclsAllow'>;
+
+/** {@link Caller.consult} for any caller. */
+export async function consulted(
+  caller: Caller,
+  request: RequestHead,
+  check: (caller: Caller) => unknown,
+): Promise<Caller> {
+  return caller.consult?.(request, check) ?? caller;
+}
+
+/** The result of a check, for code that can wait. `api` names the request. */
+export async function decide<T>(caller: Caller, api: string, check: (caller: Caller) => T): Promise<T> {
+  return check(await consulted(caller, { api }, check));
 }

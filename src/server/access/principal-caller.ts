@@ -28,7 +28,7 @@ export interface CallerOptions {
 }
 
 const ROLES_WITH_SECRETS: readonly Role[] = ['controller', 'broker', 'admin'];
-const OUTDATED = 'the user of this connection was removed, or its password has changed; log in again';
+export const OUTDATED = 'the user of this connection was removed, or its password has changed; log in again';
 
 export class PrincipalCaller implements Caller {
   readonly name: string | null;

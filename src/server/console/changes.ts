@@ -40,6 +40,7 @@ import { demote, promote } from './maintenance/demotion-changes.ts';
 import { cancelJob, effectOnJob, pauseHealing, recommission, turnHealing } from './maintenance/job-changes.ts';
 import type { JobPlanner } from './maintenance/job-planner.ts';
 import { type LedByOthers, ledByOthers, type TopicPartition } from './preferred-leaders.ts';
+import { executeFor } from './rights/plugin-rights.ts';
 import type { Slices } from './slices.ts';
 
 /** Maximum number of names in a sentence. The rest are counted. */
@@ -53,7 +54,7 @@ export async function makeChange(
 ): Promise<ChangeResult> {
   const change = readChange(request.body);
   const origin = { principal: request.principal, address: request.address };
-  const execute: ChangeContext['execute'] = (command) => client.execute(command, origin);
+  const execute: ChangeContext['execute'] = (command) => executeFor(request, client, command);
   const line: ChangeContext['line'] = (...words) => commandLine(client.node.config, ...words);
   const isPassedOn = !client.leads;
   try {

@@ -120,7 +120,7 @@ function* forwarded(changed: Iterable<ChangedResource>): Iterable<ChangedResourc
 
 /** Submits a command to the node's own service, and throws its failure. */
 export async function replyOf<C extends Command>(
-  { service }: Pick<ConsoleNode, 'service'>,
+  { service }: { readonly service: Pick<ConsoleNode['service'], 'submit'> },
   command: C,
   origin?: Origin,
 ): Promise<Replies[C['kind']]> {

@@ -23,6 +23,7 @@ import { OwnClient } from './own-client.ts';
 import { partitionMap } from './partition-map.ts';
 import { Query } from './query.ts';
 import { quorumView } from './quorum-view.ts';
+import { requireRead } from './rights/plugin-rights.ts';
 import { Slices } from './slices.ts';
 import { Ticks } from './ticks.ts';
 import { TopicOrder } from './topic-order.ts';
@@ -129,8 +130,10 @@ export function reading(
   parameters: readonly string[],
   handler: (query: Query, named: HttpRequest['parameters'], request: HttpRequest) => unknown,
 ): Route {
-  const handle = async (request: HttpRequest): Promise<HttpResponse | HttpEvents> =>
-    json(await handler(new Query(request.query, parameters), request.parameters, request));
+  const handle = async (request: HttpRequest): Promise<HttpResponse | HttpEvents> => {
+    await requireRead(path, request);
+    return json(await handler(new Query(request.query, parameters), request.parameters, request));
+  };
   return { method: 'GET', path, role: 'readOnly', handle };
 }
 

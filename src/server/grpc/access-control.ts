@@ -6,12 +6,12 @@
 
 import { TLSSocket } from 'node:tls';
 import { type ServerWritableStream, status as Status } from '@grpc/grpc-js';
-import type { Failure } from '../../base/error.ts';
+import { type Failure, QuorateError } from '../../base/error.ts';
 import type { BytesMethod } from '../../net/channel/service-definitions.ts';
 import { type FailedCall, failedCall } from '../../net/channel/status.ts';
 import { type Arrival, clientOf } from '../../net/port/port.ts';
 import type { Authorizer } from '../access/authorizer.ts';
-import type { Caller } from '../access/caller.ts';
+import { type Caller, consulted } from '../access/caller.ts';
 
 type AnyCall = Pick<ServerWritableStream<Buffer, Buffer>, 'getPeer' | 'getAuthContext'>;
 
@@ -19,20 +19,38 @@ export class AccessControl {
   readonly #authorizer: Authorizer;
   /** What the port knows about each connection, by `address:port`: its user, or why its certificate is not accepted. */
   readonly #known = new Map<string, Omit<Arrival, 'socket'>>();
+  /** With Java plug-ins: the caller of each connection, whose principal is built once, and that of each call. */
+  readonly #ofConnection = new Map<string, Caller>();
+  readonly #ofCall = new WeakMap<AnyCall, Caller>();
 
   constructor(authorizer: Authorizer) {
     this.#authorizer = authorizer;
   }
 
   /** Remembers a connection until it closes, because gRPC provides only the address and certificate of a call. */
-  remember({ socket, ...known }: Arrival): void {
+  remember(arrival: Arrival): void {
+    const { socket, ...known } = arrival;
     const client = clientOf(socket);
     this.#known.set(client, known);
-    socket.once('close', () => this.#known.delete(client));
+    if (this.#authorizer.hasPlugins) this.#ofConnection.set(client, this.callerAt(arrival));
+    socket.once('close', () => {
+      this.#known.delete(client);
+      this.#ofConnection.delete(client);
+    });
+  }
+
+  /** Asks the plug-ins whether the client may use a method; null: there is nothing to ask. */
+  consult(call: AnyCall, method: BytesMethod): Promise<unknown> | null {
+    if (!this.#authorizer.hasPlugins || method.role === 'anyone') return null;
+    const caller = this.#ofConnection.get(call.getPeer());
+    if (caller === undefined) return Promise.reject(new QuorateError('UNREACHABLE', 'the connection is closed'));
+    return consultOnMethod(caller, method).then((client) => this.#ofCall.set(call, client));
   }
 
   /** The caller for the commands of this call. */
   callerOf(call: AnyCall): Caller {
+    const withPlugins = this.#ofCall.get(call);
+    if (withPlugins !== undefined) return withPlugins;
     const peer = call.getPeer();
     // grpc-js returns a certificate only if TLS has verified it.
     const certificate = call.getAuthContext().sslPeerCertificate ?? null;
@@ -42,7 +60,7 @@ export class AccessControl {
   /** The caller on a connection with frames. */
   callerAt({ socket, ...known }: Arrival): Caller {
     const certificate = socket instanceof TLSSocket && socket.authorized ? socket.getPeerCertificate() : null;
-    return this.#authorizer.callerOf({ peer: clientOf(socket), certificate, ...known });
+    return this.#authorizer.callerOf({ peer: clientOf(socket), socket, certificate, ...known });
   }
 
   /** The error with which a call must end; null: its handler may run. */
@@ -57,5 +75,13 @@ export class AccessControl {
 
 /** Why `caller` may not use a method at all; null: it may. */
 export function methodRefusal(caller: Caller, { path, role }: BytesMethod): Failure | null {
-  return role === 'anyone' ? null : caller.authorizeRequest(path.slice(path.lastIndexOf('/') + 1), role);
+  return role === 'anyone' ? null : caller.authorizeRequest(nameOf(path), role);
+}
+
+export function consultOnMethod(caller: Caller, method: BytesMethod): Promise<Caller> {
+  return consulted(caller, { api: nameOf(method.path) }, (client) => methodRefusal(client, method));
+}
+
+function nameOf(path: string): string {
+  return path.slice(path.lastIndexOf('/') + 1);
 }

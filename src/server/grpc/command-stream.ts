@@ -12,6 +12,7 @@
  *    counts against the budget.
  * 5. At most `maxReadsPerStream` reads are in flight; the next one waits, and so do the commands behind it. A small
  *    read can have a large response, and this limits the work for a client that does not read, or has gone.
+ * 6. While Java plug-ins decide about a command, those behind it wait, so that all are submitted in order.
  */
 
 import { totalLength } from '../../base/bytes.ts';
@@ -33,8 +34,8 @@ import {
 import { type Command, isRead } from '../../schema/commands/commands.ts';
 import type { CommandResult, Origin } from '../../schema/descriptions.ts';
 import { failureOf } from '../../schema/refuse.ts';
-import { wholeOf } from '../access/allowed-part.ts';
-import type { Caller } from '../access/caller.ts';
+import { type AllowedPart, wholeOf } from '../access/allowed-part.ts';
+import { type Caller, decide } from '../access/caller.ts';
 import { givenBy } from '../access/mutation-client.ts';
 import { withRequester } from '../access/requester.ts';
 import { EncodedParts, joinedFrame, responseTooLarge } from './reply-parts.ts';
@@ -87,6 +88,7 @@ export class CommandStream {
   #readsInFlight = 0;
   /** The next command of the first frame, if it is a read that waits for the response to an earlier one. */
   #waitingRead: NumberedCommand | null = null;
+  #awaitsVerdict = false;
   #flushScheduled = false;
   /** `draining`: the client sends no more commands, but waits for its responses. */
   #state: 'open' | 'draining' | 'closed' = 'open';
@@ -146,7 +148,7 @@ export class CommandStream {
   /** Submits the next command. Returns whether more can follow at once. */
   readonly #step = (): boolean => {
     const [frame] = this.#frames;
-    if (frame === undefined || this.#writer.full) return false;
+    if (frame === undefined || this.#writer.full || this.#awaitsVerdict) return false;
     let next: ReturnType<CommandCursor>;
     try {
       next = this.#waitingRead ?? frame.next();
@@ -181,7 +183,23 @@ export class CommandStream {
       this.#respond(number, { kind: 'failed', failure: command, leader: null });
       return;
     }
-    const part = this.#tooMany() ?? this.#caller?.authorizeParts(command) ?? wholeOf(command);
+    const caller = this.#caller;
+    const refusal = this.#tooMany();
+    if (refusal === null && caller?.consult !== undefined) void this.#submitAfterVerdict(number, command, caller);
+    else this.#submit(number, command, refusal ?? caller?.authorizeParts(command) ?? wholeOf(command));
+  }
+
+  async #submitAfterVerdict(number: number, command: Command, caller: Caller): Promise<void> {
+    this.#awaitsVerdict = true;
+    this.#settle();
+    const part = await decide(caller, command.kind, (client) => client.authorizeParts(command)).catch(failureOf);
+    this.#awaitsVerdict = false;
+    if (this.#state === 'closed') return;
+    this.#submit(number, command, part);
+    this.#account.run(this.#step);
+  }
+
+  #submit(number: number, command: Command, part: AllowedPart | Failure): void {
     if (isFailure(part)) {
       this.#respond(number, { kind: 'failed', failure: part, leader: null });
       return;
@@ -197,7 +215,7 @@ export class CommandStream {
       this.#broker.noteResult(command, result);
       this.#respond(number, result, parts);
     };
-    this.#service.submit(givenBy(part.command, this.#origin.principal), done, this.#origin, parts);
+    (part.service ?? this.#service).submit(givenBy(part.command, this.#origin.principal), done, this.#origin, parts);
   }
 
   #tooMany(): Failure | null {
@@ -266,8 +284,8 @@ export class CommandStream {
     this.#heldBytes = this.#state === 'closed' ? 0 : waiting;
     if (this.#heldBytes !== before) this.#account.hold(this.#heldBytes - before);
     if (this.#state === 'closed') return;
-    // While a read waits, a few more frames are accepted, so that pings are answered and a disconnect is noticed.
-    const maxFrameBytes = this.#waitingRead === null ? 0 : this.#limits.maxPendingBytes;
+    // While a command waits, a few more frames are accepted, so that pings are answered and a disconnect is noticed.
+    const maxFrameBytes = this.#waitingRead === null && !this.#awaitsVerdict ? 0 : this.#limits.maxPendingBytes;
     if (this.#frameBytes > maxFrameBytes || (this.#responses.length > 0 && this.#writer.full)) this.#call.pause();
     else if (this.#call.isPaused()) this.#call.resume();
     this.#endWhenDone();

@@ -1,11 +1,14 @@
 /** Serves connections with frames instead of HTTP/2: of other controllers, and of clients that send commands. */
+
+import type { Socket } from 'node:net';
 import type { GrpcLimits } from '../../net/channel/options.ts';
-import { ADMIN_SERVICE, RAFT_SERVICE } from '../../net/channel/service-definitions.ts';
+import { ADMIN_SERVICE, type BytesMethod, RAFT_SERVICE } from '../../net/channel/service-definitions.ts';
 import type { FramedStreams } from '../../net/peer/framed-streams.ts';
 import type { RaftStreamLimiters, RaftStreams } from '../../net/peer/raft-streams.ts';
-import { GREETINGS, greetingOf } from '../../net/port/detect-protocol.ts';
+import { GREETINGS, type Greeting, greetingOf } from '../../net/port/detect-protocol.ts';
 import type { Arrival } from '../../net/port/port.ts';
-import { type AccessControl, methodRefusal } from './access-control.ts';
+import type { Caller } from '../access/caller.ts';
+import { type AccessControl, consultOnMethod, methodRefusal } from './access-control.ts';
 import type { CommandStreams } from './command-streams.ts';
 
 /** Requests of controllers contain no records, and have a few hundred bytes. */
@@ -23,14 +26,26 @@ export interface FramedServices {
 
 /** Serves a connection that begins with a greeting. False: there is none, and the connection is unchanged. */
 export function takeFramed(arrival: Arrival, services: FramedServices): boolean {
-  const { streams, raft, raftLimiters, commands, limits, access } = services;
   const { socket } = arrival;
   const greeting = greetingOf(socket);
   if (greeting === null) return false;
-  const isPeer = greeting === GREETINGS.peer;
-  const caller = access?.callerAt(arrival) ?? null;
-  const refusal = caller && methodRefusal(caller, isPeer ? RAFT_SERVICE.Fetch : ADMIN_SERVICE.Commands);
-  if (isPeer) {
+  const caller = services.access?.callerAt(arrival) ?? null;
+  if (caller?.consult === undefined) serve(socket, greeting, caller, services);
+  else
+    void consultOnMethod(caller, methodOf(greeting)).then((client) => {
+      if (!socket.destroyed) serve(socket, greeting, client, services);
+    });
+  return true;
+}
+
+function methodOf(greeting: Greeting): BytesMethod {
+  return greeting === GREETINGS.peer ? RAFT_SERVICE.Fetch : ADMIN_SERVICE.Commands;
+}
+
+function serve(socket: Socket, greeting: Greeting, caller: Caller | null, services: FramedServices): void {
+  const { streams, raft, raftLimiters, commands, limits } = services;
+  const refusal = caller && methodRefusal(caller, methodOf(greeting));
+  if (greeting === GREETINGS.peer) {
     streams.take(socket, {
       greeting,
       refusal,
@@ -56,5 +71,4 @@ export function takeFramed(arrival: Arrival, services: FramedServices): boolean 
     // The client tries gRPC next, and gets the reason for the refusal there.
     socket.destroy();
   }
-  return true;
 }

@@ -82,6 +82,7 @@ export interface GrpcServerOptions {
 
 /** A server that gets its connections from a port. */
 export interface GrpcServer {
+  readonly service: ControllerService;
   /**
    * Serves a client that speaks HTTP/2, or a client or controller that begins with a greeting. Its first bytes are
    * still to be read.
@@ -179,10 +180,11 @@ export function createGrpcServer(options: GrpcServerOptions): GrpcServer {
     refused: meteredInjector(unauthenticated, UNAUTHENTICATED_REQUEST_BYTES, isDuplex),
   };
   return {
+    service,
     take(arrival) {
       if (takeFramed(arrival, framed)) return;
-      const { socket, certificateProblem, user } = arrival;
-      if (certificateProblem !== null || user !== null) access?.remember(arrival);
+      const { socket, certificateProblem } = arrival;
+      access?.remember(arrival);
       const client = clientOf(socket);
       accounts.set(client, accountOf(socket));
       socket.once('close', () => accounts.delete(client));
@@ -258,6 +260,23 @@ function register(
       });
   };
   const handle: Handler = (call, account) => {
+    const verdict = access?.consult(call, method) ?? null;
+    if (verdict === null) {
+      handleNow(call, account);
+      return;
+    }
+    // Requests that arrive before the handler listens would be lost.
+    if (method.requestStream) call.pause();
+    verdict.then(
+      () => {
+        if (call.destroyed || call.cancelled) return;
+        if (method.requestStream) call.resume();
+        handleNow(call, account);
+      },
+      (error: unknown) => call.emit('error', failedCall(failureOf(error))),
+    );
+  };
+  const handleNow: Handler = (call, account) => {
     try {
       const refusal = access?.refusedCall(call, method) ?? null;
       if (refusal === null) handler(call, account);

@@ -30,7 +30,8 @@ import { type DescribeNode, nodeDescription, nodeQuery } from '../../schema/node
 import { changeVoters, describeQuorum, transferLeadership } from '../../schema/quorum-requests.ts';
 import { failureOf } from '../../schema/refuse.ts';
 import { systemUserOf } from '../../schema/request-context.ts';
-import { wholeOf } from '../access/allowed-part.ts';
+import { type AllowedPart, wholeOf } from '../access/allowed-part.ts';
+import { decide } from '../access/caller.ts';
 import { givenBy } from '../access/mutation-client.ts';
 import { withRequester } from '../access/requester.ts';
 import type { AccessControl } from './access-control.ts';
@@ -113,10 +114,7 @@ export class UnaryMethods {
   }
 
   #command({ kind, request, reply: replyOf }: Declaration<Command, Reply>): UnaryHandler {
-    return this.#bounded((call) => {
-      const caller = this.#access?.callerOf(call) ?? null;
-      const command = withRequester(caller, request.decode(call.request));
-      const part = caller?.authorizeParts(command) ?? wholeOf(command);
+    const submit = (call: UnaryCall, part: AllowedPart | Failure): void => {
       if (isFailure(part)) {
         this.#fail(call, part);
         return;
@@ -131,7 +129,16 @@ export class UnaryMethods {
         this.#reply(call, joinedReply(parts.end(result.reply)), result.reply);
       };
       const origin = this.#originOf(call);
-      this.#service.submit(givenBy(part.command, origin.principal), respond, origin, parts);
+      (part.service ?? this.#service).submit(givenBy(part.command, origin.principal), respond, origin, parts);
+    };
+    return this.#bounded((call) => {
+      const caller = this.#access?.callerOf(call) ?? null;
+      const command = withRequester(caller, request.decode(call.request));
+      if (caller?.consult === undefined) submit(call, caller?.authorizeParts(command) ?? wholeOf(command));
+      else
+        decide(caller, kind, (client) => client.authorizeParts(command))
+          .then((part) => submit(call, call.cancelled ? failure('UNREACHABLE', 'the call was cancelled') : part))
+          .catch((thrown: unknown) => this.#fail(call, failureOf(thrown)));
     });
   }
 

@@ -13,7 +13,7 @@
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
 import type { Socket } from 'node:net';
 import { must } from '../../base/assert.ts';
-import { QuorateError } from '../../base/error.ts';
+import { type Failure, QuorateError } from '../../base/error.ts';
 import { type BoundUse, Limiter } from '../../base/limiter.ts';
 import type { Log } from '../../base/log.ts';
 import { accountOf, mostIdle } from '../../net/budget/connection-budget.ts';
@@ -169,15 +169,17 @@ export class HttpListener {
       isKnownPath = true;
       if (route.method !== method) continue;
       const client = must(this.#clients.get(request.socket), 'the connection was not accepted by this listener');
-      const { caller, login } = await this.#authenticate(client, request.headers.authorization);
-      const refused = route.role && caller?.authorizeRequest(`${route.method} ${route.path}`, route.role);
+      const { caller, login } = await forRoute(await this.#authenticate(client, request.headers.authorization), route);
+      const refused = caller && routeRefusal(caller, route);
+      if (refused?.code === 'UNKNOWN_SERVER_ERROR') return refusal(refused.code, refused.message, 503);
       if (refused) {
         const response = refusal(refused.code, refused.message, caller?.isKnown === true ? 403 : 401);
         return response.status === 401 && client.login !== null ? { ...response, headers: ASK_FOR_PASSWORD } : response;
       }
       const body = route.method === 'POST' ? await this.#readChange(request) : { json: null };
       if (!('json' in body)) return body;
-      const sender = { principal: caller?.name ?? null, login, address: clientOf(request.socket) };
+      const pluginCaller = caller?.hasJavaAuthorizer === true ? caller : undefined;
+      const sender = { pluginCaller, principal: caller?.name ?? null, login, address: clientOf(request.socket) };
       return route.handle({ parameters, query: new URLSearchParams(search), body: body.json, ...sender });
     }
     if (isKnownPath) return refusal('INVALID_ARGUMENT', `the method ${request.method} is not allowed here`, 405);
@@ -278,4 +280,20 @@ function send(request: IncomingMessage | null, response: ServerResponse, result:
   const waitingBytes = response.socket === null ? bytes.length : 0;
   response.once('close', () => account.hold(-waitingBytes));
   account.hold(waitingBytes);
+}
+
+function routeRefusal(caller: Caller, { method, path, role }: Route): Failure | null {
+  return role && caller.authorizeRequest(`${method} ${path}`, role);
+}
+
+/** Consults the Java plug-ins, if there are any. Probes have no role, and never wait for them. */
+async function forRoute(known: Known, route: Route): Promise<Known> {
+  if (known.caller?.consult === undefined || route.role === null) return known;
+  const caller = await known.caller.consult({ api: `${route.method} ${route.path}` }, (who) =>
+    routeRefusal(who, route),
+  );
+  return {
+    caller,
+    login: known.login !== null && 'certificateOf' in known.login ? { certificateOf: caller } : known.login,
+  };
 }

@@ -16,6 +16,8 @@ export interface HttpRequest {
   readonly principal: string | null;
   /** How the client has logged in; null: not at all. A password is secret. */
   readonly login: NamedPassword | { readonly certificateOf: Caller } | null;
+  /** Only with a Java authorizer, which also decides about each command that the request causes. */
+  readonly pluginCaller?: Caller | undefined;
   /** `address:port` of the client. */
   readonly address: string;
 }

@@ -1,11 +1,11 @@
-/** Turns the bytes of a request into those of its response, with the handler of each API. */
-import { ERROR_NUMBERS } from '../../base/error.ts';
+import { ERROR_NUMBERS, type Failure, isFailure } from '../../base/error.ts';
 import { API_NAMES, APIS, type ApiName, NOT_SERVED, type ResponseFields } from '../../net/kafka/wire/apis.ts';
 import { apiKeyOf, decodeRequest, encodeResponse, type Request, type RequestOf } from '../../net/kafka/wire/frames.ts';
-import { decodePrincipal } from '../../net/kafka/wire/principal.ts';
 import { WireError } from '../../net/kafka/wire/wire-error.ts';
-import { ANONYMOUS } from '../../schema/commands/tokens.ts';
-import { GUARDS } from './refusals.ts';
+import type { Forwarded } from '../access/caller.ts';
+import { forwardedBy } from '../access/forwarded.ts';
+import { consultPlugins } from './consult-plugins.ts';
+import { GUARDS, guardRefusal } from './refusals.ts';
 import * as acl from './requests/acl.ts';
 import * as broker from './requests/broker.ts';
 import * as config from './requests/config.ts';
@@ -21,10 +21,12 @@ import * as topic from './requests/topic.ts';
 import { describeTopicPartitions } from './requests/topic-pages.ts';
 import * as user from './requests/user.ts';
 import { saslAuthenticate, saslHandshake } from './sasl-session.ts';
-import type { Context, Handler, Handlers } from './serving.ts';
+import type { Context, Handler, Handlers, Respond } from './serving.ts';
 
 /** Called once with the frame of the response, or null to end the connection. */
 type Done = (frame: Uint8Array | null) => void;
+
+const PRINCIPAL_DESERIALIZATION_FAILURE = 97;
 
 export const apiVersions: Handler<'ApiVersions'> = ({ body, apiVersion }, context, respond) => {
   context.client.software = { name: body.clientSoftwareName, version: body.clientSoftwareVersion };
@@ -33,31 +35,49 @@ export const apiVersions: Handler<'ApiVersions'> = ({ body, apiVersion }, contex
 
 /** A client's request that a broker forwards. */
 const envelope: Handler<'Envelope'> = ({ body }, context, respond) => {
-  const principal = body.requestPrincipal === null ? null : decodePrincipal(body.requestPrincipal);
-  const name = principal === null ? null : `${principal.type}:${principal.name}`;
+  const { caller, plugins } = context;
+  const { requestPrincipal: principal, requestData } = body;
   const address = addressText(body.clientHostAddress);
+  const serveFor = (client: Forwarded | Failure): void => {
+    if (isFailure(client)) {
+      context.refused(client.message);
+      respond({ errorCode: PRINCIPAL_DESERIALIZATION_FAILURE });
+    } else serveForwarded(requestData, client, address, context, respond);
+  };
+  if (plugins === undefined || caller?.readForwarded === undefined) serveFor(forwardedBy(caller, principal, address));
+  else if (![4, 16].includes(body.clientHostAddress.length)) respond({ errorCode: ERROR_NUMBERS.INVALID_REQUEST });
+  else plugins.after(caller.readForwarded(principal ?? new Uint8Array(), address), serveFor);
+};
+
+function serveForwarded(
+  requestData: Uint8Array,
+  { name, isByToken, caller }: Forwarded,
+  address: string,
+  context: Context,
+  respond: Respond<'Envelope'>,
+): void {
   let isElsewhere = false;
   const client: Context = {
     ...context,
-    client: { ...context.client },
+    // The broker does not say which software its client uses.
+    client: { software: { name: '', version: '' } },
     sasl: null,
     notLeading: () => {
       isElsewhere = true;
     },
-    // Clients that the broker accepted without authentication have a name too.
-    caller: context.caller?.onBehalfOf(name ?? ANONYMOUS, address) ?? null,
+    caller,
     origin: { principal: name, address },
-    isTokenAuthenticated: principal?.tokenAuthenticated ?? false,
+    isTokenAuthenticated: isByToken,
   };
   try {
-    const key = apiKeyOf(body.requestData);
+    const key = apiKeyOf(requestData);
     const api = API_NAMES.get(key) ?? NOT_SERVED.get(key);
     if (api !== undefined && !(api in FORWARDED))
       throw new WireError(
         'MALFORMED_MESSAGE',
         `${api} is not allowed in an Envelope, because brokers do not forward it`,
       );
-    serveFrame(body.requestData, client, (frame) => {
+    serveFrame(requestData, client, (frame) => {
       // The broker finds the leader and sends the request again. It does not read the content of the response, and its
       // client could do nothing with it.
       if (isElsewhere) respond({ errorCode: ERROR_NUMBERS.NOT_CONTROLLER });
@@ -71,7 +91,7 @@ const envelope: Handler<'Envelope'> = ({ body }, context, respond) => {
     const isMalformed = thrown.code === 'MALFORMED_MESSAGE';
     respond({ errorCode: isMalformed ? ERROR_NUMBERS.INVALID_REQUEST : ERROR_NUMBERS.UNSUPPORTED_VERSION });
   }
-};
+}
 
 /** The text of an address of 4 or 16 bytes. */
 function addressText(bytes: Uint8Array): string {
@@ -144,7 +164,14 @@ export function serveFrame(frame: Uint8Array, context: Context, done: Done): voi
     done(respond);
     return;
   }
-  serve(request, frame, context, done);
+  if (context.caller?.consult === undefined) serve(request, frame, context, done);
+  else
+    consultPlugins(
+      request,
+      context,
+      (consulted) => serve(request, frame, consulted, done),
+      () => done(null),
+    );
 }
 
 function serve<A extends ApiName>(request: RequestOf<A>, frame: Uint8Array, context: Context, done: Done): void {
@@ -158,7 +185,7 @@ function serve<A extends ApiName>(request: RequestOf<A>, frame: Uint8Array, cont
   const respond = (fields: ResponseFields<A> | null): void =>
     done(fields === null ? null : encoded(request, context, fields));
   const guard = GUARDS[request.api];
-  const refusal = guard && context.caller?.authorizeRequest(request.api, guard.role, guard.need?.(request.body));
+  const refusal = context.caller && guardRefusal(request, context.caller);
   if (guard && refusal) {
     context.turns.after(guard.afterMs ?? 0, () => respond(guard.refused(request.body, refusal)));
     return;

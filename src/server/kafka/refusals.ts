@@ -10,7 +10,9 @@ import { ERROR_NUMBERS, type Failure } from '../../base/error.ts';
 import type { Role } from '../../base/roles.ts';
 import { ZERO_UUID } from '../../base/uuid.ts';
 import type { ApiName, RequestBody, ResponseFields } from '../../net/kafka/wire/apis.ts';
+import type { RequestOf } from '../../net/kafka/wire/frames.ts';
 import { type Need, onCluster } from '../../schema/commands/needs.ts';
+import type { Caller } from '../access/caller.ts';
 import { kafkaError, problemOf } from './errors.ts';
 
 /** The `endpointType` of a DescribeCluster about controllers. */
@@ -73,6 +75,12 @@ export const GUARDS: { readonly [A in ApiName]?: Guard<A> } = {
   // A broker that forwards requests is trusted to name the client.
   Envelope: { role: 'broker', refused: (_, failure) => problemOf(failure) },
 };
+
+/** Why the guard of a request refuses it; null: it passes, or has none. */
+export function guardRefusal<A extends ApiName>({ api, body }: RequestOf<A>, caller: Caller): Failure | null {
+  const guard = GUARDS[api];
+  return guard ? caller.authorizeRequest(api, guard.role, guard.need?.(body)) : null;
+}
 
 type Fetched = ResponseFields<'Fetch'>['responses'][number];
 

@@ -12,8 +12,8 @@ import type { EncodedList } from '../../net/kafka/wire/coder.ts';
 import { type Request, type RequestOf, responseList } from '../../net/kafka/wire/frames.ts';
 import type { Command, DescribeBrokersCommand, Replies } from '../../schema/commands/commands.ts';
 import type { CommandResult, LeaderAddress, Origin } from '../../schema/descriptions.ts';
-import { wholeOf } from '../access/allowed-part.ts';
-import type { Caller } from '../access/caller.ts';
+import { type AllowedPart, wholeOf } from '../access/allowed-part.ts';
+import { type Caller, consulted, type RequestHead } from '../access/caller.ts';
 import type { BrokerFollower } from './broker-follower.ts';
 import type { BrokerPositions } from './broker-positions.ts';
 import { kafkaError } from './errors.ts';
@@ -25,6 +25,8 @@ export interface Context {
   readonly service: ControllerService;
   /** The rights of the client; null: it may do everything. */
   readonly caller: Caller | null;
+  /** Left out: the listener has no Java plug-ins. */
+  readonly plugins?: RequestPlugins;
   /** The login of this connection; null: it has none, or a broker forwards the request. */
   readonly sasl: SaslSession | null;
   /** The client, for the log. */
@@ -67,6 +69,12 @@ export interface Context {
   readonly isOver: () => boolean;
 }
 
+export interface RequestPlugins {
+  readonly head: RequestHead;
+  /** Continues with a result of the plug-ins, unless the connection has ended. */
+  after<T>(result: Promise<T>, next: (value: T) => void): void;
+}
+
 /** Takes the response; null ends the connection instead. Called once. */
 export type Respond<A extends ApiName> = (fields: ResponseFields<A> | null) => void;
 
@@ -78,6 +86,8 @@ export type Handlers = { readonly [A in ApiName]: Handler<A> };
 export interface Interceptor {
   /** These replace the usual handlers. */
   readonly handlers: Partial<Handlers>;
+  /** Makes the checks that `route` will make, so that plug-ins can be consulted first. */
+  check?(request: Request, context: Context, caller: Caller): void;
   /** Calls `serveHere`, or else `done` with a response from elsewhere; null ends the connection. */
   route(
     request: Request,
@@ -95,9 +105,24 @@ type Done<C extends Command> = (reply: Replies[C['kind']] | null, failure: Failu
 
 /** Runs a command. `orRole`: a role that is sufficient too. */
 export function run<C extends Command>(context: Context, command: C, done: Done<C>, orRole?: Role | undefined): void {
-  const part = context.caller?.authorizeParts(command, orRole) ?? wholeOf(command);
-  if (isFailure(part)) done(null, part);
-  else submit<C>(context, part.command, (reply, failure) => done(reply && part.completion()(reply), failure));
+  authorize(context, command, orRole, (part) => {
+    if (isFailure(part)) done(null, part);
+    else submit<C>(context, part, (reply, failure) => done(reply && part.completion()(reply), failure));
+  });
+}
+
+function authorize(
+  { caller, plugins }: Context,
+  command: Command,
+  orRole: Role | undefined,
+  next: (part: AllowedPart | Failure) => void,
+): void {
+  if (caller === null || plugins === undefined) {
+    next(caller?.authorizeParts(command, orRole) ?? wholeOf(command));
+    return;
+  }
+  const check = (client: Caller): AllowedPart | Failure => client.authorizeParts(command, orRole);
+  plugins.after(consulted(caller, plugins.head, check), (client) => next(check(client)));
 }
 
 /**
@@ -112,28 +137,29 @@ export function ask<C extends Command, T>(
   add: (into: T, part: Replies[C['kind']]) => void,
   done: (collected: T, failure: Failure | null) => void,
 ): void {
-  const allowed = context.caller?.authorizeParts(command) ?? wholeOf(command);
-  let collected = begin();
-  if (isFailure(allowed)) {
-    done(collected, allowed);
-    return;
-  }
-  let complete = allowed.completion();
-  const parts: ReplyParts = {
-    begin: () => {
-      collected = begin();
-      complete = allowed.completion();
-    },
-    add: (part) => add(collected, complete(part, false) as Replies[C['kind']]),
-  };
-  const ended: Done<C> = (last, failure) => {
-    if (last === null) done(begin(), failure);
-    else {
-      add(collected, complete(last));
-      done(collected, null);
+  authorize(context, command, undefined, (allowed) => {
+    let collected = begin();
+    if (isFailure(allowed)) {
+      done(collected, allowed);
+      return;
     }
-  };
-  submit(context, allowed.command, ended, parts);
+    let complete = allowed.completion();
+    const parts: ReplyParts = {
+      begin: () => {
+        collected = begin();
+        complete = allowed.completion();
+      },
+      add: (part) => add(collected, complete(part, false) as Replies[C['kind']]),
+    };
+    const ended: Done<C> = (last, failure) => {
+      if (last === null) done(begin(), failure);
+      else {
+        add(collected, complete(last));
+        done(collected, null);
+      }
+    };
+    submit(context, allowed, ended, parts);
+  });
 }
 
 /** Like {@link ask}, for a response that becomes the array `field` of the response. `itemsOf` converts one part. */
@@ -151,10 +177,11 @@ export function askForList<A extends ApiName, C extends Command, T>(
 
 /** All brokers. Every client that gets a response may know their addresses. */
 export function describeBrokers(context: Context, done: Done<DescribeBrokersCommand>): void {
-  submit(context, { kind: 'DescribeBrokers', brokerIds: null, consistency: 'local' }, done);
+  submit(context, wholeOf({ kind: 'DescribeBrokers', brokerIds: null, consistency: 'local' }), done);
 }
 
-function submit<C extends Command>(context: Context, command: Command, done: Done<C>, parts?: ReplyParts): void {
+function submit<C extends Command>(context: Context, part: AllowedPart, done: Done<C>, parts?: ReplyParts): void {
+  const { command, service = context.service } = part;
   const ended = (result: CommandResult): void => {
     context.broker.noteResult(command, result);
     if (result.kind === 'reply') done(result.reply as Replies[C['kind']], NO_FAILURE);
@@ -164,7 +191,7 @@ function submit<C extends Command>(context: Context, command: Command, done: Don
     }
   };
   context.broker.noteCommand(command);
-  context.service.submit(command, ended, context.origin, parts);
+  service.submit(command, ended, context.origin, parts);
 }
 
 /** Whether the error tells Kafka's brokers and clients to ask the leader instead. */

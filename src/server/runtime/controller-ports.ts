@@ -11,6 +11,7 @@ import type { Log } from '../../base/log.ts';
 import { type Address, addressText, isWildcardHost } from '../../config/address.ts';
 import { asksForCertificate, type NodeConfig, type PortConfig, QUORATE } from '../../config/config.ts';
 import { certificatePurposes } from '../../config/node-config.ts';
+import { sharedJvm } from '../../jvm/plugin-jvm.ts';
 import { ConnectionBudget } from '../../net/budget/connection-budget.ts';
 import { budgetLimits } from '../../net/budget/process-limits.ts';
 import { type Arrival, type ConnectionHandler, type ConnectionHandlers, clientOf, Port } from '../../net/port/port.ts';
@@ -20,6 +21,8 @@ import { TlsSource } from '../../net/tls/tls-source.ts';
 import { AclAuthorizer, type AclSource } from '../access/acl-authorizer.ts';
 import { Authorizer } from '../access/authorizer.ts';
 import type { Caller } from '../access/caller.ts';
+import { AccessPlugins } from '../access/plugins/access-plugins.ts';
+import type { AuthorizedState } from '../access/plugins/java-authorizer.ts';
 import type { GrpcServer } from '../grpc/server.ts';
 import type { HttpListener, Login } from '../http/http-listener.ts';
 import type { KafkaListener } from '../kafka/listener.ts';
@@ -42,14 +45,14 @@ interface Listener {
 }
 
 /** Returns the metadata with the ACLs, users and tokens. */
-type State = () => AclSource & CredentialSource & TokenSource;
+type State = () => AclSource & AuthorizedState & CredentialSource & TokenSource;
 
 /** The servers that take the connections. */
 export interface Servers {
   readonly grpc: GrpcServer;
   readonly kafka: KafkaListener;
   readonly http: HttpListener;
-  /** Called while the logins of brokers cannot be checked. */
+  /** Called while the logins or the rights of brokers cannot be checked. */
   readonly onLoginOutage?: () => void;
 }
 
@@ -63,6 +66,8 @@ export class ControllerPorts {
   readonly #config: NodeConfig;
   readonly #log: Log;
   readonly #listeners: Listener[] = [];
+  /** null: the configuration has none. */
+  readonly #plugins: AccessPlugins | null;
   readonly #open: Port[] = [];
   /** Who takes new connections; null: the ports have not been opened. */
   #serving: { readonly servers: Servers; readonly state: State } | null = null;
@@ -74,6 +79,7 @@ export class ControllerPorts {
     this.javaLogins = new JavaLogins(config, () => this.#serving?.servers.onLoginOutage?.());
     this.#config = config;
     this.#log = log;
+    this.#plugins = config.security.plugins === undefined ? null : new AccessPlugins(config, sharedJvm(), log);
     try {
       for (const port of config.ports) this.#listeners.push(createListener(port, config, log));
     } catch (thrown) {
@@ -85,6 +91,11 @@ export class ControllerPorts {
   /** The first port. The controller uses its certificate for HTTP and for connections to other controllers, too. */
   get first(): Listener {
     return must(this.#listeners[0], 'the controller has no port');
+  }
+
+  /** Whether a new connection depends on Java. */
+  get hasPlugins(): boolean {
+    return this.#plugins !== null;
   }
 
   /** The expiry of each listener's certificate, if it has one. */
@@ -110,6 +121,7 @@ export class ControllerPorts {
   }
 
   async #bindAll(state: State): Promise<string> {
+    await this.#plugins?.start({ service: () => this.#current.servers.grpc.service, state });
     const addresses: string[] = [];
     for (const listener of this.#listeners) {
       const isFirst = listener === this.first;
@@ -137,9 +149,11 @@ export class ControllerPorts {
 
   /** A new authorizer for the clients of a port; null: everybody may do everything. */
   authorizerOf({ port, isGuarded, mutual, hasPasswords }: Listener, state: State): Authorizer | null {
-    if (!isGuarded) return null;
+    const plugins = this.#plugins?.at(port, () => this.#current.servers.onLoginOutage?.()) ?? null;
+    if (!isGuarded && plugins === null) return null;
     const { security } = this.#config;
     return new Authorizer(security, this.#log, {
+      plugins,
       aclAuthorizer:
         security.authorizer === 'acls' ? new AclAuthorizer(state, security.allowEveryoneIfNoAclFound) : null,
       anonymous: mutual || hasPasswords ? null : security.anonymousPrincipal,
@@ -184,6 +198,7 @@ export class ControllerPorts {
 
   /** Stops accepting connections and reloading certificates. */
   close(): void {
+    this.#plugins?.close();
     for (const port of this.#open) port.close();
     this.javaLogins.close();
     for (const { tls } of this.#listeners) tls?.close();
@@ -205,7 +220,7 @@ function callerOf(arrival: Arrival, listener: Listener, authorizer: Authorizer |
   if (authorizer === null) return null;
   const { socket, certificateProblem } = withoutPassword(arrival, listener);
   const certificate = certificateProblem === null && socket instanceof TLSSocket ? socket.getPeerCertificate() : null;
-  return authorizer.callerOf({ peer: clientOf(socket), certificate, certificateProblem });
+  return authorizer.callerOf({ peer: clientOf(socket), socket, certificate, certificateProblem });
 }
 
 function createListener(port: PortConfig, config: NodeConfig, log: Log): Listener {

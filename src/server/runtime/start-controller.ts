@@ -77,6 +77,7 @@ const LIMIT_CHECK_MS = 1_000;
 const SILENT_AFTER_TIMEOUTS = 2;
 /** How often to check whether the node can serve. */
 const READINESS_CHECK_MS = 200;
+const CONNECT_VOTERS_MS = 1_000;
 
 /** A controller that runs in this process. */
 export interface RunningController {
@@ -407,8 +408,16 @@ class Ending {
     monitor.every(LIMIT_CHECK_MS, () => checkLimits(performance.now()));
     monitor.every(READINESS_CHECK_MS, look);
     monitor.every(SAMPLE_INTERVAL_MS, () => metrics.look());
+    if (this.#parts.ports.hasPlugins) monitor.every(CONNECT_VOTERS_MS, () => this.#connectVoters(driver));
     // `kill -USR2` logs one line of figures.
     process.on('SIGUSR2', this.#diagnose);
+  }
+
+  /** Followers need each other only in an election. Plug-ins must admit them before, as they may be down then. */
+  #connectVoters(driver: Driver): void {
+    const { nodeId } = driver.status();
+    for (const { id, endpoints } of driver.inspect().raft.voters)
+      if (id !== nodeId) this.#parts.transport.connect(id, endpoints);
   }
 
   async stop(reason: string): Promise<void> {

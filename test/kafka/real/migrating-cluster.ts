@@ -150,7 +150,8 @@ export class MigratingCluster {
 
   /** Runs a class of the cluster's release, and returns its output. */
   async tool(name: string, ...args: readonly string[]): Promise<string> {
-    const line = [...JVM, '-cp', join(this.#home, 'libs', '*'), name, ...args];
+    const classPath = [this.environment.CLASSPATH, join(this.#home, 'libs', '*')].filter(Boolean).join(':');
+    const line = [...JVM, '-cp', classPath, name, ...args];
     return (await run('java', line, { maxBuffer: 2 ** 28, env: this.environment })).stdout;
   }
 

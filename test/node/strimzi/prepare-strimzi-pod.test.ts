@@ -57,17 +57,17 @@ describe.each([
     expect([await start(true), await start(true), canKafkaStart()]).toEqual(['kafka', 'strimzi', true]);
   });
 
-  test('stays on Kafka with a Java authorizer, and says why', async () => {
+  test('stays on Kafka with a Java authorizer that does not start, and says why', async () => {
     const { file, start, said, canKafkaStart } = await newPod();
     appendFileSync(file, JAVA_AUTHORIZER);
     expect([await start(), canKafkaStart()]).toEqual(['strimzi', true]);
-    expect(said.join('')).toMatch(/stays on Kafka: .*authorizer\.class\.name.*allowed: /);
+    expect(said.join('')).toMatch(/stays on Kafka: .*the authorizer com\.example\.Authorizer/s);
   });
 
-  test("keeps Strimzi's script from its files if a Java authorizer comes after the adoption", async () => {
+  test("keeps Strimzi's script from its files if a refused key comes after the adoption", async () => {
     const { file, start } = await newPod();
     await start();
-    appendFileSync(file, JAVA_AUTHORIZER);
+    appendFileSync(file, 'client.quota.callback.class=com.example.Quotas\n');
     expect([await start(), await start(true)]).toEqual(['quorate', 'quorate']);
   });
 

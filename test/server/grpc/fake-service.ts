@@ -211,6 +211,7 @@ export interface Listener extends GrpcServer {
 export interface ListenerOptions extends Omit<Partial<GrpcServerOptions>, 'authorizer'> {
   readonly log?: Log;
   readonly port?: number;
+  readonly authorizer?: Authorizer;
   /** Default: 127.0.0.1. */
   readonly host?: string;
   /** Left out: plain text. */
@@ -234,8 +235,8 @@ export async function startListener({
     flushP99Ms: () => null,
     brokersWithNewerMetadata: () => [],
     raft: new RaftStreams(quiet),
-    ...options,
     authorizer: access && new Authorizer(access, log),
+    ...options,
   });
   const bound = await Port.open({
     host,

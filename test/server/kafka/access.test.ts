@@ -122,6 +122,11 @@ async function passedOn(by: string, ...args: Parameters<typeof envelope>): Promi
 }
 
 describe('roles over the Kafka protocol', () => {
+  test('fails an Envelope whose principal has another format, and keeps the connection', async () => {
+    const request = { ...envelope('alice', 'a'), requestPrincipal: Buffer.from('User:alice') };
+    expect(await ask(callerOf('broker-7'), 'Envelope', 0, request)).toMatchObject({ errorCode: 97 });
+  });
+
   test('a certificate bound to a broker can act only for that broker, and a violation is logged once', async () => {
     expect(await ask(callerOf('broker-7'), 'BrokerHeartbeat', 1, heartbeat(7))).toMatchObject({ errorCode: 0 });
     const other = callerOf('broker-7');

@@ -4,7 +4,7 @@
  */
 import { X509Certificate } from 'node:crypto';
 import { shownName } from '../../../base/settings/shown-value.ts';
-import { AUTHORIZER_KEY, POLICY_KEYS } from '../../../config/kafka/kafka-keys.ts';
+import { AUTHORIZER_KEY, BUILDER_KEY, POLICY_KEYS } from '../../../config/kafka/kafka-keys.ts';
 import { checkHost } from '../../../net/tls/host-check.ts';
 import { PEM_CERTIFICATE } from '../../../net/tls/tls-files.ts';
 import { hideSecrets } from '../../description/hide-secrets.ts';
@@ -37,6 +37,8 @@ export function* trustObjections(old: NodeSetup, next: NodeSetup): Iterable<Obje
     const renaming = RENAMES.exec(key)?.[1];
     if (renaming !== undefined && hasAuthorizer(next))
       yield risky(renaming, 'clients and nodes may get other names', 'Add ACLs and super users for those first');
+    else if (renaming === BUILDER_KEY)
+      yield risky(renaming, 'forwarded requests fail while two formats are in use', 'Keep the format of principals');
     if (key === TOKEN_KEY && old.values[key])
       yield risky(key, 'all delegation tokens would become invalid', 'Let them expire first');
   }

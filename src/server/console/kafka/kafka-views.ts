@@ -20,9 +20,9 @@ import type { TopicRow } from '../api.ts';
 import { toolLine } from '../command-line.ts';
 import { asOf, type ConsoleNode } from '../console-node.ts';
 import type { Query } from '../query.ts';
+import { UserRights } from '../rights/user-rights.ts';
 import { brokerLogin } from './broker-login.ts';
 import type { BrokerDisks, GroupDetail, GroupList, MessagePage, TopicSizes } from './kafka-api.ts';
-import { UserRights } from './user-rights.ts';
 
 const MAX_GROUPS = 100;
 const MAX_MESSAGES = 100;
@@ -52,7 +52,7 @@ export class KafkaViews {
   /** Parameters `text`, `offset`, `limit`. */
   async groups(query: Query, request: SessionRequest): Promise<GroupList> {
     const { offset, limit } = query.page();
-    const login = this.#loginOf(request, DESCRIBE_CLUSTER);
+    const login = await this.#loginOf(request, DESCRIBE_CLUSTER);
     const search = { text: query.text('text'), offset, limit: Math.min(limit, MAX_GROUPS) };
     const visible = await this.#visibleTo(request, () => this.#thread.ask(login, 'groupIds', undefined));
     const found = await this.#thread.ask(login, 'groups', { ...search, visible });
@@ -61,7 +61,7 @@ export class KafkaViews {
 
   /** Throws RESOURCE_NOT_FOUND. */
   async group(id: string, request: SessionRequest): Promise<GroupDetail> {
-    const login = this.#loginOf(request, { operation: 'DESCRIBE', resourceType: 'GROUP', resourceName: id });
+    const login = await this.#loginOf(request, { operation: 'DESCRIBE', resourceType: 'GROUP', resourceName: id });
     const visible = await this.#visibleTo(request, async () => [id]);
     const found = await this.#thread.ask(login, 'group', { id, visible });
     if (found === null) throw new QuorateError('RESOURCE_NOT_FOUND', `there is no group '${id}'`);
@@ -73,16 +73,20 @@ export class KafkaViews {
   /** Sizes of the topics on one page of the list. */
   async sizes(topics: readonly Pick<TopicRow, 'name' | 'partitions'>[], request: SessionRequest): Promise<TopicSizes> {
     const rights = new UserRights(request.login, this.#node.config);
+    const visible = await rights.describable(
+      'TOPIC',
+      topics.map(({ name }) => name),
+    );
     const few: { name: string; partitions: number }[] = [];
     let remaining = MAX_PARTITIONS;
     for (const { name, partitions } of topics) {
-      if (!rights.mayDescribe('TOPIC', name)) continue;
+      if (!visible.has(name)) continue;
       remaining -= partitions;
       if (remaining >= 0) few.push({ name, partitions });
     }
     return {
       asOf: asOf(this.#node),
-      topics: await this.#thread.ask(this.#loginOf(request, DESCRIBE_CLUSTER), 'sizes', { topics: few }),
+      topics: await this.#thread.ask(await this.#loginOf(request, DESCRIBE_CLUSTER), 'sizes', { topics: few }),
     };
   }
 
@@ -93,7 +97,7 @@ export class KafkaViews {
     request: SessionRequest,
   ): Promise<BrokerDisks> {
     const found = await orWhy(async () => {
-      const login = this.#loginOf(request, DESCRIBE_CLUSTER);
+      const login = await this.#loginOf(request, DESCRIBE_CLUSTER);
       const brokers = login.brokers.filter(({ id }) => id === brokerId);
       if (brokers.length === 0) return `broker ${brokerId} is not active`;
       const wanted = replicas.map(({ topic, partition }) => ({ topic, partition }));
@@ -108,7 +112,9 @@ export class KafkaViews {
     return async (places) => {
       if (this.#node.driver.inspect().state.brokers.clusterKind() !== 'kafka')
         return "only Kafka's brokers report them";
-      return orWhy(async () => this.#brokers.ask(this.#loginOf(request, DESCRIBE_CLUSTER), 'replicaSizes', places));
+      return orWhy(async () =>
+        this.#brokers.ask(await this.#loginOf(request, DESCRIBE_CLUSTER), 'replicaSizes', places),
+      );
     };
   }
 
@@ -116,7 +122,7 @@ export class KafkaViews {
   disksOf(request: SessionRequest): DisksOf {
     return async (names) => {
       if (this.#node.driver.inspect().state.brokers.clusterKind() !== 'kafka') return null;
-      return orWhy(async () => this.#brokers.ask(this.#loginOf(request, DESCRIBE_CLUSTER), 'diskReports', names));
+      return orWhy(async () => this.#brokers.ask(await this.#loginOf(request, DESCRIBE_CLUSTER), 'diskReports', names));
     };
   }
 
@@ -128,7 +134,7 @@ export class KafkaViews {
       throw new QuorateError('UNKNOWN_TOPIC_OR_PARTITION', `topic '${topic}' has no partition ${partition}`);
     const limit = query.number('limit', 1, MAX_MESSAGES) ?? DEFAULT_MESSAGES;
     const before = query.number('before');
-    const login = this.#loginOf(request, { operation: 'READ', resourceType: 'TOPIC', resourceName: topic });
+    const login = await this.#loginOf(request, { operation: 'READ', resourceType: 'TOPIC', resourceName: topic });
     const found = await this.#thread.ask(login, 'messages', { topic, partition, before, limit });
     if (found === null)
       throw new QuorateError('NOT_LEADER_OR_FOLLOWER', `partition ${partition} of topic ${topic} has no leader now`);
@@ -146,7 +152,7 @@ export class KafkaViews {
       const { resourceType, resourceName } = resource;
       const operation = 'DESCRIBE_CONFIGS';
       const hasOwnAcls = resourceType === 'TOPIC' || resourceType === 'GROUP';
-      const login = this.#loginOf(
+      const login = await this.#loginOf(
         request,
         hasOwnAcls ? { operation, resourceType, resourceName } : onCluster(operation),
       );
@@ -164,20 +170,20 @@ export class KafkaViews {
     const groups = await listGroups();
     const topics = Array.from(this.#node.driver.inspect().state.topics.all(), ({ name }) => name);
     return {
-      groups: new Set(groups.filter((id) => rights.mayDescribe('GROUP', id))),
-      topics: new Set(topics.filter((name) => rights.mayDescribe('TOPIC', name))),
+      groups: await rights.describable('GROUP', groups),
+      topics: await rights.describable('TOPIC', topics),
     };
   }
 
   /** `need`: what a broker requires for the query. */
-  #loginOf({ login }: SessionRequest, need: Need): BrokerLogin {
+  async #loginOf({ login }: SessionRequest, need: Need): Promise<BrokerLogin> {
     const { brokers } = this.#node.driver.inspect().state;
     if (brokers.clusterKind() === 'native')
       throw new QuorateError(
         'UNSUPPORTED_VERSION',
         'this information is available only from Kafka brokers, and this cluster has native brokers',
       );
-    new UserRights(login, this.#node.config).require(need);
+    await new UserRights(login, this.#node.config).require(need);
     return brokerLogin(login, brokers.all(), this.#node.config);
   }
 }

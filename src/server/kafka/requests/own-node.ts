@@ -4,6 +4,7 @@ import { type Failure, failure } from '../../../base/error.ts';
 import type { RequestBody, ResponseFields } from '../../../net/kafka/wire/apis.ts';
 import { CONFIG_SOURCES, CONFIG_TYPES } from '../../../schema/commands/configs.ts';
 import { onCluster } from '../../../schema/commands/needs.ts';
+import type { Caller } from '../../access/caller.ts';
 import type { OwnNode } from '../own-node.ts';
 import type { Context } from '../serving.ts';
 
@@ -54,10 +55,19 @@ export function withOwnConfigs(
   return [...merged.values()].sort((a, b) => (a.name < b.name ? -1 : 1));
 }
 
+/** Why a client may not send this request for loggers; null: it may. */
+export function loggerRefusal(
+  caller: Caller | null,
+  api: 'DescribeConfigs' | 'IncrementalAlterConfigs',
+): Failure | null {
+  if (caller === null) return null;
+  return api === 'DescribeConfigs'
+    ? caller.authorizeRequest(api, 'readOnly', onCluster('DESCRIBE_CONFIGS'))
+    : caller.authorizeRequest(api, 'admin', onCluster('CLUSTER_ACTION'));
+}
+
 export function describeLoggers(context: Context, nodeId: string): Described | Failure {
-  const problem =
-    context.caller?.authorizeRequest('DescribeConfigs', 'readOnly', onCluster('DESCRIBE_CONFIGS')) ??
-    nodeProblem(context, nodeId);
+  const problem = loggerRefusal(context.caller, 'DescribeConfigs') ?? nodeProblem(context, nodeId);
   if (problem !== null) return problem;
   const value = context.node.logLevel()?.toUpperCase() ?? null;
   if (value === null) return [];
@@ -72,9 +82,7 @@ export function alterLoggers(
   changes: Changes,
   validateOnly: boolean,
 ): Failure | null {
-  const problem =
-    context.caller?.authorizeRequest('IncrementalAlterConfigs', 'admin', onCluster('CLUSTER_ACTION')) ??
-    nodeProblem(context, nodeId);
+  const problem = loggerRefusal(context.caller, 'IncrementalAlterConfigs') ?? nodeProblem(context, nodeId);
   if (problem !== null) return problem;
   const { node } = context;
   let level = node.logLevel();

@@ -5,6 +5,7 @@ import { ZERO_UUID } from '../../../base/uuid.ts';
 import type { RequestBody, ResponseFields } from '../../../net/kafka/wire/apis.ts';
 import type { ConfigDescription, CreateTopicsReply, TopicSelector } from '../../../schema/commands/commands.ts';
 import { CONFIG_SOURCES } from '../../../schema/commands/configs.ts';
+import type { Caller } from '../../access/caller.ts';
 import { mutationClient } from '../../access/mutation-client.ts';
 import { kafkaError, problemOf } from '../errors.ts';
 import { type Handler, run } from '../serving.ts';
@@ -31,8 +32,6 @@ export const createTopics: Handler<'CreateTopics'> = ({ body, clientId, apiVersi
     configs: topic.configs,
   }));
   const configsByTopic = new Map(topics.map(({ name, configs }) => [name, configs]));
-  const maySeeConfigs = (resourceName: string): boolean =>
-    context.caller?.aclsAllow({ operation: 'DESCRIBE_CONFIGS', resourceType: 'TOPIC', resourceName }) ?? true;
   const areInternal = topics.every(({ name }) => INTERNAL_TOPICS.includes(name));
   const client = mutationClient(context.origin.principal, clientId, apiVersion >= STRICT_SINCE.createTopics);
   const { validateOnly } = body;
@@ -43,7 +42,8 @@ export const createTopics: Handler<'CreateTopics'> = ({ body, clientId, apiVersi
       if (isFailure(result)) return { name, topicId: ZERO_UUID, ...problemOf(result) };
       const { topicId, partitions: numPartitions, replicationFactor } = result;
       const created = { name, topicId, ...problemOf(null) };
-      if (!maySeeConfigs(name)) return { ...created, topicConfigErrorCode: ERROR_NUMBERS.TOPIC_AUTHORIZATION_FAILED };
+      if (!maySeeConfigs(context.caller, name))
+        return { ...created, topicConfigErrorCode: ERROR_NUMBERS.TOPIC_AUTHORIZATION_FAILED };
       const configs = configsOf(configsByTopic.get(name) ?? [], reply?.defaultConfigs ?? []);
       return { ...created, numPartitions, replicationFactor, configs };
     };
@@ -52,6 +52,10 @@ export const createTopics: Handler<'CreateTopics'> = ({ body, clientId, apiVersi
   };
   run(context, command, done, areInternal ? 'broker' : undefined);
 };
+
+export function maySeeConfigs(caller: Caller | null, resourceName: string): boolean {
+  return caller?.aclsAllow({ operation: 'DESCRIBE_CONFIGS', resourceType: 'TOPIC', resourceName }) ?? true;
+}
 
 type Created = ResponseFields<'CreateTopics'>['topics'][number];
 

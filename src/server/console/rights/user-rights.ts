@@ -5,7 +5,7 @@
 import { type ErrorCode, errorOf, QuorateError } from '../../../base/error.ts';
 import type { NodeConfig } from '../../../config/config.ts';
 import type { Need } from '../../../schema/commands/needs.ts';
-import type { Caller } from '../../access/caller.ts';
+import { type Caller, decide } from '../../access/caller.ts';
 import type { HttpRequest } from '../../http/http-route.ts';
 
 const WHAT = 'a query of the brokers';
@@ -33,13 +33,18 @@ export class UserRights {
     return this.#caller !== null;
   }
 
-  mayDescribe(resourceType: 'TOPIC' | 'GROUP', resourceName: string): boolean {
-    return this.#caller?.aclsAllow({ operation: 'DESCRIBE', resourceType, resourceName }) ?? true;
+  /** Those of the names that the user may describe. */
+  async describable(resourceType: 'TOPIC' | 'GROUP', names: readonly string[]): Promise<ReadonlySet<string>> {
+    if (this.#caller === null) return new Set(names);
+    const check = (caller: Caller): readonly string[] =>
+      names.filter((resourceName) => caller.aclsAllow({ operation: 'DESCRIBE', resourceType, resourceName }));
+    return new Set(await decide(this.#caller, WHAT, check));
   }
 
   /** Throws the error that a broker would return. */
-  require(need: Omit<Need, 'orOnCluster'>): void {
-    const refused = this.#caller?.authorizeRequest(WHAT, 'readOnly', need);
+  async require(need: Omit<Need, 'orOnCluster'>): Promise<void> {
+    if (this.#caller === null) return;
+    const refused = await decide(this.#caller, WHAT, (caller) => caller.authorizeRequest(WHAT, 'readOnly', need));
     if (refused) throw new QuorateError(CODES[need.resourceType] ?? refused.code, refused.message);
   }
 }

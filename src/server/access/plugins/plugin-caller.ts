@@ -1,0 +1,159 @@
+/**
+ * A client of a listener with Java plug-ins.
+ *
+ * 1. It may do nothing until the plug-ins were consulted, and their verdicts count only for that request.
+ * 2. If a plug-in fails, each check of the request returns that failure.
+ */
+import { type Failure, failure, isFailure } from '../../../base/error.ts';
+import type { Log } from '../../../base/log.ts';
+import type { Role } from '../../../base/roles.ts';
+import { PluginError } from '../../../jvm/plugin-error.ts';
+import type { Command } from '../../../schema/commands/commands.ts';
+import type { Need } from '../../../schema/commands/needs.ts';
+import type { AllowedPart } from '../allowed-part.ts';
+import type { Caller, Connected, Forwarded, RequestHead, Rights } from '../caller.ts';
+import { readForwarded } from '../forwarded.ts';
+import { OUTDATED } from '../principal-caller.ts';
+import type { ListenerPlugins } from './access-plugins.ts';
+import { apiKeyFor, MEMBER_REQUESTS, type PluginPrincipal } from './request-context.ts';
+import { Verdicts } from './verdicts.ts';
+
+export interface PluginCallerOptions {
+  readonly plugins: ListenerPlugins;
+  readonly connected: Connected;
+  readonly log: Log;
+  /** The rights of a principal if there is no Java authorizer. */
+  readonly builtIn: (name: string, host: string) => Caller;
+  /** Logs that the request `what` is rejected, and returns the failure. */
+  readonly refuse: (name: string | null, what: string, message: string) => Failure;
+}
+
+interface Client {
+  readonly host: string;
+  readonly isAnonymous: boolean;
+  readonly isForwarded: boolean;
+  /** null: it has no principal. Rejects with PluginError. */
+  readonly identify: (isOfMember: boolean) => Promise<PluginPrincipal | null>;
+}
+
+/** `usual`: the client as it is named without a principal builder. */
+export function pluginCaller(options: PluginCallerOptions, host: string, usual: Caller): Caller {
+  const { plugins, connected } = options;
+  const { principal, isByToken = false } = connected.login ?? {};
+  const { name, isAnonymous } = usual;
+  const build = principal === undefined ? plugins.builder()?.forConnection(plugins.name, host, connected) : undefined;
+  const named = name === null ? null : { name, bytes: principal?.bytes ?? null };
+  const identify: Client['identify'] = async (isOfMember) => {
+    const found = build === undefined ? named : await build(isOfMember);
+    return found && { ...found, isByToken };
+  };
+  return new PluginCaller(options, { host, isAnonymous, isForwarded: false, identify }, null);
+}
+
+const NOT_CONSULTED = refusing(failure('UNKNOWN_SERVER_ERROR', 'this is a bug: the plug-ins were not consulted'));
+
+class PluginCaller implements Caller {
+  name: string | null = null;
+  isSuper = false;
+  readonly isKnown = true;
+  readonly isAnonymous: boolean;
+  /** With plug-ins, only members of the cluster may follow the metadata at all. */
+  readonly canReadSecrets = true;
+  readonly #options: PluginCallerOptions;
+  readonly #client: Client;
+  readonly #request: RequestHead | null;
+  #rights: Rights = NOT_CONSULTED;
+
+  constructor(options: PluginCallerOptions, client: Client, request: RequestHead | null) {
+    this.isAnonymous = client.isAnonymous;
+    this.#options = options;
+    this.#client = client;
+    this.#request = request;
+  }
+
+  get hasJavaAuthorizer(): boolean {
+    return this.#options.plugins.authorizer() !== null;
+  }
+
+  async consult(request: RequestHead, check: (caller: Caller) => unknown): Promise<Caller> {
+    const caller = request === this.#request ? this : new PluginCaller(this.#options, this.#client, request);
+    try {
+      if (caller !== this) await caller.#begin(request);
+      if (caller.#rights instanceof Verdicts) await caller.#rights.load(() => check(caller));
+    } catch (thrown) {
+      if (!(thrown instanceof PluginError)) throw thrown;
+      if (request.api === 'BrokerHeartbeat') this.#options.plugins.onUndecidedHeartbeat();
+      caller.#rights = refusing(failure(thrown.code, thrown.message));
+    }
+    return caller;
+  }
+
+  authorizeParts(command: Command, orRole?: Role): AllowedPart | Failure {
+    return this.#rights.authorizeParts(command, orRole);
+  }
+
+  authorizeRequest(what: string, role: Role, need?: Need | null): Failure | null {
+    return this.#rights.authorizeRequest(what, role, need);
+  }
+
+  aclsAllow(need: Need): boolean {
+    return this.#rights.aclsAllow(need);
+  }
+
+  onBehalfOf(name: string, host: string, principal: PluginPrincipal = { name, bytes: null }): Caller {
+    return this.#forwardedClient(host, async () => principal);
+  }
+
+  async readForwarded(bytes: Uint8Array, host: string): Promise<Forwarded | Failure> {
+    try {
+      const principal = await this.#deserialize(bytes);
+      if (isFailure(principal)) return principal;
+      const { name, isByToken = false } = principal;
+      return { name, isByToken, caller: this.onBehalfOf(name, host, principal) };
+    } catch (thrown) {
+      if (!(thrown instanceof PluginError)) throw thrown;
+      // The request itself fails, because a broker hides the error of an Envelope from its client.
+      return { name: null, isByToken: false, caller: this.#forwardedClient(host, () => Promise.reject(thrown)) };
+    }
+  }
+
+  async #deserialize(raw: Uint8Array): Promise<PluginPrincipal | Failure> {
+    const { plugins } = this.#options;
+    const bytes = Buffer.from(raw).toString('base64');
+    const builder = plugins.builder();
+    if (builder !== null) return builder.deserialize(plugins.name, bytes);
+    const principal = readForwarded(raw);
+    return isFailure(principal) ? principal : { ...principal, bytes };
+  }
+
+  #forwardedClient(host: string, identify: Client['identify']): Caller {
+    return new PluginCaller(this.#options, { host, isAnonymous: false, isForwarded: true, identify }, null);
+  }
+
+  async #begin(request: RequestHead): Promise<void> {
+    const { plugins, connected, builtIn, log } = this.#options;
+    const { host, isForwarded, identify } = this.#client;
+    const isOfMember = !isForwarded && MEMBER_REQUESTS.has(request.api);
+    const principal = await identify(isOfMember);
+    this.name = principal?.name ?? null;
+    const refuse = (what: string, message: string): Failure => this.#options.refuse(this.name, what, message);
+    const authorizer = plugins.authorizer();
+    if (principal === null) {
+      const source = plugins.builder()?.title ?? 'ssl.principal.mapping.rules';
+      this.#rights = refusing(refuse('principal', `this client gets no principal from ${source}; use another login`));
+    } else if (connected.isCurrent?.() === false) this.#rights = refusing(refuse(request.api, OUTDATED));
+    else if (authorizer === null) {
+      const rights = builtIn(principal.name, host);
+      this.isSuper = rights.isSuper;
+      this.#rights = rights;
+    } else {
+      const client = { principal, listener: plugins.name, host, peer: connected.peer };
+      const context = { clientId: 'quorate', ...request, apiKey: apiKeyFor(request.api), ...client };
+      this.#rights = new Verdicts({ authorizer, context, isOfMember, log, refuse });
+    }
+  }
+}
+
+function refusing(why: Failure): Rights {
+  return { authorizeParts: () => why, authorizeRequest: () => why, aclsAllow: () => false };
+}

@@ -1,0 +1,57 @@
+/** Asks `principal.builder.class` for the principal of a connection, or of a forwarded request. */
+import { createHash } from 'node:crypto';
+import type { Failure } from '../../../base/error.ts';
+import type { JavaService } from '../../../jvm/java-service.ts';
+import { tlsSessionOf } from '../../../net/tls/tls-session.ts';
+import type { Connected } from '../caller.ts';
+import { unreadablePrincipal } from '../forwarded.ts';
+import { LastResults } from './last-results.ts';
+import type { PluginPrincipal } from './request-context.ts';
+
+export class PrincipalBuilder {
+  readonly title: string;
+  readonly #service: JavaService;
+  readonly #last: LastResults<PluginPrincipal>;
+
+  constructor(service: JavaService, title: string) {
+    this.title = title;
+    this.#service = service;
+    this.#last = new LastResults(title);
+  }
+
+  /**
+   * Returns the function that gets the principal of a connection, which is built once. Its result is null if the
+   * builder rejects the client. `isOfMember`: the request may use the principal of an earlier, equal connection.
+   */
+  forConnection(
+    listener: string,
+    host: string,
+    { socket, user = null, login }: Connected,
+  ): (isOfMember: boolean) => Promise<PluginPrincipal | null> {
+    const tls = tlsSessionOf(socket);
+    const client = { listener, host, user, mechanism: login?.mechanism ?? '' };
+    // A node's broker and its controller agree on different ciphers, but are the same client.
+    const key = createHash('sha256')
+      .update(JSON.stringify([client, tls?.certificates[0]]))
+      .digest('base64');
+    let built: PluginPrincipal | null | undefined;
+    const build = async (): Promise<PluginPrincipal | null> => {
+      built = (await this.#service.call('build', { ...client, tls })) as PluginPrincipal | null;
+      return built;
+    };
+    return async (isOfMember) => {
+      if (built !== undefined) return built;
+      return isOfMember ? this.#last.get(key, build) : build();
+    };
+  }
+
+  /** `bytes`: as base64. Rejects with PluginError. */
+  async deserialize(listener: string, bytes: string): Promise<PluginPrincipal | Failure> {
+    const result = (await this.#service.call('deserialize', { listener, bytes })) as
+      | Omit<PluginPrincipal, 'bytes'>
+      | { readonly problem: string };
+    return 'problem' in result
+      ? unreadablePrincipal(`${this.title} has thrown ${result.problem}`)
+      : { ...result, bytes };
+  }
+}

@@ -1,0 +1,49 @@
+/** Gets the verdicts of Java plug-ins for a request in Kafka's protocol. */
+import { messageOf } from '../../base/error.ts';
+import type { Request } from '../../net/kafka/wire/frames.ts';
+import { type Caller, consulted, type RequestHead } from '../access/caller.ts';
+import { guardRefusal } from './refusals.ts';
+import { BROKER_LOGGER, loggerRefusal } from './requests/own-node.ts';
+import { maySeeConfigs } from './requests/topic.ts';
+import type { Context } from './serving.ts';
+
+/** These need no principal. */
+const OPEN_APIS: readonly Request['api'][] = ['ApiVersions', 'SaslHandshake', 'SaslAuthenticate'];
+
+/** Calls `serve` with the context for this request. `disconnect` is called if a later step throws. */
+export function consultPlugins(
+  request: Request,
+  context: Context,
+  serve: (context: Context) => void,
+  disconnect: () => void,
+): void {
+  const { api, apiVersion, clientId, correlationId } = request;
+  if (context.caller === null || OPEN_APIS.includes(api)) {
+    serve(context);
+    return;
+  }
+  const head: RequestHead = { api, apiVersion, clientId, correlationId, software: context.client.software };
+  const after = <T>(result: Promise<T>, next: (value: T) => void): void => {
+    result
+      .then((value) => (context.isOver() ? undefined : next(value)))
+      .catch((thrown: unknown) => {
+        context.refused(messageOf(thrown));
+        disconnect();
+      });
+  };
+  after(
+    consulted(context.caller, head, (caller) => checkBesidesCommands(request, context, caller)),
+    (caller) =>
+      serve({ ...context, caller, origin: { ...context.origin, principal: caller.name }, plugins: { head, after } }),
+  );
+}
+
+/** Commands are checked when they are run. */
+function checkBesidesCommands(request: Request, context: Context, caller: Caller): void {
+  guardRefusal(request, caller);
+  context.interceptor?.check?.(request, context, caller);
+  if (request.api === 'CreateTopics') for (const { name } of request.body.topics) maySeeConfigs(caller, name);
+  if (request.api !== 'DescribeConfigs' && request.api !== 'IncrementalAlterConfigs') return;
+  if (request.body.resources.some(({ resourceType }) => resourceType === BROKER_LOGGER))
+    loggerRefusal(caller, request.api);
+}

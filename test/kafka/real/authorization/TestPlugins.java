@@ -1,0 +1,70 @@
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.security.cert.X509Certificate;
+import java.util.*;
+import javax.net.ssl.SSLPeerUnverifiedException;
+import org.apache.kafka.common.errors.PolicyViolationException;
+import org.apache.kafka.common.security.auth.*;
+import org.apache.kafka.metadata.authorizer.StandardAuthorizer;
+import org.apache.kafka.server.authorizer.*;
+import org.apache.kafka.server.policy.CreateTopicPolicy;
+
+public class TestPlugins {
+  /** A principal that is more than its name. */
+  static class Employee extends KafkaPrincipal {
+    final String badge;
+
+    Employee(String name, String badge) {
+      super("Staff", name);
+      this.badge = badge;
+    }
+  }
+
+  /** Its format is the text NAME/BADGE. */
+  public static class Builder implements KafkaPrincipalBuilder, KafkaPrincipalSerde {
+    public KafkaPrincipal build(AuthenticationContext context) {
+      if (context instanceof SaslAuthenticationContext login) {
+        System.out.println("Welcome, " + login.server().getAuthorizationID());
+        return new Employee(login.server().getAuthorizationID(), login.server().getMechanismName());
+      }
+      if (!(context instanceof SslAuthenticationContext tls)) return new Employee("guest", "none");
+      try {
+        X509Certificate certificate = (X509Certificate) tls.session().getPeerCertificates()[0];
+        return new Employee(certificate.getSubjectX500Principal().getName(), tls.session().getProtocol());
+      } catch (SSLPeerUnverifiedException withoutCertificate) {
+        return new Employee("guest", "none");
+      }
+    }
+
+    public byte[] serialize(KafkaPrincipal principal) {
+      return (principal.getName() + "/" + ((Employee) principal).badge).getBytes(UTF_8);
+    }
+
+    public KafkaPrincipal deserialize(byte[] bytes) {
+      String[] parts = new String(bytes, UTF_8).split("/", 2);
+      return new Employee(parts[0], parts[1]);
+    }
+  }
+
+  /** Kafka's ACLs. For the topic "throw", it throws an exception that quotes the request's context. */
+  public static class Acls extends StandardAuthorizer {
+    @Override
+    public List<AuthorizationResult> authorize(AuthorizableRequestContext context, List<Action> actions) {
+      if (actions.stream().anyMatch(action -> action.resourcePattern().name().equals("throw")))
+        throw new IllegalStateException(List.of(
+            context.principal(), ((Employee) context.principal()).badge, context.clientAddress(), context.listenerName(),
+            context.securityProtocol(), context.requestType(), context.clientId()).toString());
+      return super.authorize(context, actions);
+    }
+  }
+
+  public static class Policy implements CreateTopicPolicy {
+    public void configure(Map<String, ?> configs) {}
+
+    public void validate(RequestMetadata request) {
+      if (request.topic().endsWith("-tmp")) throw new PolicyViolationException("no temporary topics");
+    }
+
+    public void close() {}
+  }
+}

@@ -1,0 +1,129 @@
+/** A listener with a Java authorizer. A function takes the place of the JVM. */
+import { setImmediate as nextTurn } from 'node:timers/promises';
+import { Client, credentials } from '@grpc/grpc-js';
+import { beforeEach, expect, onTestFinished, test } from 'vitest';
+import { isFailure, succeeded } from '../../../../src/base/error.ts';
+import { parseConfig } from '../../../../src/config/load-config.ts';
+import { nodeConfig } from '../../../../src/config/node-config.ts';
+import { PluginError } from '../../../../src/jvm/plugin-error.ts';
+import { AclTable } from '../../../../src/metadata/security/acls.ts';
+import { ADMIN_SERVICE } from '../../../../src/net/channel/service-definitions.ts';
+import { asBuffer } from '../../../../src/net/channel/stream-writer.ts';
+import { encodeCommandFrame } from '../../../../src/schema/command-frames.ts';
+import { COMMANDS, type Command } from '../../../../src/schema/commands/commands.ts';
+import { Authorizer } from '../../../../src/server/access/authorizer.ts';
+import { type Caller, decide } from '../../../../src/server/access/caller.ts';
+import { AccessPlugins } from '../../../../src/server/access/plugins/access-plugins.ts';
+import type { Action, RequestContext } from '../../../../src/server/access/plugins/request-context.ts';
+import { heartbeatCommand } from '../../../fixtures/records.ts';
+import { FakeService, startListener } from '../../grpc/fake-service.ts';
+
+const FILE = `process.roles=controller
+node.id=1
+log.dirs=/data
+listeners=CONTROLLER://127.0.0.1:9093
+controller.listener.names=CONTROLLER
+authorizer.class.name=com.example.Rules
+super.users=User:node;User:ignored`;
+const TOPICS = Array.from({ length: 120 }, (_, at) => ({ name: `t${at}` }));
+const HEARTBEAT = heartbeatCommand();
+
+/** Matches what is allowed, as "principal operation resource"; null: the JVM is down. */
+let allowed: RegExp | null;
+let undecidedHeartbeats: number;
+let denials: unknown[];
+let authorizer: Authorizer;
+let service: FakeService;
+
+async function call(method: string, args: unknown): Promise<unknown> {
+  const rule = allowed;
+  if (method === 'usesMetadata') return false;
+  await nextTurn();
+  if (rule === null) throw new PluginError('the JVM is down');
+  const { principal, actions } = args as RequestContext & { readonly actions: readonly Action[] };
+  return actions.map(({ operation, resourceName }) => rule.test(`${principal.name} ${operation} ${resourceName}`));
+}
+
+beforeEach(async () => {
+  [allowed, undecidedHeartbeats, denials, service] = [/User:node/, 0, [], new FakeService()];
+  const config = nodeConfig(parseConfig('/s.properties', FILE, { hostname: 'h', environment: {} }).config, null);
+  const all = new AccessPlugins(
+    config,
+    { open: () => ({ ready: Promise.resolve(), call, close: () => {} }) },
+    () => {},
+  );
+  const topics = { all: () => TOPICS, byId: () => undefined, byName: () => ({}) };
+  await all.start({ service: () => service, state: () => ({ acls: new AclTable(), topics }) });
+  await nextTurn();
+  const plugins = all.at({ names: ['CONTROLLER'] }, () => undecidedHeartbeats++);
+  const options = { aclAuthorizer: null, anonymous: 'User:ANONYMOUS', plugins };
+  authorizer = new Authorizer(
+    config.security,
+    (_level, event, { resourceName }) => void (event === 'access-denied' && denials.push(resourceName)),
+    options,
+  );
+});
+
+const callerOf = (user: string): Caller =>
+  authorizer.callerOf({ peer: '127.0.0.1:1', certificate: null, certificateProblem: null, user });
+const partOf = (caller: Caller, command: Command) =>
+  decide(caller, command.kind, (each) => each.authorizeParts(command));
+const mayRun = async (caller: Caller, command: Command): Promise<boolean> => !isFailure(await partOf(caller, command));
+const deletion = (...names: readonly string[]) =>
+  ({ kind: 'DeleteTopics', topics: names.map((name) => ({ name })) }) as const;
+
+test('allows nothing without a verdict, not even to a super user', async () => {
+  expect(callerOf('node').authorizeParts(HEARTBEAT)).toMatchObject({ code: 'UNKNOWN_SERVER_ERROR' });
+  expect(await partOf(callerOf('ignored'), HEARTBEAT)).toMatchObject({ code: 'CLUSTER_AUTHORIZATION_FAILED' });
+});
+
+test('needs DELETE on the cluster, or both DESCRIBE and DELETE on a topic, and logs each denial once', async () => {
+  allowed = /admin DELETE kafka-cluster|alice \w+ t1|alice DELETE t2/;
+  expect(await partOf(callerOf('admin'), deletion('t1', 't2'))).toMatchObject({ command: deletion('t1', 't2') });
+  expect(await partOf(callerOf('alice'), deletion('t1', 't2'))).toMatchObject({ command: deletion('t1') });
+  expect(denials).toEqual(['t2']);
+});
+
+test('lists only the topics that the authorizer has allowed', async () => {
+  allowed = /DESCRIBE (kafka-cluster|t7|t119|later)$/;
+  const complete = succeeded(await partOf(callerOf('alice'), { kind: 'ListTopics' })).completion();
+  const reply = complete({ kind: 'ListTopics', topics: [...TOPICS, { name: 'later' }] } as never);
+  expect(reply).toMatchObject({ topics: [{ name: 't7' }, { name: 't119' }] });
+});
+
+test('keeps a yes only for the own requests of members while the JVM is down', async () => {
+  allowed = /broker/;
+  const broker = callerOf('broker');
+  const forwarded = broker.onBehalfOf('User:broker', '127.0.0.1');
+  const tryAll = () =>
+    Promise.all([mayRun(broker, HEARTBEAT), mayRun(broker, deletion('t1')), mayRun(forwarded, HEARTBEAT)]);
+  expect(await tryAll()).toEqual([true, true, true]);
+  allowed = null;
+  expect(await tryAll()).toEqual([true, false, false]);
+});
+
+test('admits a new member during an outage only if the authorizer has accepted it as a super user', async () => {
+  allowed = null;
+  const verdicts = ['node', 'ignored', 'stranger'].map((user) => mayRun(callerOf(user), HEARTBEAT));
+  expect(await Promise.all(verdicts)).toEqual([true, false, false]);
+  expect(undecidedHeartbeats).toBe(2);
+});
+
+test('submits the allowed part of gRPC calls, and those of a stream in order', async () => {
+  allowed = / t1$|ALTER kafka-cluster/;
+  service.respond = () => ({ kind: 'failed', failure: { code: 'INVALID_REQUEST', message: '' }, leader: null });
+  const server = await startListener({ service, authorizer });
+  const client = new Client(`127.0.0.1:${server.port}`, credentials.createInsecure());
+  onTestFinished(() => server.close(0).then(() => client.close()));
+  const both = deletion('t1', 't2');
+  const request = COMMANDS.DeleteTopics.request.encode(both);
+  await new Promise((done) =>
+    client.makeUnaryRequest(ADMIN_SERVICE.DeleteTopics.path, asBuffer, asBuffer, request, done),
+  );
+  const stream = client.makeBidiStreamRequest(ADMIN_SERVICE.Commands.path, asBuffer, asBuffer);
+  // The first command needs two calls of the authorizer, and the others one.
+  const commands: readonly Command[] = [both, { kind: 'DescribeFeatures' }, { kind: 'UnregisterBroker', brokerId: 1 }];
+  for (const [at, command] of commands.entries()) stream.write(encodeCommandFrame(at + 1, command));
+  await stream.end().toArray();
+  expect(service.submitted.map(({ command }) => command)).toMatchObject([deletion('t1'), deletion('t1'), commands[2]]);
+});
