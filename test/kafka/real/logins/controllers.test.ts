@@ -1,13 +1,14 @@
 /** Logins by Kafka's classes at controllers without brokers. */
 import { execFile } from 'node:child_process';
-import { appendFileSync } from 'node:fs';
+import { appendFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { promisify } from 'node:util';
-import { describe, expect, test } from 'vitest';
+import { describe, expect, onTestFinished, test } from 'vitest';
 import { PLAIN_MODULE } from '../../../../src/config/kafka/login-classes.ts';
 import { KAFKA_VERSION, kafkaClassPath, kafkaProblem } from '../../../../src/jvm/kafka-release.ts';
 import { until } from '../../../e2e/until.ts';
 import { scratchForEachTest } from '../../../fixtures/scratch.ts';
-import { kerberosProblem } from '../identity-providers.ts';
+import { KerberosRealm, kerberosProblem } from '../identity-providers.ts';
 import { type ClusterShape, MigratingCluster, STEP_MS } from '../migrating-cluster.ts';
 import { destroyAfterTest } from '../migration-fixture.ts';
 import { SecuredListener } from '../secured-listener.ts';
@@ -61,6 +62,32 @@ describe.skipIf(kafkaProblem() !== null)('controllers', { timeout: 900_000 }, ()
     await cluster.quorate('acls', 'list', ...asNode);
     expect(eventCount(cluster, 'active-controller')).toBe(elections);
   });
+
+  test.skipIf(kerberosProblem() !== null)(
+    'with passwords start a JVM only for the first ticket, by a JAAS file',
+    async () => {
+      const realm = await KerberosRealm.start(dir, ['kafka/localhost']);
+      onTestFinished(() => realm.stop());
+      const [jaas, tickets] = [join(dir, 'jaas.conf'), realm.loginModule('kafka/localhost')];
+      const passwords = `${PLAIN_MODULE} required username="kafka" password="p" user_kafka="p";`;
+      writeFileSync(jaas, `KafkaServer { ${tickets} ${passwords} }; KafkaClient { ${tickets} };`);
+      const service = 'sasl.kerberos.service.name=kafka';
+      const cluster = await start({
+        voters: 1,
+        lines: [
+          'listener.security.protocol.map=CONTROLLER:SASL_PLAINTEXT',
+          'sasl.enabled.mechanisms=GSSAPI,PLAIN',
+          service,
+          ...ACLS,
+        ],
+        variables: { KAFKA_OPTS: `${realm.javaOption} -Djava.security.auth.login.config=${jaas}` },
+      });
+      await cluster.quorate('acls', 'list', '-c', cluster.file(1));
+      expect(eventCount(cluster, 'plugin-jvm-started')).toBe(0);
+      await listAcls(cluster, ['security.protocol=SASL_PLAINTEXT', service]);
+      expect(eventCount(cluster, 'plugin-jvm-started')).toBe(1);
+    },
+  );
 
   test("run the user's handlers for PLAIN behind a required certificate", async () => {
     const source = 'test/kafka/real/logins/Handlers.java';
