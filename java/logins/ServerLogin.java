@@ -20,8 +20,6 @@ import org.apache.kafka.common.security.plain.internals.PlainServerCallbackHandl
  * `protocol` and `host`, and `isOwn` if the nodes log in by this mechanism.
  */
 public final class ServerLogin extends LoginService<SaslServer> {
-  private static final String MAX_SESSION = "connections.max.reauth.ms";
-
   private final String service;
   private final String host;
   private final Principals principals;
@@ -47,7 +45,7 @@ public final class ServerLogin extends LoginService<SaslServer> {
 
   @Override
   Class<?> handlerClass() {
-    Class<?> configured = (Class<?>) configs.get(ofMechanism("sasl.server.callback.handler.class"));
+    Class<?> configured = (Class<?>) configs.get(ListenerName.saslMechanismPrefix(mechanism) + "sasl.server.callback.handler.class");
     if (configured != null) return configured;
     if (mechanism.equals("PLAIN")) return PlainServerCallbackHandler.class;
     return mechanism.equals(OAUTH) ? OAuthBearerUnsecuredValidatorCallbackHandler.class : SaslServerCallbackHandler.class;
@@ -81,7 +79,6 @@ public final class ServerLogin extends LoginService<SaslServer> {
     step.put("isOwn", ownId != null && ownId.equals(server.getAuthorizationID()));
     step.put("byToken", mechanism.startsWith("SCRAM") && Boolean.parseBoolean("" + server.getNegotiatedProperty("tokenauth")));
     step.put("expiryMs", server.getNegotiatedProperty(SaslInternalConfigs.CREDENTIAL_LIFETIME_MS_SASL_NEGOTIATED_PROPERTY_KEY));
-    step.put("maxSessionMs", configs.getOrDefault(ofMechanism(MAX_SESSION), configs.get(MAX_SESSION)));
     server.dispose();
     return step;
   }
@@ -106,10 +103,6 @@ public final class ServerLogin extends LoginService<SaslServer> {
     boolean isOfHandler = Arrays.stream(thrown.getStackTrace()).anyMatch(frame -> frame.getMethodName().equals("handle"));
     if (!isOfHandler) return isFaultOfHandler(thrown.getCause());
     return !(thrown instanceof AuthenticationException || thrown instanceof SaslException);
-  }
-
-  private String ofMechanism(String key) {
-    return ListenerName.saslMechanismPrefix(mechanism) + key;
   }
 
   private static byte[] evaluate(SaslServer server, byte[] message) throws SaslException {

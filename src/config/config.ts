@@ -135,6 +135,8 @@ export interface SaslConfig {
   readonly users: readonly NamedPassword[];
   /** Only for a Kafka file: a client needs a trusted certificate before it may log in. */
   readonly needsCertificate?: true | undefined;
+  /** Only for a Kafka file: by mechanism, what replaces `timers.maxReauthMs` here. */
+  readonly maxReauthMs?: Readonly<Record<string, number>> | undefined;
   /** Only for a Kafka file: the logins that Kafka's classes check. */
   readonly java?: JavaMechanisms | undefined;
 }

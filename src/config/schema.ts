@@ -146,7 +146,8 @@ const passwordLogins = {
 function kafkaLogins() {
   const java = { listener: z.string(), mechanisms: z.array(z.string()), ofNodes: z.string().nullable().default(null) };
   const needsCertificate = z.literal(true).optional();
-  return section({ ...passwordLogins, mechanisms, needsCertificate, java: section(java).optional() });
+  const maxReauthMs = z.record(z.string(), z.number()).optional();
+  return section({ ...passwordLogins, mechanisms, needsCertificate, maxReauthMs, java: section(java).optional() });
 }
 
 function listenerSection(kind: FileKind) {

@@ -44,6 +44,7 @@ const SSL_KEYS = [
 ] as const;
 export type SslKey = (typeof SSL_KEYS)[number];
 
+export const MAX_REAUTH_KEY = 'connections.max.reauth.ms';
 export const TOKEN_SECRET_KEY = 'delegation.token.secret.key';
 /** The name of the same key until Kafka 3.9. */
 export const TOKEN_MASTER_KEY = 'delegation.token.master.key';
@@ -102,7 +103,7 @@ const JAVA_LOGIN_KEY =
 /** Whether the key is about security, for all listeners or for a single one. */
 export function isSecurityKey(key: string): boolean {
   const ofListener = /^listener\.name\.[^.]+\.(.+)$/.exec(key)?.[1];
-  if (JAVA_LOGIN_KEY.test(ofListener ?? key)) return true;
+  if (JAVA_LOGIN_KEY.test(ofListener ?? key) || ofListener?.endsWith(MAX_REAUTH_KEY)) return true;
   return ofListener === undefined ? SECURITY_KEYS.includes(key) : LISTENER_KEYS.includes(ofListener);
 }
 

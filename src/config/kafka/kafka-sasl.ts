@@ -4,6 +4,7 @@ import { QUORATE, type SaslConfig } from '../config.ts';
 import { shown } from '../config-problem.ts';
 import { prefixOf } from './inter-broker-keys.ts';
 import type { KafkaFile } from './kafka-file.ts';
+import { MAX_REAUTH_KEY } from './kafka-keys.ts';
 import {
   jaasKey,
   type Logins,
@@ -65,8 +66,26 @@ export function readSasl(file: KafkaFile, name: string, as: string): SaslConfig 
     mechanisms: checked(false).filter(isSaslMechanism),
     controller: own === null || own.login === 'java' ? null : own.login,
     users: accepted.flatMap(({ users }) => users),
+    ...readSessionLimits(file, name, enabled),
     ...(checked(true).length > 0 && { java: { listener: name, mechanisms: checked(true), ofNodes } }),
   };
+}
+
+function readSessionLimits(
+  file: KafkaFile,
+  listener: string,
+  mechanisms: readonly string[],
+): Pick<SaslConfig, 'maxReauthMs'> {
+  const limits = mechanisms.flatMap((mechanism) => {
+    const keys = [mechanismPrefix(listener, mechanism), prefixOf(listener)].map((prefix) => prefix + MAX_REAUTH_KEY);
+    const key = keys.find((each) => file.isSet(each));
+    if (key === undefined) return [];
+    const text = file.value(key) ?? '';
+    if (/^[+-]?\d{1,19}$/.test(text)) return [[mechanism, Number(text)] as const];
+    file.warn(key, `is ${shown(text)}, and is ignored; write a whole number of milliseconds`);
+    return [];
+  });
+  return limits.length === 0 ? {} : { maxReauthMs: Object.fromEntries(limits) };
 }
 
 /** The mechanism by which this node logs in; null: there is none. */

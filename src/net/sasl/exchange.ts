@@ -26,8 +26,6 @@ export interface Identity {
     readonly principal: BuiltPrincipal;
     /** The client has logged in as this node does. */
     readonly isOwn: boolean;
-    /** Replaces that of the controller: Kafka has one for each listener and mechanism. */
-    readonly maxSessionMs: number;
   };
 }
 

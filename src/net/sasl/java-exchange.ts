@@ -13,7 +13,6 @@ interface Accepted {
   readonly byToken: boolean;
   /** When the client's token expires, on the wall clock. As in Kafka, a Kerberos ticket does not limit a session. */
   readonly expiryMs: number | null;
-  readonly maxSessionMs: number;
 }
 
 /** Bytes are in base64. */
@@ -64,11 +63,11 @@ function outcomeOf(step: ServerStep): SaslOutcome {
   return step.kind === 'accepted' ? { kind: step.kind, bytes, identity: identityOf(step) } : { kind: step.kind, bytes };
 }
 
-function identityOf({ principal, isOwn, byToken, expiryMs, maxSessionMs }: Accepted): Identity {
+function identityOf({ principal, isOwn, byToken, expiryMs }: Accepted): Identity {
   return {
     user: principal.name.slice(principal.name.indexOf(':') + 1),
     validForMs: expiryMs === null ? null : Math.max(0, expiryMs - Date.now()),
     ...(byToken && { byToken }),
-    java: { principal, isOwn, maxSessionMs },
+    java: { principal, isOwn },
   };
 }

@@ -9,8 +9,8 @@
  *    ends.
  * 4. When a user is removed or gets another password, the user's connections end.
  * 5. A login that cannot be checked ends the connection with an error after which Kafka's clients try again.
- * 6. gRPC and frames have no second login. There, a session that Java has limited ends the connection, unless it is
- *    one between controllers: the quorum must not depend on a JVM.
+ * 6. gRPC and frames have no second login. There, a connection that Java has let in ends with its session, except
+ *    between controllers: the quorum must not depend on a JVM.
  */
 
 import { ERROR_NUMBERS } from '../../base/error.ts';
@@ -34,6 +34,8 @@ export interface LoginOptions {
   readonly failureDelayMs: number;
   /** After this time a client must log in again; 0: never. */
   readonly maxSessionMs: number;
+  /** The same for single mechanisms. */
+  readonly maxSessionMsOf?: Readonly<Record<string, number>> | undefined;
 }
 
 const UNSUPPORTED_SASL_MECHANISM = 33;
@@ -225,7 +227,7 @@ export class SaslSession {
   /** Returns the duration of the session; null: until the connection ends. */
   #begin(mechanism: string, identity: Identity): number | null {
     const { user, validForMs, isCurrent = () => true } = identity;
-    const { maxSessionMs } = identity.java ?? this.#login;
+    const maxSessionMs = this.#login.maxSessionMsOf?.[mechanism] ?? this.#login.maxSessionMs;
     const ends = [...(maxSessionMs > 0 ? [maxSessionMs] : []), ...(validForMs === null ? [] : [validForMs])];
     const lifetimeMs = ends.length === 0 ? null : Math.min(...ends, Number.MAX_SAFE_INTEGER);
     const endsAtMs = lifetimeMs === null ? null : this.#turns.nowMs() + lifetimeMs;

@@ -54,6 +54,7 @@ export function loginOptionsOf(
       obstacle: lacksCertificate ? `the client needs a trusted certificate too, but ${certificateProblem}` : undefined,
       failureDelayMs: timers.failedAuthenticationDelayMs,
       maxSessionMs: timers.maxReauthMs,
+      maxSessionMsOf: sasl.maxReauthMs,
     };
   };
 }

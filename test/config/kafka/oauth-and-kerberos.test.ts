@@ -90,6 +90,13 @@ describe('the controller', () => {
     expect(javaOf(`${key}=a.B`, `quorate.ignored.keys=${key}`)).toBeUndefined();
   });
 
+  test("limits sessions by the key of a mechanism, or else by the listener's", () => {
+    const limits = ['plain.connections.max.reauth.ms=5', 'connections.max.reauth.ms=7'];
+    const { config, warnings } = load(TICKETS, ...limits.map((line) => `listener.name.controller.${line}`));
+    expect(config.security.listeners.QUORATE.sasl?.maxReauthMs).toMatchObject({ PLAIN: 5, GSSAPI: 7 });
+    expect(warnings.join()).not.toContain('reauth');
+  });
+
   test('gives a broker with Kerberos a relay at the host of its tickets', () => {
     const at = ['controller.quorum.voters=1@localhost:9093', 'listeners=INNER://:9094,CONTROLLER://localhost:9093'];
     expect(relayOptions(nodeWith(...at, TICKETS, 'sasl.mechanism.controller.protocol=GSSAPI')).host).toBe('localhost');

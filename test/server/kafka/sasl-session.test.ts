@@ -37,10 +37,11 @@ let isCurrent: boolean;
 /** Takes the place of the JVM; null: the login does not need it. */
 let checkInJava: (() => Promise<ServerStep>) | null;
 let outages: number;
+let maxSessionMsOf: Record<string, number>;
 
 beforeEach(async () => {
   [lines, sockets, maxSessionMs, failureDelayMs, byToken, isCurrent] = [[], [], 0, 0, false, true];
-  [checkInJava, outages] = [null, 0];
+  [checkInJava, outages, maxSessionMsOf] = [null, 0, {}];
   listener = new KafkaListener({
     service: new FakeService(),
     node: ownNode(),
@@ -69,6 +70,7 @@ beforeEach(async () => {
       callerOf,
       failureDelayMs,
       maxSessionMs,
+      maxSessionMsOf,
     };
     listener.take(socket, callerOf(null), {
       login,
@@ -268,7 +270,8 @@ test('closes both active and idle connections when their password is revoked', a
 
 describe('a login that Java checks', () => {
   function accept(fields: { expiryMs?: number; maxSessionMs?: number }, name = 'User:alice'): void {
-    const usual = { bytes: '', isOwn: false, byToken: false, expiryMs: null, maxSessionMs: 0 };
+    const usual = { bytes: '', isOwn: false, byToken: false, expiryMs: null };
+    maxSessionMsOf = { PLAIN: fields.maxSessionMs ?? 0 };
     checkInJava = async () => ({ kind: 'accepted', principal: { name, bytes: '' }, ...usual, ...fields });
   }
 
