@@ -1,5 +1,6 @@
 /** The unchanged OPA authorizer, a principal builder and a policy: on Kafka's controllers, and after a migration. */
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
+import { until } from '../../../e2e/until.ts';
 import { scratchForEachTest } from '../../../fixtures/scratch.ts';
 import { MigratingCluster, RARE_SNAPSHOTS } from '../migrating-cluster.ts';
 import { destroyAfterTest, MIGRATION_TIMEOUT } from '../migration-fixture.ts';
@@ -57,10 +58,14 @@ describe.skipIf(opaProblem() !== null)('the OPA authorizer', MIGRATION_TIMEOUT, 
     expect(onKafka.forwarded).toContain('alice CreateTopics: alice-tmp policy, new topic denied, new-tmp topic denied');
 
     const migration = new RollingMigration(cluster);
-    await migration.migrateNode(1);
-    await migration.untilMayStop(2);
+    const migrate = async (id: number): Promise<void> => {
+      await migration.migrateNode(id);
+      const event = cluster.brokerIds.includes(id) ? '"kafka-broker-ready"' : '"grpc-listening"';
+      await until(() => cluster.log(id).includes(event), `node ${id}`);
+    };
+    await migrate(1);
     expect.soft(await forwardedVerdicts(cluster, 'by-stand-in')).toEqual(onKafka.forwarded);
-    for (const id of [2, 3]) await migration.migrateNode(id);
+    for (const id of [2, 3]) await migrate(id);
     await migration.untilMigrated();
     expect.soft(await verdictsOf(cluster, 'on-quorate')).toEqual(onKafka);
     expect.soft(inputsOf(opa, 'on-kafka').length).toBeGreaterThan(10);
