@@ -97,7 +97,7 @@ export function metadataRoutes(
     reading('/api/moves', PAGE, (query) => admin.moves(client, query)),
     reading('/api/features', [], () => admin.features(client)),
     reading('/api/users', ['text', ...PAGE], (query) => admin.users(client, query)),
-    reading('/api/acls', ['text', ...PAGE], (query) => admin.acls(client, query)),
+    reading('/api/acls', ['text', ...PAGE], (query, _, request) => admin.acls(client, query, request)),
     reading('/api/settings/topics/:name', [], (_, { name = '' }, request) =>
       admin.settings(client, 'TOPIC', name, (resource) => kafka.configs(resource, request)),
     ),

@@ -96,16 +96,19 @@ export class JavaAuthorizer {
     return verdicts;
   }
 
-  /** The verdict on the CLUSTER_ACTION of a controller or a broker; see `last-results.ts`. */
+  /** The verdict on one of `MEMBER_REQUESTS`; see `last-results.ts`. */
   async authorizeMember(context: RequestContext, action: Action): Promise<boolean> {
     const { listener, host, principal } = context;
+    const isOfNode = action.operation === 'CLUSTER_ACTION';
     const ask = async (): Promise<true | null> => {
       const [isAllowed] = await this.authorize(context, [action]);
-      if (isAllowed !== true) this.#superUsers.delete(principal.name);
+      if (isOfNode && isAllowed !== true) this.#superUsers.delete(principal.name);
       return isAllowed || null;
     };
-    const presumed = this.#superUsers.has(principal.name) || null;
-    return (await this.#members.get(`${listener} ${host} ${principal.name}`, ask, presumed)) === true;
+    const presumed = (isOfNode && this.#superUsers.has(principal.name)) || null;
+    return (
+      (await this.#members.get(`${action.operation} ${listener} ${host} ${principal.name}`, ask, presumed)) === true
+    );
   }
 
   close(): void {

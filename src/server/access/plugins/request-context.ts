@@ -62,4 +62,6 @@ export const MEMBER_REQUESTS: ReadonlySet<string> = new Set([
   ...['BrokerRegistration', 'RegisterBroker', 'BrokerHeartbeat', 'ReportNode'],
   ...['AlterPartition', 'AssignReplicasToDirs', 'AllocateProducerIds'],
   ...['Commands', 'Session', 'Envelope'],
+  // Otherwise no alert could name the plug-in that fails.
+  'GET /metrics',
 ]);

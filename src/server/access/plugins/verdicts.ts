@@ -18,7 +18,7 @@ import type { Action, RequestContext } from './request-context.ts';
 export interface VerdictsOptions {
   readonly authorizer: JavaAuthorizer;
   readonly context: RequestContext;
-  /** It is a request that keeps the quorum or a broker running, and no broker has forwarded it. */
+  /** It is one of `MEMBER_REQUESTS`, and no broker has forwarded it. */
   readonly isOfMember: boolean;
   readonly log: Log;
   /** Logs that the request `what` is rejected, and returns the failure. */
@@ -81,7 +81,7 @@ export class Verdicts implements Rights {
   async #ask(actions: readonly Action[]): Promise<readonly boolean[]> {
     const { authorizer, context, isOfMember } = this.#options;
     const [first] = actions;
-    if (isOfMember && actions.length === 1 && first?.operation === 'CLUSTER_ACTION')
+    if (isOfMember && actions.length === 1 && first?.resourceType === 'CLUSTER')
       return [await authorizer.authorizeMember(context, first)];
     return authorizer.authorize(context, actions);
   }

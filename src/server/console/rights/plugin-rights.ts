@@ -3,7 +3,7 @@
  * grant itself any other right. That does not hold for a Java authorizer, so it is asked about each change and topic.
  */
 import { succeeded, throwFailure } from '../../../base/error.ts';
-import type { Command, Replies } from '../../../schema/commands/commands.ts';
+import { type Command, isRead, type Replies } from '../../../schema/commands/commands.ts';
 import { type Need, onCluster, onTopic } from '../../../schema/commands/needs.ts';
 import { decide } from '../../access/caller.ts';
 import type { HttpRequest } from '../../http/http-route.ts';
@@ -12,13 +12,14 @@ import { type ConsoleClient, replyOf } from '../console-client.ts';
 /** Runs what the user may run of a command. */
 export async function executeFor<C extends Command>(
   { pluginCaller, principal, address }: HttpRequest,
-  client: ConsoleClient,
+  client: { readonly leads?: boolean } & Pick<ConsoleClient, 'execute'>,
   command: C,
 ): Promise<Replies[C['kind']]> {
   const origin = { principal, address };
   if (pluginCaller === undefined) return client.execute(command, origin);
   const part = succeeded(await decide(pluginCaller, command.kind, (caller) => caller.authorizeParts(command)));
-  if (part.service !== undefined && client.leads) return replyOf({ service: part.service }, command, origin);
+  if (part.service !== undefined && (client.leads === true || isRead(command)))
+    return replyOf({ service: part.service }, command, origin);
   return part.completion()(await client.execute(part.command as C, origin));
 }
 

@@ -101,6 +101,7 @@ describe.skipIf(kafkaProblem() !== null)('a Java authorizer', () => {
       process.kill(pluginJvmOf(cluster, 1), 'SIGKILL');
       await until(async () => (await admin.describeAcls(orders)).acls.length === 1, 'the ACLs in the next JVM');
       expect(await createEveryWay(cluster, 'orders')).toEqual(Array(4).fill(ALLOWED));
+      expect(await (await atConsole('alice', cluster.address(1, 'http'), '/api/acls')).text()).toContain('orders');
       expect((await admin.deleteAcls([orders])).results).toEqual([{ acls: [orders] }]);
       expect(await createEveryWay(cluster, 'orders')).toEqual(Array(4).fill(DENIED));
     });
@@ -151,9 +152,13 @@ describe.skipIf(kafkaProblem() !== null)('a Java authorizer', () => {
 
   test('is named by health while it cannot start, and by a start if it is missing', async () => {
     const cluster = await start([...LOGIN_LINES, ...ACL_LINES]);
+    const scrape = async (): Promise<string> =>
+      (await atConsole('node', cluster.address(1, 'http'), '/metrics')).text();
+    expect(await scrape()).toMatch(/^quorate\w*plugin\S* 0$/m);
     rmSync(join(dir, 'classes', 'TestPlugins$Acls.class'));
     process.kill(pluginJvmOf(cluster, 1), 'SIGKILL');
     await until(() => cluster.log(1).includes('$Acls does not start'), 'the failed start');
+    expect(await scrape()).toMatch(/^quorate\w*plugin\S* [12]$/m);
     const missing = /the authorizer TestPlugins\$Acls does not start.*CLASSPATH/;
     await expect(cluster.quorate('cluster', 'health', '-c', cluster.file(1))).rejects.toThrow(missing);
     await cluster.stop(1);

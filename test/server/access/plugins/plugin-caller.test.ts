@@ -102,6 +102,16 @@ test('keeps a yes only for the own requests of members while the JVM is down', a
   expect(await tryAll()).toEqual([true, false, false]);
 });
 
+test('lets a known scraper read the metrics during an outage, but does not take it for a broker', async () => {
+  const scrape = (user: string) =>
+    decide(callerOf(user), 'GET /metrics', (each) => each.authorizeRequest('GET /metrics', 'readOnly'));
+  allowed = /prometheus DESCRIBE/;
+  await scrape('prometheus');
+  allowed = null;
+  expect([await scrape('prometheus'), await scrape('stranger')]).toMatchObject([null, { message: 'the JVM is down' }]);
+  expect(await mayRun(callerOf('prometheus'), HEARTBEAT)).toBe(false);
+});
+
 test('admits a new member during an outage only if the authorizer has accepted it as a super user', async () => {
   allowed = null;
   const verdicts = ['node', 'ignored', 'stranger'].map((user) => mayRun(callerOf(user), HEARTBEAT));
