@@ -18,6 +18,9 @@ export interface PendingRemoval {
   readonly topic: Topic;
 }
 
+/** Elections of partition leaders. */
+export type ElectionCounts = Record<'unclean' | 'fromElr', number>;
+
 export interface StateOptions {
   /** Whether to keep undo entries, so that the state can be rolled back. Default false. */
   readonly undo?: boolean;
@@ -35,7 +38,14 @@ export interface StateOptions {
  */
 export type TableName = Exclude<
   keyof StateParts,
-  'partitions' | 'undo' | 'pendingRemovals' | 'openTransactionOffset' | 'onUndo' | 'recordsUndo'
+  | 'partitions'
+  | 'undo'
+  | 'pendingRemovals'
+  | 'openTransactionOffset'
+  | 'onUndo'
+  | 'elections'
+  | 'countElections'
+  | 'recordsUndo'
 >;
 
 export class StateParts {
@@ -56,6 +66,8 @@ export class StateParts {
   readonly decommissionedBrokers = new DecommissionedBrokerTable();
   readonly demotedBrokers = new DemotedBrokerTable();
   readonly restartJobs = new RestartJobTable();
+  /** Those that were applied to this object, for metrics. No snapshot has them. */
+  readonly elections: ElectionCounts = { unclean: 0, fromElr: 0 };
   readonly undo: UndoLog;
   /** Oldest first. */
   readonly pendingRemovals: PendingRemoval[] = [];
@@ -70,6 +82,14 @@ export class StateParts {
   /** Notes how to undo the change of a small entity that the record at `offset` makes. */
   onUndo(offset: number, restore: () => void): void {
     if (this.recordsUndo) this.undo.push({ kind: 'entity', offset, restore });
+  }
+
+  countElections(kind: keyof ElectionCounts, count: number, offset: number): void {
+    if (count === 0) return;
+    this.elections[kind] += count;
+    this.onUndo(offset, () => {
+      this.elections[kind] -= count;
+    });
   }
 
   /** Whether a record that is applied now must leave an undo entry. */

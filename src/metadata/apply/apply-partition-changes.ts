@@ -19,6 +19,7 @@ export function applyPartitionChanges(state: StateParts, record: PartitionChange
   checkLeaders(state.partitions, rows, masks, record, refuse);
   if (state.recordsUndo) state.undo.push({ kind: 'partitions', offset, saved: state.partitions.save(rows) });
   state.partitions.changeMany(rows, record.leaders, masks, record.isr?.counts ?? null, record.recovery);
+  state.countElections('unclean', record.recovery?.filter((change) => change === 1).length ?? 0, offset);
 }
 
 type Refuse = (reason: string) => never;

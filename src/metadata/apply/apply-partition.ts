@@ -66,6 +66,10 @@ export function applyPartitionChange(state: StateParts, record: PartitionChangeR
   if (row < 0) refuse(`topic ${topic.name} has ${topic.partitionCount} partitions`);
   const before = state.partitions.read(row);
   replaceRow(state, row, changed(state.partitions.directories, before, record, refuse), offset);
+  if (record.leaderRecoveryState === 'RECOVERING') state.countElections('unclean', 1, offset);
+  if (record.leader === null) return;
+  const position = before.replicas.indexOf(record.leader);
+  if (position >= 0 && ((before.elr >>> position) & 1) === 1) state.countElections('fromElr', 1, offset);
 }
 
 function replaceRow(state: StateParts, row: number, value: PartitionValue, offset: number): void {
