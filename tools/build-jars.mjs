@@ -25,6 +25,7 @@ const JARS = {
   policies: { uses: ['host'] },
   authorization: { uses: ['host'] },
   logins: { uses: ['host', 'authorization'] },
+  metrics: { agent: 'quorate.MetricsAgent', uses: ['host'] },
 };
 
 const { values, positionals } = parseArgs({ options: { check: { type: 'boolean' } }, allowPositionals: true });

@@ -113,6 +113,7 @@ export const LOG_EVENTS = {
     "Kafka brokers got empty records in place of some that Kafka's format cannot hold: which, and why.",
   'kafka-request-refused':
     "A connection of Kafka's protocol was closed because a request was not valid, not supported or not complete in time. Logged once for each address and reason, and at most ten times a second.",
+  'jmx-incomplete': "JMX or a reporter lacks the controller's metrics until the node is restarted: why.",
   'kafka-relay-failed':
     "The relay for the node's broker has a problem. Without it, the broker cannot find a new leader while `quorate server` is paused.",
   'kafka-socket-call-failed':

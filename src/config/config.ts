@@ -62,12 +62,22 @@ export interface Config extends Sections {
   readonly bootstrapServers: readonly Address[];
   /** The values of `--override`, if there are any, for reading the file again. Secret: never logged or printed. */
   readonly overrides?: readonly string[];
+  /** Only for a Kafka file. It replaces no placeholder, so it starts no provider. */
+  readonly hasKafkaKey?: (key: string) => boolean;
+  /** Left out: the file names none. They are read late, so that a wrong placeholder does not prevent a start. */
+  readonly reporters?: () => readonly MetricsReporter[];
   /** Only for a Kafka file without a broker: Kafka's keys as they are written, without secrets. */
   readonly kafkaConfigs?: Readonly<Record<string, string>>;
   /** Only for a Kafka file: all its values as plug-ins get them. A function keeps secrets out of copies. */
   readonly kafkaOriginals?: () => Readonly<Record<string, string>>;
   /** The Java classes that check new topics and changes of configs. Left out: there are none. */
   readonly policyClasses?: { readonly topic?: string; readonly configs?: string };
+}
+
+/** A class of `metric.reporters`, or of `kafka.metrics.reporters`, whose classes read Yammer's registry. */
+export interface MetricsReporter {
+  readonly className: string;
+  readonly isYammer: boolean;
 }
 
 /** One controller of the cluster. */
@@ -251,6 +261,10 @@ export interface NodeConfig extends Sections {
   readonly bootstrapServers: readonly Address[];
   /** The values of `--override`, if there are any. Secret: never logged or printed. */
   readonly overrides?: readonly string[];
+  /** Only for a Kafka file. It replaces no placeholder, so it starts no provider. */
+  readonly hasKafkaKey?: (key: string) => boolean;
+  /** Left out: the file names none. They are read late, so that a wrong placeholder does not prevent a start. */
+  readonly reporters?: () => readonly MetricsReporter[];
   /** Only for a Kafka file without a broker: Kafka's keys as they are written, without secrets. */
   readonly kafkaConfigs?: Readonly<Record<string, string>>;
   /** Only for a Kafka file: all its values as plug-ins get them. A function keeps secrets out of copies. */

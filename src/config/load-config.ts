@@ -24,6 +24,7 @@ import { type KafkaConfig, readKafkaConfig } from './kafka/kafka-properties.ts';
 import { kafkaProperties, kafkaVariables } from './kafka/kafka-variables.ts';
 import { withUtf8Logins } from './kafka/utf8-logins.ts';
 import { endpointsOf, listenersOf, mapListeners, withPaths } from './listeners.ts';
+import { REPORTER_KEYS, readReporters } from './metrics-reporters.ts';
 import { deepFreeze } from './plain-data.ts';
 import { type ControllerEntry, checkShape } from './schema.ts';
 import { type ShownSetting, shownSettings } from './shown-settings.ts';
@@ -122,9 +123,11 @@ function finishKafka(input: KafkaInput, host: HostEnvironment): LoadedConfig {
   const security = earlier === null ? config.security : withUtf8Logins(config.security, earlier.config.security);
   const { overrides = [] } = host;
   const written = {
+    ...(REPORTER_KEYS.some((key) => file.isSet(key)) && { reporters: () => readReporters(file) }),
     ...(overrides.length > 0 && { overrides }),
     ...(!file.isForBroker && { kafkaConfigs: describedConfigs(file) }),
     ...((topic || configs) && { policyClasses: { ...(topic && { topic }), ...(configs && { configs }) } }),
+    hasKafkaKey: (key: string) => file.isSet(key),
     kafkaOriginals: () => file.originals(),
   };
   return { ...loaded, config: deepFreeze({ ...config, security, ...written }) };

@@ -113,3 +113,8 @@ export function certificatePurposes(
   const hasPeers = controllers.length > 1 || bootstrapServers.length > 0;
   return hasPeers && names.includes(QUORATE) && asksForCertificate(security) ? ['server', 'client'] : ['server'];
 }
+
+/** Whether the file lists the voters. A cluster.yaml always does. */
+export function hasStaticVoters({ hasKafkaKey }: NodeConfig): boolean {
+  return hasKafkaKey?.('controller.quorum.voters') ?? true;
+}

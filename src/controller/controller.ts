@@ -188,6 +188,11 @@ export class ControllerCore {
     return batches;
   }
 
+  /** When the broker last sent a heartbeat, or its session began here; null: it has no session. */
+  lastContactMs(brokerId: number): number | null {
+    return this.#context.sessions.get(brokerId)?.lastContactMs ?? null;
+  }
+
   /** Why this controller has just fenced a broker. */
   whyFenced(brokerId: number): FencingDecision | null {
     return this.#context.sessions.get(brokerId)?.fencing ?? null;

@@ -13,8 +13,7 @@ const STEADY_MS = 30_000;
 
 export class PluginJvm {
   log: Log = () => {};
-  /** More options for Java, from the next run on. */
-  javaOptions: readonly string[] = [];
+  #javaOptions: readonly string[] = [];
   readonly #env: Readonly<NodeJS.ProcessEnv>;
   readonly #services = new Map<number, HostedService>();
   #lastId = 0;
@@ -43,6 +42,16 @@ export class PluginJvm {
     if (this.#host === null) this.#start();
     else void service.startIn(this.#host);
     return service;
+  }
+
+  /** Gives Java more options. A JVM that runs already is started again. */
+  useOptions(javaOptions: readonly string[]): void {
+    this.#javaOptions = javaOptions;
+    const host = this.#host;
+    if (host === null) return;
+    this.#host = null;
+    void host.stop();
+    this.#start();
   }
 
   /** One sentence for each plug-in that fails. */
@@ -84,7 +93,7 @@ export class PluginJvm {
   #spawn(): void {
     const startMs = performance.now();
     try {
-      const host: HostProcess = new HostProcess(hostCommand(this.#env, this.javaOptions), this.#env, {
+      const host: HostProcess = new HostProcess(hostCommand(this.#env, this.#javaOptions), this.#env, {
         onOutput: (line) => this.log('info', 'plugin-output', { line }),
         onEnd: (why) => {
           if (performance.now() - startMs > STEADY_MS) this.#delayMs = FIRST_DELAY_MS;

@@ -1,12 +1,14 @@
 /** A child process of `quorate dev` or `quorate server`. Passes on its output, stops it, and reports how it ended. */
 import { type ChildProcess, spawn } from 'node:child_process';
 import { closeSync, createWriteStream, type WriteStream } from 'node:fs';
-import { Duplex } from 'node:stream';
+import { Duplex, type Writable } from 'node:stream';
 import { type Guard, guardChild, WAITING_FOR_GUARD } from './child-guard.ts';
 import { openOutputPipe } from './output-pipe.ts';
 
 /** The child's descriptor of the channel to its parent. The standard streams are below it. */
 export const CHANNEL_FD = 3;
+/** The descriptor from which a broker reads the controller's metrics. */
+const METRICS_FD = 4;
 
 /** Messages from `quorate dev` to the controllers that it has started. */
 export const CUT_OFF = 'cut-off';
@@ -15,6 +17,10 @@ export const RECONNECT = 'reconnect';
 /** A job that the child has left behind may keep its output open. So the last lines get only this long. */
 const LAST_OUTPUT_MS = 100;
 
+export interface MetricsSender {
+  channel: Writable | null;
+}
+
 export interface SupervisedProcessOptions {
   /** The command, program first. For JavaScript, the program is a file that Node runs. */
   readonly args: readonly string[];
@@ -22,6 +28,8 @@ export interface SupervisedProcessOptions {
   readonly foreign: boolean;
   /** The child gets {@link CHANNEL_FD}. */
   readonly hasChannel?: boolean;
+  /** Its `channel` is set to the other end of {@link METRICS_FD}. */
+  readonly metrics?: MetricsSender | undefined;
   /** The output is appended to this file; null: only `onLine` gets it. */
   readonly logFile: string | null;
   /** Called with each line of output. */
@@ -46,12 +54,19 @@ export class SupervisedProcess {
       ? [...WAITING_FOR_GUARD, ...options.args]
       : [process.execPath, ...process.execArgv, ...options.args];
     const channel = options.hasChannel === true ? 'pipe' : 'ignore';
+    const metrics = options.metrics === undefined ? 'ignore' : 'pipe';
     const pipe = options.foreign ? openOutputPipe() : null;
     const output = pipe?.writeFd ?? 'pipe';
     try {
-      this.#process = spawn(command, args, { detached: true, stdio: ['pipe', output, output, channel] });
+      this.#process = spawn(command, args, { detached: true, stdio: ['pipe', output, output, channel, metrics] });
     } finally {
       if (pipe !== null) closeSync(pipe.writeFd);
+    }
+    const toAgent = this.#process.stdio?.[METRICS_FD];
+    if (options.metrics !== undefined && toAgent instanceof Duplex) {
+      // A write fails only if the child has ended, or has closed its end.
+      options.metrics.channel = toAgent.on('error', () => undefined);
+      this.#process.once('exit', () => toAgent.destroy());
     }
     const stream = this.#process.stdio?.[CHANNEL_FD];
     this.#channel = stream instanceof Duplex ? stream.resume() : null;

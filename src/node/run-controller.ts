@@ -19,6 +19,7 @@ import { hasKeptKafkaLog, localLayout, type NodeLayout } from '../migration/adop
 import { isStandIn } from '../migration/adoption/stand-in-files.ts';
 import type { StandInOptions } from '../migration/stand-in/start-stand-in.ts';
 import type { PrepareHandBack } from '../schema/hand-back.ts';
+import { MBeanFeed, type MBeanHost } from '../server/metrics/mbean-feed.ts';
 import type { NodeLogger } from '../server/runtime/logger.ts';
 import { ServiceManager } from '../server/runtime/service-manager.ts';
 import { writeStandardFilesInBackground } from '../server/runtime/standard-stream.ts';
@@ -31,6 +32,7 @@ import { openLogFiles } from './habits/log-files.ts';
 import { startStopMarker } from './habits/stop-marker.ts';
 import { HandBackController } from './hand-back-controller.ts';
 import { LimitWatch } from './limits/limit-watch.ts';
+import { MetricsService } from './monitoring/metrics-service.ts';
 import type { NodeHost, RunningController } from './node-host.ts';
 import { prepareNode } from './prepare-node.ts';
 import type { OwnRun } from './restart/own-run.ts';
@@ -70,6 +72,8 @@ export interface RunOptions {
   readonly broker?: KafkaBroker;
   /** How the node disconnects the clients of that broker. */
   readonly sockets?: SocketShutdown;
+  /** Shows the controller's metrics in that broker. */
+  readonly agent?: MBeanHost | undefined;
   /** Called when the controller has stopped for a rolling hand-back, before its stand-in starts. */
   readonly onHandBack?: () => void;
   /** Called once the controller serves. The broker is stopped first, while the controller still responds to it. */
@@ -168,6 +172,9 @@ async function runWithLogger(
   const probes = { whyNoLeader, ...(options.startBroker !== undefined && { brokerProblem, mayBrokerStopAlone }) };
   const log: Log = (level, event, detail) => logger.log(level, event, detail);
   sharedJvm().log = log;
+  const metricsService = MetricsService.prepare(config, process.env, log);
+  const mbeanHost = options.agent ?? metricsService;
+  const mbeans = mbeanHost === null ? undefined : new MBeanFeed(mbeanHost);
   const manager = new ServiceManager(log);
   const onReady = options.startBroker === undefined ? () => manager.ready() : () => {};
   const asStandIn = { layout: options.layout, random: io.random, onReady };
@@ -175,7 +182,7 @@ async function runWithLogger(
   if (standIn === null) settleConversion(options.layout);
   const limits = LimitWatch.withController();
   const describeNode = nodeDescriber({ ...options, config, logger, limits });
-  const start = { config, logger, interrupted, describeNode, nearLimits: () => limits.near, ...probes };
+  const start = { config, logger, interrupted, describeNode, mbeans, nearLimits: () => limits.near, ...probes };
   const controller =
     options.broker === undefined && config.kafkaConfigs === undefined
       ? await startUnlessInterrupted(io, start, standIn)
@@ -247,6 +254,7 @@ async function runWithLogger(
   endMarker?.();
   stopWatch();
   adoption.close();
+  metricsService?.close();
   // The broker learns of the next leader only from this controller. It could not hand over its partitions, and would
   // go on serving them with old metadata.
   await (failedAsLeader === true ? broker?.kill() : broker?.stop());

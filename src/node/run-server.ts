@@ -30,6 +30,7 @@ import { chooseSocketShutdown } from './broker/socket-shutdown.ts';
 import { holdBrokerStores } from './certificates/hold-broker-stores.ts';
 import { findOrphan, killOrphan, type Orphan } from './child-guard.ts';
 import type { ConfiguredNode, NodeBroker } from './configured-node.ts';
+import { BrokerAgent } from './monitoring/broker-agent.ts';
 import type { NodeHost, RunningController } from './node-host.ts';
 import { type FirstStartOptions, prepareNode } from './prepare-node.ts';
 import type { OwnRun } from './restart/own-run.ts';
@@ -44,7 +45,9 @@ const POLL_MS = 100;
 /** How long the controllers may take to describe a broker. This covers an election. */
 const DESCRIBE_TIMEOUT_MS = 5_000;
 
-type BrokerProgram = Pick<SupervisorOptions, 'command' | 'sockets' | 'orphan' | 'isRestarted'>;
+type BrokerProgram = Pick<SupervisorOptions, 'command' | 'sockets' | 'orphan' | 'isRestarted'> & {
+  readonly metrics?: BrokerAgent;
+};
 
 /** Returns the exit code when the node has stopped. */
 export function runServer(io: NodeHost, node: ConfiguredNode, options: StartOrCheck): Promise<number> {
@@ -66,10 +69,15 @@ async function runNode(
   const program = async (): Promise<BrokerProgram> => {
     // The node must be able to end its broker while the disk of its own log hangs.
     writeStandardFilesInBackground();
-    const sockets = await chooseSocketShutdown();
+    const env = node.around.environment;
+    const [sockets, metrics] = await Promise.all([
+      chooseSocketShutdown(),
+      node.controller && BrokerAgent.prepare(io, node.controller, env),
+    ]);
     const stores = node.broker?.stores ?? [];
-    const command = await reloadingKafkaProgram(io, node.around.environment, sockets.javaOption, stores);
-    return { sockets, orphan, command, isRestarted: own?.isRestarted ?? false };
+    const kafka = await reloadingKafkaProgram(io, env, sockets.javaOption, stores);
+    const command: BrokerProgram['command'] = (file) => metrics?.addTo(kafka(file)) ?? kafka(file);
+    return { sockets, orphan, command, isRestarted: own?.isRestarted ?? false, ...(metrics && { metrics }) };
   };
   if (node.controller === null) return runBroker(io, node.broker, await program(), own);
   if (node.broker === null) {
@@ -102,6 +110,7 @@ async function runBoth(
     layout,
     broker,
     sockets: program.sockets,
+    agent: program.metrics,
     own,
     onHandBack: () => {
       relay.sendHeartbeat();

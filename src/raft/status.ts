@@ -18,6 +18,7 @@ export interface RaftStatus {
   readonly leader: LeaderHint | null;
   /** The candidate that this node voted for in this epoch, or null. */
   readonly votedId: NodeId | null;
+  readonly votedDirectoryId: Uuid | null;
   readonly logStartOffset: Offset;
   readonly logEndOffset: Offset;
   /** The epoch of the last record. */
@@ -69,6 +70,7 @@ export function statusOf(core: Core, nextDeadlineMs: number): RaftStatus {
     epoch: core.epoch,
     leader: leaderForClients(core),
     votedId: core.quorumState.votedId,
+    votedDirectoryId: core.quorumState.votedDirectoryId,
     logStartOffset: log.start,
     logEndOffset: log.end,
     logEndEpoch: log.lastEpoch,

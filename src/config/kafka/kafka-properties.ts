@@ -8,6 +8,7 @@ import { closestName } from '../../base/text/closest-name.ts';
 import type { Address } from '../address.ts';
 import { type ConfigProblem, shown, type WrittenConfig } from '../config-problem.ts';
 import type { HostEnvironment } from '../host-environment.ts';
+import { REPORTER_KEYS } from '../metrics-reporters.ts';
 import { CLUSTER_ID_KEY } from './image-variables.ts';
 import { isInterBrokerKey } from './inter-broker-keys.ts';
 import { readKafkaControllers } from './kafka-controllers.ts';
@@ -126,7 +127,7 @@ function sortKeys(file: KafkaFile, security: object | null, used: readonly strin
   const hasAccessPlugins = isSecured && 'plugins' in security;
   const ignored: string[] = [];
   for (const key of file.keys()) {
-    if (isOwnKey(key) || isInterBrokerKey(file, key)) continue;
+    if (isOwnKey(key) || isInterBrokerKey(file, key) || REPORTER_KEYS.includes(key)) continue;
     if (used.includes(key) || (isSecured && isSecurityKey(key)) || key.startsWith('config.providers')) continue;
     // No other key of Kafka's is that close to one of these.
     const intended = closestName(key, USED_KEYS, Math.min(3, Math.floor(key.length / 4)));
@@ -138,7 +139,8 @@ function sortKeys(file: KafkaFile, security: object | null, used: readonly strin
     .filter((key) => isLikeKey(key) || fromVariables.includes(key))
     .filter((key) => !file.isForBroker || isOnlyForController(key, file.controllerListeners));
   if (first !== undefined) {
-    const hasPlugins = hasAccessPlugins || Object.values(POLICY_KEYS).some((key) => file.isSet(key));
+    const hasPlugins =
+      hasAccessPlugins || [...Object.values(POLICY_KEYS), ...REPORTER_KEYS].some((key) => file.isSet(key));
     const more = others.length === 0 ? '' : `, nor are ${others.map(shownKey).join(', ')}`;
     const message = `is not used here${more}${hasPlugins ? ', unless by a plug-in' : ''}`;
     file.warnings.push({ path: [first], atKey: true, message });

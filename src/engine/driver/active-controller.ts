@@ -173,6 +173,8 @@ export class ActiveController {
     this.#pendingCount[lane]++;
     const done: Done = (result) => {
       this.#pendingCount[lane]--;
+      if (result.kind === 'failed' && result.failure.code === 'REQUEST_TIMED_OUT')
+        this.#context.observer.timedOut?.(lane);
       onResult(result);
     };
     const { now, options, limiters } = this.#context;
@@ -271,9 +273,14 @@ export class ActiveController {
 
   /** Works until `untilMs`, at least one step. Returns whether there is more to do at once. */
   run(untilMs: number): boolean {
+    const { observer, clock } = this.#context;
+    let startMs = this.#active && observer.measured !== undefined ? clock.monotonicMs() : 0;
     while (this.#active && !this.#resigned) {
       if (!this.#step()) return false;
-      if (this.#context.now().monotonicMs >= untilMs) return this.#active && this.#hasWork();
+      const endMs = this.#context.now().monotonicMs;
+      observer.measured?.('processing', endMs - startMs);
+      startMs = endMs;
+      if (endMs >= untilMs) return this.#active && this.#hasWork();
     }
     return false;
   }

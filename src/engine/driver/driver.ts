@@ -320,6 +320,14 @@ export class Driver implements ControllerService {
     return this.#machine.controller.listeners(this.#ports.clock.monotonicMs());
   }
 
+  lastContactMs(brokerId: number): number | null {
+    return this.#machine.controller.lastContactMs(brokerId);
+  }
+
+  observerIds(): readonly number[] {
+    return this.#raft.describe(this.#ports.clock.monotonicMs()).observers.map(({ id }) => id);
+  }
+
   /** Empty unless this node leads. */
   followingVoters(): readonly ReplicaDescription[] {
     const { voters, leaderId } = this.#raft.describe(this.#ports.clock.monotonicMs());

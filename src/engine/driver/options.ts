@@ -31,9 +31,9 @@ export interface DriverPorts {
 
 /**
  * `commit`: from writing a command's records to its committed answer. `queue`: the time that a command waited in the
- * queue.
+ * queue. `processing`: one step of the active controller's work.
  */
-export type Measured = 'commit' | 'queue';
+export type Measured = 'commit' | 'queue' | 'processing';
 
 /**
  * What the driver reports to its host: for logs, metrics and the simulator. These functions must not call the driver.
@@ -44,6 +44,8 @@ export interface DriverObserver {
   roleChanged(change: RoleChange): void;
   /** How long something took, for metrics. Called for every command. */
   measured?(what: Measured, ms: number): void;
+  /** A command has timed out in its queue. */
+  timedOut?(lane: 'commands' | 'heartbeats'): void;
   /** The node cannot go on (a bug, a failed disk, corruption), and has stopped all work. */
   fatal(error: Error): void;
   /** A graceful shutdown has ended: leadership is handed over, the log is closed. */

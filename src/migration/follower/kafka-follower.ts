@@ -129,6 +129,7 @@ export class KafkaFollower implements FollowedQuorum {
       voters: core.voters,
       haveVotersChanged: core.haveVotersChanged,
       isVoter: core.isVoter,
+      ...(core.vote !== null && { vote: core.vote }),
       highWatermark: core.highWatermark,
       end: core.end,
       problem: this.#failure ?? core.problem,

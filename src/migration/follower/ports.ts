@@ -2,6 +2,7 @@ import type { QuorateError } from '../../base/error.ts';
 import type { Epoch, NodeId, OffsetAndEpoch } from '../../base/ids.ts';
 import type { Address } from '../../config/address.ts';
 import type { PeerProgram } from '../../net/kafka/peer-program.ts';
+import type { ReplicaKey } from '../../raft/membership/voters.ts';
 import type { ReplayedLog } from './kafka-replayer.ts';
 
 export type { PeerProgram };
@@ -26,6 +27,8 @@ export interface FollowerStatus {
   readonly haveVotersChanged: boolean;
   /** False for a shadow, and for a stand-in that is not among the newest voters. Neither ever seals. */
   readonly isVoter: boolean;
+  /** This node's vote in this epoch; left out: none. */
+  readonly vote?: ReplicaKey;
   /** As a leader last reported it; null: no leader has reported one yet. */
   readonly highWatermark: number | null;
   /** The end of the records that this follower has. */

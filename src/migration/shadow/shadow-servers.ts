@@ -18,8 +18,8 @@ import type { Route } from '../../server/http/http-route.ts';
 import { probeRoutes, type Ready } from '../../server/http/probe-routes.ts';
 import { expose } from '../../server/metrics/exposition.ts';
 import { Histogram } from '../../server/metrics/histogram.ts';
+import type { MBeanFeed } from '../../server/metrics/mbean-feed.ts';
 import { RecentSamples, SAMPLE_INTERVAL_MS } from '../../server/metrics/recent-samples.ts';
-import { brokerCounts } from '../../server/metrics/scrape.ts';
 import { shadowMetrics } from '../../server/metrics/shadow-metrics.ts';
 import type { ControllerPorts } from '../../server/runtime/controller-ports.ts';
 import { metricsRoute, namesOf } from '../../server/runtime/http-routes.ts';
@@ -29,6 +29,7 @@ import { Readiness } from '../../server/runtime/readiness.ts';
 import type { FollowedQuorum } from '../follower/ports.ts';
 import type { KafkaLink } from '../kafka-link.ts';
 import { FollowedView } from './followed-view.ts';
+import { FollowerMeasures } from './follower-measures.ts';
 import { shadowRoutes } from './shadow-routes.ts';
 import { lacking, ShadowService } from './shadow-service.ts';
 
@@ -45,6 +46,7 @@ export interface ShadowServersOptions {
   readonly ready?: (own: Ready) => Ready;
   /** For a stand-in: the metadata whose ACLs count, and its part in a rolling hand-back. */
   readonly standIn?: { state(): ReadonlyState; readonly prepareHandBack: PrepareHandBack };
+  readonly mbeans?: MBeanFeed | undefined;
   /** More routes. They replace those with the same path. */
   readonly routes?: readonly Route[];
 }
@@ -58,6 +60,8 @@ export class ShadowServers {
   readonly #view: FollowedView;
   /** Commits and flushes are not timed here, so the samples have no latencies. */
   readonly #recent = new RecentSamples(new Histogram(), new Histogram());
+  readonly #measures: FollowerMeasures;
+  readonly #mbeans: MBeanFeed | undefined;
   readonly #readiness: Readiness;
   readonly #ready: Ready;
   readonly #version = ownVersion();
@@ -67,10 +71,24 @@ export class ShadowServers {
     this.#settle = resolve;
   });
 
-  constructor({ quorum, link, config, ports, log, program, ready, standIn, routes = [] }: ShadowServersOptions) {
+  constructor({
+    quorum,
+    link,
+    config,
+    ports,
+    log,
+    program,
+    ready,
+    standIn,
+    mbeans,
+    routes = [],
+  }: ShadowServersOptions) {
     const view = new FollowedView(quorum, config, program);
     this.#ports = ports;
     this.#view = view;
+    this.#measures = new FollowerMeasures(view);
+    this.#mbeans = mbeans;
+    view.watch(() => this.#publish());
     const fileMinimums = new FileMinimums();
     this.service = new ShadowService(view, link, fileMinimums);
     this.#readiness = new Readiness(view.leaderSilentMs);
@@ -114,6 +132,7 @@ export class ShadowServers {
   /** Call this when the follower reports a change. */
   changed(): void {
     this.#view.update();
+    this.#measures.countElections();
   }
 
   /** Ends all connections. */
@@ -176,21 +195,25 @@ export class ShadowServers {
   #sample(): void {
     this.#recent.take({ monotonicMs: performance.now(), wallMs: Date.now() }, this.#view.status().highWatermark);
     this.service.survey.look();
+    this.#measures.sample();
+    this.#publish();
+  }
+
+  #publish(): void {
+    const [mbeans, { survey }] = [this.#mbeans, this.service];
+    if (mbeans?.host.canSend())
+      void survey.counted().then(() => mbeans.publish(this.#measures.scrape(survey.counts())));
   }
 
   async #metricsText(compat: MetricsConfig['compat']): Promise<string> {
     const view = this.#view;
     await this.service.survey.counted();
-    const { state, raft, msSinceLeader } = view.inspect();
-    return expose(shadowMetrics(view.hasMetadata(), compat === 'strimzi'), {
+    const hasKafkaNames = compat === 'strimzi' && !this.#mbeans?.host.servesStrimziNames();
+    return expose(shadowMetrics(view.hasMetadata(), hasKafkaNames), {
+      ...this.#measures.scrape(this.service.survey.counts()),
       kind: view.kind,
-      msSinceLeader,
-      state,
-      status: view.status(),
-      voterCount: raft.voters.length,
-      partitions: this.service.survey.counts(),
+      msSinceLeader: view.inspect().msSinceLeader,
       failedDirectories: this.service.survey.failedDirectories(),
-      brokers: brokerCounts(state),
       bounds: this.grpc.bounds(),
       certificates: this.#ports.certificates,
       busyMs: busyMs(),

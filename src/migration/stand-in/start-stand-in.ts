@@ -191,6 +191,7 @@ class StandInProcess implements RunningNode {
       program: 'standIn',
       ready,
       standIn: own,
+      mbeans: this.#options.mbeans,
     });
     const relay = layout.home === layout.dir ? null : tls;
     const listener = new StandInListener({

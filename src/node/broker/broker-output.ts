@@ -50,7 +50,7 @@ export class BrokerOutput {
   add(line: string): LogLevel {
     const word = findLevel(line);
     this.#level = LEVELS[word?.[1] ?? ''] ?? this.#level;
-    if (STACK_FRAME.test(line)) return this.#level;
+    if (STACK_FRAME.test(line) || line.startsWith('Picked up JAVA_TOOL_OPTIONS')) return this.#level;
     const text = line.slice(0, MAX_LINE_LENGTH).trim();
     this.#lastLines = [...this.#lastLines, text].slice(-LAST_LINES);
     if (this.#level === 'error' && word !== null) this.#firstError ??= text.slice(text.indexOf(word[0]));

@@ -4,7 +4,7 @@ import type { Log } from '../../base/log.ts';
 import { brokerAddressesOf } from '../../brokers/broker-addresses.ts';
 import type { Address } from '../../config/address.ts';
 import type { NodeLogger } from '../../server/runtime/logger.ts';
-import { SupervisedProcess, settlesWithin } from '../child-process.ts';
+import { type MetricsSender, SupervisedProcess, settlesWithin } from '../child-process.ts';
 import { isEndOfStop, isJvmStopping } from '../habits/outside-stop.ts';
 import { asksToMoveKeyToController, BrokerOutput } from './broker-output.ts';
 import { STUCK_MS } from './broker-process-state.ts';
@@ -26,6 +26,7 @@ export interface BrokerProcessOptions {
   readonly ports: readonly number[];
   readonly logger: NodeLogger;
   readonly sockets: SocketShutdown;
+  readonly metrics?: MetricsSender | undefined;
   /** Called when its last thread has ended. `failure`: the reason according to its output. */
   onEnd(how: string, failure: string): void;
 }
@@ -51,6 +52,7 @@ export class BrokerProcess {
       args: options.args,
       foreign: true,
       hasChannel: options.sockets.means === 'agent',
+      metrics: options.metrics,
       logFile: null,
       onLine: (line) => {
         if (options.hasController && asksToMoveKeyToController(line)) return;

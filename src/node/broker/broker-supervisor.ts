@@ -17,7 +17,7 @@ import { brokerDirectoryIds, brokerHolder } from '../../directories/broker-direc
 import type { BrokerListener } from '../../metadata/records.ts';
 import type { NodeLogger } from '../../server/runtime/logger.ts';
 import { type Orphan, untilOrphanEnds } from '../child-guard.ts';
-import { settlesWithin } from '../child-process.ts';
+import { type MetricsSender, settlesWithin } from '../child-process.ts';
 import { untilDiskResponds, writeBrokerFile } from './broker-files.ts';
 import { isListening, localAddressOf } from './broker-listeners.ts';
 import { BrokerProcess } from './broker-process.ts';
@@ -32,6 +32,8 @@ export interface SupervisorOptions {
   readonly broker: KafkaBroker;
   readonly command: BrokerCommand;
   readonly sockets: SocketShutdown;
+  /** Left out: the broker shows no metrics of a controller. */
+  readonly metrics?: MetricsSender | undefined;
   readonly logger: NodeLogger;
   /** The broker of a node that has died, if it is still stopping. The first start waits for it. */
   readonly orphan?: Orphan | null;
@@ -260,6 +262,7 @@ export class BrokerSupervisor {
       hasController: this.#options.broker.hasController,
       logger,
       sockets,
+      metrics: this.#options.metrics,
       onEnd: (how, failure) => this.#ended(how, failure),
     });
     if (this.#mayOutliveNode) this.#child.setOrphanTimeout(broker.stopTimeoutMs);

@@ -11,6 +11,7 @@ import { checkCodecDirectories } from './check-codec-directories.ts';
 import { checkDirectories } from './check-directories.ts';
 import { checkKafka } from './check-kafka.ts';
 import { checkListeners } from './check-listeners.ts';
+import { checkMonitoring } from './check-monitoring.ts';
 import { checkPlugins } from './check-plugins.ts';
 import { checkBrokerStores, checkControllerStores } from './check-stores.ts';
 import { type Finding, warning } from './doctor-finding.ts';
@@ -34,6 +35,7 @@ export async function checkNode(io: CheckIo, node: ConfiguredNode, purpose: Purp
   if (broker !== null && !isRefused) findings.push(...(await checkKafka(io, broker, node.around.environment, rules)));
   if (controller !== null && !isRefused)
     findings.push(...(await checkPlugins(controller, node.around.environment, rules)));
+  if (controller !== null) findings.push(...(await checkMonitoring(controller, node.around.environment, rules)));
   // Listeners often share their stores.
   return [...new Map(findings.map((finding) => [finding.message, finding])).values()];
 }

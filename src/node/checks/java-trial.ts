@@ -32,10 +32,7 @@ export function harmlessOptions(env: Environment): readonly string[] {
 /** Why Java would not start with the operator's options; null: no reason is known. */
 export async function optionsProblem(env: Environment): Promise<string | null> {
   const todo = `correct ${VARIABLES.filter((name) => env[name]).join(' or ')}`;
-  const agents = optionsIn(env, VARIABLES).flatMap(
-    (option) => /^-(?:javaagent|agentpath):([^=]+)/.exec(option)?.[1] ?? [],
-  );
-  const missing = agents.find((path) => !existsSync(path));
+  const missing = missingAgent(optionsIn(env, VARIABLES));
   if (missing !== undefined) return `the Java agent ${missing} does not exist: install it, or ${todo}`;
   const options = harmlessOptions(env);
   if (options.every((option) => option.startsWith('-D'))) return null;
@@ -48,6 +45,11 @@ export async function optionsProblem(env: Environment): Promise<string | null> {
     .slice(0, 2)
     .join(': ')
     .replace(/=[^\s']+/g, '=…')}): ${todo}`;
+}
+
+export function missingAgent(options: readonly string[]): string | undefined {
+  const agents = options.flatMap((option) => /^-(?:javaagent|agentpath):([^=]+)/.exec(option)?.[1] ?? []);
+  return agents.find((path) => !existsSync(path));
 }
 
 /** The input has passwords, so it is not put into a file. */

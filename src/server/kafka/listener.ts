@@ -200,6 +200,11 @@ export class KafkaListener {
     };
   }
 
+  /** The brokers that fetch the log here. */
+  observerIds(): readonly number[] {
+    return this.#positions.all().map(({ replicaId }) => replicaId);
+  }
+
   bounds(): readonly BoundUse[] {
     return [this.#limiter.use(this.#connections.size)];
   }

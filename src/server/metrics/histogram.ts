@@ -55,6 +55,18 @@ export class Histogram {
     return this.#counts.slice();
   }
 
+  /** How often each duration occurred since the mark was taken. Like Kafka, this drops fractions of a millisecond. */
+  countsSince(mark: Float64Array | undefined): readonly (readonly [ms: number, count: number])[] {
+    const counts = new Map<number, number>();
+    for (let at = 0; at <= LAST; at++) {
+      const added = (this.#counts[at] as number) - (mark?.[at] ?? 0);
+      if (added === 0) continue;
+      const ms = Math.floor(upperBoundMs(at));
+      counts.set(ms, (counts.get(ms) ?? 0) + added);
+    }
+    return [...counts];
+  }
+
   /** The q-th quantile in milliseconds of everything since the mark was taken; null: there was nothing. */
   quantileSince(mark: Float64Array, q: number): number | null {
     let total = 0;

@@ -3,6 +3,7 @@
 import type { Clock } from '../../base/clock.ts';
 import type { LogDetail } from '../../base/log.ts';
 import type { LogEventName } from '../../base/log-events.ts';
+import { AppliedElections } from './applied-elections.ts';
 import type { Series } from './exposition.ts';
 import { Histogram } from './histogram.ts';
 
@@ -30,6 +31,7 @@ export class HeldBackCounts {
 export class Measures {
   readonly commit = new Histogram();
   readonly queue = new Histogram();
+  readonly processing = new Histogram();
   readonly flush = new Histogram();
   readonly fetch = new Histogram();
   readonly loopDelay = new Histogram();
@@ -37,6 +39,8 @@ export class Measures {
   readonly fencing = new Histogram();
   readonly fencingsByCause = new Map<string, number>();
   readonly heldBack = new HeldBackCounts();
+  readonly appliedElections = new AppliedElections();
+  readonly timedOut = { commands: 0, heartbeats: 0 };
   elections = 0;
   leaderChanges = 0;
   brokerFencings = 0;
@@ -60,7 +64,7 @@ export class Measures {
 
   /** Receives the node's log events. */
   logged(event: LogEventName, detail: LogDetail): void {
-    if (event === 'role-changed') this.#roleChanged(detail.to, detail.leaderId);
+    if (event === 'role-changed') this.roleChanged(detail.to, detail.leaderId);
     else if (event === 'broker-fenced') this.#brokerFenced(String(detail.cause), Number(detail.tookMs ?? 0));
     else if (event === 'broker-sick') this.#brokerSick(detail);
     else if (event === 'client-held-back') this.heldBack.count(String(detail.user), String(detail.clientId));
@@ -84,7 +88,7 @@ export class Measures {
     this.sidelinings++;
   }
 
-  #roleChanged(to: unknown, leaderId: unknown): void {
+  roleChanged(to: unknown, leaderId: unknown): void {
     if (to === 'candidate') this.elections++;
     const nowMs = this.#clock.monotonicMs();
     if (leaderId === null) {

@@ -2,14 +2,16 @@
  * The metrics of a shadow and of a stand-in: those of a controller that the metadata and Kafka's leader provide, and a
  * few of their own. What only a leader or a node with a log of Quorate's can measure is left out.
  */
+
 import type { KafkaFollowerKind } from '../console/api.ts';
 import { CONTROLLER_METRICS } from './controller-metrics.ts';
 import type { Metric, MetricTable } from './exposition.ts';
+import type { KafkaScrape } from './kafka-metric.ts';
 import { PROCESS_METRICS } from './process-metrics.ts';
 import { type CommonScrape, gauge } from './scrape.ts';
 import { STRIMZI_METRICS } from './strimzi-metrics.ts';
 
-export interface ShadowScrape extends CommonScrape {
+export interface ShadowScrape extends CommonScrape, KafkaScrape {
   readonly kind: KafkaFollowerKind;
   /** null: no leader has answered since the start. */
   readonly msSinceLeader: number | null;
@@ -58,23 +60,9 @@ const OF_CLUSTER: MetricTable<ShadowScrape> = selected(CONTROLLER_METRICS, [
   'quorate_partitions_counted_timestamp_seconds',
 ]);
 
-const OF_CLUSTER_FOR_STRIMZI: MetricTable<ShadowScrape> = selected(STRIMZI_METRICS, [
-  'kafka_server_raftmetrics_current_leader',
-  'kafka_controller_kafkacontroller_activecontrollercount',
-  'kafka_controller_kafkacontroller_activebrokercount',
-  'kafka_controller_kafkacontroller_fencedbrokercount',
-  'kafka_controller_kafkacontroller_globaltopiccount',
-  'kafka_controller_kafkacontroller_globalpartitioncount',
-  'kafka_controller_kafkacontroller_offlinepartitionscount',
-  'kafka_controller_kafkacontroller_preferredreplicaimbalancecount',
-  'kafka_controller_kafkacontroller_lastappliedrecordoffset',
-  'kafka_server_metadataloader_currentmetadataversion',
-  'kafka_server_metadataloader_currentcontrollerid',
-]);
-
 /** Until the metadata is loaded, the counts are absent: it is not known that no partition is offline. */
 export function shadowMetrics(hasMetadata: boolean, forStrimzi: boolean): MetricTable<ShadowScrape> {
-  return { ...OF_NODE, ...(hasMetadata && OF_CLUSTER), ...(hasMetadata && forStrimzi && OF_CLUSTER_FOR_STRIMZI) };
+  return { ...OF_NODE, ...(hasMetadata && OF_CLUSTER), ...(hasMetadata && forStrimzi && STRIMZI_METRICS) };
 }
 
 /** The compiler rejects a metric that needs more than a shadow knows. */

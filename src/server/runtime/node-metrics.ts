@@ -6,17 +6,25 @@
 import { stat, statfs } from 'node:fs';
 import { join } from 'node:path';
 import type { Clock } from '../../base/clock.ts';
+import { offset } from '../../base/ids.ts';
 import type { BoundUse } from '../../base/limiter.ts';
 import type { MetricsConfig, NodeConfig } from '../../config/config.ts';
+import { hasStaticVoters } from '../../config/node-config.ts';
 import type { FileMinimums } from '../../controller/configs/file-minimums.ts';
 import type { Driver } from '../../engine/driver/driver.ts';
+import type { DriverInspection } from '../../engine/driver/inspection.ts';
 import { snapshotPath } from '../../engine/storage/layout.ts';
 import type { SnapshotFile } from '../../engine/storage/snapshot-files.ts';
 import type { PeerTransport } from '../../net/peer/peer-transport.ts';
+import { readBatchHeader } from '../../schema/bytes/batch.ts';
+import type { NodeStatus } from '../../schema/descriptions.ts';
 import type { BackupSchedule } from '../backups/backup-schedule.ts';
 import type { Samples } from '../console/api.ts';
+import type { KafkaListener } from '../kafka/listener.ts';
 import { CONTROLLER_METRICS } from '../metrics/controller-metrics.ts';
 import { expose } from '../metrics/exposition.ts';
+import type { KafkaScrape } from '../metrics/kafka-metric.ts';
+import type { MBeanFeed } from '../metrics/mbean-feed.ts';
 import type { Measures } from '../metrics/measures.ts';
 import { PartitionSurvey } from '../metrics/partition-survey.ts';
 import { RecentAverages } from '../metrics/recent-averages.ts';
@@ -36,6 +44,8 @@ export interface NodeMetricsParts {
   readonly ports: Pick<ControllerPorts, 'certificates'>;
   readonly bounds: () => readonly BoundUse[];
   readonly backups: Pick<BackupSchedule, 'status'> | null;
+  readonly kafka: Pick<KafkaListener, 'observerIds'>;
+  readonly mbeans: MBeanFeed | undefined;
   readonly clock: Clock;
 }
 
@@ -50,6 +60,7 @@ export class NodeMetrics {
   #snapshot: { readonly file: SnapshotFile; readonly writtenMs: number } | null = null;
   #disk: Scrape['disk'] = null;
   #isCheckingDisk = false;
+  #standing = '';
 
   constructor(parts: NodeMetricsParts) {
     this.#parts = parts;
@@ -62,7 +73,7 @@ export class NodeMetrics {
       defer: (callback) => setImmediate(callback),
     });
     this.#recent = new RecentSamples(measures.commit, measures.flush);
-    this.#averages = new RecentAverages([measures.commit, measures.queue, measures.leaderless]);
+    this.#averages = new RecentAverages([measures.commit, measures.queue, measures.processing, measures.leaderless]);
     this.#logEndOffset = driver.status().logEndOffset;
     this.look();
   }
@@ -85,38 +96,84 @@ export class NodeMetrics {
   /** The text for Prometheus. With `compat` strimzi, it also has metrics with the names of Kafka's controllers. */
   async text(compat: MetricsConfig['compat'] = this.#parts.config.metrics.compat): Promise<string> {
     await this.survey.counted();
-    return expose(
-      compat === 'strimzi' ? { ...CONTROLLER_METRICS, ...STRIMZI_METRICS } : CONTROLLER_METRICS,
-      this.#scrape(),
-    );
+    const scrape = this.#scrape();
+    const hasKafkaNames = compat === 'strimzi' && !this.#parts.mbeans?.host.servesStrimziNames();
+    return expose(CONTROLLER_METRICS, scrape) + (hasKafkaNames ? expose(STRIMZI_METRICS, scrape) : '');
   }
 
-  #scrape(): Scrape {
-    const { driver, measures, transport, ports, bounds, clock } = this.#parts;
-    const inspection = driver.inspect();
-    const wallMs = clock.wallMs();
+  /** Call this several times a second. Two nodes must not look active until the next sample. */
+  noteStatus(status: NodeStatus, state: DriverInspection['state']): void {
+    const { appliedElections } = this.#parts.measures;
+    appliedElections.update(state, status);
+    const standing = `${status.active} ${status.leader?.id} ${appliedElections.hasCaughtUp}`;
+    if (standing !== this.#standing) this.#publish();
+    this.#standing = standing;
+  }
+
+  #publish(): void {
+    const { mbeans } = this.#parts;
+    if (mbeans?.host.canSend()) void this.survey.counted().then(() => mbeans.publish(this.#kafkaScrape()));
+  }
+
+  #scrape(): Scrape & KafkaScrape {
+    const { driver, ports, bounds } = this.#parts;
     return {
-      ...inspection,
-      status: driver.status(),
-      partitions: this.survey.counts(),
+      ...driver.inspect(),
+      ...this.#kafkaScrape(),
       failedDirectories: this.survey.failedDirectories(),
-      brokers: brokerCounts(inspection.state),
-      voterCount: inspection.raft.voters.length,
-      measures,
-      recent: this.#averages,
       sickBrokers: driver.sickBrokers(),
       listeners: driver.listeners(),
       followingVoters: driver.followingVoters(),
-      traffic: transport.traffic,
       bounds: bounds(),
       certificates: ports.certificates,
       disk: this.#disk,
       diskSpaces: driver.diskSpaces(),
-      snapshotAgeMs: this.snapshotMs === null ? null : Math.max(0, wallMs - this.snapshotMs),
       backups: this.#parts.backups?.status() ?? null,
-      wallMs,
       busyMs: busyMs(),
       version: this.#version,
+    };
+  }
+
+  #kafkaScrape(): Required<KafkaScrape> {
+    const { config, driver, measures, transport, clock } = this.#parts;
+    const inspection = driver.inspect();
+    const { state, raft, snapshot } = inspection;
+    const wallMs = clock.wallMs();
+    return {
+      state,
+      status: driver.status(),
+      partitions: this.survey.counts(),
+      brokers: brokerCounts(state),
+      voterCount: raft.voters.length,
+      measures,
+      recent: this.#averages,
+      traffic: transport.traffic,
+      snapshot,
+      snapshotAgeMs: this.snapshotMs === null ? null : Math.max(0, wallMs - this.snapshotMs),
+      wallMs,
+      isVoter: raft.isVoter,
+      vote: raft.votedId === null ? null : { id: raft.votedId, directoryId: raft.votedDirectoryId },
+      logEndEpoch: raft.logEndEpoch,
+      votersWithoutAddress: raft.voters.filter(({ endpoints }) => endpoints.length === 0).length,
+      ignoresStaticVoters: raft.kraftVersion >= 1 && hasStaticVoters(config),
+      lastAppliedMs: lastAppliedMs(inspection),
+      leading: inspection.active ? this.#leading(inspection) : null,
+    };
+  }
+
+  #leading({ raft, state }: DriverInspection): KafkaScrape['leading'] {
+    const { config, driver, kafka, clock } = this.#parts;
+    const observers = new Set([...driver.observerIds(), ...kafka.observerIds()]);
+    // In Kafka, the broker of a combined node does not fetch by itself.
+    for (const { id } of raft.voters) observers.delete(id);
+    const msSince = (id: number): number => {
+      const contactMs = driver.lastContactMs(id) ?? Number.NEGATIVE_INFINITY;
+      return Math.min(Math.round(clock.monotonicMs() - contactMs), config.timers.brokerSessionTimeoutMs);
+    };
+    return {
+      observers: observers.size,
+      isChangingVoters: (raft.votersOffset ?? -1) >= (raft.highWatermark ?? 0),
+      msSinceHeartbeat: new Map([...state.brokers.all()].map(({ brokerId }) => [brokerId, msSince(brokerId)])),
     };
   }
 
@@ -134,6 +191,7 @@ export class NodeMetrics {
     this.survey.look();
     this.#sampleDisk();
     this.#sampleSnapshot(driver.inspect().snapshot);
+    this.#publish();
   }
 
   /** Does not block, and runs one check at a time, because a file system may hang. */
@@ -152,4 +210,11 @@ export class NodeMetrics {
       if (failed === null) this.#snapshot = { file, writtenMs: found.mtimeMs };
     });
   }
+}
+
+/** When the last applied record was appended; null: that record is no longer in memory. */
+function lastAppliedMs({ state: { appliedEndOffset: end }, log }: DriverInspection): number | null {
+  if (end === 0) return null;
+  const last = log.readCached(offset(end - 1), offset(end), 1)?.[0];
+  return last === undefined ? null : readBatchHeader(last).appendTimeMs;
 }

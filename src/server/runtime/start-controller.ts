@@ -47,6 +47,7 @@ import { HttpListener } from '../http/http-listener.ts';
 import type { Ready } from '../http/probe-routes.ts';
 import { leaderlessStop } from '../kafka/leaderless-stop.ts';
 import { KafkaListener } from '../kafka/listener.ts';
+import type { MBeanFeed } from '../metrics/mbean-feed.ts';
 import { Measures } from '../metrics/measures.ts';
 import { SAMPLE_INTERVAL_MS } from '../metrics/recent-samples.ts';
 import { openPolicies } from '../policies/java-policies.ts';
@@ -145,6 +146,8 @@ export interface StartOptions {
   readonly prepareHandBack?: PrepareHandBack;
   /** Left out: another program embeds the controller. */
   readonly describeNode?: DescribeNode;
+  /** Left out: no JVM shows the metrics. */
+  readonly mbeans?: MBeanFeed | undefined;
 }
 
 /**
@@ -191,6 +194,7 @@ export async function startHoldingController(
     whyNoLeader,
     prepareHandBack,
     describeNode,
+    mbeans,
   }: StartOptions,
   log: Log,
   { lock, ports }: Held,
@@ -208,6 +212,7 @@ export async function startHoldingController(
     },
     roleChanged: (change) => history.add(change),
     measured: (what, ms) => measures[what].observe(ms),
+    timedOut: (lane) => measures.timedOut[lane]++,
     fatal: (error) => ending.failed(error),
     shutdownComplete: () => ending.end(0),
   };
@@ -286,6 +291,8 @@ export async function startHoldingController(
     ports,
     bounds,
     backups,
+    kafka,
+    mbeans,
     clock: systemClock,
   });
   const routes = httpRoutes({
@@ -391,8 +398,10 @@ class Ending {
     const { log, monitor } = this.#parts;
     const look = (): void => {
       if (this.#stopping) return;
-      const { msSinceLeader, raft } = driver.inspect();
-      readiness.update(driver.status(), msSinceLeader, raft.timeoutFactor);
+      const { msSinceLeader, raft, state } = driver.inspect();
+      const status = driver.status();
+      readiness.update(status, msSinceLeader, raft.timeoutFactor);
+      metrics.noteStatus(status, state);
       grpc.setServing('', ready.problem === null);
       serving.listeners?.update(driver.inspect().state.brokers.active());
       serving.minimums.update(driver.inspect());

@@ -62,6 +62,7 @@ export class SingleNode {
   readonly events: string[] = [];
   readonly roleChanges: RoleChange[] = [];
   fatal: Error | null = null;
+  readonly timedOut: string[] = [];
   stopped = false;
   nowMs = 0;
   driver: Driver;
@@ -198,6 +199,7 @@ export class SingleNode {
         observer: {
           log: (_level, event) => this.events.push(event),
           roleChanged: (change) => this.roleChanges.push(change),
+          timedOut: (lane) => this.timedOut.push(lane),
           fatal: (error) => {
             this.fatal = error;
           },

@@ -93,6 +93,7 @@ test('a heartbeat that times out behind a transaction fails on time and is not a
   expect(heartbeat.map(codeOf)).toEqual(['REQUEST_TIMED_OUT']);
   node.settle();
   expect(heartbeat).toHaveLength(1);
+  expect(node.timedOut).toEqual(['heartbeats']);
   expect(node.run({ kind: 'DescribeBrokers', brokerIds: [102] }).brokers).toMatchObject([{ fenced: true }]);
 });
 

@@ -199,7 +199,9 @@ Brokers:    3 registered, 0 fenced
     expect(text).toContain('\nquorate_partitions 3\n');
     expect(text).toContain('\nquorate_follows_kafka{as="shadow"} 1\n');
     expect(text).toContain('\nkafka_controller_kafkacontroller_activebrokercount 3\n');
-    expect(text).not.toMatch(/flush|latency|elections|fencing|quorate_active_controller/);
+    expect(text.slice(0, text.indexOf('# HELP kafka_'))).not.toMatch(
+      /flush|latency|elections|fencing|quorate_active_controller/,
+    );
   });
 });
 

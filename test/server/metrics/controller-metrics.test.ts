@@ -1,6 +1,7 @@
 import { rmSync } from 'node:fs';
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { CONTROLLER_METRICS } from '../../../src/server/metrics/controller-metrics.ts';
+import { MBeanFeed, type MBeanUpdate } from '../../../src/server/metrics/mbean-feed.ts';
 import { STRIMZI_METRICS } from '../../../src/server/metrics/strimzi-metrics.ts';
 import { type RunningController, startController } from '../../../src/server/runtime/start-controller.ts';
 import { freePorts } from '../../e2e/cluster.ts';
@@ -12,6 +13,8 @@ const hasPromtool = isInstalled('promtool');
 
 let dir = '';
 let url = '';
+let hasExporter = false;
+const updates: MBeanUpdate[] = [];
 let running: RunningController | null = null;
 
 beforeAll(async () => {
@@ -19,7 +22,13 @@ beforeAll(async () => {
   const node = formattedNode([port], { httpPort });
   dir = node.dir;
   url = `http://127.0.0.1:${httpPort}/metrics`;
-  running = await startController({ config: node.config, logger: SILENT });
+  const mbeans = new MBeanFeed({
+    isBroker: true,
+    servesStrimziNames: () => hasExporter,
+    canSend: () => true,
+    send: (update) => updates.push(update),
+  });
+  running = await startController({ config: node.config, logger: SILENT, mbeans });
   const { service } = running;
   await until(() => service.status().active, 'the controller to lead');
 });
@@ -80,6 +89,18 @@ test("compat=strimzi adds Kafka's metric names, and other values are rejected", 
     400,
     { code: 'INVALID_ARGUMENT', message: "compat is 'jmx'; allowed: none, strimzi" },
   ]);
+});
+
+test("leaves Kafka's names to Strimzi's exporter, which gets them through JMX", async () => {
+  hasExporter = true;
+  onTestFinished(() => {
+    hasExporter = false;
+  });
+  expect(await scrape('?compat=strimzi')).not.toMatch(/^kafka_/m);
+  await until(
+    () => JSON.stringify(updates).includes('ActiveControllerCount","Integer","1"'),
+    'an update of the MBeans',
+  );
 });
 
 test.skipIf(!hasPromtool)("the metrics pass promtool's check", async () => {

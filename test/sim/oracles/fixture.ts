@@ -84,6 +84,7 @@ export function node(id: number, raft: Partial<RaftStatus>, epochs: readonly num
     epoch: epoch(1),
     leader: null,
     votedId: null,
+    votedDirectoryId: null,
     logStartOffset: offset(0),
     logEndOffset: offset(epochs.length),
     logEndEpoch: epoch(0),

@@ -108,6 +108,10 @@ export class FollowerCore {
     return this.#leader;
   }
 
+  get vote(): StoredVoter['quorumState']['voted'] {
+    return this.#state.voted;
+  }
+
   get leaderHeardAtMs(): number | null {
     return this.#leaderHeardAtMs;
   }

@@ -39,7 +39,7 @@ function* nodeFindings(node: NodeDescription): Iterable<Finding> {
   if (valueIn(settings, 'http.port') === null)
     yield warning(
       'metrics',
-      'no metrics are served, so no alert can fire; set quorate.http.listener (docs/metrics.md)',
+      '/metrics is not served, so no alert of Quorate can fire; set quorate.http.listener (docs/metrics.md)',
     );
 }
 

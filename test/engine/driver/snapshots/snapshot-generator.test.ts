@@ -91,6 +91,7 @@ function statusOf({ log }: LogHarness): RaftStatus {
     epoch: epoch(1),
     leader: null,
     votedId: null,
+    votedDirectoryId: null,
     logStartOffset: log.startOffset,
     logEndOffset: log.endOffset,
     logEndEpoch: epoch(1),
