@@ -55,6 +55,8 @@ export interface ClusterShape {
   readonly variables?: NodeJS.ProcessEnv;
   /** Default: 256m. */
   readonly heap?: string;
+  /** More variables for each start of a node. */
+  readonly variablesOf?: (id: number) => NodeJS.ProcessEnv;
 }
 
 interface NodePorts {
@@ -269,7 +271,7 @@ export class MigratingCluster {
       this.#ports.set(id, { broker, controller, http, internal });
     }
     const { version = KAFKA_VERSION, heap = '256m' } = this.#shape;
-    await installKafka(this.#home, version, [`-Xmx${heap}`, ...SERVER_JVM]);
+    await installKafka(this.#home, version, [`-Xmx${heap}`, ...SERVER_JVM, '$KAFKA_JMX_OPTS', '$KAFKA_OPTS']);
     if (this.#shape.isSecured === true) this.#secured = await SecuredListener.create(this.dir);
     for (const id of this.ids) writeFileSync(this.file(id), `${this.#linesOf(id).join('\n')}\n`);
   }
@@ -327,7 +329,10 @@ export class MigratingCluster {
     const log = openSync(this.#logFile(id), 'a');
     this.#processes.set(
       id,
-      spawn(command, args, { stdio: ['ignore', log, log], env: { ...this.environment, ...variables } }),
+      spawn(command, args, {
+        stdio: ['ignore', log, log],
+        env: { ...this.environment, ...this.#shape.variablesOf?.(id), ...variables },
+      }),
     );
     closeSync(log);
   }

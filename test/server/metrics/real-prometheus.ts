@@ -21,8 +21,8 @@ export class RealPrometheus {
   readonly #port: number;
 
   /** `config`: the text of a prometheus.yml, whose paths start at `dir`. */
-  static async start(dir: string, config: string): Promise<RealPrometheus> {
-    const rules = readFileSync('deploy/prometheus/alerts.yml', 'utf8')
+  static async start(dir: string, config: string, alerts = 'deploy/prometheus/alerts.yml'): Promise<RealPrometheus> {
+    const rules = readFileSync(alerts, 'utf8')
       .replace(/for: \d+m/g, 'for: 2s')
       .replace(/\[\d+[mh]\]/g, (window) => WINDOWS[window] ?? window);
     writeFileSync(join(dir, 'alerts.yml'), rules);
