@@ -131,7 +131,9 @@ final class ControllerMetrics {
 
   /** Older releases show ids, epochs and offsets as Double. */
   private static boolean raftHasOnlyDoubles() {
-    try (Metrics sample = new Metrics()) {
+    // It holds no resources. Closing it would put "Metrics reporters closed" into the broker's log.
+    Metrics sample = new Metrics();
+    try {
       Class<?> raft = Class.forName("org.apache.kafka.raft.internals.KafkaRaftMetrics");
       raft.getConstructor(Metrics.class, String.class).newInstance(sample, "raft");
       return sample.metrics().values().stream().allMatch(metric -> metric.metricValue() instanceof Double);
