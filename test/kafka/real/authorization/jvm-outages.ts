@@ -35,7 +35,7 @@ export async function expectToOutliveOutages(cluster: MigratingCluster): Promise
     }
   };
   const sasl = { mechanism: 'PLAIN', username: 'alice', password: 'alice' } as const;
-  const targets = [...brokers.slice(0, 1), ...cluster.controllers.split(',')];
+  const targets = [...brokers.slice(0, 1), cluster.address(leaderId, 'controller')];
   await withClient(newProducer(brokers, { sasl }), (producer) =>
     Promise.all([
       repeat(() => send(producer, 'alice-orders', ['order'])),
