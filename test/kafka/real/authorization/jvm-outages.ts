@@ -35,7 +35,8 @@ export async function expectToOutliveOutages(cluster: MigratingCluster): Promise
     }
   };
   const sasl = { mechanism: 'PLAIN', username: 'alice', password: 'alice' } as const;
-  const targets = [...brokers.slice(0, 1), cluster.address(leaderId, 'controller')];
+  // A follower notices that its JVM hangs only when it calls it.
+  const targets = [...brokers.slice(0, 1), ...cluster.controllers.split(',')];
   await withClient(newProducer(brokers, { sasl }), (producer) =>
     Promise.all([
       repeat(() => send(producer, 'alice-orders', ['order'])),
@@ -47,7 +48,7 @@ export async function expectToOutliveOutages(cluster: MigratingCluster): Promise
     ]),
   );
   expect(new Set(responses.map((line) => line.split(' ', 2).join(' ')))).toEqual(
-    new Set(['alice 0', 'alice -1', 'eve 29', 'eve -1']),
+    new Set(['alice 0', 'alice -1', 'eve 29', 'eve 41', 'eve -1']),
   );
   for (const line of responses.filter((each) => each.includes(' -1 ')))
     expect(line).toMatch(/TestPlugins|OpaAuthorizer/);

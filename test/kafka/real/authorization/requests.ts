@@ -111,7 +111,8 @@ function verdictsIn(value: unknown): readonly string[] {
   const { errorCode, topicConfigErrorCode, name, resourceName } = value as Readonly<Record<string, unknown>>;
   const verdict = topicConfigErrorCode ? 'configs hidden' : VERDICTS[String(errorCode)];
   if (verdict === undefined) return Object.values(value).flatMap(verdictsIn).sort();
-  return [`${name ?? resourceName ?? ''} ${verdict}`.trim()];
+  // A logger has the id of the leader as its name.
+  return [`${name ?? resourceName ?? ''} ${verdict}`.replace(/^\d+/, 'logger').trim()];
 }
 
 async function verdictOn([api, body]: Case, user: User, address: string, clientId: string): Promise<string> {
