@@ -44,6 +44,8 @@ jobs:
         with:
           distribution: temurin
           java-version: '17'
+      - if: matrix.name == 'Kafka brokers'
+        run: sudo DEBIAN_FRONTEND=noninteractive apt-get install -yq --no-install-recommends krb5-kdc krb5-admin-server
       - run: ${{ matrix.command }}
       - name: Keep the scenarios of failed seeds
         if: failure()
