@@ -12,6 +12,7 @@ import { brokerHolder } from '../directories/broker-directories.ts';
 import { remove } from '../directories/file-tree.ts';
 import { readIdentity } from '../directories/format-node.ts';
 import { QUORUM_STATE } from '../engine/storage/layout.ts';
+import { sharedJvm } from '../jvm/plugin-jvm.ts';
 import { targetOf } from '../migration/adoption/adopted-target.ts';
 import { ControllerPrograms } from '../migration/adoption/controller-programs.ts';
 import { guardState, prepareGuardedBroker, withOwnCopy } from '../migration/adoption/kafka-guard.ts';
@@ -183,6 +184,7 @@ async function runBroker(
   const problem = (): string | null => (supervisor === null ? 'the broker is starting' : supervisor.problem);
   const closeProbes = http === null ? null : await serveBrokerProbes(http, problem, log);
   const bootstrap = broker.controllers.map(addressText);
+  sharedJvm().log = log;
   const programs = new ControllerPrograms(broker, log);
   const watch = new RegistrationWatch(nodeId, logger, {
     open: async () => io.openAdmin({ bootstrap, timeoutMs: DESCRIBE_TIMEOUT_MS, ...broker.controllerLogin() }),
@@ -218,6 +220,7 @@ async function runBroker(
   closeProbes?.();
   await watch.close();
   programs.close();
+  await sharedJvm().stop();
   if (failure !== null) throw failure;
   return 0;
 }
