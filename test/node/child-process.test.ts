@@ -1,6 +1,5 @@
 import { expect, onTestFinished, test } from 'vitest';
 import { SupervisedProcess } from '../../src/node/child-process.ts';
-import { isAlive } from '../e2e/program.ts';
 
 async function outputOf(script: string): Promise<readonly string[]> {
   const lines: string[] = [];
@@ -16,7 +15,7 @@ test('a child can open its output by name', async () => {
 });
 
 test('a child has ended while a job that it has left behind still has its output', async () => {
-  const [job, end] = await outputOf('sleep 20 & echo $!; exit 3');
-  expect([isAlive(Number(job)), end]).toEqual([true, 'ended with exit code 3']);
-  onTestFinished(() => void process.kill(Number(job)));
+  const [group, ...rest] = await outputOf('echo $$; (sleep 20; echo the job is done) & exit 3');
+  expect(rest).toEqual(['ended with exit code 3']);
+  onTestFinished(() => void process.kill(-Number(group)));
 });
