@@ -1,4 +1,5 @@
 /** Requests to reassign partitions. */
+import type { Failure } from '../../../base/error.ts';
 import { problemOf } from '../errors.ts';
 import { askForList, type Handler, run } from '../serving.ts';
 
@@ -8,11 +9,17 @@ export const alterPartitionReassignments: Handler<'AlterPartitionReassignments'>
     name,
     partitions: partitions.map(({ partitionIndex, replicas }) => ({ partition: partitionIndex, replicas })),
   }));
+  // Kafka's client passes the error of a whole request only to the partitions that the response lists.
+  const allFailed = (failure: Failure | null) =>
+    topics.map(({ name, partitions }) => ({
+      name,
+      partitions: partitions.map(({ partition }) => ({ partition, failure })),
+    }));
   run(context, { kind: 'AlterPartitionReassignments', topics, allowReplicationFactorChange }, (reply, failure) =>
     respond({
       allowReplicationFactorChange,
       ...problemOf(failure),
-      responses: (reply?.topics ?? []).map(({ name, partitions }) => ({
+      responses: (reply?.topics ?? allFailed(failure)).map(({ name, partitions }) => ({
         name,
         partitions: partitions.map(({ partition, failure: problem }) => ({
           partitionIndex: partition,
