@@ -47,7 +47,7 @@ export class CombinedNodes {
   protected constructor(addresses: readonly NodeAddress[], classPath: string) {
     this.#addresses = new Map(addresses.map((address, index) => [index + 1, address]));
     this.ids = [...this.#addresses.keys()];
-    this.#classPath = classPath;
+    this.#classPath = [process.env.CLASSPATH, classPath].filter(Boolean).join(':');
   }
 
   #writeFiles(more: MoreLines): void {
@@ -103,8 +103,7 @@ export class CombinedNodes {
 
   startByKafka(id: number): void {
     const options = process.env.KAFKA_OPTS?.split(' ') ?? [];
-    const classPath = [process.env.CLASSPATH, this.#classPath].filter(Boolean).join(':');
-    this.spawn(id, 'java', [...JVM, ...options, '-cp', classPath, 'kafka.Kafka', this.file(id)]);
+    this.spawn(id, 'java', [...JVM, ...options, '-cp', this.#classPath, 'kafka.Kafka', this.file(id)]);
   }
 
   /** Starts Kafka as a service script does, with a format first. Returns the output of a Kafka that has failed. */

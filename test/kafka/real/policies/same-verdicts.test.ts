@@ -21,6 +21,7 @@ test.skipIf(kafkaProblem() !== null)(
   'policies get the same requests as on Kafka, and clients the same verdicts',
   async () => {
     const classPath = `${dir}:${await compileRules(dir)}`;
+    vi.stubEnv('CLASSPATH', dir);
     const nodes = await CombinedNodes.create(() => LINES, 1);
     onTestFinished(() => nodes.destroy());
     const sendRequests = async (): Promise<object> => {
@@ -35,7 +36,6 @@ test.skipIf(kafkaProblem() !== null)(
       const asked = readFileSync(requests, 'utf8').split('\n');
       return { verdicts: stdout.split('\n'), asked: asked.sort() };
     };
-    vi.stubEnv('CLASSPATH', dir);
     await nodes.formatByKafka('MkU3OEVBNTcwNTJENDM2Qg');
     nodes.startByKafka(1);
     const onKafka = await sendRequests();
