@@ -19,16 +19,21 @@ const SMOKE_TESTS = [
   'node-means',
   'certificates/one-node',
   'production/java-options',
+  'habits/beside-kafka',
+  'policies/same-verdicts',
+  'authorization/controllers',
+  'monitoring/mbeans',
 ];
 
 /** Fails if Kafka cannot run here. The tests would only skip themselves. @type {import('./run-steps.mjs').Step} */
 export const FETCH_KAFKA = ['fetch Kafka', 'node tools/fetch-kafka.mjs'];
 
 /** One step for each file, so that a name that matches no file fails. @type {import('./run-steps.mjs').Steps} */
-export const KAFKA_SMOKE = SMOKE_TESTS.map((name) => [
-  `Kafka: ${name}`,
-  `vitest run --project kafka test/kafka/real/${name}.test.ts`,
-]);
+export const KAFKA_SMOKE = [
+  ...SMOKE_TESTS.map((name) => smokeStep(name)),
+  // The other logins need a Kerberos server.
+  smokeStep('logins/controllers', '-t OAuth'),
+];
 
 /**
  * A wrong advertised port, a missing super user, a broken option of Java and a misspelled key must be refused. A wrong
@@ -63,3 +68,8 @@ export const TWIN_RUN = [
     '--warm-up 3 --producers java-acks1,java-default,java-transactions',
   ].join(' '),
 ];
+
+/** @param {string} name @returns {import('./run-steps.mjs').Step} */
+function smokeStep(name, flags = '') {
+  return [`Kafka: ${name}`, `vitest run --project kafka test/kafka/real/${name}.test.ts ${flags}`];
+}

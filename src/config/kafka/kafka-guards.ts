@@ -82,7 +82,7 @@ export function refuseGuards(file: KafkaFile, protocols: ReadonlyMap<string, str
     const way = `${IGNORED_KEYS_KEY}=${[...file.ignored, key].join(',')} to start without it`;
     file.refuse(
       key,
-      `is ${shown(name)}, which ${guard.task}, but ${guard.why ?? 'Quorate runs no Java'}; allowed: ${guard.instead}, or ${way}`,
+      `is ${shown(name)}, which ${guard.task}, but ${guard.why ?? 'the controller does not run that kind of class'}; allowed: ${guard.instead}, or ${way}`,
     );
   }
 }
