@@ -21,7 +21,6 @@ const SMOKE_TESTS = [
   'production/java-options',
   'habits/beside-kafka',
   'policies/same-verdicts',
-  'authorization/controllers',
   'monitoring/mbeans',
 ];
 
@@ -31,6 +30,7 @@ export const FETCH_KAFKA = ['fetch Kafka', 'node tools/fetch-kafka.mjs'];
 /** One step for each file, so that a name that matches no file fails. @type {import('./run-steps.mjs').Steps} */
 export const KAFKA_SMOKE = [
   ...SMOKE_TESTS.map((name) => smokeStep(name)),
+  smokeStep('authorization/controllers', "-t 'of Kafka 4'"),
   // The other logins need a Kerberos server.
   smokeStep('logins/controllers', '-t OAuth'),
 ];
