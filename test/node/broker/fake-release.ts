@@ -3,8 +3,9 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { onTestFinished, vi } from 'vitest';
 
-/** Prints its version, and rejects `log.retention.hours=7d` as Kafka's storage tool does. */
+/** Prints its version, runs no plug-ins, and rejects `log.retention.hours=7d` as Kafka's storage tool does. */
 const JAVA = `[ "$1" = -version ] && { echo 'openjdk version "17"' >&2; exit 0; }
+case "$*" in *quorate.Host*) exit 1 ;; esac
 grep -q '^log.retention.hours=7d' || exit 0
 echo 'Exception in thread "main" org.apache.kafka.common.config.ConfigException: Invalid value 7d for configuration log.retention.hours: Not a number of type INT
 	at kafka.server.KafkaConfig.<init>(KafkaConfig.scala:1)' >&2
