@@ -125,12 +125,13 @@ describe('a node that Kafka has run', () => {
     expect(files()).toEqual(before);
   });
 
-  test('is valid, and adopt says where the metrics of its controller go', async () => {
+  test('is valid, and a dry run of adopt says which metrics will be missing', async () => {
     write('broker,controller');
     expect(await run(['config', 'validate', file])).toMatchObject({ exitCode: 0 });
     expect(await doctor()).toMatchObject({ exitCode: 10, out: expect.stringContaining('quorate adopt') });
-    const { exitCode, out } = await run(['adopt', file, '--yes']);
-    expect([exitCode, out]).toEqual([0, expect.stringMatching(/ActiveControllerCount.*\n.*quorate.http.listener/)]);
+    const { exitCode, out } = await run(['adopt', file, '--dry-run']);
+    expect([exitCode, out]).toEqual([0, expect.stringContaining('JMX has no ControllerServer MBeans')]);
+    expect(await run(['adopt', file, '--yes'])).toMatchObject({ exitCode: 0 });
   });
 });
 
