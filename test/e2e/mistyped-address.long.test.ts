@@ -5,7 +5,7 @@ import { AdminClient } from '../../src/client/admin-client.ts';
 import { scratchForAllTests } from '../fixtures/scratch.ts';
 import { freePorts, quorate } from './cluster.ts';
 import { Program } from './program.ts';
-import { until } from './until.ts';
+import { TIMEOUT_MS, until } from './until.ts';
 
 const IDS = [1, 2, 3];
 const dir = scratchForAllTests();
@@ -42,6 +42,12 @@ async function untilQuorumAt(ports: readonly number[]): Promise<void> {
   }, 'a working quorum').finally(() => admin.close());
 }
 
+async function leaderAt(ports: readonly number[]): Promise<number> {
+  const admin = AdminClient.connect({ bootstrap: ports.map(addressOf), timeoutMs: TIMEOUT_MS });
+  const { leaderId } = await admin.describeQuorum().finally(() => admin.close());
+  return Number(leaderId);
+}
+
 test('the quorum outlives a wrong advertised port on every voter, and follows a real move', async () => {
   const [first, second] = [await freePorts(3), await freePorts(3)];
   const uuid = async (): Promise<string> => (await quorate('storage', 'random-uuid')).trim();
@@ -64,8 +70,13 @@ test('the quorum outlives a wrong advertised port on every voter, and follows a 
     await untilQuorumAt(first);
   }
 
+  // A follower starts last. Nobody calls it at its new address, so it must ask the bootstrap servers.
+  const late = ((await leaderAt(first)) % IDS.length) + 1;
+  await running.get(late)?.crash();
   await stopAll();
   writeFiles(second, second);
-  for (const id of IDS) start(id);
+  for (const id of IDS) if (id !== late) start(id);
+  await leaderAt(second);
+  start(late);
   await untilQuorumAt(second);
 });

@@ -4,6 +4,7 @@
  */
 import type { Core } from '../core.ts';
 import { committedVoters } from '../identity/formed-apart.ts';
+import { peerAddressOf } from '../membership/voters.ts';
 import { processResponseHead } from '../message-checks.ts';
 import type { FetchRequest, FetchResponse } from '../messages.ts';
 import type { Unattached } from '../roles.ts';
@@ -21,6 +22,15 @@ export function discover(core: Core, role: Unattached): void {
   }
   const peer = peers[core.random.nextInt(peers.length)];
   if (peer !== undefined) core.send(peer.id, fetchRequest(core, 0));
+}
+
+/**
+ * Whether the configuration has addresses that the log lacks, without the ids of their nodes. The voters may have moved
+ * there, and only a discovery finds them.
+ */
+export function hasOtherBootstrapServers({ options, voters }: Core): boolean {
+  const recorded = voters.map(({ endpoints }) => peerAddressOf(endpoints));
+  return options.bootstrapPeers.some(({ id, endpoints }) => id < 0 && !recorded.includes(peerAddressOf(endpoints)));
 }
 
 export function nextDiscoveryMs(core: Core, role: Unattached): number {

@@ -19,7 +19,7 @@ import type { VoteResponse } from '../messages.ts';
 import { because } from '../role-change-reason.ts';
 import type { Candidate, Prospective, Unattached } from '../roles.ts';
 import { enterCandidate, enterFollower, enterProspective, enterUnattached } from '../transitions.ts';
-import { discover, nextDiscoveryMs } from './discovery.ts';
+import { discover, hasOtherBootstrapServers, nextDiscoveryMs } from './discovery.ts';
 import { reportElectionStall, reportSlowElections } from './election-stall.ts';
 
 /**
@@ -78,6 +78,7 @@ function loseProspective(core: Core, role: Prospective, why: string): void {
     leaderId === null ||
     leaderId === core.options.self.id ||
     endpoints.length === 0 ||
+    (!role.tally.hasMajorityResponded() && hasOtherBootstrapServers(core)) ||
     isForeignLeader(core, leaderId, core.epoch)
   ) {
     enterUnattached(core, core.quorumState, reason, delayMs);

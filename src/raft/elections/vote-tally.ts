@@ -58,6 +58,10 @@ export class VoteTally {
     return this.#count('granted') >= majorityOf(this.#states.size);
   }
 
+  hasMajorityResponded(): boolean {
+    return this.#count('granted') + this.#count('rejected') >= majorityOf(this.#states.size);
+  }
+
   /** No majority is possible any more, except with voters that could not be reached. */
   isLost(): boolean {
     return this.#count('granted') + this.#count('open') < majorityOf(this.#states.size);
