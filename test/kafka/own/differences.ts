@@ -10,8 +10,8 @@ const OF_THE_TESTS: readonly (readonly [RegExp, string])[] = [
     "the test asks for an object inside the controller's process",
   ],
   [
-    /but Quorate runs no Java|#test\w*ynchronousAuthorizer|ScramCredentialsRequestNotAuthorizedTest#|RequestQuotaTest#/,
-    'the test gives the controller a Java class of its own',
+    /#test\w*ynchronousAuthorizer/,
+    "the test shares static fields with the controller's plug-in, which runs in another JVM",
   ],
   [/#testSnapshotCount/, "the test looks for files in the controller's directory"],
   [

@@ -75,7 +75,9 @@ async function runClass(
   };
   const flags = Object.entries(settings).map(([name, value]) => `-D${name}=${value}`);
   const args = [...JVM, `-javaagent:${agent}=${controllers}`, ...flags, '-cp', classPath, 'outside.Run', ...tests];
-  const java = spawn('java', args, { stdio: ['ignore', 'pipe', 'pipe'] });
+  // The controllers find the tests' plug-ins there.
+  const env = { ...process.env, CLASSPATH: classPath };
+  const java = spawn('java', args, { env, stdio: ['ignore', 'pipe', 'pipe'] });
   java.stderr.pipe(createWriteStream(output));
   const ended = new Promise<number | null>((done) => java.once('exit', done));
   let current: { readonly test: string; readonly since: number } | null = null;

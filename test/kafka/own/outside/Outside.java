@@ -32,7 +32,6 @@ import kafka.server.ControllerServer;
 import org.apache.kafka.common.config.types.Password;
 import org.apache.kafka.common.metadata.FeatureLevelRecord;
 import org.apache.kafka.common.requests.ApiError;
-import org.apache.kafka.metadata.authorizer.StandardAuthorizer;
 import org.apache.kafka.raft.QuorumConfig;
 import org.apache.kafka.server.common.Feature;
 import org.apache.kafka.server.common.MetadataVersion;
@@ -278,17 +277,9 @@ public final class Outside {
     return String.valueOf(value);
   }
 
-  /** Translates settings in Java's own files, or in classes of the tests, to settings that Quorate can read. */
+  /** Translates settings in Java's own files to settings that Quorate can read. */
   static final class Translation {
     static void apply(Properties file, Path folder) throws Exception {
-      var authorizer = file.getProperty("authorizer.class.name", "");
-      if (!authorizer.isEmpty() && StandardAuthorizer.class.isAssignableFrom(Class.forName(authorizer))) {
-        file.setProperty("authorizer.class.name", StandardAuthorizer.class.getName());
-      }
-      if (file.remove("principal.builder.class") != null) {
-        // The builders in the tests name the brokers by their listener. For Quorate, they are not authenticated.
-        file.setProperty("super.users", file.getProperty("super.users", "") + ";User:ANONYMOUS");
-      }
       // The tests turn off TLS 1.2, which Quorate always accepts.
       file.setProperty("quorate.ignored.keys", "ssl.enabled.protocols");
       Stores.asPem(file, folder);
