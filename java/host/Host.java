@@ -22,7 +22,7 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Serves the calls of its parent, one line of JSON each: {id, service, method, args}. The methods "open" and "close"
- * begin and end a service. A response is {id, result} or {id, thrown}.
+ * begin and end a service, and "ping" needs none. A response is {id, result} or {id, thrown}.
  *
  * Standard input is a socket, and carries the responses too, because plug-ins and agents print to standard output.
  * With the argument "once", all calls are ordered, and the responses go to standard output.
@@ -59,9 +59,13 @@ public final class Host {
     Map<Long, Host> hosts = new HashMap<>();
     for (String line; (line = input.readLine()) != null; ) {
       JsonNode call = JSON.readTree(line);
+      String method = call.get("method").asText();
+      if (method.equals("ping")) {
+        respond(call.get("id"), () -> null);
+        continue;
+      }
       hosts.values().removeIf(each -> each.inOrder.isTerminated());
       Host host = hosts.computeIfAbsent(call.get("service").asLong(), id -> new Host());
-      String method = call.get("method").asText();
       Runnable work = () -> respond(call.get("id"), () -> host.execute(method, call.path("args")));
       if (isOnce) work.run();
       else host.submit(method, work);

@@ -22,6 +22,8 @@ export interface HostEvents {
 
 /** How long a response may be overdue before the JVM is killed. A pause of this process alone never lasts both. */
 export const OVERDUE_MS = 5_000;
+/** Without pings, only a client's request would show that the JVM is paused. */
+const PING = { intervalMs: 1_000, silentAfter: 3, killedAfter: 15, line: '{"id":0,"method":"ping"}\n' };
 const MAX_UNSENT_BYTES = 64 << 20;
 const MAX_LINE = 1_000;
 /** Node cannot read from a child's standard input, so the shell makes descriptor 3 that input. */
@@ -35,6 +37,10 @@ export class HostProcess {
   readonly #waiting = new Map<number, (outcome: CallOutcome) => void>();
   #lastId = 0;
   #lastOutput = '';
+  /** They begin with the first response, because a start may take long. */
+  #pings: NodeJS.Timeout | undefined;
+  /** A count and not a time, so that a pause of this process does not count against the JVM. */
+  #waitingPings = 0;
   #endedBecause: string | null = null;
 
   /** Only a waiting call keeps this process alive. The JVM ends when its socket closes. */
@@ -65,6 +71,10 @@ export class HostProcess {
     return this.#child.pid;
   }
 
+  get isSilent(): boolean {
+    return this.#waitingPings > PING.silentAfter;
+  }
+
   /** `title` names the plug-in if it hangs. */
   call(call: HostCall, title: string, timeoutMs: number): Promise<CallOutcome> {
     if ((this.#socket?.writableLength ?? 0) > MAX_UNSENT_BYTES) this.#end('was killed, because it read no calls');
@@ -92,7 +102,14 @@ export class HostProcess {
     clearTimeout(timer);
   }
 
+  #ping(): void {
+    if (++this.#waitingPings > PING.killedAfter) this.#end('was killed, because it did not respond');
+    else if (this.#socket?.writable === true) this.#socket.write(PING.line);
+  }
+
   #receive(line: string): void {
+    this.#waitingPings = 0;
+    this.#pings ??= setInterval(() => this.#ping(), PING.intervalMs).unref();
     let response: HostResponse & { readonly id: number };
     try {
       response = JSON.parse(line);
@@ -107,6 +124,7 @@ export class HostProcess {
     if (this.#endedBecause !== null) return;
     const missing = `the JVM of the plug-ins ${how}`;
     this.#endedBecause = missing;
+    clearInterval(this.#pings);
     this.#child.kill('SIGKILL');
     this.#socket?.destroy();
     this.#events.onEnd(missing);

@@ -60,7 +60,9 @@ export class HostedService implements JavaService {
 
   /** null: no failure is known. */
   get problem(): string | null {
-    return this.#failure !== null && performance.now() < this.#failure.untilMs ? this.#failure.message : null;
+    if (this.#failure !== null && performance.now() < this.#failure.untilMs) return this.#failure.message;
+    const isSilent = !(this.#host instanceof PluginError) && this.#host.isSilent;
+    return isSilent ? this.#unavailable('its JVM does not respond').message : null;
   }
 
   async startIn(host: HostProcess): Promise<void> {

@@ -35,7 +35,6 @@ export async function expectToOutliveOutages(cluster: MigratingCluster): Promise
     }
   };
   const sasl = { mechanism: 'PLAIN', username: 'alice', password: 'alice' } as const;
-  // A follower notices that its JVM hangs only when it calls it.
   const targets = [...brokers.slice(0, 1), ...cluster.controllers.split(',')];
   await withClient(newProducer(brokers, { sasl }), (producer) =>
     Promise.all([

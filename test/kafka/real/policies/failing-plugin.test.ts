@@ -3,6 +3,7 @@ import { type ChildProcess, spawn } from 'node:child_process';
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest';
+import { must } from '../../../../src/base/assert.ts';
 import { AdminClient } from '../../../../src/client/admin-client.ts';
 import { kafkaProblem } from '../../../../src/jvm/kafka-release.ts';
 import { freePorts, quorate } from '../../../e2e/cluster.ts';
@@ -87,6 +88,16 @@ describe.skipIf(kafkaProblem() !== null)('a plug-in', { timeout: 120_000 }, () =
     expect(await health()).toContain('controller 1: the policy Rules is unavailable');
     await untilWorking();
     expect(log).toContain('was killed, because the policy Rules hung');
+  });
+
+  test('whose JVM is paused is named by health and started again, without any request', async () => {
+    const paused = must(jvmPids().at(-1), 'no JVM');
+    process.kill(paused, 'SIGSTOP');
+    const problem = 'controller 1: the policy Rules is unavailable: its JVM does not respond';
+    await until(async () => (await health()).includes(problem), 'the problem');
+    await until(() => jvmPids().at(-1) !== paused, 'a new JVM');
+    await untilWorking();
+    expect(await health()).toMatch(/Healthy: +yes/);
   });
 
   test('ends when its node is killed', async () => {
