@@ -1,6 +1,7 @@
 /** Controllers that are too slow to name their leader are no evidence that the quorum is lost. */
-import { connect } from 'node:net';
+
 import { stateError } from '../base/common-errors.ts';
+import { knock } from '../brokers/probe/dial.ts';
 import { type AdminAccess, withConnection } from '../client/admin.ts';
 import { type CredentialOptions, clientCredentials } from '../client/credentials.ts';
 import { orWhy } from '../client/health/survey.ts';
@@ -45,10 +46,5 @@ async function thoseThat(
 
 async function isListening(text: string): Promise<boolean> {
   const address = parseAddress(text);
-  if (address === null) return false;
-  const socket = connect({ ...address, timeout: WAIT_MS });
-  return new Promise<boolean>((resolve) => {
-    socket.once('connect', () => resolve(true));
-    for (const event of ['error', 'timeout']) socket.on(event, () => resolve(false));
-  }).finally(() => socket.destroy());
+  return address !== null && (await knock(address, WAIT_MS)) === null;
 }

@@ -1,8 +1,8 @@
 /** The command that runs the JVM of the plug-ins. */
-import { delimiter, join } from 'node:path';
+import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { packageFile } from '../base/package-files.ts';
-import { IMPLICIT_OPTIONS, optionsIn, words } from './java-options.ts';
+import { IMPLICIT_OPTIONS, optionsIn, withOwnClasses, words } from './java-options.ts';
 import { javaProgram, releaseLibraries } from './kafka-release.ts';
 
 /** For a quick start and little memory. */
@@ -16,7 +16,7 @@ export function hostCommand(
   env: Readonly<NodeJS.ProcessEnv>,
   moreOptions: readonly string[] = [],
 ): readonly [string, ...string[]] {
-  const classPath = [env.CLASSPATH, join(releaseLibraries(env), '*'), join(fileURLToPath(packageFile('bin')), '*')];
+  const classPath = [releaseLibraries(env), fileURLToPath(packageFile('bin'))].map((folder) => join(folder, '*'));
   const given = optionsIn(env, [...IMPLICIT_OPTIONS, 'KAFKA_JVM_PERFORMANCE_OPTS', 'KAFKA_OPTS']).map(
     (option, at, all) => (/^--add-\w+$/.test(option) ? `${option}=${all[at + 1]}` : option),
   );
@@ -27,6 +27,6 @@ export function hostCommand(
     ...given.filter((option) => INHERITED.test(option)),
     ...moreOptions,
     ...words(env.PLUGIN_JVM_OPTS),
-    ...['-cp', classPath.filter(Boolean).join(delimiter), 'quorate.Host'],
+    ...['-cp', withOwnClasses(env, ...classPath), 'quorate.Host'],
   ];
 }

@@ -1,6 +1,6 @@
 /** Converts the variables of Kafka's start scripts and container images to options for Java. */
 import { writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { delimiter, join } from 'node:path';
 
 type Environment = Readonly<NodeJS.ProcessEnv>;
 
@@ -104,4 +104,9 @@ export function optionsIn(env: Environment, variables: readonly string[]): reado
   const unquoted = (text = ''): readonly string[] =>
     (text.match(/(?:"[^"]*"|'[^']*'|\S)+/g) ?? []).map((word) => word.replace(/(["'])(.*?)\1/g, '$2'));
   return variables.flatMap((name) => (IMPLICIT_OPTIONS.includes(name) ? unquoted : words)(env[name]));
+}
+
+/** Plug-ins in CLASSPATH come first, as with Kafka's scripts. */
+export function withOwnClasses({ CLASSPATH }: Environment, ...classPath: readonly string[]): string {
+  return [CLASSPATH, ...classPath].filter(Boolean).join(delimiter);
 }

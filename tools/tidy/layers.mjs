@@ -20,7 +20,7 @@ const LAYERS = {
   brokers: ['net', 'config', 'jvm', 'engine', 'controller', 'schema', 'metadata', 'planner', 'base'],
   client: ['brokers', 'net', 'config', 'jvm', 'schema', 'metadata', 'planner', 'raft', 'base'],
   server: ['client', 'brokers', 'controller', ...SHARED],
-  directories: ['client', ...SHARED],
+  directories: ['client', 'brokers', ...SHARED],
   migration: ['directories', 'server', 'client', 'brokers', 'controller', ...SHARED],
   node: ['migration', 'directories', 'server', 'client', 'brokers', ...SHARED],
   cli: ['node', 'migration', 'directories', 'server', 'client', 'brokers', ...SHARED],

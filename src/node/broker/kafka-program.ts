@@ -5,7 +5,14 @@ import { delimiter, dirname, join } from 'node:path';
 import { QuorateError } from '../../base/error.ts';
 import type { Host } from '../../base/host.ts';
 import type { Environment } from '../../config/environment/placeholders.ts';
-import { jmxOptions, log4jLevelOptions, runtimeOptions, simpleLoggerOptions, words } from '../../jvm/java-options.ts';
+import {
+  jmxOptions,
+  log4jLevelOptions,
+  runtimeOptions,
+  simpleLoggerOptions,
+  withOwnClasses,
+  words,
+} from '../../jvm/java-options.ts';
 import { javaProgram, KAFKA_VERSION, kafkaClassPath, log4jClassPath, releaseIn } from '../../jvm/kafka-release.ts';
 
 /** The command that runs a broker with this .properties file, program first. It may write files beside that one. */
@@ -44,11 +51,6 @@ export async function kafkaProgram(
 export async function releaseClassPath(io: Pick<Host, 'err'>, { KAFKA_HOME }: Environment): Promise<string> {
   if (KAFKA_HOME) return join(KAFKA_HOME, 'libs', '*');
   return kafkaClassPath(KAFKA_VERSION, () => io.err(`fetching Kafka ${KAFKA_VERSION}, once (55 MB)\n`));
-}
-
-/** Plug-ins in CLASSPATH come first, as with Kafka's scripts. */
-export function withOwnClasses({ CLASSPATH }: Environment, classPath: string): string {
-  return CLASSPATH ? `${CLASSPATH}${delimiter}${classPath}` : classPath;
 }
 
 /** The fetched release with Log4j in place of its small logger; null: Log4j cannot be fetched. */

@@ -9,7 +9,8 @@ import type { CertificateFiles } from '../../config/config.ts';
 import type { Environment } from '../../config/environment/placeholders.ts';
 import { prefixOf } from '../../config/kafka/inter-broker-keys.ts';
 import type { BrokerDetails } from '../../config/kafka/kafka-broker-details.ts';
-import { type BrokerCommand, kafkaProgram, startScript, withOwnClasses } from './kafka-program.ts';
+import { withOwnClasses } from '../../jvm/java-options.ts';
+import { type BrokerCommand, kafkaProgram, startScript } from './kafka-program.ts';
 
 const JAR = fileURLToPath(packageFile('bin/tls-reload.jar'));
 const FACTORY = 'ssl.engine.factory.class=quorate.ReloadingSslEngineFactory';

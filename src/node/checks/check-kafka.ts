@@ -6,7 +6,7 @@ import { caught, QuorateError } from '../../base/error.ts';
 import type { Host } from '../../base/host.ts';
 import type { Environment } from '../../config/environment/placeholders.ts';
 import { checkWritable } from '../../directories/format-node.ts';
-import { hasLogLevels } from '../../jvm/java-options.ts';
+import { hasLogLevels, withOwnClasses } from '../../jvm/java-options.ts';
 import {
   isFetched,
   javaProblem,
@@ -16,7 +16,7 @@ import {
   releaseIn,
 } from '../../jvm/kafka-release.ts';
 import { BROKER_PROPERTIES } from '../../migration/adoption/node-layout.ts';
-import { releaseClassPath, releaseProblem, withOwnClasses } from '../broker/kafka-program.ts';
+import { releaseClassPath, releaseProblem } from '../broker/kafka-program.ts';
 import type { NodeBroker } from '../configured-node.ts';
 import { hideSecrets } from '../description/hide-secrets.ts';
 import { brokerSettings } from '../description/node-settings.ts';
