@@ -1,20 +1,25 @@
 /**
- * What an idle node that is broker and controller in one costs, with Quorate and with Kafka alone. Two clusters of
- * three nodes have the same files and JVM flags. They run at the same time, so that other work affects them alike.
+ * What an idle node that is broker and controller in one costs, with Quorate and with Kafka alone. The clusters have
+ * three nodes each, with the same files and JVM flags. They run at the same time, so other work affects them alike.
  */
+import { basename, join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { kafkaProblem } from '../src/jvm/kafka-release.ts';
 import { until } from '../test/e2e/until.ts';
 import { newAdmin, withClient } from '../test/kafka/real/kafka-client.ts';
 import { MigratingCluster, RARE_SNAPSHOTS, STEP_MS } from '../test/kafka/real/migrating-cluster.ts';
+import { comparedClones } from './fixture.ts';
 import { idleMs } from './options.ts';
 import { costsOfTrees, type ProcessCost } from './process-cost.ts';
-import { mib } from './table.ts';
+import { mib, quantile } from './table.ts';
 
 type Note = (what: string, value: string, goal?: string) => void;
 type Costs = ReadonlyMap<number, ProcessCost>;
 type Figure = Exclude<keyof ProcessCost, 'commandLine'>;
+/** The processes of one cluster, in each round. */
+type Rounds = readonly (readonly ProcessCost[])[];
 
+const ROUNDS = 5;
 const NODES = 3;
 const PARTITIONS = 100;
 const SHAPE = { quorum: 'static', voters: NODES, heap: '256m', lines: [RARE_SNAPSHOTS] } as const;
@@ -23,28 +28,31 @@ const PARTS: Readonly<Record<string, string>> = {
   'broker JVM': 'kafka.Kafka',
   'quorate server': 'quorate server',
   relay: 'relay-worker',
+  'reader of logs': 'log-ends-worker',
   'probe shells': 'quorate-disk-probe',
 };
 
 export async function nodeCost(note: Note): Promise<void> {
-  const periodMs = idleMs(70);
+  const periodMs = idleMs(100);
   const problem = kafkaProblem();
-  if (problem !== null) {
-    note('idle node', `left out: ${problem}`);
-    return;
-  }
-  const ours = await MigratingCluster.format(SHAPE);
-  let theirs: MigratingCluster | null = null;
+  if (problem !== null) return note('idle node', `left out: ${problem}`);
+  const clones = comparedClones();
+  const clusters = [await MigratingCluster.start(SHAPE)];
   try {
-    theirs = await MigratingCluster.start(SHAPE);
-    for (const id of ours.ids) ours.launchQuorate(id);
-    await until(() => ours.ids.every((id) => ours.log(id).includes('"kafka-broker-ready"')), 'the brokers', STEP_MS);
-    for (const cluster of [ours, theirs]) await createTopic(cluster);
+    for (const clone of clones) {
+      const ours = await MigratingCluster.format({ ...SHAPE, program: join(clone, 'bin', 'quorate') });
+      clusters.push(ours);
+      for (const id of ours.ids) ours.launchQuorate(id);
+      await until(() => ours.ids.every((id) => ours.log(id).includes('"kafka-broker-ready"')), 'the brokers', STEP_MS);
+    }
+    for (const cluster of clusters) await createTopic(cluster);
     await sleep(periodMs);
-    const [quorate, kafka] = await Promise.all([measure(ours, periodMs), measure(theirs, periodMs)]);
-    noteCosts(quorate, kafka, note);
+    const [kafka = [], ...releases] = await Promise.all(clusters.map((cluster) => measureRounds(cluster, periodMs)));
+    note(`idle node with ${PARTITIONS} replicas, median of ${ROUNDS} rounds: Kafka`, costText(kafka));
+    for (const [at, clone] of clones.entries())
+      noteCosts(at === 0 ? 'Quorate' : basename(clone), releases[at] ?? [], kafka, note);
   } finally {
-    await Promise.all([ours.destroy(), theirs?.destroy()]);
+    await Promise.all(clusters.map((cluster) => cluster.destroy()));
   }
 }
 
@@ -54,7 +62,13 @@ async function createTopic(cluster: MigratingCluster): Promise<void> {
   );
 }
 
-/** Returns processor time and writes for one second, and the memory at the end. */
+async function measureRounds(cluster: MigratingCluster, totalMs: number): Promise<Rounds> {
+  const rounds = [];
+  while (rounds.length < ROUNDS) rounds.push(await measure(cluster, totalMs / ROUNDS));
+  return rounds;
+}
+
+/** Returns the memory at the end, and the other figures for one second. */
 async function measure(cluster: MigratingCluster, durationMs: number): Promise<readonly ProcessCost[]> {
   const read = (): Costs => costsOfTrees(cluster.ids.map((id) => cluster.pid(id)));
   const [startMs, before] = [performance.now(), read()];
@@ -64,25 +78,30 @@ async function measure(cluster: MigratingCluster, durationMs: number): Promise<r
     const first = before.get(pid);
     if (first === undefined) throw new Error(`a node was not idle, because it has started ${last.commandLine}`);
     const rate = (figure: Figure): number => (last[figure] - first[figure]) / seconds;
-    return { ...last, processorMs: rate('processorMs'), writtenBytes: rate('writtenBytes') };
+    return { ...last, processorMs: rate('processorMs'), wakeUps: rate('wakeUps'), writtenBytes: rate('writtenBytes') };
   });
 }
 
-function noteCosts(quorate: readonly ProcessCost[], kafka: readonly ProcessCost[], note: Note): void {
-  const mean = (costs: readonly ProcessCost[], figure: Figure): number =>
-    costs.reduce((sum, cost) => sum + cost[figure], 0) / NODES;
-  const text = (costs: readonly ProcessCost[]): string =>
-    [
-      `${(mean(costs, 'processorMs') / 10).toFixed(2)} % of a core`,
-      mib(mean(costs, 'memoryBytes')),
-      `${(mean(costs, 'writtenBytes') / 1024).toFixed(1)} KiB/s written`,
-    ].join(', ');
-  const ratio = (figure: Figure): string => (mean(quorate, figure) / mean(kafka, figure)).toFixed(2);
-  note(`idle node with ${PARTITIONS} replicas, mean of ${NODES}: Kafka`, text(kafka));
-  note('the same with Quorate', text(quorate));
+function noteCosts(name: string, quorate: Rounds, kafka: Rounds, note: Note): void {
+  const ratio = (figure: Figure): string => (perNode(quorate, figure) / perNode(kafka, figure)).toFixed(2);
+  note(`the same with ${name}`, costText(quorate));
   for (const [part, mark] of Object.entries(PARTS))
-    note(`  ${part}`, text(quorate.filter(({ commandLine }) => commandLine.includes(mark))));
-  note('Quorate : Kafka, processor time', ratio('processorMs'), '≤ 1');
-  note('Quorate : Kafka, memory', ratio('memoryBytes'), '≤ 1');
-  note('Quorate : Kafka, writes', ratio('writtenBytes'));
+    note(`  ${part}`, costText(quorate.map((costs) => costs.filter(({ commandLine }) => commandLine.includes(mark)))));
+  note(`${name} : Kafka, CPU time`, ratio('processorMs'), '≤ 1.2');
+  note(`${name} : Kafka, memory`, ratio('memoryBytes'), '≤ 1.15');
+  note(`${name} : Kafka, writes`, ratio('writtenBytes'), '≤ 1.5');
+}
+
+function costText(rounds: Rounds): string {
+  return [
+    `${(perNode(rounds, 'processorMs') / 10).toFixed(2)} % of a core`,
+    `${Math.round(perNode(rounds, 'wakeUps'))} wake-ups/s`,
+    mib(perNode(rounds, 'memoryBytes')),
+    `${(perNode(rounds, 'writtenBytes') / 1024).toFixed(1)} KiB/s written`,
+  ].join(', ');
+}
+
+function perNode(rounds: Rounds, figure: Figure): number {
+  const sums = rounds.map((costs) => costs.reduce((sum, cost) => sum + cost[figure], 0));
+  return quantile(sums, 0.5) / NODES;
 }

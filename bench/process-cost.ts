@@ -5,8 +5,10 @@ import { processorMs } from './fixture.ts';
 
 export interface ProcessCost {
   readonly commandLine: string;
-  /** Since its start, like `writtenBytes`. */
+  /** Since its start, like `wakeUps` and `writtenBytes`. */
   readonly processorMs: number;
+  /** How often one of its threads has gone to sleep. Threads that have ended are missing. */
+  readonly wakeUps: number;
   /** The pages that it has made dirty. The file system's journal is not included. */
   readonly writtenBytes: number;
   /** PSS: a page that several processes share is divided among them. */
@@ -25,6 +27,9 @@ function costOf(pid: number): ProcessCost {
   return {
     commandLine: readFileSync(`/proc/${pid}/cmdline`, 'utf8').replaceAll('\0', ' '),
     processorMs: processorMs([pid]),
+    wakeUps: readdirSync(`/proc/${pid}/task`)
+      .map((thread) => unlessEnded(() => field(pid, `task/${thread}/status`, 'voluntary_ctxt_switches')) ?? 0)
+      .reduce((sum, count) => sum + count),
     writtenBytes: field(pid, 'io', 'write_bytes'),
     memoryBytes: 1024 * field(pid, 'smaps_rollup', 'Pss'),
   };

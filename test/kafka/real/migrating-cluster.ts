@@ -55,6 +55,8 @@ export interface ClusterShape {
   readonly variables?: NodeJS.ProcessEnv;
   /** Default: 256m. */
   readonly heap?: string;
+  /** Default: `bin/quorate` of this checkout. */
+  readonly program?: string;
   /** More variables for each start of a node. */
   readonly variablesOf?: (id: number) => NodeJS.ProcessEnv;
 }
@@ -163,7 +165,7 @@ export class MigratingCluster {
   }
 
   async quorateWith(variables: NodeJS.ProcessEnv, ...args: readonly string[]): Promise<string> {
-    const running = run(QUORATE, args, {
+    const running = run(this.#shape.program ?? QUORATE, args, {
       env: { ...this.environment, ...variables },
       timeout: STEP_MS,
       killSignal: 'SIGKILL',
@@ -206,7 +208,7 @@ export class MigratingCluster {
   }
 
   launchQuorate(id: number, variables: NodeJS.ProcessEnv = {}): void {
-    this.#spawn(id, QUORATE, ['server', '-c', this.file(id)], variables);
+    this.#spawn(id, this.#shape.program ?? QUORATE, ['server', '-c', this.file(id)], variables);
   }
 
   pid(id: number): number {
