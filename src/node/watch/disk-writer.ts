@@ -16,8 +16,11 @@ const KAFKA_LOCK = '.lock';
 /** The file has this name only while it is opened. Kafka ignores plain files in its directories. */
 const FILE_NAME = '.quorate-probe';
 const SCRIPT = 'while read -r line && [ -e "$1" ] && printf x >&3; do echo; done';
-/** After this many writes the file is replaced. */
-const FILE_BYTES = 64 * 1024;
+/**
+ * After this many writes the file is replaced. The flushed one has one page, because Linux may cache a larger file in
+ * one piece, and counts all of that as written at each flush.
+ */
+const FILE_BYTES: Readonly<Record<DiskOperation, number>> = { APPEND: 64 * 1024, FLUSH: 4 * 1024 };
 
 export interface DiskWriterEvents {
   written(): void;
@@ -27,10 +30,11 @@ export interface DiskWriterEvents {
 
 export class DiskWriter {
   readonly #shell: ChildProcess;
-  #writes = 0;
+  #writesLeft: number;
   #events: DiskWriterEvents | null;
 
-  private constructor(dir: string, file: FileHandle, events: DiskWriterEvents) {
+  private constructor(dir: string, file: FileHandle, maxWrites: number, events: DiskWriterEvents) {
+    this.#writesLeft = maxWrites;
     this.#events = events;
     const args = ['-c', SCRIPT, 'quorate-disk-probe', join(dir, KAFKA_LOCK)];
     this.#shell = spawn('/bin/sh', args, { stdio: ['pipe', 'pipe', 'ignore', file.fd], cwd: '/', env: {} });
@@ -60,8 +64,8 @@ export class DiskWriter {
     try {
       await rm(path);
       // A flush overwrites blocks that exist, so that it forces no commit of the file system's journal.
-      await file.write(Buffer.alloc(operation === 'FLUSH' ? FILE_BYTES : 1), 0, undefined, 0);
-      return new DiskWriter(dir, file, events);
+      await file.write(Buffer.alloc(operation === 'FLUSH' ? FILE_BYTES.FLUSH : 1), 0, undefined, 0);
+      return new DiskWriter(dir, file, FILE_BYTES[operation], events);
     } finally {
       await file.close();
     }
@@ -73,7 +77,7 @@ export class DiskWriter {
 
   /** Call this only when the last write has finished. */
   write(): void {
-    if (++this.#writes < FILE_BYTES) this.#shell.stdin?.write('\n');
+    if (--this.#writesLeft > 0) this.#shell.stdin?.write('\n');
     else this.#shell.stdin?.end();
   }
 
